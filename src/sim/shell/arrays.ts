@@ -6,9 +6,11 @@
 import { ShellError } from './limits';
 import type { Dialect } from './syntax';
 
+/** Access to a shell's variables by their stored names. */
 export interface Variables {
   readonly dialect: Dialect;
   get(name: string): string | undefined;
+  /** A value of null unsets the variable. */
   set(name: string, value: string | null): void;
   /** The stored names that belong to a variable. */
   listNames(name: string): string[];
@@ -24,24 +26,26 @@ export function listStoredNames(stored: object, name: string): string[] {
   return Object.keys(stored).filter((other) => other === name || other.startsWith(`${name}[`));
 }
 
-/** In Bash's order. */
+/** An array's keys in Bash's order: by index, or by hash bucket if it is associative. */
 export function listKeys(variables: Variables, name: string): string[] {
   const keys = variables
     .listNames(name)
-    .filter((other) => other !== getMarkerName(name))
-    .map((other) => (other === name ? '0' : other.slice(name.length + 1, -1)));
+    .filter((stored) => stored !== getMarkerName(name))
+    .map((stored) => (stored === name ? '0' : stored.slice(`${name}[`.length, -1)));
   const getRank = isAssociative(variables, name) ? getBucket : Number;
+  // Within one bucket, the newest key comes first.
   return keys.reverse().sort((a, b) => getRank(a) - getRank(b));
 }
 
-/** Bash's hashlib.c: FNV-1, with 1,024 buckets for an associative array. */
+const FNV_OFFSET_BASIS = 2_166_136_261;
+const FNV_PRIME = 16_777_619;
+const BUCKET_COUNT = 1_024;
+
+/** The bucket of a key in Bash's hash table, which uses FNV-1 (hashlib.c). */
 function getBucket(key: string): number {
-  return (
-    [...key].reduce(
-      (hash, char) => Math.imul(hash, 16_777_619) ^ char.charCodeAt(0),
-      2_166_136_261,
-    ) & 1_023
-  );
+  let hash = FNV_OFFSET_BASIS;
+  for (const char of key) hash = Math.imul(hash, FNV_PRIME) ^ char.charCodeAt(0);
+  return hash & (BUCKET_COUNT - 1);
 }
 
 export function getNextIndex(variables: Variables, name: string): number {

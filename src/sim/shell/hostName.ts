@@ -1,9 +1,13 @@
-/** A node keeps its host name where the kernel shows it. */
+/** The rules for a machine's host name. */
 
+/** A node keeps its host name in the file where the kernel shows it. */
 export const HOST_NAME_PATH = '/proc/sys/kernel/hostname';
 
+/** Linux's HOST_NAME_MAX. */
+const MAX_HOST_NAME_CHARS = 64;
+/** Letters, digits and inner hyphens. */
+const LABEL = /^[a-z\d]([a-z\d-]*[a-z\d])?$/i;
+
 export function isHostName(name: string): boolean {
-  return (
-    name.length <= 64 && name.split('.').every((it) => /^[a-z\d]([a-z\d-]*[a-z\d])?$/i.test(it))
-  );
+  return name.length <= MAX_HOST_NAME_CHARS && name.split('.').every((label) => LABEL.test(label));
 }

@@ -1,5 +1,8 @@
+/** Words a syntax error as Bash, dash or BusyBox's ash does. */
+
 import type { Dialect, SyntaxProblem } from './syntax';
 
+/** dash and ash quote an operator or a keyword, and name any other token by its kind. */
 function nameToken(token: string): string {
   if (token === 'newline') return token;
   if (token.startsWith('<') || token.startsWith('>')) return 'redirection';

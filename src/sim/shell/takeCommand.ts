@@ -12,7 +12,13 @@ interface TakenCommand {
   readonly source: string;
 }
 
-/** Removes from `rows` those that continue `first`. Returns null if they do not complete it. */
+/** In a here-document with an unquoted delimiter, what the shell would expand or unescape. */
+const EXPANDABLE = /[$`]|\\[\\\n]/;
+
+/**
+ * Reads the command that begins with the line `first`, and removes from `rows` the lines that
+ * continue it. Returns null if they do not complete it.
+ */
 export function takeCommand(first: string, rows: string[]): TakenCommand | null {
   let text = first;
   for (let script = tryParse(text); script?.isIncomplete; script = tryParse(text)) {
@@ -20,18 +26,21 @@ export function takeCommand(first: string, rows: string[]): TakenCommand | null 
     if (document === undefined || script.isContinued) {
       const next = rows.shift();
       if (next === undefined) return null;
+      // A backslash at the end joins two lines. In an open quote or block, the line break stays.
       text = script.isContinued ? text.slice(0, -1) + trimAfterBackslash(next) : `${text}\n${next}`;
       continue;
     }
     const { delimiter, operator, pos } = document;
+    // `<<` without a word is a syntax error, which the shell reports when the command runs.
     if (delimiter === undefined) break;
     // A page may have indented the delimiter along with the rest.
-    const length = rows.findIndex((row) => row.trim() === delimiter.value);
-    if (length < 0) return null;
-    const stdin = [...rows.splice(0, length + 1).slice(0, -1), ''].join('\n');
+    const delimiterRow = rows.findIndex((row) => row.trim() === delimiter.value);
+    if (delimiterRow < 0) return null;
+    const bodyRows = rows.splice(0, delimiterRow + 1).slice(0, -1);
+    const stdin = bodyRows.map((row) => `${row}\n`).join('');
     const source = `${text}\n${stdin}${delimiter.value}`;
-    const isLiteral = operator === '<<' && (delimiter.quoted || !/[$`]|\\[\\\n]/.test(stdin));
-    // An action's input may be much longer than its command.
+    const isLiteral = operator === '<<' && (delimiter.quoted || !EXPANDABLE.test(stdin));
+    // A plain body is returned apart, because an action allows far longer input than commands.
     if (
       isLiteral &&
       script.openDocuments.length === 1 &&

@@ -1,4 +1,7 @@
-/** The `awk` command. Between two parts of a stream, its variables are kept as JSON. */
+/**
+ * The `awk` command. A filter that waits for more input must be plain data, so between two parts of
+ * a stream awk's variables are kept as JSON in `memory.state`. `memory.exit` is set by `exit`.
+ */
 
 import { hasCorrection } from '../../kernel/corrections';
 import { type Filter, type FilterIo, getCount } from '../commands/filter';
@@ -6,19 +9,17 @@ import { decodeEscapes } from '../commands/format';
 import { parseOptions } from '../commands/options';
 import { CommandError, UnsimulatedError } from '../limits';
 import { AwkInterpreter, Jump } from './interpreter';
-import { type AwkNode, AwkParser } from './parse';
+import { type AwkNode, AwkParser, containsGetline } from './parse';
 import { type AwkValue, isTrue } from './values';
 
 const DEFAULTS = ['FS= ', 'OFS= ', 'RS=\n', 'ORS=\n', 'SUBSEP=\x1c', 'NR=0', 'FNR=0'];
+/** `name=value`, as after `-v` or among the operands. */
 const ASSIGNMENT = /^([a-z_]\w*)=(.*)$/is;
 
 export function createAwk(io: FilterIo): Filter {
   const { memory } = io;
-  const { get, getAll, has, operands } = parseOptions(
-    io,
-    'F= v= f=',
-    hasCorrection(io, 'awkOptions'),
-  );
+  const optionsEndAtProgram = hasCorrection(io, 'awkOptions');
+  const { get, getAll, has, operands } = parseOptions(io, 'F= v= f=', optionsEndAtProgram);
   const [source, ...rest] = has('f')
     ? [getAll('f').map(io.readFile).join('\n'), ...operands]
     : operands;
@@ -30,10 +31,12 @@ export function createAwk(io: FilterIo): Filter {
   const { begin, rules, end, functions } = new AwkParser(source).parseProgram();
   if (!assignments.every((operand) => ASSIGNMENT.test(operand)))
     throw new UnsimulatedError('an assignment after a file in awk');
-  if (JSON.stringify(files.length > 1 ? [begin, rules] : begin).includes('"op":"getline"'))
+  const ruleNodes = rules.flatMap(({ patterns, body }) => [...patterns, body]);
+  if (containsGetline(begin) || (files.length > 1 && containsGetline(ruleNodes)))
     throw new UnsimulatedError('getline in BEGIN or with several files');
   const awk = new AwkInterpreter(io, functions);
 
+  /** Runs statements until they end, or until `next` or `exit`. */
   function run(statements: Iterable<AwkNode>): void {
     try {
       for (const statement of statements) awk.execute(statement);
@@ -43,16 +46,13 @@ export function createAwk(io: FilterIo): Filter {
     }
   }
 
+  /** Yields the body of each rule that matches the current record. A body may change the record. */
   function* listSelectedBodies(): Generator<AwkNode> {
-    for (const [
-      i,
-      {
-        patterns: [from, to],
-        body,
-      },
-    ] of rules.entries()) {
-      if (from && !memory[`range${i}`] && !isTrue(awk.evaluate(from))) continue;
-      if (to) memory[`range${i}`] = Number(!isTrue(awk.evaluate(to)));
+    for (const [i, { patterns, body }] of rules.entries()) {
+      const [startPattern, endPattern] = patterns;
+      const isInRange = Boolean(memory[`range${i}`]);
+      if (startPattern && !isInRange && !isTrue(awk.evaluate(startPattern))) continue;
+      if (endPattern) memory[`range${i}`] = isTrue(awk.evaluate(endPattern)) ? 0 : 1;
       yield body;
     }
   }
@@ -66,8 +66,9 @@ export function createAwk(io: FilterIo): Filter {
     assign(awk, assignments);
     save(awk, io);
   } else restore(awk, `${memory.state}`);
+  const readsNoInput = rules.length + end.length === 0 || memory.exit !== undefined;
   return {
-    files: rules.length + end.length === 0 || memory.exit !== undefined ? ['/dev/null'] : files,
+    files: readsNoInput ? ['/dev/null'] : files,
     needsWholeInput: files.length > 1 || source.includes('getline') || awk.getText('RS') !== '\n',
     push(text, file) {
       if (memory.exit !== undefined) return true;
@@ -75,6 +76,7 @@ export function createAwk(io: FilterIo): Filter {
       if (file !== null) awk.getVariable('FNR').value = 0;
       awk.unread = splitRecords(awk, text).reverse();
       while (memory.exit === undefined && awk.readRecord()) run(listSelectedBodies());
+      // Only standard input arrives in parts.
       if (file === null) save(awk, io);
       return memory.exit !== undefined;
     },
@@ -95,14 +97,17 @@ function assign(awk: AwkInterpreter, assignments: readonly string[]): void {
 
 function splitRecords(awk: AwkInterpreter, text: string): string[] {
   const separator = awk.getText('RS');
+  // An empty RS separates records by blank lines. A space is literal here, unlike in FS.
+  const literalSeparator = separator === ' ' ? '[ ]' : separator;
   const records =
     separator === ''
       ? text.replace(/^\n+/, '').split(/\n\n+|\n$/)
-      : awk.split(text, separator === ' ' ? '[ ]' : separator);
+      : awk.split(text, literalSeparator);
   return records.at(-1) === '' ? records.slice(0, -1) : records;
 }
 
-type SavedState = [fields: AwkValue[], variables: [string, AwkValue, [string, AwkValue][]][]];
+type SavedVariable = [name: string, value: AwkValue, elements: [string, AwkValue][]];
+type SavedState = [fields: AwkValue[], variables: SavedVariable[]];
 
 function save({ fields, globals }: AwkInterpreter, { memory, charge }: FilterIo): void {
   const state: SavedState = [

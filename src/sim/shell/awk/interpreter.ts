@@ -1,4 +1,7 @@
-/** Runs the statements and expressions of an awk program. */
+/**
+ * Runs the statements and expressions of an awk program. `io.charge` counts the work done, so that
+ * an endless program is stopped at the same point on every computer.
+ */
 
 import { hasMatch } from '../../apiserver/cel/re2';
 import type { FilterIo } from '../commands/filter';
@@ -8,17 +11,19 @@ import { compilePattern, listMatches, translateRegexp } from '../patterns';
 import { type AwkNode, type AwkProgram, NOTHING, RECORD } from './parse';
 import { type AwkValue, applyOperator, isNumeric, isTrue, toNumber, toText } from './values';
 
+/** A variable is used either as a scalar, with `value`, or as an array, with `elements`. */
 export interface Variable {
   value: AwkValue;
   readonly elements: Map<string, AwkValue>;
 }
 
+/** Something that can be assigned to: a variable, an array's element or a field. */
 interface Reference {
   get(): AwkValue;
   set(value: AwkValue): void;
 }
 
-/** `next` and `exit`, which also leave functions. */
+/** Thrown by `next` and `exit`, because they also leave the functions that are running. */
 export class Jump {
   constructor(
     readonly op: string,
@@ -31,10 +36,17 @@ type Flow = { readonly op: string; readonly value: AwkValue } | undefined;
 
 const MAX_DEPTH = 600;
 
+/** A conversion of printf, such as `%-5s`, or `%%`. The letter `l` is only a length modifier. */
+const CONVERSION = /%[^a-km-z%]*./gi;
+/** The parts of a conversion that each take an argument: a `*`, and the final letter. */
+const ARGUMENT_TYPE = /\*|[^%]$/g;
+/** In the replacement of `sub`: `&` is the match, and `\&` and `\\` are literal. */
+const REPLACEMENT_SPECIAL = /\\[\\&]|&/g;
+
 export class AwkInterpreter {
   /** The record, and then its fields. */
   fields: AwkValue[] = [''];
-  /** The last one is next. */
+  /** The records that are still to be read, in reverse order. */
   unread: string[] = [];
   readonly globals = new Map<string, Variable>();
   private locals = new Map<string, Variable>();
@@ -63,16 +75,16 @@ export class AwkInterpreter {
     if (input === undefined) return false;
     for (const counter of [this.getVariable('NR'), this.getVariable('FNR')])
       counter.value = toNumber(counter.value) + 1;
-    this.refer(target).set({ input });
+    this.getReference(target).set({ input });
     return true;
   }
 
   execute(node: AwkNode): Flow {
-    return this.nest(() => this.runStatement(node));
+    return this.withDepthLimit(() => this.runStatement(node));
   }
 
   evaluate(node: AwkNode): AwkValue {
-    const value = this.nest(() => this.compute(node));
+    const value = this.withDepthLimit(() => this.compute(node));
     const length = typeof value === 'number' ? 0 : toText(value).length;
     checkLength(length);
     this.io.charge(length / 16);
@@ -85,13 +97,18 @@ export class AwkInterpreter {
     if (text === '') return [];
     if (!isPattern)
       return separator === ' ' ? (text.match(/[^ \t\n]+/g) ?? []) : text.split(separator);
-    const cuts = [...listMatches(this.compile(separator), text, this.io.charge)].filter(
-      ([from, to]) => to > from,
-    );
-    return [...cuts, [text.length]].map(([from], i) => text.slice(cuts[i - 1]?.[1] ?? 0, from));
+    const parts: string[] = [];
+    let partStart = 0;
+    for (const [from, to] of listMatches(this.compile(separator), text, this.io.charge)) {
+      // An empty match separates nothing.
+      if (to === from) continue;
+      parts.push(text.slice(partStart, from));
+      partStart = to;
+    }
+    return [...parts, text.slice(partStart)];
   }
 
-  private nest<T>(action: () => T): T {
+  private withDepthLimit<T>(action: () => T): T {
     this.io.charge(2);
     if (++this.depth > MAX_DEPTH) throw new LimitError('calls that are nested too deeply');
     try {
@@ -115,7 +132,7 @@ export class AwkInterpreter {
         return this.execute(isTrue(this.evaluate(first)) ? second : third);
       case 'for':
       case 'forIn':
-        for (const _ of this.listTurns(node)) {
+        for (const _ of this.listIterations(node)) {
           const flow = this.execute(args.at(-1) ?? NOTHING);
           if (flow?.op === 'break') break;
           if (flow?.op === 'return') return flow;
@@ -143,19 +160,21 @@ export class AwkInterpreter {
     return undefined;
   }
 
-  private *listTurns({
-    op,
-    text,
-    args: [first = NOTHING, second = NOTHING, third = NOTHING],
-  }: AwkNode): Generator<void> {
+  /** Yields each time that a loop's body is to run. */
+  private *listIterations({ op, text, args }: AwkNode): Generator<void> {
     if (op === 'forIn') {
-      const keys = [...this.getVariable(second.text).elements.keys()];
+      const [variable = NOTHING, array = NOTHING] = args;
+      const keys = [...this.getVariable(array.text).elements.keys()];
       this.io.charge(keys.length);
-      for (const key of keys) yield this.refer(first).set(key);
+      for (const key of keys) {
+        this.getReference(variable).set(key);
+        yield;
+      }
       return;
     }
+    const [start = NOTHING, condition = NOTHING, step = NOTHING] = args;
     if (text === 'do') yield;
-    for (this.evaluate(first); isTrue(this.evaluate(second)); this.evaluate(third)) yield;
+    for (this.evaluate(start); isTrue(this.evaluate(condition)); this.evaluate(step)) yield;
   }
 
   private print({ op, text: redirection, args: [target = NOTHING, ...values] }: AwkNode): void {
@@ -168,7 +187,9 @@ export class AwkInterpreter {
     if (file === '/dev/stdout') io.out(text);
     else if (file === '/dev/stderr') io.err(text);
     else {
-      io.writeFile(file, text, redirection === '>>' || io.memory[`open ${file}`] === 1);
+      // `>` truncates a file only when it opens it.
+      const isOpen = io.memory[`open ${file}`] === 1;
+      io.writeFile(file, text, redirection === '>>' || isOpen);
       io.memory[`open ${file}`] = 1;
     }
   }
@@ -181,8 +202,8 @@ export class AwkInterpreter {
   private format(nodes: readonly AwkNode[]): string {
     const [first = null, ...values] = nodes.map((node) => this.evaluate(node));
     const format = toText(first);
-    const types = [...format.matchAll(/%[^a-km-z%]*./gi)].flatMap(
-      ([piece]) => piece.match(/\*|[^%]$/g) ?? [],
+    const types = [...format.matchAll(CONVERSION)].flatMap(
+      ([conversion]) => conversion.match(ARGUMENT_TYPE) ?? [],
     );
     const args = types.map((type, i) => {
       const value = values[i];
@@ -192,7 +213,7 @@ export class AwkInterpreter {
           2,
         );
       if (type === 'c' && isNumeric(value)) return String.fromCharCode(toNumber(value));
-      return 'sc'.includes(type) ? toText(value) : `${toNumber(value)}`;
+      return type === 's' || type === 'c' ? toText(value) : `${toNumber(value)}`;
     });
     // The escapes of an awk string are decoded already.
     return formatPrintf(format.replaceAll('\\', '\\\\'), args, () => {});
@@ -212,12 +233,13 @@ export class AwkInterpreter {
       case 'variable':
       case 'element':
       case '$':
-        return this.refer(node).get();
+        return this.getReference(node).get();
       case 'group':
         return args.length === 1 ? this.evaluate(first) : this.join(args, 'SUBSEP');
       case 'assign':
       case 'postfix': {
-        const [target, operand] = [this.refer(first), this.evaluate(second)];
+        const target = this.getReference(first);
+        const operand = this.evaluate(second);
         const old = target.get();
         const value = text === '' ? operand : applyOperator(text, old, operand);
         target.set(value);
@@ -234,17 +256,14 @@ export class AwkInterpreter {
       case 'in':
         return Number(this.getVariable(second.text).elements.has(toText(this.evaluate(first))));
       case 'regex':
+        // A pattern alone stands for `$0 ~ pattern`.
         return this.compute({ op: '~', text, args: [RECORD, node] });
       case '~':
-      case '!~':
-        return Number(
-          hasMatch(
-            this.compile(this.getSource(second)),
-            toText(this.evaluate(first)),
-            this.io.charge,
-          ) ===
-            (op === '~'),
-        );
+      case '!~': {
+        const pattern = this.compile(this.getPatternSource(second));
+        const isMatch = hasMatch(pattern, toText(this.evaluate(first)), this.io.charge);
+        return Number(op === '~' ? isMatch : !isMatch);
+      }
       case 'getline':
         return Number(this.readRecord(first));
       case 'call':
@@ -254,7 +273,7 @@ export class AwkInterpreter {
     }
   }
 
-  private refer({ op, text, args }: AwkNode): Reference {
+  private getReference({ op, text, args }: AwkNode): Reference {
     if (op === '$') {
       const index = Math.trunc(toNumber(this.evaluate(args[0] ?? NOTHING)));
       if (index < 0) throw new CommandError(`run time error: negative field index $${index}`, 2);
@@ -268,11 +287,14 @@ export class AwkInterpreter {
     const variable = this.getVariable(text);
     if (op !== 'element')
       return { get: () => variable.value, set: (value) => Object.assign(variable, { value }) };
-    const [{ elements }, key] = [variable, this.join(args, 'SUBSEP')];
+    const { elements } = variable;
+    const key = this.join(args, 'SUBSEP');
+    // In awk, mentioning an element creates it.
     if (!elements.has(key)) elements.set(key, null);
     return { get: () => elements.get(key) ?? null, set: (value) => elements.set(key, value) };
   }
 
+  /** Setting a field rebuilds `$0`, and setting `$0` splits it into fields again. */
   private setField(index: number, value: AwkValue): void {
     if (index > 0) {
       this.fields[index] = value;
@@ -293,7 +315,7 @@ export class AwkInterpreter {
     this.fields = [{ input }, ...fields];
   }
 
-  private getSource(node: AwkNode): string {
+  private getPatternSource(node: AwkNode): string {
     return node.op === 'regex' ? node.text : toText(this.evaluate(node));
   }
 
@@ -312,6 +334,7 @@ export class AwkInterpreter {
     this.locals = new Map(
       definition.names.map((name, i) => {
         const arg = node.args[i] ?? NOTHING;
+        // Arrays are passed by reference, and scalars by value.
         const elements = arg.op === 'variable' ? this.getVariable(arg.text).elements : new Map();
         return [name, { value: this.evaluate(arg), elements }];
       }),
@@ -328,14 +351,16 @@ export class AwkInterpreter {
     const getText = (node: AwkNode) => toText(this.evaluate(node));
     const getInteger = (node: AwkNode) => Math.trunc(toNumber(this.evaluate(node)));
     switch (name) {
-      case 'length':
-        return (
-          (first.op === 'variable' && this.getVariable(first.text).elements.size) ||
-          getText(first).length
-        );
+      case 'length': {
+        const elementCount =
+          first.op === 'variable' ? this.getVariable(first.text).elements.size : 0;
+        return elementCount > 0 ? elementCount : getText(first).length;
+      }
       case 'substr': {
-        const [text, from] = [getText(first), Math.max(0, getInteger(second) - 1)];
-        return text.slice(from, third && from + Math.max(0, getInteger(third)));
+        const text = getText(first);
+        const start = Math.max(0, getInteger(second) - 1);
+        const end = third === undefined ? text.length : start + Math.max(0, getInteger(third));
+        return text.slice(start, end);
       }
       case 'index':
         return getText(first).indexOf(getText(second)) + 1;
@@ -350,8 +375,9 @@ export class AwkInterpreter {
       case 'sprintf':
         return this.format(args);
       case 'split': {
-        const separator = third ? this.getSource(third) : this.getText('FS');
-        const parts = this.split(getText(first), separator, third?.op === 'regex' || undefined);
+        const separator = third ? this.getPatternSource(third) : this.getText('FS');
+        const isPattern = third?.op === 'regex' || separator.length > 1;
+        const parts = this.split(getText(first), separator, isPattern);
         const { elements } = this.getVariable(second.text);
         this.io.charge(parts.length * 4);
         elements.clear();
@@ -360,21 +386,19 @@ export class AwkInterpreter {
       }
       case 'match': {
         if (third) throw new UnsimulatedError('match with an array in awk');
-        const [[from, to] = [-1, -2]] = listMatches(
-          this.compile(this.getSource(second)),
-          getText(first),
-          this.io.charge,
-        );
-        this.getVariable('RSTART').value = from + 1;
-        this.getVariable('RLENGTH').value = to - from;
-        return from + 1;
+        const pattern = this.compile(this.getPatternSource(second));
+        const [match] = listMatches(pattern, getText(first), this.io.charge);
+        const position = match ? match[0] + 1 : 0;
+        this.getVariable('RSTART').value = position;
+        this.getVariable('RLENGTH').value = match ? match[1] - match[0] : -1;
+        return position;
       }
       case 'sub':
       case 'gsub':
         return this.substitute(
-          this.getSource(first),
+          this.getPatternSource(first),
           getText(second),
-          this.refer(third ?? RECORD),
+          this.getReference(third ?? RECORD),
           name === 'gsub',
         );
       case 'close':
@@ -394,16 +418,21 @@ export class AwkInterpreter {
     isGlobal: boolean,
   ): number {
     const text = toText(target.get());
-    let [result, copied, count] = ['', 0, 0];
+    let result = '';
+    let copiedUpTo = 0;
+    let count = 0;
     for (const [from, to] of listMatches(this.compile(source), text, this.io.charge)) {
       this.io.charge((replacement.length * (1 + to - from)) / 4);
-      result += text.slice(copied, from);
-      result += replacement.replace(/\\[\\&]|&/g, (piece) => piece[1] ?? text.slice(from, to));
+      result += text.slice(copiedUpTo, from);
+      result += replacement.replace(REPLACEMENT_SPECIAL, (special) =>
+        special === '&' ? text.slice(from, to) : special.slice(1),
+      );
       checkLength(result.length);
-      [copied, count] = [to, count + 1];
+      copiedUpTo = to;
+      count += 1;
       if (!isGlobal) break;
     }
-    if (count > 0) target.set(result + text.slice(copied));
+    if (count > 0) target.set(result + text.slice(copiedUpTo));
     return count;
   }
 }

@@ -17,26 +17,64 @@ export interface AwkNode {
 export interface AwkProgram {
   readonly begin: AwkNode[];
   readonly end: AwkNode[];
-  /** Two patterns are a range. */
+  /** A rule has no pattern, one, or two for a range of records. */
   readonly rules: { readonly patterns: readonly AwkNode[]; readonly body: AwkNode }[];
   readonly functions: Map<string, { readonly names: readonly string[]; readonly body: AwkNode }>;
 }
 
-const create = (op: string, args: readonly AwkNode[] = [], text = ''): AwkNode => ({
+const createNode = (op: string, args: readonly AwkNode[] = [], text = ''): AwkNode => ({
   op,
   args,
   text,
 });
-const createNumber = (text: string): AwkNode => create('number', [], text);
-export const RECORD = create('$', [createNumber('0')]);
-export const NOTHING = create('block');
+const createNumber = (text: string): AwkNode => createNode('number', [], text);
+/** `$0`, the whole record. */
+export const RECORD = createNode('$', [createNumber('0')]);
+/** An empty block, which stands for any part that was left out. */
+export const NOTHING = createNode('block');
 
-const TOKEN =
-  /(?:[ \t\r]|\\\n|#.*)*("(?:\\.|[^"\\\n])*"|(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?|\w+|&&|\|\||\+\+|--|>>|!~|[-+*/%^<>=!]=|[\s\S]|$)/iy;
-const REGEX = /\/((?:\\.|\[\^?\]?[^\]\n]*\]|[^/\\\n[])*)\//y;
-const LEVELS = ['||', '&&', 'in', '~ !~', '< <= > >= == !=', 'concat', '+ -', '* / %'].map((text) =>
-  text.split(' '),
+export function containsGetline(nodes: readonly AwkNode[]): boolean {
+  // A long sum is a deep tree, so the walk does not recurse.
+  const pending = [...nodes];
+  for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
+    if (node.op === 'getline') return true;
+    for (const child of node.args) pending.push(child);
+  }
+  return false;
+}
+
+/** Blanks, continued lines and comments. A newline is a token. */
+const SKIPPED = /(?:[ \t\r]|\\\n|#.*)*/;
+const TOKEN_FORMS = [
+  /"(?:\\.|[^"\\\n])*"/, // string
+  /(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?/, // number
+  /\w+/, // name or keyword
+  /&&|\|\||\+\+|--|>>|!~|[-+*/%^<>=!]=/, // operator of two characters
+  /[\s\S]|$/, // any other character, or the end of the program
+];
+const TOKEN = new RegExp(
+  `${SKIPPED.source}(${TOKEN_FORMS.map((form) => form.source).join('|')})`,
+  'iy',
 );
+/** `/pattern/`, in which a slash may be escaped or stand in brackets. */
+const REGEX = /\/((?:\\.|\[\^?\]?[^\]\n]*\]|[^/\\\n[])*)\//y;
+/** A token that begins the next operand of a concatenation, which has no operator. */
+const CONCAT_OPERAND_START = /^([\w"$(.]|\+\+|--)/;
+/** A name, a number, a field, a closed string or a prefix increment. */
+const PRIMARY_START = /^([\w$]|[".].|\+\+|--)/;
+const ASSIGNMENT_OPERATOR = /^[-+*/%^]?=$/;
+
+/** The binary operators, from the loosest to the tightest. */
+const PRECEDENCE_LEVELS = [
+  ['||'],
+  ['&&'],
+  ['in'],
+  ['~', '!~'],
+  ['<', '<=', '>', '>=', '==', '!='],
+  ['concat'],
+  ['+', '-'],
+  ['*', '/', '%'],
+];
 const KEYWORD =
   /^(BEGIN|END|function|if|else|while|for|do|break|continue|next|exit|return|delete|in|printf?)$/;
 const BUILTIN =
@@ -45,10 +83,11 @@ const UNSIMULATED =
   /^(system|s?rand|sin|cos|atan2|exp|log|gensub|asorti?|strftime|systime|mktime|strtonum|nextfile|switch|ARG[CV]|IGNORECASE|PROCINFO|FPAT|FIELDWIDTHS|OFMT|CONVFMT|\|)$/;
 const MAX_DEPTH = 100;
 
+/** A recursive descent parser that looks one token ahead. */
 export class AwkParser {
+  /** The next token, or '' at the end of the program. */
   private token = '';
-  /** Where `token` ends. */
-  private at = 0;
+  private tokenEnd = 0;
   private depth = 0;
   /** In the arguments of `print`, `>` redirects. */
   private isPrinting = false;
@@ -59,7 +98,7 @@ export class AwkParser {
 
   parseProgram(): AwkProgram {
     const program: AwkProgram = { begin: [], end: [], rules: [], functions: new Map() };
-    for (this.skip(';', '\n'); !this.is(''); this.skip(';', '\n')) {
+    for (this.skip(';', '\n'); !this.isAt(''); this.skip(';', '\n')) {
       if (this.accept('BEGIN')) program.begin.push(this.parseBlock());
       else if (this.accept('END')) program.end.push(this.parseBlock());
       else if (this.accept('function')) {
@@ -67,36 +106,38 @@ export class AwkParser {
         const names = this.parseEnclosed('(', ')').map(({ text }) => text);
         program.functions.set(name, { names, body: this.parseStatement() });
       } else {
-        const patterns = this.is('{') ? [] : this.parseList();
+        const patterns = this.isAt('{') ? [] : this.parseList();
         program.rules.push({
           patterns,
-          body: this.is('{') ? this.parseBlock() : create('print', [NOTHING]),
+          body: this.isAt('{') ? this.parseBlock() : createNode('print', [NOTHING]),
         });
       }
     }
     return program;
   }
 
+  /** Returns the next token, and moves past it. */
   private take(): string {
     const { token } = this;
-    TOKEN.lastIndex = this.at;
+    TOKEN.lastIndex = this.tokenEnd;
     this.token = TOKEN.exec(this.source)?.[1] ?? '';
-    this.at = TOKEN.lastIndex;
+    this.tokenEnd = TOKEN.lastIndex;
     if (UNSIMULATED.test(this.token)) throw new UnsimulatedError(`${this.token} in awk`);
+    // A statement may go on in the next line after these.
     if ([',', '&&', '||', '?', ':'].includes(token)) this.skip('\n');
     return token;
   }
 
-  private is(...tokens: string[]): boolean {
+  private isAt(...tokens: string[]): boolean {
     return tokens.includes(this.token);
   }
 
   private accept(token: string): boolean {
-    return this.is(token) && this.take() === token;
+    return this.isAt(token) && this.take() === token;
   }
 
   private skip(...tokens: string[]): void {
-    while (this.is(...tokens)) this.take();
+    while (this.isAt(...tokens)) this.take();
   }
 
   private expect(token: string): void {
@@ -104,14 +145,14 @@ export class AwkParser {
   }
 
   private fail(): never {
-    const line = this.source.slice(0, this.at).split('\n').length;
+    const line = this.source.slice(0, this.tokenEnd).split('\n').length;
     throw new CommandError(
       `line ${line}: syntax error at or near ${this.token.trim() || 'end of line'}`,
       2,
     );
   }
 
-  private nest(parse: () => AwkNode): AwkNode {
+  private withDepthLimit(parse: () => AwkNode): AwkNode {
     if (++this.depth > MAX_DEPTH) throw new LimitError('a script that is nested too deeply');
     const node = parse();
     this.depth -= 1;
@@ -122,12 +163,12 @@ export class AwkParser {
     const statements: AwkNode[] = [];
     this.expect('{');
     while (!this.accept('}')) statements.push(this.parseStatement());
-    return create('block', statements);
+    return createNode('block', statements);
   }
 
   private parseStatement(): AwkNode {
     this.skip('\n');
-    const statement = this.nest(() => this.parseCompound() ?? this.parseSimple());
+    const statement = this.withDepthLimit(() => this.parseCompound() ?? this.parseSimple());
     this.skip(';', '\n');
     return statement;
   }
@@ -135,46 +176,49 @@ export class AwkParser {
   /** All loops but `forIn` become `for`, with a start, a condition, a step and a body. */
   private parseCompound(): AwkNode | null {
     const parseCondition = () => this.parseEnclosed('(', ')')[0] ?? this.fail();
-    if (this.is('{')) return this.parseBlock();
+    if (this.isAt('{')) return this.parseBlock();
     if (this.accept('if'))
-      return create('if', [
+      return createNode('if', [
         parseCondition(),
         this.parseStatement(),
         this.accept('else') ? this.parseStatement() : NOTHING,
       ]);
     if (this.accept('while'))
-      return create('for', [NOTHING, parseCondition(), NOTHING, this.parseStatement()]);
+      return createNode('for', [NOTHING, parseCondition(), NOTHING, this.parseStatement()]);
     if (this.accept('do')) {
       const body = this.parseStatement();
       this.expect('while');
-      return create('for', [NOTHING, parseCondition(), NOTHING, body], 'do');
+      return createNode('for', [NOTHING, parseCondition(), NOTHING, body], 'do');
     }
     if (!this.accept('for')) return null;
     this.expect('(');
     const header: AwkNode[] = [];
-    for (const end of ';;)') {
-      const part = this.is(end) ? createNumber('1') : this.parseExpression();
+    // Each of the header's three parts may be left out. A missing condition is true.
+    for (const end of [';', ';', ')']) {
+      const part = this.isAt(end) ? createNumber('1') : this.parseExpression();
       if (part.op === 'in' && this.accept(')'))
-        return create('forIn', [...part.args, this.parseStatement()]);
+        return createNode('forIn', [...part.args, this.parseStatement()]);
       header.push(part);
       this.expect(end);
     }
-    return create('for', [...header, this.parseStatement()]);
+    return createNode('for', [...header, this.parseStatement()]);
   }
 
   private parseSimple(): AwkNode {
-    const isAtEnd = () => this.is(';', '\n', '}');
+    const isAtEnd = () => this.isAt(';', '\n', '}');
     let node = NOTHING;
-    if (this.is('print', 'printf')) {
+    if (this.isAt('print', 'printf')) {
       const op = this.take();
       this.isPrinting = true;
-      const list = isAtEnd() || this.is('>', '>>') ? [] : this.parseList();
+      const list = isAtEnd() || this.isAt('>', '>>') ? [] : this.parseList();
+      // `print (a, b)` is `print a, b`.
       const values = list.length === 1 && list[0]?.op === 'group' ? list[0].args : list;
-      const redirection = this.is('>', '>>') ? this.take() : '';
-      node = create(op, [redirection ? this.parseExpression() : NOTHING, ...values], redirection);
+      const redirection = this.isAt('>', '>>') ? this.take() : '';
+      const file = redirection ? this.parseExpression() : NOTHING;
+      node = createNode(op, [file, ...values], redirection);
       this.isPrinting = false;
-    } else if (this.is('next', 'break', 'continue', 'exit', 'return', 'delete'))
-      node = create(this.take(), isAtEnd() ? [] : [this.parseExpression()]);
+    } else if (this.isAt('next', 'break', 'continue', 'exit', 'return', 'delete'))
+      node = createNode(this.take(), isAtEnd() ? [] : [this.parseExpression()]);
     else if (!isAtEnd()) node = this.parseExpression();
     return isAtEnd() ? node : this.fail();
   }
@@ -189,83 +233,85 @@ export class AwkParser {
     const { isPrinting } = this;
     this.isPrinting = false;
     this.expect(opener);
-    const list = this.is(closer) ? [] : this.parseList();
+    const list = this.isAt(closer) ? [] : this.parseList();
     this.expect(closer);
     this.isPrinting = isPrinting;
     return list;
   }
 
   private parseExpression(): AwkNode {
-    return this.nest(() => {
+    return this.withDepthLimit(() => {
       const condition = this.parseBinary(0);
       if (!this.accept('?')) return condition;
       const first = this.parseExpression();
       this.expect(':');
-      return create('?', [condition, first, this.parseExpression()]);
+      return createNode('?', [condition, first, this.parseExpression()]);
     });
   }
 
   private parseBinary(level: number): AwkNode {
-    const operators = LEVELS[level];
+    const operators = PRECEDENCE_LEVELS[level];
     if (operators === undefined) return this.parseUnary();
     let left = this.parseBinary(level + 1);
     if (operators[0] === 'concat')
-      while (/^([\w"$(.]|\+\+|--)/.test(this.token) && !KEYWORD.test(this.token))
-        left = create('concat', [left, this.parseBinary(level + 1)]);
+      while (CONCAT_OPERAND_START.test(this.token) && !KEYWORD.test(this.token))
+        left = createNode('concat', [left, this.parseBinary(level + 1)]);
     else
-      while (this.is(...operators) && !(this.isPrinting && this.is('>')))
-        left = create(this.take(), [left, this.parseBinary(level + 1)]);
+      while (this.isAt(...operators) && !(this.isPrinting && this.isAt('>')))
+        left = createNode(this.take(), [left, this.parseBinary(level + 1)]);
     return left;
   }
 
   private parseUnary(): AwkNode {
-    const parseOperand = () => this.nest(() => this.parseUnary());
-    if (this.accept('!')) return create('!', [parseOperand()]);
-    if (this.is('-', '+')) return create(this.take(), [createNumber('0'), parseOperand()]);
+    const parseOperand = () => this.withDepthLimit(() => this.parseUnary());
+    if (this.accept('!')) return createNode('!', [parseOperand()]);
+    if (this.isAt('-', '+')) return createNode(this.take(), [createNumber('0'), parseOperand()]);
     let node = this.parsePrimary();
     if (['variable', 'element', '$'].includes(node.op)) {
-      if (/^[-+*/%^]?=$/.test(this.token)) {
+      if (ASSIGNMENT_OPERATOR.test(this.token)) {
         const operator = this.take().slice(0, -1);
-        return create('assign', [node, this.parseExpression()], operator);
+        return createNode('assign', [node, this.parseExpression()], operator);
       }
-      if (this.is('++', '--'))
-        node = create('postfix', [node, createNumber('1')], this.take().charAt(0));
+      if (this.isAt('++', '--'))
+        node = createNode('postfix', [node, createNumber('1')], this.take().charAt(0));
     }
-    return this.accept('^') ? create('^', [node, parseOperand()]) : node;
+    return this.accept('^') ? createNode('^', [node, parseOperand()]) : node;
   }
 
   private parsePrimary(): AwkNode {
     const { token } = this;
-    const parseOperand = () => this.nest(() => this.parsePrimary());
-    if (this.is('(')) return create('group', this.parseEnclosed('(', ')'));
-    if (this.is('/', '/=')) {
-      REGEX.lastIndex = this.at - token.length;
+    const parseOperand = () => this.withDepthLimit(() => this.parsePrimary());
+    if (this.isAt('(')) return createNode('group', this.parseEnclosed('(', ')'));
+    if (this.isAt('/', '/=')) {
+      // Where an operand is due, a slash begins a pattern, so the text is read again as one.
+      REGEX.lastIndex = this.tokenEnd - token.length;
       const [, text] = REGEX.exec(this.source) ?? this.fail();
-      this.at = REGEX.lastIndex;
+      this.tokenEnd = REGEX.lastIndex;
       this.take();
-      return create('regex', [], text);
+      return createNode('regex', [], text);
     }
-    if (!/^([\w$]|[".].|\+\+|--)/.test(token) || KEYWORD.test(token)) this.fail();
-    const isCall = this.source[this.at] === '(' || BUILTIN.test(token);
+    if (!PRIMARY_START.test(token) || KEYWORD.test(token)) this.fail();
+    const isCall = this.source[this.tokenEnd] === '(' || BUILTIN.test(token);
     this.take();
-    if (token === '$') return create('$', [parseOperand()]);
+    if (token === '$') return createNode('$', [parseOperand()]);
     if (token === '++' || token === '--')
-      return create('assign', [parseOperand(), createNumber('1')], token.charAt(0));
-    if (token.startsWith('"'))
-      return create(
-        'string',
-        [],
-        decodeEscapes(token.slice(1, -1).replace(/(\\\\)|\\(["/])/g, '$1$2')),
-      );
+      return createNode('assign', [parseOperand(), createNumber('1')], token.charAt(0));
+    if (token.startsWith('"')) return createNode('string', [], decodeString(token));
     if (/^[\d.]/.test(token)) return createNumber(token);
     if (token === 'getline') {
       const target = /^[a-z_$]/i.test(this.token) ? parseOperand() : RECORD;
-      if (this.is('<')) throw new UnsimulatedError('getline from a file in awk');
-      return create(token, [target]);
+      if (this.isAt('<')) throw new UnsimulatedError('getline from a file in awk');
+      return createNode(token, [target]);
     }
-    if (isCall) return create('call', this.is('(') ? this.parseEnclosed('(', ')') : [], token);
-    return this.is('[')
-      ? create('element', this.parseEnclosed('[', ']'), token)
-      : create('variable', [], token);
+    if (isCall)
+      return createNode('call', this.isAt('(') ? this.parseEnclosed('(', ')') : [], token);
+    return this.isAt('[')
+      ? createNode('element', this.parseEnclosed('[', ']'), token)
+      : createNode('variable', [], token);
   }
+}
+
+/** The value of a string literal. It has the escapes of printf, and also `\"` and `\/`. */
+function decodeString(literal: string): string {
+  return decodeEscapes(literal.slice(1, -1).replace(/(\\\\)|\\(["/])/g, '$1$2'));
 }

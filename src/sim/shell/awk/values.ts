@@ -3,15 +3,23 @@
 import { formatFloat } from '../commands/format';
 import { UnsimulatedError } from '../limits';
 
-/** Text from outside the program is a number if it looks like one. Null has not been set. */
+/**
+ * `{ input }` is text from outside the program, such as a field, which counts as a number if it
+ * looks like one. Null is the value of a variable that has not been set.
+ */
 export type AwkValue = number | string | { readonly input: string } | null;
 
 export function toText(value: AwkValue): string {
-  if (typeof value !== 'number') return typeof value === 'string' ? value : (value?.input ?? '');
+  if (value === null) return '';
+  if (typeof value === 'string') return value;
+  if (typeof value === 'object') return value.input;
+  // awk's default format for other numbers is `%.6g`.
   return Number.isSafeInteger(value) ? `${value}` : formatFloat(value, 'g', 6);
 }
 
+/** The decimal number at the start of a text, with the blanks around it. */
 const NUMBER = /^\s*[-+]?(\d+(\.\d*)?|\.\d+)(e[-+]?\d+)?\s*/i;
+const MAX_EXPONENT = 128;
 
 export function toNumber(value: AwkValue): number {
   return typeof value === 'number' ? value : Number(NUMBER.exec(toText(value))?.[0] ?? 0);
@@ -34,7 +42,7 @@ const ARITHMETIC: Readonly<Record<string, (a: number, b: number) => number>> = {
   '%': (a, b) => a % b,
   // JavaScript's own powers may differ between engines.
   '^'(base, exponent) {
-    if (!Number.isInteger(exponent) || Math.abs(exponent) > 128)
+    if (!Number.isInteger(exponent) || Math.abs(exponent) > MAX_EXPONENT)
       throw new UnsimulatedError(`the exponent ${exponent} in awk`);
     let power = 1;
     for (let i = Math.abs(exponent); i > 0; i -= 1) power *= base;
@@ -51,7 +59,14 @@ export function applyOperator(op: string, left: AwkValue, right: AwkValue): AwkV
       throw new UnsimulatedError('a division by zero or an overflow in awk');
     return result;
   }
+  return compare(op, left, right) ? 1 : 0;
+}
+
+/** Compares as numbers if both values are numeric, and otherwise as texts. */
+function compare(op: string, left: AwkValue, right: AwkValue): boolean {
   const convert = isNumeric(left) && isNumeric(right) ? toNumber : toText;
   const [a, b] = [convert(left), convert(right)];
-  return Number(op === '!=' ? a !== b : op.includes(a === b ? '=' : a < b ? '<' : '>'));
+  if (op === '!=') return a !== b;
+  if (a === b) return op === '==' || op === '<=' || op === '>=';
+  return a < b ? op === '<' || op === '<=' : op === '>' || op === '>=';
 }

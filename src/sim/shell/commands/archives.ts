@@ -31,11 +31,14 @@ import { type Options, parseOptions } from './options';
 import { readWholeInput } from './read';
 import { formatArchive, type Member, parseArchive } from './tarFormat';
 
+/** The bytes 1f 8b. In a text, a byte that is not UTF-8 is a lone surrogate (see text/bytes.ts). */
 const GZIP_MAGIC = '\x1f\udc8b';
+/** The header and the trailer, whose last four bytes are the uncompressed size (RFC 1952). */
+const MIN_GZIP_BYTES = 18;
 
 export const compress = (text: string): string => fromBytes(gzipSync(toBytes(text), { mtime: 0 }));
 
-function pack({ run }: Context, text: string): string {
+function compressAndCharge({ run }: Context, text: string): string {
   run.charge(text.length);
   return compress(text);
 }
@@ -43,7 +46,7 @@ function pack({ run }: Context, text: string): string {
 /** Returns null for a text that is not in gzip's format. */
 function decompress({ run }: Context, text: string): string | null {
   const bytes = toBytes(text);
-  if (!text.startsWith(GZIP_MAGIC) || bytes.length < 18) return null;
+  if (!text.startsWith(GZIP_MAGIC) || bytes.length < MIN_GZIP_BYTES) return null;
   const size = new DataView(bytes.buffer).getUint32(bytes.length - 4, true);
   checkLength(size, getLimits(run.machine).input);
   // The stated size may be false, so the input is charged too.
@@ -61,9 +64,9 @@ function gzip(context: Context): Outcome {
     context,
     'd,decompress c,stdout k,keep f,force t,test n 1,9,fast,best',
   );
-  const unpacks = has('d') || has('t');
+  const decompresses = has('d') || has('t');
   const convert = (text: string, label: string) => {
-    const result = unpacks ? decompress(context, text) : pack(context, text);
+    const result = decompresses ? decompress(context, text) : compressAndCharge(context, text);
     if (result === null) throw new CommandError(`${label}: not in gzip format`);
     return has('t') ? '' : result;
   };
@@ -77,7 +80,9 @@ function gzip(context: Context): Outcome {
     const path = context.resolve(file);
     const text = convert(readFile(run, path), file);
     if (has('c') || has('t')) return out(text);
-    const target = unpacks ? file.replace(/\.gz$/, '').replace(/\.tgz$/, '.tar') : `${file}.gz`;
+    const target = decompresses
+      ? file.replace(/\.gz$/, '').replace(/\.tgz$/, '.tar')
+      : `${file}.gz`;
     if (target === file) throw new CommandError(`${file}: unknown suffix -- ignored`, 2);
     if (findEntry(run, task.cwd, target) !== undefined && !has('f'))
       throw new CommandError(`${target} already exists;\tnot overwritten`, 2);
@@ -92,10 +97,10 @@ const TAR_OPTIONS =
 /** In `tar czf FILE`, the first word is options, whose values follow it in their order. */
 function expandOldStyle([first = '', ...rest]: readonly string[]): string[] {
   if (first.startsWith('-')) return [first, ...rest];
-  const options = [...first].flatMap((letter) => [
-    `-${letter}`,
-    ...rest.splice(0, Number(/[fC]/.test(letter))),
-  ]);
+  const options = [...first].flatMap((letter) => {
+    const takesValue = letter === 'f' || letter === 'C';
+    return takesValue ? [`-${letter}`, ...rest.splice(0, 1)] : [`-${letter}`];
+  });
   return [...options, ...rest];
 }
 
@@ -112,8 +117,9 @@ function tar(context: Context): Outcome {
   if (file === '-' && !has('c') && readWholeInput(context) === null) return { kind: 'input' };
   const folder = get('C') ?? '.';
   openOrExit(context, folder, () => requireEntry(context.run, context.resolve(folder)));
-  const run = has('c') ? createArchive : readArchive;
-  if (run(context, options, file, context.resolve(folder))) return 0;
+  const runMode = has('c') ? createArchive : readArchive;
+  const isComplete = runMode(context, options, file, context.resolve(folder));
+  if (isComplete) return 0;
   throw new CommandError('Exiting with failure status due to previous errors', 2);
 }
 
@@ -122,7 +128,7 @@ function openOrExit(context: Context, file: string, open: () => void): void {
     throw new CommandError('Error is not recoverable: exiting now', 2);
 }
 
-/** A pattern may match any run of a name's parts. */
+/** Whether `--exclude` covers a name. A pattern may match any consecutive parts of its path. */
 function isExcluded({ run }: Context, { getAll }: Options, name: string): boolean {
   return getAll('exclude').some((pattern) =>
     [pattern, `*/${pattern}`, `${pattern}/*`, `*/${pattern}/*`].some((glob) =>
@@ -144,6 +150,8 @@ function createArchive(context: Context, options: Options, file: string, cwd: st
     throw new UnsimulatedError("'..' in a name for tar", 'use -C');
   if (operands.some((name) => name.startsWith('/')))
     err("tar: Removing leading `/' from member names\n");
+  // With the archive on standard output, the names go to standard error.
+  const printName = file === '-' ? err : out;
   const members: Member[] = [];
   const status = forEachFile(context, operands, ['%', '%: Cannot stat'], (root) => {
     for (const found of walkTree(run, cwd, root)) {
@@ -151,23 +159,24 @@ function createArchive(context: Context, options: Options, file: string, cwd: st
       if (entry === undefined || isExcluded(context, options, found.name)) continue;
       const name = entry.kind === 'directory' ? joinPath(found.name, '') : found.name;
       run.charge(256 + (entry.text?.length ?? 0));
-      if (has('v')) (file === '-' ? err : out)(`${name}\n`);
+      if (has('v')) printName(`${name}\n`);
       members.push({
         name: name.replace(/^\/+/, '') || './',
         entry: { modifiedAt: run.machine.startedAt, ...entry },
       });
     }
   });
-  const text = has('z') ? pack(context, formatArchive(members)) : formatArchive(members);
+  const text = has('z')
+    ? compressAndCharge(context, formatArchive(members))
+    : formatArchive(members);
   if (file === '-') out(text);
   else openOrExit(context, file, () => writeFile(run, context.resolve(file), text, false));
   return status === 0;
 }
 
-/** Lists or extracts. Returns false if a member was missing or could not be written. */
-function readArchive(context: Context, options: Options, file: string, cwd: string): boolean {
-  const { run, out, err } = context;
-  const { operands, has, get } = options;
+/** The uncompressed bytes of the archive in `file`, or on standard input for `-`. */
+function loadArchive(context: Context, { has }: Options, file: string): string {
+  const { run, err } = context;
   let text = `${context.memory.input}`;
   if (file !== '-')
     openOrExit(context, file, () => {
@@ -179,19 +188,26 @@ function readArchive(context: Context, options: Options, file: string, cwd: stri
     throw new CommandError('Error is not recoverable: exiting now', 2);
   }
   run.charge(unpacked.length);
-  const all = parseArchive(unpacked);
-  if (all === null) {
+  return unpacked;
+}
+
+/** Lists or extracts. Returns false if a member was missing or could not be written. */
+function readArchive(context: Context, options: Options, file: string, cwd: string): boolean {
+  const { out, err } = context;
+  const { operands, has, get } = options;
+  const members = parseArchive(loadArchive(context, options, file));
+  if (members === null) {
     err('tar: This does not look like a tar archive\n');
     return false;
   }
-  const isIn = ({ name }: Member, root: string) => `${name}/`.startsWith(joinPath(root, ''));
-  const stripped = parseCount(get('strip-components') ?? '0');
+  const isUnder = ({ name }: Member, root: string) => `${name}/`.startsWith(joinPath(root, ''));
+  const strippedParts = parseCount(get('strip-components') ?? '0');
   let isComplete = true;
-  for (const member of all) {
-    if (operands.length > 0 && !operands.some((root) => isIn(member, root))) continue;
+  for (const member of members) {
+    if (operands.length > 0 && !operands.some((root) => isUnder(member, root))) continue;
     if (isExcluded(context, options, member.name)) continue;
     const { name, entry } = member;
-    const parts = name.split('/').filter(Boolean).slice(stripped);
+    const parts = name.split('/').filter(Boolean).slice(strippedParts);
     if (has('t')) out(`${has('v') ? formatDetails(member) : name}\n`);
     else if (has('O')) out(entry.kind === 'file' ? (entry.text ?? '') : '');
     else if (parts.length > 0) {
@@ -201,7 +217,7 @@ function readArchive(context: Context, options: Options, file: string, cwd: stri
         isComplete = false;
     }
   }
-  const missing = operands.filter((root) => !all.some((member) => isIn(member, root)));
+  const missing = operands.filter((root) => !members.some((member) => isUnder(member, root)));
   for (const name of missing) err(`tar: ${name}: Not found in archive\n`);
   return isComplete && missing.length === 0;
 }
@@ -209,6 +225,7 @@ function readArchive(context: Context, options: Options, file: string, cwd: stri
 function extract({ run }: Context, path: string, entry: FileEntry): void {
   createFolders(run, getParent(path));
   const old = getEntry(run, path);
+  // A directory that exists keeps its content. Anything else is replaced.
   if (old?.kind !== 'directory' || entry.kind !== 'directory') {
     if (old !== undefined) removeEntry(run, path);
     createEntry(run, path, entry);
@@ -216,17 +233,23 @@ function extract({ run }: Context, path: string, entry: FileEntry): void {
   putEntry(run, path, entry);
 }
 
+/** In `tar -tv`, the owner and the size share a column of this width. */
+const OWNER_AND_SIZE_WIDTH = 18;
+
 function formatDetails({ name, entry }: Member): string {
   const owner = [entry.uid, entry.gid].map((id) => id || 'root').join('/');
-  const size = `${entry.kind === 'file' ? getSize(entry) : 0}`.padStart(18 - owner.length);
+  const bytes = entry.kind === 'file' ? getSize(entry) : 0;
+  const size = `${bytes}`.padStart(OWNER_AND_SIZE_WIDTH - owner.length);
   const time = formatDate('%F %R', entry.modifiedAt ?? 0);
-  return `${formatMode(entry)} ${owner} ${size} ${time} ${name}${entry.kind === 'link' ? ` -> ${entry.text}` : ''}`;
+  const linkTarget = entry.kind === 'link' ? ` -> ${entry.text}` : '';
+  return `${formatMode(entry)} ${owner} ${size} ${time} ${name}${linkTarget}`;
 }
 
 const inTerminal =
   (command: Command): Command =>
   (context) => {
-    if (context.run.machine.role === undefined) throw new UnsimulatedError(context.name);
+    const isContainer = context.run.machine.role === undefined;
+    if (isContainer) throw new UnsimulatedError(context.name);
     return command(context);
   };
 

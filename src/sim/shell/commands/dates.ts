@@ -1,19 +1,32 @@
 /** The dates that `date -d` and `touch -d` read, in UTC (coreutils, "Date input formats"). */
 
+import { SECOND } from '../../kernel/time';
 import { daysFromCivil, formatCivilDate, parseTime } from '../../kube/time';
 import { MONTHS } from './format';
 
-const DAY_MICROS = 86_400_000_000;
+const DAY_MICROS = 86_400 * SECOND;
+const MAX_DATE_CHARS = 200;
 
-const UNIT_SECONDS: Readonly<Record<string, number>> = {
-  sec: 1,
-  min: 60,
-  hou: 3_600,
-  day: 86_400,
-  wee: 604_800,
+/** Months are counted apart from seconds, because their length varies. */
+interface Offset {
+  readonly seconds: number;
+  readonly months: number;
+}
+
+const UNITS: Readonly<Record<string, Partial<Offset>>> = {
+  sec: { seconds: 1 },
+  second: { seconds: 1 },
+  min: { seconds: 60 },
+  minute: { seconds: 60 },
+  hour: { seconds: 3_600 },
+  day: { seconds: 86_400 },
+  week: { seconds: 604_800 },
+  month: { months: 1 },
+  year: { months: 12 },
 };
 
-const NAMED_OFFSETS: Readonly<Record<string, string>> = {
+/** Words that stand for an offset, or for its count as in `next week`. */
+const OFFSET_WORDS: Readonly<Record<string, string>> = {
   now: '0 day',
   today: '0 day',
   yesterday: '-1 day',
@@ -21,63 +34,98 @@ const NAMED_OFFSETS: Readonly<Record<string, string>> = {
   last: '-1',
   next: '+1',
 };
+const OFFSET_WORD = new RegExp(String.raw`\b(${Object.keys(OFFSET_WORDS).join('|')})\b`, 'g');
 
-const OFFSET =
-  /(?:^| )([-+]?) ?(\d{1,7}) ?(sec|second|min|minute|hour|day|week|month|year)s?( ago)?$/;
+/** An offset that ends a text, such as `+2 hours` or `3 days ago`. */
+const TRAILING_OFFSET = new RegExp(
+  String.raw`(?:^| )(?<sign>[-+]?) ?(?<digits>\d{1,7}) ?(?<unit>${Object.keys(UNITS).join('|')})s?(?<ago> ago)?$`,
+);
+/** A time of day without a zone that ends a text, such as `12:30`. */
+const TRAILING_CLOCK = /(^|[ T])[\d:]+:\d\d$/;
+/** Seconds since the Unix epoch, such as `@1700000000`. */
+const EPOCH_SECONDS = /^@\d{1,10}$/;
+
+/** `2025-01-02T03:04:05+09:00`. The date, the time, its seconds and its zone are each optional. */
+const ISO_DATE_TIME =
+  /^(?<date>\d{4}-\d\d-\d\d)?[ T]?(?:(?<clock>\d\d:\d\d)(?<seconds>:\d\d(?:\.\d+)?)? ?(?:Z|(?<zoneHours>[-+]\d\d):?(?<zoneMinutes>\d\d))?)?$/;
+/** `20250102` or `2025/01/02`. */
+const NUMERIC_DATE = /^(\d{4})\/?(\d\d)\/?(\d\d)\b/;
+/** `2 Jan 2025`, as `date -R` prints it. */
+const DAY_FIRST_DATE = /^(\d\d?) ([A-Z]\w\w) (\d{4})/;
+/** `Jan 2 03:04:05 2025`, as `date` and OpenSSL print it, or `Jan 2, 2025`. */
+const MONTH_FIRST_DATE = /^([A-Z]\w\w) (\d\d?),?( \S+)? (\d{4})$/;
 
 /** Returns microseconds since the Unix epoch, or NaN for a form that is not simulated. */
 export function parseDate(text: string, now: number): number {
-  if (text.length > 200) return Number.NaN;
-  if (/^@\d{1,10}$/.test(text)) return Number(text.slice(1)) * 1e6;
-  let rest = text
+  if (text.length > MAX_DATE_CHARS) return Number.NaN;
+  if (EPOCH_SECONDS.test(text)) return Number(text.slice(1)) * SECOND;
+  const normalized = text
     .trim()
     .replace(/\s+/g, ' ')
-    .replace(/\b(now|today|yesterday|tomorrow|last|next)\b/g, (word) => NAMED_OFFSETS[word] ?? '');
-  let [seconds, months] = [0, 0];
-  for (let match = OFFSET.exec(rest); match !== null; match = OFFSET.exec(rest)) {
-    const [, sign, digits, unit = '', ago] = match;
-    rest = rest.slice(0, match.index);
-    // After a time without a zone, GNU date takes the signed number for the zone.
-    if (sign && /(^|[ T])[\d:]+:\d\d$/.test(rest)) return Number.NaN;
-    const count = Number(digits) * (sign === '-' ? -1 : 1) * (ago ? -1 : 1);
-    if (unit === 'month' || unit === 'year') months += unit === 'year' ? count * 12 : count;
-    else seconds += count * (UNIT_SECONDS[unit.slice(0, 3)] ?? 0);
-  }
-  const base = rest === '' && text.trim() !== '' ? now : parseInstant(rest, now);
-  return base >= 0 ? addMonths(base, months) + seconds * 1e6 : Number.NaN;
+    .replace(OFFSET_WORD, (word) => OFFSET_WORDS[word] ?? '');
+  const parts = splitOffsets(normalized);
+  if (parts === null) return Number.NaN;
+  const { instant, offset } = parts;
+  // Offsets alone count from now, while an empty text means today's midnight.
+  const hasOnlyOffsets = instant === '' && normalized !== '';
+  const base = hasOnlyOffsets ? now : parseInstant(instant, now);
+  if (Number.isNaN(base) || base < 0) return Number.NaN;
+  return addMonths(base, offset.months) + offset.seconds * SECOND;
 }
 
-/** A day that the month lacks runs over into the next. */
-function addMonths(time: number, months: number): number {
-  const [year = 0, month = 1, day = 1] = formatCivilDate(Math.floor(time / DAY_MICROS))
-    .split('-')
-    .map(Number);
-  const index = year * 12 + month - 1 + months;
-  const days = daysFromCivil(Math.floor(index / 12), (index % 12) + 1, 1) + day - 1;
-  return days * DAY_MICROS + (time % DAY_MICROS);
+/** Adds up the offsets that end a text, and returns what precedes them. Null if it is ambiguous. */
+function splitOffsets(text: string): { instant: string; offset: Offset } | null {
+  const offset = { seconds: 0, months: 0 };
+  let instant = text;
+  for (let match = TRAILING_OFFSET.exec(instant); match; match = TRAILING_OFFSET.exec(instant)) {
+    const { sign, digits, unit = '', ago } = match.groups ?? {};
+    instant = instant.slice(0, match.index);
+    // After a time without a zone, GNU date takes the signed number for the zone.
+    if (sign && TRAILING_CLOCK.test(instant)) return null;
+    const signedCount = sign === '-' ? -Number(digits) : Number(digits);
+    const count = ago ? -signedCount : signedCount;
+    offset.seconds += count * (UNITS[unit]?.seconds ?? 0);
+    offset.months += count * (UNITS[unit]?.months ?? 0);
+  }
+  return { instant, offset };
 }
+
+/** A day that the month lacks runs over into the next, so January 31 plus a month is in March. */
+function addMonths(time: number, months: number): number {
+  const [year = 0, month = 1, day = 1] = formatDay(time).split('-').map(Number);
+  const monthsSinceYearZero = year * 12 + month - 1 + months;
+  const newYear = Math.floor(monthsSinceYearZero / 12);
+  const newMonth = (monthsSinceYearZero % 12) + 1;
+  const daysSinceEpoch = daysFromCivil(newYear, newMonth, 1) + day - 1;
+  const timeOfDay = time % DAY_MICROS;
+  return daysSinceEpoch * DAY_MICROS + timeOfDay;
+}
+
+/** The day of a time, as `YYYY-MM-DD`. */
+const formatDay = (time: number): string => formatCivilDate(Math.floor(time / DAY_MICROS));
 
 /** Reads ISO 8601, and what `date`, `date -R` and OpenSSL print. */
 function parseInstant(text: string, now: number): number {
-  const toIso = (year: string, name: string, day: string) => {
-    const month = MONTHS.findIndex((full) => full.slice(0, 3) === name) + 1;
-    return `${year}-${`${month}`.padStart(2, '0')}-${day.padStart(2, '0')}`;
-  };
-  const iso = text
+  const parts = ISO_DATE_TIME.exec(rewriteAsIso(text))?.groups;
+  if (parts === undefined) return Number.NaN;
+  const { date = formatDay(now), clock = '00:00', seconds = ':00', zoneHours, zoneMinutes } = parts;
+  const zone = zoneHours ? `${zoneHours}:${zoneMinutes}` : 'Z';
+  return parseTime(`${date}T${clock}${seconds}${zone}`);
+}
+
+function rewriteAsIso(text: string): string {
+  return text
     .replace(/^(Mon|Tue|Wed|Thu|Fri|Sat|Sun),? /, '')
     .replace(/ (UTC|GMT)\b/, '')
-    .replace(/^(\d{4})\/?(\d\d)\/?(\d\d)\b/, '$1-$2-$3')
-    .replace(/^(\d\d?) ([A-Z]\w\w) (\d{4})/, (_, day, name, year) => toIso(year, name, day))
+    .replace(NUMERIC_DATE, '$1-$2-$3')
+    .replace(DAY_FIRST_DATE, (_, day, month, year) => formatIsoDate(year, month, day))
     .replace(
-      /^([A-Z]\w\w) (\d\d?),?( \S+)? (\d{4})$/,
-      (_, name, day, clock, year) => toIso(year, name, day) + (clock ?? ''),
+      MONTH_FIRST_DATE,
+      (_, month, day, clock, year) => formatIsoDate(year, month, day) + (clock ?? ''),
     );
-  const match =
-    /^(\d{4}-\d\d-\d\d)?[ T]?(?:(\d\d:\d\d)(:\d\d(?:\.\d+)?)? ?(?:Z|([-+]\d\d):?(\d\d))?)?$/.exec(
-      iso,
-    );
-  if (match === null) return Number.NaN;
-  const today = formatCivilDate(Math.floor(now / DAY_MICROS));
-  const [, date = today, clock = '00:00', seconds = ':00', zoneHours, zoneMinutes] = match;
-  return parseTime(`${date}T${clock}${seconds}${zoneHours ? `${zoneHours}:${zoneMinutes}` : 'Z'}`);
+}
+
+function formatIsoDate(year: string, shortMonthName: string, day: string): string {
+  const month = MONTHS.findIndex((name) => name.slice(0, 3) === shortMonthName) + 1;
+  return `${year}-${`${month}`.padStart(2, '0')}-${day.padStart(2, '0')}`;
 }

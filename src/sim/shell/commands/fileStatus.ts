@@ -1,5 +1,6 @@
 /** `ls`, `stat` and `du`, which show the modes, sizes and times of files. */
 
+import { SECOND } from '../../kernel/time';
 import { findEntry, getMode, getSize, joinPath, listDirectory, requireEntry } from '../files';
 import { UnsimulatedError } from '../limits';
 import type { FileEntry, Machine } from '../types';
@@ -7,65 +8,110 @@ import { type Command, type Context, forEachFile, type Wording } from './context
 import { decodeEscapes, formatDate } from './format';
 import { type Options, parseOptions } from './options';
 
+type NamedEntry = readonly [name: string, entry: FileEntry];
+
+const KIB = 1_024;
+const SETGID_BIT = 0o2000;
+const STICKY_BIT = 0o1000;
+const KIND_LETTERS = { file: '-', directory: 'd', link: 'l' } as const;
+
+/** A file's kind and permissions as `ls -l` shows them, such as `drwxr-xr-x`. */
 export function formatMode(entry: FileEntry): string {
   const mode = getMode(entry);
-  const letters = [...'rwxrwxrwx'].map((letter, i) => (mode & (0o400 >> i) ? letter : '-'));
-  if (mode & 0o2000) letters[5] = 's';
-  if (mode & 0o1000) letters[8] = 't';
-  return { file: '-', directory: 'd', link: 'l' }[entry.kind] + letters.join('');
+  const formatBits = (bits: number, executeLetter?: string) =>
+    (bits & 0o4 ? 'r' : '-') +
+    (bits & 0o2 ? 'w' : '-') +
+    (executeLetter ?? (bits & 0o1 ? 'x' : '-'));
+  const owner = formatBits(mode >> 6);
+  const group = formatBits(mode >> 3, mode & SETGID_BIT ? 's' : undefined);
+  const others = formatBits(mode, mode & STICKY_BIT ? 't' : undefined);
+  return KIND_LETTERS[entry.kind] + owner + group + others;
 }
 
-const HALF_YEAR_MICROS = 15_778_476_000_000;
+const HALF_YEAR_MICROS = 15_778_476 * SECOND;
+
+/** The padded columns of `ls -l`. BusyBox has fixed widths, and GNU fits them to the content. */
+const LONG_COLUMNS = [
+  { name: 'mode', busyboxWidth: 0, align: 'right' },
+  { name: 'links', busyboxWidth: 4, align: 'right' },
+  { name: 'owner', busyboxWidth: 8, align: 'left' },
+  { name: 'group', busyboxWidth: 8, align: 'left' },
+  { name: 'size', busyboxWidth: 9, align: 'right' },
+] as const;
+
 const isLong = ({ has }: Options) => has('l') || has('full-time');
 
-function formatEntries(
-  context: Context,
-  entries: readonly (readonly [string, FileEntry])[],
+function formatEntries(context: Context, entries: readonly NamedEntry[], options: Options): string {
+  if (entries.length === 0) return '';
+  if (isLong(options)) return formatLongEntries(context, entries, options);
+  const { run, task } = context;
+  const isOneRow = run.state.hasTty && task.fds[1]?.kind === 'stdout' && !options.has('1');
+  return `${entries.map(([name]) => name).join(isOneRow ? '  ' : '\n')}\n`;
+}
+
+function formatLongEntries(
+  { run, isGnu }: Context,
+  entries: readonly NamedEntry[],
   options: Options,
 ): string {
-  const { run, task, isGnu } = context;
-  if (!isLong(options)) {
-    const isRow = run.state.hasTty && task.fds[1]?.kind === 'stdout' && !options.has('1');
-    return entries.length === 0
-      ? ''
-      : `${entries.map(([name]) => name).join(isRow ? '  ' : '\n')}\n`;
-  }
   const { startedAt, now } = run.machine;
   const getOwner = (id = 0) => getOwnerName(run.machine, id) ?? `${id}`;
-  const formatTime = (time = startedAt) =>
-    options.has('full-time')
-      ? formatFullTime(time)
-      : formatDate(time > now || now - time > HALF_YEAR_MICROS ? '%b %e  %Y' : '%b %e %H:%M', time);
+  const formatTime = (time = startedAt) => {
+    if (options.has('full-time')) return formatFullTime(time);
+    const isRecent = time <= now && now - time <= HALF_YEAR_MICROS;
+    return formatDate(isRecent ? '%b %e %H:%M' : '%b %e  %Y', time);
+  };
   const rows = entries.map(([name, entry]) => {
     const size = getSize(entry);
     run.charge(size / 16);
-    return [
-      formatMode(entry),
-      entry.kind === 'directory' ? '2' : '1',
-      getOwner(entry.uid),
-      getOwner(entry.gid),
-      options.has('h') ? formatHumanSize(size) : `${size}`,
-      formatTime(entry.modifiedAt),
-      entry.kind === 'link' ? `${name} -> ${entry.text}` : name,
-    ];
+    return {
+      mode: formatMode(entry),
+      links: entry.kind === 'directory' ? '2' : '1',
+      owner: getOwner(entry.uid),
+      group: getOwner(entry.gid),
+      size: options.has('h') ? formatHumanSize(size) : `${size}`,
+      time: formatTime(entry.modifiedAt),
+      name: entry.kind === 'link' ? `${name} -> ${entry.text}` : name,
+    };
   });
-  const widths = isGnu
-    ? [0, 1, 2, 3, 4].map((i) => Math.max(...rows.map((row) => row[i]?.length ?? 0)))
-    : [0, 4, 8, 8, 9];
-  const pad = (cell: string, i: number) =>
-    i === 2 || i === 3 ? cell.padEnd(widths[i] ?? 0) : cell.padStart(widths[i] ?? 0);
-  return rows.map((row) => `${row.map(pad).join(' ')}\n`).join('');
+  const columns = LONG_COLUMNS.map(({ name, busyboxWidth, align }) => ({
+    name,
+    align,
+    width: isGnu ? Math.max(...rows.map((row) => row[name].length)) : busyboxWidth,
+  }));
+  const lines = rows.map((row) => {
+    const cells = columns.map(({ name, align, width }) =>
+      align === 'left' ? row[name].padEnd(width) : row[name].padStart(width),
+    );
+    return `${cells.join(' ')} ${row.time} ${row.name}\n`;
+  });
+  return lines.join('');
 }
 
-function list(context: Context): number {
-  const { run, task, out } = context;
+function listEntries(
+  { run, task, resolve }: Context,
+  directory: string,
+  { has }: Options,
+): NamedEntry[] {
+  const showsHidden = has('a') || has('A');
+  const names = listDirectory(run, resolve(directory)).filter(
+    (name) => showsHidden || !name.startsWith('.'),
+  );
+  return (has('a') ? ['.', '..', ...names] : names).map((name) => {
+    const entry = findEntry(run, task.cwd, joinPath(directory, name), has('L'));
+    return [name, entry ?? { kind: 'file' }];
+  });
+}
+
+function ls(context: Context): number {
+  const { run, out } = context;
   const options = parseOptions(context, 'l a,all A 1 d h r t S full-time R,recursive L color');
   const operands = options.operands.length === 0 ? ['.'] : options.operands.toSorted();
   const followsLinks = options.has('L') || !(options.has('l') || options.has('d'));
   const wording: Wording = ['%', "cannot access '%'"];
-  const files: [string, FileEntry][] = [];
+  const files: NamedEntry[] = [];
   const directories: string[] = [];
-  let status = forEachFile(context, operands, wording, (name) => {
+  const operandStatus = forEachFile(context, operands, wording, (name) => {
     const entry = requireEntry(run, context.resolve(name, followsLinks));
     if (entry.kind === 'directory' && !options.has('d')) directories.push(name);
     else files.push([name, entry]);
@@ -73,41 +119,28 @@ function list(context: Context): number {
   sortEntries(context, files, options);
   out(formatEntries(context, files, options));
   let hasPrinted = files.length > 0;
-  const show = (directory: string) => {
-    const names = listDirectory(run, context.resolve(directory)).filter(
-      (name) => name[0] !== '.' || options.has('a') || options.has('A'),
-    );
-    const entries = (options.has('a') ? ['.', '..', ...names] : names).map(
-      (name) =>
-        [
-          name,
-          findEntry(run, task.cwd, joinPath(directory, name), options.has('L')) ?? { kind: 'file' },
-        ] as const,
-    );
+  const printDirectory = (directory: string) => {
+    const entries = listEntries(context, directory, options);
     sortEntries(context, entries, options);
     if (operands.length > 1 || options.has('R')) out(`${hasPrinted ? '\n' : ''}${directory}:\n`);
     hasPrinted = true;
-    const blocks = entries.reduce((sum, [, entry]) => sum + getDiskUse(entry), 0);
-    const total = options.has('h') ? formatHumanSize(blocks * 1_024) : blocks;
+    const totalKiB = entries.reduce((sum, [, entry]) => sum + getDiskUseKiB(entry), 0);
+    const total = options.has('h') ? formatHumanSize(totalKiB * KIB) : totalKiB;
     out((isLong(options) ? `total ${total}\n` : '') + formatEntries(context, entries, options));
-    for (const [name, { kind }] of options.has('R') ? entries : [])
-      if (kind === 'directory' && name !== '.' && name !== '..') show(joinPath(directory, name));
+    if (!options.has('R')) return;
+    for (const [name, { kind }] of entries)
+      if (kind === 'directory' && name !== '.' && name !== '..')
+        printDirectory(joinPath(directory, name));
   };
-  if (directories.length > 0)
-    status |= forEachFile(
-      context,
-      directories,
-      ["can't open '%'", "cannot open directory '%'"],
-      show,
-    );
-  return status * (context.isGnu ? 2 : 1);
+  const openWording: Wording = ["can't open '%'", "cannot open directory '%'"];
+  const directoryStatus =
+    directories.length > 0 ? forEachFile(context, directories, openWording, printDirectory) : 0;
+  if (operandStatus === 0 && directoryStatus === 0) return 0;
+  return context.isGnu ? 2 : 1;
 }
 
-function sortEntries(
-  { run }: Context,
-  entries: (readonly [string, FileEntry])[],
-  { has }: Options,
-): void {
+/** Applies `-S`, `-t` and `-r` to entries that are in order of name. */
+function sortEntries({ run }: Context, entries: NamedEntry[], { has }: Options): void {
   const getTime = ({ modifiedAt = run.machine.startedAt }: FileEntry) => modifiedAt;
   const getKey = has('S') ? getSize : getTime;
   if (has('t') || has('S')) entries.sort(([, a], [, b]) => getKey(b) - getKey(a));
@@ -116,22 +149,36 @@ function sortEntries(
 
 const formatFullTime = (time: number) => formatDate('%F %T.%N %z', time);
 
-/** In KiB. A file takes whole blocks of 4 KiB. */
-const getDiskUse = (entry: FileEntry) =>
-  entry.kind === 'link' ? 0 : Math.ceil(getSize(entry) / 4_096) * 4;
+const BLOCK_KIB = 4;
 
+/** A file takes whole blocks. */
+const getDiskUseKiB = (entry: FileEntry) =>
+  entry.kind === 'link' ? 0 : Math.ceil(getSize(entry) / (BLOCK_KIB * KIB)) * BLOCK_KIB;
+
+const SIZE_UNITS = [
+  { suffix: 'G', bytes: KIB * KIB * KIB },
+  { suffix: 'M', bytes: KIB * KIB },
+  { suffix: 'K', bytes: KIB },
+];
+
+/** As coreutils does, rounds up, and shows one decimal for a size below 10. */
 function formatHumanSize(bytes: number): string {
-  if (bytes < 1_024) return `${bytes}`;
-  const power = bytes < 2 ** 20 ? 1 : bytes < 2 ** 30 ? 2 : 3;
-  const size = bytes / 1_024 ** power;
-  return `${size <= 9.9 ? (Math.ceil(size * 10) / 10).toFixed(1) : Math.ceil(size)}${' KMG'[power]}`;
+  const unit = SIZE_UNITS.find((candidate) => bytes >= candidate.bytes);
+  if (unit === undefined) return `${bytes}`;
+  const size = bytes / unit.bytes;
+  const digits = size <= 9.9 ? (Math.ceil(size * 10) / 10).toFixed(1) : Math.ceil(size);
+  return `${digits}${unit.suffix}`;
 }
 
 function getOwnerName({ user }: Machine, id = 0): string | undefined {
-  return id === 0 ? 'root' : id === user.uid ? user.name : undefined;
+  if (id === 0) return 'root';
+  return id === user.uid ? user.name : undefined;
 }
 
-/** Without the lines for the inode and the other times, which files do not have. */
+/** A directive of `stat -c`, such as `%-10s`: a flag, a width and a letter. */
+const STAT_DIRECTIVE = /%([-0]?)(\d{0,2})(.)/g;
+
+/** The default output, without the lines for the inode and the other times, which files here lack. */
 const STAT_FORMAT =
   '  File: %n\n  Size: %-10s\tBlocks: %-10b IO Block: 4096   %F\nAccess: (%04a/%A)  Uid: (%5u/%8U)   Gid: (%5g/%8G)\nModify: %y';
 
@@ -156,46 +203,49 @@ function stat(context: Context): number {
         link: 'symbolic link',
       }[kind],
       s: getSize(entry),
-      b: getDiskUse(entry) * 2,
+      // The number of blocks, and the bytes in each.
+      b: getDiskUseKiB(entry) * 2,
       B: 512,
       u: uid,
       U: getOwnerName(run.machine, uid) ?? 'UNKNOWN',
       g: gid,
       G: getOwnerName(run.machine, gid) ?? 'UNKNOWN',
       y: formatFullTime(modifiedAt),
-      Y: Math.floor(modifiedAt / 1e6),
+      Y: Math.floor(modifiedAt / SECOND),
     };
     out(
-      format.replace(
-        /%([-0]?)(\d{0,2})(.)/g,
-        (whole, flag: string, width: string, letter: string) => {
-          if (fields[letter] === undefined) throw new UnsimulatedError(`stat ${whole}`);
-          const value = String(fields[letter]);
-          return flag === '-'
-            ? value.padEnd(Number(width))
-            : value.padStart(Number(width), flag || ' ');
-        },
-      ),
+      format.replace(STAT_DIRECTIVE, (whole, flag: string, width: string, letter: string) => {
+        if (fields[letter] === undefined) throw new UnsimulatedError(`stat ${whole}`);
+        const value = String(fields[letter]);
+        return flag === '-'
+          ? value.padEnd(Number(width))
+          : value.padStart(Number(width), flag || ' ');
+      }),
     );
   });
 }
 
-function printDiskUse(context: Context): number {
+function du(context: Context): number {
   const { run, out } = context;
   const { operands, has, get } = parseOptions(
     context,
     's,summarize h,human-readable a,all b,bytes k d,max-depth=',
   );
   const maxDepth = has('s') ? 0 : Number(get('d') ?? Infinity);
+  const formatSize = (bytes: number) => {
+    if (has('h')) return formatHumanSize(bytes);
+    return has('b') ? bytes : bytes / KIB;
+  };
+  /** Prints the sizes of a tree, children first, and returns its total in bytes. */
   const measure = (name: string, depth: number): number => {
     const path = context.resolve(name, false);
     const entry = requireEntry(run, path);
     const isFolder = entry.kind === 'directory';
-    let bytes = has('b') ? getSize(entry) : getDiskUse(entry) * 1_024;
+    let bytes = has('b') ? getSize(entry) : getDiskUseKiB(entry) * KIB;
     for (const child of isFolder ? listDirectory(run, path) : [])
       bytes += measure(joinPath(name, child), depth + 1);
     if (depth === 0 || (depth <= maxDepth && (isFolder || has('a'))))
-      out(`${has('h') ? formatHumanSize(bytes) : has('b') ? bytes : bytes / 1_024}\t${name}\n`);
+      out(`${formatSize(bytes)}\t${name}\n`);
     return bytes;
   };
   return forEachFile(
@@ -206,8 +256,4 @@ function printDiskUse(context: Context): number {
   );
 }
 
-export const STATUS_COMMANDS: Readonly<Record<string, Command>> = {
-  ls: list,
-  stat,
-  du: printDiskUse,
-};
+export const STATUS_COMMANDS: Readonly<Record<string, Command>> = { ls, stat, du };

@@ -4,40 +4,64 @@ import { CommandError } from '../limits';
 import { setVariable, write } from '../tasks';
 import type { Context } from './context';
 
-/** Holds `OPTIND:OFFSET` within a word such as `-ab`. A script that sets OPTIND thus starts again. */
-const POSITION = '_GETOPTS';
+/**
+ * The variable that says where to go on within a word of several options, such as `-ab`. It holds
+ * `OPTIND:OFFSET`, so that a script that sets OPTIND starts at the beginning of a word again.
+ */
+const POSITION_VARIABLE = '_GETOPTS';
+/** The offset of the first letter after the dash. */
+const FIRST_LETTER = 1;
 
-export function getopts({ run, task, args: [spec, name, ...given] }: Context): number {
+interface Position {
+  /** The number of a word, from 1: the value of OPTIND. */
+  readonly index: number;
+  readonly offset: number;
+}
+
+const startOfWord = (index: number): Position => ({ index, offset: FIRST_LETTER });
+
+function readPosition({ task }: Context): Position {
+  const index = Number(task.variables.OPTIND) || 1;
+  const saved = task.variables[POSITION_VARIABLE] ?? '';
+  const [savedIndex, offset = FIRST_LETTER] = saved.split(':').map(Number);
+  return savedIndex === index ? { index, offset } : startOfWord(index);
+}
+
+/** Reads the next option into the variable `name`. Returns 1 when the options have ended. */
+export function getopts(context: Context): number {
+  const { run, task } = context;
+  const [spec, name, ...givenWords] = context.args;
   if (spec === undefined || name === undefined)
     throw new CommandError('usage: getopts optstring name [arg ...]', 2);
-  const words = given.length > 0 ? given : task.args;
-  let index = Number(task.variables.OPTIND) || 1;
-  const [savedIndex, savedOffset = 1] = (task.variables[POSITION] ?? '').split(':').map(Number);
-  const offset = savedIndex === index ? savedOffset : 1;
-  const finish = (value: string, argument: string | null, nextOffset = 1) => {
-    const variables = { [name]: value, OPTARG: argument, OPTIND: `${index}` };
+  const setResult = (option: string, argument: string | null, next: Position) => {
+    const variables = { [name]: option, OPTARG: argument, OPTIND: `${next.index}` };
     for (const [key, text] of Object.entries(variables)) setVariable(run, task, key, text);
-    setVariable(run, task, POSITION, nextOffset === 1 ? null : `${index}:${nextOffset}`);
+    const position = next.offset === FIRST_LETTER ? null : `${next.index}:${next.offset}`;
+    setVariable(run, task, POSITION_VARIABLE, position);
   };
+
+  const words = givenWords.length > 0 ? givenWords : task.args;
+  const { index, offset } = readPosition(context);
   const word = words[index - 1] ?? '';
   if (!/^-./.test(word) || word === '--') {
-    index += Number(word === '--');
-    finish('?', null);
+    setResult('?', null, startOfWord(word === '--' ? index + 1 : index));
     return 1;
   }
-  const [letter, rest] = [word.charAt(offset), word.slice(offset + 1)];
-  const isKnown = letter !== ':' && spec.includes(letter);
-  const takesValue = isKnown && spec.includes(`${letter}:`);
-  const value = takesValue ? rest || words[index] : null;
-  const isWordUsed = takesValue || rest === '';
-  index += Number(isWordUsed) + Number(rest === '' && typeof value === 'string');
-  const nextOffset = isWordUsed ? 1 : offset + 1;
-  if (isKnown && value !== undefined) finish(letter, value, nextOffset);
-  else if (spec.startsWith(':')) finish(isKnown ? ':' : '?', letter, nextOffset);
-  else {
-    const problem = isKnown ? 'option requires an argument' : 'illegal option';
+
+  const letter = word.charAt(offset);
+  const restOfWord = word.slice(offset + 1);
+  const nextWord = words[index];
+  const afterLetter = restOfWord === '' ? startOfWord(index + 1) : { index, offset: offset + 1 };
+  const reject = (problem: string, silentResult: string) => {
+    // A spec that begins with a colon leaves the message to the script.
+    if (spec.startsWith(':')) return setResult(silentResult, letter, afterLetter);
     write(run, task, 2, `${task.name}: ${problem} -- ${letter}\n`);
-    finish('?', null, nextOffset);
-  }
+    setResult('?', null, afterLetter);
+  };
+  if (letter === ':' || !spec.includes(letter)) reject('illegal option', '?');
+  else if (!spec.includes(`${letter}:`)) setResult(letter, null, afterLetter);
+  else if (restOfWord !== '') setResult(letter, restOfWord, startOfWord(index + 1));
+  else if (nextWord !== undefined) setResult(letter, nextWord, startOfWord(index + 2));
+  else reject('option requires an argument', ':');
   return 0;
 }

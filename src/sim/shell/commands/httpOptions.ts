@@ -8,7 +8,15 @@ import type { HttpClient } from '../types';
 import type { Context } from './context';
 import type { Options } from './options';
 
-/** Returns '' without a path, and undefined if there is no such file. */
+/** curl's exit codes (libcurl-errors). */
+const CURLE_READ_ERROR = 26;
+const CURLE_SSL_CERTPROBLEM = 58;
+const CURLE_SSL_CACERT_BADFILE = 77;
+
+/** `Name: value`, on each line. */
+const HEADER_LINE = /^([\w-]+): *(.*)/gm;
+
+/** Reads the file that an option names. Returns '' without a path, and undefined if it is missing. */
 export function readOptionFile(
   { run, task, resolve }: Context,
   path: string | undefined,
@@ -17,8 +25,9 @@ export function readOptionFile(
   return findEntry(run, task.cwd, path)?.kind === 'file' ? readFile(run, resolve(path)) : undefined;
 }
 
+/** The headers, the bearer token and the body of a request. A body is a form unless a header differs. */
 function readHeaders(lines: readonly string[], body: string | undefined) {
-  const fields = [...lines.join('\n').matchAll(/^([\w-]+): *(.*)/gm)];
+  const fields = [...lines.join('\n').matchAll(HEADER_LINE)];
   const { authorization = '', ...headers }: Record<string, string> = {
     ...(body !== undefined && { 'content-type': 'application/x-www-form-urlencoded' }),
     ...Object.fromEntries(fields.map(([, name = '', value = '']) => [name.toLowerCase(), value])),
@@ -29,6 +38,7 @@ function readHeaders(lines: readonly string[], body: string | undefined) {
 
 export const CURL_BODY_OPTIONS = ['d', 'data-binary', 'data-raw', 'json'];
 
+/** `@FILE` stands for a file's content, and `@-` for standard input. `-d` drops its line breaks. */
 function readCurlBody(context: Context, options: Options): string | undefined {
   const parts = CURL_BODY_OPTIONS.flatMap((option) =>
     options.getAll(option).map((value) => {
@@ -37,7 +47,8 @@ function readCurlBody(context: Context, options: Options): string | undefined {
         value === '@-'
           ? String(context.memory.input ?? '')
           : readOptionFile(context, value.slice(1));
-      if (text === undefined) throw new CommandError(`Failed to open ${value.slice(1)}`, 26);
+      if (text === undefined)
+        throw new CommandError(`Failed to open ${value.slice(1)}`, CURLE_READ_ERROR);
       return option === 'd' ? text.replace(/[\r\n]/g, '') : text;
     }),
   );
@@ -48,23 +59,23 @@ function readCurlBody(context: Context, options: Options): string | undefined {
 export function readCurlClient(
   context: Context,
   options: Options,
-): HttpClient | readonly [number, string] {
-  const [caPath, path] = [
-    options.get('cacert') ?? getEnv(context.task, context.frame).CURL_CA_BUNDLE,
-    options.get('E'),
-  ];
-  const keyPath = path && (options.get('key') ?? path);
-  const [authority, certificate = '', key = ''] = [caPath, path, keyPath].map((file) =>
-    readOptionFile(context, file),
-  );
-  if (authority === undefined) return [77, `error setting certificate file: ${caPath}`];
-  if (path !== undefined && parseCertificates(certificate).length === 0)
+): HttpClient | readonly [exitCode: number, message: string] {
+  const caPath = options.get('cacert') ?? getEnv(context.task, context.frame).CURL_CA_BUNDLE;
+  const certificatePath = options.get('E');
+  // Without `--key`, the certificate's file must hold the key too.
+  const keyPath = certificatePath && (options.get('key') ?? certificatePath);
+  const authority = readOptionFile(context, caPath);
+  const certificate = readOptionFile(context, certificatePath) ?? '';
+  const key = readOptionFile(context, keyPath) ?? '';
+  if (authority === undefined)
+    return [CURLE_SSL_CACERT_BADFILE, `error setting certificate file: ${caPath}`];
+  if (certificatePath !== undefined && parseCertificates(certificate).length === 0)
     return [
-      58,
-      `could not load PEM client certificate from ${path}, (no key found, wrong passphrase, or wrong file format?)`,
+      CURLE_SSL_CERTPROBLEM,
+      `could not load PEM client certificate from ${certificatePath}, (no key found, wrong passphrase, or wrong file format?)`,
     ];
-  if (path !== undefined && loadKeyPair(certificate, key) instanceof Error)
-    return [58, `unable to set private key file: '${keyPath}' type PEM`];
+  if (certificatePath !== undefined && loadKeyPair(certificate, key) instanceof Error)
+    return [CURLE_SSL_CERTPROBLEM, `unable to set private key file: '${keyPath}' type PEM`];
   const headers = [
     ...(options.has('json') ? ['Content-Type: application/json'] : []),
     ...options.getAll('oauth2-bearer').map((token) => `Authorization: Bearer ${token}`),
@@ -79,7 +90,7 @@ export function readCurlClient(
   };
 }
 
-/** BusyBox's own TLS verifies nothing. Alpine adds a helper that does. */
+/** Whether wget checks certificates. BusyBox's does only on Alpine, which has `/etc/os-release`. */
 export const verifiesServers = ({ isGnu, run }: Context) => isGnu || '/etc/os-release' in run.files;
 
 export function readWgetClient(context: Context, options: Options): HttpClient {

@@ -1,4 +1,7 @@
-/** Job control, and the programs that a machine of the terminal runs beyond the line that starts them. */
+/**
+ * Job control: `jobs`, `wait`, `kill`, `disown` and `nohup`. Also starts daemons, which are programs
+ * such as etcd that a machine runs outside the shell, and that can outlive the line that starts them.
+ */
 
 import { getBaseName } from '../files';
 import { CommandError, UnsimulatedError } from '../limits';
@@ -23,18 +26,24 @@ import { parseOptions } from './options';
 /** The machine handles a request after the event, so only the next one sees its effect. */
 const waitForMachine = ({ machine }: Run) => ({ kind: 'sleep', until: machine.now + 1 }) as const;
 
-function toTarget(fd: Descriptor | undefined, host: string): OutputTarget {
+function toOutputTarget(fd: Descriptor | undefined, host: string): OutputTarget {
   if (fd?.kind === 'stdout' || fd?.kind === 'stderr') return fd.kind;
   if (fd?.kind === 'file' && fd.host === host) return { path: fd.path };
   return fd?.kind === 'file' || fd?.kind === 'writer' ? 'pipe' : 'null';
 }
 
-/** `isLast`: nothing follows in the task. Such a job, unless it writes to a pipe, outlives its line. */
-export function startDaemon({ run, task, frame }: Context, isLast: boolean): Outcome {
+/**
+ * Asks the machine to run the current command as a daemon. The shell waits for it, unless it is the
+ * last command of a background job and writes to no pipe: then it outlives its line.
+ */
+export function startDaemon({ run, task, frame }: Context, isLastInTask: boolean): Outcome {
   const { host, cwd } = task;
-  const [stdout, stderr] = [toTarget(task.fds[1], host), toTarget(task.fds[2], host)];
-  const isDetached = task.isJob && isLast && stdout !== 'pipe' && stderr !== 'pipe';
-  const pid = isLast && task.parent !== 0 ? task.pid : run.state.nextPid++;
+  const stdout = toOutputTarget(task.fds[1], host);
+  const stderr = toOutputTarget(task.fds[2], host);
+  const isDetached = task.isJob && isLastInTask && stdout !== 'pipe' && stderr !== 'pipe';
+  // As with exec, the last command of a subshell takes over its PID.
+  const pid = isLastInTask && task.parent !== 0 ? task.pid : run.state.nextPid++;
+  // The machine replies with this ID when the program ends.
   const id = isDetached ? null : run.state.nextId++;
   const process = { pid, argv: frame.argv, cwd, env: getEnv(task, frame), stdout, stderr };
   run.hostRequests.push({
@@ -44,7 +53,7 @@ export function startDaemon({ run, task, frame }: Context, isLast: boolean): Out
     ignoresHangup: task.traps.HUP === '',
     ...process,
   });
-  // From here on the files are the program's, and a line that is stopped leaves them alone.
+  // The program now owns the open files. Only their places are kept, so stopping the line spares them.
   for (const [number, fd] of Object.entries(task.fds))
     if (fd.kind === 'file')
       task.fds = { ...task.fds, [number]: { kind: 'file', host: fd.host, path: fd.path } };
@@ -55,7 +64,7 @@ export function startDaemon({ run, task, frame }: Context, isLast: boolean): Out
   return waitForMachine(run);
 }
 
-/** Null while it runs. */
+/** The exit code of a daemon or a task: null while it runs, and 0 if it is no longer known. */
 function getExitCode(machine: Machine, pid: number, task?: Task): number | null {
   const known = machine.jobs?.find((job) => job.pid === pid) ?? task;
   return known === undefined ? 0 : known.exitCode;
@@ -68,11 +77,31 @@ const SIGNAL_STATES: Readonly<Record<number, string>> = {
   [SIGNALS.TERM]: 'Terminated',
 };
 
-function formatJob(job: Job, jobs: readonly Job[], code: number | null, showsPid = false): string {
-  const mark = job === jobs.at(-1) ? '+' : job === jobs.at(-2) ? '-' : ' ';
-  const state =
-    code === null ? 'Running' : code === 0 ? 'Done' : (SIGNAL_STATES[code - 128] ?? `Exit ${code}`);
-  return `[${job.number}]${mark} ${showsPid ? job.pid : ''} ${state.padEnd(24)}${job.text}${code === null ? ' &' : ''}\n`;
+/** A process that a signal ends exits with this plus the signal's number. */
+const SIGNAL_EXIT_BASE = 128;
+
+function describeJobState(exitCode: number | null): string {
+  if (exitCode === null) return 'Running';
+  if (exitCode === 0) return 'Done';
+  return SIGNAL_STATES[exitCode - SIGNAL_EXIT_BASE] ?? `Exit ${exitCode}`;
+}
+
+/** Bash marks the current job with `+` and the previous one with `-`. */
+function getJobMark(job: Job, jobs: readonly Job[]): string {
+  if (job === jobs.at(-1)) return '+';
+  return job === jobs.at(-2) ? '-' : ' ';
+}
+
+function formatJob(
+  job: Job,
+  jobs: readonly Job[],
+  exitCode: number | null,
+  showsPid = false,
+): string {
+  const pid = showsPid ? job.pid : '';
+  const state = describeJobState(exitCode).padEnd(24);
+  const command = exitCode === null ? `${job.text} &` : job.text;
+  return `[${job.number}]${getJobMark(job, jobs)} ${pid} ${state}${command}\n`;
 }
 
 /** What Bash says before a prompt about the daemons that have ended, and the jobs that remain. */
@@ -85,19 +114,19 @@ export function collectEndedJobs(jobs: readonly Job[], machine: Machine) {
   return { lines, jobs: jobs.filter(({ pid }) => getExitCode(machine, pid) === null) };
 }
 
-/** Takes `%2`, `%%`, `%+`, `%-`, `%name` and `%?text`. */
+/** Takes `%2`, `%%`, `%+`, `%-`, `%name` and `%?text`, without the first `%`. */
+function listMatchingJobs(jobs: readonly Job[], name: string): Job[] {
+  if (name === '' || name === '%' || name === '+') return jobs.slice(-1);
+  // With only one job, the previous job is the current one.
+  if (name === '-') return jobs.slice(-2).slice(0, 1);
+  if (/^\d+$/.test(name)) return jobs.filter(({ number }) => number === Number(name));
+  if (name.startsWith('?')) return jobs.filter(({ text }) => text.includes(name.slice(1)));
+  return jobs.filter(({ text }) => text.startsWith(name));
+}
+
 function findJob({ jobs }: Task, spec: string): Job {
   const name = spec.replace(/^%/, '');
-  const matches = /^[%+-]?$/.test(name)
-    ? jobs.slice(name === '-' ? -2 : -1).slice(0, 1)
-    : jobs.filter(({ number, text }) =>
-        /^\d+$/.test(name)
-          ? number === Number(name)
-          : name.startsWith('?')
-            ? text.includes(name.slice(1))
-            : text.startsWith(name),
-      );
-  const [job, second] = matches;
+  const [job, second] = listMatchingJobs(jobs, name);
   if (second !== undefined) throw new CommandError(`${name}: ambiguous job spec`);
   if (job === undefined) throw new CommandError(`${spec === '%' ? 'current' : spec}: no such job`);
   return job;
@@ -114,6 +143,7 @@ function jobs(context: Context): number {
   const listed = chosen.filter((job) => !has('r') || getCode(job) === null);
   for (const job of listed)
     out(has('p') ? `${job.pid}\n` : formatJob(job, task.jobs, getCode(job), has('l')));
+  // A job that has ended is reported once.
   task.jobs = task.jobs.filter((job) => getCode(job) === null || !listed.includes(job));
   return 0;
 }
@@ -121,71 +151,89 @@ function jobs(context: Context): number {
 function disown(context: Context): number {
   const { task } = context;
   const { has, operands } = parseOptions(context, 'a h');
-  const pids = has('a')
-    ? null
-    : (operands.length > 0 ? operands : ['%']).map((it) => toPid(task, it));
-  if (!has('h')) task.jobs = task.jobs.filter(({ pid }) => pids !== null && !pids.includes(pid));
+  const specs = operands.length > 0 ? operands : ['%'];
+  const pids = has('a') ? task.jobs.map(({ pid }) => pid) : specs.map((spec) => toPid(task, spec));
+  // With -h, the jobs stay in the table.
+  if (!has('h')) task.jobs = task.jobs.filter(({ pid }) => !pids.includes(pid));
   return 0;
 }
 
 const POLL_MICROS = 1_000_000;
+const EXIT_UNKNOWN_PID = 127;
 
 function wait({ run, task, args }: Context): Outcome {
   if (args.some((arg) => !/^(\d+$|%)/.test(arg)))
     throw new UnsimulatedError(`wait ${args.join(' ')}`);
-  const children = run.state.tasks
+  const childPids = run.state.tasks
     .filter(({ parent }) => parent === task.pid)
     .map(({ pid }) => pid);
-  const earlier = task.jobs.filter(({ shell }) => shell === task.pid).map(({ pid }) => pid);
-  const all = [...new Set([...children, ...earlier])];
+  const jobPids = task.jobs.filter(({ shell }) => shell === task.pid).map(({ pid }) => pid);
+  const waitablePids = [...new Set([...childPids, ...jobPids])];
   const pids =
     args.length === 0
-      ? all
-      : args.map((arg) => toPid(task, arg)).filter((pid) => all.includes(pid));
+      ? waitablePids
+      : args.map((arg) => toPid(task, arg)).filter((pid) => waitablePids.includes(pid));
   if (!haveEnded(run, pids)) return { kind: 'children', pids };
-  const outside = pids.map((pid) => run.machine.jobs?.find((job) => job.pid === pid)?.exitCode);
-  if (outside.includes(null)) return { kind: 'sleep', until: run.machine.now + POLL_MICROS };
-  const codes = pids.map((pid) => (findTask(run, pid) ? reap(run, pid) : 0));
+  const daemonCodes = pids.map((pid) => run.machine.jobs?.find((job) => job.pid === pid)?.exitCode);
+  if (daemonCodes.includes(null)) return { kind: 'sleep', until: run.machine.now + POLL_MICROS };
+  const taskCodes = pids.map((pid) => (findTask(run, pid) ? reap(run, pid) : 0));
   task.jobs = task.jobs.filter(({ pid }) => !pids.includes(pid));
-  return args.length === 0 ? 0 : (outside.at(-1) ?? codes.at(-1) ?? 127);
+  if (args.length === 0) return 0;
+  return daemonCodes.at(-1) ?? taskCodes.at(-1) ?? EXIT_UNKNOWN_PID;
 }
 
-const isSpawned = ({ hostRequests }: Run, pid: number) =>
+const isBeingSpawned = ({ hostRequests }: Run, pid: number) =>
   hostRequests.some((request) => request.kind === 'spawn' && request.pid === pid);
 
+/** Reads `-s NAME`, `-NAME` or no signal at all, and the operands after it. */
+function parseKillArguments(args: readonly string[]): {
+  name: string;
+  operands: readonly string[];
+} {
+  const [first = '', second = ''] = args;
+  if (first === '-s') return { name: second.replace(/^-/, ''), operands: args.slice(2) };
+  if (first.startsWith('-')) return { name: first.slice(1), operands: args.slice(1) };
+  return { name: 'TERM', operands: args };
+}
+
 function kill(context: Context): Outcome {
-  const { run, task, args, frame } = context;
+  const { run, task, frame } = context;
+  // The command runs again after it has waited for the machine.
   if (frame.wait !== null) return Number(frame.memory.status);
-  const count = args[0] === '-s' ? 2 : Number(args[0]?.startsWith('-') ?? false);
-  const name = count === 0 ? 'TERM' : (args[count - 1] ?? '').replace(/^-/, '');
+  const { name, operands } = parseKillArguments(context.args);
   const signal = parseSignal(name);
   if (signal === undefined && name !== '0') throw new UnsimulatedError(`kill -${name}`);
-  if (args.length <= count)
+  if (operands.length === 0)
     throw new CommandError('usage: kill [-s sigspec | -signum | -sigspec] pid ...', 2);
-  const { processes = [], jobs: others = [] } = run.machine;
-  const requests = run.hostRequests.length;
+  const { processes = [], jobs: daemons = [] } = run.machine;
+  const requestsBefore = run.hostRequests.length;
   const missing: number[] = [];
-  for (const operand of args.slice(count)) {
-    if (!/^([1-9]\d*$|%)/.test(operand)) throw new UnsimulatedError(`kill ${operand}`);
+  for (const operand of operands) {
+    const isPidOrJob = /^([1-9]\d*$|%)/.test(operand);
+    if (!isPidOrJob) throw new UnsimulatedError(`kill ${operand}`);
     const pid = toPid(task, operand);
     const target = findTask(run, pid);
     const process = processes.find((other) => other.pid === pid);
     if (run.hosts && (pid === 1 || getBaseName(process?.argv[0] ?? '') === 'sshd'))
       throw new UnsimulatedError(`kill ${operand}`, 'use reboot');
-    const isOutside =
-      process !== undefined || others.some((job) => job.pid === pid && job.exitCode === null);
-    if (pid !== 1 && !isOutside && target?.exitCode !== null) missing.push(pid);
-    // pid_namespaces(7): not even KILL reaches init from inside its namespace.
-    else if (signal === undefined || (pid === 1 && signal === 'KILL')) continue;
-    else if (isOutside || isSpawned(run, pid))
+    const runsOutsideShell =
+      process !== undefined || daemons.some((job) => job.pid === pid && job.exitCode === null);
+    const isRunning = pid === 1 || runsOutsideShell || target?.exitCode === null;
+    if (!isRunning) {
+      missing.push(pid);
+      continue;
+    }
+    // Signal 0 only tests for the process. KILL does not reach init (pid_namespaces(7)).
+    if (signal === undefined || (pid === 1 && signal === 'KILL')) continue;
+    if (runsOutsideShell || isBeingSpawned(run, pid))
       run.hostRequests.push({ kind: 'signal', host: task.host, pid, signal });
     else if (target === undefined) run.signalsToMain.push(signal);
     else if (operand.startsWith('%')) signalGroup(run, pid, signal);
     else sendSignal(run, target, signal);
   }
   for (const pid of missing) writeShellError(run, task, `kill: (${pid}) - No such process`);
-  context.memory.status = Number(missing.length > 0);
-  return run.hostRequests.length > requests ? waitForMachine(run) : context.memory.status;
+  context.memory.status = missing.length > 0 ? 1 : 0;
+  return run.hostRequests.length > requestsBefore ? waitForMachine(run) : context.memory.status;
 }
 
 /** Only a daemon's output goes to nohup.out. That of a tool stays on the screen. */
@@ -193,12 +241,16 @@ function nohup(context: Context): Outcome {
   const { run, task, args, err } = context;
   const outcome = context.replace(args);
   if (!args.some((arg) => run.machine.daemons?.includes(getBaseName(arg)))) return outcome;
-  const isShown = (number: number) => /^std/.test(task.fds[number]?.kind ?? '');
-  if (isShown(1)) err("nohup: ignoring input and appending output to 'nohup.out'\n");
-  else if (isShown(2)) err('nohup: ignoring input and redirecting stderr to stdout\n');
-  const output = (!isShown(1) && task.fds[1]) || openFile(run, context.resolve('nohup.out'), true);
+  const [stdoutOnScreen, stderrOnScreen] = [task.fds[1], task.fds[2]].map(
+    (fd) => fd?.kind === 'stdout' || fd?.kind === 'stderr',
+  );
+  if (stdoutOnScreen) err("nohup: ignoring input and appending output to 'nohup.out'\n");
+  else if (stderrOnScreen) err('nohup: ignoring input and redirecting stderr to stdout\n');
+  const redirectedStdout = stdoutOnScreen ? undefined : task.fds[1];
+  const output = redirectedStdout ?? openFile(run, context.resolve('nohup.out'), true);
+  // This frame restores the descriptors when the command above it ends.
   task.frames.splice(-1, 0, { kind: 'redirects', fds: task.fds });
-  task.fds = { ...task.fds, 1: output, ...(isShown(2) && { 2: output }) };
+  task.fds = { ...task.fds, 1: output, ...(stderrOnScreen && { 2: output }) };
   if (task.isJob) task.traps = { ...task.traps, HUP: '' };
   return outcome;
 }

@@ -3,14 +3,15 @@
 import { UnsimulatedError } from '../limits';
 import type { Command } from './context';
 
-let loaded: Command | undefined;
+let loadedKubectl: Command | undefined;
 
+/** Called by the lazily loaded module that implements kubectl for pods. */
 export function provideKubectl(command: Command): void {
-  loaded = command;
+  loadedKubectl = command;
 }
 
 export const kubectl: Command = (context) => {
-  if (loaded === undefined || !context.run.machine.tools.includes('kubectl'))
+  if (loadedKubectl === undefined || !context.run.machine.tools.includes('kubectl'))
     throw new UnsimulatedError('kubectl');
-  return loaded(context);
+  return loadedKubectl(context);
 };

@@ -8,52 +8,67 @@ import type { Task } from '../state';
 import type { ListedProcess, Machine } from '../types';
 import type { Command, Context } from './context';
 import { formatDate } from './format';
-import { parseOptions } from './options';
+import { type Options, parseOptions } from './options';
 
 /** The kernel keeps this much of a process's name. */
 const MAX_NAME_CHARS = 15;
 
 const getName = ({ argv }: ListedProcess) => getBaseName(argv[0] ?? '').slice(0, MAX_NAME_CHARS);
 
-/** PID 1 and the tasks of this process, with or without the machine's other processes. */
+/** PID 1, the shell's tasks and its daemons. `includesOthers` adds the machine's other processes. */
 function listProcesses({ run, task, frame }: Context, includesOthers: boolean): ListedProcess[] {
   const { mainCommand, processes = [], jobs = [] } = run.machine;
   const getRows = (other: Task): ListedProcess[] => {
-    const top = other.frames.at(-1);
-    const own = { pid: other.pid, argv: other.argv };
+    const topFrame = other.frames.at(-1);
+    const shellRow = { pid: other.pid, argv: other.argv };
     // A tool runs inside its shell's task, where a real one has a process of its own.
     const hasTool =
-      top?.kind === 'command' &&
-      top.argv !== other.argv &&
-      (other === task || top.wait?.kind !== 'children');
-    return hasTool
-      ? [own, { pid: run.state.nextPid++, argv: other === task ? frame.argv : top.argv }]
-      : [own];
+      topFrame?.kind === 'command' &&
+      topFrame.argv !== other.argv &&
+      (other === task || topFrame.wait?.kind !== 'children');
+    if (!hasTool) return [shellRow];
+    const toolArgv = other === task ? frame.argv : topFrame.argv;
+    return [shellRow, { pid: run.state.nextPid++, argv: toolArgv }];
   };
   const rows = run.state.tasks
     .filter(({ exitCode, host }) => exitCode === null && host === task.host)
     .flatMap(getRows);
   if (rows[0]?.pid !== 1 && mainCommand !== undefined) rows.unshift({ pid: 1, argv: mainCommand });
-  const running = jobs.filter(({ exitCode }) => exitCode === null);
-  const all = [...rows, ...running, ...(includesOthers ? processes : [])];
-  return [...new Map(all.map((row) => [row.pid, row])).values()].sort((a, b) => a.pid - b.pid);
+  const runningDaemons = jobs.filter(({ exitCode }) => exitCode === null);
+  const all = [...rows, ...runningDaemons, ...(includesOthers ? processes : [])];
+  const byPid = new Map(all.map((row) => [row.pid, row]));
+  return [...byPid.values()].sort((a, b) => a.pid - b.pid);
 }
 
-/** A negative width aligns to the left. */
-type Column = readonly [heading: string, width: number, read: (process: ListedProcess) => string];
+interface Column {
+  readonly heading: string;
+  readonly width: number;
+  readonly align: 'left' | 'right';
+  readonly read: (process: ListedProcess) => string;
+}
 
-function getColumns({ user, startedAt: boot }: Machine): Readonly<Record<string, Column>> {
+/** BusyBox gives every right-aligned column this width. */
+const BUSYBOX_NUMBER_WIDTH = 5;
+
+/** The columns by their names in `ps -o`. */
+function getColumns({ user, startedAt: bootedAt }: Machine): Readonly<Record<string, Column>> {
   const getCommand = ({ argv }: ListedProcess) => argv.join(' ');
-  const getStart = ({ startedAt = 0 }: ListedProcess) => formatDate('%H:%M', boot + startedAt);
+  const getStart = ({ startedAt = 0 }: ListedProcess) => formatDate('%H:%M', bootedAt + startedAt);
+  const userName = user.name ?? (user.uid === 0 ? 'root' : `${user.uid}`);
   return {
-    pid: ['PID', 7, ({ pid }) => `${pid}`],
-    user: ['USER', -8, () => user.name ?? (user.uid === 0 ? 'root' : `${user.uid}`)],
-    stat: ['STAT', -4, ({ isFrozen }) => (isFrozen ? 'T' : 'S')],
-    stime: ['STIME', 5, getStart],
-    comm: ['COMMAND', -MAX_NAME_CHARS, getName],
-    args: ['COMMAND', -27, getCommand],
-    command: ['COMMAND', -27, getCommand],
-    cmd: ['CMD', -27, getCommand],
+    pid: { heading: 'PID', width: 7, align: 'right', read: ({ pid }) => `${pid}` },
+    user: { heading: 'USER', width: 8, align: 'left', read: () => userName },
+    stat: {
+      heading: 'STAT',
+      width: 4,
+      align: 'left',
+      read: ({ isFrozen }) => (isFrozen ? 'T' : 'S'),
+    },
+    stime: { heading: 'STIME', width: 5, align: 'right', read: getStart },
+    comm: { heading: 'COMMAND', width: MAX_NAME_CHARS, align: 'left', read: getName },
+    args: { heading: 'COMMAND', width: 27, align: 'left', read: getCommand },
+    command: { heading: 'COMMAND', width: 27, align: 'left', read: getCommand },
+    cmd: { heading: 'CMD', width: 27, align: 'left', read: getCommand },
   };
 }
 
@@ -72,57 +87,72 @@ const FORMATS = {
   plain: ['    PID TTY          TIME CMD', '{pid} ?        00:00:00 {comm}'],
 } as const;
 
+function chooseFormat({ isGnu }: Context, { has }: Options): keyof typeof FORMATS {
+  if (!isGnu) return 'busybox';
+  if (has('u')) return 'user';
+  if (has('f')) return 'full';
+  return has('x') ? 'bsd' : 'plain';
+}
+
+/** The items of an option that takes a list, separated by commas or blanks. */
+const readList = ({ getAll }: Options, option: string): string[] =>
+  getAll(option).flatMap((list) => list.split(/[\s,]+/).filter(Boolean));
+
+function selectProcesses(context: Context, options: Options): ListedProcess[] {
+  const { has } = options;
+  if (!has('p') && !has('C')) return listProcesses(context, has('e') || has('a') || has('x'));
+  const pids = readList(options, 'p');
+  const names = readList(options, 'C').map((name) => name.slice(0, MAX_NAME_CHARS));
+  return listProcesses(context, true).filter(
+    (process) => pids.includes(`${process.pid}`) || names.includes(getName(process)),
+  );
+}
+
 function ps(context: Context): number {
   const { run, isGnu, out } = context;
-  const args = context.args.map((arg, i) => (i === 0 ? arg.replace(/^(?=[a-z])/, '-') : arg));
-  const { has, getAll } = parseOptions(
+  // The first word may lack its dash, as in `ps aux`.
+  const args = context.args.map((arg, i) => (i === 0 && /^[a-z]/.test(arg) ? `-${arg}` : arg));
+  const options = parseOptions(
     { name: 'ps', args },
     'e,A a x u f,F l w H,forest o,format= p,pid= C= no-headers sort=',
   );
-  const readList = (option: string) =>
-    getAll(option)
-      .join()
-      .split(/[\s,]+/)
-      .filter(Boolean);
-  const isChosen = (process: ListedProcess) =>
-    readList('p').includes(`${process.pid}`) ||
-    readList('C').some((name) => name.slice(0, MAX_NAME_CHARS) === getName(process));
-  const rows =
-    has('p') || has('C')
-      ? listProcesses(context, true).filter(isChosen)
-      : listProcesses(context, ['e', 'a', 'x'].some(has));
-  // The uses of CPU and memory are all equal.
-  if (readList('sort').some((key) => !/(cpu|mem|rss|^pid)$/.test(key)))
-    throw new UnsimulatedError(`ps --sort=${readList('sort')}`);
+  const processes = selectProcesses(context, options);
+  // All processes use the same CPU and memory, so sorting by those keeps the order of PIDs.
+  const sortKeys = readList(options, 'sort');
+  if (sortKeys.some((key) => !/(cpu|mem|rss|^pid)$/.test(key)))
+    throw new UnsimulatedError(`ps --sort=${sortKeys}`);
   const columns = getColumns(run.machine);
-  const formatCell = (name: string, content?: ListedProcess | string) => {
+  const formatCell = (name: string, getText: (column: Column) => string) => {
     const column = getOwn(columns, name);
     if (column === undefined) throw new UnsimulatedError(`ps -o ${name}`);
-    const [heading, width, read] = column;
-    const text = typeof content === 'object' ? read(content) : (content ?? heading);
-    return width < 0 ? text.padEnd(-width) : text.padStart(isGnu ? width : 5);
+    const text = getText(column);
+    if (column.align === 'left') return text.padEnd(column.width);
+    return text.padStart(isGnu ? column.width : BUSYBOX_NUMBER_WIDTH);
   };
-  const chosen = readList('o').map((text) => text.split('='));
-  const [heading, template] = has('o')
-    ? [
-        chosen
-          .map(([name = '', title]) => formatCell(name, title))
-          .join(' ')
-          .trimEnd(),
-        chosen.map(([name]) => `{${name}}`).join(' '),
-      ]
-    : FORMATS[
-        !isGnu ? 'busybox' : has('u') ? 'user' : has('f') ? 'full' : has('x') ? 'bsd' : 'plain'
-      ];
-  if (heading !== '' && !has('no-headers')) out(`${heading}\n`);
-  for (const row of rows)
-    out(`${template.replace(/\{(\w+)\}/g, (_, name) => formatCell(name, row)).trimEnd()}\n`);
-  return Number(rows.length === 0);
+  /** The format of `-o`, whose items are `NAME` or `NAME=HEADING`. */
+  const buildCustomFormat = (): [heading: string, template: string] => {
+    const items = readList(options, 'o').map((item) => item.split('='));
+    const headings = items.map(([name = '', title]) =>
+      formatCell(name, (column) => title ?? column.heading),
+    );
+    return [headings.join(' ').trimEnd(), items.map(([name]) => `{${name}}`).join(' ')];
+  };
+  const [heading, template] = options.has('o')
+    ? buildCustomFormat()
+    : FORMATS[chooseFormat(context, options)];
+  if (heading !== '' && !options.has('no-headers')) out(`${heading}\n`);
+  for (const process of processes) {
+    const line = template.replace(/\{(\w+)\}/g, (_, name) =>
+      formatCell(name, (column) => column.read(process)),
+    );
+    out(`${line.trimEnd()}\n`);
+  }
+  return processes.length === 0 ? 1 : 0;
 }
 
-/** Without the asking command, and the shells that have it in their own command line. */
-function listOthers(context: Context): ListedProcess[] {
-  // There, servers and tunnels run outside of the shell's tasks.
+/** All processes but the asking command, and the shells that have it in their command lines. */
+function listOtherProcesses(context: Context): ListedProcess[] {
+  // Without a table of processes, the list would lack the machine's servers and tunnels.
   if (context.run.machine.processes === undefined)
     throw new UnsimulatedError(
       `${context.name} on this machine`,
@@ -146,33 +176,36 @@ function pgrep(context: Context): number {
     (has('i') ? '(?i)' : '') + (has('x') ? `^(${text})$` : text),
     run.charge,
   );
-  const all = listOthers(context).filter((process) =>
+  const matches = listOtherProcesses(context).filter((process) =>
     hasMatch(pattern, has('f') ? process.argv.join(' ') : getName(process), run.charge),
   );
-  const byAge = all.toSorted((a, b) => (a.startedAt ?? 0) - (b.startedAt ?? 0));
-  const found = has('n') ? byAge.slice(-1) : has('o') ? byAge.slice(0, 1) : all;
-  const lines = found.map((process) =>
-    [process.pid, ...(has('a') ? process.argv : has('l') ? [getName(process)] : [])].join(' '),
-  );
+  const oldestFirst = matches.toSorted((a, b) => (a.startedAt ?? 0) - (b.startedAt ?? 0));
+  let found = matches;
+  if (has('n')) found = oldestFirst.slice(-1);
+  else if (has('o')) found = oldestFirst.slice(0, 1);
+  const lines = found.map((process) => {
+    if (has('a')) return [process.pid, ...process.argv].join(' ');
+    return has('l') ? `${process.pid} ${getName(process)}` : `${process.pid}`;
+  });
   if (has('c')) out(`${found.length}\n`);
   else if (found.length > 0) out(`${lines.join(get('d') ?? '\n')}\n`);
   else if (!has('f') && text.length > MAX_NAME_CHARS && !/[|[]/.test(text))
     err(
       "pgrep: pattern that searches for process name longer than 15 characters will result in zero matches\nTry `pgrep -f' option to match against the complete command line.\n",
     );
-  return Number(found.length === 0);
+  return found.length === 0 ? 1 : 0;
 }
 
 function pidof(context: Context): number {
   const { operands, has } = parseOptions(context, 's');
-  const pids = listOthers(context)
+  const pids = listOtherProcesses(context)
     .filter(
       ({ argv: [path = ''] }) => operands.includes(path) || operands.includes(getBaseName(path)),
     )
     .map(({ pid }) => pid)
     .reverse();
   if (pids.length > 0) context.out(`${has('s') ? pids[0] : pids.join(' ')}\n`);
-  return Number(pids.length === 0);
+  return pids.length === 0 ? 1 : 0;
 }
 
 export const LIST_COMMANDS: Readonly<Record<string, Command>> = { ps, pgrep, pidof };

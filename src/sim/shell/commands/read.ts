@@ -1,11 +1,11 @@
-/** Reads standard input in one piece, or into variables. */
+/** The builtins `read` and `mapfile`, and reading all of standard input for other commands. */
 
 import { setElements } from '../arrays';
 import { checkLength, getLimits } from '../limits';
 import { getVariables, readInput, setVariable } from '../tasks';
 import type { Context, Outcome } from './context';
 import { chomp, parseCount, splitLines } from './filter';
-import { parseOptions } from './options';
+import { type Options, parseOptions } from './options';
 
 /** Returns null until standard input has ended. The command then waits for `input`. */
 export function readWholeInput({ run, task, memory }: Context): string | null {
@@ -15,57 +15,102 @@ export function readWholeInput({ run, task, memory }: Context): string | null {
   return text === '' ? memory.input : null;
 }
 
-function unreadInput({ run: { state }, task: { fds } }: Context, text: string): void {
-  if (fds[0]?.kind === 'reader') state.pipes[fds[0].pipe] = text + (state.pipes[fds[0].pipe] ?? '');
+/** Puts text back at the start of the pipe on standard input, for the next reader. */
+function unreadInput({ run: { state }, task }: Context, text: string): void {
+  const stdin = task.fds[0];
+  if (stdin?.kind === 'reader') state.pipes[stdin.pipe] = text + (state.pipes[stdin.pipe] ?? '');
+}
+
+/** A line that ends with a backslash that is not itself escaped. */
+const CONTINUED_LINE = /(?<!\\)\\\n$/;
+
+/**
+ * Reads up to the delimiter, the limit of `-n` or the end of the input, which leaves the line
+ * incomplete. Returns null if it must wait, and keeps what it has so far in `memory.line`.
+ */
+function readLine(
+  context: Context,
+  options: Options,
+): { text: string; isComplete: boolean } | null {
+  const { run, task, memory } = context;
+  const input = readInput(run, task, 'line');
+  if (input === null) return null;
+  const hasInputEnded = input === '';
+  // `-d ''` means the NUL character.
+  const delimiter = (options.get('d') ?? '\n').charAt(0) || '\0';
+  const maxChars = options.has('n') ? parseCount(options.get('n') ?? '') : Infinity;
+  const buffered = `${memory.line ?? ''}${input}`;
+  checkLength(buffered.length);
+  if (
+    !options.has('r') &&
+    CONTINUED_LINE.test(buffered) &&
+    !hasInputEnded &&
+    maxChars === Infinity
+  ) {
+    memory.line = buffered.slice(0, -'\\\n'.length);
+    return null;
+  }
+  const delimiterIndex = buffered.slice(0, maxChars).indexOf(delimiter);
+  const hasDelimiter = delimiterIndex >= 0;
+  const isComplete = hasDelimiter || buffered.length >= maxChars;
+  if (!isComplete && !hasInputEnded && options.has('d')) {
+    memory.line = buffered;
+    return null;
+  }
+  // A loop over lines ends with its input, so it does not count toward the limit on iterations.
+  if (!hasInputEnded) run.state.iterations -= 1;
+  const end = hasDelimiter ? delimiterIndex : maxChars;
+  unreadInput(context, buffered.slice(hasDelimiter ? end + 1 : end));
+  return { text: buffered.slice(0, end), isComplete };
+}
+
+/**
+ * Splits a line at the characters of IFS. Blanks among them run together, and are trimmed from each
+ * field. The last of `maxFields` takes the rest of the line.
+ */
+function splitFields(line: string, separators: string, maxFields: number): string[] {
+  const isSeparator = (i: number) => i < line.length && separators.includes(line.charAt(i));
+  const isBlank = (i: number) => isSeparator(i) && /\s/.test(line.charAt(i));
+  const skipBlanks = (from: number) => {
+    let i = from;
+    while (isBlank(i)) i += 1;
+    return i;
+  };
+  const fields: string[] = [];
+  let start = skipBlanks(0);
+  while (start < line.length && fields.length < maxFields) {
+    const isLastField = fields.length === maxFields - 1;
+    let end = isLastField ? line.length : start;
+    while (end < line.length && !isSeparator(end)) end += 1;
+    while (end > start && isBlank(end - 1)) end -= 1;
+    fields.push(line.slice(start, end));
+    start = skipBlanks(end);
+    if (isSeparator(start)) start = skipBlanks(start + 1);
+  }
+  return fields;
 }
 
 export function read(context: Context): Outcome {
-  const { run, task, frame, memory } = context;
+  const { run, task, frame } = context;
   const options = parseOptions(context, task.dialect === 'bash' ? 'r s p= a= d= n=' : 'r s p=');
-  if (frame.wait === null && run.state.hasTty) context.err(options.get('p') ?? '');
-  const input = readInput(run, task, 'line');
-  if (input === null) return { kind: 'input' };
-  const delimiter = (options.get('d') ?? '\n').charAt(0) || '\0';
-  const limit = options.has('n') ? parseCount(options.get('n') ?? '') : Infinity;
-  let line = `${memory.line ?? ''}${input}`;
-  checkLength(line.length);
-  if (!options.has('r') && /(?<!\\)\\\n$/.test(line) && input !== '' && limit === Infinity) {
-    memory.line = line.slice(0, -2);
-    return { kind: 'input' };
+  const isFirstAttempt = frame.wait === null;
+  if (isFirstAttempt && run.state.hasTty) context.err(options.get('p') ?? '');
+  const line = readLine(context, options);
+  if (line === null) return { kind: 'input' };
+  const text = options.has('r') ? line.text : line.text.replace(/\\(.)/g, '$1');
+  // Without a name, REPLY gets the line as it is.
+  const isUnsplit = options.operands.length === 0 && !options.has('a');
+  const separators = isUnsplit ? '' : (frame.env.IFS ?? task.variables.IFS ?? ' \t\n');
+  run.charge((text.length * separators.length) / 64);
+  const arrayName = options.get('a');
+  if (arrayName) {
+    setElements(getVariables(run, task), arrayName, splitFields(text, separators, Infinity));
+  } else {
+    const names = options.operands.length === 0 ? ['REPLY'] : options.operands;
+    const fields = splitFields(text, separators, names.length);
+    for (const [i, name] of names.entries()) setVariable(run, task, name, fields[i] ?? '');
   }
-  const found = line.slice(0, limit).indexOf(delimiter);
-  const isComplete = found >= 0 || line.length >= limit;
-  if (!isComplete && input !== '' && options.has('d')) {
-    memory.line = line;
-    return { kind: 'input' };
-  }
-  // A loop over lines ends with its input.
-  if (input !== '') run.state.iterations -= 1;
-  unreadInput(context, line.slice(found < 0 ? limit : found + 1));
-  line = line.slice(0, found < 0 ? limit : found);
-  if (!options.has('r')) line = line.replace(/\\(.)/g, '$1');
-  const isWhole = options.operands.length === 0 && !options.has('a');
-  const separators = isWhole ? '' : (frame.env.IFS ?? task.variables.IFS ?? ' \t\n');
-  run.charge((line.length * separators.length) / 64);
-  const isSeparator = (at: number) => at < line.length && separators.includes(line.charAt(at));
-  const isSpace = (at: number) => isSeparator(at) && /\s/.test(line.charAt(at));
-  const names = options.operands.length === 0 ? ['REPLY'] : options.operands;
-  let at = 0;
-  while (isSpace(at)) at += 1;
-  const array = options.get('a');
-  const fields: string[] = [];
-  while (array ? at < line.length : fields.length < names.length) {
-    let end = !array && fields.length === names.length - 1 ? line.length : at;
-    while (end < line.length && !isSeparator(end)) end += 1;
-    while (end > at && isSpace(end - 1)) end -= 1;
-    fields.push(line.slice(at, end));
-    for (at = end; isSpace(at); ) at += 1;
-    if (isSeparator(at)) at += 1;
-    while (isSpace(at)) at += 1;
-  }
-  if (array) setElements(getVariables(run, task), array, fields);
-  else for (const [i, name] of names.entries()) setVariable(run, task, name, fields[i] ?? '');
-  return Number(!isComplete);
+  return line.isComplete ? 0 : 1;
 }
 
 export function mapfile(context: Context): Outcome {

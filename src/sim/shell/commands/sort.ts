@@ -3,80 +3,147 @@
 import { hasCorrection } from '../../kernel/corrections';
 import { CommandError, UnsimulatedError } from '../limits';
 import { chomp, type Filter, type FilterIo, joinLines, mapText, splitLines } from './filter';
-import { parseOptions } from './options';
+import { type Options, parseOptions } from './options';
 
-const SPEC =
+const OPTION_SPEC =
   'r,reverse n,numeric-sort g h,human-numeric-sort V,version-sort u,unique f,ignore-case b s,stable k,key= t,field-separator= o,output=';
 
-/** Compared item by item. */
-type Rank = readonly (string | number)[];
+/** The options that say how to compare. Each may also follow a key's field, as in `-k2nr`. */
+const MODIFIERS = ['b', 'f', 'g', 'h', 'n', 'r', 'V'];
+/** The modifiers that choose a kind of order, of which a key can have only one. */
+const ORDERS = ['g', 'h', 'n', 'V'];
+
+/** `-k FIRST[,LAST]`, where modifiers may follow each field's number. */
+const KEY_SYNTAX = /^(?<first>[1-9]\d*)[bfghnrV]*(?:,(?<last>\d+)[bfghnrV]*)?$/;
+/** Without `-t`, a field begins with the blanks that precede it. */
+const FIELD_BOUNDARY = /(?<=\S)(?=\s)/;
+/** The number that begins a key, and the suffix that `-h` reads, as in `1.5G`. */
+const LEADING_NUMBER = /^\s*(?<digits>-?(?:\d+\.?\d*|\.\d+))(?<suffix>[kKMGTPE])?/;
+const SIZE_SUFFIXES = ['', 'K', 'M', 'G', 'T', 'P', 'E'];
+
+/** The fields that one `-k` compares, and how. */
+interface SortKey {
+  /** Counted from 1. */
+  readonly firstField: number;
+  /** Undefined for the end of the line. */
+  readonly lastField: number | undefined;
+  readonly modifiers: ReadonlySet<string>;
+}
+
+/** What a line's key is compared by, item after item. */
+type SortValue = readonly (string | number)[];
+
+interface Row {
+  readonly line: string;
+  /** One for each key. */
+  readonly values: readonly SortValue[];
+}
 
 export function createSort(io: FilterIo): Filter {
-  const { has, get, getAll, operands } = parseOptions(io, SPEC);
+  const options = parseOptions(io, OPTION_SPEC);
+  const { has, get, getAll, operands } = options;
   const separator = get('t');
-  const keys = (has('k') ? getAll('k') : ['1']).map((key) => {
-    const [, from, to] = /^([1-9]\d*)[bfghnrV]*(?:,(\d+)[bfghnrV]*)?$/.exec(key) ?? [];
-    if (from === undefined) throw new UnsimulatedError(`sort -k ${key}`);
-    // A key with letters of its own takes none of the options.
-    const own = key.replace(/[\d,]/g, '');
-    const letters =
-      own && hasCorrection(io, 'sortKeys') ? own : own + [...'bfghnrV'].filter(has).join('');
-    const orders = [...'ghnV'].filter((letter) => letters.includes(letter)).join('');
-    if (orders.length > 1) throw new CommandError(`options '-${orders}' are incompatible`, 2);
-    return { from: Number(from) - 1, to: to === undefined ? undefined : Number(to), letters };
-  });
-  const toRow = (line: string) => {
+  // Without `-k`, the key is the whole line.
+  const keys = (has('k') ? getAll('k') : ['1']).map((text) => parseKey(io, text, options));
+  const tieBreakDirection = getTieBreakDirection(io, options, keys);
+
+  function toRow(line: string): Row {
     io.charge(keys.length * (1 + line.length / 16));
-    const fields = line.split(separator ?? /(?<=\S)(?=\s)/);
-    return {
-      line,
-      ranks: keys.map(({ from, to, letters }) =>
-        getRank(fields.slice(from, to).join(separator ?? ''), letters),
-      ),
-    };
-  };
-  type Row = ReturnType<typeof toRow>;
-  const compareKeys = (a: Row, b: Row) =>
-    keys.reduce(
-      (order, { letters }, i) =>
-        order || compareRanks(a.ranks[i], b.ranks[i]) * (letters.includes('r') ? -1 : 1),
-      0,
-    );
-  const isReversed = hasCorrection(io, 'sortKeys') ? has('r') : keys[0]?.letters.includes('r');
-  const tieBreak =
-    has('s') || (has('u') && hasCorrection(io, 'sortKeys')) ? 0 : isReversed ? -1 : 1;
-  const file = get('o');
-  const out = file === undefined ? io.out : (text: string) => io.writeFile(file, text, false);
+    const fields = line.split(separator ?? FIELD_BOUNDARY);
+    const values = keys.map(({ firstField, lastField, modifiers }) => {
+      const keyText = fields.slice(firstField - 1, lastField).join(separator ?? '');
+      return toSortValue(keyText, modifiers);
+    });
+    return { line, values };
+  }
+
+  function compareKeys(a: Row, b: Row): number {
+    for (const [i, { modifiers }] of keys.entries()) {
+      const order = compareValues(a.values[i], b.values[i]);
+      if (order !== 0) return modifiers.has('r') ? -order : order;
+    }
+    return 0;
+  }
+
+  function repeatsPreviousKeys(row: Row, index: number, rows: readonly Row[]): boolean {
+    const previous = rows[index - 1];
+    return previous !== undefined && compareKeys(row, previous) === 0;
+  }
+
+  const outputFile = get('o');
+  const out =
+    outputFile === undefined ? io.out : (text: string) => io.writeFile(outputFile, text, false);
   return mapText({ ...io, out }, operands, (text) => {
     const rows = splitLines(text, io.charge).map(chomp).map(toRow);
-    rows.sort((a, b) => compareKeys(a, b) || compareRanks([a.line], [b.line]) * tieBreak);
-    const kept = rows.filter(
-      (row, i) => !has('u') || i === 0 || compareKeys(row, rows[i - 1] ?? row) !== 0,
-    );
+    rows.sort((a, b) => compareKeys(a, b) || compareValues([a.line], [b.line]) * tieBreakDirection);
+    const kept = has('u') ? rows.filter((row, i) => !repeatsPreviousKeys(row, i, rows)) : rows;
     return joinLines(kept.map(({ line }) => line));
   });
 }
 
-function getRank(key: string, letters: string): Rank {
-  const [, digits = '0', unit = ' '] = /^\s*(-?(?:\d+\.?\d*|\.\d+))([kKMGTPE])?/.exec(key) ?? [];
-  const number = Number(digits);
-  if (letters.includes('n')) return [number];
-  if (letters.includes('h'))
-    return [Math.sign(number) * ' KMGTPE'.indexOf(unit.toUpperCase()), number];
-  if (letters.includes('g'))
-    return [Number.parseFloat(key)].filter((value) => !Number.isNaN(value));
-  const text = letters.includes('b') ? key.trimStart() : key;
-  if (!letters.includes('V')) return [letters.includes('f') ? text.toUpperCase() : text];
-  // In a version, `~` comes before the end of the text, and letters before other characters.
-  const weigh = (char: string) => (char === '~' ? '\0' : `~${char}`);
-  return text
-    .split(/(\d+)/)
-    .map((part, i) => (i % 2 === 1 ? Number(part) : `${part.replace(/[^a-z]/gi, weigh)}\x01`));
+function parseKey(io: FilterIo, text: string, { has }: Options): SortKey {
+  const { first, last } = KEY_SYNTAX.exec(text)?.groups ?? {};
+  if (first === undefined) throw new UnsimulatedError(`sort -k ${text}`);
+  // A key with modifiers takes none of the global ones. Work saved before that correction gets both.
+  const keyModifiers = MODIFIERS.filter((letter) => text.includes(letter));
+  const ignoresGlobals = keyModifiers.length > 0 && hasCorrection(io, 'sortKeys');
+  const modifiers = new Set([...keyModifiers, ...(ignoresGlobals ? [] : MODIFIERS.filter(has))]);
+  const orders = ORDERS.filter((letter) => modifiers.has(letter));
+  if (orders.length > 1)
+    throw new CommandError(`options '-${orders.join('')}' are incompatible`, 2);
+  return {
+    firstField: Number(first),
+    lastField: last === undefined ? undefined : Number(last),
+    modifiers,
+  };
 }
 
-function compareRanks(a: Rank = [], b: Rank = []): number {
-  const at = a.findIndex((item, i) => item !== b[i]);
-  const [left, right] = [a[at], b[at]];
-  if (left === undefined || right === undefined) return a.length - b.length;
-  return left < right ? -1 : 1;
+/** Lines with equal keys are compared whole: 1 is ascending, -1 descending, and 0 keeps their order. */
+function getTieBreakDirection(io: FilterIo, { has }: Options, keys: readonly SortKey[]): number {
+  const isCorrected = hasCorrection(io, 'sortKeys');
+  if (has('s') || (has('u') && isCorrected)) return 0;
+  const isReversed = isCorrected ? has('r') : keys[0]?.modifiers.has('r');
+  return isReversed ? -1 : 1;
+}
+
+function toSortValue(keyText: string, modifiers: ReadonlySet<string>): SortValue {
+  const { digits = '0', suffix = '' } = LEADING_NUMBER.exec(keyText)?.groups ?? {};
+  const number = Number(digits);
+  if (modifiers.has('n')) return [number];
+  if (modifiers.has('h')) {
+    // The suffix decides before the number does, so 2000K comes before 1M.
+    const magnitude = Math.sign(number) * SIZE_SUFFIXES.indexOf(suffix.toUpperCase());
+    return [magnitude, number];
+  }
+  if (modifiers.has('g')) {
+    const float = Number.parseFloat(keyText);
+    // What is no number comes first.
+    return Number.isNaN(float) ? [] : [float];
+  }
+  const text = modifiers.has('b') ? keyText.trimStart() : keyText;
+  if (modifiers.has('V')) return toVersionValue(text);
+  return [modifiers.has('f') ? text.toUpperCase() : text];
+}
+
+/**
+ * Splits a version into texts and numbers. In a text, `~` comes first, then the text's end, then
+ * letters, then all other characters. Each text is rewritten so that plain comparison gives that order.
+ */
+function toVersionValue(version: string): SortValue {
+  const [tilde, endOfText, afterLetters] = ['\x00', '\x01', '~'];
+  const encodeNonLetter = (char: string) => (char === '~' ? tilde : afterLetters + char);
+  return version
+    .split(/(\d+)/)
+    .map((part) =>
+      /^\d/.test(part) ? Number(part) : part.replace(/[^a-z]/gi, encodeNonLetter) + endOfText,
+    );
+}
+
+/** The first item that differs decides. If there is none, the shorter value comes first. */
+function compareValues(a: SortValue = [], b: SortValue = []): number {
+  for (const [i, left] of a.entries()) {
+    const right = b[i];
+    if (right !== undefined && left !== right) return left < right ? -1 : 1;
+  }
+  return a.length - b.length;
 }

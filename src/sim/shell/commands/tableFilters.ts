@@ -1,4 +1,4 @@
-/** Filters that put text into columns. */
+/** `column`, `comm`, `nl` and `paste`, the filters that put text into columns. */
 
 import { CommandError, UnsimulatedError } from '../limits';
 import {
@@ -35,11 +35,39 @@ function combineFiles(
   };
 }
 
+const isSorted = (lines: readonly string[]) =>
+  lines.every((line, i) => line >= (lines[i - 1] ?? ''));
+
+/** Merges sorted lists into comm's columns: 1 is only in `left`, 2 only in `right`, 3 in both. */
+function* mergeSorted(
+  left: readonly string[],
+  right: readonly string[],
+): Generator<{ column: string; line: string }> {
+  let leftIndex = 0;
+  for (const rightLine of right) {
+    for (
+      let line = left[leftIndex];
+      line !== undefined && line < rightLine;
+      line = left[++leftIndex]
+    )
+      yield { column: '1', line };
+    const isInBoth = left[leftIndex] === rightLine;
+    if (isInBoth) leftIndex += 1;
+    yield { column: isInBoth ? '3' : '2', line: rightLine };
+  }
+  for (const line of left.slice(leftIndex)) yield { column: '1', line };
+}
+
+/** The width of nl's number and the tab after it. */
+const NL_PREFIX_WIDTH = 7;
+
 export const TABLE_FILTERS: Readonly<Record<string, FilterFactory>> = {
   column(io) {
     const { has, get, operands } = parseOptions(io, 't,table s,separator= o,output-separator=');
     if (!has('t')) throw new UnsimulatedError('column without -t');
-    const [separators, gap] = [new Set(get('s')), get('o') ?? '  '];
+    // Each character of `-s` is a separator.
+    const separators = new Set(get('s'));
+    const gap = get('o') ?? '  ';
     const split = (line: string) =>
       has('s')
         ? line.replace(/./g, (char) => (separators.has(char) ? '\n' : char)).split('\n')
@@ -66,48 +94,40 @@ export const TABLE_FILTERS: Readonly<Record<string, FilterFactory>> = {
       throw new CommandError(
         operands.length < 2 ? 'missing operand' : `extra operand '${operands[2]}'`,
       );
-    const shown = ['1', '2', '3'].filter((column) => !has(column));
+    const shownColumns = ['1', '2', '3'].filter((column) => !has(column));
     return combineFiles(io, operands, ([left = [], right = []]) => {
-      if ([left, right].some((lines) => lines.some((line, i) => line < (lines[i - 1] ?? ''))))
+      if (!isSorted(left) || !isSorted(right))
         throw new UnsimulatedError('comm of unsorted lines', 'sort them first');
-      const lines: string[] = [];
-      for (let [i, j] = [0, 0]; i < left.length || j < right.length; ) {
-        const [a, b] = [left[i], right[j]];
-        const column = a === b ? '3' : b === undefined || (a !== undefined && a < b) ? '1' : '2';
-        if (shown.includes(column))
-          lines.push('\t'.repeat(shown.indexOf(column)) + (column === '2' ? b : a));
-        [i, j] = [i + Number(column !== '2'), j + Number(column !== '1')];
-      }
-      return lines;
+      return [...mergeSorted(left, right)]
+        .filter(({ column }) => shownColumns.includes(column))
+        .map(({ column, line }) => '\t'.repeat(shownColumns.indexOf(column)) + line);
     });
   },
   nl(io) {
     const { get, operands } = parseOptions(io, 'b=');
-    if (!/^[at]$/.test(get('b') ?? 't')) throw new UnsimulatedError(`nl -b ${get('b')}`);
-    return mapLines(io, operands, (line) =>
-      line === '' && get('b') !== 'a'
-        ? ' '.repeat(7)
-        : `${addCount(io.memory, 'line')}\t`.padStart(7) + line,
-    );
+    // `-b a` numbers all lines, and `-b t` those with text.
+    const style = get('b') ?? 't';
+    if (style !== 'a' && style !== 't') throw new UnsimulatedError(`nl -b ${style}`);
+    return mapLines(io, operands, (line) => {
+      const isNumbered = style === 'a' || line !== '';
+      const prefix = isNumbered ? `${addCount(io.memory, 'line')}\t` : '';
+      return prefix.padStart(NL_PREFIX_WIDTH) + line;
+    });
   },
   paste(io) {
     const { has, get, operands } = parseOptions(io, 's,serial d,delimiters=');
     const delimiters = decodeEscapes(get('d') ?? '\t');
+    // The delimiters are used in turn, and `\0` stands for none.
+    const getDelimiter = (i: number) => delimiters.charAt(i % delimiters.length).replace('\0', '');
     const join = (cells: readonly string[]) =>
-      cells
-        .map(
-          (cell, i) =>
-            (i === 0 ? '' : delimiters.charAt((i - 1) % delimiters.length).replace('\0', '')) +
-            cell,
-        )
-        .join('');
+      cells.map((cell, i) => (i === 0 ? cell : getDelimiter(i - 1) + cell)).join('');
     return combineFiles(io, operands, (inputs) => {
       if (has('s')) return inputs.map(join);
+      // Reversed, so that `pop` takes the next line.
       for (const lines of inputs) lines.reverse();
       // Each `-` takes the next line of the same input.
-      const sources = inputs.map(
-        (lines, i) => (operands[i] === '-' && inputs[operands.indexOf('-')]) || lines,
-      );
+      const stdinLines = inputs[operands.indexOf('-')] ?? [];
+      const sources = inputs.map((lines, i) => (operands[i] === '-' ? stdinLines : lines));
       const rows: string[] = [];
       while (sources.some(({ length }) => length > 0)) {
         io.charge(sources.length);

@@ -1,12 +1,14 @@
 /** The bytes of a tar archive (POSIX pax, "ustar Interchange Format"). */
 
+import { SECOND } from '../../kernel/time';
 import { fromByteString, toByteString } from '../../text/bytes';
 import { getMode } from '../files';
 import { UnsimulatedError } from '../limits';
 import type { FileEntry } from '../types';
 
+/** A file, link or directory in an archive. */
 export interface Member {
-  /** That of a directory ends with a slash. */
+  /** A directory's name ends with a slash. */
   readonly name: string;
   readonly entry: FileEntry;
 }
@@ -15,60 +17,114 @@ const BLOCK_BYTES = 512;
 const RECORD_BYTES = 20 * BLOCK_BYTES;
 const TYPE_FLAGS = { file: '0', link: '2', directory: '5' } as const;
 
-const padTo = (bytes: string, unit: number) =>
-  bytes.padEnd(Math.ceil(bytes.length / unit) * unit, '\0');
+/** The fields of a member's header block that are used here. Numbers are written in octal. */
+const HEADER = {
+  name: { offset: 0, width: 100 },
+  mode: { offset: 100, width: 8 },
+  uid: { offset: 108, width: 8 },
+  gid: { offset: 116, width: 8 },
+  size: { offset: 124, width: 12 },
+  mtime: { offset: 136, width: 12 },
+  checksum: { offset: 148, width: 8 },
+  typeFlag: { offset: 156, width: 1 },
+  linkName: { offset: 157, width: 100 },
+  magic: { offset: 257, width: 5 },
+  version: { offset: 263, width: 2 },
+  prefix: { offset: 345, width: 155 },
+} as const;
+type HeaderField = keyof typeof HEADER;
+
+/** A path that is too long for `name` is split at a slash, and its start goes into `prefix`. */
+const PREFIX_AND_NAME = /^(?:(.{1,155})\/)??(.{1,100})$/s;
+/** The fields for a mode or an ID hold seven octal digits. */
+const ID_RANGE = 0o10000000;
+
+const roundUp = (bytes: number, unit: number) => Math.ceil(bytes / unit) * unit;
+const padTo = (bytes: string, unit: number) => bytes.padEnd(roundUp(bytes.length, unit), '\0');
 const formatOctal = (value: number, width: number) =>
   `${value.toString(8).padStart(width - 1, '0')}\0`;
 
+function formatHeader(fields: Readonly<Record<HeaderField, string>>): string {
+  let block = '';
+  for (const [field, { offset }] of Object.entries(HEADER))
+    block = block.padEnd(offset, '\0') + fields[field as HeaderField];
+  return padTo(block, BLOCK_BYTES);
+}
+
 function formatMember({ name, entry }: Member): string {
   const bytes = toByteString(entry.text ?? '');
-  const [content, target] = entry.kind === 'link' ? ['', bytes] : [bytes, ''];
-  const [, prefix = '', base] = /^(?:(.{1,155})\/)??(.{1,100})$/s.exec(toByteString(name)) ?? [];
-  if (base === undefined || target.length > 100)
+  const content = entry.kind === 'link' ? '' : bytes;
+  const linkName = entry.kind === 'link' ? bytes : '';
+  const [, prefix = '', shortName] = PREFIX_AND_NAME.exec(toByteString(name)) ?? [];
+  if (shortName === undefined || linkName.length > HEADER.linkName.width)
     throw new UnsimulatedError(`so long a name in an archive (${name})`);
-  const start = [
-    base.padEnd(100, '\0'),
-    ...[getMode(entry), entry.uid ?? 0, entry.gid ?? 0].map((id) => formatOctal(id % 8 ** 7, 8)),
-    formatOctal(content.length, 12),
-    formatOctal(Math.floor((entry.modifiedAt ?? 0) / 1e6), 12),
-  ].join('');
-  const end = `${TYPE_FLAGS[entry.kind]}${target.padEnd(100, '\0')}${'ustar\x0000'.padEnd(88, '\0')}${prefix}`;
-  const sum = [...`${start}        ${end}`].reduce((all, byte) => all + byte.charCodeAt(0), 0);
-  return padTo(`${start}${formatOctal(sum, 7)} ${end}`, BLOCK_BYTES) + padTo(content, BLOCK_BYTES);
+  const fields = {
+    name: shortName,
+    mode: formatOctal(getMode(entry) % ID_RANGE, HEADER.mode.width),
+    uid: formatOctal((entry.uid ?? 0) % ID_RANGE, HEADER.uid.width),
+    gid: formatOctal((entry.gid ?? 0) % ID_RANGE, HEADER.gid.width),
+    size: formatOctal(content.length, HEADER.size.width),
+    mtime: formatOctal(Math.floor((entry.modifiedAt ?? 0) / SECOND), HEADER.mtime.width),
+    // The checksum is the sum of the header's bytes, with spaces in its own place.
+    checksum: ' '.repeat(HEADER.checksum.width),
+    typeFlag: TYPE_FLAGS[entry.kind],
+    linkName,
+    magic: 'ustar',
+    version: '00',
+    prefix,
+  };
+  const sum = [...formatHeader(fields)].reduce((total, byte) => total + byte.charCodeAt(0), 0);
+  const checksum = `${formatOctal(sum, HEADER.checksum.width - 1)} `;
+  return formatHeader({ ...fields, checksum }) + padTo(content, BLOCK_BYTES);
 }
 
 export function formatArchive(members: readonly Member[]): string {
+  // Two empty blocks end an archive.
   const bytes = members.map(formatMember).join('') + '\0'.repeat(2 * BLOCK_BYTES);
   return fromByteString(padTo(bytes, RECORD_BYTES));
+}
+
+function readField(header: string, field: HeaderField): string {
+  const { offset, width } = HEADER[field];
+  const [value = ''] = header.slice(offset, offset + width).split('\0', 1);
+  return fromByteString(value);
 }
 
 /** Returns null for a text that is no archive. */
 export function parseArchive(text: string): Member[] | null {
   const bytes = toByteString(text);
   const members: Member[] = [];
-  for (let at = 0; at < bytes.length && bytes[at] !== '\0'; ) {
-    const read = (offset: number, width: number) =>
-      fromByteString(bytes.slice(at + offset, at + offset + width).split('\0', 1)[0] ?? '');
-    const readOctal = (offset: number, width: number) => Number.parseInt(read(offset, width), 8);
-    const [size, seconds] = [readOctal(124, 12), readOctal(136, 12)];
-    const [mode, uid, gid] = [readOctal(100, 8), readOctal(108, 8), readOctal(116, 8)];
-    const start = at + BLOCK_BYTES;
-    const isValid = [size, seconds, mode, uid, gid].every((number) => number >= 0);
-    if (read(257, 5) !== 'ustar' || !isValid || start + size > bytes.length) return null;
+  let headerStart = 0;
+  while (headerStart < bytes.length && bytes[headerStart] !== '\0') {
+    const contentStart = headerStart + BLOCK_BYTES;
+    const header = bytes.slice(headerStart, contentStart);
+    const readOctal = (field: HeaderField) => Number.parseInt(readField(header, field), 8);
+    const [size, mtime] = [readOctal('size'), readOctal('mtime')];
+    const [mode, uid, gid] = [readOctal('mode'), readOctal('uid'), readOctal('gid')];
+    const hasNumbers = [size, mtime, mode, uid, gid].every((number) => number >= 0);
+    const isTruncated = contentStart + size > bytes.length;
+    if (readField(header, 'magic') !== 'ustar' || !hasNumbers || isTruncated) return null;
+    const typeFlag = readField(header, 'typeFlag');
     const kind = (['file', 'link', 'directory'] as const).find(
-      (other) => TYPE_FLAGS[other] === read(156, 1),
+      (candidate) => TYPE_FLAGS[candidate] === typeFlag,
     );
-    if (kind === undefined) throw new UnsimulatedError(`the type '${read(156, 1)}' in an archive`);
+    if (kind === undefined) throw new UnsimulatedError(`the type '${typeFlag}' in an archive`);
     const content =
-      kind === 'link' ? read(157, 100) : fromByteString(bytes.slice(start, start + size));
+      kind === 'link'
+        ? readField(header, 'linkName')
+        : fromByteString(bytes.slice(contentStart, contentStart + size));
     members.push({
-      name: [read(345, 155), read(0, 100)].filter(Boolean).join('/'),
+      name: [readField(header, 'prefix'), readField(header, 'name')].filter(Boolean).join('/'),
       entry: {
-        ...{ kind, mode: mode & 0o7777, uid, gid, modifiedAt: seconds * 1e6 },
+        kind,
+        mode: mode & 0o7777,
+        uid,
+        gid,
+        modifiedAt: mtime * SECOND,
         ...(kind !== 'directory' && { text: content }),
       },
     });
-    at = start + Math.ceil(size / BLOCK_BYTES) * BLOCK_BYTES;
+    headerStart = contentStart + roundUp(size, BLOCK_BYTES);
   }
   return members;
 }

@@ -1,3 +1,8 @@
+/**
+ * `xargs`. It is called again each time that a command it started has ended, and keeps in `memory`
+ * that command's `pid`, the number of items `used`, and its own exit `status`.
+ */
+
 import { hasCorrection } from '../../kernel/corrections';
 import { CommandError, checkLength } from '../limits';
 import { reap } from '../tasks';
@@ -7,6 +12,13 @@ import { decodeEscapes } from './format';
 import { type Options, parseOptions } from './options';
 import { readWholeInput } from './read';
 
+/** The exit status if any of the commands failed. */
+const EXIT_COMMAND_FAILED = 123;
+/** An argument, in which quotes and backslashes protect blanks. */
+const QUOTED_WORD = /(?:\\.|"[^"]*"|'[^']*'|\S)+/g;
+/** An escaped character, a quoted text, or a quote that is never closed. */
+const QUOTING = /\\.|"[^"]*"|'[^']*'|["']/g;
+
 export function xargs(context: Context): Outcome {
   const { run, memory } = context;
   const options = parseOptions(
@@ -14,31 +26,36 @@ export function xargs(context: Context): Outcome {
     'n,max-args= L= I= r,no-run-if-empty 0,null d,delimiter=',
     true,
   );
-  if (memory.pid !== undefined && reap(run, Number(memory.pid)) !== 0) memory.status = 123;
-  if (memory.pid === undefined && readWholeInput(context) === null) return { kind: 'input' };
-  const marker = options.get('I');
+  const isFirstCall = memory.pid === undefined;
+  if (!isFirstCall && reap(run, Number(memory.pid)) !== 0) memory.status = EXIT_COMMAND_FAILED;
+  if (isFirstCall && readWholeInput(context) === null) return { kind: 'input' };
+  const placeholder = options.get('I');
   const input = `${memory.input}`;
   checkLength(input.length);
   run.charge(input.length / 4);
   const lines = splitInput(input, options, hasCorrection(run.machine, 'xargsQuotes'));
   const items = options.has('L') ? lines : lines.flat();
-  const size =
-    marker === undefined
-      ? parseCount(options.get('L') ?? options.get('n') ?? '0') || items.length
-      : 1;
-  const start = addCount(memory, 'used', size) - size;
-  const runsOnce = memory.pid === undefined && !options.has('r') && marker === undefined;
-  if (start >= items.length && !runsOnce) return getCount(memory, 'status');
+  const batchSize = getBatchSize(options, items.length);
+  const start = addCount(memory, 'used', batchSize) - batchSize;
+  const runsWithoutItems = isFirstCall && !options.has('r') && placeholder === undefined;
+  if (start >= items.length && !runsWithoutItems) return getCount(memory, 'status');
   const command = options.operands.length === 0 ? ['echo'] : options.operands;
-  const batch = items.slice(start, start + size).flat();
-  if (marker !== undefined)
-    checkLength(command.join('').split(marker).length * (batch[0]?.length ?? 0));
+  const batch = items.slice(start, start + batchSize).flat();
+  // Refuses a command that the replacements would make too long, before it is built.
+  if (placeholder !== undefined)
+    checkLength(command.join('').split(placeholder).length * (batch[0]?.length ?? 0));
   memory.pid = context.spawn(
-    marker === undefined
+    placeholder === undefined
       ? [...command, ...batch]
-      : command.map((word) => word.split(marker).join(batch[0])),
+      : command.map((word) => word.split(placeholder).join(batch[0])),
   );
   return { kind: 'children', pids: [memory.pid] };
+}
+
+/** How many items each command gets: one with `-I`, the count of `-L` or `-n`, or else all. */
+function getBatchSize({ has, get }: Options, itemCount: number): number {
+  if (has('I')) return 1;
+  return parseCount(get('L') ?? get('n') ?? '0') || itemCount;
 }
 
 /** Returns the arguments on each line. */
@@ -47,18 +64,18 @@ function splitInput(input: string, { has, get }: Options, readsQuotes: boolean):
     const items = input.split(decodeEscapes(get('d') ?? '\0'));
     return (items.at(-1) === '' ? items.slice(0, -1) : items).map((item) => [item]);
   }
-  // A blank at its end continues a line.
-  const lines = (has('L') ? input.replace(/[ \t]\n+/g, ' ') : input).match(/\S.*/g) ?? [];
+  // With `-L`, a blank at the end of a line continues it.
+  const joined = has('L') ? input.replace(/[ \t]\n+/g, ' ') : input;
+  const lines = joined.match(/\S.*/g) ?? [];
+  const wordPattern = readsQuotes ? QUOTED_WORD : /\S+/g;
   return lines.map((line) => {
-    const words = has('I')
-      ? [line]
-      : (line.match(readsQuotes ? /(?:\\.|"[^"]*"|'[^']*'|\S)+/g : /\S+/g) ?? []);
+    const words = has('I') ? [line] : (line.match(wordPattern) ?? []);
     return readsQuotes ? words.map(unquote) : words;
   });
 }
 
 function unquote(word: string): string {
-  return word.replace(/\\.|"[^"]*"|'[^']*'|["']/g, (piece) => {
+  return word.replace(QUOTING, (piece) => {
     if (piece.length === 1)
       throw new CommandError(
         `unmatched ${piece === '"' ? 'double' : 'single'} quote; by default quotes are special to xargs unless you use the -0 option`,

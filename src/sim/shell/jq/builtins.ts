@@ -5,6 +5,10 @@ import { type Charge, LimitError, UnsimulatedError } from '../limits';
 import { CompileError, type FilterNode } from './parseFilter';
 import { checkSize, describeValue, FilterError, getType, measure } from './values';
 
+/**
+ * Functions written in jq, one on each line. Those that begin with `_` are internal: `_pair` puts
+ * each element beside its sort key, and `_assign` and `_update` implement `=` and `|=`.
+ */
 export const DEFINITIONS: readonly string[] = `
 def error(f): f | error;
 def select(f): if f then . else empty end;
@@ -69,6 +73,7 @@ def _update(p; f): reduce path(p) as $p ([., []]; [first(.[0] | getpath($p) | f)
 const UNSIMULATED =
   /^(debug|stderr|input_\w+|halt\w*|builtins|have_\w+|combinations|skip|(to|from|truncate_)stream|pow|(log|exp)\d*|a?(sin|cos|tan)h?|trunc|fabs|cbrt|JOIN)$/;
 
+/** The place in the source of a node that is built here and so has none. */
 export const SPAN = { start: 0, end: 0 };
 export const createVariable = (name: string | number): FilterNode => ({
   kind: 'Var',
@@ -82,12 +87,12 @@ export const createCall = (name: string, ...args: FilterNode[]): FilterNode => (
   span: SPAN,
 });
 
-/** Returns a call whose arguments are `$0`, `$1` and so on. */
+/** Builds a call of a library function with the arguments `$0`, `$1`… Throws if there is none. */
 export function getLibraryCall(name: string, arity: number): FilterNode {
   if (UNSIMULATED.test(name)) throw new UnsimulatedError(`${name} in jq`);
   const missing = () => new CompileError(`${name}/${arity} is not defined`);
   if (name in Object.prototype) throw missing();
-  // These order pairs of a key and a value.
+  // These get pairs of a sort key and an element from `_pair`, and order them by the key.
   if (name === '_sort_by' || name === '_group_by')
     return createCall(name.slice(1), createCall('first'));
   const call = createCall(name, ...Array.from({ length: arity }, (_, i) => createVariable(i)));
@@ -105,14 +110,23 @@ const SHALLOW = /^(type|length|not|has|keys\w*|setpath|arrays|objects|strings|sc
 /** The work of these grows with the product of their input and their argument. */
 const QUADRATIC = /^(test|match|capture|scan|splits?|contains|inside|r?index|indices|delpaths)$/;
 
-/** Runs one function, operator or format of the library. */
+/** The name of a function or the symbol of a binary operator; otherwise ''. */
+function getOperationName(node: FilterNode): string {
+  if (node.kind === 'Call') return node.name;
+  return node.kind === 'Binary' ? node.op : '';
+}
+
+/**
+ * Runs one function, operator or format of the library. The library cannot count its own work, so
+ * `charge` gets an estimate from the sizes of the values.
+ */
 export function runLibrary(
   node: FilterNode,
   input: Value,
   args: readonly Value[],
   charge: Charge,
 ): Value[] {
-  const name = node.kind === 'Call' ? node.name : node.kind === 'Binary' ? node.op : '';
+  const name = getOperationName(node);
   const [size, argumentSize] = [measure(input).size, measure([...args]).size];
   charge(10 + (size + argumentSize) / (SHALLOW.test(name) ? 512 : 16));
   if (QUADRATIC.test(name))
@@ -121,12 +135,13 @@ export function runLibrary(
   const corrected = findCorrection(name, input, args);
   if (corrected !== undefined) return [corrected];
   try {
-    const vars = Object.fromEntries(
-      args.map((arg, i) => [i, name === '%' && typeof arg === 'number' ? Math.trunc(arg) : arg]),
-    );
+    // jq's `%` truncates its operands to integers.
+    const toOperand = (arg: Value) =>
+      name === '%' && typeof arg === 'number' ? Math.trunc(arg) : arg;
+    const vars = Object.fromEntries(args.map((arg, i) => [i, toOperand(arg)]));
     const results = runAst(node, input, { vars, limits: LIBRARY_LIMITS });
     charge(Math.max(0, measure(results).size - size) / 16);
-    // The library tells -0 from 0.
+    // Turns -0 into 0, because the library would treat them as different values.
     return results.map((value) => (value === 0 ? 0 : value));
   } catch (error) {
     if (!(error instanceof RuntimeError)) throw error;
@@ -145,7 +160,8 @@ function findCorrection(
   [first = null, second]: readonly Value[],
 ): Value | undefined {
   const [type, argumentType] = [getType(input), getType(first)];
-  if (input === null && (name === 'has' || name === 'length')) return name === 'has' ? false : 0;
+  if (name === 'has' && input === null) return false;
+  if (name === 'length' && input === null) return 0;
   if (name === 'split' && input === '' && second === undefined) return [];
   if (name === '*' && first === 0 && typeof second === 'string') return '';
   if (name === 'has' && argumentType !== (type === 'array' ? 'number' : 'string'))
@@ -154,16 +170,13 @@ function findCorrection(
     throw new FilterError(
       `${describeValue(input)} and ${describeValue(first)} cannot have their containment checked`,
     );
-  if (
-    name === 'tonumber' &&
-    typeof input !== 'number' &&
-    !/^"[-+.\de]+"$/i.test(JSON.stringify(input))
-  )
+  const isNumberText = () => /^"[-+.\de]+"$/i.test(JSON.stringify(input));
+  if (name === 'tonumber' && typeof input !== 'number' && !isNumberText())
     throw new FilterError(`${describeValue(input)} cannot be parsed as a number`);
   return undefined;
 }
 
-/** Stops the calls that would make a huge value of small ones before they do. */
+/** Refuses a call that would build a huge value from small ones, such as `"x" * 1e9`. */
 function checkGrowth(name: string, input: Value, args: readonly Value[]): void {
   const [first = null] = args;
   const text = args.find((arg) => typeof arg === 'string');

@@ -1,6 +1,6 @@
 /**
- * Passes values through a filter's tree. The library's own walk sorts keys, iterates over null,
- * drops the results before an error and has no bound on memory, so it gets only the leaves.
+ * Evaluates a jq filter. The library's own evaluator sorts keys, iterates over null, drops the
+ * results before an error and has no bound on memory, so only operators and simple functions go to it.
  */
 
 import type { Value } from '@gabrielbryk/jq-ts';
@@ -26,10 +26,12 @@ import {
 } from './values';
 
 type NodeOf<Kind> = Extract<FilterNode, { kind: Kind }>;
+type AccessNode = Extract<FilterNode, { target: unknown }>;
 
+/** A value on its way through a filter. */
 interface Item {
   readonly value: Value;
-  /** Only inside `path(...)`, while the value is a part of its input. */
+  /** Where the value is in the input. Set only inside `path(...)`, and lost by a computed value. */
   readonly path?: Value[] | undefined;
 }
 
@@ -39,13 +41,16 @@ interface Scope {
   readonly functions: ReadonlyMap<string, Closure>;
 }
 
+/** A function, or a filter that was passed as an argument, with the scope where it was written. */
 interface Closure {
+  /** The names of the parameters. */
   readonly args: readonly string[];
   readonly body: FilterNode;
   readonly scope?: Scope;
 }
 
-export interface Surroundings {
+/** What a filter can read besides its input. */
+export interface Environment {
   readonly variables: ReadonlyMap<string, Value>;
   /** In seconds. */
   readonly now: number;
@@ -58,7 +63,7 @@ export interface Surroundings {
 const MAX_DEPTH = 300;
 const IDENTITY: FilterNode = { kind: 'Identity', span: SPAN };
 const CHILDREN = parseFilter('.[]?');
-const DEFINED = new Map<string, Closure>(
+const DEFINED_IN_JQ = new Map<string, Closure>(
   DEFINITIONS.map((text) => {
     const definition = parseFilter(`${text} .`) as NodeOf<'Def'>;
     return [`${definition.name}/${definition.args.length}`, definition];
@@ -66,12 +71,13 @@ const DEFINED = new Map<string, Closure>(
 );
 
 /** The cases of `callBuiltin` that the library does not know. */
-const OWN_FUNCTIONS = ['error/0', 'inputs/0'];
+const NATIVE_FUNCTIONS = ['error/0', 'inputs/0'];
 
 /** As jq does, rejects a name that is defined nowhere before the filter runs. */
 export function checkNames(filter: FilterNode, variables: ReadonlyMap<string, Value>): void {
+  // The list grows while it is walked, until it holds the whole tree.
   const nodes: (FilterNode | NodeOf<'As'>['pattern'])[] = [filter];
-  const known = new Set([...variables.keys(), ...DEFINED.keys(), ...OWN_FUNCTIONS]);
+  const known = new Set([...variables.keys(), ...DEFINED_IN_JQ.keys(), ...NATIVE_FUNCTIONS]);
   for (const node of nodes) {
     nodes.push(...Object.values(node).filter((child) => child && typeof child === 'object'));
     if (node.kind === 'VariablePattern') known.add(node.name);
@@ -82,6 +88,7 @@ export function checkNames(filter: FilterNode, variables: ReadonlyMap<string, Va
   for (const node of nodes) {
     if (node.kind === 'Var' && !known.has(node.name))
       throw new CompileError(`$${node.name} is not defined`);
+    // `getLibraryCall` throws for a function that the library lacks too.
     if (node.kind === 'Call' && !known.has(`${node.name}/${node.args.length}`))
       getLibraryCall(node.name, node.args.length);
   }
@@ -90,8 +97,8 @@ export function checkNames(filter: FilterNode, variables: ReadonlyMap<string, Va
 export class Evaluator {
   private readonly root: Scope;
 
-  constructor(private readonly around: Surroundings) {
-    this.root = { variables: around.variables, functions: new Map() };
+  constructor(private readonly environment: Environment) {
+    this.root = { variables: environment.variables, functions: new Map() };
   }
 
   *run(filter: FilterNode, input: Value): Generator<Value> {
@@ -99,7 +106,7 @@ export class Evaluator {
   }
 
   private *evaluate(node: FilterNode, input: Item, scope: Scope, depth: number): Generator<Item> {
-    const { charge } = this.around;
+    const { charge } = this.environment;
     if (depth > MAX_DEPTH) throw new LimitError('calls that are nested too deeply');
     charge(4 + (depth + scope.variables.size + scope.functions.size) / 4);
     const run = (child: FilterNode, item = input, inner = scope) =>
@@ -130,28 +137,28 @@ export class Evaluator {
         return yield toItem(
           node.items.flatMap((child) => Array.from(run(child), ({ value }) => value)),
         );
-      case 'Object':
-        for (const values of combine(
-          node.entries.flatMap(({ key, value }) => [toKeyNode(key), value]),
-        ))
-          yield toItem(toObject(values));
+      case 'Object': {
+        const keysAndValues = node.entries.flatMap(({ key, value }) => [toKeyNode(key), value]);
+        for (const results of combine(keysAndValues)) yield toItem(toObject(results));
         return;
+      }
       case 'Alt': {
         const found = [...run(node.left)].filter(({ value }) => isTruthy(value));
         return yield* found.length > 0 ? found : run(node.right);
       }
       case 'Bool':
-        for (const left of run(node.left))
-          for (const { value } of isTruthy(left.value) === (node.op === 'Or')
-            ? [left]
-            : run(node.right))
-            yield { value: isTruthy(value) };
+        for (const left of run(node.left)) {
+          const shortCircuits = node.op === 'Or' ? isTruthy(left.value) : !isTruthy(left.value);
+          const deciding = shortCircuits ? [left] : run(node.right);
+          for (const { value } of deciding) yield { value: isTruthy(value) };
+        }
         return;
       case 'Unary':
         for (const values of combine([node.expr]))
           yield* runLibrary({ ...node, expr: createVariable(0) }, null, values, charge).map(toItem);
         return;
       case 'Binary': {
+        // In jq, the results of the left side vary fastest.
         const operation = { ...node, right: createVariable(0), left: createVariable(1) };
         for (const values of combine([node.right, node.left]))
           yield* runLibrary(operation, null, values, charge).map(toItem);
@@ -172,6 +179,7 @@ export class Evaluator {
         return;
       }
       case 'Try':
+        // In `.a?` and `.[]?`, only the error of the access itself is hidden.
         if (!node.handler && 'target' in node.body)
           return yield* this.access(node.body, input, scope, depth, true);
         try {
@@ -207,10 +215,11 @@ export class Evaluator {
       }
       case 'Call': {
         const key = `${node.name}/${node.args.length}`;
-        const closure = scope.functions.get(key) ?? DEFINED.get(key);
+        const closure = scope.functions.get(key) ?? DEFINED_IN_JQ.get(key);
         if (closure === undefined) return yield* this.callBuiltin(node, input, scope, depth);
         const { variables, functions: outer } = closure.scope ?? this.root;
         const functions = new Map(outer);
+        // An argument is a filter, which runs in the caller's scope each time that it is named.
         for (const [i, body] of node.args.entries())
           functions.set(`${closure.args[i]}/0`, { args: [], body, scope });
         return yield* run(closure.body, input, { variables, functions });
@@ -232,44 +241,36 @@ export class Evaluator {
       for (const others of this.combine(rest, input, scope, depth + 1)) yield [value, ...others];
   }
 
+  /** Evaluates `.name`, `.[index]`, `.[start:end]` and `.[]`. */
   private *access(
-    node: Extract<FilterNode, { target: unknown }>,
+    node: AccessNode,
     input: Item,
     scope: Scope,
     depth: number,
     isOptional: boolean,
   ): Generator<Item> {
-    const operands =
-      node.kind === 'Slice'
-        ? [node.start ?? toLiteral(null), node.end ?? toLiteral(null)]
-        : node.kind === 'IndexAccess'
-          ? [node.index]
-          : [];
-    for (const [start = null, end = null] of this.combine(operands, input, scope, depth))
+    for (const operands of this.combine(listAccessOperands(node), input, scope, depth))
       for (const item of this.evaluate(node.target, input, scope, depth + 1))
         try {
-          const key =
-            node.kind === 'FieldAccess'
-              ? node.field
-              : node.kind === 'Slice'
-                ? { start, end }
-                : start;
-          if (getType(key) === 'object') this.around.charge(measure(item.value).size / 16);
+          const key = getAccessKey(node, operands);
+          // A slice copies its value.
+          if (getType(key) === 'object') this.environment.charge(measure(item.value).size / 16);
           const keys = node.kind === 'Iterate' ? listKeys(item.value) : [key];
-          this.around.charge(keys.length * (2 + depth / 4));
+          this.environment.charge(keys.length * (2 + depth / 4));
           for (const each of keys) yield descend(item, each);
         } catch (error) {
           if (!isOptional || !(error instanceof FilterError)) throw error;
         }
   }
 
+  /** Runs a function that is not written in jq: one of the cases here, or else the library's. */
   private *callBuiltin(
     { name, args }: NodeOf<'Call'>,
     input: Item,
     scope: Scope,
     depth: number,
   ): Generator<Item> {
-    const { charge, now, inputs } = this.around;
+    const { charge, now, inputs } = this.environment;
     const [first = IDENTITY, second = IDENTITY] = args;
     const run = (child: FilterNode, item = input) => this.evaluate(child, item, scope, depth + 1);
     const combinations = this.combine(args, input, scope, depth);
@@ -305,10 +306,10 @@ export class Evaluator {
         return;
       case 'limit/2':
         for (const { value } of run(first)) {
-          let left = Number(value);
-          for (const item of left > 0 ? run(second) : []) {
+          let remaining = Number(value);
+          for (const item of remaining > 0 ? run(second) : []) {
             yield item;
-            if (--left <= 0) break;
+            if (--remaining <= 0) break;
           }
         }
         return;
@@ -317,6 +318,7 @@ export class Evaluator {
           if (values.some((value) => typeof value !== 'number'))
             throw new FilterError('Range bounds must be numeric');
           const [from = 0, to = 0, step = 1] = values.map(Number);
+          // The product is positive until `value` reaches `to`, in either direction.
           for (let value = from; (to - value) * step > 0; value += step) {
             charge(16 + depth);
             yield { value };
@@ -346,6 +348,18 @@ export class Evaluator {
 
 const toLiteral = (value: string | null): FilterNode => ({ kind: 'Literal', value, span: SPAN });
 
+/** The expressions in an access's brackets. */
+function listAccessOperands(node: AccessNode): FilterNode[] {
+  if (node.kind === 'Slice') return [node.start ?? toLiteral(null), node.end ?? toLiteral(null)];
+  return node.kind === 'IndexAccess' ? [node.index] : [];
+}
+
+function getAccessKey(node: AccessNode, [first = null, second = null]: readonly Value[]): Value {
+  if (node.kind === 'FieldAccess') return node.field;
+  return node.kind === 'Slice' ? { start: first, end: second } : first;
+}
+
+/** Wraps a newly built value. `measure` throws if it is too large. */
 function toItem(value: Value): Item {
   measure(value);
   return { value };
@@ -360,6 +374,7 @@ function toKeyNode(key: NodeOf<'Object'>['entries'][number]['key']): FilterNode 
   return key.kind === 'KeyExpr' ? key.expr : toLiteral('name' in key ? key.name : key.value);
 }
 
+/** Builds an object from a list in which keys and values alternate. */
 function toObject(keysAndValues: readonly Value[]): Value {
   return Object.fromEntries(
     keysAndValues.flatMap((key, i) => {
@@ -371,6 +386,7 @@ function toObject(keysAndValues: readonly Value[]): Value {
   );
 }
 
+/** Adds the variables of a pattern, such as `[$a, {b: $b}]`, to a scope. */
 function bind(scope: Scope, pattern: NodeOf<'As'>['pattern'], value: Value): Scope {
   if (pattern.kind === 'VariablePattern')
     return { ...scope, variables: new Map(scope.variables).set(pattern.name, value) };

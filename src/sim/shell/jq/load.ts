@@ -4,10 +4,10 @@ import { assert } from '../../kernel/assert';
 import type { FilterFactory } from '../commands/filter';
 import { UnsimulatedError } from '../limits';
 
-let loaded: FilterFactory | undefined;
+let loadedJq: FilterFactory | undefined;
 
 export async function loadJq(): Promise<void> {
-  loaded ??= (await import('./jq')).createJq;
+  loadedJq ??= (await import('./jq')).createJq;
 }
 
 /** `hasJq` comes from the run's own state, so the result is the same whatever ran before it. */
@@ -17,6 +17,6 @@ export const createLoadedJq: FilterFactory = (io) => {
       'jq',
       'it runs in the terminal, once a line has spelled out its name',
     );
-  assert(loaded !== undefined, 'jq is fetched before a run that uses it');
-  return loaded(io);
+  assert(loadedJq !== undefined, 'jq is fetched before a run that uses it');
+  return loadedJq(io);
 };

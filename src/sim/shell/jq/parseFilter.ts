@@ -10,14 +10,31 @@ export type FilterNode = ReturnType<typeof parse>;
 
 export class CompileError extends Error {}
 
-const TOKEN = /\s+|#.*|\.\.|\d+\.?\d*(?:e[-+]?\d+)?|[.$@]?\w+|\?\/\/|\/\/=?|[-+*/%|<>=!]=|./iy;
+const TOKEN_FORMS = [
+  /\s+|#.*/, // blanks or a comment
+  /\.\./,
+  /\d+\.?\d*(?:e[-+]?\d+)?/, // number
+  /[.$@]?\w+/, // name, field, variable or format
+  /\?\/\/|\/\/=?|[-+*/%|<>=!]=/, // operator of several characters
+  /./,
+];
+const TOKEN = new RegExp(TOKEN_FORMS.map((form) => form.source).join('|'), 'iy');
+const UNSIMULATED_TOKEN = /^(\?\/\/|\$__\w+|import|include|label)$/;
+/** The text of a string, up to its closing quote or the next `\(`. */
+const STRING_TEXT = /(?:[^"\\]|\\[^(])*/y;
 const CLOSERS = new Map([
   ['(', ')'],
   ['[', ']'],
   ['{', '}'],
   ['if', 'end'],
 ]);
+/** What comes before an operand of `as` or of an assignment. */
 const SEPARATOR = /^([|,;:]|then|elif|else)$/;
+/** What ends the body of `as` or `def`. */
+const BODY_END = /^(;|then|elif|else)$/;
+/** What ends the right side of `=` or `|=`. */
+const ASSIGNMENT_END = /^([|,;]|\/\/|then|elif|else)$/;
+/** What is followed by the start of a term. */
 const OPERATOR = /^([-+*/%|<>=!,;:]+|then|elif|else|and|or|as|try|catch|reduce|foreach)$/;
 /** The library's parser recurses on each operator. */
 const MAX_TOKENS = 3_000;
@@ -31,51 +48,59 @@ export function parseFilter(source: string): FilterNode {
   }
 }
 
+/**
+ * Rewrites a filter for the library. The text is read into atoms: an atom is a token, a string, or a
+ * group in brackets that is already rewritten.
+ */
 function normalize(source: string): string {
-  let [at, tokens] = [0, 0];
+  let position = 0;
+  let tokenCount = 0;
+  /** Consumes a match of a sticky pattern. Returns '' if there is none. */
   const take = (pattern: RegExp): string => {
-    if (tokens++ > MAX_TOKENS) throw new LimitError('a jq filter of this length');
-    pattern.lastIndex = at;
+    if (tokenCount++ > MAX_TOKENS) throw new LimitError('a jq filter of this length');
+    pattern.lastIndex = position;
     const text = pattern.exec(source)?.[0] ?? '';
-    at += text.length;
+    position += text.length;
     return text;
   };
-  /** A string with `\(...)` becomes a sum. */
+  /** Reads a string after its opening quote. `"a\(.b)"` becomes `("a"+((.b)|tostring)+"")`. */
   const readString = (format: string, depth: number): string => {
-    const readText = () => `"${take(/(?:[^"\\]|\\[^(])*/y).replaceAll('\n', '\\n')}"`;
+    const readText = () => `"${take(STRING_TEXT).replaceAll('\n', '\\n')}"`;
     const terms = [readText()];
     while (take(/\\\(/y))
       terms.push(`((${regroup(readAtoms(')', depth + 1))})|${format})`, readText());
     if (!take(/"/y)) throw new CompileError('syntax error, unexpected end of file');
     return terms.length === 1 ? terms.join('') : `(${terms.join('+')})`;
   };
-  /** An atom is a token, a string, or a group that is already normalized. */
+  /** In an object, `$a: f` becomes `($a): f`, and `$a` alone becomes `"a": $a`. */
+  const readVariableKey = (variable: string): string[] => {
+    const hasValue = take(/\s*:/y) !== '';
+    return hasValue ? [`(${variable})`, ':'] : [`"${variable.slice(1)}"`, ':', variable];
+  };
+  /** Reads up to `closer`, which is '' for the end of the filter. */
   const readAtoms = (closer: string, depth: number): string[] => {
     if (depth > LIMITS.nesting) throw new LimitError('a jq filter that is nested too deeply');
     const atoms: string[] = [];
     for (let token = take(TOKEN); token !== closer; token = take(TOKEN)) {
-      if (/^[)\]}]?$/.test(token))
+      if (['', ')', ']', '}'].includes(token))
         throw new CompileError(`syntax error, unexpected ${token ? `'${token}'` : 'end of file'}`);
-      if (/^[\s#]/.test(token)) continue;
+      const isBlankOrComment = /^[\s#]/.test(token);
+      if (isBlankOrComment) continue;
       const previous = atoms.at(-1) ?? ',';
       const isKey = closer === '}' && previous === ',';
-      const end = CLOSERS.get(token);
+      const groupCloser = CLOSERS.get(token);
+      // Keys and fields get quotes, so that one such as `end` is not taken for a keyword.
       if (isKey && /^\w/.test(token)) atoms.push(`"${token}"`);
-      else if (isKey && token.startsWith('$'))
-        atoms.push(
-          take(/\s*:/y) ? `(${token})` : `"${token.slice(1)}"`,
-          ':',
-          ...(source[at - 1] === ':' ? [] : [token]),
-        );
-      else if (/^(\?\/\/|\$__\w+|import|include|label)$/.test(token))
-        throw new UnsimulatedError(`${token} in jq`);
+      else if (isKey && token.startsWith('$')) atoms.push(...readVariableKey(token));
+      else if (UNSIMULATED_TOKEN.test(token)) throw new UnsimulatedError(`${token} in jq`);
       else if (token === '"') {
         const format = previous.startsWith('@') ? atoms.pop() : undefined;
         const text = readString(format ?? 'tostring', depth);
+        // `."a"` becomes `.["a"]`.
         if (previous === '.') addGroup(atoms, `[${text}]`);
         else atoms.push(text);
-      } else if (end !== undefined) {
-        addGroup(atoms, closeGroup(token, readAtoms(end, depth + 1), end));
+      } else if (groupCloser !== undefined) {
+        addGroup(atoms, closeGroup(token, readAtoms(groupCloser, depth + 1), groupCloser));
       } else atoms.push(token.replace(/^\.([a-z_]\w*)$/i, '."$1"'));
     }
     return atoms;
@@ -83,13 +108,18 @@ function normalize(source: string): string {
   return regroup(readAtoms('', 0));
 }
 
-/** `.a.[0]` is `.a[0]`. */
+/** Whether the atom at `index` begins a term, instead of continuing one as `[0]` does in `.a[0]`. */
+const beginsTerm = (atoms: readonly string[], index: number): boolean =>
+  OPERATOR.test(atoms[index - 1] ?? ',');
+
+/** Appends a group. `.a.[0]` becomes `.a[0]`. */
 function addGroup(atoms: string[], group: string): void {
-  if (group.startsWith('[') && atoms.at(-1) === '.' && !OPERATOR.test(atoms.at(-2) ?? ','))
+  if (group.startsWith('[') && atoms.at(-1) === '.' && !beginsTerm(atoms, atoms.length - 1))
     atoms.pop();
   atoms.push(group);
 }
 
+/** Joins a group into one atom. An `if` gets the `else .` that jq implies, and `[a | b]` parentheses. */
 function closeGroup(opener: string, atoms: string[], closer: string): string {
   if (opener === 'if')
     return `(if ${regroup(atoms)}${atoms.includes('else') ? '' : ' else .'} end)`;
@@ -97,49 +127,76 @@ function closeGroup(opener: string, atoms: string[], closer: string): string {
   return isPipe ? `[(${regroup(atoms)})]` : opener + regroup(atoms) + closer;
 }
 
-/** Works from the right, so that what a construct governs is already one atom. */
-function regroup(given: readonly string[]): string {
-  const atoms = [...given];
-  const findStart = (at: number) =>
-    atoms.slice(0, at).findLastIndex((atom) => SEPARATOR.test(atom)) + 1;
-  const findEnd = (at: number, pattern = /^(;|then|elif|else)$/) => {
-    const end = atoms.findIndex((atom, i) => i > at && pattern.test(atom));
-    return end < 0 ? atoms.length : end;
-  };
-  const merge = (from: number, to: number, format: (inner: string[]) => string) =>
-    atoms.splice(from, to - from, format(atoms.slice(from, to)));
-  const wrap = (from: number, to: number, suffix = '') =>
-    merge(from, to, (inner) => `(${inner.join(' ')}${suffix})`);
+/**
+ * Joins atoms, with parentheses that spell out jq's precedence. It works from the right, so that
+ * what a construct governs is already one atom.
+ */
+function regroup(original: readonly string[]): string {
+  const atoms = [...original];
   for (let i = atoms.length - 1; i >= 0; i -= 1) {
     const atom = atoms[i];
-    // A bare `?` is left only after an index, whose own error is all that it hides.
-    if (atom === '?' && atoms[i - 1]?.startsWith('(') && OPERATOR.test(atoms[i - 2] ?? ','))
-      wrap(i - 1, i, '|.');
-    else if (atom === 'try') {
-      const end = findEnd(i + 1, OPERATOR);
-      if (atoms[end] === 'catch') wrap(i, findEnd(end + 1, OPERATOR));
-      else wrap(i, end, ' catch empty');
-    } else if (atom === '=' || atom === '|=') {
-      const end = findEnd(i, /^([|,;]|\/\/|then|elif|else)$/);
-      if (atoms[end] === '//') wrap(findStart(i), end);
-    } else if (atom === 'as' && atoms[i + 2] === '|') {
-      const start = findStart(i);
-      merge(
-        start,
-        findEnd(i),
-        (inner) => `((${regroup(inner.slice(0, i - start))}) ${inner.slice(i - start).join(' ')})`,
-      );
-      i = start;
-    } else if (atom === 'def') {
-      const values = atoms[i + 2]?.match(/(?<=\$)\w+/g) ?? [];
-      if (values.length > 0)
-        atoms.splice(
-          i + 2,
-          2,
-          `${atoms[i + 2]?.replaceAll('$', '')}:${values.map((name) => `${name} as $${name}|`).join('')}`,
-        );
-      wrap(i, findEnd(findEnd(i)));
-    }
+    if (atom === '?') groupOptional(atoms, i);
+    else if (atom === 'try') groupTry(atoms, i);
+    else if (atom === '=' || atom === '|=') groupAssignment(atoms, i);
+    else if (atom === 'as' && atoms[i + 2] === '|') i = groupBinding(atoms, i);
+    else if (atom === 'def') groupDefinition(atoms, i);
   }
   return atoms.join(' ');
+}
+
+/** Where the operand that precedes `index` begins. */
+const findStart = (atoms: readonly string[], index: number): number =>
+  atoms.slice(0, index).findLastIndex((atom) => SEPARATOR.test(atom)) + 1;
+
+/** The first atom after `index` that matches, or else the end. */
+function findEnd(atoms: readonly string[], index: number, pattern: RegExp): number {
+  const end = atoms.findIndex((atom, i) => i > index && pattern.test(atom));
+  return end < 0 ? atoms.length : end;
+}
+
+/** Replaces the atoms from `start` up to `end` by one in parentheses. */
+function parenthesize(atoms: string[], start: number, end: number, suffix = ''): void {
+  atoms.splice(start, end - start, `(${atoms.slice(start, end).join(' ')}${suffix})`);
+}
+
+/** `(.a.b)?` hides every error, while `.a.b?` hides only the last step's. `|.` keeps them apart. */
+function groupOptional(atoms: string[], index: number): void {
+  if (atoms[index - 1]?.startsWith('(') && beginsTerm(atoms, index - 1))
+    parenthesize(atoms, index - 1, index, '|.');
+}
+
+/** `try` and `catch` each take one term: `try a | b` becomes `(try a catch empty) | b`. */
+function groupTry(atoms: string[], index: number): void {
+  const bodyEnd = findEnd(atoms, index + 1, OPERATOR);
+  if (atoms[bodyEnd] === 'catch') parenthesize(atoms, index, findEnd(atoms, bodyEnd + 1, OPERATOR));
+  else parenthesize(atoms, index, bodyEnd, ' catch empty');
+}
+
+/** `a = b // c` becomes `(a = b) // c`. */
+function groupAssignment(atoms: string[], index: number): void {
+  const end = findEnd(atoms, index, ASSIGNMENT_END);
+  if (atoms[end] === '//') parenthesize(atoms, findStart(atoms, index), end);
+}
+
+/** `a + b as $x | c` becomes `((a + b) as $x | c)`. Returns the index of the new atom. */
+function groupBinding(atoms: string[], index: number): number {
+  const start = findStart(atoms, index);
+  const end = findEnd(atoms, index, BODY_END);
+  const bound = regroup(atoms.slice(start, index));
+  atoms.splice(start, end - start, `((${bound}) ${atoms.slice(index, end).join(' ')})`);
+  return start;
+}
+
+/** `def f($a): b; c` becomes `(def f(a): a as $a | b; c)`. */
+function groupDefinition(atoms: string[], index: number): void {
+  const parametersIndex = index + 2;
+  const parameters = atoms[parametersIndex] ?? '';
+  const valueNames = parameters.match(/(?<=\$)\w+/g) ?? [];
+  if (valueNames.length > 0) {
+    const bindings = valueNames.map((name) => `${name} as $${name}|`).join('');
+    // Replaces the parameters and the colon after them.
+    atoms.splice(parametersIndex, 2, `${parameters.replaceAll('$', '')}:${bindings}`);
+  }
+  const bodyEnd = findEnd(atoms, index, BODY_END);
+  parenthesize(atoms, index, findEnd(atoms, bodyEnd, BODY_END));
 }

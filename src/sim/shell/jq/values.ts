@@ -13,12 +13,19 @@ export const isObject = (value: Value): value is Record<string, Value> =>
 export const isTruthy = (value: Value): boolean => value !== null && value !== false;
 
 export function getType(value: Value): string {
-  return value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value;
+  if (value === null) return 'null';
+  return Array.isArray(value) ? 'array' : typeof value;
 }
 
+const MAX_DESCRIBED_CHARS = 29;
+
+/** A value as jq's errors show it: its type, and its JSON with the middle cut out if it is long. */
 export function describeValue(value: Value): string {
-  const text = JSON.stringify(value);
-  return `${getType(value)} (${text.length > 29 ? `${text.slice(0, 25)}...${text.at(-1)}` : text})`;
+  const json = JSON.stringify(value);
+  const ending = `...${json.at(-1)}`;
+  const isLong = json.length > MAX_DESCRIBED_CHARS;
+  const shown = isLong ? json.slice(0, MAX_DESCRIBED_CHARS - ending.length) + ending : json;
+  return `${getType(value)} (${shown})`;
 }
 
 /** A slice's key is `{start, end}`, as in jq's paths. */
@@ -56,14 +63,21 @@ interface Extent {
 /** Values never change, so each is measured once, however often it is shared. */
 const extents = new WeakMap<object, Extent>();
 
-/** Throws if the value is too large. */
+/** The size that is assumed for a number, a boolean or null. */
+const SCALAR_SIZE = 8;
+/** Two quotes or two brackets. */
+const DELIMITERS_SIZE = 2;
+
+/** Throws if the value is too large. `level` is how deep it lies in the value being measured. */
 export function measure(value: Value, level = 0): Extent {
   checkSize(typeof value === 'string' ? value.length : 0, level);
-  if (typeof value !== 'object' || value === null)
-    return { size: typeof value === 'string' ? value.length + 2 : 8, depth: 0 };
+  if (typeof value === 'string') return { size: value.length + DELIMITERS_SIZE, depth: 0 };
+  if (typeof value !== 'object' || value === null) return { size: SCALAR_SIZE, depth: 0 };
   const known = extents.get(value);
   if (known !== undefined) return known;
-  let [size, depth] = [Array.isArray(value) ? 2 : Object.keys(value).join('":,').length + 2, 0];
+  const keysSize = Array.isArray(value) ? 0 : Object.keys(value).join('":,').length;
+  let size = DELIMITERS_SIZE + keysSize;
+  let depth = 0;
   for (const item of Object.values(value)) {
     const inner = measure(item, level + 1);
     size += inner.size;
