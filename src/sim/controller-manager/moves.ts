@@ -8,6 +8,7 @@ export function toCountMove(change: number): string {
   return change > 0 ? `create-${change}` : `delete-${-change}`;
 }
 
+/** The inverse of `toCountMove`. A move is a word, because links and hand-ins store it. */
 export function toCountChange(move: string): number {
   const [verb, count = 0] = move.split('-');
   return verb === 'delete' ? -Number(count) : Number(count);

@@ -32,27 +32,29 @@ export function decidePodCount(sync: CountedSync): number | undefined {
   const { ctx, startedAt, replicaSet, pods } = sync;
   const { metadata, spec, status } = replicaSet;
   const missing = spec.replicas - pods.length;
-  // Most syncs only count ready pods. A balance is news if the spec and the pods have both changed.
+  // With the right number of pods there is nothing to ask, unless the spec has shrunk just as a pod
+  // was lost: then doing nothing is a decision too.
   const haveBothChanged =
     metadata.generation !== status?.observedGeneration && pods.length < (status?.replicas ?? 0);
   if ((missing === 0 && !haveBothChanged) || metadata.deletionTimestamp !== undefined)
     return undefined;
 
   const pending = checkPendingExpectations(ctx.memory, ctx.key, startedAt);
-  const kind = pending.answer ? 'expectations' : 'replicas';
-  const ownChange = pending.answer ? 0 : missing;
+  const awaitsOwnWrites = pending.answer;
+  const kind = awaitsOwnWrites ? 'expectations' : 'replicas';
+  const ownChange = awaitsOwnWrites ? 0 : missing;
   const ownChoice = toCountMove(ownChange);
   const move = ctx.decide(kind, ownChoice, () => {
     const changes = [...new Set([...OFFERED_CHANGES, ownChange])].sort((a, b) => a - b);
     const lastWrite = ctx.memory.get(ctx.key)?.at;
     // Expected pods arrive one by one, and only the last of them changes the question.
-    const seen = pending.answer ? [] : pods.map((pod) => pod.metadata.name);
+    const podNames = awaitsOwnWrites ? [] : pods.map((pod) => pod.metadata.name);
     return {
       subject: ctx.key,
       options: changes.filter((change) => -change <= pods.length).map(toCountMove),
       known: { replicaSet, pods } satisfies PodCountKnowledge,
       reason: { unseenWrites: pending.creations + pending.deletions } satisfies PodCountReason,
-      identity: [kind, ctx.key, metadata.generation, lastWrite, ...seen].join(' '),
+      identity: [kind, ctx.key, metadata.generation, lastWrite, ...podNames].join(' '),
     };
   });
   return move === ownChoice ? undefined : toCountChange(move);

@@ -26,9 +26,11 @@ export interface Obstacle {
     | 'paused'
     | 'disabled'
     | 'partitioned'
+    // An informer is not watching yet, or its cache lacks the change.
     | 'listing'
-    | 'backoff'
     | 'stale'
+    // The key waits: after a failure, for its own running reconcile, or for a free worker.
+    | 'backoff'
     | 'held'
     | 'busy';
   readonly error?: string;
@@ -36,12 +38,30 @@ export interface Obstacle {
 
 /** A change that waited for its first successful reconcile. */
 export interface Delay {
+  /** Of the changed object. */
   readonly name: string;
   readonly changedAt: Micros;
   readonly wait: Micros;
   readonly obstacles: readonly Obstacle[];
 }
 
+/** The end of one reconcile. */
+interface ReconcileEnd {
+  readonly id: EventId;
+  readonly startedAt: Micros;
+  /** '' if it succeeded. */
+  readonly error: string;
+}
+
+/** A write by someone other than the controller. */
+interface OutsideChange {
+  readonly id: EventId;
+  readonly name: string;
+  /** Whether the key names the changed object itself, rather than its owner. */
+  readonly isKeyObject: boolean;
+}
+
+/** Returns the first reason, from the process down to the cache, or null if nothing is in the way. */
 export function findObstacle(
   history: RunHistory,
   world: ClusterWorld,
@@ -66,9 +86,9 @@ export function findObstacle(
       : { cause: 'disabled' };
   }
   if (isPartitioned(world, leader)) return { cause: 'partitioned' };
-  const { queue, because } = state;
+  const { queue, because: causesByKey } = state;
   if (countRequeues(queue, key) > 0 && queue.delayed.some((item) => item.key === key)) {
-    const ends = (because.get(key)?.slice() ?? []).map((id) =>
+    const ends = (causesByKey.get(key)?.slice() ?? []).map((id) =>
       readEnd(history, id, controller, key),
     );
     return { cause: 'backoff', error: ends.findLast((end) => end?.error)?.error ?? '' };
@@ -89,19 +109,14 @@ function readEnd(
   id: EventId,
   { name }: Pick<Controller, 'name'>,
   key: string,
-) {
+): ReconcileEnd | undefined {
   const event = history.event(id);
   const note = event?.notes.find(
     ({ reason, data }) => reason === 'synced' && data.controller === name && data.key === key,
   );
-  return (
-    event &&
-    note && {
-      id,
-      startedAt: event.at - Number(note.data.took),
-      error: String(note.data.error ?? ''),
-    }
-  );
+  if (event === undefined || note === undefined) return undefined;
+  const { took, error } = note.data;
+  return { id, startedAt: event.at - Number(took), error: String(error ?? '') };
 }
 
 const RECENT_FAILURE = { micros: 120_000_000, reconciles: 20 };
@@ -126,54 +141,95 @@ export function findRecoveredController(moment: QueryContext): string | undefine
 const MIN_DELAY_MICROS = 200_000;
 const MAX_CHANGES = 20;
 
+/** A watch through another API server can be a little faster than the response to the write. */
+const WATCH_LEAD_MICROS = 5_000;
+/** A wait is examined near its start and near its end, since one obstacle may follow another. */
+const EXAMINED_SHARES = [0.1, 0.9];
+
 /** Looking at an earlier world rewinds to a checkpoint, so each delay is examined once. */
 const obstacleCache = new WeakMap<RunHistory, Map<string, readonly Obstacle[]>>();
 
-/** Looks at others' last change to the key's object, and at their changes to its dependents since. */
+/**
+ * Returns the latest change that had to wait for its reconcile. It looks back as far as the last
+ * outside change to the key's own object.
+ */
 export function findDelay(
-  { history, eventCount }: QueryContext,
+  moment: QueryContext,
   controller: Controller,
   key: string,
   objects: readonly WatchedObject[],
 ): Delay | null {
-  const changes = objects
-    .flatMap(({ object }) => {
-      const isOwn = getObjectKey(object) === key;
-      return getObjectChanges(history, eventCount, summarizeObject(object).id)
-        .filter(
-          ({ client, subresource }) =>
-            client.startsWith('kubectl/') ||
-            (isOwn && subresource !== 'status' && object.metadata.ownerReferences),
-        )
-        .map(({ handledEvent }) => ({ id: handledEvent, isOwn, name: object.metadata.name }));
-    })
-    .sort((a, b) => b.id - a.id);
-  const ends = getEndIndex(history).get(controller.name)?.get(key) ?? [];
-  for (const { id, isOwn, name } of changes.slice(0, MAX_CHANGES)) {
+  const { history } = moment;
+  const changes = listOutsideChanges(moment, key, objects).slice(0, MAX_CHANGES);
+  for (const { id, isKeyObject, name } of changes) {
     const change = history.event(id);
-    const endId = ends.find((candidate) => {
-      const end =
-        candidate > id && candidate < eventCount && readEnd(history, candidate, controller, key);
-      // A watch through another API server can be a little faster than the response.
-      return end && change && end.error === '' && end.startedAt >= change.at - 5_000;
-    });
-    const end = endId === undefined ? undefined : readEnd(history, endId, controller, key);
-    const wait = change && end ? end.startedAt - change.at : 0;
-    if (change && end && wait >= MIN_DELAY_MICROS) {
-      const cache = obstacleCache.get(history) ?? new Map<string, readonly Obstacle[]>();
-      const obstacles =
-        cache.get(`${id} ${end.id}`) ??
-        [0.1, 0.9]
-          .map((share) => history.worldAt(findEventCountAfter(history, change, share * wait)))
-          .flatMap((world) => findObstacle(history, world, controller, key) ?? [])
-          .filter(({ cause }, i, all) => cause !== all[i - 1]?.cause);
-      obstacleCache.set(history, cache.set(`${id} ${end.id}`, obstacles));
+    const end = change && findFirstSuccess(moment, controller, key, change);
+    if (change && end && end.startedAt - change.at >= MIN_DELAY_MICROS) {
+      const obstacles = listObstaclesBetween(history, controller, key, change, end);
       // Without an obstacle, the change did not concern this controller.
-      return obstacles.length > 0 ? { name, changedAt: change.at, wait, obstacles } : null;
+      if (obstacles.length === 0) return null;
+      return { name, changedAt: change.at, wait: end.startedAt - change.at, obstacles };
     }
-    if (isOwn) break;
+    if (isKeyObject) break;
   }
   return null;
+}
+
+/** Lists the user's writes, and an owner's writes to the key's object, the latest first. */
+function listOutsideChanges(
+  { history, eventCount }: QueryContext,
+  key: string,
+  objects: readonly WatchedObject[],
+): OutsideChange[] {
+  const changes = objects.flatMap(({ object }) => {
+    const { name, ownerReferences } = object.metadata;
+    const isKeyObject = getObjectKey(object) === key;
+    return getObjectChanges(history, eventCount, summarizeObject(object).id)
+      .filter(({ client, subresource }) => {
+        const isByUser = client.startsWith('kubectl/');
+        const isByOwner = isKeyObject && ownerReferences !== undefined && subresource !== 'status';
+        return isByUser || isByOwner;
+      })
+      .map(({ handledEvent }) => ({ id: handledEvent, isKeyObject, name }));
+  });
+  return changes.sort((a, b) => b.id - a.id);
+}
+
+/** Returns the first reconcile of the key that started after a change, and succeeded. */
+function findFirstSuccess(
+  { history, eventCount }: QueryContext,
+  controller: Controller,
+  key: string,
+  change: SimEvent,
+): ReconcileEnd | undefined {
+  for (const id of getEndIndex(history).get(controller.name)?.get(key) ?? []) {
+    if (id <= change.id || id >= eventCount) continue;
+    const end = readEnd(history, id, controller, key);
+    if (end?.error === '' && end.startedAt >= change.at - WATCH_LEAD_MICROS) return end;
+  }
+  return undefined;
+}
+
+function listObstaclesBetween(
+  history: RunHistory,
+  controller: Controller,
+  key: string,
+  change: SimEvent,
+  end: ReconcileEnd,
+): readonly Obstacle[] {
+  const cache = obstacleCache.get(history) ?? new Map<string, readonly Obstacle[]>();
+  obstacleCache.set(history, cache);
+  const cacheKey = `${change.id} ${end.id}`;
+  const cached = cache.get(cacheKey);
+  if (cached !== undefined) return cached;
+  const wait = end.startedAt - change.at;
+  const found = EXAMINED_SHARES.flatMap((share) => {
+    const world = history.worldAt(findEventCountAfter(history, change, share * wait));
+    return findObstacle(history, world, controller, key) ?? [];
+  });
+  const distinct = found.filter(({ cause }, i) => cause !== found[i - 1]?.cause);
+  cache.set(cacheKey, distinct);
+  return distinct;
 }
 
 function findEventCountAfter(history: RunHistory, { id, at }: SimEvent, micros: Micros): number {

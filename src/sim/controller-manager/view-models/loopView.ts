@@ -11,7 +11,7 @@ import type { KubeList } from '../../kube/types';
 import { getClusterControllers } from '../manager';
 import { getCached, listControlledBy } from '../runtime/caches';
 import { isPodActive } from '../runtime/pods';
-import type { ActiveSync, ControllerState } from '../types';
+import type { ActiveSync, ControllerState, ControllersState } from '../types';
 import {
   type Delay,
   findDelay,
@@ -27,12 +27,15 @@ import {
   type ObjectSummary,
   summarizeObject,
   type Watch,
+  type WatchedObject,
 } from './watchedObjects';
 
 export interface LoopView {
   /** The controller, the key that the picture is about, and that key's latest reconcile. */
   readonly path: ChartPathView;
+  /** Whether any API server runs. */
   readonly isServed: boolean;
+  /** The resources that the controller watches. */
   readonly resources: readonly string[];
   /** The key's objects in etcd and in the cache; only the first `objects` of `count`. */
   readonly stored: ObjectList;
@@ -40,6 +43,7 @@ export interface LoopView {
   /** How many watched objects the caches are behind, and the oldest of those changes. */
   readonly behind: number;
   readonly undelivered: LoopInput | null;
+  /** The least advanced state of the controller's informers, and their newest resourceVersion. */
   readonly reflector: {
     readonly state: 'listing' | 'watching' | 'waiting';
     readonly version: number;
@@ -47,8 +51,10 @@ export interface LoopView {
   readonly fifo: 'DeltaFIFO' | 'RealFIFO';
   /** What queued the key, if it is waiting, or else the latest recent notification. */
   readonly inputs: readonly LoopInput[];
+  /** The first keys of the work queue, which has `queueSize` in all. */
   readonly queue: readonly QueuedKey[];
   readonly queueSize: number;
+  /** The keys that workers are reconciling. */
   readonly working: readonly string[];
   readonly workers: number;
   /** What a busy worker of the ReplicaSet controller has read. */
@@ -86,10 +92,16 @@ const MAX_OBJECTS = 24;
 const MAX_KEYS = 4;
 const MAX_WAITS = 3;
 /** A notification takes no time, so it stays in the picture for this long. */
-const RECENT = { micros: 5_000_000, events: 2_000 };
+const RECENT_INPUT_MICROS = 5_000_000;
+/** Bounds the search for that notification in a busy cluster. */
+const MAX_SEARCHED_EVENTS = 2_000;
 /** client-go's feature InOrderInformers is on from this release (features/known_features.go). */
 const REAL_FIFO_MINOR = 33;
 
+/**
+ * `request` may leave the controller and the key open. With `explainsDelay`, the view also says why
+ * an earlier change had to wait.
+ */
 export function buildLoopView(
   moment: QueryContext,
   request: ChartPathRequest,
@@ -98,80 +110,106 @@ export function buildLoopView(
   const { history, world } = moment;
   const controllers = getClusterControllers(history.runContext);
   const leader = findLeader(world, 'controllers');
-  const getPath = (choice: ChartPathRequest) =>
+  const buildPath = (choice: ChartPathRequest): ChartPathView =>
     buildReconcilePath(moment, choice, { kind: 'controllers', controllers });
-  const chart =
+
+  // A controller in trouble is more telling than the one that has merely run last.
+  const controllerName =
     request.chart ||
-    [...(leader?.controllers ?? [])].find(([, { queue }]) =>
-      listFailedKeys(queue).some(isUserKey),
-    )?.[0] ||
+    findFailingController(leader) ||
     (explainsDelay && findRecoveredController(moment)) ||
-    getPath(request).chart;
-  const controller = controllers.find(({ name }) => name === chart);
+    buildPath(request).chart;
+  const controller = controllers.find(({ name }) => name === controllerName);
   if (controller === undefined) return null;
-  const state = leader?.controllers.get(chart);
-  const queue = state ? listQueuedKeys(state.queue) : [];
-  const busy = state
-    ? [...listFailedKeys(state.queue), ...state.queue.waiting, ...state.queue.processing]
-    : [];
-  const path = getPath({
-    chart,
-    key: request.key || busy.find(isUserKey) || findLastKey(moment, chart),
+  const state = leader?.controllers.get(controllerName);
+  const path = buildPath({
+    chart: controllerName,
+    key: request.key || findBusyUserKey(state) || findLastKey(moment, controllerName),
   });
   const { key } = path;
-  // The picture has space for one key. Of those that are delayed, the chosen one matters.
-  const getRank = (item: QueuedKey) => (item.dueAt === null ? 0 : item.key === key ? 1 : 2);
-  queue.sort((a, b) => getRank(a) - getRank(b));
+
   const watches = listWatches(controller, state && leader);
-  const informers = watches.flatMap(({ informer }) => informer ?? []);
-  const all = listWatchedObjects(world, watches, key);
-  const own = all.filter(({ object }) => belongsToKey(object, key));
-  const shown = own.length > 0 ? own : all.filter(({ object }) => isUserKey(getObjectKey(object)));
-  const listSide = (side: 'stored' | 'cached'): ObjectList => {
-    const present = shown.filter((item) => item[side]);
-    const objects = present
-      .slice(0, MAX_OBJECTS)
-      .map((item) => ({ ...summarizeObject(item[side] ?? item.object), isStale: item.isStale }));
-    return { objects, count: present.length };
-  };
-  const stale = all.filter(({ isStale }) => isStale).sort((a, b) => a.revision - b.revision);
-  const [oldest] = stale;
-  const syncs = (state?.workers.flatMap(({ syncing }) => syncing ?? []) ?? []).sort(
-    (a, b) => Number(b.key === key) - Number(a.key === key),
-  );
-  const minor = history.runContext.cluster.kube?.release.minor ?? REAL_FIFO_MINOR;
+  const watched = listWatchedObjects(world, watches, key);
+  const objectsOfKey = watched.filter(({ object }) => belongsToKey(object, key));
+  const shown =
+    objectsOfKey.length > 0
+      ? objectsOfKey
+      : watched.filter(({ object }) => isUserKey(getObjectKey(object)));
+  const stale = watched.filter(({ isStale }) => isStale).sort((a, b) => a.revision - b.revision);
+  const queue = state ? sortForPicture(listQueuedKeys(state.queue), key) : [];
+  const syncs = listActiveSyncs(state, key);
+  const release = leader?.release ?? history.runContext.cluster.kube?.release;
+  const servers = listStates<ApiServerState>(world, 'apiserver');
   return {
     path,
-    isServed: listStates<ApiServerState>(world, 'apiserver').some(
-      ({ status }) => status === 'running',
-    ),
+    isServed: servers.some(({ status }) => status === 'running'),
     resources: watches.map(({ resource }) => resource),
-    stored: listSide('stored'),
-    cached: listSide('cached'),
+    stored: listObjects(shown, 'stored'),
+    cached: listObjects(shown, 'cached'),
     behind: stale.length,
-    undelivered: oldest
-      ? {
-          type: !oldest.stored ? 'DELETED' : oldest.cached ? 'MODIFIED' : 'ADDED',
-          name: oldest.object.metadata.name,
-        }
-      : null,
-    reflector: {
-      state:
-        (['waiting', 'listing'] as const).find((value) =>
-          informers.some((item) => item.chart.value === value),
-        ) ?? 'watching',
-      version: Math.max(0, ...informers.map(({ version }) => Number(version))),
-    },
-    fifo: (leader?.release.minor ?? minor) < REAL_FIFO_MINOR ? 'DeltaFIFO' : 'RealFIFO',
+    undelivered: stale[0] ? describeMissedEvent(stale[0]) : null,
+    reflector: describeReflector(watches),
+    fifo: release && release.minor < REAL_FIFO_MINOR ? 'DeltaFIFO' : 'RealFIFO',
     inputs: state ? listInputs(moment, `controllers/${leader?.name}`, state, key, watches) : [],
     queue: queue.slice(0, MAX_KEYS),
     queueSize: queue.length,
     working: syncs.map((sync) => sync.key),
     workers: state?.workers.length ?? 0,
-    counts: chart === 'replicaset-controller' ? countReplicas(syncs[0]) : null,
+    counts: controllerName === 'replicaset-controller' ? countReplicas(syncs[0]) : null,
     obstacle: findObstacle(history, world, controller, key),
-    delay: explainsDelay ? findDelay(moment, controller, key, own) : null,
+    delay: explainsDelay ? findDelay(moment, controller, key, objectsOfKey) : null,
   };
+}
+
+/** Returns the name of a controller that is backing off from one of the user's objects. */
+function findFailingController(leader: ControllersState | undefined): string | undefined {
+  for (const [name, { queue }] of leader?.controllers ?? [])
+    if (listFailedKeys(queue).some(isUserKey)) return name;
+  return undefined;
+}
+
+function findBusyUserKey(state: ControllerState | undefined): string | undefined {
+  if (state === undefined) return undefined;
+  const { queue } = state;
+  return [...listFailedKeys(queue), ...queue.waiting, ...queue.processing].find(isUserKey);
+}
+
+/** The picture has space for one key: a ready one, or else the chosen one among those delayed. */
+function sortForPicture(queue: readonly QueuedKey[], chosenKey: string): QueuedKey[] {
+  const ready = queue.filter(({ dueAt }) => dueAt === null);
+  const delayed = queue.filter(({ dueAt }) => dueAt !== null);
+  return [...ready, ...withKeyFirst(delayed, chosenKey)];
+}
+
+function listActiveSyncs(state: ControllerState | undefined, chosenKey: string): ActiveSync[] {
+  return withKeyFirst(state?.workers.flatMap(({ syncing }) => syncing ?? []) ?? [], chosenKey);
+}
+
+function withKeyFirst<T extends { readonly key: string }>(items: readonly T[], key: string): T[] {
+  return [...items.filter((item) => item.key === key), ...items.filter((item) => item.key !== key)];
+}
+
+function listObjects(watched: readonly WatchedObject[], side: 'stored' | 'cached'): ObjectList {
+  const present = watched.filter((item) => item[side] !== undefined);
+  const objects = present
+    .slice(0, MAX_OBJECTS)
+    .map((item) => ({ ...summarizeObject(item[side] ?? item.object), isStale: item.isStale }));
+  return { objects, count: present.length };
+}
+
+/** The watch event that would bring a stale object up to date. */
+function describeMissedEvent({ stored, cached, object }: WatchedObject): LoopInput {
+  const { name } = object.metadata;
+  if (stored === undefined) return { type: 'DELETED', name };
+  return { type: cached === undefined ? 'ADDED' : 'MODIFIED', name };
+}
+
+function describeReflector(watches: readonly Watch[]): LoopView['reflector'] {
+  const informers = watches.flatMap(({ informer }) => informer ?? []);
+  const version = Math.max(0, ...informers.map((informer) => Number(informer.version)));
+  const isAnyIn = (state: string): boolean => informers.some(({ chart }) => chart.value === state);
+  if (isAnyIn('waiting')) return { state: 'waiting', version };
+  return { state: isAnyIn('listing') ? 'listing' : 'watching', version };
 }
 
 function listFailedKeys(queue: WorkQueue): string[] {
@@ -181,12 +219,13 @@ function listFailedKeys(queue: WorkQueue): string[] {
 function listQueuedKeys(queue: WorkQueue): QueuedKey[] {
   const ready = [...queue.waiting, ...queue.again].map((key) => ({ key, dueAt: null, waits: [] }));
   const delayed = queue.delayed.map(({ key, at }) => {
-    const count = countRequeues(queue, key);
-    const length = Math.min(MAX_WAITS, count);
+    const failureCount = countRequeues(queue, key);
+    const length = Math.min(MAX_WAITS, failureCount);
     // Asks the queue's own rate limiter, as if this were the only key.
     const waits = Array.from({ length }, (_, i) => {
-      const failures = queue.failures.with(key, count - length + i);
-      return recordFailure({ ...queue, failures, bucket: 0 }, key, 0)[1];
+      const failures = queue.failures.with(key, failureCount - length + i);
+      const [, backoff] = recordFailure({ ...queue, failures, bucket: 0 }, key, 0);
+      return backoff;
     });
     return { key, dueAt: at, waits };
   });
@@ -204,17 +243,17 @@ function countReplicas(sync: ActiveSync | undefined): LoopView['counts'] {
 function listInputs(
   { history, eventCount, at }: QueryContext,
   entity: string,
-  { queue, because }: ControllerState,
+  { queue, because: causesByKey }: ControllerState,
   key: string,
   watches: readonly Watch[],
 ): LoopInput[] {
   if (queue.waiting.includes(key) || queue.again.includes(key))
-    return (because.get(key)?.slice() ?? []).flatMap(
+    return (causesByKey.get(key)?.slice() ?? []).flatMap(
       (id) => readInput(history.event(id), watches) ?? [],
     );
-  for (let id = eventCount - 1; id >= Math.max(0, eventCount - RECENT.events); id -= 1) {
+  for (let id = eventCount - 1; id >= Math.max(0, eventCount - MAX_SEARCHED_EVENTS); id -= 1) {
     const event = history.event(id);
-    if (event === undefined || event.at < at - RECENT.micros) break;
+    if (event === undefined || event.at < at - RECENT_INPUT_MICROS) break;
     const input = event.to === entity && readInput(event, watches);
     if (input) return [input];
   }
@@ -222,20 +261,33 @@ function listInputs(
 }
 
 function readInput(event: SimEvent | undefined, watches: readonly Watch[]): LoopInput | null {
-  const body = event?.body;
-  if (body?.type === 'RESYNC') return { type: 'resync', name: '' };
-  if (body?.type === 'ApiResponse') {
-    const { kind = '', items } = ((body as ApiResponse).body ?? {}) as Partial<KubeList>;
-    const stem = kind.replace(/List$/, '').toLowerCase();
-    const watch =
-      items && watches.find(({ resource }) => [stem, `${stem}s`, `${stem}es`].includes(resource));
-    return watch ? { type: 'list', name: watch.resource } : null;
+  switch (event?.body.type) {
+    case 'RESYNC':
+      return { type: 'resync', name: '' };
+    case 'ApiResponse':
+      return readList(event.body as ApiResponse, watches);
+    case 'ApiWatch':
+      return readWatchEvent(event.body as ApiWatch, watches);
+    default:
+      return null;
   }
-  if (body?.type !== 'ApiWatch') return null;
-  const { id, events } = body as ApiWatch;
-  const version = watches.find(({ informer }) => informer?.stream === id)?.informer?.version;
+}
+
+function readList({ body }: ApiResponse, watches: readonly Watch[]): LoopInput | null {
+  const { kind = '', items } = (body ?? {}) as Partial<KubeList>;
+  if (!items) return null;
+  // A response names only its kind, such as `PodList`, and a watch only its resource.
+  const singular = kind.replace(/List$/, '').toLowerCase();
+  const plurals = [singular, `${singular}s`, `${singular}es`];
+  const watch = watches.find(({ resource }) => plurals.includes(resource));
+  return watch ? { type: 'list', name: watch.resource } : null;
+}
+
+function readWatchEvent({ id, events }: ApiWatch, watches: readonly Watch[]): LoopInput | null {
+  const informer = watches.find((watch) => watch.informer?.stream === id)?.informer;
   const last = events.findLast(({ type }) => type !== 'BOOKMARK' && type !== 'ERROR');
+  if (informer === undefined || last === undefined) return null;
   // A paused process has not read what arrived.
-  const isRead = last && Number(last.object.metadata.resourceVersion) <= Number(version);
+  const isRead = Number(last.object.metadata.resourceVersion) <= Number(informer.version);
   return isRead ? { type: last.type, name: last.object.metadata.name } : null;
 }

@@ -25,6 +25,7 @@ export interface WatchedObject {
   readonly cached: KubeObject | undefined;
   /** A filled cache has not received the last change. */
   readonly isStale: boolean;
+  /** etcd's revision of the last change. */
   readonly revision: number;
 }
 
@@ -60,30 +61,16 @@ export function listWatchedObjects(
 ): WatchedObject[] {
   const store = getNewestStore(listMembers(world));
   if (store === null) return [];
-  return watches.flatMap(({ apiVersion, resource, namespace, informer }) => {
-    const prefix =
-      findKindByResource(apiVersion, resource)?.prefix ??
-      `/registry/${apiVersion.split('/')[0]}/${resource}/`;
-    const histories = getKeyHistories(
-      store,
-      toPrefixInterval(prefix + (namespace ? `${namespace}/` : '')),
-    );
-    const found = histories.flatMap(({ newest, older }) => {
-      const name = newest.key.slice(prefix.length);
-      const cached = informer?.objects.get(name);
-      const isGone = isTombstone(newest);
-      const kv = isGone ? older?.newest : newest;
-      // An informer with a selector is not meant to hold every object.
-      if (!cached && (informer?.query || (isGone && !(key && name.startsWith(key))))) return [];
-      const isCached = cached?.metadata.resourceVersion === String(newest.mod);
-      const object = !isCached && kv && holdsValidObject(kv) ? decodeStoredObject(kv) : cached;
-      const isStale = informer?.hasSynced === true && (isGone ? cached !== undefined : !isCached);
-      return object
-        ? { object, stored: isGone ? undefined : object, cached, isStale, revision: newest.mod }
-        : [];
+  return watches.flatMap((watch) => {
+    const prefix = getStoragePrefix(watch);
+    const scope = watch.namespace ? `${prefix}${watch.namespace}/` : prefix;
+    const inEtcd = getKeyHistories(store, toPrefixInterval(scope)).flatMap((history) => {
+      const name = history.newest.key.slice(prefix.length);
+      const isNamedAfterKey = key !== '' && name.startsWith(key);
+      return compareWithCache(history, watch.informer, name, isNamedAfterKey) ?? [];
     });
     // After a compaction or a restore, etcd has no trace of an object that a cache may still hold.
-    const forgotten = [...(informer?.objects ?? [])]
+    const onlyCached = [...(watch.informer?.objects ?? [])]
       .filter(([name]) => !store.keys.has(prefix + name))
       .map(([, object]) => ({
         object,
@@ -92,8 +79,45 @@ export function listWatchedObjects(
         isStale: true,
         revision: 0,
       }));
-    return [...found, ...forgotten];
+    return [...inEtcd, ...onlyCached];
   });
+}
+
+function getStoragePrefix({ apiVersion, resource }: Watch): string {
+  const [customGroup] = apiVersion.split('/');
+  return (
+    findKindByResource(apiVersion, resource)?.prefix ?? `/registry/${customGroup}/${resource}/`
+  );
+}
+
+/** Returns null for an object that the picture leaves out. */
+function compareWithCache(
+  { newest, older }: ReturnType<typeof getKeyHistories>[number],
+  informer: Informer | undefined,
+  name: string,
+  isListedWhenDeleted: boolean,
+): WatchedObject | null {
+  const cached = informer?.objects.get(name);
+  const isDeleted = isTombstone(newest);
+  if (cached === undefined) {
+    // An informer with a selector is not meant to hold every object.
+    if (informer?.query) return null;
+    if (isDeleted && !isListedWhenDeleted) return null;
+  }
+  const isCacheCurrent = cached?.metadata.resourceVersion === String(newest.mod);
+  const lastValue = isDeleted ? older?.newest : newest;
+  // Decoding is slow, so a current copy in the cache stands in for the stored one.
+  const needsDecoding = !isCacheCurrent && lastValue && holdsValidObject(lastValue);
+  const object = needsDecoding ? decodeStoredObject(lastValue) : cached;
+  if (!object) return null;
+  const isBehind = isDeleted ? cached !== undefined : !isCacheCurrent;
+  return {
+    object,
+    stored: isDeleted ? undefined : object,
+    cached,
+    isStale: informer?.hasSynced === true && isBehind,
+    revision: newest.mod,
+  };
 }
 
 /** Whether the key names the object or one of its owners. */

@@ -31,7 +31,10 @@ export interface RollingPlan {
 }
 
 /** Returns a student's step of one pod, or null if the controller's rules apply. */
-export function decideRollingStep(ctx: SyncContext<null>, known: RolloutKnowledge) {
+export function decideRollingStep(
+  ctx: SyncContext<null>,
+  known: RolloutKnowledge,
+): RollingPlan | null {
   const { deployment, old, newest } = known;
   const [oldest] = old.filter(isActiveSet).sort(compareByCreationTime);
   if (oldest === undefined) return null;
@@ -60,7 +63,7 @@ export function decideRollingStep(ctx: SyncContext<null>, known: RolloutKnowledg
   return {
     growth: move === 'grow-new' ? resize(newest, 1) : null,
     scaleDown: move === 'shrink-old' ? [resize(oldest, -1)] : [],
-  } satisfies RollingPlan;
+  };
 }
 
 function findOwnMove({ deployment, old, newest }: RolloutKnowledge): RolloutMove {
@@ -73,7 +76,7 @@ function hasReachedItsSize({ spec, status }: ReplicaSet): boolean {
   return (status.replicas ?? 0) === spec.replicas;
 }
 
-/** Pods beyond the size are about to be deleted, so their going is no news. */
+/** Ignores pods beyond the size, so that their deletion does not ask the student again. */
 function describeSize({ metadata, spec, status }: ReplicaSet): string {
   const available = Math.min(status.availableReplicas ?? 0, spec.replicas);
   return `${metadata.name}=${available}/${spec.replicas}`;
