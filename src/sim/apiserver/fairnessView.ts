@@ -2,6 +2,7 @@
 
 import type { QueryContext } from '../cluster/contract';
 import { listStates } from '../cluster/hosts';
+import { compareStrings, sumBy } from '../kernel/lists';
 import { countWaitingCopies } from './load/seating';
 import type { ApiServerState, InFlightRequest, PriorityLevelState } from './types';
 
@@ -14,7 +15,7 @@ export interface FairnessView {
   readonly cpu: { readonly used: number; readonly limit: number };
   /** The lists that are being sent, by where they are read from. */
   readonly lists: { readonly cache: number; readonly etcd: number };
-  /** Real watches. */
+  /** How many watches of a real cluster the open ones stand for. */
   readonly watches: number;
 }
 
@@ -49,7 +50,7 @@ export function buildFairnessView({ world }: QueryContext): FairnessView | null 
     })),
     cpu: { used: (load?.usage.milliCpu ?? 0) / 1_000, limit: (load?.milliCpu ?? 0) / 1_000 },
     lists,
-    watches: [...watchers.values()].flat().reduce((sum, { weight }) => sum + weight, 0),
+    watches: sumBy([...watchers.values()].flat(), ({ weight }) => weight),
   };
 }
 
@@ -58,8 +59,12 @@ function groupByUser(requests: readonly InFlightRequest[]): FlowView[] {
   for (const request of requests) {
     const user = request.user?.name ?? '';
     const { seats = 0, waiting = 0 } = flows.get(user) ?? {};
-    const held = request.stage === 'fairness' ? 0 : (request.flow?.seats ?? 1);
-    flows.set(user, { user, seats: seats + held, waiting: waiting + countWaitingCopies(request) });
+    const heldSeats = request.stage === 'fairness' ? 0 : (request.flow?.seats ?? 1);
+    flows.set(user, {
+      user,
+      seats: seats + heldSeats,
+      waiting: waiting + countWaitingCopies(request),
+    });
   }
-  return [...flows.values()].sort((a, b) => (a.user < b.user ? -1 : 1));
+  return [...flows.values()].sort((a, b) => compareStrings(a.user, b.user));
 }

@@ -20,7 +20,7 @@ export const metrics: ComponentModule = {
   bootstrap: () => [],
   view: () => [],
   outcome: ({ world, at }) =>
-    // The keys are questions, so the value is not enumerable.
+    // A key is any selector, and is computed on demand. So there is no list of keys to enumerate.
     Object.defineProperty({}, 'metrics', {
       value: createLookup((selector) => sumSelected(selector, world.entities, at)),
     }),
@@ -34,6 +34,7 @@ const JOBS = new Map<string, readonly [string, (target: ScrapeTarget<never>) => 
   ['controllers', ['kube-controller-manager', collectManagerMetrics]],
 ]);
 
+/** `NAME{MATCHER,…}`, where a matcher is `LABEL=VALUE` or `LABEL!=VALUE` with optional quotes. */
 const SELECTOR = /^(\w+)(?:\{(.*)\})?$/;
 const MATCHER = /^\s*(\w+)\s*(!?=)\s*(?:"([^"]*)"|([^\s"~]*))\s*$/;
 
@@ -43,7 +44,7 @@ interface Matcher {
   readonly value: string | undefined;
 }
 
-/** One that is malformed has no label. */
+/** A malformed matcher gets the label '', which no metric has. */
 function parseMatcher(text: string): Matcher {
   const [, label = '', operator, quoted, bare] = MATCHER.exec(text) ?? [];
   return { label, isEqual: operator === '=', value: quoted ?? bare };
@@ -57,9 +58,9 @@ function sumSelected(selector: string, entities: Entities, now: Micros): number 
   const [, name = '', filter = ''] = SELECTOR.exec(selector) ?? [];
   const matchers = filter === '' ? [] : filter.split(',').map(parseMatcher);
   const sources = name === '' ? [] : listSources(name, entities, now);
-  const known = ['job', 'instance', ...(sources[0]?.family.labelNames ?? [])];
-  if (name.endsWith('_bucket')) known.push('le');
-  if (sources.length === 0 || matchers.some(({ label }) => !known.includes(label)))
+  const knownLabels = ['job', 'instance', ...(sources[0]?.family.labelNames ?? [])];
+  if (name.endsWith('_bucket')) knownLabels.push('le');
+  if (sources.length === 0 || matchers.some(({ label }) => !knownLabels.includes(label)))
     return undefined;
   const isSelected = (labels: Labels) =>
     matchers.every(({ label, isEqual, value }) => (labels[label] === value) === isEqual);
@@ -72,8 +73,15 @@ function sumSelected(selector: string, entities: Entities, now: Micros): number 
   );
 }
 
+interface Source {
+  readonly family: MetricFamily;
+  readonly isRunning: boolean;
+  /** The labels that Prometheus adds to each scraped series. */
+  readonly target: Labels;
+}
+
 /** Returns the metric of each process that has samples of this name. */
-function listSources(name: string, entities: Entities, now: Micros) {
+function listSources(name: string, entities: Entities, now: Micros): Source[] {
   return [...entities].flatMap(([self, { state }]) => {
     const [kind = '', instance = ''] = self.split('/');
     const [job = '', collect] = JOBS.get(kind) ?? [];

@@ -1,8 +1,8 @@
-/** The millicores and MiB that the control plane's programs are assumed to use in a cluster at rest. */
+/** What the control plane's programs are assumed to use in a cluster at rest. */
 export const IDLE_USAGE = {
-  etcd: [25, 50],
-  'kube-apiserver': [50, 250],
-  'kube-controller-manager': [15, 50],
-  'kube-scheduler': [5, 20],
-  'cloud-controller-manager': [5, 20],
+  etcd: { milliCpu: 25, mebibytes: 50 },
+  'kube-apiserver': { milliCpu: 50, mebibytes: 250 },
+  'kube-controller-manager': { milliCpu: 15, mebibytes: 50 },
+  'kube-scheduler': { milliCpu: 5, mebibytes: 20 },
+  'cloud-controller-manager': { milliCpu: 5, mebibytes: 20 },
 } as const;

@@ -1,5 +1,6 @@
 /** The CPU time and memory of a control plane process, from the figures that `kubectl top` shows. */
 
+import { SECOND } from '../kernel/time';
 import type { Entities, EntityId, Micros } from '../kernel/types';
 import { readUsage } from '../node/programUsage';
 import type { ComponentName } from '../node/types';
@@ -28,8 +29,9 @@ export function readProcessUsage(
   const { entities, self, now } = target;
   const usage = entities && readUsage(entities, self, now);
   if (usage) return { cpuSeconds: usage.cpuSeconds, memoryBytes: usage.bytes };
-  const [milliCpu, mebibytes] = IDLE_USAGE[program];
-  return { cpuSeconds: (milliCpu * (now - startedAt)) / 1e9, memoryBytes: mebibytes * 2 ** 20 };
+  const { milliCpu, mebibytes } = IDLE_USAGE[program];
+  const cpuSeconds = (milliCpu * (now - startedAt)) / (1_000 * SECOND);
+  return { cpuSeconds, memoryBytes: mebibytes * 2 ** 20 };
 }
 
 const CPU_SECONDS: MetricDefinition = {

@@ -140,6 +140,7 @@ function listSliDurations({ counters }: ApiServerState): Series<Distribution>[] 
   return [...counters.responses, ...counters.sliCorrections]
     .filter(({ labels }) => labels.dry_run === '')
     .map(({ labels, value }) => {
+      // The skipped buckets merge into the first one that is kept.
       const lowest = value.buckets.slice(0, SLI_SKIPPED_BOUNDS + 1).reduce((a, b) => a + b, 0);
       const buckets = [lowest, ...value.buckets.slice(SLI_SKIPPED_BOUNDS + 1)];
       return { labels, value: { ...value, buckets } };
@@ -152,6 +153,7 @@ function listObjectCounts(state: ApiServerState): Series<number>[] {
   const byResource = new Map(kinds.map((kind) => [formatGroupResource(kind), kind.prefix]));
   const settings = state.load?.settings;
   return [...byResource].map(([resource, prefix]) => {
+    // A prefix ends with `/`, and `0` is the next character.
     const objects = state.cache.objects.valuesInRange(prefix, `${prefix.slice(0, -1)}0`);
     const value = sumBy(objects, (object) => (settings ? getObjectWeight(settings, object) : 1));
     return { labels: { resource }, value };

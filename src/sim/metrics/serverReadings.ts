@@ -35,6 +35,7 @@ export function listResponseCounts({ counters }: ApiServerState): Series<number>
     })),
     ...counters.terminations
       .filter(({ labels }) => labels.code === '429')
+      // A request for a plain path has no subresource in this metric.
       .map((series) =>
         series.labels.resource === ''
           ? { ...series, labels: { ...series.labels, subresource: '' } }
@@ -76,9 +77,9 @@ export function listFlowGauges(
 }
 
 export function listInFlightByKind({ inFlight }: ApiServerState): Series<number>[] {
-  const executing = inFlight.filter((one) => isExecuting(one) && one.info.verb !== 'watch');
-  const reads = sumBy(executing, (one) =>
-    isReadMethod(one.request.method) ? getSeatedWeight(one) : 0,
+  const executing = inFlight.filter((entry) => isExecuting(entry) && entry.info.verb !== 'watch');
+  const reads = sumBy(executing, (entry) =>
+    isReadMethod(entry.request.method) ? getSeatedWeight(entry) : 0,
   );
   return [
     { labels: { request_kind: 'mutating' }, value: sumBy(executing, getSeatedWeight) - reads },

@@ -1,5 +1,6 @@
 /** Prometheus's text format, as Go's client writes it (prometheus/common expfmt). */
 
+import { compareStrings } from '../kernel/lists';
 import { type Distribution, mergeDistributions } from './distribution';
 import type { Labels, MetricFamily, Series } from './series';
 
@@ -19,7 +20,7 @@ export interface Sample {
 export function formatMetrics(program: string, families: readonly MetricFamily[]): string {
   const lines = families
     .filter(({ series }) => series.length > 0)
-    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .sort((a, b) => compareStrings(a.name, b.name))
     .flatMap((family) => [
       `# HELP ${family.name} ${family.help}`,
       `# TYPE ${family.name} ${family.type}`,
@@ -47,7 +48,7 @@ function mergeSeries({ series, labelNames = [] }: MetricFamily): Series[] {
     const earlier = merged.get(key)?.value;
     merged.set(key, { labels, value: earlier === undefined ? value : addValues(earlier, value) });
   }
-  return [...merged].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, one]) => one);
+  return [...merged].sort(([a], [b]) => compareStrings(a, b)).map(([, sum]) => sum);
 }
 
 /** The series of a family all have the same type of value. */

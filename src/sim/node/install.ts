@@ -42,24 +42,25 @@ import type { ControlPlaneSpec, Daemon, MachineSpec, RunningSystem, Unit, UnitNa
 import { createUnit, loadUnitFiles } from './unitFiles';
 import { INSTALLED_LINKS } from './unitLinks';
 
-/** Ports, and assumed figures for an idle cluster: the image's MB, millicores and MiB in use. */
+/** The size of each image, and the usage in an idle cluster, are assumed. */
+// biome-ignore format: a table
 const SYSTEM_PROGRAMS = [
-  ['etcd', [2379, 2380, 2381], 23, ...IDLE_USAGE.etcd],
-  ['kube-apiserver', [6443], 27, ...IDLE_USAGE['kube-apiserver']],
-  ['kube-controller-manager', [10_257], 23, ...IDLE_USAGE['kube-controller-manager']],
-  ['kube-scheduler', [10_259], 17, ...IDLE_USAGE['kube-scheduler']],
-  ['cloud-controller-manager', [10_258], 20, ...IDLE_USAGE['cloud-controller-manager']],
-  ['kube-proxy', [10_249, 10_256], 26, 1, 15],
-  ['coredns/coredns', [53, 9153], 22, 2, 15],
-  [POD_NETWORK_IMAGE, [], 30, 2, 15],
-  [METRICS_SERVER_IMAGE, [10_250], 20, 3, 20],
+  { name: 'etcd', ports: [2379, 2380, 2381], megabytes: 23, ...IDLE_USAGE.etcd },
+  { name: 'kube-apiserver', ports: [6443], megabytes: 27, ...IDLE_USAGE['kube-apiserver'] },
+  { name: 'kube-controller-manager', ports: [10_257], megabytes: 23, ...IDLE_USAGE['kube-controller-manager'] },
+  { name: 'kube-scheduler', ports: [10_259], megabytes: 17, ...IDLE_USAGE['kube-scheduler'] },
+  { name: 'cloud-controller-manager', ports: [10_258], megabytes: 20, ...IDLE_USAGE['cloud-controller-manager'] },
+  { name: 'kube-proxy', ports: [10_249, 10_256], megabytes: 26, milliCpu: 1, mebibytes: 15 },
+  { name: 'coredns/coredns', ports: [53, 9153], megabytes: 22, milliCpu: 2, mebibytes: 15 },
+  { name: POD_NETWORK_IMAGE, ports: [], megabytes: 30, milliCpu: 2, mebibytes: 15 },
+  { name: METRICS_SERVER_IMAGE, ports: [10_250], megabytes: 20, milliCpu: 3, mebibytes: 20 },
 ] as const;
 
 /** What CoreDNS takes for a query (an assumption): a core and 100 MiB for 10,000 a second. */
 const DNS_QUERY_COST = { cpu: 100, bytes: 10_486, calls: [] };
 
 const SYSTEM_IMAGES = Object.fromEntries(
-  SYSTEM_PROGRAMS.map(([name, ports, megabytes, milliCpu, mebibytes]): [string, ImageSpec] => [
+  SYSTEM_PROGRAMS.map(({ name, ports, megabytes, milliCpu, mebibytes }): [string, ImageSpec] => [
     name.startsWith(MODELED_REGISTRY) ? name : `registry.k8s.io/${name}`,
     {
       bytes: megabytes * 1e6,

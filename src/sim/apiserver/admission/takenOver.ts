@@ -11,6 +11,7 @@ import type { InFlightRequest, RequestInfo, StageResult } from '../types';
 
 export type AdmissionMove = 'admit' | 'deny';
 
+/** What the student sees before deciding. */
 export interface AdmissionKnowledge {
   readonly request: ApiRequest;
   readonly info: RequestInfo;
@@ -18,6 +19,7 @@ export interface AdmissionKnowledge {
   readonly namespaceLabels: Labels;
 }
 
+/** Why the server would decide as it does. */
 export interface AdmissionReason {
   readonly user: string;
   /** The error of the plugin that rejects the object, or ''. */
@@ -28,13 +30,14 @@ export interface AdmissionReason {
 export function decideAdmission<Admitted extends { readonly flight: InFlightRequest }>(
   ctx: ApiServerContext,
   inFlight: InFlightRequest,
-  own: Admitted | StageResult,
+  pluginResult: Admitted | StageResult,
 ): { readonly flight: InFlightRequest } | StageResult {
-  if (!isTakenOver('admit')) return own;
+  if (!isTakenOver('admit')) return pluginResult;
   const { request, info, kind, object, user } = inFlight;
   const isCreation = info.verb === 'create' && kind !== null && object !== null;
-  const verdict = 'event' in own ? own : null;
-  if (!isCreation || !isUserRequest(request) || verdict?.event === 'WAITS') return own;
+  // A stage result ends or pauses the request; anything else means that the plugins admit it.
+  const verdict = 'event' in pluginResult ? pluginResult : null;
+  if (!isCreation || !isUserRequest(request) || verdict?.event === 'WAITS') return pluginResult;
   const rejection = verdict?.event === 'ANSWERED' ? (verdict.reply.body as Status) : null;
   const ownChoice = rejection === null ? 'admit' : 'deny';
   const move = decide<AdmissionMove>('admit', ownChoice, () => {
@@ -49,7 +52,8 @@ export function decideAdmission<Admitted extends { readonly flight: InFlightRequ
       identity: `admit ${request.id}`,
     };
   });
-  if (move === ownChoice) return own;
-  if (move === 'admit') return { flight: updateRequest(own.flight ?? inFlight, { refusedBy: '' }) };
+  if (move === ownChoice) return pluginResult;
+  if (move === 'admit')
+    return { flight: updateRequest(pluginResult.flight ?? inFlight, { refusedBy: '' }) };
   return rejectWith(forbiddenStatus(kind, object.metadata.name, 'admission denied the request'));
 }

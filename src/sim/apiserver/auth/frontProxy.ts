@@ -23,7 +23,7 @@ export const AUTHENTICATION_CONFIG_MAP = {
   namespace: 'kube-system',
 };
 
-/** A user may have edited the ConfigMap. */
+/** Reads a JSON list of names. It tolerates any text, since a user may have edited the ConfigMap. */
 function parseNames(text = '[]'): string[] {
   try {
     return [JSON.parse(text)].flat().filter((name) => typeof name === 'string');
@@ -53,15 +53,19 @@ export function authenticateProxy(
 ): UserInfo | null {
   const { authorities, allowedNames, userHeaders, groupHeaders, extraPrefixes } =
     parseSettings(info);
-  const sent = Object.entries(headers);
+  const sentHeaders = Object.entries(headers);
   const readValues = (names: readonly string[]) =>
-    sent.flatMap(([header, value]) => (names.includes(header) && value !== '' ? value : []));
+    sentHeaders.flatMap(([header, value]) => (names.includes(header) && value !== '' ? value : []));
   const [name] = readValues(userHeaders);
   if (name === undefined) return null;
   const isAllowed = allowedNames.length === 0 || allowedNames.includes(certificate.commonName);
-  if (!isAllowed || verifyCertificate(certificate, authorities, { now, usage: 'clientAuth' }))
-    return null;
-  const extra = sent.flatMap(([header, value]) => {
+  if (!isAllowed) return null;
+  const certificateError = verifyCertificate(certificate, authorities, {
+    now,
+    usage: 'clientAuth',
+  });
+  if (certificateError) return null;
+  const extra = sentHeaders.flatMap(([header, value]) => {
     const prefix = extraPrefixes.find((start) => header.startsWith(start));
     return prefix === undefined ? [] : [[header.slice(prefix.length), [value]]];
   });
@@ -90,14 +94,21 @@ const getData = (configMap: object) => (configMap as { readonly data?: Authentic
 export function addAuthenticationInfo(existing: KubeObject, desired: object): KubeObject {
   const stored = getData(existing) ?? {};
   const changes = Object.entries(getData(desired) ?? {}).flatMap(([key, text]) => {
-    if (text === stored[key]) return [];
-    const isBundle = key.endsWith('-file');
-    const parse = (value = '') =>
-      isBundle ? parseCertificates(value).map(formatCertificate) : parseNames(value);
-    const old = parse(stored[key]);
-    const all = [...old, ...parse(text).filter((item) => !old.includes(item))];
-    return all.length === old.length ? [] : [[key, isBundle ? all.join('') : JSON.stringify(all)]];
+    const merged = text === stored[key] ? null : mergeValue(key, stored[key] ?? '', text);
+    return merged === null ? [] : [[key, merged]];
   });
   const data = { ...stored, ...Object.fromEntries(changes) };
   return changes.length === 0 ? existing : ({ ...existing, data } as KubeObject);
+}
+
+/** Adds certificates to a CA bundle, or names to a JSON list. Returns null if none is new. */
+function mergeValue(key: string, storedText: string, desiredText: string): string | null {
+  const isCaBundle = key.endsWith('-file');
+  const listItems = (text: string): string[] =>
+    isCaBundle ? parseCertificates(text).map(formatCertificate) : parseNames(text);
+  const storedItems = listItems(storedText);
+  const newItems = listItems(desiredText).filter((item) => !storedItems.includes(item));
+  if (newItems.length === 0) return null;
+  const items = [...storedItems, ...newItems];
+  return isCaBundle ? items.join('') : JSON.stringify(items);
 }

@@ -23,6 +23,7 @@ import { getBoundRole } from './rbacAuthorizer';
 
 export type AccessMove = 'pass' | 'unauthorized' | 'forbidden';
 
+/** What the student sees before deciding. */
 export interface AccessKnowledge {
   readonly request: ApiRequest;
   readonly info: RequestInfo;
@@ -34,6 +35,7 @@ export interface AccessKnowledge {
   }[];
 }
 
+/** Why the server would decide as it does. */
 export interface AccessReason {
   /** '' if authentication fails. */
   readonly user: string;
@@ -45,12 +47,12 @@ export interface AccessReason {
 export function decideAuthentication(
   ctx: ApiServerContext,
   inFlight: InFlightRequest,
-  own: StageResult,
+  serverResult: StageResult,
 ): StageResult {
   const move = findDifferingMove(ctx, inFlight);
-  if (move === null) return own;
+  if (move === null) return serverResult;
   if (move === 'unauthorized') return { event: 'ANSWERED', reply: UNAUTHORIZED_REPLY };
-  const flight = own.flight ?? inFlight;
+  const flight = serverResult.flight ?? inFlight;
   const user = flight.user ?? ANONYMOUS_USER;
   return { event: 'PASSED', flight: updateRequest(flight, { user }) };
 }
@@ -58,22 +60,28 @@ export function decideAuthentication(
 export function decideAuthorization(
   ctx: ApiServerContext,
   inFlight: InFlightRequest,
-  own: StageResult,
+  serverResult: StageResult,
 ): StageResult {
   const move = findDifferingMove(ctx, inFlight);
-  if (move === null) return own;
+  if (move === null) return serverResult;
   // No authorizer has made this decision.
   const flight = updateRequest(inFlight, { decisions: [] });
   if (move === 'pass') return { event: 'PASSED', flight };
   return denyRequest(flight, flight.user ?? ANONYMOUS_USER, getAuthorizerAttributes(flight));
 }
 
+function getServerMove(user: UserInfo | null, isAllowed: boolean): AccessMove {
+  if (user === null) return 'unauthorized';
+  return isAllowed ? 'pass' : 'forbidden';
+}
+
+/** Returns the student's move, or null if there is none or the server would do the same. */
 function findDifferingMove(ctx: ApiServerContext, inFlight: InFlightRequest): AccessMove | null {
   const { request, info } = inFlight;
   if (!isTakenOver('access') || !isUserRequest(request)) return null;
   const { user, error } = identify(ctx, request);
   const decisions = user ? runAuthorizers(ctx, user, getAuthorizerAttributes(inFlight)) : [];
-  const ownChoice = user === null ? 'unauthorized' : isGranted(decisions) ? 'pass' : 'forbidden';
+  const ownChoice = getServerMove(user, isGranted(decisions));
   const move = decide<AccessMove>('access', ownChoice, () => {
     const { cache, options } = ctx.state;
     const prefix = `/registry/rolebindings/${info.namespace}/`;

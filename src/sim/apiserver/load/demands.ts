@@ -6,13 +6,16 @@ import type { ApiServerContext } from '../server/etcdClient';
 import type { ClientDemand, ServerLoad } from './types';
 
 /** A demand fades away over this time. It outlasts the longest CrashLoopBackOff. */
-const MEMORY_MICROS = 360_000_000;
+const FADE_MICROS = 360_000_000;
 const MAX_USERS = 8;
+/** A request below this share of its user's demand is not recorded. */
+const MINOR_SHARE = 1 / 1_000;
 
 function getRemainingMicros({ cpuMicros, at }: ClientDemand, now: Micros): number {
-  return cpuMicros * Math.max(0, 1 - (now - at) / MEMORY_MICROS);
+  return cpuMicros * Math.max(0, 1 - (now - at) / FADE_MICROS);
 }
 
+/** Adds a request's work to its user's demand, and keeps only the largest demands. */
 export function recordDemand(ctx: ApiServerContext, added: Omit<ClientDemand, 'at'>): void {
   const { now, state } = ctx;
   if (state.load === undefined) return;
@@ -20,7 +23,7 @@ export function recordDemand(ctx: ApiServerContext, added: Omit<ClientDemand, 'a
   const earlier = demands.find(({ user }) => user === added.user);
   const remaining = earlier ? getRemainingMicros(earlier, now) : 0;
   // A user's small requests do not hide the large one that makes up its demand.
-  const isMinor = earlier !== undefined && added.cpuMicros < remaining / 1_000;
+  const isMinor = earlier !== undefined && added.cpuMicros < remaining * MINOR_SHARE;
   if (isMinor) return;
   const demand = { ...added, cpuMicros: remaining + added.cpuMicros, at: now };
   const sorted = [demand, ...demands.filter((other) => other !== earlier)].sort(

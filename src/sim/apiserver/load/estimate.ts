@@ -26,6 +26,7 @@ import {
   type Volume,
 } from './weights';
 
+/** The cost of one of the identical real requests that a simulated one stands for. */
 type CopyCost = Pick<RequestCost, 'seats' | 'cpuMicros' | 'bytes' | 'source'>;
 
 const SMALL_READ: CopyCost = { seats: 1, cpuMicros: REQUEST_MICROS, bytes: 0 };
@@ -50,7 +51,7 @@ export function estimateCost(
   if (info.verb === 'list' || info.verb === 'watch')
     return toCost(estimateList(ctx, settings, inFlight, kind));
   const watches = sumBy(ctx.state.watchers.get(kind.prefix) ?? [], ({ weight }) => weight);
-  const write = { seats: estimateWriteSeats(watches), cpuMicros: WRITE_MICROS, bytes: 0 };
+  const writeCost = { seats: estimateWriteSeats(watches), cpuMicros: WRITE_MICROS, bytes: 0 };
   if (info.verb === 'deletecollection') {
     const list = estimateList(ctx, settings, inFlight, kind);
     const { count } = measureObjects(settings, listSelectedObjects(ctx, kind, info));
@@ -58,7 +59,7 @@ export function estimateCost(
   }
   // A component would write each of the real objects. A user's command stays one request.
   const object = isUserRequest(request) ? undefined : findWrittenObject(ctx, inFlight, kind);
-  return toCost(write, Math.max(clients, object ? getObjectWeight(settings, object) : 1));
+  return toCost(writeCost, Math.max(clients, object ? getObjectWeight(settings, object) : 1));
 }
 
 function findKind(ctx: ApiServerContext, { info, request }: InFlightRequest): Kind | null {
@@ -69,6 +70,7 @@ function findKind(ctx: ApiServerContext, { info, request }: InFlightRequest): Ki
   );
 }
 
+/** Returns the stored object, or for a creation as much of the new one as decides its weight. */
 function findWrittenObject(
   { state }: ApiServerContext,
   { info, request }: InFlightRequest,
@@ -94,8 +96,8 @@ function estimateList(
   const { labelSelector, fieldSelector, resourceVersion, limit } = options;
   const isWatch = info.verb === 'watch';
   const startsWithList = options.sendInitialEvents ?? Number(resourceVersion) === 0;
-  const isSingle = getRequiredFieldValues(fieldSelector, 'metadata.name').length > 0;
-  if (isSingle || (isWatch && !startsWithList)) return SMALL_READ;
+  const isSingleObject = getRequiredFieldValues(fieldSelector, 'metadata.name').length > 0;
+  if (isSingleObject || (isWatch && !startsWithList)) return SMALL_READ;
   const isFromCache = isWatch || isServedFromCache(ctx, info, kind);
   const hasSelector = labelSelector !== '' || fieldSelector !== '';
   const stored = measureObjects(settings, listCachedByPrefix(ctx, kind.prefix));
@@ -106,6 +108,7 @@ function estimateList(
   // Each of the nodes that a worker stands for has only its share of that worker's pods.
   const [node] = getRequiredFieldValues(fieldSelector, 'spec.nodeName');
   const sent = divide(page, getNodeWeight(settings, node ?? ''));
+  // The cache has an index by node. etcd has none, so a selector makes the server read everything.
   const scanFromCache = node === undefined ? stored : sent;
   const scanFromEtcd = hasSelector
     ? measureObjects(settings, listCachedByPrefix(ctx, getScopePrefix(kind, info)))

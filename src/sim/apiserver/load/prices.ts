@@ -45,21 +45,24 @@ export interface ListWork {
   readonly isStreamed: boolean;
 }
 
-const getMicros = (price: typeof ENCODE_MICROS, { count, bytes }: Volume) =>
-  count * price.object + bytes * price.byte;
+function getMicros(rate: typeof ENCODE_MICROS, { count, bytes }: Volume): number {
+  return count * rate.object + bytes * rate.byte;
+}
 
 /** Pages cost as much time as one list, but only one of them is in memory at once. */
 export function priceList(work: ListWork): Price {
   const { scanned, sent, pageSize, isFromCache, isProtobuf, isStreamed } = work;
   const pages = pageSize > 0 ? Math.max(1, Math.ceil(sent.count / pageSize)) : 1;
-  const reading = isFromCache ? scanned.count * FILTER_MICROS : getMicros(DECODE_MICROS, scanned);
-  const encoding = getMicros(ENCODE_MICROS, sent) * (isProtobuf ? PROTOBUF_TIME_RATIO : 1);
+  const readMicros = isFromCache
+    ? scanned.count * FILTER_MICROS
+    : getMicros(DECODE_MICROS, scanned);
+  const encodeMicros = getMicros(ENCODE_MICROS, sent) * (isProtobuf ? PROTOBUF_TIME_RATIO : 1);
   const etcdRatio = ETCD_MEMORY_RATIO[isStreamed ? 'streamed' : 'buffered'];
   const readBytes = isFromCache ? 0 : scanned.bytes * etcdRatio;
   const responseBytes = sent.bytes * (isProtobuf ? PROTOBUF_SIZE_RATIO : 1);
   const bufferBytes = isStreamed ? 0 : responseBytes * BUFFER_MEMORY_RATIO;
   return {
-    cpuMicros: pages * REQUEST_MICROS + reading + encoding,
+    cpuMicros: pages * REQUEST_MICROS + readMicros + encodeMicros,
     bytes: (readBytes + bufferBytes) / pages,
   };
 }

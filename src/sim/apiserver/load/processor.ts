@@ -11,7 +11,7 @@ import type { ApiServerContext } from '../server/etcdClient';
 import type { Price } from './prices';
 import type { CpuJob, LoadSettings, ServerLoad } from './types';
 
-/** Returns the load of a server that has just started. */
+/** Returns the load of a server that has just started. What explains a crash is kept from `before`. */
 export function createLoad(settings: LoadSettings, before?: ServerLoad): ServerLoad {
   return {
     settings,
@@ -43,7 +43,7 @@ const countThreads = ({ jobs }: ServerLoad) => sumBy(jobs, ({ threads }) => thre
 const getThreadShare = (load: ServerLoad) =>
   Math.min(1, load.milliCpu / 1_000 / countThreads(load));
 
-/** Brings the totals up to `now`. */
+/** Brings the totals up to `now`. Each job's memory grows evenly from its start to its end. */
 export function advanceLoad(load: ServerLoad, now: Micros): ServerLoad {
   const elapsed = now - load.updatedAt;
   if (elapsed <= 0) return load;

@@ -1,4 +1,7 @@
-/** Moves on the requests whose turn on the CPU has ended. */
+/**
+ * Continues the requests whose turn on the CPU has ended. One that stands for many real requests
+ * may need further turns; see turns.ts.
+ */
 
 import type { ApiServerContext } from '../server/etcdClient';
 import { getRemainingWait, rejectTooManyRequests, setInFlight } from '../server/fairness';
@@ -10,6 +13,7 @@ import { finishTurn } from './turns';
 export function resumeAfterTurns(ctx: ApiServerContext): void {
   for (const job of takeFinishedJobs(ctx)) {
     const running = ctx.state.inFlight.find(({ request }) => request.id === job.id);
+    // The server's own jobs, such as filling the cache, have no request.
     if (running?.cost === undefined) continue;
     const cost = finishTurn(running.cost, job);
     const inFlight = updateRequest(running, { cost });
@@ -19,8 +23,9 @@ export function resumeAfterTurns(ctx: ApiServerContext): void {
       setInFlight(ctx, inFlight.request, inFlight);
       advanceRequest(ctx, inFlight);
     } else if (level.seats !== null && getRemainingWait(ctx, inFlight, level) <= 0) {
-      const why = level.queuing === null ? 'concurrency-limit' : 'time-out';
-      sendReply(ctx, inFlight, rejectTooManyRequests(ctx, flow, why, cost.copies));
+      // The remaining copies have waited as long as their priority level allows.
+      const reason = level.queuing === null ? 'concurrency-limit' : 'time-out';
+      sendReply(ctx, inFlight, rejectTooManyRequests(ctx, flow, reason, cost.copies));
     } else {
       // The remaining copies compete for the seats that the others have just left.
       const unseated = updateRequest(inFlight, { flow: undefined, stage: 'fairness' });

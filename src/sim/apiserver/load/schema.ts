@@ -12,6 +12,9 @@ export const DEFAULT_COSTS: CostSettings = {
   bytes: 8 * 2 ** 30,
 };
 
+const MIN_MILLI_CPU = 100;
+const MIN_BYTES = 512 * 2 ** 20;
+
 export const requestCostsSchema = v.union(
   [
     v.literal(true),
@@ -21,7 +24,7 @@ export const requestCostsSchema = v.union(
         v.pipe(
           quantity,
           v.check(
-            (text) => toMilliValue(text) >= 100,
+            (text) => toMilliValue(text) >= MIN_MILLI_CPU,
             'write a quantity of at least 100m, such as 2',
           ),
         ),
@@ -30,7 +33,7 @@ export const requestCostsSchema = v.union(
         v.pipe(
           quantity,
           v.check(
-            (text) => toWholeUnits(text) >= 2 ** 29,
+            (text) => toWholeUnits(text) >= MIN_BYTES,
             'write a quantity of at least 512Mi, such as 4Gi',
           ),
         ),
@@ -52,7 +55,7 @@ export function compileCostSettings(
 }
 
 const KIND_HELP = 'write a kind as in a manifest, such as Pod or ConfigMap';
-const text = v.string('write a name');
+const nameSchema = v.string('write a name');
 
 export const standsForSchema = v.strictObject({
   worker: v.optional(integer(1, 10_000), 1),
@@ -60,8 +63,8 @@ export const standsForSchema = v.strictObject({
     v.array(
       v.strictObject({
         kind: v.pipe(v.string(KIND_HELP), v.regex(/^[A-Z][A-Za-z\d]*$/, KIND_HELP)),
-        namespace: v.optional(text),
-        name: v.optional(text),
+        namespace: v.optional(nameSchema),
+        name: v.optional(nameSchema),
         label: v.optional(label),
         count: integer(1, 10_000_000),
       }),

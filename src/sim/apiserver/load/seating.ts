@@ -1,4 +1,7 @@
-/** How many of a priority level's seats a request with a cost gets. */
+/**
+ * How many seats of its priority level a request gets. A simulated request may stand for several
+ * identical real ones, its copies, and each copy needs seats of its own.
+ */
 
 import { updateRequest } from '../server/updates';
 import type { ApiServerState, InFlightRequest, PriorityLevelState } from '../types';
@@ -21,24 +24,27 @@ export function getSeatDemand({ cost }: InFlightRequest): number {
 export function canTakeSeats(
   state: ApiServerState,
   level: PriorityLevelState,
-  taken: number,
+  takenSeats: number,
   inFlight: InFlightRequest,
 ): boolean {
-  if (level.seats === null || taken === 0) return true;
-  return taken + getSeatsPerCopy(state, level, inFlight) <= level.seats;
+  if (level.seats === null || takenSeats === 0) return true;
+  return takenSeats + getSeatsPerCopy(state, level, inFlight) <= level.seats;
 }
 
-/** The first copy that does not fit keeps others from the seats that are left, so it holds them too. */
+/**
+ * Seats as many copies as fit. If one does not fit, the request also holds the leftover seats,
+ * because that copy is first in line and nothing may pass it.
+ */
 export function takeSeats(
   state: ApiServerState,
   level: PriorityLevelState,
-  taken: number,
+  takenSeats: number,
   inFlight: InFlightRequest,
 ): InFlightRequest {
   const { flow, cost } = inFlight;
   if (flow === undefined || cost === undefined) return inFlight;
   const perCopy = getSeatsPerCopy(state, level, inFlight);
-  const free = level.seats === null ? Infinity : Math.max(perCopy, level.seats - taken);
+  const free = level.seats === null ? Infinity : Math.max(perCopy, level.seats - takenSeats);
   const seats = Math.min(cost.copies * perCopy, free);
   return updateRequest(inFlight, {
     flow: { ...flow, seats, seatedCopies: Math.floor(seats / perCopy), seatsPerCopy: perCopy },

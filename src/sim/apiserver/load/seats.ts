@@ -20,20 +20,33 @@ const MAX_STREAMED_BYTES = 1_000_000;
 const MAX_SEATS = 10;
 const MAX_SIZE_BASED_SEATS = 100;
 const WATCHES_PER_SEAT = 10;
+const MAX_SHARE_OF_LEVEL = 0.15;
 
 /** The estimate knows nothing of the namespace, nor of what a selector matches (list_work_estimator.go). */
 export function estimateListSeats(release: Version, list: ListShape): number {
-  const { storedCount, storedBytes, limit, hasSelector, isFromCache } = list;
+  const { storedCount, limit } = list;
   if (storedCount === 0) return 1;
-  const limited = limit > 0 ? Math.min(limit, storedCount) : storedCount;
-  if (!hasChange(release, 'sizeBasedListSeats')) {
-    const fromEtcd = limited + (hasSelector ? storedCount : limited);
-    const processed = isFromCache ? storedCount : fromEtcd;
-    return Math.min(Math.ceil(processed / OBJECTS_PER_SEAT), MAX_SEATS);
-  }
-  const loaded = hasSelector && !isFromCache ? Math.max(limited, storedCount / 2) : limited;
-  const bytes = (loaded * storedBytes) / storedCount;
-  const heldBytes = isFromCache ? Math.min(bytes, MAX_STREAMED_BYTES) : bytes;
+  const returnedCount = limit > 0 ? Math.min(limit, storedCount) : storedCount;
+  return hasChange(release, 'sizeBasedListSeats')
+    ? estimateBySize(list, returnedCount)
+    : estimateByCount(list, returnedCount);
+}
+
+function estimateByCount(list: ListShape, returnedCount: number): number {
+  const { storedCount, hasSelector, isFromCache } = list;
+  // Objects from etcd count twice: as they are fetched, and as they are returned.
+  const fetchedCount = hasSelector ? storedCount : returnedCount;
+  const processedCount = isFromCache ? storedCount : fetchedCount + returnedCount;
+  return Math.min(Math.ceil(processedCount / OBJECTS_PER_SEAT), MAX_SEATS);
+}
+
+function estimateBySize(list: ListShape, returnedCount: number): number {
+  const { storedCount, storedBytes, hasSelector, isFromCache } = list;
+  // With a selector, the server is assumed to read half of etcd's objects to fill a page.
+  const isFilteredFromEtcd = hasSelector && !isFromCache;
+  const loadedCount = isFilteredFromEtcd ? Math.max(returnedCount, storedCount / 2) : returnedCount;
+  const loadedBytes = (loadedCount * storedBytes) / storedCount;
+  const heldBytes = isFromCache ? Math.min(loadedBytes, MAX_STREAMED_BYTES) : loadedBytes;
   return Math.min(Math.ceil(heldBytes / BYTES_PER_SEAT), MAX_SIZE_BASED_SEATS);
 }
 
@@ -42,12 +55,12 @@ export function estimateWriteSeats(watches: number): number {
   return Math.max(1, Math.min(Math.ceil(watches / WATCHES_PER_SEAT), MAX_SEATS));
 }
 
-/** A level with queues lets no request take more than 15 % of its seats (apf_controller.go). */
+/** A level with queues lets no request take more than a share of its seats (apf_controller.go). */
 export function capSeats(
   wanted: number,
   { seats, queuing }: Pick<PriorityLevelState, 'seats' | 'queuing'>,
 ): number {
   if (seats === null || queuing === null) return wanted;
-  const cap = Math.min(Math.ceil(seats * 0.15), Math.floor(seats / queuing.handSize));
+  const cap = Math.min(Math.ceil(seats * MAX_SHARE_OF_LEVEL), Math.floor(seats / queuing.handSize));
   return Math.min(wanted, Math.max(1, cap));
 }

@@ -1,7 +1,7 @@
 /**
- * An authorized request uses its CPU time before it is carried out. Its copies do so in turns: as
- * many run at once as have seats, and the others return to the queue. The request is carried out
- * once, after the last turn.
+ * An authorized request uses its CPU time before it is carried out. It may stand for many identical
+ * real requests, its copies, which use the CPU in turns: as many run at once as have seats, and the
+ * others return to the queue. The request is carried out once, after the last turn.
  */
 
 import type { ApiServerContext } from '../server/etcdClient';
@@ -16,7 +16,7 @@ import { getClientPod } from './weights';
 /** Cheap copies follow each other in one turn for this long, which saves events. */
 const TURN_MICROS = 250_000;
 
-/** Returns the request as it waits for the CPU, or null if it has nothing to pay. */
+/** Returns the request as it waits for the CPU, or null if it needs no CPU time. */
 export function startTurn(
   ctx: ApiServerContext,
   inFlight: InFlightRequest,
@@ -28,8 +28,8 @@ export function startTurn(
   if (cost === undefined || load === undefined || cost.progress === 'paid') return null;
   const threads = flow?.seatedCopies ?? cost.copies;
   const turnCpuMicros = TURN_MICROS * Math.min(threads, load.milliCpu / 1_000);
-  const rounds = Math.max(1, Math.floor(turnCpuMicros / (threads * cost.cpuMicros)));
-  const copies = Math.min(cost.copies, threads * rounds);
+  const copiesPerThread = Math.max(1, Math.floor(turnCpuMicros / (threads * cost.cpuMicros)));
+  const copies = Math.min(cost.copies, threads * copiesPerThread);
   const price = { cpuMicros: copies * cost.cpuMicros, bytes: threads * cost.bytes };
   startJob(ctx, { id: request.id, threads, copies }, price);
   recordDemand(ctx, {

@@ -10,7 +10,7 @@ export interface StandsFor {
   readonly objects: readonly ObjectRule[];
 }
 
-interface ObjectRule {
+export interface ObjectRule {
   readonly kind: string;
   readonly namespace?: string | undefined;
   readonly name?: string | undefined;
@@ -45,6 +45,7 @@ export interface RequestCost {
   readonly bytes: number;
   /** Where a list is read from. */
   readonly source?: 'cache' | 'etcd';
+  /** Whether it waits for the CPU, uses it, or has used all that it needs. */
   readonly progress: 'waiting' | 'running' | 'paid';
 }
 
@@ -90,6 +91,7 @@ export interface ServerLoad {
   readonly runnableMicros: number;
   /** The most memory that the jobs have held since the last sample. */
   readonly peakBytes: number;
+  /** Those two totals at the last sample. */
   readonly sample: { readonly cpuMicros: number; readonly runnableMicros: number };
   /** The last sample, above the figures of an idle server. */
   readonly usage: { readonly milliCpu: number; readonly bytes: number };

@@ -14,7 +14,10 @@ import { measureObjects } from './weights';
 
 const SAMPLE_MICROS = SECOND;
 const SAMPLE_BODY = { type: 'SAMPLE_USAGE' };
-const IDLE_BYTES = IDLE_USAGE['kube-apiserver'][1] * 2 ** 20;
+const MEBIBYTE = 2 ** 20;
+const IDLE_BYTES = IDLE_USAGE['kube-apiserver'].mebibytes * MEBIBYTE;
+/** Above this share of its CPU, the server counts as saturated. */
+const SATURATED_SHARE = 0.95;
 /** Even a starved container gets some CPU. */
 const MIN_MILLI_CPU = 10;
 
@@ -59,17 +62,18 @@ export function sampleUsage(ctx: ApiServerContext): void {
   if (state.load === undefined) return;
   const load = advanceLoad(state.load, now);
   const { settings, cpuMicros, runnableMicros, sample } = load;
-  const used = cpuMicros - sample.cpuMicros;
+  const usedMicros = cpuMicros - sample.cpuMicros;
   const stored = measureObjects(settings, state.cache.objects.values());
   const cacheBytes = state.cache.isReady ? stored.bytes * CACHE_MEMORY_RATIO : load.cacheBytes;
   // While the cache fills, its job holds that memory.
   const isCacheHeld = state.cache.isReady && !isFillingCache(state);
   const usage = {
-    milliCpu: Math.round((used / SAMPLE_MICROS) * 1_000),
+    milliCpu: Math.round((usedMicros / SAMPLE_MICROS) * 1_000),
     bytes: roundToMebibytes(load.peakBytes + (isCacheHeld ? cacheBytes : 0)),
   };
   const container = state.hosting && entities ? readUsage(entities, self, now) : null;
-  const isSaturated = usage.milliCpu >= 0.95 * load.milliCpu;
+  const isSaturated = usage.milliCpu >= SATURATED_SHARE * load.milliCpu;
+  // On a machine, the kubelet enforces the limit instead.
   const isKilled = !state.hosting && IDLE_BYTES + usage.bytes > settings.bytes;
   setLoad(ctx, {
     ...load,
@@ -78,7 +82,7 @@ export function sampleUsage(ctx: ApiServerContext): void {
     peakBytes: 0,
     sample: { cpuMicros, runnableMicros },
     usage,
-    slowdown: isSaturated ? (runnableMicros - sample.runnableMicros) / used : 1,
+    slowdown: isSaturated ? (runnableMicros - sample.runnableMicros) / usedMicros : 1,
     saturatedSince: isSaturated ? (load.saturatedSince ?? now) : null,
     cacheBytes,
   });
@@ -88,4 +92,4 @@ export function sampleUsage(ctx: ApiServerContext): void {
   if (isKilled) exitProcess(ctx, 'OOMKilled');
 }
 
-const roundToMebibytes = (bytes: number) => Math.round(bytes / 2 ** 20) * 2 ** 20;
+const roundToMebibytes = (bytes: number) => Math.round(bytes / MEBIBYTE) * MEBIBYTE;

@@ -13,7 +13,7 @@ import { getClientPod, getClientWeight, getObjectWeight } from './weights';
 /** With such a selector, each real object concerns only one of the real watchers. */
 const OWN_OBJECTS_PATTERN = /(^|,)(spec\.nodeName|metadata\.name)==?[^,]/;
 
-/** What a watch must remember to pay for its events. */
+/** What a watch must remember of its client, so that its events can be charged to that client. */
 export function describeWatchClient(
   { state }: ApiServerContext,
   inFlight: InFlightRequest,
@@ -25,6 +25,7 @@ export function describeWatchClient(
   };
 }
 
+/** Uses the server's CPU and memory for sending `changes` to all real watchers that this one stands for. */
 export function chargeWatchEvents(
   ctx: ApiServerContext,
   { id, client, info, weight: copies, sender }: Watcher,

@@ -5,21 +5,24 @@ import { isLegacyToken } from '../../kube/accountTokens';
 import type { KubeObject, Pod } from '../../kube/types';
 import { podKind } from '../kinds/podKind';
 import type { InFlightRequest, WatchCache } from '../types';
-import type { LoadSettings } from './types';
+import type { LoadSettings, ObjectRule } from './types';
 
 /** The size of an object as JSON. */
 const getJsonBytes = memoizeByIdentity((object: object) => JSON.stringify(object).length);
 
 export function getObjectWeight(settings: LoadSettings, object: KubeObject): number {
-  const { kind, metadata } = object;
-  const rule = settings.standsFor.objects.find(
-    (it) =>
-      it.kind === kind &&
-      (it.namespace ?? metadata.namespace) === metadata.namespace &&
-      (it.name ?? metadata.name) === metadata.name &&
-      (it.label === undefined || hasLabel(object, it.label)),
-  );
+  const rule = settings.standsFor.objects.find((candidate) => matchesRule(object, candidate));
   return rule?.count ?? getNodeWeight(settings, getOwningNode(object));
+}
+
+/** A field that the rule leaves out matches any object. */
+function matchesRule(object: KubeObject, { kind, namespace, name, label }: ObjectRule): boolean {
+  return (
+    kind === object.kind &&
+    (namespace === undefined || namespace === object.metadata.namespace) &&
+    (name === undefined || name === object.metadata.name) &&
+    (label === undefined || hasLabel(object, label))
+  );
 }
 
 function hasLabel({ metadata }: KubeObject, label: string): boolean {
@@ -54,8 +57,10 @@ export function getClientWeight(
 ): number {
   const pod = cache.objects.get(podKind.prefix + getClientPod(inFlight));
   if (pod !== undefined) return getObjectWeight(settings, pod);
+  // A client's ID is its kind and its host, such as `kubelet/node-a`.
   const { client } = inFlight.request;
-  return getNodeWeight(settings, client.slice(client.indexOf('/') + 1));
+  const host = client.slice(client.indexOf('/') + 1);
+  return getNodeWeight(settings, host);
 }
 
 /** A number of real objects, and their total size as JSON. */
@@ -65,7 +70,8 @@ export interface Volume {
 }
 
 export function measureObjects(settings: LoadSettings, objects: Iterable<KubeObject>): Volume {
-  let [count, bytes] = [0, 0];
+  let count = 0;
+  let bytes = 0;
   for (const object of objects) {
     const weight = getObjectWeight(settings, object);
     count += weight;

@@ -23,9 +23,9 @@ export interface ObjectField {
 type Claim = readonly [manager: ManagedFieldsEntry, paths: FieldPaths];
 
 interface Child extends Pick<ObjectField, 'name' | 'value'> {
-  /** As in `managedFields`. */
+  /** Its key in `managedFields`, such as `f:image`. */
   readonly step: string;
-  /** As in a path. */
+  /** What it adds to a path, such as `.image`. */
   readonly label: string;
   readonly shape: Shape;
 }
@@ -40,20 +40,25 @@ export function listObjectFields(object: Partial<KubeObject>, rootShape: Shape):
     claims: readonly Claim[],
     isInAtomic: boolean,
   ): void {
-    for (const { name, value, step, label, shape: inner } of listChildren(parent.value, shape)) {
+    for (const { name, value, step, label, shape: childShape } of listChildren(
+      parent.value,
+      shape,
+    )) {
       // The manager of an atomic value owns all that is inside it.
-      const own = isInAtomic ? claims : claims.map(([who, paths]): Claim => [who, paths?.[step]]);
+      const childClaims = isInAtomic
+        ? claims
+        : claims.map(([manager, paths]): Claim => [manager, paths?.[step]]);
       const field = {
         path: parent.path + label,
         name,
         value,
         isParent: typeof value === 'object' && value !== null && !isEmpty(value),
         depth: parent.depth + 1,
-        managers: own.flatMap(([manager, paths]) => (isMember(paths) ? manager : [])),
+        managers: childClaims.flatMap(([manager, paths]) => (isMember(paths) ? manager : [])),
       };
       fields.push(field);
-      const isAtomic = inner.isAtomic || (Array.isArray(value) && inner.form !== 'list');
-      if (field.isParent) addChildren(field, inner, own, isInAtomic || isAtomic);
+      const isAtomic = childShape.isAtomic || (Array.isArray(value) && childShape.form !== 'list');
+      if (field.isParent) addChildren(field, childShape, childClaims, isInAtomic || isAtomic);
     }
   }
   const root = { path: '', value: { ...object, metadata }, depth: -1 };
@@ -63,19 +68,26 @@ export function listObjectFields(object: Partial<KubeObject>, rootShape: Shape):
 }
 
 function listChildren(value: unknown, shape: Shape): Child[] {
-  if (!Array.isArray(value))
-    return Object.entries(asFields(value))
-      .filter(([, inner]) => inner !== undefined)
-      .sort(([a], [b]) => compareYamlKeys(a, b))
-      .map(([name, inner]) => ({
-        name,
-        value: inner,
-        step: `f:${name}`,
-        label: `.${name}`,
-        shape: getFieldShape(shape, name),
-      }));
+  return Array.isArray(value) ? listItems(value, shape) : listFields(value, shape);
+}
+
+function listFields(object: unknown, shape: Shape): Child[] {
+  return Object.entries(asFields(object))
+    .filter(([, value]) => value !== undefined)
+    .sort(([a], [b]) => compareYamlKeys(a, b))
+    .map(([name, value]) => ({
+      name,
+      value,
+      step: `f:${name}`,
+      label: `.${name}`,
+      shape: getFieldShape(shape, name),
+    }));
+}
+
+/** Items that would get the same label are numbered, as in `#2`. */
+function listItems(items: readonly unknown[], shape: Shape): Child[] {
   const counts = new Map<string, number>();
-  return value.map((item) => {
+  return items.map((item) => {
     const step = getItemStep(shape, item);
     // An index would make an insertion look like a change of all later items.
     const isNamed = shape.keys.length === 0 && isJsonObject(item) && typeof item.name === 'string';

@@ -43,8 +43,13 @@ export function getSeats({ flow }: InFlightRequest): number {
   return flow?.seatsPerCopy ?? 1;
 }
 
-/** Replaces the counters with a copy, for the caller to assign to at once. */
-function draftCounters(ctx: ApiServerContext) {
+type CountersDraft = { -readonly [Name in keyof ServerCounters]: ServerCounters[Name] };
+
+/**
+ * Replaces the counters with a copy, for the caller to assign to at once. This runs for every
+ * request, and naming the fields is faster than a spread.
+ */
+function draftCounters(ctx: ApiServerContext): CountersDraft {
   const { startedAt, responses, sliCorrections, terminations, dispatched, rejected, etcdCalls } =
     ctx.state.counters;
   const copy = {
@@ -62,6 +67,7 @@ function draftCounters(ctx: ApiServerContext) {
 
 interface RequestEnd {
   readonly code: number;
+  /** Why Priority and Fairness gave it no seat, such as `queue-full`. */
   readonly rejectedFor?: string | undefined;
   /** The server's own deadline has passed, not a handler's. */
   readonly hasTimedOut?: boolean;
@@ -92,6 +98,7 @@ export function countResponse(
   counters.responses = addDuration(counters.responses, labels, duration, weight);
   const waited = dispatchedAt - since + webhookMicros;
   if (waited === 0) return;
+  // The correction takes the whole duration out, and puts it back without the wait.
   const withoutTotal = addDuration(counters.sliCorrections, labels, duration, -weight);
   counters.sliCorrections = addDuration(withoutTotal, labels, duration - waited, weight);
 }
@@ -111,14 +118,21 @@ export function countWatchEnd(ctx: ApiServerContext, { info, since, weight }: Wa
   counters.responses = addDuration(counters.responses, labels, ctx.now - since, weight);
 }
 
-function addDispatch({ dispatched }: ServerCounters, inFlight: InFlightRequest) {
+function addDispatch(
+  { dispatched }: ServerCounters,
+  inFlight: InFlightRequest,
+): SeriesList<number> {
   const { schema = '', level = '' } = inFlight.flow ?? {};
   if (schema === '') return dispatched;
   const labels = { flow_schema: schema, priority_level: level };
   return addToCounter(dispatched, labels, getWeight(inFlight));
 }
 
-function addRejection({ rejected }: ServerCounters, inFlight: InFlightRequest, reason: string) {
+function addRejection(
+  { rejected }: ServerCounters,
+  inFlight: InFlightRequest,
+  reason: string,
+): SeriesList<number> {
   const { schema = '', level = '' } = inFlight.flow ?? {};
   if (schema === '') return rejected;
   const labels = { flow_schema: schema, priority_level: level, reason };
@@ -138,7 +152,10 @@ function addDuration(
 const INSTRUMENTED_PATH = /^\/(healthz|livez|readyz|apis?)$/;
 const CONNECT_SUBRESOURCES = new Set(['log', 'exec', 'portforward', 'attach', 'proxy']);
 
-/** The handlers count, so a request that fails authentication, authorization or routing is missing. */
+/**
+ * A real server counts responses in its handlers, so it misses a request that fails authentication,
+ * authorization or routing.
+ */
 function hasInstrumentedHandler({ kind, stage, info, cost }: InFlightRequest): boolean {
   if (kind !== null || (info.isResource && cost?.progress === 'running')) return true;
   return (
@@ -166,7 +183,7 @@ function getRequestLabels(
   return {
     code: String(code),
     component: isResource || isTerminated ? 'apiserver' : '',
-    dry_run: query.dryRun === undefined ? '' : query.dryRun === 'All' ? 'All' : 'invalid',
+    dry_run: getDryRunLabel(query.dryRun),
     group: isResource ? group : '',
     resource,
     scope: getScope(info),
@@ -174,6 +191,11 @@ function getRequestLabels(
     verb,
     version: isResource ? version : '',
   };
+}
+
+function getDryRunLabel(dryRun: string | undefined): string {
+  if (dryRun === undefined) return '';
+  return dryRun === 'All' ? 'All' : 'invalid';
 }
 
 function getScope({ isResource, name, namespace, verb }: RequestInfo): string {
@@ -205,7 +227,12 @@ export function countImpliedRead(ctx: ApiServerContext, inFlight: InFlightReques
   addEtcdCall(ctx, { group, operation: 'get', resource }, 0, getWeight(inFlight));
 }
 
-function addEtcdCall(ctx: ApiServerContext, labels: Labels, duration: Micros, weight: number) {
+function addEtcdCall(
+  ctx: ApiServerContext,
+  labels: Labels,
+  duration: Micros,
+  weight: number,
+): void {
   const counters = draftCounters(ctx);
   const observation = { bounds: REQUEST_BOUNDS, duration, weight };
   counters.etcdCalls = addToHistogram(counters.etcdCalls, labels, observation);

@@ -13,8 +13,9 @@ export function dialFromServer(ctx: ApiServerContext, host: string, port: number
 }
 
 /**
- * Whether a request must not be sent, because it would arrive although the connection cannot open.
- * One that ends at a cut or at a machine that is off is sent, so that it is seen to end there.
+ * Whether the caller must hold a request back. The kernel drops a message only at a cut in its own
+ * direction or at a machine that is off. Such a request is sent, so that the picture shows where it
+ * ends. After any other failure to connect, the kernel would wrongly deliver it.
  */
 export function isBlocked({ self }: ApiServerContext, connection: Connection): boolean {
   const { failure } = connection;

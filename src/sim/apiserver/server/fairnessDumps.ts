@@ -1,6 +1,6 @@
 /** The dumps of API Priority and Fairness (apiserver pkg/util/flowcontrol/apf_controller_debug.go). */
 
-import { sumBy } from '../../kernel/lists';
+import { compareStrings, sumBy } from '../../kernel/lists';
 import type { Micros } from '../../kernel/types';
 import { formatMicroTime } from '../../kube/time';
 import type { Series } from '../../metrics/series';
@@ -18,7 +18,7 @@ export function formatFairnessDump(
   { path, query }: RequestInfo,
 ): string | null {
   if (!state.options['enable-priority-and-fairness']) return null;
-  const levels = state.fairness.levels.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  const levels = state.fairness.levels.toSorted((a, b) => compareStrings(a.name, b.name));
   switch (path) {
     case '/debug/api_priority_and_fairness/dump_priority_levels':
       return formatTable(
@@ -49,7 +49,10 @@ const REQUEST_COLUMNS = `PriorityLevelName FlowSchemaName QueueIndex RequestInde
   FlowDistingsher ArriveTime InitialSeats FinalSeats AdditionalLatency StartTime`;
 const DETAIL_COLUMNS = 'UserName Verb APIPath Namespace Name APIVersion Resource SubResource';
 
-function listRequests({ inFlight }: ApiServerState, { name }: PriorityLevelState) {
+function listRequests(
+  { inFlight }: ApiServerState,
+  { name }: PriorityLevelState,
+): Record<'waiting' | 'executing', InFlightRequest[]> {
   const requests = inFlight.filter(({ flow }) => flow?.level === name);
   return { waiting: requests.filter(isQueued), executing: requests.filter(isExecuting) };
 }
@@ -69,7 +72,7 @@ function describeLevel(state: ApiServerState, level: PriorityLevelState): Row {
     level.name,
     new Set(waiting.map((request) => getQueueIndex(request, level))).size,
     waiting.length + executing.length === 0,
-    false,
+    false, // IsQuiescing: a deleted level vanishes at once.
     sumBy([...waiting, ...executing], countWaitingCopies),
     sumBy(executing, getSeatedWeight),
     sumLevel(listDispatched(state)),
@@ -126,6 +129,7 @@ function describeRequests(state: ApiServerState, level: PriorityLevelState): Row
       hasFlows ? (flow?.distinguisher ?? '') : '',
       formatTime(since),
       getSeats(inFlight),
+      // FinalSeats and AdditionalLatency: a request frees all its seats as it ends.
       0,
       '0s',
       isQueued(inFlight) ? ZERO_TIME : formatTime(dispatchedAt),

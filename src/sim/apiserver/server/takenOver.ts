@@ -8,6 +8,7 @@ import { isUserRequest } from './requestInfo';
 
 export type UpdateMove = 'store' | 'conflict';
 
+/** What the student sees before deciding. */
 export interface UpdateKnowledge {
   readonly request: ApiRequest;
   readonly sent: KubeObject;
