@@ -20,6 +20,7 @@ import { findProxy, readKubeSpec } from './origin';
 import { findCut, findObstacle } from './path';
 import type { Connection, DialWorld, Origin } from './types';
 
+/** The fields of a connection that follow from the choice of a server. */
 type Choice = Partial<Connection>;
 
 export const getServerHost = (id: EntityId): string =>
@@ -45,9 +46,11 @@ export function dialBalancer(
   );
   const all = withJoinedServers(configured, entities);
   const cuts = all.map((id) => findCut(world, origin.host, getServerHost(id)));
+  // A client that is cut off from every server's host cannot even get a refusal.
+  const totalCut = cuts.every((cut) => cut !== null) ? cuts[0] : null;
   if (port !== API_SERVER_PORT) {
     const refusal = { reason: 'notListening', machine: LOAD_BALANCER_ADDRESS, port } as const;
-    return { failure: (cuts.every(Boolean) && cuts[0]) || refusal };
+    return { failure: totalCut ?? refusal };
   }
   const listening = all.filter((id) => {
     const { status, hosting } = readServer(entities, id);
@@ -59,14 +62,18 @@ export function dialBalancer(
   const backends = healthy.length > 0 ? healthy : listening;
   if (backends.length > 0) return chooseServer(world, origin, backends, configured);
   const refusal = { reason: 'noBackends', address: LOAD_BALANCER_ADDRESS } as const;
-  return { servers: configured, failure: (cuts.every(Boolean) && cuts[0]) || refusal };
+  return { servers: configured, failure: totalCut ?? refusal };
 }
 
-/** The Service leads to the servers that the node's kube-proxy uses, which a spare may have founded. */
+/**
+ * The Service leads to the servers that the node's kube-proxy uses. They differ from the scenario's
+ * if the user has run `kubeadm init` on another machine.
+ */
 export function dialKubernetesService(world: DialWorld, origin: Origin): Choice {
-  const own = findProxy(world, origin)?.connection.endpoint?.servers ?? [];
+  const proxyServers = findProxy(world, origin)?.connection.endpoint?.servers ?? [];
   const kube = readKubeSpec(world.entities);
-  const configured = own.length > 0 || kube === undefined ? own : getApiServerIds(kube);
+  const configured =
+    proxyServers.length > 0 || kube === undefined ? proxyServers : getApiServerIds(kube);
   const all = withJoinedServers(configured, world.entities);
   const running = all.filter((id) => readServer(world.entities, id).status !== 'stopped');
   return chooseServer(world, origin, running.length > 0 ? running : all, configured);

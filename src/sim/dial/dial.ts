@@ -26,8 +26,15 @@ export function dial(world: DialWorld, origin: Origin, host: string, port: numbe
       ? { address, ...dialAddress(world, origin, address, port) }
       : { failure: address };
   return {
-    ...{ address: '', port, service: '', entry: '', isBalanced: false },
-    ...{ servers: [], destination: null, entity: '', failure: null },
+    address: '',
+    port,
+    service: '',
+    entry: '',
+    isBalanced: false,
+    servers: [],
+    destination: null,
+    entity: '',
+    failure: null,
     ...progress,
   };
 }
@@ -55,9 +62,10 @@ function dialAddress(world: DialWorld, origin: Origin, address: string, port: nu
   const destination = owner ?? { ip, port, node: '', pod: '' };
   const server = getComponentId('kube-apiserver', destination.node);
   const servers = isNodeAddress && world.entities.get(server) !== undefined ? [server] : [];
-  return { servers, ...arrive(world, origin, destination, isLocal) };
+  return { servers, ...reachListener(world, origin, destination, isLocal) };
 }
 
+/** `entry` is where the Service's rules apply: at the client, or at the node of a node port. */
 function dialService(
   world: DialWorld,
   client: Origin,
@@ -74,11 +82,16 @@ function dialService(
   if ('reason' in endpoint) return { entry: entryNode, failure: endpoint };
   // kube-proxy masquerades what comes in by an external address.
   const source = match.isExternal ? { host: entry.host } : client;
-  return { entry: entryNode, ...arrive(world, source, endpoint, false) };
+  return { entry: entryNode, ...reachListener(world, source, endpoint, false) };
 }
 
-/** `target.node` is '' if no node or pod has the address. */
-function arrive(world: DialWorld, origin: Origin, target: Destination, isLocal: boolean): Progress {
+/** Checks the path to a target, and then its port. `target.node` is '' if no node or pod has the address. */
+function reachListener(
+  world: DialWorld,
+  origin: Origin,
+  target: Destination,
+  isLocal: boolean,
+): Progress {
   const destination = target.node === '' ? findExternalMember(world, target) : target;
   if (destination === null) return { failure: rejectAddress(target.ip) };
   const listener =

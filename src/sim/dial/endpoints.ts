@@ -15,12 +15,18 @@ export function locateServers(server: ServerAddress, connection: Connection): Ap
     connection.servers.length === 0 && entity.startsWith('apiserver/')
       ? [entity]
       : connection.servers;
-  const after = isSilent(connection) ? GO_DIAL_TIMEOUT_MICROS : FAILED_DIAL_MICROS;
+  const failsAfter = isSilent(connection) ? GO_DIAL_TIMEOUT_MICROS : FAILED_DIAL_MICROS;
   return {
-    ...{ host, port, isTls, serverName, authorities, address, servers },
+    host,
+    port,
+    isTls,
+    serverName,
+    authorities,
+    address,
+    servers,
     targetPort: service !== '' && destination !== null ? destination.port : port,
     ...(servers.length === 0 && {
-      dialFailure: { error: formatDialError(host, connection), after },
+      dialFailure: { error: formatDialError(host, connection), after: failsAfter },
     }),
   };
 }

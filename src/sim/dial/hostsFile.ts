@@ -21,12 +21,17 @@ export function resolveLocally(hostsFile: string, name: string): string | undefi
   const listed = entries.find(
     ([address = '', ...names]) => isAddress(address) && names.includes(wanted),
   );
-  return expandAddress(name) ?? listed?.[0] ?? (wanted === 'localhost' ? '127.0.0.1' : undefined);
+  const [listedAddress] = listed ?? [];
+  const builtIn = wanted === 'localhost' ? '127.0.0.1' : undefined;
+  return expandAddress(name) ?? listedAddress ?? builtIn;
 }
+
+/** One to three decimal numbers with dots between them. */
+const SHORT_ADDRESS_PATTERN = /^(0|[1-9]\d{0,9})(\.(0|[1-9]\d{0,7})){0,2}$/;
 
 /** inet_aton(3): the last number fills the bytes that are left, so `1.1` is 1.0.0.1. */
 function expandAddress(name: string): string | undefined {
-  if (!/^(0|[1-9]\d{0,9})(\.(0|[1-9]\d{0,7})){0,2}$/.test(name)) return undefined;
+  if (!SHORT_ADDRESS_PATTERN.test(name)) return undefined;
   const bytes = name.split('.').map(Number);
   const last = bytes.pop() ?? 0;
   if (bytes.some((byte) => byte > 255) || last >= 256 ** (4 - bytes.length)) return undefined;

@@ -25,6 +25,7 @@ export function findListener(
   const refusal = { reason: 'notListening', machine: node, port } as const;
   const machine = findHost(entities, node);
   if (machine === undefined) {
+    // The only hosts that are not machines are those of external etcd members.
     const id = `etcd/${node}`;
     const { status = 'stopped' } = (entities.get(id)?.state ?? {}) as Partial<MemberState>;
     return status !== 'stopped' && EXTERNAL_ETCD_PORTS.includes(port) ? id : refusal;
@@ -44,7 +45,11 @@ export function findListener(
 }
 
 /** Where the process table exists, it alone knows the ports of pods on the host's network. */
-function listPodReceivers(machine: KubeletState, ip: string, port: number) {
+function listPodReceivers(
+  machine: KubeletState,
+  ip: string,
+  port: number,
+): ReturnType<typeof listReceivers> {
   return listReceivers(machine, ip, port).filter(
     ({ pod }) => machine.os === undefined || pod.sandbox?.address !== machine.address,
   );

@@ -1,4 +1,4 @@
-/** What a client has by default, as a program on its host. */
+/** The network settings of a client: its address, names and Service rules. They default to its host's. */
 
 import type { Entities } from '../kernel/types';
 import type { EventContext } from '../kube/processLifecycle';
@@ -64,7 +64,7 @@ export function formatMachineHosts(entities: Entities): string {
   return [...machines, ...members].map(({ name, address }) => `${address} ${name}\n`).join('');
 }
 
-/** `items` is not empty. */
+/** Lets the client choose one of several addresses or endpoints. `items` is not empty. */
 export function pick<T>(origin: Origin, items: readonly T[]): T {
   return origin.pick ? origin.pick(items) : (items[0] as T);
 }

@@ -16,19 +16,20 @@ export function findObstacle(
   origin: Origin,
   { node, ip }: Pick<Destination, 'node' | 'ip'>,
 ): ConnectionFailure | null {
-  const [from, to] = [findMachine(world, origin), findHost(world.entities, node)];
+  const from = findMachine(world, origin);
+  const to = findHost(world.entities, node);
   if (to !== undefined && !isPoweredOn(to)) return { reason: 'hostOff', machine: node };
   if (origin.host === node) return null;
-  const client = getAddress(world, origin);
-  // Only the cluster's own hosts have routes to pods.
-  const lacksRoute =
-    to !== undefined &&
-    (origin.host === null
-      ? ip !== to.address
-      : from !== undefined && !isRouted(from, client, to, ip));
-  if (lacksRoute) return { reason: 'noRoute', from: origin.host, to: node };
+  const clientIp = getAddress(world, origin);
+  // Only the cluster's own hosts have routes to pods, so the workstation reaches only machines.
+  const hasRouteTo = (machine: KubeletState): boolean => {
+    if (origin.host === null) return ip === machine.address;
+    return from === undefined || isRouted(from, clientIp, machine, ip);
+  };
+  if (to !== undefined && !hasRouteTo(to))
+    return { reason: 'noRoute', from: origin.host, to: node };
   return (
-    findCut(world, origin.host, node) ?? checkForwarding(from, client) ?? checkForwarding(to, ip)
+    findCut(world, origin.host, node) ?? checkForwarding(from, clientIp) ?? checkForwarding(to, ip)
   );
 }
 

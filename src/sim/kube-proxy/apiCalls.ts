@@ -7,10 +7,12 @@ import { loadKeyPair } from '../kubeadm/pki/certificates';
 import type { HttpClient, NetworkReply, NetworkRequest } from '../shell/types';
 
 export type HttpRequest = Extract<NetworkRequest, { readonly kind: 'http' }>;
+/** The code 0 means that no response arrived, and `error` says why. */
 type Result = Pick<ApiResult, 'code' | 'body' | 'rawBody' | 'error'> & {
   readonly headers?: Readonly<Record<string, string>> | undefined;
 };
 
+/** Watches, followed logs and the subresources that upgrade their connection. */
 const STREAM_PATH =
   /[?&](watch|follow)=(true|1)|\/watch\/|\/pods\/[^/]+\/(log|exec|attach|portforward)\b/;
 
@@ -48,12 +50,13 @@ export function toCredentials({ certificate, key, token }: HttpClient): Credenti
 
 /** Puts one of Go's x509 errors into OpenSSL's words. */
 export function rejectCertificate(error: string, host: string): NetworkReply {
-  const certificateProblem = error.includes('expired')
-    ? 'certificate has expired'
-    : error.includes('unknown authority')
-      ? 'unable to get local issuer certificate'
-      : `no alternative certificate subject name matches target hostname '${host}'`;
-  return { kind: 'refused', certificateProblem };
+  const refuse = (certificateProblem: string): NetworkReply => ({
+    kind: 'refused',
+    certificateProblem,
+  });
+  if (error.includes('expired')) return refuse('certificate has expired');
+  if (error.includes('unknown authority')) return refuse('unable to get local issuer certificate');
+  return refuse(`no alternative certificate subject name matches target hostname '${host}'`);
 }
 
 export const getServerName = ({ hostHeader }: HttpRequest) => hostHeader.replace(/:\d*$/, '');
@@ -64,6 +67,7 @@ export function toDirectReply(
   result: Result & Partial<Pick<ApiResult, 'warnings'>>,
 ): NetworkReply {
   const { code, body, error, warnings = [] } = result;
+  // A pod's kubectl needs the whole result, which travels as the body of the reply.
   if (request.client?.isKubectl)
     return {
       kind: 'response',
@@ -79,7 +83,7 @@ export function toDirectReply(
 export function toReply(result: Result): NetworkReply {
   const { code, rawBody: body = result.body, error, headers } = result;
   if (code === 0) return { kind: 'response', status: 500, body: `${error}\n` };
-  const fields = Object.entries(headers ?? {}).map(([name, value]) => [
+  const capitalizedHeaders = Object.entries(headers ?? {}).map(([name, value]) => [
     name.replace(/\b[a-z]/g, (letter) => letter.toUpperCase()),
     value,
   ]);
@@ -90,7 +94,7 @@ export function toReply(result: Result): NetworkReply {
     body: isText ? body : JSON.stringify(toGoJson(body), null, 2),
     headers: {
       'Content-Type': isText ? 'text/plain; charset=utf-8' : 'application/json',
-      ...Object.fromEntries(fields),
+      ...Object.fromEntries(capitalizedHeaders),
     },
   };
 }

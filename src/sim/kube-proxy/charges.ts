@@ -1,4 +1,7 @@
-/** Finds the containers that pay for requests, and tells their hosts. */
+/**
+ * Charges requests to the containers that serve them, which then use CPU and memory. A flow is a
+ * steady rate of requests, of which only a sample is simulated.
+ */
 
 import type { DialWorld } from '../dial/types';
 import type { Effect, Micros } from '../kernel/types';
@@ -12,6 +15,7 @@ import { filterUsable, listEndpoints, listTcpPorts } from './rules';
 import { findService } from './serviceCache';
 import type { ConnectionFailure, Destination, ServiceCache } from './types';
 
+/** The container that uses CPU and memory for a request. */
 interface Payer {
   readonly pod: RuntimePod;
   readonly container: RuntimeContainer;

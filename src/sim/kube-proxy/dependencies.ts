@@ -1,6 +1,6 @@
 /**
  * The calls that a program makes to serve a request. They are decided at one instant and send no
- * messages, but name servers and the called pods pay for them.
+ * messages, but they are charged to the name servers and the called pods.
  */
 
 import { dial } from '../dial/dial';
@@ -79,8 +79,10 @@ function attemptCall(
     connection.failure ?? (destination && findOverload(world, destination, draw())) ?? undefined;
   const attempt = { node, service, destination, failure };
   if (failure !== undefined) return attempt;
+  // Without a destination, there is no program to ask.
   if (destination === null) return null;
-  if (!answersWell(world, destination, host)) return attempt;
+  if (!respondsWithoutError(world, destination, host)) return attempt;
+  // The called program may have dependencies of its own.
   const payer = findPayer(world, destination);
   const failedCall =
     payer && callDependencies(ctx, { ...payer, node: destination.node }, flow, depth + 1);
@@ -100,7 +102,11 @@ export function chargeCall(
 }
 
 /** False if the program hangs or responds to `/` with a server error. */
-function answersWell({ entities, now }: DialWorld, target: Destination, name: string): boolean {
+function respondsWithoutError(
+  { entities, now }: DialWorld,
+  target: Destination,
+  name: string,
+): boolean {
   const host = findHost(entities, target.node);
   const [receiver] = host ? listReceivers(host, target.ip, target.port) : [];
   if (host === undefined || receiver === undefined) return true;

@@ -31,6 +31,9 @@ interface ProxyConfiguration {
   readonly clientConnection?: { readonly kubeconfig?: string };
 }
 
+const HEALTH_PORT = 10_256;
+const METRICS_PORT = 10_249;
+
 const FILE_TYPE = {
   apiVersion: 'kubeproxy.config.k8s.io/v1alpha1',
   kind: 'KubeProxyConfiguration',
@@ -70,14 +73,16 @@ function respond(
 
 const decodeFile = memoizeByText((text) => decodeDocument<ProxyConfiguration>(text, FILE_TYPE));
 
+const SIMULATED_FIELD_PATTERN = /^(mode|clientConnection|clusterCIDR|\w+BindAddress)$/;
+
 /** The fields without an effect that differ from kubeadm's. */
 function listIgnoredFields(text: string): string[] {
   if (text === PROXY_CONFIG) return [];
-  const [own, usual] = [text, PROXY_CONFIG].map((yaml) => Object(readYaml(yaml)).value ?? {});
-  return Object.keys(own).filter(
-    (key) =>
-      !/^(mode|clientConnection|clusterCIDR|\w+BindAddress)$/.test(key) &&
-      !isSameJson(own[key], usual[key]),
+  const readFields = (yaml: string): Record<string, unknown> => Object(readYaml(yaml)).value ?? {};
+  const given = readFields(text);
+  const kubeadms = readFields(PROXY_CONFIG);
+  return Object.keys(given).filter(
+    (key) => !SIMULATED_FIELD_PATTERN.test(key) && !isSameJson(given[key], kubeadms[key]),
   );
 }
 
@@ -88,8 +93,8 @@ function configure(startup: Startup<ProxyState>): Partial<ProxyState> {
   const config: ProxyConfiguration = path
     ? orFail(decodeFile(configText), 'failed complete: failed to decode: ')
     : { mode: getFlag('proxy-mode'), clientConnection: { kubeconfig: getFlag('kubeconfig') } };
-  const health = parseSocket(config.healthzBindAddress || ANY_ADDRESS, 10_256);
-  const metrics = parseSocket(config.metricsBindAddress || LOOPBACK, 10_249);
+  const health = parseSocket(config.healthzBindAddress || ANY_ADDRESS, HEALTH_PORT);
+  const metrics = parseSocket(config.metricsBindAddress || LOOPBACK, METRICS_PORT);
   failOn(validateFeatureGates(config.featureGates ?? {}, release.minor), 'failed complete: ');
   failOn(validate(config), 'failed validate: ');
   const connection = openConnection(startup, config.clientConnection?.kubeconfig ?? '');
@@ -121,29 +126,41 @@ function validate({
   metricsBindAddress,
 }: ProxyConfiguration): string {
   const isAddress = (text = '') => text === '' || isIPv4(text.replace(/:\d{1,5}$/, ''));
+  const isIpv6 = clusterCIDR.includes(':');
   const checks = [
-    [
-      'Mode.ProxyMode',
-      mode,
-      /^(|iptables|ipvs|nftables)$/.test(mode),
-      'iptables, ipvs, nftables or blank (blank means the best-available proxy [currently iptables])',
-    ],
-    ['HealthzBindAddress', healthzBindAddress, isAddress(healthzBindAddress), 'IP:port'],
-    ['MetricsBindAddress', metricsBindAddress, isAddress(metricsBindAddress), 'IP:port'],
-    [
-      'DetectLocalConfiguration.ClusterCIDRs[0]',
-      clusterCIDR,
-      /^$|:/.test(clusterCIDR) || parseIpv4Cidr(clusterCIDR),
-      'a valid CIDR block (e.g. 10.100.0.0/16 or fde4:8dba:82e1::/48)',
-    ],
-  ] as const;
-  return formatAggregate(
-    checks.flatMap(([field, value, isValid, wanted]) =>
-      isValid
-        ? []
-        : `KubeProxyConfiguration.${field}: Invalid value: "${value}": must be ${wanted}`,
-    ),
-  );
+    {
+      field: 'Mode.ProxyMode',
+      value: mode,
+      isValid: ['', 'iptables', 'ipvs', 'nftables'].includes(mode),
+      wanted:
+        'iptables, ipvs, nftables or blank (blank means the best-available proxy [currently iptables])',
+    },
+    {
+      field: 'HealthzBindAddress',
+      value: healthzBindAddress,
+      isValid: isAddress(healthzBindAddress),
+      wanted: 'IP:port',
+    },
+    {
+      field: 'MetricsBindAddress',
+      value: metricsBindAddress,
+      isValid: isAddress(metricsBindAddress),
+      wanted: 'IP:port',
+    },
+    {
+      field: 'DetectLocalConfiguration.ClusterCIDRs[0]',
+      value: clusterCIDR,
+      isValid: clusterCIDR === '' || isIpv6 || Boolean(parseIpv4Cidr(clusterCIDR)),
+      wanted: 'a valid CIDR block (e.g. 10.100.0.0/16 or fde4:8dba:82e1::/48)',
+    },
+  ];
+  const errors = checks
+    .filter(({ isValid }) => !isValid)
+    .map(
+      ({ field, value, wanted }) =>
+        `KubeProxyConfiguration.${field}: Invalid value: "${value}": must be ${wanted}`,
+    );
+  return formatAggregate(errors);
 }
 
 /** The kubeconfig decides the server. In a pod, the credentials are those of its ServiceAccount. */

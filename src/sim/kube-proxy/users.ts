@@ -25,6 +25,7 @@ const RECENT_SECONDS = 10;
 /** A load sends a request at least every second, and waits at most a second for the response. */
 const MAX_GAP_MICROS = 2 * SECOND;
 
+/** Returns the counts after one more request has ended. */
 export function withUserRequest(
   users: UserTraffic | undefined,
   record: RequestRecord,
@@ -32,7 +33,7 @@ export function withUserRequest(
 ): UserTraffic {
   const { weight = 1 } = record;
   const isServed = outcome === 'served';
-  const add = (counts?: UserCounts): UserCounts => ({
+  const addRequest = (counts?: UserCounts): UserCounts => ({
     served: (counts?.served ?? 0) + (isServed ? weight : 0),
     failed: (counts?.failed ?? 0) + (isServed ? 0 : weight),
   });
@@ -42,13 +43,13 @@ export function withUserRequest(
   const earlier = recent.filter(
     (counts) => counts !== current && counts.second > second - RECENT_SECONDS,
   );
-  const isUnbroken = users !== undefined && at - users.lastEndedAt <= MAX_GAP_MICROS;
-  const servedSince = (isUnbroken ? users.servedSince : null) ?? at;
-  const { served, failed } = add(users);
+  const hasNoGap = users !== undefined && at - users.lastEndedAt <= MAX_GAP_MICROS;
+  const servedSince = (hasNoGap ? users.servedSince : null) ?? at;
+  const { served, failed } = addRequest(users);
   return {
     served,
     failed,
-    recent: [...earlier, { second, ...add(current) }],
+    recent: [...earlier, { second, ...addRequest(current) }],
     lastEndedAt: at,
     servedSince: isServed ? servedSince : null,
     lastFailure: isServed ? (users?.lastFailure ?? null) : record,

@@ -18,6 +18,8 @@ export interface Zone {
   readonly plugins: readonly Directive[];
 }
 
+export const DNS_PORT = 53;
+
 /** plugin.cfg of CoreDNS 1.12. */
 const PLUGINS =
   `acl any auto autopath azure bind bufsize cache cancel chaos clouddns debug dns64 dnssec
@@ -26,6 +28,7 @@ const PLUGINS =
   reload rewrite root route53 secondary sign template timeouts tls trace transfer tsig view
   whoami`.split(/\s+/);
 
+/** The valid properties of the plugins whose blocks are checked. */
 const PROPERTIES: Readonly<Record<string, RegExp>> = {
   kubernetes:
     /^(endpoint(_pod_names)?|pods|namespaces|tls|(namespace_)?labels|fallthrough|ttl|noendpoints|ignore|kubeconfig|multicluster|startup_timeout)$/,
@@ -42,53 +45,62 @@ export function findDirective(block: readonly Directive[], name: string): Direct
   return block.find((directive) => directive.name === name);
 }
 
+/** A word, or a quoted text that may have spaces. */
+const WORD_PATTERN = /"[^"]*"|\S+/g;
+
 function readDirectives(text: string, path: string): readonly Directive[] | Error {
-  const top: Directive[] = [];
-  const open = [top];
-  let last = { word: '', line: 0 };
-  for (const [i, source] of text.split('\n').entries()) {
+  const topLevel: Directive[] = [];
+  // The blocks whose brace is still open, the innermost last.
+  const openBlocks = [topLevel];
+  let lastToken = { word: '', line: 0 };
+  for (const [index, lineText] of text.split('\n').entries()) {
+    const line = index + 1;
+    // The arguments of the directive that is being read. A line's end or a brace ends it.
     let args: string[] | undefined;
-    for (const word of source.replace(/#.*/, '').match(/"[^"]*"|\S+/g) ?? []) {
-      last = { word, line: i + 1 };
-      if (word === '}' && open.length === 1)
-        return new Error(
-          `${path}:${i + 1} - Error during parsing: Unexpected '}' because no matching opening brace`,
-        );
-      if (word === '{' || word === '}') {
-        if (word === '{') open.push((open.at(-1)?.at(-1)?.block ?? []) as Directive[]);
-        else open.pop();
+    for (const word of lineText.replace(/#.*/, '').match(WORD_PATTERN) ?? []) {
+      lastToken = { word, line };
+      const currentBlock = openBlocks.at(-1) ?? topLevel;
+      if (word === '{') {
+        openBlocks.push((currentBlock.at(-1)?.block ?? []) as Directive[]);
         args = undefined;
-      } else if (args) args.push(word);
-      else {
+      } else if (word === '}') {
+        if (currentBlock === topLevel)
+          return new Error(
+            `${path}:${line} - Error during parsing: Unexpected '}' because no matching opening brace`,
+          );
+        openBlocks.pop();
+        args = undefined;
+      } else if (args === undefined) {
         args = [];
-        open.at(-1)?.push({ name: word, args, line: i + 1, block: [] });
-      }
+        currentBlock.push({ name: word, args, line, block: [] });
+      } else args.push(word);
     }
   }
-  return open.length > 1
-    ? new Error(
-        `${path}:${last.line} - Syntax error: Unexpected token '${last.word}', expecting '}'`,
-      )
-    : top;
+  if (openBlocks.length === 1) return topLevel;
+  return new Error(
+    `${path}:${lastToken.line} - Syntax error: Unexpected token '${lastToken.word}', expecting '}'`,
+  );
 }
 
+/** The forward plugin takes resolv.conf, or an address with an optional scheme and port. */
+function isUpstream(text: string): boolean {
+  const isIpv6 = text.includes('::');
+  return text === '/etc/resolv.conf' || isIpv6 || isIPv4(text.replace(/^\w+:\/\/|:\d+$/g, ''));
+}
+
+/** Returns '' if the plugin's settings are valid. */
 function findPluginError({ name, args, line, block }: Directive, path: string): string {
-  const at = (where: number) => `${path}:${where} - Error during parsing:`;
-  if (!PLUGINS.includes(name)) return `${at(line)} Unknown directive '${name}'`;
+  const prefixAt = (lineNumber: number) => `${path}:${lineNumber} - Error during parsing:`;
+  if (!PLUGINS.includes(name)) return `${prefixAt(line)} Unknown directive '${name}'`;
   const unknown = block.find((property) => PROPERTIES[name]?.test(property.name) === false);
-  if (unknown) return `plugin/${name}: ${at(unknown.line)} unknown property '${unknown.name}'`;
+  if (unknown)
+    return `plugin/${name}: ${prefixAt(unknown.line)} unknown property '${unknown.name}'`;
   if (name !== 'forward') return '';
   if (args.length < 2)
-    return `plugin/forward: ${at(line)} Wrong argument count or unexpected line ending after '${args[0] ?? name}'`;
-  const stranger = args
-    .slice(1)
-    .find(
-      (to) =>
-        to !== '/etc/resolv.conf' &&
-        !to.includes('::') &&
-        !isIPv4(to.replace(/^\w+:\/\/|:\d+$/g, '')),
-    );
-  return stranger ? `plugin/forward: not an IP address or file: "${stranger}"` : '';
+    return `plugin/forward: ${prefixAt(line)} Wrong argument count or unexpected line ending after '${args[0] ?? name}'`;
+  const [, ...upstreams] = args;
+  const invalid = upstreams.find((upstream) => !isUpstream(upstream));
+  return invalid ? `plugin/forward: not an IP address or file: "${invalid}"` : '';
 }
 
 export function parseCorefile(text: string, path: string): Zone[] | Error {
@@ -99,8 +111,10 @@ export function parseCorefile(text: string, path: string): Zone[] | Error {
     const error = plugins.map((plugin) => findPluginError(plugin, path)).find(Boolean);
     if (error) return new Error(error);
     for (const key of [first, ...args]) {
-      const [host = '', digits = '53'] = key.replace(/^dns:\/\/|,$/g, '').split(':');
-      const [name, port] = [normalizeZone(host), Number(digits) || 53];
+      // A key is `[dns://]ZONE[:PORT]`, and a comma may follow it.
+      const [host = '', portText] = key.replace(/^dns:\/\/|,$/g, '').split(':');
+      const name = normalizeZone(host);
+      const port = Number(portText) || DNS_PORT;
       if (zones.some((zone) => zone.name === name && zone.port === port))
         return new Error(`cannot serve dns://${name}.:${port} - it is already defined`);
       zones.push({ name, port, plugins });

@@ -39,10 +39,13 @@ function listHttpPorts(zones: readonly Zone[]): { port: number; path: string }[]
   const plugins = zones.flatMap((zone) => zone.plugins);
   return HTTP_PLUGINS.flatMap(([name, port, path]) => {
     const plugin = findDirective(plugins, name);
-    return plugin ? { port: Number(plugin.args[0]?.split(':')[1]) || port, path } : [];
+    if (plugin === undefined) return [];
+    const [, givenPort] = plugin.args[0]?.split(':') ?? [];
+    return { port: Number(givenPort) || port, path };
   });
 }
 
+/** Names the settings that have no effect here, for the terminal's notice. */
 function listIgnored(plugin: Directive): string[] {
   const { name, block } = plugin;
   if (name !== 'kubernetes')
@@ -55,17 +58,20 @@ function listIgnored(plugin: Directive): string[] {
 /** The loop plugin sends a query to its own server, and exits if that comes back. */
 function hasLoop({ plugins }: Zone, files: FileTree): boolean {
   const [, upstream = ''] = findDirective(plugins, 'forward')?.args ?? [];
-  const address =
-    /^nameserver (\S+)/m.exec(getOwn(files, upstream)?.text ?? '')?.[1] ??
-    upstream.replace(/:53$/, '');
-  return (
-    findDirective(plugins, 'loop') !== undefined &&
-    (/^127\.[\d.]+$/.test(address) || address === CLUSTER_DNS_ADDRESS)
-  );
+  // An upstream is a file such as /etc/resolv.conf, or an address.
+  const resolvConf = getOwn(files, upstream)?.text ?? '';
+  const [, address = upstream.replace(/:53$/, '')] = /^nameserver (\S+)/m.exec(resolvConf) ?? [];
+  const forwardsToItself = /^127\.[\d.]+$/.test(address) || address === CLUSTER_DNS_ADDRESS;
+  return forwardsToItself && findDirective(plugins, 'loop') !== undefined;
 }
 
-/** An Error is one of the file, which a running server survives. */
-function load({ argv, files, instance, account }: ProgramLaunch<DnsState>): DnsStart | Error {
+/** Returns an Error for a missing or invalid Corefile. It stops a start, but not a reload. */
+function loadCorefile({
+  argv,
+  files,
+  instance,
+  account,
+}: ProgramLaunch<DnsState>): DnsStart | Error {
   const path = / --?conf[= ](\S+)/.exec(argv.join(' '))?.[1];
   const text = readMountedFile(files, path ?? 'Corefile');
   if (text instanceof Error && path)
@@ -97,6 +103,7 @@ function getStatus(
 
 export const coreDnsProgram: Program<DnsState, DnsServer> = {
   start(launch) {
+    // Go accepts both `-flag` and `--flag`, and names either with one dash.
     const flags = launch.argv
       .flatMap((word) => /^-?(-[^=]+)/.exec(word)?.[1] ?? [])
       .filter((flag) => flag !== '-conf');
@@ -104,7 +111,7 @@ export const coreDnsProgram: Program<DnsState, DnsServer> = {
       (flag) => !/^-(dns\.port|p|pidfile|plugins|quiet|version)$/.test(flag),
     );
     if (unknown) return exitWith(`flag provided but not defined: ${unknown}`, 2);
-    const loaded = load(launch);
+    const loaded = loadCorefile(launch);
     if (loaded instanceof Error) return exitWith(loaded.message);
     const taken = loaded.sockets?.find((socket) => isTaken(socket, launch.takenSockets));
     if (taken) return exitWith(`Listen: listen tcp :${taken.port}: bind: address already in use`);
@@ -115,7 +122,7 @@ export const coreDnsProgram: Program<DnsState, DnsServer> = {
   reload(launch) {
     const running = launch.state.servers[launch.instance];
     if (!running?.zones.some(({ plugins }) => findDirective(plugins, 'reload'))) return {};
-    const loaded = load(launch);
+    const loaded = loadCorefile(launch);
     if (loaded instanceof Error)
       return {
         log: [

@@ -21,10 +21,16 @@ import {
   type ResolverConfig,
   type ServiceCache,
 } from '../types';
-import { findDirective, isInZone, normalizeZone, readRewrite, type Zone } from './corefile';
+import {
+  DNS_PORT,
+  findDirective,
+  isInZone,
+  normalizeZone,
+  readRewrite,
+  type Zone,
+} from './corefile';
 import { type DnsState, readRecords } from './server';
 
-const DNS_PORT = 53;
 /** A resolver asks for a name's A and AAAA records. */
 const QUERIES_PER_NAME = 2;
 const SERVFAIL: NetworkReply = { kind: 'nxdomain', code: 'SERVFAIL' };
@@ -51,7 +57,7 @@ export function askNameServers(
       return askServer(world, origin, server, name);
     };
     const reply = isIpAddress(text) ? lookUp(text) : searchName(config, text, lookUp);
-    const overload = payForQueries(world, origin, servers, server, queryCount);
+    const overload = chargeQueries(world, origin, servers, server, queryCount);
     if (reply.kind !== 'timeout' && overload === null) return reply;
     cause ??= overload ?? { reason: 'notListening', machine: server.node, port: server.port };
   }
@@ -60,8 +66,8 @@ export function askNameServers(
   return { reason: 'noNameServer', name: text, cause };
 }
 
-/** Returns a failure if the server that was asked is too busy to answer. */
-function payForQueries(
+/** Charges the queries to CoreDNS. Returns a failure if the server that was asked is too busy to answer. */
+function chargeQueries(
   world: DialWorld,
   { queries }: Origin,
   servers: readonly Destination[],
@@ -79,10 +85,9 @@ function payForQueries(
 }
 
 function isOutsideResolver(address: string): boolean {
-  return (
-    address === HOST_DNS_ADDRESS ||
-    !(isPrivateAddress(address) || /^(127|169\.254)\./.test(address))
-  );
+  const isLoopbackOrLinkLocal = /^(127|169\.254)\./.test(address);
+  const isPublic = !isPrivateAddress(address) && !isLoopbackOrLinkLocal;
+  return address === HOST_DNS_ADDRESS || isPublic;
 }
 
 /** Returns the pods that would answer a query to an address, or why there are none. */
@@ -134,6 +139,7 @@ function askServer(
   const [server] = containers.flatMap(({ id }) => state.servers[id] ?? []);
   if (server === undefined) return { kind: 'timeout' };
   const { instance, zones } = server;
+  // The most specific zone answers.
   const [zone] = zones
     .filter((other) => other.port === port && isInZone(name, other.name))
     .sort((a, b) => b.name.length - a.name.length);
@@ -154,13 +160,16 @@ function askServer(
 
 /** Plugins run in the order of plugin.cfg, not in that of the file. `records` is null before a sync. */
 function runPlugins(
-  { name: origin, plugins }: Zone,
+  { name: serverZone, plugins }: Zone,
   records: ServiceCache | null,
   asked: string,
 ): NetworkReply {
-  const name = plugins.map(readRewrite).find((rule) => rule?.[0] === asked)?.[1] ?? asked;
+  const [, name = asked] = plugins.map(readRewrite).find((rule) => rule?.[0] === asked) ?? [];
+  // A plugin without zones of its own serves that of its server block.
   const findZone = (zones: readonly string[]) =>
-    (zones.length > 0 ? zones.map(normalizeZone) : [origin]).find((zone) => isInZone(name, zone));
+    (zones.length > 0 ? zones.map(normalizeZone) : [serverZone]).find((zone) =>
+      isInZone(name, zone),
+    );
   const hosts = findDirective(plugins, 'hosts');
   if (hosts && findZone(hosts.args.slice(1)) !== undefined) {
     const addresses = hosts.block
@@ -174,9 +183,12 @@ function runPlugins(
   const domain = kubernetes && findZone(kubernetes.args);
   if (domain !== undefined) {
     if (records === null) return SERVFAIL;
-    const usual = name.slice(0, name.length - domain.length) + CLUSTER_DOMAIN;
-    const reply = lookUpName(records, usual);
-    return reply.kind === 'addresses' && reply.name === usual ? { ...reply, name: asked } : reply;
+    // The records are kept under the default domain, whichever one the plugin serves.
+    const defaultName = name.slice(0, name.length - domain.length) + CLUSTER_DOMAIN;
+    const reply = lookUpName(records, defaultName);
+    return reply.kind === 'addresses' && reply.name === defaultName
+      ? { ...reply, name: asked }
+      : reply;
   }
   const forward = plugins.find(
     (plugin) => plugin.name === 'forward' && findZone(plugin.args.slice(0, 1)) !== undefined,

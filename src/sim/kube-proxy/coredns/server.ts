@@ -35,7 +35,8 @@ const STARTUP_TIMEOUT_MICROS = 5_000_000;
 
 /** Null until both lists have arrived. */
 export function readRecords(state: DnsState, instance: string): ServiceCache | null {
-  const [services, slices] = [`${instance}/services`, `${instance}/endpointslices`];
+  const services = `${instance}/services`;
+  const slices = `${instance}/endpointslices`;
   return [services, slices].every((name) => state.connection.informers.get(name)?.hasSynced)
     ? { services: listCached(state, services), slices: listCached(state, slices) }
     : null;
