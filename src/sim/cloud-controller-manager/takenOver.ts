@@ -32,21 +32,22 @@ export function* checkInstanceExists(
   instance: CloudCalls['InstanceExists'][0],
 ): SyncTask<InstanceReply> {
   const { name, uid } = node.metadata;
-  const decideFate = (own: NodeMove, options: NodeMove[], reply: InstanceReply | null) =>
-    ctx.decide('node', own, () => ({
+  const decideMove = (ownChoice: NodeMove, options: NodeMove[], reply: InstanceReply | null) =>
+    ctx.decide('node', ownChoice, () => ({
       subject: name,
       options,
       known: { node, reply } satisfies NodeKnowledge,
       reason: null,
-      // Every pass meets the Node again.
-      identity: `${uid} ${own}`,
+      // The controller checks the Node in every pass, but the student is asked only once.
+      identity: `${uid} ${ownChoice}`,
     }));
 
-  const first = decideFate('ask', ['delete', 'keep', 'ask'], null);
-  if (first !== 'ask') return REPLY_FOR_MOVE[first];
+  const beforeAsking = decideMove('ask', ['delete', 'keep', 'ask'], null);
+  if (beforeAsking !== 'ask') return REPLY_FOR_MOVE[beforeAsking];
   const { error, body } = yield* callCloud('InstanceExists', instance);
   const reply = { error, body };
   const ownChoice = error === '' && !body ? 'delete' : 'keep';
-  const second = decideFate(ownChoice, ['delete', 'keep'], reply);
-  return second === ownChoice || second === 'ask' ? reply : REPLY_FOR_MOVE[second];
+  const afterReply = decideMove(ownChoice, ['delete', 'keep'], reply);
+  const followsReply = afterReply === ownChoice || afterReply === 'ask';
+  return followsReply ? reply : REPLY_FOR_MOVE[afterReply];
 }

@@ -64,17 +64,19 @@ export function signToken(key: string | number, claims: TokenClaims | LegacyClai
 export const isAccountToken = (token: string) => token.startsWith(`${HEADER}.`);
 
 /** Returns the claims if one of the keys has signed the token, and otherwise null. */
-export function verifyToken(token: string, keys: readonly (string | number)[]) {
+export function verifyToken(
+  token: string,
+  keys: readonly (string | number)[],
+): TokenClaims | LegacyClaims | null {
   const [, payload = '', signature] = token.split('.');
   if (!keys.some((key) => signature === sha256Hex(`${key}.${payload}`))) return null;
   try {
     const json = atob(payload.replaceAll('-', '+').replaceAll('_', '/'));
     const claims = JSON.parse(json) as TokenClaims | LegacyClaims;
-    // The hash is no secret, so a user can sign any text.
-    return isLegacyToken(claims) ||
-      (Array.isArray(claims.aud) && claims['kubernetes.io'].serviceaccount.name)
-      ? claims
-      : null;
+    if (isLegacyToken(claims)) return claims;
+    // The hash is no secret, so a user can sign any text, and the claims need checking.
+    const isWellFormed = Array.isArray(claims.aud) && claims['kubernetes.io'].serviceaccount.name;
+    return isWellFormed ? claims : null;
   } catch {
     return null;
   }

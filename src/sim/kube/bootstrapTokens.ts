@@ -9,10 +9,13 @@ export const SIGNATURE_PREFIX = 'jws-kubeconfig-';
 const toBase64Url = (bytes: string) =>
   btoa(bytes).replace(/=/g, '').replaceAll('+', '-').replaceAll('/', '_');
 
+const hexToBytes = (hex: string): string =>
+  hex.replace(/../g, (pair) => String.fromCharCode(Number.parseInt(pair, 16)));
+
 /** A detached JWS, in which a plain digest takes the place of the HMAC. */
 export function signClusterInfo(kubeconfig: string, id: string, secret: string): string {
-  const digest = sha256Hex(`${secret} ${kubeconfig}`).replace(/../g, (pair) =>
-    String.fromCharCode(Number.parseInt(pair, 16)),
-  );
-  return `${toBase64Url(JSON.stringify({ alg: 'HS256', kid: id }))}..${toBase64Url(digest)}`;
+  const header = JSON.stringify({ alg: 'HS256', kid: id });
+  const digest = hexToBytes(sha256Hex(`${secret} ${kubeconfig}`));
+  // The payload between the two dots is left out, since the ConfigMap holds it already.
+  return `${toBase64Url(header)}..${toBase64Url(digest)}`;
 }

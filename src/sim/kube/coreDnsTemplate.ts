@@ -36,8 +36,9 @@ export const COREDNS_VOLUMES = [
 ];
 
 /**
- * Returns what the template's hash covers. Saved commands name CoreDNS's pods by the hash of a template
- * that lacks the fields above. The template of a real cluster, which has a security context, keeps them.
+ * Returns a pod template as it is hashed for the names of its pods. Saved commands contain the names
+ * of CoreDNS's pods, which came from a template without the fields above, so those are left out while
+ * they are unchanged. A template from a real cluster, known by its security context, is hashed whole.
  */
 export function withoutCoreDnsFields(template: PodTemplate): PodTemplate {
   if (template.spec?.serviceAccountName !== 'coredns') return template;

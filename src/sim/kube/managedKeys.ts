@@ -22,12 +22,16 @@ const MANAGED_ROOT_CA = 'The authority of a simulated cluster has no certificate
 export const isManagedAuthority = (text: string) =>
   [MANAGED_PEM, MANAGED_ROOT_CA.trim()].includes(text.trim());
 
+/** Long enough never to expire in a run. */
+const MANAGED_AUTHORITY_LIFETIME = 100_000 * DAY;
+
+/** The provider's self-signed CA, which has been valid since 1970. */
 export const MANAGED_AUTHORITY = issueCertificate(
   { commonName: 'kubernetes' },
   null,
   0,
   'provider',
-  100_000 * DAY,
+  MANAGED_AUTHORITY_LIFETIME,
 );
 
 export const MANAGED_KEYS: ManagerKeys = {

@@ -1,41 +1,61 @@
 /** Decodes CP949, the encoding of Korean Windows. Node's `euc-kr` lacks its 8,822 rarer syllables. */
 
-/** By the two bytes as one number. */
+/** By the code of their two bytes. Built on first use. */
 let characters: ReadonlyMap<number, string> | undefined;
+
+const FIRST_NON_ASCII_BYTE = 0x80;
+/** EUC-KR uses only bytes from this one up, in both positions. */
+const FIRST_EUC_KR_BYTE = 0xa1;
+/** What a decoder gives for a pair without a character: U+FFFD, or a private one. */
+const UNASSIGNED_PATTERN = /[\ufffd\p{Co}]/u;
+
+const toCode = (lead: number, trail: number): number => 256 * lead + trail;
+
+const range = (first: number, last: number): number[] =>
+  Array.from({ length: last - first + 1 }, (_, i) => first + i);
 
 /** Returns null if the bytes are not valid. */
 export function decodeCp949(bytes: Uint8Array): string | null {
   characters ??= listCharacters();
-  const units = new Uint16Array(bytes.length);
+  const codeUnits = new Uint16Array(bytes.length);
   let length = 0;
-  for (let at = 0; at < bytes.length; at += 1) {
-    const byte = bytes[at] ?? 0;
-    const unit =
-      byte < 0x80 ? byte : characters.get(256 * byte + (bytes[++at] ?? 0))?.charCodeAt(0);
-    if (unit === undefined) return null;
-    units[length++] = unit;
+  let position = 0;
+  while (position < bytes.length) {
+    const lead = bytes[position] ?? 0;
+    const isAscii = lead < FIRST_NON_ASCII_BYTE;
+    const trail = bytes[position + 1] ?? 0;
+    const codeUnit = isAscii ? lead : characters.get(toCode(lead, trail))?.charCodeAt(0);
+    if (codeUnit === undefined) return null;
+    codeUnits[length] = codeUnit;
+    length += 1;
+    position += isAscii ? 1 : 2;
   }
-  return new TextDecoder('utf-16le').decode(units.subarray(0, length));
+  return new TextDecoder('utf-16le').decode(codeUnits.subarray(0, length));
 }
 
 /** The syllables that EUC-KR lacks fill the byte pairs that it leaves free, in Unicode's order. */
 function listCharacters(): Map<number, string> {
-  const range = (first: number, last: number) =>
-    Array.from({ length: last - first + 1 }, (_, i) => first + i);
+  const leadBytes = range(0x81, 0xfd);
+  const trailBytes = [...range(0x41, 0x5a), ...range(0x61, 0x7a), ...range(0x81, 0xfe)];
   const eucKr = new TextDecoder('euc-kr');
+  // These two were added to the standard later, and Node's decoder lacks them.
   const table = new Map([
     [0xa2e6, '€'],
     [0xa2e7, '®'],
   ]);
-  const free: number[] = [];
-  for (const lead of range(0x81, 0xfd))
-    for (const trail of [...range(0x41, 0x5a), ...range(0x61, 0x7a), ...range(0x81, 0xfe)]) {
-      const char = Math.min(lead, trail) < 0xa1 ? null : eucKr.decode(Uint8Array.of(lead, trail));
-      if (char === null) free.push(256 * lead + trail);
-      else if (!/[\ufffd\p{Co}]/u.test(char)) table.set(256 * lead + trail, char);
+  const freeCodes: number[] = [];
+  for (const lead of leadBytes)
+    for (const trail of trailBytes) {
+      if (lead < FIRST_EUC_KR_BYTE || trail < FIRST_EUC_KR_BYTE) {
+        freeCodes.push(toCode(lead, trail));
+        continue;
+      }
+      const character = eucKr.decode(Uint8Array.of(lead, trail));
+      if (!UNASSIGNED_PATTERN.test(character)) table.set(toCode(lead, trail), character);
     }
-  const common = new Set(table.values());
-  const rare = [...String.fromCharCode(...range(0xac00, 0xd7a3))].filter((it) => !common.has(it));
-  for (const [i, syllable] of rare.entries()) table.set(free[i] ?? 0, syllable);
+  const eucKrCharacters = new Set(table.values());
+  const allSyllables = [...String.fromCharCode(...range(0xac00, 0xd7a3))];
+  const rareSyllables = allSyllables.filter((syllable) => !eucKrCharacters.has(syllable));
+  for (const [i, syllable] of rareSyllables.entries()) table.set(freeCodes[i] ?? 0, syllable);
   return table;
 }

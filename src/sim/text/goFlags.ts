@@ -25,6 +25,33 @@ export type Argument<Flag> =
       readonly error: string;
     };
 
+/** A flag as it was typed. */
+interface FlagWord {
+  readonly name: string;
+  readonly isShorthand: boolean;
+  readonly hasEquals: boolean;
+  /** What follows the `=`, or a shorthand's letter. */
+  readonly tail: string;
+  /** How an error message names it. */
+  readonly mention: string;
+}
+
+function splitFlagWord(word: string, isGoFlag: boolean): FlagWord {
+  const isShorthand = !isGoFlag && !word.startsWith('--');
+  const pattern = isShorthand ? /^-(.)(=)?(.*)$/s : /^--?([^=]*)(=)?(.*)$/s;
+  const [, name = '', equals, tail = ''] = pattern.exec(word) ?? [];
+  const dashes = isGoFlag ? '-' : '--';
+  const mention = isShorthand ? `'${name}' in ${word}` : dashes + name;
+  return { name, isShorthand, hasEquals: equals !== undefined, tail, mention };
+}
+
+function describeUnknownFlag(word: string, flagWord: FlagWord, isGoFlag: boolean): string {
+  const { isShorthand, mention } = flagWord;
+  if (/^--[-=]/.test(word)) return `bad flag syntax: ${word}`;
+  if (isGoFlag) return `flag provided but not defined: ${mention}`;
+  return isShorthand ? `unknown shorthand flag: ${mention}` : `unknown flag: ${mention}`;
+}
+
 /** Goes on after an error, so that a caller may leave unknown flags to a subcommand. */
 export function* readArguments<Flag extends FlagDefinition>(
   words: readonly string[],
@@ -37,22 +64,21 @@ export function* readArguments<Flag extends FlagDefinition>(
       if (isGoFlag) break;
       continue;
     }
-    const isShorthand = !isGoFlag && !word.startsWith('--');
-    const [, name = '', equals, tail = ''] =
-      (isShorthand ? /^-(.)(=)?(.*)$/s : /^--?([^=]*)(=)?(.*)$/s).exec(word) ?? [];
-    const mention = isShorthand ? `'${name}' in ${word}` : `${isGoFlag ? '-' : '--'}${name}`;
+    const flagWord = splitFlagWord(word, isGoFlag);
+    const { name, isShorthand, hasEquals, tail, mention } = flagWord;
     const flag = find(name, isShorthand);
     if (flag === undefined) {
-      const problem = isGoFlag
-        ? 'flag provided but not defined'
-        : `unknown ${isShorthand ? 'shorthand ' : ''}flag`;
-      const error = /^--[-=]/.test(word) ? `bad flag syntax: ${word}` : `${problem}: ${mention}`;
-      yield { kind: 'unknown', word, name, error };
+      yield { kind: 'unknown', word, name, error: describeUnknownFlag(word, flagWord, isGoFlag) };
       continue;
     }
-    // `-Aw` is two switches.
-    if (flag.implied !== undefined && !equals && tail) queue.push(`-${tail}`);
-    const value = equals ? tail : (flag.implied ?? (tail || queue.pop()));
+    let value: string | undefined;
+    if (hasEquals) value = tail;
+    else if (flag.implied === undefined) value = tail || queue.pop();
+    else {
+      value = flag.implied;
+      // `-Aw` is two switches, so `-w` is read next.
+      if (tail !== '') queue.push(`-${tail}`);
+    }
     yield value === undefined
       ? { kind: 'incomplete', word, name, error: `flag needs an argument: ${mention}` }
       : { kind: 'flag', flag, value };

@@ -7,7 +7,11 @@ import { formatYamlError, readYaml } from '../../text/yamlReader';
 import type { EtcdFlags } from './initialCluster';
 import { BAD_FLAGS, StartError } from './settings';
 
+/** The sections of the file, and the prefix that makes each of their keys a flag. */
 const TLS_SECTIONS = { 'client-transport-security': '', 'peer-transport-security': 'peer-' };
+
+/** Flags that count only inside those sections. */
+const TLS_FLAG_PATTERN = /(cert|key|ca)-file$|client-cert-auth$/;
 
 /** The file's keys are the names of flags, apart from two sections. etcd skips any other key. */
 export function readConfigFile(path: string, { files, cwd }: ProgramLaunch<unknown>): EtcdFlags {
@@ -20,18 +24,12 @@ export function readConfigFile(path: string, { files, cwd }: ProgramLaunch<unkno
       BAD_FLAGS,
     );
   const config = Object(document.value);
-  const isTlsFlag = (name: string) => /(cert|key|ca)-file$|client-cert-auth$/.test(name);
-  const entries = [
-    ...Object.entries(config).filter(([name]) => !isTlsFlag(name)),
-    ...Object.entries(TLS_SECTIONS).flatMap(([section, prefix]) =>
-      Object.entries(Object(config[section])).map(
-        ([name, value]) => [prefix + name, value] as const,
-      ),
-    ),
-  ];
-  return Object.fromEntries(
-    entries.flatMap(([name, value]) =>
-      FLAG_TABLES.etcd.has(name) && (value ?? '') !== '' ? [[name, String(value)]] : [],
-    ),
+  const topLevel = Object.entries(config).filter(([name]) => !TLS_FLAG_PATTERN.test(name));
+  const inSections = Object.entries(TLS_SECTIONS).flatMap(([section, prefix]) =>
+    Object.entries(Object(config[section])).map(([name, value]) => [prefix + name, value] as const),
   );
+  const flags = [...topLevel, ...inSections]
+    .filter(([name, value]) => FLAG_TABLES.etcd.has(name) && value !== null && value !== '')
+    .map(([name, value]) => [name, String(value)]);
+  return Object.fromEntries(flags);
 }

@@ -22,6 +22,7 @@ import type {
   VoteDecision,
 } from './types';
 
+/** What the student sees before deciding: the member's state, and the matter to decide. */
 export interface MemberKnowledge<Log = readonly Entry[]>
   extends Pick<RaftState, 'id' | 'role' | 'term' | 'vote' | 'commit'> {
   readonly voters: readonly MemberId[];
@@ -45,22 +46,23 @@ export interface QuorumMatter {
   readonly acks: readonly MemberId[];
 }
 
+/** Why the member would decide as it does: on a vote, or on a commit or read. */
 export type MemberReason =
   | { readonly isUpToDate: boolean; readonly leader: MemberId | null }
   | { readonly quorum: number; readonly isOfEarlierTerm: boolean };
 
-/** Returns `own` unless a student decides otherwise. Pre-votes stay with the member. */
-export function overrideVote(node: RaftState, request: Message, own: VoteDecision): VoteDecision {
-  if (request.type !== 'Vote' || !isTakenOver('vote')) return own;
+/** Returns the member's vote, unless a student decides otherwise. Pre-votes stay with the member. */
+export function overrideVote(node: RaftState, request: Message, vote: VoteDecision): VoteDecision {
+  if (request.type !== 'Vote' || !isTakenOver('vote')) return vote;
   const { from: candidate, term = 0, index: lastIndex = 0, logTerm: lastTerm = 0 } = request;
-  const choice = decide('vote', own.granted ? 'grant' : 'reject', () => ({
+  const choice = decide('vote', vote.granted ? 'grant' : 'reject', () => ({
     subject: candidate,
     options: ['grant', 'reject'] as const,
     known: getKnowledge(node, { kind: 'vote', candidate, term, lastIndex, lastTerm }),
     reason: { isUpToDate: isUpToDate(node.log, lastIndex, lastTerm), leader: node.lead },
   }));
   const granted = choice === 'grant';
-  return granted === own.granted ? own : { granted, because: 'decided by hand' };
+  return granted === vote.granted ? vote : { granted, because: 'decided by hand' };
 }
 
 /**
@@ -75,15 +77,15 @@ export function commitAfterAck(ctx: RaftContext, from: MemberId, index: Index): 
   if (blockers === null || entry === undefined || entry.data === null) return maybeCommit(ctx);
   const { replicated: acks, needed, blockedByOwnTermRule } = blockers;
   const hasQuorum = getCommittedIndex(node.config, (id) => node.progress[id]?.match) >= index;
-  const own = hasQuorum && !blockedByOwnTermRule ? 'commit' : 'wait';
-  const choice = decide('commit', own, () => ({
+  const ownChoice = hasQuorum && !blockedByOwnTermRule ? 'commit' : 'wait';
+  const choice = decide('commit', ownChoice, () => ({
     subject: String(index),
     identity: `commit ${node.term} ${index} ${acks.length}`,
     options: ['commit', 'wait'] as const,
     known: getKnowledge(node, { kind: 'commit', index, acks }),
     reason: { quorum: needed, isOfEarlierTerm: blockedByOwnTermRule },
   }));
-  if (choice === own) return maybeCommit(ctx);
+  if (choice === ownChoice) return maybeCommit(ctx);
   if (choice === 'commit') commitTo(ctx, index);
   return choice === 'commit';
 }

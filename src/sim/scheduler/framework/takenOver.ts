@@ -18,40 +18,43 @@ export interface SchedulerKnowledge {
 }
 
 /** Returns the attempt as it ends: the scheduler's own, unless a student decides otherwise. */
-export function decideAttempt(cycle: SchedulingCycle, own: SchedulingAttempt): SchedulingAttempt {
-  if (own.preemption !== null) {
-    if (!isTakenOver('preempt')) return own;
-    const preemption = decideVictims(cycle, own, own.preemption);
-    return { ...own, preemption, nominated: preemption.node };
+export function decideAttempt(
+  cycle: SchedulingCycle,
+  attempt: SchedulingAttempt,
+): SchedulingAttempt {
+  if (attempt.preemption !== null) {
+    if (!isTakenOver('preempt')) return attempt;
+    const preemption = decideVictims(cycle, attempt, attempt.preemption);
+    return { ...attempt, preemption, nominated: preemption.node };
   }
   // A pod that waits for its victims to terminate has nothing to decide yet.
-  if (own.node === '' && own.nominated !== '') return own;
-  const ownChoice = own.node || LEAVE_PENDING;
+  if (attempt.node === '' && attempt.nominated !== '') return attempt;
+  const ownChoice = attempt.node || LEAVE_PENDING;
   const choice = decide('schedule', ownChoice, () => ({
     subject: getObjectKey(cycle.queued.pod),
     options: [...cycle.snapshot.order.toSorted(), LEAVE_PENDING],
     known: getKnowledge(cycle, []),
-    reason: own,
+    reason: attempt,
   }));
-  if (choice === ownChoice) return own;
-  if (choice !== LEAVE_PENDING) return { ...own, node: choice, tied: [choice], message: '' };
+  if (choice === ownChoice) return attempt;
+  if (choice !== LEAVE_PENDING) return { ...attempt, node: choice, tied: [choice], message: '' };
   // Without a refusal, the pod is tried again after its backoff.
-  return { ...own, node: '', refusals: [], message: 'the scheduler chose no node' };
+  return { ...attempt, node: '', refusals: [], message: 'the scheduler chose no node' };
 }
 
 /** Asks for one victim after another, until some node has room for the pod. */
 function decideVictims(
   cycle: SchedulingCycle,
   attempt: SchedulingAttempt,
-  own: Preemption,
+  planned: Preemption,
 ): Preemption {
   const { snapshot, queued } = cycle;
   const running = listNodes(snapshot).flatMap(({ pods }) => pods);
   const victims: Pod[] = [];
   for (;;) {
     const candidates = running.filter((pod) => !victims.includes(pod));
-    const ownVictim = own.victims.find((pod) => !victims.includes(pod));
-    if (ownVictim === undefined) return { ...own, victims };
+    const ownVictim = planned.victims.find((pod) => !victims.includes(pod));
+    if (ownVictim === undefined) return { ...planned, victims };
     const name = decide('preempt', ownVictim.metadata.name, () => ({
       subject: getObjectKey(queued.pod),
       options: candidates.map(({ metadata }) => metadata.name),
@@ -59,14 +62,15 @@ function decideVictims(
       reason: attempt,
     }));
     victims.push(candidates.find(({ metadata }) => metadata.name === name) ?? ownVictim);
-    const isOwnSoFar = victims.every((pod, i) => pod === own.victims[i]);
-    // The scheduler's own victims may have to go for more than their requests.
-    if (isOwnSoFar) continue;
-    const freed = listNodes(snapshot).find(
+    const followsPlan = victims.every((pod, i) => pod === planned.victims[i]);
+    // The scheduler may need a victim for another reason than its requests, such as a host port,
+    // so its plan is followed to the end.
+    if (followsPlan) continue;
+    const freedNode = listNodes(snapshot).find(
       (info) =>
         victims.some((pod) => info.pods.includes(pod)) && hasRoom(info, victims, queued.pod),
     );
-    if (freed !== undefined) return { ...own, node: freed.name, victims };
+    if (freedNode !== undefined) return { ...planned, node: freedNode.name, victims };
   }
 }
 
