@@ -124,6 +124,24 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
   gangAndFeatureFields: {
     en: "The API has fields for a node's declared features and a pod's group.",
     ko: '노드가 선언한 기능과 파드의 그룹을 적는 필드가 API에 있어요.' },
+  minCompatibilityFlag: {
+    en: 'The API server, the scheduler and the controller managers accept `--min-compatibility-version`.',
+    ko: 'API 서버, 스케줄러, 컨트롤러 매니저에 `--min-compatibility-version` 플래그를 쓸 수 있어요.' },
+  noPodInfraImageFlag: {
+    en: 'The kubelet exits if it is given `--pod-infra-container-image`.',
+    ko: '`--pod-infra-container-image` 플래그를 주면 kubelet이 종료돼요.' },
+  noSecretsColumn: {
+    en: '`get serviceaccounts` has no SECRETS column.',
+    ko: '`get serviceaccounts` 출력에 SECRETS 열이 없어요.' },
+  preferCloseWarning: {
+    en: 'A Service with `trafficDistribution: PreferClose` gets a deprecation warning.',
+    ko: '서비스에 `trafficDistribution: PreferClose` 값을 쓰면 사용 중단 경고가 나와요.' },
+  kubeadmHttpEndpoints: {
+    en: "kubeadm's configuration accepts `etcd.external.httpEndpoints`.",
+    ko: 'kubeadm 설정에 `etcd.external.httpEndpoints` 필드를 쓸 수 있어요.' },
+  ClearingNominatedNodeNameAfterBinding: {
+    en: 'Binding a pod clears its `nominatedNodeName`.',
+    ko: '파드를 바인딩하면 `nominatedNodeName` 필드가 지워져요.' },
   AuthorizePodWebsocketUpgradeCreatePermission: {
     en: '`exec`, `attach` and `port-forward` need the verb `create`. Over a WebSocket, `get` used to be enough.',
     ko: '`exec`, `attach`, `port-forward`에 `create` 권한이 필요해요. 전에는 WebSocket으로 연결하면 `get` 권한만으로 충분했어요.' },
@@ -151,6 +169,12 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
   NominatedNodeNameForExpectation: {
     en: 'The scheduler sets `nominatedNodeName` while a binding waits, as for a volume.',
     ko: '바인딩이 볼륨 등을 기다리는 동안 스케줄러가 `nominatedNodeName` 필드를 설정해요.' },
+  kubeadmExtraArgsLast: {
+    en: 'kubeadm writes `extraArgs` after its own flags, in their order, instead of sorting all flags.',
+    ko: 'kubeadm이 모든 플래그를 정렬하지 않고, 기본 플래그 뒤에 `extraArgs` 값을 적힌 순서대로 써요.' },
+  routeConditionReason: {
+    en: "The route controller rewrites a node's `NetworkUnavailable` condition if another writer gave it a different reason.",
+    ko: '다른 프로그램이 노드의 `NetworkUnavailable` 컨디션에 다른 이유를 적으면 라우트 컨트롤러가 다시 써요.' },
   routeEventNodeUid: {
     en: "The FailedToCreateRoute event refers to the node's real UID.",
     ko: 'FailedToCreateRoute 이벤트가 노드의 실제 UID를 가리켜요.' },
@@ -160,6 +184,36 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
   resizeAdmission: {
     en: 'The API server rejects a resize that is larger than the node.',
     ko: '노드보다 큰 리사이즈를 API 서버가 거부해요.' },
+  tlsCurveFlag: {
+    en: 'The API server, the scheduler and the controller managers accept `--tls-curve-preferences`.',
+    ko: 'API 서버, 스케줄러, 컨트롤러 매니저에 `--tls-curve-preferences` 플래그를 쓸 수 있어요.' },
+  claimWorkersFlag: {
+    en: 'kube-controller-manager accepts `--concurrent-resourceclaim-syncs`.',
+    ko: 'kube-controller-manager에 `--concurrent-resourceclaim-syncs` 플래그를 쓸 수 있어요.' },
+  moreCloudManagerFlags: {
+    en: 'cloud-controller-manager accepts `--concurrent-node-status-updates` and more TLS flags for webhooks.',
+    ko: 'cloud-controller-manager에 `--concurrent-node-status-updates` 플래그와 웹훅용 TLS 플래그가 추가됐어요.' },
+  nodeArchitectureCell: {
+    en: "`get nodes -o wide` shows the architecture after the kernel's version.",
+    ko: '`get nodes -o wide` 출력에서 커널 버전 뒤에 아키텍처가 나와요.' },
+  defaultIngressClassMark: {
+    en: '`get ingressclasses` marks the default class.',
+    ko: '`get ingressclasses` 출력에 기본 클래스가 표시돼요.' },
+  externalIpsWarning: {
+    en: 'A Service with `externalIPs` gets a deprecation warning.',
+    ko: '서비스에 `externalIPs` 필드를 쓰면 사용 중단 경고가 나와요.' },
+  kubeadmNoFlexVolumes: {
+    en: 'kubeadm does not mount `flexvolume-dir` into kube-controller-manager.',
+    ko: 'kubeadm이 kube-controller-manager에 `flexvolume-dir` 볼륨을 마운트하지 않아요.' },
+  kubeadmValidateWarns: {
+    en: '`kubeadm config validate` warns of a deprecated API, unless it has `--allow-deprecated-api`.',
+    ko: '`--allow-deprecated-api` 플래그가 없으면 `kubeadm config validate` 명령이 사용 중단된 API를 경고해요.' },
+  ComponentStatusz: {
+    en: 'The API server reports its start time and version at `/statusz`.',
+    ko: 'API 서버가 `/statusz` 경로에서 시작 시각과 버전을 알려 줘요.' },
+  ComponentFlagz: {
+    en: 'The API server lists its flags at `/flagz`.',
+    ko: 'API 서버가 `/flagz` 경로에서 플래그를 보여 줘요.' },
   NodeDeclaredFeatures: {
     en: 'Nodes declare their features, and the scheduler filters by them.',
     ko: '노드가 지원하는 기능을 선언하고, 스케줄러가 이를 보고 노드를 걸러요.' },
@@ -196,12 +250,42 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
   StaleControllerConsistencyReplicaSet: {
     en: 'The ReplicaSet controller waits until its cache has its own writes. Jobs, DaemonSets and StatefulSets have gates like it.',
     ko: '레플리카셋 컨트롤러가 자신의 쓰기가 캐시에 반영될 때까지 기다려요. 잡, 데몬셋, 스테이트풀셋에도 같은 게이트가 있어요.' },
+  kubeadmKubeletClientBinding: {
+    en: "kubeadm binds the API server's kubelet client to `system:kubelet-api-admin` instead of making it a cluster administrator.",
+    ko: 'kubeadm이 API 서버의 kubelet 클라이언트에 클러스터 관리자 권한 대신 `system:kubelet-api-admin` 롤을 줘요.' },
+  kubeadmEtcdQuorumCheck: {
+    en: 'The etcd check of `kubeadm join` needs a quorum instead of every member.',
+    ko: '`kubeadm join` 명령의 etcd 검사는 모든 멤버가 아니라 정족수만 정상이면 통과해요.' },
   noIdleClaimsMessage: {
     en: 'FailedScheduling messages leave out `no new claims to deallocate`.',
     ko: 'FailedScheduling 메시지에 `no new claims to deallocate` 문구가 붙지 않아요.' },
   sidecarStorageLimit: {
     en: 'A pod is evicted when a sidecar exceeds its own ephemeral storage limit.',
     ko: '사이드카가 자신의 임시 스토리지 limit을 넘으면 파드가 축출돼요.' },
+  noCadvisorFlags: {
+    en: "The kubelet exits if it is given one of cAdvisor's flags, such as `--containerd`. `--housekeeping-interval` stays.",
+    ko: '`--containerd` 같은 cAdvisor 플래그를 주면 kubelet이 종료돼요. `--housekeeping-interval` 플래그는 남아 있어요.' },
+  managerWorkerFlags: {
+    en: 'kube-controller-manager gains `--concurrent-disruption-syncs` and loses `--concurrent-service-syncs`.',
+    ko: 'kube-controller-manager에 `--concurrent-disruption-syncs` 플래그가 추가되고 `--concurrent-service-syncs` 플래그가 없어졌어요.' },
+  crdColumns: {
+    en: '`get crd` shows the scope and the versions, and more with `-o wide`.',
+    ko: '`get crd` 출력에 범위와 버전이 나오고, `-o wide` 옵션을 주면 열이 더 나와요.' },
+  oneDefaultStorageClassMark: {
+    en: 'Of several default StorageClasses, `get` marks only the one that is used.',
+    ko: '기본 스토리지클래스가 여러 개면 `get` 출력에는 실제로 쓰이는 하나만 기본으로 표시돼요.' },
+  onDeleteCurrentRevision: {
+    en: 'A StatefulSet with `OnDelete` updates `currentRevision` once all its pods are replaced.',
+    ko: '`OnDelete` 전략의 스테이트풀셋도 파드가 모두 교체되면 `currentRevision` 값을 갱신해요.' },
+  preemptionPlacementMessage: {
+    en: 'When preemption finds a node, FailedScheduling names it and counts the victims.',
+    ko: '선점할 노드를 찾으면 FailedScheduling 메시지에 그 노드와 선점되는 파드의 수가 나와요.' },
+  kubeadmNoV1beta3: {
+    en: 'kubeadm rejects a configuration in `v1beta3`.',
+    ko: 'kubeadm이 `v1beta3` 설정을 거부해요.' },
+  kubeadmNamesProxyMode: {
+    en: "kubeadm writes `mode: iptables` into kube-proxy's configuration instead of leaving it empty.",
+    ko: 'kubeadm이 kube-proxy 설정의 모드를 비워 두지 않고 `mode: iptables`로 적어요.' },
   MaxUnavailableStatefulSet: {
     en: 'A StatefulSet may replace several pods at a time (`maxUnavailable`). Also on in 1.35.0 to 1.35.3.',
     ko: '스테이트풀셋이 파드를 한 번에 여러 개 교체할 수 있어요(`maxUnavailable`). 1.35.0~1.35.3에서도 켜져 있어요.' },

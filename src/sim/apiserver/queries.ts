@@ -27,6 +27,7 @@ import { findClientDecision, getObjectChanges, type ObjectChange } from './apiCh
 import { buildFairnessView } from './fairnessView';
 import { buildGateView, getRequestChoices } from './gateView';
 import { KINDS } from './kinds';
+import { selectColumns } from './kinds/columns';
 import { type CustomResourceDefinition, crdKind, getCustomKinds } from './kinds/crdKind';
 import type { Kind } from './kinds/kind';
 import { withManagedFields } from './managed-fields/fieldManager';
@@ -128,13 +129,15 @@ function getObjectDetails(
   const columns =
     object === null
       ? []
-      : kind.columns.filter(({ name, isUndeclared }) => name !== 'Name' && !isUndeclared);
+      : selectColumns(kind.columns, kube.release).filter(
+          ({ name, isUndeclared }) => name !== 'Name' && !isUndeclared,
+        );
   return {
     id,
     object: object && withManagedFields(object, [], null),
     facts: columns.map(({ name, cell }) => ({
       name,
-      value: String(cell(object as KubeObject, formatAge) ?? ''), // `columns` is empty when the object is null
+      value: String(cell(object as KubeObject, formatAge, []) ?? ''), // `columns` is empty when the object is null
     })),
     // The status of a custom resource can have any shape.
     conditions: kind.custom ? [] : getConditions(object),

@@ -211,12 +211,10 @@ function* updateNetworkingCondition(
   const [status, reason, message] = isRouted
     ? ['False', 'RouteCreated', 'RouteController created a route']
     : ['True', 'NoRouteCreated', 'RouteController failed to create a route'];
-  if (
-    node.status?.conditions?.some(
-      (condition) => condition.type === type && condition.status === status,
-    )
-  )
-    return;
+  const current = node.status?.conditions?.find((condition) => condition.type === type);
+  const isReasonAccepted =
+    current?.reason === reason || !hasChange(ctx.release, 'routeConditionReason');
+  if (current?.status === status && isReasonAccepted) return;
   const now = formatTimestamp(ctx.epoch, ctx.now);
   const conditions = [
     { type, status, lastHeartbeatTime: now, lastTransitionTime: now, reason, message },

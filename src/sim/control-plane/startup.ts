@@ -10,6 +10,7 @@ import type { Socket, SystemProgramName } from '../node/types';
 import type { KubeSpec } from '../settings/spec';
 import type { FileTree } from '../shell/types';
 import { parseFeatureGates, validateFeatureGates } from './flags/featureGates';
+import { getFlagTable } from './flags/flagTables';
 import { type Arguments, parseArguments } from './flags/parseArguments';
 import { stampLine } from './klog';
 import type { ReadFile } from './kubeconfig';
@@ -107,7 +108,7 @@ export function startProgram<State>(
   try {
     const cluster = (launch.cluster.kube as KubeSpec).release;
     const version = { ...cluster, ...toKnownVersion(parseVersion(launch.tag) ?? cluster) };
-    const flags = readCommandLine(component, launch.argv, version);
+    const flags = readCommandLine(component, launch, version);
     const gates = orFail(parseFeatureGates(flags['feature-gates'] ?? ''));
     const added = Object.entries(gates).filter(([name]) => !(name in cluster.featureGates));
     failOn(validateFeatureGates(Object.fromEntries(added), version.minor));
@@ -155,10 +156,16 @@ export function startProgram<State>(
   }
 }
 
-function readCommandLine(component: KubeComponent, argv: readonly string[], release: Release) {
-  const parsed = parseArguments(component, argv.slice(1), (name) =>
-    hasLegacyFlag(release, component === 'kube-apiserver' ? 'apiserver' : 'manager', name),
-  );
+function readCommandLine(
+  component: KubeComponent,
+  { argv, engine }: Pick<ProgramLaunch<unknown>, 'argv' | 'engine'>,
+  release: Release,
+) {
+  const parsed = parseArguments(component, argv.slice(1), {
+    table: getFlagTable(component, release, { engine }),
+    isExtraFlag: (name) =>
+      hasLegacyFlag(release, component === 'kube-apiserver' ? 'apiserver' : 'manager', name),
+  });
   if (parsed instanceof Error) throw new Exit(`Error: ${parsed.message}`, 1);
   const { flags, operands } = parsed;
   const answer = answerInquiry(component, argv.slice(1), formatReleaseVersion(release));

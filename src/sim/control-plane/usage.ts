@@ -3,7 +3,8 @@
 import { ADMISSION_PLUGINS } from '../apiserver/admission/plugins';
 import { parseBool } from '../apiserver/flags';
 import { CONTROLLER_NAMES, DISABLED_BY_DEFAULT } from '../controller-manager/managerFlags';
-import { FLAG_TABLES, type ProgramName } from './flags/flagTables';
+import { DEFAULT_VERSION, parseVersion } from '../kube/release';
+import { type FlagTable, getFlagTable, type ProgramName } from './flags/flagTables';
 import { parseArguments } from './flags/parseArguments';
 
 const listPlugins = (areOptional: boolean) =>
@@ -12,7 +13,7 @@ const listPlugins = (areOptional: boolean) =>
   ).join(', ');
 
 /** The flags of a first start, with their defaults. */
-const EXPLAINED: Readonly<Record<string, string>> = {
+const FLAG_EXPLANATIONS: Readonly<Record<string, string>> = {
   'advertise-address': 'The IP address at which the cluster reaches the server.',
   'advertise-client-urls': 'The URLs that the member announces to clients.',
   'allow-privileged': 'Accept privileged containers. (default false)',
@@ -45,7 +46,7 @@ const FLAG_COLUMN_WIDTH = 36;
 
 function describeFlag(program: ProgramName, name: string): string[] {
   const flag = ' '.repeat(FLAG_INDENT) + `--${name} `.padEnd(FLAG_COLUMN_WIDTH);
-  const line = `${flag}${EXPLAINED[name] ?? ''}`.trimEnd();
+  const line = `${flag}${FLAG_EXPLANATIONS[name] ?? ''}`.trimEnd();
   if (program !== 'kube-controller-manager' || name !== 'controllers') return [line];
   const indent = ' '.repeat(FLAG_INDENT + FLAG_COLUMN_WIDTH);
   return [
@@ -55,8 +56,8 @@ function describeFlag(program: ProgramName, name: string): string[] {
   ];
 }
 
-function formatHelp(program: ProgramName): string[] {
-  const names = [...FLAG_TABLES[program].keys()].sort();
+function formatHelp(program: ProgramName, table: FlagTable): string[] {
+  const names = [...table.keys()].sort();
   return [
     'Usage:',
     `  ${program} [flags]`,
@@ -74,15 +75,19 @@ export function answerInquiry(
   args: readonly string[],
   version: string,
 ): string[] | null {
-  if (program === 'etcd' && /^--?h(elp)?$/.test(args[0] ?? '')) return formatHelp(program);
-  const parsed = parseArguments(program, args);
+  const table = getFlagTable(program, parseVersion(version) ?? DEFAULT_VERSION);
+  // etcd's table has no --help, because Go's flag package handles it.
+  if (program === 'etcd' && /^--?h(elp)?$/.test(args[0] ?? '')) return formatHelp(program, table);
+  const parsed = parseArguments(program, args, { table });
   if (parsed instanceof Error) return null;
   const isOn = (name: string) => parseBool(parsed.flags[name] ?? '') === true;
-  if (isOn('help')) return formatHelp(program);
-  if (parsed.operands.some(Boolean) || !(isOn('version') || parsed.flags.version === 'raw'))
-    return null;
-  if (program === 'etcd')
-    return [`etcd Version: ${version.replace(/^v|-.*/g, '')}`, 'Go OS/Arch: linux/amd64'];
+  if (isOn('help')) return formatHelp(program, table);
+  const asksForVersion = isOn('version') || parsed.flags.version === 'raw';
+  if (!asksForVersion || parsed.operands.some(Boolean)) return null;
+  if (program === 'etcd') {
+    const withoutImageSuffix = version.replace(/^v|-.*/g, '');
+    return [`etcd Version: ${withoutImageSuffix}`, 'Go OS/Arch: linux/amd64'];
+  }
   const minor = version.split('.')[1];
   return isOn('version')
     ? [`Kubernetes ${version}`]

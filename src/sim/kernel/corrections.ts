@@ -44,6 +44,8 @@ const CORRECTIONS = {
   certificateReload: { engine: 18, reason: 'A running program never read a certificate again, so a renewal without a restart failed.' },
   kubeadmHealthCheck: { engine: 18, reason: 'kubeadm init checked the API server without credentials.' },
   nodeNetwork: { engine: 18, reason: "On a node, ssh, kubectl, kubeadm and etcdctl passed through cuts, and knew every machine's name whatever /etc/hosts said." },
+  laterRemovals: { engine: 20, reason: 'Programs of 1.35 to 1.37 accepted the flags that those releases removed, and kubeadm 1.37 read v1beta3.' },
+  preflightNames: { engine: 20, reason: 'kubeadm accepted `all` beside another name in --ignore-preflight-errors.' },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 /** Whatever runs on behalf of a command: its machine, or the `io` of a filter or tool. */

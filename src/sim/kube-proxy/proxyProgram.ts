@@ -12,7 +12,7 @@ import { parseIpv4Cidr } from '../kube/addresses';
 import type { ApiConnection } from '../kube/client/apiClient';
 import { formatReleaseVersion } from '../kube/release';
 import { formatMicroTime } from '../kube/time';
-import { PROXY_CONFIG } from '../kubeadm/init/addonConfig';
+import { getProxyConfig } from '../kubeadm/init/addonConfig';
 import type { ProbeRequest, Program, ProgramContext } from '../node/program';
 import { ANY_ADDRESS, isTaken, LOOPBACK } from '../node/sockets';
 import { API_SERVER_PORT } from '../node/topology';
@@ -76,11 +76,11 @@ const decodeFile = memoizeByText((text) => decodeDocument<ProxyConfiguration>(te
 const SIMULATED_FIELD_PATTERN = /^(mode|clientConnection|clusterCIDR|\w+BindAddress)$/;
 
 /** The fields without an effect that differ from kubeadm's. */
-function listIgnoredFields(text: string): string[] {
-  if (text === PROXY_CONFIG) return [];
+function listIgnoredFields(text: string, kubeadmsText: string): string[] {
+  if (text === kubeadmsText) return [];
   const readFields = (yaml: string): Record<string, unknown> => Object(readYaml(yaml)).value ?? {};
   const given = readFields(text);
-  const kubeadms = readFields(PROXY_CONFIG);
+  const kubeadms = readFields(kubeadmsText);
   return Object.keys(given).filter(
     (key) => !SIMULATED_FIELD_PATTERN.test(key) && !isSameJson(given[key], kubeadms[key]),
   );
@@ -98,7 +98,7 @@ function configure(startup: Startup<ProxyState>): Partial<ProxyState> {
   failOn(validateFeatureGates(config.featureGates ?? {}, release.minor), 'failed complete: ');
   failOn(validate(config), 'failed validate: ');
   const connection = openConnection(startup, config.clientConnection?.kubeconfig ?? '');
-  ignore(...listIgnoredFields(configText));
+  ignore(...listIgnoredFields(configText, getProxyConfig(release)));
   if ((config.mode || 'iptables') !== 'iptables') ignore(`the mode ${config.mode}`);
   if ((getFlag('hostname-override') || machine.name) !== machine.name)
     ignore('--hostname-override');

@@ -27,9 +27,21 @@ export function createPackageList(minor: number): FileTree {
   return { [getPackageListPath(minor)]: { kind: 'file', text: lines.join(''), mode: 0o644 } };
 }
 
-export function getCoreDnsImage({ minor }: Version): string {
-  const tag = minor < 35 ? 'v1.12.1' : minor === 35 ? 'v1.13.1' : 'v1.14.2';
-  return `registry.k8s.io/coredns/coredns:${tag}`;
-}
+/** The images that come with a minor release and those after it, newest first. */
+const BUNDLED_TAGS = [
+  { minor: 37, coreDns: 'v1.14.6', pause: '3.10.2' },
+  { minor: 36, coreDns: 'v1.14.2', pause: '3.10.2' },
+  { minor: 35, coreDns: 'v1.13.1', pause: '3.10.1' },
+];
+const OLDEST_TAGS = { coreDns: 'v1.12.1', pause: '3.10.1' };
+
+const getBundledTags = (version: Version) =>
+  BUNDLED_TAGS.find(({ minor }) => version.minor >= minor) ?? OLDEST_TAGS;
+
+export const getCoreDnsImage = (version: Version): string =>
+  `registry.k8s.io/coredns/coredns:${getBundledTags(version).coreDns}`;
+
+export const getPauseImage = (version: Version): string =>
+  `registry.k8s.io/pause:${getBundledTags(version).pause}`;
 
 export const getImageTag = (image = '') => image.slice(image.lastIndexOf(':') + 1);

@@ -4,7 +4,11 @@ import type { ApiServerState } from '../apiserver/types';
 import { RecentMap } from '../kernel/recentMap';
 import type { Addon } from '../kube/api';
 import { formatReleaseVersion } from '../kube/release';
-import { createCoreDnsConfig, createProxyConfig } from '../kubeadm/init/addonConfig';
+import {
+  createCoreDnsConfig,
+  createProxyConfig,
+  getProxyConfig,
+} from '../kubeadm/init/addonConfig';
 import { BOOTSTRAP_RIGHTS, createKubeadmObjects } from '../kubeadm/init/clusterObjects';
 import { toKubeadmCluster } from '../kubeadm/init/fromScenario';
 import { CLOUD_IMAGE_FILES, createPackageFiles } from '../kubeadm/init/kubeletFiles';
@@ -160,7 +164,10 @@ export function installObjects(
   const configs = [
     ...BOOTSTRAP_RIGHTS,
     ...createCoreDnsConfig(),
-    ...createProxyConfig(`https://${kube.controlPlane?.endpoint}:${API_SERVER_PORT}`),
+    ...createProxyConfig(
+      `https://${kube.controlPlane?.endpoint}:${API_SERVER_PORT}`,
+      getProxyConfig(kube.release),
+    ),
   ];
   const others = isFirst
     ? [

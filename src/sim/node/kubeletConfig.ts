@@ -2,6 +2,7 @@
 
 import { connect } from '../control-plane/connect';
 import { parseFeatureGates, validateFeatureGates } from '../control-plane/flags/featureGates';
+import { getFlagTable } from '../control-plane/flags/flagTables';
 import { parseArguments } from '../control-plane/flags/parseArguments';
 import { formatStructured } from '../control-plane/klog';
 import { loadKubeconfig, type ReadFile } from '../control-plane/kubeconfig';
@@ -93,7 +94,8 @@ export function configureKubelet(ctx: MachineContext, daemon: Daemon): string | 
   const readFile: ReadFile = (path) => readMountedFile(files, path, cwd);
   const isStrict = hasCorrection(getSystem(ctx), 'kubeletSettings');
   const uncheckedTypes = isStrict ? [] : (['pairs', 'thresholds'] as const);
-  const parsed = parseArguments('kubelet', argv.slice(1), undefined, uncheckedTypes);
+  const table = getFlagTable('kubelet', getInstalledVersion(ctx), getSystem(ctx));
+  const parsed = parseArguments('kubelet', argv.slice(1), { table, uncheckedTypes });
   if (parsed instanceof Error) return `failed to parse kubelet flag: ${parsed.message}`;
   const { flags, operands } = parsed;
   if (operands.length > 0) return `unknown command ${operands[0]}`;

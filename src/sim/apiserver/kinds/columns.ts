@@ -1,5 +1,7 @@
 /** Column definitions and formatting helpers for server-side table output. */
 
+import { hasChange, type Version } from '../../kube/release';
+import type { ChangeName } from '../../kube/releaseChanges';
 import type { KubeObject, LabelSelector, Labels, PodTemplate } from '../../kube/types';
 
 /**
@@ -19,7 +21,24 @@ export interface Column {
   /** Only a custom resource's columns have these two. */
   readonly format?: string;
   readonly description?: string;
-  readonly cell: (object: KubeObject, formatAge: AgeFormatter) => string | number | boolean | null;
+  /** Only the releases with this change have the column. */
+  readonly since?: ChangeName;
+  /** Only the releases without this change have the column. */
+  readonly until?: ChangeName;
+  /** `rows` are all objects of the table. */
+  readonly cell: (
+    object: KubeObject,
+    formatAge: AgeFormatter,
+    rows: readonly KubeObject[],
+  ) => string | number | boolean | null;
+}
+
+export function selectColumns(columns: readonly Column[], release: Version): readonly Column[] {
+  return columns.filter(
+    ({ since, until }) =>
+      (since === undefined || hasChange(release, since)) &&
+      (until === undefined || !hasChange(release, until)),
+  );
 }
 
 /** Formats a timestamp as an age such as `5m3s`, or `<unknown>` if it is missing. */
@@ -28,7 +47,11 @@ export type AgeFormatter = (time: string | null | undefined) => string;
 /** Defines a column that only receives objects of type `O`. */
 export function column<O extends KubeObject>(
   name: string,
-  cell: (object: O, formatAge: AgeFormatter) => ReturnType<Column['cell']>,
+  cell: (
+    object: O,
+    formatAge: AgeFormatter,
+    rows: readonly KubeObject[],
+  ) => ReturnType<Column['cell']>,
 ): Column {
   return { name, cell: cell as Column['cell'] };
 }
@@ -36,7 +59,7 @@ export function column<O extends KubeObject>(
 /** Defines a column that only `-o wide` shows. */
 export function wideColumn<O extends KubeObject>(
   name: string,
-  cell: (object: O, formatAge: AgeFormatter) => string | number,
+  cell: (object: O, formatAge: AgeFormatter) => string | number | boolean,
 ): Column {
   return { ...column(name, cell), isWide: true };
 }
@@ -53,6 +76,11 @@ export function integerColumn<O extends KubeObject>(
 export function joinTruncated(items: readonly string[], max = 3, separator = ','): string {
   const shown = items.slice(0, max).join(separator);
   return items.length > max ? `${shown} + ${items.length - max} more...` : shown;
+}
+
+/** The name of a StorageClass or an IngressClass in a table. */
+export function markDefault({ metadata }: KubeObject, isDefault: boolean): string {
+  return isDefault ? `${metadata.name} (default)` : metadata.name;
 }
 
 export const NAME_COLUMN = column('Name', ({ metadata }) => metadata.name);

@@ -177,7 +177,10 @@ export const serviceAccountKind = defineTypedKind<ServiceAccount>({
   prepareForUpdate: cleanSecretReferences,
   columns: [
     NAME_COLUMN,
-    column<ServiceAccount>('Secrets', ({ secrets }) => countKeys(secrets)),
+    {
+      ...column<ServiceAccount>('Secrets', ({ secrets }) => countKeys(secrets)),
+      until: 'noSecretsColumn',
+    },
     AGE_COLUMN,
   ],
 });

@@ -4,7 +4,8 @@ import { checkDns1035Label, checkDnsSubdomain } from '../../kube/nameRules';
 import type { Condition, KubeObject } from '../../kube/types';
 import { countUtf8Bytes, formatGoValue, getGoTypeName, UNPRINTABLE } from '../../text/goFormat';
 import { findByJsonPath } from '../../text/jsonPath';
-import { AGE_COLUMN, type Column, CREATED_AT_COLUMN, NAME_COLUMN } from './columns';
+import { AGE_COLUMN, type Column, NAME_COLUMN } from './columns';
+import { CRD_COLUMNS } from './crdColumns';
 import {
   applyConversionDefaults,
   type Conversion,
@@ -161,7 +162,7 @@ export const crdKind = defineTypedKind<CustomResourceDefinition>({
     );
     return warnings.filter((warning) => !earlier.includes(warning));
   },
-  columns: [NAME_COLUMN, CREATED_AT_COLUMN],
+  columns: CRD_COLUMNS,
 });
 
 /**

@@ -223,8 +223,8 @@ export const cronJobKind = defineTypedKind<CronJob>({
     AGE_COLUMN,
     ...TEMPLATE_COLUMNS.map((templateColumn) => ({
       ...templateColumn,
-      ...column<CronJob>(templateColumn.name, (cronJob, formatAge) =>
-        templateColumn.cell(withField(cronJob, 'spec', cronJob.spec.jobTemplate.spec), formatAge),
+      ...column<CronJob>(templateColumn.name, (cronJob, ...context) =>
+        templateColumn.cell(withField(cronJob, 'spec', cronJob.spec.jobTemplate.spec), ...context),
       ),
     })),
   ],

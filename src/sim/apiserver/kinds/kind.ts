@@ -72,7 +72,11 @@ export interface Kind extends Resource {
     release?: Release,
   ) => FieldErrors;
   /** Returns the warnings for an accepted write. */
-  readonly getWarnings: (object: KubeObject, before: KubeObject | null) => readonly string[];
+  readonly getWarnings: (
+    object: KubeObject,
+    before: KubeObject | null,
+    release: Release,
+  ) => readonly string[];
   /** Tests whether a change increments the generation; null = the kind has no generation. */
   readonly bumpsGeneration: ((object: KubeObject, before: KubeObject) => boolean) | null;
   /** Returns the selectable fields besides `metadata.name` and `metadata.namespace`. */

@@ -22,6 +22,7 @@ import {
   column,
   formatLabelSelector,
   joinTruncated,
+  markDefault,
   NAME_COLUMN,
   NONE_CELL,
 } from './columns';
@@ -237,7 +238,15 @@ export const ingressClassKind = defineTypedKind<IngressClass>({
     ...(parameters ? validateClassParameters(parameters) : NO_ERRORS),
   ],
   columns: [
-    NAME_COLUMN,
+    { ...NAME_COLUMN, until: 'defaultIngressClassMark' },
+    {
+      ...column('Name', (ingressClass) => {
+        const { annotations = {} } = ingressClass.metadata;
+        const isDefault = annotations['ingressclass.kubernetes.io/is-default-class'] === 'true';
+        return markDefault(ingressClass, isDefault);
+      }),
+      since: 'defaultIngressClassMark',
+    },
     column<IngressClass>('Controller', ({ spec }) => spec.controller ?? ''),
     column<IngressClass>('Parameters', ({ spec: { parameters: reference } }) =>
       reference

@@ -50,13 +50,23 @@ export const nodeKind: Kind = defineKind({
     wideColumn<Node>('Internal-IP', (node) => getNodeAddress(node, 'InternalIP')),
     wideColumn<Node>('External-IP', (node) => getNodeAddress(node, 'ExternalIP')),
     wideColumn<Node>('OS-Image', ({ status }) => status.nodeInfo?.osImage || UNKNOWN),
-    wideColumn<Node>('Kernel-Version', ({ status }) => status.nodeInfo?.kernelVersion || UNKNOWN),
+    { ...wideColumn('Kernel-Version', getKernelVersion), until: 'nodeArchitectureCell' },
+    { ...wideColumn('Kernel-Version', formatKernelAndArchitecture), since: 'nodeArchitectureCell' },
     wideColumn<Node>(
       'Container-Runtime',
       ({ status }) => status.nodeInfo?.containerRuntimeVersion || UNKNOWN,
     ),
   ],
 });
+
+function getKernelVersion({ status }: Node): string {
+  return status.nodeInfo?.kernelVersion || UNKNOWN;
+}
+
+function formatKernelAndArchitecture(node: Node): string {
+  const architecture = node.status.nodeInfo?.architecture;
+  return architecture ? `${getKernelVersion(node)} (${architecture})` : getKernelVersion(node);
+}
 
 /** Fields of the status that Go writes even if they are empty. */
 const ZERO_STATUS = {

@@ -110,7 +110,7 @@ export const serviceKind = defineKind({
     );
   },
   validate: validateService,
-  getWarnings: getServiceWarnings,
+  getWarnings: (service, _, release) => getServiceWarnings(service, release),
   allocated: allocateAddressAndPorts,
   columns: [
     NAME_COLUMN,

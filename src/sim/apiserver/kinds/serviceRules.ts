@@ -1,6 +1,7 @@
 /** Validation and warnings of Services (pkg/apis/core/validation, pkg/api/service/warnings.go). */
 
 import { checkDnsLabel, checkDnsSubdomain, checkQualifiedName } from '../../kube/nameRules';
+import { hasChange, type Version } from '../../kube/release';
 import type { KubeObject, Service } from '../../kube/types';
 import {
   checkCidr,
@@ -334,7 +335,7 @@ function validateTrafficFields(spec: DefaultedServiceSpec): FieldErrors {
   ];
 }
 
-export function getServiceWarnings(object: KubeObject): string[] {
+export function getServiceWarnings(object: KubeObject, release: Version): string[] {
   const spec = getServiceSpec(object);
   const [isHeadless, isExternalName] = [spec.clusterIP === 'None', spec.type === 'ExternalName'];
   return [
@@ -345,6 +346,9 @@ export function getServiceWarnings(object: KubeObject): string[] {
     isHeadless &&
       spec.sessionAffinity === 'ClientIP' &&
       'spec.SessionAffinity is ignored for headless services',
+    hasChange(release, 'externalIpsWarning') &&
+      spec.externalIPs &&
+      'spec.externalIPs is deprecated and may no longer be implemented in some clusters',
     ...(spec.loadBalancerSourceRanges ?? []).flatMap((range, i) =>
       getCidrWarnings(`spec.loadBalancerSourceRanges[${i}]`, range.trim()),
     ),
@@ -354,5 +358,8 @@ export function getServiceWarnings(object: KubeObject): string[] {
     !isExternalName &&
       spec.externalName &&
       'spec.externalName is ignored when spec.type is not "ExternalName"',
+    hasChange(release, 'preferCloseWarning') &&
+      spec.trafficDistribution === 'PreferClose' &&
+      'spec.trafficDistribution: "PreferClose" is deprecated; use "PreferSameZone"',
   ].filter((warning) => typeof warning === 'string');
 }

@@ -9,6 +9,7 @@ import {
   type PersistentVolumeClaim as Claim,
   type CSIDriver,
   type CSINode,
+  findDefaultClassName,
   getStorageClassName,
   isDefaultClass,
   type StorageClass,
@@ -17,7 +18,7 @@ import {
 } from '../../kube/storage';
 import type { KubeObject, Labels } from '../../kube/types';
 import { normalizeDataSources, validateClaimSpec, validateClaimUpdate } from './claimRules';
-import { AGE_COLUMN, column, NAME_COLUMN, wideColumn } from './columns';
+import { AGE_COLUMN, column, markDefault, NAME_COLUMN, wideColumn } from './columns';
 import {
   duplicate,
   errorsIf,
@@ -184,11 +185,16 @@ export const storageClassKind = defineKind({
       : validateStorageClassUpdate(object as StorageClass, before as StorageClass)),
   ],
   columns: [
-    column(
-      'Name',
-      (storageClass) =>
-        `${storageClass.metadata.name}${isDefaultClass(storageClass) ? ' (default)' : ''}`,
-    ),
+    {
+      ...column('Name', (storageClass) => markDefault(storageClass, isDefaultClass(storageClass))),
+      until: 'oneDefaultStorageClassMark',
+    },
+    {
+      ...column('Name', (storageClass, _, rows) =>
+        markDefault(storageClass, storageClass.metadata.name === findDefaultClassName(rows)),
+      ),
+      since: 'oneDefaultStorageClassMark',
+    },
     column<StorageClass>('Provisioner', ({ provisioner }) => provisioner),
     column<StorageClass>('ReclaimPolicy', ({ reclaimPolicy = '' }) => reclaimPolicy),
     column<StorageClass>(

@@ -16,6 +16,7 @@ import { checkRouteAccept, notAcceptableStatus } from './negotiation';
 import { serveOpenApi } from './openapi';
 import { serveOpenApiV2 } from './openapiV2';
 import { getApiGroup, METHOD_NOT_ALLOWED_STATUS, NOT_SERVED_STATUS, toErrorReply } from './status';
+import { formatZPage, listZPagePaths } from './zPages';
 
 /** The response for a path that no handler claims (pkg/server/mux). */
 const PAGE_NOT_FOUND: Reply = { code: 404, body: '404 page not found\n' };
@@ -24,6 +25,8 @@ export function serveNonResourcePath(ctx: ApiServerContext, inFlight: InFlightRe
   const { info, request } = inFlight;
   const report = serveReport(ctx, inFlight);
   if (report !== null) return report;
+  const zPage = formatZPage(ctx, info.path);
+  if (zPage !== null) return { code: 200, body: zPage };
   const accept = request.headers?.accept;
   const kinds = [
     ...KIND_VERSIONS.filter((kind) => isApiEnabled(ctx, kind)),
@@ -60,7 +63,8 @@ function listPaths({ state }: ApiServerContext, kinds: readonly Kind[]): string[
   const apis = kinds.flatMap(({ apiVersion }) =>
     apiVersion === 'v1' ? '/api/v1' : [`/apis/${getApiGroup(apiVersion)}`, `/apis/${apiVersion}`],
   );
-  return [...new Set([...apis, ...FIXED_PATHS, ...listHealthPaths(state)])].sort();
+  const reports = [...listHealthPaths(state), ...listZPagePaths(state.release)];
+  return [...new Set([...apis, ...FIXED_PATHS, ...reports])].sort();
 }
 
 /** The most specific key of --runtime-config decides (apiserver pkg/server/resourceconfig). */

@@ -193,6 +193,11 @@ export function bindPod(
   const others = (pod.status.conditions ?? []).filter(({ type }) => type !== scheduled.type);
   const { annotations = {} } = metadata;
   const { labels = {} } = admitted.metadata;
+  const { nominatedNodeName, ...withoutNomination } = pod.status;
+  const clearsNomination =
+    nominatedNodeName !== undefined &&
+    isFeatureEnabled(ctx.state.release, 'ClearingNominatedNodeNameAfterBinding');
+  const status = clearsNomination ? withoutNomination : pod.status;
   return {
     ...pod,
     metadata: {
@@ -201,7 +206,7 @@ export function bindPod(
       ...mergeMetadataField('labels', pod, labels),
     },
     spec: extend(pod.spec, { nodeName: node }),
-    status: extend(pod.status, { conditions: [...others, scheduled] }),
+    status: extend(status, { conditions: [...others, scheduled] }),
   } as Pod;
 }
 

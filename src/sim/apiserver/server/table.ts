@@ -8,7 +8,7 @@ import type { Micros } from '../../kernel/types';
 import type { WatchedChange } from '../../kube/api';
 import { formatHumanDuration, toRunMicros } from '../../kube/time';
 import type { KubeList, KubeObject, ObjectMeta } from '../../kube/types';
-import type { AgeFormatter } from '../kinds/columns';
+import { type AgeFormatter, type Column, selectColumns } from '../kinds/columns';
 import { getField, type Kind } from '../kinds/kind';
 import { TEMPLATE_GENERATION_ANNOTATION } from '../kinds/setKinds';
 import type { InFlightRequest, Reply, RequestInfo, ResponseFormat, Watcher } from '../types';
@@ -123,11 +123,12 @@ export function toTable(
   // Compare kinds, because a custom resource can have its own `items` field.
   const isList = body.kind !== kind.kind;
   const items = isList ? sortRows(kind, (body as KubeList).items) : [body as KubeObject];
+  const columns = selectColumns(kind.columns, ctx.state.release);
   return {
     kind: 'Table',
     apiVersion: `meta.k8s.io/${version}`,
     metadata: isList ? body.metadata : { resourceVersion: body.metadata.resourceVersion },
-    columnDefinitions: kind.columns
+    columnDefinitions: columns
       .filter(({ isUndeclared }) => !isUndeclared)
       .map(({ name, isWide, type, format, description = '' }) => ({
         name,
@@ -137,16 +138,21 @@ export function toTable(
         priority: isWide === true ? 1 : 0,
       })),
     rows: items.map((object) => ({
-      cells: getCells(kind, object, formatAge),
+      cells: getCells(columns, object, formatAge, items),
       ...getRowObject(kind.shown?.(object) ?? object, getTableOptions(info).includeObject, version),
     })),
   };
 }
 
-function getCells({ columns }: Kind, object: KubeObject, formatAge: AgeFormatter) {
+function getCells(
+  columns: readonly Column[],
+  object: KubeObject,
+  formatAge: AgeFormatter,
+  rows: readonly KubeObject[],
+) {
   return columns.map(({ cell }) => {
     try {
-      return cell(object, formatAge);
+      return cell(object, formatAge, rows);
     } catch (error) {
       // Columns rely on validation, which an object that was written directly to etcd has skipped.
       if (getUnusualValue(object)?.flaw) return '';

@@ -85,7 +85,7 @@ export function runValidationStage(ctx: ApiServerContext, inFlight: InFlightRequ
       invalidStatus(isEventKind(kind) ? eventKind : kind, object.metadata.name, causes),
     );
   if (isBuiltInStatus) return PASSED;
-  const added = kind.getWarnings(allocated, existing);
+  const added = kind.getWarnings(allocated, existing, ctx.state.release);
   if (added.length === 0 && inFlight.warnings.length < 2) return PASSED;
   const warnings = [...new Set([...inFlight.warnings, ...added])];
   return { event: 'PASSED', flight: updateRequest(inFlight, { warnings }) };

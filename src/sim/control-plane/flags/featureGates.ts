@@ -116,6 +116,31 @@ const REMOVED_BY_37 = `APIServerTracing AllowServiceLBStatusOnNonLB
   UserNamespacesPodSecurityStandards WatchFromStorageWithoutResourceVersion
   WorkloadAwarePreemption`;
 
+/** By minor release, the gates that its changelog removes or locks. */
+const LATER_GATE_CHANGES = [
+  {
+    minor: 35,
+    removed: `ComponentSLIs SizeMemoryBackedVolumes StrictCostEnforcementForVAP
+      StrictCostEnforcementForWebhooks UserNamespacesPodSecurityStandards`,
+    lockedOn: `AggregatedDiscoveryRemoveBetaType DynamicResourceAllocation ExecProbeTimeout
+      JobManagedBy SystemdWatchdog`,
+    lockedOff: 'AllowOverwriteTerminationGracePeriodSeconds',
+  },
+  {
+    minor: 36,
+    removed: `CSIMigrationPortworx HonorPVReclaimPolicy InTreePluginPortworxUnregister
+      WatchFromStorageWithoutResourceVersion`,
+    lockedOn: 'DisableNodeKubeProxyVersion MutableCSINodeAllocatableCount VolumeAttributesClass',
+    lockedOff: 'GitRepoVolumeDriver SeparateCacheWatchRPC',
+  },
+  {
+    minor: 37,
+    removed: REMOVED_BY_37,
+    lockedOn: 'DRAPrioritizedList HostnameOverride',
+    lockedOff: 'DeclarativeValidationTakeover',
+  },
+];
+
 /** The gates of older releases are not known. */
 const RECORDED_MINOR = 34;
 
@@ -140,14 +165,17 @@ export function validateFeatureGates(
   gates: Readonly<Record<string, unknown>>,
   minor: number,
 ): string {
+  const changes = LATER_GATE_CHANGES.filter((change) => change.minor <= minor);
+  const lockedOn = [LOCKED_ON, ...changes.map((change) => change.lockedOn)];
+  const lockedOff = [LOCKED_OFF, ...changes.map((change) => change.lockedOff)];
   const errors = Object.entries(gates).flatMap(([name, isOn]) => {
     const isIn = (names: string) => names.split(/\s+/).includes(name);
     const exists = isIn(ADDED_LATER)
       ? minor > RECORDED_MINOR
       : minor < RECORDED_MINOR || [UNLOCKED, LOCKED_ON, LOCKED_OFF].some(isIn);
-    if (!exists || (minor >= 37 && isIn(REMOVED_BY_37)))
+    if (!exists || changes.some(({ removed }) => isIn(removed)))
       return `unrecognized feature gate: ${name}`;
-    return minor >= RECORDED_MINOR && isIn(isOn ? LOCKED_OFF : LOCKED_ON)
+    return minor >= RECORDED_MINOR && (isOn ? lockedOff : lockedOn).some(isIn)
       ? `cannot set feature gate ${name} to ${isOn}, feature is locked to ${!isOn}`
       : [];
   });

@@ -1,8 +1,12 @@
 /**
  * The names of all flags, by type: Kubernetes 1.34.3 from `--help`, with the hidden flags that it
- * still accepts, and etcd 3.6 from "Configuration options".
+ * still accepts, and etcd 3.6 from "Configuration options". `FLAG_CHANGES` has what later releases
+ * of Kubernetes added and removed.
  */
 
+import { type CommandOrigin, hasCorrection } from '../../kernel/corrections';
+import { hasChange, type Version } from '../../kube/release';
+import type { ChangeName } from '../../kube/releaseChanges';
 import type { FlagType } from './flagTypes';
 
 type FlagGroup = { readonly [T in FlagType]?: string };
@@ -239,7 +243,9 @@ const ETCD: FlagGroup = {
     listen-client-urls listen-metrics-urls listen-peer-urls`,
 };
 
-const toTable = (...groups: FlagGroup[]): ReadonlyMap<string, FlagType> =>
+export type FlagTable = ReadonlyMap<string, FlagType>;
+
+const toTable = (...groups: FlagGroup[]): FlagTable =>
   new Map(
     groups
       .flatMap((group) => Object.entries(group))
@@ -256,3 +262,77 @@ export const FLAG_TABLES = {
   etcd: toTable(ETCD),
 };
 export type ProgramName = keyof typeof FLAG_TABLES;
+
+interface FlagChange {
+  /** The row of releaseChanges.ts that has the release and the source. */
+  readonly change: ChangeName;
+  readonly programs: readonly ProgramName[];
+  readonly added?: FlagGroup;
+  readonly removed?: string;
+}
+
+/** The programs that have the flags of `SERVING`. */
+const SERVERS: readonly ProgramName[] = [
+  'kube-apiserver',
+  'kube-controller-manager',
+  'kube-scheduler',
+  'cloud-controller-manager',
+];
+
+const FLAG_CHANGES: readonly FlagChange[] = [
+  {
+    change: 'minCompatibilityFlag',
+    programs: SERVERS,
+    added: { csv: 'min-compatibility-version' },
+  },
+  { change: 'noPodInfraImageFlag', programs: ['kubelet'], removed: 'pod-infra-container-image' },
+  { change: 'tlsCurveFlag', programs: SERVERS, added: { int32List: 'tls-curve-preferences' } },
+  {
+    change: 'claimWorkersFlag',
+    programs: ['kube-controller-manager'],
+    added: { int32: 'concurrent-resourceclaim-syncs' },
+  },
+  {
+    change: 'moreCloudManagerFlags',
+    programs: ['cloud-controller-manager'],
+    added: {
+      bool: 'webhook-disable-http2-serving',
+      csv: 'webhook-tls-cipher-suites',
+      int32: 'concurrent-node-status-updates',
+      int32List: 'webhook-tls-curve-preferences',
+      keyPair: 'webhook-tls-sni-cert-key',
+      string: 'webhook-tls-min-version',
+    },
+  },
+  {
+    change: 'noCadvisorFlags',
+    programs: ['kubelet'],
+    removed: `application-metrics-count-limit boot-id-file container-hints containerd
+      containerd-namespace enable-load-reader event-storage-age-limit event-storage-event-limit
+      global-housekeeping-interval log-cadvisor-usage machine-id-file storage-driver-buffer-duration
+      storage-driver-db storage-driver-host storage-driver-password storage-driver-secure
+      storage-driver-table storage-driver-user`,
+  },
+  {
+    change: 'managerWorkerFlags',
+    programs: ['kube-controller-manager'],
+    added: { int32: 'concurrent-disruption-syncs' },
+    removed: 'concurrent-service-syncs',
+  },
+];
+
+/** The flags of a program in one release. A saved command may still rely on removed ones. */
+export function getFlagTable(
+  program: ProgramName,
+  version: Version,
+  origin: CommandOrigin = {},
+): FlagTable {
+  const table = new Map(FLAG_TABLES[program]);
+  for (const { change, programs, added = {}, removed = '' } of FLAG_CHANGES) {
+    if (!programs.includes(program) || !hasChange(version, change)) continue;
+    for (const [name, type] of toTable(added)) table.set(name, type);
+    if (hasCorrection(origin, 'laterRemovals'))
+      for (const name of removed.split(/\s+/)) table.delete(name);
+  }
+  return table;
+}

@@ -96,6 +96,7 @@ export const FLAG_CHECKS = {
   bool: checkBool,
   int: byParser(parseInteger),
   int32: byParser(parseInt32),
+  int32List: forEachItem(byParser(parseInt32)),
   float: byParser(parseFloat64),
   duration: byParser(parseGoDuration),
   quantity: getQuantityError,
@@ -127,6 +128,7 @@ export type FlagType = keyof typeof FLAG_CHECKS;
 export const LIST_TYPES: readonly FlagType[] = [
   'list',
   'csv',
+  'int32List',
   'boolMap',
   'stringMap',
   'pairs',

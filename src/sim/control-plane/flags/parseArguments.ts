@@ -1,7 +1,7 @@
 /** Checks a control plane program's arguments against its table of flags. */
 
 import { readArguments } from '../../text/goFlags';
-import { FLAG_TABLES, type ProgramName } from './flagTables';
+import { FLAG_TABLES, type FlagTable, type ProgramName } from './flagTables';
 import { FLAG_CHECKS, type FlagType, LIST_TYPES } from './flagTypes';
 
 export interface Arguments {
@@ -15,25 +15,29 @@ const quote = JSON.stringify;
 /** The kubelet takes these over from Go's own flag package, which gives no reason. */
 const CADVISOR_FLAG = /^(application-metrics|enable-load|log-cadvisor|storage-driver)|housekeeping/;
 
-/**
- * `args` follow the program's name. An Error has the parser's message, without the program's prefix.
- * `isExtraFlag` accepts the flags of another release, with any value. Values of `uncheckedTypes`
- * are taken as they are.
- */
+interface ParseOptions {
+  /** The flags of the program's release, from `getFlagTable`. By default, those of 1.34. */
+  readonly table?: FlagTable;
+  /** Accepts the flags of a release before 1.34, with any value. */
+  readonly isExtraFlag?: (name: string) => boolean;
+  /** Values of these types are taken as they are. */
+  readonly uncheckedTypes?: readonly FlagType[];
+}
+
+/** `args` follow the program's name. An Error has the parser's message, without the program's prefix. */
 export function parseArguments(
   program: ProgramName,
   args: readonly string[],
-  isExtraFlag: (name: string) => boolean = () => false,
-  uncheckedTypes: readonly FlagType[] = [],
+  { table = FLAG_TABLES[program], isExtraFlag, uncheckedTypes = [] }: ParseOptions = {},
 ): Arguments | Error {
   const isGoFlag = program === 'etcd';
+  const normalize = (typed: string, isShorthand: boolean): string => {
+    if (isGoFlag) return typed;
+    return isShorthand && typed === 'h' ? 'help' : typed.replaceAll('_', '-');
+  };
   const find = (typed: string, isShorthand: boolean) => {
-    const name = isGoFlag
-      ? typed
-      : isShorthand && typed === 'h'
-        ? 'help'
-        : typed.replaceAll('_', '-');
-    const type = FLAG_TABLES[program].get(name) ?? (isExtraFlag(name) ? 'string' : undefined);
+    const name = normalize(typed, isShorthand);
+    const type = table.get(name) ?? (isExtraFlag?.(name) ? 'string' : undefined);
     return (
       type && { name, type, implied: type === 'bool' || type === 'version' ? 'true' : undefined }
     );

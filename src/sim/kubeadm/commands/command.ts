@@ -2,6 +2,7 @@
 
 import { createAccess } from '../../control-plane/connect';
 import { type ClientConfig, loadKubeconfig } from '../../control-plane/kubeconfig';
+import { hasCorrection } from '../../kernel/corrections';
 import { SECOND } from '../../kernel/time';
 import { buildApiPath, type Method } from '../../kube/api';
 import { formatReleaseVersion, type Version } from '../../kube/release';
@@ -62,7 +63,7 @@ export const getList = ({ options }: Pick<Context, 'options'>, flag: string) =>
 export function reportPreflight(
   ctx: Context,
   errors: Readonly<Record<string, string | false>>,
-  ignored: readonly string[] = getList(ctx, 'ignore-preflight-errors'),
+  ignored: readonly string[] = readIgnoredChecks(ctx),
 ): void {
   const isIgnored = (name: string) =>
     ignored.some((other) => ['all', name.toLowerCase()].includes(other.toLowerCase()));
@@ -77,6 +78,17 @@ export function reportPreflight(
     `[preflight] Some fatal errors occurred:\n${fatal}[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\`\n`,
   );
   fail('error execution phase preflight: preflight checks failed');
+}
+
+/** Joins the names of the flag and of the configuration (ValidateIgnorePreflightErrors). */
+export function readIgnoredChecks(ctx: Context, configured: readonly string[] = []): string[] {
+  const names = [...getList(ctx, 'ignore-preflight-errors'), ...configured];
+  const distinct = [...new Set(names.map((name) => name.toLowerCase()))].sort();
+  if (distinct.includes('all') && distinct.length > 1 && hasCorrection(ctx.io, 'preflightNames'))
+    fail(
+      `ignore-preflight-errors: Invalid value: "${distinct.join(',')}": don't specify individual checks if 'all' is used`,
+    );
+  return distinct;
 }
 
 /** Tells the steps of the command that this much has been done. */

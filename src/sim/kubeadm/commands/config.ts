@@ -1,5 +1,6 @@
 /** `kubeadm config` and `kubeadm kubeconfig user`. */
 
+import { hasChange } from '../../kube/release';
 import { formatYaml } from '../../text/yamlWriter';
 import {
   DEFAULT_CONFIGURATION,
@@ -126,8 +127,10 @@ const printCommands = Object.entries(DEFAULTS).map(
 const validate: Command = {
   name: 'config validate',
   description: 'Check a configuration file',
-  flags: 'config=',
+  flags: 'config= allow-deprecated-api',
   run(ctx): undefined {
+    if (ctx.options.has('allow-deprecated-api') && !hasChange(ctx.version, 'kubeadmValidateWarns'))
+      fail('unknown flag: --allow-deprecated-api');
     if (!ctx.options.get('config')) fail('the --config flag is mandatory');
     const file = readConfigFile(ctx, '', true);
     if (file.JoinConfiguration) {

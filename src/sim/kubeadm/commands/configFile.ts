@@ -2,11 +2,18 @@
 
 import * as v from 'valibot';
 import { decodeFields } from '../../control-plane/configFile';
+import { hasCorrection } from '../../kernel/corrections';
+import { hasChange } from '../../kube/release';
 import { UnsimulatedError } from '../../shell/limits';
 import { findRepeatedKeys } from '../../text/yamlPositions';
 import { createLineIndex, formatYamlError, readYamlDocuments } from '../../text/yamlReader';
-import { decodeWith, extraArgsSchema, IMAGE_REPOSITORY } from '../init/clusterConfiguration';
-import { type Context, fail, readFile } from './command';
+import {
+  decodeWith,
+  extraArgsSchema,
+  IMAGE_REPOSITORY,
+  KUBEADM_API_VERSION,
+} from '../init/clusterConfiguration';
+import { type Context, fail, isEnabled, readFile } from './command';
 import { getShape } from './configShapes';
 
 type Document = Readonly<Record<string, unknown>>;
@@ -15,7 +22,7 @@ export type ConfigFile = Readonly<Record<string, Document | undefined>>;
 
 /** Fields that have no effect here. */
 const IGNORED_FIELDS =
-  /^(patches|featureGates|extraEnvs|(server|peer)CertSANs|imageTag|expires|timeout(ForControlPlane)?)$|(dns|local)\.imageRepository$/;
+  /^(patches|featureGates|extraEnvs|(server|peer)CertSANs|imageTag|httpEndpoints|expires|timeout(ForControlPlane)?)$|(dns|local)\.imageRepository$/;
 
 /** Fields that have an effect only with this value. */
 const FIXED_VALUES: Readonly<Record<string, string>> = {
@@ -60,7 +67,7 @@ function report({ io }: Context, document: Document, problem: string, isFatal: b
 function checkFields(ctx: Context, kind: string, document: Document, isStrict: boolean): void {
   const version = String(document.apiVersion).endsWith('beta3') ? 'v1beta3' : 'v1beta4';
   const unknown: string[] = [];
-  const known = decodeFields(document, getShape(kind, version) ?? 'any', unknown);
+  const known = decodeFields(document, getShape(kind, version, ctx.version) ?? 'any', unknown);
   const problem =
     known instanceof Error
       ? known.message.replace(/\bv1\.(?!Taint)/, `${version}.`)
@@ -95,17 +102,31 @@ function failOnUnknownApi(document: Document, isStrict: boolean): never {
   );
 }
 
-function checkApiVersion({ io }: Context, document: Document, isStrict: boolean): void {
-  const [kind, apiVersion] = [`${document.kind}`, `${document.apiVersion}`];
+const V1BETA3 = 'kubeadm.k8s.io/v1beta3';
+
+/** For an API version that this kubeadm no longer reads, returns the release that can migrate it. */
+function findMigratingRelease({ io, version }: Context, apiVersion: string): string | undefined {
+  if (/^kubeadm\.k8s\.io\/v1(alpha\d|beta1)$/.test(apiVersion)) return 'v1.15';
+  if (apiVersion === 'kubeadm.k8s.io/v1beta2') return 'v1.22';
+  const lacksV1beta3 = hasChange(version, 'kubeadmNoV1beta3') && hasCorrection(io, 'laterRemovals');
+  return apiVersion === V1BETA3 && lacksV1beta3 ? 'v1.36' : undefined;
+}
+
+function checkApiVersion(ctx: Context, document: Document, isStrict: boolean): void {
+  const apiVersion = String(document.apiVersion);
   const migrate = `'kubeadm config migrate --old-config old-config-file --new-config new-config-file', which will write the new, similar spec using a newer API version.`;
-  const subject = `API spec: "${apiVersion}" (kind: "${kind}"). Please use`;
-  if (/^kubeadm\.k8s\.io\/v1(alpha\d|beta[12])$/.test(apiVersion))
+  const subject = `API spec: "${apiVersion}" (kind: "${document.kind}"). Please use`;
+  const migratingRelease = findMigratingRelease(ctx, apiVersion);
+  if (migratingRelease !== undefined)
     fail(
-      `your configuration file uses an old ${subject} kubeadm ${apiVersion.endsWith('beta2') ? 'v1.22' : 'v1.15'} instead and run ${migrate}`,
+      `your configuration file uses an old ${subject} kubeadm ${migratingRelease} instead and run ${migrate}`,
     );
-  if (!/^kubeadm\.k8s\.io\/v1beta[34]$/.test(apiVersion)) failOnUnknownApi(document, isStrict);
-  if (apiVersion.endsWith('beta3') && !isStrict)
-    io.err(`W your configuration file uses a deprecated ${subject} ${migrate}\n`);
+  if (apiVersion === KUBEADM_API_VERSION) return;
+  if (apiVersion !== V1BETA3) failOnUnknownApi(document, isStrict);
+  const validationWarns =
+    hasChange(ctx.version, 'kubeadmValidateWarns') && !isEnabled(ctx, 'allow-deprecated-api');
+  if (!isStrict || validationWarns)
+    ctx.io.err(`W your configuration file uses a deprecated ${subject} ${migrate}\n`);
 }
 
 /** Beside a file, kubeadm takes only the flags that no field stands for. */

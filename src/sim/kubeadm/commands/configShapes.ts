@@ -1,12 +1,17 @@
 /** The Go structs of kubeadm's configuration (apis/kubeadm/v1beta4 and v1beta3). */
 
 import type { Shape } from '../../control-plane/configFile';
+import { hasChange, type Version } from '../../kube/release';
 
 const strings = (names: string) =>
   Object.fromEntries(names.split(' ').map((name) => [name, 'string']));
 
 /** Returns undefined for a kind whose fields are not listed here. */
-export function getShape(kind: string, version: 'v1beta3' | 'v1beta4'): Shape | undefined {
+export function getShape(
+  kind: string,
+  version: 'v1beta3' | 'v1beta4',
+  release: Version,
+): Shape | undefined {
   const isNew = version === 'v1beta4';
   const extraArgs: Shape = isNew ? [{ $: 'Arg', ...strings('name value') }] : 'map[string]string';
   const extraEnvs = isNew && { extraEnvs: 'any' };
@@ -83,6 +88,7 @@ export function getShape(kind: string, version: 'v1beta3' | 'v1beta4'): Shape | 
         external: {
           $: 'ExternalEtcd',
           endpoints: ['string'],
+          ...(isNew && hasChange(release, 'kubeadmHttpEndpoints') && { httpEndpoints: ['string'] }),
           ...strings('caFile certFile keyFile'),
         },
       },

@@ -5,6 +5,7 @@ import { toMemberId } from '../../etcd/memberId';
 import { checkEtcdHandshake, parseAddress } from '../../etcd/program/listener';
 import type { MemberState, ResponseBody } from '../../etcd/types';
 import { SECOND } from '../../kernel/time';
+import { hasChange } from '../../kube/release';
 import type { Pod } from '../../kube/types';
 import type { Program } from '../../kubectl/cli/program';
 import { inspect } from '../../terminal/tool';
@@ -88,6 +89,8 @@ export function* checkEtcd(
   const etcd = yield* openEtcd(ctx, client, config);
   const members = yield* retry(ctx, etcd, LIST, ctx.timeouts.etcdAPICall);
   if (members instanceof Error) fail(`error syncing endpoints with etcd: ${members.message}`);
+  // The list was linearizable, so a quorum has answered.
+  if (hasChange(ctx.version, 'kubeadmEtcdQuorumCheck')) return;
   for (const { name, address } of ctx.topology.machines) {
     if (!members[name]?.isStarted) continue;
     const url = `https://${address}:2379`;

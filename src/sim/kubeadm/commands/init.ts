@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { listMembers } from '../../etcd/members';
-import { formatReleaseVersion } from '../../kube/release';
+import { formatReleaseVersion, hasChange } from '../../kube/release';
 import type { Program } from '../../kubectl/cli/program';
 import { createCoreDns, createKubeProxy } from '../../node/addons';
 import { API_SERVER_PORT, getComponentId, MANIFESTS_FOLDER } from '../../node/topology';
@@ -10,7 +10,7 @@ import { dialFromTerminal } from '../../terminal/dialing';
 import { inspect } from '../../terminal/tool';
 import { readYaml } from '../../text/yamlReader';
 import { formatYaml } from '../../text/yamlWriter';
-import { createCoreDnsConfig, createProxyConfig, PROXY_CONFIG } from '../init/addonConfig';
+import { createCoreDnsConfig, createProxyConfig, getProxyConfig } from '../init/addonConfig';
 import { getServiceAddress, getSharedServer, POD_SUBNET } from '../init/clusterConfiguration';
 import {
   ADMIN_BINDING,
@@ -18,6 +18,8 @@ import {
   createClusterInfo,
   createKubeadmConfig,
   createKubeletConfig,
+  KUBELET_CLIENT_BINDING,
+  KUBELET_CLIENT_MESSAGE,
 } from '../init/clusterObjects';
 import { checkExternalAuthority, FILE_PHASES } from '../init/filePhases';
 import { createKubeletCredentials, KUBELET_CONF, KUBELET_CONFIG } from '../init/kubeletFiles';
@@ -235,7 +237,7 @@ export function formatKubeletConfig({
 }
 
 export function formatProxyConfig({ config, file }: Pick<InitContext, 'config' | 'file'>): string {
-  const text = PROXY_CONFIG.replace(POD_SUBNET, config.podSubnet || '""');
+  const text = getProxyConfig(config.version).replace(POD_SUBNET, config.podSubnet || '""');
   return withOverrides(text, file.KubeProxyConfiguration);
 }
 
@@ -260,8 +262,12 @@ function* createTokens(ctx: InitContext): Program {
       'the csrapprover controller automatically approve CSRs from a Node Bootstrap Token',
       'certificate rotation for all node client certificates in the cluster',
     ].map((right) => `[bootstrap-token] Configured RBAC rules to allow ${right}`),
-    '[bootstrap-token] Creating the "cluster-info" ConfigMap in the "kube-public" namespace',
   );
+  if (hasChange(ctx.config.version, 'kubeadmKubeletClientBinding')) {
+    print(KUBELET_CLIENT_MESSAGE);
+    yield* apply(ctx, [KUBELET_CLIENT_BINDING]);
+  }
+  print('[bootstrap-token] Creating the "cluster-info" ConfigMap in the "kube-public" namespace');
   yield* apply(ctx, createClusterInfo(client.config.server, client.config.authority));
   yield* reportStep(ctx, 'token');
 }

@@ -11,7 +11,7 @@ import { findProgramFile } from '../../node/programFiles';
 import { checkRuntimeEndpoint } from '../../node/runtimeEndpoint';
 import { readOwnNode, readProcesses } from '../../terminal/nodeState';
 import { getImage, getManifestPath, listComponents } from '../init/manifests';
-import { getCoreDnsImage, listPatchReleases } from '../releases';
+import { getCoreDnsImage, getPauseImage, listPatchReleases } from '../releases';
 import { changeOwnMachine, listEntries } from '../tools/machine';
 import type { ClusterConfiguration } from '../types';
 import { type Context, reportPreflight } from './command';
@@ -124,7 +124,7 @@ export function listImages(config: ClusterConfiguration): string[] {
       getImage(name, config),
     ),
     getCoreDnsImage(config.version),
-    'registry.k8s.io/pause:3.10.1',
+    getPauseImage(config.version),
     ...(config.externalEtcd ? [] : [getImage('etcd', config)]),
   ];
 }

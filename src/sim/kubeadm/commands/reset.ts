@@ -19,6 +19,7 @@ import {
   isEnabled,
   KubeadmError,
   loadClient,
+  readIgnoredChecks,
   reportStep,
 } from './command';
 import { leaveEtcd } from './etcdMembers';
@@ -158,6 +159,8 @@ export const RESET_COMMANDS = defineWorkflow<ResetContext>({
   },
   begin: readCluster,
   prepare(ctx, selected) {
+    // No check of `reset` can fail here, but the flag is still validated.
+    readIgnoredChecks(ctx);
     const skippedPhases = getList(ctx, 'skip-phases');
     const cleansUp = selected === null && !skippedPhases.includes('cleanup-node');
     return { ...ctx, skippedPhases, lateDirectories: cleansUp ? [] : null };

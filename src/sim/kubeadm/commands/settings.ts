@@ -15,7 +15,15 @@ import type { FileContext, FilePhase } from '../init/filePhases';
 import { KUBERNETES_DIR } from '../pki/certificateFiles';
 import { getTime, writeFiles } from '../tools/machine';
 import type { ClusterConfiguration, NodeAddress } from '../types';
-import { type Context, checkVersion, drawHex, fail, getList, reportStep } from './command';
+import {
+  type Context,
+  checkVersion,
+  drawHex,
+  fail,
+  getList,
+  readIgnoredChecks,
+  reportStep,
+} from './command';
 import {
   type ConfigFile,
   type commonFields,
@@ -117,10 +125,7 @@ export function readNodeSettings(
       ...nodeRegistration.kubeletExtraArgs,
     },
     pullsImages: nodeRegistration.imagePullPolicy !== 'Never',
-    ignoredChecks: [
-      ...getList(ctx, 'ignore-preflight-errors'),
-      ...nodeRegistration.ignorePreflightErrors,
-    ],
+    ignoredChecks: readIgnoredChecks(ctx, nodeRegistration.ignorePreflightErrors),
     skippedPhases: options.has('skip-phases') ? getList(ctx, 'skip-phases') : skipPhases,
     timeouts: { ...DEFAULT_TIMEOUTS, ...Object.fromEntries(seconds) },
   };

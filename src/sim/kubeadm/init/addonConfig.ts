@@ -1,5 +1,6 @@
 /** The ConfigMaps and the rights of kubeadm's two add-ons (cmd/kubeadm/app/phases/addons). */
 
+import { hasChange, type Version } from '../../kube/release';
 import type { Manifest } from '../../kubectl/types';
 import { formatYaml } from '../../text/yamlWriter';
 import { POD_SUBNET } from './clusterConfiguration';
@@ -32,7 +33,7 @@ const COREFILE = `.:53 {
 export const PROXY_FOLDER = '/var/lib/kube-proxy';
 
 /** kubeadm also writes the zero values of many more fields. */
-export const PROXY_CONFIG = `apiVersion: kubeproxy.config.k8s.io/v1alpha1
+const PROXY_CONFIG = `apiVersion: kubeproxy.config.k8s.io/v1alpha1
 bindAddress: 0.0.0.0
 clientConnection:
   kubeconfig: ${PROXY_FOLDER}/kubeconfig.conf
@@ -51,6 +52,13 @@ metricsBindAddress: ""
 mode: ""
 nodePortAddresses: null`;
 
+/** kube-proxy's configuration as the kubeadm of a release writes it. */
+export function getProxyConfig(version: Version): string {
+  return hasChange(version, 'kubeadmNamesProxyMode')
+    ? PROXY_CONFIG.replace('mode: ""', 'mode: iptables')
+    : PROXY_CONFIG;
+}
+
 const ACCOUNT_FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount';
 const apiGroup = 'rbac.authorization.k8s.io';
 const namespace = 'kube-system';
@@ -66,7 +74,8 @@ function bindRole(name: string, role: string, account: string): Manifest {
 }
 
 export function createCoreDnsConfig(domain = 'cluster.local'): Manifest[] {
-  const [name, verbs] = ['system:coredns', ['list', 'watch']];
+  const name = 'system:coredns';
+  const verbs = ['list', 'watch'];
   const rules = [
     { apiGroups: [''], resources: ['endpoints', 'services', 'pods', 'namespaces'], verbs },
     { apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'], verbs },
@@ -84,7 +93,7 @@ export function createCoreDnsConfig(domain = 'cluster.local'): Manifest[] {
 }
 
 /** `server` is the URL of the API server. */
-export function createProxyConfig(server: string, configuration = PROXY_CONFIG): Manifest[] {
+export function createProxyConfig(server: string, configuration: string): Manifest[] {
   const name = 'default';
   const kubeconfig = formatYaml({
     apiVersion: 'v1',

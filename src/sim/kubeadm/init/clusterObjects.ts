@@ -1,5 +1,6 @@
 /** The API objects that the phases of `kubeadm init` create, apart from the add-ons. */
 
+import { hasChange } from '../../kube/release';
 import type { Manifest } from '../../kubectl/types';
 import { formatYaml } from '../../text/yamlWriter';
 import { formatCertificate } from '../pki/certificates';
@@ -44,13 +45,13 @@ function publish(
   ];
 }
 
-function bindClusterRole(name: string, role: string, group: string): Manifest {
+function bindClusterRole(name: string, role: string, subject: string, kind = 'Group'): Manifest {
   return {
     apiVersion,
     kind: 'ClusterRoleBinding',
     metadata: { name },
     roleRef: { apiGroup, kind: 'ClusterRole', name: role },
-    subjects: [toGroup(group)],
+    subjects: [{ apiGroup, kind, name: subject }],
   };
 }
 
@@ -60,6 +61,16 @@ export const ADMIN_BINDING = bindClusterRole(
   'cluster-admin',
   'kubeadm:cluster-admins',
 );
+
+/** Lets the API server call the kubelets, in the releases whose client certificate has no group. */
+export const KUBELET_CLIENT_BINDING = bindClusterRole(
+  'kubeadm:apiserver-kubelet-client',
+  'system:kubelet-api-admin',
+  'kube-apiserver-kubelet-client',
+  'User',
+);
+export const KUBELET_CLIENT_MESSAGE =
+  '[bootstrap-token] Configured RBAC rules to allow the API server kubelet client certificate to access the kubelet API';
 
 const CSR_ROLE = 'system:certificates.k8s.io:certificatesigningrequests';
 
@@ -124,6 +135,7 @@ export function createKubeadmObjects(cluster: KubeadmCluster): Manifest[] {
   const authority = formatCertificate(createAuthority('ca', cluster.createdAt));
   return [
     ADMIN_BINDING,
+    ...(hasChange(cluster.version, 'kubeadmKubeletClientBinding') ? [KUBELET_CLIENT_BINDING] : []),
     ...createKubeadmConfig(cluster),
     ...createKubeletConfig(KUBELET_CONFIG),
     ...createClusterInfo(getSharedServer(cluster, first), authority),

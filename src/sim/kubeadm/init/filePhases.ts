@@ -3,6 +3,7 @@
  * `join` run them on a machine, and so does a cluster that was made before the run.
  */
 
+import { hasChange } from '../../kube/release';
 import type { FileTree } from '../../shell/types';
 import { AUTHORITIES, type AuthorityName, getBasePath, MANAGED_CERTIFICATES } from '../pki/catalog';
 import {
@@ -121,6 +122,11 @@ function describeCertificate({ config, node }: FileContext, name: string) {
   const host = config.controlPlaneEndpoint.replace(/:\d+$/, '') || node.address;
   const subject: Subject = managed?.getSubject(node, host) ?? getNodeSubject(node.name);
   const authority = managed?.authority ?? 'ca';
+  if (
+    name === 'apiserver-kubelet-client' &&
+    hasChange(config.version, 'kubeadmKubeletClientBinding')
+  )
+    return { subject: { ...subject, organizations: [] }, authority };
   if (name !== 'apiserver') return { subject, authority };
   const names = (subject.names ?? []).map((usual) =>
     usual === '10.96.0.1'

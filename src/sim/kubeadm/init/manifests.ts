@@ -1,8 +1,8 @@
-/** The four static pods as kubeadm 1.34 writes them on Debian. */
+/** The four static pods as kubeadm writes them on Debian. They were recorded from 1.34.3. */
 
 import { getKubeadmEtcdVersion, parseEtcdVersion, toEtcdRelease } from '../../etcd/release';
 import { compareStrings } from '../../kernel/lists';
-import { formatReleaseVersion, type Version } from '../../kube/release';
+import { DEFAULT_VERSION, formatReleaseVersion, hasChange, type Version } from '../../kube/release';
 import { API_SERVER_PORT } from '../../node/topology';
 import { formatYaml, UNFOLDED_STYLE } from '../../text/yamlWriter';
 import { KUBERNETES_DIR, PKI_DIR } from '../pki/certificateFiles';
@@ -157,7 +157,12 @@ function describeApiServer(
   };
 }
 
-function describeControllerManager(config: Omit<ClusterConfiguration, 'version'>): Template {
+const FLEX_VOLUME_MOUNT = mountDirectory(
+  'flexvolume-dir',
+  '/usr/libexec/kubernetes/kubelet-plugins/volume/exec',
+);
+
+function describeControllerManager(config: ClusterConfiguration): Template {
   const { flags, mounts } = describeClient('controller-manager.conf');
   return {
     flags: {
@@ -180,7 +185,7 @@ function describeControllerManager(config: Omit<ClusterConfiguration, 'version'>
     mounts: [
       ...CERTIFICATE_MOUNTS,
       ...mounts,
-      mountDirectory('flexvolume-dir', '/usr/libexec/kubernetes/kubelet-plugins/volume/exec'),
+      ...(hasChange(config.version, 'kubeadmNoFlexVolumes') ? [] : [FLEX_VOLUME_MOUNT]),
     ],
     requests: { cpu: '200m' },
     port: 10257,
@@ -198,7 +203,7 @@ function describeScheduler(): Template {
 }
 
 export function getDefaultFlags(name: 'kube-apiserver' | 'kube-controller-manager') {
-  const config = { ...DEFAULT_CONFIGURATION, podSubnet: POD_SUBNET };
+  const config = { ...DEFAULT_CONFIGURATION, podSubnet: POD_SUBNET, version: DEFAULT_VERSION };
   return name === 'kube-apiserver'
     ? describeApiServer(config, { name: '', address: '' }).flags
     : describeControllerManager(config).flags;
@@ -227,6 +232,21 @@ function getProbeTarget(
   return { host: address === '0.0.0.0' ? undefined : (address ?? '127.0.0.1'), port };
 }
 
+/** An extra argument replaces kubeadm's flag of that name, and null removes it (util/arguments.go). */
+function formatArguments(
+  name: ComponentName,
+  { flags }: Template,
+  { extraArgs, version }: ClusterConfiguration,
+): string[] {
+  const overrides = extraArgs?.[name] ?? {};
+  const kept = Object.keys(flags).filter((flag) => !Object.hasOwn(overrides, flag));
+  const added = Object.keys(overrides).filter((flag) => overrides[flag] !== null);
+  const ordered = hasChange(version, 'kubeadmExtraArgsLast')
+    ? [...kept.sort(compareStrings), ...added]
+    : [...kept, ...added].sort(compareStrings);
+  return ordered.map((flag) => `--${flag}=${overrides[flag] ?? flags[flag]}`);
+}
+
 /** `members` are those of etcd that had joined before the node, and the node itself. */
 export function formatManifest(
   name: ComponentName,
@@ -241,9 +261,6 @@ export function formatManifest(
     'kube-controller-manager': () => describeControllerManager(settings),
     'kube-scheduler': describeScheduler,
   }[name]();
-  const flags = Object.entries({ ...template.flags, ...settings.extraArgs?.[name] }).filter(
-    ([, value]) => value !== null,
-  );
   const mounts = [...template.mounts, ...(settings.extraVolumes?.[name] ?? [])];
   const sortedMounts = [...mounts].sort((a, b) => compareStrings(a.name, b.name));
   const target = getProbeTarget(name, settings, node, template.port);
@@ -262,10 +279,7 @@ export function formatManifest(
     };
   // The keys are in alphabetical order, which saves sorting them.
   const container = {
-    command: [
-      name,
-      ...flags.sort(([a], [b]) => compareStrings(a, b)).map(([key, value]) => `--${key}=${value}`),
-    ],
+    command: [name, ...formatArguments(name, template, settings)],
     image: getImage(name, settings),
     imagePullPolicy: 'IfNotPresent',
     livenessProbe: toProbe(template.probes.live, 8, 10),

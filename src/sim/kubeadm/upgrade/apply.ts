@@ -1,6 +1,6 @@
 /** `kubeadm upgrade apply` and `upgrade node` (cmd/kubeadm/app/cmd/phases/upgrade). */
 
-import { formatReleaseVersion, parseVersion, type Version } from '../../kube/release';
+import { formatReleaseVersion, hasChange, parseVersion, type Version } from '../../kube/release';
 import type { Program } from '../../kubectl/cli/program';
 import {
   CONTROL_PLANE_ROLE,
@@ -13,6 +13,7 @@ import {
   CONFIG_PATH,
   type Command,
   type Context,
+  createOrUpdate,
   fail,
   fetchKubeletConfig,
   isEnabled,
@@ -20,6 +21,7 @@ import {
   reportPreflight,
   request,
 } from '../commands/command';
+import { KUBELET_CLIENT_BINDING, KUBELET_CLIENT_MESSAGE } from '../init/clusterObjects';
 import { KUBELET_CONFIG_PATH } from '../init/kubeletFiles';
 import { getManifestPath } from '../init/manifests';
 import { KUBERNETES_DIR, toFile } from '../pki/certificateFiles';
@@ -153,6 +155,10 @@ export const applyCommand: Command = {
     const patch = { data: { ClusterConfiguration: updated } };
     yield* request(client, 'error execution phase upload-config', 'PATCH', CONFIG_PATH, patch);
     yield* upgradeKubeletConfig(ctx, client);
+    if (hasChange(target, 'kubeadmKubeletClientBinding')) {
+      print(KUBELET_CLIENT_MESSAGE);
+      yield* createOrUpdate(client, [KUBELET_CLIENT_BINDING]);
+    }
     if (target.minor === LAST_MASTER_MINOR + 1) yield* removeMasterLabels(ctx, client);
     yield* upgradeAddons(ctx, client, target);
     print(

@@ -368,7 +368,8 @@ export function runPostFilter(
     if (result === undefined) continue;
     if ('preemption' in result) {
       const { preemption } = result;
-      return { preemption, nominated: preemption.node, messageParts: head };
+      const messageParts = result.reason.length > 0 ? [...head, ' ', ...result.reason] : head;
+      return { preemption, nominated: preemption.node, messageParts };
     }
     if (result.isFinal === true)
       return { ...emptyResult, messageParts: [...head, ' ', ...result.reason] };

@@ -178,7 +178,7 @@ export interface PostFilterInput {
  * already terminating.
  */
 export type PostFilterResult =
-  | { readonly preemption: Preemption }
+  | { readonly preemption: Preemption; readonly reason: MessageParts }
   | { readonly reason: MessageParts; readonly isFinal?: true; readonly keepsNomination?: true };
 
 export function unresolvable(reason: string, ...operands: ExplanationValues[]): Refusal {

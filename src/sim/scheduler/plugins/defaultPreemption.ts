@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { compareStrings } from '../../kernel/lists';
 import { memoizeByIdentity } from '../../kernel/memoize';
 import { matchesRequirements, toRequirements } from '../../kube/labelSelectors';
+import { hasChange, type Release } from '../../kube/release';
 import type { Pod, PodDisruptionBudget } from '../../kube/types';
 import { integer } from '../../settings/valueSchemas';
 import { buildFitError, type NodeReasons } from '../framework/fitError';
@@ -25,19 +26,26 @@ interface PreemptionArgs {
  * Finds a node where the pod would fit if lower-priority pods were removed
  * (plugins/defaultpreemption and framework/preemption).
  */
-export const defaultPreemption: PluginFactory<PreemptionArgs> = (_release, args) => ({
+export const defaultPreemption: PluginFactory<PreemptionArgs> = (release, args) => ({
   name: 'DefaultPreemption',
   postFilter: (failure) => {
     const obstacle = getIneligibilityReason(failure);
     if (obstacle !== null) return { reason: [`preemption: ${obstacle}`], keepsNomination: true };
     const { candidates, reasons } = findCandidates(failure, args);
     const preemption = pickOneNodeForPreemption(candidates);
-    if (preemption !== null) return { preemption };
+    if (preemption !== null) return { preemption, reason: describePlacement(release, preemption) };
     const defaultReason = 'Preemption is not helpful for scheduling';
     const counts = buildFitError('preemption', failure.snapshot.order, reasons, defaultReason);
     return { reason: ['preemption: ', ...counts] };
   },
 });
+
+function describePlacement(release: Release, { node, victims }: Preemption): string[] {
+  if (!hasChange(release, 'preemptionPlacementMessage')) return [];
+  return [
+    `preemption: found a potential placement for pod on node ${node}, preempting ${victims.length} victims`,
+  ];
+}
 
 interface CandidateSearchResult {
   readonly candidates: readonly PreemptionCandidate[];

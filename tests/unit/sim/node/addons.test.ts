@@ -142,7 +142,7 @@ test.each([
     'failed to list *v1.Service',
   ],
   [
-    `config kube-proxy 's/mode: ""/mode: x/'; ${RESTART_PROXY}; ks logs ds/kube-proxy`,
+    `config kube-proxy 's/mode: iptables/mode: x/'; ${RESTART_PROXY}; ks logs ds/kube-proxy`,
     'failed validate',
   ],
   [`config kube-proxy s/:6443/:6444/; ${RESTART_PROXY}; ${START_WEB}; ${FETCH_WEB}`, 'timed out'],

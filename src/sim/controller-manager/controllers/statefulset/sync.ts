@@ -3,7 +3,7 @@
 import { isSameJson } from '../../../kernel/json';
 import { isReady } from '../../../kube/conditions';
 import { isPodTerminal } from '../../../kube/pods';
-import { isFeatureEnabled } from '../../../kube/release';
+import { hasChange, isFeatureEnabled } from '../../../kube/release';
 import type { ControllerRevision, Pod, StatefulSet } from '../../../kube/types';
 import { aggregateErrors } from '../../../text/goFormat';
 import { getCached, listControlledBy, listOrphans } from '../../runtime/caches';
@@ -324,9 +324,11 @@ function computeStatus(state: StatefulSetSync): StatefulSet['status'] {
     ).length;
   const readyReplicas = pods.filter((pod) => pod.status.phase === 'Running' && isReady(pod)).length;
   const updatedReplicas = countPodsAtRevision(update);
+  const canComplete =
+    statefulSet.spec.updateStrategy.type === 'RollingUpdate' ||
+    hasChange(state.ctx.release, 'onDeleteCurrentRevision');
   const isUpdateComplete =
-    statefulSet.spec.updateStrategy.type === 'RollingUpdate' &&
-    Math.min(readyReplicas, updatedReplicas) >= statefulSet.spec.replicas;
+    canComplete && Math.min(readyReplicas, updatedReplicas) >= statefulSet.spec.replicas;
   const current = isUpdateComplete ? update : state.current;
   const currentReplicas = countPodsAtRevision(current);
   return {
