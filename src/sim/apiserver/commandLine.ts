@@ -81,6 +81,15 @@ export function getUnknownFlagError(
   return name === undefined ? null : `unknown flag: --${name}`;
 }
 
+/** Only generally available APIs are simulated, so these entries of --runtime-config add none. */
+export function listUnsimulatedApis(runtimeConfig: string): string[] {
+  return runtimeConfig.split(',').filter((entry) => {
+    const [key = '', value = ''] = entry.split('=');
+    const isOff = /^(0|f|false)$/i.test(value);
+    return !isOff && /alpha|beta|^api\/all$/.test(key);
+  });
+}
+
 const textSchema = v.pipe(v.string(), v.maxLength(2_000));
 
 /** Checks flag names only. The server validates the values when it starts. */
@@ -120,7 +129,8 @@ function parsePastedCommandLine(line: unknown): unknown {
     const [name, value = 'true'] = argument.trim().split(/[=\s]\s*(.*)/s);
     if (!name) continue;
     // List flags accumulate. For other flags the last value wins.
-    const previous = /(plugins|origins|mode|^controllers)$/.test(name) && flags.get(name);
+    const previous =
+      /(plugins|origins|mode|^controllers|^runtime-config)$/.test(name) && flags.get(name);
     flags.set(name, previous ? `${previous},${value}` : value);
   }
   return Object.fromEntries(flags);

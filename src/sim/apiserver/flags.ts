@@ -5,6 +5,11 @@
 import { parseGoDurationNanos } from '../kube/goDuration';
 import type { FlagName, Flags } from './commandLine';
 
+export interface PortRange {
+  readonly first: number;
+  readonly last: number;
+}
+
 interface FlagDefinition<T> {
   /** The value used when the flag is not on the command line. */
   readonly defaultValue: string;
@@ -77,6 +82,22 @@ export function parseGoDuration(text: string): number | Error {
   return nanos instanceof Error ? nanos : Math.round(nanos / 1_000);
 }
 
+const MAX_PORT = 65_535;
+
+/** Parses `30000-32767`, `30000+100` or one port. */
+export function parsePortRange(text: string): PortRange | Error {
+  const [start = '', sign, end = start] = text.trim().split(/([-+])(.*)/);
+  const invalid = [start, end].find((part) => !/^\d+$/.test(part));
+  if (invalid !== undefined)
+    return new Error(`strconv.Atoi: parsing ${quote(invalid)}: invalid syntax`);
+  const first = Number(start);
+  const last = sign === '+' ? first + Number(end) : Number(end);
+  if (Math.max(first, last) > MAX_PORT)
+    return new Error(`the port range cannot be greater than ${MAX_PORT}: ${text}`);
+  if (last < first) return new Error(`end port cannot be less than start port: ${text}`);
+  return { first, last };
+}
+
 export function isIPv4(text: string): boolean {
   const parts = text.split('.');
   return parts.length === 4 && parts.every((octet) => /^(0|[1-9]\d*)$/.test(octet) && +octet < 256);
@@ -106,6 +127,14 @@ export const FLAGS = {
     parse: parseBool,
     defaultValue: 'false',
   },
+  'default-not-ready-toleration-seconds': {
+    parse: parseInteger,
+    defaultValue: '300',
+  },
+  'default-unreachable-toleration-seconds': {
+    parse: parseInteger,
+    defaultValue: '300',
+  },
   'authorization-mode': {
     parse: (text: string) => parseList(text || 'AlwaysAllow'),
     defaultValue: 'AlwaysAllow',
@@ -117,6 +146,10 @@ export const FLAGS = {
   'token-auth-file': {
     parse: parseString,
     defaultValue: '',
+  },
+  'enable-bootstrap-token-auth': {
+    parse: parseBool,
+    defaultValue: 'false',
   },
   'cors-allowed-origins': {
     parse: parseList,
@@ -141,6 +174,10 @@ export const FLAGS = {
   'service-cluster-ip-range': {
     parse: (text: string) => text || '10.0.0.0/24',
     defaultValue: '10.0.0.0/24',
+  },
+  'service-node-port-range': {
+    parse: (text: string) => parsePortRange(text || '30000-32767'),
+    defaultValue: '30000-32767',
   },
   'tls-cert-file': {
     parse: parseString,
@@ -169,6 +206,14 @@ export const FLAGS = {
   'request-timeout': {
     parse: parseGoDuration,
     defaultValue: '1m0s',
+  },
+  'event-ttl': {
+    parse: parseGoDuration,
+    defaultValue: '1h0m0s',
+  },
+  'runtime-config': {
+    parse: parseList,
+    defaultValue: '',
   },
   'audit-policy-file': {
     parse: parseString,

@@ -17,7 +17,7 @@ import type { AuditPolicy, AuditRule, Flags } from './commandLine';
 import type { ServerCounters } from './counterTypes';
 import type { FlagValues } from './flags';
 import type { FlowSchema, Queuing } from './kinds/flowObjects';
-import type { AddressRange, Kind, PortRange } from './kinds/kind';
+import type { AddressRange, Kind } from './kinds/kind';
 import type { ClientDemand, RequestCost, ServerLoad } from './load/types';
 import type { EncryptionConfig } from './storage/transformers';
 
@@ -50,13 +50,9 @@ export interface ServerOptions extends FlagValues {
   readonly services: AddressRange;
   /** Absent = nothing is encrypted at rest. */
   readonly encryption?: EncryptionConfig | undefined;
-  /** Only a server on a machine has these flags. The others use their defaults. */
-  readonly nodePorts?: PortRange;
-  readonly tolerationSeconds?: readonly [notReady: number, unreachable: number];
-  readonly eventTtlSeconds?: number;
-  readonly acceptsBootstrapTokens?: boolean;
   /** From --runtime-config, by keys such as `batch/v1`, `batch/v1/jobs` and `api/all`. */
   readonly runtimeConfig?: Readonly<Record<string, boolean>>;
+  /** Only a server on a machine reads an admission configuration. */
   readonly podSecurity?: PodSecurityConfiguration;
   /** Why clients cannot connect; null = they can. */
   readonly unreachableReason: 'loopback' | 'self-signed' | null;

@@ -1,4 +1,4 @@
-import { FLAG_NAMES, isFlagRemoved } from '../apiserver/commandLine';
+import { FLAG_NAMES, isFlagRemoved, listUnsimulatedApis } from '../apiserver/commandLine';
 import type { InertKind } from '../apiserver/objectViews';
 import { CLOUD_FLAGS } from '../cloud-controller-manager/schema';
 import type { RefusedInput } from '../cluster/contract';
@@ -494,6 +494,8 @@ function findUnmodeledFlags(
   const addWarning = (message: string, fix: string) => warnings.push({ path, message, fix });
   const ignoredFlags: string[] = [];
   for (const [name, value] of Object.entries(flags)) {
+    if (program === 'apiserver' && name === 'runtime-config')
+      ignoredFlags.push(...listUnsimulatedApis(String(value)).map((api) => `${name}=${api}`));
     if (value === null || knownFlags.includes(name)) continue;
     if (kube && program !== 'cloud' && isFlagRemoved(kube.release, program, name))
       addWarning(

@@ -147,6 +147,42 @@ const FLAG_TEXTS: Readonly<Record<FlagName, Omit<FlagDescription, 'defaultValue'
       ko: '이 시간이 지나면 504로 답해요. watch에는 적용되지 않고, 쓰기는 늦어도 34초에 포기해요.',
     },
   },
+  'default-not-ready-toleration-seconds': {
+    description: {
+      en: 'For how many seconds a new pod may stay on a node that is not ready.',
+      ko: '새 파드가 준비되지 않은 노드에 머물 수 있는 시간(초)이에요.',
+    },
+  },
+  'default-unreachable-toleration-seconds': {
+    description: {
+      en: 'For how many seconds a new pod may stay on a node that cannot be reached.',
+      ko: '새 파드가 연결되지 않는 노드에 머물 수 있는 시간(초)이에요.',
+    },
+  },
+  'enable-bootstrap-token-auth': {
+    description: {
+      en: 'Whether the bootstrap tokens in kube-system can log in.',
+      ko: 'kube-system의 부트스트랩 토큰으로 로그인할 수 있는지 정해요.',
+    },
+  },
+  'service-node-port-range': {
+    description: {
+      en: 'The ports from which a Service gets its node ports.',
+      ko: '서비스에 할당할 노드 포트의 범위예요.',
+    },
+  },
+  'event-ttl': {
+    description: {
+      en: 'For how long Events are kept.',
+      ko: '이벤트를 보관하는 기간이에요.',
+    },
+  },
+  'runtime-config': {
+    description: {
+      en: 'Turns APIs off, as in batch/v1=false. Alpha and beta APIs are not simulated.',
+      ko: 'batch/v1=false처럼 적어서 API를 꺼요. 알파와 베타 API는 시뮬레이션하지 않아요.',
+    },
+  },
   'audit-policy-file': {
     description: {
       en: 'The audit policy: which requests are recorded, and in how much detail.',

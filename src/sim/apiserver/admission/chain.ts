@@ -83,7 +83,7 @@ export function allocate(
     others: [...listCachedByPrefix(ctx, kind.prefix), ...getUncachedWrites(ctx), ...beingStored],
     randomBelow,
     range: ctx.state.options.services,
-    nodePorts: ctx.state.options.nodePorts,
+    nodePorts: ctx.state.options['service-node-port-range'],
     isDryRun: isDryRun(inFlight),
   });
   if (allocation instanceof Error) return rejectWith(internalErrorStatus(allocation.message));

@@ -1,12 +1,14 @@
 import type { Pod, Toleration } from '../../kube/types';
 import { type AdmissionPlugin, ALLOWED, withSpec } from './plugin';
 
-/** --default-not-ready-toleration-seconds and --default-unreachable-toleration-seconds. */
-const DEFAULT_TOLERATION_SECONDS = 300;
-const NODE_CONDITION_TAINTS = ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'];
+/** Each taint, with the flag that says for how long a pod tolerates it. */
+const NODE_CONDITION_TAINTS = [
+  { key: 'node.kubernetes.io/not-ready', flag: 'default-not-ready-toleration-seconds' },
+  { key: 'node.kubernetes.io/unreachable', flag: 'default-unreachable-toleration-seconds' },
+] as const;
 
 /**
- * Lets a pod stay for 5 minutes on a node that is not ready or unreachable
+ * Lets a pod stay for 5 minutes, by default, on a node that is not ready or unreachable
  * (plugin/pkg/admission/defaulttolerationseconds).
  */
 export const defaultTolerationSeconds: AdmissionPlugin<Pod> = {
@@ -17,17 +19,15 @@ export const defaultTolerationSeconds: AdmissionPlugin<Pod> = {
     const tolerates = ({ key = '', effect }: Toleration, taintKey: string) =>
       (key === taintKey || key === '') && (effect === undefined || effect === 'NoExecute');
     const missing = NODE_CONDITION_TAINTS.filter(
-      (key) => !tolerations.some((toleration) => tolerates(toleration, key)),
+      ({ key }) => !tolerations.some((toleration) => tolerates(toleration, key)),
     );
     if (missing.length === 0) return ALLOWED;
     const added = missing.map(
-      (key): Toleration => ({
+      ({ key, flag }): Toleration => ({
         key,
         operator: 'Exists',
         effect: 'NoExecute',
-        tolerationSeconds:
-          ctx.state.options.tolerationSeconds?.[NODE_CONDITION_TAINTS.indexOf(key)] ??
-          DEFAULT_TOLERATION_SECONDS,
+        tolerationSeconds: ctx.state.options[flag],
       }),
     );
     return { object: withSpec(object, { tolerations: [...tolerations, ...added] }) };

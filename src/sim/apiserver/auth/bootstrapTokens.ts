@@ -15,7 +15,7 @@ export function findBootstrapUser(
   token: string,
 ): UserInfo | null {
   const [, id, password] = /^([a-z\d]{6})\.([a-z\d]{16})$/.exec(token) ?? [];
-  if (id === undefined || !state.options.acceptsBootstrapTokens) return null;
+  if (id === undefined || !state.options['enable-bootstrap-token-auth']) return null;
   const secret: Secret | undefined = state.cache.objects.get(
     `/registry/secrets/kube-system/bootstrap-token-${id}`,
   );

@@ -9,6 +9,7 @@ import type { Resource } from '../../kube/api';
 import { checkDnsSubdomain, type NameRule } from '../../kube/nameRules';
 import type { Release } from '../../kube/release';
 import type { KubeObject } from '../../kube/types';
+import type { PortRange } from '../flags';
 import { AGE_COLUMN, type Column, NAME_COLUMN } from './columns';
 import { type FieldErrors, NO_ERRORS } from './fieldErrors';
 import type { CrdSchema } from './schemaRules';
@@ -139,7 +140,7 @@ export interface Allocator {
   /** Returns a random integer below a bound. */
   readonly randomBelow: (bound: number) => number;
   readonly range: AddressRange;
-  readonly nodePorts?: PortRange | undefined;
+  readonly nodePorts: PortRange;
   readonly isDryRun: boolean;
 }
 
@@ -229,9 +230,4 @@ export function hasSpecChanged(object: KubeObject, before: KubeObject): boolean 
 /** Resets the status to `{}`: it cannot be set on create, and Go never omits it. */
 export function withEmptyStatus(object: KubeObject): KubeObject {
   return withField(object, 'status', {});
-}
-
-export interface PortRange {
-  readonly first: number;
-  readonly last: number;
 }

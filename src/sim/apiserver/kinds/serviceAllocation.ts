@@ -2,8 +2,9 @@
 
 import { isSameJson } from '../../kernel/json';
 import type { KubeObject } from '../../kube/types';
+import type { PortRange } from '../flags';
 import { errorsIf, type FieldErrors, invalidValue, validateEach } from './fieldErrors';
-import { type AddressRange, type Allocator, type PortRange, withField } from './kind';
+import { type AddressRange, type Allocator, withField } from './kind';
 import { replaceIfChanged } from './podDefaults';
 import {
   type DefaultedServiceSpec,
@@ -13,8 +14,6 @@ import {
   validateClusterIps,
 } from './serviceRules';
 
-/** The default of --service-node-port-range. */
-const NODE_PORT_RANGE = { first: 30_000, last: 32_767 };
 export function ipv4ToNumber(address: string): number {
   return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
 }
@@ -148,7 +147,7 @@ export function needsNodePorts({
 function allocateNodePorts(
   spec: DefaultedServiceSpec,
   others: readonly DefaultedServiceSpec[],
-  { randomBelow, isDryRun, before, nodePorts = NODE_PORT_RANGE }: Allocator,
+  { randomBelow, isDryRun, before, nodePorts }: Allocator,
 ): Partial<DefaultedServiceSpec> | FieldErrors | string | Error {
   if (spec.type !== 'NodePort' && spec.type !== 'LoadBalancer') return {};
   const taken = new Set(

@@ -11,8 +11,8 @@ import type { CompactorState } from '../types';
 import { type ApiServerContext, callEtcd } from './etcdClient';
 import { getRegistryKey } from './reading';
 
-/** The default of --event-ttl. */
-const EVENT_TTL_SECONDS = 3600;
+/** Stands in for `--event-ttl=0`, with which a real server keeps Events forever. */
+const FALLBACK_TTL_SECONDS = 3600;
 /**
  * A lease is reused for this long, and for at most MAX_OBJECTS_PER_LEASE objects
  * (etcd3/lease_manager.go).
@@ -25,7 +25,8 @@ const MAX_OBJECTS_PER_LEASE = 1000;
  */
 export function acquireEventLease(ctx: ApiServerContext): number | null {
   const { eventLease, etcd } = ctx.state;
-  const ttl = Math.max(1, ctx.state.options.eventTtlSeconds || EVENT_TTL_SECONDS);
+  const configuredTtl = Math.ceil(ctx.state.options['event-ttl'] / 1_000_000);
+  const ttl = Math.max(1, configuredTtl || FALLBACK_TTL_SECONDS);
   const until = ctx.now + ttl * 1_000_000;
   if (eventLease !== null && eventLease.until > until && eventLease.used < MAX_OBJECTS_PER_LEASE) {
     updateState(ctx, { eventLease: { ...eventLease, used: eventLease.used + 1 } });

@@ -4,7 +4,15 @@
  */
 
 import { ADMISSION_PLUGINS } from '../admission/plugins';
-import { FLAGS, type FlagValues, hasAlwaysAllow, isIPv4, parseCsvLine, parseFlags } from '../flags';
+import {
+  FLAGS,
+  type FlagValues,
+  hasAlwaysAllow,
+  isIPv4,
+  parseBool,
+  parseCsvLine,
+  parseFlags,
+} from '../flags';
 import { ipv4ToNumber } from '../kinds/serviceAllocation';
 import type { ApiServerHost, RequestInfo, ServerOptions, TokenUser } from '../types';
 import { validateCorsOrigins } from './cors';
@@ -42,6 +50,8 @@ export function createServerOptions(
   values: ValidFlags,
   host: ApiServerHost,
 ): ServerOptions | string {
+  const runtimeConfig = parseRuntimeConfig(values['runtime-config']);
+  if (runtimeConfig instanceof Error) return runtimeConfig.message;
   const tokens =
     findSetupError(values, host) || parseTokenFile(values['token-auth-file'], host.tokens);
   if (typeof tokens === 'string') return tokens;
@@ -50,6 +60,7 @@ export function createServerOptions(
     ...values,
     'anonymous-auth': values['anonymous-auth'] && !hasAlwaysAllow(host.flags),
     'advertise-address': isWildcardAddress(advertiseAddress) ? host.address : advertiseAddress,
+    ...(values['runtime-config'].length > 0 && { runtimeConfig }),
     tokens,
     audit: values['audit-policy-file'] && values['audit-log-path'] ? host.audit : null,
     unreachableReason: null,
@@ -64,6 +75,22 @@ export function getRequestTimeout(options: ServerOptions, info: RequestInfo): nu
   const requested = getTimeoutParam(info);
   const max = options['request-timeout'];
   return typeof requested === 'number' && requested > 0 ? Math.min(requested, max) : max;
+}
+
+/** Whether each API is on, by keys such as `v1`, `batch/v1/jobs` and `api/all`. */
+export function parseRuntimeConfig(entries: readonly string[]): Record<string, boolean> | Error {
+  const switches: [key: string, isOn: boolean][] = [];
+  for (const entry of entries) {
+    const [typedKey = '', value] = entry.split('=');
+    // The core group has three spellings: `v1`, `/v1` and `api/v1`.
+    const key = typedKey.replace(/^(api)?\/v1\b/, 'v1');
+    if (key !== 'v1' && !key.includes('/')) return new Error(`runtime-config invalid key ${key}`);
+    const isOn = parseBool(value || 'true');
+    if (isOn instanceof Error)
+      return new Error(`invalid value of ${typedKey}: ${value}, err: ${isOn.message}`);
+    switches.push([key, isOn]);
+  }
+  return Object.fromEntries(switches);
 }
 
 /** The directory in which kubeadm has put the host's only key pair. */

@@ -1,7 +1,12 @@
 /** Reads kube-apiserver's flags and files, in the order in which the real program fails on them. */
 
-import { hasAlwaysAllow, parseBool, parseGoDuration, parseList } from '../../apiserver/flags';
-import { createServerOptions, parseServerFlags } from '../../apiserver/server/options';
+import { listUnsimulatedApis } from '../../apiserver/commandLine';
+import { hasAlwaysAllow, parseBool, parseList } from '../../apiserver/flags';
+import {
+  createServerOptions,
+  parseRuntimeConfig,
+  parseServerFlags,
+} from '../../apiserver/server/options';
 import { parseEncryptionConfig } from '../../apiserver/storage/encryptionConfig';
 import type { ApiServerState, ServerOptions } from '../../apiserver/types';
 import { dial } from '../../dial/dial';
@@ -24,7 +29,7 @@ import {
 import { ANY_ADDRESS } from '../../node/sockets';
 import { API_SERVER_PORT } from '../../node/topology';
 import { decodeDocument } from '../configFile';
-import { checkCsv, FLAG_CHECKS } from '../flags/flagTypes';
+import { checkCsv } from '../flags/flagTypes';
 import { loadKubeconfig } from '../kubeconfig';
 import {
   listen,
@@ -37,7 +42,7 @@ import { Exit, fail, failOn, orFail, type Startup, toAbsolutePath } from '../sta
 import type { ServerHosting } from '../types';
 import { readAdmissionFiles } from './admissionFiles';
 import { setUpAudit } from './auditFiles';
-import { FILE_MODES, getNodePortRange, validateHostFlags } from './validateFlags';
+import { FILE_MODES, validateHostFlags } from './validateFlags';
 
 export const STORAGE_FAILURE =
   'F instance.go:232] Error creating leases: error creating storage factory: ';
@@ -75,7 +80,7 @@ export function configureServer(startup: Startup<ApiServerState>): Partial<ApiSe
 
   const port = listen(startup, API_SERVER_PORT);
   const certificate = readServingCertificate(startup) ?? findDefaultCertificate(startup);
-  const runtimeConfig = readRuntimeConfig(startup);
+  checkRuntimeConfig(startup);
   const encryption = readEncryptionConfig(startup);
   const clientAuthorities = orFail(readAuthorities(startup, 'client-ca-file'));
   orFail(readAuthorities(startup, 'requestheader-client-ca-file'));
@@ -99,7 +104,7 @@ export function configureServer(startup: Startup<ApiServerState>): Partial<ApiSe
   );
   return {
     machine: host,
-    options: { ...options, ...readTuning(startup), ...encryption, ...runtimeConfig, ...admission },
+    options: { ...options, ...encryption, ...admission },
     hosting: {
       ...port,
       certificate,
@@ -139,17 +144,10 @@ function addSigningKey(
   return earlier.at(-1)?.key === key ? earlier : [...earlier, { key, since }];
 }
 
-/** Only generally available APIs are simulated, so no key can add one. */
-function readRuntimeConfig({ getFlag, ignore }: Startup): Pick<ServerOptions, 'runtimeConfig'> {
-  const entries = parseList(getFlag('runtime-config')).map((entry) => {
-    const [key = '', value] = entry.replace(/^(api)?\/v1\b/, 'v1').split('=');
-    if (key !== 'v1' && !key.includes('/')) fail(`runtime-config invalid key ${key}`);
-    if (value) failOn(FLAG_CHECKS.boolMap(entry));
-    const isOn = parseBool(value || 'true') === true;
-    if (isOn && /alpha|beta|^api\/all$/.test(key)) ignore(`--runtime-config=${entry}`);
-    return [key, isOn] as const;
-  });
-  return entries.length === 0 ? {} : { runtimeConfig: Object.fromEntries(entries) };
+function checkRuntimeConfig({ getFlag, ignore }: Startup): void {
+  const text = getFlag('runtime-config');
+  orFail(parseRuntimeConfig(parseList(text)));
+  ignore(...listUnsimulatedApis(text).map((entry) => `--runtime-config=${entry}`));
 }
 
 /** Without `.crt` or `.key`. */
@@ -351,16 +349,4 @@ function locateEtcd(startup: Startup, url: string) {
   const { destination, isBalanced } = dial({ entities, now }, origin, host, port);
   // The load balancer forwards nothing to etcd.
   return { url, member: `etcd/${(!isBalanced && destination?.node) || ''}` };
-}
-
-function readTuning({ flags, getFlag }: Startup): Partial<ServerOptions> {
-  const readSeconds = (taint: string) =>
-    Number(getFlag(`default-${taint}-toleration-seconds`) || 300);
-  const [first, last] = getNodePortRange(flags);
-  return {
-    acceptsBootstrapTokens: parseBool(getFlag('enable-bootstrap-token-auth')) === true,
-    tolerationSeconds: [readSeconds('not-ready'), readSeconds('unreachable')],
-    nodePorts: { first, last },
-    eventTtlSeconds: Math.ceil(orFail(parseGoDuration(getFlag('event-ttl') || '1h')) / 1_000_000),
-  };
 }

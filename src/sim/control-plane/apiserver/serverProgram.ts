@@ -15,7 +15,6 @@ import { reloadServer } from './reloadServer';
 
 const quietFlags = [
   ...FLAG_NAMES,
-  'service-node-port-range',
   ...['allowed-names', 'username-headers', 'group-headers', 'extra-headers-prefix'].map(
     (name) => `requestheader-${name}`,
   ),

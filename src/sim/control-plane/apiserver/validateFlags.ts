@@ -1,9 +1,8 @@
 /** Checks of the flags that only a server on a machine has (pkg/controlplane/apiserver/options). */
 
-import { parseBool, parseGoDuration, parseList } from '../../apiserver/flags';
-import { parsePortRange } from '../flags/flagTypes';
+import { FLAGS, parseBool, parseGoDuration, parseList } from '../../apiserver/flags';
 import { validatePort } from '../serving';
-import type { Startup } from '../startup';
+import { orFail, type Startup } from '../startup';
 
 type Flags = Startup['flags'];
 
@@ -95,12 +94,9 @@ function validateStorage(flags: Flags) {
   ];
 }
 
-/** The flag's type has been checked. */
-export const getNodePortRange = (flags: Flags) =>
-  parsePortRange(flags['service-node-port-range'] || '30000-32767') as readonly [number, number];
-
 function validateServiceRanges(flags: Flags) {
-  const [first, last] = getNodePortRange(flags);
+  const { parse, defaultValue } = FLAGS['service-node-port-range'];
+  const { first, last } = orFail(parse(flags['service-node-port-range'] ?? defaultValue));
   const port = Number(flags['kubernetes-service-node-port'] ?? 0);
   const second = flags['service-cluster-ip-range']?.split(',')[1];
   return [

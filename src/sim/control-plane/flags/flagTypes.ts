@@ -7,6 +7,7 @@ import {
   parseGoDuration,
   parseInt32,
   parseInteger,
+  parsePortRange,
 } from '../../apiserver/flags';
 import { checkLabelValue, checkQualifiedName } from '../../kube/nameRules';
 import { getQuantityError } from '../../kube/quantity';
@@ -42,20 +43,6 @@ export function checkCsv(text: string): string {
   const lines = text.slice(0, end).split(/(?<=\n)/);
   const reason = quoted ? 'extraneous or missing " in quoted-field' : 'bare " in non-quoted-field';
   return `parse error on line ${lines.length}, column ${(lines.at(-1)?.length ?? 0) + 1}: ${reason}`;
-}
-
-/** Parses `30000-32767`, `30000+100` or one port into the first and the last port. */
-export function parsePortRange(text: string): readonly [number, number] | Error {
-  const [start = '', sign, end = start] = text.trim().split(/([-+])(.*)/);
-  const invalid = [start, end].find((part) => !/^\d+$/.test(part));
-  if (invalid !== undefined)
-    return new Error(`strconv.Atoi: parsing ${quote(invalid)}: invalid syntax`);
-  const [first, last] = [Number(start), Number(end) + (sign === '+' ? Number(start) : 0)];
-  if (Math.max(first, last) > 65_535)
-    return new Error(`the port range cannot be greater than 65535: ${text}`);
-  return last < first
-    ? new Error(`end port cannot be less than start port: ${text}`)
-    : [first, last];
 }
 
 function checkBoolPair(pair: string): string {
