@@ -14,7 +14,9 @@ test('the flags decide node ports, tolerations, served APIs and bootstrap tokens
     'runtime-config': 'networking.k8s.io/v1/ingresses=false',
     'enable-bootstrap-token-auth': true,
   };
-  const cluster = new KubeCluster({ cluster: { etcd: { members: 1 }, apiserver: { flags } } });
+  const cluster = new KubeCluster({
+    cluster: { etcd: { members: 1 }, nodes: 1, apiserver: { flags } },
+  });
   const kubectl = (words: string) => {
     const { stdout, stderr } = runConsoleCommand(cluster, `kubectl ${words}`);
     return stdout + stderr;
