@@ -187,6 +187,12 @@ function checkControlPlane(rawDocument: object, { cluster }: RawDocument): Findi
         'empty machines have no cluster for this setting',
         'remove it, or remove empty',
       );
+  if (controlPlane.name === 'server' && controlPlane.nodes > 1)
+    report(
+      ['controlPlane', 'name'],
+      'only a single control plane node can be called server',
+      'write cp-1 or controlplane',
+    );
   if (![0, controlPlane.nodes].includes(controlPlane.zones.length))
     report(
       ['controlPlane', 'zones'],

@@ -207,6 +207,7 @@ const SUGGESTED_COMMANDS = {
     'help',
   ],
   empty: ['etcd &', 'kubeadm init', 'kubectl get nodes', 'ss -tlnp', 'help'],
+  bare: ['cat /etc/motd', 'ssh', 'help'],
   stores: ['etcdctl put y 1', 'etcdctl get x', 'etcdctl get x --consistency=s'],
   etcdctl: [
     'etcdctl put color green',
@@ -225,9 +226,11 @@ function Suggestions({ tool }: { tool: ConsoleTool | null }) {
   const hasStores = useOrreryState(({ run }) => !!run?.input.scenario.cluster.lab);
   if (tool === null) return <p className="tty-empty">{labels.useMenus}</p>;
   const other = machines?.machines.find(({ name }) => name !== machines.terminal);
-  const ssh = `ssh ${other?.name ?? getFirstNode(machines)}`;
+  // Bare machines do not know each other's names.
+  const ssh = `ssh ${(machines?.isBare ? other?.address : other?.name) ?? getFirstNode(machines)}`;
   // Only the first command changes anything, which suits neither a lab nor a busy cluster.
-  const onMachines = machines?.isEmpty ? 'empty' : 'kubeadm';
+  const withoutCluster = machines?.isBare ? 'bare' : 'empty';
+  const onMachines = machines?.isEmpty ? withoutCluster : 'kubeadm';
   const lines = SUGGESTED_COMMANDS[machines ? onMachines : hasStores ? 'stores' : tool]
     .slice(hasPods || orrery.labRules ? 1 : 0)
     .filter((line) => (orrery.labRules ? line.startsWith(tool) : hasPods || !line.includes('wide')))

@@ -10,7 +10,7 @@ import { getUserActions, type State, type Store } from '../../store/store';
 import { buildLink } from './addressBar';
 
 const KEY_PREFIX = 'orrery.session/';
-const CLUSTERS = ['playground', 'two-nodes', 'empty-machines'];
+const CLUSTERS = ['playground', 'two-nodes', 'empty-machines', 'bare-machines'];
 /** A longer link would take the room that labs need for their work. */
 const MAX_LINK_CHARS = 500_000;
 const MAX_SESSIONS = 5;

@@ -4,6 +4,7 @@ import { isJsonObject } from '../../sim/kernel/json';
 import { type Draft, HOME, joinTexts } from './draft';
 import type { Folder } from './folder';
 import { getFolder, joinInside } from './paths';
+import { listCloneUrls } from './repository';
 import { GuideError } from './types';
 
 /** The path of a file in a repository on GitHub, after the owner, the repository and the branch. */
@@ -14,7 +15,11 @@ const REPOSITORY_URL =
 export function listDownloads(draft: Draft, folder: Folder): Record<string, string> {
   // A chapter's `urls` name files beside that chapter.
   const mapped = (draft.chapters ?? [draft]).flatMap((page) => listMappedUrls(page, folder));
-  return Object.fromEntries([...listOwnUrls(draft, folder), ...mapped]);
+  return Object.fromEntries([
+    ...listCloneUrls(draft, folder),
+    ...listOwnUrls(draft, folder),
+    ...mapped,
+  ]);
 }
 
 function listMappedUrls(

@@ -3,10 +3,29 @@
 import { NEWEST_VERSION, OLDEST_MINOR } from '../../sim/kube/release';
 import { type Draft, joinTexts } from './draft';
 import type { Folder } from './folder';
+import { listCloneUrls } from './repository';
+import { BARE_CLUSTER, inferStartingCluster } from './startingCluster';
 
 const UPGRADE = /\bkubeadm(?: upgrade apply (?:-\S+ ){0,3}v?|='?)1\.(\d+)\.(\d+)/;
 /** etcd 3.6 has these two only in etcdutl. */
 const OLD_ETCDCTL = /\betcdctl\b(?:[^\n`]|(?<=\\)\n){0,400}? snapshot (?:restore|status)\b/;
+
+const KUBERNETES_DOWNLOAD = /\/v(1\.(\d+)\.\d+)\/bin\/linux\/\S{1,20}\/kube-apiserver\b/;
+const ETCD_DOWNLOAD = /\/etcd-v(3\.[4-6])\.\S{1,20}-linux-/;
+
+/** Bare machines run what the guide downloads. Its list of URLs may be a file of its repository. */
+function findDownloadedReleases(draft: Draft, folder: Folder): Readonly<Record<string, string>> {
+  if ((draft.settings.cluster ?? inferStartingCluster(draft)) !== BARE_CLUSTER) return {};
+  const files = [
+    ...draft.files.map(({ text }) => text),
+    ...listCloneUrls(draft, folder).map(([, text]) => text),
+  ];
+  const text = [joinTexts(draft), ...files].join('\n');
+  const [, kubeVersion, minor] = KUBERNETES_DOWNLOAD.exec(text) ?? [];
+  const [, etcdVersion] = ETCD_DOWNLOAD.exec(text) ?? [];
+  const isKnown = Number(minor) >= OLDEST_MINOR && Number(minor) <= NEWEST_VERSION.minor;
+  return { ...(isKnown && { kubeVersion }), ...(etcdVersion && { etcdVersion }) };
+}
 
 /** Returns fields of a scenario. It chooses nothing that the front matter sets. */
 export function inferReleases(draft: Draft, folder: Folder): Readonly<Record<string, string>> {
@@ -25,6 +44,7 @@ export function inferReleases(draft: Draft, folder: Folder): Readonly<Record<str
   const from = patch === 0 ? minor - 1 : minor;
   const isKnown = from >= OLDEST_MINOR && minor <= NEWEST_VERSION.minor;
   return {
+    ...findDownloadedReleases(draft, folder),
     ...(isKnown &&
       choose('kubeVersion', `1.${from}.0`, `the guide upgrades to 1.${minor}.${patch}`)),
     ...(OLD_ETCDCTL.test(text) &&

@@ -248,6 +248,13 @@ function finishSandboxCreation(ctx: KubeletContext, pod: Pod): boolean {
   const range = ctx.state.os && pod.spec.hostNetwork ? null : getPodCidr(ctx.state);
   if (range === null && !pod.spec.hostNetwork) return false;
   const pluginError = range !== null && ctx.state.os?.pluginError;
+  // containerd sets up the network before it starts the sandbox's process.
+  const runtimeError = !pluginError && ctx.state.os?.runtimeError;
+  if (runtimeError) {
+    const message = `Failed to create pod sandbox: rpc error: code = Unknown desc = ${runtimeError}`;
+    recordKubeletEvent(ctx, pod, 'Warning', 'FailedCreatePodSandBox', message);
+    return false;
+  }
   const host = pluginError
     ? null
     : withSandbox(ctx.state.machine, pod, range ?? ctx.state.address, ctx.now);

@@ -1,4 +1,4 @@
-/** A machine at time 0: Debian with the packages, the images and the files that kubeadm leaves. */
+/** A machine at time 0: Debian, and unless it is bare, the packages and what kubeadm leaves. */
 
 import type { ApiServerState } from '../apiserver/types';
 import { RecentMap } from '../kernel/recentMap';
@@ -29,11 +29,12 @@ import { IDLE_USAGE } from '../metrics/idleUsage';
 import type { ClusterSpec, KubeSpec } from '../settings/spec';
 import type { FileTree } from '../shell/types';
 import { createSystemWorkloads, getReleaseImage } from './addons';
-import { AGENT_FILES, CNI_FOLDER } from './cniFiles';
+import { createBareFiles } from './bareMachine';
+import { AGENT_FILES, CNI_FOLDER, CNI_PLUGIN_FOLDER, CNI_PLUGINS } from './cniFiles';
 import { PREPARED_KERNEL_FILES } from './kernelFiles';
 import { listManifestFiles } from './manifestFiles';
 import { createProgramFiles } from './programFiles';
-import { createSystemFiles } from './systemFiles';
+import { CONTAINERD_FILES, createSystemFiles } from './systemFiles';
 import {
   API_SERVER_PORT,
   COMPONENT_NAMES,
@@ -125,6 +126,14 @@ function createSystem(machine: MachineSpec, files: FileTree, kube: KubeSpec): Ru
   };
 }
 
+/** A bare machine has no package and runs nothing. Its two usual units have no files yet. */
+const BARE_SYSTEM: Partial<RunningSystem> = {
+  wasBare: true,
+  units: { kubelet: createUnit(), containerd: createUnit() },
+  daemons: [],
+  packages: {},
+};
+
 function describeCluster(cluster: ClusterSpec, node: string) {
   const kube = cluster.kube as KubeSpec;
   return toKubeadmCluster(cluster, kube, kube.controlPlane as ControlPlaneSpec, node);
@@ -181,14 +190,19 @@ export function installObjects(
   };
 }
 
-export function installMachine(state: KubeletState, cluster: ClusterSpec): KubeletState {
+/** The files of a machine that has the packages of Kubernetes, with or without a cluster. */
+function createPreparedFiles(
+  { spec }: KubeletState,
+  cluster: ClusterSpec,
+  machine: MachineSpec,
+): FileTree {
   const kube = cluster.kube as KubeSpec;
-  const { machines = [], age = 0, isEmpty, isForPractice } = kube.controlPlane ?? {};
-  const machine = machines.find(({ name }) => name === state.spec.name) as MachineSpec;
-  const { name, role } = machine;
-  const installed: FileTree = {
+  const { machines, externalEtcd, isEmpty, isForPractice } = kube.controlPlane as ControlPlaneSpec;
+  return {
     ...PREPARED_KERNEL_FILES,
-    ...createSystemFiles(name, [...machines, ...(kube.controlPlane?.externalEtcd ?? [])]),
+    ...createSystemFiles(machine.name, [...machines, ...externalEtcd]),
+    ...CONTAINERD_FILES,
+    '/var/lib/kubelet': { kind: 'directory' },
     ...createPackageFiles(kube.release),
     ...createProgramFiles(),
     ...INSTALLED_LINKS,
@@ -196,11 +210,22 @@ export function installMachine(state: KubeletState, cluster: ClusterSpec): Kubel
     ...getKubeadmFiles(cluster, machine),
     ...(isForPractice && getPracticeFiles(cluster, machine)),
     ...(isEmpty && {
+      ...createProgramFiles(CNI_PLUGINS, CNI_PLUGIN_FOLDER),
       [CNI_FOLDER]: { kind: 'directory' },
       [POD_NETWORK_PATH]: { kind: 'file', text: POD_NETWORK_MANIFEST },
-      ...(!state.spec.needsNetworkAgent && AGENT_FILES),
+      ...(!spec.needsNetworkAgent && AGENT_FILES),
     }),
   };
+}
+
+export function installMachine(state: KubeletState, cluster: ClusterSpec): KubeletState {
+  const kube = cluster.kube as KubeSpec;
+  const { machines = [], age = 0, isEmpty, isBare } = kube.controlPlane ?? {};
+  const machine = machines.find(({ name }) => name === state.spec.name) as MachineSpec;
+  const { role } = machine;
+  const installed = isBare
+    ? createBareFiles(machine, machines)
+    : createPreparedFiles(state, cluster, machine);
   const isControlPlane = role === 'control-plane' && !isEmpty;
   const modifiedAt = kube.epoch - age;
   const files = Object.fromEntries(
@@ -232,6 +257,10 @@ export function installMachine(state: KubeletState, cluster: ClusterSpec): Kubel
     spec,
     machine: { ...host, volumeData: { [HOST_STORE]: files } },
     ...(isEmpty && { podRange: '' }),
-    os: { ...createSystem(machine, files, kube), ...(isEmpty && { wasEmpty: true }) },
+    os: {
+      ...createSystem(machine, files, kube),
+      ...(isEmpty && { wasEmpty: true }),
+      ...(isBare && BARE_SYSTEM),
+    },
   };
 }

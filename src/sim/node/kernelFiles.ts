@@ -122,7 +122,8 @@ export function bootKernel(files: FileTree): FileChanges {
   const read = (paths: readonly string[]) =>
     paths.flatMap((path) => listSettings(files[path]?.text));
   // containerd's unit loads overlay by itself.
-  const wanted = new Set(['overlay', ...read(listConfigFiles(files, 'modules-load.d'))]);
+  const listed = read(listConfigFiles(files, 'modules-load.d'));
+  const wanted = new Set(['overlay', ...listed.map((name) => name.replaceAll('-', '_'))]);
   const changes: Record<string, FileEntry | null> = {
     [HOST_NAME_PATH]: toFile(`${read([STATIC_HOST_NAME_PATH])[0] ?? 'localhost'}\n`),
     ...withSwaps(listFstabSwaps(files)),

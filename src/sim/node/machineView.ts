@@ -108,7 +108,7 @@ function listComponentViews(state: KubeletState): MachineComponentView[] {
 }
 
 function createMachineView(state: KubeletState): MachineView {
-  const { name, role, address, units, staticPodPath } = getSystem({ state });
+  const { name, role, address, isJumpbox, units, staticPodPath } = getSystem({ state });
   const texts = Object.entries(listManifestFiles(getHostFiles(state), staticPodPath));
   const pods = listSystemPods(state).map((pod) => buildPodView(state, pod));
   return {
@@ -117,6 +117,7 @@ function createMachineView(state: KubeletState): MachineView {
     name,
     role: role === 'spare' && pods.some(({ component }) => component) ? 'control-plane' : role,
     address,
+    ...(isJumpbox && { isJumpbox }),
     isOff: state.machine.offSince !== null,
     units: { kubelet: units.kubelet.state, containerd: units.containerd.state },
     kubeletVersion: formatReleaseVersion(state.release),

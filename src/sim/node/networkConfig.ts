@@ -10,7 +10,8 @@ import type { KubeletState } from '../kubelet/types';
 import { copyKubelet } from '../kubelet/updates';
 import { getHostFiles } from './access';
 import { AGENT_FILES, readNetworkConfig } from './cniFiles';
-import { type MachineContext, writeHostFiles } from './context';
+import { getSystem, type MachineContext, updateSystem, writeHostFiles } from './context';
+import { findMissingPlugin, findMissingRuntime } from './sandboxPrograms';
 
 function hasAgentStarted({ state, now }: MachineContext): boolean {
   return [...state.machine.pods.values()].some(({ containers }) =>
@@ -23,10 +24,19 @@ function hasAgentStarted({ state, now }: MachineContext): boolean {
   );
 }
 
+function followSandboxPrograms(ctx: MachineContext): void {
+  const files = getHostFiles(ctx.state);
+  updateSystem(ctx, {
+    pluginError: findMissingPlugin(files),
+    runtimeError: findMissingRuntime(files),
+  });
+}
+
 export function followNetworkConfig(ctx: MachineContext, before: KubeletState): void {
   if (!ctx.state.os?.wasEmpty || ctx.state.machine === before.machine) return;
   if (hasAgentStarted(ctx)) writeHostFiles(ctx, AGENT_FILES);
   if (getHostFiles(ctx.state) === getHostFiles(before)) return;
+  if (getSystem(ctx).wasBare) followSandboxPrograms(ctx);
   const config = readNetworkConfig(getHostFiles(ctx.state));
   const podRange = config?.podRange ?? '';
   const { machine, status } = ctx.state;

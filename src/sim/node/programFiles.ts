@@ -1,4 +1,4 @@
-/** The programs that every machine has installed. They are files, which can be moved or removed. */
+/** The programs of Kubernetes and its runtime. They are files, which can be moved or removed. */
 
 import { normalizePath } from '../kubelet/runtime/volumeMounts';
 import { getMode } from '../shell/files';
@@ -6,7 +6,7 @@ import { formatProgramCopy, parseProgramCopy } from '../shell/lookup';
 import type { FileEntry, FileTree } from '../shell/types';
 import type { DaemonName } from './types';
 
-/** Those that a shell can start. */
+/** The servers among them, which a shell or systemd can start. */
 export const SHELL_DAEMONS: readonly DaemonName[] = [
   'etcd',
   'kube-apiserver',
@@ -22,17 +22,20 @@ export const INSTALLED_PROGRAMS: readonly string[] = [
   ...['kubeadm', 'kubectl', 'crictl', 'etcdctl', 'etcdutl'],
 ];
 
-export function createProgramFiles(names: readonly string[] = INSTALLED_PROGRAMS): FileTree {
+export function createProgramFiles(
+  names: readonly string[] = INSTALLED_PROGRAMS,
+  folder = '/usr/bin',
+): FileTree {
   return Object.fromEntries(
     names.map((name) => [
-      `/usr/bin/${name}`,
+      `${folder}/${name}`,
       { kind: 'file', mode: 0o755, text: formatProgramCopy(name) },
     ]),
   );
 }
 
 /** Where systemd looks for a bare name. */
-const SEARCH_PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin'];
+const SEARCH_PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
 /** Guides put the control plane into /usr/local/bin, so it need not be copied there. */
 const LOCAL_CONTROL_PLANE = /^\/usr\/local(?=\/bin\/(etcd|kube-[\w-]+)$)/;
 const MAX_LINKS = 40;

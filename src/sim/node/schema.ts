@@ -26,6 +26,7 @@ const settings = v.strictObject({
   name: v.optional(v.picklist(FIRST_NODE_NAMES, `write ${FIRST_NODE_NAMES.join(' or ')}`), 'cp-1'),
   terminal: v.optional(name),
   empty: v.optional(v.boolean('write true or false'), false),
+  bare: v.optional(v.boolean('write true or false'), false),
   practice: v.optional(v.boolean('write true or false'), false),
   memory: v.optional(quantity, '4Gi'),
   etcd: v.optional(v.picklist(['stacked', 'external'], 'write stacked or external'), 'stacked'),
@@ -37,6 +38,8 @@ const settings = v.strictObject({
 export const controlPlaneSchema = v.pipe(
   v.union([count, settings], COUNT_HELP),
   v.transform((value) => (typeof value === 'number' ? v.parse(settings, { nodes: value }) : value)),
+  // A machine without the programs has no cluster either.
+  v.transform((value) => (value.bare ? { ...value, empty: true } : value)),
 );
 type RawControlPlane = v.InferOutput<typeof settings>;
 
@@ -54,6 +57,7 @@ export function compileControlPlaneSpec(
       name,
       role: i < workers.length && !raw.empty ? 'worker' : 'spare',
       address: `10.0.${Math.floor(i / 80)}.${21 + (i % 80)}`,
+      ...(raw.bare && i >= workers.length && name === raw.terminal && { isJumpbox: true }),
     }),
   );
   return {
@@ -65,6 +69,7 @@ export function compileControlPlaneSpec(
         : members.map((name, i) => ({ name, address: `10.0.0.${101 + i}` })),
     age: Number.parseInt(raw.age, 10) * (raw.age.endsWith('d') ? 86_400_000_000 : 1_000_000),
     ...(raw.empty && { isEmpty: true }),
+    ...(raw.bare && { isBare: true }),
     ...(raw.practice && { isForPractice: true }),
     ...(raw.terminal !== undefined && { terminal: raw.terminal }),
   };

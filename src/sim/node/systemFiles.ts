@@ -51,11 +51,11 @@ WantedBy=multi-user.target
 `;
 
 const FOLDERS =
-  `/etc/apt/keyrings /etc/containerd /etc/modules-load.d /etc/sysctl.d /etc/systemd/system
-  /etc/ssl/certs /mnt /opt /root /srv /usr/local/bin /usr/share/keyrings /var/lib/kubelet /var/log
-  /var/tmp`.split(/\s+/);
+  `/etc/apt/keyrings /etc/apt/sources.list.d /etc/modules-load.d /etc/sysctl.d /etc/systemd/system
+  /etc/ssl/certs /mnt /opt /root /srv /usr/local/bin /usr/local/sbin /usr/share/keyrings /var/lib
+  /var/log /var/tmp`.split(/\s+/);
 
-const toFiles = (texts: Readonly<Record<string, string>>): FileTree =>
+export const toFiles = (texts: Readonly<Record<string, string>>): FileTree =>
   Object.fromEntries(Object.entries(texts).map(([path, text]) => [path, { kind: 'file', text }]));
 
 /** A managed cluster's nodes have these too. */
@@ -68,6 +68,24 @@ export const COMMON_FILES = toFiles({
     'root:x:0:0:root:/root:/bin/bash\nnobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n',
 });
 
+/** Debian's defaults for the settings that guides change. */
+const SSHD_CONFIG = `# Orrery shows only the settings that guides change.
+#Port 22
+#PermitRootLogin prohibit-password
+#PubkeyAuthentication yes
+#PasswordAuthentication yes
+`;
+
+/** What containerd's package installs besides its program. */
+export const CONTAINERD_FILES: FileTree = {
+  '/etc/containerd': { kind: 'directory' },
+  ...toFiles({
+    [CONTAINERD_CONFIG_PATH]: CONTAINERD_CONFIG,
+    '/usr/lib/systemd/system/containerd.service': CONTAINERD_UNIT,
+  }),
+};
+
+/** Debian itself. `/etc/hosts` names `machines`. */
 export function createSystemFiles(
   name: string,
   machines: readonly { readonly name: string; readonly address: string }[],
@@ -81,8 +99,7 @@ export function createSystemFiles(
       '/etc/hostname': `${name}\n`,
       [HOST_NAME_PATH]: `${name}\n`,
       '/etc/hosts': hosts.map((host) => `${host.address}\t${host.name}\n`).join(''),
-      [CONTAINERD_CONFIG_PATH]: CONTAINERD_CONFIG,
-      '/usr/lib/systemd/system/containerd.service': CONTAINERD_UNIT,
+      '/etc/ssh/sshd_config': SSHD_CONFIG,
     }),
   };
 }

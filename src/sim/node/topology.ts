@@ -13,13 +13,17 @@ export const LAST_MASTER_MINOR = 23;
 export const MANIFESTS_FOLDER = '/etc/kubernetes/manifests';
 
 /** The names that a scenario can give its first control plane node. */
-export const FIRST_NODE_NAMES = ['cp-1', 'controlplane'] as const;
-/** A pattern for those and the names of the others, such as `cp-2` or `controlplane2`. */
+export const FIRST_NODE_NAMES = ['cp-1', 'controlplane', 'server'] as const;
+/** A pattern for the first two and the names of their siblings, such as `cp-2` or `controlplane2`. */
 export const CONTROL_PLANE_NAME = '(?:cp-\\d|controlplane\\d?)';
 const NAME_AT_END = new RegExp(`(?:^|[-/])(${CONTROL_PLANE_NAME})$`);
+/** Many workloads end in `-server`, so this name counts only alone or after a component's. */
+const SERVER_AT_END =
+  /^(?:\w+\/)?(?:(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler)-)?(server)$/;
 
 /** Returns the control plane node that ends a name or ID, such as `cp-1` for `etcd-cp-1`. */
-export const findControlPlaneName = (text: string) => NAME_AT_END.exec(text)?.[1];
+export const findControlPlaneName = (text: string) =>
+  (NAME_AT_END.exec(text) ?? SERVER_AT_END.exec(text))?.[1];
 export const isControlPlaneName = (name: string) => findControlPlaneName(name) === name;
 
 /** Counts from 1. */
@@ -28,6 +32,7 @@ export const getControlPlaneAddress = (name: string) => `10.0.0.1${getControlPla
 
 /** Names the control plane node with this number in the cluster that has the member `sibling`. */
 export function getControlPlaneName(sibling: string, number: number): string {
+  if (sibling === 'server' && number === 1) return sibling;
   if (!sibling.startsWith('controlplane')) return `cp-${number}`;
   return number === 1 ? 'controlplane' : `controlplane${number}`;
 }

@@ -28,6 +28,8 @@ export interface MachineSpec {
   /** A spare has the packages, but no configuration until it joins. */
   readonly role: 'control-plane' | 'worker' | 'spare';
   readonly address: string;
+  /** The spare from which bare machines are administered. It is not expected to become a node. */
+  readonly isJumpbox?: true;
 }
 
 /** A scenario's `cluster.controlPlane`. */
@@ -42,6 +44,8 @@ export interface ControlPlaneSpec {
   readonly age: Micros;
   /** No machine has kubeadm's files, and all but the control plane's are spares. */
   readonly isEmpty?: true;
+  /** The empty machines have only Debian: no program of Kubernetes, no runtime and no units. */
+  readonly isBare?: true;
   /** As courses prepare machines: apt has its lists and holds nothing, and kubectl works on workers. */
   readonly isForPractice?: true;
   /** The machine on which the terminal starts. Absent for the workstation. */
@@ -226,10 +230,14 @@ export interface RunningSystem extends OperatingSystem {
   readonly isCriDisabled?: boolean;
   /** Why the network plugin, although it is configured, sets up no pod. */
   readonly pluginError?: string;
+  /** Why containerd, although it runs, starts no pod. */
+  readonly runtimeError?: string;
   /** The containers of metrics-server that check the kubelets' certificates. */
   readonly verifyingScrapers?: readonly { readonly uid: string; readonly name: string }[];
   /** It began without a cluster, so its pod network depends on the files in /etc/cni/net.d. */
   readonly wasEmpty?: true;
+  /** It began without programs, so its pods depend on those that the user has installed. */
+  readonly wasBare?: true;
   /** Its Node has been given the labels and taints of kubeadm and the scenario, which happens once. */
   readonly wasMarked?: true;
   /** Settings that have no effect, for the terminal to tell. */

@@ -3,57 +3,30 @@
  * for those of a cluster's setup. Nothing leaves the simulation.
  */
 
-import { formatReleaseVersion } from '../kube/release';
-import { describeStandIn, findModeledAddon, type StandIn } from '../kubeadm/modeledAddons';
-import { compress } from '../shell/commands/archives';
-import { formatArchive, type Member } from '../shell/commands/tarFormat';
-import { formatProgramCopy } from '../shell/lookup';
+import { findModeledAddon, type StandIn } from '../kubeadm/modeledAddons';
 import type { NetworkReply, NetworkRequest } from '../shell/types';
+import { findReleaseFile } from './releaseFiles';
 import type { ToolIo } from './tool';
 
 /** An address that is reserved for documentation (RFC 5737). */
 const SERVER_ADDRESS = '192.0.2.80';
 
-const getHostName = (url: string) => url.split(/[/:?]+/)[1];
+const getHostName = (url: string): string | undefined => /^\w+:\/\/([^/:?]+)/.exec(url)?.[1];
 
 /** Guides download a repository's key, programs and add-ons from these. */
 const SETUP_HOSTS =
   /^((pkgs|dl)\.k8s\.io|github\.com|raw\.githubusercontent\.com|docs\.projectcalico\.org|download\.docker\.com|storage\.googleapis\.com)$/;
 const KEY_URL =
   /^https:\/\/(pkgs\.k8s\.io\/\S+\/Release\.key|download\.docker\.com\/linux\/\w+\/gpg)$/;
-const ETCD_URL =
-  /^https:\/\/(?:github\.com\/(?:etcd-io|coreos)\/etcd\/releases\/download|storage\.googleapis\.com\/etcd)\/(v3\.\d+\.\d+)\/(etcd-\1-linux-amd64)\.tar\.gz$/;
-const RELEASE_URL =
-  /^https:\/\/(?:dl\.k8s\.io(?:\/release)?|storage\.googleapis\.com\/kubernetes-release\/release)\/(?:stable\.txt|v1\.\d+\.\d+\/bin\/linux\/amd64\/(kube(?:ctl|adm|let|-proxy|-scheduler|-apiserver|-controller-manager)))$/;
-
 const REPOSITORY_KEY = `-----BEGIN PGP PUBLIC KEY BLOCK-----
 
 ${btoa('A key of Orrery. apt checks no signature here.')}
 -----END PGP PUBLIC KEY BLOCK-----
 `;
 
-function createEtcdArchive(folder: string, modifiedAt: number): string {
-  const programs = ['etcd', 'etcdctl', 'etcdutl'].map(
-    (name): Member => ({
-      name: `${folder}/${name}`,
-      entry: { kind: 'file', mode: 0o755, modifiedAt, text: formatProgramCopy(name) },
-    }),
-  );
-  const root: Member = { name: `${folder}/`, entry: { kind: 'directory', modifiedAt } };
-  return compress(formatArchive([root, ...programs]));
-}
-
 function findStandIn(url: string, { kube }: ToolIo): StandIn | undefined {
   if (KEY_URL.test(url)) return { text: REPOSITORY_KEY, notice: '' };
-  const [, , folder] = ETCD_URL.exec(url) ?? [];
-  const notice = describeStandIn('the installed release', url);
-  if (folder !== undefined) return { text: createEtcdArchive(folder, kube.epoch), notice };
-  const [isRelease, program] = RELEASE_URL.exec(url) ?? [];
-  if (!isRelease) return findModeledAddon(url);
-  return {
-    text: program ? formatProgramCopy(program) : formatReleaseVersion(kube.release),
-    notice,
-  };
+  return findReleaseFile(url, kube) ?? findModeledAddon(url);
 }
 
 function readStandIn(url: string, io: ToolIo): string | undefined {
@@ -67,11 +40,12 @@ export function answerDownload(request: NetworkRequest, io: ToolIo): NetworkRepl
   const { urls = {}, controlPlane } = io.kube;
   const allowsSetup = controlPlane?.isEmpty ?? controlPlane?.isForPractice;
   if (!io.kube.urls && !allowsSetup) return null;
-  if (request.kind === 'resolve')
-    return Object.keys(urls).some((url) => getHostName(url) === request.name) ||
-      (allowsSetup && SETUP_HOSTS.test(request.name))
-      ? { kind: 'addresses', name: request.name, addresses: [SERVER_ADDRESS] }
-      : null;
+  if (request.kind === 'resolve') {
+    const { name } = request;
+    const isListed = Object.keys(urls).some((url) => getHostName(url) === name);
+    const isKnown = isListed || (allowsSetup && SETUP_HOSTS.test(name));
+    return isKnown ? { kind: 'addresses', name, addresses: [SERVER_ADDRESS] } : null;
+  }
   if (request.host !== SERVER_ADDRESS) return null;
   if (request.kind === 'connect') return { kind: 'connected' };
   const url = `${request.isTls ? 'https' : 'http'}://${request.hostHeader}${request.path}`;

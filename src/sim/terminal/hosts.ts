@@ -28,8 +28,8 @@ const RUNTIME_PATHS = {
   hint: "the network plugin, containerd's data and the journal have no files here; use crictl and journalctl",
 };
 const RUNTIME_PATHS_WITHOUT_CNI = {
-  pattern: /^\/(var\/log\/syslog|(opt|run|var\/lib)\/(cni|containerd))(\/|$)/,
-  hint: RUNTIME_PATHS.hint.replace('plugin', "plugin's programs"),
+  pattern: /^\/(var\/log\/syslog|(run|var\/lib)\/(cni|containerd))(\/|$)/,
+  hint: RUNTIME_PATHS.hint.replace('plugin', "plugin's state"),
 };
 const NO_FILES: FileTree = {};
 

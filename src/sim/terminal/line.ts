@@ -236,8 +236,11 @@ export class Line implements LineContext {
   /** Returns the effects that hand the writes so far to their nodes, and tells of those in vain. */
   flushFiles(): Effect[] {
     return this.hosts.flush().map(({ node, before, files }) => {
-      for (const text of describeUnreadFiles(before, files))
-        this.printError(`Warning: Orrery: ${text}`);
+      for (const text of describeUnreadFiles(before, files)) {
+        const warning = `Warning: Orrery: ${text}`;
+        // A loop over machines would repeat it for each.
+        if (!this.command.output.includes(warning)) this.printError(warning);
+      }
       return changeMachine(node, [{ kind: 'files', files }], this.job.engine);
     });
   }

@@ -3,6 +3,7 @@
  * `kubectl proxy` and `kubectl port-forward`. Nothing leaves the simulation.
  */
 
+import { createAccess } from '../control-plane/connect';
 import { getServerHost } from '../dial/apiServers';
 import type { Connection } from '../dial/types';
 import type { EntitySlot } from '../kernel/types';
@@ -14,6 +15,7 @@ import { isPublicName, rejectInternet } from '../kube-proxy/dns';
 import { isPrivateAddress } from '../kube-proxy/hostLookup';
 import { listEndpoints } from '../kube-proxy/rules';
 import type { ConnectionRequest } from '../kube-proxy/types';
+import { readClientConfig } from '../kubectl/cli/kubeconfig';
 import type { Program } from '../kubectl/cli/program';
 import type { ConsoleIo } from '../kubectl/cli/runKubectl';
 import {
@@ -57,9 +59,30 @@ export function* answerWorkstationRequest(
   const listener = readListeners(io).find((candidate) => candidate.port === port);
   if (listener === undefined) return { kind: 'refused' };
   if (request.kind === 'connect') return { kind: 'connected' };
-  return listener.pod === undefined
-    ? yield* callApiProxy(request)
-    : yield* forwardToPod(request, listener.pod, io);
+  const exchange =
+    listener.pod === undefined ? callApiProxy(request) : forwardToPod(request, listener.pod, io);
+  return yield* listener.kubeconfig ? withKubeconfig(exchange, listener.kubeconfig, io) : exchange;
+}
+
+/** Sends the API requests of `exchange` to the server of a kubeconfig, as its user. */
+function* withKubeconfig(
+  exchange: Program<NetworkReply>,
+  path: string,
+  { read }: ConsoleIo,
+): Program<NetworkReply> {
+  const getString = (flag: string, fallback = '') => (flag === 'kubeconfig' ? path : fallback);
+  const config = readClientConfig({ getString, read });
+  const access = config instanceof Error ? config : createAccess(config);
+  if (access instanceof Error) return { kind: 'refused' };
+  let step = exchange.next();
+  while (!step.done) {
+    const effect = step.value;
+    const isRequest = effect.kind === 'request';
+    step = exchange.next(
+      yield isRequest ? { ...effect, request: { ...effect.request, ...access } } : effect,
+    );
+  }
+  return step.value;
 }
 
 function* sendPacket(

@@ -60,7 +60,8 @@ export function buildMapModel(
   );
   const isRegistered = ({ name }: Named) => list('node').some((node) => node.name === name);
   const spares = list('machine').filter(
-    (machine) => machine.role === 'spare' && !wasEmpty && !isRegistered(machine),
+    (machine) =>
+      machine.role === 'spare' && (!wasEmpty || machine.isJumpbox) && !isRegistered(machine),
   );
   const getAnyLink = createLinkLookup(list('network')[0], list('apiserver'));
   const leader = findLeader(list('member'));
@@ -82,6 +83,9 @@ export function buildMapModel(
   const workloads = listWorkloads(list);
   const topLevel = workloads.filter(({ owner }) => owner === '');
   const systemPods = listAll('pod').filter(({ id }) => !pods.byId.has(id));
+  const addresses = new Map(
+    wasEmpty ? list('machine').map(({ name, address }) => [name, address]) : [],
+  );
   const isInPlane = ({ name }: Named) => planeNames.includes(name);
   const buildNodesWhere = (accepts: (node: Named) => boolean, old?: MapModel['nodes']) =>
     buildNodes(
@@ -90,6 +94,7 @@ export function buildMapModel(
         nodeViews: list('node').filter(accepts),
         systemPods,
         neverStarted,
+        addresses,
         pods,
         getLink,
       },

@@ -54,6 +54,8 @@ interface NodeSources {
   readonly systemPods: readonly PodView[];
   /** The IDs of the kubelets that have never run. */
   readonly neverStarted: ReadonlySet<string>;
+  /** By name, of the machines that began without a cluster. */
+  readonly addresses: ReadonlyMap<string, string>;
   readonly getLink: (name: string) => MapLink;
 }
 
@@ -62,7 +64,7 @@ const nameOrder = new Intl.Collator('en', { numeric: true });
 const milliCpuCache = new WeakMap<NodeView, number>();
 
 export function buildNodes(
-  { kubelets, nodeViews, pods, systemPods, neverStarted, getLink }: NodeSources,
+  { kubelets, nodeViews, pods, systemPods, neverStarted, addresses, getLink }: NodeSources,
   previous: readonly MapNode[] = [],
 ): readonly MapNode[] {
   const viewsByName = new Map(nodeViews.map((view) => [view.name, view]));
@@ -74,6 +76,7 @@ export function buildNodes(
       // A Node object that was created by hand has no kubelet.
       id: kubelet?.id ?? `node/${name}`,
       name,
+      ...(addresses.has(name) && { address: addresses.get(name) }),
       zone: kubelet?.zone || view?.zone || '',
       condition: view === undefined ? 'unregistered' : view.isReady ? 'ready' : 'notReady',
       kubelet:

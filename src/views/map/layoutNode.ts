@@ -61,7 +61,7 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
   const { id, name, pods, milliCpu, systemMilliCpu = 0 } = node;
   const tags = listNodeTags(node, texts);
   if (node.kubelet === 'notStarted' && node.condition === 'unregistered' && pods.length === 0) {
-    const text = texts.kubeletIs.notStarted;
+    const text = [node.address, texts.kubeletIs.notStarted].filter(Boolean).join(' · ');
     const item = { id, name, label: `${name}: ${text}`, isOutline: true };
     const note = { id: `${id} empty`, paragraphs: [[text, 'quiet']] } as const;
     return [createNodeMark(item, bounds), createNoteMark(note, getNodeContentArea(item, bounds))];

@@ -197,6 +197,8 @@ export interface MapPod extends PodItem {
 }
 
 export interface MapNode {
+  /** Set on machines that began without a cluster, whose users need it for their settings. */
+  readonly address?: string | undefined;
   /** The kubelet's ID, such as `kubelet/node-a`. */
   readonly id: string;
   readonly name: string;

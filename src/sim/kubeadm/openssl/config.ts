@@ -90,6 +90,16 @@ const USAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     codeSigning: 'Code Signing',
     emailProtection: 'E-mail Protection',
   },
+  // Go ignores Netscape's extensions, so they restrict nothing in Kubernetes.
+  nsCertType: {
+    client: 'SSL Client',
+    server: 'SSL Server',
+    email: 'S/MIME',
+    objsign: 'Object Signing',
+    sslCA: 'SSL CA',
+    emailCA: 'S/MIME CA',
+    objCA: 'Object Signing CA',
+  },
 };
 
 /** The identifiers of a certificate's own key and of its issuer's. */
@@ -112,7 +122,8 @@ export function readExtensions(config: Config, section: string, keys: KeyIds): E
   const entries = (config.get(section) ?? reject()).map(([name, text]) => {
     const keyId = getOwn(keys, name);
     if (keyId !== undefined) return [name, formatKeyId(keyId)];
-    if (!/^(basicConstraints|subjectAltName|keyUsage|extendedKeyUsage)$/.test(name))
+    if (name === 'nsComment') return [name, text];
+    if (!/^(basicConstraints|subjectAltName|keyUsage|extendedKeyUsage|nsCertType)$/.test(name))
       throw new UnsimulatedError(`the extension ${name}`);
     const items = text.split(',').map((item) => item.trim());
     const values = items

@@ -13,18 +13,20 @@ export const formatName = (name: Name) =>
     .join(', ');
 
 const TITLES: Readonly<Record<string, string>> = {
-  keyUsage: 'Key Usage',
-  extendedKeyUsage: 'Extended Key Usage',
-  basicConstraints: 'Basic Constraints',
-  subjectKeyIdentifier: 'Subject Key Identifier',
-  authorityKeyIdentifier: 'Authority Key Identifier',
-  subjectAltName: 'Subject Alternative Name',
+  keyUsage: 'X509v3 Key Usage',
+  extendedKeyUsage: 'X509v3 Extended Key Usage',
+  basicConstraints: 'X509v3 Basic Constraints',
+  subjectKeyIdentifier: 'X509v3 Subject Key Identifier',
+  authorityKeyIdentifier: 'X509v3 Authority Key Identifier',
+  subjectAltName: 'X509v3 Subject Alternative Name',
+  nsCertType: 'Netscape Cert Type',
+  nsComment: 'Netscape Comment',
 };
 
 /** Two lines for each extension. */
 export function formatExtensions(extensions: Extensions): string[] {
   return Object.entries(extensions).flatMap(([name, value]) => [
-    `X509v3 ${TITLES[name]}: ${value.startsWith('critical,') ? 'critical' : ''}`,
+    `${TITLES[name]}: ${value.startsWith('critical,') ? 'critical' : ''}`,
     `    ${value.replace(/^critical,/, '')}`,
   ]);
 }

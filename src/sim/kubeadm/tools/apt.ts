@@ -3,11 +3,14 @@
 import { hasCorrection } from '../../kernel/corrections';
 import type { Program } from '../../kubectl/cli/program';
 import { formatTable } from '../../kubectl/cli/resources';
+import { CNI_PLUGIN_FOLDER, CNI_PLUGINS } from '../../node/cniFiles';
 import { createProgramFiles } from '../../node/programFiles';
+import { CONTAINERD_FILES } from '../../node/systemFiles';
 import type { InstalledPackage } from '../../node/types';
 import { type Options, parseOptions } from '../../shell/commands/options';
 import { getOwn, UnsimulatedError } from '../../shell/limits';
 import { compileGlob } from '../../shell/patterns';
+import type { FileTree } from '../../shell/types';
 import type { Tool, ToolIo } from '../../terminal/tool';
 import { PACKAGE_UNITS } from '../init/kubeletFiles';
 import { createPackageList, getPackageListPath, listPackageVersions } from '../releases';
@@ -27,21 +30,29 @@ interface Context {
   readonly names: readonly string[];
   /** An operation changes this copy. */
   readonly packages: Record<string, InstalledPackage>;
+  /** An operation adds the units that it has installed. Debian enables and starts them. */
+  readonly services: string[];
 }
 
 class AptError extends Error {}
 
-/** Installed on every machine, in one release. */
-const BASE_PACKAGES = `apt-transport-https bash-completion ca-certificates containerd containerd.io
-  cri-tools curl etcd-client gnupg gnupg2 gpg gzip iproute2 jq kubernetes-cni lsb-release nano
-  openssl tar vim wget`.split(/\s+/);
+/** The packages that apt knows in one release. Of their programs, `help` lists those that run. */
+const BASE_PACKAGES = `apt-transport-https bash-completion ca-certificates conntrack containerd
+  containerd.io cri-tools curl ebtables etcd-client ethtool gettext-base
+  git gnupg gnupg2 gpg gzip iproute2 ipset iptables jq kmod kubernetes-cni lsb-release nano
+  openssh-client openssh-server openssl runc socat sudo tar tmux vim wget`.split(/\s+/);
 
-/** The programs that `install --reinstall` brings back. */
-const BASE_PROGRAMS: Readonly<Record<string, readonly string[]>> = {
-  containerd: ['containerd'],
-  'containerd.io': ['containerd'],
-  'cri-tools': ['crictl'],
-  'etcd-client': ['etcdctl', 'etcdutl'],
+const CONTAINERD_PROGRAMS = createProgramFiles(['containerd', 'containerd-shim-runc-v2', 'runc']);
+const PLUGIN_PROGRAMS = createProgramFiles(CNI_PLUGINS, CNI_PLUGIN_FOLDER);
+
+/** The programs that a bare machine lacks, and that `install --reinstall` brings back. */
+const BASE_PROGRAMS: Readonly<Record<string, FileTree>> = {
+  containerd: CONTAINERD_PROGRAMS,
+  'containerd.io': CONTAINERD_PROGRAMS,
+  'cri-tools': createProgramFiles(['crictl']),
+  'etcd-client': createProgramFiles(['etcdctl', 'etcdutl']),
+  'kubernetes-cni': PLUGIN_PROGRAMS,
+  runc: createProgramFiles(['runc']),
 };
 
 /** Guides install containerd from here. */
@@ -83,12 +94,14 @@ function listAvailable(io: ToolIo): string[] {
     .flatMap(listPackageVersions);
 }
 
-function getInstalled({ packages }: Context, name: string): InstalledPackage {
+function getInstalled({ io, packages }: Context, name: string): InstalledPackage {
   const installed = getOwn(packages, name);
   if (installed === undefined)
     throw new UnsimulatedError(
       `the package ${name}`,
-      'apt has kubeadm, kubelet and kubectl, and help lists the tools that are installed',
+      io.controlPlane?.isBare
+        ? "on bare machines, download Kubernetes' programs from dl.k8s.io, or open empty-machines, which has their packages"
+        : 'apt has kubeadm, kubelet and kubectl, and help lists the tools that are installed',
     );
   return installed;
 }
@@ -116,6 +129,22 @@ function update({ io }: Context): void {
   printLines(io, 'Reading package lists... Done');
 }
 
+function installBasePackage({ io, options, services }: Context, name: string): void {
+  const programs = getOwn(BASE_PROGRAMS, name) ?? {};
+  const isNew =
+    io.controlPlane?.isBare && Object.keys(programs).some((path) => !io.findEntry(path));
+  if (!isNew && !options.has('reinstall')) {
+    printLines(io, `${name} is already the newest version.`);
+    return;
+  }
+  printLines(io, `Setting up ${name} ...`);
+  writeFiles(io, programs);
+  if (isNew && programs === CONTAINERD_PROGRAMS) {
+    writeFiles(io, CONTAINERD_FILES);
+    services.push('containerd');
+  }
+}
+
 function install(ctx: Context, keptBack: readonly string[] = []): void {
   const { io, options, packages } = ctx;
   if (options.has('reinstall') && !hasCorrection(io, 'programFiles'))
@@ -123,13 +152,8 @@ function install(ctx: Context, keptBack: readonly string[] = []): void {
   printLines(io, 'Reading package lists... Done', 'Building dependency tree... Done');
   const changes = ctx.names.flatMap((argument) => {
     const [name = '', pattern = '*'] = argument.split('=');
-    if (BASE_PACKAGES.includes(name) && options.has('reinstall')) {
-      printLines(io, `Setting up ${name} ...`);
-      writeFiles(io, createProgramFiles(getOwn(BASE_PROGRAMS, name) ?? []));
-      return [];
-    }
     if (BASE_PACKAGES.includes(name)) {
-      printLines(io, `${name} is already the newest version.`);
+      installBasePackage(ctx, name);
       return [];
     }
     const old = getInstalled(ctx, name);
@@ -286,8 +310,9 @@ function defineTool(
     if (operation === undefined) throw new UnsimulatedError(`${name} ${verb}`);
     const before = yield* readPackages(io);
     const packages = { ...before };
+    const services: string[] = [];
     try {
-      operation({ io, options, names, packages });
+      operation({ io, options, names, packages, services });
     } catch (error) {
       if (!(error instanceof AptError)) throw error;
       io.err(`E: ${error.message}\n`);
@@ -295,6 +320,12 @@ function defineTool(
     }
     if (Object.keys(packages).some((key) => packages[key] !== before[key]))
       yield* changeOwnMachine(io, { kind: 'packages', packages });
+    for (const unit of services)
+      yield* changeOwnMachine(
+        io,
+        { kind: 'unit', unit, verb: 'enable' },
+        { kind: 'unit', unit, verb: 'start' },
+      );
     return 0;
   }
   return { name, description, needsNode: true, subcommands, run };

@@ -8,6 +8,7 @@ import type { RequestOptions } from '../../kube/client/apiClient';
 import { TUNNEL_HEADER } from '../../kube/podStreams';
 import type { Pod, Service } from '../../kube/types';
 import { createRequestError } from '../errors';
+import { getKubeconfigPath } from './kubeconfig';
 import { PODS, resolvePod } from './podLookup';
 import {
   fatal,
@@ -23,6 +24,8 @@ import { failUsage } from './writeHelpers';
 export interface Listener {
   readonly port: number;
   readonly pod?: { readonly path: string; readonly uid: string; readonly port: number };
+  /** On a cluster that the user has built, only this file knows the server and the credentials. */
+  readonly kubeconfig?: string;
 }
 
 type ListenerFiles = Pick<Shell, 'read' | 'write'>;
@@ -33,18 +36,23 @@ const DEFAULT_PROXY_PORT = 8001;
 const FIRST_FREE_PORT = 32_768;
 const MAX_PORT = 65_535;
 
-/** Each line is `PORT` or `PORT POD_PATH UID POD_PORT`. */
+/** Each line is `PORT [POD_PATH UID POD_PORT] [kubeconfig=PATH]`. */
 export function readListeners({ read }: ListenerFiles): Listener[] {
-  const lines = (read(LISTENERS_FILE) ?? '').matchAll(/^(\d+)(?: (\/api\/\S+) (\S+) (\d+))?$/gm);
-  return [...lines].map(([, port, path, uid = '', podPort]) => ({
+  const lines = (read(LISTENERS_FILE) ?? '').matchAll(
+    /^(\d+)(?: (\/api\/\S+) (\S+) (\d+))?(?: kubeconfig=(.+))?$/gm,
+  );
+  return [...lines].map(([, port, path, uid = '', podPort, kubeconfig]) => ({
     port: Number(port),
     ...(path && { pod: { path, uid, port: Number(podPort) } }),
+    ...(kubeconfig && { kubeconfig }),
   }));
 }
 
 export function writeListeners({ write }: ListenerFiles, listeners: readonly Listener[]): void {
-  const format = ({ port, pod }: Listener) =>
-    `${[port, ...(pod ? [pod.path, pod.uid, pod.port] : [])].join(' ')}\n`;
+  const format = ({ port, pod, kubeconfig }: Listener) => {
+    const podFields = pod ? ` ${pod.path} ${pod.uid} ${pod.port}` : '';
+    return `${port}${podFields}${kubeconfig ? ` kubeconfig=${kubeconfig}` : ''}\n`;
+  };
   write(LISTENERS_FILE, listeners.map(format).join(''));
 }
 
@@ -53,7 +61,8 @@ function listen(shell: Shell, listener: Listener): number {
   const others = readListeners(shell).filter(({ port }) => port !== listener.port);
   let port = listener.port || FIRST_FREE_PORT;
   while (others.some((other) => other.port === port)) port += 1;
-  writeListeners(shell, [...others, { ...listener, port }]);
+  const kubeconfig = shell.kube?.controlPlane?.isEmpty && shell.resolve?.(getKubeconfigPath(shell));
+  writeListeners(shell, [...others, { ...listener, port, ...(kubeconfig && { kubeconfig }) }]);
   return port;
 }
 

@@ -39,7 +39,7 @@ const LONG_COLUMNS = [
   { name: 'size', busyboxWidth: 9, align: 'right' },
 ] as const;
 
-const isLong = ({ has }: Options) => has('l') || has('full-time');
+const isLong = ({ has }: Options) => ['l', 'o', 'g', 'full-time'].some(has);
 
 function formatEntries(context: Context, entries: readonly NamedEntry[], options: Options): string {
   if (entries.length === 0) return '';
@@ -74,11 +74,15 @@ function formatLongEntries(
       name: entry.kind === 'link' ? `${name} -> ${entry.text}` : name,
     };
   });
-  const columns = LONG_COLUMNS.map(({ name, busyboxWidth, align }) => ({
-    name,
-    align,
-    width: isGnu ? Math.max(...rows.map((row) => row[name].length)) : busyboxWidth,
-  }));
+  const isHidden = (name: string) =>
+    (name === 'owner' && options.has('g')) || (name === 'group' && options.has('o'));
+  const columns = LONG_COLUMNS.filter(({ name }) => !isHidden(name)).map(
+    ({ name, busyboxWidth, align }) => ({
+      name,
+      align,
+      width: isGnu ? Math.max(...rows.map((row) => row[name].length)) : busyboxWidth,
+    }),
+  );
   const lines = rows.map((row) => {
     const cells = columns.map(({ name, align, width }) =>
       align === 'left' ? row[name].padEnd(width) : row[name].padStart(width),
@@ -105,9 +109,9 @@ function listEntries(
 
 function ls(context: Context): number {
   const { run, out } = context;
-  const options = parseOptions(context, 'l a,all A 1 d h r t S full-time R,recursive L color');
+  const options = parseOptions(context, 'l o g a,all A 1 d h r t S full-time R,recursive L color');
   const operands = options.operands.length === 0 ? ['.'] : options.operands.toSorted();
-  const followsLinks = options.has('L') || !(options.has('l') || options.has('d'));
+  const followsLinks = options.has('L') || !['l', 'o', 'g', 'd'].some(options.has);
   const wording: Wording = ['%', "cannot access '%'"];
   const files: NamedEntry[] = [];
   const directories: string[] = [];

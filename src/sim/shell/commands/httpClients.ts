@@ -1,6 +1,6 @@
 /** `curl`, and the `wget` of BusyBox and of GNU. */
 
-import { FileError, findEntry, writeFile } from '../files';
+import { createFolders, FileError, findEntry, getBaseName, readFile, writeFile } from '../files';
 import { CommandError, getOwn, UnsimulatedError } from '../limits';
 import type { HttpClient } from '../types';
 import type { Context } from './context';
@@ -159,14 +159,23 @@ export function* curl(context: Context): Exchange<number> {
 }
 
 const WGET_OPTIONS =
-  'q,quiet O,output-document= T,timeout= t,tries= S,server-response spider,s P= U,user-agent= header= post-data= no-check-certificate ca-certificate= certificate= private-key= no-verbose c 4';
+  'q,quiet O,output-document= T,timeout= t,tries= S,server-response spider,s P,directory-prefix= U,user-agent= header= post-data= no-check-certificate ca-certificate= certificate= private-key= no-verbose c 4 i,input-file= N,timestamping https-only show-progress';
+
+/** BusyBox lacks these. */
+const GNU_WGET_OPTIONS = [
+  'ca-certificate',
+  'certificate',
+  'private-key',
+  'i',
+  'N',
+  'https-only',
+  'show-progress',
+];
 
 function parseWgetOptions(context: Context): Options {
   const args = context.args.map((arg) => (arg === '-nv' ? '--no-verbose' : arg));
   const options = parseOptions({ name: 'wget', args }, WGET_OPTIONS);
-  const foreign = ['ca-certificate', 'certificate', 'private-key'].find((name) =>
-    options.has(name),
-  );
+  const foreign = GNU_WGET_OPTIONS.find((name) => options.has(name));
   if (foreign && !context.isGnu) throw new CommandError(`unrecognized option: ${foreign}`);
   return options;
 }
@@ -184,10 +193,32 @@ export function saveAssumedDownload(context: Context, reason: string): void {
   if (file !== '-' && !file.startsWith('/dev/')) save(context, file, `# Orrery: ${reason}\n`);
 }
 
+/** The URLs in the file of `-i`, one on each line. */
+function readUrlList(context: Context, file: string): string[] {
+  if (file === '-') throw new UnsimulatedError('wget -i -', 'write the URLs to a file');
+  if (findEntry(context.run, context.task.cwd, file) === undefined) {
+    context.err(`${file}: No such file or directory\nNo URLs found in ${file}.\n`);
+    return [];
+  }
+  return readFile(context.run, context.resolve(file)).match(/\S+/g) ?? [];
+}
+
+/** It goes on after a download that fails. Of several errors, the lowest exit code wins. */
 export function* wget(context: Context): Exchange<number> {
   const options = parseWgetOptions(context);
-  const text = getOnlyUrl(context, options.operands);
-  if (text === undefined) throw new CommandError('missing URL');
+  const list = options.get('i');
+  if (options.operands.length === 0 && list === undefined) throw new CommandError('missing URL');
+  const urls = [...options.operands, ...(list === undefined ? [] : readUrlList(context, list))];
+  if (urls.length > 1 && options.has('O')) throw new UnsimulatedError('wget -O with several URLs');
+  const errorCodes: number[] = urls.length === 0 ? [1] : [];
+  for (const url of urls) {
+    const code = yield* downloadWithWget(context, options, url);
+    if (code !== 0) errorCodes.push(code);
+  }
+  return errorCodes.length === 0 ? 0 : Math.min(...errorCodes);
+}
+
+function* downloadWithWget(context: Context, options: Options, text: string): Exchange<number> {
   const url = parseUrl(text);
   if (url === null)
     throw new CommandError(
@@ -284,7 +315,17 @@ function* busyboxWget(
   return 0;
 }
 
-/** It tries once, as with `--tries=1`, and prints no progress bar. */
+/** The bar of a download that has ended. */
+function formatProgressBar(file: string, size: number): string {
+  const name = getBaseName(file).slice(0, 19).padEnd(19);
+  return `${name} 100%[${'='.repeat(19)}>] ${`${size}`.padStart(7)}  --.-KB/s    in 0s\n`;
+}
+
+/**
+ * It tries once, as with `--tries=1`, and prints a progress bar only with `--show-progress`. It
+ * replaces a file that exists, which is all that `--timestamping` changes here. `--https-only`
+ * matters only to a recursive download.
+ */
 function* gnuWget(
   context: Context,
   { options, url, file, note, send }: Download,
@@ -331,7 +372,11 @@ function* gnuWget(
   note(
     `Length: ${size}\n${options.has('spider') ? 'Remote file exists.' : `Saving to: '${file === '-' ? 'STDOUT' : file}'`}\n\n`,
   );
-  const problem = options.has('spider') ? null : save(context, file, reply.body);
+  if (options.has('spider')) return 0;
+  const folder = options.get('P');
+  if (folder && !options.has('O')) createFolders(context.run, context.resolve(folder));
+  const problem = save(context, file, reply.body);
   if (problem !== null) context.err(`${file}: ${problem}\n`);
+  else if (options.has('show-progress')) context.err(formatProgressBar(file, size));
   return problem === null ? 0 : 3;
 }

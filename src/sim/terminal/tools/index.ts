@@ -15,12 +15,15 @@ import { getNodeHint, runAtOnce, type Tool, type ToolIo } from '../tool';
 import { CRICTL } from './crictl';
 import { EDITORS } from './editors';
 import { WORKSTATION_ETCD_TOOLS } from './etcdctl';
+import { GIT } from './git';
 import { JOURNALCTL } from './journalctl';
 import { KILL_TOOLS } from './kill';
 import { runMinikube } from './minikube';
 import { ORRERY } from './orrery';
+import { SCP } from './scp';
 import { SOCKET_TOOLS } from './sockets';
-import { SSH_TOOLS } from './ssh';
+import { SSH } from './ssh';
+import { SSH_KEY_TOOLS } from './sshKeys';
 import { SYSTEMD_TOOLS } from './systemctl';
 import { RULES_HINT, UTILITIES } from './utilities';
 
@@ -34,7 +37,10 @@ export const TOOLS: readonly Tool[] = [
   ...SOCKET_TOOLS,
   ...KUBEADM_TOOLS,
   ...WORKSTATION_ETCD_TOOLS,
-  ...SSH_TOOLS,
+  SSH,
+  SCP,
+  ...SSH_KEY_TOOLS,
+  GIT,
   ...EDITORS,
   ...UTILITIES,
   ...KILL_TOOLS,
@@ -56,6 +62,7 @@ const HINTS: Readonly<Record<string, string>> = {
   ll: 'write ls -l',
   lsof: 'list the open ports with ss -tlnp',
   ctr: 'use crictl',
+  runc: 'containerd needs its file, but to see containers, use crictl',
   helm: 'render the chart with helm template, and drop the result on the page',
   top: 'try kubectl top or ps aux',
   iptables: RULES_HINT,

@@ -1,4 +1,4 @@
-/** `ssh` and `scp`. Every machine trusts every other, and the user is always root. */
+/** `ssh`. Every machine trusts every other, and the user is always root. */
 
 import { getSymptom } from '../../dial/errors';
 import { hasCorrection } from '../../kernel/corrections';
@@ -6,54 +6,62 @@ import { SECOND } from '../../kernel/time';
 import type { Micros } from '../../kernel/types';
 import { listHosts } from '../../kube-proxy/hostLookup';
 import type { Program } from '../../kubectl/cli/program';
-import { parseOptions } from '../../shell/commands/options';
+import { readMachine } from '../../node/access';
+import { MOTD_PATH } from '../../node/bareMachine';
+import { type Options, parseOptions } from '../../shell/commands/options';
 import { CONNECT_TIMEOUT, formatResolverError } from '../../shell/commands/requests';
-import { getBaseName } from '../../shell/files';
 import { CommandError, UnsimulatedError } from '../../shell/limits';
 import { openConnection } from '../dialing';
-import { inspect, runAtOnce, type Tool, type ToolIo } from '../tool';
-
-const SSH_OPTIONS = 'A q t T n i= l= o=';
-
-const quote = (text: string) => `'${text.replaceAll("'", "'\\''")}'`;
+import { inspect, type Tool, type ToolIo } from '../tool';
 
 const SSH_PORT = 22;
+/** ssh's own errors have this code, so that they differ from those of the remote command. */
+const SSH_ERROR_CODE = 255;
+const MAX_SUGGESTED_MACHINES = 12;
+
+const parseSshOptions = (args: readonly string[]): Options =>
+  parseOptions({ name: 'ssh', args }, 'A q t T n i= l= o=', true);
 
 function* runSsh(args: readonly string[], io: ToolIo): Program<number> {
-  const parse = (words: readonly string[]) =>
-    parseOptions({ name: 'ssh', args: words }, SSH_OPTIONS, true);
-  const before = parse(args);
+  // Options may stand before and after the destination.
+  const before = parseSshOptions(args);
   const [destination, ...rest] = before.operands;
-  const after = parse(rest);
-  const command = after.operands.join(' ');
+  const after = parseSshOptions(rest);
   if (destination === undefined)
-    throw new CommandError(`usage: ssh NODE [COMMAND]\n${yield* suggestNodes()}`, 255);
+    throw new CommandError(
+      `usage: ssh NODE [COMMAND]\n${yield* suggestMachines(io)}`,
+      SSH_ERROR_CODE,
+    );
+  const host = yield* connect(destination, [...before.getAll('o'), ...after.getAll('o')], io);
+  const command = after.operands.join(' ');
+  if (command === '' && io.read('-') === undefined)
+    io.out(yield* inspect((entities) => readMachine(entities, host)?.files[MOTD_PATH]?.text ?? ''));
+  io.continueWith({ host, argv: command === '' ? [] : ['bash', '-c', command] });
+  return 0;
+}
+
+/** Returns the name of the machine that answers. `settings` are the values of `-o`. */
+function* connect(destination: string, settings: readonly string[], io: ToolIo): Program<string> {
   const host = destination.replace(/^.*@/, '');
   // Saved commands did not wait for a machine that is off.
-  const timeout = hasCorrection(io, 'nodeNetwork')
-    ? readTimeout([...before.getAll('o'), ...after.getAll('o')])
-    : 0;
+  const timeout = hasCorrection(io, 'nodeNetwork') ? readTimeout(settings) : 0;
   const connection = yield* openConnection(host, SSH_PORT, timeout);
   const symptom = getSymptom(connection);
   if (connection.address === '') {
     const reason = formatResolverError({ kind: symptom === 'dnsTimeout' ? 'timeout' : 'nxdomain' });
     const remark = io.kube.controlPlane ? '' : '. A managed control plane has no node to log in to';
     throw new CommandError(
-      `Could not resolve hostname ${host}: ${reason}\n${yield* suggestNodes()}${remark}`,
-      255,
+      `Could not resolve hostname ${host}: ${reason}\n${yield* suggestMachines(io)}${remark}`,
+      SSH_ERROR_CODE,
     );
   }
   if (symptom === 'refused' || symptom === 'timeout') {
     const reason = symptom === 'refused' ? 'Connection refused' : 'Connection timed out';
-    throw new CommandError(`connect to host ${host} port ${SSH_PORT}: ${reason}`, 255);
+    throw new CommandError(`connect to host ${host} port ${SSH_PORT}: ${reason}`, SSH_ERROR_CODE);
   }
   if (connection.destination?.pod !== '' || connection.service !== '')
     throw new UnsimulatedError('ssh to anything but a node');
-  io.continueWith({
-    host: connection.destination.node,
-    argv: command === '' ? [] : ['bash', '-c', command],
-  });
-  return 0;
+  return connection.destination.node;
 }
 
 /** The first `ConnectTimeout` wins (ssh_config(5)). */
@@ -64,45 +72,24 @@ function readTimeout(settings: readonly string[]): Micros {
   return Math.min(Number(seconds) * SECOND || Infinity, CONNECT_TIMEOUT);
 }
 
-function* suggestNodes(): Program<string> {
+function* suggestMachines({ controlPlane, node }: ToolIo): Program<string> {
+  if (controlPlane?.isBare) {
+    const list = controlPlane.machines
+      .slice(0, MAX_SUGGESTED_MACHINES)
+      .map(({ name, address }) => `${name} is ${address}`);
+    const wayBack = node === controlPlane.terminal ? '' : '. exit leaves this machine';
+    return `Orrery: ${node} knows only the names in its /etc/hosts; ${list.join(', ')}${wayBack}`;
+  }
   const names = yield* inspect((entities) =>
     listHosts(entities)
-      .slice(0, 12)
+      .slice(0, MAX_SUGGESTED_MACHINES)
       .map(({ spec }) => spec.name),
   );
   return `Orrery: ${names.length === 0 ? 'there are no nodes' : `try ${names.join(', ')}`}`;
 }
 
-/** Copies through a pipe between two shells. */
-function runScp(args: readonly string[], io: ToolIo): number {
-  const options = parseOptions({ name: 'scp', args }, 'p q i= o=');
-  const settings = options
-    .getAll('o')
-    .map((setting) => `-o ${quote(setting)} `)
-    .join('');
-  const places = options.operands.map((operand) => {
-    const [, host, path = operand] = /^([^/:]+):(?:~\/?)?(.*)$/s.exec(operand) ?? [];
-    const start = host === undefined ? 'bash -c' : `ssh ${settings}${quote(host)}`;
-    return { path: path || '.', run: (script: string) => `${start} ${quote(script)}` };
-  });
-  const target = places.pop();
-  if (target === undefined || places.length === 0)
-    throw new CommandError('usage: scp [NODE:]FILE... [NODE:]TARGET');
-  const copies = places.map(({ path, run }) => {
-    const problem = quote(`scp: ${path}: No such file or directory`);
-    const check = run(`[ -f ${quote(path)} ] || { echo ${problem} >&2; exit 1; }`);
-    const write = `t=${quote(target.path)}; [ -d "$t" ] && t="$t"/${quote(getBaseName(path))}; cat > "$t"`;
-    return `${check} && ${run(`cat ${quote(path)}`)} | ${target.run(write)}`;
-  });
-  io.continueWith({ argv: ['bash', '-c', copies.join(' && ')] });
-  return 0;
-}
-
-export const SSH_TOOLS: readonly Tool[] = [
-  {
-    name: 'ssh',
-    description: 'Log in to a node until exit, or run one command there',
-    run: runSsh,
-  },
-  { name: 'scp', description: 'Copy a file to or from a node', run: runAtOnce(runScp) },
-];
+export const SSH: Tool = {
+  name: 'ssh',
+  description: 'Log in to a node until exit, or run one command there',
+  run: runSsh,
+};

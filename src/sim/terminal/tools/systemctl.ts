@@ -53,20 +53,29 @@ function readOwnMachine(io: ToolIo): Program<MachineState> {
 }
 
 function suggestUnits({ files }: MachineState, io: ToolIo): void {
+  const names = listUnitNames(files);
   io.err(
-    `Orrery: the services are ${listUnitNames(files).join(', ')}; for static pods, use crictl\n`,
+    names.length === 0
+      ? `Orrery: ${io.node} has no unit files; they belong in ${ADMIN_UNIT_FOLDER}\n`
+      : `Orrery: the services are ${names.join(', ')}; for static pods, use crictl\n`,
   );
+}
+
+/** The system's own services, such as sshd, always run, and read no settings. */
+function runOnSystemService(verb: string, name: string, options: Options, io: ToolIo): number {
+  const answer = getOwn({ 'is-active': 'active', 'is-enabled': 'enabled' }, verb);
+  if (answer === undefined && !['start', 'restart', 'enable'].includes(verb))
+    throw new UnsimulatedError(`systemctl ${verb} ${name}.service`, 'that service always runs');
+  if (answer !== undefined && !options.has('q')) io.out(`${answer}\n`);
+  return 0;
 }
 
 function* runOnUnit(verb: string, typed: string, options: Options, io: ToolIo): Program<number> {
   const machine = yield* readOwnMachine(io);
   const name = typed.replace(/\.service$/, '');
   const isOtherType = OTHER_UNIT_TYPES.test(typed) && hasCorrection(io, 'otherUnitTypes');
-  if (SYSTEM_SERVICE.test(`${name}.service`) || isOtherType)
-    throw new UnsimulatedError(
-      isOtherType ? typed : `${name}.service`,
-      'the services are kubelet and containerd',
-    );
+  if (isOtherType) throw new UnsimulatedError(typed, 'the services are kubelet and containerd');
+  if (SYSTEM_SERVICE.test(`${name}.service`)) return runOnSystemService(verb, name, options, io);
   const target = { machine, name, options, io };
   if (FILE_VERBS.includes(verb)) {
     const code = yield* (verb.endsWith('mask') ? changeMask : changeLinks)(verb, target);
@@ -229,6 +238,9 @@ function* systemctl(args: readonly string[], io: ToolIo): Program<number> {
   }
   if (verb === 'status' && names.length === 0)
     throw new UnsimulatedError("the whole system's status", 'try systemctl status kubelet');
+  const isSystemService = (name: string) =>
+    SYSTEM_SERVICE.test(name.replace(/(\.service)?$/, '.service'));
+  if (verb === 'reload' && names.length > 0 && names.every(isSystemService)) return 0;
   if (!UNIT_VERBS.includes(verb))
     throw new UnsimulatedError(
       `systemctl ${verb}`,

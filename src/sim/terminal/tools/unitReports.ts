@@ -143,6 +143,7 @@ export function formatUnits(
   const wanted = has('failed') ? 'failed' : get('state');
   const isFiles = verb === 'list-unit-files';
   const rows = Object.entries(units)
+    .filter(([, unit]) => unit.pid > 0 || Object.keys(unit.loaded).length > 0)
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, unit]) => {
       const state = getActiveState(unit);

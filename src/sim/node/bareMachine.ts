@@ -1,0 +1,43 @@
+/** The files of a machine that has only Debian, as its installer leaves it. */
+
+import type { FileTree } from '../shell/types';
+import { bootKernel } from './kernelFiles';
+import { CRICTL_CONFIG_PATH, createSystemFiles, toFiles } from './systemFiles';
+import type { MachineSpec } from './types';
+
+export const MOTD_PATH = '/etc/motd';
+
+/** The installer sets up swap. */
+const FSTAB = '/dev/sda1\t/\text4\tdefaults\t0\t1\n/swapfile\tnone\tswap\tsw\t0\t0\n';
+
+/** Debian gives the machine's own name a loopback address, and knows no other machine. */
+const formatHostsFile = (name: string): string => `127.0.0.1\tlocalhost
+127.0.1.1\t${name}
+
+# The following lines are desirable for IPv6 capable hosts
+::1     localhost ip6-localhost ip6-loopback
+ff02::1 ip6-allnodes
+ff02::2 ip6-allrouters
+`;
+
+/** On real machines, whoever has provisioned them knows their addresses. */
+function formatMotd(machines: readonly MachineSpec[]): string {
+  const rows = machines.map(({ name, address }) => `  ${address.padEnd(12)}${name}\n`);
+  return `These machines are simulated by Orrery, and root can log in to each:\n${rows.join('')}`;
+}
+
+export function createBareFiles(machine: MachineSpec, machines: readonly MachineSpec[]): FileTree {
+  const { [CRICTL_CONFIG_PATH]: _, ...debianFiles } = createSystemFiles(machine.name, []);
+  const files = {
+    ...debianFiles,
+    ...toFiles({
+      '/etc/fstab': FSTAB,
+      '/etc/hosts': formatHostsFile(machine.name),
+      ...(machine.isJumpbox && { [MOTD_PATH]: formatMotd(machines) }),
+    }),
+  };
+  const kernelFiles = Object.entries(bootKernel(files)).flatMap(([path, entry]) =>
+    entry === null ? [] : [[path, entry] as const],
+  );
+  return { ...files, ...Object.fromEntries(kernelFiles) };
+}

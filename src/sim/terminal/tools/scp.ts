@@ -1,0 +1,93 @@
+/** `scp`, as a script that copies through a pipe between the shells of two machines. */
+
+import { parseOptions } from '../../shell/commands/options';
+import { getBaseName } from '../../shell/files';
+import { CommandError } from '../../shell/limits';
+import { quoteForShell as quote } from '../../text/commandLine';
+import { runAtOnce, type Tool, type ToolIo } from '../tool';
+
+/** An operand of scp. */
+interface Place {
+  readonly path: string;
+  readonly isRemote: boolean;
+  /** Returns the command that runs a script on its machine. */
+  run(script: string): string;
+}
+
+/** `HOST:PATH`. A remote path starts in the home folder, with or without `~/`. */
+const REMOTE_OPERAND = /^([^/:]+):(?:~\/?)?(.*)$/s;
+
+function parsePlace(operand: string, sshOptions: string): Place {
+  const [, host, path = operand] = REMOTE_OPERAND.exec(operand) ?? [];
+  const shell = host === undefined ? 'bash -c' : `ssh ${sshOptions}${quote(host)}`;
+  return {
+    path: path || '.',
+    isRemote: host !== undefined,
+    run: (script) => `${shell} ${quote(script)}`,
+  };
+}
+
+const failWith = (message: string): string => `{ echo ${quote(`scp: ${message}`)} >&2; exit 1; }`;
+
+/** The first line in the pipe is the file's mode, which a new copy gets. */
+function copyFile(source: Place, target: Place): string {
+  const path = quote(source.path);
+  const missing = source.isRemote ? source.path : `stat local "${source.path}"`;
+  const check = [
+    `[ -e ${path} ] || ${failWith(`${missing}: No such file or directory`)}`,
+    `[ -f ${path} ] || ${failWith(`${source.path}: not a regular file`)}`,
+  ];
+  const opening = target.isRemote ? 'dest open' : 'open local';
+  const noFolder = failWith(`${opening} "${target.path}": No such file or directory`);
+  const receive = [
+    `file=${quote(target.path)}`,
+    `[ -d "$file" ] && file="$file"/${quote(getBaseName(source.path))}`,
+    `[ -d "$(dirname "$file"x)" ] || ${noFolder}`,
+    'read mode',
+    'if [ -e "$file" ]; then cat > "$file"; else cat > "$file" && chmod "$mode" "$file"; fi',
+  ];
+  const send = source.run(`stat -L -c %a ${path}; cat ${path}`);
+  return `${source.run(check.join('; '))} && ${send} | ${target.run(receive.join('; '))}`;
+}
+
+function copyFolder(source: Place, target: Place): string {
+  const receive = [
+    `folder=${quote(target.path)}`,
+    `[ -d "$folder" ] && folder="$folder"/${quote(getBaseName(source.path))}`,
+    '{ [ -d "$folder" ] || mkdir "$folder"; } && tar -C "$folder" -xf -',
+  ];
+  return `${source.run(`tar -C ${quote(source.path)} -cf - .`)} | ${target.run(receive.join('; '))}`;
+}
+
+function runScp(args: readonly string[], io: ToolIo): number {
+  const options = parseOptions({ name: 'scp', args }, 'p q r C i= o=');
+  const sshOptions = options
+    .getAll('o')
+    .map((setting) => `-o ${quote(setting)} `)
+    .join('');
+  const sources = options.operands.map((operand) => parsePlace(operand, sshOptions));
+  const target = sources.pop();
+  if (target === undefined || sources.length === 0)
+    throw new CommandError('usage: scp [-r] [NODE:]FILE... [NODE:]TARGET');
+  const steps = sources.map((source) => {
+    if (!options.has('r')) return copyFile(source, target);
+    const isFolder = source.run(`[ -d ${quote(source.path)} ]`);
+    return `if ${isFolder}; then ${copyFolder(source, target)}; else ${copyFile(source, target)}; fi`;
+  });
+  if (sources.length > 1) {
+    // Since OpenSSH 9, several files make scp create their remote folder (scp.c, source_sftp).
+    const folder = quote(target.path);
+    const otherwise = target.isRemote
+      ? `mkdir ${folder}`
+      : failWith(`${target.path}: Not a directory`);
+    steps.unshift(target.run(`[ -d ${folder} ] || ${otherwise}`));
+  }
+  io.continueWith({ argv: ['bash', '-c', steps.join(' && ')] });
+  return 0;
+}
+
+export const SCP: Tool = {
+  name: 'scp',
+  description: 'Copy files to or from a node',
+  run: runAtOnce(runScp),
+};
