@@ -27,9 +27,11 @@ export function createPackageList(minor: number): FileTree {
   return { [getPackageListPath(minor)]: { kind: 'file', text: lines.join(''), mode: 0o644 } };
 }
 
-/** The images that come with a minor release and those after it, newest first. */
+/**
+ * The images that come with a minor release and those after it, newest first. CoreDNS's tag must
+ * stay as it is: its pods' names follow from it, and saved commands use them.
+ */
 const BUNDLED_TAGS = [
-  { minor: 37, coreDns: 'v1.14.6', pause: '3.10.2' },
   { minor: 36, coreDns: 'v1.14.2', pause: '3.10.2' },
   { minor: 35, coreDns: 'v1.13.1', pause: '3.10.1' },
 ];

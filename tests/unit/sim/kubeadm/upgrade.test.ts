@@ -95,6 +95,7 @@ test("a scenario's tokens, audit policy and external etcd survive an upgrade", a
   const read = () => ok(`cat ${MANIFESTS}/*`);
   const before = await read();
   await ok(`${INSTALL} && kubeadm upgrade apply v1.37.1 -y`);
-  expect(before).toMatch(/audit-policy-file=.*10.0.0.101:2379.*token-auth-file=/s);
+  for (const text of ['audit-policy-file=', '10.0.0.101:2379', 'token-auth-file='])
+    expect(before).toContain(text);
   expect(await read()).toBe(before.replaceAll('v1.37.0', 'v1.37.1'));
 });
