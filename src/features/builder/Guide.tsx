@@ -1,49 +1,42 @@
 /** Shows the guide to writing a lesson or a lab in the builder. */
 
-import Markdown, { type MarkdownToJSX, RuleType } from 'markdown-to-jsx/react';
-import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import { createElement, type ReactNode, useLayoutEffect, useMemo, useRef } from 'react';
 import ko from '../../../docs/write-a-lesson.ko.md?raw';
 import en from '../../../docs/write-a-lesson.md?raw';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { parseGuideText } from '../../scenario/guides/markdown';
+import type { CodeBlock, GuideNode } from '../../scenario/guides/types';
 import { useBuilderTexts } from './builderTexts';
 import { importDraftText } from './drafts';
 import { LAB_GUIDES } from './labTemplate';
 
+/** The builder's page has the only `h1`. */
+const HEADINGS: Readonly<Record<string, string>> = { h1: 'h2', h2: 'h3' };
+
 /** Restores the reading position after a switch to another pane. */
 let savedScrollTop = 0;
 
-/** Renders the repository's Markdown guide; each YAML example can be opened as a draft. */
-export default function Guide({
-  isLab,
-  onOpened,
-}: {
+interface Props {
   readonly isLab: boolean;
   readonly onOpened: () => void;
-}) {
-  const labels = useBuilderTexts();
+}
+
+/** Renders the repository's Markdown guide; each YAML example can be opened as a draft. */
+export default function Guide({ isLab, onOpened }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
+  const markdown = (isLab ? LAB_GUIDES : { en, ko })[lang];
+  const nodes = useMemo(() => parseGuideText(markdown), [markdown]);
   const page = useRef<HTMLElement>(null);
   useLayoutEffect(() => void page.current?.scrollTo(0, savedScrollTop), []);
-  const options: MarkdownToJSX.Options = {
-    disableParsingRawHTML: true,
-    wrapper: null,
-    overrides: { h1: 'h2', h2: 'h3', a: UnlinkedText },
-    renderRule(next, node, _children, { key }) {
-      if (node.type !== RuleType.codeBlock || node.lang !== 'yaml') return next();
-      const open = () => {
-        importDraftText(`${node.text.trimEnd()}\n`);
-        onOpened();
-      };
-      return (
-        <figure key={key} aria-label={labels.example}>
-          <pre>{node.text}</pre>
-          <button type="button" className="btn" onClick={open}>
-            {labels.tryExample}
-          </button>
-        </figure>
-      );
-    },
-  };
+  function render(node: GuideNode, key: number): ReactNode {
+    if (typeof node === 'string') return node;
+    if (node.kind === 'code') return <Code key={key} block={node} onOpened={onOpened} />;
+    if (node.kind !== 'element') return null;
+    const children = node.children.map(render);
+    // Links are shown as text, because the linked files are not part of the site.
+    if (node.tag === 'a') return <span key={key}>{children}</span>;
+    return createElement(HEADINGS[node.tag] ?? node.tag, { ...node.attributes, key }, ...children);
+  }
   return (
     <article
       ref={page}
@@ -52,12 +45,24 @@ export default function Guide({
         savedScrollTop = currentTarget.scrollTop;
       }}
     >
-      <Markdown options={options}>{(isLab ? LAB_GUIDES : { en, ko })[lang]}</Markdown>
+      {nodes.map(render)}
     </article>
   );
 }
 
-/** Renders links as text, because the linked files are not part of the site. */
-function UnlinkedText({ children }: { readonly children?: ReactNode }) {
-  return children;
+function Code({ block, onOpened }: Pick<Props, 'onOpened'> & { readonly block: CodeBlock }) {
+  const labels = useBuilderTexts();
+  if (block.language !== 'yaml') return <pre>{block.text}</pre>;
+  const open = () => {
+    importDraftText(`${block.text.trimEnd()}\n`);
+    onOpened();
+  };
+  return (
+    <figure aria-label={labels.example}>
+      <pre>{block.text}</pre>
+      <button type="button" className="btn" onClick={open}>
+        {labels.tryExample}
+      </button>
+    </figure>
+  );
 }
