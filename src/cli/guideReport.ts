@@ -21,17 +21,22 @@ const STATUS_WORDS = {
   skipped: 'skipped',
 };
 
+interface CourseOptions {
+  readonly seed: number | null;
+  readonly json: boolean;
+  /** Plays each chapter alone, instead of the course. */
+  readonly separate: boolean;
+  /** A folder above a documentation page, with the site's samples and includes. */
+  readonly folder: string | undefined;
+}
+
 /** Plays each guide at `path`. With `json`, it prints one line for each. Returns the exit code. */
 export async function reportCourse(
   path: string,
-  {
-    seed,
-    json,
-    separate,
-  }: { readonly seed: number | null; readonly json: boolean; readonly separate: boolean },
+  { seed, json, separate, folder }: CourseOptions,
   io: Io,
 ): Promise<number> {
-  const course = await loadCourse(path);
+  const course = await loadCourse(path, folder);
   const { problems, toDiskPath } = course;
   const guides = separate ? listPages(course) : listMainGuides(course);
   const failed = [];

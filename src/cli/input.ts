@@ -51,6 +51,8 @@ type LoadedInput =
 interface Overrides {
   readonly seed: number | null;
   readonly until: number | null;
+  /** A folder above a documentation page, with the site's samples and includes. */
+  readonly folder?: string | undefined;
 }
 
 /** `source` is `-` for standard input, a file, a link, or a bundled scenario's id. */
@@ -72,7 +74,7 @@ export function isGuidePath(path: string): boolean {
 }
 
 async function loadFromGuide(path: string, overrides: Overrides, io: Io): Promise<LoadedInput> {
-  const course = await (await import('./course')).loadCourse(path);
+  const course = await (await import('./course')).loadCourse(path, overrides.folder);
   const { problems } = course;
   const guides = listMainGuides(course);
   const [guide] = guides;

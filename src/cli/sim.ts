@@ -69,6 +69,10 @@ function createSimCommand() {
     .option('--solution', "play a lab's reference solution, or every block of a guide")
     .option('--separate', 'with --solution, play each chapter of a course on a cluster of its own')
     .option(
+      '--folder <DIR>',
+      "a folder above a documentation page, with the site's examples and includes",
+    )
+    .option(
       '--command <LINE...>',
       'in a lab, or with --steps or --link, type these console lines, five seconds apart',
     )
@@ -82,7 +86,10 @@ function createSimCommand() {
 }
 
 type SimValues = Partial<
-  Record<'seed' | 'until' | 'events' | 'trace' | 'histories' | 'lesson' | 'lang', string> &
+  Record<
+    'seed' | 'until' | 'events' | 'trace' | 'histories' | 'lesson' | 'lang' | 'folder',
+    string
+  > &
     Record<'json' | 'hash' | 'link' | 'solution' | 'prove' | 'steps' | 'separate', true> &
     Record<'command', string[]>
 >;
@@ -254,6 +261,7 @@ function readOptions(args: readonly string[], io: Io) {
     stepsLang: values.steps ? lang : null,
     solution: values.solution === true,
     separate: values.separate === true,
+    folder: values.folder,
     commands: values.command ?? [],
     prove: values.prove === true,
     lessonLang,

@@ -6,6 +6,7 @@ import { useCopy } from '../../hooks/useCopy';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { BLANK } from '../../scenario/guides/questions';
 import type { CodeBlock, GuideNode } from '../../scenario/guides/types';
+import { GuideWidget } from './GuideWidget';
 import { GuideLinks } from './guideLinks';
 import { useGuideTexts } from './guideTexts';
 
@@ -49,7 +50,7 @@ function indentWrappedLines(code: string): ReactNode[] {
   ]);
 }
 
-/** Questions are drawn by `GuideQuestionCard`. */
+/** Questions are drawn by `PartText`. */
 export function GuideText(props: BlockProps & { readonly nodes: readonly GuideNode[] }) {
   const { nodes, blocks, ran, onRun } = props;
   function render(node: GuideNode, key: number): ReactNode {
@@ -60,7 +61,16 @@ export function GuideText(props: BlockProps & { readonly nodes: readonly GuideNo
       return <Code key={key} block={node} index={index} hasRun={ran.has(node)} onRun={onRun} />;
     }
     if (node.kind !== 'element') return null;
-    const { tag, attributes, children, anchor, link } = node;
+    const { tag, attributes, children, anchor, link, widget } = node;
+    if (widget !== undefined)
+      return (
+        <GuideWidget
+          key={key}
+          widget={widget}
+          element={node}
+          renderNodes={(inner) => inner.map(render)}
+        />
+      );
     if (tag === 'a' && attributes.href === undefined)
       return (
         <LocalLink key={key} address={link} anchor={anchor}>

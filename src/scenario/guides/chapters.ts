@@ -8,6 +8,8 @@ import { getFolder, isFolderIndex } from './paths';
 const NUMBERED_NAME = /^(?:(?:ch|chap|chapter|part|step|lesson|lab|module|section|제)[ ._-]?)?\d/i;
 /** A blog's posts start with their date. */
 const DATED_NAME = /^\d{4}-\d\d-\d\d/;
+/** A link does not make a chapter of the answers, or of the README in another language. */
+const NO_CHAPTER = /(^|[/._-])(solutions?|answers?|정답|풀이)[/._-]|(^|\/)readme[._-][\w-]+\.\w+$/i;
 /** Pages that give one of these different values cannot share a run. */
 const CLUSTER_KEYS = ['cluster', 'kubeVersion', 'etcdVersion'];
 
@@ -77,11 +79,12 @@ function hasBackwardLink({ parts }: Draft): boolean {
   return parts.some(({ text }) => /^\W*(previous|prev|back|이전)[^\n[]{0,40}[[\]]/im.test(text));
 }
 
-/** The pages of a documentation site link to each other, but each stands alone. */
+/** The pages of a documentation site link to each other's URLs, and still each stands alone. */
 function listLinkedPages(page: Draft, pages: readonly Draft[]): Draft[] {
-  if (page.isHugoPage) return [];
-  const paths = pages.map(({ path }) => path);
-  const linkedPaths = (page.links ?? []).map((link) => findLinkedPage(page.path, link, paths));
+  const paths = pages.map(({ path }) => path).filter((path) => !NO_CHAPTER.test(path));
+  const linkedPaths = (page.links ?? [])
+    .filter((link) => !page.isHugoPage || /\.md(#|$)/i.test(link))
+    .map((link) => findLinkedPage(page.path, link, paths));
   return [...new Set(linkedPaths)].flatMap((linkedPath) =>
     pages.filter((other) => other !== page && other.path === linkedPath),
   );

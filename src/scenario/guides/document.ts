@@ -84,23 +84,26 @@ export function buildDocument(
     lab: {
       ...(isListed && pick(settings, LAB_KEYS)),
       start: `${start}s`,
-      parts: parts.map(({ title, text, source, setup, foreground, chapter, ...part }, i) => {
-        const twin = korean?.parts[i];
-        const solutions = [...new Set([...part.solutions, ...(twin?.solutions ?? [])])];
-        const anchors = [...new Set([...(part.anchors ?? []), ...(twin?.anchors ?? [])])];
-        return {
-          ...(chapter && {
-            chapter: both(shorten(chapter), twin?.chapter && shorten(twin.chapter)),
-          }),
-          ...(anchors.length > 0 && { anchors }),
-          title: both(shorten(title), twin && shorten(twin.title)),
-          text: both(text, twin?.text),
-          ...(solutions.length > 0 && { solutions }),
-          ...(setup && { setup }),
-          ...(foreground && { foreground }),
-          source,
-        };
-      }),
+      parts: parts.map(
+        ({ title, text, source, setup, foreground, chapter, fileLines, ...part }, i) => {
+          const twin = korean?.parts[i];
+          const solutions = [...new Set([...part.solutions, ...(twin?.solutions ?? [])])];
+          const anchors = [...new Set([...(part.anchors ?? []), ...(twin?.anchors ?? [])])];
+          return {
+            ...(chapter && {
+              chapter: both(shorten(chapter), twin?.chapter && shorten(twin.chapter)),
+            }),
+            ...(anchors.length > 0 && { anchors }),
+            title: both(shorten(title), twin && shorten(twin.title)),
+            text: both(text, twin?.text),
+            ...(solutions.length > 0 && { solutions }),
+            ...(setup && { setup }),
+            ...(foreground && { foreground }),
+            source,
+            ...(fileLines && { fileLines }),
+          };
+        },
+      ),
       goals: parts.flatMap(({ checks }, i) =>
         checks.map(({ label, text, source }, j) => ({
           id: `check-${i + 1}-${j + 1}`,

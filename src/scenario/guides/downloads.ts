@@ -1,11 +1,15 @@
 /** Decides which URLs the simulated machines get one of the guide's files for. */
 
 import { isJsonObject } from '../../sim/kernel/json';
-import { type Draft, HOME, joinTexts } from './draft';
+import type { Source } from '../labs/types';
+import { type Draft, type DraftPart, HOME, joinTexts } from './draft';
 import type { Folder } from './folder';
+import { EXAMPLE_URL, findSiteFile, formatMissingFileFix } from './hugo/siteFiles';
 import { getFolder, joinInside } from './paths';
 import { listCloneUrls } from './repository';
 import { GuideError } from './types';
+
+type Download = [url: string, text: string];
 
 /** The path of a file in a repository on GitHub, after the owner, the repository and the branch. */
 const REPOSITORY_URL =
@@ -17,48 +21,97 @@ export function listDownloads(draft: Draft, folder: Folder): Record<string, stri
   const mapped = (draft.chapters ?? [draft]).flatMap((page) => listMappedUrls(page, folder));
   return Object.fromEntries([
     ...listCloneUrls(draft, folder),
-    ...listOwnUrls(draft, folder),
+    ...listExampleUrls(draft, mapped, folder),
+    ...listRepositoryUrls(draft, folder),
     ...mapped,
   ]);
 }
 
-function listMappedUrls(
-  { path, settings, locate, parts }: Draft,
-  folder: Folder,
-): [string, string][] {
+function listMappedUrls({ path, settings, locate, parts }: Draft, folder: Folder): Download[] {
   const { urls = {} } = settings;
   const source = locate('urls');
   const example = 'write it as in "https://example.org/pod.yaml: pod.yaml"';
   if (!isJsonObject(urls)) throw new GuideError(source, 'urls is not a map', example);
   const base = getFolder(path);
-  return Object.entries(urls).flatMap(([url, name]) => {
+  return Object.entries(urls).flatMap(([url, name]): Download[] => {
     if (!/^https?:\/\/\S+$/.test(url) || typeof name !== 'string')
       throw new GuideError(source, `${url} is not mapped to a file`, example);
     const file = folder.find(base, name, source);
-    const block = parts.map(({ files }) => files[`${HOME}/${name}`]).find(Boolean);
-    const text = file === undefined ? block : folder.readIfText(file);
-    if (typeof text === 'string') return [[url, text] as [string, string]];
-    const prefix = `${joinInside(base, name)}/`.replace(/^\//, '');
-    const found = folder.list(prefix).flatMap((inner): [string, string][] => {
-      const innerText = folder.readIfText(prefix + inner);
-      return innerText === null ? [] : [[`${url.replace(/\/$/, '')}/${inner}`, innerText]];
-    });
-    if (found.length > 0) return found;
+    const blockText = parts.map(({ files }) => files[`${HOME}/${name}`]).find(Boolean);
+    const text = file === undefined ? blockText : folder.readIfText(file);
+    if (typeof text === 'string') return [[url, text]];
+    const downloads = listFolderUrls(url, joinInside(base, name) ?? '', folder);
+    if (downloads.length > 0) return downloads;
     throw new GuideError(source, `there is no text file ${name}`, 'put it beside the guide');
   });
+}
+
+/** Serves each text file below the folder `path` at the same place below `url`. */
+function listFolderUrls(url: string, path: string, folder: Folder): Download[] {
+  const prefix = path === '' ? '' : `${path}/`;
+  return folder.list(prefix).flatMap((name): Download[] => {
+    const text = folder.readIfText(prefix + name);
+    return text === null ? [] : [[`${url.replace(/\/$/, '')}/${name}`, text]];
+  });
+}
+
+/** A page of kubernetes.io applies the files of the site's folder `examples` by their URLs. */
+function listExampleUrls(
+  { parts }: Draft,
+  mapped: readonly Download[],
+  folder: Folder,
+): Download[] {
+  const seen = new Set(mapped.map(([url]) => url));
+  const downloads: Download[] = [];
+  for (const { url, name, source } of parts.flatMap(findExampleUrls)) {
+    if (seen.has(url)) continue;
+    seen.add(url);
+    const path = name.includes('..') ? undefined : findSiteFile('examples', name, source, folder);
+    const text = path === undefined ? null : folder.readIfText(path);
+    if (text !== null) downloads.push([url, text]);
+    else
+      folder.warn(
+        source,
+        `examples/${name} is not among the files`,
+        formatMissingFileFix('examples'),
+      );
+  }
+  return downloads;
+}
+
+function findExampleUrls(part: DraftPart): { url: string; name: string; source: Source }[] {
+  const scripts = [part.setup, part.foreground, ...part.checks].filter(
+    (script) => script !== undefined,
+  );
+  return [part, ...scripts].flatMap(({ text, source = part.source }, position) =>
+    text.split('\n').flatMap((row, i) => {
+      const fileLine = position === 0 ? part.fileLines?.[i] : undefined;
+      const place = { file: source.file, line: fileLine ?? source.line + i };
+      return [...row.matchAll(EXAMPLE_URL)].map(([url, name = '']) => ({
+        url,
+        name,
+        source: place,
+      }));
+    }),
+  );
 }
 
 /**
  * A course often downloads its own files from GitHub. A file's name alone could be another
  * project's, so its folder must match as well.
  */
-function listOwnUrls(draft: Draft, folder: Folder): [string, string][] {
+function listRepositoryUrls(draft: Draft, folder: Folder): Download[] {
   const paths = folder.list('');
-  return [...joinTexts(draft).matchAll(REPOSITORY_URL)].flatMap(([url, inner = '']) => {
-    const isTail = (whole: string, tail: string) =>
-      tail.includes('/') && `/${whole}`.endsWith(`/${tail}`);
-    const matches = paths.filter((path) => isTail(path, inner) || isTail(inner, path));
-    const text = matches.length === 1 ? folder.readIfText(matches.join()) : null;
-    return text === null ? [] : [[url, text] as [string, string]];
-  });
+  const endsWithPath = (whole: string, tail: string) =>
+    tail.includes('/') && `/${whole}`.endsWith(`/${tail}`);
+  return [...joinTexts(draft).matchAll(REPOSITORY_URL)].flatMap(
+    ([url, urlPath = '']): Download[] => {
+      const [match, otherMatch] = paths.filter(
+        (path) => endsWithPath(path, urlPath) || endsWithPath(urlPath, path),
+      );
+      const text =
+        match !== undefined && otherMatch === undefined ? folder.readIfText(match) : null;
+      return text === null ? [] : [[url, text]];
+    },
+  );
 }

@@ -6,14 +6,14 @@ import { FILE_LIMITS } from './files';
 import { getBaseName, joinInside, resolveReference } from './paths';
 import { GuideError, type GuideProblem } from './types';
 
-const PICTURE_TYPES: Readonly<Record<string, string>> = {
-  png: 'png',
-  jpg: 'jpeg',
-  jpeg: 'jpeg',
-  gif: 'gif',
-  webp: 'webp',
-  svg: 'svg+xml',
-};
+const PICTURE_TYPES = new Map([
+  ['png', 'png'],
+  ['jpg', 'jpeg'],
+  ['jpeg', 'jpeg'],
+  ['gif', 'gif'],
+  ['webp', 'webp'],
+  ['svg', 'svg+xml'],
+]);
 /** With the rest of a guide, its pictures then fit the 5 MB that a link may unpack to. */
 export const MAX_PICTURE_BYTES = 2_000_000;
 const TOO_LARGE = `has more than ${FILE_LIMITS.fileMegabytes} MB`;
@@ -24,6 +24,8 @@ export type Files = ReadonlyMap<string, Uint8Array | null>;
 export class Folder {
   readonly warnings: GuideProblem[] = [];
   readonly pictures: Picture[] = [];
+  /** The Markdown files that shortcodes have made part of the guide's text. */
+  readonly includedPaths = new Set<string>();
   private pictureBytes = 0;
 
   constructor(private readonly files: Files) {}
@@ -75,28 +77,21 @@ export class Folder {
     return text === null || text.includes('\0') ? null : text;
   }
 
-  /** Windows and macOS ignore a path's case, and files that are dropped singly lose their folders. */
-  private findLoosely(path: string): string | undefined {
-    const paths = [...this.files.keys()];
-    const find = (name: string) => paths.find((it) => it.toLowerCase() === name.toLowerCase());
-    return paths.some((it) => it.includes('/')) ? find(path) : find(getBaseName(path));
-  }
-
   /** `base` is a second folder to look in. */
   addPicture(address: string, source: Source, base = ''): void {
     if (/^(data:|https?:|\/\/)/i.test(address)) return;
     const path = resolveReference(source.file, address);
     if (this.pictures.some((picture) => picture.path === path)) return;
-    const found =
-      [path, resolveReference(base, address)].find((it) => it && this.files.has(it)) ??
-      this.findLoosely(path ?? '');
-    const bytes = this.files.get(found ?? '');
-    const type =
-      PICTURE_TYPES[/\.(png|jpe?g|gif|webp|svg)$/i.exec(found ?? '')?.[1]?.toLowerCase() ?? ''];
     const skip = (why: string, fix: string) =>
       this.warn(source, `the picture ${address} ${why}`, fix);
-    if (path === null || !found) skip('is not among the files', 'open the folder that has both');
-    else if (type === undefined) skip('has an unknown format', 'save it as PNG, JPEG or SVG');
+    const found = path === null ? undefined : this.findPicture(path, address, base);
+    if (path === null || found === undefined) {
+      skip('is not among the files', 'open the folder that has both');
+      return;
+    }
+    const bytes = this.files.get(found);
+    const type = PICTURE_TYPES.get(found.slice(found.lastIndexOf('.') + 1).toLowerCase());
+    if (type === undefined) skip('has an unknown format', 'save it as PNG, JPEG or SVG');
     else if (!bytes) skip(TOO_LARGE, 'make it smaller');
     else if (this.pictureBytes + bytes.length > MAX_PICTURE_BYTES)
       skip('is left out, because the pictures have more than 2 MB', 'make them smaller');
@@ -105,5 +100,20 @@ export class Folder {
       const binary = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
       this.pictures.push({ path, url: `data:image/${type};base64,${btoa(binary)}` });
     }
+  }
+
+  private findPicture(path: string, address: string, base: string): string | undefined {
+    const exact = [path, resolveReference(base, address) ?? ''].find((candidate) =>
+      this.files.has(candidate),
+    );
+    if (exact !== undefined) return exact;
+    const paths = [...this.files.keys()];
+    // Files that are dropped singly lose their folders.
+    const hasFolders = paths.some((other) => other.includes('/'));
+    const wanted = (hasFolders ? path : getBaseName(path)).toLowerCase();
+    // An absolute address starts at the repository, or at a site's folder `static`.
+    const isTail = (other: string) =>
+      address.startsWith('/') && other.toLowerCase().endsWith(`/${wanted}`);
+    return paths.find((other) => other.toLowerCase() === wanted) ?? paths.find(isTail);
   }
 }

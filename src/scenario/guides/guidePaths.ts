@@ -2,6 +2,8 @@
 
 import { sha256Hex } from '../../sim/kernel/sha256';
 import { type Files, Folder } from './folder';
+import { SITE_FRAGMENT } from './hugo/siteFiles';
+import { hasShortcodes } from './hugo/syntax';
 import { parseJson } from './killercoda';
 import { getBaseName, getFolder, isFolderIndex, joinInside, KOREAN_SUFFIX } from './paths';
 import { type Guide, GuideError, MARKDOWN_PATH } from './types';
@@ -31,7 +33,15 @@ export function listGuidePaths(files: Files): string[] {
   const markdown = paths.filter(
     (path) => MARKDOWN_PATH.test(path) && !isStep(path) && !isTranslation(path),
   );
-  const handouts = markdown.filter((path) => !PROJECT_FILE.test(path) && !describesScenarios(path));
+  const isSitePage = (path: string) =>
+    !SITE_FRAGMENT.test(path) && hasShortcodes(folder.readIfText(path) ?? '');
+  const isSite = markdown.some((path) => SITE_FRAGMENT.test(path)) && markdown.some(isSitePage);
+  const handouts = markdown.filter(
+    (path) =>
+      !PROJECT_FILE.test(path) &&
+      !describesScenarios(path) &&
+      !(isSite && SITE_FRAGMENT.test(path)),
+  );
   // If nothing looks like a guide, the user still meant to open something.
   const choices = [
     [...indexes, ...handouts],

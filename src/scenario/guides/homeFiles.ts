@@ -2,26 +2,35 @@
 
 import { HOME, type MachineFile } from './draft';
 import type { Folder } from './folder';
+import { SITE_FRAGMENT } from './hugo/siteFiles';
 import { getBaseName } from './paths';
 import { MARKDOWN_PATH } from './types';
 
 /** Beyond this, the home folder gets only the files that the guide names. */
 const MAX_UNNAMED = { files: 100, chars: 100_000 };
 
+interface Options {
+  readonly onlyNamed?: boolean;
+  /** The site's hundreds of samples then stay out, unless a command has the whole path of one. */
+  readonly isHugoPage?: boolean;
+}
+
 /** Returns the text files below `base`, other than Markdown. `text` is the guide's. */
 export function listHomeFiles(
   base: string,
   text: string,
   folder: Folder,
-  wanted: 'all' | 'named' = 'all',
+  { onlyNamed = false, isHugoPage = false }: Options = {},
 ): MachineFile[] {
-  const names = folder.list(base).filter((name) => !MARKDOWN_PATH.test(name));
+  const isSiteFile = (name: string) =>
+    isHugoPage && SITE_FRAGMENT.test(name) && !text.includes(` ${name}`);
+  const names = folder.list(base).filter((name) => !MARKDOWN_PATH.test(name) && !isSiteFile(name));
   const readFiles = (chosen: readonly string[]) =>
     chosen.flatMap((name) => {
       const content = folder.readIfText(base + name);
       return content === null ? [] : { path: `${HOME}/${name}`, text: content };
     });
-  if (wanted === 'all' && names.length <= MAX_UNNAMED.files) {
+  if (!onlyNamed && names.length <= MAX_UNNAMED.files) {
     const files = readFiles(names);
     const charCount = files.reduce((sum, file) => sum + file.text.length, 0);
     if (charCount <= MAX_UNNAMED.chars) return files;

@@ -58,7 +58,9 @@ function listCourseFiles(chapters: readonly Draft[], root: string, folder: Folde
   for (const chapter of chapters) {
     const base = getFolder(chapter.path);
     const text = getText(chapter);
-    for (const file of base === root ? [] : listHomeFiles(base, text, folder, 'named')) {
+    for (const file of base === root
+      ? []
+      : listHomeFiles(base, text, folder, { onlyNamed: true })) {
       const name = file.path.slice(`${HOME}/`.length);
       const pathFromRoot = base.slice(root.length) + name;
       const existing = files.get(file.path);

@@ -5,10 +5,11 @@ import * as v from 'valibot';
 import { quoteForShell } from '../../sim/text/commandLine';
 import { createLineIndex } from '../../sim/text/yamlReader';
 import type { Script, Source } from '../labs/types';
-import { type Draft, type DraftPart, HOME, type MachineFile, readPart } from './draft';
+import { type Draft, type DraftPart, HOME, type MachineFile } from './draft';
 import type { Folder } from './folder';
 import { readOutline } from './outline';
 import { getBaseName, getFolder, joinInside } from './paths';
+import { readPart } from './readPart';
 import { GuideError } from './types';
 
 const text = v.nullish(v.string());

@@ -2,7 +2,7 @@
 
 import type { Lang } from '../../i18n/text';
 import type { LabPart } from '../labs/types';
-import { findLinkedPage, getFragment, toAnchor } from './links';
+import { FOOTNOTE_ANCHOR_PREFIX, findLinkedPage, getFragment, toAnchor } from './links';
 import { parseGuideText } from './markdown';
 import type { GuideNode } from './types';
 
@@ -35,6 +35,8 @@ export function createLinkResolver(
     const pageStart = { part: files.indexOf(file) + 1 };
     const fragment = getFragment(address).toLowerCase();
     if (fragment === '' || fragment === 'top') return pageStart;
+    if (file === fromFile && fragment.startsWith(FOOTNOTE_ANCHOR_PREFIX))
+      return { part: fromPart, element: { anchor: fragment, occurrence: 0 } };
     const places = placesByFile.get(file) ?? listPlaces(parts, file, title, lang);
     placesByFile.set(file, places);
     // Older sites and hand-written links differ in their hyphens and punctuation.

@@ -2,6 +2,9 @@
 
 import { decodeAddress, KOREAN_SUFFIX, resolveReference } from './paths';
 
+/** Footnotes are numbered in each part. No heading's anchor has a colon. */
+export const FOOTNOTE_ANCHOR_PREFIX = 'fn:';
+
 /** Returns the anchor that GitHub and Hugo give a heading, without the number of a repeated one. */
 export function toAnchor(heading: string): string {
   return heading

@@ -3,47 +3,58 @@
 import { getLiteral, type Node } from '../../sim/shell/syntax';
 import { tryParse } from '../../sim/shell/takeCommand';
 import { findClosestMatch } from '../../sim/text/suggest';
-import type { Script } from '../labs/types';
+import type { Script, Source } from '../labs/types';
 import type { Folder } from './folder';
 import { listGuideLines } from './guideLines';
-import type { Outline } from './outline';
+import type { Block } from './outline';
 
-type Block = Outline['blocks'][number];
-
-/** A block with a misspelled one is shown to students. */
+/** These marks hide a block, so a misspelled one shows it to students. */
 const HIDING_MARKS = ['check', 'setup', 'solution'];
+/** A row that is surely a command, and not output. */
 const KUBECTL_ROW =
   /^kubectl (-|(get|describe|create|apply|delete|run|scale|edit|patch|label|logs|exec|rollout) )/;
 const TEST_COMMAND = /^(test|\[|grep|diff|(k|kubectl)( .*)? (get|wait|can-i|status))( |$)/;
+/** A script that reads exit codes itself, or stops at an error, loses no test's result. */
 const READS_STATUS = /\$\?|PIPESTATUS|^\s*(set\s.*(-[a-z]*e|errexit)|trap\s)/m;
 
-/** `opening` is the line of the block's first fence. */
-export function warnOfBlock(block: Block, opening: string, file: string, folder: Folder): void {
+/** A block that ends with the text has no line after its last row. */
+export function hasClosingFence({ text, line, to }: Block): boolean {
+  return to > line + text.split('\n').length;
+}
+
+/** `opening` is the block's first line, and `locate` gives the place of a line of the Markdown. */
+export function warnOfBlock(
+  block: Block,
+  opening: string,
+  locate: (index: number) => Source,
+  folder: Folder,
+): void {
   const rows = block.text.split('\n');
-  const at = (line: number) => ({ file, line: line + 1 });
   const fence = /`{3,}|~{3,}/.exec(opening)?.[0];
-  if (fence !== undefined && block.line > block.from) {
-    const hasEnd = block.to > block.line + rows.length;
+  const isFenced = fence !== undefined && block.line > block.from;
+  if (isFenced) {
     const opensAnother = (row: string) => row.startsWith(fence) && /^[`~]+[a-z]/.test(row);
-    if (rows.some((row) => opensAnother(row) || (!hasEnd && /^##+ /.test(row))))
-      folder.warn(at(block.from), 'the block is not closed', `end it with ${fence}`);
+    const holdsHeading = !hasClosingFence(block) && rows.some((row) => /^##+ /.test(row));
+    if (holdsHeading || rows.some(opensAnother))
+      folder.warn(locate(block.from), 'the block is not closed', `end it with ${fence}`);
   }
   const guideLines = listGuideLines(block, false);
   if (guideLines.length === 0) return;
   for (const word of block.words) {
     const mark = findClosestMatch(word, HIDING_MARKS, 1);
     if (mark !== null && mark !== word)
-      folder.warn(at(block.from), `"${word}" is ignored`, `did you mean "${mark}"?`);
+      folder.warn(locate(block.from), `"${word}" is ignored`, `did you mean "${mark}"?`);
   }
   const commands = guideLines
     .map((guideLine) => ('command' in guideLine ? guideLine.command : ''))
     .join('\n');
-  const lost = rows.findIndex(
+  // The end of a row changes when it is joined with the next.
+  const lostRow = rows.findIndex(
     (row) => KUBECTL_ROW.test(row) && !commands.includes(row.replace(/[\s\\]+$|\u00a0.*/, '')),
   );
-  if (lost >= 0)
+  if (lostRow >= 0)
     folder.warn(
-      at(block.line + lost),
+      locate(block.line + lostRow),
       'the line has no prompt, so it is read as sample output',
       'start it with $ if it is a command',
     );

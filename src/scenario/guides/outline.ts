@@ -2,7 +2,9 @@
 
 import { Parser } from 'htmlparser2';
 import type { Env, Token } from 'markdown-it';
+import { type Footnotes, getFootnotes, WIDGET_TOKEN } from './githubRules';
 import { getSnippet, SNIPPET_TOKEN, type Snippet, tokenize } from './tokens';
+import { WIDGET_TAG } from './widgets';
 
 /** Lines count from 0, and `to` is the first line after it. */
 export interface LineRange {
@@ -17,20 +19,26 @@ export interface Heading extends LineRange {
   readonly anchors: readonly string[];
 }
 
+/** A piece of code with the lines that it takes, including its fences. */
+export type Block = Snippet & LineRange;
+
 export interface Outline {
-  /** Without those in a list, a quotation or `<details>`, and those that start a solution. */
+  /** Without those in a list, a quotation, a widget or `<details>`, and those that start a solution. */
   readonly headings: readonly Heading[];
-  readonly blocks: readonly (Snippet & LineRange)[];
+  readonly blocks: readonly Block[];
   readonly solutions: readonly LineRange[];
   readonly pictures: readonly { readonly address: string; readonly line: number }[];
   /** The addresses of its links, in order. */
   readonly links: readonly string[];
+  readonly footnotes: Footnotes;
   /** The targets of reference links, by their label in capitals. */
   readonly references: Readonly<Record<string, { readonly href: string }>>;
 }
 
 export const MAX_HEADINGS = 3_000;
+/** In the `<summary>` of a fold that holds a solution. */
 export const SOLUTION_WORD = /\b(solutions?|answers?)\b|^\W*show\W*$|정답|풀이|해답|답안|솔루션/i;
+/** A heading that says nothing else, apart from numbers and punctuation. */
 const SOLUTION_HEADING =
   /^[^\p{L}]*((sample |model )?(solutions?|answers?)|정답|풀이|해답|(모범 ?)?답안)[^\p{L}]*$/iu;
 
@@ -40,10 +48,11 @@ export function readOutline(markdown: string): Outline {
   const lineCount = markdown.split('\n').length;
   const inlines = tokens.flatMap(({ children }) => children ?? []);
   const folds = listFolds(inlines);
+  const enclosures = [...folds, ...listWidgetRanges(tokens)];
   const headings = tokens.flatMap((token, i): Heading[] => {
     const range = getRange(token);
     if (token.type !== 'heading_open' || token.level > 0) return [];
-    if (folds.some(({ from, to }) => from < range.from && range.from < to)) return [];
+    if (enclosures.some(({ from, to }) => from < range.from && range.from < to)) return [];
     const content = tokens[i + 1];
     const anchors = [token, ...(content?.children ?? [])].flatMap(listIds);
     return [{ ...range, level: Number(token.tag[1]), text: toPlainText(content), anchors }];
@@ -52,23 +61,24 @@ export function readOutline(markdown: string): Outline {
     .filter(({ type }) => type === SNIPPET_TOKEN)
     .map((token) => ({ ...getSnippet(token), ...getRange(token) }));
   // A file that is called "Solution" as a whole is a guide like any other.
-  const sections = headings.flatMap(({ from, level, text }, i) => {
+  const solutionSections = headings.flatMap(({ from, level, text }, i) => {
     if (i === 0 || i > MAX_HEADINGS || !SOLUTION_HEADING.test(text)) return [];
     const next = headings.find((other) => other.from > from && other.level <= level);
     return { from, to: next?.from ?? lineCount };
   });
   return {
     headings: headings.filter(
-      ({ from }) => !sections.some((it) => it.from <= from && from < it.to),
+      ({ from }) => !solutionSections.some((section) => section.from <= from && from < section.to),
     ),
     blocks,
     solutions: [
-      ...sections,
+      ...solutionSections,
       ...folds.filter(({ summary }) => SOLUTION_WORD.test(summary)),
       ...blocks.filter(({ words }) => words.includes('solution')),
     ],
     pictures: inlines.flatMap(listPictures),
     links: inlines.flatMap(listLinks),
+    footnotes: getFootnotes(env),
     references: env.references ?? {},
   };
 }
@@ -83,7 +93,21 @@ function toPlainText(inline: Token | undefined): string {
   return pieces.join('').trim();
 }
 
-/** The `<details>` elements that are closed. */
+/** The outermost alerts and tabs that are closed. */
+function listWidgetRanges(tokens: readonly Token[]): LineRange[] {
+  const ranges: LineRange[] = [];
+  const openLines: number[] = [];
+  for (const token of tokens.filter(({ type, level }) => type === WIDGET_TOKEN && level === 0)) {
+    const isClosing = WIDGET_TAG.exec(token.content)?.[1] === '/';
+    const { from, to } = getRange(token);
+    if (!isClosing) openLines.push(from);
+    else if (openLines.length === 1) ranges.push({ from: openLines.pop() ?? from, to });
+    else openLines.pop();
+  }
+  return ranges;
+}
+
+/** The `<details>` elements that have their closing tag. */
 function listFolds(inlines: readonly Token[]): (LineRange & { readonly summary: string })[] {
   const folds = [];
   const open: { from: number; summary: string }[] = [];

@@ -10,6 +10,7 @@ import type {
   GuideOption,
   GuideQuestion,
 } from './types';
+import { chooseDefaultTab } from './widgets';
 
 export const BLANK = /_{4,}/g;
 const DIRECTIVES = ['predict', 'complete', 'after', 'prints'];
@@ -53,13 +54,29 @@ export function buildQuestions(written: readonly GuideNode[]) {
   return { nodes, problems };
 }
 
-/** The blocks of a student who makes no mistake, in order. */
+/** The blocks of a student who makes no mistake and changes no tab, in order. */
 export function listCodeBlocks(nodes: readonly GuideNode[]): CodeBlock[] {
   return nodes.flatMap((node) => {
     if (typeof node === 'string' || node.kind === 'directive') return [];
     if (node.kind === 'question') return node.block;
-    return node.kind === 'code' ? node : listCodeBlocks(node.children);
+    if (node.kind === 'code') return node;
+    return listCodeBlocks(node.widget?.type === 'tabs' ? listDefaultTab(node) : node.children);
   });
+}
+
+export function listTabs({
+  children,
+}: GuideElement): { name: string; content: readonly GuideNode[] }[] {
+  return children
+    .filter(isElement)
+    .flatMap(({ widget, children: content }) =>
+      widget?.type === 'tab' ? { name: widget.name, content } : [],
+    );
+}
+
+function listDefaultTab(element: GuideElement): readonly GuideNode[] {
+  const tabs = listTabs(element);
+  return tabs[chooseDefaultTab(tabs.map(({ name }) => name))]?.content ?? element.children;
 }
 
 export function listQuestions(nodes: readonly GuideNode[]): GuideQuestion[] {

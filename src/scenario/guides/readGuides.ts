@@ -47,19 +47,24 @@ export function readGuides(list: readonly GuideFile[], clusters: Clusters): Cour
       problems.push(error.problem);
     }
   }
-  const pages: Guide[] = [];
+  const readPages: Guide[] = [];
   const handouts: Draft[] = [];
+  const includedPaths = new Set<string>();
   for (const path of paths)
     tryReading(() => {
       const folder = new Folder(files);
       const drafts = readPage(path, folder);
-      pages.push(buildGuide(createGuideId(path, root, pages), drafts, folder, clusters));
+      readPages.push(buildGuide(createGuideId(path, root, readPages), drafts, folder, clusters));
       if (MARKDOWN_PATH.test(path)) handouts.push(drafts.draft);
+      for (const included of folder.includedPaths) includedPaths.add(included);
     });
+  // A text that another page includes is no guide of its own.
+  const isPage = ({ path }: Guide | Draft) => !includedPaths.has(path);
+  const pages = readPages.filter(isPage);
 
   const courses: Guide[] = [];
   const courseIds = new Map<string, string>();
-  const chapterLists = findCourses(handouts, root);
+  const chapterLists = findCourses(handouts.filter(isPage), root);
   for (const chapters of chapterLists)
     tryReading(() => {
       const chapterPaths = chapters.map(({ path }) => path);

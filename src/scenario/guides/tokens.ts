@@ -1,7 +1,15 @@
 /** Parses Markdown as people write it: CommonMark, tables, some HTML, and Killercoda's marks. */
 
 import { Parser } from 'htmlparser2';
-import MarkdownIt, { type Env, type StateBlock, type StateCore, type Token } from 'markdown-it';
+import MarkdownIt, { type Env, type StateBlock, type Token } from 'markdown-it';
+import {
+  FOOTNOTE_TOKEN,
+  readFootnoteDefinition,
+  readFootnoteReference,
+  readMarks,
+  readWidgetLine,
+  WIDGET_TOKEN,
+} from './githubRules';
 
 /** Code as it is written. Lines count from 0. */
 export interface Snippet {
@@ -22,10 +30,11 @@ export const DIRECTIVE_TOKEN = 'directive';
 /** The prefix keeps an ordinary comment from being read as one. */
 export const DIRECTIVE = /^\s*<!--+\s*orrery\s*:\s*(\S*?)(?:\s(.*?))?-+->\s*$/is;
 
+/** A fence, and the words of Killercoda's mark after it, such as `exec interrupt`. */
 const FENCE_WITH_MARK = /^([\s>]*(?:`{3,}|~{3,})) *\{\{([\w ]*)\}\}\s*$/;
 const INLINE_MARK = /^ ?\{\{((?:exec|execute|copy|open)\b[\w ]*|)\}\}/;
-/** As in `## Clean up {#cleanup}`. Hugo allows other attributes after the id. */
-const HEADING_ID = /\{ ?#([^\s{}]+)(?: [^{}]*)?\}$/;
+/** People indent these, inside `<details>` or a list, further than CommonMark allows. */
+const OVER_INDENTED = /^\s*(```|~~~|<\/?(details|summary|p|t[rdh]|guide-\w+)\b)/;
 const RAW_START = /^<(!--|(?:pre|script|style)(?=[\s>]))/i;
 /** The search for the end of each of these may read the whole text. With more, HTML is text. */
 const OPEN_ENDED_HTML = /<(?:[!?]|pre|script|style|details)/gi;
@@ -37,7 +46,14 @@ markdownIt.linkify.set({ fuzzyLink: false, fuzzyEmail: false });
 markdownIt.block.ruler.at('html_block', readRawBlock, { alt: ['paragraph', 'blockquote'] });
 // `markdown.ts` decides which addresses are kept.
 markdownIt.validateLink = () => true;
-markdownIt.core.ruler.after('block', 'heading_id', readHeadingIds);
+markdownIt.block.ruler.before('lheading', WIDGET_TOKEN, readWidgetLine, {
+  alt: ['paragraph', 'reference', 'blockquote'],
+});
+markdownIt.block.ruler.before('reference', FOOTNOTE_TOKEN, readFootnoteDefinition, {
+  alt: ['paragraph', 'reference'],
+});
+markdownIt.inline.ruler.before('link', FOOTNOTE_TOKEN, readFootnoteReference);
+markdownIt.core.ruler.after('block', 'marks', readMarks);
 // CommonMark wants a space after `)**`, where Korean attaches a particle: `**파드(Pod)**를`.
 markdownIt.inline.State = class extends markdownIt.inline.State {
   override scanDelims(start: number, canSplitWord: boolean) {
@@ -49,42 +65,59 @@ markdownIt.inline.State = class extends markdownIt.inline.State {
 
 /** Returns the block tokens. Each piece of code that may be run is a `snippet` with its `meta`. */
 export function tokenize(markdown: string, env: Env = {}, firstLine = 0): Token[] {
+  const { text, marks } = removeFenceMarks(markdown);
+  markdownIt.set({ html: (markdown.match(OPEN_ENDED_HTML)?.length ?? 0) <= MAX_OPEN_ENDED });
+  let lead = '';
+  return markdownIt.parse(text, env).flatMap((token) => {
+    const [from = 0, to = 0] = token.map ?? [];
+    const line = firstLine + from;
+    if (token.type === 'code_block' && OVER_INDENTED.test(token.content))
+      return tokenize(restoreIndentedText(token.content, from, marks), env, line);
+    if (token.map) token.map = [line, firstLine + to];
+    if (token.type === 'inline') {
+      markInlineCode(token, line);
+      const hasWords = /\w/.test(token.content.replace(/<[^<>]*>/g, ''));
+      if (hasWords) lead = token.content;
+    }
+    if (token.type !== 'fence' && token.type !== 'code_block') return token;
+    const info = `${token.info} ${marks.get(from) ?? ''} ${marks.get(to - 1) ?? ''}`;
+    const [language = '', ...words] = splitInfo(info, token.info.trim() === '');
+    const code = token.content.replace(/\n$/, '');
+    const codeLine = token.type === 'fence' ? line + 1 : line;
+    const snippet = { text: code, language, words, isInline: false, line: codeLine, lead };
+    lead = '';
+    return toSnippet(token, snippet);
+  });
+}
+
+/** With a mark after it, a fence would close no block. `marks` has their words, by line. */
+function removeFenceMarks(markdown: string): { text: string; marks: Map<number, string> } {
   const marks = new Map<number, string>();
   const lines = markdown.split('\n').map((line, i) => {
     const [, fence, mark = ''] = (line.includes('{{') && FENCE_WITH_MARK.exec(line)) || [];
     if (fence !== undefined) marks.set(i, mark || 'norun');
     return fence ?? line;
   });
-  markdownIt.set({ html: (markdown.match(OPEN_ENDED_HTML)?.length ?? 0) <= MAX_OPEN_ENDED });
-  let lead = '';
-  return markdownIt.parse(lines.join('\n'), env).flatMap((token) => {
-    const [from = 0, to = 0] = token.map ?? [];
-    const line = firstLine + from;
-    // People indent what is inside `<details>` or a list further than CommonMark allows.
-    const isIndented =
-      token.type === 'code_block' &&
-      /^\s*(```|~~~|<\/?(details|summary|p|t[rdh])\b)/.test(token.content);
-    if (isIndented) {
-      const indent = token.content.search(/\S/);
-      const rows = token.content.split('\n').map((row, i) => {
-        const mark = marks.has(from + i) ? `{{${marks.get(from + i)}}}` : '';
-        return row.slice(Math.min(indent, Math.max(0, row.search(/\S/)))) + mark;
-      });
-      return tokenize(rows.join('\n'), env, line);
-    }
-    if (token.map) token.map = [line, firstLine + to];
-    if (token.type === 'inline') markInlineCode(token, line);
-    if (token.type === 'inline' && /\w/.test(token.content.replace(/<[^<>]*>/g, '')))
-      lead = token.content;
-    if (token.type !== 'fence' && token.type !== 'code_block') return token;
-    const info = `${token.info} ${marks.get(from) ?? ''} ${marks.get(to - 1) ?? ''}`;
-    const [language = '', ...words] = splitInfo(info, token.info.trim() === '');
-    const text = token.content.replace(/\n$/, '');
-    const textLine = token.type === 'fence' ? line + 1 : line;
-    const snippet = { text, language, words, isInline: false, line: textLine, lead };
-    lead = '';
-    return toSnippet(token, snippet);
+  return { text: lines.join('\n'), marks };
+}
+
+/** Turns what was taken for indented code, from the line `from` on, back into Markdown. */
+function restoreIndentedText(
+  code: string,
+  from: number,
+  marks: ReadonlyMap<number, string>,
+): string {
+  const indent = new RegExp(`^\\s{0,${code.search(/\S/)}}`);
+  const rows = code.split('\n').map((row, i) => {
+    const mark = marks.get(from + i);
+    return row.replace(indent, '') + (mark === undefined ? '' : `{{${mark}}}`);
   });
+  return rows.join('\n');
+}
+
+/** The name in a block's `file=NAME`. */
+export function getFileName({ words }: Snippet): string | undefined {
+  return words.find((word) => word.startsWith('file='))?.slice('file='.length);
 }
 
 export const getSnippet = (token: Token): Snippet => token.meta as unknown as Snippet;
@@ -118,17 +151,6 @@ function markInlineCode({ children }: Token, firstLine: number): void {
   });
 }
 
-/** Moves a heading's `{#id}` from its text to its attributes. */
-function readHeadingIds({ tokens }: StateCore): void {
-  for (const [i, token] of tokens.entries()) {
-    const inline = tokens[i + 1];
-    const match = token.type === 'heading_open' && inline && HEADING_ID.exec(inline.content);
-    if (!match) continue;
-    token.attrSet('id', match[1] ?? '');
-    inline.content = inline.content.slice(0, match.index).trimEnd();
-  }
-}
-
 /** Drops scripts, styles and comments other than directives, and reads `<pre>` as code. */
 function readRawBlock(state: StateBlock, start: number, end: number, isSilent: boolean): boolean {
   const getLine = (i: number) => state.getLines(i, i + 1, state.blkIndent, false);
@@ -140,6 +162,7 @@ function readRawBlock(state: StateBlock, start: number, end: number, isSilent: b
   let last = start;
   while (last < end && (state.eMarks[last] ?? 0) < position) last += 1;
   const rest = state.src.slice(position + closer.length, state.eMarks[last]);
+  // With text after it on the same line, the element is inline HTML.
   if (last >= end || (last === start && rest.trim() !== '')) return false;
   if (isSilent) return true;
   state.line = last + 1;

@@ -4,6 +4,7 @@ import type { Action } from '../../actions/registry';
 import type { LocalizedText } from '../../i18n/text';
 import type { Micros } from '../../sim/kernel/types';
 import type { Source, TimedAction } from '../labs/types';
+import type { Widget } from './widgets';
 
 export interface GuideFile {
   /** Relative, with `/` between folders and without `..`. */
@@ -92,6 +93,8 @@ export interface GuideElement {
   readonly anchor?: string;
   /** The address of a link to another place in the guide. The browser never gets it. */
   readonly link?: string;
+  /** What the element is drawn as, instead of its tag. */
+  readonly widget?: Widget;
   readonly children: readonly GuideNode[];
 }
 

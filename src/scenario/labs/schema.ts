@@ -130,6 +130,7 @@ const part = v.strictObject({
   setup: script,
   foreground: script,
   source,
+  fileLines: v.exactOptional(v.array(integer(1, 10_000_000), 'write a list of line numbers')),
 });
 
 const picture = v.strictObject({

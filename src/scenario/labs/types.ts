@@ -87,6 +87,8 @@ export interface LabPart {
   /** Runs in the student's terminal at that time. */
   readonly foreground?: Script;
   readonly source?: Source;
+  /** If `text` was expanded from shortcodes: for each of its lines, the number in that file. */
+  readonly fileLines?: readonly number[];
 }
 
 export interface Picture {

@@ -19,7 +19,12 @@ export function normalizePath(path: string): string {
 export function expandFilePath(shell: Shell, path: string): string[] {
   if (findModeledAddon(path) !== undefined) return [path];
   if (/^https?:/.test(path) && shell.read(path) === undefined)
-    failNotModeled('fetching a file: no request leaves this page', 'download it, and drop it here');
+    failNotModeled(
+      'fetching a file: no request leaves this page',
+      /\/(k8s|kubernetes)\.io\/examples\//.test(path)
+        ? "download it and drop it here, or open a guide together with the site's folder examples"
+        : 'download it, and drop it here',
+    );
   if (path === '-' || shell.read(path) !== undefined) return [path];
   const folder = path.replace(/^\.(\/|$)/, '').replace(/([^/])$/, '$1/');
   const folderFiles = shell

@@ -28,9 +28,10 @@ export function toScenario(document: object): Scenario & { readonly lab: Lab } {
   return { ...scenario, lab: scenario.lab };
 }
 
-export function readOnlyGuide(texts: Texts | string) {
+/** Returns the first guide, or the one with this id. */
+export function readOnlyGuide(texts: Texts | string, id?: string) {
   const { guides, problems } = readTexts(typeof texts === 'string' ? { 'lab.md': texts } : texts);
-  const [guide] = guides;
+  const guide = guides.find((other) => id === undefined || other.id === id);
   if (guide === undefined) throw new Error(problems.map(formatGuideProblem).join('\n'));
   const scenario = toScenario(guide.document);
   return { ...guide, scenario, lab: scenario.lab, parts: scenario.lab.parts ?? [] };

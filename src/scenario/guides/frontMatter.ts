@@ -1,0 +1,38 @@
+/** Reads the YAML between two `---` lines at the top of a Markdown file. */
+
+import { createLineIndex, readYaml } from '../../sim/text/yamlReader';
+import type { Source } from '../labs/types';
+import { GuideError } from './types';
+
+export type Settings = Readonly<Record<string, unknown>>;
+
+interface SplitFile {
+  /** The front matter leaves empty lines behind, so that every line keeps its number. */
+  readonly lines: readonly string[];
+  readonly settings: Settings;
+  /** Returns the line of a setting. */
+  readonly locate: (key: string) => Source;
+}
+
+export function splitFrontMatter(file: string, text: string): SplitFile {
+  const lines = text.split('\n');
+  const start = lines.findIndex((line) => line.trim() !== '');
+  const end = lines.findIndex((line, i) => i > start && /^(---|\.\.\.)\s*$/.test(line));
+  const yamlLines = lines.slice(0, Math.max(0, end)).fill('', start, start + 1);
+  const locate = (key: string) => ({
+    file,
+    line: Math.max(1, 1 + yamlLines.findIndex((line) => line.startsWith(`${key}:`))),
+  });
+  // Prose between two horizontal rules does not start with a key.
+  const firstEntry = yamlLines.find((line) => !/^\s*(#|$)/.test(line)) ?? '';
+  if (lines[start]?.trim() !== '---' || !/^\s*[\w-]+ *:/.test(firstEntry))
+    return { lines, settings: {}, locate };
+  const yaml = yamlLines.join('\n');
+  const parsed = readYaml(yaml);
+  if ('error' in parsed) {
+    const { offset, message, hint } = parsed.error;
+    const { line } = createLineIndex(yaml)(offset);
+    throw new GuideError({ file, line }, `front matter: ${message}`, hint || 'correct the YAML');
+  }
+  return { lines: lines.fill('', 0, end + 1), settings: Object(parsed.value), locate };
+}

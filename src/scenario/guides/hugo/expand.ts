@@ -1,0 +1,117 @@
+/** Turns a page of a documentation site into plain Markdown, by expanding its shortcodes. */
+
+import type { Source } from '../../labs/types';
+import { splitFrontMatter } from '../frontMatter';
+import { GuideError } from '../types';
+import type { Page } from './parameters';
+import { dedent, type Row, RowWriter, toRows } from './rows';
+import { type Call, expandShortcode, wrapInAlert } from './shortcodes';
+import { findSiteFile, formatMissingFileFix, type SiteFolder } from './siteFiles';
+import { type HugoNode, parseShortcodes, type Shortcode } from './syntax';
+import { detectLanguage, type HugoTexts, hugoTexts } from './texts';
+
+/** Files that each include the next one twice would otherwise fill the memory. */
+const LIMITS = { files: 300, depth: 10, chars: 2_000_000 };
+
+/** The rows of included files and code samples have the line of the shortcode that brought them. */
+export function expandPage(page: Page): Row[] {
+  return new PageExpander(page).expandText(page.text, [page.path]);
+}
+
+class PageExpander {
+  private readonly texts: HugoTexts;
+  private fileCount = 0;
+  private charCount = 0;
+
+  constructor(private readonly page: Page) {
+    const { title } = page.settings;
+    const hasKoreanTitle = typeof title === 'string' && detectLanguage(title) === 'ko';
+    this.texts = hugoTexts[hasKoreanTitle ? 'ko' : detectLanguage(page.text)];
+  }
+
+  /** `files` leads from the page, through its includes, to the file that has `text`. */
+  expandText(text: string, files: readonly string[]): Row[] {
+    return this.expandNodes(parseShortcodes(text, files.at(-1) ?? ''), null, files);
+  }
+
+  private expandNodes(
+    nodes: readonly HugoNode[],
+    parent: Shortcode | null,
+    files: readonly string[],
+  ): Row[] {
+    const writer = new RowWriter(parent?.line ?? 1);
+    for (const node of nodes) {
+      if ('text' in node) {
+        writer.writeText(node.text, node.line);
+        continue;
+      }
+      const expansion = expandShortcode(this.createCall(node, parent, files));
+      if (typeof expansion === 'string') writer.writeText(expansion, node.line);
+      else writer.writeBlock(expansion);
+      // Rows hold text that is already counted, but a parameter's value may be long.
+      if (typeof expansion === 'string')
+        this.spend({ file: files.at(-1) ?? '', line: node.line }, expansion.length);
+    }
+    return writer.rows;
+  }
+
+  private createCall(
+    shortcode: Shortcode,
+    parent: Shortcode | null,
+    files: readonly string[],
+  ): Call {
+    const { page, texts } = this;
+    const { line, body } = shortcode;
+    const source = { file: files.at(-1) ?? page.path, line };
+    const warn = (message: string, fix: string) => page.folder.warn(source, message, fix);
+    return {
+      ...{ ...shortcode, page, texts, parent, warn },
+      expandBody: () => dedent(this.expandNodes(body ?? [], shortcode, files)),
+      readFile: (kind, name) => this.readFile(kind, name, source)?.text ?? null,
+      expandFile: (kind, name) => this.expandFile(kind, name, source, files),
+      reportMissing: (kind, name) => {
+        warn(`${kind}/${name} is not among the files`, formatMissingFileFix(kind));
+        const rows = toRows(texts.missingFile(name, kind), line);
+        return wrapInAlert('warning', texts.missingTitle, rows, line);
+      },
+    };
+  }
+
+  private readFile(kind: SiteFolder, name: string, source: Source) {
+    const { folder } = this.page;
+    const path = findSiteFile(kind, name, source, folder);
+    const text = path === undefined ? null : folder.readIfText(path);
+    if (path === undefined || text === null) return null;
+    this.fileCount += 1;
+    this.spend(source, text.length);
+    return { path, text };
+  }
+
+  private expandFile(kind: SiteFolder, name: string, source: Source, files: readonly string[]) {
+    const file = this.readFile(kind, name, source) ?? this.readFile(kind, `${name}.md`, source);
+    if (file === null) return null;
+    const chain = [...files, file.path];
+    if (files.includes(file.path))
+      throw new GuideError(source, `the includes loop: ${chain.join(' → ')}`, 'remove one of them');
+    if (files.length > LIMITS.depth)
+      throw new GuideError(
+        source,
+        `includes are nested more than ${LIMITS.depth} deep`,
+        'include the text from the page itself',
+      );
+    this.page.folder.includedPaths.add(file.path);
+    const { lines } = splitFrontMatter(file.path, file.text);
+    const rows = dedent(this.expandText(lines.join('\n'), chain));
+    return rows.map(({ text }) => ({ text, line: source.line }));
+  }
+
+  private spend(source: Source, charCount: number): void {
+    this.charCount += charCount;
+    if (this.fileCount > LIMITS.files || this.charCount > LIMITS.chars)
+      throw new GuideError(
+        source,
+        `the page's shortcodes bring in more than ${LIMITS.files} files or ${LIMITS.chars / 1e6} MB`,
+        'include each text only once, or split the page',
+      );
+  }
+}

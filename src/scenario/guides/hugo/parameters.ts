@@ -1,0 +1,71 @@
+/** The values that `param` and `skew` put into a page. Versions are those that Orrery runs. */
+
+import { NEWEST_VERSION } from '../../../sim/kube/release';
+import type { Folder } from '../folder';
+import { type Settings, splitFrontMatter } from '../frontMatter';
+import { getFolder } from '../paths';
+
+export interface Page {
+  readonly path: string;
+  readonly text: string;
+  readonly settings: Settings;
+  readonly folder: Folder;
+}
+
+/** For a page of etcd.io that was opened without the `_index.md` of its release. */
+const ETCD_PARAMETERS: Settings = {
+  version: 'v3.6',
+  git_version_tag: 'v3.6.0',
+  github_branch: 'main',
+};
+/** Arguments of `skew`, and how many minor releases they are from the current one. */
+const SKEW_OFFSETS = new Map([
+  ['nextMinorVersion', 1],
+  ['prevMinorVersion', -1],
+  ['oldestMinorVersion', -2],
+]);
+
+/** Looks in the page's front matter, then in what the folders above it hand down, then in the site's. */
+export function findParameter(name: string, page: Page): string | undefined {
+  const value = [page.settings, ...listCascades(page), getSiteParameters(page)]
+    .map((settings) => settings[name])
+    .find((candidate) => ['string', 'number', 'boolean'].includes(typeof candidate));
+  return value === undefined ? undefined : String(value);
+}
+
+/** The arguments are such as `currentVersion`, or `currentVersionAddMinor -1 "-"`. */
+export function formatSkew(
+  [name = '', added = '0', separator = '.']: readonly string[],
+  page: Page,
+): string {
+  const { minor, patch } = getRelease(page);
+  if (name === 'currentPatchVersion') return `1.${minor}.${patch}`;
+  const offset = SKEW_OFFSETS.get(name) ?? (Number.parseInt(added, 10) || 0);
+  return `1${separator}${minor + offset}`;
+}
+
+function getRelease({ settings }: Page): { readonly minor: number; readonly patch: number } {
+  const written = typeof settings.kubeVersion === 'string' ? settings.kubeVersion : '';
+  const [, minor, patch = '0'] = /^v?1\.(\d+)(?:\.(\d+))?/.exec(written) ?? [];
+  return minor === undefined ? NEWEST_VERSION : { minor: Number(minor), patch: Number(patch) };
+}
+
+/** The `cascade` of each `_index.md` above the page, nearest first. */
+function listCascades({ path, folder }: Page): Settings[] {
+  return folder
+    .list('')
+    .filter((other) => /(^|\/)_index\.md$/.test(other) && path.startsWith(getFolder(other)))
+    .sort((a, b) => b.length - a.length)
+    .map((index) => Object(splitFrontMatter(index, folder.read(index)).settings.cascade));
+}
+
+function getSiteParameters(page: Page): Settings {
+  const count = (pattern: RegExp) => page.text.match(pattern)?.length ?? 0;
+  // Only kubernetes.io gives its pages a `content_type`.
+  if (!('content_type' in page.settings) && count(/etcd/gi) > count(/kube/gi))
+    return ETCD_PARAMETERS;
+  const { minor, patch } = getRelease(page);
+  const version = `v1.${minor}`;
+  const fullversion = `${version}.${patch}`;
+  return { version, latest: version, fullversion, githubbranch: fullversion, docsbranch: 'main' };
+}

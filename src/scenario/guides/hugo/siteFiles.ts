@@ -1,0 +1,67 @@
+/** Where a documentation site keeps its code samples, included texts and glossary. */
+
+import type { Source } from '../../labs/types';
+import type { Folder } from '../folder';
+import { getBaseName, getFolder, joinInside } from '../paths';
+import { GuideError } from '../types';
+
+export type SiteFolder = 'examples' | 'includes' | 'glossary';
+
+/** The site serves its folder `examples` under these addresses. The group is the path in it. */
+export const EXAMPLE_URL =
+  /https?:\/\/(?:www\.)?(?:k8s|kubernetes)\.io\/(?:[a-z]{2}(?:-[a-z]{2})?\/)?examples\/([\w./-]*\w)/g;
+
+/** Markdown in these folders is a piece of other pages. */
+export const SITE_FRAGMENT = /(^|\/)(examples|includes|included|glossary)\//;
+
+export function formatMissingFileFix(kind: SiteFolder): string {
+  return `put the site's folder ${kind} beside the page, and open both`;
+}
+
+/** Returns the path of the file that a page names at `source`, if it is among the opened ones. */
+export function findSiteFile(
+  kind: SiteFolder,
+  name: string,
+  source: Source,
+  folder: Folder,
+): string | undefined {
+  const pageFolder = getFolder(source.file);
+  // As in Hugo, a leading slash stands for the site's folder and not for the disk's.
+  const relativeName = name.replace(/^\/(?!\/)/, '');
+  const besidePage = joinInside(pageFolder, relativeName);
+  if (besidePage === null)
+    throw new GuideError(source, `${name} is outside the opened folder`, 'move the file into it');
+  const paths = folder.list('');
+  const tail = `/${joinInside(kind, relativeName)}`;
+  // A site has one such folder for each language. The nearest comes first, and then the English one.
+  const rank = (path: string) => {
+    const parent = `/${path}`.slice(1, 1 - tail.length);
+    if (pageFolder.startsWith(parent)) return parent.length + 2;
+    return /(^|\/)en\//.test(parent) ? 1 : 0;
+  };
+  const [inSiteFolder] = paths
+    .filter((path) => `/${path}`.endsWith(tail))
+    .sort((a, b) => rank(b) - rank(a));
+  if (inSiteFolder !== undefined) return inSiteFolder;
+  if (kind === 'glossary') return undefined;
+  if (paths.includes(besidePage)) return besidePage;
+  // Files that are dropped singly lose their folders.
+  const hasFolders = paths.some((path) => path.includes('/'));
+  return hasFolders ? undefined : paths.find((path) => path === getBaseName(name));
+}
+
+/** Returns the paths, from the page's folder or from the site's, at which a text may expect files. */
+export function listSiteReferences(text: string): string[] {
+  const listGroups = (pattern: RegExp) => [...text.matchAll(pattern)].map(([, name = '']) => name);
+  const samples = listGroups(/(?:[<%] ?code\w* [^{}]{0,200}?file="\/?|\/examples\/)([\w./-]+\w)/g);
+  const included = listGroups(/(?:[<%] ?include +|\binclude=)"?\/?([\w./-]+\w)/g);
+  return [
+    // A translation uses the English site's samples where it has none of its own.
+    ...samples.flatMap((name) => [name, `examples/${name}`, `en/examples/${name}`]),
+    ...included.flatMap((name) => [name, `${name}.md`, `includes/${name}`, `includes/${name}.md`]),
+    ...listGroups(/\bterm_id="([\w-]+)"/g).flatMap((id) => [
+      `glossary/${id}.md`,
+      `docs/reference/glossary/${id}.md`,
+    ]),
+  ];
+}
