@@ -7,6 +7,8 @@ import {
   listMainGuides,
   listPages,
   type ReportEntry,
+  type ReportSummary,
+  type StatusCounts,
 } from '../scenario/guides/types';
 import { readDocument } from '../scenario/read';
 import type { Scenario } from '../scenario/types';
@@ -65,17 +67,21 @@ export async function reportGuide(
   toDiskPath = (file: string) => file,
 ): Promise<number> {
   const report = await rehearseGuide(scenario, seed);
-  const { ok } = report;
+  const { ok, summary } = report;
   const entries = report.entries.map((entry) => ({ ...entry, file: toDiskPath(entry.file) }));
   const text = json
-    ? JSON.stringify({ scenario: scenario.id, seed, ok, entries })
+    ? JSON.stringify({ scenario: scenario.id, seed, ok, summary, entries })
     : formatReport(scenario, seed, { ...report, entries }).join('\n');
   // A guide's text must not move the cursor or retitle the window.
   io.out(`${text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd')}\n`);
   return ok ? 0 : 1;
 }
 
-function formatReport({ id, lab }: Scenario, seed: number, { entries }: GuideReport): string[] {
+function formatReport(
+  { id, lab }: Scenario,
+  seed: number,
+  { entries, summary }: GuideReport,
+): string[] {
   const transcript = (lab?.parts ?? []).flatMap(({ title }, i) => [
     '',
     `## ${i + 1}. ${title.en}`,
@@ -83,19 +89,35 @@ function formatReport({ id, lab }: Scenario, seed: number, { entries }: GuideRep
   ]);
   const remarks = entries
     .filter(({ remark }) => remark !== undefined)
-    .map(({ file, line, kind, text, status, remark }) => {
+    .map(({ file, line, kind, text, status, remark, passesWithoutWork }) => {
       const subject = kind === 'setup' ? 'the setup' : text.split('\n', 1).join('').slice(0, 100);
-      return `${file}:${line}: ${STATUS_WORDS[status]}: ${subject}\n    ${remark}`;
+      const label = passesWithoutWork && status === 'ok' ? 'warning' : STATUS_WORDS[status];
+      return `${file}:${line}: ${label}: ${subject}\n    ${remark}`;
     });
-  const count = (test: (entry: ReportEntry) => boolean) => entries.filter(test).length;
-  const totals = [
-    `commands: ${count(({ kind }) => kind === 'command')}`,
-    `checks: ${count(({ kind }) => kind === 'check')}`,
-    ...(['failed', 'unsimulated', 'skipped'] as const).map(
-      (status) => `${STATUS_WORDS[status]}: ${count((entry) => entry.status === status)}`,
-    ),
+  return [`${id} · seed ${seed}`, ...transcript, '', ...remarks, ...formatSummary(summary)];
+}
+
+/** One line for each kind of entry. Checks and commands have theirs even if there are none. */
+function formatSummary(summary: ReportSummary): string[] {
+  const { checks, commands, setups, questions, checksWithoutWork, blocksWithoutCommand } = summary;
+  const untouched = checksWithoutWork > 0 ? `, ${checksWithoutWork} also without any work` : '';
+  return [
+    `checks: ${formatCounts(checks, 'passed')}${untouched}`,
+    `commands: ${formatCounts(commands, 'ran')}`,
+    ...(setups.total > 0 ? [`setups: ${formatCounts(setups, 'ran')}`] : []),
+    ...(questions.total > 0 ? [`questions: ${formatCounts(questions, 'have a true answer')}`] : []),
+    ...(blocksWithoutCommand > 0
+      ? [`shell blocks without a command: ${blocksWithoutCommand}`]
+      : []),
   ];
-  return [`${id} · seed ${seed}`, ...transcript, '', ...remarks, totals.join(', ')];
+}
+
+function formatCounts(counts: StatusCounts, success: string): string {
+  if (counts.total === 0) return 'none';
+  const others = (['failed', 'unsimulated', 'skipped'] as const)
+    .filter((status) => counts[status] > 0)
+    .map((status) => `${counts[status]} ${STATUS_WORDS[status]}`);
+  return [`${counts.ok} of ${counts.total} ${success}`, ...others].join(', ');
 }
 
 function formatEntry({ kind, text, status, output }: ReportEntry): string[] {

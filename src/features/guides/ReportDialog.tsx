@@ -4,7 +4,13 @@ import './report.css';
 import { useEffect, useState } from 'react';
 import { Modal } from '../../components/Modal';
 import { useOrrery } from '../../hooks/useOrrery';
-import type { GuideReport, ReportEntry } from '../../scenario/guides/types';
+import { hasNoFailure } from '../../scenario/guides/reportSummary';
+import type {
+  GuideReport,
+  ReportEntry,
+  ReportSummary,
+  StatusCounts,
+} from '../../scenario/guides/types';
 import { getLabServices } from '../labs/labRun';
 import type { OpenedLab } from '../labs/openLab';
 import { type MarkKind, StatusMark } from '../labs/StatusMark';
@@ -75,23 +81,16 @@ export default function ReportDialog({ opened, onClose }: Props) {
   );
 }
 
-function Report({ report: { ok, entries } }: { readonly report: GuideReport }) {
+function Report({ report: { ok, summary, entries } }: { readonly report: GuideReport }) {
   const texts = useGuideTexts();
   const [showsAll, setShowsAll] = useState(false);
-  const played = entries.filter(({ kind }) => kind !== 'block');
-  const count = (...statuses: string[]) =>
-    played.filter((it) => statuses.includes(it.status)).length;
+  const needsAttention = ({ status, remark }: ReportEntry) =>
+    status !== 'ok' || remark !== undefined;
   return (
     <>
-      <p role="status" data-ok={ok}>
-        <StatusMark kind={ok ? 'done' : 'failed'} />
-        <b>
-          {ok
-            ? texts.allRan(count('ok'))
-            : texts.someFailed(count('failed', 'unsimulated'), played.length)}{' '}
-          {count('skipped') > 0 && texts.skipped(count('skipped'))}
-        </b>
-      </p>
+      <div role="status" className="guide-report-summary" data-ok={ok}>
+        <Summary summary={summary} />
+      </div>
       <label>
         <input
           type="checkbox"
@@ -102,29 +101,77 @@ function Report({ report: { ok, entries } }: { readonly report: GuideReport }) {
       </label>
       <ol>
         {[...entries.entries()].map(
-          ([i, { file, line, kind, text, status, output, remark }]) =>
-            (showsAll || status !== 'ok' || remark !== undefined) && (
-              <li key={i} data-status={status}>
-                <StatusMark kind={MARKS[status]} />
-                <div>
-                  <code>
-                    {file}:{line}
-                  </code>{' '}
-                  <b>
-                    {[kind !== 'command' && texts.kinds[kind], texts.status[status]]
-                      .filter(Boolean)
-                      .join(' · ')}
-                  </b>{' '}
-                  <span lang="en">{remark}</span>
-                  <pre>
-                    <b>{kind === 'command' ? `$ ${text}` : text}</b>
-                    {output.map((row) => `\n${row}`).join('')}
-                  </pre>
-                </div>
-              </li>
-            ),
+          ([i, entry]) => (showsAll || needsAttention(entry)) && <Entry key={i} entry={entry} />,
         )}
       </ol>
     </>
+  );
+}
+
+/** One row for each kind of entry. Setups and questions get theirs only if one went wrong. */
+function Summary({ summary }: { readonly summary: ReportSummary }) {
+  const texts = useGuideTexts();
+  const { checks, checksWithoutWork, blocksWithoutCommand } = summary;
+  const renderCounts = (kind: 'checks' | 'commands' | 'setups' | 'questions') => {
+    const counts = summary[kind];
+    const others = (['failed', 'unsimulated', 'skipped'] as const)
+      .filter((status) => counts[status] > 0)
+      .map((status) => texts.statusCounts[status](counts[status]));
+    return (
+      <p>
+        <StatusMark kind={getSummaryMark(counts)} />
+        <span>
+          <b>{texts.totals[kind](counts.ok, counts.total)}</b> {others.join(' ')}
+        </span>
+      </p>
+    );
+  };
+  const renderNote = (mark: MarkKind, text: string) => (
+    <p>
+      <StatusMark kind={mark} />
+      <span>{text}</span>
+    </p>
+  );
+  return (
+    <>
+      {checks.total > 0 ? renderCounts('checks') : renderNote('untested', texts.noChecks)}
+      {checksWithoutWork > 0 && renderNote('half', texts.checksWithoutWork(checksWithoutWork))}
+      {renderCounts('commands')}
+      {!hasNoFailure(summary.setups) && renderCounts('setups')}
+      {!hasNoFailure(summary.questions) && renderCounts('questions')}
+      {blocksWithoutCommand > 0 &&
+        renderNote('untested', texts.blocksWithoutCommand(blocksWithoutCommand))}
+    </>
+  );
+}
+
+function getSummaryMark({ ok, failed, unsimulated }: StatusCounts): MarkKind {
+  if (failed > 0) return MARKS.failed;
+  if (unsimulated > 0) return MARKS.unsimulated;
+  return ok > 0 ? MARKS.ok : MARKS.skipped;
+}
+
+function Entry({ entry }: { readonly entry: ReportEntry }) {
+  const texts = useGuideTexts();
+  const { file, line, kind, text, status, output, remark } = entry;
+  const isWarning = status === 'ok' && entry.passesWithoutWork === true;
+  let verdict = texts.status[status];
+  if (isWarning) verdict = texts.passesWithoutWork;
+  else if (entry.isExpectedError) verdict = texts.expectedError;
+  return (
+    <li data-status={status}>
+      <StatusMark kind={isWarning ? 'half' : MARKS[status]} />
+      <div>
+        <code>
+          {file}:{line}
+        </code>{' '}
+        <b>{kind === 'command' ? verdict : `${texts.kinds[kind]} · ${verdict}`}</b>{' '}
+        <span lang="en">{remark}</span>
+        <pre>
+          <b>{kind === 'command' ? `$ ${text}` : text}</b>
+          {output.map((row) => `\n${row}`).join('')}
+        </pre>
+      </div>
+    </li>
   );
 }

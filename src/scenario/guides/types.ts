@@ -138,11 +138,27 @@ export interface ReportEntry extends Source {
   readonly output: readonly string[];
   /** In English: what went wrong, or what the author should know. */
   readonly remark?: string;
+  /** The command has failed as the guide means it to, so its status is `ok`. */
+  readonly isExpectedError?: true;
+  /** The check also passes for a student who runs no command. */
+  readonly passesWithoutWork?: true;
+}
+
+export type StatusCounts = Readonly<Record<ReportEntry['status'] | 'total', number>>;
+
+export interface ReportSummary {
+  readonly checks: StatusCounts;
+  readonly commands: StatusCounts;
+  readonly setups: StatusCounts;
+  readonly questions: StatusCounts;
+  readonly checksWithoutWork: number;
+  readonly blocksWithoutCommand: number;
 }
 
 export interface GuideReport {
   /** Nothing failed, and everything was simulated. */
   readonly ok: boolean;
+  readonly summary: ReportSummary;
   readonly entries: readonly ReportEntry[];
   /** What was played, as a student's work. */
   readonly actions: readonly TimedAction[];

@@ -1,0 +1,36 @@
+/** What a guide's report says about a command or a check that has ended. */
+
+import type { RunningCommand } from '../../sim/kubectl/types';
+import type { GoalResult } from '../labs/types';
+import type { ReportEntry } from './types';
+
+export type Outcome = Pick<ReportEntry, 'status' | 'output' | 'remark' | 'isExpectedError'>;
+export type CheckResult = Pick<GoalResult, 'status' | 'output' | 'unsimulated'>;
+
+/** What a word processor makes of a flag's hyphen and of quotes. */
+const TYPESET_CHARACTER = /(?<=\s)[–—](?=[a-z])|[“”‘’]/i;
+
+export function toCommandOutcome(command: RunningCommand | undefined): Outcome {
+  const { line = '', output = [], exit, unsimulated } = command ?? {};
+  if (unsimulated !== undefined) return { status: 'unsimulated', output, remark: unsimulated };
+  const warning = output.find((text) => text.startsWith('Warning: Orrery: '));
+  if (exit === 0) return { status: 'ok', output, ...(warning && { remark: warning }) };
+  const answersNo = /\bauth can-i\b/.test(line) && /^no\b/.test(output.at(-1) ?? '');
+  if (answersNo)
+    return {
+      status: 'ok',
+      output,
+      remark: 'it answers no, and exits with 1',
+      isExpectedError: true,
+    };
+  const typeset = TYPESET_CHARACTER.exec(line)?.[0];
+  const hint = typeset ? `, perhaps because of ${typeset}, which a shell reads as a letter` : '';
+  return { status: 'failed', output, remark: `it exits with ${exit}${hint}` };
+}
+
+export function toCheckOutcome({ status, output = [], unsimulated }: CheckResult): Outcome {
+  if (status === 'met') return { status: 'ok', output };
+  return unsimulated === undefined
+    ? { status: 'failed', output, remark: 'the check does not pass' }
+    : { status: 'unsimulated', output, remark: unsimulated };
+}

@@ -1,0 +1,30 @@
+/** Sums up a guide's report. Checks decide a grade and commands do not, so they count apart. */
+
+import type { ReportEntry, ReportSummary, StatusCounts } from './types';
+
+export function summarizeReport(entries: readonly ReportEntry[]): ReportSummary {
+  const countKind = (kind: ReportEntry['kind']): StatusCounts => {
+    const ofKind = entries.filter((entry) => entry.kind === kind);
+    const count = (status: ReportEntry['status']) =>
+      ofKind.filter((entry) => entry.status === status).length;
+    return {
+      total: ofKind.length,
+      ok: count('ok'),
+      failed: count('failed'),
+      unsimulated: count('unsimulated'),
+      skipped: count('skipped'),
+    };
+  };
+  return {
+    checks: countKind('check'),
+    commands: countKind('command'),
+    setups: countKind('setup'),
+    questions: countKind('question'),
+    checksWithoutWork: entries.filter(({ passesWithoutWork }) => passesWithoutWork).length,
+    blocksWithoutCommand: countKind('block').total,
+  };
+}
+
+export function hasNoFailure({ failed, unsimulated }: StatusCounts): boolean {
+  return failed + unsimulated === 0;
+}
