@@ -7,7 +7,7 @@ import { getControlPlaneName } from '../sim/node/topology';
 import { validateSchedulers } from '../sim/scheduler/schema';
 import { kubernetesFields, kubeSettingsFields, toClusterSpec } from '../sim/settings/schema';
 import type { ClusterSpec } from '../sim/settings/spec';
-import { LAST_IN_TREE_MINOR } from '../sim/storage/types';
+import { isLocalDriver, LAST_IN_TREE_MINOR } from '../sim/storage/types';
 import { createFinding, type DocumentPath, type Finding } from './findings';
 import type { RawDocument } from './schema';
 
@@ -222,7 +222,7 @@ function checkStorage({ cluster: { storage, cloud }, kubeVersion }: RawDocument)
   const createFindings = (message: string, fix: string) => [
     createFinding(['cluster', 'storage'], message, fix),
   ];
-  if (storage === undefined || storage.driver === 'local') return [];
+  if (storage === undefined || isLocalDriver(storage.driver)) return [];
   if (!cloud)
     return createFindings(
       'this storage driver needs a cloud',

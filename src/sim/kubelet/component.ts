@@ -13,6 +13,7 @@ import {
   getNearestApiServerIndex,
   type KubeSpec,
 } from '../settings/spec';
+import { isLocalDriver } from '../storage/types';
 import { createHostState } from './containerd';
 import { INITIAL_EVICTION_STATE } from './evictionManager';
 import {
@@ -173,7 +174,7 @@ function createInitialState(
     pressure: INITIAL_EVICTION_STATE,
     workers: SortedMap.of(),
     fetched: {},
-    ...(kube.storage && kube.storage.driver !== 'local' && { storage: kube.storage.driver }),
+    ...(kube.storage && !isLocalDriver(kube.storage.driver) && { storage: kube.storage.driver }),
     backoffs: SortedMap.of(),
     unsentStatusPods: [],
     statusInFlightPod: '',

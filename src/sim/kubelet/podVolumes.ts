@@ -12,7 +12,7 @@ import { getPodClaims, type PersistentVolume, PROVISIONED_BY_ANNOTATION } from '
 import type { ConfigMapReference, Container, Pod } from '../kube/types';
 import { getHostFiles } from '../node/access';
 import type { FileEntry } from '../shell/types';
-import { PROVISIONERS } from '../storage/types';
+import { isLocalProvisioner } from '../storage/types';
 import {
   checkVolumeNodeAffinity,
   clearFetchedVolumes,
@@ -348,7 +348,7 @@ export function refreshVolumes(ctx: KubeletContext, uid: string): void {
 }
 
 function isLocallyProvisioned({ metadata }: PersistentVolume): boolean {
-  return metadata.annotations?.[PROVISIONED_BY_ANNOTATION] === PROVISIONERS.local;
+  return isLocalProvisioner(metadata.annotations?.[PROVISIONED_BY_ANNOTATION]);
 }
 
 /** Creates the path if the volume's type asks for that. Returns the failure, if any. */

@@ -17,7 +17,7 @@ import {
   findContainerAssumptions,
 } from '../kubelet/images/containerAssumptions';
 import { getImageProgram, isEtcdClient } from '../node/componentImages';
-import { PROVISIONERS } from '../storage/types';
+import { isLocalDriver, PROVISIONERS } from '../storage/types';
 import type { KubeSpec } from './spec';
 import { findReleaseGaps, RELEASE_FIELD_RULES, type ReleaseGapTexts } from './unmodeledRelease';
 
@@ -237,7 +237,7 @@ const UNMODELED_RULES: readonly UnmodeledRule[] = [
   {
     code: 'csiAttachment',
     fieldPattern: /^PersistentVolume\.spec\.csi\.driver$/,
-    unless: (_, kube) => (kube?.storage?.driver ?? 'local') !== 'local',
+    unless: (_, kube) => !isLocalDriver(kube?.storage?.driver ?? 'local'),
     describe: (name) => [
       `Without cluster.storage: csi nothing is attached, so a volume of "${name}" is mounted at once, even on two nodes`,
       'a real ReadWriteOnce disk keeps the second pod waiting with a Multi-Attach error',

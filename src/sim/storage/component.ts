@@ -22,7 +22,7 @@ import { getSidecarNames } from './metadata';
 import { createProvisioner, inTreePlugin } from './provisioning';
 import { createResizer } from './resizer';
 import type { StorageSpec, StorageView } from './types';
-import { PROVISIONERS } from './types';
+import { isLocalDriver, PROVISIONERS } from './types';
 
 /** The real sidecars' defaults. */
 const SIDECAR_FLAGS = { 'leader-elect': 'false', 'kube-api-qps': '5', 'kube-api-burst': '10' };
@@ -35,7 +35,7 @@ const DRIVER_ACCOUNT = 'storage-driver';
 export const storage: ControllerProvider = {
   kinds: ['storage'],
   createResolver: (cluster) => (id) => {
-    const driver = getStorageSpec(cluster).driver === 'csi' ? 'csi' : 'local';
+    const { driver } = getStorageSpec(cluster);
     const controllers =
       id === 'storage/attacher'
         ? [attacherController]
@@ -59,7 +59,7 @@ export const storage: ControllerProvider = {
     })),
   controllers(cluster, defaultControllers) {
     const { driver } = getStorageSpec(cluster);
-    if (driver === 'local') return defaultControllers;
+    if (isLocalDriver(driver)) return defaultControllers;
     const isInTree = driver === 'in-tree';
     return [
       ...defaultControllers.map((definition) => {
@@ -118,7 +118,7 @@ function buildAddons({ driver, ...classSettings }: StorageSpec): Addon[] {
   const annotations = { 'storageclass.kubernetes.io/is-default-class': 'true' };
   const addons = [
     createAddon(STORAGE_GROUP, 'storageclasses', 'StorageClass', {
-      metadata: { name: 'standard', annotations },
+      metadata: { name: driver === 'local-path' ? 'local-path' : 'standard', annotations },
       provisioner,
       ...classSettings,
     }),

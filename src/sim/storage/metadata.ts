@@ -5,6 +5,7 @@ import type { ClusterSpec } from '../settings/spec';
 
 const SIDECARS_BY_DRIVER = {
   local: ['provisioner'],
+  'local-path': ['provisioner'],
   csi: ['provisioner', 'attacher'],
   'in-tree': [],
 };

@@ -43,13 +43,13 @@ import {
   runDiskOperation,
   SIDECAR_RETRY_OPTIONS,
 } from './disks';
-import { PROVISIONERS } from './types';
+import { isLocalProvisioner, PROVISIONERS, type StorageSpec } from './types';
 
 /**
  * Creates a volume for each claim that the binder has annotated with this provisioner's name
  * (sig-storage-lib-external-provisioner).
  */
-export function createProvisioner(driver: 'local' | 'csi'): Controller {
+export function createProvisioner(driver: StorageSpec['driver']): Controller {
   const name = PROVISIONERS[driver];
   return defineController<ClaimsInProgress>({
     name: 'csi-provisioner',
@@ -161,13 +161,18 @@ function* provisionDisk(
 ): SyncTask<ProvisionedDisk | { readonly error: string; readonly code?: number }> {
   if (claim.spec.selector) return { error: 'claim Selector is not supported' };
   const { provisioner: driver } = storageClass;
-  const key = driver === PROVISIONERS.local ? HOSTNAME_LABEL : ZONE_LABEL;
+  const key = isLocalProvisioner(driver) ? HOSTNAME_LABEL : ZONE_LABEL;
   const topologyValue = chooseTopologyValue(caches, claim, storageClass, key);
   if (topologyValue === undefined)
     return { error: 'error generating accessibility requirements: no available topology found' };
   const name = getProvisionedVolumeName(claim);
   if (key === HOSTNAME_LABEL) {
-    const hostPath = { path: `/var/local-path/${name}`, type: 'DirectoryOrCreate' };
+    // Rancher's provisioner names a directory after the volume and its claim (provisioner.go).
+    const path =
+      driver === PROVISIONERS['local-path']
+        ? `/opt/local-path-provisioner/${name}_${claim.metadata.namespace}_${claim.metadata.name}`
+        : `/var/local-path/${name}`;
+    const hostPath = { path, type: 'DirectoryOrCreate' };
     return {
       source: { hostPath },
       size: claim.spec.resources?.requests?.storage ?? '',

@@ -6,7 +6,7 @@ export const storageSchema = v.pipe(
   v.unknown(),
   v.transform((input) => (typeof input === 'object' ? input : { driver: input }) as unknown),
   v.strictObject({
-    driver: choiceSchema(['local', 'csi', 'in-tree']),
+    driver: choiceSchema(['local', 'local-path', 'csi', 'in-tree']),
     volumeBindingMode: v.optional(
       choiceSchema(['WaitForFirstConsumer', 'Immediate']),
       'WaitForFirstConsumer',

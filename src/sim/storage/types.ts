@@ -5,16 +5,26 @@ import type { Micros } from '../kernel/types';
 import type { PersistentVolume } from '../kube/storage';
 
 /**
- * Provisioner names by driver: local folders, the cloud's CSI driver, or the controller manager
- * itself.
+ * Provisioner names by driver: local folders, the same under the name of Rancher's provisioner, the
+ * cloud's CSI driver, or the controller manager itself.
  */
 export const PROVISIONERS = {
   local: 'orrery.example/local-path',
+  'local-path': 'rancher.io/local-path',
   csi: 'disk.csi.orrery.example',
   'in-tree': 'kubernetes.io/gce-pd',
 } as const;
 
-/** The driver, and the settings of the default class `standard`. */
+/** Whether a driver's volumes are directories on a node, rather than disks of the cloud. */
+export function isLocalDriver(driver: StorageSpec['driver']): driver is 'local' | 'local-path' {
+  return driver === 'local' || driver === 'local-path';
+}
+
+export function isLocalProvisioner(name: string | undefined): boolean {
+  return name === PROVISIONERS.local || name === PROVISIONERS['local-path'];
+}
+
+/** The driver, and the settings of the default class. */
 export interface StorageSpec {
   readonly driver: keyof typeof PROVISIONERS;
   readonly volumeBindingMode: 'Immediate' | 'WaitForFirstConsumer';
