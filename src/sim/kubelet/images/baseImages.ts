@@ -55,9 +55,25 @@ export const BASE_IMAGES: readonly ImageRecord[] = [
   { repositories: ['radial/busyboxplus'], base: 'busybox', command: ['/bin/sh'], tools: ['curl'] },
   { repositories: ['alpine'], tags: { max: [4, 30] }, base: 'alpine', command: ['/bin/sh'] },
   { repositories: ['debian'], tags: { max: [16, 20] }, base: 'debian', command: ['bash'] },
-  { repositories: ['ubuntu'], tags: { max: [32, 10] }, base: 'ubuntu', command: ['/bin/bash'] },
+  // documentation.ubuntu.com/oci-registries.
   {
-    repositories: ['fedora', 'centos', 'rockylinux', 'almalinux', 'amazonlinux'],
+    repositories: ['ubuntu', 'public.ecr.aws/ubuntu/ubuntu', 'ubuntu.azurecr.io/ubuntu'],
+    tags: { max: [32, 10] },
+    base: 'ubuntu',
+    command: ['/bin/bash'],
+  },
+  {
+    // The distributions' own registries are those of containers/shortnames.
+    repositories: [
+      'fedora',
+      'registry.fedoraproject.org/fedora',
+      'centos',
+      'quay.io/centos/centos',
+      'rockylinux',
+      'almalinux',
+      'amazonlinux',
+      'public.ecr.aws/amazonlinux/amazonlinux',
+    ],
     base: 'unknown',
     isPartial: true,
     command: ['/bin/bash'],
@@ -113,7 +129,8 @@ export const BASE_IMAGES: readonly ImageRecord[] = [
     tools: BUILD_TOOLS,
   },
   {
-    repositories: ['curlimages/curl', 'quay.io/curl/curl'],
+    // curl/curl-container, .github/workflows.
+    repositories: ['curlimages/curl', 'quay.io/curl/curl', 'ghcr.io/curl/curl-container/curl'],
     base: 'alpine',
     user: 'curl_user',
     script: { path: '/entrypoint.sh', acceptsFlags: true },
@@ -134,7 +151,8 @@ export const BASE_IMAGES: readonly ImageRecord[] = [
     tools: ['kubectl'],
   },
   {
-    repositories: ['nicolaka/netshoot'],
+    // nicolaka/netshoot, .github/workflows.
+    repositories: ['nicolaka/netshoot', 'ghcr.io/nicolaka/netshoot'],
     base: 'alpine',
     isPartial: true,
     // The real default is zsh, which the shell does not imitate.

@@ -200,7 +200,8 @@ export const TUTORIAL_IMAGES: readonly ImageRecord[] = [
     },
   },
   {
-    repositories: ['traefik/whoami'],
+    // traefik/whoami, .goreleaser.yml.
+    repositories: ['traefik/whoami', 'ghcr.io/traefik/whoami'],
     base: 'scratch',
     entrypoint: ['/whoami'],
     command: [],

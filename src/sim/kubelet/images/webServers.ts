@@ -80,7 +80,8 @@ http {
 }
 
 const NGINX_IMAGE: ImageRecord = {
-  repositories: ['nginx'],
+  // nginx/docker-nginx copies its images to Amazon ECR (.github/workflows/sync.yml).
+  repositories: ['nginx', 'public.ecr.aws/nginx/nginx'],
   tags: {
     max: [1, 39],
     // nginx.org/en/CHANGES.
@@ -165,7 +166,14 @@ export const WEB_SERVERS: readonly ImageRecord[] = [
   NGINX_IMAGE,
   {
     ...NGINX_IMAGE,
-    repositories: ['nginxinc/nginx-unprivileged'],
+    // The registries of nginx/docker-nginx-unprivileged (.github/workflows), and its former owner on GitHub.
+    repositories: [
+      'nginxinc/nginx-unprivileged',
+      'ghcr.io/nginx/nginx-unprivileged',
+      'ghcr.io/nginxinc/nginx-unprivileged',
+      'public.ecr.aws/nginx/nginx-unprivileged',
+      'quay.io/nginx/nginx-unprivileged',
+    ],
     user: '101',
     files: buildNginxFiles(8080, '/tmp/nginx.pid'),
     programs: { nginx: { ...NGINX, port: 8080 } },

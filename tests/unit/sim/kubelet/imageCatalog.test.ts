@@ -1,11 +1,20 @@
 import { describe, expect, test } from 'vitest';
-import { getPullError } from '../../../../src/sim/kubelet/images/catalog';
+import { findImageRecord, getPullError } from '../../../../src/sim/kubelet/images/catalog';
 import { findUnmodeledFields } from '../../../../src/sim/settings/unmodeled';
 import { PodCluster } from './podCluster';
 
 const run = (container: object, seconds = 5, spec: object = {}) =>
   new PodCluster().start({ containers: [{ name: 'app', ...container }], ...spec }, seconds);
 const NEVER = { restartPolicy: 'Never' };
+
+test.each([
+  ['public.ecr.aws/nginx/nginx:1.27', 'nginx'],
+  ['quay.io/nginx/nginx-unprivileged', 'nginxinc/nginx-unprivileged'],
+  ['public.ecr.aws/ubuntu/ubuntu:24.04', 'ubuntu'],
+  ['public.ecr.aws/acme/nginx', undefined],
+])("only its makers' other registries have a known image: %s", (image, name) => {
+  expect(findImageRecord(image)?.repositories[0]).toBe(name);
+});
 
 describe('pulls', () => {
   test.each(
