@@ -331,6 +331,12 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
   etcdWatchAuthReason: {
     en: 'A watch without a valid login is canceled with that reason, not with `permission denied`. Also in 3.4.22.',
     ko: '유효한 로그인이 없는 워치는 `permission denied` 대신 그 이유와 함께 취소돼요. 3.4.22에도 적용돼요.' },
+  etcdRangeDeleteNotice: {
+    en: '`del` with a range end announces the delay of 3.6 unless it has `--range`.',
+    ko: '범위의 끝을 지정한 `del` 명령은 `--range` 플래그가 없으면 3.6부터 생길 대기를 미리 알려요.' },
+  etcdRejectsEmptyPermission: {
+    en: '`role grant-permission` rejects a range that covers no key.',
+    ko: '`role grant-permission` 명령이 키가 하나도 들어갈 수 없는 범위를 거부해요.' },
   etcdKeepsCompactedDeletion: {
     en: 'A watch from the compaction revision receives a deletion made at that revision.',
     ko: '컴팩션 리비전부터 시작한 워치가 그 리비전의 삭제도 받아요.' },
@@ -368,8 +374,11 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
     en: '`endpoint status` shows the default quota instead of `0 B`.',
     ko: '`endpoint status` 명령이 `0 B` 대신 기본 쿼터를 표시해요.' },
   etcdMoreAuthChecks: {
-    en: 'With authentication on, calls that were open to anyone need a login.',
-    ko: '인증이 켜져 있으면 누구나 쓸 수 있던 호출에도 로그인이 필요해요.' },
+    en: 'With authentication on, leases need a login, and `compact`, `member list` and alarms the root role.',
+    ko: '인증이 켜져 있으면 리스에는 로그인이, `compact`와 `member list`, 알람에는 root 역할이 필요해요.' },
+  etcdListsWithoutRoot: {
+    en: '`member list` and `alarm list` need a login, but no longer the root role.',
+    ko: '`member list`와 `alarm list` 명령은 root 역할 없이 로그인만 하면 동작해요.' },
   etcdMemberAddNeedsQuorum: {
     en: '`member add` needs a quorum of the enlarged cluster instead of every voter. Also in 3.5.30.',
     ko: '`member add` 명령에 모든 투표 멤버가 아니라 늘어난 클러스터의 쿼럼만 필요해요. 3.5.30에도 적용돼요.' },

@@ -1,6 +1,7 @@
 /** Passes the output of the etcdctl processes that the terminal has started back to it. */
 
 import { printWatchResponse } from '../etcd/ctl/printWatch';
+import { formatRangeDeleteWarning } from '../etcd/ctl/rangeDelete';
 import type { WatchResponseBody } from '../etcd/kv/types';
 import { isSamePath } from '../etcd/paths';
 import type { MemberState } from '../etcd/types';
@@ -20,7 +21,8 @@ export function relayOutput(ctx: ClientContext, entities: Entities | undefined):
       client.keepAlives.some(({ lease }) => call.does === 'keepAlive' && lease === call.id);
     if (isRunning) running.push(process);
     if (isRunning && lines.length === 0) continue;
-    const code = Number(lines.some(({ stream }) => stream === 'stderr'));
+    const warning = formatRangeDeleteWarning(call, call.release ?? client.release);
+    const code = Number(lines.some(({ stream, text }) => stream === 'stderr' && text !== warning));
     const saved = client.files.find(
       ({ name }) => code === 0 && call.does === 'save' && isSamePath(name, call.file),
     );
@@ -55,8 +57,18 @@ function collectOutput(
     }
     const isOwn = data.label === label && (data.sentAt === since || data.sentAt === event.at);
     if (reason !== 'answer' || !isOwn || data.text === '') return [];
-    const text = `${data.text}\n`;
-    if (data.outcome === 'ok') return [{ stream: 'stdout', text }];
-    return [{ stream: 'stderr', text: /^Error: /m.test(text) ? text : `Error: ${text}` }];
+    const warning = formatRangeDeleteWarning(call, call.release ?? client.release);
+    return splitStreams(`${data.text}\n`, data.outcome === 'ok', warning);
   });
+}
+
+/** A command's answer is one text, which may start with a `warning` for standard error. */
+function splitStreams(answer: string, isOk: boolean, warning: string): OutputLine[] {
+  if (warning !== '' && answer.startsWith(warning))
+    return [
+      { stream: 'stderr', text: warning },
+      ...splitStreams(answer.slice(warning.length), isOk, ''),
+    ];
+  if (isOk) return [{ stream: 'stdout', text: answer }];
+  return [{ stream: 'stderr', text: /^Error: /m.test(answer) ? answer : `Error: ${answer}` }];
 }

@@ -137,7 +137,7 @@ const del: CtlCommand = {
   name: 'del',
   usage: 'del <key> [range_end] [--prefix] [--from-key] [--prev-kv]',
   flags: ['prefix', 'from-key', 'prev-kv', 'range'],
-  flagSince: { range: 'etcdRangeDeleteDelay' },
+  flagSince: { range: 'etcdRangeDeleteNotice' },
   arity: [1, 2, 'del command needs one argument as key and an optional argument as range_end'],
   parse(input) {
     const keys = parseKeyRange(input);

@@ -1,5 +1,6 @@
 import type { ActionValidationError } from '../../cluster/dispatch';
 import { isSameJson } from '../../kernel/json';
+import { UnsimulatedError } from '../../shell/limits';
 import { findTypographyProblem } from '../../text/commandLine';
 import { formatSuggestion } from '../../text/suggest';
 import { getAddedMembers } from '../metadata';
@@ -53,6 +54,18 @@ export function parseCtlArgs(
     return call;
   const { lacksValue: _, ...put } = call;
   return { ...put, kv: { ...call.kv, value: stdin } };
+}
+
+/** Without input, the real `txn` asks at the terminal, rather than running an empty transaction. */
+export function requireTxnInput(
+  call: CtlCall,
+  io: { readonly read: (name: '-') => string | undefined },
+): void {
+  if (call.does === 'request' && call.kv.op === 'txn' && !io.read('-'))
+    throw new UnsimulatedError(
+      'typing a transaction at its prompts',
+      "write etcdctl txn <<'EOF', then the comparisons, the requests on success and those on failure, each ended by an empty line, and then EOF",
+    );
 }
 
 function parseCall(

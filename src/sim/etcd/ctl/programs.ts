@@ -28,7 +28,7 @@ import {
 } from '../server/errors';
 import type { ResponseBody, RestoreBody } from '../types';
 import { PUT_ARGUMENTS_ERROR } from './commands';
-import { getClientUrl, lacksAlarmHeader, quoteText } from './printData';
+import { getClientUrl, lacksAlarmHeader } from './printData';
 import {
   type EndpointResponse,
   formatElapsedTime,
@@ -38,6 +38,7 @@ import {
   printSnapshotStatus,
   printStatus,
 } from './printResponse';
+import { formatRangeDeleteWarning } from './rangeDelete';
 import { type CtlCall, isLoopback, parseMemberAddress } from './types';
 
 export interface CtlRequest {
@@ -142,8 +143,9 @@ export function getNextStep(
     for (const result of results) next = program.next(result);
     return next;
   } catch (error) {
-    if (error instanceof ProgramFailure) return { done: true, value: error.exit };
-    throw error;
+    if (!(error instanceof ProgramFailure)) throw error;
+    const text = formatRangeDeleteWarning(call, environment.release) + error.exit.text;
+    return { done: true, value: { ...error.exit, text } };
   }
 }
 
@@ -333,15 +335,11 @@ function* runRequestCall(call: RequestCall, context: ProgramContext): Program {
     };
     return null;
   }
-  let preface = call.isInteractive ? TXN_PROMPTS : '';
-  if (
-    call.isImplicitRange &&
-    kv.op === 'delete' &&
-    hasEtcdChange(context.release, 'etcdRangeDeleteDelay')
-  ) {
-    preface = `Warning: Keys between ${quoteText(kv.key)} and ${quoteText(kv.end)} will be deleted. Please interrupt the command within next 2 seconds to cancel. You can provide \`--range\` flag to avoid the delay.\n`;
+  const preface = call.isInteractive
+    ? TXN_PROMPTS
+    : formatRangeDeleteWarning(call, context.release);
+  if (call.isImplicitRange && hasEtcdChange(context.release, 'etcdRangeDeleteDelay'))
     yield { step: 'sleep', micros: RANGE_DELETE_DELAY_MICROS };
-  }
   const { text } = yield* runRequest(kv, context);
   if (longLeaseId === undefined) return { text: `${preface}${text}` };
   // The response has the ID rounded to a number.

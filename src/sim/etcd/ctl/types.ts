@@ -125,6 +125,8 @@ export function formatMemberUrl(name: string, port: number): string {
 
 /** Whether an address names the host that the command runs on, such as `https://[127.0.0.1]:2379`. */
 export function isLoopback(address: string): boolean {
+  // Go dials the local host for an address that has only a port.
+  if (/^:\d+$/.test(address)) return true;
   return /^(localhost|\[?127\.0\.0\.1\]?|\[::1\])$/.test(parseEndpointHost(address));
 }
 

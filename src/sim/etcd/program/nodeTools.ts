@@ -9,12 +9,11 @@ import { LOOPBACK } from '../../node/sockets';
 import { getParent } from '../../shell/files';
 import { dialFromTerminal } from '../../terminal/dialing';
 import { inspect, runEtcdCall, type Tool, type ToolIo } from '../../terminal/tool';
-import { CTL_COMMANDS } from '../ctl/commands';
-import { GLOBAL_FLAGS } from '../ctl/globalFlags';
-import { parseCtlArgs } from '../ctl/parseCtl';
+import { asksForHelp, formatHelp, listProgramCommands } from '../ctl/help';
+import { parseCtlArgs, requireTxnInput } from '../ctl/parseCtl';
 import { type CtlCall, isCtlProblem, isLoopback } from '../ctl/types';
 import { listMembers } from '../members';
-import { type EtcdRelease, hasEtcdChange } from '../release';
+import type { EtcdRelease } from '../release';
 import { checkEtcdHandshake, type Listener, parseAddress } from './listener';
 import { formatLogLine } from './log';
 import {
@@ -33,27 +32,6 @@ interface Member {
 }
 
 const CLIENT_PORT = 2379;
-
-const isFileCommand = (name: string) => /^snapshot (status|restore)/.test(name);
-
-function listCommands(program: string, release: EtcdRelease) {
-  return CTL_COMMANDS.filter(({ name }) =>
-    program === 'etcdutl'
-      ? isFileCommand(name) || name === 'version'
-      : !isFileCommand(name) || !hasEtcdChange(release, 'etcdCtlOnlySaves'),
-  );
-}
-
-function formatHelp(program: string, args: readonly string[], release: EtcdRelease): string {
-  const all = listCommands(program, release);
-  const named = all.filter(({ name }) => args.includes(name.split(' ')[0] ?? ''));
-  const flags = [
-    ...named.flatMap((command) => command.flags.map((flag) => `--${flag.replace('=', '')}`)),
-    ...(program === 'etcdctl' ? GLOBAL_FLAGS : ['--write-out']),
-  ];
-  const usages = (named.length > 0 ? named : all).map(({ usage }) => usage);
-  return `Commands:\n  ${usages.join('\n  ')}\n\nFlags:\n  ${flags.join('\n  ')}\n`;
-}
 
 function loadClientTls(io: ToolIo, { tls = {} }: CtlCall) {
   const read = (path: string) => {
@@ -104,7 +82,7 @@ function* dialEndpoint(
   members: readonly Member[],
 ): Program<EndpointDial> {
   const parsed = parseAddress(url);
-  const host = parsed.host === '::1' ? LOOPBACK : parsed.host;
+  const host = parsed.host === '::1' || parsed.host === '' ? LOOPBACK : parsed.host;
   // An external member is also known by its bare name.
   const isBareName = members.some(({ name, listener }) => name === url && listener === undefined);
   const connection = yield* dialFromTerminal(host, isBareName ? CLIENT_PORT : parsed.port);
@@ -188,7 +166,7 @@ function* run(program: string, args: readonly string[], io: ToolIo): Program<num
   );
   const { name = '', release = '3.5' } =
     members.find((member) => member.name === io.node) ?? members[0] ?? {};
-  if ((args[0] ?? 'help') === 'help' || args.includes('-h') || args.includes('--help')) {
+  if (asksForHelp(args)) {
     io.out(formatHelp(program, args, release));
     return 0;
   }
@@ -198,6 +176,7 @@ function* run(program: string, args: readonly string[], io: ToolIo): Program<num
   const bare = parse('');
   const call = 'lacksValue' in bare || args.includes('txn') ? parse(io.read('-') ?? '') : bare;
   if (isCtlProblem(call)) throw new EtcdToolError(`${call.problem}\nOrrery: ${call.fix}`);
+  requireTxnInput(call, io);
   if (call.does === 'version') {
     const { usesTls: _, ...local } = call;
     return (yield* runEtcdCall({ ...local, release }, name)).code;
@@ -221,7 +200,7 @@ export const ETCD_NODE_TOOLS = Object.entries({
     name,
     description,
     needsNode: true,
-    subcommands: listCommands(name, '3.6').map((command) => command.name),
+    subcommands: listProgramCommands(name, '3.6').map((command) => command.name),
     *run(args, io) {
       try {
         return yield* run(name, args, io);

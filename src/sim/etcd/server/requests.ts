@@ -33,6 +33,7 @@ import type {
   PendingRequest,
   RequestBody,
 } from '../types';
+import { checkAccess } from './accessChecks';
 import { readValue } from './database';
 import type { RpcError } from './errors';
 import {
@@ -135,7 +136,16 @@ function serveLocalRead(
 
 /** Handles any request other than a plain put or get. */
 function serveKvRequest(ctx: MemberContext, requester: RequestBody, operation: KvOperation): void {
-  const { kv } = operation;
+  const { kv, token = null } = operation;
+  const { store, config } = ctx.member;
+  // A request forwarded by another member was already authorized there.
+  const denial = isMemberId(requester.client)
+    ? null
+    : checkAccess(store, kv, token, config.release);
+  if (denial !== null) {
+    sendResponse(ctx, requester, toErrorResult(denial));
+    return;
+  }
   if (isLocalRequest(kv)) {
     serveLocally(ctx, requester, operation, kv);
     return;
@@ -276,21 +286,6 @@ function answerApplied(ctx: MemberContext, command: LogCommand, result: ApplyRes
   else resolveRequest(ctx, request, toRequestResult(response));
 }
 
-const ROOT_ONLY_OPS: readonly LocalRequest['op'][] = [
-  'defrag',
-  'snapshot',
-  'memberAdd',
-  'memberRemove',
-  'memberPromote',
-];
-
-function isRootOnly({ op }: LocalRequest, release: EtcdRelease): boolean {
-  return op === 'status'
-    ? hasEtcdChange(release, 'etcdStatusNeedsRoot') &&
-        !hasEtcdChange(release, 'etcdStatusWithoutRoot')
-    : ROOT_ONLY_OPS.includes(op);
-}
-
 function serveLocally(
   ctx: MemberContext,
   requester: Requester,
@@ -300,13 +295,6 @@ function serveLocally(
   const { store } = ctx.member;
   const reply = (response: LocalResponse | KvResponse | RpcError) =>
     sendResponse(ctx, requester, toRequestResult(response));
-  // A request forwarded by another member was already authorized there.
-  const needsRoot = isRootOnly(request, ctx.member.config.release) && !isMemberId(requester.client);
-  const error = needsRoot ? checkPermission(store, request, operation.token ?? null) : null;
-  if (error !== null) {
-    reply(error);
-    return;
-  }
   if (isReadOperation(operation)) {
     beginRead(ctx, addPendingRequest(ctx, { ...requester, operation }, 'reading'));
     return;

@@ -2,7 +2,8 @@
 
 import { ETCDUTL_ADVICE } from '../../etcd/ctl/commands';
 import { RESTART_REMARK } from '../../etcd/ctl/commandText';
-import { getNamedMembers, parseCtlArgs } from '../../etcd/ctl/parseCtl';
+import { asksForHelp, formatHelp } from '../../etcd/ctl/help';
+import { getNamedMembers, parseCtlArgs, requireTxnInput } from '../../etcd/ctl/parseCtl';
 import { isCtlProblem } from '../../etcd/ctl/types';
 import { saveSnapshotFile } from '../../etcd/program/snapshotCommands';
 import { resolveManagedEndpoints } from '../../node/managedNames';
@@ -20,6 +21,10 @@ export const WORKSTATION_ETCD_TOOLS = ['etcdctl', 'etcdutl'].map(
         return 1;
       };
       const { release, members, exportedVariables } = yield* readEtcdClient();
+      if (asksForHelp(args)) {
+        io.out(formatHelp(name, args, release));
+        return 0;
+      }
       // Older links export variables with `etcdctl` actions.
       const env = { ...exportedVariables, ...io.env };
       const words = args.map((arg, i) =>
@@ -29,6 +34,7 @@ export const WORKSTATION_ETCD_TOOLS = ['etcdctl', 'etcdutl'].map(
       );
       const call = parseCtlArgs([name, ...words], env, io.read('-') ?? '', release);
       if (isCtlProblem(call)) return fail(call.problem, call.fix);
+      requireTxnInput(call, io);
       if (call.does === 'restore' && io.controlPlane?.externalEtcd.length === 0)
         return fail(
           'no member reads a directory of the workstation',

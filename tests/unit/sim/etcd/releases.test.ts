@@ -206,3 +206,37 @@ test.each([
 ] as const)('under %s, "%s" fails with: %s', (release, command, problem) => {
   expect(parseCtl(command, {}, release)).toMatchObject({ problem });
 });
+
+describe('with authentication on', () => {
+  const SETUP = ['user add root:pw', 'user grant-role root root', 'user add ann:pw', 'auth enable'];
+  const CALLS = [
+    'member list',
+    'lease grant 60',
+    '--user=ann:pw member list',
+    '--user=ann:pw compact 1',
+  ];
+  const findRefusal = (text: string) =>
+    /user name is empty|permission denied/.exec(text)?.[0] ?? '';
+
+  test.each([
+    ['3.5.27', ['', '', '', '']],
+    [
+      '3.5.28',
+      ['user name is empty', 'user name is empty', 'permission denied', 'permission denied'],
+    ],
+    ['3.6.16', ['user name is empty', 'user name is empty', '', 'permission denied']],
+  ])('%s guards its other calls as the real release does', (version, refusals) => {
+    const { texts } = run(version, [...SETUP, ...CALLS]);
+    expect(texts.slice(SETUP.length).map(findRefusal)).toEqual(refusals);
+  });
+});
+
+test('etcd 3.5 announces the delay of a range deletion, and rejects an empty permission', () => {
+  const commands = ['del a b', 'del a b --range', 'role add r', 'role grant-permission r read b a'];
+  expect(run('3.5.30', commands).texts).toEqual([
+    expect.stringMatching(/^In etcd v3.6, .*\n0$/),
+    '0',
+    'Role r created',
+    'etcdserver: invalid auth management',
+  ]);
+});

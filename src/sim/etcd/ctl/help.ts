@@ -1,0 +1,33 @@
+/** What `etcdctl --help` prints: the simulated commands and flags, rather than the real page. */
+
+import { type EtcdRelease, hasEtcdChange } from '../release';
+import { CTL_COMMANDS } from './commands';
+import { GLOBAL_FLAGS } from './globalFlags';
+import type { CtlCommand } from './types';
+
+const isFileCommand = (name: string): boolean => /^snapshot (status|restore)/.test(name);
+
+/** `program` is `etcdctl` or `etcdutl`. */
+export function listProgramCommands(program: string, release: EtcdRelease): CtlCommand[] {
+  return CTL_COMMANDS.filter(({ name }) =>
+    program === 'etcdutl'
+      ? isFileCommand(name) || name === 'version'
+      : !isFileCommand(name) || !hasEtcdChange(release, 'etcdCtlOnlySaves'),
+  );
+}
+
+export function asksForHelp(args: readonly string[]): boolean {
+  return (args[0] ?? 'help') === 'help' || args.includes('-h') || args.includes('--help');
+}
+
+/** The help of the commands that `args` name, or else of all. */
+export function formatHelp(program: string, args: readonly string[], release: EtcdRelease): string {
+  const all = listProgramCommands(program, release);
+  const named = all.filter(({ name }) => args.includes(name.split(' ')[0] ?? ''));
+  const flags = [
+    ...named.flatMap((command) => command.flags.map((flag) => `--${flag.replace('=', '')}`)),
+    ...(program === 'etcdctl' ? GLOBAL_FLAGS : ['--write-out']),
+  ];
+  const usages = (named.length > 0 ? named : all).map(({ usage }) => usage);
+  return `Commands:\n  ${usages.join('\n  ')}\n\nFlags:\n  ${flags.join('\n  ')}\n`;
+}
