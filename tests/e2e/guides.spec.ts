@@ -72,6 +72,7 @@ test('a handout runs in parts, keeps its work, is tested and becomes homework', 
   await page.locator('.header-more summary').click();
   await page.getByRole('button', { name: 'Test every command' }).first().click();
   await expect(page.getByRole('dialog').locator('li')).toHaveText([/week3.md:50.*Failed/]);
+  await expect(page.locator('.guide-report-summary')).toContainText('Checks: 2 of 2 passed.');
   await expectAccessible(page);
   await page.keyboard.press('Escape');
 
@@ -90,6 +91,8 @@ test('a handout runs in parts, keeps its work, is tested and becomes homework', 
   await chooseFromMenu(page, 'More', 'Set as homework');
   await expect(page.getByRole('checkbox', { name: /^Who creates/ })).toBeChecked();
   await page.locator('form button[type=submit]').click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Who creates/);
+  await expect(page.getByText('All students get the same names')).toBeVisible();
   await page.goto(`/${await page.locator('a[href^="#/assignment/"]').getAttribute('href')}`);
   await page.getByRole('textbox').fill('s1');
   await page.keyboard.press('Enter');

@@ -2,6 +2,7 @@
 
 import { useEffect, useEffectEvent, useState } from 'react';
 import { type Orrery, useOrrery } from '../../hooks/useOrrery';
+import { SECOND } from '../../sim/kernel/time';
 import { getPresentTime } from '../../store/commandSteps';
 import {
   advanceTime,
@@ -13,10 +14,15 @@ import { waitForGuide } from '../guides/guidePlayer';
 import { getLabServices } from '../labs/labRun';
 import { useAssignmentTexts } from './assignmentTexts';
 
-/** A command that takes longer, in simulated time, is handed in while it runs. */
-const MAX_COMMAND_MICROS = 600_000_000;
+/** A command that takes longer, in simulated time, is handed in while it runs, with a notice. */
+const MAX_COMMAND_MICROS = 600 * SECOND;
 
-export function HandInButton({ onReady }: { readonly onReady: () => void }) {
+interface Props {
+  /** Gets the command that is handed in before its end, if there is one. */
+  readonly onReady: (unfinishedLine: string | null) => void;
+}
+
+export function HandInButton({ onReady }: Props) {
   const page = useOrrery();
   const texts = useAssignmentTexts();
   const [isWaiting, setWaiting] = useState(false);
@@ -24,10 +30,11 @@ export function HandInButton({ onReady }: { readonly onReady: () => void }) {
   useEffect(() => {
     if (!isWaiting) return;
     let isCurrent = true;
+    const lastLine = listPendingLines().at(-1) ?? null;
     void finishCommands({ ...page, ...getLabServices(page) })
       // A crashed run has nothing more to wait for.
-      .catch(() => undefined)
-      .then(() => isCurrent && leave());
+      .catch(() => lastLine)
+      .then((unfinishedLine) => isCurrent && leave(unfinishedLine));
     return () => {
       isCurrent = false;
     };
@@ -44,24 +51,35 @@ export function HandInButton({ onReady }: { readonly onReady: () => void }) {
   );
 }
 
-async function finishCommands(orrery: Orrery): Promise<void> {
+/** The lines that were entered and have not started, oldest first. */
+function listPendingLines(): string[] {
+  const { enteredLine, queuedLines } = consoleStore.getState();
+  return [...(enteredLine ? [enteredLine] : []), ...queuedLines].map(({ command }) => command);
+}
+
+/** Returns the line that has not ended or was never run, or null if all work is done. */
+async function finishCommands(orrery: Orrery): Promise<string | null> {
   const { store, session } = orrery;
-  const { isBusy, isComputing } = consoleStore.getState();
+  const { isBusy, isComputing, rejectedLine: rejectedBefore } = consoleStore.getState();
   await waitForGuide(store);
   await waitForConsole();
   await session.waitForEdits();
+  // The terminal is about to close, so the student would not see that it refused a waiting line.
+  const { rejectedLine } = consoleStore.getState();
+  const refusedLine = rejectedLine === rejectedBefore ? null : (rejectedLine?.line ?? null);
   const { run } = store.getState();
-  if (run === null || run.input.actions.length === 0) return;
+  if (run === null || run.input.actions.length === 0) return refusedLine;
   const present = getPresentTime(store.getState());
   const transcript = await session.query('transcript', { tool: 'kubectl', at: present });
   const last = transcript.findLast(({ source }) => source === '');
   const isRunning = last !== undefined && isBlocking(last);
-  if (!isRunning && !isBusy && !isComputing) return;
+  if (!isRunning && !isBusy && !isComputing) return refusedLine;
   const end = isRunning
     ? await session.query('commandEnd', { tool: 'kubectl', within: MAX_COMMAND_MICROS })
     : present;
-  if (end === null) return;
+  if (end === null) return last?.line ?? refusedLine;
   // The checker lets the cluster settle from a command's start, which is too early for a long one.
   const settledAt = end + (run.input.scenario.lab?.settle ?? 0);
-  await advanceTime(orrery, Math.ceil(Math.max(0, settledAt - present) / 1e6));
+  await advanceTime(orrery, Math.ceil(Math.max(0, settledAt - present) / SECOND));
+  return refusedLine;
 }

@@ -15,6 +15,7 @@ import {
   MAX_QUESTION_CHARS,
 } from '../../protocols/assignment/formats';
 import { encodePayload } from '../../protocols/link/link';
+import { hasPersonalNames } from '../../scenario/grading/grades';
 import { formatGuideProblem, listMainGuides } from '../../scenario/guides/types';
 import { FIRST_HARD_SEED } from '../../scenario/labs/seedRanges';
 import { withSeed } from '../../scenario/labs/seeds';
@@ -36,7 +37,7 @@ import { readIncomingFile } from '../share/incomingFile';
 import { useAssignmentTexts } from './assignmentTexts';
 import { FileButton, focusOnMount, useDroppedInput } from './inputs';
 import { LinkAndFile } from './LinkAndFile';
-import { rememberAssignment } from './openAssignment';
+import { rememberAssignment, useAssignment } from './openAssignment';
 
 interface PickedLab {
   readonly entry: string | LabDocument;
@@ -44,6 +45,7 @@ interface PickedLab {
   readonly minutes: number;
   /** A shipped lab on its hard setting. */
   readonly isHard?: true;
+  readonly isGuide?: boolean;
 }
 
 function isShippedGuide(entry: PickedLab['entry']): boolean {
@@ -89,7 +91,8 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
     const { title, minutes, lab } = read.scenario;
     if (lab.goals.length === 0) return [guideTexts.needsCheck(name ?? title[lang])];
     // A valid scenario has a name.
-    toggle({ entry: withoutSolution(document as LabDocument), title, minutes }, true);
+    const entry = withoutSolution(document as LabDocument);
+    toggle({ entry, title, minutes, isGuide: lab.parts !== undefined }, true);
     return [];
   }
 
@@ -141,6 +144,9 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
   const onFailed = () => setProblems([guideTexts.unfetched]);
   useDroppedInput(({ files, entries }) => void addFiles(files, entries).catch(onFailed));
 
+  const [firstPicked] = picked;
+  const guideTitle = picked.length === 1 && firstPicked?.isGuide ? firstPicked.title[lang] : '';
+
   function create(event: FormEvent): void {
     event.preventDefault();
     const shipped = [...COURSE_LABS, ...COURSE_LEVELS].filter(({ id }) =>
@@ -148,7 +154,7 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
     );
     const assignment = createAssignment({
       id: bytesToHex(randomBytes(6)),
-      title: cleanName(title) || texts.assignment,
+      title: cleanName(title) || cleanName(guideTitle) || texts.assignment,
       labs: picked.map(({ entry }) => entry),
       revisions: Object.fromEntries(shipped.map(({ id, revision }) => [id, revision])),
       ...(question.trim() !== '' && { question: question.trim() }),
@@ -192,7 +198,7 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
           {texts.title}
           <input
             maxLength={MAX_NAME_CHARS}
-            placeholder={texts.titleExample}
+            placeholder={guideTitle || texts.titleExample}
             value={title}
             onChange={({ target }) => setTitle(target.value)}
           />
@@ -294,7 +300,9 @@ function CreatedAssignment({ assignment, onAnother }: CreatedProps) {
       <p>{texts.createdAbout}</p>
       <LinkAndFile value={assignment} name={assignment.title} />
       <p>{texts.collectAbout}</p>
-      <p>{texts.cheatingAbout}</p>
+      <p>
+        {payload !== '' && <NamesNote payload={payload} />} {texts.cheatingAbout}
+      </p>
       <footer>
         <a className="btn" href={`#/grade/${payload}`}>
           {labTexts.grade}
@@ -308,4 +316,16 @@ function CreatedAssignment({ assignment, onAnother }: CreatedProps) {
       </footer>
     </main>
   );
+}
+
+/** Says in which labs students get names of their own, which keep them from copying commands. */
+function NamesNote({ payload }: { readonly payload: string }) {
+  const { namesAbout } = useAssignmentTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const opened = useAssignment(`#/assignment/${payload}`);
+  if (opened === null || !('labs' in opened)) return null;
+  const withSameNames = opened.labs.filter((lab) => !hasPersonalNames(lab));
+  if (withSameNames.length === 0) return namesAbout.own;
+  if (withSameNames.length === opened.labs.length) return namesAbout.same;
+  return namesAbout.sameIn(withSameNames.map(({ title }) => title[lang]).join(', '));
 }

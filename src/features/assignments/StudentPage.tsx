@@ -13,7 +13,12 @@ import {
   toHandIn,
 } from '../../protocols/assignment/formats';
 import { MAX_ACTIONS } from '../../scenario/actionLimit';
-import { type AssignedLab, countGoalsMet, getStudentDocument } from '../../scenario/grading/grades';
+import {
+  type AssignedLab,
+  countGoalsMet,
+  getStudentDocument,
+  type LabGrade,
+} from '../../scenario/grading/grades';
 import { toSeenResult } from '../../scenario/grading/olderWork';
 import { LABS_PAGE, type LabSource } from '../../store/appLocation';
 import { STUDENT_KEY_PREFIX } from '../labs/assignedSeeds';
@@ -97,6 +102,7 @@ function Student({ opened }: { readonly opened: OpenedAssignment }) {
   const [step, setStep] = useState<'name' | 'work' | 'handIn'>(() =>
     place.student !== '' && isReload() ? 'work' : 'name',
   );
+  const [unfinishedLine, setUnfinishedLine] = useState<string | null>(null);
   useStorageVersion();
   const { student, current } = place;
   const seed = getStudentSeed(assignment, student);
@@ -106,6 +112,10 @@ function Student({ opened }: { readonly opened: OpenedAssignment }) {
     setPlace(next);
     writeValue(storageKey, next);
     setStep('work');
+  }
+  function showHandIn(line: string | null): void {
+    setUnfinishedLine(line);
+    setStep('handIn');
   }
   if (step === 'name')
     return (
@@ -152,7 +162,7 @@ function Student({ opened }: { readonly opened: OpenedAssignment }) {
       >
         {student}
       </button>
-      {step === 'work' && <HandInButton key={current} onReady={() => setStep('handIn')} />}
+      {step === 'work' && <HandInButton key={current} onReady={showHandIn} />}
     </>
   );
   return (
@@ -163,6 +173,7 @@ function Student({ opened }: { readonly opened: OpenedAssignment }) {
         <HandInSheet
           opened={opened}
           student={student}
+          unfinishedLine={unfinishedLine}
           onOpen={(i) => work({ student, current: i })}
         />
       )}
@@ -251,14 +262,16 @@ function AssignedWorkspace({
 interface HandInProps {
   readonly opened: OpenedAssignment;
   readonly student: string;
+  readonly unfinishedLine: string | null;
   readonly onOpen: (index: number) => void;
 }
 
 /** A hand-in holds the result of its check, but a slow check must not keep anyone from handing in. */
 const MAX_CHECK_WAIT_MS = 10_000;
+const MAX_SHOWN_LINE_CHARS = 200;
 
 /** Grades the hand-in as the instructor will, so that the result is no surprise. */
-function HandInSheet({ opened, student, onOpen }: HandInProps) {
+function HandInSheet({ opened, student, unfinishedLine, onOpen }: HandInProps) {
   const texts = useAssignmentTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const { question } = opened.assignment;
@@ -310,6 +323,12 @@ function HandInSheet({ opened, student, onOpen }: HandInProps) {
     return () => clearTimeout(timer);
   }, []);
   const isTooLarge = useMemo(() => 'damage' in toHandIn(handIn), [handIn]);
+  function describeGrade(grade: LabGrade | undefined, { goals }: AssignedLab): string {
+    if (grade === undefined) return texts.checking;
+    return grade.result === 'not passed'
+      ? texts.notPassed(countGoalsMet([grade]), goals.length)
+      : texts.results[grade.result];
+  }
   const blankTitles = opened.labs.flatMap(({ title }, i) =>
     answers[i]?.trim() ? [] : title[lang],
   );
@@ -338,6 +357,9 @@ function HandInSheet({ opened, student, onOpen }: HandInProps) {
           {texts.noAnswer}: {blankTitles.join(' · ')}
         </p>
       )}
+      {unfinishedLine !== null && (
+        <p role="alert">{texts.unfinished(unfinishedLine.slice(0, MAX_SHOWN_LINE_CHARS))}</p>
+      )}
       {isTooLarge && <p role="alert">{texts.tooLarge}</p>}
       {grades !== undefined || hasWaited ? (
         <LinkAndFile value={handIn} name={`${student} ${opened.assignment.title}`} />
@@ -358,13 +380,7 @@ function HandInSheet({ opened, student, onOpen }: HandInProps) {
                   <p key={note.en}>{note[lang]}</p>
                 ))}
               </div>
-              <span>
-                {grade === undefined
-                  ? texts.checking
-                  : grade.result === 'not passed'
-                    ? texts.notPassed(countGoalsMet([grade]), lab.goals.length)
-                    : texts.results[grade.result]}
-              </span>
+              <span>{describeGrade(grade, lab)}</span>
             </li>
           );
         })}

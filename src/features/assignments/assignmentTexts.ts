@@ -18,8 +18,13 @@ const en = {
   titleExample: 'Week 3: scheduling',
   question: 'Written question for each lab (optional)',
   questionExample: 'What was the cause?',
+  namesAbout: {
+    own: 'Each student gets their own names.',
+    same: 'All students get the same names, so one student’s commands also work for another.',
+    sameIn: (titles: string) => `Each student gets their own names, except in: ${titles}.`,
+  },
   cheatingAbout:
-    'Each student gets their own names, and the link holds no solutions. Students can still study a built-in lab under Labs and adapt its solution; your own labs and a written question make that harder.',
+    'The link holds no solutions. Students can still study a built-in lab or guide under Labs and adapt its solution; your own labs and a written question make that harder.',
   willAsk: (question: string) => `When you hand in, you answer this for each lab: ${question}`,
   ownLabs: 'Your own labs',
   addFiles: 'Add lab files…',
@@ -43,7 +48,7 @@ const en = {
     'Solve the labs in any order, then choose “Hand in”. Your work is saved in this browser only.',
   name: 'Your name or student number',
   nameAbout:
-    'Write it as your instructor asked. It decides the names and faults in your labs, so work cannot move to another name later.',
+    'Write it as your instructor asked. Your work is tied to it, and cannot move to another name later.',
   otherName: (known: string) =>
     `Another name starts the labs from the beginning. The work of ${known} stays saved under that name.`,
   start: 'Start',
@@ -54,6 +59,8 @@ const en = {
   handInTitle: (title: string) => `Hand in: ${title}`,
   handInAbout:
     'Nothing has been sent. Give your instructor this link or the file; either one holds all your labs. If you change your work, hand it in again.',
+  unfinished: (line: string) =>
+    `This command had not ended, so its work may be missing: ${line}. Open the lab to finish or stop it, and hand in again.`,
   tooLarge: 'This hand-in is too large to be graded. Undo the commands that used large files.',
   checking: 'Checking…',
   notPassed: (met: number, total: number) =>
@@ -142,8 +149,14 @@ const ko: typeof en = {
   titleExample: '3주 차: 스케줄링',
   question: '실습마다 물을 서술형 질문(선택)',
   questionExample: '원인은 무엇이었나요?',
+  namesAbout: {
+    own: '학생마다 실습에 나오는 이름이 달라요.',
+    same: '모든 학생에게 같은 이름이 나오므로, 한 학생의 명령을 다른 학생도 그대로 쓸 수 있어요.',
+    sameIn: (titles) =>
+      `학생마다 실습에 나오는 이름이 달라요. 다음 실습만 모두에게 같아요: ${titles}.`,
+  },
   cheatingAbout:
-    '학생마다 실습에 나오는 이름이 다르고, 링크에는 풀이가 없어요. 다만 기본 실습은 실습 목록에서 풀이를 보고 고쳐 쓸 수 있어요. 직접 만든 실습과 서술형 질문을 쓰면 그러기 어려워져요.',
+    '링크에는 풀이가 없어요. 다만 기본 실습과 가이드는 실습 목록에서 풀이를 보고 고쳐 쓸 수 있어요. 직접 만든 실습과 서술형 질문을 쓰면 그러기 어려워져요.',
   willAsk: (question) => `제출할 때 실습마다 이 질문에 답해요: ${question}`,
   ownLabs: '직접 만든 실습',
   addFiles: '실습 파일 추가…',
@@ -165,7 +178,7 @@ const ko: typeof en = {
     '원하는 순서로 실습을 푼 다음 ‘제출하기’를 누르세요. 작업은 이 브라우저에만 저장돼요.',
   name: '이름 또는 학번',
   nameAbout:
-    '강사가 안내한 대로 적으세요. 이 값에 따라 실습에 나오는 이름과 장애가 달라지므로, 나중에 작업을 다른 이름으로 옮길 수 없어요.',
+    '강사가 안내한 대로 적으세요. 작업은 이 값에 묶이므로, 나중에 다른 이름으로 옮길 수 없어요.',
   otherName: (known) =>
     `이름을 바꾸면 실습을 처음부터 시작해요. ${known} 님의 작업은 그 이름으로 남아 있어요.`,
   start: '시작',
@@ -176,6 +189,8 @@ const ko: typeof en = {
   handInTitle: (title) => `제출: ${title}`,
   handInAbout:
     '아직 아무것도 전송되지 않았어요. 이 링크나 파일을 강사에게 제출하세요. 어느 쪽이든 모든 실습이 들어 있어요. 더 작업했다면 새로 만들어 제출하세요.',
+  unfinished: (line) =>
+    `아직 끝나지 않은 명령이 있어서 그 결과가 빠졌을 수 있어요: ${line}. 실습을 열어 명령을 마치거나 중단한 뒤 다시 제출하세요.`,
   tooLarge: '제출물이 너무 커서 채점할 수 없어요. 큰 파일을 쓴 명령을 취소하세요.',
   checking: '확인 중…',
   notPassed: (met, total) => (met === 0 ? '미통과' : `미통과: 목표 ${met}/${total}`),

@@ -8,6 +8,7 @@ import { type Command, type CommandFinder, findCommand, useKeyboard } from '../.
 import { lazyComponent } from '../../hooks/lazyModule';
 import { OrreryContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { HidesCausesContext } from '../../hooks/viewProps';
+import { hasCausesToFind } from '../../scenario/labs/parts';
 import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
 import type { Store } from '../../store/store';
 import { PromptContext } from '../console/promptContext';
@@ -95,7 +96,7 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
   const checklistState = useChecklist(opened.lab);
   const [isRevealed, setRevealed] = useState(false);
   const manifests = useOrreryState(({ view }) => view.manifests);
-  const teaches = opened.lab.isGuided || (isGuide && opened.lab.assigned === undefined);
+  const teaches = opened.lab.isGuided || !hasCausesToFind(opened.lab);
   // An open component explains its decisions, which would solve the lab.
   const isBare = useOrreryState(hasMap) && !isRevealed && replayed === null && !teaches;
   useEffect(() => {

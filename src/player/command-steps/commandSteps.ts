@@ -4,6 +4,7 @@ import { toRow } from '../../explain/activity/rows';
 import type { ActivityEntry } from '../../explain/activity/types';
 import { buildSteps } from '../../explain/command-steps/buildSteps';
 import type { CommandSteps, CommandStepsRequest } from '../../explain/command-steps/types';
+import { hasCausesToFind } from '../../scenario/labs/parts';
 import type { SimEvent } from '../../sim/kernel/types';
 import type { PlayerQueryContext } from '../branchCache';
 import type { History } from '../history';
@@ -54,10 +55,9 @@ export function listCommandSteps(history: History, from = 0, to = Infinity): Com
     });
 }
 
-/** A guide teaches, so it hides nothing unless it is homework. */
 function isLab({ input: { scenario } }: History): boolean {
   const { lab } = scenario;
-  return lab !== undefined && (lab.parts === undefined || lab.assigned !== undefined);
+  return lab !== undefined && hasCausesToFind(lab);
 }
 
 /** A lab's own actions are the fault that the student has to find. */

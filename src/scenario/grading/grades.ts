@@ -139,6 +139,12 @@ export function getStudentDocument(
     : withSeed(document, seed);
 }
 
+/** Whether the lab's objects or nodes have other names for each student. A guide's seldom do. */
+export function hasPersonalNames(lab: Parameters<typeof getStudentDocument>[0]): boolean {
+  const anySeed = 1;
+  return JSON.stringify(getStudentDocument(lab, anySeed)).includes(getStudentCode(anySeed));
+}
+
 export function createUngraded(
   { id, goals }: AssignedLab,
   result: 'not started' | 'error',

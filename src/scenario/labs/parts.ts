@@ -31,6 +31,14 @@ const hasDirective = ({ text }: LabPart) => /<!--+\s*orrery\s*:/i.test(text.en);
 
 const hasSetup = (part?: LabPart) => (part?.setup ?? part?.foreground) !== undefined;
 
+/**
+ * Whether the student has to find out what is wrong, so that the page must not show it. A guide
+ * teaches, unless it is homework with a setup, which may have planted a fault.
+ */
+export function hasCausesToFind({ parts, assigned }: Lab): boolean {
+  return parts === undefined || (assigned !== undefined && parts.some(hasSetup));
+}
+
 /** The first part's setup is in the timeline. */
 function needsSetup({ parts }: Lab, part: number, actions: readonly TimedAction[]): boolean {
   return (

@@ -27,10 +27,23 @@ export function concealCauses(model: MapModel, transcript: string): MapModel {
   };
 }
 
-/** Conceals each part of a machine until one of the student's commands has shown it. */
-export function concealMachines(model: MapModel, commands: KubectlView['commands']): MapModel {
+/** A command that stops, moves or edits what it names. */
+const CHANGING_COMMAND = /(^|[\s;&|'"])(mv|rm|cp|sed|tee|vim?|nano|p?kill|stop|disable|mask)\s/;
+
+/**
+ * Conceals each part of a machine until one of the student's commands has shown it. A guide has
+ * its students break things themselves, so `showsOwnChanges` also shows what they have changed.
+ */
+export function concealMachines(
+  model: MapModel,
+  commands: KubectlView['commands'],
+  showsOwnChanges = false,
+): MapModel {
   const { nodes, controlPlaneNodes } = model;
   if (controlPlaneNodes === undefined) return model;
+  const isChanged = (name: string) =>
+    showsOwnChanges &&
+    commands.some(({ line }) => line.includes(name) && CHANGING_COMMAND.test(line));
   const unchecked = [...controlPlaneNodes, ...nodes].flatMap(({ name }) => {
     const shown = commands.flatMap(({ showed = [] }) =>
       showed.flatMap(({ node, part }) => (node === name ? part : [])),
@@ -39,9 +52,9 @@ export function concealMachines(model: MapModel, commands: KubectlView['commands
       shown.includes('containers') ||
       commands.some(({ output }) => output.some((row) => row.includes(`${component}-${name}`)));
     return [
-      ...COMPONENT_NAMES.filter((component) => !isListed(component)),
-      ...(shown.includes('manifests') ? [] : ['files']),
-      ...(shown.includes('kubelet') ? [] : ['kubelet']),
+      ...COMPONENT_NAMES.filter((component) => !isListed(component) && !isChanged(component)),
+      ...(shown.includes('manifests') || isChanged('manifests') ? [] : ['files']),
+      ...(shown.includes('kubelet') || isChanged('kubelet') ? [] : ['kubelet']),
     ].map((part) => `${name} ${part}`);
   });
   const conceal = (node: MapNode): MapNode =>

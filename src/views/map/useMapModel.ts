@@ -22,13 +22,14 @@ export function useMapModel(
   const model = useMemo(() => addTroubles(built, problems, objects), [built, problems, objects]);
   const kubectl = objects.get(model.kubectl.id);
   const hidesCauses = useHidesCauses();
+  const isGuide = useOrreryState(({ run }) => run?.input.scenario.lab?.parts !== undefined);
   const [commands, transcript] = useMemo(() => {
     const all = kubectl?.kind === 'kubectl' ? kubectl.commands : [];
     const own = all.filter(({ since }) => start !== undefined && since >= start);
     return [own, own.flatMap(({ line, output }) => [line, ...output]).join('\n')] as const;
   }, [kubectl, start]);
   if (start === undefined) return model;
-  return concealCauses(hidesCauses ? concealMachines(model, commands) : model, transcript);
+  return concealCauses(hidesCauses ? concealMachines(model, commands, isGuide) : model, transcript);
 }
 
 /** Whether the student has to find out how the machines are doing. A guided lab has nothing to find. */

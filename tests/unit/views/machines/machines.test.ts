@@ -90,6 +90,17 @@ describe('the Machines view', () => {
     expect(JSON.stringify(found)).toContain('CrashLoopBackOff');
   });
 
+  test("in a guide's homework, shows what the student's own commands have changed", () => {
+    const objects = observe(single, 69);
+    const commands = [...objects.values()].find((view) => view.kind === 'kubectl')?.commands ?? [];
+    const moves = commands.filter(({ line }) => line.startsWith('mv '));
+    const listUnchecked = (isGuide: boolean) =>
+      concealMachines(buildMapModel(objects), moves, isGuide).unchecked;
+    expect(listUnchecked(false)).toContain('cp-1 kube-scheduler');
+    expect(listUnchecked(true)).not.toContain('cp-1 kube-scheduler');
+    expect(listUnchecked(true)).toContain('cp-1 kube-apiserver');
+  });
+
   test('fits every size, in both languages and every topology', () => {
     const external = runCommands({ controlPlane: { nodes: 3, etcd: 'external' }, nodes: 2 }, []);
     const managed = runCommands({ nodes: 3, cloud: {} }, []);
