@@ -8,18 +8,18 @@ import type { Finding } from '../findings';
 import type { Source } from '../labs/types';
 import { formatPath, readDocument } from '../read';
 import { API_VERSION } from '../schema';
+import { DERIVED_CLUSTERS } from './derivedClusters';
 import { listDownloads } from './downloads';
 import type { Draft, MachineFile } from './draft';
 import type { Folder } from './folder';
 import { inferReleases } from './releases';
-import { DEFAULT_CLUSTER, inferStartingCluster } from './startingCluster';
+import { inferStartingCluster } from './startingCluster';
 import { GuideError } from './types';
 
 type Fields = Readonly<Record<string, unknown>>;
 /** The documents of the shipped starting clusters, by id. */
 export type Clusters = Readonly<Record<string, object>>;
 
-const ONE_NODE = 'one-node';
 /** The engine with which guides began. */
 const ENGINE = 16;
 /** When the nodes are ready, and the first part's setup starts. */
@@ -72,6 +72,7 @@ export function buildDocument(
     ...pick(settings, SCENARIO_KEYS),
     cluster: {
       ...withMemory(Object(base.cluster), draft.memory),
+      ...(draft.storage && { storage: draft.storage }),
       ...(Object.keys(urls).length > 0 && { urls }),
     },
     timeline: [
@@ -149,14 +150,15 @@ function chooseCluster(draft: Draft, clusters: Clusters): Fields {
   if (isJsonObject(cluster)) return { cluster };
   const name = toText(cluster);
   const known = new Map(Object.entries(clusters));
-  const base: Fields | undefined = Object(known.get(name === ONE_NODE ? DEFAULT_CLUSTER : name));
+  const derived = DERIVED_CLUSTERS.get(name);
+  const base: Fields | undefined = Object(known.get(derived?.base ?? name));
   if (base?.cluster === undefined) {
-    const fix = formatSuggestion(name, [ONE_NODE, ...known.keys()]);
+    const fix = formatSuggestion(name, [...DERIVED_CLUSTERS.keys(), ...known.keys()]);
     throw new GuideError(locate('cluster'), `there is no cluster "${name}"`, fix);
   }
-  if (name !== ONE_NODE) return base;
-  const command = 'kubectl taint nodes --all node-role.kubernetes.io/control-plane-';
-  const timeline = [{ at: `${READY_SECONDS - 3}s`, do: 'kubectl', command }];
+  if (derived === undefined) return base;
+  const { at, command } = derived.preparation ?? {};
+  const timeline = command === undefined ? [] : [{ at, do: 'kubectl', command }];
   return { ...base, cluster: { ...Object(base.cluster), nodes: [] }, timeline };
 }
 

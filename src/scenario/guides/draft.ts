@@ -38,6 +38,8 @@ export interface MachineFile {
 export interface Draft {
   /** Of each machine, if it is not the cluster's own. */
   readonly memory?: string;
+  /** The storage driver, if it is not the cluster's own. */
+  readonly storage?: string;
   /** The Markdown file or `index.json`. */
   readonly path: string;
   readonly title: string;

@@ -8,6 +8,7 @@ import { readYaml } from '../../sim/text/yamlReader';
 import { toFindings } from '../findings';
 import { waitSchema } from '../labs/schema';
 import { actionSchema } from '../schema';
+import { takeTxnSession } from './etcdSessions';
 import type { Snippet } from './tokens';
 import type { GuideLine } from './types';
 
@@ -19,6 +20,7 @@ const NO_LANGUAGE = /^(|plain|plaintext|cmd|powershell)$/;
 const PROMPT =
   /^\s*(?:[$%❯➜]|\[[\w.-]+@[^\]]{1,80}\][$#]|[\w.-]+[@:][\w.:~/-]{1,80} ?[$#%]|(?:controlplane|master|node\d*|~|\/[\w/]*) ?#|(?!echo |grep )[\w.~/-]{1,40} ?\$|PS [A-Z]:[^>]{0,80}>)(?:\s+|$)/;
 const MAX_ROWS = 1_000;
+/** These are prompts only before a program, because they also start comments and quotations. */
 const ROOT_PROMPT = /^\s*[#>]\s+/;
 
 /** It includes programs that are not simulated, so that the report names them. */
@@ -32,10 +34,19 @@ const PROGRAMS =
 /** A table's header, a key of YAML or JSON, a sentence, or kubectl's answer to a change. */
 const OUTPUT =
   /^(?:[A-Z][\w-]*(?:[\s,.!]|$)|[\w./-]+:(?:\s|$)|[-+|"<…=*]|\.\.\.|[[{]\s*$|\[[^\s[]|\{\s*"|\d|[^\0-\x7f]|(?:yes|no)$|[\w.]+(?:\/\S+| "\S+") (?:successfully|[a-z]+ed)\b)/;
+/** A name, a key or a URL, but not the path of a script. */
+const LONE_WORD = /^\w[\w.:-]*$|^(?!bin\/)\w[\w.:-]*\/[\w.:/-]*(?<!\.sh|\.py)$/;
+/** Programs that are often run without an argument. */
 const SHORT_COMMAND =
   /^(clear|date|df|env|free|history|hostname|hostnamectl|id|lsmod|mount|popd|printenv|reboot|top|tree|uname|uptime|wait|whoami)\b/;
+/** Three columns, which no command has. */
 const TABLE_ROW = /^\S+ {2,}[^\s#-]\S* {2,}[^\s#]/;
+/** `<pod-name>`, or `***` for a secret. */
 const PLACEHOLDER = /(?<!<)<\p{L}(?:[\p{L}\p{N} _./-]{0,60}[\p{L}\p{N}])?>|\*{3}/u;
+/** A synopsis of these tools has optional words in brackets, and alternatives in parentheses. */
+const SYNOPSIS =
+  /^(?:kubectl|kubeadm|etcd[cu]tl)\s[^|;&]*?\s(?:\[[$\w-][\w$= .-]*\]|\([\w$=-]+ ?\| ?[\w$=-]+\))(?:\s|$)/;
+/** An escaped character, or a string in either kind of quotes. */
 const QUOTED = /\\.|'[^']*'|"(?:\\.|[^"\\])*"/gs;
 
 export const isMarked = ({ words }: Snippet): boolean =>
@@ -89,8 +100,8 @@ const isBlankRow = (row: string): boolean => /^\s*(#|$)/.test(row);
 
 /** A `{` opens JSON or a group of commands. Returns the text that decides: the first inside. */
 function skipOpeningBrace(row: string, following: readonly string[]): string {
-  const [, first = row] = /^\s*\{\s+([^;]+)/.exec(row) ?? [];
-  if (row.trim() !== '{') return startsWithProgram(first) ? first : row;
+  const [, afterBrace = row] = /^\s*\{\s+([^;]+)/.exec(row) ?? [];
+  if (row.trim() !== '{') return startsWithProgram(afterBrace) ? afterBrace : row;
   const inner = following.find((next) => !isBlankRow(next) && next.trim() !== '{')?.trim();
   return inner === undefined || /^(}|\/\/|')/.test(inner) ? row : inner;
 }
@@ -98,8 +109,9 @@ function skipOpeningBrace(row: string, following: readonly string[]): string {
 /** After a command, a lone word that is no program is what the command printed. */
 function looksLikeOutput(row: string, followsCommand: boolean): boolean {
   if (startsWithProgram(row)) return false;
-  const isWord = followsCommand && /^\w[\w.:-]*$/.test(row.trimEnd()) && !SHORT_COMMAND.test(row);
-  return isWord || OUTPUT.test(row) || (/^[\w.-]+ {3,}[^\s#-]/.test(row) && !/\s-/.test(row));
+  const isLoneWord = followsCommand && LONE_WORD.test(row.trimEnd()) && !SHORT_COMMAND.test(row);
+  const hasColumnsButNoFlag = /^[\w.-]+ {3,}[^\s#-]/.test(row) && !/\s-/.test(row);
+  return isLoneWord || hasColumnsButNoFlag || OUTPUT.test(row);
 }
 
 /**
@@ -108,9 +120,9 @@ function looksLikeOutput(row: string, followsCommand: boolean): boolean {
  */
 function splitCommands({ text, line }: Snippet, kind: 'marked' | 'shell' | 'unknown'): GuideLine[] {
   const rows = text.replaceAll('\u00a0', ' ').split('\n');
-  const count = rows.length;
+  const rowCount = rows.length;
   // Finding where each command ends takes quadratic time.
-  if (count > MAX_ROWS) return kind === 'unknown' ? [] : [{ line: line + 1, command: text }];
+  if (rowCount > MAX_ROWS) return kind === 'unknown' ? [] : [{ line: line + 1, command: text }];
   const isRootCommand = (row: string) =>
     ROOT_PROMPT.test(row) && startsWithProgram(row.replace(ROOT_PROMPT, ''));
   const opensGroup = (row: string, i: number) =>
@@ -133,15 +145,20 @@ function splitCommands({ text, line }: Snippet, kind: 'marked' | 'shell' | 'unkn
     const isBlank = first === '' || first.startsWith('#');
     followsCommand &&= !isBlank;
     if (isBlank) continue;
-    const telling = skipOpeningBrace(first, rows);
+    const decidingRow = skipOpeningBrace(first, rows);
     if (prompt !== undefined) mode = 'prompts';
-    else if (mode === 'output' && /^\S/.test(row) && startsWithProgram(telling)) mode = 'commands';
-    else if (mode === 'commands' && kind !== 'marked' && looksLikeOutput(telling, followsCommand))
+    else if (mode === 'output' && /^\S/.test(row) && startsWithProgram(decidingRow))
+      mode = 'commands';
+    else if (
+      mode === 'commands' &&
+      kind !== 'marked' &&
+      looksLikeOutput(decidingRow, followsCommand)
+    )
       mode = 'output';
     if (prompt === undefined && mode !== 'commands') continue;
-    const firstLine = line + count - rows.length;
+    const firstLine = line + rowCount - rows.length;
     if (prompt !== undefined) removeContinuationPrompts(first, rows);
-    const command = takeSource(first, rows);
+    const command = takeTxnSession(takeSource(first, rows), rows);
     guideLines.push({
       line: firstLine,
       command,
@@ -155,9 +172,11 @@ function splitCommands({ text, line }: Snippet, kind: 'marked' | 'shell' | 'unkn
 /** Quoted text, such as `"<h1>"`, counts only if it is nothing but several words in brackets. */
 function hasPlaceholder(command: string): boolean {
   const rows = command.split('\n');
-  const head = rows.slice(0, rows.findIndex((row) => row.includes('<<')) + 1 || rows.length);
+  const hereDocumentRow = rows.findIndex((row) => row.includes('<<'));
+  const head = hereDocumentRow < 0 ? rows : rows.slice(0, hereDocumentRow + 1);
   const unquote = (text: string) => (/^.<\w+(-\w+)+>.$/.test(text) ? text.slice(1, -1) : '');
-  return PLACEHOLDER.test(removeComments(head.join('\n')).replace(QUOTED, unquote));
+  const unquoted = removeComments(head.join('\n')).replace(QUOTED, unquote);
+  return PLACEHOLDER.test(unquoted) || SYNOPSIS.test(unquoted);
 }
 
 /** A command that never ends takes the rest of the block, and the shell says what it lacks. */
@@ -170,8 +189,10 @@ function takeSource(first: string, rows: string[]): string {
 
 /** Bash shows `> ` before each further row of a command. */
 function removeContinuationPrompts(first: string, rows: string[]): void {
-  if (first.endsWith('\\') && !/^> {2}|^> -/.test(rows[0] ?? '') && !rows[1]?.startsWith('>'))
-    return;
+  // After a backslash, a single `> out` is a redirection. A prompt is followed by an indent or a flag.
+  const isRedirection =
+    first.endsWith('\\') && !/^> {2}|^> -/.test(rows[0] ?? '') && !rows[1]?.startsWith('>');
+  if (isRedirection) return;
   for (let i = 0; /^>( |$)/.test(rows[i] ?? ''); i += 1) rows[i] = rows[i]?.slice(2) ?? '';
 }
 

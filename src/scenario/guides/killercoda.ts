@@ -12,20 +12,25 @@ import { getBaseName, getFolder, joinInside } from './paths';
 import { readPart } from './readPart';
 import { GuideError } from './types';
 
-const text = v.nullish(v.string());
+const optionalText = v.nullish(v.string());
 /** `courseData` and `code` are Katacoda's names for `background` and `foreground`. */
 const stepSchema = v.object({
-  ...{ title: text, text, verify: text },
-  ...{ background: text, courseData: text, foreground: text, code: text },
+  title: optionalText,
+  text: optionalText,
+  verify: optionalText,
+  background: optionalText,
+  courseData: optionalText,
+  foreground: optionalText,
+  code: optionalText,
 });
 const assetSchema = v.object({
   file: v.pipe(v.string(), v.maxLength(200)),
-  target: text,
+  target: optionalText,
   chmod: v.nullish(v.union([v.string(), v.number()])),
 });
 const indexSchema = v.object({
-  title: text,
-  description: text,
+  title: optionalText,
+  description: optionalText,
   details: v.nullish(
     v.object({
       intro: v.nullish(stepSchema),
@@ -35,14 +40,16 @@ const indexSchema = v.object({
     }),
     {},
   ),
-  backend: v.nullish(v.object({ imageid: text })),
+  backend: v.nullish(v.object({ imageid: optionalText })),
 });
 
 type Index = v.InferOutput<typeof indexSchema>;
 
 interface Context {
   readonly folder: Folder;
+  /** The folder of `index.json`, from which it names its files. */
   readonly base: string;
+  readonly indexPath: string;
   /** Returns the line of `index.json` that has this key or value. */
   readonly locate: (word: string) => Source;
 }
@@ -65,7 +72,7 @@ export function readKillercoda(path: string, folder: Folder): Draft {
     );
   }
   const { description, details, backend } = result.output;
-  const context = { folder, base: getFolder(path), locate };
+  const context = { folder, base: getFolder(path), indexPath: path, locate };
   const title = result.output.title || getBaseName(context.base.slice(0, -1)) || 'Guide';
   const steps = [details.intro, ...details.steps, details.finish].filter((step) => step != null);
   const image = backend?.imageid ?? '';
@@ -85,6 +92,7 @@ export function readKillercoda(path: string, folder: Folder): Draft {
     // Exercises in preemption depend on the size. Killercoda's "2GB" is assumed to be a little over 2Gi,
     // because published runs have that much in use.
     memory: /4GB/.test(image) ? '4Gi' : '2246Mi',
+    storage: 'local-path',
     locate,
     parts: (steps.length > 0 ? steps : [{}]).map((step) => readStep(step, title, context)),
     files: listAssets(details.assets, context),
@@ -92,20 +100,38 @@ export function readKillercoda(path: string, folder: Folder): Draft {
 }
 
 export function parseJson(file: string, json: string): unknown {
+  if (json.trim() === '')
+    throw new GuideError(
+      { file, line: 1 },
+      'the file is empty',
+      'write at least {"title": "…", "details": {"steps": [{"text": "step1.md"}]}}',
+    );
   try {
     return JSON.parse(json);
   } catch (error) {
-    // Engines word this differently, and only some give a position.
-    const offset = /position (\d+)/.exec(String(error))?.[1] ?? json.search(/,\s*[\]}]/);
-    const { line } = createLineIndex(json)(Math.max(0, Number(offset)));
-    throw new GuideError({ file, line }, 'this is not valid JSON', 'check the commas and quotes');
+    const { offset, message, fix } = explainJsonError(json, String(error));
+    throw new GuideError({ file, line: createLineIndex(json)(offset).line }, message, fix);
   }
+}
+
+/** Browsers word a syntax error differently, and only some give its position. */
+function explainJsonError(json: string, error: string) {
+  // Blanking the strings keeps the offsets, and hides the slashes of URLs.
+  const structure = json.replace(/"(?:\\.|[^"\\\n])*"/g, (string) => '"'.repeat(string.length));
+  const comment = structure.search(/\/[/*]|#/);
+  if (comment >= 0) return { offset: comment, message: 'JSON has no comments', fix: 'remove it' };
+  const message = 'this is not valid JSON';
+  const lastComma = structure.search(/,\s*[\]}]/);
+  if (lastComma >= 0)
+    return { offset: lastComma, message, fix: 'remove the comma after the last item' };
+  const offset = Number(/position (\d+)/.exec(error)?.[1] ?? 0);
+  return { offset, message, fix: 'check the commas and quotes' };
 }
 
 function readStep(
   step: v.InferOutput<typeof stepSchema>,
   guideTitle: string,
-  { folder, base, locate }: Context,
+  { folder, base, indexPath, locate }: Context,
 ): DraftPart {
   const find = (name: string | null | undefined) => {
     if (!name) return undefined;
@@ -117,12 +143,12 @@ function readStep(
   const readScript = (name: string | null | undefined): Script | undefined => {
     const file = find(name);
     const script = file === undefined ? '' : folder.read(file);
-    return file && /^\s*[^\s#]/m.test(script)
-      ? { text: script, source: { file, line: 1 } }
-      : undefined;
+    const hasCommand = /^\s*[^\s#]/m.test(script);
+    return file && hasCommand ? { text: script, source: { file, line: 1 } } : undefined;
   };
-  const path = find(step.text) ?? locate('').file;
-  const markdown = path === locate('').file ? '' : folder.read(path);
+  const textPath = find(step.text);
+  const markdown = textPath === undefined ? '' : folder.read(textPath);
+  const path = textPath ?? indexPath;
   const lines = markdown.split('\n');
   const outline = readOutline(markdown);
   const title = step.title || outline.headings[0]?.text || guideTitle;

@@ -1,11 +1,12 @@
 /** Chooses the starting cluster of a guide whose front matter names none. */
 
+import { EMPTY_MACHINE, PLAIN_ETCD } from './derivedClusters';
 import { type Draft, joinTexts } from './draft';
 
-export const DEFAULT_CLUSTER = 'two-nodes';
+const DEFAULT_CLUSTER = 'two-nodes';
 
 interface ClusterRule {
-  /** The id of a document in `public/examples`. */
+  /** The id of a document in `public/examples`, or of one of `DERIVED_CLUSTERS`. */
   readonly cluster: string;
   /** Whether a guide with this Markdown and these scripts was written for that cluster. */
   readonly fits: (text: string) => boolean;
@@ -25,8 +26,25 @@ const BARE_MACHINE_NAMES = [
 const usesBareMachines = (text: string): boolean =>
   /\b(ssh|scp) /.test(text) && BARE_MACHINE_NAMES.filter((name) => name.test(text)).length >= 3;
 
+/** A row that runs etcd or one of its tools, perhaps after a prompt, variables or `sudo`. */
+const ETCD_COMMAND =
+  /^[ \t]*(?:[$%] +)?(?:(?:sudo|[A-Z_]+=\S*) +){0,8}(?:\S{0,80}\/)?(?:(etcd)(?= +(?:-|[&>\\])| *$)|etcd[cu]tl )/m;
+const KUBERNETES_WORD =
+  /\b(kubectl|kubeadm|kubelet|crictl|kube-apiserver|controlplane|node01)\b|\/etc\/kubernetes|\/registry\b|^(\$ )?k /m;
+
+const isAboutEtcdAlone = (text: string): boolean =>
+  ETCD_COMMAND.test(text) && !KUBERNETES_WORD.test(text);
+
+/** Whether the guide's first use of etcd is to start it, which needs its ports to be free. */
+const startsEtcdItself = (text: string): boolean =>
+  isAboutEtcdAlone(text) && ETCD_COMMAND.exec(text)?.[1] !== undefined;
+
 /** The first rule that fits decides. */
-const RULES: readonly ClusterRule[] = [{ cluster: BARE_CLUSTER, fits: usesBareMachines }];
+const RULES: readonly ClusterRule[] = [
+  { cluster: BARE_CLUSTER, fits: usesBareMachines },
+  { cluster: EMPTY_MACHINE, fits: startsEtcdItself },
+  { cluster: PLAIN_ETCD, fits: isAboutEtcdAlone },
+];
 
 export function inferStartingCluster(draft: Draft): string {
   const text = joinTexts(draft);

@@ -67,6 +67,8 @@ test.each([
     '~~~bash\nls\nhostname\nclear\nistioctl install\n~~~',
     ['ls', 'hostname', 'clear', 'istioctl install'],
   ],
+  ['a key and a URL as output', '~~~sh\nls\na/1\npwd\nhttps://a.example/b\n~~~', ['ls', 'pwd']],
+  ['a script after a command', '~~~sh\nls\nhack/up.sh\n~~~', ['ls', 'hack/up.sh']],
   ['YAML that is called bash', '~~~bash\nspec:\n  command:\n  - ls\n~~~', []],
   ['output without a language', '~~~\nfoo\nls\n~~~', []],
   ['commands without a language', '    kubectl get po', ['kubectl get po']],
