@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { runConsoleCommand } from '../support/console';
 import { openEmptyMachines } from '../unit/sim/node/nodeShell';
 import steps from './control-plane/by-hand.json';
 import identities from './control-plane/by-hand-identities.json';
@@ -11,10 +12,14 @@ interface Step {
   readonly lacks?: readonly string[];
 }
 
+/** The sessions were recorded with OpenSSL 3.0, which the commands of this engine still get. */
+const OPENSSL_30_ENGINE = 19;
+
 function replay(session: readonly Step[]): void {
-  const { run } = openEmptyMachines('1.34.3');
+  const { cluster } = openEmptyMachines('1.34.3');
   for (const { run: line, exit = 0, prints = [], lacks = [] } of session) {
-    const result = run(line);
+    const engine = line.includes('openssl') ? OPENSSL_30_ENGINE : undefined;
+    const result = runConsoleCommand(cluster, line, undefined, undefined, engine);
     const output = (result.stdout + result.stderr).replace(/ +/g, ' ');
     expect.soft(result.exit, `${line}\n${output}`).toBe(exit);
     for (const text of prints) expect.soft(output, line).toContain(text.replace(/ +/g, ' '));

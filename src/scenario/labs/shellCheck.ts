@@ -9,12 +9,16 @@ const TIMEOUT_MICROS = 120_000_000;
 const MAX_OUTPUT_LINES = 20;
 /** Shell checks never ran without this engine's corrections. */
 const FIRST_CHECK_ENGINE = 17;
+/** A check that looks for `CN = jane` was written for OpenSSL 3.0, and must pass for new work too. */
+const EXPECTS_OPENSSL_30 = /\bopenssl\b.*\b(CN|OU?)\)? = /s;
+const OPENSSL_30_ENGINE = 19;
 
 /** Older work is checked with the tools of its time, because a check may rely on them too. */
-function findCheckEngine(actions: readonly TimedAction[]): number | undefined {
+function findCheckEngine(script: string, actions: readonly TimedAction[]): number | undefined {
   const last = actions.findLast(({ action }) => action.do === 'kubectl')?.action;
   const engine = last && getCommandEngine(last);
-  return engine && Math.max(engine, FIRST_CHECK_ENGINE);
+  if (engine === undefined) return EXPECTS_OPENSSL_30.test(script) ? OPENSSL_30_ENGINE : undefined;
+  return Math.max(engine, FIRST_CHECK_ENGINE);
 }
 
 /** `actions` have led to `state`. The new shell has none of the student's aliases and variables. */
@@ -25,7 +29,7 @@ export async function runShellCheck(
   state: ReplayState,
 ): Promise<Pick<GoalResult, 'status' | 'output' | 'exitCode' | 'unsimulated'>> {
   const command = `bash -c ${quoteForShell(script)}`;
-  const engine = findCheckEngine(actions);
+  const engine = findCheckEngine(script, actions);
   const action = { do: 'kubectl', command, newShell: true, ...(engine && { engine }) } as const;
   const typed = { at: state.at + 1, action };
   const find = (commands: ReturnType<typeof listCommands>) =>

@@ -12,10 +12,14 @@ const steps: Step[] = JSON.parse(
   readFileSync('tests/conformance/openssl/session.json', 'utf8'),
 ).steps;
 
-/** Dates, serial numbers and key identifiers differ from run to run. */
+/** Dates, serial numbers, moduli and key identifiers differ from run to run. */
 const mask = (text: string) =>
   text
-    .replace(/^.*(Orrery: keys here|Orrery does not simulate the bytes).*\n/gm, '')
+    .replace(
+      /^.*(Orrery: keys here|Orrery: the certificate of -CA|Orrery does not simulate the bytes).*\n/gm,
+      '',
+    )
+    .replace(/(?<=Modulus:\n)( +[\da-f:]+\n)+/g, '')
     .replace(/\w{3} [ \d]\d [\d:]{8} \d{4} GMT/g, 'DATE')
     .replace(/([\da-f]{2}:){9,}[\da-f]{2}/gi, 'BYTES');
 

@@ -20,7 +20,7 @@ export interface Call {
   /** In the order in which they were given. A switch has ''. */
   readonly options: ReadonlyMap<string, string>;
   /** Every value of `-addext`, the one option that may be repeated. */
-  readonly added: readonly string[];
+  readonly addedExtensions: readonly string[];
   readonly operands: readonly string[];
 }
 
@@ -31,22 +31,38 @@ export interface OpensslCommand {
   run(call: Call): number | Program<number>;
 }
 
-export function parseCall(name: string, command: OpensslCommand, args: string[], io: ToolIo): Call {
+/** Options have one dash or two, and take their value after `=` or as the next argument. */
+export function parseCall(
+  name: string,
+  command: OpensslCommand,
+  args: readonly string[],
+  io: ToolIo,
+): Call {
   const known = command.options.split(' ');
-  const [options, added, operands] = [new Map<string, string>(), [] as string[], [] as string[]];
-  for (let word = args.shift(); word !== undefined; word = args.shift()) {
-    const [option = '', attached] = word.replace(/^--?/, '').split(/=(.*)/s);
+  const options = new Map<string, string>();
+  const addedExtensions: string[] = [];
+  const operands: string[] = [];
+  const words = [...args];
+  for (let word = words.shift(); word !== undefined; word = words.shift()) {
+    const [option, attachedValue] = splitOnce(word.replace(/^--?/, ''), '=');
     if (!word.startsWith('-')) {
       if (!command.hasOperands) fail(`${name}: Extra option: "${word}"; write -in FILE`);
       operands.push(word);
     } else if (known.includes(`${option}=`)) {
-      const value = attached ?? args.shift() ?? fail(`${name}: Option -${option} needs a value`);
+      const value =
+        attachedValue ?? words.shift() ?? fail(`${name}: Option -${option} needs a value`);
       options.set(option, value);
-      if (option === 'addext') added.push(value);
+      if (option === 'addext') addedExtensions.push(value);
     } else if (known.includes(option)) options.set(option, '');
     else throw new UnsimulatedError(`openssl ${name} ${word}`);
   }
-  return { name, io, options, added, operands };
+  return { name, io, options, addedExtensions, operands };
+}
+
+/** Splits at the first separator. Without one, there is no second part. */
+export function splitOnce(text: string, separator: string): [string, string | undefined] {
+  const index = text.indexOf(separator);
+  return index < 0 ? [text, undefined] : [text.slice(0, index), text.slice(index + 1)];
 }
 
 export function toNumber({ name }: Call, text: string): number {
@@ -61,14 +77,16 @@ export const formatOpenError = (path: string) =>
 /** Without a path, reads standard input. */
 function readInput(io: ToolIo, path: string | undefined): string | undefined {
   const text = path === undefined ? (io.read('-') ?? '') : io.read(path);
-  // DER, in base64, starts like this.
+  // A real PEM block holds DER, whose first byte 0x30 gives `M` in base64. Orrery's hold JSON.
   if (/-----BEGIN [A-Z ]+-----\s+M[A-I]/.test(text ?? ''))
     throw new UnsimulatedError('reading a key or certificate that was made outside Orrery');
   return text;
 }
 
 function formatLoadError(text: string | undefined, what: string, path = '<stdin>'): string {
-  return `Could not ${text === undefined ? 'open file or uri for loading' : 'read'} ${what} from ${path}`;
+  return text === undefined
+    ? `Could not open file or uri for loading ${what} from ${path}: No such file or directory`
+    : `Could not find ${what} from ${path}`;
 }
 
 /** Returns the key's identifier. */
@@ -86,17 +104,15 @@ export function loadCertificate(
   what = 'certificate',
 ): Certificate {
   const text = readInput(io, path);
-  return (
-    parseCertificates(text ?? '')[0] ??
-    fail(`${formatLoadError(text, what, path)}\nUnable to load ${what}`)
-  );
+  return parseCertificates(text ?? '')[0] ?? fail(formatLoadError(text, what, path));
 }
 
 export function loadRequest({ io, options }: Call, what: string): SigningRequest {
   const path = options.get('in');
   const text = readInput(io, path);
   const cause = text === undefined ? `${formatOpenError(path ?? '')}\n` : '';
-  return parseRequest(text ?? '') ?? fail(`${cause}Unable to load ${what}`);
+  const source = path === undefined ? '' : ` from file '${path}'`;
+  return parseRequest(text ?? '') ?? fail(`${cause}error: unable to load ${what}${source}`);
 }
 
 /** Without a path, writes to standard output. */

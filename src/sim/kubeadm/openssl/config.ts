@@ -4,7 +4,7 @@ import { getOwn, UnsimulatedError } from '../../shell/limits';
 import type { ToolIo } from '../../terminal/tool';
 import { type Extensions, formatKeyId, type Name } from '../pki/certificates';
 import { PURPOSES } from '../pki/requests';
-import { fail, formatOpenError } from './command';
+import { fail, formatOpenError, splitOnce } from './command';
 
 type Entry = readonly [name: string, value: string];
 /** The entries by section. Those before the first heading are in `default`. */
@@ -14,10 +14,10 @@ export function parseConfig(text: string): Config {
   const sections = new Map<string, Entry[]>([['default', []]]);
   let current = 'default';
   for (const line of text.split('\n').map((raw) => raw.replace(/#.*/, '').trim())) {
-    const [name = '', value] = line.split(/=(.*)/s).map((part) => part.trim());
+    const [name, value] = splitOnce(line, '=');
     if (line.startsWith('[')) current = line.slice(1, -1).trim();
     const entries = sections.get(current) ?? [];
-    if (value !== undefined) entries.push([name, value.replace(/^"(.*)"$/, '$1')]);
+    if (value !== undefined) entries.push([name.trim(), value.trim().replace(/^"(.*)"$/, '$1')]);
     sections.set(current, entries);
   }
   return sections;
@@ -44,20 +44,25 @@ const ATTRIBUTES: Readonly<Record<string, string>> = {
   postalCode: 'postalCode',
 };
 
+/** A country has two letters, and a common name at most 64 (RFC 5280, appendix A). */
+const hasValidLength = (type: string, { length }: string): boolean =>
+  (type !== 'C' || length === 2) && (type !== 'CN' || length <= 64);
+
+/** Takes long and short attribute names, and warns of those that it leaves out. */
 export function toAttributes(io: ToolIo, entries: readonly Entry[]): Name {
-  return entries.flatMap(([written, value]): Name => {
+  const attributes: Name = [];
+  for (const [written, value] of entries) {
     // A configuration file numbers a repeated attribute, as in `0.O`.
     const given = written.replace(/^\d+\./, '');
-    const type = getOwn(ATTRIBUTES, given) ?? Object.values(ATTRIBUTES).find((it) => it === given);
-    if (type === undefined)
+    const type = getOwn(ATTRIBUTES, given) ?? given;
+    if (!Object.values(ATTRIBUTES).includes(type))
       io.err(`req warning: Skipping unknown subject name attribute "${given}"\n`);
     else if (value === '')
       io.err(`req warning: No value provided for subject name attribute "${given}", skipped\n`);
-    else if (type === 'C' ? value.length !== 2 : type === 'CN' && value.length > 64)
-      fail(`req: Error adding subject name attribute "/${given}=${value}"`);
-    else return [[type, value]];
-    return [];
-  });
+    else if (hasValidLength(type, value)) attributes.push([type, value]);
+    else fail(`req: Error adding subject name attribute "/${given}=${value}"`);
+  }
+  return attributes;
 }
 
 /** Parses `/CN=jane/O=dev`. */
@@ -66,8 +71,9 @@ export function parseSubject(io: ToolIo, text: string): Name {
     fail(
       `req: subject name is expected to be in the format /type0=value0/type1=value1/type2=... where characters may be escaped by \\. This name is not in that format: '${text}'`,
     );
+  // A slash or a plus ends an attribute, unless a backslash escapes it.
   const entries = (text.match(/(\\.|[^/+\\])+/gs) ?? []).map((part): Entry => {
-    const [type = '', value] = part.split(/=(.*)/s);
+    const [type, value] = splitOnce(part, '=');
     if (value === undefined)
       fail(`req: Missing '=' after RDN type string '${type}' in subject name string`);
     return [type, value.replace(/\\(.)/gs, '$1')];
@@ -105,20 +111,25 @@ const USAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 /** The identifiers of a certificate's own key and of its issuer's. */
 export type KeyIds = Readonly<Record<'subjectKeyIdentifier' | 'authorityKeyIdentifier', string>>;
 
+const IP_ADDRESS = /^(\d+(\.\d+){3}|[\da-f:]*:[\da-f:]*)$/i;
+
 /** Returns one item of an extension's list as OpenSSL prints it, or undefined if it is invalid. */
 function formatItem(extension: string, item: string): string | undefined {
-  const [type = '', value = ''] = item.split(/:(.*)/s).map((part) => part.trim());
+  const [type = '', value = ''] = splitOnce(item, ':').map((part) => part?.trim());
   if (extension === 'basicConstraints')
     return /^(CA|pathlen)$/.test(type) ? `${type}:${value.toUpperCase()}` : undefined;
   if (extension !== 'subjectAltName') return getOwn(USAGES[extension] ?? {}, item);
+  // A section numbers its names, as in `DNS.1`.
   const kind = type.replace(/\.\d+$/, '');
-  if (kind === 'IP')
-    return /^(\d+(\.\d+){3}|[\da-f:]*:[\da-f:]*)$/i.test(value) ? `IP Address:${value}` : undefined;
+  if (kind === 'IP') return IP_ADDRESS.test(value) ? `IP Address:${value}` : undefined;
   return /^(DNS|email|URI)$/.test(kind) && value !== '' ? `${kind}:${value}` : undefined;
 }
 
 export function readExtensions(config: Config, section: string, keys: KeyIds): Extensions {
   const reject = () => fail(`Error checking extension section ${section}`);
+  // `@NAME` stands for the entries of another section.
+  const readItemsOf = (other: string) =>
+    (config.get(other) ?? reject()).map((entry) => entry.join(':'));
   const entries = (config.get(section) ?? reject()).map(([name, text]) => {
     const keyId = getOwn(keys, name);
     if (keyId !== undefined) return [name, formatKeyId(keyId)];
@@ -128,11 +139,7 @@ export function readExtensions(config: Config, section: string, keys: KeyIds): E
     const items = text.split(',').map((item) => item.trim());
     const values = items
       .filter((item) => item !== 'critical')
-      .flatMap((item) =>
-        item.startsWith('@')
-          ? (config.get(item.slice(1)) ?? reject()).map((it) => it.join(':'))
-          : item,
-      )
+      .flatMap((item) => (item.startsWith('@') ? readItemsOf(item.slice(1)) : item))
       .map((item) => formatItem(name, item) ?? reject());
     return [name, `${items.includes('critical') ? 'critical,' : ''}${values.join(', ')}`];
   });

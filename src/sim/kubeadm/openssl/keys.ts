@@ -17,8 +17,12 @@ const DER_PREFIX = 'DER of the key ';
 
 export const NO_BYTES = '(Orrery does not simulate the bytes of keys and signatures)';
 
-export const formatModulus = (keyId: string) =>
-  `Modulus=${deriveHex(`modulus ${keyId}`, getKeyBits(keyId) / 4).toUpperCase()}`;
+/** In hexadecimal digits. The highest bit of a modulus is set. */
+export const getModulus = (keyId: string): string =>
+  `c${deriveHex(`modulus ${keyId}`, Math.ceil(getKeyBits(keyId) / 8) * 2 - 1)}`;
+
+export const formatModulus = (keyId: string): string =>
+  `Modulus=${getModulus(keyId).toUpperCase()}`;
 
 function formatKey({ options }: Call, keyId: string): string {
   return formatPem(options.has('traditional') ? 'RSA PRIVATE KEY' : 'PRIVATE KEY', keyId);
@@ -33,12 +37,12 @@ export function* createKey(call: Call, path: string | undefined, size = '2048'):
   const digits = deriveHex(`openssl ${io.node} ${path} ${getTime(io)}`, 40);
   const keyId = bits === 2048 ? digits : `${digits}-${bits}`;
   writeOutput(call, path, formatKey(call, keyId));
-  const isKnown = yield* inspect((entities) =>
+  const wasNoticeShown = yield* inspect((entities) =>
     (entities.get('kubectl/kubectl')?.state as KubectlState | undefined)?.commands.some(
       ({ output }) => output.includes(NOTICE),
     ),
   );
-  if (!isKnown) io.err(`${NOTICE}\n`);
+  if (!wasNoticeShown) io.err(`${NOTICE}\n`);
   return keyId;
 }
 

@@ -1,16 +1,21 @@
 /** Certificates and requests as text. */
 
+import { hasCorrection } from '../../kernel/corrections';
 import { formatDate } from '../../shell/commands/format';
+import type { ToolIo } from '../../terminal/tool';
 import { type Certificate, type Extensions, getKeyBits, type Name } from '../pki/certificates';
 import { getDetails, type SigningRequest } from '../pki/requests';
-import { NO_BYTES } from './keys';
+import { getModulus, NO_BYTES } from './keys';
 
 export const formatTime = (time: number) => formatDate('%b %e %H:%M:%S %Y GMT', time);
 
-export const formatName = (name: Name) =>
-  name
-    .map(([type, value]) => `${type} = ${/[,+<>;]/.test(value) ? `"${value}"` : value}`)
-    .join(', ');
+export function formatName(name: Name, io: ToolIo): string {
+  const formatAttribute = ([type, value]: Name[number]) => {
+    if (hasCorrection(io, 'openssl35')) return `${type}=${value}`;
+    return `${type} = ${/[,+<>;]/.test(value) ? `"${value}"` : value}`;
+  };
+  return name.map(formatAttribute).join(', ');
+}
 
 const TITLES: Readonly<Record<string, string>> = {
   keyUsage: 'X509v3 Key Usage',
@@ -39,38 +44,58 @@ function formatSigned(title: string, data: readonly string[]): string {
   return [title, ...indent(parts)].join('\n');
 }
 
-const formatSubject = (subject: Name, keyId: string) => [
-  `Subject: ${formatName(subject)}`,
-  'Subject Public Key Info:',
-  '    Public Key Algorithm: rsaEncryption',
-  `        Public-Key: (${getKeyBits(keyId)} bit)`,
-];
+/** Fifteen bytes on a line, after a zero byte that keeps the number positive. */
+function formatModulusLines(keyId: string): string[] {
+  const bytes = `00${getModulus(keyId)}`.replace(/..(?!$)/g, '$&:');
+  return bytes.match(/.{1,45}/g) ?? [];
+}
 
-export function formatCertificateText(certificate: Certificate): string {
+function formatSubject(subject: Name, keyId: string, io: ToolIo): string[] {
+  const key = [
+    `Public-Key: (${getKeyBits(keyId)} bit)`,
+    'Modulus:',
+    ...indent(formatModulusLines(keyId)),
+    'Exponent: 65537 (0x10001)',
+  ];
+  return [
+    `Subject: ${formatName(subject, io)}`,
+    'Subject Public Key Info:',
+    ...indent(['Public Key Algorithm: rsaEncryption', ...indent(key)]),
+  ];
+}
+
+/** OpenSSL prints a serial number that fits 64 bits as a number, and a longer one as bytes. */
+function formatSerial(serial: string): string[] {
+  if (serial.length > 16) return ['Serial Number:', `    ${serial.replace(/..(?!$)/g, '$&:')}`];
+  const number = BigInt(`0x${serial}`);
+  return [`Serial Number: ${number} (0x${number.toString(16)})`];
+}
+
+export function formatCertificateText(certificate: Certificate, io: ToolIo): string {
   const { serial, notBefore, notAfter, keyId } = certificate;
   const { subject, issuer, extensions } = getDetails(certificate);
   const lines = formatExtensions(extensions);
-  const number = BigInt(`0x${serial}`);
   return formatSigned('Certificate:', [
     lines.length === 0 ? 'Version: 1 (0x0)' : 'Version: 3 (0x2)',
-    ...(serial.length > 16
-      ? ['Serial Number:', `    ${serial.replace(/..(?!$)/g, '$&:')}`]
-      : [`Serial Number: ${number} (0x${number.toString(16)})`]),
+    ...formatSerial(serial),
     ALGORITHM,
-    `Issuer: ${formatName(issuer)}`,
+    `Issuer: ${formatName(issuer, io)}`,
     'Validity',
     `    Not Before: ${formatTime(notBefore)}`,
     `    Not After : ${formatTime(notAfter)}`,
-    ...formatSubject(subject, keyId),
+    ...formatSubject(subject, keyId, io),
     ...(lines.length === 0 ? [] : ['X509v3 extensions:', ...indent(lines)]),
   ]);
 }
 
-export function formatRequestText({ subject, keyId, extensions }: SigningRequest): string {
+export function formatRequestText(
+  { subject, keyId, extensions }: SigningRequest,
+  io: ToolIo,
+): string {
   const lines = formatExtensions(extensions);
   return formatSigned('Certificate Request:', [
     'Version: 1 (0x0)',
-    ...formatSubject(subject, keyId),
+    ...formatSubject(subject, keyId, io),
     'Attributes:',
     ...indent([
       ...(lines.length === 0 ? ['(none)'] : []),

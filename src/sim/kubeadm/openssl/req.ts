@@ -62,10 +62,11 @@ const isSelfSigning = ({ options }: Call) => options.has('x509') || options.has(
 /** Reads a line from `piped`, or else from the keyboard. */
 function* ask(io: ToolIo, prompt: string, piped: string[] | undefined): Program<string> {
   io.err(prompt);
-  if (piped !== undefined)
-    return (
-      (piped.length > 1 ? piped.shift() : undefined) ?? fail('Error making certificate request')
-    );
+  if (piped !== undefined) {
+    // What follows the last newline is no line.
+    if (piped.length <= 1) fail('Error making certificate request');
+    return piped.shift() ?? '';
+  }
   const input = (yield { kind: 'receive', terminal: 'lines' }).body as StreamInput;
   if (input.kind === 'interrupt') throw new CommandError('interrupted', 130);
   if (input.kind !== 'input') return fail('Error making certificate request');
@@ -121,14 +122,14 @@ function* readKey(call: Call, config: Config): Program<string> {
 
 /** Those of a section of the configuration, and then those of `-addext`. */
 function collectExtensions(
-  { added }: Call,
+  { addedExtensions }: Call,
   config: Config,
   section: string | undefined,
   keys: KeyIds,
 ): Extensions {
   return {
     ...(section !== undefined && readExtensions(config, section, keys)),
-    ...readExtensions(parseConfig(added.join('\n')), 'default', keys),
+    ...readExtensions(parseConfig(addedExtensions.join('\n')), 'default', keys),
   };
 }
 
@@ -146,6 +147,7 @@ export const req: OpensslCommand = {
     const { io, options } = call;
     const path = options.get('config');
     const file = path === undefined ? DEFAULT_CONFIG : loadConfig(io, path);
+    // `-section` names the section that is read in place of [req].
     const config = new Map(file).set('req', file.get(options.get('section') ?? 'req') ?? []);
     const isNew =
       options.has('new') || options.has('newkey') || (isSelfSigning(call) && !options.has('in'));
@@ -157,12 +159,13 @@ export const req: OpensslCommand = {
       writeCertificate(call, sign(call, request, authority, extensions));
       return 0;
     }
-    if (options.has('days')) io.err('Ignoring -days without -x509; not generating a certificate\n');
-    if (options.has('verify')) io.err('Certificate request self-signature verify OK\n');
+    if (options.has('days'))
+      io.err('Warning: Ignoring -days without -x509; not generating a certificate\n');
+    if (options.has('verify')) io.out('Certificate request self-signature verify OK\n');
     const parts = [
       options.has('pubkey') && formatPublicKey(request.keyId),
-      options.has('text') && `${formatRequestText(request)}\n`,
-      options.has('subject') && `subject=${formatName(request.subject)}\n`,
+      options.has('text') && `${formatRequestText(request, io)}\n`,
+      options.has('subject') && `subject=${formatName(request.subject, io)}\n`,
       options.has('modulus') && `${formatModulus(request.keyId)}\n`,
       !options.has('noout') && formatSigningRequest(request),
     ];

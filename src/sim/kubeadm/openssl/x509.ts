@@ -1,5 +1,6 @@
-/** `x509`, which reads certificates and signs requests, and `verify`. */
+/** `x509`, which reads certificates and signs requests. */
 
+import { hasCorrection } from '../../kernel/corrections';
 import { SECOND } from '../../kernel/time';
 import { getOwn, UnsimulatedError } from '../../shell/limits';
 import {
@@ -10,8 +11,7 @@ import {
   formatKeyId,
   formatPublicKey,
   getFingerprint,
-  isIssuer,
-  parseCertificates,
+  maySign,
 } from '../pki/certificates';
 import { getDetails, type SigningRequest, signRequest } from '../pki/requests';
 import { getTime } from '../tools/machine';
@@ -22,7 +22,6 @@ import {
   loadKey,
   loadRequest,
   type OpensslCommand,
-  OpensslError,
   toNumber,
   writeOutput,
 } from './command';
@@ -36,9 +35,9 @@ const startdate: Printer = ({ notBefore }) => `notBefore=${formatTime(notBefore)
 const enddate: Printer = ({ notAfter }) => `notAfter=${formatTime(notAfter)}`;
 
 const PRINTERS: Readonly<Record<string, Printer>> = {
-  text: formatCertificateText,
-  subject: (certificate) => `subject=${formatName(getDetails(certificate).subject)}`,
-  issuer: (certificate) => `issuer=${formatName(getDetails(certificate).issuer)}`,
+  text: (certificate, { io }) => formatCertificateText(certificate, io),
+  subject: (certificate, { io }) => `subject=${formatName(getDetails(certificate).subject, io)}`,
+  issuer: (certificate, { io }) => `issuer=${formatName(getDetails(certificate).issuer, io)}`,
   startdate,
   enddate,
   dates: (certificate, call) => `${startdate(certificate, call)}\n${enddate(certificate, call)}`,
@@ -55,7 +54,7 @@ const PRINTERS: Readonly<Record<string, Printer>> = {
     const lines = formatExtensions(
       Object.fromEntries(entries.filter(([name]) => wanted.includes(name))),
     );
-    if (lines.length === 0) io.err('No extensions in certificate\n');
+    if (entries.length === 0) io.err('No extensions in certificate\n');
     return lines.join('\n');
   },
 };
@@ -89,6 +88,8 @@ export const getKeyIds = (
 });
 
 const MAX_DAYS = 36_600;
+const NOT_A_CA_NOTICE =
+  'Warning: Orrery: the certificate of -CA lacks basicConstraints=CA:TRUE, so Kubernetes will not trust what it signs; make it with openssl req -x509\n';
 
 export function sign(
   call: Call,
@@ -99,17 +100,22 @@ export function sign(
   const { io, options } = call;
   const days = toNumber(call, options.get('days') ?? '30');
   if (days < -1) fail(`${call.name}: -days parameter arg must be >= -1`);
+  const isVersion35 = hasCorrection(io, 'openssl35');
+  if (days < 0 && isVersion35) fail('Error: end date before start date');
   if (days > MAX_DAYS) throw new UnsimulatedError('a certificate for more than 100 years');
   const written = options.get('set_serial');
   if (written !== undefined && !/^(\d{1,40}|0x[\da-f]{1,40})$/i.test(written))
     fail(`${call.name}: Can't parse "${written}" as a number`);
   const digits = written && BigInt(written).toString(16);
   const notBefore = getTime(io);
-  // A certificate that has extensions also gets the identifiers of its keys.
-  const identifiers = Object.keys(given).length > 0 && {
+  const hasOtherIssuerKey =
+    authority !== null && (!isVersion35 || authority.keyId !== request.keyId);
+  // OpenSSL 3.0 wrote version 1, without the keys' identifiers, unless it was given extensions.
+  const identifiers = (isVersion35 || Object.keys(given).length > 0) && {
     subjectKeyIdentifier: formatKeyId(request.keyId),
-    ...(authority && { authorityKeyIdentifier: formatKeyId(authority.keyId) }),
+    ...(hasOtherIssuerKey && { authorityKeyIdentifier: formatKeyId(authority.keyId) }),
   };
+  if (authority && isVersion35 && !maySign(authority)) io.err(NOT_A_CA_NOTICE);
   return signRequest(request, authority, {
     notBefore,
     notAfter: notBefore + days * DAY,
@@ -131,7 +137,7 @@ function readRequest(call: Call): SigningRequest {
     };
   }
   const request = loadRequest(call, 'certificate request input');
-  io.err(`Certificate request self-signature ok\nsubject=${formatName(request.subject)}\n`);
+  io.err(`Certificate request self-signature ok\nsubject=${formatName(request.subject, io)}\n`);
   return request;
 }
 
@@ -159,8 +165,8 @@ function signInput(call: Call): Certificate {
   return certificate;
 }
 
-const x509: OpensslCommand = {
-  options: `${Object.keys(PRINTERS).join(' ').replace(/ext$/, 'ext=')} in= out= noout checkend= req new subj= CA= CAkey= CAcreateserial CAserial= set_serial= signkey= key= days= extfile= extensions= copy_extensions= sha256 sha512`,
+export const x509: OpensslCommand = {
+  options: `text subject issuer startdate enddate dates serial pubkey modulus fingerprint ext= in= out= noout checkend= req new subj= CA= CAkey= CAcreateserial CAserial= set_serial= signkey= key= days= extfile= extensions= copy_extensions= sha256 sha512`,
   run(call) {
     const { io, options } = call;
     const seconds = toNumber(call, options.get('checkend') ?? '0');
@@ -177,44 +183,3 @@ const x509: OpensslCommand = {
     return Number(expires);
   },
 };
-
-/** Returns what `verify` says about a certificate that it rejects, or ''. */
-function findProblem(certificate: Certificate, roots: readonly Certificate[], now: number): string {
-  const blame = (culprit: Certificate, code: number, text: string) =>
-    `${formatName(getDetails(culprit).subject)}\nerror ${code} at ${Number(culprit !== certificate)} depth lookup: ${text}`;
-  const root = roots.find((other) => isIssuer(other, certificate));
-  if (root === undefined)
-    return certificate.keyId === certificate.issuerKeyId
-      ? blame(certificate, 18, 'self-signed certificate')
-      : blame(certificate, 20, 'unable to get local issuer certificate');
-  const expired = [certificate, root].find(({ notAfter }) => notAfter <= now);
-  return expired ? blame(expired, 10, 'certificate has expired') : '';
-}
-
-const verify: OpensslCommand = {
-  options: 'CAfile= verbose',
-  hasOperands: true,
-  run({ io, options, operands }) {
-    const file = options.get('CAfile');
-    const roots = parseCertificates((file && io.read(file)) ?? '');
-    if (file !== undefined && roots.length === 0) fail(`Error loading file ${file}`);
-    let code = 0;
-    for (const path of operands.length > 0 ? operands : [undefined])
-      try {
-        const problem = findProblem(
-          loadCertificate(io, path, 'certificate file'),
-          roots,
-          getTime(io),
-        );
-        if (problem !== '') fail(`${problem}\nerror ${path ?? 'stdin'}: verification failed`);
-        io.out(`${path ?? 'stdin'}: OK\n`);
-      } catch (error) {
-        if (!(error instanceof OpensslError)) throw error;
-        io.err(`${error.message}\n`);
-        code = 2;
-      }
-    return code;
-  },
-};
-
-export const CERTIFICATE_COMMANDS = { x509, verify };

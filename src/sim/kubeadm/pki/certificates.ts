@@ -164,11 +164,17 @@ function checkHost({ names, details }: Certificate, host: string): string | null
 }
 
 /** A certificate without any extension may sign too, as X.509 version 1 knows no CA flag. */
-export function isIssuer(parent: Certificate, { issuer, issuerKeyId }: Certificate): boolean {
-  const maySign =
-    parent.isCa ||
-    (parent.details !== undefined && Object.keys(parent.details.extensions).length === 0);
-  return maySign && parent.keyId === issuerKeyId && parent.commonName === issuer;
+export function maySign({ isCa, details }: Certificate): boolean {
+  return isCa || (details !== undefined && Object.keys(details.extensions).length === 0);
+}
+
+/** Whether the parent's key has signed the certificate, be it allowed to or not. */
+export function hasSigned(parent: Certificate, { issuer, issuerKeyId }: Certificate): boolean {
+  return parent.keyId === issuerKeyId && parent.commonName === issuer;
+}
+
+export function isIssuer(parent: Certificate, certificate: Certificate): boolean {
+  return maySign(parent) && hasSigned(parent, certificate);
 }
 
 /** Like `Certificate.Verify`. Returns the error, or null. */

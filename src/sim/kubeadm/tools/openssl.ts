@@ -1,16 +1,17 @@
-/** `openssl`, with the output of OpenSSL 3.0. */
+/** `openssl`, with the output of OpenSSL 3.5. */
 
 import { getOwn, UnsimulatedError } from '../../shell/limits';
 import type { Tool } from '../../terminal/tool';
 import { type OpensslCommand, OpensslError, parseCall } from '../openssl/command';
 import { KEY_COMMANDS } from '../openssl/keys';
 import { req } from '../openssl/req';
-import { CERTIFICATE_COMMANDS } from '../openssl/x509';
+import { verify } from '../openssl/verify';
+import { x509 } from '../openssl/x509';
 
 const version: OpensslCommand = {
   options: '',
   run({ io }) {
-    io.out('OpenSSL 3.0.19 27 Jan 2026 (Library: OpenSSL 3.0.19 27 Jan 2026)\n');
+    io.out('OpenSSL 3.5.9 29 Sep 2026 (Library: OpenSSL 3.5.9 29 Sep 2026)\n');
     return 0;
   },
 };
@@ -18,7 +19,8 @@ const version: OpensslCommand = {
 const COMMANDS: Readonly<Record<string, OpensslCommand>> = {
   ...KEY_COMMANDS,
   req,
-  ...CERTIFICATE_COMMANDS,
+  x509,
+  verify,
   version,
 };
 

@@ -91,7 +91,7 @@ describe('a CertificateSigningRequest', () => {
       `sed '/cluster-signing/s,pki/ca,pki/front-proxy-ca,' kube-controller-manager.yaml > ${MANAGER}; sleep 50`,
     );
     expect(approve('jane')).toMatch(/ Approved,Issued\n/);
-    expect(type('openssl x509 -in jane.crt -noout -issuer')).toBe('issuer=CN = front-proxy-ca\n');
+    expect(type('openssl x509 -in jane.crt -noout -issuer')).toBe('issuer=CN=front-proxy-ca\n');
     addUser('jane');
     expect(fail('kubectl --user jane get pods')).toContain(UNAUTHORIZED);
   });
@@ -108,7 +108,8 @@ test('curl logs in with a certificate, and fails as the real one does', () => {
   );
   sign('good', 'ca');
   sign('foreign', 'etcd/ca');
-  sign('old', 'ca', '-days -1');
+  sign('old', 'ca', '-days 0');
+  type('sleep 2');
   sign('server', 'ca', '-extfile <(echo extendedKeyUsage=serverAuth)');
   const curl = (name: string, key = 'u', ca = 'ca') =>
     `curl -sS --cacert ${PKI}/${ca}.crt --cert ${name}.crt --key ${key}.key ${SERVER}/api/v1/namespaces/default/configmaps`;

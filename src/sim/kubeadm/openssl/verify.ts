@@ -1,0 +1,85 @@
+/** `verify`, which follows a certificate's issuers through `-CAfile` up to a self-signed one. */
+
+import type { ToolIo } from '../../terminal/tool';
+import { type Certificate, hasSigned, maySign, parseCertificates } from '../pki/certificates';
+import { getDetails } from '../pki/requests';
+import { getTime } from '../tools/machine';
+import { fail, loadCertificate, type OpensslCommand, OpensslError } from './command';
+import { formatName } from './print';
+
+/** OpenSSL's X509_V_ERR codes. */
+const ERRORS = {
+  noIssuerOfIssuer: [2, 'unable to get issuer certificate'],
+  expired: [10, 'certificate has expired'],
+  selfSigned: [18, 'self-signed certificate'],
+  noIssuer: [20, 'unable to get local issuer certificate'],
+  notACa: [79, 'invalid CA certificate'],
+} as const;
+
+const FAILURE_EXIT_CODE = 2;
+
+const isSelfSigned = (certificate: Certificate): boolean => hasSigned(certificate, certificate);
+
+/** Returns the certificate and its issuers, as far as the trusted ones have them. */
+function buildChain(certificate: Certificate, trusted: readonly Certificate[]): Certificate[] {
+  const chain = [certificate];
+  for (const child of chain) {
+    if (child !== certificate && isSelfSigned(child)) break;
+    const issuer = trusted.find((other) => hasSigned(other, child) && !chain.includes(other));
+    if (issuer !== undefined) chain.push(issuer);
+  }
+  return chain;
+}
+
+/** Returns what `verify` says about a certificate that it rejects, or null. */
+function findProblem(
+  certificate: Certificate,
+  trusted: readonly Certificate[],
+  io: ToolIo,
+): string | null {
+  const chain = buildChain(certificate, trusted);
+  const blame = (culprit: Certificate, [code, text]: readonly [number, string]) =>
+    `${formatName(getDetails(culprit).subject, io)}\nerror ${code} at ${chain.indexOf(culprit)} depth lookup: ${text}`;
+  const issuers = chain.slice(1);
+  const top = issuers.at(-1);
+  if (top === undefined)
+    return blame(certificate, isSelfSigned(certificate) ? ERRORS.selfSigned : ERRORS.noIssuer);
+  if (!isSelfSigned(top)) return blame(top, ERRORS.noIssuerOfIssuer);
+  // A self-signed certificate that is trusted itself need not be a CA.
+  const nonCa = !isSelfSigned(certificate) && issuers.find((issuer) => !maySign(issuer));
+  if (nonCa) return blame(nonCa, ERRORS.notACa);
+  const expired = chain.find(({ notAfter }) => notAfter <= getTime(io));
+  return expired ? blame(expired, ERRORS.expired) : null;
+}
+
+/** Without a path, reads standard input. Returns whether the certificate is valid. */
+function verifyFile(
+  path: string | undefined,
+  trusted: readonly Certificate[],
+  io: ToolIo,
+): boolean {
+  const label = path ?? 'stdin';
+  try {
+    const problem = findProblem(loadCertificate(io, path, 'certificate file'), trusted, io);
+    if (problem !== null) fail(`${problem}\nerror ${label}: verification failed`);
+    io.out(`${label}: OK\n`);
+    return true;
+  } catch (error) {
+    if (!(error instanceof OpensslError)) throw error;
+    io.err(`${error.message}\n`);
+    return false;
+  }
+}
+
+export const verify: OpensslCommand = {
+  options: 'CAfile= verbose',
+  hasOperands: true,
+  run({ io, options, operands }) {
+    const file = options.get('CAfile');
+    const trusted = parseCertificates((file && io.read(file)) ?? '');
+    if (file !== undefined && trusted.length === 0) fail(`Error loading file ${file}`);
+    const paths = operands.length > 0 ? operands : [undefined];
+    const results = paths.map((path) => verifyFile(path, trusted, io));
+    return results.includes(false) ? FAILURE_EXIT_CODE : 0;
+  },
+};
