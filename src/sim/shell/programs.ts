@@ -61,16 +61,17 @@ export function finishProgram(context: Context, reply: ProgramReply): Outcome {
   context.err(reply.stderr ?? '');
   if (reply.unsimulated) stopLine(run, reply.unsimulated, reply.code || 125);
   if (reply.next === undefined) return reply.code;
-  const { host, argv } = reply.next;
+  const { host, argv, hasNoInput } = reply.next;
   const login = host === undefined ? undefined : createLogin(host);
   if (argv.length === 0 && readsKeyboard(run, task)) {
     logIn(task, login);
     return 0;
   }
+  const input = hasNoInput ? '' : memory.stdin || undefined;
   const child = fork(
     run,
     task,
-    memory.stdin ? { 0: { kind: 'reader', pipe: createPipe(run, `${memory.stdin}`) } } : {},
+    input === undefined ? {} : { 0: { kind: 'reader', pipe: createPipe(run, `${input}`) } },
   );
   Object.assign(child, login);
   pushFrame(child, createCommandFrame(argv.length === 0 ? ['bash'] : argv, login ? {} : frame.env));

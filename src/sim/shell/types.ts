@@ -219,6 +219,8 @@ export interface NextCommand {
   /** Logs in to this machine first. */
   readonly host?: string;
   readonly argv: readonly string[];
+  /** Its standard input is empty, as with `ssh -n`, so it leaves a loop's input alone. */
+  readonly hasNoInput?: boolean;
 }
 
 /** Background jobs and pipelines can have several requests open, so each has an ID. */

@@ -239,7 +239,8 @@ export class Line implements LineContext {
       for (const text of describeUnreadFiles(before, files)) {
         const warning = `Warning: Orrery: ${text}`;
         // A loop over machines would repeat it for each.
-        if (!this.command.output.includes(warning)) this.printError(warning);
+        const chunks = [...(this.command.said ?? []), ...this.printed];
+        if (chunks.every((chunk) => chunk.text !== `${warning}\n`)) this.printError(warning);
       }
       return changeMachine(node, [{ kind: 'files', files }], this.job.engine);
     });

@@ -82,7 +82,7 @@ function runScp(args: readonly string[], io: ToolIo): number {
       : failWith(`${target.path}: Not a directory`);
     steps.unshift(target.run(`[ -d ${folder} ] || ${otherwise}`));
   }
-  io.continueWith({ argv: ['bash', '-c', steps.join(' && ')] });
+  io.continueWith({ argv: ['bash', '-c', steps.join(' && ')], hasNoInput: true });
   return 0;
 }
 

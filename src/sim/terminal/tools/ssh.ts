@@ -36,7 +36,11 @@ function* runSsh(args: readonly string[], io: ToolIo): Program<number> {
   const command = after.operands.join(' ');
   if (command === '' && io.read('-') === undefined)
     io.out(yield* inspect((entities) => readMachine(entities, host)?.files[MOTD_PATH]?.text ?? ''));
-  io.continueWith({ host, argv: command === '' ? [] : ['bash', '-c', command] });
+  io.continueWith({
+    host,
+    argv: command === '' ? [] : ['bash', '-c', command],
+    ...((before.has('n') || after.has('n')) && { hasNoInput: true }),
+  });
   return 0;
 }
 

@@ -79,9 +79,7 @@ function copyKey(args: readonly string[], io: ToolIo): number {
     'chmod 600 .ssh/authorized_keys',
     "echo 'Number of key(s) added: 1'",
   ];
-  // Without its own input, ssh would take the lines of a `while read` loop.
-  const command = `ssh ${quote(destination)} ${quote(script.join('; '))} < /dev/null`;
-  io.continueWith({ argv: ['bash', '-c', command] });
+  io.continueWith({ argv: ['ssh', '-n', destination, script.join('; ')], hasNoInput: true });
   return 0;
 }
 
