@@ -260,7 +260,10 @@ function startRequest(ctx: ProxyContext, { id, source, request, callback }: Star
   const body: PodRequest = {
     type: 'PodRequest',
     id,
-    clientAddress: getClientAddress(ctx, source),
+    clientAddress:
+      source.kind === 'tunnel' && source.isFromLoopback
+        ? '127.0.0.1'
+        : getClientAddress(ctx, source),
     request: { ...request, host: ip, port },
     ...(source.kind === 'load' && { flow: source.flow }),
     ...(ctx.host.os && record.service === '' && isLoopback(request.host) && { isLoopback: true }),

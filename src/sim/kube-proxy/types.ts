@@ -47,7 +47,11 @@ export type RequestSource =
   /** The console's machine, which is outside the cluster. */
   | { readonly kind: 'outside' }
   /** The console, through the API server: `kubectl proxy` and `kubectl port-forward`. */
-  | { readonly kind: 'tunnel' };
+  | {
+      readonly kind: 'tunnel';
+      /** The runtime connects from inside the pod's own network, as for `port-forward`. */
+      readonly isFromLoopback?: true;
+    };
 
 /** Hands a request to a node's network, or to `TRAFFIC_ID` if it comes from the console. */
 export interface SendRequestBody {

@@ -14,7 +14,7 @@ import { type HttpRequest, toApiCall, toReply } from '../kube-proxy/apiCalls';
 import { isPublicName, rejectInternet } from '../kube-proxy/dns';
 import { isPrivateAddress } from '../kube-proxy/hostLookup';
 import { listEndpoints } from '../kube-proxy/rules';
-import type { ConnectionRequest } from '../kube-proxy/types';
+import type { ConnectionRequest, RequestSource } from '../kube-proxy/types';
 import { readClientConfig } from '../kubectl/cli/kubeconfig';
 import type { Program } from '../kubectl/cli/program';
 import type { ConsoleIo } from '../kubectl/cli/runKubectl';
@@ -48,7 +48,7 @@ export function* answerWorkstationRequest(
         );
   const { host, port } = request;
   if (!host.startsWith('127.') && host !== '0.0.0.0') {
-    const reply = yield* sendPacket('outside', request);
+    const reply = yield* sendPacket({ kind: 'outside' }, request);
     if (reply.kind !== 'unsimulated' || reply.reason !== '') return reply;
     return isPrivateAddress(host)
       ? notSimulated(
@@ -85,12 +85,9 @@ function* withKubeconfig(
   return step.value;
 }
 
-function* sendPacket(
-  from: 'outside' | 'tunnel',
-  request: ConnectionRequest,
-): Program<NetworkReply> {
+function* sendPacket(source: RequestSource, request: ConnectionRequest): Program<NetworkReply> {
   // The terminal resolves this effect only with a reply.
-  return (yield { kind: 'network', source: { kind: from }, request }).body as NetworkReply;
+  return (yield { kind: 'network', source, request }).body as NetworkReply;
 }
 
 function* get(path: string): Program<RequestResult> {
@@ -108,7 +105,12 @@ function* forwardToPod(
   const isOpen = error === '' && (yield* requestApi(tunnel)).error === '';
   const pod = isOpen ? (body as Pod) : undefined;
   const host = pod?.metadata.uid === target.uid ? pod.status.podIP : undefined;
-  const reply = host && (yield* sendPacket('tunnel', { ...request, host, port: target.port }));
+  const reply =
+    host &&
+    (yield* sendPacket(
+      { kind: 'tunnel', isFromLoopback: true },
+      { ...request, host, port: target.port },
+    ));
   if (reply && reply.kind !== 'refused' && !(reply.kind === 'unsimulated' && reply.reason === ''))
     return reply;
   writeListeners(
@@ -161,7 +163,7 @@ function* proxyToPod(
   if (isCut) yield { kind: 'pause', after: timeout };
   const reply: NetworkReply = isCut
     ? { kind: 'timeout' }
-    : yield* sendPacket('tunnel', { ...request, ...location, isTls, timeout });
+    : yield* sendPacket({ kind: 'tunnel' }, { ...request, ...location, isTls, timeout });
   if (reply.kind === 'response' || (reply.kind === 'unsimulated' && reply.reason !== ''))
     return reply;
   if (reply.kind === 'timeout' && timeout < PROXY_TIMEOUT_MICROS) return reply;
