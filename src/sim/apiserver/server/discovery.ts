@@ -38,16 +38,21 @@ export function serveDiscovery(
     : { code: 200, body: { kind: 'APIGroup', apiVersion: 'v1', ...group } };
 }
 
+/** `/version` names the emulated release from this one on. */
+const FIRST_EMULATION_MINOR = 33;
+
 /** Generated clients require the fields of a build. These are an unstamped binary's (version/base.go). */
 function buildVersionInfo(release: Release) {
   const { minor } = release;
   return {
     major: '1',
     minor: String(minor),
-    emulationMajor: '1',
-    emulationMinor: String(minor),
-    minCompatibilityMajor: '1',
-    minCompatibilityMinor: String(minor - 1),
+    ...(minor >= FIRST_EMULATION_MINOR && {
+      emulationMajor: '1',
+      emulationMinor: String(minor),
+      minCompatibilityMajor: '1',
+      minCompatibilityMinor: String(minor - 1),
+    }),
     gitVersion: formatReleaseVersion(release),
     gitCommit: '',
     gitTreeState: '',
