@@ -9,7 +9,7 @@ import type { Micros, SimEvent } from '../../sim/kernel/types';
 import type { History } from '../history';
 import { hasFailed } from './commands';
 import { suspectFiles } from './fileChanges';
-import { type Finding, listRoots, type Suspect, sortLatestFirst } from './finding';
+import { type Finding, isNeededFile, listRoots, type Suspect, sortLatestFirst } from './finding';
 import { isEdit, listObjectChanges } from './objectChanges';
 import { listSettingOwners, suspectSettings } from './processChanges';
 import { startReplay } from './replay';
@@ -302,8 +302,10 @@ function causesRestart({ change, subject }: Suspect): boolean {
 const takesToleration = ({ change }: Suspect) =>
   change?.removed.some((line) => line.includes('.tolerations['));
 
+/** Returns the groups that are worth a replay. */
 function groupByAction(suspects: readonly Suspect[]): Suspect[][] {
-  const actions = new Set(suspects.flatMap(({ action }) => action ?? []));
+  const replayable = suspects.filter((suspect) => !isNeededFile(suspect));
+  const actions = new Set(replayable.flatMap(({ action }) => action ?? []));
   return [...actions].map((action) =>
     suspects.filter((suspect) => suspect.action?.id === action.id),
   );

@@ -78,6 +78,7 @@ export function listExpected(scope: Scope, kind: string): string[] {
       !entity.endsWith(kind === 'etcd' ? '' : `${program}-${kubelet.spec.name}`)
     )
       return kind === 'cloud' && starters[entity] !== undefined;
+    if (kubelet.os.wasBare && starters[entity] === 'systemd') return true;
     const belongs =
       usualComponents.some((name) => name === program) || starters[entity] === 'staticPod';
     const isInstalled = buildMachineView(kubelet).manifests.some(

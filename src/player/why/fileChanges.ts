@@ -113,6 +113,7 @@ export function blameFile(
       path,
       action: findAction(scope.history, editedAt ?? event) ?? null,
       subject: node === WORKSTATION ? 'kubectl/kubectl' : `machine/${node}`,
+      ...(scope.getKubelet(node)?.os?.wasBare && { isOnBareMachine: true as const }),
       originalText: entries.find(Boolean)?.text ?? '',
       change: { place: draft ?? path, ...(node !== WORKSTATION && { node }), ...lines },
       evidence:

@@ -30,6 +30,8 @@ export interface Suspect {
   readonly evidence?: Evidence | undefined;
   /** It would break the same thing in another way, if the first fault were repaired. */
   readonly isHidden?: true;
+  /** It has changed a file of a bare machine; see `handWrittenFiles.ts`. */
+  readonly isOnBareMachine?: true;
   /** Describes a starting condition. Problems with the same one are one problem. */
   readonly condition?: LocalizedText;
 }
@@ -66,6 +68,10 @@ export function pickLatest(suspects: readonly Suspect[]): Suspect[] {
 export function sortLatestFirst(suspects: readonly Suspect[]): Suspect[] {
   return suspects.toSorted((a, b) => b.event - a.event);
 }
+
+/** Its program needs the file, so a replay without it would fail whatever is wrong. */
+export const isNeededFile = ({ isOnBareMachine, verb }: Suspect): boolean =>
+  isOnBareMachine === true && verb === 'created';
 
 export function createStartSuspect(subject: Subject, condition?: LocalizedText): Suspect {
   return { action: null, event: 0, subject, verb: 'acted', ...(condition && { condition }) };

@@ -13,6 +13,7 @@ import type { FileTree } from '../../sim/shell/types';
 import { checkRejection } from './admission';
 import { listOverloads } from './apiLoad';
 import { checkApi } from './apiServers';
+import { checkKubeletDenial, checkRoutes } from './bareMachines';
 import { readLog } from './changeLog';
 import { type Command, listCommands } from './commands';
 import { listExpected } from './components';
@@ -209,6 +210,8 @@ function listCommandCauses(
     .listKubelets()
     .find((it) => it.address === address || it.spec.name === address);
   if (kubelet) return [checkKubelet(scope, kubelet.spec.name)];
+  const denial = checkKubeletDenial(scope, message);
+  if (denial) return [denial];
   const [, waitedFor] = /\b(?:rollout status|wait)\b.*?(\w+[/ ][\w.-]+)/.exec(line) ?? [];
   if (
     /^(rollout|wait)/.test(line.replace(/^\S+ /, '')) &&
@@ -223,7 +226,17 @@ function listCommandCauses(
           it.kind !== 'Service',
       )
       .map((it) => scope.check(it));
-  if (/\b(curl|wget|nc|nslookup|dig)\b/.test(line)) return listServiceCauses(scope, line, message);
+  if (/\b(curl|wget|nc|nslookup|dig)\b/.test(line)) {
+    const routes = /timed out/.test(message)
+      ? checkRoutes(scope, target ?? location?.node ?? '')
+      : [];
+    const isForApi = scope.kube.controlPlane?.isBare && line.includes(`:${API_SERVER_PORT}`);
+    return [
+      ...listServiceCauses(scope, line, message),
+      ...routes,
+      isForApi ? checkApi(scope) : null,
+    ];
+  }
   if (/disruption budget/.test(message)) return [checkBudget(scope, message)];
   if (/webhook|[Ff]orbidden|denied/.test(message)) {
     const rejection = checkRejection(scope, { message, namespace, owners: [], triedAt: null });
@@ -231,7 +244,9 @@ function listCommandCauses(
   }
   const overloads = OVERLOAD_ERROR.test(message) ? listOverloads(scope) : [];
   if (overloads.length > 0) return overloads;
-  if (!CONNECTION_ERROR.test(message) || OWN_ACCESS.test(line)) return [];
+  // Bare machines have no default kubeconfig, so naming one is no experiment there.
+  const hasOwnAccess = OWN_ACCESS.test(line) && !scope.kube.controlPlane?.isBare;
+  if (!CONNECTION_ERROR.test(message) || hasOwnAccess) return [];
   const isAtHome = (location?.node ?? WORKSTATION) === getHomeMachine(scope);
   return [isAtHome && checkKubeconfig(scope), checkApi(scope)];
 }

@@ -29,6 +29,8 @@ export const START_PATIENCE_MICROS = 60 * SECOND;
 export function isInCluster(scope: Scope, kubelet: KubeletState): boolean {
   if (scope.run.get(`node/${kubelet.spec.name}`) !== undefined) return true;
   if (kubelet.machine.offSince !== null) return (kubelet.os?.usualComponents.length ?? 0) > 0;
+  // On a bare machine, only the user's own unit starts a kubelet.
+  if (kubelet.os?.wasBare) return kubelet.os.units.kubelet.state !== 'inactive';
   return kubelet.os ? '/etc/kubernetes/kubelet.conf' in getHostFiles(kubelet) : kubelet.starts > 0;
 }
 

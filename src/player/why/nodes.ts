@@ -145,7 +145,10 @@ function listUncreatedAgents(scope: Scope): DaemonSet[] {
 }
 
 function checkForwarding(scope: Scope, name: string): Finding | null {
-  if (!scope.getKubelet(name)?.os || getFiles(scope, name)[IP_FORWARD_PATH]?.text?.trim() !== '0')
+  const { os, machine } = scope.getKubelet(name) ?? {};
+  if (!os || getFiles(scope, name)[IP_FORWARD_PATH]?.text?.trim() !== '0') return null;
+  // On a bare machine, the network plugin may turn it on with the first pod.
+  if (os.wasBare && ![...(machine?.pods.values() ?? [])].some(({ sandbox }) => sandbox))
     return null;
   return {
     id: `forwarding:${name}`,

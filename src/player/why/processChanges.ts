@@ -20,6 +20,7 @@ import {
   suspectFiles,
 } from './fileChanges';
 import { createStartSuspect, type Suspect, type Suspects, sortLatestFirst } from './finding';
+import { suspectHandWritten } from './handWrittenFiles';
 import type { Scope } from './scope';
 
 export function suspectEvent(
@@ -162,6 +163,11 @@ export function suspectInputs(scope: Scope, entity: string, program?: Program): 
 
 /** Sorts the changes of a process's inputs by whether its error names them. */
 export function suspectByError(changes: readonly SettingChange[], error: string): Suspects {
+  const certain = suspectHandWritten(
+    changes.filter((change) => change.isOnBareMachine),
+    error,
+  );
+  if (certain.length > 0) return { certain };
   const named = changes.filter((change) => isNamedBy(error, change, changes));
   const isClear = new Set(named.map(({ action }) => action)).size === 1;
   const others = changes.filter((change) => !named.includes(change));

@@ -14,6 +14,7 @@ import type { History } from '../history';
 import { checkWebhook, listWebhookConfigurations } from './admission';
 import { listOverloads } from './apiLoad';
 import { checkAdmittance, checkApi, checkApiServer } from './apiServers';
+import { checkBareMachines } from './bareMachines';
 import { checkAccess, checkLeader, checkReplica } from './clients';
 import { checkProvider } from './cloud';
 import { checkProbes, checkProcess, checkStaticPods, listExpected } from './components';
@@ -62,6 +63,7 @@ export const listSymptoms = memoizeByIdentity((scope: Scope): Finding[] => {
     ...store,
     ...checkComponents(scope),
     ...nodes,
+    ...checkBareMachines(scope),
     ...listCuts(scope),
     ...kubelets.flatMap((kubelet) => checkStaticPods(scope, kubelet)),
     checkProvider(scope, 'machines'),

@@ -30,6 +30,8 @@ interface NetworkConfig {
   readonly isModeled: boolean;
   /** A pod's packets leave with the machine's address. */
   readonly masquerades: boolean;
+  /** The plugin turns on the kernel's forwarding whenever it sets up a pod. */
+  readonly enablesForwarding: boolean;
 }
 
 const CONFIG_PATH = /^\/etc\/cni\/net\.d\/[^/]+\.(conf|conflist|json)$/;
@@ -58,5 +60,6 @@ export function readNetworkConfig(files: FileTree): NetworkConfig | null {
     plugins: types.filter((type) => type !== MODELED_PLUGIN),
     isModeled,
     masquerades: isModeled || json.includes('"ipMasq":true'),
+    enablesForwarding: types.includes('ptp') || /"is(Default)?Gateway":true/.test(json),
   };
 }

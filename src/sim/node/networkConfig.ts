@@ -11,6 +11,7 @@ import { copyKubelet } from '../kubelet/updates';
 import { getHostFiles } from './access';
 import { AGENT_FILES, readNetworkConfig } from './cniFiles';
 import { getSystem, type MachineContext, updateSystem, writeHostFiles } from './context';
+import { IP_FORWARD_PATH } from './kernelFiles';
 import { findMissingPlugin, findMissingRuntime } from './sandboxPrograms';
 
 function hasAgentStarted({ state, now }: MachineContext): boolean {
@@ -32,9 +33,23 @@ function followSandboxPrograms(ctx: MachineContext): void {
   });
 }
 
+/** The plugins bridge and ptp call EnableIP4Forward, so courses need not set the parameter. */
+function enableForwarding(ctx: MachineContext, before: KubeletState): void {
+  const { machine, address } = ctx.state;
+  const files = getHostFiles(ctx.state);
+  if (files[IP_FORWARD_PATH]?.text?.trim() !== '0') return;
+  const hasNewSandbox = [...machine.pods.values()].some(
+    ({ uid, sandbox }) =>
+      sandbox && sandbox.address !== address && !before.machine.pods.get(uid)?.sandbox,
+  );
+  if (hasNewSandbox && readNetworkConfig(files)?.enablesForwarding)
+    writeHostFiles(ctx, { [IP_FORWARD_PATH]: { kind: 'file', text: '1\n' } });
+}
+
 export function followNetworkConfig(ctx: MachineContext, before: KubeletState): void {
   if (!ctx.state.os?.wasEmpty || ctx.state.machine === before.machine) return;
   if (hasAgentStarted(ctx)) writeHostFiles(ctx, AGENT_FILES);
+  enableForwarding(ctx, before);
   if (getHostFiles(ctx.state) === getHostFiles(before)) return;
   if (getSystem(ctx).wasBare) followSandboxPrograms(ctx);
   const config = readNetworkConfig(getHostFiles(ctx.state));

@@ -44,7 +44,7 @@ export function listRoutes(files: FileTree): Route[] {
 }
 
 /** The most specific route decides. The modeled network routes between the nodes that have it. */
-function hasRoute(from: KubeletState, to: KubeletState, address: string): boolean {
+export function hasRoute(from: KubeletState, to: KubeletState, address: string): boolean {
   if (from.address === to.address || address === to.address) return true;
   const [route] = listRoutes(getHostFiles(from))
     .filter(({ range }) => isInRange(range, parseAddress(address)))

@@ -1,0 +1,114 @@
+/** Checks for a cluster that is built by hand: its units, and the steps that were left out. */
+
+import { BARE_MACHINE_TEXTS as TEXTS } from '../../explain/why/bareMachineTexts';
+import { EMPTY_ATTRIBUTES } from '../../sim/apiserver/auth/rbacAuthorizer';
+import type { KubeletState } from '../../sim/kubelet/types';
+import { getHostFiles } from '../../sim/node/access';
+import { readNetworkConfig } from '../../sim/node/cniFiles';
+import { hasRoute, ROUTES_PATH } from '../../sim/node/routes';
+import { suspectFiles } from './fileChanges';
+import { collect, createStartSuspect, type Finding, pickLatest } from './finding';
+import { checkUnit } from './machines';
+import { type Denial, formatResource, suspectPermissions } from './permissions';
+import type { Scope } from './scope';
+
+/** Returns the failing units of each bare machine, and what keeps its pods from working. */
+export function checkBareMachines(scope: Scope): Finding[] {
+  const machines = scope
+    .listKubelets()
+    .filter(({ os, machine }) => os?.wasBare && machine.offSince === null);
+  return machines.flatMap((machine) => {
+    const isNode = scope.run.get(`node/${machine.spec.name}`) !== undefined;
+    return collect(
+      ...checkFailedUnits(scope, machine),
+      isNode && checkSandboxPrograms(scope, machine),
+      ...(isNode ? checkRoutes(scope, machine.spec.name) : []),
+    );
+  });
+}
+
+/** A unit whose program cannot even be executed has no entity that another check would find. */
+function checkFailedUnits(scope: Scope, { os, spec }: KubeletState): (Finding | null)[] {
+  return Object.entries(os?.units ?? {})
+    .filter(([, { state, hasFailed }]) => state === 'activating' || hasFailed)
+    .map(([name]) => checkUnit(scope, spec.name, name));
+}
+
+const SANDBOX_PROGRAM = /^\/opt\/cni\/bin\/|\/s?bin\/(runc|containerd-shim-runc-v2)$/;
+
+function checkSandboxPrograms(scope: Scope, { os, spec: { name } }: KubeletState): Finding | null {
+  const quote = os?.pluginError || os?.runtimeError;
+  if (!quote) return null;
+  const subject = `machine/${name}`;
+  return {
+    id: `sandbox:${name}`,
+    subject,
+    text: TEXTS.cannotStartPods(name),
+    quote,
+    listSuspects() {
+      const changes = suspectFiles(scope, name, (path) => SANDBOX_PROGRAM.test(path));
+      const removals = changes.filter(({ verb }) => verb === 'deleted');
+      const omission = createStartSuspect(subject, TEXTS.notInstalled());
+      return { certain: removals.length > 0 ? pickLatest(removals) : [omission] };
+    },
+  };
+}
+
+/** Returns a finding for each other machine that has pods, and to which `node` has no route. */
+export function checkRoutes(scope: Scope, node: string): Finding[] {
+  const from = scope.getKubelet(node);
+  if (!from?.os?.wasEmpty) return [];
+  return scope.listKubelets().flatMap((to) => {
+    const addresses = [...to.machine.pods.values()].flatMap(
+      ({ sandbox }) => sandbox?.address ?? [],
+    );
+    const unreachable = addresses.find((address) => !hasRoute(from, to, address));
+    if (unreachable === undefined) return [];
+    const subject = `machine/${node}`;
+    const range = readNetworkConfig(getHostFiles(to))?.podRange || unreachable;
+    const omission = TEXTS.routeNotAdded(`ip route add ${range} via ${to.address}`);
+    return {
+      id: `route:${node}>${to.spec.name}`,
+      subject,
+      text: TEXTS.noRoute(node, to.spec.name),
+      evidence: { command: 'ip route', node, shows: 'default via' },
+      listSuspects: () => ({
+        certain: [createStartSuspect(subject, omission)],
+        possible: suspectFiles(scope, node, (path) => path === ROUTES_PATH),
+      }),
+    };
+  });
+}
+
+const KUBELET_DENIAL =
+  /Forbidden \(user=([^,]+), verb=(\w+), resource=nodes, subresource(?:\(s\))?=\[?(\w+)/;
+
+/** Explains a kubelet's 403 to the API server. Returns null for any other message. */
+export function checkKubeletDenial(scope: Scope, message: string): Finding | null {
+  const [, user, verb = '', subresource = ''] = KUBELET_DENIAL.exec(message) ?? [];
+  if (user === undefined || !scope.kube?.controlPlane?.isEmpty) return null;
+  const denial: Denial = {
+    ...EMPTY_ATTRIBUTES,
+    isResource: true,
+    user,
+    verb,
+    resource: 'nodes',
+    subresource,
+  };
+  const resource = formatResource(denial);
+  const subject = 'kubectl/kubectl';
+  return {
+    id: `kubeletDenial:${user}`,
+    subject,
+    text: TEXTS.kubeletRefuses(user, verb, resource),
+    evidence: {
+      command: `kubectl auth can-i ${verb} nodes --subresource=${subresource} --as=${user}`,
+      shows: 'no',
+    },
+    listSuspects() {
+      const changes = suspectPermissions(scope, denial);
+      const omission = createStartSuspect(subject, TEXTS.notGranted(user, resource));
+      return { certain: changes.length > 0 ? changes : [omission] };
+    },
+  };
+}

@@ -1,0 +1,55 @@
+/**
+ * On a bare machine the user has created every file, and a program fails without any of them. A
+ * replay without one therefore proves nothing, and only the error's own words lead to a line.
+ */
+
+import { BARE_MACHINE_TEXTS } from '../../explain/why/bareMachineTexts';
+import { formatChanges, type LastingWrite } from './fieldBlame';
+import { createStartSuspect, pickLatest, type Suspect } from './finding';
+
+type Write = Suspect & Pick<LastingWrite, 'changes'>;
+
+const PATH = /(?<![\w/])(?:\/[\w.@-]+){2,}/g;
+const ADDRESS = /[\w.-]+:\d{2,5}\b/g;
+const FLAG = /--[a-z][\w-]+/g;
+/** The address is right in these errors, and something else in the file that names it is not. */
+const CREDENTIAL_ERROR = /unknown authority|Unauthorized|expired/;
+
+/** Returns the writes whose lines have one of the words, each with only those lines. */
+function findLines(writes: readonly Write[], words: readonly string[]): Suspect[] {
+  const hasWord = (line = '') =>
+    line.split(/[\s="',]+|https?:\/\//).some((it) => words.includes(it));
+  return writes.flatMap((write) => {
+    const changes = write.changes.filter(({ after }) => hasWord(after));
+    if (changes.length === 0 || write.change === undefined) return [];
+    const lines = formatChanges(changes, (_, line) => line.replace(/\\$/, '').trim());
+    return { ...write, change: { ...write.change, ...lines } };
+  });
+}
+
+/** Returns what the error points to among the writes of a program's inputs; nothing if it is unclear. */
+export function suspectHandWritten(writes: readonly Write[], error: string): Suspect[] {
+  const [first] = writes;
+  if (first === undefined) return [];
+  if (error.includes('running with swap on')) {
+    const swapon = writes.filter(({ change }) => change?.place === '/proc/swaps');
+    return swapon.length > 0
+      ? pickLatest(swapon)
+      : [createStartSuspect(first.subject, BARE_MACHINE_TEXTS.swapIsOn())];
+  }
+  const paths = error.match(PATH) ?? [];
+  const isWritten = (path: string) => writes.some(({ change }) => change?.place === path);
+  const addresses = error.match(ADDRESS) ?? [];
+  const hasAddress = ({ changes }: Write) =>
+    changes.some(({ after }) => addresses.some((address) => after?.includes(address)));
+  const likeliestFirst = [
+    findLines(
+      writes,
+      paths.filter((path) => !isWritten(path)),
+    ),
+    writes.filter(({ change }) => paths.some((path) => path === change?.place)),
+    CREDENTIAL_ERROR.test(error) ? writes.filter(hasAddress) : findLines(writes, addresses),
+    findLines(writes, error.match(FLAG) ?? []),
+  ];
+  return pickLatest(likeliestFirst.find((suspects) => suspects.length > 0) ?? []);
+}
