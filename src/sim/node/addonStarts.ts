@@ -68,7 +68,9 @@ function startMetricsServer(ctx: MachineContext, uid: string, container: Runtime
     return;
   const { id, name } = container;
   const { verifyingScrapers = [] } = getSystem(ctx);
-  const others = verifyingScrapers.filter((it) => it.uid !== uid && getRuntimePod(ctx, it.uid));
+  const others = verifyingScrapers.filter(
+    (scraper) => scraper.uid !== uid && getRuntimePod(ctx, scraper.uid),
+  );
   updateSystem(ctx, { verifyingScrapers: [...others, { uid, name }] });
   tryScrapes(ctx, uid, id);
 }

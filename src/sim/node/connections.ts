@@ -89,6 +89,7 @@ function askKubelet(
   return [200, `${JSON.stringify({ kind: 'PodList', apiVersion: 'v1', metadata: {}, items })}\n`];
 }
 
+/** `code` and `message` are curl's. */
 const failTransfer = (code: number, message: string): NetworkReply => ({
   kind: 'refused',
   failure: { code, message },
@@ -113,7 +114,7 @@ export function replyToClient(
     if (failure !== null) return failure;
   } else if (client?.isInsecure === false)
     return { kind: 'refused', certificateProblem: 'self-signed certificate in certificate chain' };
-  const [status, own] = askProcess(machine, acceptor, request);
+  const [status, programBody] = askProcess(machine, acceptor, request);
   if (typeof status !== 'number') return { kind: 'timeout' };
   const hasCredentials =
     isTls && (client === undefined || client.certificate + client.token !== '');
@@ -124,7 +125,7 @@ export function replyToClient(
       reason: `a request with credentials to ${name} is not simulated`,
     };
   const isScrape = status === 200 && /^\/metrics(\?|$)/.test(path);
-  const body = own ?? getUsualBody(status, path);
+  const body = programBody ?? getUsualBody(status, path);
   return body === undefined
     ? { kind: 'unsimulated', reason: `${path} of ${name} is not simulated; its health checks are` }
     : { kind: 'response', status, body, ...(isScrape && { headers: SCRAPE_HEADERS }) };
@@ -160,8 +161,10 @@ function shakeHandsWithEtcd(
     certificate: certificate instanceof Error ? null : certificate,
     skipsVerification: client.isInsecure,
   };
-  const own = listener.peerUrls.some((url) => url.port === port) ? listener.peerTls : listener;
-  const error = checkTls({ scheme: 'https', host, port }, own, tls, state.epoch + now);
+  const serverTls = listener.peerUrls.some((url) => url.port === port)
+    ? listener.peerTls
+    : listener;
+  const error = checkTls({ scheme: 'https', host, port }, serverTls, tls, state.epoch + now);
   if (error === '') return null;
   return error.includes('x509')
     ? rejectCertificate(error, host)

@@ -30,8 +30,8 @@ export function answerContainerd(ctx: MachineContext, args: readonly string[]): 
   if (/^(-h|--help|help)$/.test(line))
     return ['Usage: containerd [--version | config default|dump]'];
   if (!/^config (default|dump)$/.test(line)) return null;
-  const own = line.endsWith('dump') && getHostFiles(ctx.state)[CONTAINERD_CONFIG_PATH]?.text;
-  return (own || DEFAULT_CONTAINERD_CONFIG).trimEnd().split('\n');
+  const config = line.endsWith('dump') && getHostFiles(ctx.state)[CONTAINERD_CONFIG_PATH]?.text;
+  return (config || DEFAULT_CONTAINERD_CONFIG).trimEnd().split('\n');
 }
 
 const DISABLED_PLUGINS = /^\s*disabled_plugins\s*=\s*\[([^\]]*)\]/m;
@@ -49,9 +49,11 @@ export function startContainerd(ctx: MachineContext, daemon: Daemon): void {
   const file = getHostFiles(ctx.state)[CONTAINERD_CONFIG_PATH];
   const text = removeComments(file?.text ?? '');
   const disabled = DISABLED_PLUGINS.exec(text)?.[1] ?? '';
-  const isChanged =
-    disabled.replace(CRI_PLUGIN, '').trim() !== '' ||
-    !['', listOtherSettings(removeComments(CONTAINERD_CONFIG))].includes(listOtherSettings(text));
+  const disablesOtherPlugins = disabled.replace(CRI_PLUGIN, '').trim() !== '';
+  const settings = listOtherSettings(text);
+  const hasOtherSettings =
+    settings !== '' && settings !== listOtherSettings(removeComments(CONTAINERD_CONFIG));
+  const isChanged = disablesOtherPlugins || hasOtherSettings;
   reportIgnored(ctx, 'containerd', [
     ...daemon.argv.slice(1).filter((arg) => arg.startsWith('-')),
     ...(isChanged ? [`a change of ${CONTAINERD_CONFIG_PATH}`] : []),

@@ -71,7 +71,7 @@ export function startDaemon(ctx: MachineContext, launch: DaemonLaunch, onStarted
   const daemon: Daemon = { ...launch, entity: '', startedAt: ctx.now, sockets: [] };
   const others = getSystem(ctx).daemons.filter((other) => other.pid !== pid);
   const forgotten = others.filter(({ hasEnded }) => hasEnded).slice(0, -MAX_ENDED_DAEMONS);
-  updateSystem(ctx, { daemons: [...others.filter((it) => !forgotten.includes(it)), daemon] });
+  updateSystem(ctx, { daemons: [...others.filter((other) => !forgotten.includes(other)), daemon] });
   const answer =
     program === 'containerd'
       ? answerContainerd(ctx, argv.slice(1))
@@ -82,9 +82,9 @@ export function startDaemon(ctx: MachineContext, launch: DaemonLaunch, onStarted
     reportToShell(ctx, daemon, { exitCode: 0 });
     return;
   }
+  const hasSubcommand = /^[^-]/.test(argv[1] ?? '');
   if (program === 'kubelet') startKubelet(ctx, daemon, onStarted);
-  else if (program === 'containerd' && /^[^-]/.test(argv[1] ?? ''))
-    refuse(ctx, daemon, argv.join(' '));
+  else if (program === 'containerd' && hasSubcommand) refuse(ctx, daemon, argv.join(' '));
   else {
     onStarted?.();
     if (program === 'containerd') startContainerd(ctx, daemon);
@@ -155,14 +155,14 @@ function refuse(ctx: MachineContext, daemon: Daemon, what: string): void {
 function startKubelet(ctx: MachineContext, daemon: Daemon, onStarted?: () => void): void {
   const isSecond = ctx.state.status !== 'stopped';
   // A second kubelet must not change the settings of the one that runs.
-  const own = isSecond ? { ...ctx, effects: [] } : ctx;
+  const settingsContext = isSecond ? { ...ctx, effects: [] } : ctx;
   if (!isSecond) {
     updateDaemon(ctx, daemon.pid, { entity: ctx.self });
     recordStarter(ctx, ctx.self, daemon);
   }
   const taken = listTakenSockets(ctx, ctx.state.address);
-  const err = configureKubelet(own, daemon);
-  const { sockets = [], listenError } = getSystem(own).kubelet ?? {};
+  const err = configureKubelet(settingsContext, daemon);
+  const { sockets = [], listenError } = getSystem(settingsContext).kubelet ?? {};
   const clash = sockets.find((socket) => socket.isTls && isTaken(socket, taken));
   const fail = (place: string, message: string, error: string) => {
     printKubeletLine(ctx, formatStructured(`E ${place}`, message, { err: error }), daemon);

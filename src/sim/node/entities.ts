@@ -27,39 +27,40 @@ export function findRunner(
 }
 
 /** Returns '' if all are in use. A scheduler in an ordinary pod leaves the machine's own entity free. */
-export function findFreeEntity(ctx: MachineContext, component: Lendable, isInPod = false) {
+export function findFreeEntity(
+  ctx: MachineContext,
+  component: Lendable,
+  isInPod = false,
+): EntityId {
   const { name } = getSystem(ctx);
-  const own = getOwnEntity(component, name);
-  const candidates =
-    component === 'kube-scheduler'
-      ? [...(isInPod ? [] : [own]), ...listExtraSchedulers(name)]
-      : [own];
+  const isScheduler = component === 'kube-scheduler';
+  const candidates = [
+    ...(isScheduler && isInPod ? [] : [getOwnEntity(component, name)]),
+    ...(isScheduler ? listExtraSchedulers(name) : []),
+  ];
   return candidates.find((id) => ctx.entities.get(id) && !findRunner(ctx, id)) ?? '';
 }
 
 /** A program without an entity can still fail as it starts. It reads the state of another of its kind. */
 export function getTemplateEntity(ctx: MachineContext, component: Lendable): EntityId {
-  const own = getOwnEntity(component, getSystem(ctx).name);
-  const prefix = own.slice(0, own.indexOf('/') + 1);
-  return ctx.entities.get(own)
-    ? own
-    : ([...ctx.entities.keys()].find((id) => id.startsWith(prefix)) ?? '');
+  const local = getOwnEntity(component, getSystem(ctx).name);
+  if (ctx.entities.get(local)) return local;
+  const kindPrefix = local.slice(0, local.indexOf('/') + 1);
+  return [...ctx.entities.keys()].find((id) => id.startsWith(kindPrefix)) ?? '';
+}
+
+function getStarter(runner: Daemon | WatchedContainer): Starter {
+  if ('owner' in runner) return runner.owner.kind === 'unit' ? 'systemd' : 'shell';
+  return runner.file === '' ? 'pod' : 'staticPod';
 }
 
 export function recordStarter(
   ctx: MachineContext,
   id: EntityId,
   runner: Daemon | WatchedContainer,
-) {
+): void {
   const { starters } = getSystem(ctx);
-  const starter: Starter =
-    'owner' in runner
-      ? runner.owner.kind === 'unit'
-        ? 'systemd'
-        : 'shell'
-      : runner.file === ''
-        ? 'pod'
-        : 'staticPod';
+  const starter = getStarter(runner);
   if (id !== '' && starters[id] !== starter)
     updateSystem(ctx, { starters: { ...starters, [id]: starter } });
 }

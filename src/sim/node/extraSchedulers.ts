@@ -5,6 +5,7 @@ import type { ControlPlaneSpec } from './types';
 
 /** Three are enough for a rolling update of two replicas on one node. */
 const NUMBERS = [2, 3, 4];
+/** Later machines get none, so that a large cluster does not pay for idle entities. */
 const MAX_MACHINES = 20;
 
 export const listExtraSchedulers = (node: string): EntityId[] =>

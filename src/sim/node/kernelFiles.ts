@@ -137,7 +137,8 @@ export function bootKernel(files: FileTree): FileChanges {
   for (const setting of read(listSysctlFiles(files))) {
     // A leading minus only silences an error.
     const [name = '', text = ''] = setting.replace(/^-/, '').split(/\s*=\s*/);
-    const [path, value] = [getParameterPath(name), parseParameterValue(text)];
+    const path = getParameterPath(name);
+    const value = parseParameterValue(text);
     if (path === HOST_NAME_PATH && text !== '') changes[path] = toFile(`${text}\n`);
     else if (changes[path] && value !== undefined) changes[path] = toFile(`${value}\n`);
   }

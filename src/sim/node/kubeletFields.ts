@@ -146,7 +146,7 @@ export const decodeKubeletFile = memoizeByText((text): KubeletFile | Error => {
   };
 });
 
-/** pkg/kubelet/apis/config/v1beta1/defaults.go. These fields also take it for a zero value. */
+/** pkg/kubelet/apis/config/v1beta1/defaults.go. These fields get their default also when set to zero. */
 const ZERO_DEFAULTS: Fields = {
   hairpinMode: 'promiscuous-bridge',
   imageMinimumGCAge: '2m',
@@ -177,10 +177,13 @@ function parseFlagValue(type: string, text: string): unknown {
   return type === '[]string' ? text.split(',').filter(Boolean) : text;
 }
 
+/** An empty string, 0, or a duration such as `0s`. */
+const ZERO_VALUE = /^(0[a-z]*)?$/;
+
 /** Lays the file over the defaults, and the flags over both. */
 export function resolveFields(file: Fields, flags: Flags): Fields {
   const written = Object.entries(file).filter(
-    ([field, value]) => !(field in ZERO_DEFAULTS && /^(0[a-z]*)?$/.test(`${value}`)),
+    ([field, value]) => !(field in ZERO_DEFAULTS && ZERO_VALUE.test(`${value}`)),
   );
   const overridden = SIMPLE_FIELDS.flatMap(({ field, flag = '', type }) => {
     const text = flags[flag];

@@ -39,14 +39,16 @@ export function readKubeletSettings(
   const isAnonymous =
     parseBool(flags['anonymous-auth'] ?? `${file.authentication?.anonymous?.enabled}`) === true;
   const isStandalone = !flags.kubeconfig;
-  const webhook =
-    flags['authentication-token-webhook'] ?? `${file.authentication?.webhook?.enabled}`;
-  const needsClient =
-    parseBool(webhook) !== false ? 'authentication' : mode === 'Webhook' && 'authorization';
-  if (isStandalone && needsClient)
+  const usesTokenWebhook =
+    parseBool(
+      flags['authentication-token-webhook'] ?? `${file.authentication?.webhook?.enabled}`,
+    ) !== false;
+  if (isStandalone && (usesTokenWebhook || mode === 'Webhook'))
     return new Error(
-      `failed to run Kubelet: no client provided, cannot use webhook ${needsClient}`,
+      `failed to run Kubelet: no client provided, cannot use webhook ${usesTokenWebhook ? 'authentication' : 'authorization'}`,
     );
+  // No role grants anything to an anonymous caller.
+  const statusIfAuthenticated = mode === 'Webhook' ? 403 : 200;
   const healthPort = Number(flags['healthz-port'] ?? file.healthzPort ?? 10_248);
   const address = flags.address ?? (file.address || ANY_ADDRESS);
   const serverPort = Number(flags.port ?? file.port ?? 10_250);
@@ -67,7 +69,7 @@ export function readKubeletSettings(
     sockets: sockets.filter(({ port }) => port > 0),
     healthPort,
     clientAuthority,
-    anonymousStatus: isAnonymous ? (mode === 'Webhook' ? 403 : 200) : 401,
+    anonymousStatus: isAnonymous ? statusIfAuthenticated : 401,
     dns: {
       servers: (readList('cluster-dns') ?? file.clusterDNS ?? []).filter(isIPv4),
       domain: flags['cluster-domain'] ?? file.clusterDomain ?? '',
@@ -79,9 +81,11 @@ export function readKubeletSettings(
 
 export function readNodeLabels(flags: Readonly<Record<string, string>>): Record<string, string> {
   const pairs = flags['node-labels']?.split(',').filter(Boolean) ?? [];
+  // The added sign gives a bare key the empty value.
   return Object.fromEntries(pairs.map((pair) => `${pair}=`.split('=', 2)));
 }
 
+/** Parses `KEY[=VALUE]:EFFECT`. */
 function toTaint(text: string): Taint {
   const [, key, value, effect] = /^([^=:]*)=?(.*):(.*)$/s.exec(text) ?? [];
   return { key, ...(value && { value }), effect } as Taint;

@@ -23,7 +23,7 @@ export interface KubeletInput {
   readonly minor: number;
 }
 
-/** A rule that holds is falsy. */
+/** One entry for each rule: its message if it is broken, and otherwise a falsy value. */
 type Problems = readonly (string | false | undefined)[];
 
 /** The release whose defaults for gates are known. A later one may have turned any of them on. */
@@ -46,7 +46,7 @@ export function validateKubelet(input: KubeletInput): string | null {
   const loggingError = joinProblems(checkLogging(input));
   if (loggingError) return `initialize logging: ${loggingError}`;
   const invalid = (problems: Problems) =>
-    problems.map((it) => it && `invalid configuration: ${it}`);
+    problems.map((problem) => problem && `invalid configuration: ${problem}`);
   const error = joinProblems([
     ...invalid([...checkRanges(fields), ...checkImages(input)]),
     ...((fields.registerWithTaints ?? []) as readonly Partial<Taint>[]).map(checkTaint),
@@ -107,34 +107,43 @@ function nameSetting(field: string): string {
   return `${field} (--${SIMPLE_FIELDS.find((other) => other.field === field)?.flag})`;
 }
 
-/** `zero` turns a port off. A field without `max` only must not be negative. */
-const RANGES: readonly (readonly [field: string, min?: number, max?: number, zero?: 'off'])[] = [
-  ['eventBurst'],
-  ['eventRecordQPS'],
-  ['healthzPort', 1, 65_535, 'off'],
-  ['imageGCHighThresholdPercent', 0, 100],
-  ['imageGCLowThresholdPercent', 0, 100],
-  ['iptablesDropBit', 0, 31],
-  ['iptablesMasqueradeBit', 0, 31],
-  ['kubeAPIBurst'],
-  ['kubeAPIQPS'],
-  ['maxOpenFiles'],
-  ['maxPods'],
-  ['oomScoreAdj', -1_000, 1_000],
-  ['podsPerCore'],
-  ['port', 1, 65_535],
-  ['readOnlyPort', 0, 65_535],
-  ['registryBurst'],
-  ['registryPullQPS'],
+interface Range {
+  readonly field: string;
+  /** The default is 0. */
+  readonly min?: number;
+  readonly max?: number;
+  /** Zero is valid although it lies outside the range, and turns the feature off. */
+  readonly allowsZero?: true;
+}
+
+const RANGES: readonly Range[] = [
+  { field: 'eventBurst' },
+  { field: 'eventRecordQPS' },
+  { field: 'healthzPort', min: 1, max: 65_535, allowsZero: true },
+  { field: 'imageGCHighThresholdPercent', max: 100 },
+  { field: 'imageGCLowThresholdPercent', max: 100 },
+  { field: 'iptablesDropBit', max: 31 },
+  { field: 'iptablesMasqueradeBit', max: 31 },
+  { field: 'kubeAPIBurst' },
+  { field: 'kubeAPIQPS' },
+  { field: 'maxOpenFiles' },
+  { field: 'maxPods' },
+  { field: 'oomScoreAdj', min: -1_000, max: 1_000 },
+  { field: 'podsPerCore' },
+  { field: 'port', min: 1, max: 65_535 },
+  { field: 'readOnlyPort', max: 65_535 },
+  { field: 'registryBurst' },
+  { field: 'registryPullQPS' },
 ];
 
 function checkRanges(fields: Fields): Problems {
   return [
     Number(fields.nodeLeaseDurationSeconds) <= 0 &&
       'nodeLeaseDurationSeconds must be greater than 0',
-    ...RANGES.map(([field, min = 0, max, zero]) => {
+    ...RANGES.map(({ field, min = 0, max, allowsZero }) => {
       const value = Number(fields[field] ?? min);
-      if ((value >= min && value <= (max ?? value)) || (zero && value === 0)) return false;
+      const isInRange = value >= min && value <= (max ?? Infinity);
+      if (isInRange || (allowsZero && value === 0)) return false;
       const rule =
         max === undefined ? 'not be a negative number' : `be between ${min} and ${max}, inclusive`;
       return `${nameSetting(field)} ${value} must ${rule}`;
@@ -211,12 +220,12 @@ function checkChoices(input: KubeletInput): Problems {
 
 function checkShutdown(input: KubeletInput): Problems {
   const { fields } = input;
-  const [all, critical] = ['shutdownGracePeriod', 'shutdownGracePeriodCriticalPods'].map(
-    (field) => {
-      const micros = toMicros(fields[field]);
-      return { micros, text: `${field} {${formatMicros(micros)}}` };
-    },
-  ) as [{ micros: Micros; text: string }, { micros: Micros; text: string }];
+  const readPeriod = (field: string) => {
+    const micros = toMicros(fields[field]);
+    return { micros, text: `${field} {${formatMicros(micros)}}` };
+  };
+  const all = readPeriod('shutdownGracePeriod');
+  const critical = readPeriod('shutdownGracePeriodCriticalPods');
   const { maxContainerRestartPeriod } = Object(fields.crashLoopBackOff);
   const restartSeconds = toMicros(maxContainerRestartPeriod ?? '5m') / SECOND;
   return [
@@ -295,6 +304,9 @@ function checkDiagnostics({ fields, minor }: KubeletInput): Problems {
   ];
 }
 
+/** Has `//`, a part `.` or `..`, or a slash at its end. */
+const UNNORMALIZED_PATH = /\/\.{0,2}\/|.\/\.{0,2}$/;
+
 function checkLogFiles(input: KubeletInput): Problems {
   const { fields } = input;
   const folder = `${fields.podLogsDir}`;
@@ -309,7 +321,7 @@ function checkLogFiles(input: KubeletInput): Problems {
     Number(fields.containerLogMaxFiles) <= 1 && 'containerLogMaxFiles must be greater than 1',
     // A relative path is joined to the file's folder, which normalizes it.
     folder.startsWith('/') &&
-      /\/\.{0,2}\/|.\/\.{0,2}$/.test(folder) &&
+      UNNORMALIZED_PATH.test(folder) &&
       `pod logs path ${quote(folder)} must be normalized`,
   ];
 }

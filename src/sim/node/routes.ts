@@ -22,6 +22,7 @@ export const parseAddress = (text: string): number | undefined =>
 export const isInRange = ({ first, size }: Ipv4Range, address = -1): boolean =>
   address >= first && address < first + size;
 
+// The file has each address as eight hexadecimal digits, with the lowest byte first.
 const swapBytes = (hex: string): string => (hex.match(/../g) ?? []).reverse().join('');
 const toField = (address: number): string =>
   swapBytes(address.toString(16).padStart(8, '0')).toUpperCase();
@@ -35,8 +36,11 @@ export function formatRoutes(routes: readonly Route[]): string {
   return `Iface\tDestination\tGateway\tFlags\tRefCnt\tUse\tMetric\tMask\n${rows.join('')}`;
 }
 
+/** Captures the destination, the gateway and the mask. */
+const ROUTE_ROW = /^eth0\t(\w{8})\t(\w{8})\t.*\t(\w{8})$/gm;
+
 export function listRoutes(files: FileTree): Route[] {
-  const rows = (files[ROUTES_PATH]?.text ?? '').matchAll(/^eth0\t(\w{8})\t(\w{8})\t.*\t(\w{8})$/gm);
+  const rows = (files[ROUTES_PATH]?.text ?? '').matchAll(ROUTE_ROW);
   return [...rows].map(([, first, gateway, mask]) => ({
     range: { first: fromField(first), size: 2 ** 32 - fromField(mask) },
     gateway: fromField(gateway),

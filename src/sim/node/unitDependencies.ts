@@ -44,6 +44,7 @@ export function listStartOrder(names: readonly string[], load: LoadUnit): string
     for (const kind of ['Requires', 'Wants'] as const)
       for (const other of listDependencies(load(name), kind))
         if (Object.keys(load(other)).length > 0 && canStart(other)) waiting.add(other);
+  // A unit leaves `waiting` when it is first visited, so a cycle of `After=` ends.
   const visit = (name: string): string[] =>
     waiting.delete(name) ? [...listDependencies(load(name), 'After').flatMap(visit), name] : [];
   return [...waiting].flatMap(visit);

@@ -36,7 +36,8 @@ export function listIgnoredSettings(loaded: Unit['loaded']): string[] {
     const accepted = section === '' ? undefined : SIMULATED[section + key];
     if (accepted?.test(value)) return [];
     if (accepted === WITHOUT_SPECIFIERS) return `the % specifiers of ${key}=`;
-    const isMisplaced = !accepted && Object.keys(SIMULATED).some((it) => it.endsWith(`]${key}`));
+    const isMisplaced =
+      !accepted && Object.keys(SIMULATED).some((name) => name.endsWith(`]${key}`));
     const place = section === '' ? ' before the first section' : ` under ${section}`;
     return `${key}${value && `=${value}`}${isMisplaced ? place : ''}`;
   });

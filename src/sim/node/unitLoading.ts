@@ -54,12 +54,18 @@ function findBadSetting(loaded: Unit['loaded']): string | null {
   return null;
 }
 
+const ESCAPED_OR_QUOTED = /\\.|"(\\.|[^"\\])*"|'[^']*'/g;
+/** The first word, after the prefixes that say how it is run. */
+const EXECUTABLE = /^[-+!@:]*["']?([^\s"']*)/;
+/** `%` begins a specifier, which may stand for an absolute path. */
+const RELATIVE_PATH = /^[^/%].*\//;
+
 function findCommandError(command: string): string | null {
-  if (/["']/.test(command.replace(/\\.|"(\\.|[^"\\])*"|'[^']*'/g, '')))
+  if (/["']/.test(command.replace(ESCAPED_OR_QUOTED, '')))
     return `Unbalanced quoting, ignoring: "${command}"`;
-  const path = /^[-+!@:]*["']?([^\s"']*)/.exec(command)?.[1] ?? '';
+  const path = EXECUTABLE.exec(command)?.[1] ?? '';
   if (path.endsWith('/')) return `Executable path specifies a directory: ${path}`;
-  return /^[^/%].*\//.test(path)
+  return RELATIVE_PATH.test(path)
     ? `Neither a valid executable name nor an absolute path: ${path}`
     : null;
 }

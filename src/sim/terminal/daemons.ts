@@ -16,6 +16,8 @@ export const START_MICROS = 2_000_000;
 /** The process IDs that a running line may still use. */
 const RESERVED_PIDS = 100;
 const MAX_LOG_CHUNKS = 300;
+const KEPT_OLDEST_CHUNKS = 50;
+const KEPT_NEWEST_CHUNKS = 150;
 
 /** A new line's first process ID lies above those that may still be named. */
 export function findFreePid({ commands }: KubectlState, entities: Entities): number {
@@ -51,6 +53,7 @@ export function listJobs(
   return [...daemons, ...tasks.filter((task) => daemons.every(({ pid }) => pid !== task.pid))];
 }
 
+/** A signal goes to the line that runs the process as a task, or else to the machine. */
 export function toEffect(
   request: HostRequest,
   line: number,
@@ -80,5 +83,5 @@ export function toEffect(
 export function shortenLog(chunks: readonly OutputChunk[]): readonly OutputChunk[] {
   if (chunks.length <= MAX_LOG_CHUNKS) return chunks;
   const gap = { text: 'Orrery: older lines of this log are left out\n', isError: false };
-  return [...chunks.slice(0, MAX_LOG_CHUNKS / 6), gap, ...chunks.slice(-MAX_LOG_CHUNKS / 2)];
+  return [...chunks.slice(0, KEPT_OLDEST_CHUNKS), gap, ...chunks.slice(-KEPT_NEWEST_CHUNKS)];
 }

@@ -48,10 +48,10 @@ export function dialForCall(
   if (from !== undefined) return dial(world, { host: from }, host, port);
   const node = getNode(call);
   // The line may have written the file in this very event.
-  const own = line.hosts.getFiles(node ?? '')[HOSTS_PATH]?.text ?? '';
+  const writtenHosts = line.hosts.getFiles(node ?? '')[HOSTS_PATH]?.text ?? '';
   const hostsFile = hasCorrection(line.job, 'nodeNetwork')
-    ? own
-    : formatMachineHosts(world.entities) + own;
+    ? writtenHosts
+    : formatMachineHosts(world.entities) + writtenHosts;
   return dial(world, { host: node, hostsFile }, host, port);
 }
 

@@ -4,6 +4,7 @@
  */
 
 const NOTICE = /^(Warning: )?Orrery: /;
+/** An error, not a warning, in which Orrery says what it does not simulate, model or allow. */
 const REFUSAL =
   /^(?!Warning: ).*\bOrrery(:.* not (simulated|modeled|allow)| does not (model|simulate)| models )/;
 

@@ -104,7 +104,9 @@ function advance(ctx: MachineContext, initial: ToolRun, firstResult: unknown): v
   const request = { ...initial.request, origin: `${ctx.state.spec.name}/${pod.pod.name}` };
   const job = { stdin: undefined, member: undefined, engine: undefined };
   const surroundings = { job, kube: ctx.cluster.kube as KubeSpec, machine };
-  let [run, files, result] = [initial, machine.files, firstResult];
+  let run = initial;
+  let files = machine.files;
+  let result = firstResult;
   for (;;) {
     const resumption = { at: ctx.now, result: toResult(result), files };
     const next = resumeExecution({ request, history: run.history }, resumption, surroundings);

@@ -33,7 +33,8 @@ const MAX_WAIT_MICROS = 120_000_000;
 /** Without a kubeconfig, client-go uses the pod's variables and its mounted token (rest.InClusterConfig). */
 function formatInClusterConfig(context: Context, env: ConsoleIo['env']): string | undefined {
   const read = (name: string) => readOptionFile(context, `${ACCOUNT_FOLDER}/${name}`);
-  const [token, name] = [read('token'), 'in-cluster'];
+  const token = read('token');
+  const name = 'in-cluster';
   if (token === undefined || !env?.KUBERNETES_SERVICE_HOST) return undefined;
   const server = `https://${env.KUBERNETES_SERVICE_HOST}:${env.KUBERNETES_SERVICE_PORT}`;
   return JSON.stringify({
@@ -53,11 +54,11 @@ function* send(
   delay: number,
 ): Exchange<RequestResult> {
   const { method, path, headers = {}, body, credentials, timeout = TIMEOUT_MICROS } = request;
-  const failure = (why: string) => ({
+  const failure = (cause: string) => ({
     code: 0,
     body: null,
     warnings: [],
-    error: `Get "${config.server}${path}": dial tcp${why}`,
+    error: `Get "${config.server}${path}": dial tcp${cause}`,
   });
   const url = parseUrl(config.server);
   const found = url && (yield* getAddressInfo(context, url.host));
@@ -82,6 +83,7 @@ function* send(
       delay,
     },
   };
+  // With `isKubectl`, the body of an API server's response is the JSON of a `RequestResult`.
   if (reply.kind === 'response' && reply.body.startsWith('{"code":')) return JSON.parse(reply.body);
   const cause = reply.kind === 'timeout' ? 'i/o timeout' : 'connect: connection refused';
   return failure(` ${address}:${url.port}: ${cause}`);
@@ -143,6 +145,7 @@ function* run(context: Context): Exchange<number> {
   if (/^(proxy|port-forward)$/.test(findCommand(context.args)?.command.name ?? ''))
     throw new UnsimulatedError('kubectl proxy or port-forward in a pod');
   // Each turn runs the command from its start, so its clock counts only its own waits.
+  // `due` is the part of them that has yet to pass, which the next request carries as its delay.
   const clock = { waited: 0, due: 0 };
   let config = EMPTY_CONFIG;
   let poll: Poll | undefined;
@@ -192,5 +195,6 @@ function* run(context: Context): Exchange<number> {
 }
 
 export const podKubectl = defineNetworkTool(run, {
+  // As in `-f -` or `--filename=-`.
   readsInput: (args) => args.some((arg) => /^(-|-f-|-\S+=-)$/.test(arg)),
 });

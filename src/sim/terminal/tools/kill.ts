@@ -6,11 +6,25 @@ import { CommandError, UnsimulatedError } from '../../shell/limits';
 import { parseSignal } from '../../shell/tasks';
 import { getNodeHint, runAtOnce, type Tool, type ToolIo } from '../tool';
 
+/** `$0` is the signal's name, and the arguments are the patterns or names. */
 const SCRIPTS = {
   pkill: 'pids=$(pgrep "$@") && kill -$0 $pids',
   killall:
     'for name; do if pids=$(pidof "$name"); then kill -$0 $pids; else echo "$name: no process found" >&2; failed=1; fi; done; exit $failed',
 };
+
+/** pkill passes its other options on to pgrep, except unknown signals and those that print. */
+const UNSUPPORTED_OPTIONS = { pkill: /^-([A-Z\d]|[acdl]$)/, killall: /^-/ };
+
+/** The kernel keeps this many characters of a process's name. */
+const MAX_NAME_LENGTH = 15;
+
+/** Turns `-s KILL`, `--signal KILL` and `--signal=KILL` into `-KILL`. */
+function joinSignalOption(args: readonly string[]): string[] {
+  const words = args.flatMap((arg) => (arg.startsWith('--signal=') ? arg.split('=', 2) : arg));
+  const index = words.slice(0, -1).findIndex((word) => word === '-s' || word === '--signal');
+  return index < 0 ? words : words.toSpliced(index, 2, `-${words[index + 1]}`);
+}
 
 function killByName(name: keyof typeof SCRIPTS, args: readonly string[], io: ToolIo): number {
   // `kubectl proxy` and `port-forward` are no processes here.
@@ -21,17 +35,14 @@ function killByName(name: keyof typeof SCRIPTS, args: readonly string[], io: Too
   }
   if (io.node === null || !io.kube.controlPlane)
     throw new UnsimulatedError(`${name} of anything but kubectl here`, getNodeHint(io.kube));
-  const words = args
-    .join('\0')
-    .replace(/(?<=^|\0)(-s\0|--signal[=\0])/, '-')
-    .split('\0');
+  const words = joinSignalOption(args);
   const given = words.find((word) => word.startsWith('-') && parseSignal(word.slice(1)));
   const rest = words.filter((word) => word !== given && word !== '');
-  const other = rest.find((word) => (name === 'pkill' ? /^-([A-Z\d]|[acdl]$)/ : /^-/).test(word));
-  if (other !== undefined) throw new UnsimulatedError(`${name} ${other}`);
+  const unsupported = rest.find((word) => UNSUPPORTED_OPTIONS[name].test(word));
+  if (unsupported !== undefined) throw new UnsimulatedError(`${name} ${unsupported}`);
   if (rest.length === 0) throw new CommandError('no matching criteria specified', 2);
   const cutsNames = name === 'pkill' && !hasCorrection(io, 'pkillNames');
-  const patterns = cutsNames ? rest.map((word) => word.slice(0, 15)) : rest;
+  const patterns = cutsNames ? rest.map((word) => word.slice(0, MAX_NAME_LENGTH)) : rest;
   io.continueWith({ argv: ['bash', '-c', SCRIPTS[name], given?.slice(1) ?? 'TERM', ...patterns] });
   return 0;
 }

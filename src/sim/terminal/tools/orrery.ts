@@ -34,11 +34,9 @@ export const ORRERY: Tool = {
   run: runOrrery,
 };
 
-function* runOrrery([command, ...args]: readonly string[], io: ToolIo): Program<number> {
-  if (
-    [command ?? 'help', ...args].some((arg) => /^(-h|--help)$/.test(arg)) ||
-    (command ?? 'help') === 'help'
-  ) {
+function* runOrrery([command = 'help', ...args]: readonly string[], io: ToolIo): Program<number> {
+  const hasHelpFlag = [command, ...args].some((arg) => arg === '-h' || arg === '--help');
+  if (command === 'help' || hasHelpFlag) {
     io.out(USAGE);
     return 0;
   }
@@ -56,7 +54,8 @@ function* runOrrery([command, ...args]: readonly string[], io: ToolIo): Program<
   if (!isLoaded) throw new UnsimulatedError('orrery under a computed name');
   const answer = (yield { kind: 'why', question }).body as WhyAnswer | undefined;
   if (answer === undefined) throw new CommandError('why is not available in this run', 1);
-  (answer.exitCode === 0 ? io.out : io.err)(answer.text);
+  if (answer.exitCode === 0) io.out(answer.text);
+  else io.err(answer.text);
   return answer.exitCode;
 }
 

@@ -13,6 +13,12 @@ import type { Tool, ToolIo } from '../tool';
 
 const OPTIONS = 't,tcp u,udp l,listening a,all n,numeric p,processes,programs H,no-header';
 
+/** Nothing, or a filter of ss such as `sport = :6443`. */
+const PORT_FILTER = /^$|^\(? ?sport (?:=|==|eq) :?(\d+) ?\)?$/;
+
+/** The first descriptor after the three standard streams. */
+const FIRST_SOCKET_FD = 3;
+
 /** The Go programs listen on all addresses with one IPv6 socket. */
 const isDualStack = ({ address }: Socket, { owner, entity }: HostProcess) =>
   address === ANY_ADDRESS && (entity !== '' || owner.kind === 'unit');
@@ -24,7 +30,7 @@ function* listSockets(
 ): Program<(readonly [Socket, HostProcess])[]> {
   if (!has('l') && !has('a'))
     throw new UnsimulatedError(`the list of open connections`, `write ${name} -tlnp`);
-  const [filter, port] = /^$|^\(? ?sport (?:=|==|eq) :?(\d+) ?\)?$/.exec(operands.join(' ')) ?? [];
+  const [filter, port] = PORT_FILTER.exec(operands.join(' ')) ?? [];
   if (filter === undefined)
     throw new UnsimulatedError(`${name} ${operands.join(' ')}`, 'filter with grep');
   if (has('a')) io.err('Orrery: only listening sockets are listed, and no open connections\n');
@@ -46,7 +52,7 @@ function* ss(args: readonly string[], io: ToolIo): Program<number> {
   const { has } = options;
   const rows = (yield* listSockets('ss', options, io)).map(([socket, process]) => {
     const [local, peer] = isDualStack(socket, process) ? ['*', '*'] : [socket.address, ANY_ADDRESS];
-    const users = `users:(("${getName(process).slice(0, 15)}",pid=${process.pid},fd=${3 + process.sockets.indexOf(socket)}))`;
+    const users = `users:(("${getName(process).slice(0, 15)}",pid=${process.pid},fd=${FIRST_SOCKET_FD + process.sockets.indexOf(socket)}))`;
     return [
       'tcp',
       'LISTEN',
@@ -61,9 +67,11 @@ function* ss(args: readonly string[], io: ToolIo): Program<number> {
     rows.unshift(
       'Netid,State,Recv-Q,Send-Q,Local Address:Port,Peer Address:Port,Process'.split(','),
     );
+  // The first column tells TCP from UDP, so ss leaves it out when only one is listed.
+  const isOneProtocol = has('t') !== has('u');
   io.out(
     formatTable(
-      rows.map((row) => row.slice(Number(has('t') !== has('u')))),
+      rows.map((row) => (isOneProtocol ? row.slice(1) : row)),
       1,
       0,
     ),

@@ -1,5 +1,6 @@
 /** What `systemctl status`, `show` and the lists print. */
 
+import { SECOND } from '../../kernel/time';
 import type { Micros } from '../../kernel/types';
 import { formatTable } from '../../kubectl/cli/resources';
 import { SIGKILL_EXIT_CODE } from '../../kubelet/containerd';
@@ -39,9 +40,11 @@ const getLoadState = (name: string, { loaded }: Unit) =>
 
 /** systemd, format_timestamp_relative. */
 function formatAge(age: Micros): string {
-  const [seconds, minutes] = [Math.floor(age / 1e6), Math.floor(age / 6e7)];
+  const seconds = Math.floor(age / SECOND);
+  const minutes = Math.floor(seconds / 60);
   if (minutes >= 60) return `${Math.floor(minutes / 60)}h ${minutes % 60}min`;
-  if (minutes >= 1) return minutes >= 5 ? `${minutes}min` : `${minutes}min ${seconds % 60}s`;
+  if (minutes >= 5) return `${minutes}min`;
+  if (minutes >= 1) return `${minutes}min ${seconds % 60}s`;
   return seconds >= 1 ? `${seconds}s` : `${Math.floor(age / 1e3)}ms`;
 }
 
@@ -61,9 +64,11 @@ export function formatStatus(
     exitCode === SIGKILL_EXIT_CODE
       ? '(code=killed, signal=KILL)'
       : `(code=exited, status=${formatExitStatus(exitCode ?? 0)})`;
-  const [description, docs] = [readDescription(unit), readDescription(unit, 'Documentation')];
+  const description = readDescription(unit);
+  const docs = readDescription(unit, 'Documentation');
   const time = `${formatDate('%a %F %T UTC', io.kube.epoch + since)}; ${formatAge(getRunTime(io) - since)} ago`;
-  const [error, fileState] = [findLoadError(name, unit.loaded), getFileState(machine.files, name)];
+  const error = findLoadError(name, unit.loaded);
+  const fileState = getFileState(machine.files, name);
   const preset = fileState === 'static' ? '' : '; preset: enabled';
   const result = state === 'activating' || state === 'failed' ? ` (Result: ${cause})` : '';
   const substate = state === 'failed' ? '' : ` (${SUBSTATES[state]})`;
@@ -102,7 +107,8 @@ export function formatProperties(
   files: FileTree,
   { getAll, has }: Options,
 ): string {
-  const [state, [file = '', ...dropIns]] = [getActiveState(unit), Object.keys(unit.loaded)];
+  const state = getActiveState(unit);
+  const [file = '', ...dropIns] = Object.keys(unit.loaded);
   const properties = {
     MainPID: state === 'active' ? unit.pid : 0,
     Result:
@@ -157,6 +163,7 @@ export function formatUnits(
             readDescription(unit),
           ];
     })
+    // The states stand between the name and the last column.
     .filter((row) =>
       wanted ? row.slice(1, -1).includes(wanted) : has('a') || !row.includes('inactive'),
     );
