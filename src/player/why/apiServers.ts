@@ -1,5 +1,6 @@
 /** Checks the API servers, and their connection to etcd. */
 
+import { BARE_MACHINE_TEXTS } from '../../explain/why/bareMachineTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { canReadEtcd } from '../../sim/apiserver/server/health';
 import type { ApiServerState } from '../../sim/apiserver/types';
@@ -8,7 +9,7 @@ import { accepts } from '../../sim/node/sockets';
 import { checkServerMemory } from './apiLoad';
 import { checkProcess, labelProcess, listExpected } from './components';
 import { checkMember, checkQuorum, checkRemoval, checkSpace, listEtcdMembers } from './etcd';
-import { collect, type Finding, isWrong, type Suspects } from './finding';
+import { collect, createStartSuspect, type Finding, isWrong, type Suspects } from './finding';
 import { findLogLine } from './logs';
 import { findCuts } from './network';
 import { describeProgram, suspectByError, suspectExpiry, suspectInputs } from './processChanges';
@@ -64,6 +65,8 @@ function checkStorage(scope: Scope, entity: string): Finding | null {
     ...(reason && { quote: reason.replace(/"$/, '') }),
   };
   const listSuspects = (): Suspects => {
+    if (members.length === 0 && scope.kube?.controlPlane?.isBare)
+      return { certain: [createStartSuspect(entity, BARE_MACHINE_TEXTS.etcdNotStarted())] };
     const programs = [entity, ...endpoints].map((id) => describeProgram(scope, id));
     const expired = /expired|bad certificate/.test(line?.quote ?? '')
       ? programs.flatMap((program) =>

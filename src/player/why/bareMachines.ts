@@ -6,6 +6,7 @@ import type { KubeletState } from '../../sim/kubelet/types';
 import { getHostFiles } from '../../sim/node/access';
 import { readNetworkConfig } from '../../sim/node/cniFiles';
 import { hasRoute, ROUTES_PATH } from '../../sim/node/routes';
+import { COMPONENT_NAMES } from '../../sim/node/topology';
 import { suspectFiles } from './fileChanges';
 import { collect, createStartSuspect, type Finding, pickLatest } from './finding';
 import { checkUnit } from './machines';
@@ -29,8 +30,16 @@ export function checkBareMachines(scope: Scope): Finding[] {
 
 /** A unit whose program cannot even be executed has no entity that another check would find. */
 function checkFailedUnits(scope: Scope, { os, spec }: KubeletState): (Finding | null)[] {
+  // The checks of the components also know when one has exited for want of another.
+  const runsComponent = (pid: number) =>
+    os?.daemons.some(
+      (daemon) => daemon.pid === pid && COMPONENT_NAMES.some((name) => name === daemon.program),
+    );
   return Object.entries(os?.units ?? {})
-    .filter(([, { state, hasFailed }]) => state === 'activating' || hasFailed)
+    .filter(
+      ([, { state, hasFailed, pid }]) =>
+        (state === 'activating' || hasFailed) && !runsComponent(pid),
+    )
     .map(([name]) => checkUnit(scope, spec.name, name));
 }
 

@@ -140,8 +140,10 @@ function checkHostedProcess(
   const { daemons = [], starters = {}, staticPods = {} } = kubelet.os ?? {};
   const source = Object.values(staticPods).find(({ pod }) => getPodComponent(pod) === program);
   const daemon = daemons.findLast((other) => other.program === program);
-  if (daemon?.owner.kind === 'unit' && !source)
-    return { ...down, causes: collect(checkUnit(scope, node, daemon.owner.unit)) };
+  if (daemon?.owner.kind === 'unit' && !source) {
+    const dependency = DEPENDENT_EXIT.test(daemon.exit?.error ?? '') && checkDependency();
+    return { ...down, causes: collect(dependency || checkUnit(scope, node, daemon.owner.unit)) };
+  }
   if (daemon && !source && starters[entity] === 'shell') {
     const end = readLog(scope, 'notes').findLast(
       ({ reason, data }) => reason === 'processEnded' && data.pid === daemon.pid,

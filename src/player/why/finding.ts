@@ -69,9 +69,9 @@ export function sortLatestFirst(suspects: readonly Suspect[]): Suspect[] {
   return suspects.toSorted((a, b) => b.event - a.event);
 }
 
-/** Its program needs the file, so a replay without it would fail whatever is wrong. */
-export const isNeededFile = ({ isOnBareMachine, verb }: Suspect): boolean =>
-  isOnBareMachine === true && verb === 'created';
+/** Later steps need the file or its names, so a replay without it would fail whatever is wrong. */
+export const isNeededFile = ({ isOnBareMachine, verb, change }: Suspect): boolean =>
+  isOnBareMachine === true && (verb === 'created' || change?.place === '/etc/hosts');
 
 export function createStartSuspect(subject: Subject, condition?: LocalizedText): Suspect {
   return { action: null, event: 0, subject, verb: 'acted', ...(condition && { condition }) };

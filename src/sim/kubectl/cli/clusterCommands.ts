@@ -221,10 +221,19 @@ function* getClientVersion(shell: Shell): Program<typeof CLIENT_VERSION> {
   return version ? { major: '1', minor, gitVersion: `v${version}` } : own;
 }
 
+/** By kubectl's minor release. */
+const OLDER_KUSTOMIZE_VERSIONS: Readonly<Record<string, string>> = {
+  31: 'v5.4.2',
+  32: 'v5.5.0',
+  33: 'v5.6.0',
+};
+
 function* runVersion(shell: Shell): Program {
   const client = yield* getClientVersion(shell);
   const kustomizeVersion =
-    Number(client.minor) >= 36 && hasCorrection(shell, 'kubectlVersion') ? 'v5.8.1' : 'v5.7.1';
+    Number(client.minor) >= 36 && hasCorrection(shell, 'kubectlVersion')
+      ? 'v5.8.1'
+      : (OLDER_KUSTOMIZE_VERSIONS[client.minor] ?? 'v5.7.1');
   const format = shell.getString('output');
   if (shell.args.length > 0) fatal(`extra arguments: [${shell.args.join(' ')}]`);
   if (!['', 'yaml', 'json'].includes(format)) fatal("--output must be 'yaml' or 'json'");

@@ -14,6 +14,8 @@ test('a cluster is built on bare machines, and orrery why finds each mistake on 
   expect(await ok('ssh node-1 ls /etc/k8s')).toContain('node-1.conf');
 
   await ok(getBlock('control plane'));
+  // By now the server has given up on etcd, with an error that names no address.
+  await ok('sleep 13');
   expect(await why()).toMatch(
     /cannot use etcd at 127.0.0.1:2378.*created \S+kube-apiserver.service/s,
   );
