@@ -137,6 +137,7 @@ export const PASTE_CASES: Readonly<Record<string, PasteCase>> = {
   Warning  Failed   1m (x4 over 4m)  kubelet  Failed to pull image "shop:v9": rpc error: code = NotFound
   Warning  Failed   1m (x4 over 4m)  kubelet  Error: ErrImagePull
   Normal   BackOff  9s (x9 over 4m)  kubelet  Back-off pulling image "shop:v9"`),
+  'the same from kubectl 1.35, which names the container': paste(/^web has been scheduled to n1, but cannot start\. The image shop:v9 cannot/, `${ASSIGNED}  Normal   BackOff  9s (x9 over 4m)  kubelet  spec.containers{web}: Back-off pulling image "shop:v9"`),
   'a missing ConfigMap': paste(/cannot start\. The configmap "settings" does not exist/, `${ASSIGNED}  Warning  FailedMount  90s (x9 over 4m)  kubelet, n1  MountVolume.SetUp failed for volume "s" : configmap "settings" not found
   Warning  FailedMount  20s  kubelet, n1  Unable to attach or mount volumes: unmounted volumes=[s]: timed out waiting for the condition`),
   'a sandbox error': paste(/cannot start\. The network plugin has no IP/, `${ASSIGNED}  Warning  FailedCreatePodSandBox  3s (x4 over 1m)  kubelet  (combined from similar events): Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "ab12": plugin type="aws-cni" name="aws-cni" failed (add): add cmd: failed to assign an IP address to container`),

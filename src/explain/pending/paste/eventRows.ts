@@ -28,6 +28,8 @@ const OBJECT_COLUMN = /^ *([A-Za-z]+)\/([a-z\d][\w.:-]*)(?: +spec\.\w+\{[^}]*\})
 /** `kubelet, node-1` and `{kubelet node-1}` name the host too. */
 const SOURCE_COLUMN =
   /^ *(?:\{([\w./-]+) [\w.-]*\}|([a-z][\w./-]*)(?:, [\w.-]+)?(?= {2})|([\w./-]*(?:-scheduler|-controller|-autoscaler)|kubelet|karpenter|volcano|yunikorn)(?:, [\w.-]+)?(?= |$))/;
+/** From 1.35, `kubectl describe` puts the container before the message. */
+const CONTAINER_PREFIX = /^ *spec\.\w+\{[^}]*\}: /;
 /** `-o wide` prints FIRST SEEN, COUNT and NAME after the message. */
 const WIDE_COLUMNS = new RegExp(` ${AGE} +\\d+ +(\\S+\\.[\\da-f]{16})$`);
 /** A page that drops line breaks leaves a whole table on one line. */
@@ -162,6 +164,7 @@ function parseEventRow(text: string, base: RowBase): EventRow | null {
   // A source such as gke.io/optimize-utilization-scheduler has a period, so it is never an object.
   const [kind, name] = take(OBJECT_COLUMN);
   const [source = ''] = take(SOURCE_COLUMN);
+  take(CONTAINER_PREFIX);
   // Before 1.12, the name and the kind were two columns before the type.
   const [, oldName, oldKind] =
     / ([a-z\d][\w.-]*) +([A-Z][a-z]\w+)(?: +spec\S+)? *$/.exec(before) ?? [];
