@@ -128,7 +128,7 @@ lab:
     - text:
         en: The part of the FailedScheduling event after `preemption:` says why no pod was preempted.
         ko: FailedScheduling 이벤트에서 `preemption:` 뒷부분을 보면 선점이 일어나지 않은 이유를 알 수 있어요.
-      command: kubectl describe pods -l app=<<app>>
+      command: kubectl describe pods -l app=<<app>> --show-events
     - text:
         en: A pod can preempt only pods of lower priority. A pod gets its priority and preemption policy when it is created.
         ko: 파드는 우선순위가 더 낮은 파드만 선점할 수 있어요. 우선순위와 선점 정책은 파드가 생성될 때 정해져요.

@@ -174,7 +174,7 @@ lab:
         - text:
             en: Compare the port in the `Unhealthy` event with the container's `Port`.
             ko: "`Unhealthy` 이벤트에 나온 포트를 컨테이너의 `Port`와 비교하세요."
-          command: kubectl describe pods -l app=<<app>>
+          command: kubectl describe pods -l app=<<app>> --show-events
       cause:
         en: >-
           The readiness probe connected to port 8080, but nginx listens on port 80. The pods were

@@ -116,7 +116,7 @@ lab:
     - text:
         en: The scheduler records why each node was rejected. Read the FailedScheduling event.
         ko: 스케줄러는 각 노드가 탈락한 이유를 기록해요. FailedScheduling 이벤트를 읽어 보세요.
-      command: kubectl describe pods -l app=<<app>>
+      command: kubectl describe pods -l app=<<app>> --show-events
   wrong:
     - name: deleting the Deployment
       fails: ready
@@ -140,7 +140,7 @@ lab:
           파드 템플릿의 셀렉터가 `disk=ssd`의 오타인 `disk=sdd`였어요. NodeAffinity 플러그인은
           `nodeSelector`의 레이블 중 하나라도 빠진 노드를 모두 제외해요.
       solution:
-        - kubectl describe pods -l app=<<app>>
+        - kubectl describe pods -l app=<<app>> --show-events
         - >-
           kubectl patch deployment <<app>>
           -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"}}}}}'
@@ -184,7 +184,7 @@ lab:
           SSD 노드 2개에 모두 `<<team>>:NoSchedule` 테인트가 있는데 파드에 톨러레이션이 없었어요.
           나머지 노드는 셀렉터와 맞지 않아 남는 노드가 없었어요.
       solution:
-        - kubectl describe pods -l app=<<app>>
+        - kubectl describe pods -l app=<<app>> --show-events
         - >-
           kubectl patch deployment <<app>>
           -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"<<team>>","operator":"Exists"}]}}}}'
@@ -220,7 +220,7 @@ lab:
           컨테이너가 `500m`(CPU 0.5개) 대신 `500`(CPU 500개)을 요청했어요. NodeResourcesFit
           플러그인은 아직 요청되지 않은 CPU가 파드의 request보다 적은 노드를 모두 제외해요.
       solution:
-        - kubectl describe pods -l app=<<app>>
+        - kubectl describe pods -l app=<<app>> --show-events
         - kubectl set resources deployment <<app>> --requests=cpu=500m
       wrong:
         - name: requesting too little

@@ -91,7 +91,7 @@ lab:
     - text:
         en: The ReplicaSet creates the pods, so it gets the API server's errors. Read its FailedCreate events.
         ko: 파드는 레플리카셋이 만들기 때문에 API 서버의 오류도 레플리카셋이 받아요. 레플리카셋의 FailedCreate 이벤트를 읽어 보세요.
-      command: kubectl describe replicasets -n <<ns>>
+      command: kubectl describe replicasets -n <<ns>> --show-events
   variants:
     - name: no-request
       hints:
@@ -118,7 +118,7 @@ lab:
           컨트롤러는 CPU request가 없는 파드를 모두 거부해요. 어드미션이 검사하는 대상은 파드라서
           디플로이먼트 자체는 문제없이 생성됐어요.
       solution:
-        - kubectl describe replicasets -n <<ns>>
+        - kubectl describe replicasets -n <<ns>> --show-events
         - &requests kubectl set resources deployment <<app>> -n <<ns>> --requests=cpu=200m,memory=128Mi
       wrong:
         - name: deleting the quota
@@ -231,7 +231,7 @@ lab:
           스탠다드(Pod Security Standard)를 적용해요. 파드 시큐리티 어드미션은 파드에만 이 기준을
           강제해서, 디플로이먼트는 생성되고 파드만 거부됐어요.
       solution:
-        - kubectl describe replicasets -n <<ns>>
+        - kubectl describe replicasets -n <<ns>> --show-events
         - >-
           kubectl patch deployment <<app>> -n <<ns>> --type=json
           -p '[{"op":"remove","path":"/spec/template/spec/containers/0/securityContext"}]'

@@ -129,7 +129,7 @@ lab:
         ko: >-
           디플로이먼트에서 레플리카셋, 파드, 노드, 서비스 순서로 따라가 보세요. 처음으로 빠진 단계를
           맡은 컴포넌트의 이벤트와 로그를 읽어 보세요.
-      command: kubectl describe deployment,replicaset,pod,service -l app=<<app>>
+      command: kubectl describe deployment,replicaset,pod,service -l app=<<app>> --show-events
     - text:
         en: >-
           Without kubectl, ask the machine. `crictl ps -a` lists its containers, `crictl logs` shows

@@ -243,7 +243,7 @@ summary:
       - text:
           en: A rejected pod’s event is on its owner.
           ko: 거부된 파드의 이벤트는 소유자에 기록돼요.
-        command: kubectl describe replicaset
+        command: kubectl describe replicaset --show-events
     cause:
       en: The new template has both requests, so admission accepts the pods of the new ReplicaSet.
       ko: 새 템플릿에는 두 request가 모두 있어서 새 레플리카셋의 파드가 어드미션을 통과해요.
