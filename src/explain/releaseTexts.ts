@@ -307,6 +307,105 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
   GenericWorkload: {
     en: 'Gang scheduling places a group of pods together or not at all (alpha since 1.35).',
     ko: '갱 스케줄링이 파드 그룹을 모두 함께 배치하거나 하나도 배치하지 않아요(1.35부터 알파).' },
+  kubectlKyaml: {
+    en: 'kubectl prints `-o kyaml` without `KUBECTL_KYAML=true`.',
+    ko: 'kubectl이 `KUBECTL_KYAML=true` 없이도 `-o kyaml` 형식으로 출력해요.' },
+  kubectlEventFieldPath: {
+    en: 'In `kubectl describe`, the event of a container starts with `spec.containers{NAME}:`.',
+    ko: '`kubectl describe` 출력에서 컨테이너의 이벤트 앞에 `spec.containers{NAME}:` 문구가 붙어요.' },
+  kubectlShortServiceAccount: {
+    en: '`kubectl describe serviceaccount` omits `Mountable secrets` and `Tokens`.',
+    ko: '`kubectl describe serviceaccount` 출력에서 `Mountable secrets`, `Tokens` 항목이 빠져요.' },
+  kubectlTitleCaseFields: {
+    en: 'For a custom kind, `kubectl describe` writes `podCIDR` as `Pod Cidr`, in 1.35 only.',
+    ko: '커스텀 리소스의 `kubectl describe` 출력에서 `podCIDR` 필드를 `Pod Cidr`로 표시해요. 1.35에서만 그래요.' },
+  kubectlScaleNotFound: {
+    en: "`kubectl scale` reports a missing object with the server's `NotFound` error.",
+    ko: '`kubectl scale` 명령이 없는 오브젝트에 대해 서버의 `NotFound` 오류를 그대로 보고해요.' },
+  kubectlAutoscaleNamespace: {
+    en: '`kubectl autoscale --dry-run=client` prints the namespace that `-n` names.',
+    ko: '`kubectl autoscale --dry-run=client` 출력에 `-n`으로 지정한 네임스페이스가 들어가요.' },
+  kubectlContextShorthand: {
+    en: '`kubectl config set-context` accepts `-n` for `--namespace`.',
+    ko: '`kubectl config set-context` 명령에서 `--namespace` 대신 `-n`을 쓸 수 있어요.' },
+  kubectlUserExtra: {
+    en: "kubectl impersonates a user's extra fields with `--as-user-extra`.",
+    ko: 'kubectl이 `--as-user-extra` 플래그로 사용자의 추가 필드까지 가장해요.' },
+  kubectlEventsOfOneObject: {
+    en: '`kubectl describe` shows no events for several objects or a name prefix, unless it has `--show-events`.',
+    ko: '여러 오브젝트나 이름의 앞부분을 지정한 `kubectl describe` 명령은 `--show-events` 플래그가 있어야 이벤트를 보여 줘요.' },
+  kubectlDescribeFields: {
+    en: '`kubectl describe` adds `Time Zone`, `AppProtocol` and `ResourceSlices`, omits `Kube-Proxy Version`, and keeps acronyms such as `CIDRs` whole.',
+    ko: '`kubectl describe` 출력에 `Time Zone`, `AppProtocol`, `ResourceSlices` 항목이 생기고 `Kube-Proxy Version` 항목이 빠져요. `CIDRs` 같은 약어도 나누지 않아요.' },
+  kubectlWaitsForAll: {
+    en: '`kubectl wait` waits for every `--for` in turn, instead of only the last.',
+    ko: '`kubectl wait` 명령이 마지막 `--for` 조건만이 아니라 모든 조건을 차례로 기다려요.' },
+  kubectlMergedDryRun: {
+    en: '`kubectl apply --dry-run=client` merges the file into the live object, and can report `unchanged`.',
+    ko: '`kubectl apply --dry-run=client` 명령이 파일을 현재 오브젝트와 병합하고, 차이가 없으면 `unchanged`라고 보고해요.' },
+  kubectlScaledOutput: {
+    en: '`kubectl scale -o yaml` prints the new number of replicas instead of the old.',
+    ko: '`kubectl scale -o yaml` 명령이 이전 레플리카 수 대신 새 레플리카 수를 출력해요.' },
+  kubectlLabelModified: {
+    en: '`kubectl label` says `modified` if it both sets and removes labels, and sends nothing if none changes.',
+    ko: '`kubectl label` 명령이 레이블을 설정하면서 제거도 하면 `modified`라고 보고하고, 바뀌는 것이 없으면 요청을 보내지 않아요.' },
+  kubectlUndoWarning: {
+    en: '`kubectl rollout undo` warns if the workload is managed with `kubectl apply`.',
+    ko: '`kubectl apply`로 관리하는 워크로드에 `kubectl rollout undo` 명령을 쓰면 경고해요.' },
+  kubectlDrainMessage: {
+    en: 'For a pod without a controller, `kubectl drain` says `cannot delete` once instead of twice.',
+    ko: '컨트롤러가 없는 파드에 대해 `kubectl drain` 명령이 `cannot delete` 문구를 한 번만 출력해요.' },
+  kubectlListsContainers: {
+    en: "For an unknown container, `kubectl logs`, `exec` and `attach` list the pod's containers.",
+    ko: '없는 컨테이너를 지정하면 `kubectl logs`, `exec`, `attach` 명령이 파드의 컨테이너 목록을 보여 줘요.' },
+  kubectlLogsRetry: {
+    en: '`kubectl logs -f` retries for 20 s while the container is starting.',
+    ko: '컨테이너가 시작되는 동안 `kubectl logs -f` 명령이 20초까지 다시 시도해요.' },
+  kubectlLogBeforeAttach: {
+    en: '`kubectl run` prints the log so far before it attaches.',
+    ko: '`kubectl run` 명령이 컨테이너에 연결하기 전에 그때까지의 로그를 출력해요.' },
+  kubectlReattachMessage: {
+    en: '`Session ended` names the namespace, and appears for every restart policy.',
+    ko: '`Session ended` 메시지에 네임스페이스가 들어가고, 재시작 정책과 상관없이 나와요.' },
+  kubectlGeneralProfile: {
+    en: '`kubectl debug` uses the profile `general` by default, so it no longer warns about `legacy`.',
+    ko: '`kubectl debug` 명령의 기본 프로파일이 `general`이라서 `legacy` 경고가 나오지 않아요.' },
+  kubectlShowSecrets: {
+    en: "`kubectl diff --show-secrets` does not mask a Secret's values.",
+    ko: '`kubectl diff --show-secrets` 명령은 시크릿의 값을 가리지 않아요.' },
+  kubectlExplainShorthand: {
+    en: '`kubectl explain` accepts `-R` for `--recursive`.',
+    ko: '`kubectl explain` 명령에서 `--recursive` 대신 `-R`을 쓸 수 있어요.' },
+  kubectlSuggestions: {
+    en: 'kubectl suggests its own commands for `ls`, `inspect`, `remove` and `stats`.',
+    ko: '`ls`, `inspect`, `remove`, `stats` 명령을 입력하면 kubectl이 알맞은 명령을 제안해요.' },
+  kubectlKubercAndDetachKeys: {
+    en: '`kubectl kuberc` edits preferences, and `attach` and `run` accept `--detach-keys`.',
+    ko: '`kubectl kuberc` 명령으로 환경 설정을 고치고, `attach`, `run` 명령에 `--detach-keys` 플래그를 쓸 수 있어요.' },
+  kubectlStableKyaml: {
+    en: '`KUBECTL_KYAML=false` no longer turns `-o kyaml` off.',
+    ko: '`KUBECTL_KYAML=false` 설정으로 `-o kyaml` 형식을 끌 수 없어요.' },
+  kubectlProbeThresholds: {
+    en: "`kubectl describe` writes a probe's `#success` and `#failure` as `successThreshold` and `failureThreshold`.",
+    ko: '`kubectl describe` 명령이 프로브의 `#success`, `#failure` 값을 `successThreshold`, `failureThreshold`로 표시해요.' },
+  kubectlStatefulSetFields: {
+    en: '`kubectl describe statefulset` adds the Service, the pod management policy and the retention of claims.',
+    ko: '`kubectl describe statefulset` 출력에 서비스, 파드 관리 정책, 클레임 보존 정책이 추가돼요.' },
+  kubectlExplainDepth: {
+    en: '`kubectl explain --recursive` accepts `--max-depth`.',
+    ko: '`kubectl explain --recursive` 명령에 `--max-depth` 플래그를 쓸 수 있어요.' },
+  kubectlRunRewrite: {
+    en: '`kubectl run` lists the valid values in its errors, prints the pod before its Service, and skips log lines that it has printed.',
+    ko: '`kubectl run` 명령이 오류에 올바른 값을 알려 주고, 파드를 서비스보다 먼저 출력하며, 이미 출력한 로그는 건너뛰어요.' },
+  kubectlStrictExec: {
+    en: "`kubectl exec` rejects words between the pod's name and `--` instead of ignoring them.",
+    ko: '`kubectl exec` 명령이 파드 이름과 `--` 사이의 단어를 무시하지 않고 거부해요.' },
+  kubectlStrictLabelColumns: {
+    en: '`kubectl get` rejects `-L` with `-o custom-columns` instead of ignoring it.',
+    ko: '`kubectl get` 명령이 `-o custom-columns`와 함께 쓴 `-L` 플래그를 무시하지 않고 거부해요.' },
+  kubectlDrainDryRun: {
+    en: '`kubectl drain --disable-eviction --dry-run=server` ends instead of waiting for the pods.',
+    ko: '`kubectl drain --disable-eviction --dry-run=server` 명령이 파드를 기다리지 않고 끝나요.' },
   etcdPreVote: {
     en: 'Pre-vote is on by default.',
     ko: '사전 투표(pre-vote)가 기본으로 켜져요.' },

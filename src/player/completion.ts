@@ -9,8 +9,11 @@ import type { ClusterWorld } from '../sim/cluster/contract';
 import { CTL_COMMANDS } from '../sim/etcd/ctl/commands';
 import { getNewestStore, listMembers } from '../sim/etcd/members';
 import { getKeysAt, toPrefixInterval } from '../sim/etcd/mvcc/keys';
-import { GLOBAL_FLAGS } from '../sim/kubectl/cli/commandLine';
+import { hasChange } from '../sim/kube/release';
+import type { KubectlChange } from '../sim/kube/releaseChanges';
+import { GLOBAL_FLAGS, mergeFlags } from '../sim/kubectl/cli/commandLine';
 import { KUBECTL_COMMANDS } from '../sim/kubectl/cli/kubectlCommands';
+import { withLaterFlags } from '../sim/kubectl/cli/laterFlags';
 import { findCommand } from '../sim/kubectl/cli/runKubectl';
 import { matchKindName } from '../sim/kubectl/resourceLookup';
 import { getOwn } from '../sim/shell/limits';
@@ -88,7 +91,9 @@ function completeKubectl(
   word: string,
 ): string[] {
   const match = findCommand(words);
-  const flags = Object.entries({ ...GLOBAL_FLAGS, ...match?.command.flags });
+  const isInRelease = (name: KubectlChange) => hasChange(prompt.release, name);
+  const command = match && withLaterFlags(match.command, isInRelease);
+  const flags = Object.entries(mergeFlags(GLOBAL_FLAGS, command?.flags ?? {}));
   const takesValue = (arg = '') =>
     flags.some(
       ([names, kind]) =>
@@ -111,7 +116,8 @@ function completeKubectl(
     if (/^(-f|--filename|--kubeconfig|<|>>?)$/.test(flag))
       return prompt.listPaths(word.replace(/^-.*=/, ''));
     if (flag === '--dry-run') return ['client', 'server', 'none'];
-    return /^(-o|--output)$/.test(flag) ? FORMATS : [];
+    if (!/^(-o|--output)$/.test(flag)) return [];
+    return isInRelease('kubectlKyaml') ? [...FORMATS, 'kyaml'] : FORMATS;
   };
 
   const [, flag] = /^(-[^=]+)=/.exec(word) ?? [];

@@ -33,6 +33,7 @@ const CORRECTIONS = {
   certsPhase: { engine: 16, reason: 'kubeadm init phase certs issued a key pair of which one file was left, and took each of its flags for every certificate.' },
   joinChecksNode: { engine: 16, reason: 'kubeadm join took over a Node that was still Ready, as it is just after a reset.' },
   kubectlVersion: { engine: 16, reason: "The workstation's kubectl was 1.34, whatever the cluster ran." },
+  kubectlRelease: { engine: 20, reason: 'kubectl had the flags and the output of 1.34, whatever version it reported.' },
   createClearsVersion: { engine: 16, reason: 'kubectl create sent the resourceVersion of a saved object.' },
   execReachesEtcd: { engine: 16, reason: "kubectl exec in etcd's pod did not wait for the container's answer." },
   programFiles: { engine: 18, reason: 'An installed program could not be moved, disabled or reinstalled, and systemd could not run a copy of it.' },

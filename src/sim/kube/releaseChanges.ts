@@ -127,6 +127,39 @@ const CHANGE_TABLE = {
   ReduceDefaultCrashLoopBackOffDecay: { since: null, isGate: true, evidence: 'source', source: 'pkg/kubelet/kubelet.go' },
   TaintTolerationComparisonOperators: { since: null, isGate: true, evidence: 'source', source: 'staging/src/k8s.io/api/core/v1/toleration.go' },
   GenericWorkload: { since: null, isGate: true, isNotSimulated: true, evidence: 'source', source: 'pkg/scheduler/framework/plugins/gangscheduling' },
+  kubectlKyaml: { since: '1.35', evidence: 'binary', source: 'staging/src/k8s.io/cli-runtime/pkg/printers/kyaml.go' },
+  kubectlEventFieldPath: { since: '1.35', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/describe' },
+  kubectlShortServiceAccount: { since: '1.35', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/describe' },
+  kubectlTitleCaseFields: { since: '1.35', evidence: 'source', source: 'staging/src/k8s.io/kubectl/pkg/describe' },
+  kubectlScaleNotFound: { since: '1.35', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/cmd/scale' },
+  kubectlAutoscaleNamespace: { since: '1.35', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/cmd/autoscale' },
+  kubectlContextShorthand: { since: '1.35', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/cmd/config' },
+  kubectlUserExtra: { since: '1.35', evidence: 'binary', source: 'staging/src/k8s.io/cli-runtime/pkg/genericclioptions' },
+  kubectlEventsOfOneObject: { since: '1.36', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/cmd/describe' },
+  kubectlDescribeFields: { since: '1.36', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/describe' },
+  kubectlWaitsForAll: { since: '1.36', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/cmd/wait' },
+  kubectlMergedDryRun: { since: '1.36', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/cmd/apply' },
+  kubectlScaledOutput: { since: '1.36', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/cmd/scale' },
+  kubectlLabelModified: { since: '1.36', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/cmd/label' },
+  kubectlUndoWarning: { since: '1.36', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/cmd/rollout' },
+  kubectlDrainMessage: { since: '1.36', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/drain' },
+  kubectlListsContainers: { since: '1.36', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/cmd/util/podcmd' },
+  kubectlLogsRetry: { since: '1.36', evidence: 'source', source: 'staging/src/k8s.io/kubectl/pkg/cmd/logs' },
+  kubectlLogBeforeAttach: { since: '1.36', evidence: 'source', source: 'staging/src/k8s.io/kubectl/pkg/cmd/run' },
+  kubectlReattachMessage: { since: '1.36', evidence: 'source', source: 'staging/src/k8s.io/kubectl/pkg/cmd/attach' },
+  kubectlGeneralProfile: { since: '1.36', evidence: 'source', source: 'staging/src/k8s.io/kubectl/pkg/cmd/debug' },
+  kubectlShowSecrets: { since: '1.36', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/cmd/diff' },
+  kubectlExplainShorthand: { since: '1.36', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/cmd/explain' },
+  kubectlSuggestions: { since: '1.36', evidence: 'binary', source: 'staging/src/k8s.io/kubectl/pkg/cmd' },
+  kubectlKubercAndDetachKeys: { since: '1.36', isNotSimulated: true, evidence: 'source', source: 'staging/src/k8s.io/kubectl/pkg/cmd' },
+  kubectlStableKyaml: { since: '1.37', evidence: 'source', source: 'staging/src/k8s.io/cli-runtime/pkg/genericclioptions' },
+  kubectlProbeThresholds: { since: '1.37', evidence: 'source', source: 'staging/src/k8s.io/kubectl/pkg/describe' },
+  kubectlStatefulSetFields: { since: '1.37', evidence: 'source', source: 'staging/src/k8s.io/kubectl/pkg/describe' },
+  kubectlExplainDepth: { since: '1.37', evidence: 'source', source: 'staging/src/k8s.io/kubectl/pkg/cmd/explain' },
+  kubectlRunRewrite: { since: '1.37', evidence: 'source', source: 'staging/src/k8s.io/kubectl/pkg/cmd/run' },
+  kubectlStrictExec: { since: '1.37', evidence: 'source', source: 'staging/src/k8s.io/kubectl/pkg/cmd/exec' },
+  kubectlStrictLabelColumns: { since: '1.37', evidence: 'source', source: 'staging/src/k8s.io/kubectl/pkg/cmd/get' },
+  kubectlDrainDryRun: { since: '1.37', evidence: 'source', source: 'staging/src/k8s.io/kubectl/pkg/drain' },
   etcdPreVote: { since: '3.5', evidence: 'binary', source: 'server/embed/config.go' },
   etcdReadIndexRetry: { since: '3.5', evidence: 'binary', source: 'server/etcdserver/v3_server.go' },
   etcdDeadlineCode: { since: '3.5', evidence: 'binary', source: 'server/etcdserver/api/v3rpc/util.go' },
@@ -157,6 +190,8 @@ const CHANGE_TABLE = {
 } as const satisfies Record<string, ReleaseChange>;
 
 export type ChangeName = keyof typeof CHANGE_TABLE;
+/** The rows that follow the release of kubectl, which may differ from the cluster's. */
+export type KubectlChange = Extract<ChangeName, `kubectl${string}`>;
 export type FeatureGate = {
   [Name in ChangeName]: (typeof CHANGE_TABLE)[Name] extends { isGate: true } ? Name : never;
 }[ChangeName];

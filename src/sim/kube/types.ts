@@ -410,6 +410,7 @@ export interface Service extends KubeObject {
       readonly name?: string;
       readonly port: number;
       readonly protocol?: string;
+      readonly appProtocol?: string;
       readonly nodePort?: number;
       readonly targetPort?: number | string;
     }[];

@@ -23,11 +23,13 @@ import {
   type EventContext,
   setProcessTimer,
 } from '../kube/processLifecycle';
+import { hasChange } from '../kube/release';
 import { isWatch } from '../kube/requestUrl';
 import type { KubeList, Node } from '../kube/types';
 import type { NetworkResult } from '../kube-proxy/types';
 import { providePodTools } from '../node/podTools';
 import type { DaemonOutputBody } from '../node/types';
+import type { KubeSpec } from '../settings/spec';
 import { provideKubectl } from '../shell/commands/kubectl';
 import type { LineCallback } from '../terminal/types';
 import { formatErrors } from './errors';
@@ -281,11 +283,16 @@ interface Execution {
  */
 const executions = new WeakMap<RunningCommand['responses'], Execution>();
 
-function startExecution({ order, task: taskIndex, input, printed }: RunningCommand): Execution {
+function startExecution(
+  ctx: KubectlContext,
+  { order, task: taskIndex, input, printed }: RunningCommand,
+): Execution {
+  const { release } = ctx.state.spec as KubeSpec;
   const output: Omit<Execution, 'task'> = { lines: [], errors: [], files: new Map() };
   const task = createTask(order, taskIndex, {
     input,
     printed,
+    hasChange: (name) => hasChange(release, name),
     write: (name, file) => output.files.set(name, file),
     print: (line) => output.lines.push(line),
     fail: (error) => output.errors.push({ ...error, task: taskIndex }),
@@ -304,7 +311,11 @@ function resumeCommand(ctx: KubectlContext, number: number, result: RequestResul
 /** Runs the command until it must wait or it ends. `live` lacks only the last response. */
 function advanceCommand(ctx: KubectlContext, initial: RunningCommand, live?: Execution): void {
   let command = initial;
-  for (let execution = live ?? startExecution(command); ; execution = startExecution(command)) {
+  for (
+    let execution = live ?? startExecution(ctx, command);
+    ;
+    execution = startExecution(ctx, command)
+  ) {
     const { task, lines, errors, files } = execution;
     if (task === null) {
       finishCommand(ctx, command);

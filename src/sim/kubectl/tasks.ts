@@ -18,7 +18,7 @@ import { createClientError } from './errors';
 import { listCommandWords } from './formatCommand';
 import { formatObjectName, type KubectlTask, type TaskTerminal } from './taskSteps';
 import type { KubectlOperation, ObjectSelector, SavedFile } from './types';
-import { undoRollout } from './undoTask';
+import { undoRollout, warnOfAppliedWorkload } from './undoTask';
 
 const ACTION_COMMANDS = [
   DELETE_COMMAND,
@@ -29,7 +29,7 @@ const ACTION_COMMANDS = [
 ];
 
 /** A task's output, and its access to the files of `save`. */
-export interface ActionTerminal extends TaskTerminal {
+export interface ActionTerminal extends TaskTerminal, Pick<Shell, 'hasChange'> {
   readonly input: SavedFile | undefined;
   write(name: string, file: SavedFile): void;
 }
@@ -65,6 +65,7 @@ function* runOperation(operation: KubectlOperation, terminal: ActionTerminal): P
   } else if (operation.verb === 'rollBack') {
     const { kind, path, body } = yield* fetchSelected<Deployment>(shell, operation.object);
     const title = formatObjectName(kind, operation.object.name);
+    warnOfAppliedWorkload(shell, kind, body);
     yield* undoRollout(terminal, { live: body, path, title }, operation.toRevision);
   } else if ('object' in operation && operation.object.name === '' && operation.object.first) {
     const { body } = yield* fetchSelected<KubeList>(shell, operation.object);
@@ -105,6 +106,7 @@ function createShell(
   return {
     ...line,
     namespace: line.getString('namespace', 'default'),
+    hasChange: terminal.hasChange,
     now: () => 0,
     out,
     // `drain` prints its own error and the details that follow it, instead of calling `fail`.

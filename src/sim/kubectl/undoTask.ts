@@ -4,6 +4,7 @@
  */
 
 import { formatLabelSelector } from '../apiserver/kinds/columns';
+import type { Kind } from '../apiserver/kinds/kind';
 import { LAST_APPLIED_ANNOTATION } from '../apiserver/managed-fields/fieldManager';
 import { applyMergePatch, isSameJson } from '../kernel/json';
 import { buildApiPath } from '../kube/api';
@@ -15,6 +16,7 @@ import type {
   KubeObject,
   ReplicaSet,
 } from '../kube/types';
+import type { Shell } from './cli/program';
 import { createClientError } from './errors';
 import {
   checkResponse,
@@ -35,6 +37,15 @@ interface WorkloadInfo {
   readonly title: string;
 }
 
+/** A rollback leaves the last-applied annotation as it is, which can mislead the next `apply`. */
+export function warnOfAppliedWorkload(shell: Shell, kind: Kind, { metadata }: KubeObject): void {
+  const isApplied = metadata.annotations?.[LAST_APPLIED_ANNOTATION] !== undefined;
+  if (isApplied && shell.hasChange('kubectlUndoWarning'))
+    shell.err(
+      `Warning: resource ${kind.resource}/${metadata.name} was previously managed with 'kubectl apply'. Rolling back will not update the ${LAST_APPLIED_ANNOTATION} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.\n`,
+    );
+}
+
 export function* undoRollout(
   terminal: TaskTerminal,
   { live, path, title }: WorkloadInfo,
@@ -52,14 +63,15 @@ export function* undoRollout(
   if (!checkResponse(terminal, listResponse)) return;
   const history = (listResponse.body as KubeList).items
     .filter(({ metadata }) =>
-      metadata.ownerReferences?.some((item) => item.controller && item.uid === uid),
+      metadata.ownerReferences?.some((owner) => owner.controller && owner.uid === uid),
     )
-    .map((item) =>
+    .map((record) =>
       usesReplicaSets
-        ? fromReplicaSet(live, item as ReplicaSet)
-        : fromControllerRevision(live, item as ControllerRevision),
+        ? fromReplicaSet(live, record as ReplicaSet)
+        : fromControllerRevision(live, record as ControllerRevision),
     )
     .sort((a, b) => a.number - b.number);
+  // Revision 0 means the one before the newest.
   const target =
     toRevision === 0 ? history.at(-2) : history.find(({ number }) => number === toRevision);
   if (target === undefined) {

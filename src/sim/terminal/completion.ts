@@ -39,6 +39,7 @@ export function readPromptState(entities: Entities, now: Micros) {
     TOOLS.some((tool) => tool.name === name) && !machine.programs.includes(`/usr/bin/${name}`);
   return {
     aliases,
+    release: kube.release,
     namespace: ('namespace' in config && config.namespace) || 'default',
     commands: [...listCommandNames(), ...Object.keys({ ...aliases, ...functions })].filter(
       (name) => /^\w./.test(name) && !isAbsent(name),

@@ -8,6 +8,7 @@ import { type Fields, isJsonObject, isSameJson } from '../../kernel/json';
 import type { RequestOptions } from '../../kube/client/apiClient';
 import { formatTimestamp } from '../../kube/time';
 import type { KubeObject } from '../../kube/types';
+import { formatKyaml } from '../../text/kyamlWriter';
 import { formatDiffHunks } from '../../text/unifiedDiff';
 import { formatYaml } from '../../text/yamlWriter';
 import { applyManifest, formatInfo, withLastApplied } from '../applyTask';
@@ -15,6 +16,7 @@ import { createRequestError } from '../errors';
 import { createThreeWayMergePatch } from '../threeWayPatch';
 import type { RequestResult } from '../types';
 import { deleteAndCreate, findOverwrite } from './applyOptions';
+import { hasKyaml } from './objectPrinters';
 import {
   createTaskTerminal,
   FatalError,
@@ -36,6 +38,7 @@ import {
   WRITE_FLAGS,
 } from './resources';
 import {
+  applyPatchLocally,
   createResultPrinter,
   type FileObject,
   failUsage,
@@ -86,8 +89,10 @@ function* applyFiles(outer: Shell): Program {
   const items = appliedObjects.map(({ object }) => stripManagedFields(shell, object));
   const list = { kind: 'List', apiVersion: 'v1', metadata: {}, items };
   // This list is a Go struct, so its JSON keeps the order of its fields.
-  if (items.length > 1 && shell.getString('output') === 'json')
-    shell.out(toJson(new Map(Object.entries(list))));
+  const format = shell.getString('output');
+  if (items.length > 1 && format === 'json') shell.out(toJson(new Map(Object.entries(list))));
+  else if (items.length > 1 && format === 'kyaml' && hasKyaml(shell))
+    shell.out(formatKyaml(new Map(Object.entries(list))));
   else
     shell.out(
       formatObject(
@@ -118,11 +123,13 @@ function* applyObject(
     return { object, done: '' };
   };
   const result = { object, done: '' };
+  const dryRun = getDryRunMode(shell);
+  // Until 1.35, a client dry run compares nothing and warns of nothing, and prints the live object.
+  const skipsPatch = dryRun === 'client' && !shell.hasChange('kubectlMergedDryRun');
   const terminal = createTaskTerminal(shell, {
     print(line) {
       if (!line.startsWith('Warning: ')) result.done = line.slice(line.lastIndexOf(' ') + 1);
-      // A client dry run patches nothing, so it does not warn of a missing annotation.
-      else if (getDryRunMode(shell) !== 'client') shell.err(`${line}\n`);
+      else if (!skipsPatch) shell.err(`${line}\n`);
     },
   });
   const task = applyManifest(
@@ -135,26 +142,32 @@ function* applyObject(
       force: shell.getBool('force-conflicts'),
     },
   );
-  const dryRun = getDryRunMode(shell);
   let hasWritten = false;
   for (let step = task.next(); !step.done; ) {
     const effect = step.value;
     let response: RequestResult;
+    const isPatch =
+      effect.kind === 'request' &&
+      effect.request.method === 'PATCH' &&
+      !shell.getBool('server-side');
+    if (isPatch && !skipsPatch && !shell.getBool('overwrite', true)) {
+      const overwrite = findOverwrite(shell, info, result.object, effect.request.body);
+      if (overwrite !== '') return failPatch('', `error when patching "${file}": ${overwrite}`);
+    }
     if (effect.kind !== 'request' || effect.request.method === 'GET') response = yield effect;
-    else if (dryRun === 'client' || (dryRun === 'server' && hasWritten)) {
-      // The requests after a server-side apply migrate field ownership, which a dry run skips.
-      if (hasWritten) return { ...result, done: 'serverside-applied' };
-      const body = effect.request.method === 'POST' ? effect.request.body : result.object;
+    // The requests after a server-side apply migrate field ownership, which a dry run skips.
+    else if (dryRun === 'server' && hasWritten) return { ...result, done: 'serverside-applied' };
+    else if (dryRun === 'client') {
+      let { body } = effect.request;
+      const patchType = info.kind.type === '' ? 'merge' : 'strategic';
+      if (isPatch)
+        body = skipsPatch
+          ? result.object
+          : applyPatchLocally(info.kind, result.object, patchType, body);
       response = { code: 200, body, error: '', warnings: [] };
     } else {
       const query = `${dryRun === 'server' ? 'dryRun=All&' : ''}fieldValidation=${getFieldValidation(shell)}`;
       const path = effect.request.path.replace('fieldValidation=Strict', query);
-      const isPatch = effect.request.method === 'PATCH' && !shell.getBool('server-side');
-      const overwrite =
-        isPatch && !shell.getBool('overwrite', true)
-          ? findOverwrite(shell, info, result.object, effect.request.body)
-          : '';
-      if (overwrite !== '') return failPatch('', `error when patching "${file}": ${overwrite}`);
       response = yield { ...effect, request: { ...effect.request, path } };
       if (isPatch && response.code === 422 && shell.getBool('force')) {
         const created = yield* deleteAndCreate(shell, info, result.object);
@@ -176,10 +189,7 @@ function* applyObject(
     }
     step = task.next(response);
   }
-  // In a client dry run, the real kubectl compares nothing.
-  return dryRun === 'client' && result.done === 'unchanged'
-    ? { ...result, done: 'configured' }
-    : result;
+  return skipsPatch && result.done === 'unchanged' ? { ...result, done: 'configured' } : result;
 }
 
 /** Parses the last-applied annotation, which may contain anything. */
@@ -245,7 +255,8 @@ function* diffObject(shell: Shell, info: FileObject): Program<string> {
   if (current.error !== '' && current.code !== 404) fatal(createRequestError(current));
   const live = current.code === 404 ? null : (current.body as KubeObject);
   const merged = yield* sendRequestOrFail<KubeObject>(shell, buildDryRunRequest(shell, info, live));
-  const [from = '', to = ''] = maskSecretData(live, merged).map((version) =>
+  const versions = shell.getBool('show-secrets') ? [live, merged] : maskSecretData(live, merged);
+  const [from = '', to = ''] = versions.map((version) =>
     version === null ? '' : formatYaml(stripManagedFields(shell, version)),
   );
   const hunks = formatDiffHunks(from, to);

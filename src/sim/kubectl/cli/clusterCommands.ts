@@ -9,11 +9,11 @@ import type { DiscoveryList } from '../../kube/api';
 import { formatReleaseVersion } from '../../kube/release';
 import { parseTime } from '../../kube/time';
 import type { KubeEvent, KubeList, Service, Status } from '../../kube/types';
-import { readMachine } from '../../node/access';
 import { formatGoJson } from '../../text/goFormat';
 import { formatYaml } from '../../text/yamlWriter';
+import { readClientVersion } from './clientVersion';
 import { readClientConfig } from './kubeconfig';
-import { createPrinter, formatAgeSince } from './objectPrinters';
+import { createPrinter, formatAgeSince, hasKyaml } from './objectPrinters';
 import {
   failNotModeled,
   fatal,
@@ -139,11 +139,12 @@ export function* fetchServedVersions(shell: Shell) {
 function* runApiResources(shell: Shell): Program {
   requireNoArgs(shell, 'api-resources');
   const [format, order] = [shell.getString('output'), shell.getString('sort-by')];
-  if (format === 'json' || format === 'yaml')
+  const documentFormats = hasKyaml(shell) ? ['json', 'kyaml', 'yaml'] : ['json', 'yaml'];
+  if (documentFormats.includes(format))
     failNotModeled(`-o ${format} of api-resources`, 'try kubectl get --raw /apis/apps/v1');
   if (!['', 'wide', 'name'].includes(format))
     fatal(
-      `unable to match a printer suitable for the output format "${format}", allowed formats are: json,name,wide,yaml`,
+      `unable to match a printer suitable for the output format "${format}", allowed formats are: ${[...documentFormats, 'name', 'wide'].sort().join(',')}`,
     );
   if (!['', 'name', 'kind'].includes(order)) fatal('--sort-by accepts only name or kind');
   const versions = yield* fetchServedVersions(shell);
@@ -202,25 +203,6 @@ function* runApiResources(shell: Shell): Program {
     fatal(`unable to retrieve the complete list of server APIs: ${stale.join(', ')}`);
 }
 
-/** The kubectl version of the recordings that this console is tested against. */
-const CLIENT_VERSION = { major: '1', minor: '34', gitVersion: 'v1.34.5' };
-
-/** A node has its package's version, and the workstation the cluster's. The commands are the same. */
-function* getClientVersion(shell: Shell): Program<typeof CLIENT_VERSION> {
-  const { node, release } = shell;
-  const own =
-    release && hasCorrection(shell, 'kubectlVersion')
-      ? { major: '1', minor: `${release.minor}`, gitVersion: formatReleaseVersion(release) }
-      : CLIENT_VERSION;
-  if (!node) return own;
-  const { body } = yield {
-    kind: 'inspect',
-    read: (entities) => readMachine(entities, node)?.packages.kubectl?.version,
-  };
-  const [version, minor = ''] = /^1\.(\d+)\.\d+/.exec(String(body)) ?? [];
-  return version ? { major: '1', minor, gitVersion: `v${version}` } : own;
-}
-
 /** By kubectl's minor release. */
 const OLDER_KUSTOMIZE_VERSIONS: Readonly<Record<string, string>> = {
   31: 'v5.4.2',
@@ -229,11 +211,16 @@ const OLDER_KUSTOMIZE_VERSIONS: Readonly<Record<string, string>> = {
 };
 
 function* runVersion(shell: Shell): Program {
-  const client = yield* getClientVersion(shell);
+  const version = yield* readClientVersion(shell);
+  const client = {
+    major: '1',
+    minor: `${version.minor}`,
+    gitVersion: formatReleaseVersion(version),
+  };
   const kustomizeVersion =
-    Number(client.minor) >= 36 && hasCorrection(shell, 'kubectlVersion')
+    version.minor >= 36 && hasCorrection(shell, 'kubectlVersion')
       ? 'v5.8.1'
-      : (OLDER_KUSTOMIZE_VERSIONS[client.minor] ?? 'v5.7.1');
+      : (OLDER_KUSTOMIZE_VERSIONS[version.minor] ?? 'v5.7.1');
   const format = shell.getString('output');
   if (shell.args.length > 0) fatal(`extra arguments: [${shell.args.join(' ')}]`);
   if (!['', 'yaml', 'json'].includes(format)) fatal("--output must be 'yaml' or 'json'");

@@ -27,14 +27,22 @@ export const GLOBAL_FLAGS: FlagSpecs = {
   'v,v': 'text',
   'help,h': 'switch',
 };
-const UNMODELED_GLOBAL_FLAGS = [
-  'as-uid',
-  ...'cache-dir disable-compression kuberc log-flush-frequency match-server-version password profile profile-output tls-server-name username vmodule warnings-as-errors'.split(
-    ' ',
-  ),
-];
+const UNMODELED_GLOBAL_FLAGS = `as-uid cache-dir disable-compression kuberc log-flush-frequency
+  match-server-version password profile profile-output tls-server-name username vmodule
+  warnings-as-errors`.split(/\s+/);
 
+/** The commands that hold objects as Go structs. */
 const TYPED_COMMANDS = /^(create |set |rollout |run$|autoscale$|taint$)/;
+
+/** The value of a flag that is written without one. The other kinds take the next word. */
+const IMPLIED_VALUES: Partial<Record<FlagSpecs[string], string>> = { switch: 'true', optional: '' };
+
+/** A later flag replaces an earlier one of the same long name, and its shorthand. */
+export function mergeFlags(...specs: readonly FlagSpecs[]): FlagSpecs {
+  const entries = specs.flatMap((spec) => Object.entries(spec));
+  const byLongName = new Map(entries.map((entry) => [entry[0].split(',')[0], entry]));
+  return Object.fromEntries(byLongName.values());
+}
 
 /** `words` are those other than the command's name. */
 export function parseCommandLine(
@@ -45,13 +53,9 @@ export function parseCommandLine(
   }: Pick<KubectlCommand, 'name' | 'flags' | 'unmodeledFlags'>,
   words: readonly string[],
 ): ParsedCommandLine {
-  const known = Object.entries({ ...GLOBAL_FLAGS, ...flags }).map(([names, kind]) => {
+  const known = Object.entries(mergeFlags(GLOBAL_FLAGS, flags)).map(([names, kind]) => {
     const [name = '', shorthand] = names.split(',');
-    return {
-      name,
-      shorthand,
-      implied: kind === 'switch' ? 'true' : kind === 'optional' ? '' : undefined,
-    };
+    return { name, shorthand, implied: IMPLIED_VALUES[kind] };
   });
   const find = (name: string, isShorthand: boolean) =>
     known.find((flag) => name === (isShorthand ? flag.shorthand : flag.name));

@@ -196,7 +196,8 @@ export const CONFIG_COMMANDS: readonly KubectlCommand[] = [
     'set-context NAME|--current [--namespace=NAME] [--cluster=NAME] [--user=NAME]',
     'Add or change a context',
     setContext,
-    { current: 'switch', cluster: 'text', user: 'text' },
+    // Its own --namespace hides the global flag, and so `-n`.
+    { current: 'switch', cluster: 'text', user: 'text', namespace: 'text' },
   ),
   define('use-context NAME', 'Choose a context', (shell, config, name) => {
     if (!config.context.has(name)) fatal(`no context exists with the name: "${name}"`);

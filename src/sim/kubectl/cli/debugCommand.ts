@@ -39,8 +39,11 @@ const PROFILES = new Map<string, Profile>(
   }),
 );
 
-const LEGACY_WARNING =
-  '--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a profile, for example "--profile=general".\n';
+function formatLegacyWarning({ hasChange }: Shell): string {
+  return hasChange('kubectlGeneralProfile')
+    ? '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".\n'
+    : '--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a profile, for example "--profile=general".\n';
+}
 
 function buildPodSpec(shell: Shell, nodeName: string, name: string, profile: Profile): Fields {
   const env = getListFlag(shell, 'env').map((pair) => {
@@ -93,13 +96,14 @@ function* debugNode(shell: Shell, node: string, profile: Profile): Program {
 }
 
 function* runDebug(shell: Shell): Program {
-  const name = shell.getString('profile', 'legacy');
+  const defaultProfile = shell.hasChange('kubectlGeneralProfile') ? 'general' : 'legacy';
+  const name = shell.getString('profile', defaultProfile);
   const profile = PROFILES.get(name) ?? fatal(`unknown profile: ${name}`);
   if (shell.getString('image') === '') fatal('you must specify --image when not using --copy-to.');
   if (shell.args.length === 0) fatal('NAME or filename is required for debug');
   if (shell.getBool('tty') && !shell.getBool('stdin'))
     fatal('-i/--stdin is required for containers with -t/--tty=true');
-  if (name === 'legacy') shell.err(LEGACY_WARNING);
+  if (name === 'legacy') shell.err(formatLegacyWarning(shell));
   const names = shell.args.map((arg) => (arg.includes('/') ? arg : `pods/${arg}`));
   for (const info of yield* fetchObjects(shell, yield* resolveTargets(shell, names))) {
     const { apiVersion, kind } = info.kind;
@@ -117,9 +121,16 @@ export const DEBUG_COMMAND = withFlagValidation({
   description: "Start a pod on a node, with the node's files under /host",
   usage: 'node/NAME --image=IMAGE [-it] [--profile=NAME] [-- COMMAND]',
   flags: {
-    ...{ image: 'text', 'image-pull-policy': 'text', 'container,c': 'text', profile: 'text' },
-    ...{ 'stdin,i': 'switch', 'tty,t': 'switch', 'quiet,q': 'switch', attach: 'switch' },
-    ...{ env: 'list', 'arguments-only': 'switch' },
+    image: 'text',
+    'image-pull-policy': 'text',
+    'container,c': 'text',
+    profile: 'text',
+    'stdin,i': 'switch',
+    'tty,t': 'switch',
+    'quiet,q': 'switch',
+    attach: 'switch',
+    env: 'list',
+    'arguments-only': 'switch',
   },
   unmodeledFlags:
     `copy-to custom filename f replace same-node set-image share-processes target keep-labels

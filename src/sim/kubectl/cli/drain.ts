@@ -10,10 +10,10 @@ import { getDryRunMode } from './resources';
 import { getDurationFlag, getNumberFlag } from './writeHelpers';
 
 const PODS = { apiVersion: 'v1', resource: 'pods' };
-/**
- * Delay after a refused eviction, and the interval between checks that a pod is gone (evictPods).
- */
-const [EVICTION_RETRY_SECONDS, DELETION_POLL_SECONDS] = [5, 1];
+/** The delay after a rejected eviction. */
+const EVICTION_RETRY_SECONDS = 5;
+/** The interval between checks that a pod is gone. */
+const DELETION_POLL_SECONDS = 1;
 
 interface EvictingPod {
   readonly namespace: string;
@@ -33,8 +33,11 @@ export function* evictPods(shell: Shell, node: string): Program<readonly string[
   const dryRun = getDryRunMode(shell);
   let pods = selection.pods.map(
     ({ metadata: { namespace = '', name, uid } }): EvictingPod => ({
-      ...{ namespace, name, uid },
-      ...{ isEvicted: false, due: 0 },
+      namespace,
+      name,
+      uid,
+      isEvicted: false,
+      due: 0,
     }),
   );
   if (dryRun === 'client') {
@@ -42,6 +45,10 @@ export function* evictPods(shell: Shell, node: string): Program<readonly string[
       shell.out(`evicting pod ${namespace}/${name} (dry run)\n`);
     return [];
   }
+  // A server dry run deletes no pod. Without evictions, kubectl used to wait for that all the same.
+  const skipsWaiting =
+    dryRun === 'server' &&
+    (!shell.getBool('disable-eviction') || shell.hasChange('kubectlDrainDryRun'));
   const errors: string[] = [];
   for (let slept = 0; pods.length > 0; ) {
     const due = Math.min(...pods.map((evictingPod) => evictingPod.due));
@@ -51,8 +58,7 @@ export function* evictPods(shell: Shell, node: string): Program<readonly string[
     for (const pod of pods) {
       const next = pod.due > slept ? pod : yield* advanceEviction(shell, pod, slept);
       if (typeof next === 'string') errors.push(next);
-      // A pod evicted in a server dry run is never deleted, so do not wait for it.
-      else if (next !== null && !(next.isEvicted && dryRun === 'server')) remainingPods.push(next);
+      else if (next !== null && !(next.isEvicted && skipsWaiting)) remainingPods.push(next);
     }
     pods = remainingPods;
   }
@@ -73,11 +79,14 @@ function* getPodsForDeletion(shell: Shell, node: string) {
   const decisions: (PodDeleteStatus & { readonly pod: Pod })[] = [];
   for (const pod of (response.body as KubeList<Pod>).items)
     decisions.push({ pod, ...(yield* filterPod(shell, pod)) });
-  const formatMessages = (severity: 'error' | 'warning') =>
-    [...new Set(decisions.flatMap((decision) => decision[severity] ?? []))].map(
-      (message) =>
-        `${message}: ${decisions.flatMap((decision) => (decision[severity] === message ? getObjectKey(decision.pod) : [])).join(', ')}`,
-    );
+  // Each distinct message is followed by the pods that it concerns.
+  const formatMessages = (severity: 'error' | 'warning') => {
+    const messages = new Set(decisions.flatMap((decision) => decision[severity] ?? []));
+    return [...messages].map((message) => {
+      const concerned = decisions.filter((decision) => decision[severity] === message);
+      return `${message}: ${concerned.map(({ pod }) => getObjectKey(pod)).join(', ')}`;
+    });
+  };
   return {
     pods: decisions.filter(({ skip, error }) => !skip && !error).map(({ pod }) => pod),
     errors: formatMessages('error').map((message) => `cannot delete ${message}`),
@@ -116,10 +125,9 @@ function* filterPod(shell: Shell, { metadata, spec, status }: Pod): Program<PodD
   )
     return { error: 'Pods with local storage (use --delete-emptydir-data to override)' };
   if (owner !== undefined) return {};
-  // The real kubectl also prints "cannot delete" twice.
-  return shell.getBool('force')
-    ? { warning: 'deleting Pods that declare no controller' }
-    : { error: 'cannot delete Pods that declare no controller (use --force to override)' };
+  if (shell.getBool('force')) return { warning: 'deleting Pods that declare no controller' };
+  const repeatedWords = shell.hasChange('kubectlDrainMessage') ? '' : 'cannot delete ';
+  return { error: `${repeatedWords}Pods that declare no controller (use --force to override)` };
 }
 
 /**

@@ -13,6 +13,7 @@ import {
   sendRequestOrFail,
 } from './program';
 import { warnOfAmbiguousName } from './resources';
+import { checkNumericFlags, getNumberFlag } from './writeHelpers';
 
 export const EXPLAIN_COMMAND: KubectlCommand = {
   name: 'explain',
@@ -40,11 +41,15 @@ type OpenApiSchemas = Readonly<Record<string, OpenApiSchema>>;
 
 function* runExplain(shell: Shell): Program {
   const [resourceArg, extraArg] = shell.args;
+  checkNumericFlags(shell, EXPLAIN_COMMAND, ['max-depth']);
   if (resourceArg === undefined)
     return fatal(
       'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.',
     );
   if (extraArg !== undefined) fatal('We accept only this format: explain RESOURCE');
+  const maxDepth = getNumberFlag(shell, 'max-depth');
+  if (maxDepth > 0 && !shell.getBool('recursive')) fatal('--max-depth requires --recursive');
+  if (maxDepth < 0) fatal('--max-depth must be non-negative');
   const format = shell.getString('output', 'plaintext');
   if (format === 'plaintext-openapiv2') failNotModeled(`-o ${format} of explain`, 'leave it out');
   const [type = '', ...segments] = resourceArg.replace(/\.$/, '').split('.');
@@ -100,7 +105,12 @@ function* runExplain(shell: Shell): Program {
       `FIELD: ${path.at(-1)} <${formatTypeName(schema, schema.title)}>\n${values ? `ENUM:${values}` : ''}\n\n`,
     );
   const text = listDescriptions(schemas, schema).join('\n');
-  const fields = formatFields(schemas, schema, shell.getBool('recursive') ? [] : null);
+  const fields = formatFields(
+    schemas,
+    schema,
+    shell.getBool('recursive') ? [] : null,
+    maxDepth || Number.POSITIVE_INFINITY,
+  );
   shell.out(
     `DESCRIPTION:\n${wrapText(text || '<empty>')}\n    \n${fields && `FIELDS:\n${fields}`}\n`,
   );
@@ -143,16 +153,17 @@ function formatTypeName(
 }
 
 /**
- * If `ancestors` is null, prints one level with descriptions. Otherwise prints all levels, stopping
- * at recursive types.
+ * If `ancestors` is null, prints one level with descriptions. Otherwise prints `maxDepth` levels,
+ * stopping at recursive types.
  */
 function formatFields(
   schemas: OpenApiSchemas,
   schema: OpenApiSchema,
   ancestors: readonly OpenApiSchema[] | null,
+  maxDepth: number,
 ): string {
   const resolved = resolveSchema(schemas, schema);
-  if (ancestors?.includes(resolved)) return '';
+  if (ancestors?.includes(resolved) || ancestors?.length === maxDepth) return '';
   const indent = '  '.repeat(1 + (ancestors?.length ?? 0));
   return Object.entries(resolved.properties ?? {})
     .sort(([a], [b]) => compareStrings(a, b))
@@ -164,7 +175,7 @@ function formatFields(
         enumPreview && `${indent}enum: ${enumPreview}\n`,
         ancestors === null
           ? `${wrapText(field.description || '<no description>')}\n\n`
-          : formatFields(schemas, field, [...ancestors, resolved]),
+          : formatFields(schemas, field, [...ancestors, resolved], maxDepth),
       ].join('');
     })
     .join('');

@@ -101,6 +101,12 @@ function* runGet(shell: Shell): Program {
   }
   if (getBool('show-labels') && !isTable)
     fatal(`--show-labels option cannot be used with ${getString('output')} printer`);
+  if (
+    hasFlag('label-columns') &&
+    format.startsWith('custom-columns') &&
+    shell.hasChange('kubectlStrictLabelColumns')
+  )
+    fatal(`--label-columns option cannot be used with ${getString('output')} printer`);
   if (getBool('output-watch-events') && !isWatching)
     fatal('--output-watch-events option can only be used with --watch or --watch-only');
   if (args[0] === '') fatal(`the server doesn't have a resource type ""`);

@@ -4,7 +4,7 @@
  */
 
 import { getApiGroup } from '../../apiserver/server/status';
-import { applyMergePatch } from '../../kernel/json';
+import { applyMergePatch, isSameJson } from '../../kernel/json';
 import { parseSelectorOrError } from '../../kube/labelSelectors';
 import { checkLabelValue, checkQualifiedName } from '../../kube/nameRules';
 import type { KubeObject, Node } from '../../kube/types';
@@ -112,20 +112,47 @@ function* runLabelOrAnnotate(shell: Shell, metadataKind: 'label' | 'annotation')
         shell.out(`${isSingle ? '' : ' '}${key}=${value}\n`);
       continue;
     }
-    for (const [key, value] of metadataKind === 'label' ? changes : [])
-      if (value === null && !before.has(key)) shell.out(`label "${key}" not found.\n`);
-    // kubectl prints "unlabeled" if the object's JSON became shorter.
-    const isShorter = JSON.stringify(desired).length < JSON.stringify(info.object).length;
-    // An object without labels gets an empty map, which counts as a change.
-    const isSame = effectiveChanges.length === 0 && before.size > 0;
-    const prefix = isSame ? 'not ' : isShorter && !mayOverwrite ? 'un' : '';
-    yield* patchObject(shell, info, {
-      desired,
-      operation: metadataKind === 'label' ? `${prefix}labeled` : 'annotated',
-      manager: metadataKind === 'label' ? 'kubectl-label' : 'kubectl-annotate',
-      patch: { headers: MERGE_PATCH_HEADERS, body },
-    });
+    const patch = { headers: MERGE_PATCH_HEADERS, body };
+    if (metadataKind === 'annotation') {
+      yield* patchObject(shell, info, {
+        desired,
+        operation: 'annotated',
+        manager: 'kubectl-annotate',
+        patch,
+      });
+      continue;
+    }
+    const isLocal = shell.getBool('local') || getDryRunMode(shell) === 'client';
+    for (const [key, value] of changes)
+      if (value === null && !before.has(key) && !isLocal) shell.out(`label "${key}" not found.\n`);
+    const operation = shell.hasChange('kubectlLabelModified')
+      ? describeLabelChanges(effectiveChanges.map(([, value]) => value))
+      : guessLabelChanges(info.object, desired, mayOverwrite);
+    if (effectiveChanges.length === 0 && shell.hasChange('kubectlLabelModified'))
+      printResult(shell, info.kind, withLabelsMap(desired), operation);
+    else yield* patchObject(shell, info, { desired, operation, manager: 'kubectl-label', patch });
   }
+}
+
+/** kubectl gives an object without labels an empty map of them. */
+function withLabelsMap(object: KubeObject): KubeObject {
+  return { ...object, metadata: { labels: {}, ...object.metadata } };
+}
+
+/** `values` has the new value of each label that changes, or null for one that is removed. */
+function describeLabelChanges(values: readonly (string | null)[]): string {
+  if (values.length === 0) return 'not labeled';
+  if (values.every((value) => value === null)) return 'unlabeled';
+  return values.includes(null) ? 'modified' : 'labeled';
+}
+
+/** Until 1.35, kubectl chooses the word by comparing the object's JSON before and after. */
+function guessLabelChanges(before: KubeObject, after: KubeObject, mayOverwrite: boolean): string {
+  // An object without labels gets an empty map, which counts as a change.
+  const hadLabels = Object.keys(before.metadata.labels ?? {}).length > 0;
+  if (hadLabels && isSameJson(before.metadata.labels, after.metadata.labels)) return 'not labeled';
+  const isShorter = JSON.stringify(after).length < JSON.stringify(before).length;
+  return isShorter && !mayOverwrite ? 'unlabeled' : 'labeled';
 }
 
 interface Taint {

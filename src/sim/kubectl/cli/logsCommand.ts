@@ -5,8 +5,16 @@ import { findContainer } from '../../kube/pods';
 import { findTimeError } from '../../kube/time';
 import type { Pod } from '../../kube/types';
 import { createRequestError } from '../errors';
-import { listPods, PODS, resolvePods, selectDefaultContainer } from './podLookup';
-import { fatal, type Program, type Shell, sendRequest } from './program';
+import type { RequestResult } from '../types';
+import {
+  formatInvalidContainer,
+  getPodTimeout,
+  listPods,
+  PODS,
+  resolvePods,
+  selectDefaultContainer,
+} from './podLookup';
+import { fatal, type Program, type Shell, sendRequest, sleep } from './program';
 import { getStreamId, StreamReader } from './streamReader';
 import { failUsage, getDurationFlag, getNumberFlag, withFlagValidation } from './writeHelpers';
 
@@ -18,6 +26,7 @@ interface LogSource {
 /** Lines per container when pods are selected by label. */
 const SELECTOR_TAIL_LINES = 10;
 const DEFAULT_MAX_FOLLOWED_LOGS = 5;
+const RETRY_INTERVAL_MICROS = 1_000_000;
 
 function* runLogs(shell: Shell): Program {
   const [podArg, inlineContainer, extraArg] = shell.args;
@@ -70,7 +79,7 @@ function selectContainers(shell: Shell, pod: Pod, requested: string): string[] {
     return [...initContainers, ...containers].map(({ name }) => name);
   if (requested === '') return [selectDefaultContainer(shell, pod).name];
   return findContainer(pod, requested) === undefined
-    ? fatal(`container ${requested} is not valid for pod ${pod.metadata.name}`)
+    ? fatal(formatInvalidContainer(shell, pod, requested))
     : [requested];
 }
 
@@ -95,6 +104,27 @@ function buildLogQuery(shell: Shell): string[] {
   ];
 }
 
+/**
+ * From 1.36, `--follow` prints each rejection and asks again, since the container may be starting.
+ * Returns null if it is still rejected at the timeout.
+ */
+function* requestLog(shell: Shell, path: string): Program<RequestResult | null> {
+  const retries =
+    shell.getBool('follow') &&
+    !shell.getBool('ignore-errors') &&
+    shell.hasChange('kubectlLogsRetry');
+  if (!retries) return yield* sendRequest(shell, { method: 'GET', path });
+  const deadline = shell.now() + getPodTimeout(shell, 'logs') / 1_000;
+  do {
+    const response = yield* sendRequest(shell, { method: 'GET', path });
+    // Code 0 means that the server did not answer, which is not retried.
+    if (response.error === '' || response.code === 0) return response;
+    shell.err(`${response.error}\n`);
+    yield* sleep(RETRY_INTERVAL_MICROS);
+  } while (shell.now() < deadline);
+  return null;
+}
+
 /** Prints complete logs one after another, and followed ones as their lines arrive. */
 export function* printLogs(
   shell: Shell,
@@ -108,7 +138,11 @@ export function* printLogs(
     const { namespace, name } = source.pod.metadata;
     const params = [`container=${source.container}`, ...query].join('&');
     const path = `${buildApiPath(PODS, { namespace, name, sub: 'log' })}?${params}`;
-    const response = yield* sendRequest(shell, { method: 'GET', path });
+    const response = yield* requestLog(shell, path);
+    if (response === null) {
+      yield* reader.close();
+      return fatal('context deadline exceeded');
+    }
     const [id, print] = [getStreamId(response), createPrinter(shell, source)];
     if (id !== null) {
       reader.open.add(id);

@@ -7,6 +7,7 @@ import { formatHumanDuration, parseTime } from '../../kube/time';
 import type { KubeObject } from '../../kube/types';
 import { formatGoJson, formatGoSyntax } from '../../text/goFormat';
 import { evaluateJsonPath, formatJsonPathResults, parseJsonPath } from '../../text/jsonPath';
+import { formatKyaml } from '../../text/kyamlWriter';
 import { TemplateError } from '../../text/templateRun';
 import { formatYaml } from '../../text/yamlWriter';
 import { parseGoTemplate } from './goTemplate';
@@ -37,19 +38,27 @@ export function parseOutputFlag(shell: Shell): [format: string, argument: string
   ];
 }
 
+/** Whether `-o kyaml` exists. `KUBECTL_KYAML` turns it on in 1.34, and off until it is stable. */
+export function hasKyaml({ env, hasChange }: Shell): boolean {
+  const setting = env?.KUBECTL_KYAML?.toLowerCase();
+  if (hasChange('kubectlStableKyaml')) return true;
+  return hasChange('kubectlKyaml') ? setting !== 'false' : setting === 'true';
+}
+
 /** `extraFormats` are the command's own formats, listed in the error for an unknown format. */
 export function createPrinter(shell: Shell, extraFormats: readonly string[] = []): Printer {
   const [format, template] = parseOutputFlag(shell);
   const filterManagedFields = (value: object) =>
     shell.getBool('show-managed-fields') ? value : omitManagedFields(value);
+  const orderFields = (value: PrintableObject) =>
+    orderLikeGo(shell.hasTypedObjects ? (value.kind ?? '') : '', filterManagedFields(value));
+  const formats = [...FORMATS.split(','), ...(hasKyaml(shell) ? ['kyaml'] : [])];
   if (format.toLowerCase() === 'json')
-    return (value: PrintableObject) => {
-      const type = shell.hasTypedObjects ? (value.kind ?? '') : '';
-      return `${formatGoJson(orderLikeGo(type, filterManagedFields(value)), '    ')}\n`;
-    };
+    return (value) => `${formatGoJson(orderFields(value), '    ')}\n`;
   if (format.toLowerCase() === 'yaml') return (value) => formatYaml(filterManagedFields(value));
+  if (format.toLowerCase() === 'kyaml' && hasKyaml(shell))
+    return (value) => formatKyaml(orderFields(value));
   if (format === 'name') return formatNames;
-  const formats = FORMATS.split(',');
   if (!formats.includes(format))
     fatal(
       `unable to match a printer suitable for the output format ${JSON.stringify(shell.getString('output'))}, allowed formats are: ${[...formats, ...extraFormats].sort().join(',')}`,

@@ -51,17 +51,16 @@ export function* resolvePods(
     info.kind.kind === 'Service'
       ? `invalid service '${info.name}': Service is defined without a selector`
       : `selector for ${type} not implemented`;
-  const { operation, timeoutMicros } = LOOKUPS[purpose];
+  const { operation } = LOOKUPS[purpose];
   if (selector === undefined || text === '') fatal(`cannot ${operation} ${type}: ${reason}`);
-  const timeout = shell.hasFlag('pod-running-timeout') ? getPodTimeout(shell) : timeoutMicros;
-  const pods = yield* waitForPods(shell, text, timeout);
+  const pods = yield* waitForPods(shell, text, getPodTimeout(shell, purpose));
   return pods.toSorted(comparePods) as [Pod, ...Pod[]]; // `waitForPods` returns at least one
 }
 
-export function getPodTimeout(shell: Shell): number {
+export function getPodTimeout(shell: Shell, purpose: keyof typeof LOOKUPS = 'attach'): number {
   const timeout = shell.hasFlag('pod-running-timeout')
     ? getDurationFlag(shell, 'pod-running-timeout')
-    : LOOKUPS.attach.timeoutMicros;
+    : LOOKUPS[purpose].timeoutMicros;
   return timeout > 0 ? timeout : fatal('--pod-running-timeout must be higher than zero');
 }
 
@@ -115,18 +114,41 @@ function* withControlPlane<T>({ namespace }: Shell, program: Program<T>): Progra
   return step.value;
 }
 
+const DEFAULT_CONTAINER_ANNOTATION = 'kubectl.kubernetes.io/default-container';
+
+function formatContainerNames({ spec: { containers, initContainers = [] } }: Pod): string {
+  return [
+    ...containers.map(({ name }) => name),
+    ...initContainers.map(({ name }) => `${name} (init)`),
+  ].join(', ');
+}
+
+export function formatInvalidContainer({ hasChange }: Shell, pod: Pod, name: string): string {
+  const choices = hasChange('kubectlListsContainers')
+    ? ` out of: ${formatContainerNames(pod)}`
+    : '';
+  return `container ${name} is not valid for pod ${pod.metadata.name}${choices}`;
+}
+
+/**
+ * From 1.36, `exec` and `attach` reject an unknown container, whether `-c` or the pod's annotation
+ * names it. Returns that error, or ''.
+ */
+export function findContainerError(shell: Shell, pod: Pod): string {
+  const name =
+    shell.getString('container') || pod.metadata.annotations?.[DEFAULT_CONTAINER_ANNOTATION];
+  if (!name || findContainer(pod, name) || !shell.hasChange('kubectlListsContainers')) return '';
+  return formatInvalidContainer(shell, pod, name);
+}
+
 /** Returns the annotated default container, or else the first, and says so if there was a choice. */
 export function selectDefaultContainer(shell: Shell, pod: Pod): Container {
-  const annotated = pod.metadata.annotations?.['kubectl.kubernetes.io/default-container'] ?? '';
+  const annotated = pod.metadata.annotations?.[DEFAULT_CONTAINER_ANNOTATION] ?? '';
   const preferred = findContainer(pod, annotated);
   if (preferred !== undefined) return preferred;
   const { containers, initContainers = [] } = pod.spec;
   const first = containers[0] as Container; // validation requires one
-  const names = [
-    ...containers.map(({ name }) => name),
-    ...initContainers.map(({ name }) => `${name} (init)`),
-  ];
-  if (names.length > 1 && !shell.getBool('quiet'))
-    shell.err(`Defaulted container "${first.name}" out of: ${names.join(', ')}\n`);
+  if (containers.length + initContainers.length > 1 && !shell.getBool('quiet'))
+    shell.err(`Defaulted container "${first.name}" out of: ${formatContainerNames(pod)}\n`);
   return first;
 }

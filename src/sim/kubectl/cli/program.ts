@@ -8,6 +8,7 @@ import type { WatchedChange } from '../../kube/api';
 import type { RequestOptions } from '../../kube/client/apiClient';
 import type { StreamInput } from '../../kube/podStreams';
 import type { Release } from '../../kube/release';
+import type { KubectlChange } from '../../kube/releaseChanges';
 import type { SendRequestBody } from '../../kube-proxy/types';
 import type { KubeSpec } from '../../settings/spec';
 import type { NextCommand } from '../../shell/types';
@@ -118,8 +119,10 @@ interface Formats {
 export interface Shell extends ParsedCommandLine {
   /** The value of `-n`, or else the context's namespace. */
   readonly namespace: string;
-  /** The cluster's release, if there is a cluster. Only Orrery's own warnings read it. */
+  /** The cluster's release, if there is a cluster. */
   readonly release?: Release;
+  /** Whether this kubectl's own release has a row of releaseChanges.ts. */
+  hasChange(name: KubectlChange): boolean;
   /** Absent in a scenario action, so that lessons do not load this code. */
   readonly formats?: Formats;
   /** The time of the last received result, in milliseconds since 1970 on the run's calendar. */

@@ -15,7 +15,7 @@ import type {
   StatefulSet,
 } from '../../kube/types';
 import { formatObjectName } from '../taskSteps';
-import { undoRollout } from '../undoTask';
+import { undoRollout, warnOfAppliedWorkload } from '../undoTask';
 import { CHANGE_CAUSE_ANNOTATION } from './changeCause';
 import { indentLines } from './describe/describeLayout';
 import { describePodTemplate } from './describe/describePods';
@@ -217,7 +217,9 @@ function* runHistory(shell: Shell): Program {
       }
     else if (first === undefined) shell.out(`${title} \nNo rollout history found.\n`);
     else if (revision > 0)
-      shell.out(`${title} with revision #${revision}\n${describeTemplate(first.template)}\n`);
+      shell.out(
+        `${title} with revision #${revision}\n${describeTemplate(shell, first.template)}\n`,
+      );
     else {
       const rows = revisions.map(({ number, cause }) => [String(number), cause || '<none>']);
       shell.out(`${title} \n${formatTable([['REVISION', 'CHANGE-CAUSE'], ...rows], 2, 0)}\n`);
@@ -229,8 +231,11 @@ function* runHistory(shell: Shell): Program {
  * Keeps raw tabs, because kubectl prints this without a tabwriter. Continuation lines have nothing
  * before their tab.
  */
-function describeTemplate(template: Template): string {
-  return `${indentLines(describePodTemplate(template), '').join('\n')}\n`.replace(/^ +\t/gm, '\t');
+function describeTemplate(shell: Shell, template: Template): string {
+  return `${indentLines(describePodTemplate(template, shell), '').join('\n')}\n`.replace(
+    /^ +\t/gm,
+    '\t',
+  );
 }
 
 function* runUndo(shell: Shell): Program {
@@ -239,6 +244,7 @@ function* runUndo(shell: Shell): Program {
   if (toRevision < 0) fatal(`unable to find specified revision ${toRevision} in history`);
   for (const info of yield* loadWorkloads(shell)) {
     const { kind } = info;
+    warnOfAppliedWorkload(shell, kind, info.object);
     if (!ROLLOUT_KINDS.includes(kind.kind)) failUnsupportedKind(info, 'rollbacker');
     if (dryRun === 'client') {
       const revisions = yield* listRevisions(shell, info);
@@ -250,7 +256,7 @@ function* runUndo(shell: Shell): Program {
           shell,
           kind,
           info.object,
-          `${prefix}${describeTemplate(targetRevision.template)}`,
+          `${prefix}${describeTemplate(shell, targetRevision.template)}`,
         );
         continue;
       }

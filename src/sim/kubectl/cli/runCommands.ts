@@ -27,35 +27,59 @@ import {
   withFlagValidation,
 } from './writeHelpers';
 
-function* runPod(shell: Shell): Program {
-  // The name may even come after `--`.
-  const [name, ...containerArgs] = [...shell.args, ...shell.argsAfterDash];
-  if (name === undefined) return failUsage('run', 'NAME is required for run');
+const RESTART_POLICIES = ['Always', 'OnFailure', 'Never'];
+const PULL_POLICIES = ['Always', 'IfNotPresent', 'Never'];
+
+/** From 1.37, the errors of `run` no longer point to its help. */
+function failRun(shell: Shell, text: string): never {
+  return shell.hasChange('kubectlRunRewrite') ? fatal(text) : failUsage('run', text);
+}
+
+function checkPolicy(shell: Shell, title: string, policy: string, valid: readonly string[]): void {
+  if (valid.includes(policy)) return;
+  const choices = shell.hasChange('kubectlRunRewrite')
+    ? `, valid values are: ${valid.join(', ')}`
+    : '';
+  failRun(shell, `invalid ${title}: ${policy}${choices}`);
+}
+
+function checkRunFlags(shell: Shell, attaches: boolean): void {
+  const isRewritten = shell.hasChange('kubectlRunRewrite');
   const image = shell.getString('image');
   if (
     !/^[a-zA-Z0-9][\w.:/@+-]*$/.test(image) ||
     /[A-Z]/.test(image.split('/').at(-1)?.split(/[:@]/)[0] ?? '')
   )
-    fatal(`Invalid image name "${image}": invalid reference format`);
-  const stdin = shell.getBool('stdin');
-  const attaches = shell.getBool('attach', stdin);
-  if (shell.getBool('tty') && !stdin)
-    failUsage('run', '-i/--stdin is required for containers with -t/--tty=true');
+    fatal(`${isRewritten ? 'invalid' : 'Invalid'} image name "${image}": invalid reference format`);
+  if (shell.getBool('tty') && !shell.getBool('stdin'))
+    failRun(shell, '-i/--stdin is required for containers with -t/--tty=true');
   if (shell.getBool('rm') && !attaches)
-    failUsage('run', '--rm should only be used for attached containers');
+    failRun(shell, '--rm should only be used for attached containers');
   if (attaches && getDryRunMode(shell) !== 'none')
-    failUsage(
-      'run',
+    failRun(
+      shell,
       "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
     );
-  const restartPolicy = shell.getString('restart', 'Always');
-  if (!['Always', 'OnFailure', 'Never'].includes(restartPolicy))
-    failUsage('run', `invalid restart policy: ${restartPolicy}`);
-  const imagePullPolicy = shell.getString('image-pull-policy') || undefined;
-  if (![undefined, 'Always', 'IfNotPresent', 'Never'].includes(imagePullPolicy))
-    failUsage('run', `invalid image pull policy: ${imagePullPolicy}`);
+  checkPolicy(shell, 'restart policy', shell.getString('restart', 'Always'), RESTART_POLICIES);
+  const pullPolicy = shell.getString('image-pull-policy');
+  if (pullPolicy !== '') checkPolicy(shell, 'image pull policy', pullPolicy, PULL_POLICIES);
   if (shell.getBool('expose') && !shell.hasFlag('port'))
-    failUsage('run', '--port must be set when exposing a service');
+    failRun(shell, '--port must be set when exposing a service');
+  const port = shell.getString('port', '0');
+  if (!/^[+-]?\d+$/.test(port))
+    fatal(
+      isRewritten ? '--port must be a number' : `strconv.Atoi: parsing "${port}": invalid syntax`,
+    );
+}
+
+function* runPod(shell: Shell): Program {
+  // The name may even come after `--`.
+  const [name, ...containerArgs] = [...shell.args, ...shell.argsAfterDash];
+  if (name === undefined) return failRun(shell, 'NAME is required for run');
+  const stdin = shell.getBool('stdin');
+  const attaches = shell.getBool('attach', stdin);
+  checkRunFlags(shell, attaches);
+  const restartPolicy = shell.getString('restart', 'Always');
   const parsePairs = (flag: string, errorPrefix: string) =>
     shell.getStrings(flag).map((arg) => {
       const [key, value] = splitOnce(arg);
@@ -66,8 +90,8 @@ function* runPod(shell: Shell): Program {
   const port = getNumberFlag(shell, 'port');
   const container = {
     name,
-    image,
-    imagePullPolicy,
+    image: shell.getString('image'),
+    imagePullPolicy: shell.getString('image-pull-policy') || undefined,
     [shell.getBool('command') ? 'command' : 'args']: omitEmpty(containerArgs),
     env: omitEmpty(
       parsePairs('env', 'invalid env').map(([key, value]) => ({
@@ -103,6 +127,7 @@ function* runPod(shell: Shell): Program {
     'kubectl-run',
   );
   const created = [createdPod];
+  const printsPodFirst = shell.hasChange('kubectlRunRewrite');
   if (shell.getBool('expose')) {
     const service = buildObject(shell, serviceKind, name, {
       metadata: { labels: shell.hasFlag('labels') ? labels : undefined },
@@ -111,11 +136,13 @@ function* runPod(shell: Shell): Program {
     });
     const createdService = yield* createOrFail(shell, serviceKind, service, 'kubectl-run');
     created.push(createdService);
-    print(serviceKind, createdService, 'created');
+    if (!printsPodFirst) print(serviceKind, createdService, 'created');
   }
   // The casts are safe: the server responds to a create with the object.
-  if (attaches) yield* attachToNewPod(shell, createdPod as Pod, created as KubeObject[]);
-  else print(podKind, createdPod, 'created');
+  if (attaches) return yield* attachToNewPod(shell, createdPod as Pod, created as KubeObject[]);
+  print(podKind, createdPod, 'created');
+  const [, createdService] = created;
+  if (printsPodFirst && createdService) print(serviceKind, createdService, 'created');
 }
 
 /**
@@ -154,13 +181,17 @@ function* runAutoscale(shell: Shell): Program {
     getBuiltInKind('HorizontalPodAutoscaler', 'autoscaling/v2'),
     createResultPrinter(shell),
   ];
+  const printsNamespace =
+    getDryRunMode(shell) !== 'client' || shell.hasChange('kubectlAutoscaleNamespace');
   for (const { kind, name, namespace } of yield* fetchNamedObjects(shell)) {
     if (kind.type !== '' && !kind.subresources.includes('scale'))
       fatal(
         `cannot autoscale a ${kind.kind}: could not find scale subresource for ${kind.apiVersion.includes('/') ? '' : '/'}${kind.apiVersion}, Resource=${kind.resource} in discovery information`,
       );
     const hpa = buildObject(shell, hpaKind, shell.getString('name') || name, {
-      metadata: namespace === shell.namespace ? {} : { namespace },
+      metadata: printsNamespace
+        ? { ...(namespace !== shell.namespace && { namespace }) }
+        : { namespace: undefined },
       spec: {
         scaleTargetRef: { apiVersion: kind.apiVersion, kind: kind.kind, name },
         minReplicas: min > 0 ? min : undefined,
@@ -199,7 +230,6 @@ export const RUN_COMMAND = withFlagValidation({
     ...SESSION_FLAGS,
     ...{ attach: 'switch', rm: 'switch', 'leave-stdin-open': 'switch' },
   },
-  numericFlags: ['port'],
   requiredFlags: ['image'],
   unmodeledFlags: 'cascade filename f force grace-period recursive R timeout wait'.split(' '),
   run: runPod,

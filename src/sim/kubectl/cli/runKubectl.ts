@@ -5,10 +5,12 @@ import type { RequestOptions } from '../../kube/client/apiClient';
 import { findClosestMatch } from '../../text/suggest';
 import { createClientError, formatErrors, type KubectlError } from '../errors';
 import { withIdentity } from '../identity';
-import { GLOBAL_FLAGS, parseCommandLine } from './commandLine';
+import { readClientChanges } from './clientVersion';
+import { GLOBAL_FLAGS, mergeFlags, parseCommandLine } from './commandLine';
 import { getAccess, readClientConfig } from './kubeconfig';
 import { KUBECTL_COMMANDS, UNMODELED_COMMANDS } from './kubectlCommands';
 import { buildKustomization } from './kustomize';
+import { withLaterFlags } from './laterFlags';
 import { createPrinter } from './objectPrinters';
 import {
   FatalError,
@@ -20,6 +22,7 @@ import {
 } from './program';
 import { createTransport } from './transport';
 import { orderLikeGo } from './typedObjects';
+import { splitOnce } from './writeHelpers';
 
 /** The clock, output streams and files that a console program can use. */
 export type ConsoleIo = Pick<
@@ -44,16 +47,25 @@ export type ConsoleIo = Pick<
 /** All commands of the real kubectl, in the order in which it suggests them. */
 const UPSTREAM_COMMAND_NAMES =
   'create expose run set explain get edit delete rollout scale autoscale certificate cluster-info top cordon uncordon drain taint describe logs attach exec port-forward proxy cp auth debug events diff apply patch replace wait kustomize label annotate completion config plugin version api-versions api-resources';
-const SUGGEST_FOR: Readonly<Record<string, string>> = { list: 'get', ps: 'get', rm: 'delete' };
+/** The words of other tools for which a command is suggested (cobra's `SuggestFor`). */
+type Synonyms = Readonly<Partial<Record<string, readonly string[]>>>;
+const SYNONYMS_UNTIL_1_35: Synonyms = { get: ['list', 'ps'], wait: ['list', 'ps'], delete: ['rm'] };
+const SYNONYMS: Synonyms = {
+  get: ['list', 'ls'],
+  delete: ['rm', 'remove'],
+  top: ['stats'],
+  describe: ['inspect'],
+};
 
 /** Runs one command; returns its exit code. */
 export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<number> {
   const errors: KubectlError[] = [];
   let code = 0;
   try {
+    const hasChange = yield* readClientChanges(io);
     const match = findCommand(words);
-    if (match === null) return handleUnknownCommand(words, io);
-    const { command } = match;
+    if (match === null) return handleUnknownCommand(words, io, hasChange);
+    const command = withLaterFlags(match.command, hasChange);
     const parsed = parseCommandLine(command, match.words);
     // For `create rolebinding`, --user names a subject.
     const getGlobal = (flag: string, fallback = '') =>
@@ -62,6 +74,7 @@ export function* runKubectl(words: readonly string[], io: ConsoleIo): Program<nu
     const shell: Shell = {
       ...io,
       ...parsed,
+      hasChange,
       namespace:
         parsed.getString('namespace') || ('namespace' in config && config.namespace) || 'default',
       formats: { createPrinter, buildKustomization, orderLikeGo },
@@ -92,8 +105,8 @@ function isEndless({ getBool, argsAfterDash, commandLine }: Shell): boolean {
 }
 
 /**
- * Adds the kubeconfig's server and user, and `--token`, `--as` and `--as-group` to every request, and prints each
- * warning of the server once.
+ * Adds the kubeconfig's server and user, `--token` and the `--as` flags to every request, and prints
+ * each warning of the server once.
  */
 function* runWithClient(
   program: Program,
@@ -106,6 +119,7 @@ function* runWithClient(
     ...(hasFlag('token') && { token: getString('token') }),
     ...(hasFlag('as') && { as: getString('as') }),
     asGroups: [...getStrings('as-group')],
+    headers: buildUserExtraHeaders(getStrings('as-user-extra')),
   };
   const addIdentity = (request: RequestOptions) =>
     withIdentity(
@@ -133,6 +147,17 @@ function* runWithClient(
   }
 }
 
+/** Each `KEY=VALUE` adds to the header of its key. kubectl ignores an argument without `=`. */
+function buildUserExtraHeaders(pairs: readonly string[]): Record<string, string> {
+  const headers: Record<string, string> = {};
+  for (const [key, value] of pairs.map((pair) => splitOnce(pair))) {
+    if (value === undefined) continue;
+    const name = `impersonate-extra-${encodeURIComponent(key)}`;
+    headers[name] = name in headers ? `${headers[name]}, ${value}` : value;
+  }
+  return headers;
+}
+
 /**
  * Flags may appear before the command name and between its words. After the first word, cobra takes
  * the word after a flag as its value, unless the command so far has that flag as a switch.
@@ -157,7 +182,7 @@ function findPositionalIndexes(words: readonly string[]): number[] {
 }
 
 const LEADING_VALUE_FLAG =
-  /^(-n|--namespace|--as|--as-group|--token|--context|--user|--cluster|--kubeconfig|--request-timeout|--?v|--server|--certificate-authority|--client-certificate|--client-key|-s|-f|--filename|-k|--kustomize)$/;
+  /^(-n|--namespace|--as|--as-group|--as-user-extra|--token|--context|--user|--cluster|--kubeconfig|--request-timeout|--?v|--server|--certificate-authority|--client-certificate|--client-key|-s|-f|--filename|-k|--kustomize)$/;
 
 /** Returns the command with the longest matching name, and the remaining words. */
 export function findCommand(
@@ -184,7 +209,11 @@ function listSubcommands(group: string): readonly KubectlCommand[] {
 }
 
 /** Handles `help`, a command group without a subcommand, an unmodeled command, or a typo. */
-function handleUnknownCommand(words: readonly string[], { out, err }: ConsoleIo): number {
+function handleUnknownCommand(
+  words: readonly string[],
+  { out, err }: ConsoleIo,
+  hasChange: Shell['hasChange'],
+): number {
   const positionals = findPositionalIndexes(words).map((i) => words[i]);
   const [first = 'help', second, third] = positionals;
   const isNested = listSubcommands(`${first} ${second}`).length > 0;
@@ -197,6 +226,8 @@ function handleUnknownCommand(words: readonly string[], { out, err }: ConsoleIo)
   );
   if (unmodeledName !== undefined)
     failNotModeled(`kubectl ${unmodeledName}`, UNMODELED_COMMANDS[unmodeledName]);
+  if (first === 'kuberc' && hasChange('kubectlKubercAndDetachKeys'))
+    failNotModeled('kubectl kuberc');
   // A group takes only the global flags, and cobra parses them before it looks at the arguments.
   if (subcommands.length > 0 && first !== 'help')
     parseCommandLine({ name: group, flags: {} }, words);
@@ -213,10 +244,11 @@ function handleUnknownCommand(words: readonly string[], { out, err }: ConsoleIo)
     fatal(
       `unknown command "${positionals.slice(isNested ? 2 : 1).join(' ')}"\nSee 'kubectl ${group} -h' for help and examples`,
     );
+  const synonyms = hasChange('kubectlSuggestions') ? SYNONYMS : SYNONYMS_UNTIL_1_35;
   const suggestions = UPSTREAM_COMMAND_NAMES.split(' ').filter(
     (name) =>
       name.startsWith(first) ||
-      SUGGEST_FOR[first] === name ||
+      synonyms[name]?.includes(first) ||
       findClosestMatch(first, [name], 2) !== null,
   );
   const hint =
@@ -226,7 +258,8 @@ function handleUnknownCommand(words: readonly string[], { out, err }: ConsoleIo)
 }
 
 function formatHelp({ name, description, usage, flags }: KubectlCommand): string {
-  const options = Object.entries({ ...flags, ...GLOBAL_FLAGS }).map(([names, kind]) => {
+  // The command's own flags come first, and also replace a global one of the same name.
+  const options = Object.entries(mergeFlags(flags, GLOBAL_FLAGS, flags)).map(([names, kind]) => {
     const [long, short] = names.split(',');
     return `  ${short === undefined ? '    ' : `-${short}, `}--${long}${kind === 'switch' ? '' : '=…'}\n`;
   });

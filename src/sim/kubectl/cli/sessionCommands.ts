@@ -6,6 +6,7 @@ import { buildApiPath } from '../../kube/api';
 import { isConditionTrue } from '../../kube/conditions';
 import { type SessionOptions, type StreamEnd, TUNNEL_HEADER } from '../../kube/podStreams';
 import { findContainer, isPodTerminal } from '../../kube/pods';
+import { formatTimestamp } from '../../kube/time';
 import type { Container, KubeObject, Pod } from '../../kube/types';
 import { getImageTag } from '../../kubelet/images/catalog';
 import { getImageComponent } from '../../node/componentImages';
@@ -14,7 +15,13 @@ import { createRequestError, type KubectlError } from '../errors';
 import type { StreamEvent } from '../types';
 import { getBuiltInKind } from './generators';
 import { printLogs } from './logsCommand';
-import { getPodTimeout, PODS, resolvePod, selectDefaultContainer } from './podLookup';
+import {
+  findContainerError,
+  getPodTimeout,
+  PODS,
+  resolvePod,
+  selectDefaultContainer,
+} from './podLookup';
 import {
   FatalError,
   type FlagSpecs,
@@ -32,7 +39,8 @@ type Session = Pick<SessionOptions, 'kind' | 'command' | 'stdin' | 'tty' | 'isDe
 
 function* runExec(shell: Shell): Program {
   const [podArg, extraArg] = shell.args;
-  if (extraArg !== undefined)
+  const ignoresExtraArgs = shell.argsAfterDash.length > 0 && !shell.hasChange('kubectlStrictExec');
+  if (extraArg !== undefined && !ignoresExtraArgs)
     failUsage(
       'exec',
       'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead',
@@ -43,7 +51,9 @@ function* runExec(shell: Shell): Program {
   const pod = yield* resolvePod(shell, podArg);
   if (isPodTerminal(pod))
     fatal(`cannot exec into a container in a completed pod; current phase is ${pod.status.phase}`);
-  // The server, not kubectl, checks a container that the user names.
+  // Until 1.35, only the server checks a container that the user names.
+  const containerError = findContainerError(shell, pod);
+  if (containerError !== '') fatal(containerError);
   const container = shell.getString('container') || selectDefaultContainer(shell, pod).name;
   const stdin = shell.getBool('stdin');
   const tty = setUpTty(shell, stdin && shell.getBool('tty'));
@@ -94,6 +104,8 @@ function* runAttach(shell: Shell): Program {
   const pod = yield* resolvePod(shell, name === undefined ? podArg : `${podArg}/${name}`);
   if (isPodTerminal(pod))
     fatal(`cannot attach a container in a completed pod; current phase is ${pod.status.phase}`);
+  const containerError = findContainerError(shell, pod);
+  if (containerError !== '') fatal(`cannot attach to the container: ${containerError}`);
   const requested = shell.getString('container');
   const container =
     requested === '' ? selectDefaultContainer(shell, pod) : findContainer(pod, requested);
@@ -117,10 +129,14 @@ function* attach(shell: Shell, pod: Pod, container: Container): Program {
   const session: Session = { kind: 'attach', command: [], stdin, tty };
   const end = yield* runSession(shell, pod, container.name, session);
   if ('error' in end) fatal(end.error);
-  if (tty && !isQuiet && pod.spec.restartPolicy === 'Always')
+  if (!tty || isQuiet) return;
+  const command = `kubectl attach ${pod.metadata.name} -c ${container.name}`;
+  if (shell.hasChange('kubectlReattachMessage'))
     shell.out(
-      `Session ended, resume using 'kubectl attach ${pod.metadata.name} -c ${container.name} -i -t' command when the pod is running\n`,
+      `Session ended, resume using '${command} -n ${pod.metadata.namespace} -i -t' command\n`,
     );
+  else if (pod.spec.restartPolicy === 'Always')
+    shell.out(`Session ended, resume using '${command} -i -t' command when the pod is running\n`);
 }
 
 /** Returns whether the session gets a terminal. Input from a pipe or a file is not one. */
@@ -222,31 +238,46 @@ function waitForStart(shell: Shell, pod: Pod): Program<Pod> {
   );
 }
 
-/** Prints the log of a pod that has ended already. Returns the pod as it was before attaching. */
-export function* attachWhenStarted(shell: Shell, created: Pod): Program<Pod> {
-  const pod = yield* waitForStart(shell, created);
-  const container = selectDefaultContainer(shell, pod);
-  const sources = [{ pod, container: container.name }];
-  if (isPodTerminal(pod)) {
-    yield* printLogs(shell, sources, []);
-    return pod;
-  }
+/** Runs a step whose failure kubectl only warns of. Returns whether it succeeded. */
+function* warnOnFailure(shell: Shell, warning: string, step: Program): Program<boolean> {
   try {
-    yield* attach(shell, pod, container);
+    yield* step;
+    return true;
   } catch (error) {
     if (!(error instanceof FatalError) || error.error.text.startsWith('Orrery: ')) throw error;
-    const reason = error.error.status?.message ?? error.error.text;
-    shell.err(
-      `warning: couldn't attach to pod/${pod.metadata.name}, falling back to streaming logs: ${reason}\n`,
-    );
-    yield* printLogs(shell, sources, []);
+    shell.err(`warning: ${warning}: ${error.error.status?.message ?? error.error.text}\n`);
+    return false;
   }
+}
+
+/** Prints the log of a pod that has ended already. Returns the pod as it was before attaching. */
+export function* attachWhenStarted(
+  shell: Shell,
+  created: Pod,
+  { printsLogFirst = false } = {},
+): Program<Pod> {
+  const pod = yield* waitForStart(shell, created);
+  const container = selectDefaultContainer(shell, pod);
+  const printLog = (...query: string[]) =>
+    printLogs(shell, [{ pod, container: container.name }], query);
+  if (isPodTerminal(pod)) {
+    yield* printLog();
+    return pod;
+  }
+  const hasPrintedLog =
+    printsLogFirst && (yield* warnOnFailure(shell, "couldn't fetch pre-attach logs", printLog()));
+  const printedAt = formatTimestamp(0, Math.round(shell.now() * 1_000));
+  const warning = `couldn't attach to pod/${pod.metadata.name}, falling back to streaming logs`;
+  if (yield* warnOnFailure(shell, warning, attach(shell, pod, container))) return pod;
+  const skipsPrintedLines = hasPrintedLog && shell.hasChange('kubectlRunRewrite');
+  yield* skipsPrintedLines ? printLog(`sinceTime=${encodeURIComponent(printedAt)}`) : printLog();
   return pod;
 }
 
 /** Returns the pod as last seen. */
 function* followNewPod(shell: Shell, created: Pod): Program<Pod> {
-  const pod = yield* attachWhenStarted(shell, created);
+  const printsLogFirst = shell.hasChange('kubectlLogBeforeAttach');
+  const pod = yield* attachWhenStarted(shell, created, { printsLogFirst });
   const { restartPolicy } = pod.spec;
   if (isPodTerminal(pod) || restartPolicy === 'Always' || shell.getBool('leave-stdin-open'))
     return pod;

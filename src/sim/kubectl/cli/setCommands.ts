@@ -60,7 +60,8 @@ function* runScale(shell: Shell): Program {
       ? error
       : error.status && [error.context, error.status.message].filter(Boolean).join(': '),
   );
-  if (objects.length === 0 && !messages.includes(null))
+  const reportsErrorsAlone = errors.length > 0 && shell.hasChange('kubectlScaleNotFound');
+  if (objects.length === 0 && !messages.includes(null) && !reportsErrorsAlone)
     fatal(['no objects passed to scale', ...messages].join(' '));
   if (version !== '' && objects.length > 1)
     fatal('cannot use --resource-version with multiple resources');
@@ -97,7 +98,13 @@ function* runScale(shell: Shell): Program {
       if (response.error !== '') fatal(createRequestError(response));
       if (dryRun === 'none') yield* waitForScale(shell, path, replicas);
     }
-    printResult(shell, info.kind, info.object, 'scaled');
+    // kubectl knows the place of the count only in the groups `apps` and core.
+    const showsNewCount =
+      shell.hasChange('kubectlScaledOutput') && /^(apps\/)?v1$/.test(info.kind.apiVersion);
+    const printed = showsNewCount
+      ? applyMergePatch(info.object, { spec: { replicas } })
+      : info.object;
+    printResult(shell, info.kind, printed as KubeObject, 'scaled');
   }
   for (const error of errors) shell.fail(error);
 }

@@ -12,6 +12,8 @@ import {
   fetchObjects,
   OUTPUT_FLAGS,
   printResult,
+  type ResourceInfo,
+  type ResourceTarget,
   SELECTION_FLAGS,
 } from './resources';
 import { watchUntil } from './watchUntil';
@@ -62,31 +64,61 @@ function createJsonPathMatcher(expression: string): (object: KubeObject) => bool
   };
 }
 
+/** One `--for`: the object is gone, is there, or is there and passes a test. */
+type WaitCondition = 'delete' | 'create' | ((object: KubeObject) => boolean);
+
+function parseCondition(text: string): WaitCondition {
+  const keyword = text.toLowerCase();
+  if (keyword === 'delete' || keyword === 'create') return keyword;
+  if (/^condition=/i.test(text)) return createConditionMatcher(text.slice('condition='.length));
+  if (text.startsWith('jsonpath=')) return createJsonPathMatcher(text.slice('jsonpath='.length));
+  return fatal(`unrecognized condition: ${JSON.stringify(text)}`);
+}
+
+function parseConditions(shell: Shell): WaitCondition[] {
+  if (!shell.hasChange('kubectlWaitsForAll')) return [parseCondition(shell.getString('for'))];
+  if (!shell.hasFlag('for')) fatal('unrecognized condition: []');
+  return shell.getStrings('for').map(parseCondition);
+}
+
+function* waitForCreation(shell: Shell, target: ResourceTarget, deadline: number): Program {
+  for (;;) {
+    const response = yield* sendRequest(shell, {
+      method: 'GET',
+      path: buildTargetPath(shell, target),
+    });
+    if (response.error !== '' && response.code !== 404) fatal(createRequestError(response));
+    if (response.error === '' && (response.body as { items?: [] }).items?.length !== 0) return;
+    if (shell.now() >= deadline) fatal(TIMED_OUT);
+    yield* sleep(SECOND_US / 2);
+  }
+}
+
+/** Prints the object once it meets the condition. Returns false at the deadline. */
+function* waitForCondition(
+  shell: Shell,
+  info: ResourceInfo,
+  condition: WaitCondition,
+  deadline: number,
+): Program<boolean> {
+  let last = info.object;
+  const isMet = yield* watchUntil(shell, info, deadline, (object) => {
+    last = object ?? last;
+    if (condition === 'delete') return object?.metadata.uid !== info.object.metadata.uid;
+    return object !== null && (condition === 'create' || condition(object));
+  });
+  if (isMet) printResult(shell, info.kind, last, 'condition met');
+  return isMet;
+}
+
 function* runWait(shell: Shell): Program {
-  const forArg = shell.getString('for');
-  const [isDeletion, isCreation] = ['delete', 'create'].map(
-    (keyword) => forArg.toLowerCase() === keyword,
-  );
-  let isMet = (_: KubeObject) => true;
-  if (/^condition=/i.test(forArg))
-    isMet = createConditionMatcher(forArg.slice('condition='.length));
-  else if (forArg.startsWith('jsonpath='))
-    isMet = createJsonPathMatcher(forArg.slice('jsonpath='.length));
-  else if (!isDeletion && !isCreation) fatal(`unrecognized condition: ${JSON.stringify(forArg)}`);
+  const conditions = parseConditions(shell);
+  const isDeletion = conditions.includes('delete');
   const timeout = shell.hasFlag('timeout') ? getDurationFlag(shell, 'timeout') : 30 * SECOND_US;
   const deadline = shell.now() + (timeout < 0 ? WEEK_US : timeout) / 1_000;
   const targets = yield* resolveExplicitTargets(shell, shell.args);
-  for (const target of isCreation ? targets : [])
-    for (;;) {
-      const response = yield* sendRequest(shell, {
-        method: 'GET',
-        path: buildTargetPath(shell, target),
-      });
-      if (response.error !== '' && response.code !== 404) fatal(createRequestError(response));
-      if (response.error === '' && (response.body as { items?: [] }).items?.length !== 0) break;
-      if (shell.now() >= deadline) fatal(TIMED_OUT);
-      yield* sleep(SECOND_US / 2);
-    }
+  if (conditions.includes('create'))
+    for (const target of targets) yield* waitForCreation(shell, target, deadline);
   let hasFailed = false;
   const fail: Shell['fail'] = (error) => {
     if (isDeletion && typeof error !== 'string' && error.status?.code === 404) return;
@@ -95,17 +127,13 @@ function* runWait(shell: Shell): Program {
   };
   const objects = yield* fetchObjects({ ...shell, fail }, targets);
   if (objects.length === 0 && !isDeletion && !hasFailed) fatal('no matching resources found');
-  for (const info of objects) {
-    let last = info.object;
-    const isDone = yield* watchUntil(shell, info, deadline, (object) => {
-      last = object ?? last;
-      if (isDeletion) return object?.metadata.uid !== info.object.metadata.uid;
-      return object !== null && isMet(object);
-    });
-    if (isDone) printResult(shell, info.kind, last, 'condition met');
-    else if (timeout === 0) shell.fail(`condition not met for ${info.kind.resource}/${info.name}`);
-    else shell.fail(`${TIMED_OUT} on ${info.kind.resource}/${info.name}`);
-  }
+  for (const info of objects)
+    for (const condition of conditions) {
+      if (yield* waitForCondition(shell, info, condition, deadline)) continue;
+      const name = `${info.kind.resource}/${info.name}`;
+      shell.fail(timeout === 0 ? `condition not met for ${name}` : `${TIMED_OUT} on ${name}`);
+      break;
+    }
 }
 
 export const WAIT_COMMAND = withFlagValidation({

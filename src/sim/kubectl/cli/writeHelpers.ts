@@ -42,9 +42,12 @@ export interface ValidatedCommandSpec extends KubectlCommand {
 }
 
 const DURATION_FLAGS = ['timeout', 'duration', 'since', 'pod-running-timeout'];
-/** These commands report a wrong `-o` only when they print, after the object has been written. */
+/**
+ * These commands report a wrong `-o` only when they print, after the object has been written.
+ * `delete` checks it itself.
+ */
 const LATE_PRINTING_COMMANDS =
-  /^(apply|autoscale|label|patch|rollout (pause|resume|restart|undo))$/;
+  /^(apply|autoscale|delete|label|patch|rollout (pause|resume|restart|undo))$/;
 
 /** Validates the flags before the command runs. */
 export function withFlagValidation({
@@ -56,15 +59,7 @@ export function withFlagValidation({
     ...command,
     unmodeledFlags: [...(command.unmodeledFlags ?? []), 'kustomize', 'k', 'raw', 'template'],
     *run(shell) {
-      for (const flag of [...numericFlags, ...DURATION_FLAGS].filter(shell.hasFlag)) {
-        const parsed = (numericFlags.includes(flag) ? parseInteger : parseGoDuration)(
-          shell.getString(flag),
-        );
-        if (parsed instanceof Error)
-          fatal(
-            `invalid argument "${shell.getString(flag)}" for "${formatFlagName(command, flag)}" flag: ${parsed.message}\nSee 'kubectl ${command.name} --help' for usage.`,
-          );
-      }
+      checkNumericFlags(shell, command, numericFlags);
       const missing = requiredFlags.filter((flag) => !shell.hasFlag(flag));
       if (missing.length > 0) fatal(`required flag(s) "${missing.join('", "')}" not set`);
       if (shell.getString('output') !== '' && !LATE_PRINTING_COMMANDS.test(command.name))
@@ -76,6 +71,22 @@ export function withFlagValidation({
       yield* command.run(shell);
     },
   };
+}
+
+/** Rejects, as pflag does, a value of `integerFlags` or of a duration flag that it cannot parse. */
+export function checkNumericFlags(
+  shell: Shell,
+  command: Pick<KubectlCommand, 'name' | 'flags'>,
+  integerFlags: readonly string[],
+): void {
+  for (const flag of [...integerFlags, ...DURATION_FLAGS].filter(shell.hasFlag)) {
+    const value = shell.getString(flag);
+    const parsed = integerFlags.includes(flag) ? parseInteger(value) : parseGoDuration(value);
+    if (parsed instanceof Error)
+      fatal(
+        `invalid argument "${value}" for "${formatFlagName(command, flag)}" flag: ${parsed.message}\nSee 'kubectl ${command.name} --help' for usage.`,
+      );
+  }
 }
 
 function formatFlagName({ flags }: Pick<KubectlCommand, 'flags'>, flag: string): string {

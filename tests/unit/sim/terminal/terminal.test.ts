@@ -133,7 +133,7 @@ test('systemctl and journalctl show a kubelet that cannot start', () => {
 test('kubectl config adds a user and a context, also on a managed cluster', () => {
   const { type, run } = openSession(bootCluster({ nodes: 1 }));
   type('kubectl config set-credentials app --token=$(kubectl create token default)');
-  type('kubectl config set-context app --cluster=orrery --user=app -n kube-public');
+  type('kubectl config set-context app --cluster=orrery --user=app --namespace=kube-public');
   expect(run('kubectl --context app get pods').stderr).toMatch(/default:default.*"kube-public"/);
   expect(type('kubectl config view')).toContain('token: REDACTED');
 });

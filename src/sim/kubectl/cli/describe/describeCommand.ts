@@ -60,15 +60,28 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
 const KINDS_WITHOUT_EVENTS =
   /^(Namespace|Secret|LimitRange|ResourceQuota|NetworkPolicy|(Cluster)?Role(Binding)?)$/;
 
+/** Splits a name into `Word`, `word`, `ACRONYM` and hyphens. `CIDRs` gives `CID` and `Rs`. */
+const CAMEL_CASE_WORD = /\p{Lu}?\p{Ll}+|\p{Lu}+(?!\p{Ll})|[^\p{Lu}\p{Ll}]+/gu;
+/** The same, but an acronym stays joined to a word that follows it. */
+const WORD_OR_JOINED_ACRONYM =
+  /\p{Lu}{3,}\p{Ll}+|\p{Lu}?\p{Ll}+|\p{Lu}+(?!\p{Ll})|[^\p{Lu}\p{Ll}]+/gu;
+
 /**
- * Turns `apiVersion` into `API Version`. A name with characters other than letters and hyphens is
- * unchanged.
+ * Turns `apiVersion` into `API Version` (smartLabelFor). A name with characters other than letters
+ * and hyphens is unchanged.
  */
-function toFieldTitle(name: string): string {
+function toFieldTitle(name: string, { hasChange }: Shell): string {
   if (/[^\p{L}-]/u.test(name)) return name;
-  const words = name.match(/\p{Lu}?\p{Ll}+|\p{Lu}+(?!\p{Ll})|[^\p{Lu}\p{Ll}]+/gu) ?? [];
+  const keepsAcronyms = hasChange('kubectlDescribeFields');
+  const lowersAcronyms = !keepsAcronyms && hasChange('kubectlTitleCaseFields');
+  const knownAcronym = keepsAcronyms ? /^(api|url|uid|guid)$/i : /^(api|url|uid|guid|osb)$/i;
+  const words = name.match(keepsAcronyms ? WORD_OR_JOINED_ACRONYM : CAMEL_CASE_WORD) ?? [];
   return words
-    .map((word) => word.replace(/^(api|url|uid|osb|guid)$|^./i, (part) => part.toUpperCase()))
+    .map((word) => {
+      if (knownAcronym.test(word)) return word.toUpperCase();
+      const rest = word.slice(1);
+      return word.charAt(0).toUpperCase() + (lowersAcronyms ? rest.toLowerCase() : rest);
+    })
     .join(' ');
 }
 
@@ -81,25 +94,25 @@ function formatValue(value: unknown): string {
   return `map${formatGoList(getSortedMapEntries(value).map(([key, item]) => `${key}:${formatValue(item)}`))}`;
 }
 
-function describeFields(fields: Readonly<Record<string, unknown>>): Lines {
+function describeFields(fields: Readonly<Record<string, unknown>>, shell: Shell): Lines {
   return getSortedMapEntries(fields).map(([name, value]) => {
     if (!isJsonObject(value) && !Array.isArray(value))
-      return field(toFieldTitle(name), formatValue(value));
+      return field(toFieldTitle(name, shell), formatValue(value));
     const members: unknown[] = Array.isArray(value) ? value : [value];
     return section(
-      toFieldTitle(name),
-      members.map((item) => (isJsonObject(item) ? describeFields(item) : formatValue(item))),
+      toFieldTitle(name, shell),
+      members.map((item) => (isJsonObject(item) ? describeFields(item, shell) : formatValue(item))),
     );
   });
 }
 
-function describeGeneric(object: KubeObject): Lines[] {
+function describeGeneric(object: KubeObject, shell: Shell): Lines[] {
   const { name, namespace, labels, annotations, managedFields, ...metadata } = object.metadata;
   return [
     field('Name', name),
     field('Namespace', namespace),
     describeLabelsAndAnnotations(object.metadata),
-    describeFields({ ...object, metadata }),
+    describeFields({ ...object, metadata }, shell),
   ];
 }
 
@@ -108,7 +121,10 @@ function formatEventRow(event: KubeEvent, shell: Shell): string {
   const first = formatAgeSince(shell, event.eventTime ?? event.firstTimestamp);
   const last = formatAgeSince(shell, series?.lastObservedTime ?? event.lastTimestamp);
   const age = series || count > 1 ? `${last} (x${series?.count ?? count} over ${first})` : first;
-  return [type, reason, age, source?.component || reportingComponent, message.trim()].join('\t');
+  const { fieldPath } = event.involvedObject;
+  const prefix = fieldPath && shell.hasChange('kubectlEventFieldPath') ? `${fieldPath}: ` : '';
+  const from = source?.component || reportingComponent;
+  return [type, reason, age, from, prefix + message.trim()].join('\t');
 }
 
 function* describeEvents(
@@ -152,7 +168,7 @@ function* describeEvents(
  * Fetches the object again, like the real kubectl: a user who may list a kind may not be allowed to
  * get it.
  */
-function* describeObject(shell: Shell, info: ResourceInfo): Program<string> {
+function* describeObject(shell: Shell, info: ResourceInfo, showsEvents: boolean): Program<string> {
   // A custom kind may also be named `Pod`, but has no `type`. Autoscalers are described in their
   // newest version.
   const kind = findKindByResource('autoscaling/v2', info.kind.resource) ?? info.kind;
@@ -160,7 +176,7 @@ function* describeObject(shell: Shell, info: ResourceInfo): Program<string> {
   const path = buildTargetPath(shell, type === '' ? info : { ...info, kind });
   const object = requireSuccess(yield* fetchRelated(path)).body as KubeObject;
   const lines = (DESCRIBERS[type] ?? describeGeneric)(object as never, shell);
-  const hasEvents = shell.getBool('show-events', true) && !KINDS_WITHOUT_EVENTS.test(type);
+  const hasEvents = showsEvents && !KINDS_WITHOUT_EVENTS.test(type);
   return renderLines([
     'next' in lines ? yield* lines : lines,
     hasEvents && (yield* describeEvents(shell, object, type)),
@@ -179,6 +195,12 @@ function* runDescribe(shell: Shell): Program {
   const fail = (failure: KubectlError | string) =>
     typeof failure === 'string' ? shell.fail(failure) : errors.push(failure);
   const objects = yield* fetchObjects({ ...shell, fail }, targets);
+  // A name prefix counts as several objects, because the lookup of the whole name has failed.
+  const isOneObject = objects.length === 1 && errors.length === 0;
+  const showsEvents = shell.getBool(
+    'show-events',
+    isOneObject || !shell.hasChange('kubectlEventsOfOneObject'),
+  );
   const [firstTarget, ...others] = targets;
   if (firstTarget && others.length === 0 && args.length === 2 && errors[0]?.status?.code === 404) {
     // If no object has that name, treat it as a name prefix.
@@ -186,13 +208,14 @@ function* runDescribe(shell: Shell): Program {
     const prefixMatches = (yield* fetchObjects(shell, [{ ...firstTarget, name: '' }])).filter(
       ({ name }) => name.startsWith(firstTarget.name),
     );
-    for (const item of prefixMatches) shell.out(`${yield* describeObject(shell, item)}\n`);
+    for (const item of prefixMatches)
+      shell.out(`${yield* describeObject(shell, item, showsEvents)}\n`);
     if (prefixMatches.length > 0) return;
   }
   let separator = '';
   for (const item of objects) {
     try {
-      shell.out(separator + (yield* describeObject(shell, item)));
+      shell.out(separator + (yield* describeObject(shell, item, showsEvents)));
       separator = '\n\n';
     } catch (error) {
       if (!(error instanceof FatalError)) throw error;
@@ -211,7 +234,7 @@ export const DESCRIBE_COMMANDS: readonly KubectlCommand[] = [
   {
     name: 'describe',
     description: 'Tell all about objects, with what belongs to them and their events',
-    usage: '(TYPE [NAME_PREFIX | -l SELECTOR] | TYPE/NAME … | -f FILE)',
+    usage: '(TYPE [NAME_PREFIX | -l SELECTOR] | TYPE/NAME … | -f FILE) [--show-events]',
     flags: {
       ...FILE_FLAGS,
       'selector,l': 'text',

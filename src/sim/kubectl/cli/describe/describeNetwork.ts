@@ -17,7 +17,7 @@ import {
 } from '../../../kube/endpoints';
 import type { Condition, KubeObject, Service } from '../../../kube/types';
 import type { RequestResult } from '../../types';
-import type { Program } from '../program';
+import type { Program, Shell } from '../program';
 import {
   coreResource,
   type Describer,
@@ -80,7 +80,7 @@ function formatBackends(slices: readonly EndpointSlice[], portName = ''): string
   return slices.length === 0 ? NONE_CELL : joinTruncated(backends);
 }
 
-function* describeService({ metadata, spec, status }: FullService): Program<Lines> {
+function* describeService({ metadata, spec, status }: FullService, shell: Shell): Program<Lines> {
   const slices = getListItems<EndpointSlice>(
     yield* listEndpointSlices(metadata.namespace, metadata.name),
   );
@@ -101,9 +101,10 @@ function* describeService({ metadata, spec, status }: FullService): Program<Line
     optionalField('Desired LoadBalancer IP', spec.loadBalancerIP),
     optionalField('External Name', spec.externalName),
     optionalField('LoadBalancer Ingress', balancers?.join(', ')),
-    spec.ports?.map(({ name, port, protocol, targetPort, nodePort }) => [
+    spec.ports?.map(({ name, port, protocol, targetPort, appProtocol, nodePort }) => [
       field('Port', `${name || UNSET}\t${port}/${protocol}`),
       field('TargetPort', `${targetPort}/${protocol}`),
+      shell.hasChange('kubectlDescribeFields') && optionalField('AppProtocol', appProtocol),
       optionalField('NodePort', nodePort ? `${name || UNSET}\t${nodePort}/${protocol}` : ''),
       field('Endpoints', formatBackends(slices, name)),
     ]),

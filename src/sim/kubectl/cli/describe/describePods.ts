@@ -10,6 +10,7 @@ import type {
   Container,
   ContainerState,
   ContainerStatus,
+  KubeObject,
   Lease,
   Node,
   Pod,
@@ -96,11 +97,13 @@ function formatProbeHandler({ exec, httpGet, tcpSocket, grpc }: FullProbe): stri
   return `http-get ${scheme.toLowerCase()}://${host.includes(':') ? `[${host}]` : host}:${port}${escaped}`;
 }
 
-function describeProbe(title: string, probe: FullProbe | undefined): Lines {
+function describeProbe(title: string, probe: FullProbe | undefined, shell: Shell): Lines {
   if (probe === undefined) return false;
   const { initialDelaySeconds = 0, timeoutSeconds, periodSeconds } = probe;
   const times = `delay=${initialDelaySeconds}s timeout=${timeoutSeconds}s period=${periodSeconds}s`;
-  const counts = `#success=${probe.successThreshold} #failure=${probe.failureThreshold}`;
+  const counts = shell.hasChange('kubectlProbeThresholds')
+    ? `successThreshold=${probe.successThreshold} failureThreshold=${probe.failureThreshold}`
+    : `#success=${probe.successThreshold} #failure=${probe.failureThreshold}`;
   return field(title, `${formatProbeHandler(probe)} ${times} ${counts}`);
 }
 
@@ -189,6 +192,7 @@ function describeMounts({ volumeMounts = [], volumeDevices = [] }: Container): L
 
 function describeContainer(
   container: Container & WithSecurityContext,
+  shell: Shell,
   status?: ContainerStatus,
   pod?: Pod,
 ) {
@@ -221,9 +225,9 @@ function describeContainer(
       field('Restart Count', status.restartCount ?? 0),
     ],
     describeResources(container.resources),
-    describeProbe('Liveness', container.livenessProbe),
-    describeProbe('Readiness', container.readinessProbe),
-    describeProbe('Startup', container.startupProbe),
+    describeProbe('Liveness', container.livenessProbe, shell),
+    describeProbe('Readiness', container.readinessProbe, shell),
+    describeProbe('Startup', container.startupProbe, shell),
     sectionIfAny('Environment Variables from', envFrom?.map(describeEnvFromSource)),
     sectionIfAny(
       'Environment',
@@ -263,7 +267,7 @@ function describeTopologySpread({ topologySpreadConstraints = [] }: PodSpec): Li
   return lines.length > 0 && multilineField('Topology Spread Constraints', lines);
 }
 
-export function describePodTemplate({ metadata, spec }: PodTemplate): Lines {
+export function describePodTemplate({ metadata, spec }: PodTemplate, shell: Shell): Lines {
   // In a template, names are indented one space from the title, and their details further.
   const describeNamedItems = (title: string, items: readonly (readonly [unknown, Lines])[] = []) =>
     items.length > 0 && [
@@ -271,7 +275,7 @@ export function describePodTemplate({ metadata, spec }: PodTemplate): Lines {
       items.map(([name, lines]) => [` ${name}:`, indentLines(lines)]),
     ];
   const containers = (items: readonly Container[] = []) =>
-    items.map((item) => [item.name, describeContainer(item)] as const);
+    items.map((item) => [item.name, describeContainer(item, shell)] as const);
   const volumes = spec.volumes?.map((item) => [item.name, describeVolumeSource(item)] as const);
   return section(
     'Pod Template',
@@ -292,7 +296,7 @@ function describePod(pod: FullPod, shell: Shell): Lines[] {
   const containers = (items?: readonly Container[], statuses: readonly ContainerStatus[] = []) =>
     items?.map((item) => {
       const containerStatus = statuses.find(({ name }) => name === item.name);
-      return section(item.name, describeContainer(item, containerStatus, pod));
+      return section(item.name, describeContainer(item, shell, containerStatus, pod));
     });
   const describeStatusTable = (title: string, rows: readonly (readonly string[])[] = []) =>
     rows.length > 0 &&
@@ -372,7 +376,6 @@ const SYSTEM_INFO_TITLES = {
   architecture: 'Architecture',
   containerRuntimeVersion: 'Container Runtime Version',
   kubeletVersion: 'Kubelet Version',
-  kubeProxyVersion: 'Kube-Proxy Version',
 };
 
 function* describeNodeLease(name: string): Program<Lines> {
@@ -387,6 +390,36 @@ function* describeNodeLease(name: string): Program<Lines> {
     field('HolderIdentity', holderIdentity),
     field('AcquireTime', acquireTime ? formatTimestamp(acquireTime) : UNSET),
     field('RenewTime', renewTime ? formatTimestamp(renewTime) : UNSET),
+  );
+}
+
+type ResourceSlice = KubeObject & {
+  readonly spec: {
+    readonly driver: string;
+    readonly pool: { readonly name: string };
+    readonly devices?: readonly unknown[];
+  };
+};
+
+const MAX_DEVICE_POOLS = 10;
+
+/** Sums up the node's ResourceSlices by pool. Slices that cannot be read are left out. */
+function* describeDevicePools(node: string): Program<Lines> {
+  const resource = { apiVersion: 'resource.k8s.io/v1', resource: 'resourceslices' };
+  const slices = getListItems<ResourceSlice>(
+    yield* listRelated(resource, undefined, { fieldSelector: `spec.nodeName=${node}` }),
+  );
+  const getPoolKey = ({ spec }: ResourceSlice) => `${spec.driver}/${spec.pool.name}`;
+  const rows = [...new Set(slices.map(getPoolKey))].sort().map((key) => {
+    const specs = slices.filter((slice) => getPoolKey(slice) === key).map(({ spec }) => spec);
+    const deviceCount = specs.reduce((sum, { devices = [] }) => sum + devices.length, 0);
+    return [specs[0]?.driver, specs[0]?.pool.name, specs.length, deviceCount];
+  });
+  if (rows.length === 0) return false;
+  return section(
+    'Node-Local ResourceSlices',
+    table('Driver\tPool\tSlices\tDevices', rows.slice(0, MAX_DEVICE_POOLS)),
+    rows.length > MAX_DEVICE_POOLS && `...and ${rows.length - MAX_DEVICE_POOLS} more pools`,
   );
 }
 
@@ -468,11 +501,14 @@ function* describeNode(node: Node, shell: Shell): Program<Lines> {
     ),
     sectionIfAny('Capacity', describeMap(status.capacity)),
     sectionIfAny('Allocatable', describeMap(status.allocatable)),
+    shell.hasChange('kubectlDescribeFields') && (yield* describeDevicePools(metadata.name)),
     section(
       'System Info',
       Object.entries(SYSTEM_INFO_TITLES).map(([key, title]) =>
         field(title, status.nodeInfo?.[key]),
       ),
+      !shell.hasChange('kubectlDescribeFields') &&
+        field('Kube-Proxy Version', status.nodeInfo?.kubeProxyVersion),
     ),
     optionalField('PodCIDR', spec.podCIDR),
     optionalField('PodCIDRs', spec.podCIDRs?.join(',')),

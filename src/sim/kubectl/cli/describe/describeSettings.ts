@@ -9,7 +9,7 @@ import { addQuantities, toWholeUnits } from '../../../kube/quantity';
 import type { ResourceQuota } from '../../../kube/quotas';
 import type { PolicyRule, Role, RoleBinding } from '../../../kube/rbac';
 import type { ConfigMap, KubeObject, Namespace, PriorityClass } from '../../../kube/types';
-import type { Program } from '../program';
+import type { Program, Shell } from '../program';
 import {
   coreResource,
   type Describer,
@@ -75,11 +75,16 @@ function describeSecret({ metadata, type, data }: Secret): Lines[] {
   ];
 }
 
-function* describeServiceAccount({
-  metadata,
-  secrets,
-  imagePullSecrets,
-}: ServiceAccount): Program<Lines> {
+function* describeServiceAccount(
+  { metadata, secrets, imagePullSecrets }: ServiceAccount,
+  shell: Shell,
+): Program<Lines> {
+  if (shell.hasChange('kubectlShortServiceAccount'))
+    return [
+      describeName(metadata),
+      describeLabelsAndAnnotations(metadata),
+      multilineField('Image pull secrets', imagePullSecrets?.map(({ name = '' }) => name) ?? []),
+    ];
   const response = yield* listRelated(coreResource('secrets'), metadata.namespace);
   const namespaceSecrets = getListItems<Secret>(response);
   const isMissing = (name: string) =>

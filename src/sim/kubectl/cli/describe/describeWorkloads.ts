@@ -25,7 +25,7 @@ import type {
   StatefulSet,
 } from '../../../kube/types';
 import type { RequestResult } from '../../types';
-import type { Program } from '../program';
+import type { Program, Shell } from '../program';
 import {
   coreResource,
   type Describer,
@@ -88,7 +88,7 @@ function withoutHash({ metadata, spec }: PodTemplate) {
   return { metadata: { ...metadata, labels }, spec };
 }
 
-function* describeDeployment({ metadata, spec, status }: Deployment): Program<Lines> {
+function* describeDeployment({ metadata, spec, status }: Deployment, shell: Shell): Program<Lines> {
   const labelSelector = formatLabelSelector(spec.selector);
   const replicaSets = { apiVersion: 'apps/v1', resource: 'replicasets' };
   const sets = sortByKey(
@@ -129,7 +129,7 @@ function* describeDeployment({ metadata, spec, status }: Deployment): Program<Li
       'RollingUpdateStrategy',
       rolling && `${rolling.maxUnavailable} max unavailable, ${rolling.maxSurge} max surge`,
     ),
-    describePodTemplate(spec.template),
+    describePodTemplate(spec.template, shell),
     describeConditions(status.conditions),
     sets.length > 0 && [
       field('OldReplicaSets', formatReplicaSets(false)),
@@ -138,7 +138,10 @@ function* describeDeployment({ metadata, spec, status }: Deployment): Program<Li
   ];
 }
 
-function* describeReplicaSet(object: ReplicaSet | ReplicationController): Program<Lines> {
+function* describeReplicaSet(
+  object: ReplicaSet | ReplicationController,
+  shell: Shell,
+): Program<Lines> {
   const { metadata, spec, status } = object;
   const isReplicaSet = object.kind === 'ReplicaSet';
   const selector = isReplicaSet
@@ -151,7 +154,7 @@ function* describeReplicaSet(object: ReplicaSet | ReplicationController): Progra
     isReplicaSet && describeController(metadata),
     field('Replicas', `${status.replicas ?? 0} current / ${spec.replicas} desired`),
     yield* describePodCounts(metadata, selector, !isReplicaSet),
-    describePodTemplate(spec.template),
+    describePodTemplate(spec.template, shell),
     describeConditions(status.conditions),
   ];
 }
@@ -168,21 +171,37 @@ function describeClaimTemplate(template: KubeObject): Lines {
   ];
 }
 
-function* describeStatefulSet({ metadata, spec, status }: StatefulSet): Program<Lines> {
+function* describeStatefulSet(
+  { metadata, spec, status }: StatefulSet,
+  shell: Shell,
+): Program<Lines> {
   const { type, rollingUpdate } = spec.updateStrategy;
+  const showsPolicies = shell.hasChange('kubectlStatefulSetFields');
+  const retention = spec.persistentVolumeClaimRetentionPolicy;
   return [
     describeName(metadata),
     describeCreationTime(metadata),
     field('Selector', formatLabelSelector(spec.selector)),
     describeLabelsAndAnnotations(metadata),
+    showsPolicies && [
+      optionalField('Service Name', spec.serviceName),
+      optionalField('Pod Management Policy', spec.podManagementPolicy),
+    ],
     field('Replicas', `${spec.replicas} desired | ${status.replicas ?? 0} total`),
     field('Update Strategy', type),
     indentLines([
       optionalField('Partition', rollingUpdate?.partition),
       optionalField('MaxUnavailable', rollingUpdate?.maxUnavailable),
     ]),
+    showsPolicies &&
+      retention &&
+      section(
+        'Persistent Volume Claim Retention Policy',
+        field('WhenDeleted', retention.whenDeleted),
+        field('WhenScaled', retention.whenScaled),
+      ),
     yield* describePodCounts(metadata, formatLabelSelector(spec.selector)),
-    describePodTemplate(spec.template),
+    describePodTemplate(spec.template, shell),
     sectionIfAny(
       'Volume Claims',
       spec.volumeClaimTemplates?.map(describeClaimTemplate),
@@ -191,7 +210,7 @@ function* describeStatefulSet({ metadata, spec, status }: StatefulSet): Program<
   ];
 }
 
-function* describeDaemonSet({ metadata, spec, status }: DaemonSet): Program<Lines> {
+function* describeDaemonSet({ metadata, spec, status }: DaemonSet, shell: Shell): Program<Lines> {
   return [
     describeName(metadata),
     field('Selector', formatLabelSelector(spec.selector)),
@@ -203,11 +222,11 @@ function* describeDaemonSet({ metadata, spec, status }: DaemonSet): Program<Line
     `Number of Nodes Scheduled with Available Pods: ${status.numberAvailable ?? 0}`,
     `Number of Nodes Misscheduled: ${status.numberMisscheduled ?? 0}`,
     yield* describePodCounts(metadata, formatLabelSelector(spec.selector)),
-    describePodTemplate(spec.template),
+    describePodTemplate(spec.template, shell),
   ];
 }
 
-function describeJob({ metadata, spec, status }: BatchJob): Lines[] {
+function describeJob({ metadata, spec, status }: BatchJob, shell: Shell): Lines[] {
   const { startTime, completionTime, active = 0, ready, succeeded = 0, failed = 0 } = status;
   const running = `${active} Active${ready === undefined ? '' : ` (${ready} Ready)`}`;
   return [
@@ -237,11 +256,11 @@ function describeJob({ metadata, spec, status }: BatchJob): Lines[] {
         'Completed Indexes',
         status.completedIndexes?.replace(/^(.{50,}?,).*/, '$1...') || NONE_CELL,
       ),
-    describePodTemplate(spec.template),
+    describePodTemplate(spec.template, shell),
   ];
 }
 
-function describeCronJob({ metadata, spec, status }: CronJob): Lines[] {
+function describeCronJob({ metadata, spec, status }: CronJob, shell: Shell): Lines[] {
   const job = spec.jobTemplate.spec;
   return [
     describeName(metadata),
@@ -249,6 +268,7 @@ function describeCronJob({ metadata, spec, status }: CronJob): Lines[] {
     field('Schedule', spec.schedule),
     field('Concurrency Policy', spec.concurrencyPolicy),
     field('Suspend', formatBool(spec.suspend)),
+    shell.hasChange('kubectlDescribeFields') && field('Time Zone', spec.timeZone ?? UNSET),
     field('Successful Job History Limit', spec.successfulJobsHistoryLimit ?? UNSET),
     field('Failed Job History Limit', spec.failedJobsHistoryLimit ?? UNSET),
     field(
@@ -259,7 +279,7 @@ function describeCronJob({ metadata, spec, status }: CronJob): Lines[] {
     field('Parallelism', job.parallelism ?? UNSET),
     field('Completions', job.completions ?? UNSET),
     optionalField('Active Deadline Seconds', formatOptionalSeconds(job.activeDeadlineSeconds)),
-    describePodTemplate(job.template),
+    describePodTemplate(job.template, shell),
     field(
       'Last Schedule Time',
       status?.lastScheduleTime ? formatTimestamp(status.lastScheduleTime) : UNSET,
