@@ -40,9 +40,12 @@ async function playHttp({ steps }: Record<string, unknown>): Promise<CaseFailure
   }
 }
 
-/** A step expects any of `stdout`, `stderr`, `exit` and `objects`. */
-async function playKubectl({ steps }: Record<string, unknown>): Promise<CaseFailure | null> {
-  const play = await openConsole();
+/** A step expects any of `stdout`, `stderr`, `exit` and `objects`. Without a version, kubectl is 1.34. */
+async function playKubectl({
+  steps,
+  kubectlVersion,
+}: Record<string, unknown>): Promise<CaseFailure | null> {
+  const play = await openConsole(kubectlVersion as string | undefined);
   for (const { request, expect } of steps as readonly VectorStep<KubectlStep>[]) {
     const actual = maskOutcome(await play(request), request);
     const failure = compare(formatCommand(request), { ...actual, ...expect }, actual);

@@ -5,7 +5,7 @@ import { maskSettledObjects } from '../kubernetes/masks';
 import type { Target } from '../target';
 import { generateCommands } from './generate';
 import { openOrrery } from './orrery';
-import { startRealCluster } from './realCluster';
+import { readKubectlVersion, startRealCluster } from './realCluster';
 import { formatCommand, type KubectlOutcome, type KubectlStep, maskOutcome } from './step';
 
 function isSameState(a: readonly unknown[], b: readonly unknown[]): boolean {
@@ -16,8 +16,9 @@ export const kubectlTarget: Target<KubectlStep, KubectlOutcome> = {
   generate: generateCommands,
   async start(programs) {
     const cluster = await startRealCluster(programs);
+    const kubectlVersion = readKubectlVersion();
     return async () => {
-      const playInOrrery = await openOrrery();
+      const playInOrrery = await openOrrery(kubectlVersion);
       return {
         async play(step) {
           const orrery = await playInOrrery(step);
@@ -44,6 +45,7 @@ export const kubectlTarget: Target<KubectlStep, KubectlOutcome> = {
     cases: [
       {
         name,
+        kubectlVersion: readKubectlVersion(),
         // The earlier steps only prepare the cluster.
         steps: played.map(({ step, real }, index) => ({
           request: step,

@@ -2,6 +2,7 @@ import { toGoJson } from '../../../src/sim/apiserver/server/encoding';
 import type { ApiServerState } from '../../../src/sim/apiserver/types';
 import type { Method } from '../../../src/sim/kube/api';
 import { formatTimestamp } from '../../../src/sim/kube/time';
+import { VERSION_VARIABLE } from '../../../src/sim/kubectl/cli/clientVersion';
 import { loadApiDescriptions } from '../../../src/sim/kubectl/cli/descriptions';
 import { KubeCluster } from '../../../tests/support/kubeCluster';
 import { SHARED_FLAGS } from '../kubernetes/controlPlane';
@@ -23,12 +24,15 @@ const ON_DEMAND_LISTS = ['/apis/networking.k8s.io/v1/servicecidrs'];
 
 let booted: Promise<KubeCluster> | undefined;
 
-export async function openOrrery(): Promise<(step: KubectlStep) => Promise<KubectlOutcome>> {
+/** The cluster is always 1.34, like the real one. `kubectlVersion` selects another client. */
+export async function openOrrery(
+  kubectlVersion?: string,
+): Promise<(step: KubectlStep) => Promise<KubectlOutcome>> {
   booted ??= boot();
   const side = new OrrerySide((await booted).fork());
   const reader = new ObjectReader(side.send, side.listRevisions());
   return async (step) => {
-    const output = await side.run(step);
+    const output = await side.run(step, kubectlVersion);
     await side.settle();
     return { ...output, objects: await reader.readChanged(side.listRevisions()) };
   };
@@ -77,10 +81,15 @@ class OrrerySide {
     return new Map(entries.map(([key, { metadata }]) => [key, Number(metadata.resourceVersion)]));
   }
 
-  async run(step: KubectlStep): Promise<CommandOutput> {
+  async run(step: KubectlStep, kubectlVersion?: string): Promise<CommandOutput> {
     const { cluster } = this;
     const index = cluster.commands.length;
-    cluster.runAction({ do: 'kubectl', command: formatCommand(step), files: step.files });
+    const assignment = kubectlVersion ? `${VERSION_VARIABLE}=${kubectlVersion} ` : '';
+    cluster.runAction({
+      do: 'kubectl',
+      command: assignment + formatCommand(step),
+      files: step.files,
+    });
     const end = cluster.now + SECONDS.maxCommand;
     while (cluster.commands[index]?.exit === undefined && cluster.now < end) await this.tick();
     const { said = [], exit = null } = cluster.commands[index] ?? {};

@@ -4,7 +4,7 @@ import { API_TYPES } from '../../../src/sim/apiserver/server/decoding';
 import { pickSample } from '../kubernetes/manifests';
 import { type Session, type WeightedCommands, WORKLOADS } from './session';
 
-const OUTPUTS = `-owide -owide -owide -oyaml -oyaml -ojson -oname --show-labels --no-headers -Lapp
+const OUTPUTS = `-owide -owide -owide -oyaml -oyaml -ojson -okyaml -oname --show-labels --no-headers -Lapp
   -ojsonpath={.metadata.name} -ojsonpath={.items[*].metadata.name} -ojsonpath={.spec.replicas}
   -ojsonpath={.items[0].spec -ocustom-columns=NAME:.metadata.name,IMAGE:..image
   -ogo-template={{.kind}} --show-kind -otable`;
@@ -40,6 +40,7 @@ export const READ_COMMANDS: WeightedCommands = [
     (s) => [
       'describe',
       s.random.pick(['pods', 'pods -lapp=web', 'rs', 'node n1', 'node n2', 'ns default']),
+      s.maybe('--show-events'),
     ],
   ],
   [
@@ -47,7 +48,7 @@ export const READ_COMMANDS: WeightedCommands = [
     (s) => [
       'explain',
       pickFieldPath(s),
-      s.maybe('--recursive', 0.4),
+      s.maybe('--recursive --recursive -R', 0.4),
       s.maybe('--api-version=apps/v1 --output=plaintext', 0.05),
     ],
   ],
@@ -82,6 +83,7 @@ export const READ_COMMANDS: WeightedCommands = [
       'wait --timeout=1s',
       s.ref(),
       `--for=${s.word('condition=Ready condition=Available condition=complete create delete jsonpath={.status.phase}=Running ready')}`,
+      s.maybe('--for=create --for=condition=Ready'),
     ],
   ],
   [

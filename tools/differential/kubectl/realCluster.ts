@@ -1,6 +1,6 @@
 /** The real side of the kubectl target: a whole control plane, the node script and kubectl. */
 
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -35,6 +35,12 @@ const COMPONENT_FLAGS = {
   'kube-api-qps': 500,
   'kube-api-burst': 500,
 };
+
+/** Returns the release of the real kubectl, such as `1.36.4`. */
+export function readKubectlVersion(): string {
+  const text = execFileSync(requireProgram(findKubectl()), ['version', '--client', '-o', 'json']);
+  return JSON.parse(String(text)).clientVersion.gitVersion.replace(/^v/, '');
+}
 
 export async function startRealCluster(programs: Programs): Promise<RealCluster> {
   const [kubectl, manager, scheduler] = [findKubectl, findControllerManager, findScheduler].map(

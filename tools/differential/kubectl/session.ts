@@ -45,7 +45,10 @@ export class Session {
 
   /** The flags that every writing command has. */
   writeFlags(): string {
-    const output = this.maybe('-oyaml -oyaml -ojson -oname -ojsonpath={.metadata.name}', 0.12);
+    const output = this.maybe(
+      '-oyaml -oyaml -ojson -okyaml -oname -ojsonpath={.metadata.name}',
+      0.12,
+    );
     return `${this.maybe('--dry-run=client --dry-run=client --dry-run=server', 0.12)} ${output}`;
   }
 
