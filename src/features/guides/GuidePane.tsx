@@ -16,7 +16,6 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { parseGuideText } from '../../scenario/guides/markdown';
 import { listCodeBlocks, listQuestions } from '../../scenario/guides/questions';
 import type { CodeBlock, GuideQuestion } from '../../scenario/guides/types';
-import type { Lab } from '../../scenario/labs/types';
 import type { Store } from '../../store/store';
 import { GoalRow, scrollIntoTask } from '../labs/Goals';
 import { readValue, writeValue } from '../labs/labStorage';
@@ -26,16 +25,16 @@ import { StatusMark } from '../labs/StatusMark';
 import { readWork, updateWork } from '../labs/savedWork';
 import type { ChecklistState } from '../labs/useChecklist';
 import type { ClickHandler } from '../talk/clicks';
-import { TalkNext } from '../talk/TalkNext';
 import type { Slide } from '../workspace/Dock';
 import { GuidePosition } from './GuidePosition';
 import { GuideResult } from './GuideResult';
 import { GuideLinks, useGuideLinks } from './guideLinks';
 import { GuidePlayer } from './guidePlayer';
 import { useGuideTexts } from './guideTexts';
-import { NextGuide } from './NextGuide';
 import { useNewText } from './newText';
 import { PartText } from './PartText';
+import { scrollToward } from './scrollToward';
+import { TurnButtons } from './TurnButtons';
 import { useAnswers } from './useAnswers';
 import { useGuideVote } from './useGuideVote';
 import { usePartFlow } from './usePartFlow';
@@ -65,6 +64,7 @@ export default function GuidePane(props: Props) {
   const [texts, labTexts] = [useGuideTexts(), useLabTexts()];
   const lang = useOrreryState(({ view }) => view.lang);
   const isInTalk = useOrreryState(({ view }) => view.talk !== null);
+  // The open part is stored, because only some guides record their turns in the run.
   const partKey = `part ${key} ${seed}`;
   const [player] = useState(() => {
     const saved = Number(isSaved && readValue(partKey));
@@ -123,6 +123,7 @@ export default function GuidePane(props: Props) {
     ([, goal]) => (goal.part ?? parts.length) === number,
   );
   const metCount = goals.filter(([i]) => checklist?.goals[i]?.status === 'met').length;
+  /** For the clicker: brings a block, or else the text's end, into view. False if nothing had to move. */
   function reveal(block: CodeBlock | undefined): boolean {
     const isCovered =
       root.current !== null && getComputedStyle(root.current).visibility === 'hidden';
@@ -219,9 +220,7 @@ export default function GuidePane(props: Props) {
               className="quiet"
               onClick={() => scrollIntoTask(root.current?.querySelector('.labs-goals') ?? null)}
             >
-              <StatusMark
-                kind={metCount === goals.length ? 'done' : metCount > 0 ? 'half' : 'untested'}
-              />
+              <StatusMark kind={getChecksMark(metCount, goals.length)} />
               {texts.checkCount(metCount, goals.length)}
             </button>
           )}
@@ -231,62 +230,13 @@ export default function GuidePane(props: Props) {
             {texts.showVotes}
           </button>
         )}
-        {parts.length > 1 && (
-          <TurnButton label={texts.back} to={number - 1} lab={lab} onTurn={turnTo} />
-        )}
-        {isLast && isInTalk ? (
-          <TalkNext isDue={!isWaiting} />
-        ) : isLast && hasLinks ? (
-          <NextGuide id={opened.scenario.id} />
-        ) : (
-          parts.length > 1 && (
-            <TurnButton
-              label={parts[number]?.chapter ? texts.nextChapter : texts.next}
-              to={number + 1}
-              lab={lab}
-              onTurn={turnTo}
-              isDue={isInTalk && !isWaiting}
-            />
-          )
-        )}
+        <TurnButtons {...{ opened, number, hasLinks, isWaiting }} onTurn={turnTo} />
       </nav>
     </section>
   );
 }
 
-interface TurnProps {
-  readonly lab: Lab;
-  readonly onTurn: (part: number) => void;
-}
-
-/** At either end it keeps the focus, which a disabled button would lose. */
-function TurnButton({
-  label,
-  to,
-  lab,
-  onTurn,
-  isDue,
-}: TurnProps & { label: string; to: number; isDue?: boolean }) {
-  const exists = lab.parts?.[to - 1] !== undefined;
-  return (
-    <button
-      type="button"
-      className={isDue ? 'btn primary' : 'btn'}
-      aria-disabled={!exists}
-      onClick={() => exists && onTurn(to)}
-    >
-      {label}
-    </button>
-  );
-}
-
-/** Scrolls a page toward an element, so that a class reads the text before it. False if it is in view. */
-function scrollToward(element: Element | null | undefined): boolean {
-  const pane = element?.closest('.workspace-task');
-  if (!element || !pane) return false;
-  for (const fold of pane.querySelectorAll('details')) fold.open ||= fold.contains(element);
-  const edge = pane.querySelector('.labs-buttons')?.getBoundingClientRect().top ?? 0;
-  const [below, before] = [element.getBoundingClientRect().bottom - edge, pane.scrollTop];
-  if (below > 1) pane.scrollTop += Math.min(below + 8, 0.7 * pane.clientHeight);
-  return pane.scrollTop > before;
+function getChecksMark(metCount: number, count: number): 'done' | 'half' | 'untested' {
+  if (metCount === count) return 'done';
+  return metCount > 0 ? 'half' : 'untested';
 }

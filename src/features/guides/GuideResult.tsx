@@ -24,11 +24,13 @@ export function GuideResult({ lab, checklist, isLast, answers, onTurn }: Props) 
       </p>
     );
   if (checklist === null || !isLast) return null;
-  const open = lab.goals.flatMap(({ part = 0 }, i) =>
-    checklist.goals[i]?.status !== 'met' && lab.parts?.[part - 1] && lab.parts[part] ? part : [],
-  );
+  // The last part shows its own checks, so only the parts before it are listed.
+  const lastPart = lab.parts?.length ?? 0;
+  const unfinishedParts = lab.goals
+    .filter((_, i) => checklist.goals[i]?.status !== 'met')
+    .flatMap(({ part }) => (part !== undefined && part < lastPart ? part : []));
   const judged = answers.filter(({ isRight }) => isRight !== null);
-  const missed = judged.filter(({ isRight }) => !isRight).map(({ part }) => part);
+  const missedParts = judged.filter(({ isRight }) => !isRight).map(({ part }) => part);
   const renderLinks = (parts: readonly number[]) =>
     [...new Set(parts)]
       .sort((a, b) => a - b)
@@ -47,15 +49,15 @@ export function GuideResult({ lab, checklist, isLast, answers, onTurn }: Props) 
           </b>
         </p>
       )}
-      {!checklist.passed && open.length > 0 && (
+      {!checklist.passed && unfinishedParts.length > 0 && (
         <p className="labs-verdict">
-          {texts.stillOpen} {renderLinks(open)}
+          {texts.stillOpen} {renderLinks(unfinishedParts)}
         </p>
       )}
       {judged.length > 0 && (
         <p>
-          {texts.score(judged.length - missed.length, judged.length)}{' '}
-          {missed.length > 0 && texts.lookAgain} {renderLinks(missed)}
+          {texts.score(judged.length - missedParts.length, judged.length)}{' '}
+          {missedParts.length > 0 && texts.lookAgain} {renderLinks(missedParts)}
         </p>
       )}
     </div>

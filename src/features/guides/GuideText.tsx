@@ -25,10 +25,12 @@ const TABLE_ROW = /\S {3,}[^\s#]/;
 /** A word, with the `>` before it and the `2>&1`, `&`, `|` or `\` after it. */
 const WORD = /((?:[<>]+ )?\S+(?: (?:2>&1|[\\&|]+)['"]?(?!\S))*)/;
 
+const BREAKABLE = /-|\S \S/;
+
 /** A browser would break a line after any hyphen, also in `--embed-certs`, and before a last `&`. */
 function keepWordsWhole(code: string): ReactNode[] {
   return code.split(WORD).map((word, i) =>
-    /-|\S \S/.test(word) ? (
+    BREAKABLE.test(word) ? (
       // biome-ignore lint/suspicious/noArrayIndexKey: the words never move
       <span key={i} className="guide-word">
         {word}
@@ -152,7 +154,8 @@ function useBlockText(block: CodeBlock) {
   // Orrery's own notation for a fault or a wait reads better as a phrase.
   const phrases = guideLines.map((guideLine) => {
     if ('command' in guideLine) return guideLine.command;
-    return `› ${'wait' in guideLine ? texts.wait(guideLine.wait / 1e6) : describeAction(guideLine.action, lang)}`;
+    if ('wait' in guideLine) return `› ${texts.wait(guideLine.wait / 1e6)}`;
+    return `› ${describeAction(guideLine.action, lang)}`;
   });
   const text = guideLines.every((guideLine) => 'command' in guideLine)
     ? block.text.trimEnd()
@@ -194,9 +197,12 @@ function Block({ block, index, hasRun, onRun }: CodeProps) {
   const { guideLines, file, language } = block;
   const { text, phrases } = useBlockText(block);
   const isTable = TABLE_ROW.test(text);
-  const needsWords = guideLines[0] !== undefined && 'hasPlaceholder' in guideLines[0];
-  const verb = file === undefined ? (hasRun ? texts.runAgain : texts.run) : texts.save;
-  const label = needsWords ? texts.fillIn : verb;
+  const hasPlaceholder = guideLines[0] !== undefined && 'hasPlaceholder' in guideLines[0];
+  function getButtonLabel(): string {
+    if (hasPlaceholder) return texts.fillIn;
+    if (file !== undefined) return texts.save;
+    return hasRun ? texts.runAgain : texts.run;
+  }
   const isOutput = guideLines.length === 0 && /^(|text|txt|output|console)$/.test(language);
   const box = (
     <div className="guide-block" data-block={index} data-output={isOutput || undefined}>
@@ -210,10 +216,10 @@ function Block({ block, index, hasRun, onRun }: CodeProps) {
           className={hasRun ? 'btn' : 'btn primary'}
           aria-description={phrases[0]}
           data-run={hasRun ? 'done' : 'new'}
-          title={needsWords ? texts.fillInIs : undefined}
+          title={hasPlaceholder ? texts.fillInIs : undefined}
           onClick={(event) => onRun(block, event)}
         >
-          {label}
+          {getButtonLabel()}
         </button>
       )}
       {guideLines.length === 0 && !isOutput && (

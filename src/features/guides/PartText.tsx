@@ -72,8 +72,10 @@ function Question({ question, chosen, vote, onChoose, ...blockProps }: QuestionP
   const { type, prompt, written, options, answer, block } = question;
   const isPrediction = type === 'predict';
   const isDone = blockProps.ran.has(block);
+  // A prediction is judged only after its block has run.
   const latest = isPrediction && !isDone ? undefined : chosen.at(-1);
-  const isWrong = answer !== null && latest !== undefined && latest !== answer;
+  const isRight = latest === answer;
+  const isWrong = answer !== null && latest !== undefined && !isRight;
   // Homework does not say which command was right, so the student may try another.
   const isOpen = !isDone || (answer === null && !isPrediction);
   const title = isPrediction ? labels.predict : texts.complete;
@@ -90,19 +92,20 @@ function Question({ question, chosen, vote, onChoose, ...blockProps }: QuestionP
       {renderText(options[option]?.reason)}
     </div>
   );
-  const value = options[latest ?? -1]?.label.find(
+  const chosenCode = options[latest ?? -1]?.label.find(
     (node) => typeof node !== 'string' && node.kind === 'element' && node.tag === 'code',
   );
-  const code = <QuestionBlock block={written} value={value && renderText([value])} />;
+  const code = <QuestionBlock block={written} value={chosenCode && renderText([chosenCode])} />;
   // A long block would push the options out of view.
   const isBlockLast = isOpen && written.text.length > MAX_LEADING_BLOCK_CHARS;
+  const openState = isWrong ? 'retry' : 'open';
   return (
     <section
       className="question"
       aria-label={title}
       data-question={type}
       data-block={blockProps.blocks.indexOf(block)}
-      data-state={isDone ? 'answered' : isWrong ? 'retry' : 'open'}
+      data-state={isDone ? 'answered' : openState}
     >
       <h3>{title}</h3>
       {renderText(prompt)}
@@ -115,8 +118,8 @@ function Question({ question, chosen, vote, onChoose, ...blockProps }: QuestionP
           answer !== null &&
           renderVerdict(
             answer,
-            latest === answer ? labels.right : texts.answer,
-            latest === answer ? 'done' : undefined,
+            isRight ? labels.right : texts.answer,
+            isRight ? 'done' : undefined,
           )}
         {answer === null &&
           isPrediction &&

@@ -41,8 +41,8 @@ export async function openOwnGuide({ id, document }: Guide): Promise<void> {
 
 /** Returns undefined if neither course has the guide. Rejects if it cannot be fetched or read. */
 export async function loadCourseGuide(id: string): Promise<object | undefined> {
-  const own = ownCourse.getState()?.guides.find((guide) => UNLINKED_PREFIX + guide.id === id);
-  if (own !== undefined) return own.document;
+  const dropped = ownCourse.getState()?.guides.find((guide) => UNLINKED_PREFIX + guide.id === id);
+  if (dropped !== undefined) return dropped.document;
   const course = await loadSiteCourse();
   if (course?.guides.some((guide) => guide.id === id)) return Object(await fetchJson(id));
   if (course?.problems?.length) throw new CourseError(course.problems);
@@ -60,6 +60,7 @@ export async function loadSiteCourse(): Promise<SiteCourse | null> {
 async function fetchJson(name: string): Promise<unknown> {
   const request = (cache: RequestCache) => fetch(`course/${name}.json`, { cache });
   const response = await request('no-cache').catch(() => request('force-cache'));
+  // `orrery start` answers so while the author's files have errors.
   if (response.status === 422) throw new CourseError((await response.json()).problems);
   if (!response.ok && response.status !== 404) throw new Error(response.statusText);
   // A host may leave the folder out, and may then answer with a page.

@@ -19,8 +19,8 @@ export interface FoundGuides {
 /** A quick test, which reads nothing. */
 export function mayHoldGuides({ name, text, files = [] }: IncomingInput): boolean {
   if (name === '' && files.length === 0) return PASTED_GUIDE.test(text);
-  const isInFolder = (it: File | FileSystemEntry) =>
-    it instanceof File ? it.webkitRelativePath !== '' : it.isDirectory;
+  const isInFolder = (entry: File | FileSystemEntry) =>
+    entry instanceof File ? entry.webkitRelativePath !== '' : entry.isDirectory;
   return files.some(isInFolder) || looksLikeGuide([name, ...files.map((file) => file.name)]);
 }
 
@@ -33,10 +33,11 @@ export async function findGuides(input: IncomingInput): Promise<FoundGuides | nu
   if (!looksLikeGuide(paths)) return null;
   const { readOwnCourse, hasCommands } = await loadReader();
   const course = await readOwnCourse(sources);
-  const hasManifests =
-    name === '' && files.length === 0
-      ? /^apiVersion:/m.test(text)
-      : paths.some((path) => /\.ya?ml$/i.test(path));
-  const isOnlyAbout = course.problems.length === 0 && !course.guides.some(hasCommands);
-  return hasManifests && isOnlyAbout ? null : { course, hasManifests };
+  const isPasted = name === '' && files.length === 0;
+  const hasManifests = isPasted
+    ? /^apiVersion:/m.test(text)
+    : paths.some((path) => /\.ya?ml$/i.test(path));
+  // A README without commands only describes the manifests beside it.
+  const isOnlyProse = course.problems.length === 0 && !course.guides.some(hasCommands);
+  return hasManifests && isOnlyProse ? null : { course, hasManifests };
 }

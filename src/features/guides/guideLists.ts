@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { LocalizedText } from '../../i18n/text';
-import type { GuideProblem } from '../../scenario/guides/types';
+import type { Guide, GuideProblem } from '../../scenario/guides/types';
 import { getWorkKey } from '../labs/openLab';
 import { GUIDE_ENTRIES } from '../labs/shippedLabs';
 import { CourseError, loadSiteCourse, openOwnGuide, ownCourse, type SiteCourse } from './courses';
@@ -30,7 +30,7 @@ interface GuideList {
 }
 
 export function useGuideLists(): readonly GuideList[] {
-  const own = useStore(ownCourse);
+  const dropped = useStore(ownCourse);
   const [site, setSite] = useState<SiteCourse | null>(null);
   useEffect(() => {
     // Without a network, the other lists still work.
@@ -39,26 +39,30 @@ export function useGuideLists(): readonly GuideList[] {
         setSite({ title: '', guides: [], problems: error.problems });
     });
   }, []);
-  const ownGuides = (own?.guides ?? []).map((guide) => ({
+  const lists: GuideList[] = [
+    {
+      kind: 'own',
+      title: dropped?.title ?? '',
+      guides: dropped?.guides.map(toDroppedGuide) ?? [],
+      problems: dropped?.problems ?? [],
+    },
+    {
+      kind: 'site',
+      title: site?.title ?? '',
+      guides: site?.guides.map(toLinkedGuide) ?? [],
+      problems: site?.problems ?? [],
+    },
+    { kind: 'shipped', title: '', guides: GUIDE_ENTRIES.map(toLinkedGuide), problems: [] },
+  ];
+  return lists.filter(({ guides, problems }) => guides.length + problems.length > 0);
+}
+
+function toDroppedGuide(guide: Guide): ListedGuide {
+  return {
     ...guide,
     getKey: () => getWorkKey({ kind: 'custom', document: guide.document }),
     open: () => void openOwnGuide(guide),
-  }));
-  const toList = (
-    kind: GuideList['kind'],
-    course: typeof own | typeof site,
-    guides: ListedGuide[],
-  ) => ({
-    kind,
-    guides,
-    title: course?.title ?? '',
-    problems: course?.problems ?? [],
-  });
-  return [
-    toList('own', own, ownGuides),
-    toList('site', site, site?.guides.map(toLinkedGuide) ?? []),
-    toList('shipped', null, GUIDE_ENTRIES.map(toLinkedGuide)),
-  ].filter(({ guides, problems }) => guides.length + problems.length > 0);
+  };
 }
 
 function toLinkedGuide(entry: SiteCourse['guides'][number]): ListedGuide {

@@ -72,9 +72,10 @@ export class GuidePlayer {
       const { run } = this.orrery.store.getState();
       if (run === null || this.actions === before || this.pendingTurns > 0) return;
       const { part } = this.position.getState();
-      const open = turnToPart(this.lab, [], 1) === null ? part : getOpenPart(this.actions);
-      if (open !== part || (this.actions.length === 0 && before?.length))
-        this.position.setState({ part: open, done: 0 });
+      const recordsTurns = turnToPart(this.lab, [], 1) !== null;
+      const openPart = recordsTurns ? getOpenPart(this.actions) : part;
+      const hasStartedOver = this.actions.length === 0 && (before?.length ?? 0) > 0;
+      if (openPart !== part || hasStartedOver) this.position.setState({ part: openPart, done: 0 });
     };
     follow();
     const unsubscribe = this.orrery.store.subscribe((_, { run }) => follow(run?.input.actions));
@@ -151,7 +152,7 @@ export class GuidePlayer {
     await this.waitUntilIdle();
     const { part, done } = this.position.getState();
     const next = listCodeBlocks(nodes).flatMap((block) =>
-      block.guideLines.map((_, i) => ({ block, i })),
+      block.guideLines.map((_, lineIndex) => ({ block, lineIndex })),
     )[done];
     const hasMore = next !== undefined || part < (this.lab.parts?.length ?? 0);
     if (playNextCommandStep(this.orrery, hasMore) || reveal(next?.block)) return true;
@@ -162,7 +163,7 @@ export class GuidePlayer {
     else if (question) await this.runOption(nodes, question, question.answer ?? -1);
     else {
       this.position.setState({ done: done + 1 });
-      await this.enqueue(() => this.runLines(next.block, next.i, next.i + 1));
+      await this.enqueue(() => this.runLines(next.block, next.lineIndex, next.lineIndex + 1));
     }
     return true;
   }
@@ -222,7 +223,10 @@ export class GuidePlayer {
     for (const [i, guideLine] of [...guideLines.entries()].slice(from, to)) {
       if (this.isStopped) return;
       if ('hasPlaceholder' in guideLine) {
-        const rest = guideLines.slice(i, to).flatMap((it) => ('command' in it ? it.command : []));
+        // The student completes this command, and the rest of the block waits with it at the prompt.
+        const rest = guideLines
+          .slice(i, to)
+          .flatMap((later) => ('command' in later ? later.command : []));
         return changeView(orrery.store, { consoleLine: rest.join('\n') });
       }
       await this.runLine(guideLine, guideLines[i + 1]);

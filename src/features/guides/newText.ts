@@ -7,8 +7,8 @@ import type { PartFlow } from './usePartFlow';
 const MARGIN = 10;
 
 /**
- * Returns a function for a presented guide, whose text is covered while commands play. It scrolls
- * to what has appeared since its last call, and returns false if nothing has.
+ * Scrolls to new text as it appears. A presented guide's text is covered while commands play, so
+ * the returned functions let the clicker show that text later.
  */
 export function useNewText(root: RefObject<HTMLElement | null>, flow: PartFlow, part: number) {
   const { shownCount, tried } = flow.progress;

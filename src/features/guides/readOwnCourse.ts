@@ -26,8 +26,9 @@ export async function readOwnCourse(sources: readonly CollectedFile[]): Promise<
 
 /** False for a README that only describes the manifests beside it. */
 export function hasCommands({ document }: Guide): boolean {
-  const read = readDocument(document);
-  const { parts = [], goals = [] } = ('scenario' in read && read.scenario.lab) || {};
+  const result = readDocument(document);
+  const lab = 'scenario' in result ? result.scenario.lab : undefined;
+  const { parts = [], goals = [] } = lab ?? {};
   const blocks = parts.flatMap(({ text }) => listCodeBlocks(parseGuideText(text.en)));
   return goals.length > 0 || blocks.some(({ guideLines }) => guideLines.length > 0);
 }

@@ -41,14 +41,15 @@ export function useAnswers(storageKey: string | null) {
   );
   function record(question: GuideQuestion, given: Omit<GuideAnswer, 'isRight'>): void {
     const { part, index, option } = given;
-    const first = answers.find((other) => other.part === part && other.index === index);
+    const earlier = answers.find((other) => other.part === part && other.index === index);
     const { prompt, options, answer } = question;
     const isRight = answer === null ? null : option === answer;
-    const others = answers.filter((other) => other !== first);
-    const all = [...others, { isRight, ...first, ...given }];
+    const others = answers.filter((other) => other !== earlier);
+    // Only the first choice is judged.
+    const all = [...others, { isRight: earlier ? earlier.isRight : isRight, ...given }];
     setAnswers(all);
     if (storageKey !== null) writeValue(storageKey, all);
-    if (answer === null || first !== undefined) return;
+    if (answer === null || earlier !== undefined) return;
     const getLabel = (i: number) => toLineOfText(options[i]?.label ?? []);
     reportToTalk({
       id: `${part}.${index}`,

@@ -34,7 +34,7 @@ export function useGuideVote(page: Store, opened: OpenedLab, flow: PartFlow, par
     let isCurrent = true;
     const { seed, scenario, lab } = opened;
     // The two languages have the question on different lines, but in the same place.
-    const name = `g${part}.${progress.answeredCount}.${tryCount}`;
+    const questionId = `g${part}.${progress.answeredCount}.${tryCount}`;
     async function publish(): Promise<void> {
       await session.waitForEdits();
       const state = store.getState();
@@ -44,7 +44,7 @@ export function useGuideVote(page: Store, opened: OpenedLab, flow: PartFlow, par
       );
       if (!isCurrent) return;
       setPoll({
-        id: question ? [name, seed, scenario.id.slice(0, MAX_ID_CHARS)].join('/') : '',
+        id: question ? [questionId, seed, scenario.id.slice(0, MAX_ID_CHARS)].join('/') : '',
         link,
         question: toLineOfText(question?.prompt ?? []),
         options: question?.options.map(({ label }) => toLineOfText(label)) ?? [],

@@ -24,12 +24,15 @@ export function usePartFlow(player: GuidePlayer, nodes: readonly GuideNode[], pa
   const [passed, setPassed] = useState<readonly PassedBlock[]>([]);
   const [pendingCount, setPendingCount] = useState(0);
   const actionCount = actions?.length ?? 0;
+  // After an undo, the blocks that were passed later count as not run again.
   if (passed.some((block) => block.actionCount > actionCount))
     setPassed(passed.filter((block) => block.actionCount <= actionCount));
   const blocks = useMemo(() => listCodeBlocks(nodes), [nodes]);
   const progress = useMemo(() => {
-    const own = passed.flatMap((block) => (block.part === part && blocks[block.index]) || []);
-    return findProgress(nodes, listPartActions(actions ?? [], part), own);
+    const passedBlocks = passed
+      .filter((block) => block.part === part)
+      .flatMap(({ index }) => blocks[index] ?? []);
+    return findProgress(nodes, listPartActions(actions ?? [], part), passedBlocks);
   }, [nodes, blocks, actions, part, passed]);
   const shown = nodes.slice(0, progress.shownCount);
 
@@ -37,6 +40,7 @@ export function usePartFlow(player: GuidePlayer, nodes: readonly GuideNode[], pa
     const actionCount = store.getState().run?.input.actions.length ?? 0;
     setPassed((before) => [...before, { part, index: blocks.indexOf(block), actionCount }]);
   }
+  /** Counts as busy until `running` ends, and then takes `block` as run. */
   async function track(running: Promise<void>, block: CodeBlock | undefined): Promise<void> {
     setPendingCount((count) => count + 1);
     await running;

@@ -6,6 +6,7 @@ import type { Lang } from '../../i18n/text';
 import type { TranscriptEntry } from '../../player/types';
 import type { UserAction } from '../../scenario/types';
 import { withProgramName } from '../../sim/etcd/ctl/commandText';
+import { SECOND } from '../../sim/kernel/time';
 import { formatYaml } from '../../sim/text/yamlWriter';
 import { guideTexts } from './guideTexts';
 
@@ -45,7 +46,8 @@ export function writeGuide(
   for (const command of groupCommands(actions)) {
     const { at, action } = command;
     const entry = transcript.find(({ since }) => since === at);
-    const seconds = Math.round((at - ((previous?.followUps.at(-1) ?? previous)?.at ?? at)) / 1e6);
+    const previousAt = previous?.followUps.at(-1)?.at ?? previous?.at ?? at;
+    const seconds = Math.round((at - previousAt) / SECOND);
     const hasSlept = previous?.action.do === 'kubectl' && /\bsleep /.test(previous.action.command);
     if (seconds >= MIN_WAIT_SECONDS && !hasSlept)
       pieces.push(formatActions([{ wait: `${seconds}s` }]));
@@ -69,7 +71,8 @@ function groupCommands(actions: readonly UserAction[]): Command[] {
 
 function formatTitle(action: Action, lang: Lang): string {
   if (action.do !== 'kubectl')
-    return describeAction(action, lang).replace(/^./, (it) => it.toUpperCase());
+    return describeAction(action, lang).replace(/^./, (letter) => letter.toUpperCase());
+  // The title is the command up to its first long flag or shell operator.
   const [words = ''] = action.command.split(/\n| --|[|;&<>`]/);
   return `\`${words.trim().slice(0, MAX_TITLE_CHARS)}\``;
 }
@@ -102,7 +105,7 @@ function toShellLine(action: Action, entry: TranscriptEntry | undefined): string
   if (action.do === 'apply' && !action.serverSide)
     return withInput(
       'kubectl apply -f -',
-      action.objects.map((it) => formatYaml(it)).join('---\n'),
+      action.objects.map((object) => formatYaml(object)).join('---\n'),
     );
   if (action.do !== 'kubectl' || action.member !== undefined) return null;
   return action.stdin === undefined ? action.command : withInput(action.command, action.stdin);
@@ -111,6 +114,7 @@ function toShellLine(action: Action, entry: TranscriptEntry | undefined): string
 function withInput(command: string, input: string): string {
   let end = 'EOF';
   while (input.includes(end)) end += '_';
+  // Of several commands, only the last would get the input, unless they are grouped.
   const head = /[|;&#\n]/.test(command) ? `{ ${command}\n}` : command;
   return `${head} <<'${end}'\n${input.replace(/\n?$/, '\n')}${end}`;
 }
@@ -133,6 +137,7 @@ function formatInline(value: unknown): string {
     const fields = Object.entries(value).map((field) => field.map(formatInline).join(': '));
     return `{${fields.join(', ')}}`;
   }
+  // YAML would read words such as `no` and `on` as booleans.
   const isPlain =
     typeof value === 'string' &&
     /^(?!(true|false|null|yes|no|on|off|y|n)$)([a-z][\w./-]*|\d+s)$/i.test(value);
@@ -148,14 +153,8 @@ function formatOutput(entry: TranscriptEntry | undefined): string[] {
       .trimEnd() ?? '';
   const rows = output.split('\n');
   if (output === '' || entry?.hasChanged) return [];
-  return [
-    fence(
-      'text',
-      [...rows.slice(0, MAX_OUTPUT_ROWS), ...(rows[MAX_OUTPUT_ROWS] === undefined ? [] : '…')].join(
-        '\n',
-      ),
-    ),
-  ];
+  const shownRows = rows.length > MAX_OUTPUT_ROWS ? [...rows.slice(0, MAX_OUTPUT_ROWS), '…'] : rows;
+  return [fence('text', shownRows.join('\n'))];
 }
 
 function fence(info: string, text: string): string {

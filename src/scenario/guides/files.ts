@@ -3,7 +3,7 @@
 import { type CollectedFile, isSystemFile } from '../grading/submissions';
 import { createZipBudget, listEntries, MEGABYTE, ZipLimitError } from '../grading/zip';
 import { joinInside } from './paths';
-import { type GuideFile, type GuideProblem, looksLikeGuide } from './types';
+import { GuideError, type GuideFile, type GuideProblem, looksLikeGuide } from './types';
 
 export const FILE_LIMITS = { fileMegabytes: 1, totalMegabytes: 100, count: 10_000 };
 
@@ -15,50 +15,74 @@ interface Collection {
   readonly problems: readonly GuideProblem[];
 }
 
-/** An archive beside Markdown is just a file. */
+const TOO_MUCH = [
+  `there are more than ${FILE_LIMITS.count} files or ${FILE_LIMITS.totalMegabytes} MB`,
+  'open only the folder with the guides',
+] as const;
+
 export async function collectGuideFiles(sources: readonly FileSource[]): Promise<Collection> {
-  const isArchive = ({ path }: FileSource) => /\.zip$/i.test(path);
-  const unpacks = !looksLikeGuide(sources.filter((it) => !isArchive(it)).map(({ path }) => path));
-  const entries: FileSource[] = [];
-  let file = sources[0]?.path ?? '';
-  const refuse = (message: string, fix: string) => ({
-    files: [],
-    problems: [{ file, line: 1, message, fix }],
-  });
-  const tooMuch = () =>
-    refuse(
-      `there are more than ${FILE_LIMITS.count} files or ${FILE_LIMITS.totalMegabytes} MB`,
-      'open only the folder with the guides',
-    );
   try {
-    for (const source of sources) {
-      file = source.path;
-      if (!unpacks || !isArchive(source)) entries.push(source);
-      else if (source.size > FILE_LIMITS.totalMegabytes * MEGABYTE) return tooMuch();
-      else entries.push(...(await listArchive(await source.read())));
-    }
-    const kept: FileSource[] = [];
-    for (const entry of entries) {
-      file = entry.path;
-      const path = joinInside('', entry.path);
-      if (path === null) return refuse('the path leaves the folder', 'remove the file');
-      if (!path.split('/').some(isSystemFile))
-        kept.push({ ...entry, path, read: () => entry.read() });
-    }
-    const isSmall = ({ size }: FileSource) => size <= FILE_LIMITS.fileMegabytes * MEGABYTE;
-    const total = kept.filter(isSmall).reduce((sum, { size }) => sum + size, 0);
-    file = sources[0]?.path ?? '';
-    if (kept.length > FILE_LIMITS.count || total > FILE_LIMITS.totalMegabytes * MEGABYTE)
-      return tooMuch();
+    const entries = (await unpackArchives(sources)).flatMap(keepUserFile);
+    const totalBytes = entries.filter(isSmall).reduce((sum, { size }) => sum + size, 0);
+    if (entries.length > FILE_LIMITS.count || totalBytes > FILE_LIMITS.totalMegabytes * MEGABYTE)
+      throw new GuideError({ file: sources[0]?.path ?? '', line: 1 }, ...TOO_MUCH);
     const files: GuideFile[] = [];
-    for (const entry of kept) {
-      file = entry.path;
-      files.push({ path: entry.path, bytes: isSmall(entry) ? await entry.read() : null });
+    for (const entry of entries) {
+      const bytes = isSmall(entry) ? await readOrRefuse(entry, () => entry.read()) : null;
+      files.push({ path: entry.path, bytes });
     }
     return { files, problems: [] };
   } catch (error) {
-    if (error instanceof ZipLimitError) return tooMuch();
-    return refuse('the file cannot be read', 'check that it is complete and has no password');
+    if (!(error instanceof GuideError)) throw error;
+    return { files: [], problems: [error.problem] };
+  }
+}
+
+const isSmall = ({ size }: FileSource): boolean => size <= FILE_LIMITS.fileMegabytes * MEGABYTE;
+const isArchive = ({ path }: FileSource): boolean => /\.zip$/i.test(path);
+
+/** An archive beside Markdown is just a file, and stays packed. */
+async function unpackArchives(sources: readonly FileSource[]): Promise<readonly FileSource[]> {
+  const plainPaths = sources.filter((source) => !isArchive(source)).map(({ path }) => path);
+  if (looksLikeGuide(plainPaths)) return sources;
+  const entries: FileSource[] = [];
+  for (const source of sources) {
+    if (!isArchive(source)) entries.push(source);
+    else if (source.size > FILE_LIMITS.totalMegabytes * MEGABYTE)
+      throw new GuideError({ file: source.path, line: 1 }, ...TOO_MUCH);
+    else
+      await readOrRefuse(source, async () =>
+        entries.push(...(await listArchive(await source.read()))),
+      );
+  }
+  return entries;
+}
+
+/** Normalizes the path. Returns nothing for a hidden file, or one that the operating system added. */
+function keepUserFile(entry: FileSource): FileSource[] {
+  const path = joinInside('', entry.path);
+  if (path === null)
+    throw new GuideError(
+      { file: entry.path, line: 1 },
+      'the path leaves the folder',
+      'remove the file',
+    );
+  return path.split('/').some(isSystemFile)
+    ? []
+    : [{ path, size: entry.size, read: () => entry.read() }];
+}
+
+async function readOrRefuse<T>({ path }: FileSource, read: () => Promise<T>): Promise<T> {
+  try {
+    return await read();
+  } catch (error) {
+    const source = { file: path, line: 1 };
+    if (error instanceof ZipLimitError) throw new GuideError(source, ...TOO_MUCH);
+    throw new GuideError(
+      source,
+      'the file cannot be read',
+      'check that it is complete and has no password',
+    );
   }
 }
 

@@ -3,10 +3,12 @@
 import type { Snippet } from './tokens';
 import type { CodeBlock } from './types';
 
+/** A path that ends in `.yaml` or `.yml`, and is not the tail of a URL. */
 const FILE_NAME = String.raw`(?<![\w./~:-])[\w./~-]{1,200}\.ya?ml\b`;
 const ANY_NAME = new RegExp(FILE_NAME, 'g');
 const APPLIED_NAME = new RegExp(String.raw`(?<=\s(?:-f|--filename)[ =])${FILE_NAME}`, 'g');
 const EDITED_NAME = new RegExp(`^(?:sudo )?(?:vim?|nano) (${FILE_NAME})`);
+/** As a block's first comment, or after its fence as in `title=pod.yaml`. */
 const OWN_NAME = new RegExp(`^(?:# *(?:file(?:name)?: *)?|title=|filename=)(${FILE_NAME}) *$`, 'i');
 /** How many blocks later a command may apply the manifest. */
 const MAX_DISTANCE = 6;
@@ -36,31 +38,37 @@ function isManifest({ language, text, guideLines }: CodeBlock): boolean {
   return isYaml && /^apiVersion: /m.test(text) && /^kind: /m.test(text);
 }
 
-/** An excerpt would damage the file, and a command's output has a uid. */
+/** An ellipsis marks an excerpt, a uid marks output, and `EOF` or a prompt marks a shell session. */
 function isComplete(text: string): boolean {
   return !/^[ #-]*(\.\.\.|…)|^ {2}uid: |^\s*EOF\s*$|^\$ /m.test(text);
 }
 
-const listCommands = ({ guideLines }: CodeBlock) =>
+const listCommands = ({ guideLines }: CodeBlock): string[] =>
   guideLines.flatMap((guideLine) => ('command' in guideLine ? guideLine.command : []));
 
+/** The files that the blocks apply without writing them first. */
+function listAppliedFiles(blocks: readonly CodeBlock[]): string[] {
+  const text = blocks.flatMap(listCommands).join('\n');
+  const isWritten = (name: string) => text.includes(`> ${name}`) || text.includes(`>${name}`);
+  return [...new Set(text.match(APPLIED_NAME))].filter((name) => !isWritten(name));
+}
+
+/** `lead` is the text before the manifest. Returns undefined if the name is in doubt. */
 function findFileName(
   lead: string,
   previous: CodeBlock | undefined,
   following: readonly CodeBlock[],
 ): string | undefined {
-  const listApplied = (list: readonly CodeBlock[]) => {
-    const text = list.flatMap(listCommands).join('\n');
-    const isWritten = (name: string) => text.includes(`> ${name}`) || text.includes(`>${name}`);
-    return [...new Set(text.match(APPLIED_NAME))].filter((name) => !isWritten(name));
-  };
-  const before = previous ? (listCommands(previous).at(-1) ?? '') : '';
-  const named = lead.match(ANY_NAME)?.at(-1);
-  if (named !== undefined && listApplied(following).includes(named)) return named;
-  const edited = EDITED_NAME.exec(before)?.[1];
-  if (edited !== undefined) return edited;
-  if (/-o[ =]?yaml\s*$|^cat /.test(before) || (previous && isManifest(previous))) return undefined;
-  const next = following.find((block) => isManifest(block) || listApplied([block]).length > 0);
-  const [only, second] = next ? listApplied([next]) : [];
-  return second === undefined ? only : undefined;
+  const nameInText = lead.match(ANY_NAME)?.at(-1);
+  if (nameInText !== undefined && listAppliedFiles(following).includes(nameInText))
+    return nameInText;
+  const previousCommand = previous ? (listCommands(previous).at(-1) ?? '') : '';
+  const editedName = EDITED_NAME.exec(previousCommand)?.[1];
+  if (editedName !== undefined) return editedName;
+  const isOutput = /-o[ =]?yaml\s*$|^cat /.test(previousCommand);
+  // Of two manifests in a row, either could be the one that is applied next.
+  if (isOutput || (previous && isManifest(previous))) return undefined;
+  const next = following.find((block) => isManifest(block) || listAppliedFiles([block]).length > 0);
+  const appliedNames = next ? listAppliedFiles([next]) : [];
+  return appliedNames.length === 1 ? appliedNames[0] : undefined;
 }

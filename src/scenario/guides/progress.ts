@@ -29,32 +29,23 @@ export function findProgress(
   const tried = new Map<GuideQuestion, readonly number[]>();
   // A part may repeat a command, so each block is looked for after the one before it.
   let cursor = 0;
-  let latest: CodeBlock | undefined;
+  let latestRunnable: CodeBlock | undefined;
   let shownCount = nodes.length;
   const hideFrom = (index: number) => {
     shownCount = Math.min(shownCount, index);
   };
   for (const [i, node] of nodes.entries()) {
     if (typeof node === 'string') continue;
-    if (node.kind === 'directive' && latest && !ran.has(latest)) hideFrom(i);
+    if (node.kind === 'directive' && latestRunnable && !ran.has(latestRunnable)) hideFrom(i);
     const isChoice = node.kind === 'question' && node.type === 'complete';
     if (isChoice) {
-      const runs = node.options
-        .map(({ block }, option) => ({ option, end: findEnd(block, keys, cursor) }))
-        .filter(({ end }) => end >= 0)
-        .sort((a, b) => a.end - b.end);
-      const options = runs.map(({ option }) => option);
-      tried.set(node, options);
-      const last = runs.at(-1);
-      const option = node.options[last?.option ?? -1];
-      for (const block of option ? listRecoveryBlocks(option) : [])
-        if (findEnd(block, keys, last?.end ?? 0) >= 0) ran.add(block);
-      // Without an answer, as in homework, any choice goes on.
-      if (node.answer === null ? last : options.includes(node.answer)) ran.add(node.block);
-      cursor = last?.end ?? cursor;
+      const choices = findChoices(node, keys, cursor);
+      tried.set(node, choices.options);
+      for (const block of choices.ranBlocks) ran.add(block);
+      cursor = choices.end;
     }
     for (const block of listCodeBlocks([node])) {
-      if (block.guideLines.length > 0) latest = block;
+      if (block.guideLines.length > 0) latestRunnable = block;
       const end = isChoice ? -1 : findEnd(block, keys, cursor);
       if (end < 0) continue;
       ran.add(block);
@@ -64,6 +55,27 @@ export function findProgress(
   }
   const answeredCount = listQuestions(nodes).filter(({ block }) => ran.has(block)).length;
   return { ran, tried, shownCount, answeredCount };
+}
+
+/** Finds the options of a command to complete that have run, from the action at `from` on. */
+function findChoices(question: GuideQuestion, keys: readonly string[], from: number) {
+  const runs = question.options
+    .map((option, index) => ({ option, index, end: findEnd(option.block, keys, from) }))
+    .filter(({ end }) => end >= 0)
+    .sort((a, b) => a.end - b.end);
+  const options = runs.map(({ index }) => index);
+  const last = runs.at(-1);
+  if (last === undefined) return { options, ranBlocks: [], end: from };
+  const recoveries = listRecoveryBlocks(last.option).filter(
+    (block) => findEnd(block, keys, last.end) >= 0,
+  );
+  // Without an answer, as in homework, any choice goes on.
+  const isSettled = question.answer === null || options.includes(question.answer);
+  return {
+    options,
+    ranBlocks: isSettled ? [...recoveries, question.block] : recoveries,
+    end: last.end,
+  };
 }
 
 /** The actions that were taken while a part was open. */
@@ -86,6 +98,7 @@ function findEnd({ guideLines }: CodeBlock, keys: readonly string[], from: numbe
   return end;
 }
 
+/** A line and the action that it becomes have the same key. A wait leaves no action. */
 function getLineKey(guideLine: GuideLine): string | [] {
   if ('wait' in guideLine) return [];
   if ('action' in guideLine) return getActionKey(guideLine.action);

@@ -12,6 +12,7 @@ import type {
 } from './types';
 import { chooseDefaultTab } from './widgets';
 
+/** Where an option's code goes in a command to complete. */
 export const BLANK = /_{4,}/g;
 const DIRECTIVES = ['predict', 'complete', 'after', 'prints'];
 /** One digit key chooses an option, and a phone shows them all. */
@@ -99,6 +100,7 @@ export function toLineOfText(nodes: readonly GuideNode[]): string {
   return nodes.map(toText).join('').replace(/\s+/g, ' ').trim();
 }
 
+/** `nodeCount` says how many of the `following` nodes the question consists of. */
 function readQuestion(
   { name, line }: Directive,
   following: readonly GuideNode[],
@@ -134,13 +136,13 @@ function readQuestion(
   if (name === 'predict' && hasBlank(written))
     return fail('the block of a prediction has a blank', 'write "orrery: complete"');
 
-  // Homework has no answers.
+  // The fold with the answer is optional here, because homework has none.
   const foldIndex = nodes.findIndex((node, i) => i > listIndex && !isSpace(node));
   const fold = nodes[foldIndex];
-  const key = hasTag('details')(fold) ? readAnswer(fold, labels.length) : null;
-  if (key !== null && 'message' in key) return { line, ...key };
+  const answerKey = hasTag('details')(fold) ? readAnswer(fold, labels.length) : null;
+  if (answerKey !== null && 'message' in answerKey) return { line, ...answerKey };
   const options = labels.map((label, i): GuideOption => {
-    const reason = key?.reasons[i] ?? [];
+    const reason = answerKey?.reasons[i] ?? [];
     return {
       label,
       block: blocks[i] ?? written,
@@ -148,11 +150,11 @@ function readQuestion(
       prints: findAll(reason, isDirective).map(({ argument }) => argument),
     };
   });
-  const misplaced = findAll(key?.reasons.flat() ?? [], isDirective).find(
+  const misplaced = findAll(answerKey?.reasons.flat() ?? [], isDirective).find(
     (directive) => directive.name !== 'prints' || directive.argument === '',
   );
   if (misplaced) return describeStrayDirective(misplaced);
-  const answer = key?.answer ?? null;
+  const answer = answerKey?.answer ?? null;
   const unanswered = name === 'complete' ? withPlaceholders(written) : written;
   const question: GuideQuestion = {
     kind: 'question',
@@ -164,7 +166,7 @@ function readQuestion(
     answer,
     block: options[answer ?? -1]?.block ?? unanswered,
   };
-  return { question, nodeCount: (key === null ? listIndex : foldIndex) + 1 };
+  return { question, nodeCount: (answerKey === null ? listIndex : foldIndex) + 1 };
 }
 
 type Failure = Omit<QuestionProblem, 'line'>;
@@ -238,6 +240,7 @@ const isIncomplete = (guideLine: CodeBlock['guideLines'][number]) =>
   'command' in guideLine && guideLine.command.search(BLANK) >= 0;
 const hasBlank = ({ guideLines }: CodeBlock) => guideLines.some(isIncomplete);
 
+/** A command that still has its blank goes to the prompt instead of running. */
 function withPlaceholders(block: CodeBlock): CodeBlock {
   const guideLines = block.guideLines.map((guideLine) =>
     isIncomplete(guideLine) ? { ...guideLine, hasPlaceholder: true as const } : guideLine,

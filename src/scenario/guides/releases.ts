@@ -6,6 +6,7 @@ import type { Folder } from './folder';
 import { listCloneUrls } from './repository';
 import { BARE_CLUSTER, inferStartingCluster } from './startingCluster';
 
+/** The target's minor and patch, in `kubeadm upgrade apply v1.33.2` or `apt install kubeadm=1.33.2`. */
 const UPGRADE = /\bkubeadm(?: upgrade apply (?:-\S+ ){0,3}v?|='?)1\.(\d+)\.(\d+)/;
 /** etcd 3.6 has these two only in etcdutl. */
 const OLD_ETCDCTL = /\betcdctl\b(?:[^\n`]|(?<=\\)\n){0,400}? snapshot (?:restore|status)\b/;
@@ -41,12 +42,13 @@ export function inferReleases(draft: Draft, folder: Folder): Readonly<Record<str
     return { [key]: value };
   };
   const [, minor = 0, patch] = UPGRADE.exec(text)?.map(Number) ?? [];
-  const from = patch === 0 ? minor - 1 : minor;
-  const isKnown = from >= OLDEST_MINOR && minor <= NEWEST_VERSION.minor;
+  // An upgrade to a minor's first release starts at the minor before it.
+  const startMinor = patch === 0 ? minor - 1 : minor;
+  const isKnown = startMinor >= OLDEST_MINOR && minor <= NEWEST_VERSION.minor;
   return {
     ...findDownloadedReleases(draft, folder),
     ...(isKnown &&
-      choose('kubeVersion', `1.${from}.0`, `the guide upgrades to 1.${minor}.${patch}`)),
+      choose('kubeVersion', `1.${startMinor}.0`, `the guide upgrades to 1.${minor}.${patch}`)),
     ...(OLD_ETCDCTL.test(text) &&
       choose('etcdVersion', '3.5', 'the guide reads a snapshot with etcdctl')),
   };

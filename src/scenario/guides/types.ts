@@ -20,7 +20,7 @@ export interface GuideProblem extends Source {
 
 export interface Guide {
   readonly id: string;
-  /** Of its Markdown file or `index.json`. */
+  /** The path of its Markdown file or `index.json`; for a course, of its first chapter. */
   readonly path: string;
   readonly title: LocalizedText;
   /** A valid scenario document whose lab has parts. */

@@ -1,0 +1,19 @@
+/** Scrolls a guide's pane by at most a page, so that a class reads the text on the way. */
+
+/** In pixels, between the element and the buttons below the text. */
+const MARGIN = 8;
+/** The share of the pane's height by which one press scrolls. */
+const PAGE_SHARE = 0.7;
+
+/** Returns false if the element is already in view. */
+export function scrollToward(element: Element | null | undefined): boolean {
+  const pane = element?.closest('.workspace-task');
+  if (!element || !pane) return false;
+  for (const fold of pane.querySelectorAll('details')) fold.open ||= fold.contains(element);
+  const buttonsTop = pane.querySelector('.labs-buttons')?.getBoundingClientRect().top ?? 0;
+  const hiddenHeight = element.getBoundingClientRect().bottom - buttonsTop;
+  const scrollTopBefore = pane.scrollTop;
+  if (hiddenHeight > 1)
+    pane.scrollTop += Math.min(hiddenHeight + MARGIN, PAGE_SHARE * pane.clientHeight);
+  return pane.scrollTop > scrollTopBefore;
+}
