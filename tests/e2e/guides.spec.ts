@@ -159,6 +159,32 @@ test('a zip opens as a course, whose texts load nothing and whose errors have a 
   await page.unrouteAll();
 });
 
+test('chapters share a run, lead to each other, and reload where they were', async ({
+  reloading: page,
+}) => {
+  const tab = (name: string) =>
+    `{{< tab name="${name}" codelang="bash" >}}\necho ${name}\n{{< /tab >}}`;
+  const filler = 'Text.\n\n'.repeat(40);
+  await choose(page, {
+    '1-write.md': `# Write\n\n${fence('bash', 'echo kept > note')}\n\n[Onward](2-read.md#읽어-보기)`,
+    '2-read.md': `# Read\n\n## First\n\n{{< tabs >}}\n${tab('macOS')}\n${tab('Linux')}\n{{< /tabs >}}\n\n## Second\n\n${filler}### 읽어 보기\n\n${fence('bash', 'cat note')}`,
+  });
+  const pane = page.locator('.guide');
+  await press(page, 'Run');
+  await pane.getByRole('link', { name: 'Onward' }).click();
+  await expect(pane.getByRole('heading', { name: '읽어 보기' })).toBeInViewport();
+  await press(page, 'Run');
+  await expect(page.locator('.tty-entry').last()).toContainText('kept');
+  await page.reload();
+  await expect(pane.locator('h2')).toHaveText('Second');
+  await pane.getByLabel('Go to a chapter').selectOption('Write');
+  await press(page, 'Next chapter');
+  await expect(pane.getByRole('tabpanel')).toContainText('echo Linux');
+  await pane.getByRole('tab', { name: 'macOS' }).click();
+  await expect(pane.getByRole('tabpanel')).toContainText('echo macOS');
+  await expectAccessible(page);
+});
+
 test('a session with an edit and a fault is saved as a guide that runs', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/s/two-nodes?lang=en');
