@@ -14,6 +14,11 @@ export function area(x: number, y: number, width: number, height: number): Area 
   return { x, y, width, height };
 }
 
+/** `min` wins if it is above `max`. */
+export function clamp(value: number, min: number, max: number): number {
+  return Math.max(min, Math.min(max, value));
+}
+
 export function getCenter({ x, y, width, height }: Area): Point {
   return { x: x + width / 2, y: y + height / 2 };
 }

@@ -1,6 +1,6 @@
 /** Finds a free place for a label beside the thing that it names. */
 
-import { type Area, area, areasOverlap, containsArea, getCenter } from './geometry';
+import { type Area, area, areasOverlap, clamp, containsArea, getCenter } from './geometry';
 
 export type Side = 'right' | 'left' | 'above' | 'below';
 
@@ -53,8 +53,4 @@ function getPlace(
     case 'below':
       return area(x, anchor.y + anchor.height + gap, width, height);
   }
-}
-
-function clamp(value: number, min: number, max: number): number {
-  return Math.max(min, Math.min(max, value));
 }
