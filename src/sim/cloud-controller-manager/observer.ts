@@ -27,9 +27,10 @@ const NOTE_LABELS: Readonly<
 
 export function describeCloudMessage(body: Body): MessageDescription | null {
   if (!body.type.startsWith('Cloud')) return null;
-  const { call, about, said, error } = body as Partial<CloudReply>;
-  const label = `${call} ${about}`.trim() + (said ? `: ${said}` : '');
-  return { type: body.type, term: 0, label, reject: Boolean(error) };
+  const { call = '', about: subject = '', said: result = '', error } = body as Partial<CloudReply>;
+  const label = `${call} ${subject}`.trim() + (result ? `: ${result}` : '');
+  const cloudCall = { call, subject, result };
+  return { type: body.type, term: 0, label, cloudCall, reject: Boolean(error) };
 }
 
 export function describeCloudEvent(event: SimEvent): EventDescription {

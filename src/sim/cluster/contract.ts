@@ -195,7 +195,10 @@ export interface EventPattern {
 export type EventDescription = Pick<EventView, 'lane' | 'shape' | 'label' | 'visible'>;
 
 /** How an in-flight message is drawn. */
-export type MessageDescription = Pick<FlightView, 'type' | 'term' | 'label' | 'node' | 'reject'>;
+export type MessageDescription = Pick<
+  FlightView,
+  'type' | 'term' | 'label' | 'node' | 'cloudCall' | 'reject'
+>;
 
 /** Describes the events at a component's entities. Always loaded, in both the page and the CLI. */
 export interface ComponentObserver {

@@ -71,6 +71,8 @@ export interface FlightView {
   readonly label: string;
   /** For a message about a pod, the pod's node; '' if it is unscheduled. */
   readonly node?: string;
+  /** For a call to a cloud provider or its reply. A call's `result` is ''. */
+  readonly cloudCall?: { readonly call: string; readonly subject: string; readonly result: string };
   /** Whether the message is a rejection. */
   readonly reject: boolean;
   /** The event in which the message was sent. */

@@ -1,10 +1,15 @@
 /** A call to the provider and its response, on the arrow from an object to its resource. */
 
-import type { ResourceBand, ResourcePair } from '../../sim/cloud-controller-manager/queries';
+import type {
+  CallExchange,
+  ResourceBand,
+  ResourcePair,
+} from '../../sim/cloud-controller-manager/queries';
 import { type CloudCallName, getCallResourceType } from '../../sim/cloud-controller-manager/types';
 import { SECOND } from '../../sim/kernel/time';
 import type { FlightView } from '../../sim/network/types';
 import type { Area } from '../../viz/geometry';
+import { clamp } from '../../viz/geometry';
 import { createLabelMark } from '../../viz/kit/label';
 import { createArrowMark, createLinkMark } from '../../viz/kit/link';
 import { createMessageMark, measureMessage } from '../../viz/kit/message';
@@ -24,52 +29,101 @@ export interface CallInput {
 }
 
 interface CallState {
-  readonly call: string;
-  readonly about: string;
-  readonly said: string;
-  /** How far the call and its response have traveled, from 0 to 1. */
-  readonly out: number;
-  readonly back: number;
-  /** It was rejected or lost. */
+  readonly call: CloudCallName;
+  /** A node, a Service or a volume. '' if the call lists all resources of a type. */
+  readonly subject: string;
+  /** The provider's summary of its response, or its error. '' before it has responded. */
+  readonly result: string;
+  /** How far the request and the response have traveled, each from 0 to 1. */
+  readonly requestProgress: number;
+  readonly responseProgress: number;
+  /** The call was rejected or lost. */
   readonly isFailure: boolean;
-  /** Microseconds since the response, or else since the call. */
+  /** Microseconds since the response, or else since the request. */
   readonly age: number;
 }
 
-const tone = 'cloud-controller-manager';
+/** The horizontal line on which a call travels. */
+interface CallLine {
+  readonly id: string;
+  readonly track: Area;
+  readonly y: number;
+  /** The part of the track between `start` and `end` holds the texts. */
+  readonly start: number;
+  readonly end: number;
+  readonly margin: number;
+}
+
+const TONE = 'cloud-controller-manager';
+const FONT_SIZE = 12;
 /** For this long after its response, a call is drawn as a message. */
 const FRESH_MICROS = 4 * SECOND;
+/** A call is named with its subject only if both take at most this share of the track. */
+const MAX_NAME_SHARE = 0.45;
+/** On a narrow canvas, all results line up at this share of the width. */
+const NARROW_RESULT_SHARE = 0.53;
+/** What follows an error's name, such as `: quota exceeded` or ` (403)`. */
+const ERROR_DETAILS = / ?[:(].*/;
 
-/** The latest call about `pair`, or about anything in the band. */
+/** The latest call about `pair`, or about anything in the band. One in flight comes first. */
 export function findCall(
   { inFlightMessages, at }: CallInput,
   band: ResourceBand,
   pair: ResourcePair | undefined,
 ): CallState | null {
-  for (const { type, label, reject, sentAt, dueAt } of inFlightMessages) {
-    const [, call = '', about = '', said = ''] = /^(\w+) ?([^:]*)(?:: (.*))?$/.exec(label) ?? [];
-    if (!type.startsWith('Cloud') || (pair && about !== pair[1].subject)) continue;
-    if (getCallResourceType(call as CloudCallName) !== band.resourceType) continue;
-    const progress = Math.min(1, Math.max(0, (at - sentAt) / Math.max(1, dueAt - sentAt)));
-    const [out, back] = type === 'CloudCall' ? [progress, 0] : [1, progress];
-    return { call, about, said, out, back, isFailure: reject === true && back > 0, age: 0 };
-  }
-  const last = pair ? band.lastByObject[pair[0].id] : band.last;
-  if (!last) return null;
-  const { call, about, answer, isLost } = last;
-  const isFailure = isLost || (answer !== null && answer.code !== 200);
-  const age = at - (answer ?? last).at;
-  return { call, about, said: answer?.said ?? '', out: 1, back: answer ? 1 : 0, isFailure, age };
+  const [object, resource] = pair ?? [];
+  const inFlight = inFlightMessages
+    .flatMap((message) => toInFlightCall(message, at) ?? [])
+    .filter(({ call }) => getCallResourceType(call) === band.resourceType)
+    .find(({ subject }) => resource === undefined || subject === resource.subject);
+  if (inFlight) return inFlight;
+  const exchange = object ? band.lastByObject[object.id] : band.last;
+  return exchange ? toPastCall(exchange, at) : null;
 }
 
-/** What came of a call, longest first. */
+/** Returns null for a message that is not between a controller and the provider. */
+function toInFlightCall(message: FlightView, now: number): CallState | null {
+  const { type, cloudCall, reject, sentAt, dueAt } = message;
+  if (cloudCall === undefined) return null;
+  const progress = clamp((now - sentAt) / Math.max(1, dueAt - sentAt), 0, 1);
+  const isRequest = type === 'CloudCall';
+  const responseProgress = isRequest ? 0 : progress;
+  return {
+    ...cloudCall,
+    call: cloudCall.call as CloudCallName,
+    requestProgress: isRequest ? progress : 1,
+    responseProgress,
+    isFailure: reject && responseProgress > 0,
+    age: 0,
+  };
+}
+
+function toPastCall(exchange: CallExchange, now: number): CallState {
+  const { call, about: subject, answer: response, isLost } = exchange;
+  const isRejected = response !== null && response.code !== 200;
+  return {
+    call,
+    subject,
+    result: response?.said ?? '',
+    requestProgress: 1,
+    responseProgress: response ? 1 : 0,
+    isFailure: isLost || isRejected,
+    age: now - (response?.at ?? exchange.at),
+  };
+}
+
+/** Wordings of a call's outcome, longest first. */
 export function describeCall(state: CallState, labels: CloudTexts): string[] {
-  const { call, said, back, isFailure, age } = state;
-  if (back === 0)
-    return isFailure ? [labels.lost[0]] : [labels.waiting(Math.floor(age / SECOND))[0], '…'];
-  if (isFailure) return [said, said.replace(/ ?[:(].*/, '')];
-  const gloss = labels.resultDescriptions[`${call} ${said}`];
-  return gloss ? [said === 'ok' ? gloss : `${said}: ${gloss}`, said] : [said];
+  const { call, result, responseProgress, isFailure, age } = state;
+  if (responseProgress === 0) {
+    const [lost] = labels.lost;
+    const [waiting] = labels.waiting(Math.floor(age / SECOND));
+    return isFailure ? [lost] : [waiting, '…'];
+  }
+  if (isFailure) return [result, result.replace(ERROR_DETAILS, '')];
+  const meaning = labels.resultDescriptions[`${call} ${result}`];
+  if (!meaning) return [result];
+  return [result === 'ok' ? meaning : `${result}: ${meaning}`, result];
 }
 
 export function layoutCall(
@@ -78,58 +132,105 @@ export function layoutCall(
   pair: ResourcePair | undefined,
   track: Area,
 ): Mark[] {
-  const { labels, show, isNarrow } = input;
-  const id = `call ${pair?.[0].id ?? band.resourceType}`;
+  const [object] = pair ?? [];
+  const margin = input.isNarrow ? 0 : 20;
+  const line: CallLine = {
+    id: `call ${object?.id ?? band.resourceType}`,
+    track,
+    y: track.y + track.height / 2,
+    start: track.x + margin,
+    end: track.x + track.width - margin,
+    margin,
+  };
   const state = findCall(input, band, pair);
-  const y = track.y + track.height / 2;
-  const margin = isNarrow ? 0 : 20;
-  const [start, end] = [track.x + margin, track.x + track.width - margin];
-  const isShown = show.has('call') || show.has('calls');
-  const isFresh = isShown && state !== null && (state.back < 1 || state.age < FRESH_MICROS);
-  const marks: Mark[] = [];
-  if (state === null) {
-    const [text, label] = labels.noCall;
-    marks.push(createLabelMark({ id: `no ${id}`, text, label, style: 'quiet' }, { x: start, y }));
-  } else if (isShown || state.back > 0) {
-    const { call, about, back, out, isFailure } = state;
-    const results = describeCall(state, labels);
-    const subject = `${call} ${shortenName(about)}`.trim();
-    const name = pair || measureText(subject, 12) > 0.45 * track.width ? call : subject;
-    const label = [
-      `${subject}: ${results[0]}.`,
-      labels.calls[call as CloudCallName],
-      back === 1 && show.has('calls') ? labels.ago(Math.floor(state.age / SECOND)) : '',
-    ].join(' ');
-    const request = { id, label, text: name, kind: 'request', tone } as const;
-    const width = isFresh ? measureMessage(request).width : measureText(name, 12);
-    const left = Math.max(start + width + (isFresh ? 14 : 8), isNarrow ? 0.53 * end : 0);
-    const style = isFailure ? 'strong no' : isFresh && back > 0 ? 'strong tone' : 'quiet';
-    const text =
-      results.find((item) => measureText(item, 12, style) <= end - left) ?? results.at(-1) ?? '';
-    const answer = createLabelMark(
-      { id: `answer ${id}`, label, text, style },
-      { x: left, y },
-      12,
-      end - left,
-    );
-    // The call travels to the provider, and comes back with its response.
-    const offset = back > 0 ? (1 - back) * (end - left - answer.width) : (out - 1) * margin;
-    const position = { x: start + offset + width / 2, y, direction: { x: 1, y: 0 } };
-    marks.push(
-      isFresh
-        ? createMessageMark(request, position)
-        : createLabelMark({ id: `past ${id}`, entity: id, label, text: name }, { x: start, y }),
-    );
-    if (out === 1) marks.push({ ...answer, x: left + offset });
-  }
-  if (isNarrow || pair === undefined) return marks;
-  const reach = Math.max(start, ...marks.map(({ x, width }) => x + width + 5));
+  const hasOwnRow = pair !== undefined;
+  const marks =
+    state === null ? [layoutNoCall(input, line)] : layoutExchange(input, state, line, hasOwnRow);
+  if (input.isNarrow || !hasOwnRow) return marks;
+  return [...layoutArrow(input, state, line, marks), ...marks];
+}
+
+function showsCalls({ show }: CallInput): boolean {
+  return show.has('call') || show.has('calls');
+}
+
+function isDrawnAsMessage(input: CallInput, { responseProgress, age }: CallState): boolean {
+  return showsCalls(input) && (responseProgress < 1 || age < FRESH_MICROS);
+}
+
+function layoutNoCall({ labels }: CallInput, { id, start, y }: CallLine): Mark {
+  const [text, label] = labels.noCall;
+  return createLabelMark({ id: `no ${id}`, text, label, style: 'quiet' }, { x: start, y });
+}
+
+/** The call's name and its result. With `hasOwnRow`, the row already names the subject. */
+function layoutExchange(
+  input: CallInput,
+  state: CallState,
+  { id, track, y, start, end, margin }: CallLine,
+  hasOwnRow: boolean,
+): Mark[] {
+  const { labels, show, isNarrow } = input;
+  const { call, subject, requestProgress, responseProgress, age } = state;
+  const hasResponse = responseProgress > 0;
+  // A lesson that hides the calls still shows those that were answered.
+  if (!showsCalls(input) && !hasResponse) return [];
+
+  const wordings = describeCall(state, labels);
+  const fullName = `${call} ${shortenName(subject)}`.trim();
+  const isTooLong = measureText(fullName, FONT_SIZE) > MAX_NAME_SHARE * track.width;
+  const name = hasOwnRow || isTooLong ? call : fullName;
+  const showsAge = responseProgress === 1 && show.has('calls');
+  const ageText = showsAge ? labels.ago(Math.floor(age / SECOND)) : '';
+  const label = `${fullName}: ${wordings[0]}. ${labels.calls[call]} ${ageText}`;
+
+  const isMessage = isDrawnAsMessage(input, state);
+  const message = { id, label, text: name, kind: 'request', tone: TONE } as const;
+  const nameWidth = isMessage ? measureMessage(message).width : measureText(name, FONT_SIZE);
+  const afterName = start + nameWidth + (isMessage ? 14 : 8);
+  const resultX = Math.max(afterName, isNarrow ? NARROW_RESULT_SHARE * end : 0);
+  const resultSpace = end - resultX;
+  const style = getResultStyle(state, isMessage);
+  const fitting = wordings.find((text) => measureText(text, FONT_SIZE, style) <= resultSpace);
+  const resultMark = createLabelMark(
+    { id: `answer ${id}`, label, text: fitting ?? wordings.at(-1) ?? '', style },
+    { x: resultX, y },
+    FONT_SIZE,
+    resultSpace,
+  );
+
+  // The request slides in from the controller. The response slides back from the provider.
+  const offset = hasResponse
+    ? (1 - responseProgress) * (resultSpace - resultMark.width)
+    : (requestProgress - 1) * margin;
+  const position = { x: start + offset + nameWidth / 2, y, direction: { x: 1, y: 0 } };
+  const nameMark = isMessage
+    ? createMessageMark(message, position)
+    : createLabelMark({ id: `past ${id}`, entity: id, label, text: name }, { x: start, y });
+  return requestProgress === 1 ? [nameMark, { ...resultMark, x: resultX + offset }] : [nameMark];
+}
+
+function getResultStyle({ isFailure, responseProgress }: CallState, isMessage: boolean): string {
+  if (isFailure) return 'strong no';
+  return isMessage && responseProgress > 0 ? 'strong tone' : 'quiet';
+}
+
+/** The arrow is interrupted by `texts`. It is solid only after a call that succeeded. */
+function layoutArrow(
+  input: CallInput,
+  state: CallState | null,
+  { id, track, y, start }: CallLine,
+  texts: readonly Mark[],
+): Mark[] {
+  const afterTexts = Math.max(start, ...texts.map(({ x, width }) => x + width + 5));
   const toRoute = (...xs: number[]) => xs.map((x) => ({ x, y }));
-  const isDashed = state === null || state.back === 0 || state.isFailure;
-  const route = toRoute(reach, track.x + track.width - 1);
   return [
     createLinkMark({ id: `from ${id}`, route: toRoute(track.x, start - 4) }),
-    createArrowMark({ id: `to ${id} ${reach}`, route, isDashed, tone: isFresh ? tone : 'muted' }),
-    ...marks,
+    createArrowMark({
+      id: `to ${id} ${afterTexts}`,
+      route: toRoute(afterTexts, track.x + track.width - 1),
+      isDashed: state === null || state.responseProgress === 0 || state.isFailure,
+      tone: state !== null && isDrawnAsMessage(input, state) ? TONE : 'muted',
+    }),
   ];
 }

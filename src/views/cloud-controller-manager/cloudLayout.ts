@@ -227,7 +227,8 @@ function layoutController(input: CloudLayoutInput, band: ResourceBand, bounds: A
   const [name, hint] = isDriver ? labels.drivers[view.driver] : labels.controllers[resourceType];
   const call = findCall(input, band, undefined);
   const isStuck =
-    call?.call.startsWith('List') && (call.isFailure || (call.back === 0 && call.age >= SECOND));
+    call?.call.startsWith('List') &&
+    (call.isFailure || (call.responseProgress === 0 && call.age >= SECOND));
   const trouble = !hasController
     ? labels.stopped
     : call && isStuck
