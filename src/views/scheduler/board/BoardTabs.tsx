@@ -26,11 +26,17 @@ interface TabProps {
   readonly previousEvent?: number | undefined;
 }
 
+/** The height of the page's bars around a panel. */
+const PAGE_BARS_HEIGHT = 290;
+const MIN_ROWS_HEIGHT = 260;
+
 /** Placeholder for a result that is loading (undefined), or has no pod (null) or no nodes. */
 function EmptyResult({ result, lang }: { readonly result: unknown; readonly lang: Lang }) {
+  const isLoading = result === undefined;
+  const { noPods, noNodes } = boardTexts[lang];
   return (
-    <p className="board-empty" data-busy={result === undefined}>
-      {result !== undefined && boardTexts[lang][result === null ? 'noPods' : 'noNodes']}
+    <p className="board-empty" data-busy={isLoading}>
+      {!isLoading && (result === null ? noPods : noNodes)}
     </p>
   );
 }
@@ -41,10 +47,14 @@ function EmptyResult({ result, lang }: { readonly result: unknown; readonly lang
  */
 function useRowsHeight(reservedHeight: number): number {
   return useSyncExternalStore(subscribeToResize, () =>
-    Math.max(260, getWindowSize().height / getPageScale() - 290 - reservedHeight),
+    Math.max(
+      MIN_ROWS_HEIGHT,
+      getWindowSize().height / getPageScale() - PAGE_BARS_HEIGHT - reservedHeight,
+    ),
   );
 }
 
+/** Each node against each plugin: as the attempt recorded it, or tried against the cluster now. */
 export const MatrixTab = memo(function MatrixTab(props: TabProps & { readonly isBrief: boolean }) {
   const { pod, event, previousEvent, side, lang, isBrief } = props;
   const labels = boardTexts[lang];
@@ -80,6 +90,11 @@ export const MatrixTab = memo(function MatrixTab(props: TabProps & { readonly is
     </>
   );
 });
+
+/** A packed list has one entry in `ends` for each of its items. */
+function isEmpty(packed: { readonly ends: ArrayLike<number> }): boolean {
+  return packed.ends.length === 0;
+}
 
 function ScoringError({ error }: { readonly error: string | undefined }) {
   return (
@@ -124,6 +139,7 @@ export const ScoringTab = memo(function ScoringTab({
   );
 });
 
+/** What the scheduler would choose with the profile that is being edited. */
 function TrialPreview({ side, lang, ...request }: TabProps & { readonly profile: ProfileConfig }) {
   const labels = boardTexts[lang];
   // During playback every answer is a few events old, and dimming it would flicker.
@@ -149,19 +165,24 @@ function TrialPreview({ side, lang, ...request }: TabProps & { readonly profile:
   );
 }
 
+/** The pod's topology constraints, over the tree of zones and nodes. */
 export const TopologyTab = memo(function TopologyTab({ pod, side, lang }: TabProps) {
   const [constraint, setConstraint] = useState(0);
-  const [toggled, setToggled] = useState<readonly string[]>([]);
+  const [toggledPaths, setToggledPaths] = useState<readonly string[]>([]);
   const height = useRowsHeight(140);
   const toggle = useCallback(
     (path: string) =>
-      setToggled((old) =>
+      setToggledPaths((old) =>
         old.includes(path) ? old.filter((other) => other !== path) : [...old, path],
       ),
     [],
   );
-  const topology = usePanelQuery('schedulingTopology', { pod, constraint, toggled }, side);
-  if (!topology?.branches.ends.length) return <EmptyResult result={topology} lang={lang} />;
+  const topology = usePanelQuery(
+    'schedulingTopology',
+    { pod, constraint, toggled: toggledPaths },
+    side,
+  );
+  if (!topology || isEmpty(topology.branches)) return <EmptyResult result={topology} lang={lang} />;
   return (
     <Topology
       topology={topology}
@@ -173,11 +194,20 @@ export const TopologyTab = memo(function TopologyTab({ pod, side, lang }: TabPro
   );
 });
 
+/** The results of two scheduler profiles for the same pod, side by side. */
 export const ProfilesTab = memo(function ProfilesTab({ pod, event, side, lang }: TabProps) {
-  const [sides, setSides] = useState<readonly string[]>([]);
+  const [comparedProfiles, setComparedProfiles] = useState<readonly string[]>([]);
   const height = useRowsHeight(200);
-  const request = { pod, event, sides };
+  const request = { pod, event, sides: comparedProfiles };
   const comparison = usePanelQuery('schedulingProfiles', request, side, event !== undefined);
-  if (!comparison?.rows.ends.length) return <EmptyResult result={comparison} lang={lang} />;
-  return <Profiles profiles={comparison} lang={lang} height={height} onProfilesChange={setSides} />;
+  if (!comparison || isEmpty(comparison.rows))
+    return <EmptyResult result={comparison} lang={lang} />;
+  return (
+    <Profiles
+      profiles={comparison}
+      lang={lang}
+      height={height}
+      onProfilesChange={setComparedProfiles}
+    />
+  );
 });

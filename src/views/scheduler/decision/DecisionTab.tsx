@@ -2,68 +2,44 @@
 
 import '../../../viz/explainedDrawing.css';
 import { useMemo, useState } from 'react';
-import { useIsPaused, usePanelQuery } from '../../../hooks/queryHooks';
+import { useIsPaused } from '../../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useSize } from '../../../hooks/useSize';
 import type { PanelProps } from '../../../hooks/viewProps';
-import { getObjectKey } from '../../../sim/kube/api';
+import type { AttemptRef } from '../../../sim/scheduler/boardQueries';
 import { select } from '../../../store/store';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
-import { interpolateMarks } from '../../../viz/interpolateMarks';
 import { highlightMarks } from '../../../viz/marks';
+import { animateBinding, getBindingProgress } from './animateBinding';
 import { decisionTexts } from './decisionTexts';
 import type { Decision } from './describeAttempt';
 import { layoutDecision } from './layoutDecision';
+import { useLatestDecision } from './useLatestDecision';
 
-/** Type of 15 px, and of 18 px on a projector. */
+/** Scales the kit's 12 px text to 15 px, and to 18 px on a projector. */
 const MIN_SCALE = { study: 1.25, article: 1.25, projector: 1.5 };
-/** On a larger stage, the type grows. */
-const CANVAS = { width: 700, height: 440, minWidth: 260 };
+/** On a stage larger than this, the text grows. */
+const USUAL_CANVAS = { width: 700, height: 440 };
+/** The text shrinks if the canvas would be narrower than this. */
+const MIN_CANVAS_WIDTH = 260;
 
 export function DecisionTab(props: PanelProps & Omit<Decision, 'matrix'>) {
-  const { board, attempt, lang, instant, size, side, variant } = props;
+  const { board, attempt, lang, instant, side } = props;
   const { store } = useOrrery();
   const [selection, setSelection] = useState<string | null>(null);
-  const [space, box] = useSize<HTMLDivElement>();
-  const request = { pod: board.pod ? getObjectKey(board.pod) : '', event: attempt?.event };
-  const answer = usePanelQuery('schedulingMatrix', request, side, attempt !== undefined);
-  // The last picture stays until the results of the new attempt have arrived.
-  const [shown, setShown] = useState<Omit<Decision, 'lang'>>();
-  const isCurrent = answer !== undefined && answer?.event === attempt?.event;
-  if (isCurrent && (shown?.board !== board || shown.matrix !== answer))
-    setShown({ board, attempt, matrix: answer });
-
-  const { width, height: boxHeight } = box?.width ? box : size;
-  // On a phone the box follows the picture.
-  const height = variant === 'article' ? 0 : boxHeight;
-  const fit = Math.min(width / CANVAS.width, size.height / CANVAS.height);
-  const scale = Math.min(Math.max(MIN_SCALE[variant], fit), Math.max(1, width) / CANVAS.minWidth);
-  const nodes = shown?.attempt ? [] : [...instant.objects.values()];
-  const names = nodes.flatMap((view) => (view.kind === 'node' ? view.name : [])).join();
-  // The pod travels for as long as its binding takes. At rest it would hide the scores.
-  const { at = 0, boundAt = 0 } = shown?.attempt ?? {};
-  const reducedMotion = useOrreryState(({ view }) => view.reducedMotion);
-  const isStill = useIsPaused() || reducedMotion || boundAt <= at;
-  const share = isStill ? 0 : Math.min(1, (instant.at - at) / (boundAt - at));
+  const { containerRef, width, height, scale } = useFittedCanvas(props);
+  const { decision, isCurrent } = useLatestDecision(board, attempt, side);
+  const bindingProgress = useBindingProgress(decision?.attempt, instant.at);
+  // An attempt records its own nodes. The names are joined so that the memo compares them by value.
+  const joinedNodeNames = decision?.attempt ? '' : listNodeNames(instant).join();
   const drawing = useMemo(() => {
-    if (shown === undefined) return undefined;
-    const canvas = { width: Math.floor(width / scale), height: Math.floor(height / scale) };
-    const input = { ...shown, ...canvas, lang, nodeNames: names.split(',') };
+    if (decision === undefined) return undefined;
+    const input = { ...decision, width, height, lang, nodeNames: joinedNodeNames.split(',') };
     const layout = layoutDecision(input);
-    let { marks } = layout;
-    const { pod } = shown.board;
-    if (share > 0 && pod && !pod.spec.nodeName) {
-      const bound = { ...pod, spec: { ...pod.spec, nodeName: shown.matrix?.node ?? '' } };
-      const end = layoutDecision({ ...input, board: { ...shown.board, pod: bound } });
-      const small = end.marks.find(({ key }) => key.startsWith('pod/'));
-      const start = marks.map((mark) =>
-        mark.key === small?.key ? { ...small, x: mark.x, y: mark.y } : mark,
-      );
-      marks = interpolateMarks(start, end.marks, share);
-    }
+    const marks = animateBinding(input, layout.marks, bindingProgress);
     return { ...layout, marks: highlightMarks(marks, selection) };
-  }, [shown, width, height, scale, lang, names, selection, share]);
+  }, [decision, width, height, lang, joinedNodeNames, selection, bindingProgress]);
 
   function onSelect(id: string | null): void {
     setSelection(id === selection ? null : id);
@@ -72,22 +48,51 @@ export function DecisionTab(props: PanelProps & Omit<Decision, 'matrix'>) {
   const selected = drawing?.marks.find(({ target }) => target?.entity === selection);
   return (
     <div className="explained-drawing" data-busy={!isCurrent}>
-      <div ref={space}>
+      <div ref={containerRef}>
         {drawing && (
           <Drawing
             className="sheets-drawing"
             caption={decisionTexts[lang].caption}
-            {...{ marks: drawing, draw: drawMarks, scale, onSelect }}
+            marks={drawing}
+            draw={drawMarks}
+            scale={scale}
+            onSelect={onSelect}
           />
         )}
       </div>
       <footer data-selected={selected !== undefined}>
         <p aria-live="polite">
-          {selected?.target?.label ?? (shown && getFootnote({ ...shown, lang }))}
+          {selected?.target?.label ?? (decision && getFootnote({ ...decision, lang }))}
         </p>
       </footer>
     </div>
   );
+}
+
+/** Measures the element that gets `containerRef`. The canvas's size is in unscaled units. */
+function useFittedCanvas({ size: stage, variant }: PanelProps) {
+  const [containerRef, measured] = useSize<HTMLDivElement>();
+  const container = measured?.width ? measured : stage;
+  const scaleToFit = Math.min(
+    container.width / USUAL_CANVAS.width,
+    stage.height / USUAL_CANVAS.height,
+  );
+  const maxScale = Math.max(1, container.width) / MIN_CANVAS_WIDTH;
+  const scale = Math.min(Math.max(MIN_SCALE[variant], scaleToFit), maxScale);
+  // On a phone the container takes the picture's height, so the picture asks for none.
+  const height = variant === 'article' ? 0 : Math.floor(container.height / scale);
+  return { containerRef, width: Math.floor(container.width / scale), height, scale };
+}
+
+/** While the run is paused, the pod stays at its start, because on its way it hides the scores. */
+function useBindingProgress(attempt: AttemptRef | undefined, now: number): number {
+  const reducedMotion = useOrreryState(({ view }) => view.reducedMotion);
+  const isPaused = useIsPaused();
+  return isPaused || reducedMotion ? 0 : getBindingProgress(attempt, now);
+}
+
+function listNodeNames({ objects }: PanelProps['instant']): string[] {
+  return [...objects.values()].flatMap((view) => (view.kind === 'node' ? view.name : []));
 }
 
 /** The scheduler's own words for a failed attempt, or else a hint. */

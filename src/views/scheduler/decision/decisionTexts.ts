@@ -4,6 +4,7 @@ import type { Lang } from '../../../i18n/text';
 import type { PluginScore } from '../../../sim/scheduler/types';
 import { PLUGIN_TEXTS } from '../board/matrixTexts';
 
+/** Names a column of scores by what it measures, or else by its plugin. */
 export function getScoreName({ plugin, operands }: PluginScore, lang: Lang): string {
   const strategy = operands?.[0]?.strategy;
   if (strategy === 'LeastAllocated' || strategy === 'MostAllocated')
@@ -14,16 +15,28 @@ export function getScoreName({ plugin, operands }: PluginScore, lang: Lang): str
 const en = {
   caption: 'How the scheduler chose a node',
   hint: 'Click a reason or a score to see why.',
-  /** What a stage does, in short and in full. */
+  /** A stage's card shows its `purpose` until it has a finding. A click shows the `explanation`. */
   stages: {
-    Queue: ['Holds pods that have no node', 'New pods wait here, highest priority first.'],
-    Filter: ['Drops nodes that do not fit', 'Filter asks of each node: can this pod run here?'],
-    Score: ['Ranks the nodes that are left', 'Each plugin gives 0 to 100, times its weight.'],
-    PostFilter: [
-      'May preempt pods',
-      'If no node fits, PostFilter may preempt lower-priority pods.',
-    ],
-    Bind: ['Records the node in the pod', 'Bind asks the API server to set spec.nodeName.'],
+    Queue: {
+      purpose: 'Holds pods that have no node',
+      explanation: 'New pods wait here, highest priority first.',
+    },
+    Filter: {
+      purpose: 'Drops nodes that do not fit',
+      explanation: 'Filter asks of each node: can this pod run here?',
+    },
+    Score: {
+      purpose: 'Ranks the nodes that are left',
+      explanation: 'Each plugin gives 0 to 100, times its weight.',
+    },
+    PostFilter: {
+      purpose: 'May preempt pods',
+      explanation: 'If no node fits, PostFilter may preempt lower-priority pods.',
+    },
+    Bind: {
+      purpose: 'Records the node in the pod',
+      explanation: 'Bind asks the API server to set spec.nodeName.',
+    },
   },
   noPod: 'No pod yet',
   createPod: 'Create a pod to see it scheduled: kubectl run web --image=nginx',
@@ -71,11 +84,26 @@ const ko: typeof en = {
   caption: '스케줄러가 노드를 고른 과정',
   hint: '이유나 점수를 누르면 근거가 나와요.',
   stages: {
-    Queue: ['노드가 없는 파드가 대기', '새 파드가 우선순위가 높은 순서로 기다려요.'],
-    Filter: ['맞지 않는 노드 제외', 'Filter는 노드마다 파드를 실행할 수 있는지 확인해요.'],
-    Score: ['남은 노드의 순위 결정', '플러그인마다 0~100점을 주고 가중치를 곱해요.'],
-    PostFilter: ['선점 시도', '맞는 노드가 없으면 우선순위가 낮은 파드를 선점할 수 있어요.'],
-    Bind: ['고른 노드를 파드에 기록', 'Bind는 API 서버에 spec.nodeName 설정을 요청해요.'],
+    Queue: {
+      purpose: '노드가 없는 파드가 대기',
+      explanation: '새 파드가 우선순위가 높은 순서로 기다려요.',
+    },
+    Filter: {
+      purpose: '맞지 않는 노드 제외',
+      explanation: 'Filter는 노드마다 파드를 실행할 수 있는지 확인해요.',
+    },
+    Score: {
+      purpose: '남은 노드의 순위 결정',
+      explanation: '플러그인마다 0~100점을 주고 가중치를 곱해요.',
+    },
+    PostFilter: {
+      purpose: '선점 시도',
+      explanation: '맞는 노드가 없으면 우선순위가 낮은 파드를 선점할 수 있어요.',
+    },
+    Bind: {
+      purpose: '고른 노드를 파드에 기록',
+      explanation: 'Bind는 API 서버에 spec.nodeName 설정을 요청해요.',
+    },
   },
   noPod: '아직 파드 없음',
   createPod: '파드를 만들면 스케줄링 과정이 나와요: kubectl run web --image=nginx',

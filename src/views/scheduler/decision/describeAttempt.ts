@@ -13,7 +13,13 @@ import { formatScoreFormula } from '../board/Scores';
 import { summarizeRefusal } from '../summarizeRefusal';
 import { decisionTexts, getScoreName } from './decisionTexts';
 import type { Lane, ScoreTerm } from './lanes';
-import { describeFilterStage, describeScoreStage, listLeads, type Stage } from './stages';
+import {
+  describeFilterStage,
+  describeScoreStage,
+  getTopScores,
+  listLeads,
+  type Stage,
+} from './stages';
 
 export interface Decision {
   readonly board: SchedulingBoard;
@@ -45,12 +51,17 @@ function describeQueue({ board, attempt, matrix, lang }: Decision): Omit<Stage, 
   const texts = decisionTexts[lang];
   if (board.pod === null) return { state: 'ahead' };
   const { nodeName, schedulerName = '' } = board.pod.spec;
-  const stopped = nodeName || board.isSchedulerWorking ? '' : texts.stopped;
-  if (attempt) return { state: 'done', lines: [texts.taken(formatRunTime(attempt.at)), stopped] };
+  const lacksScheduler = !nodeName && !board.isSchedulerWorking;
+  const stoppedLine = lacksScheduler ? texts.stopped : '';
+  if (attempt)
+    return { state: 'done', lines: [texts.taken(formatRunTime(attempt.at)), stoppedLine] };
   if (nodeName) return { state: 'ahead', lines: [texts.bypassed(nodeName)] };
   if (!board.hasScheduler) return { state: 'failed', lines: [texts.noScheduler(schedulerName)] };
   const gate = matrix?.gate ? describeRefusal(matrix.gate, lang) : '';
-  return { state: stopped ? 'failed' : 'active', lines: [stopped || texts.untried, gate] };
+  return {
+    state: lacksScheduler ? 'failed' : 'active',
+    lines: [stoppedLine || texts.untried, gate],
+  };
 }
 
 function describeBinding(decision: Decision): Omit<Stage, 'name'> {
@@ -72,84 +83,114 @@ export interface NodeLane extends Lane {
   readonly count: number;
 }
 
-const MAX_FINALISTS = 4;
+/** Consecutive rows of the matrix that share a lane. */
+interface RowSpan {
+  readonly first: number;
+  readonly count: number;
+}
 
-/** With more than `maxLanes` nodes, only the best keep a lane of their own. */
+const MAX_FINALISTS = 4;
+const MAX_PLUGIN_SCORE = 100;
+/** The part of a reason that the lane's title repeats: a cordon, a taint, or a single resource. */
+const REPEATED_IN_TITLE = /^cordon.*|^(taint|테인트|cpu:|memory:) (?!.*;)/;
+
 export function listLanes(
   matrix: MatrixView,
   { maxLanes, maxTerms }: Readonly<Record<'maxLanes' | 'maxTerms', number>>,
   lang: Lang,
 ): NodeLane[] {
   const texts = decisionTexts[lang];
-  const { order, feasible, groups } = matrix;
-  const isGrouped = order.length > maxLanes;
-  const own = Math.min(feasible, MAX_FINALISTS, Math.max(2, maxLanes - groups.length - 1));
-  const spans = [
-    ...Array.from({ length: isGrouped ? own : order.length }, (_, first) => ({ first, count: 1 })),
-    ...(isGrouped ? [{ first: own, count: feasible - own }, ...groups] : []),
-  ];
   const listTerms = createTermLister(matrix, maxTerms, lang);
-  return spans.flatMap(({ first, count }): NodeLane[] => {
+  return listRowSpans(matrix, maxLanes).flatMap(({ first, count }): NodeLane[] => {
     const row = getPackedItem(matrix.rows, first);
     if (row === undefined || count === 0) return [];
     const { name, score } = row;
+    const isGroup = count > 1;
     const id = `verdict-${name}`;
     const label = `${name}: ${describeRow({ matrix, row, lang })}`;
     const lane = { id, entity: id, label, row, count, detail: '' };
+    // `matrix.refused` rejects the pod itself, and so every node.
     const refusal = matrix.refused ?? (row.wasAsked ? row.refusals[0] : undefined);
     if (refusal) {
       const title = summarizeRefusal(refusal, lang);
-      // The title already names a cordon, a taint or a single resource.
-      const reason = describeRefusal(refusal, lang).replace(
-        /^cordon.*|^(taint|테인트|cpu:|memory:) (?!.*;)/,
-        '',
-      );
-      const detail = count > 1 && reason && !matrix.refused ? texts.example(name, reason) : reason;
-      return [{ ...lane, icon: 'cross', tone: feasible === 0 ? 'fail' : 'muted', title, detail }];
+      const reason = describeRefusal(refusal, lang).replace(REPEATED_IN_TITLE, '');
+      const isExample = isGroup && reason !== '' && !matrix.refused;
+      const detail = isExample ? texts.example(name, reason) : reason;
+      const tone = matrix.feasible === 0 ? 'fail' : 'muted';
+      return [{ ...lane, icon: 'cross', tone, title, detail }];
     }
     if (!row.wasAsked) return [{ ...lane, tone: 'muted', title: texts.notChecked }];
     const passed = { icon: 'check', tone: 'scheduler', title: matrixTexts[lang].fits } as const;
     const points =
-      score && (count > 1 ? { detail: texts.atMost(score.total) } : { terms: listTerms(score) });
+      score && (isGroup ? { detail: texts.atMost(score.total) } : { terms: listTerms(score) });
     return [{ ...lane, ...passed, ...points, isWinner: name === matrix.node }];
   });
 }
 
-/** The plugins that matter most get a term each, and the others share one. */
+/**
+ * With more than `maxLanes` nodes, only the best keep a lane of their own. The other feasible nodes
+ * share one, and the rejected ones share one for each reason.
+ */
+function listRowSpans({ order, feasible, groups }: MatrixView, maxLanes: number): RowSpan[] {
+  const listSingleRows = (length: number) =>
+    Array.from({ length }, (_, first) => ({ first, count: 1 }));
+  if (order.length <= maxLanes) return listSingleRows(order.length);
+  const freeLanes = maxLanes - groups.length - 1;
+  const finalistCount = Math.min(feasible, MAX_FINALISTS, Math.max(2, freeLanes));
+  const otherFeasible = { first: finalistCount, count: feasible - finalistCount };
+  return [...listSingleRows(finalistCount), otherFeasible, ...groups];
+}
+
+/** The plugins that tell the nodes apart: the winner's strongest, then by the size of the lead. */
+function listDecidingPlugins(matrix: MatrixView): string[] {
+  const [best, runnerUp] = getTopScores(matrix);
+  const [strongest, ...others] = best && runnerUp ? listLeads(best, runnerUp) : [];
+  others.sort((a, b) => Math.abs(b.lead) - Math.abs(a.lead));
+  const doAllNodesTie = matrix.tied.length === matrix.feasible;
+  const givesPoints = (name: string) =>
+    [best, runnerUp].some((node) => node?.plugins.find(({ plugin }) => plugin === name)?.score);
+  return (strongest ? [strongest, ...others] : [])
+    .map(({ plugin }) => plugin)
+    .filter((plugin) => !matrix.uniformPlugins.includes(plugin))
+    .filter((plugin) => !doAllNodesTie || givesPoints(plugin));
+}
+
+/**
+ * Returns a function that writes a node's score as a sum. The plugins that matter most get a term
+ * each, the others share one, and the total comes last.
+ */
 function createTermLister(matrix: MatrixView, maxTerms: number, lang: Lang) {
   const texts = decisionTexts[lang];
-  const [best, next] = [0, 1].map((i) => getPackedItem(matrix.rows, i)?.score);
-  const [strongest, ...weaker] = best && next ? listLeads(best, next) : [];
-  const isIdle = (name: string) =>
-    matrix.tied.length === matrix.feasible &&
-    [best, next].every((node) => !node?.plugins.find(({ plugin }) => plugin === name)?.score);
-  const deciding = [strongest, ...weaker.sort((a, b) => Math.abs(b.lead) - Math.abs(a.lead))]
-    .flatMap((item) => item?.plugin ?? [])
-    .filter((plugin) => !matrix.uniformPlugins.includes(plugin) && !isIdle(plugin));
-  const named = deciding.slice(0, maxTerms - 1);
-  const explain = (entry: PluginScore) => `${entry.plugin} ${entry.score} × ${entry.weight}`;
+  const [best] = getTopScores(matrix);
+  const decidingPlugins = listDecidingPlugins(matrix);
+  const namedPlugins = decidingPlugins.slice(0, maxTerms - 1);
+  const hasUnnamedDeciding = namedPlugins.length < decidingPlugins.length;
+  const formatProduct = ({ plugin, score, weight }: PluginScore) =>
+    `${plugin} ${score} × ${weight}`;
   return ({ node, plugins, total }: NodeScore): ScoreTerm[] => {
-    const createTerm = (name: string, entries: readonly PluginScore[], why = ''): ScoreTerm => {
+    const createTerm = (name: string, entries: readonly PluginScore[], formula = ''): ScoreTerm => {
       const points = sumBy(entries, ({ score, weight }) => score * weight);
-      const label = `${node}: ${entries.map(explain).join(' + ')} = ${points}. ${why}`.trim();
-      const fraction = points / (100 * sumBy(entries, ({ weight }) => weight) || 1);
+      const maxPoints = MAX_PLUGIN_SCORE * sumBy(entries, ({ weight }) => weight);
+      const sum = entries.map(formatProduct).join(' + ');
+      const label = `${node}: ${sum} = ${points}. ${formula}`.trim();
+      const fraction = points / (maxPoints || 1);
       return { id: `points-${name}-${node}`, name, label, points, fraction };
     };
-    const own = plugins
-      .filter(({ plugin }) => named.includes(plugin))
+    const namedTerms = plugins
+      .filter(({ plugin }) => namedPlugins.includes(plugin))
       .map((entry) =>
         createTerm(getScoreName(entry, lang), [entry], formatScoreFormula(entry, lang)),
       );
-    const hasOthers = named.length < deciding.length;
-    const rest = createTerm(
-      hasOthers ? texts.others : texts.same,
-      plugins.filter(({ plugin }) => !named.includes(plugin)),
+    const sharedTerm = createTerm(
+      hasUnnamedDeciding ? texts.others : texts.same,
+      plugins.filter(({ plugin }) => !namedPlugins.includes(plugin)),
     );
-    const sum = { fraction: total / (best?.total || 1), isTotal: true };
-    return [
-      ...own,
-      ...(hasOthers || rest.points > 0 ? [rest] : []),
-      { ...createTerm(matrixTexts[lang].total, plugins), ...sum },
-    ];
+    const totalTerm = {
+      ...createTerm(matrixTexts[lang].total, plugins),
+      fraction: total / (best?.total || 1),
+      isTotal: true,
+    };
+    const showsSharedTerm = hasUnnamedDeciding || sharedTerm.points > 0;
+    return [...namedTerms, ...(showsSharedTerm ? [sharedTerm] : []), totalTerm];
   };
 }

@@ -38,6 +38,8 @@ export interface LaneOptions {
 }
 
 export const TERM_HEIGHT = 26;
+const TERM_TEXT_Y = 7;
+const BAR = { y: 16, height: 5 };
 const BADGE_RADIUS = 8;
 const INDENT = 2 * BADGE_RADIUS + 6;
 const ARROW_SPACE = 16;
@@ -47,29 +49,41 @@ const OPERATOR_SPACE = 14;
 export function layoutLane(lane: Lane, space: Area, options: LaneOptions): Mark[] {
   const { icon, terms = [], isWinner, layer = '' } = lane;
   const y = space.y + space.height / 2;
-  // A lane that changes its course fades, because a path cannot follow a transition.
+  // A path cannot be interpolated. So a lane whose course changes gets a new id, and fades in.
   const id = [lane.id, lane.title, lane.tone, options.from.y, space.width, y].join(' ');
   const content =
     terms.length > 0
       ? terms.map((term, i) => layoutTerm(lane, term, i, space, options.isStacked))
       : layoutLaneText({ ...lane, id }, space);
+  // The paths are relative to the left end of the lane's center line.
   const from = { x: options.from.x - space.x, y: options.from.y - y };
-  const curve = options.isNarrow
+  const curveFromPod = options.isNarrow
     ? pathData`M${from.x} ${from.y}V${from.x}Q${from.x} 0 0 0`
     : pathData`M${from.x} ${from.y}C${from.x / 2} ${from.y} ${from.x / 2} 0 0 0`;
-  const start = Math.max(INDENT - 6, ...content.map(({ x, width }) => x + width + 4 - space.x));
+  const contentEnd = Math.max(
+    INDENT - 6,
+    ...content.map(({ x, width }) => x + width + 4 - space.x),
+  );
   const end = { x: space.width - 2, y: 0 };
-  const onward = start < end.x ? pathData`M${start} 0H${end.x}` : '';
-  const center = { x: BADGE_RADIUS, y: 0 };
+  const lineToNode = contentEnd < end.x ? pathData`M${contentEnd} 0H${end.x}` : '';
+  const badgeCenter = { x: BADGE_RADIUS, y: 0 };
   const parts: MarkPart[] = [
-    { path: curve, stroke: icon === 'check' ? 'tone' : 'edge', strokeWidth: isWinner ? 2.4 : 1.1 },
+    {
+      path: curveFromPod,
+      stroke: icon === 'check' ? 'tone' : 'edge',
+      strokeWidth: isWinner ? 2.4 : 1.1,
+    },
     isWinner
-      ? { path: onward + buildArrowHead(end, { x: 1, y: 0 }, 5), stroke: 'tone', strokeWidth: 2.4 }
-      : { path: onward, stroke: 'edge', strokeWidth: 1, dash: '1 4' },
-    ...createIcon(icon ? 'dot' : 'ring', center, BADGE_RADIUS),
-    ...(icon ? createIcon(icon, center, 4.6, 'on-solid') : []),
+      ? {
+          path: lineToNode + buildArrowHead(end, { x: 1, y: 0 }, 5),
+          stroke: 'tone',
+          strokeWidth: 2.4,
+        }
+      : { path: lineToNode, stroke: 'edge', strokeWidth: 1, dash: '1 4' },
+    ...createIcon(icon ? 'dot' : 'ring', badgeCenter, BADGE_RADIUS),
+    ...(icon ? createIcon(icon, badgeCenter, 4.6, 'on-solid') : []),
   ];
-  const texts = icon ? [] : [markText('?', center.x, 0, 12, 'middle strong quiet')];
+  const texts = icon ? [] : [markText('?', badgeCenter.x, 0, 12, 'middle strong quiet')];
   const bounds = { ...space, y, height: 0 };
   return [createKitMark('link', { id, layer }, lane.tone, bounds, { parts, texts }), ...content];
 }
@@ -82,8 +96,8 @@ export function layoutLaneText({ icon, title, detail, ...item }: Lane, space: Ar
   const style = item.tone === 'muted' ? 'strong' : 'strong tone';
   const heading = createLabelMark({ ...item, id: `${item.id} title`, text: title, style }, at);
   if (detail !== '' && heading.width + 10 + measureText(detail, 12) <= width) {
-    const rest = { ...item, id: `${item.id} detail`, text: detail, style: 'quiet' };
-    return [heading, createLabelMark(rest, { ...at, x: at.x + heading.width + 8 })];
+    const detailItem = { ...item, id: `${item.id} detail`, text: detail, style: 'quiet' };
+    return [heading, createLabelMark(detailItem, { ...at, x: at.x + heading.width + 8 })];
   }
   const paragraphs = [
     [title, style],
@@ -97,31 +111,39 @@ export function layoutLaneText({ icon, title, detail, ...item }: Lane, space: Ar
   return [{ ...note, y: at.y - note.height / 2, width: Math.max(0, ...widths) }];
 }
 
+/** The column of one of a lane's `count` terms, between the badge and the arrow. */
 export function getTermColumn(space: Area, index: number, count: number): Area {
   const row = { ...space, x: space.x + INDENT, width: space.width - INDENT - ARROW_SPACE };
   return getColumn(row, index, count, OPERATOR_SPACE);
 }
 
+/** A number above its bar. In columns, `+` or `=` precedes it; stacked, its name does. */
 function layoutTerm(lane: Lane, term: ScoreTerm, i: number, space: Area, isStacked: boolean): Mark {
   const { terms = [], isWinner } = lane;
   const { x, width } = isStacked
     ? getTermColumn(space, 0, 1)
     : getTermColumn(space, i, terms.length);
-  const row = isStacked ? i - terms.length / 2 : -0.5;
-  const bounds = area(x, space.y + space.height / 2 + row * TERM_HEIGHT + 2, width, 22);
-  const style = term.isTotal ? `strong ${isWinner ? 'tone' : ''}` : '';
+  const rowsBelowCenter = isStacked ? i - terms.length / 2 : -0.5;
+  const top = space.y + space.height / 2 + rowsBelowCenter * TERM_HEIGHT + 2;
+  const totalStyle = `strong ${isWinner ? 'tone' : ''}`;
+  const style = term.isTotal ? totalStyle : '';
   const points = String(term.points);
-  const operator = markText(term.isTotal ? '=' : '+', -OPERATOR_SPACE / 2, 7, 12, 'middle quiet');
-  return createKitMark('label', term, 'scheduler', bounds, {
+  const sign = term.isTotal ? '=' : '+';
+  const operator = markText(sign, -OPERATOR_SPACE / 2, TERM_TEXT_Y, 12, 'middle quiet');
+  const buildBar = (fraction: number) => buildRect(area(0, BAR.y, fraction * width, BAR.height));
+  return createKitMark('label', term, 'scheduler', area(x, top, width, TERM_HEIGHT - 4), {
     parts: [
-      { path: buildRect(area(0, 16, width, 5)), fill: 'wash' },
-      { path: buildRect(area(0, 16, term.fraction * width, 5)), fill: isWinner ? 'tone' : 'edge' },
+      { path: buildBar(1), fill: 'wash' },
+      { path: buildBar(term.fraction), fill: isWinner ? 'tone' : 'edge' },
     ],
     texts: isStacked
       ? [
-          markText(truncateEnd(term.name, 12, width - 26, style), 0, 7, 12, style),
-          markText(points, width, 7, 12, `right strong ${style}`),
+          markText(truncateEnd(term.name, 12, width - 26, style), 0, TERM_TEXT_Y, 12, style),
+          markText(points, width, TERM_TEXT_Y, 12, `right strong ${style}`),
         ]
-      : [...(i > 0 ? [operator] : []), markText(points, width / 2, 7, 13, `middle ${style}`)],
+      : [
+          ...(i > 0 ? [operator] : []),
+          markText(points, width / 2, TERM_TEXT_Y, 13, `middle ${style}`),
+        ],
   });
 }

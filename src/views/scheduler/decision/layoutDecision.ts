@@ -1,8 +1,9 @@
 /** One attempt as a picture: the stages, the pod and what it asks for, and a lane to each node. */
 
 import type { Size } from '../../../scenario/panel';
+import { sumBy } from '../../../sim/kernel/lists';
 import { addTexts } from '../../../viz/arrange';
-import { type Area, area } from '../../../viz/geometry';
+import { type Area, area, clamp, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createNodeMark } from '../../../viz/kit/node';
@@ -30,82 +31,137 @@ export interface DecisionInput extends Decision, Size {
 
 /** A narrower picture has the pod above the lanes. */
 const MIN_WIDE_WIDTH = 440;
-const ROW = { min: 25, max: 64, withPod: 56, gap: 3 };
+const LANE_HEIGHT = { min: 25, max: 64, withPod: 56 };
+const LANE_GAP = 3;
+/** A lane grows by this share of its spare height. The rest separates it from the others. */
+const LANE_GROWTH = 0.7;
+const MILLI_CPU_PER_CPU = 1_000;
+const SECTION_GAP = 8;
+const STAGE_HEIGHT = 56;
 const HEADING_HEIGHT = 32;
-const MAX_POD_WIDTH = 160;
+const WAITING_POD = { maxWidth: 160, height: 46 };
+/** The width that one term of a score needs. */
 const TERM_PITCH = 72;
+
+interface LanesGeometry {
+  /** From the lanes' left end to the nodes, and down to the bottom of the picture. */
+  readonly track: Area;
+  readonly nodeWidth: number;
+  /** Where the lanes leave the waiting pod. */
+  readonly from: Point;
+  readonly isNarrow: boolean;
+}
 
 const getBottom = (marks: readonly Area[]) => Math.max(...marks.map(({ y, height }) => y + height));
 
 /** The picture fills its size, and grows higher if it must. */
 export function layoutDecision(input: DecisionInput): Size & { readonly marks: Mark[] } {
-  const { board, attempt, matrix, lang, width, height } = input;
+  const { board, width, height } = input;
   const isNarrow = width < MIN_WIDE_WIDTH;
-  const stages = describeStages(input);
-  const marks: Mark[] = [];
-  let top = 1;
-  for (const row of isNarrow ? [stages.slice(0, 2), stages.slice(2)] : [stages]) {
-    marks.push(...layoutStages(row, area(1, top, width - 2, isNarrow ? 0 : 56), lang));
-    top = getBottom(marks) + 8;
-  }
-  const pod = board.pod && describeChosenPod(board, board.pod);
-  const lobby = area(1, top, isNarrow ? width - 2 : Math.max(108, 0.19 * width), height - top);
-  const slack = height - getBottom(layoutLobby(input, pod, lobby));
-  const lobbyY = top + (isNarrow ? 0 : Math.max(0, slack / 2));
-  const lobbyMarks = layoutLobby(input, pod, { ...lobby, y: lobbyY });
-  if (isNarrow) top = getBottom(lobbyMarks) + 8;
+  const stageMarks = layoutStageRows(input, isNarrow);
+  const top = getBottom(stageMarks) + SECTION_GAP;
 
-  const left = isNarrow ? 10 : lobby.width + 0.055 * width;
+  // Beside the lanes, the waiting pod is centered vertically. That takes a trial layout.
+  const pod = board.pod && describeChosenPod(board, board.pod);
+  const podColumnWidth = isNarrow ? width - 2 : Math.max(108, 0.19 * width);
+  const podColumn = area(1, top, podColumnWidth, height - top);
+  const spareHeight = height - getBottom(layoutWaitingPod(input, pod, podColumn));
+  const podY = top + (isNarrow ? 0 : Math.max(0, spareHeight / 2));
+  const waitingMarks = layoutWaitingPod(input, pod, { ...podColumn, y: podY });
+
+  const lanesTop = isNarrow ? getBottom(waitingMarks) + SECTION_GAP : top;
+  const lanesLeft = isNarrow ? 10 : podColumnWidth + 0.055 * width;
   const nodeWidth = Math.max(102, 0.3 * width - 48);
-  const track = area(left, top, width - 1 - nodeWidth - left, height - top - 1);
-  const maxLanes = isNarrow ? 6 : Math.max(6, Math.floor(track.height / (ROW.min + 8)));
-  const maxTerms = isNarrow ? 4 : Math.max(2, Math.floor((track.width - 14) / TERM_PITCH) - 1);
-  const lanes =
-    attempt && matrix
-      ? listLanes(matrix, { maxLanes, maxTerms }, lang)
-      : listUntried(input, maxLanes);
-  const headings = isNarrow ? [] : layoutHeadings(lanes[0], track);
-  const boundNode = getBoundNode(input);
-  const needs = lanes.map((lane) =>
-    Math.max(
-      lane.isWinner || lane.row.name === boundNode ? ROW.withPod : ROW.min,
-      isNarrow ? (lane.terms?.length ?? 0) * TERM_HEIGHT + 10 : 0,
-      ...layoutLaneText(lane, { ...track, height: 100 }).map((mark) => mark.height),
-    ),
-  );
-  let y = top + (headings.length > 0 ? HEADING_HEIGHT - 16 : 0);
-  const free = Math.max(0, height - y - needs.reduce((sum, need) => sum + need + ROW.gap, 0));
-  const spare = free / lanes.length;
+  const track = area(lanesLeft, lanesTop, width - 1 - nodeWidth - lanesLeft, height - lanesTop - 1);
+  const podRight = Math.min(WAITING_POD.maxWidth, podColumnWidth) + 1;
   const from = isNarrow
-    ? { x: 4, y: lobbyY + 34 }
-    : { x: Math.min(MAX_POD_WIDTH, lobby.width) + 1, y: lobbyY + 23 };
-  const placed: Mark[] = [];
-  for (const [i, lane] of lanes.entries()) {
-    const need = needs[i] ?? 0;
-    const rowHeight = Math.max(need, Math.min(ROW.max, need + 0.7 * spare));
-    const space = { ...track, y: y + (need + spare - rowHeight) / 2, height: rowHeight };
-    const box = { ...space, x: track.x + track.width, width: nodeWidth };
-    // The headings sit just above the first lane's numbers.
-    const headingY = space.y + (rowHeight - TERM_HEIGHT) / 2 - 4;
-    if (i === 0) marks.push(...headings.map((mark) => ({ ...mark, y: headingY - mark.height })));
-    if (attempt || !boundNode)
-      marks.push(...layoutLane(lane, space, { from, isNarrow, isStacked: isNarrow }));
-    const guest = lane.row.name === boundNode ? pod : null;
-    marks.push(layoutNode(input, lane, box, guest));
-    if (guest) {
-      const size = { width: Math.min(measurePod(guest).width, nodeWidth - 12) };
-      placed.push(createPodMark(guest, { x: box.x + 6, y: box.y + 28 }, size));
-    }
-    y += need + spare + ROW.gap;
-  }
-  marks.push(...lobbyMarks, ...placed);
+    ? { x: 4, y: podY + 34 }
+    : { x: podRight, y: podY + WAITING_POD.height / 2 };
+  const { laneMarks, boundPodMarks } = layoutLanes(input, pod, {
+    track,
+    nodeWidth,
+    from,
+    isNarrow,
+  });
+
+  // The pod comes last, so that it passes over everything on its way to the node.
+  const marks = [...stageMarks, ...laneMarks, ...waitingMarks, ...boundPodMarks];
   return { width, height: Math.max(height, getBottom(marks) + 1), marks };
 }
 
+/** The four stages in one row, or in two if the picture is narrow. */
+function layoutStageRows(input: DecisionInput, isNarrow: boolean): Mark[] {
+  const stages = describeStages(input);
+  const layoutRow = (row: typeof stages, top: number) =>
+    layoutStages(row, area(1, top, input.width - 2, isNarrow ? 0 : STAGE_HEIGHT), input.lang);
+  if (!isNarrow) return layoutRow(stages, 1);
+  const firstRow = layoutRow(stages.slice(0, 2), 1);
+  return [...firstRow, ...layoutRow(stages.slice(2), getBottom(firstRow) + SECTION_GAP)];
+}
+
+/** As many lanes and score terms as the track has room for. */
+function listDrawnLanes(input: DecisionInput, { track, isNarrow }: LanesGeometry): DrawnLane[] {
+  const { attempt, matrix, lang } = input;
+  const maxLanes = isNarrow ? 6 : Math.max(6, Math.floor(track.height / (LANE_HEIGHT.min + 8)));
+  // One column is left for the total.
+  const maxTerms = isNarrow ? 4 : Math.max(2, Math.floor((track.width - 14) / TERM_PITCH) - 1);
+  if (!attempt || !matrix) return listUntried(input, maxLanes);
+  return listLanes(matrix, { maxLanes, maxTerms }, lang);
+}
+
+function layoutLanes(input: DecisionInput, pod: PodItem | null, geometry: LanesGeometry) {
+  const { track, nodeWidth, from, isNarrow } = geometry;
+  const lanes = listDrawnLanes(input, geometry);
+  const headings = isNarrow ? [] : layoutHeadings(lanes[0], track);
+  const boundNode = getBoundNode(input);
+  // A pod that named its node never went through the scheduler.
+  const hasBypassedScheduler = !input.attempt && boundNode !== '';
+  const minHeights = lanes.map((lane) => measureLane(lane, boundNode, geometry));
+  let y = track.y + (headings.length > 0 ? HEADING_HEIGHT - 16 : 0);
+  const neededHeight = sumBy(minHeights, (minHeight) => minHeight + LANE_GAP);
+  const sparePerLane = Math.max(0, input.height - y - neededHeight) / lanes.length;
+
+  const laneMarks: Mark[] = [];
+  const boundPodMarks: Mark[] = [];
+  for (const [i, lane] of lanes.entries()) {
+    const minHeight = minHeights[i] ?? 0;
+    const height = clamp(minHeight + LANE_GROWTH * sparePerLane, minHeight, LANE_HEIGHT.max);
+    const space = { ...track, y: y + (minHeight + sparePerLane - height) / 2, height };
+    const nodeBox = { ...space, x: track.x + track.width, width: nodeWidth };
+    if (i === 0) {
+      // The headings sit just above the first lane's numbers.
+      const headingsBottom = space.y + (height - TERM_HEIGHT) / 2 - 4;
+      laneMarks.push(...headings.map((mark) => ({ ...mark, y: headingsBottom - mark.height })));
+    }
+    if (!hasBypassedScheduler)
+      laneMarks.push(...layoutLane(lane, space, { from, isNarrow, isStacked: isNarrow }));
+    const boundPod = lane.row.name === boundNode ? pod : null;
+    laneMarks.push(layoutNode(input, lane, nodeBox, boundPod !== null));
+    if (boundPod) {
+      const size = { width: Math.min(measurePod(boundPod).width, nodeWidth - 12) };
+      boundPodMarks.push(createPodMark(boundPod, { x: nodeBox.x + 6, y: nodeBox.y + 28 }, size));
+    }
+    y += minHeight + sparePerLane + LANE_GAP;
+  }
+  return { laneMarks, boundPodMarks };
+}
+
+/** The least height that holds a lane's node, its stacked terms and its text. */
+function measureLane(lane: DrawnLane, boundNode: string, { track, isNarrow }: LanesGeometry) {
+  const getsPod = lane.isWinner || lane.row.name === boundNode;
+  return Math.max(
+    getsPod ? LANE_HEIGHT.withPod : LANE_HEIGHT.min,
+    isNarrow ? (lane.terms?.length ?? 0) * TERM_HEIGHT + 10 : 0,
+    ...layoutLaneText(lane, { ...track, height: 100 }).map((mark) => mark.height),
+  );
+}
+
+/** A node that has not been tried has a name, but no results. */
 type DrawnLane = Omit<NodeLane, 'row'> & {
   readonly row: Partial<NodeLane['row']> & { readonly name: string };
 };
 
+/** The last lane stands for all nodes that have no room. */
 function listUntried(input: DecisionInput, maxLanes: number): DrawnLane[] {
   const names = [...new Set([getBoundNode(input), ...input.nodeNames])].filter(Boolean);
   return names.slice(0, maxLanes).map((name, i) => {
@@ -124,36 +180,41 @@ function layoutHeadings(lane: DrawnLane | undefined, track: Area): Mark[] {
 }
 
 /** A node shows the CPU that was requested at the attempt, with the pod's own once it is there. */
-function layoutNode(input: DecisionInput, lane: DrawnLane, box: Area, guest: PodItem | null): Mark {
+function layoutNode(input: DecisionInput, lane: DrawnLane, box: Area, hasPod: boolean): Mark {
   const { row, count, label = '' } = lane;
   if (count > 1) {
     const text = decisionTexts[input.lang].nodes(count);
     return createBoxMark({ id: `group ${row.name}`, variant: 'plain', text, label }, box);
   }
-  const [used, total] = [row.requested?.cpu ?? 0, row.allocatable?.cpu ?? 0];
-  const added = guest ? (input.matrix?.requests.cpu ?? 0) : 0;
+  const [requestedCpu, allocatableCpu] = [row.requested?.cpu ?? 0, row.allocatable?.cpu ?? 0];
+  const podCpu = hasPod ? (input.matrix?.requests.cpu ?? 0) : 0;
   const id = `node/${row.name}`;
-  const text = `${(used + added) / 1_000}/${total / 1_000} CPU`;
+  const text = `${(requestedCpu + podCpu) / MILLI_CPU_PER_CPU}/${allocatableCpu / MILLI_CPU_PER_CPU} CPU`;
   const usage = createLabelMark(
     { id, text, style: 'right quiet' },
     { ...box, x: box.x + box.width - 7 },
   );
-  const fits =
-    total > 0 && box.width >= Math.max(130, measureText(row.name, 13, 'strong') + usage.width + 22);
+  const hasRoomForUsage =
+    allocatableCpu > 0 &&
+    box.width >= Math.max(130, measureText(row.name, 13, 'strong') + usage.width + 22);
   const mark = addTexts(
     createNodeMark({ id, name: row.name, label }, box),
-    ...(fits ? [usage] : []),
+    ...(hasRoomForUsage ? [usage] : []),
   );
-  const texts = (mark.texts ?? []).map((line) => ({ ...line, y: guest ? 16 : box.height / 2 }));
+  const texts = (mark.texts ?? []).map((line) => ({ ...line, y: hasPod ? 16 : box.height / 2 }));
   const body = lane.isWinner ? { strokeWidth: 2.4 } : ({ stroke: 'edge', strokeWidth: 1 } as const);
   return { ...mark, texts, body: { ...mark.body, ...body } };
 }
 
 /** The pod, or the place that it has left, above its requirements. */
-function layoutLobby(input: DecisionInput, pod: PodItem | null, space: Area): Mark[] {
+function layoutWaitingPod(input: DecisionInput, pod: PodItem | null, space: Area): Mark[] {
   const { board, matrix, lang } = input;
   const texts = decisionTexts[lang];
-  const slot = { ...space, width: Math.min(MAX_POD_WIDTH, space.width), height: 46 };
+  const slot = {
+    ...space,
+    width: Math.min(WAITING_POD.maxWidth, space.width),
+    height: WAITING_POD.height,
+  };
   const text = pod ? `${pod.workload} ${pod.suffix}`.trim() : texts.noPod;
   const marks = [
     pod && !getBoundNode(input)

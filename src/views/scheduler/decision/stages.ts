@@ -19,15 +19,15 @@ export interface Stage {
 
 export function describeFilterStage(matrix: MatrixView | null, lang: Lang): Stage {
   if (matrix === null) return { name: 'Filter', state: 'ahead' };
+  const state = matrix.feasible === 0 ? 'failed' : 'done';
+  return { name: 'Filter', state, lines: describeFiltering(matrix, lang) };
+}
+
+function describeFiltering({ feasible, evaluated, refused, order }: MatrixView, lang: Lang) {
   const texts = decisionTexts[lang];
-  const { feasible, evaluated, refused, order } = matrix;
-  const lines =
-    order.length === 0
-      ? [texts.noNodes]
-      : refused
-        ? [texts.podRefused(refused.plugin)]
-        : texts.filtered(feasible, evaluated, order.length - evaluated);
-  return { name: 'Filter', state: feasible === 0 ? 'failed' : 'done', lines };
+  if (order.length === 0) return [texts.noNodes];
+  if (refused) return [texts.podRefused(refused.plugin)];
+  return texts.filtered(feasible, evaluated, order.length - evaluated);
 }
 
 /** If no node is feasible, PostFilter runs instead of Score. */
@@ -43,11 +43,16 @@ export function describeScoreStage(matrix: MatrixView | null, lang: Lang): Stage
   }
   if (error) return { name, state: 'failed', lines: ['SchedulerError'] };
   if (tied.length > 1) return { name, state: 'done', lines: texts.tie(tied.length, node) };
-  const [best, next] = [0, 1].map((i) => getPackedItem(matrix.rows, i)?.score);
-  if (!best || !next) return { name, state: 'done', lines: [texts.unscored] };
-  const [most] = listLeads(best, next);
-  const reason = most ? `${getScoreName(most, lang)} +${most.lead}` : '';
-  return { name, state: 'done', lines: [texts.leads(node, best.total - next.total), reason] };
+  const [best, runnerUp] = getTopScores(matrix);
+  if (!best || !runnerUp) return { name, state: 'done', lines: [texts.unscored] };
+  const [strongest] = listLeads(best, runnerUp);
+  const reason = strongest ? `${getScoreName(strongest, lang)} +${strongest.lead}` : '';
+  return { name, state: 'done', lines: [texts.leads(node, best.total - runnerUp.total), reason] };
+}
+
+/** The scores of the two best nodes. A single feasible node is not scored. */
+export function getTopScores({ rows }: MatrixView) {
+  return [getPackedItem(rows, 0)?.score, getPackedItem(rows, 1)?.score] as const;
 }
 
 /** How many points each plugin gives `best` more than `other`, the most first. */
@@ -61,36 +66,41 @@ export function listLeads(best: NodeScore, other: NodeScore): (PluginScore & { l
 }
 
 const SIGNS = { ahead: '', active: '', done: '✓ ', failed: '✕ ' };
+/** '' leaves each line its own color. */
+const TEXT_COLORS = { ahead: 'quiet', active: 'inverse', done: '', failed: '' };
+const CARD_PAINTS = {
+  ahead: { fill: 'card', stroke: 'edge', dash: '4 3' },
+  active: { fill: 'tone', stroke: 'tone' },
+  done: { fill: 'wash', stroke: 'tone' },
+  failed: { fill: 'wash', stroke: 'tone' },
+} as const;
 const GAP = 14;
+const MAX_NOTE_HEIGHT = 112;
 
 /** One row of cards. They are as high as `space`, or as their text needs. */
 export function layoutStages(stages: readonly Stage[], space: Area, lang: Lang): Mark[] {
   const getCard = (i: number) => getColumn(space, i, stages.length, GAP);
   const notes = stages.map(({ name, state, lines }, i) => {
     const { x, y, width } = getCard(i);
-    const [finding = '', evidence = ''] = lines ?? [decisionTexts[lang].stages[name][0]];
-    const color = state === 'active' ? 'inverse' : state === 'ahead' ? 'quiet' : '';
+    const { purpose } = decisionTexts[lang].stages[name];
+    const [finding = '', evidence = ''] = lines ?? [purpose];
+    const color = TEXT_COLORS[state];
     const paragraphs = [
       [SIGNS[state] + name, `strong ${color || 'tone'}`],
       [finding, color],
       [evidence, color || 'quiet'],
     ] as const;
-    return createNoteMark({ id: name, paragraphs }, area(x + 8, y + 5, width - 13, 112));
+    return createNoteMark(
+      { id: name, paragraphs },
+      area(x + 8, y + 5, width - 13, MAX_NOTE_HEIGHT),
+    );
   });
   const height = Math.max(space.height, ...notes.map((note) => note.height + 9));
   return stages.flatMap(({ name, state }, i) => {
-    const item = { id: `phase-${name}`, label: decisionTexts[lang].stages[name][1] ?? name };
+    const item = { id: `phase-${name}`, label: decisionTexts[lang].stages[name].explanation };
     const bounds = { ...getCard(i), height };
     const card = createKitMark('stage', item, state === 'failed' ? 'fail' : 'scheduler', bounds, {
-      body:
-        state === 'ahead'
-          ? { radius: 7, fill: 'card', stroke: 'edge', strokeWidth: 1, dash: '4 3' }
-          : {
-              radius: 7,
-              fill: state === 'active' ? 'tone' : 'wash',
-              stroke: 'tone',
-              strokeWidth: 1,
-            },
+      body: { radius: 7, strokeWidth: 1, ...CARD_PAINTS[state] },
     });
     const arrow = { ...connectAreas({ ...getCard(i - 1), height }, bounds), key: `to ${name}` };
     return [...(i > 0 ? [arrow] : []), addTexts(card, ...notes.slice(i, i + 1))];

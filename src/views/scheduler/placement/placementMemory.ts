@@ -34,7 +34,9 @@ const ROW = {
 };
 const LAYER = 'memory';
 
-const formatMemory = (bytes = 0) => `${Math.round(bytes / 2 ** 20)}Mi`;
+const MEBIBYTE = 2 ** 20;
+
+const formatMemory = (bytes = 0) => `${Math.round(bytes / MEBIBYTE)}Mi`;
 
 const getUsedBytes = ({ memory }: PlacementNode, { pod }: PlacementPod) =>
   memory?.usedByPod[pod.metadata.uid] ?? 0;
@@ -42,28 +44,34 @@ const getUsedBytes = ({ memory }: PlacementNode, { pod }: PlacementPod) =>
 export function layoutMemory(ctx: PlacementContext, space: Area): Mark[] {
   const [node] = ctx.nodes;
   if (node?.memory === undefined) return [];
-  const placed = ctx.pods.filter(({ pod }) => pod.spec.nodeName === node.name).sort(compareByAge);
+  const podsOnNode = ctx.pods
+    .filter(({ pod }) => pod.spec.nodeName === node.name)
+    .sort(compareByAge);
   // Pods that have ended give up their rows first.
-  const surplus = placed.filter(hasTerminated).slice(0, Math.max(0, placed.length - ROW.maxCount));
-  const pods = placed.filter((item) => !surplus.includes(item));
+  const omitted = podsOnNode
+    .filter(hasTerminated)
+    .slice(0, Math.max(0, podsOnNode.length - ROW.maxCount));
+  const pods = podsOnNode.filter((item) => !omitted.includes(item));
   const rowsTop = HEADER_HEIGHT + 2 * TOTAL.height + 6;
   const rowCount = Math.max(ROW.maxCount, pods.length);
   const freeHeight = space.height - rowsTop - PADDING;
   const rowHeight = Math.min(ctx.isNarrow ? 46 : 36, freeHeight / (rowCount + 1));
+  // One more row, above the node, is for a pod that waits to be scheduled.
   const box = area(space.x, space.y + rowHeight, space.width, rowsTop + rowCount * rowHeight + 4);
   const inside = area(box.x + PADDING, box.y, box.width - 2 * PADDING, rowHeight);
-  const fullBytes = Math.max(
+  // All pods' bars share one scale.
+  const fullBarBytes = Math.max(
     node.memory.capacityBytes / 2,
     ...ctx.pods.flatMap((item) => [item.requests.memory ?? 0, getUsedBytes(node, item)]),
   );
-  const layoutAt = (item: PlacementPod, y: number) =>
-    layoutPodRow(ctx, node, item, { ...inside, y }, fullBytes);
+  const layoutRowAt = (item: PlacementPod, y: number) =>
+    layoutPodRow(ctx, node, item, { ...inside, y }, fullBarBytes);
   const waiting = ctx.pods.find(isUnscheduled);
   return [
     createNodeMark(buildNodeItem(ctx, node), box),
     ...layoutTotals(ctx, node, { ...inside, y: box.y + HEADER_HEIGHT }),
-    ...pods.flatMap((item, i) => layoutAt(item, box.y + rowsTop + i * rowHeight)),
-    ...(waiting ? layoutAt(waiting, space.y) : []),
+    ...pods.flatMap((item, i) => layoutRowAt(item, box.y + rowsTop + i * rowHeight)),
+    ...(waiting ? layoutRowAt(waiting, space.y) : []),
   ];
 }
 
@@ -91,6 +99,7 @@ function layoutTotals(ctx: PlacementContext, node: PlacementNode, { x, y, width 
       tone: buildPodItem(ctx, item).tone,
       fraction: getBytes(item) / capacityBytes,
     }));
+    // As in the pods' rows, usage is solid and requests are pale.
     const parts = createBarParts(segments, { ...bar, x: 0, y: 0 }).map((part) =>
       name === 'used' && part.tone
         ? { ...part, fill: 'tone' as const, stroke: 'panel' as const, strokeWidth: 1.5 }
@@ -126,24 +135,27 @@ function layoutPodRow(
   node: PlacementNode,
   item: PlacementPod,
   row: Area,
-  fullBytes: number,
+  fullBarBytes: number,
 ): Mark[] {
   const { labels, isNarrow } = ctx;
   const { metadata, spec, status } = item.pod;
   const pod = buildPodItem(ctx, item);
   const [used, request] = [getUsedBytes(node, item), item.requests.memory ?? 0];
   const disruption = status.conditions?.find(({ type }) => type === 'DisruptionTarget')?.reason;
-  const fate = labels.disruptions[disruption ?? ''];
+  // An evicted or preempted pod shows that in place of its amounts.
+  const disruptionText = labels.disruptions[disruption ?? ''];
   const amounts = labels.memoryUse(used === 0 ? '' : formatMemory(used), formatMemory(request));
   const label =
-    fate === undefined ? `${metadata.name}: ${amounts}` : (status.message ?? pod.label ?? '');
+    disruptionText === undefined
+      ? `${metadata.name}: ${amounts}`
+      : (status.message ?? pod.label ?? '');
   const common = { layer: LAYER, label };
   const middle = row.y + 12;
   const barX = row.x + ROW.podWidth + ROW.priorityWidth + 8;
   const bar = isNarrow
     ? area(row.x, row.y + 25, row.width, ROW.narrowBarHeight)
     : area(barX, row.y + 5, row.x + row.width - ROW.textWidth - barX, ROW.barHeight);
-  const toWidth = (bytes: number) => (bar.width * bytes) / fullBytes;
+  const toWidth = (bytes: number) => (bar.width * bytes) / fullBarBytes;
   const requestPart = {
     path: buildRect(area(0, 0, toWidth(request), bar.height)),
     ...({ fill: 'tint', stroke: 'tone', strokeWidth: 0.8 } as const),
@@ -168,8 +180,8 @@ function layoutPodRow(
       {
         ...common,
         id: `amounts-${metadata.uid}`,
-        text: fate ?? amounts,
-        style: fate === undefined ? 'right' : 'right strong no',
+        text: disruptionText ?? amounts,
+        style: disruptionText === undefined ? 'right' : 'right strong no',
       },
       { x: row.x + row.width, y: middle },
     ),

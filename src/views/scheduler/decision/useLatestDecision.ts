@@ -1,0 +1,30 @@
+/** Asks the player for the filter results and scores of a scheduling attempt. */
+
+import { useState } from 'react';
+import { usePanelQuery } from '../../../hooks/queryHooks';
+import type { BranchSide } from '../../../hooks/viewProps';
+import { getObjectKey } from '../../../sim/kube/api';
+import type { AttemptRef, SchedulingBoard } from '../../../sim/scheduler/boardQueries';
+import type { Decision } from './describeAttempt';
+
+interface LatestDecision {
+  /** Undefined until the first results have arrived. */
+  readonly decision: Omit<Decision, 'lang'> | undefined;
+  /** False while `decision` is still that of an earlier attempt. */
+  readonly isCurrent: boolean;
+}
+
+/** Keeps the previous decision until the new attempt's results arrive, so the two never mix. */
+export function useLatestDecision(
+  board: SchedulingBoard,
+  attempt: AttemptRef | undefined,
+  side: BranchSide,
+): LatestDecision {
+  const request = { pod: board.pod ? getObjectKey(board.pod) : '', event: attempt?.event };
+  const matrix = usePanelQuery('schedulingMatrix', request, side, attempt !== undefined);
+  const [decision, setDecision] = useState<LatestDecision['decision']>();
+  const isCurrent = matrix !== undefined && matrix?.event === attempt?.event;
+  const hasChanged = decision?.board !== board || decision.matrix !== matrix;
+  if (isCurrent && hasChanged) setDecision({ board, attempt, matrix });
+  return { decision, isCurrent };
+}
