@@ -5,6 +5,7 @@ import ConsistencySettings from './ConsistencySettings';
 import { STORE_FIGURE_TEXTS } from './figureTexts';
 import { layoutStage } from './stageLayout';
 
+const MIN_SIZE_FOR_SETTINGS = { width: 700, height: 520 };
 const SETTINGS_HEIGHT = 80;
 
 /** The stores of a consistency cluster, and below them its two main settings if there is space. */
@@ -18,8 +19,10 @@ export default function ConsistencyPanel({
   const lang = useOrreryState(({ view }) => view.lang);
   const start = useOrrery().labRules?.start;
   const canHeal = useAllowsAction()('heal') && side === 'own';
-  const hasSettings =
-    start === undefined && !isHalf && variant === 'study' && box.width >= 700 && box.height >= 520;
+  const isLab = start !== undefined;
+  const hasRoom =
+    box.width >= MIN_SIZE_FOR_SETTINGS.width && box.height >= MIN_SIZE_FOR_SETTINGS.height;
+  const hasSettings = !isLab && !isHalf && variant === 'study' && hasRoom;
   const size = { ...box, height: box.height - (hasSettings ? SETTINGS_HEIGHT : 0) };
   return (
     <div className="cap-stage" data-figure="stores">
@@ -27,7 +30,7 @@ export default function ConsistencyPanel({
         className="cap-stores"
         caption={STORE_FIGURE_TEXTS[lang].caption}
         layout={layoutStage({ instant, size, variant, lang, start, canHeal })}
-        keepsCuts={canHeal && start !== undefined}
+        keepsCuts={canHeal && isLab}
         size={size}
         side={side}
       />

@@ -1,3 +1,5 @@
+/** Marks on the dials for N, R and W where read and write quorums overlap, that is, R + W > N. */
+
 import type { DialStop } from '../../components/Dial';
 import type { Lang } from '../../i18n/text';
 import { type Quorum, quorumsOverlap } from './pbsEstimate';
@@ -6,9 +8,11 @@ import { type Quorum, quorumsOverlap } from './pbsEstimate';
 export function findOverlapMarks(quorums: readonly Quorum[], lang: Lang): DialStop<number>[] {
   const overlaps = quorums.map(quorumsOverlap);
   const texts = overlapTexts[lang];
-  return overlaps.flatMap((hasOverlap, value) => {
-    if (hasOverlap && overlaps[value - 1] === false) return { value, text: texts.from };
-    return hasOverlap && overlaps[value + 1] === false ? { value, text: texts.upTo } : [];
+  return overlaps.flatMap((hasOverlap, index) => {
+    if (!hasOverlap) return [];
+    // Beyond either end of the dial the neighbor is undefined, so an end gets no mark for that.
+    if (overlaps[index - 1] === false) return { value: index, text: texts.from };
+    return overlaps[index + 1] === false ? { value: index, text: texts.upTo } : [];
   });
 }
 

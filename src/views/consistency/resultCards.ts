@@ -10,15 +10,19 @@ import { formatRoundedLatency } from './laneSummary';
 interface ResultCard {
   readonly entity: string;
   readonly tone: Tone;
-  /** The title and the result. Each has its wordings, longest first. */
-  readonly lines: readonly (readonly string[])[];
+  /** Wordings, longest first. The first that fits is drawn, and empty ones are skipped. */
+  readonly titles: readonly string[];
+  readonly results: readonly string[];
 }
 
 /** With the gap above it, in font sizes. */
 export const CARD_HEIGHT = 3.9;
+const LINE_HEIGHT = 1.35;
+const MAX_PAIR_CHARS = 12;
+const MILLISECOND = 1_000;
 
 export function describeRequest(request: SentRequest, texts: StoreFigureTexts): ResultCard {
-  const { writes, node, side, option, key, heard } = request;
+  const { writes, node, side, option, key, heard: response } = request;
   const title = texts.request(writes, node);
   const titles = [
     [title, side && texts.side(side), option],
@@ -26,40 +30,48 @@ export function describeRequest(request: SentRequest, texts: StoreFigureTexts): 
     [node, option],
     [title],
   ].map((parts) => parts.filter(Boolean).join(' · '));
-  const create = (tone: Tone, result: string, verdict = ''): ResultCard => ({
-    ...{ entity: `event/${request.event}`, tone },
-    lines: [titles, [verdict && `${result}: ${verdict}`, result]],
+  const createCard = (tone: Tone, result: string, verdict = ''): ResultCard => ({
+    entity: `event/${request.event}`,
+    tone,
+    titles,
+    results: [verdict && `${result}: ${verdict}`, result],
   });
-  if (heard === null) return create('muted', texts.waits);
-  if (heard.outcome !== 'ok')
-    return create(
-      'fail',
-      `× ${heard.outcome === 'fail' ? texts.refused : texts.noResponse}`,
-      texts.notAvailable,
-    );
-  const value = `${key}=${heard.value ?? '∅'}`;
-  if (heard.missed !== null) return create('stale', texts.old, texts.notConsistent);
-  return create(
-    'ink',
-    `✓ ${value.slice(0, 12)}${value[12] ? '…' : ''}`,
-    formatTook(heard.took, texts),
-  );
+  if (response === null) return createCard('muted', texts.waits);
+  if (response.outcome !== 'ok') {
+    const failure = response.outcome === 'fail' ? texts.refused : texts.noResponse;
+    return createCard('fail', `× ${failure}`, texts.notAvailable);
+  }
+  const hasMissedWrite = response.missed !== null;
+  if (hasMissedWrite) return createCard('stale', texts.old, texts.notConsistent);
+  const pair = `${key}=${response.value ?? '∅'}`;
+  const shortPair = pair.length > MAX_PAIR_CHARS ? `${pair.slice(0, MAX_PAIR_CHARS)}…` : pair;
+  return createCard('ink', `✓ ${shortPair}`, formatLatency(response.took, texts));
 }
 
+/** The card for all reads, or all writes, that the clients on one side have sent. */
 export function describeRow(row: TallyRow, lane: LaneView, texts: StoreFigureTexts): ResultCard {
-  const { f, side, ok, offered, stale, p50 } = row;
-  // The card opens a client that sends such requests.
+  const { f: operation, side, ok, offered, stale, p50: median } = row;
+  // A click on the card opens a client that sends such requests.
   const clients = lane.recent.clients.filter((client) => client.side === side);
-  const client = clients.find(({ operations }) => operations.at(-1)?.f === f) ?? clients[0];
-  const entity = client ? `${lane.id}/${client.name}` : lane.id;
+  const client = clients.find(({ operations }) => operations.at(-1)?.f === operation) ?? clients[0];
   const count = stale ? texts.staleOf(stale, ok) : texts.answeredOf(ok, offered);
-  const time = p50 === null ? '' : `${count} · ${texts.median} ${formatTook(p50, texts)}`;
-  const tone = stale ? 'stale' : ok < offered ? 'fail' : 'ink';
-  return { entity, tone, lines: [[texts.requests(f === 'write', side)], [time, count]] };
+  const countWithLatency =
+    median === null ? '' : `${count} · ${texts.median} ${formatLatency(median, texts)}`;
+  return {
+    entity: client ? `${lane.id}/${client.name}` : lane.id,
+    tone: getRowTone(row),
+    titles: [texts.requests(operation === 'write', side)],
+    results: [countWithLatency, count],
+  };
 }
 
-function formatTook(micros: number, texts: StoreFigureTexts): string {
-  return micros < 1_000 ? texts.immediately : formatRoundedLatency(micros);
+function getRowTone({ stale, ok, offered }: TallyRow): Tone {
+  if (stale) return 'stale';
+  return ok < offered ? 'fail' : 'ink';
+}
+
+function formatLatency(micros: number, texts: StoreFigureTexts): string {
+  return micros < MILLISECOND ? texts.immediately : formatRoundedLatency(micros);
 }
 
 export function layoutCards(
@@ -71,17 +83,18 @@ export function layoutCards(
 ): Mark[] {
   const gap = 0.5 * fontSize;
   const width = (bounds.width + gap) / columns - gap;
-  return cards.map(({ entity, tone, lines }, i) => {
+  return cards.map(({ entity, tone, titles, results }, i) => {
     const x = bounds.x + (i % columns) * (width + gap);
     const y = bounds.y + Math.floor(i / columns) * CARD_HEIGHT * fontSize + gap;
-    const label = lines.map((wordings) => wordings.find(Boolean)).join(', ');
+    const label = [titles, results].map((wordings) => wordings.find(Boolean)).join(', ');
     const box = area(x, y, width - 1, CARD_HEIGHT * fontSize - gap - 1);
+    const fitLine = (wordings: readonly string[], line: number, className: string) => {
+      const at = { x: 1.4 * gap, y: (1 + LINE_HEIGHT * line) * fontSize, className };
+      return fitMarkText(wordings, [fontSize], width - 2 * gap, at);
+    };
     return createKitMark('box', { id: `${id} card ${i}`, entity, label }, tone, box, {
       body: { radius: gap, fill: 'card', stroke: 'rule', strokeWidth: 1 },
-      texts: lines.flatMap((wordings, k) => {
-        const at = { x: 1.4 * gap, y: (1 + 1.35 * k) * fontSize, className: k ? 'tone' : 'strong' };
-        return fitMarkText(wordings, [fontSize], width - 2 * gap, at);
-      }),
+      texts: [...fitLine(titles, 0, 'strong'), ...fitLine(results, 1, 'tone')],
     });
   });
 }

@@ -19,26 +19,32 @@ import {
   type StoreContext,
 } from './storeMarks';
 
+/** A plate lies behind the nodes of one side of a partition, or of one region. */
 export function layoutPlates(store: StoreContext): Mark[] {
   const { lane, geometry, show, figureTexts, fontSize } = store;
   const { protocol } = lane;
   const total = lane.nodes.length;
-  const isVoting =
+  // Only a store that elects its leader by majority has a side with a quorum.
+  const electsByMajority =
     protocol.kind === 'raft' ||
     (protocol.kind === 'primary' && protocol.failover !== 'none' && protocol.session === null);
   return geometry.plates.flatMap(({ nodes, ...bounds }, i) => {
     const side = nodes[0]?.side ?? '';
     const running = nodes.filter(({ status }) => status === 'running').length;
-    const hasQuorum = isVoting && side !== '' && 2 * running > total;
-    const [id, tone] = [`${lane.id} plate ${i}`, getStoreTone(lane)];
-    const plain = show.has('details') ? 'panel' : 'card';
-    const body = { radius: 0.6 * fontSize, fill: hasQuorum ? 'wash' : plain } as const;
+    const hasQuorum = electsByMajority && side !== '' && 2 * running > total;
+    const id = `${lane.id} plate ${i}`;
+    const tone = getStoreTone(lane);
+    const plainFill = show.has('details') ? 'panel' : 'card';
+    const body = { radius: 0.6 * fontSize, fill: hasQuorum ? 'wash' : plainFill } as const;
     const plate = createKitMark('frame', { id }, tone, bounds, { body });
     if (geometry.plates.length === 1 || !show.has('headings')) return plate;
     const name = side ? figureTexts.side(side) : figureTexts.region(i + 1);
-    const verdict = isVoting ? `: ${figureTexts.quorum(hasQuorum)}` : '';
-    const longer = [`${name} · ${figureTexts.outOf(running, total)}${verdict}`, name + verdict];
-    const candidates = side ? [...longer, name, side] : [name, String(i + 1)];
+    const verdict = electsByMajority ? `: ${figureTexts.quorum(hasQuorum)}` : '';
+    const longHeadings = [
+      `${name} · ${figureTexts.outOf(running, total)}${verdict}`,
+      name + verdict,
+    ];
+    const candidates = side ? [...longHeadings, name, side] : [name, String(i + 1)];
     const text = findFitting(candidates, fontSize, bounds.width - fontSize, 'strong');
     const style = hasQuorum ? 'strong tone' : 'strong quiet';
     const at = { x: bounds.x + 0.7 * fontSize, y: bounds.y + 1.1 * fontSize };
@@ -60,15 +66,17 @@ export function layoutWires({
     const ends = [a.name, b.name].sort();
     const [first = '', second = ''] = ends;
     const isApart = a.side !== b.side;
-    const isCut =
-      isApart || !!network?.cuts.some(({ from, to }) => ends.includes(from) && ends.includes(to));
+    const cuts = network?.cuts ?? [];
+    const isCut = isApart || cuts.some(({ from, to }) => ends.includes(from) && ends.includes(to));
+    // A wire between two sides only fades, because the partition has a line of its own.
     const isIdle = isApart || a.status === 'stopped' || b.status === 'stopped';
+    const stateInUse = isCut ? 'cut' : 'healthy';
     const link = {
       id: `${lane.id} link ${first}-${second}`,
       entity: `link/${first}-${second}`,
       label: texts.strip.link(first, second, isCut),
       route: getLinkRoute(a, b, r),
-      state: isIdle ? 'unused' : isCut ? 'cut' : 'healthy',
+      state: isIdle ? 'unused' : stateInUse,
     } as const;
     return { ...createLinkMark(link, Math.min(16, fontSize)), opacity: isIdle ? 0.6 : 1 };
   });
@@ -77,6 +85,7 @@ export function layoutWires({
 /** A dashed line between the sides. With the layer `heal`, its tag removes it. */
 export function layoutCuts({ lane, geometry, show, figureTexts, fontSize }: StoreContext): Mark[] {
   const [plate] = geometry.plates;
+  // Nodes have a side only during a partition.
   if (!plate?.nodes[0]?.side) return [];
   const parts = [
     { path: `M0 0V${plate.height}`, stroke: 'tone', strokeWidth: 3, dash: '6 5' } as const,
@@ -93,7 +102,9 @@ export function layoutCuts({ lane, geometry, show, figureTexts, fontSize }: Stor
   const tag: TagItem = {
     // A command's steps look for this key.
     id: lane.order === 0 ? 'partition' : `${lane.id} partition`,
-    ...{ text: figureTexts.partition, tone: 'fail', isSolid: true },
+    text: figureTexts.partition,
+    tone: 'fail',
+    isSolid: true,
     ...(show.has('heal') && {
       text: figureTexts.heal,
       icon: 'cross',
@@ -104,36 +115,66 @@ export function layoutCuts({ lane, geometry, show, figureTexts, fontSize }: Stor
   const size = Math.max(12, 0.85 * fontSize);
   const { width, height } = measureTag(tag, size);
   const at = { x: (geometry.gaps[0] ?? 0) - width / 2, y: plate.y + plate.height - height - 2 };
-  return geometry.slotWidth > 6.5 * fontSize ? [...lines, createTagMark(tag, at, size)] : lines;
+  const hasRoomForTag = geometry.slotWidth > 6.5 * fontSize;
+  return hasRoomForTag ? [...lines, createTagMark(tag, at, size)] : lines;
 }
 
-/** A node that is not a replica is dotted. Candidates are another lesson's topic. */
+/** A node's cylinder, with its captions on the side that faces away from the other nodes. */
 export function layoutNode(node: PlacedNode, store: StoreContext): Mark[] {
-  const {
-    lane,
-    show,
-    register,
-    texts: { strip },
-    geometry: { r, slotWidth },
-    fontSize,
-  } = store;
-  const { id, name, side, status, term, x, y, outward } = node;
+  const { lane, show, geometry, fontSize } = store;
+  const { r: radius } = geometry;
+  const { id, name, status, x, y } = node;
   const isOutsider = show.has('owners') && (node.owns === false || node.role === 'gateway');
-  const actual = getMemberRole(node);
-  const isPlain = actual === 'candidate' && (!show.has('details') || side !== '');
-  const role = isOutsider && actual !== 'down' ? 'learner' : isPlain ? 'follower' : actual;
+  const role = getDrawnRole(node, isOutsider, store);
+  const { kind } = lane.protocol;
+  const leaderTitle =
+    node.leads && (kind === 'raft' || kind === 'primary') ? store.texts.strip.leads[kind] : '';
+  const hasRoomForTitle = radius >= 1.8 * fontSize;
+  const note = hasRoomForTitle ? findFitting([leaderTitle], fontSize, 2 * radius - 6) : '';
+  const member = {
+    id,
+    name,
+    role,
+    label: describeNode(node, store),
+    note,
+    tone: getStoreTone(lane),
+  };
+  const bounds = area(x - radius, y - radius, 2 * radius, 2 * radius);
+  const pause = { id: `${id} paused`, text: '', icon: 'pause', tone: 'ink' } as const;
+  const topRight = { x: x + radius, y: y - radius };
+  return [
+    { ...createMemberMark(member, bounds, fontSize), state: role },
+    ...(status === 'paused' ? [createLabelMark(pause, topRight, fontSize)] : []),
+    ...layoutCaptions(node, isOutsider, store),
+  ];
+}
+
+/**
+ * An outsider holds no replica of the key, and is dotted like a learner. A candidate looks like a
+ * follower unless details are shown outside a partition, because elections are not the topic here.
+ */
+function getDrawnRole(node: PlacedNode, isOutsider: boolean, { show }: StoreContext) {
+  const role = getMemberRole(node);
+  if (isOutsider && role !== 'down') return 'learner';
+  const showsCandidates = show.has('details') && node.side === '';
+  return role === 'candidate' && !showsCandidates ? 'follower' : role;
+}
+
+function describeNode(node: PlacedNode, { register, texts: { strip } }: StoreContext): string {
+  const { name, side, status, term } = node;
   const values = formatSiblings(node.values);
-  const label = strip.node({
-    ...{ name, side },
+  return strip.node({
+    name,
+    side,
     state: status === 'running' ? node.role : strip.status[status],
     term: term === null ? '' : `, ${strip.term(term)}`,
     values: values === '' ? strip.neverWritten : `${register}=${values}`,
   });
-  const { kind } = lane.protocol;
-  const office = node.leads && (kind === 'raft' || kind === 'primary') ? strip.leads[kind] : '';
-  const note = r < 1.8 * fontSize ? '' : findFitting([office], fontSize, 2 * r - 6);
-  const member = { id, name, role, label, note, tone: getStoreTone(lane) };
-  const pause = { id: `${id} paused`, text: '', icon: 'pause', tone: 'ink' } as const;
+}
+
+function layoutCaptions(node: PlacedNode, isOutsider: boolean, store: StoreContext): Mark[] {
+  const { lane, geometry, fontSize } = store;
+  const { id, name, x, y, outward } = node;
   const remarkStyle = lane.clocks?.[name] ? 'middle strong no' : 'middle quiet';
   const captions = [
     {
@@ -150,14 +191,15 @@ export function layoutNode(node: PlacedNode, store: StoreContext): Mark[] {
     },
     { id: `${id} remark`, layer: 'clocks', style: remarkStyle, text: getRemark(node, store) },
   ].filter(({ text }) => text !== '');
-  return [
-    { ...createMemberMark(member, area(x - r, y - r, 2 * r, 2 * r), fontSize), state: role },
-    ...(status === 'paused' ? [createLabelMark(pause, { x: x + r, y: y - r }, fontSize)] : []),
-    ...captions.map((caption, i) => {
-      const at = { x, y: y + outward * (r + (0.8 + 1.35 * i) * fontSize) };
-      return createLabelMark(caption, at, fontSize, 1.1 * slotWidth);
-    }),
-  ];
+  return captions.map((caption, line) => {
+    const distance = geometry.r + (0.8 + 1.35 * line) * fontSize;
+    return createLabelMark(
+      caption,
+      { x, y: y + outward * distance },
+      fontSize,
+      1.1 * geometry.slotWidth,
+    );
+  });
 }
 
 /** A node's value or hint, or a check mark if it confirmed a write. */
@@ -178,15 +220,20 @@ function getValue(node: PlacedNode, isOutsider: boolean, store: StoreContext): s
   return measureText(full, fontSize, 'strong') < geometry.slotWidth ? full : value;
 }
 
+/** One more fact about the node. The layers that are shown decide which. */
 function getRemark(node: PlacedNode, { lane, show, instant, figureTexts }: StoreContext): string {
-  const { protocol, clocks } = lane;
-  const ahead = clocks?.[node.name] ?? 0;
   if (!show.has('remarks')) return '';
-  if (show.has('clocks')) return figureTexts.clock(formatSpan(instant.at + ahead));
-  if (show.has('details'))
-    return ahead ? figureTexts.clock((ahead > 0 ? '+' : '−') + formatSpan(Math.abs(ahead))) : '';
-  if (!show.has('values'))
-    return protocol.kind === 'primary' && protocol.failover === 'sentinel' ? '+ Sentinel' : '';
+  const { protocol, clocks } = lane;
+  const clockSkew = clocks?.[node.name] ?? 0;
+  if (show.has('clocks')) return figureTexts.clock(formatSpan(instant.at + clockSkew));
+  if (show.has('details')) {
+    const sign = clockSkew > 0 ? '+' : '−';
+    return clockSkew === 0 ? '' : figureTexts.clock(sign + formatSpan(Math.abs(clockSkew)));
+  }
+  if (!show.has('values')) {
+    const hasSentinel = protocol.kind === 'primary' && protocol.failover === 'sentinel';
+    return hasSentinel ? '+ Sentinel' : '';
+  }
   if (node.owns === false) return node.hinted?.[0] ? figureTexts.hint : '';
   return show.has('places') && node.logged ? figureTexts.logged(node.logged) : '';
 }

@@ -15,13 +15,14 @@ const MIN_WIDE_PIXELS = 600;
 const MIN_CANVAS = { narrow: { width: 330, height: 320 }, wide: { width: 640, height: 400 } };
 /** In a taller box, the drawing keeps its shape and leaves the rest empty. */
 const MAX_HEIGHT_FACTOR = 1.35;
+const MIN_SCALE = 0.1;
 const MAX_SCALE = 2.2;
 /** Keeps outlines inside the drawing. */
 const MARGIN_PIXELS = 3;
 
 interface Props {
   readonly caption: string;
-  /** Another function draws again. */
+  /** Memoize it: the marks are laid out again whenever its identity changes. */
   readonly layout: (canvas: LevelCanvas) => Board;
   readonly onMove?: (option: string) => void;
 }
@@ -41,10 +42,11 @@ function SizedDrawing({ caption, layout, onMove, size }: Props & { readonly size
   const { canvas, scale } = useMemo(() => fitCanvas(size), [size]);
   const board = useMemo(() => layout(canvas), [layout, canvas]);
   const drag = useDraggedMark(board, scale, onMove);
-  const moving = useMarkMotion(drag.marks, canvas, drag.isDragging);
+  const animatedMarks = useMarkMotion(drag.marks, canvas, drag.isDragging);
   const [selected, setSelected] = useState<string | null>(null);
   const explanation = board.marks.find(({ target }) => target?.entity === selected)?.target?.label;
 
+  /** A mark that stands for an option makes that move. Any other toggles its explanation. */
   function onSelect(entity: string | null): void {
     const option = toOption(entity);
     setSelected(option === null && entity !== selected ? entity : null);
@@ -56,7 +58,7 @@ function SizedDrawing({ caption, layout, onMove, size }: Props & { readonly size
       <Drawing
         className="sheets-drawing"
         caption={caption}
-        marks={{ ...canvas, marks: highlightMarks(moving, drag.targetEntity ?? selected) }}
+        marks={{ ...canvas, marks: highlightMarks(animatedMarks, drag.targetEntity ?? selected) }}
         draw={drawMarks}
         scale={scale}
         onSelect={onSelect}
@@ -70,15 +72,19 @@ function SizedDrawing({ caption, layout, onMove, size }: Props & { readonly size
 
 function fitCanvas(size: Size): { readonly canvas: LevelCanvas; readonly scale: number } {
   const isNarrow = size.width < MIN_WIDE_PIXELS;
-  const min = MIN_CANVAS[isNarrow ? 'narrow' : 'wide'];
-  const [width, height] = [size.width - 2 * MARGIN_PIXELS, size.height - 2 * MARGIN_PIXELS];
-  const scale = Math.max(0.1, Math.min(MAX_SCALE, width / min.width, height / min.height));
+  const minCanvas = MIN_CANVAS[isNarrow ? 'narrow' : 'wide'];
+  const width = size.width - 2 * MARGIN_PIXELS;
+  const height = size.height - 2 * MARGIN_PIXELS;
+  const scale = Math.max(
+    MIN_SCALE,
+    Math.min(MAX_SCALE, width / minCanvas.width, height / minCanvas.height),
+  );
   const canvas = {
     isNarrow,
-    width: Math.max(min.width, Math.floor(width / scale)),
+    width: Math.max(minCanvas.width, Math.floor(width / scale)),
     height: Math.max(
-      min.height,
-      Math.floor(Math.min(height / scale, MAX_HEIGHT_FACTOR * min.height)),
+      minCanvas.height,
+      Math.floor(Math.min(height / scale, MAX_HEIGHT_FACTOR * minCanvas.height)),
     ),
   };
   return { canvas, scale };

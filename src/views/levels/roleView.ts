@@ -1,4 +1,8 @@
-/** What a role supplies to the page of a level: its two pictures and its sentences. */
+/**
+ * In a level, the student makes the decisions of one component: the role. Each role supplies two
+ * drawings and their sentences. The board shows what the component knows while it decides. The
+ * picture shows the whole cluster afterwards, in the reveal and beside the real component's result.
+ */
 
 import type { Lang } from '../../i18n/text';
 import type { LevelRequest } from '../../scenario/levels/playLevel';
@@ -8,7 +12,7 @@ import type { Scenario } from '../../scenario/types';
 import type { Turn } from '../../sim/kernel/types';
 import type { Mark, Tone } from '../../viz/marks';
 
-/** In the kit's units. A narrow canvas is at least 330 by 320, and a wide one 640 by 400. */
+/** In unscaled pixels. A narrow canvas is at least 330 by 320, and a wide one 640 by 400. */
 export interface LevelCanvas extends Size {
   readonly isNarrow: boolean;
 }
@@ -36,6 +40,7 @@ export interface PictureInput<Known, Reason, Picture> extends RoleContext {
   readonly turns: readonly PlayedTurn<Known, Reason>[];
   /** In a comparison, the index of the first move that differs; otherwise null. */
   readonly differingMove: number | null;
+  /** False for the real component's side of a comparison. */
   readonly isStudents: boolean;
   readonly canvas: LevelCanvas;
 }
@@ -47,7 +52,9 @@ export interface Board {
   readonly draggedKey?: string;
 }
 
-/** What the student pays for doing better than the component. */
+/**
+ * The drawback of a solution that beats the real component, which explains why it acts otherwise.
+ */
 export interface Price {
   readonly text: string;
   /** Shows the price on both sides. `result` is the sentence above them then. */

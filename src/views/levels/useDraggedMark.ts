@@ -4,7 +4,7 @@ import { area, containsArea, type Point } from '../../viz/geometry';
 import type { Mark } from '../../viz/marks';
 import { type Board, toOption } from './roleView';
 
-/** A pointer that moves less than this, in the kit's units, is a click. */
+/** A pointer that moves less than this, in unscaled pixels, is a click. */
 const MIN_DRAG_DISTANCE = 4;
 
 interface Drag {
@@ -25,7 +25,7 @@ interface DraggedMark {
   >;
 }
 
-/** Lets a mouse or a finger carry the board's one loose mark to a mark that makes a move. */
+/** Lets a mouse or a finger drag the board's draggable mark onto a mark that makes a move. */
 export function useDraggedMark(
   { marks, draggedKey }: Board,
   scale: number,
@@ -33,40 +33,42 @@ export function useDraggedMark(
 ): DraggedMark {
   const [drag, setDrag] = useState<Drag | null>(null);
   const isDragging = drag !== null && getDistance(drag) >= MIN_DRAG_DISTANCE;
-  const loose = marks.find(({ key }) => key === draggedKey);
-  const shown = useMemo(() => {
-    if (loose === undefined) return marks;
-    const { from, to } = isDragging ? drag : { from: loose, to: loose };
-    const className = `${loose.className} level-loose`;
-    const carried = { ...loose, className, x: loose.x + to.x - from.x, y: loose.y + to.y - from.y };
-    return [...marks.filter((mark) => mark !== loose), carried];
-  }, [marks, loose, drag, isDragging]);
-  const target = isDragging
+  const draggable = marks.find(({ key }) => key === draggedKey);
+  const shownMarks = useMemo(() => {
+    if (draggable === undefined) return marks;
+    const dx = isDragging ? drag.to.x - drag.from.x : 0;
+    const dy = isDragging ? drag.to.y - drag.from.y : 0;
+    const className = `${draggable.className} level-loose`;
+    const moved = { ...draggable, className, x: draggable.x + dx, y: draggable.y + dy };
+    // It comes last, so that it passes over the other marks.
+    return [...marks.filter((mark) => mark !== draggable), moved];
+  }, [marks, draggable, drag, isDragging]);
+  const dropMark = isDragging
     ? marks.find((mark) => toOption(mark.target?.entity) !== null && isOver(mark, drag.to))
     : undefined;
-  const targetEntity = target?.target?.entity ?? null;
+  const targetEntity = dropMark?.target?.entity ?? null;
 
-  function locate(event: PointerEvent<HTMLElement>): Point {
+  function toCanvasPoint(event: PointerEvent<HTMLElement>): Point {
     const svg = event.currentTarget.querySelector('svg') ?? event.currentTarget;
     const { x, y } = getPointerPosition(svg, event);
     return { x: x / scale, y: y / scale };
   }
 
   return {
-    marks: shown,
+    marks: shownMarks,
     isDragging,
     targetEntity,
     handlers: {
       onPointerDown(event) {
-        const at = locate(event);
-        if (loose !== undefined && event.isPrimary && isOver(loose, at))
+        const at = toCanvasPoint(event);
+        if (draggable !== undefined && event.isPrimary && isOver(draggable, at))
           setDrag({ from: at, to: at });
       },
       onPointerMove(event) {
         if (drag === null) return;
         // Capturing any earlier would take a plain click away from the mark.
         if (isDragging) event.currentTarget.setPointerCapture(event.pointerId);
-        setDrag({ ...drag, to: locate(event) });
+        setDrag({ ...drag, to: toCanvasPoint(event) });
       },
       onPointerUp() {
         const option = toOption(targetEntity);

@@ -4,38 +4,43 @@ import { interpolateMarks } from '../../viz/interpolateMarks';
 import type { Mark } from '../../viz/marks';
 
 const TRANSITION_MS = 320;
-/** A transition starts here, so that its first frame already answers the move. */
+/** The part of a transition in which a mark travels, unless it names its own. */
+const TRAVEL_SPAN = [0, 0.6] as const;
+/** A transition starts at this progress, so that its first frame already shows a response. */
 const FIRST_PROGRESS = 0.1;
 
-/** Returns the marks on their way to `target`. They jump if the canvas has changed. */
+/** Animates from the marks on screen to `target`. They jump if the canvas has changed. */
 export function useMarkMotion(
   target: readonly Mark[],
   canvas: object,
   isImmediate: boolean,
 ): readonly Mark[] {
-  const isReduced = useOrreryState(({ view }) => view.reducedMotion);
+  const reducedMotion = useOrreryState(({ view }) => view.reducedMotion);
   const [shown, setShown] = useState(target);
-  const latest = useRef({ marks: target, canvas });
+  const onScreen = useRef({ marks: target, canvas });
   useLayoutEffect(() => {
-    const { marks: from, canvas: previousCanvas } = latest.current;
-    const jumps = isImmediate || isReduced || previousCanvas !== canvas || from === target;
+    const { marks: from, canvas: previousCanvas } = onScreen.current;
+    const skipsAnimation =
+      isImmediate || reducedMotion || previousCanvas !== canvas || from === target;
     const startedAt = performance.now();
-    let request = 0;
+    let frameRequest = 0;
     function showFrame(): void {
-      const progress = jumps ? 1 : FIRST_PROGRESS + (performance.now() - startedAt) / TRANSITION_MS;
+      const progress = skipsAnimation
+        ? 1
+        : FIRST_PROGRESS + (performance.now() - startedAt) / TRANSITION_MS;
       const marks =
-        progress >= 1 ? target : interpolateMarks(from, target.map(switchAtOnce), progress);
-      latest.current = { marks, canvas };
+        progress >= 1 ? target : interpolateMarks(from, target.map(withTimeSpan), progress);
+      onScreen.current = { marks, canvas };
       setShown(marks);
-      if (progress < 1) request = requestAnimationFrame(showFrame);
+      if (progress < 1) frameRequest = requestAnimationFrame(showFrame);
     }
     showFrame();
-    return () => cancelAnimationFrame(request);
-  }, [target, canvas, isImmediate, isReduced]);
+    return () => cancelAnimationFrame(frameRequest);
+  }, [target, canvas, isImmediate, reducedMotion]);
   return shown;
 }
 
-/** A mark takes its new look and its new meaning immediately, and only then travels. */
-function switchAtOnce(mark: Mark): Mark {
-  return mark.timeSpan === undefined ? { ...mark, timeSpan: [0, 0.6] } : mark;
+/** With a time span, a mark takes its new look and click target immediately, and then travels. */
+function withTimeSpan(mark: Mark): Mark {
+  return mark.timeSpan === undefined ? { ...mark, timeSpan: TRAVEL_SPAN } : mark;
 }

@@ -27,6 +27,7 @@ export function layoutYouCard({ title, label, tone, lang }: YouCard, bounds: Are
     { id: 'you/clock', text: CLOCK_WAITS[lang], style: 'right inverse' },
     { x: bounds.x + bounds.width - 14, y: bounds.y + YOU_CARD_HEADER / 2 },
   );
+  // The note about the clock is left out if it would run into the title.
   const titleEnd = bounds.x + 24 + measureText(title, 15, 'strong');
   return clock.x > titleEnd ? [card, clock] : [card];
 }

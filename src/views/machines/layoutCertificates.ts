@@ -1,5 +1,6 @@
 /** The certificates on the first control plane node's disk, and how long each is still valid. */
 
+import { SECOND } from '../../sim/kernel/time';
 import { getColumn } from '../../viz/arrange';
 import { type Area, area } from '../../viz/geometry';
 import { createFrameMark } from '../../viz/kit/component';
@@ -10,31 +11,40 @@ import { machinesTexts } from './machinesTexts';
 
 const HEIGHT = 134;
 const MIN_WORKERS_HEIGHT = 110;
+const TITLE_HEIGHT = 32;
+const COLUMN_COUNT = 2;
+const SHEET_HEIGHT = 44;
+const SHEET_GAP = 6;
+const SECONDS_PER_DAY = 86_400;
 
-/** They take the lower part of `bounds`, if the rest is enough for the workers. */
+/** The certificates take the lower part of `bounds`, if the `rest` is enough for the workers. */
 export function layoutCertificates(
   { layers, lang, machines: [machine] }: MachinesContext,
   bounds: Area | null,
   now: number,
 ): { marks: Mark[]; rest: Area | null } {
-  if (
-    !layers?.has('certificates') ||
-    !machine ||
-    !bounds ||
-    bounds.height < HEIGHT + MIN_WORKERS_HEIGHT
-  )
-    return { marks: [], rest: bounds };
+  const hasRoom = bounds !== null && bounds.height >= HEIGHT + MIN_WORKERS_HEIGHT;
+  if (!layers?.has('certificates') || !machine || !hasRoom) return { marks: [], rest: bounds };
   const texts = machinesTexts[lang];
   const frame = { ...bounds, y: bounds.y + bounds.height - HEIGHT, height: HEIGHT };
   const sheets = (machine.certificates ?? []).map(({ path, expiresAt }, i) => {
-    const seconds = Math.ceil((expiresAt - now) / 1e6);
-    const name =
-      seconds < 0 ? texts.expired : texts.validFor(seconds, Math.round(seconds / 86_400));
-    const item = { id: `file/${machine.node.name}${path}`, label: `${path}: ${name}`, name };
-    const row = area(frame.x + 8, frame.y + 32 + 50 * Math.floor(i / 2), frame.width - 16, 44);
+    const secondsLeft = Math.ceil((expiresAt - now) / SECOND);
+    const daysLeft = Math.round(secondsLeft / SECONDS_PER_DAY);
+    const hasExpired = secondsLeft < 0;
+    const validity = hasExpired ? texts.expired : texts.validFor(secondsLeft, daysLeft);
+    const fileName = path.slice(path.lastIndexOf('/') + 1);
+    const rowY = frame.y + TITLE_HEIGHT + (SHEET_HEIGHT + SHEET_GAP) * Math.floor(i / COLUMN_COUNT);
+    const row = area(frame.x + 8, rowY, frame.width - 16, SHEET_HEIGHT);
+    // A sheet shows `kind` as its heading, and `name` below it.
     return createStoredObjectMark(
-      { ...item, kind: path.replace(/.*\//, ''), state: seconds < 0 ? 'failed' : 'stored' },
-      getColumn(row, i % 2, 2, 6),
+      {
+        id: `file/${machine.node.name}${path}`,
+        label: `${path}: ${validity}`,
+        kind: fileName,
+        name: validity,
+        state: hasExpired ? 'failed' : 'stored',
+      },
+      getColumn(row, i % COLUMN_COUNT, COLUMN_COUNT, SHEET_GAP),
     );
   });
   const title = texts.certificates(machine.node.name);

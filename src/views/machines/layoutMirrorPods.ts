@@ -10,7 +10,15 @@ import { machinesTexts } from './machinesTexts';
 /** A machine's mirror pods are created within seconds of each other, so a later one is a new one. */
 const NEW_AFTER_MILLIS = 10_000;
 
-/** `marks` holds the capsules, on whose right ends the tags are placed. */
+/**
+ * `createdAt` is null if the API has no such pod. `oldest` is of the same machine's mirror pods.
+ */
+function getMirrorState(createdAt: number | null, oldest: number): 'deleted' | 'new' | 'stored' {
+  if (createdAt === null) return 'deleted';
+  return createdAt - oldest > NEW_AFTER_MILLIS ? 'new' : 'stored';
+}
+
+/** `marks` holds the static pods, on whose right ends the tags are placed. */
 export function layoutMirrorPods(
   { machines }: MachinesModel,
   objects: FigureProps['instant']['objects'],
@@ -25,22 +33,21 @@ export function layoutMirrorPods(
     });
     const oldest = Math.min(...creationTimes.filter((time) => time !== null));
     return slots.flatMap(({ id, pod, component }, index) => {
-      const capsule = marks.find((mark) => mark.key === id);
-      if (capsule === undefined || !pod?.file) return [];
-      const createdAt = creationTimes[index] ?? null;
-      const state =
-        createdAt === null ? 'deleted' : createdAt - oldest > NEW_AFTER_MILLIS ? 'new' : 'stored';
+      const podMark = marks.find((mark) => mark.key === id);
+      if (podMark === undefined || !pod?.file) return [];
+      const state = getMirrorState(creationTimes[index] ?? null, oldest);
+      const tones = { deleted: 'fail', new: COMPONENT_TONES[component], stored: 'muted' } as const;
       const tag: TagItem = {
         id: `${id} mirror`,
         entity: pod.id,
         text: texts[state],
         label: `${pod.name}: ${texts[state]}`,
-        tone: state === 'deleted' ? 'fail' : state === 'new' ? COMPONENT_TONES[component] : 'muted',
+        tone: tones[state],
         isSolid: state !== 'stored',
       };
       const { width, height } = measureTag(tag);
-      const x = capsule.x + capsule.width - width - 14;
-      return createTagMark(tag, { x, y: capsule.y + (capsule.height - height) / 2 });
+      const x = podMark.x + podMark.width - width - 14;
+      return createTagMark(tag, { x, y: podMark.y + (podMark.height - height) / 2 });
     });
   });
   return assignLayer('mirrors', tags);

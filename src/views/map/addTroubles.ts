@@ -2,14 +2,14 @@ import type { PanelProps } from '../../hooks/viewProps';
 import { type Diagnosis, findSymptom, findTrouble } from '../../store/diagnosis';
 import type { MapModel, MapProcess } from './mapModel';
 
-/** Adds what the problems say about the components and the listed objects. */
+/** Marks the map's components, workloads and namespaces that a diagnosed problem affects. */
 export function addTroubles(
   model: MapModel,
   problems: Diagnosis['problems'],
   objects: PanelProps['instant']['objects'],
 ): MapModel {
   if (!problems?.length) return model;
-  const addTo = <T extends MapProcess>(process: T): T => ({
+  const withTroubles = <T extends MapProcess>(process: T): T => ({
     ...process,
     instances: process.instances.map((instance) => {
       const trouble = findTrouble(problems, objects, instance.id);
@@ -17,17 +17,20 @@ export function addTroubles(
     }),
   });
   const isFailing = ({ id }: { readonly id: string }) => findSymptom(problems, id) !== undefined;
-  const manager = addTo(model['controller-manager']);
-  const workload = model.workloads?.find(isFailing);
+  const manager = withTroubles(model['controller-manager']);
+  const failingWorkload = model.workloads?.find(isFailing);
   return {
     ...model,
-    // A stuck rollout has all the ready pods that it wants.
-    'controller-manager': workload
-      ? { ...manager, workload: { ...workload, trouble: findSymptom(problems, workload.id) } }
+    // The card shows a failing workload first. Its count of ready pods would hide a stuck rollout.
+    'controller-manager': failingWorkload
+      ? {
+          ...manager,
+          workload: { ...failingWorkload, trouble: findSymptom(problems, failingWorkload.id) },
+        }
       : manager,
-    scheduler: addTo(model.scheduler),
-    apiserver: addTo(model.apiserver),
-    'cloud-controller-manager': addTo(model['cloud-controller-manager']),
+    scheduler: withTroubles(model.scheduler),
+    apiserver: withTroubles(model.apiserver),
+    'cloud-controller-manager': withTroubles(model['cloud-controller-manager']),
     failing: [...(model.workloads ?? []), ...(model.namespaces ?? [])]
       .filter(isFailing)
       .map(({ id }) => id),

@@ -4,7 +4,14 @@ import type { Link } from '../../explain/why/types';
 import type { Lang } from '../../i18n/text';
 import type { Size } from '../../scenario/panel';
 import { stripBackticks } from '../../store/diagnosis';
-import { type Area, areasOverlap, containsArea, getCenter } from '../../viz/geometry';
+import {
+  type Area,
+  areasOverlap,
+  clamp,
+  containsArea,
+  getCenter,
+  type Point,
+} from '../../viz/geometry';
 import { createLinkMark } from '../../viz/kit/link';
 import { buildOutline } from '../../viz/kit/paths';
 import { createStepMark, STEP_RADIUS } from '../../viz/kit/step';
@@ -15,7 +22,17 @@ import type { MapComponent } from './mapModel';
 const FADED_OPACITY = 0.35;
 const DISC_PITCH = 2 * STEP_RADIUS + 4;
 const MAX_LEADER_LENGTH = 90;
-const WORKLOAD = /^(deployment|replicaset|statefulset|daemonset|job|cronjob)\//;
+/** A leader line keeps this distance from the ends of its target. */
+const LEADER_MARGIN = 12;
+const OUTLINE_WIDTH = 2.6;
+/** A mark that is lower than this has its discs beside it. */
+const MIN_LARGE_HEIGHT = 36;
+/** Where a disc may go if its place is taken: along the row of discs first, then across it. */
+const DISC_OFFSETS = [0, 1, 2].flatMap((across) =>
+  [0, 1, 2, 3].map((along) => ({ along, across })),
+);
+const NODE_KINDS = ['node', 'machine', 'kubelet'];
+const WORKLOAD_KINDS = ['deployment', 'replicaset', 'statefulset', 'daemonset', 'job', 'cronjob'];
 
 const COMPONENTS_BY_KIND: Readonly<Record<string, MapComponent>> = {
   controllers: 'controller-manager',
@@ -33,68 +50,112 @@ function findComponent(entity: string): MapComponent | undefined {
 const isWire = ({ className }: Mark) => className.includes('kit-link');
 const isFrame = ({ key }: Mark) => key === 'control plane';
 
+/**
+ * Returns `marks` with the chain drawn in. What it is about gets an outline, each cause a numbered
+ * disc, and each change a sheet with its lines. Everything else fades.
+ */
 export function layoutChain(
   marks: readonly Mark[],
   links: readonly Link[],
   size: Size,
   lang: Lang,
 ): Mark[] {
-  const find = (keys: readonly string[]) =>
-    keys.flatMap(
-      (id) =>
-        marks.find(({ key }) => key === id) ?? marks.find((it) => it.target?.entity === id) ?? [],
-    )[0];
-  // What is not drawn, such as a ConfigMap, has its disc beside the one that it explains.
-  const places: (Mark | undefined)[] = [];
-  for (const link of links) {
-    const own = find([...listWireKeys(link), ...listKeys(link.subject)]);
-    const above = places[link.parent ?? -1];
-    const hasParentsPlace = link.origin !== undefined || own === undefined || isFrame(own);
-    places.push(hasParentsPlace ? (above ?? own) : own);
-  }
+  const anchors = findAnchors(marks, links);
+  // The last link of a branch names an origin, such as a command. The others are findings.
   const findings = links.filter(({ origin }) => origin === undefined);
-  const subjects = findings.flatMap(({ subject }) => find(listKeys(subject)) ?? []);
+  const subjectMarks = findings.flatMap(({ subject }) => findMark(marks, listKeys(subject)) ?? []);
   const outlined = new Set([
-    ...places.filter((mark) => mark !== undefined),
-    ...subjects.filter((mark) => !isFrame(mark) && !mark.key.startsWith('kubectl/')),
+    ...anchors.filter((mark) => mark !== undefined),
+    ...subjectMarks.filter((mark) => !isFrame(mark) && !mark.key.startsWith('kubectl/')),
   ]);
-  const findAll = (ids: readonly (string | undefined)[]) =>
-    ids.flatMap((id) => listKeys(id ?? '').flatMap((key) => find([key]) ?? []));
-  const ends = findAll(findings.flatMap(({ subject, peer }) => [subject, peer]));
-  const involved = [...outlined, ...ends].filter((mark) => !isFrame(mark));
-  const obstacles = [...involved, ...findAll(links.map(({ subject }) => subject))].filter(
-    (mark) => !isFrame(mark) && !isWire(mark),
-  );
-  const sheets: Mark[] = [];
+  const findAllMarks = (subject = '') =>
+    listKeys(subject).flatMap((key) => findMark(marks, [key]) ?? []);
+  const participants = findings
+    .flatMap(({ subject, peer }) => [subject, peer])
+    .flatMap((id) => findAllMarks(id));
+  const involved = [...outlined, ...participants].filter((mark) => !isFrame(mark));
+  const mustStayVisible = [
+    ...involved,
+    ...links.flatMap(({ subject }) => findAllMarks(subject)),
+  ].filter((mark) => !isFrame(mark) && !isWire(mark));
+
+  const { sheetsByLink, leaders } = layoutChanges(marks, links, mustStayVisible, size);
+  const sheets = [...sheetsByLink.values()];
+  const isInvolved = (mark: Mark) => involved.some((other) => isSameOrInside(mark, other));
+  const background = removeCovered(marks, sheets).map((mark) => {
+    if (outlined.has(mark)) return emphasize(mark);
+    return isInvolved(mark) || isFrame(mark) ? mark : { ...mark, opacity: FADED_OPACITY };
+  });
+  const discPlaces = anchors.map((anchor, i) => sheetsByLink.get(i) ?? anchor);
+  return [...background, ...leaders, ...sheets, ...layoutDiscs(links, discPlaces, size, lang)];
+}
+
+/** The mark for the first of `keys` that is drawn, as a mark's key or as its entity. */
+function findMark(marks: readonly Mark[], keys: readonly string[]): Mark | undefined {
+  for (const key of keys) {
+    const found =
+      marks.find((mark) => mark.key === key) ?? marks.find((mark) => mark.target?.entity === key);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/**
+ * The mark at which each link has its disc. An origin, or what is not drawn, such as a ConfigMap,
+ * shares the mark of the link that it explains.
+ */
+function findAnchors(marks: readonly Mark[], links: readonly Link[]): (Mark | undefined)[] {
+  const anchors: (Mark | undefined)[] = [];
+  for (const link of links) {
+    const mark = findMark(marks, [...listWireKeys(link), ...listKeys(link.subject)]);
+    const parentAnchor = link.parent === null ? undefined : anchors[link.parent];
+    const sharesAnchor = link.origin !== undefined || mark === undefined || isFrame(mark);
+    anchors.push(sharesAnchor ? (parentAnchor ?? mark) : mark);
+  }
+  return anchors;
+}
+
+/**
+ * A sheet for each link with changed lines, by the link's index, near what those lines configure.
+ */
+function layoutChanges(
+  marks: readonly Mark[],
+  links: readonly Link[],
+  obstacles: readonly Mark[],
+  size: Size,
+) {
+  const sheetsByLink = new Map<number, Mark>();
   const leaders: Mark[] = [];
   for (const [i, { change, parent }] of links.entries()) {
-    const changed = find(listKeys(links[parent ?? i]?.subject ?? ''));
-    const sheet =
-      change && layoutChange(change, i, changed, marks, [...obstacles, ...sheets], size);
-    if (!sheet) continue;
-    sheets.push(sheet);
-    if (changed) leaders.push(...layoutLeader(sheet, changed));
-    places[i] = sheet;
+    if (!change) continue;
+    const configured = findMark(marks, listKeys(links[parent ?? i]?.subject ?? ''));
+    const taken = [...obstacles, ...sheetsByLink.values()];
+    const sheet = layoutChange(change, i, configured, marks, taken, size);
+    if (sheet === null) continue;
+    sheetsByLink.set(i, sheet);
+    if (configured) leaders.push(...layoutLeader(sheet, configured));
   }
+  return { sheetsByLink, leaders };
+}
+
+function isSameOrInside(mark: Mark, outer: Mark): boolean {
+  return mark === outer || (!isWire(outer) && !isWire(mark) && containsArea(outer, mark));
+}
+
+/** Removes what lies under a sheet, and the wire of each card that does. */
+function removeCovered(marks: readonly Mark[], sheets: readonly Mark[]): Mark[] {
   const covered = marks.filter((mark) => sheets.some((sheet) => containsArea(sheet, mark)));
-  const looseWires = covered.map(({ key }) => key.replace(/^card /, 'wire '));
-  const isInvolved = (mark: Mark) =>
-    involved.some((it) => it === mark || (!isWire(it) && !isWire(mark) && containsArea(it, mark)));
-  const base = marks
-    .filter((mark) => !covered.includes(mark) && !looseWires.includes(mark.key))
-    .map((mark) => {
-      if (outlined.has(mark)) return emphasize(mark);
-      return isInvolved(mark) || isFrame(mark) ? mark : { ...mark, opacity: FADED_OPACITY };
-    });
-  return [...base, ...leaders, ...sheets, ...layoutDiscs(links, places, size, lang)];
+  const wireKeys = covered.map(({ key }) => key.replace(/^card /, 'wire '));
+  return marks.filter((mark) => !covered.includes(mark) && !wireKeys.includes(mark.key));
 }
 
 /** A line from a sheet to what it configures, if that is right above or below it. */
 function layoutLeader(sheet: Mark, target: Area): Mark[] {
   const { x } = getCenter(sheet);
   const [upper, lower] = sheet.y < target.y ? [sheet, target] : [target, sheet];
-  const [top, bottom] = [upper.y + upper.height, lower.y];
-  const isInLine = target.x + 12 < x && x < target.x + target.width - 12;
+  const top = upper.y + upper.height;
+  const bottom = lower.y;
+  const isInLine = target.x + LEADER_MARGIN < x && x < target.x + target.width - LEADER_MARGIN;
   if (!isInLine || bottom <= top || bottom - top > MAX_LEADER_LENGTH) return [];
   const route = [top, bottom].map((y) => ({ x, y }));
   return [emphasize(createLinkMark({ id: `${sheet.key} leader`, route }))];
@@ -107,11 +168,13 @@ function listKeys(subject: string): string[] {
   if (component === 'etcd') return [subject, 'card etcd', 'control plane'];
   if (component) return [`card ${component}`, subject, 'control plane'];
   // The map does not draw a control plane node by itself.
-  if (/^(node|machine|kubelet)$/.test(kind)) return [`kubelet/${name}`, 'control plane'];
-  if (WORKLOAD.test(subject)) return [`listed ${subject}`, 'card controller-manager'];
+  if (NODE_KINDS.includes(kind)) return [`kubelet/${name}`, 'control plane'];
+  if (name !== undefined && WORKLOAD_KINDS.includes(kind))
+    return [`listed ${subject}`, 'card controller-manager'];
   return [subject];
 }
 
+/** The key of the wire between a link's subject and its peer, if the map draws one. */
 function listWireKeys({ subject, peer }: Link): string[] {
   if (subject.startsWith('kubectl/')) return ['wire kubectl'];
   if (peer === undefined) return [];
@@ -124,14 +187,26 @@ function emphasize(mark: Mark): Mark {
   const { parts = [] } = mark;
   if (isWire(mark)) {
     const paint = (part: MarkPart): MarkPart =>
-      part.stroke ? { ...part, stroke: 'fail', strokeWidth: 2.6 } : part;
+      part.stroke ? { ...part, stroke: 'fail', strokeWidth: OUTLINE_WIDTH } : part;
     return { ...mark, parts: parts.map(paint) };
   }
   const path = buildOutline(mark.width, mark.height, mark.body?.radius ?? 4, 0);
-  return { ...mark, parts: [...parts, { path, stroke: 'fail', strokeWidth: 2.6 }] };
+  return { ...mark, parts: [...parts, { path, stroke: 'fail', strokeWidth: OUTLINE_WIDTH }] };
 }
 
-/** Discs line up along a wire's middle, beside a small mark, or on a large mark's upper edge. */
+/**
+ * A disc goes on a wire's middle, beside a small mark, or on a large mark's upper edge. There it
+ * leaves room on its right for the `laterCount` discs that follow on the same mark.
+ */
+function getPreferredCenter(place: Mark, laterCount: number): Point {
+  const center = getCenter(place);
+  const right = place.x + place.width;
+  if (isWire(place)) return center;
+  if (place.height < MIN_LARGE_HEIGHT) return { x: right + STEP_RADIUS + 1, y: center.y };
+  return { x: right - 20 - laterCount * DISC_PITCH, y: place.y - 1 };
+}
+
+/** A numbered disc for each link, at the first spot near its place that no other disc has. */
 function layoutDiscs(
   links: readonly Link[],
   places: readonly (Mark | undefined)[],
@@ -139,22 +214,14 @@ function layoutDiscs(
   lang: Lang,
 ): Mark[] {
   const discs: Mark[] = [];
-  const clamp = (value: number, max: number) =>
-    Math.max(STEP_RADIUS, Math.min(max - STEP_RADIUS, value));
+
   for (const [i, { text, origin }] of links.entries()) {
     const place = places[i];
     if (place === undefined) continue;
-    const center = getCenter(place);
-    const right = place.x + place.width;
-    const isSmall = place.height < 36;
-    const start = isWire(place)
-      ? center
-      : isSmall
-        ? { x: right + STEP_RADIUS + 1, y: center.y }
-        : { x: right - 20, y: place.y - 1 };
-    const count = places.slice(i + 1).filter((other) => other === place).length;
-    const left = isWire(place) || isSmall ? start.x : start.x - count * DISC_PITCH;
-    const isUpright = isWire(place) && place.width > place.height;
+    const laterCount = places.slice(i + 1).filter((other) => other === place).length;
+    const start = getPreferredCenter(place, laterCount);
+    // On a horizontal wire, the discs form a column.
+    const isColumn = isWire(place) && place.width > place.height;
     const item = {
       id: `cause/${i}`,
       number: i + 1,
@@ -162,15 +229,13 @@ function layoutDiscs(
       tone: 'fail',
       state: origin?.kind === 'unknown' ? 'ahead' : 'done',
     } as const;
-    const candidates = [0, 1, 2].flatMap((row) =>
-      [0, 1, 2, 3].map((column) => {
-        const [dx, dy] = isUpright ? [row, column] : [column, row];
-        return createStepMark(item, {
-          x: clamp(left + dx * DISC_PITCH, size.width),
-          y: clamp(start.y + dy * DISC_PITCH, size.height),
-        });
-      }),
-    );
+    const candidates = DISC_OFFSETS.map(({ along, across }) => {
+      const [dx, dy] = isColumn ? [across, along] : [along, across];
+      return createStepMark(item, {
+        x: clamp(start.x + dx * DISC_PITCH, STEP_RADIUS, size.width - STEP_RADIUS),
+        y: clamp(start.y + dy * DISC_PITCH, STEP_RADIUS, size.height - STEP_RADIUS),
+      });
+    });
     const free = candidates.find((disc) => !discs.some((other) => areasOverlap(disc, other)));
     if (free) discs.push(free);
   }

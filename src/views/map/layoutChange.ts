@@ -1,14 +1,24 @@
-/** The lines that a blamed action has changed, as a sheet on the map. */
+/** Draws on the map a small diff of the lines that the action behind a problem has changed. */
 
+import { least } from 'd3-array';
 import type { Change } from '../../explain/why/types';
 import type { Size } from '../../scenario/panel';
-import { type Area, area, areasOverlap, getCenter } from '../../viz/geometry';
+import { type Area, area, areasOverlap, clamp, getCenter } from '../../viz/geometry';
 import { createKitMark } from '../../viz/kit/kitMark';
 import { STEP_RADIUS } from '../../viz/kit/step';
-import { type Mark, type MarkPart, markText } from '../../viz/marks';
+import { type Mark, type MarkPart, type MarkText, markText } from '../../viz/marks';
 import { measureText, truncateEnd, truncateText } from '../../viz/text';
 
 const BOX = { width: 250, padding: 10, titleHeight: 30, rowHeight: 21 };
+const FONT_SIZE = 12;
+/** A sheet asks for room for at most this many rows. */
+const MAX_ROWS = 4;
+/** A shortened line keeps this many characters before the first that differs. */
+const CONTEXT_CHARS = 4;
+/** Free spots are searched on a grid with this many steps in each direction. */
+const GRID_STEPS = 12;
+/** The start of a line up to its value: `--flag=` or `field: `. */
+const LINE_KEY = /^[^=:]+(=|: )/;
 /** A sheet would rather be this much further away than cover one more text. */
 const COVERED_TEXT_COST = 120;
 
@@ -29,25 +39,25 @@ export function layoutChange(
   taken: readonly Mark[],
   size: Size,
 ): Mark | null {
-  const all = listChangeRows(change);
-  if (all.length === 0) return null;
-  const bounds = findSheetArea(Math.min(all.length, 4), near, marks, taken, size);
+  const allRows = listChangeRows(change);
+  if (allRows.length === 0) return null;
+  const bounds = findSheetArea(Math.min(allRows.length, MAX_ROWS), near, marks, taken, size);
   if (bounds === undefined) return null;
   const { padding, rowHeight } = BOX;
+  // In a low sheet, the title shrinks so that two rows fit.
   const titleHeight = Math.min(
     BOX.titleHeight + 4,
-    bounds.height - Math.min(all.length, 2) * rowHeight,
+    bounds.height - Math.min(allRows.length, 2) * rowHeight,
   );
-  const count = Math.floor((bounds.height - titleHeight) / rowHeight);
-  const signed = all.filter(({ sign }) => sign !== '');
-  // Of a long change, the end of what was removed is beside the start of what was added.
-  const firstAdded = signed.findIndex(({ sign }) => sign === '+');
-  const start = Math.max(0, Math.min(firstAdded - (count >> 1), signed.length - count));
-  const rows = all.length <= count ? all : signed.slice(start, start + count);
+  const maxRows = Math.floor((bounds.height - titleHeight) / rowHeight);
+  const changedRows = allRows.filter(({ sign }) => sign !== '');
+  const rows = allRows.length <= maxRows ? allRows : pickMiddleRows(changedRows, maxRows);
   const width = bounds.width - 2 * padding;
   const getY = (row: number) => titleHeight + (row + 0.5) * rowHeight - 3;
-  const name = change.place.startsWith('/') ? change.place.replace(/.*\//, '') : change.place;
-  const title = truncateText(name, 12, width - 2 * STEP_RADIUS, 'mono');
+  const { place } = change;
+  const isFile = place.startsWith('/');
+  const name = isFile ? place.slice(place.lastIndexOf('/') + 1) : place;
+  const title = truncateText(name, FONT_SIZE, width - 2 * STEP_RADIUS, 'mono');
   return createKitMark('box', { id: `change ${index}` }, 'fail', bounds, {
     body: { radius: 4, fill: 'card', stroke: 'tone', strokeWidth: 2.6 },
     parts: rows.flatMap(({ sign }, row): MarkPart[] => {
@@ -55,40 +65,53 @@ export function layoutChange(
       return sign === '+' ? [{ path, fill: 'wash' }] : [];
     }),
     texts: [
-      markText(title, padding, titleHeight / 2, 12, 'mono strong'),
+      markText(title, padding, titleHeight / 2, FONT_SIZE, 'mono strong'),
       ...rows.map((row, i) => {
         const style = row.sign === '+' ? 'mono strong tone' : 'mono quiet';
-        return markText(fitRow(row, signed, width), padding, getY(i), 12, style);
+        return markText(fitRow(row, changedRows, width), padding, getY(i), FONT_SIZE, style);
       }),
     ],
   });
 }
 
+/** Of a long change, keeps the last removed rows and the first added ones. */
+function pickMiddleRows(rows: readonly ChangeRow[], count: number): ChangeRow[] {
+  const firstAdded = rows.findIndex(({ sign }) => sign === '+');
+  const start = clamp(firstAdded - Math.floor(count / 2), 0, rows.length - count);
+  return rows.slice(start, start + count);
+}
+
 /** A flag whose value has changed is named once, above its two values. */
 function listChangeRows(change: Change): ChangeRow[] {
-  const tidy = (lines: readonly string[]) =>
+  const stripYamlPrefixes = (lines: readonly string[]) =>
     lines.map((line) => line.trim().replace(/^- /, '').replace(PARENT_FIELDS, ''));
-  const [removed, added] = [tidy(change.removed), tidy(change.added)];
-  const key = /^[^=:]+(=|: )/.exec(removed[0] ?? '')?.[0] ?? '';
+  const removed = stripYamlPrefixes(change.removed);
+  const added = stripYamlPrefixes(change.added);
+  const key = LINE_KEY.exec(removed[0] ?? '')?.[0] ?? '';
   const isOneValue = removed.length === 1 && added.length === 1 && added[0]?.startsWith(key);
-  const shared = isOneValue ? key : '';
+  const sharedKey = isOneValue ? key : '';
   return [
-    ...(shared === '' ? [] : [{ sign: '', text: shared } as const]),
-    ...removed.map((line) => ({ sign: '−', text: line.slice(shared.length) }) as const),
-    ...added.map((line) => ({ sign: '+', text: line.slice(shared.length) }) as const),
+    ...(sharedKey === '' ? [] : [{ sign: '', text: sharedKey } as const]),
+    ...removed.map((line) => ({ sign: '−', text: line.slice(sharedKey.length) }) as const),
+    ...added.map((line) => ({ sign: '+', text: line.slice(sharedKey.length) }) as const),
   ];
 }
 
 /** A line that is too long loses its start, as far as that is the same before and after. */
-function fitRow({ sign, text }: ChangeRow, signed: readonly ChangeRow[], width: number): string {
-  if (sign === '') return truncateText(text, 12, width, 'mono');
-  const fitting = Math.floor(width / measureText('0', 12, 'mono')) - 2;
-  const other = signed.find((row) => row.sign !== sign)?.text ?? '';
-  const difference = text.split('').findIndex((char, i) => char !== other[i]);
-  const same = difference < 0 ? text.length : difference;
-  const skipped = Math.min(text.length - fitting + 1, same - 4);
-  const shown = text.length > fitting && skipped > 0 ? `…${text.slice(skipped)}` : text;
-  return truncateEnd(`${sign} ${shown}`, 12, width, 'mono');
+function fitRow(
+  { sign, text }: ChangeRow,
+  changedRows: readonly ChangeRow[],
+  width: number,
+): string {
+  if (sign === '') return truncateText(text, FONT_SIZE, width, 'mono');
+  // The sign and its space take two characters.
+  const maxChars = Math.floor(width / measureText('0', FONT_SIZE, 'mono')) - 2;
+  const counterpart = changedRows.find((row) => row.sign !== sign)?.text ?? '';
+  const firstDifference = text.split('').findIndex((char, i) => char !== counterpart[i]);
+  const sharedLength = firstDifference < 0 ? text.length : firstDifference;
+  const skipped = Math.min(text.length - maxChars + 1, sharedLength - CONTEXT_CHARS);
+  const shown = text.length > maxChars && skipped > 0 ? `…${text.slice(skipped)}` : text;
+  return truncateEnd(`${sign} ${shown}`, FONT_SIZE, width, 'mono');
 }
 
 /** The place of a card that is not on the chain, or else the nearest free spot. */
@@ -102,36 +125,47 @@ function findSheetArea(
   const target = getCenter(near ?? area(0, 0, size.width, size.height));
   const getDistance = (box: Area) =>
     Math.hypot(getCenter(box).x - target.x, getCenter(box).y - target.y);
-  const texts = marks.flatMap(({ x, y, texts = [] }) =>
-    texts.map(({ text, size: fontSize, className, ...at }) => {
-      const length = measureText(text, fontSize, className);
-      const shift = className.includes('right')
-        ? length
-        : className.includes('middle')
-          ? length / 2
-          : 0;
-      return area(x + at.x - shift, y + at.y - fontSize / 2, length, fontSize);
-    }),
+  const textAreas = marks.flatMap((mark) =>
+    (mark.texts ?? []).map((text) => getTextArea(mark, text)),
   );
   const getSpotCost = (box: Area) =>
-    getDistance(box) + COVERED_TEXT_COST * texts.filter((text) => areasOverlap(box, text)).length;
-  const findFree = (boxes: readonly Area[], getCost = getDistance) =>
-    boxes
-      .filter((box) => !taken.some((mark) => areasOverlap(box, mark)))
-      .map((box) => ({ box, cost: getCost(box) }))
-      .sort((a, b) => a.cost - b.cost)[0]?.box;
-  const cards = marks.filter(
-    ({ key, height }) => /^card (?!apiserver)/.test(key) && height >= 20 + 2 * BOX.rowHeight,
+    getDistance(box) +
+    COVERED_TEXT_COST * textAreas.filter((text) => areasOverlap(box, text)).length;
+  const isFree = (box: Area) => !taken.some((mark) => areasOverlap(box, mark));
+  const findCheapest = (boxes: readonly Area[], getCost: (box: Area) => number) =>
+    least(boxes.filter(isFree), getCost);
+
+  const cards = marks.filter(isReplaceableCard);
+  // Most clusters have no cloud-controller-manager, so its card is the first to give way.
+  const cloudCards = cards.filter(({ key }) => key === 'card cloud-controller-manager');
+  return (
+    findCheapest(cloudCards, getDistance) ??
+    findCheapest(cards, getDistance) ??
+    findCheapest(listGridSpots(rowCount, size), getSpotCost)
   );
+}
+
+/** All wires lead to the API server's card, so that one must stay. */
+function isReplaceableCard({ key, height }: Mark): boolean {
+  const hasRoomForTwoRows = height >= 20 + 2 * BOX.rowHeight;
+  return key.startsWith('card ') && key !== 'card apiserver' && hasRoomForTwoRows;
+}
+
+function listGridSpots(rowCount: number, size: Size): Area[] {
   const width = Math.min(BOX.width, size.width - 4);
   const height = BOX.titleHeight + 4 + rowCount * BOX.rowHeight + 2;
-  const steps = Array.from({ length: 13 }, (_, i) => i / 12);
-  const spots = steps.flatMap((x) =>
-    steps.map((y) =>
+  const fractions = Array.from({ length: GRID_STEPS + 1 }, (_, i) => i / GRID_STEPS);
+  return fractions.flatMap((x) =>
+    fractions.map((y) =>
       area(2 + x * (size.width - width - 4), 12 + y * (size.height - height - 14), width, height),
     ),
   );
-  // Most clusters have no cloud-controller-manager, or do not miss it.
-  const cloud = cards.filter(({ key }) => key === 'card cloud-controller-manager');
-  return findFree(cloud) ?? findFree(cards) ?? findFree(spots, getSpotCost);
+}
+
+function getTextArea(mark: Mark, { text, size, className, x, y }: MarkText): Area {
+  const width = measureText(text, size, className);
+  let left = mark.x + x;
+  if (className.includes('right')) left -= width;
+  else if (className.includes('middle')) left -= width / 2;
+  return area(left, mark.y + y - size / 2, width, size);
 }

@@ -14,6 +14,7 @@ export function layoutObjects(
   { model, texts, layers }: MapContext,
   { kubectl, isTall }: MapGeometry,
 ): Mark[] {
+  // A lesson's map, which has layers, and a phone's tall map do without the list.
   if (layers !== undefined || isTall) return [];
   const { workloads = [], namespaces = [], failing = [] } = model;
   const groups = [
@@ -30,16 +31,19 @@ export function layoutObjects(
       items: namespaces.map(({ id, name }) => ({ id, text: name, label: `Namespace ${name}` })),
     },
   ].filter(({ items }) => items.length > 0);
+  const isFailing = ({ id }: { readonly id: string }) => failing.includes(id);
   const marks: Mark[] = [];
   let row = 0;
   const rowCount = Math.floor((kubectl.y - BOTTOM_GAP) / ROW_HEIGHT);
   for (const [i, { title, items }] of groups.entries()) {
     // A later group keeps a row for its title, and up to two for its items.
-    const reserved = groups[i + 1] ? 1 + Math.min(2, groups[i + 1]?.items.length ?? 0) : 0;
-    const room = Math.max(Math.min(1, rowCount - row - 1), rowCount - row - 1 - reserved);
-    if (room < 1) break;
-    const isFailing = ({ id }: { readonly id: string }) => failing.includes(id);
-    const shown = items.toSorted((a, b) => +isFailing(b) - +isFailing(a)).slice(0, room);
+    const nextGroup = groups[i + 1];
+    const reservedRows = nextGroup ? 1 + Math.min(2, nextGroup.items.length) : 0;
+    const rowsBelowTitle = rowCount - row - 1;
+    if (rowsBelowTitle < 1) break;
+    const maxItems = Math.max(1, rowsBelowTitle - reservedRows);
+    const failingFirst = [...items.filter(isFailing), ...items.filter((item) => !isFailing(item))];
+    const shown = failingFirst.slice(0, maxItems);
     const text = shown.length < items.length ? `${title} (${items.length})` : title;
     const heading = { id: `listed ${title}`, text, style: 'quiet' };
     marks.push(

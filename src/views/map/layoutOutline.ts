@@ -1,4 +1,7 @@
-/** The place of a component that has never run, with the work that waits for it. */
+/**
+ * Draws a component that has never run as an empty card on the map, with the work that waits for
+ * it.
+ */
 
 import { MAP_PART_NAMES } from '../../scenario/panel';
 import { type Area, area } from '../../viz/geometry';
@@ -10,7 +13,8 @@ import type { MapContext } from './mapContext';
 import type { MapComponent } from './mapModel';
 
 const HEADER_HEIGHT = 48;
-/** A lower card has no line for its state below its name. */
+const TITLE_HEIGHT = 28;
+/** A card that is lower than this has no line for its state below its name. */
 const MIN_SUBTITLED_HEIGHT = 84;
 
 export function layoutOutline(
@@ -21,35 +25,38 @@ export function layoutOutline(
 ): Mark[] {
   const { model, texts } = context;
   const name = MAP_PART_NAMES[component];
-  const waiting = describeWaitingWork(context, component);
+  const waitingWork = describeWaitingWork(context, component);
   const hasSubtitle = bounds.height >= MIN_SUBTITLED_HEIGHT;
   const card = createComponentMark(
     {
       id: `card ${component}`,
       entity: `container/${model[component].active?.name}/${name}`,
-      label: `${name}. ${texts.notStarted} ${waiting || texts.jobs[component]}`,
+      label: `${name}. ${texts.notStarted} ${waitingWork || texts.jobs[component]}`,
       name,
-      tone: waiting ? component : 'muted',
+      tone: waitingWork ? component : 'muted',
       state: 'outline',
       isCompact,
       ...(hasSubtitle && { subtitle: texts.outline }),
     },
     bounds,
   );
-  const top = hasSubtitle ? HEADER_HEIGHT : 28;
+  const top = hasSubtitle ? HEADER_HEIGHT : TITLE_HEIGHT;
   const content = area(
     bounds.x + padding,
     bounds.y + top,
     bounds.width - 2 * padding,
     bounds.height - top - 6,
   );
-  const idle = hasSubtitle ? texts.jobs[component] : texts.outline;
-  const paragraph: Paragraph = waiting ? [waiting, '', isCompact ? 1 : 1.1] : [idle, 'quiet'];
+  const idleText = hasSubtitle ? texts.jobs[component] : texts.outline;
+  const waitingTextScale = isCompact ? 1 : 1.1;
+  const paragraph: Paragraph = waitingWork
+    ? [waitingWork, '', waitingTextScale]
+    : [idleText, 'quiet'];
   const note = createNoteMark({ id: `status ${component}`, paragraphs: [paragraph] }, content);
-  const taken = note.height + 8;
-  const rest = { ...content, y: content.y + taken, height: content.height - taken };
-  const pods = component === 'scheduler' && rest.height > 8 ? model.scheduler.pending : [];
-  return [card, note, ...layoutPods(pods, rest)];
+  const noteHeight = note.height + 8;
+  const podsArea = { ...content, y: content.y + noteHeight, height: content.height - noteHeight };
+  const pods = component === 'scheduler' && podsArea.height > 8 ? model.scheduler.pending : [];
+  return [card, note, ...layoutPods(pods, podsArea)];
 }
 
 /** '' if nothing waits. */

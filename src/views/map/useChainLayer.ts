@@ -1,3 +1,5 @@
+/** Loads the drawing of a chain of causes when the user first asks why. */
+
 import { useEffect, useMemo, useState } from 'react';
 import { lazyImport } from '../../hooks/lazyModule';
 import { useOrreryState } from '../../hooks/useOrrery';
@@ -13,16 +15,17 @@ export function useChainLayer(side: BranchSide) {
   const chain = useOrreryState((state) => (side === 'own' ? getDrawnChain(state) : null));
   const isAsked = useOrreryState(({ diagnosis }) => diagnosis.question !== undefined);
   const lang = useOrreryState(({ view }) => view.lang);
-  const [loaded, setLoaded] = useState<typeof import('./layoutChain') | null>(null);
+  const [layoutModule, setLayoutModule] = useState<typeof import('./layoutChain') | null>(null);
   useEffect(() => {
     // Without the drawing, the list still tells the whole chain.
-    if (isAsked) loadLayout().then(setLoaded, () => undefined);
+    if (isAsked) loadLayout().then(setLayoutModule, () => undefined);
   }, [isAsked]);
   return useMemo(
     () =>
-      chain && loaded
-        ? (marks: readonly Mark[], size: Size) => loaded.layoutChain(marks, chain.links, size, lang)
+      chain && layoutModule
+        ? (marks: readonly Mark[], size: Size) =>
+            layoutModule.layoutChain(marks, chain.links, size, lang)
         : null,
-    [chain, lang, loaded],
+    [chain, lang, layoutModule],
   );
 }

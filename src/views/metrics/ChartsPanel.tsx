@@ -5,6 +5,7 @@ import { type PointerEvent, useRef } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getPointerPosition } from '../../hooks/useSize';
 import type { PanelProps } from '../../hooks/viewProps';
+import type { ChartSeries } from '../../sim/inspection/chartsView';
 import { askWhy } from '../../store/actions/diagnosis';
 import { parseSelection } from '../../store/selection';
 import { select } from '../../store/store';
@@ -16,14 +17,24 @@ import { getAxisScale, getPlotRange } from './plotRange';
 import { useTimeAxis } from './timeAxis';
 import { canAskWhy, useChartsView, useDashedView } from './useChartsView';
 
+/** The entity of a chart's title, or with `at` that of a restart on the chart. */
+function formatChartEntity({ name }: ChartSeries, at?: number): string {
+  return at === undefined ? `chart/${name}` : `chart/${name}/${at}`;
+}
+
+function parseChartEntity(entity: string | null) {
+  const [, name, time] = entity?.split('/') ?? [];
+  return { name, restartAt: time === undefined ? undefined : Number(time) };
+}
+
 export default function ChartsPanel({ instant, size }: PanelProps) {
   const { store, session, labRules } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const scale = useOrreryState(({ view }) => getAxisScale(size.width, view.theme));
-  const listed = useOrreryState(({ run }) => run?.input.scenario.charts);
+  const scenarioCharts = useOrreryState(({ run }) => run?.input.scenario.charts);
   const isUnsolvedLab = !useOrreryState(canAskWhy) && labRules !== undefined;
-  // The other charts show symptoms. CoreDNS has one only where it is the cause.
-  const names = isUnsolvedLab ? listed?.filter((name) => name !== 'dns') : listed;
+  // A lab lists the CoreDNS chart only if CoreDNS is the cause, so it would give the answer away.
+  const names = isUnsolvedLab ? scenarioCharts?.filter((name) => name !== 'dns') : scenarioCharts;
   const { from, to, stop } = useTimeAxis();
   const view = useChartsView(stop, names, instant.at);
   const other = useDashedView(stop, view?.charts.map(({ name }) => name) ?? []);
@@ -36,39 +47,47 @@ export default function ChartsPanel({ instant, size }: PanelProps) {
     );
   const canvas = { width: size.width / scale, height: size.height / scale };
   const marks = layoutCharts({
-    ...{ view, other, from, to, lang, ...canvas },
+    ...canvas,
+    view,
+    other,
+    from,
+    to,
+    lang,
     charts: view.charts,
     cursor: instant.at,
     showsFuture: true,
-    getEntity: ({ name }, at) => ['chart', name, at ?? []].flat().join('/'),
+    getEntity: formatChartEntity,
   });
+  // A lab's cursor cannot go into its setup.
   const clampTime = (at: number) => Math.round(Math.min(stop, Math.max(labRules?.start ?? 0, at)));
 
-  function explain(entity: string | null): void {
+  /** A click on a command goes to it. One on a chart asks why, if the page may. */
+  function onSelect(entity: string | null): void {
     const command = view?.commands.find(({ event }) => entity === `event/${event}`);
     if (command !== undefined) {
       session.look({ at: clampTime(command.at) });
       if (labRules === undefined) select(store, parseSelection(entity));
       return;
     }
-    const [, name, time] = entity?.split('/') ?? [];
+    const { name, restartAt } = parseChartEntity(entity);
     const subject = view?.charts.find((series) => series.name === name)?.subject;
-    const at = time === undefined ? instant.at : clampTime(Number(time));
+    const at = restartAt === undefined ? instant.at : clampTime(restartAt);
     if (!subject) return;
     if (canAskWhy(store.getState())) askWhy(store, subject, { at });
-    else if (time !== undefined) session.look({ at });
+    else if (restartAt !== undefined) session.look({ at });
     else select(store, parseSelection(subject));
   }
 
   function seekTo(event: PointerEvent<HTMLElement>): void {
     const { left, right } = getPlotRange(size.width, scale);
-    const share = (getPointerPosition(event.currentTarget, event).x - left) / (right - left);
-    session.seek({ at: clampTime(from + share * (to - from)) });
+    const fraction = (getPointerPosition(event.currentTarget, event).x - left) / (right - left);
+    session.seek({ at: clampTime(from + fraction * (to - from)) });
   }
 
   function startDrag(event: PointerEvent<HTMLElement>): void {
     const isOnMark = event.target instanceof Element && event.target.closest('[data-entity]');
-    if (event.button !== 0 || isOnMark || isDragging.current) return;
+    const isPrimaryButton = event.button === 0;
+    if (!isPrimaryButton || isOnMark || isDragging.current) return;
     isDragging.current = true;
     event.currentTarget.setPointerCapture(event.pointerId);
     session.scrubStart();
@@ -94,7 +113,7 @@ export default function ChartsPanel({ instant, size }: PanelProps) {
         marks={{ ...canvas, marks }}
         scale={scale}
         draw={drawMarks}
-        onSelect={explain}
+        onSelect={onSelect}
       />
     </div>
   );

@@ -14,10 +14,12 @@ interface ChartStyle {
   readonly tone: Tone;
   /** The axis reaches at least this far, so that noise does not look like an outage. */
   readonly minTop: number;
+  /** Whether a current value is shown in red. */
   readonly isBad?: (value: number) => boolean;
 }
 
 const MIB = 2 ** 20;
+const GIB = 2 ** 30;
 
 export const CHART_STYLES: Readonly<Record<ChartName, ChartStyle>> = {
   users: {
@@ -133,6 +135,12 @@ export function formatCount(count: number): string {
   return count.toLocaleString('en-US', { maximumFractionDigits: count < 10 ? 1 : 0 });
 }
 
+function formatBytes(bytes: number): string {
+  if (bytes >= GIB) return `${formatCount(bytes / GIB)} GiB`;
+  const mebibytes = bytes / MIB;
+  return `${formatCount(mebibytes < 10 ? mebibytes : Math.floor(mebibytes))} MiB`;
+}
+
 /** `isTick` leaves out a long unit. */
 export function formatValue(value: number, unit: Unit, lang: Lang, isTick = false): string {
   switch (unit) {
@@ -144,9 +152,7 @@ export function formatValue(value: number, unit: Unit, lang: Lang, isTick = fals
     case 'seconds':
       return value < 1 ? `${formatCount(value * 1_000)} ms` : `${formatCount(value)} s`;
     case 'bytes':
-      return value < 1_024 * MIB
-        ? `${formatCount(value < 10 * MIB ? value / MIB : Math.floor(value / MIB))} MiB`
-        : `${formatCount(value / 1_024 / MIB)} GiB`;
+      return formatBytes(value);
     case 'milliCpu':
       return `${Math.round(value)}m`;
     case 'count':

@@ -1,8 +1,10 @@
 /** The Users band: one bar for each stretch of time, red by the share of its requests that failed. */
 
+import { sum } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { Lang } from '../../i18n/text';
 import type { ChartsView, FailedRequest } from '../../sim/inspection/chartsView';
+import { SECOND } from '../../sim/kernel/time';
 import { area } from '../../viz/geometry';
 import { createKitMark } from '../../viz/kit/kitMark';
 import { buildRect, pathData } from '../../viz/kit/paths';
@@ -15,10 +17,12 @@ const MIN_FAILED_HEIGHT = 4;
 export const FUTURE_OPACITY = 0.3;
 
 export interface BandBar {
+  /** In microseconds, as are all times here. */
   readonly from: number;
   readonly to: number;
   readonly served: number;
   readonly failed: number;
+  /** One of the failed requests, to which a click on the bar leads. */
   readonly failure: FailedRequest | null;
 }
 
@@ -36,19 +40,22 @@ interface BandInput {
   readonly lang: Lang;
 }
 
-/** Joins samples into bars that are wide enough to see, on an axis of `length` microseconds. */
-export function listBars({ times, users }: ChartsView, length: number, width: number): BandBar[] {
-  const interval = Math.max(1, (times[1] ?? 0) - (times[0] ?? 0));
-  const size = Math.max(1, Math.ceil((MIN_BAR_PITCH * length) / Math.max(1, width) / interval));
+/** Joins samples into bars that are wide enough to see, on an axis of `duration` microseconds. */
+export function listBars({ times, users }: ChartsView, duration: number, width: number): BandBar[] {
+  const [firstTime = 0, secondTime = 0] = times;
+  const sampleInterval = Math.max(1, secondTime - firstTime);
+  const minBarDuration = (MIN_BAR_PITCH * duration) / Math.max(1, width);
+  const samplesPerBar = Math.max(1, Math.ceil(minBarDuration / sampleInterval));
   const bars: BandBar[] = [];
-  for (let i = 1; i < times.length; i += size) {
-    const sum = (counts: readonly number[]) => counts.slice(i, i + size).reduce((a, b) => a + b, 0);
+  // A sample counts the requests since the one before, so the first only starts a bar.
+  for (let start = 1; start < times.length; start += samplesPerBar) {
+    const end = Math.min(start + samplesPerBar, times.length);
     bars.push({
-      from: times[i - 1] ?? 0,
-      to: times[Math.min(i + size, times.length) - 1] ?? 0,
-      served: sum(users.served),
-      failed: sum(users.failed),
-      failure: users.failures.slice(i, i + size).find((failure) => failure !== null) ?? null,
+      from: times[start - 1] ?? 0,
+      to: times[end - 1] ?? 0,
+      served: sum(users.served.slice(start, end)),
+      failed: sum(users.failed.slice(start, end)),
+      failure: users.failures.slice(start, end).find((failure) => failure !== null) ?? null,
     });
   }
   return bars.filter(({ served, failed }) => served + failed > 0);
@@ -70,15 +77,16 @@ export function layoutBand(input: BandInput): Mark[] {
   const bars = input.bars.filter(isShown).map((bar): Mark => {
     const pitch = toX(bar.to) - toX(bar.from);
     const barWidth = Math.max(1, pitch - 2);
-    const red = getFailedHeight(bar);
+    const failedHeight = getFailedHeight(bar);
     const parts: MarkPart[] = [
-      { path: buildRect(area(0, 0, barWidth, height - red)), fill: 'tint' },
-      { path: buildRect(area(0, height - red, barWidth, red)), fill: 'fail' },
+      { path: buildRect(area(0, 0, barWidth, height - failedHeight)), fill: 'tint' },
+      { path: buildRect(area(0, height - failedHeight, barWidth, failedHeight)), fill: 'fail' },
     ];
-    const [failed, all] = [formatCount(bar.failed), formatCount(bar.served + bar.failed)];
+    const failedCount = formatCount(bar.failed);
+    const totalCount = formatCount(bar.served + bar.failed);
     const target = bar.failure && {
       entity: `event/${bar.failure.event}`,
-      label: texts.bar(formatSeconds(bar.from), formatSeconds(bar.to), failed, all),
+      label: texts.bar(formatSeconds(bar.from), formatSeconds(bar.to), failedCount, totalCount),
     };
     const bounds = area(toX(bar.from), 0, pitch, height);
     return {
@@ -87,13 +95,14 @@ export function layoutBand(input: BandInput): Mark[] {
       ...(!isPast(bar) && { opacity: FUTURE_OPACITY }),
     };
   });
-  const other = input.otherBars.filter(isShown).map((bar, i, all) => {
+  // The compared run is a line along the tops of its failures, with gaps where it had no requests.
+  const segments = input.otherBars.filter(isShown).map((bar, i, shownBars) => {
     const y = Math.min(height - 1, Math.max(1, height - getFailedHeight(bar)));
-    const command = all[i - 1]?.to === bar.from ? 'L' : 'M';
-    return command + pathData`${toX(bar.from)} ${y}H${toX(bar.to)}`;
+    const continuesLine = shownBars[i - 1]?.to === bar.from;
+    return (continuesLine ? 'L' : 'M') + pathData`${toX(bar.from)} ${y}H${toX(bar.to)}`;
   });
-  if (other.length === 0) return [baseline, ...bars];
-  const path = other.join('');
+  if (segments.length === 0) return [baseline, ...bars];
+  const path = segments.join('');
   const dashed = createKitMark('series', { id: 'other' }, 'ink', area(0, 0, width, height), {
     parts: [
       { path, stroke: 'card', strokeWidth: 3 },
@@ -104,5 +113,5 @@ export function layoutBand(input: BandInput): Mark[] {
 }
 
 export function formatSeconds(micros: number): string {
-  return `${Math.round(micros / 1e6)} s`;
+  return `${Math.round(micros / SECOND)} s`;
 }

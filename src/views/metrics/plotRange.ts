@@ -1,7 +1,17 @@
 /** Where the time axis lies in a box. The charts, the band and the scrubber share it. */
 
-/** In a narrower box, in units of the font size over 12, the titles go above the plots. */
+import { clamp } from '../../viz/geometry';
+
+// These are pixels at a scale of 1.
+
+/** In a narrower box, the titles go above the plots. */
 const MIN_SIDE_TITLE_WIDTH = 600;
+const NARROW_MARGIN = 26;
+const RIGHT_MARGIN = 32;
+/** The titles beside the plots take a share of the width, within limits. */
+const TITLE_WIDTH = { share: 0.39, min: 290, max: 370 };
+/** On a projector, the charts grow in a box that is wider than `fromWidth`. */
+const PROJECTOR_SCALE = { fromWidth: 720, max: 1.4 };
 
 export interface PlotRange {
   readonly left: number;
@@ -11,12 +21,15 @@ export interface PlotRange {
 
 export function getPlotRange(width: number, scale = 1): PlotRange {
   if (width < MIN_SIDE_TITLE_WIDTH * scale)
-    return { left: 26 * scale, right: width - 26 * scale, isNarrow: true };
-  const left = Math.round(Math.min(370 * scale, Math.max(290 * scale, 0.39 * width)));
-  return { left, right: width - 32 * scale, isNarrow: false };
+    return { left: NARROW_MARGIN * scale, right: width - NARROW_MARGIN * scale, isNarrow: true };
+  const { share, min, max } = TITLE_WIDTH;
+  const left = Math.round(clamp(share * width, min * scale, max * scale));
+  return { left, right: width - RIGHT_MARGIN * scale, isNarrow: false };
 }
 
 /** A projector enlarges the charts, as far as their titles still fit beside them. */
 export function getAxisScale(width: number, theme: string): number {
-  return theme === 'projector' ? Math.max(1, Math.min(1.4, width / 720)) : 1;
+  return theme === 'projector'
+    ? clamp(width / PROJECTOR_SCALE.fromWidth, 1, PROJECTOR_SCALE.max)
+    : 1;
 }

@@ -4,7 +4,9 @@ import { useMemo } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getQuestionHorizon } from '../../store/store';
 
-/** While a question is open, the line continues past the part that can be reached. */
+/**
+ * A lesson's open question hides the future. What is not hidden then takes this share of the axis.
+ */
 export const REACHABLE_SHARE = 0.85;
 /** A lab's axis begins this long before the student's work, to show how the trouble began. */
 const LAB_LEAD_MICROS = 180e6;
@@ -18,9 +20,11 @@ export interface TimeAxis {
 }
 
 export function useTimeAxis(): TimeAxis {
-  const from = Math.max(0, (useOrrery().labRules?.start ?? 0) - LAB_LEAD_MICROS);
+  const workStart = useOrrery().labRules?.start ?? 0;
+  const from = Math.max(0, workStart - LAB_LEAD_MICROS);
   const end = useOrreryState(({ instant }) => instant.end.at);
-  const stop = Math.min(end, useOrreryState(getQuestionHorizon) ?? end);
+  const horizon = useOrreryState(getQuestionHorizon);
+  const stop = Math.min(end, horizon ?? end);
   return useMemo(() => {
     const length = Math.max(1, stop - from) / (stop < end ? REACHABLE_SHARE : 1);
     return { from, to: from + length, stop };

@@ -1,4 +1,4 @@
-/** Asks the player for the samples of the open run, and for those of the run that is dashed. */
+/** Asks the player for the samples of the open run, and of a run to compare it with. */
 
 import { useRef } from 'react';
 import {
@@ -27,10 +27,14 @@ export function useChartsView(stop: number, names: readonly ChartName[] | undefi
   const isComplete = useOrreryState(({ run }) => run?.isComplete === true);
   const request = { until, names, reveals, ...(at !== undefined && { at }) };
   const key = JSON.stringify([useBranchKey(), lastActionAt, request]);
-  return useLatestQuery('charts', request, key, useIsPaused() && isComplete ? 0 : POLL_MS) ?? null;
+  const isSettled = useIsPaused() && isComplete;
+  return useLatestQuery('charts', request, key, isSettled ? 0 : POLL_MS) ?? null;
 }
 
-/** The compared branch, or in the debrief of an outage the same run without its trigger. */
+/**
+ * The dashed lines: the compared branch, or in the debrief of an outage the same run without its
+ * trigger.
+ */
 export function useDashedView(
   until: number,
   names: readonly ChartName[],
@@ -38,12 +42,13 @@ export function useDashedView(
   const texts = chartTexts[useOrreryState(({ view }) => view.lang)];
   const branch = useOtherBranch('other');
   const isLab = useOrrery().labRules !== undefined;
-  const isDebrief =
-    useOrreryState((state) => canAskWhy(state) && !!state.run?.input.scenario.lab?.outage) && isLab;
+  const isOutageExplained = useOrreryState(
+    (state) => canAskWhy(state) && Boolean(state.run?.input.scenario.lab?.outage),
+  );
+  const isDebrief = isLab && isOutageExplained;
   const isComplete = useOrreryState(({ run }) => run?.isComplete === true);
-  const source = branch
-    ? { actions: branch.actions }
-    : isDebrief && { withoutTrigger: true, reveals: true };
+  const debriefSource = isDebrief ? { withoutTrigger: true, reveals: true } : null;
+  const source = branch ? { actions: branch.actions } : debriefSource;
   const request = source && isComplete ? { until, names, ...source } : null;
   const view = usePlayerQuery('charts', request, JSON.stringify([useBranchKey(), request]));
   // The old line stays while the run grows, so that it does not flicker.

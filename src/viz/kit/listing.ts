@@ -1,5 +1,6 @@
 /** A listing: a titled sheet of sentences and lines of code, some of them marked and attributed. */
 
+import { sumBy } from '../../sim/kernel/lists';
 import { type Area, area } from '../geometry';
 import { type Mark, markText, type Tone } from '../marks';
 import { measureText, truncateEnd } from '../text';
@@ -27,8 +28,16 @@ export interface ListingItem extends KitItem {
   readonly rows: readonly ListingRow[];
 }
 
-const [TITLE_HEIGHT, LINE_HEIGHT, PADDING, GAP] = [28, 17, 6, 1.5];
-const SIZE = BASE_FONT_SIZE;
+const TITLE_HEIGHT = 28;
+const TITLE_Y = 15;
+const TITLE_FONT_SIZE = 13;
+const LINE_HEIGHT = 17;
+const MAX_WRAPPED_LINES = 8;
+const PADDING = 6;
+const GAP = 1.5;
+const FONT_SIZE = BASE_FONT_SIZE;
+
+type DrawnRow = ListingRow & { readonly mark: Mark };
 
 /** The first mark is the sheet, which is as tall as the rows that fit into `bounds`. */
 export function createListingMarks(
@@ -41,64 +50,78 @@ export function createListingMarks(
     const item = { id: `${id}-${i}`, layer, label: row.label ?? row.text };
     return { ...row, mark: createRowMark(row, item, bounds.width - 2 * PADDING) };
   };
-  const rows = listing.rows.map(createRow);
-  const measure = () =>
-    rows.reduce((sum, { mark }) => sum + mark.height + GAP, TITLE_HEIGHT + PADDING);
-  if (measure() > bounds.height) {
-    // A heading goes with the last of its rows.
-    const findOptional = () => rows.findLastIndex(({ isOptional }) => isOptional);
-    while (
-      rows.length > 0 &&
-      (measure() + LINE_HEIGHT + GAP > bounds.height || rows.at(findOptional())?.text.endsWith(':'))
-    )
-      rows.splice(findOptional(), 1);
-    const text = describeRest(listing.rows.length - rows.length);
-    rows.push(createRow({ text, style: 'quiet', isCode: true }, 'rest'));
+  let rows: DrawnRow[] = listing.rows.map(createRow);
+  if (measureSheet(rows) > bounds.height) {
+    // One line is kept free, to say how many rows are left out.
+    const kept = dropRowsToFit(rows, bounds.height - LINE_HEIGHT - GAP);
+    const text = describeRest(rows.length - kept.length);
+    rows = [...kept, createRow({ text, style: 'quiet', isCode: true }, 'rest')];
   }
-  const titleWidth = bounds.width - 5 * PADDING - measureText(tag, SIZE);
-  const sheet = createKitMark(
-    'listing',
-    { id, label, layer },
-    'muted',
-    { ...bounds, height: measure() },
-    {
-      body: { radius: 8, fill: 'card', stroke: 'edge', strokeWidth: 1 },
-      texts: [
-        markText(
-          truncateEnd(listing.title, 13, titleWidth, 'strong'),
-          2 * PADDING,
-          15,
-          13,
-          'strong',
-        ),
-        ...(tag ? [markText(tag, bounds.width - 2 * PADDING, 15, SIZE, 'right quiet')] : []),
-      ],
-    },
-  );
-  let y = bounds.y + TITLE_HEIGHT;
-  const placed = rows.map(({ mark }) => {
-    y += mark.height + GAP;
-    return { ...mark, x: bounds.x + PADDING, y: y - mark.height - GAP };
+  const titleWidth = bounds.width - 5 * PADDING - measureText(tag, FONT_SIZE);
+  const title = truncateEnd(listing.title, TITLE_FONT_SIZE, titleWidth, 'strong');
+  const sheetBounds = { ...bounds, height: measureSheet(rows) };
+  const sheet = createKitMark('listing', { id, label, layer }, 'muted', sheetBounds, {
+    body: { radius: 8, fill: 'card', stroke: 'edge', strokeWidth: 1 },
+    texts: [
+      markText(title, 2 * PADDING, TITLE_Y, TITLE_FONT_SIZE, 'strong'),
+      ...(tag
+        ? [markText(tag, bounds.width - 2 * PADDING, TITLE_Y, FONT_SIZE, 'right quiet')]
+        : []),
+    ],
   });
-  return [sheet, ...placed];
+  const marks = [sheet];
+  let y = bounds.y + TITLE_HEIGHT;
+  for (const { mark } of rows) {
+    marks.push({ ...mark, x: bounds.x + PADDING, y });
+    y += mark.height + GAP;
+  }
+  return marks;
+}
+
+function measureSheet(rows: readonly DrawnRow[]): number {
+  return TITLE_HEIGHT + PADDING + sumBy(rows, ({ mark }) => mark.height + GAP);
+}
+
+/** Drops optional rows from the end, and then the others. */
+function dropRowsToFit(rows: readonly DrawnRow[], maxHeight: number): DrawnRow[] {
+  const kept = [...rows];
+  while (kept.length > 0) {
+    const lastOptional = kept.findLastIndex(({ isOptional }) => isOptional);
+    const next = lastOptional < 0 ? kept.length - 1 : lastOptional;
+    // A heading, such as `spec:` in YAML, goes with the last of its rows.
+    const isEmptyHeading = kept[next]?.text.endsWith(':');
+    if (measureSheet(kept) <= maxHeight && !isEmptyHeading) break;
+    kept.splice(next, 1);
+  }
+  return kept;
 }
 
 function createRowMark(row: ListingRow, item: KitItem, width: number): Mark {
   const { text, style = '', tone } = row;
-  const tag = truncateEnd(row.tag ?? '', SIZE, width / 2, 'strong');
-  const space = width - 2 * PADDING - (tag ? measureText(tag, SIZE, 'strong') + PADDING : 0);
-  const note = row.isCode
+  const tag = truncateEnd(row.tag ?? '', FONT_SIZE, width / 2, 'strong');
+  const textWidth =
+    width - 2 * PADDING - (tag ? measureText(tag, FONT_SIZE, 'strong') + PADDING : 0);
+  const wrapped = row.isCode
     ? null
-    : createNoteMark({ id: '', paragraphs: [[text, style]] }, area(0, 0, space, 8 * LINE_HEIGHT));
-  const lines = note?.texts?.map((line) => ({ ...line, x: PADDING, y: line.y + 3 })) ?? [
-    markText(truncateEnd(text, SIZE, space, style), PADDING, LINE_HEIGHT / 2, SIZE, style),
+    : createNoteMark(
+        { id: '', paragraphs: [[text, style]] },
+        area(0, 0, textWidth, MAX_WRAPPED_LINES * LINE_HEIGHT),
+      );
+  const lines = wrapped?.texts?.map((line) => ({ ...line, x: PADDING, y: line.y + 3 })) ?? [
+    markText(
+      truncateEnd(text, FONT_SIZE, textWidth, style),
+      PADDING,
+      LINE_HEIGHT / 2,
+      FONT_SIZE,
+      style,
+    ),
   ];
-  const height = note ? note.height + 6 : LINE_HEIGHT;
+  const height = wrapped ? wrapped.height + 6 : LINE_HEIGHT;
   return createKitMark('row', item, tone ?? 'muted', area(0, 0, width, height), {
     body: { radius: 3, ...(tone && { fill: 'wash' }) },
     texts: [
       ...lines,
-      ...(tag ? [markText(tag, width - PADDING, height / 2, SIZE, 'right strong tone')] : []),
+      ...(tag ? [markText(tag, width - PADDING, height / 2, FONT_SIZE, 'right strong tone')] : []),
     ],
   });
 }

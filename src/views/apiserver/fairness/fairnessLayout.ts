@@ -2,7 +2,7 @@
 
 import type { FairnessView, FlowView, LevelView } from '../../../sim/apiserver/fairnessView';
 import { sumBy } from '../../../sim/kernel/lists';
-import { type Area, area } from '../../../viz/geometry';
+import { type Area, area, clamp } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
@@ -30,29 +30,50 @@ interface Row {
 
 /** Default levels that are left out, to keep the picture readable. */
 const MINOR_LEVELS = ['catch-all', 'system', 'workload-high'];
-const MAX_OWN_LEVELS = 1;
+const MAX_CUSTOM_LEVELS = 1;
 const MAX_QUEUES = 2;
-const [HEADER_HEIGHT, GAP, QUEUE_HEIGHT, BOX_HEIGHT] = [18, 12, 17, 24];
-/** The largest default level is this many times as tall as the others. */
-const TALL_ROW = 2.1;
+const HEADER_HEIGHT = 18;
+const GAP = 12;
+const QUEUE_HEIGHT = 17;
+const BOX_HEIGHT = 24;
+/** A level with more seats than `minSeats` gets a row that is `factor` times as tall. */
+const TALL_ROW = { minSeats: 150, factor: 2.1 };
+/** The distance between two seats, and the share of it that a seat fills. */
+const SEAT = { minPitch: 2, maxPitch: 10, fill: 0.78 };
+/** In a queue: the width kept for its text, and that of one waiting request. */
+const QUEUE_TEXT_WIDTH = 82;
+const QUEUE_KEY_WIDTH = 12.5;
+const SERVICE_ACCOUNT_TONES = ['w0', 'w1', 'w2', 'w3', 'w4', 'w5'] as const;
+/** From this share of its limit, the CPU is drawn as full. */
+const FULL_CPU_SHARE = 0.95;
+
+function chooseLevels({ levels }: FairnessView): LevelView[] {
+  const main = MAIN_LEVELS.flatMap((name) => levels.filter((level) => level.name === name));
+  const custom = levels.filter(({ name }) => ![...MAIN_LEVELS, ...MINOR_LEVELS].includes(name));
+  // Without Priority and Fairness, a server has none of the default levels, and just two others.
+  return main.length === 0 ? custom : [...main, ...custom.slice(0, MAX_CUSTOM_LEVELS)];
+}
+
+function getRelativeHeight({ seats }: LevelView): number {
+  return (seats ?? 0) > TALL_ROW.minSeats ? TALL_ROW.factor : 1;
+}
 
 export function layoutFairness(view: FairnessView, canvas: Canvas): Mark[] {
   const { width, height, isNarrow, lang } = canvas;
   const texts = fairnessTexts[lang];
-  const own = view.levels.filter(({ name }) => ![...MAIN_LEVELS, ...MINOR_LEVELS].includes(name));
-  const main = MAIN_LEVELS.flatMap((name) => view.levels.filter((level) => level.name === name));
-  // Without Priority and Fairness, a server has only two levels of other names.
-  const levels = [...main, ...own.slice(0, main.length === 0 ? undefined : MAX_OWN_LEVELS)];
+  const levels = chooseLevels(view);
   const nameWidth = isNarrow ? 104 : 150;
   const queueWidth = isNarrow ? 104 : 0.25 * width;
   const gap = isNarrow ? GAP / 2 : GAP;
   const seatsX = nameWidth + queueWidth + 2 * gap;
-  const footerHeight = (isNarrow ? 2 : 1) * (BOX_HEIGHT + 4) + 6;
-  const getSize = ({ seats }: LevelView) => ((seats ?? 0) > 150 ? TALL_ROW : 1);
-  const unit = (height - HEADER_HEIGHT - footerHeight - 4) / sumBy(levels, getSize);
+  const footerLines = isNarrow ? 2 : 1;
+  const footerHeight = footerLines * (BOX_HEIGHT + 4) + 6;
+  const rowsHeight = height - HEADER_HEIGHT - footerHeight - 4;
+  const usualRowHeight = rowsHeight / sumBy(levels, getRelativeHeight);
   let y = HEADER_HEIGHT;
   const rows = levels.map((level): Row => {
-    const [top, rowHeight] = [y, unit * getSize(level)];
+    const top = y;
+    const rowHeight = usualRowHeight * getRelativeHeight(level);
     y += rowHeight;
     const toCell = (x: number, cellWidth: number) => area(x, top + 3, cellWidth, rowHeight - 6);
     return {
@@ -65,7 +86,7 @@ export function layoutFairness(view: FairnessView, canvas: Canvas): Mark[] {
     };
   });
   // One size for all seats, so that the levels can be compared.
-  const pitch = Math.min(10, ...rows.map(fitSeatPitch));
+  const pitch = Math.min(SEAT.maxPitch, ...rows.map(fitSeatPitch));
   const header = (id: string, text: string, x: number) =>
     createLabelMark({ id, text, style: 'quiet' }, { x, y: 7 }, 11);
   return [
@@ -82,10 +103,11 @@ export function layoutFairness(view: FairnessView, canvas: Canvas): Mark[] {
   ];
 }
 
+/** The largest pitch at which all seats of a level fit into its row. */
 function fitSeatPitch({ level, seats: { width, height } }: Row): number {
-  let pitch = 10;
+  let pitch = SEAT.maxPitch;
   const getCapacity = () => Math.floor(width / pitch) * Math.floor(height / pitch);
-  while (pitch > 2 && getCapacity() < (level.seats ?? 0)) pitch -= 0.25;
+  while (pitch > SEAT.minPitch && getCapacity() < (level.seats ?? 0)) pitch -= 0.25;
   return pitch;
 }
 
@@ -101,16 +123,20 @@ function layoutName({ level, server, texts, name, seats }: Row): Mark[] {
   ];
 }
 
+/** Of `system:serviceaccount:default:agent`, only `agent`. */
 const getShortUser = (user: string) => user.slice(user.lastIndexOf(':') + 1);
 
-/** A ServiceAccount keeps the color that its name gives it. */
+/** A ServiceAccount's color follows from its name, so it is the same in every row. */
 function getUserTone({ user }: FlowView): Tone {
   if (user.startsWith('system:node:')) return 'kubelet';
   if (!user.startsWith('system:serviceaccount:')) return 'ink';
-  const tones = ['w0', 'w1', 'w2', 'w3', 'w4', 'w5'] as const;
-  return tones[sumBy([...getShortUser(user)], (char) => char.charCodeAt(0)) % 6] ?? 'w0';
+  const nameHash = sumBy([...getShortUser(user)], (char) => char.charCodeAt(0));
+  return SERVICE_ACCOUNT_TONES[nameHash % SERVICE_ACCOUNT_TONES.length] ?? 'w0';
 }
 
+/**
+ * A grid of seats. Each user's seats are filled in that user's color, and free ones are outlines.
+ */
 function layoutSeats({ level, server, texts, seats: bounds }: Row, pitch: number): Mark {
   const { name, seats, flows } = level;
   const id = `seats/${name}`;
@@ -119,30 +145,42 @@ function layoutSeats({ level, server, texts, seats: bounds }: Row, pitch: number
     return createLabelMark(item, { x: bounds.x, y: bounds.y + 8 }, 11, bounds.width);
   }
   const columns = Math.floor(bounds.width / pitch);
-  const drawn = Math.min(seats, columns * Math.floor(bounds.height / pitch));
+  const drawnCount = Math.min(seats, columns * Math.floor(bounds.height / pitch));
   const buildSeats = (from: number, to: number) =>
-    Array.from({ length: Math.max(0, Math.min(to, drawn) - from) }, (_, i) => {
+    Array.from({ length: Math.max(0, Math.min(to, drawnCount) - from) }, (_, i) => {
       const [column, line] = [(from + i) % columns, Math.floor((from + i) / columns)];
-      return buildRect(area(column * pitch, line * pitch, 0.78 * pitch, 0.78 * pitch));
+      return buildRect(area(column * pitch, line * pitch, SEAT.fill * pitch, SEAT.fill * pitch));
     }).join('');
-  let taken = 0;
-  const held = flows.map((flow): MarkPart => {
-    taken += flow.seats;
-    return { path: buildSeats(taken - flow.seats, taken), fill: 'tone', tone: getUserTone(flow) };
+  let takenCount = 0;
+  const takenParts = flows.map((flow): MarkPart => {
+    takenCount += flow.seats;
+    return {
+      path: buildSeats(takenCount - flow.seats, takenCount),
+      fill: 'tone',
+      tone: getUserTone(flow),
+    };
   });
-  const free: MarkPart = { path: buildSeats(taken, seats), stroke: 'edge', strokeWidth: 0.6 };
-  const item = { id, entity: server, label: texts.describeSeats(taken, seats) };
-  const parts = [free, ...held].filter(({ path }) => path !== '');
+  const freePart: MarkPart = {
+    path: buildSeats(takenCount, seats),
+    stroke: 'edge',
+    strokeWidth: 0.6,
+  };
+  const item = { id, entity: server, label: texts.describeSeats(takenCount, seats) };
+  const parts = [freePart, ...takenParts].filter(({ path }) => path !== '');
   return createKitMark('box', item, 'muted', bounds, { body: {}, parts });
 }
 
+/** A tray for each user who waits, and the count of rejected requests. */
 function layoutQueues({ level, server, texts, queues: bounds }: Row): Mark[] {
   const { name, seats, flows, hasQueues, rejected } = level;
+  // A level without a limit neither queues nor rejects.
   if (seats === null) return [];
   const pitch = QUEUE_HEIGHT + 2;
   const lines = Math.max(1, Math.floor((bounds.height + 3) / pitch));
   const waiting = flows.filter((flow) => flow.waiting > 0).slice(0, Math.min(lines, MAX_QUEUES));
-  const trays = (waiting.length > 0 ? waiting : [null]).flatMap((flow, i) => {
+  // If no one waits, null stands for one empty tray.
+  const trayFlows = waiting.length > 0 ? waiting : [null];
+  const trays = trayFlows.flatMap((flow, i) => {
     const tray = area(bounds.x, bounds.y + i * pitch, bounds.width, QUEUE_HEIGHT);
     const user = getShortUser(flow?.user ?? '');
     const id = `queue/${name}/${i}`;
@@ -151,9 +189,9 @@ function layoutQueues({ level, server, texts, queues: bounds }: Row): Mark[] {
     const item = { id, entity: server, label, tone: flow ? getUserTone(flow) : 'muted' } as const;
     if (flow === null) return createQueueMark(item, tray, 11);
     const text = texts.waiting(user, flow.waiting);
-    // The keys fill the part of the tray that its text leaves free.
-    const keyCount = Math.min(flow.waiting, Math.floor((bounds.width - 82) / 12.5));
-    return createQueueMark({ ...item, name: text, keyCount: Math.max(1, keyCount) }, tray, 11);
+    const fittingKeys = Math.floor((bounds.width - QUEUE_TEXT_WIDTH) / QUEUE_KEY_WIDTH);
+    const keyCount = clamp(flow.waiting, 1, fittingKeys);
+    return createQueueMark({ ...item, name: text, keyCount }, tray, 11);
   });
   if (rejected === 0) return trays;
   const tag = {
@@ -164,11 +202,14 @@ function layoutQueues({ level, server, texts, queues: bounds }: Row): Mark[] {
     tone: 'fail',
     isSolid: true,
   } as const;
-  // A tall row has room under its name.
-  const at = lines > 1 ? { x: 0, y: bounds.y + 29 } : { x: bounds.x - 62, y: bounds.y + 11 };
-  return [...trays, createTagMark(tag, at, lines > 1 ? 11 : 9)];
+  const hasRoomUnderName = lines > 1;
+  const tagMark = hasRoomUnderName
+    ? createTagMark(tag, { x: 0, y: bounds.y + 29 }, 11)
+    : createTagMark(tag, { x: bounds.x - 62, y: bounds.y + 11 }, 9);
+  return [...trays, tagMark];
 }
 
+/** What all levels share: the CPU, the watch cache and etcd. A busy one is solid. */
 function layoutFooter(view: FairnessView, canvas: Canvas, y: number): Mark[] {
   const { id: entity, cpu, lists, watches } = view;
   const { width, isNarrow, lang } = canvas;
@@ -181,7 +222,7 @@ function layoutFooter(view: FairnessView, canvas: Canvas, y: number): Mark[] {
     const label = `${text}: ${details[0]}`;
     return { id, entity, text, details, tone, label, variant: isBusy ? 'solid' : 'plain' } as const;
   };
-  const isCpuFull = cpu.used > 0 && cpu.used >= 0.95 * cpu.limit;
+  const isCpuFull = cpu.used > 0 && cpu.used >= FULL_CPU_SHARE * cpu.limit;
   const cacheDetails = [
     `${texts.lists(lists.cache)}, ${texts.watches(watches)}`,
     texts.lists(lists.cache),

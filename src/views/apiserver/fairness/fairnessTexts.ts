@@ -1,6 +1,7 @@
 /** The words of the figure of priority levels. */
 
-const format = (count: number) => count.toLocaleString('en-US');
+/** Korean groups digits as English does. */
+const formatCount = (count: number) => count.toLocaleString('en-US');
 
 /** Who the default FlowSchemas send to each level. */
 const MEMBERS_EN: Readonly<Record<string, string>> = {
@@ -33,14 +34,16 @@ const en = {
     seats === null ? `${name} has no limit` : `${name} has ${seats} seats of its own`,
   describeSeats: (taken: number, seats: number) => `${taken} of ${seats} seats are taken`,
   describeQueue: (user: string, waiting: number) =>
-    user === '' ? 'No request waits' : `${format(waiting)} requests of ${user} wait for a seat`,
-  waiting: (user: string, waiting: number) => `${user} × ${format(waiting)}`,
-  rejected: (count: number) => `${format(count)} rejected`,
-  describeRejected: (count: number) => `${format(count)} requests found no seat in time`,
+    user === ''
+      ? 'No request waits'
+      : `${formatCount(waiting)} requests of ${user} wait for a seat`,
+  waiting: (user: string, waiting: number) => `${user} × ${formatCount(waiting)}`,
+  rejected: (count: number) => `${formatCount(count)} rejected`,
+  describeRejected: (count: number) => `${formatCount(count)} requests found no seat in time`,
   cpu: (used: number, limit: number) => [`${used.toFixed(1)} of ${limit} cores`],
   cache: 'Watch cache',
-  lists: (count: number) => `${format(count)} lists`,
-  watches: (count: number) => `${format(count)} watches`,
+  lists: (count: number) => `${formatCount(count)} lists`,
+  watches: (count: number) => `${formatCount(count)} watches`,
 };
 
 const ko: typeof en = {
@@ -56,14 +59,14 @@ const ko: typeof en = {
   describeQueue: (user, waiting) =>
     user === ''
       ? '기다리는 요청이 없어요'
-      : `${user}의 요청 ${format(waiting)}개가 좌석을 기다려요`,
+      : `${user}의 요청 ${formatCount(waiting)}개가 좌석을 기다려요`,
   waiting: en.waiting,
-  rejected: (count) => `거부 ${format(count)}개`,
-  describeRejected: (count) => `요청 ${format(count)}개가 제때 좌석을 얻지 못했어요`,
+  rejected: (count) => `거부 ${formatCount(count)}개`,
+  describeRejected: (count) => `요청 ${formatCount(count)}개가 제때 좌석을 얻지 못했어요`,
   cpu: (used, limit) => [`${limit}코어 중 ${used.toFixed(1)}`],
   cache: '워치 캐시',
-  lists: (count) => `목록 ${format(count)}개`,
-  watches: (count) => `워치 ${format(count)}개`,
+  lists: (count) => `목록 ${formatCount(count)}개`,
+  watches: (count) => `워치 ${formatCount(count)}개`,
 };
 
 export const fairnessTexts = { en, ko };

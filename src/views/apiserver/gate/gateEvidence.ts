@@ -15,11 +15,18 @@ interface EvidenceOptions {
   readonly showsAllFields?: boolean;
 }
 
+/** The stages whose evidence is the object itself. */
 const OBJECT_STAGES = ['mutation', 'validation', 'admission', 'storage'];
-/** A map or list that is too long for its line. */
+/** A map or list that is too long for its line. The groups are its brackets. */
 const LONG_VALUE = /([[{]).{28,}([\]}])$/;
+/** A rule that lists more than two items after its colon. The group is the first two. */
+const LONG_RULE_LIST = /(: [^,(]+,[^,(]+),[^(]+/;
+/** The brackets around Go's list of errors, and the details of a certificate's verification. */
+const AUTHENTICATION_ERROR_NOISE = /^\[|, verifying certificate .*|\]$/g;
 const MAX_RULES = 3;
 const MAX_OBJECT_LINES = 400;
+const MAX_LABEL_CHARS = 400;
+const MAX_TOKEN_LINES = 3;
 
 const toCode = (text: string): ListingRow => ({ text, style: 'mono' });
 export const toError = (text: string): ListingRow => ({ text, style: 'no', tone: 'fail' });
@@ -30,74 +37,97 @@ export function describeEvidence(
   step: StageFinding | undefined,
   options: EvidenceOptions,
 ): ListingItem {
-  const [texts, words] = [gateTexts[options.lang], findingTexts[options.lang]];
-  const { response, loss, origin } = trace;
-  const item = { id: 'evidence', layer: 'request' };
-  const rows = loss ? [toError(loss.error), { text: texts.clientError }] : [];
-  if (step === undefined) {
-    const headers = [
-      `${trace.method} ${trace.path}`,
-      trace.token && `Authorization: Bearer ${trace.token}`,
-      trace.impersonatedUser && `Impersonate-User: ${trace.impersonatedUser}`,
-      origin && `Origin: ${origin}`,
-    ];
-    rows.push(...headers.filter(Boolean).map((text) => ({ ...toCode(text), isOptional: true })));
-    return {
-      ...item,
-      title: words.asSent,
-      rows: [...rows, ...listObjectRows(trace, step, options)],
-    };
-  }
-  const { stage, outcome, facts } = step;
-  const isStopped = outcome === 'stopped';
-  const label = texts.stages[stage];
-  const hasObject =
-    OBJECT_STAGES.includes(stage) && outcome !== 'ahead' && trace.mutations.length > 0;
-  const identity =
-    stage === 'authentication' && outcome !== 'ahead'
-      ? describeIdentity(trace, options.lang)
-      : null;
-  if (identity !== null) {
-    if (isStopped)
-      rows.push(
-        toError(trace.identity?.error.replace(/^\[|, verifying certificate .*|\]$/g, '') ?? ''),
-      );
-    for (const { text, tag, why } of identity.lines)
-      rows.push({ ...toCode(text), tag, label: `${why} ${text}`, isCode: true });
-    return {
-      ...item,
-      label,
-      rows,
-      tag: identity.heading,
-      title: isStopped ? words.whyRejected : identity.title,
-    };
-  }
-  if (isStopped)
-    rows.push(
-      ...(stage === 'validation' && facts.length > 0 ? facts : [response?.message ?? '']).map(
-        toError,
-      ),
-    );
-  else if (!hasObject)
-    rows.push({ text: step.finding || texts.outcomes[outcome], tone: 'apiserver' });
-  if (response !== null && origin !== '')
-    rows.push(response.isCorsAllowed ? { text: texts.corsAllowed } : toError(texts.corsBlocked));
-  if (hasObject) rows.push(...listObjectRows(trace, step, options));
-  else if (stage === 'authorization' && outcome !== 'ahead')
-    rows.push(...listPermissionRows(trace, isStopped, options));
-  else
-    rows.push(...facts.filter((fact) => fact !== step.finding).map(toCode), {
-      text: label,
-      style: 'quiet',
-      isOptional: true,
-    });
-  const title = hasObject
-    ? words.atStage(trace.mutations.at(stage === 'mutation' ? 0 : -1)?.object.kind ?? '')
-    : step.name;
-  const tag = rows.some((row) => row.tag) ? words.changedBy : '';
-  return { ...item, label, rows, tag, title: isStopped ? words.whyRejected : title };
+  const { lang } = options;
+  const evidence = step ? describeStage(trace, step, options) : describeRequest(trace, options);
+  // If the client got no response, that comes first at every stage.
+  const lossRows = trace.loss
+    ? [toError(trace.loss.error), { text: gateTexts[lang].clientError }]
+    : [];
+  return {
+    ...evidence,
+    id: 'evidence',
+    layer: 'request',
+    title: step?.outcome === 'stopped' ? findingTexts[lang].whyRejected : evidence.title,
+    rows: [...lossRows, ...evidence.rows],
+  };
 }
 
+type Evidence = Omit<ListingItem, 'id' | 'layer'>;
+
+function describeRequest(trace: RequestTrace, options: EvidenceOptions): Evidence {
+  const { method, path, token, impersonatedUser, origin } = trace;
+  const headers = [
+    `${method} ${path}`,
+    token && `Authorization: Bearer ${token}`,
+    impersonatedUser && `Impersonate-User: ${impersonatedUser}`,
+    origin && `Origin: ${origin}`,
+  ];
+  const headerRows = headers.filter(Boolean).map((text) => ({ ...toCode(text), isOptional: true }));
+  return {
+    title: findingTexts[options.lang].asSent,
+    rows: [...headerRows, ...listObjectRows(trace, undefined, options)],
+  };
+}
+
+function describeStage(
+  trace: RequestTrace,
+  step: StageFinding,
+  options: EvidenceOptions,
+): Evidence {
+  const { lang } = options;
+  const texts = gateTexts[lang];
+  const { stage, outcome } = step;
+  const label = texts.stages[stage];
+  const isReached = outcome !== 'ahead';
+  const isStopped = outcome === 'stopped';
+
+  const identity = stage === 'authentication' && isReached ? describeIdentity(trace, lang) : null;
+  if (identity !== null) {
+    const error = trace.identity?.error.replace(AUTHENTICATION_ERROR_NOISE, '') ?? '';
+    const identityRows = identity.lines.map(({ text, tag, why }) => ({
+      ...toCode(text),
+      tag,
+      label: `${why} ${text}`,
+      isCode: true,
+    }));
+    const rows = isStopped ? [toError(error), ...identityRows] : identityRows;
+    return { label, rows, tag: identity.heading, title: identity.title };
+  }
+
+  const showsObject = OBJECT_STAGES.includes(stage) && isReached && trace.mutations.length > 0;
+  const rows: ListingRow[] = [];
+  if (isStopped) rows.push(...listErrors(trace, step).map(toError));
+  else if (!showsObject)
+    rows.push({ text: step.finding || texts.outcomes[outcome], tone: 'apiserver' });
+  rows.push(...listCorsRows(trace, texts));
+  if (showsObject) rows.push(...listObjectRows(trace, step, options));
+  else if (stage === 'authorization' && isReached)
+    rows.push(...listPermissionRows(trace, isStopped, options));
+  else rows.push(...listFactRows(step, label));
+
+  const { atStage, changedBy } = findingTexts[lang];
+  const mutation = stage === 'mutation' ? trace.mutations[0] : trace.mutations.at(-1);
+  const title = showsObject ? atStage(mutation?.object.kind ?? '') : step.name;
+  return { label, rows, title, tag: rows.some((row) => row.tag) ? changedBy : '' };
+}
+
+/** Validation has an error for each field. Any other stage has the response's message. */
+function listErrors({ response }: RequestTrace, { stage, facts }: StageFinding): readonly string[] {
+  return stage === 'validation' && facts.length > 0 ? facts : [response?.message ?? ''];
+}
+
+/** Only a browser's request has an `Origin`. */
+function listCorsRows({ response, origin }: RequestTrace, texts: GateTexts): ListingRow[] {
+  if (response === null || origin === '') return [];
+  return [response.isCorsAllowed ? { text: texts.corsAllowed } : toError(texts.corsBlocked)];
+}
+
+function listFactRows({ facts, finding }: StageFinding, stageLabel: string): ListingRow[] {
+  const factRows = facts.filter((fact) => fact !== finding).map(toCode);
+  return [...factRows, { text: stageLabel, style: 'quiet', isOptional: true }];
+}
+
+/** The binding that allowed the request, or for a denied one the bindings that the user has. */
 function listPermissionRows(
   trace: RequestTrace,
   isDenied: boolean,
@@ -112,39 +142,54 @@ function listPermissionRows(
   const rows = bindings.flatMap(({ title, rules }) => {
     const shown = showsAllFields
       ? rules
-      : rules.slice(0, MAX_RULES).map((rule) => rule.replace(/(: [^,(]+,[^,(]+),[^(]+/, '$1, … '));
+      : rules.slice(0, MAX_RULES).map((rule) => rule.replace(LONG_RULE_LIST, '$1, … '));
     const rest = rules.length > shown.length ? [texts.moreLines(rules.length - shown.length)] : [];
     return [{ text: title, style: 'strong' }, ...[...shown, ...rest].map(toCode)];
   });
   return isDenied ? [{ text: findingTexts[lang].ownBindings(bindings.length) }, ...rows] : rows;
 }
 
+/** The authors whose changes to the object would distract from this stage. */
+function listHiddenAuthors(trace: RequestTrace, step: StageFinding | undefined): string[] {
+  const plugins = listMutatingPlugins(trace);
+  const authors = step?.outcome === 'stopped' ? ['strategy'] : [];
+  if (step?.stage !== 'mutation') return [...authors, 'defaults', ...plugins];
+  // Mutating admission shows the defaults only if no plugin has changed anything.
+  return plugins.length > 0 ? [...authors, 'defaults'] : authors;
+}
+
+/** Each fact of validation is the server's own error, which starts with the field's path. */
+function listInvalidPaths(step: StageFinding | undefined): string[] {
+  return step?.stage === 'validation' ? step.facts.map((fact) => fact.split(': ')[0] ?? '') : [];
+}
+
+/** The object as YAML. A changed line is tagged with its author, and an invalid one is red. */
 function listObjectRows(
   trace: RequestTrace,
   step: StageFinding | undefined,
   { lang, showsAllFields = false }: EvidenceOptions,
 ): ListingRow[] {
-  const words = findingTexts[lang];
+  const texts = findingTexts[lang];
   const versions = listVersions(trace, step?.stage);
-  const paths =
-    step?.stage === 'validation' ? step.facts.map((fact) => fact.split(': ')[0] ?? '') : [];
-  const plugins = listMutatingPlugins(trace);
-  const earlier = step?.stage === 'mutation' ? [] : ['defaults', ...plugins];
-  const minor = plugins.length > 0 ? ['defaults', ...earlier] : earlier;
-  const hidden = step?.outcome === 'stopped' ? ['strategy', ...minor] : minor;
+  const invalidPaths = listInvalidPaths(step);
+  const hiddenAuthors = showsAllFields ? [] : listHiddenAuthors(trace, step);
   const lines = listObjectLines(versions, {
-    paths: [...paths, 'metadata.name'],
-    hidden: showsAllFields ? [] : hidden,
+    paths: [...invalidPaths, 'metadata.name'],
+    hidden: hiddenAuthors,
     isExpanded: showsAllFields || !step,
   });
   const rows = lines
     .slice(0, MAX_OBJECT_LINES)
-    .map(({ path, text, sign, by, isEssential }): ListingRow => {
-      const [tag, why] = words.authors[by] ?? [by, by && words.setByPlugin(by)];
-      const tone = paths.includes(path) ? 'fail' : by === '' ? undefined : 'apiserver';
+    .map(({ path, text, sign, by: author, isEssential }): ListingRow => {
+      const [tag, explanation] = texts.authors[author] ?? [
+        author,
+        author && texts.setByPlugin(author),
+      ];
+      const changedTone = author === '' ? undefined : 'apiserver';
+      const tone = invalidPaths.includes(path) ? 'fail' : changedTone;
       return {
         text: `${sign || ' '} ${showsAllFields ? text : text.replace(LONG_VALUE, '$1…$2')}`,
-        label: `${why} ${text.trim().slice(0, 400)}`.trim(),
+        label: `${explanation} ${text.trim().slice(0, MAX_LABEL_CHARS)}`.trim(),
         style: tone ? 'mono tone' : 'mono',
         isCode: true,
         isOptional: step !== undefined && !isEssential,
@@ -152,8 +197,8 @@ function listObjectRows(
         tag,
       };
     });
-  const isPartial = step && !showsAllFields && versions.some(({ by }) => hidden.includes(by));
-  return isPartial ? [...rows, { text: words.omitted, style: 'quiet', isOptional: true }] : rows;
+  const isPartial = step && versions.some(({ by }) => hiddenAuthors.includes(by));
+  return isPartial ? [...rows, { text: texts.omitted, style: 'quiet', isOptional: true }] : rows;
 }
 
 /** The stored objects and files that a lesson step talks about. */
@@ -170,7 +215,7 @@ export function describeContext(
     ...toRows('quota', 'ResourceQuota', quota === null ? [] : [texts.quota(pods.length, quota)]),
     ...toRows('names', 'etcd', pods.length > 0 ? [texts.storedNames(pods.join(', '))] : []),
   ];
-  const lines = tokens.slice(-3).map(({ token, user }) => `${token},${user}`);
+  const tokenLines = tokens.slice(-MAX_TOKEN_LINES).map(({ token, user }) => `${token},${user}`);
   return [
     { id: 'context', layer: 'stations', title: texts.inCluster, rows },
     {
@@ -178,7 +223,7 @@ export function describeContext(
       layer: 'file',
       title: texts.file,
       label: texts.fileDescription,
-      rows: toRows('file', '', lines),
+      rows: toRows('file', '', tokenLines),
     },
     ...accounts.map(
       ({ pod, account, path }): ListingItem => ({

@@ -21,6 +21,7 @@ export default function ControllerFigure(props: FigureProps) {
   );
 }
 
+/** The keys stay hidden until the layer `keys`, because the lesson asks what the queue holds. */
 export function QueueFigure(props: FigureProps) {
   return <Loop {...props} hidesKeys={!props.show.has('keys')} />;
 }
@@ -29,10 +30,13 @@ function Loop(props: FigureProps & { highlighted?: ReadonlySet<string>; hidesKey
   const { instant, show, lang, size, bounds, selection, highlighted, hidesKeys = false } = props;
   const model = instant.objects.get('loops');
   const loops = model?.kind === 'loops' ? Object.entries(model.loops) : [];
+  // A layer may name the controller to show.
   const [, view] = loops.find(([layer]) => show.has(layer)) ?? loops[0] ?? [];
+  // Only a delayed key counts down. Without one, a constant time spares a layout in each frame.
   const now = view?.queue[0]?.dueAt ? instant.at : 0;
   const drawing = useMemo(() => {
     const canvas = fitInsideCanvas(bounds);
+    // The loop is drawn whole, so all its marks go on a layer that is shown.
     const [layer = ''] = show;
     const marks = view ? layoutLoop({ ...canvas, view, now, lang, highlighted, hidesKeys }) : [];
     return placeOnStage({ ...canvas, marks: assignLayer(layer, marks) }, canvas.scale, {

@@ -1,4 +1,4 @@
-/** The opened controller manager: the loop of one controller, and what held it up. */
+/** The inside of kube-controller-manager: one controller's loop, and what has delayed its work. */
 
 import '../../charts/path.css';
 import { useContext, useMemo, useState } from 'react';
@@ -21,6 +21,8 @@ import { layoutLoop } from './loopLayout';
 
 /** With less space than this, the picture scrolls. */
 const MIN_HEIGHT = { wide: 280, narrow: 334 };
+/** The space around the picture, in each direction. */
+const CANVAS_MARGIN = { x: 8, y: 16 };
 
 export default function LoopPanel({ instant, side, size }: PanelProps) {
   const lang = useOrreryState(({ view }) => view.lang);
@@ -28,24 +30,30 @@ export default function LoopPanel({ instant, side, size }: PanelProps) {
   const { session, store } = useOrrery();
   const allowsAction = useAllowsAction();
   const hidesCauses = useContext(HidesCausesContext);
-  const [request, choose] = useRequest('controller-manager');
+  // The controller and the key that the user has chosen.
+  const [request, setRequest] = useRequest('controller-manager');
   const [selection, setSelection] = useState<string | null>(null);
-  const [space, box] = useSize<HTMLDivElement>();
+  const [containerRef, containerSize] = useSize<HTMLDivElement>();
   const result = usePanelQuery('controllerLoop', request, side);
   const { view, leader } = result ?? {};
-  const { width, height } = box ?? size;
-  // Only a delayed key counts down, so other pictures need no layout for each frame.
+  const { width, height } = containerSize ?? size;
+  // Only a delayed key counts down. Without one, a constant time spares a layout in each frame.
   const now = view?.queue[0]?.dueAt ? instant.at : 0;
   const drawing = useMemo(() => {
-    const minHeight = MIN_HEIGHT[width < MIN_WIDE_INSIDE + 8 ? 'narrow' : 'wide'];
-    const canvas = fitInsideCanvas({ width, height: Math.max(minHeight + 16, height) }, minHeight);
+    const isNarrow = width < MIN_WIDE_INSIDE + CANVAS_MARGIN.x;
+    const minHeight = isNarrow ? MIN_HEIGHT.narrow : MIN_HEIGHT.wide;
+    const canvas = fitInsideCanvas(
+      { width, height: Math.max(minHeight + CANVAS_MARGIN.y, height) },
+      minHeight,
+    );
     const marks = view ? layoutLoop({ ...canvas, view, lang, now, canOpen: true }) : [];
     return { ...canvas, marks: highlightMarks(marks, selection) };
   }, [view, lang, now, width, height, selection]);
   function onSelect(id: string | null): void {
     setSelection(id === selection ? null : id);
+    // A click on the worker opens the statechart of its reconcile.
     if (id !== 'worker' || !view) return;
-    choose({ chart: view.path.chart, key: view.path.key });
+    setRequest({ chart: view.path.chart, key: view.path.key });
     showMainPanel(store, 'reconcile');
   }
   return (
@@ -58,7 +66,7 @@ export default function LoopPanel({ instant, side, size }: PanelProps) {
         <header>
           <ChartChoice
             part="controller-manager"
-            choose={choose}
+            choose={setRequest}
             view={{
               ...view.path,
               charts: [...new Set([...view.path.charts, ...(leader?.disabled ?? [])])],
@@ -69,7 +77,7 @@ export default function LoopPanel({ instant, side, size }: PanelProps) {
               type="button"
               className="quiet"
               onClick={() => {
-                choose({ chart: view.path.chart, key: request.key });
+                setRequest({ chart: view.path.chart, key: request.key });
                 void session.act([createToggleAction(leader, view.path.chart)]);
               }}
             >
@@ -78,7 +86,7 @@ export default function LoopPanel({ instant, side, size }: PanelProps) {
           )}
         </header>
       )}
-      <div ref={space} className="chart-path-space">
+      <div ref={containerRef} className="chart-path-space">
         <Drawing
           className="chart-path-drawing loop"
           caption={texts.caption}
@@ -96,6 +104,7 @@ export default function LoopPanel({ instant, side, size }: PanelProps) {
   );
 }
 
+/** What blocks the controller now, or else what delayed its latest slow reconcile. */
 function describeDelay({ obstacle, delay }: LoopView, texts: LoopTexts): string {
   const formatObstacle = ({ cause, error }: Obstacle) =>
     texts.obstacles[cause] + (error ? ` (${error.split('\n')[0]})` : '');
@@ -115,6 +124,7 @@ function describeDelay({ obstacle, delay }: LoopView, texts: LoopTexts): string 
  * alias later in the list can stay.
  */
 function createToggleAction({ disabled, controllersFlag }: ManagerReplicaView, controller: string) {
+  // In `--controllers`, `name` turns a controller on and `-name` turns it off.
   const others = controllersFlag.filter((entry) => entry.replace(/^-/, '') !== controller);
   const controllers = [
     disabled.includes(controller) ? controller : `-${controller}`,

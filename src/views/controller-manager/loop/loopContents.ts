@@ -24,103 +24,116 @@ export interface LoopContext {
   readonly hidesKeys?: boolean;
 }
 
-const ORIGIN = { x: 0, y: 0 };
-const [ROW_HEIGHT, GAP, COUNT_WIDTH] = [21, 5, 34];
+/** One line inside a part. Empty strings are skipped. */
+type Row = (string | TagItem)[];
 
-/** Each part has two rows. */
+/** Marks are created here, and then placed by `flowMarks`. */
+const ORIGIN = { x: 0, y: 0 };
+const FONT_SIZE = 12;
+const ROW_HEIGHT = 21;
+const GAP = 5;
+/** The room for `+12`, the count of the objects that are left out. */
+const COUNT_WIDTH = 34;
+/** A series of backoffs is listed whole only while each is at most this long. */
+const MAX_LISTED_BACKOFF_MICROS = 100_000;
+
+/** Centers a part's one or two rows in `bounds`. */
 export function layoutContents(part: LoopPart, bounds: Area, ctx: LoopContext): Mark[] {
   if (part === 'cache') return layoutObjects('cached', bounds, ctx);
-  const label = ctx.texts.parts[part][2];
-  return describePart(part, ctx).flatMap((row, i, { length }) => {
-    const words = row.filter((item) => typeof item === 'string' && item !== '');
-    const textWidth = measureText(words.join(''), 12) + words.length * GAP + 1;
-    const marks = row.filter(Boolean).map((item, j) => {
-      const own = { id: `${part} ${i} ${j}`, entity: part, label };
-      return typeof item === 'string'
-        ? createLabelMark(
-            { ...own, text: item, style: i + j > 0 ? 'quiet' : '' },
-            ORIGIN,
-            12,
-            bounds.width,
-          )
-        : createTagMark({ ...own, ...item }, ORIGIN, 12, bounds.width - textWidth);
+  const [, , explanation] = ctx.texts.parts[part];
+  const rows = ROW_DESCRIBERS[part](ctx);
+  const pitch = Math.min(ROW_HEIGHT, bounds.height / 2);
+  return rows.flatMap((row, rowIndex) => {
+    // A tag shrinks to what the row's texts leave.
+    const texts = row.filter((item) => typeof item === 'string' && item !== '');
+    const textWidth = measureText(texts.join(''), FONT_SIZE) + texts.length * GAP + 1;
+    const marks = row.filter(Boolean).map((item, column) => {
+      const target = { id: `${part} ${rowIndex} ${column}`, entity: part, label: explanation };
+      if (typeof item !== 'string')
+        return createTagMark({ ...target, ...item }, ORIGIN, FONT_SIZE, bounds.width - textWidth);
+      const isFirst = rowIndex === 0 && column === 0;
+      const style = isFirst ? '' : 'quiet';
+      return createLabelMark({ ...target, text: item, style }, ORIGIN, FONT_SIZE, bounds.width);
     });
-    const pitch = Math.min(ROW_HEIGHT, bounds.height / 2);
-    const y = bounds.y + bounds.height / 2 + (i - length / 2) * pitch;
+    const y = bounds.y + bounds.height / 2 + (rowIndex - rows.length / 2) * pitch;
     return flowMarks(marks, { ...bounds, y, height: pitch });
   });
 }
 
-function describePart(part: Exclude<LoopPart, 'cache'>, ctx: LoopContext): (string | TagItem)[][] {
-  const { view, texts, now } = ctx;
-  const { path, queue, working, inputs, counts, reflector } = view;
-  const formatKey = (key: string) => (key === '*' ? texts.periodic : key.replace(/^default\//, ''));
-  const toKey = (key: string, id: string): TagItem => ({
-    id: `key ${key} ${id}`,
-    text: formatKey(key),
-    tone: 'controller-manager',
-    isSolid: true,
-  });
-  switch (part) {
-    case 'reflector':
-      return [
-        [texts.reflector[reflector.state]],
-        [reflector.version > 0 ? texts.seenUpTo(reflector.version) : ''],
-      ];
-    case 'fifo':
-      return [[view.fifo], [texts.noWait]];
-    case 'handler': {
-      const input = inputs.at(-1);
-      if (input === undefined) return [[texts.idle]];
-      if (!queue.some(({ key, dueAt }) => key === path.key && dueAt === null))
-        return [[texts.last(formatInput(input, ctx))]];
-      return [
-        [inputs.length > 1 ? texts.changes(inputs.length) : formatInput(input, ctx)],
-        [ctx.hidesKeys ? '' : texts.adds(path.key)],
-      ];
-    }
-    case 'queue': {
-      const [first] = queue;
-      if (ctx.hidesKeys || first === undefined) return [[ctx.hidesKeys ? '?' : texts.empty]];
-      const rest = view.queueSize > 1 ? `+${view.queueSize - 1}` : '';
-      if (first.dueAt === null) return [[toKey(first.key, 'queued'), rest]];
-      const shown = first.waits.some((wait) => wait > 1e5) ? first.waits.slice(-1) : first.waits;
-      const waits = shown.map((wait) => formatFactDuration(wait)).join(' → ');
-      const key: TagItem = {
-        ...toKey(first.key, 'queued'),
-        ...(waits ? { tone: 'fail' } : { isSolid: false }),
-      };
-      return [
-        [key, texts.dueIn(formatFactDuration(Math.max(0, first.dueAt - now))), rest],
-        [shown.length === 1 ? texts.backoff(waits) : waits || texts.planned],
-      ];
-    }
-    case 'worker': {
-      const [key] = working;
-      if (key !== undefined)
-        return [
-          [toKey(key, 'taken'), texts.busy(working.length, view.workers)],
-          [counts ? texts.counts(counts.desired, counts.cached) : ''],
-        ];
-      const decision = path.pass?.visits
-        .flatMap(({ guards }) => guards)
-        .find(({ answer }) => answer);
-      const result = path.pass?.error
-        ? texts.failed
-        : decision && getGuardLabel(path.shape?.id ?? '', decision.guard, ctx.lang);
-      return result ? [[texts.idle], [texts.last(result)]] : [[texts.idle]];
-    }
-  }
+const ROW_DESCRIBERS: Readonly<Record<Exclude<LoopPart, 'cache'>, (ctx: LoopContext) => Row[]>> = {
+  reflector: ({ view: { reflector }, texts }) => [
+    [texts.reflector[reflector.state]],
+    [reflector.version > 0 ? texts.seenUpTo(reflector.version) : ''],
+  ],
+  fifo: ({ view, texts }) => [[view.fifo], [texts.noWait]],
+  handler: describeHandler,
+  queue: describeQueue,
+  worker: describeWorker,
+};
+
+function describeHandler(ctx: LoopContext): Row[] {
+  const { texts } = ctx;
+  const { path, queue, inputs } = ctx.view;
+  const latest = inputs.at(-1);
+  if (latest === undefined) return [[texts.idle]];
+  const isKeyQueued = queue.some(({ key, dueAt }) => key === path.key && dueAt === null);
+  if (!isKeyQueued) return [[texts.last(formatInput(latest, ctx))]];
+  return [
+    [inputs.length > 1 ? texts.changes(inputs.length) : formatInput(latest, ctx)],
+    [ctx.hidesKeys ? '' : texts.adds(path.key)],
+  ];
+}
+
+/** The first key. One that is not due yet has been planned, or is backing off after errors. */
+function describeQueue({ view, texts, now, hidesKeys }: LoopContext): Row[] {
+  if (hidesKeys) return [['?']];
+  const [first] = view.queue;
+  if (first === undefined) return [[texts.empty]];
+  const keyTag = createKeyTag(first.key, 'queued', texts);
+  const othersCount = view.queueSize > 1 ? `+${view.queueSize - 1}` : '';
+  if (first.dueAt === null) return [[keyTag, othersCount]];
+
+  const dueIn = texts.dueIn(formatFactDuration(Math.max(0, first.dueAt - now)));
+  if (first.waits.length === 0)
+    return [[{ ...keyTag, isSolid: false }, dueIn, othersCount], [texts.planned]];
+  const hasLongBackoff = first.waits.some((wait) => wait > MAX_LISTED_BACKOFF_MICROS);
+  const backoffs = hasLongBackoff ? first.waits.slice(-1) : first.waits;
+  const series = backoffs.map((wait) => formatFactDuration(wait)).join(' → ');
+  return [
+    [{ ...keyTag, tone: 'fail' }, dueIn, othersCount],
+    [backoffs.length === 1 ? texts.backoff(series) : series],
+  ];
+}
+
+/** The key that is being reconciled, or else how the last reconcile ended. */
+function describeWorker({ view, texts, lang }: LoopContext): Row[] {
+  const { path, working, workers, counts } = view;
+  const [key] = working;
+  if (key !== undefined)
+    return [
+      [createKeyTag(key, 'taken', texts), texts.busy(working.length, workers)],
+      [counts ? texts.counts(counts.desired, counts.cached) : ''],
+    ];
+  const decision = path.pass?.visits.flatMap(({ guards }) => guards).find(({ answer }) => answer);
+  const result = path.pass?.error
+    ? texts.failed
+    : decision && getGuardLabel(path.shape?.id ?? '', decision.guard, lang);
+  return result ? [[texts.idle], [texts.last(result)]] : [[texts.idle]];
+}
+
+/** `*` is the key of a controller that checks everything periodically. */
+function createKeyTag(key: string, place: 'queued' | 'taken', texts: LoopTexts): TagItem {
+  const text = key === '*' ? texts.periodic : key.replace(/^default\//, '');
+  return { id: `key ${key} ${place}`, text, tone: 'controller-manager', isSolid: true };
 }
 
 export function formatInput({ type, name }: LoopInput, { texts, podNames }: LoopContext): string {
   if (type === 'resync') return texts.resync;
-  return type === 'list'
-    ? texts.listed(name)
-    : `${type} ${podNames.has(name) ? formatPodName(name, podNames) : name}`;
+  if (type === 'list') return texts.listed(name);
+  return `${type} ${podNames.has(name) ? formatPodName(name, podNames) : name}`;
 }
 
-/** Pods lose their names before any object is left out. */
+/** The objects in etcd or in the cache. If they do not fit, pods lose their names, then some go. */
 export function layoutObjects(
   side: 'stored' | 'cached',
   bounds: Area,
@@ -152,21 +165,28 @@ export function layoutObjects(
     const marks = flowMarks(createMarks(isSmall), bounds);
     if (marks.length === count && count > 0) return marks;
   }
-  const marks = createMarks(true);
-  for (; ; marks.pop()) {
-    const text = count === 0 ? texts.empty : `+${count - marks.length}`;
+  // Drop objects from the end until the count of the omitted ones fits behind them.
+  const layoutWithCount = (shown: readonly Mark[]): Mark[] => {
+    const text = count === 0 ? texts.empty : `+${count - shown.length}`;
     const rest = createLabelMark({ id: `${side}-rest`, text, label: text, style: 'quiet' }, ORIGIN);
-    const placed = flowMarks([...marks, rest], bounds);
-    if (placed.length >= marks.length + 1 || marks.length === 0) return placed;
-  }
+    const placed = flowMarks([...shown, rest], bounds);
+    const hasFitted = placed.length > shown.length;
+    return hasFitted || shown.length === 0 ? placed : layoutWithCount(shown.slice(0, -1));
+  };
+  return layoutWithCount(createMarks(true));
 }
 
 /** Places marks from left to right, in rows around the middle of `bounds`, as far as they fit. */
 function flowMarks(marks: readonly Mark[], bounds: Area): Mark[] {
   const maxRows = Math.max(1, Math.floor(bounds.height / ROW_HEIGHT));
-  let [x, row] = [0, 0];
+  let x = 0;
+  let row = 0;
   const placed = marks.flatMap((mark) => {
-    if (x > 0 && x + mark.width > bounds.width) [x, row] = [0, row + 1];
+    const needsNewRow = x > 0 && x + mark.width > bounds.width;
+    if (needsNewRow) {
+      x = 0;
+      row += 1;
+    }
     const left = bounds.x + x;
     x += mark.width + GAP;
     return row < maxRows ? { ...mark, x: left, y: (row + 0.5) * ROW_HEIGHT - mark.height / 2 } : [];

@@ -1,11 +1,14 @@
-/** The picture of a controller: what is stored above, what it believes below, and one loop. */
+/**
+ * A controller's picture: the API server above, and below it the informer, work queue and worker.
+ */
 
+import { pairs } from 'd3-array';
 import { shortenPodNames } from '../../../explain/podNames';
 import { type LoopPart, loopTexts } from '../../../explain/reconcile/loopTexts';
 import type { Size } from '../../../scenario/panel';
 import { addTexts, connectAreas, getColumn, getRow } from '../../../viz/arrange';
 import { MIN_WIDE_INSIDE } from '../../../viz/fluidCanvas';
-import { type Area, area } from '../../../viz/geometry';
+import { type Area, area, clamp } from '../../../viz/geometry';
 import { createComponentMark } from '../../../viz/kit/component';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
@@ -23,10 +26,43 @@ interface LoopLayoutInput extends Size, Omit<LoopContext, 'texts' | 'podNames'> 
   readonly canOpen?: boolean;
 }
 
+/** In the order in which a change passes through them. */
 const PARTS: readonly LoopPart[] = ['reflector', 'fifo', 'cache', 'handler', 'queue', 'worker'];
-/** A lower part has no space for its subtitle. */
+/** A part that is lower than this has no space for its subtitle. */
 const MIN_FULL_HEIGHT = 86;
-const tone = 'controller-manager';
+const TONE = 'controller-manager';
+
+/** Each part's cell, so that the loop is a ring of neighbors. */
+const CELLS = {
+  wide: {
+    reflector: { column: 0, row: 0 },
+    fifo: { column: 0, row: 1 },
+    cache: { column: 1, row: 0 },
+    handler: { column: 1, row: 1 },
+    queue: { column: 2, row: 1 },
+    worker: { column: 2, row: 0 },
+  },
+  narrow: {
+    reflector: { column: 0, row: 0 },
+    fifo: { column: 0, row: 1 },
+    cache: { column: 0, row: 2 },
+    handler: { column: 1, row: 2 },
+    queue: { column: 1, row: 1 },
+    worker: { column: 1, row: 0 },
+  },
+} as const;
+
+/** Each wide column's start and width in percent, and the gaps before it in pixels. */
+const WIDE_COLUMNS = [
+  { startPercent: 0, widthPercent: 28, gapsBefore: 0 },
+  { startPercent: 28, widthPercent: 39, gapsBefore: 20 },
+  { startPercent: 67, widthPercent: 33, gapsBefore: 66 },
+] as const;
+const WIDE_GAPS_WIDTH = 66;
+/** At this height the gaps have their usual size. */
+const USUAL_HEIGHT = 330;
+const INFORMER_TITLE_HEIGHT = 17;
+const CONTROLLER_TITLE_HEIGHT = 20;
 
 export function layoutLoop(input: LoopLayoutInput): Mark[] {
   const { view, lang, width } = input;
@@ -52,18 +88,20 @@ export function layoutLoop(input: LoopLayoutInput): Mark[] {
     },
     server,
   );
-  const truth = { id: '', text: view.isServed ? texts.truth : texts.serverDown, style: 'quiet' };
+  const serverNote = {
+    id: '',
+    text: view.isServed ? texts.truth : texts.serverDown,
+    style: 'quiet',
+  };
   const title = isRunning || !view.obstacle ? chart : texts.obstacles[view.obstacle.cause];
-  const arrows = PARTS.slice(1).map((part, i) =>
-    connectAreas(parts[PARTS[i] ?? part], parts[part]),
-  );
+  const arrows = pairs(PARTS).map(([from, to]) => connectAreas(parts[from], parts[to]));
   return [
-    addTexts(serverMark, createLabelMark(truth, { x: 116, y: 15 })),
+    addTexts(serverMark, createLabelMark(serverNote, { x: 116, y: 15 })),
     ...layoutObjects('stored', area(8, 30, width - 16, server.height - 30), ctx),
     createKitMark(
       'frame',
       { id: 'controller', label: `${title}. ${label}` },
-      isRunning ? tone : 'fail',
+      isRunning ? TONE : 'fail',
       frame,
       {
         body: {
@@ -89,38 +127,38 @@ export function layoutLoop(input: LoopLayoutInput): Mark[] {
 /** The wide loop has three columns. The narrow one goes down on the left and up on the right. */
 function getAreas({ width, height }: Size) {
   const isNarrow = width < MIN_WIDE_INSIDE;
-  const spare = Math.max(-0.2, Math.min(1, (height - 330) / 100));
-  const server = area(0, 0, width, 55 + 20 * Math.max(0, spare));
-  const top = server.height + (isNarrow ? 24 : 32) + 22 * spare;
+  // The gaps grow with the height. 0 is their usual size, and 1 their largest.
+  const stretch = clamp((height - USUAL_HEIGHT) / 100, -0.2, 1);
+  const server = area(0, 0, width, 55 + 20 * Math.max(0, stretch));
+  const top = server.height + (isNarrow ? 24 : 32) + 22 * stretch;
   const frame = area(0, top, width, height - top);
   const margin = isNarrow ? 3 : 7;
   const grid = area(
     2 * margin,
-    top + margin + 17,
+    top + margin + INFORMER_TITLE_HEIGHT,
     width - 4 * margin,
-    frame.height - 2 * margin - 37,
+    frame.height - 2 * margin - INFORMER_TITLE_HEIGHT - CONTROLLER_TITLE_HEIGHT,
   );
-  const getCell = (i: number): Area => {
-    if (isNarrow)
-      return getRow(getColumn(grid, i < 3 ? 0 : 1, 2, 12), i < 3 ? i : 5 - i, 3, 6 + 12 * spare);
-    const unit = (grid.width - 20 - 46) / 100;
-    const [x, share] = i < 2 ? [0, 28] : i < 4 ? [28 * unit + 20, 39] : [67 * unit + 66, 33];
-    return getRow(
-      { ...grid, x: grid.x + x, width: share * unit },
-      i < 4 ? i % 2 : 5 - i,
-      2,
-      16 + 12 * spare,
-    );
+  const getNarrowCell = (part: LoopPart): Area => {
+    const { column, row } = CELLS.narrow[part];
+    return getRow(getColumn(grid, column, 2, 12), row, 3, 6 + 12 * stretch);
   };
-  const parts = Object.fromEntries(PARTS.map((part, i) => [part, getCell(i)])) as Record<
-    LoopPart,
-    Area
-  >;
+  const getWideCell = (part: LoopPart): Area => {
+    const { column, row } = CELLS.wide[part];
+    const { startPercent, widthPercent, gapsBefore } = WIDE_COLUMNS[column];
+    const percent = (grid.width - WIDE_GAPS_WIDTH) / 100;
+    const x = grid.x + (startPercent * percent + gapsBefore);
+    return getRow({ ...grid, x, width: widthPercent * percent }, row, 2, 16 + 12 * stretch);
+  };
+  const getCell = isNarrow ? getNarrowCell : getWideCell;
+  const cells = PARTS.map((part) => [part, getCell(part)]);
+  const parts = Object.fromEntries(cells) as Record<LoopPart, Area>;
+  // The informer's frame holds the columns up to that of the cache.
   const informer = area(
     margin,
     top + margin,
     parts.cache.x + parts.cache.width,
-    grid.height + margin + 17,
+    grid.height + margin + INFORMER_TITLE_HEIGHT,
   );
   return { isNarrow, server, frame, informer, parts };
 }
@@ -135,22 +173,28 @@ function layoutPart(part: LoopPart, bounds: Area, ctx: LoopLayoutInput & LoopCon
       !ctx.hidesKeys && view.queue.some(({ dueAt, waits }) => dueAt === null || waits.length > 0),
     worker: view.working.length > 0,
   };
-  const header = bounds.height < MIN_FULL_HEIGHT ? 30 : 44;
+  const hasSubtitle = bounds.height >= MIN_FULL_HEIGHT;
+  const headerHeight = hasSubtitle ? 44 : 30;
   const card = createComponentMark(
     {
       id: part,
       name: part === 'cache' && view.behind > 0 ? `${name}: ${texts.behind(view.behind)}` : name,
       label,
-      tone,
+      tone: TONE,
       state: isRunning ? 'running' : 'absent',
       isCompact: true,
       isActive: isRunning && (highlighted?.has(part) ?? hasWork[part] ?? false),
       canOpen: canOpen && part === 'worker',
-      ...(header > 30 && { subtitle }),
+      ...(hasSubtitle && { subtitle }),
     },
     bounds,
   );
-  const inside = area(bounds.x + 8, bounds.y + header, bounds.width - 11, bounds.height - header);
+  const inside = area(
+    bounds.x + 8,
+    bounds.y + headerHeight,
+    bounds.width - 11,
+    bounds.height - headerHeight,
+  );
   return isRunning ? [card, ...layoutContents(part, inside, ctx)] : [card];
 }
 
@@ -162,6 +206,8 @@ function layoutTraffic(
   const { view, texts, lang } = ctx;
   const { isRunning, pass } = view.path;
   if (!isRunning) return [];
+  const [, , watchExplanation] = texts.parts.reflector;
+  const [, , cacheExplanation] = texts.parts.cache;
   const y = (server.height + frame.y) / 2;
   const [left, right] = isNarrow ? [16, frame.width - 16] : [44, frame.width - 44];
   const getRoute = (x: number) => [server.height, parts.worker.y].map((end) => ({ x, y: end }));
@@ -181,30 +227,32 @@ function layoutTraffic(
         maxWidth,
       )
     : createLabelMark(
-        { id: 'watch', text: texts.watch, label: texts.parts.reflector[2], style: 'quiet' },
+        { id: 'watch', text: texts.watch, label: watchExplanation, style: 'quiet' },
         { x: left + 8, y },
       );
   const calls = groupCalls(pass?.visits.flatMap((visit) => visit.calls) ?? [], pathTexts[lang]);
+  // There is room for one call: the one that failed the reconcile, or else the first.
   const call = calls.find(({ isFailed }) => isFailed && pass?.error) ?? calls[0];
   const isCalling = pass?.status === 'waiting';
   const summary = (isNarrow ? call?.shortText : call?.text) ?? texts.noCalls;
+  const successStyle = isCalling ? 'strong tone' : 'quiet';
   const request = createLabelMark(
     {
       id: 'calls',
       text: isCalling || pass === null ? summary : texts.last(summary),
       label: [texts.calls, ...calls.map(({ label }) => label)].join(' '),
-      style: `right ${call?.isFailed ? 'no' : isCalling ? 'strong tone' : 'quiet'}`,
-      tone,
+      style: `right ${call?.isFailed ? 'no' : successStyle}`,
+      tone: TONE,
     },
     { x: right - 8, y },
     12,
     right - left - 22 - watch.width,
   );
-  const reads = connectAreas(parts.worker, parts.cache, { isDashed: true });
-  const readsLabel = {
+  const cacheArrow = connectAreas(parts.worker, parts.cache, { isDashed: true });
+  const cacheArrowLabel = {
     id: 'reads',
     text: texts.reads,
-    label: texts.parts.cache[2],
+    label: cacheExplanation,
     style: 'right quiet',
   };
   return [
@@ -216,12 +264,15 @@ function layoutTraffic(
     createArrowMark({
       id: 'up',
       route: getRoute(right).reverse(),
-      ...(isCalling ? { tone, weight: 'strong' } : { isDashed: true }),
+      ...(isCalling ? { tone: TONE, weight: 'strong' } : { isDashed: true }),
     }),
     watch,
     request,
     ...(isNarrow
       ? []
-      : [reads, createLabelMark(readsLabel, { x: parts.worker.x - 6, y: reads.y - 11 })]),
+      : [
+          cacheArrow,
+          createLabelMark(cacheArrowLabel, { x: parts.worker.x - 6, y: cacheArrow.y - 11 }),
+        ]),
   ];
 }

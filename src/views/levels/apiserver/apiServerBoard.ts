@@ -18,6 +18,10 @@ import type { BoardInput } from '../roleView';
 import { layoutYouCard, YOU_CARD_HEADER } from '../youCard';
 import { type ApiServerLevelTexts, apiServerLevelTexts } from './apiServerTexts';
 
+const STAGE_GAP = 6;
+const VERSION_TITLE_HEIGHT = 26;
+/** Splits a label after its prefix, as in `pod-security.kubernetes.io/` and `enforce`. */
+const AFTER_SLASH = /(?<=\/)/;
 const PADDING = 12;
 
 /** The inside of the student's card. */
@@ -38,7 +42,7 @@ export function layoutApiServerBoard(input: BoardInput<ApiServerBoard, unknown, 
   const top = cardTop + YOU_CARD_HEADER + PADDING;
   const inside = area(PADDING, top, width - 2 * PADDING, height - top - PADDING);
   const content = { ...inside, isNarrow, fontSize, texts };
-  const output =
+  const requestLines =
     known.type === 'update'
       ? [`request: update ${known.kind} ${known.name}`, `user: ${turn.subject}`]
       : [
@@ -46,10 +50,10 @@ export function layoutApiServerBoard(input: BoardInput<ApiServerBoard, unknown, 
           `Authorization: Bearer ${known.token}`,
         ];
   const route = [client.height, cardTop - 2].map((y) => ({ x: width / 2, y }));
-  const you = { title: texts.you, label: texts.youSee, tone: 'apiserver', lang } as const;
+  const you = { title: texts.you, label: texts.youSeeLabel, tone: 'apiserver', lang } as const;
   return [
     createClientMark(
-      { id: 'client', label: output.join('. '), name: 'kubectl', output },
+      { id: 'client', label: requestLines.join('. '), name: 'kubectl', output: requestLines },
       client,
       isNarrow ? fontSize : fontSize + 1,
     ),
@@ -59,10 +63,12 @@ export function layoutApiServerBoard(input: BoardInput<ApiServerBoard, unknown, 
   ];
 }
 
+/** Authentication, authorization and admission in a row, above the facts that decide them. */
 function layoutChecks(board: AccessBoard | AdmissionBoard, content: Content): Mark[] {
   const { x, y, width, height, texts, isNarrow } = content;
   const stageHeight = isNarrow ? 22 : 28;
-  const stageWidth = (width + 6) / texts.stages.length - 6;
+  const stageWidth = (width + STAGE_GAP) / texts.stages.length - STAGE_GAP;
+  // One move answers both authentication and authorization.
   const states =
     board.type === 'access'
       ? (['active', 'active', 'ahead'] as const)
@@ -71,12 +77,12 @@ function layoutChecks(board: AccessBoard | AdmissionBoard, content: Content): Ma
     createStageMark(
       {
         id: `stage/${i}`,
-        label: texts.stagesAsk[i] ?? name,
+        label: texts.stageQuestions[i] ?? name,
         name,
         tone: 'apiserver',
         state: states[i] ?? 'ahead',
       },
-      area(x + i * (stageWidth + 6), y, stageWidth, stageHeight),
+      area(x + i * (stageWidth + STAGE_GAP), y, stageWidth, stageHeight),
       isNarrow ? 11 : 13,
     ),
   );
@@ -88,12 +94,16 @@ function layoutChecks(board: AccessBoard | AdmissionBoard, content: Content): Ma
   ];
 }
 
+/** Two tables: the token file, and the RoleBindings of the request's namespace. */
 function layoutRules({ tokens, bindings, namespace }: AccessBoard, content: Content): Mark[] {
   const { texts, isNarrow, fontSize } = content;
   const tables = [
     {
       title: texts.tokenFile,
-      rows: tokens.map(({ token, user, groups }) => [token, texts.member(user, groups.join(', '))]),
+      rows: tokens.map(({ token, user, groups }) => [
+        token,
+        texts.userInGroups(user, groups.join(', ')),
+      ]),
     },
     {
       title: texts.bindings(namespace),
@@ -103,7 +113,7 @@ function layoutRules({ tokens, bindings, namespace }: AccessBoard, content: Cont
   return tables.flatMap(({ title, rows }, i) => {
     const { x, y, width, height } = isNarrow ? getRow(content, i) : getColumn(content, i);
     const titleHeight = 1.7 * fontSize;
-    const step = Math.min(46, (height - titleHeight) / Math.max(1, rows.length));
+    const rowPitch = Math.min(46, (height - titleHeight) / Math.max(1, rows.length));
     return [
       createLabelMark(
         { id: `table/${i}`, text: title, style: 'strong' },
@@ -121,7 +131,7 @@ function layoutRules({ tokens, bindings, namespace }: AccessBoard, content: Cont
             variant: 'plain',
             isCode: true,
           },
-          area(x, y + titleHeight + row * step, width, step - (isNarrow ? 3 : 6)),
+          area(x, y + titleHeight + row * rowPitch, width, rowPitch - (isNarrow ? 3 : 6)),
           fontSize,
         ),
       ),
@@ -129,10 +139,11 @@ function layoutRules({ tokens, bindings, namespace }: AccessBoard, content: Cont
   });
 }
 
+/** The object to admit, and the labels of its namespace. */
 function layoutAdmission(board: AdmissionBoard, content: Content): Mark[] {
   // A label's prefix gets a line of its own, because the whole key fits in no column.
   const labels = board.namespaceLabels.flatMap(([key, value]) =>
-    `${key}: ${value}`.split(/(?<=\/)/),
+    `${key}: ${value}`.split(AFTER_SLASH),
   );
   const sheets = [
     { id: 'sent', kind: board.kind, name: board.name, lines: board.lines },
@@ -147,6 +158,7 @@ function layoutAdmission(board: AdmissionBoard, content: Content): Mark[] {
   });
 }
 
+/** The version that the client sends, beside the one that is stored. */
 function layoutUpdate({ kind, name, sent, stored }: UpdateBoard, content: Content): Mark[] {
   const { texts, isNarrow } = content;
   const fontSize = isNarrow ? 10.5 : 17;
@@ -156,7 +168,10 @@ function layoutUpdate({ kind, name, sent, stored }: UpdateBoard, content: Conten
   ] as const;
   return sides.flatMap(({ id, title, lines, tone }, i) => {
     const { x, y, width, height } = getColumn(content, i);
-    const sheetHeight = Math.min(height - 26, measureStoredObjectHeight(lines.length, fontSize));
+    const sheetHeight = Math.min(
+      height - VERSION_TITLE_HEIGHT,
+      measureStoredObjectHeight(lines.length, fontSize),
+    );
     const label = `${title}: ${lines.join(', ')}`;
     return [
       createLabelMark(
@@ -166,7 +181,7 @@ function layoutUpdate({ kind, name, sent, stored }: UpdateBoard, content: Conten
       ),
       createStoredObjectMark(
         { id, label, kind, name, lines, tone },
-        area(x, y + 26, width, sheetHeight),
+        area(x, y + VERSION_TITLE_HEIGHT, width, sheetHeight),
         fontSize,
       ),
     ];
@@ -178,12 +193,14 @@ export function toVersionLines({ version, data }: ShownVersion): string[] {
   return [`resourceVersion: ${version}`, ...fields];
 }
 
+/** The left (0) or right (1) half. */
 function getColumn({ x, y, width, height, isNarrow }: Content, index: number): Area {
   const gap = isNarrow ? 6 : 20;
   const half = (width - gap) / 2;
   return area(x + index * (half + gap), y, half, height);
 }
 
+/** The upper (0) or lower (1) half. */
 function getRow({ x, y, width, height }: Content, index: number): Area {
   const half = (height - 4) / 2;
   return area(x, y + index * (half + 4), width, half);

@@ -18,6 +18,7 @@ import type { LevelCanvas } from '../roleView';
 import { toVersionLines } from './apiServerBoard';
 import type { ApiServerLevelTexts } from './apiServerTexts';
 
+/** Rows keep their height for as long as there are at most this many. */
 const USUAL_ROW_COUNT = 5;
 const STAGE_STATES = {
   unreached: 'ahead',
@@ -27,12 +28,28 @@ const STAGE_STATES = {
   overruled: 'failed',
 } as const satisfies Record<StageOutcome, string>;
 
+/** The three stages, and the response. */
+const COLUMN_COUNT = 4;
+const STORED_OBJECT_WIDTH = 216;
+/** The share of an update's row that names the change. The rest shows its result. */
+const CHANGE_SHARE = 0.56;
+
+/** A stage has passed a request that it should have rejected, or the other way around. */
 export function isMishandled({ stages }: AnsweredRequest): boolean {
   return stages.includes('missed') || stages.includes('overruled');
 }
 
+export function isServed({ code }: AnsweredRequest): boolean {
+  return code < 400;
+}
+
+/** The update got a conflict, although it was based on the stored version. */
 export function isRejectedInVain({ code, isStale }: AnsweredUpdate): boolean {
   return code === 409 && !isStale;
+}
+
+export function wasStored({ became: newVersion }: AnsweredUpdate): boolean {
+  return newVersion !== '';
 }
 
 export function layoutAccessPicture(
@@ -43,7 +60,7 @@ export function layoutAccessPicture(
   const fontSize = isNarrow ? 10.5 : 13;
   const rowHeight = Math.min(84, height / Math.max(USUAL_ROW_COUNT, requests.length));
   const gap = isNarrow ? 4 : 18;
-  const columnWidth = (width - 3 * gap) / 4;
+  const columnWidth = (width - (COLUMN_COUNT - 1) * gap) / COLUMN_COUNT;
   const boxHeight = Math.min(34, rowHeight - 30);
   return requests.flatMap((request, row) => {
     const { user, action, name, code, stages } = request;
@@ -51,51 +68,54 @@ export function layoutAccessPicture(
     const getCell = (column: number) =>
       area(column * (columnWidth + gap), y, columnWidth, boxHeight);
     const title = `${user || texts.stranger}: ${action} ${name}`;
-    const isServed = code < 400;
-    const result: Pick<BoxItem, 'variant' | 'tone'> = isMishandled(request)
-      ? { variant: 'solid', tone: 'fail' }
-      : isServed
-        ? { variant: 'tinted', tone: 'apiserver' }
-        : { variant: 'plain' };
-    const reached = isServed ? stages.length : stages.findLastIndex((it) => it !== 'unreached');
-    const arrows = Array.from({ length: isNarrow ? 0 : reached }, (_, i) => {
+    const titleMark = createLabelMark(
+      { id: `${row}/title`, text: title, style: 'strong' },
+      { x: 0, y: y - 12 },
+      fontSize + 2,
+      width,
+    );
+
+    // Arrows lead to the response, or to the stage that rejected the request.
+    const lastColumn = isServed(request)
+      ? stages.length
+      : stages.findLastIndex((outcome) => outcome !== 'unreached');
+    const arrows = Array.from({ length: isNarrow ? 0 : lastColumn }, (_, i) => {
       const end = getCell(i + 1).x;
       const route = [end - gap + 2, end - 2].map((x) => ({ x, y: y + boxHeight / 2 }));
       return createArrowMark({ id: `${row}/arrow/${i}`, route });
     });
+    const stageMarks = stages.map((outcome, i) => {
+      const stage = texts.stages[i] ?? '';
+      const label = `${stage}: ${texts.outcomes[outcome]}`;
+      const tone = outcome === 'missed' ? 'fail' : 'apiserver';
+      const state = STAGE_STATES[outcome];
+      return createStageMark(
+        { id: `${row}/stage/${i}`, label, name: stage, tone, state },
+        getCell(i),
+        fontSize - 1,
+      );
+    });
+    const response = {
+      ...getResponseLook(request),
+      id: `${row}/result`,
+      label: `${title}: ${code}`,
+      text: isNarrow && !isServed(request) ? String(code) : texts.results(code),
+    };
     return [
-      createLabelMark(
-        { id: `${row}/title`, text: title, style: 'strong' },
-        { x: 0, y: y - 12 },
-        fontSize + 2,
-        width,
-      ),
+      titleMark,
       ...arrows,
-      ...stages.map((outcome, i) => {
-        const stage = texts.stages[i] ?? '';
-        const label = `${stage}: ${texts.outcomes[outcome]}`;
-        const tone = outcome === 'missed' ? 'fail' : 'apiserver';
-        const state = STAGE_STATES[outcome];
-        return createStageMark(
-          { id: `${row}/stage/${i}`, label, name: stage, tone, state },
-          getCell(i),
-          fontSize - 1,
-        );
-      }),
-      createBoxMark(
-        {
-          ...result,
-          id: `${row}/result`,
-          label: `${title}: ${code}`,
-          text: isNarrow && !isServed ? String(code) : texts.results(code),
-        },
-        getCell(stages.length),
-        fontSize,
-      ),
+      ...stageMarks,
+      createBoxMark(response, getCell(stages.length), fontSize),
     ];
   });
 }
 
+function getResponseLook(request: AnsweredRequest): Pick<BoxItem, 'variant' | 'tone'> {
+  if (isMishandled(request)) return { variant: 'solid', tone: 'fail' };
+  return isServed(request) ? { variant: 'tinted', tone: 'apiserver' } : { variant: 'plain' };
+}
+
+/** The stored object, and a row for each update with its change and its result. */
 export function layoutUpdatePicture(
   { name, stored, updates }: UpdatePicture,
   { width, height, isNarrow }: LevelCanvas,
@@ -104,54 +124,54 @@ export function layoutUpdatePicture(
   const fontSize = isNarrow ? 11 : 15;
   const lines = stored ? toVersionLines(stored) : [];
   const sheetHeight = measureStoredObjectHeight(lines.length, fontSize);
-  const sheet = isNarrow ? area(0, 0, width, sheetHeight) : area(width - 216, 0, 216, sheetHeight);
+  const sheetWidth = isNarrow ? width : STORED_OBJECT_WIDTH;
+  const sheet = area(width - sheetWidth, 0, sheetWidth, sheetHeight);
   const list = isNarrow
     ? area(0, sheetHeight + 8, width, height - sheetHeight - 8)
     : area(0, 0, sheet.x - 24, height);
-  const step = Math.min(60, list.height / Math.max(USUAL_ROW_COUNT + 1, updates.length));
-  const lost = updates.flatMap(({ undone }) => undone);
+  const rowPitch = Math.min(60, list.height / Math.max(USUAL_ROW_COUNT + 1, updates.length));
+  const lostChanges = updates.flatMap(({ undone }) => undone);
   const rows = updates.flatMap((update, i) => {
-    const { user, changes, basedOn, became, code } = update;
-    const isLost = became !== '' && changes.some((line) => lost.includes(line));
+    const { user, changes, basedOn, became: newVersion, code } = update;
+    const isLost = wasStored(update) && changes.some((line) => lostChanges.includes(line));
     const isWrong = update.undone.length > 0 || isRejectedInVain(update);
-    const y = list.y + i * step;
-    const boxHeight = step - (isNarrow ? 4 : 12);
+    const y = list.y + i * rowPitch;
+    const boxHeight = rowPitch - (isNarrow ? 4 : 12);
     const change = `${user} · ${changes.join(', ')}`;
-    const result = became
-      ? texts.readAndStored(basedOn, became)
-      : texts.readAndRejected(basedOn, code);
-    const split = 0.56 * list.width;
+    const resultX = CHANGE_SHARE * list.width;
+    const changeBox: BoxItem = {
+      ...getChangeLook(update, isLost),
+      id: `${i}/change`,
+      label: isLost ? `${change}: ${texts.lost}` : change,
+      text: change,
+      details: isLost ? [texts.lost] : [],
+    };
+    const resultBox: BoxItem = {
+      id: `${i}/result`,
+      label: texts.basedOn(user, basedOn),
+      text: wasStored(update)
+        ? texts.readAndStored(basedOn, newVersion)
+        : texts.readAndRejected(basedOn, code),
+      variant: 'plain',
+      tone: isWrong ? 'fail' : 'muted',
+      ...(isWrong && { icon: 'warning' }),
+    };
     return [
-      createBoxMark(
-        {
-          id: `${i}/change`,
-          label: isLost ? `${change}: ${texts.lost}` : change,
-          text: change,
-          details: isLost ? [texts.lost] : [],
-          variant: isLost ? 'solid' : became === '' ? 'empty' : 'tinted',
-          tone: isLost ? 'fail' : became === '' ? 'muted' : 'etcd',
-        },
-        area(0, y, split - 6, boxHeight),
-        fontSize,
-      ),
-      createBoxMark(
-        {
-          id: `${i}/result`,
-          label: texts.basedOn(user, basedOn),
-          text: result,
-          variant: 'plain',
-          tone: isWrong ? 'fail' : 'muted',
-          ...(isWrong && { icon: 'warning' }),
-        },
-        area(split, y, list.width - split, boxHeight),
-        fontSize - 1,
-      ),
+      createBoxMark(changeBox, area(0, y, resultX - 6, boxHeight), fontSize),
+      createBoxMark(resultBox, area(resultX, y, list.width - resultX, boxHeight), fontSize - 1),
     ];
   });
   const object = { id: 'stored', label: `${texts.stored}: ${lines.join(', ')}`, name, lines };
-  const state = lost.length > 0 ? 'failed' : 'stored';
+  const state = lostChanges.length > 0 ? 'failed' : 'stored';
   return [
     createStoredObjectMark({ ...object, kind: texts.stored, tone: 'etcd', state }, sheet, fontSize),
     ...rows,
   ];
+}
+
+function getChangeLook(update: AnsweredUpdate, isLost: boolean): Pick<BoxItem, 'variant' | 'tone'> {
+  if (isLost) return { variant: 'solid', tone: 'fail' };
+  return wasStored(update)
+    ? { variant: 'tinted', tone: 'etcd' }
+    : { variant: 'empty', tone: 'muted' };
 }

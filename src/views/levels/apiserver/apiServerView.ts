@@ -1,4 +1,4 @@
-/** The role of kube-apiserver: its sentences. */
+/** The levels in which the student is kube-apiserver: which drawing and which sentence to show. */
 
 import type {
   AccessPicture,
@@ -13,8 +13,10 @@ import { layoutApiServerBoard } from './apiServerBoard';
 import {
   isMishandled,
   isRejectedInVain,
+  isServed,
   layoutAccessPicture,
   layoutUpdatePicture,
+  wasStored,
 } from './apiServerPicture';
 import { type ApiServerLevelTexts, apiServerLevelTexts } from './apiServerTexts';
 
@@ -30,22 +32,20 @@ export const apiServerView: RoleView<ApiServerBoard, ApiServerReason, ApiServerP
   },
   describeTurn({ known, subject }, { lang }) {
     const texts = apiServerLevelTexts[lang];
-    if (known.type === 'update') return texts.replaces(subject, known.name);
-    return known.type === 'access' ? texts.arrives(known.action) : texts.mayCreate(known.name);
+    if (known.type === 'update') return texts.askAboutUpdate(subject, known.name);
+    return known.type === 'access'
+      ? texts.askAboutAccess(known.action)
+      : texts.askAboutAdmission(known.name);
   },
   describeOption: (_, option, context) => nameMove(option, context),
-  describeMove({ known, subject, choice }, context) {
-    const about =
-      known.type === 'update' ? subject : known.type === 'access' ? known.token : known.name;
-    return `\`${about}\`: ${nameMove(choice, context)}`;
-  },
+  describeMove: (turn, context) => `\`${nameRequest(turn)}\`: ${nameMove(turn.choice, context)}`,
   explainDifference(turn, context) {
     const texts = apiServerLevelTexts[context.lang];
     const difference = texts.differs(
       nameMove(turn.choice, context),
       nameMove(turn.ownChoice, context),
     );
-    return `${difference} ${explainOwnChoice(turn, texts)}`;
+    return `${difference} ${explainRealChoice(turn, texts)}`;
   },
   describePicture(picture, { lang }) {
     const texts = apiServerLevelTexts[lang];
@@ -56,21 +56,34 @@ export const apiServerView: RoleView<ApiServerBoard, ApiServerReason, ApiServerP
   summarize(picture, { lang }) {
     const texts = apiServerLevelTexts[lang];
     if (picture.type === 'update')
-      return texts.kept(
+      return texts.updateCounts(
         countStored(picture),
         picture.updates.flatMap(({ undone }) => undone).length,
       );
     const { requests } = picture;
-    return texts.handled(requests.length - requests.filter(isMishandled).length, requests.length);
+    return texts.handledCount(
+      requests.length - requests.filter(isMishandled).length,
+      requests.length,
+    );
   },
 };
+
+/** An update is told apart by its user, an access by its token, and an admission by its object. */
+function nameRequest({
+  known,
+  subject: user,
+}: PlayedTurn<ApiServerBoard, ApiServerReason>): string {
+  if (known.type === 'update') return user;
+  return known.type === 'access' ? known.token : known.name;
+}
 
 function nameMove(move: string, { lang }: RoleContext): string {
   const names: Readonly<Record<string, string>> = apiServerLevelTexts[lang].moves;
   return names[move] ?? move;
 }
 
-function explainOwnChoice(
+/** Why the real kube-apiserver chose as it did. */
+function explainRealChoice(
   { known, reason, ownChoice }: PlayedTurn<ApiServerBoard, ApiServerReason>,
   texts: ApiServerLevelTexts,
 ): string {
@@ -81,21 +94,23 @@ function explainOwnChoice(
       : texts.stale(sent.version, stored.version);
   }
   const { user = '', message = '' } = reason ?? {};
-  if (known.type === 'admit') return message === '' ? texts.admitted : texts.itsReason(message);
+  if (known.type === 'admit')
+    return message === '' ? texts.admitted : texts.recordedReason(message);
   if (ownChoice === 'unauthorized') return texts.unknownToken(message || 'Unauthorized');
   if (ownChoice === 'forbidden') return texts.noBinding(user, known.action);
   return message === ''
     ? texts.allowed(user)
-    : `${texts.allowed(user)} ${texts.itsReason(message)}`;
+    : `${texts.allowed(user)} ${texts.recordedReason(message)}`;
 }
 
 function describeAccess({ requests }: AccessPicture, texts: ApiServerLevelTexts): string {
-  const wrong = requests.findLast(isMishandled);
-  if (wrong === undefined) return requests.length === 0 ? texts.noRequests : texts.allHandled;
-  const { user, action, name, code, stages } = wrong;
-  if (user === '') return code < 400 ? texts.strangerGot(name) : texts.strangerMisled;
-  if (code >= 400) return texts.lockedOut(user, code);
-  return stages.at(-1) === 'missed' ? texts.objectStored(name) : texts.userGot(user, action);
+  const mishandled = requests.findLast(isMishandled);
+  if (mishandled === undefined) return requests.length === 0 ? texts.noRequests : texts.allHandled;
+  const { user, action, name, code, stages } = mishandled;
+  if (user === '') return isServed(mishandled) ? texts.strangerGot(name) : texts.strangerMisled;
+  if (!isServed(mishandled)) return texts.lockedOut(user, code);
+  const hasSlippedPastAdmission = stages.at(-1) === 'missed';
+  return hasSlippedPastAdmission ? texts.objectStored(name) : texts.userGot(user, action);
 }
 
 function describeUpdates(picture: UpdatePicture, texts: ApiServerLevelTexts): string {
@@ -108,5 +123,5 @@ function describeUpdates(picture: UpdatePicture, texts: ApiServerLevelTexts): st
 }
 
 function countStored({ updates }: UpdatePicture): number {
-  return updates.filter(({ became }) => became !== '').length;
+  return updates.filter(wasStored).length;
 }

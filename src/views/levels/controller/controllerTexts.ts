@@ -1,6 +1,6 @@
 /** The sentences of the levels in which the student is a controller. */
 
-const pods = (count: number) => (count === 1 ? '1 pod' : `${count} pods`);
+const formatPods = (count: number) => (count === 1 ? '1 pod' : `${count} pods`);
 
 const en = {
   you: (name: string) => `You: ${name}`,
@@ -9,7 +9,7 @@ const en = {
 
   newestEvent: 'The newest event',
   noEvent: 'None: you have just restarted',
-  eventIs: 'Any number of events puts the ReplicaSet in your work queue only once.',
+  eventLabel: 'Any number of events puts the ReplicaSet in your work queue only once.',
   youSeeCache: 'You see the cluster only through your cache.',
   desired: 'Desired state',
   podsInCache: 'Pods in your cache',
@@ -18,7 +18,7 @@ const en = {
   noCache: 'The controller is down, and has no cache',
   missing: 'missing',
   surplus: 'too many',
-  wants: (count: number) => `The ReplicaSet asks for ${pods(count)}.`,
+  wants: (count: number) => `The ReplicaSet asks for ${formatPods(count)}.`,
   restarted: 'You were down for a while, and have filled your cache again. What do you do?',
   podEvent: (isDeletion: boolean): string =>
     isDeletion ? 'A pod was deleted. What do you do?' : 'There is news of a pod. What do you do?',
@@ -26,16 +26,16 @@ const en = {
   setEvent: 'The ReplicaSet has changed. What do you do?',
   change(count: number): string {
     if (count === 0) return 'Do nothing';
-    return count > 0 ? `Create ${pods(count)}` : `Delete ${pods(-count)}`;
+    return count > 0 ? `Create ${formatPods(count)}` : `Delete ${formatPods(-count)}`;
   },
-  compared: (wanted: number, cached: number) =>
-    `It compared \`replicas: ${wanted}\` with the ${pods(cached)} in its cache, and ignored the event.`,
-  expected: (count: number) =>
+  comparedCounts: (wanted: number, cached: number) =>
+    `It compared \`replicas: ${wanted}\` with the ${formatPods(cached)} in its cache, and ignored the event.`,
+  awaitedOwnWrites: (count: number) =>
     `Its cache did not show ${count} of its own writes yet, so it did not trust the count.`,
   counted: (count: number, wanted: number) =>
-    `The ReplicaSet asks for ${pods(wanted)}, and has ${count}.`,
+    `The ReplicaSet asks for ${formatPods(wanted)}, and has ${count}.`,
   cacheShows: (count: number) => `The controller’s cache shows ${count}.`,
-  podsOf: (count: number, wanted: number) => `${pods(count)} for ${wanted} replicas`,
+  podsOf: (count: number, wanted: number) => `${formatPods(count)} for ${wanted} replicas`,
 
   youSeeCounts: 'You see how many pods each ReplicaSet asks for, and how many of them are ready.',
   oldSet: 'Old ReplicaSet',
@@ -43,15 +43,15 @@ const en = {
   ready: 'ready',
   notReady: 'not ready',
   serves: 'serving',
-  servesNot: 'no pod',
+  noServingPod: 'no pod',
   onlyReadyServe: 'Only a ready pod gets requests.',
-  capacity: (ready: number, total: number) => `${ready} of ${pods(total)} ready`,
+  capacity: (ready: number, total: number) => `${ready} of ${formatPods(total)} ready`,
   rollingOut: (image: string) => `You are rolling out \`${image}\`. What is your next step?`,
   rolloutMoves: { 'shrink-old': 'Remove an old pod', 'grow-new': 'Add a new pod', wait: 'Wait' },
   limits: (total: number, maxPods: number, ready: number, minReady: number) =>
-    `There were ${pods(total)}, and \`maxSurge\` allows ${maxPods}. Of these, ${ready} were ready, and \`maxUnavailable\` requires ${minReady}.`,
+    `There were ${formatPods(total)}, and \`maxSurge\` allows ${maxPods}. Of these, ${ready} were ready, and \`maxUnavailable\` requires ${minReady}.`,
   serving: (ready: number, wanted: number, total: number) =>
-    `${ready} of ${pods(total)} can serve requests, and you need ${wanted}.`,
+    `${ready} of ${formatPods(total)} can serve requests, and you need ${wanted}.`,
 
   youSeeNode: 'You see the Node object, and what the provider tells you.',
   cloud: 'The cloud',
@@ -65,8 +65,9 @@ const en = {
     shutdown: 'stopped',
     deleted: 'deleted',
   },
-  silent: (node: string) => `\`${node}\` has stopped sending heartbeats. What do you do?`,
-  answered: (node: string) => `The provider has replied about \`${node}\`. What do you do?`,
+  askAboutSilentNode: (node: string) =>
+    `\`${node}\` has stopped sending heartbeats. What do you do?`,
+  askAfterReply: (node: string) => `The provider has replied about \`${node}\`. What do you do?`,
   nodeMoves: { delete: 'Delete the Node', ask: 'Ask the provider', keep: 'Keep the Node' },
   nodeReasons: {
     unasked: 'A Node’s status does not say whether its machine exists.',
@@ -86,7 +87,7 @@ const ko: typeof en = {
 
   newestEvent: '가장 최근 이벤트',
   noEvent: '없음: 방금 재시작했어요',
-  eventIs: '이벤트가 여러 개 와도 레플리카셋은 워크 큐에 한 번만 들어가요.',
+  eventLabel: '이벤트가 여러 개 와도 레플리카셋은 워크 큐에 한 번만 들어가요.',
   youSeeCache: '클러스터는 캐시를 통해서만 볼 수 있어요.',
   desired: '의도한 상태',
   podsInCache: '내 캐시에 있는 파드',
@@ -105,9 +106,9 @@ const ko: typeof en = {
     if (count === 0) return '그대로 두기';
     return count > 0 ? `파드 ${count}개 만들기` : `파드 ${-count}개 지우기`;
   },
-  compared: (wanted, cached) =>
+  comparedCounts: (wanted, cached) =>
     `컨트롤러는 이벤트를 보지 않고, \`replicas: ${wanted}\` 값을 캐시의 파드 ${cached}개와 비교했어요.`,
-  expected: (count) =>
+  awaitedOwnWrites: (count) =>
     `자신이 보낸 쓰기 ${count}건이 아직 캐시에 없어서 캐시의 개수를 믿지 않았어요.`,
   counted: (count, wanted) =>
     `레플리카셋은 파드 ${wanted}개를 요구하고, 실제로는 ${count}개가 있어요.`,
@@ -120,7 +121,7 @@ const ko: typeof en = {
   ready: '준비됨',
   notReady: '준비 안 됨',
   serves: '요청 처리 중',
-  servesNot: '파드 없음',
+  noServingPod: '파드 없음',
   onlyReadyServe: '준비된 파드만 요청을 받아요.',
   capacity: (ready, total) => `파드 ${total}개 중 ${ready}개 준비됨`,
   rollingOut: (image) => `\`${image}\` 버전을 롤아웃하고 있어요. 다음 단계는 무엇인가요?`,
@@ -141,8 +142,8 @@ const ko: typeof en = {
   machines: '머신',
   nodes: '노드 오브젝트',
   machineStates: { unborn: '생성 전', running: '실행 중', shutdown: '중지됨', deleted: '삭제됨' },
-  silent: (node) => `\`${node}\` 노드의 하트비트가 끊겼어요. 어떻게 할까요?`,
-  answered: (node) => `공급자가 \`${node}\` 머신에 대해 응답했어요. 어떻게 할까요?`,
+  askAboutSilentNode: (node) => `\`${node}\` 노드의 하트비트가 끊겼어요. 어떻게 할까요?`,
+  askAfterReply: (node) => `공급자가 \`${node}\` 머신에 대해 응답했어요. 어떻게 할까요?`,
   nodeMoves: { delete: '노드 삭제하기', ask: '공급자에게 묻기', keep: '노드 유지하기' },
   nodeReasons: {
     unasked: '노드의 상태만으로는 머신이 있는지 알 수 없어요.',

@@ -1,4 +1,6 @@
-/** The role of a controller: that of ReplicaSets, of Deployments, or of a cloud's Nodes. */
+/**
+ * The levels in which the student is the ReplicaSet, Deployment or cloud node lifecycle controller.
+ */
 
 import type {
   CloudBoard,
@@ -22,10 +24,10 @@ import { layoutRolloutBoard, layoutRolloutPicture } from './rolloutLayout';
 
 export const controllerView: RoleView<ControllerBoard, ControllerReason, ControllerPicture> = {
   getTone: (scenario) =>
-    decides(scenario, 'node') ? 'cloud-controller-manager' : 'controller-manager',
+    hasDecisionKind(scenario, 'node') ? 'cloud-controller-manager' : 'controller-manager',
   getRealName({ scenario }) {
-    if (decides(scenario, 'node')) return 'cloud-controller-manager';
-    return decides(scenario, 'rollout') ? 'deployment-controller' : 'replicaset-controller';
+    if (hasDecisionKind(scenario, 'node')) return 'cloud-controller-manager';
+    return hasDecisionKind(scenario, 'rollout') ? 'deployment-controller' : 'replicaset-controller';
   },
   revealsFromStart: false,
   layoutBoard({ turn: { known }, canvas, lang }) {
@@ -41,7 +43,8 @@ export const controllerView: RoleView<ControllerBoard, ControllerReason, Control
   describeTurn({ known }, { lang }) {
     const texts = controllerLevelTexts[lang];
     if (known.type === 'rollout') return texts.rollingOut(known.sets.at(-1)?.image ?? '');
-    if (known.type === 'cloud') return (known.reply ? texts.answered : texts.silent)(known.name);
+    if (known.type === 'cloud')
+      return known.reply ? texts.askAfterReply(known.name) : texts.askAboutSilentNode(known.name);
     if (known.event === null) return texts.restarted;
     const { kind, type, isDeletion } = known.event;
     if (kind !== 'Pod') return texts.setEvent;
@@ -56,7 +59,7 @@ export const controllerView: RoleView<ControllerBoard, ControllerReason, Control
     const yours = describeOption(turn, turn.choice, context);
     const theirs = describeOption(turn, turn.ownChoice, context);
     const difference = controllerLevelTexts[context.lang].differs(yours, theirs);
-    return `${difference} ${explainOwnChoice(turn, context)}`;
+    return `${difference} ${explainRealChoice(turn, context)}`;
   },
   describePicture(picture, { lang }) {
     const texts = controllerLevelTexts[lang];
@@ -65,9 +68,11 @@ export const controllerView: RoleView<ControllerBoard, ControllerReason, Control
       return texts.serving(ready, picture.wanted, total);
     }
     if (picture.type === 'cloud') {
-      const [wrong] = listMismatches(picture);
-      if (wrong === undefined) return texts.nodesMatch;
-      return (wrong.node === 'missing' ? texts.lostNode : texts.staleNode)(wrong.name);
+      const [mismatch] = listMismatches(picture);
+      if (mismatch === undefined) return texts.nodesMatch;
+      return mismatch.node === 'missing'
+        ? texts.lostNode(mismatch.name)
+        : texts.staleNode(mismatch.name);
     }
     const { pods, wanted, cached } = picture;
     const counted = texts.counted(pods.length, wanted);
@@ -86,7 +91,8 @@ export const controllerView: RoleView<ControllerBoard, ControllerReason, Control
   },
 };
 
-function decides({ lab }: Scenario, kind: string): boolean {
+/** Whether the student makes decisions of this kind in the level. */
+function hasDecisionKind({ lab }: Scenario, kind: string): boolean {
   return lab?.takeover?.kinds.includes(kind) === true;
 }
 
@@ -98,15 +104,18 @@ function describeOption({ known }: Turn<ControllerBoard>, option: string, { lang
   return texts.nodeMoves[option as NodeMove];
 }
 
-function explainOwnChoice(
+/** Why the real controller chose as it did. */
+function explainRealChoice(
   { known, reason }: PlayedTurn<ControllerBoard, ControllerReason>,
   { lang }: RoleContext,
 ): string {
   const texts = controllerLevelTexts[lang];
   if (known.type === 'cloud') return texts.nodeReasons[classifyReply(known)];
   if (known.type === 'count') {
-    const unseen = reason !== null && 'unseenWrites' in reason ? reason.unseenWrites : 0;
-    return unseen > 0 ? texts.expected(unseen) : texts.compared(known.wanted, known.pods.length);
+    const unseenWrites = reason !== null && 'unseenWrites' in reason ? reason.unseenWrites : 0;
+    return unseenWrites > 0
+      ? texts.awaitedOwnWrites(unseenWrites)
+      : texts.comparedCounts(known.wanted, known.pods.length);
   }
   if (reason === null || !('maxPods' in reason)) return '';
   const total = sumBy(known.sets, ({ size }) => size);

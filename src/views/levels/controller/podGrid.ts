@@ -14,19 +14,21 @@ export type GridCell =
   | { readonly id: string; readonly label: string; readonly gap: string };
 
 const GAP = 8;
+const SMALLEST_SIZE = { size: 'small', fontSize: 12, minWidth: 64, height: 19 } as const;
+/** Largest first. */
 const SIZES = [
   { size: 'large', fontSize: 14, minWidth: 170, height: 54 },
   { size: 'large', fontSize: 12, minWidth: 132, height: 46 },
   { size: 'medium', fontSize: 12, minWidth: 120, height: 24 },
   { size: 'small', fontSize: 12, minWidth: 100, height: 19 },
-  { size: 'small', fontSize: 12, minWidth: 64, height: 19 },
+  SMALLEST_SIZE,
 ] as const;
 
 /** `row` keeps the keys apart when a pod is drawn twice. */
 export function toPodItem(pod: ShownPod, row: string): PodItem {
   const { workload, suffix } = splitPodName(pod.name);
   const state = getPodState(pod);
-  // `ContainerCreating` does not fit, and the pod's phase is as true.
+  // `ContainerCreating` does not fit, so a starting pod shows its phase.
   const status = state === 'starting' ? pod.phase : pod.printedStatus;
   const label = `Pod ${pod.name}: ${pod.printedStatus}`;
   const tone = getWorkloadTone(workload);
@@ -42,14 +44,15 @@ export function layoutPodGrid(
   const count = Math.max(cells.length, usualCount);
   const countColumns = (minWidth: number) =>
     Math.max(1, Math.floor((bounds.width + GAP) / (minWidth + GAP)));
-  const { size, fontSize, minWidth, height } =
-    SIZES.find(
-      (it) =>
-        Math.ceil(count / countColumns(it.minWidth)) * (it.height + GAP) - GAP <= bounds.height,
-    ) ?? SIZES[4];
+  const fits = (candidate: (typeof SIZES)[number]) => {
+    const rowCount = Math.ceil(count / countColumns(candidate.minWidth));
+    return rowCount * (candidate.height + GAP) - GAP <= bounds.height;
+  };
+  const { size, fontSize, minWidth, height } = SIZES.find(fits) ?? SMALLEST_SIZE;
   const columns = countColumns(minWidth);
   const width = (bounds.width + GAP) / columns - GAP;
   const rows = Math.ceil(count / columns);
+  // If even the smallest size does not fit, the rows overlap.
   const rowStep = Math.min(height + GAP, (bounds.height - height) / Math.max(1, rows - 1));
   return cells.map((cell, i) => {
     const x = bounds.x + (i % columns) * (width + GAP);

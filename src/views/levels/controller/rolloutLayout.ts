@@ -20,6 +20,9 @@ import { controllerLevelTexts } from './controllerTexts';
 import { layoutPodGrid, toPodItem } from './podGrid';
 
 const PADDING = 14;
+const METER_GAP = 6;
+/** Pods keep their size for as long as a ReplicaSet has at most this many. */
+const USUAL_POD_COUNT = 3;
 const METER_HEIGHT = 54;
 
 interface Column {
@@ -67,19 +70,20 @@ export function layoutRolloutPicture(picture: RolloutPicture, canvas: LevelCanva
       return { ...item, tone: getWorkloadTone(set.image), status };
     }),
   }));
-  const serving = columns.flatMap(({ pods }) => pods).filter(({ state }) => state === 'ready');
+  const readyPods = columns.flatMap(({ pods }) => pods).filter(({ state }) => state === 'ready');
   const total = sumBy(columns, ({ pods }) => pods.length);
-  const placeCount = Math.max(picture.wanted, serving.length);
-  const placeWidth = (width + 6) / placeCount - 6;
-  const meter = Array.from({ length: placeCount }, (_, i) => {
-    const pod = serving[i];
+  // The meter has a box for each wanted replica, which is red unless a ready pod fills it.
+  const boxCount = Math.max(picture.wanted, readyPods.length);
+  const boxWidth = (width + METER_GAP) / boxCount - METER_GAP;
+  const meter = Array.from({ length: boxCount }, (_, i) => {
+    const pod = readyPods[i];
     const look = pod
       ? ({ variant: 'tinted', tone: pod.tone, icon: 'check', text: texts.serves } as const)
-      : ({ variant: 'solid', tone: 'fail', icon: 'cross', text: texts.servesNot } as const);
-    const bounds = area(i * (placeWidth + 6), 22, placeWidth, 28);
+      : ({ variant: 'solid', tone: 'fail', icon: 'cross', text: texts.noServingPod } as const);
+    const bounds = area(i * (boxWidth + METER_GAP), 22, boxWidth, 28);
     return createBoxMark({ ...look, id: `meter/${i}`, label: texts.onlyReadyServe }, bounds, 13);
   });
-  const title = texts.capacity(serving.length, total);
+  const title = texts.capacity(readyPods.length, total);
   const content = area(0, METER_HEIGHT + 10, width, height - METER_HEIGHT - 10);
   return [
     createLabelMark({ id: 'meter', text: title, style: 'strong' }, { x: 0, y: 9 }, 13),
@@ -95,7 +99,8 @@ function layoutColumns(
   lang: Lang,
 ): Mark[] {
   const texts = controllerLevelTexts[lang];
-  const [gap, fontSize] = isNarrow ? [10, 12] : [28, 16];
+  const gap = isNarrow ? 10 : 28;
+  const fontSize = isNarrow ? 12 : 16;
   const width = (bounds.width + gap) / Math.max(2, columns.length) - gap;
   const sheetHeight = measureStoredObjectHeight(1, fontSize);
   const podTop = bounds.y + sheetHeight + 14;
@@ -112,7 +117,7 @@ function layoutColumns(
     const podArea = area(x, podTop, Math.min(width, 260), bounds.y + bounds.height - podTop);
     return [
       createStoredObjectMark(sheet, area(x, bounds.y, width, sheetHeight), fontSize),
-      ...layoutPodGrid(pods, podArea, 3),
+      ...layoutPodGrid(pods, podArea, USUAL_POD_COUNT),
     ];
   });
 }

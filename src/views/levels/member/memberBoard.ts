@@ -1,8 +1,8 @@
-/** What a member knows at a decision: its own state beside the request, under the unseen others. */
+/** The board of an etcd member: its own state beside the request, below the other members. */
 
 import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';
 import type { MemberReason, QuorumMatter, VoteMatter } from '../../../sim/etcd/raft/takenOver';
-import { type Area, area } from '../../../viz/geometry';
+import { type Area, area, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createComponentMark, createFrameMark } from '../../../viz/kit/component';
 import { createLabelMark } from '../../../viz/kit/label';
@@ -23,7 +23,9 @@ const WIDE_CARD_HEIGHT = 196;
 const WIDE_ARROW_GAP = 32;
 /** On a narrow canvas the cards are stacked, and each takes this share of its height. */
 const NARROW_CARD_SHARE = 0.345;
-/** A lower card has its two lines of text in one, and no caption above the log. */
+/**
+ * A card that is lower than this has its two lines of text in one, and no caption above the log.
+ */
 const MIN_ROOMY_HEIGHT = 150;
 
 interface BoardContext {
@@ -33,10 +35,11 @@ interface BoardContext {
   readonly firstIndex: number;
 }
 
-/** The places inside a card. */
 interface Card {
   readonly bounds: Area;
+  /** It is at least `MIN_ROOMY_HEIGHT` high. */
   readonly isRoomy: boolean;
+  /** The row at its bottom, for log entries or acknowledgments. */
   readonly cells: Area;
 }
 
@@ -53,25 +56,28 @@ export function layoutMemberBoard(
   const cardHeight = isNarrow ? Math.floor(NARROW_CARD_SHARE * height) : WIDE_CARD_HEIGHT;
   const cardWidth = isNarrow ? width : (width - GAP) / 2;
   const top = height - cardHeight;
-  const own = toCard(area(0, top, cardWidth, cardHeight));
-  const request = toCard(
+  const ownCard = toCard(area(0, top, cardWidth, cardHeight));
+  const requestCard = toCard(
     area(width - cardWidth, isNarrow ? top - cardHeight - 6 : top, cardWidth, cardHeight),
   );
-  const others = area(0, 0, width, request.bounds.y - (isNarrow ? 10 : WIDE_ARROW_GAP));
-  const you = { title: texts.you(known.id, texts.roles[toRole(known)]), label: texts.youAre };
+  const othersFrame = area(0, 0, width, requestCard.bounds.y - (isNarrow ? 10 : WIDE_ARROW_GAP));
+  const you = {
+    title: texts.you(known.id, texts.roles[getShownRole(known)]),
+    label: texts.youLabel,
+  };
   return {
     marks: [
-      ...layoutOthers(context, others, request.bounds),
-      ...layoutYouCard({ ...you, tone: 'etcd', lang: input.lang }, own.bounds),
-      ...layoutOwnState(context, own),
+      ...layoutOthers(context, othersFrame, requestCard.bounds),
+      ...layoutYouCard({ ...you, tone: 'etcd', lang: input.lang }, ownCard.bounds),
+      ...layoutOwnState(context, ownCard),
       ...(matter.kind === 'vote'
-        ? layoutVoteRequest(context, matter, request)
-        : layoutClientRequest(context, matter, request)),
+        ? layoutVoteRequest(context, matter, requestCard)
+        : layoutClientRequest(context, matter, requestCard)),
     ],
   };
 }
 
-function toRole({ role }: MemberBoard): 'leader' | 'follower' | 'candidate' {
+function getShownRole({ role }: MemberBoard): 'leader' | 'follower' | 'candidate' {
   return role === 'precandidate' ? 'candidate' : role;
 }
 
@@ -89,6 +95,7 @@ function layoutOthers({ known, texts }: BoardContext, frame: Area, card: Area): 
   const peers = known.voters.filter((name) => name !== known.id);
   const senders = matter.kind === 'vote' ? [matter.candidate] : matter.acks;
   const isRoomy = frame.height >= MIN_ROOMY_HEIGHT;
+  // A roomy frame also draws each message, below its sender.
   const size = Math.min(64, frame.height - (isRoomy ? 100 : 40));
   const y = isRoomy ? 36 + (frame.height - 100 - size) / 2 : 30 + (frame.height - 36 - size) / 2;
   const text = matter.kind === 'vote' ? 'RequestVote' : texts.ack[matter.kind];
@@ -97,7 +104,9 @@ function layoutOthers({ known, texts }: BoardContext, frame: Area, card: Area): 
     const hasSent = senders.includes(name);
     const member = createMemberMark(
       {
-        ...{ id: `peer/${name}`, label: texts.peerIs(name), name },
+        id: `peer/${name}`,
+        label: texts.peerLabel(name),
+        name,
         role: hasSent && matter.kind === 'vote' ? 'candidate' : 'follower',
         tone: hasSent ? 'etcd' : 'muted',
         note: isRoomy && !hasSent ? '?' : '',
@@ -109,7 +118,13 @@ function layoutOthers({ known, texts }: BoardContext, frame: Area, card: Area): 
     // An arrow from the other half of the board runs through the gap above the cards.
     const endX = Math.max(x, card.x + 30 + 14 * i);
     const bendY = frame.height + 5 + 4 * (peers.length / 2 - i);
-    const bend = endX === x ? [] : [x, endX].map((at) => ({ x: at, y: bendY }));
+    const bend: Point[] =
+      endX === x
+        ? []
+        : [
+            { x, y: bendY },
+            { x: endX, y: bendY },
+          ];
     const route = [{ x, y: y + size + 2 }, ...bend, { x: endX, y: card.y - 1 }];
     const arrow = createArrowMark(
       { id: `arrow/${name}`, route, tone: 'etcd', cornerRadius: 6 },
@@ -137,10 +152,10 @@ function layoutOwnState(context: BoardContext, card: Card): Mark[] {
     .filter(({ index }) => index >= firstIndex)
     .flatMap(({ index, term, write }) => {
       const isCommitted = index <= commit;
-      const label = `${texts.entryIs(index, term, isCommitted)} ${write}`.trim();
+      const label = `${texts.entryLabel(index, term, isCommitted)} ${write}`.trim();
       const cell = { id: `own/${index}`, index, label, write, text: `T${term}` };
-      const isLast = known.matter.kind === 'vote' && index === log.at(-1)?.index;
-      return layoutCell(context, card, { ...cell, isCommitted, isLast });
+      const isCompared = known.matter.kind === 'vote' && index === log.at(-1)?.index;
+      return layoutCell(context, card, { ...cell, isCommitted, isCompared });
     });
   return [
     ...layoutLines(
@@ -157,23 +172,26 @@ function layoutOwnState(context: BoardContext, card: Card): Mark[] {
 function layoutVoteRequest(context: BoardContext, matter: VoteMatter, card: Card): Mark[] {
   const { texts, firstIndex } = context;
   const { candidate, term, lastIndex, lastTerm } = matter;
-  const last = texts.lastEntry(lastIndex, lastTerm);
+  const lastEntryText = texts.lastEntry(lastIndex, lastTerm);
   const entries = Array.from({ length: lastIndex - firstIndex + 1 }, (_, i) => {
     const index = firstIndex + i;
-    const isLast = index === lastIndex;
-    const [text, label] = isLast ? [`T${lastTerm}`, last] : ['?', texts.unknownEntry(index)];
+    const isCompared = index === lastIndex;
+    // The request describes only the candidate's last entry.
+    const text = isCompared ? `T${lastTerm}` : '?';
+    const label = isCompared ? lastEntryText : texts.unknownEntry(index);
     const cell = { id: `theirs/${index}`, index, label, text, write: '' };
-    return layoutCell(context, card, { ...cell, isLast, isCommitted: null });
+    return layoutCell(context, card, { ...cell, isCompared, isCommitted: null });
   });
-  const item = { id: 'request', label: texts.requestIs, name: texts.requestFrom(candidate) };
+  const item = { id: 'request', label: texts.requestLabel, name: texts.requestFrom(candidate) };
   return [
     createComponentMark({ ...item, tone: 'etcd' }, card.bounds),
-    ...layoutLines('theirs', card, texts.term(term), last),
+    ...layoutLines('theirs', card, texts.term(term), lastEntryText),
     ...layoutCaption('theirs', card, texts.theirLog),
     ...entries.flat(),
   ];
 }
 
+/** The client's command, and a box for each member that is filled once it has acknowledged. */
 function layoutClientRequest(
   { known, texts }: BoardContext,
   { kind, index, acks }: QuorumMatter,
@@ -188,28 +206,28 @@ function layoutClientRequest(
   );
   const detail = {
     id: 'detail',
-    text: kind === 'read' ? texts.youHold(pair) : texts.isEntry(index),
+    text: kind === 'read' ? texts.youHold(pair) : texts.entryIndex(index),
   };
   const tally = texts.acks[kind](acks.length, voters.length);
   const tallyY = isRoomy ? cells.y - 14 : cells.y + cells.height + 9;
   const pitch = (cells.width + CELL_GAP) / voters.length;
-  // Those that count come first, so that the row fills like a bar.
-  const boxes = voters
-    .toSorted((a, b) => Number(acks.includes(b)) - Number(acks.includes(a)))
-    .map((name, i) => {
-      const hasAcked = acks.includes(name);
-      return createBoxMark(
-        {
-          id: `ack/${name}`,
-          label: (hasAcked ? texts.hasAcked : texts.hasNotAcked)(name),
-          text: name === known.id ? texts.youShort : name,
-          ...(hasAcked ? { variant: 'solid', tone: 'etcd' } : { variant: 'empty' }),
-        },
-        area(cells.x + i * pitch, cells.y, pitch - CELL_GAP, cells.height),
-        14,
-      );
-    });
-  const item = { id: 'request', label: texts.clientWaitsIs, name: texts.clientWaits };
+  // Those that have acknowledged come first, so that the row fills like a bar.
+  const acked = voters.filter((name) => acks.includes(name));
+  const silent = voters.filter((name) => !acks.includes(name));
+  const boxes = [...acked, ...silent].map((name, i) => {
+    const hasAcked = acks.includes(name);
+    return createBoxMark(
+      {
+        id: `ack/${name}`,
+        label: hasAcked ? texts.hasAcked(name) : texts.hasNotAcked(name),
+        text: name === known.id ? texts.youShort : name,
+        ...(hasAcked ? { variant: 'solid', tone: 'etcd' } : { variant: 'empty' }),
+      },
+      area(cells.x + i * pitch, cells.y, pitch - CELL_GAP, cells.height),
+      14,
+    );
+  });
+  const item = { id: 'request', label: texts.clientWaitsLabel, name: texts.clientWaits };
   return [
     createComponentMark({ ...item, tone: 'ink' }, bounds),
     tag,
@@ -228,9 +246,9 @@ function layoutLines(id: string, card: Card, headline: string, sentence: string)
     isRoomy ? 18 : 14,
   );
   const at = isRoomy ? { x: cells.x, y: y + 25 } : { x: first.x + first.width + 10, y };
-  const room = cells.x + cells.width - at.x;
+  const availableWidth = cells.x + cells.width - at.x;
   const second = { id: `${id}/sentence`, text: sentence };
-  return [first, createLabelMark(second, at, isRoomy ? 14 : 12, room)];
+  return [first, createLabelMark(second, at, isRoomy ? 14 : 12, availableWidth)];
 }
 
 function layoutCaption(id: string, { cells, isRoomy }: Card, text: string): Mark[] {
@@ -247,20 +265,23 @@ interface Cell {
   /** Null for an entry in another member's log. */
   readonly isCommitted: boolean | null;
   /** The two last entries are what a vote compares. */
-  readonly isLast: boolean;
+  readonly isCompared: boolean;
 }
 
+function getCellState({ isCompared, isCommitted }: Cell) {
+  if (isCompared || isCommitted) return 'committed';
+  return isCommitted === null ? 'inactive' : 'uncommitted';
+}
+
+/** One log entry, above its index. An entry that a vote compares is filled. */
 function layoutCell({ firstIndex }: BoardContext, { cells }: Card, cell: Cell): Mark[] {
-  const { id, index, label, text, write, isCommitted, isLast } = cell;
+  const { id, index, label, text, write, isCommitted, isCompared } = cell;
   const pitch = (cells.width + CELL_GAP) / MAX_CELLS;
   const { y, height } = cells;
   const bounds = area(cells.x + (index - firstIndex) * pitch, y, pitch - CELL_GAP, height);
-  const state = isCommitted === null ? 'inactive' : isCommitted ? 'committed' : 'uncommitted';
-  const entry = createLogEntryMark(
-    { id, label, text: '', state: isLast ? 'committed' : state },
-    bounds,
-  );
-  const color = isLast ? 'inverse' : isCommitted === null ? 'quiet' : '';
+  const entry = createLogEntryMark({ id, label, text: '', state: getCellState(cell) }, bounds);
+  const plainColor = isCommitted === null ? 'quiet' : '';
+  const color = isCompared ? 'inverse' : plainColor;
   const x = bounds.width / 2;
   const texts = [
     markText(text, x, (write === '' ? 0.5 : 0.32) * height, 15, `strong middle ${color}`),
@@ -268,7 +289,7 @@ function layoutCell({ firstIndex }: BoardContext, { cells }: Card, cell: Cell): 
   ];
   const number = { id: `${id}/index`, text: String(index), style: 'middle quiet' };
   return [
-    { ...entry, texts, ...(isLast && { body: { ...entry.body, fill: 'tone' } }) },
+    { ...entry, texts, ...(isCompared && { body: { ...entry.body, fill: 'tone' } }) },
     createLabelMark(number, { x: bounds.x + x, y: y + height + 10 }, 11),
   ];
 }

@@ -2,13 +2,14 @@
 
 import { withParticle } from '../../../i18n/korean';
 
+/** A key that ends in `Label` is what a click on a mark shows. */
 const en = {
   roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', down: 'down' },
   you: (name: string, role: string) => `You: ${name}, ${role}`,
-  youAre: 'What you know: your term, your vote and your log.',
+  youLabel: 'What you know: your term, your vote and your log.',
   youShort: 'you',
   hidden: 'You know only what the others send.',
-  peerIs: (name: string) => `You cannot see the state of ${name}.`,
+  peerLabel: (name: string) => `You cannot see the state of ${name}.`,
   term: (term: number) => `Term ${term}`,
   notVoted: 'You have not voted in it.',
   voted: (name: string) => `You voted for ${name} in it.`,
@@ -16,12 +17,12 @@ const en = {
   yourLog: 'Your log: the term of each entry',
   theirLog: 'What that says about its log',
   requestFrom: (name: string) => `RequestVote from ${name}`,
-  requestIs: 'A candidate sends its term, and the index and term of its last entry.',
+  requestLabel: 'A candidate sends its term, and the index and term of its last entry.',
   lastEntry: (index: number, term: number) => `Last entry: index ${index}, term ${term}.`,
   unknownEntry: (index: number) => `The request does not say what entry ${index} is.`,
   clientWaits: 'A client waits',
-  clientWaitsIs: 'The client gives up if your answer takes too long.',
-  isEntry: (index: number) => `It is entry ${index}.`,
+  clientWaitsLabel: 'The client gives up if your answer takes too long.',
+  entryIndex: (index: number) => `It is entry ${index}.`,
   youHold: (pair: string) => `You hold ${pair}.`,
   acks: {
     commit: (count: number, total: number) => `${count} of ${total} have stored it`,
@@ -76,10 +77,10 @@ const en = {
     append: () => 'append',
     confirm: () => 'you lead',
   },
-  messageIs: (from: string, to: string, text: string) => `From ${from} to ${to}: ${text}`,
-  memberIs: (name: string, role: string, term: number) => `${name}: ${role}, term ${term}.`,
-  cutIs: (a: string, b: string) => `Messages between ${a} and ${b} are lost.`,
-  entryIs: (index: number, term: number, isCommitted: boolean) =>
+  messageLabel: (from: string, to: string, text: string) => `From ${from} to ${to}: ${text}`,
+  memberLabel: (name: string, role: string, term: number) => `${name}: ${role}, term ${term}.`,
+  cutLabel: (a: string, b: string) => `Messages between ${a} and ${b} are lost.`,
+  entryLabel: (index: number, term: number, isCommitted: boolean) =>
     `Entry ${index}, from the leader of term ${term}. This member ${isCommitted ? 'knows' : 'does not know'} it to be committed.`,
   logs: 'log',
   twoLeaders: 'two leaders',
@@ -116,10 +117,10 @@ const en = {
 const ko: typeof en = {
   roles: { leader: '리더', follower: '팔로워', candidate: '후보', down: '정지' },
   you: (name, role) => `나: ${name}, ${role}`,
-  youAre: '내가 아는 것은 내 임기, 내가 던진 표, 내 로그뿐이에요.',
+  youLabel: '내가 아는 것은 내 임기, 내가 던진 표, 내 로그뿐이에요.',
   youShort: '나',
   hidden: '다른 멤버는 보낸 메시지로만 알 수 있어요.',
-  peerIs: (name) => `${name} 멤버의 상태는 볼 수 없어요.`,
+  peerLabel: (name) => `${name} 멤버의 상태는 볼 수 없어요.`,
   term: (term) => `임기 ${term}`,
   notVoted: '아직 투표하지 않았어요.',
   voted: (name) => `${name}에 투표했어요.`,
@@ -127,12 +128,12 @@ const ko: typeof en = {
   yourLog: '내 로그: 엔트리별 임기',
   theirLog: '요청으로 알 수 있는 후보의 로그',
   requestFrom: (name) => `${name}의 RequestVote`,
-  requestIs: '후보는 자기 임기와 마지막 엔트리의 인덱스, 임기를 보내요.',
+  requestLabel: '후보는 자기 임기와 마지막 엔트리의 인덱스, 임기를 보내요.',
   lastEntry: (index, term) => `마지막 엔트리: 인덱스 ${index}, 임기 ${term}`,
   unknownEntry: (index) => `${index}번 엔트리의 내용은 요청에 없어요.`,
   clientWaits: '기다리는 클라이언트',
-  clientWaitsIs: '응답이 너무 늦으면 클라이언트는 포기해요.',
-  isEntry: (index) => `${index}번 엔트리예요.`,
+  clientWaitsLabel: '응답이 너무 늦으면 클라이언트는 포기해요.',
+  entryIndex: (index) => `${index}번 엔트리예요.`,
   youHold: (pair) => `내가 가진 값: ${pair}`,
   acks: {
     commit: (count, total) => `멤버 ${total}개 중 ${count}개가 저장`,
@@ -184,10 +185,10 @@ const ko: typeof en = {
     append: () => '복제',
     confirm: () => '리더 확인',
   },
-  messageIs: (from, to, text) => `${from}에서 ${withParticle(to, '으로/로')}: ${text}`,
-  memberIs: (name, role, term) => `${name}: ${role}, 임기 ${term}`,
-  cutIs: (a, b) => `${withParticle(a, '과/와')} ${b} 사이의 메시지는 사라져요.`,
-  entryIs: (index, term, isCommitted) =>
+  messageLabel: (from, to, text) => `${from}에서 ${withParticle(to, '으로/로')}: ${text}`,
+  memberLabel: (name, role, term) => `${name}: ${role}, 임기 ${term}`,
+  cutLabel: (a, b) => `${withParticle(a, '과/와')} ${b} 사이의 메시지는 사라져요.`,
+  entryLabel: (index, term, isCommitted) =>
     `임기 ${term}의 리더가 만든 ${index}번 엔트리예요. 이 멤버는 ${isCommitted ? '커밋된 것을 알아요' : '커밋됐는지 몰라요'}.`,
   logs: '로그',
   twoLeaders: '리더 2개',

@@ -1,4 +1,4 @@
-/** The role of an etcd member: its sentences. */
+/** The levels in which the student is an etcd member: which drawing and which sentence to show. */
 
 import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';
 import type { PlayedTurn } from '../../../scenario/levels/types';
@@ -21,6 +21,7 @@ export const memberView: RoleView<MemberBoard, MemberReason, RaftPicture> = {
   describeTurn({ known: { matter, command } }, { lang }) {
     const texts = memberLevelTexts[lang];
     if (matter.kind === 'vote') return texts.asksForVote(matter.candidate, matter.term);
+    // The leader's own acknowledgment is among them.
     const followers = matter.acks.length - 1;
     if (matter.kind === 'commit') return texts.followersStored(followers, command);
     return followers === 0 ? texts.readArrives(command) : texts.followersConfirmed(followers);
@@ -34,8 +35,10 @@ export const memberView: RoleView<MemberBoard, MemberReason, RaftPicture> = {
   },
   describeMove({ known: { matter, command, voters }, choice }, { lang }) {
     const texts = memberLevelTexts[lang];
-    if (matter.kind === 'vote')
-      return (choice === 'grant' ? texts.granted : texts.rejected)(matter.candidate, matter.term);
+    if (matter.kind === 'vote') {
+      const describeVote = choice === 'grant' ? texts.granted : texts.rejected;
+      return describeVote(matter.candidate, matter.term);
+    }
     return texts.movedAt(command, texts.verbs[choice] ?? choice, matter.acks.length, voters.length);
   },
   explainDifference,
@@ -45,6 +48,7 @@ export const memberView: RoleView<MemberBoard, MemberReason, RaftPicture> = {
     if (rivals.length > 0) return texts.twoLeaders;
     if (requests.some(({ result }) => result === 'lost')) return texts.harms.lost;
     if (requests.some(({ result }) => result === 'stale')) return texts.harms.stale;
+    // A level about reads has writes too, which only set it up.
     const op = requests.some((request) => request.op === 'get') ? 'get' : 'put';
     const counted = requests.filter((request) => request.op === op);
     const answered = counted.filter(({ result }) => result === 'ok');
@@ -65,11 +69,12 @@ function explainDifference(turn: MemberTurn, { lang }: RoleContext): string {
   const counts = [matter.acks.length, voters.length, reason.quorum] as const;
   if (choice === 'wait') return texts.youWaited(...counts);
   // An early answer can happen to be right, and then no harm shows the risk.
-  const others = voters.length - matter.acks.length;
-  const risk = others >= reason.quorum ? ` ${texts.othersCouldElect(others)}` : '';
+  const silentCount = voters.length - matter.acks.length;
+  const risk = silentCount >= reason.quorum ? ` ${texts.othersCouldElect(silentCount)}` : '';
   return texts.youHurried(...counts) + risk;
 }
 
+/** Why etcd refused a vote: it had voted or knew a leader, or the candidate's log was behind. */
 function explainRejection(
   { known, reason }: MemberTurn,
   { lastIndex, lastTerm }: VoteMatter,
@@ -83,6 +88,10 @@ function explainRejection(
   return lastTerm < term ? texts.olderTerm(lastTerm, term) : texts.shorterLog(lastIndex, index);
 }
 
+/**
+ * The worst harm: two leaders, a lost write or a stale read. Otherwise the leader and the last
+ * request.
+ */
 function describePicture(picture: RaftPicture, { lang }: RoleContext): string {
   const texts = memberLevelTexts[lang];
   const { members, requests, rivals, newest } = picture;
@@ -90,14 +99,15 @@ function describePicture(picture: RaftPicture, { lang }: RoleContext): string {
   if (first && second) return texts.bothLead(first.name, second.name, first.term);
   const lost = requests.find(({ result }) => result === 'lost');
   if (lost) return texts.writeLost(lost.pair, newest);
-  const stale = requests.findIndex(({ result }) => result === 'stale');
-  if (stale >= 0) {
-    const written = requests.slice(0, stale).findLast(({ op }) => op === 'put');
-    return texts.readStale(requests[stale]?.pair ?? '', written?.pair ?? '');
+  const staleIndex = requests.findIndex(({ result }) => result === 'stale');
+  if (staleIndex >= 0) {
+    const written = requests.slice(0, staleIndex).findLast(({ op }) => op === 'put');
+    return texts.readStale(requests[staleIndex]?.pair ?? '', written?.pair ?? '');
   }
   const [leader] = members.filter(({ role }) => role === 'leader').sort((a, b) => b.term - a.term);
-  const state = leader ? texts.leads(leader.name, leader.term) : texts.noLeader;
-  const last = requests.at(-1);
-  if (last === undefined || last.result === 'lost' || last.result === 'stale') return state;
-  return `${state} ${texts.requestResults[last.result](last.command)}`;
+  const leaderSentence = leader ? texts.leads(leader.name, leader.term) : texts.noLeader;
+  const lastRequest = requests.at(-1);
+  if (lastRequest === undefined || lastRequest.result === 'lost' || lastRequest.result === 'stale')
+    return leaderSentence;
+  return `${leaderSentence} ${texts.requestResults[lastRequest.result](lastRequest.command)}`;
 }

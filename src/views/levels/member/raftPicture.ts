@@ -3,6 +3,7 @@
 import type {
   MemberBoard,
   PictureMember,
+  PictureMessage,
   PictureRequest,
   RaftPicture,
 } from '../../../scenario/levels/roles/member';
@@ -23,7 +24,23 @@ const MAX_CELLS = 6;
 const NAME_WIDTH = 30;
 const LOG_HEADER = 16;
 const REQUESTS_HEIGHT = 24;
+/** On a wide canvas, the members take this share of the width, and the logs the rest. */
 const WIDE_RING_SHARE = 0.47;
+const MESSAGE_KINDS = {
+  requestVote: 'request',
+  append: 'request',
+  reject: 'rejected',
+  grant: 'response',
+  confirm: 'response',
+} as const satisfies Record<PictureMessage['kind'], string>;
+const FAILED_LOOK = { tone: 'fail', icon: 'cross' } as const;
+const RESULT_LOOKS = {
+  ok: { tone: 'etcd', icon: 'check' },
+  waiting: { tone: 'muted', icon: 'dashedRing' },
+  unanswered: FAILED_LOOK,
+  lost: FAILED_LOOK,
+  stale: FAILED_LOOK,
+} as const;
 
 interface PictureContext {
   readonly picture: RaftPicture;
@@ -39,14 +56,21 @@ export function layoutRaftPicture(
   const { width, height, isNarrow } = canvas;
   const context = { picture, isNarrow, isStudents, texts: memberLevelTexts[input.lang] };
   const requestsHeight = (isNarrow ? 1 : 1.4) * REQUESTS_HEIGHT;
-  const room = height - requestsHeight - 6;
-  const rowHeight = isNarrow ? Math.min(28, (0.36 * room) / picture.members.length) : 44;
+  const heightAboveRequests = height - requestsHeight - 6;
+  const rowHeight = isNarrow
+    ? Math.min(28, (0.36 * heightAboveRequests) / picture.members.length)
+    : 44;
   const logsHeight = LOG_HEADER + picture.members.length * rowHeight;
   const ring = isNarrow
-    ? area(0, 0, width, room - logsHeight - 4)
-    : area(0, 0, WIDE_RING_SHARE * width - 16, room - 8);
+    ? area(0, 0, width, heightAboveRequests - logsHeight - 4)
+    : area(0, 0, WIDE_RING_SHARE * width - 16, heightAboveRequests - 8);
   const logsX = isNarrow ? 0 : WIDE_RING_SHARE * width;
-  const logs = area(logsX, (room - logsHeight) / (isNarrow ? 1 : 2), width - logsX, logsHeight);
+  const logs = area(
+    logsX,
+    (heightAboveRequests - logsHeight) / (isNarrow ? 1 : 2),
+    width - logsX,
+    logsHeight,
+  );
   return [
     ...layoutRing(context, ring, differingMove),
     ...layoutLogs(context, logs),
@@ -58,6 +82,7 @@ export function layoutRaftPicture(
 function placeMembers({ members, you }: RaftPicture, bounds: Area): Map<string, Point> {
   const names = [you, ...members.flatMap(({ name }) => (name === you ? [] : name))];
   const angles = names.map((_, i) => (2 * Math.PI * i) / names.length);
+  // The polygon is stretched until it touches all sides of `bounds`.
   const widest = Math.max(0.01, ...angles.map(Math.sin));
   const highest = Math.min(0, ...angles.map(Math.cos));
   const { x } = getCenter(bounds);
@@ -73,7 +98,7 @@ function placeMembers({ members, you }: RaftPicture, bounds: Area): Map<string, 
 
 function layoutRing(context: PictureContext, bounds: Area, differingMove: number | null): Mark[] {
   const { picture, texts, isNarrow } = context;
-  const { members, cuts, messages, rivals, you } = picture;
+  const { members, messages, rivals, you } = picture;
   const size = isNarrow ? Math.min(50, 0.27 * bounds.height) : 60;
   const fontSize = isNarrow ? 12 : 15;
   const width = Math.min(bounds.width - size - 12, 2.2 * bounds.height);
@@ -85,36 +110,23 @@ function layoutRing(context: PictureContext, bounds: Area, differingMove: number
   );
   const getPlace = (name: string) => places.get(name) ?? center;
 
-  const links = members.flatMap((a, i) =>
-    members.slice(i + 1).map((b) => {
-      const isUnused = a.role === 'down' || b.role === 'down';
-      const isCut = !isUnused && cuts.some(([from, to]) => from === a.name && to === b.name);
-      const link = createLinkMark(
-        {
-          id: `link/${a.name}/${b.name}`,
-          route: [getPlace(a.name), getPlace(b.name)],
-          state: isUnused ? 'unused' : isCut ? 'cut' : 'healthy',
-          ...(isCut && { label: texts.cutIs(a.name, b.name) }),
-        },
-        members.length > 3 ? 9 : 12,
-      );
-      return isUnused ? { ...link, opacity: 0.5 } : link;
-    }),
-  );
+  const links = layoutLinks(context, getPlace);
   const cylinders = members.map(({ name, role, term }) => {
     const { x, y } = getPlace(name);
-    const label = texts.memberIs(name, texts.roles[role], term);
+    const label = texts.memberLabel(name, texts.roles[role], term);
     const tone = rivals.includes(name) ? 'fail' : 'etcd';
     const item = { id: `member/${name}`, label, name, role, note: `T${term}`, tone } as const;
     return createMemberMark(item, area(x - size / 2, y - size / 2, size, size), fontSize);
   });
-  const sent = messages.map(({ from, to, kind, term }) => {
+  const messageMarks = messages.map(({ from, to, kind, term }) => {
     const text = texts.messages[kind](term);
-    const isRequest = kind === 'requestVote' || kind === 'append';
+
     return createMessageMark(
       {
-        ...{ id: `message/${from}/${to}/${kind}`, text, label: texts.messageIs(from, to, text) },
-        kind: isRequest ? 'request' : kind === 'reject' ? 'rejected' : 'response',
+        id: `message/${from}/${to}/${kind}`,
+        text,
+        label: texts.messageLabel(from, to, text),
+        kind: MESSAGE_KINDS[kind],
         tone: kind === 'grant' && rivals.includes(to) ? 'fail' : 'etcd',
       },
       getRoutePosition([getPlace(from), getPlace(to)], 0.5),
@@ -122,20 +134,40 @@ function layoutRing(context: PictureContext, bounds: Area, differingMove: number
     );
   });
 
-  const own = getPlace(you);
+  const ownPlace = getPlace(you);
   const player = context.isStudents ? texts.youShort : 'etcd';
   const youLabel = { id: 'you', text: player, style: 'strong tone', tone: 'etcd' } as const;
-  const labelY = own.y + size / 2 - 0.7 * fontSize;
+  const labelY = ownPlace.y + size / 2 - 0.7 * fontSize;
   const marks = [
     ...links,
     ...cylinders,
-    ...sent,
-    createLabelMark(youLabel, { x: own.x + size / 2 + 6, y: labelY }, fontSize),
+    ...messageMarks,
+    createLabelMark(youLabel, { x: ownPlace.x + size / 2 + 6, y: labelY }, fontSize),
   ];
   if (differingMove === null) return marks;
   const disc = { id: 'differs', label: texts.differsHere, number: differingMove + 1 };
-  const at = { x: own.x - size / 2 - 14, y: labelY };
+  const at = { x: ownPlace.x - size / 2 - 14, y: labelY };
   return [...marks, createStepMark({ ...disc, tone: 'etcd', state: 'done' }, at, 10)];
+}
+
+function layoutLinks(
+  { picture, texts }: PictureContext,
+  getPlace: (name: string) => Point,
+): Mark[] {
+  const { members, cuts } = picture;
+  const cutSignSize = members.length > 3 ? 9 : 12;
+  const layoutLink = (a: PictureMember, b: PictureMember): Mark => {
+    const link = { id: `link/${a.name}/${b.name}`, route: [getPlace(a.name), getPlace(b.name)] };
+    if (a.role === 'down' || b.role === 'down')
+      return { ...createLinkMark({ ...link, state: 'unused' }, cutSignSize), opacity: 0.5 };
+    const isCut = cuts.some(([from, to]) => from === a.name && to === b.name);
+    if (!isCut) return createLinkMark({ ...link, state: 'healthy' }, cutSignSize);
+    return createLinkMark(
+      { ...link, state: 'cut', label: texts.cutLabel(a.name, b.name) },
+      cutSignSize,
+    );
+  };
+  return members.flatMap((a, i) => members.slice(i + 1).map((b) => layoutLink(a, b)));
 }
 
 /** One row for each member, with equal indexes above each other. */
@@ -158,22 +190,25 @@ function layoutLogs({ picture, texts, isNarrow }: PictureContext, bounds: Area):
         const isLost = lostWrites.includes(write);
         const isCommitted = index <= commit;
         const isInactive = role === 'down' && !isLost;
+        const activeState = isCommitted ? 'committed' : 'uncommitted';
         const cell = area(getX(index), y, pitch - 2, height);
         const mark = createLogEntryMark(
           {
             id: `entry/${name}/${index}/${term}`,
-            label: `${name}: ${texts.entryIs(index, term, isCommitted)} ${write}`.trim(),
+            label: `${name}: ${texts.entryLabel(index, term, isCommitted)} ${write}`.trim(),
             text: `${write} T${term}`.trim(),
-            state: isInactive ? 'inactive' : isCommitted ? 'committed' : 'uncommitted',
+            state: isInactive ? 'inactive' : activeState,
             tone: isLost ? 'fail' : 'etcd',
           },
           cell,
           isNarrow ? 11 : 12,
         );
+        // A lost write is struck through.
         const path = pathData`M3 ${height / 2}H${cell.width - 3}`;
         return isLost ? { ...mark, parts: [{ path, stroke: 'fail', strokeWidth: 1.5 }] } : mark;
       });
-    const style = name === you ? 'strong tone' : role === 'down' ? 'quiet' : '';
+    const peerStyle = role === 'down' ? 'quiet' : '';
+    const style = name === you ? 'strong tone' : peerStyle;
     const label = { id: `row/${name}`, text: name, style, tone: 'etcd' } as const;
     return [createLabelMark(label, { x: bounds.x + 2, y: y + height / 2 }, 13), ...cells];
   }
@@ -191,40 +226,43 @@ function layoutLogs({ picture, texts, isNarrow }: PictureContext, bounds: Area):
   ];
 }
 
-/** The request that was harmed or else the latest one. A read follows the write that it must see. */
+function isHarmed({ result }: PictureRequest): boolean {
+  return result === 'lost' || result === 'stale';
+}
+
+/** The first harmed request, or else the latest. A read comes with the write that it must see. */
 function pickRequests(requests: readonly PictureRequest[]): PictureRequest[] {
-  const harmed = requests.findIndex(({ result }) => result === 'lost' || result === 'stale');
-  const upTo = harmed < 0 ? requests : requests.slice(0, harmed + 1);
-  const last = upTo.at(-1);
-  const write = last?.op === 'get' ? upTo.findLast(({ op }) => op === 'put') : undefined;
-  return [write ?? [], last ?? []].flat();
+  const harmedIndex = requests.findIndex(isHarmed);
+  const candidates = harmedIndex < 0 ? requests : requests.slice(0, harmedIndex + 1);
+  const last = candidates.at(-1);
+  const write = last?.op === 'get' ? candidates.findLast(({ op }) => op === 'put') : undefined;
+  return [write, last].filter((request) => request !== undefined);
 }
 
 function layoutRequests({ picture, texts, isNarrow }: PictureContext, bounds: Area): Mark[] {
   const fontSize = isNarrow ? 12 : 16;
   let x = bounds.x;
-  return pickRequests(picture.requests).flatMap(({ op, command, member, pair, result }) => {
+  return pickRequests(picture.requests).flatMap((request) => {
+    const { op, command, member, pair, result } = request;
     const label = `${texts.sentTo(command, member)} ${texts.results[result]}`;
-    const sent = createTagMark(
+    const commandTag = createTagMark(
       { id: `request/${op}`, label, text: command, isCode: true, isSolid: true },
       { x, y: bounds.y + 2 },
       fontSize,
     );
-    const isHarmed = result === 'lost' || result === 'stale';
     const value = op === 'get' ? pair : '';
     const text = result === 'ok' && value !== '' ? value : `${value} ${texts.results[result]}`;
-    const answer = createTagMark(
+    const resultTag = createTagMark(
       {
         id: `result/${op}`,
         text: text.trim(),
-        tone: result === 'ok' ? 'etcd' : result === 'waiting' ? 'muted' : 'fail',
-        icon: result === 'ok' ? 'check' : result === 'waiting' ? 'dashedRing' : 'cross',
-        isSolid: isHarmed,
+        ...RESULT_LOOKS[result],
+        isSolid: isHarmed(request),
       },
-      { x: x + sent.width + 2, y: sent.y },
+      { x: x + commandTag.width + 2, y: commandTag.y },
       fontSize,
     );
-    x = answer.x + answer.width + fontSize;
-    return [sent, answer];
+    x = resultTag.x + resultTag.width + fontSize;
+    return [commandTag, resultTag];
   });
 }

@@ -1,10 +1,14 @@
-/** A replica's board and whole picture: one frame for each run, above a table of the reads so far. */
+/**
+ * A replica's board and picture: a frame for each run, above a table of the reads so far. A level
+ * may have two runs that look the same to the replica, so that one move has two outcomes.
+ */
 
 import type { PictureRead, ReplicaPicture } from '../../../scenario/levels/roles/replica';
 import type {
   ReplicaKnowledge,
   ReplicaReason,
 } from '../../../sim/consistency/protocols/leaderless/takenOver';
+import { stripBackticks } from '../../../store/diagnosis';
 import { type Area, area } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createLabelMark } from '../../../viz/kit/label';
@@ -19,8 +23,10 @@ import { layoutRun } from './runFrame';
 
 const GAP = 8;
 const PADDING = 14;
+/** The room for the numbered disc that marks the first differing move. */
 const DISC_SPACE = 24;
-const MAX_ROWS = 4;
+const PICTURE_ROWS = 4;
+const BOARD_ROWS = { narrow: 2, wide: 3 };
 
 const RESULT_LOOKS = {
   waiting: { variant: 'empty', tone: 'muted', icon: 'dashedRing' },
@@ -32,6 +38,7 @@ const RESULT_LOOKS = {
 
 type Context = RoleContext & { readonly canvas: LevelCanvas; readonly isStudents?: boolean };
 
+/** The reads for which a move has been made. */
 export function listDecided({ reads }: ReplicaPicture): PictureRead[] {
   return reads.filter(({ required }) => required !== null);
 }
@@ -43,7 +50,7 @@ export function layoutReplicaBoard(
   const { width, height, isNarrow } = canvas;
   const { name, key, peers } = turn.known;
   const texts = replicaLevelTexts[lang];
-  const read = picture.reads.findLast((it) => it.key === key);
+  const read = picture.reads.findLast((other) => other.key === key);
   const hasTwoRuns = (read?.runs.length ?? 0) > 1;
 
   const card = area(0, 0, width, isNarrow ? 88 : 78);
@@ -56,17 +63,18 @@ export function layoutReplicaBoard(
   );
   // A level states what a client needs in the goal that is named after its key.
   const goal = scenario.lab?.goals.find(({ id }) => id === key)?.text[lang] ?? '';
-  const need = read?.written ? texts.lastWrite(read.written, peers.length + 1) : goal;
+  const clientNeed = read?.written ? texts.lastWrite(read.written, peers.length + 1) : goal;
   const noteX = command.x + command.width + 10;
   const note = createNoteMark(
-    { id: 'need', paragraphs: [[need.replaceAll('`', ''), 'strong']] },
+    { id: 'need', paragraphs: [[stripBackticks(clientNeed), 'strong']] },
     area(noteX, 0, width - noteX - GAP, card.height - YOU_CARD_HEADER - 4),
     isNarrow ? 12 : 14,
   );
 
   // The board keeps the latest rows only, and its frames keep their size from move to move.
-  const rows = listDecided(picture).slice(isNarrow ? -2 : -3);
-  const tableTop = height - (isNarrow ? 2 : 3) * getRowHeight(canvas);
+  const rowCount = isNarrow ? BOARD_ROWS.narrow : BOARD_ROWS.wide;
+  const rows = listDecided(picture).slice(-rowCount);
+  const tableTop = height - rowCount * getRowHeight(canvas);
   const captionHeight = hasTwoRuns ? 20 : 0;
   const top = card.height + GAP;
   const frames = area(0, top, width, tableTop - top - captionHeight - GAP / 2);
@@ -78,7 +86,7 @@ export function layoutReplicaBoard(
   );
   return {
     marks: [
-      ...layoutYouCard({ title: texts.you(name), label: texts.youAre, tone: 'etcd', lang }, card),
+      ...layoutYouCard({ title: texts.you(name), label: texts.youLabel, tone: 'etcd', lang }, card),
       command,
       { ...note, y: middle - note.height / 2 },
       ...(read ? layoutRuns(input, read, frames, hasTwoRuns ? 'undecided' : 'hidden') : []),
@@ -93,13 +101,15 @@ export function layoutReplicaPicture(
 ): Mark[] {
   const { picture, canvas, differingMove } = input;
   const decided = listDecided(picture);
-  const rows = decided.slice(-MAX_ROWS);
-  const tableTop = canvas.height - MAX_ROWS * getRowHeight(canvas);
-  // A comparison shows both sides at the read at which they parted.
-  const differing = differingMove === null ? undefined : decided[differingMove];
-  const read = differing ?? decided.at(-1) ?? picture.reads[0];
+  const rows = decided.slice(-PICTURE_ROWS);
+  const tableTop = canvas.height - PICTURE_ROWS * getRowHeight(canvas);
+  // A comparison shows both sides at the first read for which their moves differ.
+  const differingRead = differingMove === null ? undefined : decided[differingMove];
+  const read = differingRead ?? decided.at(-1) ?? picture.reads[0];
   const frames = area(0, 0, canvas.width, tableTop - GAP);
-  const marked = differing ? { read: differing, number: decided.indexOf(differing) + 1 } : null;
+  const marked = differingRead
+    ? { read: differingRead, number: decided.indexOf(differingRead) + 1 }
+    : null;
   return [
     ...(read ? layoutRuns(input, read, frames, 'decided') : []),
     ...layoutTable(input, rows, tableTop, marked),
@@ -122,8 +132,8 @@ function layoutRuns(
   return runs.flatMap((run, i) => {
     const lane = scenario.cluster.lab?.lanes.find(({ name }) => name === run.lane);
     const quorums = written && required ? `: W = ${written}, R = ${required}` : '';
-    const single = view === 'hidden' ? texts.hidden : `get ${key}${quorums}`;
-    const title = runs.length > 1 ? (lane?.title[lang] ?? '') : single;
+    const singleRunTitle = view === 'hidden' ? texts.hidden : `get ${key}${quorums}`;
+    const title = runs.length > 1 ? (lane?.title[lang] ?? '') : singleRunTitle;
     const frame = { ...bounds, x: bounds.x + i * pitch, width: pitch - GAP };
     return layoutRun(
       { run, read, title, texts, view, isNarrow: canvas.isNarrow, isStudents },
@@ -162,7 +172,8 @@ function layoutTable(
     const choice = required === 1 ? texts.ownCopy : texts.waited;
     const move = written === null ? choice : `W = ${written}, R = ${required}`;
     const style = `${hasTwoRuns ? 'middle' : 'right'} ${isMarked ? 'strong' : ''}`;
-    const x = hasTwoRuns ? (width + (isMarked ? DISC_SPACE : 0)) / 2 : width - cellWidth - GAP;
+    const centeredX = (width + (isMarked ? DISC_SPACE : 0)) / 2;
+    const x = hasTwoRuns ? centeredX : width - cellWidth - GAP;
     const name = { id: `move/${row}`, text: `${key}: ${move}`, style };
     const label = createLabelMark(name, { x, y: middle }, fontSize);
     if (!isMarked) return [label, ...cells];

@@ -1,18 +1,19 @@
 /** The texts of the levels in which the student is a replica. */
 
+/** A key that ends in `Label` or `Labels` is what a click on a mark shows. */
 const en = {
   you: (name: string) => `You: ${name}, a replica`,
-  youAre: 'A client has sent you this read. The sentence says what the client needs.',
+  youLabel: 'A client has sent you this read. The sentence says what the client needs.',
   youShort: 'you',
   hidden: 'You cannot see the other copies',
   oneMove: 'Both runs look the same to you. Your move goes to both.',
   lastWrite: (count: number, total: number) =>
     `${count} of the ${total} replicas acknowledged its last write.`,
-  copyIs: (name: string, pair: string, isLatest: boolean) =>
+  copyLabel: (name: string, pair: string, isLatest: boolean) =>
     `${name} has ${pair}, which is ${isLatest ? 'the latest value' : 'out of date'}.`,
-  ownCopyIs: (pair: string) => `Your copy is ${pair}.`,
+  ownCopyLabel: (pair: string) => `Your copy is ${pair}.`,
   unknownCopy: (name: string) => `To learn what ${name} has, you must wait for its response.`,
-  peerIs: {
+  peerLabels: {
     reachable: (name: string) => `The read does not use a response from ${name}.`,
     counted: (name: string) => `The read has waited for the response of ${name}.`,
     cut: (name: string) => `A network partition separates you from ${name}.`,
@@ -82,16 +83,16 @@ const en = {
 
 const ko: typeof en = {
   you: (name) => `나: ${name}, 복제본`,
-  youAre: '클라이언트가 내게 보낸 읽기예요. 클라이언트에게 필요한 것이 함께 적혀 있어요.',
+  youLabel: '클라이언트가 내게 보낸 읽기예요. 클라이언트에게 필요한 것이 함께 적혀 있어요.',
   youShort: '나',
   hidden: '다른 복제본의 값은 볼 수 없어요',
   oneMove: '내게는 두 실행이 똑같아 보여서 선택도 함께 적용돼요.',
   lastWrite: (count, total) => `마지막 쓰기는 복제본 ${total}개 중 ${count}개가 저장했어요.`,
-  copyIs: (name, pair, isLatest) =>
+  copyLabel: (name, pair, isLatest) =>
     `${name}에 있는 ${pair} 값은 ${isLatest ? '최신' : '오래된'} 값이에요.`,
-  ownCopyIs: (pair) => `내가 가진 값: ${pair}`,
+  ownCopyLabel: (pair) => `내가 가진 값: ${pair}`,
   unknownCopy: (name) => `${name}의 값을 알려면 응답을 기다려야 해요.`,
-  peerIs: {
+  peerLabels: {
     reachable: (name) => `이 읽기는 ${name}의 응답을 쓰지 않아요.`,
     counted: (name) => `이 읽기는 ${name}의 응답을 기다렸어요.`,
     cut: (name) => `네트워크 분할로 ${name} 노드와 끊겼어요.`,

@@ -1,4 +1,4 @@
-/** The role of a replica that coordinates reads: its sentences, and the price of each choice. */
+/** The levels in which the student is a replica that coordinates reads: drawings and sentences. */
 
 import type {
   PictureRead,
@@ -28,7 +28,8 @@ export const replicaView: RoleView<ReplicaKnowledge, ReplicaReason, ReplicaPictu
     const texts = replicaLevelTexts[lang];
     if (kind === 'count') return texts.askedToCount(key);
     const isAlone = peers.every(({ isSilent }) => isSilent);
-    return (isAlone ? texts.askedInSilence : texts.asked)(key, `${key}=${value}`);
+    const pair = `${key}=${value}`;
+    return isAlone ? texts.askedInSilence(key, pair) : texts.asked(key, pair);
   },
   describeOption({ kind, known: { key, value } }, option, { lang }) {
     const texts = replicaLevelTexts[lang];
@@ -48,15 +49,16 @@ export const replicaView: RoleView<ReplicaKnowledge, ReplicaReason, ReplicaPictu
   describePicture,
   summarize(picture, { lang }) {
     const texts = replicaLevelTexts[lang];
-    const flaws = (['stale', 'late', 'unanswered'] as const).flatMap((result) => {
-      const { length } = listWith(picture, result);
+    const flawCounts = (['stale', 'late', 'unanswered'] as const).flatMap((result) => {
+      const { length } = listReadsWithResult(picture, result);
       return length === 0 ? [] : texts.counts[result](length);
     });
-    return flaws.join(', ') || texts.allFresh;
+    return flawCounts.join(', ') || texts.allFresh;
   },
   findPrice,
 };
 
+/** What came of the latest read. A stale value in any run comes first. */
 function describePicture(picture: ReplicaPicture, { lang }: RoleContext): string {
   const texts = replicaLevelTexts[lang];
   const { key = '', runs = [] } = listDecided(picture).at(-1) ?? {};
@@ -68,33 +70,43 @@ function describePicture(picture: ReplicaPicture, { lang }: RoleContext): string
   }
   const run = runs.at(-1);
   if (run === undefined || run.result === 'stale') return texts.noReadYet;
-  const wasRight = runs.length > 1 && runs.some(({ own, latest }) => own.value === latest);
-  if (run.result === 'unanswered' && wasRight) return texts.unansweredInBoth(key);
+  const wasOwnCopyCurrent = runs.length > 1 && runs.some(({ own, latest }) => own.value === latest);
+  if (run.result === 'unanswered' && wasOwnCopyCurrent) return texts.unansweredInBoth(key);
   return texts.outcomes[run.result](key, run.millis);
 }
 
 /** The reads that have this result in at least one run. */
-function listWith({ reads }: ReplicaPicture, wanted: PictureRun['result']): PictureRead[] {
+function listReadsWithResult(
+  { reads }: ReplicaPicture,
+  wanted: PictureRun['result'],
+): PictureRead[] {
   return reads.filter(({ runs }) => runs.some(({ result }) => result === wanted));
 }
 
-function getSlowest(reads: readonly PictureRead[]): number {
+function getSlowestMillis(reads: readonly PictureRead[]): number {
   return Math.max(0, ...reads.flatMap(({ runs }) => runs.map(({ millis }) => millis)));
 }
 
-function findPrice(students: ReplicaPicture, _: ReplicaPicture, { lang }: RoleContext): Price {
+/** What the student's choices have cost: stale values, missing answers or time. */
+function findPrice(
+  studentsPicture: ReplicaPicture,
+  _: ReplicaPicture,
+  { lang }: RoleContext,
+): Price {
   const texts = replicaLevelTexts[lang];
   const formatKeys = (reads: readonly PictureRead[]) =>
     reads.map(({ key }) => `\`${key}\``).join(', ');
-  const stale = listWith(students, 'stale');
-  const unanswered = listWith(students, 'unanswered');
-  const slow = listWith(students, 'fresh').filter((it) => getSlowest([it]) > NOTICEABLE_MILLIS);
+  const stale = listReadsWithResult(studentsPicture, 'stale');
+  const unanswered = listReadsWithResult(studentsPicture, 'unanswered');
+  const slow = listReadsWithResult(studentsPicture, 'fresh').filter(
+    (read) => getSlowestMillis([read]) > NOTICEABLE_MILLIS,
+  );
   // Waiting is a price only beside the reads that did not wait.
   const hasWaited = stale.length > 0 && unanswered.length === 0 && slow.length > 0;
   const sentences = [
     stale.length > 0 && texts.priceOfStale(formatKeys(stale)),
     unanswered.length > 0 && texts.priceOfSilence(formatKeys(unanswered)),
-    hasWaited && texts.priceOfWaiting(formatKeys(slow), getSlowest(slow)),
+    hasWaited && texts.priceOfWaiting(formatKeys(slow), getSlowestMillis(slow)),
     texts.priceOfKnowing,
   ];
   return { text: sentences.filter(Boolean).join(' ') };

@@ -1,4 +1,4 @@
-/** One run of a read: the other replicas and their copies above the student's own. */
+/** Draws one run of a read: the other replicas with their copies, above the student's replica. */
 
 import type { PicturePeer, PictureRead, PictureRun } from '../../../scenario/levels/roles/replica';
 import { type Area, area, getRoutePosition, type Point } from '../../../viz/geometry';
@@ -12,6 +12,14 @@ import type { ReplicaLevelTexts } from './replicaTexts';
 
 /** A shorter round trip is not worth a label. */
 const MIN_SHOWN_MILLIS = 5;
+/** With more peers, the round trips have no room. */
+const MAX_PEERS_WITH_DISTANCE = 2;
+const LINK_STATES = {
+  cut: 'cut',
+  down: 'unused',
+  counted: 'healthy',
+  reachable: 'healthy',
+} as const;
 
 interface RunFrame {
   readonly run: PictureRun;
@@ -30,32 +38,41 @@ export function layoutRun(frame: RunFrame, bounds: Area): Mark[] {
   const fontSize = isNarrow ? 11 : 14;
   const titleHeight = isNarrow ? 24 : 30;
   const cellHeight = measureLogEntry('', fontSize).height;
-  const size = Math.max(28, Math.min(60, 0.23 * bounds.height));
+  const nodeSize = Math.max(28, Math.min(60, 0.23 * bounds.height));
   const pitch = bounds.width / peers.length;
   const copyY = bounds.y + titleHeight + cellHeight / 2;
-  const peerY = copyY + cellHeight / 2 + 3 + size / 2;
-  const center = { x: bounds.x + bounds.width / 2, y: bounds.y + bounds.height - size / 2 - 6 };
-  const around = ({ x, y }: Point) => area(x - size / 2, y - size / 2, size, size);
-  const format = (value: string) => `${read.key}=${value}`;
+  const peerY = copyY + cellHeight / 2 + 3 + nodeSize / 2;
+  const ownCenter = {
+    x: bounds.x + bounds.width / 2,
+    y: bounds.y + bounds.height - nodeSize / 2 - 6,
+  };
+  const getNodeArea = ({ x, y }: Point) =>
+    area(x - nodeSize / 2, y - nodeSize / 2, nodeSize, nodeSize);
+  const formatPair = (value: string) => `${read.key}=${value}`;
   // Where a long key would not fit, every copy shows its value alone.
-  const room = Math.min(pitch - 4, (bounds.width - size) / 2 - 8);
-  const showsKey = measureLogEntry(format(latest), fontSize).width <= room;
+  const widthForCopy = Math.min(pitch - 4, (bounds.width - nodeSize) / 2 - 8);
+  const showsKey = measureLogEntry(formatPair(latest), fontSize).width <= widthForCopy;
 
+  /** A replica's value. `place` gets its width, and returns its center. */
   function layoutCopy(name: string, value: string, place: (width: number) => Point): Mark {
     const isOwn = name === own.name;
     const isHidden = view === 'hidden' && !isOwn;
-    const text = isHidden ? '?' : showsKey ? format(value) : value;
+    const shownValue = showsKey ? formatPair(value) : value;
+    const text = isHidden ? '?' : shownValue;
     const { width, height } = measureLogEntry(text, fontSize);
     const { x, y } = place(width);
-    const known = isOwn ? texts.ownCopyIs(format(value)) : texts.unknownCopy(name);
-    const isOld = view !== 'hidden' && value !== latest;
+    const labelWhileHidden = isOwn
+      ? texts.ownCopyLabel(formatPair(value))
+      : texts.unknownCopy(name);
+    const isStale = view !== 'hidden' && value !== latest;
     return createLogEntryMark(
       {
         id: `${lane}/copy/${name}`,
-        label: view === 'hidden' ? known : texts.copyIs(name, format(value), !isOld),
+        label:
+          view === 'hidden' ? labelWhileHidden : texts.copyLabel(name, formatPair(value), !isStale),
         text,
         state: isHidden ? 'inactive' : 'committed',
-        tone: isOld ? 'stale' : 'etcd',
+        tone: isStale ? 'stale' : 'etcd',
       },
       area(x - width / 2, y - height / 2, width, height),
       fontSize,
@@ -65,26 +82,30 @@ export function layoutRun(frame: RunFrame, bounds: Area): Mark[] {
   function layoutPeer({ name, value, state, roundTripMillis }: PicturePeer, i: number) {
     const at = { x: bounds.x + (i + 0.5) * pitch, y: peerY };
     const route = [
-      { x: at.x, y: at.y + size / 2 },
-      { x: center.x, y: center.y - size / 2 + 3 },
+      { x: at.x, y: at.y + nodeSize / 2 },
+      { x: ownCenter.x, y: ownCenter.y - nodeSize / 2 + 3 },
     ];
     const label =
       view === 'decided' || state === 'cut'
-        ? texts.peerIs[state](name)
+        ? texts.peerLabels[state](name)
         : texts.roundTrip(name, roundTripMillis);
     const link = createLinkMark({
-      ...{ id: `${lane}/link/${name}`, label, route },
-      state: state === 'cut' ? 'cut' : state === 'down' ? 'unused' : 'healthy',
+      id: `${lane}/link/${name}`,
+      label,
+      route,
+      state: LINK_STATES[state],
       tone: state === 'counted' ? 'etcd' : undefined,
     });
     const isUnused = view === 'decided' && state === 'reachable';
     const member = createMemberMark(
       {
-        ...{ id: `${lane}/node/${name}`, label, name },
+        id: `${lane}/node/${name}`,
+        label,
+        name,
         role: state === 'down' ? 'down' : 'follower',
         tone: view === 'hidden' || isUnused ? 'muted' : 'etcd',
       },
-      around(at),
+      getNodeArea(at),
       fontSize,
     );
     const marks = [member, layoutCopy(name, value, () => ({ x: at.x, y: copyY }))];
@@ -94,9 +115,9 @@ export function layoutRun(frame: RunFrame, bounds: Area): Mark[] {
       const place = getRoutePosition(route, 0.35);
       marks.push(createMessageMark({ ...response, kind: 'response', tone }, place, fontSize));
     }
-    if (peers.length <= 2 && roundTripMillis >= MIN_SHOWN_MILLIS) {
+    if (peers.length <= MAX_PEERS_WITH_DISTANCE && roundTripMillis >= MIN_SHOWN_MILLIS) {
       const { x, y } = getRoutePosition(route, 0.62);
-      const isLeft = at.x < center.x;
+      const isLeft = at.x < ownCenter.x;
       const distance = { id: `${lane}/distance/${name}`, text: texts.distance(roundTripMillis) };
       const place = { x: x + (isLeft ? -14 : 14), y: y + 12 };
       marks.push(createLabelMark({ ...distance, style: isLeft ? 'right' : '' }, place, fontSize));
@@ -104,10 +125,10 @@ export function layoutRun(frame: RunFrame, bounds: Area): Mark[] {
     return { link, marks };
   }
 
-  const others = peers.map(layoutPeer);
+  const peerLayouts = peers.map(layoutPeer);
   const heading = { id: `${lane}/title`, text: title, style: 'strong' };
   const you = { id: `${lane}/you`, text: texts.youShort, style: 'right strong tone' };
-  const besideOwn = { x: center.x - size / 2 - 6, y: center.y + 2 };
+  const besideOwn = { x: ownCenter.x - nodeSize / 2 - 6, y: ownCenter.y + 2 };
   return [
     createFrameMark({ id: `${lane}/frame`, title: '', kind: 'group' }, bounds),
     createLabelMark(
@@ -116,17 +137,17 @@ export function layoutRun(frame: RunFrame, bounds: Area): Mark[] {
       fontSize,
       bounds.width - 12,
     ),
-    ...others.map(({ link }) => link),
-    ...others.flatMap(({ marks }) => marks),
+    ...peerLayouts.map(({ link }) => link),
+    ...peerLayouts.flatMap(({ marks }) => marks),
     createMemberMark(
       { id: `${lane}/node/${own.name}`, name: own.name, role: 'follower' },
-      around(center),
+      getNodeArea(ownCenter),
       fontSize,
     ),
     ...(isStudents ? [createLabelMark({ ...you, tone: 'etcd' }, besideOwn, fontSize)] : []),
     layoutCopy(own.name, own.value, (width) => ({
-      x: center.x + (size + width) / 2 + 5,
-      y: center.y + 2,
+      x: ownCenter.x + (nodeSize + width) / 2 + 5,
+      y: ownCenter.y + 2,
     })),
   ];
 }

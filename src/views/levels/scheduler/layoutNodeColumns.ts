@@ -9,7 +9,7 @@ import { pathData } from '../../../viz/kit/paths';
 import { createTagMark, type TagItem } from '../../../viz/kit/tag';
 import { fitMarkText, type Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
-import { createPodBlockMark, type PodBlock } from './podBlock';
+import { createPodBlockMark, MILLI_CPU_PER_CPU, type PodBlock } from './podBlock';
 import type { SchedulerLevelTexts } from './schedulerTexts';
 
 const GAP = 8;
@@ -21,7 +21,7 @@ const INSET = 4;
 /** The width of the stripe that the kit draws on a tainted node. */
 const STRIPE_WIDTH = 8;
 /** In a narrower column, the free CPU gets a line under the node's name. */
-const MIN_WIDTH_FOR_FREE = 112;
+const MIN_WIDTH_FOR_INLINE_STATUS = 112;
 
 export interface NodeColumn {
   readonly node: PictureNode;
@@ -44,17 +44,20 @@ export function layoutNodeColumns(
   const { zoneFrames, areas } = placeColumns(columns, bounds, texts);
   const { width = 0, height = 0 } = areas[0] ?? {};
   const tagCount = Math.max(...columns.map(({ node }) => listTags(node, texts).length));
-  const hasFreeLine = width < MIN_WIDTH_FOR_FREE;
-  const headerHeight = NAME_HEIGHT + (hasFreeLine ? 12 : 0) + tagCount * TAG_HEIGHT;
-  const maxCpus = Math.max(...columns.map(({ node }) => node.milliCpu)) / 1_000;
+  const hasStatusLine = width < MIN_WIDTH_FOR_INLINE_STATUS;
+  const headerHeight = NAME_HEIGHT + (hasStatusLine ? 12 : 0) + tagCount * TAG_HEIGHT;
+  const maxCpus = Math.max(...columns.map(({ node }) => node.milliCpu)) / MILLI_CPU_PER_CPU;
   const cpuHeight = (height - headerHeight - INSET) / maxCpus;
-  const placed = columns.map((column, i) => ({ column, bounds: areas[i] ?? bounds }));
-  const nodes = placed.flatMap((it) => layoutNode(it.column, it.bounds, cpuHeight, texts));
+  const getArea = (index: number) => areas[index] ?? bounds;
+  const nodes = columns.flatMap((column, i) => layoutNode(column, getArea(i), cpuHeight, texts));
   // Pods come last, so that one that travels passes over every node.
-  const pods = placed.flatMap((it) => stackPods(it.column, it.bounds, cpuHeight));
+  const pods = columns.flatMap((column, i) => stackPods(column, getArea(i), cpuHeight));
   return { marks: [...zoneFrames, ...nodes, ...pods], podWidth: width - 2 * INSET, cpuHeight };
 }
 
+/**
+ * Returns each column's area. With several zones, the columns are grouped, each zone in a frame.
+ */
 function placeColumns(columns: readonly NodeColumn[], bounds: Area, texts: SchedulerLevelTexts) {
   const zones = [...new Set(columns.map(({ node }) => node.zone))];
   const hasZones = zones.length > 1;
@@ -77,7 +80,7 @@ function placeColumns(columns: readonly NodeColumn[], bounds: Area, texts: Sched
     }
     x += padding;
     if (!hasZones) continue;
-    const frame = { id: `zone/${zone}`, title: texts.zone(zone), label: texts.zoneIs(zone) };
+    const frame = { id: `zone/${zone}`, title: texts.zone(zone), label: texts.zoneLabel(zone) };
     const frameArea = area(left, bounds.y, x - gap - left, bounds.height);
     zoneFrames.push(createFrameMark({ ...frame, kind: 'zone' }, frameArea));
   }
@@ -87,10 +90,10 @@ function placeColumns(columns: readonly NodeColumn[], bounds: Area, texts: Sched
 function listTags(node: PictureNode, texts: SchedulerLevelTexts): TagItem[] {
   const { name, taints, usedPercent } = node;
   const tags = taints.map(
-    (text): TagItem => ({ id: `${name}/${text}`, text, label: texts.taintIs(name, text) }),
+    (text): TagItem => ({ id: `${name}/${text}`, text, label: texts.taintLabel(name, text) }),
   );
   if (usedPercent === undefined) return tags;
-  const label = texts.busyIs(name, usedPercent);
+  const label = texts.busyLabel(name, usedPercent);
   return [...tags, { id: `${name}/usage`, text: texts.busy(usedPercent), label, tone: 'muted' }];
 }
 
@@ -102,11 +105,11 @@ function layoutNode(
 ): Mark[] {
   const { name } = node;
   const { width, height } = bounds;
-  const cpus = node.milliCpu / 1_000;
-  const requested = sumBy(pods, ({ milliCpu }) => milliCpu) / 1_000;
+  const cpus = node.milliCpu / MILLI_CPU_PER_CPU;
+  const requestedCpus = sumBy(pods, ({ milliCpu }) => milliCpu) / MILLI_CPU_PER_CPU;
   const isClosed = node.taints.length > 0;
   const left = isClosed ? STRIPE_WIDTH : 0;
-  const description = texts.nodeIs(name, cpus, requested);
+  const description = texts.nodeLabel(name, cpus, requestedCpus);
   const mark = createNodeMark(
     {
       id: `node/${name}`,
@@ -118,21 +121,22 @@ function layoutNode(
     },
     bounds,
   );
+  // A dashed line marks each whole CPU.
   const cpuLines = Array.from({ length: Math.floor(cpus) }, (_, i) => {
     const y = height - INSET - (i + 1) * cpuHeight;
     return pathData`M${left + INSET} ${y}H${width - INSET}`;
   });
-  const hasFreeLine = width < MIN_WIDTH_FOR_FREE;
-  const status = node.isOff ? texts.off : texts.free(cpus - requested);
-  const color = node.isOff || requested > cpus ? 'no' : 'quiet';
-  const statusText = hasFreeLine
+  const hasStatusLine = width < MIN_WIDTH_FOR_INLINE_STATUS;
+  const status = node.isOff ? texts.off : texts.free(cpus - requestedCpus);
+  const color = node.isOff || requestedCpus > cpus ? 'no' : 'quiet';
+  const statusText = hasStatusLine
     ? fitMarkText([status], [11], width, { x: left + 10, y: 31, className: color })
     : fitMarkText([status], [12, 11], width - left - 22 - measureText(name, 13, 'strong'), {
         x: width - 8,
         y: 16,
         className: `right ${color}`,
       });
-  const tagTop = bounds.y + NAME_HEIGHT + (hasFreeLine ? 10 : -2);
+  const tagTop = bounds.y + NAME_HEIGHT + (hasStatusLine ? 10 : -2);
   const tagWidth = width - left - 2 * INSET;
   return [
     {
@@ -142,7 +146,7 @@ function layoutNode(
     },
     ...listTags(node, texts).map((tag, i) => {
       const at = { x: bounds.x + left + INSET, y: tagTop + i * TAG_HEIGHT };
-      return createTagMark(tag, at, hasFreeLine ? 10 : 12, tagWidth);
+      return createTagMark(tag, at, hasStatusLine ? 10 : 12, tagWidth);
     }),
   ];
 }
@@ -151,7 +155,7 @@ function stackPods({ node, pods }: NodeColumn, bounds: Area, cpuHeight: number):
   const left = INSET + (node.taints.length > 0 ? STRIPE_WIDTH : 0);
   let bottom = bounds.y + bounds.height - INSET;
   return pods.map((pod) => {
-    const height = (pod.milliCpu / 1_000) * cpuHeight;
+    const height = (pod.milliCpu / MILLI_CPU_PER_CPU) * cpuHeight;
     bottom -= height;
     // Until its kubelet rejects it, a pod that does not fit lies over the others.
     const top = Math.max(bottom, bounds.y + NAME_HEIGHT);

@@ -1,4 +1,6 @@
-/** A pod whose height is its CPU request. It has the kit's colors, outlines and state icons. */
+/**
+ * Draws a pod as a block whose height is its CPU request, in the colors and icons of other pods.
+ */
 
 import { splitPodName } from '../../../explain/podNames';
 import type { PicturePod } from '../../../scenario/levels/roles/scheduler';
@@ -13,6 +15,7 @@ import { measureText, truncateEnd } from '../../../viz/text';
 import { formatCpu } from '../../scheduler/placement/placementTexts';
 import type { SchedulerLevelTexts } from './schedulerTexts';
 
+export const MILLI_CPU_PER_CPU = 1_000;
 const MAX_RADIUS = 12;
 const LINE_HEIGHT = 15;
 const TEXT_X = 22;
@@ -35,9 +38,9 @@ export function toPodBlock(pod: PicturePod, texts: SchedulerLevelTexts): PodBloc
     ...tolerates.map(texts.tolerates),
   ];
   const label = [
-    texts.podIs(name, formatCpu(milliCpu), printedStatus),
+    texts.podLabel(name, formatCpu(milliCpu), printedStatus),
     ...notes.map((note) => `(${note})`),
-    isProtected ? texts.budgetIs : '',
+    isProtected ? texts.budgetLabel : '',
     message,
   ];
   return {
@@ -64,14 +67,14 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
   const maxNotes = Math.max(0, Math.floor(height / LINE_HEIGHT) - 1);
   // The block's height already shows its request, so in a tight place the other notes come first.
   const notes = [...pod.notes, ...(isCpuBesideName ? [] : [cpu])].slice(0, maxNotes);
-  const top = (height - notes.length * LINE_HEIGHT) / 2;
+  const firstLineY = (height - notes.length * LINE_HEIGHT) / 2;
   const texts: MarkText[] = [
-    markText(truncateEnd(name, 12, textWidth, 'strong'), TEXT_X, top, 12, 'strong'),
-    ...(isCpuBesideName ? [markText(cpu, width - PADDING, top, 12, 'right quiet')] : []),
+    markText(truncateEnd(name, 12, textWidth, 'strong'), TEXT_X, firstLineY, 12, 'strong'),
+    ...(isCpuBesideName ? [markText(cpu, width - PADDING, firstLineY, 12, 'right quiet')] : []),
     ...notes.flatMap((note, i) => {
       const fitsUnderName = measureText(note, 11) <= textWidth;
       const x = fitsUnderName ? TEXT_X : PADDING;
-      const placement = { x, y: top + (i + 1) * LINE_HEIGHT, className: 'quiet' };
+      const placement = { x, y: firstLineY + (i + 1) * LINE_HEIGHT, className: 'quiet' };
       return fitMarkText([note], [11, 10], width - x - 2, placement);
     }),
   ];
@@ -85,7 +88,12 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
     body: { ...createPodShape(state, bounds, 1).body, radius },
     parts: [
       ...(state === 'terminating' ? [hatch] : []),
-      ...createIcon(POD_STATE_ICONS[state], { x: 12, y: top }, 5, isFailing ? 'fail' : 'tone'),
+      ...createIcon(
+        POD_STATE_ICONS[state],
+        { x: 12, y: firstLineY },
+        5,
+        isFailing ? 'fail' : 'tone',
+      ),
     ],
     texts,
   });

@@ -7,6 +7,7 @@ import type {
   SchedulerReason,
 } from '../../../scenario/levels/roles/scheduler';
 import { LEAVE_PENDING } from '../../../sim/scheduler/moves';
+import { stripBackticks } from '../../../store/diagnosis';
 import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createNoteMark } from '../../../viz/kit/note';
@@ -15,16 +16,30 @@ import type { Mark } from '../../../viz/marks';
 import { type Board, type BoardInput, type PictureInput, toMoveId } from '../roleView';
 import { layoutYouCard, YOU_CARD_HEADER } from '../youCard';
 import { layoutNodeColumns, type NodeColumn } from './layoutNodeColumns';
-import { createPodBlockMark, getPodKey, type PodBlock, toPodBlock } from './podBlock';
+import {
+  createPodBlockMark,
+  getPodKey,
+  MILLI_CPU_PER_CPU,
+  type PodBlock,
+  toPodBlock,
+} from './podBlock';
 import { type SchedulerLevelTexts, schedulerLevelTexts } from './schedulerTexts';
 
 const GAP = 12;
 const CAPTION_HEIGHT = 20;
+/** Of the board's height. */
 const QUEUE_SHARE = 0.38;
 const MAX_QUEUED_WIDTH = 150;
 const MIN_QUEUED_HEIGHT = 26;
 const WAITING_ROW_HEIGHT = 44;
 const DISC_RADIUS = 9;
+const NOTE_HEIGHT = 15;
+/** In a narrower pod, the CPU request takes a line of its own. */
+const MIN_WIDTH_FOR_INLINE_CPU = 110;
+/**
+ * Captures `3 Insufficient cpu` of the scheduler's `0/3 nodes are available: 3 Insufficient cpu.`
+ */
+const UNAVAILABILITY_REASONS = /available: (.*?)\.(?: |$)/;
 
 export function layoutSchedulerBoard(
   input: BoardInput<SchedulerBoard, SchedulerReason, PlacementPicture>,
@@ -34,13 +49,13 @@ export function layoutSchedulerBoard(
   const queue = area(0, 0, canvas.width, Math.round(QUEUE_SHARE * canvas.height));
   const nodesArea = area(0, queue.height + GAP, canvas.width, canvas.height - queue.height - GAP);
   const card = layoutYouCard(
-    { title: texts.you, label: texts.youAre, tone: 'scheduler', lang },
+    { title: texts.you, label: texts.youLabel, tone: 'scheduler', lang },
     queue,
   );
   const { marks: nodes } = layoutNodeColumns(buildBoardColumns(input, texts), nodesArea, texts);
   const isPlacing = turn.kind === 'schedule';
-  const hasLeft = isPlacing && chosen !== null && chosen !== LEAVE_PENDING;
-  const queued = layoutQueue(turn.known, queue, hasLeft, texts);
+  const hasPodLeftQueue = isPlacing && chosen !== null && chosen !== LEAVE_PENDING;
+  const queued = layoutQueue(turn.known, queue, hasPodLeftQueue, texts);
   const draggedKey = getPodKey(turn.known.pod.name);
   return {
     marks: [...card, ...queued.captions, ...nodes, ...queued.pods],
@@ -48,28 +63,31 @@ export function layoutSchedulerBoard(
   };
 }
 
+/** While a pod is placed, the nodes are the options. During preemption, the pods on them are. */
 function buildBoardColumns(
   { turn, chosen, picture }: BoardInput<SchedulerBoard, SchedulerReason, PlacementPicture>,
   texts: SchedulerLevelTexts,
 ): NodeColumn[] {
-  const { nodes, pods, pod: next, victims } = turn.known;
+  const { nodes, pods, pod: nextPod, victims } = turn.known;
   const isPlacing = turn.kind === 'schedule';
   const toBlock = (pod: PicturePod): PodBlock => {
     const block = toPodBlock(pod, texts);
     if (isPlacing) return block;
     if (victims.includes(pod.name) || pod.name === chosen)
       return { ...block, state: 'terminating', notes: [texts.victim] };
-    const action = texts.evict(pod.name).replaceAll('`', '');
+    const action = stripBackticks(texts.evict(pod.name));
     return { ...block, entity: toMoveId(pod.name), label: `${action}. ${block.label}` };
   };
   return nodes.map((known): NodeColumn => {
     const { name } = known;
     const usedPercent = picture.nodes.find((node) => node.name === name)?.usedPercent;
-    const arriving = isPlacing && chosen === name ? [next] : [];
+    const arriving = isPlacing && chosen === name ? [nextPod] : [];
     return {
       node: usedPercent === undefined ? known : { ...known, usedPercent },
       pods: [...pods.filter((pod) => pod.node === name), ...arriving].map(toBlock),
-      ...(isPlacing && { move: { entity: toMoveId(name), label: texts.bindTo(next.name, name) } }),
+      ...(isPlacing && {
+        move: { entity: toMoveId(name), label: texts.bindTo(nextPod.name, name) },
+      }),
     };
   });
 }
@@ -78,25 +96,37 @@ function buildBoardColumns(
 function layoutQueue(
   { pod, upcoming, nodes }: SchedulerBoard,
   card: Area,
-  hasLeft: boolean,
+  hasPodLeftQueue: boolean,
   texts: SchedulerLevelTexts,
 ): { readonly pods: Mark[]; readonly captions: Mark[] } {
   const announced = upcoming.map(
-    (it): PodBlock => ({ ...it, state: 'pending', label: texts.announced(it.name), notes: [] }),
+    ({ name, milliCpu }): PodBlock => ({
+      name,
+      milliCpu,
+      state: 'pending',
+      label: texts.announced(name),
+      notes: [],
+    }),
   );
   const blocks = [toPodBlock(pod, texts), ...announced];
   const gap = card.width < 500 ? 5 : GAP;
   const top = card.y + YOU_CARD_HEADER + CAPTION_HEIGHT + 4;
   const maxHeight = card.y + card.height - 10 - top;
-  const cpuHeight = maxHeight / (Math.max(...nodes.map(({ milliCpu }) => milliCpu)) / 1_000);
+  const cpuHeight =
+    maxHeight / (Math.max(...nodes.map(({ milliCpu }) => milliCpu)) / MILLI_CPU_PER_CPU);
   const width = Math.min(MAX_QUEUED_WIDTH, (card.width - 20 + gap) / blocks.length - gap);
   const getX = (i: number) => card.x + 10 + i * (width + gap);
   const pods = blocks.map((block, i) => {
-    const textHeight = MIN_QUEUED_HEIGHT + 15 * (block.notes.length + (width < 110 ? 1 : 0)) - 6;
-    const height = Math.max(MIN_QUEUED_HEIGHT, textHeight, (block.milliCpu / 1_000) * cpuHeight);
+    const noteCount = block.notes.length + (width < MIN_WIDTH_FOR_INLINE_CPU ? 1 : 0);
+    const textHeight = MIN_QUEUED_HEIGHT + NOTE_HEIGHT * noteCount - 6;
+    const height = Math.max(
+      MIN_QUEUED_HEIGHT,
+      textHeight,
+      (block.milliCpu / MILLI_CPU_PER_CPU) * cpuHeight,
+    );
     const bounds = area(getX(i), top, width, Math.min(maxHeight, height));
     const mark = createPodBlockMark(block, bounds);
-    // The pod in the student's hand is filled, as the one thing to pick up.
+    // The first pod is filled, because it is the one to drag.
     if (i === 0) return { ...mark, body: { ...mark.body, fill: 'tint' } as const };
     return { ...mark, className: `${mark.className} receded` };
   });
@@ -104,7 +134,7 @@ function layoutQueue(
     const at = { x: getX(i) + 2, y: top - CAPTION_HEIGHT / 2 };
     return createLabelMark({ id: `queue/${i}`, text, style: 'quiet' }, at);
   });
-  return { pods: hasLeft ? pods.slice(1) : pods, captions };
+  return { pods: hasPodLeftQueue ? pods.slice(1) : pods, captions };
 }
 
 export function layoutSchedulerPicture({
@@ -115,9 +145,9 @@ export function layoutSchedulerPicture({
   lang,
 }: PictureInput<SchedulerBoard, SchedulerReason, PlacementPicture>): Mark[] {
   const texts = schedulerLevelTexts[lang];
-  const isOutside = (pod: PicturePod) => pod.node === '' || pod.phase === 'Failed';
+  const hasNoNode = (pod: PicturePod) => pod.node === '' || pod.phase === 'Failed';
   const columns = picture.nodes.map((node): NodeColumn => {
-    const pods = picture.pods.filter((pod) => pod.node === node.name && !isOutside(pod));
+    const pods = picture.pods.filter((pod) => pod.node === node.name && !hasNoNode(pod));
     const blocks = pods.map((pod) => toPodBlock(pod, texts));
     // The API server learns of a power failure only later, but the picture shows what is so.
     const stopped = blocks.map((block): PodBlock => ({ ...block, state: 'failing' }));
@@ -128,15 +158,26 @@ export function layoutSchedulerPicture({
   const waitingRow = area(0, 0, canvas.width, WAITING_ROW_HEIGHT);
   const marks = [
     ...nodes.marks,
-    ...layoutWaiting(picture.pods.filter(isOutside), waitingRow, texts),
+    ...layoutWaiting(picture.pods.filter(hasNoNode), waitingRow, texts),
   ];
 
-  const turn = turns[differingMove ?? -1];
+  if (differingMove === null) return marks;
+  // A numbered disc marks the pod of the first move that differs.
+  const turn = turns[differingMove];
   const pod = turn && marks.find(({ key }) => key === getPodKey(turn.known.pod.name));
-  if (pod === undefined || differingMove === null) return marks;
+  if (pod === undefined) return marks;
   const disc = { id: 'differs', label: texts.differsHere, number: differingMove + 1 };
   const corner = { x: pod.x + pod.width - 6, y: Math.max(DISC_RADIUS, pod.y) };
   return [...marks, createStepMark({ ...disc, tone: 'scheduler', state: 'done' }, corner, 10)];
+}
+
+/** `isBad` is false for a pod that the scheduler has not tried yet. */
+function explainWaiting(pod: PicturePod, texts: SchedulerLevelTexts) {
+  if (pod.phase === 'Failed')
+    return { text: texts.rejectedBy(pod.node, pod.printedStatus), isBad: true };
+  const reasons = UNAVAILABILITY_REASONS.exec(pod.message)?.[1];
+  if (reasons === undefined) return { text: 'Pending', isBad: false };
+  return { text: `Pending: ${reasons}`, isBad: true };
 }
 
 /** The pods that have no place: those that are Pending, and those that a kubelet rejected. */
@@ -153,15 +194,9 @@ function layoutWaiting(pods: readonly PicturePod[], row: Area, texts: SchedulerL
       area(row.x + i * (width + 6), 3, width, row.height - 6),
     ),
   );
-  const shown = pods.find(({ phase }) => phase === 'Failed') ?? first;
-  // Of `0/3 nodes are available: 3 Insufficient cpu. …`, the reasons are what matters here.
-  const reasons = /available: (.*?)\.(?: |$)/.exec(shown.message)?.[1];
-  const text =
-    shown.phase === 'Failed'
-      ? texts.rejectedBy(shown.node, shown.printedStatus)
-      : ['Pending', reasons ?? []].flat().join(': ');
+  const explainedPod = pods.find(({ phase }) => phase === 'Failed') ?? first;
+  const { text, isBad } = explainWaiting(explainedPod, texts);
   const left = row.x + pods.length * (width + 6) + 4;
-  const isBad = shown.phase === 'Failed' || reasons !== undefined;
   const note = createNoteMark(
     { id: `why/${text}`, paragraphs: [[text, isBad ? 'no' : 'quiet']] },
     area(left, row.y, row.width - left, row.height + 4),

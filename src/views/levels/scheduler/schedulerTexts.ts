@@ -4,9 +4,11 @@ import type { PreemptionTieBreaker } from '../../../sim/scheduler/types';
 
 type TieBreakerTexts = Readonly<Record<PreemptionTieBreaker | 'only', string>>;
 
+/** A key that ends in `Label` is what a click on a mark shows. */
 const en = {
   you: 'You: kube-scheduler',
-  youAre: 'The scheduling queue. You place its first pod, and see the nodes as the scheduler does.',
+  youLabel:
+    'The scheduling queue. You place its first pod, and see the nodes as the scheduler does.',
   place: (pod: string) => `Drag \`${pod}\` to a node, or select the node.`,
   makeRoom: (pod: string) => `\`${pod}\` fits nowhere. Select a pod to evict.`,
   makeMoreRoom: (pod: string) => `\`${pod}\` still fits nowhere. Select another pod to evict.`,
@@ -18,21 +20,22 @@ const en = {
   announced: (pod: string) => `${pod} arrives later. The real scheduler cannot know that.`,
   free: (cpus: number) => (cpus < 0 ? `${-cpus} over` : `${cpus} free`),
   busy: (percent: number) => `${percent} % busy`,
-  busyIs: (node: string, percent: number) =>
+  busyLabel: (node: string, percent: number) =>
     `kubectl top says that ${node} uses ${percent} % of its CPU. The scheduler does not read this.`,
   zone: (name: string) => `zone ${name}`,
-  zoneIs: (name: string) => `The nodes of zone ${name} share their power, and fail together.`,
+  zoneLabel: (name: string) => `The nodes of zone ${name} share their power, and fail together.`,
   off: 'power off',
   priority: (value: number) => `priority ${value}`,
   tolerates: (key: string) => `tolerates ${key}`,
   budget: 'has a budget',
-  budgetIs: 'Its PodDisruptionBudget allows no eviction now.',
+  budgetLabel: 'Its PodDisruptionBudget allows no eviction now.',
   victim: 'evicted',
-  taintIs: (node: string, taint: string) => `${node} has the taint ${taint}.`,
-  nodeIs: (node: string, cpus: number, requested: number) =>
+  taintLabel: (node: string, taint: string) => `${node} has the taint ${taint}.`,
+  nodeLabel: (node: string, cpus: number, requested: number) =>
     `${node} has ${cpus} CPU, of which its pods request ${requested}.`,
   bindTo: (pod: string, node: string) => `Bind ${pod} to ${node}.`,
-  podIs: (pod: string, cpu: string, status: string) => `${pod} requests ${cpu}. Status: ${status}.`,
+  podLabel: (pod: string, cpu: string, status: string) =>
+    `${pod} requests ${cpu}. Status: ${status}.`,
   nothingPending: 'No pod is waiting.',
   rejectedBy: (node: string, status: string) => `${status} on ${node}`,
   differsHere: 'This is the first move that differs.',
@@ -79,7 +82,7 @@ const en = {
 
 const ko: typeof en = {
   you: '나: kube-scheduler',
-  youAre: '스케줄링 큐예요. 맨 앞의 파드를 직접 배치해요. 노드는 스케줄러가 아는 만큼만 보여요.',
+  youLabel: '스케줄링 큐예요. 맨 앞의 파드를 직접 배치해요. 노드는 스케줄러가 아는 만큼만 보여요.',
   place: (pod) => `\`${pod}\` 파드를 노드로 끌어 놓거나 노드를 선택하세요.`,
   makeRoom: (pod) => `\`${pod}\` 파드가 들어갈 노드가 없어요. 축출할 파드를 선택하세요.`,
   makeMoreRoom: (pod) => `아직 \`${pod}\` 파드의 자리가 없어요. 축출할 파드를 하나 더 선택하세요.`,
@@ -91,21 +94,21 @@ const ko: typeof en = {
   announced: (pod) => `${pod} 파드는 나중에 도착해요. 실제 스케줄러는 이를 미리 알 수 없어요.`,
   free: (cpus) => (cpus < 0 ? `${-cpus} 초과` : `여유 ${cpus}`),
   busy: (percent) => `사용률 ${percent}%`,
-  busyIs: (node, percent) =>
+  busyLabel: (node, percent) =>
     `kubectl top으로 본 ${node} 노드의 CPU 사용률은 ${percent}%예요. 스케줄러는 이 값을 읽지 않아요.`,
   zone: (name) => `${name} 영역`,
-  zoneIs: (name) => `${name} 영역의 노드는 전원을 함께 써서 장애도 함께 겪어요.`,
+  zoneLabel: (name) => `${name} 영역의 노드는 전원을 함께 써서 장애도 함께 겪어요.`,
   off: '전원 꺼짐',
   priority: (value) => `우선순위 ${value}`,
   tolerates: (key) => `${key} 톨러레이션`,
   budget: 'PDB 보호',
-  budgetIs: '이 파드의 PodDisruptionBudget은 지금 축출을 허용하지 않아요.',
+  budgetLabel: '이 파드의 PodDisruptionBudget은 지금 축출을 허용하지 않아요.',
   victim: '축출 대상',
-  taintIs: (node, taint) => `${node} 노드에는 ${taint} 테인트가 있어요.`,
-  nodeIs: (node, cpus, requested) =>
+  taintLabel: (node, taint) => `${node} 노드에는 ${taint} 테인트가 있어요.`,
+  nodeLabel: (node, cpus, requested) =>
     `${node} 노드의 CPU ${cpus}개 중 ${requested}개를 파드가 요청했어요.`,
   bindTo: (pod, node) => `${pod} 파드를 ${node} 노드에 바인딩해요.`,
-  podIs: (pod, cpu, status) => `${pod} 파드의 request는 ${cpu}, 상태는 ${status} 상태예요.`,
+  podLabel: (pod, cpu, status) => `${pod} 파드의 request는 ${cpu}, 상태는 ${status} 상태예요.`,
   nothingPending: '대기 중인 파드가 없어요.',
   rejectedBy: (node, status) => `${node}에서 ${status}`,
   differsHere: '처음으로 달라진 선택이에요.',

@@ -1,4 +1,4 @@
-/** The role of kube-scheduler: its sentences, and the price of packing pods. */
+/** The levels in which the student is kube-scheduler: which drawing and which sentence to show. */
 
 import { splitPodName } from '../../../explain/podNames';
 import type {
@@ -27,7 +27,8 @@ export const schedulerView: RoleView<SchedulerBoard, SchedulerReason, PlacementP
   describeTurn({ kind, known }, { lang }) {
     const texts = schedulerLevelTexts[lang];
     if (kind === 'schedule') return texts.place(known.pod.name);
-    return (known.victims.length === 0 ? texts.makeRoom : texts.makeMoreRoom)(known.pod.name);
+    const { name } = known.pod;
+    return known.victims.length === 0 ? texts.makeRoom(name) : texts.makeMoreRoom(name);
   },
   describeOption({ kind }, option, { lang }) {
     const texts = schedulerLevelTexts[lang];
@@ -51,6 +52,7 @@ export const schedulerView: RoleView<SchedulerBoard, SchedulerReason, PlacementP
   findPrice,
 };
 
+/** Both choices, and the filter or the score that decided against the student's node. */
 function explainPlacement(turn: SchedulerTurn, texts: SchedulerLevelTexts): string[] {
   const { known, choice, ownChoice, reason } = turn;
   const { name } = known.pod;
@@ -63,9 +65,9 @@ function explainPlacement(turn: SchedulerTurn, texts: SchedulerLevelTexts): stri
   if (best === undefined || chosen === undefined) return [yours, theirs, texts.passedFilters];
   if (best.total === chosen.total) return [yours, theirs, texts.tied(best.total)];
   const getLead = (plugin: string) => (best.plugins[plugin] ?? 0) - (chosen.plugins[plugin] ?? 0);
-  const [decisive = ''] = Object.keys(best.plugins).sort((a, b) => getLead(b) - getLead(a));
-  const aim = texts.pluginAims[decisive];
-  const scores = texts.outscored(best.total, chosen.total, decisive);
+  const [decisivePlugin = ''] = Object.keys(best.plugins).sort((a, b) => getLead(b) - getLead(a));
+  const aim = texts.pluginAims[decisivePlugin];
+  const scores = texts.outscored(best.total, chosen.total, decisivePlugin);
   return [yours, theirs, scores, ...(aim === undefined ? [] : [aim])];
 }
 
@@ -78,13 +80,15 @@ function explainVictim({ choice, reason }: SchedulerTurn, texts: SchedulerLevelT
   ];
 }
 
+/** The most notable thing in the picture, from a power failure down to all pods running. */
 function describePicture(picture: PlacementPicture, { lang }: RoleContext): string {
   const texts = schedulerLevelTexts[lang];
   const { nodes, pods } = picture;
   const running = listRunning(picture);
-  const off = nodes.filter(({ isOff }) => isOff).map(({ name }) => name);
+  const poweredOff = nodes.filter(({ isOff }) => isOff).map(({ name }) => name);
   const survivors = running.map(({ name }) => name).sort();
-  if (off.length > 0) return texts.lostPower(formatNames(off), formatNames(survivors));
+  if (poweredOff.length > 0)
+    return texts.lostPower(formatNames(poweredOff), formatNames(survivors));
   const rejected = pods.find(({ phase }) => phase === 'Failed');
   if (rejected) return texts.rejected(rejected.name, rejected.node, rejected.printedStatus);
   const ending = pods.find(({ isEnding }) => isEnding);
@@ -102,29 +106,36 @@ function listRunning({ nodes, pods }: PlacementPicture): PicturePod[] {
 
 /** Finds the node whose failure costs the student the most pods of one workload. */
 function findPrice(
-  students: PlacementPicture,
-  components: PlacementPicture,
+  studentsPicture: PlacementPicture,
+  schedulersPicture: PlacementPicture,
   { lang }: RoleContext,
 ): Price | null {
   const getWorkload = ({ name }: PicturePod) => splitPodName(name).workload;
-  const countBeside = (picture: PlacementPicture, pod: PicturePod) =>
+  /** The running pods of this pod's workload on its node. */
+  const countSiblings = (picture: PlacementPicture, pod: PicturePod) =>
     listRunning(picture).filter(
-      (it) => it.node === pod.node && getWorkload(it) === getWorkload(pod),
+      (other) => other.node === pod.node && getWorkload(other) === getWorkload(pod),
     ).length;
-  const [worst] = listRunning(students).sort(
-    (a, b) => countBeside(students, b) - countBeside(students, a),
+  const [mostCrowded] = listRunning(studentsPicture).sort(
+    (a, b) => countSiblings(studentsPicture, b) - countSiblings(studentsPicture, a),
   );
-  if (worst === undefined) return null;
-  const [yours, theirs] = [countBeside(students, worst), countBeside(components, worst)];
-  if (yours <= theirs) return null;
+  if (mostCrowded === undefined) return null;
+  const studentsLoss = countSiblings(studentsPicture, mostCrowded);
+  const schedulersLoss = countSiblings(schedulersPicture, mostCrowded);
+  if (studentsLoss <= schedulersLoss) return null;
   const texts = schedulerLevelTexts[lang];
-  const text = texts.price(worst.node, getWorkload(worst), yours, theirs);
+  const text = texts.price(
+    mostCrowded.node,
+    getWorkload(mostCrowded),
+    studentsLoss,
+    schedulersLoss,
+  );
   return {
     text,
     experiment: {
       result: text,
-      label: texts.stopNode(worst.node),
-      actions: [{ at: 0, action: { do: 'crash', target: worst.node, signal: 'KILL' } }],
+      label: texts.stopNode(mostCrowded.node),
+      actions: [{ at: 0, action: { do: 'crash', target: mostCrowded.node, signal: 'KILL' } }],
       duration: EXPERIMENT_MICROS,
     },
   };
