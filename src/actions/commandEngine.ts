@@ -1,13 +1,19 @@
-/** The engine with which a command was saved. It decides which corrections the command gets. */
+/**
+ * A saved command names the version of the simulation, its engine, in which it was typed. Tools have
+ * become stricter since, and that number decides which of their older behaviors the command keeps.
+ */
 
 import * as v from 'valibot';
 import { integer } from '../sim/settings/valueSchemas';
 
-/** The commands of earlier engines run as this one's, which is also what `legacyShell` means. */
+/** Commands of earlier engines run as those of this one. `legacyShell: true` is an alias for it. */
 export const FIRST_COMMAND_ENGINE = 15;
 
+const MAX_ENGINE = 9_999;
+
+/** The fields that every action with a command line has. */
 export const engineFields = {
-  engine: v.optional(integer(FIRST_COMMAND_ENGINE, 9_999)),
+  engine: v.optional(integer(FIRST_COMMAND_ENGINE, MAX_ENGINE)),
   legacyShell: v.optional(v.boolean('write true or false')),
 };
 

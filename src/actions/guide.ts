@@ -1,4 +1,7 @@
-/** Turning a guide's page. `scenario/labs/parts.ts` runs the setup, which only the guide knows. */
+/**
+ * The action that opens a part of a guide. It dispatches nothing itself, because only the guide
+ * knows the part's setup, which `scenario/labs/parts.ts` runs.
+ */
 
 import * as v from 'valibot';
 import { integer } from '../sim/settings/valueSchemas';

@@ -1,4 +1,7 @@
-/** A student's move in a level. It is no event: `scenario/compile.ts` hands it to the takeover. */
+/**
+ * A student's move in a level, where they decide in place of a component. It dispatches no event:
+ * `scenario/compile.ts` collects the moves, and the component reads them at its decisions.
+ */
 
 import * as v from 'valibot';
 import { defineAction } from './definition';

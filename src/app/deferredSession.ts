@@ -20,20 +20,23 @@ interface DeferredSession {
 
 /** Any other call that comes before `prepare` has resolved loads the session and waits for it. */
 export function deferSession(load: () => Promise<() => Session>): DeferredSession {
-  const loaded: Partial<Session> = {};
+  /** Empty at first. It is filled in place, because it is the proxy's target. */
+  const methods: Partial<Session> = {};
+  const isLoaded = () => methods.open !== undefined;
   async function prepare(): Promise<Session> {
     const createSession = await load();
-    if (loaded.open === undefined) Object.assign(loaded, createSession());
-    return loaded as Session;
+    // Several calls may have waited for the same load.
+    if (!isLoaded()) Object.assign(methods, createSession());
+    return methods as Session;
   }
-  const session = new Proxy(loaded as Session, {
+  const session = new Proxy(methods as Session, {
     get(_target, name: keyof Session | 'then') {
       // Otherwise `await` would take the session for a promise.
       if (name === 'then' || typeof name === 'symbol') return undefined;
-      if (loaded.open !== undefined) return loaded[name];
+      if (isLoaded()) return methods[name];
       const callLater = async (...args: unknown[]) => {
-        const real = await prepare();
-        return Reflect.apply(real[name], real, args);
+        const realSession = await prepare();
+        return Reflect.apply(realSession[name], realSession, args);
       };
       return WITHOUT_RUN[name] ?? callLater;
     },

@@ -1,6 +1,7 @@
-/** The control for a value that is dragged while a picture answers. */
+/** A slider with fixed stops, for a setting whose effect a picture shows while it is dragged. */
 
 import './dial.css';
+import { greatest } from 'd3-array';
 import { type CSSProperties, useEffect, useId, useRef, useState } from 'react';
 
 /** A value of a dial, or a mark at one of its values. */
@@ -42,17 +43,18 @@ const THUMB_KEYS = /^(Arrow|Home$|End$)/;
 export function Dial<T extends string | number>(props: DialProps<T>) {
   const { label, stops, value, valueText, marks, isPending = false, isDisabled, name } = props;
   const id = useId();
-  const { held, grab, move, release } = useHeldValue(props);
+  const { heldValue, grab, move, release } = useHeldValue(props);
   const findIndex = (wanted: T) => stops.findIndex((stop) => stop.value === wanted);
   const toPosition = (index: number) =>
     ({ '--at': index / Math.max(1, stops.length - 1) }) as CSSProperties;
-  const index = Math.max(0, findIndex(held ?? value));
-  const text = (held === null ? valueText : undefined) ?? stops[index]?.text ?? '';
-  const isBusy = isPending || held !== null;
+  const index = Math.max(0, findIndex(heldValue ?? value));
+  const stopText = stops[index]?.text ?? '';
+  const text = heldValue === null ? (valueText ?? stopText) : stopText;
+  const isBusy = isPending || heldValue !== null;
   const placedMarks = marks?.filter((mark) => findIndex(mark.value) >= 0);
-  const markHere = placedMarks?.find((mark) => mark.value === stops[index]?.value);
+  const markAtThumb = placedMarks?.find((mark) => mark.value === stops[index]?.value);
   // The widest text sets the width, so that the track keeps its length under the pointer.
-  const widestText = stops.reduce((a, { text: b }) => (b.length > a.length ? b : a), '');
+  const widestText = greatest(stops, (stop) => stop.text.length)?.text ?? '';
   return (
     <div className="dial" data-dial={name} data-pending={isBusy}>
       <label htmlFor={id}>{label}</label>
@@ -67,7 +69,7 @@ export function Dial<T extends string | number>(props: DialProps<T>) {
           max={stops.length - 1}
           value={index}
           disabled={isDisabled || stops.length < 2}
-          aria-valuetext={markHere ? `${text}, ${markHere.text}` : text}
+          aria-valuetext={markAtThumb ? `${text}, ${markAtThumb.text}` : text}
           aria-describedby={placedMarks?.length ? `${id}-marks` : undefined}
           onPointerDown={grab}
           onBlur={release}
@@ -104,69 +106,74 @@ export function Dial<T extends string | number>(props: DialProps<T>) {
   );
 }
 
-/** Follows one gesture. `held` is the thumb's value until `onRelease` has dealt with it. */
+/** Follows one gesture. `heldValue` is the thumb's value until `onRelease` has settled. */
 function useHeldValue<T>(props: DialProps<T>) {
-  const [held, setHeld] = useState<T | null>(null);
-  const latest = useRef(props);
+  const [heldValue, setHeldValue] = useState<T | null>(null);
+  const latestProps = useRef(props);
   useEffect(() => {
-    latest.current = props;
+    latestProps.current = props;
   });
+  /** The values at which the current drag or series of keys began, and where it is now. */
   const gesture = useRef<{ readonly from: T; readonly to: T } | null>(null);
-  const pointer = useRef<AbortController | null>(null);
+  /** Set while a pointer is down. Aborting it removes the window's listeners. */
+  const pointerListeners = useRef<AbortController | null>(null);
   const restTimer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  /** Tells whether another release has happened while `onRelease` was pending. */
   const releaseCount = useRef(0);
   useEffect(
     () => () => {
       clearTimeout(restTimer.current);
-      pointer.current?.abort();
+      pointerListeners.current?.abort();
     },
     [],
   );
 
   async function release(): Promise<void> {
     clearTimeout(restTimer.current);
-    const ended = gesture.current;
-    if (ended === null) return;
+    const endedGesture = gesture.current;
+    if (endedGesture === null) return;
     gesture.current = null;
-    const count = ++releaseCount.current;
-    const { onRelease, valueText, stops } = latest.current;
+    const releaseNumber = ++releaseCount.current;
+    const { onRelease, valueText, stops } = latestProps.current;
     // A value between two stops differs from both.
     const isBetweenStops = valueText !== undefined && stops.every(({ text }) => text !== valueText);
     try {
-      if (ended.to !== ended.from || isBetweenStops) await onRelease?.(ended.to);
+      if (endedGesture.to !== endedGesture.from || isBetweenStops)
+        await onRelease?.(endedGesture.to);
     } finally {
-      if (gesture.current === null && count === releaseCount.current) setHeld(null);
+      const isLatestGesture = gesture.current === null && releaseNumber === releaseCount.current;
+      if (isLatestGesture) setHeldValue(null);
     }
   }
 
   function move(to: T): void {
     props.onChange?.(to);
     if (props.onRelease === undefined) return;
-    gesture.current = { from: gesture.current?.from ?? held ?? props.value, to };
-    setHeld(to);
+    gesture.current = { from: gesture.current?.from ?? heldValue ?? props.value, to };
+    setHeldValue(to);
     clearTimeout(restTimer.current);
-    if (pointer.current === null || props.releasesOnPause)
+    if (pointerListeners.current === null || props.releasesOnPause)
       restTimer.current = setTimeout(release, REST_MS);
   }
 
   function grab(): void {
     clearTimeout(restTimer.current);
-    pointer.current?.abort();
-    pointer.current = new AbortController();
+    pointerListeners.current?.abort();
+    pointerListeners.current = new AbortController();
     const letGo = ({ type }: Event) => {
-      pointer.current?.abort();
-      pointer.current = null;
+      pointerListeners.current?.abort();
+      pointerListeners.current = null;
       // The browser cancels a touch that turns out to scroll the page, which must change nothing.
       if (type === 'pointercancel' && gesture.current !== null) {
-        latest.current.onChange?.(gesture.current.from);
+        latestProps.current.onChange?.(gesture.current.from);
         gesture.current = null;
-        setHeld(null);
+        setHeldValue(null);
       }
       void release();
     };
     for (const type of ['pointerup', 'pointercancel'])
-      window.addEventListener(type, letGo, { signal: pointer.current.signal });
+      window.addEventListener(type, letGo, { signal: pointerListeners.current.signal });
   }
 
-  return { held, grab, move, release };
+  return { heldValue, grab, move, release };
 }

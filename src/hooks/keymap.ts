@@ -45,6 +45,11 @@ export type Command =
   | 'escape'
   | 'help';
 
+/** Returns the zero-based option that a command such as `answer3` picks, or null for any other. */
+export function getAnswerIndex(command: LessonCommand | null): number | null {
+  return command?.startsWith('answer') ? Number(command.slice('answer'.length)) - 1 : null;
+}
+
 /** Commands on the lesson page. `answer3` picks the third option. */
 export type LessonCommand =
   | 'next'

@@ -29,19 +29,21 @@ export interface WhyQuestion {
   readonly isPinned?: boolean;
 }
 
-/** The map looks up every workload in every frame. */
+/** Cached for each list of problems, because the map looks up every workload in every frame. */
 const symptomIndexes = new WeakMap<object, ReadonlyMap<string, Symptom>>();
+
+/**
+ * The worst problem is listed first. It is added last, so that its symptoms replace the others'.
+ */
+function indexSymptoms(problems: readonly Problem[]): ReadonlyMap<string, Symptom> {
+  const symptoms = problems.toReversed().flatMap((problem) => problem.symptoms);
+  return new Map(symptoms.map((symptom) => [symptom.subject, symptom]));
+}
 
 /** Returns the subject's symptom in the worst problem that affects it. */
 export function findSymptom(problems: Diagnosis['problems'], subject: string): Symptom | undefined {
   if (problems === null) return undefined;
-  const index =
-    symptomIndexes.get(problems) ??
-    new Map(
-      problems
-        .toReversed()
-        .flatMap(({ symptoms }) => symptoms.map((it) => [it.subject, it] as const)),
-    );
+  const index = symptomIndexes.get(problems) ?? indexSymptoms(problems);
   symptomIndexes.set(problems, index);
   return index.get(subject);
 }
@@ -64,7 +66,7 @@ export function findTrouble(
   const keepsExiting =
     machine?.kind === 'machine' &&
     machine.pods.some(
-      (pod) => pod.entity === entity && /^(CrashLoopBackOff|Error)$/.test(pod.phase),
+      (pod) => pod.entity === entity && ['CrashLoopBackOff', 'Error'].includes(pod.phase),
     );
   return isRunning || keepsExiting ? symptom : undefined;
 }

@@ -8,19 +8,23 @@ import type { State } from './store';
 export function isOpenEnded(state: State): boolean {
   if (state.run === null || !canExtendRun(state)) return false;
   const { input } = state.run;
+  // The run has been extended before.
   if (input.until !== undefined) return true;
   // A consistency cluster compares its stores over a fixed time.
   if (input.scenario.cluster.lab !== null) return false;
   const hasLesson = input.scenario.lesson.length > 0;
-  return endsWithOwnAction(input) || (isPlayground(input.scenario) && !hasLesson);
+  return endsWithUserAction(input) || (isPlayground(input.scenario) && !hasLesson);
 }
 
-/** The scenario's own branches and challenges are written to play to the end. */
-function endsWithOwnAction({ scenario, actions }: RunInput): boolean {
+/**
+ * The last action is the user's, unless it is that of a branch or a button that the scenario
+ * offers.
+ */
+function endsWithUserAction({ scenario, actions }: RunInput): boolean {
   const last = actions.at(-1);
-  return (
-    last !== undefined &&
-    !scenario.branches.some((branch) => isSameJson(branch.actions.at(-1), last)) &&
-    !scenario.summary?.actions.some((button) => isSameJson(button.actions.at(-1), last.action))
-  );
+  if (last === undefined) return false;
+  const isFromBranch = scenario.branches.some((branch) => isSameJson(branch.actions.at(-1), last));
+  const buttons = scenario.summary?.actions ?? [];
+  const isFromButton = buttons.some((button) => isSameJson(button.actions.at(-1), last.action));
+  return !isFromBranch && !isFromButton;
 }

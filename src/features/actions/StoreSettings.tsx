@@ -1,4 +1,4 @@
-/** A store's N, R and W, or its read mode. They apply to its clients from now on. */
+/** Dials for a replicated store: its replica count N and quorums R and W, or else its read mode. */
 
 import './storeSettings.css';
 import { range } from 'd3-array';
@@ -27,36 +27,30 @@ export function StoreSettings({ lane: view, onAct }: StoreSettingsProps) {
   const allows: (action: Action) => boolean = useAllowsAction();
   const { labRules } = useOrrery();
   // One action sets both R and W, so it must not undo a change that the view does not show yet.
-  const requested = useRef<Quorum | null>(null);
+  const pendingQuorum = useRef<Quorum | null>(null);
+
+  async function changeQuorum(current: Quorum, name: keyof Quorum, size: number): Promise<void> {
+    const from = pendingQuorum.current ?? current;
+    const to = findAllowedQuorum({ lane, from, name, size }, allows) ?? from;
+    const actions = listQuorumActions(lane, from, to);
+    if (actions.length === 0) return;
+    pendingQuorum.current = to;
+    try {
+      await onAct(actions);
+    } finally {
+      if (pendingQuorum.current === to) pendingQuorum.current = null;
+    }
+  }
 
   function listQuorumDials(current: Quorum, maxReplicas: number) {
-    const listActions = (from: Quorum, { n, r, w }: Quorum): Action[] => [
-      ...(n === from.n ? [] : [{ do: 'replicas', lane, n } as const]),
-      ...(r === from.r && w === from.w ? [] : [{ do: 'quorums', lane, r, w } as const]),
-    ];
-    /** If the lab does not allow the other quorum to stay, that one moves too. */
-    const turn = (from: Quorum, name: keyof Quorum, size: number) =>
-      [{}, ...(name === 'n' ? [] : range(1, from.n + 1).map((other) => ({ r: other, w: other })))]
-        .map((other) => clampQuorum({ ...from, ...other, [name]: size }))
-        .find((to) => listActions(from, to).every(allows));
-    async function apply(name: keyof Quorum, size: number): Promise<void> {
-      const from = requested.current ?? current;
-      const to = turn(from, name, size) ?? from;
-      const actions = listActions(from, to);
-      if (actions.length === 0) return;
-      requested.current = to;
-      try {
-        await onAct(actions);
-      } finally {
-        if (requested.current === to) requested.current = null;
-      }
-    }
     return (['n', 'r', 'w'] as const).flatMap((name) => {
-      const sizes = range(1, (name === 'n' ? maxReplicas : current.n) + 1);
-      const quorums = sizes.flatMap((size) => turn(current, name, size) ?? []);
+      const maxSize = name === 'n' ? maxReplicas : current.n;
+      const quorums = range(1, maxSize + 1).flatMap(
+        (size) => findAllowedQuorum({ lane, from: current, name, size }, allows) ?? [],
+      );
       if (quorums.length < 2) return [];
-      const marks = findOverlapMarks(quorums, lang).map(({ value, text }) => ({
-        value: quorums[value]?.[name] ?? 0,
+      const marks = findOverlapMarks(quorums, lang).map(({ value: index, text }) => ({
+        value: quorums[index]?.[name] ?? 0,
         text,
       }));
       return (
@@ -68,7 +62,7 @@ export function StoreSettings({ lane: view, onAct }: StoreSettingsProps) {
           value={current[name]}
           // In a lab, a mark would give the answer away.
           {...(labRules === undefined && { marks })}
-          onRelease={(size) => apply(name, size)}
+          onRelease={(size) => changeQuorum(current, name, size)}
         />
       );
     });
@@ -76,14 +70,13 @@ export function StoreSettings({ lane: view, onAct }: StoreSettingsProps) {
 
   function listReadDials() {
     if (!('reads' in protocol)) return [];
-    const productNames = Object.entries(getRequestOptions(view, 'read', nodes.length));
+    // A mode is shown as the store's own option for it, such as `--consistency=s`.
+    const options = Object.entries(getRequestOptions(view, 'read', nodes.length));
+    const findOptionName = (mode: string) => options.find(([, { reads }]) => reads === mode)?.[0];
     const stops = getReadModes(protocol.kind)
       .toReversed()
       .filter((mode) => mode === protocol.reads || allows({ do: 'reads', lane, mode }))
-      .map((mode) => ({
-        value: mode,
-        text: productNames.find(([, { reads }]) => reads === mode)?.[0] ?? mode,
-      }));
+      .map((mode) => ({ value: mode, text: findOptionName(mode) ?? mode }));
     if (stops.length < 2) return [];
     return [
       <Dial
@@ -108,4 +101,31 @@ export function StoreSettings({ lane: view, onAct }: StoreSettingsProps) {
       {dials}
     </fieldset>
   );
+}
+
+function listQuorumActions(lane: string, from: Quorum, { n, r, w }: Quorum): Action[] {
+  const actions: Action[] = [];
+  if (n !== from.n) actions.push({ do: 'replicas', lane, n });
+  if (r !== from.r || w !== from.w) actions.push({ do: 'quorums', lane, r, w });
+  return actions;
+}
+
+/** One of N, R and W is set to `size`. */
+interface QuorumChange {
+  readonly lane: string;
+  readonly from: Quorum;
+  readonly name: keyof Quorum;
+  readonly size: number;
+}
+
+/** A lab may allow only some pairs of R and W. If the other one cannot stay, it moves too. */
+function findAllowedQuorum(
+  { lane, from, name, size }: QuorumChange,
+  allows: (action: Action) => boolean,
+): Quorum | undefined {
+  const otherSizes = name === 'n' ? [] : range(1, from.n + 1);
+  const bases = [from, ...otherSizes.map((other) => ({ ...from, r: other, w: other }))];
+  return bases
+    .map((base) => clampQuorum({ ...base, [name]: size }))
+    .find((to) => listQuorumActions(lane, from, to).every(allows));
 }

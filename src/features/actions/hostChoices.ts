@@ -1,4 +1,4 @@
-/** What only the menu at a member or replica offers: requests, Raft's rules, sides and regions. */
+/** The extra items in the menu of an etcd member or a replica: requests, Raft options and moves. */
 
 import { CLIENT_TIMEOUT_MICROS } from '../../actions/definition';
 import type { Action } from '../../actions/registry';
@@ -17,32 +17,53 @@ const RULES = [
   { rule: 'persistBeforeAnswer', en: 'Write to disk before replying', ko: '디스크에 쓴 뒤 응답' },
 ] as const;
 
+/**
+ * Matches `etcd/e1`, and `lab/LANE/n1` of a consistency cluster. Captures the store and the host.
+ */
+const HOST_ID = /^(etcd|lab\/[^/]+)\/([en]\d+)$/;
+/** An etcd member or a replica, as opposed to a Kubernetes node. */
+const HOST_NAME = /^[en]\d+$/;
+
 export function listHostChoices(
   objects: ViewObjects,
   id: string,
   consistency: ConsistencySpec | null,
 ): Choice[] {
-  const [, owner = '', target] = /^(etcd|lab\/[^/]+)\/([en]\d+)$/.exec(id) ?? [];
-  if (target === undefined) return [];
-  const lane = objects.get(owner);
-  const status = objects.get('lamp');
+  const [, storeId = '', host] = HOST_ID.exec(id) ?? [];
+  if (host === undefined) return [];
+  const lane = objects.get(storeId);
   const offers =
     lane?.kind === 'lane' && consistency !== null
-      ? [...listRequests(lane, target, consistency), ...listRegions(lane, target)]
-      : RULES.filter(({ rule }) => status?.kind === 'lamp' && !status.rules[rule]).map(
-          ({ rule, ...label }): Offer => [label, { do: 'set', rule, to: true, target }],
-        );
-  return [...offers, ...listSides(objects, target)].map(([label, action]) => ({
-    ...{ id: label.en, name: action.do, entities: [id], target, actions: [action] },
-    ...{ label, fullLabel: label, tooltip: label },
+      ? [...listRequests(lane, host, consistency), ...listRegions(lane, host)]
+      : listDisabledRules(objects, host);
+  return [...offers, ...listSides(objects, host)].map(([label, action]) => ({
+    id: label.en,
+    name: action.do,
     item: 'other',
+    entities: [id],
+    target: host,
+    actions: [action],
+    label,
+    fullLabel: label,
+    tooltip: label,
   }));
+}
+
+/** Offers to turn on the rules of Raft that are off. The status lamp's view lists them. */
+function listDisabledRules(objects: ViewObjects, target: string): Offer[] {
+  const status = objects.get('lamp');
+  if (status?.kind !== 'lamp') return [];
+  return RULES.filter(({ rule }) => !status.rules[rule]).map(({ rule, ...label }) => [
+    label,
+    { do: 'set', rule, to: true, target },
+  ]);
 }
 
 /** Each write has a new value, so that a read tells which one it saw. */
 function listRequests(lane: LaneView, node: string, consistency: ConsistencySpec): Offer[] {
   const { key: shownKey = 'x', sent = [] } = lane;
   const value = String(sent.filter(({ writes }) => writes).length + 1);
+  // A write to a key of the clients' workload would distort their measurements.
   const freeKey = [shownKey, 'y', 'z'].find((key) => !isMeasuredKey(consistency, key));
   return (['read', 'write'] as const).flatMap((op) => {
     const key = op === 'read' ? shownKey : freeKey;
@@ -74,18 +95,22 @@ function listRegions({ regions = [] }: LaneView, target: string): Offer[] {
 /** A host can join any other side of a partition, or form one of its own. */
 function listSides(objects: ViewObjects, host: string): Offer[] {
   const { sides = [], links = [] } = findNetwork(objects) ?? {};
-  const all = [...new Set(links.map(({ from }) => from))];
-  if (!all.every((name) => /^[en]\d+$/.test(name))) return [];
-  const current = sides.length > 0 ? sides.map(({ members }) => members) : [all];
-  const isAlone = current.some((names) => names.join() === host) || all.length < 2;
-  const places: (readonly string[])[] = isAlone ? current : [...current, []];
-  return places
-    .filter((place) => !place.includes(host))
-    .map((place) => {
-      const groups = places
-        .map((names) => (names === place ? [...names, host] : names.filter((n) => n !== host)))
-        .filter(({ length }) => length > 0);
-      const names = place.join(', ');
+  const hosts = [...new Set(links.map(({ from }) => from))];
+  if (!hosts.every((name) => HOST_NAME.test(name))) return [];
+  const currentSides = sides.length > 0 ? sides.map(({ members }) => members) : [hosts];
+  const isAlone =
+    hosts.length < 2 || currentSides.some((side) => side.length === 1 && side[0] === host);
+  // An empty side stands for a new one.
+  const possibleSides: (readonly string[])[] = isAlone ? currentSides : [...currentSides, []];
+  return possibleSides
+    .filter((side) => !side.includes(host))
+    .map((destination) => {
+      const groups = possibleSides
+        .map((side) =>
+          side === destination ? [...side, host] : side.filter((name) => name !== host),
+        )
+        .filter((side) => side.length > 0);
+      const names = destination.join(', ');
       return [
         names === ''
           ? { en: 'Move to a side of its own', ko: '혼자 떼어 놓기' }

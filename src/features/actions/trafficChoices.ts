@@ -10,10 +10,12 @@ import { MENU_ITEMS } from './menuItems';
  * requests fail, because the clients do not wait for the Service's endpoints.
  */
 export function listFirstTrafficChoices(choices: readonly Choice[]): Choice[] {
-  if (choices.some(({ item }) => item === 'traffic' || item === 'stopTraffic')) return [];
-  const exposes = choices.filter(({ item }) => item === 'expose');
-  if (exposes.length > 0)
-    return exposes.map((choice) => {
+  const hasService = choices.some(({ item }) => item === 'traffic' || item === 'stopTraffic');
+  if (hasService) return [];
+  const exposeChoices = choices.filter(({ item }) => item === 'expose');
+  if (exposeChoices.length > 0)
+    return exposeChoices.map((choice) => {
+      // The entity is `deployment/NAMESPACE/NAME`, and the Service gets the same name.
       const [, namespace = '', name = ''] = choice.entities[0]?.split('/') ?? [];
       return withTraffic(choice, 'exposeToTraffic', choice.actions, name, namespace);
     });
@@ -42,7 +44,11 @@ function withTraffic(
   const traffic = { do: 'traffic', service, namespace, rate: DEFAULT_RATE, path: '/' };
   return {
     ...choice,
-    ...{ id: `${item}/${choice.id}`, item, name: item, label, fullLabel: label },
+    id: `${item}/${choice.id}`,
+    item,
+    name: item,
+    label,
+    fullLabel: label,
     actions: [...actions, traffic],
   };
 }

@@ -60,6 +60,7 @@ function listPendingLines(): string[] {
 /** Returns the line that has not ended or was never run, or null if all work is done. */
 async function finishCommands(orrery: Orrery): Promise<string | null> {
   const { store, session } = orrery;
+  // Read before waiting, to know whether a line was under way at the click.
   const { isBusy, isComputing, rejectedLine: rejectedBefore } = consoleStore.getState();
   await waitForGuide(store);
   await waitForConsole();
@@ -71,14 +72,15 @@ async function finishCommands(orrery: Orrery): Promise<string | null> {
   if (run === null || run.input.actions.length === 0) return refusedLine;
   const present = getPresentTime(store.getState());
   const transcript = await session.query('transcript', { tool: 'kubectl', at: present });
-  const last = transcript.findLast(({ source }) => source === '');
-  const isRunning = last !== undefined && isBlocking(last);
+  // An entry with a `source` was not typed by the student.
+  const lastCommand = transcript.findLast(({ source }) => source === '');
+  const isRunning = lastCommand !== undefined && isBlocking(lastCommand);
   if (!isRunning && !isBusy && !isComputing) return refusedLine;
   const end = isRunning
     ? await session.query('commandEnd', { tool: 'kubectl', within: MAX_COMMAND_MICROS })
     : present;
-  if (end === null) return last?.line ?? refusedLine;
-  // The checker lets the cluster settle from a command's start, which is too early for a long one.
+  if (end === null) return lastCommand?.line ?? refusedLine;
+  // The checker counts the settling time from a command's start. A long one needs it from its end.
   const settledAt = end + (run.input.scenario.lab?.settle ?? 0);
   await advanceTime(orrery, Math.ceil(Math.max(0, settledAt - present) / SECOND));
   return refusedLine;

@@ -7,6 +7,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { findMatchingVariant, renderNarration } from '../../player/narration';
 import type { QuestionAnswer } from '../../player/types';
 import type { Guess } from '../../protocols/guess';
+import { sumBy } from '../../sim/kernel/lists';
 import { isCorrectGuess } from '../../store/guesses';
 import { CodeText } from '../labs/LabText';
 import { useStepFacts } from '../lesson/lessonContext';
@@ -29,27 +30,24 @@ interface VotesProps {
 
 /** Shows the votes on this step's question, or on the question that this step answers. */
 export function Votes(props: VotesProps) {
-  const labels = useClassTexts();
+  // A poll's id is `ROUND/QUESTION`. A lesson's question starts with the index of its step.
   const firstPollId = useOrreryState((state) => getPollId(state, 1));
+  const [, ...questionPath] = firstPollId.split('/');
+  const question = questionPath.join('/');
+  const index = Number(questionPath[0]);
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
-  const index = Number(firstPollId.split('/')[1]);
   const ask = getFigureQuestion(lesson?.[index]);
   const levelPoll = useOrreryState(({ view }) => view.levelPoll);
-  const question = firstPollId.slice(2);
   if (ask) return <LessonPoll key={question} {...{ question, index, ask }} {...props} />;
   if (question === '' || levelPoll === null) return null;
-  // A level has no single right move: the consequences show.
+  // A slide's poll has an `answer`. A level's has none, because playing the move shows its result.
   const rows = levelPoll.options.map(
     (text, option): VoteRow => ({
       guess: { kind: 'choice', option },
       content: (
         <>
           <CodeText text={text} />
-          {option === levelPoll.answer && (
-            <b role="img" aria-label={labels.right}>
-              ✓
-            </b>
-          )}
+          {option === levelPoll.answer && <CorrectMark />}
           {levelPoll.reasons && (
             <small>
               <CodeText text={levelPoll.reasons[option] ?? ''} />
@@ -63,6 +61,15 @@ export function Votes(props: VotesProps) {
   return <Poll key={question} room={props.room} {...{ question, rows }} isOpen />;
 }
 
+function CorrectMark() {
+  const labels = useClassTexts();
+  return (
+    <b role="img" aria-label={labels.right}>
+      ✓
+    </b>
+  );
+}
+
 interface VoteRow {
   readonly guess: Guess;
   readonly content: ReactNode;
@@ -71,10 +78,17 @@ interface VoteRow {
 
 /** Time for peer discussion between the two votes. */
 const DISCUSSION_MS = 90_000;
+/**
+ * Discussion helps most when 35 to 70% are correct (Crouch and Mazur, Peer Instruction: ten years,
+ * 2001).
+ */
+const DISCUSSION_RANGE = { min: 0.35, max: 0.7 };
+const MIN_VOTES_FOR_ADVICE = 5;
+const DIGIT_KEY_COUNT = 9;
+const CANDIDATES_POLL_MS = 200;
 
 function LessonPoll(props: VotesProps & { question: string; index: number; ask: FigureQuestion }) {
   const { room, frame, question, index, ask } = props;
-  const labels = useClassTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const answer = useAnswer(index);
   const facts = { ...useStepFacts(index), ...useStepFacts(index + 1), ...answer?.facts };
@@ -100,17 +114,12 @@ function LessonPoll(props: VotesProps & { question: string; index: number; ask: 
   );
   const rows = answers.map(({ guess, text, because }): VoteRow => {
     const isCorrect = answer !== null && isCorrectGuess(guess, answer);
-    const explanation = (isCorrect ? findMatchingVariant(explanations, facts)?.text : because)?.[
-      lang
-    ];
+    const reason = isCorrect ? findMatchingVariant(explanations, facts)?.text : because;
+    const explanation = reason?.[lang];
     const content = (
       <>
         {renderText(text)}
-        {isCorrect && (
-          <b role="img" aria-label={labels.right}>
-            ✓
-          </b>
-        )}
+        {isCorrect && <CorrectMark />}
         {explanation !== undefined && answer !== null && <small>{renderText(explanation)}</small>}
       </>
     );
@@ -131,6 +140,7 @@ interface PollProps {
 function Poll({ room, question, rows, isOpen }: PollProps) {
   const labels = useClassTexts();
   const { voteRound, projector } = useStore(room.state);
+  // The speaker counts raised hands, which add to the votes from phones.
   const [hands, setHands] = useState<HandCounts>(
     () => readTabJson(handsSchema, `hands ${question}`) ?? {},
   );
@@ -144,7 +154,7 @@ function Poll({ room, question, rows, isOpen }: PollProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: a projector that has reloaded needs them again
   useEffect(() => void room.shareHands(question, hands), [room, question, hands, votesOpen]);
   const countAllVotes = (pollRound: number) =>
-    rows.reduce((sum, { guess }) => sum + countVotes(pollRound, guess), 0);
+    sumBy(rows, ({ guess }) => countVotes(pollRound, guess));
   const getVoteShare = (pollRound: number, guess: Guess) =>
     countVotes(pollRound, guess) / Math.max(1, countAllVotes(pollRound));
 
@@ -155,27 +165,15 @@ function Poll({ room, question, rows, isOpen }: PollProps) {
     accessTabStorage(`hands ${question}`, JSON.stringify(next));
     setHands(next);
   }
-  useEffect(() => {
-    function onKey(event: KeyboardEvent): void {
-      const digit = /^(?:Digit|Numpad)(\d)$/.exec(event.code)?.[1];
-      const target = event.target instanceof Element ? event.target : null;
-      if (
-        digit === undefined ||
-        event.ctrlKey ||
-        event.metaKey ||
-        isHandledByElement(target, event)
-      )
-        return;
-      addHands(rows[Number(digit) - 1]?.guess, event.shiftKey ? -1 : 1);
-    }
-    addEventListener('keydown', onKey, true);
-    return () => removeEventListener('keydown', onKey, true);
-  });
+  useDigitKeys((digit, hasShift) => addHands(rows[digit - 1]?.guess, hasShift ? -1 : 1));
 
-  const phase = discussionStartedAt !== null ? 'talk' : voteRound === 1 ? 'first' : 'second';
+  const votingPhase = voteRound === 1 ? 'first' : 'second';
+  const phase = discussionStartedAt === null ? votingPhase : 'talk';
   const correctRow = rows.find(({ isCorrect }) => isCorrect);
   const correctShare =
-    correctRow === undefined || countAllVotes(1) < 5 ? null : getVoteShare(1, correctRow.guess);
+    correctRow === undefined || countAllVotes(1) < MIN_VOTES_FOR_ADVICE
+      ? null
+      : getVoteShare(1, correctRow.guess);
   return (
     <section className="speaker-votes" aria-label={labels.votes}>
       <div className="phases">
@@ -192,7 +190,7 @@ function Poll({ room, question, rows, isOpen }: PollProps) {
             {labels.phases[phaseName]}
             {phaseName === 'talk' &&
               discussionStartedAt !== null &&
-              ` ${formatMinutesSeconds(discussionStartedAt + DISCUSSION_MS - Math.max(now, discussionStartedAt))}`}
+              ` ${formatMinutesSeconds(DISCUSSION_MS - Math.max(0, now - discussionStartedAt))}`}
           </button>
         ))}
         <span>{voteRound === 2 && labels.before}</span>
@@ -224,16 +222,33 @@ function Poll({ room, question, rows, isOpen }: PollProps) {
             {votesOpen ? labels.hideVotes : labels.showVotes}
           </button>
         )}{' '}
-        {labels.voteCountHint(countAllVotes(voteRound), Math.min(9, rows.length))}{' '}
-        {/* Discussion helps most when 35 to 70% are correct (Crouch and Mazur, Peer Instruction: ten years, 2001). */}
+        {labels.voteCountHint(countAllVotes(voteRound), Math.min(DIGIT_KEY_COUNT, rows.length))}{' '}
         {isOpen && voteRound === 1 && correctShare !== null && (
-          <b>
-            {labels.advice[correctShare < 0.35 ? 'explain' : correctShare > 0.7 ? 'goOn' : 'talk']}
-          </b>
+          <b>{labels.advice[chooseAdvice(correctShare)]}</b>
         )}
       </p>
     </section>
   );
+}
+
+/** What to do after the first vote. */
+function chooseAdvice(correctShare: number): 'explain' | 'talk' | 'goOn' {
+  if (correctShare < DISCUSSION_RANGE.min) return 'explain';
+  return correctShare > DISCUSSION_RANGE.max ? 'goOn' : 'talk';
+}
+
+/** Reads the key's code, because with Shift a digit key types another character. */
+function useDigitKeys(onDigit: (digit: number, hasShift: boolean) => void): void {
+  useEffect(() => {
+    function onKey(event: KeyboardEvent): void {
+      const digit = /^(?:Digit|Numpad)(\d)$/.exec(event.code)?.[1];
+      if (digit === undefined || event.ctrlKey || event.metaKey) return;
+      const target = event.target instanceof Element ? event.target : null;
+      if (!isHandledByElement(target, event)) onDigit(Number(digit), event.shiftKey);
+    }
+    addEventListener('keydown', onKey, true);
+    return () => removeEventListener('keydown', onKey, true);
+  });
 }
 
 /**
@@ -264,7 +279,7 @@ function useCandidates(frame: VotesProps['frame'], question: string, isEnabled: 
       ];
       const candidateIds = elements.map((element) => element.getAttribute('data-candidate')).join();
       if (candidateIds !== '') setIds(accessTabStorage(`things ${question}`, candidateIds) ?? '');
-    }, 200);
+    }, CANDIDATES_POLL_MS);
     return () => clearInterval(timer);
   }, [frame, question, isEnabled]);
   return ids.split(',').filter(Boolean);

@@ -1,3 +1,5 @@
+/** Gives each session one player that shows the effects of a command step by step. */
+
 import { useEffect } from 'react';
 import { type Orrery, useOrrery } from '../../hooks/useOrrery';
 import { CommandStepPlayer } from './commandStepPlayer';
@@ -14,7 +16,7 @@ export function getCommandStepPlayer({
   return player;
 }
 
-/** Lets actions unfold into their steps while the calling component is mounted. */
+/** While the calling component is mounted, each new action is played step by step. */
 export function useCommandStepPlayer(): void {
   const { store, session } = useOrrery();
   useEffect(() => getCommandStepPlayer({ store, session }).start(), [store, session]);

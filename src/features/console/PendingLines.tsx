@@ -25,9 +25,11 @@ export function PendingLines({ transcript }: { readonly transcript: Transcript }
   );
   const queuedLines = useStore(consoleStore, (state) => state.queuedLines);
   const replayed = useReplayedLines(transcript);
-  const entered = [enteredLine ?? [], queuedLines].flat().map(({ command }) => command);
+  const waitingLines = enteredLine ? [enteredLine, ...queuedLines] : queuedLines;
+  const entered = waitingLines.map(({ command }) => command);
   const lastEntry = transcript?.at(-1);
   const shellPrompt = useShellPrompt();
+  // A running command may show a prompt of its own.
   const prompt = lastEntry?.prompt || (shellPrompt && `${shellPrompt} `);
   return [...replayed, ...entered].map((line, i) => (
     <div
@@ -43,17 +45,21 @@ export function PendingLines({ transcript }: { readonly transcript: Transcript }
   ));
 }
 
+/** The commands between the transcript's last entry and the time to which the run is replaying. */
 function useReplayedLines(transcript: Transcript): readonly string[] {
   const actions = useOrreryState(({ run }) => run?.input.actions);
-  const until = useOrreryState(({ playback }) =>
+  const replayTarget = useOrreryState(({ playback }) =>
     playback.state === 'seeking' && isReplaying(playback) ? playback.ahead : undefined,
   );
   // The list stays after the replay, until the transcript has caught up.
-  const [last, setLast] = useState({ until, transcript, actions });
-  if (until !== undefined && (last.until !== until || last.transcript !== transcript))
-    setLast({ until, transcript, actions });
-  const isStale = last.transcript === transcript && last.actions === actions;
-  const to = until ?? (isStale ? last.until : undefined);
+  const [lastReplay, setLastReplay] = useState({ until: replayTarget, transcript, actions });
+  if (
+    replayTarget !== undefined &&
+    (lastReplay.until !== replayTarget || lastReplay.transcript !== transcript)
+  )
+    setLastReplay({ until: replayTarget, transcript, actions });
+  const isTranscriptBehind = lastReplay.transcript === transcript && lastReplay.actions === actions;
+  const to = replayTarget ?? (isTranscriptBehind ? lastReplay.until : undefined);
   if (to === undefined || actions === undefined) return [];
   const from = transcript?.at(-1)?.since ?? -1;
   return actions

@@ -3,6 +3,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { SECOND } from '../../sim/kernel/time';
 import { isReplaying } from '../../store/playback';
 import { consoleStore, findRunning } from './consoleController';
 import { consoleTexts } from './consoleTexts';
@@ -26,10 +27,12 @@ export function WorkProgress({ onStop }: Props) {
 function Progress({ onStop }: Props) {
   const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
   const isReplay = useOrreryState(({ playback }) => isReplaying(playback));
-  const from = useOrreryState(({ run }) => run?.input.actions.at(-1)?.at ?? 0);
-  const done = useOrreryState(({ run }) => run?.computedUntil ?? 0) - from;
-  const total = useOrreryState(({ instant }) => instant.end.at) - from;
-  // What follows a command that has ended is the cluster's work, which no key stops.
+  // Progress is simulated time, from the last action to the end of the run.
+  const startedAt = useOrreryState(({ run }) => run?.input.actions.at(-1)?.at ?? 0);
+  const computedMicros = useOrreryState(({ run }) => run?.computedUntil ?? 0) - startedAt;
+  const totalMicros = useOrreryState(({ instant }) => instant.end.at) - startedAt;
+  // Once the command has ended, only the cluster is still being simulated, which Ctrl+C cannot
+  // stop.
   const canStop = useStore(
     consoleStore,
     ({ enteredLine, transcript }) => enteredLine !== null || findRunning(transcript) !== undefined,
@@ -40,13 +43,18 @@ function Progress({ onStop }: Props) {
     return () => clearTimeout(timer);
   }, []);
   if (!isShown) return null;
-  const isMeasured = done >= 1e6 && done < total;
-  const text = isMeasured ? labels.computingSeconds(Math.floor(done / 1e6)) : labels.computing;
+  const hasKnownProgress = computedMicros >= SECOND && computedMicros < totalMicros;
+  const text = hasKnownProgress
+    ? labels.computingSeconds(Math.floor(computedMicros / SECOND))
+    : labels.computing;
   return (
     <div className="tty-progress">
       <span>{isReplay ? labels.waitsForReplay : text}</span>
       {!isReplay && (
-        <progress value={isMeasured ? done / total : undefined} aria-label={labels.computing} />
+        <progress
+          value={hasKnownProgress ? computedMicros / totalMicros : undefined}
+          aria-label={labels.computing}
+        />
       )}
       {canStop && (
         <button type="button" className="tty-note link" onClick={onStop}>

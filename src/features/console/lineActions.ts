@@ -24,28 +24,39 @@ interface LineContext {
 /** Checks the action as a link would, so that every accepted line can be restored from a link. */
 export function buildLineAction(
   { scenario, actions }: RunInput,
-  { tool, command, stdin, source }: ConsoleLine,
+  line: ConsoleLine,
   context: LineContext,
 ): { readonly action: Action; readonly finding: Finding | undefined } {
   const knownNames = getKnownNames(
     scenario.cluster,
     [...scenario.timeline, ...actions].map(({ action }) => action),
   );
-  const member = context.member ?? knownNames.members[0] ?? 'leader';
-  const action: Action = context.isInput
-    ? { do: 'input', text: source }
-    : tool === 'kubectl'
-      ? {
-          do: 'kubectl',
-          command,
-          ...(stdin !== undefined && { stdin }),
-          ...(command.includes('etcdctl') && member !== knownNames.members[0] && { member }),
-        }
-      : createEtcdctlAction(command, member);
-  return { action, finding: checkAction(action, knownNames, [])[0] };
+  const action = createAction(line, context, knownNames.members[0]);
+  const [finding] = checkAction(action, knownNames, []);
+  return { action, finding };
 }
 
-const OTHER_FLAG = /\s--(?!(endpoints|consistency|command-timeout|print-value-only)\b)/;
+function createAction(
+  { tool, command, stdin, source }: ConsoleLine,
+  context: LineContext,
+  firstMember: string | undefined,
+): Action {
+  if (context.isInput) return { do: 'input', text: source };
+  const member = context.member ?? firstMember ?? 'leader';
+  if (tool !== 'kubectl') return createEtcdctlAction(command, member);
+  // The `kubectl` action runs any shell line. An etcdctl in it talks to the first member by
+  // default.
+  const namesMember = command.includes('etcdctl') && member !== firstMember;
+  return {
+    do: 'kubectl',
+    command,
+    ...(stdin !== undefined && { stdin }),
+    ...(namesMember && { member }),
+  };
+}
+
+/** Any long flag besides the four that a consistency cluster's stores simulate. */
+const UNSUPPORTED_FLAG = /\s--(?!(endpoints|consistency|command-timeout|print-value-only)\b)/;
 
 /**
  * etcdctl for the etcd stores of a consistency cluster, which get and put single keys. Returns null for
@@ -60,8 +71,9 @@ export function parseStoreCommand(
   if (call.does !== 'request' || call.format !== 'simple' || call.lacksValue) return null;
   const { kv } = call;
   const line = withProgramName(command);
-  if (kv.op !== 'put' && (kv.op !== 'range' || kv.end !== '')) return null;
-  if (OTHER_FLAG.test(line) || call.endpoints.length > 1) return null;
+  const isSingleGet = kv.op === 'range' && kv.end === '';
+  if (kv.op !== 'put' && !isSingleGet) return null;
+  if (UNSUPPORTED_FLAG.test(line) || call.endpoints.length > 1) return null;
   const parsed = v.safeParse(v.object(sendAction.fields), {
     node: getNamedMembers(call)[0] ?? consistency.nodes[0],
     key: kv.key,

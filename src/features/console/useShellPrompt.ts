@@ -4,6 +4,7 @@ import { consoleStore } from './consoleController';
 
 /** Returns the shell's prompt for the next line, unless that is `$`. */
 export function useShellPrompt(): string | undefined {
+  // The machine on which the scenario's terminal starts, if that is not the workstation.
   const firstNode = useOrreryState(
     ({ run }) => run?.input.scenario.cluster.kube?.controlPlane?.terminal,
   );

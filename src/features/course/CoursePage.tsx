@@ -43,23 +43,11 @@ export default function CoursePage() {
   );
 }
 
-/** The topics that are lists of their own. */
+/** An address's topic names a chapter, a component, or one of these lists. */
 const LISTS = ['terms', 'examples'] as const;
 
-function Course({ entries }: { readonly entries: readonly CatalogEntry[] }) {
-  const [texts, translate] = [useCourseTexts(), useHomeTranslate()];
-  const lang = useOrreryState(({ view }) => view.lang);
-  const visits = useOrreryState((state) => state.lessonProgress);
-  const topic = useOrreryState(({ place }) => (place.page === 'course' ? place.topic : ''));
-  const list = LISTS.find((name) => name === topic);
-  const chapters = buildHomeChapters(entries);
-  const chosenChapters = selectChapters(chapters, topic);
-  const isChosen = chosenChapters.length > 0;
-  const next = findLessonToOpen(isChosen ? chosenChapters : chapters, visits);
-  const shownChapters = isChosen
-    ? chosenChapters
-    : chapters.filter(({ lessons }) => lessons.some(({ id }) => id === next?.lesson.id));
-  const { count, done, minutes } = getProgress(chapters, visits);
+/** Brings the element that gets the returned ref into view whenever another topic is chosen. */
+function useScrollToTopic(topic: string) {
   const sheet = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (topic === '') {
@@ -71,6 +59,26 @@ function Course({ entries }: { readonly entries: readonly CatalogEntry[] }) {
     const top = sheet.current?.getBoundingClientRect().top ?? 0;
     if (top < 0 || top > getWindowSize().height / 2) sheet.current?.scrollIntoView();
   }, [topic]);
+  return sheet;
+}
+
+function Course({ entries }: { readonly entries: readonly CatalogEntry[] }) {
+  const texts = useCourseTexts();
+  const translate = useHomeTranslate();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const visits = useOrreryState((state) => state.lessonProgress);
+  const topic = useOrreryState(({ place }) => (place.page === 'course' ? place.topic : ''));
+  const openList = LISTS.find((name) => name === topic);
+  const chapters = buildHomeChapters(entries);
+  const chosenChapters = selectChapters(chapters, topic);
+  const isChosen = chosenChapters.length > 0;
+  const next = findLessonToOpen(isChosen ? chosenChapters : chapters, visits);
+  // Without a choice, the chapter of the student's next lesson is open.
+  const shownChapters = isChosen
+    ? chosenChapters
+    : chapters.filter(({ lessons }) => lessons.some(({ id }) => id === next?.lesson.id));
+  const { count, done, minutes } = getProgress(chapters, visits);
+  const sheet = useScrollToTopic(topic);
   return (
     <>
       <div className="contents-head">
@@ -90,14 +98,14 @@ function Course({ entries }: { readonly entries: readonly CatalogEntry[] }) {
       </div>
       <div className="course-body">
         <nav className="home-path" aria-label={texts.chapters}>
-          <Chapters chapters={chapters} shownChapters={list ? [] : shownChapters} />
+          <Chapters chapters={chapters} shownChapters={openList ? [] : shownChapters} />
           <p className="course-lists">
             {LISTS.map((name) => (
               <a
                 key={name}
                 className="link"
                 href={`${COURSE_PAGE.link}/${name}`}
-                aria-current={name === list}
+                aria-current={name === openList}
               >
                 {texts[name]}
               </a>
@@ -108,11 +116,11 @@ function Course({ entries }: { readonly entries: readonly CatalogEntry[] }) {
           </p>
         </nav>
         <div ref={sheet} className="contents-sheet" tabIndex={-1}>
-          {list === 'terms' && <TermIndex />}
-          {list === 'examples' && (
+          {openList === 'terms' && <TermIndex />}
+          {openList === 'examples' && (
             <ExampleList examples={entries.filter(({ isExample }) => isExample)} />
           )}
-          {list === undefined && (
+          {openList === undefined && (
             <ChapterView
               chapters={shownChapters}
               nextLessonId={next?.reason === 'again' ? undefined : next?.lesson.id}

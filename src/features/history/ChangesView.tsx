@@ -20,29 +20,33 @@ export default function ChangesView() {
   const { labRules } = useOrrery();
   const texts = historyTexts[useOrreryState(({ view }) => view.lang)];
   const now = useOrreryState(({ instant }) => instant.at);
-  const [chosen, setChosen] = useState<{ readonly from?: number; readonly to?: number }>({});
+  const [chosenRange, setChosenRange] = useState<{ readonly from?: number; readonly to?: number }>(
+    {},
+  );
+  // Leases, Events, heartbeats and logs change all the time, so they are hidden at first.
   const [hasRoutine, setHasRoutine] = useState(false);
-  const request = { ...chosen, hasRoutine };
+  const request = { ...chosenRange, hasRoutine };
   const answer = usePlayerQuery('changes', request, `${useMomentKey()} ${JSON.stringify(request)}`);
   // Keep the previous result while loading, so that the selects keep their options and the focus.
-  const [shown, setShown] = useState(answer);
-  if (answer !== undefined && answer !== shown) setShown(answer);
-  const moments = useMoments(shown);
-  if (shown === undefined)
+  const [result, setResult] = useState(answer);
+  if (answer !== undefined && answer !== result) setResult(answer);
+  const moments = useMoments(result);
+  if (result === undefined)
     return (
       <p className="history-wait" role="status" aria-busy="true">
         {texts.loading}
       </p>
     );
 
-  const { changes, omittedCount } = shown;
-  const range = { from: shown.from, to: shown.to, ...(answer === undefined && chosen) };
-  const renderMoment = (side: 'from' | 'to') => (
+  const { changes, omittedCount } = result;
+  // While a new choice loads, the selects already show it.
+  const range = { from: result.from, to: result.to, ...(answer === undefined && chosenRange) };
+  const renderMomentSelect = (side: 'from' | 'to') => (
     <label>
       {texts[side]}
       <select
         value={range[side]}
-        onChange={({ target }) => setChosen({ ...range, [side]: Number(target.value) })}
+        onChange={({ target }) => setChosenRange({ ...range, [side]: Number(target.value) })}
       >
         {moments.map(([at, name]) => (
           <option key={at} value={at}>
@@ -55,8 +59,8 @@ export default function ChangesView() {
   return (
     <>
       <div className="changes-moments">
-        {renderMoment('from')}
-        {renderMoment('to')}
+        {renderMomentSelect('from')}
+        {renderMomentSelect('to')}
       </div>
       <div className="manifest-toolbar">
         <label>
@@ -65,17 +69,17 @@ export default function ChangesView() {
             checked={hasRoutine}
             onChange={({ target }) => setHasRoutine(target.checked)}
           />
-          {texts.routine(shown.routineCount)}
+          {texts.routine(result.routineCount)}
         </label>
       </div>
-      <div key={`${shown.from} ${shown.to}`} className="changes" aria-busy={answer === undefined}>
+      <div key={`${result.from} ${result.to}`} className="changes" aria-busy={answer === undefined}>
         {changes.map((change) => (
           <ChangeItem
             key={`${change.id} ${change.place} ${change.name}`}
             change={change}
             texts={texts}
             isOpen={changes.length <= MAX_OPEN_CHANGES && change.diff.length <= MAX_OPEN_LINES}
-            isCurrent={shown.to === now && change.id !== '' && change.change !== 'removed'}
+            isCurrent={result.to === now && change.id !== '' && change.change !== 'removed'}
           />
         ))}
       </div>
@@ -106,10 +110,10 @@ function useMoments(changes: Changes | undefined): (readonly [at: number, name: 
     [to, texts.to],
     [now - MINUTE_MICROS, texts.minuteAgo],
     [start, texts.start],
-    ...actions.map(
-      ({ at, values }) =>
-        [at, texts.before(shorten(String(values.command ?? values[lang])))] as const,
-    ),
+    ...actions.map(({ at, values }) => {
+      const description = String(values.command ?? values[lang]);
+      return [at, texts.before(shorten(description))] as const;
+    }),
     ...bookmarks.map(({ at, label }) => [at, label || texts.bookmark] as const),
     [now, texts.now],
   ]);
@@ -129,17 +133,18 @@ interface ItemProps {
 function ChangeItem({ change, texts, isOpen, isCurrent }: ItemProps) {
   const { store } = useOrrery();
   const { id, kind, name, place, diff } = change;
-  const count = (sign: string) => diff.filter((line) => line.startsWith(sign)).length;
+  // A file on the workstation has neither an id nor a place.
+  const location = place || (id === '' ? texts.workstation : '');
+  const countLines = (sign: string) => diff.filter((line) => line.startsWith(sign)).length;
   return (
     <details open={isOpen} data-change={change.change}>
       <summary>
         <b>{texts.changes[change.change]}</b>
         <span>
-          {kind || texts.file} <code>{name}</code>{' '}
-          <small>{place || (id === '' ? texts.workstation : '')}</small>
+          {kind || texts.file} <code>{name}</code> <small>{location}</small>
         </span>
         <small>
-          +{count('+')} −{count('-')}
+          +{countLines('+')} −{countLines('-')}
         </small>
       </summary>
       <pre lang="en">

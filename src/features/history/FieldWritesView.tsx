@@ -17,6 +17,7 @@ import { useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { useWordingContext } from '../../hooks/useWordingContext';
 import { formatTime } from '../../viz/axis';
+import { clamp } from '../../viz/geometry';
 import { SentenceText } from '../timeline/SentenceText';
 import { historyTexts } from './historyTexts';
 
@@ -48,7 +49,7 @@ export default function FieldWritesView({ id, onGoTo }: Props) {
   }, [index]);
   const isLoaded = Boolean(answer);
   useEffect(() => {
-    // The link that leads here from the list of changes has gone, and the focus with it.
+    // The link that opened this view has been unmounted, which left the focus on the body.
     if (isLoaded && document.activeElement === document.body) list.current?.focus();
   }, [isLoaded]);
   if (answer === undefined || answer === null)
@@ -59,18 +60,19 @@ export default function FieldWritesView({ id, onGoTo }: Props) {
     );
 
   const { lines, writes, since } = answer;
-  const chosen = lines[index];
+  const chosenLine = lines[index];
   const findWrite = (line: FieldLine) => writes.find(({ revision }) => revision === line.revision);
-  function moveChoice(event: KeyboardEvent): void {
+  function onKeyDown(event: KeyboardEvent): void {
     const move = KEY_MOVES[event.key];
     if (move === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    setChosenPath(lines[Math.max(0, Math.min(lines.length - 1, index + move))]?.path ?? '');
+    setChosenPath(lines[clamp(index + move, 0, lines.length - 1)]?.path ?? '');
   }
-  const values = lines.filter(({ isParent }) => !isParent);
+  // Of consecutive lines from one write, only the first names its author.
+  const valueLines = lines.filter(({ isParent }) => !isParent);
   const firstOfWrite = new Set(
-    values.filter((line, i) => line.revision !== values[i - 1]?.revision),
+    valueLines.filter((line, i) => line.revision !== valueLines[i - 1]?.revision),
   );
   return (
     <div className="field-writes">
@@ -80,20 +82,20 @@ export default function FieldWritesView({ id, onGoTo }: Props) {
         role="listbox"
         tabIndex={0}
         aria-label={texts.yaml}
-        aria-activedescendant={chosen && `field-line-${index}`}
-        onKeyDown={moveChoice}
+        aria-activedescendant={chosenLine && `field-line-${index}`}
+        onKeyDown={onKeyDown}
       >
         {lines.map((line, i) => {
           const write = line.isParent ? undefined : findWrite(line);
           const actor = write && describeActor(write, lang, []);
-          const isSameWrite = write !== undefined && write.revision === chosen?.revision;
+          const isSameWrite = write !== undefined && write.revision === chosenLine?.revision;
           return (
             // biome-ignore lint/a11y/useFocusableInteractive lint/a11y/useKeyWithClickEvents: the list has the focus and the keys
             <div
               key={line.path}
               id={`field-line-${i}`}
               role="option"
-              aria-selected={line === chosen}
+              aria-selected={line === chosenLine}
               className={
                 actor && `has-write tone-${actor.tone} ${isSameWrite ? 'is-same-write' : ''}`
               }
@@ -112,10 +114,15 @@ export default function FieldWritesView({ id, onGoTo }: Props) {
         })}
       </div>
       <div className="field-write" aria-live="polite">
-        {chosen === undefined ? (
+        {chosenLine === undefined ? (
           <p>{texts.hint}</p>
         ) : (
-          <WriteDetails line={chosen} write={findWrite(chosen)} since={since} onGoTo={onGoTo} />
+          <WriteDetails
+            line={chosenLine}
+            write={findWrite(chosenLine)}
+            since={since}
+            onGoTo={onGoTo}
+          />
         )}
       </div>
     </div>
@@ -124,7 +131,9 @@ export default function FieldWritesView({ id, onGoTo }: Props) {
 
 /** A long value wraps under itself, so that the indentation still shows the structure. */
 function getHangingIndent(text: string): CSSProperties | undefined {
-  const columns = text.search(/[^ -]|$/) + 2;
+  // A list item's dash counts as indentation.
+  const indentation = text.search(/[^ -]|$/);
+  const columns = indentation + 2;
   return text.includes('\n')
     ? undefined
     : { paddingLeft: `${columns}ch`, textIndent: `-${columns}ch` };
@@ -136,7 +145,8 @@ interface DetailsProps extends Pick<Props, 'onGoTo'>, Pick<FieldWrites, 'since'>
 }
 
 function WriteDetails({ line, write, since, onGoTo }: DetailsProps) {
-  const context = useWordingContext(useMemo(() => (write?.action ? [write.action] : []), [write]));
+  const actions = useMemo(() => (write?.action ? [write.action] : []), [write]);
+  const context = useWordingContext(actions);
   const texts = historyTexts[context.lang];
   const actor = write && describeActor(write, context.lang, []);
   return (

@@ -35,8 +35,10 @@ const en = {
   before: (command: string) => `Before “${command}”`,
   otherMoments: 'To compare any other moment, bookmark it on the timeline.',
   routine: (count: number) => `Show Leases, Events, heartbeats and logs (${count})`,
-  count: (count: number) =>
-    count === 0 ? 'Nothing has changed.' : count === 1 ? '1 change' : `${count} changes`,
+  count: (count: number) => {
+    if (count === 0) return 'Nothing has changed.';
+    return count === 1 ? '1 change' : `${count} changes`;
+  },
   omitted: (count: number) => `${count} are not listed. Choose moments that are closer together.`,
   file: 'File',
   workstation: 'workstation',

@@ -8,7 +8,10 @@ import { getLessonLink } from './lessonPath';
 import { LEVEL_IDS } from './levelIds';
 import { useHomeTranslate } from './texts';
 
-/** The four ways on from the home page. Each also has a shortcut, or the student's progress. */
+/**
+ * The home page's four link cards: the course, the levels, the labs and the playground. Each also
+ * has a shortcut, or shows the student's progress.
+ */
 export function Doors({ chapters }: { readonly chapters: readonly HomeChapter[] }) {
   const translate = useHomeTranslate();
   const lang = useOrreryState(({ view }) => view.lang);

@@ -8,24 +8,31 @@ export function FirstHourCard() {
   const translate = useHomeTranslate();
   const lang = useOrreryState(({ view }) => view.lang);
   const progress = readHourProgress();
-  const current = progress?.isFinished === false ? progress.chapter : null;
-  const getStatus = () => {
-    if (progress === null) return translate('hour.new');
-    if (current === null) return translate('path.done');
-    return translate('hour.part', { number: current + 1, count: FIRST_HOUR.chapters.length });
-  };
-  const action =
-    progress === null ? 'home.start' : current === null ? 'hour.ending' : 'home.continue';
+  const isInProgress = progress !== null && !progress.isFinished;
+  const currentChapter = isInProgress ? progress.chapter : null;
+
+  function describeProgress() {
+    if (progress === null)
+      return { status: translate('hour.new'), action: translate('home.start') };
+    if (progress.isFinished)
+      return { status: translate('path.done'), action: translate('hour.ending') };
+    const position = { number: progress.chapter + 1, count: FIRST_HOUR.chapters.length };
+    return { status: translate('hour.part', position), action: translate('home.continue') };
+  }
+  const { status, action } = describeProgress();
   return (
     <section className="hour-card" aria-labelledby="hour-title">
       <header>
         <h3 id="hour-title">{FIRST_HOUR.title[lang]}</h3>
-        <p>{getStatus()}</p>
+        <p>{status}</p>
       </header>
       <ol>
         {FIRST_HOUR.chapters.map(({ title, minutes, tone }, index) => (
           <li key={title.en}>
-            <a href={getChapterLink(index)} aria-current={index === current ? 'step' : undefined}>
+            <a
+              href={getChapterLink(index)}
+              aria-current={index === currentChapter ? 'step' : undefined}
+            >
               <i style={{ background: `var(${tone})` }} aria-hidden="true">
                 {index + 1}
               </i>
@@ -35,7 +42,7 @@ export function FirstHourCard() {
           </li>
         ))}
       </ol>
-      <StartButton link={FIRST_HOUR.link} label={translate(action)} />
+      <StartButton link={FIRST_HOUR.link} label={action} />
     </section>
   );
 }

@@ -1,4 +1,6 @@
-/** The revisions in public/archive. They are fetched only for work that may need them. */
+/**
+ * Loads the earlier revisions of a lab from public/archive, for saved work that was done in one.
+ */
 
 import type { StoredRevision } from '../../scenario/revisions';
 

@@ -32,29 +32,29 @@ export default function InstructorsPage() {
       <main id="stage" tabIndex={-1}>
         <div className="contents-head">
           <h2>{INSTRUCTORS_PAGE.title[lang]}</h2>
-          <p>{texts.about}</p>
+          <p>{texts.introduction}</p>
         </div>
         <section className="lecture-card">
           <div>
             <h3>{texts.lecture(FIRST_HOUR.title[lang])}</h3>
-            <p>{texts.lectureIs}</p>
+            <p>{texts.lectureSummary}</p>
           </div>
           {LECTURE_CUTS.map(({ minutes, link }) => (
             <a key={link} className="home-start" href={link}>
               <b>
-                {texts.cut(minutes)} <span aria-hidden="true">→</span>
+                {texts.lectureLength(minutes)} <span aria-hidden="true">→</span>
               </b>
             </a>
           ))}
         </section>
         <h3>{texts.teach}</h3>
         <div className="home-doors">
-          <Door link={TALK_PAGE.link} title={TALK_PAGE.title[lang]} text={texts.talkIs} />
-          <Door link="#/assign" title={texts.assign} text={texts.assignIs} />
-          <Door link="#/grade" title={texts.grade} text={texts.gradeIs} />
+          <Door link={TALK_PAGE.link} title={TALK_PAGE.title[lang]} text={texts.talkSummary} />
+          <Door link="#/assign" title={texts.assign} text={texts.assignSummary} />
+          <Door link="#/grade" title={texts.grade} text={texts.gradeSummary} />
           <DialogDoor
             title={texts.offline}
-            text={texts.offlineIs}
+            text={texts.offlineSummary}
             onOpen={() => changeView(store, { offlineOpen: true })}
           />
         </div>
@@ -62,16 +62,20 @@ export default function InstructorsPage() {
         <div className="home-doors">
           <DialogDoor
             title={texts.handout}
-            text={texts.handoutIs}
+            text={texts.handoutSummary}
             onOpen={() => changeView(store, { incoming: { name: '', text: '' } })}
           />
           <Door
             link={NEW_LESSON_PAGE.link}
             title={NEW_LESSON_PAGE.title[lang]}
-            text={texts.lessonIs}
+            text={texts.lessonSummary}
           />
-          <Door link="#/write-a-lab" title={texts.lab} text={texts.labIs} />
-          <Door link={BUILDER_PAGE.link} title={BUILDER_PAGE.title[lang]} text={texts.builderIs} />
+          <Door link="#/write-a-lab" title={texts.lab} text={texts.labSummary} />
+          <Door
+            link={BUILDER_PAGE.link}
+            title={BUILDER_PAGE.title[lang]}
+            text={texts.builderSummary}
+          />
         </div>
       </main>
     </div>
@@ -84,6 +88,7 @@ interface DialogDoorProps {
   readonly onOpen: () => void;
 }
 
+/** A card like `Door` that opens a dialog instead of a page. */
 function DialogDoor({ title, text, onOpen }: DialogDoorProps) {
   return (
     <div className="door">

@@ -1,4 +1,7 @@
-/** The links of a lab with a hard setting. The seed carries the setting, so each is a plain link. */
+/**
+ * Lets a student choose between one fault and two, or ask for other faults. The seed decides both:
+ * from `FIRST_HARD_SEED` on, a lab has two faults. So each choice is a plain link.
+ */
 
 import { useMemo } from 'react';
 import { FIRST_HARD_SEED, isHardSeed } from '../../scenario/labs/seedRanges';
@@ -14,22 +17,23 @@ function useFaultLinks(opened: OpenedLab) {
   return useMemo(() => {
     const { source, key, seed } = opened;
     const isHard = isHardSeed(seed);
-    const linkAfter = (previous: number) =>
+    /** Links to the next seed that the student has not played. */
+    const buildLinkAfter = (previous: number) =>
       buildLabLink({ source, seed: findUnusedSeed({ key, seed: previous }) });
-    const otherSetting = linkAfter(isHard ? 0 : FIRST_HARD_SEED - 1);
-    return { isHard, another: linkAfter(seed), otherSetting };
+    const otherSettingLink = buildLinkAfter(isHard ? 0 : FIRST_HARD_SEED - 1);
+    return { isHard, anotherFaultLink: buildLinkAfter(seed), otherSettingLink };
   }, [opened]);
 }
 
-/** Above the task: the number of faults, and a way to others. */
+/** Shown above the task. */
 export function FaultSetting({ opened }: Props) {
   const texts = useLabTexts();
-  const { isHard, another, otherSetting } = useFaultLinks(opened);
+  const { isHard, anotherFaultLink, otherSettingLink } = useFaultLinks(opened);
   const renderSetting = (label: string, isCurrent: boolean) =>
     isCurrent ? (
       <b aria-current="true">{label}</b>
     ) : (
-      <LabAnchor className="" link={otherSetting}>
+      <LabAnchor className="" link={otherSettingLink}>
         {label}
       </LabAnchor>
     );
@@ -39,7 +43,7 @@ export function FaultSetting({ opened }: Props) {
         {renderSetting(texts.oneFault, !isHard)}
         {renderSetting(texts.twoFaults, isHard)}
       </span>
-      <LabAnchor className="link" link={another}>
+      <LabAnchor className="link" link={anotherFaultLink}>
         {isHard ? texts.anotherPair : texts.anotherFault}
       </LabAnchor>
     </nav>
@@ -49,13 +53,13 @@ export function FaultSetting({ opened }: Props) {
 /** At the end of the debrief. */
 export function NextFaultLinks({ opened }: Props) {
   const texts = useLabTexts();
-  const { isHard, another, otherSetting } = useFaultLinks(opened);
+  const { isHard, anotherFaultLink, otherSettingLink } = useFaultLinks(opened);
   return (
     <>
-      <LabAnchor className="btn primary" link={another}>
+      <LabAnchor className="btn primary" link={anotherFaultLink}>
         {isHard ? texts.anotherPair : texts.anotherFault}
       </LabAnchor>
-      <LabAnchor className="btn" link={otherSetting}>
+      <LabAnchor className="btn" link={otherSettingLink}>
         {isHard ? texts.oneFault : texts.twoFaults}
       </LabAnchor>
     </>

@@ -17,7 +17,8 @@ export function Hints({ hints, count }: HintsProps) {
   const texts = useLabTexts();
   const list = useRef<HTMLOListElement>(null);
   const initialCount = useRef(count);
-  // The focus reads a new hint aloud and scrolls to it, and the last one removes the button.
+  // Focusing a new hint scrolls to it and has it read aloud. After the last one, the button that
+  // had the focus is gone.
   useEffect(() => {
     if (count > initialCount.current)
       list.current?.querySelector<HTMLElement>('li:last-child')?.focus();

@@ -6,7 +6,10 @@ import type { Outage } from '../../scenario/labs/types';
 import { LabText } from './LabText';
 import { useLabTexts } from './labTexts';
 
-/** `actionCount` asks again after each further command. */
+/**
+ * Compares the failed requests with those of the solution. It asks again when `actionCount`
+ * changes.
+ */
 export function OutageHarm({ actionCount }: { readonly actionCount: number }) {
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);

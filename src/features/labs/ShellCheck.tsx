@@ -9,34 +9,37 @@ interface Props {
   readonly showsScript: boolean;
 }
 
-/** What `jq -e` prints. It explains nothing. */
+const MAX_LINE_CHARS = 200;
+/** What `jq -e` prints. It explains nothing, so it is not shown as the reason of a failure. */
 const BARE_VERDICT = /^\s*(true|false|null)\s*$/;
 
 /** The text of a goal that a command checks. It unfolds into what that command printed. */
 export function ShellCheck({ goal, result, showsScript }: Props) {
   const texts = useLabTexts();
   const { status, output, exitCode, unsimulated } = result ?? {};
-  // Before the first command of a part, it is no news that its check fails.
-  const hasTried = useOrreryState(
-    ({ run }) => (run?.input.actions.at(-1)?.action.do ?? 'openPart') !== 'openPart',
-  );
-  const lastLine =
-    status === 'unmet' && hasTried ? output?.findLast((line) => line.trim() !== '') : undefined;
-  const ending = exitCode === undefined ? texts.checkTimedOut : texts.checkExited(exitCode);
+  // Until the student has run a command in this part, a failing check is expected.
+  const hasTried = useOrreryState(({ run }) => {
+    const lastAction = run?.input.actions.at(-1)?.action;
+    return lastAction !== undefined && lastAction.do !== 'openPart';
+  });
+  const hasFailed = status === 'unmet' && hasTried;
+  const lastLine = hasFailed ? output?.findLast((line) => line.trim() !== '') : undefined;
+  const hasOutput = output !== undefined && output.length > 0;
+  const exitText = exitCode === undefined ? texts.checkTimedOut : texts.checkExited(exitCode);
   return (
     <>
       <details className="labs-check">
         <summary>
           <LabText text={goal.text} />
         </summary>
-        {(showsScript || output?.[0] !== undefined) && (
+        {(showsScript || hasOutput) && (
           <pre lang="en">
             {showsScript && <b>{goal.check?.trim()}</b>}
             {output?.join('\n')}
           </pre>
         )}
         {unsimulated === undefined && (
-          <small>{output === undefined ? texts.checkWaits : ending}</small>
+          <small>{output === undefined ? texts.checkWaits : exitText}</small>
         )}
       </details>
       {unsimulated !== undefined && (
@@ -46,7 +49,7 @@ export function ShellCheck({ goal, result, showsScript }: Props) {
       )}
       {lastLine !== undefined && !BARE_VERDICT.test(lastLine) && (
         <div className="labs-found">
-          <code lang="en">{lastLine.slice(0, 200)}</code>
+          <code lang="en">{lastLine.slice(0, MAX_LINE_CHARS)}</code>
         </div>
       )}
     </>

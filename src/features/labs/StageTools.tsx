@@ -1,4 +1,4 @@
-/** Below a lab's picture: how to act on it, and the settings of its stores. */
+/** The controls below a lab's picture: cutting and healing the network, and the stores' dials. */
 
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lab } from '../../scenario/labs/types';
@@ -10,6 +10,7 @@ import { ContextMenu } from '../actions/ContextMenu';
 import { StoreSettings } from '../actions/StoreSettings';
 import { performActions } from './performActions';
 
+/** The actions that a member's menu offers. */
 const CLICK_ACTIONS = ['crash', 'restart', 'set', 'relocate', 'send'];
 
 export const TEXTS = {
@@ -31,12 +32,16 @@ export default function StageTools({ lab }: { readonly lab: Lab }) {
   const orrery = useOrrery();
   const allows = useAllowsAction();
   const { lang, cutting } = useOrreryState(({ view }) => view);
+  // The map of a Kubernetes cluster has no such tools. Null also spares a render in each frame.
   const objects = useOrreryState((state) => (hasMap(state) ? null : state.instant.objects));
   const lanes = objects ? readConsistencyObjects(objects).lanes : [];
   const texts = TEXTS[lang];
   const onAct: typeof orrery.session.act = (actions) => performActions(orrery, lab, actions);
   const opensOnClick = lab.isGuided === true || lanes.length > 0;
   const canCut = allows('partition');
+  const hasCuts = objects !== null && (findNetwork(objects)?.cuts.length ?? 0) > 0;
+  // A consistency cluster has its button for healing in the picture.
+  const canHeal = allows('heal') && lanes.length === 0 && hasCuts;
   const canClick = canCut || CLICK_ACTIONS.some((name) => allows(name));
   return (
     <>
@@ -52,7 +57,7 @@ export default function StageTools({ lab }: { readonly lab: Lab }) {
               {texts.cut}
             </button>
           )}
-          {allows('heal') && lanes.length === 0 && findNetwork(objects)?.cuts[0] && (
+          {canHeal && (
             <button type="button" className="btn" onClick={() => void onAct([{ do: 'heal' }])}>
               {texts.heal}
             </button>

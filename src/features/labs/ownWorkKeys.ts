@@ -1,5 +1,5 @@
 /**
- * Names the work on a lab or guide from a file. The key is a hash of the document in which the work
+ * Finds the key under which work on a lab or guide from the user's own file is stored. The key is a hash of the document in which the work
  * began. A later document that differs only in its prose leads to the same key.
  */
 
@@ -10,6 +10,7 @@ import { listKeys, readValue, writeValue } from './labStorage';
 
 const KEY_PREFIX = 'document ';
 const MAX_PROSE_LINES = 100;
+const BLANK_OR_FENCE = /^\s*(```|~~~|$)/;
 
 /** What is stored, under its own hash, of each document that the student has worked in. */
 const recordSchema = v.object({
@@ -28,17 +29,22 @@ export function findOwnWorkKey(document: unknown): string {
   const known = readRecord(KEY_PREFIX + hash);
   if (known !== undefined) return known.workKey;
   const keys = listKeys();
-  // Work from before these records has none.
+  // Work that was saved before records existed has no record, and is stored under the hash.
   if (keys.some((key) => key.startsWith(`work ${hash} `))) return hash;
-  const records = keys.flatMap((key) => (key.startsWith(KEY_PREFIX) && readRecord(key)) || []);
-  const own = records.length > 0 ? describeDocument(document) : undefined;
-  return records.find((record) => own && isCorrection(record, own))?.workKey ?? hash;
+  const records = keys
+    .filter((key) => key.startsWith(KEY_PREFIX))
+    .flatMap((key) => readRecord(key) ?? []);
+  // Describing a document computes its revision, which is wasted if there is nothing to compare.
+  const description = records.length > 0 ? describeDocument(document) : undefined;
+  if (description === undefined) return hash;
+  return records.find((record) => isCorrection(record, description))?.workKey ?? hash;
 }
 
 /** Call it once the document has work, so that a corrected copy finds that work. */
 export function rememberOwnDocument(document: unknown, workKey: string): void {
   const key = KEY_PREFIX + hashDocument(document);
-  const description = readRecord(key) === undefined ? describeDocument(document) : undefined;
+  if (readRecord(key) !== undefined) return;
+  const description = describeDocument(document);
   if (description !== undefined) writeValue(key, { workKey, ...description });
 }
 
@@ -54,13 +60,18 @@ function hashDocument(document: unknown): string {
 }
 
 /**
+ * Whether `after` is a corrected copy of `before`.
+ *
  * The revision is not enough: all guides without checks and with as many parts share one. Neither is
  * the name, because many guides are a README.md, and a second download gets another name.
  */
 function isCorrection(before: Description, after: Description): boolean {
   if (before.revision !== after.revision) return false;
-  const [hasSameName, hasSameTitle] = [before.name === after.name, before.title === after.title];
-  if (hasSameName === hasSameTitle) return hasSameName;
+  const hasSameName = before.name === after.name;
+  const hasSameTitle = before.title === after.title;
+  if (hasSameName && hasSameTitle) return true;
+  if (!hasSameName && !hasSameTitle) return false;
+  // If only one of them matches, at least half of the prose must too.
   const sharedCount = after.lines.filter((line) => before.lines.includes(line)).length;
   return sharedCount > 0 && 2 * sharedCount >= Math.max(before.lines.length, after.lines.length);
 }
@@ -73,7 +84,7 @@ function describeDocument(document: unknown): Description | undefined {
     const texts: unknown[] = lab.parts?.map(({ text }: { text: unknown }) => text) ?? [lab.task];
     const lines = texts.flatMap((text) => toEnglish(text).split('\n'));
     // Any two guides share their blank lines and fences.
-    const prose = lines.filter((line) => !/^\s*(```|~~~|$)/.test(line));
+    const prose = lines.filter((line) => !BLANK_OR_FENCE.test(line));
     return {
       revision: computeRevision(Object(document)),
       name: String(metadata.name),

@@ -14,7 +14,7 @@ export interface LabProgress {
 
 /** Without `isSaved`, the progress starts empty and lasts only while the lab is open. */
 export function useLabProgress({ key, seed, lab }: OpenedLab, isSaved: boolean): LabProgress {
-  const [work, setWork] = useState(() => (isSaved ? readWork : createWork)(key, seed));
+  const [work, setWork] = useState(() => (isSaved ? readWork(key, seed) : createWork(key, seed)));
   const [isAssigned] = useState(
     () => lab.assigned !== undefined || listAssignedSeeds().includes(seed),
   );

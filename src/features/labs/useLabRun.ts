@@ -10,10 +10,14 @@ export function savesWork(mode: LabMode | undefined): boolean {
   return mode !== 'preview' && mode !== 'talk';
 }
 
-/** Starts a run with `work`, or with the student's saved work if that is null. Null until then. */
+/**
+ * Starts a run with `work`, or with the student's saved work if that is null. Returns null until it
+ * has started.
+ */
 export function useLabRun(opened: OpenedLab, work: LabWork | null): LabRun | null {
   const page = useOrrery();
   const run = useMemo(() => createLabRun(page, opened, work), [page, opened, work]);
+  // A new run is returned only once its effect has started it.
   const [started, setStarted] = useState<LabRun | null>(null);
   useEffect(() => {
     setStarted(run);

@@ -4,7 +4,10 @@ import type { Lab } from '../../scenario/labs/types';
 import { isPresented } from '../../store/view';
 import type { Slide } from '../workspace/Dock';
 
-/** A presented task is read first, and gives way to the picture when a command runs. */
+/**
+ * For an audience, a lab's task is a slide that covers the picture until a command runs. Returns
+ * that slide's state, or undefined if the task stays beside the picture.
+ */
 export function useSlide(lab: Lab): Slide | undefined {
   const { store } = useOrrery();
   const hasAudience = useOrreryState(({ view }) => isPresented(view));
@@ -13,11 +16,13 @@ export function useSlide(lab: Lab): Slide | undefined {
   useEffect(
     () =>
       store.subscribe(({ run }, before) => {
-        const added = run?.input.actions.slice(before.run?.input.actions.length ?? Infinity) ?? [];
+        // The actions with which a run opens are not new.
+        if (run === null || before.run === null) return;
+        const added = run.input.actions.slice(before.run.input.actions.length);
         if (added.some(({ action }) => action.do !== 'openPart')) setOpen(false);
       }),
     [store],
   );
-  // The steps to pick from need the room beside the picture, unless a talk's clicker picks them.
+  // A guided lab's list of steps must stay visible, unless a talk's clicker picks them.
   return hasAudience && (!lab.isGuided || isInTalk) ? { isOpen, onChange: setOpen } : undefined;
 }

@@ -1,10 +1,12 @@
+/** The props that the workspaces of labs and of levels share. */
+
 import type { ReactNode } from 'react';
 import type { Attempt, OpenedLab } from './openLab';
 import type { ChecklistState } from './useChecklist';
 import type { LabMode } from './useLabRun';
 
 export interface LabWorkspaceProps {
-  /** Another object starts another run. */
+  /** Compared by identity: a new object starts a new run. */
   readonly opened: OpenedLab;
   /** An attempt to replay. Without one, the student's own work is opened and saved. */
   readonly replayed?: Attempt | null;

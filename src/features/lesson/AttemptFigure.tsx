@@ -8,6 +8,8 @@ import { layoutAttemptBounds } from './lessonLayout';
 import { lessonTexts } from './lessonTexts';
 import { useEscapeKey, useLessonKeys } from './useLessonKeys';
 
+const NO_LAYERS: readonly string[] = [];
+
 interface Props {
   readonly layers: readonly string[] | undefined;
   /** Dims the picture, because it does not show what is being asked for. */
@@ -16,7 +18,8 @@ interface Props {
 }
 
 export function AttemptFigure({ layers, isStale, onEscape }: Props) {
-  const { containerRef } = useOrrery();
+  // An embedded lesson has a container, and must not take the page's landmark or its id.
+  const isEmbedded = useOrrery().containerRef !== undefined;
   const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
   const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
   const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? '');
@@ -32,8 +35,8 @@ export function AttemptFigure({ layers, isStale, onEscape }: Props) {
     <main
       ref={stage}
       className="lesson-figure"
-      id={containerRef ? undefined : 'stage'}
-      role={containerRef && 'group'}
+      id={isEmbedded ? undefined : 'stage'}
+      role={isEmbedded ? 'group' : undefined}
       tabIndex={-1}
       aria-label={labels.picture}
       aria-busy={isStale}
@@ -44,5 +47,3 @@ export function AttemptFigure({ layers, isStale, onEscape }: Props) {
     </main>
   );
 }
-
-const NO_LAYERS: readonly string[] = [];

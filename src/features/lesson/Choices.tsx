@@ -1,6 +1,6 @@
 import './question.css';
 import type { ReactNode } from 'react';
-import { findLessonCommand, useKeyboard } from '../../hooks/keymap';
+import { findLessonCommand, getAnswerIndex, useKeyboard } from '../../hooks/keymap';
 import { useOrreryState } from '../../hooks/useOrrery';
 
 interface Props {
@@ -16,16 +16,17 @@ interface Props {
 
 /** The options of a lesson's or a guide's question. A digit key chooses one. */
 export function Choices({ labels, excluded = [], chosen, hasKeys = true, onChoose }: Props) {
-  const choose = (option: number) => void (excluded.includes(option) || onChoose(option));
+  const areKeysEnabled = useOrreryState(({ view }) => view.letterKeys && !view.isBlack);
+  function choose(option: number): void {
+    if (!excluded.includes(option)) onChoose(option);
+  }
   useKeyboard(
-    (keystroke, characters) => {
-      const option = labels.findIndex(
-        (_, i) => findLessonCommand(keystroke, characters) === `answer${i + 1}`,
-      );
-      return option < 0 || !hasKeys ? null : option;
+    (keystroke, allowsCharacters) => {
+      const option = getAnswerIndex(findLessonCommand(keystroke, allowsCharacters));
+      return hasKeys && option !== null && option < labels.length ? option : null;
     },
     choose,
-    useOrreryState(({ view }) => view.letterKeys && !view.isBlack),
+    areKeysEnabled,
     'first',
   );
   return (

@@ -33,13 +33,15 @@ interface Props {
 /** The dial's runs are only queried. The lesson's own run and its branches do not change. */
 export default function LessonDial({ dial, hasNextLesson }: Props) {
   const { store, containerRef } = useOrrery();
-  const outer = useLessonContext();
+  const lessonContext = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
   const isPresenting = useOrreryState(({ view }) => view.presenting !== null);
+  // For each control, the index of its value.
   const [setting, setSetting] = useState(() => getStartSetting(dial));
   const getResult = useDialResults(dial, setting);
   const result = getResult(setting);
   const playback = useResultPlayback(result);
+  // For each control, the settings that turning it alone reaches.
   const sweeps = listDialSweeps(dial, setting);
   const text = useRef<HTMLDivElement>(null);
   useCaptionHeight(text, useDialCaptions(dial, result), false);
@@ -47,31 +49,37 @@ export default function LessonDial({ dial, hasNextLesson }: Props) {
   useEffect(() => panel.current?.querySelector('input')?.focus({ preventScroll: true }), []);
 
   function close(): void {
-    outer.lessonPlayback.playbackStore.setState({ isDialOpen: false });
+    lessonContext.lessonPlayback.playbackStore.setState({ isDialOpen: false });
     requestAnimationFrame(() => document.getElementById('stage')?.focus({ preventScroll: true }));
   }
   function leave(): void {
     close();
-    if (!containerRef) outer.lessonNavigation.next();
+    if (!containerRef) lessonContext.lessonNavigation.next();
   }
-  /** A clicker has only Next and Back, so they turn the first control, and leave at its ends. */
-  function turnOr(by: number, atEnd: () => void): void {
-    const turned = isPresenting ? sweeps[0]?.[(setting[0] ?? 0) + by] : undefined;
+  /**
+   * A presenter's clicker has only Next and Back. They turn the first control, and leave at its
+   * ends.
+   */
+  function turnFirstControl(direction: number, atEnd: () => void): void {
+    const [firstSweep] = sweeps;
+    const [firstIndex = 0] = setting;
+    const turned = isPresenting ? firstSweep?.[firstIndex + direction] : undefined;
     if (turned === undefined) atEnd();
     else setSetting(turned);
   }
   const context: LessonContextValue = {
     lessonPlayback: playback,
     lessonNavigation: {
-      ...outer.lessonNavigation,
-      next: () => turnOr(1, leave),
-      back: () => turnOr(-1, close),
+      ...lessonContext.lessonNavigation,
+      next: () => turnFirstControl(1, leave),
+      back: () => turnFirstControl(-1, close),
     },
   };
   const labels = { ...lessonTexts[lang], ...summaryTexts[lang] };
   const isInTalk = store.getState().view.talk !== null;
-  const nextLabel = hasNextLesson ? labels.nextLesson : isInTalk ? labels.next : labels.lessons;
-  const isCurrent = result !== undefined && 'scene' in result;
+  const lastLessonLabel = isInTalk ? labels.next : labels.lessons;
+  const nextLabel = hasNextLesson ? labels.nextLesson : lastLessonLabel;
+  const hasScene = result !== undefined && 'scene' in result;
   return (
     <LessonContext value={context}>
       {!containerRef && <LessonBar />}
@@ -88,7 +96,7 @@ export default function LessonDial({ dial, hasNextLesson }: Props) {
           </span>
         </p>
       </div>
-      <AttemptFigure layers={dial.show} isStale={!isCurrent} onEscape={close} />
+      <AttemptFigure layers={dial.show} isStale={!hasScene} onEscape={close} />
       <footer className="control dial-controls" lang={lang}>
         <fieldset ref={panel} aria-label={labels.dialHint}>
           {dial.controls.map(({ name, label, values }, control) => {
@@ -127,7 +135,10 @@ export default function LessonDial({ dial, hasNextLesson }: Props) {
   );
 }
 
-/** Lists the question with each of its answers. The first result's facts stand in for all values. */
+/**
+ * Lists the question with each of its answers, so that the tallest one's height can be reserved.
+ * The first result's facts stand in for those of all settings.
+ */
 function useDialCaptions(dial: DialSpec, result: DialResult | undefined): readonly Caption[] {
   const lang = useOrreryState(({ view }) => view.lang);
   const [facts, setFacts] = useState<Facts>();

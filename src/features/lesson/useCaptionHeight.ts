@@ -30,7 +30,7 @@ export function fitText(box: Element): number {
 }
 
 /**
- * Sets `--caption-height` on the page, where a what-if and an attempt find it too. Memoize
+ * Sets `--caption-height` on the page, so that the lesson's other views use it too. Memoize
  * `captions`, because each change lays all of them out.
  */
 export function useCaptionHeight(
@@ -41,7 +41,7 @@ export function useCaptionHeight(
   useLayoutEffect(() => {
     const { current } = box;
     if (current === null) return;
-    const reserve = () => {
+    const reserveHeight = () => {
       const height = Math.max(
         0,
         ...measureCaptions(current, captions, shrinksLongText ? fitText : measureText),
@@ -49,14 +49,14 @@ export function useCaptionHeight(
       const page = current.closest<HTMLElement>('.lesson-page');
       page?.style.setProperty('--caption-height', `${height + ROUNDING_PIXELS}px`);
     };
-    reserve();
+    reserveHeight();
     // The text wraps differently with another width or theme, and once the web font has loaded.
-    const observer = new ResizeObserver(() => requestAnimationFrame(reserve));
+    const observer = new ResizeObserver(() => requestAnimationFrame(reserveHeight));
     observer.observe(current, { box: 'content-box' });
-    document.fonts?.addEventListener('loadingdone', reserve);
+    document.fonts?.addEventListener('loadingdone', reserveHeight);
     return () => {
       observer.disconnect();
-      document.fonts?.removeEventListener('loadingdone', reserve);
+      document.fonts?.removeEventListener('loadingdone', reserveHeight);
     };
   }, [box, captions, shrinksLongText]);
 }

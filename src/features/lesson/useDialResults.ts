@@ -1,12 +1,15 @@
+import { sum } from 'd3-array';
 import { useEffect, useRef, useState } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
 import type { DialResult } from '../../player/types';
 import { type DialSetting, type LessonDial, listDialSweeps } from '../../scenario/dials';
 
 /**
- * Computes the current setting, and then the others that one control reaches, nearest first. They
- * place the marks, and are ready when the thumb arrives. Only one run is requested at a time, so a
- * fast drag leaves no queue behind. A result is only ever found under its own setting.
+ * Returns a function that looks up the simulated result of a dial's setting.
+ *
+ * The current setting is computed first, and then those that one control reaches, nearest first.
+ * They place the marks, and are ready when the thumb arrives. Only one run is requested at a time,
+ * so a fast drag leaves no queue behind.
  */
 export function useDialResults(
   dial: LessonDial,
@@ -17,7 +20,7 @@ export function useDialResults(
   const isRunning = useRef(false);
   useEffect(() => {
     const getDistance = (other: DialSetting) =>
-      other.reduce((sum, index, i) => sum + Math.abs(index - (setting[i] ?? 0)), 0);
+      sum(other, (index, control) => Math.abs(index - (setting[control] ?? 0)));
     const next = listDialSweeps(dial, setting)
       .flat()
       .sort((a, b) => getDistance(a) - getDistance(b))

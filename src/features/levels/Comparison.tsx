@@ -11,6 +11,9 @@ import { useLevelTexts } from './levelTexts';
 import { StageHeader } from './StageHeader';
 import { useDials } from './useDials';
 import { useLevelQuery } from './useLevelQuery';
+import { compareResults, findFirstDifference } from './verdicts';
+
+const STATUS_SIGNS = { solved: '✓', lost: '✕', waiting: '' };
 
 interface Props {
   readonly play: LevelPlay;
@@ -25,26 +28,22 @@ export function Comparison({ play, experiment, controls }: Props) {
   const dials = useDials();
   const moves = useMemo(() => play.turns.map(({ choice }) => choice), [play]);
   const aftermath = dials.isTurned ? null : experiment;
-  const studentsLater = useAftermath(moves, aftermath);
-  const componentsLater = useAftermath(null, aftermath);
+  const studentsAftermath = useAftermath(moves, aftermath);
+  const componentsAftermath = useAftermath(null, aftermath);
   // While a dial's result is computed, the last one stays, and is marked as outdated.
-  const lastKnown = useRef(dials.play);
-  lastKnown.current = dials.play ?? lastKnown.current;
-  const components = componentsLater ?? lastKnown.current;
-  const differs = play.turns.findIndex(({ choice, ownChoice }) => choice !== ownChoice);
-  const differingMove = differs < 0 || dials.isTurned ? null : differs;
+  const lastDialPlay = useRef(dials.play);
+  lastDialPlay.current = dials.play ?? lastDialPlay.current;
+  const componentsPlay = componentsAftermath ?? lastDialPlay.current;
+  const differingMove = dials.isTurned ? null : findFirstDifference(play);
 
   // The goals say nothing about what happens after the level.
   const hasResult = !aftermath;
 
   function getSentence(): string {
     if (dials.play === undefined) return texts.computing;
-    if (aftermath && componentsLater) return aftermath.result;
-    const isSolved = dials.play.status === 'solved';
-    const { better, both, worse, neither, alone, turned } = texts.verdicts;
-    if (dials.isTurned) return turned(realName, isSolved);
-    if (play.status === 'solved') return (isSolved ? both : better)(realName);
-    return (isSolved ? worse : play.status === 'lost' ? neither : alone)(realName);
+    if (aftermath && componentsAftermath) return aftermath.result;
+    if (dials.isTurned) return texts.verdicts.turned(realName, dials.play.status === 'solved');
+    return texts.verdicts[compareResults(play, dials.play)](realName);
   }
 
   return (
@@ -53,13 +52,13 @@ export function Comparison({ play, experiment, controls }: Props) {
       <div className="level-sides">
         <Side
           name={texts.you}
-          play={studentsLater ?? play}
+          play={studentsAftermath ?? play}
           isStudents
           {...{ differingMove, hasResult }}
         />
         <Side
           name={realName}
-          play={components}
+          play={componentsPlay}
           isStudents={false}
           isOutdated={dials.play === undefined}
           {...{ differingMove, hasResult }}
@@ -71,6 +70,7 @@ export function Comparison({ play, experiment, controls }: Props) {
   );
 }
 
+/** The play of `moves` followed by the experiment. With null for `moves`, the component plays. */
 function useAftermath(
   moves: LevelRequest['moves'],
   aftermath: Props['experiment'],
@@ -95,7 +95,7 @@ function Side(props: SideProps) {
   const texts = useLevelTexts();
   // A play has at least one frame.
   const frame = play?.frames.at(-1) as Frame;
-  const signs = { solved: '✓', lost: '✕', waiting: '' };
+
   return (
     <section
       className="level-side"
@@ -110,7 +110,7 @@ function Side(props: SideProps) {
         ) : (
           <span data-status={play.status} hidden={!hasResult}>
             <span className="sr-only">{texts.status[play.status]}: </span>
-            <span aria-hidden="true">{signs[play.status]} </span>
+            <span aria-hidden="true">{STATUS_SIGNS[play.status]} </span>
             {play.status === 'waiting' ? texts.soFar : view.summarize(frame.picture, context)}
           </span>
         )}

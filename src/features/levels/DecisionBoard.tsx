@@ -9,6 +9,8 @@ import { CodeText } from '../labs/LabText';
 import { useLevel } from './levelContext';
 import { useLevelTexts } from './levelTexts';
 
+/** Only so many options have a digit key. */
+const DIGIT_KEY_COUNT = 9;
 /** Which options a board draws does not depend on its size. */
 const ANY_CANVAS: LevelCanvas = { width: 640, height: 400, isNarrow: false };
 
@@ -30,6 +32,8 @@ export function DecisionBoard({ play, turn, chosen, onMove }: Props) {
     (canvas: LevelCanvas) => view.layoutBoard({ ...input, chosen, canvas }),
     [view, input, chosen],
   );
+  // The options that can be chosen on the drawing itself, such as nodes. Their buttons are hidden
+  // until the keyboard reaches them.
   const drawnOptions = useMemo(() => {
     const { marks } = view.layoutBoard({ ...input, chosen: null, canvas: ANY_CANVAS });
     return new Set(marks.map(({ target }) => toOption(target?.entity)));
@@ -50,7 +54,7 @@ export function DecisionBoard({ play, turn, chosen, onMove }: Props) {
             data-chosen={option === chosen || undefined}
             onClick={() => onMove(option)}
           >
-            {hasOnlyButtons && i < 9 && (
+            {hasOnlyButtons && i < DIGIT_KEY_COUNT && (
               <span className="level-key" aria-hidden="true">
                 {i + 1}
               </span>

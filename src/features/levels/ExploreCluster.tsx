@@ -16,12 +16,13 @@ interface Props {
 
 export default function ExploreCluster({ opened, work, onClose }: Props) {
   const texts = useLevelTexts();
-  // The scenario keeps the takeover, so the moves count. The rules lose it, so commands are allowed.
-  const withoutRules = useMemo(() => {
+  // A lab with a `takeover` allows only moves, so this copy of its rules drops that. The scenario
+  // keeps its own copy, so the student's moves are still played.
+  const withCommandsAllowed = useMemo(() => {
     const { takeover: _takeover, ...lab } = opened.lab;
     return { ...opened, lab: { ...lab, allow: [{ do: 'etcdctl', choices: {} } as const] } };
   }, [opened]);
-  const run = useLabRun(withoutRules, work);
+  const run = useLabRun(withCommandsAllowed, work);
   if (run === null) return null;
   const task = (
     <section className="labs-task">

@@ -10,7 +10,9 @@ import { CodeText, LabText } from '../labs/LabText';
 import { useLevel } from './levelContext';
 import { useLevelTexts } from './levelTexts';
 import { useLevelQuery } from './useLevelQuery';
+import { findFirstDifference } from './verdicts';
 
+/** The request for the real component's play. Its identity must not change. */
 const COMPONENT_PLAYS = { moves: null };
 
 interface Props {
@@ -23,10 +25,10 @@ interface Props {
 export function Findings({ play, hasLinks, experiment, onExperiment }: Props) {
   const { opened, view, context, realName } = useLevel();
   const texts = useLevelTexts();
-  const index = play.turns.findIndex(({ choice, ownChoice }) => choice !== ownChoice);
-  const differing = play.turns[index];
-  // A student in the middle of a talk reads the rule, and moves on.
-  const isAlone = useOrreryState(({ view }) => view.talk?.alone !== undefined);
+  const differingIndex = findFirstDifference(play);
+  const differingTurn = differingIndex === null ? undefined : play.turns[differingIndex];
+  // A student who plays a talk alone gets only the rule, to keep the talk short.
+  const isInSoloTalk = useOrreryState(({ view }) => view.talk?.alone !== undefined);
   const price = usePrice(play);
   const { cause } = opened.lab;
   const simplification = view.describeSimplification?.(context) ?? null;
@@ -34,22 +36,26 @@ export function Findings({ play, hasLinks, experiment, onExperiment }: Props) {
     <>
       {play.turns.length > 0 && (
         <section className="level-section" data-finding="difference">
-          {differing === undefined ? (
+          {differingIndex === null || differingTurn === undefined ? (
             <p>{texts.noDifference(realName)}</p>
           ) : (
             <>
               <h2>{texts.firstDifference}</h2>
               <div className="level-difference">
-                <StepDisc number={index + 1} tone={view.getTone(context.scenario)} state="done" />
+                <StepDisc
+                  number={differingIndex + 1}
+                  tone={view.getTone(context.scenario)}
+                  state="done"
+                />
                 <p>
-                  <CodeText text={view.explainDifference(differing, context)} />
+                  <CodeText text={view.explainDifference(differingTurn, context)} />
                 </p>
               </div>
             </>
           )}
         </section>
       )}
-      {price !== null && !isAlone && (
+      {price !== null && !isInSoloTalk && (
         <section className="level-section" data-finding="price">
           <h2>{texts.price}</h2>
           <p>
@@ -85,14 +91,16 @@ export function Findings({ play, hasLinks, experiment, onExperiment }: Props) {
 /** Null unless the student has solved a level that the component loses. */
 function usePrice(play: LevelPlay): Price | null {
   const { view, context } = useLevel();
-  const components = useLevelQuery(play.status === 'solved' ? COMPONENT_PLAYS : null)?.play;
+  const componentsPlay = useLevelQuery(play.status === 'solved' ? COMPONENT_PLAYS : null)?.play;
   return useMemo(() => {
-    if (play.status !== 'solved' || components?.status !== 'lost') return null;
-    const [yours, theirs] = [play, components].map(
-      ({ frames }) => frames.findLast(({ trial }) => trial === undefined)?.picture,
+    if (play.status !== 'solved' || componentsPlay?.status !== 'lost') return null;
+    // A trial's frames show what happens after the level.
+    const getFinalPicture = ({ frames }: LevelPlay) =>
+      frames.findLast(({ trial }) => trial === undefined)?.picture;
+    return (
+      view.findPrice?.(getFinalPicture(play), getFinalPicture(componentsPlay), context) ?? null
     );
-    return view.findPrice?.(yours, theirs, context) ?? null;
-  }, [view, context, play, components]);
+  }, [view, context, play, componentsPlay]);
 }
 
 function LessonLink({ id }: { readonly id: string | undefined }) {

@@ -3,15 +3,20 @@ import { getLabStatus } from '../labs/labWork';
 import { StatusMark } from '../labs/StatusMark';
 import { useAllWork } from '../labs/savedWork';
 import { useLevel } from './levelContext';
-import { listLevelsBeside } from './levelCourse';
+import { listLevelsOfSameRole } from './levelCourse';
 import { useLevelTexts } from './levelTexts';
+
+function getFirstSentence(text: string): string {
+  const [first = ''] = text.split(/(?<=\.)\s/);
+  return first;
+}
 
 /** The rules of this role's other levels that the student has solved, each in its first sentence. */
 export function FoundRules() {
   const { opened, context } = useLevel();
   const texts = useLevelTexts();
   const allWork = useAllWork();
-  const solved = listLevelsBeside(opened.scenario.id).filter(
+  const solved = listLevelsOfSameRole(opened.scenario.id).filter(
     ({ id }) => id !== opened.scenario.id && getLabStatus(allWork, id) === 'solved',
   );
   if (solved.length === 0) return null;
@@ -23,7 +28,7 @@ export function FoundRules() {
           <li key={id}>
             <StatusMark kind="done" />
             <p>
-              <CodeText text={rule?.[context.lang].split(/(?<=\.)\s/)[0] ?? ''} />
+              <CodeText text={getFirstSentence(rule?.[context.lang] ?? '')} />
             </p>
           </li>
         ))}

@@ -12,7 +12,7 @@ interface Props {
   readonly differingMove: number | null;
 }
 
-/** Draws the whole truth at one moment of a play. */
+/** Draws the whole cluster, as it really is, at one moment of a level's play. */
 export function FramePicture({ play, frame, caption, isStudents, differingMove }: Props) {
   const { view, context } = useLevel();
   const layout = useCallback(

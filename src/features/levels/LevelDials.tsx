@@ -10,13 +10,14 @@ export function LevelDials({ dials }: { readonly dials: Dials }) {
   const texts = useLevelTexts();
 
   function findFlips(dial: LevelDial) {
-    const results = dials.listResults(dial);
-    // Names such as those of strategies have no order in which something could flip.
+    // A value that is still being computed is undefined, and gets no mark yet.
+    const solves = dials.listResults(dial);
+    // A dial with two values is a choice, as between strategies, and not a range.
     if (dial.values.length < 3) return [];
     return dial.values.flatMap((value, i) => {
-      if (results[i] !== true) return [];
-      if (results[i + 1] === false) return { value, text: texts.solvedUpTo };
-      return results[i - 1] === false ? { value, text: texts.solvedFrom } : [];
+      if (solves[i] !== true) return [];
+      if (solves[i + 1] === false) return { value, text: texts.solvedUpTo };
+      return solves[i - 1] === false ? { value, text: texts.solvedFrom } : [];
     });
   }
 

@@ -1,10 +1,13 @@
 import type { LevelPlay } from '../../scenario/levels/types';
 import { LabText } from '../labs/LabText';
 import { useLabTexts } from '../labs/labTexts';
-import { type MarkKind, StatusMark } from '../labs/StatusMark';
+import { StatusMark } from '../labs/StatusMark';
 import { useLevel } from './levelContext';
+import { findFailedGoals } from './verdicts';
 
-/** The goals, and under the first one that is lost, why. */
+const GOAL_STATUSES = { done: 'met', failed: 'unmet', untested: 'unchecked' } as const;
+
+/** Lists a level's goals with their status. The first one that is lost also says why. */
 export function LevelGoals({ play }: { readonly play: LevelPlay | null }) {
   const { lab } = useLevel().opened;
   const texts = useLabTexts();
@@ -15,8 +18,9 @@ export function LevelGoals({ play }: { readonly play: LevelPlay | null }) {
       {lab.goals.map((goal, i) => {
         const result = results[i];
         const isFailed = result !== undefined && failed.includes(result);
-        const kind: MarkKind = result?.status === 'met' ? 'done' : isFailed ? 'failed' : 'untested';
-        const status = ({ done: 'met', failed: 'unmet', untested: 'unchecked' } as const)[kind];
+        const unmetKind = isFailed ? 'failed' : 'untested';
+        const kind = result?.status === 'met' ? 'done' : unmetKind;
+        const status = GOAL_STATUSES[kind];
         const reason = result === mistake && (result?.note ?? goal.because);
         return (
           <li key={goal.id} data-goal={goal.id} data-status={status}>
@@ -35,17 +39,4 @@ export function LevelGoals({ play }: { readonly play: LevelPlay | null }) {
       })}
     </ul>
   );
-}
-
-/** The results of the goals that are shown as failed, and the one among them that is explained. */
-export function findFailedGoals(play: LevelPlay | null) {
-  const isOver = play !== null && play.checklist.waitsFor === undefined;
-  const missed = (play?.checklist.goals ?? []).filter(
-    ({ status, isDeadEnd }) => status === 'unmet' && (isOver || isDeadEnd),
-  );
-  // The reveal ends with the first broken constraint, so what failed later would be unexplained.
-  const lostAt = Math.min(...missed.flatMap(({ brokenAt }) => brokenAt ?? []));
-  const first = missed.filter(({ brokenAt }) => brokenAt === lostAt);
-  const failed = first.length > 0 ? first : missed;
-  return { failed, mistake: failed.find(({ isDeadEnd }) => isDeadEnd) ?? failed[0] };
 }

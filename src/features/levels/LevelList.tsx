@@ -20,7 +20,8 @@ const ROLE_TONES: Readonly<Record<Role, Tone>> = {
 };
 
 export function LevelList() {
-  const [texts, labTexts] = [useLevelTexts(), useLabTexts()];
+  const texts = useLevelTexts();
+  const labTexts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const allWork = useAllWork();
   return (

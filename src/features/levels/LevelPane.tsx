@@ -8,7 +8,7 @@ import { LabText } from '../labs/LabText';
 import { useLabTexts } from '../labs/labTexts';
 import { LevelGoals } from './LevelGoals';
 import { useLevel } from './levelContext';
-import { listLevelsBeside } from './levelCourse';
+import { listLevelsOfSameRole } from './levelCourse';
 import { useLevelTexts } from './levelTexts';
 
 interface Props {
@@ -22,8 +22,9 @@ interface Props {
 export function LevelPane({ play, hasTitle, hintCount, buttons, children }: Props) {
   const { opened, context } = useLevel();
   const { scenario, lab } = opened;
-  const [texts, labTexts] = [useLevelTexts(), useLabTexts()];
-  const levels = listLevelsBeside(scenario.id);
+  const texts = useLevelTexts();
+  const labTexts = useLabTexts();
+  const levels = listLevelsOfSameRole(scenario.id);
   const index = levels.findIndex(({ id }) => id === scenario.id);
   // A talk has its own count of parts.
   const isInTalk = useOrreryState(({ view }) => view.talk !== null);

@@ -1,4 +1,6 @@
-/** Everything that a student works with in a level. */
+/**
+ * Opens a level: loads its role's drawings, starts its run, and can switch to its whole cluster.
+ */
 
 import '../labs/labs.css';
 import '../labs/task.css';
@@ -23,33 +25,46 @@ const NO_WORK: LabWork = { actions: [] };
 
 type Props = LabWorkspaceProps & { readonly level: Level };
 
+/** The student has opened the level's cluster in the ordinary workspace. */
+interface ClusterVisit {
+  /** The level that it belongs to. */
+  readonly opened: Props['opened'];
+  /** The moves made before the visit. */
+  readonly work: LabWork;
+  readonly isOpen: boolean;
+}
+
 export default function LevelWorkspace(props: Props) {
   const { opened, level, replayed = null, mode } = props;
   const lang = useOrreryState(({ view }) => view.lang);
   const view = useRoleView(level);
   const isSaved = replayed === null && savesWork(mode);
-  // Work that is not saved has to outlast the visit to the cluster.
-  const [visit, setVisit] = useState<{ opened: object; work: LabWork; isOpen: boolean }>();
-  const ownVisit = visit?.opened === opened ? visit : undefined;
+  // Exploring the cluster unmounts the level. So unsaved moves are kept here, also after the visit.
+  const [lastVisit, setLastVisit] = useState<ClusterVisit>();
+  const visit = lastVisit?.opened === opened ? lastVisit : undefined;
   const openLevel = useMemo(() => {
     const context = { lang, scenario: opened.scenario };
     return view && { opened, level, view, context, realName: view.getRealName(context) };
   }, [opened, level, view, lang]);
 
-  if (ownVisit?.isOpen) {
-    const close = () => setVisit({ ...ownVisit, isOpen: false });
-    return <ExploreCluster opened={opened} work={ownVisit.work} onClose={close} />;
+  if (visit?.isOpen) {
+    const close = () => setLastVisit({ ...visit, isOpen: false });
+    return <ExploreCluster opened={opened} work={visit.work} onClose={close} />;
   }
   return (
     <LevelContext value={openLevel}>
       <LevelRun
         {...props}
         key={`${opened.key} ${opened.seed}`}
-        work={isSaved ? null : (ownVisit?.work ?? replayed ?? NO_WORK)}
+        work={isSaved ? null : (visit?.work ?? replayed ?? NO_WORK)}
         isSaved={isSaved}
         isReady={openLevel !== null}
         onExplore={(moves) =>
-          setVisit({ opened, work: { actions: toMoveActions(opened.lab, moves) }, isOpen: true })
+          setLastVisit({
+            opened,
+            work: { actions: toMoveActions(opened.lab, moves) },
+            isOpen: true,
+          })
         }
       />
     </LevelContext>
@@ -66,7 +81,7 @@ interface LevelRunProps extends Omit<RunningLevelProps, 'run' | 'page'> {
 function LevelRun({ work, isReady, ...props }: LevelRunProps) {
   const page = useOrrery();
   const run = useLabRun(props.opened, work);
-  // A press must not skip a level that is still loading.
+  // A presenter's clicker must not skip a level that is still loading.
   useLabClicks(page.store, run === null || !isReady ? ignoreClick : null);
   if (run === null || !isReady) return <div className="labs-workspace" data-busy="true" />;
   return (

@@ -4,7 +4,7 @@ import { LEVELS_PAGE } from '../../store/appLocation';
 import { LabsBar } from '../labs/LabsBar';
 import { LevelList } from './LevelList';
 
-/** The levels alone, behind their door on the home page. */
+/** The page that lists only the levels. The home page links to it. */
 export function LevelsPage() {
   const title = LEVELS_PAGE.title[useOrreryState(({ view }) => view.lang)];
   return (

@@ -1,4 +1,4 @@
-/** The stage after the last move: the whole picture plays what the student has caused. */
+/** After a level's last move, this animates what the student's moves did to the whole cluster. */
 
 import { type ReactNode, useEffect } from 'react';
 import type { LevelPlay } from '../../scenario/levels/types';
@@ -22,9 +22,9 @@ export function Reveal({ play, controls, onEnd, onReplay }: Props) {
   const { view, context } = useLevel();
   const texts = useLevelTexts();
   const { frames, turns } = play;
-  const afterLastMove = frames.findIndex(({ moveCount }) => moveCount >= turns.length);
-  const first = afterLastMove < 0 ? frames.length - 1 : afterLastMove;
-  const { frame, isOver, replay } = useFilm(frames, view.revealsFromStart ? 0 : first);
+  const lastMoveFrame = frames.findIndex(({ moveCount }) => moveCount >= turns.length);
+  const firstFrame = lastMoveFrame < 0 ? frames.length - 1 : lastMoveFrame;
+  const { frame, isOver, replay } = useFilm(frames, view.revealsFromStart ? 0 : firstFrame);
   useEffect(() => {
     if (!isOver || onEnd === null) return;
     const timer = setTimeout(onEnd, REST_MS);

@@ -39,14 +39,15 @@ export interface RunningLevelProps extends LabWorkspaceProps {
 }
 
 /** What the student has chosen to look at. It holds only until the next move or undo. */
-interface Look {
+interface StageChoice {
   readonly play: LevelPlay | null;
   /** Null until the student chooses: a solved level then goes on to the comparison by itself. */
   readonly stage: 'own' | 'comparison' | null;
   readonly experiment: Price['experiment'] | null;
 }
 
-const RULE = '[data-finding="rule"]';
+/** Selects the level's rule, which a talk scrolls to before it goes on. */
+const RULE_SELECTOR = '[data-finding="rule"]';
 
 export function RunningLevel(props: RunningLevelProps) {
   const { run, isSaved, mode = 'practice', replayed = null, hasTitle = true } = props;
@@ -60,11 +61,13 @@ export function RunningLevel(props: RunningLevelProps) {
   );
   const { play } = moves;
   const { work, record, isAssigned } = useLabProgress(opened, isSaved);
-  const [chosenLook, setLook] = useState<Look | null>(null);
-  const look = chosenLook?.play === play ? chosenLook : { play, stage: null, experiment: null };
-  const showStage = (stage: Look['stage']) => setLook({ play, stage, experiment: null });
+  const [lastChoice, setLastChoice] = useState<StageChoice | null>(null);
+  const stageChoice =
+    lastChoice?.play === play ? lastChoice : { play, stage: null, experiment: null };
+  const showStage = (stage: StageChoice['stage']) =>
+    setLastChoice({ play, stage, experiment: null });
   const showComparison = useCallback(
-    () => setLook({ play, stage: 'comparison', experiment: null }),
+    () => setLastChoice({ play, stage: 'comparison', experiment: null }),
     [play],
   );
   const isSolved = play?.status === 'solved';
@@ -72,24 +75,25 @@ export function RunningLevel(props: RunningLevelProps) {
   useEffect(() => {
     if (isSolved && !work.isSolved) record({ isSolved: true });
   }, [isSolved]);
-  useLevelKeys(moves, look.stage !== 'comparison', showVotes);
+  useLevelKeys(moves, stageChoice.stage !== 'comparison', showVotes);
 
   const stage = useRef<HTMLDivElement>(null);
   // A move or an undo can remove the element that had the focus.
   useEffect(() => {
-    const hasMoved = play !== null && (play.turns.length > 0 || chosenLook !== null);
+    const hasMoved = play !== null && (play.turns.length > 0 || lastChoice !== null);
     if (hasMoved && document.activeElement === document.body)
       stage.current?.focus({ preventScroll: true });
-  }, [play, chosenLook]);
+  }, [play, lastChoice]);
 
   // The real component's moves would solve homework, an exam or a class's vote.
   const mayGiveUp = !isAssigned && mode !== 'assignment' && mode !== 'exam' && !isVoting;
-  const isComparing = look.stage === 'comparison';
+  const isComparing = stageChoice.stage === 'comparison';
   useLevelClicks(props.page, { lab, moves, isComparing, showStage, findClassChoice });
   useLevelAnswer(play);
-  const isAlone = useOrreryState(({ view }) => view.talk?.alone !== undefined);
+  const isInSoloTalk = useOrreryState(({ view }) => view.talk?.alone !== undefined);
   const hasLinks = mode === 'practice';
-  const next = findNextLevel(opened.scenario.id);
+  const nextLevel = findNextLevel(opened.scenario.id);
+  // A preview is inside the editor's page, which has its own `main`.
   const Main = mode === 'preview' ? 'div' : 'main';
 
   function giveUp(): void {
@@ -97,9 +101,12 @@ export function RunningLevel(props: RunningLevelProps) {
     showComparison();
   }
 
+  const isFinished = play !== null && play.status !== 'waiting';
+  const canSwitchStage = isFinished && (isSolved || isComparing);
+  const canExplore = isFinished && (isSolved || mayGiveUp) && !isInSoloTalk;
   const controls = play !== null && (
     <>
-      {(isSolved || isComparing) && play.status !== 'waiting' && (
+      {canSwitchStage && (
         <fieldset className="level-switch" aria-label={texts.views}>
           <button type="button" aria-pressed={!isComparing} onClick={() => showStage('own')}>
             {texts.reveal}
@@ -109,7 +116,7 @@ export function RunningLevel(props: RunningLevelProps) {
           </button>
         </fieldset>
       )}
-      {play.status !== 'waiting' && (isSolved || mayGiveUp) && !isAlone && (
+      {canExplore && (
         <button
           type="button"
           className="btn"
@@ -123,12 +130,13 @@ export function RunningLevel(props: RunningLevelProps) {
 
   function renderStage() {
     if (play === null) return <StageHeader sentence={texts.computing} />;
-    if (isComparing) return <Comparison {...{ play, controls }} experiment={look.experiment} />;
+    if (isComparing)
+      return <Comparison {...{ play, controls }} experiment={stageChoice.experiment} />;
     if (play.next === null)
       return (
         <Reveal
           {...{ play, controls }}
-          onEnd={isSolved && look.stage === null ? showComparison : null}
+          onEnd={isSolved && stageChoice.stage === null ? showComparison : null}
           onReplay={() => showStage('own')}
         />
       );
@@ -140,71 +148,83 @@ export function RunningLevel(props: RunningLevelProps) {
     );
   }
 
+  const isLost = play?.status === 'lost';
+  // In a talk, the comparison leads on to the next part, and not back to another try.
+  const isLeavingForTalk = mode === 'talk' && isComparing;
   const undoButton = (
     <button
       key="undo"
       type="button"
-      className={
-        play?.status === 'lost' && !(mode === 'talk' && isComparing) ? 'btn primary' : 'btn'
-      }
+      className={isLost && !isLeavingForTalk ? 'btn primary' : 'btn'}
       aria-disabled={!moves.canUndo}
       onClick={moves.canUndo ? moves.undo : undefined}
     >
       {texts.undo}
     </button>
   );
-  const buttons = isSolved ? (
-    <>
-      {undoButton}
-      {hasLinks && replayed === null ? (
-        <LabAnchor
-          className="btn"
-          link={buildLabLink({ source: opened.source, seed: findUnusedSeed(opened) })}
-        >
-          {texts.tryAgain}
-        </LabAnchor>
-      ) : (
-        <button type="button" className="btn" onClick={moves.startOver}>
-          {texts.tryAgain}
-        </button>
-      )}
-      {hasLinks && (
-        <a className="btn primary" href={next ? `#/lab/${next.id}` : '#/labs'}>
-          {next ? texts.nextLevel : texts.allLevels}
-        </a>
-      )}
-      <TalkNext point={RULE} />
-    </>
-  ) : (
-    <>
-      {undoButton}
-      {play?.status === 'lost' && play.turns.length > 1 && mode !== 'talk' && (
-        <button type="button" className="btn" onClick={moves.startOver}>
-          {texts.tryAgain}
-        </button>
-      )}
-      {mode !== 'exam' && work.hints < lab.hints.length && !(mode === 'talk' && isComparing) && (
-        <button type="button" className="btn" onClick={() => record({ hints: work.hints + 1 })}>
-          {texts.hint}
-        </button>
-      )}
-      {showVotes !== null && (
-        <button type="button" className="btn" onClick={showVotes}>
-          {texts.showVotes}
-        </button>
-      )}
-      {mayGiveUp && (
-        <button
-          type="button"
-          className="btn"
-          onClick={isComparing ? () => showStage('own') : giveUp}
-        >
-          {isComparing ? texts.backToMove : texts.letTry(realName)}
-        </button>
-      )}
-      {isComparing && <TalkNext point={RULE} />}
-    </>
+  const startOverButton = (
+    <button type="button" className="btn" onClick={moves.startOver}>
+      {texts.tryAgain}
+    </button>
   );
+
+  function renderSolvedButtons() {
+    const offersNewSeed = hasLinks && replayed === null;
+    return (
+      <>
+        {undoButton}
+        {offersNewSeed ? (
+          <LabAnchor
+            className="btn"
+            link={buildLabLink({ source: opened.source, seed: findUnusedSeed(opened) })}
+          >
+            {texts.tryAgain}
+          </LabAnchor>
+        ) : (
+          startOverButton
+        )}
+        {hasLinks && (
+          <a className="btn primary" href={nextLevel ? `#/lab/${nextLevel.id}` : '#/labs'}>
+            {nextLevel ? texts.nextLevel : texts.allLevels}
+          </a>
+        )}
+        <TalkNext point={RULE_SELECTOR} />
+      </>
+    );
+  }
+
+  function renderUnsolvedButtons() {
+    // After a single move, Undo does the same.
+    const canStartOver = isLost && play.turns.length > 1 && mode !== 'talk';
+    const hasHintLeft = mode !== 'exam' && work.hints < lab.hints.length && !isLeavingForTalk;
+    return (
+      <>
+        {undoButton}
+        {canStartOver && startOverButton}
+        {hasHintLeft && (
+          <button type="button" className="btn" onClick={() => record({ hints: work.hints + 1 })}>
+            {texts.hint}
+          </button>
+        )}
+        {showVotes !== null && (
+          <button type="button" className="btn" onClick={showVotes}>
+            {texts.showVotes}
+          </button>
+        )}
+        {mayGiveUp && (
+          <button
+            type="button"
+            className="btn"
+            onClick={isComparing ? () => showStage('own') : giveUp}
+          >
+            {isComparing ? texts.backToMove : texts.letTry(realName)}
+          </button>
+        )}
+        {isComparing && <TalkNext point={RULE_SELECTOR} />}
+      </>
+    );
+  }
+  const buttons = isSolved ? renderSolvedButtons() : renderUnsolvedButtons();
 
   return (
     <div
@@ -233,8 +253,10 @@ export function RunningLevel(props: RunningLevelProps) {
           {play !== null && (isSolved || isComparing) ? (
             <Findings
               {...{ play, hasLinks }}
-              experiment={look.experiment}
-              onExperiment={(experiment) => setLook({ play, stage: 'comparison', experiment })}
+              experiment={stageChoice.experiment}
+              onExperiment={(experiment) =>
+                setLastChoice({ play, stage: 'comparison', experiment })
+              }
             />
           ) : (
             <>
@@ -242,7 +264,7 @@ export function RunningLevel(props: RunningLevelProps) {
               {isSaved && hasLinks && <FoundRules />}
             </>
           )}
-          {props.renderExtra && <Extra moves={moves} render={props.renderExtra} />}
+          {props.renderExtra && <EmbedderExtra moves={moves} render={props.renderExtra} />}
         </LevelPane>
       </Main>
     </div>
@@ -255,13 +277,20 @@ interface ExtraProps {
 }
 
 /** Gives an embedding page the same checklist as any other lab does. */
-function Extra({ moves: { play, isPending }, render }: ExtraProps) {
+function EmbedderExtra({ moves: { play, isPending }, render }: ExtraProps) {
   const actions = useOrreryState(({ run }) => run?.input.actions);
   const state = useMemo(() => {
     const checklist = play?.checklist ?? null;
     const judgment = play?.status === 'waiting' ? null : checklist;
-    const unused = { lastFailure: null, judge() {} };
-    return { ...unused, checklist, judgment, actions: actions ?? [], isJudging: isPending };
+    return {
+      checklist,
+      judgment,
+      actions: actions ?? [],
+      isJudging: isPending,
+      // A level is judged after every move, without being asked.
+      lastFailure: null,
+      judge() {},
+    };
   }, [play, isPending, actions]);
   return render(state);
 }

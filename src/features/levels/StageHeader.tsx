@@ -2,7 +2,7 @@ import { CodeText } from '../labs/LabText';
 
 interface Props {
   readonly sentence: string;
-  /** A screen reader is told only the sentence at which a film ends. */
+  /** Set during an animation, so that a screen reader announces only its last sentence. */
   readonly isQuiet?: boolean;
 }
 

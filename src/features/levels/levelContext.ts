@@ -5,6 +5,7 @@ import type { OpenedLab } from '../labs/openLab';
 
 /** The open level, and the pictures and texts of its role. */
 export interface OpenLevel {
+  /** A level is a lab in which the student takes over a component. */
   readonly opened: OpenedLab;
   readonly level: Level;
   readonly view: RoleView;

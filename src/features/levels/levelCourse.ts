@@ -23,9 +23,9 @@ export function findNextLevel(id: string): LabEntry | undefined {
 }
 
 /** Returns the levels of the same role as a shipped level, itself included. */
-export function listLevelsBeside(id: string): readonly LabEntry[] {
-  const own = COURSE_LEVELS.find((entry) => entry.id === id);
-  return COURSE_LEVELS.filter(({ role }) => role === own?.role);
+export function listLevelsOfSameRole(id: string): readonly LabEntry[] {
+  const level = COURSE_LEVELS.find((entry) => entry.id === id);
+  return COURSE_LEVELS.filter(({ role }) => role === level?.role);
 }
 
 export function findLevelsOfLesson(lesson: string): readonly LabEntry[] {

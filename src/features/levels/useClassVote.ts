@@ -7,12 +7,9 @@ import { randomUint32 } from '../../sim/kernel/random';
 import type { Store } from '../../store/store';
 import type { LevelPoll } from '../../store/view';
 import { buildLabLink } from '../labs/openLab';
-import { useClassPoll } from '../talk/useClassPoll';
+import { formatPollId, useClassPoll } from '../talk/useClassPoll';
 import { useLevel } from './levelContext';
 import type { Moves } from './useMoves';
-
-/** A poll's id has to fit a class message. */
-const MAX_ID_CHARS = 60;
 
 interface ClassVote extends Omit<ReturnType<typeof useClassPoll>, 'ballot'> {
   /** On a phone that follows the class, a move is a vote. */
@@ -28,19 +25,20 @@ export function useClassVote(page: Store, moves: Moves, isForClass: boolean): Cl
     if (!isForClass || play === null) return;
     let isCurrent = true;
     const { next, turns } = play;
-    const made = turns.map(({ choice }) => choice);
-    const id = [
-      `m${randomUint32(0, made.join(' '), 0)}`,
-      opened.seed,
-      opened.scenario.id.slice(0, MAX_ID_CHARS),
-    ].join('/');
-    const asked = {
-      id: next === null ? '' : id,
-      question: next === null ? '' : view.describeTurn(next, context),
-      options: next?.options.map((option) => view.describeOption(next, option, context)) ?? [],
-    };
-    void formatLink(buildLabLink(opened, { actions: toMoveActions(opened.lab, made) })).then(
-      (link) => isCurrent && setPoll({ ...asked, link }),
+    const madeMoves = turns.map(({ choice }) => choice);
+    // The moves so far identify the decision.
+    const movesHash = randomUint32(0, madeMoves.join(' '), 0);
+    const question =
+      next === null
+        ? { id: '', question: '', options: [] }
+        : {
+            id: formatPollId(`m${movesHash}`, opened.seed, opened.scenario.id),
+            question: view.describeTurn(next, context),
+            options: next.options.map((option) => view.describeOption(next, option, context)),
+          };
+    // The link brings the class's phones to the same decision.
+    void formatLink(buildLabLink(opened, { actions: toMoveActions(opened.lab, madeMoves) })).then(
+      (link) => isCurrent && setPoll({ ...question, link }),
     );
     return () => {
       isCurrent = false;
@@ -50,7 +48,7 @@ export function useClassVote(page: Store, moves: Moves, isForClass: boolean): Cl
   const { ballot, ...classPoll } = useClassPoll(page, poll);
   if (ballot === null) return { ...classPoll, moves, isVoting: false };
   const options = play?.next?.options ?? [];
-  const chosen = options[ballot.chosen ?? -1] ?? null;
+  const chosen = ballot.chosen === null ? null : (options[ballot.chosen] ?? null);
   const move = (option: string) => ballot.vote(options.indexOf(option));
   return { ...classPoll, moves: { ...moves, chosen, move, canUndo: false }, isVoting: true };
 }

@@ -25,25 +25,27 @@ export function useDials(): Dials {
     [level],
   );
   const [values, setValues] = useState(initial);
+  // By the JSON of a setting. Null if the setting makes no valid scenario.
   const [plays, setPlays] = useState<ReadonlyMap<string, LevelPlay | null>>(new Map());
   const listSettings = ({ variable, values: stops }: LevelDial) =>
     stops.map((value): DialValues => ({ ...values, [variable]: value }));
 
   // The setting on screen comes first. The others follow one by one, for the marks on the dials.
-  const missing = [values, ...level.dials.flatMap(listSettings)]
+  const missingKey = [values, ...level.dials.flatMap(listSettings)]
     .map((setting) => JSON.stringify(setting))
     .find((key) => !plays.has(key));
   useEffect(() => {
-    if (missing === undefined) return;
-    const keep = (play: LevelPlay | null) => setPlays((known) => new Map(known).set(missing, play));
-    const isInitial = missing === JSON.stringify(initial);
+    if (missingKey === undefined) return;
+    const storePlay = (play: LevelPlay | null) =>
+      setPlays((known) => new Map(known).set(missingKey, play));
+    const isInitial = missingKey === JSON.stringify(initial);
     const scenario = isInitial
       ? opened.scenario
-      : withDialValues(opened.document, opened.seed, JSON.parse(missing));
-    if (scenario === null) keep(null);
+      : withDialValues(opened.document, opened.seed, JSON.parse(missingKey));
+    if (scenario === null) storePlay(null);
     // A crashed run shows its own error.
-    else session.query('level', { moves: null, scenario }).then(keep, () => undefined);
-  }, [session, opened, initial, missing]);
+    else session.query('level', { moves: null, scenario }).then(storePlay, () => undefined);
+  }, [session, opened, initial, missingKey]);
 
   const getPlay = (setting: DialValues) => plays.get(JSON.stringify(setting)) ?? undefined;
   return {

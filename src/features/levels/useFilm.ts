@@ -3,6 +3,7 @@
 import { useEffect, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Frame } from '../../scenario/levels/types';
+import { clamp } from '../../viz/geometry';
 
 /** A film takes about this long, unless that would be too slow or too fast for one frame. */
 const FILM_MS = 6_000;
@@ -16,27 +17,29 @@ export interface Film {
   replay(): void;
 }
 
-/** Other frames start the film again, at `first`. With reduced motion it shows its end. */
+/**
+ * Plays from the index `first`, and again when `frames` changes. Reduced motion shows only the end.
+ */
 export function useFilm(frames: readonly Frame[], first: number): Film {
-  const isReduced = useOrreryState(({ view }) => view.reducedMotion);
-  const last = frames.length - 1;
-  const start = isReduced ? last : first;
+  const reducedMotion = useOrreryState(({ view }) => view.reducedMotion);
+  const lastIndex = frames.length - 1;
+  const start = reducedMotion ? lastIndex : first;
   const [position, setPosition] = useState({ frames, start, index: start });
   if (position.frames !== frames) setPosition({ frames, start, index: start });
-  const index = Math.min(position.index, last);
-  const frameMs = Math.max(MIN_FRAME_MS, Math.min(MAX_FRAME_MS, FILM_MS / (last - position.start)));
+  const index = Math.min(position.index, lastIndex);
+  const frameMs = clamp(FILM_MS / (lastIndex - position.start), MIN_FRAME_MS, MAX_FRAME_MS);
   useEffect(() => {
-    if (position.index >= last) return;
+    if (position.index >= lastIndex) return;
     const timer = setTimeout(
       () => setPosition({ ...position, index: position.index + 1 }),
       frameMs,
     );
     return () => clearTimeout(timer);
-  }, [position, last, frameMs]);
+  }, [position, lastIndex, frameMs]);
   return {
     // A play has at least one frame.
     frame: frames[index] as Frame,
-    isOver: index === last,
+    isOver: index === lastIndex,
     replay: () => setPosition({ frames, start: 0, index: 0 }),
   };
 }

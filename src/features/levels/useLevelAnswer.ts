@@ -1,24 +1,25 @@
 import { useEffect } from 'react';
 import type { LevelPlay } from '../../scenario/levels/types';
 import { LEVEL_ANSWER_ID, useTalkAnswer } from '../talk/useTalkAnswer';
-import { findFailedGoals } from './LevelGoals';
 import { useLevel } from './levelContext';
+import { findFailedGoals } from './verdicts';
 
 /** Keeps a level's first result for the ending of a talk: why it was lost, and its rule. */
 export function useLevelAnswer(play: LevelPlay | null): void {
   const { opened, context } = useLevel();
-  const report = useTalkAnswer();
+  const recordAnswer = useTalkAnswer();
   useEffect(() => {
     if (play === null || play.status === 'waiting') return;
     const { scenario, lab } = opened;
     const { mistake } = findFailedGoals(play);
     const goal = mistake && lab.goals[play.checklist.goals.indexOf(mistake)];
-    report({
+    const whyLost = mistake?.note ?? goal?.because ?? goal?.text;
+    recordAnswer({
       id: LEVEL_ANSWER_ID,
       question: scenario.title[context.lang],
-      chosen: (mistake?.note ?? goal?.because ?? goal?.text)?.[context.lang] ?? '',
+      chosen: whyLost?.[context.lang] ?? '',
       correct: lab.cause[context.lang],
       isRight: play.status === 'solved',
     });
-  }, [play, opened, context, report]);
+  }, [play, opened, context, recordAnswer]);
 }

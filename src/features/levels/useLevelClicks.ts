@@ -1,3 +1,5 @@
+/** Lets a presenter step through a level with a clicker, which has only Next and Back. */
+
 import { useCallback, useLayoutEffect, useRef } from 'react';
 import type { Lab } from '../../scenario/labs/types';
 import { listMoves } from '../../scenario/levels/moves';
@@ -6,7 +8,7 @@ import type { Store } from '../../store/store';
 import { type ClickHandler, type Direction, scrollOnward, useLabClicks } from '../talk/clicks';
 import type { Moves } from './useMoves';
 
-interface Level {
+interface LevelControls {
   readonly lab: Lab;
   readonly moves: Moves;
   readonly isComparing: boolean;
@@ -18,19 +20,21 @@ interface Level {
  * The clicker plays the class's vote, or else the real component's move. After the last move it
  * shows the comparison and the rule. Backward, it takes each of those back.
  */
-export function useLevelClicks(page: Store, level: Level): void {
+export function useLevelClicks(page: Store, level: LevelControls): void {
+  // The handler is registered once, and reads the latest props from here.
   const latest = useRef(level);
   useLayoutEffect(() => {
     latest.current = level;
   });
   useLabClicks(
     page,
-    useCallback<ClickHandler>(async (direction) => press(latest.current, direction), []),
+    useCallback<ClickHandler>(async (direction) => handleClick(latest.current, direction), []),
   );
 }
 
-function press(
-  { lab, moves, isComparing, showStage, findClassChoice }: Level,
+/** Returns false if the level has nothing left in this direction, so that the talk moves on. */
+function handleClick(
+  { lab, moves, isComparing, showStage, findClassChoice }: LevelControls,
   direction: Direction,
 ): boolean {
   const { play, isPending, canUndo } = moves;
@@ -43,17 +47,19 @@ function press(
   }
   if (isComparing) return scrollOnward(document.querySelector('.level-pane-text'));
   const { next } = play;
-  if (next === null) showStage('comparison');
-  else
-    moves.move(
-      next.options[findClassChoice() ?? -1] ?? findReplicaMove(lab, play) ?? next.ownChoice,
-    );
+  if (next === null) {
+    showStage('comparison');
+    return true;
+  }
+  const classChoice = findClassChoice();
+  const votedMove = classChoice === null ? undefined : next.options[classChoice];
+  moves.move(votedMove ?? findReplicaMove(lab, play) ?? next.ownChoice);
   return true;
 }
 
 /**
  * A real replica treats all clients alike, and may lose before the class has seen the second one.
- * So the clicker follows the solution, for as long as the moves so far have.
+ * So the clicker follows the solution, as long as all earlier moves have followed it too.
  */
 function findReplicaMove({ takeover, solution }: Lab, { turns }: LevelPlay): string | undefined {
   if (takeover?.role !== 'replica') return undefined;

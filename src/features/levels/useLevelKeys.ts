@@ -2,6 +2,7 @@ import {
   type CommandFinder,
   findCommand,
   findLessonCommand,
+  getAnswerIndex,
   useKeyboard,
 } from '../../hooks/keymap';
 import { useOrreryState } from '../../hooks/useOrrery';
@@ -14,8 +15,7 @@ type LevelCommand = 'undo' | 'votes' | number;
 const findLevelCommand: CommandFinder<LevelCommand> = (keystroke, allowsCharacters) => {
   if (findCommand(keystroke, allowsCharacters) === 'undo') return 'undo';
   const command = findLessonCommand(keystroke, allowsCharacters);
-  if (command === 'votes') return command;
-  return command?.startsWith('answer') ? Number(command.slice('answer'.length)) - 1 : null;
+  return command === 'votes' ? command : getAnswerIndex(command);
 };
 
 export function useLevelKeys(

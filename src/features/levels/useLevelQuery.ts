@@ -1,3 +1,5 @@
+/** Asks the worker to play a level with given moves. */
+
 import { useEffect, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Queries } from '../../player/types';

@@ -24,50 +24,53 @@ export interface Moves {
 
 export function useMoves(lab: Lab, run: LabRun): Moves {
   const actions = useOrreryState((state) => state.run?.input.actions);
-  const stored = actions && JSON.stringify(listMoves(actions));
+  // As JSON, the moves keep their identity for as long as they are the same.
+  const storedJson = actions && JSON.stringify(listMoves(actions));
   // The moves are kept here too, because the store has them only once the worker has opened them.
-  const [json, setJson] = useState(stored);
+  const [movesJson, setMovesJson] = useState(storedJson);
   /** The student's latest moves, until the store has them. Meanwhile the store is outdated. */
-  const unopened = useRef<readonly string[] | null>(null);
+  const unopenedMoves = useRef<readonly string[] | null>(null);
   useEffect(() => {
-    if (unopened.current === null) setJson(stored);
-  }, [stored]);
+    if (unopenedMoves.current === null) setMovesJson(storedJson);
+  }, [storedJson]);
   const request = useMemo(
-    () => (json === undefined ? null : { moves: JSON.parse(json) as readonly string[] }),
-    [json],
+    () => (movesJson === undefined ? null : { moves: JSON.parse(movesJson) as readonly string[] }),
+    [movesJson],
   );
   const answer = useLevelQuery(request);
   const play = answer?.play ?? null;
   const isPending = answer === null || answer.request.moves?.join() !== request?.moves.join();
-  const made = play?.turns.map(({ choice }) => choice) ?? [];
-  const asked = request?.moves ?? [];
+  const playedMoves = play?.turns.map(({ choice }) => choice) ?? [];
+  const requestedMoves = request?.moves ?? [];
 
   // Opening computes the whole run again, so it waits until the student has the answer.
   useEffect(() => {
-    const moves = unopened.current;
+    const moves = unopenedMoves.current;
     if (answer === null || isPending || moves === null) return;
     void run.openActions(toMoveActions(lab, moves)).then(() => {
-      if (unopened.current === moves) unopened.current = null;
+      if (unopenedMoves.current === moves) unopenedMoves.current = null;
     });
   }, [run, lab, answer, isPending]);
 
-  function replace(moves: readonly string[]): void {
-    unopened.current = moves;
-    setJson(JSON.stringify(moves));
+  function replaceMoves(moves: readonly string[]): void {
+    unopenedMoves.current = moves;
+    setMovesJson(JSON.stringify(moves));
     run.saveActions(toMoveActions(lab, moves));
   }
 
-  const latest = isPending ? asked : made;
+  const latestMoves = isPending ? requestedMoves : playedMoves;
+  const hasAddedMove = isPending && requestedMoves.length === playedMoves.length + 1;
   return {
     play,
     isPending,
-    chosen: isPending && asked.length === made.length + 1 ? (asked.at(-1) ?? null) : null,
-    unusedCount: isPending ? 0 : asked.length - made.length,
-    canUndo: latest.length > 0,
+    chosen: hasAddedMove ? (requestedMoves.at(-1) ?? null) : null,
+    unusedCount: isPending ? 0 : requestedMoves.length - playedMoves.length,
+    canUndo: latestMoves.length > 0,
     move(option) {
-      if (!isPending && play?.next?.options.includes(option)) replace([...made, option]);
+      if (!isPending && play?.next?.options.includes(option))
+        replaceMoves([...playedMoves, option]);
     },
-    undo: () => replace(latest.slice(0, -1)),
-    startOver: () => replace([]),
+    undo: () => replaceMoves(latestMoves.slice(0, -1)),
+    startOver: () => replaceMoves([]),
   };
 }

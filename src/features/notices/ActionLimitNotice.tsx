@@ -1,4 +1,4 @@
-/** Counts down a run's last actions, and then says why it takes no more. */
+/** Warns when a run is close to its limit of actions, and says what to do once it is reached. */
 
 import { useOrreryState } from '../../hooks/useOrrery';
 import { MAX_ACTIONS } from '../../scenario/actionLimit';
@@ -9,13 +9,13 @@ const WARNING_ACTIONS = 50;
 
 export function ActionLimitNotice() {
   const texts = actionLimitTexts[useOrreryState(({ view }) => view.lang)];
-  const free = useOrreryState((state) =>
+  const freeCount = useOrreryState((state) =>
     countFreeActions(state, state.run?.input.actions.length ?? 0),
   );
-  if (free > WARNING_ACTIONS) return null;
+  if (freeCount > WARNING_ACTIONS) return null;
   return (
     <section className="notice version" role="status" data-notice="action-limit">
-      <p>{free > 0 ? texts.near(free) : `${texts.reached} ${texts.fix}`}</p>
+      <p>{freeCount > 0 ? texts.near(freeCount) : `${texts.reached} ${texts.fix}`}</p>
     </section>
   );
 }
@@ -24,14 +24,15 @@ const LIMIT = MAX_ACTIONS.toLocaleString('en');
 
 export const actionLimitTexts = {
   en: {
-    near: (free: number) => `A run holds ${LIMIT} commands and other actions. Remaining: ${free}.`,
+    near: (freeCount: number) =>
+      `A run holds ${LIMIT} commands and other actions. Remaining: ${freeCount}.`,
     reached: `This run has reached its limit of ${LIMIT} actions.`,
     fix: 'To continue, rewind or start a new run.',
     cut: `This work had more than ${LIMIT} actions. The first ${LIMIT} are open.`,
   },
   ko: {
-    near: (free: number) =>
-      `한 실행에는 명령과 동작을 ${LIMIT}개까지 담을 수 있어요. ${free}개 남았어요.`,
+    near: (freeCount: number) =>
+      `한 실행에는 명령과 동작을 ${LIMIT}개까지 담을 수 있어요. ${freeCount}개 남았어요.`,
     reached: `이 실행의 동작이 한도인 ${LIMIT}개에 도달했어요.`,
     fix: '계속하려면 이전 시점으로 되감거나 새로 시작하세요.',
     cut: `작업의 동작이 ${LIMIT}개보다 많아서 처음 ${LIMIT}개만 열었어요.`,

@@ -23,6 +23,7 @@ export const GLOBAL_HANDLERS: Readonly<Record<GlobalCommand, CommandHandler>> = 
   class: createViewCommand(({ role }) => (role === 'follower' ? {} : { classroom: 'class' })),
   present: createViewCommand(togglePresenting),
   qr({ store, session }) {
+    // Only a page with a run has a link to show.
     if (!('route' in store.getState().place)) return;
     session.pause();
     changeView(store, { qrOpen: true });
@@ -62,13 +63,13 @@ function dismissTopmost({ store }: CommandContext): void {
   }
 }
 
-/** An open node is also the selection. */
+/** A selection is cleared first, unless it is the node whose inside the stage shows. */
 function canGoBackToMap(state: State): boolean {
-  const main = getStagePanel(state);
+  const panel = getStagePanel(state);
   return (
     hasMap(state) &&
-    main?.name !== 'cluster' &&
-    main?.name !== 'machines' &&
-    (state.selection === null || main?.inside === 'node')
+    panel?.name !== 'cluster' &&
+    panel?.name !== 'machines' &&
+    (state.selection === null || panel?.inside === 'node')
   );
 }

@@ -29,7 +29,9 @@ interface LastPicture {
 
 export function writeLastPicture(state: State, transcript: readonly TranscriptEntry[]): void {
   const { run, instant, view } = state;
-  if (!run?.input.actions.length || view.role === 'embed' || window.top !== window) return;
+  // A run without actions opens quickly, and a frame shares its tab's storage with other frames.
+  const isInFrame = view.role === 'embed' || window.top !== window;
+  if (!run?.input.actions.length || isInFrame) return;
   const { at, eventCount, objects } = instant;
   const entries = transcript.filter(({ since }) => since <= at);
   try {
@@ -48,15 +50,16 @@ export function readLastPicture(state: State): LastPicture | null {
   const target = playback.state === 'seeking' ? playback.replayTo : undefined;
   if (typeof target !== 'object') return null;
   try {
+    // The stored text is the checksum, a space and the JSON.
     const [, checksum, json = ''] =
       /^(\d+) (.*)/s.exec(sessionStorage.getItem(STORAGE_KEY) ?? '') ?? [];
     if (Number(checksum) !== computeChecksum(state, json)) return null;
     const { at, eventCount, objects, transcript }: StoredPicture = JSON.parse(json);
-    const fits =
+    const isSameMoment =
       'at' in target
         ? target.at === at
         : 'eventCount' in target && target.eventCount === eventCount;
-    return fits ? { picture: { at, objects: ViewObjects.of(objects) }, transcript } : null;
+    return isSameMoment ? { picture: { at, objects: ViewObjects.of(objects) }, transcript } : null;
   } catch {
     return null;
   }

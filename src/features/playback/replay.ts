@@ -1,4 +1,7 @@
-/** Fills the wait while a run replays its actions: with the picture from before a reload, or its own. */
+/**
+ * Keeps a picture on screen while a run replays its saved actions. That is the one stored before a
+ * reload if there is one, and otherwise the latest that the replay has computed.
+ */
 
 import type { Orrery } from '../../hooks/useOrrery';
 import { isReplaying } from '../../store/playback';
@@ -6,35 +9,41 @@ import type { State } from '../../store/store';
 import { consoleStore } from '../console/consoleController';
 import { readLastPicture, writeLastPicture } from './lastPicture';
 
-/** Returns a function that stops it. */
+/** Returns a function that stops watching. */
 export function showReplays({ store, session }: Pick<Orrery, 'store' | 'session'>): () => void {
   /** Null while no run replays. */
-  let shown: 'stored' | 'computed' | null = null;
+  let pictureSource: 'stored' | 'computed' | null = null;
+
+  function onReplayStart(state: State): void {
+    const stored = readLastPicture(state);
+    pictureSource = stored === null ? 'computed' : 'stored';
+    if (stored === null) return;
+    consoleStore.setState({ storedTranscript: stored.transcript });
+    session.preview(stored.picture);
+  }
+
+  function onOutsideReplay({ playback, instant }: State): void {
+    const wasStored = pictureSource === 'stored';
+    pictureSource = null;
+    if (playback.state === 'loading') {
+      // A line that has waited for the replay brings its own transcript.
+      if (!consoleStore.getState().isBusy) forgetTranscript();
+    } else if (wasStored && instant.eventCount === 0) {
+      // A stopped replay must not leave a picture of a moment that it has not reached.
+      session.preview();
+    }
+  }
 
   function onChange(state: State, before?: State): void {
-    const { playback, run, instant } = state;
-    if (!isReplaying(playback)) {
-      const wasStored = shown === 'stored';
-      shown = null;
-      if (playback.state === 'loading') {
-        // A line that has waited for the replay brings its own transcript.
-        if (!consoleStore.getState().isBusy) forgetTranscript();
-      }
-      // A stopped replay must not leave a picture of a moment that it has not reached.
-      else if (wasStored && instant.eventCount === 0) session.preview();
-    } else if (shown === null) {
-      const stored = readLastPicture(state);
-      shown = stored === null ? 'computed' : 'stored';
-      if (stored === null) return;
-      consoleStore.setState({ storedTranscript: stored.transcript });
-      session.preview(stored.picture);
-    } else if (shown === 'computed' && run?.computedUntil !== before?.run?.computedUntil)
-      session.preview();
+    const hasComputedMore = state.run?.computedUntil !== before?.run?.computedUntil;
+    if (!isReplaying(state.playback)) onOutsideReplay(state);
+    else if (pictureSource === null) onReplayStart(state);
+    else if (pictureSource === 'computed' && hasComputedMore) session.preview();
   }
 
   function onLeave(): void {
-    // After a second reload during the replay, the first picture still fits.
-    if (shown === null)
+    // During a replay, the picture that is already stored stays valid.
+    if (pictureSource === null)
       writeLastPicture(store.getState(), consoleStore.getState().transcript ?? []);
   }
 

@@ -11,6 +11,7 @@ export interface ReferenceList {
   readonly entries: readonly { readonly name: LocalizedText; readonly definition: LocalizedText }[];
 }
 
+/** `chapters` has the slugs of the chapters that list the row, separated by spaces. */
 type Row = readonly [chapters: string, name: string, en: string, ko: string];
 
 // biome-ignore format: a table, one line for each command
@@ -58,7 +59,7 @@ const PORTS: readonly Row[] = [
 ];
 
 export function getReferenceLists(chapter: Chapter): ReferenceList[] {
-  const select = (rows: readonly Row[]) =>
+  const listChapterEntries = (rows: readonly Row[]) =>
     rows
       .filter(([chapters]) => chapters.split(' ').includes(chapter.slug))
       .map(([, name, en, ko]) => ({ name: text(name), definition: { en, ko } }));
@@ -67,8 +68,12 @@ export function getReferenceLists(chapter: Chapter): ReferenceList[] {
   );
   const lists: ReferenceList[] = [
     { kind: 'definitions', title: text('Definitions', '정의'), entries: terms },
-    { kind: 'commands', title: text('Commands', '명령'), entries: select(COMMANDS) },
-    { kind: 'ports', title: text('Default ports', '기본 포트'), entries: select(PORTS) },
+    { kind: 'commands', title: text('Commands', '명령'), entries: listChapterEntries(COMMANDS) },
+    {
+      kind: 'ports',
+      title: text('Default ports', '기본 포트'),
+      entries: listChapterEntries(PORTS),
+    },
   ];
   return lists.filter(({ entries }) => entries.length > 0);
 }

@@ -35,8 +35,11 @@ interface LastSession extends SavedSession {
 /** Returns the id of the open playground, or null if this page keeps no session. */
 export function getSessionCluster({ place, run, view }: State): string | null {
   const id = run?.input.scenario.id ?? '';
-  const isOwn = place.page === 'stage' && place.route.kind !== 'live' && view.role === 'own';
-  return isOwn && CLUSTERS.includes(id) && run?.input.scenario.lab === undefined ? id : null;
+  const isLocalWorkspace =
+    place.page === 'stage' && place.route.kind !== 'live' && view.role === 'own';
+  return isLocalWorkspace && CLUSTERS.includes(id) && run?.input.scenario.lab === undefined
+    ? id
+    : null;
 }
 
 export function hasOwnBranch({ branches }: State): boolean {
@@ -51,6 +54,7 @@ export function readLastSession(cluster: string): LastSession | null {
 
 function readSessions(cluster: string): SavedSession[] {
   try {
+    // Without a stored item, parsing '' throws.
     const { earlier, ...last } = JSON.parse(localStorage.getItem(KEY_PREFIX + cluster) ?? '');
     return [last, ...(Array.isArray(earlier) ? earlier : [])].filter(isSession);
   } catch {
@@ -97,38 +101,53 @@ function hashActions(branches: readonly Branch[]): number {
  * saved. Returns a function that stops saving.
  */
 export function saveLastSessions(store: Store): () => void {
-  let saved: { readonly branches: State['branches']; readonly at: number } | null = null;
+  /** The latest save that has been started. */
+  let latestSave: { readonly branches: State['branches']; readonly at: number } | null = null;
   /** The open run's branches as it was opened, or as it was last stored. */
   let visit = { branches: store.getState().branches.list };
   return store.subscribe((state) => {
-    const { branches, playback, steps, instant } = state;
+    const { branches, playback, steps } = state;
     const cluster = getSessionCluster(state);
     const hasEdited = branches.past.length + branches.future.length > 0;
     if (!hasEdited) visit = { branches: branches.list };
     if (cluster === null || !hasEdited || !hasOwnBranch(state)) return;
     // While another run loads, the store has its place but still the earlier actions.
     if (playback.state === 'loading') return;
+    // During playback the cursor moves in every frame, so only a command's present counts.
     const at = playback.state === 'playing' ? (steps.present ?? 0) : getPresentTime(state);
-    if (saved?.branches === branches && at <= saved.at) return;
-    const current = { branches, at };
-    saved = current;
+    const isSaved = latestSave?.branches === branches && at <= latestSave.at;
+    if (isSaved) return;
+    const thisSave = { branches, at };
+    latestSave = thisSave;
     // Another run may have opened by the time that the link is ready.
-    const ownVisit = visit;
-    const atPresent = { ...state, instant: { ...instant, at: getPresentTime(state), event: null } };
-    buildLink(atPresent)
+    const thisVisit = visit;
+    buildLinkAtPresent(state)
       .then(formatLink)
       .then((link) => {
-        if (saved !== current) return;
-        const commands = getUserActions(state).filter(({ action }) => isCommand(action.do)).length;
-        const actionsHash = hashActions(branches.list);
-        const session = { link, commands, savedAt: Date.now(), actionsHash };
-        if (writeSession(cluster, session, hashActions(ownVisit.branches)))
-          ownVisit.branches = branches.list;
+        if (latestSave !== thisSave) return;
+        const isStored = writeSession(
+          cluster,
+          describeSession(state, link),
+          hashActions(thisVisit.branches),
+        );
+        if (isStored) thisVisit.branches = branches.list;
       })
       .catch(() => markUnstored(KEY_PREFIX + cluster, 'work'));
   });
 }
 
+/** The link opens where the next command would run, even if the user is looking at the past. */
+function buildLinkAtPresent(state: State) {
+  const instant = { ...state.instant, at: getPresentTime(state), event: null };
+  return buildLink({ ...state, instant });
+}
+
+function describeSession(state: State, link: string): SavedSession {
+  const commands = getUserActions(state).filter(({ action }) => isCommand(action.do)).length;
+  return { link, commands, savedAt: Date.now(), actionsHash: hashActions(state.branches.list) };
+}
+
+/** What is typed into a running command does not count as another one. */
 function isCommand(name: string): boolean {
   return !['input', 'interrupt', 'quit'].includes(name);
 }

@@ -47,14 +47,14 @@ export function resolveHome(notice: LinkNoticeData | null, view: LinkViewState):
 
 export function createMissingNotice(id: string, entries: readonly CatalogEntry[]): LinkNoticeData {
   const ids = entries.map((entry) => entry.id);
-  const near = findClosestMatch(id, ids);
+  const closest = findClosestMatch(id, ids);
   const substringMatches = ids.filter(
     (candidate) => candidate.includes(id) || id.includes(candidate),
   );
   return {
     kind: 'missing',
     id,
-    similarIds: [...new Set([...(near === null ? [] : [near]), ...substringMatches])],
+    similarIds: [...new Set([...(closest === null ? [] : [closest]), ...substringMatches])],
   };
 }
 

@@ -36,6 +36,22 @@ const loadBranchReader = lazyImport(() => import('../../scenario/unpackBranches'
 const loadOlderLinks = lazyImport(() => import('./olderLinks'));
 const loadLiveRun = lazyImport(() => import('./liveRun'));
 
+/** Whether a link has parameters whose meaning has changed between versions. */
+function mayBeOlderLink(scenarioId: string, view: LinkViewState): boolean {
+  // Lessons have gained and lost steps, so current links name a step by its id.
+  const hasStepNumber = view.stepId === undefined && (view.number ?? view.step) !== undefined;
+  const isUnversionedPlayground =
+    scenarioId === 'playground' && view.t !== undefined && view.engine === undefined;
+  const predatesRevisions = getLinkEngine(scenarioId, view) <= LAST_UNREVISED_ENGINE;
+  return hasStepNumber || view.branch !== undefined || isUnversionedPlayground || predatesRevisions;
+}
+
+/** A note about the link's version does not count. */
+function hasLinkProblem({ place: { notice } }: LinkResolution): boolean {
+  return (notice?.kind === 'version' ? notice.also : notice) !== null;
+}
+
+/** Resolves a link to a shipped scenario. `raw` is the link's text, which a notice quotes. */
 export async function resolveBundled(
   route: Extract<RunRoute, { kind: 'scenario' }>,
   view: LinkViewState,
@@ -43,19 +59,13 @@ export async function resolveBundled(
   raw: string,
   library: Library,
 ): Promise<LinkResolution> {
-  const hasStepNumber = view.stepId === undefined && (view.number ?? view.step) !== undefined;
-  const mayBeOlder =
-    hasStepNumber ||
-    view.branch !== undefined ||
-    (route.id === 'playground' && view.t !== undefined && view.engine === undefined) ||
-    getLinkEngine(route.id, view) <= LAST_UNREVISED_ENGINE;
+  const mayBeOlder = mayBeOlderLink(route.id, view);
   const [scenario] = await Promise.all([library.find(route.id), mayBeOlder && loadOlderLinks()]);
   const isOtherRevision = view.revision !== undefined && view.revision !== scenario?.revision;
   if (scenario !== null && !mayBeOlder && !isOtherRevision) {
     const resolution = await resolveRun(route, scenario, view, problems, raw);
-    // A link that fits the current lesson needs none of the tables.
-    const { notice } = resolution.place;
-    if ((notice?.kind === 'version' ? notice.also : notice) === null) return resolution;
+    // A link that fits the current scenario needs none of the tables of older links.
+    if (!hasLinkProblem(resolution)) return resolution;
   }
   const target = await (await loadOlderLinks()).findLinkTarget(route.id, view, scenario, library);
   if (target === null)
@@ -70,6 +80,7 @@ export async function resolveBundled(
   );
 }
 
+/** Resolves a link that carries its scenario as a document. */
 export async function resolveCustom(
   route: Extract<RunRoute, { kind: 'custom' }>,
   view: LinkViewState,
@@ -154,14 +165,15 @@ async function resolveCurrentRun(
   raw: string,
 ): Promise<LinkResolution> {
   const { branches, findings } = await readBranches(requestedView, scenario);
-  const initialForest = getInitialBranchSet(
+  const initialBranchSet = getInitialBranchSet(
     scenario,
     requestedView.lang ?? 'en',
     branches,
     undefined,
   );
-  const { view, adjustments } = await clampLinkView(requestedView, scenario, initialForest);
-  const forest = { ...initialForest, current: view.branch ?? initialForest.current };
+  const { view, adjustments } = await clampLinkView(requestedView, scenario, initialBranchSet);
+  const branchSet = { ...initialBranchSet, current: view.branch ?? initialBranchSet.current };
+  // A problem names the link's parameter: `a` has the actions, and `p` the panels.
   const actionProblems = toInvalidProblems('a', findings);
   const { panels, unknownNames } = parsePanelNames(view.panels ?? []);
   const panelProblems = unknownNames.map(
@@ -182,7 +194,7 @@ async function resolveCurrentRun(
     adjustments,
   );
   const isLesson = hasScenes(scenario) && !needsExplore(requestedView);
-  const { actions } = getCurrentBranch(forest);
+  const { actions } = getCurrentBranch(branchSet);
   const input = { scenario, seed: view.seed ?? scenario.seed, actions };
   // The lesson's narration ends with the original run.
   const isPastLesson =
@@ -205,11 +217,12 @@ async function resolveCurrentRun(
     linkedAt: view.t,
     openOptions: {
       input: withRunEnd(input, view.until, isFree),
-      branchSet: forest,
+      branchSet,
       bookmarks: (view.bookmarks ?? []).map((at, i) => ({
         at,
         label: view.bookmarkNames?.[i] ?? '',
       })),
+      // A scenario with branches of its own opens beside the first of them.
       comparedBranchName:
         view.beside ?? (scenario.branches.length > 0 && view.branch === undefined ? 'B' : null),
       expectedFingerprint: getExpectedFingerprint(view),
@@ -245,8 +258,8 @@ function getExpectedFingerprint({
 }
 
 /**
- * `k` takes precedence over `t` (but see `verifyLink`), and `t` over the lesson step. Without any of
- * them a lesson opens at its first step.
+ * The event count `k` takes precedence over the time `t` (but see `verifyLink`), and `t` over the
+ * lesson step. Without any of them a lesson opens at its first step.
  */
 export function getInitialSeekTarget(
   { k, t, step }: LinkViewState,
@@ -282,10 +295,10 @@ function needsExplore({
 function createRunNotice(
   problems: readonly LinkNoticeProblem[],
   raw: string,
-  clamps: readonly LinkAdjustment[],
+  adjustments: readonly LinkAdjustment[],
 ): LinkNoticeData | null {
-  if (problems.length > 0) return { kind: 'broken', problems, raw, adjustments: clamps };
-  return clamps.length > 0 ? { kind: 'adjusted', adjustments: clamps } : null;
+  if (problems.length > 0) return { kind: 'broken', problems, raw, adjustments };
+  return adjustments.length > 0 ? { kind: 'adjusted', adjustments } : null;
 }
 
 function toInvalidProblems(part: string, findings: readonly Finding[]): LinkNoticeProblem[] {

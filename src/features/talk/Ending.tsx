@@ -32,9 +32,11 @@ export default function Ending() {
   // A phone that follows a class is not sent the talk.
   const parts =
     (talk ?? findShippedTalk(HOUR_NAME, lang))?.parts.filter((part) => !isEnding(part)) ?? [];
-  const alone = talk?.alone;
-  const [answers] = useState(() => (alone ? readPlayedTalk(alone.name).answers : []));
+  // Set if a student plays the talk by themselves, in which case their answers are stored.
+  const soloPlay = talk?.alone;
+  const [answers] = useState(() => (soloPlay ? readPlayedTalk(soloPlay.name).answers : []));
   const mistakes = answers.filter(({ isRight }) => !isRight);
+  // The first hour has slides, and a finding for each topic. Other talks list their parts' titles.
   const isStory = parts.some(({ kind }) => kind === 'slide');
   const findings = parts.flatMap((part) =>
     isStory ? (findStoryPart(getPartKey(part))?.finding?.[lang] ?? []) : getTitle(part),
@@ -50,14 +52,14 @@ export default function Ending() {
   }, [orrery, talk]);
 
   const title = isStory ? texts.shopIsOnline : texts.talkIsOver;
-  const [first] = nextLessons;
-  const buttons = alone ? (
+  const [firstLesson] = nextLessons;
+  const buttons = soloPlay ? (
     <>
       <button type="button" className="btn" onClick={playAgain}>
         {texts.playAgain}
       </button>
-      <a className="btn primary" href={first ? `#/s/${first.id}` : '#/'}>
-        {first ? texts.nextLesson : texts.home}
+      <a className="btn primary" href={firstLesson ? `#/s/${firstLesson.id}` : '#/'}>
+        {firstLesson ? texts.nextLesson : texts.home}
       </a>
     </>
   ) : (
@@ -69,19 +71,20 @@ export default function Ending() {
     <SlideFrame
       id={ENDING.target}
       title={title}
-      className={alone ? 'ending own' : 'ending'}
+      className={soloPlay ? 'ending own' : 'ending'}
       buttons={buttons}
     >
       <h2>{title}</h2>
       <section className="ending-findings">
         <h3>{isStory ? texts.findings : texts.played}</h3>
         <ol>
-          {[...findings.entries()].map(([i, finding]) => (
+          {findings.map((finding, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a talk can have the same title twice
             <li key={i}>{finding}</li>
           ))}
         </ol>
       </section>
-      {alone && nextLessons.length > 0 && (
+      {soloPlay && nextLessons.length > 0 && (
         <section className="ending-lessons">
           <h3>{texts.nextLessons}</h3>
           {nextLessons.map(({ id, title, minutes, mistakeCount }) => (
@@ -95,7 +98,7 @@ export default function Ending() {
           ))}
         </section>
       )}
-      {alone && (
+      {soloPlay && (
         <section className="ending-mistakes">
           <h3>{texts.mistakes}</h3>
           <p>

@@ -9,6 +9,7 @@ import type { ClickHandler } from './clicks';
 import { type GuidedLabInTalk, useGuidedLab } from './useGuidedLab';
 
 interface Props extends GuidedLabInTalk {
+  /** Receives the handler for the presenter's clicker. */
   readonly clicker: RefObject<ClickHandler | null>;
 }
 
@@ -26,7 +27,8 @@ export default function GuidedLabDriver({ clicker, ...props }: Props) {
     (show) => show(),
     useOrreryState(({ view }) => view.letterKeys),
   );
-  if (props.slide === undefined || props.state.judgment?.passed) return null;
+  const hasAudience = props.slide !== undefined;
+  if (!hasAudience || props.state.judgment?.passed) return null;
   return (
     <fieldset className="talk-picks">
       <legend>{pickOne}</legend>

@@ -24,6 +24,10 @@ interface Props {
 export function SlideCluster({ cluster, stressed }: Props) {
   const texts = useTalkTexts();
   const { controlPlane, hasCloud, members = [], nodes, pending } = cluster;
+  const isRunning = controlPlane === 'running';
+  const cloudState = isRunning && !hasCloud ? 'stopped' : controlPlane;
+  // A machine becomes a node once there is a control plane to register with.
+  const machineName = isRunning ? texts.node : texts.machine;
   // The slide's text says all that the diagram shows.
   return (
     <div className="slide-cluster" aria-hidden="true">
@@ -32,9 +36,7 @@ export function SlideCluster({ cluster, stressed }: Props) {
           <div
             key={id}
             data-component={id}
-            data-state={
-              id === 'cloud' && !hasCloud && controlPlane === 'running' ? 'stopped' : controlPlane
-            }
+            data-state={id === 'cloud' ? cloudState : controlPlane}
             data-stressed={id === stressed}
             style={{ '--tone': `var(${tone})` } as CSSProperties}
           >
@@ -52,9 +54,7 @@ export function SlideCluster({ cluster, stressed }: Props) {
       <div className="slide-nodes">
         {[...nodes.entries()].map(([i, pods]) => (
           <div key={i} data-silent={pods === null}>
-            <small>
-              {pods === null ? 'NotReady' : controlPlane === 'running' ? texts.node : texts.machine}
-            </small>
+            <small>{pods === null ? 'NotReady' : machineName}</small>
             <Pods names={pods ?? []} />
           </div>
         ))}
@@ -69,6 +69,7 @@ export function SlideCluster({ cluster, stressed }: Props) {
   );
 }
 
+/** An empty name is a pod that is missing. */
 function Pods({ names }: { readonly names: readonly string[] }) {
   return [...names.entries()].map(([i, name]) => (
     <span key={i} data-missing={name === ''}>

@@ -21,16 +21,18 @@ export function SlideFrame({ id, title, className, buttons, children }: Props) {
   const texts = useTalkTexts();
   const { talk, lang, isLed, role } = useOrreryState(({ view }) => view);
   const main = useRef<HTMLElement>(null);
-  // The button that led here is gone. The speaker view's frame must leave the keys to its window.
+  // The button that led here is gone, so the slide takes the focus. Its copy in the speaker view
+  // must not, because that window has keys of its own.
   useEffect(() => {
     if (role === 'own') main.current?.focus({ preventScroll: true });
   }, [role]);
-  const isHour = talk === null || talk.alone?.name.startsWith('first-hour');
+  // A phone that follows a class is not sent the talk.
+  const isFirstHour = talk === null || talk.alone?.name.startsWith('first-hour');
   return (
     <div className="page home labs-page is-working slide-page">
       <LabsBar
         title={title}
-        heading={isHour ? FIRST_HOUR.title[lang] : talk.title || texts.untitled}
+        heading={isFirstHour ? FIRST_HOUR.title[lang] : talk.title || texts.untitled}
       />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
       <main ref={main} id="stage" tabIndex={0} className={className} data-slide-id={id}>
@@ -46,6 +48,12 @@ export function SlideFrame({ id, title, className, buttons, children }: Props) {
   );
 }
 
+function getChapterState(index: number, currentIndex: number): 'done' | 'now' | 'later' {
+  if (index === currentIndex) return 'now';
+  return index < currentIndex ? 'done' : 'later';
+}
+
+/** A bar with a segment for each chapter, and the current chapter's title. */
 function ChapterTrack({ talk }: { readonly talk: RunningTalk }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const chapters = listChapters(talk);
@@ -56,7 +64,7 @@ function ChapterTrack({ talk }: { readonly talk: RunningTalk }) {
       {/* The header's menu tells the same to a screen reader. */}
       <ol aria-hidden="true">
         {chapters.map(({ start }, i) => (
-          <li key={start} data-state={i < current ? 'done' : i === current ? 'now' : 'later'} />
+          <li key={start} data-state={getChapterState(i, current)} />
         ))}
       </ol>
       <span>{chapters[current]?.title?.[lang]}</span>

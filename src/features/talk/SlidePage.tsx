@@ -1,13 +1,21 @@
-/** One slide of a story: a need, a question about it, and what the student does next. */
+/**
+ * A slide of the first hour: a situation, a question about it, and after the answer what comes
+ * next.
+ */
 
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { type CommandFinder, findLessonCommand, useKeyboard } from '../../hooks/keymap';
+import {
+  type CommandFinder,
+  findLessonCommand,
+  getAnswerIndex,
+  useKeyboard,
+} from '../../hooks/keymap';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { CodeText } from '../labs/LabText';
 import { type ClickHandler, scrollOnward, useLabClicks } from './clicks';
 import { SlideCluster } from './SlideCluster';
 import { SlideFrame } from './SlideFrame';
-import type { Slide } from './story/slides';
+import type { Slide, SlideOption } from './story/slides';
 import { moveInTalk } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';
 import { useClassPoll } from './useClassPoll';
@@ -27,14 +35,14 @@ const findSlideCommand: CommandFinder<'votes' | 'next' | number> = (
 ) => {
   const command = findLessonCommand(keystroke, allowsCharacters);
   if (command === 'votes' || (command === 'next' && keystroke.key === 'ArrowRight')) return command;
-  return command?.startsWith('answer') ? Number(command.slice('answer'.length)) - 1 : null;
+  return getAnswerIndex(command);
 };
 
 export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
   const orrery = useOrrery();
   const texts = useTalkTexts();
   const { lang, talk, letterKeys } = useOrreryState(({ view }) => view);
-  const report = useTalkAnswer();
+  const recordAnswer = useTalkAnswer();
   /** `chosen` is null if the answer was shown without a choice. */
   const [answer, setAnswer] = useState<{ readonly chosen: number | null } | null>(
     isLinkAnswered ? { chosen: null } : null,
@@ -61,19 +69,21 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
   const chosen = answer?.chosen ?? ballot?.chosen ?? null;
 
   function choose(index: number): void {
-    const [option, right] = [options[index], options[rightIndex]];
-    if (isAnswered || option === undefined || right === undefined) return;
+    const option = options[index];
+    const rightOption = options[rightIndex];
+    if (isAnswered || option === undefined || rightOption === undefined) return;
+    // On a phone that follows the class, a choice is a vote, and the presenter shows the answer.
     if (ballot !== null) {
       ballot.vote(index);
       return;
     }
     setAnswer({ chosen: index });
-    report({
+    recordAnswer({
       id: 'question',
       question: slide.question[lang],
       chosen: option.text[lang],
-      correct: `${right.text[lang]} — ${toPlainText(right.because[lang])}`,
-      isRight: option === right,
+      correct: `${rightOption.text[lang]} — ${toPlainText(rightOption.because[lang])}`,
+      isRight: option === rightOption,
     });
   }
   const next = () => (isAnswered ? moveInTalk(orrery, 1) : setAnswer({ chosen: null }));
@@ -81,26 +91,27 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
     findSlideCommand,
     (command) => {
       if (command === 'votes') showVotes?.();
-      else if (command !== 'next') choose(command);
+      else if (typeof command === 'number') choose(command);
       else if (ballot === null) next();
     },
     letterKeys,
   );
 
-  const result = useRef<HTMLDivElement>(null);
+  const resultRef = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (isAnswered) result.current?.scrollIntoView({ block: 'nearest' });
+    if (isAnswered) resultRef.current?.scrollIntoView({ block: 'nearest' });
   }, [isAnswered]);
+  // A presenter's clicker scrolls to the end of the text, shows the answer, and then moves on.
   const onClick = useCallback<ClickHandler>(
     async (direction) => {
-      const pane = result.current?.closest('main') ?? null;
-      const [textEnd = 0, paneEnd = 0] = [result.current, pane].map(
-        (it) => it?.getBoundingClientRect().bottom,
-      );
-      if (direction < 0) setAnswer(null);
-      else if (textEnd > paneEnd + 1 && scrollOnward(pane)) return true;
-      else if (!isAnswered) setAnswer({ chosen: findClassChoice() });
-      return isAnswered === direction < 0;
+      if (direction < 0) {
+        setAnswer(null);
+        return isAnswered;
+      }
+      if (scrollTowardEnd(resultRef.current)) return true;
+      if (isAnswered) return false;
+      setAnswer({ chosen: findClassChoice() });
+      return true;
     },
     [isAnswered, findClassChoice],
   );
@@ -129,7 +140,10 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
   );
   return (
     <SlideFrame id={id} title={slide.title[lang]} className="slide" buttons={buttons}>
-      <SlideCluster cluster={slide.cluster} stressed={isAnswered ? slide.about : undefined} />
+      <SlideCluster
+        cluster={slide.cluster}
+        stressed={isAnswered ? slide.stressedComponent : undefined}
+      />
       <div className="slide-story">
         <h2>{slide.title[lang]}</h2>
         {slide.text[lang].split('\n\n').map((paragraph) => (
@@ -142,13 +156,7 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
         <fieldset>
           <legend>{slide.question[lang]}</legend>
           {options.map(({ text, isRight }, i) => {
-            const verdict = !isAnswered
-              ? undefined
-              : isRight
-                ? 'right'
-                : i === chosen
-                  ? 'wrong'
-                  : 'other';
+            const verdict = isAnswered ? judgeOption(isRight, i === chosen) : undefined;
             return (
               <button
                 key={text.en}
@@ -159,15 +167,13 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
                 aria-disabled={isAnswered}
                 onClick={() => choose(i)}
               >
-                <b aria-hidden="true">
-                  {verdict === 'right' ? '✓' : verdict === 'wrong' ? '✕' : i + 1}
-                </b>
+                <b aria-hidden="true">{VERDICT_SIGNS[verdict ?? 'other'] ?? i + 1}</b>
                 {text[lang]}
               </button>
             );
           })}
         </fieldset>
-        <div ref={result} className="slide-result" role="status">
+        <div ref={resultRef} className="slide-result" role="status">
           {isAnswered && (
             <>
               {chosen !== null && chosen !== rightIndex && (
@@ -201,6 +207,26 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
   );
 }
 
+/** An option without a sign keeps its number. */
+const VERDICT_SIGNS = { right: '✓', wrong: '✕', other: null };
+
+function judgeOption(
+  isRight: SlideOption['isRight'],
+  isChosen: boolean,
+): keyof typeof VERDICT_SIGNS {
+  if (isRight) return 'right';
+  return isChosen ? 'wrong' : 'other';
+}
+
+/** Scrolls the slide if `lastElement` ends below its edge. Returns whether it has scrolled. */
+function scrollTowardEnd(lastElement: Element | null): boolean {
+  const pane = lastElement?.closest('main');
+  if (!lastElement || !pane) return false;
+  const overflow = lastElement.getBoundingClientRect().bottom - pane.getBoundingClientRect().bottom;
+  return overflow > 1 && scrollOnward(pane);
+}
+
+/** A new term is between asterisks, so every second piece is one. */
 function SlideText({ text }: { readonly text: string }) {
   return text.split('*').map((piece, i) =>
     // biome-ignore lint/suspicious/noArrayIndexKey: the pieces are never reordered

@@ -4,25 +4,30 @@ import { moveInTalk } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';
 
 interface Props {
-  /** Selects the activity's point. If that is still below the button, a press first scrolls to it. */
+  /**
+   * A CSS selector for the activity's conclusion. If that is out of sight, the first press scrolls
+   * to it.
+   */
   readonly point?: string;
-  /** False while the activity still has something to do. */
+  /** False while the activity is unfinished, which makes the button less prominent. */
   readonly isDue?: boolean;
 }
 
-/** The way on from a lab, a level or a guide. There is none outside a talk, or at its end. */
+/**
+ * The Continue button of a lab, a level or a guide. It is absent outside a talk, and at its end.
+ */
 export function TalkNext({ point, isDue = true }: Props) {
   const orrery = useOrrery();
   const texts = useTalkTexts();
   const hasScrolled = useRef(false);
   const hasNext = useOrreryState(({ view: { talk } }) => talk?.parts[talk.index + 1] !== undefined);
   function onClick({ currentTarget }: MouseEvent): void {
-    const element =
+    const conclusion =
       point === undefined || hasScrolled.current ? null : document.querySelector(point);
-    const edge = currentTarget.getBoundingClientRect().top;
+    const buttonTop = currentTarget.getBoundingClientRect().top;
     hasScrolled.current = true;
-    if (element && element.getBoundingClientRect().bottom > edge)
-      element.scrollIntoView({ block: 'center' });
+    if (conclusion && conclusion.getBoundingClientRect().bottom > buttonTop)
+      conclusion.scrollIntoView({ block: 'center' });
     else moveInTalk(orrery, 1);
   }
   if (!hasNext) return null;

@@ -40,15 +40,18 @@ export default function TalkPlan({ source }: { readonly source: string }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const heading = TALK_PAGE.title[lang];
   const [draft, save] = useTalkDraft();
-  const [replaced, setReplaced] = useState<Talk | null>(null);
-  const [linked, setLinked] = useState<Talk | 'broken' | null>(null);
+  // The draft before it was cleared or replaced, for Undo.
+  const [previousDraft, setPreviousDraft] = useState<Talk | null>(null);
+  const [linkedTalk, setLinkedTalk] = useState<Talk | 'broken' | null>(null);
   useEffect(() => {
-    setLinked(null);
-    if (source !== '') void loadTalk(source, lang).then((loaded) => setLinked(loaded ?? 'broken'));
+    setLinkedTalk(null);
+    if (source !== '')
+      void loadTalk(source, lang).then((loaded) => setLinkedTalk(loaded ?? 'broken'));
   }, [source, lang]);
   const isDraft = source === '';
   const isShipped = findShippedTalk(source, lang) !== null;
-  const talk = isDraft ? draft : linked === 'broken' ? null : linked;
+  const validLinkedTalk = linkedTalk === 'broken' ? null : linkedTalk;
+  const talk = isDraft ? draft : validLinkedTalk;
 
   function open(index: number): void {
     // The parts replace each other in the history, and Back returns here.
@@ -56,7 +59,8 @@ export default function TalkPlan({ source }: { readonly source: string }) {
     if (talk !== null) openPart(orrery, talk, index);
   }
   function replaceDraft(next: Talk): void {
-    setReplaced(draft.parts.length > 0 && next !== replaced ? draft : null);
+    const isUndo = next === previousDraft;
+    setPreviousDraft(draft.parts.length > 0 && !isUndo ? draft : null);
     save(next);
     location.hash = TALK_PAGE.link;
   }
@@ -65,7 +69,7 @@ export default function TalkPlan({ source }: { readonly source: string }) {
     <div className="page home labs-page">
       <LabsBar title={talk?.title || heading} heading={isDraft ? heading : texts.untitled} />
       <main id="stage" tabIndex={-1} className={isDraft ? 'talk editable' : 'talk'}>
-        {linked === 'broken' && <p role="alert">{texts.broken}</p>}
+        {linkedTalk === 'broken' && <p role="alert">{texts.broken}</p>}
         {talk !== null && (
           <div className="talk-plan">
             <div className="talk-head">
@@ -109,8 +113,8 @@ export default function TalkPlan({ source }: { readonly source: string }) {
                   {isDraft ? texts.clear : texts.edit}
                 </button>
               )}
-              {isDraft && replaced !== null && (
-                <button type="button" className="link" onClick={() => replaceDraft(replaced)}>
+              {isDraft && previousDraft !== null && (
+                <button type="button" className="link" onClick={() => replaceDraft(previousDraft)}>
                   {texts.undo}
                 </button>
               )}
@@ -129,6 +133,7 @@ export default function TalkPlan({ source }: { readonly source: string }) {
   );
 }
 
+/** Ready-made series of lessons, offered while the draft is empty. */
 function ReadyTalks({ onPick }: { readonly onPick: (talk: Talk) => void }) {
   const texts = useTalkTexts();
   const lang = useOrreryState(({ view }) => view.lang);
@@ -165,6 +170,7 @@ interface OutputsProps {
   readonly onStart: () => void;
 }
 
+/** The ways to use a talk: present it, play it alone, copy its link, or download a handout. */
 function TalkOutputs({ talk, name, onStart }: OutputsProps) {
   const orrery = useOrrery();
   const texts = useTalkTexts();
@@ -182,9 +188,10 @@ function TalkOutputs({ talk, name, onStart }: OutputsProps) {
     useMemo(() => ({ route: { kind: 'talk', payload }, view: {} }), [payload]),
   );
   const [copyStatus, copy] = useCopy();
-  const [progress, setProgress] = useState<number | 'failed' | null>(null);
-  const job = useRef<AbortController>(null);
-  useEffect(() => () => job.current?.abort(), []);
+  // The number of the part that the handout is being built for. Null while none is.
+  const [handoutProgress, setHandoutProgress] = useState<number | 'failed' | null>(null);
+  const handoutJob = useRef<AbortController>(null);
+  useEffect(() => () => handoutJob.current?.abort(), []);
 
   function present(): void {
     const { view } = orrery.store.getState();
@@ -192,23 +199,23 @@ function TalkOutputs({ talk, name, onStart }: OutputsProps) {
     onStart();
   }
   async function downloadHandout(): Promise<void> {
-    job.current = new AbortController();
-    const { signal } = job.current;
+    handoutJob.current = new AbortController();
+    const { signal } = handoutJob.current;
     const parts = talk.parts.map((part) => ({ ...part, title: getTitle(part) }));
     const titled = { ...talk, title: talk.title || texts.untitled, parts };
-    setProgress(1);
+    setHandoutProgress(1);
     try {
       const { buildTalkHandout } = await loadHandout();
       const page = await buildTalkHandout(orrery, titled, url, {
         signal,
-        reportProgress: setProgress,
+        reportProgress: setHandoutProgress,
       });
       saveFile('talk-handout.html', page, 'text/html');
-      setProgress(null);
+      setHandoutProgress(null);
     } catch {
-      setProgress('failed');
+      setHandoutProgress('failed');
     }
-    job.current.abort();
+    handoutJob.current.abort();
   }
 
   return (
@@ -227,11 +234,11 @@ function TalkOutputs({ talk, name, onStart }: OutputsProps) {
       <button
         type="button"
         className="btn"
-        disabled={typeof progress === 'number'}
+        disabled={typeof handoutProgress === 'number'}
         onClick={downloadHandout}
       >
-        {typeof progress === 'number'
-          ? `${texts.position(progress, talk.parts.length)}…`
+        {typeof handoutProgress === 'number'
+          ? `${texts.position(handoutProgress, talk.parts.length)}…`
           : texts.handout}
       </button>
       <OfflineStatus opensDialog />
@@ -241,7 +248,7 @@ function TalkOutputs({ talk, name, onStart }: OutputsProps) {
         value={url}
         onFocus={({ target }) => target.select()}
       />
-      {progress === 'failed' && <p role="alert">{texts.handoutFailed}</p>}
+      {handoutProgress === 'failed' && <p role="alert">{texts.handoutFailed}</p>}
     </div>
   );
 }

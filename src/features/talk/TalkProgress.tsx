@@ -3,6 +3,8 @@
 import { useEffect } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { renderNarration } from '../../player/narration';
+import type { QuestionAnswer } from '../../player/types';
+import type { Guess } from '../../protocols/guess';
 import { getPartKey, type TalkPart } from '../../protocols/talk';
 import { listStepIds } from '../../scenario/stepIds';
 import type { AppLocation } from '../../store/appLocation';
@@ -18,38 +20,45 @@ export default function TalkProgress() {
   useEffect(() => {
     const part = talk?.parts[talk.index];
     if (!talk?.alone || part === undefined) return;
-    const [{ name }, key] = [talk.alone, getPartKey(part)];
-    const before = readPlayedTalk(name);
+    const { name } = talk.alone;
+    const partKey = getPartKey(part);
+    const stored = readPlayedTalk(name);
     updatePlayedTalk(name, {
-      part: key,
+      part: partKey,
       chapter: findChapterIndex(talk),
       isFinished: isEnding(part),
-      link: before.part === key ? before.link : undefined,
+      link: stored.part === partKey ? stored.link : undefined,
     });
-    const follow = (state: State, last?: State): void => {
+    const storeProgress = (state: State, previous?: State): void => {
       const { place, run, guesses, view } = state;
       if (view.talk !== talk) return;
       // The talk's buttons must not appear in another lesson that the student opens.
       if (!showsPart(place, part)) changeView(store, { talk: null });
       if (place.page !== 'lesson' || run?.input.scenario.id !== part.target) return;
-      if (place !== last?.place) {
+      // Within a lesson, the step is stored too.
+      if (place !== previous?.place) {
         const from = listStepIds(run.input.scenario)[place.step];
         updatePlayedTalk(name, { link: getPartLink({ ...part, from }) });
       }
-      if (guesses !== last?.guesses)
-        for (const answer of listLessonAnswers(state)) recordAnswer(name, { ...answer, part: key });
+      if (guesses !== previous?.guesses)
+        for (const answer of listLessonAnswers(state))
+          recordAnswer(name, { ...answer, part: partKey });
     };
-    follow(store.getState());
-    return store.subscribe(follow);
+    storeProgress(store.getState());
+    return store.subscribe(storeProgress);
   }, [store, talk]);
   return null;
 }
 
+/** Whether the page shows this part of the talk, or may be about to. */
 function showsPart(place: AppLocation, { kind, target }: TalkPart): boolean {
   if (place.page === 'opening') return true;
   if (place.page === 'talk') return kind === 'slide';
-  const source = place.page === 'lab' ? place.source : 'route' in place ? place.route : null;
-  return source !== null && (kind === 'moment' || ('id' in source && source.id === target));
+  const runRoute = 'route' in place ? place.route : null;
+  const source = place.page === 'lab' ? place.source : runRoute;
+  if (source === null) return false;
+  // A moment is a link to any run, so it has no id to compare.
+  return kind === 'moment' || ('id' in source && source.id === target);
 }
 
 /** The questions of the lesson on screen that have both a guess and a verdict. */
@@ -63,19 +72,18 @@ function listLessonAnswers({ run, guesses, view: { lang } }: State): Omit<TalkAn
       renderNarration(text, facts, lang)
         .map((segment) => ('text' in segment ? segment.text : '…'))
         .join('');
-    const [chosen = '', correct = ''] = [guess, answer].map((given) => {
-      if (given.kind === 'entity') return given.entity.replace(/.*\//, '');
+    const format = (given: Guess | QuestionAnswer): string => {
+      if (given.kind === 'entity') return given.entity.slice(given.entity.lastIndexOf('/') + 1);
       if (given.kind === 'number') return String(given.value);
-      if (given.kind === 'order') return given.order.map((item) => item + 1).join(', ');
+      if (given.kind === 'order') return given.order.map((index) => index + 1).join(', ');
       return ask.kind === 'choice' ? render(ask.options[given.option]?.text[lang] ?? '') : '';
-    });
-    const isRight = isCorrectGuess(guess, answer);
+    };
     return {
       id: id ?? String(step),
       question: render(ask.question[lang]),
-      chosen,
-      correct,
-      isRight,
+      chosen: format(guess),
+      correct: format(answer),
+      isRight: isCorrectGuess(guess, answer),
     };
   });
 }

@@ -1,4 +1,7 @@
-/** What a press of the clicker does inside a command, and which page takes the press first. */
+/**
+ * A presenter's clicker has only Next and Back. The lab or slide on screen gets each press first,
+ * then the steps of the running command, and only then does the talk go to another part.
+ */
 
 import { useEffect } from 'react';
 import type { Orrery } from '../../hooks/useOrrery';
@@ -8,13 +11,17 @@ import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 
 export type Direction = 1 | -1;
 
-/** So little below the edge of a pane is only its padding. */
+/** If no more than this is hidden below a pane's edge, it is only padding. */
 const MAX_PADDING_PIXELS = 16;
+/** A press scrolls by this share of a pane's height. */
+const SCROLL_SHARE = 0.8;
 
 /** Returns false if the talk should go on to another part. */
 export type ClickHandler = (direction: Direction) => Promise<boolean>;
 
-/** By the page's store, the handler of the lab on it, whose run the page cannot see. */
+/**
+ * A lab has a store of its own, which the page cannot see. So it registers here, under the page's.
+ */
 export const labClickHandlers = new WeakMap<Store, ClickHandler>();
 
 /** Keeps a talk at a lab that is still loading. */
@@ -24,20 +31,25 @@ export function useLabClicks(page: Store, handler: ClickHandler | null): void {
   useEffect(() => {
     if (handler === null) return;
     labClickHandlers.set(page, handler);
-    return () => void (labClickHandlers.get(page) === handler && labClickHandlers.delete(page));
+    return () => {
+      // The next lab may have registered already.
+      if (labClickHandlers.get(page) === handler) labClickHandlers.delete(page);
+    };
   }, [page, handler]);
 }
 
 /** Scrolls a pane by most of its height, so that a class reads all of it. False at its end. */
 export function scrollOnward(pane: Element | null): boolean {
   if (pane === null) return false;
-  const before = pane.scrollTop;
-  const below = pane.scrollHeight - pane.clientHeight - before;
-  if (below > MAX_PADDING_PIXELS) pane.scrollTop += 0.8 * pane.clientHeight;
-  return pane.scrollTop > before;
+  const topBefore = pane.scrollTop;
+  const hiddenHeight = pane.scrollHeight - pane.clientHeight - topBefore;
+  if (hiddenHeight > MAX_PADDING_PIXELS) pane.scrollTop += SCROLL_SHARE * pane.clientHeight;
+  return pane.scrollTop > topBefore;
 }
 
-/** One long wait is skipped for each action, since some never stop waiting. */
+/**
+ * Some commands never stop waiting, so only one wait is skipped. Each action makes new `branches`.
+ */
 const skippedWaits = new WeakMap<State['branches'], 'computing' | 'done'>();
 
 /**
@@ -48,12 +60,12 @@ export function playNextCommandStep(orrery: Orrery, hasNextCommand: boolean): bo
   const state = orrery.store.getState();
   const { command, index, present } = state.steps;
   const steps = command?.steps ?? [];
-  const isOwn = state.view.role === 'own';
+  const isPresenter = state.view.role === 'own';
   const isAtLast = index >= steps.length - 1;
   if (skippedWaits.get(state.branches) === 'computing') return true;
   if (isAtLast && hasNextCommand) return false;
   const isAtWait = isAtLast && steps.at(-1)?.kind === 'wait';
-  const canSkip = isOwn && isAtWait && !skippedWaits.has(state.branches);
+  const canSkip = isPresenter && isAtWait && !skippedWaits.has(state.branches);
   if (command !== null && canSkip && isAtLongWait(state, command)) {
     skippedWaits.set(state.branches, 'computing');
     // A crashed run shows its own error.
@@ -62,8 +74,8 @@ export function playNextCommandStep(orrery: Orrery, hasNextCommand: boolean): bo
     player.skipping = player.skipLongWait(command).then(finish, finish);
     return true;
   }
-  const hasSteps = index < steps.length && state.instant.at < (present ?? state.instant.end.at);
-  return hasSteps && orrery.session.playNextCommandStep();
+  const hasStepsLeft = index < steps.length && state.instant.at < (present ?? state.instant.end.at);
+  return hasStepsLeft && orrery.session.playNextCommandStep();
 }
 
 /** Returns false at a command's first step. */

@@ -8,6 +8,11 @@ import type { State } from '../../store/store';
 import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 import type { Direction } from './clicks';
 
+/**
+ * Stopping this long before the next command leaves a microsecond for one that the presenter types.
+ */
+const GAP_MICROS = 2;
+
 export interface Demonstration {
   /** The branch that holds the commands. */
   readonly branch: string;
@@ -39,13 +44,16 @@ export function findCommandIndex(
   const current = getCurrentBranch(state.branches);
   // What the presenter types between two commands starts a branch, which the clicker leaves again.
   const isDetour = current.name !== branch;
+  // On a detour, the position is just before the fork, and Back returns to the command shown there.
   const now = isDetour ? current.forkedAt - 1 : getPresentTime(state);
-  const shown = times.findLastIndex((at) => at <= now);
-  const index = isDetour && direction < 0 ? shown : shown + direction;
+  const shownIndex = times.findLastIndex((at) => at <= now);
+  const index = isDetour && direction < 0 ? shownIndex : shownIndex + direction;
   return index >= 0 && index < times.length ? index : null;
 }
 
-/** The terminal then ends with this command and its output. */
+/**
+ * Seeks to where the terminal ends with this command's output, and shows its first or last step.
+ */
 export async function showCommand(
   orrery: Orrery,
   { branch, times, end }: Demonstration,
@@ -54,9 +62,10 @@ export async function showCommand(
 ): Promise<void> {
   const { store, session } = orrery;
   if (store.getState().branches.current !== branch) await session.switchBranch(branch);
-  const [start = 0, next] = times.slice(index);
-  // This leaves a microsecond for a command of the presenter's own.
-  session.pauseAndSeek({ at: Math.max(start, next === undefined ? end : next - 2) });
+  const start = times[index] ?? 0;
+  const nextStart = times[index + 1];
+  const resultAt = nextStart === undefined ? end : nextStart - GAP_MICROS;
+  session.pauseAndSeek({ at: Math.max(start, resultAt) });
   await session.waitUntilSettled();
   await getCommandStepPlayer(orrery).rewind(position);
 }

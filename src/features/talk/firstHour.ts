@@ -1,4 +1,7 @@
-/** What the home page knows of the first hour. Keep it small: it is part of the first load. */
+/**
+ * The outline of the first hour, a guided introduction. Keep it small: it is part of the first
+ * load.
+ */
 
 const LINK = '#/talk/first-hour';
 
@@ -37,6 +40,7 @@ export const FIRST_HOUR = {
   ],
 } as const;
 
+/** The same story as a lecture, in two lengths. */
 export const LECTURE_CUTS = [
   { minutes: 50, link: `${LINK}-50` },
   { minutes: 75, link: `${LINK}-75` },
@@ -59,10 +63,10 @@ export function readHourProgress(): {
     const { chapter, isFinished } = JSON.parse(
       localStorage.getItem(`${PLAYED_KEY_PREFIX}first-hour`) ?? '',
     );
-    return Number.isInteger(chapter) && FIRST_HOUR.chapters[chapter]
-      ? { chapter, isFinished: isFinished === true }
-      : null;
+    const isKnownChapter = Number.isInteger(chapter) && chapter in FIRST_HOUR.chapters;
+    return isKnownChapter ? { chapter, isFinished: isFinished === true } : null;
   } catch {
+    // Nothing is stored, it is damaged, or storage is blocked.
     return null;
   }
 }

@@ -1,3 +1,5 @@
+/** Chooses the lessons that the last page of a talk recommends. */
+
 import { getPartKey, type TalkPart } from '../../protocols/talk';
 import type { LabEntry } from '../../scenario/labs/types';
 import type { TalkAnswer } from './playedTalks';
@@ -16,16 +18,18 @@ export function chooseNextLessons(
   mistakes: readonly TalkAnswer[],
   labs: readonly Pick<LabEntry, 'id' | 'lessons'>[],
 ): readonly NextLesson[] {
-  const counts = new Map<string, number>();
-  for (const [key, { kind, target }] of new Map(parts.map((part) => [getPartKey(part), part]))) {
+  const mistakesByLesson = new Map<string, number>();
+  const distinctParts = new Map(parts.map((part) => [getPartKey(part), part]));
+  for (const [key, { kind, target }] of distinctParts) {
     const mistakeCount = mistakes.filter(({ part }) => part === key).length;
     // A lesson that the student has just passed is not worth taking again.
-    const repeated = kind === 'lesson' && mistakeCount > 0 ? target : undefined;
-    const ofLab = kind === 'lab' ? labs.find(({ id }) => id === target)?.lessons[0] : undefined;
-    const id = findStoryPart(key)?.lesson ?? repeated ?? ofLab;
-    if (id !== undefined) counts.set(id, (counts.get(id) ?? 0) + mistakeCount);
+    const failedLesson = kind === 'lesson' && mistakeCount > 0 ? target : undefined;
+    const lessonOfLab =
+      kind === 'lab' ? labs.find(({ id }) => id === target)?.lessons[0] : undefined;
+    const id = findStoryPart(key)?.lesson ?? failedLesson ?? lessonOfLab;
+    if (id !== undefined) mistakesByLesson.set(id, (mistakesByLesson.get(id) ?? 0) + mistakeCount);
   }
-  return [...counts]
+  return [...mistakesByLesson]
     .map(([id, mistakeCount]) => ({ id, mistakeCount }))
     .sort((a, b) => b.mistakeCount - a.mistakeCount)
     .slice(0, MAX_NEXT_LESSONS);

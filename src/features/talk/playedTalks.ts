@@ -73,14 +73,18 @@ export function parsePlayedTalks(value: unknown): PlayedTalks | null {
 
 /** Keeps whichever got further, and the answers of both. Returns how many talks have changed. */
 export function importPlayedTalks(talks: PlayedTalks): number {
-  return Object.entries(talks).filter(([name, added]) => {
+  let changedCount = 0;
+  for (const [name, imported] of Object.entries(talks)) {
     const known = readPlayedTalk(name);
-    const isFurther = added.isFinished || added.chapter > known.chapter || known.part === '';
+    const isNotStarted = known.part === '';
+    const isFurther = imported.isFinished || imported.chapter > known.chapter || isNotStarted;
+    // The known link belongs to the known part, so it goes even if the import has none.
     if (isFurther && !known.isFinished)
-      updatePlayedTalk(name, { link: undefined, ...added, answers: known.answers });
-    for (const answer of added.answers) recordAnswer(name, answer);
-    return JSON.stringify(readPlayedTalk(name)) !== JSON.stringify(known);
-  }).length;
+      updatePlayedTalk(name, { link: undefined, ...imported, answers: known.answers });
+    for (const answer of imported.answers) recordAnswer(name, answer);
+    if (JSON.stringify(readPlayedTalk(name)) !== JSON.stringify(known)) changedCount += 1;
+  }
+  return changedCount;
 }
 
 /** Only the first answer counts: the second one is given after seeing the first one's result. */

@@ -1,4 +1,4 @@
-/** The parts of a talk as its audience counts them. */
+/** Groups the parts of a talk into chapters, by which its audience sees the progress. */
 
 import type { LocalizedText } from '../../i18n/text';
 import type { RunningTalk, Talk, TalkPart } from '../../protocols/talk';
@@ -25,9 +25,11 @@ export function isEnding({ kind, target }: TalkPart): boolean {
 export function listChapters({ parts }: Talk): readonly Chapter[] {
   const chapters: Chapter[] = [];
   for (const [start, part] of parts.entries()) {
-    const title = FIRST_HOUR.chapters[findSlide(part)?.opens ?? -1]?.title;
+    const opens = findSlide(part)?.opens;
+    const title = opens === undefined ? undefined : FIRST_HOUR.chapters[opens]?.title;
+    const continuesChapter = chapters.at(-1)?.title !== undefined || isEnding(part);
     if (title !== undefined) chapters.push({ start, title });
-    else if (start === 0 || (!chapters.at(-1)?.title && !isEnding(part))) chapters.push({ start });
+    else if (start === 0 || !continuesChapter) chapters.push({ start });
   }
   return chapters;
 }

@@ -15,10 +15,16 @@ export type TalkAddress =
   | { readonly page: 'play'; readonly source: string; readonly chapter: number | null };
 
 export function parseTalkAddress(payload: string): TalkAddress {
-  const [source = '', second = '', third] = payload.split('/');
-  if (source === 'slide') return { page: 'slide', id: second, isAnswered: third === 'answer' };
-  if (/^\d+$/.test(second)) return { page: 'play', source, chapter: Number(second) - 1 };
-  const plays = second === 'play' || source === HOUR_NAME;
+  const [source = '', ...rest] = payload.split('/');
+  if (source === 'slide') {
+    const [id = '', suffix] = rest;
+    return { page: 'slide', id, isAnswered: suffix === 'answer' };
+  }
+  const [mode = ''] = rest;
+  const isChapterNumber = /^\d+$/.test(mode);
+  if (isChapterNumber) return { page: 'play', source, chapter: Number(mode) - 1 };
+  // The first hour is meant to be played, so it needs no `/play`.
+  const plays = mode === 'play' || source === HOUR_NAME;
   return plays ? { page: 'play', source, chapter: null } : { page: 'plan', source };
 }
 

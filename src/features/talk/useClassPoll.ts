@@ -6,6 +6,14 @@ import { changeView, type Store } from '../../store/store';
 import type { LevelPoll } from '../../store/view';
 import { findWinningOption } from '../classroom/voteCounts';
 
+/** A poll's id has to fit a class message. */
+const MAX_SCENARIO_ID_CHARS = 60;
+
+/** The id of a poll about a lab or a level. `question` tells its polls apart. */
+export function formatPollId(question: string, seed: number, scenarioId: string): string {
+  return `${question}/${seed}/${scenarioId.slice(0, MAX_SCENARIO_ID_CHARS)}`;
+}
+
 interface ClassPoll {
   /** Set on a phone that follows the class, where choosing an option is a vote. */
   readonly ballot: { readonly chosen: number | null; vote(option: number): void } | null;

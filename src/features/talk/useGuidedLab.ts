@@ -22,7 +22,7 @@ import {
   scrollOnward,
   showPreviousCommandStep,
 } from './clicks';
-import { useClassPoll } from './useClassPoll';
+import { formatPollId, useClassPoll } from './useClassPoll';
 import { useTalkAnswer } from './useTalkAnswer';
 
 export interface GuidedLabInTalk {
@@ -33,23 +33,27 @@ export interface GuidedLabInTalk {
   readonly slide: Slide | undefined;
 }
 
-/** `choices` are the steps to pick from. Returns the clicker's handler, and the key for the votes. */
+/**
+ * `choices` are the steps to pick from. Returns the clicker's handler, and a function that shows
+ * the votes.
+ */
 export function useGuidedLab(props: GuidedLabInTalk, choices: readonly Choice[]) {
   const { page, opened, state } = props;
   const orrery = useOrrery();
   const poll = usePickPoll(opened, state, choices);
   const { showVotes, findClassChoice } = useClassPoll(page, poll);
-  useFirstMistake(opened, state);
-  const latest = useRef(props);
+  useRecordedResult(opened, state);
+  // The handler waits for the session, and then needs the props of that time.
+  const latestProps = useRef(props);
   useLayoutEffect(() => {
-    latest.current = props;
+    latestProps.current = props;
   });
   const onClick = useCallback<ClickHandler>(
     async (direction) => {
       const { session, store } = orrery;
       await session.waitForEdits();
       await session.waitUntilSettled();
-      const { state: checks, slide } = latest.current;
+      const { state: checks, slide } = latestProps.current;
       const actions = store.getState().run?.input.actions ?? [];
       if (direction < 0) {
         if (actions.length === 0) return false;
@@ -57,20 +61,26 @@ export function useGuidedLab(props: GuidedLabInTalk, choices: readonly Choice[])
         return true;
       }
       const pane = document.querySelector<HTMLElement>('.workspace-task');
-      const isCovered = pane !== null && getComputedStyle(pane).visibility === 'hidden';
+      const isTaskHidden = pane !== null && getComputedStyle(pane).visibility === 'hidden';
       if (playNextCommandStep(orrery, true) || checks.isJudging) return true;
       // After a command's steps, the class sees the goals and the steps to pick from again.
-      if (isCovered) {
+      if (isTaskHidden) {
         // A press that is already waiting must find the text open.
         flushSync(() => slide?.onChange(true));
         return true;
       }
       if (checks.judgment?.passed) return scrollOnward(pane);
-      const next =
-        choices[findClassChoice() ?? -1]?.action ?? findNextStep(opened.lab, actions)?.action;
-      if (next !== undefined) await performActions(orrery, opened.lab, [next]);
-      else if (checks.judgment === null) checks.judge();
-      return next !== undefined || checks.judgment === null;
+      const classChoice = findClassChoice();
+      const votedStep = classChoice === null ? undefined : choices[classChoice];
+      const nextStep = votedStep ?? findNextStep(opened.lab, actions);
+      if (nextStep !== undefined) {
+        await performActions(orrery, opened.lab, [nextStep.action]);
+        return true;
+      }
+      // All steps have run. One more press checks the goals, and the next leaves the lab.
+      if (checks.judgment !== null) return false;
+      checks.judge();
+      return true;
     },
     [orrery, opened, choices, findClassChoice],
   );
@@ -85,6 +95,7 @@ function findNextStep({ solution }: Lab, actions: readonly UserAction[]): UserAc
   return solution.find((step) => !done.includes(toCommand(step)));
 }
 
+/** The class's poll on the next step. Null until its link is ready. */
 function usePickPoll(
   opened: OpenedLab,
   state: ChecklistState,
@@ -106,33 +117,35 @@ function usePickPoll(
   }, [store, opened, actions]);
   const id = state.judgment?.passed
     ? ''
-    : `p${actions.length}/${opened.seed}/${opened.scenario.id.slice(0, 60)}`;
+    : formatPollId(`p${actions.length}`, opened.seed, opened.scenario.id);
   return useMemo(() => {
     const options = choices.map(({ text }) => `\`${text}\``);
     return link === null ? null : { id, link, question: pickOne, options };
   }, [id, link, pickOne, choices]);
 }
 
-/** A mistake is a step that the lab lists only among its wrong attempts. */
-function useFirstMistake(
+/**
+ * Records the lab's result for the talk's ending. A mistake is a step of only its wrong attempts.
+ */
+function useRecordedResult(
   { scenario, lab }: OpenedLab,
   { actions, judgment }: ChecklistState,
 ): void {
   const lang = useOrreryState(({ view }) => view.lang);
-  const report = useTalkAnswer();
+  const recordAnswer = useTalkAnswer();
   useEffect(() => {
-    const right = lab.solution.map(toCommand);
-    const wrong = lab.wrong.flatMap((attempt) => attempt.actions.map(toCommand));
+    const solutionCommands = lab.solution.map(toCommand);
+    const wrongCommands = lab.wrong.flatMap((attempt) => attempt.actions.map(toCommand));
     const mistake = actions
       .map(toCommand)
-      .find((command) => wrong.includes(command) && !right.includes(command));
+      .find((command) => wrongCommands.includes(command) && !solutionCommands.includes(command));
     if (mistake === undefined && !judgment?.passed) return;
-    report({
+    recordAnswer({
       id: 'lab',
       question: scenario.title[lang],
       chosen: mistake === undefined ? '' : `\`${mistake}\``,
-      correct: right.map((command) => `\`${command}\``).join(', '),
+      correct: solutionCommands.map((command) => `\`${command}\``).join(', '),
       isRight: mistake === undefined,
     });
-  }, [scenario, lab, actions, judgment, lang, report]);
+  }, [scenario, lab, actions, judgment, lang, recordAnswer]);
 }

@@ -16,5 +16,7 @@ export function useTalkAnswer(): (answer: Omit<TalkAnswer, 'part'>) => void {
   );
 }
 
-/** A level reports why it was lost and its rule, in place of a choice and the right one. */
+/**
+ * The id of a level's answer. Its `chosen` says why the level was lost, and `correct` is its rule.
+ */
 export const LEVEL_ANSWER_ID = 'level';

@@ -14,48 +14,60 @@ import { leftLabLinks } from './talkNavigation';
 
 /** Returns the lab as far as the talk shows it. */
 export function useTalkLab(opened: OpenedLab, mode: LabMode | undefined): OpenedLab {
-  const page = useOrrery();
   const talk = useOrreryState(({ view }) => view.talk);
   const current = talk?.parts[talk.index];
   const part =
     current?.kind === 'lab' && current.target === opened.scenario.id ? current : undefined;
-  const name = talk?.alone?.name;
+  useWorkInLink(opened, mode === 'talk' ? part : undefined);
+  const lastPart = Number(part?.to);
+  return useMemo(() => endGuideAt(opened, lastPart), [opened, lastPart]);
+}
 
-  // The work goes into a link, which leaves what the student has saved in this lab untouched.
+/**
+ * Keeps the work done during a talk in a link, which leaves what the student has saved in this lab
+ * untouched. Without a `part`, it does nothing.
+ */
+function useWorkInLink(opened: OpenedLab, part: TalkPart | undefined): void {
+  const page = useOrrery();
+  const talk = useOrreryState(({ view }) => view.talk);
+  const soloTalkName = talk?.alone?.name;
+
   useEffect(() => {
-    if (mode !== 'talk' || part === undefined) return;
+    if (part === undefined) return;
     let latestRequestId = 0;
-    async function save(state: State, shown: TalkPart): Promise<void> {
+    async function save(state: State, talkPart: TalkPart): Promise<void> {
       const requestId = ++latestRequestId;
       const link = await formatLink(buildLabLink(opened, getWork(state)));
-      if (requestId !== latestRequestId || !location.hash.startsWith('#/lab/')) return;
-      leftLabLinks.set(shown, link);
-      if (name === undefined) return;
-      updatePlayedTalk(name, { part: getPartKey(shown), link });
+      const hasLeftLab = !location.hash.startsWith('#/lab/');
+      if (requestId !== latestRequestId || hasLeftLab) return;
+      leftLabLinks.set(talkPart, link);
+      if (soloTalkName === undefined) return;
+      updatePlayedTalk(soloTalkName, { part: getPartKey(talkPart), link });
       // A reload then keeps the work too.
       history.replaceState(null, '', link);
     }
     const unsubscribe = getLabServices(page).store.subscribe((state, before) => {
-      const isOwn =
+      const isThisLab =
         state.run?.input.scenario.id === opened.scenario.id &&
         page.store.getState().view.talk === talk;
       const hasActed = state.run?.input.actions !== before.run?.input.actions;
       const hasSettled =
         state.steps.present !== null && state.steps.present !== before.steps.present;
-      if (isOwn && before.run !== null && (hasActed || hasSettled)) void save(state, part);
+      if (isThisLab && before.run !== null && (hasActed || hasSettled)) void save(state, part);
     });
     return () => {
       latestRequestId += 1;
       unsubscribe();
     };
-  }, [page, talk, opened, mode, name, part]);
+  }, [page, talk, opened, soloTalkName, part]);
+}
 
-  const lastPart = Number(part?.to);
-  return useMemo(() => {
-    const { parts, goals } = opened.lab;
-    if (parts === undefined || !(lastPart >= 1 && lastPart < parts.length)) return opened;
-    // Goals are in the order of their parts, so those that stay keep their indexes.
-    const kept = goals.filter((goal) => (goal.part ?? parts.length) <= lastPart);
-    return { ...opened, lab: { ...opened.lab, parts: parts.slice(0, lastPart), goals: kept } };
-  }, [opened, lastPart]);
+/** Drops the parts of a guide after `lastPart`, which counts from 1. NaN keeps all of them. */
+function endGuideAt(opened: OpenedLab, lastPart: number): OpenedLab {
+  const { parts, goals } = opened.lab;
+  const endsEarly = parts !== undefined && lastPart >= 1 && lastPart < parts.length;
+  if (!endsEarly) return opened;
+  // Goals are in the order of their parts, so those that stay keep their indexes.
+  const keptGoals = goals.filter((goal) => (goal.part ?? parts.length) <= lastPart);
+  return { ...opened, lab: { ...opened.lab, parts: parts.slice(0, lastPart), goals: keptGoals } };
 }

@@ -1,5 +1,6 @@
-/** The Users band under a lesson's figure. It shows nothing that the scene has not reached. */
+/** The strip of served and failed requests under a lesson's figure, up to the scene's time. */
 
+import { sum } from 'd3-array';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { ChartsView } from '../../sim/inspection/chartsView';
 import { select } from '../../store/store';
@@ -17,30 +18,34 @@ export default function LessonBand() {
   const isAsking = useActiveQuestion()?.state === 'open';
   const end = useOrreryState(({ instant }) => instant.end.at);
   const step = useLessonPlaybackState((playback) => playback.step);
-  const stop = useOrreryState(({ run }) => run?.lesson.steps[step]?.at) ?? end;
+  const stepEnd = useOrreryState(({ run }) => run?.lesson.steps[step]?.at) ?? end;
   const view = useChartsView(end, NO_CHARTS);
+  // The axis grows in leaps, so that a long wait at the end does not squeeze the first steps.
+  const axisEnd = Math.max(MIN_AXIS_MICROS, getRoundStep(Math.max(1, stepEnd, cursor)));
   return (
     <UsersBand
       view={view}
       totals={sumUntil(view, cursor)}
       from={0}
-      // The axis grows in leaps, so that a long wait at the end does not squeeze the first steps.
-      to={Math.min(end, Math.max(MIN_AXIS_MICROS, getRoundStep(Math.max(1, stop, cursor))))}
+      to={Math.min(end, axisEnd)}
       cursor={cursor}
       showsFuture={false}
       // An explanation would answer the question.
-      onFailure={({ event }) => isAsking || select(store, { kind: 'event', id: event })}
+      onFailure={({ event }) => {
+        if (!isAsking) select(store, { kind: 'event', id: event });
+      }}
     />
   );
 }
 
 /** A scene knows only its key moments, so the counts between them come from the samples. */
 function sumUntil(view: ChartsView | null, cursor: number) {
-  const count = view?.times.filter((at) => at <= cursor).length ?? 0;
-  const sum = (counts: readonly number[] = []) => counts.slice(0, count).reduce((a, b) => a + b, 0);
+  const sampleCount = view?.times.filter((at) => at <= cursor).length ?? 0;
+  const sumPast = (counts: readonly number[] = []) => sum(counts.slice(0, sampleCount));
   return {
-    served: sum(view?.users.served),
-    failed: sum(view?.users.failed),
-    lastFailure: view?.users.failures.slice(0, count).findLast((it) => it !== null) ?? null,
+    served: sumPast(view?.users.served),
+    failed: sumPast(view?.users.failed),
+    lastFailure:
+      view?.users.failures.slice(0, sampleCount).findLast((failure) => failure !== null) ?? null,
   };
 }

@@ -1,4 +1,4 @@
-/** The Users band of the workspace, above the scrubber. */
+/** The strip of served and failed requests in the workspace, above the scrubber. */
 
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { FailedRequest } from '../../sim/inspection/chartsView';
@@ -10,19 +10,20 @@ import { canAskWhy, useChartsView, useDashedView } from '../../views/metrics/use
 import { UsersBand } from './UsersBand';
 import { useUserTotals } from './useUserTotals';
 
+/** The band needs only the users' requests, which every answer has. */
 const NO_CHARTS = [] as const;
 
 export default function RunBand() {
   const { store, session, labRules } = useOrrery();
   const texts = chartTexts[useOrreryState(({ view }) => view.lang)];
   const cursor = useOrreryState(({ instant }) => instant.at);
-  const isOpen = useOrreryState(showsCharts);
+  const areChartsOpen = useOrreryState(showsCharts);
   const { from, to, stop } = useTimeAxis();
   const view = useChartsView(stop, NO_CHARTS);
   const other = useDashedView(stop, NO_CHARTS);
   const totals = useUserTotals();
 
-  function explain(failure: FailedRequest): void {
+  function showFailure(failure: FailedRequest): void {
     // A lab's cursor cannot go into its setup.
     const at = Math.max(failure.at, labRules?.start ?? 0);
     if (canAskWhy(store.getState())) askWhy(store, failure.subject, { at });
@@ -30,12 +31,12 @@ export default function RunBand() {
   }
 
   return (
-    <UsersBand {...{ view, other, totals, from, to, cursor }} showsFuture onFailure={explain}>
+    <UsersBand {...{ view, other, totals, from, to, cursor }} showsFuture onFailure={showFailure}>
       <button
         type="button"
         className="users-charts"
-        aria-pressed={isOpen}
-        onClick={() => (isOpen ? closeCharts(store) : showMainPanel(store, 'charts'))}
+        aria-pressed={areChartsOpen}
+        onClick={() => (areChartsOpen ? closeCharts(store) : showMainPanel(store, 'charts'))}
       >
         {texts.charts}
       </button>

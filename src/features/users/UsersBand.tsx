@@ -13,8 +13,10 @@ import { drawMarks } from '../../viz/drawMarks';
 
 interface UsersBandProps {
   readonly view: ChartsView | null;
+  /** A compared run, which is drawn dashed. */
   readonly other?: { readonly view: ChartsView; readonly caption: string } | null;
   readonly totals: Pick<UserTotals, 'served' | 'failed' | 'lastFailure'>;
+  /** The ends of the time axis and the cursor, in microseconds. */
   readonly from: number;
   readonly to: number;
   readonly cursor: number;
@@ -24,17 +26,19 @@ interface UsersBandProps {
   readonly children?: ReactNode;
 }
 
+function useBars(view: ChartsView | null | undefined, duration: number, width: number) {
+  return useMemo(() => (view ? listBars(view, duration, width) : []), [view, duration, width]);
+}
+
 export function UsersBand(props: UsersBandProps) {
   const { view, other, totals, from, to, cursor, showsFuture, onFailure } = props;
   const lang = useOrreryState((state) => state.view.lang);
   const texts = chartTexts[lang];
   const [plot, size] = useSize<HTMLDivElement>();
   const { width = 0, height = 0 } = size ?? {};
-  const otherView = other?.view;
-  const [bars = [], otherBars = []] = useMemo(
-    () => [view, otherView].map((it) => (it ? listBars(it, to - from, width) : [])),
-    [view, otherView, from, to, width],
-  );
+
+  const bars = useBars(view, to - from, width);
+  const otherBars = useBars(other?.view, to - from, width);
   const marks = layoutBand({ bars, otherBars, from, to, cursor, showsFuture, width, height, lang });
   const { served, failed, lastFailure } = totals;
 
@@ -68,7 +72,7 @@ export function UsersBand(props: UsersBandProps) {
       <div className="users-plot" ref={plot} title={other?.caption}>
         <Drawing
           className="users-drawing"
-          caption={[texts.band, other?.caption ?? []].flat().join('. ')}
+          caption={other ? `${texts.band}. ${other.caption}` : texts.band}
           marks={{ width, height, marks }}
           scale={1}
           draw={drawMarks}

@@ -1,4 +1,7 @@
-/** Under a blamed action: the proof, and the ways to see it for oneself. */
+/**
+ * Shown under the action at which a chain of causes ends: whether a replay without it has removed
+ * the problem, and buttons that go to the action or open that replay.
+ */
 
 import type { ActionOrigin } from '../../explain/why/types';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -17,15 +20,15 @@ export function ActionControls({ action, isLast }: Props) {
   const { store, session, labRules } = useOrrery();
   const { lang, texts } = useCauseTexts();
   const { question, chain, proof } = useOrreryState(({ diagnosis }) => diagnosis);
-  const blamed = chain?.actions ?? [];
+  const blamedActions = chain?.actions ?? [];
   // A lab has no branches, and does not show its setup.
-  const otherActions = isLast && labRules === undefined ? proof?.actions : null;
-  const canGo = labRules === undefined || action.at >= labRules.start;
+  const remainingActions = isLast && labRules === undefined ? proof?.actions : null;
+  const canGoToAction = labRules === undefined || action.at >= labRules.start;
 
   async function replay(actions: readonly UserAction[], at: number): Promise<void> {
     const parent = store.getState().branches.current;
-    const label = texts.without(blamed.map(({ command }) => command[lang]).join(', '));
-    const forkedAt = blamed[0]?.at ?? 0;
+    const label = texts.without(blamedActions.map(({ command }) => command[lang]).join(', '));
+    const forkedAt = blamedActions[0]?.at ?? 0;
     await session.editBranches(
       (branches, cursor) => addReplayBranch(branches, { actions, label, forkedAt }, cursor),
       at,
@@ -41,7 +44,7 @@ export function ActionControls({ action, isLast }: Props) {
         </p>
       )}
       <div className="cause-buttons">
-        {canGo && (
+        {canGoToAction && (
           <button
             type="button"
             className="btn"
@@ -50,13 +53,13 @@ export function ActionControls({ action, isLast }: Props) {
             {texts.goTo}
           </button>
         )}
-        {otherActions && question && (
+        {remainingActions && question && (
           <button
             type="button"
             className="btn primary"
-            onClick={() => void replay(otherActions, question.at)}
+            onClick={() => void replay(remainingActions, question.at)}
           >
-            {texts.replay(blamed.length)}
+            {texts.replay(blamedActions.length)}
           </button>
         )}
       </div>

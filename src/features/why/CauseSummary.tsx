@@ -23,9 +23,11 @@ export default function CauseSummary({ id }: { readonly id: string }) {
   );
   if (chain?.verdict !== 'explained' && chain?.verdict !== 'unknown') return null;
   const { links } = chain;
-  const ends = links.filter(({ origin }) => origin !== undefined);
+  // The summary skips from the symptom to the origins, each with the finding that it explains.
+  const origins = links.filter(({ origin }) => origin !== undefined);
+  const isExplainedByOrigin = (index: number) => origins.some(({ parent }) => parent === index);
   const shown = links.filter(
-    (link, i) => i === 0 || ends.includes(link) || ends.some(({ parent }) => parent === i),
+    (link, i) => i === 0 || origins.includes(link) || isExplainedByOrigin(i),
   );
   return (
     <section className="cause-summary">

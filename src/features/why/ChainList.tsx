@@ -38,6 +38,7 @@ export function ChainList({ links, renderAction }: Props) {
               tone="fail"
               state={origin?.kind === 'unknown' ? 'ahead' : 'done'}
             />
+            {/* A link explains the one above it, unless it starts another branch. */}
             {parent !== null && parent !== i - 1 && <small>{texts.explains(parent + 1)}</small>}
             <p className="cause-text">
               <CodeText text={text[lang]} />
@@ -58,12 +59,14 @@ export function ChainList({ links, renderAction }: Props) {
 
 function ChangedLines({ change: { removed, added } }: { readonly change: Change }) {
   const { texts } = useCauseTexts();
-  const omitted = [removed, added].flatMap((lines) => lines.slice(MAX_CHANGED_LINES)).length;
+  const countOmitted = (lines: readonly string[]) => Math.max(0, lines.length - MAX_CHANGED_LINES);
+  const omittedCount = countOmitted(removed) + countOmitted(added);
   const renderLines = (Tag: 'del' | 'ins', lines: readonly string[], label: string) =>
     lines.slice(0, MAX_CHANGED_LINES).map((line, i) => (
       // biome-ignore lint/suspicious/noArrayIndexKey: the lines never move
       <Tag key={i}>
         <span className="sr-only">{label}: </span>
+        {/* A YAML list's dash would read as the sign of a removed line. */}
         {line.trim().replace(/^- /, '')}
       </Tag>
     ));
@@ -71,11 +74,12 @@ function ChangedLines({ change: { removed, added } }: { readonly change: Change 
     <div className="cause-change">
       {renderLines('del', removed, texts.removed)}
       {renderLines('ins', added, texts.added)}
-      {omitted > 0 && <small>{texts.more(omitted)}</small>}
+      {omittedCount > 0 && <small>{texts.more(omittedCount)}</small>}
     </div>
   );
 }
 
+/** Puts the command that shows this cause in a real cluster into the terminal. */
 function EvidenceButton({ evidence }: { readonly evidence: Evidence }) {
   const { store } = useOrrery();
   const { texts } = useCauseTexts();

@@ -14,17 +14,19 @@ export default function ProblemCount() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run starts without problems
   useEffect(() => watchDiagnosis(orrery), [orrery, runKey]);
   const problems = useOrreryState(({ diagnosis }) => diagnosis.problems) ?? [];
-  const [first, second] = problems;
-  const count = texts.problems(problems.length);
+  const [first] = problems;
+  const countText = texts.problems(problems.length);
   return (
     <div className="problem-count">
       {first && (
         <button
           type="button"
-          aria-label={count}
-          onClick={() => (second ? listProblems(orrery.store) : askWhy(orrery.store, first.id))}
+          aria-label={countText}
+          onClick={() =>
+            problems.length > 1 ? listProblems(orrery.store) : askWhy(orrery.store, first.id)
+          }
         >
-          <span>{count}</span>
+          <span>{countText}</span>
           <b>! {problems.length}</b>
         </button>
       )}

@@ -6,6 +6,7 @@ import { askWhy } from '../../store/actions/diagnosis';
 import { ChainList } from './ChainList';
 import { useCauseTexts } from './causeTexts';
 
+/** Asks the `why` query about whatever the lab's task is to fix. */
 const SUBJECT = 'task';
 
 export default function StartingCauses({ at }: { readonly at: number }) {

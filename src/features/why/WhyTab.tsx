@@ -13,7 +13,9 @@ import { ChainList } from './ChainList';
 import { useCauseTexts } from './causeTexts';
 import { showMoment } from './watchDiagnosis';
 
-const MAX_SAME_CAUSE = 4;
+const MAX_SENTENCES = 4;
+/** A problem's row shows its symptom and its root cause, so only more than these are counted. */
+const SHOWN_SYMPTOM_COUNT = 2;
 
 export default function WhyTab() {
   const { store } = useOrrery();
@@ -26,15 +28,18 @@ export default function WhyTab() {
     if (document.activeElement?.role !== 'tab') root.current?.querySelector('h2')?.focus();
   }, [question?.subject]);
   useEffect(() => {
+    // A click on a disc on the map focuses its item in the list.
     if (pointed)
       root.current?.querySelectorAll<HTMLElement>('.causes > li')[pointed.index]?.focus();
   }, [pointed]);
   const listTitle = problems?.length ? texts.problems(problems.length) : texts.noProblems;
+  // The problems are null until they are known.
+  const overviewTitle = problems ? listTitle : texts.why;
   const chainTitle = question?.subject.startsWith('command/') ? texts.commandTitle : texts.title;
   return (
     <div ref={root} className="why-tab">
       <header>
-        <h2 tabIndex={-1}>{question ? chainTitle : problems ? listTitle : texts.why}</h2>
+        <h2 tabIndex={-1}>{question ? chainTitle : overviewTitle}</h2>
         <button
           type="button"
           className="quiet"
@@ -64,7 +69,7 @@ function Answer({ question }: { readonly question: WhyQuestion }) {
   const orrery = useOrrery();
   const { lang, texts } = useCauseTexts();
   const { chain, problems } = useOrreryState(({ diagnosis }) => diagnosis);
-  const isElsewhere = useOrreryState(({ instant }) => instant.at !== question.at);
+  const hasCursorMoved = useOrreryState(({ instant }) => instant.at !== question.at);
   if (!chain)
     return (
       <p className="why-note" role="status">
@@ -72,21 +77,24 @@ function Answer({ question }: { readonly question: WhyQuestion }) {
       </p>
     );
   const { verdict, links } = chain;
-  const isWrong = verdict === 'explained' || verdict === 'unknown';
+  const hasProblem = verdict === 'explained' || verdict === 'unknown';
   const lastAction = links.findLast(({ origin }) => origin?.kind === 'action');
-  const others = isElsewhere ? [] : (problems ?? []).filter((it) => !isOnChain(it, chain));
-  const note = isWrong ? texts.evidenceNote : texts[verdict === 'changing' ? verdict : 'healthy'];
+  const otherProblems = hasCursorMoved
+    ? []
+    : (problems ?? []).filter((problem) => !isOnChain(problem, chain));
+  const noProblemNote = verdict === 'changing' ? texts.changing : texts.healthy;
+  const note = hasProblem ? texts.evidenceNote : noProblemNote;
   return (
     <>
       <p className="why-note" role="status">
-        {isElsewhere ? texts.askedAt(formatRunTime(question.at)) : note}{' '}
-        {isElsewhere && (
+        {hasCursorMoved ? texts.askedAt(formatRunTime(question.at)) : note}{' '}
+        {hasCursorMoved && (
           <button type="button" className="link" onClick={() => showMoment(orrery, question.at)}>
             {texts.returnTo}
           </button>
         )}
       </p>
-      {isWrong ? (
+      {hasProblem ? (
         <ChainList
           links={links}
           renderAction={(action, link) => (
@@ -102,10 +110,10 @@ function Answer({ question }: { readonly question: WhyQuestion }) {
           <Sentences sentences={chain.sameCause.map(({ text }) => text[lang])} />
         </section>
       )}
-      {others.length > 0 && (
+      {otherProblems.length > 0 && (
         <section className="why-others">
-          <h3>{texts.otherProblems(others.length)}</h3>
-          <ProblemList problems={others} />
+          <h3>{texts.otherProblems(otherProblems.length)}</h3>
+          <ProblemList problems={otherProblems} />
         </section>
       )}
     </>
@@ -125,12 +133,12 @@ function Sentences({ sentences }: { readonly sentences: readonly string[] }) {
   const distinct = [...new Set(sentences)];
   return (
     <ul className="why-sentences">
-      {distinct.slice(0, MAX_SAME_CAUSE).map((sentence) => (
+      {distinct.slice(0, MAX_SENTENCES).map((sentence) => (
         <li key={sentence}>
           <CodeText text={sentence} />
         </li>
       ))}
-      {distinct.length > MAX_SAME_CAUSE && <li>{texts.more(distinct.length - MAX_SAME_CAUSE)}</li>}
+      {distinct.length > MAX_SENTENCES && <li>{texts.more(distinct.length - MAX_SENTENCES)}</li>}
     </ul>
   );
 }
@@ -153,7 +161,9 @@ function ProblemList({ problems }: { readonly problems: readonly Problem[] }) {
                   <CodeText text={cause.text[lang]} />
                 </span>
               )}{' '}
-              {symptoms.length > 2 && <small>{texts.affected(symptoms.length)}</small>}{' '}
+              {symptoms.length > SHOWN_SYMPTOM_COUNT && (
+                <small>{texts.affected(symptoms.length)}</small>
+              )}{' '}
               <i>{texts.why}</i>
             </button>
           </li>

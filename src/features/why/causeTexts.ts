@@ -1,4 +1,4 @@
-/** The words around a chain of causes. Its own sentences come from the player. */
+/** English and Korean texts for the Why tab. The causes' own sentences come from the player. */
 
 import { useOrreryState } from '../../hooks/useOrrery';
 

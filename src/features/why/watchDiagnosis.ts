@@ -1,4 +1,4 @@
-/** Keeps the store's problems current, and answers its question. */
+/** Polls the player for the cluster's problems, and answers the user's "Why?" about one of them. */
 
 import type { Orrery } from '../../hooks/useOrrery';
 import { movePresent } from '../../store/actions/commandSteps';
@@ -13,6 +13,7 @@ import { getPresentTime } from '../../store/commandSteps';
 import type { WhyQuestion } from '../../store/diagnosis';
 import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
 import type { State } from '../../store/store';
+import { clamp } from '../../viz/geometry';
 
 /** The first query loads the checks, which must not compete with the first picture. */
 const FIRST_DELAY_MS = 600;
@@ -30,13 +31,14 @@ export function watchDiagnosis(orrery: Orrery): () => void {
   const unsubscribe = store.subscribe((state, before) => {
     const { question } = state.diagnosis;
     if (question === undefined) return;
-    if (question !== before.diagnosis.question) return void answer(orrery, question);
-    if (hasOtherPast(state, before, question.at)) return dropQuestion(store);
     const hasMovedOn = !question.isPinned && state.instant.at > question.at;
-    if (hasMovedOn && state.view.dock === 'why' && isPaused(state)) askWhy(store, question.subject);
+    const shouldAskAgain = hasMovedOn && state.view.dock === 'why' && isPaused(state);
+    if (question !== before.diagnosis.question) void answerQuestion(orrery, question);
+    else if (hasOtherPast(state, before, question.at)) dropQuestion(store);
+    else if (shouldAskAgain) askWhy(store, question.subject);
   });
   const { question } = store.getState().diagnosis;
-  if (question !== undefined) void answer(orrery, question);
+  if (question !== undefined) void answerQuestion(orrery, question);
   return () => {
     stopPolling();
     unsubscribe();
@@ -53,20 +55,20 @@ function hasOtherPast(state: State, before: State, at: number): boolean {
   return formatPast(state) !== formatPast(before);
 }
 
+/** Asks again whenever the cursor has moved, one query at a time. Returns a function that stops. */
 function pollProblems({ store, session, labRules }: Orrery): () => void {
   let timer: ReturnType<typeof setTimeout> | null = setTimeout(poll, FIRST_DELAY_MS);
+  /** The cursor has moved since the last query was sent. */
   let isStale = true;
-  let isBusy = false;
+  let isQuerying = false;
   let isStopped = false;
   let hasAsked = false;
-  let costMs = 0;
+  let lastQueryMs = 0;
 
   function schedule(): void {
-    if (isBusy || isStopped || !isStale || timer !== null) return;
-    const playingDelay = Math.min(
-      PLAYING_DELAY_MS.max,
-      Math.max(PLAYING_DELAY_MS.min, PLAYING_COST_RATIO * costMs),
-    );
+    if (isQuerying || isStopped || !isStale || timer !== null) return;
+    const { min, max } = PLAYING_DELAY_MS;
+    const playingDelay = clamp(PLAYING_COST_RATIO * lastQueryMs, min, max);
     timer = setTimeout(poll, isPaused(store.getState()) ? PAUSED_DELAY_MS : playingDelay);
   }
 
@@ -75,13 +77,16 @@ function pollProblems({ store, session, labRules }: Orrery): () => void {
     const state = store.getState();
     // The end of a seek schedules the next query.
     if (!isPaused(state) && state.playback.state !== 'playing') return;
-    [isStale, isBusy, hasAsked] = [false, true, true];
+    isStale = false;
+    isQuerying = true;
+    hasAsked = true;
     const startedAt = performance.now();
     const problems = await session
       .query('problems', { reveals: labRules !== undefined })
       // The run was replaced, or has crashed and shows its own error.
       .catch(() => undefined);
-    [isBusy, costMs] = [false, performance.now() - startedAt];
+    isQuerying = false;
+    lastQueryMs = performance.now() - startedAt;
     // An answer about another branch would be shown until the next one.
     const isSameBranch = store.getState().branches.current === state.branches.current;
     if (!isStopped && isSameBranch && problems !== undefined) showProblems(store, problems);
@@ -105,11 +110,15 @@ function pollProblems({ store, session, labRules }: Orrery): () => void {
   };
 }
 
-async function answer(orrery: Orrery, question: WhyQuestion): Promise<void> {
+/**
+ * Shows the chain of causes first. Its proof, a replay without the blamed actions, follows later.
+ */
+async function answerQuestion(orrery: Orrery, question: WhyQuestion): Promise<void> {
   const { store, session, labRules } = orrery;
   const state = store.getState();
-  if (hasMap(state) && (getStagePanel(state)?.name !== 'machines' || state.view.followed !== ''))
-    showMainPanel(store, 'cluster');
+  // The chain is drawn on the map, or on the Machines view unless an object is being followed.
+  const canDrawHere = getStagePanel(state)?.name === 'machines' && state.view.followed === '';
+  if (hasMap(state) && !canDrawHere) showMainPanel(store, 'cluster');
   showMoment(orrery, question.at);
   const moment = { at: question.at, reveals: labRules !== undefined };
   const chain = await session

@@ -13,7 +13,7 @@ export function movePresent(store: Store, present: number): void {
   store.setState(({ steps }) => ({ steps: { ...steps, present } }));
 }
 
-/** A seek closes the clicked step, and gives up the present unless it only looks back. */
+/** Closes the clicked step after a seek. With `keepsPresent`, the next action keeps its time. */
 export function leaveCommandStep(store: Store, keepsPresent: boolean): void {
   store.setState(({ steps }) => ({
     steps: { ...steps, opened: null, present: keepsPresent ? steps.present : null },

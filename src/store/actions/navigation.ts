@@ -69,7 +69,10 @@ export function turnToLessonStep(store: Store, step: number, isReturn: boolean):
   });
 }
 
-/** Explore starts at the request that the lesson is about. */
+/**
+ * Opens a lesson's run in the workspace. An empty `request` selects the one that the lesson is
+ * about.
+ */
 export function leaveLessonForExplore(store: Store, place: Page<'stage'>): void {
   store.setState(({ view }) => ({
     place,

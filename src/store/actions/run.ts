@@ -27,19 +27,20 @@ export function showLoadedRun(store: Store, { run, input, instant, extraState }:
 
 /** The player has computed more of the run that was opened with `input`. */
 export function showGrownRun(store: Store, run: RunView, input: RunInput): void {
-  store.setState((state) => ({
-    // The input of a live run has grown too.
-    ...toRunState(run, (input.now !== undefined && state.run?.input) || input, state),
-    instant: applyGrowth(state.instant, run),
-  }));
+  store.setState((state) => {
+    // A live run's input grows too, so the store has a newer one than that with which it opened.
+    const isLive = input.now !== undefined;
+    const latestInput = isLive ? (state.run?.input ?? input) : input;
+    return { ...toRunState(run, latestInput, state), instant: applyGrowth(state.instant, run) };
+  });
 }
 
 /** A live run has reached the time `now`, and has performed these actions on the way. */
 export function extendLiveRun(store: Store, newActions: readonly UserAction[], now: number): void {
   const { run, branches } = store.getState();
   if (run === null) return;
-  const isShown = branches.current === ORIGINAL_BRANCH.name;
-  const actions = isShown ? [...run.input.actions, ...newActions] : run.input.actions;
+  const showsOriginal = branches.current === ORIGINAL_BRANCH.name;
+  const actions = showsOriginal ? [...run.input.actions, ...newActions] : run.input.actions;
   const list = branches.list.map((branch) =>
     branch.name === ORIGINAL_BRANCH.name
       ? { ...branch, actions: [...branch.actions, ...newActions] }
@@ -81,14 +82,14 @@ function toRunState(
   input: RunInput,
   { branches, marks }: Pick<State, 'branches' | 'marks'>,
 ): Pick<State, 'run' | 'branchTimelines' | 'marks'> {
-  const { [branches.current]: timeline = EMPTY_TIMELINE, ...others } = timelines;
+  const { [branches.current]: timeline = EMPTY_TIMELINE, ...timelinesByName } = timelines;
   // A branch may have been dropped meanwhile.
-  const ghosts = Object.entries(others).filter(([name]) =>
+  const otherTimelines = Object.entries(timelinesByName).filter(([name]) =>
     branches.list.some((branch) => branch.name === name),
   );
   return {
     run: { input, timeline, lesson, computedUntil, isComplete, refused: refusedInputs, hasUsers },
-    branchTimelines: Object.fromEntries(ghosts),
+    branchTimelines: Object.fromEntries(otherTimelines),
     marks: { ...marks, breakpointHits: breakpoints },
   };
 }

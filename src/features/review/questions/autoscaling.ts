@@ -3,7 +3,7 @@
 import { apply, command, createCluster, createWorkload, IMAGE } from './manifests';
 import { combine, createTopic, text } from './topic';
 
-const replicas = createTopic(
+const replicaCountTopic = createTopic(
   'autoscaler',
   combine([200, 400], [300, 500, 1_000]),
   (request, load) => {
@@ -30,4 +30,4 @@ const replicas = createTopic(
   },
 );
 
-export const AUTOSCALING_TOPICS = [replicas];
+export const AUTOSCALING_TOPICS = [replicaCountTopic];

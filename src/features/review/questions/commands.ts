@@ -12,29 +12,48 @@ import {
 } from './manifests';
 import { combine, createTopic, listKeys, listNames, text } from './topic';
 
-const web = (replicas: number) => apply(5, createWorkload('Deployment', { replicas }));
+const deployWeb = (replicas: number) => apply(5, createWorkload('Deployment', { replicas }));
 
-/** Shows the lines, and runs them 6 seconds apart from second 10. */
+const FIRST_LINE_SECOND = 10;
+const SECONDS_PER_LINE = 6;
+const SETTLE_SECONDS = 4;
+
+/** Returns a question's listing of `lines`, and the experiment that runs them beside `setup`. */
 function runLines(lines: readonly string[], setup: readonly object[], settings: object = {}) {
-  const timeline = [...setup, ...lines.map((line, i) => command(10 + 6 * i, line))];
+  const getSecond = (index: number) => FIRST_LINE_SECOND + SECONDS_PER_LINE * index;
+  const timeline = [...setup, ...lines.map((line, i) => command(getSecond(i), line))];
   const cluster = { ...createCluster(2), ...settings };
   const listing = lines.map((line) => `$ ${line}`).join('\n');
-  return { listing, experiment: { cluster, timeline, seconds: 14 + 6 * lines.length } };
+  return {
+    listing,
+    experiment: { cluster, timeline, seconds: getSecond(lines.length) + SETTLE_SECONDS },
+  };
 }
 
-const healing = createTopic('replicas-heal', combine([3, 4, 5], [1, 2]), (replicas, first) => {
-  const deletion = { at: '10s', do: 'delete', object: 'pod', selector: 'app=web', first };
-  return {
-    prompt: text(
-      `A ReplicaSet has ${replicas} replicas. You delete ${first} of its pods. How many run a little later?`,
-      `레플리카가 ${replicas}개인 레플리카셋의 파드 ${first}개를 삭제했어요. 잠시 뒤 실행 중인 파드는 몇 개일까요?`,
-    ),
-    experiment: runLines([], [apply(5, createWorkload('ReplicaSet', { replicas })), deletion])
-      .experiment,
-    readAnswer: (get) => countPods(get, 'ready'),
-  };
-});
+const healingTopic = createTopic(
+  'replicas-heal',
+  combine([3, 4, 5], [1, 2]),
+  (replicas, deletedCount) => {
+    const deletion = {
+      at: '10s',
+      do: 'delete',
+      object: 'pod',
+      selector: 'app=web',
+      first: deletedCount,
+    };
+    return {
+      prompt: text(
+        `A ReplicaSet has ${replicas} replicas. You delete ${deletedCount} of its pods. How many run a little later?`,
+        `레플리카가 ${replicas}개인 레플리카셋의 파드 ${deletedCount}개를 삭제했어요. 잠시 뒤 실행 중인 파드는 몇 개일까요?`,
+      ),
+      experiment: runLines([], [apply(5, createWorkload('ReplicaSet', { replicas })), deletion])
+        .experiment,
+      readAnswer: (get) => countPods(get, 'ready'),
+    };
+  },
+);
 
+/** By the reason of the Event that reports each stage. */
 const STAGES = {
   ScalingReplicaSet: text('creates the ReplicaSet', '레플리카셋을 만드는'),
   SuccessfulCreate: text('creates the Pod object', '파드 오브젝트를 만드는'),
@@ -42,14 +61,14 @@ const STAGES = {
   Started: text('starts the container', '컨테이너를 시작하는'),
 };
 
-const journey = createTopic('apply-journey', combine(listKeys(STAGES)), (reason) => {
+const journeyTopic = createTopic('apply-journey', combine(listKeys(STAGES)), (reason) => {
   const line = `kubectl get events --field-selector reason=${reason} -o jsonpath={.items[0].reportingComponent}`;
   return {
     prompt: text(
       `You apply a Deployment. Who ${STAGES[reason].en}?`,
       `디플로이먼트를 적용했어요. ${STAGES[reason].ko} 것은 누구일까요?`,
     ),
-    experiment: runLines([line], [web(1)]).experiment,
+    experiment: runLines([line], [deployWeb(1)]).experiment,
     readAnswer: readLastOutput,
   };
 });
@@ -61,7 +80,7 @@ const CHANGES = {
   env: 'kubectl set env deployment/web COLOR=red',
 };
 
-const templates = createTopic(
+const podTemplateTopic = createTopic(
   'deployments',
   combine(['scale', 'env'] as const, ['label', 'image'] as const),
   (...names) => ({
@@ -75,13 +94,13 @@ const templates = createTopic(
     ),
     ...runLines(
       names.map((name) => CHANGES[name]),
-      [web(1)],
+      [deployWeb(1)],
     ),
     readAnswer: (get) => Object.keys(get('objects.replicasets') ?? {}).length,
   }),
 );
 
-const endpoints = createTopic(
+const endpointsTopic = createTopic(
   'service-endpoints',
   combine([2, 3], ['web', 'db'], ['web', 'db']),
   (replicas, label, selector) => {
@@ -89,19 +108,19 @@ const endpoints = createTopic(
       `kubectl run extra --image=${IMAGE} -l app=${label}`,
       `kubectl expose deployment web --port=80 --selector app=${selector}`,
     ];
-    const count = `kubectl get endpointslices -l kubernetes.io/service-name=web -o jsonpath='{.items[*].endpoints[*].targetRef.name}' | wc -w`;
+    const countEndpoints = `kubectl get endpointslices -l kubernetes.io/service-name=web -o jsonpath='{.items[*].endpoints[*].targetRef.name}' | wc -w`;
     return {
       prompt: text(
         `web has ${replicas} ready pods with the label app=web. How many endpoints does the Service get?`,
         `web에는 레이블이 app=web인 준비된 파드가 ${replicas}개 있어요. 서비스의 엔드포인트는 몇 개가 될까요?`,
       ),
-      ...runLines(lines, [web(replicas), command(22, count)]),
+      ...runLines(lines, [deployWeb(replicas), command(22, countEndpoints)]),
       readAnswer: readLastOutput,
     };
   },
 );
 
-const quota = createTopic(
+const quotaTopic = createTopic(
   'zero-of-three',
   combine(['pods=1', 'pods=2', 'pods=5', 'requests.cpu=4']),
   (hard) => ({
@@ -124,14 +143,16 @@ const quota = createTopic(
   }),
 );
 
-const queue = createTopic('work-queue', combine([1, 2, 3, 4], [2, 3]), (count, times) => {
-  const names = ['busy', ...listNames('web', count)];
+const workQueueTopic = createTopic('work-queue', combine([1, 2, 3, 4], [2, 3]), (count, times) => {
+  // The worker is slow, and is kept busy with the ReplicaSet `busy`.
+  const changedNames = listNames('web', count);
+  const names = ['busy', ...changedNames];
   const sets = names.map((name) => ({
     ...createWorkload('ReplicaSet', { replicas: 0 }),
     metadata: { name },
   }));
   const changes = listNames('v', times).map(
-    (value) => `kubectl label rs ${names.slice(1).join(' ')} ${value}=x`,
+    (value) => `kubectl label rs ${changedNames.join(' ')} ${value}=x`,
   );
   const controllers = {
     flags: { 'concurrent-replicaset-syncs': 1 },
@@ -151,7 +172,7 @@ const queue = createTopic('work-queue', combine([1, 2, 3, 4], [2, 3]), (count, t
   };
 });
 
-const levels = createTopic(
+const levelTriggeredTopic = createTopic(
   'custom-controller',
   combine([4, 5], [1, 2, 3, 4]).filter(([peak, last]) => peak !== last),
   (...sizes) => ({
@@ -161,14 +182,19 @@ const levels = createTopic(
     ),
     ...runLines(
       sizes.map((size) => `kubectl scale deployment web --replicas=${size}`),
-      [web(1), act(9, 'crash', 'controller-manager'), act(18, 'restart', 'controller-manager')],
+      [
+        deployWeb(1),
+        act(9, 'crash', 'controller-manager'),
+        act(18, 'restart', 'controller-manager'),
+      ],
       { controllers: { flags: { 'leader-elect': false } } },
     ),
+    // The first pod was created before the controllers went down.
     readAnswer: (get) => Number(get('events.reasons.SuccessfulCreate.count')) - 1,
   }),
 );
 
-const flags = createTopic(
+const admissionFlagTopic = createTopic(
   'options',
   combine(['AlwaysPullImages', 'NodeRestriction'], ['Never', 'IfNotPresent']),
   (plugin, policy) => ({
@@ -187,4 +213,13 @@ const flags = createTopic(
   }),
 );
 
-export const COMMAND_TOPICS = [healing, journey, templates, endpoints, quota, queue, levels, flags];
+export const COMMAND_TOPICS = [
+  healingTopic,
+  journeyTopic,
+  podTemplateTopic,
+  endpointsTopic,
+  quotaTopic,
+  workQueueTopic,
+  levelTriggeredTopic,
+  admissionFlagTopic,
+];

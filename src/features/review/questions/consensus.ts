@@ -20,7 +20,7 @@ const etcdctl = (second: number, command: string) => ({
   command,
 });
 
-/** e1 leads from second 5. */
+/** An experiment with etcd alone. The leadership is handed to e1, which has it from second 5. */
 function runEtcd(
   etcd: object,
   actions: readonly object[],
@@ -31,34 +31,46 @@ function runEtcd(
   return { cluster: { etcd, network, clients: [{ name: 'c1' }] }, timeline, seconds };
 }
 
-const copies = createTopic('etc-to-etcd', combine([3, 5], [3, 5, 9, 15]), (members, count) => ({
-  prompt: text(
-    `A healthy etcd with ${members} members stores ${count} keys. How many of them does e2 hold?`,
-    `멤버가 ${members}개인 정상 etcd에 키가 ${count}개 있어요. e2에 저장된 키는 몇 개일까요?`,
-  ),
-  experiment: runEtcd(
-    { members },
-    listNames('k', count).map((key, i) => etcdctl(5 + i / 4, `put ${key} 1`)),
-    14,
-  ),
-  readAnswer: (get) => Object.keys(get('etcd.members.e2.keys') ?? {}).length,
-}));
-
-const log = createTopic('log-replication', combine([5, 7], [1, 2, 3]), (members, reached) => {
-  const cut = { ...partition('e', members, reached + 1), at: '6s' };
-  return {
+const copiesTopic = createTopic(
+  'etc-to-etcd',
+  combine([3, 5], [3, 5, 9, 15]),
+  (members, count) => ({
     prompt: text(
-      `The leader of ${members} members appends x=1 to its log, and the entry reaches only ${reached} of its followers. How many members apply it?`,
-      `멤버 ${members}개의 리더가 로그에 x=1을 추가했고, 이 엔트리는 팔로워 ${reached}개에만 도착했어요. 엔트리를 적용하는 멤버는 몇 개일까요?`,
+      `A healthy etcd with ${members} members stores ${count} keys. How many of them does e2 hold?`,
+      `멤버가 ${members}개인 정상 etcd에 키가 ${count}개 있어요. e2에 저장된 키는 몇 개일까요?`,
     ),
-    experiment: runEtcd({ members }, [cut, etcdctl(6.01, 'put x 1')], 7),
-    readAnswer: (get) =>
-      listNames('e', members).filter((name) => get(`etcd.members.${name}.keys.x`)).length,
-  };
-});
+    experiment: runEtcd(
+      { members },
+      listNames('k', count).map((key, i) => etcdctl(5 + i / 4, `put ${key} 1`)),
+      14,
+    ),
+    readAnswer: (get) => Object.keys(get('etcd.members.e2.keys') ?? {}).length,
+  }),
+);
 
-const backup = createTopic('etcd-backup', combine([1, 2, 3]), (saved) => {
-  const lines = ['put x 1', 'put x 2', 'put x 3'].toSpliced(saved, 0, 'snapshot save /opt/a.db');
+const logTopic = createTopic(
+  'log-replication',
+  combine([5, 7], [1, 2, 3]),
+  (members, reachedFollowers) => {
+    const cut = { ...partition('e', members, reachedFollowers + 1), at: '6s' };
+    return {
+      prompt: text(
+        `The leader of ${members} members appends x=1 to its log, and the entry reaches only ${reachedFollowers} of its followers. How many members apply it?`,
+        `멤버 ${members}개의 리더가 로그에 x=1을 추가했고, 이 엔트리는 팔로워 ${reachedFollowers}개에만 도착했어요. 엔트리를 적용하는 멤버는 몇 개일까요?`,
+      ),
+      experiment: runEtcd({ members }, [cut, etcdctl(6.01, 'put x 1')], 7),
+      readAnswer: (get) =>
+        listNames('e', members).filter((name) => get(`etcd.members.${name}.keys.x`)).length,
+    };
+  },
+);
+
+const backupTopic = createTopic('etcd-backup', combine([1, 2, 3]), (writesBeforeSave) => {
+  const lines = ['put x 1', 'put x 2', 'put x 3'].toSpliced(
+    writesBeforeSave,
+    0,
+    'snapshot save /opt/a.db',
+  );
   const restore =
     'etcdutl snapshot restore /opt/a.db --data-dir /var/lib/restored --name e1 --initial-cluster e1=http://e1:2380 --initial-advertise-peer-urls http://e1:2380';
   const actions = [
@@ -78,23 +90,27 @@ const backup = createTopic('etcd-backup', combine([1, 2, 3]), (saved) => {
   };
 });
 
-const TERMS = {
+const HEAL_SECOND = 15.5;
+
+/** By whether the terms of e1 and of e3 have grown. */
+const TERM_ANSWERS = {
   'false,false': text('Neither', '둘 다 그대로'),
   'false,true': text('Only that of e3', 'e3만'),
   'true,true': text('Both', '둘 다'),
 };
 
-const rejoin = createTopic(
+const rejoinTopic = createTopic(
   'disturbing-rejoin',
   combine(['on', 'off'], [15, 20]),
+  // The question asks about second 15, just before the network heals, or about second 20.
   (preVote, at) => ({
     prompt: text(
-      `PreVote is ${preVote}, and e1 leads three members. e3 was cut off for 10 s and ${at < 16 ? 'still is' : 'has rejoined'}. Has the term of e1 or of e3 grown?`,
-      `PreVote가 ${preVote === 'on' ? '켜져' : '꺼져'} 있고 멤버 3개의 리더는 e1이에요. e3은 10초 동안 ${at < 16 ? '단절돼 있어요' : '단절됐다가 돌아왔어요'}. e1과 e3 중 누구의 임기가 늘었을까요?`,
+      `PreVote is ${preVote}, and e1 leads three members. e3 was cut off for 10 s and ${at < HEAL_SECOND ? 'still is' : 'has rejoined'}. Has the term of e1 or of e3 grown?`,
+      `PreVote가 ${preVote === 'on' ? '켜져' : '꺼져'} 있고 멤버 3개의 리더는 e1이에요. e3은 10초 동안 ${at < HEAL_SECOND ? '단절돼 있어요' : '단절됐다가 돌아왔어요'}. e1과 e3 중 누구의 임기가 늘었을까요?`,
     ),
     experiment: runEtcd(
       { members: 3, preVote: preVote === 'on' },
-      [act(5, 'isolate', 'e3'), { at: '15.5s', do: 'heal' }],
+      [act(5, 'isolate', 'e3'), { at: `${HEAL_SECOND}s`, do: 'heal' }],
       20,
     ),
     at,
@@ -103,10 +119,10 @@ const rejoin = createTopic(
         (name) => get(`etcd.members.${name}.term`) !== get('etcd.members.e1.term', 5),
       ),
   }),
-  TERMS,
+  TERM_ANSWERS,
 );
 
-/** n1 leads. */
+/** An experiment with one store on five nodes, whose clients read and write. n1 leads. */
 function runStore(
   lane: object,
   timeline: readonly object[],
@@ -130,22 +146,32 @@ function runStore(
   return { cluster: { lab }, panels: ['cap'], timeline, seconds };
 }
 
-const distance = createTopic('far-follower', combine([2, 3], [40, 80]), (near, trip) => {
-  const regions = [listNames('n', near), listNames('n', 5).slice(near)];
-  const workload = { every: '500ms', reads: 0, readers: ['n2', 'n3', 'n4', 'n5'], adds: 'none' };
-  return {
-    prompt: text(
-      `${near} of 5 etcd members, with the leader, are in the client’s region. A round trip to the others takes ${trip} ms. About how much does that add to a write?`,
-      `etcd 멤버 5개 중 리더를 포함한 ${near}개가 클라이언트의 리전에 있어요. 나머지 멤버까지는 왕복 ${trip} ms예요. 이 때문에 쓰기는 얼마나 느려질까요?`,
-    ),
-    experiment: runStore({ preset: 'etcd-linearizable' }, [], 8, {
-      regions,
-      far: `${trip / 2}ms`,
-      workload,
-    }),
-    readAnswer: (get) => `${20 * Math.round(Number(get('lab.store.all.write.p50')) / 20)} ms`,
-  };
-});
+/** Rounds away the short trips within the client's region. */
+const ROUNDING_MILLIS = 20;
+
+const distanceTopic = createTopic(
+  'far-follower',
+  combine([2, 3], [40, 80]),
+  (nearCount, roundTripMillis) => {
+    const regions = [listNames('n', nearCount), listNames('n', 5).slice(nearCount)];
+    const workload = { every: '500ms', reads: 0, readers: ['n2', 'n3', 'n4', 'n5'], adds: 'none' };
+    return {
+      prompt: text(
+        `${nearCount} of 5 etcd members, with the leader, are in the client’s region. A round trip to the others takes ${roundTripMillis} ms. About how much does that add to a write?`,
+        `etcd 멤버 5개 중 리더를 포함한 ${nearCount}개가 클라이언트의 리전에 있어요. 나머지 멤버까지는 왕복 ${roundTripMillis} ms예요. 이 때문에 쓰기는 얼마나 느려질까요?`,
+      ),
+      experiment: runStore({ preset: 'etcd-linearizable' }, [], 8, {
+        regions,
+        far: `${roundTripMillis / 2}ms`,
+        workload,
+      }),
+      readAnswer(get) {
+        const medianMillis = Number(get('lab.store.all.write.p50'));
+        return `${ROUNDING_MILLIS * Math.round(medianMillis / ROUNDING_MILLIS)} ms`;
+      },
+    };
+  },
+);
 
 const STORES = {
   'etcd-linearizable': text('etcd, led by n1,', 'n1이 리더인 etcd'),
@@ -158,7 +184,8 @@ const STORES = {
   'redis-sentinel-5s': text('Redis with Sentinel', 'Sentinel을 쓰는 Redis'),
   'mongodb-5': text('MongoDB with w: majority', 'w: majority로 쓰는 MongoDB'),
 };
-const SIDES = {
+/** By whether writes succeed on the side of n1, and on that of n5. */
+const SIDE_ANSWERS = {
   'true,true': text('On both sides', '양쪽 모두'),
   'true,false': text('Only on the side of n1', 'n1이 있는 쪽만'),
   'false,true': text('Only on the side of n5', 'n5가 있는 쪽만'),
@@ -186,11 +213,11 @@ function askAboutSides(lesson: string, presets: readonly (keyof typeof STORES)[]
           ['A', 'B'].map((side) => Number(get(`lab.store.${side}.write.ok`)) > 0),
       };
     },
-    SIDES,
+    SIDE_ANSWERS,
   );
 }
 
-const loss = createTopic(
+const lostWritesTopic = createTopic(
   'lost-acks',
   combine(['redis-sentinel-5s', 'mongodb-5'] as const, [1, 2, 4]),
   (preset, size) => ({
@@ -204,16 +231,16 @@ const loss = createTopic(
   YES_NO,
 );
 
-const sides = askAboutSides('cap-side-by-side', ['etcd-linearizable', 'cassandra-one']);
-const withoutPartitions = askAboutSides('ca-illusion', ['rdbms-single', 'rdbms-2pc']);
+const partitionTopic = askAboutSides('cap-side-by-side', ['etcd-linearizable', 'cassandra-one']);
+const singleDatabaseTopic = askAboutSides('ca-illusion', ['rdbms-single', 'rdbms-2pc']);
 
 export const CONSENSUS_TOPICS = [
-  copies,
-  log,
-  backup,
-  rejoin,
-  distance,
-  loss,
-  sides,
-  withoutPartitions,
+  copiesTopic,
+  logTopic,
+  backupTopic,
+  rejoinTopic,
+  distanceTopic,
+  lostWritesTopic,
+  partitionTopic,
+  singleDatabaseTopic,
 ];

@@ -2,38 +2,42 @@
 
 import { createTopic, listKeys, text, YES_NO } from './topic';
 
-const LIST = { verb: 'list', resource: 'pods', every: '10s' };
+const LIST_PODS = { verb: 'list', resource: 'pods', every: '10s' };
 
+/** What an agent on every node asks of the API server, and how the question says it. */
 const AGENTS = {
   all: {
-    request: LIST,
-    does: text('lists all pods every 10 s', '10초마다 전체 파드 목록을 요청해요'),
+    request: LIST_PODS,
+    description: text('lists all pods every 10 s', '10초마다 전체 파드 목록을 요청해요'),
   },
   cached: {
-    request: { ...LIST, resourceVersion: 0 },
-    does: text(
+    request: { ...LIST_PODS, resourceVersion: 0 },
+    description: text(
       'lists all pods every 10 s, from the watch cache',
       '10초마다 워치 캐시에서 전체 파드 목록을 읽어요',
     ),
   },
   paged: {
-    request: { ...LIST, limit: 500 },
-    does: text(
+    request: { ...LIST_PODS, limit: 500 },
+    description: text(
       'lists all pods every 10 s, in pages of 500',
       '10초마다 전체 파드 목록을 500개씩 나눠 요청해요',
     ),
   },
-  own: {
-    request: { ...LIST, fieldSelector: 'spec.nodeName=node-a' },
-    does: text("lists its own node's pods every 10 s", '10초마다 자기 노드의 파드 목록을 요청해요'),
+  ownNode: {
+    request: { ...LIST_PODS, fieldSelector: 'spec.nodeName=node-a' },
+    description: text(
+      "lists its own node's pods every 10 s",
+      '10초마다 자기 노드의 파드 목록을 요청해요',
+    ),
   },
   watch: {
     request: { verb: 'watch', resource: 'pods', fieldSelector: 'spec.nodeName=node-a' },
-    does: text("watches its own node's pods", '자기 노드의 파드를 워치해요'),
+    description: text("watches its own node's pods", '자기 노드의 파드를 워치해요'),
   },
   single: {
     request: { verb: 'get', resource: 'pods', namespace: 'default', name: 'web', every: '1s' },
-    does: text('gets one pod every second', '1초마다 파드 하나를 조회해요'),
+    description: text('gets one pod every second', '1초마다 파드 하나를 조회해요'),
   },
 };
 
@@ -44,7 +48,7 @@ const createPod = (name: string) => ({
   spec: { containers: [{ name, image: name }] },
 });
 
-const READERS = {
+const READERS_BINDING = {
   apiVersion: 'rbac.authorization.k8s.io/v1',
   kind: 'ClusterRoleBinding',
   metadata: { name: 'readers' },
@@ -52,13 +56,13 @@ const READERS = {
   subjects: [{ kind: 'ServiceAccount', name: 'default', namespace: 'default' }],
 };
 
-const overload = createTopic(
+const overloadTopic = createTopic(
   'priority-and-fairness',
   listKeys(AGENTS).map((agent): [typeof agent] => [agent]),
   (agent) => ({
     prompt: text(
-      `A cluster has 400 nodes and 10,000 pods, and its API server has four cores. An agent on every node ${AGENTS[agent].does.en}. Does the server reject requests with 429?`,
-      `노드 400대와 파드 10,000개가 있고 API 서버의 코어는 4개예요. 모든 노드의 에이전트가 ${AGENTS[agent].does.ko}. 서버가 요청을 429로 거부할까요?`,
+      `A cluster has 400 nodes and 10,000 pods, and its API server has four cores. An agent on every node ${AGENTS[agent].description.en}. Does the server reject requests with 429?`,
+      `노드 400대와 파드 10,000개가 있고 API 서버의 코어는 4개예요. 모든 노드의 에이전트가 ${AGENTS[agent].description.ko}. 서버가 요청을 429로 거부할까요?`,
     ),
     experiment: {
       cluster: {
@@ -67,7 +71,7 @@ const overload = createTopic(
         standsFor: { worker: 400, objects: [{ kind: 'Pod', name: 'web', count: 10_000 }] },
         images: { agent: { apiRequests: [AGENTS[agent].request] } },
       },
-      objects: [READERS, createPod('web')],
+      objects: [READERS_BINDING, createPod('web')],
       timeline: [{ at: '10s', do: 'apply', objects: [createPod('agent')] }],
       seconds: 40,
     },
@@ -76,4 +80,4 @@ const overload = createTopic(
   YES_NO,
 );
 
-export const FAIRNESS_TOPICS = [overload];
+export const FAIRNESS_TOPICS = [overloadTopic];

@@ -12,22 +12,25 @@ import {
 } from './manifests';
 import { combine, createTopic, listKeys, text, type Variant } from './topic';
 
-const KEYS = { hostname: 'kubernetes.io/hostname', zone: 'topology.kubernetes.io/zone' };
-const NODES = [...'aaabbc'].map((zone, i) => ({
+const TOPOLOGY_KEYS = { hostname: 'kubernetes.io/hostname', zone: 'topology.kubernetes.io/zone' };
+/** Six nodes in three zones of different sizes. The first and the fourth have an SSD. */
+const NODES = ['a', 'a', 'a', 'b', 'b', 'c'].map((zone, i) => ({
   zone,
   cpu: 2,
-  labels: { disk: i % 3 ? 'hdd' : 'ssd' },
+  labels: { disk: i % 3 === 0 ? 'ssd' : 'hdd' },
 }));
 const REPLICAS = 8;
-const select = (app: string, key: keyof typeof KEYS) => ({
-  topologyKey: KEYS[key],
+const createAffinityTerm = (app: string, key: keyof typeof TOPOLOGY_KEYS) => ({
+  topologyKey: TOPOLOGY_KEYS[key],
   labelSelector: { matchLabels: { app } },
 });
 const withResources = (resources: object) => ({
   containers: [{ name: 'app', image: IMAGE, resources }],
 });
+/** Only one such pod fits on a node. */
 const WHOLE_NODE = withResources({ requests: { cpu: '1500m' } });
 
+/** Asks how many pods with this `spec`, which `rule` puts in words, get a node. */
 function askHowMany(
   rule: LocalizedText,
   spec: object,
@@ -47,21 +50,24 @@ function askHowMany(
   };
 }
 
-const selector = createTopic('node-selector', combine(['ssd', 'hdd'], [...'abc']), (disk, zone) =>
-  askHowMany(
-    text(
-      `Each requests 1.5 CPUs, and its nodeSelector has disk=${disk} and zone=${zone}.`,
-      `파드마다 CPU 1.5개를 요청하고, nodeSelector에는 disk=${disk}, zone=${zone} 조건이 있어요.`,
+const nodeSelectorTopic = createTopic(
+  'node-selector',
+  combine(['ssd', 'hdd'], ['a', 'b', 'c']),
+  (disk, zone) =>
+    askHowMany(
+      text(
+        `Each requests 1.5 CPUs, and its nodeSelector has disk=${disk} and zone=${zone}.`,
+        `파드마다 CPU 1.5개를 요청하고, nodeSelector에는 disk=${disk}, zone=${zone} 조건이 있어요.`,
+      ),
+      { ...WHOLE_NODE, nodeSelector: { disk, [TOPOLOGY_KEYS.zone]: zone } },
     ),
-    { ...WHOLE_NODE, nodeSelector: { disk, [KEYS.zone]: zone } },
-  ),
 );
 
-const apart = createTopic(
+const antiAffinityTopic = createTopic(
   'anti-affinity',
-  combine(['required', 'preferred'], listKeys(KEYS)),
+  combine(['required', 'preferred'], listKeys(TOPOLOGY_KEYS)),
   (type, key) => {
-    const podAffinityTerm = select('web', key);
+    const podAffinityTerm = createAffinityTerm('web', key);
     const term = type === 'required' ? podAffinityTerm : { weight: 100, podAffinityTerm };
     return askHowMany(
       text(
@@ -77,7 +83,7 @@ const apart = createTopic(
   },
 );
 
-const requests = createTopic(
+const requestsTopic = createTopic(
   'requests-limits',
   combine([0.5, 1.5, 2.5], [3, 4]),
   (request, limit) =>
@@ -90,9 +96,9 @@ const requests = createTopic(
     ),
 );
 
-const near = createTopic(
+const affinityTopic = createTopic(
   'near-data',
-  combine(['node-1', 'node-4'], listKeys(KEYS)),
+  combine(['node-1', 'node-4'], listKeys(TOPOLOGY_KEYS)),
   (nodeName, key) =>
     askHowMany(
       text(
@@ -102,7 +108,9 @@ const near = createTopic(
       {
         ...WHOLE_NODE,
         affinity: {
-          podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [select('db', key)] },
+          podAffinity: {
+            requiredDuringSchedulingIgnoredDuringExecution: [createAffinityTerm('db', key)],
+          },
         },
       },
       [apply(5, createPod('db', { nodeName }))],
@@ -111,11 +119,16 @@ const near = createTopic(
 
 const spreadBy = (maxSkew: number, fields: object = {}) => ({
   topologySpreadConstraints: [
-    { ...select('web', 'zone'), maxSkew, whenUnsatisfiable: 'DoNotSchedule', ...fields },
+    {
+      ...createAffinityTerm('web', 'zone'),
+      maxSkew,
+      whenUnsatisfiable: 'DoNotSchedule',
+      ...fields,
+    },
   ],
 });
 
-const spread = createTopic('zone-spread', combine([1, 2], [0.5, 1.5]), (maxSkew, cpu) =>
+const spreadTopic = createTopic('zone-spread', combine([1, 2], [0.5, 1.5]), (maxSkew, cpu) =>
   askHowMany(
     text(
       `Each requests ${cpu} CPUs, and they must spread over the zones with maxSkew ${maxSkew}.`,
@@ -125,7 +138,7 @@ const spread = createTopic('zone-spread', combine([1, 2], [0.5, 1.5]), (maxSkew,
   ),
 );
 
-const twoRules = createTopic(
+const taintedZoneTopic = createTopic(
   'two-of-six',
   combine([1, 2, 3], ['Ignore', 'Honor']),
   (maxSkew, nodeTaintsPolicy) => ({
@@ -144,7 +157,7 @@ const twoRules = createTopic(
   }),
 );
 
-const scheduler = createTopic(
+const schedulerNameTopic = createTopic(
   'custom-scheduler',
   combine(['default-scheduler', 'packer'], [0.5, 1.5]),
   (schedulerName, cpu) =>
@@ -157,4 +170,12 @@ const scheduler = createTopic(
     ),
 );
 
-export const PLACEMENT_TOPICS = [selector, apart, requests, near, spread, twoRules, scheduler];
+export const PLACEMENT_TOPICS = [
+  nodeSelectorTopic,
+  antiAffinityTopic,
+  requestsTopic,
+  affinityTopic,
+  spreadTopic,
+  taintedZoneTopic,
+  schedulerNameTopic,
+];

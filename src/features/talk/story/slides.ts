@@ -22,7 +22,7 @@ export interface Slide {
   /** What the student does next. It appears with the answer. */
   readonly next: LocalizedText;
   /** The picture stresses this component once the question is answered. */
-  readonly about?: Component;
+  readonly stressedComponent?: Component;
   readonly cluster: SlideCluster;
 }
 
@@ -39,8 +39,10 @@ export interface SlideCluster {
   readonly pending?: readonly string[];
 }
 
-const name = (text: string): LocalizedText => ({ en: text, ko: text });
-const SHOP = [['shop', 'shop'], ['shop']];
+/** For a name that is the same in both languages. */
+const untranslated = (text: string): LocalizedText => ({ en: text, ko: text });
+/** The shop's three pods on two nodes. */
+const SHOP_NODES = [['shop', 'shop'], ['shop']];
 
 export const SLIDES: Readonly<Record<string, Slide>> = {
   shop: {
@@ -100,14 +102,14 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
         },
       },
       {
-        text: name('etcd'),
+        text: untranslated('etcd'),
         because: {
           en: 'Only one component may read and write etcd.',
           ko: 'etcd를 읽고 쓰는 컴포넌트는 하나뿐이에요.',
         },
       },
       {
-        text: name('kube-apiserver'),
+        text: untranslated('kube-apiserver'),
         isRight: true,
         because: {
           en: 'Everything goes through it. Pods, nodes and Deployments are records there, called *objects*.',
@@ -119,7 +121,7 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       en: 'Now build it. The commands are real, and you only press and choose.',
       ko: '이제 만들어 볼게요. 모두 실제 명령이고, 입력할 필요 없이 누르고 고르기만 하면 돼요.',
     },
-    about: 'apiserver',
+    stressedComponent: 'apiserver',
     cluster: { controlPlane: 'stopped', nodes: [[], []], pending: ['shop'] },
   },
   gate: {
@@ -163,7 +165,7 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       en: 'People who are allowed to delete make mistakes too.',
       ko: '하지만 삭제 권한이 있는 사람도 실수를 해요.',
     },
-    about: 'apiserver',
+    stressedComponent: 'apiserver',
     cluster: { controlPlane: 'running', nodes: [['shop', 'shop', 'shop']] },
   },
   controller: {
@@ -176,7 +178,7 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
     question: { en: 'Who creates a new pod?', ko: '새 파드는 누가 만들까요?' },
     options: [
       {
-        text: name('kube-controller-manager'),
+        text: untranslated('kube-controller-manager'),
         isRight: true,
         because: {
           en: 'It runs dozens of controllers, such as those for Deployments, ReplicaSets and nodes. Closing such a gap is called *reconciling*.',
@@ -184,7 +186,7 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
         },
       },
       {
-        text: name('kube-scheduler'),
+        text: untranslated('kube-scheduler'),
         because: {
           en: 'It only chooses nodes for pods that already exist.',
           ko: 'kube-scheduler는 이미 있는 파드의 노드를 고르기만 해요.',
@@ -202,7 +204,7 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       en: 'Your turn. Careful: `replicas` changes too.',
       ko: '이제 직접 해 보세요. `replicas` 값도 바뀌니 조심하세요.',
     },
-    about: 'controllers',
+    stressedComponent: 'controllers',
     cluster: { controlPlane: 'running', nodes: [['shop', '', 'shop']] },
   },
   scheduler: {
@@ -236,7 +238,7 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       en: 'Now do the filtering yourself. Mind which node is really full.',
       ko: '이제 필터링을 직접 해 보세요. 정말로 가득 찬 노드가 어느 것인지 잘 보세요.',
     },
-    about: 'scheduler',
+    stressedComponent: 'scheduler',
     cluster: {
       controlPlane: 'running',
       nodes: [['db'], ['cache'], ['train']],
@@ -282,8 +284,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       en: 'You are the member e3, and the other two both want to lead.',
       ko: '이제 멤버 e3이 되어 보세요. 나머지 둘이 서로 리더가 되려고 해요.',
     },
-    about: 'etcd',
-    cluster: { controlPlane: 'running', members: [3], nodes: SHOP },
+    stressedComponent: 'etcd',
+    cluster: { controlPlane: 'running', members: [3], nodes: SHOP_NODES },
   },
   commit: {
     title: { en: 'A leader can fail at any moment', ko: '리더는 언제든 멈출 수 있어요' },
@@ -316,8 +318,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       en: 'You are the leader. Decide when it is safe to say so.',
       ko: '이제 리더가 되어 언제 응답해야 안전한지 정해 보세요.',
     },
-    about: 'etcd',
-    cluster: { controlPlane: 'running', members: [5], nodes: SHOP },
+    stressedComponent: 'etcd',
+    cluster: { controlPlane: 'running', members: [5], nodes: SHOP_NODES },
   },
   partition: {
     title: { en: 'Then a cable is cut', ko: '그런데 케이블이 끊겼어요' },
@@ -357,8 +359,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       en: 'The shop’s database, Cassandra, may answer anyway, at the risk of an old, *stale* value. Be one of its copies, a *replica*.',
       ko: '쇼핑몰의 데이터베이스인 Cassandra는 *오래된 값(stale)*일 위험을 안고 응답할 수도 있어요. 그 *복제본* 하나가 되어 보세요.',
     },
-    about: 'etcd',
-    cluster: { controlPlane: 'running', members: [3, 2], nodes: SHOP },
+    stressedComponent: 'etcd',
+    cluster: { controlPlane: 'running', members: [3, 2], nodes: SHOP_NODES },
   },
   cloud: {
     opens: 4,
@@ -399,8 +401,8 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       en: 'It is separate because each provider has its own API. You add it, and its *service controller* takes over.',
       ko: '공급자마다 API가 달라서 별도의 컴포넌트예요. 이제 이 컴포넌트를 추가해요. 로드밸런서는 그 안의 *서비스 컨트롤러*가 맡아요.',
     },
-    about: 'cloud',
-    cluster: { controlPlane: 'running', members: [3], nodes: SHOP },
+    stressedComponent: 'cloud',
+    cluster: { controlPlane: 'running', members: [3], nodes: SHOP_NODES },
   },
   'silent-node': {
     title: {
@@ -417,21 +419,21 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
     },
     options: [
       {
-        text: name('kube-apiserver'),
+        text: untranslated('kube-apiserver'),
         because: {
           en: 'It receives no heartbeats in either case.',
           ko: '어느 경우든 하트비트가 오지 않는 것은 똑같아요.',
         },
       },
       {
-        text: name('etcd'),
+        text: untranslated('etcd'),
         because: {
           en: 'It knows only what was written to it.',
           ko: 'etcd는 누군가 기록한 것만 알아요.',
         },
       },
       {
-        text: name('cloud-controller-manager'),
+        text: untranslated('cloud-controller-manager'),
         isRight: true,
         because: {
           en: 'It asks the provider, and deletes the Node object if the machine no longer exists.',
@@ -443,7 +445,7 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       en: 'The cluster repairs this without you. It cannot repair everything.',
       ko: '이 정도는 클러스터가 스스로 복구해요. 하지만 모든 장애가 그렇지는 않아요.',
     },
-    about: 'cloud',
+    stressedComponent: 'cloud',
     cluster: {
       controlPlane: 'running',
       hasCloud: true,
@@ -464,14 +466,14 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
     },
     options: [
       {
-        text: name('kube-controller-manager'),
+        text: untranslated('kube-controller-manager'),
         because: {
           en: 'The pods exist, so the controllers have done their part.',
           ko: '파드가 만들어졌으니 컨트롤러는 제 할 일을 했어요.',
         },
       },
       {
-        text: name('kube-scheduler'),
+        text: untranslated('kube-scheduler'),
         isRight: true,
         because: {
           en: 'It is down, or finds no node that fits. Always ask whose step is missing.',
@@ -490,7 +492,7 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       en: 'Remember that for later. The second alert sounds worse: it is about etcd.',
       ko: '이 요령을 기억해 두세요. 두 번째 경보는 더 심각해 보여요. etcd 문제예요.',
     },
-    about: 'scheduler',
+    stressedComponent: 'scheduler',
     cluster: {
       controlPlane: 'running',
       hasCloud: true,
@@ -558,7 +560,7 @@ export const SLIDES: Readonly<Record<string, Slide>> = {
       controlPlane: 'running',
       hasCloud: true,
       members: [3],
-      nodes: SHOP,
+      nodes: SHOP_NODES,
       pending: ['shop'],
     },
   },

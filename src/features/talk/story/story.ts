@@ -4,18 +4,18 @@ import type { Lang, LocalizedText } from '../../../i18n/text';
 import { getPartKey, type Talk, type TalkPart } from '../../../protocols/talk';
 import { FIRST_HOUR } from '../firstHour';
 
-/** The hour alone, and the lectures by their minutes. */
+/** The versions of the story: the hour for one student, and the lectures of 50 and 75 minutes. */
 const CUTS = ['first-hour', 'first-hour-50', 'first-hour-75'] as const;
 
 export const ENDING: TalkPart = { kind: 'slide', target: 'ending', minutes: 0 };
 
 interface StoryPart extends Omit<TalkPart, 'minutes'> {
-  /** For each of `CUTS`. A cut leaves out a part with 0. */
+  /** The part's length in each of `CUTS`. 0 leaves it out of that cut. */
   readonly minutes: readonly [number, number, number];
   readonly notes: LocalizedText;
   /** The lesson for a student who made a mistake here. */
   readonly lesson?: string;
-  /** For the ending. */
+  /** What the part has shown, in one sentence. The talk's last page lists these. */
   readonly finding?: LocalizedText;
 }
 
@@ -314,12 +314,12 @@ const STORY: readonly StoryPart[] = [
 
 /** Returns null unless the name is that of the hour or one of its cuts. */
 export function findShippedTalk(name: string, lang: Lang): Talk | null {
-  const cut = (CUTS as readonly string[]).indexOf(name);
-  if (cut < 0) return null;
+  const cutIndex = (CUTS as readonly string[]).indexOf(name);
+  if (cutIndex < 0) return null;
   const parts = STORY.map(
     ({ notes: _notes, lesson: _lesson, finding: _finding, minutes, ...part }): TalkPart => ({
       ...part,
-      minutes: minutes[cut] ?? 0,
+      minutes: minutes[cutIndex] ?? 0,
     }),
   );
   return {

@@ -1,0 +1,58 @@
+/** Finds the mistake to tell a student about in a lab, and undoes commands until it is gone. */
+
+import type { Orrery } from '../../hooks/useOrrery';
+import type { GoalResult, Lab } from '../../scenario/labs/types';
+import { getPresentTime } from '../../store/commandSteps';
+import type { ChecklistState } from './useChecklist';
+
+type LabServices = Pick<Orrery, 'store' | 'session'>;
+
+/**
+ * Returns a goal that can no longer be met, or else the first unmet goal with an explanation. Later
+ * goals often fail only because of that one.
+ */
+export function findMistake(lab: Lab, state: ChecklistState): GoalResult | undefined {
+  if (state.actions.length === 0) return undefined;
+  const explained = listExplainedFailures(lab, state);
+  const liveResults = state.checklist?.goals ?? [];
+  const deadEnd = [...explained, ...liveResults].find(({ isDeadEnd }) => isDeadEnd);
+  return deadEnd ?? explained[0];
+}
+
+/** The unmet goals of the latest judgment, each with its note or else its general explanation. */
+function listExplainedFailures(lab: Lab, state: ChecklistState): GoalResult[] {
+  const judgment = state.judgment ?? state.lastFailure;
+  // A judgment stays valid during commands that only read. The next attempt at a fix outdates it.
+  const isCurrent =
+    judgment?.attemptedAt !== undefined && judgment.attemptedAt === state.checklist?.attemptedAt;
+  if (!isCurrent) return [];
+  return judgment.goals.flatMap((result, i) => {
+    const note = result.note ?? lab.goals[i]?.because;
+    return result.status === 'unmet' && note ? { ...result, note } : [];
+  });
+}
+
+/** Other commands may have followed the mistake, so this undoes one at a time and checks again. */
+export async function undoMistake(services: LabServices, mistake: GoalResult): Promise<void> {
+  const { store, session } = services;
+  const countActions = () => store.getState().run?.input.actions.length ?? 0;
+  let canUndoMore: boolean;
+  do {
+    const countBefore = countActions();
+    await session.undo();
+    await session.waitUntilSettled();
+    const countAfter = countActions();
+    canUndoMore = countAfter > 0 && countAfter < countBefore;
+  } while (canUndoMore && (await isStillPresent(services, mistake)));
+}
+
+async function isStillPresent(
+  { store, session }: LabServices,
+  mistake: GoalResult,
+): Promise<boolean> {
+  const at = getPresentTime(store.getState());
+  // The query fails if the run is closed, which leaves nothing to undo.
+  const checklist = await session.query('labChecklist', { judge: true, at }).catch(() => null);
+  const result = checklist?.goals.find(({ id }) => id === mistake.id);
+  return mistake.isDeadEnd ? result?.isDeadEnd === true : result?.note?.en === mistake.note?.en;
+}
