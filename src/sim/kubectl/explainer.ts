@@ -11,6 +11,7 @@ export interface WhyQuestion {
   readonly name: string | undefined;
   readonly namespace: string | undefined;
   readonly lang: 'en' | 'ko';
+  /** Whether to test the cause by replaying the run without it. */
   readonly proves: boolean;
 }
 
@@ -36,21 +37,23 @@ export interface ExplainedRun {
 /** Must depend only on the events before `event`, so that a replay gets the same answer. */
 type Explainer = (run: ExplainedRun, question: WhyQuestion, event: CurrentEvent) => WhyAnswer;
 
-let load: (() => Promise<Explainer>) | undefined;
+/** Set by the player, and called only once a run may need the explainer. */
+let loader: (() => Promise<Explainer>) | undefined;
 let explain: Explainer | undefined;
 
-export function provideExplainer(loader: () => Promise<Explainer>): void {
-  load = loader;
+export function provideExplainer(load: () => Promise<Explainer>): void {
+  loader = load;
 }
 
-/** `orrery/v1` and `orrery.session` do not count. */
+/** Whether a text may call the command `orrery`. `orrery/v1` and `orrery.session` do not count. */
 export const mentionsOrrery = (text: string): boolean => /orrery(?![\w./-])/.test(text);
 
 /** Loads the explainer if the text of a run's input may call it. */
 export async function loadExplainer(text: string): Promise<void> {
-  if (mentionsOrrery(text)) explain ??= await load?.();
+  if (mentionsOrrery(text)) explain ??= await loader?.();
 }
 
+/** Returns a system whose terminal receives each `WHY` message with its answer added. */
 export function withExplainer(system: ClusterSystem, run: ExplainedRun): ClusterSystem {
   const terminal: Component = {
     react(state, event, ...surroundings) {

@@ -15,11 +15,14 @@ import type { Status } from '../kube/types';
 
 export interface FieldsView {
   readonly kind: 'fields';
+  /** The object's kind, such as `Deployment`. */
   readonly type: string;
   readonly name: string;
+  /** The fields as they are in etcd. */
   readonly stored: readonly OwnedField[];
   /** The field managers that have written to the object, in the order of their first request. */
   readonly managers: readonly string[];
+  /** The latest write to the object. */
   readonly request: FieldsRequest;
 }
 
@@ -59,16 +62,16 @@ const getManager = (request: ApiRequest) =>
 
 /** Builds the view for the first object that was applied on the server's side; null if none was. */
 export function buildFieldsView(context: QueryContext): FieldsView | null {
-  const all = listWrites(context).map(({ body }) => body as ApiRequest);
-  const first = all.find(isApply);
-  if (first === undefined) return null;
-  const { group, version, resource, namespace, name } = parseRequestInfo(first);
+  const writes = listWrites(context).map(({ body }) => body as ApiRequest);
+  const firstApply = writes.find(isApply);
+  if (firstApply === undefined) return null;
+  const { group, version, resource, namespace, name } = parseRequestInfo(firstApply);
   const kind = findKindByResource(group === '' ? version : `${group}/${version}`, resource);
   if (!kind) return null;
-  const requests = all.filter(
-    (other) => other.method !== 'DELETE' && getPath(other) === getPath(first),
+  const requests = writes.filter(
+    (write) => write.method !== 'DELETE' && getPath(write) === getPath(firstApply),
   );
-  const latest = requests.at(-1) ?? first;
+  const latest = requests.at(-1) ?? firstApply;
   const readFields = (object: unknown): OwnedField[] => {
     const fields = listObjectFields(asFields(object), getShape(kind.type));
     return SHOWN_PATHS.flatMap((pattern) => fields.filter(({ path }) => pattern.test(path))).map(
@@ -100,14 +103,13 @@ export function buildFieldsView(context: QueryContext): FieldsView | null {
       operation: getOperation(latest),
       manager: getManager(latest),
       fields: readFields({ ...asFields(latest.body), metadata }),
-      response: response
-        ? {
-            code: response.code,
-            message: response.code < 400 ? '' : ((response.body as Status).message ?? ''),
-          }
-        : null,
+      response: response ? summarizeResponse(response) : null,
     },
   };
+}
+
+function summarizeResponse({ code, body }: ApiResponse): FieldsRequest['response'] {
+  return { code, message: code < 400 ? '' : ((body as Status).message ?? '') };
 }
 
 function getOperation(request: ApiRequest): FieldsRequest['operation'] {

@@ -31,42 +31,72 @@ interface LayoutContext {
   readonly labels: (typeof texts)['en'];
 }
 
-/** The same field is in the same row everywhere. On a phone, the request is above the object. */
+/** The heights of the canvas at which the sheets have their base size; they grow with it. */
+const BASE_HEIGHT = { narrow: 330, wide: 250 } as const;
+
+interface Areas {
+  readonly request: Area;
+  readonly stored: Area;
+  readonly managers: Area;
+  readonly response: Area;
+}
+
+/** On a phone, the request is above the stored object, and otherwise to its left. */
+function divideCanvas(input: SheetInput): Areas {
+  const { width, height } = getFluidSize(input);
+  const extraHeight = height - BASE_HEIGHT[input.isNarrow ? 'narrow' : 'wide'];
+  const request = input.isNarrow
+    ? area(0, 0, 0.55 * width, 116 + extraHeight / 3)
+    : area(0, 12 + extraHeight / 4, 0.3 * width, 150 + extraHeight / 2);
+  const stored = input.isNarrow
+    ? { ...request, y: request.height + 30 }
+    : { ...request, x: 0.43 * width };
+  const managersLeft = stored.x + stored.width + 18;
+  const responseTop = stored.y + stored.height + 10;
+  return {
+    request,
+    stored,
+    managers: { ...stored, x: managersLeft, width: width - managersLeft },
+    response: area(0, responseTop, width, height - responseTop),
+  };
+}
+
+function isRejected({ request }: FieldsView): boolean {
+  return (request.response?.code ?? 0) >= 400;
+}
+
+/** The same field is in the same row of the request, the object and the managers. */
 function layoutFields(input: SheetInput): Mark[] {
   const view = input.instant.objects.get('fields');
   if (view?.kind !== 'fields') return [];
-  const { width, height } = getFluidSize(input);
-  const { isNarrow } = input;
-  const request = isNarrow
-    ? area(0, 0, 0.55 * width, 116 + (height - 330) / 3)
-    : area(0, 12 + (height - 250) / 4, 0.3 * width, 150 + (height - 250) / 2);
-  const stored = isNarrow
-    ? { ...request, y: request.height + 30 }
-    : { ...request, x: 0.43 * width };
-  const left = stored.x + stored.width + 18;
-  const managers = { ...stored, x: left, width: width - left };
+  const { request, stored, managers, response } = divideCanvas(input);
   const middle = { x: request.width / 2, y: request.y + request.height / 2 };
-  const route = isNarrow
+  const route = input.isNarrow
     ? [request.height + 3, stored.y - 3].map((y) => ({ x: middle.x, y }))
     : [request.width + 4, stored.x - 4].map((x) => ({ x, y: middle.y }));
   const ctx = { view, labels: texts[input.lang] };
-  const { response } = view.request;
-  const isRejected = (response?.code ?? 0) >= 400;
-  const top = stored.y + stored.height + 10;
-  const paragraphs = response && [
-    [ctx.labels.response(response.code, isRejected), isRejected ? 'strong no' : 'quiet'] as const,
-    [response.message, isNarrow ? '' : 'mono'] as const,
-  ];
-  const answer = { id: `answer ${view.request.id}`, layer: 'answer', label: ctx.labels.answer };
+  const tone = isRejected(view) ? 'fail' : 'ink';
   return [
     ...layoutRequest(ctx, request),
-    createArrowMark({ id: 'sends', layer: 'request', route, tone: isRejected ? 'fail' : 'ink' }),
+    createArrowMark({ id: 'sends', layer: 'request', route, tone }),
     ...layoutStored(ctx, stored),
     ...layoutManagers(ctx, managers, stored),
-    ...(paragraphs
-      ? [createNoteMark({ ...answer, paragraphs }, area(0, top, width, height - top))]
-      : []),
+    ...layoutResponse(ctx, response, input.isNarrow),
   ];
+}
+
+function layoutResponse({ view, labels }: LayoutContext, place: Area, isNarrow: boolean): Mark[] {
+  const { id, response } = view.request;
+  if (response === null) return [];
+  const paragraphs = [
+    [
+      labels.response(response.code, isRejected(view)),
+      isRejected(view) ? 'strong no' : 'quiet',
+    ] as const,
+    [response.message, isNarrow ? '' : 'mono'] as const,
+  ];
+  const note = { id: `answer ${id}`, layer: 'answer', label: labels.answer, paragraphs };
+  return [createNoteMark(note, place)];
 }
 
 function getRow(sheet: Area, index: number, padding = 6): Area {
@@ -79,6 +109,7 @@ function getTone({ managers }: FieldsView, manager: string | undefined): Tone {
   return MANAGER_TONES[managers.indexOf(manager ?? '')] ?? 'muted';
 }
 
+/** `details` has ever shorter forms of the value, of which the box shows the first that fits. */
 function toBox({ name, value }: OwnedField): Pick<BoxItem, 'text' | 'details'> {
   return { text: name, details: [value, `…${value.slice(-11)}`, `…${value.slice(-4)}`] };
 }
@@ -121,11 +152,9 @@ function layoutManagers({ view, labels }: LayoutContext, column: Area, sheet: Ar
   const heading = { id: 'managers', text: labels.managers, style: 'quiet', label: labels.record };
   const rows = view.stored.slice(0, MAX_ROWS).flatMap(({ path, name, managers }, i) => {
     if (managers.length === 0) return [];
-    const [row, tone, text] = [
-      getRow(column, i, 0),
-      getTone(view, managers[0]),
-      managers.join(', '),
-    ];
+    const row = getRow(column, i, 0);
+    const tone = getTone(view, managers[0]);
+    const text = managers.join(', ');
     const y = row.y + row.height / 2;
     const route = [sheet.x + sheet.width - 6, row.x].map((x) => ({ x, y }));
     const item = { id: `manager ${path} ${text}`, text, label: labels.owns(name, text) };
@@ -141,7 +170,7 @@ function layoutManagers({ view, labels }: LayoutContext, column: Area, sheet: Ar
 }
 
 type OperationTexts = Readonly<
-  Record<FieldsView['request']['operation'], readonly [string, why: string]>
+  Record<FieldsView['request']['operation'], readonly [title: string, why: string]>
 >;
 
 export const texts = {

@@ -80,36 +80,59 @@ const NESTED_FIELD_VALUES: Readonly<Record<string, string>> = {
 const UNTESTED_KUBELET_SETTING =
   /address|Endpoint|URL|Dir$|File$|Path$|resolvConf|cgroupV1|OOMKill|^(apiVersion|kind|help)$/i;
 
-export function generateKubeletStep(random: Random): FlagStep {
-  const isFlag = random.chance(0.4);
-  const isNamed = random.chance(isFlag ? 0.3 : 0.15);
-  const flags = [...FLAG_TABLES.kubelet].map(([name, type]) => [
-    name,
-    isNamed ? (KUBELET_VALUES_BY_FLAG[name] ?? VALUES_BY_NAME[name]) : VALUES_BY_TYPE[type],
-  ]);
-  const fields = isNamed
-    ? Object.entries(NESTED_FIELD_VALUES)
-    : SIMPLE_FIELDS.map(({ field, type }) => [field, FIELD_VALUES_BY_TYPE[type]]);
-  const [name = '', values = ''] = random.pick(
-    (isFlag ? flags : fields).filter(
-      ([key = '', all]) => all && !UNTESTED_KUBELET_SETTING.test(key),
-    ),
+/** These would make a scratch server listen elsewhere, or only print its help. */
+const UNTESTED_SERVER_FLAG = /\b(port|address|help)\b/;
+const TYPO_CHANCE = 0.05;
+
+/** A flag or field with its values, separated by spaces. Without values it is never picked. */
+type Candidate = readonly [name: string, values: string | undefined];
+
+/** Picks a setting and one of its values. Sometimes the name gets a typo. */
+function pickSetting(random: Random, candidates: readonly Candidate[], untested: RegExp) {
+  const [name, values = ''] = random.pick(
+    candidates.filter(([name, values]) => values !== undefined && !untested.test(name)),
   );
-  const [typed, value] = [`${name}${random.chance(0.05) ? 'x' : ''}`, random.word(values)];
-  return { component: 'kubelet', argument: isFlag ? `--${typed}=${value}` : `${typed}: ${value}` };
+  return { name: random.chance(TYPO_CHANCE) ? `${name}x` : name, value: random.word(values) };
+}
+
+function generateKubeletFlag(random: Random): string {
+  const usesValuesByName = random.chance(0.3);
+  const candidates = [...FLAG_TABLES.kubelet].map(
+    ([name, type]): Candidate => [
+      name,
+      usesValuesByName
+        ? (KUBELET_VALUES_BY_FLAG[name] ?? VALUES_BY_NAME[name])
+        : VALUES_BY_TYPE[type],
+    ],
+  );
+  const { name, value } = pickSetting(random, candidates, UNTESTED_KUBELET_SETTING);
+  return `--${name}=${value}`;
+}
+
+function generateKubeletField(random: Random): string {
+  const isNested = random.chance(0.15);
+  const candidates = isNested
+    ? Object.entries(NESTED_FIELD_VALUES)
+    : SIMPLE_FIELDS.map(({ field, type }): Candidate => [field, FIELD_VALUES_BY_TYPE[type]]);
+  const { name, value } = pickSetting(random, candidates, UNTESTED_KUBELET_SETTING);
+  return `${name}: ${value}`;
+}
+
+export function generateKubeletStep(random: Random): FlagStep {
+  const argument = random.chance(0.4) ? generateKubeletFlag(random) : generateKubeletField(random);
+  return { component: 'kubelet', argument };
 }
 
 export function generateFlagStep(random: Random): FlagStep {
   const component = random.pick(COMPONENTS);
   if (component === 'kubelet') return generateKubeletStep(random);
-  const isNamed = random.chance(0.3);
-  const choices = [...FLAG_TABLES[component]].flatMap(([name, type]) => {
-    const values = isNamed ? VALUES_BY_NAME[name] : VALUES_BY_TYPE[type];
-    return values === undefined || /\b(port|address|help)\b/.test(name) ? [] : { name, values };
-  });
-  const { name, values } = random.pick(choices);
-  return {
-    component,
-    argument: `--${name}${random.chance(0.05) ? 'x' : ''}=${random.word(values)}`,
-  };
+  const usesValuesByName = random.chance(0.3);
+  const candidates = [...FLAG_TABLES[component]].map(
+    ([name, type]): Candidate => [
+      name,
+      usesValuesByName ? VALUES_BY_NAME[name] : VALUES_BY_TYPE[type],
+    ],
+  );
+  const { name, value } = pickSetting(random, candidates, UNTESTED_SERVER_FLAG);
+  return { component, argument: `--${name}=${value}` };
 }

@@ -24,7 +24,9 @@ const FINDERS = {
   'kube-scheduler': findScheduler,
 };
 
-async function prepareReal(programs: Programs): Promise<(step: FlagStep) => Promise<Outcome>> {
+async function prepareRealServers(
+  programs: Programs,
+): Promise<(step: FlagStep) => Promise<Outcome>> {
   const plane = await startControlPlane(programs);
   const kubeconfig = join(programs.folder, 'kubeconfig');
   writeFileSync(kubeconfig, buildKubeconfig(plane));
@@ -35,16 +37,18 @@ async function prepareReal(programs: Programs): Promise<(step: FlagStep) => Prom
       path: '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases',
       body: { metadata: { name }, spec: { holderIdentity: 'other', leaseDurationSeconds: 3_600 } },
     });
-  const serving = Object.entries(plane.flags).filter(([name]) => /^(bind-address|tls-)/.test(name));
-  const client = { ...Object.fromEntries(serving), kubeconfig };
+  const servingFlags = Object.entries(plane.flags).filter(([name]) =>
+    /^(bind-address|tls-)/.test(name),
+  );
+  const clientFlags = { ...Object.fromEntries(servingFlags), kubeconfig };
   const flags = {
     'kube-apiserver': plane.flags,
     'kube-controller-manager': {
-      ...client,
+      ...clientFlags,
       controllers: '*',
       'flex-volume-plugin-dir': join(programs.folder, 'plugins'),
     },
-    'kube-scheduler': client,
+    'kube-scheduler': clientFlags,
   };
   return async (step) => {
     const { argument } = step;
@@ -73,25 +77,28 @@ cluster: { controlPlane: 1, nodes: 1 }`;
 
 async function playInOrrery({ component, argument }: FlagStep): Promise<Outcome> {
   const run = await runScenario(await parseScenario(SCENARIO));
-  const type = async (line: string) => (await run.kubectl(line)).stdout;
-  await type('ssh cp-1');
-  await type(
+  const runLine = async (line: string) => (await run.kubectl(line)).stdout;
+  await runLine('ssh cp-1');
+  // The flag goes last in the manifest's command, which ends just above `image`.
+  await runLine(
     `sed -i 's|^    image:|    - ${argument}\\n&|' /etc/kubernetes/manifests/${component}.yaml; sleep 7`,
   );
   if (run.getValue(`machines.cp-1.components.${component}.restarts`) === 0) return RUNNING;
-  const [id] = (await type(`crictl ps -q --state exited --name ${component}`)).split('\n');
-  const { status } = JSON.parse(await type(`crictl inspect ${id}`));
-  return toOutcome(status.exitCode, await type(`crictl logs ${id} 2>&1`));
+  const [containerId] = (await runLine(`crictl ps -q --state exited --name ${component}`)).split(
+    '\n',
+  );
+  const { status } = JSON.parse(await runLine(`crictl inspect ${containerId}`));
+  return toOutcome(status.exitCode, await runLine(`crictl logs ${containerId} 2>&1`));
 }
 
 export const flagsTarget: Target<FlagStep, Outcome> = {
   generate: (random) => [generateFlagStep(random)],
   async start(programs) {
     const playKubelet = await prepareKubelets(programs);
-    let playReal: Awaited<ReturnType<typeof prepareReal>> | undefined;
+    let playReal: Awaited<ReturnType<typeof prepareRealServers>> | undefined;
     const play = async (step: FlagStep) => {
       if (step.component === 'kubelet') return playKubelet(step);
-      playReal ??= await prepareReal(programs);
+      playReal ??= await prepareRealServers(programs);
       return { real: await playReal(step), orrery: await playInOrrery(step) };
     };
     return async () => ({ play, close: async () => {} });

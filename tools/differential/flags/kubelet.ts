@@ -28,6 +28,7 @@ authorization: { mode: AlwaysAllow }
 `;
 
 function readOutcome(exitCode: number, log: string): Outcome {
+  // Only a kubelet that has accepted its settings tries the runtime's socket.
   if (log.includes('validate service connection')) return RUNNING;
   // klog prints an error of several lines as an indented block.
   const quoteBlock = (_: string, block: string) =>

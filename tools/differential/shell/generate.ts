@@ -1,10 +1,13 @@
+/** Generates shell lines by expanding the rules of grammar.txt. */
+
 import { readFileSync } from 'node:fs';
 import type { Random } from '../random';
 
-/** The choices for each `@NAME@`, one on a line. */
+/** The choices of each rule: the words after `== NAME`, and the lines below it. */
 const RULES = new Map(
   readFileSync('tools/differential/shell/grammar.txt', 'utf8')
     .split(/^== /m)
+    // The text before the first rule explains the file.
     .slice(1)
     .map((section) => {
       const [heading = '', ...lines] = section.trim().split('\n');

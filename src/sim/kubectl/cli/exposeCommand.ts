@@ -1,8 +1,9 @@
 /** `kubectl expose` (kubectl pkg/cmd/expose, pkg/polymorphichelpers). */
 
+import type { Kind } from '../../apiserver/kinds/kind';
 import { getApiGroup } from '../../apiserver/server/status';
 import type { Fields } from '../../kernel/json';
-import type { LabelSelector, Pod } from '../../kube/types';
+import type { KubeObject, LabelSelector, Pod } from '../../kube/types';
 import {
   applyOverrides,
   buildObject,
@@ -35,6 +36,7 @@ function getServiceSelector({ kind, object }: ResourceInfo, { selector }: Exposa
       omitEmpty(object.metadata.labels ?? {}) ??
       failNoSelector('the pod has no labels and cannot be exposed')
     );
+  // The selector of a Service or a ReplicationController is a plain map.
   if (kind.apiVersion === 'v1')
     return omitEmpty({ ...selector }) ?? failNoSelector('the service has no pod selector set');
   if (Object.keys(selector?.matchLabels ?? {}).length === 0)
@@ -70,13 +72,12 @@ function getServicePorts(shell: Shell, spec: ExposableSpec): Fields[] {
     const protocols = shell.hasFlag('protocol')
       ? [shell.getString('protocol')]
       : (omitEmpty(declaredProtocols) ?? ['TCP']);
+    const getName = (protocol: string) => {
+      if (protocols.length > 1) return `port-${i + 1}-${protocol.toLowerCase()}`;
+      return numbers.length > 1 ? `port-${i + 1}` : undefined;
+    };
     return protocols.map((protocol) => ({
-      name:
-        protocols.length > 1
-          ? `port-${i + 1}-${protocol.toLowerCase()}`
-          : numbers.length > 1
-            ? `port-${i + 1}`
-            : undefined,
+      name: getName(protocol),
       port,
       protocol,
       targetPort: parseIntOrString(shell.getString('target-port') || String(port)),
@@ -86,63 +87,55 @@ function getServicePorts(shell: Shell, spec: ExposableSpec): Fields[] {
 
 const EXPOSABLE_KINDS = ['Pod', 'Service', 'ReplicationController', 'Deployment', 'ReplicaSet'];
 
+const MAX_SERVICE_NAME_CHARS = 63;
+
+function buildService(shell: Shell, serviceKind: Kind, info: ResourceInfo): KubeObject {
+  const { object, namespace } = info;
+  const { spec } = object as unknown as { spec: ExposableSpec };
+  const getOptionalFlag = (flag: string) => shell.getString(flag) || undefined;
+  const selector = getOptionalFlag('selector')
+    ? parseLabels(shell.getString('selector'))
+    : getServiceSelector(info, spec);
+  const ports = omitEmpty(getServicePorts(shell, spec));
+  if (ports === undefined && getOptionalFlag('cluster-ip') !== 'None')
+    fatal("couldn't find port via --port flag or introspection");
+  const name = getOptionalFlag('name') ?? info.name.slice(0, MAX_SERVICE_NAME_CHARS);
+  const labels = getOptionalFlag('labels')
+    ? parseLabels(shell.getString('labels'))
+    : object.metadata.labels;
+  const type = getOptionalFlag('type');
+  return buildObject(shell, serviceKind, name, {
+    metadata: { labels, ...(namespace !== shell.namespace && { namespace }) },
+    spec: {
+      ports,
+      selector,
+      type,
+      clusterIP: getOptionalFlag('cluster-ip'),
+      externalIPs: getOptionalFlag('external-ip')?.split(','),
+      loadBalancerIP: type === 'LoadBalancer' ? getOptionalFlag('load-balancer-ip') : undefined,
+      sessionAffinity: getOptionalFlag('session-affinity'),
+    },
+    status: { loadBalancer: {} },
+  });
+}
+
 function* runExpose(shell: Shell): Program {
   const serviceKind = getBuiltInKind('Service');
   const typedShell = { ...shell, hasTypedObjects: true };
   const print = createResultPrinter(typedShell);
-  const getOptionalFlag = (flag: string) => shell.getString(flag) || undefined;
   // For `expose`, --selector is the Service's selector and does not filter objects.
   const getStringWithoutSelector: Shell['getString'] = (flag, fallback) =>
     flag === 'selector' ? '' : shell.getString(flag, fallback);
   for (const info of yield* fetchNamedObjects({ ...shell, getString: getStringWithoutSelector })) {
-    const { kind, object, namespace } = info;
-    if (kind.type === '' || !EXPOSABLE_KINDS.includes(kind.kind))
+    const { kind } = info;
+    const isCustomKind = kind.type === '';
+    if (isCustomKind || !EXPOSABLE_KINDS.includes(kind.kind))
       fatal(
         `cannot expose a ${[kind.kind, getApiGroup(kind.apiVersion)].filter(Boolean).join('.')}`,
       );
-    const { spec } = object as unknown as { spec: ExposableSpec };
-    const selector = getOptionalFlag('selector')
-      ? parseLabels(shell.getString('selector'))
-      : getServiceSelector(info, spec);
-    const ports = omitEmpty(getServicePorts(shell, spec));
-    if (ports === undefined && getOptionalFlag('cluster-ip') !== 'None')
-      fatal("couldn't find port via --port flag or introspection");
-    const service = buildObject(
-      shell,
-      serviceKind,
-      getOptionalFlag('name') ?? info.name.slice(0, 63),
-      {
-        metadata: {
-          labels: getOptionalFlag('labels')
-            ? parseLabels(shell.getString('labels'))
-            : object.metadata.labels,
-          ...(namespace !== shell.namespace && { namespace }),
-        },
-        spec: {
-          ports,
-          selector,
-          type: getOptionalFlag('type'),
-          clusterIP: getOptionalFlag('cluster-ip'),
-          externalIPs: getOptionalFlag('external-ip')?.split(','),
-          loadBalancerIP:
-            getOptionalFlag('type') === 'LoadBalancer'
-              ? getOptionalFlag('load-balancer-ip')
-              : undefined,
-          sessionAffinity: getOptionalFlag('session-affinity'),
-        },
-        status: { loadBalancer: {} },
-      },
-    );
-    print(
-      serviceKind,
-      yield* createOrFail(
-        typedShell,
-        serviceKind,
-        applyOverrides(shell, serviceKind, service),
-        'kubectl-expose',
-      ),
-      'exposed',
-    );
+    const service = applyOverrides(shell, serviceKind, buildService(shell, serviceKind, info));
+    const created = yield* createOrFail(typedShell, serviceKind, service, 'kubectl-expose');
+    print(serviceKind, created, 'exposed');
   }
 }
 

@@ -26,8 +26,8 @@ function* replaceFiles(shell: Shell): Program {
     if (shell.hasFlag(flag) && !isForced) fatal(`--${flag} must have --force specified`);
   if (isForced && getDryRunMode(shell) !== 'none')
     fatal('--dry-run can not be used when --force is set');
-  const reader = deferFailures(shell);
-  const objects = yield* readFileObjects('replace', isForced ? shell : reader);
+  const deferringShell = deferFailures(shell);
+  const objects = yield* readFileObjects('replace', isForced ? shell : deferringShell);
   if (isForced) yield* deleteObjects(shell, objects, { isReplacing: true });
   const print = createResultPrinter(shell);
   for (const info of objects) {
@@ -45,7 +45,7 @@ function* replaceFiles(shell: Shell): Program {
     if (response.error === '') print(info.kind, response.body, 'replaced');
     else shell.fail(createRequestError(response, isForced ? '' : context));
   }
-  reader.reportFailures();
+  deferringShell.reportFailures();
 }
 
 /** If the file has no resourceVersion, the current one is used. */
@@ -68,8 +68,8 @@ function* putObject(shell: Shell, info: FileObject): Program<RequestResult> {
 
 function* createFiles(shell: Shell): Program {
   const print = createResultPrinter(shell);
-  const reader = deferFailures(shell);
-  for (const { kind, object, file } of yield* readFileObjects('create', reader)) {
+  const deferringShell = deferFailures(shell);
+  for (const { kind, object, file } of yield* readFileObjects('create', deferringShell)) {
     const response = yield* createObject(shell, kind, object, 'kubectl-create');
     if (response.error !== '')
       shell.fail(createRequestError(response, `error when creating "${file}"`));
@@ -77,7 +77,7 @@ function* createFiles(shell: Shell): Program {
     else if (Object(response.body).kind === 'Status') shell.out('status/<unknown> created\n');
     else print(kind, response.body, 'created');
   }
-  reader.reportFailures();
+  deferringShell.reportFailures();
 }
 
 const COMMAND_SPECS: readonly ValidatedCommandSpec[] = [

@@ -15,54 +15,47 @@ import { getStreamId } from './streamReader';
 /** rest/request.go, truncateBody. */
 const MAX_BODY_CHARS = 1_024;
 
+/** The lowest `-v` at which each part of a request is logged. */
+const VERBOSITY = { url: 6, requestHeaders: 7, bodiesAndResponseHeaders: 8 } as const;
+
+type Request = RequestEffect['request'];
+
 /** Returns the function through which a command sends its requests to `server`. */
 export function createTransport(
   shell: Shell,
   server: string,
 ): (effect: RequestEffect) => Program<RequestResult> {
+  const addTimeout = parseRequestTimeout(shell);
   const verbosity = Number(shell.getString('v', '0'));
-  const duration = shell.getString('request-timeout', '0').replace(/^\d+$/, '$&s');
-  const timeout = parseGoDuration(duration);
-  if (timeout instanceof Error)
-    fatal(
-      'Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)',
-    );
+  const isDetailed = verbosity >= VERBOSITY.bodiesAndResponseHeaders;
   const log = (text: string) =>
     shell.err(`${stampLine(`I ${text}`, Math.round(shell.now() * 1_000))}\n`);
   const logBody = (title: string, body: unknown) => {
-    if (verbosity >= 8 && body != null)
-      log(`type.go:213] "${title} Body" body=${formatBody(body)}`);
+    if (isDetailed && body != null) log(`type.go:213] "${title} Body" body=${formatBody(body)}`);
   };
-  if (verbosity > 8) shell.err('Orrery: levels above -v=8 show the same as -v=8\n');
-  if (verbosity >= 6 && server !== '')
+  if (verbosity > VERBOSITY.bodiesAndResponseHeaders)
+    shell.err('Orrery: levels above -v=8 show the same as -v=8\n');
+  if (verbosity >= VERBOSITY.url && server !== '')
     log(`loader.go:402] Config loaded from file:  ${getKubeconfigPath(shell)}`);
 
   return function* send(effect) {
-    let request = hasCorrection(shell, 'createClearsVersion')
-      ? withoutOldVersion(effect.request)
-      : effect.request;
-    // An upgraded connection has no time limit.
-    if (timeout > 0 && !/\/(exec|attach)\?/.test(request.path)) {
-      const path = request.path.replace(/\?timeout=\w+$/, '');
-      request = {
-        ...request,
-        timeout,
-        path: `${path}${path.includes('?') ? '&' : '?'}timeout=${duration}`,
-      };
-    }
+    const clearsVersion = hasCorrection(shell, 'createClearsVersion');
+    const request = addTimeout(clearsVersion ? withoutOldVersion(effect.request) : effect.request);
     const target = `verb="${request.method}" url=${JSON.stringify(server + request.path)}`;
+    const logsRequest = verbosity >= VERBOSITY.requestHeaders;
     logBody('Request', request.body);
-    if (verbosity >= 7)
+    if (logsRequest)
       log(`round_trippers.go:527] "Request" ${target} ${formatHeaders(getHeaders(request))}`);
     const start = shell.now();
     const result = yield { ...effect, request };
-    if (verbosity < 6) return result;
+    if (verbosity < VERBOSITY.url) return result;
     const { code, body, headers } = result;
+    const isAnswered = code !== 0;
     const type = typeof body === 'string' ? 'text/plain; charset=utf-8' : 'application/json';
     const fields = [
-      verbosity === 6 && target,
-      `status="${code === 0 ? '' : formatStatus(code)}"`,
-      verbosity >= 8 && code !== 0 && formatHeaders({ 'content-type': type, ...headers }),
+      !logsRequest && target,
+      `status="${isAnswered ? formatStatus(code) : ''}"`,
+      isDetailed && isAnswered && formatHeaders({ 'content-type': type, ...headers }),
       `milliseconds=${Math.floor(shell.now() - start)}`,
     ];
     log(`round_trippers.go:632] "Response" ${fields.filter(Boolean).join(' ')}`);
@@ -71,8 +64,27 @@ export function createTransport(
   };
 }
 
+/** Returns a function that gives a request the time limit of `--request-timeout`. */
+function parseRequestTimeout(shell: Shell): (request: Request) => Request {
+  // A bare number means seconds.
+  const duration = shell.getString('request-timeout', '0').replace(/^\d+$/, '$&s');
+  const timeout = parseGoDuration(duration);
+  if (timeout instanceof Error)
+    fatal(
+      'Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)',
+    );
+  return (request) => {
+    // An upgraded connection has no time limit.
+    if (timeout <= 0 || /\/(exec|attach)\?/.test(request.path)) return request;
+    // The flag replaces a timeout that the command has set itself.
+    const path = request.path.replace(/\?timeout=\w+$/, '');
+    const separator = path.includes('?') ? '&' : '?';
+    return { ...request, timeout, path: `${path}${separator}timeout=${duration}` };
+  };
+}
+
 /** cli-runtime's Helper.Create clears the version, so that a saved object can be created again. */
-function withoutOldVersion(request: RequestEffect['request']): RequestEffect['request'] {
+function withoutOldVersion(request: Request): Request {
   const { method, path, body } = request;
   if (
     method !== 'POST' ||
@@ -84,11 +96,7 @@ function withoutOldVersion(request: RequestEffect['request']): RequestEffect['re
   return { ...request, body: { ...body, metadata: omitKey(body.metadata, 'resourceVersion') } };
 }
 
-function getHeaders({
-  headers,
-  body,
-  credentials,
-}: RequestEffect['request']): Record<string, string> {
+function getHeaders({ headers, body, credentials }: Request): Record<string, string> {
   return {
     accept: 'application/json',
     ...(body !== undefined && { 'content-type': 'application/json' }),
