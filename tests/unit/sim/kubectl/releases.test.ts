@@ -150,7 +150,7 @@ describe('on a cluster of 1.37', () => {
   });
 
   test('logs -f gives up at its timeout', () => {
-    const command = `kubectl run a --image=absent:1 --image-pull-policy=Never; sleep 1; kubectl logs -f a --pod-running-timeout=2s`;
+    const command = `kubectl run a --image=nginx:1.27 --image-pull-policy=Never; sleep 1; kubectl logs -f a --pod-running-timeout=2s`;
     expect(runLine(startCluster(), { command }, 6)).toMatch(
       /^pod\/a created\n(container "a" .*\n){2}error: context deadline exceeded\n$/,
     );
