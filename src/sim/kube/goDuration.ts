@@ -31,3 +31,15 @@ export function parseGoDurationNanos(text: string): number | Error {
   }
   return text.startsWith('-') ? -nanos : nanos;
 }
+
+/** Formats microseconds as Go formats a duration, to the millisecond: `1.1s`, `400ms`, `1m20s`. */
+export function formatGoDuration(micros: number): string {
+  if (micros === 0) return '0s';
+  if (micros < 0) return `-${formatGoDuration(-micros)}`;
+  const millis = Math.floor(micros / 1_000);
+  if (millis < 1_000) return `${millis}ms`;
+  const minutes = Math.floor(millis / 60_000);
+  const hours = Math.floor(minutes / 60);
+  const seconds = (millis % 60_000) / 1_000;
+  return `${hours > 0 ? `${hours}h` : ''}${minutes > 0 ? `${minutes % 60}m` : ''}${seconds}s`;
+}

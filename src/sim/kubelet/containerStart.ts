@@ -4,6 +4,7 @@
 
 import { SECOND } from '../kernel/time';
 import type { Micros } from '../kernel/types';
+import { formatGoDuration } from '../kube/goDuration';
 import { findContainer } from '../kube/pods';
 import { hasChange, isFeatureEnabled } from '../kube/release';
 import type { Container, Pod } from '../kube/types';
@@ -366,13 +367,4 @@ function getImageSpecForStart(ctx: KubeletContext, image: string): ImageSpec | n
   if (first !== undefined)
     setHostState(ctx, { ...machine, starts: { ...machine.starts, [fullReference]: count } });
   return count > (first ?? count) || ctx.now >= before ? { ...imageSpec, exits: 0 } : imageSpec;
-}
-
-/** Formats a duration as Go does, to the millisecond: `1.1s`, `400ms`, `1m20s`. */
-export function formatGoDuration(micros: Micros): string {
-  const millis = Math.floor(micros / 1_000);
-  if (millis < 1_000) return `${millis}ms`;
-  const [minutes, rest] = [Math.floor(millis / 60_000), millis % 60_000];
-  const [hours, minutesInHour] = [Math.floor(minutes / 60), minutes % 60];
-  return `${hours > 0 ? `${hours}h` : ''}${minutes > 0 ? `${minutesInHour}m` : ''}${rest / 1_000}s`;
 }

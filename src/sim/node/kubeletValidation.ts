@@ -8,10 +8,10 @@ import { formatAggregate } from '../control-plane/configFile';
 import { findTlsError } from '../control-plane/serving';
 import { SECOND } from '../kernel/time';
 import type { Micros } from '../kernel/types';
+import { formatGoDuration } from '../kube/goDuration';
 import { canKubeletSetLabel } from '../kube/labelSelectors';
 import { checkLabelValue, checkQualifiedName } from '../kube/nameRules';
 import type { Taint } from '../kube/types';
-import { formatGoDuration } from '../kubelet/containerStart';
 import { type Fields, type Flags, SIMPLE_FIELDS } from './kubeletFields';
 import { readNodeLabels } from './kubeletSettings';
 
@@ -31,8 +31,6 @@ const RECORDED_MINOR = 34;
 
 const quote = JSON.stringify;
 const toMicros = (value: unknown): Micros => Number(parseGoDuration(`${value ?? 0}`));
-const formatMicros = (micros: Micros): string =>
-  micros === 0 ? '0s' : `${micros < 0 ? '-' : ''}${formatGoDuration(Math.abs(micros))}`;
 
 function isAlphaGateOff({ gates, minor }: KubeletInput, name: string): boolean {
   return (gates[name] ?? gates.AllAlpha ?? minor > RECORDED_MINOR) === false;
@@ -160,10 +158,10 @@ function checkImages(input: KubeletInput): Problems {
   return [
     Number(fields[low]) >= Number(fields[high]) &&
       `${nameSetting(low)} ${fields[low]} must be less than ${nameSetting(high)} ${fields[high]}`,
-    maxAge < 0 && `imageMaximumGCAge ${formatMicros(maxAge)} must not be negative`,
+    maxAge < 0 && `imageMaximumGCAge ${formatGoDuration(maxAge)} must not be negative`,
     maxAge > 0 &&
       maxAge <= minAge &&
-      `imageMaximumGCAge ${formatMicros(maxAge)} must be greater than imageMinimumGCAge ${formatMicros(minAge)}`,
+      `imageMaximumGCAge ${formatGoDuration(maxAge)} must be greater than imageMinimumGCAge ${formatGoDuration(minAge)}`,
     Number(fields.nodeStatusMaxImages) < -1 &&
       `${nameSetting('nodeStatusMaxImages')} ${fields.nodeStatusMaxImages} must be -1 or greater`,
     pulls < 1 && `maxParallelImagePulls ${pulls} must be a positive number`,
@@ -192,7 +190,7 @@ function checkChoices(input: KubeletInput): Problems {
   const { topologyManagerPolicy: policy, topologyManagerScope: scope, hairpinMode } = fields;
   const { swapBehavior } = Object(fields.memorySwap);
   const period = toMicros(fields.cpuCFSQuotaPeriod);
-  const quota = `${nameSetting('cpuCFSQuotaPeriod')} {${formatMicros(period)}}`;
+  const quota = `${nameSetting('cpuCFSQuotaPeriod')} {${formatGoDuration(period)}}`;
   const factor = Number(fields.memoryThrottlingFactor);
   const { idsPerPod = 65_536 } = Object(fields.userNamespaces);
   return [
@@ -222,7 +220,7 @@ function checkShutdown(input: KubeletInput): Problems {
   const { fields } = input;
   const readPeriod = (field: string) => {
     const micros = toMicros(fields[field]);
-    return { micros, text: `${field} {${formatMicros(micros)}}` };
+    return { micros, text: `${field} {${formatGoDuration(micros)}}` };
   };
   const all = readPeriod('shutdownGracePeriod');
   const critical = readPeriod('shutdownGracePeriodCriticalPods');

@@ -1,5 +1,7 @@
 /** `kubeadm config` and `kubeadm kubeconfig user`. */
 
+import { SECOND } from '../../kernel/time';
+import { formatGoDuration } from '../../kube/goDuration';
 import { hasChange } from '../../kube/release';
 import { formatYaml } from '../../text/yamlWriter';
 import {
@@ -26,7 +28,6 @@ import {
 import { decodeDocument, readConfigFile } from './configFile';
 import { formatKubeletConfig, formatProxyConfig, readInitSettings } from './init';
 import { joinSchema, readDiscovery } from './join';
-import { formatSeconds } from './nodePhases';
 import { checkRuntime, listImages, pullImage } from './preflight';
 import { CRI_SOCKET, DEFAULT_TIMEOUTS, toFileContext } from './settings';
 import { parseDuration } from './token';
@@ -37,7 +38,7 @@ const EXAMPLE_TOKEN = 'abcdef.0123456789abcdef';
 function formatDefaults(kind: string, fields: object): string {
   const timeouts = Object.entries(DEFAULT_TIMEOUTS).map(([name, seconds]) => [
     name,
-    formatSeconds(seconds),
+    formatGoDuration(seconds * SECOND),
   ]);
   return formatYaml({
     apiVersion: KUBEADM_API_VERSION,

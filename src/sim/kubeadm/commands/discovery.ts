@@ -1,7 +1,9 @@
 /** How a new node comes to trust a cluster of which it knows a token (app/discovery/token). */
 
 import type { ClientConfig } from '../../control-plane/kubeconfig';
+import { SECOND } from '../../kernel/time';
 import { SIGNATURE_PREFIX, signClusterInfo } from '../../kube/bootstrapTokens';
+import { formatGoDuration } from '../../kube/goDuration';
 import type { Program } from '../../kubectl/cli/program';
 import { findCertificate } from '../pki/certificateFiles';
 import { type Certificate, formatCertificate } from '../pki/certificates';
@@ -14,7 +16,6 @@ import {
   request,
   type WithData,
 } from './command';
-import { formatSeconds } from './nodePhases';
 import type { NodeContext } from './settings';
 import { getPin, parseToken } from './token';
 import { checkPin } from './validation';
@@ -50,7 +51,7 @@ function* fetchSignedInfo(ctx: NodeContext, client: Client, token: string): Prog
   if (!(yield* poll(ctx, Math.min(seconds, RETRY_SECONDS), check))) {
     yield* reportStep(ctx, 'blocked', reason);
     ctx.io.err(
-      `Orrery: kubeadm tries again for ${formatSeconds(seconds)}, unless you press Ctrl+C. So far: ${reason}\n`,
+      `Orrery: kubeadm tries again for ${formatGoDuration(seconds * SECOND)}, unless you press Ctrl+C. So far: ${reason}\n`,
     );
     if (!(yield* poll(ctx, seconds - RETRY_SECONDS, check, RETRY_SECONDS)))
       fail(`${UNVERIFIED}: ${reason}`);

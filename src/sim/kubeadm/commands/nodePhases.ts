@@ -9,6 +9,7 @@ import {
   formatCsrStatus,
   SIGNERS,
 } from '../../kube/certificates';
+import { formatGoDuration } from '../../kube/goDuration';
 import type { Node } from '../../kube/types';
 import type { Program } from '../../kubectl/cli/program';
 import { readKubelet } from '../../node/access';
@@ -42,12 +43,6 @@ import {
   request,
 } from './command';
 import type { NodeContext } from './settings';
-
-/** As Go prints a duration of less than an hour. */
-export function formatSeconds(seconds: number): string {
-  const rest = Number((seconds % 60).toFixed(3));
-  return seconds < 60 ? `${rest}s` : `${Math.floor(seconds / 60)}m${rest}s`;
-}
 
 const INSTANCE_CONFIG_PATH = '/var/lib/kubelet/instance-config.yaml';
 /** From this minor release on, a node keeps its runtime's socket in that file. */
@@ -132,7 +127,7 @@ function* waitUntilHealthy(
   phase: string,
 ): Program<string[]> {
   const start = getTime(ctx.io);
-  const getElapsed = () => formatSeconds((getTime(ctx.io) - start) / SECOND);
+  const getElapsed = () => formatGoDuration(getTime(ctx.io) - start);
   const errors = new Map(Object.keys(urls).map((name) => [name, '']));
   const check = function* () {
     for (const name of [...errors.keys()]) {
@@ -159,7 +154,7 @@ export function* waitForKubelet(ctx: NodeContext): Program {
   }
   const [url, seconds] = [`http://127.0.0.1:${port}/healthz`, timeouts.kubeletHealthCheck];
   print(
-    `[kubelet-check] Waiting for a healthy kubelet at ${url}. This can take up to ${formatSeconds(seconds)}`,
+    `[kubelet-check] Waiting for a healthy kubelet at ${url}. This can take up to ${formatGoDuration(seconds * SECOND)}`,
   );
   const [error] = yield* waitUntilHealthy(ctx, { 'The kubelet': url }, seconds, 'kubelet-check');
   if (error === undefined) return;
@@ -187,7 +182,7 @@ export function* waitForControlPlane(ctx: NodeContext): Program {
     'kube-scheduler': `${locate('kube-scheduler', 'bind-address', '127.0.0.1', 10_259)}/livez`,
   };
   print(
-    `[control-plane-check] Waiting for healthy control plane components. This can take up to ${formatSeconds(seconds)}`,
+    `[control-plane-check] Waiting for healthy control plane components. This can take up to ${formatGoDuration(seconds * SECOND)}`,
     ...Object.entries(urls).map(
       ([name, url]) => `[control-plane-check] Checking ${name} at ${url}`,
     ),
@@ -287,7 +282,7 @@ export function* requestNodeCertificate(
     if (seconds <= patience) return new Error(reason);
     yield* reportStep(ctx, 'blocked', reason);
     ctx.io.err(
-      `Orrery: kubeadm waits for ${formatSeconds(seconds)}, unless you press Ctrl+C. So far: ${reason}\n`,
+      `Orrery: kubeadm waits for ${formatGoDuration(seconds * SECOND)}, unless you press Ctrl+C. So far: ${reason}\n`,
     );
     if (!(yield* poll(ctx, seconds - patience, check, 2))) return new Error(reason);
   }

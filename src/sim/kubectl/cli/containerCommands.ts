@@ -4,10 +4,10 @@
 
 import { buildApiPath, getObjectKey } from '../../kube/api';
 import { METRICS_API_VERSION, type PodMetrics } from '../../kube/autoscalers';
+import { formatGoDuration } from '../../kube/goDuration';
 import { toMilliValue, toWholeUnits } from '../../kube/quantity';
 import { parseTime } from '../../kube/time';
 import type { Node, Pod } from '../../kube/types';
-import { formatGoDuration } from '../../kubelet/containerStart';
 import { LOGS_COMMAND } from './logsCommand';
 import {
   type FlagSpecs,

@@ -2,8 +2,8 @@
 
 import { buildApiPath, getObjectKey } from '../../kube/api';
 import type { RequestOptions } from '../../kube/client/apiClient';
+import { formatGoDuration } from '../../kube/goDuration';
 import type { KubeList, Pod, Status } from '../../kube/types';
-import { formatGoDuration } from '../../kubelet/containerStart';
 import { aggregateErrors } from '../../text/goFormat';
 import { type Program, type Shell, sendRequest, sleep } from './program';
 import { getDryRunMode } from './resources';
