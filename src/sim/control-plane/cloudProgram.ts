@@ -13,6 +13,7 @@ import { listen, listServingLines } from './serving';
 import { Exit, fail, type Startup, startProgram } from './startup';
 
 const component = 'cloud-controller-manager';
+const SECURE_PORT = 10_258;
 /** The scheme of the nodes' provider IDs. */
 const PROVIDER_NAME = 'orrery';
 
@@ -24,21 +25,22 @@ export const cloudProgram: Program<ControllersState> = {
 function configure(startup: Startup<ControllersState>): Partial<ControllersState> {
   const { flags, getFlag, readFile, release, state, account, log } = startup;
   const flagChanges = state.hosting?.flagChanges;
-  const line = applyFlagChanges(flags, flagChanges ?? {});
-  const values = parseCloudFlags(line, release);
+  const commandLine = applyFlagChanges(flags, flagChanges ?? {});
+  const values = parseCloudFlags(commandLine, release);
   if (typeof values === 'string' && values.startsWith('panic')) throw new Exit(values, 2);
   if (typeof values === 'string') fail(values);
   logSelfSignedCertificate(startup);
   const kubeconfig = getFlag('kubeconfig');
+  // Without a kubeconfig, the program logs in with its pod's ServiceAccount.
   const { connection, hosting } = kubeconfig
-    ? setUpClient(startup, kubeconfig, 10_258)
+    ? setUpClient(startup, kubeconfig, SECURE_PORT)
     : {
         connection: {
           ...state.connection,
           endpoint: undefined,
           credentials: { account: account || 'default' },
         },
-        hosting: listen(startup, 10_258),
+        hosting: listen(startup, SECURE_PORT),
       };
   const provider = getFlag('cloud-provider') || PROVIDER_NAME;
   if (provider !== PROVIDER_NAME)
@@ -60,7 +62,7 @@ function configure(startup: Startup<ControllersState>): Partial<ControllersState
   if (values['leader-elect']) log(formatCampaignLine(lease));
   return {
     connection,
-    line,
+    line: commandLine,
     election: createElection(state.name, lease),
     hosting: { ...hosting, flagChanges, controllerError: '' },
   };

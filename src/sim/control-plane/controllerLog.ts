@@ -31,24 +31,26 @@ const SYNC_ERRORS: Readonly<Record<string, readonly [place: string, template: st
 };
 
 /** These report an error only when they give up. Before that, they log this from the given --v on. */
-const RETRIES: Readonly<Record<string, readonly [level: number, message: string, field: string]>> =
-  {
-    deployment: [2, 'Error syncing deployment', 'deployment'],
-    endpoints: [2, 'Error syncing endpoints, retrying', 'service'],
-    endpointslice: [0, 'Error syncing endpoint slices for service, retrying', 'key'],
-  };
+const RETRY_MESSAGES: Readonly<
+  Record<string, readonly [level: number, message: string, field: string]>
+> = {
+  deployment: [2, 'Error syncing deployment', 'deployment'],
+  endpoints: [2, 'Error syncing endpoints, retrying', 'service'],
+  endpointslice: [0, 'Error syncing endpoint slices for service, retrying', 'key'],
+};
 
 function describeFailedSync(
-  { controller, key, error, again }: Note['data'],
+  { controller, key, error, again: willRetry }: Note['data'],
   verbosity: number,
 ): string | null {
-  const [name, err] = [String(controller).replace(/-controller$/, ''), String(error)];
+  const name = String(controller).replace(/-controller$/, '');
+  const err = String(error);
   if (name === 'node-route')
     return `E route_controller.go:118] Couldn't reconcile node routes: ${err}`;
   const [place = `${name.replaceAll('-', '_')}_controller.go:1`, template = '{error}'] =
     getOwn(SYNC_ERRORS, name) ?? [];
-  const retry = getOwn(RETRIES, name);
-  if (!retry || !again)
+  const retry = getOwn(RETRY_MESSAGES, name);
+  if (!retry || !willRetry)
     return formatUnhandled(
       place,
       template.replace(/\{\w+\}/g, (field) => (field === '{key}' ? String(key) : err)),

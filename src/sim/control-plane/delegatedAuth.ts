@@ -82,12 +82,13 @@ function identifyCaller(
       name: certificate.commonName,
       groups: certificate.organizations,
     });
-  if (client.token === '' || !reviewsTokens) return checksCertificate ? null : ANONYMOUS_USER;
+  const checksToken = client.token !== '' && reviewsTokens;
+  if (!checksToken) return checksCertificate ? null : ANONYMOUS_USER;
   const state = findReviewer(context);
   return state ? authenticateToken({ state, now }, client.token, [TOKEN_ISSUER]).user : null;
 }
 
-/** Stands for the ConfigMap extension-apiserver-authentication, which the program has cached. */
+/** The client CAs that the API servers publish. Stands for the ConfigMap extension-apiserver-authentication, which the program has cached. */
 function listPublishedAuthorities({ state: { connection }, entities }: PortContext) {
   return (connection.endpoint ?? connection).servers.flatMap(
     (id) =>

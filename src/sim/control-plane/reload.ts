@@ -17,6 +17,7 @@ export function reloadProgram<State>(
     { component, quietFlags: [], configure },
     launch,
   );
+  // Only changes are reported, so that an unrelated file costs no event.
   const changed = Object.entries(settings).filter(
     ([field, value]) =>
       field !== 'release' && !isSameJson(value, launch.state[field as keyof State]),

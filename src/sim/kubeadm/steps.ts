@@ -16,6 +16,7 @@ export type KubeadmStep =
   | 'token'
   | 'addons'
   | 'blocked'
+  // The node's member has left etcd.
   | 'left'
   | 'cleaned';
 

@@ -51,7 +51,7 @@ export function reviewAccess(ctx: KubeletContext, request: KubeletRequest, calle
   sendRequest(ctx, { method: 'POST', path, body, timeout: REVIEW_TIMEOUT_MICROS }, purpose);
 }
 
-/** Keeps what a client sends on a stream that is still under review. Returns whether it has. */
+/** Keeps what a client sends on a stream that is still under review. Returns whether it was kept. */
 export function holdStreamMessage(ctx: KubeletContext): boolean {
   const { connection, heldMessages = [] } = ctx.state;
   const body = ctx.event.body as Body & { readonly id: string };
@@ -63,14 +63,15 @@ export function holdStreamMessage(ctx: KubeletContext): boolean {
   return isUnderReview;
 }
 
+/** Serves or rejects the reviewed request. Returns whether the response was that of a review. */
 export function handleReviewResponse(ctx: KubeletContext, response: ApiResult): boolean {
   if (response.what.type !== 'ACCESS_REVIEWED') return false;
   const { request, server, user } = response.what as ReviewPurpose;
   const { heldMessages = [] } = ctx.state;
-  const held = heldMessages.filter(({ id }) => id === request.id);
-  if (held.length > 0)
+  const streamMessages = heldMessages.filter(({ id }) => id === request.id);
+  if (streamMessages.length > 0)
     ctx.state = copyKubelet(ctx.state, {
-      heldMessages: heldMessages.filter((message) => !held.includes(message)),
+      heldMessages: heldMessages.filter((message) => !streamMessages.includes(message)),
     });
   const result = findRejection(response, `user=${user}, verb=${getVerb(request)}, resource=nodes`);
   if (result !== null) {
@@ -78,11 +79,12 @@ export function handleReviewResponse(ctx: KubeletContext, response: ApiResult): 
     ctx.effects.push({ kind: 'send', to: server, body });
     return true;
   }
-  // The server that has asked may be another than the one that has answered the review.
-  for (const body of [request, ...held]) {
-    const own = { ...ctx, event: { ...ctx.event, from: server, body } };
-    handleServerEvent(own);
-    ctx.state = own.state;
+  // The request is now served as if it had just come from its API server, which need not be the
+  // one that answered the review.
+  for (const body of [request, ...streamMessages]) {
+    const replayContext = { ...ctx, event: { ...ctx.event, from: server, body } };
+    handleServerEvent(replayContext);
+    ctx.state = replayContext.state;
   }
   return true;
 }

@@ -98,12 +98,14 @@ function startClient(ctx: KubeletContext, client: Client): void {
     });
     return;
   }
-  // A new program has no answer yet. One that has outlived its kubelet keeps the one it has.
-  if (container.startedAt < ctx.now) scheduleExpiry(ctx, client);
+  // A new program has no answer yet. One that ran before the kubelet restarted keeps its last one.
+  const wasRunning = container.startedAt < ctx.now;
+  if (wasRunning) scheduleExpiry(ctx, client);
   else if (spec.expires !== undefined) setExpired(ctx, client, true);
   scheduleRequest(ctx, tag, spec.atStart === false ? (interval ?? 0) : 0);
 }
 
+/** Undefined for a request that is not repeated; an Error if a variable gives a bad duration. */
 function getInterval({ spec, expand }: Client): Micros | Error | undefined {
   if (spec.every === undefined) return undefined;
   const nanos = parseGoDurationNanos(expand(spec.every));

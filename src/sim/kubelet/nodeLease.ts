@@ -26,6 +26,8 @@ const LEASE_NAMESPACE = 'kube-node-lease';
 /** nodeLeaseDurationSeconds. The Lease is renewed four times per duration. */
 const LEASE_SECONDS = 40;
 const RENEW_INTERVAL_MICROS: Micros = 10 * SECOND;
+/** Each interval is longer by up to this share, so that the nodes do not renew together. */
+const RENEW_JITTER_FACTOR = 0.04;
 /** maxUpdateRetries. */
 const MAX_WRITES_PER_ROUND = 5;
 /** The wait after a failure to read or create the Lease, which doubles (backoffEnsureLease). */
@@ -99,7 +101,7 @@ function retryEnsure(ctx: KubeletContext, renewal: Renewal): void {
 function scheduleRenewal(ctx: KubeletContext): void {
   const { state, now, self } = ctx;
   const jitter = randomFraction(state.seed, `${self}/lease`, now);
-  const wait = Math.round(RENEW_INTERVAL_MICROS * (1 + 0.04 * jitter));
+  const wait = Math.round(RENEW_INTERVAL_MICROS * (1 + RENEW_JITTER_FACTOR * jitter));
   setProcessTimer(ctx, 'lease', wait, { type: 'LEASE' });
 }
 

@@ -26,6 +26,7 @@ export function handlePodRequest(ctx: KubeletContext): void {
     ctx.effects.push({ kind: 'send', to: event.from, body: response });
   };
   const hasAddress = receivers.length > 0 || request.host === state.address;
+  // Nobody answers, so the client times out.
   if (state.machine.offSince !== null || !hasAddress) return;
   if (listener === undefined) {
     respond({ reply: { kind: 'refused' } });
@@ -33,17 +34,18 @@ export function handlePodRequest(ctx: KubeletContext): void {
   }
   const { pod, port } = listener;
   const incoming = { port, from: clientAddress, ...(request.kind === 'http' && { http: request }) };
-  const [next, reply] = servePodRequest(state, pod.uid, incoming, now);
+  const [stateAfterServing, reply] = servePodRequest(state, pod.uid, incoming, now);
   if (reply.kind === 'timeout') {
-    ctx.state = next;
+    ctx.state = stateAfterServing;
     return;
   }
-  // The calls of an image's `asks` only measure the network.
+  // Only HTTP requests cost CPU. Those of an image's `asks` do not, since they measure the network.
   const isFree = request.kind !== 'http' || call.askedAt !== undefined;
   const container = isFree ? undefined : findPayingContainer(pod, port, now);
   const outcome = container && workOnRequest(ctx, pod, container, body);
   // A request that is lost or fails on the way leaves no success in the access log.
-  if (outcome?.reply === undefined) ctx.state = next;
+  if (outcome?.reply === undefined) ctx.state = stateAfterServing;
+  // A sample of a flow is charged with its flow, and a lost request is not charged.
   if (container && outcome?.failure === undefined && body.flow === undefined)
     changeWork(ctx, pod.uid, container.id, (work) => withRequests(container, work, 1));
   respond({ reply, ...outcome });

@@ -26,7 +26,8 @@ export function reloadServer(startup: Startup<ApiServerState>): Partial<ApiServe
   const forKubelets = readKeyPair(startup, 'kubelet-client-certificate', 'kubelet-client-key');
   const forExtensions = readKeyPair(startup, 'proxy-client-cert-file', 'proxy-client-key-file');
   const forEtcd = readKeyPair(startup, 'etcd-certfile', 'etcd-keyfile');
-  const bundles = (['client-ca-file', 'requestheader-client-ca-file'] as const)
+  // The CAs that could be read are published again in extension-apiserver-authentication.
+  const publishedAuthorities = (['client-ca-file', 'requestheader-client-ca-file'] as const)
     .filter((flag) => getFlag(flag) !== '' && !(readAuthorities(startup, flag) instanceof Error))
     .map((flag) => [flag, readFile(getFlag(flag))]);
   const clientAuthorities = readAuthorities(startup, 'client-ca-file');
@@ -37,8 +38,11 @@ export function reloadServer(startup: Startup<ApiServerState>): Partial<ApiServe
       kubeletCertificate: orKeep(forKubelets, hosting.kubeletCertificate),
       proxyCertificate: orKeep(forExtensions, hosting.proxyCertificate),
       clientAuthorities: orKeep(clientAuthorities, hosting.clientAuthorities),
-      authenticationInfo: { ...hosting.authenticationInfo, ...Object.fromEntries(bundles) },
-      // etcd's client keeps no copy.
+      authenticationInfo: {
+        ...hosting.authenticationInfo,
+        ...Object.fromEntries(publishedAuthorities),
+      },
+      // etcd's client keeps no copy, so unreadable files leave it without a certificate.
       etcd: { ...hosting.etcd, certificate: orKeep(forEtcd, null) },
     },
   };

@@ -17,7 +17,8 @@ function getConsequences(component: ComponentName | '', tag: string): Record<str
         'asks the API server for that CA as it starts, and exits if it gets no answer',
     };
   if (component !== 'etcd') return {};
-  return /^v?3\.[0-5]\./.test(tag)
+  const isBeforeEtcd36 = /^v?3\.[0-5]\./.test(tag);
+  return isBeforeEtcd36
     ? {
         'experimental-initial-corrupt-check': CORRUPTION_CHECK,
         'experimental-watch-progress-notify-interval': PROGRESS_INTERVAL,
@@ -29,9 +30,9 @@ export function describeMissingFlags(
   component: ComponentName | '',
   { argv, tag }: Pick<ProgramLaunch<unknown>, 'argv' | 'tag'>,
 ): string[] {
-  const given = argv.map((word) => /^--?([\w-]+)/.exec(word)?.[1]);
+  const givenFlags = argv.map((word) => /^--?([\w-]+)/.exec(word)?.[1]);
   return Object.entries(getConsequences(component, tag))
-    .filter(([flag]) => !given.includes(flag))
+    .filter(([flag]) => !givenFlags.includes(flag))
     .map(
       ([flag, consequence]) =>
         `${component} runs without --${flag}, but the effect is not simulated: a real one ${consequence}`,

@@ -25,8 +25,9 @@ import {
   loadClient,
   readOwnEndpoint,
 } from './command';
+import { formatKubeletConfig, formatProxyConfig } from './componentConfigs';
 import { decodeDocument, readConfigFile } from './configFile';
-import { formatKubeletConfig, formatProxyConfig, readInitSettings } from './init';
+import { readInitSettings } from './init';
 import { joinSchema, readDiscovery } from './join';
 import { checkRuntime, listImages, pullImage } from './preflight';
 import { CRI_SOCKET, DEFAULT_TIMEOUTS, toFileContext } from './settings';
@@ -89,7 +90,8 @@ function listInitDefaults(ctx: Context): string[] {
   ];
 }
 
-const DEFAULTS: Readonly<Record<string, (ctx: Context) => string[]>> = {
+/** By command, the documents that `config print COMMAND-defaults` prints. */
+const DEFAULT_DOCUMENTS: Readonly<Record<string, (ctx: Context) => string[]>> = {
   init: listInitDefaults,
   join: ({ machine }) => [
     formatDefaults('JoinConfiguration', {
@@ -110,14 +112,14 @@ const DEFAULTS: Readonly<Record<string, (ctx: Context) => string[]>> = {
   ],
 };
 
-const printCommands = Object.entries(DEFAULTS).map(
-  ([name, list]): Command => ({
+const printCommands = Object.entries(DEFAULT_DOCUMENTS).map(
+  ([name, listDocuments]): Command => ({
     name: `config print ${name}-defaults`,
     description: `Print the default configuration of ${name}`,
     flags: name === 'init' ? 'component-configs=' : '',
     run(ctx): undefined {
       ctx.io.out(
-        list(ctx)
+        listDocuments(ctx)
           .map((text) => `${text.trimEnd()}\n`)
           .join('---\n'),
       );
@@ -125,7 +127,7 @@ const printCommands = Object.entries(DEFAULTS).map(
   }),
 );
 
-const validate: Command = {
+const validateCommand: Command = {
   name: 'config validate',
   description: 'Check a configuration file',
   flags: 'config= allow-deprecated-api',
@@ -136,6 +138,7 @@ const validate: Command = {
     const file = readConfigFile(ctx, '', true);
     if (file.JoinConfiguration) {
       const { discovery, controlPlane } = decodeDocument(joinSchema, file.JoinConfiguration);
+      // Reading the settings, here and below, fails on an invalid one.
       readDiscovery(ctx, discovery);
       const key = controlPlane?.certificateKey ?? '';
       failOnProblems([checkCertificateKey('controlPlane.certificateKey', key)]);
@@ -170,7 +173,7 @@ const pullImagesCommand: Command = {
   },
 };
 
-const user: Command = {
+const userKubeconfigCommand: Command = {
   name: 'kubeconfig user',
   description: "Print a kubeconfig with a new certificate from the cluster's CA",
   flags: 'client-name= config= org= token= validity-period=',
@@ -190,13 +193,16 @@ const user: Command = {
       'ca',
       "couldn't create a kubeconfig; the CA files couldn't be loaded",
     );
-    const lifetime = parseDuration(options.get('validity-period') ?? '8760h', 'validity-period');
+    const lifetimeNanos = parseDuration(
+      options.get('validity-period') ?? '8760h',
+      'validity-period',
+    );
     const certificate = issueCertificate(
       { commonName, organizations: getList(ctx, 'org'), usages: ['clientAuth'] },
       authority,
       getTime(io),
       drawHex(ctx, 8),
-      Math.max(0, Math.round(lifetime / 1_000)),
+      Math.max(0, Math.round(lifetimeNanos / 1_000)),
     );
     const token = options.get('token');
     const credentials = token ? [`token: ${JSON.stringify(token)}`] : embedKeyPair(certificate);
@@ -210,8 +216,8 @@ const user: Command = {
 
 export const CONFIG_COMMANDS = [
   ...printCommands,
-  validate,
+  validateCommand,
   listImagesCommand,
   pullImagesCommand,
-  user,
+  userKubeconfigCommand,
 ];

@@ -20,7 +20,7 @@ type Document = Readonly<Record<string, unknown>>;
 /** By kind. */
 export type ConfigFile = Readonly<Record<string, Document | undefined>>;
 
-/** Fields that have no effect here. */
+/** Fields that have no effect here, by their name or the end of their path. */
 const IGNORED_FIELDS =
   /^(patches|featureGates|extraEnvs|(server|peer)CertSANs|imageTag|httpEndpoints|expires|timeout(ForControlPlane)?)$|(dns|local)\.imageRepository$/;
 
@@ -37,7 +37,8 @@ const FIXED_VALUES: Readonly<Record<string, string>> = {
 
 function reportIgnoredFields(ctx: Context, value: unknown, path: string): void {
   if (typeof value !== 'object' || value === null) return;
-  if (/Args$/.test(path)) {
+  // extraArgs and kubeletExtraArgs hold flags, not fields.
+  if (path.endsWith('Args')) {
     const names = Array.isArray(value) ? value.map(({ name }) => name) : [];
     const repeated = names.find((name, i) => names.indexOf(name) < i);
     if (repeated)
@@ -50,14 +51,19 @@ function reportIgnoredFields(ctx: Context, value: unknown, path: string): void {
     const name = path === '' ? field : `${path}.${field}`;
     if ((name === 'dryRun' && inner === true) || name === 'discovery.file')
       throw new UnsimulatedError(`${name} in kubeadm's configuration`);
-    const isFixed = Object.hasOwn(FIXED_VALUES, field) && inner !== FIXED_VALUES[field];
-    if (isFixed || IGNORED_FIELDS.test(field) || IGNORED_FIELDS.test(name))
+    const hasOtherValue = Object.hasOwn(FIXED_VALUES, field) && inner !== FIXED_VALUES[field];
+    if (hasOtherValue || IGNORED_FIELDS.test(field) || IGNORED_FIELDS.test(name))
       ctx.io.err(`Orrery: ${name} is not checked, and its effect is not simulated\n`);
     else reportIgnoredFields(ctx, inner, name);
   }
 }
 
-function report({ io }: Context, document: Document, problem: string, isFatal: boolean): void {
+function reportDecodingError(
+  { io }: Context,
+  document: Document,
+  problem: string,
+  isFatal: boolean,
+): void {
   const text = `error unmarshaling configuration ${formatKind(document)}: ${problem}`;
   if (isFatal) fail(text);
   io.err(`W ${text}\n`);
@@ -68,16 +74,16 @@ function checkFields(ctx: Context, kind: string, document: Document, isStrict: b
   const version = String(document.apiVersion).endsWith('beta3') ? 'v1beta3' : 'v1beta4';
   const unknown: string[] = [];
   const known = decodeFields(document, getShape(kind, version, ctx.version) ?? 'any', unknown);
-  const problem =
-    known instanceof Error
-      ? known.message.replace(/\bv1\.(?!Taint)/, `${version}.`)
-      : unknown.length > 0 &&
-        `strict decoding error: ${unknown
-          .sort()
-          .map((path) => `unknown field "${path}"`)
-          .join(', ')}`;
-  if (problem) report(ctx, document, problem, isStrict);
-  if (problem && known instanceof Error) fail(problem);
+  if (known instanceof Error) {
+    // The decoder calls every struct's package v1, which is right only for Taint.
+    const problem = known.message.replace(/\bv1\.(?!Taint)/, `${version}.`);
+    reportDecodingError(ctx, document, problem, isStrict);
+    fail(problem);
+  }
+  if (unknown.length > 0) {
+    const fields = unknown.sort().map((path) => `unknown field "${path}"`);
+    reportDecodingError(ctx, document, `strict decoding error: ${fields.join(', ')}`, isStrict);
+  }
   reportIgnoredFields(ctx, known, '');
 }
 
@@ -133,14 +139,46 @@ function checkApiVersion(ctx: Context, document: Document, isStrict: boolean): v
 const MIXABLE_FLAGS =
   /^(config|kubeconfig(-dir)?|node-name|cri-socket|ignore-preflight-errors|upload-certs|skip-.*|print-manifest|client-name|org|validity-period|output|force)$/;
 
-/** Returns no documents without the flag. `flags` are all that the command has. */
+function rejectMixedFlags({ options }: Context, flags: string): void {
+  const mixed = flags
+    .split(/[\s=]+/)
+    .filter((flag) => options.has(flag) && !MIXABLE_FLAGS.test(flag));
+  if (mixed.length > 0) fail(`can not mix '--config' with arguments [${mixed.sort().join(' ')}]`);
+}
+
+/** Fails unless the document has a kind, and an apiVersion with a group. */
+function readKind(document: Document): string {
+  const apiVersion = String(document.apiVersion ?? '');
+  const kind = String(document.kind ?? '');
+  const hasGroup = apiVersion.includes('/');
+  if (hasGroup && kind !== '') return kind;
+  return fail(
+    `invalid configuration for GroupVersionKind ${hasGroup ? '' : '/'}${apiVersion}, Kind=${kind}: kind and apiVersion is mandatory information that must be specified`,
+  );
+}
+
+function checkDocument(ctx: Context, kind: string, document: Document, isStrict: boolean): void {
+  const { apiVersion } = document;
+  if (/^(Init|Join|Cluster)Configuration$/.test(kind)) {
+    checkApiVersion(ctx, document, isStrict);
+    checkFields(ctx, kind, document, isStrict);
+  } else if (OTHER_VERSIONS.get(kind) === apiVersion) {
+    if (isStrict) ctx.io.err(`Orrery: the fields of a ${kind} are not checked\n`);
+  } else if (isStrict || OTHER_VERSIONS.has(kind)) failOnUnknownApi(document, isStrict);
+  else
+    ctx.io.err(
+      `W [config] WARNING: Ignored configuration document with GroupVersionKind ${apiVersion}, Kind=${kind}\n`,
+    );
+}
+
+/**
+ * Returns no documents without `--config`. `flags` are all that the command has. With `isStrict`, as
+ * for `config validate`, most warnings are errors.
+ */
 export function readConfigFile(ctx: Context, flags: string, isStrict = false): ConfigFile {
   const path = ctx.options.get('config');
   if (!path) return {};
-  const mixed = flags
-    .split(/[\s=]+/)
-    .filter((flag) => ctx.options.has(flag) && !MIXABLE_FLAGS.test(flag));
-  if (mixed.length > 0) fail(`can not mix '--config' with arguments [${mixed.sort().join(' ')}]`);
+  rejectMixedFlags(ctx, flags);
   const text = readFile(ctx, path);
   if (text instanceof Error) fail(`unable to read config from "${path}" : ${text.message}`);
   const documents = new Map<string, Document>();
@@ -148,35 +186,19 @@ export function readConfigFile(ctx: Context, flags: string, isStrict = false): C
     if ('error' in yaml) fail(`${path}: ${formatYamlError(yaml.error, text)}`);
     if (yaml.value === null || yaml.value === undefined) continue;
     const document: Document = Object(yaml.value);
-    const [apiVersion, kind] = [`${document.apiVersion ?? ''}`, `${document.kind ?? ''}`];
-    if (!apiVersion.includes('/') || kind === '')
-      fail(
-        `invalid configuration for GroupVersionKind ${apiVersion.replace(/^[^/]*$/, '/$&')}, Kind=${kind}: kind and apiVersion is mandatory information that must be specified`,
-      );
+    const kind = readKind(document);
     if (documents.has(kind))
       fail(`invalid configuration: kind "${kind}" is specified twice in YAML file`);
     documents.set(kind, document);
-    const repeated = findRepeatedKeys(yaml.position).map(
+    const repeatedKeys = findRepeatedKeys(yaml.position).map(
       ({ key, offset }) =>
         `\n  line ${createLineIndex(text)(offset).line}: key "${key}" already set in map`,
     );
-    if (repeated.length > 0)
-      report(
-        ctx,
-        document,
-        `strict decoding error: yaml: unmarshal errors:${repeated.join('')}`,
-        isStrict,
-      );
-    if (/^(Init|Join|Cluster)Configuration$/.test(kind)) {
-      checkApiVersion(ctx, document, isStrict);
-      checkFields(ctx, kind, document, isStrict);
-    } else if (OTHER_VERSIONS.get(kind) === apiVersion) {
-      if (isStrict) ctx.io.err(`Orrery: the fields of a ${kind} are not checked\n`);
-    } else if (isStrict || OTHER_VERSIONS.has(kind)) failOnUnknownApi(document, isStrict);
-    else
-      ctx.io.err(
-        `W [config] WARNING: Ignored configuration document with GroupVersionKind ${apiVersion}, Kind=${kind}\n`,
-      );
+    if (repeatedKeys.length > 0) {
+      const problem = `strict decoding error: yaml: unmarshal errors:${repeatedKeys.join('')}`;
+      reportDecodingError(ctx, document, problem, isStrict);
+    }
+    checkDocument(ctx, kind, document, isStrict);
   }
   return Object.fromEntries(documents);
 }

@@ -3,6 +3,7 @@
 import type { Shape } from '../../control-plane/configFile';
 import { hasChange, type Version } from '../../kube/release';
 
+/** Fields of the type string, from their names with spaces between them. `$` names a struct. */
 const strings = (names: string) =>
   Object.fromEntries(names.split(' ').map((name) => [name, 'string']));
 
@@ -12,9 +13,11 @@ export function getShape(
   version: 'v1beta3' | 'v1beta4',
   release: Version,
 ): Shape | undefined {
-  const isNew = version === 'v1beta4';
-  const extraArgs: Shape = isNew ? [{ $: 'Arg', ...strings('name value') }] : 'map[string]string';
-  const extraEnvs = isNew && { extraEnvs: 'any' };
+  const isV1beta4 = version === 'v1beta4';
+  const extraArgs: Shape = isV1beta4
+    ? [{ $: 'Arg', ...strings('name value') }]
+    : 'map[string]string';
+  const extraEnvs = isV1beta4 && { extraEnvs: 'any' };
   const image = strings('imageRepository imageTag');
   const component: Record<string, Shape> = {
     $: 'ControlPlaneComponent',
@@ -35,11 +38,11 @@ export function getShape(
       taints: [{ $: 'Taint', ...strings('key value effect timeAdded') }],
       kubeletExtraArgs: extraArgs,
       ignorePreflightErrors: ['string'],
-      ...(isNew && { imagePullSerial: 'bool' }),
+      ...(isV1beta4 && { imagePullSerial: 'bool' }),
     },
     skipPhases: ['string'],
     patches: { $: 'Patches', directory: 'string' },
-    ...(isNew && { dryRun: 'bool', timeouts: { $: 'Timeouts', ...timeouts } }),
+    ...(isV1beta4 && { dryRun: 'bool', timeouts: { $: 'Timeouts', ...timeouts } }),
   };
   const kinds: Record<string, Record<string, Shape>> = {
     InitConfiguration: {
@@ -68,7 +71,7 @@ export function getShape(
         },
         file: 'any',
         tlsBootstrapToken: 'string',
-        ...(!isNew && { timeout: 'string' }),
+        ...(!isV1beta4 && { timeout: 'string' }),
       },
       controlPlane: { $: 'JoinControlPlane', localAPIEndpoint, certificateKey: 'string' },
     },
@@ -81,14 +84,18 @@ export function getShape(
         $: 'Etcd',
         local: {
           $: 'LocalEtcd',
-          ...{ ...image, ...extraEnvs, extraArgs, dataDir: 'string' },
+          ...image,
+          ...extraEnvs,
+          extraArgs,
+          dataDir: 'string',
           serverCertSANs: ['string'],
           peerCertSANs: ['string'],
         },
         external: {
           $: 'ExternalEtcd',
           endpoints: ['string'],
-          ...(isNew && hasChange(release, 'kubeadmHttpEndpoints') && { httpEndpoints: ['string'] }),
+          ...(isV1beta4 &&
+            hasChange(release, 'kubeadmHttpEndpoints') && { httpEndpoints: ['string'] }),
           ...strings('caFile certFile keyFile'),
         },
       },
@@ -96,12 +103,12 @@ export function getShape(
         ...component,
         $: 'APIServer',
         certSANs: ['string'],
-        ...(!isNew && { timeoutForControlPlane: 'string' }),
+        ...(!isV1beta4 && { timeoutForControlPlane: 'string' }),
       },
       controllerManager: component,
       scheduler: component,
-      dns: { $: 'DNS', ...image, ...(isNew && { disabled: 'bool' }) },
-      ...(isNew && {
+      dns: { $: 'DNS', ...image, ...(isV1beta4 && { disabled: 'bool' }) },
+      ...(isV1beta4 && {
         proxy: { $: 'Proxy', disabled: 'bool' },
         ...strings('encryptionAlgorithm certificateValidityPeriod caCertificateValidityPeriod'),
       }),

@@ -48,6 +48,7 @@ function* fetchSignedInfo(ctx: NodeContext, client: Client, token: string): Prog
     return data?.[SIGNATURE_PREFIX + id] !== undefined;
   };
   const seconds = ctx.timeouts.discovery;
+  // After a short wait, the user is told why the command hangs.
   if (!(yield* poll(ctx, Math.min(seconds, RETRY_SECONDS), check))) {
     yield* reportStep(ctx, 'blocked', reason);
     ctx.io.err(
@@ -64,7 +65,7 @@ function* fetchSignedInfo(ctx: NodeContext, client: Client, token: string): Prog
   return kubeconfig;
 }
 
-/** Fetches the CA without trusting the server. The token vouches for it, and the pins again. */
+/** Fetches the CA without trusting the server, then checks it against the token and the pins. */
 export function* discover(
   ctx: NodeContext,
   { endpoint, token, pins, bootstrapToken }: Discovery,
@@ -72,7 +73,12 @@ export function* discover(
   const problem = pins.map(checkPin).find(Boolean);
   if (problem) fail(`${UNVERIFIED}: invalid discovery token CA certificate hash: ${problem}`);
   const anonymous: ClientConfig = {
-    ...{ serverName: '', authority: '', certificate: '', key: '', token: '', namespace: '' },
+    serverName: '',
+    authority: '',
+    certificate: '',
+    key: '',
+    token: '',
+    namespace: '',
     server: `https://${endpoint}`,
     isInsecure: true,
   };

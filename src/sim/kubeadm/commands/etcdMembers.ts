@@ -20,12 +20,11 @@ import { type NodeContext, toFileContext } from './settings';
 type Members = Membership['members'];
 
 interface EtcdClient {
-  readonly urls: readonly string[];
-  /** Asks the members in turn, until one answers. */
+  /** Asks the members in turn, or only those at `urls`, until one answers. */
   send(kv: LocalRequest, urls?: readonly string[]): Program<Members | Error>;
 }
 
-const DEADLINE = 'context deadline exceeded';
+const DEADLINE_ERROR = 'context deadline exceeded';
 const REQUEST_TIMEOUT_MICROS = 2 * SECOND;
 
 /** The members' addresses come from the annotations of their mirror pods. */
@@ -38,19 +37,21 @@ function* openEtcd(
   const path = `${SYSTEM_PATH}/pods?labelSelector=${encodeURIComponent('component=etcd,tier=control-plane')}`;
   const context = 'could not retrieve the list of etcd endpoints';
   const { items } = yield* request<{ items: Pod[] }>(client, context, 'GET', path);
-  const all = items.flatMap(({ metadata }) => metadata.annotations?.[ETCD_URLS_ANNOTATION] ?? []);
-  if (all.length === 0) fail(`${context}: no etcd pods were found`);
+  const memberUrls = items.flatMap(
+    ({ metadata }) => metadata.annotations?.[ETCD_URLS_ANNOTATION] ?? [],
+  );
+  if (memberUrls.length === 0) fail(`${context}: no etcd pods were found`);
   const read = (name: string) => io.read(`${config.certificatesDir}/etcd/${name}`) ?? '';
   const certificate = loadKeyPair(read('healthcheck-client.crt'), read('healthcheck-client.key'));
   if (certificate instanceof Error) fail(`error creating etcd client: ${certificate.message}`);
   const roots = parseCertificates(read('ca.crt'));
-  function* send(kv: LocalRequest, urls: readonly string[] = all): Program<Members | Error> {
+  function* send(kv: LocalRequest, urls: readonly string[] = memberUrls): Program<Members | Error> {
     for (const url of urls) {
       const machine = topology.machines.find(({ address }) => address === parseAddress(url).host);
       const to = toMemberId(machine?.name ?? '');
       const isAdmitted = yield* inspect((entities) => {
         const member = entities.get(to)?.state as MemberState | undefined;
-        const listener = (member?.status !== 'stopped' && member?.config.listener) || null;
+        const listener = member?.status === 'stopped' ? null : (member?.config.listener ?? null);
         const tls = { url, roots, certificate: certificate instanceof Error ? null : certificate };
         return checkEtcdHandshake(listener, tls, getTime(io)) === '';
       });
@@ -62,14 +63,14 @@ function* openEtcd(
       if (error !== '') return new Error(error);
       return response?.op === 'members' ? response.members : {};
     }
-    return new Error(DEADLINE);
+    return new Error(DEADLINE_ERROR);
   }
-  return { urls: all, send };
+  return { send };
 }
 
 /** Sends a request again until it succeeds or `seconds` have passed. */
 function* retry(ctx: Context, etcd: EtcdClient, kv: LocalRequest, seconds: number) {
-  let result = new Error(DEADLINE) as Members | Error;
+  let result = new Error(DEADLINE_ERROR) as Members | Error;
   yield* poll(ctx, seconds, function* () {
     result = yield* etcd.send(kv);
     return !(result instanceof Error);
@@ -77,7 +78,7 @@ function* retry(ctx: Context, etcd: EtcdClient, kv: LocalRequest, seconds: numbe
   return result;
 }
 
-const LIST: LocalRequest = { op: 'members', isLinearizable: true };
+const LIST_MEMBERS: LocalRequest = { op: 'members', isLinearizable: true };
 
 export function* checkEtcd(
   ctx: NodeContext,
@@ -87,7 +88,7 @@ export function* checkEtcd(
   if (config.externalEtcd) return ctx.print('[check-etcd] Skipping etcd check in external mode');
   ctx.print('[check-etcd] Checking that the etcd cluster is healthy');
   const etcd = yield* openEtcd(ctx, client, config);
-  const members = yield* retry(ctx, etcd, LIST, ctx.timeouts.etcdAPICall);
+  const members = yield* retry(ctx, etcd, LIST_MEMBERS, ctx.timeouts.etcdAPICall);
   if (members instanceof Error) fail(`error syncing endpoints with etcd: ${members.message}`);
   // The list was linearizable, so a quorum has answered.
   if (hasChange(ctx.version, 'kubeadmEtcdQuorumCheck')) return;
@@ -95,29 +96,31 @@ export function* checkEtcd(
     if (!members[name]?.isStarted) continue;
     const url = `https://${address}:2379`;
     const isUp = yield* poll(ctx, ctx.timeouts.etcdAPICall, function* () {
-      return !((yield* etcd.send(LIST, [url])) instanceof Error);
+      return !((yield* etcd.send(LIST_MEMBERS, [url])) instanceof Error);
     });
     if (!isUp)
       fail(
-        `etcd cluster is not healthy: failed to dial endpoint ${url} with maintenance client: ${DEADLINE}`,
+        `etcd cluster is not healthy: failed to dial endpoint ${url} with maintenance client: ${DEADLINE_ERROR}`,
       );
   }
 }
+
+const JOIN_SECONDS = 40;
 
 /** The member joins as a learner, which has no vote, so a failed start cannot cost the quorum. */
 export function* joinEtcd(ctx: NodeContext, client: Client, config: ClusterConfiguration): Program {
   const { node, topology, timeouts, print } = ctx;
   if (config.externalEtcd) return;
   const etcd = yield* openEtcd(ctx, client, config);
-  function* insist(kv: LocalRequest): Program<Members> {
+  function* sendOrFail(kv: LocalRequest): Program<Members> {
     const result = yield* retry(ctx, etcd, kv, timeouts.etcdAPICall);
     return result instanceof Error
       ? fail(`error creating local etcd static pod manifest file: ${result.message}`)
       : result;
   }
-  let members = yield* insist(LIST);
+  let members = yield* sendOrFail(LIST_MEMBERS);
   if (!Object.hasOwn(members, node.name))
-    members = yield* insist({
+    members = yield* sendOrFail({
       op: 'memberAdd',
       member: node.name,
       isLearner: true,
@@ -131,10 +134,12 @@ export function* joinEtcd(ctx: NodeContext, client: Client, config: ClusterConfi
     ({ name }) => name !== node.name && Object.hasOwn(members, name),
   );
   writeManifest({ ...toFileContext(ctx, config), members: [...others, node] }, 'etcd');
-  if (members[node.name]?.isLearner) yield* insist({ op: 'memberPromote', member: node.name });
-  print('[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s');
-  const isUp = yield* poll(ctx, 40, function* () {
-    return !((yield* etcd.send(LIST, [`https://${node.address}:2379`])) instanceof Error);
+  if (members[node.name]?.isLearner) yield* sendOrFail({ op: 'memberPromote', member: node.name });
+  print(
+    `[etcd] Waiting for the new etcd member to join the cluster. This can take up to ${JOIN_SECONDS}s`,
+  );
+  const isUp = yield* poll(ctx, JOIN_SECONDS, function* () {
+    return !((yield* etcd.send(LIST_MEMBERS, [`https://${node.address}:2379`])) instanceof Error);
   });
   if (!isUp) fail('timeout waiting for etcd cluster to be available');
   yield* reportStep(ctx, 'promoted');
@@ -146,8 +151,9 @@ const REMOVAL_SECONDS = 20;
 export function* leaveEtcd(ctx: Context, client: Client, config: ClusterConfiguration): Program {
   const { name } = ctx.machine;
   const etcd = yield* openEtcd(ctx, client, config);
-  const members = yield* retry(ctx, etcd, LIST, REMOVAL_SECONDS);
+  const members = yield* retry(ctx, etcd, LIST_MEMBERS, REMOVAL_SECONDS);
   if (members instanceof Error) fail(members.message);
+  // The last member cannot be removed.
   if (!Object.hasOwn(members, name) || Object.keys(members).length === 1) return;
   const result = yield* retry(ctx, etcd, { op: 'memberRemove', member: name }, REMOVAL_SECONDS);
   if (result instanceof Error) fail(result.message);

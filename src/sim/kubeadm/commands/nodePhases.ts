@@ -50,28 +50,28 @@ const INSTANCE_CONFIG_MINOR = 34;
 
 export function* writeKubeletSettings(
   ctx: NodeContext,
-  shared: string,
+  clusterWideConfig: string,
   command: 'init' | 'join',
 ): Program {
   const { io, node, kubeletArgs, criSocket } = ctx;
   yield* changeOwnMachine(io, { kind: 'unit', unit: 'kubelet', verb: 'stop' });
   const socket = `containerRuntimeEndpoint: ${criSocket}`;
-  const configuration = shared.replace(/^containerRuntimeEndpoint: .*/m, () => socket);
+  const configuration = clusterWideConfig.replace(/^containerRuntimeEndpoint: .*/m, () => socket);
   writeFiles(io, createKubeletSettings(node.name, configuration, kubeletArgs, getTime(io)));
   const announce = (path: string) =>
     `[kubelet-start] Writing kubelet configuration to file "${path}"`;
-  const lines = [announce(KUBELET_CONFIG_PATH)];
+  const configLines = [announce(KUBELET_CONFIG_PATH)];
   if (ctx.version.minor >= INSTANCE_CONFIG_MINOR) {
     const text = `apiVersion: kubelet.config.k8s.io/v1beta1\n${socket}\nkind: KubeletConfiguration\n`;
     writeFiles(io, { [INSTANCE_CONFIG_PATH]: toFile(text, 0o644) });
-    lines.unshift(
+    configLines.unshift(
       announce(INSTANCE_CONFIG_PATH),
       '[patches] Applied patch of type "application/strategic-merge-patch+json" to target "kubeletconfiguration"',
     );
   }
-  const flags = `[kubelet-start] Writing kubelet environment file with flags to file "${KUBELET_FLAGS_PATH}"`;
+  const flagsLine = `[kubelet-start] Writing kubelet environment file with flags to file "${KUBELET_FLAGS_PATH}"`;
   ctx.print(
-    ...(command === 'init' ? [flags, ...lines] : [...lines, flags]),
+    ...(command === 'init' ? [flagsLine, ...configLines] : [...configLines, flagsLine]),
     '[kubelet-start] Starting the kubelet',
   );
 }
@@ -110,7 +110,7 @@ function checkHealth({ io, machine }: Context, url: string): Program<string> {
 /** The API server may refuse anonymous requests, so it is asked with admin.conf (apiclient/wait.go). */
 function* checkApiServer(ctx: Context, url: string): Program<string> {
   const portError = yield* checkHealth(ctx, url);
-  const isServing = /^(|status: 40[13])$/.test(portError);
+  const isServing = ['', 'status: 401', 'status: 403'].includes(portError);
   if (!isServing || !hasCorrection(ctx.io, 'kubeadmHealthCheck')) return portError;
   const { config } = loadOwnClient(ctx, `${KUBERNETES_DIR}/admin.conf`);
   const server = url
@@ -128,14 +128,16 @@ function* waitUntilHealthy(
 ): Program<string[]> {
   const start = getTime(ctx.io);
   const getElapsed = () => formatGoDuration(getTime(ctx.io) - start);
+  // By name, the last error of each component that is not healthy yet.
   const errors = new Map(Object.keys(urls).map((name) => [name, '']));
   const check = function* () {
     for (const name of [...errors.keys()]) {
       const checkUrl = name === 'kube-apiserver' ? checkApiServer : checkHealth;
       const error = yield* checkUrl(ctx, urls[name] ?? '');
-      errors.set(name, `${name} check failed at ${urls[name]}: ${error}`);
-      if (error === '' && errors.delete(name))
+      if (error === '') {
+        errors.delete(name);
         ctx.print(`[${phase}] ${name} is healthy after ${getElapsed()}`);
+      } else errors.set(name, `${name} check failed at ${urls[name]}: ${error}`);
     }
     return errors.size === 0;
   };
@@ -152,7 +154,8 @@ export function* waitForKubelet(ctx: NodeContext): Program {
     print('[kubelet-check] Skipping the kubelet health check because the healthz port is set to 0');
     return;
   }
-  const [url, seconds] = [`http://127.0.0.1:${port}/healthz`, timeouts.kubeletHealthCheck];
+  const url = `http://127.0.0.1:${port}/healthz`;
+  const seconds = timeouts.kubeletHealthCheck;
   print(
     `[kubelet-check] Waiting for a healthy kubelet at ${url}. This can take up to ${formatGoDuration(seconds * SECOND)}`,
   );
@@ -171,10 +174,11 @@ export function* waitForKubelet(ctx: NodeContext): Program {
 export function* waitForControlPlane(ctx: NodeContext): Program {
   const { node, print, timeouts, criSocket } = ctx;
   const seconds = timeouts.controlPlaneComponentHealthCheck;
-  const locate = (name: ComponentName, flag: string, address: string, port: number) => {
+  // The flags in a component's manifest override its usual address and port.
+  const locate = (name: ComponentName, addressFlag: string, address: string, port: number) => {
     const manifest = ctx.io.read(getManifestPath(name)) ?? '';
-    const read = (key: string) => new RegExp(`--${key}=([\\d.]+)`).exec(manifest)?.[1];
-    return `https://${read(flag) ?? address}:${read('secure-port') ?? port}`;
+    const readFlag = (flag: string) => new RegExp(`--${flag}=([\\d.]+)`).exec(manifest)?.[1];
+    return `https://${readFlag(addressFlag) ?? address}:${readFlag('secure-port') ?? port}`;
   };
   const urls = {
     'kube-apiserver': `${locate('kube-apiserver', 'advertise-address', node.address, node.port)}/livez`,
@@ -216,29 +220,33 @@ export function* fetchOwnNode(ctx: NodeContext, client: Client): Program<Node> {
 }
 
 export function* markControlPlane(ctx: NodeContext, client: Client): Program {
-  const keys = [
+  const labelKeys = [
     ...(ctx.version.minor <= LAST_MASTER_MINOR ? [MASTER_ROLE] : []),
     CONTROL_PLANE_ROLE,
     'node.kubernetes.io/exclude-from-external-load-balancers',
   ];
   const taints = ctx.taints ?? [{ key: CONTROL_PLANE_ROLE, effect: 'NoSchedule' }];
   const marking = `[mark-control-plane] Marking the node ${ctx.node.name} as control-plane by adding the`;
-  ctx.print(`${marking} labels: [${keys.join(' ')}]`);
+  ctx.print(`${marking} labels: [${labelKeys.join(' ')}]`);
   if (taints.length > 0)
     ctx.print(
       `${marking} taints [${taints.map(({ key, effect }) => `${key}:${effect}`).join(' ')}]`,
     );
   const { spec } = yield* fetchOwnNode(ctx, client);
-  const others = (spec?.taints ?? []).filter((old) => taints.every(({ key }) => key !== old.key));
+  const otherTaints = (spec?.taints ?? []).filter((old) =>
+    taints.every(({ key }) => key !== old.key),
+  );
   yield* request(client, `error patching node "${ctx.node.name}"`, 'PATCH', getNodePath(ctx), {
-    metadata: { labels: Object.fromEntries(keys.map((key) => [key, ''])) },
-    spec: { taints: [...taints, ...others] },
+    metadata: { labels: Object.fromEntries(labelKeys.map((key) => [key, ''])) },
+    spec: { taints: [...taints, ...otherTaints] },
   });
   yield* reportStep(ctx, 'marked');
 }
 
 /** Assumed time that the two controllers need for a request. */
 const CSR_POLL_SECONDS = 0.5;
+/** After the usual time, something is wrong, and fewer requests keep the run short. */
+const SLOW_CSR_POLL_SECONDS = 2;
 /** Enough for a new controller manager to win its Lease first. */
 export const USUAL_CSR_SECONDS = 20;
 
@@ -266,6 +274,7 @@ export function* requestNodeCertificate(
   };
   let csr: CertificateSigningRequest | undefined;
   let reason = '';
+  // Creates the request, and once that has worked, reads it until it is signed.
   const check = function* () {
     const name = csr?.metadata.name;
     const { error, ...response } = yield* name === undefined
@@ -277,14 +286,15 @@ export function* requestNodeCertificate(
       `the request ${csr?.metadata.name} is ${csr && formatCsrStatus(csr)} and has no certificate`;
     return Boolean(csr?.status?.certificate);
   };
-  const patience = Math.min(seconds, USUAL_CSR_SECONDS);
-  if (!(yield* poll(ctx, patience, check, CSR_POLL_SECONDS))) {
-    if (seconds <= patience) return new Error(reason);
+  const quietSeconds = Math.min(seconds, USUAL_CSR_SECONDS);
+  if (!(yield* poll(ctx, quietSeconds, check, CSR_POLL_SECONDS))) {
+    if (seconds <= quietSeconds) return new Error(reason);
     yield* reportStep(ctx, 'blocked', reason);
     ctx.io.err(
       `Orrery: kubeadm waits for ${formatGoDuration(seconds * SECOND)}, unless you press Ctrl+C. So far: ${reason}\n`,
     );
-    if (!(yield* poll(ctx, seconds - patience, check, 2))) return new Error(reason);
+    if (!(yield* poll(ctx, seconds - quietSeconds, check, SLOW_CSR_POLL_SECONDS)))
+      return new Error(reason);
   }
   return atob(csr?.status?.certificate ?? '') + formatPrivateKey(keyId);
 }

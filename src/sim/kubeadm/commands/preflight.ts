@@ -2,7 +2,7 @@
 
 import { hasCorrection } from '../../kernel/corrections';
 import { toMilliValue } from '../../kube/quantity';
-import { formatReleaseVersion, parseVersion } from '../../kube/release';
+import { formatReleaseVersion, parseVersion, type Version } from '../../kube/release';
 import { type Program, sleep } from '../../kubectl/cli/program';
 import { DEFAULT_IMAGE_BYTES, findImageSpec, getPullDuration } from '../../kubelet/imageRegistry';
 import { isUnpublishedImage } from '../../node/componentImages';
@@ -10,15 +10,30 @@ import { IP_FORWARD_PATH, listSwaps } from '../../node/kernelFiles';
 import { findProgramFile } from '../../node/programFiles';
 import { checkRuntimeEndpoint } from '../../node/runtimeEndpoint';
 import { readOwnNode, readProcesses } from '../../terminal/nodeState';
-import { getImage, getManifestPath, listComponents } from '../init/manifests';
-import { getCoreDnsImage, getPauseImage, listPatchReleases } from '../releases';
+import { getImage, getManifestPath } from '../init/manifests';
+import {
+  compareVersions,
+  getCoreDnsImage,
+  getImageTag,
+  getPauseImage,
+  listPatchReleases,
+} from '../releases';
 import { changeOwnMachine, listEntries } from '../tools/machine';
 import type { ClusterConfiguration } from '../types';
 import { type Context, reportPreflight } from './command';
 import type { NodeContext } from './settings';
 
+const KUBELET_PORT = 10_250;
+const SCHEDULER_PORT = 10_259;
+const CONTROLLER_MANAGER_PORT = 10_257;
+const ETCD_PORTS = [2379, 2380];
+/** The static pods other than etcd. */
+const KUBE_COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
+
+/** By the name of a check, its error, or false if it has passed. */
 type Checks = Record<string, string | false>;
 
+/** For example `FileAvailable--etc-kubernetes-kubelet.conf`. */
 const toCheckName = (check: string, path: string) => `${check}-${path.replaceAll('/', '-')}`;
 
 export function checkFilesAbsent({ io }: Context, paths: readonly string[]): Checks {
@@ -73,7 +88,7 @@ export function* checkNode(ctx: NodeContext, config?: ClusterConfiguration): Pro
     ...(isKubeletGone && {
       KubeletVersion: `couldn't get kubelet version: cannot execute 'kubelet --version': executable file not found in $PATH`,
     }),
-    ...(yield* checkPortsFree(ctx, [10_250])),
+    ...(yield* checkPortsFree(ctx, [KUBELET_PORT])),
     [toCheckName('FileContent', IP_FORWARD_PATH)]:
       io.read(IP_FORWARD_PATH)?.trim() !== '1' && `${IP_FORWARD_PATH} contents are not set to 1`,
   };
@@ -104,14 +119,11 @@ export function* checkControlPlaneNode(
     Mem:
       megabytes < MIN_MEGABYTES &&
       `the system RAM (${megabytes} MB) is less than the minimum ${MIN_MEGABYTES} MB`,
-    ...(yield* checkPortsFree(ctx, [node.port, 10_259, 10_257])),
-    ...checkFilesAbsent(
-      ctx,
-      [...listComponents({ externalEtcd: [] }), 'etcd' as const].map(getManifestPath),
-    ),
+    ...(yield* checkPortsFree(ctx, [node.port, SCHEDULER_PORT, CONTROLLER_MANAGER_PORT])),
+    ...checkFilesAbsent(ctx, [...KUBE_COMPONENTS, 'etcd' as const].map(getManifestPath)),
     ...common,
     ...(!externalEtcd && {
-      ...(yield* checkPortsFree(ctx, [2379, 2380])),
+      ...(yield* checkPortsFree(ctx, ETCD_PORTS)),
       [toCheckName('DirAvailable', etcdDataDir)]:
         listEntries(io, etcdDataDir).length > 0 && `${etcdDataDir} is not empty`,
     }),
@@ -120,27 +132,27 @@ export function* checkControlPlaneNode(
 
 export function listImages(config: ClusterConfiguration): string[] {
   return [
-    ...[...listComponents({ externalEtcd: [] }), 'kube-proxy' as const].map((name) =>
-      getImage(name, config),
-    ),
+    ...[...KUBE_COMPONENTS, 'kube-proxy' as const].map((name) => getImage(name, config)),
     getCoreDnsImage(config.version),
     getPauseImage(config.version),
     ...(config.externalEtcd ? [] : [getImage('etcd', config)]),
   ];
 }
 
+/** A release of Kubernetes has images if it has packages, and so has that of kubeadm itself. */
+function isPublished(image: string, kubeadm: Version): boolean {
+  if (isUnpublishedImage(image)) return false;
+  const release = image.includes('/kube-') ? parseVersion(getImageTag(image)) : null;
+  if (release === null) return true;
+  const known = [kubeadm, ...listPatchReleases(release.minor)];
+  return known.some((version) => compareVersions(version, release) === 0);
+}
+
 /** Returns the error, or false once the machine has the image. */
 export function* pullImage({ io, version }: Context, image: string): Program<string | false> {
   const { machine, spec } = yield* readOwnNode(io);
   if (machine.images.get(image) !== undefined) return false;
-  const release = image.includes('/kube-') && parseVersion(image.replace(/.*:/, ''));
-  const known = release ? [version, ...listPatchReleases(release.minor)] : [];
-  if (
-    isUnpublishedImage(image) ||
-    (release &&
-      !known.some(({ minor, patch }) => minor === release.minor && patch === release.patch))
-  )
-    return `failed to pull image ${image}: ${image}: not found`;
+  if (!isPublished(image, version)) return `failed to pull image ${image}: ${image}: not found`;
   const bytes = findImageSpec(spec.images, image)?.bytes ?? DEFAULT_IMAGE_BYTES;
   yield* sleep(getPullDuration(bytes));
   yield* changeOwnMachine(io, { kind: 'image', image, bytes });
@@ -153,6 +165,7 @@ export function* pullImages(ctx: NodeContext, config: ClusterConfiguration): Pro
     '[preflight] This might take a minute or two, depending on the speed of your internet connection',
     "[preflight] You can also perform this action beforehand using 'kubeadm config images pull'",
   );
-  for (const image of ctx.pullsImages ? listImages(config) : [])
+  if (!ctx.pullsImages) return;
+  for (const image of listImages(config))
     reportPreflight(ctx, { ImagePull: yield* pullImage(ctx, image) }, ctx.ignoredChecks);
 }

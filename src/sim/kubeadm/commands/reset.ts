@@ -42,12 +42,16 @@ interface ResetContext extends Context {
 }
 
 /** A reset goes on after any failure. Returns undefined after the warning. */
-function* attempt<T>(ctx: Context, warn: (error: string) => string, step: () => Program<T>) {
+function* attempt<T>(
+  ctx: Context,
+  formatWarning: (error: string) => string,
+  step: () => Program<T>,
+) {
   try {
     return yield* step();
   } catch (error) {
     if (!(error instanceof KubeadmError)) throw error;
-    ctx.io.err(`W [reset] ${warn(error.message)}\n`);
+    ctx.io.err(`W [reset] ${formatWarning(error.message)}\n`);
     return undefined;
   }
 }
@@ -81,16 +85,18 @@ function* removeEtcdMember(ctx: ResetContext): Program {
       () => leaveEtcd(ctx, cluster.client, cluster.config),
     );
   else io.err('W [reset] No kubeadm config, using etcd pod spec to get data directory\n');
+  const dataVolumePath = /path: (\S+)\s+type: \S+\s+name: etcd-data/.exec(manifest ?? '')?.[1];
   const directory =
-    cluster?.config.etcdDataDir ??
-    /path: (\S+)\s+type: \S+\s+name: etcd-data/.exec(manifest ?? '')?.[1] ??
-    DEFAULT_CONFIGURATION.etcdDataDir;
+    cluster?.config.etcdDataDir ?? dataVolumePath ?? DEFAULT_CONFIGURATION.etcdDataDir;
   if (ctx.lateDirectories) ctx.lateDirectories.push(directory);
   else emptyDirectory(ctx, directory);
   print(`[reset] Deleted contents of the etcd data directory: ${directory}`);
 }
 
-/** The member's entity holds the data, which files only name. Copies of them still start it. */
+/**
+ * etcd's data is in its entity, and the data directory only refers to it. So the entity is wiped
+ * too, except for what a copy of that directory can restore.
+ */
 function* forgetEtcdData({ machine }: Context): Program {
   const id = toMemberId(machine.name);
   const hasRun = yield* inspect((entities) => Object(entities.get(id)?.state).starts > 0);

@@ -51,7 +51,7 @@ const MAX_TIMEOUT_SECONDS = 1_200;
 export interface NodeContext extends Context {
   readonly node: Required<NodeAddress>;
   readonly criSocket: string;
-  /** Null for kubeadm's own. */
+  /** Null if none are configured, so that kubeadm's default applies. */
   readonly taints: readonly Taint[] | null;
   readonly kubeletArgs: Readonly<Record<string, string>>;
   readonly pullsImages: boolean;
@@ -65,7 +65,8 @@ type CommonFields = v.InferOutput<v.ObjectSchema<typeof commonFields, undefined>
 function readAddress({ options, machine, io }: Context, configured: string): string {
   const address = options.get('apiserver-advertise-address') || configured;
   if (address === '' || address === '0.0.0.0') return machine.address;
-  if (/^[\da-f]*:[\da-f]*:/i.test(address)) throw new UnsimulatedError('IPv6');
+  const isIpv6 = /^[\da-f]*:[\da-f]*:/i.test(address);
+  if (isIpv6) throw new UnsimulatedError('IPv6');
   if (!isIPv4(address))
     fail(
       `couldn't use "${address}" as "apiserver-advertise-address", must be ipv4 or ipv6 address`,
@@ -74,6 +75,32 @@ function readAddress({ options, machine, io }: Context, configured: string): str
   if (address !== machine.address)
     io.err(`Orrery: ${machine.name} has the address ${machine.address}, not ${address}\n`);
   return address;
+}
+
+function readPort({ options }: Context, configured: number): number {
+  const text = options.get('apiserver-bind-port') ?? `${configured}`;
+  if (!/^-?\d+$/.test(text))
+    fail(
+      `invalid argument "${text}" for "--apiserver-bind-port" flag: strconv.ParseInt: parsing "${text}": invalid syntax`,
+    );
+  return Number(text) || API_SERVER_PORT;
+}
+
+function readCriSocket({ options, io }: Context, configured: string): string {
+  const socket = options.get('cri-socket') || configured || CRI_SOCKET;
+  if (socket.includes('://')) return socket;
+  io.err(
+    `W Usage of CRI endpoints without URL scheme is deprecated and can cause kubelet errors in the future. Automatically prepending scheme "unix" to the "criSocket" with value "${socket}". Please update your configuration!\n`,
+  );
+  return `unix://${socket}`;
+}
+
+function readTimeouts(configured: CommonFields['timeouts']): NodeContext['timeouts'] {
+  const entries = Object.entries(configured).map(([name, text]) => {
+    const micros = parseDuration(text, name) / 1_000;
+    return [name, Math.min(MAX_TIMEOUT_SECONDS, micros / SECOND)];
+  });
+  return { ...DEFAULT_TIMEOUTS, ...Object.fromEntries(entries) };
 }
 
 export function readNodeSettings(
@@ -86,12 +113,7 @@ export function readNodeSettings(
     ? readHostName(io.getFileTree())
     : machine.name;
   const name = (options.get('node-name') || nodeRegistration.name || hostName).toLowerCase();
-  const portText = options.get('apiserver-bind-port') ?? `${bindPort}`;
-  if (!/^-?\d+$/.test(portText))
-    fail(
-      `invalid argument "${portText}" for "--apiserver-bind-port" flag: strconv.ParseInt: parsing "${portText}": invalid syntax`,
-    );
-  const port = Number(portText) || API_SERVER_PORT;
+  const port = readPort(ctx, bindPort);
   const { imagePullPolicy: policy } = nodeRegistration;
   failOnProblems([
     formatInvalid('nodeRegistration.name', name, checkDnsSubdomain(name)[0]),
@@ -106,19 +128,12 @@ export function readNodeSettings(
       (port < 1 || port > 65_535) && 'port number is not valid',
     ),
   ]);
-  const socket = options.get('cri-socket') || nodeRegistration.criSocket || CRI_SOCKET;
-  if (!socket.includes('://'))
-    ctx.io.err(
-      `W Usage of CRI endpoints without URL scheme is deprecated and can cause kubelet errors in the future. Automatically prepending scheme "unix" to the "criSocket" with value "${socket}". Please update your configuration!\n`,
-    );
-  const seconds = Object.entries(timeouts).map(([key, text]) => [
-    key,
-    Math.min(MAX_TIMEOUT_SECONDS, parseDuration(text, key) / 1_000 / SECOND),
-  ]);
+  const criSocket = readCriSocket(ctx, nodeRegistration.criSocket);
+  const timeoutSeconds = readTimeouts(timeouts);
   return {
     ...ctx,
     node: { name, address: readAddress(ctx, advertiseAddress), port },
-    criSocket: socket.includes('://') ? socket : `unix://${socket}`,
+    criSocket,
     taints: nodeRegistration.taints as Taint[] | null,
     kubeletArgs: {
       ...(name !== hostName && { 'hostname-override': name }),
@@ -127,7 +142,7 @@ export function readNodeSettings(
     pullsImages: nodeRegistration.imagePullPolicy !== 'Never',
     ignoredChecks: readIgnoredChecks(ctx, nodeRegistration.ignorePreflightErrors),
     skippedPhases: options.has('skip-phases') ? getList(ctx, 'skip-phases') : skipPhases,
-    timeouts: { ...DEFAULT_TIMEOUTS, ...Object.fromEntries(seconds) },
+    timeouts: timeoutSeconds,
   };
 }
 

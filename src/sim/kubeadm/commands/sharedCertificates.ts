@@ -37,18 +37,20 @@ function listSharedFiles({ externalEtcd }: ClusterConfiguration): string[] {
   ];
 }
 
-/** Stands for AES-GCM, and is its own inverse. It hides the text from a look, and no more. */
+/** Stands for AES-GCM. It is an XOR with bytes that follow from the key, so it is its own inverse. */
 function scramble(bytes: string, key: string): string {
-  const pad = deriveHex(key.toLowerCase(), 2 * bytes.length);
-  return bytes.replace(/./gs, (byte, i: number) =>
-    String.fromCharCode(
-      (byte.charCodeAt(0) & 255) ^ Number.parseInt(pad.slice(2 * i, 2 * i + 2), 16),
-    ),
-  );
+  const padHex = deriveHex(key.toLowerCase(), 2 * bytes.length);
+  return bytes.replace(/./gs, (character, i: number) => {
+    const padByte = Number.parseInt(padHex.slice(2 * i, 2 * i + 2), 16);
+    return String.fromCharCode((character.charCodeAt(0) & 0xff) ^ padByte);
+  });
 }
 
-/** Precedes each text, so that a wrong key shows. */
+/** Precedes each text before it is scrambled, so that a wrong key is detected. */
 const MARK = 'kubeadm ';
+
+/** The keys of a Secret cannot have a slash. */
+const toSecretKey = (file: string): string => file.replace('/', '-');
 
 export function* uploadCertificates(
   ctx: Context,
@@ -69,7 +71,7 @@ export function* uploadCertificates(
     .metadata;
   const data = listSharedFiles(config).map((file) => {
     const text = readFile(ctx, `${config.certificatesDir}/${file}`);
-    return [file.replace('/', '-'), text instanceof Error ? '' : btoa(scramble(MARK + text, key))];
+    return [toSecretKey(file), text instanceof Error ? '' : btoa(scramble(MARK + text, key))];
   });
   const owner = {
     apiVersion: 'v1',
@@ -98,7 +100,8 @@ export function* downloadCertificates(
     );
   if (error !== '') fail(`${context}: ${error}`);
   const files = listSharedFiles(config).flatMap((file) => {
-    const text = scramble(atob((body as WithData).data?.[file.replace('/', '-')] ?? ''), key);
+    const text = scramble(atob((body as WithData).data?.[toSecretKey(file)] ?? ''), key);
+    // The first node did not have this file.
     if (text === '') return [];
     if (!text.startsWith(MARK))
       fail(

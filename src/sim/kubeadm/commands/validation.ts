@@ -22,7 +22,8 @@ export const formatInvalid = (field: string, value: unknown, reason: Problems[nu
 function checkEndpoint(endpoint: string): string | false {
   // An address with a scheme has too many colons, so all of it counts as the host.
   const [, host = endpoint, port = ''] = /^([^:]*):([^:]*)$/.exec(endpoint) ?? [];
-  if (port !== '' && !(/^\d+$/.test(port) && Number(port) >= 1 && Number(port) <= 65_535))
+  const isValidPort = /^\d+$/.test(port) && Number(port) >= 1 && Number(port) <= 65_535;
+  if (port !== '' && !isValidPort)
     return `hostport ${endpoint}: port ${port} must be a valid number between 1 and 65535, inclusive`;
   return (
     endpoint !== '' &&
@@ -44,23 +45,29 @@ function checkSubnet(text: string, minSize: number, checkMask: (mask: number) =>
     : checkMask(32 - Math.log2(size));
 }
 
+/** The tenth address is that of the cluster's DNS. */
+const MIN_SERVICE_ADDRESSES = 10;
+
 function checkNetworking(config: ClusterConfiguration): Problems {
   const { dnsDomain, serviceSubnet, podSubnet, extraArgs } = config;
   const nodeMask = Number(extraArgs?.['kube-controller-manager']?.['node-cidr-mask-size'] ?? 24);
   const checkServiceMask = (mask: number) =>
     mask < 12 &&
     'specified service subnet is too large; for 32-bit addresses, the mask must be >= 12';
-  const checkPodMask = (mask: number) =>
-    mask > nodeMask
-      ? `the size of pod subnet with mask ${mask} is smaller than the size of node subnet with mask ${nodeMask}`
-      : nodeMask - mask > 16 &&
-        `pod subnet mask (${mask}) and node-mask (${nodeMask}) difference is greater than 16`;
+  const checkPodMask = (mask: number) => {
+    if (mask > nodeMask)
+      return `the size of pod subnet with mask ${mask} is smaller than the size of node subnet with mask ${nodeMask}`;
+    return (
+      nodeMask - mask > 16 &&
+      `pod subnet mask (${mask}) and node-mask (${nodeMask}) difference is greater than 16`
+    );
+  };
   return [
     formatInvalid('networking.dnsDomain', dnsDomain, checkDnsSubdomain(dnsDomain)[0]),
     formatInvalid(
       'networking.serviceSubnet',
       serviceSubnet,
-      checkSubnet(serviceSubnet, 10, checkServiceMask),
+      checkSubnet(serviceSubnet, MIN_SERVICE_ADDRESSES, checkServiceMask),
     ),
     podSubnet &&
       formatInvalid('networking.podSubnet', podSubnet, checkSubnet(podSubnet, 1, checkPodMask)),
@@ -68,9 +75,9 @@ function checkNetworking(config: ClusterConfiguration): Problems {
 }
 
 function checkAlternativeName(name: string): string | false {
-  // This also lets an IPv6 address pass.
-  if (checkWildcardHost(name).length === 0 || /^[\da-f]*:[\da-f]*:[\da-f:]*$/i.test(name))
-    return false;
+  const isIpv6 = /^[\da-f]*:[\da-f]*:[\da-f:]*$/i.test(name);
+  if (isIpv6 || checkWildcardHost(name).length === 0) return false;
+  // The added star makes the name invalid as a wildcard, which gives that rule's message too.
   const reasons = [...checkDnsSubdomain(name), ...checkWildcardHost(`${name}*`)];
   return `altname is not a valid IP address, DNS label or a DNS label with subdomain wildcards: ${reasons.join('; ')}`;
 }
@@ -79,8 +86,8 @@ function checkAlternativeName(name: string): string | false {
 export function checkCluster(config: ClusterConfiguration, etcd: unknown): Problems {
   const checkAbsolute = (field: string, path: string) =>
     formatInvalid(field, path, !path.startsWith('/') && 'path is not absolute');
-  const hasBoth = Boolean(Object(etcd).local && Object(etcd).external);
-  const fields = {
+  const isLocalAndExternal = Boolean(Object(etcd).local && Object(etcd).external);
+  const componentsByField = {
     apiServer: 'kube-apiserver',
     controllerManager: 'kube-controller-manager',
     scheduler: 'kube-scheduler',
@@ -91,14 +98,23 @@ export function checkCluster(config: ClusterConfiguration, etcd: unknown): Probl
     ...config.certSans.map((name) =>
       formatInvalid('apiServer.certSANs', name, checkAlternativeName(name)),
     ),
-    ...Object.entries(fields).map(([field, name]) => {
-      const at = Object.keys(config.extraArgs?.[name] ?? {}).indexOf('');
-      return formatInvalid(`${field}.extraArgs`, `index ${at}`, at >= 0 && 'argument has no name');
+    ...Object.entries(componentsByField).map(([field, name]) => {
+      const unnamedIndex = Object.keys(config.extraArgs?.[name] ?? {}).indexOf('');
+      return formatInvalid(
+        `${field}.extraArgs`,
+        `index ${unnamedIndex}`,
+        unnamedIndex >= 0 && 'argument has no name',
+      );
     }),
     checkAbsolute('certificatesDir', config.certificatesDir),
     checkEndpoint(config.controlPlaneEndpoint),
-    formatInvalid('etcd', '', hasBoth && '.Etcd.Local and .Etcd.External are mutually exclusive'),
+    formatInvalid(
+      'etcd',
+      '',
+      isLocalAndExternal && '.Etcd.Local and .Etcd.External are mutually exclusive',
+    ),
     checkAbsolute('etcd.local.dataDir', config.etcdDataDir),
+    // Of the malformed URLs, only the usual one is detected: an address and port without a scheme.
     ...(config.externalEtcd ?? []).map((url) =>
       formatInvalid(
         'etcd.external.endpoints',
@@ -142,22 +158,23 @@ export function checkTokenRights(
 
 /** Go's encoding/hex. */
 function checkHex(text: string): string | false {
-  const [other] = /[^\da-f]/i.exec(text) ?? [];
-  if (other === undefined) return text.length % 2 === 1 && 'encoding/hex: odd length hex string';
-  const code = other.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
-  return `encoding/hex: invalid byte: U+${code} '${other}'`;
+  const [invalid] = /[^\da-f]/i.exec(text) ?? [];
+  if (invalid === undefined) return text.length % 2 === 1 && 'encoding/hex: odd length hex string';
+  const code = invalid.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
+  return `encoding/hex: invalid byte: U+${code} '${invalid}'`;
 }
 
+/** A key for AES-256, in hexadecimal. */
+export const CERTIFICATE_KEY_DIGITS = 64;
+
 export function checkCertificateKey(field: string, key: string): string | false {
-  const error = checkHex(key);
+  const hexError = checkHex(key);
+  if (hexError) return formatInvalid(field, key, `certificate key decoding error: ${hexError}`);
+  if (key === '' || key.length === CERTIFICATE_KEY_DIGITS) return false;
   return formatInvalid(
     field,
     key,
-    error
-      ? `certificate key decoding error: ${error}`
-      : key !== '' &&
-          key.length !== 64 &&
-          `invalid certificate key size ${key.length / 2}, the key must be an AES key of size 32`,
+    `invalid certificate key size ${key.length / 2}, the key must be an AES key of size 32`,
   );
 }
 

@@ -39,7 +39,9 @@ function* runPhases<C extends Context>(
 ): Program {
   yield* begin?.(ctx) ?? [];
   for (const [i, { name, run }] of phases.entries()) {
-    if (i > 0 && !isWithin(phases[i - 1]?.name ?? '', getParent(name))) yield* sleep(PHASE_MICROS);
+    const previous = phases[i - 1];
+    const startsNewPhase = previous !== undefined && !isWithin(previous.name, getParent(name));
+    if (startsNewPhase) yield* sleep(PHASE_MICROS);
     try {
       yield* run(ctx) ?? [];
     } catch (error) {
@@ -73,15 +75,19 @@ function selectPhases<C>({ name: command, phases }: Workflow<C>, words: readonly
   return { selected, operands: rest };
 }
 
+/** The long names in a specification for `parseOptions`, such as `force` in `force,f config=`. */
+const listLongNames = (flags: string): string[] =>
+  flags.split(/\s+/).map((flag) => flag.replace(/[,=].*/, ''));
+
 /** Returns `kubeadm NAME phase` and `kubeadm NAME`. */
 export function defineWorkflow<C extends Context>(workflow: Workflow<C>): Command[] {
   const { name, phases, phaseFlags, operand, prepare, finish } = workflow;
   const flags = `${workflow.flags} ${workflow.onlyForPhases ?? ''}`.trim();
-  const rows = [...new Set(phases.map((phase) => getParent(phase.name)))].map((parent) =>
+  const helpLines = [...new Set(phases.map((phase) => getParent(phase.name)))].map((parent) =>
     `  ${parent} ${listParts(phases, parent).join('|')}`.trimEnd(),
   );
-  const details = `\nPhases:\n${rows.join('\n')}\n`;
-  const single: Command = {
+  const details = `\nPhases:\n${helpLines.join('\n')}\n`;
+  const phaseCommand: Command = {
     ...workflow,
     flags,
     name: `${name} phase`,
@@ -90,19 +96,20 @@ export function defineWorkflow<C extends Context>(workflow: Workflow<C>): Comman
     details,
     *run(ctx) {
       const { selected, operands } = selectPhases(workflow, ctx.options.operands);
-      for (const [flag] of flags.matchAll(/(?<![\w,-])[\w-]+/g))
+      for (const flag of listLongNames(flags))
         if (ctx.options.has(flag) && !selected.some((phase) => phaseFlags[flag]?.test(phase.name)))
           fail(`unknown flag: --${flag}`);
-      const extra = operands[operand ? 1 : 0];
-      const words = ctx.options.operands.slice(0, -operands.length).join(' ');
+      const allowedOperands = operand ? 1 : 0;
+      const extra = operands[allowedOperands];
+      const phaseWords = ctx.options.operands.slice(0, -operands.length).join(' ');
       if (extra !== undefined)
-        fail(`unknown command "${extra}" for "kubeadm ${name} phase ${words}"`);
+        fail(`unknown command "${extra}" for "kubeadm ${name} phase ${phaseWords}"`);
       const options = { ...ctx.options, operands };
       const names = selected.map((phase) => phase.name);
       yield* runPhases(workflow, prepare({ ...ctx, options }, names), selected);
     },
   };
-  const whole: Command = {
+  const wholeCommand: Command = {
     ...workflow,
     details,
     *run(base) {
@@ -119,5 +126,5 @@ export function defineWorkflow<C extends Context>(workflow: Workflow<C>): Comman
       yield* finish?.(ctx) ?? [];
     },
   };
-  return [single, whole];
+  return [phaseCommand, wholeCommand];
 }

@@ -88,12 +88,12 @@ const hasEitherFile = (ctx: FileContext, name: string) =>
 export function checkExternalAuthority(ctx: FileContext): void {
   if (!readCertificate(ctx, 'ca') || ctx.read(`${locate(ctx, 'ca')}.key`) !== undefined) return;
   for (const name of ['apiserver', 'apiserver-kubelet-client']) {
-    const [key, certificate] = ['key', 'crt'].map((extension) =>
+    const [keyError, certificateError] = ['key', 'crt'].map((extension) =>
       checkPemFile(ctx, `${locate(ctx, name)}.${extension}`),
     );
-    if (key || certificate)
+    if (keyError || certificateError)
       fail(
-        `invalid or incomplete external CA: failure loading ${key ? 'key' : 'certificate'} for ${name}: ${key || certificate}`,
+        `invalid or incomplete external CA: failure loading ${keyError ? 'key' : 'certificate'} for ${name}: ${keyError || certificateError}`,
       );
   }
 }
@@ -104,12 +104,14 @@ export function createAuthority(name: AuthorityName, now: number): Certificate {
 }
 
 function ensureAuthority(ctx: FileContext, name: AuthorityName): void {
-  const [base, label] = [locate(ctx, name), toLabel(name)];
+  const base = locate(ctx, name);
+  const label = toLabel(name);
   if (readCertificate(ctx, name)) {
     const keyless = ctx.read(`${base}.key`) === undefined ? ' keyless' : '';
     ctx.print(`[certs] Using existing ${label}${keyless} certificate authority`);
     return;
   }
+  // Half a key pair is not overwritten: loading it fails with the reason.
   if (hasEitherFile(ctx, name)) loadAuthority(ctx, name, `failure loading ${label} certificate`);
   const keyId = ctx.createKey?.();
   const authority = createAuthority(name, ctx.getTime());
@@ -128,6 +130,7 @@ function describeCertificate({ config, node }: FileContext, name: string) {
   )
     return { subject: { ...subject, organizations: [] }, authority };
   if (name !== 'apiserver') return { subject, authority };
+  // The catalog has the names for the default Service range and DNS domain.
   const names = (subject.names ?? []).map((usual) =>
     usual === '10.96.0.1'
       ? getServiceAddress(config, 1)
@@ -140,7 +143,8 @@ function describeCertificate({ config, node }: FileContext, name: string) {
 }
 
 function ensureCertificate(ctx: FileContext, name: string): void {
-  const [base, label] = [locate(ctx, name), toLabel(name)];
+  const base = locate(ctx, name);
+  const label = toLabel(name);
   const { subject, authority } = describeCertificate(ctx, name);
   const context = `couldn't load CA certificate ${authority}`;
   const existing = readCertificate(ctx, name);
@@ -158,6 +162,7 @@ function ensureCertificate(ctx: FileContext, name: string): void {
     ctx.print(`[certs] Using existing ${label} certificate and key on disk`);
     return;
   }
+  // Fails unless the CA's key is there to sign with.
   loadAuthority(ctx, authority, context);
   if (hasEitherFile(ctx, name))
     fail(
@@ -202,7 +207,8 @@ export function ensureKeyPair(ctx: FileContext, name: string): undefined {
 /** The administrators use the shared endpoint, and a node's own programs its API server. */
 export function ensureKubeconfig(ctx: FileContext, name: string): undefined {
   const { config, node } = ctx;
-  const [file, path] = [`${name}.conf`, `${ctx.kubeconfigDir}/${name}.conf`];
+  const file = `${name}.conf`;
+  const path = `${ctx.kubeconfigDir}/${file}`;
   const context = "couldn't create a kubeconfig; the CA files couldn't be loaded";
   const server = name.endsWith('admin') ? getSharedServer(config, node) : getLocalServer(node);
   if (!getSharedServer(config, node).endsWith(`:${node.port}`))

@@ -29,7 +29,7 @@ export const PURPOSES = {
 } as const;
 
 export const listValues = (name: Name, type: string) =>
-  name.flatMap(([other, value]) => (other === type ? [value] : []));
+  name.flatMap(([attribute, value]) => (attribute === type ? [value] : []));
 
 /** `type` is `DNS`, `IP Address`, `email` or `URI`. */
 export function listAlternativeNames({ subjectAltName = '' }: Extensions, type: string): string[] {
@@ -43,6 +43,7 @@ export function toName({ commonName, organizations = [] }: Subject): Name {
 }
 
 function toAlternativeNames({ names = [] }: Subject): Extensions {
+  // OpenSSL writes `::1` in full.
   const format = (name: string) =>
     isIpAddress(name) ? `IP Address:${name.replace(/^::/, '0:'.repeat(7))}` : `DNS:${name}`;
   return names.length === 0 ? {} : { subjectAltName: names.map(format).join(', ') };
@@ -62,12 +63,15 @@ export function parseRequest(text: string): SigningRequest | undefined {
   return v.is(requestSchema, content) ? content : undefined;
 }
 
+/** A certificate that openssl has signed stores its details. Those of kubeadm's are derived. */
 export function getDetails(certificate: Certificate): NonNullable<Certificate['details']> {
   const { details, isCa, usages, keyId, issuer, issuerKeyId } = certificate;
   if (details !== undefined) return details;
   const extensions = {
     keyUsage: `critical,Digital Signature, Key Encipherment${isCa ? ', Certificate Sign' : ''}`,
-    ...(usages.length > 0 && { extendedKeyUsage: usages.map((it) => PURPOSES[it]).join(', ') }),
+    ...(usages.length > 0 && {
+      extendedKeyUsage: usages.map((usage) => PURPOSES[usage]).join(', '),
+    }),
     basicConstraints: isCa ? 'critical,CA:TRUE' : 'critical,CA:FALSE',
     [isCa ? 'subjectKeyIdentifier' : 'authorityKeyIdentifier']: formatKeyId(
       isCa ? keyId : issuerKeyId,
@@ -91,7 +95,7 @@ export function signRequest(
 ): Certificate {
   const issuer = authority === null ? subject : getDetails(authority).subject;
   const { basicConstraints = '', extendedKeyUsage = '' } = extensions;
-  const toSeconds = (time: number) => Math.max(0, time - (time % 1_000_000));
+  const floorToSecond = (time: number) => Math.max(0, time - (time % 1_000_000));
   return {
     serial: serial ?? `4${deriveHex(JSON.stringify([subject, keyId, notBefore, notAfter]), 31)}`,
     commonName: listValues(subject, 'CN').at(-1) ?? '',
@@ -101,8 +105,8 @@ export function signRequest(
       extendedKeyUsage.includes(PURPOSES[usage]),
     ),
     isCa: basicConstraints.includes('CA:TRUE'),
-    notBefore: toSeconds(notBefore),
-    notAfter: toSeconds(notAfter),
+    notBefore: floorToSecond(notBefore),
+    notAfter: floorToSecond(notAfter),
     keyId,
     issuer: listValues(issuer, 'CN').at(-1) ?? '',
     issuerKeyId: authority?.keyId ?? keyId,

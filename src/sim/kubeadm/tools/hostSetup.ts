@@ -41,9 +41,9 @@ function modprobe(args: readonly string[], io: ToolIo): number {
     'a,all r,remove v,verbose q,quiet',
   );
   if (operands.length === 0) throw new CommandError('ERROR: missing parameters. See -h.');
-  const names = (has('a') || has('r') ? operands : operands.slice(0, 1)).map((name) =>
-    name.replaceAll('-', '_'),
-  );
+  // Without -a or -r, the words after the first are the module's parameters.
+  const typedNames = has('a') || has('r') ? operands : operands.slice(0, 1);
+  const names = typedNames.map((name) => name.replaceAll('-', '_'));
   const unknown = names.find((name) => !MODULE_SIZES.has(name));
   if (unknown !== undefined)
     throw new UnsimulatedError(
@@ -74,7 +74,8 @@ function sysctl(args: readonly string[], io: ToolIo): number {
     'a,all w,write p,load system n,values q,quiet',
   );
   let code = 0;
-  const handle = (setting: string) => {
+  // Takes `NAME` or `NAME=VALUE`. A name may have slashes for dots, and a dash in front.
+  const readOrSet = (setting: string) => {
     const [name = '', value] = setting
       .replace(/^-/, '')
       .replaceAll('/', '.')
@@ -99,7 +100,7 @@ function sysctl(args: readonly string[], io: ToolIo): number {
     const text = io.read(path);
     if (text === undefined)
       throw new CommandError(`cannot open "${path}": No such file or directory`);
-    listSettings(text).forEach(handle);
+    listSettings(text).forEach(readOrSet);
   };
   if (has('system')) {
     const paths = listSysctlFiles(io.getFileTree());
@@ -108,9 +109,10 @@ function sysctl(args: readonly string[], io: ToolIo): number {
   } else if (has('p')) (operands.length > 0 ? operands : ['/etc/sysctl.conf']).forEach(load);
   else if (has('a')) {
     const files = listEntries(io, '/proc/sys').filter(([, { kind }]) => kind === 'file');
-    for (const path of files.map(([path]) => path).sort()) handle(path.slice('/proc/sys/'.length));
+    for (const path of files.map(([path]) => path).sort())
+      readOrSet(path.slice('/proc/sys/'.length));
   } else if (operands.length === 0) throw new CommandError('no variables specified');
-  else operands.forEach(handle);
+  else operands.forEach(readOrSet);
   return code;
 }
 
@@ -122,6 +124,13 @@ function formatHuman(bytes: number): string {
   const [size, unit] = bytes < 2 ** 30 ? [bytes / 2 ** 20, 'Mi'] : [bytes / 2 ** 30, 'Gi'];
   return `${size < 10 ? size.toFixed(1) : Math.floor(size)}${unit}`;
 }
+
+/** The first one whose option is given applies. Without any, the unit is KiB. */
+const FREE_UNITS = [
+  { option: 'g', bytes: 2 ** 30 },
+  { option: 'm', bytes: 2 ** 20 },
+  { option: 'b', bytes: 1 },
+];
 
 const free: Tool['run'] = function* (args, io) {
   const { has } = parseOptions({ name: 'free', args }, 'h,human b,bytes k,kibi m,mebi g,gibi');
@@ -135,7 +144,7 @@ const free: Tool['run'] = function* (args, io) {
     pods.reduce((sum, bytes) => sum + bytes, SYSTEM_BYTES),
   );
   const swap = listSwaps(io.getFileTree()).length * SWAP_BYTES;
-  const unit = 2 ** (has('g') ? 30 : has('m') ? 20 : has('b') ? 0 : 10);
+  const unit = FREE_UNITS.find(({ option }) => has(option))?.bytes ?? 1_024;
   const format = (bytes: number) => (has('h') ? formatHuman(bytes) : `${Math.floor(bytes / unit)}`);
   const toRow = (title: string, cells: readonly string[]) =>
     title.padEnd(8) + cells.map((cell) => cell.padStart(12)).join('');
@@ -168,11 +177,13 @@ function lsbRelease(args: readonly string[], io: ToolIo): number {
 const iptables: Tool['run'] = function* (args, io) {
   if (!/^(-t (filter|nat|mangle|raw) )?-[FX]$/.test(args.join(' ')))
     throw new UnsimulatedError(`iptables ${args.join(' ')}`.trim(), RULES_HINT);
+  // The other tables have no rules here.
   if (args.join(' ') !== '-t nat -F') return 0;
   const id = `${PROXY_ID_PREFIX}${io.node}`;
-  if (
-    !(yield* inspect((entities) => (entities.get(id)?.state as ProxyState | undefined)?.isFrozen))
-  )
+  const isProxyStopped = yield* inspect(
+    (entities) => (entities.get(id)?.state as ProxyState | undefined)?.isFrozen,
+  );
+  if (!isProxyStopped)
     throw new UnsimulatedError('flushing the rules of a running kube-proxy', RULES_HINT);
   yield* callEntity(id, { type: 'FLUSH' });
   return 0;
@@ -190,7 +201,8 @@ function gpg(args: readonly string[], io: ToolIo): number {
   if (!has('dearmor')) throw new UnsimulatedError('gpg without --dearmor');
   const body = /BLOCK-----\s+([\w+/=\s]+)-----END/.exec(io.read(operands[0] ?? '-') ?? '')?.[1];
   if (body === undefined) throw new CommandError('no valid OpenPGP data found.', 2);
-  const [path, key] = [get('o'), decodeBase64(body.replace(/\s/g, ''))];
+  const path = get('o');
+  const key = decodeBase64(body.replace(/\s/g, ''));
   if (path === undefined) io.out(key);
   else io.write(path, key);
   return 0;

@@ -13,15 +13,17 @@ export function swapon(args: readonly string[], io: ToolIo): number {
     'a,all v,verbose s,summary show',
   );
   const files = io.getFileTree();
-  const [active, configured] = [listSwaps(files), listFstabSwaps(files)];
+  const active = listSwaps(files);
+  const configured = listFstabSwaps(files);
   if (operands.length === 0 && !has('a')) {
-    const width = Math.max(4, ...active.map(({ length }) => length));
+    const width = Math.max('NAME'.length, ...active.map(({ length }) => length));
     const rows = active.map(
       (name) => `${name.padEnd(width)} file   ${SWAP_BYTES / 2 ** 30}G   0B   -2`,
     );
     if (rows.length > 0) printLines(io, `${'NAME'.padEnd(width)} TYPE SIZE USED PRIO`, ...rows);
     return 0;
   }
+  // For older commands, turning swap on had no effect.
   if (!hasCorrection(io, 'kubeletSettings')) return 0;
   const named = operands.map((path) => io.resolve(path));
   for (const path of named) {

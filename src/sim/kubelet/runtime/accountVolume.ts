@@ -21,7 +21,10 @@ export interface TokenProjection {
   readonly expirationSeconds?: number;
 }
 
-/** The server extends a token of the default volume's lifetime to a year (--service-account-extend-token-expiration). */
+/**
+ * In seconds. The default volume asks for 3,607, which the server extends to a year
+ * (--service-account-extend-token-expiration).
+ */
 const EXTENDED_LIFETIME = { asked: 3_607, given: 365 * 86_400 };
 
 export function readPodAccount(
@@ -50,6 +53,9 @@ export const isRotated = ({ expirationSeconds }: TokenProjection) =>
   expirationSeconds !== EXTENDED_LIFETIME.asked;
 
 /** The kubelet replaces a token after 80 % of its lifetime. */
+const ROTATION_MICROS_PER_SECOND = 800_000;
+
+/** The token that the volume holds now. */
 export function createPodToken(
   { state, now }: PodRun,
   { pod, account }: PodSnapshot,
@@ -59,17 +65,17 @@ export function createPodToken(
   const { serviceAccountName = 'default' } = pod.spec;
   const { audience, expirationSeconds = 3_600 } = projection;
   const lifetime = isRotated(projection) ? expirationSeconds : EXTENDED_LIFETIME.given;
-  const age = (now - (account?.since ?? 0)) % (lifetime * 800_000);
-  const iat = Math.floor((state.epoch + now - age) / 1_000_000);
+  const rotationMicros = lifetime * ROTATION_MICROS_PER_SECOND;
+  const tokenAge = (now - (account?.since ?? 0)) % rotationMicros;
+  const iat = Math.floor((state.epoch + now - tokenAge) / 1_000_000);
+  const idDigits = deriveHex(`${uid} ${projection.path} ${iat}`, 32);
   return signToken(state.seed, {
     aud: [audience || TOKEN_ISSUER],
     exp: iat + lifetime,
     iat,
     iss: TOKEN_ISSUER,
-    jti: deriveHex(`${uid} ${projection.path} ${iat}`, 32).replace(
-      /(.{8})(.{4})(.{4})(.{4})/,
-      '$1-$2-$3-$4-',
-    ),
+    // Grouped as a UUID.
+    jti: idDigits.replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'),
     'kubernetes.io': {
       namespace,
       node: { name: state.spec.name },

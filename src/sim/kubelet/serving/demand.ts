@@ -23,6 +23,7 @@ function getFlowRate({ flows }: ContainerWork, now: Micros): number {
   return sumBy(Object.values(flows), ({ perSecond, until }) => (until > now ? perSecond : 0));
 }
 
+/** Starts a new window for counting single requests if the last one has ended. */
 function moveWindow({ singles }: ContainerWork, now: Micros): ContainerWork['singles'] {
   const window = Math.floor(now / WINDOW_MICROS);
   if (window <= singles.window) return singles;
@@ -53,14 +54,18 @@ function getCores({ program }: RuntimeContainer, { availableMilliCpu }: Containe
   return Math.max(1, availableMilliCpu - program.uses.milliCpu) / 1_000;
 }
 
+/** The CPU time since the container's start, assuming the demand at `work.at` for as long as it lasts. */
 function getSpentCpu(container: RuntimeContainer, work: ContainerWork, now: Micros): Micros {
   const { at, availableMilliCpu, reported, flows } = work;
-  const idle = Math.min(container.program.uses.milliCpu, availableMilliCpu);
-  const extra = Math.min(getWorkDemand(container, at).milliCpu, availableMilliCpu - idle);
+  const idleMilliCpu = Math.min(container.program.uses.milliCpu, availableMilliCpu);
+  const busyMilliCpu = Math.min(
+    getWorkDemand(container, at).milliCpu,
+    availableMilliCpu - idleMilliCpu,
+  );
   const flowEnds = Object.values(flows).map(({ until }) => until);
   const requestsEnd = flowEnds.length > 0 ? Math.max(...flowEnds) : at + WINDOW_MICROS;
   const busyUntil = reported === null ? Math.min(now, requestsEnd) : now;
-  return work.spentCpu + (idle * (now - at) + extra * (busyUntil - at)) / 1_000;
+  return work.spentCpu + (idleMilliCpu * (now - at) + busyMilliCpu * (busyUntil - at)) / 1_000;
 }
 
 /** Brings a container's work up to the present. */
@@ -86,12 +91,14 @@ export function advanceWork(
   );
   const unfinished =
     backlog + arrivals * (container.program.uses.perRequest?.cpu ?? 0) - cores * (now - at);
+  // Flows fill the queue only up to its limit, but what single requests have added stays.
+  const maxBacklog = Math.max(backlog, cores * MAX_QUEUE_MICROS);
   return {
     at: now,
     reported: work.reported,
     flows: Object.fromEntries(Object.entries(flows).filter(([, { until }]) => until > now)),
     singles: moveWindow(work, now),
-    backlog: Math.max(0, Math.min(unfinished, Math.max(backlog, cores * MAX_QUEUE_MICROS))),
+    backlog: Math.max(0, Math.min(unfinished, maxBacklog)),
     availableMilliCpu,
     spentCpu: getSpentCpu(container, work, now),
   };
@@ -119,8 +126,10 @@ export function getLostShare(container: RuntimeContainer, now: Micros): number {
   if (container.work === undefined) return 0;
   const work = advanceWork(container, container.work.availableMilliCpu, now);
   const cores = getCores(container, work);
-  const wanted = (getFlowRate(work, now) * (container.program.uses.perRequest?.cpu ?? 0)) / SECOND;
-  return wanted > cores && work.backlog >= cores * MAX_QUEUE_MICROS ? 1 - cores / wanted : 0;
+  const wantedCores =
+    (getFlowRate(work, now) * (container.program.uses.perRequest?.cpu ?? 0)) / SECOND;
+  const isQueueFull = work.backlog >= cores * MAX_QUEUE_MICROS;
+  return isQueueFull && wantedCores > cores ? 1 - cores / wantedCores : 0;
 }
 
 /** How long a request that arrives now takes. `work` is up to date. */

@@ -1,0 +1,39 @@
+/** The configurations that `kubeadm init` writes for the kubelet and kube-proxy (app/componentconfigs). */
+
+import { applyMergePatch } from '../../kernel/json';
+import { readYaml } from '../../text/yamlReader';
+import { formatYaml } from '../../text/yamlWriter';
+import { getProxyConfig } from '../init/addonConfig';
+import { getServiceAddress, POD_SUBNET } from '../init/clusterConfiguration';
+import { KUBELET_CONFIG } from '../init/kubeletFiles';
+import { PKI_DIR } from '../pki/certificateFiles';
+import type { ClusterConfiguration } from '../types';
+import type { ConfigFile } from './configFile';
+
+interface ComponentSettings {
+  readonly config: ClusterConfiguration;
+  readonly file: ConfigFile;
+}
+
+/** The cluster's DNS has the tenth address of the Service range. */
+export const getDnsAddress = (config: ClusterConfiguration): string =>
+  getServiceAddress(config, 10);
+
+/** Lays a document of the `--config` file over kubeadm's text for that component. */
+function applyOverrides(text: string, overrides: object | undefined): string {
+  if (overrides === undefined) return text;
+  const defaults: unknown = Object(readYaml(text)).value;
+  return formatYaml(applyMergePatch(defaults, overrides));
+}
+
+export function formatKubeletConfig({ config, file }: ComponentSettings): string {
+  const text = KUBELET_CONFIG.replace('10.96.0.10', getDnsAddress(config))
+    .replace('cluster.local', config.dnsDomain)
+    .replace(PKI_DIR, () => config.certificatesDir);
+  return applyOverrides(text, file.KubeletConfiguration);
+}
+
+export function formatProxyConfig({ config, file }: ComponentSettings): string {
+  const text = getProxyConfig(config.version).replace(POD_SUBNET, config.podSubnet || '""');
+  return applyOverrides(text, file.KubeProxyConfiguration);
+}
