@@ -63,7 +63,7 @@ export const getList = ({ options }: Pick<Context, 'options'>, flag: string) =>
 export function reportPreflight(
   ctx: Context,
   errors: Readonly<Record<string, string | false>>,
-  ignored: readonly string[] = readIgnoredChecks(ctx),
+  ignored: readonly string[] = getList(ctx, 'ignore-preflight-errors'),
 ): void {
   const isIgnored = (name: string) =>
     ignored.some((other) => ['all', name.toLowerCase()].includes(other.toLowerCase()));
@@ -80,15 +80,13 @@ export function reportPreflight(
   fail('error execution phase preflight: preflight checks failed');
 }
 
-/** Joins the names of the flag and of the configuration (ValidateIgnorePreflightErrors). */
-export function readIgnoredChecks(ctx: Context, configured: readonly string[] = []): string[] {
-  const names = [...getList(ctx, 'ignore-preflight-errors'), ...configured];
+/** Checks the names of `--ignore-preflight-errors` (ValidateIgnorePreflightErrors). */
+export function validateIgnoredChecks({ io }: Context, names: readonly string[]): void {
   const distinct = [...new Set(names.map((name) => name.toLowerCase()))].sort();
-  if (distinct.includes('all') && distinct.length > 1 && hasCorrection(ctx.io, 'preflightNames'))
+  if (distinct.includes('all') && distinct.length > 1 && hasCorrection(io, 'preflightNames'))
     fail(
       `ignore-preflight-errors: Invalid value: "${distinct.join(',')}": don't specify individual checks if 'all' is used`,
     );
-  return distinct;
 }
 
 /** Tells the steps of the command that this much has been done. */

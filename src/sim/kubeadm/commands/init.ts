@@ -40,6 +40,7 @@ import {
   reportPreflight,
   reportStep,
   request,
+  validateIgnoredChecks,
 } from './command';
 import { formatKubeletConfig, formatProxyConfig, getDnsAddress } from './componentConfigs';
 import {
@@ -181,6 +182,7 @@ export function readInitSettings(
 
 function prepare(base: Context, selected: readonly string[] | null): InitContext {
   const ctx = readInitSettings(base);
+  validateIgnoredChecks(ctx, ctx.ignoredChecks);
   // A certificate or a kubeconfig may be meant for another machine.
   const onlyWritesCredentials = selected?.every((name) => /^(certs|kubeconfig)/.test(name));
   if (!onlyWritesCredentials) requireOwnName(ctx);

@@ -24,6 +24,7 @@ import {
   loadOwnClient,
   reportPreflight,
   reportStep,
+  validateIgnoredChecks,
 } from './command';
 import {
   commonFields,
@@ -181,6 +182,7 @@ function prepare(ctx: Context, selected: readonly string[] | null): JoinContext 
     );
   const endpoint = controlPlane?.localAPIEndpoint ?? { advertiseAddress: '', bindPort: 0 };
   const settings = readNodeSettings(ctx, fields, endpoint);
+  validateIgnoredChecks(ctx, settings.ignoredChecks);
   // A worker first learns whether its name is taken.
   if (isControlPlane) requireOwnName(settings);
   return {

@@ -19,8 +19,8 @@ import {
   isEnabled,
   KubeadmError,
   loadClient,
-  readIgnoredChecks,
   reportStep,
+  validateIgnoredChecks,
 } from './command';
 import { leaveEtcd } from './etcdMembers';
 import { checkRuntime } from './preflight';
@@ -166,7 +166,7 @@ export const RESET_COMMANDS = defineWorkflow<ResetContext>({
   begin: readCluster,
   prepare(ctx, selected) {
     // No check of `reset` can fail here, but the flag is still validated.
-    readIgnoredChecks(ctx);
+    validateIgnoredChecks(ctx, getList(ctx, 'ignore-preflight-errors'));
     const skippedPhases = getList(ctx, 'skip-phases');
     const cleansUp = selected === null && !skippedPhases.includes('cleanup-node');
     return { ...ctx, skippedPhases, lateDirectories: cleansUp ? [] : null };

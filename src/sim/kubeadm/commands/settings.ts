@@ -15,15 +15,7 @@ import type { FileContext, FilePhase } from '../init/filePhases';
 import { KUBERNETES_DIR } from '../pki/certificateFiles';
 import { getTime, writeFiles } from '../tools/machine';
 import type { ClusterConfiguration, NodeAddress } from '../types';
-import {
-  type Context,
-  checkVersion,
-  drawHex,
-  fail,
-  getList,
-  readIgnoredChecks,
-  reportStep,
-} from './command';
+import { type Context, checkVersion, drawHex, fail, getList, reportStep } from './command';
 import {
   type ConfigFile,
   type commonFields,
@@ -140,7 +132,10 @@ export function readNodeSettings(
       ...nodeRegistration.kubeletExtraArgs,
     },
     pullsImages: nodeRegistration.imagePullPolicy !== 'Never',
-    ignoredChecks: readIgnoredChecks(ctx, nodeRegistration.ignorePreflightErrors),
+    ignoredChecks: [
+      ...getList(ctx, 'ignore-preflight-errors'),
+      ...nodeRegistration.ignorePreflightErrors,
+    ],
     skippedPhases: options.has('skip-phases') ? getList(ctx, 'skip-phases') : skipPhases,
     timeouts: timeoutSeconds,
   };

@@ -16,10 +16,12 @@ import {
   createOrUpdate,
   fail,
   fetchKubeletConfig,
+  getList,
   isEnabled,
   loadClient,
   reportPreflight,
   request,
+  validateIgnoredChecks,
 } from '../commands/command';
 import { KUBELET_CLIENT_BINDING, KUBELET_CLIENT_MESSAGE } from '../init/clusterObjects';
 import { KUBELET_CONFIG_PATH } from '../init/kubeletFiles';
@@ -125,6 +127,7 @@ export const applyCommand: Command = {
       ctx.options.operands[0] ??
         fail('missing one or more required arguments. Required arguments: [version]'),
     );
+    validateIgnoredChecks(ctx, getList(ctx, 'ignore-preflight-errors'));
     const release = formatReleaseVersion(target);
     const client = loadClient(ctx);
     const { config, text } = yield* fetchUpgradeConfiguration(ctx, client, 'upgrade');
