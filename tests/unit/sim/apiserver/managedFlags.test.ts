@@ -6,13 +6,14 @@ import { parseServerOptions } from '../../../../src/sim/apiserver/server/options
 import { runConsoleCommand } from '../../../support/console';
 import { KubeCluster } from '../../../support/kubeCluster';
 
-test('the flags decide node ports, tolerations, served APIs and bootstrap tokens', () => {
+test('the flags decide node ports, tolerations, served APIs, tokens and how long Events last', () => {
   const flags = {
     'service-node-port-range': '8000+0',
     'default-not-ready-toleration-seconds': 10,
     'default-unreachable-toleration-seconds': 20,
     'runtime-config': 'networking.k8s.io/v1/ingresses=false',
     'enable-bootstrap-token-auth': true,
+    'event-ttl': '10s',
   };
   const cluster = new KubeCluster({
     cluster: { etcd: { members: 1 }, nodes: 1, apiserver: { flags } },
@@ -29,6 +30,11 @@ test('the flags decide node ports, tolerations, served APIs and bootstrap tokens
     'create secret generic bootstrap-token-abcdef -n kube-system --type=bootstrap.kubernetes.io/token --from-literal=token-id=abcdef --from-literal=token-secret=0123456789abcdef --from-literal=usage-bootstrap-authentication=true',
   );
   expect(kubectl('get pods --token=abcdef.0123456789abcdef')).toContain('system:bootstrap:abcdef');
+  const listScheduled = () => kubectl('get events --field-selector reason=Scheduled -o name');
+  cluster.runFor(2);
+  expect(listScheduled()).toContain('event/a.');
+  cluster.runFor(15);
+  expect(listScheduled()).toBe('');
 });
 
 test.each([

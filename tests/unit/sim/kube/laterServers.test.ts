@@ -163,3 +163,18 @@ test.each(RELEASES)('in %s a binding clears the nominated node: %s', (version, i
     isLater ? 'gone/' : 'gone/gone',
   );
 });
+
+test.each([
+  ['1.35', 'CalicoIsUp'],
+  ['1.36', 'RouteCreated'],
+])("in %s another writer's NetworkUnavailable ends with the reason %s", (kubeVersion, reason) => {
+  const settings = { etcd: { members: 1 }, nodes: [{ name: 'n1' }], cloud: {} };
+  const cluster = new KubeCluster({ kubeVersion, cluster: settings, ready: 18 });
+  const conditions = [{ type: 'NetworkUnavailable', status: 'False', reason: 'CalicoIsUp' }];
+  const patch = JSON.stringify({ status: { conditions } });
+  runConsoleCommand(cluster, `kubectl patch node n1 --subresource=status -p '${patch}'`);
+  cluster.runFor(12);
+  const path = '{.status.conditions[?(@.type=="NetworkUnavailable")].reason}';
+  const { stdout } = runConsoleCommand(cluster, `kubectl get node n1 -o jsonpath='${path}'`);
+  expect(stdout).toBe(reason);
+});
