@@ -14,10 +14,11 @@ import { getRegistryKey } from './reading';
 /** Stands in for `--event-ttl=0`, with which a real server keeps Events forever. */
 const FALLBACK_TTL_SECONDS = 3600;
 /**
- * A lease is reused for this long, and for at most MAX_OBJECTS_PER_LEASE objects
+ * A lease is reused for a share of the TTL up to a limit, and for at most MAX_OBJECTS_PER_LEASE objects
  * (etcd3/lease_manager.go).
  */
-const LEASE_REUSE_SECONDS = 60;
+const LEASE_REUSE_SHARE = 0.05;
+const MAX_LEASE_REUSE_SECONDS = 60;
 const MAX_OBJECTS_PER_LEASE = 1000;
 
 /**
@@ -32,8 +33,11 @@ export function acquireEventLease(ctx: ApiServerContext): number | null {
     updateState(ctx, { eventLease: { ...eventLease, used: eventLease.used + 1 } });
     return eventLease.id;
   }
+  // At least a second, because the waiting write must find the new lease still usable.
+  const share = Math.max(1, Math.floor(ttl * LEASE_REUSE_SHARE));
+  const reuseSeconds = Math.min(share, MAX_LEASE_REUSE_SECONDS);
   if (!etcd.calls.some(({ what }) => what === 'lease'))
-    callEtcd(ctx, { op: 'leaseGrant', id: 0, ttl: ttl + LEASE_REUSE_SECONDS }, 'lease');
+    callEtcd(ctx, { op: 'leaseGrant', id: 0, ttl: ttl + reuseSeconds }, 'lease');
   return null;
 }
 
