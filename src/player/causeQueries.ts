@@ -1,4 +1,4 @@
-/** The player's queries about what led to what. */
+/** The types of the player's queries about causes: why something happened, and what it changed. */
 
 import type { FeedRow } from '../explain/activity/types';
 import type { CommandSteps, CommandStepsRequest } from '../explain/command-steps/types';

@@ -1,4 +1,4 @@
-/** Compares the objects and the files of two moments. */
+/** Answers the `changes` query: how the objects and the machines' files differ between two moments. */
 
 import { CACHE_PATH } from '../explain/activity/machineReaders';
 import { diffObjects } from '../explain/follow/diffObjects';
@@ -24,12 +24,13 @@ const MAX_LINE_CHARS = 300;
 const MAX_ACTIONS = 50;
 
 const ROUTINE_KINDS = /^(Event|Lease)$/;
+/** The etcd keys of Events, of the system's namespaces and of its `system:` roles. */
 const SYSTEM_KEY = /^\/registry\/events\/|\/(kube-(system|public|node-lease)\/|system:)/;
 const HEARTBEAT_FIELD = 'lastHeartbeatTime';
-/** Logs and etcd's data change by themselves. That one appears or disappears is news. */
+/** Logs and etcd's data change all the time, so only their creation or removal is worth showing. */
 const GROWING_PATH = /^\/var\/(log|lib\/etcd)\//;
 
-/** A change, which is computed only if it is shown. */
+/** A change whose diff is computed only if it is shown. Routine ones are hidden by default. */
 interface Candidate {
   readonly isRoutine: boolean;
   describe(): Change;
@@ -53,10 +54,12 @@ export function listChanges(
     .slice(-MAX_ACTIONS);
   // A lab may act again later, so its future is not shown either.
   const end = labStart === null ? Math.max(now, history.computedUntil) : now;
-  const [from = start, to = now] = [request.from ?? actions.at(-1)?.at ?? start, request.to ?? now]
-    .map((at) => Math.max(start, Math.min(end, at)))
-    .sort((a, b) => a - b);
-  // A moment is the state before the action that happens in it.
+  const clamp = (at: number) => Math.max(start, Math.min(end, at));
+  const requestedFrom = clamp(request.from ?? actions.at(-1)?.at ?? start);
+  const requestedTo = clamp(request.to ?? now);
+  const from = Math.min(requestedFrom, requestedTo);
+  const to = Math.max(requestedFrom, requestedTo);
+  // The moment of an action stands for the state just before that action.
   const getWorld = (at: number) => {
     const action = actions.find((entry) => entry.at === at);
     if (action !== undefined) return history.worldAt(action.event);
@@ -96,21 +99,25 @@ function compareObjects(from: ClusterWorld, to: ClusterWorld, hasRoutine: boolea
     new Map(listRegistryEntries(getNewestStore(listMembers(world))).map((kv) => [kv.key, kv]));
   const [earlier, later] = [readEntries(from), readEntries(to)];
   // A long list is cut at its end, and the user's own objects must stay in it.
-  const keys = [...new Set([...earlier.keys(), ...later.keys()])]
-    .sort()
-    .sort((a, b) => Number(SYSTEM_KEY.test(a)) - Number(SYSTEM_KEY.test(b)));
+  const allKeys = [...new Set([...earlier.keys(), ...later.keys()])].sort();
+  const keys = [
+    ...allKeys.filter((key) => !SYSTEM_KEY.test(key)),
+    ...allKeys.filter((key) => SYSTEM_KEY.test(key)),
+  ];
   return keys.flatMap((key): Candidate | [] => {
-    const entries = [earlier.get(key), later.get(key)];
-    if (entries[0]?.value === entries[1]?.value) return [];
-    const [before, after] = entries.map((kv) => kv && decodeStoredObject(kv));
+    const [earlierEntry, laterEntry] = [earlier.get(key), later.get(key)];
+    if (earlierEntry?.value === laterEntry?.value) return [];
+    const before = earlierEntry && decodeStoredObject(earlierEntry);
+    const after = laterEntry && decodeStoredObject(laterEntry);
     // The cast is safe: the key exists at one of the moments.
     const { kind, metadata } = (after ?? before) as KubeObject;
     const change = classify(before, after);
     const diffAll = () => diffObjects({ ...before }, { ...after });
-    const diffNews = () => diffObjects(withoutHeartbeats(before), withoutHeartbeats(after));
+    const diffWithoutHeartbeats = () =>
+      diffObjects(withoutHeartbeats(before), withoutHeartbeats(after));
     // A write may have changed nothing but `managedFields`.
     if (change === 'changed' && diffAll().length === 0) return [];
-    const isHeartbeat = kind === 'Node' && diffNews().length === 0;
+    const isHeartbeat = kind === 'Node' && diffWithoutHeartbeats().length === 0;
     const isRecreated = change === 'changed' && before?.metadata.uid !== metadata.uid;
     return {
       isRoutine: ROUTINE_KINDS.test(kind) || isHeartbeat,
@@ -120,7 +127,7 @@ function compareObjects(from: ClusterWorld, to: ClusterWorld, hasRoutine: boolea
         name: metadata.name,
         place: metadata.namespace ?? '',
         change: isRecreated ? 'recreated' : change,
-        diff: hasRoutine || kind !== 'Node' ? diffAll() : diffNews(),
+        diff: hasRoutine || kind !== 'Node' ? diffAll() : diffWithoutHeartbeats(),
       }),
     };
   });
@@ -132,7 +139,7 @@ function withoutHeartbeats(node: KubeObject | undefined): Record<string, unknown
   );
 }
 
-/** By machine. The workstation is ''. */
+/** The files of each machine, by its name. The workstation's name is ''. */
 function listFileTrees({ entities }: ClusterWorld): Map<string, FileTree> {
   const terminal = entities.get('kubectl/kubectl')?.state as KubectlState | undefined;
   const trees = new Map([['', (terminal && getTerminalState(terminal).files['']) ?? {}]]);
@@ -181,12 +188,17 @@ function formatAttributes(entry: FileEntry | undefined): string {
 }
 
 function diffFile(before: FileEntry | undefined, after: FileEntry | undefined): string[] {
-  const [was, is] = [formatAttributes(before), formatAttributes(after)];
-  const attributes = before && after && was !== is ? [`- (${was})`, `+ (${is})`] : [];
-  const lines = formatDiffHunks(before?.text ?? '', after?.text ?? '')
+  const [oldAttributes, newAttributes] = [formatAttributes(before), formatAttributes(after)];
+  const hasNewAttributes = before && after && oldAttributes !== newAttributes;
+  const attributeLines = hasNewAttributes ? [`- (${oldAttributes})`, `+ (${newAttributes})`] : [];
+  // Drops the first hunk's header, the empty line at the end, and "\ No newline at end of file".
+  const hunkLines = formatDiffHunks(before?.text ?? '', after?.text ?? '')
     .split('\n')
     .slice(1, -1)
-    .filter((line) => !line.startsWith('\\'))
-    .map((line) => (line.startsWith('@@') ? '  …' : `${line[0]} ${line.slice(1)}`));
-  return [...attributes, ...lines];
+    .filter((line) => !line.startsWith('\\'));
+  // An ellipsis stands for each further header, and a space follows each line's sign.
+  const contentLines = hunkLines.map((line) =>
+    line.startsWith('@@') ? '  …' : `${line.charAt(0)} ${line.slice(1)}`,
+  );
+  return [...attributeLines, ...contentLines];
 }

@@ -1,4 +1,4 @@
-/** Runs a lesson's dial at one setting. */
+/** Runs a lesson's dial, the controls with which a student varies the scenario, at one setting. */
 
 import { type DialSetting, fillDialDocument } from '../scenario/dials';
 import { readDocument } from '../scenario/read';
@@ -24,10 +24,10 @@ const latestRuns = new WeakMap<RunInput, History>();
 export async function runDial(lesson: RunInput, setting: DialSetting): Promise<DialResult> {
   const dial = lesson.scenario.summary?.dial;
   if (dial === undefined) throw new Error('the lesson has no dial');
-  const read = readDocument(fillDialDocument(dial, setting));
+  const parsed = readDocument(fillDialDocument(dial, setting));
   // Each control was validated alone, so a combination of them may still be invalid.
-  if ('findings' in read) return { problem: read.findings[0]?.message ?? '' };
-  const { scenario } = read;
+  if ('findings' in parsed) return { problem: parsed.findings[0]?.message ?? '' };
+  const { scenario } = parsed;
   const input = { scenario, seed: lesson.seed, actions: [] };
   const [modules, components, figures] = await Promise.all([
     loadComponents(scenario.cluster, input),
@@ -38,18 +38,25 @@ export async function runDial(lesson: RunInput, setting: DialSetting): Promise<D
   const forkTime = previous ? findForkTime(previous, scenario) : 0;
   const run =
     previous && forkTime > 1 ? previous.fork(input, forkTime) : new History(input, modules);
-  for (run.extend(SLICE_EVENTS); !run.isComplete; run.extend(SLICE_EVENTS)) await nextTask();
+  run.extend(SLICE_EVENTS);
+  while (!run.isComplete) {
+    await nextTask();
+    run.extend(SLICE_EVENTS);
+  }
   if (run.failure !== null) return { problem: run.failure.message };
   latestRuns.set(lesson, run);
   const answer = resolveAnswer(run, () => null, scenario.lesson, 0);
   if (answer?.kind !== 'choice') return { problem: 'no outcome holds' };
   const stop = scenario.lesson[0]?.stop;
-  const shown = (stop && resolveMoment(run, stop)) ?? { at: run.endAt, eventCount: run.length };
+  const shownMoment = (stop && resolveMoment(run, stop)) ?? {
+    at: run.endAt,
+    eventCount: run.length,
+  };
   return {
     outcome: answer.option,
     facts: answer.facts,
     scene: {
-      points: buildScenePoints(run, [shown], [...components, ...figures]),
+      points: buildScenePoints(run, [shownMoment], [...components, ...figures]),
       messages: [],
       clausePoints: [],
       clauseTimes: [],
@@ -62,6 +69,7 @@ export async function runDial(lesson: RunInput, setting: DialSetting): Promise<D
 /** Returns the time before which `next` runs exactly as `run` did, or 0. */
 function findForkTime(run: History, next: Scenario): Micros {
   const { scenario } = run.input;
+  // Everything that affects a run from its first event on.
   const describeStart = ({ cluster, moments, until, timeline }: Scenario) => {
     const actions = timeline.map(({ action }) => action);
     return [

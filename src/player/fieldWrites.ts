@@ -42,10 +42,17 @@ const MAX_VERSIONS = 300;
 const RESPONSE_MICROS = SECOND;
 const LINE_STYLE = { sortKeys: true, foldLines: false };
 
+/** One stored version of the object. */
 interface Version {
   readonly stored: StoredRevision;
   readonly at: Micros;
   readonly kv: KeyValue;
+}
+
+/** The version that gave a field its present value, and the field as it was before. */
+interface Setter {
+  readonly version: Version;
+  readonly replaced: ObjectField | undefined;
 }
 
 export function findFieldWrites(
@@ -65,19 +72,23 @@ export function findFieldWrites(
   const fields = readFields(current);
   const labStart = findLabStart(history, at);
   const known = listVersions(history, current, eventCount);
-  const versions = known.slice(0, MAX_VERSIONS).filter((v) => labStart === null || v.at > labStart);
+  const versions = known
+    .slice(0, MAX_VERSIONS)
+    .filter((version) => labStart === null || version.at > labStart);
 
-  const setters = new Map<string, { version: Version; replaced: ObjectField | undefined }>();
-  versions.forEach((version, i) => {
-    if (setters.size === fields.length) return;
+  // Going back in time, a field's setter is the first version before which it had another value.
+  const setters = new Map<string, Setter>();
+  for (const [i, version] of versions.entries()) {
+    if (setters.size === fields.length) break;
     const previous = known[i + 1]?.kv ?? readPreviousValue(history, version);
-    const before = new Map((previous ? readFields(previous) : []).map((f) => [f.path, f]));
+    const previousFields = previous ? readFields(previous) : [];
+    const previousByPath = new Map(previousFields.map((field) => [field.path, field]));
     for (const { path, value } of fields) {
-      const replaced = before.get(path);
+      const replaced = previousByPath.get(path);
       const isChanged = replaced === undefined || !isSameJson(replaced.value, value);
       if (isChanged && !setters.has(path)) setters.set(path, { version, replaced });
     }
-  });
+  }
 
   const lines = formatLines(fields).map(({ field, text }): FieldLine => {
     const { version, replaced } = setters.get(field.path) ?? {};
@@ -93,6 +104,7 @@ export function findFieldWrites(
       managers: managers.map(({ manager, operation }) => `${manager} (${operation})`),
     };
   });
+  const origin = labStart === null ? 'start' : 'lab';
   const used = new Set([...setters.values()].map(({ version }) => version));
   return {
     lines,
@@ -100,13 +112,14 @@ export function findFieldWrites(
       .filter((version) => used.has(version))
       .reverse()
       .map((version) => describeWrite(history, version, labStart)),
-    since: versions.length === MAX_VERSIONS ? 'limit' : labStart === null ? 'start' : 'lab',
+    since: versions.length === MAX_VERSIONS ? 'limit' : origin,
   };
 }
 
 function findShape(key: string, entries: readonly KeyValue[]): Shape {
   const builtIn = findKindByEtcdKey(key);
   if (builtIn !== null) return getShape(builtIn.type);
+  // A custom resource's key is `/registry/GROUP/RESOURCE/…`.
   const [, , group, resource] = key.split('/');
   const entry = entries.find((other) => other.key === `${crdKind.prefix}${resource}.${group}`);
   const [kind] = getCustomKinds(entry && (decodeStoredObject(entry) as CustomResourceDefinition));
@@ -122,10 +135,12 @@ function listVersions(history: History, current: KeyValue, eventCount: number): 
   const versions: Version[] = [];
   for (const stored of getWriteIndex(history).revisionsByKey.get(key)?.toReversed() ?? []) {
     const later = versions.at(-1)?.kv;
-    if (later?.version === 1 || versions.length > MAX_VERSIONS) break;
+    const hasReachedCreation = later?.version === 1;
+    if (hasReachedCreation || versions.length > MAX_VERSIONS) break;
     const { revision } = stored;
-    if (stored.event >= eventCount || (later ? revision >= later.mod : revision !== current.mod))
-      continue;
+    // The list begins with the current revision, and then goes back.
+    const isNext = later ? revision < later.mod : revision === current.mod;
+    if (stored.event >= eventCount || !isNext) continue;
     const event = history.event(stored.event);
     const { data } =
       event?.notes.find((note) => note.reason === 'stored' && note.data.revision === revision) ??
@@ -145,7 +160,7 @@ function readPreviousValue(history: History, { stored, kv }: Version): KeyValue 
   return store && getLatestVersion(store, kv.key);
 }
 
-/** An item of a list has no line of its own if it has fields: its dash goes before the first. */
+/** One line of YAML for each field. A list's item with fields has none: its dash precedes the first. */
 function formatLines(fields: readonly ObjectField[]): { field: ObjectField; text: string }[] {
   /** By depth, the column at which a field or an item's dash begins. */
   const columns = [0];
@@ -159,6 +174,7 @@ function formatLines(fields: readonly ObjectField[]): { field: ObjectField; text
       dashes += '- ';
       return [];
     }
+    // A parent is printed with the value null, which is then cut off, so that its key is quoted right.
     const shown = name === null ? [value] : { [name]: isParent ? null : value };
     const yaml = formatYaml(shown, LINE_STYLE).replace(isParent ? / null\n$/ : /\n$/, '');
     const indented = yaml.replace(/\n(?=.)/g, `\n${' '.repeat(column)}`);
@@ -201,46 +217,76 @@ function findCommandEntry(history: History, request: SimEvent): ActivityEntry | 
   return line ?? entry;
 }
 
-/**
- * The response with the new resourceVersion names the request for certain. The recorded causes do
- * not, since a request that had to wait is resumed by another one. They are left for a binding, whose
- * response is a Status.
- */
+const isWriteRequest = ({ body }: SimEvent) =>
+  body.type === 'ApiRequest' && !isReadMethod((body as ApiRequest).method);
+
+function getResourceVersion(response: SimEvent | undefined): string | undefined {
+  const object: Partial<KubeObject> = Object((response?.body as ApiResponse | undefined)?.body);
+  return object.metadata?.resourceVersion;
+}
+
+/** Finds the API request behind a version. There is none if someone wrote to etcd directly. */
 function findRequest(
   history: History,
-  { stored, at, kv }: Version,
+  version: Version,
   etcdRequest: SimEvent,
 ): SimEvent | undefined {
   if (getEntityKind(etcdRequest.from) !== 'apiserver') return undefined;
-  const { requests, responses } = getWriteIndex(history);
-  const isWrite = ({ body }: SimEvent) =>
-    body.type === 'ApiRequest' && !isReadMethod((body as ApiRequest).method);
-  const getVersion = (response: SimEvent | undefined) =>
-    (Object((response?.body as ApiResponse | undefined)?.body) as Partial<KubeObject>).metadata
-      ?.resourceVersion;
+  return (
+    findRequestByResponse(history, version) ?? findRequestByCause(history, version, etcdRequest)
+  );
+}
+
+/** The response with the new resourceVersion names the request for certain. */
+function findRequestByResponse(
+  history: History,
+  { stored, at, kv }: Version,
+): SimEvent | undefined {
+  const { requests } = getWriteIndex(history);
   for (const event of history.iterateEvents(stored.event)) {
     if (event.at > at + RESPONSE_MICROS) break;
-    if (event.body.type !== 'ApiResponse' || getVersion(event) !== String(kv.mod)) continue;
+    if (event.body.type !== 'ApiResponse' || getResourceVersion(event) !== String(kv.mod)) continue;
     const request = history.event(requests.get((event.body as ApiResponse).id) ?? -1);
-    if (request && request.id < stored.event && isWrite(request)) return request;
+    if (request && request.id < stored.event && isWriteRequest(request)) return request;
   }
+  return undefined;
+}
+
+/**
+ * For a write whose response is a Status, such as a binding. The nearest request among the causes
+ * must be checked, since a request that had to wait is resumed by another one.
+ */
+function findRequestByCause(
+  history: History,
+  { kv }: Version,
+  etcdRequest: SimEvent,
+): SimEvent | undefined {
+  const { responses } = getWriteIndex(history);
   for (const cause of walkCauses(history, etcdRequest)) {
     if (cause.body.type !== 'ApiRequest') continue;
-    const body = cause.body as ApiRequest;
-    const { name, resource } = parseRequestInfo(body);
-    const { metadata }: Partial<KubeObject> = Object(body.body);
-    const ownName = name || metadata?.name || metadata?.generateName;
-    const ownResource = findKindByEtcdKey(kv.key)?.resource ?? kv.key.split('/')[3];
-    const isAboutKey =
-      (resource === ownResource || resource === 'bindings') && kv.key.includes(`/${ownName}`);
-    const isOtherWrite = getVersion(history.event(responses.get(body.id) ?? -1)) !== undefined;
-    return isWrite(cause) && isAboutKey && (!isOtherWrite || body.method === 'DELETE')
+    const request = cause.body as ApiRequest;
+    const hasOtherVersion =
+      getResourceVersion(history.event(responses.get(request.id) ?? -1)) !== undefined;
+    const isOtherWrite = hasOtherVersion && request.method !== 'DELETE';
+    return isWriteRequest(cause) && targetsKey(request, kv.key) && !isOtherWrite
       ? cause
       : undefined;
   }
   return undefined;
 }
 
+function targetsKey(request: ApiRequest, etcdKey: string): boolean {
+  const { name, resource } = parseRequestInfo(request);
+  const { metadata }: Partial<KubeObject> = Object(request.body);
+  const objectName = name || metadata?.name || metadata?.generateName;
+  const [, , , customResource] = etcdKey.split('/');
+  const keyResource = findKindByEtcdKey(etcdKey)?.resource ?? customResource;
+  return (
+    (resource === keyResource || resource === 'bindings') && etcdKey.includes(`/${objectName}`)
+  );
+}
+
+/** The name of the controller that sent a request, or '' for any other client. */
 function findController(history: History, request: SimEvent): string {
   if (!/^(controllers|cloud)\//.test(request.from)) return '';
   for (const { body, to } of walkCauses(history, request)) {

@@ -1,6 +1,6 @@
 /**
- * The one way from an event to the action behind it. "Why?" in the feed, an object's life and the
- * chains of `orrery why` all ask it, and it asks the traces from which a command's steps are built.
+ * Finds the action behind an event. "Why?" in the feed, an object's life and `orrery why` all use it.
+ * It consults the same traces from which a command's steps are built, so that they all agree.
  */
 
 import type { ActivityEntry, FeedRow } from '../explain/activity/types';
@@ -13,7 +13,7 @@ import { WAIT_MICROS } from './command-steps/traceLimits';
 import { findDirectAction } from './directActions';
 import type { History } from './history';
 
-/** Each command that is asked costs a pass over the events after it. */
+/** Each command that is considered costs a pass over the events after it. */
 const MAX_ASKED_COMMANDS = 20;
 
 /**
@@ -26,44 +26,50 @@ export function findAction(
   entry?: ActivityEntry,
 ): SimEvent | undefined {
   const direct = findDirectAction(history, event);
-  if (direct !== undefined) return history.event(direct ?? -1);
+  if (direct === null) return undefined;
+  if (direct !== undefined) return history.event(direct);
   history.activity.scan(history);
-  const own = entry ?? history.activity.entries.findLast((other) => other.event === event);
-  if (own === undefined) {
+  const activity = entry ?? history.activity.entries.findLast((other) => other.event === event);
+  if (activity === undefined) {
     // Most of a component's writes, such as those of a status, are no activity.
     const request = history.event(event);
     if (request?.body.type !== 'ApiRequest') return undefined;
     const sent = { event, at: request.at };
-    return history.event(findClaimant(history, sent, ({ scope }) => scope.has(event))?.event ?? -1);
+    const command = findOwningCommand(history, sent, ({ scope }) => scope.has(event));
+    return command && history.event(command.event);
   }
   // Steps leave out some work, such as replication, which belongs to what it follows from.
-  for (const link of [own, ...new CauseFinder(history).findChain(own)]) {
+  for (const link of [activity, ...new CauseFinder(history).findChain(activity)]) {
     const action = isActionEntry(link)
       ? link
-      : findClaimant(history, link, ({ claimed }) => claimed.has(link));
+      : findOwningCommand(history, link, ({ claimed }) => claimed.has(link));
     if (action !== undefined) return history.event(action.event);
   }
   return undefined;
 }
 
+/** A run's recent traces, by command. Each can go on from where the last question left it. */
 const getTraces = memoizeByIdentity((_: History) => new Map<ActivityEntry, CommandTrace>());
 
 /** Returns the latest command whose work includes an activity or a request. */
-function findClaimant(
+function findOwningCommand(
   history: History,
   entry: Pick<ActivityEntry, 'event' | 'at'>,
-  claims: (trace: CommandTrace) => boolean,
+  ownsWork: (trace: CommandTrace) => boolean,
 ): ActivityEntry | undefined {
   const traces = getTraces(history);
   let asked = 0;
   for (const command of iterateCommands(history, entry.event)) {
-    if (asked++ === MAX_ASKED_COMMANDS || entry.at - command.at > 2 * WAIT_MICROS) break;
+    const isTooOld = entry.at - command.at > 2 * WAIT_MICROS;
+    if (asked === MAX_ASKED_COMMANDS || isTooOld) break;
+    asked += 1;
     const start = history.event(command.event) as SimEvent;
     const trace = traces.get(command) ?? new CommandTrace(history, start, command);
     if (traces.size > MAX_ASKED_COMMANDS) traces.clear();
     traces.set(command, trace);
+    // Reads on until the trace has seen the entry's event.
     trace.advance(entry.event + 1 - trace.next);
-    if (claims(trace)) return command;
+    if (ownsWork(trace)) return command;
   }
   return undefined;
 }

@@ -1,4 +1,4 @@
-/** What a lab keeps out of an object's history: its setup is the fault that the student must find. */
+/** Finds where an object's history must begin in a lab, whose setup would give its fault away. */
 
 import { SECOND } from '../sim/kernel/time';
 import type { Micros } from '../sim/kernel/types';

@@ -8,8 +8,9 @@ import type { History } from './history';
 import { nextTask } from './nextTask';
 import type { Queries } from './types';
 
-/** The level itself, and every position of its dials. */
-const runs = new RecentMap<string, LevelRun>(30);
+/** Enough for the level itself, and every position of its dials. */
+const MAX_CACHED_RUNS = 30;
+const runs = new RecentMap<string, LevelRun>(MAX_CACHED_RUNS);
 
 export function queryLevel(
   { input, modules }: History,

@@ -10,6 +10,10 @@ interface SparseIndex<State> {
   added: number;
 }
 
+/**
+ * Returns a function that gives the state after `add` has seen each relevant event of a run. A branch
+ * copies the relevant events of the shared past, and builds a state of its own from them.
+ */
 export function createSparseIndex<State>(
   isRelevant: (event: SimEvent) => boolean,
   createState: () => State,

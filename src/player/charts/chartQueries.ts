@@ -21,9 +21,9 @@ import { buildSeries, buildUsersSeries, chooseCharts } from './series';
 const SLICE_EVENTS = 1_000;
 const SLICE_SAMPLES = 10;
 
-/** These set the scene, or are only a part of another command. */
+/** Actions that get no marker on a chart: they set the scene, or are only a part of another command. */
 const UNMARKED_ACTIONS = /^(traffic|openPart|input|interrupt|hangup|quit|request|requestCosts)$/;
-/** Nor is a command marked that only looks. */
+/** A single command that changes nothing, which gets no marker either. */
 const READING_COMMAND =
   /^(sleep|ls|cat|(kubectl|k)( -n \S+)? (get|describe|logs|top|explain|events|auth))\b[^;&>]*$/;
 
@@ -56,6 +56,7 @@ export async function queryCharts(
   return buildChartsView(history, { ...request, reveals });
 }
 
+/** Builds the charts for a lesson whose figure they are. */
 export const figureHandlers: QueryHandlers = {
   kinds: [],
   queries: {},
@@ -90,6 +91,7 @@ function buildChartsView(history: History, request: ChartsRequest): ChartsView {
   };
 }
 
+/** Reads a slot's sample once, and then lets go of its world. */
 function readSlot(history: History, slot: SampleSlot): Sample {
   slot.sample ??= readSample(slot.world ?? history.worldAt(slot.eventCount), slot.at);
   slot.world = null;
@@ -102,6 +104,7 @@ function isUserAction({ input }: History, event: SimEvent): boolean {
   );
 }
 
+/** Whether an action is the one with which an on-call lab starts its outage. */
 function isTrigger(history: History, event: SimEvent): boolean {
   const times = history.input.scenario.lab?.outage?.trigger ?? [];
   return times.includes(event.at) && !isUserAction(history, event);
@@ -125,6 +128,7 @@ function listCommands(history: History, until: Micros, reveals: boolean): ChartC
   });
 }
 
+/** For each run, its replay without the trigger. */
 const replays = new WeakMap<History, History>();
 
 /** Returns null if the run is not that of an outage, or another run has been opened. */

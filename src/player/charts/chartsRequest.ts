@@ -10,9 +10,9 @@ export interface ChartsRequest {
   readonly eventCount?: number;
   /** The cursor. The default is `until`. */
   readonly at?: Micros;
-  /** The default is the four charts that move most. The band asks for none. */
+  /** The charts to build. The default is the four that vary most. The Users band asks for none. */
   readonly names?: readonly ChartName[] | undefined;
-  /** Another branch than the active one. */
+  /** The actions of the branch to sample, if it is not the active one. */
   readonly actions?: readonly UserAction[];
   /** The student has solved the lab or given up. */
   readonly reveals?: boolean;

@@ -16,6 +16,7 @@ export const DNS_WORKLOAD = 'deployment/kube-system/coredns';
 /** Bounds the size of a sample. Workloads behind a Service with requests come first. */
 const MAX_WORKLOADS = 12;
 
+/** What the charts and the Users band know of one moment. */
 export interface Sample extends Signals {
   readonly at: Micros;
   readonly users: UserTotals;
@@ -23,13 +24,14 @@ export interface Sample extends Signals {
 }
 
 export interface WorkloadSample {
+  /** Such as `deployment/default/web`. */
   readonly id: string;
   /** The Services with requests that select its pods. */
   readonly services: readonly string[];
   readonly ready: number;
   /** The mean of the running pods, or null if none runs. */
   readonly milliCpu: number | null;
-  /** That of the largest running pod. */
+  /** The memory of the running pod that uses most, or null if none runs. */
   readonly bytes: number | null;
   readonly restarts: number;
 }
@@ -40,14 +42,19 @@ export function readSample(world: ClusterWorld, at: Micros): Sample {
   return { ...readSignals(world, at), at, users, workloads };
 }
 
+/** An empty selector selects nothing. */
 function selects(selector: Labels | undefined, labels: Labels = {}): boolean {
   const terms = Object.entries(selector ?? {});
   return terms.length > 0 && terms.every(([key, value]) => labels[key] === value);
 }
 
-function readWorkloads(entities: Entities, used: readonly string[], at: Micros): WorkloadSample[] {
+function readWorkloads(
+  entities: Entities,
+  usedServices: readonly string[],
+  at: Micros,
+): WorkloadSample[] {
   const services = readStoredServices(entities).services.filter((service) =>
-    used.includes(getObjectKey(service)),
+    usedServices.includes(getObjectKey(service)),
   );
   // A StatefulSet has the same selector, template and count of ready replicas.
   const owners = ['deployment', 'statefulset']
@@ -66,17 +73,18 @@ function readWorkloads(entities: Entities, used: readonly string[], at: Micros):
   if (owners.length === 0) return [];
   const pods = listStoredObjects<Pod>(entities, 'pods');
   const usageByUid = readPodUsage(entities, at);
-  return owners.map(({ owner: { metadata, spec, status }, ...names }) => {
-    const own = pods.filter(
+  return owners.map(({ owner: { metadata, spec, status }, id, services: serviceKeys }) => {
+    const ownedPods = pods.filter(
       (pod) =>
         pod.metadata.namespace === metadata.namespace &&
         selects(spec.selector.matchLabels ?? spec.template.metadata?.labels, pod.metadata.labels),
     );
-    const usages = own.flatMap((pod) => usageByUid.get(pod.metadata.uid) ?? []);
+    const usages = ownedPods.flatMap((pod) => usageByUid.get(pod.metadata.uid) ?? []);
     const isRunning = usages.length > 0;
-    const containers = own.flatMap((pod) => pod.status?.containerStatuses ?? []);
+    const containers = ownedPods.flatMap((pod) => pod.status?.containerStatuses ?? []);
     return {
-      ...names,
+      id,
+      services: serviceKeys,
       ready: status?.readyReplicas ?? 0,
       milliCpu: isRunning ? sumBy(usages, ({ milliCpu }) => milliCpu) / usages.length : null,
       bytes: isRunning ? Math.max(...usages.map(({ bytes }) => bytes)) : null,

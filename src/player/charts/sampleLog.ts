@@ -27,7 +27,7 @@ export class SampleLog {
   /** Without `keepsWorlds`, a slot is two numbers, and its world is replayed on demand. */
   constructor(public keepsWorlds: boolean) {}
 
-  /** `world` is the state from its own last event until the event at `nextEventAt`. */
+  /** Adds the slots before `nextEventAt`, the time until which `world` stays as it is. */
   record(world: ClusterWorld, nextEventAt: Micros): void {
     while (this.nextAt < nextEventAt) {
       const { nextAt: at, keepsWorlds } = this;
@@ -46,7 +46,8 @@ export class SampleLog {
     const copy = new SampleLog(keepsWorlds || this.keepsWorlds);
     copy.slots = this.slots.filter((slot) => slot.at < at);
     copy.interval = this.interval;
-    copy.nextAt = (copy.slots.at(-1)?.at ?? -this.interval) + this.interval;
+    const lastSlot = copy.slots.at(-1);
+    copy.nextAt = lastSlot === undefined ? 0 : lastSlot.at + this.interval;
     return copy;
   }
 }

@@ -24,22 +24,23 @@ interface Process {
 }
 
 /** A sample, the one at the start of its window, and the ID of the workload to draw. */
-interface Window {
+interface SampleWindow {
   readonly now: Sample;
   readonly before: Sample;
   readonly workload: string;
 }
 
 interface ChartSource {
-  read(window: Window): number | null;
+  read(window: SampleWindow): number | null;
   /** The ID of what is measured. Of several processes, it is the one that is worst off. */
-  getSubject(window: Window): string;
+  getSubject(window: SampleWindow): string;
   countRestarts?(sample: Sample, workload: string): number;
   /** The values must spread by this much to count as moving. */
   readonly minSpread: number;
 }
 
-const listRunning = <P extends Process>(all: readonly P[]) => all.filter((it) => it.isRunning);
+const listRunning = <P extends Process>(all: readonly P[]) =>
+  all.filter(({ isRunning }) => isRunning);
 
 /** A counter starts at 0 with its process, so an earlier process's reading does not count. */
 function findEarlier<P extends Process>(process: P, earlier: readonly P[]): P | undefined {
@@ -49,7 +50,8 @@ function findEarlier<P extends Process>(process: P, earlier: readonly P[]): P | 
   );
 }
 
-function readRate({ now, before }: Window, counter: 'responses' | 'tooManyRequests') {
+/** The increase per second of a counter of the API servers. */
+function readRate({ now, before }: SampleWindow, counter: 'responses' | 'tooManyRequests') {
   const servers = listRunning(now.apiServers);
   if (servers.length === 0 || now.at === before.at) return null;
   const increase = sumBy(
@@ -63,7 +65,8 @@ function subtract(later: Distribution, earlier: Distribution | undefined): Distr
   return earlier === undefined ? later : subtractDistribution(later, earlier);
 }
 
-function readLatency({ now, before }: Window): number | null {
+/** The 99th percentile of the durations of requests, over all API servers. */
+function readLatency({ now, before }: SampleWindow): number | null {
   const [first, ...others] = listRunning(now.apiServers).map((server) =>
     subtract(server.requestDurations, findEarlier(server, before.apiServers)?.requestDurations),
   );
@@ -72,7 +75,8 @@ function readLatency({ now, before }: Window): number | null {
   return estimateQuantile(all, REQUEST_BOUNDS, 0.99);
 }
 
-function findSlowestDisk({ now, before }: Window) {
+/** The etcd member with the highest 99th percentile of fsync durations. */
+function findSlowestDisk({ now, before }: SampleWindow) {
   return listRunning(now.etcd)
     .flatMap((member) => {
       const earlier = findEarlier(member, before.etcd)?.fsyncDurations;
@@ -96,16 +100,17 @@ function readSum<P extends Process>(all: readonly P[], read: (process: P) => num
   return running.length === 0 ? null : sumBy(running, read);
 }
 
-/** Totals fall when a load replaces pods as the users. */
+/** A total starts again from 0 when a `traffic` action takes the place of pods as the users. */
 const getIncrease = (later: number, earlier: number) => (later < earlier ? later : later - earlier);
 
-function readServedShare({ now, before }: Window): number | null {
+function readServedShare({ now, before }: SampleWindow): number | null {
   const served = getIncrease(now.users.served, before.users.served);
   const all = served + getIncrease(now.users.failed, before.users.failed);
   return all === 0 ? null : (100 * served) / all;
 }
 
-function getApiServer({ now: { apiServers } }: Window): string {
+/** The API server that is worst off: one that is down, or else the one that uses the most memory. */
+function getApiServer({ now: { apiServers } }: SampleWindow): string {
   const [worst] = apiServers.toSorted(
     (a, b) => Number(a.isRunning) - Number(b.isRunning) || b.memoryBytes - a.memoryBytes,
   );
@@ -116,12 +121,17 @@ function findWorkload({ workloads }: Sample, id: string): WorkloadSample | undef
   return workloads.find((workload) => workload.id === id);
 }
 
-function defineWorkloadChart(field: 'milliCpu' | 'ready' | 'bytes', minSpread: number, id = '') {
+/** A chart of one field of a workload: the one that `fixedId` names, or else the chosen one. */
+function defineWorkloadChart(
+  field: 'milliCpu' | 'ready' | 'bytes',
+  minSpread: number,
+  fixedId?: string,
+) {
   return {
-    read: ({ now, workload }) => findWorkload(now, id || workload)?.[field] ?? null,
-    getSubject: ({ workload }) => id || workload,
+    read: ({ now, workload }) => findWorkload(now, fixedId ?? workload)?.[field] ?? null,
+    getSubject: ({ workload }) => fixedId ?? workload,
     ...(field === 'bytes' && {
-      countRestarts: (sample, workload) => findWorkload(sample, id || workload)?.restarts ?? 0,
+      countRestarts: (sample, workload) => findWorkload(sample, fixedId ?? workload)?.restarts ?? 0,
     }),
     minSpread,
   } satisfies ChartSource;
@@ -136,10 +146,14 @@ const SOURCES: Readonly<Record<ChartName, ChartSource>> = {
       users.lastFailure?.subject ?? `service/${users.services[0] ?? ''}`,
     minSpread: 0,
   },
-  requests: { read: (it) => readRate(it, 'responses'), getSubject: getApiServer, minSpread: 100 },
+  requests: {
+    read: (window) => readRate(window, 'responses'),
+    getSubject: getApiServer,
+    minSpread: 100,
+  },
   latency: { read: readLatency, getSubject: getApiServer, minSpread: 0.5 },
   rejected: {
-    read: (it) => readRate(it, 'tooManyRequests'),
+    read: (window) => readRate(window, 'tooManyRequests'),
     getSubject: getApiServer,
     minSpread: 0.1,
   },
@@ -155,9 +169,9 @@ const SOURCES: Readonly<Record<ChartName, ChartSource>> = {
     minSpread: 100 * MIB,
   },
   fsync: {
-    read: (it) => findSlowestDisk(it)?.seconds ?? null,
-    getSubject: (it) => {
-      const member = findSlowestDisk(it);
+    read: (window) => findSlowestDisk(window)?.seconds ?? null,
+    getSubject: (window) => {
+      const member = findSlowestDisk(window);
       return member === undefined ? 'etcd' : `etcd/${member.name}`;
     },
     minSpread: 0.05,
@@ -183,7 +197,7 @@ const SOURCES: Readonly<Record<ChartName, ChartSource>> = {
   dns: defineWorkloadChart('bytes', 10 * MIB, DNS_WORKLOAD),
 };
 
-/** Causes come before their echoes. */
+/** The order in which charts that vary are chosen: the users first, and then causes before effects. */
 const PRIORITY: readonly ChartName[] = [
   'users',
   'leader',
@@ -200,7 +214,7 @@ const PRIORITY: readonly ChartName[] = [
   'queued',
   'requests',
 ];
-/** These fill the places that nothing moving takes. */
+/** These are drawn if too few charts vary. */
 const FALLBACKS: readonly ChartName[] = ['replicas', 'requests', 'latency', 'memory', 'pending'];
 
 export function buildUsersSeries(samples: readonly Sample[]): UsersSeries {
@@ -221,33 +235,48 @@ export function buildSeries(
   current: Sample,
 ): ChartSeries[] {
   const workload = chooseWorkload(samples);
-  const openWindow = (now: Sample): Window => {
+  const openWindow = (now: Sample): SampleWindow => {
     const before = samples.findLast(({ at }) => at <= now.at - WINDOW_MICROS) ?? samples[0] ?? now;
     return { now, before, workload };
   };
   const [windows, latest] = [samples.map(openWindow), openWindow(current)];
   return names.map((name) => {
     const { read, getSubject, countRestarts } = SOURCES[name];
-    const counts = samples.map((sample) => countRestarts?.(sample, workload) ?? 0);
+    const restartCounts = samples.map((sample) => countRestarts?.(sample, workload) ?? 0);
     const subject = getSubject(latest);
-    const isNamed = name === 'fsync' ? subject !== 'etcd' : WORKLOAD_CHARTS.includes(name);
-    const about =
-      name === 'users' ? (samples.at(-1)?.users.services ?? []) : isNamed ? [subject] : [];
+    const titleIds = listTitleIds(name, subject, samples);
     return {
       name,
       subject,
-      about: about.map((id) => id.slice(id.lastIndexOf('/') + 1)).join(', '),
+      about: titleIds.map((id) => id.slice(id.lastIndexOf('/') + 1)).join(', '),
       values: windows.map(read),
       current: read(latest),
-      restarts: samples.flatMap(({ at }, i) => {
-        const added = (counts[i] ?? 0) - (counts[i - 1] ?? counts[i] ?? 0);
-        return Array.from({ length: Math.max(0, added) }, () => at);
-      }),
+      restarts: listRestartTimes(samples, restartCounts),
     };
   });
 }
 
 const WORKLOAD_CHARTS: readonly ChartName[] = ['cpu', 'replicas', 'podMemory'];
+
+/** The Services, the workload or the etcd member that a chart's title names. */
+function listTitleIds(
+  name: ChartName,
+  subject: string,
+  samples: readonly Sample[],
+): readonly string[] {
+  if (name === 'users') return samples.at(-1)?.users.services ?? [];
+  const isOneMember = name === 'fsync' && subject !== 'etcd';
+  return isOneMember || WORKLOAD_CHARTS.includes(name) ? [subject] : [];
+}
+
+/** The time of a sample, once for each restart since the sample before it. */
+function listRestartTimes(samples: readonly Sample[], restartCounts: readonly number[]): number[] {
+  return samples.flatMap(({ at }, i) => {
+    const count = restartCounts[i] ?? 0;
+    const previousCount = restartCounts[i - 1] ?? count;
+    return Array.from({ length: Math.max(0, count - previousCount) }, () => at);
+  });
+}
 
 /** The workload behind the busiest Service, or else the user's workload with the most CPU. */
 function chooseWorkload(samples: readonly Sample[]): string {
@@ -255,31 +284,35 @@ function chooseWorkload(samples: readonly Sample[]): string {
   const all = samples.flatMap(({ workloads }) => workloads);
   const serving = all.findLast(({ services }) => services.includes(service));
   if (serving !== undefined) return serving.id;
-  const own = all.filter(({ id }) => !id.includes('/kube-system/'));
-  return own.sort((a, b) => (b.milliCpu ?? 0) - (a.milliCpu ?? 0))[0]?.id ?? '';
+  const userWorkloads = all.filter(({ id }) => !id.includes('/kube-system/'));
+  return userWorkloads.sort((a, b) => (b.milliCpu ?? 0) - (a.milliCpu ?? 0))[0]?.id ?? '';
 }
 
-/** What a cluster does while it starts is no news. */
+/** Everything varies while a cluster starts, so that time is ignored when charts are chosen. */
 const START_MICROS = 10 * SECOND;
+/** These charts lack a value only while their processes are down, which is worth showing. */
+const CHARTS_WITH_MEANINGFUL_GAPS: readonly ChartName[] = ['leader', 'memory'];
 
+/** Chooses up to `MAX_CHARTS`, preferring those that vary, and returns them in their usual order. */
 export function chooseCharts(
   all: readonly ChartSeries[],
   samples: readonly Sample[],
 ): ChartSeries[] {
-  const first = samples.findIndex(({ at }) => at >= START_MICROS);
+  const firstIndex = Math.max(
+    0,
+    samples.findIndex(({ at }) => at >= START_MICROS),
+  );
   const listValues = (name: ChartName) =>
     (all.find((series) => series.name === name)?.values ?? [])
-      .slice(Math.max(0, first))
+      .slice(firstIndex)
       .filter((value) => value !== null);
   const isMoving = (name: ChartName) => {
     const values = listValues(name);
     const hasRestarted = all.some((series) => series.name === name && series.restarts.length > 0);
-    // These two have a gap only while their processes are down.
     const hasGap =
-      /^(leader|memory)$/.test(name) && values.length < samples.length - Math.max(0, first);
-    return (
-      hasRestarted || hasGap || Math.max(...values) - Math.min(...values) >= SOURCES[name].minSpread
-    );
+      CHARTS_WITH_MEANINGFUL_GAPS.includes(name) && values.length < samples.length - firstIndex;
+    const spread = Math.max(...values) - Math.min(...values);
+    return hasRestarted || hasGap || spread >= SOURCES[name].minSpread;
   };
   const fallbacks = FALLBACKS.filter((name) => listValues(name).length > 0);
   const chosen = [...new Set([...PRIORITY.filter(isMoving), ...fallbacks])].slice(0, MAX_CHARTS);

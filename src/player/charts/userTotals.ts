@@ -1,4 +1,4 @@
-/** Counts the users' requests, for the band and for the samples. */
+/** Counts the users' served and failed requests, for the Users band and the charts. */
 
 import type { FailedRequest } from '../../sim/inspection/chartsView';
 import type { RequestRecord, ServiceTraffic, TrafficState } from '../../sim/kube-proxy/types';
@@ -26,11 +26,13 @@ interface ServiceTotals {
  * Service. Both together would count a request again for each call that it causes.
  */
 export function countUsers(traffic: TrafficState | undefined): UserTotals {
+  // The key '' collects the requests that went to no Service.
   const entries = Object.entries(traffic?.services ?? {}).filter(([key]) => key !== '');
   const loads = entries.flatMap(([key, { users }]) => (users ? { ...users, key } : []));
   const counted: ServiceTotals[] =
     loads.length > 0 ? loads : entries.map(([key, service]) => countAllClients(key, service));
-  const totals = counted.toSorted((a, b) => b.served + b.failed - a.served - a.failed);
+  const countRequests = ({ served, failed }: ServiceTotals) => served + failed;
+  const totals = counted.toSorted((a, b) => countRequests(b) - countRequests(a));
   const failures = totals.flatMap(({ key, lastFailure }) => {
     if (!lastFailure?.result) return [];
     const subject = loads.length > 0 ? `traffic:${key}` : `service/${key}`;

@@ -1,49 +1,70 @@
-/** Follows a component's Lease that the user has changed. Its holder notices at the next renewal. */
+/**
+ * Follows a leader election's Lease after a command has changed or deleted it. Nothing watches a
+ * Lease, so its holder notices only at the next renewal, and no recorded cause leads there.
+ */
 
 import type { Activity } from '../../explain/activity/types';
 import type { Work } from '../../explain/command-steps/work';
+import { SECOND } from '../../sim/kernel/time';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
-import type { KubeObject } from '../../sim/kube/types';
+import type { KubeObject, Lease } from '../../sim/kube/types';
 import { readWrite } from './apiWork';
 import { isUserCall, type ObjectWrite } from './storageLog';
 
 /** Covers a leader's renew deadline, and then the Lease's expiry. */
-const ELECTION_MICROS = 35_000_000;
+const ELECTION_MICROS = 35 * SECOND;
 
-const getHolder = (lease: KubeObject | null): unknown => Object(lease).spec?.holderIdentity;
+interface LeaseChange {
+  /** Who held the Lease before the command. */
+  readonly formerHolder: string;
+  readonly at: Micros;
+}
+
+const getHolder = (lease: KubeObject | null) => (lease as Lease | null)?.spec?.holderIdentity;
 
 export class LeaseEffects {
-  /** Who held each Lease before the command, by name. */
-  private readonly changed = new Map<string, { readonly holder: unknown; readonly at: Micros }>();
+  /** The command's changes whose effects may still come, by the Lease's name. */
+  private readonly changes = new Map<string, LeaseChange>();
 
+  /** Until when the command must be followed to see those effects. */
   get waitsUntil(): Micros {
-    return Math.max(0, ...[...this.changed.values()].map(({ at }) => at + ELECTION_MICROS));
+    return Math.max(0, ...[...this.changes.values()].map(({ at }) => at + ELECTION_MICROS));
   }
 
+  /** Takes each write to a Lease, and returns the work that it adds to the command's steps. */
   addWrite(event: SimEvent, write: ObjectWrite): Work[] {
-    const { call, object, before } = write;
-    const { name } = object.metadata;
-    if (isUserCall(call)) {
-      const holder = getHolder(before);
-      if (call.isOwn && holder) this.changed.set(name, { holder, at: event.at });
-      else this.changed.delete(name);
-      return [];
-    }
-    const change = this.changed.get(name);
-    if (change === undefined) return [];
-    const isKept = change.holder === getHolder(object);
-    if (isKept) this.changed.delete(name);
-    if (before !== null) return [];
-    const work = readWrite(event, write);
-    const kind = isKept ? 'leaseKept' : 'leaseRecreated';
-    return [{ ...work, activity: { ...work.activity, kind, controller: '' } }];
+    if (!isUserCall(write.call)) return this.describeRenewal(event, write);
+    this.recordUserChange(event, write);
+    return [];
   }
 
-  /** Whether an activity is a change of leader for one of the Leases. */
+  /** Whether an activity is a change of leader for one of the Leases that the command changed. */
   owns({ notes }: SimEvent, { kind }: Activity): boolean {
-    return (
-      /^lease(Lost|Acquired)$/.test(kind) &&
-      notes.some(({ data }) => this.changed.has(String(data.lease)))
-    );
+    const isLeaderChange = kind === 'leaseLost' || kind === 'leaseAcquired';
+    return isLeaderChange && notes.some(({ data }) => this.changes.has(String(data.lease)));
+  }
+
+  private recordUserChange({ at }: SimEvent, { call, object, before }: ObjectWrite): void {
+    const { name } = object.metadata;
+    const formerHolder = getHolder(before);
+    if (call.isOwn && formerHolder) this.changes.set(name, { formerHolder, at });
+    // A Lease without a holder disturbs nobody, and what follows a later command belongs to that one.
+    else this.changes.delete(name);
+  }
+
+  /** Handles a component's write. It is a step only if it creates the deleted Lease again. */
+  private describeRenewal(event: SimEvent, write: ObjectWrite): Work[] {
+    const { name } = write.object.metadata;
+    const change = this.changes.get(name);
+    const isUntouchedByCommand = change === undefined;
+    if (isUntouchedByCommand) return [];
+    // If the former holder has the Lease again, no election follows.
+    const hasSameHolder = change.formerHolder === getHolder(write.object);
+    if (hasSameHolder) this.changes.delete(name);
+    const isCreation = write.before === null;
+    if (!isCreation) return [];
+    const work = readWrite(event, write);
+    const kind = hasSameHolder ? 'leaseKept' : 'leaseRecreated';
+    return [{ ...work, activity: { ...work.activity, kind, controller: '' } }];
   }
 }

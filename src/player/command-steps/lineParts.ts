@@ -1,4 +1,4 @@
-/** Tells the commands of one line apart, as in `a; b`. */
+/** Finds where each command of a line such as `a; b` begins, so that its steps can be kept apart. */
 
 import type { ActivityEntry } from '../../explain/activity/types';
 import { getComponent, type Work } from '../../explain/command-steps/work';
@@ -9,12 +9,14 @@ import type { History } from '../history';
 
 /** Each request that is looked at costs a short replay. */
 const MAX_REQUESTS = 50;
+/** A line without these has only one command. */
+const COMMAND_SEPARATOR = /[;&|\n]/;
 
 const isRequest = (work: Work) =>
   work.activity.kind.startsWith('sent') ||
   (getComponent(work) === 'client' && work.activity.kind !== 'commandFailed');
 
-/** Returns the first request of each command after the line's first. */
+/** Returns the first request of each command of a line, except for the first command. */
 export function findLaterCommands(
   history: History,
   line: ActivityEntry,
@@ -22,19 +24,24 @@ export function findLaterCommands(
 ): EventId[] {
   const start = history.event(line.event);
   const { command }: Readonly<Record<string, unknown>> = { ...(start && getAction(start)) };
-  if (typeof command !== 'string' || !/[;&|\n]/.test(command)) return [];
+  if (typeof command !== 'string' || !COMMAND_SEPARATOR.test(command)) return [];
   const requests = work
     .filter(isRequest)
     .map((item) => item.start.id)
     .sort((a, b) => a - b)
     .slice(0, MAX_REQUESTS);
-  const firstRequests = new Map<unknown, EventId>();
-  for (const event of requests) {
-    const terminal = history.worldAt(event).entities.get('kubectl/kubectl');
-    const { commands = [] } = (terminal?.state ?? {}) as Partial<KubectlState>;
-    const { job } = commands.find((other) => other.job && other.since === line.at) ?? {};
-    const call = job?.calls.at(-1)?.request.id;
-    if (call !== undefined && !firstRequests.has(call)) firstRequests.set(call, event);
+  const firstRequestByCall = new Map<unknown, EventId>();
+  for (const request of requests) {
+    const call = findRunningCall(history, line, request);
+    if (call !== undefined && !firstRequestByCall.has(call)) firstRequestByCall.set(call, request);
   }
-  return [...firstRequests.values()].slice(1);
+  return [...firstRequestByCall.values()].slice(1);
+}
+
+/** The ID of the tool call, such as one kubectl, that a line's shell is running at an event. */
+function findRunningCall(history: History, line: ActivityEntry, event: EventId) {
+  const terminal = history.worldAt(event).entities.get('kubectl/kubectl');
+  const { commands = [] } = (terminal?.state ?? {}) as Partial<KubectlState>;
+  const running = commands.find(({ job, since }) => job && since === line.at);
+  return running?.job?.calls.at(-1)?.request.id;
 }

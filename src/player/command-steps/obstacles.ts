@@ -15,19 +15,33 @@ import {
 } from './rejectedCreations';
 import type { ApiCall, ObjectWrite, StorageLog } from './storageLog';
 
-/** The kinds whose change can end a rejection, the change that cannot, and the rejection's words. */
-const OBSTACLES: readonly (readonly [kind: RegExp, useless: RegExp, message: RegExp])[] = [
-  [/^ResourceQuota$/, /create/, /quota/],
-  [/^Pod$/, /create|update/, /exceeded quota/],
-  [/^LimitRange$/, /create/, /(usage|ratio) per/],
-  [/^LimitRange$/, /delete/, /failed quota/],
-  [/^Namespace$/, /create|delete/, /PodSecurity/],
-  [/WebhookConfiguration$/, /create/, /webhook/],
-  [/AdmissionPolicy/, /create/, /AdmissionPolicy/],
-  [/^ServiceAccount$/, /update|delete/, /service account/],
-  [/^(Priority|Runtime)Class$/, /update|delete/, /(Priority|Runtime)Class/],
-  [/Role(Binding)?$/, /delete/, /cannot \w+ resource/],
+type Change = 'create' | 'update' | 'delete';
+
+/** These `changes` of an object of this `kind` may end a rejection with this `message`. */
+interface Remedy {
+  readonly kind: RegExp;
+  readonly changes: readonly Change[];
+  readonly message: RegExp;
+}
+
+const REMEDIES: readonly Remedy[] = [
+  { kind: /^ResourceQuota$/, changes: ['update', 'delete'], message: /quota/ },
+  { kind: /^Pod$/, changes: ['delete'], message: /exceeded quota/ },
+  { kind: /^LimitRange$/, changes: ['update', 'delete'], message: /(usage|ratio) per/ },
+  { kind: /^LimitRange$/, changes: ['create', 'update'], message: /failed quota/ },
+  { kind: /^Namespace$/, changes: ['update'], message: /PodSecurity/ },
+  { kind: /WebhookConfiguration$/, changes: ['update', 'delete'], message: /webhook/ },
+  { kind: /AdmissionPolicy/, changes: ['update', 'delete'], message: /AdmissionPolicy/ },
+  { kind: /^ServiceAccount$/, changes: ['create'], message: /service account/ },
+  { kind: /^(Priority|Runtime)Class$/, changes: ['create'], message: /(Priority|Runtime)Class/ },
+  { kind: /Role(Binding)?$/, changes: ['create', 'update'], message: /cannot \w+ resource/ },
 ];
+
+function getChange({ isRemoval, before }: ObjectWrite): Change {
+  if (isRemoval) return 'delete';
+  return before === null ? 'create' : 'update';
+}
+
 /** The scheduler's longest backoff, and time for the request to arrive. */
 const MIN_RETRY_MICROS = 12_000_000;
 /**
@@ -36,10 +50,14 @@ const MIN_RETRY_MICROS = 12_000_000;
  */
 const BACKOFF_FACTOR = 4;
 
+/** Tracks, for one command, the rejected work that waits for its retry. */
 export class Obstacles {
-  /** By the pod to bind, or the owner that needs an object: `replicasets/default/web-1`. */
+  /**
+   * The step that shows each wait, and when to give up on it. The key is the pod to bind, or the owner
+   * that needs an object: `replicasets/default/web-1`.
+   */
   private readonly blocked = new Map<string, { readonly wait: Work; readonly until: Micros }>();
-  /** By request ID. */
+  /** The wait that each retry has ended, by the retry's request ID. */
   private readonly retries = new Map<string, Work>();
   /** The owners for which the command has made a controller create something. */
   private readonly owners = new Set<string>();
@@ -74,40 +92,45 @@ export class Obstacles {
   }
 
   /**
-   * `entries` has the rejections to consider, and the work that has ended some of them. Another
-   * command's write matters only to this command's own work.
+   * Starts to wait for the retry of each rejection that a write may have ended. `entries` has the
+   * rejections to consider, and the work that has ended some of them. Another command's write matters
+   * only to this command's own work.
    */
   addWrite(event: SimEvent, write: ObjectWrite, entries: Iterable<ActivityEntry>): void {
     const { kind, metadata } = write.object;
-    const change = write.isRemoval ? 'delete' : write.before === null ? 'create' : 'update';
-    const rules = OBSTACLES.filter(([kinds, useless]) => kinds.test(kind) && !useless.test(change));
-    if (rules.length === 0 || write.call.info.subresource === 'status') return;
-    const reported = [...findRejections(entries, event.id).values()].map(toRejection);
-    const replied = listRejectedCreations(this.history, event.id).filter(
+    const remedies = REMEDIES.filter(
+      (remedy) => remedy.kind.test(kind) && remedy.changes.includes(getChange(write)),
+    );
+    if (remedies.length === 0 || write.call.info.subresource === 'status') return;
+    const fromActivities = [...findRejections(entries, event.id).values()].map(toRejection);
+    const fromReplies = listRejectedCreations(this.history, event.id).filter(
       ({ owner }) => write.call.isOwn || this.owners.has(owner),
     );
-    for (const { owner, entity, controller, message, since } of [...reported, ...replied]) {
+    for (const { owner, entity, controller, message, since } of [
+      ...fromActivities,
+      ...fromReplies,
+    ]) {
       const object = this.storage.getObject(`/registry/${owner}`);
-      const isAffected =
-        needsMore(object) &&
-        [undefined, object.metadata.namespace].includes(metadata.namespace) &&
-        rules.some(([, , words]) => words.test(message));
-      if (!isAffected) continue;
+      if (!needsMore(object)) continue;
+      const isInScope =
+        metadata.namespace === undefined || metadata.namespace === object.metadata.namespace;
+      if (!isInScope || !remedies.some((remedy) => remedy.message.test(message))) continue;
       const activity = { kind: 'waitForRetry', actor: entity, controller } as const;
       const until = event.at + BACKOFF_FACTOR * (event.at - since) + MIN_RETRY_MICROS;
       this.blocked.set(owner, { wait: createWork(event, activity, { entity }), until });
     }
   }
 
-  /** Returns whether a request is the first retry of blocked work. */
+  /** Returns whether a request is the first retry of blocked work, which then no longer waits. */
   takeRetry({ id, info, name, event }: ApiCall): boolean {
     if (this.blocked.size === 0) return false;
     const key =
       info.subresource === 'binding' ? `pods/${info.namespace}/${name}` : getCreationOwner(event);
-    const wait = this.blocked.get(key ?? '')?.wait;
-    if (wait?.entity !== event.from) return false;
+    const wait = key === undefined ? undefined : this.blocked.get(key)?.wait;
+    if (key === undefined || wait?.entity !== event.from) return false;
     this.retries.set(id, wait);
-    return this.blocked.delete(key ?? '');
+    this.blocked.delete(key);
+    return true;
   }
 
   /** Returns the work for each retry that an event rejects. */
@@ -138,11 +161,14 @@ function findRejections(
   for (const entry of entries) {
     if (entry.event >= before) break;
     const { kind, names, values, latest, decision = 0 } = entry.activity;
+    // Only the activity of a rejection has `latest.object`, such as `replicasets/default/web-1`.
     if (latest?.object !== undefined)
       rejections.set(String(latest.object).replace(/.*\//, ''), entry);
     else if (rejections.size > 0 && (kind === 'bound' || kind.endsWith('Created'))) {
       const name = String(values?.name ?? names);
-      if (decision > (rejections.get(name)?.event ?? Infinity)) rejections.delete(name);
+      // A success counts only if its attempt was decided on after the rejection.
+      const rejection = rejections.get(name);
+      if (rejection !== undefined && decision > rejection.event) rejections.delete(name);
     }
   }
   return rejections;

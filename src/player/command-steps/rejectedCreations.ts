@@ -43,34 +43,53 @@ export function getCreationOwner({ from, body }: SimEvent): string | undefined {
   return `${resource}/${parseRequestInfo(request).namespace}/${owner.name}`;
 }
 
+/** `replicasets/default/web-1` is reconciled by `replicaset-controller`. */
+function getControllerName(owner: string): string {
+  const [resource = ''] = owner.split('/');
+  const kind = resource === 'controllers' ? 'replicationcontroller' : resource.slice(0, -1);
+  return `${kind}-controller`;
+}
+
+/** Returns what a reply adds to the earlier outcomes of an owner's creations, if anything. */
+function readReply(
+  earlier: readonly Outcome[],
+  request: SimEvent,
+  reply: SimEvent,
+  { code, message }: { readonly code: number; readonly message: string },
+): Outcome | undefined {
+  const { id: event, at } = reply;
+  const last = earlier.at(-1);
+  if (code < 400) {
+    // The pods of one batch are sent together, so only a later request overcomes a rejection.
+    const overcomesRejection = last?.rejection && request.at > last.at;
+    return overcomesRejection ? { event, at, rejection: null } : undefined;
+  }
+  // A conflict or a missing namespace is no obstacle that anyone could remove.
+  if (code === 404 || code === 409) return undefined;
+  const continuesSeries = last && (last.rejection || at - last.at < RECONCILE_MICROS);
+  const previous = continuesSeries ? earlier.findLast(({ rejection }) => rejection) : undefined;
+  const owner = getCreationOwner(request) ?? '';
+  const since = previous?.rejection?.since ?? at;
+  const controller = getControllerName(owner);
+  return { event, at, rejection: { owner, entity: request.from, controller, message, since } };
+}
+
+/** `unanswered` has the creations by request ID, and `outcomes` their results by owner. */
 const getIndex = createRunIndex(
-  () => ({ open: new Map<string, SimEvent>(), outcomes: new Map<string, Outcome[]>() }),
-  ({ open, outcomes }, event) => {
+  () => ({ unanswered: new Map<string, SimEvent>(), outcomes: new Map<string, Outcome[]>() }),
+  ({ unanswered, outcomes }, event) => {
     if (event.body.type === 'ApiRequest' && getCreationOwner(event) !== undefined)
-      open.set((event.body as ApiRequest).id, event);
+      unanswered.set((event.body as ApiRequest).id, event);
     for (const { reason, data } of event.notes) {
-      const request = reason === 'replied' ? open.get(String(data.request)) : undefined;
+      const request = reason === 'replied' ? unanswered.get(String(data.request)) : undefined;
       if (request === undefined) continue;
-      open.delete(String(data.request));
+      unanswered.delete(String(data.request));
       const owner = getCreationOwner(request) ?? '';
       const earlier = outcomes.get(owner) ?? [];
-      const last = earlier.at(-1);
-      const code = Number(data.code);
-      // The pods of one batch are sent together, so only a later request overcomes a rejection.
-      if (code < 400 && last?.rejection && request.at > last.at)
-        earlier.push({ event: event.id, at: event.at, rejection: null });
-      // A conflict or a missing namespace is no obstacle that anyone could remove.
-      if (code < 400 || code === 404 || code === 409) continue;
-      const isSeries = last && (last.rejection || event.at - last.at < RECONCILE_MICROS);
-      const previous = isSeries ? earlier.findLast(({ rejection }) => rejection) : undefined;
-      const rejection = {
-        owner,
-        entity: request.from,
-        controller: owner.replace(/s\/.*/, '-controller').replace(/^controller/, 'replication$&'),
-        message: String(data.message),
-        since: previous?.rejection?.since ?? event.at,
-      };
-      earlier.push({ event: event.id, at: event.at, rejection });
+      const status = { code: Number(data.code), message: String(data.message) };
+      const outcome = readReply(earlier, request, event, status);
+      if (outcome === undefined) continue;
+      earlier.push(outcome);
       outcomes.set(owner, earlier);
     }
   },

@@ -1,4 +1,4 @@
-/** Leads from the API server's rejection of a request to the object that asks for it. */
+/** Explains why the API server rejected a request: a webhook, a policy, a missing object or RBAC. */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
@@ -9,7 +9,7 @@ import { listExpected } from './components';
 import { checkController } from './controllers';
 import { showObject } from './evidence';
 import { collect, type Finding, isWrong, pickLatest, type Suspects } from './finding';
-import { isEdit, listWriteEvents, suspectFields } from './objectChanges';
+import { isEdit, listWriteEvents, type ObjectChange, suspectFields } from './objectChanges';
 import { formatResource, isStillDenied, parseDenial, suspectPermissions } from './permissions';
 import { escapePattern } from './podSpecs';
 import { suspectInputs } from './processChanges';
@@ -20,7 +20,7 @@ import { checkService } from './services';
 export interface Rejection {
   readonly message: string;
   readonly namespace: string | undefined;
-  /** The object whose controller has asked, and its own controllers. Empty for a command. */
+  /** The object whose controller sent the request, and its owners. Empty for a user's command. */
   readonly owners: readonly KubeObject[];
   /** The event of the latest attempt, if a controller will try again. */
   readonly triedAt: EventId | null;
@@ -35,93 +35,137 @@ interface Webhook {
 }
 type WebhookConfiguration = KubeObject & { readonly webhooks?: readonly Webhook[] };
 
-/** The fields that decide whether a webhook is called, and where. */
+/** A webhook's fields, except those that cannot decide whether it is called, or where. */
 const WEBHOOK_FIELDS = /^webhooks(?!.*\.(timeoutSeconds|sideEffects|reinvocationPolicy)$)/;
 
 export const listWebhookConfigurations = (scope: Scope): WebhookConfiguration[] =>
   scope.run.objects.filter(({ kind }) => kind.endsWith('WebhookConfiguration'));
 
-/** A policy that rejects, by the words of its message: its kind, and its fields that decide. */
-const POLICIES: readonly (readonly [
-  message: RegExp,
-  kind: string,
-  fields: RegExp,
-  template: RegExp,
-])[] = [
-  [/quota: ([\w.-]*\w)/, 'ResourceQuota', /^spec/, /^spec\.replicas|resources/],
-  [/(?:usage|ratio) per |less than or equal to \w+ limit/, 'LimitRange', /^spec/, /resources/],
-  [
-    /PodSecurity/,
-    'Namespace',
-    /pod-security\.kubernetes\.io\/enforce$/,
-    /securityContext|host[A-Z]/,
-  ],
-  [
-    /ValidatingAdmissionPolicy '.*binding '([^']+)'/,
-    'ValidatingAdmissionPolicyBinding',
-    /^spec/,
-    /$^/,
-  ],
+/** A kind of object that makes admission reject requests. */
+interface PolicyRule {
+  readonly kind: string;
+  /** Matches the rejection. Its group, if it has one, is the name of the policy object. */
+  readonly message: RegExp;
+  /** The policy's fields that decide. */
+  readonly policyFields: RegExp;
+  /** The fields by which a workload can come into conflict with the policy. */
+  readonly workloadFields?: RegExp;
+}
+
+const POLICY_RULES: readonly PolicyRule[] = [
+  {
+    kind: 'ResourceQuota',
+    message: /quota: ([\w.-]*\w)/,
+    policyFields: /^spec/,
+    workloadFields: /^spec\.replicas|resources/,
+  },
+  {
+    kind: 'LimitRange',
+    message: /(?:usage|ratio) per |less than or equal to \w+ limit/,
+    policyFields: /^spec/,
+    workloadFields: /resources/,
+  },
+  {
+    kind: 'Namespace',
+    message: /PodSecurity/,
+    policyFields: /pod-security\.kubernetes\.io\/enforce$/,
+    workloadFields: /securityContext|host[A-Z]/,
+  },
+  {
+    kind: 'ValidatingAdmissionPolicyBinding',
+    message: /ValidatingAdmissionPolicy '.*binding '([^']+)'/,
+    policyFields: /^spec/,
+  },
 ];
-const NAMED_OBJECTS: readonly (readonly [message: RegExp, kind: string])[] = [
-  [/serviceaccount "([^"]+)" not found/, 'serviceaccount'],
-  [/no PriorityClass with name (\S+) was found/, 'priorityclass'],
-  [/RuntimeClass "([^"]+)" not found/, 'runtimeclass'],
+const NO_FIELDS = /$^/;
+
+/** Rejections for an object that does not exist. The group is its name. */
+const MISSING_OBJECT_RULES = [
+  { kind: 'serviceaccount', message: /serviceaccount "([^"]+)" not found/ },
+  { kind: 'priorityclass', message: /no PriorityClass with name (\S+) was found/ },
+  { kind: 'runtimeclass', message: /RuntimeClass "([^"]+)" not found/ },
 ];
+
+/** The words of a rejection that is about the request, and not about a server's health. */
+const REQUEST_ERROR = /forbidden|denied|is invalid|Unauthorized|not found|could not find/;
 
 /** Returns null if the obstacle is gone, so that the next attempt may succeed. */
 export function checkRejection(scope: Scope, rejection: Rejection): Finding | null {
-  const { message, namespace, owners, triedAt } = rejection;
-  const hasChanged = (object: KubeObject) =>
-    triedAt !== null &&
-    listWriteEvents(scope, [getObjectId(object)]).some((event) => event > triedAt);
+  const { message, namespace, owners } = rejection;
   const [, webhookName] = /webhook "([^"]+)"/.exec(message) ?? [];
-  if (webhookName !== undefined) {
-    const configuration = listWebhookConfigurations(scope).find(({ webhooks }) =>
-      webhooks?.some(({ name }) => name === webhookName),
-    );
-    if (configuration === undefined || hasChanged(configuration)) return null;
-    const isUnreachable = /no endpoints available|service "[^"]*" not found/.test(message);
-    if (isUnreachable) return checkWebhook(scope, configuration, webhookName);
-    // A call may also fail because the Service leads to a port on which nothing listens.
-    const backend = /dial tcp/.test(message)
-      ? checkWebhook(scope, configuration, webhookName)
-      : null;
-    return isWrong(backend) ? backend : describePolicy(scope, configuration, WEBHOOK_FIELDS);
-  }
-  for (const [words, kind, fields, template] of POLICIES) {
-    const match = words.exec(message);
-    if (match === null) continue;
-    const name = kind === 'Namespace' ? namespace : match[1];
-    const policy = scope
-      .listObjects(kind)
-      .find(
-        ({ metadata }) =>
-          metadata.name === (name ?? metadata.name) &&
-          (metadata.namespace ?? namespace) === namespace,
-      );
-    if (policy === undefined || (kind !== 'Namespace' && hasChanged(policy))) return null;
-    const isLifted =
-      kind === 'Namespace' &&
-      suspectFields(scope, [policy], fields).every(({ changes }) =>
-        changes.every(({ after }) => !after || after === 'privileged'),
-      );
-    if (isLifted && listWriteEvents(scope, [getObjectId(policy)]).length > 0) return null;
-    const edits = () => suspectFields(scope, owners, template).filter(isEdit);
-    const deciding = kind === 'ResourceQuota' ? matchQuotaFields(message) : fields;
-    return describePolicy(scope, policy, deciding, edits);
-  }
-  for (const [words, kind] of NAMED_OBJECTS) {
-    const [, name] = words.exec(message) ?? [];
+  if (webhookName !== undefined) return checkWebhookRejection(scope, rejection, webhookName);
+  const policyRule = POLICY_RULES.find((rule) => rule.message.test(message));
+  if (policyRule !== undefined) return checkPolicyRejection(scope, rejection, policyRule);
+  for (const { kind, message: pattern } of MISSING_OBJECT_RULES) {
+    const [, name] = pattern.exec(message) ?? [];
+    if (name === undefined) continue;
+    // A controller creates each namespace's default account.
     if (name === 'default') return checkController(scope, 'serviceaccount-controller');
     const id = kind === 'serviceaccount' ? `${kind}/${namespace}/${name}` : `${kind}/${name}`;
-    if (name !== undefined) return checkReference(scope, { id, owners });
+    return checkReference(scope, { id, owners });
   }
   return checkOtherRejection(scope, rejection);
 }
 
-/** A quota's other limits may have been changed since, and have no part in the rejection. */
+function hasChangedSinceAttempt(scope: Scope, object: KubeObject, { triedAt }: Rejection): boolean {
+  if (triedAt === null) return false;
+  return listWriteEvents(scope, [getObjectId(object)]).some((event) => event > triedAt);
+}
+
+function checkWebhookRejection(
+  scope: Scope,
+  rejection: Rejection,
+  webhookName: string,
+): Finding | null {
+  const { message } = rejection;
+  const configuration = listWebhookConfigurations(scope).find(({ webhooks }) =>
+    webhooks?.some(({ name }) => name === webhookName),
+  );
+  if (configuration === undefined || hasChangedSinceAttempt(scope, configuration, rejection))
+    return null;
+  const hasNoBackend = /no endpoints available|service "[^"]*" not found/.test(message);
+  if (hasNoBackend) return checkWebhook(scope, configuration, webhookName);
+  // A call may also fail because the Service leads to a port on which nothing listens.
+  const backend = message.includes('dial tcp')
+    ? checkWebhook(scope, configuration, webhookName)
+    : null;
+  return isWrong(backend) ? backend : describePolicy(scope, configuration, WEBHOOK_FIELDS);
+}
+
+function checkPolicyRejection(
+  scope: Scope,
+  rejection: Rejection,
+  rule: PolicyRule,
+): Finding | null {
+  const { message, namespace, owners } = rejection;
+  const { kind, policyFields, workloadFields = NO_FIELDS } = rule;
+  const name = kind === 'Namespace' ? namespace : rule.message.exec(message)?.[1];
+  const policy = scope.listObjects(kind).find(({ metadata }) => {
+    const hasName = name === undefined || metadata.name === name;
+    return hasName && (metadata.namespace === undefined || metadata.namespace === namespace);
+  });
+  if (policy === undefined) return null;
+  const mayBeLifted =
+    kind === 'Namespace'
+      ? isPodSecurityLifted(scope, policy, policyFields)
+      : hasChangedSinceAttempt(scope, policy, rejection);
+  if (mayBeLifted) return null;
+  const decidingFields = kind === 'ResourceQuota' ? matchQuotaFields(message) : policyFields;
+  const listWorkloadEdits = () => suspectFields(scope, owners, workloadFields).filter(isEdit);
+  return describePolicy(scope, policy, decidingFields, listWorkloadEdits);
+}
+
+/** Whether the user has written to a namespace, and left it with no level that restricts pods. */
+function isPodSecurityLifted(scope: Scope, namespace: KubeObject, enforceLabel: RegExp): boolean {
+  const enforcesNothing = suspectFields(scope, [namespace], enforceLabel).every(({ changes }) =>
+    changes.every(({ after }) => !after || after === 'privileged'),
+  );
+  return enforcesNothing && listWriteEvents(scope, [getObjectId(namespace)]).length > 0;
+}
+
+/** Matches only the limits that a rejection names, because a quota's others have no part in it. */
 function matchQuotaFields(message: string): RegExp {
+  // Such as `limited: pods=2,requests.cpu=1` or `must specify limits.cpu for: web`.
   const [, limits = ''] = /(?:limited:|must specify) (.*)/.exec(message) ?? [];
   const resources = [...limits.matchAll(/([\w./-]+)(?:=| for:)/g)].map(([, name = '']) =>
     escapePattern(name),
@@ -143,9 +187,8 @@ function checkOtherRejection(scope: Scope, { message, owners }: Rejection): Find
         }
       : null;
   const api = checkApi(scope);
-  if (api || !/forbidden|denied|is invalid|Unauthorized|not found|could not find/.test(message))
-    return api;
-  const [owner] = owners.slice(-1);
+  if (api || !REQUEST_ERROR.test(message)) return api;
+  const owner = owners.at(-1);
   if (owner === undefined || /being terminated/.test(message)) return null;
   const listSuspects = (): Suspects => {
     const programs = ['apiserver', 'controllers'].flatMap((kind) => listExpected(scope, kind));
@@ -163,25 +206,21 @@ function describePolicy(
   scope: Scope,
   policy: KubeObject,
   fields: RegExp,
-  listEdits: () => ReturnType<typeof suspectFields> = () => [],
+  listEdits: () => ObjectChange[] = () => [],
 ): Finding {
   const subject = getObjectId(policy);
   const listSuspects = (): Suspects => {
-    const own = pickLatest(suspectFields(scope, [policy], fields));
-    const later = listEdits().filter(
-      ({ event }) => own.length > 0 && own.every((it) => it.event < event),
+    const policyChanges = pickLatest(suspectFields(scope, [policy], fields));
+    const [policyChange] = policyChanges;
+    const laterWorkloadEdits = listEdits().filter(
+      ({ event }) => policyChange !== undefined && event > policyChange.event,
     );
-    // A binding only applies the rules of its ValidatingAdmissionPolicy.
-    const rules = suspectFields(
-      scope,
-      [`validatingadmissionpolicy/${Object(policy).spec?.policyName}`],
-      /^spec/,
-    );
-    const edit = pickLatest(rules.filter(isEdit));
-    return {
-      certain:
-        edit.length > 0 ? pickLatest([...own, ...edit]) : [...rules, ...own, ...pickLatest(later)],
-    };
+    // A binding only applies the rules of its ValidatingAdmissionPolicy. Other kinds have none.
+    const rulesId = `validatingadmissionpolicy/${Object(policy).spec?.policyName}`;
+    const ruleChanges = suspectFields(scope, [rulesId], /^spec/);
+    const ruleEdits = ruleChanges.filter(isEdit);
+    if (ruleEdits.length > 0) return { certain: pickLatest([...policyChanges, ...ruleEdits]) };
+    return { certain: [...ruleChanges, ...policyChanges, ...pickLatest(laterWorkloadEdits)] };
   };
   const { kind, metadata } = policy;
   const text = WHY_TEXTS.policyRejects(kind, metadata.name);
@@ -194,7 +233,7 @@ function describePolicy(
   return { id: `policy:${subject}`, subject, text, evidence, listSuspects };
 }
 
-/** Checks that a webhook that may not be skipped has a backend. */
+/** Checks that a webhook has a backend, unless its failures are ignored. */
 export function checkWebhook(
   scope: Scope,
   configuration: WebhookConfiguration,
@@ -217,8 +256,9 @@ export function checkWebhook(
       text: WHY_TEXTS.webhookDown(name),
       causes: collect(backend),
     };
-    const isOwnFault = service && isWrong(backend) && backend.id.startsWith('unused:');
-    return isOwnFault
+    // If the Service selects no pods, the mistake may be to have configured the webhook at all.
+    const mayBeMisconfigured = service && isWrong(backend) && backend.id.startsWith('unused:');
+    return mayBeMisconfigured
       ? { ...describePolicy(scope, configuration, WEBHOOK_FIELDS), ...finding }
       : finding;
   });

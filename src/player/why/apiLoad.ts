@@ -42,20 +42,20 @@ function checkServerLoad(scope: Scope, entity: string): Finding | null {
     const { load, inFlight } = scope.getState<ApiServerState>(entity) as ApiServerState;
     if (load === undefined) return null;
     const heaviest = findHeaviestClient(load, scope.at);
-    // A level that holds back only the heaviest client is doing its job.
-    const victim = inFlight.find(
+    // Requests wait for seats unfairly only if they are not the heaviest client's own.
+    const starvedRequest = inFlight.find(
       ({ stage, since, user }) =>
         stage === 'fairness' && user?.name !== heaviest?.user && scope.at - since > SECOND,
     );
     const isCpuFull = scope.at - (load.saturatedSince ?? scope.at) >= OVERLOAD_MICROS;
-    if (!isCpuFull && !(victim && heaviest)) return null;
+    if (!isCpuFull && !(starvedRequest && heaviest)) return null;
     const label = labelProcess(scope, entity);
     return {
       id: `overload:${entity}`,
       subject: entity,
       text: isCpuFull
         ? LOAD_TEXTS.noCpu(label)
-        : LOAD_TEXTS.noSeats(label, victim?.flow?.level ?? ''),
+        : LOAD_TEXTS.noSeats(label, starvedRequest?.flow?.level ?? ''),
       ...(heaviest
         ? { causes: [describeClient(scope, entity, heaviest)] }
         : { listSuspects: () => ({ possible: listChanges(scope, entity) }) }),
@@ -72,20 +72,22 @@ function findMemoryShortage(scope: Scope, entity: string): Finding | null {
   const killedAt = load && (load.killedAt ?? findContainerKill(scope, entity));
   if (load === undefined || killedAt === undefined) return null;
   if (isServing && scope.at - killedAt > RECENT_KILL_MICROS) return null;
-  const [hungriest] = load.demands.toSorted((a, b) => b.bytes - a.bytes);
-  const isClient = hungriest !== undefined && hungriest.bytes > load.cacheBytes / 2;
+  const [largestDemand] = load.demands.toSorted((a, b) => b.bytes - a.bytes);
+  const isClientToBlame = largestDemand !== undefined && largestDemand.bytes > load.cacheBytes / 2;
   return {
     id: `memory:${entity}`,
     subject: entity,
     text: LOAD_TEXTS.noMemory(labelProcess(scope, entity)),
     quote: 'OOMKilled',
     causes: [
-      isClient ? describeClient(scope, entity, hungriest) : describeCache(scope, entity, load),
+      isClientToBlame
+        ? describeClient(scope, entity, largestDemand)
+        : describeCache(scope, entity, load),
     ],
   };
 }
 
-/** An edit of the manifest makes a new pod, whose containers have not been killed. */
+/** When the server's container was last killed for memory. A new pod, after an edit, has no such past. */
 function findContainerKill(scope: Scope, entity: string): Micros | undefined {
   const kubelet = scope.getKubelet(parseProgramId(entity)?.node ?? '');
   const source = Object.values(kubelet?.os?.staticPods ?? {}).find(
@@ -98,23 +100,26 @@ function findContainerKill(scope: Scope, entity: string): Micros | undefined {
   return end?.reason === 'OOMKilled' ? end.at : undefined;
 }
 
+/** Every change that might have added load: to the server's own inputs, or to any object. */
 function listChanges(scope: Scope, entity: string) {
   return sortLatestFirst([...suspectInputs(scope, entity), ...listObjectChanges(scope)]);
 }
 
+/** The server's own watch cache does not fit into its memory. */
 function describeCache(scope: Scope, entity: string, { cacheBytes }: ServerLoad): Finding {
   const listSuspects = (): Suspects => {
-    const limits = suspectInputs(scope, entity).filter(({ changes }) =>
+    const memoryEdits = suspectInputs(scope, entity).filter(({ changes }) =>
       changes.some(({ field, after }) => /memory/.test(`${field} ${after}`)),
     );
-    return limits.length > 0
-      ? { certain: sortLatestFirst(limits).slice(0, 1) }
+    return memoryEdits.length > 0
+      ? { certain: sortLatestFirst(memoryEdits).slice(0, 1) }
       : { possible: listChanges(scope, entity), initial: [createStartSuspect(entity)] };
   };
   const text = LOAD_TEXTS.largeCache(Math.round(cacheBytes / 2 ** 20));
   return { id: `cache:${entity}`, subject: entity, text, listSuspects };
 }
 
+/** The client behind a load: a workload's pods, or a user. */
 function describeClient(scope: Scope, entity: string, demand: ClientDemand): Finding {
   const { user, client, request } = demand;
   const base = { id: `client:${user}`, subject: client };
@@ -125,8 +130,8 @@ function describeClient(scope: Scope, entity: string, demand: ClientDemand): Fin
     const listSuspects = (): Suspects => {
       const suspects = suspectSpec(scope, owners, /^spec/);
       // A workload that was always there has become too heavy by another change.
-      const isOld = suspects.certain?.every(({ action }) => action === null);
-      return isOld
+      const isOriginalWorkload = suspects.certain?.every(({ action }) => action === null);
+      return isOriginalWorkload
         ? { possible: listChanges(scope, entity), initial: suspects.certain ?? [] }
         : suspects;
     };
@@ -134,7 +139,7 @@ function describeClient(scope: Scope, entity: string, demand: ClientDemand): Fin
     return { ...base, subject: getObjectId(workload), text, listSuspects };
   }
   const text = LOAD_TEXTS.heavyUser(user, request);
-  // The pod is gone, so its load is passing.
+  // The demand came from a pod that is gone, so it will end by itself.
   if (demand.pod !== '') return { ...base, text };
   const listSuspects = (): Suspects => {
     const flood = readLog(scope, 'deliveries').findLast(({ body }) => body.type === 'FLOOD');

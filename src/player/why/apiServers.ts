@@ -10,6 +10,7 @@ import { checkServerMemory } from './apiLoad';
 import { checkProcess, labelProcess, listExpected } from './components';
 import { checkMember, checkQuorum, checkRemoval, checkSpace, listEtcdMembers } from './etcd';
 import { collect, createStartSuspect, type Finding, isWrong, type Suspects } from './finding';
+import { getNameFromId } from './ids';
 import { findLogLine } from './logs';
 import { findCuts } from './network';
 import { describeProgram, suspectByError, suspectExpiry, suspectInputs } from './processChanges';
@@ -19,7 +20,7 @@ export function checkApiServer(scope: Scope, entity: string): Finding | null {
   return scope.once(`server:${entity}`, () => {
     const state = scope.getState<ApiServerState>(entity) as ApiServerState;
     const process = checkProcess(scope, entity, () => checkStorage(scope, entity));
-    // What follows from a lack of memory, such as a restart, says less than that.
+    // A lack of memory explains more than the restart that follows from it.
     const memory = checkServerMemory(scope, entity);
     if (memory && !state.isServing) return memory;
     if (process) return process;
@@ -30,17 +31,19 @@ export function checkApiServer(scope: Scope, entity: string): Finding | null {
     if (!state.isServing) return { ...base, text: WHY_TEXTS.starting(label) };
     const { unreachableReason } = state.options;
     if (unreachableReason === null || state.hosting) return null;
-    const listSuspects = () => {
-      const changes = suspectInputs(scope, entity);
-      return { possible: changes };
-    };
+    const listSuspects = () => ({ possible: suspectInputs(scope, entity) });
     return { ...base, text: WHY_TEXTS.rejectsClients(label), listSuspects };
   });
 }
 
+/** gRPC's log line for a failed connection. The groups are the address and the reason. */
+const DIAL_ERROR = /Addr: "([^"]*)".*desc = "(.*)/;
+const ETCD_CLIENT_PORT = 2379;
+
+/** Checks that an API server can use etcd. */
 function checkStorage(scope: Scope, entity: string): Finding | null {
   const state = scope.getState<ApiServerState>(entity) as ApiServerState;
-  const { entities } = scope.world;
+  const isRunning = state.status === 'running';
   const members = listEtcdMembers(scope);
   const endpoints = state.etcd.endpoints.filter((member) => members.includes(member));
   const removals = collect(
@@ -53,65 +56,73 @@ function checkStorage(scope: Scope, entity: string): Finding | null {
     collect(checkQuorum(scope) ?? checkMember(scope, member), ...findCuts(scope, entity, member)),
   );
   const isBlocked = endpoints.length > 0 && obstacles.every((found) => found.length > 0);
-  if (!isBlocked && state.status === 'running' && canReadEtcd(state, entities)) return null;
-  const line = findLogLine(scope, entity, (text) => text.includes('failed to connect to'));
-  const [, address = '', reason] = /Addr: "([^"]*)".*desc = "(.*)/.exec(line?.quote ?? '') ?? [];
+  if (!isBlocked && isRunning && canReadEtcd(state, scope.world.entities)) return null;
+
+  const logLine = findLogLine(scope, entity, (text) => text.includes('failed to connect to'));
+  const error = logLine?.quote ?? '';
+  const [, address = '', reason] = DIAL_ERROR.exec(error) ?? [];
   const finding = {
     id: `storage:${entity}`,
     subject: entity,
     peer: endpoints[0] ?? 'etcd',
     text: WHY_TEXTS.noEtcd(labelProcess(scope, entity), address),
-    ...line,
+    ...logLine,
     ...(reason && { quote: reason.replace(/"$/, '') }),
   };
   const listSuspects = (): Suspects => {
     if (members.length === 0 && scope.kube?.controlPlane?.isBare)
       return { certain: [createStartSuspect(entity, BARE_MACHINE_TEXTS.etcdNotStarted())] };
-    const programs = [entity, ...endpoints].map((id) => describeProgram(scope, id));
-    const expired = /expired|bad certificate/.test(line?.quote ?? '')
-      ? programs.flatMap((program) =>
-          suspectExpiry(
-            scope,
-            program && {
-              ...program,
-              isInput: (path) => program.isInput(path) && path.includes('etcd'),
-            },
-          ),
-        )
-      : [];
-    if (expired.length > 0) return { certain: expired };
-    const changes = [entity, ...endpoints].flatMap((id) => suspectInputs(scope, id));
-    return suspectByError(changes, line?.quote ?? '');
+    return suspectEtcdConnection(scope, [entity, ...endpoints], error);
   };
   if (endpoints.length === 0 && removals.length > 0) return { ...finding, causes: removals };
   // A server that dials no member's client port would fail even if etcd were well.
-  const isMisdirected = address !== '' && (endpoints.length === 0 || !address.endsWith(':2379'));
+  const isMisdirected =
+    address !== '' && (endpoints.length === 0 || !address.endsWith(`:${ETCD_CLIENT_PORT}`));
   if (isBlocked)
     return {
       ...finding,
       causes: collect(...obstacles.flat()),
       ...(isMisdirected && { listSuspects }),
     };
-  if (line === undefined || state.hosting === undefined)
-    return state.status === 'running' && state.isServing ? finding : null;
+  // Without an error to go by, or with a managed server, the failure is taken to be passing.
+  if (logLine === undefined || state.hosting === undefined)
+    return isRunning && state.isServing ? finding : null;
   // The log may be about a member that has come back since.
   const isStale =
     !isMisdirected &&
     reason?.includes('connection refused') &&
     isListening(scope, endpoints, address);
-  if (isStale) return state.status === 'running' ? finding : null;
+  if (isStale) return isRunning ? finding : null;
   return { ...finding, listSuspects };
 }
 
+/** `ends` are the API server and the members that it dials. */
+function suspectEtcdConnection(scope: Scope, ends: readonly string[], error: string): Suspects {
+  const suspectEtcdCertificates = (entity: string) => {
+    const program = describeProgram(scope, entity);
+    if (program === null) return [];
+    const isInput = (path: string) => program.isInput(path) && path.includes('etcd');
+    return suspectExpiry(scope, { ...program, isInput });
+  };
+  const expired = /expired|bad certificate/.test(error)
+    ? ends.flatMap(suspectEtcdCertificates)
+    : [];
+  if (expired.length > 0) return { certain: expired };
+  return suspectByError(
+    ends.flatMap((entity) => suspectInputs(scope, entity)),
+    error,
+  );
+}
+
+/** Whether a member accepts connections at an address. One with unknown sockets is assumed to. */
 function isListening(scope: Scope, members: readonly string[], address: string): boolean {
   const [host = '', port] = address.split(':');
   return members.some((member) => {
-    const { containers = [], daemons = [] } =
-      scope.getKubelet(member.replace(/.*\//, ''))?.os ?? {};
-    const runner = [...containers, ...daemons].findLast(
-      (it) => it.entity === member && !it.hasEnded,
+    const { containers = [], daemons = [] } = scope.getKubelet(getNameFromId(member))?.os ?? {};
+    const etcdProcess = [...containers, ...daemons].findLast(
+      (process) => process.entity === member && !process.hasEnded,
     );
-    return runner?.sockets?.some((socket) => accepts(socket, host, Number(port))) ?? true;
+    return etcdProcess?.sockets?.some((socket) => accepts(socket, host, Number(port))) ?? true;
   });
 }
 
@@ -124,9 +135,10 @@ export function checkApi(scope: Scope): Finding | null {
     );
     const base = { id: 'api', subject: 'kubectl/kubectl' };
     if (servers.length === 0) return null;
-    if (findings.includes(null)) {
-      const space = checkSpace(scope) ?? checkQuorum(scope);
-      return space && { ...base, text: WHY_TEXTS.readOnly(), causes: [space] };
+    const hasWorkingServer = findings.includes(null);
+    if (hasWorkingServer) {
+      const cause = checkSpace(scope) ?? checkQuorum(scope);
+      return cause && { ...base, text: WHY_TEXTS.readOnly(), causes: [cause] };
     }
     const causes = collect(...findings);
     return {
@@ -147,17 +159,18 @@ export function checkAdmittance(scope: Scope, server: string): Finding | null {
         !client.startsWith('kubectl/') && listServers(scope, client).includes(server);
       return failure && isClient && failure.code < 500 ? { client, ...failure } : [];
     });
-    const since = refusals.map(({ firstAt }) => firstAt).sort((a, b) => a - b)[1];
-    if (since === undefined || (servedAt.get(server) ?? 0) > since) return null;
-    // Any client that still gets through shows that the others have faults of their own.
+    // It takes two refused clients to suspect the server, and no success since the second refusal.
+    const [, secondRefusalAt] = refusals.map(({ firstAt }) => firstAt).sort((a, b) => a - b);
+    if (secondRefusalAt === undefined || (servedAt.get(server) ?? 0) > secondRefusalAt) return null;
+    // If most clients are not refused, the refused ones have faults of their own.
     const clients = ['scheduler', 'controllers'].flatMap((kind) => listExpected(scope, kind));
-    const others = [...clients, ...scope.listEntities('kubelet')].filter(
+    const unrefusedClients = [...clients, ...scope.listEntities('kubelet')].filter(
       (client) =>
         scope.getState<ApiServerState>(client)?.status === 'running' &&
         listServers(scope, client).includes(server) &&
         !refusals.some((refusal) => refusal.client === client),
     );
-    if (others.length > refusals.length) return null;
+    if (unrefusedClients.length > refusals.length) return null;
     const { client, message } = refusals[0] as (typeof refusals)[number];
     const line = findLogLine(scope, client, (text) => text.includes(getMessageCore(message)));
     const listSuspects = (): Suspects => {

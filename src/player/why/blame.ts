@@ -10,7 +10,7 @@ import type { History } from '../history';
 import { hasFailed } from './commands';
 import { suspectFiles } from './fileChanges';
 import { type Finding, isNeededFile, listRoots, type Suspect, sortLatestFirst } from './finding';
-import { isEdit, listObjectChanges } from './objectChanges';
+import { listObjectChanges, type ObjectChange } from './objectChanges';
 import { listSettingOwners, suspectSettings } from './processChanges';
 import { startReplay } from './replay';
 import type { Scope } from './scope';
@@ -21,14 +21,20 @@ const FIRST_LOOK_MICROS = 35 * SECOND;
 /** Bounds the time of one chain. It counts events, so that the answer is the same on any computer. */
 const MAX_REPLAYED_EVENTS = 40_000;
 const MAX_TRIED_SUSPECTS = 6;
+/** Suspects that came after the finding are skipped without a replay, so more may be looked at. */
+const MAX_CONSIDERED_SUSPECTS = 3 * MAX_TRIED_SUSPECTS;
+/** A replay is extended to cover another suspect only if that adds fewer events than this. */
+const MAX_RIVAL_EVENTS = MAX_REPLAYED_EVENTS / 8;
+/** Two faults within this time may hide one another. */
 const NEAR_MICROS = 120 * SECOND;
 /** A command that succeeds may take longer than one that fails. */
 export const COMMAND_MARGIN_MICROS = 5 * SECOND;
 
 /** What the checks have found at one moment. */
 interface Diagnosis {
+  /** The IDs of the root causes. */
   readonly roots: ReadonlySet<string>;
-  /** The subjects about which anything was found, even that they are starting. */
+  /** The IDs of all findings, including passing ones such as a container that is starting. */
   readonly troubled: ReadonlySet<string>;
   readonly scope: Scope;
 }
@@ -42,6 +48,7 @@ function diagnose(scope: Scope): Diagnosis {
   };
 }
 
+/** The IDs of a run's root causes at earlier moments, by time. */
 const getPastDiagnoses = memoizeByIdentity((_: History) => new Map<string, ReadonlySet<string>>());
 
 /** What a replay without some changes shows. `unclear` proves nothing either way. */
@@ -49,9 +56,11 @@ type Outcome = 'gone' | 'remains' | 'unclear';
 
 /** Blames the root causes of one chain, which share a budget. */
 export class Blamer {
+  /** How many more events may be replayed. */
   private budget = MAX_REPLAYED_EVENTS;
-  /** A replay was left out, so "none of them" is not known. */
+  /** Whether a replay was skipped for lack of budget, so that not every suspect has been cleared. */
   private isIncomplete = false;
+  /** By the root cause's ID. */
   private readonly verdicts = new Map<string, readonly Suspect[]>();
   private readonly replays = new Map<string, Diagnosis>();
 
@@ -68,6 +77,7 @@ export class Blamer {
     return suspects;
   }
 
+  /** Tries the certain suspects, then the possible ones, then the initial ones, then any change. */
   private decide(root: Finding): readonly Suspect[] {
     const { certain = [], possible = [], initial = [] } = root.listSuspects?.() ?? {};
     this.isIncomplete = false;
@@ -94,12 +104,10 @@ export class Blamer {
         initial
       );
     }
-    return (
-      this.findOne(root, [
-        ...listReverts(this.scope).filter((revert) => isAbout(root, revert, possible)),
-        ...others,
-      ]) ?? []
+    const reverts = listReverts(this.scope).filter((revert) =>
+      isRelatedRevert(root, revert, possible),
     );
+    return this.findOne(root, [...reverts, ...others]) ?? [];
   }
 
   /** A change may have done no harm until a later one took away what it relied on. */
@@ -108,10 +116,14 @@ export class Blamer {
     blamed: readonly Suspect[],
     possible: readonly Suspect[],
   ): Suspect[] | undefined {
-    if (blamed.some(({ verb, action }) => verb === 'deleted' || (verb === 'acted' && action)))
-      return undefined;
+    // A deletion, or an action such as a cut, does its harm at once.
+    const isImmediate = ({ verb, action }: Suspect) =>
+      verb === 'deleted' || (verb === 'acted' && action !== null);
+    if (blamed.some(isImmediate)) return undefined;
     const since = Math.max(...blamed.map(({ event }) => event));
-    const reverts = listReverts(this.scope).filter((revert) => isAbout(root, revert, blamed));
+    const reverts = listReverts(this.scope).filter((revert) =>
+      isRelatedRevert(root, revert, blamed),
+    );
     // A restart only brings to light what was wrong already, unless both are in one file or template.
     const isFault = (later: Suspect) =>
       later.event > since &&
@@ -121,7 +133,7 @@ export class Blamer {
     return this.findOne(root, [...reverts, ...possible].filter(isFault));
   }
 
-  /** Without an edit that restarts a program, an earlier fault would also have stayed unnoticed. */
+  /** An edit that restarts a program may only have exposed an earlier fault, which is then blamed. */
   private findEarlierFault(
     root: Finding,
     found: readonly Suspect[],
@@ -139,17 +151,19 @@ export class Blamer {
     return this.findOne(root, listAllChanges(this.scope).filter(mayBeLatent));
   }
 
-  /** A program reports only the first mistake that it meets. */
+  /** Finds a second fault behind the certain ones. A program reports only the first that it meets. */
   private findHiddenFault(
     root: Finding,
     certain: readonly Suspect[],
     possible: readonly Suspect[],
   ): Suspect[] {
-    // Further apart, the first fault would have shown by itself.
-    const isNear = ({ action }: Suspect) =>
+    // A fault that came long before the certain ones would have shown by itself.
+    const getActionTime = (suspect: Suspect | undefined) => suspect?.action?.at ?? 0;
+    const isNear = (suspect: Suspect) =>
+      getActionTime(suspect) > getActionTime(certain[0]) ||
       certain.some(
-        (other) => Math.abs((other.action?.at ?? 0) - (action?.at ?? 0)) < NEAR_MICROS,
-      ) || (action?.at ?? 0) > (certain[0]?.action?.at ?? 0);
+        (other) => Math.abs(getActionTime(other) - getActionTime(suspect)) < NEAR_MICROS,
+      );
     const others = groupByAction(possible.filter(isNear))
       .filter(([first]) => certain.every(({ action }) => action !== first?.action))
       .slice(0, MAX_TRIED_SUSPECTS);
@@ -160,9 +174,10 @@ export class Blamer {
     return hidden.map((suspect) => ({ ...suspect, isHidden: true }));
   }
 
+  /** Returns the changes of the first action without which the finding is gone. */
   private findOne(root: Finding, suspects: readonly Suspect[]): Suspect[] | undefined {
     let tried = 0;
-    for (const group of groupByAction(suspects).slice(0, 3 * MAX_TRIED_SUSPECTS)) {
+    for (const group of groupByAction(suspects).slice(0, MAX_CONSIDERED_SUSPECTS)) {
       // What came when the finding was already there can only be a second fault.
       if (this.wasPresent(root, (group[0]?.action?.at ?? 0) - 1)) continue;
       if (this.tryWithout(root, group, suspects) === 'gone') return group;
@@ -179,9 +194,11 @@ export class Blamer {
     for (const [i, first] of groups.entries())
       for (const second of groups.slice(i + 1)) {
         if (tryWithout(first, second) !== 'gone') continue;
-        const alone = [first, second].map((group) => tryWithout(group));
-        if (alone.every((outcome) => outcome === 'remains')) return [...first, ...second];
-        return [first, second][alone.indexOf('gone')];
+        const [withoutFirst, withoutSecond] = [tryWithout(first), tryWithout(second)];
+        if (withoutFirst === 'gone') return first;
+        if (withoutSecond === 'gone') return second;
+        const areBothFaults = withoutFirst === 'remains' && withoutSecond === 'remains';
+        return areBothFaults ? [...first, ...second] : undefined;
       }
     return undefined;
   }
@@ -193,12 +210,13 @@ export class Blamer {
     later: readonly Suspect[],
   ): boolean {
     const since = Math.max(...initial.map(({ event }) => this.getTime(event)));
-    const looks = [1, 2].map((n) => Math.min(this.scope.at, since + n * FIRST_LOOK_MICROS));
-    const look = looks.find((at) => this.wasPresent(root, at));
-    return (
-      look !== undefined &&
-      (!this.isIncomplete || later.every(({ action }) => (action?.at ?? 0) > look))
-    );
+    const lookTimes = [since + FIRST_LOOK_MICROS, since + 2 * FIRST_LOOK_MICROS];
+    const seenAt = lookTimes
+      .map((at) => Math.min(this.scope.at, at))
+      .find((at) => this.wasPresent(root, at));
+    if (seenAt === undefined) return false;
+    // A suspect that no replay has cleared must have come after the finding was seen.
+    return !this.isIncomplete || later.every(({ action }) => (action?.at ?? 0) > seenAt);
   }
 
   private getTime(event: number): Micros {
@@ -218,7 +236,10 @@ export class Blamer {
     return roots;
   }
 
-  /** `rivals` may hide behind the removed changes, so the replay lasts until they have had their effect. */
+  /**
+   * Replays the run without the actions of `suspects`. `rivals` are other suspects that may hide
+   * behind them, so the replay lasts until those have had their effect too.
+   */
   private tryWithout(
     root: Finding,
     suspects: readonly Suspect[],
@@ -232,19 +253,17 @@ export class Blamer {
     if (first === undefined) return 'unclear';
     const getCost = (until: Micros) =>
       (until < now ? history.getEventCountAt(until) : eventCount) - first.id;
+    // A finding that only a failed command shows is judged by that command's result in the replay.
     const typedAt = root.typedAt ?? (this.wasPresent(root, now) ? undefined : this.typedAt);
     if (typedAt !== undefined) {
       const replay = this.replay(removed, now + COMMAND_MARGIN_MICROS, getCost(now));
-      return replay === null ? 'unclear' : hasFailed(replay.scope, typedAt) ? 'remains' : 'gone';
+      if (replay === null) return 'unclear';
+      return hasFailed(replay.scope, typedAt) ? 'remains' : 'gone';
     }
     // The checks do not reach it by themselves, so its absence would mean nothing.
     if (!this.wasPresent(root, now)) return 'unclear';
-    const isNear = ({ action }: Suspect) => getCost(action?.at ?? 0) < MAX_REPLAYED_EVENTS / 8;
-    const changes = [...suspects, ...rivals.filter(isNear)];
-    const last = Math.max(...changes.map(({ event }) => this.getTime(event)));
-    let wait = FIRST_LOOK_MICROS;
-    while (last + wait < now && !this.wasPresent(root, last + wait)) wait *= 2;
-    const until = Math.max(last + FIRST_LOOK_MICROS, Math.min(now, last + wait));
+    const isAffordable = ({ action }: Suspect) => getCost(action?.at ?? 0) < MAX_RIVAL_EVENTS;
+    const until = this.findReplayEnd(root, [...suspects, ...rivals.filter(isAffordable)]);
     const diagnosis = this.replay(removed, until, getCost(until));
     if (diagnosis === null || isAbsent(this.scope, diagnosis.scope, root.id)) return 'unclear';
     // A finding is also gone if something worse hides it.
@@ -254,6 +273,16 @@ export class Blamer {
     return diagnosis.troubled.has(root.id) || isUnsettled(diagnosis, root) ? 'unclear' : 'gone';
   }
 
+  /** The first look after the last of some changes at which the real run showed the finding. */
+  private findReplayEnd(root: Finding, changes: readonly Suspect[]): Micros {
+    const now = this.scope.at;
+    const lastChangeAt = Math.max(...changes.map(({ event }) => this.getTime(event)));
+    let wait = FIRST_LOOK_MICROS;
+    while (lastChangeAt + wait < now && !this.wasPresent(root, lastChangeAt + wait)) wait *= 2;
+    return Math.max(lastChangeAt + FIRST_LOOK_MICROS, Math.min(now, lastChangeAt + wait));
+  }
+
+  /** Returns null if the budget does not cover `cost` events, or the replay fails. */
   private replay(removed: readonly SimEvent[], until: Micros, cost: number): Diagnosis | null {
     const key = `${removed.map(({ id }) => id)} ${until}`;
     const known = this.replays.get(key);
@@ -272,14 +301,13 @@ export class Blamer {
 
 /** A process that fails in another way, or that is only just starting, has not been shown to work. */
 function isUnsettled({ scope }: Diagnosis, { id, subject }: Finding): boolean {
+  // An ID such as `process:scheduler/a:error` names the entity, whatever the subject is.
   const entity = /^\w+:(\w+\/[\w.-]+)/.exec(id)?.[1] ?? subject;
   if (scope.getState(entity) === undefined) return false;
+  const isElsewhere = (root: Finding) => root.subject !== entity && !root.id.includes(entity);
+  const hasOutsideCause = ({ causes = [] }: Finding) => causes.flatMap(listRoots).some(isElsewhere);
   return [...iterateFindings(listSymptoms(scope))].some(
-    (finding) =>
-      finding.subject === entity &&
-      !finding.causes?.some((cause) =>
-        listRoots(cause).some((root) => root.subject !== entity && !root.id.includes(entity)),
-      ),
+    (finding) => finding.subject === entity && !hasOutsideCause(finding),
   );
 }
 
@@ -289,7 +317,7 @@ export function isAbsent(original: Scope, replay: Scope, findingId: string): boo
   return original.kube !== null && original.run.get(id) !== undefined && !replay.run.get(id);
 }
 
-/** These affect a program only from its next start on. */
+/** The kinds of object whose change affects a program only from its next start on. */
 const LATENT_KIND = /^(limitrange|(cluster)?role(binding)?|service(account)?|mutating\w+)\//;
 
 /** An edit of a manifest or a pod template replaces the containers, whatever it changes. */
@@ -314,21 +342,26 @@ function groupByAction(suspects: readonly Suspect[]): Suspect[][] {
 /** Writes that took back an earlier one, such as the removal of a label that a command had added. */
 const listReverts = memoizeByIdentity((scope: Scope): Suspect[] => {
   if (scope.kube === null) return [];
-  const isRead = (path: string) => !SCRATCH_FOLDER.test(path);
+  const isOutsideScratch = (path: string) => !SCRATCH_FOLDER.test(path);
   const files = scope
     .listKubelets()
-    .flatMap(({ spec }) => suspectFiles(scope, spec.name, isRead, { reverts: true }));
+    .flatMap(({ spec }) => suspectFiles(scope, spec.name, isOutsideScratch, { reverts: true }));
   return sortLatestFirst([...files, ...listObjectChanges(scope, { reverts: true })]);
 });
 
 /** Most reverts are repairs, so one of a file is worth a replay only if that file is in question. */
-function isAbout({ subject }: Finding, { change }: Suspect, related: readonly Suspect[]): boolean {
+function isRelatedRevert(
+  { subject }: Finding,
+  { change }: Suspect,
+  related: readonly Suspect[],
+): boolean {
   if (change?.node === undefined) return true;
   return (
     subject.endsWith(change.node) || related.some((other) => other.change?.place === change.place)
   );
 }
 
+/** No component reads the files in these folders. */
 const SCRATCH_FOLDER = /^\/(root|home|tmp|var\/log)\//;
 
 /** Every change that is still in effect, for a finding whose own suspects explain nothing. */
@@ -338,18 +371,18 @@ const listAllChanges = memoizeByIdentity((scope: Scope): Suspect[] => {
     .flatMap(({ spec }) => suspectFiles(scope, spec.name, (path) => !SCRATCH_FOLDER.test(path)));
   const settings = listSettingOwners(scope).flatMap((entity) => suspectSettings(scope, entity));
   const objects = scope.kube === null ? [] : listObjectChanges(scope);
-  const isPolicy = (kind: string) =>
-    /Policy|Webhook|Quota|LimitRange|APIService|FlowSchema/.test(kind);
-  // A change of labels or of the number of pods moves pods, and so may hide a fault without ending it.
-  const edits = objects.filter((change) =>
-    isEdit(change)
-      ? change.before.kind !== 'Pod' &&
-        (change.verb === 'deleted' ||
-          change.changes.some(
-            ({ field, after }) =>
-              after === '0' || !/^metadata|replicas|restartedAt|unschedulable/.test(field),
-          ))
-      : isPolicy(change.after.kind),
-  );
-  return sortLatestFirst([...files, ...settings, ...edits]);
+  return sortLatestFirst([...files, ...settings, ...objects.filter(mayBreakOthers)]);
 });
+
+const POLICY_KIND = /Policy|Webhook|Quota|LimitRange|APIService|FlowSchema/;
+/** A change of these moves pods, and so may hide a fault without ending it. */
+const POD_MOVING_FIELD = /^metadata|replicas|restartedAt|unschedulable/;
+
+/** Whether a change of an object is worth a replay for a finding about something else. */
+function mayBreakOthers({ verb, before, after, changes }: ObjectChange): boolean {
+  if (verb === 'created') return POLICY_KIND.test(after.kind);
+  if (before.kind === 'Pod') return false;
+  if (verb === 'deleted') return true;
+  // Scaling to zero does count.
+  return changes.some((change) => change.after === '0' || !POD_MOVING_FIELD.test(change.field));
+}

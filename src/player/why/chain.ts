@@ -5,6 +5,7 @@ import { WHY_TEXTS } from '../../explain/why/texts';
 import type { ActionOrigin, Chain, Evidence, Link } from '../../explain/why/types';
 import { formatCommand } from '../../scenario/labs/formatCommand';
 import { isSetupLine } from '../../scenario/labs/setupLine';
+import { SECOND } from '../../sim/kernel/time';
 import type { SimEvent } from '../../sim/kernel/types';
 import { getAction } from '../directActions';
 import { checkApi } from './apiServers';
@@ -27,24 +28,31 @@ export function buildChain(scope: Scope, findings: readonly Finding[] | null): C
   const blamer = new Blamer(scope, first.typedAt);
   const links: Link[] = [];
   const seen = new Set<string>();
+  /** Returns the index of the new link. */
   const addLink = (
     link: Omit<Link, 'quote' | 'evidence'> & Pick<Finding, 'quote' | 'evidence'>,
   ) => {
     const { quote, evidence, ...rest } = link;
     const isShown = evidence !== undefined && canRun(scope, evidence);
-    return links.push({ ...rest, ...(quote && { quote }), ...(isShown && { evidence }) }) - 1;
+    links.push({ ...rest, ...(quote && { quote }), ...(isShown && { evidence }) });
+    return links.length - 1;
   };
+  /** The suspects that the chain shows so far, by the ID of their root cause. */
   const blamed = new Map<string, readonly Suspect[]>();
-  /** Whether a finding leads only to where the chain ends already. */
+  /** Whether a finding leads only to actions that the chain already shows. */
   const addsNothing = (finding: Finding) => {
-    const ends = [...blamed.values()].flat().map(getEndKey);
-    const isTold = (root: Finding) => {
+    const shownOrigins = [...blamed.values()].flat().map(getOriginKey);
+    const isAlreadyShown = (root: Finding) => {
       if (blamed.has(root.id)) return true;
       const suspects = blamer.blame(root);
-      return suspects.length > 0 && suspects.every((suspect) => ends.includes(getEndKey(suspect)));
+      return (
+        suspects.length > 0 &&
+        suspects.every((suspect) => shownOrigins.includes(getOriginKey(suspect)))
+      );
     };
-    return ends.length > 0 && listRoots(finding).every(isTold);
+    return shownOrigins.length > 0 && listRoots(finding).every(isAlreadyShown);
   };
+  /** Adds a finding, then its causes, and for a root cause the changes that are to blame. */
   const addFinding = (finding: Finding, parent: number | null) => {
     const { id, text, subject, peer, quote, evidence, causes = [] } = finding;
     if (seen.has(`${id} ${text.en}`) || addsNothing(finding)) return;
@@ -60,35 +68,45 @@ export function buildChain(scope: Scope, findings: readonly Finding[] | null): C
       addLink({ ...describeSuspect(scope, suspect), parent: index });
   };
   for (const finding of shown) addFinding(finding, null);
-  const origins = links.flatMap(({ origin }) => origin ?? []);
-  const actions = new Map(
-    origins.flatMap((origin) =>
-      origin.kind === 'action' ? [[origin.event, origin] as const] : [],
-    ),
-  );
-  const roots = shown.flatMap(listRoots).map(({ id }) => id);
-  const others = groupSymptoms(scope)
-    .filter((group) => group.roots.some(({ id }) => roots.includes(id)))
-    .flatMap(({ symptoms }) => symptoms)
-    .filter(({ id, text }) => !seen.has(`${id} ${text.en}`));
-  const isKnown = origins.every(({ kind }) => kind !== 'unknown');
   return {
-    verdict: wrong.length === 0 ? 'changing' : isKnown ? 'explained' : 'unknown',
+    verdict: wrong.length === 0 ? 'changing' : getVerdict(links),
     symptom: first.id,
     links,
-    actions: [...actions.values()].sort((a, b) => a.event - b.event),
-    sameCause: others.map(toSymptom),
+    actions: listBlamedActions(links),
+    sameCause: listSymptomsWithSameRoot(scope, shown)
+      .filter(({ id, text }) => !seen.has(`${id} ${text.en}`))
+      .map(toSymptom),
   };
 }
 
-const getEndKey = ({ action, condition, subject }: Suspect) =>
+function getVerdict(links: readonly Link[]): Chain['verdict'] {
+  return links.some(({ origin }) => origin?.kind === 'unknown') ? 'unknown' : 'explained';
+}
+
+/** Each action once, the earliest first. */
+function listBlamedActions(links: readonly Link[]): ActionOrigin[] {
+  const byEvent = new Map<number, ActionOrigin>();
+  for (const { origin } of links) if (origin?.kind === 'action') byEvent.set(origin.event, origin);
+  return [...byEvent.values()].sort((a, b) => a.event - b.event);
+}
+
+function listSymptomsWithSameRoot(scope: Scope, findings: readonly Finding[]): Finding[] {
+  const rootIds = findings.flatMap(listRoots).map(({ id }) => id);
+  return groupSymptoms(scope)
+    .filter(({ roots }) => roots.some(({ id }) => rootIds.includes(id)))
+    .flatMap(({ symptoms }) => symptoms);
+}
+
+/** Is equal for the suspects that come from one action, or from one starting condition. */
+const getOriginKey = ({ action, condition, subject }: Suspect) =>
   action?.id ?? condition?.en ?? subject;
 
-/** One action may have changed many files, of which the first stands for all. */
+/** Keeps the first of the suspects with one origin, and orders them by time, hidden faults last. */
 function dropRepeats(suspects: readonly Suspect[]): Suspect[] {
   return suspects
     .filter(
-      (suspect, i) => suspects.findIndex((other) => getEndKey(other) === getEndKey(suspect)) === i,
+      (suspect, i) =>
+        suspects.findIndex((other) => getOriginKey(other) === getOriginKey(suspect)) === i,
     )
     .sort((a, b) => Number(a.isHidden ?? false) - Number(b.isHidden ?? false) || a.event - b.event);
 }
@@ -101,7 +119,7 @@ function describeSuspect(scope: Scope, suspect: Suspect) {
     return { ...base, text, origin: { kind: 'start' } as const };
   }
   const origin = toOrigin(scope, action);
-  const seconds = Math.floor(action.at / 1e6);
+  const seconds = Math.floor(action.at / SECOND);
   const text = WHY_TEXTS.origin(origin.actor, verb, change, seconds);
   return { ...base, text: suspect.isHidden ? WHY_TEXTS.hiddenFault(text) : text, origin };
 }
@@ -110,7 +128,7 @@ function toOrigin(scope: Scope, event: SimEvent): ActionOrigin {
   const { input } = scope.history;
   // The actions of a run have been validated.
   const action = getAction(event) as Action;
-  const isOwn = input.actions.some(
+  const isUserAction = input.actions.some(
     (other) => other.at === event.at && other.action.do === action.do,
   );
   const isSetup =
@@ -122,18 +140,19 @@ function toOrigin(scope: Scope, event: SimEvent): ActionOrigin {
     kind: 'action',
     event: event.id,
     at: event.at,
-    actor: isOwn && !isSetup ? 'you' : 'scenario',
+    actor: isUserAction && !isSetup ? 'you' : 'scenario',
     isLine: /^(kubectl|etcdctl|input)$/.test(action.do),
     command: { en: line || formatCommand(action, 'en'), ko: line || formatCommand(action, 'ko') },
   };
 }
 
-/** A command that would itself fail shows nothing. */
+/** Whether a command of evidence would work now. One that would itself fail shows nothing. */
 function canRun(scope: Scope, { command, node }: Evidence): boolean {
   if (node === undefined) {
     const obstacles = command.startsWith('kubectl')
       ? [checkApi(scope), checkKubeconfig(scope), checkAdministrator(scope)]
       : [];
+    // A full etcd rejects only writes.
     return collect(...obstacles).every(({ causes }) => causes?.[0]?.id === 'space');
   }
   const { machine, os } = scope.getKubelet(node) ?? {};

@@ -34,6 +34,7 @@ interface ChangeLog {
   readonly etcdRequests: SimEvent[];
 }
 
+/** A user's write that has had no response yet. */
 interface OpenWrite {
   readonly request: SimEvent;
   readonly isOwnKey: (key: string) => boolean;
@@ -56,58 +57,82 @@ function isLogged({ kind, from, to, notes }: SimEvent): boolean {
   );
 }
 
+interface ChangeIndex {
+  readonly log: ChangeLog;
+  /** By request ID. */
+  readonly openWrites: Map<string, OpenWrite>;
+  /** The latest value of each etcd key; null after a deletion. */
+  readonly values: Map<string, string | null>;
+  /** The highest revision that any member has stored. */
+  revision: number;
+}
+
 const getIndex = createSparseIndex(
   isLogged,
-  () => ({
-    log: { writes: [], notes: [], deliveries: [], etcdRequests: [] } as ChangeLog,
-    open: new Map<string, OpenWrite>(),
-    values: new Map<string, string | null>(),
+  (): ChangeIndex => ({
+    log: { writes: [], notes: [], deliveries: [], etcdRequests: [] },
+    openWrites: new Map(),
+    values: new Map(),
     revision: 0,
   }),
   (index, event) => {
-    const { log, open, values } = index;
-    const { id, at, kind, from, to, body, causes } = event;
-    const request = (body as Partial<ApiRequest>).id ?? '';
-    if ((kind === 'action' && to !== '' && causes.length > 0) || body.type === 'network')
-      log.deliveries.push(event);
-    else if (body.type === 'ApiRequest' && from.startsWith('kubectl/')) {
-      if ((body as ApiRequest).method !== 'GET')
-        open.set(request, { request: event, isOwnKey: matchApiRequest(body as ApiRequest) });
-    } else if (body.type === 'Request' && /^(client|kubectl)\//.test(from)) {
-      log.etcdRequests.push(event);
-      open.set(request, { request: event, isOwnKey: matchEtcdRequest(body as RequestBody) });
-    } else if (open.size > 0 && /^(ApiResponse|ApiRefused|Response)$/.test(body.type))
-      open.delete(request);
+    addMessage(index, event);
     for (const note of event.notes) {
-      const { reason, data } = note;
-      if (reason === 'restored') index.revision = Number(data.revision);
-      else if (reason !== 'stored') {
-        if (LOGGED_NOTES.test(reason)) log.notes.push({ ...note, id, at });
-      } else if (Number(data.revision) >= index.revision) {
-        // Every member applies a write, and the first one counts.
-        index.revision = Number(data.revision);
-        const [key, after] = [String(data.key), data.type === 'PUT' ? String(data.value) : null];
-        const before = values.get(key) ?? null;
-        if (before === after) continue;
-        values.set(key, after);
-        if (open.size === 0) continue;
-        for (const [openId, write] of open)
-          if (at - write.request.at > MAX_REQUEST_MICROS) open.delete(openId);
-        const writer = [...open.values()].findLast(({ isOwnKey }) => isOwnKey(key));
-        if (writer) log.writes.push({ id, request: writer.request.id, before, after });
-      }
+      if (note.reason === 'restored') index.revision = Number(note.data.revision);
+      else if (note.reason === 'stored') addStoredValue(index, event, note);
+      else if (LOGGED_NOTES.test(note.reason))
+        index.log.notes.push({ ...note, id: event.id, at: event.at });
     }
   },
 );
 
+/** Logs the delivery of an action, and keeps track of the user's requests until they are answered. */
+function addMessage({ log, openWrites }: ChangeIndex, event: SimEvent): void {
+  const { kind, from, to, body, causes } = event;
+  const requestId = (body as Partial<ApiRequest>).id ?? '';
+  const isDelivery = kind === 'action' && to !== '' && causes.length > 0;
+  if (isDelivery || body.type === 'network') log.deliveries.push(event);
+  else if (body.type === 'ApiRequest' && from.startsWith('kubectl/')) {
+    if ((body as ApiRequest).method !== 'GET')
+      openWrites.set(requestId, { request: event, isOwnKey: matchApiRequest(body as ApiRequest) });
+  } else if (body.type === 'Request' && USER_CLIENT.test(from)) {
+    log.etcdRequests.push(event);
+    openWrites.set(requestId, { request: event, isOwnKey: matchEtcdRequest(body as RequestBody) });
+  } else if (openWrites.size > 0 && /^(ApiResponse|ApiRefused|Response)$/.test(body.type))
+    openWrites.delete(requestId);
+}
+
+/** Logs a value that etcd has stored, if one of the user's open requests is for its key. */
+function addStoredValue(index: ChangeIndex, { id, at }: SimEvent, { data }: Note): void {
+  const { log, openWrites, values } = index;
+  // Every member applies a write, and the first one counts.
+  if (Number(data.revision) < index.revision) return;
+  index.revision = Number(data.revision);
+  const key = String(data.key);
+  const before = values.get(key) ?? null;
+  const after = data.type === 'PUT' ? String(data.value) : null;
+  if (before === after) return;
+  values.set(key, after);
+  for (const [requestId, { request }] of openWrites)
+    if (at - request.at > MAX_REQUEST_MICROS) openWrites.delete(requestId);
+  const writer = [...openWrites.values()].findLast(({ isOwnKey }) => isOwnKey(key));
+  if (writer) log.writes.push({ id, request: writer.request.id, before, after });
+}
+
+/** Returns a test for the etcd keys that an API request may write. */
 function matchApiRequest(request: ApiRequest): OpenWrite['isOwnKey'] {
   const { resource, namespace, name: pathName } = parseRequestInfo(request);
   const { metadata }: Partial<KubeObject> = Object(request.body);
   const name = pathName || metadata?.name;
-  return (key) =>
-    (findKindByEtcdKey(key)?.resource ?? key.split('/')[3]) === resource &&
-    (namespace === '' || `${key}/`.includes(`/${namespace}/`)) &&
-    (name ? key.endsWith(`/${name}`) : key.includes(`/${metadata?.generateName ?? ''}`));
+  return (key) => {
+    // A custom resource's key is `/registry/GROUP/RESOURCE/…`.
+    const keyResource = findKindByEtcdKey(key)?.resource ?? key.split('/')[3];
+    const isInNamespace = namespace === '' || `${key}/`.includes(`/${namespace}/`);
+    const hasName = name
+      ? key.endsWith(`/${name}`)
+      : key.includes(`/${metadata?.generateName ?? ''}`);
+    return keyResource === resource && isInNamespace && hasName;
+  };
 }
 
 function matchEtcdRequest({ operation }: RequestBody): OpenWrite['isOwnKey'] {

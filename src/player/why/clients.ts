@@ -21,7 +21,7 @@ import { describeProgram, suspectByError, suspectExpiry, suspectInputs } from '.
 import type { RequestFailure } from './recentEvents';
 import type { Scope } from './scope';
 
-/** A load balancer tries several servers, and a cache lags, within less than this. */
+/** A shorter failure may be only a load balancer that tries several servers, or a cache that lags. */
 const MIN_FAILING_MICROS = 2 * SECOND;
 
 /** Checks whether a running client can use the API. */
@@ -43,8 +43,8 @@ export function checkAccess(scope: Scope, client: string): Finding | null {
     const listSuspects = () => suspectConnection(scope, client, `${failure?.message} ${address}`);
     const unreachable = { ...base, text: WHY_TEXTS.noAccess(label), evidence };
     if (servers.length > 0 && obstacles.every((found) => found.length > 0)) {
-      const own = isMisdirected(scope, client) && { listSuspects };
-      return { ...unreachable, causes: collect(...obstacles.flat()), ...own };
+      const ownFault = isMisdirected(scope, client) && { listSuspects };
+      return { ...unreachable, causes: collect(...obstacles.flat()), ...ownFault };
     }
     if (failure === undefined) return null;
     const { code, message: quote } = failure;
@@ -61,21 +61,21 @@ export function checkAccess(scope: Scope, client: string): Finding | null {
           return certain.length > 0 ? { certain } : suspectConnection(scope, client, '');
         },
       };
-    const toText =
-      code === 401
-        ? WHY_TEXTS.unauthorized
-        : code === 403
-          ? WHY_TEXTS.leaseRejected
-          : WHY_TEXTS.cannotConnect;
-    const text = toText(label, address);
+    const text = describeFailure(code, label, address);
     return { ...base, text, quote, evidence, listSuspects };
   });
 }
 
+function describeFailure(code: number, label: Finding['text'], address: string): Finding['text'] {
+  const textByCode = { 401: WHY_TEXTS.unauthorized, 403: WHY_TEXTS.leaseRejected }[code];
+  return (textByCode ?? WHY_TEXTS.cannotConnect)(label, address);
+}
+
+/** Finds a failure that has lasted, and that is about the client instead of about one object. */
 function findLastingFailure(scope: Scope, client: string): RequestFailure | undefined {
   const { failures, settledAt } = scope.recent;
   const isKubelet = client.startsWith('kubelet/');
-  return [...(failures.get(client) ?? [])].find(([request, { code, message, firstAt, at }]) => {
+  const isLasting = (request: string, { code, message, firstAt, at }: RequestFailure) => {
     if (at < settledAt || at - firstAt < MIN_FAILING_MICROS) return false;
     if (code >= 500) return /space exceeded/.test(message);
     if (code !== 403) return true;
@@ -87,7 +87,10 @@ function findLastingFailure(scope: Scope, client: string): RequestFailure | unde
     // A controller's own account may lack what an object asks of it, which that object reports.
     const isOwnAccount = !denial.user.startsWith('system:serviceaccount:');
     return (isOwnAccount || !client.startsWith('controllers/')) && isStillDenied(scope, denial);
-  })?.[1];
+  };
+  for (const [request, failure] of failures.get(client) ?? [])
+    if (isLasting(request, failure)) return failure;
+  return undefined;
 }
 
 function getAddress(scope: Scope, client: string): string {
@@ -95,7 +98,7 @@ function getAddress(scope: Scope, client: string): string {
   return endpoint ? `${endpoint.host}:${endpoint.port}` : '';
 }
 
-/** Such a client would fail even if the servers were well. */
+/** Whether a client dials a port that no server uses. It would fail even if the servers were well. */
 function isMisdirected(scope: Scope, client: string): boolean {
   const { port = API_SERVER_PORT } =
     scope.getState<ConnectedState>(client)?.connection.endpoint ?? {};
@@ -109,10 +112,12 @@ function suspectConnection(scope: Scope, client: string, error: string): Suspect
   const mayBeExpired = /expired|Unauthorized/.test(error);
   const expired = mayBeExpired ? suspectExpiry(scope, describeProgram(scope, client)) : [];
   if (expired.length > 0) return { certain: expired };
-  const own = suspectByError(suspectInputs(scope, client), error);
-  if (own.certain) return own;
-  const others = listServers(scope, client).flatMap((server) => suspectInputs(scope, server));
-  return { possible: [...(own.possible ?? []), ...others] };
+  const clientSuspects = suspectByError(suspectInputs(scope, client), error);
+  if (clientSuspects.certain) return clientSuspects;
+  const serverChanges = listServers(scope, client).flatMap((server) =>
+    suspectInputs(scope, server),
+  );
+  return { possible: [...(clientSuspects.possible ?? []), ...serverChanges] };
 }
 
 /** Checks one replica of the scheduler or of a controller manager. */
@@ -154,17 +159,19 @@ export function checkLeader(
     const states = replicas.map(
       (replica) => scope.getState<CandidateState>(replica) as CandidateState,
     );
-    const leader = states.findIndex((state) => state.status === 'running' && isLeading(state));
-    if (leader >= 0 && (findings[leader] === null || replicas.length === 1))
-      return findings[leader] ?? null;
+    const leaderIndex = states.findIndex((state) => state.status === 'running' && isLeading(state));
+    if (leaderIndex >= 0 && (findings[leaderIndex] === null || replicas.length === 1))
+      return findings[leaderIndex] ?? null;
     const program = getProgramName(first);
     const base = { id: `leader:${first}`, subject: first };
-    if (!findings.includes(null)) {
+    const healthyIndex = findings.indexOf(null);
+    if (healthyIndex < 0) {
       const causes = collect(...findings);
       if (causes.length === 1) return causes[0] ?? null;
       return { ...base, text: WHY_TEXTS.noReplica(program), causes };
     }
-    const standby = states[findings.indexOf(null)] as CandidateState;
+    // A healthy replica exists, but it does not lead.
+    const standby = states[healthyIndex] as CandidateState;
     const lease = scope.run.get<Lease>(`lease/kube-system/${standby.election.name}`);
     const holder = lease?.spec.holderIdentity ?? '';
     const waitingSince = Math.max(standby.election.leaseObservedAt, scope.recent.settledAt);

@@ -29,8 +29,11 @@ export function checkCloud(scope: Scope, type: CloudResourceType): Finding | nul
     type === 'volumes'
       ? null
       : (checkLeader(scope, 'cloud') ?? checkEnabled(scope, CONTROLLERS[type]));
-  const cuts = scope.listEntities('cloud').map((entity) => findCuts(scope, entity, PROVIDER_ID));
-  const cut = cuts.every((found) => found.length > 0) ? cuts[0]?.[0] : undefined;
+  const cutsByReplica = scope
+    .listEntities('cloud')
+    .map((entity) => findCuts(scope, entity, PROVIDER_ID));
+  const areAllCutOff = cutsByReplica.every((cuts) => cuts.length > 0);
+  const cut = areAllCutOff ? cutsByReplica.flat()[0] : undefined;
   return manager ?? cut ?? checkProvider(scope, type) ?? checkQuota(scope, type);
 }
 
@@ -61,7 +64,12 @@ function checkEnabled(scope: Scope, controller: string): Finding | null {
   return scope.once(id, () => ({ id, subject, text, listSuspects }));
 }
 
-function createFinding(scope: Scope, field: string, text: Finding['text']): Finding | null {
+/** A root cause that is one of the provider's settings, such as `quota.volumes`. */
+function describeProviderSetting(
+  scope: Scope,
+  field: string,
+  text: Finding['text'],
+): Finding | null {
   return scope.once(`provider:${field}`, () => ({
     id: `provider:${field}`,
     subject: PROVIDER_ID,
@@ -75,9 +83,11 @@ function createFinding(scope: Scope, field: string, text: Finding['text']): Find
 
 export function checkProvider(scope: Scope, type: CloudResourceType): Finding | null {
   const { outage, rights } = scope.getState<ProviderState>(PROVIDER_ID)?.terms ?? {};
-  if (outage) return createFinding(scope, 'outage', WHY_TEXTS.cloudOutage());
+  if (outage) return describeProviderSetting(scope, 'outage', WHY_TEXTS.cloudOutage());
   const isGranted = (rights?.[type] ?? 'granted') === 'granted';
-  return isGranted ? null : createFinding(scope, `rights.${type}`, WHY_TEXTS.cloudDenies(type));
+  return isGranted
+    ? null
+    : describeProviderSetting(scope, `rights.${type}`, WHY_TEXTS.cloudDenies(type));
 }
 
 function checkQuota(scope: Scope, type: CloudResourceType): Finding | null {
@@ -85,5 +95,5 @@ function checkQuota(scope: Scope, type: CloudResourceType): Finding | null {
   if (provider === undefined || type === 'machines') return null;
   const limit = provider.terms.quota[type] ?? Infinity;
   if (provider[type].length < limit) return null;
-  return createFinding(scope, `quota.${type}`, WHY_TEXTS.cloudQuota(type, limit));
+  return describeProviderSetting(scope, `quota.${type}`, WHY_TEXTS.cloudQuota(type, limit));
 }

@@ -19,13 +19,17 @@ export interface Command
 /** The lines of the terminal, earliest first. */
 export function listCommands(scope: Scope): Command[] {
   const { commands = [] } = scope.getState<KubectlState>('kubectl/kubectl') ?? {};
-  return commands.map(({ line, since, endedAt, failed, location, said, output }) => ({
-    ...{ line, since, endedAt, failed, location },
-    error:
-      said?.flatMap(({ text, isError }) => (isError ? text : [])).join('') ?? output.join('\n'),
-  }));
+  return commands.map(({ line, since, endedAt, failed, location, said: chunks, output }) => {
+    // A line without separate streams has only its whole output.
+    const stderr = chunks
+      ?.filter(({ isError }) => isError)
+      .map(({ text }) => text)
+      .join('');
+    return { line, since, endedAt, failed, location, error: stderr ?? output.join('\n') };
+  });
 }
 
+/** Finds the terminal's line, or else the etcd client's request, that began at a time. */
 export function findCommand(scope: Scope, typedAt: Micros): Command | undefined {
   const line = listCommands(scope).findLast(({ since }) => since === typedAt);
   if (line !== undefined) return line;

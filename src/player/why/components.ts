@@ -16,6 +16,7 @@ import { readLog } from './changeLog';
 import { showObject } from './evidence';
 import { getFiles, matchInputs, suspectFiles } from './fileChanges';
 import { collect, createStartSuspect, type Finding, pickLatest, type Suspects } from './finding';
+import { getNameFromId } from './ids';
 import { findJournalLine } from './logs';
 import {
   type ContainerTrouble,
@@ -48,6 +49,7 @@ const PROGRAM_NAMES: Readonly<Record<string, string>> = {
 export const getProgramName = (entity: string): string =>
   PROGRAM_NAMES[getEntityKind(entity)] ?? getEntityKind(entity);
 
+/** The machine that a process runs on. A managed control plane has none. */
 function getMachine(scope: Scope, entity: string): KubeletState | undefined {
   const kubelet = scope.getKubelet(parseProgramId(entity)?.node ?? '');
   return kubelet?.os ? kubelet : undefined;
@@ -55,7 +57,7 @@ function getMachine(scope: Scope, entity: string): KubeletState | undefined {
 
 /** Such as `kube-scheduler on cp-1`, or `etcd member e2`. */
 export function labelProcess(scope: Scope, entity: string): LocalizedText {
-  const [program, name] = [getProgramName(entity), entity.replace(/.*\//, '')];
+  const [program, name] = [getProgramName(entity), getNameFromId(entity)];
   const node = program === 'kubelet' ? name : getMachine(scope, entity)?.spec.name;
   if (node !== undefined) return WHY_TEXTS.process(program, node);
   if (program === 'etcd') return WHY_TEXTS.member(name);
@@ -72,19 +74,19 @@ export function listExpected(scope: Scope, kind: string): string[] {
     if (state?.status !== 'stopped') return true;
     const { usualComponents, starters } = kubelet.os;
     const program = getProgramName(entity);
+    const wasEverStarted = entity in starters;
     // A further scheduler, or a program in an ordinary pod, is its workload's concern.
-    if (
-      starters[entity] === 'pod' ||
-      !entity.endsWith(kind === 'etcd' ? '' : `${program}-${kubelet.spec.name}`)
-    )
+    const isMainInstance = kind === 'etcd' || entity.endsWith(`${program}-${kubelet.spec.name}`);
+    if (starters[entity] === 'pod' || !isMainInstance)
       return kind === 'cloud' && starters[entity] !== undefined;
     if (kubelet.os.wasBare && starters[entity] === 'systemd') return true;
-    const belongs =
-      usualComponents.some((name) => name === program) || starters[entity] === 'staticPod';
-    const isInstalled = buildMachineView(kubelet).manifests.some(
+    const hasManifest = buildMachineView(kubelet).manifests.some(
       ({ component }) => component === program,
     );
-    return belongs || isInstalled ? isInstalled || isInCluster(scope, kubelet) : entity in starters;
+    if (hasManifest) return true;
+    const hadManifest =
+      usualComponents.some((name) => name === program) || starters[entity] === 'staticPod';
+    return hadManifest ? isInCluster(scope, kubelet) : wasEverStarted;
   });
 }
 
@@ -111,12 +113,12 @@ export function checkProcess(
     if (!quote || state.status === 'paused') return checkStopped(scope, entity, label);
     const listSuspects = (): Suspects => {
       const changes = suspectInputs(scope, entity);
-      const start = readLog(scope, 'deliveries').findLast(
+      const wipe = readLog(scope, 'deliveries').findLast(
         ({ to, body }) => to === entity && body.type === 'WIPE',
       );
       return {
         ...suspectByError(changes, quote),
-        ...(start && { certain: suspectEvent(scope, start.id, entity) }),
+        ...(wipe && { certain: suspectEvent(scope, wipe.id, entity) }),
         initial: [createStartSuspect(entity)],
       };
     };
@@ -125,6 +127,7 @@ export function checkProcess(
   });
 }
 
+/** Finds out why a component on a machine is stopped, by what should have started it. */
 function checkHostedProcess(
   scope: Scope,
   entity: string,
@@ -165,17 +168,31 @@ function checkHostedProcess(
     const stop = readLog(scope, 'notes').findLast(
       ({ reason, data }) => reason === 'containerStopped' && data.entity === entity,
     );
-    const isOwnStop =
+    const wasStoppedByAction =
       stop &&
       kubelet.os?.units.containerd.state === 'active' &&
       stop.at > kubelet.os.bootedAt &&
       findDirectAction(scope.history, stop.id);
     const listSuspects = () => ({ certain: suspectEvent(scope, stop?.id, entity) });
-    return { ...down, causes: [kubeletFinding], ...(isOwnStop && { listSuspects }) };
+    return { ...down, causes: [kubeletFinding], ...(wasStoppedByAction && { listSuspects }) };
   }
+  return checkComponentContainer(scope, entity, kubelet, source, checkDependency);
+}
+
+/** The kubelet runs and has the component's manifest, so the fault is with its container. */
+function checkComponentContainer(
+  scope: Scope,
+  entity: string,
+  kubelet: KubeletState,
+  source: StaticPodSource | undefined,
+  checkDependency: () => Finding | null,
+): Finding {
+  const node = kubelet.spec.name;
+  const [program, label] = [getProgramName(entity), labelProcess(scope, entity)];
+  const base = { id: `process:${entity}`, subject: entity };
   const trouble = source && findContainerTrouble(scope, kubelet, source);
   if (!trouble) {
-    // The kubelet restarts an API server without etcd for its liveness probe, which repairs nothing.
+    // An API server without etcd fails its liveness probe and is restarted, so etcd is the cause.
     const latest = kubelet.os?.containers.findLast((watched) => watched.entity === entity);
     const isSamePod = program === 'kube-apiserver' && latest?.uid === source?.pod.metadata.uid;
     const causes = collect(isSamePod && checkDependency());
@@ -187,10 +204,12 @@ function checkHostedProcess(
   const dependency = isDependent && checkDependency();
   if (dependency) return { ...failing, causes: [dependency] };
   const inputs = describeProgram(scope, entity);
-  const mayBeRepaired =
-    isDependent || (inputs && hasChangedSince(scope, inputs, scope.history.getEventCountAt(since)));
-  if (mayBeRepaired && (isDependent || suspectInputs(scope, entity).length === 0))
-    return { ...base, text: WHY_TEXTS.backingOff(label) };
+  // If its dependency is back, or its files have been restored, it only waits for its next start.
+  const wasRestored = () =>
+    inputs !== null &&
+    hasChangedSince(scope, inputs, scope.history.getEventCountAt(since)) &&
+    suspectInputs(scope, entity).length === 0;
+  if (isDependent || wasRestored()) return { ...base, text: WHY_TEXTS.backingOff(label) };
   const listSuspects = (): Suspects => {
     const expired = /expired/.test(quote) ? suspectExpiry(scope, inputs) : [];
     if (expired.length > 0) return { certain: expired };
@@ -286,14 +305,15 @@ function describeInvalidManifest(
   };
 }
 
+/** The manifests of the control plane, which `checkManifest` looks at. */
+const COMPONENT_MANIFEST = /\/(kube-[a-z-]+|etcd)\.yaml$/;
+
 /** Checks the static pods that are no components, and the probes of those that are. */
 export function checkStaticPods(scope: Scope, kubelet: KubeletState): Finding[] {
   if (kubelet.os === undefined || kubelet.status !== 'running') return [];
   const node = kubelet.spec.name;
   const invalid = buildMachineView(kubelet)
-    .manifests.filter(
-      ({ error, path }) => error !== '' && !/\/(kube-[a-z-]+|etcd)\.yaml$/.test(path),
-    )
+    .manifests.filter(({ error, path }) => error !== '' && !COMPONENT_MANIFEST.test(path))
     .map((manifest) => ({
       id: `manifest:${node}${manifest.path}`,
       subject: `machine/${node}`,
@@ -347,7 +367,7 @@ export function checkProbes(scope: Scope, entity: string): Finding | null {
   const mirror = scope.run.get(`pod/${namespace}/${name}`);
   const events = scope.listObjects<KubeEvent>('Event', namespace);
   const event = events.findLast(
-    (it) => it.involvedObject.name === name && it.reason === 'Unhealthy',
+    (candidate) => candidate.involvedObject.name === name && candidate.reason === 'Unhealthy',
   );
   return {
     id: `process:${entity}:error`,

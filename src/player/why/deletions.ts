@@ -33,29 +33,34 @@ export function checkDeletion(scope: Scope, object: KubeObject): Finding | null 
     };
     if (scope.getAge(deletionTimestamp) < DELETION_MICROS) return finding;
     const causes = collect(...listObstacles(scope, object)).filter(isWrong);
-    const foreign = finalizers.filter((finalizer) => !BUILT_IN_FINALIZER.test(finalizer));
-    if (foreign.length > 0) {
+    const foreignFinalizers = finalizers.filter((finalizer) => !BUILT_IN_FINALIZER.test(finalizer));
+    if (foreignFinalizers.length > 0) {
       const listSuspects = () => ({
         certain: suspectFields(scope, listOwners(scope, object), /metadata\.finalizers$/),
       });
       return {
         ...finding,
-        text: WHY_TEXTS.heldByFinalizer(kind, name, foreign.join(', ')),
+        text: WHY_TEXTS.heldByFinalizer(kind, name, foreignFinalizers.join(', ')),
         causes,
         listSuspects,
       };
     }
-    const isUser = (pod: Pod) =>
+    const usesClaim = (pod: Pod) =>
       !pod.metadata.deletionTimestamp && getPodClaims(pod).some((claim) => claim.name === name);
-    const user =
+    const podWithClaim =
       kind === 'PersistentVolumeClaim' &&
-      scope.listObjects<Pod>('Pod', metadata.namespace).find(isUser);
-    if (!user) return { ...finding, causes };
+      scope.listObjects<Pod>('Pod', metadata.namespace).find(usesClaim);
+    if (!podWithClaim) return { ...finding, causes };
     const listSuspects = () => ({ certain: suspectFields(scope, [object], /deletionTimestamp$/) });
-    return { ...finding, text: WHY_TEXTS.claimInUse(name, user.metadata.name), listSuspects };
+    return {
+      ...finding,
+      text: WHY_TEXTS.claimInUse(name, podWithClaim.metadata.name),
+      listSuspects,
+    };
   });
 }
 
+/** Checks what has to act, or to disappear, before an object can. */
 function listObstacles(scope: Scope, object: KubeObject): (Finding | null)[] {
   const { kind, metadata } = object;
   if (kind === 'Pod') return [checkNode(scope, (object as Pod).spec.nodeName ?? '')];

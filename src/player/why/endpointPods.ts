@@ -31,6 +31,7 @@ export function checkEndpointPod(
     id: `endpoint:${pod ? getPodFindingId(scope, pod) : node}`,
     subject: `pod/${key}`,
   };
+  // The request's way is checked in order: the machine, the containers, the program, and its port.
   const machine = scope.getKubelet(node)?.machine;
   if (machine?.offSince !== null || failure?.reason === 'notForwarding')
     return {
@@ -41,11 +42,11 @@ export function checkEndpointPod(
   const runtime = pod && machine.pods.get(pod.metadata.uid);
   const running = runtime?.containers.filter((container) => isRunning(container, scope.at)) ?? [];
   if (pod === undefined || runtime === undefined || running.length === 0) {
-    const own = pod && scope.check(pod);
+    const podFinding = pod && scope.check(pod);
     const killed = runtime?.containers.at(-1);
-    const isOutOfMemory = pod && killed?.end?.reason === 'OOMKilled' && !isWrong(own);
+    const isOutOfMemory = pod && killed?.end?.reason === 'OOMKilled' && !isWrong(podFinding);
     const causes = collect(
-      isOutOfMemory ? describeOutOfMemory(scope, pod, killed.name) : own,
+      isOutOfMemory ? describeOutOfMemory(scope, pod, killed.name) : podFinding,
       checkNode(scope, node),
       checkController(scope, 'endpointslice-controller'),
     );
@@ -57,8 +58,10 @@ export function checkEndpointPod(
     const causes = collect(checkApi(scope), ...listOverloads(scope));
     const finding = { ...base, text: LOAD_TEXTS.lacksAnswer(name) };
     if (causes.length > 0) return { ...finding, causes };
-    const access = suspectFields(scope, ({ after }) => /Role|Flow|PriorityLevel/.test(after.kind));
-    return { ...finding, listSuspects: () => ({ possible: sortLatestFirst(access) }) };
+    const accessChanges = suspectFields(scope, ({ after }) =>
+      /Role|Flow|PriorityLevel/.test(after.kind),
+    );
+    return { ...finding, listSuspects: () => ({ possible: sortLatestFirst(accessChanges) }) };
   }
   if (running.some(({ program, startedAt }) => isHung(program, scope.at - startedAt)))
     return {
@@ -80,7 +83,7 @@ export function checkEndpointPod(
     : describeEarlyReadiness(scope, pod, base);
 }
 
-/** Whatever has made the pod start has brought the missing probe to light. */
+/** A pod got requests before it listened. Whatever made it start has exposed its missing probe. */
 function describeEarlyReadiness(
   scope: Scope,
   pod: Pod,
@@ -106,7 +109,7 @@ function describeEarlyReadiness(
   };
 }
 
-/** Either the requests have grown, or the CPU for them has shrunk. */
+/** Explains a pod that cannot keep up: either the requests have grown, or the CPU for them has shrunk. */
 export function checkOverload(scope: Scope, key: string): Finding | null {
   const pod = scope.run.get<Pod>(`pod/${key}`);
   if (pod === undefined) return null;
@@ -118,10 +121,10 @@ export function checkOverload(scope: Scope, key: string): Finding | null {
     subject: `pod/${key}`,
     text: TRAFFIC_TEXTS.overloaded(pod.metadata.name),
   };
-  const supply = /^spec\.replicas|resources\.(limits|requests)\.cpu|\.image$/;
+  const capacityFields = /^spec\.replicas|resources\.(limits|requests)\.cpu|\.image$/;
   const listSuspects = () => ({
     possible: sortLatestFirst([
-      ...suspectFields(scope, owners, supply).filter(isEdit),
+      ...suspectFields(scope, owners, capacityFields).filter(isEdit),
       ...suspectLoads(scope),
     ]),
   });

@@ -3,9 +3,11 @@
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { findMostAdvancedMember, listMembers, toMemberId } from '../../sim/etcd/members';
 import type { MemberState, RequestBody } from '../../sim/etcd/types';
+import { SECOND } from '../../sim/kernel/time';
 import { readLog } from './changeLog';
 import { checkProcess, labelProcess, listExpected } from './components';
 import { collect, createStartSuspect, type Finding, type Suspect, type Suspects } from './finding';
+import { getNameFromId } from './ids';
 import { findLogLine } from './logs';
 import { findCuts } from './network';
 import {
@@ -18,6 +20,12 @@ import {
 } from './processChanges';
 import type { Scope } from './scope';
 
+/** kubeadm adds a member and then starts it, so for this long one that has not started is no fault. */
+const JOIN_PATIENCE_MICROS = 10 * SECOND;
+/** An action that has written this share of the quota is among those that filled it. */
+const LARGE_SHARE = 0.1;
+
+/** The voters and learners, as the member with the newest log knows them. */
 function getConfiguration(scope: Scope) {
   const newest = findMostAdvancedMember(listMembers(scope.world));
   const { voters = [], learners = [] } = newest?.starts ? newest.raft.config : {};
@@ -30,6 +38,7 @@ export function listEtcdMembers(scope: Scope): string[] {
   return voters.length > 0 ? [...voters, ...learners] : listExpected(scope, 'etcd');
 }
 
+/** The user's latest request to etcd that matches. */
 function findRequest(scope: Scope, matches: (request: { op: string; member?: string }) => boolean) {
   return readLog(scope, 'etcdRequests').findLast(({ body }) => {
     const { operation } = body as RequestBody;
@@ -38,7 +47,7 @@ function findRequest(scope: Scope, matches: (request: { op: string; member?: str
 }
 
 function checkMemberProcess(scope: Scope, entity: string): Finding | null {
-  const name = entity.replace(/.*\//, '');
+  const name = getNameFromId(entity);
   const addition =
     !scope.getState<MemberState>(entity)?.starts &&
     findRequest(scope, ({ op, member }) => op === 'memberAdd' && member === name);
@@ -47,20 +56,18 @@ function checkMemberProcess(scope: Scope, entity: string): Finding | null {
     id: `process:${entity}`,
     subject: entity,
     text: WHY_TEXTS.memberNotStarted(name),
-    // kubeadm adds a member, and then starts it.
     ...(scope.at - addition.at > JOIN_PATIENCE_MICROS && {
       listSuspects: () => ({ certain: suspectEvent(scope, addition.id, entity) }),
     }),
   }));
 }
-const JOIN_PATIENCE_MICROS = 10_000_000;
 
 /** For a member that an API server still dials, although it is no longer in the cluster. */
 export function checkRemoval(scope: Scope, entity: string): Finding | null {
   const { starts = 0 } = scope.getState<MemberState>(entity) ?? {};
   const removal = starts > 0 && findRequest(scope, ({ op }) => op === 'memberRemove');
   if (!removal) return null;
-  const text = WHY_TEXTS.memberRemoved(entity.replace(/.*\//, ''));
+  const text = WHY_TEXTS.memberRemoved(getNameFromId(entity));
   const listSuspects = () => ({ certain: suspectEvent(scope, removal.id, entity) });
   return { id: `removed:${entity}`, subject: entity, text, listSuspects };
 }
@@ -106,16 +113,18 @@ function findLeader(scope: Scope): MemberState | undefined {
 export function checkQuorum(scope: Scope): Finding | null {
   return scope.once('quorum', () => {
     const { voters } = getConfiguration(scope);
-    if (voters.length === 0)
-      return (
-        collect(...listEtcdMembers(scope).map((id) => checkMemberProcess(scope, id)))[0] ?? null
-      );
+    if (voters.length === 0) {
+      // No member has ever started, so the first one's trouble is the answer.
+      const findings = listEtcdMembers(scope).map((member) => checkMemberProcess(scope, member));
+      return collect(...findings)[0] ?? null;
+    }
     const down = voters.map((member) => checkMemberProcess(scope, member));
     if (voters.length === 1 && down[0]) return down[0];
     const running = voters.filter((_, i) => down[i] === null);
+    // For each running member, the cuts to each running member. It always reaches itself.
     const cuts = running.map((a) => running.map((b) => (a === b ? [] : findCuts(scope, a, b))));
-    const reached = cuts.map((row) => row.filter((found) => found.length === 0).length);
-    const connected = Math.max(0, ...reached);
+    const reachedCounts = cuts.map((row) => row.filter((found) => found.length === 0).length);
+    const connected = Math.max(0, ...reachedCounts);
     const causes = collect(...down, ...cuts.flat(2));
     const base = { id: 'quorum', subject: 'etcd' };
     if (connected * 2 <= voters.length)
@@ -127,6 +136,7 @@ export function checkQuorum(scope: Scope): Finding | null {
   });
 }
 
+/** Checks for the NOSPACE alarm. */
 export function checkSpace(scope: Scope): Finding | null {
   return scope.once('space', () => {
     const newest = findMostAdvancedMember(listMembers(scope.world));
@@ -136,23 +146,11 @@ export function checkSpace(scope: Scope): Finding | null {
         .flatMap((member) => suspectInputs(scope, member))
         .filter(({ changes }) => changes.some(({ after }) => after?.includes('quota-backend')));
       if (lowered.length > 0) return { certain: lowered };
+      const { quota } = newest.config.kv;
+      const largeWrites = suspectLargeWrites(scope, quota * LARGE_SHARE);
+      if (largeWrites.length > 0) return { certain: largeWrites };
       // Every write has taken its share, so the last one is no more to blame than the others.
-      const quota = newest.config.kv.quota;
-      const start = createStartSuspect('etcd', WHY_TEXTS.quotaSetAtStart(quota));
-      const alarm = readLog(scope, 'notes').findLast(
-        ({ reason, data }) => reason === 'alarm' && data.on,
-      );
-      const writes = readLog(scope, 'etcdRequests').filter(
-        ({ id, body }) => id < (alarm?.id ?? 0) && /"op":"(put|txn)"/.test(JSON.stringify(body)),
-      );
-      const sizes = new Map<Suspect['action'], readonly [Suspect, number]>();
-      for (const { id, body } of writes)
-        for (const suspect of suspectEvent(scope, id, 'etcd')) {
-          const size = (sizes.get(suspect.action)?.[1] ?? 0) + JSON.stringify(body).length;
-          sizes.set(suspect.action, [suspect, size]);
-        }
-      const large = [...sizes.values()].filter(([, size]) => size * LARGE_SHARE >= quota);
-      return { certain: large.length > 0 ? large.map(([suspect]) => suspect) : [start] };
+      return { certain: [createStartSuspect('etcd', WHY_TEXTS.quotaSetAtStart(quota))] };
     };
     const evidence = scope.kube?.controlPlane
       ? undefined
@@ -160,5 +158,23 @@ export function checkSpace(scope: Scope): Finding | null {
     return { id: 'space', subject: 'etcd', text: WHY_TEXTS.noSpace(), evidence, listSuspects };
   });
 }
-/** An action that has written a tenth of the quota is among those that filled it. */
-const LARGE_SHARE = 10;
+
+/** The actions that had each written at least `minBytes` when the alarm was raised. */
+function suspectLargeWrites(scope: Scope, minBytes: number): Suspect[] {
+  const alarm = readLog(scope, 'notes').findLast(
+    ({ reason, data }) => reason === 'alarm' && data.on,
+  );
+  const totals = new Map<Suspect['action'], { suspect: Suspect; bytes: number }>();
+  for (const { id, body } of readLog(scope, 'etcdRequests')) {
+    const json = JSON.stringify(body);
+    const isWrite = /"op":"(put|txn)"/.test(json);
+    if (!isWrite || id >= (alarm?.id ?? 0)) continue;
+    for (const suspect of suspectEvent(scope, id, 'etcd')) {
+      const bytes = (totals.get(suspect.action)?.bytes ?? 0) + json.length;
+      totals.set(suspect.action, { suspect, bytes });
+    }
+  }
+  return [...totals.values()]
+    .filter(({ bytes }) => bytes >= minBytes)
+    .map(({ suspect }) => suspect);
+}

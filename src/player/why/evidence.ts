@@ -15,13 +15,15 @@ export function formatNamespaceFlag(namespace = 'default'): string {
   return namespace === 'default' ? '' : ` -n ${namespace}`;
 }
 
+/** A kubectl command about an object. `shows` is a text that its output contains. */
 export function showObject(
   verb: 'get' | 'describe' | 'logs',
   { kind, metadata }: KubeObject,
   shows: string,
   flags = '',
 ): Evidence {
-  const target = `${verb === 'logs' ? '' : `${kind.toLowerCase()} `}${quoteIfNeeded(metadata.name)}`;
+  const name = quoteIfNeeded(metadata.name);
+  const target = verb === 'logs' ? name : `${kind.toLowerCase()} ${name}`;
   const command = `kubectl ${verb} ${target}${formatNamespaceFlag(metadata.namespace)} ${flags}`;
   return { command: command.trim(), shows };
 }

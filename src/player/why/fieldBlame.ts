@@ -27,44 +27,53 @@ export interface LastingWrite {
 }
 
 /**
- * A change that was undone is not listed. To delete something and create it again counts as one change.
+ * Returns the writes that made `current` what it is: its deletion, or else its creation, its changes
+ * and its reverts. To delete something and create it again counts as one change.
  */
 export function listLastingWrites(revisions: readonly Revision[], current: Fields): LastingWrite[] {
   const [first, last] = [revisions[0], revisions.at(-1)];
   if (first === undefined || last === undefined) return [];
   if (current === null) {
-    const deletion = revisions.findLast(({ after }) => after === null);
-    const changes = diffFields(last.before, null);
-    return deletion === last ? [{ event: last.event, verb: 'deleted', changes }] : [];
+    // If the last write did not delete it, something other than the user did.
+    if (last.after !== null) return [];
+    return [{ event: last.event, verb: 'deleted', changes: diffFields(last.before, null) }];
   }
   const original = first.before ?? first.after;
-  const owners = new Map<string, FieldChange & { readonly event: EventId }>();
-  let previous = original;
+  const isCurrent = ({ field, after }: FieldChange) => after === current.get(field);
+  const isOriginal = ({ field, after }: FieldChange) => after === original?.get(field);
+  const lasting = listLatestChanges(revisions, original).filter(isCurrent);
+  const edits = groupByEvent(lasting.filter((change) => !isOriginal(change)));
+  const reverts = groupByEvent(lasting.filter(isOriginal)).map(
+    (write): LastingWrite => ({ ...write, isRevert: true }),
+  );
+  const existedBefore = first.before !== null;
+  if (existedBefore) return [...edits, ...reverts];
+  const { event } = revisions.findLast(({ before }) => before === null) ?? first;
+  const changes = diffFields(null, original).filter(isCurrent);
+  return [{ event, verb: 'created', changes }, ...edits, ...reverts];
+}
+
+type DatedChange = FieldChange & { readonly event: EventId };
+
+/** The latest change of each field. What is created again is compared with what was deleted. */
+function listLatestChanges(revisions: readonly Revision[], original: Fields): DatedChange[] {
+  const byField = new Map<string, DatedChange>();
+  let lastExisting = original;
   for (const { event, before, after } of revisions) {
     if (after !== null)
-      for (const change of diffFields(before ?? previous, after))
-        owners.set(change.field, { ...change, event });
-    previous = after ?? before;
+      for (const change of diffFields(before ?? lastExisting, after))
+        byField.set(change.field, { ...change, event });
+    lastExisting = after ?? before;
   }
-  const lasting = [...owners.values()].filter(({ field, after }) => after === current.get(field));
-  const listWrites = (isRevert: boolean) => {
-    const own = lasting.filter(({ field, after }) => (after === original?.get(field)) === isRevert);
-    return [...new Set(own.map(({ event }) => event))].map(
-      (event): LastingWrite => ({
-        event,
-        verb: 'changed',
-        changes: own.filter((change) => change.event === event),
-        ...(isRevert && { isRevert }),
-      }),
-    );
-  };
-  const changed = [...listWrites(false), ...listWrites(true)];
-  if (first.before !== null) return changed;
-  const { event } = revisions.findLast(({ before }) => before === null) ?? first;
-  const changes = diffFields(null, original).filter(
-    ({ field, after }) => after === current.get(field),
-  );
-  return [{ event, verb: 'created', changes }, ...changed];
+  return [...byField.values()];
+}
+
+function groupByEvent(changes: readonly DatedChange[]): LastingWrite[] {
+  return [...new Set(changes.map(({ event }) => event))].map((event) => ({
+    event,
+    verb: 'changed',
+    changes: changes.filter((change) => change.event === event),
+  }));
 }
 
 function diffFields(before: Fields, after: Fields): FieldChange[] {
@@ -73,7 +82,10 @@ function diffFields(before: Fields, after: Fields): FieldChange[] {
     .filter((change) => change.before !== change.after);
 }
 
-/** Names a list's item by its name or key, so that an insertion does not shift the others. */
+/**
+ * Flattens a value to paths such as `spec.containers[web].image`. A list's item is named by its name
+ * or key, so that an insertion does not shift the others. A list of plain values is one field.
+ */
 export function flattenFields(value: unknown, path = '', fields = new Map<string, string>()) {
   const isList = Array.isArray(value);
   if (value === undefined || value === null) return fields;
@@ -81,7 +93,8 @@ export function flattenFields(value: unknown, path = '', fields = new Map<string
   if (isList && value.every((item) => typeof item !== 'object'))
     return value.length === 0 ? fields : fields.set(path, JSON.stringify(value));
   for (const [key, item] of Object.entries(value)) {
-    const step = isList ? `[${item?.name ?? item?.key ?? key}]` : `${path && '.'}${key}`;
+    const dot = path === '' ? '' : '.';
+    const step = isList ? `[${item?.name ?? item?.key ?? key}]` : `${dot}${key}`;
     flattenFields(item, path + step, fields);
   }
   return fields;
@@ -93,37 +106,46 @@ const MAX_SHOWN_CHARS = 120;
 /** The API server fills these in. */
 const DEFAULTED = /\.(timeoutSeconds|periodSeconds|\w+Threshold|scheme|protocol|defaultMode)$/;
 
+/** The lines of a small diff that shows some changes. */
 export function formatChanges(
   changes: readonly FieldChange[],
   format: (field: string, value: string) => string = (field, value) => `${field}: ${value}`,
 ): { readonly removed: string[]; readonly added: string[] } {
-  const chosen = changes.filter(
-    ({ field, before }) => before !== undefined || !DEFAULTED.test(field),
-  );
-  // An annotation is rarely the cause of anything, if something else has changed too.
-  const main = chosen.filter(({ field }) => !field.startsWith('metadata.annotations.'));
-  const list = (side: 'before' | 'after') =>
-    ([main, chosen].find(({ length }) => length > 0) ?? changes)
-      .flatMap(({ field, before, after }) => {
-        const [own, other = ''] = side === 'before' ? [before, after] : [after, before];
-        if (own === undefined) return [];
-        return listOwnParts(own, other).map((part) => format(field, part));
+  const shown = dropMinorChanges(changes);
+  const listLines = (side: 'before' | 'after', otherSide: 'before' | 'after') =>
+    shown
+      .flatMap((change) => {
+        const value = change[side];
+        if (value === undefined) return [];
+        const parts = listDistinctParts(value, change[otherSide] ?? '');
+        return parts.map((part) => format(change.field, part));
       })
       .slice(0, MAX_SHOWN_LINES)
       .map((line) => (line.length > MAX_SHOWN_CHARS ? `${line.slice(0, MAX_SHOWN_CHARS)}…` : line));
-  return { removed: list('before'), added: list('after') };
+  return { removed: listLines('before', 'after'), added: listLines('after', 'before') };
 }
 
-/** Of a whole file or list in one field, returns the lines or items that the other side lacks. */
-function listOwnParts(own: string, other: string): string[] {
-  if (own.includes('\n')) {
+/** Leaves out new defaults and then annotations, each unless nothing else would be left. */
+function dropMinorChanges(changes: readonly FieldChange[]): readonly FieldChange[] {
+  const deliberate = changes.filter(
+    ({ field, before }) => before !== undefined || !DEFAULTED.test(field),
+  );
+  if (deliberate.length === 0) return changes;
+  const major = deliberate.filter(({ field }) => !field.startsWith('metadata.annotations.'));
+  return major.length > 0 ? major : deliberate;
+}
+
+/** Of a whole file or list in one field, returns the lines or items that `other` lacks. */
+function listDistinctParts(value: string, other: string): string[] {
+  if (value.includes('\n')) {
     const otherLines = other.split('\n');
-    return own.split('\n').flatMap((line) => (otherLines.includes(line) ? [] : line.trim()));
+    return value.split('\n').flatMap((line) => (otherLines.includes(line) ? [] : line.trim()));
   }
-  const [items, otherItems] = [splitList(own), splitList(other)];
-  const ownItems = items.filter((item) => !otherItems.includes(item));
-  const isReordered = ownItems.length === 0 && items.length === otherItems.length;
-  return items.length === 0 || otherItems.length === 0 || isReordered ? [own] : ownItems;
+  const [items, otherItems] = [splitList(value), splitList(other)];
+  const distinctItems = items.filter((item) => !otherItems.includes(item));
+  const areBothLists = items.length > 0 && otherItems.length > 0;
+  const isReordered = distinctItems.length === 0 && items.length === otherItems.length;
+  return areBothLists && !isReordered ? distinctItems : [value];
 }
 
 /** The quoted items of a list of strings, as `flattenFields` writes it. */

@@ -30,12 +30,14 @@ export interface FileChange extends Suspect, Pick<LastingWrite, 'changes' | 'isR
 
 /** Stands for the workstation, whose files are the terminal's. */
 export const WORKSTATION = '';
+/** The field that stands for a file's execute permission. The NUL keeps it apart from any line's. */
 const MODE_FIELD = '\0mode';
 /** Lines that change nothing but a log: comments, and the verbosity. */
 const INERT_LINE = /^\s*(#.*|- --v=\d+)?$/;
 
 const getTreeCache = memoizeByIdentity((_: History) => new Map<string, FileTree>());
 
+/** A machine's files at an earlier position of the run. */
 export function readFiles({ history }: Scope, node: string, eventCount: EventId): FileTree {
   const [cache, key] = [getTreeCache(history), `${node} ${eventCount}`];
   const cached = cache.get(key);
@@ -78,15 +80,16 @@ export function suspectFiles(
     .sort((a, b) => a.event - b.event);
 }
 
-/** `events` are those that may have written to the file. */
+/** Returns the lasting changes of one file. `events` are those that may have written to it. */
 export function blameFile(
   scope: Scope,
   node: string,
   path: string,
   events: readonly EventId[],
 ): FileChange[] {
-  const counts = [events[0] ?? 0, ...events.map((event) => event + 1)];
-  const entries = counts.map((count) => readFiles(scope, node, count)[path]);
+  // The file before the first event, and after each.
+  const eventCounts = [events[0] ?? 0, ...events.map((event) => event + 1)];
+  const entries = eventCounts.map((eventCount) => readFiles(scope, node, eventCount)[path]);
   const current = getFiles(scope, node)[path];
   if ([...entries, current].some((entry) => entry?.kind === 'directory')) return [];
   const toFields = createLineReader([...entries, current]);
@@ -104,6 +107,7 @@ export function blameFile(
     // A file that was created and removed again is as it was.
     if (verb === 'deleted' && entries[0] === undefined && !isNamedElsewhere(scope, node, path))
       return [];
+    // Keys and certificates are not shown, whether as PEM files or as a kubeconfig's `…-data:`.
     const isSecret = /-----BEGIN /.test(`${current?.text}${entries[0]?.text}`);
     const shown =
       verb === 'changed' && !isSecret ? changes.filter(({ field }) => !/-data:/.test(field)) : [];
@@ -161,6 +165,7 @@ function followCopy(scope: Scope, node: string, path: string, write: LastingWrit
   }));
 }
 
+/** Whether a configuration file mentions a path, so that its absence may matter. */
 function isNamedElsewhere(scope: Scope, node: string, path: string): boolean {
   return Object.entries(getFiles(scope, node)).some(
     ([other, { text }]) => /^\/(etc|var)\//.test(other) && text?.includes(path),
@@ -171,11 +176,15 @@ function showFile(node: string, path: string, write: LastingWrite): Evidence | u
   const file = quoteIfNeeded(path);
   if (write.verb === 'deleted') return { command: `ls ${file}`, node, shows: 'No such file' };
   const line = write.changes.find(({ field, after }) => field !== MODE_FIELD && after)?.after;
+  // A word of the line that is safe to give to grep.
   const word = /\w[\w.-]{2,40}/.exec(line ?? '')?.[0];
   return line && word ? { command: `grep ${word} ${file}`, node, shows: line.trim() } : undefined;
 }
 
-/** A line such as `--port=1` is a field with a value, unless some version has its key twice. */
+/**
+ * Returns a function that turns a version of a file into fields, one for each line. A line such as
+ * `--port=1` is known by its key, `--port=`, unless some version has that key twice.
+ */
 function createLineReader(entries: readonly (FileEntry | undefined)[]) {
   const listLines = ({ text = '' }: FileEntry) =>
     text.split('\n').filter((line) => !INERT_LINE.test(line));
@@ -206,9 +215,10 @@ const ABSOLUTE_PATH = /(?<=[\s="':-])\/[\w.@-]+(\/[\w.@-]+)*/g;
 const VOLUME_LINE = /^[\s-]*(mountPath|path):.*$/gm;
 const MAX_INPUTS = 60;
 
-/** Returns a test for the files that some files name, directly or not, and for those themselves. */
+/** Returns a test for the files that a program reads: `seeds`, and all that they name in turn. */
 export function matchInputs(files: FileTree, seeds: readonly string[]): (path: string) => boolean {
   const inputs = new Set(seeds);
+  // The loop also visits the paths that it adds.
   for (const path of inputs) {
     const text = files[path]?.text ?? '';
     if (inputs.size > MAX_INPUTS || text.includes('-----BEGIN ')) continue;

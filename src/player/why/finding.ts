@@ -5,7 +5,7 @@ import type { LocalizedText } from '../../i18n/text';
 import type { EventId, SimEvent } from '../../sim/kernel/types';
 
 export interface Finding extends Pick<Link, 'text' | 'subject' | 'peer'> {
-  /** Has no name of a generated pod and no message, so that a replay finds the same ID. */
+  /** Contains no generated name and no message, so that the same finding has the same ID in a replay. */
   readonly id: string;
   readonly quote?: string | undefined;
   readonly evidence?: Evidence | undefined;

@@ -29,6 +29,7 @@ import {
   type Suspect,
   type Suspects,
 } from './finding';
+import { getNameFromId } from './ids';
 import { checkPower } from './machines';
 import { findCuts } from './network';
 import { checkKubelet } from './nodes';
@@ -45,12 +46,13 @@ const getHomeMachine = (scope: Scope) => scope.kube?.controlPlane?.terminal ?? W
 
 function suspectKubeconfig(scope: Scope, node: string): Suspect[] {
   if (node !== WORKSTATION) return suspectFiles(scope, node, (path) => path === KUBECONFIG);
-  const ends = readLog(scope, 'notes').filter(({ reason }) => reason === 'ended');
+  // The workstation notes no writes, so its file is compared at the end of each line.
+  const lineEnds = readLog(scope, 'notes').filter(({ reason }) => reason === 'ended');
   const changes = blameFile(
     scope,
     node,
     KUBECONFIG,
-    ends.map(({ id }) => id),
+    lineEnds.map(({ id }) => id),
   );
   return changes.filter(({ isRevert }) => !isRevert);
 }
@@ -118,11 +120,13 @@ function findKubeconfigFault(scope: Scope, files: FileTree): KubeconfigFault | n
 
 /** Flags by which a line chooses another identity or server, and so may fail on purpose. */
 const OWN_ACCESS = /--(as|token|user|context|kubeconfig|server)\b|KUBECONFIG=/;
+/** The words of kubectl and etcdctl for a server that cannot be reached or used. */
 const CONNECTION_ERROR =
   /connection (to the server|refused)|Unable to connect|must be logged in|provide credentials|error loading config|context was not found|deadline exceeded|[tT]imeout|etcdserver:|timed out|no leader|EOF/;
 
 const OVERLOAD_ERROR = /too many requests|[tT]imeout|deadline exceeded/;
 
+/** A basic request of the administrator, in the words with which it would be denied. */
 const ADMINISTRATOR_DENIAL = 'User "kubernetes-admin" cannot list resource "pods" in API group ""';
 
 /** Returns a finding if a change has taken away the administrator's own rights. */
@@ -134,6 +138,7 @@ export function checkAdministrator(scope: Scope): Finding | null {
   return checkRejection(scope, { ...rejection, triedAt: null });
 }
 
+/** Errors of the API server's call to a kubelet, whose port is 10250 unless it was changed. */
 const KUBELET_ERROR = /:1025\d|resource=nodes|error dialing backend|provide credentials \( pods/;
 
 /** Only `logs`, `exec` and the like show that the API server cannot use a kubelet. */
@@ -175,8 +180,8 @@ export function checkCommand(scope: Scope, command: Command): Finding {
 function suspectAccess(scope: Scope, { line, location }: Command, message: string) {
   if (OWN_ACCESS.test(line) || !scope.kube) return {};
   if (KUBELET_ERROR.test(message)) {
-    const ends = [...listExpected(scope, 'apiserver'), ...scope.listEntities('kubelet')];
-    return { possible: ends.flatMap((entity) => suspectInputs(scope, entity)) };
+    const peers = [...listExpected(scope, 'apiserver'), ...scope.listEntities('kubelet')];
+    return { possible: peers.flatMap((entity) => suspectInputs(scope, entity)) };
   }
   if (!CONNECTION_ERROR.test(message)) return {};
   const servers = listExpected(scope, 'apiserver').flatMap((server) =>
@@ -187,6 +192,7 @@ function suspectAccess(scope: Scope, { line, location }: Command, message: strin
   };
 }
 
+/** Chooses the checks that may explain a failed command, by its tool and its error. */
 function listCommandCauses(
   scope: Scope,
   command: Command,
@@ -208,24 +214,18 @@ function listCommandCauses(
   const [, address] = /(?:https:\/\/|dial tcp )([\w.-]+):10250/.exec(message) ?? [];
   const kubelet = scope
     .listKubelets()
-    .find((it) => it.address === address || it.spec.name === address);
+    .find((candidate) => candidate.address === address || candidate.spec.name === address);
   if (kubelet) return [checkKubelet(scope, kubelet.spec.name)];
   const denial = checkKubeletDenial(scope, message);
   if (denial) return [denial];
-  const [, waitedFor] = /\b(?:rollout status|wait)\b.*?(\w+[/ ][\w.-]+)/.exec(line) ?? [];
-  if (
-    /^(rollout|wait)/.test(line.replace(/^\S+ /, '')) &&
-    waitedFor &&
-    /timed out|progress deadline/.test(message)
-  )
+  const awaitedName = findAwaitedName(line);
+  if (awaitedName && /timed out|progress deadline/.test(message))
     return scope.run.objects
       .filter(
-        (it) =>
-          it.metadata.name === waitedFor.split(/[/ ]/)[1] &&
-          it.metadata.namespace === namespace &&
-          it.kind !== 'Service',
+        ({ kind, metadata }) =>
+          metadata.name === awaitedName && metadata.namespace === namespace && kind !== 'Service',
       )
-      .map((it) => scope.check(it));
+      .map((object) => scope.check(object));
   if (/\b(curl|wget|nc|nslookup|dig)\b/.test(line)) {
     const routes = /timed out/.test(message)
       ? checkRoutes(scope, target ?? location?.node ?? '')
@@ -251,6 +251,14 @@ function listCommandCauses(
   return [isAtHome && checkKubeconfig(scope), checkApi(scope)];
 }
 
+/** The object's name in `kubectl rollout status TYPE/NAME` or `kubectl wait TYPE NAME`. */
+function findAwaitedName(line: string): string | undefined {
+  const subcommand = line.replace(/^\S+ /, '');
+  if (!/^(rollout|wait)/.test(subcommand)) return undefined;
+  return /\b(?:rollout status|wait)\b.*?\w+[/ ]([\w.-]+)/.exec(line)?.[1];
+}
+
+/** Checks the Services that a network tool's line names, or the DNS if a name was not resolved. */
 function listServiceCauses(scope: Scope, line: string, message: string): (Finding | null)[] {
   const words = line.split(/[\s/:'"]+/);
   const isNameError = /resolve|bad address|no servers could be reached/.test(message);
@@ -264,15 +272,17 @@ function listServiceCauses(scope: Scope, line: string, message: string): (Findin
     .map((service) => scope.check(service));
 }
 
+/** Checks etcd as a whole, and then the members that `message` names. */
 function checkEtcdCall(scope: Scope, message: string): (Finding | null)[] {
   if (/space exceeded/.test(message)) return [checkSpace(scope)];
   const members = listEtcdMembers(scope).filter((member) =>
-    message.includes(member.replace(/.*\//, '')),
+    message.includes(getNameFromId(member)),
   );
   const quorum = checkQuorum(scope);
   return quorum ? [quorum] : members.map((member) => checkMember(scope, member));
 }
 
+/** Finds the PodDisruptionBudget that has refused an eviction. */
 function checkBudget(scope: Scope, message: string): Finding | null {
   const [, name, namespace] = /evicting pods\/"([^"]+)" -n "([^"]+)"/.exec(message) ?? [];
   const labels = scope.run.get(`pod/${namespace}/${name}`)?.metadata.labels;

@@ -4,6 +4,7 @@ import type { Evidence } from '../../explain/why/types';
 import { readContainerLog } from '../../sim/kubelet/runtime/containerLogs';
 import type { KubeletState, RuntimeContainer } from '../../sim/kubelet/types';
 import { parseProgramId } from '../../sim/node/topology';
+import { getNameFromId } from './ids';
 import type { Scope } from './scope';
 
 export interface LogLine {
@@ -12,11 +13,13 @@ export interface LogLine {
 }
 
 const MAX_QUOTE_CHARS = 300;
+/** What klog puts before a message: `E0102 03:04:05.678  1 server.go:12] `. */
 const KLOG_HEADER = /^.*?\b[IWEF]\d{4} [\d:.]+ +\d+ [\w.-]+:\d+\] /;
 /** As many characters of an ID as `crictl ps` prints. */
 const SHORT_ID_CHARS = 13;
 
 function toLogLine(line: string, command: string, node: string): LogLine {
+  // etcd logs JSON, whose message follows `"msg":`.
   const message = line
     .trim()
     .replace(KLOG_HEADER, '')
@@ -45,6 +48,7 @@ export function findContainerLine(
   matches: (text: string) => boolean,
 ): LogLine | undefined {
   const { lines = [] } = readContainerLog(kubelet, uid, id, scope.at) ?? {};
+  // Orrery's own remarks in a log are not the program's words.
   const line = lines.findLast(({ text }) => !text.startsWith('Orrery: ') && matches(text));
   const command = `crictl logs ${id.slice(0, SHORT_ID_CHARS)}`;
   return line && toLogLine(line.text, command, kubelet.spec.name);
@@ -56,7 +60,7 @@ export function findLogLine(
   entity: string,
   matches: (text: string) => boolean,
 ): LogLine | undefined {
-  const kubelet = scope.getKubelet(parseProgramId(entity)?.node ?? entity.replace(/.*\//, ''));
+  const kubelet = scope.getKubelet(parseProgramId(entity)?.node ?? getNameFromId(entity));
   if (kubelet?.os === undefined) return undefined;
   const { containers, daemons } = kubelet.os;
   const container = containers.findLast((watched) => watched.entity === entity);

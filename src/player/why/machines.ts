@@ -61,6 +61,7 @@ export function checkUnit(scope: Scope, node: string, name: string): Finding | n
   const id = `unit:${node}/${name}`;
   return scope.once(id, () => {
     const kubelet = scope.getKubelet(node);
+    // A unit's state is `inactive` after a stop, and `activating` while it waits to be restarted.
     const unit = kubelet?.os?.units[name];
     if (!kubelet || !unit || unit.state === 'active') return null;
     const subject = name === 'kubelet' ? `kubelet/${node}` : `machine/${node}`;
@@ -85,13 +86,18 @@ export function checkUnit(scope: Scope, node: string, name: string): Finding | n
             };
       return { id, subject, text, evidence: status('inactive'), listSuspects };
     }
-    if (error === '' || /^killed/.test(error))
-      return unit.state === 'activating'
-        ? { id, subject, text: WHY_TEXTS.starting(label) }
-        : {
-            ...{ id, subject, text: WHY_TEXTS.unitStopped(label), evidence: status('failed') },
-            listSuspects: () => ({ certain: suspectEvent(scope, note?.id, subject) }),
-          };
+    const hasOwnError = error !== '' && !error.startsWith('killed');
+    if (!hasOwnError) {
+      if (unit.state === 'activating') return { id, subject, text: WHY_TEXTS.starting(label) };
+      const listSuspects = () => ({ certain: suspectEvent(scope, note?.id, subject) });
+      return {
+        id,
+        subject,
+        text: WHY_TEXTS.unitStopped(label),
+        evidence: status('failed'),
+        listSuspects,
+      };
+    }
     const failing = {
       id,
       subject,
@@ -101,8 +107,9 @@ export function checkUnit(scope: Scope, node: string, name: string): Finding | n
     const needsRuntime = name === 'kubelet' && /CRI v1|containerd\.sock/.test(error);
     const runtime = needsRuntime && checkUnit(scope, node, 'containerd');
     if (runtime) return { ...failing, causes: [runtime] };
-    const start = error.slice(0, 40).replace(/["\\].*/s, '');
-    const line = findJournalLine(kubelet, name, (text) => text.includes(start));
+    // The journal escapes quotes, so only the error's start up to the first one is searched for.
+    const errorStart = error.slice(0, 40).replace(/["\\].*/s, '');
+    const line = findJournalLine(kubelet, name, (text) => text.includes(errorStart));
     const program = describeUnit(scope, node, name);
     const inputs = needsRuntime ? [program, describeUnit(scope, node, 'containerd')] : [program];
     const listChanges = () => inputs.flatMap((input) => suspectInputs(scope, subject, input));
@@ -117,28 +124,28 @@ export function checkUnit(scope: Scope, node: string, name: string): Finding | n
   });
 }
 
-/** The restart of the machine has only brought the fault to light. */
+/** For a unit that did not start at boot, blames the command that disabled it, and not the reboot. */
 function suspectDisabling(scope: Scope, node: string, name: string, subject: string): Suspects {
-  const isEnabled = (eventCount: number) =>
-    (
-      scope.history.worldAt(eventCount).entities.get(`kubelet/${node}`)?.state as
-        | KubeletState
-        | undefined
-    )?.os?.units[name]?.isEnabled;
-  const ends = readLog(scope, 'notes').filter(({ reason }) => reason === 'ended');
-  const events = [...ends, ...readLog(scope, 'deliveries')]
-    .map(({ id }) => id)
-    .sort((a, b) => a - b);
+  const isEnabled = (eventCount: number) => {
+    const { entities } = scope.history.worldAt(eventCount);
+    const kubelet = entities.get(`kubelet/${node}`)?.state as KubeletState | undefined;
+    return kubelet?.os?.units[name]?.isEnabled;
+  };
+  // Disabling leaves no note, so the unit is looked at after each line and action.
+  const lineEnds = readLog(scope, 'notes').filter(({ reason }) => reason === 'ended');
   const powerOff = readLog(scope, 'notes').findLast(
     ({ reason, data }) => reason === 'powerChanged' && data.node === node && !data.isOn,
   );
-  const earlier = events.filter((id) => id <= (powerOff?.id ?? 0));
-  const disabling = [...earlier, powerOff?.id][
-    earlier.findLastIndex((id) => isEnabled(id + 1)) + 1
-  ];
+  const candidates = [...lineEnds, ...readLog(scope, 'deliveries')]
+    .map(({ id }) => id)
+    .filter((id) => id <= (powerOff?.id ?? 0))
+    .sort((a, b) => a - b);
+  const lastEnabledIndex = candidates.findLastIndex((id) => isEnabled(id + 1));
+  const disabling = candidates[lastEnabledIndex + 1] ?? powerOff?.id;
   return isEnabled(0) ? { certain: suspectEvent(scope, disabling, subject) } : {};
 }
 
+/** Whether a file that a program reads was written after an event. */
 export function hasChangedSince(scope: Scope, { node, isInput }: Program, event: number): boolean {
   return [...listFileWrites(scope, node)].some(
     ([path, events]) => isInput(path) && events.some((other) => other > event),
@@ -199,14 +206,18 @@ export function findContainerTrouble(
   const { end, restarts = 0, startedAt = 0 } = container ?? {};
   const wasStopped = end?.exitCode === 0 || end?.exitCode === SIGKILL_EXIT_CODE;
   if (container && end && end.reason !== 'StartError' && end.reason !== 'Unknown') {
+    // A container that was stopped once or twice is simply started again.
     if (wasStopped && end.reason !== 'OOMKilled' && restarts < 2) return null;
     const isError = (text: string) => /error|fatal|flag|^F\d|panic/i.test(text);
+    // After a crash, the last line says why. After a stop, it is only a farewell.
+    const isTelling = wasStopped ? isError : (text: string) => text !== '';
     const line =
-      findContainerLine(scope, kubelet, uid, container, (text) => /^Error: /.test(text)) ??
-      findContainerLine(scope, kubelet, uid, container, wasStopped ? isError : Boolean);
+      findContainerLine(scope, kubelet, uid, container, (text) => text.startsWith('Error: ')) ??
+      findContainerLine(scope, kubelet, uid, container, isTelling);
     const isOutOfMemory = end.reason === 'OOMKilled';
     return { kind: 'exited', since: startedAt, ...(isOutOfMemory ? { quote: end.reason } : line) };
   }
+  // The container has not run, so the kubelet's journal since the manifest's last edit may say why.
   const write = listFileWrites(scope, kubelet.spec.name).get(file)?.at(-1);
   const since = Math.max(kubelet.startedAt, scope.history.event(write ?? -1)?.at ?? 0);
   const isAboutPod = (text: string) =>

@@ -9,14 +9,14 @@ import { listExpected } from './components';
 import { groupSymptoms } from './problems';
 import type { Scope } from './scope';
 
-/** The entity kind of each component, by its names. */
-const COMPONENTS: readonly (readonly [name: RegExp, kind: string])[] = [
-  [/^(kube-)?api-?server(?:[-/](.+))?$/, 'apiserver'],
-  [/^(kube-)?scheduler(?:[-/](.+))?$/, 'scheduler'],
-  [/^(kube-)?controller-manager(?:[-/](.+))?$/, 'controllers'],
-  [/^(cloud-controller-manager)(?:[-/](.+))?$/, 'cloud'],
-  [/^(kubelet|containerd)(?:[-/](.+))?$/, 'kubelet'],
-  [/^(etcd)[-/](.+)$/, 'etcd'],
+/** The names by which a user may mean a component, perhaps followed by one `instance` of it. */
+const COMPONENTS = [
+  { kind: 'apiserver', pattern: /^(kube-)?api-?server(?:[-/](?<instance>.+))?$/ },
+  { kind: 'scheduler', pattern: /^(kube-)?scheduler(?:[-/](?<instance>.+))?$/ },
+  { kind: 'controllers', pattern: /^(kube-)?controller-manager(?:[-/](?<instance>.+))?$/ },
+  { kind: 'cloud', pattern: /^cloud-controller-manager(?:[-/](?<instance>.+))?$/ },
+  { kind: 'kubelet', pattern: /^(kubelet|containerd)(?:[-/](?<instance>.+))?$/ },
+  { kind: 'etcd', pattern: /^etcd[-/](?<instance>.+)$/ },
 ];
 const FIXED_NAMES: ReadonlyMap<string, readonly string[]> = new Map([
   ['etcd', ['etcd']],
@@ -34,21 +34,20 @@ export function resolveName(
   name: string,
   namespace: string | undefined,
 ): readonly string[] {
-  if (/^\d+$/.test(name))
-    return (
-      groupSymptoms(scope)
-        [Number(name) - 1]?.symptoms.slice(0, 1)
-        .map(({ id }) => id) ?? []
-    );
+  if (/^\d+$/.test(name)) {
+    // The number of a problem in the list that `orrery why` prints.
+    const problem = groupSymptoms(scope)[Number(name) - 1];
+    return problem ? [problem.symptoms[0].id] : [];
+  }
   if (name === 'last') return findLastCommand(scope);
   const fixed = FIXED_NAMES.get(name);
   if (fixed) return fixed;
-  for (const [pattern, kind] of COMPONENTS) {
+  for (const { pattern, kind } of COMPONENTS) {
     const match = pattern.exec(name);
     if (match === null) continue;
     const entities =
       kind === 'kubelet' || kind === 'etcd' ? scope.listEntities(kind) : listExpected(scope, kind);
-    const chosen = entities.filter((entity) => entity.endsWith(match[2] ?? ''));
+    const chosen = entities.filter((entity) => entity.endsWith(match.groups?.instance ?? ''));
     if (chosen.length > 0) return chosen;
   }
   const [type = '', objectName] = name.split('/');
@@ -57,6 +56,16 @@ export function resolveName(
     return [...scope.world.entities.keys()].filter((entity) => entity.endsWith(`/${name}`));
   }
   if (type === 'machine' || scope.kube === null) return [name];
+  return resolveObject(scope, type, objectName, namespace);
+}
+
+/** Resolves `TYPE/NAME` as kubectl spells it, such as `deploy/web`. */
+function resolveObject(
+  scope: Scope,
+  type: string,
+  objectName: string,
+  namespace: string | undefined,
+): string[] {
   const kind = (KINDS.find(matchKindName(type))?.kind ?? type.replace(/\..*/, '')).toLowerCase();
   if (kind === 'node') return [`node/${objectName}`];
   const objects = scope.run.objects.filter(
@@ -71,9 +80,11 @@ export function resolveName(
   const chosen =
     inNamespace.length > 0 || namespace !== undefined ? inNamespace : objects.slice(0, 1);
   if (chosen.length > 0) return chosen.map(getObjectId);
+  // An object that does not exist may be the subject of a finding that says so.
   return [`${kind}/${namespace ?? 'default'}/${objectName}`, `${kind}/${objectName}`];
 }
 
+/** The latest command that failed, other than `orrery` itself. */
 function findLastCommand(scope: Scope): string[] {
   const start = readLog(scope, 'deliveries').findLast(({ at, to }) => {
     const command = /^(kubectl|client)\//.test(to) ? findCommand(scope, at) : undefined;

@@ -7,6 +7,7 @@ import { findAction } from '../findAction';
 import type { History } from '../history';
 import { readLog } from './changeLog';
 import { collect, type Finding } from './finding';
+import { getNameFromId } from './ids';
 import { suspectEvent } from './processChanges';
 import type { Scope } from './scope';
 
@@ -19,42 +20,50 @@ function getCutsAfter({ history }: Scope, { id }: SimEvent): object {
   return cuts;
 }
 
-const getHostName = (host: string) => host.replace(/.*\//, '');
+/** The direction of a link, by the names of its hosts. */
+type HostPair = readonly string[];
 
-/** By link, one finding for all the links that an action has cut. */
+/** Says whether the links are one connection, all of one host's, or a partition. */
+function describeCutLinks(pairs: readonly HostPair[], from: string, to: string): Finding['text'] {
+  const isInEveryPair = (host: string) => pairs.every((pair) => pair.includes(host));
+  if (isInEveryPair(from) && isInEveryPair(to)) return WHY_TEXTS.linkCut(from, to);
+  const isolated = [to, from].find(isInEveryPair);
+  return isolated ? WHY_TEXTS.isolated(isolated) : WHY_TEXTS.partitioned();
+}
+
+/** The finding for the links that one event has cut. A link is written `FROM>TO`. */
+function describeCut(scope: Scope, event: number, links: readonly string[]): Finding {
+  const pairs = links.map((link) => link.split('>').map(getNameFromId));
+  // The evidence must be typed on the terminal's side.
+  const terminalHost = scope.kube?.controlPlane?.terminal;
+  const [from = '', to = ''] = pairs.find(([host]) => host === terminalHost) ?? pairs[0] ?? [];
+  const target = scope.getKubelet(to)?.os;
+  return {
+    id: `cut:${findAction(scope.history, event)?.at}:${from}>${to}`,
+    subject: 'network',
+    text: describeCutLinks(pairs, from, to),
+    evidence:
+      target && scope.getKubelet(from)?.os
+        ? { command: `nc -zv -w 2 ${target.address} 22`, node: from, shows: 'timed out' }
+        : undefined,
+    listSuspects: () => ({ certain: suspectEvent(scope, event, 'network') }),
+  };
+}
+
+/** The finding of each cut link. The links that one action has cut share one. */
 const mapCuts = memoizeByIdentity((scope: Scope): Map<string, Finding> => {
   const links = Object.keys(scope.world.network.cuts);
   const changes =
     links.length === 0 ? [] : readLog(scope, 'deliveries').filter(({ to }) => to === 'network');
-  const getCutter = (link: string) =>
-    changes[changes.findLastIndex((event) => !(link in getCutsAfter(scope, event))) + 1]?.id ?? -1;
-  const cutters = links.map(getCutter);
+  const cuttingEvents = links.map((link) => {
+    const lastIntactIndex = changes.findLastIndex((event) => !(link in getCutsAfter(scope, event)));
+    return changes[lastIntactIndex + 1]?.id ?? -1;
+  });
   const findings = new Map<string, Finding>();
-  for (const event of new Set(cutters)) {
-    const own = links.filter((_, i) => cutters[i] === event);
-    const pairs = own.map((link) => link.split('>').map(getHostName));
-    // The evidence must be typed on the terminal's side.
-    const home = scope.kube?.controlPlane?.terminal;
-    const [from = '', to = ''] = pairs.find(([host]) => host === home) ?? pairs[0] ?? [];
-    const isolated = [to, from].find((host) => pairs.every((pair) => pair.includes(host)));
-    const isOneLink = pairs.every((pair) => pair.includes(from) && pair.includes(to));
-    const text = isOneLink
-      ? WHY_TEXTS.linkCut(from, to)
-      : isolated
-        ? WHY_TEXTS.isolated(isolated)
-        : WHY_TEXTS.partitioned();
-    const target = scope.getKubelet(to)?.os;
-    const finding: Finding = {
-      id: `cut:${findAction(scope.history, event)?.at}:${from}>${to}`,
-      subject: 'network',
-      text,
-      evidence:
-        target && scope.getKubelet(from)?.os
-          ? { command: `nc -zv -w 2 ${target.address} 22`, node: from, shows: 'timed out' }
-          : undefined,
-      listSuspects: () => ({ certain: suspectEvent(scope, event, 'network') }),
-    };
-    for (const link of own) findings.set(link, finding);
+  for (const event of new Set(cuttingEvents)) {
+    const cutLinks = links.filter((_, i) => cuttingEvents[i] === event);
+    const finding = describeCut(scope, event, cutLinks);
+    for (const link of cutLinks) findings.set(link, finding);
   }
   return findings;
 });

@@ -71,7 +71,7 @@ export function checkNode(scope: Scope, name: string): Finding | null {
   });
 }
 
-/** A kubelet registers only as it starts. */
+/** For a running kubelet without a Node. It registers only as it starts, so a deletion lasts. */
 function checkRegistration(scope: Scope, name: string): Finding | null {
   const kubelet = scope.getKubelet(name);
   if (kubelet?.status !== 'running') return null;
@@ -102,6 +102,7 @@ function checkRegistration(scope: Scope, name: string): Finding | null {
   };
 }
 
+/** Explains a node that has no CNI plugin, unless the pod that installs one has only just come. */
 function checkPodNetwork(scope: Scope, node: Node): Finding {
   const { name } = node.metadata;
   const base = {
@@ -161,6 +162,7 @@ function checkForwarding(scope: Scope, name: string): Finding | null {
   };
 }
 
+/** Checks a Ready node for pressure, and for the taints that a cloud removes. */
 function checkConditions(scope: Scope, node: Node): Finding | null {
   const { name, creationTimestamp } = node.metadata;
   const base = { id: `node:${name}`, subject: `node/${name}` };
@@ -169,6 +171,7 @@ function checkConditions(scope: Scope, node: Node): Finding | null {
   );
   if (pressure) {
     const fields = pressure.type === 'DiskPressure' ? /^taken\.eph/ : /^taken\.memory/;
+    // The change is left out, because it is a setting of the simulation and not of any real file.
     const certain = suspectSettings(scope, `kubelet/${name}`, fields)
       .filter(({ changes }) => changes.some(({ after }) => Number(after) > 0))
       .map(({ change: _, ...suspect }) => suspect);
@@ -189,15 +192,14 @@ function checkConditions(scope: Scope, node: Node): Finding | null {
   const cloud = isNew
     ? null
     : checkCloud(scope, taint.key === UNINITIALIZED_TAINT.key ? 'machines' : 'routes');
+  // If the cloud works and the taint stays, the kubelet's own flags are in question.
+  const isStuck = !cloud && scope.getAge(creationTimestamp) > START_PATIENCE_MICROS;
+  const listSuspects = () => ({ possible: suspectInputs(scope, `kubelet/${name}`) });
   return {
     ...base,
     text: WHY_TEXTS.nodeUninitialized(name),
     evidence: showObject('describe', node, taint.key),
     causes: collect(cloud),
-    ...(!isNew &&
-      !cloud &&
-      scope.getAge(creationTimestamp) > START_PATIENCE_MICROS && {
-        listSuspects: () => ({ possible: suspectInputs(scope, `kubelet/${name}`) }),
-      }),
+    ...(isStuck && { listSuspects }),
   };
 }

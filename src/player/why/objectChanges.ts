@@ -18,6 +18,10 @@ export interface ObjectChange extends Suspect, Pick<LastingWrite, 'changes' | 'i
   readonly after: KubeObject;
 }
 
+const ALL_FIELDS = /./;
+/** A value that YAML prints as it is, so that it can be looked for in kubectl's output. */
+const PLAIN_VALUE = /^[\w./:-]{2,60}$/;
+
 /** What the API server and kubectl maintain. */
 const BOOKKEEPING =
   /^(status\b|apiVersion|kind|metadata\.(name$|namespace|uid|resourceVersion|generation|creationTimestamp|managedFields|annotations\.(kubectl|deployment)\.kubernetes\.io))/;
@@ -44,11 +48,11 @@ export function listObjectChanges(scope: Scope, { reverts = false } = {}): Objec
 const blameObjects = memoizeByIdentity((scope: Scope): ObjectChange[] => {
   const writes = readLog(scope, 'writes').flatMap((write) => parseWrite(write) ?? []);
   const changes = [...new Set(writes.map(({ id }) => id))].flatMap((id) => {
-    const own = writes.filter((write) => write.id === id);
+    const objectWrites = writes.filter((write) => write.id === id);
     const current = scope.run.get(id);
-    const revisions = own.map(({ event, before, after }, i) => {
+    const revisions = objectWrites.map(({ event, before, after }, i) => {
       // A controller removes what the user has marked for deletion.
-      const isGone = !current && i === own.length - 1 && after?.metadata.deletionTimestamp;
+      const isGone = !current && i === objectWrites.length - 1 && after?.metadata.deletionTimestamp;
       return {
         event,
         before: before && toFields(before),
@@ -56,21 +60,24 @@ const blameObjects = memoizeByIdentity((scope: Scope): ObjectChange[] => {
       };
     });
     return listLastingWrites(revisions, current ? toFields(current) : null).flatMap((lasting) => {
-      const write = own.findLast(({ event }) => event === lasting.event);
+      const write = objectWrites.findLast(({ event }) => event === lasting.event);
       if (write === undefined) return [];
       const action = findAction(scope.history, lasting.event) ?? null;
       const { object, before } = write;
       return { ...lasting, action, subject: id, before: before ?? object, after: object };
     });
   });
-  return changes.sort((a, b) => a.event - b.event).map((change) => narrowChange(change, /./));
+  return changes
+    .sort((a, b) => a.event - b.event)
+    .map((change) => narrowChange(change, ALL_FIELDS));
 });
 
 /** Keeps the matching fields of a change. */
 export function narrowChange(whole: ObjectChange, fields: RegExp): ObjectChange {
   const { verb, after } = whole;
   const changes = whole.changes.filter(({ field }) => fields.test(field));
-  const isWhole = verb === 'deleted' || (verb === 'created' && fields.source === '.');
+  // The deletion or creation of a whole object is shown without a diff.
+  const isWhole = verb === 'deleted' || (verb === 'created' && fields.source === ALL_FIELDS.source);
   return {
     ...whole,
     changes,
@@ -81,15 +88,18 @@ export function narrowChange(whole: ObjectChange, fields: RegExp): ObjectChange 
 
 function showChange({ verb, after, changes }: ObjectChange): Evidence | undefined {
   if (verb === 'deleted') return showObject('get', after, 'not found');
-  const value = changes.find((change) => /^[\w./:-]{2,60}$/.test(change.after ?? ''))?.after;
+  const value = changes.find((change) => PLAIN_VALUE.test(change.after ?? ''))?.after;
   return value === undefined ? undefined : showObject('get', after, value, '-o yaml');
 }
 
-/** Returns the changes of the matching fields of some objects, and their deletions. */
+/**
+ * Returns the changes of the matching fields of some objects, and their deletions. `objects` lists
+ * objects or their IDs, or is a test for the changes.
+ */
 export function suspectFields(
   scope: Scope,
   objects: readonly (KubeObject | string)[] | ((change: ObjectChange) => boolean),
-  fields = /./,
+  fields = ALL_FIELDS,
 ): ObjectChange[] {
   const ids =
     typeof objects === 'function'

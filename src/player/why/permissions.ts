@@ -15,6 +15,7 @@ export interface Denial extends AuthorizerAttributes {
   readonly user: string;
 }
 
+/** The groups are the user, verb, resource, subresource, API group and namespace. */
 const DENIAL =
   /User "([^"]+)" cannot (\w+) resource "([^"/]+)\/?([^"]*)" in API group "([^"]*)"(?: in the namespace "([^"]+)")?/;
 
@@ -32,6 +33,7 @@ export const formatResource = ({ resource, subresource }: Denial): string =>
 
 /** The message names no groups, so these are the ones that follow from the user's name. */
 function listGroups(user: string): string[] {
+  // Such as `system:serviceaccount:NAMESPACE:NAME` or `system:node:NAME`.
   const [, kind, namespace] = user.split(':');
   if (kind === 'serviceaccount')
     return [
@@ -73,6 +75,7 @@ export function suspectPermissions(scope: Scope, denial: Denial): ObjectChange[]
     });
   const allows = (role: KubeObject | undefined) =>
     anyRuleAllows((role as Role | undefined)?.rules ?? [], denial);
+  // A role as it is now, and as it was before each change.
   const listVersions = (id: string) => [
     scope.run.get(id),
     ...changes.filter(({ subject }) => subject === id).map(({ before }) => before),

@@ -7,9 +7,10 @@ import { type Suspects, sortLatestFirst } from './finding';
 import { isCreation, suspectFields } from './objectChanges';
 import type { Scope } from './scope';
 
-/** Returns an object and its controllers, from the inside out. A mirror pod's Node is none. */
+/** Returns an object and its controllers, from the inside out. A mirror pod's Node does not count. */
 export function listOwners(scope: Scope, object: KubeObject): KubeObject[] {
   const owners = new Set([object]);
+  // The loop also visits the owners that it adds.
   for (const owned of owners) {
     const { kind = 'Node', name } = getControllerRef(owned) ?? {};
     const id = `${kind.toLowerCase()}/${owned.metadata.namespace}/${name}`;
@@ -24,7 +25,7 @@ export function getPodFindingId(scope: Scope, pod: KubeObject): string {
   return `pods:${getObjectId(listOwners(scope, pod).at(-1) ?? pod)}`;
 }
 
-/** For fields that block by themselves: the write that last changed them, or else the one that created them. */
+/** Suspects for fields that are wrong in themselves: the edit of them, or else their creation. */
 export function suspectSpec(scope: Scope, owners: readonly KubeObject[], fields: RegExp): Suspects {
   const changes = suspectFields(scope, owners, fields);
   const [edits, creations] = [

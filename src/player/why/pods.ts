@@ -6,7 +6,7 @@ import { formatExitState } from '../../sim/controller-manager/view-models/podSho
 import type { Shortfall } from '../../sim/controller-manager/view-models/shortfallEvidence';
 import { SECOND } from '../../sim/kernel/time';
 import type { ContainerStatus, KubeObject, Pod } from '../../sim/kube/types';
-import { findLatestContainer } from '../../sim/kubelet/containerd';
+import { findLatestContainer, SIGKILL_EXIT_CODE } from '../../sim/kubelet/containerd';
 import { findPullError } from '../../sim/kubelet/containerStart';
 import { normalizeImageReference } from '../../sim/kubelet/imageRegistry';
 import type { AfflictBody } from '../../sim/kubelet/types';
@@ -15,6 +15,7 @@ import { readLog } from './changeLog';
 import { checkDeletion } from './deletions';
 import { showObject } from './evidence';
 import { collect, type Finding, isWrong, type Suspects, sortLatestFirst } from './finding';
+import { getNameFromId } from './ids';
 import { findContainerLine } from './logs';
 import { START_PATIENCE_MICROS } from './machines';
 import { checkNode } from './nodes';
@@ -34,12 +35,13 @@ const listStatuses = ({ status }: Pod): ContainerStatus[] => [
   ...(status.containerStatuses ?? []),
 ];
 
-/** Matches some fields of one container, in a pod or in a template. */
+/** Matches some fields of a container or init container, or of any one if `name` is undefined. */
 const matchContainer = (name: string | undefined, fields: string) =>
   new RegExp(
-    `ontainers\\[${name === undefined ? '[^\\]]*' : escapePattern(name)}\\]\\.(${fields})`,
+    `[cC]ontainers\\[${name === undefined ? '[^\\]]*' : escapePattern(name)}\\]\\.(${fields})`,
   );
 
+/** Turns the diagnosis that a pod's card shows into a finding, with its causes or its suspects. */
 export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Finding | null {
   const { cause, values, evidence } = shortfall;
   const { name, namespace = '', creationTimestamp } = pod.metadata;
@@ -50,7 +52,7 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
   const quote = event?.message ?? getMessage?.(pod as never) ?? '';
   const showPod = (shows = event?.reason) =>
     shows ? showObject('describe', pod, shows) : undefined;
-  const byField = (fields: RegExp) => (): Suspects => {
+  const blameFields = (fields: RegExp) => (): Suspects => {
     const suspects = suspectSpec(scope, owners, fields);
     const others = suspectFields(scope, owners, /^spec\.template/)
       .filter(isEdit)
@@ -63,7 +65,7 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
     case 'unconfirmed': {
       const text = WHY_TEXTS.podOnLostNode(name, nodeName);
       if (scope.getKubelet(nodeName) === undefined)
-        return { ...base, text, listSuspects: byField(/\.nodeName$/) };
+        return { ...base, text, listSuspects: blameFields(/\.nodeName$/) };
       return {
         ...base,
         text,
@@ -83,14 +85,14 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
         ...base,
         text: WHY_TEXTS.gated(name),
         evidence: showObject('get', pod, 'SchedulingGated'),
-        listSuspects: byField(/schedulingGates/),
+        listSuspects: blameFields(/schedulingGates/),
       };
     case 'readinessGate':
       return {
         ...base,
         text: WHY_TEXTS.readinessGate(name),
         quote,
-        listSuspects: byField(/readinessGates/),
+        listSuspects: blameFields(/readinessGates/),
       };
     case 'claimMissing':
     case 'claimUnbound': {
@@ -118,7 +120,7 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
         text: WHY_TEXTS.imageFails(name, status?.image ?? ''),
         quote,
         evidence: showPod(status?.image),
-        listSuspects: byField(fields),
+        listSuspects: blameFields(fields),
       };
     }
     case 'config':
@@ -136,15 +138,8 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
         return { ...finding, causes: collect(checkReference(scope, { id, key, owners })) };
       const volumes = cause === 'mount' && checkVolumes(scope, pod);
       if (volumes) return { ...finding, causes: [volumes] };
-      return {
-        ...finding,
-        listSuspects: () =>
-          suspectProgram(
-            scope,
-            pod,
-            cause === 'mount' ? /volumes/ : /securityContext|command|subPath/,
-          ),
-      };
+      const fields = cause === 'mount' ? /volumes/ : /securityContext|command|subPath/;
+      return { ...finding, listSuspects: () => suspectProgram(scope, pod, fields) };
     }
     case 'attaching':
     case 'diskHeld':
@@ -163,11 +158,9 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
     case 'probe': {
       const { state } = listStatuses(pod).find(({ ready, state }) => !ready && state.running) ?? {};
       const finding = { ...base, text: WHY_TEXTS.podProbeFails(name), quote, evidence: showPod() };
-      if (
-        scope.getAge(state?.running?.startedAt ?? creationTimestamp) <
-        WARM_UP_MICROS + getStartupAllowance(pod)
-      )
-        return finding;
+      const runningFor = scope.getAge(state?.running?.startedAt ?? creationTimestamp);
+      if (runningFor < WARM_UP_MICROS + getStartupAllowance(pod)) return finding;
+      // The system's own pods are not ready without the API.
       const api = namespace === 'kube-system' && checkApi(scope);
       if (api) return { ...finding, causes: [api] };
       return {
@@ -229,6 +222,7 @@ function getStartupAllowance({ spec }: Pod): number {
   return Math.max(...seconds) * SECOND;
 }
 
+/** The ID of the ConfigMap or Secret that a kubelet's error names, itself or by its volume. */
 function findMissingConfiguration(pod: Pod, message: string): string | undefined {
   const [, volume] = /for volume "([^"]+)"/.exec(message) ?? [];
   const source = pod.spec.volumes?.find(({ name }) => name === volume);
@@ -236,12 +230,15 @@ function findMissingConfiguration(pod: Pod, message: string): string | undefined
     source ? { ...pod, spec: { containers: [], volumes: [source] } } : pod,
   );
   const isNamed = (id: string) =>
-    new RegExp(`["/]${escapePattern(id.replace(/.*\//, ''))}("|$)`).test(message);
-  const ofKind = ids.filter((id) => message.toLowerCase().includes(id.replace(/\/.*/, '')));
-  return ofKind.find(isNamed) ?? (source && ofKind[0]);
+    new RegExp(`["/]${escapePattern(getNameFromId(id))}("|$)`).test(message);
+  const ofNamedKind = ids.filter((id) => {
+    const [kind = ''] = id.split('/');
+    return message.toLowerCase().includes(kind);
+  });
+  return ofNamedKind.find(isNamed) ?? (source && ofNamedKind[0]);
 }
 
-/** A container in a crash loop is ready for a moment after each start. */
+/** Finds a crash loop in a pod that is ready now, as it is for a moment after each start. */
 export function findRestartLoop(scope: Scope, pod: Pod): Finding | null {
   const isLooping = listStatuses(pod).some(({ restartCount, state, lastState: { terminated } }) => {
     if (!state.running || !terminated?.startedAt || !terminated.finishedAt) return false;
@@ -249,9 +246,10 @@ export function findRestartLoop(scope: Scope, pod: Pod): Finding | null {
       terminated.reason !== 'Unknown' &&
       (terminated.reason === 'OOMKilled' ||
         wasKilledByProbe(scope, pod) ||
-        (restartCount > 1 && terminated.exitCode !== 137));
-    const lasted = scope.getAge(terminated.startedAt) - scope.getAge(terminated.finishedAt);
-    return isOwnFailure && scope.getAge(state.running.startedAt) <= lasted * 1.2 + SECOND;
+        (restartCount > 1 && terminated.exitCode !== SIGKILL_EXIT_CODE));
+    // The loop is over once the container has clearly outlived its previous run.
+    const previousRun = scope.getAge(terminated.startedAt) - scope.getAge(terminated.finishedAt);
+    return isOwnFailure && scope.getAge(state.running.startedAt) <= previousRun * 1.2 + SECOND;
   });
   return isLooping && pod.metadata.namespace !== 'kube-system' ? describeCrash(scope, pod) : null;
 }
@@ -287,7 +285,7 @@ function describeCrash(scope: Scope, pod: Pod): Finding {
   const getEnd = ({ state, lastState }: ContainerStatus) =>
     state.terminated ?? lastState.terminated;
   const statuses = listStatuses(pod).filter(getEnd);
-  const status = statuses.find((it) => getEnd(it)?.exitCode !== 0) ?? statuses.at(-1);
+  const status = statuses.find((candidate) => getEnd(candidate)?.exitCode !== 0) ?? statuses.at(-1);
   const end = status && getEnd(status);
   if (status === undefined || end === undefined || pod.status.reason) {
     const node = checkNode(scope, pod.spec.nodeName ?? '');
@@ -320,7 +318,8 @@ function describeCrash(scope: Scope, pod: Pod): Finding {
     evidence: end.message === undefined && line ? line.evidence : showPod('Exit Code'),
   };
   // One end by a signal or a power loss is followed by a restart.
-  const isOneOff = status.restartCount < 2 && (end.exitCode === 137 || end.reason === 'Unknown');
+  const wasKilled = end.exitCode === SIGKILL_EXIT_CODE || end.reason === 'Unknown';
+  const isOneOff = status.restartCount < 2 && wasKilled;
   if (isOneOff && pod.status.phase !== 'Failed' && suspectAffliction(scope, pod).length === 0)
     return finding;
   const names = checkNames(scope, pod);
@@ -340,16 +339,21 @@ export function describeOutOfMemory(scope: Scope, pod: Pod, container: string): 
     subject: getObjectId(pod),
     text: WHY_TEXTS.outOfMemory(name),
     listSuspects() {
-      const own = suspectProgram(scope, pod, matchContainer(container, 'resources.limits.memory'));
-      if (!hasServed || own.certain) return own;
+      const programSuspects = suspectProgram(
+        scope,
+        pod,
+        matchContainer(container, 'resources.limits.memory'),
+      );
+      if (!hasServed || programSuspects.certain) return programSuspects;
       return {
-        ...own,
-        possible: sortLatestFirst([...(own.possible ?? []), ...suspectLoads(scope)]),
+        ...programSuspects,
+        possible: sortLatestFirst([...(programSuspects.possible ?? []), ...suspectLoads(scope)]),
       };
     },
   };
 }
 
+/** The actions that have injected a fault into a pod, by its name or by one of its labels. */
 export function listAfflictions(scope: Scope, { metadata, spec }: Pod) {
   const names = [
     metadata.name,
@@ -375,23 +379,28 @@ function suspectAffliction(scope: Scope, pod: Pod) {
 
 /** What a program may fail for. Labels, the number of replicas and the like are not among it. */
 const PROGRAM_FIELDS =
-  /ontainers\[|volumes\[|securityContext|hostNetwork|dns(Policy|Config)|serviceAccount/;
+  /[cC]ontainers\[|volumes\[|securityContext|hostNetwork|dns(Policy|Config)|serviceAccount/;
 
-/** `blocking` matches the fields that state what has failed, such as the probe. */
+/**
+ * Suspects for a pod whose program fails: an injected fault, or else edits of its template and its
+ * configuration. `blocking` matches the fields that state what has failed, such as the probe.
+ */
 export function suspectProgram(scope: Scope, pod: Pod, blocking?: RegExp, error = ''): Suspects {
   const affliction = suspectAffliction(scope, pod);
   if (affliction.length > 0) return { certain: affliction };
   const owners = listOwners(scope, pod);
   const configurations = listConfigurations(pod);
-  const direct = blocking ? suspectFields(scope, owners, blocking).filter(isEdit) : [];
+  const blockingEdits = blocking ? suspectFields(scope, owners, blocking).filter(isEdit) : [];
   const edits = suspectFields(scope, owners, PROGRAM_FIELDS).filter(isEdit);
-  const data = suspectFields(scope, configurations, /^(binaryD|d)ata/).filter(isEdit);
+  const data = suspectFields(scope, configurations, /^(data|binaryData)/).filter(isEdit);
   // Any edit of a template starts new pods, and so may only bring out a fault in their configuration.
-  const possible = [direct, data, edits].flatMap(sortLatestFirst);
-  const lasting = suspectFields(scope, configurations).length;
+  const possible = [blockingEdits, data, edits].flatMap(sortLatestFirst);
+  // If something was broken and put right since, the pod did not fail from its creation on.
+  const lastingWriteCount = suspectFields(scope, configurations).length;
   const wasRepaired =
     listAfflictions(scope, pod).length > 0 ||
-    listWriteEvents(scope, configurations).length > lasting;
+    listWriteEvents(scope, configurations).length > lastingWriteCount;
+  // An error that names a mounted file points at the ConfigMap or Secret that has it.
   const isQuoted = ({ data = {} }: KubeObject & { data?: object }) =>
     Object.keys(data).some((key) => error.includes(`/${key}`));
   const files = configurations.flatMap((id) => scope.run.get(id) ?? []).filter(isQuoted);

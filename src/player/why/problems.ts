@@ -22,20 +22,21 @@ export const groupSymptoms = memoizeByIdentity((scope: Scope): SymptomGroup[] =>
   const symptoms = listSymptoms(scope).filter(isWrong);
   const allRoots = [...new Set(symptoms.flatMap(listRoots))];
   const keysByRoot = new Map(
-    allRoots.map((root) => [root, allRoots.length > 1 ? listKeys(root) : [root.id]]),
+    allRoots.map((root) => [root, allRoots.length > 1 ? listGroupingKeys(root) : [root.id]]),
   );
   let groups: { readonly symptoms: Finding[]; readonly keys: Set<string> }[] = [];
   for (const symptom of symptoms) {
     const keys = listRoots(symptom).flatMap((root) => keysByRoot.get(root) ?? []);
-    const joined = groups.filter((group) => keys.some((key) => group.keys.has(key)));
+    const overlapping = groups.filter((group) => keys.some((key) => group.keys.has(key)));
     const merged = {
-      symptoms: [...joined.flatMap((group) => group.symptoms), symptom],
-      keys: new Set([...keys, ...joined.flatMap((group) => [...group.keys])]),
+      symptoms: [...overlapping.flatMap((group) => group.symptoms), symptom],
+      keys: new Set([...keys, ...overlapping.flatMap((group) => [...group.keys])]),
     };
-    const [first] = joined;
-    groups = first
-      ? groups.flatMap((group) => (group === first ? merged : joined.includes(group) ? [] : group))
-      : [...groups, merged];
+    // The merged group takes the place of the first that it has absorbed, so the worst stay first.
+    const [first] = overlapping;
+    const position = first === undefined ? groups.length : groups.indexOf(first);
+    groups = groups.filter((group) => !overlapping.includes(group));
+    groups.splice(position, 0, merged);
   }
   return groups.map((group) => ({
     symptoms: group.symptoms as [Finding, ...Finding[]],
@@ -43,15 +44,16 @@ export const groupSymptoms = memoizeByIdentity((scope: Scope): SymptomGroup[] =>
   }));
 });
 
-function listKeys({ id, subject, listSuspects }: Finding): string[] {
+/** Root causes that have a key in common are one problem. */
+function listGroupingKeys({ id, subject, listSuspects }: Finding): string[] {
   // One `kubectl apply` may well bring two objects with a mistake each.
-  const isObject = /^(pods|image|spec|unused|port|claim|missing|policy|deletion):/.test(id);
+  const isAboutObject = /^(pods|image|spec|unused|port|claim|missing|policy|deletion):/.test(id);
   const { certain = [], possible = [] } = listSuspects?.() ?? {};
   const candidates = [...new Set(possible.map(({ action }) => action?.id))];
   // Without a replay, two roots are taken for one if the same actions are in question for both.
-  if (!isObject && certain.length === 0 && candidates.length > 0)
+  if (!isAboutObject && certain.length === 0 && candidates.length > 0)
     return [id, `action:${candidates}`];
-  const suspects = isObject
+  const suspects = isAboutObject
     ? certain.filter((suspect) => suspect.subject.startsWith('node/'))
     : certain;
   return [
@@ -66,7 +68,7 @@ export function listProblems(scope: Scope): Problem[] {
   return groupSymptoms(scope).map(({ symptoms, roots }) => {
     const all = [...iterateFindings(symptoms)].filter(isWrong);
     const bySubject = all.filter(
-      ({ subject }, i) => all.findIndex((it) => it.subject === subject) === i,
+      ({ subject }, i) => all.findIndex((other) => other.subject === subject) === i,
     );
     return {
       ...toSymptom(symptoms[0]),

@@ -21,8 +21,10 @@ import {
 } from './fileChanges';
 import { createStartSuspect, type Suspect, type Suspects, sortLatestFirst } from './finding';
 import { suspectHandWritten } from './handWrittenFiles';
+import { getNameFromId } from './ids';
 import type { Scope } from './scope';
 
+/** The action behind an event as a suspect, or nothing if there is none. */
 export function suspectEvent(
   scope: Scope,
   event: EventId | undefined,
@@ -34,9 +36,9 @@ export function suspectEvent(
 
 /** Returns the first of the actions that have stopped or frozen an entity since it last ran. */
 export function suspectStop(scope: Scope, entity: string, types = /^(STOP|WIPE)$/): Suspect[] {
-  const own = readLog(scope, 'deliveries').filter(({ to }) => to === entity);
-  const since = own.findLastIndex(({ body }) => /^(START|RESUME)$/.test(body.type));
-  const stops = own.slice(since + 1).filter(({ body }) => types.test(body.type));
+  const deliveries = readLog(scope, 'deliveries').filter(({ to }) => to === entity);
+  const since = deliveries.findLastIndex(({ body }) => /^(START|RESUME)$/.test(body.type));
+  const stops = deliveries.slice(since + 1).filter(({ body }) => types.test(body.type));
   return suspectEvent(scope, stops[0]?.id, entity);
 }
 
@@ -51,12 +53,17 @@ export function suspectLoads(scope: Scope): Suspect[] {
 
 export type SettingChange = Suspect & Pick<LastingWrite, 'changes'>;
 
-/** The messages that change a setting of an entity, and the fields of its state that hold it. */
+/** The messages that change a setting of an entity. */
 const SETTING_MESSAGES = /^(FLAGS|TOKENS|RECONFIGURE|TERMS|FILL|SLOW|SET)$/;
+
+/** The fields in which the states of the various entities keep their settings. */
 interface Settings {
   readonly machine?: { readonly flags?: object; readonly tokens?: string; readonly taken?: object };
+  /** A managed component's command line, by flag. */
   readonly line?: object;
+  /** A managed component's configuration file. */
   readonly file?: object;
+  /** The cloud provider's outage, rights and quotas. */
   readonly terms?: object;
   readonly slowDisk?: number | null;
 }
@@ -69,9 +76,9 @@ function readSettings(scope: Scope, entity: string, eventCount: EventId) {
   }
   const { machine, line, file, terms, slowDisk } = (world.entities.get(entity)?.state ??
     {}) as Settings;
-  const flags = Object.entries({ ...machine?.flags, ...line }).map(([name, to]) => [
+  const flags = Object.entries({ ...machine?.flags, ...line }).map(([name, value]) => [
     `--${name}`,
-    to,
+    value,
   ]);
   const { tokens, taken } = machine ?? {};
   return flattenFields({
@@ -100,13 +107,15 @@ export function suspectSettings(scope: Scope, entity: string, fields = /./): Set
   const current = readSettings(scope, entity, scope.eventCount);
   const writes = listLastingWrites(revisions, current).filter(({ isRevert }) => !isRevert);
   return writes.flatMap((write) => {
+    // The log's verbosity breaks nothing.
     const changes = write.changes.filter(({ field }) => fields.test(field) && field !== '--v');
-    const change = { place: entity.replace(/.*\//, ''), ...formatChanges(changes) };
+    const change = { place: getNameFromId(entity), ...formatChanges(changes) };
     const suspects = changes.length > 0 ? suspectEvent(scope, write.event, entity) : [];
     return suspects.map((suspect) => ({ ...suspect, change, changes }));
   });
 }
 
+/** The entities whose settings an action has changed. */
 export const listSettingOwners = memoizeByIdentity((scope: Scope): string[] => [
   ...new Set(
     readLog(scope, 'deliveries')
@@ -137,7 +146,7 @@ export function describeUnit(scope: Scope, node: string, unit: string): Program 
 /** Returns null for a process that runs on no machine. */
 export function describeProgram(scope: Scope, entity: string): Program | null {
   const isKubelet = entity.startsWith('kubelet/');
-  const { node = entity.replace(/.*\//, ''), component } = parseProgramId(entity) ?? {};
+  const { node = getNameFromId(entity), component } = parseProgramId(entity) ?? {};
   const { os } = scope.getKubelet(node) ?? {};
   if (os === undefined) return null;
   const { owner, argv = [] } = os.daemons.findLast((daemon) => daemon.entity === entity) ?? {};
@@ -146,8 +155,8 @@ export function describeProgram(scope: Scope, entity: string): Program | null {
   const manifests = Object.values(os.staticPods)
     .filter(({ pod }) => getPodComponent(pod) === component)
     .map(({ file }) => file);
-  const named = argv.flatMap((word) => /\/.*/.exec(word)?.[0] ?? []);
-  const seeds = [`${MANIFESTS_FOLDER}/${component}.yaml`, ...manifests, ...named];
+  const pathArguments = argv.flatMap((word) => /\/.*/.exec(word)?.[0] ?? []);
+  const seeds = [`${MANIFESTS_FOLDER}/${component}.yaml`, ...manifests, ...pathArguments];
   return { node, isInput: matchInputs(getFiles(scope, node), seeds) };
 }
 
@@ -161,7 +170,7 @@ export function suspectInputs(scope: Scope, entity: string, program?: Program): 
   return [...changes.filter((change) => !isManifest(change)), ...changes.filter(isManifest)];
 }
 
-/** Sorts the changes of a process's inputs by whether its error names them. */
+/** If the error names the changes of exactly one action, they are certain. Otherwise they are tried first. */
 export function suspectByError(changes: readonly SettingChange[], error: string): Suspects {
   const certain = suspectHandWritten(
     changes.filter((change) => change.isOnBareMachine),
@@ -174,9 +183,11 @@ export function suspectByError(changes: readonly SettingChange[], error: string)
   return isClear ? { certain: named, possible: others } : { possible: [...named, ...others] };
 }
 
+/** Splits at blanks, punctuation and `://`, but keeps paths and `host:port` whole. Drops short words. */
 const listWords = (text = '') =>
   text.split(/[\s=,"'()[\]{}\\]+|:(?!\d)\/*/).filter((word) => word.length > 3);
 
+/** Whether an error mentions a change: its file, its flag, or a distinctive word of its new value. */
 function isNamedBy(error: string, suspect: SettingChange, all: readonly SettingChange[]): boolean {
   const { verb, changes, change } = suspect;
   const words = new Set(listWords(error));
@@ -187,11 +198,11 @@ function isNamedBy(error: string, suspect: SettingChange, all: readonly SettingC
   if (verb !== 'changed' && verb !== 'acted') return false;
   return changes.some(({ field, before, after }) => {
     const flag = /--[\w-]+/.exec(after ?? before ?? '')?.[0] ?? field;
-    const old = listWords(before);
+    const oldWords = listWords(before);
     // A plain word, or the address of every machine, may be in any message.
-    const isTelling = (word: string) =>
-      !old.includes(word) && /[\d/.A-Z-]/.test(word) && !/^[\d.]+$/.test(word);
-    return [flag, ...listWords(after).filter(isTelling)].some((word) => words.has(word));
+    const isDistinctive = (word: string) =>
+      !oldWords.includes(word) && /[\d/.A-Z-]/.test(word) && !/^[\d.]+$/.test(word);
+    return [flag, ...listWords(after).filter(isDistinctive)].some((word) => words.has(word));
   });
 }
 

@@ -25,15 +25,19 @@ export function* proveChain(
   if (removed.length === 0 || removed.length < events.length) return null;
   const until = symptom.startsWith('command:') ? at + COMMAND_MARGIN_MICROS : at;
   const replay = startReplay(history, removed, at, until);
-  for (; !replay.isComplete; yield) replay.extend(SLICE_EVENTS);
+  while (!replay.isComplete) {
+    replay.extend(SLICE_EVENTS);
+    yield;
+  }
   if (replay.failure !== null) return null;
-  const without = createScope(replay, until);
-  const result = isAbsent(scope, without, symptom)
-    ? 'absent'
-    : hasSymptom(scope, without, symptom)
-      ? 'remains'
-      : 'gone';
+  const result = judgeReplay(scope, createScope(replay, until), symptom);
   return { result, text: WHY_TEXTS.proof(result, removed.length), at };
+}
+
+/** `absent` means that the replay lacks the symptom's object, which proves nothing. */
+function judgeReplay(original: Scope, replay: Scope, symptom: string): Proof['result'] {
+  if (isAbsent(original, replay, symptom)) return 'absent';
+  return hasSymptom(original, replay, symptom) ? 'remains' : 'gone';
 }
 
 function hasSymptom(original: Scope, replay: Scope, symptom: string): boolean {

@@ -27,6 +27,7 @@ type Response<Name extends keyof Queries> = Queries[Name]['response'];
 /** A chain is usually asked for at the moment whose problems were just listed. */
 const latestScopes = new WeakMap<History, Scope>();
 
+/** The scope of the moment that is asked for, or null while a lab withholds its causes. */
 function openScope(cursor: Cursor, { at, reveals }: Request<'problems'>): Scope | null {
   const { history } = cursor;
   const time = at === undefined ? cursor.at : Math.max(0, Math.min(at, history.computedUntil));
@@ -40,7 +41,10 @@ function openScope(cursor: Cursor, { at, reveals }: Request<'problems'>): Scope 
   return isWithheld(scope, reveals) ? null : scope;
 }
 
-/** Keeps the indexes of a chain up to date while all is well, so that the branch of a fault inherits them. */
+/**
+ * Brings the indexes that a chain needs up to date, and ignores the results. The branch of a later
+ * fault inherits them, so that its first "Why?" is fast.
+ */
 function readAhead(scope: Scope): void {
   readLog(scope, 'writes');
   findDirectAction(scope.history, 0);

@@ -1,4 +1,4 @@
-/** What the clients of the API server have met lately. No state keeps a failed request. */
+/** Reads from the latest events which API requests have failed, because no state remembers that. */
 
 import { parseRequestInfo } from '../../sim/apiserver/server/requestInfo';
 import { SECOND } from '../../sim/kernel/time';
@@ -11,7 +11,7 @@ import type { History } from '../history';
 const WINDOW_MICROS = 130 * SECOND;
 /** Time for an election, and for an API server to fill its cache. */
 const SETTLING_MICROS = 6 * SECOND;
-/** The key of the failures that any later response ends. */
+/** Failures are keyed by kind of request. This key is for those of the connection itself. */
 const CONNECTION = '';
 
 export interface RequestFailure {
@@ -23,7 +23,7 @@ export interface RequestFailure {
 }
 
 export interface RecentEvents {
-  /** By client, the failures that no later success has ended. */
+  /** By client and then by `VERB RESOURCE/SUBRESOURCE`, the failures that no success has ended. */
   readonly failures: ReadonlyMap<EntityId, ReadonlyMap<string, RequestFailure>>;
   /** When each API server last accepted a request of a component. */
   readonly servedAt: ReadonlyMap<EntityId, Micros>;
@@ -34,49 +34,73 @@ export interface RecentEvents {
 }
 
 export function readRecentEvents(history: History, eventCount: EventId, now: Micros): RecentEvents {
-  const failures = new Map<EntityId, Map<string, RequestFailure>>();
-  const servedAt = new Map<EntityId, Micros>();
-  const requests = new Map<string, ApiRequest>();
-  let [disturbedAt, electedAt] = [0, 0];
-  const fail = ({ to, at }: SimEvent, key: string, code: number, message: string) => {
-    const own = failures.get(to) ?? new Map<string, RequestFailure>();
-    const firstAt = own.get(key)?.firstAt ?? at;
-    failures.set(to, own.set(key, { code, message, firstAt, at }));
-  };
-  const from = now > WINDOW_MICROS ? history.getEventCountAt(now - WINDOW_MICROS) : 0;
-  for (let id = from; id < eventCount; id += 1) {
+  const tracker = new RequestTracker();
+  let disturbedAt = 0;
+  let electedAt = 0;
+  const firstEvent = now > WINDOW_MICROS ? history.getEventCountAt(now - WINDOW_MICROS) : 0;
+  for (let id = firstEvent; id < eventCount; id += 1) {
     const event = history.event(id) as SimEvent;
-    const { body, to, at } = event;
-    if (isDisturbance(event)) disturbedAt = at;
+    if (isDisturbance(event)) disturbedAt = event.at;
     if (event.notes.some(({ reason, data }) => reason === 'role' && data.to === 'leader'))
-      electedAt = at;
-    for (const { reason, data } of event.notes)
-      if (reason === 'containerStarted') failures.delete(String(data.entity));
-      else if (reason === 'unitChanged' && data.unit === 'kubelet')
-        failures.delete(`kubelet/${data.node}`);
-    const { id: requestId = '', why } = body as { readonly id?: string; readonly why?: string };
-    if (body.type === 'ApiRequest') requests.set(requestId, body as ApiRequest);
-    else if (body.type === 'ApiRefused' && requestId !== '')
-      fail(event, CONNECTION, 0, why ?? 'connection refused');
-    else if (body.type === 'API_DIAL') fail(event, CONNECTION, 0, 'i/o timeout');
-    else if (body.type === 'API_TIMEOUT')
-      fail(event, CONNECTION, 0, why || 'context deadline exceeded');
-    else if (body.type === 'ApiResponse') {
-      const { code, body: status } = body as ApiResponse;
-      const own = failures.get(to);
-      const request = requests.get(requestId);
-      if (code < 400 && COMPONENT.test(to)) servedAt.set(event.from, at);
-      if (code < 400 && !own?.size) continue;
-      const message = typeof status === 'string' ? status.trim() : (status as Status)?.message;
-      const isUnadmitted = code === 401 || /HTTP request to an HTTPS/.test(message ?? '');
-      const key = isUnadmitted || request === undefined ? CONNECTION : getRequestKey(request);
-      if (!isUnadmitted) own?.delete(CONNECTION);
-      if (isUnadmitted || code === 403 || code >= 500) fail(event, key, code, message ?? '');
-      else own?.delete(key);
-    }
+      electedAt = event.at;
+    tracker.add(event);
   }
-  const settledAt = Math.max(disturbedAt, electedAt) + SETTLING_MICROS;
-  return { failures, servedAt, settledAt, electsUntil: disturbedAt + SETTLING_MICROS };
+  return {
+    failures: tracker.failures,
+    servedAt: tracker.servedAt,
+    settledAt: Math.max(disturbedAt, electedAt) + SETTLING_MICROS,
+    electsUntil: disturbedAt + SETTLING_MICROS,
+  };
+}
+
+class RequestTracker {
+  readonly failures = new Map<EntityId, Map<string, RequestFailure>>();
+  readonly servedAt = new Map<EntityId, Micros>();
+  private readonly requestsById = new Map<string, ApiRequest>();
+
+  add(event: SimEvent): void {
+    // A process that starts again has had no failures.
+    for (const { reason, data } of event.notes)
+      if (reason === 'containerStarted') this.failures.delete(String(data.entity));
+      else if (reason === 'unitChanged' && data.unit === 'kubelet')
+        this.failures.delete(`kubelet/${data.node}`);
+    const { body } = event;
+    const { id: requestId = '', why } = body as { readonly id?: string; readonly why?: string };
+    if (body.type === 'ApiRequest') this.requestsById.set(requestId, body as ApiRequest);
+    else if (body.type === 'ApiResponse') this.addResponse(event, this.requestsById.get(requestId));
+    else if (body.type === 'ApiRefused' && requestId !== '')
+      this.addFailure(event, CONNECTION, 0, why ?? 'connection refused');
+    else if (body.type === 'API_DIAL') this.addFailure(event, CONNECTION, 0, 'i/o timeout');
+    else if (body.type === 'API_TIMEOUT')
+      this.addFailure(event, CONNECTION, 0, why || 'context deadline exceeded');
+  }
+
+  private addResponse(event: SimEvent, request: ApiRequest | undefined): void {
+    const { code, body: status } = event.body as ApiResponse;
+    const clientFailures = this.failures.get(event.to);
+    if (code < 400 && COMPONENT.test(event.to)) this.servedAt.set(event.from, event.at);
+    // Most responses are successes, with no failure to end.
+    if (code < 400 && !clientFailures?.size) return;
+    const message =
+      (typeof status === 'string' ? status.trim() : (status as Status)?.message) ?? '';
+    const isTurnedAway = code === 401 || message.includes('HTTP request to an HTTPS');
+    const key = isTurnedAway || request === undefined ? CONNECTION : getRequestKey(request);
+    if (!isTurnedAway) clientFailures?.delete(CONNECTION);
+    if (isTurnedAway || code === 403 || code >= 500) this.addFailure(event, key, code, message);
+    else clientFailures?.delete(key);
+  }
+
+  private addFailure(
+    { to: client, at }: SimEvent,
+    key: string,
+    code: number,
+    message: string,
+  ): void {
+    const clientFailures = this.failures.get(client) ?? new Map<string, RequestFailure>();
+    const firstAt = clientFailures.get(key)?.firstAt ?? at;
+    clientFailures.set(key, { code, message, firstAt, at });
+    this.failures.set(client, clientFailures);
+  }
 }
 
 function getRequestKey(request: ApiRequest): string {
@@ -88,6 +112,7 @@ function getRequestKey(request: ApiRequest): string {
 const COMPONENT = /^(kubelet|scheduler|controllers)\//;
 const SERVER = /^(apiserver|etcd)\//;
 
+/** Whether an event can make requests fail for a moment: it affects a server, the network or power. */
 function isDisturbance({ kind, to, body, notes }: SimEvent): boolean {
   if (kind === 'action' && (to === 'network' || SERVER.test(to))) return true;
   if (body.type === 'START' && SERVER.test(to)) return true;

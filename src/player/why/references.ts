@@ -9,6 +9,7 @@ import { narrowChange, suspectFields } from './objectChanges';
 import { escapePattern } from './podSpecs';
 import type { Scope } from './scope';
 
+/** The paths of a pod's fields whose value is the name of a ConfigMap or a Secret. */
 const CONFIGURATION_FIELD =
   /\.(?:(configMap)(?:KeyRef|Ref)?\.name|(secret)(?:KeyRef|Ref)?\.(?:name|secretName))$/;
 
@@ -25,6 +26,7 @@ export function listConfigurations({ metadata, spec }: Pick<Pod, 'metadata' | 's
 interface Reference {
   /** The object that is named. */
   readonly id: string;
+  /** The key that is needed in its `data`, if any. */
   readonly key?: string | undefined;
   /** The object that names it, and that one's controllers. */
   readonly owners: readonly KubeObject[];
@@ -38,17 +40,20 @@ export function checkReference(scope: Scope, { id, key, owners }: Reference): Fi
   const [name = '', namespace] = path.reverse();
   const command = `kubectl get ${kind} ${name}${formatNamespaceFlag(namespace)}`;
   const missing = object ? (key ?? '') : name;
+  // Either the object or its key was removed, or the name that refers to it is wrong.
   const listSuspects = (): Suspects => {
     const removals = suspectFields(scope, [id], new RegExp(`^data\\.${escapePattern(key ?? '')}$`));
     if (removals.length > 0)
-      return { certain: pickLatest(removals).map((it) => ({ ...it, evidence: undefined })) };
-    const naming = suspectFields(scope, owners).flatMap((change) => {
+      return {
+        certain: pickLatest(removals).map((removal) => ({ ...removal, evidence: undefined })),
+      };
+    const referringChanges = suspectFields(scope, owners).flatMap((change) => {
       const fields = change.changes
         .filter(({ after }) => after === missing)
         .map(({ field }) => escapePattern(field));
       return fields.length === 0 ? [] : narrowChange(change, new RegExp(`^(${fields.join('|')})$`));
     });
-    return { certain: pickLatest(naming) };
+    return { certain: pickLatest(referringChanges) };
   };
   return {
     id: `missing:${id}`,

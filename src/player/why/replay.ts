@@ -6,13 +6,13 @@ import type { Micros, SimEvent } from '../../sim/kernel/types';
 import { getAction } from '../directActions';
 import type { History } from '../history';
 
-/** Keeps a timeline's entry in its place, because conditions may wait for its name. */
+/** An action without effect. It keeps a timeline's entry in place, since conditions may wait for it. */
 const NO_ACTION: Action = { do: 'openPart', part: 1 };
 
 const isSame = ({ at, action }: { at: Micros | null; action: Action }, event: SimEvent) =>
   (at ?? event.at) === event.at && JSON.stringify(action) === JSON.stringify(getAction(event));
 
-/** An editor must still be closed, or it would take the next one's changes. */
+/** What replaces a removed action, if anything. An editor must still be closed, without its edits. */
 const getStandIn = ({ do: name }: Action): Action | null =>
   name === 'input' ? { do: 'input', edits: [] } : null;
 
@@ -26,7 +26,7 @@ function removeUserActions({ input }: History, removed: readonly SimEvent[]): Us
   });
 }
 
-/** Returns null if one of the actions is the scenario's own. */
+/** The user's actions without the removed ones, or null if one of those is the scenario's own. */
 export function listOtherActions(
   history: History,
   removed: readonly SimEvent[],

@@ -75,14 +75,21 @@ export function checkScheduler(scope: Scope, pod: Pod): Finding {
   };
 }
 
+/** A scheduler's own error is a fault once it has lasted this long. */
+const SCHEDULER_ERROR_MICROS = 60 * SECOND;
+/** The fields of a workload that decide how much room its pods need, and where. */
+const DEMAND_FIELDS =
+  /^spec\.(replicas|parallelism)|resources|[aA]ffinity|topologySpread|hostPort|nodeSelector|volumes/;
 /** The taints that stand for a node's condition. */
 const CONDITION_TAINT = /^node\.(cloudprovider\.)?kubernetes\.io\/(?!unschedulable)/;
 const CORDON: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 const PLACEMENT_FIELDS = /nodeSelector|nodeAffinity|tolerations/;
+/** The scheduler's reasons that are about the state of nodes, and not about room. */
 const NODE_REASON = /taint|unschedulable|node affinity\/selector|no nodes available/;
 
 interface Candidate {
   readonly node: Node;
+  /** Whether no taint or cordon keeps the pod away. */
   readonly isOpen: boolean;
   /** The taints and cordons that actions have put in the pod's way. */
   readonly barriers: readonly ObjectChange[];
@@ -92,8 +99,8 @@ interface Candidate {
 function listCandidates(scope: Scope, pod: Pod): Candidate[] {
   return scope.listObjects<Node>('Node').flatMap((node) => {
     if (!matchesRequiredNodeAffinity(pod, node)) return [];
-    const own = (node.spec?.taints ?? []).filter(({ key }) => key !== CORDON.key);
-    const taints = [...own, ...(node.spec?.unschedulable ? [CORDON] : [])].filter(
+    const ownTaints = (node.spec?.taints ?? []).filter(({ key }) => key !== CORDON.key);
+    const taints = [...ownTaints, ...(node.spec?.unschedulable ? [CORDON] : [])].filter(
       (taint) => taint.effect !== 'PreferNoSchedule' && !podToleratesTaint(pod, taint),
     );
     const barriers = taints
@@ -102,11 +109,13 @@ function listCandidates(scope: Scope, pod: Pod): Candidate[] {
         key === CORDON.key ? 'unschedulable' : `taints\\[${escapePattern(key)}\\]`,
       )
       .map((field) => suspectFields(scope, [node], new RegExp(`^spec\\.${field}`)));
+    // A taint that no action has added is meant to be there, like that of the control plane.
     if (barriers.some((changes) => changes.length === 0)) return [];
     return { node, isOpen: taints.length === 0, barriers: barriers.flat() };
   });
 }
 
+/** For a pod that the scheduler has tried, with the scheduler's `message`. */
 export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Finding {
   const owners = listOwners(scope, pod);
   const quote = message
@@ -119,22 +128,25 @@ export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Fin
     quote,
     evidence: showObject('describe', pod, 'FailedScheduling'),
   };
+  const checkOwnScheduler = () =>
+    collect(checkLeader(scope, 'scheduler', listSchedulers(scope, pod.spec.schedulerName)));
   if (quote.startsWith('SchedulerError')) {
-    const causes = collect(
-      checkLeader(scope, 'scheduler', listSchedulers(scope, pod.spec.schedulerName)),
-    );
+    const causes = checkOwnScheduler();
     const isStuck =
-      causes.length === 0 && scope.getAge(pod.metadata.creationTimestamp) > 6 * RETRY_MICROS;
+      causes.length === 0 && scope.getAge(pod.metadata.creationTimestamp) > SCHEDULER_ERROR_MICROS;
     const text = WHY_TEXTS.podUnscheduled(pod.metadata.name);
     return { ...finding, text, causes, ...(isStuck && { listSuspects: () => ({}) }) };
   }
+  // A preemption is under way.
   if (pod.status.nominatedNodeName) return finding;
   const candidates = listCandidates(scope, pod);
-  const lost = scope.listKubelets().filter(({ spec }) => !scope.run.get(`node/${spec.name}`));
+  const kubeletsWithoutNode = scope
+    .listKubelets()
+    .filter(({ spec }) => !scope.run.get(`node/${spec.name}`));
   const closed = candidates.filter(({ isOpen }) => !isOpen);
   const nodeFindings = collect(
     ...closed.map(({ node }) => checkNode(scope, node.metadata.name)),
-    ...lost
+    ...kubeletsWithoutNode
       .filter(({ status }) => status === 'running')
       .map(({ spec }) => checkNode(scope, spec.name)),
   );
@@ -144,30 +156,42 @@ export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Fin
     Object.entries(requests).every(
       ([resource, amount]) => amount <= (getNodeAllocatable(node)[resource] ?? 0),
     );
+  // The pod is too large for every node that is meant for it.
   if (candidates.length > 0 && !candidates.some(isLargeEnough)) {
     const [, resource = ''] = /Insufficient ([\w./-]*\w)/.exec(quote) ?? [];
     const fields = new RegExp(`resources\\.(requests|limits)\\.${escapePattern(resource)}`);
     return { ...finding, listSuspects: () => suspectSpec(scope, owners, fields) };
   }
+  // No node is meant for it.
   const hasSelector =
     pod.spec.nodeSelector !== undefined || pod.spec.affinity?.nodeAffinity !== undefined;
   if (candidates.length === 0 && (hasSelector || nodeFindings.length === 0))
     return scope.listObjects('Node').length === 0
       ? finding
       : { ...finding, listSuspects: () => suspectPlacement(scope, pod) };
+  // All of its nodes are tainted or cordoned.
   if (closed.length === candidates.length) {
     const listSuspects = () => ({ certain: [...barriers, ...suspectNarrowing(scope, pod)] });
     return { ...finding, causes: nodeFindings, ...(barriers.length > 0 && { listSuspects }) };
   }
-  // The scheduler's message may be older than the repair.
+  // A node is open now, so a message that names only closed nodes is older than the repair.
   const reasons = quote.replace(/^.*?available: /, '').split(/, (?=\d)/);
   if (reasons.every((reason) => NODE_REASON.test(reason)))
-    return {
-      ...finding,
-      causes: collect(
-        checkLeader(scope, 'scheduler', listSchedulers(scope, pod.spec.schedulerName)),
-      ),
-    };
+    return { ...finding, causes: checkOwnScheduler() };
+  return explainLackOfRoom(scope, pod, finding, candidates, nodeFindings);
+}
+
+/** Some nodes are open to a pod, but have no room. `nodeFindings` are about the other nodes. */
+function explainLackOfRoom(
+  scope: Scope,
+  pod: Pod,
+  finding: Finding,
+  candidates: readonly Candidate[],
+  nodeFindings: readonly Finding[],
+): Finding {
+  const owners = listOwners(scope, pod);
+  const closed = candidates.filter(({ isOpen }) => !isOpen);
+  const barriers = candidates.flatMap((candidate) => candidate.barriers);
   const isMakingRoom = scope
     .listObjects<Pod>('Pod')
     .some(
@@ -176,11 +200,7 @@ export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Fin
     );
   if (isMakingRoom || scope.getAge(pod.metadata.creationTimestamp) < RETRY_MICROS / 2)
     return finding;
-  const edits = suspectFields(
-    scope,
-    owners,
-    /^spec\.(replicas|parallelism)|resources|ffinity|topologySpread|hostPort|nodeSelector|volumes/,
-  ).filter(isEdit);
+  const edits = suspectFields(scope, owners, DEMAND_FIELDS).filter(isEdit);
   // To ask for more pods is no mistake if the nodes that are closed to them would hold them.
   const isOnlyScaled = edits.every(({ changes }) =>
     changes.every(({ field }) => !field.includes('template')),
@@ -192,7 +212,7 @@ export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Fin
     return { ...finding, causes: nodeFindings };
   const listSuspects = (): Suspects => ({
     possible: [
-      ...(quote.includes('Too many pods')
+      ...(finding.quote?.includes('Too many pods')
         ? candidates.flatMap(({ node }) => suspectInputs(scope, `kubelet/${node.metadata.name}`))
         : []),
       ...sortLatestFirst(edits),
@@ -204,22 +224,22 @@ export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Fin
   return { ...finding, listSuspects };
 }
 
+/** Whether some nodes, if they were empty, would hold all the pending pods of a pod's workload. */
 function wouldHoldPending(scope: Scope, pod: Pod, nodes: readonly Candidate[]): boolean {
   const id = getPodFindingId(scope, pod);
   const pending = scope
     .listObjects<Pod>('Pod')
     .filter((other) => !other.spec.nodeName && getPodFindingId(scope, other) === id);
-  const demand = Object.entries({ ...getPodRequests(pod).requests, pods: 1 });
-  const places = nodes.map(({ node }) =>
-    Math.min(
-      ...demand.map(
-        ([resource, amount]) =>
-          Math.floor((getNodeAllocatable(node)[resource] ?? 0) / amount) ||
-          (amount === 0 ? Infinity : 0),
-      ),
-    ),
+  const demand = Object.entries({ ...getPodRequests(pod).requests, pods: 1 }).filter(
+    ([, amount]) => amount > 0,
   );
-  return places.reduce((sum, count) => sum + count, 0) >= pending.length;
+  const countPlaces = ({ node }: Candidate) => {
+    const allocatable = getNodeAllocatable(node);
+    return Math.min(
+      ...demand.map(([resource, amount]) => Math.floor((allocatable[resource] ?? 0) / amount)),
+    );
+  };
+  return nodes.reduce((sum, node) => sum + countPlaces(node), 0) >= pending.length;
 }
 
 function withoutSelectors(pod: Pod): Pod {
@@ -241,10 +261,12 @@ function suspectNarrowing(scope: Scope, pod: Pod): ObjectChange[] {
 
 /** Other workloads that ask for resources or ports. */
 function suspectRivals(scope: Scope, pod: Pod): ObjectChange[] {
-  const own = listOwners(scope, pod).map(getObjectId);
-  const asks = /"(requests|hostPort|podAntiAffinity)"/;
+  const ownTaints = listOwners(scope, pod).map(getObjectId);
+  const competingFields = /"(requests|hostPort|podAntiAffinity)"/;
   const isRival = ({ subject, verb, after }: ObjectChange) =>
-    !own.includes(subject) && verb !== 'deleted' && asks.test(JSON.stringify(Object(after).spec));
+    !ownTaints.includes(subject) &&
+    verb !== 'deleted' &&
+    competingFields.test(JSON.stringify(Object(after).spec));
   return suspectFields(
     scope,
     isRival,
@@ -272,5 +294,10 @@ function suspectPlacement(scope: Scope, pod: Pod): Suspects {
     losses.some(({ subject }) => subject === getObjectId(node)),
   );
   const isBarred = formerNodes.every(({ isOpen }) => !isOpen);
-  return { certain: [...losses, ...(isBarred ? formerNodes.flatMap((it) => it.barriers) : [])] };
+  return {
+    certain: [
+      ...losses,
+      ...(isBarred ? formerNodes.flatMap((candidate) => candidate.barriers) : []),
+    ],
+  };
 }

@@ -70,7 +70,7 @@ export class Scope implements QueryContext {
     return this.run.objects.filter(
       (object): object is O =>
         object.kind === kind &&
-        (namespace ?? object.metadata.namespace) === object.metadata.namespace,
+        (namespace === undefined || object.metadata.namespace === namespace),
     );
   }
 

@@ -57,6 +57,7 @@ const selects = (selector: Labels = {}, labels: Labels = {}) =>
 const getPodLabels = (object: WorkloadObject) =>
   object.kind === 'Pod' ? object.metadata.labels : object.spec?.template?.metadata?.labels;
 
+/** Checks that a Service has ready endpoints, and that its ports lead to open ones. */
 function checkEndpoints(scope: Scope, service: Service, view: ServiceView): Finding | null {
   const { name, namespace, cause, id: subject } = view;
   if (cause === 'external' || cause === 'manual') return null;
@@ -79,6 +80,7 @@ function checkEndpoints(scope: Scope, service: Service, view: ServiceView): Find
   const finding = { id: `endpoints:${subject}`, subject, text: WHY_TEXTS.noEndpoints(name) };
   if (pods.some(isReady))
     return { ...finding, causes: collect(checkController(scope, 'endpointslice-controller')) };
+  // The workloads and bare pods whose pods the Service would select.
   const workloads = scope.run.objects.filter(
     (object: WorkloadObject) =>
       object.metadata.namespace === namespace &&
@@ -131,14 +133,17 @@ function suspectSelection(scope: Scope, service: Service): Suspects {
   const edits = suspectFields(scope, [service], /^spec\.selector/).filter(isEdit);
   if (edits.length + losses.length > 0) return { certain: pickLatest([...edits, ...losses]) };
   const idle = scope.run.objects.filter(
-    (it: WorkloadObject) =>
-      it.spec?.replicas === 0 && it.kind !== 'ReplicaSet' && selects(selector, getPodLabels(it)),
+    (object: WorkloadObject) =>
+      object.spec?.replicas === 0 &&
+      object.kind !== 'ReplicaSet' &&
+      selects(selector, getPodLabels(object)),
   );
   if (idle.length > 0)
     return { certain: pickLatest(suspectFields(scope, idle, /^spec\.replicas/)) };
   return { initial: suspectFields(scope, [service], /^spec\.selector/) };
 }
 
+/** Finds a port of a Service on whose target none of the ready pods listens. */
 function checkTargetPort(scope: Scope, service: Service, pods: readonly Pod[]): Finding | null {
   const listOpenPorts = ({ metadata, spec }: Pod) =>
     scope
@@ -147,7 +152,7 @@ function checkTargetPort(scope: Scope, service: Service, pods: readonly Pod[]): 
       ?.containers.filter(({ end }) => end === null)
       .map(({ program }) => program.ports) ?? [];
   const ready = pods.filter(isReady);
-  const wrong = service.spec.ports?.find(({ name, protocol = 'TCP' }) =>
+  const deadPort = service.spec.ports?.find(({ name, protocol = 'TCP' }) =>
     ready.every((pod) => {
       const port = resolveEndpointPorts(pod, service).find((other) => other.name === name)?.port;
       // A program without known ports listens on any.
@@ -159,16 +164,18 @@ function checkTargetPort(scope: Scope, service: Service, pods: readonly Pod[]): 
     }),
   );
   const [pod] = ready;
-  if (wrong === undefined || pod === undefined) return null;
+  if (deadPort === undefined || pod === undefined) return null;
   const subject = getObjectId(service);
   const listSuspects = (): Suspects => {
-    const own = suspectFields(scope, [service], /targetPort$/);
-    const theirs = suspectFields(scope, listOwners(scope, pod), /ontainers\[|volumes\[/)
+    const portChanges = suspectFields(scope, [service], /targetPort$/);
+    const podEdits = suspectFields(scope, listOwners(scope, pod), /[cC]ontainers\[|volumes\[/)
       .filter(isEdit)
       .reverse();
-    return own.some(isEdit) ? { certain: pickLatest(own) } : { possible: theirs, initial: own };
+    return portChanges.some(isEdit)
+      ? { certain: pickLatest(portChanges) }
+      : { possible: podEdits, initial: portChanges };
   };
-  const port = String(wrong.targetPort);
+  const port = String(deadPort.targetPort);
   const evidence = showObject('get', service, `targetPort: ${port}`, '-o yaml');
   return {
     id: `port:${subject}`,
@@ -211,7 +218,7 @@ interface ApiService extends KubeObject {
 
 /** Checks an aggregated API. */
 export function checkApiService(scope: Scope, api: ApiService): Finding | null {
-  const { status, message } = findCondition(api, 'Available') ?? {};
+  const { status, message, lastTransitionTime = '' } = findCondition(api, 'Available') ?? {};
   if (api.spec?.service == null || status !== 'False') return null;
   const subject = getObjectId(api);
   const id = `service/${api.spec.service.namespace}/${api.spec.service.name}`;
@@ -226,11 +233,8 @@ export function checkApiService(scope: Scope, api: ApiService): Finding | null {
     quote: message,
     evidence: showObject('get', api, 'False'),
   };
-  if (
-    backend ||
-    scope.getAge(findCondition(api, 'Available')?.lastTransitionTime ?? '') < START_PATIENCE_MICROS
-  )
-    return { ...finding, causes: collect(backend) };
+  const isRecent = scope.getAge(lastTransitionTime ?? '') < START_PATIENCE_MICROS;
+  if (backend || isRecent) return { ...finding, causes: collect(backend) };
   return {
     ...finding,
     listSuspects: () => ({

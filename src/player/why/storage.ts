@@ -18,6 +18,7 @@ import type { Scope } from './scope';
 /** The binder's periodic pass comes within this time. */
 const BINDING_MICROS = 20 * SECOND;
 
+/** Checks the process of the CSI driver. */
 function checkDriver(scope: Scope): Finding | undefined {
   return collect(...scope.listEntities('storage').map((entity) => checkProcess(scope, entity)))[0];
 }
@@ -49,7 +50,7 @@ export function checkClaim(scope: Scope, object: KubeObject): Finding | null {
     const classId = `storageclass/${className}`;
     const volumes = scope
       .listObjects('PersistentVolume')
-      .filter((it) => (Object(it).spec.storageClassName ?? '') === className);
+      .filter((volume) => (Object(volume).spec.storageClassName ?? '') === className);
     // A StatefulSet writes its claims from templates.
     const owners = [
       object,
@@ -57,27 +58,29 @@ export function checkClaim(scope: Scope, object: KubeObject): Finding | null {
         .listObjects('StatefulSet', metadata.namespace)
         .filter((set) => metadata.name.includes(`-${set.metadata.name}-`)),
     ];
+    const needsProvisioning = className !== '' && volumes.length === 0;
+    const checkProvisioning = () =>
+      checkReference(scope, { id: classId, owners }) ??
+      checkDriver(scope) ??
+      checkCloud(scope, 'volumes');
     const obstacle =
       checkController(scope, 'persistentvolume-binder-controller') ??
-      (className !== '' && volumes.length === 0
-        ? (checkReference(scope, { id: classId, owners }) ??
-          checkDriver(scope) ??
-          checkCloud(scope, 'volumes'))
-        : null);
+      (needsProvisioning ? checkProvisioning() : null);
     const isWaiting =
       scope.getAge(metadata.creationTimestamp) < BINDING_MICROS ||
       (hasConsumer && event?.type !== 'Warning' && scope.kube?.cloud != null);
     if (obstacle || isWaiting) return { ...finding, causes: collect(obstacle) };
     const listSuspects = (): Suspects => {
-      const supply = suspectFields(scope, ({ before }) =>
+      const storageChanges = suspectFields(scope, ({ before }) =>
         /^(StorageClass|PersistentVolume)$/.test(before.kind),
       );
       const storageClass = scope.run.get(classId);
-      const isForeign = storageClass !== undefined && event?.reason === 'ExternalProvisioning';
-      const initial = (isForeign ? [storageClass] : owners).flatMap((it) =>
-        suspectCreation(scope, it),
+      const hasMissingProvisioner =
+        storageClass !== undefined && event?.reason === 'ExternalProvisioning';
+      const initial = (hasMissingProvisioner ? [storageClass] : owners).flatMap((creator) =>
+        suspectCreation(scope, creator),
       );
-      return { possible: supply.filter(isEdit).reverse(), initial };
+      return { possible: storageChanges.filter(isEdit).reverse(), initial };
     };
     return { ...finding, listSuspects };
   });

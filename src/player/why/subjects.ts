@@ -4,6 +4,7 @@ import type { Chain } from '../../explain/why/types';
 import { buildChain } from './chain';
 import { findCommand } from './commands';
 import { collect, type Finding, isWrong, listRoots } from './finding';
+import { getNameFromId } from './ids';
 import { checkCommand } from './kubectl';
 import { groupSymptoms } from './problems';
 import type { Scope } from './scope';
@@ -16,21 +17,19 @@ export function explainSubjects(scope: Scope, subjects: readonly string[]): Chai
   const [, event] = /^command\/(\d+)$/.exec(subjects[0] ?? '') ?? [];
   if (event !== undefined) return explainCommand(scope, Number(event));
   const found = subjects.map((subject) => findSymptoms(scope, subject));
-  return buildChain(
-    scope,
-    found.some(Boolean) ? collect(...found.flatMap((it) => it ?? [])) : null,
-  );
+  const exists = found.some((findings) => findings !== null);
+  return buildChain(scope, exists ? collect(...found.flatMap((findings) => findings ?? [])) : null);
 }
 
-/** Returns null if there is no such thing. */
+/** Returns a subject's findings: none if it is healthy, and null if there is no such thing. */
 function findSymptoms(scope: Scope, subject: string): Finding[] | null {
   const groups = groupSymptoms(scope);
   if (subject === 'task') {
     const task = scope.history.input.scenario.lab?.task.en ?? '';
-    const tops = groups.flatMap(({ symptoms, roots }) =>
+    const leadingSymptoms = groups.flatMap(({ symptoms, roots }) =>
       coverRoots({ symptoms: sortForTask(symptoms, task), roots }),
     );
-    return sortForTask(tops, task);
+    return sortForTask(leadingSymptoms, task);
   }
   const group = groups.find(({ symptoms }) => symptoms[0].id === subject);
   if (group) return coverRoots(group);
@@ -40,8 +39,8 @@ function findSymptoms(scope: Scope, subject: string): Finding[] | null {
   if (subject.startsWith(TRAFFIC_PREFIX)) return [];
   if (subject === 'users') return findings.filter(({ id }) => id.startsWith(TRAFFIC_PREFIX));
   const object = scope.kube === null ? undefined : scope.run.get(subject);
-  const own = object && scope.check(object);
-  if (own) return [own];
+  const objectFinding = object && scope.check(object);
+  if (objectFinding) return [objectFinding];
   const [kind, name = ''] = subject.split('/');
   if (kind === 'machine' || kind === 'node') {
     const isOnMachine = ({ subject: other }: Finding) =>
@@ -49,10 +48,13 @@ function findSymptoms(scope: Scope, subject: string): Finding[] | null {
       (other.endsWith(`-${name}`) && scope.getState(other) !== undefined);
     return object || scope.getKubelet(name) ? findings.filter(isOnMachine) : null;
   }
-  const about = findings.filter((finding) => finding.subject === subject);
-  if (about.length > 0)
-    return subject === 'network' ? about : [about.find(isWrong) ?? (about[0] as Finding)];
-  // A process that waits for another has that one's finding.
+  const subjectFindings = findings.filter((finding) => finding.subject === subject);
+  const [firstFinding] = subjectFindings;
+  // Each cut of the network is a finding of its own. For anything else, one is enough.
+  if (firstFinding !== undefined)
+    return subject === 'network'
+      ? subjectFindings
+      : [subjectFindings.find(isWrong) ?? firstFinding];
   const exists =
     object !== undefined ||
     scope.getState(subject) !== undefined ||
@@ -68,12 +70,14 @@ function coverRoots({
   symptoms,
   roots,
 }: Record<'symptoms' | 'roots', readonly Finding[]>): Finding[] {
-  return roots.flatMap((root) => symptoms.find((it) => listRoots(it).includes(root)) ?? []);
+  return roots.flatMap(
+    (root) => symptoms.find((symptom) => listRoots(symptom).includes(root)) ?? [],
+  );
 }
 
-/** The check of a kubelet or a member returns another's finding if that says it all. */
+/** A kubelet or a member has no finding of its own if what it depends on has one. */
 function findDependency(findings: readonly Finding[], subject: string): Finding[] {
-  const name = subject.replace(/.*\//, '');
+  const name = getNameFromId(subject);
   const ids = subject.startsWith('etcd/')
     ? ['quorum', 'space']
     : [`power:${name}`, `unit:${name}/containerd`];

@@ -41,10 +41,10 @@ export function createScope(
   return new Scope(history, eventCount, at, checkObject);
 }
 
-/** Returns all findings that nothing else leads to, and some that do. The worst come first. */
+/** Returns the findings from which a diagnosis starts, the worst first. Their causes hang below them. */
 export const listSymptoms = memoizeByIdentity((scope: Scope): Finding[] => {
-  const store = scope.history.input.scenario.cluster.lab === null ? checkEtcd(scope) : [];
-  if (scope.kube === null) return collect(...store, ...listCuts(scope));
+  const etcdFindings = scope.history.input.scenario.cluster.lab === null ? checkEtcd(scope) : [];
+  if (scope.kube === null) return collect(...etcdFindings, ...listCuts(scope));
   const kubelets = scope.listKubelets().filter((kubelet) => isInCluster(scope, kubelet));
   const nodes = kubelets.map(({ spec }) => checkNode(scope, spec.name));
   const isMachineFault = (finding: Finding | null) =>
@@ -60,7 +60,7 @@ export const listSymptoms = memoizeByIdentity((scope: Scope): Finding[] => {
     checkLeader(scope, 'controllers'),
     checkLeader(scope, 'scheduler', listSchedulers(scope)),
     ...nodes.filter(isMachineFault),
-    ...store,
+    ...etcdFindings,
     ...checkComponents(scope),
     ...nodes,
     ...checkBareMachines(scope),
@@ -69,9 +69,8 @@ export const listSymptoms = memoizeByIdentity((scope: Scope): Finding[] => {
     checkProvider(scope, 'machines'),
     checkKubeProxy(scope),
     checkKubeletRequest(scope),
-    ...[...objects.filter((it) => !isService(it)), ...objects.filter(isService)].map((it) =>
-      scope.check(it),
-    ),
+    ...objects.filter((object) => !isService(object)).map((object) => scope.check(object)),
+    ...objects.filter(isService).map((service) => scope.check(service)),
   );
 });
 
@@ -111,7 +110,7 @@ function checkKubeProxy(scope: Scope): Finding | null {
   return (
     proxies
       .map((entity) => checkAccess(scope, entity))
-      .find((it) => isWrong(it) && it.listSuspects) ?? null
+      .find((finding) => isWrong(finding) && finding.listSuspects) ?? null
   );
 }
 
@@ -125,17 +124,17 @@ function checkObject(scope: Scope, object: KubeObject): Finding | null {
   if (kind === 'Service') return checkService(scope, object as Service);
   if (kind === 'PersistentVolumeClaim') return checkClaim(scope, object);
   if (kind === 'APIService') return checkApiService(scope, object);
+  // A custom resource may have the same kind as a built-in workload.
   if (/^(apps|batch)\/|^v1$/.test(object.apiVersion) && isWorkload(object))
     return checkWorkload(scope, object);
   const configuration =
     kind.endsWith('WebhookConfiguration') &&
-    listWebhookConfigurations(scope).find((it) => it === object);
+    listWebhookConfigurations(scope).find((candidate) => candidate === object);
   if (!configuration) return checkDeletion(scope, object);
-  return (
-    collect(
-      ...(configuration.webhooks ?? []).map(({ name }) => checkWebhook(scope, configuration, name)),
-    )[0] ?? null
+  const findings = (configuration.webhooks ?? []).map(({ name }) =>
+    checkWebhook(scope, configuration, name),
   );
+  return collect(...findings)[0] ?? null;
 }
 
 const isMirrorPod = (pod: Pod) =>
@@ -148,10 +147,8 @@ function checkMirrorPod(scope: Scope, pod: Pod): Finding | null {
   const entity = getComponentId(component, node);
   if (scope.getState(entity) === undefined) return null;
   if (component === 'etcd') return checkMember(scope, entity) ?? checkProbes(scope, entity);
-  return (
-    (component === 'kube-apiserver' ? checkApiServer : checkReplica)(scope, entity) ??
-    checkProbes(scope, entity)
-  );
+  const checkComponent = component === 'kube-apiserver' ? checkApiServer : checkReplica;
+  return checkComponent(scope, entity) ?? checkProbes(scope, entity);
 }
 
 /** Yields the symptoms and all that they lead to, each once. */

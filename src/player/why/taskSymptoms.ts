@@ -10,17 +10,17 @@ import { TRAFFIC_PREFIX } from './traffic';
  */
 export function sortForTask(symptoms: readonly Finding[], task: string): Finding[] {
   const words = task.split(/[^\w-]+/);
-  const unnamed = words.length;
+  const rank = { traffic: -2, kubectl: -1, unnamed: words.length };
   const getPosition = ({ id, subject }: Finding) => {
     const [kind, _namespace, name] = subject.split('/');
-    if (id.startsWith(TRAFFIC_PREFIX)) return -2;
-    if (kind === 'kubectl') return -1;
-    return name !== undefined && words.includes(name) ? words.indexOf(name) : unnamed;
+    if (id.startsWith(TRAFFIC_PREFIX)) return rank.traffic;
+    if (kind === 'kubectl') return rank.kubectl;
+    return name !== undefined && words.includes(name) ? words.indexOf(name) : rank.unnamed;
   };
   return symptoms.toSorted((a, b) => {
     const [first, second] = [getPosition(a), getPosition(b)];
     // Of a Service and a Deployment with one name, the longer chain includes the other.
-    return first - second || (first === unnamed ? 0 : getDepth(b) - getDepth(a));
+    return first - second || (first === rank.unnamed ? 0 : getDepth(b) - getDepth(a));
   });
 }
 

@@ -16,6 +16,7 @@ import { explainSubjects } from './subjects';
 import { createScope, listSymptoms } from './symptoms';
 import { isWithheld } from './withholding';
 
+/** For a run that keeps no events, the history that was computed for its last question. */
 const getSpareHistory = memoizeByIdentity((_: ExplainedRun): { current?: History } => ({}));
 
 /** A lab's checker and `orrery serve` keep no events, so their past is computed again. */
@@ -60,7 +61,7 @@ export function answerQuestion(
       history.answers.push({ event: event.id, key, answer });
       return answer;
     } catch (error) {
-      // A long run is read in slices, and nothing else can run meanwhile anyway.
+      // A read of a long run stops after a slice to let the page breathe. Here it is simply resumed.
       if (!(error instanceof ReadInterruptedError)) throw error;
     }
 }
@@ -84,7 +85,7 @@ function computeAnswer(scope: Scope, { name, namespace, lang, proves }: WhyQuest
   return { text: formatChain(name, chain, step.value, formatEvidence, lang), exitCode: 0 };
 }
 
-/** Returns the deepest sentence that still names what it is about. */
+/** The text of the deepest cause that still names its subject. An `:error` finding says only "it". */
 function describeRoot(symptom: Finding): Finding['text'] | undefined {
   const [root] = listRoots(symptom);
   const next = symptom.causes?.find((cause) => root && listRoots(cause).includes(root));

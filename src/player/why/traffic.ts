@@ -24,7 +24,7 @@ import { isEdit, suspectFields } from './objectChanges';
 import { suspectLoads } from './processChanges';
 import type { Scope } from './scope';
 
-/** Requests fail, as far as a problem is concerned, for this long after the last one that did. */
+/** Requests count as failing for this long after the last one that failed. */
 const FAILING_MICROS = 5 * SECOND;
 const DNS_SERVICE = 'kube-system/kube-dns';
 const KUBE_PROXY = 'daemonset/kube-system/kube-proxy';
@@ -46,6 +46,7 @@ export function listFailingLoads(scope: Scope): Finding[] {
   });
 }
 
+/** Explains one failed attempt to reach a Service. A pod's own failed call is followed in turn. */
 function checkAttempt(scope: Scope, attempt: Attempt): Finding[] {
   const { node, service, destination, failure, failedCall } = attempt;
   if (failedCall !== undefined) {
@@ -69,10 +70,10 @@ function checkAttempt(scope: Scope, attempt: Attempt): Finding[] {
   if (failure?.reason === 'noSuchName') return [checkRecord(scope, failure.name)];
   const stale = checkRules(scope, node, service);
   if (isWrong(stale)) return [stale];
-  const own = object && scope.check(object);
+  const serviceFinding = object && scope.check(object);
   const pod = destination?.pod ? checkEndpointPod(scope, destination, failure) : null;
   if (pod !== null) return [pod];
-  if (own) return [own];
+  if (serviceFinding) return [serviceFinding];
   if (failure !== undefined && 'machine' in failure)
     return collect(checkNode(scope, failure.machine ?? node));
   const isRejected = /^(noSuchPort|noLocalEndpoints|notAdmitted)$/.test(failure?.reason ?? '');
@@ -81,6 +82,7 @@ function checkAttempt(scope: Scope, attempt: Attempt): Finding[] {
 
 /** Returns the key of the Service that a name which was not found would have belonged to, or ''. */
 function guessService(host: string, caller: string): string {
+  // `NAME`, or `NAME.NAMESPACE.svc` with or without the cluster's domain.
   const [, name, namespace = caller.split('/')[0]] =
     /^([^.]+)(?:\.([^.]+)\.svc(?:\..*)?)?$/.exec(host) ?? [];
   return name === undefined ? '' : `${namespace}/${name}`;
@@ -161,6 +163,7 @@ function describeRejection(scope: Scope, service: Service): Finding {
   };
 }
 
+/** A Service's address and usable endpoints as a text, so that two caches can be compared. */
 function formatRules(cache: ServiceCache, key: string): string {
   const service = findService(cache, key);
   if (service === undefined) return '';

@@ -1,4 +1,4 @@
-/** A lab keeps its causes to itself until the work is over. */
+/** Decides whether "Why?" must stay silent, because it would give a lab's answer away. */
 
 import { evaluateChecks } from '../../scenario/labs/goalChecks';
 import { getOutcome } from '../../scenario/outcome';
@@ -15,16 +15,16 @@ export function isWithheld(scope: Scope, reveals = false): boolean {
 /** Trials and scripts take a replay, so a lab that has them counts as unsolved here. */
 function isSolved({ history, world, at }: Scope): boolean {
   const { goals = [], start = 0 } = history.input.scenario.lab ?? {};
-  const states = goals.filter(({ kind }) => kind === 'state');
-  const isReadable = goals.every(({ kind, check }) => kind !== 'trial' && check === undefined);
-  if (at <= start || states.length === 0 || !isReadable) return false;
+  const stateGoals = goals.filter(({ kind }) => kind === 'state');
+  const needsNoReplay = goals.every(({ kind, check }) => kind !== 'trial' && check === undefined);
+  if (at <= start || stateGoals.length === 0 || !needsNoReplay) return false;
   const before = getOutcome(
     history.worldAt(history.getEventCountAt(start - 1)),
     history.runContext,
     start - 1,
   );
   const outcome = getOutcome(world, history.runContext, at);
-  return states.every(({ expect }) =>
+  return stateGoals.every(({ expect }) =>
     evaluateChecks(expect, outcome, before).every(({ ok }) => ok),
   );
 }

@@ -1,4 +1,4 @@
-/** Checks a workload or a pod. The diagnosis is the one that its card shows; this leads on from it. */
+/** Checks a workload or a pod, starting from the diagnosis that its card shows. */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { isPodActive } from '../../sim/controller-manager/runtime/pods';
@@ -34,25 +34,28 @@ export function checkWorkload(scope: Scope, owner: WorkloadObject): Finding | nu
     if (owner.metadata.deletionTimestamp) return checkDeletion(scope, owner);
     const shortfall = blameDisabledController(scope.run, diagnoseWorkload(scope.run, owner));
     const pods = listPods(scope, owner);
-    const found = checkShortfall(scope, owner, shortfall);
-    const others = isWrong(found) ? [] : pods.map((pod) => findRestartLoop(scope, pod));
-    const cause = collect(...others)[0] ?? found;
+    const shortfallFinding = checkShortfall(scope, owner, shortfall);
+    const restartLoops = isWrong(shortfallFinding)
+      ? []
+      : pods.map((pod) => findRestartLoop(scope, pod));
+    const cause = collect(...restartLoops)[0] ?? shortfallFinding;
     if (cause === null) return null;
     const { have, wanted } = getReplicaCounts(owner);
     const { kind, metadata } = owner;
     const isShort = have < wanted && kind !== 'Job';
     const hasCount = isShort && /^(Deployment|StatefulSet)$/.test(kind);
+    const isUnstable = cause !== shortfallFinding && !kind.endsWith('Job');
+    const describeTrouble = isUnstable ? WHY_TEXTS.workloadUnstable : WHY_TEXTS.workloadStuck;
     const text = isShort
       ? WHY_TEXTS.workloadShort(kind, metadata.name, have, wanted)
-      : (cause === found || kind.endsWith('Job')
-          ? WHY_TEXTS.workloadStuck
-          : WHY_TEXTS.workloadUnstable)(kind, metadata.name);
+      : describeTrouble(kind, metadata.name);
     const evidence = hasCount ? showObject('get', owner, `${have}/${wanted}`) : undefined;
     // Pods on different nodes may be missing for different reasons.
     const further =
       shortfall.cause === 'nodeSilent'
         ? pods.filter((pod) => !isReady(pod)).map((pod) => checkPod(scope, pod))
         : [];
+    // One pod stands for all that have the same cause.
     const causes = [cause, ...further.filter(isWrong)].filter(
       (finding, i, all) =>
         all.findIndex((other) => other.causes?.[0] === finding.causes?.[0]) === i,
@@ -61,6 +64,7 @@ export function checkWorkload(scope: Scope, owner: WorkloadObject): Finding | nu
   });
 }
 
+/** The active pods below an owner. The depth is bounded, because owner references may form a cycle. */
 function listPods(scope: Scope, owner: KubeObject, depth = 0): Pod[] {
   if (owner.kind === 'Pod') return isPodActive(owner as Pod) ? [owner as Pod] : [];
   const children = depth > 2 ? [] : scope.run.getChildren(owner);
@@ -81,7 +85,7 @@ function checkShortfall(scope: Scope, owner: WorkloadObject, shortfall: Shortfal
   const { cause, values, evidence, rule } = shortfall;
   const subject = getObjectId(owner);
   const base = { id: `spec:${subject}`, subject };
-  const byField = (text: Finding['text'], fields: RegExp): Finding => ({
+  const blameFields = (text: Finding['text'], fields: RegExp): Finding => ({
     ...base,
     text,
     listSuspects: () => suspectSpec(scope, [owner], fields),
@@ -103,16 +107,19 @@ function checkShortfall(scope: Scope, owner: WorkloadObject, shortfall: Shortfal
     case 'deleted':
       return null;
     case 'paused':
-      return byField(WHY_TEXTS.paused(), /^spec\.paused$/);
+      return blameFields(WHY_TEXTS.paused(), /^spec\.paused$/);
     case 'noNodes':
       return scope.listObjects('Node').length > 0 && owner.spec?.template?.spec.nodeSelector
         ? {
-            ...byField(WHY_TEXTS.noNodes(), /nodeSelector|nodeAffinity/),
+            ...blameFields(WHY_TEXTS.noNodes(), /nodeSelector|nodeAffinity/),
             listSuspects: () => suspectNodeChoice(scope, owner),
           }
         : null;
     case 'never':
-      return { ...byField(WHY_TEXTS.neverDue(), /^spec\.(schedule|timeZone)$/), quote: message };
+      return {
+        ...blameFields(WHY_TEXTS.neverDue(), /^spec\.(schedule|timeZone)$/),
+        quote: message,
+      };
     case 'noLeader':
     case 'switchedOff':
     case 'behind':
@@ -132,7 +139,7 @@ function checkShortfall(scope: Scope, owner: WorkloadObject, shortfall: Shortfal
     default:
       if (pod === undefined)
         return cause === 'failed'
-          ? { ...byField(WHY_TEXTS.jobFailed(), /^spec\.(template|active)/), quote: message }
+          ? { ...blameFields(WHY_TEXTS.jobFailed(), /^spec\.(template|active)/), quote: message }
           : null;
       if (rule === 'outdated')
         return {
@@ -147,7 +154,7 @@ function checkShortfall(scope: Scope, owner: WorkloadObject, shortfall: Shortfal
 function suspectNodeChoice(scope: Scope, owner: WorkloadObject) {
   const selector = Object.entries(owner.spec?.template?.spec.nodeSelector ?? {});
   const matches = ({ metadata }: KubeObject) =>
-    selector.every(([key, to]) => metadata.labels?.[key] === to);
+    selector.every(([key, value]) => metadata.labels?.[key] === value);
   const certain = suspectFields(
     scope,
     ({ before, after }) => before.kind === 'Node' && matches(before) && !matches(after),
@@ -160,15 +167,16 @@ function suspectNodeChoice(scope: Scope, owner: WorkloadObject) {
 
 /** A rollout is about to remove the pods of an earlier template, whatever is wrong with that. */
 function isReplaced(scope: Scope, pod: Pod, cause: Shortfall['cause']): boolean {
-  const [set, deployment] = listOwners(scope, pod).slice(1);
+  const [replicaSet, deployment] = listOwners(scope, pod).slice(1);
   if (deployment?.kind !== 'Deployment' || /^(nodeSilent|unconfirmed|ending)$/.test(cause))
     return false;
   return (
-    scope.run.getChildren(deployment, 'ReplicaSet').at(-1) !== set &&
+    scope.run.getChildren(deployment, 'ReplicaSet').at(-1) !== replicaSet &&
     !Object(deployment).spec.paused
   );
 }
 
+/** Explains why a controller cannot create an owner's pods or ReplicaSets. */
 function checkFailedSync(
   scope: Scope,
   owner: KubeObject,
