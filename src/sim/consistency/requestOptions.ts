@@ -9,21 +9,26 @@ export interface RequestLevel {
   readonly acks?: number;
 }
 
+/** Returns the options that a store offers for a read or a write, by their spelling. */
 export function getRequestOptions(
   { preset, protocol }: LaneSpec,
   op: 'read' | 'write',
   nodeCount: number,
 ): Readonly<Record<string, RequestLevel>> {
+  // A preset's ID begins with its product, as in `cassandra-one`.
   const [product] = preset.split('-');
-  const all = protocol.kind === 'leaderless' ? protocol.n : nodeCount;
-  const majority = Math.floor(all / 2) + 1;
-  if (protocol.kind === 'leaderless')
-    return Object.fromEntries(
-      Object.entries({ one: 1, quorum: majority, all }).map(([level, acks]) => [
-        product === 'cassandra' ? `CONSISTENCY ${level.toUpperCase()}` : `${op[0]}=${level}`,
-        { acks },
-      ]),
-    );
+  const replicaCount = protocol.kind === 'leaderless' ? protocol.n : nodeCount;
+  const majority = Math.floor(replicaCount / 2) + 1;
+  if (protocol.kind === 'leaderless') {
+    const parameter = op === 'read' ? 'r' : 'w';
+    const spell = (level: string) =>
+      product === 'cassandra' ? `CONSISTENCY ${level.toUpperCase()}` : `${parameter}=${level}`;
+    return {
+      [spell('one')]: { acks: 1 },
+      [spell('quorum')]: { acks: majority },
+      [spell('all')]: { acks: replicaCount },
+    };
+  }
   switch (`${product} ${protocol.kind} ${op}`) {
     case 'etcd raft read':
       return {

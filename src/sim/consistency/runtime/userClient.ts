@@ -1,4 +1,7 @@
-/** The client that sends the user's own requests. `u1` runs beside `n1`. */
+/**
+ * The client that sends the user's own reads and writes to a replicated store, and records how each
+ * ended. Every node has one beside it: `u1` talks to `n1`.
+ */
 
 import { DEADLINE_EXCEEDED } from '../../etcd/server/errors';
 import type { Component, CurrentEvent, EntityId, Micros } from '../../kernel/types';
@@ -14,13 +17,19 @@ import {
 import { createAnswerNote } from './workload';
 import type { OpenOperation, OperationRecord } from './workloadTypes';
 
-/** `option` is empty if the store's own setting applied. */
+/**
+ * A request that is open, or that has an `outcome`. `option` is what the user chose for it, such as
+ * `CONSISTENCY ALL`, or '' if the store's own setting applied.
+ */
 export type UserRequest = (OpenOperation | OperationRecord) & { readonly option: string };
 
 export interface UserClientState {
+  /** The store's settings. */
   readonly lane: LaneSpec;
+  /** The node that gets the requests. */
   readonly node: EntityId;
   readonly nodeCount: number;
+  /** A request's `number` is its index here. */
   readonly requests: readonly UserRequest[];
 }
 
@@ -34,52 +43,95 @@ interface SendBody {
 type UserClientBody =
   | SendBody
   | LaneResponse
+  /** The timer of the request with this ID has run out. */
   | { readonly type: 'GIVE_UP'; readonly id: string }
+  /** A leaderless store now keeps `n` replicas of each key. */
   | { readonly type: 'QUORUMS'; readonly n: number };
+
+type Result = Pick<OperationRecord, 'outcome' | 'value' | 'error'>;
+
+/** A request without a response may still have taken effect. Jepsen calls that outcome `info`. */
+const TIMED_OUT: Result = { outcome: 'info', value: null, error: DEADLINE_EXCEEDED };
 
 export const userClient: Component<UserClientState> = {
   react(state, event) {
-    // Other messages, such as UNREACHABLE, are ignored below.
     const body = event.body as UserClientBody;
-    const { lane } = state;
-    if (body.type === 'SEND') return send(state, event, body);
-    // QUORUM and ALL depend on the number of replicas.
-    if (body.type === 'QUORUMS' && lane.protocol.kind === 'leaderless')
-      return [{ ...state, lane: { ...lane, protocol: { ...lane.protocol, n: body.n } } }, []];
-    if (body.type !== 'Response' && body.type !== 'GIVE_UP') return [state, []];
-    const open = state.requests.find(({ number }) => body.id === `${event.to}#${number}`);
-    if (open === undefined || 'outcome' in open) return [state, []];
-    const { ok, certain, value, error } =
-      body.type === 'Response'
-        ? body
-        : { ok: false, certain: false, value: null, error: DEADLINE_EXCEEDED };
-    const outcome = ok ? 'ok' : certain ? 'fail' : 'info';
-    const record = { ...open, ret: event.at, ended: event.id, outcome, value, error } as const;
-    return [
-      { ...state, requests: state.requests.with(open.number, record) },
-      [{ kind: 'cancel', key: body.id }, createAnswerNote(getShortName(event.to), record)],
-    ];
+    switch (body.type) {
+      case 'SEND':
+        return sendRequest(state, event, body);
+      case 'Response':
+        return finishRequest(state, event, body.id, readResponse(body));
+      case 'GIVE_UP':
+        return finishRequest(state, event, body.id, TIMED_OUT);
+      case 'QUORUMS':
+        return [setReplicaCount(state, body.n), []];
+      default:
+        // After a message such as UNREACHABLE, the request just times out.
+        return [state, []];
+    }
   },
 };
 
-function send(
+const getRequestId = (client: EntityId, number: number): string => `${client}#${number}`;
+
+function sendRequest(
   state: UserClientState,
-  { to, at, id: called }: CurrentEvent,
+  event: CurrentEvent,
   { operation, option, timeout }: SendBody,
 ): Reaction<UserClientState> {
   const { lane, node, nodeCount, requests } = state;
-  const f = operation.op === 'get' ? 'read' : 'write';
-  const level = getRequestOptions(lane, f, nodeCount)[option];
+  const client = event.to;
+  const kind = operation.op === 'get' ? 'read' : 'write';
+  // Undefined if the user chose no option, or one that this store lacks.
+  const level = getRequestOptions(lane, kind, nodeCount)[option];
   const number = requests.length;
-  const id = `${to}#${number}`;
-  const request: LaneRequest = { type: 'Request', id, client: to, operation, seen: 0, ...level };
+  const id = getRequestId(client, number);
+  const message: LaneRequest = { type: 'Request', id, client, operation, seen: 0, ...level };
   const giveUp: UserClientBody = { type: 'GIVE_UP', id };
-  const open: OpenOperation = { number, id: number, f, operation, call: at, called };
+  const request: UserRequest = {
+    number,
+    id: number,
+    f: kind,
+    operation,
+    call: event.at,
+    called: event.id,
+    option: level ? option : '',
+  };
   return [
-    { ...state, requests: [...requests, { ...open, option: level ? option : '' }] },
+    { ...state, requests: [...requests, request] },
     [
-      { kind: 'send', to: node, body: request },
+      { kind: 'send', to: node, body: message },
       { kind: 'timer', key: id, after: timeout, body: giveUp },
     ],
   ];
+}
+
+/** An error counts as `fail` only if the request certainly had no effect. */
+function readResponse({ ok, certain, value, error }: LaneResponse): Result {
+  if (ok) return { outcome: 'ok', value, error };
+  return { outcome: certain ? 'fail' : 'info', value, error };
+}
+
+function finishRequest(
+  state: UserClientState,
+  event: CurrentEvent,
+  requestId: string,
+  result: Result,
+): Reaction<UserClientState> {
+  const client = event.to;
+  const request = state.requests.find(({ number }) => getRequestId(client, number) === requestId);
+  // A response that comes after the timeout changes nothing.
+  if (request === undefined || 'outcome' in request) return [state, []];
+  const finished = { ...request, ret: event.at, ended: event.id, ...result };
+  return [
+    { ...state, requests: state.requests.with(request.number, finished) },
+    [{ kind: 'cancel', key: requestId }, createAnswerNote(getShortName(client), finished)],
+  ];
+}
+
+/** The options QUORUM and ALL depend on the number of replicas. */
+function setReplicaCount(state: UserClientState, n: number): UserClientState {
+  const { lane } = state;
+  if (lane.protocol.kind !== 'leaderless') return state;
+  return { ...state, lane: { ...lane, protocol: { ...lane.protocol, n } } };
 }

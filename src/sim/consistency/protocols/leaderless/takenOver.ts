@@ -6,7 +6,7 @@ import { getReadableVersions } from './replica';
 import { getKeyOwners, getPingInterval, getVersionValues } from './rules';
 import type { LeaderlessNode } from './types';
 
-/** It names no lane, so that two lanes that look alike from here give equal knowledge. */
+/** What the coordinator can see. It names no lane, so that lanes that look alike give equal knowledge. */
 export interface ReplicaKnowledge {
   readonly name: string;
   readonly key: string;
@@ -37,6 +37,7 @@ export function overrideReadQuorum(
   if (!isTakenOver('count') && !isTakenOver('answer')) return required;
   const owners = getKeyOwners(node, key);
   const known = getKnowledge(node, key, now);
+  // Decisions with the same identity look alike to the student, who answers them once.
   const identity = JSON.stringify([now, known]);
   const question = { subject: key, identity, known, reason: { required } };
   if (isTakenOver('count')) {
