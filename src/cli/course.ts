@@ -15,9 +15,11 @@ import { readYaml } from '../sim/text/yamlReader';
 import { RefusalError } from './errors';
 import { EXAMPLES_DIR, listBundledIds } from './packageFiles';
 
-/** A word with a dot or a slash. A bare word counts only as an argument: prose has words such as "documents". */
-const NAMED_PATH =
-  /(?<=(?:-[fk]|\bcd|\bls) +)[\w-]+(?![\w./-])|(?<![\p{L}\p{N}_%./-])[\p{L}\p{N}_%-]*[./][\p{L}\p{N}_%./-]*/gu;
+/** A word after `-f`, `-k`, `cd` or `ls`. Elsewhere a bare word, such as "documents", is prose. */
+const BARE_ARGUMENT = /(?<=(?:-[fk]|\bcd|\bls) +)[\w-]+(?![\w./-])/u;
+/** A word with a dot or a slash in it, such as `web.yaml` or `manifests/`. */
+const PATH_LIKE_WORD = /(?<![\p{L}\p{N}_%./-])[\p{L}\p{N}_%-]*[./][\p{L}\p{N}_%./-]*/u;
+const NAMED_PATH = new RegExp(`${BARE_ARGUMENT.source}|${PATH_LIKE_WORD.source}`, 'gu');
 
 interface DiskFile {
   readonly path: string;
@@ -33,14 +35,14 @@ export async function loadCourse(
   siteFolder?: string,
 ): Promise<Course & { readonly toDiskPath: (file: string) => string }> {
   if (!existsSync(path)) throw new RefusalError(`${path}: no such file or folder; check the path`);
-  const real = realpathSync(basename(path) === 'index.json' ? dirname(path) : path);
+  const realPath = realpathSync(basename(path) === 'index.json' ? dirname(path) : path);
   // The name of a guide's folder is part of its paths, because it may be the guide's id.
-  const isMarkdown = MARKDOWN_PATH.test(real) && statSync(real).isFile();
-  const top = isMarkdown ? chooseTopFolder(real, siteFolder) : real;
-  const root = dirname(top);
+  const isMarkdown = MARKDOWN_PATH.test(realPath) && statSync(realPath).isFile();
+  const topFolder = isMarkdown ? chooseTopFolder(realPath, siteFolder) : realPath;
+  const root = dirname(topFolder);
   const listed = isMarkdown
-    ? listNamedFiles(root, relative(root, real).replaceAll(sep, '/'))
-    : listFolder(root, basename(top));
+    ? listNamedFiles(root, relative(root, realPath).replaceAll(sep, '/'))
+    : listFolder(root, basename(topFolder));
   const { files, problems } = await collectGuideFiles(
     // The folder was named on purpose, so it counts even if it is hidden.
     listed.map((file) => ({
@@ -52,13 +54,13 @@ export async function loadCourse(
   const course =
     problems.length > 0 ? { title: '', guides: [], problems } : readGuides(files, readClusters());
   const toDiskPath = (file: string) => {
-    if (/\.zip$/i.test(real) && file !== basename(real)) return `${path}/${file}`;
-    const short = relative(resolve(), join(root, file)) || '.';
-    return short.startsWith('..') ? join(root, file) : short;
+    if (/\.zip$/i.test(realPath) && file !== basename(realPath)) return `${path}/${file}`;
+    const relativePath = relative(resolve(), join(root, file)) || '.';
+    return relativePath.startsWith('..') ? join(root, file) : relativePath;
   };
   const locate = (problem: GuideProblem) => ({
     ...problem,
-    file: toDiskPath(problem.file || basename(top)),
+    file: toDiskPath(problem.file || basename(topFolder)),
   });
   return {
     title: course.title,
@@ -74,14 +76,15 @@ export async function loadCourse(
 
 function chooseTopFolder(page: string, siteFolder: string | undefined): string {
   if (siteFolder === undefined) return dirname(page);
-  const top = existsSync(siteFolder) ? realpathSync(siteFolder) : null;
-  if (top === null || !page.startsWith(top + sep))
+  const topFolder = existsSync(siteFolder) ? realpathSync(siteFolder) : null;
+  if (topFolder === null || !page.startsWith(topFolder + sep))
     throw new RefusalError(
       `--folder ${siteFolder}: the page is not in it; name a folder above the page`,
     );
-  return top;
+  return topFolder;
 }
 
+/** The documents of the bundled clusters that a guide can start from, by ID. */
 export function readClusters(): Clusters {
   return Object.fromEntries(
     listBundledIds(EXAMPLES_DIR).map((id) => {
@@ -96,18 +99,19 @@ export function readClusters(): Clusters {
  * of the first folder of `start`, and stops soon after there are too many files.
  */
 export function listFolder(root: string, start: string): DiskFile[] {
-  const boundary = realpathSync(join(root, start.split('/', 1).join('')));
+  const [firstFolder = ''] = start.split('/');
+  const boundary = realpathSync(join(root, firstFolder));
   const files: DiskFile[] = [];
   const seen = new Set<string>();
   const visit = (path: string) => {
     try {
-      const real = realpathSync(join(root, path));
-      const stats = statSync(real);
-      if (!`${real}${sep}`.startsWith(boundary + sep) || files.length > FILE_LIMITS.count) return;
+      const realPath = realpathSync(join(root, path));
+      const stats = statSync(realPath);
+      if (!`${realPath}${sep}`.startsWith(boundary + sep) || files.length > FILE_LIMITS.count) return;
       if (stats.isFile()) files.push({ path, size: stats.size });
-      if (!stats.isDirectory() || seen.has(real)) return;
-      seen.add(real);
-      for (const name of readdirSync(real).sort())
+      if (!stats.isDirectory() || seen.has(realPath)) return;
+      seen.add(realPath);
+      for (const name of readdirSync(realPath).sort())
         if (!isSystemFile(name)) visit(`${path}/${name}`);
     } catch {
       // A broken link, or a folder that may not be read, is not part of the guide.
@@ -119,32 +123,35 @@ export function listFolder(root: string, start: string): DiskFile[] {
 
 /** A single file may lie among private ones, so it brings only its translation and what it names. */
 function listNamedFiles(root: string, page: string): DiskFile[] {
-  const [top = ''] = page.split('/');
+  const [topFolder = ''] = page.split('/');
   const listExisting = (paths: readonly (string | null)[]) =>
     [...new Set(paths)]
-      .flatMap((path) => (path?.startsWith(`${top}/`) && existsSync(join(root, path)) ? path : []))
+      .flatMap((path) => (path?.startsWith(`${topFolder}/`) && existsSync(join(root, path)) ? path : []))
       .flatMap((path) => listFolder(root, path));
-  const texts = new Map(
-    listExisting([page, page.replace(/\.\w+$/, '.ko$&')]).map((file) => [file.path, file]),
+  const translation = page.replace(/\.\w+$/, (extension) => `.ko${extension}`);
+  const pages = new Map(
+    listExisting([page, translation]).map((file) => [file.path, file]),
   );
-  const others = new Map<string, DiskFile>();
-  // A map's iterator also visits the included texts that are added on the way.
-  for (const { path, size } of texts.values()) {
+  const attachments = new Map<string, DiskFile>();
+  // A map's iterator also visits the included pages that are added on the way.
+  for (const { path, size } of pages.values()) {
     if (size > FILE_LIMITS.fileMegabytes * MEGABYTE) continue;
     const { text } = decodeText(readFileSync(join(root, path)));
+    // The guide's files are put into /root, and a dot after a path may end a sentence.
     const named = (text.match(NAMED_PATH) ?? [])
       .map((word) => resolveReference('', word.replace(/^\/root\/|\.+$/g, '')))
       .map((inner) => (inner ? joinInside(getFolder(page), inner) : null));
+    // A page that is only mentioned would become a guide of its own, so it stays out.
     for (const file of listExisting(named))
       if (!MARKDOWN_PATH.test(file.path) && basename(file.path) !== 'index.json')
-        others.set(file.path, file);
+        attachments.set(file.path, file);
     const siteFiles = listSiteReferences(text).flatMap((name) =>
       listParentFolders(path).map((folder) => joinInside(folder, name)),
     );
     for (const file of listExisting(siteFiles))
-      (MARKDOWN_PATH.test(file.path) ? texts : others).set(file.path, file);
+      (MARKDOWN_PATH.test(file.path) ? pages : attachments).set(file.path, file);
   }
-  return [...texts.values(), ...others.values()];
+  return [...pages.values(), ...attachments.values()];
 }
 
 /** `a/b/c.md` has `a` and `a/b`. */

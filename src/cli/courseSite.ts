@@ -7,6 +7,9 @@ import type { Io } from './io';
 import { LABS_DIR, listBundledIds, listShippedGuides, SCENARIOS_DIR } from './packageFiles';
 import type { RequestListener } from './site';
 
+/** A class asks all at once, so its requests share one reading of the disk for this long. */
+const REREAD_MILLIS = 1_000;
+
 /** Refuses a course in which a guide is broken, because its links would lead nowhere. */
 export async function buildCourseFiles(path: string, io: Io): Promise<Map<string, string>> {
   const course = await loadCourse(path);
@@ -23,15 +26,17 @@ export async function serveCourse(
   serveSite: RequestListener,
   io: Io,
 ): Promise<{ readonly listener: RequestListener; readonly fragment: string }> {
-  const first = await loadCourse(path);
-  const problems = [...first.problems, ...first.guides.flatMap(({ warnings }) => warnings)];
+  const initialCourse = await loadCourse(path);
+  const problems = [
+    ...initialCourse.problems,
+    ...initialCourse.guides.flatMap(({ warnings }) => warnings),
+  ];
   const report = problems.map(formatGuideProblem).join('\n');
-  if (first.guides.length === 0) throw new RefusalError(report);
+  if (initialCourse.guides.length === 0) throw new RefusalError(report);
   if (report !== '') io.err(`${report}\n`);
-  // A class asks all at once, so requests share a reading for a second.
-  let latest = { course: Promise.resolve<Course>(first), at: performance.now() };
-  async function answer(file: string): Promise<[number, string]> {
-    if (performance.now() - latest.at > 1_000)
+  let latest = { course: Promise.resolve<Course>(initialCourse), at: performance.now() };
+  async function answer(file: string): Promise<[status: number, body: string]> {
+    if (performance.now() - latest.at > REREAD_MILLIS)
       latest = { course: loadCourse(path), at: performance.now() };
     const course = await latest.course;
     const text = course.guides.length > 0 ? toSiteFiles(course).get(file) : undefined;
@@ -47,11 +52,14 @@ export async function serveCourse(
       () => response.writeHead(404, headers).end('{"problems":[]}'),
     );
   };
-  const [only, second] = listMainGuides(first);
-  return { listener, fragment: only && !second ? `#/lab/${toSiteId(only.id)}` : '#/labs' };
+  const [firstGuide, secondGuide] = listMainGuides(initialCourse);
+  return {
+    listener,
+    fragment: firstGuide && !secondGuide ? `#/lab/${toSiteId(firstGuide.id)}` : '#/labs',
+  };
 }
 
-/** A guide opens as `#/lab/ID`, like a shipped lab or a lesson's task. */
+/** A guide opens as `#/lab/ID`, like a shipped lab, so an ID that is taken gets a suffix. */
 function toSiteId(id: string): string {
   const shipped = [
     ...listBundledIds(LABS_DIR),
@@ -72,7 +80,7 @@ function toSiteFiles({ title, guides, problems }: Course): Map<string, string> {
   return new Map([
     [
       'course/index.json',
-      JSON.stringify({ title, guides: entries, ...(problems[0] && { problems }) }),
+      JSON.stringify({ title, guides: entries, ...(problems.length > 0 && { problems }) }),
     ],
     ...guides.map(({ id, document }) => {
       const metadata = { ...Object(document).metadata, name: toSiteId(id) };

@@ -56,7 +56,8 @@ export async function reportCourse(
     );
   }
   for (const problem of problems) io.err(`${formatGuideProblem(problem)}\n`);
-  return problems.length > 0 ? 2 : Number(failed.length > 0);
+  if (problems.length > 0) return 2;
+  return failed.length > 0 ? 1 : 0;
 }
 
 export async function reportGuide(
@@ -72,7 +73,7 @@ export async function reportGuide(
   const text = json
     ? JSON.stringify({ scenario: scenario.id, seed, ok, summary, entries })
     : formatReport(scenario, seed, { ...report, entries }).join('\n');
-  // A guide's text must not move the cursor or retitle the window.
+  // Control characters are replaced, so that a guide cannot move the cursor or retitle the window.
   io.out(`${text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd')}\n`);
   return ok ? 0 : 1;
 }

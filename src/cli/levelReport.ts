@@ -17,15 +17,16 @@ export async function formatMoves(
   const play = await playLevel({ scenario, modules, checker }, { moves }).catch(() => null);
   if (play === null) return [];
   const { turns, next } = play;
-  const lines = turns.flatMap(({ kind, subject, choice, ownChoice, requests }, i) => [
-    `${i + 1}. ${kind} ${subject}: ${choice}${choice === ownChoice ? '' : ` (the component: ${ownChoice})`}`,
-    ...requests.map((request) => `     ${request}`),
-  ]);
-  const unused = moves[turns.length];
-  if (unused !== undefined)
-    lines.push(
-      `! move ${turns.length + 1}, "${unused}", ${next ? 'is not an option' : 'comes after the end'}`,
-    );
+  const lines = turns.flatMap(({ kind, subject, choice, ownChoice, requests }, i) => {
+    const comparison = choice === ownChoice ? '' : ` (the component: ${ownChoice})`;
+    const requestLines = requests.map((request) => `     ${request}`);
+    return [`${i + 1}. ${kind} ${subject}: ${choice}${comparison}`, ...requestLines];
+  });
+  const unusedMove = moves[turns.length];
+  if (unusedMove !== undefined) {
+    const reason = next ? 'is not an option' : 'comes after the end';
+    lines.push(`! move ${turns.length + 1}, "${unusedMove}", ${reason}`);
+  }
   if (next !== null)
     lines.push(
       `waiting for ${next.kind} ${next.subject}; the options are ${next.options.join(', ')}`,

@@ -15,8 +15,8 @@ export function readShippedGuide(id: string): object {
     bytes: readFileSync(root + path),
   }));
   const { guides, problems } = readGuides(files, readClusters());
-  const all = [...problems, ...guides.flatMap(({ warnings }) => warnings)];
+  const complaints = [...problems, ...guides.flatMap(({ warnings }) => warnings)];
   const [guide] = guides;
-  if (guide?.id === id && all.length === 0) return guide.document;
-  throw new Error(all.map(formatGuideProblem).join('\n') || `${id} must hold one guide`);
+  if (guide?.id === id && complaints.length === 0) return guide.document;
+  throw new Error(complaints.map(formatGuideProblem).join('\n') || `${id} must hold one guide`);
 }

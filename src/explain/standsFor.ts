@@ -1,8 +1,9 @@
-/** Says what a scenario's `standsFor` multiplies. */
+/** Words a scenario's `standsFor`, by which one simulated node or object counts as many. */
 
 import type { LocalizedText } from '../i18n/text';
 import type { StandsFor } from '../sim/apiserver/load/types';
 
+/** Puts commas between the thousands, without depending on the locale. */
 const formatCount = (count: number) => String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 
 export function describeStandsFor({ worker, objects }: StandsFor): LocalizedText[] {

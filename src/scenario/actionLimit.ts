@@ -3,5 +3,7 @@ export const MAX_ACTIONS = 2_000;
 
 /** Whether a finding about a link's actions says only that those beyond the limit were left out. */
 export function isBeyondActionLimit({ path }: { readonly path: readonly unknown[] }): boolean {
-  return path[1] === MAX_ACTIONS;
+  // Such a finding points at the first action that was left out.
+  const [, actionIndex] = path;
+  return actionIndex === MAX_ACTIONS;
 }

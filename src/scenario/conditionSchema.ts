@@ -90,5 +90,3 @@ export const condition = v.pipe(
     'write a path together with a comparison: equals, atLeast, atMost or contains, or notEquals or exists',
   ),
 );
-
-/** A moment: a condition and an offset from it. */

@@ -21,8 +21,9 @@ export interface DialControl {
 
 export interface DialOutcome {
   readonly text: LocalizedText;
-  /** Marks the last value with this outcome, and the first. */
+  /** A mark on a control at the last value that has this outcome. */
   readonly upTo?: LocalizedText | undefined;
+  /** A mark at the first value that has it. */
   readonly from?: LocalizedText | undefined;
 }
 
@@ -58,7 +59,9 @@ export function buildDialDocument(written: Fields, lastLayers: readonly string[]
   const options = (outcomes as Fields[]).map(({ text, if: test = null }) => ({ text, if: test }));
   const objects = dial.objects ?? written.objects;
   return {
-    ...Object.fromEntries(Object.entries(written).filter(([k]) => INHERITED_FIELDS.includes(k))),
+    ...Object.fromEntries(
+      Object.entries(written).filter(([key]) => INHERITED_FIELDS.includes(key)),
+    ),
     metadata: { name: 'dial', title: 'Dial' },
     until,
     cluster: { ...(written.cluster as Fields), ...(dial.cluster as Fields) },
@@ -71,10 +74,11 @@ export function buildDialDocument(written: Fields, lastLayers: readonly string[]
 
 /** Maps a path in the dial's document to its place in the lesson's file. */
 export function toWrittenDialPath(path: DocumentPath): DocumentPath {
-  if (path[0] !== 'lesson') return [...DIAL_PATH, ...path];
-  return path[2] === 'ask'
-    ? [...DIAL_PATH, 'outcomes', ...path.slice(4)]
-    : [...DIAL_PATH, ...path.slice(2)];
+  const [section, _stepIndex, ...inStep] = path;
+  if (section !== 'lesson') return [...DIAL_PATH, ...path];
+  // The dial's outcomes have become the step's `ask.options`.
+  const [stepField, _options, ...inOptions] = inStep;
+  return stepField === 'ask' ? [...DIAL_PATH, 'outcomes', ...inOptions] : [...DIAL_PATH, ...inStep];
 }
 
 /** Returns the document for one setting. A placeholder that is a whole string keeps its type. */
@@ -141,15 +145,17 @@ export function findDialMarks(
   return byValue.flatMap((outcome, index) => {
     const { upTo, from } = outcomes[outcome ?? -1] ?? {};
     const differs = (other: number | undefined) => other !== undefined && other !== outcome;
-    const text = (differs(byValue[index + 1]) && upTo) || (differs(byValue[index - 1]) && from);
-    return text ? [{ index, text }] : [];
+    if (upTo && differs(byValue[index + 1])) return { index, text: upTo };
+    return from && differs(byValue[index - 1]) ? { index, text: from } : [];
   });
 }
 
 export function checkDialControls({ controls, document }: LessonDial): Finding[] {
   const run = JSON.stringify(document);
   const isAscending = (values: DialControl['values']) =>
-    values.every((value, i) => typeof value === 'number' && !(value <= Number(values[i - 1])));
+    values.every(
+      (value, i) => typeof value === 'number' && (i === 0 || value > Number(values[i - 1])),
+    );
   return controls.flatMap(({ name, values, start, atMost }, i) => {
     const findings: Finding[] = [];
     const report = (key: string, message: string, fix: string) =>

@@ -56,6 +56,7 @@ const ENTRY_PROSE = ['text', 'because', 'notes', 'label', 'source'];
 export function computeRevision(document: object): string {
   const { lab, branches, cluster, ...run } = omit(document, [...LESSON_FIELDS, ...VIEW_FIELDS]);
   const { goals, variants, parts: guideParts, ...rules } = omit(lab, LAB_PROSE);
+  // The order and shape of this list are part of every released revision's hash.
   const parts = [
     run,
     // Clients and stores have captions.
@@ -93,7 +94,8 @@ export async function findRevision(
   loadStored: () => Promise<readonly StoredRevision[]>,
 ): Promise<StoredRevision | null> {
   if (revision === current.revision) return current;
-  if (revision === undefined && !(engine <= LAST_UNREVISED_ENGINE)) return current;
+  const isUnrevisedWork = engine <= LAST_UNREVISED_ENGINE;
+  if (revision === undefined && !isUnrevisedWork) return current;
   // A lesson and its task have the same id.
   const stored = (await loadStored()).filter(
     ({ document }) => isLabDocument(document) === isLabDocument(current.document),

@@ -25,14 +25,16 @@ export function attachFiles(
   earlier: readonly UserAction[],
 ): Action {
   if (action.do !== 'kubectl') return action;
-  const sent = new Map(
+  const sentTexts = new Map(
     earlier.flatMap((item) =>
       item.action.do === 'kubectl' ? Object.entries(item.action.files ?? {}) : [],
     ),
   );
   const added = files
     .filter(({ name, text }) =>
-      sent.has(name) ? sent.get(name) !== text && action.command.includes(name) : text !== '',
+      sentTexts.has(name)
+        ? sentTexts.get(name) !== text && action.command.includes(name)
+        : text !== '',
     )
     .map(({ name, text }) => [name, text]);
   if (added.length === 0) return action;

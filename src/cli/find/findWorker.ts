@@ -1,12 +1,13 @@
+/**
+ * A worker thread of `orrery find`. It starts with the find request and runs each batch whose
+ * number it receives.
+ */
+
 import { parentPort, workerData } from 'node:worker_threads';
 import { type BatchReport, type OnRun, runBatch } from '../../find/batch';
 import { type FindProblem, FindRequestError } from '../../find/grammar';
 import { resolveFindJob } from '../../find/request';
 
-/**
- * A worker thread of `orrery find`. It starts with the find request and runs each batch whose
- * number it receives.
- */
 export type FindWorkerMessage =
   | { readonly progress: Parameters<OnRun>[0] }
   | { readonly report: BatchReport }

@@ -9,17 +9,20 @@ export const isKubeadmActivity = ({ kind }: Pick<Activity, 'kind'>) => kind in K
 const capitalize = <S extends string>(text: S) =>
   (text.charAt(0).toUpperCase() + text.slice(1)) as Capitalize<S>;
 
+/** The folders that a file's name is shown without, such as `/etc/kubernetes/pki/`. */
+const KUBERNETES_FOLDER = /^.*\/(pki|manifests|kubernetes)\//;
+
 export const KUBEADM_READERS: Readonly<Record<string, NoteReader>> = {
   [KUBEADM_NOTE](data, ctx) {
     const { step, node, names, number } = data as unknown as KubeadmNote;
+    // `names` are the files or objects of a phase. A blocked phase has only its error there.
     const [first = ''] = names;
+    const shownNames = step === 'blocked' ? [] : names;
     ctx.report({
       kind: `kubeadm${capitalize(step)}`,
       actor: 'kubectl/kubeadm',
       node,
-      names: (step === 'blocked' ? [] : names).map((name) =>
-        name.replace(/^.*\/(pki|manifests|kubernetes)\//, ''),
-      ),
+      names: shownNames.map((name) => name.replace(KUBERNETES_FOLDER, '')),
       latest: { number, message: first, ...(first.startsWith('/') && { file: first }) },
     });
   },

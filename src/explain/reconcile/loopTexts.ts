@@ -1,4 +1,4 @@
-/** The parts of a controller's loop, and what can hold it up. */
+/** The texts of the picture of a controller's loop: its parts, and what can hold it up. */
 
 import type { Obstacle } from '../../sim/controller-manager/view-models/loopDelays';
 

@@ -1,4 +1,4 @@
-/** What the API server's stages found, in words. */
+/** The sentences that say what each stage of the API server found in a request. */
 
 import type { RequestTrace } from '../../sim/apiserver/traceBuilder';
 

@@ -2,6 +2,7 @@
 
 import type { Lang } from '../../i18n/text';
 import type { RequestTrace } from '../../sim/apiserver/traceBuilder';
+import { SECOND } from '../../sim/kernel/time';
 import { isLegacyToken, type LegacyClaims, type TokenClaims } from '../../sim/kube/accountTokens';
 import { formatTimestamp } from '../../sim/kube/time';
 
@@ -79,6 +80,7 @@ function listClaimLines(claims: TokenClaims | LegacyClaims): Line[] {
     ServiceAccount: serviceaccount,
     Pod: pod,
     Secret: secret,
+    // A pod's token also names the pod's Node, but does not depend on it.
     Node: pod ? undefined : node,
   };
   return [
@@ -86,26 +88,32 @@ function listClaimLines(claims: TokenClaims | LegacyClaims): Line[] {
     ...Object.entries(objects).flatMap(([kind, object]): Line[] =>
       object ? [[`${kind} ${object.name}`, 'bound']] : [],
     ),
-    [`exp: ${formatTimestamp(claims.exp * 1_000_000, 0)}`, 'expiry'],
+    [`exp: ${formatTimestamp(claims.exp * SECOND, 0)}`, 'expiry'],
   ];
 }
 
+const MAX_TOKEN_CHARS = 24;
+
+const shortenToken = (token: string) =>
+  token.length > MAX_TOKEN_CHARS ? `${token.slice(0, MAX_TOKEN_CHARS)}…` : token;
+
 function listLines({ identity, clientCertificate, token }: RequestTrace): Line[] {
   const { by, claims, user } = identity ?? {};
-  const isCertificate = by === 'certificate' && clientCertificate !== null;
-  const isAdded = (group: string) =>
-    isCertificate
-      ? !clientCertificate.organizations.includes(group)
-      : by !== 'token file' || group === 'system:authenticated';
-  const groups = (user?.groups ?? []).flatMap((group): Line[] =>
-    isAdded(group) ? [[group, 'added']] : isCertificate ? [] : [[group, 'group']],
-  );
-  if (isCertificate) return [...listCertificateLines(clientCertificate), ...groups];
-  if (claims !== undefined) return [...listClaimLines(claims), ...groups];
+  const groups = user?.groups ?? [];
+  const toAddedLine = (group: string): Line => [group, 'added'];
+  if (by === 'certificate' && clientCertificate !== null) {
+    const addedGroups = groups.filter((group) => !clientCertificate.organizations.includes(group));
+    return [...listCertificateLines(clientCertificate), ...addedGroups.map(toAddedLine)];
+  }
+  // Only a token file lists groups. The server adds all others.
+  const groupLines = groups.map((group): Line => {
+    const isListed = by === 'token file' && group !== 'system:authenticated';
+    return isListed ? [group, 'group'] : toAddedLine(group);
+  });
+  if (claims !== undefined) return [...listClaimLines(claims), ...groupLines];
   if (!user) return [];
-  const listed: Line[] =
-    by === 'token file' ? [[token.replace(/(?<=^.{24}).+/, '…'), 'listed']] : [];
-  return [...listed, [user.name, by === 'nothing' ? 'anonymous' : 'user'], ...groups];
+  const tokenLines: Line[] = by === 'token file' ? [[shortenToken(token), 'listed']] : [];
+  return [...tokenLines, [user.name, by === 'nothing' ? 'anonymous' : 'user'], ...groupLines];
 }
 
 /** Null if the request has not been authenticated, or has nothing that the server could read. */

@@ -37,7 +37,7 @@ export function listStageFindings(
   isComplete = false,
 ): StageFinding[] {
   const texts = findingTexts[lang];
-  const createAhead = (stage: TraceStage): StageFinding => ({
+  const createUnreached = (stage: TraceStage): StageFinding => ({
     stage,
     name: API_STAGE_NAMES[lang][stage],
     outcome: 'ahead',
@@ -45,44 +45,47 @@ export function listStageFindings(
     source: '',
     facts: [],
   });
-  if (trace === null) return MAIN_STAGES.map(createAhead);
+  if (trace === null) return MAIN_STAGES.map(createUnreached);
   const toFinding = (step: Step): StageFinding => {
     const [finding = '', source = ''] = describeStep(trace, step, texts);
     return {
-      ...createAhead(step.stage),
+      ...createUnreached(step.stage),
       outcome: step.outcome,
       facts: step.facts,
       finding,
       source,
     };
   };
-  const shown = [
+  const shownStages = [
     ...MAIN_STAGES,
     'reading',
     trace.stage,
     trace.impersonatedUser && 'impersonation',
     trace.origin && 'cors',
   ];
-  const isAnswered = trace.response !== null && trace.response.code < 400;
+  const hasSucceeded = trace.response !== null && trace.response.code < 400;
+  const steps = trace.steps.filter(({ stage, outcome }) => {
+    const wasSkipped = hasSucceeded && outcome === 'ahead';
+    return isComplete || (shownStages.includes(stage) && !wasSkipped);
+  });
+  // An error during admission that no plugin has raised comes from the resource's own handler.
   const isAdmission = trace.stage === 'mutation' || trace.stage === 'admission';
   const isHandlerError =
-    isAdmission && trace.response !== null && !isAnswered && trace.rejectedBy === '';
-  return trace.steps
-    .filter(
-      ({ stage, outcome }) =>
-        isComplete || (shown.includes(stage) && !(isAnswered && outcome === 'ahead')),
-    )
-    .flatMap((step) => {
-      if (!isHandlerError) return toFinding(step);
-      // An eviction's check of disruption budgets, for one, is part of the resource's storage.
-      if (trace.stage === 'admission' && step.stage === 'storage')
-        return { ...toFinding({ ...step, outcome: 'stopped' }), source: texts.handler };
-      if (step.outcome !== 'stopped') return toFinding(step);
-      const passed = toFinding({ ...step, outcome: 'passed' });
-      if (step.stage === 'admission') return passed;
-      const handler: StageFinding = { ...toFinding(step), stage: 'handler', name: texts.handler };
-      return trace.mutations.length === 0 ? [handler, createAhead(step.stage)] : [passed, handler];
-    });
+    isAdmission && trace.response !== null && !hasSucceeded && trace.rejectedBy === '';
+  if (!isHandlerError) return steps.map(toFinding);
+  return steps.flatMap((step) => {
+    // An eviction's check of disruption budgets, for one, is part of the resource's storage.
+    if (trace.stage === 'admission' && step.stage === 'storage')
+      return { ...toFinding({ ...step, outcome: 'stopped' }), source: texts.handler };
+    if (step.outcome !== 'stopped') return toFinding(step);
+    const passed = toFinding({ ...step, outcome: 'passed' });
+    if (step.stage === 'admission') return passed;
+    // The handler failed either before the mutating plugins ran, or after them.
+    const handler: StageFinding = { ...toFinding(step), stage: 'handler', name: texts.handler };
+    return trace.mutations.length === 0
+      ? [handler, createUnreached(step.stage)]
+      : [passed, handler];
+  });
 }
 
 /** The admission plugins and webhooks that changed the object. */
@@ -91,22 +94,26 @@ export function listMutatingPlugins({ steps }: RequestTrace): string[] {
   return [...new Set(authors)].filter((by) => by !== 'defaults' && by !== 'strategy');
 }
 
-/** Returns the finding and its source. */
-function describeStep(
-  trace: RequestTrace,
-  step: Step,
-  texts: FindingTexts,
-): readonly (string | undefined)[] {
-  const { stage, outcome, facts } = step;
-  const { identity, response, rejectedBy } = trace;
-  const getFact = (name: string) =>
-    facts.find((fact) => fact.startsWith(`${name}: `))?.slice(name.length + 2);
-  const user = trace.user.replace(/^system:serviceaccount:.*:/, '');
+type Description = readonly [finding?: string | undefined, source?: string | undefined];
+
+/** A step's facts are lines of the form `NAME: VALUE`. */
+function getFact({ facts }: Step, name: string): string | undefined {
+  const prefix = `${name}: `;
+  return facts.find((fact) => fact.startsWith(prefix))?.slice(prefix.length);
+}
+
+/** A ServiceAccount is shown without `system:serviceaccount:NAMESPACE:`. */
+const getShortUserName = ({ user }: RequestTrace) => user.replace(/^system:serviceaccount:.*:/, '');
+
+function describeStep(trace: RequestTrace, step: Step, texts: FindingTexts): Description {
+  const { stage, outcome } = step;
+  const { identity } = trace;
+  const user = getShortUserName(trace);
   const isStopped = outcome === 'stopped';
   if (outcome === 'ahead') return [];
   if (outcome === 'idle') return [texts.idle];
   if (outcome === 'waiting')
-    return [texts.waitsFor(stage === 'storage' ? 'etcd' : (getFact('plugin') ?? ''))];
+    return [texts.waitsFor(stage === 'storage' ? 'etcd' : (getFact(step, 'plugin') ?? ''))];
   if (stage === 'authentication' && identity)
     return identity.user
       ? [texts.identified(identity.user.name), texts.credentials[identity.by]]
@@ -117,16 +124,30 @@ function describeStep(
     const source = isStopped && mode === 'RBAC' ? texts.noRule : (binding ?? mode);
     return [texts.permission(user.length > MAX_NAME_LENGTH ? '' : user, trace, !isStopped), source];
   }
-  if (isStopped) {
-    if (rejectedBy !== '') return [texts.rejectedBy(rejectedBy)];
-    if (stage === 'validation' && facts.length > 0)
-      return [texts.invalid(facts.length), facts[0]?.split(': ')[0]];
-    const isStore = stage === 'storage' || stage === 'reading';
-    return [(isStore && texts.storageErrors[response?.reason ?? '']) || texts.rejected];
+  return isStopped ? describeRejection(trace, step, texts) : describeSuccess(trace, step, texts);
+}
+
+function describeRejection(
+  { rejectedBy, response }: RequestTrace,
+  { stage, facts }: Step,
+  texts: FindingTexts,
+): Description {
+  if (rejectedBy !== '') return [texts.rejectedBy(rejectedBy)];
+  if (stage === 'validation' && facts.length > 0) {
+    const firstInvalidField = facts[0]?.split(': ')[0];
+    return [texts.invalid(facts.length), firstInvalidField];
   }
+  const isStore = stage === 'storage' || stage === 'reading';
+  const storageError = isStore ? texts.storageErrors[response?.reason ?? ''] : undefined;
+  return [storageError ?? texts.rejected];
+}
+
+function describeSuccess(trace: RequestTrace, step: Step, texts: FindingTexts): Description {
+  const { stage, facts } = step;
+  const user = getShortUserName(trace);
   if (stage === trace.stage && /^pods\/(log|exec|attach|portforward)$/.test(trace.resource))
     return [texts.relayed];
-  const version = getFact('resourceVersion');
+  const version = getFact(step, 'resourceVersion');
   switch (stage) {
     case 'impersonation':
       return [texts.impersonates(user), trace.user === user ? '' : trace.user];
@@ -145,7 +166,7 @@ function describeStep(
     case 'reading':
       return [texts.read, texts.skipsAdmission];
     case 'storage':
-      if (getFact('dryRun')) return [texts.dryRun];
+      if (getFact(step, 'dryRun')) return [texts.dryRun];
       if (trace.verb.startsWith('delete')) return [texts.deleted];
       if (version === undefined) return [texts.handled];
       return [

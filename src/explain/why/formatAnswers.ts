@@ -34,10 +34,15 @@ export const TERMINAL_TEXTS = {
 
 const MAX_LISTED_SYMPTOMS = 5;
 
-const toPlain = (text: LocalizedText, lang: Lang) => text[lang].replaceAll('`', '');
+const withoutBackticks = (text: LocalizedText, lang: Lang) => text[lang].replaceAll('`', '');
 
-function listSymptoms(title: LocalizedText, symptoms: readonly Symptom[], lang: Lang): string[] {
-  const lines = [...new Set(symptoms.map(({ text }) => `  ${toPlain(text, lang)}`))];
+/** A titled list after an empty line, or nothing if there are no symptoms. */
+function formatSymptomList(
+  title: LocalizedText,
+  symptoms: readonly Symptom[],
+  lang: Lang,
+): string[] {
+  const lines = [...new Set(symptoms.map(({ text }) => `  ${withoutBackticks(text, lang)}`))];
   const omitted = lines.length - MAX_LISTED_SYMPTOMS;
   const rest = omitted > 0 ? [`  ${TERMINAL_TEXTS.more(omitted)[lang]}`] : [];
   return lines.length === 0
@@ -55,11 +60,14 @@ export function formatProblems(
   const { healthy, problems: count, next } = TERMINAL_TEXTS;
   const rows = problems.flatMap(({ text }, i) => {
     const root = roots[i];
-    return [`${i + 1}. ${toPlain(text, lang)}`, ...(root ? [`   ${toPlain(root, lang)}`] : [])];
+    return [
+      `${i + 1}. ${withoutBackticks(text, lang)}`,
+      ...(root ? [`   ${withoutBackticks(root, lang)}`] : []),
+    ];
   });
   const lines =
     problems.length === 0
-      ? [healthy[lang], ...listSymptoms(TERMINAL_TEXTS.changing, changing, lang)]
+      ? [healthy[lang], ...formatSymptomList(TERMINAL_TEXTS.changing, changing, lang)]
       : [count(problems.length)[lang], ...rows, '', next[lang]];
   return `${lines.join('\n')}\n`;
 }
@@ -86,13 +94,13 @@ export function formatChain(
     const indented = details
       .flatMap((detail) => detail.trimEnd().split('\n'))
       .map((line) => `   ${line}`);
-    return [`${i + 1}. ${branch}${toPlain(text, lang)}`, ...indented];
+    return [`${i + 1}. ${branch}${withoutBackticks(text, lang)}`, ...indented];
   };
   const isWell = verdict === 'healthy' || verdict === 'changing';
   const lines = isWell
     ? [
         TERMINAL_TEXTS.healthySubject(name)[lang],
-        ...listSymptoms(
+        ...formatSymptomList(
           TERMINAL_TEXTS.changing,
           links.map((link) => ({ ...link, id: '' })),
           lang,
@@ -101,7 +109,7 @@ export function formatChain(
     : [
         ...links.flatMap(formatLink),
         ...(proof ? ['', proof.text[lang]] : []),
-        ...listSymptoms(TERMINAL_TEXTS.sameCause, sameCause, lang),
+        ...formatSymptomList(TERMINAL_TEXTS.sameCause, sameCause, lang),
       ];
   return `${lines.join('\n')}\n`;
 }

@@ -1,2 +1,2 @@
-/** Work of later engines names the revision of its lab or starting cluster. */
+/** The last engine whose saved work does not name the revision of its lab or starting cluster. */
 export const LAST_UNREVISED_ENGINE = 15;

@@ -1,7 +1,9 @@
 /** Encodes and decodes the compressed parts of a link. */
 
+/** A payload is `VERSION.BASE64URL`. Version 1 is deflated JSON, and 2 is a coding made for commands. */
 const PAYLOAD_VERSION = 1;
 const COMMANDS_VERSION = 2;
+/** Gives null if the coder's code cannot be fetched. */
 const loadCommandCoder = () => import('./commandCoder').catch(() => null);
 /** Decompression stops at this size. Orrery never creates a larger link. */
 export const MAX_PAYLOAD_BYTES = 5 * 1024 * 1024;
@@ -32,8 +34,10 @@ export async function encodePayload(value: unknown): Promise<string> {
 
 /** Uses format 2 for actions with commands, if its code can be loaded and its result is shorter. */
 export async function encodeCommands(actions: unknown): Promise<string> {
-  const [json, deflated] = [JSON.stringify(actions), await encodePayload(actions)];
-  const packed = json.includes('"command":') && (await loadCommandCoder())?.compressCommands(json);
+  const json = JSON.stringify(actions);
+  const deflated = await encodePayload(actions);
+  const hasCommands = json.includes('"command":');
+  const packed = hasCommands ? (await loadCommandCoder())?.compressCommands(json) : undefined;
   const coded = packed ? `${COMMANDS_VERSION}.${toBase64Url(packed)}` : deflated;
   return coded.length < deflated.length ? coded : deflated;
 }
@@ -44,16 +48,19 @@ export async function decodePayload(text: string, part: string): Promise<DecodeR
   const match = /^(\d{1,6})\.(.*)$/s.exec(text.replace(/\s+/g, ''));
   if (match === null)
     return createProblem('truncated', part, 'the link is cut off or was never complete');
-  const coder = Number(match[1]) === COMMANDS_VERSION && part === 'a' && (await loadCommandCoder());
-  if (coder === null)
+  const [, version, encoded = ''] = match;
+  // Only the actions, which are the part `a`, may use the coding for commands.
+  const usesCoder = Number(version) === COMMANDS_VERSION && part === 'a';
+  const coder = usesCoder ? await loadCommandCoder() : null;
+  if (usesCoder && coder === null)
     return createProblem('invalid', part, 'the code that reads it did not load; reload the page');
-  if (!coder && Number(match[1]) !== PAYLOAD_VERSION)
+  if (!usesCoder && Number(version) !== PAYLOAD_VERSION)
     return createProblem(
       'newer',
       part,
-      `the link was made with a newer version (format ${match[1]})`,
+      `the link was made with a newer version (format ${version})`,
     );
-  const packed = fromBase64Url(match[2] ?? '');
+  const packed = fromBase64Url(encoded);
   if (packed === null)
     return createProblem('tampered', part, 'the link contains invalid characters');
   let bytes: Uint8Array | null;

@@ -26,44 +26,59 @@ const WITHOUT_WORK: readonly LocalizedText[] = [
   REASONS.largeAttachment,
 ];
 
+/** Picks one row for each student from all that was handed in, or says why the instructor must. */
 export function chooseRows(rows: readonly GradeRow[]): ChosenRows {
   const getKey = ({ sender, student }: GradeRow) => getStudentKey(getSenderId(sender) || student);
-  const counted: GradeRow[] = [];
-  const undecided: LeftOut[] = [];
-  const known = rows.filter(
+  const attributable = rows.filter(
     (row) => row.sender || row.enteredPoints || (row.student !== '' && row.status !== 'duplicate'),
   );
   // A file that came by another way, such as email, belongs to the sender who uses its name.
-  const senders = new Map(
-    known
+  const sentRowsByStudent = new Map(
+    attributable
       .filter(({ sender, status, isDisputed }) => sender && status === 'graded' && !isDisputed)
       .map((row) => [getStudentKey(row.student), row]),
   );
-  const getOwner = (row: GradeRow) => (row.sender ? row : (senders.get(getKey(row)) ?? row));
-  for (const own of groupBy(known, (row) => getKey(getOwner(row)))) {
-    const decided = own.filter(({ enteredPoints }) => enteredPoints !== undefined);
-    const candidates = decided.length > 0 ? decided : own.filter(mayHoldWork);
-    const doubtful = candidates.find(
-      (row) => getTotal(row) === null || (row.isDisputed && decided.length === 0),
-    );
-    const row = doubtful ?? candidates.at(-1) ?? own[0];
+  const getOwner = (row: GradeRow) =>
+    row.sender ? row : (sentRowsByStudent.get(getKey(row)) ?? row);
+  const counted: GradeRow[] = [];
+  const undecided: LeftOut[] = [];
+  for (const studentRows of groupBy(attributable, (row) => getKey(getOwner(row)))) {
+    const { row, reason } = chooseStudentRow(studentRows);
     if (row === undefined) continue;
-    const results = new Set(candidates.map((it) => listPoints(it).join()));
-    // Two students can have the same name on a form.
-    const seeds = new Set(candidates.flatMap(({ seed }) => seed ?? []));
     const { sender } = getOwner(row);
-    const named = sender === row.sender ? row : { ...row, sender };
-    if (doubtful !== undefined || candidates.length === 0) {
-      const reason = {
-        en: listReasons(row, 'en').join('; '),
-        ko: listReasons(row, 'ko').join('; '),
-      };
-      undecided.push({ row: named, reason });
-    } else if (results.size > 1 || seeds.size > 1)
-      undecided.push({ row: named, reason: REASONS.sameStudent(candidates.length) });
-    else counted.push(named);
+    const rowWithSender = sender === row.sender ? row : { ...row, sender };
+    if (reason === undefined) counted.push(rowWithSender);
+    else undecided.push({ row: rowWithSender, reason });
   }
   return { counted, undecided };
+}
+
+/** The row that stands for one student's rows. With a `reason`, its points are not certain. */
+function chooseStudentRow(rows: readonly GradeRow[]): {
+  row: GradeRow | undefined;
+  reason?: LocalizedText;
+} {
+  // Points that the instructor has entered overrule all other rows, and any dispute.
+  const entered = rows.filter(({ enteredPoints }) => enteredPoints !== undefined);
+  const candidates = entered.length > 0 ? entered : rows.filter(mayHoldWork);
+  const doubtful =
+    candidates.length === 0
+      ? rows[0]
+      : candidates.find(
+          (row) => getTotal(row) === null || (row.isDisputed && entered.length === 0),
+        );
+  if (doubtful !== undefined) {
+    const joinReasons = (lang: keyof LocalizedText) => listReasons(doubtful, lang).join('; ');
+    return { row: doubtful, reason: { en: joinReasons('en'), ko: joinReasons('ko') } };
+  }
+  const distinctPoints = new Set(candidates.map((row) => listPoints(row).join()));
+  // Different seeds mean two students, who can have the same name on a form.
+  const distinctSeeds = new Set(candidates.flatMap(({ seed }) => seed ?? []));
+  const disagree = distinctPoints.size > 1 || distinctSeeds.size > 1;
+  return {
+    row: candidates.at(-1),
+    ...(disagree && { reason: REASONS.sameStudent(candidates.length) }),
+  };
 }
 
 /** False for what cannot change a grade, such as a screenshot or a second copy. */

@@ -1,6 +1,6 @@
 /**
- * The last guard for work of an earlier engine: if it may have lost points because Orrery has
- * changed, the instructor decides. See docs/compatibility.md.
+ * Notices when work of an earlier engine may have lost points only because Orrery has changed, so
+ * that the instructor decides its grade. See docs/compatibility.md.
  */
 
 import type { LocalizedText } from '../../i18n/text';
@@ -21,7 +21,7 @@ interface TypedLine {
 /** Students choose what they type, and a reason has to fit in a table. */
 const MAX_QUOTED_CHARS = 200;
 
-/** How every engine has answered the usual mistakes. A tool that becomes stricter says otherwise. */
+/** The errors that every engine has given for the usual mistakes. Any other may be a new strictness. */
 const FAMILIAR_ERRORS = [
   // The API server, or the way to it.
   /^(Error from server|The \w+ ".*" is invalid|The request is invalid|The connection to the server|Unable to connect)/,
@@ -44,15 +44,16 @@ const FAMILIAR_ERRORS = [
   /^Orrery: /,
 ];
 
-/** Such a line changes nothing, unless its output goes somewhere. */
-const LOOKING_LINE =
+/** A command that changes nothing, and whose output goes nowhere. */
+const READ_ONLY_LINE =
   /^(kubectl (-n \S+ )?(get|describe|logs|explain|top|auth (can-i|whoami)|wait|rollout (status|history))|systemctl status|crictl (ps|pods|logs|inspect)|journalctl|cat|grep|ls)\b[^;&|>\n]*$/;
 
+/** Pairs the work's `kubectl` actions with the terminal's records of them. */
 export function listTypedLines(
   actions: readonly TimedAction[],
   commands: readonly KubectlCommand[],
 ): TypedLine[] {
-  const byStart = new Map(commands.map((it) => [`${it.since} ${it.line}`, it]));
+  const byStart = new Map(commands.map((command) => [`${command.since} ${command.line}`, command]));
   return actions.flatMap(({ at, action }, index) => {
     const command = action.do === 'kubectl' && byStart.get(`${at} ${action.command}`);
     return command ? { index, command } : [];
@@ -87,47 +88,54 @@ export function findLoweredGrade(
   return broken ? REASONS.brokenLine(...quote(broken)) : REASONS.lostGoal(lost);
 }
 
-/** Hand-ins up to engine 17 hold no results, so this is a judgment from the line and its error. */
+/**
+ * Whether a line that fails now may have worked for the student. Hand-ins up to engine 17 hold no
+ * results, so this is judged from the line and its error.
+ */
 function mayHaveWorked({ index, command }: TypedLine, lines: readonly TypedLine[]): boolean {
   const errors = listErrors(command);
-  if (errors.length === 0 || LOOKING_LINE.test(getOwnText(command))) return false;
+  if (errors.length === 0 || READ_ONLY_LINE.test(getBareLine(command))) return false;
   if (hasUsualError(command.line, errors)) return false;
   // A student who has tried again has seen the error.
   return !lines.some(
     (later) =>
-      later.index > index && !later.command.failed && getStart(later.command) === getStart(command),
+      later.index > index &&
+      !later.command.failed &&
+      getAttemptKey(later.command) === getAttemptKey(command),
   );
 }
 
 function hasUsualError(line: string, errors: readonly string[]): boolean {
-  const last = errors.findLastIndex((error) => FAMILIAR_ERRORS.some((it) => it.test(error)));
+  const lastFamiliarIndex = errors.findLastIndex((error) =>
+    FAMILIAR_ERRORS.some((pattern) => pattern.test(error)),
+  );
+  if (lastFamiliarIndex < 0) return false;
   // In `rm FILE; kubeadm …`, rm's error does not explain kubeadm's.
-  const hasLaterError =
-    line.includes(';') && errors.slice(last + 1).some((it) => /^error/.test(it));
-  return last >= 0 && !hasLaterError;
+  const laterErrors = errors.slice(lastFamiliarIndex + 1);
+  return !(line.includes(';') && laterErrors.some((error) => error.startsWith('error')));
 }
 
 /** The machine and the first words, which a second try has in common with the first. */
-function getStart(command: KubectlCommand): string {
+function getAttemptKey(command: KubectlCommand): string {
   const machine = /^\s*ssh (?:\S+@)?(\S+)/.exec(command.line)?.[1] ?? command.location?.node ?? '';
-  const words = getOwnText(command).split(/\s+/);
+  const words = getBareLine(command).split(/\s+/);
   // `kubeadm init phase certs apiserver` and `… certs ca` do different things.
   const count = words[2] === 'phase' ? 5 : 3;
   return [machine, ...words.slice(0, count)].join(' ');
 }
 
 /** The line without what only says where and as whom it runs. */
-function getOwnText({ line }: KubectlCommand): string {
+function getBareLine({ line }: KubectlCommand): string {
   return line.replace(/^\s*(ssh \S+ +)?(sudo +)?/, '').replace(/^k /, 'kubectl ');
 }
 
-/** A notice that accompanies a tool's own error does not explain the failure. */
-function listErrors({ said = [], unsimulated }: KubectlCommand): string[] {
-  const errors = said
+/** The lines of standard error, without warnings, and without Orrery's notices beside a tool's own error. */
+function listErrors({ said: chunks = [], unsimulated }: KubectlCommand): string[] {
+  const errors = chunks
     .flatMap(({ text, isError }) => (isError ? text.split('\n') : []))
     .filter((text) => text.trim() !== '' && !/^(Warning:|W\d* )/.test(text));
-  const own = errors.filter((text) => !text.startsWith('Orrery: '));
-  return own.length > 0 && unsimulated === undefined ? own : errors;
+  const toolErrors = errors.filter((text) => !text.startsWith('Orrery: '));
+  return toolErrors.length > 0 && unsimulated === undefined ? toolErrors : errors;
 }
 
 function quote({ command }: TypedLine): [line: string, error: string] {

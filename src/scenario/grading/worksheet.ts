@@ -32,37 +32,44 @@ export interface Participant {
   readonly cells: Cells;
 }
 
+/** A word and a number, such as `Participant 12`. */
 const IDENTIFIER = /^(\p{L}\D+?) ?(\d+)$/u;
 const NUMBER = /^\d+(?:[.,]\d+)?$/;
+/** A dash, or a time of day and a year in either order. */
 const LAST_MODIFIED = /^-$|\d[:.]\d\d\b.*\d{4}|\d{4}.*\d[:.]\d\d/;
 
-/** Returns null for any other table. */
+/**
+ * Returns null for any other table. Titles are in the site's language, so a column whose title is
+ * not known is found by its position or its content.
+ */
 export function readWorksheet(table: readonly Cells[], source: string): Worksheet | null {
+  // A row with at most two cells is blank, or a remark.
   const filled = table.filter((cells) => cells.filter((cell) => cell.trim()).length > 2);
   const [header = [], ...rows] = filled;
-  const findColumn = (title: RegExp) => header.findIndex((it) => title.test(cleanName(it)));
-  const titledId = findColumn(/^(?:identifier|식별자)$/i);
-  const idColumn = Math.max(0, titledId);
-  const body = rows.filter((cells) => IDENTIFIER.test(cleanName(cells[idColumn] ?? '')));
-  if (body.length === 0) return null;
-  const titledMax = titledId < 0 ? -1 : findColumn(/^(?:maximum grade|scale)$/i);
-  const maxColumn = titledMax < 0 ? findMaxColumn(body, titledId >= 0) : titledMax;
-  const gradeColumn = titledMax < 0 ? maxColumn - 1 : findColumn(/^grade$/i);
+  const findColumn = (title: RegExp) => header.findIndex((cell) => title.test(cleanName(cell)));
+  const titledIdColumn = findColumn(/^(?:identifier|식별자)$/i);
+  const idColumn = Math.max(0, titledIdColumn);
+  const participantRows = rows.filter((cells) => IDENTIFIER.test(cleanName(cells[idColumn] ?? '')));
+  if (participantRows.length === 0) return null;
+  const titledMaxColumn = titledIdColumn < 0 ? -1 : findColumn(/^(?:maximum grade|scale)$/i);
+  const maxColumn =
+    titledMaxColumn < 0 ? findMaxColumn(participantRows, titledIdColumn >= 0) : titledMaxColumn;
+  const gradeColumn = titledMaxColumn < 0 ? maxColumn - 1 : findColumn(/^grade$/i);
   if (gradeColumn < 0) return null;
-  const max = cleanName(body[0]?.[maxColumn] ?? '');
-  const titledName = findColumn(/^full name$/i);
-  const nameColumn = titledName < 0 ? idColumn + 1 : titledName;
+  const max = cleanName(participantRows[0]?.[maxColumn] ?? '');
+  const titledNameColumn = findColumn(/^full name$/i);
+  const nameColumn = titledNameColumn < 0 ? idColumn + 1 : titledNameColumn;
   const groupColumn = findColumn(/^(?:group|그룹|모둠)$/i);
   const lockColumn = findColumn(/^grade can be changed$/i);
-  const participants = body.map((cells): Participant => {
+  const participants = participantRows.map((cells): Participant => {
     const texts = cells.map(cleanName);
     const [, prefix = '', id = ''] = IDENTIFIER.exec(texts[idColumn] ?? '') ?? [];
     return {
       id,
       names: [texts[nameColumn] ?? '', prefix],
       details: texts.slice(0, gradeColumn).map(toPlainId),
-      groups: texts.filter((_, i) =>
-        groupColumn < 0 ? i < gradeColumn && i !== nameColumn : i === groupColumn,
+      groups: texts.filter((_, column) =>
+        groupColumn < 0 ? column < gradeColumn && column !== nameColumn : column === groupColumn,
       ),
       isLocked: texts[lockColumn] === 'No',
       cells,
@@ -79,21 +86,26 @@ export function readWorksheet(table: readonly Cells[], source: string): Workshee
   };
 }
 
-/** In any language, the maximum is one number in all rows, between the grade and a word. */
-function findMaxColumn(body: readonly Cells[], mayBeWhole: boolean): number {
-  return (body[0] ?? []).findIndex(
-    (max, i) =>
-      NUMBER.test(max) &&
-      (mayBeWhole || /\D/.test(max)) &&
-      body.every((cells) => {
-        const [grade = '', own, word = '', ...rest] = cells.slice(i - 1);
-        const isBetween = (grade === '' || NUMBER.test(grade)) && /^\p{L}/u.test(word);
-        return own === max && isBetween && rest.some((cell) => LAST_MODIFIED.test(cell));
-      }),
-  );
+/**
+ * In any language, the maximum is the same number in all rows, between the grade and a word, with a
+ * date further on. Unless `mayBeWhole`, it must have decimals, as Moodle itself writes it.
+ */
+function findMaxColumn(rows: readonly Cells[], mayBeWhole: boolean): number {
+  const [firstRow = []] = rows;
+  return firstRow.findIndex((max, column) => {
+    const hasDecimals = /\D/.test(max);
+    if (!NUMBER.test(max) || !(mayBeWhole || hasDecimals)) return false;
+    return rows.every((cells) => {
+      const [grade = '', cell, nextCell = '', ...laterCells] = cells.slice(column - 1);
+      const followsGrade = grade === '' || NUMBER.test(grade);
+      const precedesWord = /^\p{L}/u.test(nextCell);
+      const precedesDate = laterCells.some((later) => LAST_MODIFIED.test(later));
+      return cell === max && followsGrade && precedesWord && precedesDate;
+    });
+  });
 }
 
-/** File names lose their punctuation. */
+/** Keeps only letters and digits, because a name loses its punctuation in a folder's name. */
 function toLetters(text: string): string {
   return text.toLowerCase().replace(/[^\p{L}\p{M}\p{N}]/gu, '');
 }
@@ -109,27 +121,37 @@ function findMembers(participants: readonly Participant[], group: string): Parti
   return isOneGroup ? found.map(({ member }) => member) : [];
 }
 
+/** Finds the owner of a folder of Moodle's download, which is named after a participant or a group. */
+function findByFolder(
+  participants: readonly Participant[],
+  moodleId: string,
+  folderName: string,
+): Participant[] {
+  // A group's folder has the group's id, which may also be the number of some participant.
+  const letters = toLetters(folderName);
+  const isNamed = ({ names }: Participant) => names.map(toLetters).includes(letters);
+  const numbered = participants.filter(({ id }) => id === moodleId);
+  if (letters === '' || numbered.some(isNamed)) return numbered;
+  const members = findMembers(participants, folderName);
+  if (members.length > 0) return members;
+  // Some sites add the user name or the ID number to the folder's name.
+  return numbered.filter(
+    ({ names: [fullName = ''] }) => fullName !== '' && letters.includes(toLetters(fullName)),
+  );
+}
+
 /** Returns the one participant who fits, or the members of a group, or nobody. */
 export function findParticipants(
   { participants }: Worksheet,
   sender: Sender | undefined,
   student: string,
 ): Participant[] {
+  if (sender?.moodleId !== undefined)
+    return findByFolder(participants, sender.moodleId, sender.name ?? '');
   const findByDetail = (text: string, toKey: (text: string) => string) =>
     participants.filter(({ details }) =>
       details.some((detail) => toKey(text) !== '' && toKey(detail) === toKey(text)),
     );
-  if (sender?.moodleId !== undefined) {
-    // A group's folder has the group's id, which may also be the number of some participant.
-    const name = toLetters(sender.name ?? '');
-    const isNamed = ({ names }: Participant) => names.map(toLetters).includes(name);
-    const numbered = participants.filter(({ id }) => id === sender.moodleId);
-    if (name === '' || numbered.some(isNamed)) return numbered;
-    const members = findMembers(participants, sender.name ?? '');
-    if (members.length > 0) return members;
-    // Some sites add the user name or the ID number to the folder's name.
-    return numbered.filter(({ names: [own = ''] }) => own !== '' && name.includes(toLetters(own)));
-  }
   const toKey = (text: string) => text.toLowerCase().replaceAll(' ', '');
   const toAccount = (text: string) => toKey(text).replace(/@.*/, '');
   const ids = [sender?.email, sender?.login, sender?.number].flatMap((id) => id ?? []);

@@ -1,4 +1,7 @@
-/** The checks that compare the cluster with what it was when the work started. */
+/**
+ * The goal checks that compare the cluster with what it was when the work started: `same` (the object
+ * was not replaced), `unchanged` (its fields were not edited) and `gained` (a list got exactly these).
+ */
 
 import type { KubeObject, Node } from '../../sim/kube/types';
 import { checkExpectation, getAllByPath, getByPath, toDottedPath } from '../outcome';
@@ -15,27 +18,30 @@ export function comparesWithStart({ same, unchanged, gained }: ValueCheck): bool
   return (same ?? unchanged ?? gained) !== undefined;
 }
 
+/** `outcome` is the cluster now, and `start` the cluster when the work started. */
 export function checkAgainstStart(check: ValueCheck, outcome: object, start: object): CheckResult {
   const { path, same, unchanged, gained } = check;
-  const holds = same ?? unchanged ?? true;
+  const expectsNoChange = same ?? unchanged ?? true;
+  const quality = same === undefined ? 'unchanged' : 'the same object';
   const expected = gained
     ? `gained exactly ${JSON.stringify(gained)}`
-    : `is ${holds ? '' : 'not '}${same === undefined ? 'unchanged' : 'the same object'}`;
-  const objects = listObjectPaths(path, start);
+    : `is ${expectsNoChange ? '' : 'not '}${quality}`;
+  const objectPaths = listObjectPaths(path, start);
   // A misspelled path must not count as something that was left alone.
   const existed = checkExpectation({ path, exists: true }, start);
   if (!existed.ok) return { ...existed, expected };
-  if (same !== undefined && objects.length === 0)
+  if (same !== undefined && objectPaths.length === 0)
     return { ok: false, path, expected, actual: 'not a Kubernetes object' };
-  const [change] = gained
-    ? listGains(check, outcome, start)
-    : (objects.length > 0 ? objects : [path]).flatMap((each) =>
-        same === undefined
-          ? listEdits(each, check, outcome, start)
-          : listLosses(each, outcome, start),
-      );
+  const listChanges = (): Change[] => {
+    if (gained) return listGains(check, outcome, start);
+    if (same !== undefined) return objectPaths.flatMap((each) => listLosses(each, outcome, start));
+    const paths = objectPaths.length > 0 ? objectPaths : [path];
+    return paths.flatMap((each) => listEdits(each, check, outcome, start));
+  };
+  const [change] = listChanges();
   const actual = change ? `${change.kind}: ${change.what}` : 'unchanged';
-  const ok = holds === (change === undefined);
+  const ok = expectsNoChange === (change === undefined);
+  // A deleted object never gets its UID back.
   const isDeadEnd = same === true && !ok;
   return { ok, path, expected, actual, ...(change && { change }), ...(isDeadEnd && { isDeadEnd }) };
 }
@@ -68,22 +74,36 @@ function listLosses(path: string, outcome: object, start: object): Change[] {
 
 function listEdits(path: string, check: ValueCheck, outcome: object, start: object): Change[] {
   const base = check.path === 'objects' ? check.path : path;
-  const exceptions = (check.except ?? []).map((each) => `${base}.${toDottedPath(each)}`.split('.'));
-  function compare(before: unknown, now: unknown, what: string): Change[] {
-    const keys = what.split('.');
-    const isExcepted = exceptions.some(
-      (each) => each.length <= keys.length && each.every((key, i) => [keys[i], '*'].includes(key)),
+  const exceptions = (check.except ?? []).map((field) =>
+    `${base}.${toDottedPath(field)}`.split('.'),
+  );
+  /** An exception covers all that is below it, and its `*` stands for any key. */
+  function isExcepted(fieldPath: string): boolean {
+    const keys = fieldPath.split('.');
+    return exceptions.some(
+      (exception) =>
+        exception.length <= keys.length &&
+        exception.every((key, i) => key === '*' || key === keys[i]),
     );
-    if (before === now || isExcepted || (before === undefined && BINDING_FIELD.test(what)))
-      return [];
-    if (isKubeObject(before))
-      return isKubeObject(now) &&
-        now.metadata.deletionTimestamp === before.metadata.deletionTimestamp
-        ? compare(getWrittenFields(before), getWrittenFields(now), what)
-        : [{ kind: 'deleted', what }];
-    const [a, b] = [before ?? {}, now ?? {}] as [Fields, Fields];
-    if (typeof a !== 'object' || typeof b !== 'object') return [{ kind: 'changed', what }];
-    return Object.keys({ ...a, ...b }).flatMap((key) => compare(a[key], b[key], `${what}.${key}`));
+  }
+  function compare(before: unknown, now: unknown, fieldPath: string): Change[] {
+    const isNewBinding = before === undefined && BINDING_FIELD.test(fieldPath);
+    if (before === now || isNewBinding || isExcepted(fieldPath)) return [];
+    if (isKubeObject(before)) {
+      if (
+        !isKubeObject(now) ||
+        now.metadata.deletionTimestamp !== before.metadata.deletionTimestamp
+      )
+        return [{ kind: 'deleted', what: fieldPath }];
+      return compare(getWrittenFields(before), getWrittenFields(now), fieldPath);
+    }
+    // An absent value is the same as an empty map or list.
+    const [oldFields, newFields] = [before ?? {}, now ?? {}] as [Fields, Fields];
+    if (typeof oldFields !== 'object' || typeof newFields !== 'object')
+      return [{ kind: 'changed', what: fieldPath }];
+    return Object.keys({ ...oldFields, ...newFields }).flatMap((key) =>
+      compare(oldFields[key], newFields[key], `${fieldPath}.${key}`),
+    );
   }
   const read = path.includes('*') ? getAllByPath : getByPath;
   return compare(read(start, path), read(outcome, path), path);
@@ -98,6 +118,7 @@ function getWrittenFields(object: KubeObject): Fields {
   return { ...fields, spec: { ...spec, taints } };
 }
 
+/** The items that a list has gained although it should not, and those that it should have gained. */
 function listGains(check: ValueCheck, outcome: object, start: object): Change[] {
   const { path, gained = [], except = [] } = check;
   const read = (from: object) =>
@@ -107,7 +128,11 @@ function listGains(check: ValueCheck, outcome: object, start: object): Change[] 
   const now = read(outcome);
   const allowed = [...read(start), ...gained, ...except];
   return [
-    ...now.filter((it) => !allowed.includes(it)).map((what): Change => ({ kind: 'gained', what })),
-    ...gained.filter((it) => !now.includes(it)).map((what): Change => ({ kind: 'missing', what })),
+    ...now
+      .filter((item) => !allowed.includes(item))
+      .map((what): Change => ({ kind: 'gained', what })),
+    ...gained
+      .filter((item) => !now.includes(item))
+      .map((what): Change => ({ kind: 'missing', what })),
   ];
 }

@@ -1,4 +1,4 @@
-/** The hard setting of a lab whose variants have groups: two variants in one run. */
+/** Builds a lab's hard setting, in which one run has the faults of two variants of different groups. */
 
 import type { LocalizedText } from '../../i18n/text';
 import { applyMergePatch } from '../../sim/kernel/json';
@@ -35,19 +35,22 @@ export function scramble<T>(items: readonly T[]): T[] {
  */
 export function combineVariants(lab: WrittenPart, [first, second]: [number, number]): WrittenPart {
   const variants = lab.variants as readonly WrittenPart[];
-  const [a = {}, b = {}] = [variants[first], variants[second]];
-  const joinLists = (key: string) => [a[key] ?? [], b[key] ?? []].flat();
-  const [firstRepair, secondRepair] = [a.solution ?? lab.solution, b.solution ?? lab.solution];
-  const causes = [a.cause ?? lab.cause, b.cause ?? lab.cause];
+  const [firstVariant = {}, secondVariant = {}] = [variants[first], variants[second]];
+  const joinLists = (key: string) => [firstVariant[key] ?? [], secondVariant[key] ?? []].flat();
+  const [firstRepair, secondRepair] = [
+    firstVariant.solution ?? lab.solution,
+    secondVariant.solution ?? lab.solution,
+  ];
+  const causes = [firstVariant.cause ?? lab.cause, secondVariant.cause ?? lab.cause];
   // `wrong` and `alternatives` stay out, because each is written for its fault alone.
   return {
     name: `pair-${first + 1}-${second + 1}`,
-    variables: { ...a.variables, ...b.variables },
-    cluster: applyMergePatch(a.cluster ?? {}, b.cluster ?? {}),
+    variables: { ...firstVariant.variables, ...secondVariant.variables },
+    cluster: applyMergePatch(firstVariant.cluster ?? {}, secondVariant.cluster ?? {}),
     objects: joinLists('objects'),
     timeline: joinLists('timeline'),
     hints: joinLists('hints'),
-    symptom: joinTexts([a.symptom, TWO_FAULTS], ' '),
+    symptom: joinTexts([firstVariant.symptom, TWO_FAULTS], ' '),
     ...(causes.some(Boolean) && { cause: joinTexts(causes, '\n\n') }),
     ...(Array.isArray(firstRepair) &&
       Array.isArray(secondRepair) && {

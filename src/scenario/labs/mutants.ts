@@ -1,4 +1,7 @@
-/** Small changes to a lab's solution. One that passes is another right answer, or a gap in the goals. */
+/**
+ * Mutation testing for a lab's goals: tries small changes to its solution. A changed solution that
+ * still passes is either another right answer, or shows a gap in the goals.
+ */
 
 import type { Action } from '../../actions/registry';
 import type { LabChecker } from './checker';
@@ -14,8 +17,17 @@ interface Mutant {
   readonly actions: readonly TimedAction[];
 }
 
-/** Finds the parts of a text that can be changed, and gives their replacements. */
-type Mutation = readonly [RegExp, (found: string) => readonly (string | number)[]];
+/** One kind of change: the parts of a text that it applies to, and what each is replaced with. */
+interface Mutation {
+  readonly pattern: RegExp;
+  listReplacements(found: string): readonly (string | number)[];
+}
+
+/** A changed copy of a value, and a description of the change. */
+interface Mutated {
+  readonly value: unknown;
+  readonly description: string;
+}
 
 const OPPOSITES = [
   ['In', 'NotIn'],
@@ -30,56 +42,87 @@ const OPPOSITES = [
   ['true', 'false'],
 ];
 
-const IMAGES: Mutation = [
-  /(?<=image"?[=:] ?"?|set image .{1,200}=)[\w./-]+(?::[\w.-]+)?/g,
-  (image) => [image.startsWith('redis') ? 'nginx:1.27' : 'redis:7'],
-];
-const OPERATORS: Mutation = [
-  new RegExp(`\\b(?:${OPPOSITES.flat().join('|')})\\b`, 'g'),
-  (word) =>
+const IMAGES: Mutation = {
+  // After `image=`, `image:` or `set image … NAME=`.
+  pattern: /(?<=image"?[=:] ?"?|set image .{1,200}=)[\w./-]+(?::[\w.-]+)?/g,
+  listReplacements: (image) => [image.startsWith('redis') ? 'nginx:1.27' : 'redis:7'],
+};
+
+const OPERATORS: Mutation = {
+  pattern: new RegExp(`\\b(?:${OPPOSITES.flat().join('|')})\\b`, 'g'),
+  listReplacements: (word) =>
     OPPOSITES.filter((pair) => pair.includes(word))
       .flat()
-      .filter((it) => it !== word),
-];
-/** Of a version, only the last part. */
-const NUMBERS: Mutation = [
-  /(?<![\d.v]|ssh \S{1,63})\d+(?![\d.]|s\.io)|(?<=v\d\.\d+\.)\d+/g,
-  (digits) => {
+      .filter((other) => other !== word),
+};
+
+/** A whole number that is not part of a version, an address, an ssh host or `k8s.io`. */
+const PLAIN_NUMBER = /(?<![\d.v]|ssh \S{1,63})\d+(?![\d.]|s\.io)/;
+/** The last part of a version such as `v1.34.2`. */
+const PATCH_VERSION = /(?<=v\d\.\d+\.)\d+/;
+
+const NUMBERS: Mutation = {
+  pattern: new RegExp(`${PLAIN_NUMBER.source}|${PATCH_VERSION.source}`, 'g'),
+  listReplacements(digits) {
     const number = Number(digits);
     return number < 10 ? [number + 1, Math.abs(number - 1)] : [number * 2, Math.floor(number / 2)];
   },
+};
+
+/** What precedes a name that a student chooses. */
+const NAME_PREFIXES = [
+  /[=,[]"?|: |":"|- /, // a value in a flag, in YAML or in JSON
+  /(?:kubectl \S+|etcdctl) .{1,200}[ /]/, // an argument after a command's verb
+  /\b(?:(?:un)?cordon|drain|renew|put|del|mv|--name) \/?/, // the first argument of these
 ];
-/** Values in flags, YAML and JSON, and the arguments after a command's verb. */
-const NAMES: Mutation = [
-  /(?<=[=,[]"?|: |":"|- |(?:kubectl \S+|etcdctl) .{1,200}[ /]|\b(?:(?:un)?cordon|drain|renew|put|del|mv|--name) \/?)(?<!(?:apiVersion:|image:|-f) |image=)(?:[a-z]|(?<=[=,])[A-Z])[\w./-]*(?![\w./-]|"?:\s|":)/g,
-  (name) => [`${name}x`],
+const NAME_PARTS = [
+  `(?<=${NAME_PREFIXES.map(({ source }) => source).join('|')})`,
+  /(?<!(?:apiVersion:|image:|-f) |image=)/.source, // not a version, an image or a file
+  /(?:[a-z]|(?<=[=,])[A-Z])[\w./-]*/.source, // the name itself
+  /(?![\w./-]|"?:\s|":)/.source, // whole, and not a key
 ];
 
-/** Returns each changed copy of `value`, with a description of the change. */
-function mutate(value: unknown, mutation: Mutation, field: string): [unknown, string][] {
+const NAMES: Mutation = {
+  pattern: new RegExp(NAME_PARTS.join(''), 'g'),
+  listReplacements: (name) => [`${name}x`],
+};
+
+/** Returns each copy of `value` with one change in it. `field` is the name of the field that holds it. */
+function mutate(value: unknown, mutation: Mutation, field: string): Mutated[] {
   if (value === null || value === undefined || FIXED_FIELDS.includes(field)) return [];
-  if (typeof value === 'object')
-    return Object.entries(value).flatMap(([key, inner]) =>
-      mutate(inner, mutation, Array.isArray(value) ? field : key).map(
-        ([changed, name]): [unknown, string] => [
-          Object.assign(structuredClone(value), { [key]: changed }),
-          name,
-        ],
-      ),
-    );
-  const text = String(value);
-  const [pattern, listReplacements] = mutation;
-  return [...text.matchAll(pattern)].flatMap(({ 0: found, index }) =>
-    [...new Set(listReplacements(found))].map((replacement): [unknown, string] => {
-      const before = text.slice(0, index);
-      const changed = before + replacement + text.slice(index + found.length);
-      const context = /[^\s{,]* ?$/.exec(before.slice(-60))?.[0] ?? '';
-      return [
-        typeof value === 'string' ? changed : JSON.parse(changed),
-        `${field === 'command' ? '' : `${field}: `}${context}${found} → ${replacement}`,
-      ];
-    }),
+  if (typeof value !== 'object') return mutateScalar(value, mutation, field);
+  return Object.entries(value).flatMap(([key, inner]) =>
+    mutate(inner, mutation, Array.isArray(value) ? field : key).map((mutated) => ({
+      value: Object.assign(structuredClone(value), { [key]: mutated.value }),
+      description: mutated.description,
+    })),
   );
+}
+
+const MAX_CONTEXT_CHARS = 60;
+
+function mutateScalar(
+  value: unknown,
+  { pattern, listReplacements }: Mutation,
+  field: string,
+): Mutated[] {
+  const text = String(value);
+  const label = field === 'command' ? '' : `${field}: `;
+  return [...text.matchAll(pattern)].flatMap((match) => {
+    const [found] = match;
+    const before = text.slice(0, match.index);
+    const after = text.slice(match.index + found.length);
+    // The word that leads up to the change, such as `--replicas=`.
+    const context = /[^\s{,]* ?$/.exec(before.slice(-MAX_CONTEXT_CHARS))?.[0] ?? '';
+    return [...new Set(listReplacements(found))].map((replacement) => {
+      const changed = before + replacement + after;
+      return {
+        // A number or a boolean keeps its type.
+        value: typeof value === 'string' ? changed : JSON.parse(changed),
+        description: `${label}${context}${found} → ${replacement}`,
+      };
+    });
+  });
 }
 
 /** The kinds of change take turns, and so do the lines, so that the limit leaves some of each. */
@@ -91,9 +134,9 @@ export function listMutants(solution: readonly TimedAction[]): Mutant[] {
   const changed = [IMAGES, OPERATORS, NUMBERS, NAMES].map((mutation) =>
     interleave(
       solution.map(({ at, action }, i) =>
-        mutate(action, mutation, '').map(([mutated, name]) => ({
-          name: `step ${i + 1}: ${name}`,
-          actions: solution.with(i, { at, action: mutated as Action }),
+        mutate(action, mutation, '').map(({ value, description }) => ({
+          name: `step ${i + 1}: ${description}`,
+          actions: solution.with(i, { at, action: value as Action }),
         })),
       ),
     ),
@@ -101,12 +144,14 @@ export function listMutants(solution: readonly TimedAction[]): Mutant[] {
   return interleave([dropped, ...changed]).slice(0, MAX_MUTANTS);
 }
 
+/** The first of each list, then the second of each, and so on. */
 function interleave(lists: readonly (readonly Mutant[])[]): Mutant[] {
   return Array.from({ length: MAX_MUTANTS }, (_, i) =>
     lists.flatMap((list) => list[i] ?? []),
   ).flat();
 }
 
+/** Judges each mutant, and returns the names of those that pass. */
 export async function tryMutants(
   { solution }: Lab,
   checker: LabChecker,

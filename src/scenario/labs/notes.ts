@@ -1,4 +1,4 @@
-/** Finds the note that answers what a student has done. */
+/** Finds the note with which a lab's goal responds to the student's latest attempt. */
 
 import type { Action } from '../../actions/registry';
 import type { Micros } from '../../sim/kernel/types';
@@ -16,7 +16,7 @@ interface Attempt {
 /** The terminal records what these have done. */
 const TERMINAL_ACTIONS = ['kubectl', 'input', 'interrupt', 'hangup', 'quit'];
 
-/** The latest thing that the student did, apart from looking. */
+/** The latest command or action with which the student tried to change something. */
 export function findAttempt(
   lab: Lab,
   actions: readonly TimedAction[],
@@ -27,13 +27,13 @@ export function findAttempt(
     return cause ? { at: cause.at, line } : [];
   });
   const others = actions
-    .filter(({ action }) => !TERMINAL_ACTIONS.includes(action.do) && !isLooking(action, lab))
+    .filter(({ action }) => !TERMINAL_ACTIONS.includes(action.do) && !isReadOnly(action, lab))
     .map(({ at, action }) => ({ at, line: toLine(action) }));
   return [...typed, ...others].sort((a, b) => a.at - b.at).at(-1);
 }
 
 /** A read is an attempt only if a goal is about what clients get. */
-function isLooking(action: Action, { goals }: Lab): boolean {
+function isReadOnly(action: Action, { goals }: Lab): boolean {
   if (action.do !== 'etcdctl') return false;
   if (/\b(list|status|health|help|timetolive|version)\b|get .*--prefix/.test(action.command))
     return true;
@@ -52,7 +52,9 @@ function hasWords(line: string, pattern: string): boolean {
   const words = line.split(/[^\w.-]+/);
   return pattern
     .split(' ')
-    .every((wanted) => wanted.split('|').some((it) => words.some((word) => word.startsWith(it))));
+    .every((wanted) =>
+      wanted.split('|').some((spelling) => words.some((word) => word.startsWith(spelling))),
+    );
 }
 
 /** `attempt` is the line of the student's latest attempt. */

@@ -4,13 +4,15 @@ import type { Scenario } from '../types';
 import { createLabChecker, type LabChecker } from './checker';
 import type { Lab, ProofResult } from './types';
 
+/** The work of a student who does nothing. */
 const IDLE = { actions: [] };
 
 export async function proveOutage(lab: Lab, checker: LabChecker): Promise<ProofResult[]> {
   const { trigger = [], isOverload, restart = [] } = lab.outage ?? {};
   const { scenario, seed } = checker.input;
   const proveHarmless = async (name: string, changed: Scenario) => {
-    const failed = await (await createLabChecker(changed, seed)).countFailedRequests(IDLE);
+    const changedChecker = await createLabChecker(changed, seed);
+    const failed = await changedChecker.countFailedRequests(IDLE);
     return toSetupProof(name, failed === 0 ? null : `${failed} requests fail`);
   };
   const isHarmed = (await checker.countFailedRequests(IDLE)) > 0;

@@ -9,8 +9,11 @@ import { isSetupLine, SETUP_PREFIX } from './setupLine';
 import type { Lab, LabPart, TimedAction } from './types';
 
 /** The checks of a part are run again for at most this many of the times that it was left. */
+/** The exit code of a line that Ctrl-C has ended. */
+const EXIT_INTERRUPTED = 130;
 const MAX_LEAVING_TIMES = 8;
 
+/** The number of the part that the student turned to last. Parts count from 1. */
 export function getOpenPart(actions: readonly TimedAction[]): number {
   return actions.reduce((open, { action }) => (action.do === 'openPart' ? action.part : open), 1);
 }
@@ -20,13 +23,13 @@ export function turnToPart(lab: Lab, actions: readonly TimedAction[], part: numb
   const { goals, parts = [] } = lab;
   // A course records its turns too, so that a link to the work opens at the same chapter.
   const isCourse = parts.some(({ chapter }) => chapter !== undefined);
-  const hasTurns =
+  const dependsOnOpenPart =
     isCourse || goals.length > 0 || parts.slice(1).some(hasSetup) || parts.some(hasDirective);
-  if (!hasTurns) return null;
+  if (!dependsOnOpenPart) return null;
   return { do: 'openPart', part, ...(needsSetup(lab, part, actions) && { setup: true }) };
 }
 
-/** Text that waits for a block must not appear because another part ran the same command. */
+/** A comment such as `<!-- orrery: … -->` holds text back until a command has run in its own part. */
 const hasDirective = ({ text }: LabPart) => /<!--+\s*orrery\s*:/i.test(text.en);
 
 const hasSetup = (part?: LabPart) => (part?.setup ?? part?.foreground) !== undefined;
@@ -50,18 +53,21 @@ function needsSetup({ parts }: Lab, part: number, actions: readonly TimedAction[
 
 /** Returns the times at which the student turned from this part to another. */
 export function listLeavingTimes(actions: readonly TimedAction[], part: number): Micros[] {
-  const turns = actions.filter(({ action }) => action.do === 'openPart');
-  const times = turns.flatMap(({ at }, i) =>
-    getOpenPart(turns.slice(Math.max(0, i - 1), i)) === part ? at : [],
-  );
-  return times.length > MAX_LEAVING_TIMES
-    ? times.toSpliced(1, times.length - MAX_LEAVING_TIMES)
-    : times;
+  const times: Micros[] = [];
+  let openPart = 1;
+  for (const { at, action } of actions) {
+    if (action.do !== 'openPart') continue;
+    if (openPart === part) times.push(at);
+    openPart = action.part;
+  }
+  if (times.length <= MAX_LEAVING_TIMES) return times;
+  // Keeps the first time and the latest ones.
+  return times.toSpliced(1, times.length - MAX_LEAVING_TIMES);
 }
 
 /**
- * Returns null if the part's goals can be read: its setup has ended, and no setup up to it has
- * stopped at something that is not simulated. A repair of a fault that never was must not pass.
+ * Returns null if the part's goals can be checked: its setup has ended, and no setup up to it has
+ * stopped at something that is not simulated. Otherwise a goal could pass because its fault never came.
  */
 export function findSetupProblem(
   lab: Lab,
@@ -74,11 +80,15 @@ export function findSetupProblem(
   const setups = commands.filter(({ line }) => lines.some(({ command }) => command === line));
   const unsimulated = setups.find((command) => command.unsimulated)?.unsimulated;
   if (unsimulated !== undefined) return { unsimulated };
-  const isCutShort = ({ exit, line }: KubectlCommand) => isSetupLine(line) && exit === 130;
+  const isCutShort = ({ exit, line }: KubectlCommand) =>
+    isSetupLine(line) && exit === EXIT_INTERRUPTED;
   return setups.some(isCutShort) ? {} : null;
 }
 
-/** With `files`, a line runs on the terminal's first machine, wherever the student has gone. */
+/**
+ * The lines that opening a part runs: its hidden setup, and then its visible `foreground` script.
+ * With `files`, a line runs on the terminal's first machine, wherever the student has gone.
+ */
 export function listSetupActions({ setup, foreground }: LabPart) {
   const hidden = setup && `${SETUP_PREFIX}(cd; \\bash -c ${quoteForShell(setup.text)})`;
   return [
@@ -87,6 +97,7 @@ export function listSetupActions({ setup, foreground }: LabPart) {
   ];
 }
 
+/** Like `dispatchAction`, but an `openPart` action with `setup` runs that part's scripts. */
 export function createDispatch(lab: Lab | undefined): Dispatch {
   return (action, context) => {
     const isSetup = action.do === 'openPart' && action.setup === true;
@@ -96,7 +107,7 @@ export function createDispatch(lab: Lab | undefined): Dispatch {
   };
 }
 
-/** What a guide's first world must be ready for, such as etcdctl, although no action names it. */
+/** The setup lines of all parts. The first world must load what they need, such as etcdctl. */
 export function listHiddenActions(lab: Lab | undefined): Action[] {
   return (lab?.parts ?? []).flatMap(listSetupActions);
 }

@@ -15,51 +15,52 @@ export function readOutage(
   findings: Finding[],
 ): Outage {
   const { report, simplified, trigger = [], overload = false, restart = [] } = outage ?? {};
-  const demand = (isMet: boolean, message: string, fix: string, path: DocumentPath = PATH) => {
+  const check = (isMet: boolean, message: string, fix: string, path: DocumentPath = PATH) => {
     if (!isMet) findings.push(createFinding(path, message, fix));
   };
+  // Homework leaves these out, because they would give the answer away.
   if (assigned === undefined) {
-    demand(
+    check(
       report !== undefined,
       'the report is missing',
       'add "report" with title, by, year and url',
     );
-    demand(
+    check(
       simplified !== undefined,
       'it does not say what was simplified',
       'add "simplified" with a text',
     );
-    demand(
+    check(
       trigger.length > 0,
       'the trigger is missing',
       'add "trigger" with the times of timeline entries, such as [30s]',
     );
   }
   trigger.forEach((time, i) => {
-    demand(
+    check(
       timeline.some(({ at }) => at === time),
       `the timeline has no entry at ${serializeDuration(time)}`,
       'write the "at" of the entry that sets the outage off',
       [...PATH, 'trigger', i],
     );
   });
-  demand(
+  check(
     !overload || restart.length > 0,
     'an overload must outlast a restart',
     'add "restart" with steps that only restart things',
   );
-  demand(
+  check(
     timeline.some(({ action }) => action.do === 'traffic'),
     'the outage has no users',
     'add a timeline entry such as {at: 15s, do: traffic, service: shop}',
   );
-  demand(
+  check(
     goals.some(({ trial, always }) => trial === undefined && always.length === 0),
     'no goal says that the harm has stopped',
     'add a goal with expect',
     ['lab', 'goals'],
   );
-  demand(
+  check(
     goals.some(({ trial }) => trial !== undefined),
     'no goal says that the outage cannot return',
     'add a goal whose trial repeats the trigger',

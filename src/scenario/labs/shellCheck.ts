@@ -1,13 +1,14 @@
 /** Runs a goal's shell check on a copy of the run. */
 
 import { getCommandEngine } from '../../actions/commandEngine';
+import { SECOND } from '../../sim/kernel/time';
 import { quoteForShell } from '../../sim/text/commandLine';
 import { type LabReplayer, listCommands, type ReplayState } from './replay';
 import type { GoalResult, TimedAction } from './types';
 
-const TIMEOUT_MICROS = 120_000_000;
+const TIMEOUT_MICROS = 120 * SECOND;
 const MAX_OUTPUT_LINES = 20;
-/** Shell checks never ran without this engine's corrections. */
+/** The engine that introduced shell checks, so none needs the tools of an earlier one. */
 const FIRST_CHECK_ENGINE = 17;
 /** A check that looks for `CN = jane` was written for OpenSSL 3.0, and must pass for new work too. */
 const EXPECTS_OPENSSL_30 = /\bopenssl\b.*\b(CN|OU?)\)? = /s;
@@ -31,16 +32,16 @@ export async function runShellCheck(
   const command = `bash -c ${quoteForShell(script)}`;
   const engine = findCheckEngine(script, actions);
   const action = { do: 'kubectl', command, newShell: true, ...(engine && { engine }) } as const;
-  const typed = { at: state.at + 1, action };
-  const find = (commands: ReturnType<typeof listCommands>) =>
-    commands.findLast(({ line, since }) => line === command && since >= typed.at);
+  const checkAction = { at: state.at + 1, action };
+  const findCheck = (commands: ReturnType<typeof listCommands>) =>
+    commands.findLast(({ line, since }) => line === command && since >= checkAction.at);
   const end = await replayer.advanceUntil(
     state,
-    [...actions, typed],
-    typed.at + TIMEOUT_MICROS,
-    (commands) => find(commands)?.exit !== undefined,
+    [...actions, checkAction],
+    checkAction.at + TIMEOUT_MICROS,
+    (commands) => findCheck(commands)?.exit !== undefined,
   );
-  const { exit, unsimulated, output: lines = [] } = find(listCommands(end.world)) ?? {};
+  const { exit, unsimulated, output: lines = [] } = findCheck(listCommands(end.world)) ?? {};
   const output = lines.slice(-MAX_OUTPUT_LINES);
   // A program that is not simulated answers every request with such a sentence.
   const notice = unsimulated ?? lines.find((line) => /^Orrery: .* is not simulated/.test(line));

@@ -15,9 +15,15 @@ export function withDialValues(
   values: DialValues,
 ): Scenario | null {
   const { lab } = document as WrittenLab;
+  // A variable lists the values that a seed chooses from, so a list of one fixes it.
   const lists = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, [value]]));
-  const narrow = (part: WrittenPart) => ({ ...part, variables: { ...part.variables, ...lists } });
-  const variants = lab.variants && { variants: lab.variants.map(narrow) };
-  const read = readDocument(withSeed({ ...document, lab: { ...narrow(lab), ...variants } }, seed));
-  return 'scenario' in read ? read.scenario : null;
+  const fixValues = (part: WrittenPart) => ({
+    ...part,
+    variables: { ...part.variables, ...lists },
+  });
+  const variants = lab.variants && { variants: lab.variants.map(fixValues) };
+  const result = readDocument(
+    withSeed({ ...document, lab: { ...fixValues(lab), ...variants } }, seed),
+  );
+  return 'scenario' in result ? result.scenario : null;
 }

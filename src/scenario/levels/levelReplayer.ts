@@ -34,7 +34,7 @@ export class LevelReplayer {
 
   /** Moves beyond the level's end, or after an impossible one, are left unused. */
   play(moves: readonly string[]): Promise<LevelProgress> {
-    return this.remember(JSON.stringify(moves), async () => {
+    return this.getCached(JSON.stringify(moves), async () => {
       if (moves.length === 0) return this.advance(await this.begin(), moves, true);
       const before = await this.play(moves.slice(0, -1));
       const isWaiting = before.next !== null && before.turns.length === moves.length - 1;
@@ -44,7 +44,7 @@ export class LevelReplayer {
 
   /** The whole level as the component plays it. */
   playComponent(): Promise<LevelProgress> {
-    return this.remember('component', async () => this.advance(await this.begin(), [], false));
+    return this.getCached('component', async () => this.advance(await this.begin(), [], false));
   }
 
   /** Goes on after the level's end, with `actions` at times that count from there. */
@@ -65,7 +65,7 @@ export class LevelReplayer {
     return steps;
   }
 
-  private remember(key: string, compute: () => Promise<LevelProgress>): Promise<LevelProgress> {
+  private getCached(key: string, compute: () => Promise<LevelProgress>): Promise<LevelProgress> {
     const progress = this.plays.get(key) ?? compute();
     // A map keeps the order of insertion, so its first key is the least recently used.
     this.plays.delete(key);
@@ -88,11 +88,12 @@ export class LevelReplayer {
     const steps = [...before.steps];
     let turns: readonly Turn[] = before.turns;
     let next: Turn | null = null;
+    // Stops the replay before the first event that has a decision without a move.
     const acceptStep = (step: RunStep): boolean => {
-      const all = step.world.script.turns ?? [];
-      const open = waitsForStudent ? all.findIndex(({ move }) => move === null) : -1;
-      turns = open < 0 ? all : all.slice(0, open);
-      next = all[open] ?? null;
+      const allTurns = step.world.script.turns ?? [];
+      const waitingIndex = waitsForStudent ? allTurns.findIndex(({ move }) => move === null) : -1;
+      turns = waitingIndex < 0 ? allTurns : allTurns.slice(0, waitingIndex);
+      next = allTurns[waitingIndex] ?? null;
       if (next === null) steps.push(step);
       return next === null;
     };

@@ -1,4 +1,7 @@
-/** Turns a play of a level into what the page shows: the moves, the next decision and the reveal. */
+/**
+ * Turns a play of a level into what the page shows: the moves, the next decision, and the reveal,
+ * which is the series of pictures of what really happened.
+ */
 
 import type { ComponentModules } from '../../sim/cluster/contract';
 import { assert } from '../../sim/kernel/assert';
@@ -12,6 +15,7 @@ import { toMoveActions } from './moves';
 import { loadRoleObserver } from './roles';
 import type { Frame, LevelPlay, PlayedTurn, RoleObserver } from './types';
 
+/** How long the reveal goes on after a goal is broken. */
 const AFTER_HARM_MICROS = 1_500_000;
 
 export interface LevelRequest {
@@ -41,16 +45,16 @@ export async function playLevel(run: LevelRun, request: LevelRequest): Promise<L
   const observer = await loadRoleObserver(lab.takeover.role);
 
   // The reveal goes on with a trial, because that is where a level with trials is won or lost.
-  const trial = progress.next === null ? findTellingTrial(lab, checklist) : undefined;
+  const trial = progress.next === null ? findTrialToShow(lab, checklist) : undefined;
   const aftermath = request.aftermath ?? trial?.trial;
   const laterSteps =
     aftermath && progress.next === null
       ? await replayer.playOn(progress, moves ?? [], aftermath.actions, aftermath.duration)
       : [];
-  const label = request.aftermath ? '' : (trial?.id ?? '');
+  const trialId = request.aftermath ? '' : (trial?.id ?? '');
   const end = laterSteps.length > 0 ? Number.POSITIVE_INFINITY : findRevealEnd(checklist);
   const events = progress.steps.map(({ event }) => event);
-  const forPage = <T extends Turn>(turn: T): T => ({
+  const toPageTurn = <T extends Turn>(turn: T): T => ({
     ...turn,
     ...observer.toPageData?.(
       turn,
@@ -60,9 +64,9 @@ export async function playLevel(run: LevelRun, request: LevelRequest): Promise<L
   });
   return {
     status,
-    turns: describeTurns(progress, observer).map(forPage),
-    next: status === 'waiting' && progress.next !== null ? forPage(progress.next) : null,
-    frames: buildFrames(run, progress, observer, laterSteps, label).filter(({ at }) => at <= end),
+    turns: describeTurns(progress, observer).map(toPageTurn),
+    next: status === 'waiting' && progress.next !== null ? toPageTurn(progress.next) : null,
+    frames: buildFrames(run, progress, observer, laterSteps, trialId).filter(({ at }) => at <= end),
     checklist,
   };
 }
@@ -79,7 +83,7 @@ function findRevealEnd({ goals }: Checklist): Micros {
 }
 
 /** Returns the first trial that fails, or else the first one. */
-function findTellingTrial({ goals }: Lab, checklist: Checklist): Lab['goals'][number] | undefined {
+function findTrialToShow({ goals }: Lab, checklist: Checklist): Lab['goals'][number] | undefined {
   const trials = goals.filter(({ trial }) => trial !== null);
   const hasFailed = (id: string) =>
     checklist.goals.some((result) => result.id === id && result.status === 'unmet');
@@ -117,12 +121,12 @@ function buildFrames(
   for (const [i, step] of [...steps, ...trialSteps].entries()) {
     events.push(step.event);
     if (observer.mayChangePicture?.(step.event) === false) continue;
-    const seen = pictures.get(step) ?? observe(step.world);
-    pictures.set(step, seen);
-    if (seen.json === shown.json) continue;
-    shown = seen;
+    const observed = pictures.get(step) ?? observe(step.world);
+    pictures.set(step, observed);
+    if (observed.json === shown.json) continue;
+    shown = observed;
     const moveCount = step.world.script.turns?.length ?? 0;
-    const frame = { picture: seen.picture, at: step.event.at, moveCount };
+    const frame = { picture: observed.picture, at: step.event.at, moveCount };
     frames.push(i < steps.length ? frame : { ...frame, trial });
   }
   return frames;

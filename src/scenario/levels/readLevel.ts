@@ -34,6 +34,7 @@ export function readLevel(
   const variables = { ...lab.variables, ...lab.variants[0]?.variables };
   const dials = takeover.dials.flatMap((dial, i): LevelDial[] => {
     const choices = variables[dial.variable] ?? [];
+    // The same draw by which the seed chose the variable's value for the lab.
     const value = choices[randomUint32(seed, `lab/${dial.variable}`, 0) % choices.length];
     if (value === undefined) {
       const fix = formatSuggestion(dial.variable, Object.keys(variables));

@@ -19,13 +19,17 @@ export function isOlderEngine(engine: string | number = 0): boolean {
   return Number(engine) < Number(ENGINE);
 }
 
-/** `packed` has the form of a link's `a` parameter, and may be damaged. */
+/**
+ * `packed` has the form of a link's `a` parameter: a list of `[time, action name, fields]`, or
+ * `{b: branches}` with such a list inside each branch. It may be damaged, so each level is checked.
+ */
 export function markPackedCommands<T>(packed: T, engine: string | number = 0): T {
   if (!isOlderEngine(engine)) return packed;
-  const markEntry = (entry: unknown): unknown =>
-    Array.isArray(entry) && entry.length === 3 && isShellAction(entry[1])
-      ? entry.with(2, mark(Object(entry[2]), Number(engine)))
-      : entry;
+  const markEntry = (entry: unknown): unknown => {
+    if (!Array.isArray(entry) || entry.length !== 3) return entry;
+    const [time, name, fields] = entry;
+    return isShellAction(name) ? [time, name, mark(Object(fields), Number(engine))] : entry;
+  };
   const markList = (list: unknown): unknown => (Array.isArray(list) ? list.map(markEntry) : list);
   const markBranch = (branch: unknown): unknown =>
     Array.isArray(branch) ? branch.map(markList) : branch;
@@ -44,6 +48,7 @@ export function markScenarioCommands(scenario: Scenario, engine = 0): Scenario {
 
 /** Marks the actions anywhere in plain data, which keeps its shape. */
 export function markActions<T>(value: T, engine: number): T {
+  // A Kubernetes object holds no actions, whatever its fields are named.
   if (typeof value !== 'object' || value === null || 'apiVersion' in value) return value;
   if (Array.isArray(value)) return value.map((item) => markActions(item, engine)) as T;
   if ('do' in value)
@@ -57,10 +62,10 @@ export function markActions<T>(value: T, engine: number): T {
 
 /** A command's own `engine` or `legacyShell` comes before the engine of what holds it. */
 function mark(command: Readonly<Record<string, unknown>>, savedWith: number): object {
-  const { legacyShell, engine: own, ...fields } = command;
+  const { legacyShell, engine: ownEngine, ...fields } = command;
   // The schema reports an invalid value.
   if (legacyShell !== undefined && typeof legacyShell !== 'boolean') return command;
   const earliest = legacyShell === false ? LEGACY_SHELL_WRITER : FIRST_COMMAND_ENGINE;
-  const engine = own ?? (legacyShell ? FIRST_COMMAND_ENGINE : Math.max(earliest, savedWith));
+  const engine = ownEngine ?? (legacyShell ? FIRST_COMMAND_ENGINE : Math.max(earliest, savedWith));
   return engine === Number(ENGINE) ? fields : { ...fields, engine };
 }

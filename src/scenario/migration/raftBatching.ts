@@ -1,3 +1,5 @@
+/** Keeps the Raft batching that older documents of large clusters had by default. */
+
 import type { Scenario } from '../types';
 
 const LAST_BATCHING_ENGINE = 15;

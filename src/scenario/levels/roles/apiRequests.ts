@@ -21,7 +21,8 @@ export function findApiRequest(
     .filter(({ body }) => body.type === 'ApiResponse')
     .map(({ body }) => body as ApiResponse)
     .find(({ id }) => id === request.id);
-  return [[request.method, shortenPath(request.path), response?.code ?? []].flat().join(' ')];
+  const summary = `${request.method} ${shortenPath(request.path)}`;
+  return [response === undefined ? summary : `${summary} ${response.code}`];
 }
 
 /** Leaves out the group, the version, the namespace and the query. */

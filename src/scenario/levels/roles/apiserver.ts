@@ -12,6 +12,7 @@ import type { KubeObject, Pod } from '../../../sim/kube/types';
 import type { RoleObserver } from '../types';
 import { findApiRequest } from './apiRequests';
 
+/** A board is what the student sees at a decision. A picture is the whole truth, shown afterwards. */
 export type ApiServerBoard = AccessBoard | AdmissionBoard | UpdateBoard;
 export type ApiServerPicture = AccessPicture | UpdatePicture;
 export type ApiServerReason = AccessReason | AdmissionReason | null;
@@ -104,7 +105,10 @@ export const apiServerRoleObserver: RoleObserver<ApiServerPicture> = {
     const exchanges = listExchanges(events);
     if (scenario.lab?.takeover?.kinds.includes('update')) return observeUpdates(exchanges);
     const turns = world.script.turns ?? [];
-    return { type: 'access', requests: exchanges.flatMap((it) => toAnsweredRequest(it, turns)) };
+    return {
+      type: 'access',
+      requests: exchanges.flatMap((exchange) => toAnsweredRequest(exchange, turns)),
+    };
   },
   mayChangePicture: ({ to }) => isUser(to),
   toPageData: (turn) => ({ known: toBoard(turn), reason: turn.reason }),
@@ -142,13 +146,14 @@ function toAnsweredRequest({ request, response }: Exchange, turns: readonly Turn
     turns.find((turn) => turn.kind === kind && getRequest(turn).id === request.id);
   const [access, admit] = [findTurn('access'), findTurn('admit')];
   if (access === undefined) return [];
-  const judge = (turn: Turn | undefined, rejection: string): StageOutcome => {
+  // Compares what was done with what the stage's own rules would have done.
+  const getStageOutcome = (turn: Turn | undefined, rejection: string): StageOutcome => {
     if (turn === undefined) return 'unreached';
     const isRejected = (turn.move ?? turn.ownChoice) === rejection;
     if (turn.ownChoice === rejection) return isRejected ? 'rejected' : 'missed';
     return isRejected ? 'overruled' : 'passed';
   };
-  const authentication = judge(access, 'unauthorized');
+  const authentication = getStageOutcome(access, 'unauthorized');
   const hasEnded = authentication === 'rejected' || authentication === 'overruled';
   const answered: AnsweredRequest = {
     ...toShownRequest(access.known as AccessKnowledge),
@@ -156,13 +161,14 @@ function toAnsweredRequest({ request, response }: Exchange, turns: readonly Turn
     code: response.code,
     stages: [
       authentication,
-      judge(hasEnded ? undefined : access, 'forbidden'),
-      judge(admit, 'deny'),
+      getStageOutcome(hasEnded ? undefined : access, 'forbidden'),
+      getStageOutcome(admit, 'deny'),
     ],
   };
   return answered;
 }
 
+/** Follows the versions of the one ConfigMap that the level's users read and update. */
 function observeUpdates(exchanges: readonly Exchange[]): UpdatePicture {
   const versions: ShownVersion[] = [];
   const updates: AnsweredUpdate[] = [];
@@ -231,6 +237,7 @@ function toBoard({ kind, known }: Turn): ApiServerBoard {
       type: 'admit',
       kind: object.kind,
       lines: object.kind === 'Pod' ? describeContainers(object as Pod) : [],
+      // Every namespace has the label `kubernetes.io/metadata.name`, which decides nothing.
       namespaceLabels: Object.entries(namespaceLabels).filter(([key]) => !key.endsWith('.name')),
     };
   }

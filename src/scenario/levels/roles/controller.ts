@@ -32,6 +32,7 @@ import type { Scenario } from '../../types';
 import type { ObserverContext, RoleObserver } from '../types';
 import { findApiRequest } from './apiRequests';
 
+/** A picture is the whole truth, shown afterwards. A board is what the student sees at a decision. */
 export type ControllerPicture = CountPicture | RolloutPicture | CloudPicture;
 export type ControllerBoard = CountBoard | RolloutBoard | CloudBoard;
 export type ControllerReason = PodCountReason | RolloutReason | null;
@@ -143,7 +144,10 @@ function observeCloud(
   machines: readonly CloudMachine[],
   nodes: Readonly<Record<string, Node>>,
 ): CloudPicture {
-  const getStatus = (node?: Node) => (node ? (isReady(node) ? 'Ready' : 'NotReady') : 'missing');
+  const getStatus = (node: Node | undefined) => {
+    if (node === undefined) return 'missing';
+    return isReady(node) ? 'Ready' : 'NotReady';
+  };
   return {
     type: 'cloud',
     machines: machines
@@ -174,9 +178,9 @@ function listPods(set: ReplicaSet | undefined, pods: readonly Pod[]): ShownPod[]
 }
 
 function toShownPods(pods: readonly Pod[]): ShownPod[] {
-  const getAge = ({ metadata }: Pod) => `${metadata.creationTimestamp} ${metadata.name}`;
+  const getSortKey = ({ metadata }: Pod) => `${metadata.creationTimestamp} ${metadata.name}`;
   return pods
-    .toSorted((a, b) => (getAge(a) < getAge(b) ? -1 : 1))
+    .toSorted((a, b) => (getSortKey(a) < getSortKey(b) ? -1 : 1))
     .map((pod) => {
       const { name, node, phase, printedStatus, isReady, isEnding } = buildPodView(pod);
       return { name, node, phase, printedStatus, isReady, isEnding };

@@ -91,29 +91,27 @@ function observe(world: ClusterWorld, { scenario, events }: ObserverContext): Ra
   const you = parseMemberName(entities[0] ?? '') ?? '';
   const states = listMembers(world);
   const members = states.map(toPictureMember);
-  const own = states.find(({ config }) => config.name === you);
-  const [newest] = states.toSorted(
-    ({ raft: a }, { raft: b }) =>
-      lastTerm(b.log) - lastTerm(a.log) ||
-      lastIndex(b.log) - lastIndex(a.log) ||
-      Number(b.role === 'leader') - Number(a.role === 'leader'),
-  );
+  const ownState = states.find(({ config }) => config.name === you);
+  const [newest] = states.toSorted(compareNewestFirst);
   const newestLog = members.find(({ name }) => name === newest?.config.name)?.log ?? [];
   const leaders = members.filter(({ role }) => role === 'leader');
   const isCut = (a: string, b: string) =>
     isCutBetween(world.network, a, b) || isCutBetween(world.network, b, a);
-  const term = own?.raft.term ?? 0;
+  const term = ownState?.raft.term ?? 0;
   const votes = kinds.includes('vote') ? toMessages(events).filter(isVoteOf(you, term)) : [];
-  const confirmations = (own?.raft.reads.at(-1)?.acks ?? [])
+  const confirmations = (ownState?.raft.reads.at(-1)?.acks ?? [])
     .filter(({ id }) => id !== you)
     .map(({ id }): PictureMessage => ({ from: id, to: you, kind: 'confirm', term }));
-  const lasting = [...votes, ...confirmations];
+  const stillCounting = [...votes, ...confirmations];
   const arrived = toMessages(
     events.slice(-RECENT_EVENTS).filter(({ at }) => at > world.at - MESSAGE_SHOWN_MICROS),
   );
   // A link has room for one message.
   const byLink = new Map(
-    [...arrived, ...lasting].map((it) => [[it.from, it.to].sort().join(), it]),
+    [...arrived, ...stillCounting].map((message) => [
+      [message.from, message.to].sort().join(),
+      message,
+    ]),
   );
   return {
     you,
@@ -128,6 +126,15 @@ function observe(world: ClusterWorld, { scenario, events }: ObserverContext): Ra
       .map(({ name }) => name),
     newest: newest?.config.name ?? '',
   };
+}
+
+/** Raft's order of logs: by the last entry's term, and then by length. A leader wins a tie. */
+function compareNewestFirst({ raft: a }: MemberState, { raft: b }: MemberState): number {
+  return (
+    lastTerm(b.log) - lastTerm(a.log) ||
+    lastIndex(b.log) - lastIndex(a.log) ||
+    Number(b.role === 'leader') - Number(a.role === 'leader')
+  );
 }
 
 function isVoteOf(member: string, currentTerm: number) {
@@ -183,12 +190,8 @@ function listClientRequests(
     if (operation === null || operation.op === 'kv') return [];
     const { op, key } = operation;
     const member = parseMemberName(sent.to) ?? '';
-    const pair =
-      operation.op === 'put'
-        ? `${key}=${operation.value}`
-        : outcome === 'ok'
-          ? `${key}=${text}`
-          : '';
+    const answeredPair = outcome === 'ok' ? `${key}=${text}` : '';
+    const pair = operation.op === 'put' ? `${key}=${operation.value}` : answeredPair;
     const request = { op, member, pair, command: op === 'put' ? `put ${pair}` : `get ${key}` };
     if (outcome !== 'ok')
       return { ...request, result: outcome === 'waiting' ? 'waiting' : 'unanswered' };
@@ -205,8 +208,9 @@ function isStale(read: ClientOperation, key: string, all: readonly ClientOperati
     const isWrite = operation?.op === 'put' && operation.key === key;
     return isWrite ? { value: operation.value, isSettled } : [];
   });
-  const returned = writes.findLastIndex(({ value }) => value === read.text);
-  return writes.findLastIndex(({ isSettled }) => isSettled) > returned;
+  const returnedIndex = writes.findLastIndex(({ value }) => value === read.text);
+  const lastSettledIndex = writes.findLastIndex(({ isSettled }) => isSettled);
+  return lastSettledIndex > returnedIndex;
 }
 
 function toBoard({ known, at }: Turn<MemberKnowledge>, { timeline }: Scenario): MemberBoard {
@@ -236,6 +240,7 @@ function listRequests(turn: Turn, later: readonly SimEvent[]): string[] {
     return messages
       .filter(({ type, to }) => type === 'VoteResp' && to === matter.candidate)
       .map(({ to, term, reject = false }) => `MsgVoteResp → ${to} term=${term} reject=${reject}`);
+  // Waiting sends something only at first for a read: the heartbeats that confirm the leader.
   if ((turn.move ?? turn.ownChoice) === 'wait') {
     const asked = messages.filter(
       ({ type, context }) => type === 'Heartbeat' && context === turn.subject,

@@ -1,4 +1,7 @@
-/** Reads the reads and the replicas' copies for the levels in which the student is a replica. */
+/**
+ * Reads the clients' reads and the replicas' copies for the levels in which the student is a replica.
+ * A level may run several lanes, which are the same store under different conditions.
+ */
 
 import type { ClusterWorld } from '../../../sim/cluster/contract';
 import { viewSentRequests } from '../../../sim/consistency/measure/witnesses';
@@ -65,6 +68,7 @@ export interface PicturePeer extends PictureReplica {
 
 type ReplicaTurn = Turn<ReplicaKnowledge, ReplicaReason>;
 
+const MICROS_PER_MILLI = 1_000;
 /** These make up nearly all events, and change no picture. */
 const ROUTINE_TYPES = ['PING', 'PING_DUE', 'WAKE'];
 
@@ -89,7 +93,7 @@ function observe(world: ClusterWorld, context: ObserverContext): ReplicaPicture 
     reads: reads.map((request) => {
       const { key } = request;
       const at = getSendTime(request);
-      const turn = turns.find((it) => it.at === at && it.subject === key);
+      const turn = turns.find((candidate) => candidate.at === at && candidate.subject === key);
       const required = turn === undefined ? null : getRequired(turn);
       const read = { world, context, lab, you, key, at, turn };
       const runs = lanes.map(({ lane, sent }) => toRun(read, lane, sent));
@@ -121,20 +125,27 @@ interface ReadContext {
 function toRun(read: ReadContext, lane: LaneSpec, sent: SentRequests): PictureRun {
   const { you, key, at, turn } = read;
   const ofKey = sent.filter((request) => request.key === key);
-  const heard = ofKey.find((it) => !it.writes && it.node === you && getSendTime(it) === at)?.heard;
+  const response = ofKey.find(
+    (request) => !request.writes && request.node === you && getSendTime(request) === at,
+  )?.heard;
   const write = ofKey.findLast(
-    (it) => it.writes && it.heard?.outcome === 'ok' && getSendTime(it) < at,
+    (request) => request.writes && request.heard?.outcome === 'ok' && getSendTime(request) < at,
   );
-  const isLate = (heard?.took ?? 0) > 1_000 * findLimitMillis(read.context.scenario, key);
-  const answered = heard?.missed !== null ? 'stale' : isLate ? 'late' : 'fresh';
+  const getResult = (): PictureRun['result'] => {
+    if (!response) return 'waiting';
+    if (response.outcome !== 'ok') return 'unanswered';
+    if (response.missed !== null) return 'stale';
+    const limitMicros = findLimitMillis(read.context.scenario, key) * MICROS_PER_MILLI;
+    return (response.took ?? 0) > limitMicros ? 'late' : 'fresh';
+  };
   return {
     lane: lane.name,
     own: { name: you, value: turn?.known.value ?? readCopy(read, lane, you) },
-    peers: listPeers(read, lane, at + (heard?.took ?? Number.POSITIVE_INFINITY)),
+    peers: listPeers(read, lane, at + (response?.took ?? Number.POSITIVE_INFINITY)),
     latest: write?.heard?.value ?? '',
-    result: !heard ? 'waiting' : heard.outcome === 'ok' ? answered : 'unanswered',
-    value: heard?.value ?? '',
-    millis: Math.round((heard?.took ?? 0) / 1_000),
+    result: getResult(),
+    value: response?.value ?? '',
+    millis: Math.round((response?.took ?? 0) / MICROS_PER_MILLI),
   };
 }
 
@@ -154,6 +165,7 @@ function listPeers(read: ReadContext, lane: LaneSpec, end: Micros): PicturePeer[
   const { world, context, lab, you, at, turn } = read;
   const coordinator = toLaneEntityId(lane.name, you);
   const messages = context.events.filter((event) => event.kind === 'message' && event.at >= at);
+  // The coordinator's own copy is one of the required responses. `VAL` is a peer's reply to `GET`.
   const counted = messages
     .filter((event) => event.to === coordinator && event.body.type === 'VAL' && event.at <= end)
     .slice(0, turn === undefined ? 0 : getRequired(turn) - 1);
@@ -166,7 +178,8 @@ function listPeers(read: ReadContext, lane: LaneSpec, end: Micros): PicturePeer[
     .map((name) => {
       const id = toLaneEntityId(lane.name, name);
       const { latency } = getLinkRule(world.network, world.network.linkBetween(coordinator, id));
-      const peer = { name, roundTripMillis: Math.round(getTypicalLatency(latency) / 500) };
+      const roundTripMicros = 2 * getTypicalLatency(latency);
+      const peer = { name, roundTripMillis: Math.round(roundTripMicros / MICROS_PER_MILLI) };
       const response = counted.find(({ from }) => from === id)?.body as LeaderlessBody | undefined;
       if (response?.type === 'VAL')
         return { ...peer, state: 'counted', value: getVersionValues(response.versions).join('|') };
@@ -174,17 +187,20 @@ function listPeers(read: ReadContext, lane: LaneSpec, end: Micros): PicturePeer[
         ({ to, body, sentAt, notes }) =>
           to === id && body.type === 'GET' && sentAt === at && notes[0]?.reason === 'dropped',
       );
-      const isCut = side !== undefined && !side.members.includes(name);
-      const state = isCut ? 'cut' : isDown ? 'down' : 'reachable';
-      return { ...peer, state, value: readCopy(read, lane, name) };
+      const value = readCopy(read, lane, name);
+      if (side !== undefined && !side.members.includes(name))
+        return { ...peer, state: 'cut', value };
+      return { ...peer, state: isDown ? 'down' : 'reachable', value };
     });
 }
 
 /** Returns the `w` of the `quorums` action that precedes the key's last write. */
 function findWriteQuorum({ timeline }: Scenario, key: string, before: Micros): number | null {
   const actions = timeline.flatMap(({ at, action }) => (at !== null && at < before ? action : []));
-  const write = actions.findLastIndex((it) => it.do === 'send' && it.key === key && it.value);
-  const setting = actions.slice(0, write + 1).findLast((it) => it.do === 'quorums');
+  const writeIndex = actions.findLastIndex(
+    (action) => action.do === 'send' && action.key === key && action.value,
+  );
+  const setting = actions.slice(0, writeIndex + 1).findLast((action) => action.do === 'quorums');
   return setting?.w ?? null;
 }
 

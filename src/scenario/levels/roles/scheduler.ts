@@ -127,7 +127,10 @@ function toBoard(
 ): SchedulerBoard {
   // A pod that is only assumed on its node does not name it yet.
   const placed = nodes.flatMap(({ node, pods }) =>
-    pods.map((it) => ({ ...it, spec: { ...it.spec, nodeName: node.metadata.name } })),
+    pods.map((placedPod) => ({
+      ...placedPod,
+      spec: { ...placedPod.spec, nodeName: node.metadata.name },
+    })),
   );
   return {
     nodes: nodes.map(({ node }) => toPictureNode(node)),
@@ -163,10 +166,10 @@ function toPicturePods(
   pods: readonly Pod[],
   budgets: readonly PodDisruptionBudget[],
 ): PicturePod[] {
-  const getAge = ({ metadata }: Pod) => `${metadata.creationTimestamp} ${metadata.name}`;
+  const getSortKey = ({ metadata }: Pod) => `${metadata.creationTimestamp} ${metadata.name}`;
   return pods
     .filter(({ metadata }) => metadata.namespace === 'default')
-    .sort((a, b) => (getAge(a) < getAge(b) ? -1 : 1))
+    .sort((a, b) => (getSortKey(a) < getSortKey(b) ? -1 : 1))
     .map((pod) => toPicturePod(pod, budgets));
 }
 
@@ -174,7 +177,12 @@ function toPicturePod(pod: Pod, budgets: readonly PodDisruptionBudget[]): Pictur
   const { name, node, phase, printedStatus, isReady, isEnding, labels } = buildPodView(pod);
   const scheduled = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
   return {
-    ...{ name, node, phase, printedStatus, isReady, isEnding },
+    name,
+    node,
+    phase,
+    printedStatus,
+    isReady,
+    isEnding,
     milliCpu: getMilliCpu(pod),
     priority: pod.spec.priority ?? 0,
     tolerates: (pod.spec.tolerations ?? []).flatMap(({ key = '' }) =>
@@ -203,7 +211,9 @@ function toReason({ refusals, feasible, columns, preemption }: SchedulingAttempt
     scores: rankNodes(feasible, columns).map(({ node, total, plugins }) => ({
       node,
       total,
-      plugins: Object.fromEntries(plugins.map((it) => [it.plugin, it.score * it.weight])),
+      plugins: Object.fromEntries(
+        plugins.map(({ plugin, score, weight }) => [plugin, score * weight]),
+      ),
     })),
     preemption: preemption && {
       node: preemption.node,
