@@ -3,10 +3,13 @@
  * recorded with Debian 12's BusyBox 1.35, dash 0.5.12 with GNU tools, and Bash 5.2.
  */
 
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { loadJq } from '../../../../src/sim/shell/jq/load';
 import { DEBIAN_TOOLS } from '../../../../src/sim/shell/toolSets';
 import recorded from './realShells.json';
 import { DEBIAN, runScript, type Setup } from './runScript';
+
+const TERMINAL_TOOLS = [...DEBIAN_TOOLS, 'column', 'jq'];
 
 const SETUPS: readonly (readonly ['ash' | 'dash' | 'bash' | 'terminal', Setup])[] = [
   ['ash', {}],
@@ -18,8 +21,16 @@ const SETUPS: readonly (readonly ['ash' | 'dash' | 'bash' | 'terminal', Setup])[
       shell: 'bash',
     },
   ],
-  ['terminal', { machine: { ...DEBIAN, role: 'workstation' }, shell: 'bash' }],
+  [
+    'terminal',
+    {
+      machine: { ...DEBIAN, role: 'workstation', tools: TERMINAL_TOOLS, hasJq: true },
+      shell: 'bash',
+    },
+  ],
 ];
+
+beforeAll(loadJq);
 
 describe.each(SETUPS)('%s', (dialect, setup) => {
   const rows = recorded.filter((row) => row[dialect] !== undefined);

@@ -1,0 +1,112 @@
+import { expect, test } from 'vitest';
+import type { Sample } from '../../../src/player/charts/sample';
+import { buildSeries, buildUsersSeries, chooseCharts } from '../../../src/player/charts/series';
+import { countUsers, hasSteadyTraffic } from '../../../src/player/charts/userTotals';
+import { formatRunTime } from '../../../src/player/runTime';
+import type { ChartName } from '../../../src/sim/inspection/chartNames';
+import { SECOND } from '../../../src/sim/kernel/time';
+import type { TrafficState } from '../../../src/sim/kube-proxy/types';
+
+const server = (fields: object) => ({
+  name: 'a',
+  isRunning: true,
+  starts: 1,
+  memoryBytes: 0,
+  ...fields,
+});
+const users = (served: number, failed: number) => ({
+  users: { services: ['default/shop'], served, failed, lastFailure: null },
+});
+
+/** One sample every five seconds. */
+function toSamples(...list: readonly object[]): Sample[] {
+  const empty = { ...users(0, 0), apiServers: [], etcd: [], workloads: [], pendingPods: 0 };
+  return list.map(
+    (fields, i) => ({ ...empty, at: 5 * i * SECOND, ...fields }) as unknown as Sample,
+  );
+}
+
+function build(name: ChartName, samples: readonly Sample[]) {
+  const [series] = buildSeries([name], samples, samples.at(-1) as Sample);
+  return series;
+}
+
+test('a rate has a gap while its server is down, and counts from 0 after the restart', () => {
+  const states = [
+    { responses: 100 },
+    { responses: 150 },
+    { isRunning: false },
+    { responses: 20, starts: 2 },
+  ];
+  const samples = toSamples(...states.map((state) => ({ apiServers: [server(state)] })));
+  expect(build('requests', samples)?.values).toEqual([null, 10, null, 4]);
+  expect(build('memory', samples)?.restarts).toEqual([15 * SECOND]);
+});
+
+test('a chart of the API servers leads to one that is down, or else to the largest', () => {
+  const getSubject = (...apiServers: object[]) =>
+    build('memory', toSamples({ apiServers }))?.subject;
+  const [small, large] = [server({ name: 'small' }), server({ name: 'large', memoryBytes: 9 })];
+  expect(getSubject(small, large)).toBe('apiserver/large');
+  expect(getSubject(large, { ...small, isRunning: false })).toBe('apiserver/small');
+});
+
+test('the users are shown by what each sample adds, also after the totals start again', () => {
+  const samples = toSamples(users(4, 0), users(7, 1), users(7, 1), users(2, 0));
+  expect(buildUsersSeries(samples)).toMatchObject({ served: [4, 3, 0, 2], failed: [0, 1, 0, 0] });
+  expect(build('users', samples)).toMatchObject({ about: 'shop', values: [null, 75, null, 100] });
+});
+
+test('a workload chart shows the one behind the busiest Service, or else the one with most CPU', () => {
+  const workload = (id: string, milliCpu: number, services: string[] = []) => ({
+    id: `deployment/${id}`,
+    milliCpu,
+    services,
+  });
+  const others = [
+    workload('kube-system/dns', 9),
+    workload('default/idle', 1),
+    workload('default/busy', 5),
+  ];
+  expect(build('cpu', toSamples({ workloads: others }))).toMatchObject({
+    about: 'busy',
+    current: 5,
+  });
+  const serving = workload('default/web', 2, ['default/shop']);
+  expect(build('cpu', toSamples({ workloads: [...others, serving] }))?.about).toBe('web');
+});
+
+test('a chart is chosen if it varies enough after the start of the cluster', () => {
+  const choose = (...waiting: number[]) => {
+    const samples = toSamples(...waiting.map((inQueue) => ({ apiServers: [server({ inQueue })] })));
+    return chooseCharts(buildSeries(['queued'], samples, samples[0] as Sample), samples).length;
+  };
+  expect([choose(50, 0, 0, 4), choose(0, 0, 0, 5)]).toEqual([0, 1]);
+});
+
+test('the users are the clients of a load, and without one all callers of a Service', () => {
+  const calls = (served: number) => ({
+    counts: { served, refused: 1, timeout: 2, error: 3 },
+    requests: [],
+  });
+  const toTraffic = (services: object) => ({ services }) as TrafficState;
+  const withoutLoad = { '': calls(99), 'default/a': calls(1), 'default/b': calls(2) };
+  expect(countUsers(toTraffic(withoutLoad))).toMatchObject({
+    services: ['default/b', 'default/a'],
+    served: 3,
+    failed: 12,
+  });
+  const load = { ...calls(50), users: { served: 8, failed: 1 } };
+  expect(countUsers(toTraffic({ ...withoutLoad, 'default/c': load }))).toMatchObject({
+    services: ['default/c'],
+    served: 8,
+    failed: 1,
+  });
+  expect(
+    [3, 4].map((served) => hasSteadyTraffic(toTraffic({ 'default/a': calls(served) }))),
+  ).toEqual([false, true]);
+});
+
+test('a time of the run is never rounded up', () => {
+  expect(formatRunTime(1_999_999)).toBe('1.999\u00a0s');
+});
