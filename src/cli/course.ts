@@ -107,7 +107,8 @@ export function listFolder(root: string, start: string): DiskFile[] {
     try {
       const realPath = realpathSync(join(root, path));
       const stats = statSync(realPath);
-      if (!`${realPath}${sep}`.startsWith(boundary + sep) || files.length > FILE_LIMITS.count) return;
+      if (!`${realPath}${sep}`.startsWith(boundary + sep) || files.length > FILE_LIMITS.count)
+        return;
       if (stats.isFile()) files.push({ path, size: stats.size });
       if (!stats.isDirectory() || seen.has(realPath)) return;
       seen.add(realPath);
@@ -126,12 +127,12 @@ function listNamedFiles(root: string, page: string): DiskFile[] {
   const [topFolder = ''] = page.split('/');
   const listExisting = (paths: readonly (string | null)[]) =>
     [...new Set(paths)]
-      .flatMap((path) => (path?.startsWith(`${topFolder}/`) && existsSync(join(root, path)) ? path : []))
+      .flatMap((path) =>
+        path?.startsWith(`${topFolder}/`) && existsSync(join(root, path)) ? path : [],
+      )
       .flatMap((path) => listFolder(root, path));
   const translation = page.replace(/\.\w+$/, (extension) => `.ko${extension}`);
-  const pages = new Map(
-    listExisting([page, translation]).map((file) => [file.path, file]),
-  );
+  const pages = new Map(listExisting([page, translation]).map((file) => [file.path, file]));
   const attachments = new Map<string, DiskFile>();
   // A map's iterator also visits the included pages that are added on the way.
   for (const { path, size } of pages.values()) {

@@ -43,6 +43,7 @@ function checkFailedUnits(scope: Scope, { os, spec }: KubeletState): (Finding | 
     .map(([name]) => checkUnit(scope, spec.name, name));
 }
 
+/** The programs that containerd runs to start a pod: the CNI plugins, runc and its shim. */
 const SANDBOX_PROGRAM = /^\/opt\/cni\/bin\/|\/s?bin\/(runc|containerd-shim-runc-v2)$/;
 
 function checkSandboxPrograms(scope: Scope, { os, spec: { name } }: KubeletState): Finding | null {
@@ -89,6 +90,7 @@ export function checkRoutes(scope: Scope, node: string): Finding[] {
   });
 }
 
+/** The groups are the user, the verb and the subresource. */
 const KUBELET_DENIAL =
   /Forbidden \(user=([^,]+), verb=(\w+), resource=nodes, subresource(?:\(s\))?=\[?(\w+)/;
 

@@ -12,7 +12,7 @@ type Write = Suspect & Pick<LastingWrite, 'changes'>;
 const PATH = /(?<![\w/])(?:\/[\w.@-]+){2,}/g;
 const ADDRESS = /[\w.-]+:\d{2,5}\b/g;
 const FLAG = /--[a-z][\w-]+/g;
-/** The address is right in these errors, and something else in the file that names it is not. */
+/** With these errors the address is right, so the whole file that names it is suspected. */
 const CREDENTIAL_ERROR = /unknown authority|Unauthorized|expired/;
 
 /** Returns the writes whose lines have one of the words, each with only those lines. */
@@ -42,12 +42,12 @@ export function suspectHandWritten(writes: readonly Write[], error: string): Sus
   const addresses = error.match(ADDRESS) ?? [];
   const hasAddress = ({ changes }: Write) =>
     changes.some(({ after }) => addresses.some((address) => after?.includes(address)));
+  const unwrittenPaths = paths.filter((path) => !isWritten(path));
   const likeliestFirst = [
-    findLines(
-      writes,
-      paths.filter((path) => !isWritten(path)),
-    ),
+    // A line that names a file which nobody has written, then a written file that the error names.
+    findLines(writes, unwrittenPaths),
     writes.filter(({ change }) => paths.some((path) => path === change?.place)),
+    // Then a line with the error's address, and last one with its flag.
     CREDENTIAL_ERROR.test(error) ? writes.filter(hasAddress) : findLines(writes, addresses),
     findLines(writes, error.match(FLAG) ?? []),
   ];
