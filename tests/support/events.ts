@@ -11,7 +11,7 @@ type EventFields = Partial<Omit<SimEvent, 'body' | 'notes'>> & {
 export function createEvent(fields: EventFields = {}): SimEvent {
   const at = fields.at ?? 0;
   const defaults = { id: 0, kind: 'message', at, sentAt: at, from: '', to: '', causes: [] };
-  return { ...defaults, body: { type: 'TICK' }, notes: [], ...fields } as SimEvent;
+  return { ...defaults, body: { type: 'TICK' }, notes: [], ...fields } as unknown as SimEvent;
 }
 
 /** A history that can only be read. Each event's ID is its position. */

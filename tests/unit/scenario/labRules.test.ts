@@ -15,7 +15,7 @@ import { keepRaftBatching } from '../../../src/scenario/migration/raftBatching';
 import { attachFiles, createEtcdctlAction } from '../../../src/scenario/typedActions';
 import type { Scenario } from '../../../src/scenario/types';
 import type { Turn } from '../../../src/sim/kernel/types';
-import type { KubectlCommand } from '../../../src/sim/kubectl/types';
+import type { KubectlState } from '../../../src/sim/kubectl/types';
 import { createEvent } from '../../support/events';
 
 describe('a comparison with the start of the work', () => {
@@ -116,7 +116,7 @@ test('the latest attempt is the latest command or action that does more than loo
   const commands = [
     { since: 1, line: 'kubectl drain a', hasTriedChange: true },
     { since: 4, line: 'kubectl get pods' },
-  ] as KubectlCommand[];
+  ] as unknown as KubectlState['commands'];
   expect(findAttempt(lab, actions, commands)).toEqual({ at: 2, line: 'crash e1' });
   expect(findAttempt(lab, actions.slice(0, 1), commands)?.line).toBe('kubectl drain a');
 });
