@@ -42,8 +42,9 @@ export async function rehearseGuide(
 
 /** Where a block stands in its guide. */
 interface BlockPlace {
-  /** The line before the part's text, from which the block's lines count. */
+  /** Where the part's text starts. */
   readonly origin: Source;
+  readonly fileLines: LabPart['fileLines'];
   /** The later blocks of the guide, which may show the block's output or interrupt it. */
   readonly following: readonly CodeBlock[];
 }
@@ -162,13 +163,14 @@ class Rehearsal {
     questions: readonly GuideQuestion[],
     laterBlocks: readonly CodeBlock[],
   ): Promise<void> {
-    const origin = { file: this.source.file, line: this.source.line - 1 };
+    const origin = this.source;
+    const fileLines = this.lab.parts?.[this.part - 1]?.fileLines;
     const goals = this.lab.goals.filter((goal) => this.getPartOf(goal) === this.part);
     const goalsMetBefore = new Set<Goal>();
     for (const goal of goals)
       if ((await this.runCheck(goal)).status === 'met') goalsMetBefore.add(goal);
     for (const [i, block] of blocks.entries()) {
-      const place = { origin, following: [...blocks.slice(i + 1), ...laterBlocks] };
+      const place = { origin, fileLines, following: [...blocks.slice(i + 1), ...laterBlocks] };
       const question = questions.find((candidate) => candidate.block === block);
       if (question) await this.playQuestion(question, place);
       else await this.playBlock(block, place);
@@ -340,8 +342,9 @@ const PLACEHOLDER_OUTCOME: Outcome = {
   remark: 'the student has to fill in a placeholder',
 };
 
-function locate({ origin }: BlockPlace, lineInPart: number): Source {
-  return { file: origin.file, line: origin.line + lineInPart };
+/** `lineInPart` counts from 1. */
+function locate({ origin, fileLines }: BlockPlace, lineInPart: number): Source {
+  return { file: origin.file, line: fileLines?.[lineInPart - 1] ?? origin.line + lineInPart - 1 };
 }
 
 /** A setup in the background may run forever, but one in the student's terminal may not. */

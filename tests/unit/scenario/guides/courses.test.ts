@@ -13,7 +13,7 @@ const COURSE = {
   'ops/docs/note.txt': 'beside\n',
   'ops/docs/1-keys.md':
     '# Keys\n## Make one {#make}\n~~~sh\ncat app.conf note.txt > key\n~~~\n### Verify\n## 키 확인하기\n### Verify\n### `ls -l` & more?\n<a name="Old_Name"></a>',
-  'ops/docs/10-use.md': '# Use\n~~~sh\ncat key\n~~~',
+  'ops/docs/10-use.md': '# Use\n{{< comment >}}\n\n{{< /comment >}}\n~~~sh\ncat key\n~~~',
   'ops/docs/2-wait.md': '# Wait\n\nA moment.',
 };
 
@@ -34,7 +34,7 @@ test('chapters share one run, with the files above and beside them', async () =>
   const { entries } = await rehearseGuide(scenario);
   expect(entries.at(-1)).toMatchObject({
     file: 'ops/docs/10-use.md',
-    line: 3,
+    line: 6,
     output: ['from above', 'beside'],
   });
 });
