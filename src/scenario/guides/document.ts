@@ -10,7 +10,7 @@ import { formatPath, readDocument } from '../read';
 import { API_VERSION } from '../schema';
 import { DERIVED_CLUSTERS } from './derivedClusters';
 import { listDownloads } from './downloads';
-import type { Draft, MachineFile } from './draft';
+import type { Draft, DraftPart, MachineFile } from './draft';
 import type { Folder } from './folder';
 import { inferReleases } from './releases';
 import { inferStartingCluster } from './startingCluster';
@@ -27,6 +27,11 @@ const READY_SECONDS = 15;
 /** The time that the setup gets before the student begins, in addition to its sleeps. */
 const SETUP_SECONDS = 30;
 const MAX_SLEEP_SECONDS = 240;
+const MAX_START_SECONDS = 1_800;
+/** How long the document runs after the student's start, if there are no commands. */
+const RUN_SECONDS = 60;
+const MAX_TITLE_CHARS = 300;
+const MAX_SUMMARY_CHARS = 2_000;
 /** What a link may unpack to, less room for a student's work. */
 export const MAX_DOCUMENT_CHARS = 4_000_000;
 
@@ -44,30 +49,26 @@ export function buildDocument(
   clusters: Clusters,
 ): object {
   const { settings, parts } = draft;
-  const both = (en: string, ko = en) => (en === ko ? en : { en, ko });
-  const getSummary = (it: Draft | undefined) => {
-    const summary = it?.settings.summary ?? it?.settings.description;
-    return typeof summary === 'string' && summary !== '' ? summary.slice(0, 2_000) : undefined;
-  };
   const summary = getSummary(draft);
   const base = chooseCluster(draft, clusters);
   const isListed = Array.isArray(settings.lessons);
   const start = getStartSeconds(draft);
   const urls = listDownloads(draft, folder);
-  const [first] = parts;
+  const hasFirstSetup = (parts[0]?.setup ?? parts[0]?.foreground) !== undefined;
   const document = {
     apiVersion: API_VERSION,
     kind: 'Scenario',
     engine: ENGINE,
     metadata: {
       name: id,
-      title: both(shorten(draft.title), korean && shorten(korean.title)),
-      ...(summary && { summary: both(summary, getSummary(korean)) }),
+      title: toTitle(draft.title, korean?.title),
+      ...(summary && { summary: toBilingual(summary, getSummary(korean)) }),
       topic: 'controllers',
       ...(isListed && pick(settings, METADATA_KEYS)),
     },
-    until: `${start + 60}s`,
+    until: `${start + RUN_SECONDS}s`,
     ...pick(base, [...SCENARIO_KEYS, 'panels', 'charts']),
+    // An author who describes the cluster also chooses its releases.
     ...(base.cluster !== settings.cluster && inferReleases(draft, folder)),
     ...pick(settings, SCENARIO_KEYS),
     cluster: {
@@ -78,43 +79,13 @@ export function buildDocument(
     timeline: [
       ...(Array.isArray(base.timeline) ? base.timeline : []),
       ...listFileEntries(draft),
-      ...((first?.setup ?? first?.foreground)
-        ? [{ at: `${READY_SECONDS}s`, do: 'openPart', part: 1, setup: true }]
-        : []),
+      ...(hasFirstSetup ? [{ at: `${READY_SECONDS}s`, do: 'openPart', part: 1, setup: true }] : []),
     ],
     lab: {
       ...(isListed && pick(settings, LAB_KEYS)),
       start: `${start}s`,
-      parts: parts.map(
-        ({ title, text, source, setup, foreground, chapter, fileLines, ...part }, i) => {
-          const twin = korean?.parts[i];
-          const solutions = [...new Set([...part.solutions, ...(twin?.solutions ?? [])])];
-          const anchors = [...new Set([...(part.anchors ?? []), ...(twin?.anchors ?? [])])];
-          return {
-            ...(chapter && {
-              chapter: both(shorten(chapter), twin?.chapter && shorten(twin.chapter)),
-            }),
-            ...(anchors.length > 0 && { anchors }),
-            title: both(shorten(title), twin && shorten(twin.title)),
-            text: both(text, twin?.text),
-            ...(solutions.length > 0 && { solutions }),
-            ...(setup && { setup }),
-            ...(foreground && { foreground }),
-            source,
-            ...(fileLines && { fileLines }),
-          };
-        },
-      ),
-      goals: parts.flatMap(({ checks }, i) =>
-        checks.map(({ label, text, source }, j) => ({
-          id: `check-${i + 1}-${j + 1}`,
-          text: both(shorten(label), korean?.parts[i]?.checks[j]?.label),
-          // The label is prose, which must not change the revision.
-          check: text.replace(/^#(?!!).*/, ''),
-          part: i + 1,
-          source,
-        })),
-      ),
+      parts: parts.map((part, i) => toPartFields(part, korean?.parts[i])),
+      goals: parts.flatMap((part, i) => listGoals(part, korean?.parts[i], i + 1)),
       allow: [...new Set(parts.flatMap(({ actionNames }) => actionNames))].map((name) => ({
         do: name,
       })),
@@ -133,11 +104,48 @@ export function buildDocument(
   return document;
 }
 
-const shorten = (text: string) =>
+function toPartFields(part: DraftPart, korean: DraftPart | undefined): Fields {
+  const { chapter, setup, foreground, source, fileLines } = part;
+  const solutions = [...new Set([...part.solutions, ...(korean?.solutions ?? [])])];
+  const anchors = [...new Set([...(part.anchors ?? []), ...(korean?.anchors ?? [])])];
+  return {
+    ...(chapter && { chapter: toTitle(chapter, korean?.chapter) }),
+    ...(anchors.length > 0 && { anchors }),
+    title: toTitle(part.title, korean?.title),
+    text: toBilingual(part.text, korean?.text),
+    ...(solutions.length > 0 && { solutions }),
+    ...(setup && { setup }),
+    ...(foreground && { foreground }),
+    source,
+    ...(fileLines && { fileLines }),
+  };
+}
+
+function listGoals({ checks }: DraftPart, korean: DraftPart | undefined, part: number): Fields[] {
+  return checks.map(({ label, text, source }, i) => ({
+    id: `check-${part}-${i + 1}`,
+    text: toBilingual(toOneLine(label), korean?.checks[i]?.label),
+    // The first comment is the label. It is prose, which must not change the revision.
+    check: text.replace(/^#(?!!).*/, ''),
+    part,
+    source,
+  }));
+}
+
+function getSummary(draft: Draft | undefined): string | undefined {
+  const summary = draft?.settings.summary ?? draft?.settings.description;
+  if (typeof summary !== 'string' || summary === '') return undefined;
+  return summary.slice(0, MAX_SUMMARY_CHARS);
+}
+
+/** A document has a plain string where both languages agree. */
+const toBilingual = (en: string, ko = en) => (en === ko ? en : { en, ko });
+const toTitle = (en: string, ko = en) => toBilingual(toOneLine(en), toOneLine(ko));
+const toOneLine = (text: string) =>
   text
     .replace(/[\s\p{Cc}]+/gu, ' ')
     .trim()
-    .slice(0, 300) || '…';
+    .slice(0, MAX_TITLE_CHARS) || '…';
 const toText = (value: unknown) => (typeof value === 'string' ? value : JSON.stringify(value));
 
 function pick(fields: Fields, keys: readonly string[]): Fields {
@@ -176,40 +184,49 @@ function withMemory(cluster: Fields, memory: string | undefined): Fields {
 function getStartSeconds({ settings, parts, locate }: Draft): number {
   if (settings.start !== undefined) {
     const seconds = Math.ceil(Number(parseDuration(toText(settings.start))) / 1e6);
-    if (seconds > READY_SECONDS && seconds <= 1_800) return seconds;
+    if (seconds > READY_SECONDS && seconds <= MAX_START_SECONDS) return seconds;
     throw new GuideError(locate('start'), 'start is not valid', 'write a time from 16s to 30m');
   }
   const scripts = [parts[0]?.setup?.text, parts[0]?.foreground?.text].join('\n');
   if (scripts.trim() === '') return READY_SECONDS;
-  const slept = [...scripts.matchAll(/\bsleep +(\d+)/g)].reduce((sum, [, n]) => sum + Number(n), 0);
+  const sleeps = [...scripts.matchAll(/\bsleep +(\d+)/g)].map(([, seconds]) => Number(seconds));
+  const slept = sleeps.reduce((sum, seconds) => sum + seconds, 0);
   return READY_SECONDS + SETUP_SECONDS + Math.min(slept, MAX_SLEEP_SECONDS);
 }
 
-/** A copy of a folder loses the files' modes, so every script with `#!` is executable. */
+/** The timeline's entries that put the guide's files on the machines. */
 function listFileEntries({ files, parts }: Draft): Fields[] {
-  const written = parts.flatMap((part) => Object.entries(part.files));
+  const blockFiles = parts.flatMap((part) => Object.entries(part.files));
   // Of several blocks for one file, the student starts with the first.
   const all: MachineFile[] = [
     ...files,
-    ...written.reverse().map(([path, text]) => ({ path, text })),
+    ...blockFiles.reverse().map(([path, text]) => ({ path, text })),
   ];
-  const modes = all.flatMap(({ path, text, node, mode = text.startsWith('#!') ? '+x' : '+w' }) => {
-    const line = `chmod ${quoteForShell(mode)} ${quoteForShell(path)}`;
-    if (mode === '+w') return [];
-    return node === undefined ? line : `ssh ${node} ${quoteForShell(line)}`;
-  });
-  const own = all.filter(({ node }) => node === undefined).map(({ path, text }) => [path, text]);
+  const terminalFiles = all
+    .filter(({ node }) => node === undefined)
+    .map(({ path, text }) => [path, text]);
+  const chmodLines = all.flatMap(listChmodLines);
+  // A line's `files` are written before it runs, so the empty command `:` is enough to write them.
+  const script =
+    chmodLines.length > 0 ? { command: 'bash', stdin: chmodLines.join('\n') } : { command: ':' };
   return [
     ...all.flatMap(({ node, path, text }) =>
       node ? { at: '1s', do: 'editFile', node, path, text } : [],
     ),
-    {
-      ...{ at: '2s', do: 'kubectl', files: Object.fromEntries(own) },
-      ...(modes.length > 0 ? { command: 'bash', stdin: modes.join('\n') } : { command: ':' }),
-    },
+    { at: '2s', do: 'kubectl', files: Object.fromEntries(terminalFiles), ...script },
   ];
 }
 
+/** A copy of a folder loses the files' modes, so every script with `#!` is made executable. */
+function listChmodLines({ path, text, node, mode: writtenMode }: MachineFile): string[] {
+  const mode = writtenMode ?? (text.startsWith('#!') ? '+x' : undefined);
+  // Files are writable from the start.
+  if (mode === undefined || mode === '+w') return [];
+  const line = `chmod ${quoteForShell(mode)} ${quoteForShell(path)}`;
+  return [node === undefined ? line : `ssh ${node} ${quoteForShell(line)}`];
+}
+
+/** Leads a mistake in the document back to the part, check or setting that it was made from. */
 function toGuideError({ path, message, fix }: Finding, draft: Draft): GuideError {
   const [section, key, index] = path;
   const sources: Readonly<Record<string, readonly (Source | undefined)[]>> = {
@@ -221,6 +238,10 @@ function toGuideError({ path, message, fix }: Finding, draft: Draft): GuideError
     const source = list.at(typeof index === 'number' ? index : -1) ?? draft.locate('');
     return new GuideError(source, message, fix);
   }
-  const own = section === 'lab' || section === 'metadata' ? path.slice(1) : path;
-  return new GuideError(draft.locate(String(own[0])), `${formatPath(own)}: ${message}`, fix);
+  const settingPath = section === 'lab' || section === 'metadata' ? path.slice(1) : path;
+  return new GuideError(
+    draft.locate(String(settingPath[0])),
+    `${formatPath(settingPath)}: ${message}`,
+    fix,
+  );
 }
