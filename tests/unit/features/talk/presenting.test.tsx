@@ -1,0 +1,143 @@
+// @vitest-environment happy-dom
+
+import { act } from 'react';
+import { expect, onTestFinished, test } from 'vitest';
+import { FirstHourCard } from '../../../../src/features/home/FirstHourCard';
+import { scrollOnward } from '../../../../src/features/talk/clicks';
+import { findCommandIndex, readDemonstration } from '../../../../src/features/talk/demonstration';
+import { PLAYED_KEY_PREFIX } from '../../../../src/features/talk/firstHour';
+import {
+  importPlayedTalks,
+  readPlayedTalk,
+  updatePlayedTalk,
+} from '../../../../src/features/talk/playedTalks';
+import { SlideCluster } from '../../../../src/features/talk/SlideCluster';
+import { findShippedTalk } from '../../../../src/features/talk/story/story';
+import { findChapterIndex } from '../../../../src/features/talk/talkChapters';
+import { useClassPoll } from '../../../../src/features/talk/useClassPoll';
+import { changeView, createOrreryStore, type State } from '../../../../src/store/store';
+import type { LevelPoll } from '../../../../src/store/view';
+import { partial } from '../../../support/partial';
+import { renderAlone, renderHook } from '../../../support/renderAlone';
+
+function forgetAfterTest(name: string): void {
+  onTestFinished(() => localStorage.removeItem(PLAYED_KEY_PREFIX + name));
+}
+
+test('each cut has its own parts, and a slide opens its chapter', () => {
+  const getTalk = (name: string) => findShippedTalk(name, 'en') ?? expect.fail(name);
+  const hasPart = (name: string, id: string) =>
+    getTalk(name).parts.some(({ target }) => target === id);
+  expect(
+    ['first-hour', 'first-hour-50', 'first-hour-75'].map((name) => [
+      hasPart(name, 'commit'),
+      hasPart(name, 'morning'),
+    ]),
+  ).toEqual([
+    [false, true],
+    [false, false],
+    [true, true],
+  ]);
+  expect(
+    [0, 1, 2, 3].map((index) => findChapterIndex({ ...getTalk('first-hour'), index })),
+  ).toEqual([0, 0, 1, 1]);
+});
+
+test("a demonstration's commands leave out settings, input and what follows its end", () => {
+  const names = [
+    [0, 'flags'],
+    [10, 'kubectl'],
+    [12, 'input'],
+    [13, 'interrupt'],
+    [20, 'crash'],
+    [20, 'crash'],
+    [99, 'kubectl'],
+  ] as const;
+  const actions = names.map(([at, name]) => ({ at, action: { do: name } }));
+  const state = partial<State>({ branches: { current: 'A', list: [{ name: 'A', actions }] } });
+  expect(readDemonstration(state, 30).times).toEqual([10, 20]);
+});
+
+test("the clicker moves one command at a time, and returns from the presenter's own branch", () => {
+  const listNeighbors = (at: number, branch = 'A') => {
+    const state = partial<State>({
+      branches: { current: branch, list: [{ name: branch, forkedAt: 25 }] },
+      steps: { present: null },
+      instant: { at },
+    });
+    return ([-1, 1] as const).map((direction) =>
+      findCommandIndex(state, { branch: 'A', times: [10, 20, 30], end: 40 }, direction),
+    );
+  };
+  expect([listNeighbors(10), listNeighbors(25), listNeighbors(30)]).toEqual([
+    [null, 1],
+    [0, 2],
+    [1, null],
+  ]);
+  expect(listNeighbors(99, 'B')).toEqual([1, 2]);
+});
+
+test('a pane scrolls by most of its height, but not for its padding', () => {
+  const pane = partial<Element>({ scrollTop: 0, clientHeight: 100, scrollHeight: 190 });
+  expect([scrollOnward(pane), pane.scrollTop, scrollOnward(pane)]).toEqual([true, 80, false]);
+});
+
+test('an import keeps the progress that is further, and the answers of both', () => {
+  forgetAfterTest('mine');
+  const createPlayed = (chapter: number, id: string) => ({
+    part: id,
+    chapter,
+    isFinished: false,
+    answers: [{ part: id, id, question: '', chosen: '', correct: '', isRight: true }],
+  });
+  updatePlayedTalk('mine', createPlayed(2, 'known'));
+  expect(importPlayedTalks({ mine: createPlayed(1, 'behind') })).toBe(1);
+  expect(readPlayedTalk('mine').part).toBe('known');
+  expect(importPlayedTalks({ mine: createPlayed(1, 'behind') })).toBe(0);
+  importPlayedTalks({ mine: createPlayed(3, 'ahead') });
+  expect(readPlayedTalk('mine')).toMatchObject({
+    part: 'ahead',
+    answers: [{ id: 'known' }, { id: 'behind' }, { id: 'ahead' }],
+  });
+});
+
+test.each([
+  [false, ['3']],
+  [true, []],
+])(
+  "the home page marks the student's chapter unless the hour is finished (%s)",
+  (isFinished, marked) => {
+    forgetAfterTest('first-hour');
+    updatePlayedTalk('first-hour', { part: 'a', chapter: 2, isFinished });
+    expect(renderAlone(<FirstHourCard />).listTexts('[aria-current] i')).toEqual(marked);
+  },
+);
+
+test('only a phone that follows the class has a ballot, and a vote counts for one poll', () => {
+  const page = createOrreryStore();
+  const createPoll = (id: string): LevelPoll => ({ id, link: '', question: '', options: [] });
+  const hook = renderHook((poll: LevelPoll) => useClassPoll(page, poll), createPoll('first'));
+  expect(hook.read().ballot).toBeNull();
+  act(() => changeView(page, { role: 'follower', isLed: true }));
+  act(() => hook.read().ballot?.vote(1));
+  expect(hook.read().ballot?.chosen).toBe(1);
+  hook.update(createPoll('second'));
+  expect(hook.read().ballot?.chosen).toBeNull();
+});
+
+test("a slide's diagram shows a silent node, a missing pod, and no cloud controller without a cloud", () => {
+  const page = renderAlone(
+    <SlideCluster
+      cluster={{ controlPlane: 'running', nodes: [['shop', ''], null] }}
+      stressed="etcd"
+    />,
+  );
+  expect(
+    [
+      '[data-state="stopped"]',
+      '[data-stressed="true"]',
+      '[data-silent="true"]',
+      '[data-missing="true"]',
+    ].flatMap(page.listTexts),
+  ).toEqual(['cloud-controller-manager', 'etcd', 'NotReady', '✕']);
+});

@@ -1,0 +1,106 @@
+// @vitest-environment happy-dom
+
+import { expect, test } from 'vitest';
+import type { Chain, Link, Problem } from '../../../../src/explain/why/types';
+import CauseSummary from '../../../../src/features/why/CauseSummary';
+import { ChainList } from '../../../../src/features/why/ChainList';
+import WhyTab from '../../../../src/features/why/WhyTab';
+import {
+  askWhy,
+  closeWhy,
+  showAnswer,
+  showProblems,
+} from '../../../../src/store/actions/diagnosis';
+import { findSymptom, getDrawnChain } from '../../../../src/store/diagnosis';
+import { createOrreryStore } from '../../../../src/store/store';
+import { partial } from '../../../support/partial';
+import { createManualSession, renderAlone } from '../../../support/renderAlone';
+
+const text = (en: string) => ({ en, ko: en });
+const createLink = (name: string, parent: number | null, fields: Partial<Link> = {}): Link => ({
+  text: text(name),
+  subject: name,
+  parent,
+  ...fields,
+});
+const createProblem = (id: string, subject: string): Problem => ({
+  id,
+  subject,
+  text: text(id),
+  root: subject,
+  symptoms: [{ id, subject, text: text(id) }],
+});
+const LINKS = [
+  createLink('symptom', null),
+  createLink('middle', 0),
+  createLink('finding', 1),
+  createLink('origin', 2, { origin: partial<NonNullable<Link['origin']>>({ kind: 'unknown' }) }),
+];
+const CHAIN: Chain = {
+  verdict: 'explained',
+  symptom: 'asked',
+  links: LINKS,
+  actions: [],
+  sameCause: [],
+};
+
+function ask(store = createOrreryStore()) {
+  askWhy(store, 'pod/default/web');
+  return { store, question: store.getState().diagnosis.question ?? expect.fail('no question') };
+}
+
+test("a subject's symptom is that of the worst problem", () => {
+  expect(findSymptom([createProblem('worst', 'a'), createProblem('other', 'a')], 'a')?.id).toBe(
+    'worst',
+  );
+});
+
+test('an answer to an earlier question is ignored', () => {
+  const { store, question } = ask();
+  ask(store);
+  showAnswer(store, question, { chain: CHAIN });
+  expect(store.getState().diagnosis.chain).toBeUndefined();
+});
+
+test('a chain is drawn only at its moment and beside its tab', () => {
+  const { store, question } = ask();
+  showAnswer(store, question, { chain: CHAIN });
+  expect(getDrawnChain(store.getState())).toBe(CHAIN);
+  expect(getDrawnChain({ ...store.getState(), instant: { at: question.at + 1 } })).toBeNull();
+  closeWhy(store);
+  expect([getDrawnChain(store.getState()), store.getState().view.dock]).toEqual([null, 'terminal']);
+});
+
+test('the tab lists only those other problems that are not on the chain', () => {
+  const { store, question } = ask();
+  showProblems(store, [
+    createProblem('asked', 'a'),
+    createProblem('finding', 'b'),
+    createProblem('unrelated', 'c'),
+  ]);
+  showAnswer(store, question, { chain: CHAIN });
+  const page = renderAlone(<WhyTab />, { store });
+  expect(page.listTexts('.cause-text')).toEqual(['symptom', 'middle', 'finding', 'origin']);
+  expect(page.listTexts('.why-others b')).toEqual(['unrelated']);
+});
+
+test('a second branch names the link that it explains, and a long change counts what it omits', () => {
+  const change = { place: 'a', removed: ['1', '2', '3', '4', '5', '6'], added: ['- --port=1'] };
+  const page = renderAlone(
+    <ChainList
+      links={[createLink('a', null), createLink('b', 0), createLink('c', 0, { change })]}
+    />,
+  );
+  expect(page.listTexts('small')).toEqual(['Another cause of 1', 'and 2 more']);
+  expect(page.listTexts('ins')).toEqual(['Added: --port=1']);
+});
+
+test("a card's summary asks about the kubelet's machine, and skips the middle of the chain", async () => {
+  const { session, answer, listRequests } = createManualSession();
+  const page = renderAlone(<CauseSummary id="kubelet/node-a" />, { session });
+  await expect
+    .poll(listRequests, { timeout: 10_000 })
+    .toEqual([{ subject: 'machine/node-a', reveals: false }]);
+  await answer(CHAIN);
+  expect(page.listTexts('p')).toEqual(['symptom', 'finding', 'origin']);
+});

@@ -1,0 +1,126 @@
+/** Store actions and selectors whose rules no view shows directly. */
+
+import { expect, test } from 'vitest';
+import { isAtMoment } from '../../../src/features/playback/isAtMoment';
+import type { QuestionAnswer } from '../../../src/player/types';
+import type { UserAction } from '../../../src/scenario/types';
+import { commitBranchEdit } from '../../../src/store/actions/branches';
+import { leaveCommandStep, movePresent } from '../../../src/store/actions/commandSteps';
+import { showLinkNotice, turnToLessonStep } from '../../../src/store/actions/navigation';
+import {
+  clearGuess,
+  recordAnswer,
+  recordGuess,
+  skipPassedQuestions,
+} from '../../../src/store/actions/questions';
+import { extendLiveRun } from '../../../src/store/actions/run';
+import { toggleBreakpoint } from '../../../src/store/actions/timeline';
+import { isOpenEnded } from '../../../src/store/openEnded';
+import { createOrreryStore, type State } from '../../../src/store/store';
+import { partial } from '../../support/partial';
+
+function createStore(state: Parameters<typeof partial<State>>[0] = {}) {
+  const store = createOrreryStore();
+  store.setState(partial<State>(state));
+  return store;
+}
+
+test('a dropped branch loses its timeline', () => {
+  const store = createStore({ branchTimelines: { B: {}, C: {} } });
+  commitBranchEdit(store, partial<State['branches']>({ list: [{ name: 'A' }, { name: 'C' }] }));
+  expect(Object.keys(store.getState().branchTimelines)).toEqual(['C']);
+});
+
+test('looking back keeps the present, and any other seek gives it up', () => {
+  const store = createStore();
+  movePresent(store, 5);
+  leaveCommandStep(store, true);
+  expect(store.getState().steps.present).toBe(5);
+  leaveCommandStep(store, false);
+  expect(store.getState().steps.present).toBeNull();
+});
+
+test('passing a question skips it unless it has a guess, and a cleared guess gets no answer', () => {
+  const store = createStore({
+    run: {
+      input: { scenario: { lesson: [{ ask: {} }, { ask: null }, { ask: {} }, { ask: {} }] } },
+    },
+  });
+  recordGuess(store, 0, { kind: 'choice', option: 1 });
+  skipPassedQuestions(store, (index) => index < 3);
+  expect(
+    Object.entries(store.getState().guesses).map(([index, guess]) => `${index} ${guess?.state}`),
+  ).toEqual(['0 guessed', '2 skipped']);
+  clearGuess(store, 0);
+  recordAnswer(store, 0, partial<QuestionAnswer>({ kind: 'choice' }));
+  expect(Object.keys(store.getState().guesses)).toEqual(['2']);
+});
+
+test('a return to a lesson step does not carry over to the next turn', () => {
+  const store = createStore({ place: { page: 'lesson', step: 2 } });
+  turnToLessonStep(store, 1, true);
+  expect(store.getState().place).toEqual({ page: 'lesson', step: 1, isReturn: true });
+  turnToLessonStep(store, 2, false);
+  expect(store.getState().place).toEqual({ page: 'lesson', step: 2 });
+});
+
+test('a notice before any page has opened is shown on the gallery', () => {
+  const store = createStore({ place: { page: 'opening' } });
+  showLinkNotice(store, { kind: 'missing', id: 'x', similarIds: [] });
+  expect(store.getState().place).toMatchObject({ page: 'gallery', notice: { id: 'x' } });
+});
+
+test.each([
+  ['A', 1],
+  ['B', 0],
+])("a live run's action joins the original branch while %s is open", (current, openCount) => {
+  const list = [
+    { name: 'A', actions: [] },
+    { name: 'B', actions: [] },
+  ];
+  const store = createStore({ run: { input: { actions: [] } }, branches: { current, list } });
+  extendLiveRun(store, [partial<UserAction>({ at: 5 })], 9);
+  const { run, branches } = store.getState();
+  expect(branches.list.map(({ actions }) => actions.length)).toEqual([1, 0]);
+  expect([run?.input.actions.length, run?.input.now]).toEqual([openCount, 9]);
+});
+
+test('a breakpoint that is toggled twice is gone', () => {
+  const store = createStore();
+  const spec = partial<Parameters<typeof toggleBreakpoint>[1]>({});
+  toggleBreakpoint(store, spec);
+  expect(store.getState().marks.breakpoints).toEqual([spec]);
+  toggleBreakpoint(store, spec);
+  expect(store.getState().marks.breakpoints).toEqual([]);
+});
+
+test("time goes on after the user's action, but not after one that the scenario offers", () => {
+  const createAction = (at: number) => partial<UserAction>({ at, action: { do: 'heal' } });
+  const isOpenAfter = (action: UserAction) => {
+    const scenario = {
+      id: 'lesson',
+      cluster: { lab: null },
+      lesson: [{}],
+      branches: [{ actions: [createAction(1)] }],
+    };
+    return isOpenEnded(
+      createStore({
+        place: { page: 'stage' },
+        run: { input: { scenario, actions: [action] } },
+      }).getState(),
+    );
+  };
+  expect([isOpenAfter(createAction(2)), isOpenAfter(createAction(1))]).toEqual([true, false]);
+});
+
+test('an event count beyond the end means the end, but only of a complete run', () => {
+  const createState = (isComplete: boolean) =>
+    partial<State>({
+      run: { isComplete },
+      instant: { at: 7, eventCount: 10, end: { eventCount: 10 } },
+    });
+  expect(
+    [true, false].map((isComplete) => isAtMoment(createState(isComplete), { eventCount: 99 })),
+  ).toEqual([true, false]);
+  expect([7, 8].map((at) => isAtMoment(createState(true), { at }))).toEqual([true, false]);
+});

@@ -1,0 +1,89 @@
+import { expect, test } from 'vitest';
+import { describeCloudMessage } from '../../../../src/sim/cloud-controller-manager/observer';
+import type {
+  CallExchange,
+  ResourceBand,
+  ResourcePair,
+} from '../../../../src/sim/cloud-controller-manager/queries';
+import type { FlightView } from '../../../../src/sim/network/types';
+import {
+  type CallInput,
+  findCall,
+  layoutCall,
+} from '../../../../src/views/cloud-controller-manager/cloudCalls';
+import { cloudTexts } from '../../../../src/views/cloud-controller-manager/cloudTexts';
+import { area } from '../../../../src/viz/geometry';
+import { readStyles, readText } from '../../../support/drawnMarks';
+import { partial } from '../../../support/partial';
+
+const PAIR = partial<ResourcePair>([{ id: 'shop' }, { subject: 'default/shop' }]);
+const INPUT: CallInput = {
+  at: 10e6,
+  inFlightMessages: [],
+  show: new Set(['calls']),
+  labels: cloudTexts.en,
+  isNarrow: false,
+};
+const CALL = { call: 'EnsureLoadBalancer', about: 'default/shop' } as const;
+
+function createBand(exchange?: Partial<CallExchange>): ResourceBand {
+  const last = exchange && { ...CALL, at: 7e6, isLost: false, answer: null, ...exchange };
+  return partial<ResourceBand>({
+    resourceType: 'loadBalancers',
+    lastByObject: { shop: last },
+    last: null,
+  });
+}
+
+function draw(exchange: Partial<CallExchange>) {
+  const marks = layoutCall(INPUT, createBand(exchange), PAIR, area(0, 0, 600, 30));
+  const arrow = marks.find(({ key }) => key.startsWith('to '));
+  return {
+    text: readText(marks, 'answer call shop'),
+    isRed: readStyles(marks, 'answer call shop').includes('no'),
+    isDashed: arrow?.parts?.some(({ dash }) => dash !== undefined),
+  };
+}
+
+function createFlight(body: { type: string } & Record<string, unknown>): FlightView {
+  return partial<FlightView>({
+    ...describeCloudMessage({ ...CALL, ...body }),
+    sentAt: 9e6,
+    dueAt: 13e6,
+  });
+}
+
+test('a response with 200 is drawn as a success', () => {
+  const answer = { code: 200, said: '203.0.113.1', at: 8e6 };
+  expect(draw({ answer })).toEqual({ text: '203.0.113.1', isRed: false, isDashed: false });
+});
+
+test.each([403, 404, 409, 429, 503])('a response with %i is drawn as a failure', (code) => {
+  const answer = { code, said: 'refused', at: 8e6 };
+  expect(draw({ answer })).toEqual({ text: 'refused', isRed: true, isDashed: true });
+});
+
+test('a lost call is a failure, and an unanswered one counts its seconds', () => {
+  expect(draw({ isLost: true })).toEqual({ text: 'lost', isRed: true, isDashed: true });
+  expect(draw({})).toEqual({ text: 'no response for 3 s', isRed: false, isDashed: true });
+});
+
+test('a message in flight replaces the last call, but only in the row of its subject', () => {
+  const find = (flight: FlightView) =>
+    findCall({ ...INPUT, inFlightMessages: [flight] }, createBand(), PAIR);
+  expect(find(createFlight({ type: 'CloudCall' }))).toMatchObject({
+    requestProgress: 0.25,
+    responseProgress: 0,
+    isFailure: false,
+  });
+  expect(
+    find(createFlight({ type: 'CloudReply', said: 'quota: 0', error: 'quota: 0' })),
+  ).toMatchObject({
+    result: 'quota: 0',
+    requestProgress: 1,
+    responseProgress: 0.25,
+    isFailure: true,
+  });
+  expect(find(createFlight({ type: 'CloudCall', about: 'default/blog' }))).toBeNull();
+  expect(find(createFlight({ type: 'CloudCall', call: 'CreateRoute' }))).toBeNull();
+});
