@@ -1,4 +1,7 @@
-/** Caches for pure functions that are called with the same arguments again and again. */
+/**
+ * Caches for pure functions that are called with the same arguments again and again. Add one only
+ * if it saves at least 0.2 % of the CPU time of some workload, and say so in its comment.
+ */
 
 /** The result is kept as long as the argument, which must be immutable. */
 export function memoizeByIdentity<K extends object, V>(compute: (key: K) => V): (key: K) => V {
