@@ -92,7 +92,8 @@ function Screen({ tool }: { tool: ConsoleTool | null }) {
   const actionCount = useOrreryState(({ run }) => run?.input.actions.length);
   const entries = transcript?.filter(({ event }) => !clearedEventIds.includes(event)) ?? [];
   const shownEntry = transcript?.findLast(({ since }) => since <= (command?.at ?? -1));
-  const hasOwnEntry = transcript?.some(({ isOwn }) => isOwn) ?? true;
+  // The first picture comes before the transcript. A run without actions has no commands of the user.
+  const hasOwnEntry = transcript?.some(({ isOwn }) => isOwn) ?? actionCount !== 0;
   const taskPrompt = useContext(PromptContext);
   const screen = useRef<HTMLDivElement>(null);
   const content = useRef<HTMLDivElement>(null);
