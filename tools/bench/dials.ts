@@ -16,16 +16,16 @@ export function benchDials(options: {
   readonly names: readonly string[];
   readonly dist?: string;
 }): Promise<BenchResults> {
-  const all = readdirSync(FOLDER)
+  const lessonsWithDial = readdirSync(FOLDER)
     .filter((file) => file.endsWith('.yaml'))
     .filter((file) => /^ {2}dial:/m.test(readFileSync(`${FOLDER}/${file}`, 'utf8')))
     .map((file) => file.replace('.yaml', ''));
-  if (options.names.some((name) => !all.includes(name)))
-    throw new BenchUsageError(`the lessons with a dial are ${all.join(', ')}`);
+  if (options.names.some((name) => !lessonsWithDial.includes(name)))
+    throw new BenchUsageError(`the lessons with a dial are ${lessonsWithDial.join(', ')}`);
   return withBrowserHarness(async (harness) => {
     const results: Record<string, number> = {};
     const moves: Move[] = [];
-    for (const id of options.names.length > 0 ? options.names : all) {
+    for (const id of options.names.length > 0 ? options.names : lessonsWithDial) {
       const page = await openAndSettle(harness, `#/s/${id}?lang=en&s=summary`);
       await page.getByRole('button', { name: 'Turn the dial' }).click();
       await page.locator('.dial[data-pending="false"]').first().waitFor();
@@ -47,6 +47,7 @@ export function benchDials(options: {
 
 interface Move {
   readonly millis: number;
+  /** Whether the result took more than one frame, because its run was not ready. */
   readonly wasComputed: boolean;
 }
 
@@ -74,7 +75,7 @@ function timeMoves(page: Page): Promise<Move[]> {
           await new Promise(requestAnimationFrame);
           frames += 1;
         } while (document.querySelector('.dial[data-pending="true"]') !== null);
-        // A control stops at its limit, and the start is not a new result.
+        // Skip the return to the start, and a value that the dial refused because of its limit.
         if (index !== start && Number(input.value) === index)
           moves.push({ millis: performance.now() - before, wasComputed: frames > 1 });
       }

@@ -23,6 +23,7 @@ const LABS = 'public/labs';
 const MINUTE = 60_000_000;
 /** The playground boots and its code is optimized before it is measured. */
 const WARM_UP_MINUTES = 4;
+const MINUTES_PER_RUN = 4;
 
 interface Options {
   /** The labs to measure; none = all that follow an outage. */
@@ -41,7 +42,7 @@ interface TimedRun {
   advanceBy(micros: number): number;
 }
 
-/** Each side's run uses that side's own modules, in this process. */
+/** Starts a scenario with the simulation code of the checkout at `root`, in this process. */
 async function openRun(root: string, file: string): Promise<TimedRun> {
   const load = (path: string) => import(pathToFileURL(resolve(root, 'src', path)).href);
   const { parseScenario }: typeof import('../../src/scenario/yaml') =
@@ -85,7 +86,7 @@ export async function benchLoad({ names, runs, root, io }: Options): Promise<Ben
       PLAYGROUND,
     );
     const after = await openRun('.', PLAYGROUND);
-    const results: Record<string, number> = compareIdle(before, after, 4 * runs);
+    const results: Record<string, number> = compareIdle(before, after, MINUTES_PER_RUN * runs);
     for (const lab of labs) {
       io.err(`measuring ${lab}\n`);
       results[`${lab}: against idle`] = await measureOutage(lab, after);
@@ -106,19 +107,21 @@ function listOutageLabs(): string[] {
 function compareIdle(before: TimedRun, after: TimedRun, minutes: number) {
   for (const run of [before, after]) run.advanceBy(WARM_UP_MINUTES * MINUTE);
   const pairs = Array.from({ length: minutes }, (_, i) => {
-    const early = i % 2 === 0 ? after.advanceBy(MINUTE) : undefined;
-    return { from: before.advanceBy(MINUTE), to: early ?? after.advanceBy(MINUTE) };
+    // Each side goes first in every second pair.
+    if (i % 2 === 1)
+      return { baseline: before.advanceBy(MINUTE), current: after.advanceBy(MINUTE) };
+    return { current: after.advanceBy(MINUTE), baseline: before.advanceBy(MINUTE) };
   });
   const getMedian = (read: (pair: (typeof pairs)[number]) => number) =>
     quantile(pairs.map(read), 0.5);
   return {
     [`idle playground at ${BASELINE}: CPU ms per minute`]: roundTo(
-      1_000 * getMedian(({ from }) => from),
+      1_000 * getMedian(({ baseline }) => baseline),
       0,
     ),
-    'idle playground: CPU ms per minute': roundTo(1_000 * getMedian(({ to }) => to), 0),
+    'idle playground: CPU ms per minute': roundTo(1_000 * getMedian(({ current }) => current), 0),
     [`idle playground: against ${BASELINE}`]: roundTo(
-      getMedian(({ from, to }) => to / from),
+      getMedian(({ baseline, current }) => current / baseline),
       3,
     ),
   };

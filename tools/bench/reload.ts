@@ -1,6 +1,7 @@
 /** Compares the wait after a reload of a long session with that of a new one, in one browser. */
 
 import type { Page } from '@playwright/test';
+import { SECOND } from '../../src/sim/kernel/time';
 import { withBrowserHarness } from './browser';
 import { type BenchResults, quantile, roundTo } from './measure';
 
@@ -24,21 +25,22 @@ export function benchReload(
 ): Promise<BenchResults> {
   return withBrowserHarness(
     async ({ address, open }) => {
-      const [fresh, reloaded]: [Waits[], Waits[]] = [[], []];
+      const fresh: Waits[] = [];
+      const reloaded: Waits[] = [];
       for (let i = 0; i < runs; i += 1) {
         const page = await open(address + PLAYGROUND);
         await waitUntilSettled(page);
         // Both waits follow a reload, so that the browser's caches are equally warm.
-        fresh.push(await measureReload(page, '[data-console] textarea'));
+        fresh.push(await measureReload(page, '[data-console] textarea', 0));
         await enter(page, `kubectl create deployment web --image=nginx --replicas=${pods}`);
         await enter(page, `sleep ${seconds}`);
         await page.waitForFunction(
           (at) => Number(document.documentElement.dataset.time) >= at,
-          seconds * 1e6,
+          seconds * SECOND,
           { timeout: TIMEOUT_MS },
         );
         await waitUntilSettled(page);
-        reloaded.push(await measureReload(page, '[data-command^="sleep"]'));
+        reloaded.push(await measureReload(page, '[data-command^="sleep"]', 1));
         await page.close();
       }
       const median = (waits: readonly Waits[], name: keyof Waits) =>
@@ -58,13 +60,17 @@ export function benchReload(
   );
 }
 
-async function measureReload(page: Page, screenSelector: string): Promise<Waits> {
+/** `earlierAnswers` is how often the session has already answered the question. */
+async function measureReload(
+  page: Page,
+  screenSelector: string,
+  earlierAnswers: number,
+): Promise<Waits> {
   await page.reload({ waitUntil: 'commit' });
   const screen = await waitForCount(page, screenSelector, 1);
-  const asked = `[data-console=ready] [data-command="${QUESTION}"]`;
-  const isNew = !screenSelector.includes('sleep');
+  const answerSelector = `[data-console=ready] [data-command="${QUESTION}"]`;
   await enter(page, QUESTION);
-  return { screen, answer: await waitForCount(page, asked, isNew ? 1 : 2) };
+  return { screen, answer: await waitForCount(page, answerSelector, earlierAnswers + 1) };
 }
 
 /** Returns the page's time at which that many elements match. */

@@ -1,3 +1,5 @@
+/** Benchmark of `orrery why` on a kubeadm cluster that has been in use for a while. */
+
 import { readFileSync } from 'node:fs';
 import { createHistory, type History } from '../../src/player/history';
 import { queryChain, queryProblems } from '../../src/player/why/queries';
@@ -13,12 +15,14 @@ import {
 } from './measure';
 
 const PLAY_SECONDS = 1_800;
+const ROUNDS = 10;
+const FIRST_COMMAND_SECONDS = 15;
 const SECONDS_PER_COMMAND = 30;
 /** The time that a fault has to show, before the question. */
 const FAULT_SECONDS = 60;
 
 const MANIFESTS = '/etc/kubernetes/manifests';
-const listPlay = (node: string, round: number) => [
+const listRoutineCommands = (node: string, round: number) => [
   `kubectl create deployment app${round} --image=nginx:1.27 --replicas=2`,
   `kubectl expose deployment app${round} --port=80`,
   `kubectl set image deployment/app${round} nginx=nginx:1.28`,
@@ -38,7 +42,7 @@ const listFaults = (node: string) => [
   'kubectl set resources deployment app0 --requests=cpu=64',
 ];
 
-const type = (seconds: number, command: string): UserAction => ({
+const toCommandAction = (seconds: number, command: string): UserAction => ({
   at: seconds * SECOND,
   action: { do: 'kubectl', command },
 });
@@ -48,28 +52,35 @@ const type = (seconds: number, command: string): UserAction => ({
  * each fault opens a new branch of a run whose problems were listed before.
  */
 export async function benchWhy(name: string): Promise<BenchResults> {
-  const read = parseScenario(readFileSync(`public/examples/${name}.yaml`, 'utf8'));
-  const node = 'scenario' in read && read.scenario.cluster.kube?.controlPlane?.machines[0]?.name;
-  if (!('scenario' in read) || !node)
+  const parsed = parseScenario(readFileSync(`public/examples/${name}.yaml`, 'utf8'));
+  const node =
+    'scenario' in parsed && parsed.scenario.cluster.kube?.controlPlane?.machines[0]?.name;
+  if (!('scenario' in parsed) || !node)
     throw new BenchUsageError(`${name} has no control plane node`);
-  const lines = Array.from({ length: 10 }, (_, round) => listPlay(node, round)).flat();
-  const actions = lines.map((line, i) => type(15 + i * SECONDS_PER_COMMAND, line));
-  const input = { scenario: read.scenario, seed: 1, actions, now: PLAY_SECONDS * SECOND };
-  const play = await createHistory(input);
-  play.complete();
+  const lines = Array.from({ length: ROUNDS }, (_, round) =>
+    listRoutineCommands(node, round),
+  ).flat();
+  const actions = lines.map((line, i) =>
+    toCommandAction(FIRST_COMMAND_SECONDS + i * SECONDS_PER_COMMAND, line),
+  );
+  const input = { scenario: parsed.scenario, seed: 1, actions, now: PLAY_SECONDS * SECOND };
+  const session = await createHistory(input);
+  session.complete();
   const toCursor = (history: History) => ({
     history,
     at: history.computedUntil,
     eventCount: history.length,
   });
-  const firstMs = measureCpuSeconds(() => queryProblems(toCursor(play), {})) * 1_000;
+  // The first list builds the indexes. The second, at another time, can use them.
+  const firstMs = measureCpuSeconds(() => queryProblems(toCursor(session), {})) * 1_000;
   const earlier = { at: (PLAY_SECONDS - 1) * SECOND };
-  const listMs = measureCpuSeconds(() => queryProblems(toCursor(play), earlier)) * 1_000;
+  const listMs = measureCpuSeconds(() => queryProblems(toCursor(session), earlier)) * 1_000;
+  /** The faults whose chain leads back to the command that caused them. */
   let explained = 0;
   const times = listFaults(node).map((line) => {
-    const fault = type(PLAY_SECONDS + 1, line);
+    const fault = toCommandAction(PLAY_SECONDS + 1, line);
     const now = fault.at + FAULT_SECONDS * SECOND;
-    const branch = play.fork({ ...input, actions: [...actions, fault], now }, fault.at);
+    const branch = session.fork({ ...input, actions: [...actions, fault], now }, fault.at);
     branch.complete();
     const seconds = measureCpuSeconds(() => {
       const [problem] = queryProblems(toCursor(branch), {}) ?? [];
@@ -79,7 +90,7 @@ export async function benchWhy(name: string): Promise<BenchResults> {
     return seconds * 1_000;
   });
   return {
-    events: play.length,
+    events: session.length,
     faults: times.length,
     explained,
     firstProblemsMs: roundTo(firstMs),

@@ -6,8 +6,8 @@ import { computeRevision, type StoredRevision } from '../../src/scenario/revisio
 import { parseScenarioCached } from './drawFigure';
 
 /**
- * The page has the current revision already. Its stored copy matters only to work that names none,
- * which finds it by `lastEngine`: a lab then starts from that copy, and a later entry must not match.
+ * Returns the stored revisions of a scenario that the page needs. It has the current revision
+ * already, so that entry is dropped, unless old saved work depends on it.
  */
 export function listEarlierRevisions(
   id: string,
@@ -16,11 +16,15 @@ export function listEarlierRevisions(
   const parsed = parseScenarioCached(SCENARIO_TEXTS[id] ?? '');
   if (!('scenario' in parsed)) return [...stored];
   const task = parsed.scenario.summary?.task?.document;
-  const current = [Object(parsed.document), ...(task ? [task] : [])].map(computeRevision);
+  const currentRevisions = [Object(parsed.document), ...(task ? [task] : [])].map(computeRevision);
   return stored.filter(({ revision, lastEngine, document }, i) => {
-    if (!current.includes(revision)) return true;
+    if (!currentRevisions.includes(revision)) return true;
+    // Work that names no revision finds its entry by `lastEngine`.
     if (lastEngine === undefined) return false;
-    return isLabDocument(document) || stored.slice(i + 1).some(isOldStartingCluster);
+    // A lab starts from the stored copy itself.
+    if (isLabDocument(document)) return true;
+    // Without this entry, such work would match a later one and open on the wrong cluster.
+    return stored.slice(i + 1).some(isOldStartingCluster);
   });
 }
 

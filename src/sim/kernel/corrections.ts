@@ -58,13 +58,13 @@ export interface CommandOrigin {
   readonly role?: string | undefined;
 }
 
+/** Whether a command gets the corrected behavior, rather than the one that it was saved with. */
 export function hasCorrection(
   { engine, role }: CommandOrigin,
   name: keyof typeof CORRECTIONS,
 ): boolean {
   if (engine === undefined) return true;
   const correction: Correction = CORRECTIONS[name];
-  return (
-    engine >= correction.engine || (correction.isWorkstationOnly ? role !== 'workstation' : false)
-  );
+  const wasAlwaysCorrect = correction.isWorkstationOnly === true && role !== 'workstation';
+  return wasAlwaysCorrect || engine >= correction.engine;
 }

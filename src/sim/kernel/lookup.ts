@@ -1,15 +1,19 @@
-/** Returns an object that has every key for which `answer` has a value. Each is asked once. */
-export function createLookup(answer: (key: string) => unknown): object {
-  const answers = new Map<string, unknown>();
+/**
+ * Returns an object whose fields are computed when they are first read, for keys that cannot be
+ * listed in advance. It lacks the keys for which `compute` returns undefined.
+ */
+export function createLookup(compute: (key: string) => unknown): object {
+  const values = new Map<string, unknown>();
   const get = (_target: object, key: string | symbol) => {
     if (typeof key !== 'string') return undefined;
-    if (!answers.has(key)) answers.set(key, answer(key));
-    return answers.get(key);
+    if (!values.has(key)) values.set(key, compute(key));
+    return values.get(key);
   };
   return new Proxy(
     {},
     {
       get,
+      // `Object.hasOwn` calls this.
       getOwnPropertyDescriptor(target, key) {
         const value = get(target, key);
         return value === undefined ? undefined : { value, configurable: true };

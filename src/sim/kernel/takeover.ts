@@ -21,7 +21,10 @@ interface Reaction {
  */
 let reaction: Reaction | null = null;
 
-/** Returns the move to make. `ask` is called only if a student may have to answer. */
+/**
+ * Returns the student's move, or else `ownChoice`, which is what the component's rules chose. `ask`
+ * is called only if a student may have to answer.
+ */
 export function decide<Option extends string>(
   kind: string,
   ownChoice: Option,
@@ -32,15 +35,19 @@ export function decide<Option extends string>(
   const question = ask();
   const { subject, identity, options } = question;
   const { subjects, moves } = takeover;
-  if (subjects.length > 0 && !subjects.some((start) => subject.startsWith(start))) return ownChoice;
+  const isStudentsSubject =
+    subjects.length === 0 || subjects.some((prefix) => subject.startsWith(prefix));
+  if (!isStudentsSubject) return ownChoice;
   const findOption = (move: string | null | undefined) => options.find((option) => option === move);
 
-  const earlier = identity === undefined ? undefined : turns.find((it) => it.identity === identity);
-  if (earlier !== undefined) return findOption(earlier.move) ?? ownChoice;
+  // A question that was asked before gets the same answer, and is no new turn.
+  const earlierTurn = turns.find((turn) => identity !== undefined && turn.identity === identity);
+  if (earlierTurn !== undefined) return findOption(earlierTurn.move) ?? ownChoice;
 
   // After a missing or impossible move, the later ones would answer other questions than were meant.
   const isStudentPlaying = turns.at(-1)?.move !== null;
-  const move = (isStudentPlaying && findOption(moves[turns.length])) || null;
+  const nextMove = isStudentPlaying ? findOption(moves[turns.length]) : undefined;
+  const move = nextMove || null;
   const place = { entity: event.to, event: event.id, at: event.at };
   reaction.turns = [...turns, { ...question, ...place, kind, ownChoice, move }];
   return move ?? ownChoice;
@@ -51,6 +58,7 @@ export function isTakenOver(kind: string): boolean {
   return reaction?.takeover.kinds.includes(kind) === true;
 }
 
+/** Whether an event is for one of the student's entities, in the time in which the student decides. */
 export function coversEvent(
   { entities, from, until }: Takeover,
   { to, at }: CurrentEvent,

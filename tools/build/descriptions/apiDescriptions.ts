@@ -15,7 +15,9 @@ import { readModelDescriptions } from './modelDescriptions';
 
 /** The client describes a field of one of these types with the text of the type. */
 const TYPE_TEXT_PATTERN = /^(IntOrString is a type|MicroTime is version|JSON\w* represents)/;
-/** The client has replaced line breaks with spaces. */
+/** Splits a description from the list of enum values that may follow it. */
+const ENUM_VALUES_PATTERN = /^(.*?)(\n+Possible enum values:.*)?$/s;
+/** The offsets at which the client has replaced a line break with a space, by `Type.field`. */
 const LINE_BREAKS: Readonly<Record<string, readonly number[] | undefined>> = facts.lineBreaks;
 const CLIENT_PACKAGE = '@kubernetes/client-node';
 /** A doc comment, followed by the class or by a field's name. The client writes `from` as `_from`. */
@@ -37,16 +39,26 @@ function mergeDescriptions(client: ApiDescriptions, models: ApiDescriptions): Ap
   for (const type of Object.keys({ ...client, ...models })) {
     const texts = { ...client[type] };
     for (const [field, text] of Object.entries(models[type] ?? {})) {
-      if (field !== '' && !Object.hasOwn(API_TYPES[type] ?? {}, field)) continue;
-      const [, main = '', values = ''] = /^(.*?)(\n+Possible enum values:.*)?$/s.exec(text) ?? [];
-      const own = texts[field] ?? '';
-      // The client has mangled white space, backslashes and comment marks.
-      const isSame = own.replace(/[\s\\_]/g, '') === main.replace(/[\s\\_]/g, '');
-      texts[field] = (own === '' || isSame || TYPE_TEXT_PATTERN.test(own) ? main : own) + values;
+      // The key '' holds the description of the type itself.
+      const isServed = field === '' || Object.hasOwn(API_TYPES[type] ?? {}, field);
+      if (!isServed) continue;
+      texts[field] = mergeTexts(texts[field] ?? '', text);
     }
     merged[type] = texts;
   }
   return merged;
+}
+
+function mergeTexts(clientText: string, modelText: string): string {
+  const [, modelDescription = '', enumValues = ''] = ENUM_VALUES_PATTERN.exec(modelText) ?? [];
+  // The client has mangled white space, backslashes and comment marks, so the same text is better
+  // taken from the models.
+  const normalize = (text: string) => text.replace(/[\s\\_]/g, '');
+  const prefersModel =
+    clientText === '' ||
+    normalize(clientText) === normalize(modelDescription) ||
+    TYPE_TEXT_PATTERN.test(clientText);
+  return (prefersModel ? modelDescription : clientText) + enumValues;
 }
 
 function readClientDescriptions(): ApiDescriptions {
@@ -62,6 +74,7 @@ function readClientDescriptions(): ApiDescriptions {
   );
 }
 
+/** Reads a `.d.ts` file's comments, without their leading stars and the escapes of quotes. */
 function parseComments(type: string, declaration: string): ApiDescriptions[string] {
   return Object.fromEntries(
     [...declaration.matchAll(COMMENT_PATTERN)].map(([, comment = '', field = '']) => [

@@ -24,22 +24,37 @@ export function readModelDescriptions(): ApiDescriptions {
     const texts: Record<string, string> = {};
     descriptions[type] = texts;
     const source = readFileSync(file, 'utf8');
-    // The class repeats the interface.
+    // Only the interface is read, because the class that follows repeats it.
     const [model = ''] = source.split(/^(?:\}|export \{)/m);
-    for (const [, comment = '', field = '', inner] of model.matchAll(DECLARATION_PATTERN)) {
-      texts[field] ??= comment
-        .replace(/^ +\* ?/gm, '')
-        .replace(/\\([*/])/g, '$1')
-        .replace(/\n(@deprecated\n)?$/, '');
-      const path = new RegExp(`^import \\{ ${inner} \\} from "(.*)"`, 'm').exec(source)?.[1];
-      const innerType = /(\w+)!?$/.exec(FIELD_TYPES[type]?.[field] ?? '')?.[1];
-      if (path === undefined || innerType === undefined || innerType === 'any') continue;
-      visit(innerType, findDeclaration(path, file));
+    for (const [, comment = '', field = '', fieldModel] of model.matchAll(DECLARATION_PATTERN)) {
+      texts[field] ??= toPlainText(comment);
+      const importPath = findImportPath(source, fieldModel);
+      const elementType = getElementType(type, field);
+      // A field of a primitive or arbitrary type has no fields to describe.
+      if (importPath === undefined || elementType === undefined || elementType === 'any') continue;
+      visit(elementType, findDeclaration(importPath, file));
     }
   };
   for (const { apiVersion, kind, type } of KIND_VERSIONS)
     visit(type, findDeclaration(`kubernetes-models/${apiVersion}/${kind}`));
   return descriptions;
+}
+
+/** Removes a doc comment's leading stars, its escapes and its `@deprecated` tag. */
+function toPlainText(comment: string): string {
+  return comment
+    .replace(/^ +\* ?/gm, '')
+    .replace(/\\([*/])/g, '$1')
+    .replace(/\n(@deprecated\n)?$/, '');
+}
+
+function findImportPath(source: string, importedName: string | undefined): string | undefined {
+  return new RegExp(`^import \\{ ${importedName} \\} from "(.*)"`, 'm').exec(source)?.[1];
+}
+
+/** Returns the name of a field's type in fields.json, without the marks before and after it. */
+function getElementType(type: string, field: string): string | undefined {
+  return /(\w+)!?$/.exec(FIELD_TYPES[type]?.[field] ?? '')?.[1];
 }
 
 /** The packages export only their code, so Node cannot resolve a declaration file. */
