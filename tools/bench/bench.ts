@@ -6,7 +6,7 @@ import { benchCap } from './cap';
 import { benchChecker } from './checker';
 import { benchCompare } from './compare';
 import { benchEtcd } from './etcd';
-import { benchCluster, benchRollout, benchScale } from './kubernetes';
+import { benchBatching, benchCluster, benchRollout, benchScale } from './kubernetes';
 import { benchLink } from './link';
 import { type BenchResults, BenchUsageError } from './measure';
 import { benchRaft, measureComputerSpeed } from './raft';
@@ -40,6 +40,8 @@ const BENCHMARKS: Readonly<
   }),
   cluster: benchCluster,
   rollout: ({ names: [nodes = 200, pods = 2_000] }) => benchRollout(Number(nodes), Number(pods)),
+  batching: ({ names: [nodes = 30, pods = 300], runs }) =>
+    benchBatching(Number(nodes), Number(pods), runs),
   scale: ({ names: [nodes = 20, pods = 200] }) => benchScale(Number(nodes), Number(pods)),
   events: async () => (await import('./events')).benchEvents(),
   apiserver: async () => (await import('./apiserver')).benchApiServer(),
@@ -62,6 +64,7 @@ const BENCHMARKS: Readonly<
   dump: async (options) => (await import('./dump')).benchDump(options),
   class: async (options) => (await import('./class')).benchClass(options),
   open: async (options) => (await import('./open')).benchOpen(options),
+  answer: async (options) => (await import('./answer')).benchAnswer(options),
   levels: async ({ dist }) => (await import('./levels')).benchLevels(dist),
   console: async ({ dist }) => (await import('./response')).benchConsole(dist),
   reload: async ({ dist, runs, names: [pods = '60', seconds = '1800'] }) =>

@@ -5,20 +5,20 @@ import { type Browser, type Page, chromium as playwright } from '@playwright/tes
 import { build } from 'vite';
 import { findChromium } from '../test/chromium';
 import { quantile, roundTo } from './measure';
-import { type NetworkProfile, startThrottledServer } from './throttledServer';
+import { type NetworkProfile, startThrottledServer, UNTHROTTLED } from './throttledServer';
 
 /** Runs the built app in a real browser, and measures its main thread frame by frame. */
 export interface BrowserHarness {
   /** The app's URL, to which a link's fragment is appended. */
   readonly address: string;
   readonly browser: Browser;
+  /** The folder of the build that is served. */
+  readonly dist: string;
   open(url: string): Promise<Page>;
 }
 
 /** Wide enough for the inspector's own column. */
-const VIEWPORT = { width: 1440, height: 900 };
-
-const UNTHROTTLED: NetworkProfile = { bytesPerSecond: Number.POSITIVE_INFINITY, latency: 0 };
+export const VIEWPORT = { width: 1440, height: 900 };
 
 /**
  * Builds the app (unless `dist` is given), serves it on a free port and starts a browser. Cleans
@@ -67,7 +67,7 @@ export async function withBrowserHarness<T>(
         await page.goto(url);
         return page;
       };
-      return await work({ address, browser, open });
+      return await work({ address, browser, dist: dist ?? outDir, open });
     } finally {
       await browser.close();
       await server.close();

@@ -82,7 +82,11 @@ async function measureOnce(scenario: Scenario) {
  * Starts a Deployment and then changes its image. It records no history, because nothing seeks
  * back.
  */
-export async function benchRollout(nodes: number, pods: number): Promise<BenchResults> {
+export async function benchRollout(
+  nodes: number,
+  pods: number,
+  etcd: object = {},
+): Promise<BenchResults> {
   const isRolledOut = (image: string) => (event: SimEvent) =>
     event.body.type === 'ApiWatch' &&
     (event.body as ApiWatch).events.some(({ type, object }) => {
@@ -101,7 +105,7 @@ export async function benchRollout(nodes: number, pods: number): Promise<BenchRe
   const scenario = createScenario(nodes, pods, {
     until: '1h',
     timeline,
-    cluster: { nodes },
+    cluster: { nodes, etcd },
   });
   const run = compileRun(
     { scenario, seed: 42, actions: [] },
@@ -153,6 +157,35 @@ export async function benchScale(nodes: number, pods: number): Promise<BenchResu
     [`${nodes * 10} nodes, ${pods * 10} pods: µs per event`]: roundTo(large),
     'ten times the size, per event': roundTo(large / small),
   };
+}
+
+/** Compares a rollout with and without `batch: true`. They take turns, so that both meet the same noise. */
+export async function benchBatching(
+  nodes: number,
+  pods: number,
+  runs: number,
+): Promise<BenchResults> {
+  // This run warms up the JIT compiler.
+  await benchRollout(nodes, pods);
+  const plain: BenchResults[] = [];
+  const batched: BenchResults[] = [];
+  for (let i = 0; i < runs; i += 1) {
+    plain.push(await benchRollout(nodes, pods, { batch: false }));
+    batched.push(await benchRollout(nodes, pods, { batch: true }));
+  }
+  const getMedian = (rollouts: readonly BenchResults[], metric: string) =>
+    quantile(
+      rollouts.map((results) => Number(results[metric])),
+      0.5,
+    );
+  const comparisons = ['rollout: CPU s', 'rollout: events', 'rollout: model s'].map((metric) => {
+    const [before, after] = [getMedian(plain, metric), getMedian(batched, metric)];
+    return [
+      metric,
+      `${roundTo(before)} plain, ${roundTo(after)} batched: ${roundTo(after / before)} times`,
+    ];
+  });
+  return { rollout: `${nodes} nodes, ${pods} pods`, ...Object.fromEntries(comparisons) };
 }
 
 export function createIdleScenario(nodes: number) {

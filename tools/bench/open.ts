@@ -3,19 +3,17 @@
 import { readdirSync } from 'node:fs';
 import { availableParallelism, loadavg } from 'node:os';
 import type { Browser } from '@playwright/test';
-import { withBrowserHarness } from './browser';
+import { VIEWPORT, withBrowserHarness } from './browser';
 import { type BenchResults, BenchUsageError, quantile, roundTo } from './measure';
+import { TEN_MEGABITS } from './throttledServer';
 
-/** 10 Mbit/s with a 40 ms round trip. */
-const NETWORK_PROFILE = { bytesPerSecond: 1_250_000, latency: 40 };
 /** Applies to the page's main thread only, not to its worker. */
 const CPU_SLOWDOWN = 4;
-const VIEWPORT = { width: 1440, height: 900 };
-const WINDOW_SETTLE_MS = 1_000;
+/** Lets a new window's own processes settle; a real visitor's browser is already running. */
+export const WINDOW_SETTLE_MS = 1_000;
 const GALLERY = 'gallery';
-/** A link with a time has no head start. This page waits until the worker has booted the cluster. */
+/** A link with a time has no head start. This page waits for the worker's own cluster. */
 const BOOTED_PLAYGROUND = 'playground?t=10s';
-const TARGET = { millis: 2_000, ratio: 2 };
 
 /**
  * Waits for what a user waits for: in a scenario, the narration, a nonempty picture and the Next
@@ -23,7 +21,7 @@ const TARGET = { millis: 2_000, ratio: 2 };
  * Passed as a string, because
  * tsx would inject helpers that the page does not have.
  */
-const FIRST_PICTURE_SCRIPT = `
+export const FIRST_PICTURE_SCRIPT = `
 const isBootAwaited = location.hash.endsWith('${BOOTED_PLAYGROUND}');
 const isPictureShown = () => {
   const at = (selector) => document.querySelector(selector);
@@ -83,11 +81,11 @@ export function benchOpen({ names, runs, dist }: OpenBenchOptions): Promise<Benc
         ...Object.fromEntries(medians.map(([name, millis]) => [`${name}: ms`, roundTo(millis, 0)])),
         // These are wall-clock times, so they mean little on a busy machine.
         'others and this, waiting for a processor': `${roundTo(loadavg()[0] ?? 0, 1)} on ${availableParallelism()}`,
-        'slowest ms': `${roundTo(slowest, 0)} (target: ${TARGET.millis})`,
-        'slowest to quickest': `${roundTo(slowest / fastest)} (target: ${TARGET.ratio})`,
+        'slowest ms': roundTo(slowest, 0),
+        'slowest to quickest': roundTo(slowest / fastest),
       };
     },
-    { line: NETWORK_PROFILE, ...(dist !== undefined && { dist }) },
+    { line: TEN_MEGABITS, ...(dist !== undefined && { dist }) },
   );
 }
 
@@ -98,7 +96,6 @@ async function measureOnce(browser: Browser, url: string): Promise<number> {
     const session = await context.newCDPSession(page);
     await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
     await page.addInitScript(FIRST_PICTURE_SCRIPT);
-    // Let the new window's own processes settle; a real visitor's browser is already running.
     await page.waitForTimeout(WINDOW_SETTLE_MS);
     await page.goto(url, { waitUntil: 'commit' });
     // Poll rarely, because each check is work for the throttled thread.

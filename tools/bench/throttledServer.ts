@@ -10,6 +10,10 @@ import { gzipSync } from 'node:zlib';
  */
 export interface ThrottledServer {
   readonly address: string;
+  /** Files with this extension are reported missing. */
+  hiddenExtension: string | null;
+  /** The bytes of all responses' bodies so far. */
+  getSentBytes(): number;
   close(): Promise<void>;
 }
 
@@ -19,6 +23,9 @@ export interface NetworkProfile {
   /** Milliseconds from a request to the first byte of its response. */
   readonly latency: number;
 }
+
+export const UNTHROTTLED: NetworkProfile = { bytesPerSecond: Number.POSITIVE_INFINITY, latency: 0 };
+export const TEN_MEGABITS: NetworkProfile = { bytesPerSecond: 1_250_000, latency: 40 };
 
 const MIME_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
@@ -44,18 +51,21 @@ export async function startThrottledServer(
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
     if (!entry.isFile()) continue;
     const path = join(entry.parentPath, entry.name);
-    const isGzipped = extname(path) !== '.woff2';
+    const isGzipped = !['.woff2', '.bin'].includes(extname(path));
     const body = readFileSync(path);
     const name = relative(folder, path).split(sep).join('/');
     // Compress in advance, as real hosts do.
     files.set(`/${name}`, { body: isGzipped ? gzipSync(body) : body, isGzipped });
   }
-  const send = createThrottledSender(profile);
+  let sentBytes = 0;
+  const send = createThrottledSender(profile, (bytes) => {
+    sentBytes += bytes;
+  });
   const server = createServer(({ url = '/' }, response) => {
     const { pathname } = new URL(url, 'http://host');
     const name = pathname === '/' ? '/index.html' : pathname;
     const file = files.get(name);
-    if (file === undefined) {
+    if (file === undefined || extname(name) === throttledServer.hiddenExtension) {
       response.writeHead(404).end();
       return;
     }
@@ -71,20 +81,24 @@ export async function startThrottledServer(
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
-  return {
+  const throttledServer: ThrottledServer = {
     address: `http://127.0.0.1:${port}/`,
+    hiddenExtension: null,
+    getSentBytes: () => sentBytes,
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve());
         server.closeAllConnections();
       }),
   };
+  return throttledServer;
 }
 
 /** Sends all pending responses round-robin, one packet at a time, at the profile's bandwidth. */
-function createThrottledSender({
-  bytesPerSecond,
-}: NetworkProfile): (response: ServerResponse, body: Buffer) => void {
+function createThrottledSender(
+  { bytesPerSecond }: NetworkProfile,
+  onSent: (bytes: number) => void,
+): (response: ServerResponse, body: Buffer) => void {
   const transfers: { readonly response: ServerResponse; readonly body: Buffer; sent: number }[] =
     [];
   let availableAt = 0;
@@ -98,6 +112,7 @@ function createThrottledSender({
       const { response, body, sent } = next;
       const packet = body.subarray(sent, sent + PACKET_BYTES);
       response.write(packet);
+      onSent(packet.length);
       availableAt += (packet.length / bytesPerSecond) * 1_000;
       next.sent += packet.length;
       if (next.sent < body.length) transfers.push(next);
