@@ -6,6 +6,7 @@ import { licensesPlugins } from './tools/build/viteLicenses.ts';
 import { notFoundPlugin } from './tools/build/viteNotFound.ts';
 import { offlinePlugin } from './tools/build/viteOffline.ts';
 import { scenariosPlugin } from './tools/build/viteScenarios.ts';
+import { storedStartsPlugins } from './tools/build/viteStoredStarts.ts';
 import { workerEntryPlugin } from './tools/build/viteWorkerEntry.ts';
 
 /**
@@ -71,6 +72,7 @@ function preloadPage(): Plugin {
 }
 
 const licenses = licensesPlugins();
+const storedStarts = storedStartsPlugins();
 const chunking = createChunking();
 
 export default defineConfig({
@@ -78,6 +80,7 @@ export default defineConfig({
   plugins: [
     react(),
     scenariosPlugin(),
+    storedStarts.page,
     descriptionsPlugin(),
     notFoundPlugin(),
     licenses.page,
@@ -88,10 +91,17 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [descriptionsPlugin(), licenses.worker, workerEntryPlugin()],
+    plugins: () => [
+      descriptionsPlugin(),
+      storedStarts.worker,
+      licenses.worker,
+      workerEntryPlugin(),
+    ],
     // The code that a worker needs at startup is one file, because several files would be larger in
     // total.
     rolldownOptions: {
+      // The list of stored starts waits for their clusters to boot, which is intended.
+      checks: { pluginTimings: false },
       treeshake: { ...TREESHAKE, manualPureFunctions: ['v'] },
       output: { codeSplitting: chunking.worker },
     },

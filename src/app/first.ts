@@ -16,7 +16,9 @@ import { prefetchPanels } from '../views/panelCache';
 const [, id] = /^#\/s\/([\w-]+)/.exec(window.location.hash) ?? [];
 /** A lesson's first picture is precomputed, so the worker's code would only compete with the page's. */
 const mayOpenFirstStep = id !== undefined && !/[?&](?!lang=|theme=)/.test(window.location.hash);
-const startRunEarly = mayOpenFirstStep ? null : prestartWorker();
+/** These open with a prompt, and the first command needs the worker. */
+const opensTerminal = id === 'playground' || id === 'two-nodes';
+const startRunEarly = mayOpenFirstStep && !opensTerminal ? null : prestartWorker();
 // Prefetch failures are ignored: the code that needs a resource requests it again and shows the
 // error.
 if (id === undefined) {
@@ -40,7 +42,7 @@ async function prefetchScenario(id: string): Promise<void> {
   if (scenario === null) return;
   const headStart = fetchHeadStart(scenario);
   prefetch(headStart);
-  if (!mayOpenFirstStep || headStart === null)
+  if (startRunEarly !== null || headStart === null)
     (startRunEarly ?? prestartWorker())({ scenario, seed: scenario.seed, actions: [] });
   prefetch(import('./pageSession'));
   // Guess which page the link opens. A wrong guess only delays the other page slightly.

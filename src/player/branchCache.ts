@@ -10,6 +10,7 @@ import type { Micros } from '../sim/kernel/types';
 import { getBranchPointTime } from './branchPoint';
 import { History } from './history';
 import { DEFAULT_RUN_LIMITS, type RunLimits } from './runLimits';
+import { canContinueFrom, type StoredStart } from './stored-start/storedStart';
 
 /** Four branches, plus four that undo may bring back. */
 const MAX_CACHED_RUNS = 8;
@@ -39,6 +40,8 @@ export class BranchCache {
     private readonly bounds: RunLimits = DEFAULT_RUN_LIMITS,
     /** The live run's actions and current time. */
     live: Required<Pick<RunInput, 'actions' | 'now'>> | null = null,
+    /** Used by the branches that start the same way. */
+    private readonly storedStart: StoredStart | null = null,
   ) {
     this.scenarioKey = getScenarioKey(scenario, seed);
     this.liveRun =
@@ -110,8 +113,12 @@ export class BranchCache {
       const at = Math.min(branchPoint, knownUntil, getRunEnd(scenario, actions, until) + 1);
       if (at > (best?.at ?? 1)) best = { history, at };
     }
+    const { modules, bounds, storedStart } = this;
+    const isStoredStartLonger = storedStart !== null && storedStart.until > (best?.at ?? 0);
+    if (isStoredStartLonger && canContinueFrom(input, modules, storedStart))
+      return new History(input, modules, null, bounds, storedStart);
     return best === null
-      ? new History(input, this.modules, null, this.bounds)
+      ? new History(input, modules, null, bounds)
       : best.history.fork(input, best.at);
   }
 

@@ -3,6 +3,7 @@
 import type { ClusterWorld } from '../sim/cluster/contract';
 import type { Micros, SimEvent } from '../sim/kernel/types';
 import { estimateEventBytes, type Retention } from './runLimits';
+import type { StoredStart } from './stored-start/storedStart';
 
 export const EVENTS_PER_PAGE = 1_000;
 /**
@@ -56,6 +57,8 @@ export class EventPages {
   /** Null while the run is kept whole. */
   retention: Retention | null = null;
   private pages: Page[] = [];
+  /** The number of events that came from a stored start. */
+  private storedLength = 0;
   private accessCount = 0;
   private readonly eventCache = new Map<number, SimEvent>();
 
@@ -84,10 +87,25 @@ export class EventPages {
       last.bytes = events.reduce((sum, event) => sum + estimateEventBytes(event), 0);
     }
     this.length = end.eventCount;
+    this.storedLength = Math.min(other.storedLength, end.eventCount);
     this.bytes = this.pages.reduce((sum, { bytes }) => sum + bytes, 0);
     this.accessCount = other.accessCount;
     this.retention = other.retention;
     this.cursor = end.eventCount;
+  }
+
+  /** Fills an empty run with a stored start. Its pages get their checkpoints when they are first visited. */
+  restore({ events, worlds }: StoredStart): void {
+    for (const [pageIndex, end] of worlds.slice(1).entries()) {
+      const anchor = worlds[pageIndex] as ClusterWorld; // the world before `end`
+      const pageEvents = events.slice(anchor.eventCount, end.eventCount);
+      const bytes = pageEvents.reduce((sum, event) => sum + estimateEventBytes(event), 0);
+      const contents = { events: pageEvents, checkpoints: [anchor, end], end };
+      this.pages.push({ from: pageEvents[0]?.at ?? 0, anchor, contents, bytes, lastAccess: 0 });
+      this.bytes += bytes;
+    }
+    this.length = events.length;
+    this.storedLength = events.length;
   }
 
   /** Stores an event with the worlds before and after it. */
@@ -149,7 +167,21 @@ export class EventPages {
   getCheckpointBefore(eventCount: number): ClusterWorld {
     if (eventCount <= 0) return this.start;
     const { checkpoints } = this.loadPage(Math.floor(eventCount / EVENTS_PER_PAGE));
+    if (eventCount < this.storedLength) this.addCheckpointsUpTo(eventCount, checkpoints);
     return checkpoints.findLast((world) => world.eventCount <= eventCount) ?? this.start;
+  }
+
+  /** Computes the checkpoints that a stored page lacks before `eventCount`. */
+  private addCheckpointsUpTo(eventCount: number, checkpoints: ClusterWorld[]): void {
+    const position = checkpoints.findLastIndex((world) => world.eventCount <= eventCount);
+    const from = checkpoints[position];
+    const until = eventCount - (eventCount % CHECKPOINT_INTERVAL);
+    if (from === undefined || from.eventCount >= until) return;
+    const added: ClusterWorld[] = [];
+    this.replay(from, until, (_event, world) => {
+      if (world.eventCount % CHECKPOINT_INTERVAL === 0) added.push(world);
+    });
+    checkpoints.splice(position + 1, 0, ...added);
   }
 
   /** Number of events at or before `at`. */

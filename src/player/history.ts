@@ -38,6 +38,7 @@ import {
   getRetention,
   isLongRun,
 } from './runLimits';
+import type { StoredStart } from './stored-start/storedStart';
 import { TimelineBuilder, truncateIntervals } from './timelineBuilder';
 
 /** How far a live run appears to extend beyond its current time. */
@@ -129,8 +130,11 @@ export class History {
     /** An already computed prefix of this run, so that it need not run again. */
     inherited: InheritedHistory | null = null,
     private readonly bounds: RunLimits = DEFAULT_RUN_LIMITS,
+    /** Instead of `inherited`, the run's start as the build computed it; see `canContinueFrom`. */
+    storedStart: StoredStart | null = null,
   ) {
-    const { system, world } = compileRun(input, modules, inherited?.pages.start, this);
+    const firstWorld = inherited?.pages.start ?? storedStart?.worlds[0];
+    const { system, world } = compileRun(input, modules, firstWorld, this);
     this.answers = inherited?.answers ?? [];
     this.cluster = getRunCluster(input.scenario, input.actions);
     this.system = { ...system, bounds };
@@ -138,7 +142,7 @@ export class History {
     this.timelineBuilder = inherited?.timeline ?? new TimelineBuilder();
     this.activity = inherited?.activity ?? new ActivityLog();
     this.samples = inherited?.samples ?? new SampleLog(!bounds.isHeadless && showsSamples(input));
-    this.latestWorld = inherited?.world ?? world;
+    this.latestWorld = inherited?.world ?? storedStart?.worlds.at(-1) ?? world;
     this.transitions =
       inherited?.transitions ??
       findInModules(modules, (componentModule) => componentModule.transitions?.());
@@ -148,7 +152,11 @@ export class History {
     });
     this.digests =
       inherited?.digests.fork(this.pages, inherited.world.eventCount) ??
-      new DigestCache(this.pages);
+      new DigestCache(this.pages, storedStart?.digests.slice());
+    if (storedStart !== null) {
+      this.pages.restore(storedStart);
+      for (const event of storedStart.events) this.samples.recordStored(event);
+    }
     if (inherited === null) return;
     this.pages.inherit(inherited.pages, inherited.world);
     this.partitions = inherited.cuts;

@@ -17,6 +17,7 @@ import { PENDING_STEP } from './lessonResolver';
 import { nextTask } from './nextTask';
 import { diffViews } from './patch';
 import type { RunLimits } from './runLimits';
+import type { StoredStartLoader } from './stored-start/loadStoredStart';
 import type {
   CursorMove,
   Frame,
@@ -99,7 +100,10 @@ export class InProcessPlayer implements Player {
   /** While a run has no frame but its start, the caller may show a stored picture instead. */
   private needsFullFrame = false;
 
-  constructor(private readonly bounds?: RunLimits) {}
+  constructor(
+    private readonly bounds?: RunLimits,
+    private readonly loadStoredStart?: StoredStartLoader,
+  ) {}
 
   /** Whether the user is waiting for the run to reach its first target, so that other work should wait. */
   get isAwaitingTarget(): boolean {
@@ -310,16 +314,21 @@ export class InProcessPlayer implements Player {
   private async startRun(input: RunInput, options: OpenOptions): Promise<ActiveRun> {
     this.openCount += 1;
     const ticket = this.openCount;
-    const modules = await loadComponents(input.scenario.cluster, [input, options.otherBranches]);
+    const isNewScenario = this.branchCache?.matchesScenario(input) !== true;
+    const [storedStart, modules] = await Promise.all([
+      isNewScenario ? this.loadStoredStart?.(input) : null,
+      loadComponents(input.scenario.cluster, [input, options.otherBranches]),
+    ]);
     if (ticket !== this.openCount) throw new SupersededError();
     // Branches of one scenario share their prefix, so they are kept together.
-    if (this.branchCache?.matchesScenario(input) !== true)
+    if (isNewScenario || this.branchCache === null)
       this.branchCache = new BranchCache(
         input.scenario,
         input.seed,
         modules,
         this.bounds,
         getLiveState(input, options),
+        storedStart,
       );
     this.branchCache.extendedUntil = input.until;
     this.run?.abandon();

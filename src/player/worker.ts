@@ -1,7 +1,11 @@
+import { isPlayground } from '../scenario/runEnd';
+import type { Scenario } from '../scenario/types';
 import { COMPONENTS, loadQueryHandlersForCluster } from '../sim/cluster/registry';
 import type { ClusterSpec } from '../sim/settings/spec';
 import { History } from './history';
 import { InProcessPlayer } from './inProcessPlayer';
+import { STORED_START_FILES } from './stored-start/builtFiles';
+import { createStoredStartLoader } from './stored-start/loadStoredStart';
 import type { Queries, QueryName } from './types';
 import {
   getTransferables,
@@ -13,15 +17,22 @@ import {
 } from './wire';
 
 /** The worker entry point: exposes the in-process player through messages. */
-const player = new InProcessPlayer();
+const player = new InProcessPlayer(
+  undefined,
+  createStoredStartLoader(STORED_START_FILES, fetchAsset),
+);
 const encoder = new RunViewEncoder();
 
 // Sends a keepalive, because a worker that is silent for seconds is considered dead.
 History.onReplayed = () => reply({ id: -1, answer: null });
 
-// Prefetch early: the network may be gone by the time another scenario is opened.
+/** The number of runs that are being opened. */
+let pendingOpens = 0;
+
+// Prefetch early: the network may be gone by the time another scenario is opened. It is over a
+// megabyte, though, which must not compete with a run that the user is waiting for.
 const prefetchTimer = setInterval(() => {
-  if (player.isAwaitingTarget) return;
+  if (pendingOpens > 0 || player.isAwaitingTarget) return;
   clearInterval(prefetchTimer);
   void prefetchModules();
 }, 3_000);
@@ -39,10 +50,16 @@ async function handleRequest(request: WorkerRequest): Promise<unknown> {
   switch (request.call) {
     case 'open': {
       const { id, input, options } = request;
-      const opened = await player.open(input, options, {
-        onProgress: (run) => reply({ id, progress: encoder.pack(run) }),
-        onRestarted: () => {},
-      });
+      prefetchConsole(input.scenario);
+      pendingOpens += 1;
+      const opened = await player
+        .open(input, options, {
+          onProgress: (run) => reply({ id, progress: encoder.pack(run) }),
+          onRestarted: () => {},
+        })
+        .finally(() => {
+          pendingOpens -= 1;
+        });
       const { frame, run, isTargetPending } = opened;
       return {
         frame: toWireFrame(frame),
@@ -61,6 +78,7 @@ async function handleRequest(request: WorkerRequest): Promise<unknown> {
       // A lesson's first scene needs the lazily loaded queries.
       if (request.input.scenario.figure !== null)
         void prefetchQueries(request.input.scenario.cluster);
+      prefetchConsole(request.input.scenario);
       return player.precompute(request.input);
     case 'findBatch':
       // A find worker never opens another scenario.
@@ -84,8 +102,24 @@ async function handleRequest(request: WorkerRequest): Promise<unknown> {
   }
 }
 
+/** Fetches a file that lies beside this script, and that the offline copy lacks. */
+async function fetchAsset(name: string): Promise<Response> {
+  if (!navigator.onLine) throw new Error('the browser is offline');
+  return fetch(new URL(name, import.meta.url));
+}
+
 function reply(message: WorkerReply): void {
   postMessage(message, { transfer: 'answer' in message ? getTransferables(message.answer) : [] });
+}
+
+/** In a playground the user's next step is a command, so its code loads together with the cluster's. */
+function prefetchConsole(scenario: Scenario): void {
+  if (!isPlayground(scenario)) return;
+  void Promise.allSettled([
+    prefetchQueries(scenario.cluster),
+    import('../sim/terminal/terminal'),
+    import('./transcript'),
+  ]);
 }
 
 /** Loads the modules that other runs need, so that they can be played offline. */

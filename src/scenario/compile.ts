@@ -32,16 +32,21 @@ export function compileRun(
   const cluster = getRunCluster(scenario, actions);
   const script = buildScript(input, modules);
   const system = createClusterSystem(script, cluster, modules, createDispatch(scenario.lab));
-  const allActions = [
-    ...[...scenario.timeline, ...actions].map(({ action }) => action),
-    ...listHiddenActions(scenario.lab),
-  ];
+  const allActions = listRunActions(input);
   const world = start ?? createInitialWorld(system, cluster, modules, seed, allActions);
   const knownActions = input.now === undefined ? allActions : null;
   return [...new Set(Object.values(modules))].reduce<ClusterRun>(
     (extended, module) => module.extendRun?.(extended, cluster, knownActions) ?? extended,
     { system: withExplainer(system, run), world },
   );
+}
+
+/** Lists every action that may occur in a run, and that its first world must be ready for. */
+export function listRunActions({ scenario, actions }: RunInput): Action[] {
+  return [
+    ...[...scenario.timeline, ...actions].map(({ action }) => action),
+    ...listHiddenActions(scenario.lab),
+  ];
 }
 
 /**

@@ -20,6 +20,7 @@ export { computeRevision } from '../../src/scenario/revisions';
 export { getHeadStart, parseScenarioCached } from './drawFigure';
 export { renderHomeMap } from './drawHomeMap';
 export { listEarlierRevisions } from './earlierRevisions';
+export { storeStart } from './storeStart';
 
 export async function buildDigest(scenario: Scenario): Promise<LessonDigest> {
   return toLessonDigest(scenario, await getLessonFacts(scenario));

@@ -77,6 +77,8 @@ for (const file of sortLargestFirst(scripts, (script) => [script]).slice(0, LARG
 const headStarts = assets.filter((file) => file.endsWith('.json'));
 const [largestHeadStart] = sortLargestFirst(headStarts, (file) => [file]);
 printSize(`${largestHeadStart}, the largest head start of a lesson (data)`, [largestHeadStart]);
+for (const file of assets.filter((name) => name.endsWith('.bin')))
+  printSize(`${file}, a stored start (data)`, [file]);
 
 /**
  * The size of all files that the service worker caches, as stored. A host that compresses sends the

@@ -36,7 +36,7 @@ export function offlinePlugin(): Plugin {
       async handler({ dir = 'dist' }) {
         const read = (path: string) => readFileSync(join(dir, path));
         const write = (path: string, text: string) => writeFileSync(join(dir, path), text);
-        const assets = readdirSync(join(dir, 'assets')).filter((name) => !isHeadStart(name));
+        const assets = readdirSync(join(dir, 'assets')).filter((name) => !isComputedStart(name));
         const rootFiles = readdirSync(dir).filter((name) => PRECACHED_ROOT_FILES.test(name));
         const scripts = assets.filter((name) => name.endsWith('.js'));
         checkRelinkable(new Map(scripts.map((name) => [name, String(read(`assets/${name}`))])));
@@ -96,9 +96,9 @@ const scenarioIds = ['public/scenarios', 'public/examples']
   .flatMap((folder) => readdirSync(folder))
   .map((file) => file.replace('.yaml', ''));
 
-/** Head starts are not precached: they only cover the time while the worker's code downloads. */
-function isHeadStart(name: string): boolean {
-  return scenarioIds.includes(name.replace(/-[\w-]{8}\.json$/, ''));
+/** Head starts (`.json`) and stored starts (`.bin`) are not precached: the worker can compute them. */
+function isComputedStart(name: string): boolean {
+  return scenarioIds.includes(name.replace(/-[\w-]{8}\.(?:json|bin)$/, ''));
 }
 
 /** Builds an entry point as a single non-module script. */

@@ -9,6 +9,14 @@ import { importBundled } from './importBundled';
 
 type LessonPagesModule = typeof import('./lessonPages');
 
+let lessonPages: Promise<LessonPagesModule> | null = null;
+
+/** Loads the part of the build that runs the simulation. All plugins share one copy. */
+export function loadLessonPages(): Promise<LessonPagesModule> {
+  lessonPages ??= importBundled<LessonPagesModule>('tools/build/lessonPages.ts');
+  return lessonPages;
+}
+
 /**
  * Compiles scenario files at build time: `import scenario from './x.yaml'`. The page then needs
  * neither the YAML library nor the schemas for bundled scenarios, and an invalid one fails the
@@ -23,7 +31,6 @@ type LessonPagesModule = typeof import('./lessonPages');
  * An `ID.revisions.json` loses the revisions that the page has in another form.
  */
 export function scenariosPlugin(): Plugin {
-  let lessonPages: Promise<LessonPagesModule> | null = null;
   const bundledScenarios = new Map<string, Scenario>();
   const mapsBySource = new Map<string, Promise<readonly RenderedDrawing[]>>();
   return {
@@ -36,10 +43,9 @@ export function scenariosPlugin(): Plugin {
       if (!file.endsWith('.yaml') && (guideId ?? archivedId) === undefined) return null;
       this.addWatchFile(file);
       const text = readFileSync(file, 'utf8');
-      lessonPages ??= importBundled<LessonPagesModule>('tools/build/lessonPages.ts');
       if (archivedId !== undefined)
         return JSON.stringify(
-          (await lessonPages).listEarlierRevisions(archivedId, JSON.parse(text)),
+          (await loadLessonPages()).listEarlierRevisions(archivedId, JSON.parse(text)),
         );
       const {
         parseScenarioCached,
@@ -50,7 +56,7 @@ export function scenariosPlugin(): Plugin {
         getHeadStart,
         computeRevision,
         readShippedGuide,
-      } = await lessonPages;
+      } = await loadLessonPages();
       // JSON is YAML too.
       const yaml = guideId === undefined ? text : JSON.stringify(readShippedGuide(guideId));
       const parsed = parseScenarioCached(yaml);

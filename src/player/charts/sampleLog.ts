@@ -3,7 +3,7 @@
 import type { RunInput } from '../../scenario/types';
 import type { ClusterWorld } from '../../sim/cluster/contract';
 import { SECOND } from '../../sim/kernel/time';
-import type { Micros } from '../../sim/kernel/types';
+import type { Micros, SimEvent } from '../../sim/kernel/types';
 import type { Sample } from './sample';
 
 /** Beyond this many, every second sample is dropped. Counters are totals, so no request is lost. */
@@ -29,10 +29,18 @@ export class SampleLog {
 
   /** Adds the slots before `nextEventAt`, the time until which `world` stays as it is. */
   record(world: ClusterWorld, nextEventAt: Micros): void {
+    this.addSlots(world.eventCount, this.keepsWorlds ? world : null, nextEventAt);
+  }
+
+  /** Notes the samples before an event that was not computed here, so that its world is not at hand. */
+  recordStored({ id, at }: SimEvent): void {
+    this.addSlots(id, null, at);
+  }
+
+  private addSlots(eventCount: number, world: ClusterWorld | null, nextEventAt: Micros): void {
     while (this.nextAt < nextEventAt) {
-      const { nextAt: at, keepsWorlds } = this;
-      const { eventCount } = world;
-      this.slots.push({ at, eventCount, world: keepsWorlds ? world : null, sample: null });
+      const at = this.nextAt;
+      this.slots.push({ at, eventCount, world, sample: null });
       if (this.slots.length > MAX_SAMPLES) {
         this.interval *= 2;
         this.slots = this.slots.filter((slot) => slot.at % this.interval === 0);

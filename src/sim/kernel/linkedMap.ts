@@ -71,7 +71,7 @@ export class LinkedMap<V> implements Iterable<readonly [string, V]> {
 /**
  * The implementation for many entries. The API server of a thousand nodes has thousands of timers.
  */
-class LargeLinkedMap<V> extends LinkedMap<V> {
+export class LargeLinkedMap<V> extends LinkedMap<V> {
   constructor(
     private readonly entries: SortedMap<{ readonly value: V; readonly order: number }>,
     private readonly order: number,

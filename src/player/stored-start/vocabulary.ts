@@ -1,0 +1,40 @@
+/** Everything in a world that is not plain data. Storing a start fails at anything that is missing here. */
+
+import { KIND_VERSIONS } from '../../sim/apiserver/kinds';
+import { StoredChange } from '../../sim/apiserver/server/storedChange';
+import { KeyHistory } from '../../sim/etcd/mvcc/keys';
+import { AppendList } from '../../sim/kernel/appendList';
+import { FixedKeyMap } from '../../sim/kernel/fixedKeyMap';
+import { Heap } from '../../sim/kernel/heap';
+import { LargeLinkedMap, LinkedMap } from '../../sim/kernel/linkedMap';
+import { OrderedMap } from '../../sim/kernel/orderedMap';
+import { SortedMap } from '../../sim/kernel/sortedMap';
+import { Vector } from '../../sim/kernel/vector';
+import { INITIAL_TRAFFIC_STATE } from '../../sim/kube-proxy/traffic';
+import type { LinkLookup } from '../../sim/network/links';
+import type { GraphVocabulary } from './objectGraph';
+
+/** `linkBetween` is the function in the network's state, which each run creates for itself. */
+export function createVocabulary(linkBetween: LinkLookup): GraphVocabulary {
+  const kinds = KIND_VERSIONS.map((kind) => [`${kind.apiVersion}/${kind.resource}`, kind]);
+  return {
+    classes: {
+      AppendList: AppendList.prototype,
+      FixedKeyMap: FixedKeyMap.prototype,
+      Heap: Heap.prototype,
+      KeyHistory: KeyHistory.prototype,
+      LargeLinkedMap: LargeLinkedMap.prototype,
+      LinkedMap: LinkedMap.prototype,
+      OrderedMap: OrderedMap.prototype,
+      SortedMap: SortedMap.prototype,
+      StoredChange: StoredChange.prototype,
+      Vector: Vector.prototype,
+    },
+    constants: {
+      ...Object.fromEntries(kinds),
+      linkBetween,
+      // Plain data must be listed too if the simulation recognizes it with `===`.
+      INITIAL_TRAFFIC_STATE,
+    },
+  };
+}
