@@ -23,7 +23,7 @@ const sortBy = (separator: string) => (text: string) =>
 // biome-ignore format: a table
 const MASKS: readonly Mask[] = [
   { reason: "Debian's build draws tables with a newer library than etcd's own releases.", pattern: /[┌┬┐├┼┤└┴┘─│]/g, replace: (line) => ASCII_LINES[line] ?? '+' },
-  { reason: 'Standard error is read after standard output, so a warning that came first is last.', commands: /\bdel\b/, pattern: /^([\s\S]*\n)((?:In etcd v3\.6,|Warning: Keys between) .*\n)/g, replace: (_, output = '', warning = '') => warning + output },
+  { reason: 'Standard error is read after standard output, so a warning that came first is last.', commands: /\b(del|txn)\b/, pattern: /^((?:.*\n)*?)((?:(?:In etcd v3\.6,|Warning: Keys between) .*\n)+)/g, replace: (_, output = '', warning = '') => warning + output },
   { reason: 'Orrery does not print the log of the gRPC client.', pattern: /^\{"level":.*\n/gm, replace: remove },
   { reason: 'Orrery prints a remedy in place of the help that follows a usage error.', pattern: /^(?:NAME:|Usage:|Run 'etcdctl --help')[\s\S]*?(?=^Error: |(?![\s\S]))|^Did you mean.*\n(\t.*\n)*/gm, replace: remove },
   { reason: 'The real command prints a usage error twice.', pattern: /^(Error: .*\n)\s*\1/m, replace: (_, line = '') => line },

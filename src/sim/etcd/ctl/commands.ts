@@ -144,7 +144,7 @@ const del: CtlCommand = {
     if (isCtlProblem(keys)) return keys;
     return {
       does: 'request',
-      ...(input.args.length === 2 && input.flags.range !== true && { isImplicitRange: true }),
+      ...(input.args.length === 2 && input.flags.range !== true && { implicitRanges: [keys] }),
       kv: { op: 'delete', ...keys, prevKv: input.flags['prev-kv'] === true },
     };
   },

@@ -4,7 +4,7 @@ import { UnsimulatedError } from '../../shell/limits';
 import { findTypographyProblem } from '../../text/commandLine';
 import { formatSuggestion } from '../../text/suggest';
 import { getAddedMembers } from '../metadata';
-import type { TxnOp } from '../mvcc/types';
+import type { KeyInterval, TxnOp } from '../mvcc/types';
 import { type EtcdRelease, formatEtcdVersion, hasEtcdChange, isNamedRelease } from '../release';
 import { CTL_COMMANDS, ETCDUTL_ADVICE, PUT_ARGUMENTS_ERROR } from './commands';
 import { checkClientPorts, extractGlobalFlags } from './globalFlags';
@@ -155,13 +155,20 @@ function parseAction(
     return lines.some((text) => text.trim() !== '')
       ? problem('only txn can span several lines', 'run each command separately')
       : action;
-  const txn = parseTxn(lines, (text) => parseTxnOp(text, release), release);
-  if (!isCtlProblem(txn)) return { ...action, ...txn };
+  const implicitRanges: KeyInterval[] = [];
+  const txn = parseTxn(lines, (text) => parseTxnOp(text, release, implicitRanges), release);
+  if (!isCtlProblem(txn))
+    return { ...action, ...txn, ...(implicitRanges.length > 0 && { implicitRanges }) };
   // The real command reads its input after it has logged in.
   return isNamedRelease(release) ? { ...action, inputProblem: txn } : txn;
 }
 
-function parseTxnOp(line: string, release: EtcdRelease): TxnOp | CtlProblem {
+/** Adds to `implicitRanges` what etcdctl warns of as it reads the line. */
+function parseTxnOp(
+  line: string,
+  release: EtcdRelease,
+  implicitRanges: KeyInterval[],
+): TxnOp | CtlProblem {
   const isExact = isNamedRelease(release);
   const fix = 'write get, put or del with a key';
   const words = splitTxnLine(line);
@@ -177,6 +184,7 @@ function parseTxnOp(line: string, release: EtcdRelease): TxnOp | CtlProblem {
   if (isExact && call.lacksValue)
     return problem(PUT_ARGUMENTS_ERROR, 'write a value after the key');
   const { kv } = call;
+  if (isExact) implicitRanges.push(...(call.implicitRanges ?? []));
   return kv.op === 'put' || kv.op === 'range' || kv.op === 'delete' ? kv : invalid;
 }
 

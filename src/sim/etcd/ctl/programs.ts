@@ -335,11 +335,10 @@ function* runRequestCall(call: RequestCall, context: ProgramContext): Program {
     };
     return null;
   }
-  const preface = call.isInteractive
-    ? TXN_PROMPTS
-    : formatRangeDeleteWarning(call, context.release);
-  if (call.isImplicitRange && hasEtcdChange(context.release, 'etcdRangeDeleteDelay'))
-    yield { step: 'sleep', micros: RANGE_DELETE_DELAY_MICROS };
+  const prompts = call.isInteractive ? TXN_PROMPTS : '';
+  const preface = formatRangeDeleteWarning(call, context.release) + prompts;
+  if (call.implicitRanges && hasEtcdChange(context.release, 'etcdRangeDeleteDelay'))
+    yield { step: 'sleep', micros: call.implicitRanges.length * RANGE_DELETE_DELAY_MICROS };
   const { text } = yield* runRequest(kv, context);
   if (longLeaseId === undefined) return { text: `${preface}${text}` };
   // The response has the ID rounded to a number.

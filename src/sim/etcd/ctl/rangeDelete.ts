@@ -1,14 +1,19 @@
 /** What `etcdctl del KEY END` says on standard error unless it has `--range` (del_command.go). */
 
+import type { KeyInterval } from '../mvcc/types';
 import { type EtcdRelease, hasEtcdChange, isNamedRelease } from '../release';
 import { quoteText } from './printData';
 import type { CtlCall } from './types';
 
-/** Returns a whole line, or '' if the command has nothing to warn of. */
+/** Returns one line for each such deletion, or '' if the command has nothing to warn of. */
 export function formatRangeDeleteWarning(call: CtlCall, release: EtcdRelease): string {
-  if (call.does !== 'request' || !call.isImplicitRange || call.kv.op !== 'delete') return '';
+  const ranges = (call.does === 'request' && call.implicitRanges) || [];
+  return ranges.map((range) => formatWarning(range, release)).join('');
+}
+
+function formatWarning({ key, end }: KeyInterval, release: EtcdRelease): string {
   if (hasEtcdChange(release, 'etcdRangeDeleteDelay'))
-    return `Warning: Keys between ${quoteText(call.kv.key)} and ${quoteText(call.kv.end)} will be deleted. Please interrupt the command within next 2 seconds to cancel. You can provide \`--range\` flag to avoid the delay.\n`;
+    return `Warning: Keys between ${quoteText(key)} and ${quoteText(end)} will be deleted. Please interrupt the command within next 2 seconds to cancel. You can provide \`--range\` flag to avoid the delay.\n`;
   // Documents without a named release compare the output of `del` with the bare count.
   return isNamedRelease(release) && hasEtcdChange(release, 'etcdRangeDeleteNotice')
     ? 'In etcd v3.6, the operation will be suspended for a few seconds to provide the user time to verify range.\n'

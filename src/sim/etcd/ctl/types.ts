@@ -24,8 +24,8 @@ export type CtlAction =
       readonly valueOnly?: true;
       /** True for a put whose value would come from standard input. */
       readonly lacksValue?: true;
-      /** A `del` with a range end and without `--range`. */
-      readonly isImplicitRange?: true;
+      /** What each `del` with a range end and without `--range` deletes, also in a `txn`. */
+      readonly implicitRanges?: readonly KeyInterval[];
       /** The error in the lines of a `txn`. */
       readonly inputProblem?: CtlProblem;
       /** `txn --interactive`. */

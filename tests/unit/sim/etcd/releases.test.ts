@@ -232,11 +232,18 @@ describe('with authentication on', () => {
 });
 
 test('etcd 3.5 announces the delay of a range deletion, and rejects an empty permission', () => {
-  const commands = ['del a b', 'del a b --range', 'role add r', 'role grant-permission r read b a'];
+  const commands = [
+    'del a b',
+    'del a b --range',
+    'role add r',
+    'role grant-permission r read b a',
+    'txn\n\ndel a b\ndel c d\n\n',
+  ];
   expect(run('3.5.30', commands).texts).toEqual([
     expect.stringMatching(/^In etcd v3.6, .*\n0$/),
     '0',
     'Role r created',
     'etcdserver: invalid auth management',
+    expect.stringMatching(/^(In etcd v3.6, .*\n){2}SUCCESS/),
   ]);
 });
