@@ -358,7 +358,9 @@ function HandInSheet({ opened, student, unfinishedLine, onOpen }: HandInProps) {
         </p>
       )}
       {unfinishedLine !== null && (
-        <p role="alert">{texts.unfinished(unfinishedLine.slice(0, MAX_SHOWN_LINE_CHARS))}</p>
+        <p role="alert">
+          {texts.unfinished} <code>{unfinishedLine.slice(0, MAX_SHOWN_LINE_CHARS)}</code>
+        </p>
       )}
       {isTooLarge && <p role="alert">{texts.tooLarge}</p>}
       {grades !== undefined || hasWaited ? (

@@ -59,8 +59,8 @@ const en = {
   handInTitle: (title: string) => `Hand in: ${title}`,
   handInAbout:
     'Nothing has been sent. Give your instructor this link or the file; either one holds all your labs. If you change your work, hand it in again.',
-  unfinished: (line: string) =>
-    `This command had not ended, so its work may be missing: ${line}. Open the lab to finish or stop it, and hand in again.`,
+  unfinished:
+    'A command had not ended, so its work may be missing. Open the lab to finish or stop it, and hand in again:',
   tooLarge: 'This hand-in is too large to be graded. Undo the commands that used large files.',
   checking: 'Checking…',
   notPassed: (met: number, total: number) =>
@@ -189,8 +189,8 @@ const ko: typeof en = {
   handInTitle: (title) => `제출: ${title}`,
   handInAbout:
     '아직 아무것도 전송되지 않았어요. 이 링크나 파일을 강사에게 제출하세요. 어느 쪽이든 모든 실습이 들어 있어요. 더 작업했다면 새로 만들어 제출하세요.',
-  unfinished: (line) =>
-    `아직 끝나지 않은 명령이 있어서 그 결과가 빠졌을 수 있어요: ${line}. 실습을 열어 명령을 마치거나 중단한 뒤 다시 제출하세요.`,
+  unfinished:
+    '끝나지 않은 명령이 있어서 그 결과가 빠졌을 수 있어요. 실습을 열어 명령을 마치거나 중단한 뒤 다시 제출하세요:',
   tooLarge: '제출물이 너무 커서 채점할 수 없어요. 큰 파일을 쓴 명령을 취소하세요.',
   checking: '확인 중…',
   notPassed: (met, total) => (met === 0 ? '미통과' : `미통과: 목표 ${met}/${total}`),

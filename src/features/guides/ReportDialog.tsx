@@ -165,8 +165,8 @@ function Entry({ entry }: { readonly entry: ReportEntry }) {
         <code>
           {file}:{line}
         </code>{' '}
-        <b>{kind === 'command' ? verdict : `${texts.kinds[kind]} · ${verdict}`}</b>{' '}
-        <span lang="en">{remark}</span>
+        <b>{kind === 'command' ? verdict : `${texts.kinds[kind]} · ${verdict}`}</b>
+        {remark !== undefined && !output.includes(remark) && <p lang="en">{remark}</p>}
         <pre>
           <b>{kind === 'command' ? `$ ${text}` : text}</b>
           {output.map((row) => `\n${row}`).join('')}
