@@ -173,7 +173,7 @@ export function hasSigned(parent: Certificate, { issuer, issuerKeyId }: Certific
   return parent.keyId === issuerKeyId && parent.commonName === issuer;
 }
 
-export function isIssuer(parent: Certificate, certificate: Certificate): boolean {
+function isIssuer(parent: Certificate, certificate: Certificate): boolean {
   return maySign(parent) && hasSigned(parent, certificate);
 }
 
