@@ -32,9 +32,9 @@ export const BARE_MACHINE_TEXTS = {
       `The network plugin connects only the pods of one machine. The route is added with \`${command}\`.`,
       `이 네트워크 플러그인은 한 머신 안의 파드만 연결해요. 라우트는 \`${command}\` 명령으로 추가해요.`,
     ),
-  kubeletRefuses: (user: string, verb: string, resource: string) =>
+  kubeletRejects: (user: string, verb: string, resource: string) =>
     text(
-      `The kubelet refuses the API server, whose user \`${user}\` is not allowed to ${verb} ${resource}.`,
+      `The kubelet rejects the API server, whose user \`${user}\` is not allowed to ${verb} ${resource}.`,
       `API 서버의 사용자 \`${user}\`에 \`${verb} ${resource}\` 권한이 없어서 kubelet이 요청을 거부해요.`,
     ),
   notGranted: (user: string, resource: string) =>

@@ -111,7 +111,7 @@ export function checkKubeletDenial(scope: Scope, message: string): Finding | nul
   return {
     id: `kubeletDenial:${user}`,
     subject,
-    text: TEXTS.kubeletRefuses(user, verb, resource),
+    text: TEXTS.kubeletRejects(user, verb, resource),
     evidence: {
       command: `kubectl auth can-i ${verb} nodes --subresource=${subresource} --as=${user}`,
       shows: 'no',

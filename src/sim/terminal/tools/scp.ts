@@ -82,6 +82,11 @@ function runScp(args: readonly string[], io: ToolIo): number {
       : failWith(`${target.path}: Not a directory`);
     steps.unshift(target.run(`[ -d ${folder} ] || ${otherwise}`));
   }
+  // Courses seldom say when to log out, so students run the jumpbox's commands on another machine.
+  const { isBare, terminal } = io.controlPlane ?? {};
+  const lacksSource = sources.some(({ isRemote, path }) => !isRemote && !io.findEntry(path));
+  if (isBare && lacksSource && terminal !== undefined && io.node !== terminal)
+    io.err(`Orrery: you are on ${io.node}; exit leads back to ${terminal}\n`);
   io.continueWith({ argv: ['bash', '-c', steps.join(' && ')], hasNoInput: true });
   return 0;
 }

@@ -96,7 +96,7 @@ test('certs prints what the real kubeadm printed, and openssl sees the renewal',
       "grep client-certificate-data ~/.kube/config | awk '{print $2}' | base64 -d | openssl x509 -noout -subject",
     ),
   ).toBe('subject=O=kubeadm:cluster-admins, CN=kubernetes-admin\n');
-  expect(await fails(`openssl x509 -in ${PKI}/ca.key`)).toContain('Could not read certificate');
+  expect(await fails(`openssl x509 -in ${PKI}/ca.key`)).toContain('Could not find certificate');
   expect(await ok(`rm ${PKI}/ca.key; kubeadm certs renew apiserver`)).toContain(
     'Detected external ca',
   );

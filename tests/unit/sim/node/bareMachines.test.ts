@@ -76,6 +76,7 @@ test('a bare machine has only Debian, and says where the others are', async () =
   await ok('ssh 10.0.0.11 cat .ssh/authorized_keys | cmp - .ssh/id_ed25519.pub');
   expect(await fails('scp lab/units/* 10.0.0.11:none/')).toContain('dest open "none/"');
   expect(await fails('scp none 10.0.0.11:')).toContain('stat local "none"');
+  expect(await fails('ssh 10.0.0.11 scp lab 10.0.0.21:')).toContain('exit leads back to jumpbox');
 
   await ok('apt-get install -y socat containerd; systemctl restart sshd');
   expect(await ok('systemctl is-active containerd')).toBe('active\n');
