@@ -250,6 +250,14 @@ function* warnOnFailure(shell: Shell, warning: string, step: Program): Program<b
   }
 }
 
+/** A container runtime logs only whole lines, so a shell's waiting prompt is not among them. */
+function* printWholeLogLines(shell: Shell, pod: Pod, container: string): Program {
+  const chunks: string[] = [];
+  yield* printLogs({ ...shell, out: (text) => void chunks.push(text) }, [{ pod, container }], []);
+  const log = chunks.join('');
+  shell.out(log.slice(0, log.lastIndexOf('\n') + 1));
+}
+
 /** Prints the log of a pod that has ended already. Returns the pod as it was before attaching. */
 export function* attachWhenStarted(
   shell: Shell,
@@ -265,7 +273,12 @@ export function* attachWhenStarted(
     return pod;
   }
   const hasPrintedLog =
-    printsLogFirst && (yield* warnOnFailure(shell, "couldn't fetch pre-attach logs", printLog()));
+    printsLogFirst &&
+    (yield* warnOnFailure(
+      shell,
+      "couldn't fetch pre-attach logs",
+      printWholeLogLines(shell, pod, container.name),
+    ));
   const printedAt = formatTimestamp(0, Math.round(shell.now() * 1_000));
   const warning = `couldn't attach to pod/${pod.metadata.name}, falling back to streaming logs`;
   if (yield* warnOnFailure(shell, warning, attach(shell, pod, container))) return pod;

@@ -156,6 +156,11 @@ describe('on a cluster of 1.37', () => {
     );
   });
 
+  test("run -it shows a shell's prompt once", () => {
+    const command = 'kubectl run a -it --image=busybox:1.36 -- sh';
+    expect(runLine(startCluster(), { command }, 10)).toMatch(/^All commands.*\n.*enter\.\n\/ # $/);
+  });
+
   test('run -it prints the log so far, and says how to attach again', () => {
     const command = `kubectl run a -it --restart=Never --image=busybox:1.36 -- sh -c 'echo early; sleep 5'`;
     expect(runLine(startCluster(), { command }, 20)).toMatch(
