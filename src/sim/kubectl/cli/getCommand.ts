@@ -161,6 +161,8 @@ function* runGet(shell: Shell): Program {
     for (const value of isSingleObject ? objects : [toList(objects)]) shell.out(print(value));
     return;
   }
+  // If every request has failed, not even the header of custom columns is printed.
+  if (tables.length === 0 && hasFailed) return;
   if (!isTable && targets[0] !== undefined) {
     // Custom columns form one table for all kinds, and the header is printed even without rows.
     const rows = sortRows(

@@ -208,7 +208,7 @@ function* runAutoscale(shell: Shell): Program {
         'failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: empty input',
       );
     if (response.error !== '') fatal(createRequestError(response));
-    print(hpaKind, response.body, 'autoscaled');
+    print(hpaKind, response.body, getDryRunMode(shell) === 'client' ? 'created' : 'autoscaled');
   }
 }
 
