@@ -37,10 +37,11 @@ test('a rate has a gap while its server is down, and counts from 0 after the res
     { responses: 150 },
     { isRunning: false },
     { responses: 20, starts: 2 },
+    { responses: 30, starts: 3 },
   ];
   const samples = toSamples(...states.map((state) => ({ apiServers: [server(state)] })));
-  expect(build('requests', samples)?.values).toEqual([null, 10, null, 4]);
-  expect(build('memory', samples)?.restarts).toEqual([15 * SECOND]);
+  expect(build('requests', samples)?.values).toEqual([null, 10, null, 4, 6]);
+  expect(build('memory', samples)?.restarts).toEqual([15 * SECOND, 20 * SECOND]);
 });
 
 test('a chart of the API servers leads to one that is down, or else to the largest', () => {
