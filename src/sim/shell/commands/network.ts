@@ -41,7 +41,9 @@ function* nslookup(context: Context): Exchange<number> {
   if (chosen !== undefined && chosen !== server)
     throw new UnsimulatedError(`the DNS server ${chosen}`);
   if (isAddress(name)) return yield* lookUpAddress(context, name, server);
-  if (context.isGnu || run.machine.hasNewNslookup) {
+  // The package that brings `dig` to Alpine also replaces BusyBox's `nslookup` with BIND's.
+  const isBind = context.isGnu || run.machine.tools?.includes('dig') === true;
+  if (isBind || run.machine.hasNewNslookup) {
     // Since 1.29, BusyBox asks for every domain of the search list, but only if the name has no dot.
     const domains = name.includes('.') ? [] : getResolverSetting(context, 'search').slice(0, 6);
     const absolute =
@@ -49,10 +51,10 @@ function* nslookup(context: Context): Exchange<number> {
         ? [name.replace(/\.$/, '')]
         : domains.map((domain) => `${name}.${domain}`);
     let status = 0;
-    for (const [i, query] of (context.isGnu ? [name] : absolute).entries()) {
+    for (const [i, query] of (isBind ? [name] : absolute).entries()) {
       const reply = yield {
         kind: 'resolve',
-        name: context.isGnu ? query : `${query}.`,
+        name: isBind ? query : `${query}.`,
         ...(server !== configured && { server }),
       };
       if (reply.kind === 'timeout') {
