@@ -41,8 +41,10 @@ const SHORT_COMMAND =
   /^(clear|date|df|env|free|history|hostname|hostnamectl|id|lsmod|mount|popd|printenv|reboot|top|tree|uname|uptime|wait|whoami)\b/;
 /** Three columns, which no command has. */
 const TABLE_ROW = /^\S+ {2,}[^\s#-]\S* {2,}[^\s#]/;
-/** `<pod-name>`, or `***` for a secret. */
-const PLACEHOLDER = /(?<!<)<\p{L}(?:[\p{L}\p{N} _./-]{0,60}[\p{L}\p{N}])?>|\*{3}/u;
+/** `<pod-name>`, `<file|url>`, or `***` for a secret. */
+const PLACEHOLDER = /(?<!<)<\p{L}(?:[\p{L}\p{N} _./|-]{0,60}[\p{L}\p{N}])?>|\*{3}/u;
+/** These count in quotes too: a package's version such as `=1.37.x-*`, and a name in a URL's path. */
+const QUOTED_PLACEHOLDER = /=['"]?1\.\d+\.x\b|:\/\/[^\s<>]{1,200}\/<\w+(-\w+)+>/;
 /** A synopsis of these tools has optional words in brackets, and alternatives in parentheses. */
 const SYNOPSIS =
   /^(?:kubectl|kubeadm|etcd[cu]tl)\s[^|;&]*?\s(?:\[[$\w-][\w$= .-]*\]|\([\w$=-]+ ?\| ?[\w$=-]+\))(?:\s|$)/;
@@ -91,7 +93,7 @@ export function toScript(snippet: Snippet): string {
 function startsWithProgram(row: string): boolean {
   const [word = ''] = row.trim().split(/\s/, 1);
   return (
-    (PROGRAMS.includes(word) || /^([A-Z_][A-Z\d_]*=|\.\/\S+\.sh$)/.test(word)) &&
+    (PROGRAMS.includes(word) || /^([A-Z_][A-Z\d_]*=|\w+="?\$\(|\.\/\S+\.sh$)/.test(word)) &&
     !TABLE_ROW.test(row)
   );
 }
@@ -175,8 +177,9 @@ function hasPlaceholder(command: string): boolean {
   const hereDocumentRow = rows.findIndex((row) => row.includes('<<'));
   const head = hereDocumentRow < 0 ? rows : rows.slice(0, hereDocumentRow + 1);
   const unquote = (text: string) => (/^.<\w+(-\w+)+>.$/.test(text) ? text.slice(1, -1) : '');
-  const unquoted = removeComments(head.join('\n')).replace(QUOTED, unquote);
-  return PLACEHOLDER.test(unquoted) || SYNOPSIS.test(unquoted);
+  const code = removeComments(head.join('\n'));
+  const unquoted = code.replace(QUOTED, unquote);
+  return QUOTED_PLACEHOLDER.test(code) || PLACEHOLDER.test(unquoted) || SYNOPSIS.test(unquoted);
 }
 
 /** A command that never ends takes the rest of the block, and the shell says what it lacks. */

@@ -3,7 +3,7 @@
 import type { Draft, DraftPart } from './draft';
 import type { Folder } from './folder';
 import { type Settings, splitFrontMatter } from './frontMatter';
-import { listHomeFiles } from './homeFiles';
+import { listDownloadedSamples, listHomeFiles } from './homeFiles';
 import { expandPage } from './hugo/expand';
 import { hasShortcodes } from './hugo/syntax';
 import { type Heading, MAX_HEADINGS, readOutline } from './outline';
@@ -50,7 +50,10 @@ export function readHandout(path: string, folder: Folder): Draft {
     return withAnchors(readPart(file, heading.text || title, range, folder), heading.anchors);
   });
   const parts = dropEmptyIntroduction(introduction, sections, isHugoPage);
-  const files = listHomeFiles(getFolder(path), markdown, folder, { isHugoPage });
+  const files = [
+    ...listDownloadedSamples(path, text, folder),
+    ...listHomeFiles(getFolder(path), markdown, folder, { isHugoPage }),
+  ];
   return { path, title, settings, locate, parts, files, links: outline.links, isHugoPage };
 }
 

@@ -2,7 +2,7 @@
 
 import { HOME, type MachineFile } from './draft';
 import type { Folder } from './folder';
-import { SITE_FRAGMENT } from './hugo/siteFiles';
+import { findSiteFile, listSampleNames, SITE_FRAGMENT } from './hugo/siteFiles';
 import { getBaseName } from './paths';
 import { MARKDOWN_PATH } from './types';
 
@@ -36,6 +36,19 @@ export function listHomeFiles(
     if (charCount <= MAX_UNNAMED.chars) return files;
   }
   return readFiles(names.filter(createNameTest(text)));
+}
+
+/** A documentation page may link to a sample, tell the reader to download it, and then apply the copy. */
+export function listDownloadedSamples(page: string, text: string, folder: Folder): MachineFile[] {
+  const appliedNames = new Set(text.match(/(?<=\s-f (?:\.\/)?)[\w.-]+/g));
+  const samples = listSampleNames(text).filter(
+    (name) => appliedNames.has(getBaseName(name)) && !name.includes('..'),
+  );
+  return [...new Set(samples)].flatMap((name) => {
+    const path = findSiteFile('examples', name, { file: page, line: 1 }, folder);
+    const content = path === undefined ? null : folder.readIfText(path);
+    return content === null ? [] : { path: `${HOME}/${getBaseName(name)}`, text: content };
+  });
 }
 
 /** Returns whether a text names a file, or one of the folders that it is in. */

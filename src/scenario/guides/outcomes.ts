@@ -10,6 +10,9 @@ export type CheckResult = Pick<GoalResult, 'status' | 'output' | 'unsimulated'>;
 /** What a word processor makes of a flag's hyphen and of quotes. */
 const TYPESET_CHARACTER = /(?<=\s)[–—](?=[a-z])|[“”‘’]/i;
 
+/** The last command of a line, whose exit code is the line's. */
+const KUBECTL_DIFF = /\b(k|kubectl) diff\b[^|;&]*$/;
+
 export function toCommandOutcome(command: RunningCommand | undefined): Outcome {
   const { line = '', output = [], exit, unsimulated } = command ?? {};
   if (unsimulated !== undefined) return { status: 'unsimulated', output, remark: unsimulated };
@@ -21,6 +24,14 @@ export function toCommandOutcome(command: RunningCommand | undefined): Outcome {
       status: 'ok',
       output,
       remark: 'it answers no, and exits with 1',
+      isExpectedError: true,
+    };
+  // `kubectl diff` exits with more than 1 after an error.
+  if (exit === 1 && KUBECTL_DIFF.test(line) && output.some((row) => row.startsWith('@@ ')))
+    return {
+      status: 'ok',
+      output,
+      remark: 'it finds differences, and exits with 1',
       isExpectedError: true,
     };
   const typeset = TYPESET_CHARACTER.exec(line)?.[0];

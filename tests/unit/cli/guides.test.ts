@@ -12,6 +12,10 @@ const FILES = {
   'site/index.html': '',
   'site/course/index.json': '{}',
   'secret.txt': 'outside',
+  'web/docs/page.md': '{{< include "intro.md" >}}',
+  'web/includes/intro.md': '{{% code_sample file="a.txt" %}}',
+  'web/examples/a.txt': 'sampled',
+  'web/examples/b.txt': 'unnamed',
   'course/good.md':
     '```sh\ncat named.txt link.txt ../secret.txt || true\n```\n```sh check\nls named.txt\n```',
   'course/no-endpoints.md': '# Bad\n\n```sh\nhelm list\n```',
@@ -38,6 +42,16 @@ test('one file brings only the files that it names, and no link leads out of the
   expect((await read('course/good.md')).match(/inside|unnamed|outside/g)).toEqual(['inside']);
   expect(await read('course')).toContain('unnamed');
   expect(await read('course')).not.toContain('outside');
+});
+
+test("a documentation page gets its site's files only from a folder that is named", async () => {
+  const read = async (folder?: string) =>
+    JSON.stringify((await loadCourse(join(ROOT, 'web/docs/page.md'), folder)).guides);
+  expect(await read()).toContain('includes/intro.md is not among the files');
+  expect(new Set((await read(join(ROOT, 'web'))).match(/sampled|unnamed|not among/g))).toEqual(
+    new Set(['sampled']),
+  );
+  await expect(read(join(ROOT, 'course'))).rejects.toThrow('the page is not in it');
 });
 
 test('--solution prints the output, and exits with 1 after listing what is not simulated', async () => {

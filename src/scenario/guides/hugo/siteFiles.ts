@@ -11,6 +11,9 @@ export type SiteFolder = 'examples' | 'includes' | 'glossary';
 export const EXAMPLE_URL =
   /https?:\/\/(?:www\.)?(?:k8s|kubernetes)\.io\/(?:[a-z]{2}(?:-[a-z]{2})?\/)?examples\/([\w./-]*\w)/g;
 
+/** The same files in the site's repository on GitHub. */
+const REPOSITORY_SAMPLE_URL = /\/content\/[\w-]+\/examples\/([\w./-]*\w)/g;
+
 /** Markdown in these folders is a piece of other pages. */
 export const SITE_FRAGMENT = /(^|\/)(examples|includes|included|glossary)\//;
 
@@ -50,16 +53,28 @@ export function findSiteFile(
   return hasFolders ? undefined : paths.find((path) => path === getBaseName(name));
 }
 
+const listGroups = (text: string, pattern: RegExp): string[] =>
+  [...text.matchAll(pattern)].map(([, group = '']) => group);
+
+/** The paths in `examples` that a text's shortcodes and URLs name. */
+export function listSampleNames(text: string): string[] {
+  const inShortcodes = /[<%] ?(?:code\w*|example) [^{}]{0,200}?file="\/?(\w[\w./-]*)/g;
+  return [
+    ...listGroups(text, inShortcodes),
+    ...listGroups(text, EXAMPLE_URL),
+    ...listGroups(text, REPOSITORY_SAMPLE_URL),
+  ];
+}
+
 /** Returns the paths, from the page's folder or from the site's, at which a text may expect files. */
 export function listSiteReferences(text: string): string[] {
-  const listGroups = (pattern: RegExp) => [...text.matchAll(pattern)].map(([, name = '']) => name);
-  const samples = listGroups(/(?:[<%] ?code\w* [^{}]{0,200}?file="\/?|\/examples\/)([\w./-]+\w)/g);
-  const included = listGroups(/(?:[<%] ?include +|\binclude=)"?\/?([\w./-]+\w)/g);
+  const samples = listSampleNames(text);
+  const included = listGroups(text, /(?:[<%] ?include +|\binclude=)"?\/?([\w./-]+\w)/g);
   return [
     // A translation uses the English site's samples where it has none of its own.
     ...samples.flatMap((name) => [name, `examples/${name}`, `en/examples/${name}`]),
     ...included.flatMap((name) => [name, `${name}.md`, `includes/${name}`, `includes/${name}.md`]),
-    ...listGroups(/\bterm_id="([\w-]+)"/g).flatMap((id) => [
+    ...listGroups(text, /\bterm_id="([\w-]+)"/g).flatMap((id) => [
       `glossary/${id}.md`,
       `docs/reference/glossary/${id}.md`,
     ]),

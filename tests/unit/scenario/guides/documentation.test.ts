@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseGuideText } from '../../../../src/scenario/guides/markdown';
 import { listCodeBlocks } from '../../../../src/scenario/guides/questions';
+import { rehearseGuide } from '../../../../src/scenario/guides/rehearse';
 import { formatGuideProblem, type GuideNode } from '../../../../src/scenario/guides/types';
 import { readOnlyGuide, readTexts } from './support';
 
@@ -156,4 +157,37 @@ test("a shortcode's parameters cannot add a script, a handler or a remote pictur
   expect(render(page)).toBe(
     'p(a(https://example.org/a.png)) p(em(x) <script>f()</script>) alert:note:" onclick="f()(p(a)) p(b)',
   );
+});
+
+test('a sample that a page links to and then applies by its name is in the home folder', () => {
+  const page = 'Save https://k8s.io/examples/x/a.yaml\n~~~sh\nkubectl apply -f a.yaml\n~~~';
+  const { document } = readOnlyGuide({
+    'page.md': `---\nweight: 1\n---\n${page}`,
+    'examples/x/a.yaml': 'a',
+    'examples/b.yaml': 'b',
+  });
+  expect(Object(document).timeline.at(-1).files).toEqual({ '/root/a.yaml': 'a' });
+});
+
+test.each([
+  ['podName=$(kubectl get pods)', false],
+  ["sudo apt-get install kubeadm='1.37.x-*'", true],
+  ['kubectl get -f <파일|url>', true],
+  ['curl "http://localhost:8001/api/v1/nodes/<node-name>/proxy"', true],
+])('%s is a command, and has a placeholder: %s', (command, hasPlaceholder) => {
+  const [block] = listCodeBlocks(parseGuideText(`~~~\n${command}\n~~~`));
+  expect(block?.guideLines).toEqual([
+    { line: 2, command, ...(hasPlaceholder && { hasPlaceholder }) },
+  ]);
+});
+
+test('kubectl diff may find differences, and agnhost resolves a name by the search list', async () => {
+  const { scenario } = readOnlyGuide(`~~~sh
+kubectl create configmap a --dry-run=client -o yaml | kubectl diff -f -
+kubectl run dns --image=registry.k8s.io/e2e-test-images/agnhost:2.39
+kubectl exec dns -- nslookup kubernetes.default
+~~~`);
+  const { entries } = await rehearseGuide(scenario);
+  expect(entries.map(({ status }) => status)).toEqual(['ok', 'ok', 'ok']);
+  expect(entries[0]?.isExpectedError).toBe(true);
 });
