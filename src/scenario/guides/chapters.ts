@@ -8,8 +8,9 @@ import { getFolder, isFolderIndex } from './paths';
 const NUMBERED_NAME = /^(?:(?:ch|chap|chapter|part|step|lesson|lab|module|section|제)[ ._-]?)?\d/i;
 /** A blog's posts start with their date. */
 const DATED_NAME = /^\d{4}-\d\d-\d\d/;
-/** A link does not make a chapter of the answers, or of the README in another language. */
-const NO_CHAPTER = /(^|[/._-])(solutions?|answers?|정답|풀이)[/._-]|(^|\/)readme[._-][\w-]+\.\w+$/i;
+/** The answers are no chapter, and neither is the README in another language. */
+const NO_CHAPTER =
+  /(^|\/|\d[._-])(solutions?|answers?|정답|풀이)(\/|\.\w+$)|(^|\/)readme[._-][\w-]+\.\w+$/i;
 /** Pages that give one of these different values cannot share a run. */
 const CLUSTER_KEYS = ['cluster', 'kubeVersion', 'etcdVersion'];
 
@@ -18,7 +19,9 @@ const CLUSTER_KEYS = ['cluster', 'kubeVersion', 'etcdVersion'];
  * opened folder, with a trailing slash, or ''.
  */
 export function findCourses(pages: readonly Draft[], root: string): Draft[][] {
-  const candidates = pages.filter(({ settings }) => settings.course !== false);
+  const candidates = pages.filter(
+    ({ path, settings }) => settings.course !== false && !NO_CHAPTER.test(path.slice(root.length)),
+  );
   const findIndex = (folder: string) =>
     pages.find(({ path }) => getFolder(path) === folder && isFolderIndex(path));
   const index = findIndex(root);
@@ -81,7 +84,7 @@ function hasBackwardLink({ parts }: Draft): boolean {
 
 /** The pages of a documentation site link to each other's URLs, and still each stands alone. */
 function listLinkedPages(page: Draft, pages: readonly Draft[]): Draft[] {
-  const paths = pages.map(({ path }) => path).filter((path) => !NO_CHAPTER.test(path));
+  const paths = pages.map(({ path }) => path);
   const linkedPaths = (page.links ?? [])
     .filter((link) => !page.isHugoPage || /\.md(#|$)/i.test(link))
     .map((link) => findLinkedPage(page.path, link, paths));

@@ -38,26 +38,21 @@ export function readGuides(list: readonly GuideFile[], clusters: Clusters): Cour
     return { title, guides: [], problems: [{ file: top, line: 1, ...countProblem }] };
 
   const problems: GuideProblem[] = [];
-  /** A broken guide stops no other. */
-  function tryReading(read: () => void): void {
-    try {
-      read();
-    } catch (error) {
-      if (!(error instanceof GuideError)) throw error;
-      problems.push(error.problem);
-    }
-  }
   const readPages: Guide[] = [];
   const handouts: Draft[] = [];
   const includedPaths = new Set<string>();
   for (const path of paths)
-    tryReading(() => {
+    try {
       const folder = new Folder(files);
       const drafts = readPage(path, folder);
       readPages.push(buildGuide(createGuideId(path, root, readPages), drafts, folder, clusters));
       if (MARKDOWN_PATH.test(path)) handouts.push(drafts.draft);
       for (const included of folder.includedPaths) includedPaths.add(included);
-    });
+    } catch (error) {
+      // A broken guide stops no other.
+      if (!(error instanceof GuideError)) throw error;
+      problems.push(error.problem);
+    }
   // A text that another page includes is no guide of its own.
   const isPage = ({ path }: Guide | Draft) => !includedPaths.has(path);
   const pages = readPages.filter(isPage);
@@ -65,18 +60,28 @@ export function readGuides(list: readonly GuideFile[], clusters: Clusters): Cour
   const courses: Guide[] = [];
   const courseIds = new Map<string, string>();
   const chapterLists = findCourses(handouts.filter(isPage), root);
-  for (const chapters of chapterLists)
-    tryReading(() => {
-      const chapterPaths = chapters.map(({ path }) => path);
-      const namesake = chapterLists.length > 1 ? getFolder(chapterPaths[0] ?? '') : root;
-      const id = createGuideId(`${namesake.slice(0, -1)} course.md`, '', [...pages, ...courses]);
-      const folder = new Folder(files);
+  const joinWarnings = new Map<string, GuideProblem>();
+  for (const chapters of chapterLists) {
+    const chapterPaths = chapters.map(({ path }) => path);
+    const [firstPath = ''] = chapterPaths;
+    const namesake = chapterLists.length > 1 ? getFolder(firstPath) : root;
+    const id = createGuideId(`${namesake.slice(0, -1)} course.md`, '', [...pages, ...courses]);
+    const folder = new Folder(files);
+    try {
       courses.push(buildGuide(id, readChapters(chapterPaths, root, folder), folder, clusters));
       for (const path of chapterPaths) courseIds.set(path, id);
-    });
+    } catch (error) {
+      // Each chapter is valid, so together they are beyond a limit. They still open one by one.
+      if (!(error instanceof GuideError)) throw error;
+      const message = `the chapters are not joined into a course: ${error.message}`;
+      joinWarnings.set(firstPath, { ...error.problem, message, fix: 'open fewer of them' });
+    }
+  }
   const withCourseId = (page: Guide): Guide => {
     const courseId = courseIds.get(page.path);
-    return courseId === undefined ? page : { ...page, courseId };
+    if (courseId !== undefined) return { ...page, courseId };
+    const warning = joinWarnings.get(page.path);
+    return warning ? { ...page, warnings: [...page.warnings, warning] } : page;
   };
   return { title, guides: [...courses, ...pages.map(withCourseId)], problems };
 }

@@ -62,6 +62,11 @@ test.each<[string, Record<string, string>, string[]]>([
     ['b.md', 'a.md'],
   ],
   ['front matter', { 'a.md': 'a', 'index.md': '---\ncourse: true\n---\nb' }, ['index.md', 'a.md']],
+  [
+    'answers',
+    { '1.md': 'a', '1-solution.md': 'b', '2-net-solutions.md': 'c' },
+    ['1.md', '2-net-solutions.md'],
+  ],
   ['handouts', { 'week1.md': 'a', 'week2.md': 'b' }, []],
   ['a refusal', { '1.md': 'a', '2.md': 'b', 'README.md': '---\ncourse: false\n---\nc' }, []],
   [
@@ -101,6 +106,13 @@ test('a file that two chapters have under one name gets a warning', () => {
   expect(readOnlyGuide(texts).warnings).toMatchObject([
     { file: '2/b.md', fix: expect.stringContaining('2/pod.yaml') },
   ]);
+});
+
+test('chapters that are too much for one guide still open one by one', () => {
+  const page = '~~~sh check\nls\n~~~\n'.repeat(51);
+  const { guides, problems } = readTexts({ '1.md': page, '2.md': page });
+  expect([guides.length, problems]).toEqual([2, []]);
+  expect(guides[0]?.warnings[0]?.message).toMatch(/not joined.*100 checks/);
 });
 
 const resolveLink = createLinkResolver(readOnlyGuide(COURSE).parts, 'Operations', 'en');
