@@ -74,7 +74,7 @@ export function readGuides(list: readonly GuideFile[], clusters: Clusters): Cour
       // Each chapter is valid, so together they are beyond a limit. They still open one by one.
       if (!(error instanceof GuideError)) throw error;
       const message = `the chapters are not joined into a course: ${error.message}`;
-      joinWarnings.set(firstPath, { ...error.problem, message, fix: 'open fewer of them' });
+      joinWarnings.set(firstPath, { ...error.problem, message });
     }
   }
   const withCourseId = (page: Guide): Guide => {

@@ -112,7 +112,9 @@ test('chapters that are too much for one guide still open one by one', () => {
   const page = '~~~sh check\nls\n~~~\n'.repeat(51);
   const { guides, problems } = readTexts({ '1.md': page, '2.md': page });
   expect([guides.length, problems]).toEqual([2, []]);
-  expect(guides[0]?.warnings[0]?.message).toMatch(/not joined.*100 checks/);
+  expect(guides[0]?.warnings).toMatchObject([
+    { message: expect.stringContaining('not joined'), fix: 'use at most 100 checks' },
+  ]);
 });
 
 const resolveLink = createLinkResolver(readOnlyGuide(COURSE).parts, 'Operations', 'en');
