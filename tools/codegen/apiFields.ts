@@ -169,6 +169,7 @@ function addModel(model: string): void {
     const fieldPath = `${name}.${baseName}`;
     const fieldType =
       ENUM_FIELDS[fieldPath] ?? toFieldType(type, format, QUANTITY_FIELDS.has(fieldPath));
+    // The declaration of an optional field has a `?` before its colon.
     const isRequired = new RegExp(`^ {4}'${baseName.replace('$', '_')}':`, 'm').test(text);
     fields[baseName] = isRequired ? `${fieldType}!` : fieldType;
   }

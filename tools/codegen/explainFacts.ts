@@ -62,6 +62,7 @@ function visit(schemas: Schemas, schemaName: string, type: string): void {
     if (schema?.enum) enums[`${type}.${field}`] = schema.enum;
     // The client has no description for a field that holds one object.
     if (!schema?.allOf) addLineBreaks(`${type}.${field}`, schema);
+    // Finds the reference inside any wrapper, list or map.
     while (schema !== undefined && schema.$ref === undefined)
       schema = schema.allOf?.[0] ?? schema.items ?? schema.additionalProperties;
     if (schema?.$ref && /\bany\b/.test(fieldType))
@@ -71,6 +72,7 @@ function visit(schemas: Schemas, schemaName: string, type: string): void {
   }
 }
 
+/** Records the offsets of a description's line breaks, without the enum values that follow it. */
 function addLineBreaks(key: string, { description = '' }: Schema = {}): void {
   const [text = ''] = description.split('\n\nPossible enum values:');
   const offsets = [...text.trim().matchAll(/\n/g)].map(({ index }) => index);

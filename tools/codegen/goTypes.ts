@@ -37,13 +37,37 @@ const SCALAR_STRUCT = /\.(Time|MicroTime|Quantity|IntOrString|FieldsV1|RawExtens
 
 const GO_KIND = { bool: 1, uint8: 8, map: 21, pointer: 22, slice: 23, string: 24, struct: 25 };
 
+/** Byte offsets in the header of a 64-bit ELF file. */
+const ELF_HEADER = { sectionTable: 40, sectionCount: 60, namesSection: 62 };
+/** Byte offsets in the header of a section. It starts with the offset of its name. */
+const SECTION_HEADER = { address: 16, fileOffset: 24, size: 32 };
+const SECTION_HEADER_BYTES = 64;
+/** Byte offsets in `abi.Type`. Those from 48 on depend on the kind of the type. */
+const GO_TYPE = {
+  flags: 20,
+  kind: 23,
+  name: 40,
+  element: 48,
+  mapElement: 56,
+  fields: 56,
+  fieldCount: 64,
+  structPackage: 80,
+};
+const KIND_MASK = 31;
+const NAMED_TYPE_FLAG = 4;
+/** An `abi.StructField` has a pointer to its name, a pointer to its type, and its offset. */
+const STRUCT_FIELD_BYTES = 24;
+/** An `abi.Name` is a byte with these flags, the name, and then the tag if there is one. */
+const NAME_FLAGS = { hasTag: 2, isEmbedded: 8 };
+
 const programFile = readFileSync(process.argv[2] ?? '');
 const readUint64 = (at: number) => Number(programFile.readBigUInt64LE(at));
 const headers = Array.from(
-  { length: programFile.readUInt16LE(60) },
-  (_, i) => readUint64(40) + 64 * i,
+  { length: programFile.readUInt16LE(ELF_HEADER.sectionCount) },
+  (_, i) => readUint64(ELF_HEADER.sectionTable) + SECTION_HEADER_BYTES * i,
 );
-const sectionNames = readUint64((headers[programFile.readUInt16LE(62)] ?? 0) + 24);
+const namesHeader = headers[programFile.readUInt16LE(ELF_HEADER.namesSection)] ?? 0;
+const sectionNames = readUint64(namesHeader + SECTION_HEADER.fileOffset);
 
 function findSection(namePattern: RegExp) {
   const header = headers.findLast((candidate) => {
@@ -52,21 +76,25 @@ function findSection(namePattern: RegExp) {
   });
   if (header === undefined) throw new Error(`the program has no section ${namePattern}`);
   return {
-    address: readUint64(header + 16),
-    at: readUint64(header + 24),
-    size: readUint64(header + 32),
+    address: readUint64(header + SECTION_HEADER.address),
+    at: readUint64(header + SECTION_HEADER.fileOffset),
+    size: readUint64(header + SECTION_HEADER.size),
   };
 }
 
+/** The section that holds the types. A type is identified by its offset in the file. */
 const base = findSection(/^\.(rodata|data\.rel\.ro)$/);
+/** Reads an address in memory, and returns the offset in the file that it stands for. */
 const readPointer = (at: number) => readUint64(at) - base.address + base.at;
-const readKind = (type: number) => programFile.readUInt8(type + 23) & 31;
+const readKind = (type: number) => programFile.readUInt8(type + GO_TYPE.kind) & KIND_MASK;
 const readElementType = (type: number) =>
-  readPointer(type + (readKind(type) === GO_KIND.map ? 56 : 48));
-const isNamed = (type: number) => (programFile.readUInt8(type + 20) & 4) !== 0;
+  readPointer(type + (readKind(type) === GO_KIND.map ? GO_TYPE.mapElement : GO_TYPE.element));
+const isNamed = (type: number) =>
+  (programFile.readUInt8(type + GO_TYPE.flags) & NAMED_TYPE_FLAG) !== 0;
 
 /** Reads a length-prefixed string; returns it and the offset of its end. */
 function readString(at: number): [string, number] {
+  // The length is a varint of one or two bytes.
   const first = programFile.readUInt8(at);
   const [start, length] =
     first < 128 ? [at + 1, first] : [at + 2, first - 128 + 128 * programFile.readUInt8(at + 1)];
@@ -75,7 +103,7 @@ function readString(at: number): [string, number] {
 
 /** Returns a qualified name such as `core.v1.Pod`. */
 function readStructName(type: number): string {
-  const [name = '', path = ''] = [40, 80].map(
+  const [name = '', path = ''] = [GO_TYPE.name, GO_TYPE.structPackage].map(
     (at) => readString(base.at + programFile.readInt32LE(type + at) + 1)[0],
   );
   return /^k8s\.io\/(api|.*\/pkg)\//.test(path)
@@ -84,19 +112,18 @@ function readStructName(type: number): string {
 }
 
 function readFields(struct: number) {
-  return Array.from({ length: readUint64(struct + 64) }, (_, i) => {
-    const at = readPointer(struct + 56) + 24 * i;
-    const tags =
-      programFile.readUInt8(readPointer(at)) & 2
-        ? readString(readString(readPointer(at) + 1)[1])[0]
-        : '';
+  return Array.from({ length: readUint64(struct + GO_TYPE.fieldCount) }, (_, i) => {
+    const at = readPointer(struct + GO_TYPE.fields) + STRUCT_FIELD_BYTES * i;
+    const nameFlags = programFile.readUInt8(readPointer(at));
+    const [goName, nameEnd] = readString(readPointer(at) + 1);
+    const tags = nameFlags & NAME_FLAGS.hasTag ? readString(nameEnd)[0] : '';
     const readTag = (key: string) =>
       (new RegExp(`${key}:"(.*?)"`).exec(tags)?.[1] ?? '').split(',');
     return {
       /** Empty for an embedded struct, whose fields are inlined. */
       name: readTag('json')[0] ?? '',
-      goName: readString(readPointer(at) + 1)[0],
-      isEmbedded: (programFile.readUInt8(readPointer(at)) & 8) !== 0,
+      goName,
+      isEmbedded: (nameFlags & NAME_FLAGS.isEmbedded) !== 0,
       type: readPointer(at + 8),
       number: readTag('protobuf')[1],
       omitsEmpty: readTag('json').includes('omitempty'),
@@ -109,6 +136,7 @@ function readFields(struct: number) {
 }
 
 const structs = new Map<string, number>();
+// This section lists pointer types but no named ones, so a struct is found through its pointer.
 const links = findSection(/typelink$/);
 for (let at = links.at; at < links.at + links.size; at += 4) {
   const type = base.at + programFile.readInt32LE(at);
@@ -169,7 +197,9 @@ function addMessage(struct: number): string {
   const fields: Record<string, string> = {};
   messages[messageName] = fields;
   for (const { name, type, number, omitsEmpty } of readFields(struct)) {
-    const mark = readKind(type) === GO_KIND.pointer ? ' *' : omitsEmpty ? '' : ' 0';
+    // `*` marks a pointer, and `0` a field whose zero value appears in JSON.
+    const zeroMark = omitsEmpty ? '' : ' 0';
+    const mark = readKind(type) === GO_KIND.pointer ? ' *' : zeroMark;
     if (number !== undefined) fields[number] = `${name} ${toWireType(type)}${mark}`;
   }
   return messageName;
@@ -199,7 +229,10 @@ const goStructs: Record<string, string> = {};
 
 /** Returns a type as Go prints it, such as `v1.Protocol`. */
 function readTypeName(type: number): string {
-  return readString(base.at + programFile.readInt32LE(type + 40) + 1)[0].replace(/^\*/, '');
+  return readString(base.at + programFile.readInt32LE(type + GO_TYPE.name) + 1)[0].replace(
+    /^\*/,
+    '',
+  );
 }
 
 /** Lists the struct's name and its fields. A field of a named string type is followed by `=type`. */
@@ -219,6 +252,7 @@ function readJsonFields(struct: number): ReturnType<typeof readFields> {
   );
 }
 
+/** Returns the type inside any pointers, slices and maps. */
 function unwrapType(type: number): number {
   return [GO_KIND.pointer, GO_KIND.slice, GO_KIND.map].includes(readKind(type))
     ? unwrapType(readElementType(type))
@@ -246,7 +280,8 @@ function addMergeRules(typeName: string, struct: number): void {
     marks[mark] = { ...(marks[mark] as object | undefined), [name]: value };
   };
   for (const { name, type, omitsEmpty, omitsZero, patchKey } of readJsonFields(struct)) {
-    const [field = {}, item] = [schema.properties[name], unwrapType(type)];
+    const field: Schema = schema.properties[name] ?? {};
+    const item = unwrapType(type);
     const isStruct = readKind(item) === GO_KIND.struct && !SCALAR_STRUCT.test(readStructName(item));
     const itemSchema = isStruct ? schemas.get(readStructName(item)) : undefined;
     const listType = field['x-kubernetes-list-type'] ?? (patchKey === undefined ? 'atomic' : 'map');
@@ -285,6 +320,7 @@ const internalTypes: Record<string, string> = {};
 function addInternalType(struct: number): string {
   const name = readStructName(struct).replace(/^(apis\.core|meta\.v1|apis)\./, '');
   if (!(name in internalTypes)) {
+    // The placeholder ends the recursion of a struct that contains itself.
     internalTypes[name] = '';
     internalTypes[name] = formatInternalFields(struct).join(' ');
   }
@@ -294,14 +330,16 @@ function addInternalType(struct: number): string {
 function formatInternalFields(struct: number): string[] {
   return readFields(struct).flatMap(({ name, goName, isEmbedded, type, omitsEmpty }) => {
     if (isEmbedded && name === '') return formatInternalFields(type);
-    const [kind, item] = [readKind(type), unwrapType(type)];
+    const kind = readKind(type);
+    const item = unwrapType(type);
     const scalar = readKind(item) === GO_KIND.struct && SCALAR_STRUCT.exec(readStructName(item));
     const label = `${name || goName}${omitsEmpty ? '?' : ''}`;
     if (readKind(item) === GO_KIND.struct && !scalar)
       return `${label}${item === type ? ':' : '*'}${addInternalType(item)}`;
     if (item !== type || (scalar && !/Quantity|IntOrString/.test(scalar[0]))) return label;
     if (scalar && scalar[1] === 'Quantity') return `${label}=q`;
-    return `${label}=${kind === GO_KIND.string ? 's' : kind === GO_KIND.bool ? 'b' : 'i'}`;
+    if (kind === GO_KIND.string) return `${label}=s`;
+    return `${label}=${kind === GO_KIND.bool ? 'b' : 'i'}`;
   });
 }
 

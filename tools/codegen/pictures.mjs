@@ -130,6 +130,7 @@ async function showMissingControllers(page, site, lang) {
   await page.goto(`${site}#/lab/control-plane-by-hand`);
   const run = '[data-run=new]';
   const [second, third] = ['[data-option="1"]', '[data-option="2"]'];
+  // What is clicked in each of the first four parts: Run, or an option of a question.
   const parts = [[run, second], [run, second], [third, second], [second]];
   for (const [part, clicks] of parts.entries()) {
     if (part > 0) await getButton(next).click();
@@ -140,6 +141,7 @@ async function showMissingControllers(page, site, lang) {
   }
 }
 
+/** Solves a level with the digit keys, which choose nodes, until the real scheduler is compared. */
 async function showComparison(page, site) {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`${site}#/lab/be-scheduler-packing`);

@@ -25,6 +25,7 @@ function listCurrent(id: string, text: string): StoredRevision[] {
   return [Object(parsed.document), ...(task ? [task] : [])].map(toStoredRevision);
 }
 
+/** The lines of `LIST_FILE`, each an id and a revision. */
 const listed = new Set(existsSync(LIST_FILE) ? readFileSync(LIST_FILE, 'utf8').split('\n') : []);
 listed.delete('');
 for (const [id, text] of Object.entries(SCENARIO_TEXTS)) {

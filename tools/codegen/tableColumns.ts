@@ -25,6 +25,7 @@ const fieldsByText = new Map(
 );
 
 const shared: Record<string, ColumnFacts> = {};
+/** By resource and column. The columns that most resources share are under the empty key. */
 const output: Record<string, Record<string, ColumnFacts>> = { '': shared };
 const programs = new Programs();
 try {

@@ -5,6 +5,7 @@ const readLines = (name) =>
   readFileSync(`${process.argv[2]}/${name}`, 'latin1').trimEnd().split('\n');
 const zones = {};
 for (const [kind, zone, alias] of readLines('tzdata.zi').map((line) => line.split(' '))) {
+  // A line `Z NAME` starts a zone, and `L NAME ALIAS` gives one another name.
   if (kind !== 'Z' && kind !== 'L') continue;
   // A zone file ends with the rule for future times (RFC 8536, 3.3). The time zone abbreviations
   // are not needed.

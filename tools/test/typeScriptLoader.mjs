@@ -10,6 +10,7 @@ import { fileURLToPath } from 'node:url';
 const ROOT = new URL('../../', import.meta.url);
 /** Compiled files, one for each source file. `npm ci` empties it, so a new compiler starts afresh. */
 const CACHE = new URL('node_modules/.cache/orrery/compiled/', ROOT);
+/** Part of each compiled file's stamp, so that a change of these two files compiles it again. */
 const SETTINGS = [new URL('tsconfig.json', ROOT), new URL(import.meta.url)]
   .map((url) => hash(readFileSync(url, 'utf8')))
   .join();
