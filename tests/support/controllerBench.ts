@@ -32,19 +32,23 @@ export interface SyncOutcome {
   readonly events: string[];
   /** The keys that it queued, with their delay in seconds: `default/web +10`. */
   readonly queued: string[];
+  /** Whether the sync returned an error, after which the work queue retries the key. */
   failed: boolean;
 }
 
 export interface BenchOptions {
-  /** Replies by request: an error's code, a Status or a body. Others follow from the caches. */
+  /**
+   * Replies by the name of a request: an error's code, a Status or a body. Any other request is
+   * answered from the caches.
+   */
   readonly replies?: Readonly<Record<string, number | boolean | object>>;
-  /** Parsed values. */
+  /** Flags of kube-controller-manager that differ from the defaults, as parsed values. */
   readonly flags?: object;
   readonly featureGates?: Readonly<Record<string, boolean>>;
 }
 
 const DEFAULT_FLAGS = parseManagerFlags({}, RELEASE) as ManagerFlags;
-const KEYS = { rootCa: 'the CA', tokenKey: 'key', signers: {}, maxDuration: 0 };
+const SIGNING_KEYS = { rootCa: 'the CA', tokenKey: 'key', signers: {}, maxDuration: 0 };
 
 function createOutcome(): SyncOutcome {
   return { writes: [], sent: {}, events: [], queued: [], failed: false };
@@ -96,8 +100,10 @@ export class ControllerBench {
         controlled: updateOwnerIndex(this.caches.controlled, change),
       };
       const { eventHandlers, onPrivateChange } = this.controller;
+      // A shared informer has a handler of its own, and the controller's private ones share one.
       const handler = informer in RESOURCES ? Object(eventHandlers)[informer] : onPrivateChange;
       const ctx = this.createContext('', outcome);
+      // The getter lets a handler read the memory that it has just updated.
       handler?.(change, Object.defineProperty(ctx, 'memory', { get: () => this.memory }));
     }
     return [...new Set(outcome.queued)];
@@ -114,7 +120,7 @@ export class ControllerBench {
     const { flags, featureGates = {} } = this.options;
     return {
       key,
-      keys: KEYS,
+      keys: SIGNING_KEYS,
       release: { ...RELEASE, featureGates },
       epoch: EPOCH,
       now: this.seconds * 1e6,
@@ -136,6 +142,7 @@ export class ControllerBench {
     };
   }
 
+  /** Steps through a sync, and answers each of its effects at once. */
   private run(task: SyncTask<unknown>, outcome: SyncOutcome): unknown {
     let step = task.next();
     while (!step.done) {
@@ -148,6 +155,7 @@ export class ControllerBench {
     return step.value;
   }
 
+  /** Records an effect in the outcome, and returns the reply that the sync receives. */
   private perform(effect: Exclude<SyncEffect, { type: 'fail' }>, outcome: SyncOutcome): unknown {
     if (effect.type === 'together') return effect.tasks.map((task) => this.run(task, outcome));
     const { name, isRead, body, reply } =
@@ -156,14 +164,16 @@ export class ControllerBench {
       outcome.writes.push(name);
       outcome.sent[name] = body;
     }
-    const given = this.options.replies?.[name] ?? reply;
-    const status = typeof given === 'number' ? { kind: 'Status', code: given } : Object(given);
+    const answer = this.options.replies?.[name] ?? reply;
+    const status = typeof answer === 'number' ? { kind: 'Status', code: answer } : Object(answer);
     return status.kind === 'Status'
       ? { code: status.code, error: status.message ?? `error ${status.code}`, body: status }
-      : { code: 200, error: '', body: given };
+      : { code: 200, error: '', body: answer };
   }
 
+  /** Names a request, and makes up the reply of an API server that holds the cached objects. */
   private serve({ method, path, body }: RequestOptions) {
+    // Drops the API group, the namespace and the query, which leaves `pods/a/status`.
     const target = path.replace(
       /^\/(api|apis\/[^/]+)\/v\w+\/(namespaces\/[^/]+\/(?!status|finalize))?|\?.*/g,
       '',
@@ -185,12 +195,16 @@ export class ControllerBench {
   }
 }
 
+/** The same as `serve` for a call to the cloud, whose default reply is its own argument. */
 function describeCloudCall(question: { readonly call?: string; readonly given?: unknown }) {
   const { call: name = '', given: body } = question;
   return { name, isRead: /^(Get|List|Instance)/.test(name), body, reply: body };
 }
 
-/** `expected` is the list of writes, or a part of the outcome. */
+/**
+ * `objects` fill the caches. `expected` is the list of writes of a sync that succeeds, or a part of
+ * the outcome.
+ */
 type SyncCase = readonly [
   rule: string,
   objects: readonly KubeObject[],
@@ -217,13 +231,15 @@ export function testSyncs(
         Array.isArray(expected) ? { writes: expected, failed: false } : expected,
       );
       const [write = '', ...others] = outcome.writes;
-      if (outcome.failed || others.length > 0 || !/^PUT .*status$/.test(write) || write in replies)
-        return;
+      const writesOnlyStatus = others.length === 0 && /^PUT .*status$/.test(write);
+      const isStored = !outcome.failed && !(write in replies);
+      if (!writesOnlyStatus || !isStored) return;
       bench.see(outcome.sent[write] as KubeObject);
       expect(bench.sync(key).writes, 'the second sync').toEqual([]);
     });
 }
 
+/** `objects` fill the caches. `change` is an object that is then added, updated or deleted. */
 type ChangeCase = readonly [
   rule: string,
   objects: readonly KubeObject[],

@@ -6,14 +6,14 @@ export type Step = string | Readonly<Record<string, unknown>>;
 export interface Fault {
   readonly id: string;
   readonly cluster: keyof typeof CLUSTERS;
-  /** Harmless in themselves. They come before the fault. */
+  /** Harmless steps that prepare the cluster for the fault. */
   readonly before?: readonly Step[];
-  /** What a chain must blame: all of these, and nothing else. */
+  /** The fault itself. `orrery why` must blame all of these steps, and no other. */
   readonly steps: readonly Step[];
-  /** Harmless in themselves. They bring the fault to light. */
+  /** Harmless steps that make the fault visible, such as a restart that reads a broken file. */
   readonly after?: readonly Step[];
-  /** Words of the chain. */
-  readonly says: RegExp;
+  /** Must match the sentences and quotations of the chain of causes. */
+  readonly explanation: RegExp;
   /** A restart of the API server repairs it, by restoring the built-in roles and bindings. */
   readonly endsWithRestart?: true;
 }
@@ -35,12 +35,14 @@ export const WORKLOADS: readonly Step[] = [
   'kubectl create configmap settings --from-literal=mode=live && kubectl create deployment api --image=nginx:1.27 && kubectl set env deployment/api --from=configmap/settings',
 ];
 
+// The helpers below return lines for the terminal.
 const MANIFESTS = '/etc/kubernetes/manifests';
 const PKI = '/etc/kubernetes/pki';
-const edit = (program: string, script: string) => `sed -i '${script}' ${MANIFESTS}/${program}.yaml`;
+const editManifest = (program: string, script: string) =>
+  `sed -i '${script}' ${MANIFESTS}/${program}.yaml`;
 const addFlag = (program: string, flag: string) =>
-  edit(program, `/^    - ${program}$/a\\    - ${flag}`);
-const restart = (program: string) => `crictl stop $(crictl ps -q --name ${program})`;
+  editManifest(program, `/^    - ${program}$/a\\    - ${flag}`);
+const restartContainer = (program: string) => `crictl stop $(crictl ps -q --name ${program})`;
 const onNode = (line: string, node = 'node01') => `ssh ${node} "${line}"`;
 const RESTART_KUBELET = onNode('systemctl restart kubelet');
 const patch = (object: string, change: object) =>
@@ -49,16 +51,16 @@ const patchPods = (spec: object) => patch('deployment web', { spec: { template: 
 const patchContainer = (fields: object) =>
   patchPods({ containers: [{ name: 'nginx', ...fields }] });
 const apply = (object: object) => `echo '${JSON.stringify(object)}' | kubectl apply -f -`;
-const NEW_PODS = 'kubectl delete pods -l app=web --wait=false';
-const NEW_API_POD = 'kubectl delete pods -l app=api --wait=false';
-const claim = (spec: object) =>
+const RECREATE_WEB_PODS = 'kubectl delete pods -l app=web --wait=false';
+const RECREATE_API_POD = 'kubectl delete pods -l app=api --wait=false';
+const createClaim = (spec: object) =>
   apply({
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
     metadata: { name: 'data' },
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } }, ...spec },
   });
-const WEBHOOK = apply({
+const CREATE_WEBHOOK = apply({
   apiVersion: 'admissionregistration.k8s.io/v1',
   kind: 'ValidatingWebhookConfiguration',
   metadata: { name: 'policy' },
@@ -75,22 +77,29 @@ const WEBHOOK = apply({
   ],
 });
 
+/** A fault in short form. `rest` has its optional fields. */
 type Row = readonly [
   id: string,
-  says: RegExp,
+  explanation: RegExp,
   steps: Step | readonly Step[],
   rest?: Partial<Fault>,
 ];
 
 const inCluster = (cluster: Fault['cluster'], rows: readonly Row[]): Fault[] =>
-  rows.map(([id, says, steps, rest]) => ({ id, cluster, says, steps: [steps].flat(), ...rest }));
+  rows.map(([id, explanation, steps, rest]) => ({
+    id,
+    cluster,
+    explanation,
+    steps: [steps].flat(),
+    ...rest,
+  }));
 
 const CONTROL_PLANE_FAULTS = inCluster('kubeadm', [
   [
     'scheduler-role',
     /pods\/binding/,
     "kubectl get clusterrole system:kube-scheduler -o yaml | sed 's/binding/bending/' | kubectl replace -f -",
-    { after: [NEW_PODS], endsWithRestart: true },
+    { after: [RECREATE_WEB_PODS], endsWithRestart: true },
   ],
   [
     'latent-kubeconfig',
@@ -101,20 +110,24 @@ const CONTROL_PLANE_FAULTS = inCluster('kubeadm', [
   [
     'manager-signing-key',
     /becomes the leader|keeps exiting/,
-    edit('kube-controller-manager', 's#pki/sa.key#pki/sa-old.key#'),
+    editManifest('kube-controller-manager', 's#pki/sa.key#pki/sa-old.key#'),
   ],
   [
     'etcd-data-removed',
     /no Node object/,
     'rm -rf /var/lib/etcd/member',
-    { after: [restart('etcd')] },
+    { after: [restartContainer('etcd')] },
   ],
   [
     'scheduler-backup-wins',
     /kube-scheduler/,
     `sed s/--bind-address/--bind/ ${MANIFESTS}/kube-scheduler.yaml > ${MANIFESTS}/kube-scheduler.yaml.bak`,
   ],
-  ['scheduler-requests', /kube-scheduler/, edit('kube-scheduler', 's/cpu: 100m/cpu: "64"/')],
+  [
+    'scheduler-requests',
+    /kube-scheduler/,
+    editManifest('kube-scheduler', 's/cpu: 100m/cpu: "64"/'),
+  ],
   ['etcd-quota', /NOSPACE/, addFlag('etcd', '--quota-backend-bytes=1000')],
   [
     'apiserver-audit-unmounted',
@@ -124,83 +137,97 @@ const CONTROL_PLANE_FAULTS = inCluster('kubeadm', [
   [
     'etcd-port',
     /cannot use etcd at `127.0.0.1:2380`/,
-    edit('kube-apiserver', 's/127.0.0.1:2379/127.0.0.1:2380/'),
+    editManifest('kube-apiserver', 's/127.0.0.1:2379/127.0.0.1:2380/'),
   ],
   ['apiserver-flag', /unknown flag/, addFlag('kube-apiserver', '--no-such-flag=1')],
   ['apiserver-manifest-moved', /no manifest/, `mv ${MANIFESTS}/kube-apiserver.yaml /root/`],
-  ['apiserver-manifest-invalid', /cannot read/, edit('kube-apiserver', 's/^spec:/spec/')],
+  ['apiserver-manifest-invalid', /cannot read/, editManifest('kube-apiserver', 's/^spec:/spec/')],
   [
     'apiserver-image',
     /cannot start its container/,
-    edit('kube-apiserver', 's/kube-apiserver:v/kube-apiserver:w/'),
+    editManifest('kube-apiserver', 's/kube-apiserver:v/kube-apiserver:w/'),
   ],
   [
     'apiserver-key-removed',
     /no such file/,
     `rm ${PKI}/apiserver.key`,
-    { after: [restart('kube-apiserver')] },
+    { after: [restartContainer('kube-apiserver')] },
   ],
-  ['apiserver-etcd-ca', /cannot use etcd/, edit('kube-apiserver', 's#pki/etcd/ca.crt#pki/ca.crt#')],
+  [
+    'apiserver-etcd-ca',
+    /cannot use etcd/,
+    editManifest('kube-apiserver', 's#pki/etcd/ca.crt#pki/ca.crt#'),
+  ],
   [
     'apiserver-port',
     /kube-apiserver/,
-    edit('kube-apiserver', 's/secure-port=6443/secure-port=6444/'),
+    editManifest('kube-apiserver', 's/secure-port=6443/secure-port=6444/'),
   ],
   [
     'apiserver-client-ca',
     /kube-apiserver/,
-    edit(
+    editManifest(
       'kube-apiserver',
       's#- --client-ca-file=.*#- --client-ca-file=/etc/kubernetes/pki/front-proxy-ca.crt#',
     ),
   ],
-  ['apiserver-no-node-authorizer', /kubelet/, edit('kube-apiserver', 's/Node,RBAC/RBAC/')],
+  ['apiserver-no-node-authorizer', /kubelet/, editManifest('kube-apiserver', 's/Node,RBAC/RBAC/')],
   [
     'apiserver-certificate-expired',
     /expired/,
     { do: 'editFile', node: 'controlplane', path: `${PKI}/apiserver.crt`, expire: true },
-    { after: [restart('kube-apiserver')] },
+    { after: [restartContainer('kube-apiserver')] },
   ],
   ['etcd-manifest-removed', /no manifest for etcd/, `rm ${MANIFESTS}/etcd.yaml`],
   [
     'etcd-certificate-path',
     /etcd/,
-    edit('etcd', 's#--cert-file=.*#--cert-file=/etc/kubernetes/pki/etcd/srv.crt#'),
+    editManifest('etcd', 's#--cert-file=.*#--cert-file=/etc/kubernetes/pki/etcd/srv.crt#'),
   ],
-  ['etcd-listen-port', /cannot use etcd/, edit('etcd', '/listen-client-urls/s/2379/2479/g')],
-  ['etcd-data-dir', /etcd/, edit('etcd', 's#/var/lib/etcd#/var/lib/etcd-new#')],
+  [
+    'etcd-listen-port',
+    /cannot use etcd/,
+    editManifest('etcd', '/listen-client-urls/s/2379/2479/g'),
+  ],
+  ['etcd-data-dir', /etcd/, editManifest('etcd', 's#/var/lib/etcd#/var/lib/etcd-new#')],
   [
     'scheduler-command',
     /kube-scheduler/,
-    edit('kube-scheduler', 's/- kube-scheduler$/- kube-schedulerr/'),
+    editManifest('kube-scheduler', 's/- kube-scheduler$/- kube-schedulerr/'),
   ],
   [
     'scheduler-kubeconfig-path',
     /no such file/,
-    edit('kube-scheduler', 's#- --kubeconfig=.*#- --kubeconfig=/etc/kubernetes/sched.conf#'),
+    editManifest(
+      'kube-scheduler',
+      's#- --kubeconfig=.*#- --kubeconfig=/etc/kubernetes/sched.conf#',
+    ),
   ],
   [
     'scheduler-server',
     /cannot connect/,
     "sed -i 's/:6443/:6553/' /etc/kubernetes/scheduler.conf",
-    { after: [restart('kube-scheduler')] },
+    { after: [restartContainer('kube-scheduler')] },
   ],
   [
     'scheduler-binding',
     /not allowed/,
     'kubectl delete clusterrolebinding system:kube-scheduler',
-    { after: [NEW_PODS], endsWithRestart: true },
+    { after: [RECREATE_WEB_PODS], endsWithRestart: true },
   ],
-  ['scheduler-probe', /probe/, edit('kube-scheduler', 's#path: /livez#path: /alive#')],
+  ['scheduler-probe', /probe/, editManifest('kube-scheduler', 's#path: /livez#path: /alive#')],
   [
     'manager-mount',
     /kube-controller-manager/,
-    edit('kube-controller-manager', 's#path: /etc/kubernetes/pki#path: /etc/kubernetes/wrong#'),
+    editManifest(
+      'kube-controller-manager',
+      's#path: /etc/kubernetes/pki#path: /etc/kubernetes/wrong#',
+    ),
   ],
   [
     'manager-controllers',
     /replicaset-controller/,
-    edit('kube-controller-manager', 's/--controllers=\\*/--controllers=*,-replicaset/'),
+    editManifest('kube-controller-manager', 's/--controllers=\\*/--controllers=*,-replicaset/'),
     { after: ['sleep 25; kubectl scale deployment web --replicas=3'] },
   ],
   [
@@ -212,7 +239,7 @@ const CONTROL_PLANE_FAULTS = inCluster('kubeadm', [
       path: '/etc/kubernetes/controller-manager.conf',
       expire: true,
     },
-    { after: [restart('kube-controller-manager')] },
+    { after: [restartContainer('kube-controller-manager')] },
   ],
   [
     'static-pod-path',
@@ -242,7 +269,7 @@ const NODE_FAULTS = inCluster('kubeadm', [
   [
     'kubelet-client-certificate',
     /kubectl logs/,
-    edit('kube-apiserver', '/kubelet-client/d'),
+    editManifest('kube-apiserver', '/kubelet-client/d'),
     { after: ['sleep 40; kubectl logs deployment/web'] },
   ],
   ['kubelet-stopped', /is stopped/, onNode('systemctl stop kubelet')],
@@ -289,7 +316,7 @@ const NODE_FAULTS = inCluster('kubeadm', [
   ['node-isolated', /cuts node01 off|is cut/, { do: 'isolate', target: 'node01' }],
   ['node-deleted', /no Node object/, 'kubectl delete node node01'],
   ['node-disk-full', /DiskPressure/, { do: 'fill', target: 'node01', what: 'disk', leaves: '1Mi' }],
-  ['node-cordoned', /finds no node/, 'kubectl cordon node01', { after: [NEW_PODS] }],
+  ['node-cordoned', /finds no node/, 'kubectl cordon node01', { after: [RECREATE_WEB_PODS] }],
   ['node-tainted', /finds no node/, 'kubectl taint node node01 repair=now:NoExecute'],
   [
     'node-label-removed',
@@ -297,7 +324,7 @@ const NODE_FAULTS = inCluster('kubeadm', [
     'kubectl label node node01 disk-',
     {
       before: ['kubectl label node node01 disk=ssd', patchPods({ nodeSelector: { disk: 'ssd' } })],
-      after: [NEW_PODS],
+      after: [RECREATE_WEB_PODS],
     },
   ],
 ]);
@@ -327,7 +354,7 @@ const OBJECT_FAULTS = inCluster('kubeadm', [
     'controller-binding',
     /No role allows/,
     'kubectl delete clusterrolebinding system:controller:replicaset-controller',
-    { after: [NEW_PODS], endsWithRestart: true },
+    { after: [RECREATE_WEB_PODS], endsWithRestart: true },
   ],
   ['broken-pod', /exits with code/, 'kubectl run job --image=busybox -- false'],
   [
@@ -339,7 +366,7 @@ const OBJECT_FAULTS = inCluster('kubeadm', [
       metadata: { name: 'small' },
       spec: { limits: [{ type: 'Pod', max: { cpu: '10m' } }] },
     }),
-    { after: [NEW_PODS] },
+    { after: [RECREATE_WEB_PODS] },
   ],
   [
     'toleration-removed',
@@ -389,13 +416,13 @@ const OBJECT_FAULTS = inCluster('kubeadm', [
     'configmap-deleted',
     /no `configmap\/settings`/,
     'kubectl delete configmap settings',
-    { after: [NEW_API_POD] },
+    { after: [RECREATE_API_POD] },
   ],
   [
     'configmap-key',
     /no key `mode`/,
     patch('configmap settings', { data: { mode: null, mood: 'live' } }),
-    { after: [NEW_API_POD] },
+    { after: [RECREATE_API_POD] },
   ],
   [
     'secret-volume',
@@ -405,14 +432,19 @@ const OBJECT_FAULTS = inCluster('kubeadm', [
       containers: [{ name: 'nginx', volumeMounts: [{ name: 'tls', mountPath: '/tls' }] }],
     }),
   ],
-  ['quota', /ResourceQuota/, 'kubectl create quota tight --hard=pods=1', { after: [NEW_PODS] }],
+  [
+    'quota',
+    /ResourceQuota/,
+    'kubectl create quota tight --hard=pods=1',
+    { after: [RECREATE_WEB_PODS] },
+  ],
   [
     'pod-security',
     /Namespace `default` does not allow/,
     'kubectl label namespace default pod-security.kubernetes.io/enforce=restricted',
-    { after: [NEW_PODS] },
+    { after: [RECREATE_WEB_PODS] },
   ],
-  ['webhook', /no `service\/policy`/, WEBHOOK, { after: [NEW_PODS] }],
+  ['webhook', /no `service\/policy`/, CREATE_WEBHOOK, { after: [RECREATE_WEB_PODS] }],
   ['selector', /No pod matches/, patch('service web', { spec: { selector: { app: 'wbe' } } })],
   [
     'target-port',
@@ -426,7 +458,7 @@ const OBJECT_FAULTS = inCluster('kubeadm', [
     "kubectl -n kube-system get configmap coredns -o yaml | sed 's/forward/forwart/' | kubectl replace -f -",
     { after: ['kubectl -n kube-system delete pods -l k8s-app=kube-dns --wait=false'] },
   ],
-  ['storage-class', /no `storageclass\/fast`/, claim({ storageClassName: 'fast' })],
+  ['storage-class', /no `storageclass\/fast`/, createClaim({ storageClassName: 'fast' })],
   [
     'finalizer',
     /finalizer/,
@@ -438,7 +470,8 @@ const OBJECT_FAULTS = inCluster('kubeadm', [
   ],
 ]);
 
-const PAIRS = inCluster('kubeadm', [
+/** Two faults at once, both of which must be blamed. */
+const FAULT_PAIRS = inCluster('kubeadm', [
   [
     'probe-behind-image',
     /second fault/,
@@ -457,7 +490,7 @@ const PAIRS = inCluster('kubeadm', [
     /kube-apiserver/,
     [
       addFlag('kube-apiserver', '--no-such-flag=1'),
-      edit('kube-apiserver', 's/127.0.0.1:2379/127.0.0.1:2380/'),
+      editManifest('kube-apiserver', 's/127.0.0.1:2379/127.0.0.1:2380/'),
     ],
   ],
   [
@@ -481,7 +514,7 @@ const PAIRS = inCluster('kubeadm', [
 ]);
 
 const stop = (target: string) => ({ do: 'crash', target });
-const BALANCER = 'kubectl expose deployment web --name=shop --type=LoadBalancer';
+const CREATE_LOAD_BALANCER = 'kubectl expose deployment web --name=shop --type=LoadBalancer';
 
 const OTHER_FAULTS = [
   ...inCluster('replicated', [
@@ -517,14 +550,19 @@ const OTHER_FAULTS = [
       'cloud-rights',
       /denies/,
       { do: 'cloud', rights: { loadBalancers: 'denied' } },
-      { after: [BALANCER] },
+      { after: [CREATE_LOAD_BALANCER] },
     ],
-    ['cloud-quota', /quota/, { do: 'cloud', quota: { loadBalancers: 0 } }, { after: [BALANCER] }],
+    [
+      'cloud-quota',
+      /quota/,
+      { do: 'cloud', quota: { loadBalancers: 0 } },
+      { after: [CREATE_LOAD_BALANCER] },
+    ],
     [
       'cloud-manager',
       /cloud-controller-manager/,
       stop('cloud-controller-manager'),
-      { after: [BALANCER] },
+      { after: [CREATE_LOAD_BALANCER] },
     ],
     ['afflicted-pods', /exits with code/, { do: 'afflict', pod: 'app=web', to: 'crash' }],
   ]),
@@ -540,7 +578,7 @@ export const FAULTS: readonly Fault[] = [
   ...CONTROL_PLANE_FAULTS,
   ...NODE_FAULTS,
   ...OBJECT_FAULTS,
-  ...PAIRS,
+  ...FAULT_PAIRS,
   ...OTHER_FAULTS,
 ];
 
@@ -554,12 +592,12 @@ const HARMLESS_KUBECTL: readonly Step[] = [
   `${patch('configmap settings', { data: { extra: 'yes' } })} --request-timeout=2s`,
 ];
 
-/** They touch the same files and objects as the faults do. */
+/** Steps that must never be blamed, although they touch the same files and objects as the faults. */
 export const HARMLESS: Readonly<Record<Fault['cluster'], readonly Step[]>> = {
   kubeadm: [
     ...HARMLESS_KUBECTL,
     `cp -r ${MANIFESTS} /root/backup`,
-    edit('kube-apiserver', '$a# checked'),
+    editManifest('kube-apiserver', '$a# checked'),
     addFlag('kube-apiserver', '--event-ttl=2h'),
     addFlag('kube-scheduler', '--v=2'),
     addFlag('kube-controller-manager', '--terminated-pod-gc-threshold=100'),
@@ -576,16 +614,18 @@ export const HARMLESS: Readonly<Record<Fault['cluster'], readonly Step[]>> = {
 };
 
 /** Faults with their repairs, after which a cluster is as it was. */
-export const REPAIRED: Readonly<Record<Fault['cluster'], readonly (readonly [Step, Step])[]>> = {
+export const REPAIRED: Readonly<
+  Record<Fault['cluster'], readonly (readonly [fault: Step, repair: Step])[]>
+> = {
   kubeadm: [
     [onNode('systemctl stop kubelet'), onNode('systemctl start kubelet')],
     [
-      edit('kube-scheduler', 's/--leader-elect=/--leader-elekt=/'),
-      edit('kube-scheduler', 's/elekt/elect/'),
+      editManifest('kube-scheduler', 's/--leader-elect=/--leader-elekt=/'),
+      editManifest('kube-scheduler', 's/elekt/elect/'),
     ],
     [
-      edit('kube-apiserver', 's/--allow-priv/--allow-prv/'),
-      edit('kube-apiserver', 's/-prv/-priv/'),
+      editManifest('kube-apiserver', 's/--allow-priv/--allow-prv/'),
+      editManifest('kube-apiserver', 's/-prv/-priv/'),
     ],
     ['kubectl set image deployment/web nginx=nginx:1.91', 'kubectl rollout undo deployment/web'],
     ['kubectl cordon node01', 'kubectl uncordon node01'],

@@ -35,11 +35,14 @@ export function stored<O extends KubeObject>(kind: string, name: string, ...patc
   return served.applyDefaults(patched(object, ...patches)) as O;
 }
 
+/** The labels of the app `web`. */
 export const WEB = { app: 'web' };
+/** The pod template of `web`. */
 export const TEMPLATE = {
   metadata: { labels: WEB },
   spec: { containers: [{ name: 'app', image: 'web:1' }] },
 };
+/** A patch that makes a Deployment, a Job or another workload select and create pods of `web`. */
 export const WORKLOAD = { spec: { selector: { matchLabels: WEB }, template: TEMPLATE } };
 
 /** A ready pod of `web` on the node `n1`. */
@@ -48,12 +51,14 @@ export function pod(name: string, ...patches: object[]): Pod {
   return stored('Pod', name, TEMPLATE, running, ready('True'), ...patches);
 }
 
+/** A ready Node. */
 export function node(name: string, ...patches: object[]): Node {
   return stored('Node', name, { spec: {} }, ready('True'), ...patches);
 }
 
-// The rest are patches.
+// The rest are merge patches for the builders above: `pod('a', onNode('n2'), UNREADY)`.
 
+/** Sets the Ready condition to `True`, `False` or `Unknown`, and removes all others. */
 export function ready(status: string, secondsAgo = 600) {
   return {
     status: { conditions: [{ type: 'Ready', status, lastTransitionTime: ago(secondsAgo) }] },

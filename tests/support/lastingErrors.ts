@@ -13,21 +13,25 @@ export interface SentRequest {
   readonly kind: string;
   /** The same for all attempts of one process at one object. */
   readonly target: string;
+  /** When it reached the server. */
   readonly seconds: number;
 }
 
 function describeRequest(request: ApiRequest, at: number): SentRequest {
   const { client, credentials, method, body } = request;
   const [path = '', query = ''] = request.path.split('?');
+  // Without its API group and namespace, a path is like `pods/a/status`.
   const [resource, name, subresource] = path
     .replace(/^\/(api|apis\/[^/]+)\/v\w+\/(namespaces\/[^/]+\/(?!status|finalize))?/, '')
     .split('/');
   const sender =
     credentials && 'account' in credentials ? credentials.account : client.split('/')[0];
   const isList = method === 'GET' && name === undefined;
-  const verb = query.includes('watch=true') ? 'WATCH' : isList ? 'LIST' : method;
+  const plainVerb = isList ? 'LIST' : method;
+  const verb = query.includes('watch=true') ? 'WATCH' : plainVerb;
   const kind = `${sender} ${verb} ${resource}${subresource ? `/${subresource}` : ''}`;
   const { metadata } = Object(body);
+  // Creations and lists share a path, so their name or selector tells them apart.
   const object = metadata?.name ?? metadata?.generateName ?? /\w+Selector=[^&]*/.exec(query) ?? '';
   return { kind, target: `${client} ${kind} ${path} ${object}`, seconds: at / 1e6 };
 }
@@ -39,7 +43,10 @@ export function listRequests(events: readonly SimEvent[]): SentRequest[] {
     .map(({ body, at }) => describeRequest(body as ApiRequest, at));
 }
 
-/** Returns the list to which each refused request is added. A 429 has `Retry-After: 1`. */
+/**
+ * Refuses every request whose `SentRequest.kind` matches `kinds`, and returns the list to which each
+ * is added. A 429 has `Retry-After: 1`.
+ */
 export function refuseRequests(cluster: KubeCluster, kinds: RegExp, code: ErrorCode) {
   const refused: SentRequest[] = [];
   const reason = REASONS[code];

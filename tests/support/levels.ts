@@ -1,9 +1,12 @@
+/** Opens levels, the labs in which a student makes a component's decisions, and plays them. */
+
 import { createLabChecker } from '../../src/scenario/labs/checker';
 import { toMoveActions } from '../../src/scenario/levels/moves';
 import { playLevel } from '../../src/scenario/levels/playLevel';
 import { loadComponents } from '../../src/sim/cluster/registry';
 import { readLabText, SHIPPED_LEVELS } from './labs';
 
+/** By the level's id and seed, such as `be-member-vote 1`. */
 const opened = new Map<string, ReturnType<typeof openLevelText>>();
 
 export async function openLevelText(text: string, seed = 1) {
@@ -17,7 +20,7 @@ export async function openLevelText(text: string, seed = 1) {
     ...run,
     lab: scenario.lab,
     replayer,
-    /** Null lets the component play. */
+    /** Plays these moves. With null, the real component makes every decision. */
     play: (moves: readonly string[] | null) => playLevel(run, { moves }),
     judge: (moves: readonly string[]) =>
       checker.judge({ actions: toMoveActions(scenario.lab, moves) }, { stopsAtUnmet: true }),
@@ -26,14 +29,15 @@ export async function openLevelText(text: string, seed = 1) {
 
 /** The tests of one level share its runs. Only the latest level is kept. */
 export function openLevel(id: string, seed = 1) {
-  if (![...opened.keys()].some((key) => key.startsWith(`${id} `))) opened.clear();
+  const isLatestLevel = [...opened.keys()].some((key) => key.startsWith(`${id} `));
+  if (!isLatestLevel) opened.clear();
   const text = SHIPPED_LEVELS.find((level) => level.id === id)?.text ?? '';
   const level = opened.get(`${id} ${seed}`) ?? openLevelText(text, seed);
   opened.set(`${id} ${seed}`, level);
   return level;
 }
 
-/** Plays until the level is solved or lost. */
+/** Plays until the level is solved or lost. `choose` gets the options and the number of the move. */
 export async function playWith(
   level: Awaited<ReturnType<typeof openLevelText>>,
   choose: (options: readonly string[], index: number) => string,

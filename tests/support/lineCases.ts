@@ -5,11 +5,12 @@ import { runConsoleCommand } from './console';
 import type { KubeCluster } from './kubeCluster';
 
 /**
- * Of several lines, the earlier ones must succeed and the last is checked. A string is all that it
- * prints, stdout before stderr, without the space at both ends.
+ * Of several lines, the earlier ones must succeed, and only the last is compared with `output`,
+ * whatever its exit code. A string must equal all that it prints: stdout, then stderr, trimmed.
  */
 type LineCase = readonly [rule: string, lines: string | readonly string[], output: string | RegExp];
 
+/** Runs lines that must all succeed, and returns the cluster. */
 export function runLines(cluster: KubeCluster, lines: readonly string[]): KubeCluster {
   for (const line of lines) {
     const { exit, stdout, stderr } = runConsoleCommand(cluster, line);
@@ -28,6 +29,7 @@ export function createLineTests(prepare: () => KubeCluster) {
       const cluster = runLines(prepared.fork(), all.slice(0, -1));
       const { stdout, stderr, exit } = runConsoleCommand(cluster, all.at(-1) ?? '');
       const output = (stdout + stderr).trim();
+      // A line that is still running has no exit code.
       expect(exit, output).toBeDefined();
       if (typeof expected === 'string') expect(output).toBe(expected);
       else expect(output).toMatch(expected);

@@ -6,6 +6,7 @@ export function parseScrape(text: string): Record<string, number> {
   return Object.fromEntries(samples.map(([, series, value]) => [series, Number(value)]));
 }
 
+/** Returns by how much each series has changed between two scrapes, without the unchanged ones. */
 export function getIncrease(before: string, after: string): Record<string, number> {
   const earlier = parseScrape(before);
   const differences = Object.entries(parseScrape(after)).map(

@@ -13,6 +13,7 @@ import { SECOND } from '../../src/sim/kernel/time';
 import { createHistory, EMPTY_CLUSTER_SPEC } from './components';
 import { CLUSTERS, type Step, WORKLOADS } from './faultCatalog';
 
+// Loads the code of `orrery why` now, so that the methods below can be synchronous.
 await loadComponents(EMPTY_CLUSTER_SPEC, { do: 'kubectl', command: 'orrery why' });
 
 /** A run gets a terminal and an etcd client only if its first actions name them. */
@@ -21,6 +22,7 @@ const FIRST_LINE: Step = 'etcdctl version';
 export class WhyRun {
   constructor(public history: History) {}
 
+  /** The runs that `start` forks, by the name of their cluster. */
   private static readonly starts = new Map<string, WhyRun>();
 
   /** Returns a cluster whose workloads are ready. */
@@ -33,6 +35,7 @@ export class WhyRun {
     return run.fork();
   }
 
+  /** Runs a new scenario, which has these fields of a document, until `seconds`. */
   static boot(fields: object, seconds = 12): WhyRun {
     const metadata = { name: 'why', title: 'why' };
     const document = {
@@ -49,10 +52,12 @@ export class WhyRun {
     return new WhyRun(history).wait(seconds - 1);
   }
 
+  /** In microseconds, like all times that this class returns. */
   get now(): number {
     return this.history.input.now ?? 0;
   }
 
+  /** The present moment, as the functions of src/player/why take it. */
   get scope() {
     return createScope(this.history, this.now);
   }
@@ -68,7 +73,7 @@ export class WhyRun {
     return this;
   }
 
-  /** Returns the time of the action. */
+  /** Performs a step, and waits for `seconds`. Returns the time of the step. */
   do(step: Step, seconds = 3): number {
     const at = this.now + 1_000;
     this.history.follow([{ at, action: toAction(step) }], at);
@@ -76,7 +81,7 @@ export class WhyRun {
     return at;
   }
 
-  /** Returns all that a line prints. */
+  /** Runs a line for at most 100 s, and returns all that it prints. `fields` add to its action. */
   type(line: string, fields: object = {}): string {
     const at = this.do({ do: 'kubectl', command: line, ...fields }, 0.1);
     const find = () => listCommands(this.history.lastWorld).find(({ since }) => since === at);

@@ -8,12 +8,15 @@ import { compareExactly } from './compare';
 import type { Driver } from './types';
 
 interface Recording {
+  /** The number and total size of the recorded cluster's objects, by resource. */
   readonly stored: Readonly<Record<string, { readonly count: number; readonly bytes: number }>>;
+  /** By priority level. */
   readonly nominalSeats: Readonly<Record<string, number>>;
 }
 
 const DEFAULT_QUEUING = { queues: 128, handSize: 6, queueLengthLimit: 50 };
 
+/** A row with a path records the seats of that request. Any other records a list's memory. */
 export const listCostDriver: Driver = (row, file) => {
   const release = parseVersion(String(row.emulates)) ?? DEFAULT_VERSION;
   if (typeof row.path !== 'string') {

@@ -11,22 +11,28 @@ import { compareExactly } from './compare';
 import { listCostDriver } from './listCost';
 import type { CaseFailure, Driver } from './types';
 
+/** One recorded request and its answer. */
 interface Step {
+  /** Null sends a token that the server does not know. */
   readonly user: string | null;
   readonly request: {
     readonly verb: Method;
     readonly path: string;
     readonly body?: unknown;
     readonly contentType?: string;
+    /** Set if the request held its seat for a while, which a slow disk of etcd reproduces. */
     readonly lasts?: string;
   };
   readonly expect: {
     readonly code: number;
+    /** How much the request added to each counter. */
     readonly increase?: Readonly<Record<string, number>>;
     readonly text?: string;
     readonly headers?: Readonly<Record<string, string | { $present: true }>>;
     readonly headersAbsent?: readonly string[];
+    /** How long the answer took, such as `2.6s`. */
     readonly after?: string;
+    /** The rows of a fairness dump. */
     readonly lines?: readonly string[];
   };
 }
@@ -54,7 +60,7 @@ function scrapeComponents(): Record<string, string> {
   for (const [field, file] of Object.entries({ certificate: 'crt', key: 'key' }))
     sh(`awk '/client-${field}-data/ { print $2 }' ~/.kube/config | base64 -d > /tmp/admin.${file}`);
   const limited = { nominalConcurrencyShares: 0, limitResponse: { type: 'Reject' } };
-  createLevel(cluster, 'reject', 'bob', limited);
+  createPriorityLevel(cluster, 'reject', 'bob', limited);
   bindAdmin(cluster, 'bob');
   for (const name of ['a', 'b']) startRequest(cluster, 'bob', createConfigMap(name));
   cluster.runFor(1);
@@ -63,6 +69,7 @@ function scrapeComponents(): Record<string, string> {
   );
 }
 
+/** Compares the type, stability, label names and buckets of one metric in each case. */
 function createSeriesDriver(): Driver {
   let scrapes: Record<string, string> | undefined;
   return (testCase) => {
@@ -70,7 +77,7 @@ function createSeriesDriver(): Driver {
     scrapes ??= scrapeComponents();
     const text = scrapes[String(component)] ?? '';
     const find = (pattern: string) => new RegExp(pattern, 'm').exec(text)?.[1];
-    const pairs = find(`^${name}${type === 'histogram' ? '_count' : ''}(\\{.*\\}|) \\S+$`);
+    const labelPairs = find(`^${name}${type === 'histogram' ? '_count' : ''}(\\{.*\\}|) \\S+$`);
     const bounds = [...text.matchAll(new RegExp(`^${name}_bucket.*le="([\\d.]+)"`, 'gm'))];
     const hasBuckets = Array.isArray(buckets) && buckets[0] !== null;
     return compareExactly(
@@ -79,7 +86,7 @@ function createSeriesDriver(): Driver {
       {
         type: find(`^# TYPE ${name} (\\w+)$`),
         stability: find(`^# HELP ${name} \\[(\\w+)\\]`),
-        labels: pairs === undefined ? 'no series' : (pairs.match(/\w+(?==")/g) ?? []),
+        labels: labelPairs === undefined ? 'no series' : (labelPairs.match(/\w+(?==")/g) ?? []),
         buckets: hasBuckets ? [...new Set(bounds.map(([, le]) => Number(le)))] : undefined,
       },
     );
@@ -109,7 +116,13 @@ function bindAdmin(cluster: KubeCluster, user: string): void {
   cluster.runFor(0.1);
 }
 
-function createLevel(cluster: KubeCluster, name: string, user: string, limited: unknown): void {
+/** Creates a priority level, and a FlowSchema that sends all requests of the user to it. */
+function createPriorityLevel(
+  cluster: KubeCluster,
+  name: string,
+  user: string,
+  limited: unknown,
+): void {
   const root = '/apis/flowcontrol.apiserver.k8s.io/v1';
   const metadata = { name };
   const rule = { verbs: ['*'], apiGroups: ['*'], resources: ['*'], namespaces: ['*'] };
@@ -170,6 +183,7 @@ function selectIncrease(before: string, after: string, pattern: RegExp) {
 const RECORDED_SERIES =
   /^(apiserver_request|etcd_requests)_total.*resource="(configmaps|pods|deployments)"|dispatched.*"global-default"/;
 
+/** Compares the counters that one request raises. The cases share a cluster, in their order. */
 function createRequestsDriver(): Driver {
   let shared: KubeCluster | undefined;
   return (testCase) => {
@@ -177,6 +191,7 @@ function createRequestsDriver(): Driver {
     shared ??= createBareCluster({}, ['alice']);
     const before = scrape(shared);
     const { code } = startRequest(shared, user, request)().response;
+    // A watch is counted when it ends.
     shared.runFor(request.path.includes('watch=true') ? 1.1 : 0.05);
     const increase = selectIncrease(before, scrape(shared), RECORDED_SERIES);
     return compareExactly(`${request.verb} ${request.path}`, expect, { code, increase });
@@ -193,11 +208,12 @@ interface OverloadCase {
 const OVERLOAD_SERIES =
   /^apiserver_request(_terminations)?_total.*resource="configmaps"|_requests_total.*"(queue|reject)"/;
 
+/** Sends all requests of a case without waiting for answers, and then compares those. */
 function playOverload(testCase: Record<string, unknown>): CaseFailure | null {
   const { flags, levels = {}, steps, finally: last } = testCase as unknown as OverloadCase;
   const cluster = createBareCluster(flags, ['alice', 'bob']);
   for (const [name, { user, limited }] of Object.entries(levels))
-    createLevel(cluster, name, user, limited);
+    createPriorityLevel(cluster, name, user, limited);
   const before = scrape(cluster);
   const answers = steps.map(({ user, request }, i) => {
     const { verb, lasts } = request;
@@ -254,7 +270,8 @@ function getHttpHeaders(response: ApiResponse): Record<string, string> {
   const writeHead = (_code: number, headers: object) => {
     written = headers;
   };
-  const [request, wire] = [{ headers: {} }, { writeHead, end() {} }];
+  const request = { headers: {} };
+  const wire = { writeHead, end() {} };
   const seal = (body: object) => body;
   createResponder(request as never, wire as never, () => {}, seal).onResponse(response);
   return written;
@@ -265,7 +282,7 @@ function readDump({ body }: ApiResponse): string[] {
   return toCells(lines.filter((line) => /^(PriorityLevelName|queue|reject),/.test(line)));
 }
 
-/** Drops the padding and what varies. */
+/** Drops a dump's padding, masks its times and its seat-seconds (`1.5ss`), and sorts its rows. */
 function toCells(lines: readonly string[]): string[] {
   return lines
     .map((line) =>

@@ -16,7 +16,7 @@ const COMMAND_STEP_SECONDS = 3;
  * Every text in these counts once in each activity: prose, options, commands, output and labels.
  * Only a program's log lines do not, unless its output ends with one.
  */
-const READ = [
+const READ_REGIONS = [
   'main.slide :is(.slide-story, .slide-question)',
   'main.ending',
   '.step-text',
@@ -27,9 +27,12 @@ const READ = [
   '.tty-output',
 ].join();
 
-/** The student is wrong on every second slide, and in most of the lessons' questions. */
+/** The option that the student picks at each try in the guide. Some are wrong on purpose. */
 const GUIDE_OPTIONS = [0, 1, 1, 2, 1, 0, 2, 1, 2, 1];
-/** Two of the four levels are lost once, and the outage starts with a useless restart. */
+/**
+ * The moves in each level, and a word of each command that is chosen in the outage. Two of the four
+ * levels are lost once, and the outage starts with a useless restart.
+ */
 const MOVES: Readonly<Record<string, string>> = {
   'be-controller-count': 'nothing create-1 create-3 create-2',
   'be-scheduler-requests': 'node-a undo node-c node-b leave-pending',
@@ -38,6 +41,7 @@ const MOVES: Readonly<Record<string, string>> = {
   'oncall-upgrade': 'restart nodes uncordon pdb',
 };
 
+/** What a part of the hour asks of the student. */
 export interface Count {
   words: number;
   decisions: number;
@@ -51,11 +55,15 @@ export function toSeconds({ words, decisions, animationSeconds }: Count): number
 export class Student {
   /** One for each of the six parts. */
   readonly counts: Count[] = [];
+  /** The longest time without a decision, and the activity in which it ends. */
   longestStretch = { seconds: 0, where: '' };
   private stretchSeconds = 0;
+  /** The texts of this activity that have been counted. */
   private readonly seen = new Set<string>();
+  /** The steps of this activity's commands that have been counted. */
   private commandSteps = 0;
   private slideCount = 0;
+  /** As `readActivity` returns it. */
   private activity = '';
 
   constructor(private readonly page: Page) {}
@@ -63,14 +71,17 @@ export class Student {
   /** Plays the activity on screen, and goes on. Returns false at the ending. */
   async playActivity(): Promise<boolean> {
     const { page } = this;
+    // Waits until another activity has loaded.
     await expect
       .poll(() => readActivity(page), POLL)
       .not.toMatch(new RegExp(`^(${this.activity})?$`));
     this.activity = await readActivity(page);
     this.commandSteps = 0;
     this.seen.clear();
+    // The menu says "Part 4 of 6".
     const position = await page.locator('.talk-menu summary').textContent();
-    if (Number(position?.match(/\d/)) > this.counts.length)
+    const partNumber = Number(position?.match(/\d/));
+    if (partNumber > this.counts.length)
       this.counts.push({ words: 0, decisions: 0, animationSeconds: 0 });
     const [kind, id = ''] = this.activity.split(' ');
     if (id === 'ending') await this.read();
@@ -82,10 +93,11 @@ export class Student {
     return id !== 'ending';
   }
 
+  /** The student is wrong on every second slide. */
   private async playSlide(id: string): Promise<void> {
     this.slideCount += 1;
-    const knows = this.slideCount % 2 === 0;
-    const option = SLIDES[id]?.options.findIndex(({ isRight = false }) => isRight === knows);
+    const answersRight = this.slideCount % 2 === 0;
+    const option = SLIDES[id]?.options.findIndex(({ isRight = false }) => isRight === answersRight);
     await this.decide(`.slide-question [data-option="${option}"]`);
     await this.goOn();
   }
@@ -106,10 +118,10 @@ export class Student {
 
   private async playLevel(id: string): Promise<void> {
     const { page } = this;
-    let made = 0;
+    let moveCount = 0;
     for (const move of MOVES[id]?.split(' ') ?? []) {
-      await page.locator(`[data-busy="false"] .level[data-moves="${made}"]`).waitFor();
-      made += move === 'undo' ? -1 : 1;
+      await page.locator(`[data-busy="false"] .level[data-moves="${moveCount}"]`).waitFor();
+      moveCount += move === 'undo' ? -1 : 1;
       if (move === 'undo') {
         await expect(page.locator('.level')).toHaveAttribute('data-status', 'lost');
         this.add({ animationSeconds: FILM_SECONDS });
@@ -172,8 +184,9 @@ export class Student {
     this.add({ decisions: 1 });
   }
 
+  /** Counts the words and command steps that have appeared since the last call. */
   private async read(): Promise<void> {
-    const { texts, commandSteps } = await this.page.evaluate(readScreen, READ);
+    const { texts, commandSteps } = await this.page.evaluate(readScreen, READ_REGIONS);
     const added = [...new Set(texts)].filter((text) => !this.seen.has(text));
     for (const text of added) this.seen.add(text);
     const words = added

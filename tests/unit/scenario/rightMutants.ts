@@ -1,4 +1,7 @@
-/** `npm run sim -- ID --prove` prints the names that the files in right-mutants list. */
+/**
+ * A mutant is a lab's solution with one small change. The files in right-mutants list those that
+ * are right answers too, under the names that `npm run sim -- ID --prove` prints.
+ */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { parse } from 'yaml';
@@ -7,7 +10,8 @@ import { tryMutants } from '../../../src/scenario/labs/mutants';
 import type { Lab } from '../../../src/scenario/labs/types';
 
 const FOLDER = 'tests/unit/scenario/right-mutants';
-const RIGHT: Record<string, Record<string, string>> = Object.assign(
+/** By the lab's id, and then by the mutant's name. */
+const RIGHT_MUTANTS: Record<string, Record<string, string>> = Object.assign(
   {},
   ...readdirSync(FOLDER).map((file) => parse(readFileSync(`${FOLDER}/${file}`, 'utf8'))),
 );
@@ -19,5 +23,5 @@ export async function findWrongPasses(
   checker: LabChecker,
 ): Promise<string[]> {
   const { passed } = await tryMutants(lab, checker);
-  return passed.filter((name) => !RIGHT[id]?.[name]);
+  return passed.filter((name) => !RIGHT_MUTANTS[id]?.[name]);
 }

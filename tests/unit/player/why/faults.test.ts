@@ -14,6 +14,7 @@ import { WhyRun } from '../../../support/whyRuns';
 const IS_FULL = process.env.ORRERY_FULL === '1';
 const FIRST_SEED = Number(process.env.ORRERY_SEED ?? 1);
 const SEEDS = IS_FULL ? [0, 1, 2].map((i) => FIRST_SEED + i) : [FIRST_SEED];
+/** The full run tries every fault. Any other tries every sixth, which the seed chooses. */
 const CASES = SEEDS.flatMap((seed) =>
   FAULTS.filter((_, i) => IS_FULL || (i + seed) % 6 === 0).map((fault) => ({
     ...fault,
@@ -46,6 +47,7 @@ function hideFault(fault: Fault, seed: number) {
   return { run: run.wait(60), times };
 }
 
+/** Replays the run without these events, and returns what has become of the symptom. */
 function prove(run: WhyRun, { symptom }: Chain, events: readonly number[]) {
   const steps = proveChain(run.scope, symptom, events);
   for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value?.result;
@@ -71,7 +73,9 @@ test.each(CASES)('the chain of $id ends at it, with seed $seed', { timeout: 60_0
     )
     .toEqual(chains.map(() => 'explained'));
   expect.soft(problems.length, printed).toBeLessThanOrEqual(fault.steps.length);
-  expect.soft(links.map(({ text, quote }) => `${text.en} ${quote}`).join('\n')).toMatch(fault.says);
+  expect
+    .soft(links.map(({ text, quote }) => `${text.en} ${quote}`).join('\n'))
+    .toMatch(fault.explanation);
   for (const { evidence } of links)
     if (evidence)
       expect

@@ -2,7 +2,10 @@
 
 import type { AssignedLab, GradeRow, LabGrade } from '../../../../src/scenario/grading/grades';
 
-/** One goal for each letter: `y` met, `n` missed, `w` met without work, `T` and `t` a ticket met and missed. */
+/**
+ * A grade with one goal for each letter: `y` is met, `n` is missed, `w` is met without any work,
+ * `T` is a ticket that is met, and `t` a ticket that is missed.
+ */
 export function labGrade(letters: string, fields: Partial<LabGrade> = {}): LabGrade {
   const goals = [...letters].map((letter, i) => ({
     id: `g${i}`,

@@ -1,3 +1,5 @@
+/** Reads guides from texts, as if these were the files of a course's folder. */
+
 import { readClusters } from '../../../../src/cli/course';
 import { readGuides } from '../../../../src/scenario/guides/readGuides';
 import { type Course, formatGuideProblem } from '../../../../src/scenario/guides/types';
@@ -5,6 +7,7 @@ import type { Lab } from '../../../../src/scenario/labs/types';
 import { readDocument } from '../../../../src/scenario/read';
 import type { Scenario } from '../../../../src/scenario/types';
 
+/** The content of each file, by its path. */
 type Texts = Readonly<Record<string, string | Uint8Array>>;
 
 const CLUSTERS = readClusters();

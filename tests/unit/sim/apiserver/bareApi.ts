@@ -9,6 +9,7 @@ import { KubeCluster } from '../../../support/kubeCluster';
 
 export const TEAM = '/api/v1/namespaces/team';
 export const PODS = `${TEAM}/pods`;
+/** The path of a resource of an API group, in the namespace `team`. */
 export const inGroup = (group: string, resource: string) =>
   `/apis/${group}/v1/namespaces/team/${resource}`;
 
@@ -20,6 +21,7 @@ export function podWith(spec: object = {}, container: object = {}, metadata: obj
   };
 }
 
+/** An object with this name. `fields` go beside its metadata, and `metadata` into it. */
 export const named = (name: string, fields: object = {}, metadata: object = {}) => ({
   metadata: { name, ...metadata },
   ...fields,

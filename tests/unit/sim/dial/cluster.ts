@@ -72,12 +72,16 @@ export function openCluster(): Shell {
   return openShell(prepared.fork());
 }
 
-/** The terminal must be on node-a. The output ends with `exit CODE`. */
+/**
+ * Runs a script in a container of the pod `client`. The terminal must be on node-a. The output ends
+ * with `exit CODE`.
+ */
 export function runInPod({ sh }: Shell, container: keyof typeof IMAGES, script: string): string {
   const job = `/srv/${container}`;
   return sh(`echo "${script}" > ${job}; while [ -f ${job} ]; do sleep 1; done; cat /srv/out`);
 }
 
+/** The requests that the map draws, to all destinations. */
 export function listRequests(cluster: KubeCluster) {
   const { services } = cluster.getState<TrafficState>(TRAFFIC_ID);
   return Object.values(services).flatMap(({ requests }) => requests);

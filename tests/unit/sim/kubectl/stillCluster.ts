@@ -1,3 +1,5 @@
+/** A cluster for the tables of kubectl's commands, and builders of the lines that they run. */
+
 import { KubeCluster } from '../../../support/kubeCluster';
 import { runLines } from '../../../support/lineCases';
 
@@ -11,7 +13,7 @@ export function createStillCluster(...lines: string[]): KubeCluster {
 export const pipeTo = (command: string, object: object) =>
   `echo '${JSON.stringify(object)}' | kubectl ${command} -f -`;
 
-/** Its node has no kubelet, so it stays until it is deleted without a grace period. */
+/** The pod's node has no kubelet, so it stays until it is deleted without a grace period. */
 export const createPod = (name: string, metadata: object = {}, spec: object = {}) =>
   pipeTo('create', {
     apiVersion: 'v1',
@@ -37,4 +39,5 @@ export const patch = (target: string, body: object) =>
 export const setStatus = (target: string, status: object) =>
   `${patch(target, { status })} --subresource=status`;
 
+/** A line that prints the JSONPath template `path` for an object. */
 export const read = (target: string, path: string) => `kubectl get ${target} -o 'jsonpath=${path}'`;

@@ -1,6 +1,15 @@
+/** Terminals on the machines of a kubeadm cluster, and on machines without a cluster. */
+
 import { KubeCluster } from '../../../support/kubeCluster';
 import { openSession } from '../terminal/session';
 
+/**
+ * What the lines of `openNodeShell` can use:
+ * - `$M` is the folder of the static pods' manifests;
+ * - `ks ARGS` is kubectl in kube-system;
+ * - `flag PROGRAM FLAG` adds a flag to a program's manifest;
+ * - `config NAME SCRIPT` edits a ConfigMap of kube-system with sed.
+ */
 const SHORTHANDS = String.raw`M=/etc/kubernetes/manifests
 ks() { kubectl -n kube-system "$@"; }
 flag() { sed -i "/^    - $1$/a\    - $2" $M/$1.yaml; }

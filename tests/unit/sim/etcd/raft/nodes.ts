@@ -30,6 +30,7 @@ export const OPTIONS: RaftOptions = {
 export const THREE: Configuration = { ...EMPTY_CONFIGURATION, voters: ['e1', 'e2', 'e3'] };
 export const FIVE: Configuration = { ...THREE, voters: [...THREE.voters, 'e4', 'e5'] };
 
+/** One entry for each term, with consecutive indexes from `first`. */
 export function createEntries(terms: readonly number[], first = 1): Entry[] {
   return terms.map((term, i) => ({ term, index: first + i, data: `v${first + i}`, size: 2 }));
 }
@@ -64,7 +65,7 @@ export function createNode(
 /** A message is of the node's own term unless it names another. */
 export type Input = RaftInput | Omit<Message, 'to'>;
 
-/** Takes the node's earlier output, so that what it holds afterwards is due to these inputs. */
+/** Delivers the inputs in order. The node's earlier output is dropped, so only theirs remains. */
 export function feed(node: RaftState, ...inputs: Input[]): RaftState {
   let { state } = takeReady(node);
   for (const input of inputs) {
@@ -82,6 +83,7 @@ export function listSent({ ready }: RaftState, type: Message['type']): Message[]
 }
 
 export const ticks = (count: number): Input[] => Array(count).fill({ type: 'tick' });
+/** A member says that it has stored the log up to `index`. The leader also tells itself so. */
 export const ack = (from: string, index: number): Input => ({ type: 'AppResp', from, index });
 export const PROPOSE: RaftInput = { type: 'propose', data: 'x', size: 1 };
 
