@@ -16,6 +16,7 @@ function getMoment(history: History, seconds: number): QueryContext {
   return { history, at, eventCount, world: history.worldAt(eventCount) };
 }
 
+/** A kubectl command, a stage of the API server, and what the panel says at that stage. */
 const REQUESTS = [
   ['run a --image=nginx', 'mutation', /priority: 0 \[Priority\]/],
   [
@@ -54,6 +55,7 @@ test.each(REQUESTS.map((row, i) => [...row, i] as const))(
   'kubectl %s is explained at %s',
   (_command, stage, expected, i) => {
     const query = { request: '', among: 'all', search: '', option: '' } as const;
+    // The commands are 2 s apart from the tenth second on, so this is just before the next one.
     const trace = queryPipeline(getMoment(requests, 11.9 + 2 * i), query).trace ?? expect.fail();
     const step = listStageFindings(trace, 'en').find((item) => item.stage === stage);
     const rows = describeEvidence(trace, step, { lang: 'en' }).rows.map(({ text, tag }) =>
@@ -86,7 +88,9 @@ test('a controller says what holds it up, and afterward why it acted late', () =
 });
 
 test('every controller of a quiet cluster has a loop with a current cache', () => {
-  for (const chart of getLoop(44.5).path.charts) {
+  const { charts } = getLoop(44.5).path;
+  expect(charts).not.toHaveLength(0);
+  for (const chart of charts) {
     const view = getLoop(44.5, chart);
     expect([chart, view.behind, view.obstacle]).toEqual([chart, 0, null]);
     expect(view.cached).toEqual(view.stored);

@@ -67,7 +67,9 @@ test('the parts of the hour add up to the minutes on the home page', () => {
 });
 
 test('every lesson, step, lab and slide that the story names is shipped', () => {
-  for (const part of findShippedTalk('first-hour-75', 'en')?.parts.slice(0, -1) ?? []) {
+  const talk = findShippedTalk('first-hour-75', 'en') ?? expect.fail('the talk is not shipped');
+  // The last part is the ending.
+  for (const part of talk.parts.slice(0, -1)) {
     const { kind, target, from, to } = part;
     expect(
       existsSync(`public/scenarios/${findStoryPart(getPartKey(part))?.lesson}.yaml`),
