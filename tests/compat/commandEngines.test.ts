@@ -7,8 +7,10 @@ import { readDocument } from '../../src/scenario/read';
 import { serializeWithActions } from '../../src/scenario/savedFile';
 import { runScript } from './commandLine';
 
+/** The shell expands braces since engine 16. */
 const command = 'echo {1..3}';
-const [OLD, NEW] = ['{1..3}', '1 2 3'];
+const UNEXPANDED = '{1..3}';
+const EXPANDED = '1 2 3';
 const empty = {
   apiVersion: 'orrery/v1',
   kind: 'Scenario',
@@ -25,9 +27,9 @@ async function listOutputs(source: string, stdin = '') {
 }
 
 test.each([
-  ['12', OLD],
-  ['15', OLD],
-  ['16', NEW],
+  ['12', UNEXPANDED],
+  ['15', UNEXPANDED],
+  ['16', EXPANDED],
 ])(
   'a link of engine %s prints %s, also once it is continued and shared',
   async (engine, output) => {
@@ -37,14 +39,14 @@ test.each([
       view: { engine, actions },
     });
     const shared = await runScript('sim', [link, '--command', command, '--link']);
-    expect(await listOutputs(shared.stdout.trim())).toEqual([output, NEW]);
+    expect(await listOutputs(shared.stdout.trim())).toEqual([output, EXPANDED]);
   },
 );
 
 test.each([
-  [undefined, OLD],
-  [15, OLD],
-  [16, NEW],
+  [undefined, UNEXPANDED],
+  [15, UNEXPANDED],
+  [16, EXPANDED],
 ])(
   'a document of engine %s prints %s, also once a new command is saved into it',
   async (engine, output) => {
@@ -54,7 +56,7 @@ test.each([
       actions,
       comment: '',
     });
-    expect(await listOutputs('-', text)).toEqual([output, NEW]);
+    expect(await listOutputs('-', text)).toEqual([output, EXPANDED]);
   },
 );
 
@@ -64,18 +66,21 @@ test.each([
   ['17', { legacyShell: true }, 15],
   [ENGINE, { engine: 17 }, 17],
   [ENGINE, {}, undefined],
-])('in a link of engine %s, a command with %o is shared with engine %s', async (e, own, engine) => {
-  const actions = [[5e6, 'kubectl', { command, ...own }]];
-  const route = { kind: 'custom', document: empty } as const;
-  const link = await formatLink({ route, view: { engine: e, actions } });
-  const shared = (await runScript('sim', [link, '--command', 'true', '--link'])).stdout.trim();
-  const { view } = Object(await parseLink(shared.slice(shared.indexOf('#')))).link;
-  expect(view.engine).toBe(ENGINE);
-  expect(view.actions.map(([, , fields]: unknown[]) => fields)).toEqual([
-    { command, engine },
-    { command: 'true' },
-  ]);
-});
+])(
+  'in a link of engine %s, a command with %o is shared with engine %s',
+  async (linkEngine, ownFields, engine) => {
+    const actions = [[5e6, 'kubectl', { command, ...ownFields }]];
+    const route = { kind: 'custom', document: empty } as const;
+    const link = await formatLink({ route, view: { engine: linkEngine, actions } });
+    const shared = (await runScript('sim', [link, '--command', 'true', '--link'])).stdout.trim();
+    const { view } = Object(await parseLink(shared.slice(shared.indexOf('#')))).link;
+    expect(view.engine).toBe(ENGINE);
+    expect(view.actions.map(([, , fields]: unknown[]) => fields)).toEqual([
+      { command, engine },
+      { command: 'true' },
+    ]);
+  },
+);
 
 test('a saved file keeps the engine of each command', () => {
   const actions = [

@@ -15,12 +15,14 @@ const expected =
   readRecorded<Record<string, { kept?: string[]; [key: string]: unknown }>>(
     'engine-15/expected.json',
   );
+/** What may differ between engines: the suffixes of generated names, and container IDs. */
 const GENERATED =
   /(-[bcdfghj-np-tv-z2-9]{8,10})?-[bcdfghj-np-tv-z2-9]{5}\b|-[bcdf4-9]{8,10}\b|\b[0-9a-f]{13}\b/g;
 
 const mask = (text = '') => text.replace(GENERATED, '-*');
 const simulate = async (...args: string[]) =>
   JSON.parse((await runScript('sim', [...args, '--json'])).stdout);
+/** The position and first row of each command that has succeeded. */
 const listWorking = (commands: Command[]) =>
   commands.flatMap(({ line, failed }, i) => (failed ? [] : `${i}: ${mask(line.split('\n')[0])}`));
 
@@ -57,12 +59,12 @@ test.each([
   for (const { student, status, seed, points, reasons, labs } of rows)
     expect(expected[`grades: ${name}`]?.[student]).toMatchObject({
       ...{ status, seed, points, isFlagged: reasons.length > 0 },
-      labs: labs.map((it: Lab) => [
-        it.lab,
-        it.result,
-        it.commands.length,
-        it.points,
-        it.answer ?? null,
+      labs: labs.map((work: Lab) => [
+        work.lab,
+        work.result,
+        work.commands.length,
+        work.points,
+        work.answer ?? null,
       ]),
     });
 });

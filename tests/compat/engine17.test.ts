@@ -17,6 +17,7 @@ type RecordedLink = { name: string; link: string; isGuide?: boolean; outputsOf?:
 
 const DIR = `${RECORDED_DIR}/engine-17`;
 const expected = readRecorded<Record<string, { kept?: string[] }>>('engine-17/expected.json');
+/** What may differ between engines: the suffixes of generated names, and tokens and hashes. */
 const GENERATED =
   /(-[bcdfghj-np-tv-z2-9]{8,10})?-[bcdfghj-np-tv-z2-9]{5}\b|\b\w{6}\.\w{16}\b|\b[0-9a-f]{64}\b/g;
 
@@ -24,7 +25,10 @@ const mask = (text = '') => text.replace(GENERATED, '-*');
 const getFirstRow = (text: string) => mask(text.split('\n')[0]);
 const listKeys = (json: string) => listKeyPaths(json).map((path) => path.replaceAll('[].', ''));
 
-/** `kept` may grow. Everything else must be as it was recorded. */
+/**
+ * `kept` lists what must not be lost, such as working commands and JSON fields, and may grow.
+ * Everything else must be as it was recorded.
+ */
 function expectRecorded(name: string, { kept = [], ...found }: Fields): void {
   const { kept: keptBefore = [], ...recorded } = expected[name] ?? expect.fail(name);
   expect(kept).toEqual(expect.arrayContaining(keptBefore));
@@ -85,9 +89,9 @@ test('hand-ins on guides keep their grades', async () => {
     const { student, status, seed, labsPassed, goalsMet, points, reasons, labs } = row;
     found[student] = {
       ...{ status, seed, labsPassed, goalsMet, points, isFlagged: reasons.length > 0 },
-      labs: labs.map((it: Lab) => [
-        ...[it.lab, it.result, it.commands.length],
-        ...[it.points, it.answer ?? null],
+      labs: labs.map((work: Lab) => [
+        ...[work.lab, work.result, work.commands.length],
+        ...[work.points, work.answer ?? null],
       ]),
     };
   }

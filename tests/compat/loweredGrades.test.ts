@@ -38,10 +38,11 @@ const LAB = {
 };
 const assignment = createAssignment({ id: 'a', title: 'A', labs: [LAB] });
 
-const [A, B] = LAB.lab.solution as [string, string];
+const [CREATE_A, CREATE_B] = LAB.lab.solution as [string, string];
 /** Stands for a tool that has become stricter. */
 const REFUSED = "sh -c 'echo error: this is now refused >&2; exit 1'";
 
+/** A hand-in of engine 17 in which these lines were typed, unless `work` says otherwise. */
 function handIn(lines: readonly string[], work: Work): HandIn {
   const actions = lines.map((command, i) => [i === 0 ? 3e6 : 2e5, 'kubectl', { command }]);
   const own = { lab: 'maps', copy: hashLab(LAB), at: 0, engine: 17, actions, ...work };
@@ -54,19 +55,19 @@ async function grade(lines: readonly string[], work: Work = {}) {
 }
 
 test.each([15, 17])('a new error sets work of engine %i aside, with its line', async (engine) => {
-  const { points, reason, fragment } = await grade([A, REFUSED], { engine });
+  const { points, reason, fragment } = await grade([CREATE_A, REFUSED], { engine });
   expect(points).toBeNull();
   expect(reason).toContain(`the line "${REFUSED}" fails (error: this is now refused)`);
   expect(fragment).not.toBeNull();
 });
 
 test.each([
-  ['the work passes', [A, REFUSED, B], {}, 10],
-  ['the work is of this engine', [A, REFUSED], { engine: Number(ENGINE) }, 5],
-  ['the student has tried again', [A, REFUSED, "sh -c 'echo ok'"], {}, 5],
-  ['the line only looks', [A, 'kubectl get pods -o sideways'], {}, 5],
-  ['it failed then too', [A, REFUSED], { seen: { engine: 17, met: ['a'], failed: [1] } }, 5],
-  ['no goal is lost', [A, REFUSED], { seen: { engine: 17, met: ['a'], failed: [] } }, 5],
+  ['the work passes', [CREATE_A, REFUSED, CREATE_B], {}, 10],
+  ['the work is of this engine', [CREATE_A, REFUSED], { engine: Number(ENGINE) }, 5],
+  ['the student has tried again', [CREATE_A, REFUSED, "sh -c 'echo ok'"], {}, 5],
+  ['the line only looks', [CREATE_A, 'kubectl get pods -o sideways'], {}, 5],
+  ['it failed then too', [CREATE_A, REFUSED], { seen: { engine: 17, met: ['a'], failed: [1] } }, 5],
+  ['no goal is lost', [CREATE_A, REFUSED], { seen: { engine: 17, met: ['a'], failed: [] } }, 5],
 ])('a failing line changes nothing if %s', async (_, lines, work, points) => {
   expect(await grade(lines, work)).toMatchObject({ points, reason: '' });
 });
@@ -102,7 +103,7 @@ test('the usual mistakes do not set older work aside', async () => {
     'sed -i s/a/b notes',
     'echo a | grep b',
   ];
-  const { failedCommands, ...rest } = await grade([A, ...mistakes]);
+  const { failedCommands, ...rest } = await grade([CREATE_A, ...mistakes]);
   expect(rest).toMatchObject({ points: 5, reason: '' });
   expect(failedCommands).toHaveLength(mistakes.length);
 });
@@ -130,19 +131,19 @@ test.each([
 
 test('with the result that the student saw, any line that has stopped working is named', async () => {
   const seen = { engine: 17, met: ['a', 'b'], failed: [0] };
-  const lines = ['cat nothing', A, `${B} -n nowhere`];
+  const lines = ['cat nothing', CREATE_A, `${CREATE_B} -n nowhere`];
   expect(await grade(lines, { seen })).toMatchObject({
     points: null,
-    reason: expect.stringContaining(`"${B} -n nowhere" worked in the student's version`),
+    reason: expect.stringContaining(`"${CREATE_B} -n nowhere" worked in the student's version`),
   });
-  expect(await grade([A], { seen })).toMatchObject({
+  expect(await grade([CREATE_A], { seen })).toMatchObject({
     points: null,
     reason: expect.stringContaining('the goal b was met'),
   });
 });
 
 test('a hand-in records what its student saw, and is the same hand-in without that', async () => {
-  const lines = ['cat nothing', A];
+  const lines = ['cat nothing', CREATE_A];
   const [row] = (await gradeFiles(assignment, { a: handIn(lines, {}) })).rows;
   const seen = toSeenResult(row?.labs[0]);
   expect(seen).toEqual({ engine: Number(ENGINE), met: ['a'], failed: [0] });
@@ -155,6 +156,8 @@ test('a shell check of work with commands of engine 15 still runs in Bash', asyn
   const goals = [{ id: 'a', text: 'A', check: 'test "$(echo {1..2})" = "1 2"' }];
   const lab = { ...LAB, lab: { ...LAB.lab, goals } };
   const own = createAssignment({ id: 'a', title: 'A', labs: [lab] });
-  const { rows } = await gradeFiles(own, { a: handIn([A], { engine: 15, copy: hashLab(lab) }) });
+  const { rows } = await gradeFiles(own, {
+    a: handIn([CREATE_A], { engine: 15, copy: hashLab(lab) }),
+  });
   expect(rows[0]?.labs[0]?.result).toBe('passed');
 });

@@ -44,10 +44,14 @@ function readTask(lesson: string): object {
   return scenario.summary.task.document;
 }
 
-const toKey = (packed: unknown) =>
+/** Packed actions as text, without the engine that has saved them. */
+const toComparable = (packed: unknown) =>
   JSON.stringify(packed, (key, value) => (key === 'engine' ? undefined : value));
 
-/** `provenToday` has the answers that labProofs and lessonTasks play on the same revision. */
+/**
+ * Opens the revision that was recorded. `provenToday` has the answers that labProofs and lessonTasks
+ * already play on that revision, which only the full run plays again.
+ */
 async function open({ lab: id, revision, seed, engine }: (typeof RECORDINGS)[number]) {
   const shipped = await loadShippedLab(id);
   const current = toStoredRevision(shipped ?? readTask(id));
@@ -58,7 +62,7 @@ async function open({ lab: id, revision, seed, engine }: (typeof RECORDINGS)[num
   const { solution = [], alternatives = [] } =
     (found?.revision === current.revision && readValid(withSeed(current.document, seed)).lab) || {};
   const proofs = [solution, ...(shipped ? alternatives.map(({ actions }) => actions) : [])];
-  return { scenario, provenToday: proofs.map((actions) => toKey(packActions(actions))) };
+  return { scenario, provenToday: proofs.map((actions) => toComparable(packActions(actions))) };
 }
 
 describe.each(sample(RECORDINGS, 40))('$lab with seed $seed, of engine $engine', (recording) => {
@@ -66,7 +70,7 @@ describe.each(sample(RECORDINGS, 40))('$lab with seed $seed, of engine $engine',
     const { scenario, provenToday } = await open(recording);
     const answers = recording.answers.filter(
       ({ kind, actions }) =>
-        IS_FULL || (kind !== 'mutant' && !provenToday.includes(toKey(actions))),
+        IS_FULL || (kind !== 'mutant' && !provenToday.includes(toComparable(actions))),
     );
     let checker: LabChecker | undefined;
     for (const { name, actions: packed, at = 0, part } of answers) {

@@ -1,3 +1,5 @@
+/** Replays sessions in which a real control plane was started by hand, one program at a time. */
+
 import { expect, test } from 'vitest';
 import { runConsoleCommand } from '../support/console';
 import { openEmptyMachines } from '../unit/sim/node/nodeShell';
@@ -32,7 +34,8 @@ test('a control plane that is started by hand answers and fails as the recorded 
   expect(steps.filter(({ exit }) => exit).length).toBeGreaterThanOrEqual(20);
 });
 
-test('so it does with other keys, certificates and data directories', () => replay(restarts));
+test('it restarts with other keys, certificates and data directories as the recorded one', () =>
+  replay(restarts));
 
-test('so it does with other ports, and with an identity for each component', () =>
+test('it works with other ports and an identity for each component as the recorded one', () =>
   replay(identities));

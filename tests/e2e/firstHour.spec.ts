@@ -122,6 +122,7 @@ test('the 50-minute lecture is three clicks from home, and a clicker plays all o
   await expectActivity(page, 'slide shop');
 
   const shown = new Set<string>();
+  // The labs that were finished, and the two detours with PageUp: `undone` and `returned`.
   const results = new Set<string>();
   for (let activity = ''; activity !== 'slide ending'; activity = await readActivity(page)) {
     if (activity !== '' && !shown.has(activity)) {

@@ -42,6 +42,7 @@ ${fence('bash', 'kubectl get nothing')}
 `;
 const DOT = '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><circle r="9"/></svg>';
 
+/** Opens these files as the user's own guide. */
 async function choose(page: Page, files: Readonly<Record<string, string | Uint8Array>>) {
   await open(page, '#/labs?lang=en');
   await page.getByRole('button', { name: /^Open your own/ }).click();

@@ -8,7 +8,10 @@ import { expect, open, test } from './support/test';
 
 const IS_FULL = process.env.ORRERY_FULL === '1';
 
-/** The first five of each chapter are solved on a phone too. */
+/**
+ * The tasks of the Raft and the CAP chapter. The full run solves all by mouse, and the first five
+ * of each by touch. Any other run solves the second and fifth by mouse, and the first by touch.
+ */
 const CHAPTERS = [
   `first-election quorum-loss figure-8 break-raft minority-leader own-term disturbing-rejoin
    etcd-backup log-replication replace-member slow-disk split-vote stale-read`,

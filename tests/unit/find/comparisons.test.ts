@@ -39,7 +39,7 @@ const event = { ...(history.event(history.length - 1) ?? expect.fail('no event')
 
 const CPU = 'spec.containers[0].resources.requests.cpu';
 
-test.each<[string, object, string, boolean]>([
+test.each<[path: string, comparison: object, sentence: string, holds: boolean]>([
   [`objects.pods.default/b.${CPU}`, { atLeast: 0.4 }, '>= 0.4', true],
   [`objects.pods.default/a.${CPU}`, { atLeast: 0.4 }, '>= 0.4', false],
   [`objects.pods.*.${CPU}`, { atLeast: 0.4 }, '> 0.4', true],

@@ -33,7 +33,7 @@ const history = runCommands(
 );
 const commands = listCommandSteps(history);
 
-function tell(name: keyof typeof LINES): string[] {
+function listStepTexts(name: keyof typeof LINES): string[] {
   const { steps = [] } = commands[Object.keys(LINES).indexOf(name)] ?? {};
   return steps.map((step) =>
     joinParts(describeStep(step, { lang: 'en', lanes: [], podNames: new Map() }).line),
@@ -41,8 +41,10 @@ function tell(name: keyof typeof LINES): string[] {
 }
 
 test('a leader exits because of the command that took the API away, not a later one', () => {
-  expect(tell('stopServer').at(-1)).toMatch(/^kube-controller-manager exited on controlplane: /);
-  expect(tell('stopEtcd')).toEqual([
+  expect(listStepTexts('stopServer').at(-1)).toMatch(
+    /^kube-controller-manager exited on controlplane: /,
+  );
+  expect(listStepTexts('stopEtcd')).toEqual([
     'The command stopped etcd on controlplane',
     'No etcd is running',
   ]);
@@ -52,11 +54,11 @@ test("a node that registers later is not the work of the manager's start", () =>
   expect(history.activity.entries.map(({ activity }) => activity.kind)).toContain(
     'evictionsStopped',
   );
-  expect(tell('manager').join()).toContain('started kube-controller-manager');
-  expect(tell('manager').join()).not.toMatch(/evict|disruption/i);
+  expect(listStepTexts('manager').join()).toContain('started kube-controller-manager');
+  expect(listStepTexts('manager').join()).not.toMatch(/evict|disruption/i);
 });
 
 test('a request names its receiver and its object once', () => {
-  expect(tell('put')[0]).toBe('etcdctl sent the request to etcd member controlplane');
-  expect(tell('wait')[0]).toBe('kubectl asked kube-apiserver for nodes/controlplane');
+  expect(listStepTexts('put')[0]).toBe('etcdctl sent the request to etcd member controlplane');
+  expect(listStepTexts('wait')[0]).toBe('kubectl asked kube-apiserver for nodes/controlplane');
 });

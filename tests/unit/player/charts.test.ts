@@ -57,6 +57,7 @@ async function openPlayer(scenario: Scenario, actions: readonly UserAction[] = [
 }
 
 const sum = (counts: readonly number[] = []) => counts.reduce((a, b) => a + b, 0);
+/** The value of the chart at this position, in the sample of this second. */
 const readAt = (source: ChartsView | null, chart: number, seconds: number) =>
   source?.charts[chart]?.values[source.times.indexOf(seconds * SECOND)];
 

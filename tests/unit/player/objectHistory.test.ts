@@ -22,6 +22,7 @@ function getCursor(history: History, seconds: number) {
   return { history, at, eventCount, world: history.worldAt(eventCount) };
 }
 
+/** The line of an object's YAML at this second, with the write that last changed it. */
 function findField(history: History, seconds: number, id: string, path: string) {
   const { lines = [], writes = [] } = findFieldWrites(getCursor(history, seconds), id) ?? {};
   const line = lines.find((other) => other.path === path) ?? expect.fail(`${id} has no ${path}`);

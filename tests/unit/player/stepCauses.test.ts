@@ -8,6 +8,7 @@ import { type Command, runCommands, SMALL_CLUSTER } from '../../support/stepRuns
 /** A command, the seconds until the next one, and what its steps say. */
 type Case = readonly [...Command, lines?: RegExp];
 
+/** Plays all cases in one run, and declares a test for each that has a pattern. */
 function checkSteps(cluster: object, cases: readonly Case[]): void {
   const history = runCommands(
     cluster,

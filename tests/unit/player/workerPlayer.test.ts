@@ -4,6 +4,7 @@ import type { WorkerRequest } from '../../../src/player/wire';
 import { createPlayer } from '../../../src/player/workerPlayer';
 import type { RunInput } from '../../../src/scenario/types';
 
+// The numbers are the ids of the calls that workers receive: two opens, and then a seek.
 test.each([
   ['', false, [0, 1, 2]],
   [', even in a new worker', true, [0, 1, 1, 2]],

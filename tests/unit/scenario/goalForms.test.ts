@@ -3,6 +3,7 @@ import { describeFound } from '../../../src/explain/goals/describeFound';
 import { createLabChecker } from '../../../src/scenario/labs/checker';
 import { readLabText, toLabText } from '../../support/labs';
 
+/** A lab with the goal under test. Its second goal is never met, so the lab is never solved. */
 function readLab(goal: string, lines: readonly string[]) {
   return readLabText(
     toLabText(`cluster: { nodes: 1, etcd: { members: 1 } }

@@ -22,13 +22,14 @@ const labs = ['a', 'b'].map((name) => ({
 const assignment = createAssignment({ id: 'a', title: 'W3', labs });
 const solve = (student: string, count = 2) =>
   createSolvedHandIn(assignment, student, labs.slice(0, count));
+/** A sender's folder in Moodle's download. */
 const folder = (name: string, id: number) => `${name}_${id}_assignsubmission_file`;
 const toLines = (csv: string) => csv.trim().split('\r\n');
 
 const HEADER =
   'Identifier,Full name,Email address,Status,Group,Grade,Maximum Grade,Grade can be changed,Last modified (grade),Feedback comments';
 const DATE = '"Monday, 5 October 2026, 9:30 AM"';
-const FULL = 'Lab a: 10/10. <br>Lab b: 10/10.';
+const FULL_MARKS_COMMENT = 'Lab a: 10/10. <br>Lab b: 10/10.';
 
 test('the percentage is of all labs', async () => {
   const table = await gradeFiles(assignment, { a: solve('s1'), b: solve('s2', 1) });
@@ -79,9 +80,9 @@ test("the worksheet keeps its dates and comments, and a group's id grades no str
     HEADER,
     `Participant 5,Ann O'Neil,a@x,Submitted,,5.00,10.00,Yes,${DATE},"Good. Lab a: 10/10. <br>Lab b: 0/10, not started."`,
     sheet[2],
-    `Participant 8,Cy,c@x,Submitted,Team_1,10.00,10.00,Yes,-,${FULL}`,
+    `Participant 8,Cy,c@x,Submitted,Team_1,10.00,10.00,Yes,-,${FULL_MARKS_COMMENT}`,
     sheet[4],
-    `Participant 10,Eve,s4@x,No submission,,10.00,10.00,Yes,-,${FULL}`,
+    `Participant 10,Eve,s4@x,No submission,,10.00,10.00,Yes,-,${FULL_MARKS_COMMENT}`,
   ]);
   const { leftOut, notes } = reviewGradeBook('moodle', table);
   expect(leftOut.map(({ row }) => getName(row))).toEqual(['Di', 'Zed']);
@@ -102,7 +103,9 @@ test.each([
     'Grades.csv': [HEADER.replace('Email address', 'ID number'), ...rows].join('\n'),
     [`${folder(group, 9)}/a`]: solve('s1'),
   });
-  const filled = toLines(formatGradeBook('moodle', table)).filter((line) => line.endsWith(FULL));
+  const filled = toLines(formatGradeBook('moodle', table)).filter((line) =>
+    line.endsWith(FULL_MARKS_COMMENT),
+  );
   expect(filled.map((line) => line.split(',')[1])).toEqual(graded);
 });
 
@@ -169,6 +172,7 @@ test('a renamed download is no sender, but an archive among the classmates is', 
 function withSizes(archive: Uint8Array, count: number, megabytes: number): Buffer {
   const bytes = Buffer.from(archive);
   for (let i = 0, at = bytes.length; i < count; i += 1) {
+    // This signature starts an entry of the zip's directory, whose unpacked size is at byte 24.
     at = bytes.lastIndexOf('PK\x01\x02', at - 1);
     bytes.writeUInt32LE(megabytes * 2 ** 20, at + 24);
   }
@@ -184,7 +188,9 @@ test('a video is skipped and named, and its sender is graded', async () => {
 
 test('a large archive is read in pieces', async () => {
   const small = Buffer.from(zip({ a: solve('s1') }));
-  const [start, gap] = [small.lastIndexOf('PK\x01\x02'), 60e6];
+  // Inserts 60 MB before the zip's directory, and corrects its offset in the end record.
+  const start = small.lastIndexOf('PK\x01\x02');
+  const gap = 60e6;
   small.writeUInt32LE(start + gap, small.length - 6);
   const bytes = Buffer.concat([small.subarray(0, start), Buffer.alloc(gap), small.subarray(start)]);
   const { submissions } = await readCollection([

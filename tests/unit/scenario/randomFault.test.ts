@@ -113,9 +113,9 @@ test.each([
   },
 );
 
-const SEEDS = countFrom(1, process.env.ORRERY_FULL === '1' ? variants.length : 3);
+const CHAIN_SEEDS = countFrom(1, process.env.ORRERY_FULL === '1' ? variants.length : 3);
 
-test.each(SEEDS)('the chain ends at the fault of seed %i', { timeout: 60_000 }, (seed) => {
+test.each(CHAIN_SEEDS)('the chain ends at the fault of seed %i', { timeout: 60_000 }, (seed) => {
   const scenario = readLabText(TEXT, seed);
   const now = scenario.lab.start;
   const run = new WhyRun(createHistory({ scenario, seed, actions: [], now })).wait(0);

@@ -8,6 +8,7 @@ import type { LessonStep } from '../../../../src/scenario/types';
 
 const DESKTOP = { width: 1_366, height: 528 };
 const PHONE = { width: 390, height: 556 };
+/** A plain step, a question, a step with a command's output, and one with an object's YAML. */
 const STEPS = {
   '.': { ask: null },
   '?': { ask: {} },

@@ -10,15 +10,17 @@ import { hasHardSetting, listProofSeeds } from '../../../../src/scenario/labs/se
 import recorded from '../../../../tools/build/labErrors.json' with { type: 'json' };
 import { readLabText } from '../../../support/labs';
 
+/** The commands with which a student first looks around. */
 const LOOKS = [
   `kubectl get pods,nodes,namespaces --no-headers | grep -oE '[A-Za-z]*(BackOff|Err|NotReady|Terminating)[A-Za-z]*'`,
   'kubectl get events -A --field-selector type=Warning -o custom-columns=R:.reason,M:.message --no-headers',
 ];
+/** The same on a control plane node. */
 const NODE_LOOKS = [
   `ssh cp-1 'for id in $(crictl ps -a -q --state exited); do crictl logs --tail 2 $id; done'`,
   `ssh cp-1 'for id in $(crictl ps -q); do crictl logs --tail 5 $id 2>&1 | grep x509; done'`,
 ];
-/** Where the error appears only on trying the task. */
+/** A further command for each lab whose error appears only when the task is tried. */
 const TRIES: Readonly<Record<string, string>> = {
   'blocked-drain':
     'kubectl drain -l kubernetes.io/os --ignore-daemonsets --timeout=3s; kubectl drain -l kubernetes.io/os --ignore-daemonsets --force --delete-emptydir-data --timeout=3s',

@@ -52,11 +52,11 @@ async function replay(command = COMMAND) {
   return { ...app, type, close };
 }
 
-let left: Promise<{ stored: string; objects: object }> | undefined;
+let storedPicture: Promise<{ stored: string; objects: object }> | undefined;
 
 /** Stores the picture as a tab does when it is reloaded at the link's moment. */
 async function leavePicture() {
-  left ??= replay().then(async ({ store, session, close }) => {
+  storedPicture ??= replay().then(async ({ store, session, close }) => {
     await session.waitUntilSettled();
     consoleStore.setState({ transcript: await session.query('transcript', {}) });
     window.dispatchEvent(new Event('pagehide'));
@@ -64,7 +64,7 @@ async function leavePicture() {
     close();
     return { stored: sessionStorage.getItem('orrery.picture') ?? '', objects };
   });
-  const picture = await left;
+  const picture = await storedPicture;
   sessionStorage.setItem('orrery.picture', picture.stored);
   return picture;
 }

@@ -6,6 +6,7 @@ import { explainSubjects } from '../../../../src/player/why/subjects';
 import { WhyRun } from '../../../support/whyRuns';
 
 const SCHEDULER = '/etc/kubernetes/manifests/kube-scheduler.yaml';
+/** Starts the lines that must be blamed. It is removed before a line runs. */
 const FAULT_MARK = '! ';
 
 const HISTORIES: Readonly<Record<string, readonly string[]>> = {

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { formatChanges, listLastingWrites } from '../../../../src/player/why/fieldBlame';
 
-/** Each version follows from the one before it by the event of its index. */
+/**
+ * Takes the versions of a file or object, with null where it does not exist. Event 1 leads to the
+ * second version, and so on. Returns the lasting writes, such as `2 changed a`.
+ */
 function blame(...versions: readonly (Record<string, string> | null)[]): string[] {
   const all = versions.map((fields) => fields && new Map(Object.entries(fields)));
   const revisions = all

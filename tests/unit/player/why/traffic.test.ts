@@ -45,7 +45,7 @@ describe('a failed request', () => {
     expect(explainSubjects(managed.scope, ['traffic:default/shop']).verdict).toBe('healthy');
   });
 
-  it.each<[Step, number, string]>([
+  it.each<[step: Step, seconds: number, sentence: string]>([
     ['kubectl delete service shop', 0, 'Service `shop` does not exist'],
     ['kubectl delete service prices', 0, 'Service `prices` does not exist'],
     ['kubectl scale deployment shop --replicas=0', 3, 'endpoint'],

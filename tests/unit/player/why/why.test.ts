@@ -39,6 +39,7 @@ describe('a healthy cluster', () => {
   it('has no problem while harmless edits restart its control plane', () => {
     const run = WhyRun.start('kubeadm');
     const since = run.now;
+    // The last five edit the manifests and the kubelet's configuration.
     for (const step of HARMLESS.kubeadm.slice(-5)) run.do(step, 5);
     expect(listProblemsSince(run.wait(15), since)).toEqual([]);
   });

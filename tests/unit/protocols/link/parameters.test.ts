@@ -47,7 +47,7 @@ test.each([
   expect(problems).toMatchObject([{ kind: 'invalid', part: query.split('=')[0] }]);
 });
 
-test.each<[Route, LinkViewState, string]>([
+test.each<[route: Route, view: LinkViewState, text: string]>([
   [{ kind: 'scenario', id: 'playground' }, { actions: [] }, '#/s/playground'],
   [{ kind: 'scenario', id: 'playground' }, { t: 0 }, `#/s/playground?t=0s&e=${ENGINE}`],
   [{ kind: 'scenario', id: 'playground' }, { k: 0 }, `#/s/playground?k=0&e=${ENGINE}`],
@@ -58,7 +58,7 @@ test.each<[Route, LinkViewState, string]>([
   expect(await formatLink({ route, view })).toBe(text);
 });
 
-test.each<[string, string, LinkViewState, number]>([
+test.each<[title: string, id: string, view: LinkViewState, engine: number]>([
   ['the one that it names', 'a', { engine: '13' }, 13],
   ['the current one without actions', 'a', { k: 1, actions: [] }, Number(ENGINE)],
   ['the oldest with actions', 'a', { actions: [{}] }, 0],

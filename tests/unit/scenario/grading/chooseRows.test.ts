@@ -11,7 +11,7 @@ const FAILED = { labs: [labGrade('nn', { result: 'error' })] };
 const rejected = (status: GradeRow['status'], fields: Partial<GradeRow> = {}) =>
   gradeRow('', { status, seed: null, labs: [], ...ACCOUNT, ...fields });
 
-test.each<[string, GradeRow[], (number | null)[], number]>([
+test.each<[title: string, rows: GradeRow[], points: (number | null)[], undecidedCount: number]>([
   [
     'equal versions of one student count once',
     [gradeRow('yn', FORM), gradeRow('ny', FORM)],

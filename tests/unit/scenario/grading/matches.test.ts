@@ -11,7 +11,10 @@ const commands = (count: number) => ({
 });
 const answer = (length: number) => ({ answer: 'a'.repeat(length) });
 
-test.each<[string, LabGrade, LabGrade, number, number]>([
+// The first hand-in has seed 1, so a second one with seed 1 is the same student's.
+test.each<
+  [title: string, first: LabGrade, second: LabGrade, secondSeed: number, noteCount: number]
+>([
   ['three equal commands are chance', labGrade('y', commands(3)), labGrade('y', commands(3)), 2, 0],
   ['four equal commands are noted', labGrade('y', commands(4)), labGrade('y', commands(4)), 2, 1],
   ["one's own commands may repeat", labGrade('y', commands(4)), labGrade('y', commands(4)), 1, 0],
@@ -51,15 +54,15 @@ test.each<[string, LabGrade, LabGrade, number, number]>([
     2,
     2,
   ],
-])('%s, on both sides', (_, first, second, seed, count) => {
+])('%s, on both sides', (_, first, second, secondSeed, noteCount) => {
   const rows = flagSharedWork(
-    [gradeRow('', { labs: [first] }), gradeRow('', { labs: [second], seed })],
+    [gradeRow('', { labs: [first] }), gradeRow('', { labs: [second], seed: secondSeed })],
     [ASSIGNED_LAB],
   );
-  expect(rows.map(({ labs }) => labs[0]?.notes.length)).toEqual([count, count]);
+  expect(rows.map(({ labs }) => labs[0]?.notes.length)).toEqual([noteCount, noteCount]);
 });
 
-const sent = (sender: Sender | undefined, work = 'same', source = 'file') =>
+const submission = (sender: Sender | undefined, work = 'same', source = 'file') =>
   ({
     source,
     context: '',
@@ -69,23 +72,35 @@ const sent = (sender: Sender | undefined, work = 'same', source = 'file') =>
 const OWNER = { email: 'ana.kim@example.org' };
 const STRANGER = { email: 'bo@example.org' };
 
-test.each<[string, Submission[], string[]]>([
-  ['the first of two copies counts', [sent(undefined), sent(undefined)], ['counts', 'copy']],
-  ['a copy with a sender is preferred', [sent(undefined), sent(STRANGER)], ['copy', 'counts']],
-  ['two versions both count', [sent(OWNER), sent(OWNER, 'other')], ['counts', 'counts']],
+test.each<[title: string, submissions: Submission[], outcomes: string[]]>([
+  [
+    'the first of two copies counts',
+    [submission(undefined), submission(undefined)],
+    ['counts', 'copy'],
+  ],
+  [
+    'a copy with a sender is preferred',
+    [submission(undefined), submission(STRANGER)],
+    ['copy', 'counts'],
+  ],
+  [
+    'two versions both count',
+    [submission(OWNER), submission(OWNER, 'other')],
+    ['counts', 'counts'],
+  ],
   [
     "the owner's copy counts, even if it is later",
-    [sent(STRANGER), sent(OWNER)],
+    [submission(STRANGER), submission(OWNER)],
     ['disputed copy', 'counts'],
   ],
   [
     'an account outranks a typed name',
-    [sent({ ...STRANGER, name: 'Ana Kim' }), sent(OWNER)],
+    [submission({ ...STRANGER, name: 'Ana Kim' }), submission(OWNER)],
     ['disputed copy', 'counts'],
   ],
   [
     'a name that fits two senders belongs to neither',
-    [sent(OWNER), sent({ email: 'kim.ana@example.org' })],
+    [submission(OWNER), submission({ email: 'kim.ana@example.org' })],
     ['disputed counts', 'disputed counts'],
   ],
 ])('under one name, %s', (_, submissions, outcomes) => {

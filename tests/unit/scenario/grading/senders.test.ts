@@ -35,7 +35,7 @@ test.each<[string, Sender | undefined]>([
   expect(findSenders([{ path, sender: undefined, student: 'Ana' }])).toEqual([sender]);
 });
 
-test.each<[string, string, Sender | undefined]>([
+test.each<[header: string, row: string, sender: Sender | undefined]>([
   ['First name|Last name', 'Ana|Kim', { name: 'Ana Kim' }],
   ['Please enter your name', 'Ana', { name: 'Ana' }],
   ["Partner's email|Name", 'bo@example.org|Ana', { name: 'Ana' }],
@@ -72,7 +72,7 @@ describe('a Moodle worksheet', () => {
     'sheet',
   ) as Worksheet;
 
-  test.each<[string, Sender | undefined, string[]]>([
+  test.each<[title: string, sender: Sender | undefined, ids: string[]]>([
     ['an id with its name', { moodleId: '2', name: 'Ana Kim' }, ['2']],
     ['nobody by an id with another name', { moodleId: '2', name: 'Cy' }, []],
     ["a group's members, whatever its id", { moodleId: '3', name: 'Red' }, ['1', '2']],
@@ -88,7 +88,7 @@ describe('a Moodle worksheet', () => {
   const from = (email: string, letters: string) =>
     gradeRow(letters, { sender: { email }, labs: [labGrade(letters), labGrade('y')] });
 
-  test.each<[string, GradeRow[], string[], LocalizedText[]]>([
+  test.each<[title: string, rows: GradeRow[], grades: string[], reasons: LocalizedText[]]>([
     [
       'scales a grade, and keeps the others',
       [from('ana@example.org', 'yn')],

@@ -7,7 +7,7 @@ import { runUntil } from '../../../../src/sim/kernel/run';
 import { sample } from '../../../support/sample';
 import { judgePart, listCommands } from './attempts';
 
-const HAND = 'control-plane-by-hand';
+const BY_HAND = 'control-plane-by-hand';
 
 const START_SCHEDULER = 'kube-scheduler --kubeconfig .kube/config &';
 const READY_NODE = `echo '{"apiVersion":"v1","kind":"Node","metadata":{"name":"node02"},"status":{"conditions":[{"type":"Ready","status":"True"}]}}' | kubectl create -f -`;
@@ -15,24 +15,24 @@ const PIN_PODS = `kubectl patch deployment shop -p '{"spec":{"template":{"spec":
 
 test.each(
   sample([
-    [HAND, 5, 'a Node without a kubelet', READY_NODE],
-    [HAND, 6, 'the scheduler', START_SCHEDULER],
-    [HAND, 6, 'a node name in the template', PIN_PODS],
+    [BY_HAND, 5, 'a Node without a kubelet', READY_NODE],
+    [BY_HAND, 6, 'the scheduler', START_SCHEDULER],
+    [BY_HAND, 6, 'a node name in the template', PIN_PODS],
     [
-      HAND,
+      BY_HAND,
       6,
       'a pod of its own',
       `kubectl run shop --image=nginx -l app=shop --overrides='{"spec":{"nodeName":"node02"}}'`,
     ],
     [
-      HAND,
+      BY_HAND,
       7,
       'a node name in the template',
       `${PIN_PODS}; kubectl scale deployment shop --replicas=3`,
     ],
-    [HAND, 8, 'a restart of the scheduler alone', `pkill kube-scheduler; ${START_SCHEDULER}`],
+    [BY_HAND, 8, 'a restart of the scheduler alone', `pkill kube-scheduler; ${START_SCHEDULER}`],
     [
-      HAND,
+      BY_HAND,
       8,
       'an etcd that never stopped',
       `pkill kube-scheduler; pkill kube-controller; sleep 2; ${START_SCHEDULER} kube-controller-manager --kubeconfig .kube/config & sleep 40`,
@@ -51,6 +51,7 @@ test.each(
   async (id, part, _, shortcut) => {
     const statuses = await judgePart(id, part, shortcut);
     expect(statuses).toContainEqual([part, 'unmet']);
+    // An earlier part is met, so the guide was really followed up to the shortcut.
     expect(statuses).toContainEqual([part - 2, 'met']);
   },
   60_000,
@@ -65,7 +66,7 @@ test('a control plane that was built by hand rewinds, and replays from its link'
     ),
   );
   await run.kubectl(`echo '{"type":"bridge"}' > bridge.conf`);
-  for (const line of listCommands(HAND, 7)) await run.kubectl(line);
+  for (const line of listCommands(BY_HAND, 7)) await run.kubectl(line);
   const etcd = 'machines.controlplane.components.etcd.startedBy';
   expect([run.getValue(etcd, { at: 9 }), run.getValue(etcd), run.getValue('pods.ready')]).toEqual([
     '',

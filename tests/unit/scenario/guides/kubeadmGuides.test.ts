@@ -1,3 +1,5 @@
+/** Right and wrong answers to parts of the shipped guides that use kubeadm. */
+
 import { expect, test } from 'vitest';
 import { readShippedGuide } from '../../../../src/cli/shippedGuides';
 import { parseGuideText } from '../../../../src/scenario/guides/markdown';
@@ -26,6 +28,7 @@ async function isPassed(id: string, part: number, answer: string): Promise<boole
   let at = lab.start + 1e6;
   for (const command of [...earlier, `${answer}; sleep 20`, 'true']) {
     actions.push({ at, action: { do: 'kubectl', command } });
+    // Slow commands get 40 s before the next one, and the others 1 s.
     at += /kubeadm init|rollout|sleep/.test(command) ? 40e6 : 1e6;
   }
   const { goals } = await (await createLabChecker(scenario)).judge({ actions });

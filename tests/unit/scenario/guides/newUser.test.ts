@@ -1,3 +1,5 @@
+/** Right and wrong answers to each part of the shipped guide `new-user`. */
+
 import { expect, test } from 'vitest';
 import { sample } from '../../../support/sample';
 import { judgePart } from './attempts';

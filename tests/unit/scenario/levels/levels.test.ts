@@ -18,6 +18,10 @@ const PACKING = 'be-scheduler-packing';
 const SOLUTION = ['node-a', 'node-a', 'node-a', 'node-b', 'node-c'];
 const packingText = readFileSync(`public/labs/${PACKING}.yaml`, 'utf8');
 
+/**
+ * Lets a component ask these questions while a student decides those about `mine`. The component's
+ * own answer is always `own`.
+ */
 function ask(moves: string[], questions: { subject: string; identity?: string }[]) {
   const takeover = {
     entities: ['a/b'],

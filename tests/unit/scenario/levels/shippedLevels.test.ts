@@ -36,6 +36,7 @@ describe.each(sample(SHIPPED_LEVELS))('$id', ({ id, text }) => {
     expect(lab.task.en.split(/\s+/).length).toBeLessThanOrEqual(40);
     expect([2, 3, 4]).toContain(scenario.minutes);
     expect(findChapter(lab.chapter)).not.toBeNull();
+    // Naming the first lesson makes an empty list fail too.
     expect(LESSON_IDS).toEqual(expect.arrayContaining([lab.lessons[0], ...lab.lessons]));
     expect(lab.hints.length).toBeGreaterThan(1);
     expect(lab.wrong.length).toBeGreaterThan(0);
@@ -101,7 +102,7 @@ describe.each(sample(SHIPPED_LEVELS))('$id', ({ id, text }) => {
     expect(isLost).toBe(true);
   });
 
-  test('random play passes at most one try in five', async () => {
+  test('random play passes at most one try in five, or one in two in the first level of a role', async () => {
     let passed = 0;
     for (const attempt of countTo(RANDOM_TRIES)) {
       const level = await openLevel(id, 1 + (attempt % Math.max(1, variantCount)));

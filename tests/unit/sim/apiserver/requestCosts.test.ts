@@ -18,6 +18,7 @@ const createPod = (name: string, spec: object = {}) => ({
   spec: { nodeName: 'node-a', containers: [{ name, image: name }], ...spec },
 });
 
+/** Lets every ServiceAccount read and write in all namespaces. */
 const READERS = {
   apiVersion: 'rbac.authorization.k8s.io/v1',
   kind: 'ClusterRoleBinding',

@@ -22,7 +22,7 @@ const UNINITIALIZED = {
   key: 'node.cloudprovider.kubernetes.io/uninitialized',
   effect: 'NoSchedule',
 };
-const fresh = (...more: object[]) =>
+const uninitializedNode = (...more: object[]) =>
   node('n1', spec({ taints: [UNINITIALIZED, { key: 'mine', effect: 'NoSchedule' }] }), ...more);
 const internal = (address: string) => ({ type: 'InternalIP', address });
 const machine = {
@@ -31,6 +31,7 @@ const machine = {
   addresses: [internal('10.0.0.1'), internal('10.0.0.2')],
 };
 const providedIp = (ip: string) => annotated({ 'alpha.kubernetes.io/provided-node-ip': ip });
+/** The outcome in which the Node's addresses are replaced by these. */
 const addresses = (...list: object[]) => ({
   sent: { 'PATCH nodes/n1/status': status({ addresses: [...list, { $patch: 'replace' }] }) },
 });
@@ -42,7 +43,7 @@ testSyncs(
   [
     [
       'initialization removes only its own taint',
-      [fresh()],
+      [uninitializedNode()],
       {
         sent: {
           'PUT nodes/n1': {
@@ -54,28 +55,28 @@ testSyncs(
     ],
     [
       'a node stays uninitialized without metadata',
-      [fresh(spec({ providerID: 'x' }))],
+      [uninitializedNode(spec({ providerID: 'x' }))],
       { writes: [], failed: true },
       { replies: { InstanceMetadata: 500 } },
     ],
     [
       "the kubelet's --node-ip replaces other addresses of its type",
-      [fresh(providedIp('10.0.0.2'))],
+      [uninitializedNode(providedIp('10.0.0.2'))],
       addresses(internal('10.0.0.2')),
     ],
     [
       'a --node-ip that the machine lacks is an error',
-      [fresh(providedIp('10.0.0.9'))],
+      [uninitializedNode(providedIp('10.0.0.9'))],
       { writes: [], failed: true },
     ],
     [
       "the kubelet's hostname is kept if the cloud has none",
-      [fresh(status({ addresses: [hostname] }))],
+      [uninitializedNode(status({ addresses: [hostname] }))],
       addresses(...machine.addresses, hostname),
     ],
     [
       "the cloud's hostname replaces the kubelet's",
-      [fresh(status({ addresses: [{ ...hostname, address: 'old' }] }))],
+      [uninitializedNode(status({ addresses: [{ ...hostname, address: 'old' }] }))],
       addresses(...machine.addresses, hostname),
       {
         replies: { InstanceMetadata: { ...machine, addresses: [...machine.addresses, hostname] } },
@@ -91,7 +92,7 @@ testSyncs(
   [
     [
       'the periodic pass updates the addresses of initialized nodes only',
-      [fresh(), node('n2'), node('n3', status({ addresses: machine.addresses }))],
+      [uninitializedNode(), node('n2'), node('n3', status({ addresses: machine.addresses }))],
       ['PATCH nodes/n2/status'],
     ],
   ],
@@ -99,6 +100,7 @@ testSyncs(
 );
 
 const routed = node('n1', spec({ podCIDRs: ['10.244.1.0/24'] }));
+/** Options in which the cloud has one route, to `n1`. */
 const route = (destinationCIDR: string, more = {}) => ({
   replies: { ListRoutes: [{ targetNode: 'n1', destinationCIDR, ...more }] },
 });
@@ -158,7 +160,7 @@ testSyncs(
 
 const service = (...more: object[]) =>
   stored('Service', 'web', spec({ type: 'LoadBalancer', ports: [{ port: 80 }] }), ...more);
-const HELD = meta({ finalizers: ['service.kubernetes.io/load-balancer-cleanup'] });
+const WITH_FINALIZER = meta({ finalizers: ['service.kubernetes.io/load-balancer-cleanup'] });
 const PATCH = 'PATCH services/web/status';
 const EXCLUDED = 'node.kubernetes.io/exclude-from-external-load-balancers';
 
@@ -188,13 +190,13 @@ testSyncs(serviceController, 'default/web', [
   ],
   [
     'the finalizer stays if the deletion fails',
-    [service(HELD, DELETING)],
+    [service(WITH_FINALIZER, DELETING)],
     { writes: ['EnsureLoadBalancerDeleted'], failed: true },
     { replies: { EnsureLoadBalancerDeleted: 500 } },
   ],
   [
     'a load balancer that is gone is not deleted',
-    [service(HELD, DELETING)],
+    [service(WITH_FINALIZER, DELETING)],
     [PATCH],
     { replies: { GetLoadBalancer: false } },
   ],
@@ -220,7 +222,11 @@ testChanges(serviceController, [
 ]);
 
 test('backends follow the exclusion label, but not readiness', () => {
-  const bench = new ControllerBench(serviceController, [service(HELD), node('a'), node('b')]);
+  const bench = new ControllerBench(serviceController, [
+    service(WITH_FINALIZER),
+    node('a'),
+    node('b'),
+  ]);
   bench.sync('default/web');
   expect(bench.see(node('a', UNREADY))).toEqual([]);
   expect(bench.sync('nodes').writes).toEqual([]);
@@ -229,9 +235,9 @@ test('backends follow the exclusion label, but not readiness', () => {
 });
 
 test('the load balancer of a replaced Service is deleted first', () => {
-  const bench = new ControllerBench(serviceController, [service(HELD), node('a')]);
+  const bench = new ControllerBench(serviceController, [service(WITH_FINALIZER), node('a')]);
   bench.sync('default/web');
-  bench.see(service(HELD, meta({ uid: 'new' })));
+  bench.see(service(WITH_FINALIZER, meta({ uid: 'new' })));
   expect(bench.sync('default/web').writes.slice(0, 2)).toEqual([
     'EnsureLoadBalancerDeleted',
     'EnsureLoadBalancer',

@@ -34,7 +34,7 @@ const ONE_PRESET_PER_PROTOCOL = new Map(
   STORE_PRESETS.map(({ id, protocol }) => [protocol.kind, id]),
 );
 
-test.each<[string, string, object[]]>([
+test.each<[preset: string, path: string, steps: object[]]>([
   ['cassandra-one', 'write.failed', [CUT, write('CONSISTENCY QUORUM')]],
   ['cassandra-quorum', 'read.stale', [CUT, write('CONSISTENCY ONE'), read()]],
   [

@@ -16,7 +16,7 @@ const testLines = createLineTests(() => {
 });
 const NEW_CA =
   'openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=new -keyout new.key -out new.crt';
-const REMOVE = (flag: string) => `sed -i /--${flag}/d ${SERVER}; sleep 9`;
+const removeFlag = (flag: string) => `sed -i /--${flag}/d ${SERVER}; sleep 9`;
 
 describe('a running program', () => {
   function openExpired(file: string) {
@@ -149,28 +149,32 @@ describe('the front proxy', () => {
   testLines([
     ['names the user in headers', ask(), /"jane","groups":\["dev",.*"scope":\["a"\]/],
     [
-      'is no client of the other CA',
+      "is not believed with a certificate of the cluster's CA",
       ask('apiserver-kubelet-client'),
       /"username":"kube-apiserver-/,
     ],
     ['needs an allowed name', [OTHER_NAME, ask('b')], /Unauthorized/],
     [
-      'has any name without a list',
-      [OTHER_NAME, REMOVE('requestheader-allowed'), ask('b')],
+      'may have any name without --requestheader-allowed-names',
+      [OTHER_NAME, removeFlag('requestheader-allowed'), ask('b')],
       /jane/,
     ],
-    ['needs its CA', [REMOVE('requestheader-client-ca'), ask()], /Unauthorized/],
-    ['needs a header for the user', [REMOVE('requestheader-username'), ask()], /Unauthorized/],
-    ['needs one for groups', [REMOVE('requestheader-group'), ask()], /"groups":\["system:auth/],
-    ['reaches metrics', 'sleep 20; kubectl top nodes', /node-a/],
+    ['needs its CA', [removeFlag('requestheader-client-ca'), ask()], /Unauthorized/],
+    ['needs a header for the user', [removeFlag('requestheader-username'), ask()], /Unauthorized/],
     [
-      'reaches none without its certificate',
-      [REMOVE('proxy-client-'), 'kubectl top nodes'],
+      'needs a header for groups',
+      [removeFlag('requestheader-group'), ask()],
+      /"groups":\["system:auth/,
+    ],
+    ['lets the API server reach metrics-server', 'sleep 20; kubectl top nodes', /node-a/],
+    [
+      'does not reach metrics-server without its certificate',
+      [removeFlag('proxy-client-'), 'kubectl top nodes'],
       /unable to handle|not available/,
     ],
     [
-      'still reaches them once the ConfigMap has its CA',
-      [REMOVE('requestheader-'), 'sleep 20; kubectl top nodes'],
+      'still reaches metrics-server once the ConfigMap has its CA',
+      [removeFlag('requestheader-'), 'sleep 20; kubectl top nodes'],
       /node-a/,
     ],
     [

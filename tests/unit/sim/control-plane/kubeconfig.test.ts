@@ -40,7 +40,7 @@ function load({ cluster, user, top, context, chosen }: Change) {
   return loadKubeconfig('/k/config', (path) => readMountedFile(files, path), context, chosen);
 }
 
-test.each<[string, Change, object]>([
+test.each<[title: string, change: Change, expected: object]>([
   [
     'the current context chooses cluster, user and namespace',
     {},

@@ -16,6 +16,7 @@ import { openNodeShell } from '../node/nodeShell';
 const PAGE = readFileSync('docs/removed-flags.md', 'utf8');
 const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'] as const;
 
+/** Reads the manual's table for a component: the first word of the result of each flag. */
 function readResults(component: string): Record<string, string> {
   const section = PAGE.split('\n## ').find((text) => text.startsWith(`${component}\n`)) ?? '';
   const rows = [...section.matchAll(/^\| (`--.*?) +\| (\w+)/gm)];
@@ -29,8 +30,13 @@ function readResults(component: string): Record<string, string> {
 /** Fields that only repeat the command line, or that a member with data does not use. */
 const ECHOES = ['flags', 'isAlone', 'peer'];
 
+/**
+ * Starts the program once without each flag of its manifest, and returns the manual's word for what
+ * differs.
+ */
 function removeEachFlag(component: (typeof COMPONENTS)[number]): Record<string, string> {
-  const [{ entities }, now] = [openNodeShell().cluster.world, 10e6];
+  const { entities } = openNodeShell().cluster.world;
+  const now = 10e6;
   const state = readKubelet(entities, 'cp-1');
   if (state === null) throw new Error('cp-1 has no files');
   const machine = { state, entities, now, cluster: readClusterSpec(entities) };

@@ -117,10 +117,15 @@ test('the last value of a feature gate wins, with or without its component', () 
 
 test.each([
   ['a locked gate may be set to its value', { SidecarContainers: true }, 34, /^$/],
-  ['but not to the other', { SidecarContainers: false }, 34, /locked to true/],
+  [
+    'a locked gate may not be set to the other value',
+    { SidecarContainers: false },
+    34,
+    /locked to true/,
+  ],
   ['a gate may also be locked off', { AllowServiceLBStatusOnNonLB: true }, 34, /locked to false/],
   ['a gate is unknown before its release', { GenericWorkload: true }, 34, /unrecognized/],
-  ['it is known from then on', { GenericWorkload: true }, 35, /^$/],
+  ['a gate is known from its release on', { GenericWorkload: true }, 35, /^$/],
 ])('%s', (_, gates, minor, expected) => {
   expect(validateFeatureGates(gates, minor)).toMatch(expected);
 });

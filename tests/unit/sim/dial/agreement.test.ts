@@ -20,6 +20,7 @@ interface Row {
   /** The address has only this port, so ssh and etcdctl are left out. */
   readonly port?: number;
   readonly result: Result;
+  /** Part of the cause that `dial` must name. */
   readonly failure?: object;
 }
 

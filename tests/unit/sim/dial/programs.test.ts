@@ -186,6 +186,7 @@ describe('the API server reaches a kubelet', () => {
     const output = sh(
       `${ON_CP_1} logs web > a 2>&1 & ${ON_CP_1} exec web -- touch /tmp/ran > b 2>&1 & timeout 35 ${ON_CP_1} port-forward web 8080:80 > c 2>&1 & sleep 1; [ -s a ] || sleep 31; cat a b c`,
     );
+    // Splitting at the error gives four pieces if all three commands have printed it.
     if (error === null) expect(output).not.toMatch(/dial tcp|Error from server/);
     else expect(output.split(error), output).toHaveLength(4);
     if (actions.length === 0) return;

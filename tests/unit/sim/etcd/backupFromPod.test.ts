@@ -48,6 +48,7 @@ function applyCronJob(container: object = toScript(SAVE), pod: object = {}): str
   return `echo '${JSON.stringify(cronJob)}' | kubectl apply -f -`;
 }
 const RUN = 'kubectl create job a --from=cronjob/backup; sleep 12';
+/** Prints `1/` if the Job has succeeded and `/1` if it has failed, and then its log. */
 const RESULT =
   'kubectl get job a -o jsonpath={.status.succeeded}/{.status.failed}; kubectl logs job/a';
 

@@ -54,12 +54,13 @@ const getUsers = ({ world }: KubeCluster) =>
 const getTraffic = (cluster: KubeCluster) =>
   cluster.getState<TrafficState>(TRAFFIC_ID).services['default/web'];
 const getFailure = (cluster: KubeCluster) => getTraffic(cluster)?.users?.lastFailure?.result;
+/** The cores and mebibytes of each pod whose name has this prefix. */
 const listUsage = ({ world }: KubeCluster, prefix: string) =>
   listHosts(world.entities)
     .flatMap((host) => getHostUsage(host, world.at).pods)
     .filter(({ name }) => name.startsWith(prefix))
     .map(({ cpu, memory }) => [cpu.used, Math.round(memory / MIB)]);
-const listEnds = (cluster: KubeCluster, prefix: string) =>
+const listTerminationReasons = (cluster: KubeCluster, prefix: string) =>
   cluster
     .listStored<Pod>('/registry/pods/')
     .filter(({ metadata }) => metadata.name.startsWith(prefix))
@@ -102,7 +103,7 @@ describe('an image whose requests cost something', () => {
   it('is killed when its requests need more memory than its limit', () => {
     const cluster = createCluster({ memory: '1Mi' });
     sendLoad(cluster, 21, 8);
-    expect(listEnds(cluster, 'web')).toEqual(['OOMKilled', 'OOMKilled']);
+    expect(listTerminationReasons(cluster, 'web')).toEqual(['OOMKilled', 'OOMKilled']);
   });
 
   it('passes its load on to a dependency, and responds with 503 without it', () => {
@@ -130,7 +131,7 @@ describe('on machines', () => {
       [0.652, 80],
     ]);
     sendLoad(cluster, 200, 6);
-    expect(listEnds(cluster, 'coredns')).toEqual(['OOMKilled', 'OOMKilled']);
+    expect(listTerminationReasons(cluster, 'coredns')).toEqual(['OOMKilled', 'OOMKilled']);
     expect(getUsers(cluster).servedFor).toBe(0);
   });
 

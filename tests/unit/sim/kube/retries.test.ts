@@ -204,6 +204,7 @@ describe("the kubelet's Lease", () => {
   }
 
   test.each([
+    // The requests of one renewal: P is a PUT, and G a GET.
     [500, 'PPPPPGPPPPP'],
     [409, 'PGPGPGPGPGPGPGPGPGP'],
   ] as const)('a renewal that gets %i has two rounds of five writes', (code, renewal) => {

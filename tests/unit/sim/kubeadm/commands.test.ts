@@ -85,6 +85,7 @@ describe('token', () => {
 const PIN = '--discovery-token-ca-cert-hash';
 const WRONG = `sha256:${'0'.repeat(64)}`;
 const onSpare = (line: string) => `ssh node-d "${line}"`;
+/** Runs `before` and join's preflight on the spare. Prints the exit code, and then any errors. */
 const preflight = (flags: string, before = 'true') =>
   `${onSpare(`${before}; kubeadm join phase preflight 10.0.0.11:6443 ${flags}`)} >/dev/null; echo $?`;
 const VALID = `--token ${TOKEN} ${PIN} $HASH`;
@@ -111,12 +112,12 @@ describe('join', () => {
     ],
     ['a hash is required', preflight(`--token ${TOKEN}`), /without caCertHashes can be unsafe/],
     [
-      'unless the check is skipped',
+      'no hash is required if the check is skipped',
       preflight(`--token ${TOKEN} --discovery-token-unsafe-skip-ca-verification`),
       PASSES,
     ],
     [
-      'a hash is checked even then',
+      'a given hash is checked although the check is skipped',
       preflight(`--token ${TOKEN} ${PIN} ${WRONG} --discovery-token-unsafe-skip-ca-verification`),
       /are pinned/,
     ],
@@ -276,6 +277,7 @@ describe('upgrade', () => {
   ]);
 });
 
+/** Prints `yes` or `no` for each path, on one line. */
 const exists = (...paths: string[]) =>
   `for f in ${paths.join(' ')}; do test -e $f && echo yes || echo no; done | xargs`;
 
@@ -316,11 +318,13 @@ describe('reset', () => {
   ]);
 });
 
+// The target as [minor, patch], the cluster's minor, kubeadm's own version, and then the numbers of
+// errors that --force cannot and can skip.
 test.each([
   ['a downgrade by one minor release is allowed', [35, 0], 36, [35, 0], 0, 0],
-  ['one by two is not', [34, 0], 36, [34, 0], 1, 0],
+  ['a downgrade by two minor releases is refused', [34, 0], 36, [34, 0], 1, 0],
   ["a patch below kubeadm's is allowed", [35, 1], 34, [35, 2], 0, 0],
-  ['one above it needs --force', [35, 3], 34, [35, 2], 0, 1],
+  ["a patch above kubeadm's needs --force", [35, 3], 34, [35, 2], 0, 1],
 ] as const)('%s', (_, target, cluster, kubeadm, mandatory, skippable) => {
   const toVersion = ([minor, patch]: readonly [number, number]) => ({ minor, patch });
   expect(

@@ -18,6 +18,7 @@ function open(cluster: object = { controlPlane: { terminal: 'cp-1' }, nodes: 1 }
     expect(exit, `${line}\n${stdout}`).not.toBe(0);
     return stdout + stderr;
   };
+  // Creates a key and a CertificateSigningRequest. `spec` replaces its signer and usages.
   const request = (name: string, spec = '', subject = `/CN=${name}/O=dev`) =>
     type(`openssl req -newkey rsa:2048 -nodes -keyout ${name}.key -out ${name}.csr -subj ${subject}
 kubectl apply -f - <<EOF
@@ -28,6 +29,7 @@ spec:
   request: $(base64 -w0 ${name}.csr)
   ${spec || 'signerName: kubernetes.io/kube-apiserver-client\n  usages: [client auth]'}
 EOF`);
+  // Saves the certificate as NAME.crt, and returns the request's row in `kubectl get`.
   const approve = (name: string) =>
     type(
       `kubectl certificate approve ${name} >/dev/null; sleep 1; kubectl get csr ${name} -o jsonpath={.status.certificate} | base64 -d > ${name}.crt; kubectl get csr ${name} --no-headers`,

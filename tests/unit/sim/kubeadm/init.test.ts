@@ -16,6 +16,7 @@ const joinControlPlane = (node: string) =>
 const deploy = (name: string) =>
   `kubectl create deployment ${name} --image=nginx --port=80 && kubectl rollout status deployment/${name} --timeout=90s`;
 
+/** Runs kubeadm init on empty machines, and installs a pod network. */
 async function build(flags = '', options = {}) {
   const cluster = await openEmptyMachines(options);
   await cluster.ok(`kubeadm init ${flags} && ${ADMIN} && ${NETWORK}`);
@@ -125,7 +126,7 @@ test('a host is prepared with the usual lines, and a boot reads the files again'
 test('a join needs the signature of its token, and then an approved and signed request', async () => {
   const { ok, fails } = await build('--token-ttl 2h');
   expect(await ok('kubeadm token list')).toMatch(/\s1h\s.*kubeadm init/);
-  const without = (name: string) =>
+  const restartWithControllers = (name: string) =>
     ok(
       `sed -i 's/--controllers=.*/--controllers=*,${name}/' ${MANAGER}; ssh node01 kubeadm reset -f; sleep 25`,
     );
@@ -139,11 +140,11 @@ test('a join needs the signature of its token, and then an approved and signed r
   expect(await fails(`ssh node01 ${JOIN} --control-plane`)).toContain(
     'stable controlPlaneEndpoint',
   );
-  await without('tokencleaner');
+  await restartWithControllers('tokencleaner');
   expect(await fails(`ssh node01 ${JOIN}`)).toContain('could not find a JWS signature');
-  await without('bootstrapsigner,-csrapproving');
+  await restartWithControllers('bootstrapsigner,-csrapproving');
   expect(await fails(`ssh node01 ${JOIN}`)).toMatch(/is Pending.*waiting for TLS bootstrap/s);
-  await without('bootstrapsigner');
+  await restartWithControllers('bootstrapsigner');
   await ok(`ssh node01 ${JOIN} && ${waitForNodes}`);
   expect(await ok('kubectl get csr')).toMatch(/system:bootstrap:\w+ .*Approved,Issued/);
 });

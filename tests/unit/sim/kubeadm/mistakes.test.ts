@@ -4,6 +4,7 @@ import { MANIFESTS, openEmptyMachines, PKI } from './cluster';
 
 interface Case {
   readonly config?: string;
+  /** Orrery is known to answer differently. The test fails once it agrees. */
   readonly differs?: true;
   readonly steps: readonly { line: string; exit: number; output: string }[];
 }

@@ -22,12 +22,16 @@ const verify = (options: object, roots: readonly Certificate[] = [ca], certifica
 
 test.each([
   ['the last moment of validity counts', { now: leaf.notAfter }, /^valid/],
-  ['the next does not', { now: leaf.notAfter + 1e6 }, /is after/],
+  ['a second later it has expired', { now: leaf.notAfter + 1e6 }, /is after/],
   ['kubeadm allows for a clock that is five minutes behind', { now: now - 300e6 }, /^valid/],
-  ['but no more', { now: now - 301e6 }, /is before/],
+  ['it allows for no clock that is further behind', { now: now - 301e6 }, /is before/],
   ['a wildcard stands for one label', { host: 'x.a.example' }, /^valid/],
-  ['not for two', { host: 'x.y.a.example' }, /valid for \*.a.example, not/],
-  ['and not for none', { host: 'a.example' }, /valid for \*.a.example, not/],
+  [
+    'a wildcard does not stand for two labels',
+    { host: 'x.y.a.example' },
+    /valid for \*.a.example, not/,
+  ],
+  ['a wildcard needs a label', { host: 'a.example' }, /valid for \*.a.example, not/],
   ['an address is compared with the addresses', { host: '10.0.0.2' }, /valid for 10.0.0.1, not/],
   ['the common name is no host name', { host: 'leaf' }, /not leaf/],
   ['a certificate without usages has all', { usage: 'clientAuth' }, /^valid/],

@@ -5,6 +5,7 @@ import { createThreeWayMergePatch } from '../../../../src/sim/kubectl/threeWayPa
 import { createLineTests } from '../../../support/lineCases';
 import { createStillCluster, patch, pipeTo, read } from './stillCluster';
 
+/** A line that pipes the ConfigMap `m` with this data to a kubectl command. */
 const send = (command: string, data: object, more = {}) =>
   pipeTo(command, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'm' }, data, ...more });
 const testLines = createLineTests(() => createStillCluster(send('apply', { a: '1', b: '1' })));
@@ -100,6 +101,7 @@ describe('apply and diff', () => {
 const named = (...names: string[]) => names.map((name) => ({ name }));
 const ORDER = '$setElementOrder/env';
 
+// The type, the last applied value, the file, the live object, and the patch that apply sends.
 test.each([
   [
     'a null in the file clears a live field',

@@ -7,18 +7,23 @@ const testLines = createLineTests(() =>
   createStillCluster(createPod('p'), 'kubectl create cm a', 'kubectl create cm b'),
 );
 
-const after = (flags: string, path: string) => [
+/** Deletes the pod with these flags, and prints a field of its metadata in brackets. */
+const deleteAndRead = (flags: string, path: string) => [
   `kubectl delete pod p --wait=false ${flags}`,
   read('pod p', `[{.metadata.${path}}]`),
 ];
 const GRACE = 'deletionGracePeriodSeconds';
 
 testLines([
-  ["without a flag, the grace period is the pod's own", after('', GRACE), '[30]'],
-  ['--grace-period replaces it', after('--grace-period=7', GRACE), '[7]'],
-  ['a negative grace period is ignored', after('--grace-period=-5', GRACE), '[30]'],
-  ['--now is one second', after('--now', GRACE), '[1]'],
-  ['--grace-period=0 without --force is one second', after('--grace-period=0', GRACE), '[1]'],
+  ["without a flag, the grace period is the pod's own", deleteAndRead('', GRACE), '[30]'],
+  ['--grace-period replaces it', deleteAndRead('--grace-period=7', GRACE), '[7]'],
+  ['a negative grace period is ignored', deleteAndRead('--grace-period=-5', GRACE), '[30]'],
+  ['--now is one second', deleteAndRead('--now', GRACE), '[1]'],
+  [
+    '--grace-period=0 without --force is one second',
+    deleteAndRead('--grace-period=0', GRACE),
+    '[1]',
+  ],
   [
     '--force removes the pod at once, with a warning',
     'kubectl delete pod p --force',
@@ -39,14 +44,14 @@ testLines([
     'kubectl delete pod p --now --grace-period=3',
     /--now and --grace-period cannot be/,
   ],
-  ['the default cascade is in the background', after('', 'finalizers'), '[]'],
+  ['the default cascade is in the background', deleteAndRead('', 'finalizers'), '[]'],
   [
     '--cascade=foreground adds its finalizer',
-    after('--cascade=foreground', 'finalizers'),
+    deleteAndRead('--cascade=foreground', 'finalizers'),
     '[["foregroundDeletion"]]',
   ],
-  ['--cascade=false means orphan', after('--cascade=false', 'finalizers'), '[["orphan"]]'],
-  ['--cascade=true means background', after('--cascade=true', 'finalizers'), '[]'],
+  ['--cascade=false means orphan', deleteAndRead('--cascade=false', 'finalizers'), '[["orphan"]]'],
+  ['--cascade=true means background', deleteAndRead('--cascade=true', 'finalizers'), '[]'],
   [
     'any other cascade is refused',
     'kubectl delete cm a --cascade=all',

@@ -14,6 +14,9 @@ const testStill = createLineTests(() =>
 );
 
 const ask = (target: string) => `kubectl rollout status ${target} --watch=false`;
+/**
+ * Sets a status and asks `rollout status`. `web`, `agent` and `db` below do so for one workload.
+ */
 const withStatus = (target: string, status: object) => [
   setStatus(target, { observedGeneration: 1, ...status }),
   ask(target),
@@ -49,9 +52,13 @@ describe('rollout status', () => {
       web(4, 2, 1),
       /2 out of 3 new replicas have been updated/,
     ],
-    ['then for the old ones to go', web(4, 3, 1), /1 old replicas are pending termination/],
     [
-      'then for the new ones to be available, not only ready',
+      'a Deployment then waits for the old replicas to go',
+      web(4, 3, 1),
+      /1 old replicas are pending termination/,
+    ],
+    [
+      'a Deployment last waits for the new replicas to be available, not only ready',
       web(3, 3, 2),
       /2 of 3 updated replicas are available/,
     ],

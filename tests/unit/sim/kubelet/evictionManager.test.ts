@@ -19,7 +19,7 @@ function createCluster(eviction: object = {}): PodCluster {
 const running = (image: string, resources: object = {}) => ({
   containers: [{ name: 'app', image: `${image}:1`, resources }],
 });
-const leave = (cluster: PodCluster, leaves: string) =>
+const leaveFreeMemory = (cluster: PodCluster, leaves: string) =>
   cluster.runAction({ do: 'fill', target: 'node-a', what: 'memory', leaves });
 
 test('a soft threshold starts its grace period again after a recovery', () => {
@@ -29,7 +29,7 @@ test('a soft threshold starts its grace period again after a recovery', () => {
     ['2Gi', 21],
     ['500Mi', 41],
   ] as const) {
-    leave(cluster, leaves);
+    leaveFreeMemory(cluster, leaves);
     cluster.runUntil(until);
   }
   expect(cluster.messages('Evicted')).toEqual([]);
@@ -39,7 +39,7 @@ test('a soft threshold starts its grace period again after a recovery', () => {
 
 test('a hard threshold ignores the grace period of the pod', () => {
   const cluster = createCluster().start({ containers: [script('sleep 999')] }, 3);
-  leave(cluster, '50Mi');
+  leaveFreeMemory(cluster, '50Mi');
   cluster.runUntil(13);
   expect(cluster.pod.status).toMatchObject({ phase: 'Failed', reason: 'Evicted' });
 });
@@ -60,6 +60,7 @@ test('the kernel kills BestEffort containers first, then those that request leas
     } as KubeletContext);
     return cluster.kubelet.workers.get(victim?.uid ?? '')?.pod.metadata.name;
   };
+  // Each pod is a likelier victim than all that were started before it.
   for (const [name, fields] of Object.entries(pods)) {
     cluster.start(fields, 1, { name });
     expect(getVictim()).toBe(name);

@@ -13,7 +13,7 @@ const hostPort = spec({
 });
 const TOLERANT = spec({ tolerations: [{ operator: 'Exists' }] });
 
-test.each<[string, object, object, string?]>([
+test.each<[title: string, ofPod: object, ofNode: object, reason?: string]>([
   ['a pod that fits exactly is admitted', requesting({ cpu: '1' }), {}],
   ['too little memory is OutOfmemory', requesting({ memory: '2Gi' }), {}, 'OutOfmemory'],
   ['too many pods are OutOfpods', {}, status({ allocatable: { pods: '1' } }), 'OutOfpods'],

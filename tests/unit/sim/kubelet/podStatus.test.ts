@@ -14,38 +14,47 @@ import {
   status,
 } from '../../../support/kubeObjects';
 
-/** A container's spec and history: running, not yet created, or an exit code, perhaps with a backoff. */
-type Life =
+/**
+ * What has become of a container. `starting` has not passed its startup probe, and `new` is not
+ * created yet. A number is its exit code, and a number in a list adds CrashLoopBackOff.
+ */
+type ContainerState =
   | 'running'
   | 'unready'
   | 'starting'
   | 'new'
   | number
   | readonly [backingOffAfter: number];
-type Member = readonly [Life, object?];
+type TestContainer = readonly [state: ContainerState, specFields?: object];
 
 const SIDECAR = { restartPolicy: 'Always' };
 
-function createInput(restartPolicy: string, init: Member[], main: Member[], ...more: object[]) {
+/** The init containers are named `init0`, `init1` and so on, and the others `app0`, `app1`. */
+function createInput(
+  restartPolicy: string,
+  init: TestContainer[],
+  main: TestContainer[],
+  ...more: object[]
+) {
   const toSpec =
     (prefix: string) =>
-    ([, fields]: Member, i: number) => ({ name: prefix + i, image: 'web:1', ...fields });
+    ([, fields]: TestContainer, i: number) => ({ name: prefix + i, image: 'web:1', ...fields });
   const [initContainers, containers] = [init.map(toSpec('init')), main.map(toSpec('app'))];
-  const lives = new Map(
-    [...init, ...main].map(([life], i) => [
+  const states = new Map(
+    [...init, ...main].map(([state], i) => [
       String([...initContainers, ...containers][i]?.name),
-      life,
+      state,
     ]),
   );
-  const instances = [...lives]
-    .filter(([, life]) => life !== 'new')
-    .map(([name, life]) => ({
+  const instances = [...states]
+    .filter(([, state]) => state !== 'new')
+    .map(([name, state]) => ({
       id: name,
       name,
       image: 'docker.io/library/web:1',
       restarts: 0,
       startedAt: 1,
-      end: typeof life === 'string' ? null : { at: 2, exitCode: Number(life), reason: 'Error' },
+      end: typeof state === 'string' ? null : { at: 2, exitCode: Number(state), reason: 'Error' },
     }));
   return {
     pod: pod('p', spec({ restartPolicy, initContainers, containers }), ...more),
@@ -55,12 +64,12 @@ function createInput(restartPolicy: string, init: Member[], main: Member[], ...m
     } as unknown as RuntimePod,
     previousStatus: {},
     reasons: Object.fromEntries(
-      [...lives]
-        .filter(([, life]) => Array.isArray(life))
+      [...states]
+        .filter(([, state]) => Array.isArray(state))
         .map(([name]) => [name, { reason: 'CrashLoopBackOff', message: '' }]),
     ),
-    isStarted: ({ name }: RuntimeContainer) => lives.get(name) !== 'starting',
-    isReady: ({ name }: RuntimeContainer) => lives.get(name) === 'running',
+    isStarted: ({ name }: RuntimeContainer) => states.get(name) !== 'starting',
+    isReady: ({ name }: RuntimeContainer) => states.get(name) === 'running',
     getFailedProbe: () => null,
     isTerminated: false,
     attempted: [],
@@ -77,7 +86,16 @@ const rule = (operator: string) => ({
   restartPolicyRules: [{ action: 'Restart', exitCodes: { operator, values: [42] } }],
 });
 
-test.each<[string, string, Member[], Member[], string, string]>([
+test.each<
+  [
+    title: string,
+    policy: string,
+    init: TestContainer[],
+    main: TestContainer[],
+    expectedPhase: string,
+    expectedAction: string,
+  ]
+>([
   ['Always restarts a container that succeeded', 'Always', [], [[0]], 'Running', 'start app0'],
   ['OnFailure restarts a failed container', 'OnFailure', [], [[1]], 'Running', 'start app0'],
   ['OnFailure does not restart a success', 'OnFailure', [], [[0]], 'Succeeded', ''],
@@ -201,7 +219,9 @@ const gated = (value: string) => [
   status({ conditions: [{ type: 'a', status: value }] }),
 ];
 
-test.each<[string, Member[], Member[], string, object[]?]>([
+test.each<
+  [title: string, init: TestContainer[], main: TestContainer[], types: string, more?: object[]]
+>([
   ['a running init container', [['running']], [['new']], 'Initialized Ready ContainersReady'],
   ['a finished init container', [[0]], [['running']], ''],
   [

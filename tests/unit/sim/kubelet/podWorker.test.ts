@@ -15,6 +15,7 @@ const createCluster = () =>
   });
 const preStop = (seconds: number) => ({ lifecycle: { preStop: { sleep: { seconds } } } });
 
+// The container's fields, the number of pulls, and the reason why it waits.
 test.each([
   ['a tag that is present is not pulled', NGINX, 0, undefined],
   ['latest is pulled although it is present', { image: 'nginx' }, 1, undefined],
@@ -47,6 +48,7 @@ test.each([
   expect(isBackingOff({ wait: wait * 1e6, at: 0 }, ran * 1e6, ran * 1e6)).toBe(next > 10);
 });
 
+// The grace period is 5 s. The number is how many seconds the deletion takes.
 test.each([
   ['SIGTERM follows the preStop hook', { ...NGINX, ...preStop(3) }, 4],
   ['the hook counts toward the grace period', { ...SLEEPER, ...preStop(2) }, 5],

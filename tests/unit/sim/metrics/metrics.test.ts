@@ -55,20 +55,20 @@ describe('the text format', () => {
 });
 
 describe('counters', () => {
-  const created = 'apiserver_request_total{resource="configmaps",verb="POST",code="409"}';
+  const conflicts = 'apiserver_request_total{resource="configmaps",verb="POST",code="409"}';
 
   test('rewind, and restart from zero with their process', () => {
     const cluster = new KubeCluster();
     cluster.create(CONFIG_MAPS, { metadata: { name: 'a' } });
     const { world } = cluster;
     cluster.request('POST', CONFIG_MAPS, { metadata: { name: 'a' } });
-    expect(read(cluster, created)).toBe(1);
+    expect(read(cluster, conflicts)).toBe(1);
     const restarted = cluster.fork();
     cluster.rewindTo(world);
-    expect(read(cluster, created)).toBe(0);
+    expect(read(cluster, conflicts)).toBe(0);
     for (const id of restarted.findEntityIds(/^apiserver\//)) restarted.send(id, { type: 'EXIT' });
     restarted.runFor(3);
-    expect(read(restarted, created)).toBe(0);
+    expect(read(restarted, conflicts)).toBe(0);
     expect(read(restarted, 'process_cpu_seconds_total{job=kube-apiserver}')).toBe(0.1);
   });
 

@@ -77,6 +77,7 @@ const RESTART_DNS = 'ks delete pods -l k8s-app=kube-dns; sleep 8';
 const RESTART_PROXY = 'ks delete pods -l k8s-app=kube-proxy; sleep 5';
 const lookUp = (name = 'kubernetes.default.svc.cluster.local') => `nslookup ${name} 10.96.0.10`;
 
+// A line on cp-1, and part of what it prints. nodeShell.ts explains `ks`, `config` and `$M`.
 test.each([
   ['ks get pods', 'coredns-7fb85f8cfc-'],
   ['ks get cm', /coredns.*extension-apiserver-authentication.*kube-proxy/s],

@@ -4,6 +4,7 @@ import { buildMachineView } from '../../../../src/sim/node/machineView';
 import type { KubeCluster } from '../../../support/kubeCluster';
 import { openEmptyMachines, openNodeShell, START_WEB } from './nodeShell';
 
+/** Each component's name, state, what has started it, and its port. */
 function listComponents({ world }: KubeCluster, node = 'controlplane'): string[] {
   const kubelet = readKubelet(world.entities, node);
   return (kubelet ? buildMachineView(kubelet).components : []).map(

@@ -57,7 +57,7 @@ test('containerd takes the first CNI configuration by name', () => {
 
 const FORWARD = 'net.ipv4.ip_forward';
 
-test.each<[string, Record<string, string>, string]>([
+test.each<[title: string, texts: Record<string, string>, value: string]>([
   ['forwarding is off by default', {}, '0\n'],
   [
     'the last file by name wins',

@@ -10,7 +10,7 @@ const NO_WEBHOOK = { authentication: { webhook: { enabled: false } } };
 const read = (flags: Flags, file: SettingFields) =>
   readKubeletSettings({ kubeconfig: '/k', ...flags }, file, '', 'Node-A');
 
-test.each<[string, Flags, SettingFields, object]>([
+test.each<[title: string, flags: Flags, file: SettingFields, expected: object]>([
   ['a file refuses anonymous requests by default', {}, {}, { anonymousStatus: 401 }],
   ['the host name is lowercased', {}, {}, { nodeName: 'node-a' }],
   ['an anonymous request is still authorized', {}, ANONYMOUS, { anonymousStatus: 403 }],
@@ -71,7 +71,7 @@ test.each<[string, Flags, SettingFields, object]>([
   expect(read(flags, file)).toMatchObject(expected);
 });
 
-test.each<[string, Flags, SettingFields, string]>([
+test.each<[title: string, flags: Flags, file: SettingFields, message: string]>([
   [
     'RBAC is no mode of the kubelet',
     { 'authorization-mode': 'RBAC' },

@@ -6,6 +6,7 @@ const MANAGER_LOG = readLog('kube-controller-manager');
 const NO_PODS = 'kubectl create quota q --hard pods=0; sleep 1';
 const DEPLOY = 'kubectl create deploy web --image nginx; sleep 3';
 
+// A line on cp-1, and part of what it prints. nodeShell.ts explains `flag` and `$M`.
 test.each([
   [
     `flag kube-scheduler --leader-elect-lease-duration=0s; sleep 6; ${readLog('scheduler')}`,
@@ -70,7 +71,7 @@ test.each([
     'cloud',
     /error processing service default\/lb.*Couldn't reconcile node routes/s,
   ],
-])('after %j, the log of %s tells', (action, name, expected) => {
+])('after %j, the log of %s reports the trouble', (action, name, expected) => {
   const { cluster, sh } = openNodeShell();
   cluster.runAction(action);
   expect(sh(`kubectl create svc loadbalancer lb --tcp=80; sleep 60; ${readLog(name)}`)).toMatch(

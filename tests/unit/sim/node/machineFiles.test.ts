@@ -100,6 +100,7 @@ describe('systemd', () => {
     [
       'has its own exit codes for a unit that does not exist',
       'for verb in enable start stop status cat is-active is-enabled; do systemctl $verb no > /dev/null; printf $?; done',
+      // One digit for each verb.
       /^1554144Failed to enable/,
     ],
   ]);
@@ -152,7 +153,7 @@ describe('a file that nothing reads', () => {
         ] as const,
     ),
     [
-      'is none of those that a setup changes',
+      'is not reported for the usual lines that prepare a machine',
       'modprobe -r br_netfilter 2> /dev/null; sleep 1; modprobe br_netfilter; sed -i /swap/d /etc/fstab; echo 1 > /proc/sys/net/bridge/bridge-nf-call-iptables; echo > /etc/a',
       /^(?!.*no effect here)/s,
     ],

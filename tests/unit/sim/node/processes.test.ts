@@ -54,6 +54,7 @@ test('after any stops and starts, all ways of asking agree on what runs', () => 
   fc.assert(property, { numRuns: process.env.ORRERY_FULL ? 100 : sampleCount(6) });
 });
 
+// A line on cp-1, and part of what it prints. nodeShell.ts explains `flag` and `$M`.
 test.each([
   ['nc -zv 127.0.0.1 12345', 'Connection refused'],
   ['nc -zv 10.0.0.11 10259', 'Connection refused'],

@@ -4,6 +4,7 @@ import { FETCH_WEB, openNodeShell, START_WEB } from './nodeShell';
 const editKubelet = (script: string) =>
   `ssh node-a "sed -i '${script}' /var/lib/kubelet/config.yaml; systemctl restart kubelet"; sleep 2`;
 
+// A line on cp-1, and part of what it prints. nodeShell.ts explains `flag` and `$M`.
 test.each([
   ['flag kube-scheduler --profiling=false; sleep 5', 'kube-scheduler runs with --profiling, but'],
   [

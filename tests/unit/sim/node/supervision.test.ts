@@ -8,11 +8,12 @@ import { openEmptyMachines } from './nodeShell';
 const testEmpty = createLineTests(() => openEmptyMachines().cluster);
 
 const SCHEDULER = '/usr/bin/kube-scheduler --master=https://127.0.0.1:6443';
-const write = (name: string, lines: string, command = SCHEDULER) =>
+const writeUnit = (name: string, lines: string, command = SCHEDULER) =>
   `printf '[Service]\\nExecStart=${command}\\n${lines}\\n' > /etc/systemd/system/${name}.service`;
 const STATE = 'systemctl is-active a';
 
 describe('Restart=', () => {
+  // For each policy below, the unit's states after these three signals.
   const ENDS = { TERM: 'a clean end', QUIT: 'an exit code', KILL: 'a kill' };
   testEmpty(
     Object.entries({
@@ -25,14 +26,14 @@ describe('Restart=', () => {
     }).flatMap(([policy, states]) =>
       Object.entries(ENDS).map(([signal, end], i) => [
         `${policy} leaves a unit ${states[i]} after ${end}`,
-        `${write('a', `Restart=${policy}\\nRestartSec=9`)}; systemctl start a; pkill -${signal} kube-scheduler; ${STATE}`,
+        `${writeUnit('a', `Restart=${policy}\\nRestartSec=9`)}; systemctl start a; pkill -${signal} kube-scheduler; ${STATE}`,
         states[i] ?? '',
       ]),
     ),
   );
 });
 
-const CRASHING = write('a', 'Restart=always', '/usr/bin/none');
+const CRASHING = writeUnit('a', 'Restart=always', '/usr/bin/none');
 const STARTS = 'journalctl -u a | grep -c Started';
 const PID = '$(systemctl show a -p MainPID --value)';
 
@@ -40,7 +41,7 @@ describe('systemd', () => {
   testEmpty([
     [
       'a death by TERM is a clean end',
-      `${write('a', 'Restart=on-failure', '/usr/bin/etcd')}; systemctl start a; pkill etcd; ${STATE}`,
+      `${writeUnit('a', 'Restart=on-failure', '/usr/bin/etcd')}; systemctl start a; pkill etcd; ${STATE}`,
       'inactive',
     ],
     [
@@ -50,12 +51,12 @@ describe('systemd', () => {
     ],
     [
       'slower restarts go on',
-      `${write('a', 'Restart=always\\nRestartSec=2.1', '/usr/bin/none')}; systemctl start a; sleep 11; ${STATE}; ${STARTS}`,
+      `${writeUnit('a', 'Restart=always\\nRestartSec=2.1', '/usr/bin/none')}; systemctl start a; sleep 11; ${STATE}; ${STARTS}`,
       'activating\n6',
     ],
     [
       'StartLimitInterval=0 lets fast ones go on',
-      `${write('a', 'Restart=always\\nStartLimitInterval=0', '/usr/bin/none')}; systemctl start a; sleep 1; ${STATE}`,
+      `${writeUnit('a', 'Restart=always\\nStartLimitInterval=0', '/usr/bin/none')}; systemctl start a; sleep 1; ${STATE}`,
       'activating',
     ],
     [
@@ -65,38 +66,42 @@ describe('systemd', () => {
     ],
     [
       'start leaves a running unit alone',
-      `${write('a', '')}; systemctl start a; p=${PID}; systemctl start a; test $p = ${PID}; echo $?; ${STARTS}`,
+      `${writeUnit('a', '')}; systemctl start a; p=${PID}; systemctl start a; test $p = ${PID}; echo $?; ${STARTS}`,
       '0\n1',
     ],
-    ['restart starts a stopped unit', `${write('a', '')}; systemctl restart a; ${STATE}`, 'active'],
+    [
+      'restart starts a stopped unit',
+      `${writeUnit('a', '')}; systemctl restart a; ${STATE}`,
+      'active',
+    ],
     [
       'enable starts nothing',
-      `${write('a', '[Install]\\nWantedBy=multi-user.target')}; systemctl enable -q a; ${STATE}`,
+      `${writeUnit('a', '[Install]\\nWantedBy=multi-user.target')}; systemctl enable -q a; ${STATE}`,
       'inactive',
     ],
     [
       'disable stops nothing',
-      `${write('a', '[Install]\\nWantedBy=multi-user.target')}; systemctl enable -q --now a; systemctl disable -q a; ${STATE}`,
+      `${writeUnit('a', '[Install]\\nWantedBy=multi-user.target')}; systemctl enable -q --now a; systemctl disable -q a; ${STATE}`,
       'active',
     ],
     [
       'a missing working directory is status 200',
-      `${write('a', 'WorkingDirectory=/no')}; systemctl start a; journalctl -u a`,
+      `${writeUnit('a', 'WorkingDirectory=/no')}; systemctl start a; journalctl -u a`,
       /status=200\/CHDIR/,
     ],
     [
       'Wants= does not stop with the other unit',
-      `${write('a', '[Unit]\\nWants=z.service')}; ${write('z', '', '/usr/bin/etcd')}; systemctl start a; systemctl stop z; ${STATE}`,
+      `${writeUnit('a', '[Unit]\\nWants=z.service')}; ${writeUnit('z', '', '/usr/bin/etcd')}; systemctl start a; systemctl stop z; ${STATE}`,
       'active',
     ],
     [
       'a restart does not start a stopped unit that requires it',
-      `${write('a', '[Unit]\\nRequires=z.service')}; ${write('z', '', '/usr/bin/etcd')}; systemctl daemon-reload; systemctl restart z; ${STATE}`,
+      `${writeUnit('a', '[Unit]\\nRequires=z.service')}; ${writeUnit('z', '', '/usr/bin/etcd')}; systemctl daemon-reload; systemctl restart z; ${STATE}`,
       'inactive',
     ],
     [
       'a Go program ignores USR1',
-      `${write('a', '')}; systemctl start a; pkill -USR1 kube-scheduler; ${STATE}`,
+      `${writeUnit('a', '')}; systemctl start a; pkill -USR1 kube-scheduler; ${STATE}`,
       'active',
     ],
   ]);
@@ -140,7 +145,7 @@ describe('the kubelet', () => {
       '1',
     ],
     [
-      'so does a relative clientCAFile',
+      "a relative clientCAFile starts at the file's folder",
       [
         `cp /etc/kubernetes/pki/ca.crt /var/lib/kubelet; sed -i 's,/etc/kubernetes/pki/,,' ${CONFIG}`,
         RESTART,

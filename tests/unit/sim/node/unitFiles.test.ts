@@ -90,7 +90,7 @@ describe('the command line', () => {
     ],
     ['a file with - may be missing', 'EnvironmentFile=-/no\nExecStart=x', 'x'],
     [
-      'any other must exist',
+      'a file without - must exist',
       'EnvironmentFile=/no\nExecStart=x',
       'Failed to load environment files: No such file or directory',
     ],
@@ -141,7 +141,11 @@ test.each([
     'StartLimitIntervalSec=0',
     { hasStartLimit: true },
   ],
-  ['its older name is', 'StartLimitInterval=0', { hasStartLimit: false }],
+  [
+    'StartLimitInterval=, its older name, is a key of [Service]',
+    'StartLimitInterval=0',
+    { hasStartLimit: false },
+  ],
 ])('%s', (_, lines, expected) => {
   expect(readRestartPolicy({ a: `[Service]\n${lines}` })).toMatchObject(expected);
 });
@@ -191,6 +195,7 @@ test("a drop-in's description replaces the unit's", () => {
 });
 
 describe('dependencies', () => {
+  // Builds units from their [Unit] lines, in which `b` stands for `b.service`.
   const toLoader =
     (units: Partial<Record<string, string>>) =>
     (name: string): Record<string, string> =>
@@ -209,7 +214,7 @@ describe('dependencies', () => {
       { a: 'Wants=b', b: 'Requires=c' },
       'a',
     ],
-    ['a required one does', { a: 'Requires=b', b: 'Requires=c' }, ''],
+    ['a required unit that cannot start stops the other', { a: 'Requires=b', b: 'Requires=c' }, ''],
     ['Requires= counts only under [Unit]', { a: '[Service]\nRequires=b' }, 'a'],
     ['units may require each other', { a: 'Requires=b\nAfter=b', b: 'Requires=a' }, 'b a'],
   ])('%s', (_, units, order) => {

@@ -25,7 +25,7 @@ import {
   WEB,
 } from '../../../support/kubeObjects';
 
-const ranked = (name: string, priority: number, ...more: object[]) =>
+const podWithPriority = (name: string, priority: number, ...more: object[]) =>
   pod(name, spec({ priority }), ...more);
 const REFUSAL = {
   node: 'n1',
@@ -47,7 +47,7 @@ function createFailure(pods: Pod[], budget?: object, ...more: object[]): PostFil
     budget ? [['default/b', stored('PodDisruptionBudget', 'b', selector, budget)]] : [],
   );
   return {
-    pod: ranked('new', 5, ...more),
+    pod: podWithPriority('new', 5, ...more),
     snapshot: { ...snapshot, objects: { ...snapshot.objects, poddisruptionbudgets } },
     refusals: [REFUSAL],
     isBeforeFilter: false,
@@ -56,21 +56,26 @@ function createFailure(pods: Pod[], budget?: object, ...more: object[]): PostFil
 }
 
 const started = (seconds: number) => status({ startTime: ago(seconds) });
-const covered = [ranked('a', 1), ranked('b', 2, labeled({ app: 'db' }))];
+/** The budget selects only `a`, which has the lower priority. */
+const covered = [podWithPriority('a', 1), podWithPriority('b', 2, labeled({ app: 'db' }))];
 
-test.each<[string, Pod[], string, object?]>([
-  ['a pod of equal priority is no victim', [ranked('a', 5), ranked('b', 5)], ''],
+test.each<[title: string, pods: Pod[], names: string, budget?: object]>([
+  ['a pod of equal priority is no victim', [podWithPriority('a', 5), podWithPriority('b', 5)], ''],
   [
     'nothing is preempted if that does not make room',
-    [ranked('a', 9), ranked('b', 9), ranked('c', 1)],
+    [podWithPriority('a', 9), podWithPriority('b', 9), podWithPriority('c', 1)],
     '',
   ],
   [
     'of equal pods the younger is the victim',
-    [ranked('a', 1, started(1)), ranked('b', 1, started(9))],
+    [podWithPriority('a', 1, started(1)), podWithPriority('b', 1, started(9))],
     'a',
   ],
-  ['a pod that has not started is the youngest', [ranked('a', 1), ranked('b', 1, started(1))], 'a'],
+  [
+    'a pod that has not started is the youngest',
+    [podWithPriority('a', 1), podWithPriority('b', 1, started(1))],
+    'a',
+  ],
   ['a budget spares its pod before a more important one', covered, 'b', {}],
   ['a budget that allows a disruption does not', covered, 'a', status({ disruptionsAllowed: 1 })],
   ['a budget of another namespace does not', covered, 'a', meta({ namespace: 'other' })],
@@ -80,7 +85,12 @@ test.each<[string, Pod[], string, object?]>([
     'a',
     status({ disruptedPods: { a: ago(1) } }),
   ],
-  ['a budget is violated if there is no other way', [ranked('a', 1), ranked('b', 2)], 'a', {}],
+  [
+    'a budget is violated if there is no other way',
+    [podWithPriority('a', 1), podWithPriority('b', 2)],
+    'a',
+    {},
+  ],
 ])('%s', (_, pods, names, budget) => {
   const { candidates } = findCandidates(createFailure(pods, budget));
   expect(
@@ -101,12 +111,12 @@ const EVICTED = status({
 });
 
 test.each([
-  ['waits for its terminating victim', ranked('a', 1, PREEMPTED, DELETING), false],
-  ['does not wait for a victim that was never deleted', ranked('a', 1, PREEMPTED), true],
-  ['does not wait for an evicted pod', ranked('a', 1, EVICTED, DELETING), true],
+  ['waits for its terminating victim', podWithPriority('a', 1, PREEMPTED, DELETING), false],
+  ['does not wait for a victim that was never deleted', podWithPriority('a', 1, PREEMPTED), true],
+  ['does not wait for an evicted pod', podWithPriority('a', 1, EVICTED, DELETING), true],
   [
     "does not wait for another pod's victim of its own priority",
-    ranked('a', 5, PREEMPTED, DELETING),
+    podWithPriority('a', 5, PREEMPTED, DELETING),
     true,
   ],
 ])('a nominated pod %s', (_, other, isEligible) => {

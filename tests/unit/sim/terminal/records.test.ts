@@ -4,6 +4,7 @@ import { openSession } from './session';
 const { run, type, getLast, cluster } = openSession();
 
 describe('a command records', () => {
+  // The line, whether it has tried to change something, and whether it did.
   test.each([
     ['kubectl get ns | grep -w default > list', false, false],
     ['kubectl create ns a --dry-run=server', false, false],
@@ -48,6 +49,7 @@ describe.each([
   'kubectl get --raw /debug/pprof',
   'minikube mount',
 ])('%s, which is not simulated,', (command) => {
+  // `%` stands for the command.
   test.each([
     '% > f',
     '% | sort > f',

@@ -34,7 +34,7 @@ describe('LimitRanger', () => {
   const BOUNDS = { min: { cpu: '100m' }, max: { cpu: '1' } };
   const RATIO = { maxLimitRequestRatio: { cpu: '2' } };
 
-  test.each<[string, object, object, string]>([
+  test.each<[title: string, item: object, pod: object, refusal: string]>([
     ['includes both bounds', BOUNDS, podWith({}, cpu('100m', '1')), ''],
     [
       'refuses a limit above the maximum',
@@ -120,7 +120,9 @@ describe('ResourceQuota', () => {
   const NO_PODS = { pods: '0' };
   const DEADLINE = { activeDeadlineSeconds: 9 };
 
-  test.each<[string, Record<string, string>, object, object, string]>([
+  test.each<
+    [title: string, hard: Record<string, string>, spec: object, pod: object, refusal: string]
+  >([
     ['may be used up exactly', { cpu: '1' }, {}, podWith({}, cpu('1', '5')), ''],
     [
       'charges the largest init container',
@@ -246,7 +248,7 @@ describe('ServiceAccount', () => {
   const MOUNT = { mountPath: '/var/run/secrets/kubernetes.io/serviceaccount' };
   const pullSecret = (name: string) => ({ imagePullSecrets: [{ name }] });
 
-  test.each<[string, object, object, object]>([
+  test.each<[title: string, account: object, spec: object, stored: object]>([
     [
       "the pod's choice to mount a token wins",
       { automountServiceAccountToken: false },
@@ -335,7 +337,7 @@ describe('PodSecurity', () => {
     ).toBe(403);
   });
 
-  test.each<[string, Record<string, string>, number]>([
+  test.each<[title: string, labels: Record<string, string>, count: number]>([
     ['warns at the enforced level', { enforce: 'restricted' }, 1],
     ['warns at a level of its own', { enforce: 'restricted', warn: 'baseline' }, 0],
     ['does not warn at the audited level', { audit: 'restricted' }, 0],
@@ -356,7 +358,7 @@ describe('NodeRestriction', () => {
   const NODE = '/api/v1/nodes/n7';
   const labeled = (key: string) => ({ metadata: { labels: { [key]: 'x' } } });
 
-  test.each<[string, Method, string, object, string]>([
+  test.each<[title: string, method: Method, path: string, body: object, refusal: string]>([
     [
       'report the status of its pod',
       'PATCH',

@@ -31,7 +31,7 @@ function prepare(): BareApi {
 describe.each(['validating', 'mutating'])('a %s webhook', (type) => {
   const EVERYTHING = ruled({ resources: ['*'] });
 
-  test.each<[string, object, keyof typeof WRITES, number]>([
+  test.each<[title: string, fields: object, write: keyof typeof WRITES, code: number]>([
     ['is called for its operations only', ruled({ operations: ['UPDATE'] }), 'create', 201],
     ['is called for its groups only', ruled({ apiGroups: ['apps'] }), 'create', 201],
     ['is not called for a subresource by *', EVERYTHING, 'status', 200],
@@ -95,7 +95,7 @@ describe.each(['validating', 'mutating'])('a %s webhook', (type) => {
   });
 });
 
-test.each<[string, object, object, number, number]>([
+test.each<[title: string, policy: object, binding: object, code: number, warningCount: number]>([
   ['denies as Invalid by default', {}, {}, 422, 0],
   [
     'denies with its reason',

@@ -26,6 +26,7 @@ const rbacRule = (verbs: string, resources: string, resourceNames: string[] = []
 const binding = (role: string, subject: object, kind = 'Role') =>
   named(role, { roleRef: { kind, name: role }, subjects: [subject] });
 
+/** A server on which the subject has these rules, through the Role and RoleBinding `held`. */
 function authorize(rules: PolicyRule[], subject: object = { kind: 'User', name: 'ana' }): BareApi {
   const api = new BareApi();
   api.create(ROLES, named('held', { rules }));
@@ -33,7 +34,14 @@ function authorize(rules: PolicyRule[], subject: object = { kind: 'User', name: 
   return api;
 }
 
-test.each<[string, PolicyRule, Partial<AuthorizerAttributes>, boolean]>([
+test.each<
+  [
+    title: string,
+    policyRule: PolicyRule,
+    attributes: Partial<AuthorizerAttributes>,
+    isAllowed: boolean,
+  ]
+>([
   ['the core group is not every group', rule('get', 'pods'), { group: 'apps' }, false],
   ['a resource is no prefix', rule('get', 'pods'), { resource: 'pod' }, false],
   ['a subresource does not include its resource', rule('get', 'pods/log'), {}, false],
@@ -74,7 +82,7 @@ test.each<[string, PolicyRule, Partial<AuthorizerAttributes>, boolean]>([
   ).toBe(isAllowed);
 });
 
-test.each<[string, object, ClientIdentity, number]>([
+test.each<[title: string, subject: object, by: ClientIdentity, code: number]>([
   ['a group is no user', { kind: 'Group', name: 'ana' }, ANA, 403],
   ['a user is no group', { kind: 'User', name: 'dev' }, { ...ANA, groups: ['dev'] }, 403],
   [
@@ -116,7 +124,7 @@ test('an update that creates an object needs the verb create too', () => {
   ).toContain('cannot create');
 });
 
-test.each<[string, PolicyRule[], PolicyRule, number]>([
+test.each<[title: string, held: PolicyRule[], granted: PolicyRule, code: number]>([
   [
     'what several rules hold together',
     [rule('get', 'pods'), rule('list', 'pods')],
@@ -218,7 +226,7 @@ describe("a service account's token", () => {
     api.create(path, object);
   };
 
-  test.each<[string, object, (api: BareApi) => unknown, boolean]>([
+  test.each<[title: string, spec: object, change: (api: BareApi) => unknown, isValid: boolean]>([
     ['is valid while its pod exists', {}, () => {}, true],
     ['is not valid for another audience', { audiences: ['vault'] }, () => {}, false],
     ['ends with its pod', {}, remove(`${PODS}/p`), false],

@@ -7,7 +7,7 @@ const boundTo = (kind: string, name: string, uid?: string) => ({
   boundObjectRef: { apiVersion: 'v1', kind, name, ...(uid && { uid }) },
 });
 
-test.each<[string, string, object, number]>([
+test.each<[title: string, account: string, spec: object, code: number]>([
   ['ten minutes', 'default', { expirationSeconds: 600 }, 201],
   ['less than ten minutes', 'default', { expirationSeconds: 599 }, 422],
   ['a missing account', 'other', {}, 404],
@@ -22,7 +22,7 @@ test.each<[string, string, object, number]>([
   expect(api.send('POST', `${TEAM}/serviceaccounts/${account}/token`, { spec }).code).toBe(code);
 });
 
-test.each<[string, string[], boolean]>([
+test.each<[title: string, groups: string[], allowed: boolean]>([
   ['is not added to system:authenticated', [], false],
   ['has the groups that are given', ['system:authenticated'], true],
 ])('the user of an access review %s', (_, groups, allowed) => {
@@ -32,7 +32,7 @@ test.each<[string, string[], boolean]>([
   ).toMatchObject({ status: { allowed } });
 });
 
-test.each<[string, string | null, string[]]>([
+test.each<[username: string, group: string | null, groups: string[]]>([
   ['ana', null, ['system:authenticated']],
   [
     'system:serviceaccount:team:app',

@@ -37,7 +37,7 @@ test('a missing request is the limit, in a pod but not in a template', () => {
   );
 });
 
-test.each<[string, object, object]>([
+test.each<[title: string, spec: object, defaulted: object]>([
   [
     'a grace period of zero is kept',
     { terminationGracePeriodSeconds: 0 },
@@ -68,7 +68,7 @@ test.each<[string, object, object]>([
 const BOTH = { cpu: '1', memory: '1Gi' };
 const GUARANTEED = { requests: BOTH, limits: BOTH };
 
-test.each<[string, object, object, string]>([
+test.each<[title: string, spec: object, resources: object, qos: string]>([
   ['requests of zero', {}, { requests: { cpu: '0' } }, 'BestEffort'],
   ['only other resources', {}, { requests: { 'ephemeral-storage': '1Gi' } }, 'BestEffort'],
   [

@@ -15,7 +15,17 @@ function getMetadata(api: BareApi, path: string): ObjectMeta | null {
   return code === 404 ? null : (body as KubeObject).metadata;
 }
 
-test.each<[string, object, string | null, (number | undefined)[], number | null]>([
+// Each number in `requests` is the grace period of one deletion. `seconds` is null if the pod is
+// gone.
+test.each<
+  [
+    title: string,
+    spec: object,
+    phase: string | null,
+    requests: (number | undefined)[],
+    seconds: number | null,
+  ]
+>([
   ['an unscheduled pod has none', {}, null, [20], null],
   ['a succeeded pod has none', BOUND, 'Succeeded', [20], null],
   ['a failed pod has none', BOUND, 'Failed', [20], null],
@@ -56,7 +66,7 @@ test('a shorter grace period counts from the first request, which alone raises t
   expect(first - remove(20)).toBe(40_000);
 });
 
-test.each<[string, string[], object, string[] | null]>([
+test.each<[title: string, finalizers: string[], options: object, left: string[] | null]>([
   ['no policy keeps an earlier one', ['orphan'], {}, ['orphan']],
   [
     'Background drops an earlier policy',
@@ -81,7 +91,7 @@ test.each<[string, string[], object, string[] | null]>([
   expect(metadata === null ? null : metadata.finalizers?.toSorted()).toEqual(left);
 });
 
-test.each<[object, string[] | null, number]>([
+test.each<[options: object, finalizers: string[] | null, warnings: number]>([
   [{}, ['orphan'], 1],
   [{ propagationPolicy: 'Background' }, null, 0],
 ])(

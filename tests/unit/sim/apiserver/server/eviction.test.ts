@@ -9,6 +9,7 @@ const VIOLATION = "would violate the pod's disruption budget";
 const NOT_READY = { conditions: [{ type: 'Ready', status: 'False' }] };
 const ONE_LEFT = { disruptionsAllowed: 1, currentHealthy: 3 };
 
+/** Changes to the pod's status, and to the spec and status of its budget. */
 interface Situation {
   readonly pod?: object;
   readonly spec?: object;
@@ -51,7 +52,7 @@ const evict = (api: BareApi, query = '', deleteOptions?: object) =>
 const getBudget = (api: BareApi) => api.must<PodDisruptionBudget>('GET', `${BUDGETS}/b`).status;
 const getPod = (api: BareApi) => api.must<Pod>('GET', `${PODS}/p`);
 
-test.each<[string, Situation, string, number]>([
+test.each<[title: string, situation: Situation, refusal: string, disruptionsLeft: number]>([
   ['a succeeded pod spends no budget', { pod: { phase: 'Succeeded' }, status: ONE_LEFT }, '', 1],
   ['a failed pod ignores the budget', { pod: { phase: 'Failed' } }, '', 0],
   [
@@ -98,13 +99,13 @@ test.each<[string, Situation, string, number]>([
     VIOLATION,
     1,
   ],
-])('%s', (_, situation, refusal, left) => {
+])('%s', (_, situation, refusal, disruptionsLeft) => {
   const api = prepare(situation);
   expect(getRefusal(evict(api))).toEqual(refusalWith(refusal));
-  expect(getBudget(api)?.disruptionsAllowed).toBe(left);
+  expect(getBudget(api)?.disruptionsAllowed).toBe(disruptionsLeft);
 });
 
-test.each<[string, string, object | undefined]>([
+test.each<[title: string, query: string, options: object | undefined]>([
   ['the query', '?dryRun=All', undefined],
   ['the delete options', '', { dryRun: ['All'] }],
 ])(

@@ -6,7 +6,7 @@ import { applyStrategicMergePatch } from '../../../../../src/sim/apiserver/serve
 
 const DOCUMENT = { list: [1, 2], 'a/b': 3, '~1': 4 };
 
-test.each<[string, Record<string, unknown>[], object | undefined]>([
+test.each<[title: string, patch: Record<string, unknown>[], changed: object | undefined]>([
   ['add inserts before an index', [{ op: 'add', path: '/list/1', value: 9 }], { list: [1, 9, 2] }],
   [
     'add appends at the length and at -',
@@ -55,7 +55,7 @@ test.each<[string, Record<string, unknown>[], object | undefined]>([
 const [A, B, C] = ['a', 'b', 'c'].map((name) => ({ name, image: '1' }));
 const SPEC = { containers: [A, B], tolerations: [{ key: 'a' }], nodeSelector: { a: '1', b: '1' } };
 
-test.each<[string, object, object]>([
+test.each<[title: string, patch: object, changed: object]>([
   [
     'a list without a merge key is replaced',
     { tolerations: [{ key: 'b' }] },

@@ -8,7 +8,7 @@ import { BareApi, getRefusal, inGroup, named, TEAM } from '../bareApi';
 const MAP = `${TEAM}/configmaps/m`;
 const APPLY = { 'content-type': 'application/apply-patch+yaml' };
 
-/** `a`, `b` and `b!` apply the data, the last with force. `u` patches it. */
+/** The managers `a` and `b` apply the data, and `b!` is `b` with force. `u` sends a merge patch. */
 type Write = [manager: string, data: Record<string, string | null>];
 
 function write(api: BareApi, [manager, data]: Write): number {
@@ -23,7 +23,8 @@ function write(api: BareApi, [manager, data]: Write): number {
   ).code;
 }
 
-test.each<[string, Write[], number, object, string[]]>([
+// Each case starts after `a` has applied x=1 and y=1. `code` is that of the last write.
+test.each<[title: string, writes: Write[], code: number, data: object, managers: string[]]>([
   ['a field that is no longer applied is removed', [['a', { x: '1' }]], 200, { x: '1' }, ['a']],
   [
     'a shared field stays when one owner gives it up',

@@ -8,7 +8,7 @@ const summarize = (events: ApiWatch['events']) =>
   events.map(({ type, object }) => `${type} ${object.metadata.name} ${object.metadata.labels?.v}`);
 const label = (v: string) => ({ metadata: { labels: { v } } });
 
-test.each<[string, string, string[]]>([
+test.each<[title: string, selector: string, events: string[]]>([
   [
     'everything after its version',
     '',

@@ -12,7 +12,7 @@ const DEPLOYMENTS = inGroup('apps', 'deployments');
 const LEASES = inGroup('coordination.k8s.io', 'leases');
 
 describe('a write to a Deployment', () => {
-  test.each<[string, string, object, object]>([
+  test.each<[title: string, suffix: string, patch: object, stored: object]>([
     [
       'raises the generation for the spec',
       '',
@@ -87,7 +87,7 @@ describe('a write to a Deployment', () => {
   });
 });
 
-test.each<[string, Method, string, object, number]>([
+test.each<[title: string, method: Method, path: string, body: object, code: number]>([
   [
     "another namespace than the path's",
     'POST',
@@ -153,7 +153,7 @@ describe('a binding', () => {
       ),
     );
 
-  test.each<[string, object, boolean]>([
+  test.each<[refusal: string, spec: object, isDeleted: boolean]>([
     ['is already assigned to node "n1"', { nodeName: 'n1' }, false],
     ['has non-empty .spec.schedulingGates', { schedulingGates: [{ name: 'g' }] }, false],
     ['is being deleted', {}, true],
@@ -181,7 +181,7 @@ describe('a pod update', () => {
   const toleration = { key: 'a', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 5 };
   const GATED = { schedulingGates: [{ name: 'g' }], nodeSelector: { a: '1' } };
 
-  test.each<[string, object, object, string]>([
+  test.each<[title: string, before: object, spec: object, refusal: string]>([
     ['may shorten the deadline', { activeDeadlineSeconds: 9 }, { activeDeadlineSeconds: 8 }, ''],
     [
       'may not extend the deadline',
@@ -264,7 +264,7 @@ describe('a Service', () => {
     ).toBe(code);
   });
 
-  test.each<[string, object, number]>([
+  test.each<[title: string, spec: object, count: number]>([
     [
       'one for TCP and UDP on the same port',
       {
@@ -289,7 +289,7 @@ describe('a Service', () => {
   });
 });
 
-test.each<[string, object, object, string]>([
+test.each<[title: string, fields: object, patch: object, refusal: string]>([
   [
     'stringData wins over data',
     { data: { a: 'MQ==' } },

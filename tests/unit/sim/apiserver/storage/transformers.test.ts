@@ -12,7 +12,7 @@ const SECRETS = { apiVersion: 'v1', resource: 'secrets' };
 const key = (name: string, digest = name): EncryptionKey => ({ provider: 'aescbc', name, digest });
 const [OLD, NEW] = [key('old'), key('new')];
 
-test.each<[string, EncryptionConfig, EncryptionKey | null]>([
+test.each<[title: string, config: EncryptionConfig, used: EncryptionKey | null]>([
   ['the first key', { 'secrets.': [NEW, OLD] }, NEW],
   ['no key if identity comes first', { 'secrets.': [null, OLD] }, null],
   ['no key if they are exempt from a wildcard', { 'secrets.': [null], '*.*': [NEW] }, null],
@@ -22,7 +22,14 @@ test.each<[string, EncryptionConfig, EncryptionKey | null]>([
   expect(getWriteKey(config, SECRETS)).toBe(used),
 );
 
-test.each<[string, (EncryptionKey | null)[] | null, EncryptionKey | null, boolean]>([
+test.each<
+  [
+    title: string,
+    keys: (EncryptionKey | null)[] | null,
+    used: EncryptionKey | null,
+    isRead: boolean,
+  ]
+>([
   ['any listed key reads its values', [NEW, OLD], OLD, true],
   ['a removed key reads nothing', [NEW, null], OLD, false],
   ['a key with the same name and another secret reads nothing', [key('old', 'other')], OLD, false],

@@ -39,7 +39,7 @@ const ended = (type: string, seconds: number) =>
     conditions: [{ type, status: 'True' }],
   });
 const ACTIVE = status({ active: [{ name: 'a', uid: 'uid-a' }] });
-const IDLE = { suspend: true };
+const SUSPENDED = { suspend: true };
 const STATUS = 'PUT cronjobs/web/status';
 /** The Job of 11:59, one minute ago. */
 const NAME = `web-${EPOCH / 60e6 - 1}`;
@@ -90,18 +90,18 @@ testSyncs(cronJobController, 'default/web', [
   ],
   [
     'a deleted Job leaves the active list',
-    [cronJob(IDLE, ACTIVE)],
+    [cronJob(SUSPENDED, ACTIVE)],
     { events: ['MissingJob'], sent: { [STATUS]: { status: lacking('active') } } },
   ],
   [
     'a Job that only the server knows stays active',
-    [cronJob(IDLE, ACTIVE)],
+    [cronJob(SUSPENDED, ACTIVE)],
     [],
     { replies: { 'GET jobs/a': job('a') } },
   ],
   [
     'a running Job that is not listed gets a warning',
-    [cronJob(IDLE), job('a')],
+    [cronJob(SUSPENDED), job('a')],
     { writes: [], events: ['UnexpectedJob'] },
   ],
   [
@@ -113,7 +113,7 @@ testSyncs(cronJobController, 'default/web', [
   [
     'lastSuccessfulTime is the latest success',
     [
-      cronJob(IDLE),
+      cronJob(SUSPENDED),
       job('a', ended('Complete', 5)),
       job('b', ended('Complete', 9)),
       job('c', ended('Failed', 1)),
@@ -122,13 +122,13 @@ testSyncs(cronJobController, 'default/web', [
   ],
   [
     'the Job that started first leaves the history first',
-    [cronJob(IDLE), job('a', ended('Failed', 5)), job('b', ended('Failed', 9))],
+    [cronJob(SUSPENDED), job('a', ended('Failed', 5)), job('b', ended('Failed', 9))],
     { events: ['SuccessfulDelete'], sent: { 'DELETE jobs/b': {} } },
   ],
   [
     "another owner's Jobs are no history",
     [
-      cronJob({ ...IDLE, failedJobsHistoryLimit: 0 }),
+      cronJob({ ...SUSPENDED, failedJobsHistoryLimit: 0 }),
       job('a', ended('Failed', 5), meta({ ownerReferences: null })),
     ],
     [],
@@ -158,7 +158,10 @@ testSyncs(cronJobController, 'default/web', [
   [
     'two running Jobs are both expected',
     [
-      cronJob(IDLE, status({ active: ['a', 'b'].map((name) => ({ name, uid: `uid-${name}` })) })),
+      cronJob(
+        SUSPENDED,
+        status({ active: ['a', 'b'].map((name) => ({ name, uid: `uid-${name}` })) }),
+      ),
       job('a'),
       job('b'),
     ],

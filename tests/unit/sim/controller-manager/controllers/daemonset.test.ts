@@ -22,17 +22,19 @@ import {
   WORKLOAD,
 } from '../../../../support/kubeObjects';
 
-const set = (...more: object[]) => stored<DaemonSet>('DaemonSet', 'web', WORKLOAD, ...more);
-const OWNED = ownedBy(set());
+const daemonSet = (...more: object[]) => stored<DaemonSet>('DaemonSet', 'web', WORKLOAD, ...more);
+const OWNED = ownedBy(daemonSet());
 const hashed = (hash: string) => labeled({ ...WEB, 'controller-revision-hash': hash });
+/** The revision `new` has the DaemonSet's current template. */
 const revision = (hash: string, number: number) =>
   stored('ControllerRevision', hash, OWNED, hashed(hash), {
     revision: number,
-    data: hash === 'new' ? spec({ template: { ...set().spec.template, $patch: 'replace' } }) : {},
+    data:
+      hash === 'new' ? spec({ template: { ...daemonSet().spec.template, $patch: 'replace' } }) : {},
   });
 const daemon = (name: string, on: string, hash = 'new', ...more: object[]) =>
   pod(name, OWNED, onNode(on), hashed(hash), ...more);
-const world = (...objects: KubeObject[]) => [
+const withNodeAndRevisions = (...objects: KubeObject[]) => [
   revision('old', 2),
   revision('new', 3),
   node('n1'),
@@ -41,39 +43,39 @@ const world = (...objects: KubeObject[]) => [
 const STATUS = 'PUT daemonsets/web/status';
 const reports = (fields: object) => ({ sent: { [STATUS]: status(fields) } });
 const rolling = (maxSurge: number | string, maxUnavailable: number | string) =>
-  set(spec({ updateStrategy: { rollingUpdate: { maxSurge, maxUnavailable } } }));
+  daemonSet(spec({ updateStrategy: { rollingUpdate: { maxSurge, maxUnavailable } } }));
 const twoOld = [node('n2'), daemon('a', 'n1', 'old'), daemon('b', 'n2', 'old')];
 
 testSyncs(daemonSetController, 'default/web', [
   [
     'of two pods on a node the oldest stays',
-    world(set(), daemon('a', 'n1', 'new', createdAgo(1)), daemon('b', 'n1')),
+    withNodeAndRevisions(daemonSet(), daemon('a', 'n1', 'new', createdAgo(1)), daemon('b', 'n1')),
     ['DELETE pods/a', STATUS],
   ],
   [
     'a terminating pod is not replaced before it is gone',
-    world(set(), daemon('a', 'n1', 'new', DELETING)),
+    withNodeAndRevisions(daemonSet(), daemon('a', 'n1', 'new', DELETING)),
     [STATUS],
   ],
   [
     'a deleted pod that has terminated is replaced',
-    world(set(), daemon('a', 'n1', 'new', DELETING, phase('Failed'))),
+    withNodeAndRevisions(daemonSet(), daemon('a', 'n1', 'new', DELETING, phase('Failed'))),
     ['POST pods', STATUS],
   ],
   [
     'a pod that has succeeded is deleted',
-    world(set(), daemon('a', 'n1', 'new', phase('Succeeded'))),
+    withNodeAndRevisions(daemonSet(), daemon('a', 'n1', 'new', phase('Succeeded'))),
     ['DELETE pods/a', STATUS],
   ],
   [
     'a bound pod of a deleted node is left to the pod garbage collector',
-    world(set(), daemon('a', 'n1'), daemon('b', 'gone')),
+    withNodeAndRevisions(daemonSet(), daemon('a', 'n1'), daemon('b', 'gone')),
     { writes: [STATUS], ...reports({ numberMisscheduled: 0, desiredNumberScheduled: 1 }) },
   ],
   [
     'an unbound pod for a deleted node is deleted',
-    world(
-      set(),
+    withNodeAndRevisions(
+      daemonSet(),
       daemon('a', 'n1'),
       daemon(
         'b',
@@ -96,13 +98,13 @@ testSyncs(daemonSetController, 'default/web', [
   ],
   [
     'a pod under a NoSchedule taint stays, and is misscheduled',
-    world(set(), node('n1', tainted('k', 'NoSchedule')), daemon('a', 'n1')),
+    withNodeAndRevisions(daemonSet(), node('n1', tainted('k', 'NoSchedule')), daemon('a', 'n1')),
     { writes: [STATUS], ...reports({ numberMisscheduled: 1, currentNumberScheduled: 0 }) },
   ],
   [
     'the status counts updated and ready pods',
-    world(
-      set(spec({ updateStrategy: { type: 'OnDelete' } })),
+    withNodeAndRevisions(
+      daemonSet(spec({ updateStrategy: { type: 'OnDelete' } })),
       ...twoOld,
       daemon('b', 'n2', 'new', UNREADY),
     ),
@@ -110,76 +112,101 @@ testSyncs(daemonSetController, 'default/web', [
   ],
   [
     'a percentage of maxUnavailable rounds up',
-    world(rolling(0, '51%'), ...twoOld),
+    withNodeAndRevisions(rolling(0, '51%'), ...twoOld),
     ['DELETE pods/a', 'DELETE pods/b', STATUS],
   ],
   [
     'an unavailable new pod uses up maxUnavailable',
-    world(set(), ...twoOld, daemon('a', 'n1', 'new', UNREADY)),
+    withNodeAndRevisions(daemonSet(), ...twoOld, daemon('a', 'n1', 'new', UNREADY)),
     [STATUS],
   ],
   [
     'unavailable old pods are replaced regardless',
-    world(set(), node('n2'), daemon('a', 'n1', 'old', UNREADY), daemon('b', 'n2', 'old', UNREADY)),
+    withNodeAndRevisions(
+      daemonSet(),
+      node('n2'),
+      daemon('a', 'n1', 'old', UNREADY),
+      daemon('b', 'n2', 'old', UNREADY),
+    ),
     ['DELETE pods/a', 'DELETE pods/b', STATUS],
   ],
-  ['a surge creates before it deletes', world(rolling(1, 0), ...twoOld), ['POST pods', STATUS]],
+  [
+    'a surge creates before it deletes',
+    withNodeAndRevisions(rolling(1, 0), ...twoOld),
+    ['POST pods', STATUS],
+  ],
   [
     'a percentage of maxSurge rounds up',
-    world(rolling('51%', 0), ...twoOld),
+    withNodeAndRevisions(rolling('51%', 0), ...twoOld),
     ['POST pods', 'POST pods', STATUS],
   ],
   [
     'an unready new pod uses up maxSurge, and the old pod stays',
-    world(rolling(1, 0), ...twoOld, daemon('c', 'n1', 'new', UNREADY)),
+    withNodeAndRevisions(rolling(1, 0), ...twoOld, daemon('c', 'n1', 'new', UNREADY)),
     [STATUS],
   ],
   [
     'the old pod goes once the new one is available',
-    world(rolling(1, 0), ...twoOld, daemon('c', 'n1')),
+    withNodeAndRevisions(rolling(1, 0), ...twoOld, daemon('c', 'n1')),
     ['DELETE pods/a', STATUS],
   ],
   [
     'an unready old pod goes at once in a surge',
-    world(rolling(1, 0), daemon('a', 'n1', 'old', UNREADY), daemon('c', 'n1', 'new', UNREADY)),
+    withNodeAndRevisions(
+      rolling(1, 0),
+      daemon('a', 'n1', 'old', UNREADY),
+      daemon('c', 'n1', 'new', UNREADY),
+    ),
     ['DELETE pods/a', STATUS],
   ],
   [
     'the oldest revision beyond the limit is pruned',
-    world(revision('z', 1), set(spec({ revisionHistoryLimit: 1 })), daemon('a', 'n1')),
+    withNodeAndRevisions(
+      revision('z', 1),
+      daemonSet(spec({ revisionHistoryLimit: 1 })),
+      daemon('a', 'n1'),
+    ),
     [STATUS, 'DELETE controllerrevisions/z'],
   ],
   [
     "a pod's revision is not pruned",
-    world(
-      set(spec({ revisionHistoryLimit: 0, updateStrategy: { type: 'OnDelete' } })),
+    withNodeAndRevisions(
+      daemonSet(spec({ revisionHistoryLimit: 0, updateStrategy: { type: 'OnDelete' } })),
       daemon('a', 'n1', 'old'),
     ),
     [STATUS],
   ],
   [
     'a pod on a node that no longer matches is deleted',
-    world(set(), node('n1', tainted('k', 'NoExecute')), daemon('a', 'n1')),
+    withNodeAndRevisions(daemonSet(), node('n1', tainted('k', 'NoExecute')), daemon('a', 'n1')),
     ['DELETE pods/a', STATUS],
   ],
   [
     'a terminating pod is not deleted again',
-    world(set(), node('n1', tainted('k', 'NoExecute')), daemon('a', 'n1', 'new', DELETING)),
+    withNodeAndRevisions(
+      daemonSet(),
+      node('n1', tainted('k', 'NoExecute')),
+      daemon('a', 'n1', 'new', DELETING),
+    ),
     [STATUS],
   ],
   [
     'a terminating old pod uses up maxUnavailable',
-    world(set(), ...twoOld, daemon('a', 'n1', 'old', DELETING)),
+    withNodeAndRevisions(daemonSet(), ...twoOld, daemon('a', 'n1', 'old', DELETING)),
     [STATUS],
   ],
   [
     'nodes that need no pod do not use up maxUnavailable',
-    world(set(), ...twoOld, node('n3', tainted('k', 'NoSchedule'))),
+    withNodeAndRevisions(daemonSet(), ...twoOld, node('n3', tainted('k', 'NoSchedule'))),
     ['DELETE pods/a', STATUS],
   ],
   [
     'a failed pod on a node is not mistaken for its surge',
-    world(rolling(1, 0), daemon('a', 'n1'), daemon('b', 'n1', 'new', phase('Failed'))),
+    withNodeAndRevisions(
+      rolling(1, 0),
+      daemon('a', 'n1'),
+      daemon('b', 'n1', 'new', phase('Failed')),
+    ),
     ['DELETE pods/b', STATUS],
   ],
 ]);
@@ -205,14 +232,16 @@ test.each([
 
 test('a failed creation is not waited for, and a successful one is', () => {
   const createsAgain = (replies = {}) => {
-    const bench = new ControllerBench(daemonSetController, world(set()), { replies });
+    const bench = new ControllerBench(daemonSetController, withNodeAndRevisions(daemonSet()), {
+      replies,
+    });
     bench.sync('default/web');
     return bench.sync('default/web').writes.includes('POST pods');
   };
   expect([createsAgain({ 'POST pods': 403 }), createsAgain()]).toEqual([true, false]);
 });
 
-const selective = set(spec({ template: spec({ nodeSelector: WEB }) }));
+const selective = daemonSet(spec({ template: spec({ nodeSelector: WEB }) }));
 
 testChanges(daemonSetController, [
   [

@@ -34,7 +34,7 @@ const REVISION = 'deployment.kubernetes.io/revision';
 const HISTORY = 'deployment.kubernetes.io/revision-history';
 
 /** The ReplicaSet named `new` has the Deployment's template. A lower revision is older. */
-function set(name: string, revision: number, replicas: number, ...more: object[]) {
+function replicaSet(name: string, revision: number, replicas: number, ...more: object[]) {
   const image = name === 'new' ? 'web:1' : name;
   return stored<ReplicaSet>(
     'ReplicaSet',
@@ -65,6 +65,7 @@ const progressing = (reason: string, seconds = 0) =>
   status({
     conditions: [{ type: 'Progressing', status: 'True', reason, lastUpdateTime: ago(seconds) }],
   });
+/** The outcome in which these ReplicaSets are scaled to these sizes. */
 const sizes = (byName: Record<string, number>) => ({
   sent: Object.fromEntries(
     Object.entries(byName).map(([name, replicas]) => [
@@ -73,7 +74,10 @@ const sizes = (byName: Record<string, number>) => ({
     ]),
   ),
 });
-const never = (write: string) => ({ writes: expect.not.arrayContaining([write]), failed: false });
+const withoutWrite = (write: string) => ({
+  writes: expect.not.arrayContaining([write]),
+  failed: false,
+});
 const CREATE = `POST replicasets/${buildNewReplicaSet(deployment(), 1, 0).metadata.name}`;
 const PAUSED = spec({ paused: true });
 const RECREATE = spec({ strategy: { type: 'Recreate' } });
@@ -92,8 +96,8 @@ testSyncs(deploymentController, 'default/web', [
     'a new ReplicaSet gets the next revision, minReadySeconds and the annotations',
     [
       deployment(spec({ minReadySeconds: 5 }), annotated({ note: 'x' })),
-      set('a', 7, 4),
-      set('b', 2, 0),
+      replicaSet('a', 7, 4),
+      replicaSet('b', 2, 0),
     ],
     {
       sent: {
@@ -127,12 +131,12 @@ testSyncs(deploymentController, 'default/web', [
   ],
   [
     'a rollback gives the old ReplicaSet the next revision, and records its earlier ones',
-    [deployment(), set('new', 3, 0, annotated({ [HISTORY]: '1' })), set('a', 4, 4)],
+    [deployment(), replicaSet('new', 3, 0, annotated({ [HISTORY]: '1' })), replicaSet('a', 4, 4)],
     { sent: { 'PUT replicasets/new': annotated({ [REVISION]: '5', [HISTORY]: '1,3' }) } },
   ],
   [
     'a change of minReadySeconds reaches the ReplicaSet',
-    [deployment(spec({ minReadySeconds: 5 })), set('new', 1, 4)],
+    [deployment(spec({ minReadySeconds: 5 })), replicaSet('new', 1, 4)],
     { sent: { 'PUT replicasets/new': spec({ minReadySeconds: 5 }) } },
   ],
   [
@@ -147,18 +151,18 @@ testSyncs(deploymentController, 'default/web', [
   ],
   [
     'a name that another template has raises the collision count',
-    [deployment(), set(CREATE.split('/')[1] ?? '', 1, 0)],
+    [deployment(), replicaSet(CREATE.split('/')[1] ?? '', 1, 0)],
     { failed: true, ...reports({ collisionCount: 1 }) },
     { replies: { [CREATE]: 409 } },
   ],
   [
     'a pause is shown in the Progressing condition',
-    [deployment(PAUSED), set('new', 1, 4)],
+    [deployment(PAUSED), replicaSet('new', 1, 4)],
     condition('Progressing', 'Unknown', 'DeploymentPaused'),
   ],
   [
     'a pause does not hide an exceeded deadline',
-    [deployment(PAUSED, progressing('ProgressDeadlineExceeded')), set('new', 1, 4)],
+    [deployment(PAUSED, progressing('ProgressDeadlineExceeded')), replicaSet('new', 1, 4)],
     condition('Progressing', 'True', 'ProgressDeadlineExceeded'),
   ],
   [
@@ -168,99 +172,107 @@ testSyncs(deploymentController, 'default/web', [
         progressing('DeploymentPaused', 9_000),
         status({ replicas: 4, updatedReplicas: 4 }),
       ),
-      set('new', 1, 4, status({ readyReplicas: 0, availableReplicas: 0 })),
+      replicaSet('new', 1, 4, status({ readyReplicas: 0, availableReplicas: 0 })),
     ],
     condition('Progressing', 'Unknown', 'DeploymentResumed'),
   ],
-  ['a paused Deployment is still scaled', [deployment(PAUSED), set('a', 1, 2)], sizes({ a: 4 })],
+  [
+    'a paused Deployment is still scaled',
+    [deployment(PAUSED), replicaSet('a', 1, 2)],
+    sizes({ a: 4 }),
+  ],
   [
     'without active or new ReplicaSets the latest is scaled',
-    [deployment(PAUSED), set('b', 1, 0), set('a', 2, 0)],
+    [deployment(PAUSED), replicaSet('b', 1, 0), replicaSet('a', 2, 0)],
     sizes({ a: 4 }),
   ],
   [
     'a saturated new ReplicaSet ends the old ones',
     [
       deployment(PAUSED),
-      set('a', 1, 1),
-      set('new', 2, 4, annotated({ 'deployment.kubernetes.io/desired-replicas': '4' })),
+      replicaSet('a', 1, 1),
+      replicaSet('new', 2, 4, annotated({ 'deployment.kubernetes.io/desired-replicas': '4' })),
     ],
     sizes({ a: 0 }),
   ],
   [
     'history is cleaned up when the rollout is complete',
-    [deployment(NO_HISTORY, COMPLETE), set('a', 1, 0), set('new', 2, 4)],
+    [deployment(NO_HISTORY, COMPLETE), replicaSet('a', 1, 0), replicaSet('new', 2, 4)],
     { writes: expect.arrayContaining(['DELETE replicasets/a']) },
   ],
   [
     'history is cleaned up during a pause',
-    [deployment(NO_HISTORY, PAUSED), set('a', 1, 0), set('new', 2, 4)],
+    [deployment(NO_HISTORY, PAUSED), replicaSet('a', 1, 0), replicaSet('new', 2, 4)],
     { writes: expect.arrayContaining(['DELETE replicasets/a']) },
   ],
   [
     'history is kept during a rollout',
-    [deployment(NO_HISTORY), set('a', 1, 0), set('new', 2, 4)],
-    never('DELETE replicasets/a'),
+    [deployment(NO_HISTORY), replicaSet('a', 1, 0), replicaSet('new', 2, 4)],
+    withoutWrite('DELETE replicasets/a'),
   ],
   [
     'Recreate waits for a terminating old pod',
-    [deployment(RECREATE), set('a', 1, 0), pod('p', ownedBy(set('a', 1, 0)), DELETING)],
-    never(CREATE),
+    [
+      deployment(RECREATE),
+      replicaSet('a', 1, 0),
+      pod('p', ownedBy(replicaSet('a', 1, 0)), DELETING),
+    ],
+    withoutWrite(CREATE),
   ],
   [
     'Recreate waits while an old ReplicaSet reports pods',
-    [deployment(RECREATE), set('a', 1, 0, status({ replicas: 1 }))],
-    never(CREATE),
+    [deployment(RECREATE), replicaSet('a', 1, 0, status({ replicas: 1 }))],
+    withoutWrite(CREATE),
   ],
   [
     "Recreate does not wait for the new ReplicaSet's pods",
-    [deployment(RECREATE), set('new', 1, 1), pod('p', ownedBy(set('new', 1, 1)))],
+    [deployment(RECREATE), replicaSet('new', 1, 1), pod('p', ownedBy(replicaSet('new', 1, 1)))],
     sizes({ new: 4 }),
   ],
   [
     'the oldest ReplicaSet is scaled down first',
     [
       deployment(),
-      set('b', 1, 2),
-      set('a', 2, 2),
-      set('new', 3, 1, status({ availableReplicas: 0 })),
+      replicaSet('b', 1, 2),
+      replicaSet('a', 2, 2),
+      replicaSet('new', 3, 1, status({ availableReplicas: 0 })),
     ],
     sizes({ b: 1 }),
   ],
   [
     'Available needs replicas minus maxUnavailable',
-    [deployment(), set('new', 1, 4, status({ availableReplicas: 3 }))],
+    [deployment(), replicaSet('new', 1, 4, status({ availableReplicas: 3 }))],
     condition('Available', 'True', 'MinimumReplicasAvailable'),
   ],
   [
     'Available is false with one pod fewer',
-    [deployment(), set('new', 1, 4, status({ availableReplicas: 2 }))],
+    [deployment(), replicaSet('new', 1, 4, status({ availableReplicas: 2 }))],
     condition('Available', 'False', 'MinimumReplicasUnavailable'),
   ],
   [
     'Recreate allows no unavailable pod',
-    [deployment(RECREATE), set('new', 1, 4, status({ availableReplicas: 3 }))],
+    [deployment(RECREATE), replicaSet('new', 1, 4, status({ availableReplicas: 3 }))],
     condition('Available', 'False', 'MinimumReplicasUnavailable'),
   ],
   [
     "the new ReplicaSet's failure is the one shown",
     [
       deployment(),
-      set('a', 1, 0, failing('FailedDelete')),
-      set('new', 2, 4, failing('FailedCreate')),
+      replicaSet('a', 1, 0, failing('FailedDelete')),
+      replicaSet('new', 2, 4, failing('FailedCreate')),
     ],
     condition('ReplicaFailure', 'True', 'FailedCreate'),
   ],
   [
     "an old ReplicaSet's failure is shown too",
-    [deployment(), set('a', 1, 0, failing('FailedDelete')), set('new', 2, 4)],
+    [deployment(), replicaSet('a', 1, 0, failing('FailedDelete')), replicaSet('new', 2, 4)],
     condition('ReplicaFailure', 'True', 'FailedDelete'),
   ],
   [
     'a pod that recovers after a complete rollout starts no new one',
     [
       deployment(progressing('NewReplicaSetAvailable', 9_000)),
-      set('new', 1, 4, status({ availableReplicas: 1 })),
+      replicaSet('new', 1, 4, status({ availableReplicas: 1 })),
     ],
     condition('Progressing', 'True', 'NewReplicaSetAvailable'),
   ],
@@ -269,7 +281,7 @@ testSyncs(deploymentController, 'default/web', [
     [
       deployment(PAUSED, spec({ replicas: 2 })),
       ...['a', 'b'].map((name, i) =>
-        set(name, i + 1, 1, annotated({ 'deployment.kubernetes.io/max-replicas': '2' })),
+        replicaSet(name, i + 1, 1, annotated({ 'deployment.kubernetes.io/max-replicas': '2' })),
       ),
     ],
     sizes({ a: 1, b: 2 }),
@@ -278,40 +290,52 @@ testSyncs(deploymentController, 'default/web', [
     'Recreate waits for one running pod among finished ones',
     [
       deployment(RECREATE),
-      set('a', 1, 0),
-      pod('p', ownedBy(set('a', 1, 0))),
-      pod('q', ownedBy(set('a', 1, 0)), status({ phase: 'Failed' })),
+      replicaSet('a', 1, 0),
+      pod('p', ownedBy(replicaSet('a', 1, 0))),
+      pod('q', ownedBy(replicaSet('a', 1, 0)), status({ phase: 'Failed' })),
     ],
-    never(CREATE),
+    withoutWrite(CREATE),
   ],
   [
     'Recreate scales down an active ReplicaSet before it creates one, whatever the history',
-    [deployment(RECREATE), set('a', 1, 0), set('b', 2, 4, status({ replicas: 0 }))],
-    never(CREATE),
+    [deployment(RECREATE), replicaSet('a', 1, 0), replicaSet('b', 2, 4, status({ replicas: 0 }))],
+    withoutWrite(CREATE),
   ],
 ]);
 
 test.each([
   [
     'the lowest revision goes, whatever its age',
-    [set('a', 2, 0, createdAgo(900)), set('b', 1, 0)],
+    [replicaSet('a', 2, 0, createdAgo(900)), replicaSet('b', 1, 0)],
     ['b'],
   ],
-  ['one that still has pods stays', [set('a', 1, 0, status({ replicas: 1 })), set('b', 2, 0)], []],
-  ['one that wants pods stays', [set('a', 1, 1, status({ replicas: 0 })), set('b', 2, 0)], []],
   [
-    'one whose status is out of date stays',
-    [set('a', 1, 0, meta({ generation: 2 })), set('b', 2, 0)],
+    'one that still has pods stays',
+    [replicaSet('a', 1, 0, status({ replicas: 1 })), replicaSet('b', 2, 0)],
     [],
   ],
-  ['one that is being deleted does not count', [set('a', 1, 0), set('b', 2, 0, DELETING)], []],
+  [
+    'one that wants pods stays',
+    [replicaSet('a', 1, 1, status({ replicas: 0 })), replicaSet('b', 2, 0)],
+    [],
+  ],
+  [
+    'one whose status is out of date stays',
+    [replicaSet('a', 1, 0, meta({ generation: 2 })), replicaSet('b', 2, 0)],
+    [],
+  ],
+  [
+    'one that is being deleted does not count',
+    [replicaSet('a', 1, 0), replicaSet('b', 2, 0, DELETING)],
+    [],
+  ],
 ])('beyond the revision history limit, %s', (_, old, names) => {
   const excess = getReplicaSetsToCleanUp(deployment(spec({ revisionHistoryLimit: 1 })), old);
   expect(excess.map(({ metadata }) => metadata.name)).toEqual(names);
 });
 
 test('of two ReplicaSets with the current template, the older is the new one', () => {
-  const [older, younger] = [set('new', 1, 0), set('new', 2, 0)];
+  const [older, younger] = [replicaSet('new', 1, 0), replicaSet('new', 2, 0)];
   expect(splitNewAndOldReplicaSets(deployment(), [younger, older]).newest).toBe(older);
 });
 
@@ -323,20 +347,20 @@ test('a rollout is not complete before its generation is observed', () => {
   expect(isDeploymentComplete(deployment(meta({ generation: 2 })), COMPLETE.status)).toBe(false);
 });
 
-const orphan = set('a', 1, 0, meta({ ownerReferences: null }));
+const orphan = replicaSet('a', 1, 0, meta({ ownerReferences: null }));
 const oldPod = pod('p', ownedBy(orphan));
 
 testChanges(deploymentController, [
   ['a matching orphaned ReplicaSet queues the Deployment', [deployment()], orphan, ['default/web']],
   [
     'a ReplicaSet that loses its owner queues that owner',
-    [deployment(), set('a', 1, 0)],
+    [deployment(), replicaSet('a', 1, 0)],
     patched(orphan, labeled({ app: 'db' })),
     ['default/web'],
   ],
   [
     'the last deleted pod queues a Recreate Deployment',
-    [deployment(RECREATE), set('a', 1, 0), oldPod],
+    [deployment(RECREATE), replicaSet('a', 1, 0), oldPod],
     { deleted: oldPod },
     ['default/web'],
   ],

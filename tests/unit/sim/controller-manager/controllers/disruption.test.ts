@@ -18,7 +18,7 @@ import {
 
 const budget = (limit: object, ...more: object[]) =>
   stored('PodDisruptionBudget', 'web', spec({ selector: { matchLabels: WEB }, ...limit }), ...more);
-const set = (name: string, replicas: number, ...more: object[]) =>
+const replicaSet = (name: string, replicas: number, ...more: object[]) =>
   stored('ReplicaSet', name, WORKLOAD, spec({ replicas }), ...more);
 const counts = (fields: object) => ({
   sent: { 'PUT poddisruptionbudgets/web/status': { status: fields } },
@@ -29,7 +29,7 @@ const withPods = (owner: KubeObject) => [
 ];
 const evicted = (seconds: number) => status({ disruptedPods: { a: ago(seconds) } });
 const deployment = stored('Deployment', 'app', WORKLOAD, spec({ replicas: 4 }));
-const three = withPods(set('rs', 3));
+const threePods = withPods(replicaSet('rs', 3));
 
 testSyncs(disruptionController, 'default/web', [
   [
@@ -50,27 +50,31 @@ testSyncs(disruptionController, 'default/web', [
   ],
   [
     'a percentage of minAvailable rounds up',
-    [budget({ minAvailable: '40%' }), ...three],
+    [budget({ minAvailable: '40%' }), ...threePods],
     counts({ desiredHealthy: 2, disruptionsAllowed: 1 }),
   ],
   [
     'a percentage of maxUnavailable rounds up',
-    [budget({ maxUnavailable: '10%' }), ...three],
+    [budget({ maxUnavailable: '10%' }), ...threePods],
     counts({ desiredHealthy: 2, disruptionsAllowed: 1 }),
   ],
   [
     'maxUnavailable 0 allows no eviction',
-    [budget({ maxUnavailable: 0 }), ...three],
+    [budget({ maxUnavailable: 0 }), ...threePods],
     counts({ desiredHealthy: 3, disruptionsAllowed: 0 }),
   ],
   [
     'maxUnavailable above the scale allows no more than all pods',
-    [budget({ maxUnavailable: 9 }), ...three],
+    [budget({ maxUnavailable: 9 }), ...threePods],
     counts({ desiredHealthy: 0, disruptionsAllowed: 3 }),
   ],
   [
     "the intended number is the Deployment's, not its ReplicaSet's",
-    [budget({ maxUnavailable: 1 }), deployment, ...withPods(set('rs', 3, ownedBy(deployment)))],
+    [
+      budget({ maxUnavailable: 1 }),
+      deployment,
+      ...withPods(replicaSet('rs', 3, ownedBy(deployment))),
+    ],
     counts({ expectedPods: 4, disruptionsAllowed: 0 }),
   ],
   [
@@ -78,8 +82,8 @@ testSyncs(disruptionController, 'default/web', [
     [
       budget({ maxUnavailable: 1 }),
       ...withPods(stored('StatefulSet', 'db', WORKLOAD, spec({ replicas: 5 }))),
-      set('rs', 2),
-      pod('d', ownedBy(set('rs', 2))),
+      replicaSet('rs', 2),
+      pod('d', ownedBy(replicaSet('rs', 2))),
     ],
     counts({ expectedPods: 7 }),
   ],
@@ -102,7 +106,7 @@ testSyncs(disruptionController, 'default/web', [
   ],
   [
     'an evicted pod is not healthy for two minutes',
-    [budget({ minAvailable: 1 }, evicted(119)), ...three],
+    [budget({ minAvailable: 1 }, evicted(119)), ...threePods],
     {
       queued: ['default/web +1'],
       ...counts({ currentHealthy: 2, disruptedPods: { a: ago(119) } }),
@@ -110,7 +114,7 @@ testSyncs(disruptionController, 'default/web', [
   ],
   [
     'an evicted pod that was never deleted counts again',
-    [budget({ minAvailable: 1 }, evicted(121)), ...three],
+    [budget({ minAvailable: 1 }, evicted(121)), ...threePods],
     { events: ['NotDeleted'], ...counts({ currentHealthy: 3 }) },
   ],
 ]);

@@ -36,6 +36,7 @@ const service = (fields: object = {}, ...more: object[]) =>
   );
 const backend = (name: string, podIP: string, ...more: object[]) =>
   pod(name, status({ podIP }), ...more);
+/** The outcome in which Endpoints are created with these subsets. */
 const lists = (...subsets: unknown[]) => ({ sent: { 'POST endpoints/web': { subsets } } });
 const mixed = [
   backend('a', '10.0.0.1'),
@@ -174,6 +175,7 @@ const slice = (name: string, manager = 'endpointslice-controller.k8s.io', ...mor
     ...more,
   );
 const CREATE = 'POST endpointslices';
+/** The outcome in which the last new slice has these endpoints. */
 const publishes = (...endpoints: unknown[]) => ({ sent: { [CREATE]: { endpoints } } });
 const zoned = node('n1', labeled({ 'topology.kubernetes.io/zone': 'z' }));
 

@@ -13,8 +13,8 @@ import {
 const owner = (...more: object[]) => stored('ReplicaSet', 'web', WORKLOAD, ...more);
 const other = stored('ReplicaSet', 'other', WORKLOAD);
 const dependent = (...more: object[]) => pod('a', ownedBy(owner()), ...more);
-const waiting = (...finalizers: string[]) => owner(DELETING, meta({ finalizers }));
-const loose = dependent(
+const deletedOwner = (...finalizers: string[]) => owner(DELETING, meta({ finalizers }));
+const nonBlockingDependent = dependent(
   meta({
     ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: 'uid-web' }],
   }),
@@ -54,7 +54,7 @@ testSyncs(garbageCollector, 'pods/default/a', [
   ],
   [
     'an owner that waits for another finalizer keeps its dependents',
-    [waiting('a/b'), dependent()],
+    [deletedOwner('a/b'), dependent()],
     [],
   ],
   [
@@ -64,12 +64,12 @@ testSyncs(garbageCollector, 'pods/default/a', [
   ],
   [
     'a foreground deletion cascades in the foreground',
-    [waiting('foregroundDeletion'), dependent(), pod('b', ownedBy(pod('a')))],
+    [deletedOwner('foregroundDeletion'), dependent(), pod('b', ownedBy(pod('a')))],
     deletes('Foreground'),
   ],
   [
     'a dependent with a second owner only lets go of the waiting one',
-    [waiting('foregroundDeletion'), other, pod('a', ownedBy(owner(), other))],
+    [deletedOwner('foregroundDeletion'), other, pod('a', ownedBy(owner(), other))],
     {
       writes: ['PATCH pods/a'],
       sent: { 'PATCH pods/a': meta({ ownerReferences: [{ uid: 'uid-web' }] }) },
@@ -84,7 +84,7 @@ testSyncs(garbageCollector, 'pods/default/a', [
   ],
   [
     'a dependent keeps blocking unless there may be a cycle',
-    [waiting('foregroundDeletion'), dependent(), pod('b', ownedBy(pod('a')))],
+    [deletedOwner('foregroundDeletion'), dependent(), pod('b', ownedBy(pod('a')))],
     ['DELETE pods/a'],
   ],
 ]);
@@ -100,29 +100,29 @@ testSyncs(garbageCollector, 'nodes/n1', [
 testSyncs(garbageCollector, 'replicasets/default/web', [
   [
     'a blocking dependent holds its owner',
-    [waiting('foregroundDeletion'), dependent()],
+    [deletedOwner('foregroundDeletion'), dependent()],
     { writes: [], queued: ['pods/default/a'] },
   ],
   [
     'a dependent without blockOwnerDeletion does not, and other finalizers stay',
-    [waiting('foregroundDeletion', 'a/b'), loose],
+    [deletedOwner('foregroundDeletion', 'a/b'), nonBlockingDependent],
     { sent: { 'PATCH replicasets/web': meta({ finalizers: ['a/b'] }) } },
   ],
   [
     'the orphan finalizer stays until the dependents are released',
-    [waiting('orphan'), dependent()],
+    [deletedOwner('orphan'), dependent()],
     { writes: ['PATCH pods/a'], failed: true },
     { replies: { 'PATCH pods/a': 500 } },
   ],
   [
     'a dependent that is gone need not be released',
-    [waiting('orphan'), dependent()],
+    [deletedOwner('orphan'), dependent()],
     ['PATCH pods/a', 'PATCH replicasets/web'],
     { replies: { 'PATCH pods/a': 404 } },
   ],
   [
     'a dependent with two owners blocks too',
-    [waiting('foregroundDeletion'), other, pod('a', ownedBy(other, owner()))],
+    [deletedOwner('foregroundDeletion'), other, pod('a', ownedBy(other, owner()))],
     [],
   ],
 ]);
@@ -137,8 +137,8 @@ testChanges(garbageCollector, [
   ['a new reference to a missing owner is checked', [pod('a')], dependent(), ['pods/default/a']],
   [
     'a dependent that stops blocking queues its owner',
-    [waiting('foregroundDeletion'), dependent()],
-    loose,
+    [deletedOwner('foregroundDeletion'), dependent()],
+    nonBlockingDependent,
     ['replicasets/default/web', 'pods/default/a'],
   ],
   [

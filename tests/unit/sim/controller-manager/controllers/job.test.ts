@@ -49,6 +49,7 @@ const exited = (exitCode: number, seconds = 900) =>
 const index = (at: number) => annotated({ 'batch.kubernetes.io/job-completion-index': String(at) });
 const STATUS = 'PUT jobs/web/status';
 const reports = (fields: unknown) => ({ sent: { [STATUS]: { status: fields } } });
+/** A Job ends with two conditions: FailureTarget and then Failed, or those of a success. */
 const endsAs = (reason: string) => reports({ conditions: [{ reason }, { reason }] });
 const INDEXED = { completionMode: 'Indexed', completions: 2, parallelism: 2 };
 const onExit = (action: string, operator: string, values: number[], more = {}) => ({

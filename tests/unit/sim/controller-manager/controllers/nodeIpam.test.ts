@@ -4,7 +4,7 @@ import { ControllerBench, testSyncs } from '../../../../support/controllerBench'
 import { DELETING, node, spec } from '../../../../support/kubeObjects';
 
 const FLAGS = { flags: { 'cluster-cidr': '10.0.0.0/22' } };
-const ranged = (name: string, podCIDR: string) => node(name, spec({ podCIDR }));
+const nodeWithRange = (name: string, podCIDR: string) => node(name, spec({ podCIDR }));
 const assigns = (podCIDR: string) => ({ sent: { 'PATCH nodes/n1': spec({ podCIDR }) } });
 
 testSyncs(
@@ -13,7 +13,7 @@ testSyncs(
   [
     [
       'a larger range of another node is skipped whole',
-      [ranged('n0', '10.0.0.0/23'), node('n1')],
+      [nodeWithRange('n0', '10.0.0.0/23'), node('n1')],
       assigns('10.0.2.0/24'),
     ],
     ['a node that is being deleted gets no range', [node('n1', DELETING)], []],
@@ -30,6 +30,6 @@ testSyncs(
 test('a released range is not the next to be assigned', () => {
   const bench = new ControllerBench(nodeIpamController, [node('n0'), node('n1')], FLAGS);
   bench.sync('n0');
-  bench.see(ranged('n0', '10.0.0.0/24'), true);
+  bench.see(nodeWithRange('n0', '10.0.0.0/24'), true);
   expect(bench.sync('n1')).toMatchObject(assigns('10.0.1.0/24'));
 });

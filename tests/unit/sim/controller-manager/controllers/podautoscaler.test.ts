@@ -70,10 +70,11 @@ function start(fields: object = {}) {
   };
 }
 
-const many = (count: number, percent: number) => Array<number>(count).fill(percent);
+/** This many pods, each with this CPU usage. */
+const podsAt = (count: number, percent: number) => Array<number>(count).fill(percent);
 const justStarted = (readySeconds: number) =>
   patched(ready('True', readySeconds), status({ startTime: ago(60) }));
-const AT_ONCE = { behavior: { scaleDown: { stabilizationWindowSeconds: 0 } } };
+const NO_STABILIZATION = { behavior: { scaleDown: { stabilizationWindowSeconds: 0 } } };
 const POLICIES = [
   { type: 'Pods', value: 1, periodSeconds: 60 },
   { type: 'Percent', value: 25, periodSeconds: 60 },
@@ -82,17 +83,27 @@ const limited = (direction: string, selectPolicy: string) => ({
   behavior: { [direction]: { stabilizationWindowSeconds: 0, selectPolicy, policies: POLICIES } },
 });
 
-test.each<[string, Sample[], number, object?]>([
+test.each<[title: string, samples: Sample[], replicas: number, fields?: object]>([
   ['a ratio of 1.1 is tolerated', [55, 55], 2],
   ['a ratio above 1.1 rounds up', [56, 56], 3],
-  ['a ratio of 0.9 is tolerated', many(20, 45), 20, AT_ONCE],
-  ['a ratio below 0.9 is not', many(20, 44), 18, AT_ONCE],
+  ['a ratio of 0.9 is tolerated', podsAt(20, 45), 20, NO_STABILIZATION],
+  ['a ratio below 0.9 is not', podsAt(20, 44), 18, NO_STABILIZATION],
   ['a pod without metrics counts as idle in a scale-up', [70, 70, null], 3],
-  ['a pod without metrics counts as fully used in a scale-down', [5, 5, 5, null], 3, AT_ONCE],
-  ['missing metrics never reverse the direction', [60, null, null, null], 4, AT_ONCE],
+  [
+    'a pod without metrics counts as fully used in a scale-down',
+    [5, 5, 5, null],
+    3,
+    NO_STABILIZATION,
+  ],
+  ['missing metrics never reverse the direction', [60, null, null, null], 4, NO_STABILIZATION],
   ['a terminating pod is ignored', [50, [500, DELETING]], 2],
   ['a Pending pod counts as idle in a scale-up', [100, [500, phase('Pending')]], 2],
-  ['an unready pod is left out of a scale-down', [25, 25, [500, phase('Pending')]], 1, AT_ONCE],
+  [
+    'an unready pod is left out of a scale-down',
+    [25, 25, [500, phase('Pending')]],
+    1,
+    NO_STABILIZATION,
+  ],
   ['a sample from before a new pod was ready is set aside', [50, [150, justStarted(29)]], 2],
   ['a sample from after it was ready counts', [50, [150, justStarted(31)]], 4],
   ['a pod that was ready once still counts', [50, [150, ready('False', 10)]], 4],
@@ -104,14 +115,14 @@ test.each<[string, Sample[], number, object?]>([
     1,
   ],
   ['without behavior, one step reaches at most four pods', [500], 4],
-  ['without behavior, one step at most doubles a larger target', many(3, 500), 6],
-  ['maxReplicas caps the proposal', many(3, 500), 5, { maxReplicas: 5 }],
-  ['minReplicas is the floor', many(4, 1), 2, { ...AT_ONCE, minReplicas: 2 }],
+  ['without behavior, one step at most doubles a larger target', podsAt(3, 500), 6],
+  ['maxReplicas caps the proposal', podsAt(3, 500), 5, { maxReplicas: 5 }],
+  ['minReplicas is the floor', podsAt(4, 1), 2, { ...NO_STABILIZATION, minReplicas: 2 }],
   [
     'a failing metric prevents a scale-down',
-    many(4, 1),
+    podsAt(4, 1),
     4,
-    { ...AT_ONCE, metrics: [metric('cpu'), metric('memory')] },
+    { ...NO_STABILIZATION, metrics: [metric('cpu'), metric('memory')] },
   ],
   [
     'a failing metric does not prevent a scale-up',
@@ -121,32 +132,33 @@ test.each<[string, Sample[], number, object?]>([
   ],
   [
     'Max takes the larger step up, and a percentage rounds up',
-    many(10, 500),
+    podsAt(10, 500),
     13,
     limited('scaleUp', 'Max'),
   ],
-  ['Min takes the smaller step up', many(10, 500), 11, limited('scaleUp', 'Min')],
+  ['Min takes the smaller step up', podsAt(10, 500), 11, limited('scaleUp', 'Min')],
   [
     'Max takes the larger step down, which rounds up too',
-    many(10, 1),
+    podsAt(10, 1),
     7,
     limited('scaleDown', 'Max'),
   ],
-  ['Min takes the smaller step down', many(10, 1), 9, limited('scaleDown', 'Min')],
-  ['Disabled stops a direction', many(10, 1), 10, limited('scaleDown', 'Disabled')],
+  ['Min takes the smaller step down', podsAt(10, 1), 9, limited('scaleDown', 'Min')],
+  ['Disabled stops a direction', podsAt(10, 1), 10, limited('scaleDown', 'Disabled')],
 ])('%s', (_, samples, replicas, fields) => {
   const sync = start(fields);
-  sync(-1, many(samples.length, 50));
+  // A first sync at the target of 50 % records the present size as a recommendation.
+  sync(-1, podsAt(samples.length, 50));
   expect(sync(0, samples)).toBe(replicas);
 });
 
 test('a scale-down follows the highest recommendation of five minutes', () => {
   const sync = start();
   expect([
-    sync(0, many(4, 50)),
-    sync(100, many(4, 25)),
-    sync(299, many(4, 1)),
-    sync(301, many(4, 1)),
+    sync(0, podsAt(4, 50)),
+    sync(100, podsAt(4, 25)),
+    sync(299, podsAt(4, 1)),
+    sync(301, podsAt(4, 1)),
   ]).toEqual([4, 4, 4, 2]);
 });
 

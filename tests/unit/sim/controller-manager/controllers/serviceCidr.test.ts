@@ -4,7 +4,7 @@ import { ago, meta, ready, spec, stored } from '../../../../support/kubeObjects'
 
 const range = (...more: object[]) =>
   stored('ServiceCIDR', 'extra', spec({ cidrs: ['10.9.0.0/24'] }), ...more);
-const HELD = meta({ finalizers: ['networking.k8s.io/service-cidr-finalizer'] });
+const WITH_FINALIZER = meta({ finalizers: ['networking.k8s.io/service-cidr-finalizer'] });
 
 testSyncs(serviceCidrController, 'extra', [
   [
@@ -12,15 +12,15 @@ testSyncs(serviceCidrController, 'extra', [
     [range()],
     ['PATCH servicecidrs/extra', 'PATCH servicecidrs/extra/status'],
   ],
-  ['a ready range is left alone', [range(HELD, ready('True'))], []],
+  ['a ready range is left alone', [range(WITH_FINALIZER, ready('True'))], []],
   [
     'a deleted range stays for 10 s',
-    [range(HELD, meta({ deletionTimestamp: ago(9) }))],
+    [range(WITH_FINALIZER, meta({ deletionTimestamp: ago(9) }))],
     { writes: [], queued: ['extra +1'] },
   ],
   [
-    'then it loses its finalizer',
-    [range(HELD, meta({ deletionTimestamp: ago(10) }))],
+    'a deleted range loses its finalizer after 10 s',
+    [range(WITH_FINALIZER, meta({ deletionTimestamp: ago(10) }))],
     ['PATCH servicecidrs/extra'],
   ],
 ]);

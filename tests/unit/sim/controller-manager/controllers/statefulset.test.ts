@@ -17,7 +17,7 @@ import {
   WORKLOAD,
 } from '../../../../support/kubeObjects';
 
-const set = (replicas: number, ...more: object[]) =>
+const statefulSet = (replicas: number, ...more: object[]) =>
   stored<StatefulSet>(
     'StatefulSet',
     'web',
@@ -26,10 +26,11 @@ const set = (replicas: number, ...more: object[]) =>
     status({ currentRevision: 'old' }),
     ...more,
   );
-const OWNED = ownedBy(set(1));
+const OWNED = ownedBy(statefulSet(1));
 
+/** The revision `new` has the StatefulSet's current template. */
 function revision(name: string, number: number) {
-  const { template } = set(
+  const { template } = statefulSet(
     1,
     spec({
       template: spec({ containers: [{ name: 'app', image: name === 'new' ? 'web:1' : name }] }),
@@ -51,7 +52,11 @@ const member = (ordinal: number, hash = 'new', ...more: object[]) =>
     }),
     ...more,
   );
-const world = (...objects: KubeObject[]) => [revision('old', 2), revision('new', 3), ...objects];
+const withRevisions = (...objects: KubeObject[]) => [
+  revision('old', 2),
+  revision('new', 3),
+  ...objects,
+];
 const STATUS = 'PUT statefulsets/web/status';
 const reports = (fields: object) => ({ sent: { [STATUS]: status(fields) } });
 const PARALLEL = spec({ podManagementPolicy: 'Parallel' });
@@ -72,7 +77,7 @@ const CREATE_CLAIM = 'POST persistentvolumeclaims/data-web-0';
 testSyncs(statefulSetController, 'default/web', [
   [
     'a pod has a stable hostname, subdomain and index label',
-    world(set(1)),
+    withRevisions(statefulSet(1)),
     {
       sent: {
         'POST pods/web-0': {
@@ -84,68 +89,72 @@ testSyncs(statefulSetController, 'default/web', [
   ],
   [
     'ordinals begin at ordinals.start',
-    world(set(1, spec({ ordinals: { start: 5 } }))),
+    withRevisions(statefulSet(1, spec({ ordinals: { start: 5 } }))),
     ['POST pods/web-5', STATUS],
   ],
   [
     'pods below ordinals.start are deleted',
-    world(set(1, spec({ ordinals: { start: 1 } })), member(0), member(1)),
+    withRevisions(statefulSet(1, spec({ ordinals: { start: 1 } })), member(0), member(1)),
     ['DELETE pods/web-0', STATUS],
   ],
   [
     'an orphan is adopted only if it is named like a member',
-    world(set(0), pod('other-0')),
+    withRevisions(statefulSet(0), pod('other-0')),
     [STATUS],
   ],
-  ['a terminating orphan is not adopted', world(set(0), pod('web-0', DELETING)), [STATUS]],
+  [
+    'a terminating orphan is not adopted',
+    withRevisions(statefulSet(0), pod('web-0', DELETING)),
+    [STATUS],
+  ],
   [
     'a terminating predecessor blocks the next pod',
-    world(set(2), member(0, 'new', DELETING)),
+    withRevisions(statefulSet(2), member(0, 'new', DELETING)),
     [STATUS],
   ],
   [
     'a pod that has succeeded is replaced',
-    world(set(1), member(0, 'new', phase('Succeeded'))),
+    withRevisions(statefulSet(1), member(0, 'new', phase('Succeeded'))),
     ['DELETE pods/web-0', STATUS],
   ],
   [
     'a finished pod is not deleted twice',
-    world(set(1), member(0, 'new', phase('Failed'), DELETING)),
+    withRevisions(statefulSet(1), member(0, 'new', phase('Failed'), DELETING)),
     [STATUS],
   ],
   [
     'a scale-down waits for unready predecessors',
-    world(set(1), member(0, 'new', UNREADY), member(1)),
+    withRevisions(statefulSet(1), member(0, 'new', UNREADY), member(1)),
     [STATUS],
   ],
   [
     'an unready pod is scaled down if it is the first unhealthy one',
-    world(set(0), member(0), member(1, 'new', UNREADY)),
+    withRevisions(statefulSet(0), member(0), member(1, 'new', UNREADY)),
     ['DELETE pods/web-1', STATUS],
   ],
   [
     'an unready pod is not scaled down while a lower one is unready',
-    world(set(0), member(0, 'new', UNREADY), member(1, 'new', UNREADY)),
+    withRevisions(statefulSet(0), member(0, 'new', UNREADY), member(1, 'new', UNREADY)),
     [STATUS],
   ],
   [
     'Parallel scales down all pods at once, ready or not',
-    world(set(0, PARALLEL), member(0, 'new', UNREADY), member(1, 'new', UNREADY)),
+    withRevisions(statefulSet(0, PARALLEL), member(0, 'new', UNREADY), member(1, 'new', UNREADY)),
     ['DELETE pods/web-1', 'DELETE pods/web-0', STATUS],
   ],
   [
     'Parallel replaces a failed pod',
-    world(set(1, PARALLEL), member(0, 'new', phase('Failed'))),
+    withRevisions(statefulSet(1, PARALLEL), member(0, 'new', phase('Failed'))),
     ['DELETE pods/web-0', STATUS],
   ],
   [
     'a scale-down comes before an update',
-    world(set(1), member(0, 'old'), member(1, 'old')),
+    withRevisions(statefulSet(1), member(0, 'old'), member(1, 'old')),
     ['DELETE pods/web-1', STATUS],
   ],
   [
     'an update replaces one pod, the highest',
-    world(set(2), member(0, 'old'), member(1, 'old')),
+    withRevisions(statefulSet(2), member(0, 'old'), member(1, 'old')),
     {
       writes: ['DELETE pods/web-1', STATUS],
       ...reports({ currentReplicas: 1, currentRevision: 'old' }),
@@ -153,83 +162,93 @@ testSyncs(statefulSetController, 'default/web', [
   ],
   [
     'an update waits for the updated pod, even under Parallel',
-    world(set(2, PARALLEL), member(0, 'old'), member(1, 'new', UNREADY)),
+    withRevisions(statefulSet(2, PARALLEL), member(0, 'old'), member(1, 'new', UNREADY)),
     [STATUS],
   ],
   [
     'a pod below the partition is recreated at the old revision',
-    world(set(1, partition(1))),
+    withRevisions(statefulSet(1, partition(1))),
     { sent: { 'POST pods/web-0': labeled({ 'controller-revision-hash': 'old' }) } },
   ],
   [
     'a pod at the partition is recreated at the new one',
-    world(set(2, partition(1)), member(0, 'old')),
+    withRevisions(statefulSet(2, partition(1)), member(0, 'old')),
     { sent: { 'POST pods/web-1': labeled({ 'controller-revision-hash': 'new' }) } },
   ],
   [
     'an update is complete when all pods are updated and ready',
-    world(set(1), member(0)),
+    withRevisions(statefulSet(1), member(0)),
     reports({ currentRevision: 'new', currentReplicas: 1 }),
   ],
   [
     'an update is not complete while a pod is unready',
-    world(set(1), member(0, 'new', UNREADY)),
+    withRevisions(statefulSet(1), member(0, 'new', UNREADY)),
     reports({ currentRevision: 'old', updatedReplicas: 1, availableReplicas: 0 }),
   ],
   [
     'a removed identity label is restored',
-    world(set(1), pod('web-0', OWNED, labeled({ 'controller-revision-hash': 'new' }))),
+    withRevisions(
+      statefulSet(1),
+      pod('web-0', OWNED, labeled({ 'controller-revision-hash': 'new' })),
+    ),
     { sent: { 'PUT pods/web-0': labeled({ 'statefulset.kubernetes.io/pod-name': 'web-0' }) } },
   ],
   [
     'a rollback renumbers the old revision',
-    [revision('new', 1), revision('old', 2), set(0)],
+    [revision('new', 1), revision('old', 2), statefulSet(0)],
     { sent: { 'PUT controllerrevisions/new': { revision: 3 } } },
   ],
   [
     'the oldest unused revisions are pruned',
-    world(revision('z', 0), revision('a', 1), set(0, spec({ revisionHistoryLimit: 1 }))),
+    withRevisions(
+      revision('z', 0),
+      revision('a', 1),
+      statefulSet(0, spec({ revisionHistoryLimit: 1 })),
+    ),
     [STATUS, 'DELETE controllerrevisions/z'],
   ],
   [
     "a pod's revision is not pruned",
-    world(
+    withRevisions(
       revision('a', 1),
-      set(1, partition(1), spec({ revisionHistoryLimit: 0 })),
+      statefulSet(1, partition(1), spec({ revisionHistoryLimit: 0 })),
       member(0, 'a'),
     ),
     [STATUS],
   ],
   [
     "a claim gets the selector's labels",
-    world(set(1, withClaims())),
+    withRevisions(statefulSet(1, withClaims())),
     { sent: { [CREATE_CLAIM]: labeled(WEB) } },
   ],
   [
     'no pod is created without its claim',
-    world(set(1, withClaims())),
+    withRevisions(statefulSet(1, withClaims())),
     { writes: [CREATE_CLAIM, STATUS], failed: true },
     { replies: { [CREATE_CLAIM]: 403 } },
   ],
   [
     'no pod is created while its claim is being deleted',
-    world(set(1, withClaims()), claim(DELETING)),
+    withRevisions(statefulSet(1, withClaims()), claim(DELETING)),
     { writes: [STATUS], failed: true },
   ],
   [
     'no pod is created while its claim belongs to its predecessor',
-    world(set(1, withClaims({ whenScaled: 'Delete' })), claim(ownedBy(member(0)))),
+    withRevisions(statefulSet(1, withClaims({ whenScaled: 'Delete' })), claim(ownedBy(member(0)))),
     [STATUS],
   ],
   [
     'a Pending pod gets its missing claim',
-    world(set(1, withClaims()), member(0, 'new', MOUNTED, phase('Pending'), UNREADY)),
+    withRevisions(
+      statefulSet(1, withClaims()),
+      member(0, 'new', MOUNTED, phase('Pending'), UNREADY),
+    ),
     [CREATE_CLAIM, STATUS],
   ],
   [
     'a claim with another controller is not taken over',
-    world(
-      set(1, withClaims({ whenDeleted: 'Delete' })),
+    withRevisions(
+      statefulSet(1, withClaims({ whenDeleted: 'Delete' })),
       member(0, 'new', MOUNTED),
       claim(ownedBy(pod('other'))),
     ),
@@ -237,13 +256,13 @@ testSyncs(statefulSetController, 'default/web', [
   ],
   [
     'a return to Retain removes the owner from the claim',
-    world(set(1, withClaims()), member(0, 'new', MOUNTED), claim(OWNED)),
+    withRevisions(statefulSet(1, withClaims()), member(0, 'new', MOUNTED), claim(OWNED)),
     { sent: { 'PUT persistentvolumeclaims/data-web-0': meta({ ownerReferences: [] }) } },
   ],
   [
     'the next sync is when the first pod becomes available',
-    world(
-      set(2, spec({ minReadySeconds: 10 })),
+    withRevisions(
+      statefulSet(2, spec({ minReadySeconds: 10 })),
       member(0, 'new', ready('True', 7)),
       member(1, 'new', ready('True', 1)),
     ),
@@ -251,22 +270,22 @@ testSyncs(statefulSetController, 'default/web', [
   ],
   [
     'a created claim and pod get no warning',
-    world(set(1, withClaims())),
+    withRevisions(statefulSet(1, withClaims())),
     { events: ['SuccessfulCreate', 'SuccessfulCreate'] },
   ],
   [
     'a pod that already exists gets no warning',
-    world(set(1)),
+    withRevisions(statefulSet(1)),
     { events: [], failed: true },
     { replies: { 'POST pods/web-0': 409 } },
   ],
 ]);
 
 testChanges(statefulSetController, [
-  ['a matching orphan queues the StatefulSet', [set(1)], pod('web-0'), ['default/web']],
+  ['a matching orphan queues the StatefulSet', [statefulSet(1)], pod('web-0'), ['default/web']],
   [
     'a pod that loses its owner queues that owner',
-    [set(1), member(0)],
+    [statefulSet(1), member(0)],
     pod('web-0', labeled({ app: 'db' })),
     ['default/web'],
   ],

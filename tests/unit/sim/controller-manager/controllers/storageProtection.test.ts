@@ -19,6 +19,7 @@ import {
   WEB,
 } from '../../../../support/kubeObjects';
 
+/** A claim that is being deleted, and still has its finalizer. */
 const claim = (name: string, ...more: object[]) =>
   stored(
     'PersistentVolumeClaim',
@@ -28,7 +29,7 @@ const claim = (name: string, ...more: object[]) =>
     DELETING,
     ...more,
   );
-const user = (...more: object[]) =>
+const podWithClaims = (...more: object[]) =>
   pod(
     'a',
     spec({
@@ -50,12 +51,12 @@ const owned = claim('a-v', ownedBy(pod('a')));
 const RELEASED = ['PUT persistentvolumeclaims/a-v'];
 
 testSyncs(claimProtectionController, 'default/a-v', [
-  ['a deleted claim stays while a pod uses it', [claim('a-v'), user()], []],
+  ['a deleted claim stays while a pod uses it', [claim('a-v'), podWithClaims()], []],
   [
     'a pod that only the server knows keeps it too',
     [claim('a-v')],
     [],
-    { replies: { 'GET pods': { items: [user()] } } },
+    { replies: { 'GET pods': { items: [podWithClaims()] } } },
   ],
   [
     'a claim stays if the pods cannot be listed',
@@ -65,7 +66,7 @@ testSyncs(claimProtectionController, 'default/a-v', [
   ],
   [
     'a pod of another namespace does not keep it',
-    [claim('a-v'), user(meta({ namespace: 'other' }))],
+    [claim('a-v'), podWithClaims(meta({ namespace: 'other' }))],
     RELEASED,
   ],
   [
@@ -86,7 +87,7 @@ testSyncs(claimProtectionController, 'default/a-v', [
   ],
   [
     'one user among other pods keeps it',
-    [claim('a-v'), user(), pod('b')],
+    [claim('a-v'), podWithClaims(), pod('b')],
     [],
     { replies: { 'GET pods': { items: [] } } },
   ],
@@ -94,28 +95,36 @@ testSyncs(claimProtectionController, 'default/a-v', [
     'one user among the pods of the server keeps it',
     [claim('a-v')],
     [],
-    { replies: { 'GET pods': { items: [pod('b'), user()] } } },
+    { replies: { 'GET pods': { items: [pod('b'), podWithClaims()] } } },
   ],
 ]);
 
 testChanges(claimProtectionController, [
   [
     "a pod's deletion queues its deleted claim",
-    [claim('a-v'), user()],
-    { deleted: user() },
+    [claim('a-v'), podWithClaims()],
+    { deleted: podWithClaims() },
     ['default/a-v'],
   ],
 ]);
 
 const volume = (...more: object[]) => stored('PersistentVolume', 'pv', spec({}), ...more);
-const HELD = meta({ finalizers: ['kubernetes.io/pv-protection'] });
+const WITH_FINALIZER = meta({ finalizers: ['kubernetes.io/pv-protection'] });
 
 testSyncs(volumeProtectionController, 'pv', [
-  ['a volume gets its finalizer', [volume()], { sent: { 'PUT persistentvolumes/pv': HELD } }],
-  ['a deleted volume stays while it is bound', [volume(HELD, DELETING, phase('Bound'))], []],
+  [
+    'a volume gets its finalizer',
+    [volume()],
+    { sent: { 'PUT persistentvolumes/pv': WITH_FINALIZER } },
+  ],
+  [
+    'a deleted volume stays while it is bound',
+    [volume(WITH_FINALIZER, DELETING, phase('Bound'))],
+    [],
+  ],
   [
     'a deleted volume goes once it is released',
-    [volume(HELD, DELETING, phase('Released'))],
+    [volume(WITH_FINALIZER, DELETING, phase('Released'))],
     ['PUT persistentvolumes/pv'],
   ],
 ]);
@@ -153,7 +162,7 @@ testSyncs(ephemeralVolumeController, 'default/a', [
     { sent: { 'POST persistentvolumeclaims/a-v': patched(labeled(WEB), ownedBy(pod('a'))) } },
   ],
   ['a terminating pod gets no claim', [pod('a', EPHEMERAL, DELETING)], []],
-  ['an ordinary claim is not created', [user()], []],
+  ['an ordinary claim is not created', [podWithClaims()], []],
   ['an existing claim of the pod is used', [pod('a', EPHEMERAL), owned], []],
   [
     "another owner's claim of that name is a conflict",

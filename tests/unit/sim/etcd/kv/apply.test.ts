@@ -49,9 +49,9 @@ const compare = (
   value: Compare['value'],
   end = '',
 ): Compare => ({ key, end, target, result, value });
-const FALSE = [compare('a', 'VERSION', 'EQUAL', 0)];
+const FALSE_COMPARISONS = [compare('a', 'VERSION', 'EQUAL', 0)];
 
-test.each<[string, Partial<RangeRequest>, string, boolean]>([
+test.each<[title: string, fields: Partial<RangeRequest>, keys: string, more: boolean]>([
   ['a limit that is reached exactly', { limit: 3 }, 'abc', false],
   ['a limit below the count', { limit: 2 }, 'ab', true],
   ['a limit after sorting', { limit: 1, sortOrder: 'DESCEND' }, 'c', true],
@@ -73,7 +73,7 @@ test.each<[string, Partial<RangeRequest>, string, boolean]>([
   ]);
 });
 
-test.each<[string, Compare, boolean]>([
+test.each<[title: string, comparison: Compare, holds: boolean]>([
   ['the version of a missing key is 0', compare('x', 'VERSION', 'EQUAL', 0), true],
   ['the value of a missing key equals nothing', compare('x', 'VALUE', 'EQUAL', ''), false],
   [
@@ -92,24 +92,24 @@ test.each<[string, Compare, boolean]>([
   expect(comparisonHolds(store, comparison)).toBe(holds),
 );
 
-test.each<[string, KvRequest[], string, number]>([
+test.each<[title: string, requests: KvRequest[], contents: string, revision: number]>([
   ['deleting nothing uses no revision', [del('x')], 'a=3 b=4 c=2', 5],
   ['a transaction uses one revision', [txn([put('x'), del('a', 'c')])], 'c=2 x=v', 6],
   [
     'a transaction needs all of its comparisons',
-    [txn([del('a')], [del('b')], [compare('a', 'MOD', 'EQUAL', 3), ...FALSE])],
+    [txn([del('a')], [del('b')], [compare('a', 'MOD', 'EQUAL', 3), ...FALSE_COMPARISONS])],
     'a=3 c=2',
     6,
   ],
   [
     'a nested comparison sees the store from before the transaction',
-    [txn([del('a'), txn([del('b')], [del('c')], FALSE)])],
+    [txn([del('a'), txn([del('b')], [del('c')], FALSE_COMPARISONS)])],
     'b=4',
     6,
   ],
   [
     'the branch that is not taken is not checked',
-    [txn([put('x', 'v', { lease: 9 })], [del('a')], FALSE)],
+    [txn([put('x', 'v', { lease: 9 })], [del('a')], FALSE_COMPARISONS)],
     'b=4 c=2',
     6,
   ],
@@ -148,7 +148,7 @@ test.each<[string, KvRequest[], string, number]>([
   ]);
 });
 
-test.each<[string, KvRequest[], KvRequest, RpcError | null]>([
+test.each<[title: string, earlier: KvRequest[], request: KvRequest, error: RpcError | null]>([
   ['a read at the current revision', [], range('a', '', { rev: 5 }), null],
   ['a read at the next revision', [], range('a', '', { rev: 6 }), FUTURE_REVISION],
   ['a read at the compacted revision', [compact(4)], range('a', '', { rev: 4 }), null],
@@ -236,7 +236,7 @@ test('compaction frees pages for reuse, but only defragmentation shrinks the fil
 
 const reads = (count: number): TxnOp[] => Array(count).fill(range('a'));
 
-test.each<[string, KvRequest, RpcError | null]>([
+test.each<[title: string, request: KvRequest, error: RpcError | null]>([
   ['a deletion without a key', del(''), EMPTY_KEY],
   ['a comparison without a key', txn([], [], [compare('', 'MOD', 'EQUAL', 0)]), EMPTY_KEY],
   ['a put without a key in the failure branch', txn([], [put('')]), EMPTY_KEY],
@@ -244,7 +244,7 @@ test.each<[string, KvRequest, RpcError | null]>([
   ['ignore_lease with a lease', put('a', 'v', { ignoreLease: true, lease: 7 }), LEASE_PROVIDED],
   ['128 operations in each branch', txn(reads(128), reads(128)), null],
   ['129 operations in the failure branch', txn([], reads(129)), TOO_MANY_OPS],
-  ['129 comparisons', txn([], [], Array(129).fill(FALSE[0])), TOO_MANY_OPS],
+  ['129 comparisons', txn([], [], Array(129).fill(FALSE_COMPARISONS[0])), TOO_MANY_OPS],
   ['128 operations in a nested transaction', txn([txn(reads(128))]), TOO_MANY_OPS],
   ['two puts of a key in the failure branch', txn([], [put('a'), put('a')]), DUPLICATE_KEY],
   ['a put of one key in each branch', txn([txn([put('a')], [put('a')])], [put('a')]), null],

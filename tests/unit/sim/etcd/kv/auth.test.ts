@@ -50,7 +50,7 @@ const store = applyAll([
 const [token = ''] = store.auth.tokens.keys();
 const REVOKE: KvRequest = { op: 'leaseRevoke', id: 7 };
 
-test.each<[string, KvRequest[], KvRequest, RpcError | null]>([
+test.each<[title: string, changes: KvRequest[], request: KvRequest, error: RpcError | null]>([
   ['read a range that two permissions cover together', [], range('a', 'e'), null],
   ['not read the end of a permitted range', [], range('e'), PERMISSION_DENIED],
   ['not read a range that is partly permitted', [], range('a', 'f'), PERMISSION_DENIED],
@@ -143,7 +143,7 @@ test.each<[string, KvRequest[], KvRequest, RpcError | null]>([
   expect(checkPermission(applyAll(changes, store), request, token)).toBe(error);
 });
 
-test.each<[string, KvRequest[], KvRequest, RpcError | null]>([
+test.each<[title: string, changes: KvRequest[], request: KvRequest, error: RpcError | null]>([
   [
     'root cannot be deleted while authentication is on',
     [],

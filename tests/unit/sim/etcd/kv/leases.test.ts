@@ -46,7 +46,7 @@ const getTimeToLive = (ctx: MemberContext, id = 7, keys = false) =>
   ask(ctx, { op: 'leaseTTL', id, keys });
 const keepAlive = (ctx: MemberContext) => ask(ctx, { op: 'leaseKeepAlive', id: 7 });
 
-test.each<[string, (ctx: MemberContext) => unknown, number]>([
+test.each<[title: string, act: (ctx: MemberContext) => unknown, ttl: number]>([
   ['is rounded down', () => {}, 6],
   ['is reset by a keep-alive', keepAlive, 10],
   ['is not reset by attaching a key', (ctx) => applyAsLeader(ctx, put('a', 'v', { lease: 7 })), 6],

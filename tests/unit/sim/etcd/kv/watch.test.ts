@@ -26,6 +26,7 @@ function write(ctx: MemberContext, ...requests: KvRequest[]): void {
 }
 
 const takeResponses = (ctx: MemberContext) => takeMessages<WatchResponseBody>(ctx);
+/** Each event with its key and revision, such as `PUT a@4`. */
 const takeEvents = (ctx: MemberContext) =>
   takeResponses(ctx)
     .flatMap(({ events }) => events)
@@ -42,7 +43,7 @@ const HISTORY: KvRequest[] = [
   { op: 'compact', rev: 3 },
 ];
 
-test.each<[string, Partial<WatchRequest>, string[]]>([
+test.each<[title: string, fields: Partial<WatchRequest>, events: string[]]>([
   ['without a revision starts after the current one', {}, ['DELETE a@5', 'PUT a@7']],
   ['includes its start revision', { startRev: 4 }, ['PUT a@4', 'DELETE a@5', 'PUT a@7']],
   ['from a future revision skips what comes before it', { startRev: 7 }, ['PUT a@7']],
@@ -64,7 +65,7 @@ test.each<[string, Partial<WatchRequest>, string[]]>([
   expect(takeEvents(ctx)).toEqual(events);
 });
 
-test.each<[string, Partial<WatchRequest>, object]>([
+test.each<[title: string, fields: Partial<WatchRequest>, canceled: object]>([
   ['a compacted revision', { startRev: 2 }, { compactRevision: 3 }],
   ['an empty range', { end: 'a' }, { compactRevision: 0, reason: 'mvcc: watcher range is empty' }],
 ])('a watch of %s is canceled', (_, fields, canceled) => {
@@ -78,6 +79,7 @@ test('each watcher gets the events of a revision in one response, until it is ca
   for (const id of ['v', 'w']) watch(ctx, {}, id);
   watch(ctx, { end: 'c' }, 'x');
   takeResponses(ctx);
+  // `w2: 1` is the second response to the watcher `w`, with one event.
   const takeCounts = () =>
     takeResponses(ctx).map(({ id, seq, events }) => `${id}${seq}: ${events.length}`);
   write(ctx, txn([put('a'), put('b')]));

@@ -10,6 +10,7 @@ const LONG_TIMEOUT = { timeout: { kind: 'fixed', ticks: 15 } } as const;
 const follower = createNode('e2', [1, 1, 2], { term: 3, options: LONG_TIMEOUT });
 const listTerms = ({ log }: RaftState) => [...log.entries].map(({ term }) => term);
 
+/** An AppendEntries with entries of these terms, after the entry at `index` of term `logTerm`. */
 function append(index: number, logTerm: number, terms: number[], commit = 0): Input {
   return {
     type: 'App',
@@ -22,7 +23,9 @@ function append(index: number, logTerm: number, terms: number[], commit = 0): In
 }
 
 describe('AppendEntries', () => {
-  test.each<[string, Input[], number[], number, Partial<Message>]>([
+  test.each<
+    [title: string, inputs: Input[], terms: number[], commit: number, response: Partial<Message>]
+  >([
     [
       'adds the entries that are not in the log yet',
       [append(2, 1, [2, 3])],
@@ -120,7 +123,7 @@ describe('RequestVote', () => {
   });
   const preVote = (fields: Partial<Message> = {}) => vote({ type: 'PreVote', ...fields });
 
-  test.each<[string, Input[], string]>([
+  test.each<[title: string, inputs: Input[], outcome: string]>([
     ['is granted to an equal log', [vote()], 'granted in 4'],
     ['is refused to a shorter log of the same last term', [vote({ index: 2 })], 'refused in 4'],
     [
@@ -164,7 +167,7 @@ describe('RequestVote', () => {
     );
   });
 
-  test.each<[string, Input, Partial<RaftState>, boolean]>([
+  test.each<[title: string, input: Input, state: Partial<RaftState>, mustSync: boolean]>([
     [
       'a vote is stored and resets the timer',
       vote({ term: 3 }),
@@ -199,7 +202,7 @@ describe('InstallSnapshot', () => {
     snapshot: { index, term, config, data: null },
   });
 
-  test.each<[string, Input[], number[], number, number]>([
+  test.each<[title: string, inputs: Input[], terms: number[], commit: number, voters: number]>([
     ['replaces the log and the configuration', [snap(5, 3)], [], 5, 5],
     ['replaces a log that contradicts it', [snap(3, 3)], [], 3, 5],
     ['only commits a prefix of the log', [snap(2, 1)], [1, 1, 2], 2, 3],
@@ -246,7 +249,7 @@ describe('an election', () => {
   const CAMPAIGN: Input = { type: 'campaign' };
   const answers = (type: Message['type'], term: number, ids: string, reject = false): Input[] =>
     ids.split(' ').map((from) => ({ type, from, term, reject }));
-  const STAND = [CAMPAIGN, ...answers('PreVoteResp', 4, 'e2 e3')];
+  const BECOME_CANDIDATE = [CAMPAIGN, ...answers('PreVoteResp', 4, 'e2 e3')];
   const change = {
     version: 2,
     transition: 'auto',
@@ -261,7 +264,7 @@ describe('an election', () => {
     entries: [{ index: 4, term: 3, data: null, size: 0, change }],
   });
 
-  test.each<[string, Input[], Partial<RaftState>]>([
+  test.each<[title: string, inputs: Input[], state: Partial<RaftState>]>([
     ['does not start before the timeout', ticks(14), { role: 'follower' }],
     [
       'starts with a pre-vote, which forgets the leader and keeps the term',
@@ -270,7 +273,7 @@ describe('an election', () => {
     ],
     [
       'raises the term after a majority of pre-votes',
-      STAND,
+      BECOME_CANDIDATE,
       { role: 'candidate', term: 4, vote: 'e2' },
     ],
     [
@@ -290,27 +293,31 @@ describe('an election', () => {
     ],
     [
       'does not count a late pre-vote as a vote',
-      [...STAND, ...answers('VoteResp', 4, 'e2'), ...answers('PreVoteResp', 4, 'e1')],
+      [...BECOME_CANDIDATE, ...answers('VoteResp', 4, 'e2'), ...answers('PreVoteResp', 4, 'e1')],
       { role: 'candidate' },
     ],
     [
       "counts only a voter's first answer",
-      [...STAND, ...answers('VoteResp', 4, 'e1', true), ...answers('VoteResp', 4, 'e2 e1')],
+      [
+        ...BECOME_CANDIDATE,
+        ...answers('VoteResp', 4, 'e1', true),
+        ...answers('VoteResp', 4, 'e2 e1'),
+      ],
       { role: 'candidate' },
     ],
     [
       'that is lost leaves the vote cast',
-      [...STAND, ...answers('VoteResp', 4, 'e1 e3', true)],
+      [...BECOME_CANDIDATE, ...answers('VoteResp', 4, 'e1 e3', true)],
       { role: 'follower', term: 4, vote: 'e2' },
     ],
     [
       'ends when the leader of its term is heard',
-      [...STAND, HEARTBEAT],
+      [...BECOME_CANDIDATE, HEARTBEAT],
       { role: 'follower', lead: 'e1', vote: 'e2' },
     ],
     [
       'that times out starts with a pre-vote again',
-      [...STAND, ...ticks(15)],
+      [...BECOME_CANDIDATE, ...ticks(15)],
       { role: 'precandidate', term: 4 },
     ],
     [
@@ -320,7 +327,7 @@ describe('an election', () => {
     ],
     [
       'is not restarted by TimeoutNow',
-      [...STAND, { type: 'TimeoutNow', from: 'e1' }],
+      [...BECOME_CANDIDATE, { type: 'TimeoutNow', from: 'e1' }],
       { role: 'candidate', term: 4 },
     ],
     [

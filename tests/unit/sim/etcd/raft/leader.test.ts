@@ -31,7 +31,7 @@ const COMMIT_2 = [ack('e1', 2), ack('e2', 2)];
 const WITH_LEARNER = { config: { ...THREE, learners: ['e4'] } };
 
 describe("a follower's progress", () => {
-  test.each<[string, Input[], Partial<Progress>]>([
+  test.each<[title: string, inputs: Input[], progress: Partial<Progress>]>([
     [
       'advances optimistically while it replicates',
       [PROPOSE],
@@ -87,7 +87,7 @@ describe("a follower's progress", () => {
     expect(feed(leader, ...inputs).progress.e3).toMatchObject(progress);
   });
 
-  test.each<[string, Input, number]>([
+  test.each<[title: string, input: Input, next: number]>([
     ['goes back to the end of a shorter log', rejection(5, 2, 1), 3],
     ["skips the leader's entries of later terms", rejection(5, 4, 1), 3],
     ['goes back at least one entry', rejection(5, 5), 5],
@@ -104,7 +104,7 @@ describe("a follower's progress", () => {
   );
   const report = (ok: boolean): Input => ({ type: 'reportSnapshot', peer: 'e3', ok });
 
-  test.each<[string, Input[], Partial<Progress>]>([
+  test.each<[title: string, inputs: Input[], progress: Partial<Progress>]>([
     [
       'needs a snapshot for a compacted entry',
       [],
@@ -144,7 +144,7 @@ describe('a leader', () => {
     expect(listSent(leader, 'Heartbeat').map(({ commit }) => commit)).toEqual([2, 1]);
   });
 
-  test.each<[string, Input[], number]>([
+  test.each<[title: string, inputs: Input[], count: number]>([
     ['nothing to a follower that has everything', [], 0],
     ['an append to a follower that is behind', [PROPOSE], 1],
     ['an append to a follower that is being probed', [UNREACHABLE], 1],
@@ -169,7 +169,7 @@ describe('a leader', () => {
     ]);
   });
 
-  test.each<[string, Input[], Partial<RaftState>]>([
+  test.each<[title: string, inputs: Input[], state: Partial<RaftState>]>([
     ['does not count its own entry before it is on disk', [PROPOSE, ack('e2', 2)], { commit: 1 }],
     ['commits without its own disk', [PROPOSE, ack('e2', 2), ack('e3', 2)], { commit: 2 }],
     [
@@ -275,7 +275,7 @@ describe('a change of membership', () => {
     proposeChange(...ids.map((id) => ({ type: 'voter' as const, id })));
   const APPLY_2: Input[] = [...COMMIT_2, { type: 'applied', to: 2 }];
 
-  test.each<[string, RaftState, Input[], boolean]>([
+  test.each<[title: string, leader: RaftState, inputs: Input[], isAccepted: boolean]>([
     [
       'is dropped until a new leader has applied its old log',
       createLeader([1]),

@@ -21,11 +21,12 @@ const confirm = (from: string, context: string): Input => ({
   from,
   context,
 });
+/** Each served read with the commit index that it waits for, such as `a@1`. */
 const listServed = ({ ready }: RaftState) =>
   ready.readStates.map(({ context, index }) => `${context}@${index}`);
 const COMMIT_2 = [PROPOSE, ack('e1', 2), ack('e2', 2)];
 
-test.each<[string, Input[], string[]]>([
+test.each<[title: string, inputs: Input[], served: string[]]>([
   ['waits for a round of heartbeats', [read('a')], []],
   ['is served once a majority has answered', [read('a'), confirm('e2', 'a')], ['a@1']],
   ['is served only once', [read('a'), confirm('e2', 'a'), confirm('e3', 'a')], ['a@1']],
@@ -69,7 +70,7 @@ test.each<[string, Input[], string[]]>([
   expect(listServed(feed(createSettledLeader(), ...inputs))).toEqual(served);
 });
 
-test.each<[string, Configuration, string[], number]>([
+test.each<[title: string, config: Configuration, peers: string[], count: number]>([
   ['a sole voter needs no heartbeats', { ...THREE, voters: ['e1'] }, [], 1],
   ['one of two voters is no majority', { ...THREE, voters: ['e1', 'e2'] }, [], 0],
   ['a repeated answer counts once', FIVE, ['e2', 'e2'], 0],

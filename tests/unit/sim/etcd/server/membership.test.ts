@@ -48,7 +48,7 @@ const remove = (member: string): MemberRequest => ({ op: 'memberRemove', member 
 const promote = (member: string): MemberRequest => ({ op: 'memberPromote', member });
 const THREE_UNSTARTED = { a: UNSTARTED, b: UNSTARTED, c: UNSTARTED };
 
-test.each<[string, Members, LocalRequest, RpcError | null]>([
+test.each<[title: string, members: Members, request: LocalRequest, error: RpcError | null]>([
   ['a learner that is down blocks no addition', { a: LEARNER }, add('n'), null],
   ['a voter needs a quorum of started members', THREE_UNSTARTED, add('n'), NOT_ENOUGH_STARTED],
   ['a learner needs only healthy voters', THREE_UNSTARTED, add('n', true), UNHEALTHY],
@@ -86,7 +86,7 @@ test.each([
   expect(takeMessages(ctx)[0]?.error).toBe(error);
 });
 
-test.each<[string, Members, MemberRequest, boolean]>([
+test.each<[title: string, members: Members, request: MemberRequest, isValid: boolean]>([
   ['adds no member twice', { a: {} }, add('a'), false],
   ['adds no second learner', { a: LEARNER }, add('n', true), false],
   ['adds a voter beside a learner', { a: LEARNER }, add('n'), true],

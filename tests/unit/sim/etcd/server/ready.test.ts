@@ -46,7 +46,7 @@ test.each([true, false])(
   },
 );
 
-test.each<[string, number, number, string]>([
+test.each<[title: string, beyondLog: number, termOffset: number, status: string]>([
   ['runs on if it has what the leader has committed', 0, 0, 'running'],
   ['exits if it has lost a committed entry', 1, 0, 'stopped'],
   ["ignores an old leader's commit index", 1, -1, 'running'],

@@ -23,7 +23,7 @@ import {
 
 const LOCAL = range('a', '', { serializable: true });
 
-test.each<[string, KvRequest | LocalRequest, string]>([
+test.each<[title: string, request: KvRequest | LocalRequest, stage: string]>([
   ['a serializable read is answered locally', LOCAL, 'answered'],
   ['a read is linearizable by default', range('a'), 'reading'],
   ['a transaction of serializable reads is answered locally', txn([LOCAL], [LOCAL]), 'answered'],
@@ -47,7 +47,7 @@ test.each<[string, KvRequest | LocalRequest, string]>([
   expect(ctx.member.waiting[0]?.stage ?? 'answered').toBe(stage);
 });
 
-test.each<[string, KvRequest | LocalRequest, boolean]>([
+test.each<[title: string, request: KvRequest | LocalRequest, ok: boolean]>([
   ['serves a serializable read', LOCAL, true],
   ['serves its status', { op: 'status' }, true],
   ['refuses a linearizable read', range('a'), false],
@@ -93,7 +93,7 @@ test('a member that defragments holds even local reads until it is done', () => 
   expect(takeMessages(ctx).map(({ id }) => id)).toEqual(['defrag', 'a', 'b']);
 });
 
-test.each<[string, 'leader' | 'follower', number, unknown[]]>([
+test.each<[title: string, role: 'leader' | 'follower', retention: number, proposed: unknown[]]>([
   ['keeps the given number of revisions', 'leader', 2, [{ op: 'compact', rev: 3 }]],
   ['does not repeat a compaction', 'leader', 3, []],
   ['is proposed by no follower', 'follower', 2, []],
