@@ -1,13 +1,11 @@
 /** Right and wrong answers to parts of the shipped guides that use kubeadm. */
 
 import { expect, test } from 'vitest';
-import { readShippedGuide } from '../../../../src/cli/shippedGuides';
 import { parseGuideText } from '../../../../src/scenario/guides/markdown';
 import { listCodeBlocks } from '../../../../src/scenario/guides/questions';
-import { createLabChecker } from '../../../../src/scenario/labs/checker';
 import { turnToPart } from '../../../../src/scenario/labs/parts';
 import type { TimedAction } from '../../../../src/scenario/labs/types';
-import { toScenario } from './support';
+import { openGuide } from './attempts';
 
 const [CLUSTER, SCHEDULER] = ['kubeadm-cluster', 'second-scheduler'];
 const bindRoles = (subject: string) =>
@@ -15,8 +13,7 @@ const bindRoles = (subject: string) =>
 
 /** Follows the parts before `part`, types `answer`, and returns whether that part's checks pass. */
 async function isPassed(id: string, part: number, answer: string): Promise<boolean> {
-  const scenario = toScenario(readShippedGuide(id));
-  const { lab } = scenario;
+  const { lab, checker } = await openGuide(id);
   const earlier = (lab.parts ?? [])
     .slice(0, part - 1)
     .flatMap(({ text }) => listCodeBlocks(parseGuideText(text.en)))
@@ -31,7 +28,7 @@ async function isPassed(id: string, part: number, answer: string): Promise<boole
     // Slow commands get 40 s before the next one, and the others 1 s.
     at += /kubeadm init|rollout|sleep/.test(command) ? 40e6 : 1e6;
   }
-  const { goals } = await (await createLabChecker(scenario)).judge({ actions });
+  const { goals } = await checker.judge({ actions });
   return lab.goals.every((goal, i) => goal.part !== part || goals[i]?.status === 'met');
 }
 

@@ -1,13 +1,21 @@
 /** Every tool against every network fault, from node-a and from a pod on it. */
 
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import type { AnyAction } from '../../../../src/sim/cluster/dispatch';
 import { dial } from '../../../../src/sim/dial/dial';
 import { getSymptom } from '../../../../src/sim/dial/errors';
 import type { KubeletState } from '../../../../src/sim/kubelet/types';
 import { isCutBetween } from '../../../../src/sim/network/state';
 import { sample } from '../../../support/sample';
-import { cut, listRequests, openCluster, POWER_OFF, runInPod, type Shell } from './cluster';
+import {
+  cut,
+  listRequests,
+  openCluster,
+  openShell,
+  POWER_OFF,
+  runInPod,
+  type Shell,
+} from './cluster';
 
 type Result = 'open' | 'refused' | 'timeout' | 'unknownName';
 
@@ -100,6 +108,7 @@ function classify(output: string): string {
   return /exit 0\n$/.test(output) ? 'open' : output;
 }
 
+/** Causes the row's fault, and logs in to node-a. `setHosts` is the line that writes /etc/hosts. */
 function prepare({ actions = [], hosts }: Row): Shell & { setHosts: string } {
   const shell = openCluster();
   for (const action of actions) shell.cluster.runAction(action);
@@ -113,11 +122,21 @@ function prepare({ actions = [], hosts }: Row): Shell & { setHosts: string } {
 describe.each(sample(ROWS))('fault: $fault', (row) => {
   const { host, port = 6443, result, failure = null } = row;
   const tools = listTools(row);
+
+  let prepared: ReturnType<typeof prepare> | undefined;
+  function forkPrepared(): ReturnType<typeof prepare> {
+    prepared ??= prepare(row);
+    return { ...openShell(prepared.cluster.fork()), setHosts: prepared.setHosts };
+  }
+  afterAll(() => {
+    prepared = undefined;
+  });
+
   const expectAll = (results: Record<string, string>) =>
     expect(results).toEqual(Object.fromEntries(Object.keys(results).map((name) => [name, result])));
 
   test('dial names the cause, and the picture has the same cut', () => {
-    const { world } = prepare(row).cluster;
+    const { world } = forkPrepared().cluster;
     const connection = dial({ ...world, now: world.at }, { host: 'node-a' }, host, port);
     expect(getSymptom(connection) ?? 'open').toBe(result);
     expect(connection).toMatchObject({ failure });
@@ -128,7 +147,7 @@ describe.each(sample(ROWS))('fault: $fault', (row) => {
   });
 
   test('the tools on the node agree', () => {
-    const { sh } = prepare(row);
+    const { sh } = forkPrepared();
     const run = (line: string) => classify(sh(`{ ${line}; } 2>&1; echo exit $?`));
     expectAll(
       Object.fromEntries(Object.entries(tools.node).map(([name, line]) => [name, run(line)])),
@@ -138,7 +157,7 @@ describe.each(sample(ROWS))('fault: $fault', (row) => {
   });
 
   test('the tools in a pod agree, and so do the requests on the map', () => {
-    const shell = prepare(row);
+    const shell = forkPrepared();
     const run = (container: 'busybox' | 'kubectl' | 'netshoot', line: string) =>
       classify(runInPod(shell, container, `${shell.setHosts}; ${line}`));
     const { curl, wget, nc } = tools.everywhere;
@@ -155,7 +174,7 @@ describe.each(sample(ROWS))('fault: $fault', (row) => {
   });
 
   test('a kubelet with that server agrees', () => {
-    const { sh, cluster } = prepare(row);
+    const { sh, cluster } = forkPrepared();
     const config = '/etc/kubernetes/kubelet.conf';
     sh(`${toKubeconfig(`https://${host}:${port}`)} > ${config}; systemctl restart kubelet`);
     const since = cluster.events.length;

@@ -49,7 +49,7 @@ const SETUP = [
   'sleep 1',
 ];
 
-function openShell(cluster: KubeCluster): Shell {
+export function openShell(cluster: KubeCluster): Shell {
   return {
     cluster,
     sh(line) {
