@@ -5,19 +5,16 @@ import { createAssignment } from '../../src/protocols/assignment/formats';
 import { ENGINE, formatLink } from '../../src/protocols/link/link';
 import { encodePayload } from '../../src/protocols/link/payload';
 import { expect, expectAccessible, open, test } from './support/test';
+import { enterLine } from './support/workspace';
 
 const CLUSTER = '#/s/two-nodes?lang=en';
 const SLOW = { timeout: 30_000 };
 
 const getCommands = (page: Page) => page.locator('[data-command]');
 
-async function type(page: Page, line: string): Promise<void> {
-  await page.locator('[data-console] textarea').fill(line);
-  await page.keyboard.press('Enter');
-}
-
-async function enter(page: Page, line: string): Promise<void> {
-  await type(page, line);
+/** Enters a line, and waits until the terminal shows it as a command. */
+async function runLine(page: Page, line: string): Promise<void> {
+  await enterLine(page, line);
   await expect(getCommands(page).last()).toHaveAttribute('data-command', line, SLOW);
 }
 
@@ -52,11 +49,11 @@ test('a second tab replaces no session, and a continued one stays one session', 
   reloading: page,
 }) => {
   await open(page, CLUSTER);
-  for (const line of ['echo one', 'echo two']) await enter(page, line);
+  for (const line of ['echo one', 'echo two']) await runLine(page, line);
   await expect.poll(() => readSessions(page)).toEqual([2]);
   const tab = await page.context().newPage();
   await open(tab, CLUSTER);
-  await enter(tab, 'ls');
+  await runLine(tab, 'ls');
   await expect.poll(() => readSessions(tab)).toEqual([1, 2]);
   await tab.close();
 
@@ -66,7 +63,7 @@ test('a second tab replaces no session, and a continued one stays one session', 
   await expectAccessible(page);
   await page.getByRole('link', { name: /^2 commands/ }).click();
   await expect(getCommands(page)).toHaveCount(2, SLOW);
-  await enter(page, 'echo three');
+  await runLine(page, 'echo three');
   await expect.poll(() => readSessions(page)).toEqual([3, 1]);
 });
 
@@ -81,14 +78,14 @@ test('a playground says that storage is full, until there is room again', async 
         // Too large; retry with half the size.
       }
   });
-  await enter(page, 'echo one');
+  await runLine(page, 'echo one');
   const notice = page.locator('.storage-notice');
   await expect(notice).toContainText(/storage is full.*work is lost when this tab closes/);
   await expect(page).toHaveURL(/&a=/);
   expect(await warnsOnUnload(page)).toBe(true);
   await expectAccessible(page);
   await page.evaluate(() => localStorage.removeItem('filler'));
-  await enter(page, 'echo two');
+  await runLine(page, 'echo two');
   await expect(notice).toHaveCount(0);
   await expect.poll(() => readSessions(page)).toEqual([2]);
   await expect.poll(() => warnsOnUnload(page)).toBe(false);
@@ -105,7 +102,7 @@ test('a link opens with its first 2,000 actions, and the prompt takes no more', 
   await open(page, link);
   await expect(page.getByText('The first 2,000 are open.')).toBeVisible(SLOW);
   await expect(page.locator('[data-notice="action-limit"]')).toContainText('reached its limit');
-  await type(page, 'echo more');
+  await enterLine(page, 'echo more');
   await expect(page.locator('[data-console]')).toContainText('limit of 2,000 actions', SLOW);
   await expect(page.locator('[data-command="echo more"]')).toHaveCount(0);
 });
@@ -114,7 +111,7 @@ test('work on a guide outlasts a corrected typo, but not another check', async (
   const write = (word: string, check = 'true') =>
     `# Pods\n\n## One\n\n${word} a pod.\n\n\`\`\`bash check\n${check}\n\`\`\`\n\n## Two\n\nDone.\n`;
   await openGuide(page, 'week.md', write('Craete'));
-  await enter(page, 'echo mine');
+  await runLine(page, 'echo mine');
   await page.getByRole('button', { name: 'Next', exact: true }).click();
   await expect(page.locator('.guide')).toContainText('Part 2 of 2');
   await openGuide(page, 'week.md', write('Create'));

@@ -1,14 +1,10 @@
 import type { Page } from '@playwright/test';
 import { expect, open, snapshot, test } from './support/test';
+import { enterLine } from './support/workspace';
 
 const PLAYGROUND = '#/s/playground?lang=en';
 const CREATE = 'kubectl create deployment web --image=nginx';
 const SLOW = { timeout: 60_000 };
-
-async function enter(page: Page, line: string): Promise<void> {
-  await page.locator('[data-console] textarea').fill(line);
-  await page.keyboard.press('Enter');
-}
 
 /** From now on, workers get the page's calls only when the returned function is called. */
 async function holdWorker(page: Page): Promise<() => Promise<unknown>> {
@@ -31,7 +27,7 @@ async function holdWorker(page: Page): Promise<() => Promise<unknown>> {
 test('a line shows while the worker is silent, and Ctrl+C stops it', async ({ page }) => {
   await open(page, PLAYGROUND);
   const release = await holdWorker(page);
-  await enter(page, 'sleep 3000');
+  await enterLine(page, 'sleep 3000');
   await expect(page.locator('.tty-pending')).toHaveText('sleep 3000');
   await expect(page.locator('.tty-progress progress')).toBeVisible();
   await page.keyboard.press('Control+c');
@@ -44,8 +40,8 @@ test('a line shows while the worker is silent, and Ctrl+C stops it', async ({ pa
 test('work survives a reload and a closed tab', async ({ reloading: page }) => {
   test.slow();
   await open(page, PLAYGROUND);
-  await enter(page, CREATE);
-  await enter(page, 'sleep 400');
+  await enterLine(page, CREATE);
+  await enterLine(page, 'sleep 400');
   await expect(page).toHaveURL(/[?&]t=4\d\d/, SLOW);
   // No frame of the terminal may lack the earlier output.
   await page.addInitScript(() => {
@@ -57,7 +53,7 @@ test('work survives a reload and a closed tab', async ({ reloading: page }) => {
     check();
   });
   await page.reload();
-  await enter(page, 'kubectl get deployment web');
+  await enterLine(page, 'kubectl get deployment web');
   await expect(page.locator('[data-command]').last()).toContainText('1/1', SLOW);
   expect(await page.evaluate(() => sessionStorage.getItem('gap'))).toBeNull();
 

@@ -42,6 +42,13 @@ export function runCommands(
   return history;
 }
 
+/** A moment of a run, as the queries of the player and the components take it. */
+export function getMoment(history: History, seconds: number) {
+  const at = seconds * 1e6;
+  const eventCount = history.getEventCountAt(at);
+  return { history, at, eventCount, world: history.worldAt(eventCount) };
+}
+
 const apply = (kind: string, metadata: object, spec?: object) => ({
   do: 'apply',
   objects: [{ apiVersion: 'v1', kind, metadata, ...(spec && { spec }) }],

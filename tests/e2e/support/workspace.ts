@@ -31,3 +31,9 @@ export async function openFold(page: Page, title: string): Promise<void> {
   const fold = page.locator(`.card-fold:has(> summary:text-is("${title}"))`);
   if ((await fold.getAttribute('open')) === null) await fold.locator('> summary').click();
 }
+
+/** Types a line into the terminal and presses Enter, without waiting for it to run. */
+export async function enterLine(page: Page, line: string): Promise<void> {
+  await page.locator('[data-console] textarea').fill(line);
+  await page.keyboard.press('Enter');
+}

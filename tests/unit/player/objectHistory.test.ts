@@ -12,26 +12,20 @@ import { decodeStoredObject } from '../../../src/sim/apiserver/server/etcdClient
 import { getNewestStore, listMembers } from '../../../src/sim/etcd/members';
 import { formatYaml } from '../../../src/sim/text/yamlWriter';
 import { createHistory } from '../../support/components';
-import { runCommands, SMALL_CLUSTER } from '../../support/stepRuns';
+import { getMoment, runCommands, SMALL_CLUSTER } from '../../support/stepRuns';
 
 const type = (command: string) => ({ do: 'kubectl', command });
 
-function getCursor(history: History, seconds: number) {
-  const at = seconds * 1e6;
-  const eventCount = history.getEventCountAt(at);
-  return { history, at, eventCount, world: history.worldAt(eventCount) };
-}
-
 /** The line of an object's YAML at this second, with the write that last changed it. */
 function findField(history: History, seconds: number, id: string, path: string) {
-  const { lines = [], writes = [] } = findFieldWrites(getCursor(history, seconds), id) ?? {};
+  const { lines = [], writes = [] } = findFieldWrites(getMoment(history, seconds), id) ?? {};
   const line = lines.find((other) => other.path === path) ?? expect.fail(`${id} has no ${path}`);
   const write = writes.find(({ revision }) => revision === line.revision);
   return { ...line, ...write, command: write?.action?.values.command };
 }
 
 function compare(history: History, seconds: number, range: Partial<Queries['changes']['request']>) {
-  const answer = listChanges(getCursor(history, seconds), { hasRoutine: false, ...range });
+  const answer = listChanges(getMoment(history, seconds), { hasRoutine: false, ...range });
   const names = answer.changes.map(({ change, kind, name }) => `${change} ${kind}${name}`);
   return { ...answer, names };
 }
@@ -65,7 +59,7 @@ describe('a managed cluster', () => {
     expect(
       findField(history, 39, WEB, '.spec.template.spec.containers[name="nginx"].image'),
     ).toMatchObject({ ...created, managers: ['kubectl-create (Update)'] });
-    expect(findFieldWrites(getCursor(history, 9), WEB)).toBeNull();
+    expect(findFieldWrites(getMoment(history, 9), WEB)).toBeNull();
   });
 
   it('names the component, and the command that it has acted on', () => {
@@ -94,7 +88,7 @@ describe('a managed cluster', () => {
   });
 
   it('keeps the write of an item when another one is inserted into its list', () => {
-    const { lines = [] } = findFieldWrites(getCursor(history, 39), 'node/node-a') ?? {};
+    const { lines = [] } = findFieldWrites(getMoment(history, 39), 'node/node-a') ?? {};
     for (const key of ['one', 'two']) {
       const path = lines.find(({ text }) => text.endsWith(`key: ${key}`))?.path ?? '';
       expect(findField(history, 39, 'node/node-a', path)).toMatchObject({
@@ -105,7 +99,7 @@ describe('a managed cluster', () => {
   });
 
   it('has the lines of each object’s YAML', () => {
-    const cursor = getCursor(history, 39);
+    const cursor = getMoment(history, 39);
     const entries = listRegistryEntries(getNewestStore(listMembers(cursor.world)));
     const byKind = new Map(entries.map((kv) => [decodeStoredObject(kv).kind, kv]));
     expect(byKind.size).toBeGreaterThan(10);

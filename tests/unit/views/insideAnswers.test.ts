@@ -2,19 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { listStageFindings } from '../../../src/explain/request/stageFindings';
-import type { History } from '../../../src/player/history';
 import { queryPipeline } from '../../../src/sim/apiserver/requestTraces';
-import type { QueryContext } from '../../../src/sim/cluster/contract';
 import { buildLoopView } from '../../../src/sim/controller-manager/view-models/loopView';
 import { describeEvidence } from '../../../src/views/apiserver/gate/gateEvidence';
 import { layoutLoop } from '../../../src/views/controller-manager/loop/loopLayout';
-import { runCommands, SMALL_CLUSTER } from '../../support/stepRuns';
-
-function getMoment(history: History, seconds: number): QueryContext {
-  const at = seconds * 1e6;
-  const eventCount = history.getEventCountAt(at);
-  return { history, at, eventCount, world: history.worldAt(eventCount) };
-}
+import { getMoment, runCommands, SMALL_CLUSTER } from '../../support/stepRuns';
 
 /** A kubectl command, a stage of the API server, and what the panel says at that stage. */
 const REQUESTS = [

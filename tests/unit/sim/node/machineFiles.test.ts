@@ -2,15 +2,9 @@
 
 import { describe, expect, test } from 'vitest';
 import { runConsoleCommand } from '../../../support/console';
-import { ControlPlane } from '../../../support/controlPlane';
 import { createLineTests } from '../../../support/lineCases';
+import { openWorker } from './nodeShell';
 
-function openWorker() {
-  const plane = new ControlPlane();
-  plane.run('exit');
-  plane.run('ssh node-a');
-  return plane.cluster;
-}
 const testWorker = createLineTests(openWorker);
 
 const RESTART = 'systemctl restart kubelet; sleep 1';

@@ -1,5 +1,6 @@
 /** Terminals on the machines of a kubeadm cluster, and on machines without a cluster. */
 
+import { ControlPlane } from '../../../support/controlPlane';
 import { KubeCluster } from '../../../support/kubeCluster';
 import { openSession } from '../terminal/session';
 
@@ -36,6 +37,14 @@ export function openNodeShell(kubeVersion = '1.37.0') {
   sh('ssh cp-1');
   sh(SHORTHANDS.replaceAll('\n', '; '));
   return { cluster, sh };
+}
+
+/** A kubeadm cluster whose terminal is on the worker node-a. */
+export function openWorker(): KubeCluster {
+  const plane = new ControlPlane();
+  plane.run('exit');
+  plane.run('ssh node-a');
+  return plane.cluster;
 }
 
 export const START_WEB = 'kubectl run web --image=nginx --port=80 --expose; sleep 6';

@@ -1,9 +1,8 @@
 /** Expected values follow systemd.service(5), systemd.unit(5) and the kubelet's pkg/kubelet/config. */
 
 import { describe } from 'vitest';
-import { ControlPlane } from '../../../support/controlPlane';
 import { createLineTests } from '../../../support/lineCases';
-import { openEmptyMachines } from './nodeShell';
+import { openEmptyMachines, openWorker } from './nodeShell';
 
 const testEmpty = createLineTests(() => openEmptyMachines().cluster);
 
@@ -107,12 +106,7 @@ describe('systemd', () => {
   ]);
 });
 
-const testWorker = createLineTests(() => {
-  const plane = new ControlPlane();
-  plane.run('exit');
-  plane.run('ssh node-a');
-  return plane.cluster;
-});
+const testWorker = createLineTests(openWorker);
 
 const CONFIG = '/var/lib/kubelet/config.yaml';
 const writePod = (folder: string) =>

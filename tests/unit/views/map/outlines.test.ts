@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { listCommandSteps } from '../../../../src/player/command-steps/commandSteps';
+import type { History } from '../../../../src/player/history';
 import { observeWorld } from '../../../../src/sim/inspection/observer';
 import { layoutMachines } from '../../../../src/views/machines/layoutMachines';
 import { buildMachinesModel } from '../../../../src/views/machines/machinesModel';
@@ -8,7 +9,7 @@ import { buildSteps } from '../../../../src/views/map/buildSteps';
 import { layoutMap } from '../../../../src/views/map/layoutMap';
 import type { MapStep } from '../../../../src/views/map/mapModel';
 import { areasOverlap } from '../../../../src/viz/geometry';
-import { type Command, runCommands } from '../../../support/stepRuns';
+import { type Command, getMoment, runCommands } from '../../../support/stepRuns';
 import { findClashes, LANGS, readTexts } from './mapChecks';
 
 const STAGE = { width: 914, height: 598 };
@@ -36,10 +37,13 @@ const history = runCommands(
   ].map((command): Command => [{ do: 'kubectl', command }, 10]),
 );
 
+function observeAt(run: History, seconds: number) {
+  const { world, at } = getMoment(run, seconds);
+  return observeWorld(world, at, (id) => run.event(id), run.runContext);
+}
+
 function draw(seconds: number, size = STAGE, lang: 'en' | 'ko' = 'en', steps: MapStep[] = []) {
-  const at = seconds * 1e6;
-  const world = history.worldAt(history.getEventCountAt(at));
-  const objects = observeWorld(world, at, (id) => history.event(id), history.runContext);
+  const objects = observeAt(history, seconds);
   const model = buildMapModel(objects);
   return {
     map: layoutMap(model, size, { lang, steps }),
@@ -125,8 +129,7 @@ test('a stopped API server says nothing of pods if there are none', () => {
 test('Raft joins no etcd that has never started, and the ssh tag covers no name', () => {
   const controlPlane = { nodes: 3, name: 'controlplane', terminal: 'controlplane', empty: true };
   const run = runCommands({ controlPlane, nodes: 1 }, [[{ do: 'kubectl', command: 'etcd &' }, 5]]);
-  const world = run.worldAt(run.getEventCountAt(14e6));
-  const objects = observeWorld(world, 14e6, (id) => run.event(id), run.runContext);
+  const objects = observeAt(run, 14);
   const model = buildMapModel(objects);
   for (const size of SIZES) {
     const drawing = layoutMachines(buildMachinesModel(objects, model), model, size, { lang: 'en' });
@@ -151,16 +154,8 @@ test('etcd shows the key that was stored last', () => {
 });
 
 test('kubectl is wired to the API server only once it has found it', () => {
-  const isUnconfigured = (seconds: number) => {
-    const world = history.worldAt(history.getEventCountAt(seconds * 1e6));
-    const objects = observeWorld(
-      world,
-      seconds * 1e6,
-      (id) => history.event(id),
-      history.runContext,
-    );
-    return buildMapModel(objects).kubectl.isUnconfigured === true;
-  };
+  const isUnconfigured = (seconds: number) =>
+    buildMapModel(observeAt(history, seconds)).kubectl.isUnconfigured === true;
   expect([39, 49].map(isUnconfigured)).toEqual([true, false]);
 });
 
@@ -178,8 +173,6 @@ test('neither a heartbeat nor a deleted key is shown as stored', () => {
     },
     lines.map((command): Command => [{ do: 'kubectl', command }, 2]),
   );
-  const at = 17e6;
-  const world = run.worldAt(run.getEventCountAt(at));
-  const { etcd } = buildMapModel(observeWorld(world, at, (id) => run.event(id), run.runContext));
+  const { etcd } = buildMapModel(observeAt(run, 17));
   expect(etcd).toMatchObject({ storedKey: 'a', instances: [{ lastIndex: 6 }] });
 });
