@@ -15,6 +15,7 @@ test.each([
       etcd: 'stacked',
       age: '0d',
       empty: false,
+      bare: false,
       practice: false,
       memory: '4Gi',
       spares: [],

@@ -53,7 +53,7 @@ async function perform(page: Page, step: Step, press: Press): Promise<void> {
     for (const [name, size] of [
       ['R', step.r],
       ['W', step.w],
-    ])
+    ] as const)
       await turnDial(page.getByRole('slider', { name, exact: true }), String(size));
   } else {
     await press(getMember(page, step.target ?? step.node));

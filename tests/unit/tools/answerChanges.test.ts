@@ -32,8 +32,9 @@ test('a changed answer is named by its question and the words of both options', 
 test('changed values, outputs and results of buttons are listed, and new values are not', () => {
   const build = (pods: number, lines: string[], holds: boolean, extra = {}): LessonFacts => ({
     ...recorded,
-    steps: [{ pods, ...extra }],
-    summary: { pods },
+    // Values are only compared and quoted, so a plain number can stand for a fact.
+    steps: [{ pods: pods as never, ...extra }],
+    summary: { pods: pods as never },
     real: [
       [{ heading: '', command: 'ls', lines: lines.map((text) => ({ text, isMarked: false })) }],
     ],

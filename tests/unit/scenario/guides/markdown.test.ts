@@ -17,9 +17,11 @@ const listElements = (nodes: readonly GuideNode[]): GuideElement[] =>
   );
 const toText = (nodes: readonly GuideNode[]): string =>
   nodes
-    .map((node) =>
-      typeof node === 'string' ? node : node.kind === 'code' ? node.text : toText(node.children),
-    )
+    .map((node) => {
+      if (typeof node === 'string') return node;
+      if (node.kind === 'code') return node.text;
+      return node.kind === 'element' ? toText(node.children) : '';
+    })
     .join('');
 
 test.each([

@@ -22,7 +22,8 @@ function readResults(component: string): Record<string, string> {
   const rows = [...section.matchAll(/^\| (`--.*?) +\| (\w+)/gm)];
   return Object.fromEntries(
     rows.flatMap(
-      ([, flags = '', result]) => flags.match(/--[\w-]+/g)?.map((flag) => [flag, result]) ?? [],
+      ([, flags = '', result = '']) =>
+        flags.match(/--[\w-]+/g)?.map((flag) => [flag, result]) ?? [],
     ),
   );
 }

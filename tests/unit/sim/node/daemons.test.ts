@@ -200,7 +200,7 @@ describe('on a kubeadm cluster', () => {
     )
       .trim()
       .split('\n')
-      .map((line) => line.split(': ')[1].split(', '));
+      .map((line) => line.split(': ')[1]?.split(', '));
     expect(lines[0]).toHaveLength(50);
     expect(lines[0]).toEqual(
       expect.arrayContaining(['deployment-controller', 'node-lifecycle-controller']),
