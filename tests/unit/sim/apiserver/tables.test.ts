@@ -104,7 +104,7 @@ test.each<[string, Pod]>([
     createPod([[waiting('PodInitializing'), false]], withInitContainer(ended(1, 'Error'))),
   ],
 ])('a pod is printed as %s', (printed, pod) => {
-  const cells = podKind.columns.map(({ cell }) => cell(pod, () => '5s'));
+  const cells = podKind.columns.map(({ cell }) => cell(pod, () => '5s', [pod]));
   expect(cells.slice(1, 4).join(' ')).toBe(printed);
 });
 
