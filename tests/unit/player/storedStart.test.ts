@@ -55,6 +55,9 @@ function expectSameRun(actual: History, expected: History): void {
   expect(actual.digests.at(actual.length)).toBe(expected.digests.at(expected.length));
   // A failure would print megabytes if the texts themselves were compared.
   expect(canonicalJson(actual.lastWorld) === canonicalJson(expected.lastWorld)).toBe(true);
+  const listSamples = (run: History) =>
+    run.samples.slots.map(({ at, eventCount }) => [at, eventCount]);
+  expect(listSamples(actual)).toEqual(listSamples(expected));
   expect(actual.bytes).toBe(expected.bytes);
 }
 
