@@ -65,8 +65,8 @@ interface ReplicaPayload {
 type PutPayload = Readonly<Record<'op' | 'key' | 'value', string>>;
 
 /**
- * The consistency cluster's timeline shows client responses and leadership changes. The thousands
- * of messages between nodes are hidden and serve only as causes.
+ * The consistency cluster's timeline shows client responses, role changes and rollbacks. The
+ * thousands of messages between nodes are hidden and serve only as causes.
  */
 function describeLaneEvent(
   event: SimEvent,
