@@ -4,6 +4,7 @@ import type { ClusterWorld } from '../../sim/cluster/contract';
 import { sumBy } from '../../sim/kernel/lists';
 import type { Entities, Micros } from '../../sim/kernel/types';
 import { getObjectKey } from '../../sim/kube/api';
+import { selectorMatches } from '../../sim/kube/labelSelectors';
 import type { Deployment, Labels, Pod } from '../../sim/kube/types';
 import { isPoweredOn, listHosts } from '../../sim/kube-proxy/hostLookup';
 import { listStoredObjects, readStoredServices } from '../../sim/kube-proxy/serviceCache';
@@ -44,8 +45,8 @@ export function readSample(world: ClusterWorld, at: Micros): Sample {
 
 /** An empty selector selects nothing. */
 function selects(selector: Labels | undefined, labels: Labels = {}): boolean {
-  const terms = Object.entries(selector ?? {});
-  return terms.length > 0 && terms.every(([key, value]) => labels[key] === value);
+  const matchLabels = selector ?? {};
+  return Object.keys(matchLabels).length > 0 && selectorMatches({ matchLabels }, labels);
 }
 
 function readWorkloads(

@@ -17,6 +17,7 @@ import {
 import { findCondition } from '../../sim/controller-manager/view-models/shortfallEvidence';
 import { SECOND } from '../../sim/kernel/time';
 import { isReady } from '../../sim/kube/conditions';
+import { selectorMatches } from '../../sim/kube/labelSelectors';
 import type { KubeObject, Labels, Pod, Service } from '../../sim/kube/types';
 import { checkCloud } from './cloud';
 import { checkController } from './controllers';
@@ -52,7 +53,7 @@ export function checkService(scope: Scope, service: Service): Finding | null {
 }
 
 const selects = (selector: Labels = {}, labels: Labels = {}) =>
-  Object.entries(selector).every(([key, value]) => labels[key] === value);
+  selectorMatches({ matchLabels: selector }, labels);
 
 const getPodLabels = (object: WorkloadObject) =>
   object.kind === 'Pod' ? object.metadata.labels : object.spec?.template?.metadata?.labels;
