@@ -23,6 +23,11 @@ export function getCenter({ x, y, width, height }: Area): Point {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
+/** The largest `y` that any of the areas reaches, and at least 0. */
+export function getLowestEdge(areas: readonly Area[]): number {
+  return Math.max(0, ...areas.map(({ y, height }) => y + height));
+}
+
 export function areasOverlap(a: Area, b: Area): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }

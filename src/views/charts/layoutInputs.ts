@@ -2,7 +2,7 @@
 
 import type { ChartPathView, QueueSummary } from '../../sim/inspection/chartPathView';
 import { getColumn } from '../../viz/arrange';
-import { type Area, area } from '../../viz/geometry';
+import { type Area, area, getLowestEdge } from '../../viz/geometry';
 import { getWorkloadTone, shortenPodNames } from '../../viz/kit/describePods';
 import { BASE_FONT_SIZE } from '../../viz/kit/kitMark';
 import { createLabelMark } from '../../viz/kit/label';
@@ -50,7 +50,7 @@ export function layoutInputs(view: ChartPathView, options: StripOptions): Mark[]
   const x = isBeside
     ? Math.max(...cache.map((mark) => mark.x + mark.width)) + ARROW_SPACE * unit
     : 0;
-  const y = cache.length > 0 && isStacked ? getBottom(cache) + GAP * unit : 0;
+  const y = cache.length > 0 && isStacked ? getLowestEdge(cache) + GAP * unit : 0;
   const sheetHeight = measureStoredObjectHeight(0, fontSize);
   const top = y + TITLE_HEIGHT * unit + (isBeside ? (sheetHeight - TRAY_HEIGHT * unit) / 2 : 0);
   // Each tray has the width of its name, and an equal share of the rest.
@@ -89,10 +89,6 @@ export function layoutInputs(view: ChartPathView, options: StripOptions): Mark[]
       ...trays,
     ]),
   ];
-}
-
-export function getBottom(marks: readonly Mark[]): number {
-  return Math.max(0, ...marks.map(({ y, height }) => y + height));
 }
 
 /** One row with a sheet for each informer. Those that do not fit share the last sheet. */

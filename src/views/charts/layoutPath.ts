@@ -4,11 +4,12 @@ import { getReconcileName } from '../../explain/reconcile/describeReconcile';
 import type { Lang } from '../../i18n/text';
 import { formatRunTime } from '../../player/narration';
 import type { ChartPathView } from '../../sim/inspection/chartPathView';
+import { getLowestEdge } from '../../viz/geometry';
 import { createLabelMark } from '../../viz/kit/label';
 import { assignLayer, type Mark, type Tone } from '../../viz/marks';
 import { layoutPathChart } from '../../viz/statechart/layoutPathChart';
 import { buildPathChart, type ChartDetail } from './buildPathChart';
-import { getBottom, layoutInputs } from './layoutInputs';
+import { layoutInputs } from './layoutInputs';
 import { getPassKind, pathTexts } from './pathTexts';
 
 export interface PathOptions {
@@ -34,11 +35,11 @@ export function layoutPath(view: ChartPathView, options: PathOptions) {
   const width = options.width - 2 * MARGIN;
   const layoutAt = (fontSize: number, detail: ChartDetail): Mark[] => {
     const marks = options.layoutHeader?.(width, fontSize) ?? [];
-    const offset = marks.length === 0 ? 0 : getBottom(marks) + 0.5 * fontSize;
+    const offset = marks.length === 0 ? 0 : getLowestEdge(marks) + 0.5 * fontSize;
     for (const mark of layoutInputs(view, { width, fontSize, tone, texts, show }))
       marks.push({ ...mark, y: mark.y + offset });
     if (!show.has('chart')) return marks;
-    let top = marks.length === 0 ? 0 : getBottom(marks) + 0.9 * fontSize;
+    let top = marks.length === 0 ? 0 : getLowestEdge(marks) + 0.9 * fontSize;
     if (show.has('title')) {
       const name = `${getReconcileName(view.shape?.id ?? '', lang)} ${view.key.replace(/^default\//, '')}`;
       const text = `${name.trim()} · ${describePass(view, lang)}`;
@@ -52,7 +53,7 @@ export function layoutPath(view: ChartPathView, options: PathOptions) {
     return [...marks, ...assignLayer('chart', moved)];
   };
   let marks: Mark[] = [];
-  const isDone = () => marks.length > 0 && getBottom(marks) + 2 * MARGIN <= height;
+  const isDone = () => marks.length > 0 && getLowestEdge(marks) + 2 * MARGIN <= height;
   const detail = details.find((candidate) => {
     for (let size = fontSizes.max; size >= fontSizes.min && !isDone(); size -= 1)
       marks = layoutAt(size, candidate);
@@ -61,7 +62,7 @@ export function layoutPath(view: ChartPathView, options: PathOptions) {
   return {
     detail: detail ?? details.at(-1),
     width: options.width,
-    height: getBottom(marks) + 2 * MARGIN,
+    height: getLowestEdge(marks) + 2 * MARGIN,
     marks: marks.map((mark) => ({ ...mark, x: mark.x + MARGIN, y: mark.y + MARGIN })),
   };
 }

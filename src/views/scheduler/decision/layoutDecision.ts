@@ -1,9 +1,9 @@
-/** One attempt as a picture: the stages, the pod and what it asks for, and a lane to each node. */
+/** Lays out one scheduling attempt: its stages, the pod with its requirements, and a lane per node. */
 
 import type { Size } from '../../../scenario/panel';
 import { sumBy } from '../../../sim/kernel/lists';
 import { addTexts } from '../../../viz/arrange';
-import { type Area, area, clamp, type Point } from '../../../viz/geometry';
+import { type Area, area, clamp, getLowestEdge, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createNodeMark } from '../../../viz/kit/node';
@@ -42,6 +42,17 @@ const HEADING_HEIGHT = 32;
 const WAITING_POD = { maxWidth: 160, height: 46 };
 /** The width that one term of a score needs. */
 const TERM_PITCH = 72;
+/** The part of the track's width that holds no terms. */
+const TRACK_PADDING = 14;
+/** Each `share` is a fraction of the picture's width. */
+const POD_COLUMN = { minWidth: 108, share: 0.19, gapShare: 0.055 };
+const NODE_COLUMN = { minWidth: 102, share: 0.3, inset: 48 };
+/** In a narrow picture, the lanes branch off a line that runs down from the pod's left end. */
+const NARROW = { lineX: 4, lineOffsetY: 34, lanesLeft: 10, maxTerms: 4 };
+/** A narrow picture shows this many lanes, and a wide one at least as many. */
+const BASE_LANE_COUNT = 6;
+/** Where a bound pod sits in its node's box, below the node's name. */
+const BOUND_POD_INSET = { x: 6, y: 28 };
 
 interface LanesGeometry {
   /** From the lanes' left end to the nodes, and down to the bottom of the picture. */
@@ -52,30 +63,30 @@ interface LanesGeometry {
   readonly isNarrow: boolean;
 }
 
-const getBottom = (marks: readonly Area[]) => Math.max(...marks.map(({ y, height }) => y + height));
-
 /** The picture fills its size, and grows higher if it must. */
 export function layoutDecision(input: DecisionInput): Size & { readonly marks: Mark[] } {
   const { board, width, height } = input;
   const isNarrow = width < MIN_WIDE_WIDTH;
   const stageMarks = layoutStageRows(input, isNarrow);
-  const top = getBottom(stageMarks) + SECTION_GAP;
+  const top = getLowestEdge(stageMarks) + SECTION_GAP;
 
   // Beside the lanes, the waiting pod is centered vertically. That takes a trial layout.
   const pod = board.pod && describeChosenPod(board, board.pod);
-  const podColumnWidth = isNarrow ? width - 2 : Math.max(108, 0.19 * width);
+  const podColumnWidth = isNarrow
+    ? width - 2
+    : Math.max(POD_COLUMN.minWidth, POD_COLUMN.share * width);
   const podColumn = area(1, top, podColumnWidth, height - top);
-  const spareHeight = height - getBottom(layoutWaitingPod(input, pod, podColumn));
+  const spareHeight = height - getLowestEdge(layoutWaitingPod(input, pod, podColumn));
   const podY = top + (isNarrow ? 0 : Math.max(0, spareHeight / 2));
   const waitingMarks = layoutWaitingPod(input, pod, { ...podColumn, y: podY });
 
-  const lanesTop = isNarrow ? getBottom(waitingMarks) + SECTION_GAP : top;
-  const lanesLeft = isNarrow ? 10 : podColumnWidth + 0.055 * width;
-  const nodeWidth = Math.max(102, 0.3 * width - 48);
+  const lanesTop = isNarrow ? getLowestEdge(waitingMarks) + SECTION_GAP : top;
+  const lanesLeft = isNarrow ? NARROW.lanesLeft : podColumnWidth + POD_COLUMN.gapShare * width;
+  const nodeWidth = Math.max(NODE_COLUMN.minWidth, NODE_COLUMN.share * width - NODE_COLUMN.inset);
   const track = area(lanesLeft, lanesTop, width - 1 - nodeWidth - lanesLeft, height - lanesTop - 1);
   const podRight = Math.min(WAITING_POD.maxWidth, podColumnWidth) + 1;
   const from = isNarrow
-    ? { x: 4, y: podY + 34 }
+    ? { x: NARROW.lineX, y: podY + NARROW.lineOffsetY }
     : { x: podRight, y: podY + WAITING_POD.height / 2 };
   const { laneMarks, boundPodMarks } = layoutLanes(input, pod, {
     track,
@@ -86,7 +97,7 @@ export function layoutDecision(input: DecisionInput): Size & { readonly marks: M
 
   // The pod comes last, so that it passes over everything on its way to the node.
   const marks = [...stageMarks, ...laneMarks, ...waitingMarks, ...boundPodMarks];
-  return { width, height: Math.max(height, getBottom(marks) + 1), marks };
+  return { width, height: Math.max(height, getLowestEdge(marks) + 1), marks };
 }
 
 /** The four stages in one row, or in two if the picture is narrow. */
@@ -96,16 +107,18 @@ function layoutStageRows(input: DecisionInput, isNarrow: boolean): Mark[] {
     layoutStages(row, area(1, top, input.width - 2, isNarrow ? 0 : STAGE_HEIGHT), input.lang);
   if (!isNarrow) return layoutRow(stages, 1);
   const firstRow = layoutRow(stages.slice(0, 2), 1);
-  return [...firstRow, ...layoutRow(stages.slice(2), getBottom(firstRow) + SECTION_GAP)];
+  return [...firstRow, ...layoutRow(stages.slice(2), getLowestEdge(firstRow) + SECTION_GAP)];
 }
 
 /** As many lanes and score terms as the track has room for. */
 function listDrawnLanes(input: DecisionInput, { track, isNarrow }: LanesGeometry): DrawnLane[] {
   const { attempt, matrix, lang } = input;
-  const maxLanes = isNarrow ? 6 : Math.max(6, Math.floor(track.height / (LANE_HEIGHT.min + 8)));
+  const fittingLanes = Math.floor(track.height / (LANE_HEIGHT.min + 8));
+  const maxLanes = isNarrow ? BASE_LANE_COUNT : Math.max(BASE_LANE_COUNT, fittingLanes);
   // One column is left for the total.
-  const maxTerms = isNarrow ? 4 : Math.max(2, Math.floor((track.width - 14) / TERM_PITCH) - 1);
-  if (!attempt || !matrix) return listUntried(input, maxLanes);
+  const fittingTerms = Math.floor((track.width - TRACK_PADDING) / TERM_PITCH) - 1;
+  const maxTerms = isNarrow ? NARROW.maxTerms : Math.max(2, fittingTerms);
+  if (!attempt || !matrix) return listUntriedLanes(input, maxLanes);
   return listLanes(matrix, { maxLanes, maxTerms }, lang);
 }
 
@@ -138,8 +151,10 @@ function layoutLanes(input: DecisionInput, pod: PodItem | null, geometry: LanesG
     const boundPod = lane.row.name === boundNode ? pod : null;
     laneMarks.push(layoutNode(input, lane, nodeBox, boundPod !== null));
     if (boundPod) {
-      const size = { width: Math.min(measurePod(boundPod).width, nodeWidth - 12) };
-      boundPodMarks.push(createPodMark(boundPod, { x: nodeBox.x + 6, y: nodeBox.y + 28 }, size));
+      const maxPodWidth = nodeWidth - 2 * BOUND_POD_INSET.x;
+      const size = { width: Math.min(measurePod(boundPod).width, maxPodWidth) };
+      const position = { x: nodeBox.x + BOUND_POD_INSET.x, y: nodeBox.y + BOUND_POD_INSET.y };
+      boundPodMarks.push(createPodMark(boundPod, position, size));
     }
     y += minHeight + sparePerLane + LANE_GAP;
   }
@@ -162,7 +177,7 @@ type DrawnLane = Omit<NodeLane, 'row'> & {
 };
 
 /** The last lane stands for all nodes that have no room. */
-function listUntried(input: DecisionInput, maxLanes: number): DrawnLane[] {
+function listUntriedLanes(input: DecisionInput, maxLanes: number): DrawnLane[] {
   const names = [...new Set([getBoundNode(input), ...input.nodeNames])].filter(Boolean);
   return names.slice(0, maxLanes).map((name, i) => {
     const count = i === maxLanes - 1 ? names.length - i : 1;
@@ -223,7 +238,7 @@ function layoutWaitingPod(input: DecisionInput, pod: PodItem | null, space: Area
   ];
   if (board.pod === null) return marks;
   const addLine = (paragraph: Paragraph, item: { id: string; label?: string }) => {
-    const bounds = area(space.x + 10, getBottom(marks) + 4, space.width - 10, 96);
+    const bounds = area(space.x + 10, getLowestEdge(marks) + 4, space.width - 10, 96);
     marks.push(createNoteMark({ ...item, paragraphs: [paragraph] }, bounds));
   };
   const requirements = listPodRequirements(matrix?.pod ?? board.pod, lang);
