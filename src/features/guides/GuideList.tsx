@@ -27,7 +27,7 @@ export function GuideList() {
           <GuideRows guides={guides.filter(({ courseId }) => courseId === undefined)} />
           {guides.some(({ courseId }) => courseId !== undefined) && (
             <details className="guide-pages">
-              <summary>{texts.chaptersAlone}</summary>
+              <summary>{texts.openSingleChapter}</summary>
               <GuideRows guides={guides.filter(({ courseId }) => courseId !== undefined)} />
             </details>
           )}
@@ -37,7 +37,7 @@ export function GuideList() {
       <li className="tone-ink">
         <header>
           <h2>{texts.guides}</h2>
-          <span>{texts.guidesAre}</span>
+          <span>{texts.guidesDescription}</span>
         </header>
         <ul>
           {shipped.map((guide) => (
@@ -52,7 +52,7 @@ export function GuideList() {
               <svg className="labs-mark" viewBox="0 0 20 20" aria-hidden="true">
                 <path d="M10 3v14M3 10h14" />
               </svg>
-              <b>{texts.openOwn}</b> <small>{texts.openOwnIs}</small>
+              <b>{texts.openOwn}</b> <small>{texts.openOwnDescription}</small>
             </button>
           </li>
         </ul>

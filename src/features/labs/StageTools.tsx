@@ -1,4 +1,4 @@
-/** The controls below a lab's picture: cutting and healing the network, and the stores' dials. */
+/** The controls below a lab's picture: cut or heal the network, and configure replicated stores. */
 
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lab } from '../../scenario/labs/types';
@@ -32,21 +32,23 @@ export default function StageTools({ lab }: { readonly lab: Lab }) {
   const orrery = useOrrery();
   const allows = useAllowsAction();
   const { lang, cutting } = useOrreryState(({ view }) => view);
-  // The map of a Kubernetes cluster has no such tools. Null also spares a render in each frame.
+  // Null for a Kubernetes cluster, whose map has no such tools. This avoids a render per frame.
   const objects = useOrreryState((state) => (hasMap(state) ? null : state.instant.objects));
   const lanes = objects ? readConsistencyObjects(objects).lanes : [];
+  const isConsistencyCluster = lanes.length > 0;
   const texts = TEXTS[lang];
   const onAct: typeof orrery.session.act = (actions) => performActions(orrery, lab, actions);
-  const opensOnClick = lab.isGuided === true || lanes.length > 0;
+  const opensOnClick = lab.isGuided === true || isConsistencyCluster;
   const canCut = allows('partition');
   const hasCuts = objects !== null && (findNetwork(objects)?.cuts.length ?? 0) > 0;
   // A consistency cluster has its button for healing in the picture.
-  const canHeal = allows('heal') && lanes.length === 0 && hasCuts;
+  const canHeal = allows('heal') && !isConsistencyCluster && hasCuts;
   const canClick = canCut || CLICK_ACTIONS.some((name) => allows(name));
+  const showsTools = objects !== null && opensOnClick && cutting === null;
   return (
     <>
-      <ContextMenu opensOnClick={opensOnClick} {...(lanes.length > 0 && { onAct })} />
-      {objects && opensOnClick && cutting === null && (
+      <ContextMenu opensOnClick={opensOnClick} {...(isConsistencyCluster && { onAct })} />
+      {showsTools && (
         <div className="stage-tools">
           {canCut && (
             <button

@@ -16,9 +16,9 @@ export interface LevelProgress {
   readonly first: ReplayState;
   /** Every event from `first` to `state`. */
   readonly steps: readonly RunStep[];
-  /** The decisions that were made. One event can hold some of them and also `next`. */
+  /** The decisions made so far. The latest ones may belong to the same event as `next`. */
   readonly turns: readonly Turn[];
-  /** The decision that the clock waits for, or null. */
+  /** The decision that the student must make next, or null at the level's end. */
   readonly next: Turn | null;
 }
 
@@ -35,20 +35,22 @@ export class LevelReplayer {
   /** Moves beyond the level's end, or after an impossible one, are left unused. */
   play(moves: readonly string[]): Promise<LevelProgress> {
     return this.getCached(JSON.stringify(moves), async () => {
-      if (moves.length === 0) return this.advance(await this.begin(), moves, true);
+      if (moves.length === 0) return this.advance(await this.begin(), moves, 'student');
       const before = await this.play(moves.slice(0, -1));
       const isWaiting = before.next !== null && before.turns.length === moves.length - 1;
-      return isWaiting ? this.advance(before, moves, true) : before;
+      return isWaiting ? this.advance(before, moves, 'student') : before;
     });
   }
 
-  /** The whole level as the component plays it. */
+  /** Plays the whole level with the real component making every decision. */
   playComponent(): Promise<LevelProgress> {
-    return this.getCached('component', async () => this.advance(await this.begin(), [], false));
+    return this.getCached('component', async () =>
+      this.advance(await this.begin(), [], 'component'),
+    );
   }
 
-  /** Goes on after the level's end, with `actions` at times that count from there. */
-  async playOn(
+  /** Continues for `duration` after the level's end. The times of `actions` are relative to that end. */
+  async playAftermath(
     { state }: LevelProgress,
     moves: readonly string[],
     actions: readonly TimedAction[],
@@ -56,9 +58,9 @@ export class LevelReplayer {
   ): Promise<readonly RunStep[]> {
     const from = state.at + 1;
     const later = actions.map(({ at, action }) => ({ at: from + at, action }));
-    const all = [...toMoveActions(this.lab, moves), ...later];
+    const allActions = [...toMoveActions(this.lab, moves), ...later];
     const steps: RunStep[] = [];
-    await this.replayer.advance(state, all, from + duration, { goals: [], from }, (step) => {
+    await this.replayer.advance(state, allActions, from + duration, { goals: [], from }, (step) => {
       steps.push(step);
       return true;
     });
@@ -83,8 +85,9 @@ export class LevelReplayer {
   private async advance(
     before: LevelProgress,
     moves: readonly string[],
-    waitsForStudent: boolean,
+    decidedBy: 'student' | 'component',
   ): Promise<LevelProgress> {
+    const waitsForStudent = decidedBy === 'student';
     const steps = [...before.steps];
     let turns: readonly Turn[] = before.turns;
     let next: Turn | null = null;

@@ -49,7 +49,7 @@ export async function playLevel(run: LevelRun, request: LevelRequest): Promise<L
   const aftermath = request.aftermath ?? trial?.trial;
   const laterSteps =
     aftermath && progress.next === null
-      ? await replayer.playOn(progress, moves ?? [], aftermath.actions, aftermath.duration)
+      ? await replayer.playAftermath(progress, moves ?? [], aftermath.actions, aftermath.duration)
       : [];
   const trialId = request.aftermath ? '' : (trial?.id ?? '');
   const end = laterSteps.length > 0 ? Number.POSITIVE_INFINITY : findRevealEnd(checklist);

@@ -1,20 +1,20 @@
 /**
- * Gives the commands of older links and documents their `engine` as they are read. It stays with
- * the command, so one run can hold commands of several engines.
+ * Adds an `engine` field, the version of the simulation that saved it, to each shell command of an
+ * older link or document. The field is per command, so one run can mix commands of several engines.
  */
 
 import { FIRST_COMMAND_ENGINE } from '../../actions/commandEngine';
 import { ENGINE } from '../../protocols/link/link';
 import type { Scenario } from '../types';
 
-/** This engine wrote `legacyShell: false` on the commands that it added to an older document. */
-const LEGACY_SHELL_WRITER = 17;
+/** Engine 17 wrote `legacyShell: false` on the commands that it added to an older document. */
+const LEGACY_SHELL_FALSE_ENGINE = 17;
 
 export function isShellAction(name: unknown): boolean {
   return name === 'kubectl' || name === 'etcdctl';
 }
 
-/** Whatever names no engine is older than the current one. */
+/** A link or document without an engine number counts as older than the current engine. */
 export function isOlderEngine(engine: string | number = 0): boolean {
   return Number(engine) < Number(ENGINE);
 }
@@ -28,7 +28,7 @@ export function markPackedCommands<T>(packed: T, engine: string | number = 0): T
   const markEntry = (entry: unknown): unknown => {
     if (!Array.isArray(entry) || entry.length !== 3) return entry;
     const [time, name, fields] = entry;
-    return isShellAction(name) ? [time, name, mark(Object(fields), Number(engine))] : entry;
+    return isShellAction(name) ? [time, name, markCommand(Object(fields), Number(engine))] : entry;
   };
   const markList = (list: unknown): unknown => (Array.isArray(list) ? list.map(markEntry) : list);
   const markBranch = (branch: unknown): unknown =>
@@ -53,19 +53,22 @@ export function markActions<T>(value: T, engine: number): T {
   if (Array.isArray(value)) return value.map((item) => markActions(item, engine)) as T;
   if ('do' in value)
     return isShellAction(value.do) && 'command' in value
-      ? (mark({ ...value }, engine) as T)
+      ? (markCommand({ ...value }, engine) as T)
       : value;
   return Object.fromEntries(
     Object.entries(value).map(([key, inner]) => [key, markActions(inner, engine)]),
   ) as T;
 }
 
-/** A command's own `engine` or `legacyShell` comes before the engine of what holds it. */
-function mark(command: Readonly<Record<string, unknown>>, savedWith: number): object {
+/**
+ * `savedWith` is the engine of the link or document. The command's own `engine` or `legacyShell`
+ * takes precedence. A command of the current engine gets no field.
+ */
+function markCommand(command: Readonly<Record<string, unknown>>, savedWith: number): object {
   const { legacyShell, engine: ownEngine, ...fields } = command;
   // The schema reports an invalid value.
   if (legacyShell !== undefined && typeof legacyShell !== 'boolean') return command;
-  const earliest = legacyShell === false ? LEGACY_SHELL_WRITER : FIRST_COMMAND_ENGINE;
+  const earliest = legacyShell === false ? LEGACY_SHELL_FALSE_ENGINE : FIRST_COMMAND_ENGINE;
   const engine = ownEngine ?? (legacyShell ? FIRST_COMMAND_ENGINE : Math.max(earliest, savedWith));
   return engine === Number(ENGINE) ? fields : { ...fields, engine };
 }

@@ -21,8 +21,9 @@ import { findCut, findObstacle } from './path';
 import type { Connection, DialWorld, Origin } from './types';
 
 /** The fields of a connection that follow from the choice of a server. */
-type Choice = Partial<Connection>;
+type ServerChoice = Partial<Connection>;
 
+/** A static pod's host is its node. A managed API server is its own host, named as in its ID. */
 export const getServerHost = (id: EntityId): string =>
   parseComponentId(id)?.node ?? id.slice(id.indexOf('/') + 1);
 
@@ -39,20 +40,20 @@ export function dialBalancer(
   origin: Origin,
   spec: ControlPlaneSpec,
   port: number,
-): Choice {
+): ServerChoice {
   const { entities } = world;
   const configured = listControlPlaneNodes(spec).map(({ name }) =>
     getComponentId('kube-apiserver', name),
   );
-  const all = withJoinedServers(configured, entities);
-  const cuts = all.map((id) => findCut(world, origin.host, getServerHost(id)));
+  const allServers = withJoinedServers(configured, entities);
+  const cuts = allServers.map((id) => findCut(world, origin.host, getServerHost(id)));
   // A client that is cut off from every server's host cannot even get a refusal.
-  const totalCut = cuts.every((cut) => cut !== null) ? cuts[0] : null;
+  const cutFromAllServers = cuts.every((cut) => cut !== null) ? cuts[0] : null;
   if (port !== API_SERVER_PORT) {
     const refusal = { reason: 'notListening', machine: LOAD_BALANCER_ADDRESS, port } as const;
-    return { failure: totalCut ?? refusal };
+    return { failure: cutFromAllServers ?? refusal };
   }
-  const listening = all.filter((id) => {
+  const listening = allServers.filter((id) => {
     const { status, hosting } = readServer(entities, id);
     return (
       status !== 'stopped' && hosting && accepts(hosting.listener, LOAD_BALANCER_ADDRESS, port)
@@ -62,30 +63,33 @@ export function dialBalancer(
   const backends = healthy.length > 0 ? healthy : listening;
   if (backends.length > 0) return chooseServer(world, origin, backends, configured);
   const refusal = { reason: 'noBackends', address: LOAD_BALANCER_ADDRESS } as const;
-  return { servers: configured, failure: totalCut ?? refusal };
+  return { servers: configured, failure: cutFromAllServers ?? refusal };
 }
 
 /**
  * The Service leads to the servers that the node's kube-proxy uses. They differ from the scenario's
  * if the user has run `kubeadm init` on another machine.
  */
-export function dialKubernetesService(world: DialWorld, origin: Origin): Choice {
+export function dialKubernetesService(world: DialWorld, origin: Origin): ServerChoice {
   const proxyServers = findProxy(world, origin)?.connection.endpoint?.servers ?? [];
   const kube = readKubeSpec(world.entities);
   const configured =
     proxyServers.length > 0 || kube === undefined ? proxyServers : getApiServerIds(kube);
-  const all = withJoinedServers(configured, world.entities);
-  const running = all.filter((id) => readServer(world.entities, id).status !== 'stopped');
-  return chooseServer(world, origin, running.length > 0 ? running : all, configured);
+  const allServers = withJoinedServers(configured, world.entities);
+  const running = allServers.filter((id) => readServer(world.entities, id).status !== 'stopped');
+  return chooseServer(world, origin, running.length > 0 ? running : allServers, configured);
 }
 
-/** Takes the first candidate that accepts, or else one whose host at least refuses. */
+/**
+ * Picks the first candidate that accepts the connection, or else one that refuses it, which fails
+ * faster than a timeout. `configured` are the scenario's servers, without those that joined later.
+ */
 function chooseServer(
   world: DialWorld,
   origin: Origin,
   candidates: readonly EntityId[],
   configured: readonly EntityId[],
-): Choice {
+): ServerChoice {
   const attempts = candidates.map((id) => {
     const node = getServerHost(id);
     const ip = findHost(world.entities, node)?.address ?? '';
@@ -107,6 +111,7 @@ function chooseServer(
     findCut(world, origin.host, getServerHost(other)),
   );
   return {
+    // A client may send to any of `servers`, so during a partition it gets only the chosen one.
     servers: isPartlyCut ? [id] : configured,
     destination,
     entity: failure ? '' : id,

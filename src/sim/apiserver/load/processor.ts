@@ -11,7 +11,7 @@ import type { ApiServerContext } from '../server/etcdClient';
 import type { Price } from './prices';
 import type { CpuJob, LoadSettings, ServerLoad } from './types';
 
-/** Returns the load of a server that has just started. What explains a crash is kept from `before`. */
+/** Returns the load of a server that has just started. It keeps the crash details of `before`. */
 export function createLoad(settings: LoadSettings, before?: ServerLoad): ServerLoad {
   return {
     settings,
@@ -32,7 +32,7 @@ export function createLoad(settings: LoadSettings, before?: ServerLoad): ServerL
   };
 }
 
-/** Returns undefined while work is free. */
+/** Returns undefined if load is not modeled, or not yet: requests then cost no CPU or memory. */
 export function getActiveLoad({ state: { load }, now }: ApiServerContext): ServerLoad | undefined {
   return load !== undefined && now >= load.settings.from ? load : undefined;
 }

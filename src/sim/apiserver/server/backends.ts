@@ -10,7 +10,7 @@ import { setProcessTimer } from '../../kube/processLifecycle';
 import type { Service } from '../../kube/types';
 import { parseGoDuration } from '../flags';
 import type { ServiceReference } from '../kinds/matchRules';
-import { dialFromServer, isBlocked } from './dialing';
+import { dialFromServer, mustWithholdRequest } from './dialing';
 import { type ApiServerContext, REGISTRY_PREFIX } from './etcdClient';
 import { listCachedByPrefix } from './watchCache';
 
@@ -119,7 +119,7 @@ export function callPods(
     const connection = dialFromServer(ctx, ip, port);
     const { failure } = connection;
     // The pod's host answers for an address whose pod is gone.
-    const isSent = failure?.reason === 'noSuchAddress' || !isBlocked(ctx, connection);
+    const isSent = failure?.reason === 'noSuchAddress' || !mustWithholdRequest(ctx, connection);
     if (isSent && ctx.state.nodes.includes(node))
       ctx.effects.push({ kind: 'send', to: `kubelet/${node}`, body });
   }

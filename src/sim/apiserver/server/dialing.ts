@@ -13,11 +13,13 @@ export function dialFromServer(ctx: ApiServerContext, host: string, port: number
 }
 
 /**
- * Whether the caller must hold a request back. The kernel drops a message only at a cut in its own
- * direction or at a machine that is off. Such a request is sent, so that the picture shows where it
- * ends. After any other failure to connect, the kernel would wrongly deliver it.
+ * Whether the connection times out although the simulated network would deliver the request, as when
+ * only the return path is cut. The caller must then not send it.
+ *
+ * The network itself drops a request whose outbound link is cut or whose target machine is off. Those
+ * requests are still sent, so that the picture shows where they are lost.
  */
-export function isBlocked({ self }: ApiServerContext, connection: Connection): boolean {
+export function mustWithholdRequest({ self }: ApiServerContext, connection: Connection): boolean {
   const { failure } = connection;
   if (failure?.reason === 'cut') return failure.from !== getServerHost(self);
   return getSymptom(connection) === 'timeout' && failure?.reason !== 'hostOff';

@@ -30,7 +30,7 @@ import type { InFlightRequest, ProxiedStream, StageResult } from '../types';
 import { recordAuditEvent } from './audit';
 import { findControlPlanePod } from './controlPlanePods';
 import { countResponse } from './counters';
-import { dialFromServer, isBlocked } from './dialing';
+import { dialFromServer, mustWithholdRequest } from './dialing';
 import type { ApiServerContext } from './etcdClient';
 import { setInFlight } from './fairness';
 import { parseLogOptions, parseSessionOptions, selectContainer } from './podStreamOptions';
@@ -128,7 +128,7 @@ function dialKubelet(
   addStream(ctx, inFlight, request, { peer, address: `${host}:${port}` });
   const error = findImmediateError(ctx, host, connection, peer);
   const hasHost = ctx.state.nodes.includes(connection.destination?.node ?? '');
-  if (error === null && hasHost && !isBlocked(ctx, connection))
+  if (error === null && hasHost && !mustWithholdRequest(ctx, connection))
     ctx.effects.push({ kind: 'send', to: peer, body: request });
   const timeout = `dial tcp ${connection.address}:${port}: i/o timeout`;
   scheduleDialTimeout(
