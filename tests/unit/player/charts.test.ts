@@ -171,6 +171,18 @@ test('a run without traffic keeps no world for samples, and a branch shares its 
   expect(inherited.map((slot) => slots.indexOf(slot))).toEqual([0, 1, 2]);
 });
 
+test("a workload's memory is that of its largest pod", async () => {
+  const command = 'kubectl run large --image=large -l app=web';
+  const scenario = createScenario({
+    cluster: { nodes: 1, etcd: { members: 1 }, images: { large: { uses: { memory: '100Mi' } } } },
+    timeline: [TRAFFIC, { at: '5s', do: 'kubectl', command }],
+    until: '20s',
+  });
+  const request = { until: 20 * SECOND, names: ['podMemory'] } as const;
+  const charts = await (await openPlayer(scenario)).query('charts', request);
+  expect(readAt(charts, 0, 19)).toBe(100 * 2 ** 20);
+});
+
 test('a run of a day has a bounded number of evenly spaced samples', () => {
   const log = new SampleLog(true);
   let most = 0;

@@ -193,6 +193,7 @@ test('a spare joins the control plane through a learner, and a reset takes it ou
   await ok(`${join} ${key('a')}`);
   const steps = run.getSteps().at(-1)?.steps ?? [];
   expect(steps.map(({ text }) => text).join('; ')).toContain('added node-d to etcd');
+  expect(await ok(`ssh node-d stat -c %a ${PKI}/ca.crt ${PKI}/ca.key`)).toBe('644\n600\n');
   expect(await ok(`etcdctl ${TLS} member list`)).toContain(
     'started, node-d, https://10.0.0.22:2380',
   );

@@ -135,6 +135,10 @@ test.each([
     /0\/2.*forbidden/s,
   ],
   [
+    `kubectl get clusterrole system:coredns -o yaml | sed s/endpointslices/none/ | kubectl replace -f -; ${RESTART_DNS}; ks get deploy; ks logs deploy/coredns`,
+    /0\/2.*endpointslices\S* is forbidden/s,
+  ],
+  [
     `mv $M/kube-apiserver.yaml /tmp; sleep 3; ${lookUp()}; pkill coredns; sleep 9; ${lookUp()}`,
     /Address: 10.96.0.1\n.*SERVFAIL/s,
   ],

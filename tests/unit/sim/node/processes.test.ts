@@ -77,6 +77,10 @@ test.each([
   ],
   [`${START_WEB}; kubectl exec web -- curl -sS 10.0.0.11:2381/health`, 'curl: (7)'],
   ['pgrep kube-controller-manager', 'longer than 15 characters'],
+  [
+    'pkill kube-scheduler; sleep 15; pgrep -ol "etcd|scheduler"; pgrep -nl "etcd|scheduler"',
+    /^\d+ etcd\n\d+ kube-scheduler\n$/,
+  ],
   ['crictl ps -o json --label io.kubernetes.container.name=etcd | grep -c RUNNING', /^1\n$/],
   [
     'systemctl stop kubelet; systemctl is-active kubelet containerd; echo $?',
@@ -144,4 +148,19 @@ test('a snapshot is as large as its database, and its hash', () => {
   const size = JSON.parse(sh('etcdutl snapshot status t.db -w json')).totalSize + 32;
   expect(sh('stat -c %s t.db; wc -c < t.db')).toBe(`${size}\n${size}\n`);
   expect(sh('etcdutl snapshot restore t.db --data-dir /tmp/d')).toContain('http://localhost:2380');
+});
+
+test('curl -d drops the line breaks of a file, and --data-binary keeps them', () => {
+  const { sh } = openNodeShell();
+  for (const part of ['certificate', 'key'])
+    sh(
+      `grep client-${part}-data /etc/kubernetes/admin.conf | sed 's/.*: //' | base64 -d > ${part}`,
+    );
+  const post = (option: string) =>
+    sh(
+      `curl -sk --cert certificate --key key -H 'Content-Type: application/json' ${option} @body https://127.0.0.1:6443/api/v1/namespaces`,
+    );
+  sh(String.raw`printf '{"metadata":{"name":"a\nb"}}' > body`);
+  expect(JSON.parse(post('--data-binary'))).toMatchObject({ code: 400 });
+  expect(JSON.parse(post('-d'))).toMatchObject({ metadata: { name: 'ab' } });
 });
