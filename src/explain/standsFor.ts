@@ -1,4 +1,4 @@
-/** Words a scenario's `standsFor`, by which one simulated node or object counts as many. */
+/** Describes in words a scenario's `standsFor`, by which one simulated node or object counts as many. */
 
 import type { LocalizedText } from '../i18n/text';
 import type { StandsFor } from '../sim/apiserver/load/types';

@@ -21,6 +21,7 @@ type Step = RequestTrace['steps'][number];
 
 /** A longer user name is not repeated after authentication. */
 const MAX_NAME_LENGTH = 10;
+const FIRST_ERROR_CODE = 400;
 const MAIN_STAGES: readonly TraceStage[] = [
   'authentication',
   'authorization',
@@ -63,7 +64,7 @@ export function listStageFindings(
     trace.impersonatedUser && 'impersonation',
     trace.origin && 'cors',
   ];
-  const hasSucceeded = trace.response !== null && trace.response.code < 400;
+  const hasSucceeded = trace.response !== null && trace.response.code < FIRST_ERROR_CODE;
   const steps = trace.steps.filter(({ stage, outcome }) => {
     const wasSkipped = hasSucceeded && outcome === 'ahead';
     return isComplete || (shownStages.includes(stage) && !wasSkipped);

@@ -1,4 +1,4 @@
-/** The sentences of a chain of causes. */
+/** The sentences, in English and Korean, with which "Why?" leads from a symptom to its cause. */
 
 import { withParticle } from '../../i18n/korean';
 import type { LocalizedText } from '../../i18n/text';
