@@ -23,6 +23,9 @@ const MAX_DIFF_LINES = 200;
 const MAX_LINE_CHARS = 300;
 const MAX_ACTIONS = 50;
 
+/** The mode of a file that has none of its own. */
+const DEFAULT_FILE_MODE = 0o644;
+
 const ROUTINE_KINDS = /^(Event|Lease)$/;
 /** The etcd keys of Events, of the system's namespaces and of its `system:` roles. */
 const SYSTEM_KEY = /^\/registry\/events\/|\/(kube-(system|public|node-lease)\/|system:)/;
@@ -46,6 +49,7 @@ export function listChanges(
   request: Queries['changes']['request'],
 ): Changes {
   history.activity.scan(history);
+  // In a lab, the setup and the scenario's own actions are hidden, because they are the answer.
   const labStart = findLabStart(history, now);
   const start = labStart ?? 0;
   const actions = history.activity.actions
@@ -183,7 +187,7 @@ function compareFiles(from: ClusterWorld, to: ClusterWorld): Candidate[] {
 /** What `ls -l` would show besides the content: `file 0644 0:0`. */
 function formatAttributes(entry: FileEntry | undefined): string {
   if (entry === undefined) return '';
-  const { kind, mode = 0o644, uid = 0, gid = 0 } = entry;
+  const { kind, mode = DEFAULT_FILE_MODE, uid = 0, gid = 0 } = entry;
   return `${kind} ${mode.toString(8).padStart(4, '0')} ${uid}:${gid}`;
 }
 

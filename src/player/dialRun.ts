@@ -36,6 +36,7 @@ export async function runDial(lesson: RunInput, setting: DialSetting): Promise<D
   ]);
   const previous = latestRuns.get(lesson);
   const forkTime = previous ? findForkTime(previous, scenario) : 0;
+  // A run that differs from its very start has no past to share.
   const run =
     previous && forkTime > 1 ? previous.fork(input, forkTime) : new History(input, modules);
   run.extend(SLICE_EVENTS);
@@ -45,6 +46,7 @@ export async function runDial(lesson: RunInput, setting: DialSetting): Promise<D
   }
   if (run.failure !== null) return { problem: run.failure.message };
   latestRuns.set(lesson, run);
+  // A dial's scenario has one lesson step, whose question has the dial's outcomes as its options.
   const answer = resolveAnswer(run, () => null, scenario.lesson, 0);
   if (answer?.kind !== 'choice') return { problem: 'no outcome holds' };
   const stop = scenario.lesson[0]?.stop;

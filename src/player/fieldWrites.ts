@@ -40,6 +40,7 @@ import { getWriteIndex, type StoredRevision, walkCauses } from './writeIndex';
 const MAX_VERSIONS = 300;
 /** The response to a write follows within this time, unless it is lost. */
 const RESPONSE_MICROS = SECOND;
+const INDENT_COLUMNS = 2;
 const LINE_STYLE = { sortKeys: true, foldLines: false };
 
 /** One stored version of the object. */
@@ -71,8 +72,8 @@ export function findFieldWrites(
   const readFields = (kv: KeyValue) => listObjectFields(decodeStoredObject(kv), shape);
   const fields = readFields(current);
   const labStart = findLabStart(history, at);
-  const known = listVersions(history, current, eventCount);
-  const versions = known
+  const allVersions = listVersions(history, current, eventCount);
+  const versions = allVersions
     .slice(0, MAX_VERSIONS)
     .filter((version) => labStart === null || version.at > labStart);
 
@@ -80,7 +81,7 @@ export function findFieldWrites(
   const setters = new Map<string, Setter>();
   for (const [i, version] of versions.entries()) {
     if (setters.size === fields.length) break;
-    const previous = known[i + 1]?.kv ?? readPreviousValue(history, version);
+    const previous = allVersions[i + 1]?.kv ?? readPreviousValue(history, version);
     const previousFields = previous ? readFields(previous) : [];
     const previousByPath = new Map(previousFields.map((field) => [field.path, field]));
     for (const { path, value } of fields) {
@@ -105,11 +106,11 @@ export function findFieldWrites(
     };
   });
   const origin = labStart === null ? 'start' : 'lab';
-  const used = new Set([...setters.values()].map(({ version }) => version));
+  const settingVersions = new Set([...setters.values()].map(({ version }) => version));
   return {
     lines,
     writes: versions
-      .filter((version) => used.has(version))
+      .filter((version) => settingVersions.has(version))
       .reverse()
       .map((version) => describeWrite(history, version, labStart)),
     since: versions.length === MAX_VERSIONS ? 'limit' : origin,
@@ -169,7 +170,7 @@ function formatLines(fields: readonly ObjectField[]): { field: ObjectField; text
     const { name, value, isParent, depth } = field;
     const column = columns[depth] ?? 0;
     // kubectl does not indent a list under its key.
-    columns[depth + 1] = name !== null && Array.isArray(value) ? column : column + 2;
+    columns[depth + 1] = name !== null && Array.isArray(value) ? column : column + INDENT_COLUMNS;
     if (name === null && isParent) {
       dashes += '- ';
       return [];
@@ -193,7 +194,8 @@ function describeWrite(history: History, version: Version, labStart: Micros | nu
   const { method, path } = (request?.body ?? {}) as Partial<ApiRequest>;
   const sent = request ?? etcdRequest;
   const action = sent && findCommandEntry(history, sent);
-  const isSecret = labStart !== null && action?.activity.actor !== 'you';
+  // In a lab, only the student's own commands are named.
+  const isLabSecret = labStart !== null && action?.activity.actor !== 'you';
   return {
     event: stored.event,
     at,
@@ -202,7 +204,7 @@ function describeWrite(history: History, version: Version, labStart: Micros | nu
     actor: sent?.from ?? 'etcd',
     controller: request ? findController(history, request) : '',
     request: request ? `${method} ${path}` : null,
-    action: action && !isSecret ? history.activity.getSingleRow(action) : null,
+    action: action && !isLabSecret ? history.activity.getSingleRow(action) : null,
   };
 }
 

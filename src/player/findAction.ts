@@ -15,6 +15,8 @@ import type { History } from './history';
 
 /** Each command that is considered costs a pass over the events after it. */
 const MAX_ASKED_COMMANDS = 20;
+/** An older command is not considered. This leaves room for two of the longest waits that are followed. */
+const MAX_COMMAND_AGE_MICROS = 2 * WAIT_MICROS;
 
 /**
  * Returns the event of the action, or undefined if no action is known to be behind it. An event may
@@ -26,6 +28,7 @@ export function findAction(
   entry?: ActivityEntry,
 ): SimEvent | undefined {
   const direct = findDirectAction(history, event);
+  // Null means that the event is part of the scenario's start, and so has no action.
   if (direct === null) return undefined;
   if (direct !== undefined) return history.event(direct);
   history.activity.scan(history);
@@ -60,7 +63,7 @@ function findOwningCommand(
   const traces = getTraces(history);
   let asked = 0;
   for (const command of iterateCommands(history, entry.event)) {
-    const isTooOld = entry.at - command.at > 2 * WAIT_MICROS;
+    const isTooOld = entry.at - command.at > MAX_COMMAND_AGE_MICROS;
     if (asked === MAX_ASKED_COMMANDS || isTooOld) break;
     asked += 1;
     const start = history.event(command.event) as SimEvent;

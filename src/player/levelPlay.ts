@@ -1,4 +1,4 @@
-/** Answers the `level` query. It does not depend on the cursor or on the open branch. */
+/** Answers the `level` query, which plays a game level. It depends on neither the cursor nor the open branch. */
 
 import { LabChecker } from '../scenario/labs/checker';
 import { type LevelRun, playLevel } from '../scenario/levels/playLevel';

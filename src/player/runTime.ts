@@ -3,5 +3,6 @@
  * not been reached.
  */
 export function formatRunTime(micros: number): string {
-  return `${(Math.floor(micros / 1000) / 1000).toFixed(3)}\u00a0s`;
+  const wholeMillis = Math.floor(micros / 1000);
+  return `${(wholeMillis / 1000).toFixed(3)}\u00a0s`;
 }

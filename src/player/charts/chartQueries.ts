@@ -1,4 +1,4 @@
-/** Answers the queries of the Users band and the charts. */
+/** Answers the queries of the charts, and of the Users band, the strip of served and failed requests. */
 
 import { type Action, describeAction } from '../../actions/registry';
 import type { ActionBody, QueryHandlers } from '../../sim/cluster/contract';
@@ -40,6 +40,7 @@ export async function queryCharts(
   request: ChartsRequest,
 ): Promise<ChartsView | null> {
   const { lab } = context.history.input.scenario;
+  // An assigned lab never reveals the cause of its outage.
   const reveals = request.reveals === true && lab?.assigned === undefined;
   let history = request.actions ? context.branch(request.actions) : context.history;
   if (request.withoutTrigger) {
@@ -48,8 +49,8 @@ export async function queryCharts(
     history = replay;
   }
   history.samples.keepsWorlds = true;
-  const unread = history.samples.slots.filter(({ sample }) => sample === null);
-  for (const [i, slot] of unread.entries()) {
+  const unreadSlots = history.samples.slots.filter(({ sample }) => sample === null);
+  for (const [i, slot] of unreadSlots.entries()) {
     readSlot(history, slot);
     if (i % SLICE_SAMPLES === SLICE_SAMPLES - 1) await nextTask();
   }

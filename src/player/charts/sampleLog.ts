@@ -1,4 +1,7 @@
-/** Notes the moments of a run at which the Users band and the charts have a sample. */
+/**
+ * Records the moments of a run at which the charts have a sample. A world is the simulation's whole
+ * state at one moment, from which a sample's numbers are read.
+ */
 
 import type { RunInput } from '../../scenario/types';
 import type { ClusterWorld } from '../../sim/cluster/contract';

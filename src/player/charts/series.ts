@@ -16,6 +16,7 @@ import { DNS_WORKLOAD, type Sample, type WorkloadSample } from './sample';
 
 /** Rates, shares and percentiles are those of at least this much time before a sample. */
 const WINDOW_MICROS = 5 * SECOND;
+const P99 = 0.99;
 
 interface Process {
   readonly name: string;
@@ -35,7 +36,7 @@ interface ChartSource {
   /** The ID of what is measured. Of several processes, it is the one that is worst off. */
   getSubject(window: SampleWindow): string;
   countRestarts?(sample: Sample, workload: string): number;
-  /** The values must spread by this much to count as moving. */
+  /** A chart is worth drawing if its values differ by at least this much, in its own unit. */
   readonly minSpread: number;
 }
 
@@ -72,7 +73,7 @@ function readLatency({ now, before }: SampleWindow): number | null {
   );
   if (first === undefined) return null;
   const all = others.reduce((sum, other) => mergeDistributions(sum, other), first);
-  return estimateQuantile(all, REQUEST_BOUNDS, 0.99);
+  return estimateQuantile(all, REQUEST_BOUNDS, P99);
 }
 
 /** The etcd member with the highest 99th percentile of fsync durations. */
@@ -80,11 +81,7 @@ function findSlowestDisk({ now, before }: SampleWindow) {
   return listRunning(now.etcd)
     .flatMap((member) => {
       const earlier = findEarlier(member, before.etcd)?.fsyncDurations;
-      const seconds = estimateQuantile(
-        subtract(member.fsyncDurations, earlier),
-        FSYNC_BOUNDS,
-        0.99,
-      );
+      const seconds = estimateQuantile(subtract(member.fsyncDurations, earlier), FSYNC_BOUNDS, P99);
       return seconds === null ? [] : { name: member.name, seconds };
     })
     .sort((a, b) => b.seconds - a.seconds)[0];
@@ -306,7 +303,7 @@ export function chooseCharts(
     (all.find((series) => series.name === name)?.values ?? [])
       .slice(firstIndex)
       .filter((value) => value !== null);
-  const isMoving = (name: ChartName) => {
+  const isVarying = (name: ChartName) => {
     const values = listValues(name);
     const hasRestarted = all.some((series) => series.name === name && series.restarts.length > 0);
     const hasGap =
@@ -315,7 +312,7 @@ export function chooseCharts(
     return hasRestarted || hasGap || spread >= SOURCES[name].minSpread;
   };
   const fallbacks = FALLBACKS.filter((name) => listValues(name).length > 0);
-  const chosen = [...new Set([...PRIORITY.filter(isMoving), ...fallbacks])].slice(0, MAX_CHARTS);
+  const chosen = [...new Set([...PRIORITY.filter(isVarying), ...fallbacks])].slice(0, MAX_CHARTS);
   return all
     .filter(({ name }) => chosen.includes(name))
     .sort((a, b) => CHART_NAMES.indexOf(a.name) - CHART_NAMES.indexOf(b.name));

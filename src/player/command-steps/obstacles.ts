@@ -45,10 +45,12 @@ function getChange({ isRemoval, before }: ObjectWrite): Change {
 /** The scheduler's longest backoff, and time for the request to arrive. */
 const MIN_RETRY_MICROS = 12_000_000;
 /**
- * A backoff that doubles is as long as all earlier ones together. Reconciles that a watch event
- * starts in between fail too, and double it without waiting.
+ * A retry is awaited for this many times as long as the work has been failing. A backoff that doubles
+ * is as long as all earlier ones together, and reconciles that a watch event starts in between fail
+ * too, and double it without waiting.
  */
 const BACKOFF_FACTOR = 4;
+const FIRST_ERROR_CODE = 400;
 
 /** Tracks, for one command, the rejected work that waits for its retry. */
 export class Obstacles {
@@ -67,12 +69,14 @@ export class Obstacles {
     private readonly history: History,
   ) {}
 
+  /** The steps that still wait for a retry, and whose owner still needs the object. */
   listWaits(now: Micros): Work[] {
     return [...this.blocked].flatMap(([owner, { wait, until }]) =>
       now <= until && needsMore(this.storage.getObject(`/registry/${owner}`)) ? wait : [],
     );
   }
 
+  /** Takes a request that the command has caused, and remembers whose object it creates. */
   addOwnCall({ event }: ApiCall): void {
     const owner = getCreationOwner(event);
     if (owner !== undefined) this.owners.add(owner);
@@ -138,7 +142,7 @@ export class Obstacles {
     if (this.retries.size === 0) return [];
     return event.notes.flatMap(({ reason, data }) => {
       const wait = reason === 'replied' && this.retries.get(String(data.request));
-      if (!wait || Number(data.code) < 400) return [];
+      if (!wait || Number(data.code) < FIRST_ERROR_CODE) return [];
       const latest = { message: String(data.message) };
       const activity = { ...wait.activity, kind: 'retryRejected', latest } as const;
       return createWork(event, activity, { entity: wait.entity, isRetry: true });

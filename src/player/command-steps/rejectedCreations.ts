@@ -30,6 +30,9 @@ interface Outcome {
 
 /** A reconcile that creates some pods and then fails within this time has failed again. */
 const RECONCILE_MICROS = SECOND;
+const FIRST_ERROR_CODE = 400;
+const NOT_FOUND = 404;
+const CONFLICT = 409;
 
 /** Returns the owner of the object that a controller's request creates. */
 export function getCreationOwner({ from, body }: SimEvent): string | undefined {
@@ -59,13 +62,13 @@ function readReply(
 ): Outcome | undefined {
   const { id: event, at } = reply;
   const last = earlier.at(-1);
-  if (code < 400) {
+  if (code < FIRST_ERROR_CODE) {
     // The pods of one batch are sent together, so only a later request overcomes a rejection.
     const overcomesRejection = last?.rejection && request.at > last.at;
     return overcomesRejection ? { event, at, rejection: null } : undefined;
   }
   // A conflict or a missing namespace is no obstacle that anyone could remove.
-  if (code === 404 || code === 409) return undefined;
+  if (code === NOT_FOUND || code === CONFLICT) return undefined;
   const continuesSeries = last && (last.rejection || at - last.at < RECONCILE_MICROS);
   const previous = continuesSeries ? earlier.findLast(({ rejection }) => rejection) : undefined;
   const owner = getCreationOwner(request) ?? '';

@@ -1,4 +1,4 @@
-/** The stored starts that lie beside the worker's script. */
+/** Lists the files that hold a cluster's precomputed first seconds. They lie beside the worker's script. */
 
 import type { Micros } from '../../sim/kernel/types';
 

@@ -1,4 +1,4 @@
-/** Downloads a run's stored start. Whatever goes wrong, the run then computes its own. */
+/** Downloads a run's stored start, its precomputed first seconds. If that fails, the run computes them. */
 
 import type { RunInput } from '../../scenario/types';
 import { getEntityHost } from '../../sim/cluster/hosts';

@@ -1,4 +1,7 @@
-/** Everything in a world that is not plain data. Storing a start fails at anything that is missing here. */
+/**
+ * Names the classes and constants in the simulation's state, so that `objectGraph.ts` can write that
+ * state as JSON. The build fails at any value that is neither plain data nor listed here.
+ */
 
 import { KIND_VERSIONS } from '../../sim/apiserver/kinds';
 import { StoredChange } from '../../sim/apiserver/server/storedChange';

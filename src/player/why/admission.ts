@@ -77,6 +77,7 @@ const POLICY_RULES: readonly PolicyRule[] = [
     policyFields: /^spec/,
   },
 ];
+/** Matches no field's path. */
 const NO_FIELDS = /$^/;
 
 /** Rejections for an object that does not exist. The group is its name. */
@@ -107,6 +108,7 @@ export function checkRejection(scope: Scope, rejection: Rejection): Finding | nu
   return checkOtherRejection(scope, rejection);
 }
 
+/** Whether the user has written to a policy since the rejection, which may then be out of date. */
 function hasChangedSinceAttempt(scope: Scope, object: KubeObject, { triedAt }: Rejection): boolean {
   if (triedAt === null) return false;
   return listWriteEvents(scope, [getObjectId(object)]).some((event) => event > triedAt);
@@ -175,6 +177,7 @@ function matchQuotaFields(message: string): RegExp {
     : new RegExp(`^spec\\.(scope|hard\\.(${resources.join('|')})$)`);
 }
 
+/** For a rejection that names no policy: RBAC, an unhealthy API server, or an invalid template. */
 function checkOtherRejection(scope: Scope, { message, owners }: Rejection): Finding | null {
   const denial = parseDenial(message);
   if (denial !== null)
@@ -189,6 +192,7 @@ function checkOtherRejection(scope: Scope, { message, owners }: Rejection): Find
   const api = checkApi(scope);
   if (api || !REQUEST_ERROR.test(message)) return api;
   const owner = owners.at(-1);
+  // A user's own request has no template to suspect, and a terminating namespace rejects on purpose.
   if (owner === undefined || /being terminated/.test(message)) return null;
   const listSuspects = (): Suspects => {
     const programs = ['apiserver', 'controllers'].flatMap((kind) => listExpected(scope, kind));
@@ -201,7 +205,10 @@ function checkOtherRejection(scope: Scope, { message, owners }: Rejection): Find
   return { id: `rejected:${subject}`, subject, text: WHY_TEXTS.rejected(), listSuspects };
 }
 
-/** `listEdits` returns the changes by which a workload may have come into conflict with the policy. */
+/**
+ * Builds the root cause for a policy object whose `fields` reject a request. `listEdits` returns the
+ * changes by which a workload may have come into conflict with the policy.
+ */
 function describePolicy(
   scope: Scope,
   policy: KubeObject,

@@ -1,4 +1,7 @@
-/** Leads from an API server that lacks CPU, seats or memory to the client that uses them up. */
+/**
+ * Finds API servers that lack CPU, memory or seats (the concurrency of API Priority and Fairness),
+ * and the client that uses them up.
+ */
 
 import { LOAD_TEXTS } from '../../explain/why/loadTexts';
 import { findHeaviestClient } from '../../sim/apiserver/load/demands';
@@ -28,6 +31,9 @@ import type { Scope } from './scope';
 const OVERLOAD_MICROS = 10 * SECOND;
 /** A server that serves again may be about to run out of memory once more. */
 const RECENT_KILL_MICROS = 60 * SECOND;
+/** A request that has been queued for longer than this is starved. */
+const STARVATION_MICROS = SECOND;
+const BYTES_PER_MIB = 2 ** 20;
 
 export function listOverloads(scope: Scope): Finding[] {
   return collect(
@@ -45,7 +51,9 @@ function checkServerLoad(scope: Scope, entity: string): Finding | null {
     // Requests wait for seats unfairly only if they are not the heaviest client's own.
     const starvedRequest = inFlight.find(
       ({ stage, since, user }) =>
-        stage === 'fairness' && user?.name !== heaviest?.user && scope.at - since > SECOND,
+        stage === 'fairness' &&
+        user?.name !== heaviest?.user &&
+        scope.at - since > STARVATION_MICROS,
     );
     const isCpuFull = scope.at - (load.saturatedSince ?? scope.at) >= OVERLOAD_MICROS;
     if (!isCpuFull && !(starvedRequest && heaviest)) return null;
@@ -73,6 +81,7 @@ function findMemoryShortage(scope: Scope, entity: string): Finding | null {
   if (load === undefined || killedAt === undefined) return null;
   if (isServing && scope.at - killedAt > RECENT_KILL_MICROS) return null;
   const [largestDemand] = load.demands.toSorted((a, b) => b.bytes - a.bytes);
+  // A client is to blame if its requests hold more than half as much memory as the watch cache.
   const isClientToBlame = largestDemand !== undefined && largestDemand.bytes > load.cacheBytes / 2;
   return {
     id: `memory:${entity}`,
@@ -115,7 +124,7 @@ function describeCache(scope: Scope, entity: string, { cacheBytes }: ServerLoad)
       ? { certain: sortLatestFirst(memoryEdits).slice(0, 1) }
       : { possible: listChanges(scope, entity), initial: [createStartSuspect(entity)] };
   };
-  const text = LOAD_TEXTS.largeCache(Math.round(cacheBytes / 2 ** 20));
+  const text = LOAD_TEXTS.largeCache(Math.round(cacheBytes / BYTES_PER_MIB));
   return { id: `cache:${entity}`, subject: entity, text, listSuspects };
 }
 

@@ -29,6 +29,7 @@ export function checkApiServer(scope: Scope, entity: string): Finding | null {
     if (storage) return storage;
     const base = { id: `server:${entity}`, subject: entity };
     if (!state.isServing) return { ...base, text: WHY_TEXTS.starting(label) };
+    // A managed server's flags can make it unreachable. On a machine, `checkAdmittance` finds that.
     const { unreachableReason } = state.options;
     if (unreachableReason === null || state.hosting) return null;
     const listSuspects = () => ({ possible: suspectInputs(scope, entity) });
@@ -39,6 +40,7 @@ export function checkApiServer(scope: Scope, entity: string): Finding | null {
 /** gRPC's log line for a failed connection. The groups are the address and the reason. */
 const DIAL_ERROR = /Addr: "([^"]*)".*desc = "(.*)/;
 const ETCD_CLIENT_PORT = 2379;
+const FIRST_SERVER_ERROR_CODE = 500;
 
 /** Checks that an API server can use etcd. */
 function checkStorage(scope: Scope, entity: string): Finding | null {
@@ -55,8 +57,8 @@ function checkStorage(scope: Scope, entity: string): Finding | null {
   const obstacles = endpoints.map((member) =>
     collect(checkQuorum(scope) ?? checkMember(scope, member), ...findCuts(scope, entity, member)),
   );
-  const isBlocked = endpoints.length > 0 && obstacles.every((found) => found.length > 0);
-  if (!isBlocked && isRunning && canReadEtcd(state, scope.world.entities)) return null;
+  const areAllBlocked = endpoints.length > 0 && obstacles.every((found) => found.length > 0);
+  if (!areAllBlocked && isRunning && canReadEtcd(state, scope.world.entities)) return null;
 
   const logLine = findLogLine(scope, entity, (text) => text.includes('failed to connect to'));
   const error = logLine?.quote ?? '';
@@ -78,13 +80,13 @@ function checkStorage(scope: Scope, entity: string): Finding | null {
   // A server that dials no member's client port would fail even if etcd were well.
   const isMisdirected =
     address !== '' && (endpoints.length === 0 || !address.endsWith(`:${ETCD_CLIENT_PORT}`));
-  if (isBlocked)
+  if (areAllBlocked)
     return {
       ...finding,
       causes: collect(...obstacles.flat()),
       ...(isMisdirected && { listSuspects }),
     };
-  // Without an error to go by, or with a managed server, the failure is taken to be passing.
+  // Without an error to go by, or with a managed server, the failure is taken to be temporary.
   if (logLine === undefined || state.hosting === undefined)
     return isRunning && state.isServing ? finding : null;
   // The log may be about a member that has come back since.
@@ -157,7 +159,9 @@ export function checkAdmittance(scope: Scope, server: string): Finding | null {
       const failure = [...byRequest.values()].findLast(({ at }) => at > settledAt);
       const isClient =
         !client.startsWith('kubectl/') && listServers(scope, client).includes(server);
-      return failure && isClient && failure.code < 500 ? { client, ...failure } : [];
+      return failure && isClient && failure.code < FIRST_SERVER_ERROR_CODE
+        ? { client, ...failure }
+        : [];
     });
     // It takes two refused clients to suspect the server, and no success since the second refusal.
     const [, secondRefusalAt] = refusals.map(({ firstAt }) => firstAt).sort((a, b) => a - b);
@@ -191,7 +195,7 @@ export function checkAdmittance(scope: Scope, server: string): Finding | null {
   });
 }
 
-/** The start of a message, up to where a log would escape it or print a time. */
+/** The start of a message, for finding it in a log, which escapes quotes and prints other numbers. */
 export const getMessageCore = (message: string): string => message.replace(/["\d].*/s, '').trim();
 
 /** The API servers that a client's requests can go to. */

@@ -1,4 +1,7 @@
-/** Checks for a cluster that is built by hand: its units, and the steps that were left out. */
+/**
+ * Checks for a cluster that the user builds by hand on bare machines, which begin without any program
+ * of Kubernetes. They find failing units, and the steps that were left out.
+ */
 
 import { BARE_MACHINE_TEXTS as TEXTS } from '../../explain/why/bareMachineTexts';
 import { EMPTY_ATTRIBUTES } from '../../sim/apiserver/auth/rbacAuthorizer';
@@ -30,7 +33,7 @@ export function checkBareMachines(scope: Scope): Finding[] {
 
 /** A unit whose program cannot even be executed has no entity that another check would find. */
 function checkFailedUnits(scope: Scope, { os, spec }: KubeletState): (Finding | null)[] {
-  // The checks of the components also know when one has exited for want of another.
+  // A component's unit is left to `components.ts`, which can tell when its dependency is at fault.
   const runsComponent = (pid: number) =>
     os?.daemons.some(
       (daemon) => daemon.pid === pid && COMPONENT_NAMES.some((name) => name === daemon.program),

@@ -1,6 +1,9 @@
 /**
  * Decides which of a root cause's suspects to blame. A change of exactly what blocks is blamed
  * outright. Any other is blamed only if a short replay without it removes the finding.
+ *
+ * A finding is something that a check has found wrong, and a suspect is a user's or a scenario's
+ * change that may have caused it. `finding.ts` defines both, and the three grades of suspect.
  */
 
 import { memoizeByIdentity } from '../../sim/kernel/memoize';
@@ -16,26 +19,28 @@ import { startReplay } from './replay';
 import type { Scope } from './scope';
 import { createScope, iterateFindings, listSymptoms } from './symptoms';
 
-/** The first moment after a change at which its effect is looked for. Then the wait doubles. */
-const FIRST_LOOK_MICROS = 35 * SECOND;
-/** Bounds the time of one chain. It counts events, so that the answer is the same on any computer. */
+/** How long after a change the checks first run to see its effect. Each further wait is twice as long. */
+const FIRST_CHECK_MICROS = 35 * SECOND;
+const SECOND_CHECK_MICROS = 2 * FIRST_CHECK_MICROS;
+/** Bounds the work for one answer. It counts events, so that the answer is the same on any computer. */
 const MAX_REPLAYED_EVENTS = 40_000;
+/** The most actions that one search replays the run without. */
 const MAX_TRIED_SUSPECTS = 6;
 /** Suspects that came after the finding are skipped without a replay, so more may be looked at. */
 const MAX_CONSIDERED_SUSPECTS = 3 * MAX_TRIED_SUSPECTS;
 /** A replay is extended to cover another suspect only if that adds fewer events than this. */
-const MAX_RIVAL_EVENTS = MAX_REPLAYED_EVENTS / 8;
+const MAX_EXTENSION_EVENTS = MAX_REPLAYED_EVENTS / 8;
 /** Two faults within this time may hide one another. */
-const NEAR_MICROS = 120 * SECOND;
-/** A command that succeeds may take longer than one that fails. */
+const OVERLAP_MICROS = 120 * SECOND;
+/** A replay runs this much longer, because a command that succeeds may take longer than one that fails. */
 export const COMMAND_MARGIN_MICROS = 5 * SECOND;
 
 /** What the checks have found at one moment. */
 interface Diagnosis {
   /** The IDs of the root causes. */
   readonly roots: ReadonlySet<string>;
-  /** The IDs of all findings, including passing ones such as a container that is starting. */
-  readonly troubled: ReadonlySet<string>;
+  /** The IDs of all findings, including temporary ones such as a container that is starting. */
+  readonly findingIds: ReadonlySet<string>;
   readonly scope: Scope;
 }
 
@@ -43,7 +48,7 @@ function diagnose(scope: Scope): Diagnosis {
   const symptoms = listSymptoms(scope);
   return {
     roots: new Set(symptoms.flatMap(listRoots).map(({ id }) => id)),
-    troubled: new Set([...iterateFindings(symptoms)].map(({ id }) => id)),
+    findingIds: new Set([...iterateFindings(symptoms)].map(({ id }) => id)),
     scope,
   };
 }
@@ -54,14 +59,15 @@ const getPastDiagnoses = memoizeByIdentity((_: History) => new Map<string, Reado
 /** What a replay without some changes shows. `unclear` proves nothing either way. */
 type Outcome = 'gone' | 'remains' | 'unclear';
 
-/** Blames the root causes of one chain, which share a budget. */
+/** Blames the root causes of one answer to "Why?", which share a budget of replayed events. */
 export class Blamer {
   /** How many more events may be replayed. */
   private budget = MAX_REPLAYED_EVENTS;
   /** Whether a replay was skipped for lack of budget, so that not every suspect has been cleared. */
   private isIncomplete = false;
-  /** By the root cause's ID. */
+  /** The blamed suspects, by the root cause's ID. */
   private readonly verdicts = new Map<string, readonly Suspect[]>();
+  /** By the IDs of the removed actions and the time at which the replay ends. */
   private readonly replays = new Map<string, Diagnosis>();
 
   /** `typedAt` is set if the chain is about a failed command. */
@@ -88,18 +94,21 @@ export class Blamer {
           ...this.findHiddenFault(root, certain, possible),
         ]
       );
-    const found = this.findOne(root, possible) ?? this.findTwo(root, possible);
+    const found = this.findSingleFault(root, possible) ?? this.findFaultPair(root, possible);
     if (found) return this.findEarlierFault(root, found, possible) ?? found;
 
-    const tried = possible.map(({ action }) => action);
-    const others = listAllChanges(this.scope).filter(({ action }) => !tried.includes(action));
+    // No suspect of the check itself explains the finding, so the search widens to all changes.
+    const triedActions = possible.map(({ action }) => action);
+    const others = listAllChanges(this.scope).filter(
+      ({ action }) => !triedActions.includes(action),
+    );
     if (initial.length > 0 && this.hasLastedSince(root, initial, possible)) {
-      // Something else may have broken it before the first look.
+      // Something else may have broken it before the checks first saw it.
       const since = Math.max(...initial.map(({ event }) => this.getTime(event)));
       const isSoonAfter = ({ event }: Suspect) =>
-        this.getTime(event) > since && this.getTime(event) < since + 2 * FIRST_LOOK_MICROS;
+        this.getTime(event) > since && this.getTime(event) < since + SECOND_CHECK_MICROS;
       return (
-        this.findOne(root, others.filter(isSoonAfter)) ??
+        this.findSingleFault(root, others.filter(isSoonAfter)) ??
         this.findLaterFault(root, initial, []) ??
         initial
       );
@@ -107,7 +116,7 @@ export class Blamer {
     const reverts = listReverts(this.scope).filter((revert) =>
       isRelatedRevert(root, revert, possible),
     );
-    return this.findOne(root, [...reverts, ...others]) ?? [];
+    return this.findSingleFault(root, [...reverts, ...others]) ?? [];
   }
 
   /** A change may have done no harm until a later one took away what it relied on. */
@@ -120,17 +129,18 @@ export class Blamer {
     const isImmediate = ({ verb, action }: Suspect) =>
       verb === 'deleted' || (verb === 'acted' && action !== null);
     if (blamed.some(isImmediate)) return undefined;
-    const since = Math.max(...blamed.map(({ event }) => event));
+    const lastBlamedEvent = Math.max(...blamed.map(({ event }) => event));
     const reverts = listReverts(this.scope).filter((revert) =>
       isRelatedRevert(root, revert, blamed),
     );
-    // A restart only brings to light what was wrong already, unless both are in one file or template.
+    // An edit that restarts a program usually just exposes what was wrong already. It is a fault
+    // itself only if it edits the same file or object as a blamed one, or removes a toleration.
     const isFault = (later: Suspect) =>
-      later.event > since &&
+      later.event > lastBlamedEvent &&
       (!causesRestart(later) ||
         blamed.some(({ change }) => change?.place === later.change?.place) ||
-        takesToleration(later));
-    return this.findOne(root, [...reverts, ...possible].filter(isFault));
+        removesToleration(later));
+    return this.findSingleFault(root, [...reverts, ...possible].filter(isFault));
   }
 
   /** An edit that restarts a program may only have exposed an earlier fault, which is then blamed. */
@@ -141,6 +151,7 @@ export class Blamer {
   ): Suspect[] | undefined {
     const [edit] = found;
     if (edit === undefined || !found.every(causesRestart)) return undefined;
+    // A latent fault has no effect until the next start: an object, or a file of the same machine.
     const mayBeLatent = (other: Suspect) =>
       other.event < edit.event &&
       !causesRestart(other) &&
@@ -148,7 +159,7 @@ export class Blamer {
       (other.change?.node === undefined
         ? LATENT_KIND.test(other.subject)
         : other.change.node === edit.change?.node);
-    return this.findOne(root, listAllChanges(this.scope).filter(mayBeLatent));
+    return this.findSingleFault(root, listAllChanges(this.scope).filter(mayBeLatent));
   }
 
   /** Finds a second fault behind the certain ones. A program reports only the first that it meets. */
@@ -159,37 +170,40 @@ export class Blamer {
   ): Suspect[] {
     // A fault that came long before the certain ones would have shown by itself.
     const getActionTime = (suspect: Suspect | undefined) => suspect?.action?.at ?? 0;
-    const isNear = (suspect: Suspect) =>
+    const mayOverlap = (suspect: Suspect) =>
       getActionTime(suspect) > getActionTime(certain[0]) ||
       certain.some(
-        (other) => Math.abs(getActionTime(other) - getActionTime(suspect)) < NEAR_MICROS,
+        (other) => Math.abs(getActionTime(other) - getActionTime(suspect)) < OVERLAP_MICROS,
       );
-    const others = groupByAction(possible.filter(isNear))
+    const others = groupByAction(possible.filter(mayOverlap))
       .filter(([first]) => certain.every(({ action }) => action !== first?.action))
       .slice(0, MAX_TRIED_SUSPECTS);
-    const tryWithout = (more: readonly Suspect[]) =>
+    const tryAlsoWithout = (more: readonly Suspect[]) =>
       this.tryWithout(root, [...certain, ...more], others.flat());
-    if (others.length === 0 || tryWithout([]) !== 'remains') return [];
-    const hidden = others.find((other) => tryWithout(other) === 'gone') ?? [];
+    // If the finding goes with the certain suspects alone, nothing is hidden behind them.
+    if (others.length === 0 || tryAlsoWithout([]) !== 'remains') return [];
+    const hidden = others.find((other) => tryAlsoWithout(other) === 'gone') ?? [];
     return hidden.map((suspect) => ({ ...suspect, isHidden: true }));
   }
 
   /** Returns the changes of the first action without which the finding is gone. */
-  private findOne(root: Finding, suspects: readonly Suspect[]): Suspect[] | undefined {
-    let tried = 0;
+  private findSingleFault(root: Finding, suspects: readonly Suspect[]): Suspect[] | undefined {
+    let triedCount = 0;
     for (const group of groupByAction(suspects).slice(0, MAX_CONSIDERED_SUSPECTS)) {
-      // What came when the finding was already there can only be a second fault.
-      if (this.wasPresent(root, (group[0]?.action?.at ?? 0) - 1)) continue;
+      // An action that came when the finding was already there cannot have caused it.
+      const justBeforeAction = (group[0]?.action?.at ?? 0) - 1;
+      if (this.wasPresent(root, justBeforeAction)) continue;
       if (this.tryWithout(root, group, suspects) === 'gone') return group;
-      if (++tried === MAX_TRIED_SUSPECTS) break;
+      if (++triedCount === MAX_TRIED_SUSPECTS) break;
     }
     return undefined;
   }
 
-  /** Two faults are blamed together only if the finding outlives the removal of each. */
-  private findTwo(root: Finding, suspects: readonly Suspect[]): Suspect[] | undefined {
+  /** Finds two actions that each cause the finding, so that it goes only if both are removed. */
+  private findFaultPair(root: Finding, suspects: readonly Suspect[]): Suspect[] | undefined {
     const groups = groupByAction(suspects).slice(0, MAX_TRIED_SUSPECTS);
     const tryWithout = (...removed: Suspect[][]) => this.tryWithout(root, removed.flat(), suspects);
+    // If the finding survives the removal of all suspects, no pair of them can explain it.
     if (groups.length < 2 || tryWithout(...groups) === 'remains') return undefined;
     for (const [i, first] of groups.entries())
       for (const second of groups.slice(i + 1)) {
@@ -203,15 +217,15 @@ export class Blamer {
     return undefined;
   }
 
-  /** Whether the finding came with an object, before any of the later changes that might explain it. */
+  /** Whether the finding appeared right after the `initial` suspects, so that the `later` ones did not cause it. */
   private hasLastedSince(
     root: Finding,
     initial: readonly Suspect[],
     later: readonly Suspect[],
   ): boolean {
     const since = Math.max(...initial.map(({ event }) => this.getTime(event)));
-    const lookTimes = [since + FIRST_LOOK_MICROS, since + 2 * FIRST_LOOK_MICROS];
-    const seenAt = lookTimes
+    const checkTimes = [since + FIRST_CHECK_MICROS, since + SECOND_CHECK_MICROS];
+    const seenAt = checkTimes
       .map((at) => Math.min(this.scope.at, at))
       .find((at) => this.wasPresent(root, at));
     if (seenAt === undefined) return false;
@@ -237,13 +251,13 @@ export class Blamer {
   }
 
   /**
-   * Replays the run without the actions of `suspects`. `rivals` are other suspects that may hide
-   * behind them, so the replay lasts until those have had their effect too.
+   * Replays the run without the actions of `suspects`. `otherSuspects` may cause the same
+   * finding later, so the replay lasts until those have had their effect too.
    */
   private tryWithout(
     root: Finding,
     suspects: readonly Suspect[],
-    rivals: readonly Suspect[],
+    otherSuspects: readonly Suspect[],
   ): Outcome {
     const { history, at: now, eventCount } = this.scope;
     const removed = [...new Set(suspects.flatMap(({ action }) => action ?? []))].sort(
@@ -251,6 +265,7 @@ export class Blamer {
     );
     const [first] = removed;
     if (first === undefined) return 'unclear';
+    // The number of events from the first removed action on, all of which are computed again.
     const getCost = (until: Micros) =>
       (until < now ? history.getEventCountAt(until) : eventCount) - first.id;
     // A finding that only a failed command shows is judged by that command's result in the replay.
@@ -260,33 +275,33 @@ export class Blamer {
       if (replay === null) return 'unclear';
       return hasFailed(replay.scope, typedAt) ? 'remains' : 'gone';
     }
-    // The checks do not reach it by themselves, so its absence would mean nothing.
+    // If the routine checks miss the finding in the real run, its absence in a replay means nothing.
     if (!this.wasPresent(root, now)) return 'unclear';
-    const isAffordable = ({ action }: Suspect) => getCost(action?.at ?? 0) < MAX_RIVAL_EVENTS;
-    const until = this.findReplayEnd(root, [...suspects, ...rivals.filter(isAffordable)]);
+    const isAffordable = ({ action }: Suspect) => getCost(action?.at ?? 0) < MAX_EXTENSION_EVENTS;
+    const until = this.findReplayEnd(root, [...suspects, ...otherSuspects.filter(isAffordable)]);
     const diagnosis = this.replay(removed, until, getCost(until));
     if (diagnosis === null || isAbsent(this.scope, diagnosis.scope, root.id)) return 'unclear';
-    // A finding is also gone if something worse hides it.
-    const known = new Set([...this.listPastRoots(until), ...this.listPastRoots(now)]);
-    if (diagnosis.roots.has(root.id) || [...diagnosis.roots].some((id) => !known.has(id)))
+    // A root cause that only the replay has may be hiding the finding, so it does not count as gone.
+    const realRoots = new Set([...this.listPastRoots(until), ...this.listPastRoots(now)]);
+    if (diagnosis.roots.has(root.id) || [...diagnosis.roots].some((id) => !realRoots.has(id)))
       return 'remains';
-    return diagnosis.troubled.has(root.id) || isUnsettled(diagnosis, root) ? 'unclear' : 'gone';
+    return diagnosis.findingIds.has(root.id) || isUnsettled(diagnosis, root) ? 'unclear' : 'gone';
   }
 
-  /** The first look after the last of some changes at which the real run showed the finding. */
+  /** When a replay may end: at the first check after the last change at which the real run had the finding. */
   private findReplayEnd(root: Finding, changes: readonly Suspect[]): Micros {
     const now = this.scope.at;
     const lastChangeAt = Math.max(...changes.map(({ event }) => this.getTime(event)));
-    let wait = FIRST_LOOK_MICROS;
+    let wait = FIRST_CHECK_MICROS;
     while (lastChangeAt + wait < now && !this.wasPresent(root, lastChangeAt + wait)) wait *= 2;
-    return Math.max(lastChangeAt + FIRST_LOOK_MICROS, Math.min(now, lastChangeAt + wait));
+    return Math.max(lastChangeAt + FIRST_CHECK_MICROS, Math.min(now, lastChangeAt + wait));
   }
 
   /** Returns null if the budget does not cover `cost` events, or the replay fails. */
   private replay(removed: readonly SimEvent[], until: Micros, cost: number): Diagnosis | null {
     const key = `${removed.map(({ id }) => id)} ${until}`;
-    const known = this.replays.get(key);
-    if (known !== undefined) return known;
+    const cached = this.replays.get(key);
+    if (cached !== undefined) return cached;
     this.isIncomplete ||= cost > this.budget;
     if (cost > this.budget) return null;
     this.budget -= cost;
@@ -313,8 +328,11 @@ function isUnsettled({ scope }: Diagnosis, { id, subject }: Finding): boolean {
 
 /** Whether the object that a finding is about exists in a run, but not in its replay. */
 export function isAbsent(original: Scope, replay: Scope, findingId: string): boolean {
-  const id = findingId.replace(/^\w+:/, '');
-  return original.kube !== null && original.run.get(id) !== undefined && !replay.run.get(id);
+  // A finding's ID such as `pods:deployment/default/web` ends in its object's ID.
+  const objectId = findingId.replace(/^\w+:/, '');
+  return (
+    original.kube !== null && original.run.get(objectId) !== undefined && !replay.run.get(objectId)
+  );
 }
 
 /** The kinds of object whose change affects a program only from its next start on. */
@@ -327,10 +345,10 @@ function causesRestart({ change, subject }: Suspect): boolean {
   );
 }
 
-const takesToleration = ({ change }: Suspect) =>
+const removesToleration = ({ change }: Suspect) =>
   change?.removed.some((line) => line.includes('.tolerations['));
 
-/** Returns the groups that are worth a replay. */
+/** Groups suspects by their action. Leaves out the actions without which any replay would fail. */
 function groupByAction(suspects: readonly Suspect[]): Suspect[][] {
   const replayable = suspects.filter((suspect) => !isNeededFile(suspect));
   const actions = new Set(replayable.flatMap(({ action }) => action ?? []));
@@ -381,8 +399,9 @@ const POD_MOVING_FIELD = /^metadata|replicas|restartedAt|unschedulable/;
 /** Whether a change of an object is worth a replay for a finding about something else. */
 function mayBreakOthers({ verb, before, after, changes }: ObjectChange): boolean {
   if (verb === 'created') return POLICY_KIND.test(after.kind);
+  // A single pod's edit or deletion is taken to affect only that pod.
   if (before.kind === 'Pod') return false;
   if (verb === 'deleted') return true;
-  // Scaling to zero does count.
+  // Scaling to zero removes pods instead of moving them, so it does count.
   return changes.some((change) => change.after === '0' || !POD_MOVING_FIELD.test(change.field));
 }

@@ -21,8 +21,9 @@ const NO_CHAIN = { symptom: '', links: [], actions: [], sameCause: [] } as const
 
 /** `findings` is null if the subject does not exist. */
 export function buildChain(scope: Scope, findings: readonly Finding[] | null): Chain {
-  const wrong = findings?.filter(isWrong) ?? [];
-  const shown = wrong.length > 0 ? wrong : (findings ?? []);
+  const problems = findings?.filter(isWrong) ?? [];
+  // Temporary findings, such as a pod that is starting, are shown only if there is no real problem.
+  const shown = problems.length > 0 ? problems : (findings ?? []);
   const [first] = shown;
   if (first === undefined) return { ...NO_CHAIN, verdict: findings ? 'healthy' : 'notFound' };
   const blamer = new Blamer(scope, first.typedAt);
@@ -58,7 +59,8 @@ export function buildChain(scope: Scope, findings: readonly Finding[] | null): C
     if (seen.has(`${id} ${text.en}`) || addsNothing(finding)) return;
     seen.add(`${id} ${text.en}`);
     const index = addLink({ text, subject, ...(peer && { peer }), parent, quote, evidence });
-    for (const cause of causes) if (wrong.length === 0 || isWrong(cause)) addFinding(cause, index);
+    for (const cause of causes)
+      if (problems.length === 0 || isWrong(cause)) addFinding(cause, index);
     if (finding.listSuspects === undefined) return;
     const suspects = blamer.blame(finding);
     blamed.set(id, suspects);
@@ -69,7 +71,7 @@ export function buildChain(scope: Scope, findings: readonly Finding[] | null): C
   };
   for (const finding of shown) addFinding(finding, null);
   return {
-    verdict: wrong.length === 0 ? 'changing' : getVerdict(links),
+    verdict: problems.length === 0 ? 'changing' : getVerdict(links),
     symptom: first.id,
     links,
     actions: listBlamedActions(links),
@@ -128,12 +130,13 @@ function toOrigin(scope: Scope, event: SimEvent): ActionOrigin {
   const { input } = scope.history;
   // The actions of a run have been validated.
   const action = getAction(event) as Action;
+  // A lab's setup is among the user's actions, but is shown as the scenario's.
   const isUserAction = input.actions.some(
     (other) => other.at === event.at && other.action.do === action.do,
   );
   const isSetup =
     action.do === 'openPart' || (action.do === 'kubectl' && isSetupLine(action.command));
-  // What was saved or typed means little without the line that took it.
+  // For input to an editor or a prompt, the command line that asked for it is shown.
   const line =
     action.do === 'input' && listCommands(scope).findLast(({ since }) => since < event.at)?.line;
   return {
@@ -155,9 +158,13 @@ function canRun(scope: Scope, { command, node }: Evidence): boolean {
     // A full etcd rejects only writes.
     return collect(...obstacles).every(({ causes }) => causes?.[0]?.id === 'space');
   }
+  // A command on a machine needs ssh to reach it, and crictl also needs containerd.
   const { machine, os } = scope.getKubelet(node) ?? {};
-  const home = scope.kube?.controlPlane?.terminal ?? node;
-  if (home !== node && findCuts(scope, `kubelet/${home}`, `kubelet/${node}`).length > 0)
+  const terminalNode = scope.kube?.controlPlane?.terminal ?? node;
+  if (
+    terminalNode !== node &&
+    findCuts(scope, `kubelet/${terminalNode}`, `kubelet/${node}`).length > 0
+  )
     return false;
   return (
     machine?.offSince === null &&

@@ -42,13 +42,14 @@ interface OpenWrite {
 
 const LOGGED_NOTES =
   /^(filesChanged|unitChanged|powerChanged|processEnded|containerStopped|alarm|answer|ended|restored)$/;
-/** The API server gives up on a request after a minute. */
+/** The API server gives up on a request after a minute. One more second covers the network. */
 const MAX_REQUEST_MICROS = 61 * SECOND;
 
 const USER_CLIENT = /^(client|kubectl)\//;
 /** Renewals and Events are most of a run's writes. */
 const ROUTINE_KEY = /^\/registry\/(events|masterleases|leases\/kube-node-lease)\//;
 
+/** Whether an event can add anything to the log. The index skips all others. */
 function isLogged({ kind, from, to, notes }: SimEvent): boolean {
   if (kind === 'action' || USER_CLIENT.test(from) || USER_CLIENT.test(to)) return true;
   if (to === 'network' && kind !== 'timer') return true;
@@ -78,6 +79,7 @@ const getIndex = createSparseIndex(
   (index, event) => {
     addMessage(index, event);
     for (const note of event.notes) {
+      // A restored snapshot sets the revision back.
       if (note.reason === 'restored') index.revision = Number(note.data.revision);
       else if (note.reason === 'stored') addStoredValue(index, event, note);
       else if (LOGGED_NOTES.test(note.reason))
@@ -90,6 +92,7 @@ const getIndex = createSparseIndex(
 function addMessage({ log, openWrites }: ChangeIndex, event: SimEvent): void {
   const { kind, from, to, body, causes } = event;
   const requestId = (body as Partial<ApiRequest>).id ?? '';
+  // An action is an event of the script, followed by its delivery to an entity.
   const isDelivery = kind === 'action' && to !== '' && causes.length > 0;
   if (isDelivery || body.type === 'network') log.deliveries.push(event);
   else if (body.type === 'ApiRequest' && from.startsWith('kubectl/')) {
@@ -135,6 +138,7 @@ function matchApiRequest(request: ApiRequest): OpenWrite['isOwnKey'] {
   };
 }
 
+/** Returns a test for the keys that a request to etcd may write. A range is taken to be a prefix. */
 function matchEtcdRequest({ operation }: RequestBody): OpenWrite['isOwnKey'] {
   const request = operation.op === 'kv' ? operation.kv : operation;
   if (!/^(put|del)/.test(request.op) || !('key' in request)) return () => false;

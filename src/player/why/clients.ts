@@ -23,6 +23,9 @@ import type { Scope } from './scope';
 
 /** A shorter failure may be only a load balancer that tries several servers, or a cache that lags. */
 const MIN_FAILING_MICROS = 2 * SECOND;
+const UNAUTHORIZED = 401;
+const FORBIDDEN = 403;
+const FIRST_SERVER_ERROR_CODE = 500;
 
 /** Checks whether a running client can use the API. */
 export function checkAccess(scope: Scope, client: string): Finding | null {
@@ -37,8 +40,8 @@ export function checkAccess(scope: Scope, client: string): Finding | null {
       ),
     );
     const failure = findLastingFailure(scope, client);
-    const core = getMessageCore(failure?.message ?? 'connect');
-    const { evidence } = findLogLine(scope, client, (text) => text.includes(core)) ?? {};
+    const searchText = getMessageCore(failure?.message ?? 'connect');
+    const { evidence } = findLogLine(scope, client, (text) => text.includes(searchText)) ?? {};
     const address = getAddress(scope, client);
     const listSuspects = () => suspectConnection(scope, client, `${failure?.message} ${address}`);
     const unreachable = { ...base, text: WHY_TEXTS.noAccess(label), evidence };
@@ -48,7 +51,8 @@ export function checkAccess(scope: Scope, client: string): Finding | null {
     }
     if (failure === undefined) return null;
     const { code, message: quote } = failure;
-    if (code >= 500) return { ...unreachable, quote, causes: collect(checkSpace(scope)) };
+    if (code >= FIRST_SERVER_ERROR_CODE)
+      return { ...unreachable, quote, causes: collect(checkSpace(scope)) };
     const denial = parseDenial(quote);
     if (denial !== null)
       return {
@@ -67,7 +71,11 @@ export function checkAccess(scope: Scope, client: string): Finding | null {
 }
 
 function describeFailure(code: number, label: Finding['text'], address: string): Finding['text'] {
-  const textByCode = { 401: WHY_TEXTS.unauthorized, 403: WHY_TEXTS.leaseRejected }[code];
+  // The only lasting 403 that is not RBAC's is admission's rejection of the client's Lease.
+  const textByCode = {
+    [UNAUTHORIZED]: WHY_TEXTS.unauthorized,
+    [FORBIDDEN]: WHY_TEXTS.leaseRejected,
+  }[code];
   return (textByCode ?? WHY_TEXTS.cannotConnect)(label, address);
 }
 
@@ -77,16 +85,17 @@ function findLastingFailure(scope: Scope, client: string): RequestFailure | unde
   const isKubelet = client.startsWith('kubelet/');
   const isLasting = (request: string, { code, message, firstAt, at }: RequestFailure) => {
     if (at < settledAt || at - firstAt < MIN_FAILING_MICROS) return false;
-    if (code >= 500) return /space exceeded/.test(message);
-    if (code !== 403) return true;
+    // Other server errors are found by the checks of the servers.
+    if (code >= FIRST_SERVER_ERROR_CODE) return /space exceeded/.test(message);
+    if (code !== FORBIDDEN) return true;
     // A kubelet loses its right to a pod's objects with the pod.
     if (isKubelet && !/ (leases|nodes)\//.test(request)) return false;
     const denial = parseDenial(message);
     // Admission may reject any other object for its own sake.
     if (denial === null) return request.includes(' leases/');
-    // A controller's own account may lack what an object asks of it, which that object reports.
-    const isOwnAccount = !denial.user.startsWith('system:serviceaccount:');
-    return (isOwnAccount || !client.startsWith('controllers/')) && isStillDenied(scope, denial);
+    // One controller's ServiceAccount may be denied because of one object, which reports that itself.
+    const isProcessUser = !denial.user.startsWith('system:serviceaccount:');
+    return (isProcessUser || !client.startsWith('controllers/')) && isStillDenied(scope, denial);
   };
   for (const [request, failure] of failures.get(client) ?? [])
     if (isLasting(request, failure)) return failure;
@@ -160,6 +169,7 @@ export function checkLeader(
       (replica) => scope.getState<CandidateState>(replica) as CandidateState,
     );
     const leaderIndex = states.findIndex((state) => state.status === 'running' && isLeading(state));
+    // A healthy leader is all that is needed. A faulty one is the answer if no other could take over.
     if (leaderIndex >= 0 && (findings[leaderIndex] === null || replicas.length === 1))
       return findings[leaderIndex] ?? null;
     const program = getProgramName(first);

@@ -16,6 +16,7 @@ import { isEdit, suspectFields } from './objectChanges';
 import { suspectSettings } from './processChanges';
 import type { Scope } from './scope';
 
+/** The controller of the cloud-controller-manager that handles each type of resource. */
 const CONTROLLERS = {
   machines: 'cloud-node-controller',
   routes: 'node-route-controller',
@@ -25,6 +26,7 @@ const CONTROLLER_FLAGS = /--(controllers|configure-cloud-routes)/;
 
 /** Checks what the cluster needs to get a resource of this type from its cloud. */
 export function checkCloud(scope: Scope, type: CloudResourceType): Finding | null {
+  // Volumes are the CSI driver's work, and need no cloud-controller-manager.
   const manager =
     type === 'volumes'
       ? null
@@ -92,6 +94,7 @@ export function checkProvider(scope: Scope, type: CloudResourceType): Finding | 
 
 function checkQuota(scope: Scope, type: CloudResourceType): Finding | null {
   const provider = scope.getState<ProviderState>(PROVIDER_ID);
+  // Machines have no quota.
   if (provider === undefined || type === 'machines') return null;
   const limit = provider.terms.quota[type] ?? Infinity;
   if (provider[type].length < limit) return null;

@@ -1,4 +1,8 @@
-/** Checks whether the process of a control plane component runs, on a machine or managed. */
+/**
+ * Checks whether the process of a control plane component runs, and if not, why. A component runs on
+ * a simulated machine (as a static pod, as a unit or from a shell), or else is managed and has none.
+ * An entity is the ID of a simulated process, such as `scheduler/kube-scheduler-cp-1`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { LocalizedText } from '../../i18n/text';
@@ -65,11 +69,15 @@ export function labelProcess(scope: Scope, entity: string): LocalizedText {
   return WHY_TEXTS.process(isOnly ? program : name);
 }
 
-/** Returns the entities of a kind that should run. A machine has idle ones for any component. */
+/**
+ * Returns the entities of a kind that should run. Every machine has a stopped entity for each
+ * component, in case the user starts it there, so being stopped is not always a fault.
+ */
 export function listExpected(scope: Scope, kind: string): string[] {
   return scope.listEntities(kind).filter((entity) => {
     const kubelet = getMachine(scope, entity);
     const state = scope.getState<FailableProcessState>(entity);
+    // All managed components should run, except a spare etcd member that has never started.
     if (kubelet?.os === undefined) return kind !== 'etcd' || state?.starts !== 0;
     if (state?.status !== 'stopped') return true;
     const { usualComponents, starters } = kubelet.os;
@@ -77,8 +85,10 @@ export function listExpected(scope: Scope, kind: string): string[] {
     const wasEverStarted = entity in starters;
     // A further scheduler, or a program in an ordinary pod, is its workload's concern.
     const isMainInstance = kind === 'etcd' || entity.endsWith(`${program}-${kubelet.spec.name}`);
+    // The cloud-controller-manager is the exception, because it always runs in an ordinary pod.
     if (starters[entity] === 'pod' || !isMainInstance)
       return kind === 'cloud' && starters[entity] !== undefined;
+    // In a cluster that is built by hand, a unit takes the place of the manifest.
     if (kubelet.os.wasBare && starters[entity] === 'systemd') return true;
     const hasManifest = buildMachineView(kubelet).manifests.some(
       ({ component }) => component === program,
@@ -86,16 +96,17 @@ export function listExpected(scope: Scope, kind: string): string[] {
     if (hasManifest) return true;
     const hadManifest =
       usualComponents.some((name) => name === program) || starters[entity] === 'staticPod';
+    // A lost manifest is a fault, unless the machine was taken out of the cluster.
     return hadManifest ? isInCluster(scope, kubelet) : wasEverStarted;
   });
 }
 
-/** What a component exits for when the one that it depends on is down. */
+/** The errors with which a component exits when the one that it depends on is down. */
 const DEPENDENT_EXIT = /leader ?election lost|lost lease|deadline exceeded|connection refused/i;
 
 /**
- * `checkDependency` finds what is wrong with the component that this one needs. It is asked only if
- * the process has exited for want of it.
+ * Returns null if the process runs. `checkDependency` finds what is wrong with the component that this
+ * one needs, such as an API server's etcd. It is called only if that may be why the process is down.
  */
 export function checkProcess(
   scope: Scope,
@@ -109,10 +120,12 @@ export function checkProcess(
     const kubelet = getMachine(scope, entity);
     if (kubelet && state.status === 'stopped')
       return checkHostedProcess(scope, entity, kubelet, checkDependency);
+    // Without an error of its own, the process was stopped or frozen by an action.
     const quote = state.failure?.why ?? state.exit;
     if (!quote || state.status === 'paused') return checkStopped(scope, entity, label);
     const listSuspects = (): Suspects => {
       const changes = suspectInputs(scope, entity);
+      // The action that erased an etcd member's data directory.
       const wipe = readLog(scope, 'deliveries').findLast(
         ({ to, body }) => to === entity && body.type === 'WIPE',
       );
@@ -141,19 +154,22 @@ function checkHostedProcess(
   const power = checkPower(scope, node);
   if (power) return { ...down, causes: [power] };
   const { daemons = [], starters = {}, staticPods = {} } = kubelet.os ?? {};
-  const source = Object.values(staticPods).find(({ pod }) => getPodComponent(pod) === program);
+  const staticPod = Object.values(staticPods).find(({ pod }) => getPodComponent(pod) === program);
   const daemon = daemons.findLast((other) => other.program === program);
-  if (daemon?.owner.kind === 'unit' && !source) {
+  // It runs as a systemd unit.
+  if (daemon?.owner.kind === 'unit' && !staticPod) {
     const dependency = DEPENDENT_EXIT.test(daemon.exit?.error ?? '') && checkDependency();
     return { ...down, causes: collect(dependency || checkUnit(scope, node, daemon.owner.unit)) };
   }
-  if (daemon && !source && starters[entity] === 'shell') {
+  // The user has started it from a shell, so nothing restarts it.
+  if (daemon && !staticPod && starters[entity] === 'shell') {
     const end = readLog(scope, 'notes').findLast(
       ({ reason, data }) => reason === 'processEnded' && data.pid === daemon.pid,
     );
     const listSuspects = () => ({ certain: suspectEvent(scope, end?.id, entity) });
     return { ...down, quote: daemon.exit?.error, listSuspects };
   }
+  // In all other cases it runs in a pod, which needs the kubelet.
   const kubeletFinding = checkKubeletProcess(scope, node);
   if (program === 'cloud-controller-manager') {
     const cause = kubeletFinding ?? checkDependency() ?? checkCloudDaemonSet(scope);
@@ -161,8 +177,8 @@ function checkHostedProcess(
   }
   if (starters[entity] === 'pod')
     return { ...down, causes: collect(kubeletFinding ?? checkDependency()) };
-  const manifest = checkManifest(scope, kubelet, entity);
-  if (manifest) return { ...down, causes: collect(manifest, kubeletFinding) };
+  const manifestFault = checkManifest(scope, kubelet, entity);
+  if (manifestFault) return { ...down, causes: collect(manifestFault, kubeletFinding) };
   if (kubeletFinding) {
     // A container outlives its kubelet, so something else has stopped it.
     const stop = readLog(scope, 'notes').findLast(
@@ -176,7 +192,7 @@ function checkHostedProcess(
     const listSuspects = () => ({ certain: suspectEvent(scope, stop?.id, entity) });
     return { ...down, causes: [kubeletFinding], ...(wasStoppedByAction && { listSuspects }) };
   }
-  return checkComponentContainer(scope, entity, kubelet, source, checkDependency);
+  return checkComponentContainer(scope, entity, kubelet, staticPod, checkDependency);
 }
 
 /** The kubelet runs and has the component's manifest, so the fault is with its container. */
@@ -194,14 +210,15 @@ function checkComponentContainer(
   if (!trouble) {
     // An API server without etcd fails its liveness probe and is restarted, so etcd is the cause.
     const latest = kubelet.os?.containers.findLast((watched) => watched.entity === entity);
-    const isSamePod = program === 'kube-apiserver' && latest?.uid === source?.pod.metadata.uid;
-    const causes = collect(isSamePod && checkDependency());
+    const isRestartedApiServer =
+      program === 'kube-apiserver' && latest?.uid === source?.pod.metadata.uid;
+    const causes = collect(isRestartedApiServer && checkDependency());
     return { ...base, text: WHY_TEXTS.starting(label), causes };
   }
   const { quote = '', since } = trouble;
   const failing = describeTrouble(base, label, node, program, trouble);
-  const isDependent = trouble.kind === 'exited' && DEPENDENT_EXIT.test(quote);
-  const dependency = isDependent && checkDependency();
+  const exitedForDependency = trouble.kind === 'exited' && DEPENDENT_EXIT.test(quote);
+  const dependency = exitedForDependency && checkDependency();
   if (dependency) return { ...failing, causes: [dependency] };
   const inputs = describeProgram(scope, entity);
   // If its dependency is back, or its files have been restored, it only waits for its next start.
@@ -209,7 +226,7 @@ function checkComponentContainer(
     inputs !== null &&
     hasChangedSince(scope, inputs, scope.history.getEventCountAt(since)) &&
     suspectInputs(scope, entity).length === 0;
-  if (isDependent || wasRestored()) return { ...base, text: WHY_TEXTS.backingOff(label) };
+  if (exitedForDependency || wasRestored()) return { ...base, text: WHY_TEXTS.backingOff(label) };
   const listSuspects = (): Suspects => {
     const expired = /expired/.test(quote) ? suspectExpiry(scope, inputs) : [];
     if (expired.length > 0) return { certain: expired };
@@ -244,6 +261,7 @@ function describeTrouble(
   return { ...base, text: WHY_TEXTS.keepsExiting(label), evidence };
 }
 
+/** The root cause below a failing container: the error with which it exits, or cannot start. */
 function createErrorFinding(
   { id, subject }: FindingBase,
   { kind, quote, evidence }: ContainerTrouble,
@@ -262,6 +280,7 @@ function checkManifest(scope: Scope, kubelet: KubeletState, entity: string): Fin
   const path = `${MANIFESTS_FOLDER}/${program}.yaml`;
   const base = { id: `process:${entity}:error`, subject: `machine/${node}` };
   const listChanges = () => suspectFiles(scope, node, (other) => other === path);
+  // The manifest is in its usual place, but the kubelet was told to read another folder.
   if (staticPodPath !== MANIFESTS_FOLDER && path in getFiles(scope, node))
     return {
       id: `manifests:${node}`,
@@ -283,6 +302,7 @@ function checkManifest(scope: Scope, kubelet: KubeletState, entity: string): Fin
       text: WHY_TEXTS.manifestMissing(program),
       evidence: { command: `ls ${path}`, node, shows: 'No such file' },
       listSuspects: () => ({
+        // The finding's own evidence already shows that the file is missing.
         certain: pickLatest(listChanges()).map((change) => ({ ...change, evidence: undefined })),
       }),
     };
@@ -343,7 +363,7 @@ export function checkStaticPods(scope: Scope, kubelet: KubeletState): Finding[] 
   return [...invalid, ...failing];
 }
 
-/** A new container fails its first probes. */
+/** Fewer failures in a row are normal while a container starts. */
 const MIN_PROBE_FAILURES = 3;
 
 /** Checks the probes of a component that otherwise works. */
@@ -354,6 +374,7 @@ export function checkProbes(scope: Scope, entity: string): Finding | null {
   );
   if (kubelet?.status !== 'running' || source === undefined) return null;
   const { uid, name, namespace } = source.pod.metadata;
+  // Only failures of the present container count, and only since the cluster was last disturbed.
   const probe = kubelet.workers
     .get(uid)
     ?.probes.find(
@@ -364,7 +385,7 @@ export function checkProbes(scope: Scope, entity: string): Finding | null {
         target === findLatestContainer(kubelet.machine.pods.get(uid) ?? null, container)?.id,
     );
   if (probe === undefined) return null;
-  const mirror = scope.run.get(`pod/${namespace}/${name}`);
+  const mirrorPod = scope.run.get(`pod/${namespace}/${name}`);
   const events = scope.listObjects<KubeEvent>('Event', namespace);
   const event = events.findLast(
     (candidate) => candidate.involvedObject.name === name && candidate.reason === 'Unhealthy',
@@ -374,7 +395,7 @@ export function checkProbes(scope: Scope, entity: string): Finding | null {
     subject: entity,
     text: WHY_TEXTS.probeFails(labelProcess(scope, entity), probe.type),
     quote: event?.message,
-    evidence: mirror && event && showObject('describe', mirror, 'probe failed'),
+    evidence: mirrorPod && event && showObject('describe', mirrorPod, 'probe failed'),
     listSuspects: () => suspectByError(suspectInputs(scope, entity), event?.message ?? ''),
   };
 }

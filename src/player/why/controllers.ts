@@ -9,10 +9,11 @@ import { createStartSuspect, type Finding, type Suspects } from './finding';
 import { suspectInputs } from './processChanges';
 import type { Scope } from './scope';
 
+/** Finds what keeps a controller from working: its manager, the API, or the `--controllers` flag. */
 export function checkController(scope: Scope, controller: string): Finding | null {
   return scope.once(`controller:${controller}`, () => {
-    const manager = checkLeader(scope, 'controllers') ?? checkApi(scope);
-    if (manager || !isControllerDisabled(scope.run, controller)) return manager;
+    const outage = checkLeader(scope, 'controllers') ?? checkApi(scope);
+    if (outage || !isControllerDisabled(scope.run, controller)) return outage;
     const subject = `controllers/${scope.run.leader?.name}`;
     const listSuspects = (): Suspects => {
       const changes = listExpected(scope, 'controllers').includes(subject)

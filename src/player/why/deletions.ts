@@ -14,7 +14,7 @@ import { suspectFields } from './objectChanges';
 import { listOwners } from './podSpecs';
 import type { Scope } from './scope';
 
-/** The namespace controller waits 5 s before it begins. */
+/** A deletion may take this long without being stuck. The namespace controller alone waits 5 s. */
 const DELETION_MICROS = 10 * SECOND;
 /** The finalizers that Kubernetes removes by itself. */
 const BUILT_IN_FINALIZER = /^(foregroundDeletion|orphan)$|(kubernetes|k8s)\.io\/|^external-/;

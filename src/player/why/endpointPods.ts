@@ -1,4 +1,4 @@
-/** Checks a pod to which a request was sent, by what really runs on its host. */
+/** Checks a pod to which a failed request was sent. It reads the node's containers, since the pod's status may lag. */
 
 import { LOAD_TEXTS } from '../../explain/why/loadTexts';
 import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
@@ -43,17 +43,19 @@ export function checkEndpointPod(
   const running = runtime?.containers.filter((container) => isRunning(container, scope.at)) ?? [];
   if (pod === undefined || runtime === undefined || running.length === 0) {
     const podFinding = pod && scope.check(pod);
-    const killed = runtime?.containers.at(-1);
-    const isOutOfMemory = pod && killed?.end?.reason === 'OOMKilled' && !isWrong(podFinding);
+    const lastContainer = runtime?.containers.at(-1);
+    const isOutOfMemory = pod && lastContainer?.end?.reason === 'OOMKilled' && !isWrong(podFinding);
     const causes = collect(
-      isOutOfMemory ? describeOutOfMemory(scope, pod, killed.name) : podFinding,
+      isOutOfMemory ? describeOutOfMemory(scope, pod, lastContainer.name) : podFinding,
       checkNode(scope, node),
       checkController(scope, 'endpointslice-controller'),
     );
     const ended = { ...base, text: TRAFFIC_TEXTS.ended(name), causes };
+    // Without any other cause, an action may have injected a crash. `listAfflictions` lists those.
     if (causes.some(isWrong) || !pod || listAfflictions(scope, pod).length === 0) return ended;
     return { ...ended, listSuspects: () => suspectProgram(scope, pod) };
   }
+  // The program serves only while the API server answers its own requests.
   if (running.some(({ program }) => program.lacksApiAnswer)) {
     const causes = collect(checkApi(scope), ...listOverloads(scope));
     const finding = { ...base, text: LOAD_TEXTS.lacksAnswer(name) };
@@ -94,7 +96,11 @@ function describeEarlyReadiness(
     ...base,
     text: TRAFFIC_TEXTS.readyTooEarly(pod.metadata.name),
     listSuspects() {
-      const afflictions = suspectEvent(scope, listAfflictions(scope, pod).at(-1)?.id, base.subject);
+      const injectedFaults = suspectEvent(
+        scope,
+        listAfflictions(scope, pod).at(-1)?.id,
+        base.subject,
+      );
       const deletions = suspectFields(
         scope,
         ({ before, verb }) =>
@@ -102,7 +108,7 @@ function describeEarlyReadiness(
       );
       const edits = suspectFields(scope, owners, /^spec\./).filter(isEdit);
       return {
-        possible: sortLatestFirst([...afflictions, ...deletions, ...edits]),
+        possible: sortLatestFirst([...injectedFaults, ...deletions, ...edits]),
         initial: owners.flatMap((owner) => suspectCreation(scope, owner)),
       };
     },

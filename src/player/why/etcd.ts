@@ -46,6 +46,7 @@ function findRequest(scope: Scope, matches: (request: { op: string; member?: str
   });
 }
 
+/** Like `checkProcess`, but also explains a member that was added to the cluster and never started. */
 function checkMemberProcess(scope: Scope, entity: string): Finding | null {
   const name = getNameFromId(entity);
   const addition =
@@ -104,6 +105,7 @@ function suspectMembers(scope: Scope, members: readonly string[], error = ''): S
   return suspectByError([...changes, ...suspectSettings(scope, 'network')], error);
 }
 
+/** A deposed leader may not know it yet, so the one with the highest term counts. */
 function findLeader(scope: Scope): MemberState | undefined {
   return listMembers(scope.world)
     .filter(({ status, raft }) => status === 'running' && raft.role === 'leader')
@@ -118,16 +120,18 @@ export function checkQuorum(scope: Scope): Finding | null {
       const findings = listEtcdMembers(scope).map((member) => checkMemberProcess(scope, member));
       return collect(...findings)[0] ?? null;
     }
-    const down = voters.map((member) => checkMemberProcess(scope, member));
-    if (voters.length === 1 && down[0]) return down[0];
-    const running = voters.filter((_, i) => down[i] === null);
+    // For each voter, what keeps it from running, or null.
+    const faults = voters.map((member) => checkMemberProcess(scope, member));
+    if (voters.length === 1 && faults[0]) return faults[0];
+    const running = voters.filter((_, i) => faults[i] === null);
     // For each running member, the cuts to each running member. It always reaches itself.
     const cuts = running.map((a) => running.map((b) => (a === b ? [] : findCuts(scope, a, b))));
     const reachedCounts = cuts.map((row) => row.filter((found) => found.length === 0).length);
     const connected = Math.max(0, ...reachedCounts);
-    const causes = collect(...down, ...cuts.flat(2));
+    const causes = collect(...faults, ...cuts.flat(2));
     const base = { id: 'quorum', subject: 'etcd' };
-    if (connected * 2 <= voters.length)
+    const lacksMajority = connected * 2 <= voters.length;
+    if (lacksMajority)
       return { ...base, text: WHY_TEXTS.noQuorum(connected, voters.length), causes };
     if (findLeader(scope) !== undefined) return null;
     if (scope.at < scope.recent.electsUntil) return { ...base, text: WHY_TEXTS.electing() };
@@ -142,16 +146,17 @@ export function checkSpace(scope: Scope): Finding | null {
     const newest = findMostAdvancedMember(listMembers(scope.world));
     if (!newest?.store.alarms.length) return null;
     const listSuspects = (): Suspects => {
-      const lowered: Suspect[] = listEtcdMembers(scope)
+      const quotaEdits: Suspect[] = listEtcdMembers(scope)
         .flatMap((member) => suspectInputs(scope, member))
         .filter(({ changes }) => changes.some(({ after }) => after?.includes('quota-backend')));
-      if (lowered.length > 0) return { certain: lowered };
+      if (quotaEdits.length > 0) return { certain: quotaEdits };
       const { quota } = newest.config.kv;
       const largeWrites = suspectLargeWrites(scope, quota * LARGE_SHARE);
       if (largeWrites.length > 0) return { certain: largeWrites };
       // Every write has taken its share, so the last one is no more to blame than the others.
       return { certain: [createStartSuspect('etcd', WHY_TEXTS.quotaSetAtStart(quota))] };
     };
+    // On machines, etcdctl would also need endpoints and certificates.
     const evidence = scope.kube?.controlPlane
       ? undefined
       : { command: 'etcdctl alarm list', shows: 'NOSPACE' };

@@ -1,4 +1,4 @@
-/** Who has changed which line of a machine's files, and which files a program reads. */
+/** Finds the action that changed each line of a machine's files, and the files that a program reads. */
 
 import type { Evidence } from '../../explain/why/types';
 import { memoizeByIdentity } from '../../sim/kernel/memoize';
@@ -28,10 +28,11 @@ export interface FileChange extends Suspect, Pick<LastingWrite, 'changes' | 'isR
   readonly originalText: string;
 }
 
-/** Stands for the workstation, whose files are the terminal's. */
+/** The node name of the user's own computer, which is no machine of the cluster. */
 export const WORKSTATION = '';
 /** The field that stands for a file's execute permission. The NUL keeps it apart from any line's. */
 const MODE_FIELD = '\0mode';
+const EXECUTE_BITS = 0o111;
 /** Lines that change nothing but a log: comments, and the verbosity. */
 const INERT_LINE = /^\s*(#.*|- --v=\d+)?$/;
 
@@ -140,6 +141,7 @@ function followCopy(scope: Scope, node: string, path: string, write: LastingWrit
   const readText = (file: string, eventCount: EventId) =>
     readFiles(scope, node, eventCount)[file]?.text;
   const text = readText(path, write.event + 1);
+  // The draft is another file that had exactly the new text just before the write.
   const [draft, events = []] =
     [...listFileWrites(scope, node)].find(
       ([other]) => other !== path && readText(other, write.event) === text,
@@ -172,6 +174,7 @@ function isNamedElsewhere(scope: Scope, node: string, path: string): boolean {
   );
 }
 
+/** A command that shows a write's effect: `ls` for a deletion, or else `grep` for a new line. */
 function showFile(node: string, path: string, write: LastingWrite): Evidence | undefined {
   const file = quoteIfNeeded(path);
   if (write.verb === 'deleted') return { command: `ls ${file}`, node, shows: 'No such file' };
@@ -198,8 +201,9 @@ function createLineReader(entries: readonly (FileEntry | undefined)[]) {
   return (entry: FileEntry | undefined): Fields => {
     if (entry === undefined) return null;
     const fields = new Map<string, string>();
-    if (entry.mode !== undefined && (entry.mode & 0o111) !== 0)
+    if (entry.mode !== undefined && (entry.mode & EXECUTE_BITS) !== 0)
       fields.set(MODE_FIELD, '(executable)');
+    // Equal lines are told apart by how many of them came before.
     const counts = new Map<string, number>();
     for (const line of listLines(entry)) {
       const key = repeatedKeys.has(getKey(line)) ? line : getKey(line);
@@ -213,6 +217,7 @@ function createLineReader(entries: readonly (FileEntry | undefined)[]) {
 const ABSOLUTE_PATH = /(?<=[\s="':-])\/[\w.@-]+(\/[\w.@-]+)*/g;
 /** A volume brings a whole folder, of which its program reads only what its flags name. */
 const VOLUME_LINE = /^[\s-]*(mountPath|path):.*$/gm;
+/** Once this many paths are known, no further file is searched for more. */
 const MAX_INPUTS = 60;
 
 /** Returns a test for the files that a program reads: `seeds`, and all that they name in turn. */

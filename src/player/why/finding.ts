@@ -11,7 +11,7 @@ export interface Finding extends Pick<Link, 'text' | 'subject' | 'peer'> {
   readonly evidence?: Evidence | undefined;
   /** The findings that explain this one. */
   readonly causes?: readonly Finding[];
-  /** Makes it a root cause. It reads the history, so it is called only for a chain. */
+  /** Only a root cause has this. It is a function because it reads the run's history, which is slow. */
   readonly listSuspects?: () => Suspects;
   /** For a failed command, the time at which it was typed. A replay types it again. */
   readonly typedAt?: number;
@@ -24,7 +24,7 @@ export interface Suspect {
   /** Where the change took place. */
   readonly event: EventId;
   readonly subject: Subject;
-  /** `acted` is a fault that changes no file or object, such as a cut. */
+  /** `acted` is a fault that changes no file or object, such as a network cut. */
   readonly verb: 'created' | 'changed' | 'deleted' | 'acted';
   readonly change?: Change;
   readonly evidence?: Evidence | undefined;
@@ -45,12 +45,13 @@ export interface Suspects {
   readonly initial?: readonly Suspect[];
 }
 
-/** A finding without a root cause is passing, like a container that is still starting. */
+/** The root causes that a finding leads to. It has none if it is temporary, like a container's start. */
 export function listRoots(finding: Finding): Finding[] {
   const deeper = finding.causes?.flatMap(listRoots) ?? [];
   return [...new Set(finding.listSuspects ? [finding, ...deeper] : deeper)];
 }
 
+/** Whether a finding is a real problem, which it is if it leads to a root cause. */
 export function isWrong(finding: Finding | null | undefined): finding is Finding {
   return finding != null && listRoots(finding).length > 0;
 }
@@ -60,7 +61,7 @@ export function collect(...findings: readonly (Finding | null | undefined | fals
   return [...new Set(findings.filter((finding): finding is Finding => Boolean(finding)))];
 }
 
-/** Of the two sides of a mismatch, the one that changed last has made it. */
+/** Keeps only the latest suspect: when two things do not match, the last edit broke the match. */
 export function pickLatest(suspects: readonly Suspect[]): Suspect[] {
   return suspects.toSorted((a, b) => a.event - b.event).slice(-1);
 }
@@ -69,10 +70,14 @@ export function sortLatestFirst(suspects: readonly Suspect[]): Suspect[] {
   return suspects.toSorted((a, b) => b.event - a.event);
 }
 
-/** Later steps need the file or its names, so a replay without it would fail whatever is wrong. */
+/**
+ * Whether a suspect created a file, or edited /etc/hosts, in a cluster that is built by hand. Later
+ * commands depend on that, so a replay without it would fail whatever is wrong.
+ */
 export const isNeededFile = ({ isOnBareMachine, verb, change }: Suspect): boolean =>
   isOnBareMachine === true && (verb === 'created' || change?.place === '/etc/hosts');
 
+/** Blames the way the scenario began, instead of any action. */
 export function createStartSuspect(subject: Subject, condition?: LocalizedText): Suspect {
   return { action: null, event: 0, subject, verb: 'acted', ...(condition && { condition }) };
 }

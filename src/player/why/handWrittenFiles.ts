@@ -1,6 +1,7 @@
 /**
- * On a bare machine the user has created every file, and a program fails without any of them. A
- * replay without one therefore proves nothing, and only the error's own words lead to a line.
+ * Finds the file and line that a program's error points to, in a cluster that is built by hand. There
+ * the user has created every file, and a program needs them all. A replay without one therefore
+ * proves nothing, and only the error's own words lead to a line.
  */
 
 import { BARE_MACHINE_TEXTS } from '../../explain/why/bareMachineTexts';
@@ -18,10 +19,11 @@ const CREDENTIAL_ERROR = /unknown authority|Unauthorized|expired/;
 /** Returns the writes whose lines have one of the words, each with only those lines. */
 function findLines(writes: readonly Write[], words: readonly string[]): Suspect[] {
   const hasWord = (line = '') =>
-    line.split(/[\s="',]+|https?:\/\//).some((it) => words.includes(it));
+    line.split(/[\s="',]+|https?:\/\//).some((word) => words.includes(word));
   return writes.flatMap((write) => {
     const changes = write.changes.filter(({ after }) => hasWord(after));
     if (changes.length === 0 || write.change === undefined) return [];
+    // A unit's line is shown without the backslash that continues it.
     const lines = formatChanges(changes, (_, line) => line.replace(/\\$/, '').trim());
     return { ...write, change: { ...write.change, ...lines } };
   });

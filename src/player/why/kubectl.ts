@@ -46,7 +46,7 @@ const getHomeMachine = (scope: Scope) => scope.kube?.controlPlane?.terminal ?? W
 
 function suspectKubeconfig(scope: Scope, node: string): Suspect[] {
   if (node !== WORKSTATION) return suspectFiles(scope, node, (path) => path === KUBECONFIG);
-  // The workstation notes no writes, so its file is compared at the end of each line.
+  // Writes on the workstation are not logged, so its file is compared after each command line.
   const lineEnds = readLog(scope, 'notes').filter(({ reason }) => reason === 'ended');
   const changes = blameFile(
     scope,
@@ -119,7 +119,7 @@ function findKubeconfigFault(scope: Scope, files: FileTree): KubeconfigFault | n
 }
 
 /** Flags by which a line chooses another identity or server, and so may fail on purpose. */
-const OWN_ACCESS = /--(as|token|user|context|kubeconfig|server)\b|KUBECONFIG=/;
+const ACCESS_OVERRIDE = /--(as|token|user|context|kubeconfig|server)\b|KUBECONFIG=/;
 /** The words of kubectl and etcdctl for a server that cannot be reached or used. */
 const CONNECTION_ERROR =
   /connection (to the server|refused)|Unable to connect|must be logged in|provide credentials|error loading config|context was not found|deadline exceeded|[tT]imeout|etcdserver:|timed out|no leader|EOF/;
@@ -147,6 +147,7 @@ export function checkKubeletRequest(scope: Scope): Finding | null {
     ({ line }) => /\b(logs|exec|port-forward|attach)\b/.test(line) && /\b(k|kubectl)\b/.test(line),
   );
   if (!command?.failed || !KUBELET_ERROR.test(command.error)) return null;
+  // The failure is out of date if a machine, the cluster or a role may have been changed since.
   const isLater = ({ at }: { readonly at: number }) => at > (command.endedAt ?? 0);
   const isRepair = ({ reason }: { readonly reason: string }) =>
     /^(unitChanged|powerChanged|filesChanged)$/.test(reason);
@@ -159,7 +160,7 @@ export function checkKubeletRequest(scope: Scope): Finding | null {
   return mayBeRepaired ? null : checkCommand(scope, command);
 }
 
-/** `scope` is the moment at which the command ended. */
+/** Explains a failed command. `scope` is the moment at which it ended. */
 export function checkCommand(scope: Scope, command: Command): Finding {
   const message = command.error.trim();
   const finding = {
@@ -169,6 +170,7 @@ export function checkCommand(scope: Scope, command: Command): Finding {
     typedAt: command.since,
     quote: message.split('\n').at(-1),
   };
+  // An API that is only starting is no problem in itself, but it does explain a failed command.
   const causes = collect(...listCommandCauses(scope, command, message)).filter(
     (cause) => cause.id === 'api' || isWrong(cause),
   );
@@ -177,8 +179,9 @@ export function checkCommand(scope: Scope, command: Command): Finding {
     : { ...finding, listSuspects: () => suspectAccess(scope, command, message) };
 }
 
+/** Suspects for a failure that no check explains: edits at either end of the command's connection. */
 function suspectAccess(scope: Scope, { line, location }: Command, message: string) {
-  if (OWN_ACCESS.test(line) || !scope.kube) return {};
+  if (ACCESS_OVERRIDE.test(line) || !scope.kube) return {};
   if (KUBELET_ERROR.test(message)) {
     const peers = [...listExpected(scope, 'apiserver'), ...scope.listEntities('kubelet')];
     return { possible: peers.flatMap((entity) => suspectInputs(scope, entity)) };
@@ -199,11 +202,11 @@ function listCommandCauses(
   message: string,
 ): (Finding | null | false)[] {
   const { line, location } = command;
-  const [, target] = /\bssh (?:\S+@)?([\w.-]+)/.exec(line) ?? [];
-  if (target && /^ssh: /m.test(message))
+  const [, sshHost] = /\bssh (?:\S+@)?([\w.-]+)/.exec(line) ?? [];
+  if (sshHost && /^ssh: /m.test(message))
     return [
-      checkPower(scope, target),
-      ...(location?.node ? findCuts(scope, `kubelet/${location.node}`, `kubelet/${target}`) : []),
+      checkPower(scope, sshHost),
+      ...(location?.node ? findCuts(scope, `kubelet/${location.node}`, `kubelet/${sshHost}`) : []),
     ];
   if (command.member !== undefined || /\betcdctl\b/.test(line))
     return CONNECTION_ERROR.test(message)
@@ -211,6 +214,7 @@ function listCommandCauses(
       : [];
   if (scope.kube === null) return [];
   const [, namespace = 'default'] = /(?:-n|--namespace)[ =](\S+)/.exec(line) ?? [];
+  // An error that names port 10250 is from the API server's call to a kubelet.
   const [, address] = /(?:https:\/\/|dial tcp )([\w.-]+):10250/.exec(message) ?? [];
   const kubelet = scope
     .listKubelets()
@@ -228,7 +232,7 @@ function listCommandCauses(
       .map((object) => scope.check(object));
   if (/\b(curl|wget|nc|nslookup|dig)\b/.test(line)) {
     const routes = /timed out/.test(message)
-      ? checkRoutes(scope, target ?? location?.node ?? '')
+      ? checkRoutes(scope, sshHost ?? location?.node ?? '')
       : [];
     const isForApi = scope.kube.controlPlane?.isBare && line.includes(`:${API_SERVER_PORT}`);
     return [
@@ -245,8 +249,8 @@ function listCommandCauses(
   const overloads = OVERLOAD_ERROR.test(message) ? listOverloads(scope) : [];
   if (overloads.length > 0) return overloads;
   // Bare machines have no default kubeconfig, so naming one is no experiment there.
-  const hasOwnAccess = OWN_ACCESS.test(line) && !scope.kube.controlPlane?.isBare;
-  if (!CONNECTION_ERROR.test(message) || hasOwnAccess) return [];
+  const overridesAccess = ACCESS_OVERRIDE.test(line) && !scope.kube.controlPlane?.isBare;
+  if (!CONNECTION_ERROR.test(message) || overridesAccess) return [];
   const isAtHome = (location?.node ?? WORKSTATION) === getHomeMachine(scope);
   return [isAtHome && checkKubeconfig(scope), checkApi(scope)];
 }

@@ -28,6 +28,7 @@ function toLogLine(line: string, command: string, node: string): LogLine {
   return { quote: shows === message ? shows : `${shows}…`, evidence: { command, node, shows } };
 }
 
+/** The latest matching line of a unit's journal. */
 export function findJournalLine(
   { os }: KubeletState,
   unit: string,
@@ -40,6 +41,7 @@ export function findJournalLine(
   return entry && os && toLogLine(entry.text, `journalctl -u ${unit}`, os.name);
 }
 
+/** The latest matching line of a container's log. `uid` is its pod's. */
 export function findContainerLine(
   scope: Scope,
   kubelet: KubeletState,

@@ -24,8 +24,12 @@ import type { Scope } from './scope';
 
 /** A container that has not started after this long is stuck, even if nothing says why. */
 export const START_PATIENCE_MICROS = 60 * SECOND;
+/** How much of a unit's error is enough to find it in the journal. */
+const ERROR_SEARCH_CHARS = 40;
+/** A container that was stopped is taken to be failing from this many restarts on. */
+const MIN_LOOP_RESTARTS = 2;
 
-/** A machine that never joined, or that was taken out of the cluster, may be as it likes. */
+/** Whether a machine belongs to the cluster. One that never joined, or was taken out, is not checked. */
 export function isInCluster(scope: Scope, kubelet: KubeletState): boolean {
   if (scope.run.get(`node/${kubelet.spec.name}`) !== undefined) return true;
   if (kubelet.machine.offSince !== null) return (kubelet.os?.usualComponents.length ?? 0) > 0;
@@ -71,7 +75,7 @@ export function checkUnit(scope: Scope, node: string, name: string): Finding | n
     const note = readLog(scope, 'notes').findLast(
       ({ reason, data }) => reason === 'unitChanged' && data.node === node && data.unit === name,
     );
-    const status = (shows: string) => ({ command: `systemctl status ${name}`, node, shows });
+    const showStatus = (shows: string) => ({ command: `systemctl status ${name}`, node, shows });
     const error = String(note?.data.error ?? '');
     if (unit.state === 'inactive' && !unit.hasFailed) {
       const wasNotStarted = (note?.at ?? 0) < (kubelet.os?.bootedAt ?? 0);
@@ -84,7 +88,7 @@ export function checkUnit(scope: Scope, node: string, name: string): Finding | n
               // A kubelet that cannot start does not show what else is wrong with it.
               possible: suspectInputs(scope, `kubelet/${node}`),
             };
-      return { id, subject, text, evidence: status('inactive'), listSuspects };
+      return { id, subject, text, evidence: showStatus('inactive'), listSuspects };
     }
     const hasOwnError = error !== '' && !error.startsWith('killed');
     if (!hasOwnError) {
@@ -94,7 +98,7 @@ export function checkUnit(scope: Scope, node: string, name: string): Finding | n
         id,
         subject,
         text: WHY_TEXTS.unitStopped(label),
-        evidence: status('failed'),
+        evidence: showStatus('failed'),
         listSuspects,
       };
     }
@@ -102,13 +106,13 @@ export function checkUnit(scope: Scope, node: string, name: string): Finding | n
       id,
       subject,
       text: WHY_TEXTS.failsToStart(label),
-      evidence: status(unit.state === 'activating' ? 'activating' : 'failed'),
+      evidence: showStatus(unit.state === 'activating' ? 'activating' : 'failed'),
     };
     const needsRuntime = name === 'kubelet' && /CRI v1|containerd\.sock/.test(error);
     const runtime = needsRuntime && checkUnit(scope, node, 'containerd');
     if (runtime) return { ...failing, causes: [runtime] };
     // The journal escapes quotes, so only the error's start up to the first one is searched for.
-    const errorStart = error.slice(0, 40).replace(/["\\].*/s, '');
+    const errorStart = error.slice(0, ERROR_SEARCH_CHARS).replace(/["\\].*/s, '');
     const line = findJournalLine(kubelet, name, (text) => text.includes(errorStart));
     const program = describeUnit(scope, node, name);
     const inputs = needsRuntime ? [program, describeUnit(scope, node, 'containerd')] : [program];
@@ -131,7 +135,7 @@ function suspectDisabling(scope: Scope, node: string, name: string, subject: str
     const kubelet = entities.get(`kubelet/${node}`)?.state as KubeletState | undefined;
     return kubelet?.os?.units[name]?.isEnabled;
   };
-  // Disabling leaves no note, so the unit is looked at after each line and action.
+  // Disabling is not logged, so the unit's state is read after each command line and action.
   const lineEnds = readLog(scope, 'notes').filter(({ reason }) => reason === 'ended');
   const powerOff = readLog(scope, 'notes').findLast(
     ({ reason, data }) => reason === 'powerChanged' && data.node === node && !data.isOn,
@@ -162,9 +166,11 @@ export function checkKubeletProcess(scope: Scope, node: string): Finding | null 
     const power = checkPower(scope, node);
     if (power) return power;
     if (kubelet.status === 'paused') return checkStopped(scope, entity, label);
+    // A node without a simulated operating system has no units.
     if (kubelet.os === undefined) return checkStopped(scope, entity, label);
     const unit = kubelet.status === 'running' ? null : checkUnit(scope, node, 'kubelet');
     const runtime = checkUnit(scope, node, 'containerd');
+    // If both units are down independently, containerd is added as a further cause.
     if (!unit || !runtime || unit.causes?.includes(runtime)) return unit ?? runtime;
     return { ...unit, causes: collect(...(unit.causes ?? []), runtime) };
   });
@@ -205,15 +211,16 @@ export function findContainerTrouble(
   const worker = kubelet.workers.get(uid);
   const { end, restarts = 0, startedAt = 0 } = container ?? {};
   const wasStopped = end?.exitCode === 0 || end?.exitCode === SIGKILL_EXIT_CODE;
+  // `StartError` means that the program never ran, and `Unknown` that the machine lost power.
   if (container && end && end.reason !== 'StartError' && end.reason !== 'Unknown') {
     // A container that was stopped once or twice is simply started again.
-    if (wasStopped && end.reason !== 'OOMKilled' && restarts < 2) return null;
+    if (wasStopped && end.reason !== 'OOMKilled' && restarts < MIN_LOOP_RESTARTS) return null;
     const isError = (text: string) => /error|fatal|flag|^F\d|panic/i.test(text);
-    // After a crash, the last line says why. After a stop, it is only a farewell.
-    const isTelling = wasStopped ? isError : (text: string) => text !== '';
+    // After a crash, the last line says why. After a stop, it is only a shutdown message.
+    const explainsEnd = wasStopped ? isError : (text: string) => text !== '';
     const line =
       findContainerLine(scope, kubelet, uid, container, (text) => text.startsWith('Error: ')) ??
-      findContainerLine(scope, kubelet, uid, container, isTelling);
+      findContainerLine(scope, kubelet, uid, container, explainsEnd);
     const isOutOfMemory = end.reason === 'OOMKilled';
     return { kind: 'exited', since: startedAt, ...(isOutOfMemory ? { quote: end.reason } : line) };
   }

@@ -18,6 +18,7 @@ const COMPONENTS = [
   { kind: 'kubelet', pattern: /^(kubelet|containerd)(?:[-/](?<instance>.+))?$/ },
   { kind: 'etcd', pattern: /^etcd[-/](?<instance>.+)$/ },
 ];
+/** Names that mean the same subjects in every cluster. */
 const FIXED_NAMES: ReadonlyMap<string, readonly string[]> = new Map([
   ['etcd', ['etcd']],
   ['network', ['network']],
@@ -47,10 +48,11 @@ export function resolveName(
     if (match === null) continue;
     const entities =
       kind === 'kubelet' || kind === 'etcd' ? scope.listEntities(kind) : listExpected(scope, kind);
-    const chosen = entities.filter((entity) => entity.endsWith(match.groups?.instance ?? ''));
-    if (chosen.length > 0) return chosen;
+    const instances = entities.filter((entity) => entity.endsWith(match.groups?.instance ?? ''));
+    if (instances.length > 0) return instances;
   }
   const [type = '', objectName] = name.split('/');
+  // A single word is a machine, or the name of any entity, such as the etcd member `e1`.
   if (objectName === undefined) {
     if (scope.getKubelet(name)) return [`machine/${name}`];
     return [...scope.world.entities.keys()].filter((entity) => entity.endsWith(`/${name}`));

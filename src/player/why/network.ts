@@ -13,6 +13,7 @@ import type { Scope } from './scope';
 
 const getCutCache = memoizeByIdentity((_: History) => new Map<number, object>());
 
+/** The links that are cut after an event, as the keys of an object. */
 function getCutsAfter({ history }: Scope, { id }: SimEvent): object {
   const cache = getCutCache(history);
   const cuts = cache.get(id) ?? history.worldAt(id + 1).network.cuts;
@@ -55,6 +56,7 @@ const mapCuts = memoizeByIdentity((scope: Scope): Map<string, Finding> => {
   const links = Object.keys(scope.world.network.cuts);
   const changes =
     links.length === 0 ? [] : readLog(scope, 'deliveries').filter(({ to }) => to === 'network');
+  // A link was cut by the first change of the network after which it never worked again.
   const cuttingEvents = links.map((link) => {
     const lastIntactIndex = changes.findLastIndex((event) => !(link in getCutsAfter(scope, event)));
     return changes[lastIntactIndex + 1]?.id ?? -1;

@@ -53,16 +53,17 @@ export function checkNode(scope: Scope, name: string): Finding | null {
     };
     if (kubelet) return { ...unready, causes: [kubelet] };
     const state = scope.getKubelet(name);
+    // A Node object that the user has created without any machine behind it.
     if (state === undefined)
       return { ...unready, listSuspects: () => ({ certain: suspectCreation(scope, node) }) };
     const { message = '', lastTransitionTime } = findCondition(node, 'Ready') ?? {};
     if (state.machine.needsNetworkAgent)
       return { ...unready, causes: collect(checkPodNetwork(scope, node)) };
     const since = Math.max(state.startedAt, scope.recent.settledAt);
-    const isPassing =
+    const isTemporary =
       state.node.isNetworkPluginMissing ||
       Math.min(scope.at - since, scope.getAge(lastTransitionTime ?? '')) < START_PATIENCE_MICROS;
-    if (isPassing) return unready;
+    if (isTemporary) return unready;
     return {
       ...unready,
       quote: message,
@@ -145,6 +146,7 @@ function listUncreatedAgents(scope: Scope): DaemonSet[] {
     );
 }
 
+/** Finds a machine on which `net.ipv4.ip_forward` is off. */
 function checkForwarding(scope: Scope, name: string): Finding | null {
   const { os, machine } = scope.getKubelet(name) ?? {};
   if (!os || getFiles(scope, name)[IP_FORWARD_PATH]?.text?.trim() !== '0') return null;
@@ -170,6 +172,7 @@ function checkConditions(scope: Scope, node: Node): Finding | null {
     ({ type, status }) => type.endsWith('Pressure') && status === 'True',
   );
   if (pressure) {
+    // `taken` is the disk space and memory that an action has used up on the node.
     const fields = pressure.type === 'DiskPressure' ? /^taken\.eph/ : /^taken\.memory/;
     // The change is left out, because it is a setting of the simulation and not of any real file.
     const certain = suspectSettings(scope, `kubelet/${name}`, fields)

@@ -1,4 +1,4 @@
-/** Who has set which field of an object. */
+/** Finds the action that last set each field of each object, as `git blame` does for lines. */
 
 import type { Evidence } from '../../explain/why/types';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
@@ -22,7 +22,7 @@ const ALL_FIELDS = /./;
 /** A value that YAML prints as it is, so that it can be looked for in kubectl's output. */
 const PLAIN_VALUE = /^[\w./:-]{2,60}$/;
 
-/** What the API server and kubectl maintain. */
+/** The fields that the API server and kubectl maintain, and that no user is blamed for. */
 const BOOKKEEPING =
   /^(status\b|apiVersion|kind|metadata\.(name$|namespace|uid|resourceVersion|generation|creationTimestamp|managedFields|annotations\.(kubectl|deployment)\.kubernetes\.io))/;
 
@@ -40,7 +40,10 @@ const parseWrite = memoizeByIdentity((write: UserWrite) => {
   return object && { event: write.request, id: getObjectId(object), object, before, after };
 });
 
-/** All changes of objects that are still in effect, earliest first. */
+/**
+ * All changes of objects that are still in effect, earliest first. With `reverts`, it lists only the
+ * writes that put a field back to its first value, which are otherwise left out.
+ */
 export function listObjectChanges(scope: Scope, { reverts = false } = {}): ObjectChange[] {
   return blameObjects(scope).filter(({ isRevert = false }) => isRevert === reverts);
 }
@@ -114,6 +117,7 @@ export function suspectFields(
 }
 
 export const isCreation = ({ verb }: Suspect): boolean => verb === 'created';
+/** A deletion counts as an edit too. */
 export const isEdit = ({ verb }: Suspect): boolean => verb !== 'created';
 
 /** Returns the creation of an object, whatever has become of its fields. */

@@ -12,6 +12,7 @@ export function listOwners(scope: Scope, object: KubeObject): KubeObject[] {
   const owners = new Set([object]);
   // The loop also visits the owners that it adds.
   for (const owned of owners) {
+    // No controller is treated like a Node: either ends the list.
     const { kind = 'Node', name } = getControllerRef(owned) ?? {};
     const id = `${kind.toLowerCase()}/${owned.metadata.namespace}/${name}`;
     const owner = kind === 'Node' ? undefined : scope.run.get(id);
@@ -33,8 +34,11 @@ export function suspectSpec(scope: Scope, owners: readonly KubeObject[], fields:
     changes.filter(isCreation),
   ];
   if (edits.length === 0) return { certain: creations };
-  const isClear = edits.length === 1 && creations.length === 0;
-  return isClear ? { certain: edits } : { possible: sortLatestFirst(edits), initial: creations };
+  const isOnlySuspect = edits.length === 1 && creations.length === 0;
+  return isOnlySuspect
+    ? { certain: edits }
+    : { possible: sortLatestFirst(edits), initial: creations };
 }
 
+/** Escapes a text for use in a regular expression. */
 export const escapePattern = (text: string): string => text.replace(/[^\w-]/g, '\\$&');

@@ -1,4 +1,4 @@
-/** Leads from the reason why a pod is not ready to what it depends on. */
+/** Explains a pod that is not ready or keeps restarting, and lists the changes that may be to blame. */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
@@ -29,6 +29,13 @@ import { checkClaim, checkVolumes } from './storage';
 
 /** A program may fail its readiness probe for this long while it starts. */
 const WARM_UP_MICROS = 30 * SECOND;
+/** Kubernetes' defaults for a probe. */
+const DEFAULT_PERIOD_SECONDS = 10;
+const DEFAULT_FAILURE_THRESHOLD = 3;
+/** From this many restarts on, a container's end is no longer taken for an accident. */
+const MIN_LOOP_RESTARTS = 2;
+/** A container has left its crash loop once it has run this many times as long as its last run. */
+const RECOVERY_FACTOR = 1.2;
 
 const listStatuses = ({ status }: Pod): ContainerStatus[] => [
   ...(status.initContainerStatuses ?? []),
@@ -41,7 +48,7 @@ const matchContainer = (name: string | undefined, fields: string) =>
     `[cC]ontainers\\[${name === undefined ? '[^\\]]*' : escapePattern(name)}\\]\\.(${fields})`,
   );
 
-/** Turns the diagnosis that a pod's card shows into a finding, with its causes or its suspects. */
+/** Turns `diagnosePod`'s reason why a pod is not ready into a finding, with its causes or its suspects. */
 export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Finding | null {
   const { cause, values, evidence } = shortfall;
   const { name, namespace = '', creationTimestamp } = pod.metadata;
@@ -52,18 +59,21 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
   const quote = event?.message ?? getMessage?.(pod as never) ?? '';
   const showPod = (shows = event?.reason) =>
     shows ? showObject('describe', pod, shows) : undefined;
+  // Suspects the edits of some fields. Other edits of the template may be a second fault.
   const blameFields = (fields: RegExp) => (): Suspects => {
     const suspects = suspectSpec(scope, owners, fields);
-    const others = suspectFields(scope, owners, /^spec\.template/)
+    const templateEdits = suspectFields(scope, owners, /^spec\.template/)
       .filter(isEdit)
       .reverse();
-    return suspects.certain?.length ? { ...suspects, possible: others } : suspects;
+    return suspects.certain?.length ? { ...suspects, possible: templateEdits } : suspects;
   };
   const starting = { ...base, text: WHY_TEXTS.podStarting(name) };
   switch (cause) {
+    // The pod's node does not report on it, or does not confirm its deletion.
     case 'nodeSilent':
     case 'unconfirmed': {
       const text = WHY_TEXTS.podOnLostNode(name, nodeName);
+      // There is no such machine, so `nodeName` itself is wrong.
       if (scope.getKubelet(nodeName) === undefined)
         return { ...base, text, listSuspects: blameFields(/\.nodeName$/) };
       return {
@@ -75,9 +85,10 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
     }
     case 'unschedulable': {
       const finding = checkUnschedulable(scope, pod, quote);
-      const image = isWrong(finding) && checkUntriedImage(scope, pod);
-      return image ? { ...finding, causes: [...(finding.causes ?? []), image] } : finding;
+      const imageFault = isWrong(finding) && checkUntriedImage(scope, pod);
+      return imageFault ? { ...finding, causes: [...(finding.causes ?? []), imageFault] } : finding;
     }
+    // No scheduler has reported on the pod.
     case 'unjudged':
       return checkScheduler(scope, pod);
     case 'gated':
@@ -96,14 +107,15 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
       };
     case 'claimMissing':
     case 'claimUnbound': {
-      const id = `persistentvolumeclaim/${namespace}/${values.by}`;
+      const claimName = String(values.by);
+      const id = `persistentvolumeclaim/${namespace}/${claimName}`;
       const claim = scope.run.get(id);
-      const found = claim ? checkClaim(scope, claim) : checkReference(scope, { id, owners });
+      const claimFinding = claim ? checkClaim(scope, claim) : checkReference(scope, { id, owners });
       return {
         ...base,
-        text: WHY_TEXTS.podAwaitsClaim(name, String(values.by)),
+        text: WHY_TEXTS.podAwaitsClaim(name, claimName),
         evidence: showObject('get', pod, 'Pending'),
-        causes: collect(found),
+        causes: collect(claimFinding),
       };
     }
     case 'image': {
@@ -111,6 +123,7 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
         /Image/.test(state.waiting?.reason ?? ''),
       );
       const { reason = '' } = status?.state.waiting ?? {};
+      // `ErrImageNeverPull` is the fault of the pull policy, and any other reason that of the image.
       const fields = matchContainer(
         status?.name,
         reason.includes('Never') ? 'imagePullPolicy' : 'image$',
@@ -133,6 +146,7 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
         evidence: showPod(event?.reason ?? 'CreateContainer'),
       };
       const id = findMissingConfiguration(pod, quote);
+      // As in `couldn't find key mode in ConfigMap default/settings`.
       const key = /key:? ([\w.-]+)/.exec(quote)?.[1];
       if (id !== undefined)
         return { ...finding, causes: collect(checkReference(scope, { id, key, owners })) };
@@ -141,6 +155,7 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
       const fields = cause === 'mount' ? /volumes/ : /securityContext|command|subPath/;
       return { ...finding, listSuspects: () => suspectProgram(scope, pod, fields) };
     }
+    // A volume is being attached, or is still attached to another node.
     case 'attaching':
     case 'diskHeld':
       return {
@@ -170,13 +185,16 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
     }
     case 'ending':
       return checkDeletion(scope, pod);
+    // No faults: the pod waits out `minReadySeconds`, or one container runs on after another has ended.
     case 'warming':
     case 'outlived':
       return null;
     default: {
-      const obstacle = [checkNode(scope, nodeName), checkApi(scope), checkNames(scope, pod)].find(
-        isWrong,
-      );
+      const obstacle = [
+        checkNode(scope, nodeName),
+        checkApi(scope),
+        checkClusterDns(scope, pod),
+      ].find(isWrong);
       if (obstacle) return { ...starting, causes: [obstacle] };
       const isStuck = event?.type === 'Warning' || cause === 'initializing';
       if (!isStuck || scope.getAge(creationTimestamp) < START_PATIENCE_MICROS) return starting;
@@ -217,7 +235,10 @@ function checkUntriedImage(scope: Scope, pod: Pod): Finding | null {
 /** A startup probe says how long its author expects the program to take. */
 function getStartupAllowance({ spec }: Pod): number {
   const seconds = spec.containers.map(({ startupProbe: probe }) =>
-    probe ? (probe.periodSeconds ?? 10) * (probe.failureThreshold ?? 3) : 0,
+    probe
+      ? (probe.periodSeconds ?? DEFAULT_PERIOD_SECONDS) *
+        (probe.failureThreshold ?? DEFAULT_FAILURE_THRESHOLD)
+      : 0,
   );
   return Math.max(...seconds) * SECOND;
 }
@@ -242,14 +263,18 @@ function findMissingConfiguration(pod: Pod, message: string): string | undefined
 export function findRestartLoop(scope: Scope, pod: Pod): Finding | null {
   const isLooping = listStatuses(pod).some(({ restartCount, state, lastState: { terminated } }) => {
     if (!state.running || !terminated?.startedAt || !terminated.finishedAt) return false;
+    // `Unknown` follows a power loss, and any other SIGKILL comes from outside the pod.
     const isOwnFailure =
       terminated.reason !== 'Unknown' &&
       (terminated.reason === 'OOMKilled' ||
         wasKilledByProbe(scope, pod) ||
-        (restartCount > 1 && terminated.exitCode !== SIGKILL_EXIT_CODE));
+        (restartCount >= MIN_LOOP_RESTARTS && terminated.exitCode !== SIGKILL_EXIT_CODE));
     // The loop is over once the container has clearly outlived its previous run.
     const previousRun = scope.getAge(terminated.startedAt) - scope.getAge(terminated.finishedAt);
-    return isOwnFailure && scope.getAge(state.running.startedAt) <= previousRun * 1.2 + SECOND;
+    return (
+      isOwnFailure &&
+      scope.getAge(state.running.startedAt) <= previousRun * RECOVERY_FACTOR + SECOND
+    );
   });
   return isLooping && pod.metadata.namespace !== 'kube-system' ? describeCrash(scope, pod) : null;
 }
@@ -258,27 +283,29 @@ const findProbeKill = (scope: Scope, pod: Pod) =>
   scope.run.getEvents(pod).findLast(({ message }) => /failed \w+ probe/.test(message));
 const wasKilledByProbe = (scope: Scope, pod: Pod) => findProbeKill(scope, pod) !== undefined;
 
+/** Picks the line of a crashed container's log that is likeliest to say why. */
 const ERROR_WORDS =
   /error|fail|can(no|')t|not |no such|invalid|denied|emerg|fatal|unknown|must|lost/i;
 const NAME_ERROR = /resolve|bad address|not found in upstream|no servers could be reached/;
 
-/** Returns what is wrong with the cluster's DNS, if a pod's log says that it lacks a name. */
-function checkNames(
+/** Returns what is wrong with the cluster's DNS, if a pod's log shows a failed lookup. */
+function checkClusterDns(
   scope: Scope,
   { metadata: { uid = '', namespace }, spec }: Pod,
 ): Finding | null {
   const kubelet = scope.getKubelet(spec.nodeName ?? '');
   const dns = scope.run.get('service/kube-system/kube-dns');
   if (!kubelet || !dns || namespace === 'kube-system') return null;
-  const lacksName = kubelet.machine.pods
+  const hasFailedLookup = kubelet.machine.pods
     .get(uid)
     ?.containers.some((container) =>
       findContainerLine(scope, kubelet, uid, container, (text) => NAME_ERROR.test(text)),
     );
-  const finding = lacksName ? scope.check(dns) : null;
+  const finding = hasFailedLookup ? scope.check(dns) : null;
   return isWrong(finding) ? finding : null;
 }
 
+/** Explains a container's end: by an OOM kill, by a failed probe, or by the program's own exit. */
 function describeCrash(scope: Scope, pod: Pod): Finding {
   const { name, uid } = pod.metadata;
   const base = { id: getPodFindingId(scope, pod), subject: getObjectId(pod) };
@@ -287,6 +314,7 @@ function describeCrash(scope: Scope, pod: Pod): Finding {
   const statuses = listStatuses(pod).filter(getEnd);
   const status = statuses.find((candidate) => getEnd(candidate)?.exitCode !== 0) ?? statuses.at(-1);
   const end = status && getEnd(status);
+  // The pod has failed as a whole, as by an eviction. An empty `listSuspects` means "cause unknown".
   if (status === undefined || end === undefined || pod.status.reason) {
     const node = checkNode(scope, pod.spec.nodeName ?? '');
     const finding = { ...base, text: WHY_TEXTS.podFailed(name), quote: formatExitState(pod) };
@@ -295,12 +323,12 @@ function describeCrash(scope: Scope, pod: Pod): Finding {
   const showPod = (shows: string) => showObject('describe', pod, shows);
   if (end.reason === 'OOMKilled')
     return { ...describeOutOfMemory(scope, pod, status.name), evidence: showPod('OOMKilled') };
-  const kill = findProbeKill(scope, pod);
-  if (kill)
+  const probeKill = findProbeKill(scope, pod);
+  if (probeKill)
     return {
       ...base,
       text: WHY_TEXTS.killedByProbe(name),
-      quote: kill.message,
+      quote: probeKill.message,
       evidence: showPod('Unhealthy'),
       listSuspects: () => suspectProgram(scope, pod, /(liveness|startup)Probe/),
     };
@@ -319,11 +347,11 @@ function describeCrash(scope: Scope, pod: Pod): Finding {
   };
   // One end by a signal or a power loss is followed by a restart.
   const wasKilled = end.exitCode === SIGKILL_EXIT_CODE || end.reason === 'Unknown';
-  const isOneOff = status.restartCount < 2 && wasKilled;
-  if (isOneOff && pod.status.phase !== 'Failed' && suspectAffliction(scope, pod).length === 0)
+  const isOneOff = status.restartCount < MIN_LOOP_RESTARTS && wasKilled;
+  if (isOneOff && pod.status.phase !== 'Failed' && suspectInjectedFault(scope, pod).length === 0)
     return finding;
-  const names = checkNames(scope, pod);
-  if (names) return { ...finding, causes: [names] };
+  const dnsFault = checkClusterDns(scope, pod);
+  if (dnsFault) return { ...finding, causes: [dnsFault] };
   if (/leader ?election lost/.test(quote ?? ''))
     return { ...finding, causes: collect(checkApi(scope)) };
   return { ...finding, listSuspects: () => suspectProgram(scope, pod, undefined, quote) };
@@ -367,7 +395,8 @@ export function listAfflictions(scope: Scope, { metadata, spec }: Pod) {
   );
 }
 
-function suspectAffliction(scope: Scope, pod: Pod) {
+/** The action that has made a pod crash or hang, unless a later one has let it recover. */
+function suspectInjectedFault(scope: Scope, pod: Pod) {
   const fault = scope
     .getKubelet(pod.spec.nodeName ?? '')
     ?.machine.pods.get(pod.metadata.uid)?.fault;
@@ -386,25 +415,27 @@ const PROGRAM_FIELDS =
  * configuration. `blocking` matches the fields that state what has failed, such as the probe.
  */
 export function suspectProgram(scope: Scope, pod: Pod, blocking?: RegExp, error = ''): Suspects {
-  const affliction = suspectAffliction(scope, pod);
-  if (affliction.length > 0) return { certain: affliction };
+  const injections = suspectInjectedFault(scope, pod);
+  if (injections.length > 0) return { certain: injections };
   const owners = listOwners(scope, pod);
   const configurations = listConfigurations(pod);
   const blockingEdits = blocking ? suspectFields(scope, owners, blocking).filter(isEdit) : [];
   const edits = suspectFields(scope, owners, PROGRAM_FIELDS).filter(isEdit);
-  const data = suspectFields(scope, configurations, /^(data|binaryData)/).filter(isEdit);
+  const dataEdits = suspectFields(scope, configurations, /^(data|binaryData)/).filter(isEdit);
   // Any edit of a template starts new pods, and so may only bring out a fault in their configuration.
-  const possible = [blockingEdits, data, edits].flatMap(sortLatestFirst);
+  const possible = [blockingEdits, dataEdits, edits].flatMap(sortLatestFirst);
   // If something was broken and put right since, the pod did not fail from its creation on.
   const lastingWriteCount = suspectFields(scope, configurations).length;
   const wasRepaired =
     listAfflictions(scope, pod).length > 0 ||
     listWriteEvents(scope, configurations).length > lastingWriteCount;
   // An error that names a mounted file points at the ConfigMap or Secret that has it.
-  const isQuoted = ({ data = {} }: KubeObject & { data?: object }) =>
+  const isNamedInError = ({ data = {} }: KubeObject & { data?: object }) =>
     Object.keys(data).some((key) => error.includes(`/${key}`));
-  const files = configurations.flatMap((id) => scope.run.get(id) ?? []).filter(isQuoted);
-  const created = files.length > 0 ? files : owners;
+  const namedInError = configurations
+    .flatMap((id) => scope.run.get(id) ?? [])
+    .filter(isNamedInError);
+  const created = namedInError.length > 0 ? namedInError : owners;
   const initial = wasRepaired ? [] : created.flatMap((object) => suspectCreation(scope, object));
   return { possible, initial };
 }

@@ -21,6 +21,7 @@ export const toSymptom = ({ id, subject, text }: Finding): Symptom => ({ id, sub
 export const groupSymptoms = memoizeByIdentity((scope: Scope): SymptomGroup[] => {
   const symptoms = listSymptoms(scope).filter(isWrong);
   const allRoots = [...new Set(symptoms.flatMap(listRoots))];
+  // A single root cause needs no grouping, which spares the reading of its suspects.
   const keysByRoot = new Map(
     allRoots.map((root) => [root, allRoots.length > 1 ? listGroupingKeys(root) : [root.id]]),
   );
@@ -53,6 +54,7 @@ function listGroupingKeys({ id, subject, listSuspects }: Finding): string[] {
   // Without a replay, two roots are taken for one if the same actions are in question for both.
   if (!isAboutObject && certain.length === 0 && candidates.length > 0)
     return [id, `action:${candidates}`];
+  // Findings about objects are therefore grouped only by a change of a node, such as a taint.
   const suspects = isAboutObject
     ? certain.filter((suspect) => suspect.subject.startsWith('node/'))
     : certain;
@@ -67,13 +69,13 @@ function listGroupingKeys({ id, subject, listSuspects }: Finding): string[] {
 export function listProblems(scope: Scope): Problem[] {
   return groupSymptoms(scope).map(({ symptoms, roots }) => {
     const all = [...iterateFindings(symptoms)].filter(isWrong);
-    const bySubject = all.filter(
+    const firstOfEachSubject = all.filter(
       ({ subject }, i) => all.findIndex((other) => other.subject === subject) === i,
     );
     return {
       ...toSymptom(symptoms[0]),
       root: (roots[0] ?? symptoms[0]).subject,
-      symptoms: bySubject.map(toSymptom),
+      symptoms: firstOfEachSubject.map(toSymptom),
     };
   });
 }

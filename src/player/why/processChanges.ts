@@ -1,4 +1,4 @@
-/** Who has stopped a process, or changed what it reads. */
+/** Finds the actions that have stopped a process, or changed the flags and files that it reads. */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { Subject } from '../../explain/why/types';
@@ -37,8 +37,8 @@ export function suspectEvent(
 /** Returns the first of the actions that have stopped or frozen an entity since it last ran. */
 export function suspectStop(scope: Scope, entity: string, types = /^(STOP|WIPE)$/): Suspect[] {
   const deliveries = readLog(scope, 'deliveries').filter(({ to }) => to === entity);
-  const since = deliveries.findLastIndex(({ body }) => /^(START|RESUME)$/.test(body.type));
-  const stops = deliveries.slice(since + 1).filter(({ body }) => types.test(body.type));
+  const lastStartIndex = deliveries.findLastIndex(({ body }) => /^(START|RESUME)$/.test(body.type));
+  const stops = deliveries.slice(lastStartIndex + 1).filter(({ body }) => types.test(body.type));
   return suspectEvent(scope, stops[0]?.id, entity);
 }
 
@@ -68,6 +68,7 @@ interface Settings {
   readonly slowDisk?: number | null;
 }
 
+/** An entity's settings after `eventCount` events, flattened to fields. */
 function readSettings(scope: Scope, entity: string, eventCount: EventId) {
   const world = eventCount === scope.eventCount ? scope.world : scope.history.worldAt(eventCount);
   if (entity === 'network') {
@@ -136,6 +137,7 @@ export interface Program {
   readonly isInput: (path: string) => boolean;
 }
 
+/** A unit's program reads the unit's files, and all the files that they name. */
 export function describeUnit(scope: Scope, node: string, unit: string): Program {
   const files = getFiles(scope, node);
   const paths = [...Object.keys(files), ...listFileWrites(scope, node).keys()];
@@ -178,14 +180,19 @@ export function suspectByError(changes: readonly SettingChange[], error: string)
   );
   if (certain.length > 0) return { certain };
   const named = changes.filter((change) => isNamedBy(error, change, changes));
-  const isClear = new Set(named.map(({ action }) => action)).size === 1;
+  const namesOneAction = new Set(named.map(({ action }) => action)).size === 1;
   const others = changes.filter((change) => !named.includes(change));
-  return isClear ? { certain: named, possible: others } : { possible: [...named, ...others] };
+  return namesOneAction
+    ? { certain: named, possible: others }
+    : { possible: [...named, ...others] };
 }
+
+/** Shorter words, such as `tcp`, are in too many messages to point at a change. */
+const MIN_WORD_CHARS = 4;
 
 /** Splits at blanks, punctuation and `://`, but keeps paths and `host:port` whole. Drops short words. */
 const listWords = (text = '') =>
-  text.split(/[\s=,"'()[\]{}\\]+|:(?!\d)\/*/).filter((word) => word.length > 3);
+  text.split(/[\s=,"'()[\]{}\\]+|:(?!\d)\/*/).filter((word) => word.length >= MIN_WORD_CHARS);
 
 /** Whether an error mentions a change: its file, its flag, or a distinctive word of its new value. */
 function isNamedBy(error: string, suspect: SettingChange, all: readonly SettingChange[]): boolean {
@@ -194,6 +201,7 @@ function isNamedBy(error: string, suspect: SettingChange, all: readonly SettingC
   const isOnlyChange = all.every(
     (other) => other === suspect || other.change?.place !== change?.place,
   );
+  // An error that names a file points at a change only if the file has no other.
   if (change?.node && words.has(change.place) && isOnlyChange) return true;
   if (verb !== 'changed' && verb !== 'acted') return false;
   return changes.some(({ field, before, after }) => {

@@ -10,6 +10,7 @@ import { startReplay } from './replay';
 import type { Scope } from './scope';
 import { createScope, iterateFindings, listSymptoms } from './symptoms';
 
+/** The worker answers other messages after this many events. */
 const SLICE_EVENTS = 500;
 
 /** Yields between slices of the replay. Returns null if it cannot be completed. */
@@ -22,6 +23,7 @@ export function* proveChain(
   const removed = events
     .flatMap((id) => history.event(id) ?? [])
     .filter(({ body }) => body.type === 'script');
+  // Only actions can be left out of a replay.
   if (removed.length === 0 || removed.length < events.length) return null;
   const until = symptom.startsWith('command:') ? at + COMMAND_MARGIN_MICROS : at;
   const replay = startReplay(history, removed, at, until);
@@ -43,10 +45,12 @@ function judgeReplay(original: Scope, replay: Scope, symptom: string): Proof['re
 function hasSymptom(original: Scope, replay: Scope, symptom: string): boolean {
   const [, since] = /^command:(\d+)$/.exec(symptom) ?? [];
   if (since !== undefined) return hasFailed(replay, Number(since));
-  const list = (scope: Scope) => [...iterateFindings(listSymptoms(scope))].filter(isWrong);
+  const listWrongFindings = (scope: Scope) =>
+    [...iterateFindings(listSymptoms(scope))].filter(isWrong);
   // The same subject may be broken in another way, as when a second fault comes to light.
-  const subject = list(original).find(({ id }) => id === symptom)?.subject;
-  return list(replay).some(
+  // All cuts share the subject `network`, so another cut is not the same symptom.
+  const subject = listWrongFindings(original).find(({ id }) => id === symptom)?.subject;
+  return listWrongFindings(replay).some(
     (finding) => finding.id === symptom || (finding.subject === subject && subject !== 'network'),
   );
 }

@@ -47,6 +47,7 @@ function openScope(cursor: Cursor, { at, reveals }: Request<'problems'>): Scope 
  */
 function readAhead(scope: Scope): void {
   readLog(scope, 'writes');
+  // The arguments are placeholders: any lookup updates the index behind it.
   findDirectAction(scope.history, 0);
   findLastSyncNote(scope, '', '', () => false);
 }

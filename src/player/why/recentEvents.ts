@@ -14,6 +14,12 @@ const SETTLING_MICROS = 6 * SECOND;
 /** Failures are keyed by kind of request. This key is for those of the connection itself. */
 const CONNECTION = '';
 
+const NO_RESPONSE = 0;
+const FIRST_ERROR_CODE = 400;
+const UNAUTHORIZED = 401;
+const FORBIDDEN = 403;
+const FIRST_SERVER_ERROR_CODE = 500;
+
 export interface RequestFailure {
   /** 0 if there was no response. */
   readonly code: number;
@@ -69,24 +75,28 @@ class RequestTracker {
     if (body.type === 'ApiRequest') this.requestsById.set(requestId, body as ApiRequest);
     else if (body.type === 'ApiResponse') this.addResponse(event, this.requestsById.get(requestId));
     else if (body.type === 'ApiRefused' && requestId !== '')
-      this.addFailure(event, CONNECTION, 0, why ?? 'connection refused');
-    else if (body.type === 'API_DIAL') this.addFailure(event, CONNECTION, 0, 'i/o timeout');
+      this.addFailure(event, CONNECTION, NO_RESPONSE, why ?? 'connection refused');
+    else if (body.type === 'API_DIAL')
+      this.addFailure(event, CONNECTION, NO_RESPONSE, 'i/o timeout');
     else if (body.type === 'API_TIMEOUT')
-      this.addFailure(event, CONNECTION, 0, why || 'context deadline exceeded');
+      this.addFailure(event, CONNECTION, NO_RESPONSE, why || 'context deadline exceeded');
   }
 
   private addResponse(event: SimEvent, request: ApiRequest | undefined): void {
     const { code, body: status } = event.body as ApiResponse;
     const clientFailures = this.failures.get(event.to);
-    if (code < 400 && COMPONENT.test(event.to)) this.servedAt.set(event.from, event.at);
+    if (code < FIRST_ERROR_CODE && COMPONENT.test(event.to))
+      this.servedAt.set(event.from, event.at);
     // Most responses are successes, with no failure to end.
-    if (code < 400 && !clientFailures?.size) return;
+    if (code < FIRST_ERROR_CODE && !clientFailures?.size) return;
     const message =
       (typeof status === 'string' ? status.trim() : (status as Status)?.message) ?? '';
-    const isTurnedAway = code === 401 || message.includes('HTTP request to an HTTPS');
+    const isTurnedAway = code === UNAUTHORIZED || message.includes('HTTP request to an HTTPS');
     const key = isTurnedAway || request === undefined ? CONNECTION : getRequestKey(request);
     if (!isTurnedAway) clientFailures?.delete(CONNECTION);
-    if (isTurnedAway || code === 403 || code >= 500) this.addFailure(event, key, code, message);
+    // Other errors, such as 404 and 409, are part of a client's ordinary work.
+    if (isTurnedAway || code === FORBIDDEN || code >= FIRST_SERVER_ERROR_CODE)
+      this.addFailure(event, key, code, message);
     else clientFailures?.delete(key);
   }
 
@@ -108,7 +118,7 @@ function getRequestKey(request: ApiRequest): string {
   return `${verb} ${resource}/${subresource}`;
 }
 
-/** These show a client certificate, unlike the add-ons. */
+/** The clients that authenticate with a certificate, unlike the add-ons. */
 const COMPONENT = /^(kubelet|scheduler|controllers)\//;
 const SERVER = /^(apiserver|etcd)\//;
 

@@ -36,6 +36,7 @@ interface Reference {
 export function checkReference(scope: Scope, { id, key, owners }: Reference): Finding | null {
   const object: (KubeObject & { data?: object }) | undefined = scope.run.get(id);
   if (object !== undefined && (key === undefined || key in (object.data ?? {}))) return null;
+  // An ID is `KIND/NAMESPACE/NAME`, or `KIND/NAME` for a cluster-scoped object.
   const [kind = '', ...path] = id.split('/');
   const [name = '', namespace] = path.reverse();
   const command = `kubectl get ${kind} ${name}${formatNamespaceFlag(namespace)}`;

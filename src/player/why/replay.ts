@@ -9,7 +9,8 @@ import type { History } from '../history';
 /** An action without effect. It keeps a timeline's entry in place, since conditions may wait for it. */
 const NO_ACTION: Action = { do: 'openPart', part: 1 };
 
-const isSame = ({ at, action }: { at: Micros | null; action: Action }, event: SimEvent) =>
+/** Whether an event ran an entry. A conditional entry has no time, so only its action is compared. */
+const isEntryOf = ({ at, action }: { at: Micros | null; action: Action }, event: SimEvent) =>
   (at ?? event.at) === event.at && JSON.stringify(action) === JSON.stringify(getAction(event));
 
 /** What replaces a removed action, if anything. An editor must still be closed, without its edits. */
@@ -17,7 +18,7 @@ const getStandIn = ({ do: name }: Action): Action | null =>
   name === 'input' ? { do: 'input', edits: [] } : null;
 
 const isRemoved = (entry: { at: Micros | null; action: Action }, removed: readonly SimEvent[]) =>
-  removed.some((event) => isSame(entry, event));
+  removed.some((event) => isEntryOf(entry, event));
 
 function removeUserActions({ input }: History, removed: readonly SimEvent[]): UserAction[] {
   return input.actions.flatMap((entry) => {

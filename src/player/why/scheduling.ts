@@ -29,6 +29,8 @@ import type { Scope } from './scope';
 
 /** The scheduler's longest backoff. */
 const RETRY_MICROS = 10 * SECOND;
+/** A pod that is younger than this may yet get room, as when a rollout replaces an old pod. */
+const NEW_POD_MICROS = RETRY_MICROS / 2;
 const DEFAULT_SCHEDULER = getSchedulerName({});
 
 /** Returns the scheduler processes that have a profile of this name. */
@@ -40,7 +42,7 @@ export function listSchedulers(scope: Scope, name = DEFAULT_SCHEDULER): string[]
   );
 }
 
-/** For a pod on which no scheduler has reported. */
+/** Explains a pod on which no scheduler has reported: its scheduler is down, or does not exist. */
 export function checkScheduler(scope: Scope, pod: Pod): Finding {
   const { name, creationTimestamp } = pod.metadata;
   const { schedulerName = DEFAULT_SCHEDULER } = pod.spec;
@@ -58,13 +60,13 @@ export function checkScheduler(scope: Scope, pod: Pod): Finding {
     };
   if (scope.getAge(creationTimestamp) < RETRY_MICROS) return waiting;
   const listSuspects = (): Suspects => {
-    const configurations = listExpected(scope, 'scheduler').flatMap((entity) =>
+    const schedulerEdits = listExpected(scope, 'scheduler').flatMap((entity) =>
       suspectInputs(scope, entity),
     );
-    if (schedulerName === DEFAULT_SCHEDULER) return { possible: configurations };
+    if (schedulerName === DEFAULT_SCHEDULER) return { possible: schedulerEdits };
     const { certain = [] } = suspectSpec(scope, listOwners(scope, pod), /schedulerName$/);
-    // The scheduler of this name may have run before.
-    return certain.some(isEdit) ? { certain } : { possible: configurations, initial: certain };
+    // Unless the pod was edited to name it, this scheduler may have run until its own settings changed.
+    return certain.some(isEdit) ? { certain } : { possible: schedulerEdits, initial: certain };
   };
   const evidence = showObject('get', pod, `schedulerName: ${schedulerName}`, '-o yaml');
   return {
@@ -87,6 +89,7 @@ const PLACEMENT_FIELDS = /nodeSelector|nodeAffinity|tolerations/;
 /** The scheduler's reasons that are about the state of nodes, and not about room. */
 const NODE_REASON = /taint|unschedulable|node affinity\/selector|no nodes available/;
 
+/** A node on which a pod is meant to run. It is open to the pod, or closed by a taint or a cordon. */
 interface Candidate {
   readonly node: Node;
   /** Whether no taint or cordon keeps the pod away. */
@@ -95,12 +98,13 @@ interface Candidate {
   readonly barriers: readonly ObjectChange[];
 }
 
-/** Returns the nodes that are meant for the pod: it selects them, and no standing taint repels it. */
+/** Returns the nodes that are meant for the pod: it selects them, and tolerates the taints that they began with. */
 function listCandidates(scope: Scope, pod: Pod): Candidate[] {
   return scope.listObjects<Node>('Node').flatMap((node) => {
     if (!matchesRequiredNodeAffinity(pod, node)) return [];
-    const ownTaints = (node.spec?.taints ?? []).filter(({ key }) => key !== CORDON.key);
-    const taints = [...ownTaints, ...(node.spec?.unschedulable ? [CORDON] : [])].filter(
+    // A cordon is read from `spec.unschedulable`, because a controller adds its taint only later.
+    const otherTaints = (node.spec?.taints ?? []).filter(({ key }) => key !== CORDON.key);
+    const taints = [...otherTaints, ...(node.spec?.unschedulable ? [CORDON] : [])].filter(
       (taint) => taint.effect !== 'PreferNoSchedule' && !podToleratesTaint(pod, taint),
     );
     const barriers = taints
@@ -115,9 +119,10 @@ function listCandidates(scope: Scope, pod: Pod): Candidate[] {
   });
 }
 
-/** For a pod that the scheduler has tried, with the scheduler's `message`. */
+/** Explains a pod for which the scheduler has found no node. `message` is the scheduler's own. */
 export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Finding {
   const owners = listOwners(scope, pod);
+  // Keeps `0/3 nodes are available: …`, without the remarks that follow it.
   const quote = message
     .replace(/^Unschedulable: /, '')
     .replace(/\.? (no new claims|preemption:).*/s, '');
@@ -132,6 +137,7 @@ export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Fin
     collect(checkLeader(scope, 'scheduler', listSchedulers(scope, pod.spec.schedulerName)));
   if (quote.startsWith('SchedulerError')) {
     const causes = checkOwnScheduler();
+    // A lasting error of a healthy scheduler is a root cause, although it has no suspects.
     const isStuck =
       causes.length === 0 && scope.getAge(pod.metadata.creationTimestamp) > SCHEDULER_ERROR_MICROS;
     const text = WHY_TEXTS.podUnscheduled(pod.metadata.name);
@@ -143,9 +149,9 @@ export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Fin
   const kubeletsWithoutNode = scope
     .listKubelets()
     .filter(({ spec }) => !scope.run.get(`node/${spec.name}`));
-  const closed = candidates.filter(({ isOpen }) => !isOpen);
+  const closedNodes = candidates.filter(({ isOpen }) => !isOpen);
   const nodeFindings = collect(
-    ...closed.map(({ node }) => checkNode(scope, node.metadata.name)),
+    ...closedNodes.map(({ node }) => checkNode(scope, node.metadata.name)),
     ...kubeletsWithoutNode
       .filter(({ status }) => status === 'running')
       .map(({ spec }) => checkNode(scope, spec.name)),
@@ -162,7 +168,7 @@ export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Fin
     const fields = new RegExp(`resources\\.(requests|limits)\\.${escapePattern(resource)}`);
     return { ...finding, listSuspects: () => suspectSpec(scope, owners, fields) };
   }
-  // No node is meant for it.
+  // No node is meant for it. Without a selector, a kubelet that has lost its Node explains that better.
   const hasSelector =
     pod.spec.nodeSelector !== undefined || pod.spec.affinity?.nodeAffinity !== undefined;
   if (candidates.length === 0 && (hasSelector || nodeFindings.length === 0))
@@ -170,11 +176,12 @@ export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Fin
       ? finding
       : { ...finding, listSuspects: () => suspectPlacement(scope, pod) };
   // All of its nodes are tainted or cordoned.
-  if (closed.length === candidates.length) {
+  if (closedNodes.length === candidates.length) {
     const listSuspects = () => ({ certain: [...barriers, ...suspectNarrowing(scope, pod)] });
     return { ...finding, causes: nodeFindings, ...(barriers.length > 0 && { listSuspects }) };
   }
   // A node is open now, so a message that names only closed nodes is older than the repair.
+  // Each reason begins with its count of nodes: `1 Insufficient cpu, 2 node(s) had …`.
   const reasons = quote.replace(/^.*?available: /, '').split(/, (?=\d)/);
   if (reasons.every((reason) => NODE_REASON.test(reason)))
     return { ...finding, causes: checkOwnScheduler() };
@@ -190,34 +197,35 @@ function explainLackOfRoom(
   nodeFindings: readonly Finding[],
 ): Finding {
   const owners = listOwners(scope, pod);
-  const closed = candidates.filter(({ isOpen }) => !isOpen);
+  const closedNodes = candidates.filter(({ isOpen }) => !isOpen);
   const barriers = candidates.flatMap((candidate) => candidate.barriers);
+  // A pod that is about to be removed will free its resources.
   const isMakingRoom = scope
     .listObjects<Pod>('Pod')
     .some(
       ({ metadata }) =>
         metadata.deletionTimestamp && scope.getAge(metadata.deletionTimestamp) < SECOND,
     );
-  if (isMakingRoom || scope.getAge(pod.metadata.creationTimestamp) < RETRY_MICROS / 2)
-    return finding;
+  if (isMakingRoom || scope.getAge(pod.metadata.creationTimestamp) < NEW_POD_MICROS) return finding;
   const edits = suspectFields(scope, owners, DEMAND_FIELDS).filter(isEdit);
   // To ask for more pods is no mistake if the nodes that are closed to them would hold them.
   const isOnlyScaled = edits.every(({ changes }) =>
     changes.every(({ field }) => !field.includes('template')),
   );
-  const isNodeFault = isOnlyScaled && wouldHoldPending(scope, pod, closed);
+  const isNodeFault = isOnlyScaled && wouldHoldPending(scope, pod, closedNodes);
   if (isNodeFault && barriers.length > 0)
     return { ...finding, causes: nodeFindings, listSuspects: () => ({ certain: barriers }) };
   if ((isNodeFault || edits.length === 0) && nodeFindings.some(isWrong))
     return { ...finding, causes: nodeFindings };
   const listSuspects = (): Suspects => ({
     possible: [
+      // The limit on pods is a setting of the kubelet.
       ...(finding.quote?.includes('Too many pods')
         ? candidates.flatMap(({ node }) => suspectInputs(scope, `kubelet/${node.metadata.name}`))
         : []),
       ...sortLatestFirst(edits),
       ...barriers,
-      ...suspectRivals(scope, pod),
+      ...suspectCompetitors(scope, pod),
     ],
     initial: owners.flatMap((owner) => suspectCreation(scope, owner)),
   });
@@ -233,13 +241,13 @@ function wouldHoldPending(scope: Scope, pod: Pod, nodes: readonly Candidate[]): 
   const demand = Object.entries({ ...getPodRequests(pod).requests, pods: 1 }).filter(
     ([, amount]) => amount > 0,
   );
-  const countPlaces = ({ node }: Candidate) => {
+  const countFittingPods = ({ node }: Candidate) => {
     const allocatable = getNodeAllocatable(node);
     return Math.min(
       ...demand.map(([resource, amount]) => Math.floor((allocatable[resource] ?? 0) / amount)),
     );
   };
-  return nodes.reduce((sum, node) => sum + countPlaces(node), 0) >= pending.length;
+  return nodes.reduce((sum, node) => sum + countFittingPods(node), 0) >= pending.length;
 }
 
 function withoutSelectors(pod: Pod): Pod {
@@ -250,26 +258,27 @@ function withoutSelectors(pod: Pod): Pod {
 /** Returns the edits that keep a pod from nodes that would otherwise take it. */
 function suspectNarrowing(scope: Scope, pod: Pod): ObjectChange[] {
   const hasOtherNode = listCandidates(scope, withoutSelectors(pod)).some(({ isOpen }) => isOpen);
-  const takesAway = ({ changes }: ObjectChange) =>
+  // Removing a toleration loses nodes. A new selector matters only if it excludes an open one.
+  const losesNodes = ({ changes }: ObjectChange) =>
     changes.some(({ field, before }) =>
       field.includes('tolerations') ? before !== undefined : hasOtherNode,
     );
   return suspectFields(scope, listOwners(scope, pod), PLACEMENT_FIELDS)
     .filter(isEdit)
-    .filter(takesAway);
+    .filter(losesNodes);
 }
 
 /** Other workloads that ask for resources or ports. */
-function suspectRivals(scope: Scope, pod: Pod): ObjectChange[] {
-  const ownTaints = listOwners(scope, pod).map(getObjectId);
+function suspectCompetitors(scope: Scope, pod: Pod): ObjectChange[] {
+  const ownerIds = listOwners(scope, pod).map(getObjectId);
   const competingFields = /"(requests|hostPort|podAntiAffinity)"/;
-  const isRival = ({ subject, verb, after }: ObjectChange) =>
-    !ownTaints.includes(subject) &&
+  const isCompetitor = ({ subject, verb, after }: ObjectChange) =>
+    !ownerIds.includes(subject) &&
     verb !== 'deleted' &&
     competingFields.test(JSON.stringify(Object(after).spec));
   return suspectFields(
     scope,
-    isRival,
+    isCompetitor,
     /^spec\.replicas|requests|hostPort|podAntiAffinity/,
   ).reverse();
 }
@@ -280,24 +289,24 @@ function suspectPlacement(scope: Scope, pod: Pod): Suspects {
     before.kind === 'Node' &&
     matchesRequiredNodeAffinity(pod, before as Node) &&
     (verb === 'deleted' || !matchesRequiredNodeAffinity(pod, after as Node));
-  const labels = /^metadata\.labels/;
+  const labelFields = /^metadata\.labels/;
   const owners = listOwners(scope, pod);
-  const placedAt = suspectFields(scope, owners, PLACEMENT_FIELDS).at(-1)?.event ?? 0;
+  const lastPlacementEdit = suspectFields(scope, owners, PLACEMENT_FIELDS).at(-1)?.event ?? 0;
   // To take back a label that a command had added is a fault too, once a pod relies on it.
   const reverts = listObjectChanges(scope, { reverts: true })
-    .filter((change) => change.event > placedAt && wasSelected(change))
-    .map((change) => narrowChange(change, labels));
-  const losses = [...suspectFields(scope, wasSelected, labels), ...reverts];
+    .filter((change) => change.event > lastPlacementEdit && wasSelected(change))
+    .map((change) => narrowChange(change, labelFields));
+  const losses = [...suspectFields(scope, wasSelected, labelFields), ...reverts];
   if (losses.length === 0) return suspectSpec(scope, owners, PLACEMENT_FIELDS);
   // With its label back, a node would still have its taints and its cordon.
   const formerNodes = listCandidates(scope, withoutSelectors(pod)).filter(({ node }) =>
     losses.some(({ subject }) => subject === getObjectId(node)),
   );
-  const isBarred = formerNodes.every(({ isOpen }) => !isOpen);
+  const areAllClosed = formerNodes.every(({ isOpen }) => !isOpen);
   return {
     certain: [
       ...losses,
-      ...(isBarred ? formerNodes.flatMap((candidate) => candidate.barriers) : []),
+      ...(areAllClosed ? formerNodes.flatMap((candidate) => candidate.barriers) : []),
     ],
   };
 }

@@ -1,4 +1,4 @@
-/** One moment of a run, as the checks read it. */
+/** What every check of "Why?" reads: the processes and objects at one moment of a run, and its history. */
 
 import type { ClusterWorld, QueryContext } from '../../sim/cluster/contract';
 import { listStates } from '../../sim/cluster/hosts';
@@ -44,6 +44,7 @@ export class Scope implements QueryContext {
     return this.snapshot;
   }
 
+  /** The API requests that have failed lately, and when the cluster was last disturbed. */
   get recent(): RecentEvents {
     this.recentEvents ??= readRecentEvents(this.history, this.eventCount, this.at);
     return this.recentEvents;

@@ -61,11 +61,13 @@ const getPodLabels = (object: WorkloadObject) =>
 /** Checks that a Service has ready endpoints, and that its ports lead to open ones. */
 function checkEndpoints(scope: Scope, service: Service, view: ServiceView): Finding | null {
   const { name, namespace, cause, id: subject } = view;
+  // An ExternalName Service, or one without a selector, is not meant to select pods.
   if (cause === 'external' || cause === 'manual') return null;
   const pods = scope
     .listObjects<Pod>('Pod', namespace)
     .filter((pod) => serviceSelectsPod(service, pod));
   if (cause === 'noPort' || view.ready > 0) {
+    // The EndpointSlice controller does not run, so the endpoints may be out of date.
     const isStale = cause === 'noLeader' || cause === 'switchedOff';
     const text = WHY_TEXTS.endpointsStale(name);
     if (isStale)
@@ -79,6 +81,7 @@ function checkEndpoints(scope: Scope, service: Service, view: ServiceView): Find
   }
   const command = `kubectl get endpointslices -l kubernetes.io/service-name=${name}${formatNamespaceFlag(namespace)}`;
   const finding = { id: `endpoints:${subject}`, subject, text: WHY_TEXTS.noEndpoints(name) };
+  // A ready pod that is no endpoint has been missed by the controller.
   if (pods.some(isReady))
     return { ...finding, causes: collect(checkController(scope, 'endpointslice-controller')) };
   // The workloads and bare pods whose pods the Service would select.
@@ -133,14 +136,14 @@ function suspectSelection(scope: Scope, service: Service): Suspects {
   );
   const edits = suspectFields(scope, [service], /^spec\.selector/).filter(isEdit);
   if (edits.length + losses.length > 0) return { certain: pickLatest([...edits, ...losses]) };
-  const idle = scope.run.objects.filter(
+  const scaledToZero = scope.run.objects.filter(
     (object: WorkloadObject) =>
       object.spec?.replicas === 0 &&
       object.kind !== 'ReplicaSet' &&
       selects(selector, getPodLabels(object)),
   );
-  if (idle.length > 0)
-    return { certain: pickLatest(suspectFields(scope, idle, /^spec\.replicas/)) };
+  if (scaledToZero.length > 0)
+    return { certain: pickLatest(suspectFields(scope, scaledToZero, /^spec\.replicas/)) };
   return { initial: suspectFields(scope, [service], /^spec\.selector/) };
 }
 
@@ -187,6 +190,7 @@ function checkTargetPort(scope: Scope, service: Service, pods: readonly Pod[]): 
   };
 }
 
+/** Explains a Service of type LoadBalancer that has no external address. */
 function checkBalancer(
   scope: Scope,
   service: Service,
@@ -200,6 +204,7 @@ function checkBalancer(
     quote: balancer.warning,
     evidence: showObject('get', service, '<pending>'),
   };
+  // Its `loadBalancerClass` leaves it to another controller than the cloud's.
   if (balancer.state === 'foreign')
     return { ...finding, listSuspects: () => suspectSpec(scope, [service], /loadBalancerClass/) };
   if (balancer.state !== 'noCloud')

@@ -29,6 +29,7 @@ export function checkClaim(scope: Scope, object: KubeObject): Finding | null {
   return scope.once(`claim:${subject}`, () => {
     if (metadata.deletionTimestamp) return checkDeletion(scope, object);
     const event = scope.run.getEvents(object).findLast(({ reason }) => reason !== 'Provisioning');
+    // The scheduler sets this annotation once it has chosen a node for a pod that uses the claim.
     const hasConsumer = 'volume.kubernetes.io/selected-node' in (metadata.annotations ?? {});
     if (status?.phase === 'Bound' || (event?.reason === 'WaitForFirstConsumer' && !hasConsumer))
       return null;
@@ -66,6 +67,7 @@ export function checkClaim(scope: Scope, object: KubeObject): Finding | null {
     const obstacle =
       checkController(scope, 'persistentvolume-binder-controller') ??
       (needsProvisioning ? checkProvisioning() : null);
+    // A cloud may take longer to provision a volume, which is no fault while it reports no error.
     const isWaiting =
       scope.getAge(metadata.creationTimestamp) < BINDING_MICROS ||
       (hasConsumer && event?.type !== 'Warning' && scope.kube?.cloud != null);
@@ -75,6 +77,7 @@ export function checkClaim(scope: Scope, object: KubeObject): Finding | null {
         /^(StorageClass|PersistentVolume)$/.test(before.kind),
       );
       const storageClass = scope.run.get(classId);
+      // A claim that still waits for its provisioner has a class that names one which does not run.
       const hasMissingProvisioner =
         storageClass !== undefined && event?.reason === 'ExternalProvisioning';
       const initial = (hasMissingProvisioner ? [storageClass] : owners).flatMap((creator) =>

@@ -24,6 +24,7 @@ export function explainSubjects(scope: Scope, subjects: readonly string[]): Chai
 /** Returns a subject's findings: none if it is healthy, and null if there is no such thing. */
 function findSymptoms(scope: Scope, subject: string): Finding[] | null {
   const groups = groupSymptoms(scope);
+  // A lab's debrief asks for all problems, starting with the one that its task describes.
   if (subject === 'task') {
     const task = scope.history.input.scenario.lab?.task.en ?? '';
     const leadingSymptoms = groups.flatMap(({ symptoms, roots }) =>
@@ -31,11 +32,13 @@ function findSymptoms(scope: Scope, subject: string): Finding[] | null {
     );
     return sortForTask(leadingSymptoms, task);
   }
+  // The subject may be the ID of a problem, or of any one finding.
   const group = groups.find(({ symptoms }) => symptoms[0].id === subject);
   if (group) return coverRoots(group);
   const findings = [...iterateFindings(listSymptoms(scope))];
   const named = findings.find(({ id }) => id === subject);
   if (named) return [named];
+  // Traffic without a finding is being served.
   if (subject.startsWith(TRAFFIC_PREFIX)) return [];
   if (subject === 'users') return findings.filter(({ id }) => id.startsWith(TRAFFIC_PREFIX));
   const object = scope.kube === null ? undefined : scope.run.get(subject);
@@ -43,6 +46,7 @@ function findSymptoms(scope: Scope, subject: string): Finding[] | null {
   if (objectFinding) return [objectFinding];
   const [kind, name = ''] = subject.split('/');
   if (kind === 'machine' || kind === 'node') {
+    // Such as `kubelet/cp-1`, or `scheduler/kube-scheduler-cp-1`.
     const isOnMachine = ({ subject: other }: Finding) =>
       other.endsWith(`/${name}`) ||
       (other.endsWith(`-${name}`) && scope.getState(other) !== undefined);

@@ -43,12 +43,15 @@ export function createScope(
 
 /** Returns the findings from which a diagnosis starts, the worst first. Their causes hang below them. */
 export const listSymptoms = memoizeByIdentity((scope: Scope): Finding[] => {
+  // `cluster.lab` is set for the stores of a consistency lab, which the checks of etcd do not fit.
   const etcdFindings = scope.history.input.scenario.cluster.lab === null ? checkEtcd(scope) : [];
   if (scope.kube === null) return collect(...etcdFindings, ...listCuts(scope));
   const kubelets = scope.listKubelets().filter((kubelet) => isInCluster(scope, kubelet));
   const nodes = kubelets.map(({ spec }) => checkNode(scope, spec.name));
+  // A machine that is off or cut off is listed early, because it explains what fails on it.
   const isMachineFault = (finding: Finding | null) =>
     finding !== null && /^(power|cut):/.test((finding.causes?.[0] ?? finding).id);
+  // An object with a controller, such as a Deployment's pod, is checked as part of its owner.
   const objects = scope.run.objects.filter((object) => !getControllerRef(object));
   const isService = ({ kind }: KubeObject) => kind === 'Service';
   return collect(

@@ -51,6 +51,7 @@ export function answerQuestion(
   const key = JSON.stringify([event.at, question]);
   const known = history.answers.find((other) => other.event === event.id && other.key === key);
   if (known) return known.answer;
+  // Whether the student had solved the lab or given up by the time of the question.
   const reveals = history.input.actions.some(
     ({ at, action }) => at <= event.at && action.do === 'kubectl' && action.reveals,
   );
@@ -61,7 +62,7 @@ export function answerQuestion(
       history.answers.push({ event: event.id, key, answer });
       return answer;
     } catch (error) {
-      // A read of a long run stops after a slice to let the page breathe. Here it is simply resumed.
+      // A read of a long run interrupts itself so that the worker stays responsive. The loop resumes it.
       if (!(error instanceof ReadInterruptedError)) throw error;
     }
 }
@@ -75,6 +76,7 @@ function computeAnswer(scope: Scope, { name, namespace, lang, proves }: WhyQuest
   const chain = explainSubjects(scope, resolveName(scope, name, namespace));
   if (chain.verdict === 'notFound')
     return { text: `${TERMINAL_TEXTS.notFound(name)[lang]}\n`, exitCode: 1 };
+  // Without any events to remove, there is no replay and no proof.
   const steps = proveChain(
     scope,
     chain.symptom,

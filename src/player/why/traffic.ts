@@ -27,6 +27,7 @@ import type { Scope } from './scope';
 /** Requests count as failing for this long after the last one that failed. */
 const FAILING_MICROS = 5 * SECOND;
 const DNS_SERVICE = 'kube-system/kube-dns';
+const DNS_PORT = 53;
 const KUBE_PROXY = 'daemonset/kube-system/kube-proxy';
 export const TRAFFIC_PREFIX = 'traffic:';
 
@@ -68,16 +69,16 @@ function checkAttempt(scope: Scope, attempt: Attempt): Finding[] {
   const object = scope.run.get<Service>(`service/${service}`);
   if (object === undefined && service !== '') return [describeMissingService(scope, service)];
   if (failure?.reason === 'noSuchName') return [checkRecord(scope, failure.name)];
-  const stale = checkRules(scope, node, service);
-  if (isWrong(stale)) return [stale];
+  const staleRules = checkRules(scope, node, service);
+  if (isWrong(staleRules)) return [staleRules];
   const serviceFinding = object && scope.check(object);
-  const pod = destination?.pod ? checkEndpointPod(scope, destination, failure) : null;
-  if (pod !== null) return [pod];
+  const podFinding = destination?.pod ? checkEndpointPod(scope, destination, failure) : null;
+  if (podFinding !== null) return [podFinding];
   if (serviceFinding) return [serviceFinding];
   if (failure !== undefined && 'machine' in failure)
     return collect(checkNode(scope, failure.machine ?? node));
   const isRejected = /^(noSuchPort|noLocalEndpoints|notAdmitted)$/.test(failure?.reason ?? '');
-  return collect(object && isRejected && describeRejection(scope, object), stale);
+  return collect(object && isRejected && describeRejection(scope, object), staleRules);
 }
 
 /** Returns the key of the Service that a name which was not found would have belonged to, or ''. */
@@ -104,7 +105,7 @@ function checkNameServers(
     );
   const destination = server && {
     ip: server.status.podIP ?? '',
-    port: 53,
+    port: DNS_PORT,
     node: server.spec.nodeName ?? '',
     pod: `kube-system/${server.metadata.name}`,
   };
@@ -181,6 +182,7 @@ function checkRules(scope: Scope, node: string, service: string): Finding | null
   if (proxy === undefined || scope.getKubelet(node)?.machine.offSince !== null) return null;
   const current = formatRules(readStoredServices(entities), service);
   if (formatRules(readRules(proxy, entities), service) === current) return null;
+  // The rules are frozen while no kube-proxy runs. One that runs may be cut off from the API.
   const cause = proxy.isFrozen ? checkProxyPod(scope, node) : checkAccess(scope, entity);
   return {
     id: `rules:${node}:${service}`,

@@ -8,11 +8,13 @@ import type { Scope } from './scope';
 export function isWithheld(scope: Scope, reveals = false): boolean {
   const { lab } = scope.history.input.scenario;
   if (lab === undefined) return false;
+  // Work that an instructor has assigned never gets the answer.
   if (lab.assigned !== undefined) return true;
+  // A lab with parts is a guide, which has no fault to keep secret.
   return lab.parts === undefined && !reveals && !isSolved(scope);
 }
 
-/** Trials and scripts take a replay, so a lab that has them counts as unsolved here. */
+/** Judges only goals about the present state. Any other would need a replay, so its lab counts as unsolved. */
 function isSolved({ history, world, at }: Scope): boolean {
   const { goals = [], start = 0 } = history.input.scenario.lab ?? {};
   const stateGoals = goals.filter(({ kind }) => kind === 'state');

@@ -1,4 +1,4 @@
-/** Checks a workload or a pod, starting from the diagnosis that its card shows. */
+/** Checks a workload or a pod, starting from the reason that `diagnoseWorkload` or `diagnosePod` gives. */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { isPodActive } from '../../sim/controller-manager/runtime/pods';
@@ -28,6 +28,9 @@ import { listOwners, suspectSpec } from './podSpecs';
 import { checkPodCause, findRestartLoop } from './pods';
 import type { Scope } from './scope';
 
+/** Pods are at most three levels below a workload. This is the depth of their deepest owner. */
+const MAX_OWNER_DEPTH = 2;
+
 export function checkWorkload(scope: Scope, owner: WorkloadObject): Finding | null {
   const id = getObjectId(owner);
   return scope.once(`workload:${id}`, () => {
@@ -43,6 +46,7 @@ export function checkWorkload(scope: Scope, owner: WorkloadObject): Finding | nu
     const { have, wanted } = getReplicaCounts(owner);
     const { kind, metadata } = owner;
     const isShort = have < wanted && kind !== 'Job';
+    // `kubectl get` prints a count such as `1/3` for these kinds.
     const hasCount = isShort && /^(Deployment|StatefulSet)$/.test(kind);
     const isUnstable = cause !== shortfallFinding && !kind.endsWith('Job');
     const describeTrouble = isUnstable ? WHY_TEXTS.workloadUnstable : WHY_TEXTS.workloadStuck;
@@ -51,12 +55,12 @@ export function checkWorkload(scope: Scope, owner: WorkloadObject): Finding | nu
       : describeTrouble(kind, metadata.name);
     const evidence = hasCount ? showObject('get', owner, `${have}/${wanted}`) : undefined;
     // Pods on different nodes may be missing for different reasons.
-    const further =
+    const otherPodFindings =
       shortfall.cause === 'nodeSilent'
         ? pods.filter((pod) => !isReady(pod)).map((pod) => checkPod(scope, pod))
         : [];
     // One pod stands for all that have the same cause.
-    const causes = [cause, ...further.filter(isWrong)].filter(
+    const causes = [cause, ...otherPodFindings.filter(isWrong)].filter(
       (finding, i, all) =>
         all.findIndex((other) => other.causes?.[0] === finding.causes?.[0]) === i,
     );
@@ -67,7 +71,7 @@ export function checkWorkload(scope: Scope, owner: WorkloadObject): Finding | nu
 /** The active pods below an owner. The depth is bounded, because owner references may form a cycle. */
 function listPods(scope: Scope, owner: KubeObject, depth = 0): Pod[] {
   if (owner.kind === 'Pod') return isPodActive(owner as Pod) ? [owner as Pod] : [];
-  const children = depth > 2 ? [] : scope.run.getChildren(owner);
+  const children = depth > MAX_OWNER_DEPTH ? [] : scope.run.getChildren(owner);
   return children.flatMap((child) => listPods(scope, child, depth + 1));
 }
 
@@ -81,6 +85,7 @@ export function checkPod(scope: Scope, pod: Pod): Finding | null {
   });
 }
 
+/** Turns the reason why a workload lacks pods into a finding. */
 function checkShortfall(scope: Scope, owner: WorkloadObject, shortfall: Shortfall): Finding | null {
   const { cause, values, evidence, rule } = shortfall;
   const subject = getObjectId(owner);
@@ -91,9 +96,11 @@ function checkShortfall(scope: Scope, owner: WorkloadObject, shortfall: Shortfal
     listSuspects: () => suspectSpec(scope, [owner], fields),
   });
   const pod = evidence.find(({ object }) => object.kind === 'Pod')?.object as Pod | undefined;
+  // The innermost object that creates others, such as a Deployment's ReplicaSet.
   const creator = evidence.findLast(({ object }) => object.kind !== 'ResourceQuota');
   const message = creator?.event?.message ?? creator?.getMessage(creator.object as never) ?? '';
   switch (cause) {
+    // The workload has all its pods (`whole`), or lacks some by design.
     case 'whole':
     case 'complete':
     case 'running':
@@ -115,11 +122,13 @@ function checkShortfall(scope: Scope, owner: WorkloadObject, shortfall: Shortfal
             listSuspects: () => suspectNodeChoice(scope, owner),
           }
         : null;
+    // A CronJob whose schedule matches no time.
     case 'never':
       return {
         ...blameFields(WHY_TEXTS.neverDue(), /^spec\.(schedule|timeZone)$/),
         quote: message,
       };
+    // Its controller does not run, or has not caught up.
     case 'noLeader':
     case 'switchedOff':
     case 'behind':
@@ -129,6 +138,7 @@ function checkShortfall(scope: Scope, owner: WorkloadObject, shortfall: Shortfal
           text: WHY_TEXTS.controllerBehind(),
         }
       );
+    // The API server rejects what its controller creates.
     case 'quota':
     case 'webhook':
     case 'refused':
@@ -151,6 +161,7 @@ function checkShortfall(scope: Scope, owner: WorkloadObject, shortfall: Shortfal
   }
 }
 
+/** A template selects no node: either a node has lost its label, or the selector is wrong. */
 function suspectNodeChoice(scope: Scope, owner: WorkloadObject) {
   const selector = Object.entries(owner.spec?.template?.spec.nodeSelector ?? {});
   const matches = ({ metadata }: KubeObject) =>
