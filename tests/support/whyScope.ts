@@ -1,0 +1,126 @@
+/** A made-up moment of a run, for testing one check of "Why?" without a cluster. */
+
+import type { History } from '../../src/player/history';
+import type { Finding, Suspect, Suspects } from '../../src/player/why/finding';
+import type { Scope } from '../../src/player/why/scope';
+import { createScope } from '../../src/player/why/symptoms';
+import { getObjectId } from '../../src/sim/controller-manager/view-models/ownerChain';
+import { SECOND } from '../../src/sim/kernel/time';
+import { formatTimestamp } from '../../src/sim/kube/time';
+import type { KubeObject } from '../../src/sim/kube/types';
+import { createEventHistory } from './events';
+
+type EventList = Parameters<typeof createEventHistory>[0][number][];
+
+export const NOW = 600 * SECOND;
+export const secondsAgo = (seconds: number): string => formatTimestamp(0, NOW - seconds * SECOND);
+
+const CLUSTER_SCOPED = /^(Node|Namespace|StorageClass|APIService|Cluster\w+|\w+Configuration)$/;
+
+/** An object that is five minutes old, in the namespace `default` if its kind has namespaces. */
+export function createObject<O extends KubeObject = KubeObject>(
+  kind: string,
+  name: string,
+  { metadata, ...fields }: { readonly metadata?: object; readonly [field: string]: unknown } = {},
+): O {
+  const namespace = CLUSTER_SCOPED.test(kind) ? {} : { namespace: 'default' };
+  const defaults = { name, uid: name, generation: 1, creationTimestamp: secondsAgo(300) };
+  const object = { apiVersion: 'v1', kind, metadata: { ...defaults, ...namespace, ...metadata } };
+  return { ...object, ...fields } as unknown as O;
+}
+
+export interface Moment {
+  /** The objects that nobody has written. What `writes` leave behind is added. */
+  readonly objects?: readonly KubeObject[];
+  /** The user's writes, earliest first. Null stands for an object that does not exist. */
+  readonly writes?: readonly (readonly [before: KubeObject | null, after: KubeObject | null])[];
+  /** The user's other actions, each as the type of the message that an entity has received. */
+  readonly actions?: readonly (readonly [entity: string, type: string])[];
+  /** By entity ID. */
+  readonly states?: Readonly<Record<string, object>>;
+  /** The names of the timers that every entity has pending. */
+  readonly timers?: readonly string[];
+  /** The Events of every object. */
+  readonly events?: readonly object[];
+}
+
+const ACTION_START = { kind: 'action', body: { type: 'script' } } as const;
+
+function listEvents({ writes = [], actions = [] }: Moment): EventList {
+  const events: EventList = [];
+  for (const [before, after] of writes) {
+    const key = `/registry/${getObjectId((before ?? after) as KubeObject)}`;
+    const store = (object: KubeObject | null) => {
+      const value = object ? { type: 'PUT', value: JSON.stringify(object) } : { type: 'DELETE' };
+      events.push({
+        notes: [{ reason: 'stored', data: { key, revision: events.length, ...value } }],
+      });
+    };
+    store(before);
+    const action = events.push(ACTION_START) - 1;
+    const body = { type: 'Request', id: `request-${action}`, operation: { op: 'put', key } };
+    events.push({ from: 'client/user', causes: [action], body });
+    store(after);
+    events.push({ to: 'client/user', body: { type: 'Response', id: body.id } });
+  }
+  for (const [to, type] of actions) {
+    const action = events.push(ACTION_START) - 1;
+    events.push({ kind: 'action', to, causes: [action], body: { type } });
+  }
+  return events;
+}
+
+/** A world with an intact network. */
+export function createWorld({ states = {}, timers = [] }: Moment): object {
+  const pending = new Map(timers.map((name) => [name, {}]));
+  const entities = new Map(
+    Object.entries(states).map(([id, state]) => [id, { state, timers: pending }]),
+  );
+  const valuesWithPrefix = (prefix: string) =>
+    [...entities].filter(([id]) => id.startsWith(prefix)).map(([, entity]) => entity);
+  return { entities: Object.assign(entities, { valuesWithPrefix }), network: { cuts: {} } };
+}
+
+export function createTestScope(moment: Moment = {}): Scope {
+  const { objects = [], writes = [], events = [] } = moment;
+  const byId = new Map(objects.map((object) => [getObjectId(object), object]));
+  for (const [before, after] of writes)
+    if (after) byId.set(getObjectId(after), after);
+    else if (before) byId.delete(getObjectId(before));
+  const world = createWorld(moment);
+  const history: History = Object.assign(createEventHistory(listEvents(moment)), {
+    worldAt: () => world,
+    input: { scenario: { cluster: { kube: { epoch: 0 } } } },
+  });
+  const run = {
+    objects: [...byId.values()],
+    get: (id: string) => byId.get(id),
+    getEvents: () => events,
+    getChildren: () => [],
+  };
+  return Object.defineProperty(createScope(history, NOW), 'run', { value: run });
+}
+
+/** Such as `deleted node/a`, or `changed node/a: spec.unschedulable`. */
+export function formatSuspect(
+  suspect: Suspect & { changes?: readonly { field: string }[] },
+): string {
+  const { action, verb, subject, changes = [] } = suspect;
+  if (action === null) return `start ${subject}`;
+  const fields = verb === 'changed' ? `: ${changes.map(({ field }) => field).join(', ')}` : '';
+  return `${verb} ${subject}${fields}`;
+}
+
+/** Leaves out the empty lists. */
+export function formatSuspects(suspects: Suspects): Record<string, string[]> {
+  return Object.fromEntries(
+    Object.entries(suspects)
+      .filter(([, list]) => list.length > 0)
+      .map(([certainty, list]) => [certainty, list.map(formatSuspect)]),
+  );
+}
+
+/** Undefined if the finding is not itself a root cause. */
+export function getSuspects(finding: Finding | null | undefined) {
+  return finding?.listSuspects && formatSuspects(finding.listSuspects());
+}
