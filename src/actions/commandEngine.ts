@@ -6,7 +6,10 @@
 import * as v from 'valibot';
 import { integer } from '../sim/settings/valueSchemas';
 
-/** Commands of earlier engines run as those of this one. `legacyShell: true` is an alias for it. */
+/**
+ * The oldest engine that a command can name. Older commands run as if they were typed in it, and
+ * `legacyShell: true` is another way to name it.
+ */
 export const FIRST_COMMAND_ENGINE = 15;
 
 const MAX_ENGINE = 9_999;

@@ -7,12 +7,17 @@ import * as v from 'valibot';
 import { integer } from '../sim/settings/valueSchemas';
 import { defineAction } from './definition';
 
+const MAX_PART_NUMBER = 1_000;
+
 export const openPartAction = defineAction('openPart', {
   requires: 'kubernetes',
   description:
     "Turns to the `part` of a guide with this number. With `setup`, it also runs that part's setup. It does nothing outside a guide.",
   example: { part: 2, setup: true },
-  fields: { part: integer(1, 1_000), setup: v.optional(v.boolean('write true or false')) },
+  fields: {
+    part: integer(1, MAX_PART_NUMBER),
+    setup: v.optional(v.boolean('write true or false')),
+  },
   dispatch: () => [],
   phrases: { en: ({ part }) => `open part ${part}`, ko: ({ part }) => `파트 ${part} 열기` },
 });

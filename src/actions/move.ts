@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import { defineAction } from './definition';
 
+const MAX_CHOICE_CHARS = 300;
 const CHOICE_HELP = 'write one of the options of the decision, such as node-a';
 
 export const moveAction = defineAction('move', {
@@ -14,7 +15,11 @@ export const moveAction = defineAction('move', {
     'Answers the next decision of the component that the student plays in a level, with one of its options as `choice`. Moves count in their order, whatever their times. It does nothing outside a level.',
   example: { choice: 'node-a' },
   fields: {
-    choice: v.pipe(v.string(CHOICE_HELP), v.nonEmpty(CHOICE_HELP), v.maxLength(300, CHOICE_HELP)),
+    choice: v.pipe(
+      v.string(CHOICE_HELP),
+      v.nonEmpty(CHOICE_HELP),
+      v.maxLength(MAX_CHOICE_CHARS, CHOICE_HELP),
+    ),
   },
   dispatch: () => [],
   phrases: { en: ({ choice }) => `choose ${choice}`, ko: ({ choice }) => `${choice} 선택` },

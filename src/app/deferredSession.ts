@@ -1,4 +1,7 @@
-/** Keeps the code that plays runs out of the first load of the pages that have no run. */
+/**
+ * A proxy for the session, the object that plays simulation runs, which loads the real one on first
+ * use. Pages without a run, such as the home page, then need not download its code.
+ */
 
 import type { Session } from '../store/services/session';
 

@@ -1,3 +1,7 @@
+/**
+ * Connects a session to the browser's worker and clock. `deferredSession.ts` loads it on demand.
+ */
+
 import { fetchHeadStart } from '../features/home/bundledScenarios';
 import { browserClock } from '../features/playback/drawingLoop';
 import { createSession } from '../features/playback/session';
@@ -10,6 +14,7 @@ import type { Store } from '../store/store';
 export function createPageSession(store: Store, onLessonStop: () => void): Session {
   return createSession({
     store,
+    // A head start is a lesson's opening, precomputed so that the page need not wait for the worker.
     createPlayer: () => withHeadStart(createPlayer(), fetchHeadStart),
     clock: browserClock,
     onLessonStop,

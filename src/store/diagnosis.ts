@@ -12,9 +12,12 @@ export interface Diagnosis {
   readonly question?: WhyQuestion | undefined;
   /** The answer to `question`, once it is known. Null if there is none. */
   readonly chain?: Chain | null | undefined;
-  /** Follows the chain. Null if the replay could not be computed. */
+  /**
+   * Whether the problem is gone in a replay without the blamed actions. It arrives after the chain,
+   * and is null if the replay could not be computed.
+   */
   readonly proof?: Queries['whyProof']['response'] | undefined;
-  /** The link whose disc was clicked. Each click makes a new object. */
+  /** The cause whose numbered marker on the map was clicked. Each click makes a new object. */
   readonly pointed?: { readonly index: number };
   /** Set by "Replay without it": the branch that it has opened, and the one that it has left. */
   readonly replay?: { readonly branch: string; readonly parent: string };

@@ -1,3 +1,5 @@
+/** Decides whether a run's simulated time goes on indefinitely, as it does in a playground. */
+
 import { isPlayground } from '../scenario/runEnd';
 import type { RunInput } from '../scenario/types';
 import { isSameJson } from '../sim/kernel/json';
@@ -10,7 +12,7 @@ export function isOpenEnded(state: State): boolean {
   const { input } = state.run;
   // The run has been extended before.
   if (input.until !== undefined) return true;
-  // A consistency cluster compares its stores over a fixed time.
+  // `cluster.lab` describes replicated stores that are compared over a fixed time.
   if (input.scenario.cluster.lab !== null) return false;
   const hasLesson = input.scenario.lesson.length > 0;
   return endsWithUserAction(input) || (isPlayground(input.scenario) && !hasLesson);

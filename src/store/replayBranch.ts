@@ -1,3 +1,5 @@
+/** Adds the branch that "Replay without it" opens: the same run without the cause of a problem. */
+
 import {
   allocateBranchName,
   type Branch,

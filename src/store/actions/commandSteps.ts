@@ -1,4 +1,4 @@
-/** Store actions for the command whose steps are playing. */
+/** Store actions for showing a command's effects step by step, as each component reacts to it. */
 
 import type { CommandPlayback } from '../commandSteps';
 import type { Store } from '../store';

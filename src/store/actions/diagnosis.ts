@@ -49,7 +49,7 @@ export function showAnswer(
   if (diagnosis.question === question) store.setState({ diagnosis: { ...diagnosis, ...answer } });
 }
 
-/** The user has clicked the disc of the chain's link with this index. */
+/** The user has clicked the map's numbered marker for the cause with this index in the chain. */
 export function pointAtLink(store: Store, index: number): void {
   store.setState(({ diagnosis }) => ({ diagnosis: { ...diagnosis, pointed: { index } } }));
 }

@@ -1,4 +1,7 @@
-/** Store actions for what follows from the selection: its causes, and its workload. */
+/**
+ * Store actions for what follows from the selection: its chain of causes, and the workload (such as
+ * a Deployment) whose details are drawn.
+ */
 
 import type { CausalChainView } from '../../sim/cluster/contract';
 import type { Store } from '../store';

@@ -45,7 +45,7 @@ export function showLinkedPage(store: Store, { place, view, extraView, loadsRun 
   }));
 }
 
-/** Before any page has opened, the notice is shown on the gallery. */
+/** Before any page has opened, the notice is shown on the home page (`gallery`). */
 export function showLinkNotice(store: Store, notice: LinkNoticeData): void {
   store.setState(({ place }) => ({
     place: place.page === 'opening' ? { page: 'gallery', notice } : { ...place, notice },

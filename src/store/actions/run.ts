@@ -35,7 +35,10 @@ export function showGrownRun(store: Store, run: RunView, input: RunInput): void 
   });
 }
 
-/** A live run has reached the time `now`, and has performed these actions on the way. */
+/**
+ * A live run, which a local server plays in real time, has reached the time `now` and has performed
+ * these actions on the way. They belong to the original branch, whichever branch is open.
+ */
 export function extendLiveRun(store: Store, newActions: readonly UserAction[], now: number): void {
   const { run, branches } = store.getState();
   if (run === null) return;
