@@ -1,4 +1,8 @@
-/** The student's result beside that of the real component, which has played the same level. */
+/**
+ * Shows the student's result in a level beside that of the real component, such as kube-scheduler,
+ * which has made the same decisions its own way. A `play` is the simulated result of one side's
+ * moves.
+ */
 
 import { type ReactNode, useMemo, useRef } from 'react';
 import type { LevelRequest } from '../../scenario/levels/playLevel';
@@ -13,11 +17,13 @@ import { useDials } from './useDials';
 import { useLevelQuery } from './useLevelQuery';
 import { compareResults, findFirstDifference } from './verdicts';
 
+/** Without given moves, the real component decides. */
+const COMPONENTS_OWN_MOVES = null;
 const STATUS_SIGNS = { solved: '✓', lost: '✕', waiting: '' };
 
 interface Props {
   readonly play: LevelPlay;
-  /** Something that happens to both sides after the level. */
+  /** A later event that both sides go through, to show the drawback of the student's solution. */
   readonly experiment: Price['experiment'] | null;
   readonly controls: ReactNode;
 }
@@ -27,9 +33,10 @@ export function Comparison({ play, experiment, controls }: Props) {
   const texts = useLevelTexts();
   const dials = useDials();
   const moves = useMemo(() => play.turns.map(({ choice }) => choice), [play]);
+  // The experiment is written for the level's own settings.
   const aftermath = dials.isTurned ? null : experiment;
   const studentsAftermath = useAftermath(moves, aftermath);
-  const componentsAftermath = useAftermath(null, aftermath);
+  const componentsAftermath = useAftermath(COMPONENTS_OWN_MOVES, aftermath);
   // While a dial's result is computed, the last one stays, and is marked as outdated.
   const lastDialPlay = useRef(dials.play);
   lastDialPlay.current = dials.play ?? lastDialPlay.current;
@@ -86,6 +93,7 @@ interface SideProps {
   readonly isStudents: boolean;
   readonly isOutdated?: boolean;
   readonly hasResult: boolean;
+  /** The index of the first move in which the two sides differ. */
   readonly differingMove: number | null;
 }
 

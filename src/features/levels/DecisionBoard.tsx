@@ -1,4 +1,7 @@
-/** The stage while the clock waits: what the component knows, and the moves that it can make. */
+/**
+ * A level's main view while the simulation waits for the student to decide in place of a component:
+ * a drawing of what that component knows, and a button for each move that it can make.
+ */
 
 import { useCallback, useMemo } from 'react';
 import type { LevelPlay } from '../../scenario/levels/types';

@@ -1,4 +1,7 @@
-/** A finished level in the ordinary workspace, with its timeline, terminal and cards. */
+/**
+ * Opens the cluster of a finished level, with the student's moves, in the ordinary workspace, where
+ * it has a timeline, a terminal and an inspector.
+ */
 
 import { useMemo } from 'react';
 import { OrreryContext } from '../../hooks/useOrrery';

@@ -1,4 +1,7 @@
-/** What a finished level teaches: the first move that differed, the price of winning, and the rule. */
+/**
+ * The explanation beside a finished level: the student's first move that the real component would
+ * not have made, the drawback (`price`) of beating that component, and the rule that it follows.
+ */
 
 import { useEffect, useMemo, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';

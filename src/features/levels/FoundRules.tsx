@@ -1,3 +1,5 @@
+/** Reminds the student of the rules that earlier levels about the same component have taught. */
+
 import { CodeText } from '../labs/LabText';
 import { getLabStatus } from '../labs/labWork';
 import { StatusMark } from '../labs/StatusMark';

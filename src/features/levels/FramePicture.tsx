@@ -1,3 +1,5 @@
+/** The picture of a level's cluster. A frame is one snapshot of the simulated result (`play`). */
+
 import { useCallback } from 'react';
 import type { Frame, LevelPlay } from '../../scenario/levels/types';
 import { LevelDrawing } from '../../views/levels/LevelDrawing';
@@ -8,7 +10,9 @@ interface Props {
   readonly play: LevelPlay;
   readonly frame: Frame;
   readonly caption: string;
+  /** False for the real component's play. */
   readonly isStudents: boolean;
+  /** The index of the first move in which the student and the component differ. */
   readonly differingMove: number | null;
 }
 

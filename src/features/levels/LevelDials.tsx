@@ -1,8 +1,14 @@
+/**
+ * Sliders (dials) that change a level's settings, after which the real component plays it again.
+ */
+
 import { Dial } from '../../components/Dial';
 import type { LevelDial } from '../../scenario/levels/level';
 import { useLevel } from './levelContext';
 import { useLevelTexts } from './levelTexts';
 import type { Dials } from './useDials';
+
+const MIN_VALUES_OF_RANGE = 3;
 
 /** The dials under the comparison, with a mark wherever the component's result flips. */
 export function LevelDials({ dials }: { readonly dials: Dials }) {
@@ -13,7 +19,7 @@ export function LevelDials({ dials }: { readonly dials: Dials }) {
     // A value that is still being computed is undefined, and gets no mark yet.
     const solves = dials.listResults(dial);
     // A dial with two values is a choice, as between strategies, and not a range.
-    if (dial.values.length < 3) return [];
+    if (dial.values.length < MIN_VALUES_OF_RANGE) return [];
     return dial.values.flatMap((value, i) => {
       if (solves[i] !== true) return [];
       if (solves[i + 1] === false) return { value, text: texts.solvedUpTo };

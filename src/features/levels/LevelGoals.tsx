@@ -1,3 +1,5 @@
+/** The checklist of a level's goals. */
+
 import type { LevelPlay } from '../../scenario/levels/types';
 import { LabText } from '../labs/LabText';
 import { useLabTexts } from '../labs/labTexts';
@@ -5,6 +7,7 @@ import { StatusMark } from '../labs/StatusMark';
 import { useLevel } from './levelContext';
 import { findFailedGoals } from './verdicts';
 
+/** The status that each icon stands for. */
 const GOAL_STATUSES = { done: 'met', failed: 'unmet', untested: 'unchecked' } as const;
 
 /** Lists a level's goals with their status. The first one that is lost also says why. */

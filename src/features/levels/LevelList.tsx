@@ -1,4 +1,4 @@
-/** The levels at the top of the labs' list, by role. */
+/** Lists the levels, grouped by role: the component whose decisions the student makes in them. */
 
 import './levelList.css';
 import { useOrreryState } from '../../hooks/useOrrery';

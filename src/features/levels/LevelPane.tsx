@@ -1,4 +1,4 @@
-/** Beside the stage: the task, the goals, the moves or the findings, and the buttons. */
+/** The side pane of a level: its task, its goals, the moves or the explanation, and the buttons. */
 
 import type { ReactNode } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';

@@ -1,5 +1,6 @@
 /**
- * Opens a level: loads its role's drawings, starts its run, and can switch to its whole cluster.
+ * Opens a level, an exercise in which the student makes the decisions of a component (its role). It
+ * loads that role's drawings, starts the simulation, and can switch to the whole cluster.
  */
 
 import '../labs/labs.css';
@@ -74,7 +75,7 @@ export default function LevelWorkspace(props: Props) {
 interface LevelRunProps extends Omit<RunningLevelProps, 'run' | 'page'> {
   /** Null continues the student's saved work. */
   readonly work: LabWork | null;
-  /** The run starts before the role's pictures have loaded. */
+  /** Whether the role's drawings have loaded. The simulation starts without waiting for them. */
   readonly isReady: boolean;
 }
 

@@ -1,3 +1,5 @@
+/** The list of decisions that the student has made so far in a level. */
+
 import type { PlayedTurn } from '../../scenario/levels/types';
 import { StepDisc } from '../../viz/StepDisc';
 import { CodeText } from '../labs/LabText';

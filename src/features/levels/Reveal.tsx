@@ -14,6 +14,7 @@ const REST_MS = 1_800;
 interface Props {
   readonly play: LevelPlay;
   readonly controls: ReactNode;
+  /** Called shortly after the animation. With null, its last frame stays. */
   readonly onEnd: (() => void) | null;
   readonly onReplay: () => void;
 }
@@ -23,6 +24,7 @@ export function Reveal({ play, controls, onEnd, onReplay }: Props) {
   const texts = useLevelTexts();
   const { frames, turns } = play;
   const lastMoveFrame = frames.findIndex(({ moveCount }) => moveCount >= turns.length);
+  // The student has seen all that came before the last move.
   const firstFrame = lastMoveFrame < 0 ? frames.length - 1 : lastMoveFrame;
   const { frame, isOver, replay } = useFilm(frames, view.revealsFromStart ? 0 : firstFrame);
   useEffect(() => {

@@ -1,4 +1,8 @@
-/** A level from its first decision to the comparison with the real component. */
+/**
+ * The screen of a level, in which the student decides in place of a component. Its main area (the
+ * stage) shows each decision, then an animation of the result, then the comparison with the real
+ * component. The side pane has the goals and the buttons.
+ */
 
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
@@ -41,7 +45,10 @@ export interface RunningLevelProps extends LabWorkspaceProps {
 /** What the student has chosen to look at. It holds only until the next move or undo. */
 interface StageChoice {
   readonly play: LevelPlay | null;
-  /** Null until the student chooses: a solved level then goes on to the comparison by itself. */
+  /**
+   * `own` is the student's own play. Null until the student chooses: a solved level then goes on to
+   * the comparison by itself.
+   */
   readonly stage: 'own' | 'comparison' | null;
   readonly experiment: Price['experiment'] | null;
 }
@@ -54,10 +61,11 @@ export function RunningLevel(props: RunningLevelProps) {
   const { opened, view, context, realName } = useLevel();
   const { lab } = opened;
   const texts = useLevelTexts();
+  const isForClass = mode === 'talk';
   const { moves, showVotes, isVoting, findClassChoice } = useClassVote(
     props.page,
     useMoves(lab, run),
-    mode === 'talk',
+    isForClass,
   );
   const { play } = moves;
   const { work, record, isAssigned } = useLabProgress(opened, isSaved);
@@ -75,7 +83,8 @@ export function RunningLevel(props: RunningLevelProps) {
   useEffect(() => {
     if (isSolved && !work.isSolved) record({ isSolved: true });
   }, [isSolved]);
-  useLevelKeys(moves, stageChoice.stage !== 'comparison', showVotes);
+  const isBoardShown = stageChoice.stage !== 'comparison';
+  useLevelKeys(moves, isBoardShown, showVotes);
 
   const stage = useRef<HTMLDivElement>(null);
   // A move or an undo can remove the element that had the focus.
@@ -85,11 +94,12 @@ export function RunningLevel(props: RunningLevelProps) {
       stage.current?.focus({ preventScroll: true });
   }, [play, lastChoice]);
 
-  // The real component's moves would solve homework, an exam or a class's vote.
+  // Giving up shows the real component's moves, which would spoil homework, an exam or a vote.
   const mayGiveUp = !isAssigned && mode !== 'assignment' && mode !== 'exam' && !isVoting;
   const isComparing = stageChoice.stage === 'comparison';
   useLevelClicks(props.page, { lab, moves, isComparing, showStage, findClassChoice });
   useLevelAnswer(play);
+  // A student is going through a talk, such as the first hour, without a presenter.
   const isInSoloTalk = useOrreryState(({ view }) => view.talk?.alone !== undefined);
   const hasLinks = mode === 'practice';
   const nextLevel = findNextLevel(opened.scenario.id);

@@ -1,3 +1,8 @@
+/**
+ * Gives a level's components the open level. A level is an exercise in which the student makes the
+ * decisions of a component, such as the scheduler.
+ */
+
 import { createContext, useContext } from 'react';
 import type { Level } from '../../scenario/levels/level';
 import type { RoleContext, RoleView } from '../../views/levels/roleView';
@@ -8,6 +13,7 @@ export interface OpenLevel {
   /** A level is a lab in which the student takes over a component. */
   readonly opened: OpenedLab;
   readonly level: Level;
+  /** Draws and describes the decisions of the component that the student plays. */
   readonly view: RoleView;
   readonly context: RoleContext;
   /** The name of the real component. */

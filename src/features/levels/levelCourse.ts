@@ -1,4 +1,7 @@
-/** The shipped levels in the order of the course. */
+/**
+ * The shipped levels in the order of the course. A level is an exercise in which the student makes
+ * the decisions of a component, such as the scheduler.
+ */
 
 import type { LocalizedText } from '../../i18n/text';
 import type { LabEntry } from '../../scenario/labs/types';

@@ -1,4 +1,4 @@
-/** In a talk, the class votes on a level's next move, as it does on a lesson's question. */
+/** When a level is presented, the class votes from its phones on the next move. */
 
 import { useEffect, useState } from 'react';
 import { formatLink } from '../../protocols/link/link';
@@ -28,6 +28,7 @@ export function useClassVote(page: Store, moves: Moves, isForClass: boolean): Cl
     const madeMoves = turns.map(({ choice }) => choice);
     // The moves so far identify the decision.
     const movesHash = randomUint32(0, madeMoves.join(' '), 0);
+    // An empty id closes the poll once no decision is left.
     const question =
       next === null
         ? { id: '', question: '', options: [] }

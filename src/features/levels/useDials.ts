@@ -1,4 +1,7 @@
-/** Plays the real component again with the values of the level's dials. */
+/**
+ * Holds the values of a level's sliders (dials), and simulates how the real component does with
+ * each combination of them.
+ */
 
 import { useEffect, useMemo, useState } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';

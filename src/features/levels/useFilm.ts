@@ -1,4 +1,6 @@
-/** Plays the frames of a run at a pace that can be followed. */
+/**
+ * Animates a level's result: steps through its snapshots (frames) at a pace that can be followed.
+ */
 
 import { useEffect, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';

@@ -1,3 +1,8 @@
+/**
+ * Reports a level's result to the talk that it is part of. A talk is a sequence of slides, lessons
+ * and labs.
+ */
+
 import { useEffect } from 'react';
 import type { LevelPlay } from '../../scenario/levels/types';
 import { LEVEL_ANSWER_ID, useTalkAnswer } from '../talk/useTalkAnswer';

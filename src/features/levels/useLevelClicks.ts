@@ -38,7 +38,7 @@ function handleClick(
   direction: Direction,
 ): boolean {
   const { play, isPending, canUndo } = moves;
-  // The class has not seen the next decision yet.
+  // The next decision is still being computed, so the press is ignored.
   if (play === null || isPending) return true;
   if (direction < 0) {
     if (isComparing) showStage('own');
@@ -53,13 +53,15 @@ function handleClick(
   }
   const classChoice = findClassChoice();
   const votedMove = classChoice === null ? undefined : next.options[classChoice];
+  // `ownChoice` is what the real component would choose.
   moves.move(votedMove ?? findReplicaMove(lab, play) ?? next.ownChoice);
   return true;
 }
 
 /**
- * A real replica treats all clients alike, and may lose before the class has seen the second one.
- * So the clicker follows the solution, as long as all earlier moves have followed it too.
+ * In a level about a database replica, the real replica's moves can lose at the first client, which
+ * would end the level early. So the clicker plays the level's solution instead, as long as all
+ * earlier moves have followed it too.
  */
 function findReplicaMove({ takeover, solution }: Lab, { turns }: LevelPlay): string | undefined {
   if (takeover?.role !== 'replica') return undefined;

@@ -1,3 +1,5 @@
+/** A level's keyboard shortcuts: a digit makes a move, and others undo it or show the votes. */
+
 import {
   type CommandFinder,
   findCommand,

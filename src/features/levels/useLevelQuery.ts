@@ -1,4 +1,7 @@
-/** Asks the worker to play a level with given moves. */
+/**
+ * Asks the simulation's worker for the result of a level with given moves. With null for the moves,
+ * the real component decides.
+ */
 
 import { useEffect, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';

@@ -1,4 +1,7 @@
-/** The student's moves, which are the lab's actions, and the play that they lead to. */
+/**
+ * The student's moves in a level, and their simulated result (`play`). The moves are saved as the
+ * actions of the level's run.
+ */
 
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
@@ -26,12 +29,12 @@ export function useMoves(lab: Lab, run: LabRun): Moves {
   const actions = useOrreryState((state) => state.run?.input.actions);
   // As JSON, the moves keep their identity for as long as they are the same.
   const storedJson = actions && JSON.stringify(listMoves(actions));
-  // The moves are kept here too, because the store has them only once the worker has opened them.
+  // The moves are kept here too, because the store gets them only with `run.openActions`, below.
   const [movesJson, setMovesJson] = useState(storedJson);
   /** The student's latest moves, until the store has them. Meanwhile the store is outdated. */
-  const unopenedMoves = useRef<readonly string[] | null>(null);
+  const movesAheadOfStore = useRef<readonly string[] | null>(null);
   useEffect(() => {
-    if (unopenedMoves.current === null) setMovesJson(storedJson);
+    if (movesAheadOfStore.current === null) setMovesJson(storedJson);
   }, [storedJson]);
   const request = useMemo(
     () => (movesJson === undefined ? null : { moves: JSON.parse(movesJson) as readonly string[] }),
@@ -43,17 +46,17 @@ export function useMoves(lab: Lab, run: LabRun): Moves {
   const playedMoves = play?.turns.map(({ choice }) => choice) ?? [];
   const requestedMoves = request?.moves ?? [];
 
-  // Opening computes the whole run again, so it waits until the student has the answer.
+  // `openActions` simulates the whole run again, so it waits until the move's result is on screen.
   useEffect(() => {
-    const moves = unopenedMoves.current;
+    const moves = movesAheadOfStore.current;
     if (answer === null || isPending || moves === null) return;
     void run.openActions(toMoveActions(lab, moves)).then(() => {
-      if (unopenedMoves.current === moves) unopenedMoves.current = null;
+      if (movesAheadOfStore.current === moves) movesAheadOfStore.current = null;
     });
   }, [run, lab, answer, isPending]);
 
   function replaceMoves(moves: readonly string[]): void {
-    unopenedMoves.current = moves;
+    movesAheadOfStore.current = moves;
     setMovesJson(JSON.stringify(moves));
     run.saveActions(toMoveActions(lab, moves));
   }

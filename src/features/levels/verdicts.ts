@@ -1,5 +1,6 @@
 /**
- * Judges a play of a level: which goals it has failed, and how it compares with the real component.
+ * Judges the simulated result of a level (a `play`): which goals it has failed, and how the
+ * student's compares with the real component's.
  */
 
 import type { GoalResult } from '../../scenario/labs/types';
@@ -8,7 +9,7 @@ import type { LevelPlay } from '../../scenario/levels/types';
 interface FailedGoals {
   /** The results of the goals that are shown as failed. */
   readonly failed: readonly GoalResult[];
-  /** The one among them that is explained. */
+  /** The one among them whose explanation is shown. */
   readonly mistake: GoalResult | undefined;
 }
 
@@ -18,7 +19,7 @@ export function findFailedGoals(play: LevelPlay | null): FailedGoals {
   const missed = (play?.checklist.goals ?? []).filter(
     ({ status, isDeadEnd }) => status === 'unmet' && (isOver || isDeadEnd),
   );
-  // The reveal ends with the first broken constraint, so what failed later would be unexplained.
+  // The animation of the result stops at the first violated goal, so later ones are not shown.
   const lostAt = Math.min(...missed.flatMap(({ brokenAt }) => brokenAt ?? []));
   const brokenFirst = missed.filter(({ brokenAt }) => brokenAt === lostAt);
   const failed = brokenFirst.length > 0 ? brokenFirst : missed;

@@ -1,4 +1,7 @@
-/** The last page of a talk: what it showed, the student's own mistakes, and the lessons to take next. */
+/**
+ * The last page of a talk, which is a sequence of slides, lessons and labs: what it showed, the
+ * student's own mistakes, and the lessons to take next.
+ */
 
 import { useCallback, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -17,7 +20,7 @@ import { moveInTalk, openPart } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';
 import { LEVEL_ANSWER_ID } from './useTalkAnswer';
 
-/** More would not fit on one page. */
+/** More would not fit on one page, so the rest are collapsed. */
 const UNFOLDED_MISTAKES = 4;
 
 const scrollEnding: ClickHandler = async (direction) =>
@@ -29,7 +32,7 @@ export default function Ending() {
   const { lang, talk } = useOrreryState(({ view }) => view);
   const { lessons, getTitle } = useCatalog();
   useLabClicks(orrery.store, scrollEnding);
-  // A phone that follows a class is not sent the talk.
+  // A phone that follows a class is not sent the talk, so it assumes the first hour.
   const parts =
     (talk ?? findShippedTalk(HOUR_NAME, lang))?.parts.filter((part) => !isEnding(part)) ?? [];
   // Set if a student plays the talk by themselves, in which case their answers are stored.

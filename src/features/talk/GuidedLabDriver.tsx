@@ -1,3 +1,5 @@
+/** Lets a class work through a guided lab, in which each step is picked from a list of commands. */
+
 import './guidedLab.css';
 import { type RefObject, useImperativeHandle, useMemo } from 'react';
 import { findLessonCommand, useKeyboard } from '../../hooks/keymap';

@@ -18,6 +18,7 @@ const COMPONENTS: readonly {
 
 interface Props {
   readonly cluster: Cluster;
+  /** The component to highlight. */
   readonly stressed: Component | undefined;
 }
 

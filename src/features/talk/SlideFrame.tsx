@@ -1,4 +1,6 @@
-/** What a slide and the ending share: the header, the place in the talk, and the buttons. */
+/**
+ * The layout around a talk's slides and its last page: the header, the progress and the buttons.
+ */
 
 import './slide.css';
 import { type ReactNode, useEffect, useRef } from 'react';
@@ -20,13 +22,14 @@ interface Props {
 export function SlideFrame({ id, title, className, buttons, children }: Props) {
   const texts = useTalkTexts();
   const { talk, lang, isLed, role } = useOrreryState(({ view }) => view);
+  // `isLed`: a presenter moves this window. Its `role` is `own` unless it mirrors or follows another.
   const main = useRef<HTMLElement>(null);
   // The button that led here is gone, so the slide takes the focus. Its copy in the speaker view
   // must not, because that window has keys of its own.
   useEffect(() => {
     if (role === 'own') main.current?.focus({ preventScroll: true });
   }, [role]);
-  // A phone that follows a class is not sent the talk.
+  // A phone that follows a class is not sent the talk, so it assumes the first hour.
   const isFirstHour = talk === null || talk.alone?.name.startsWith('first-hour');
   return (
     <div className="page home labs-page is-working slide-page">

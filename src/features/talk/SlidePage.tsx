@@ -1,6 +1,6 @@
 /**
- * A slide of the first hour: a situation, a question about it, and after the answer what comes
- * next.
+ * A slide of the introductory talk ("The first hour"): a situation, a multiple-choice question
+ * about it, and after the answer what comes next.
  */
 
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
@@ -54,6 +54,7 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
   const isAnswered = answer !== null;
   const { options } = slide;
   const rightIndex = options.findIndex(({ isRight }) => isRight);
+  // An empty id closes the class's poll.
   const poll = useMemo(
     () => ({
       id: isAnswered ? '' : `slide/0/${id}`,
@@ -218,12 +219,14 @@ function judgeOption(
   return isChosen ? 'wrong' : 'other';
 }
 
+const ROUNDING_PIXELS = 1;
+
 /** Scrolls the slide if `lastElement` ends below its edge. Returns whether it has scrolled. */
 function scrollTowardEnd(lastElement: Element | null): boolean {
   const pane = lastElement?.closest('main');
   if (!lastElement || !pane) return false;
   const overflow = lastElement.getBoundingClientRect().bottom - pane.getBoundingClientRect().bottom;
-  return overflow > 1 && scrollOnward(pane);
+  return overflow > ROUNDING_PIXELS && scrollOnward(pane);
 }
 
 /** A new term is between asterisks, so every second piece is one. */

@@ -1,4 +1,7 @@
-/** The talk builder, and the page that a talk's link opens. */
+/**
+ * The page on which an instructor builds a talk, a sequence of slides, lessons and labs. It also
+ * shows a shared or shipped talk, without editing.
+ */
 
 import './talk.css';
 import { useEffect, useMemo, useRef, useState } from 'react';
@@ -30,6 +33,8 @@ import {
 import { loadTalk } from './talkLinks';
 import { openPart } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';
+
+const MAX_TITLE_CHARS = 100;
 
 const loadHandout = lazyImport(() => import('./talkHandout'));
 
@@ -77,7 +82,7 @@ export default function TalkPlan({ source }: { readonly source: string }) {
                 <input
                   aria-label={texts.title}
                   placeholder={texts.title}
-                  maxLength={100}
+                  maxLength={MAX_TITLE_CHARS}
                   value={talk.title}
                   onChange={({ target }) => save({ ...talk, title: target.value })}
                 />

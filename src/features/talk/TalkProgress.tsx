@@ -1,4 +1,7 @@
-/** While a student plays a talk alone, this stores where they are and how they answer lessons. */
+/**
+ * While a student goes through a talk (a sequence of slides, lessons and labs) without a presenter,
+ * this stores where they are and how they answer. It renders nothing.
+ */
 
 import { useEffect } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';

@@ -9,6 +9,7 @@ import type { State, Store } from '../../store/store';
 import { isAtLongWait } from '../command-steps/stepQueries';
 import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 
+/** 1 is Next, and -1 is Back. */
 export type Direction = 1 | -1;
 
 /** If no more than this is hidden below a pane's edge, it is only padding. */
@@ -20,7 +21,8 @@ const SCROLL_SHARE = 0.8;
 export type ClickHandler = (direction: Direction) => Promise<boolean>;
 
 /**
- * A lab has a store of its own, which the page cannot see. So it registers here, under the page's.
+ * The handler of the lab or slide on screen, by the page's store. A lab has a store of its own,
+ * which the page cannot reach, so it registers here.
  */
 export const labClickHandlers = new WeakMap<Store, ClickHandler>();
 
@@ -48,13 +50,14 @@ export function scrollOnward(pane: Element | null): boolean {
 }
 
 /**
- * Some commands never stop waiting, so only one wait is skipped. Each action makes new `branches`.
+ * A press fast-forwards through a command's long wait, but only once, because some commands wait
+ * forever. The key is the store's `branches`, which is a new object after each action.
  */
 const skippedWaits = new WeakMap<State['branches'], 'computing' | 'done'>();
 
 /**
- * Goes to the next step of the command on screen. Returns false if it has none left. A command that
- * another one follows ends at its last step.
+ * Shows the next step of the command on screen, such as the next component that reacts to it.
+ * Returns false if it has none left. With `hasNextCommand`, nothing plays after the last step.
  */
 export function playNextCommandStep(orrery: Orrery, hasNextCommand: boolean): boolean {
   const state = orrery.store.getState();

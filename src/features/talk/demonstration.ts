@@ -1,4 +1,7 @@
-/** Moves between the commands that a run already has, as if they were typed one by one. */
+/**
+ * Lets a presenter step through the commands of a saved run, as if they were typed one by one. A
+ * demonstration is that list of commands.
+ */
 
 import type { Orrery } from '../../hooks/useOrrery';
 import type { UserAction } from '../../scenario/types';
@@ -9,7 +12,8 @@ import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 import type { Direction } from './clicks';
 
 /**
- * Stopping this long before the next command leaves a microsecond for one that the presenter types.
+ * A command's result is shown this long before the next command starts. That leaves a microsecond
+ * in which the presenter can type a command of their own.
  */
 const GAP_MICROS = 2;
 
@@ -18,7 +22,7 @@ export interface Demonstration {
   readonly branch: string;
   /** When each command starts, in ascending order. */
   readonly times: readonly number[];
-  /** The last command's result. */
+  /** The time at which the last command's result is shown. */
   readonly end: number;
 }
 

@@ -5,7 +5,7 @@
 
 const LINK = '#/talk/first-hour';
 
-/** The minutes follow from what tests/e2e/firstHour.spec.ts counts. `tone` is a CSS variable. */
+/** `minutes` are estimates, from the counts in tests/e2e/firstHour.spec.ts. `tone` is a CSS color. */
 export const FIRST_HOUR = {
   title: { en: 'The first hour', ko: '첫 1시간' },
   /** Starts the hour, or continues where the student stopped. */

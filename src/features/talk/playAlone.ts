@@ -1,4 +1,7 @@
-/** Starts or continues a talk for one student. */
+/**
+ * Starts or continues a talk for a student who goes through it without a presenter. A talk is a
+ * sequence of slides, lessons and labs.
+ */
 
 import type { Orrery } from '../../hooks/useOrrery';
 import { getPartKey, type Talk } from '../../protocols/talk';
@@ -8,17 +11,20 @@ import { ENDING, findShippedTalk } from './story/story';
 import { isEnding, listChapters } from './talkChapters';
 import { openPart } from './talkNavigation';
 
-/** `source` is as in the talk's link. Without a `start`, it continues where the student stopped. */
+/**
+ * `source` is a shipped talk's name or an encoded talk, and `start` the index of the part to open.
+ * Without a `start`, it continues where the student stopped.
+ */
 export function playAlone(orrery: Orrery, talk: Talk, source: string, start: number | null): void {
   const isShipped = findShippedTalk(source, 'en') !== null;
-  // Other talks are stored under a hash of their parts. Browsers compress their links differently.
+  // Other talks are stored under a hash of their parts, since their encoding varies by browser.
   const name = isShipped
     ? source
     : randomUint32(0, talk.parts.map(getPartKey).join(), 0).toString(16);
   const parts = talk.parts.some(isEnding) ? talk.parts : [...talk.parts, ENDING];
   const soloTalk = { ...talk, parts, alone: { name, payload: source } };
   const { part, chapter, link } = readPlayedTalk(name);
-  // A talk may have the same part twice.
+  // A talk may have the same part twice, so the search starts at the stored chapter.
   const chapterStart = listChapters(soloTalk)[chapter]?.start ?? 0;
   const resumeIndex = parts.findIndex(
     (other, i) => i >= chapterStart && getPartKey(other) === part,

@@ -1,4 +1,7 @@
-/** How far a student has played each talk alone, and what they answered on the way. */
+/**
+ * Stores how far a student has got in each talk that they go through without a presenter, and what
+ * they answered on the way. A talk is a sequence of slides, lessons and labs.
+ */
 
 import * as v from 'valibot';
 import { storeItem } from '../../store/browserStorage';

@@ -21,7 +21,10 @@ export function isEnding({ kind, target }: TalkPart): boolean {
   return kind === ENDING.kind && target === ENDING.target;
 }
 
-/** A slide may open a chapter, which lasts until the next. Before that, each part is a chapter. */
+/**
+ * Some slides open a titled chapter, which lasts until the next such slide. Each part before the
+ * first of them is a chapter by itself. The talk's last page belongs to the chapter before it.
+ */
 export function listChapters({ parts }: Talk): readonly Chapter[] {
   const chapters: Chapter[] = [];
   for (const [start, part] of parts.entries()) {

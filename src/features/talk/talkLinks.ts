@@ -1,4 +1,7 @@
-/** What follows `#/talk/` in a link. docs/links.md lists the forms. */
+/**
+ * Parses what follows `#/talk/` in a link, and loads the talk that it names. docs/links.md lists
+ * the forms.
+ */
 
 import type { Lang } from '../../i18n/text';
 import { decodePayload } from '../../protocols/link/link';

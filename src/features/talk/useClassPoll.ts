@@ -1,4 +1,7 @@
-/** Puts a question that is not a lesson's to the class: a level's move, a prediction or a slide. */
+/**
+ * Lets a class vote from its phones on a level's move, a guide's question or a slide. Lessons have
+ * polls of their own.
+ */
 
 import { useCallback, useEffect } from 'react';
 import { useStore } from 'zustand';

@@ -1,4 +1,7 @@
-/** A guided lab as a part of a talk: the class votes on its steps, and a clicker runs them. */
+/**
+ * Runs a guided lab, whose steps are picked from a list, in front of a class: the class votes on
+ * the next step, and the presenter's clicker runs it.
+ */
 
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
@@ -62,7 +65,9 @@ export function useGuidedLab(props: GuidedLabInTalk, choices: readonly Choice[])
       }
       const pane = document.querySelector<HTMLElement>('.workspace-task');
       const isTaskHidden = pane !== null && getComputedStyle(pane).visibility === 'hidden';
-      if (playNextCommandStep(orrery, true) || checks.isJudging) return true;
+      // Picking the next step takes priority over playing this command to the end of the run.
+      const hasNextCommand = true;
+      if (playNextCommandStep(orrery, hasNextCommand) || checks.isJudging) return true;
       // After a command's steps, the class sees the goals and the steps to pick from again.
       if (isTaskHidden) {
         // A press that is already waiting must find the text open.
@@ -115,6 +120,7 @@ function usePickPoll(
       isCurrent = false;
     };
   }, [store, opened, actions]);
+  // Each step has a poll of its own, and an empty id closes the last one.
   const id = state.judgment?.passed
     ? ''
     : formatPollId(`p${actions.length}`, opened.seed, opened.scenario.id);
@@ -125,7 +131,8 @@ function usePickPoll(
 }
 
 /**
- * Records the lab's result for the talk's ending. A mistake is a step of only its wrong attempts.
+ * Records the lab's result for the talk's last page. A mistake is a command that occurs in one of
+ * the lab's known wrong attempts, and not in its solution.
  */
 function useRecordedResult(
   { scenario, lab }: OpenedLab,

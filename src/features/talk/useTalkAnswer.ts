@@ -1,3 +1,5 @@
+/** Records a student's answers, so that a talk's last page can list the mistakes. */
+
 import { useCallback } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
 import { getPartKey } from '../../protocols/talk';

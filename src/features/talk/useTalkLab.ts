@@ -1,4 +1,7 @@
-/** A lab as a part of a talk: the range of a guide, and the work that is done in it. */
+/**
+ * Adapts a lab to the talk that includes it: a guide may end early, and the work is kept apart from
+ * the student's saved work.
+ */
 
 import { useEffect, useMemo } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -46,6 +49,7 @@ function useWorkInLink(opened: OpenedLab, part: TalkPart | undefined): void {
       // A reload then keeps the work too.
       history.replaceState(null, '', link);
     }
+    // The lab's run is in a store of its own.
     const unsubscribe = getLabServices(page).store.subscribe((state, before) => {
       const isThisLab =
         state.run?.input.scenario.id === opened.scenario.id &&
@@ -56,6 +60,7 @@ function useWorkInLink(opened: OpenedLab, part: TalkPart | undefined): void {
       if (isThisLab && before.run !== null && (hasActed || hasSettled)) void save(state, part);
     });
     return () => {
+      // Cancels a save that is under way.
       latestRequestId += 1;
       unsubscribe();
     };

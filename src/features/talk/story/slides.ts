@@ -31,7 +31,7 @@ export interface SlideCluster {
   /** `unknown` draws the control plane without names, and `stopped` as outlines. */
   readonly controlPlane: 'unknown' | 'stopped' | 'running';
   readonly hasCloud?: true;
-  /** The etcd members, in groups that cannot reach each other. */
+  /** The number of etcd members on each side of a network partition, or one number without one. */
   readonly members?: readonly number[];
   /** The pods of each node. Null is a node that does not answer, and '' is a missing pod. */
   readonly nodes: readonly (readonly string[] | null)[];

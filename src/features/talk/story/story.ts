@@ -1,10 +1,13 @@
-/** The first hour as a talk: its parts, the speaker's notes, and what each part teaches. */
+/**
+ * The script of the introductory talk, "The first hour": its slides, lessons and labs in order, the
+ * speaker's notes, and what each part teaches.
+ */
 
 import type { Lang, LocalizedText } from '../../../i18n/text';
 import { getPartKey, type Talk, type TalkPart } from '../../../protocols/talk';
 import { FIRST_HOUR } from '../firstHour';
 
-/** The versions of the story: the hour for one student, and the lectures of 50 and 75 minutes. */
+/** The versions (cuts) of the story: the hour for one student, and the lectures of 50 and 75 minutes. */
 const CUTS = ['first-hour', 'first-hour-50', 'first-hour-75'] as const;
 
 export const ENDING: TalkPart = { kind: 'slide', target: 'ending', minutes: 0 };
