@@ -1,4 +1,7 @@
-/** Dials for a replicated store: its replica count N and quorums R and W, or else its read mode. */
+/**
+ * Sliders for a simulated replicated store (a `lane`): the replica count N and the read and write
+ * quorums R and W of a leaderless store, or the read mode of any other.
+ */
 
 import './storeSettings.css';
 import { range } from 'd3-array';
@@ -24,6 +27,7 @@ export function StoreSettings({ lane: view, onAct }: StoreSettingsProps) {
   const lang = useOrreryState((state) => state.view.lang);
   const { name: lane, protocol, nodes, order } = view;
   const initial = useOrreryState(({ run }) => run?.input.scenario.cluster.lab?.lanes[order]);
+  // A lab may forbid some settings. Elsewhere every action is allowed.
   const allows: (action: Action) => boolean = useAllowsAction();
   const { labRules } = useOrrery();
   // One action sets both R and W, so it must not undo a change that the view does not show yet.
@@ -48,7 +52,8 @@ export function StoreSettings({ lane: view, onAct }: StoreSettingsProps) {
       const quorums = range(1, maxSize + 1).flatMap(
         (size) => findAllowedQuorum({ lane, from: current, name, size }, allows) ?? [],
       );
-      if (quorums.length < 2) return [];
+      const offersChoice = quorums.length > 1;
+      if (!offersChoice) return [];
       const marks = findOverlapMarks(quorums, lang).map(({ value: index, text }) => ({
         value: quorums[index]?.[name] ?? 0,
         text,
@@ -77,7 +82,8 @@ export function StoreSettings({ lane: view, onAct }: StoreSettingsProps) {
       .toReversed()
       .filter((mode) => mode === protocol.reads || allows({ do: 'reads', lane, mode }))
       .map((mode) => ({ value: mode, text: findOptionName(mode) ?? mode }));
-    if (stops.length < 2) return [];
+    const offersChoice = stops.length > 1;
+    if (!offersChoice) return [];
     return [
       <Dial
         key="reads"
@@ -124,8 +130,9 @@ function findAllowedQuorum(
   allows: (action: Action) => boolean,
 ): Quorum | undefined {
   const otherSizes = name === 'n' ? [] : range(1, from.n + 1);
-  const bases = [from, ...otherSizes.map((other) => ({ ...from, r: other, w: other }))];
-  return bases
+  // Each candidate sets both R and W, and `size` then overwrites the one that the user has moved.
+  const candidates = [from, ...otherSizes.map((other) => ({ ...from, r: other, w: other }))];
+  return candidates
     .map((base) => clampQuorum({ ...base, [name]: size }))
     .find((to) => listQuorumActions(lane, from, to).every(allows));
 }

@@ -1,4 +1,7 @@
-/** The extra items in the menu of an etcd member or a replica: requests, Raft options and moves. */
+/**
+ * The extra items in the context menu of an etcd member or a replica: send it a request, turn on a
+ * Raft option, or move it to another region or side of a network partition.
+ */
 
 import { CLIENT_TIMEOUT_MICROS } from '../../actions/definition';
 import type { Action } from '../../actions/registry';
@@ -10,6 +13,7 @@ import { findNetwork } from '../../store/selectors';
 import type { ViewObjects } from '../../store/viewObjects';
 import type { Choice } from './choice';
 
+/** A menu item. */
 type Offer = readonly [label: LocalizedText, action: Action];
 
 const RULES = [
@@ -49,7 +53,7 @@ export function listHostChoices(
   }));
 }
 
-/** Offers to turn on the rules of Raft that are off. The status lamp's view lists them. */
+/** Offers to turn on the Raft options that are off. `lamp` is the view of etcd's overall status. */
 function listDisabledRules(objects: ViewObjects, target: string): Offer[] {
   const status = objects.get('lamp');
   if (status?.kind !== 'lamp') return [];
@@ -69,6 +73,7 @@ function listRequests(lane: LaneView, node: string, consistency: ConsistencySpec
     const key = op === 'read' ? shownKey : freeKey;
     if (key === undefined) return [];
     const options = Object.keys(getRequestOptions(lane, op, consistency.nodes.length));
+    // A store without request options gets one plain item.
     return (options.length > 0 ? options : ['']).map((option): Offer => {
       const action = { do: 'send', node, key, option, timeout: CLIENT_TIMEOUT_MICROS } as const;
       const note = option && ` · ${option}`;

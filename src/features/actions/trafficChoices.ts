@@ -6,8 +6,8 @@ import type { Choice } from './choice';
 import { MENU_ITEMS } from './menuItems';
 
 /**
- * Extends the choices that expose a Deployment, or else the one that deploys an app. The first
- * requests fail, because the clients do not wait for the Service's endpoints.
+ * Derives menu items that also start clients from those that expose a Deployment, or else from the
+ * one that deploys an app. The first requests fail, because the Service has no endpoints yet.
  */
 export function listFirstTrafficChoices(choices: readonly Choice[]): Choice[] {
   const hasService = choices.some(({ item }) => item === 'traffic' || item === 'stopTraffic');

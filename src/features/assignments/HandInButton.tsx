@@ -26,7 +26,7 @@ export function HandInButton({ onReady }: Props) {
   const page = useOrrery();
   const texts = useAssignmentTexts();
   const [isWaiting, setWaiting] = useState(false);
-  const leave = useEffectEvent(onReady);
+  const reportReady = useEffectEvent(onReady);
   useEffect(() => {
     if (!isWaiting) return;
     let isCurrent = true;
@@ -34,7 +34,7 @@ export function HandInButton({ onReady }: Props) {
     void finishCommands({ ...page, ...getLabServices(page) })
       // A crashed run has nothing more to wait for.
       .catch(() => lastLine)
-      .then((unfinishedLine) => isCurrent && leave(unfinishedLine));
+      .then((unfinishedLine) => isCurrent && reportReady(unfinishedLine));
     return () => {
       isCurrent = false;
     };
@@ -76,11 +76,13 @@ async function finishCommands(orrery: Orrery): Promise<string | null> {
   const lastCommand = transcript.findLast(({ source }) => source === '');
   const isRunning = lastCommand !== undefined && isBlocking(lastCommand);
   if (!isRunning && !isBusy && !isComputing) return refusedLine;
+  // Null if the command does not end within the limit.
   const end = isRunning
     ? await session.query('commandEnd', { tool: 'kubectl', within: MAX_COMMAND_MICROS })
     : present;
   if (end === null) return lastCommand?.line ?? refusedLine;
-  // The checker counts the settling time from a command's start. A long one needs it from its end.
+  // Grading lets the cluster settle for a fixed time after a command's start. A long command would
+  // use that time up, so the clock moves on until that long after its end.
   const settledAt = end + (run.input.scenario.lab?.settle ?? 0);
   await advanceTime(orrery, Math.ceil(Math.max(0, settledAt - present) / SECOND));
   return refusedLine;

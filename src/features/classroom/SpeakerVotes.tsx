@@ -1,4 +1,7 @@
-/** The speaker view's answer options with their vote counts. */
+/**
+ * In the presenter's own window: the options of the question on the projector, with the class's
+ * votes. As in peer instruction, the class votes (round 1), discusses, and votes again (round 2).
+ */
 
 import { type ReactNode, type RefObject, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
@@ -22,6 +25,9 @@ import { accessTabStorage } from './tabStorage';
 import { createVoteCounter, type HandCounts } from './voteCounts';
 import { handsSchema, readTabJson } from './windowMessages';
 
+const FIRST_ROUND = 1;
+const SECOND_ROUND = 2;
+
 interface VotesProps {
   readonly room: Room;
   /** The iframe that mirrors the projector. */
@@ -31,12 +37,13 @@ interface VotesProps {
 /** Shows the votes on this step's question, or on the question that this step answers. */
 export function Votes(props: VotesProps) {
   // A poll's id is `ROUND/QUESTION`. A lesson's question starts with the index of its step.
-  const firstPollId = useOrreryState((state) => getPollId(state, 1));
+  const firstPollId = useOrreryState((state) => getPollId(state, FIRST_ROUND));
   const [, ...questionPath] = firstPollId.split('/');
   const question = questionPath.join('/');
   const index = Number(questionPath[0]);
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
   const ask = getFigureQuestion(lesson?.[index]);
+  // Despite its name, this holds any poll that is not a lesson's: a level's, a guide's or a slide's.
   const levelPoll = useOrreryState(({ view }) => view.levelPoll);
   if (ask) return <LessonPoll key={question} {...{ question, index, ask }} {...props} />;
   if (question === '' || levelPoll === null) return null;
@@ -92,7 +99,7 @@ function LessonPoll(props: VotesProps & { question: string; index: number; ask: 
   const lang = useOrreryState(({ view }) => view.lang);
   const answer = useAnswer(index);
   const facts = { ...useStepFacts(index), ...useStepFacts(index + 1), ...answer?.facts };
-  // In a lesson with scenes, the next step gives the explanation.
+  // If the question has no explanation of its own, the lesson's next step gives it.
   const nextNarration = useOrreryState(({ run }) => run?.input.scenario.lesson[index + 1]?.say);
   const explanations = ask.explain.length > 0 ? ask.explain : (nextNarration ?? []);
   const candidates = useCandidates(frame, question, ask.kind === 'entity');
@@ -167,13 +174,15 @@ function Poll({ room, question, rows, isOpen }: PollProps) {
   }
   useDigitKeys((digit, hasShift) => addHands(rows[digit - 1]?.guess, hasShift ? -1 : 1));
 
-  const votingPhase = voteRound === 1 ? 'first' : 'second';
+  const isSecondRound = voteRound === SECOND_ROUND;
+  const votingPhase = voteRound === FIRST_ROUND ? 'first' : 'second';
+  // `talk` is the discussion between the two rounds.
   const phase = discussionStartedAt === null ? votingPhase : 'talk';
   const correctRow = rows.find(({ isCorrect }) => isCorrect);
   const correctShare =
-    correctRow === undefined || countAllVotes(1) < MIN_VOTES_FOR_ADVICE
+    correctRow === undefined || countAllVotes(FIRST_ROUND) < MIN_VOTES_FOR_ADVICE
       ? null
-      : getVoteShare(1, correctRow.guess);
+      : getVoteShare(FIRST_ROUND, correctRow.guess);
   return (
     <section className="speaker-votes" aria-label={labels.votes}>
       <div className="phases">
@@ -184,7 +193,7 @@ function Poll({ room, question, rows, isOpen }: PollProps) {
             aria-pressed={phaseName === phase}
             onClick={() => {
               setDiscussionStartedAt(phaseName === 'talk' ? Date.now() : null);
-              room.setRound(phaseName === 'second' ? 2 : 1);
+              room.setRound(phaseName === 'second' ? SECOND_ROUND : FIRST_ROUND);
             }}
           >
             {labels.phases[phaseName]}
@@ -193,7 +202,7 @@ function Poll({ room, question, rows, isOpen }: PollProps) {
               ` ${formatMinutesSeconds(DISCUSSION_MS - Math.max(0, now - discussionStartedAt))}`}
           </button>
         ))}
-        <span>{voteRound === 2 && labels.before}</span>
+        <span>{isSecondRound && labels.before}</span>
         <span>{labels.now}</span>
       </div>
       {rows.map(({ guess, content, isCorrect }, i) => (
@@ -206,12 +215,12 @@ function Poll({ room, question, rows, isOpen }: PollProps) {
         >
           <kbd>{i + 1}</kbd>
           <span className="words">{content}</span>
-          <span className="before">{voteRound === 2 && countVotes(1, guess)}</span>
+          <span className="before">{isSecondRound && countVotes(FIRST_ROUND, guess)}</span>
           <span className="now">{countVotes(voteRound, guess)}</span>
           <span className="share">
             <i style={{ width: `${100 * getVoteShare(voteRound, guess)}%` }} />
-            {voteRound === 2 && countAllVotes(1) > 0 && (
-              <u style={{ left: `${100 * getVoteShare(1, guess)}%` }} />
+            {isSecondRound && countAllVotes(FIRST_ROUND) > 0 && (
+              <u style={{ left: `${100 * getVoteShare(FIRST_ROUND, guess)}%` }} />
             )}
           </span>
         </button>
@@ -223,7 +232,7 @@ function Poll({ room, question, rows, isOpen }: PollProps) {
           </button>
         )}{' '}
         {labels.voteCountHint(countAllVotes(voteRound), Math.min(DIGIT_KEY_COUNT, rows.length))}{' '}
-        {isOpen && voteRound === 1 && correctShare !== null && (
+        {isOpen && voteRound === FIRST_ROUND && correctShare !== null && (
           <b>{labels.advice[chooseAdvice(correctShare)]}</b>
         )}
       </p>
@@ -266,8 +275,8 @@ function useAnswer(step: number): QuestionAnswer | null {
 }
 
 /**
- * The entities that can be picked, in the projector's numbering. They are remembered after its
- * figure moves on.
+ * For a question that is answered by clicking in the figure: the ids of the clickable objects, read
+ * from the projector's page in its order. They are kept after the figure has moved on.
  */
 function useCandidates(frame: VotesProps['frame'], question: string, isEnabled: boolean): string[] {
   const [ids, setIds] = useState(accessTabStorage(`things ${question}`) ?? '');

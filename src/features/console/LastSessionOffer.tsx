@@ -1,3 +1,5 @@
+/** Links in the terminal that restore the user's earlier sessions in this playground. */
+
 import { useMemo } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import {

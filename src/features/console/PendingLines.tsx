@@ -1,4 +1,7 @@
-/** The lines that have no output yet: those that a replay has not reached, and those just entered. */
+/**
+ * The terminal's lines that have no output yet: those just entered, and, while a saved run is being
+ * computed again (replayed), the commands that it has not reached.
+ */
 
 import { useState } from 'react';
 import { useStore } from 'zustand';
@@ -19,7 +22,7 @@ type Transcript = readonly TranscriptEntry[] | undefined;
 
 export function PendingLines({ transcript }: { readonly transcript: Transcript }) {
   const isReplay = useOrreryState(({ playback }) => isReplaying(playback));
-  // A line that makes the run start over is among the replayed ones.
+  // If the entered line has itself caused the replay, it is already listed among the replayed ones.
   const enteredLine = useStore(consoleStore, (state) =>
     isReplay && state.isComputing ? null : state.enteredLine,
   );
@@ -61,6 +64,7 @@ function useReplayedLines(transcript: Transcript): readonly string[] {
   const isTranscriptBehind = lastReplay.transcript === transcript && lastReplay.actions === actions;
   const to = replayTarget ?? (isTranscriptBehind ? lastReplay.until : undefined);
   if (to === undefined || actions === undefined) return [];
+  // Without a transcript, the list includes the actions at time 0.
   const from = transcript?.at(-1)?.since ?? -1;
   return actions
     .filter(({ at }) => at > from && at <= to)
@@ -68,6 +72,7 @@ function useReplayedLines(transcript: Transcript): readonly string[] {
     .slice(-MAX_REPLAYED_LINES);
 }
 
+/** The action's command line. Menu actions have none, and a guide's setup stays hidden. */
 function listLines({ action }: UserAction): string[] {
   if (action.do === 'etcdctl') return [withProgramName(action.command)];
   return action.do === 'kubectl' && !isSetupLine(action.command) ? [action.command] : [];

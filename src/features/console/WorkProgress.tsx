@@ -8,7 +8,7 @@ import { isReplaying } from '../../store/playback';
 import { consoleStore, findRunning } from './consoleController';
 import { consoleTexts } from './consoleTexts';
 
-const DELAY_MS = 500;
+const NOTICEABLE_DELAY_MS = 500;
 
 interface Props {
   readonly onStop: () => void;
@@ -39,7 +39,7 @@ function Progress({ onStop }: Props) {
   );
   const [isShown, setShown] = useState(false);
   useEffect(() => {
-    const timer = setTimeout(() => setShown(true), DELAY_MS);
+    const timer = setTimeout(() => setShown(true), NOTICEABLE_DELAY_MS);
     return () => clearTimeout(timer);
   }, []);
   if (!isShown) return null;

@@ -1,4 +1,6 @@
-/** Builds and checks the action that a console line stands for. */
+/**
+ * Turns a line typed in the terminal into the action that the simulation records, and validates it.
+ */
 
 import * as v from 'valibot';
 import { sendAction } from '../../actions/consistency';
@@ -21,7 +23,10 @@ interface LineContext {
   readonly isInput: boolean;
 }
 
-/** Checks the action as a link would, so that every accepted line can be restored from a link. */
+/**
+ * Validates the action in the same way as one read from a shared link, so that every accepted line
+ * can be restored. `finding` is the first error, if there is one.
+ */
 export function buildLineAction(
   { scenario, actions }: RunInput,
   line: ConsoleLine,
@@ -59,8 +64,8 @@ function createAction(
 const UNSUPPORTED_FLAG = /\s--(?!(endpoints|consistency|command-timeout|print-value-only)\b)/;
 
 /**
- * etcdctl for the etcd stores of a consistency cluster, which get and put single keys. Returns null for
- * a command that they do not simulate.
+ * Parses etcdctl for a consistency cluster, where simplified stores run side by side. They only get
+ * and put single keys, so this returns null for any other command.
  */
 export function parseStoreCommand(
   command: string,

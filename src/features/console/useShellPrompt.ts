@@ -1,3 +1,5 @@
+/** The terminal's prompt, which changes with commands such as `ssh`. */
+
 import { useStore } from 'zustand';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { consoleStore } from './consoleController';

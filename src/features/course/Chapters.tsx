@@ -1,3 +1,5 @@
+/** The course page's list of chapters. */
+
 import { useOrreryState } from '../../hooks/useOrrery';
 import { COURSE_PAGE } from '../../store/appLocation';
 import { getProgress, type HomeChapter } from '../home/homeChapters';

@@ -1,3 +1,5 @@
+/** The page at which a student chooses a chapter and a lesson. */
+
 import '../home/home.css';
 import '../home/homeBreakpoints.css';
 import '../home/contents.css';
@@ -43,7 +45,9 @@ export default function CoursePage() {
   );
 }
 
-/** An address's topic names a chapter, a component, or one of these lists. */
+const MINUTES_PER_HOUR = 60;
+
+/** The topic, the last segment of the page's address, names a chapter, a component, or one of these. */
 const LISTS = ['terms', 'examples'] as const;
 
 /** Brings the element that gets the returned ref into view whenever another topic is chosen. */
@@ -57,7 +61,8 @@ function useScrollToTopic(topic: string) {
     // On a phone the lessons are below the chapters.
     sheet.current?.focus({ preventScroll: true });
     const top = sheet.current?.getBoundingClientRect().top ?? 0;
-    if (top < 0 || top > getWindowSize().height / 2) sheet.current?.scrollIntoView();
+    const startsInUpperHalf = top >= 0 && top <= getWindowSize().height / 2;
+    if (!startsInUpperHalf) sheet.current?.scrollIntoView();
   }, [topic]);
   return sheet;
 }
@@ -85,7 +90,9 @@ function Course({ entries }: { readonly entries: readonly CatalogEntry[] }) {
         <h2>{COURSE_PAGE.title[lang]}</h2>
         <p>
           {texts.size(chapters.length, count)} ·{' '}
-          <b>{texts.totalTime(Math.floor(minutes / 60), minutes % 60)}</b>
+          <b>
+            {texts.totalTime(Math.floor(minutes / MINUTES_PER_HOUR), minutes % MINUTES_PER_HOUR)}
+          </b>
           {done > 0 && ` · ${texts.progress(done, count)}`}
         </p>
         {next && (

@@ -1,3 +1,5 @@
+/** The course page's list of example clusters, which open without a lesson. */
+
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { CatalogEntry } from '../../store/services/library';
 import { withSummaries } from '../home/exampleSummaries';

@@ -1,4 +1,4 @@
-/** The objects and files that differ between two moments. */
+/** Lists the objects and files that differ between two moments of a run, each with its diff. */
 
 import './history.css';
 import { useState } from 'react';
@@ -23,7 +23,7 @@ export default function ChangesView() {
   const [chosenRange, setChosenRange] = useState<{ readonly from?: number; readonly to?: number }>(
     {},
   );
-  // Leases, Events, heartbeats and logs change all the time, so they are hidden at first.
+  // Routine changes (Leases, Events, heartbeats and logs) happen all the time, so they start hidden.
   const [hasRoutine, setHasRoutine] = useState(false);
   const request = { ...chosenRange, hasRoutine };
   const answer = usePlayerQuery('changes', request, `${useMomentKey()} ${JSON.stringify(request)}`);
@@ -99,6 +99,7 @@ function useMoments(changes: Changes | undefined): (readonly [at: number, name: 
   const lang = useOrreryState(({ view }) => view.lang);
   const now = useOrreryState(({ instant }) => instant.at);
   const bookmarks = useOrreryState(({ marks }) => marks.bookmarks);
+  // While a lesson's question is open, the times after it are hidden.
   const horizon = useOrreryState(getQuestionHorizon) ?? Number.POSITIVE_INFINITY;
   const texts = historyTexts[lang];
   if (changes === undefined) return [];
@@ -126,7 +127,7 @@ interface ItemProps {
   readonly change: Change;
   readonly texts: HistoryTexts;
   readonly isOpen: boolean;
-  /** The object is as it is at the cursor, where its YAML would be shown. */
+  /** The comparison ends at the current time and the object exists, so its YAML can be opened. */
   readonly isCurrent: boolean;
 }
 

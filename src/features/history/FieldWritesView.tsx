@@ -1,4 +1,4 @@
-/** An object's YAML, in which each field leads to the write that last set it. */
+/** Like `git blame` for an object's YAML: choosing a field shows the write that last set it. */
 
 import '../../viz/kit/kit.css';
 import './history.css';
@@ -21,7 +21,9 @@ import { clamp } from '../../viz/geometry';
 import { SentenceText } from '../timeline/SentenceText';
 import { historyTexts } from './historyTexts';
 
+const WRAP_INDENT_COLUMNS = 2;
 const PAGE_LINES = 12;
+/** How many lines each key moves the selection by. */
 const KEY_MOVES: Readonly<Record<string, number>> = {
   ArrowUp: -1,
   ArrowDown: 1,
@@ -33,7 +35,7 @@ const KEY_MOVES: Readonly<Record<string, number>> = {
 
 interface Props {
   readonly id: string;
-  /** Takes the number of events after which the write is stored. */
+  /** Moves the run to the moment just after a write, given as a count of simulation events. */
   onGoTo(eventCount: number): void;
 }
 
@@ -133,7 +135,7 @@ export default function FieldWritesView({ id, onGoTo }: Props) {
 function getHangingIndent(text: string): CSSProperties | undefined {
   // A list item's dash counts as indentation.
   const indentation = text.search(/[^ -]|$/);
-  const columns = indentation + 2;
+  const columns = indentation + WRAP_INDENT_COLUMNS;
   return text.includes('\n')
     ? undefined
     : { paddingLeft: `${columns}ch`, textIndent: `-${columns}ch` };

@@ -1,3 +1,5 @@
+/** The large link cards, called doors, that lead from the home page to the site's sections. */
+
 import type { ReactNode } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { COURSE_PAGE, LABS_PAGE, LEVELS_PAGE, PENDING_PAGE } from '../../store/appLocation';
@@ -7,6 +9,8 @@ import { findLessonToOpen, getProgress, type HomeChapter } from './homeChapters'
 import { getLessonLink } from './lessonPath';
 import { LEVEL_IDS } from './levelIds';
 import { useHomeTranslate } from './texts';
+
+const MINUTES_PER_HOUR = 60;
 
 /**
  * The home page's four link cards: the course, the levels, the labs and the playground. Each also
@@ -18,7 +22,7 @@ export function Doors({ chapters }: { readonly chapters: readonly HomeChapter[] 
   const visits = useOrreryState((state) => state.lessonProgress);
   const allWork = useAllWork();
   const next = findLessonToOpen(chapters, visits);
-  const hours = Math.round(getProgress(chapters, visits).minutes / 60);
+  const hours = Math.round(getProgress(chapters, visits).minutes / MINUTES_PER_HOUR);
   const solvedLevels = LEVEL_IDS.filter((id) => getLabStatus(allWork, id) === 'solved');
   return (
     <nav className="home-doors" aria-label={translate('door.label')}>

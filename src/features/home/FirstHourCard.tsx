@@ -1,3 +1,5 @@
+/** The home page's card for "The first hour", a guided introduction to Kubernetes. */
+
 import { useOrreryState } from '../../hooks/useOrrery';
 import { FIRST_HOUR, getChapterLink, readHourProgress } from '../talk/firstHour';
 import { StartButton } from './StartButton';

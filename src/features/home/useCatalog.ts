@@ -1,3 +1,5 @@
+/** Loads the catalog of lessons for the pages that list them, and can retry after a failure. */
+
 import { useEffect, useState } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
 import type { CatalogEntry } from '../../store/services/library';

@@ -1,3 +1,5 @@
+/** The instructors' start page: a card (`Door`) for each tool for teaching and authoring. */
+
 import '../home/home.css';
 import '../home/homeBreakpoints.css';
 import '../home/contents.css';

@@ -20,7 +20,8 @@ function useFaultLinks(opened: OpenedLab) {
     /** Links to the next seed that the student has not played. */
     const buildLinkAfter = (previous: number) =>
       buildLabLink({ source, seed: findUnusedSeed({ key, seed: previous }) });
-    const otherSettingLink = buildLinkAfter(isHard ? 0 : FIRST_HARD_SEED - 1);
+    const seedBeforeOtherRange = isHard ? 0 : FIRST_HARD_SEED - 1;
+    const otherSettingLink = buildLinkAfter(seedBeforeOtherRange);
     return { isHard, anotherFaultLink: buildLinkAfter(seed), otherSettingLink };
   }, [opened]);
 }
@@ -50,7 +51,7 @@ export function FaultSetting({ opened }: Props) {
   );
 }
 
-/** At the end of the debrief. */
+/** Shown at the end of the debrief, the explanation that follows a finished lab. */
 export function NextFaultLinks({ opened }: Props) {
   const texts = useLabTexts();
   const { isHard, anotherFaultLink, otherSettingLink } = useFaultLinks(opened);

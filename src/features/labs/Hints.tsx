@@ -1,3 +1,5 @@
+/** A lab's hints, which are uncovered one at a time. A click on a hint's command types it. */
+
 import { useEffect, useRef } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
 import type { Hint } from '../../scenario/labs/types';

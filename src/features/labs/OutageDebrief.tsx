@@ -1,4 +1,7 @@
-/** What the debrief of an on-call lab adds: the harm that was done, and the real outage. */
+/**
+ * Shown after a lab that re-enacts a real outage: how many users' requests failed, and the public
+ * report of that outage.
+ */
 
 import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';

@@ -1,3 +1,5 @@
+/** A goal of a guide that is checked by running a shell command, with that command's result. */
+
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Goal, GoalResult } from '../../scenario/labs/types';
 import { LabText } from './LabText';

@@ -19,7 +19,10 @@ export function findMistake(lab: Lab, state: ChecklistState): GoalResult | undef
   return deadEnd ?? explained[0];
 }
 
-/** The unmet goals of the latest judgment, each with its note or else its general explanation. */
+/**
+ * The unmet goals of the latest judgment, each with its note or else its general explanation. A
+ * judgment is a full check, which lets the cluster settle first; `checklist` is the live status.
+ */
 function listExplainedFailures(lab: Lab, state: ChecklistState): GoalResult[] {
   const judgment = state.judgment ?? state.lastFailure;
   // A judgment stays valid during commands that only read. The next attempt at a fix outdates it.

@@ -1,6 +1,7 @@
 /**
- * Finds the key under which work on a lab or guide from the user's own file is stored. The key is a hash of the document in which the work
- * began. A later document that differs only in its prose leads to the same key.
+ * Finds the storage key of a student's work on a lab or guide that comes from a file. The key is a
+ * hash of the document in which the work began. A later copy that differs only in its prose, as
+ * after the author has fixed a typo, gets the same key, so that the work is not lost.
  */
 
 import * as v from 'valibot';
@@ -15,6 +16,7 @@ const BLANK_OR_FENCE = /^\s*(```|~~~|$)/;
 /** What is stored, under its own hash, of each document that the student has worked in. */
 const recordSchema = v.object({
   workKey: v.string(),
+  /** A hash of what decides the outcome, such as the cluster and the checks, but not the prose. */
   revision: v.string(),
   name: v.string(),
   title: v.string(),

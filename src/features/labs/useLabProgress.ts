@@ -1,3 +1,5 @@
+/** A student's progress in the open lab, as React state that is also written to storage. */
+
 import { useState } from 'react';
 import { listAssignedSeeds } from './assignedSeeds';
 import { createWork, type SavedWork } from './labWork';

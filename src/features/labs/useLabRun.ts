@@ -1,9 +1,12 @@
+/** Starts a lab's simulation when its component mounts, and stops it on unmount. */
+
 import { useEffect, useMemo, useState } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
 import type { LabWork } from '../../scenario/labs/types';
 import { createLabRun, type LabRun } from './labRun';
 import type { OpenedLab } from './openLab';
 
+/** Where a lab is opened. `workspaceProps.ts` says what each mode offers. */
 export type LabMode = 'practice' | 'exam' | 'assignment' | 'preview' | 'talk';
 
 export function savesWork(mode: LabMode | undefined): boolean {

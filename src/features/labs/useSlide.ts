@@ -1,3 +1,5 @@
+/** While a lab is presented to a class, its task is shown large, as a slide. */
+
 import { useEffect, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lab } from '../../scenario/labs/types';

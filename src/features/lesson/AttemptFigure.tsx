@@ -1,4 +1,7 @@
-/** The lesson's figure, showing another run than the lesson's: an attempt or a dial. */
+/**
+ * Draws a lesson's figure for a side run: the student's own attempt at a task, or the result of a
+ * slider (dial) that changes a setting.
+ */
 
 import { useEffect, useMemo } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -11,8 +14,9 @@ import { useEscapeKey, useLessonKeys } from './useLessonKeys';
 const NO_LAYERS: readonly string[] = [];
 
 interface Props {
+  /** The optional parts of the figure that are drawn. */
   readonly layers: readonly string[] | undefined;
-  /** Dims the picture, because it does not show what is being asked for. */
+  /** Dims the picture while it still shows an earlier result. */
   readonly isStale?: boolean;
   readonly onEscape: () => void;
 }

@@ -1,3 +1,5 @@
+/** The numbered buttons of a multiple-choice question. */
+
 import './question.css';
 import type { ReactNode } from 'react';
 import { findLessonCommand, getAnswerIndex, useKeyboard } from '../../hooks/keymap';
@@ -7,7 +9,7 @@ interface Props {
   readonly labels: readonly ReactNode[];
   /** The options that have been tried, and are wrong. */
   readonly excluded?: readonly number[];
-  /** The option that a phone has voted for. */
+  /** In a class vote, the option that this student has voted for. */
   readonly chosen?: number | undefined;
   /** False if another question on the screen has the digit keys. */
   readonly hasKeys?: boolean;
@@ -27,6 +29,7 @@ export function Choices({ labels, excluded = [], chosen, hasKeys = true, onChoos
     },
     choose,
     areKeysEnabled,
+    // The question gets a digit before the page's other shortcuts do.
     'first',
   );
   return (

@@ -1,4 +1,7 @@
-/** A lesson's dial: the figure shows a real run for each value that the student drags to. */
+/**
+ * The sliders after a lesson's summary, called its dial. For each combination of values (a
+ * `setting`), the lesson is simulated again, and the figure and a sentence show the result.
+ */
 
 import './lessonDial.css';
 import { useEffect, useMemo, useRef, useState } from 'react';
@@ -33,6 +36,7 @@ interface Props {
 /** The dial's runs are only queried. The lesson's own run and its branches do not change. */
 export default function LessonDial({ dial, hasNextLesson }: Props) {
   const { store, containerRef } = useOrrery();
+  const isEmbedded = Boolean(containerRef);
   const lessonContext = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
   const isPresenting = useOrreryState(({ view }) => view.presenting !== null);
@@ -44,17 +48,20 @@ export default function LessonDial({ dial, hasNextLesson }: Props) {
   // For each control, the settings that turning it alone reaches.
   const sweeps = listDialSweeps(dial, setting);
   const text = useRef<HTMLDivElement>(null);
-  useCaptionHeight(text, useDialCaptions(dial, result), false);
+  const shrinksLongText = false;
+  useCaptionHeight(text, useDialCaptions(dial, result), shrinksLongText);
   const panel = useRef<HTMLFieldSetElement>(null);
   useEffect(() => panel.current?.querySelector('input')?.focus({ preventScroll: true }), []);
 
+  /** Returns to the lesson's summary. */
   function close(): void {
     lessonContext.lessonPlayback.playbackStore.setState({ isDialOpen: false });
     requestAnimationFrame(() => document.getElementById('stage')?.focus({ preventScroll: true }));
   }
+  /** Goes on to what follows the lesson. */
   function leave(): void {
     close();
-    if (!containerRef) lessonContext.lessonNavigation.next();
+    if (!isEmbedded) lessonContext.lessonNavigation.next();
   }
   /**
    * A presenter's clicker has only Next and Back. They turn the first control, and leave at its
@@ -82,7 +89,7 @@ export default function LessonDial({ dial, hasNextLesson }: Props) {
   const hasScene = result !== undefined && 'scene' in result;
   return (
     <LessonContext value={context}>
-      {!containerRef && <LessonBar />}
+      {!isEmbedded && <LessonBar />}
       <div ref={text} className="step-text dial-text" id="narration" lang={lang}>
         <p>
           <b>
@@ -124,7 +131,7 @@ export default function LessonDial({ dial, hasNextLesson }: Props) {
           <button type="button" className="btn" onClick={close}>
             {labels.backToSummary}
           </button>
-          {!containerRef && (
+          {!isEmbedded && (
             <button type="button" className="btn next primary" onClick={leave}>
               {nextLabel}
             </button>

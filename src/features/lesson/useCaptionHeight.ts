@@ -61,7 +61,10 @@ export function useCaptionHeight(
   }, [box, captions, shrinksLongText]);
 }
 
-/** The copies leave the page before it is painted, because later captions give answers away. */
+/**
+ * Measures a temporary copy of each caption. The copies are removed before the page is painted,
+ * because later captions give answers away.
+ */
 function measureCaptions(
   box: HTMLElement,
   captions: readonly Caption[],

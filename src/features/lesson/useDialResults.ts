@@ -1,3 +1,5 @@
+/** Simulates the settings of a lesson's sliders in the background, and caches the results. */
+
 import { sum } from 'd3-array';
 import { useEffect, useRef, useState } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
@@ -8,8 +10,8 @@ import { type DialSetting, type LessonDial, listDialSweeps } from '../../scenari
  * Returns a function that looks up the simulated result of a dial's setting.
  *
  * The current setting is computed first, and then those that one control reaches, nearest first.
- * They place the marks, and are ready when the thumb arrives. Only one run is requested at a time,
- * so a fast drag leaves no queue behind.
+ * Those are needed to mark where the outcome flips, and are then ready before the slider gets there.
+ * Only one run is requested at a time, so a fast drag leaves no queue behind.
  */
 export function useDialResults(
   dial: LessonDial,

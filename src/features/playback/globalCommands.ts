@@ -1,4 +1,6 @@
-/** The handlers of the commands that work on every page. They are part of the first download. */
+/**
+ * The handlers of the keyboard shortcuts that work on every page. They are part of the first load.
+ */
 
 import type { GlobalCommand } from '../../hooks/keymap';
 import { closeWhy } from '../../store/actions/diagnosis';
@@ -20,6 +22,7 @@ export const GLOBAL_HANDLERS: Readonly<Record<GlobalCommand, CommandHandler>> = 
   motion: createViewCommand(({ reducedMotion }) => ({ reducedMotion: !reducedMotion })),
   palette: createViewCommand(({ paletteOpen }) => ({ paletteOpen: !paletteOpen })),
   speaker: ({ store }) => openSpeakerWindow(store),
+  // A student who follows a class cannot start one.
   class: createViewCommand(({ role }) => (role === 'follower' ? {} : { classroom: 'class' })),
   present: createViewCommand(togglePresenting),
   qr({ store, session }) {
@@ -63,7 +66,10 @@ function dismissTopmost({ store }: CommandContext): void {
   }
 }
 
-/** A selection is cleared first, unless it is the node whose inside the stage shows. */
+/**
+ * Whether Escape closes a component's detail view and returns to the cluster's map. It clears a
+ * selection first, unless the view is that of a node, which needs the node to stay selected.
+ */
 function canGoBackToMap(state: State): boolean {
   const panel = getStagePanel(state);
   return (

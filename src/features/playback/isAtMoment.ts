@@ -1,3 +1,5 @@
+/** Compares the run's current position with a target, given as a time or a count of events. */
+
 import type { SeekTarget } from '../../player/types';
 import type { State } from '../../store/store';
 
@@ -6,7 +8,7 @@ export function isAtMoment(
   { instant, run }: Pick<State, 'instant' | 'run'>,
   moment: SeekTarget,
 ): boolean {
-  // A named moment, such as the poster's, is known only to the player.
+  // A target that is a name, such as `poster`, can be resolved only by the simulation's worker.
   if (typeof moment !== 'object') return false;
   if ('at' in moment && moment.at === instant.at) return true;
   if (!('eventCount' in moment) || moment.eventCount === undefined) return false;

@@ -1,6 +1,7 @@
 /**
- * The picture and transcript that a tab showed before its reload. It is a disposable cache: one
- * that is from another build, run or moment, or is damaged, counts as absent.
+ * Caches the cluster's picture and the terminal's transcript in sessionStorage, so that a reload
+ * can show them while the run is computed again. A cache from another build, run or moment, or a
+ * damaged one, counts as absent.
  */
 
 import type { TranscriptEntry } from '../../player/types';

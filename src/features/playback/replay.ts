@@ -1,6 +1,6 @@
 /**
- * Keeps a picture on screen while a run replays its saved actions. That is the one stored before a
- * reload if there is one, and otherwise the latest that the replay has computed.
+ * Keeps a picture of the cluster on screen while a run is computed again from its saved actions. It
+ * is the picture stored before a reload if there is one, and otherwise the latest computed so far.
  */
 
 import type { Orrery } from '../../hooks/useOrrery';
@@ -26,7 +26,7 @@ export function showReplays({ store, session }: Pick<Orrery, 'store' | 'session'
     const wasStored = pictureSource === 'stored';
     pictureSource = null;
     if (playback.state === 'loading') {
-      // A line that has waited for the replay brings its own transcript.
+      // While a command is waiting, the stored transcript stays until that command replaces it.
       if (!consoleStore.getState().isBusy) forgetTranscript();
     } else if (wasStored && instant.eventCount === 0) {
       // A stopped replay must not leave a picture of a moment that it has not reached.

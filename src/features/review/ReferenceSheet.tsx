@@ -1,3 +1,5 @@
+/** The reference tables at the end of a chapter's review page. */
+
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Chapter } from '../home/lessonPath';
 import { formatTerms } from '../lesson/summaryTexts';

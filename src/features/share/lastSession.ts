@@ -14,7 +14,7 @@ const CLUSTERS = ['playground', 'two-nodes', 'empty-machines', 'bare-machines'];
 /** A longer link would take the room that labs need for their work. */
 const MAX_LINK_CHARS = 500_000;
 const MAX_SESSIONS = 5;
-/** For all links of one cluster. Two of the longest fit. */
+/** The limit for all links of one playground together. */
 const MAX_CLUSTER_CHARS = 2 * MAX_LINK_CHARS;
 
 export interface SavedSession {
@@ -42,6 +42,7 @@ export function getSessionCluster({ place, run, view }: State): string | null {
     : null;
 }
 
+/** Whether any branch of the run has an action of the user's. */
 export function hasOwnBranch({ branches }: State): boolean {
   return branches.list.some(({ actions }) => actions.length > 0);
 }
@@ -97,8 +98,8 @@ function hashActions(branches: readonly Branch[]): number {
 }
 
 /**
- * Saves after each change, and when the present has moved on. A link that is only viewed is not
- * saved. Returns a function that stops saving.
+ * Saves after each change, and when the present (the time at which the next command would run) has
+ * moved on. A link that is only viewed is not saved. Returns a function that stops saving.
  */
 export function saveLastSessions(store: Store): () => void {
   /** The latest save that has been started. */
@@ -113,7 +114,7 @@ export function saveLastSessions(store: Store): () => void {
     if (cluster === null || !hasEdited || !hasOwnBranch(state)) return;
     // While another run loads, the store has its place but still the earlier actions.
     if (playback.state === 'loading') return;
-    // During playback the cursor moves in every frame, so only a command's present counts.
+    // During playback the time moves in every frame. Following it would save constantly.
     const at = playback.state === 'playing' ? (steps.present ?? 0) : getPresentTime(state);
     const isSaved = latestSave?.branches === branches && at <= latestSave.at;
     if (isSaved) return;

@@ -1,4 +1,7 @@
-/** What a link resolves to, and the notices about a link that does not fit. */
+/**
+ * The result of opening a link (the page, its view settings and the run to load), and the notices
+ * about a link that is damaged, outdated or names something that does not exist.
+ */
 
 import type { LinkViewState } from '../../protocols/link/link';
 import { findPanel, type PanelName } from '../../scenario/panels';

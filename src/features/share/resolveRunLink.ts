@@ -71,6 +71,7 @@ export async function resolveBundled(
   if (target === null)
     return resolveHome(createMissingNotice(route.id, await library.list()), view);
   const resolution = await resolveRun(target.route, target.scenario, target.view, problems, raw);
+  // A link to an earlier revision opens that revision's document in place of the shipped scenario.
   const revised = target.revised && {
     route: { kind: 'custom', document: target.revised } as const,
   };
@@ -92,6 +93,7 @@ export async function resolveCustom(
   if ('scenario' in parsedDocument) {
     if (!isEngine2(view.engine))
       return resolveRun(route, parsedDocument.scenario, view, problems, raw);
+    // Links of engine 2 carry their document in an older format.
     const document = (await loadMigrations()).migrateOlderDocument(route.document);
     const migrated = readDocument(document);
     const { scenario } = 'scenario' in migrated ? migrated : parsedDocument;
@@ -183,6 +185,7 @@ async function resolveCurrentRun(
       detail: `there is no panel ${name}; write raft or net`,
     }),
   );
+  // Which of these settings the link itself names.
   const explicit = {
     lang: view.lang !== undefined,
     theme: view.theme !== undefined,
@@ -199,6 +202,7 @@ async function resolveCurrentRun(
   // The lesson's narration ends with the original run.
   const isPastLesson =
     scenario.lesson.length > 0 && actions.length === 0 && (view.t ?? 0) > scenario.until;
+  // A free run is shown without the lesson's narration and questions.
   const isFree = view.free ?? isPastLesson;
   return {
     place: isLesson
@@ -267,13 +271,15 @@ export function getInitialSeekTarget(
 ): OpenRunOptions['moment'] {
   if (k !== undefined) return { eventCount: k };
   if (t !== undefined) return { at: t };
+  // `poster` is the moment that the scenario names as its opening picture.
   if (lesson.length === 0) return 'poster';
   // The summary is at the instant of the last step.
   return { lessonStep: Math.min((step ?? 1) - 1, lesson.length - 1) };
 }
 
 /**
- * Whether the link has parameters that only Explore can show, such as a time, actions or panels.
+ * Whether the link has parameters that only the workspace (Explore) can show, and a lesson's page
+ * cannot, such as a time, actions or panels.
  */
 function needsExplore({
   t,

@@ -9,8 +9,9 @@ import { getRoundStep } from '../../viz/axis';
 import { useActiveQuestion, useLessonPlaybackState } from '../lesson/lessonContext';
 import { UsersBand } from './UsersBand';
 
+/** The strip needs only the users' requests, which the query returns with any list of charts. */
 const NO_CHARTS = [] as const;
-const MIN_AXIS_MICROS = 50e6;
+const MIN_AXIS_MICROS = 50_000_000;
 
 export default function LessonBand() {
   const { store } = useOrrery();
@@ -30,7 +31,7 @@ export default function LessonBand() {
       to={Math.min(end, axisEnd)}
       cursor={cursor}
       showsFuture={false}
-      // An explanation would answer the question.
+      // Selecting a failure explains it, which would give away the answer to an open question.
       onFailure={({ event }) => {
         if (!isAsking) select(store, { kind: 'event', id: event });
       }}
@@ -38,7 +39,7 @@ export default function LessonBand() {
   );
 }
 
-/** A scene knows only its key moments, so the counts between them come from the samples. */
+/** Adds up the sampled counts until `cursor`. A lesson's scene has totals only at its key moments. */
 function sumUntil(view: ChartsView | null, cursor: number) {
   const sampleCount = view?.times.filter((at) => at <= cursor).length ?? 0;
   const sumPast = (counts: readonly number[] = []) => sum(counts.slice(0, sampleCount));

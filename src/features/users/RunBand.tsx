@@ -10,7 +10,7 @@ import { canAskWhy, useChartsView, useDashedView } from '../../views/metrics/use
 import { UsersBand } from './UsersBand';
 import { useUserTotals } from './useUserTotals';
 
-/** The band needs only the users' requests, which every answer has. */
+/** The strip needs only the users' requests, which the query returns with any list of charts. */
 const NO_CHARTS = [] as const;
 
 export default function RunBand() {
@@ -24,7 +24,7 @@ export default function RunBand() {
   const totals = useUserTotals();
 
   function showFailure(failure: FailedRequest): void {
-    // A lab's cursor cannot go into its setup.
+    // A lab hides the time before the student's work starts.
     const at = Math.max(failure.at, labRules?.start ?? 0);
     if (canAskWhy(store.getState())) askWhy(store, failure.subject, { at });
     else session.look({ at });

@@ -2,7 +2,10 @@ import './users.css';
 import { describeStandsFor } from '../../explain/standsFor';
 import { useOrreryState } from '../../hooks/useOrrery';
 
-/** Says that a worker or an object stands for many, if the scenario multiplies any. */
+/**
+ * A scenario can model a large cluster by letting one node or object stand for many. This note says
+ * so, and is absent from other scenarios.
+ */
 export function ScaleNote() {
   const lang = useOrreryState(({ view }) => view.lang);
   const standsFor = useOrreryState(({ run }) => run?.input.scenario.cluster.kube?.standsFor);

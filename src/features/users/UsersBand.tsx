@@ -1,4 +1,7 @@
-/** The Users band: the counts so far, and the served and failed requests over time. */
+/**
+ * A strip that shows how the cluster's simulated users fare: the totals of served and failed
+ * requests, and a bar chart of both over time.
+ */
 
 import './users.css';
 import { type ReactNode, useMemo } from 'react';
@@ -20,7 +23,9 @@ interface UsersBandProps {
   readonly from: number;
   readonly to: number;
   readonly cursor: number;
+  /** Whether bars after the cursor are drawn too. */
   readonly showsFuture: boolean;
+  /** Called when a bar with failures, or the count of them, is clicked. */
   onFailure(failure: FailedRequest): void;
   /** Follows the title. */
   readonly children?: ReactNode;

@@ -1,6 +1,6 @@
 /**
- * Shown under the action at which a chain of causes ends: whether a replay without it has removed
- * the problem, and buttons that go to the action or open that replay.
+ * Shown under the user's action that caused a problem: whether simulating the run again without it
+ * makes the problem go away (the proof), and buttons that go to the action or open that run.
  */
 
 import type { ActionOrigin } from '../../explain/why/types';

@@ -1,4 +1,4 @@
-/** At the top of a card: what is wrong with its subject, and where the chain of causes ends. */
+/** At the top of the inspector: what is wrong with the selected object, and its root causes. */
 
 import './why.css';
 import { useMemo } from 'react';
@@ -16,6 +16,7 @@ export default function CauseSummary({ id }: { readonly id: string }) {
   const subject = toSubject(id);
   // A chain may take a replay, so it is asked for again only when the problems have changed.
   const problemsKey = useMemo(() => JSON.stringify(problems), [problems]);
+  // A lab withholds its causes unless `reveals` is set.
   const chain = usePlayerQuery(
     'why',
     { subject, reveals: labRules !== undefined },
@@ -23,7 +24,8 @@ export default function CauseSummary({ id }: { readonly id: string }) {
   );
   if (chain?.verdict !== 'explained' && chain?.verdict !== 'unknown') return null;
   const { links } = chain;
-  // The summary skips from the symptom to the origins, each with the finding that it explains.
+  // The first link is the symptom, and a link with an `origin` is a root cause. The summary shows
+  // those, and the link that each root cause explains (its `parent`).
   const origins = links.filter(({ origin }) => origin !== undefined);
   const isExplainedByOrigin = (index: number) => origins.some(({ parent }) => parent === index);
   const shown = links.filter(
@@ -49,7 +51,10 @@ export default function CauseSummary({ id }: { readonly id: string }) {
   );
 }
 
-/** The Machines view selects a component's container, and a machine by its kubelet. */
+/**
+ * Maps a selected id to the one that problems are reported for: a kubelet to its machine, and a
+ * container to the control plane component in it, or else to its machine.
+ */
 function toSubject(id: string): string {
   const [kind, node = '', name] = id.split('/');
   if (kind === 'kubelet') return `machine/${node}`;

@@ -1,4 +1,7 @@
-/** A chain of causes as a numbered list. The map's discs have the same numbers. */
+/**
+ * Lists a chain of causes, from a symptom back to its root causes. Each `link` is one cause, and
+ * has the same number as its marker on the cluster's map.
+ */
 
 import './why.css';
 import type { ReactNode } from 'react';
@@ -10,12 +13,12 @@ import { StepDisc } from '../../viz/StepDisc';
 import { CodeText } from '../labs/LabText';
 import { useCauseTexts } from './causeTexts';
 
-/** Of the removed lines, and of the added ones. */
+/** A change shows at most this many removed lines, and as many added ones. */
 const MAX_CHANGED_LINES = 4;
 
 interface Props {
   readonly links: readonly Link[];
-  /** What follows the command at the end of a branch. */
+  /** Renders extra content below a root cause that is a user's action. */
   readonly renderAction?: (action: ActionOrigin, link: Link) => ReactNode;
 }
 

@@ -1,4 +1,7 @@
-/** The number of problems, above the picture. While it is mounted, the page can ask why. */
+/**
+ * The button above the cluster's picture that counts its problems. While it is mounted, it also
+ * keeps the diagnosis up to date.
+ */
 
 import './why.css';
 import { useEffect } from 'react';

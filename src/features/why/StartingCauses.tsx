@@ -1,4 +1,4 @@
-/** For a lab's debrief: the chain of causes as it was when the student's work began. */
+/** Shown after a lab: the chain of causes of its fault, as it was when the student's work began. */
 
 import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';

@@ -120,6 +120,7 @@ function Answer({ question }: { readonly question: WhyQuestion }) {
   );
 }
 
+/** Whether the chain on screen already covers this problem, so that it is not listed again. */
 function isOnChain({ id, text, symptoms }: Problem, { symptom, links, sameCause }: Chain): boolean {
   return (
     symptoms.some((other) => other.id === symptom) ||

@@ -1,4 +1,7 @@
-/** Polls the player for the cluster's problems, and answers the user's "Why?" about one of them. */
+/**
+ * Polls the simulation's worker for the cluster's problems, and fetches the chain of causes when
+ * the user asks "Why?" about one of them.
+ */
 
 import type { Orrery } from '../../hooks/useOrrery';
 import { movePresent } from '../../store/actions/commandSteps';
@@ -15,7 +18,7 @@ import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors
 import type { State } from '../../store/store';
 import { clamp } from '../../viz/geometry';
 
-/** The first query loads the checks, which must not compete with the first picture. */
+/** The first query loads the diagnostic code, which must not delay the first picture. */
 const FIRST_DELAY_MS = 600;
 const PAUSED_DELAY_MS = 120;
 const PLAYING_DELAY_MS = { min: 1000, max: 5000 };
@@ -47,7 +50,10 @@ export function watchDiagnosis(orrery: Orrery): () => void {
   };
 }
 
-/** A chain names events, which mean something else after an undo or on another branch. */
+/**
+ * Whether the actions up to `at` have changed, as after an undo or on another branch. A chain of
+ * causes refers to events by number, so it is then no longer valid.
+ */
 function hasOtherPast(state: State, before: State, at: number): boolean {
   if (state.run?.input.actions === before.run?.input.actions) return false;
   const formatPast = ({ run }: State) =>
@@ -81,6 +87,7 @@ function pollProblems({ store, session, labRules }: Orrery): () => void {
     isQuerying = true;
     hasAsked = true;
     const startedAt = performance.now();
+    // A lab withholds its problems without `reveals`. Its page watches only once it may show them.
     const problems = await session
       .query('problems', { reveals: labRules !== undefined })
       // The run was replaced, or has crashed and shows its own error.
@@ -133,7 +140,7 @@ async function answerQuestion(orrery: Orrery, question: WhyQuestion): Promise<vo
   showAnswer(store, question, { proof });
 }
 
-/** Pauses at a moment. The next command still follows the latest one. */
+/** Pauses at a moment. Looking back does not move the time at which the next command runs. */
 export function showMoment({ store, session }: Orrery, at: number): void {
   const state = store.getState();
   if (at < state.instant.at) movePresent(store, getPresentTime(state));

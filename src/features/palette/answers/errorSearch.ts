@@ -13,6 +13,7 @@ const MIN_SHARE = 0.7;
 /** A shorter message counts as this long, so that it does not match every long query. */
 const MIN_MESSAGE_WORDS = 6;
 
+/** Returns a search that compares word stems, and gives the best matching labs first. */
 export function createErrorSearch(pages: readonly SearchPage[]): (query: string) => SearchPage[] {
   const messages = pages.flatMap((page) =>
     (page.errors ?? []).map((message, rank) => ({

@@ -1,4 +1,8 @@
-/** Questions about the HorizontalPodAutoscaler. */
+/**
+ * Self-test questions about the HorizontalPodAutoscaler. A topic makes one question for each
+ * combination of its parameters, and reads the answer from a simulated `experiment`. Times are in
+ * seconds.
+ */
 
 import { apply, command, createCluster, createWorkload, IMAGE } from './manifests';
 import { combine, createTopic, text } from './topic';

@@ -1,4 +1,8 @@
-/** Questions about what a few commands leave behind. */
+/**
+ * Self-test questions about what a few commands leave behind. A topic makes one question for each
+ * combination of its parameters, and reads the answer from a simulated `experiment`. Times are in
+ * seconds.
+ */
 
 import {
   act,
@@ -100,6 +104,9 @@ const podTemplateTopic = createTopic(
   }),
 );
 
+/** When the endpoints are counted: after the question's two lines. */
+const COUNT_SECOND = FIRST_LINE_SECOND + 2 * SECONDS_PER_LINE;
+
 const endpointsTopic = createTopic(
   'service-endpoints',
   combine([2, 3], ['web', 'db'], ['web', 'db']),
@@ -114,7 +121,7 @@ const endpointsTopic = createTopic(
         `web has ${replicas} ready pods with the label app=web. How many endpoints does the Service get?`,
         `web에는 레이블이 app=web인 준비된 파드가 ${replicas}개 있어요. 서비스의 엔드포인트는 몇 개가 될까요?`,
       ),
-      ...runLines(lines, [deployWeb(replicas), command(22, countEndpoints)]),
+      ...runLines(lines, [deployWeb(replicas), command(COUNT_SECOND, countEndpoints)]),
       readAnswer: readLastOutput,
     };
   },
@@ -167,6 +174,7 @@ const workQueueTopic = createTopic('work-queue', combine([1, 2, 3, 4], [2, 3]), 
       `While a controller’s only worker is busy with another object, you change ${count} of its ReplicaSets ${times} times each. How many keys wait in its queue?`,
       `컨트롤러의 유일한 워커가 다른 오브젝트를 처리하는 동안 레플리카셋 ${count}개를 ${times}번씩 바꿨어요. 큐에서 기다리는 키는 몇 개일까요?`,
     ),
+    // It ends before the worker has finished its 2 s with `busy`.
     experiment: { cluster: { ...createCluster(1), controllers }, timeline, seconds: 41.5 },
     readAnswer: (get) => get('queues.replicaset-controller.waiting'),
   };
@@ -184,6 +192,7 @@ const levelTriggeredTopic = createTopic(
       sizes.map((size) => `kubectl scale deployment web --replicas=${size}`),
       [
         deployWeb(1),
+        // The two lines run at seconds 10 and 16.
         act(9, 'crash', 'controller-manager'),
         act(18, 'restart', 'controller-manager'),
       ],

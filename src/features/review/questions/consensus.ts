@@ -1,4 +1,8 @@
-/** Questions about etcd's log, terms and backups, and about what replication costs and loses. */
+/**
+ * Self-test questions about etcd's log, terms and backups, and about what replication costs and
+ * loses. A topic makes one question for each combination of its parameters, and reads the answer
+ * from a simulated `experiment`. Times are in seconds.
+ */
 
 import { act } from './manifests';
 import { partition } from './replication';
@@ -52,6 +56,7 @@ const logTopic = createTopic(
   'log-replication',
   combine([5, 7], [1, 2, 3]),
   (members, reachedFollowers) => {
+    // The write comes just after the cut, while e1 still leads. Its side has the reached followers.
     const cut = { ...partition('e', members, reachedFollowers + 1), at: '6s' };
     return {
       prompt: text(
@@ -115,6 +120,7 @@ const rejoinTopic = createTopic(
     ),
     at,
     readAnswer: (get) =>
+      // Compares each term with the leader's at second 5, when e3 is cut off.
       ['e1', 'e3'].map(
         (name) => get(`etcd.members.${name}.term`) !== get('etcd.members.e1.term', 5),
       ),
@@ -209,6 +215,7 @@ function askAboutSides(lesson: string, presets: readonly (keyof typeof STORES)[]
           [cut],
           20,
         ),
+        // The sides of a partition are named A (with n1) and B.
         readAnswer: (get) =>
           ['A', 'B'].map((side) => Number(get(`lab.store.${side}.write.ok`)) > 0),
       };

@@ -1,4 +1,8 @@
-/** Questions about what overloads an API server. */
+/**
+ * Self-test questions about what overloads an API server. A topic makes one question for each
+ * combination of its parameters, and reads the answer from a simulated `experiment`. Times are in
+ * seconds.
+ */
 
 import { createTopic, listKeys, text, YES_NO } from './topic';
 

@@ -1,4 +1,8 @@
-/** Questions about failovers, machines, certificates and upgrades. */
+/**
+ * Self-test questions about failovers, machines, certificates and upgrades. A topic makes one
+ * question for each combination of its parameters, and reads the answer from a simulated
+ * `experiment`. Times are in seconds.
+ */
 
 import {
   act,
@@ -11,6 +15,10 @@ import {
 } from './manifests';
 import { combine, createTopic, text } from './topic';
 
+const LEADER_CRASH_SECOND = 14;
+/** When a node's machine is stopped, deleted or cut off. */
+const NODE_FAULT_SECOND = 15;
+
 const failoverTopic = createTopic(
   'one-binary',
   combine([1, 2], [5, 30]),
@@ -20,7 +28,7 @@ const failoverTopic = createTopic(
       act(0.001, 'crash', 'controller-manager-2'),
       apply(6, createWorkload('Deployment', { replicas: 3 })),
       act(9, 'restart', 'controller-manager-2'),
-      act(14, 'crash', 'controller-manager-1'),
+      act(LEADER_CRASH_SECOND, 'crash', 'controller-manager-1'),
       { at: '14.5s', do: 'delete', object: 'pod', selector: 'app=web', first: deletedCount },
     ];
     return {
@@ -31,7 +39,7 @@ const failoverTopic = createTopic(
       experiment: {
         cluster: { ...createCluster(1), controllers: { replicas: 2 } },
         timeline,
-        seconds: 14 + waitSeconds,
+        seconds: LEADER_CRASH_SECOND + waitSeconds,
       },
       readAnswer: (get) => countPods(get, 'ready'),
     };
@@ -43,8 +51,8 @@ const cloudMachineTopic = createTopic(
   combine(['stop', 'delete'], [10, 90]),
   (to, waitSeconds) => {
     const timeline = [
-      { ...act(15, 'machine', 'node-2'), to },
-      command(15 + waitSeconds, 'kubectl get node node-2'),
+      { ...act(NODE_FAULT_SECOND, 'machine', 'node-2'), to },
+      command(NODE_FAULT_SECOND + waitSeconds, 'kubectl get node node-2'),
     ];
     return {
       prompt: text(
@@ -58,7 +66,7 @@ const cloudMachineTopic = createTopic(
       experiment: {
         cluster: { ...createCluster(2), cloud: {} },
         timeline,
-        seconds: 16 + waitSeconds,
+        seconds: NODE_FAULT_SECOND + waitSeconds + 1,
       },
       readAnswer: (get) => /NotFound|NotReady|Ready/.exec(readLastOutput(get))?.[0],
     };
@@ -71,7 +79,7 @@ const isolatedZoneTopic = createTopic(
   (podsPerZone, waitSeconds) => {
     const timeline = [
       apply(8, createWorkload('Deployment', { replicas: 3 * podsPerZone })),
-      act(15, 'isolate', 'node-3'),
+      act(NODE_FAULT_SECOND, 'isolate', 'node-3'),
     ];
     return {
       prompt: text(
@@ -82,7 +90,7 @@ const isolatedZoneTopic = createTopic(
       experiment: {
         cluster: createCluster(['a', 'b', 'c'].map((zone) => ({ zone }))),
         timeline,
-        seconds: 15 + waitSeconds,
+        seconds: NODE_FAULT_SECOND + waitSeconds,
       },
       readAnswer: (get) => get('reallyRunning.labels.app=web'),
     };
@@ -132,6 +140,7 @@ const upgradeTopic = createTopic('upgrades', combine([1, 2, 4]), (count) => {
     experiment: {
       cluster: { controlPlane: 1, nodes: 1 },
       timeline,
+      // Only `kubeadm upgrade`, the second command, takes minutes.
       seconds: count === 1 ? 30 : 150,
       kubeVersion: '1.36.3',
     },

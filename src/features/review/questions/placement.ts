@@ -1,4 +1,8 @@
-/** Questions about how many replicas the placement rules let run, all in one cluster. */
+/**
+ * Self-test questions about how many replicas the scheduling rules let run, all in one cluster. A
+ * topic makes one question for each combination of its parameters, and reads the answer from a
+ * simulated `experiment`. Times are in seconds.
+ */
 
 import type { LocalizedText } from '../../../i18n/text';
 import {
