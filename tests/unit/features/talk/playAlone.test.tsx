@@ -1,0 +1,93 @@
+// @vitest-environment happy-dom
+
+import { act } from 'react';
+import { afterEach, expect, test, vi } from 'vitest';
+import { playAlone } from '../../../../src/features/talk/playAlone';
+import { readPlayedTalk, updatePlayedTalk } from '../../../../src/features/talk/playedTalks';
+import { SlidePage } from '../../../../src/features/talk/SlidePage';
+import { SLIDES } from '../../../../src/features/talk/story/slides';
+import { TalkNext } from '../../../../src/features/talk/TalkNext';
+import TalkProgress from '../../../../src/features/talk/TalkProgress';
+import { parseTalkAddress } from '../../../../src/features/talk/talkLinks';
+import type { Orrery } from '../../../../src/hooks/useOrrery';
+import type { Talk } from '../../../../src/protocols/talk';
+import { createOrreryStore, type State } from '../../../../src/store/store';
+import { partial } from '../../../support/partial';
+import { renderAlone } from '../../../support/renderAlone';
+
+const NAME = 'first-hour';
+/** Two chapters, each of which has the same lab. */
+const TALK: Talk = {
+  version: 1,
+  title: '',
+  parts: [
+    { kind: 'slide', target: 'shop', minutes: 1 },
+    { kind: 'lab', target: 'drain', minutes: 1 },
+    { kind: 'slide', target: 'build', minutes: 1 },
+    { kind: 'lab', target: 'drain', minutes: 1 },
+  ],
+};
+
+function createPageAt(index: number) {
+  const talk = { ...TALK, index, alone: { name: NAME, payload: NAME } };
+  const open = vi.fn<Orrery['address']['open']>();
+  return { ...partial<Orrery>({ address: { open } }), store: createOrreryStore({ talk }), open };
+}
+
+afterEach(() => localStorage.clear());
+
+test.each([
+  ['slide/shop', { page: 'slide', id: 'shop', isAnswered: false }],
+  ['slide/shop/answer', { page: 'slide', id: 'shop', isAnswered: true }],
+  ['first-hour', { page: 'play', source: 'first-hour', chapter: null }],
+  ['first-hour/3', { page: 'play', source: 'first-hour', chapter: 2 }],
+  ['first-hour-50', { page: 'plan', source: 'first-hour-50' }],
+  ['first-hour-50/play', { page: 'play', source: 'first-hour-50', chapter: null }],
+])('#/talk/%s opens %j', (payload, address) => {
+  expect(parseTalkAddress(payload)).toEqual(address);
+});
+
+test.each([
+  { part: 'lab drain', start: null, index: 3, link: '#/lab/drain?seed=2' },
+  { part: 'lab removed', start: null, index: 2, link: '#/talk/slide/build' },
+  { part: 'lab drain', start: 0, index: 0, link: '#/talk/slide/shop' },
+])('after $part in the second chapter, a start at $start opens part $index', (row) => {
+  updatePlayedTalk(NAME, { part: row.part, chapter: 1, link: '#/lab/drain?seed=2' });
+  const page = createPageAt(0);
+  playAlone(page, TALK, NAME, row.start);
+  const parts = [...TALK.parts, { target: 'ending' }];
+  expect(page.open.mock.calls).toMatchObject([
+    [row.link, { view: { talk: { index: row.index, parts } } }],
+  ]);
+});
+
+test('the open part is stored, and opening another lab leaves the talk', () => {
+  const { store } = renderAlone(<TalkProgress />, createPageAt(3));
+  expect(readPlayedTalk(NAME)).toMatchObject({ part: 'lab drain', chapter: 1, isFinished: false });
+  const isInTalkAt = (id: string) => {
+    act(() => store.setState(partial<State>({ place: { page: 'lab', source: { id } } })));
+    return store.getState().view.talk !== null;
+  };
+  expect(['drain', 'other'].map(isInTalkAt)).toEqual([true, false]);
+});
+
+test('Continue opens the next part, and is absent from the last', async () => {
+  const page = createPageAt(1);
+  await renderAlone(<TalkNext />, page).click('button');
+  expect(page.open).toHaveBeenCalledExactlyOnceWith('#/talk/slide/build', expect.anything());
+  expect(renderAlone(<TalkNext />, createPageAt(3)).listTexts('button')).toEqual([]);
+});
+
+test("a slide marks the chosen and the right option, and records only the student's first choice", async () => {
+  const slide = SLIDES.build ?? expect.fail();
+  const { listTexts, click } = renderAlone(
+    <SlidePage id="build" slide={slide} isAnswered={false} />,
+    createPageAt(2),
+  );
+  await click('[data-option="1"]');
+  await click('[data-option="2"]');
+  expect(listTexts('[data-option] b')).toEqual(['1', '✕', '✓']);
+  expect(readPlayedTalk(NAME).answers).toMatchObject([
+    { part: 'slide build', chosen: 'etcd', isRight: false },
+  ]);
+});

@@ -1,0 +1,120 @@
+// @vitest-environment happy-dom
+
+import { act } from 'react';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import type { ActionOrigin, Problem } from '../../../../src/explain/why/types';
+import { ActionControls } from '../../../../src/features/why/ActionControls';
+import ProblemCount from '../../../../src/features/why/ProblemCount';
+import { showMoment, watchDiagnosis } from '../../../../src/features/why/watchDiagnosis';
+import type { Orrery } from '../../../../src/hooks/useOrrery';
+import { askWhy, showProblems } from '../../../../src/store/actions/diagnosis';
+import { createOrreryStore, type State } from '../../../../src/store/store';
+import { partial } from '../../../support/partial';
+import { renderAlone } from '../../../support/renderAlone';
+
+const PROBLEMS = partial<Problem[]>([{ id: 'first' }, { id: 'second' }]);
+const CHAIN = { symptom: 'first', actions: [{ event: 7 }] };
+const RESPONSES: Record<string, unknown> = { problems: PROBLEMS, why: CHAIN, whyProof: 'proof' };
+
+/** A run that is paused at time 100. */
+function createPausedRun() {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const store = createOrreryStore();
+  store.setState(partial<State>({ playback: { state: 'paused' }, instant: { at: 100 } }));
+  const query = vi.fn(async (name: string) => RESPONSES[name]);
+  const session = { query, look: vi.fn() } as unknown as Orrery['session'];
+  const moveCursor = (at: number) => store.setState(partial<State>({ instant: { at } }));
+  return { orrery: partial<Orrery>({ store, session }), store, query, moveCursor };
+}
+
+test('problems are queried again only after the cursor has moved, and cleared at the end', async () => {
+  const { orrery, store, query, moveCursor } = createPausedRun();
+  const stop = watchDiagnosis(orrery);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(query).toHaveBeenCalledExactlyOnceWith('problems', { reveals: false });
+  expect(store.getState().diagnosis.problems).toEqual(PROBLEMS);
+  moveCursor(200);
+  await vi.advanceTimersByTimeAsync(200);
+  expect(query).toHaveBeenCalledTimes(2);
+  stop();
+  expect(store.getState().diagnosis.problems).toBeNull();
+});
+
+test.each([
+  { isPinned: false, cursor: 200, askedAt: 200 },
+  { isPinned: false, cursor: 50, askedAt: 100 },
+  { isPinned: true, cursor: 200, askedAt: 100 },
+])(
+  'a question (pinned: $isPinned) is about $askedAt once the cursor is at $cursor',
+  async (row) => {
+    const { orrery, store, moveCursor } = createPausedRun();
+    onTestFinished(watchDiagnosis(orrery));
+    askWhy(store, 'first', { at: 100, isPinned: row.isPinned });
+    moveCursor(row.cursor);
+    await vi.advanceTimersByTimeAsync(1);
+    expect(store.getState().diagnosis).toMatchObject({
+      question: { at: row.askedAt },
+      chain: CHAIN,
+      proof: 'proof',
+    });
+  },
+);
+
+test.each([
+  { actionAt: 100, isDropped: true },
+  { actionAt: 101, isDropped: false },
+])(
+  'a new action at $actionAt drops a question about 100: $isDropped',
+  ({ actionAt, isDropped }) => {
+    const { orrery, store } = createPausedRun();
+    const setActions = (actions: { at: number }[]) => {
+      const scenario = { cluster: { kube: null, lab: null }, panels: [] };
+      store.setState(partial<State>({ run: { input: { scenario, actions } } }));
+    };
+    setActions([]);
+    onTestFinished(watchDiagnosis(orrery));
+    askWhy(store, 'first');
+    setActions([{ at: actionAt }]);
+    expect(store.getState().diagnosis.question === undefined).toBe(isDropped);
+  },
+);
+
+test('showing an earlier moment keeps the time of the next command', () => {
+  const { orrery, store } = createPausedRun();
+  showMoment(orrery, 100);
+  showMoment(orrery, 40);
+  expect(orrery.session.look).toHaveBeenCalledExactlyOnceWith({ at: 40 });
+  expect(store.getState().steps.present).toBe(100);
+});
+
+test.each([
+  { count: 1, subject: 'first' },
+  { count: 2, subject: undefined },
+])('a click on $count problems asks about $subject', async ({ count, subject }) => {
+  const { orrery, store } = createPausedRun();
+  const { click } = renderAlone(<ProblemCount />, orrery);
+  act(() => showProblems(store, PROBLEMS.slice(0, count)));
+  await click('button');
+  const { view, diagnosis } = store.getState();
+  expect([view.dock, diagnosis.question?.subject]).toEqual(['why', subject]);
+});
+
+test.each([
+  { isLast: true, labStart: null, buttons: ['Go to that moment', 'Replay without it'] },
+  { isLast: false, labStart: null, buttons: ['Go to that moment'] },
+  { isLast: true, labStart: 10, buttons: ['Go to that moment'] },
+  { isLast: true, labStart: 11, buttons: [] },
+])('an action at 10 (last: $isLast, lab from: $labStart) has the buttons $buttons', (row) => {
+  const action = partial<ActionOrigin>({ at: 10 });
+  const store = createOrreryStore();
+  const proof = { actions: [], text: { en: 'The problem is gone.' } };
+  store.setState(
+    partial<State>({ diagnosis: { question: { at: 20 }, chain: { actions: [action] }, proof } }),
+  );
+  const { listTexts } = renderAlone(
+    <ActionControls action={action} isLast={row.isLast} />,
+    partial<Orrery>({ store, ...(row.labStart !== null && { labRules: { start: row.labStart } }) }),
+  );
+  expect(listTexts('button')).toEqual(row.buttons);
+});
