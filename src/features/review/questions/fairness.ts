@@ -9,6 +9,7 @@ import { createTopic, listKeys, text, YES_NO } from './topic';
 const LIST_PODS = { verb: 'list', resource: 'pods', every: '10s' };
 
 /** What an agent on every node asks of the API server, and how the question says it. */
+/** The keys are part of the questions' ids, which browsers have stored. */
 const AGENTS = {
   all: {
     request: LIST_PODS,
@@ -28,7 +29,7 @@ const AGENTS = {
       '10초마다 전체 파드 목록을 500개씩 나눠 요청해요',
     ),
   },
-  ownNode: {
+  own: {
     request: { ...LIST_PODS, fieldSelector: 'spec.nodeName=node-a' },
     description: text(
       "lists its own node's pods every 10 s",
