@@ -40,15 +40,18 @@ export function listLessonChanges(
   return [...stepChanges, ...summaryChanges, ...attemptChanges];
 }
 
-/** Returns one line for each answer and shown output that differs. New questions have none. */
+/**
+ * Returns one line for each answer and shown output that differs, and for each question that is
+ * gone, because students' saved mistakes name a question by its id.
+ */
 export function listSelfTestChanges(
   recorded: Readonly<Record<string, SelfTestRecord>>,
   current: Readonly<Record<string, SelfTestRecord>>,
 ): string[] {
-  return Object.entries(current).flatMap(([id, [answer, output]]) => {
-    const before = recorded[id];
-    if (before === undefined) return [];
-    const [recordedAnswer, recordedOutput] = before;
+  return Object.entries(recorded).flatMap(([id, [recordedAnswer, recordedOutput]]) => {
+    const record = current[id];
+    if (record === undefined) return `self-test ${id}: the question is gone, or has another id`;
+    const [answer, output] = record;
     return listValueChanges(
       { 'the answer': recordedAnswer, 'the output': recordedOutput },
       { 'the answer': answer, 'the output': output },

@@ -49,11 +49,12 @@ test('changed values, outputs and results of buttons are listed, and new values 
   ]);
 });
 
-test('a self-test lists changed answers, but not new or removed questions', () => {
+test('a self-test lists changed answers and removed questions, but not new ones', () => {
   const before = { same: ['1'], changed: ['true', 'x'], removed: ['2'] };
   const after = { same: ['1'], changed: ['false', 'x'], added: ['3'] };
   expect(listSelfTestChanges(before, after)).toEqual([
     'self-test changed: the answer was "true", and is now "false"',
+    'self-test removed: the question is gone, or has another id',
   ]);
 });
 
