@@ -326,7 +326,7 @@ function describeInvalidManifest(
 }
 
 /** The manifests of the control plane, which `checkManifest` looks at. */
-const COMPONENT_MANIFEST = /\/(kube-[a-z-]+|etcd)\.yaml$/;
+const COMPONENT_MANIFEST = /\/(kube-(apiserver|scheduler|controller-manager)|etcd)\.yaml$/;
 
 /** Checks the static pods that are no components, and the probes of those that are. */
 export function checkStaticPods(scope: Scope, kubelet: KubeletState): Finding[] {

@@ -66,9 +66,14 @@ function checkMemberProcess(scope: Scope, entity: string): Finding | null {
 /** For a member that an API server still dials, although it is no longer in the cluster. */
 export function checkRemoval(scope: Scope, entity: string): Finding | null {
   const { starts = 0 } = scope.getState<MemberState>(entity) ?? {};
-  const removal = starts > 0 && findRequest(scope, ({ op }) => op === 'memberRemove');
+  if (starts === 0) return null;
+  const name = getNameFromId(entity);
+  // A request may give the member's ID instead of its name.
+  const removal =
+    findRequest(scope, ({ op, member }) => op === 'memberRemove' && member === name) ??
+    findRequest(scope, ({ op }) => op === 'memberRemove');
   if (!removal) return null;
-  const text = WHY_TEXTS.memberRemoved(getNameFromId(entity));
+  const text = WHY_TEXTS.memberRemoved(name);
   const listSuspects = () => ({ certain: suspectEvent(scope, removal.id, entity) });
   return { id: `removed:${entity}`, subject: entity, text, listSuspects };
 }
