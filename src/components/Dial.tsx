@@ -26,7 +26,10 @@ interface DialProps<T> {
   readonly onRelease?: (value: T) => unknown;
   /** Whether a pause during a drag also counts as a release, so that the picture follows it. */
   readonly releasesOnPause?: boolean;
-  /** Where the outcome flips. An empty list keeps the room for a mark that is being computed. */
+  /**
+   * Labeled ticks at the values where the setting's effect changes. An empty list keeps the room
+   * for a tick that is being computed.
+   */
   readonly marks?: readonly DialStop<T>[];
   /** Whether the picture does not show the result of `value` yet. */
   readonly isPending?: boolean;
@@ -36,7 +39,7 @@ interface DialProps<T> {
 }
 
 /** Keys and screen readers have no release, so a pause of this length stands for it. */
-const REST_MS = 300;
+const RELEASE_PAUSE_MS = 300;
 /** Keys that move the thumb, and must not also move the run or turn a lesson's page. */
 const THUMB_KEYS = /^(Arrow|Home$|End$)/;
 
@@ -117,25 +120,25 @@ function useHeldValue<T>(props: DialProps<T>) {
   const gesture = useRef<{ readonly from: T; readonly to: T } | null>(null);
   /** Set while a pointer is down. Aborting it removes the window's listeners. */
   const pointerListeners = useRef<AbortController | null>(null);
-  const restTimer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const pauseTimer = useRef<ReturnType<typeof setTimeout>>(undefined);
   /** Tells whether another release has happened while `onRelease` was pending. */
   const releaseCount = useRef(0);
   useEffect(
     () => () => {
-      clearTimeout(restTimer.current);
+      clearTimeout(pauseTimer.current);
       pointerListeners.current?.abort();
     },
     [],
   );
 
   async function release(): Promise<void> {
-    clearTimeout(restTimer.current);
+    clearTimeout(pauseTimer.current);
     const endedGesture = gesture.current;
     if (endedGesture === null) return;
     gesture.current = null;
     const releaseNumber = ++releaseCount.current;
     const { onRelease, valueText, stops } = latestProps.current;
-    // A value between two stops differs from both.
+    // If the real value lies between two stops, releasing at either of them changes it.
     const isBetweenStops = valueText !== undefined && stops.every(({ text }) => text !== valueText);
     try {
       if (endedGesture.to !== endedGesture.from || isBetweenStops)
@@ -151,13 +154,13 @@ function useHeldValue<T>(props: DialProps<T>) {
     if (props.onRelease === undefined) return;
     gesture.current = { from: gesture.current?.from ?? heldValue ?? props.value, to };
     setHeldValue(to);
-    clearTimeout(restTimer.current);
+    clearTimeout(pauseTimer.current);
     if (pointerListeners.current === null || props.releasesOnPause)
-      restTimer.current = setTimeout(release, REST_MS);
+      pauseTimer.current = setTimeout(release, RELEASE_PAUSE_MS);
   }
 
   function grab(): void {
-    clearTimeout(restTimer.current);
+    clearTimeout(pauseTimer.current);
     pointerListeners.current?.abort();
     pointerListeners.current = new AbortController();
     const letGo = ({ type }: Event) => {
