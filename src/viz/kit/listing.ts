@@ -1,4 +1,6 @@
-/** A listing: a titled sheet of sentences and lines of code, some of them marked and attributed. */
+/**
+ * A listing: a titled sheet of sentences and lines of code. A row can be highlighted and tagged.
+ */
 
 import { sumBy } from '../../sim/kernel/lists';
 import { type Area, area } from '../geometry';
@@ -36,6 +38,8 @@ const MAX_WRAPPED_LINES = 8;
 const PADDING = 6;
 const GAP = 1.5;
 const FONT_SIZE = BASE_FONT_SIZE;
+/** Above and below a row that wraps. */
+const WRAPPED_PADDING = 3;
 
 type DrawnRow = ListingRow & { readonly mark: Mark };
 
@@ -57,6 +61,7 @@ export function createListingMarks(
     const text = describeRest(rows.length - kept.length);
     rows = [...kept, createRow({ text, style: 'quiet', isCode: true }, 'rest')];
   }
+  // Both ends have twice the padding, and one more separates the title from the tag.
   const titleWidth = bounds.width - 5 * PADDING - measureText(tag, FONT_SIZE);
   const title = truncateEnd(listing.title, TITLE_FONT_SIZE, titleWidth, 'strong');
   const sheetBounds = { ...bounds, height: measureSheet(rows) };
@@ -107,7 +112,11 @@ function createRowMark(row: ListingRow, item: KitItem, width: number): Mark {
         { id: '', paragraphs: [[text, style]] },
         area(0, 0, textWidth, MAX_WRAPPED_LINES * LINE_HEIGHT),
       );
-  const lines = wrapped?.texts?.map((line) => ({ ...line, x: PADDING, y: line.y + 3 })) ?? [
+  const lines = wrapped?.texts?.map((line) => ({
+    ...line,
+    x: PADDING,
+    y: line.y + WRAPPED_PADDING,
+  })) ?? [
     markText(
       truncateEnd(text, FONT_SIZE, textWidth, style),
       PADDING,
@@ -116,7 +125,7 @@ function createRowMark(row: ListingRow, item: KitItem, width: number): Mark {
       style,
     ),
   ];
-  const height = wrapped ? wrapped.height + 6 : LINE_HEIGHT;
+  const height = wrapped ? wrapped.height + 2 * WRAPPED_PADDING : LINE_HEIGHT;
   return createKitMark('row', item, tone ?? 'muted', area(0, 0, width, height), {
     body: { radius: 3, ...(tone && { fill: 'wash' }) },
     texts: [
