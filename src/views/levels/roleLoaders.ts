@@ -1,4 +1,7 @@
-/** Loads a role's pictures and texts with its first level. */
+/**
+ * A role is the component that a student plays in a level. Its drawings and texts are loaded only
+ * when one of its levels is opened.
+ */
 
 import { lazyImport } from '../../hooks/lazyModule';
 import type { Role } from '../../scenario/levels/level';

@@ -1,7 +1,8 @@
 /**
  * In a level, the student makes the decisions of one component: the role. Each role supplies two
  * drawings and their sentences. The board shows what the component knows while it decides. The
- * picture shows the whole cluster afterwards, in the reveal and beside the real component's result.
+ * picture shows the whole cluster afterwards: in the reveal, which replays what the student's moves
+ * caused, and in the comparison with the real component's result.
  */
 
 import type { Lang } from '../../i18n/text';

@@ -1,3 +1,5 @@
+/** Drag and drop in a level's drawing, such as of a pod onto a node. A mark is a drawn shape. */
+
 import { type PointerEvent, useMemo, useState } from 'react';
 import { getPointerPosition } from '../../hooks/useSize';
 import { area, containsArea, type Point } from '../../viz/geometry';

@@ -1,3 +1,5 @@
+/** Animates the shapes (marks) of a level's drawing when its layout changes. */
+
 import { useLayoutEffect, useRef, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { interpolateMarks } from '../../viz/interpolateMarks';

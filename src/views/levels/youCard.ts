@@ -11,6 +11,9 @@ import { measureText } from '../../viz/text';
 export const YOU_CARD_HEADER = 30;
 
 const CLOCK_WAITS = { en: 'The clock waits for you', ko: '고를 때까지 시간이 멈춰요' };
+const CLOCK_RIGHT_MARGIN = 14;
+/** `margins` is the space left and right of the title together. */
+const TITLE = { fontSize: 15, margins: 24 };
 
 interface YouCard {
   /** Such as `You: kube-scheduler`. */
@@ -25,9 +28,9 @@ export function layoutYouCard({ title, label, tone, lang }: YouCard, bounds: Are
   const card = createComponentMark({ id: 'you', label, name: title, tone, state: 'open' }, bounds);
   const clock = createLabelMark(
     { id: 'you/clock', text: CLOCK_WAITS[lang], style: 'right inverse' },
-    { x: bounds.x + bounds.width - 14, y: bounds.y + YOU_CARD_HEADER / 2 },
+    { x: bounds.x + bounds.width - CLOCK_RIGHT_MARGIN, y: bounds.y + YOU_CARD_HEADER / 2 },
   );
   // The note about the clock is left out if it would run into the title.
-  const titleEnd = bounds.x + 24 + measureText(title, 15, 'strong');
+  const titleEnd = bounds.x + TITLE.margins + measureText(title, TITLE.fontSize, 'strong');
   return clock.x > titleEnd ? [card, clock] : [card];
 }

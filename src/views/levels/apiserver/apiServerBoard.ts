@@ -1,4 +1,7 @@
-/** The API server's board: the request, beside what the server can check it against. */
+/**
+ * What the student sees while deciding as the API server (the board): the request, and what the
+ * server can check it against.
+ */
 
 import type {
   AccessBoard,
@@ -23,6 +26,21 @@ const VERSION_TITLE_HEIGHT = 26;
 /** Splits a label after its prefix, as in `pod-security.kubernetes.io/` and `enforce`. */
 const AFTER_SLASH = /(?<=\/)/;
 const PADDING = 12;
+const FONT_SIZE = { narrow: 12, wide: 15 };
+const STAGE_FONT_SIZE = { narrow: 11, wide: 13 };
+const SHEET_FONT_SIZE = { narrow: 10.5, admission: 14, update: 17 };
+const CLIENT_HEIGHT = { narrow: 60, wide: 84 };
+/** Between the client and the student's card. The arrow ends `tip` above the card. */
+const ARROW_GAP = { narrow: 14, wide: 28, tip: 2 };
+const STAGE_HEIGHT = { narrow: 22, wide: 28 };
+const GAP_BELOW_STAGES = { narrow: 6, wide: 18 };
+/** As multiples of the font size. */
+const TABLE_TITLE = { height: 1.7, centerY: 0.7 };
+const TABLE_ROW = { maxPitch: 46, narrowGap: 3, wideGap: 6 };
+const ADMISSION_SHEET = { lineCount: 2, bottomPadding: 6 };
+const VERSION_TITLE_Y = 10;
+const COLUMN_GAP = { narrow: 6, wide: 20 };
+const ROW_GAP = 4;
 
 /** The inside of the student's card. */
 interface Content extends Area {
@@ -36,9 +54,9 @@ export function layoutApiServerBoard(input: BoardInput<ApiServerBoard, unknown, 
   const { known } = turn;
   const { width, height, isNarrow } = canvas;
   const texts = apiServerLevelTexts[lang];
-  const fontSize = isNarrow ? 12 : 15;
-  const client = area(0, 0, width, isNarrow ? 60 : 84);
-  const cardTop = client.height + (isNarrow ? 14 : 28);
+  const fontSize = isNarrow ? FONT_SIZE.narrow : FONT_SIZE.wide;
+  const client = area(0, 0, width, isNarrow ? CLIENT_HEIGHT.narrow : CLIENT_HEIGHT.wide);
+  const cardTop = client.height + (isNarrow ? ARROW_GAP.narrow : ARROW_GAP.wide);
   const top = cardTop + YOU_CARD_HEADER + PADDING;
   const inside = area(PADDING, top, width - 2 * PADDING, height - top - PADDING);
   const content = { ...inside, isNarrow, fontSize, texts };
@@ -49,7 +67,7 @@ export function layoutApiServerBoard(input: BoardInput<ApiServerBoard, unknown, 
           `request: ${known.action} ${known.name} in ${known.namespace}`,
           `Authorization: Bearer ${known.token}`,
         ];
-  const route = [client.height, cardTop - 2].map((y) => ({ x: width / 2, y }));
+  const route = [client.height, cardTop - ARROW_GAP.tip].map((y) => ({ x: width / 2, y }));
   const you = { title: texts.you, label: texts.youSeeLabel, tone: 'apiserver', lang } as const;
   return [
     createClientMark(
@@ -66,7 +84,7 @@ export function layoutApiServerBoard(input: BoardInput<ApiServerBoard, unknown, 
 /** Authentication, authorization and admission in a row, above the facts that decide them. */
 function layoutChecks(board: AccessBoard | AdmissionBoard, content: Content): Mark[] {
   const { x, y, width, height, texts, isNarrow } = content;
-  const stageHeight = isNarrow ? 22 : 28;
+  const stageHeight = isNarrow ? STAGE_HEIGHT.narrow : STAGE_HEIGHT.wide;
   const stageWidth = (width + STAGE_GAP) / texts.stages.length - STAGE_GAP;
   // One move answers both authentication and authorization.
   const states =
@@ -83,10 +101,10 @@ function layoutChecks(board: AccessBoard | AdmissionBoard, content: Content): Ma
         state: states[i] ?? 'ahead',
       },
       area(x + i * (stageWidth + STAGE_GAP), y, stageWidth, stageHeight),
-      isNarrow ? 11 : 13,
+      isNarrow ? STAGE_FONT_SIZE.narrow : STAGE_FONT_SIZE.wide,
     ),
   );
-  const gap = stageHeight + (isNarrow ? 6 : 18);
+  const gap = stageHeight + (isNarrow ? GAP_BELOW_STAGES.narrow : GAP_BELOW_STAGES.wide);
   const below = { ...content, y: y + gap, height: height - gap };
   return [
     ...stages,
@@ -112,12 +130,15 @@ function layoutRules({ tokens, bindings, namespace }: AccessBoard, content: Cont
   ];
   return tables.flatMap(({ title, rows }, i) => {
     const { x, y, width, height } = isNarrow ? getRow(content, i) : getColumn(content, i);
-    const titleHeight = 1.7 * fontSize;
-    const rowPitch = Math.min(46, (height - titleHeight) / Math.max(1, rows.length));
+    const titleHeight = TABLE_TITLE.height * fontSize;
+    const rowPitch = Math.min(
+      TABLE_ROW.maxPitch,
+      (height - titleHeight) / Math.max(1, rows.length),
+    );
     return [
       createLabelMark(
         { id: `table/${i}`, text: title, style: 'strong' },
-        { x, y: y + 0.7 * fontSize },
+        { x, y: y + TABLE_TITLE.centerY * fontSize },
         fontSize,
         width,
       ),
@@ -131,7 +152,12 @@ function layoutRules({ tokens, bindings, namespace }: AccessBoard, content: Cont
             variant: 'plain',
             isCode: true,
           },
-          area(x, y + titleHeight + row * rowPitch, width, rowPitch - (isNarrow ? 3 : 6)),
+          area(
+            x,
+            y + titleHeight + row * rowPitch,
+            width,
+            rowPitch - (isNarrow ? TABLE_ROW.narrowGap : TABLE_ROW.wideGap),
+          ),
           fontSize,
         ),
       ),
@@ -149,10 +175,14 @@ function layoutAdmission(board: AdmissionBoard, content: Content): Mark[] {
     { id: 'sent', kind: board.kind, name: board.name, lines: board.lines },
     { id: 'namespace', kind: 'Namespace', name: board.namespace, lines: labels },
   ];
-  const fontSize = content.isNarrow ? 10.5 : 14;
+  const fontSize = content.isNarrow ? SHEET_FONT_SIZE.narrow : SHEET_FONT_SIZE.admission;
   return sheets.map((sheet, i) => {
     const bounds = content.isNarrow ? getRow(content, i) : getColumn(content, i);
-    const height = Math.min(bounds.height, measureStoredObjectHeight(2, fontSize) + 6);
+    const height = Math.min(
+      bounds.height,
+      measureStoredObjectHeight(ADMISSION_SHEET.lineCount, fontSize) +
+        ADMISSION_SHEET.bottomPadding,
+    );
     const label = `${sheet.kind} ${sheet.name}: ${sheet.lines.join(' ')}`;
     return createStoredObjectMark({ ...sheet, label }, { ...bounds, height }, fontSize);
   });
@@ -161,7 +191,7 @@ function layoutAdmission(board: AdmissionBoard, content: Content): Mark[] {
 /** The version that the client sends, beside the one that is stored. */
 function layoutUpdate({ kind, name, sent, stored }: UpdateBoard, content: Content): Mark[] {
   const { texts, isNarrow } = content;
-  const fontSize = isNarrow ? 10.5 : 17;
+  const fontSize = isNarrow ? SHEET_FONT_SIZE.narrow : SHEET_FONT_SIZE.update;
   const sides = [
     { id: 'sent', title: texts.sent, lines: toVersionLines(sent), tone: 'ink' },
     { id: 'stored', title: texts.stored, lines: toVersionLines(stored), tone: 'etcd' },
@@ -176,7 +206,7 @@ function layoutUpdate({ kind, name, sent, stored }: UpdateBoard, content: Conten
     return [
       createLabelMark(
         { id: `${id}/title`, text: title, style: 'strong' },
-        { x, y: y + 10 },
+        { x, y: y + VERSION_TITLE_Y },
         content.fontSize,
       ),
       createStoredObjectMark(
@@ -195,13 +225,13 @@ export function toVersionLines({ version, data }: ShownVersion): string[] {
 
 /** The left (0) or right (1) half. */
 function getColumn({ x, y, width, height, isNarrow }: Content, index: number): Area {
-  const gap = isNarrow ? 6 : 20;
+  const gap = isNarrow ? COLUMN_GAP.narrow : COLUMN_GAP.wide;
   const half = (width - gap) / 2;
   return area(x + index * (half + gap), y, half, height);
 }
 
 /** The upper (0) or lower (1) half. */
 function getRow({ x, y, width, height }: Content, index: number): Area {
-  const half = (height - 4) / 2;
-  return area(x, y + index * (half + 4), width, half);
+  const half = (height - ROW_GAP) / 2;
+  return area(x, y + index * (half + ROW_GAP), width, half);
 }

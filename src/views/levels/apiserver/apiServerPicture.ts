@@ -1,4 +1,4 @@
-/** The whole picture of the API server: a row for each request, with how far it came. */
+/** The outcome of the student's decisions as the API server: a row for each request it answered. */
 
 import type {
   AccessPicture,
@@ -33,6 +33,17 @@ const COLUMN_COUNT = 4;
 const STORED_OBJECT_WIDTH = 216;
 /** The share of an update's row that names the change. The rest shows its result. */
 const CHANGE_SHARE = 0.56;
+const FIRST_ERROR_CODE = 400;
+const HTTP_CONFLICT = 409;
+const ACCESS_FONT_SIZE = { narrow: 10.5, wide: 13 };
+/** A request's row has a title above a line of boxes. `reserved` is the title and the gap below. */
+const ACCESS_ROW = { maxHeight: 84, boxTop: 22, titleRise: 12, reserved: 30, maxBoxHeight: 34 };
+const COLUMN_GAP = { narrow: 4, wide: 18 };
+const ARROW_MARGIN = 2;
+const UPDATE_FONT_SIZE = { narrow: 11, wide: 15 };
+const UPDATE_ROW = { maxPitch: 60, narrowGap: 4, wideGap: 12, resultGap: 6 };
+/** Between the stored object and the updates, which are below it on a narrow canvas. */
+const SHEET_GAP = { narrow: 8, wide: 24 };
 
 /** A stage has passed a request that it should have rejected, or the other way around. */
 export function isMishandled({ stages }: AnsweredRequest): boolean {
@@ -40,12 +51,12 @@ export function isMishandled({ stages }: AnsweredRequest): boolean {
 }
 
 export function isServed({ code }: AnsweredRequest): boolean {
-  return code < 400;
+  return code < FIRST_ERROR_CODE;
 }
 
 /** The update got a conflict, although it was based on the stored version. */
 export function isRejectedInVain({ code, isStale }: AnsweredUpdate): boolean {
-  return code === 409 && !isStale;
+  return code === HTTP_CONFLICT && !isStale;
 }
 
 export function wasStored({ became: newVersion }: AnsweredUpdate): boolean {
@@ -57,20 +68,23 @@ export function layoutAccessPicture(
   { width, height, isNarrow }: LevelCanvas,
   texts: ApiServerLevelTexts,
 ): Mark[] {
-  const fontSize = isNarrow ? 10.5 : 13;
-  const rowHeight = Math.min(84, height / Math.max(USUAL_ROW_COUNT, requests.length));
-  const gap = isNarrow ? 4 : 18;
+  const fontSize = isNarrow ? ACCESS_FONT_SIZE.narrow : ACCESS_FONT_SIZE.wide;
+  const rowHeight = Math.min(
+    ACCESS_ROW.maxHeight,
+    height / Math.max(USUAL_ROW_COUNT, requests.length),
+  );
+  const gap = isNarrow ? COLUMN_GAP.narrow : COLUMN_GAP.wide;
   const columnWidth = (width - (COLUMN_COUNT - 1) * gap) / COLUMN_COUNT;
-  const boxHeight = Math.min(34, rowHeight - 30);
+  const boxHeight = Math.min(ACCESS_ROW.maxBoxHeight, rowHeight - ACCESS_ROW.reserved);
   return requests.flatMap((request, row) => {
     const { user, action, name, code, stages } = request;
-    const y = row * rowHeight + 22;
+    const y = row * rowHeight + ACCESS_ROW.boxTop;
     const getCell = (column: number) =>
       area(column * (columnWidth + gap), y, columnWidth, boxHeight);
     const title = `${user || texts.stranger}: ${action} ${name}`;
     const titleMark = createLabelMark(
       { id: `${row}/title`, text: title, style: 'strong' },
-      { x: 0, y: y - 12 },
+      { x: 0, y: y - ACCESS_ROW.titleRise },
       fontSize + 2,
       width,
     );
@@ -81,7 +95,10 @@ export function layoutAccessPicture(
       : stages.findLastIndex((outcome) => outcome !== 'unreached');
     const arrows = Array.from({ length: isNarrow ? 0 : lastColumn }, (_, i) => {
       const end = getCell(i + 1).x;
-      const route = [end - gap + 2, end - 2].map((x) => ({ x, y: y + boxHeight / 2 }));
+      const route = [end - gap + ARROW_MARGIN, end - ARROW_MARGIN].map((x) => ({
+        x,
+        y: y + boxHeight / 2,
+      }));
       return createArrowMark({ id: `${row}/arrow/${i}`, route });
     });
     const stageMarks = stages.map((outcome, i) => {
@@ -121,22 +138,25 @@ export function layoutUpdatePicture(
   { width, height, isNarrow }: LevelCanvas,
   texts: ApiServerLevelTexts,
 ): Mark[] {
-  const fontSize = isNarrow ? 11 : 15;
+  const fontSize = isNarrow ? UPDATE_FONT_SIZE.narrow : UPDATE_FONT_SIZE.wide;
   const lines = stored ? toVersionLines(stored) : [];
   const sheetHeight = measureStoredObjectHeight(lines.length, fontSize);
   const sheetWidth = isNarrow ? width : STORED_OBJECT_WIDTH;
   const sheet = area(width - sheetWidth, 0, sheetWidth, sheetHeight);
   const list = isNarrow
-    ? area(0, sheetHeight + 8, width, height - sheetHeight - 8)
-    : area(0, 0, sheet.x - 24, height);
-  const rowPitch = Math.min(60, list.height / Math.max(USUAL_ROW_COUNT + 1, updates.length));
+    ? area(0, sheetHeight + SHEET_GAP.narrow, width, height - sheetHeight - SHEET_GAP.narrow)
+    : area(0, 0, sheet.x - SHEET_GAP.wide, height);
+  const rowPitch = Math.min(
+    UPDATE_ROW.maxPitch,
+    list.height / Math.max(USUAL_ROW_COUNT + 1, updates.length),
+  );
   const lostChanges = updates.flatMap(({ undone }) => undone);
   const rows = updates.flatMap((update, i) => {
     const { user, changes, basedOn, became: newVersion, code } = update;
     const isLost = wasStored(update) && changes.some((line) => lostChanges.includes(line));
     const isWrong = update.undone.length > 0 || isRejectedInVain(update);
     const y = list.y + i * rowPitch;
-    const boxHeight = rowPitch - (isNarrow ? 4 : 12);
+    const boxHeight = rowPitch - (isNarrow ? UPDATE_ROW.narrowGap : UPDATE_ROW.wideGap);
     const change = `${user} · ${changes.join(', ')}`;
     const resultX = CHANGE_SHARE * list.width;
     const changeBox: BoxItem = {
@@ -157,7 +177,7 @@ export function layoutUpdatePicture(
       ...(isWrong && { icon: 'warning' }),
     };
     return [
-      createBoxMark(changeBox, area(0, y, resultX - 6, boxHeight), fontSize),
+      createBoxMark(changeBox, area(0, y, resultX - UPDATE_ROW.resultGap, boxHeight), fontSize),
       createBoxMark(resultBox, area(resultX, y, list.width - resultX, boxHeight), fontSize - 1),
     ];
   });

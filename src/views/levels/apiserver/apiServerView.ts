@@ -82,7 +82,7 @@ function nameMove(move: string, { lang }: RoleContext): string {
   return names[move] ?? move;
 }
 
-/** Why the real kube-apiserver chose as it did. */
+/** Why the real kube-apiserver chose as it did. `ownChoice` is its move, not the student's. */
 function explainRealChoice(
   { known, reason, ownChoice }: PlayedTurn<ApiServerBoard, ApiServerReason>,
   texts: ApiServerLevelTexts,

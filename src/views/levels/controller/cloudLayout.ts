@@ -1,4 +1,7 @@
-/** The board and the picture of the cloud's node lifecycle controller. */
+/**
+ * The level in which the student is the cloud's node lifecycle controller: what that controller
+ * knows (the board), and the real machines beside their Nodes (the picture).
+ */
 
 import type { Lang } from '../../../i18n/text';
 import type { CloudBoard, CloudPicture } from '../../../scenario/levels/roles/controller';
@@ -22,6 +25,29 @@ const NODE_TONES = { Ready: 'kubelet', NotReady: 'stale', missing: 'muted' } as 
 const MAX_REPLY_LINES = 3;
 /** The room for a frame's title. */
 const FRAME_HEADER = 36;
+/** Below the content of a frame. */
+const FRAME_PADDING = 12;
+const BOARD_FONT_SIZE = { narrow: 12, wide: 15 };
+const CLOUD_HEIGHT = { narrow: 84, wide: 130 };
+const MACHINE_WIDTH = 140;
+/** Between the cloud and the student's card. The arrow ends `tip` above the card. */
+const ARROW_GAP = { narrow: 18, wide: 34, tip: 2 };
+const CARD_TOP_PADDING = { narrow: 8, wide: 20 };
+const NODE_HEIGHT = { narrow: 82, wide: 110 };
+const NODE_FONT_SIZE = { narrow: 12, wide: 14 };
+/** On a wide canvas, the Node takes this much of the reply's half. */
+const NODE_EXTRA_WIDTH = 30;
+/**
+ * On a narrow canvas, from the Node's top: to the reply, and that plus the margin below the reply.
+ */
+const NARROW_REPLY = { top: 90, topAndMargin: 98 };
+const REPLY = { padding: 10, top: 28, fontSize: 12, largeScale: 1.5, lineHeight: 1.3 };
+const PICTURE_FONT_SIZE = { narrow: 11, wide: 15 };
+/** The picture's two frames, of machines and of Nodes. */
+const FRAME = { maxHeight: 170, heightShare: 0.43, gap: 36, narrowColumnGap: 6 };
+/** A machine's state is written at this share of its height. */
+const STATE_Y_SHARE = 0.62;
+const STATUS_BOX = { inset: 4, fromBottom: 30, height: 24 };
 
 type Machine = CloudPicture['machines'][number];
 
@@ -30,24 +56,35 @@ export function layoutCloudBoard(board: CloudBoard, canvas: LevelCanvas, lang: L
   const texts = controllerLevelTexts[lang];
   const { width, height, isNarrow } = canvas;
   const { name, reply } = board;
-  const fontSize = isNarrow ? 12 : 15;
-  const cloud = area(0, 0, width, isNarrow ? 84 : 130);
-  const machine = area(width / 2 - 70, FRAME_HEADER, 140, cloud.height - 48);
-  const cardTop = cloud.height + (isNarrow ? 18 : 34);
-  const route = [cloud.height, cardTop - 2].map((y) => ({ x: width / 2, y }));
+  const fontSize = isNarrow ? BOARD_FONT_SIZE.narrow : BOARD_FONT_SIZE.wide;
+  const cloud = area(0, 0, width, isNarrow ? CLOUD_HEIGHT.narrow : CLOUD_HEIGHT.wide);
+  const machine = area(
+    width / 2 - MACHINE_WIDTH / 2,
+    FRAME_HEADER,
+    MACHINE_WIDTH,
+    cloud.height - (FRAME_HEADER + FRAME_PADDING),
+  );
+  const cardTop = cloud.height + (isNarrow ? ARROW_GAP.narrow : ARROW_GAP.wide);
+  const route = [cloud.height, cardTop - ARROW_GAP.tip].map((y) => ({ x: width / 2, y }));
 
   // The reply is beside the Node, or below it on a narrow canvas.
-  const top = cardTop + YOU_CARD_HEADER + (isNarrow ? 8 : 20);
+  const top =
+    cardTop + YOU_CARD_HEADER + (isNarrow ? CARD_TOP_PADDING.narrow : CARD_TOP_PADDING.wide);
   const half = (width - 3 * PADDING) / 2;
   const nodeArea = area(
     PADDING,
     top,
-    isNarrow ? width - 2 * PADDING : half + 30,
-    isNarrow ? 82 : 110,
+    isNarrow ? width - 2 * PADDING : half + NODE_EXTRA_WIDTH,
+    isNarrow ? NODE_HEIGHT.narrow : NODE_HEIGHT.wide,
   );
   const replyArea = isNarrow
-    ? area(PADDING, top + 90, nodeArea.width, height - top - 98)
-    : area(2 * PADDING + nodeArea.width, top, half - 30, nodeArea.height);
+    ? area(
+        PADDING,
+        top + NARROW_REPLY.top,
+        nodeArea.width,
+        height - top - NARROW_REPLY.topAndMargin,
+      )
+    : area(2 * PADDING + nodeArea.width, top, half - NODE_EXTRA_WIDTH, nodeArea.height);
 
   const you = { title: texts.you('cloud-controller-manager'), label: texts.youSeeNode, lang };
   const lines = [`Ready: ${board.status}`, board.message];
@@ -63,7 +100,7 @@ export function layoutCloudBoard(board: CloudBoard, canvas: LevelCanvas, lang: L
     createStoredObjectMark(
       { id: 'node', label: lines.join('. '), kind: 'Node', name, lines, state: 'failed' },
       nodeArea,
-      isNarrow ? 12 : 14,
+      isNarrow ? NODE_FONT_SIZE.narrow : NODE_FONT_SIZE.wide,
     ),
     ...layoutReply(board, replyArea, fontSize, lang),
   ];
@@ -72,20 +109,23 @@ export function layoutCloudBoard(board: CloudBoard, canvas: LevelCanvas, lang: L
 /** `true` or `false` is large. An error is long, and wraps. */
 function describeReply({ reply }: CloudBoard, fontSize: number, lang: Lang) {
   if (reply === null)
-    return { text: controllerLevelTexts[lang].notAsked, size: 12, style: 'quiet' };
-  if (reply.error !== '') return { text: reply.error, size: 12, style: 'mono no' };
-  return { text: String(reply.body), size: 1.5 * fontSize, style: 'mono strong' };
+    return { text: controllerLevelTexts[lang].notAsked, size: REPLY.fontSize, style: 'quiet' };
+  if (reply.error !== '') return { text: reply.error, size: REPLY.fontSize, style: 'mono no' };
+  return { text: String(reply.body), size: REPLY.largeScale * fontSize, style: 'mono strong' };
 }
 
 function layoutReply(board: CloudBoard, bounds: Area, fontSize: number, lang: Lang): Mark[] {
   const { text, size, style } = describeReply(board, fontSize, lang);
-  const textWidth = bounds.width - 20;
+  const textWidth = bounds.width - 2 * REPLY.padding;
   const lines = wrapText(text, size, textWidth, style).slice(0, MAX_REPLY_LINES);
   const title = `InstanceExists(${board.name})`;
   return [
     createFrameMark({ id: 'answer', label: text, title, kind: 'outside' }, bounds),
     ...lines.map((line, i) => {
-      const at = { x: bounds.x + 10, y: bounds.y + 28 + (i + 0.5) * 1.3 * size };
+      const at = {
+        x: bounds.x + REPLY.padding,
+        y: bounds.y + REPLY.top + (i + 0.5) * REPLY.lineHeight * size,
+      };
       return createLabelMark({ id: `said/${i}`, text: line, style }, at, size, textWidth);
     }),
   ];
@@ -114,18 +154,19 @@ function getStatusLook(machine: Machine): Pick<BoxItem, 'variant' | 'tone'> {
 export function layoutCloudPicture(picture: CloudPicture, canvas: LevelCanvas, lang: Lang): Mark[] {
   const texts = controllerLevelTexts[lang];
   const { width, height, isNarrow } = canvas;
-  const gap = isNarrow ? 6 : PADDING;
-  const fontSize = isNarrow ? 11 : 15;
-  const rowHeight = Math.min(170, 0.43 * height);
-  const lowerTop = rowHeight + 36;
+  const gap = isNarrow ? FRAME.narrowColumnGap : PADDING;
+  const fontSize = isNarrow ? PICTURE_FONT_SIZE.narrow : PICTURE_FONT_SIZE.wide;
+  const rowHeight = Math.min(FRAME.maxHeight, FRAME.heightShare * height);
+  const contentHeight = rowHeight - (FRAME_HEADER + FRAME_PADDING);
+  const lowerTop = rowHeight + FRAME.gap;
   const columnWidth = (width - gap) / Math.max(1, picture.machines.length) - gap;
   const columns = picture.machines.flatMap((machine, i) => {
     const { name, state, node } = machine;
     const x = gap + i * (columnWidth + gap);
-    const machineArea = area(x, FRAME_HEADER, columnWidth, rowHeight - 48);
-    const sheet = area(x, lowerTop + FRAME_HEADER, columnWidth, rowHeight - 48);
+    const machineArea = area(x, FRAME_HEADER, columnWidth, contentHeight);
+    const sheet = area(x, lowerTop + FRAME_HEADER, columnWidth, contentHeight);
     const stateText = texts.machineStates[state];
-    const route = [rowHeight - 12, lowerTop].map((y) => ({ x: x + columnWidth / 2, y }));
+    const route = [rowHeight - FRAME_PADDING, lowerTop].map((y) => ({ x: x + columnWidth / 2, y }));
 
     const nodeText = node === 'missing' ? texts.machineStates.deleted : node;
     return [
@@ -146,7 +187,7 @@ export function layoutCloudPicture(picture: CloudPicture, canvas: LevelCanvas, l
           text: stateText,
           style: state === 'running' ? 'middle strong' : 'middle quiet',
         },
-        { x: x + columnWidth / 2, y: machineArea.y + 0.62 * machineArea.height },
+        { x: x + columnWidth / 2, y: machineArea.y + STATE_Y_SHARE * machineArea.height },
         fontSize,
       ),
       createStoredObjectMark(
@@ -167,7 +208,12 @@ export function layoutCloudPicture(picture: CloudPicture, canvas: LevelCanvas, l
           text: nodeText,
           ...getStatusLook(machine),
         },
-        area(x + 4, sheet.y + sheet.height - 30, columnWidth - 8, 24),
+        area(
+          x + STATUS_BOX.inset,
+          sheet.y + sheet.height - STATUS_BOX.fromBottom,
+          columnWidth - 2 * STATUS_BOX.inset,
+          STATUS_BOX.height,
+        ),
         fontSize - 1,
       ),
     ];

@@ -1,4 +1,7 @@
-/** The board and the picture of the ReplicaSet controller. */
+/**
+ * The level in which the student is the ReplicaSet controller: what that controller knows (the
+ * board), and the pods that really exist beside those in its cache (the picture).
+ */
 
 import type { Lang } from '../../../i18n/text';
 import type { CountBoard, CountPicture } from '../../../scenario/levels/roles/controller';
@@ -19,21 +22,53 @@ const TONE = 'controller-manager';
 const PADDING = 14;
 /** Pods keep their size for as long as there are at most this many. */
 const USUAL_POD_COUNT = 6;
+const EVENT_FRAME_HEIGHT = { narrow: 72, wide: 96 };
+/** `reserved` is the height of the frame around the box: its title and its padding. */
+const EVENT_BOX = { top: 34, reserved: 44 };
+const EVENT_FONT_SIZE = { narrow: 13, wide: 18 };
+/** Between the event and the student's card. The arrow ends `tip` above the card. */
+const ARROW_GAP = { narrow: 20, wide: 32, tip: 2 };
+const CARD_TOP_PADDING = { narrow: 10, wide: 24 };
+/** From the center of a caption to what it names below. */
+const CAPTION_OFFSET = 16;
+const REPLICA_SET = { narrowHeight: 66, wideHeight: 100, wideWidth: 190 };
+const REPLICA_SET_FONT_SIZE = { narrow: 12, wide: 17 };
+/** The cached pods are right of the ReplicaSet, or below it on a narrow canvas. */
+const CACHE = { wideLeft: 230, narrowTop: 96, narrowTopAndMargin: 104 };
+/** The picture's two frames. `reserved` is the height of a frame's title and padding. */
+const FRAME = { clusterShare: 0.55, gap: 10, contentTop: 38, reserved: 46 };
+const SURPLUS_TAG = { fontSize: 9, rise: 9 };
 
 /** The newest event above the student's card, which has the ReplicaSet and the cached pods. */
 export function layoutCountBoard(board: CountBoard, canvas: LevelCanvas, lang: Lang): Mark[] {
   const texts = controllerLevelTexts[lang];
   const { width, height, isNarrow } = canvas;
   const { event } = board;
-  const eventFrame = area(0, 0, width, isNarrow ? 72 : 96);
-  const cardTop = eventFrame.height + (isNarrow ? 20 : 32);
-  const top = cardTop + YOU_CARD_HEADER + (isNarrow ? 10 : 24);
+  const eventFrame = area(
+    0,
+    0,
+    width,
+    isNarrow ? EVENT_FRAME_HEIGHT.narrow : EVENT_FRAME_HEIGHT.wide,
+  );
+  const cardTop = eventFrame.height + (isNarrow ? ARROW_GAP.narrow : ARROW_GAP.wide);
+  const top =
+    cardTop + YOU_CARD_HEADER + (isNarrow ? CARD_TOP_PADDING.narrow : CARD_TOP_PADDING.wide);
   const replicaSetArea = isNarrow
-    ? area(PADDING, top, width - 2 * PADDING, 66)
-    : area(PADDING, top + 16, 190, 100);
+    ? area(PADDING, top, width - 2 * PADDING, REPLICA_SET.narrowHeight)
+    : area(PADDING, top + CAPTION_OFFSET, REPLICA_SET.wideWidth, REPLICA_SET.wideHeight);
   const cache = isNarrow
-    ? area(PADDING, top + 96, replicaSetArea.width, height - top - 104)
-    : area(230, replicaSetArea.y, width - 230 - PADDING, height - replicaSetArea.y - PADDING);
+    ? area(
+        PADDING,
+        top + CACHE.narrowTop,
+        replicaSetArea.width,
+        height - top - CACHE.narrowTopAndMargin,
+      )
+    : area(
+        CACHE.wideLeft,
+        replicaSetArea.y,
+        width - CACHE.wideLeft - PADDING,
+        height - replicaSetArea.y - PADDING,
+      );
   const eventBox = event
     ? ({
         text: `${event.type} ${event.kind} ${event.name}`,
@@ -41,7 +76,7 @@ export function layoutCountBoard(board: CountBoard, canvas: LevelCanvas, lang: L
         isCode: true,
       } as const)
     : ({ text: texts.noEvent, variant: 'empty' } as const);
-  const route = [eventFrame.height, cardTop - 2].map((y) => ({ x: width / 2, y }));
+  const route = [eventFrame.height, cardTop - ARROW_GAP.tip].map((y) => ({ x: width / 2, y }));
   const you = { title: texts.you('replicaset-controller'), label: texts.youSeeCache, lang };
   const desired = { kind: 'ReplicaSet', name: board.name, lines: [`replicas: ${board.wanted}`] };
   return [
@@ -53,8 +88,8 @@ export function layoutCountBoard(board: CountBoard, canvas: LevelCanvas, lang: L
         label: event ? texts.eventLabel : texts.noEvent,
         tone: 'apiserver',
       },
-      area(PADDING, 34, width - 2 * PADDING, eventFrame.height - 44),
-      isNarrow ? 13 : 18,
+      area(PADDING, EVENT_BOX.top, width - 2 * PADDING, eventFrame.height - EVENT_BOX.reserved),
+      isNarrow ? EVENT_FONT_SIZE.narrow : EVENT_FONT_SIZE.wide,
     ),
     createArrowMark({ id: 'wakes', route, tone: 'apiserver', weight: 'strong' }),
     ...layoutYouCard({ ...you, tone: TONE }, area(0, cardTop, width, height - cardTop)),
@@ -64,9 +99,12 @@ export function layoutCountBoard(board: CountBoard, canvas: LevelCanvas, lang: L
     createStoredObjectMark(
       { ...desired, id: 'set', label: texts.wants(board.wanted) },
       replicaSetArea,
-      isNarrow ? 12 : 17,
+      isNarrow ? REPLICA_SET_FONT_SIZE.narrow : REPLICA_SET_FONT_SIZE.wide,
     ),
-    createLabelMark({ id: 'cache', text: texts.podsInCache }, { x: cache.x, y: cache.y - 16 }),
+    createLabelMark(
+      { id: 'cache', text: texts.podsInCache },
+      { x: cache.x, y: cache.y - CAPTION_OFFSET },
+    ),
     ...layoutPodGrid(
       board.pods.map((pod) => toPodItem(pod, 'cache')),
       cache,
@@ -80,10 +118,10 @@ export function layoutCountPicture(picture: CountPicture, canvas: LevelCanvas, l
   const texts = controllerLevelTexts[lang];
   const { wanted, pods, cached } = picture;
   const { width, height } = canvas;
-  const cluster = area(0, 0, width, Math.round(0.55 * height));
-  const cache = area(0, cluster.height + 10, width, height - cluster.height - 10);
+  const cluster = area(0, 0, width, Math.round(FRAME.clusterShare * height));
+  const cache = area(0, cluster.height + FRAME.gap, width, height - cluster.height - FRAME.gap);
   const getContent = ({ y, height }: typeof cluster) =>
-    area(PADDING, y + 38, width - 2 * PADDING, height - 46);
+    area(PADDING, y + FRAME.contentTop, width - 2 * PADDING, height - FRAME.reserved);
   // Each missing pod leaves a dotted place, and each pod beyond `wanted` gets a tag.
   const missingPods = Array.from(
     { length: Math.max(0, wanted - pods.length) },
@@ -93,7 +131,11 @@ export function layoutCountPicture(picture: CountPicture, canvas: LevelCanvas, l
   const podMarks = layoutPodGrid(cells, getContent(cluster), USUAL_POD_COUNT);
   const surplusTags = podMarks.slice(wanted).map(({ key, x, y, width }) => {
     const tag = { id: `${key}/surplus`, text: texts.surplus, tone: 'fail', isSolid: true } as const;
-    return createTagMark(tag, { x: x + width - measureTag(tag, 9).width, y: y - 9 }, 9);
+    return createTagMark(
+      tag,
+      { x: x + width - measureTag(tag, SURPLUS_TAG.fontSize).width, y: y - SURPLUS_TAG.rise },
+      SURPLUS_TAG.fontSize,
+    );
   });
   const note = `replicas: ${wanted}`;
   return [

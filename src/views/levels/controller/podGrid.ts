@@ -11,7 +11,12 @@ import type { Mark } from '../../../viz/marks';
 /** A pod, or the dotted place of one that is missing. */
 export type GridCell =
   | PodItem
-  | { readonly id: string; readonly label: string; readonly gap: string };
+  | {
+      readonly id: string;
+      readonly label: string;
+      /** The text in the place of the missing pod. */
+      readonly gap: string;
+    };
 
 const GAP = 8;
 const SMALLEST_SIZE = { size: 'small', fontSize: 12, minWidth: 64, height: 19 } as const;
@@ -24,15 +29,15 @@ const SIZES = [
   SMALLEST_SIZE,
 ] as const;
 
-/** `row` keeps the keys apart when a pod is drawn twice. */
-export function toPodItem(pod: ShownPod, row: string): PodItem {
+/** `idPrefix` keeps the IDs apart when a pod is drawn twice, in the cluster and in the cache. */
+export function toPodItem(pod: ShownPod, idPrefix: string): PodItem {
   const { workload, suffix } = splitPodName(pod.name);
   const state = getPodState(pod);
   // `ContainerCreating` does not fit, so a starting pod shows its phase.
   const status = state === 'starting' ? pod.phase : pod.printedStatus;
   const label = `Pod ${pod.name}: ${pod.printedStatus}`;
   const tone = getWorkloadTone(workload);
-  return { id: `${row}/${pod.name}`, label, workload, suffix, tone, state, status };
+  return { id: `${idPrefix}/${pod.name}`, label, workload, suffix, tone, state, status };
 }
 
 /** Pods keep their size for as long as there are at most `usualCount`. */

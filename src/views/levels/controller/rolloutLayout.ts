@@ -1,4 +1,7 @@
-/** The board and the picture of the Deployment controller: a column of pods for each ReplicaSet. */
+/**
+ * The level in which the student is the Deployment controller: the counts that it knows (the
+ * board), and the real pods (the picture). Both have a column of pods for each ReplicaSet.
+ */
 
 import type { Lang } from '../../../i18n/text';
 import type {
@@ -24,6 +27,15 @@ const METER_GAP = 6;
 /** Pods keep their size for as long as a ReplicaSet has at most this many. */
 const USUAL_POD_COUNT = 3;
 const METER_HEIGHT = 54;
+/** The meter, above the columns, shows how many of the wanted replicas serve requests. */
+const METER = { titleY: 9, boxTop: 22, boxHeight: 28, fontSize: 13 };
+const GAP_ABOVE_COLUMNS = 10;
+const GAP_ABOVE_PODS = 14;
+const COLUMN_GAP = { narrow: 10, wide: 28 };
+const FONT_SIZE = { narrow: 12, wide: 16 };
+/** A lone ReplicaSet leaves room for a second one. */
+const MIN_COLUMN_COUNT = 2;
+const MAX_PODS_WIDTH = 260;
 
 interface Column {
   readonly set: ShownReplicaSet;
@@ -51,7 +63,7 @@ export function layoutRolloutBoard(board: RolloutBoard, canvas: LevelCanvas, lan
     }),
   }));
   const you = { title: texts.you('deployment-controller'), label: texts.youSeeCounts, lang };
-  const top = YOU_CARD_HEADER + 10;
+  const top = YOU_CARD_HEADER + GAP_ABOVE_COLUMNS;
   const content = area(PADDING, top, width - 2 * PADDING, height - top - PADDING);
   return [
     ...layoutYouCard({ ...you, tone: 'controller-manager' }, area(0, 0, width, height)),
@@ -80,13 +92,26 @@ export function layoutRolloutPicture(picture: RolloutPicture, canvas: LevelCanva
     const look = pod
       ? ({ variant: 'tinted', tone: pod.tone, icon: 'check', text: texts.serves } as const)
       : ({ variant: 'solid', tone: 'fail', icon: 'cross', text: texts.noServingPod } as const);
-    const bounds = area(i * (boxWidth + METER_GAP), 22, boxWidth, 28);
-    return createBoxMark({ ...look, id: `meter/${i}`, label: texts.onlyReadyServe }, bounds, 13);
+    const bounds = area(i * (boxWidth + METER_GAP), METER.boxTop, boxWidth, METER.boxHeight);
+    return createBoxMark(
+      { ...look, id: `meter/${i}`, label: texts.onlyReadyServe },
+      bounds,
+      METER.fontSize,
+    );
   });
   const title = texts.capacity(readyPods.length, total);
-  const content = area(0, METER_HEIGHT + 10, width, height - METER_HEIGHT - 10);
+  const content = area(
+    0,
+    METER_HEIGHT + GAP_ABOVE_COLUMNS,
+    width,
+    height - METER_HEIGHT - GAP_ABOVE_COLUMNS,
+  );
   return [
-    createLabelMark({ id: 'meter', text: title, style: 'strong' }, { x: 0, y: 9 }, 13),
+    createLabelMark(
+      { id: 'meter', text: title, style: 'strong' },
+      { x: 0, y: METER.titleY },
+      METER.fontSize,
+    ),
     ...meter,
     ...layoutColumns(columns, content, canvas, lang),
   ];
@@ -99,11 +124,11 @@ function layoutColumns(
   lang: Lang,
 ): Mark[] {
   const texts = controllerLevelTexts[lang];
-  const gap = isNarrow ? 10 : 28;
-  const fontSize = isNarrow ? 12 : 16;
-  const width = (bounds.width + gap) / Math.max(2, columns.length) - gap;
+  const gap = isNarrow ? COLUMN_GAP.narrow : COLUMN_GAP.wide;
+  const fontSize = isNarrow ? FONT_SIZE.narrow : FONT_SIZE.wide;
+  const width = (bounds.width + gap) / Math.max(MIN_COLUMN_COUNT, columns.length) - gap;
   const sheetHeight = measureStoredObjectHeight(1, fontSize);
-  const podTop = bounds.y + sheetHeight + 14;
+  const podTop = bounds.y + sheetHeight + GAP_ABOVE_PODS;
   return columns.flatMap(({ set, pods }, i) => {
     const x = bounds.x + i * (width + gap);
     const sheet = {
@@ -114,7 +139,12 @@ function layoutColumns(
       lines: [`replicas: ${set.size}`],
       tone: getWorkloadTone(set.image),
     };
-    const podArea = area(x, podTop, Math.min(width, 260), bounds.y + bounds.height - podTop);
+    const podArea = area(
+      x,
+      podTop,
+      Math.min(width, MAX_PODS_WIDTH),
+      bounds.y + bounds.height - podTop,
+    );
     return [
       createStoredObjectMark(sheet, area(x, bounds.y, width, sheetHeight), fontSize),
       ...layoutPodGrid(pods, podArea, USUAL_POD_COUNT),

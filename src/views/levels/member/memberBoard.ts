@@ -1,4 +1,7 @@
-/** The board of an etcd member: its own state beside the request, below the other members. */
+/**
+ * What the student sees while deciding as an etcd member (the board): its own state beside the
+ * request, below the other members. The `matter` to decide is a vote, a commit or a read.
+ */
 
 import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';
 import type { MemberReason, QuorumMatter, VoteMatter } from '../../../sim/etcd/raft/takenOver';
@@ -27,6 +30,32 @@ const NARROW_CARD_SHARE = 0.345;
  * A card that is lower than this has its two lines of text in one, and no caption above the log.
  */
 const MIN_ROOMY_HEIGHT = 150;
+const NARROW_GAP = { betweenCards: 6, aboveCards: 10 };
+/** Between two texts on one line. */
+const INLINE_GAP = 10;
+
+// A card or frame is `roomy` from `MIN_ROOMY_HEIGHT` on, and `compact` below it.
+/** The row of cells. `compactReserved` is the height that the rest of a compact card needs. */
+const CELL_ROW = { maxHeight: 44, compactReserved: 78, captionRise: 14, compactTallyDrop: 9 };
+const SPACE_BELOW_CELLS = { roomy: 26, compact: 19 };
+/** The lines of a log entry are at these shares of its height. Its index is below it. */
+const ENTRY_TEXT_Y = { termAlone: 0.5, termAboveWrite: 0.32, write: 0.74 };
+const INDEX_DROP = 10;
+const FONT_SIZE = { note: 12, detail: 13, ack: 14, term: 15, write: 11, index: 11 };
+const HEADLINE_Y = { roomy: 22, compact: 14 };
+const HEADLINE_FONT_SIZE = { roomy: 18, compact: 14 };
+const SENTENCE = { drop: 25, roomyFontSize: 14, compactFontSize: 12 };
+const COMMAND_Y = { roomy: 14, compact: 4 };
+const COMMAND_FONT_SIZE = { roomy: 16, compact: 12 };
+const PEER = { maxSize: 64, messageDrop: 28, noteY: 16 };
+const PEER_FONT_SIZE = { roomy: 15, compact: 13 };
+/**
+ * The peers are centered between `top` and the frame's bottom margin. `reserved` is both together.
+ */
+const ROOMY_PEERS = { top: 36, reserved: 100 };
+const COMPACT_PEERS = { top: 30, reserved: 36, minSpare: 40 };
+/** Each peer's arrow ends a little further right on the card, and bends at its own height. */
+const ARROW = { firstEndX: 30, endStep: 14, bendY: 5, bendStep: 4, startGap: 2, scaleFontSize: 16 };
 
 interface BoardContext {
   readonly known: MemberBoard;
@@ -58,9 +87,19 @@ export function layoutMemberBoard(
   const top = height - cardHeight;
   const ownCard = toCard(area(0, top, cardWidth, cardHeight));
   const requestCard = toCard(
-    area(width - cardWidth, isNarrow ? top - cardHeight - 6 : top, cardWidth, cardHeight),
+    area(
+      width - cardWidth,
+      isNarrow ? top - cardHeight - NARROW_GAP.betweenCards : top,
+      cardWidth,
+      cardHeight,
+    ),
   );
-  const othersFrame = area(0, 0, width, requestCard.bounds.y - (isNarrow ? 10 : WIDE_ARROW_GAP));
+  const othersFrame = area(
+    0,
+    0,
+    width,
+    requestCard.bounds.y - (isNarrow ? NARROW_GAP.aboveCards : WIDE_ARROW_GAP),
+  );
   const you = {
     title: texts.you(known.id, texts.roles[getShownRole(known)]),
     label: texts.youLabel,
@@ -83,8 +122,14 @@ function getShownRole({ role }: MemberBoard): 'leader' | 'follower' | 'candidate
 
 function toCard(bounds: Area): Card {
   const isRoomy = bounds.height >= MIN_ROOMY_HEIGHT;
-  const height = isRoomy ? 44 : Math.min(44, bounds.height - 78);
-  const y = bounds.y + bounds.height - height - (isRoomy ? 26 : 19);
+  const height = isRoomy
+    ? CELL_ROW.maxHeight
+    : Math.min(CELL_ROW.maxHeight, bounds.height - CELL_ROW.compactReserved);
+  const y =
+    bounds.y +
+    bounds.height -
+    height -
+    (isRoomy ? SPACE_BELOW_CELLS.roomy : SPACE_BELOW_CELLS.compact);
   const cells = area(bounds.x + PADDING, y, bounds.width - 2 * PADDING, height);
   return { bounds, isRoomy, cells };
 }
@@ -96,8 +141,13 @@ function layoutOthers({ known, texts }: BoardContext, frame: Area, card: Area): 
   const senders = matter.kind === 'vote' ? [matter.candidate] : matter.acks;
   const isRoomy = frame.height >= MIN_ROOMY_HEIGHT;
   // A roomy frame also draws each message, below its sender.
-  const size = Math.min(64, frame.height - (isRoomy ? 100 : 40));
-  const y = isRoomy ? 36 + (frame.height - 100 - size) / 2 : 30 + (frame.height - 36 - size) / 2;
+  const size = Math.min(
+    PEER.maxSize,
+    frame.height - (isRoomy ? ROOMY_PEERS.reserved : COMPACT_PEERS.minSpare),
+  );
+  const y = isRoomy
+    ? ROOMY_PEERS.top + (frame.height - ROOMY_PEERS.reserved - size) / 2
+    : COMPACT_PEERS.top + (frame.height - COMPACT_PEERS.reserved - size) / 2;
   const text = matter.kind === 'vote' ? 'RequestVote' : texts.ack[matter.kind];
   const marks = peers.flatMap((name, i) => {
     const x = (frame.width * (i + 0.5)) / peers.length;
@@ -112,12 +162,12 @@ function layoutOthers({ known, texts }: BoardContext, frame: Area, card: Area): 
         note: isRoomy && !hasSent ? '?' : '',
       },
       area(x - size / 2, y, size, size),
-      isRoomy ? 15 : 13,
+      isRoomy ? PEER_FONT_SIZE.roomy : PEER_FONT_SIZE.compact,
     );
     if (!hasSent) return [member];
     // An arrow from the other half of the board runs through the gap above the cards.
-    const endX = Math.max(x, card.x + 30 + 14 * i);
-    const bendY = frame.height + 5 + 4 * (peers.length / 2 - i);
+    const endX = Math.max(x, card.x + ARROW.firstEndX + ARROW.endStep * i);
+    const bendY = frame.height + ARROW.bendY + ARROW.bendStep * (peers.length / 2 - i);
     const bend: Point[] =
       endX === x
         ? []
@@ -125,21 +175,21 @@ function layoutOthers({ known, texts }: BoardContext, frame: Area, card: Area): 
             { x, y: bendY },
             { x: endX, y: bendY },
           ];
-    const route = [{ x, y: y + size + 2 }, ...bend, { x: endX, y: card.y - 1 }];
+    const route = [{ x, y: y + size + ARROW.startGap }, ...bend, { x: endX, y: card.y - 1 }];
     const arrow = createArrowMark(
       { id: `arrow/${name}`, route, tone: 'etcd', cornerRadius: 6 },
-      16,
+      ARROW.scaleFontSize,
     );
     if (!isRoomy) return [arrow, member];
     const kind = matter.kind === 'vote' ? 'request' : 'response';
-    const place = { x, y: y + size + 28, direction: { x: 0, y: 1 } };
+    const place = { x, y: y + size + PEER.messageDrop, direction: { x: 0, y: 1 } };
     const message = createMessageMark({ id: `sent/${name}`, text, kind, tone: 'etcd' }, place);
     return [arrow, member, message];
   });
   const note = { id: 'hidden', text: texts.hidden, style: 'quiet' };
   return [
     createFrameMark({ id: 'others', title: '', kind: 'group' }, frame),
-    createLabelMark(note, { x: PADDING, y: 16 }, 12, frame.width - 2 * PADDING),
+    createLabelMark(note, { x: PADDING, y: PEER.noteY }, FONT_SIZE.note, frame.width - 2 * PADDING),
     ...marks,
   ];
 }
@@ -201,15 +251,17 @@ function layoutClientRequest(
   const { bounds, cells, isRoomy } = card;
   const tag = createTagMark(
     { id: 'command', text: command, isCode: true, isSolid: true },
-    { x: cells.x, y: bounds.y + YOU_CARD_HEADER + (isRoomy ? 14 : 4) },
-    isRoomy ? 16 : 12,
+    { x: cells.x, y: bounds.y + YOU_CARD_HEADER + (isRoomy ? COMMAND_Y.roomy : COMMAND_Y.compact) },
+    isRoomy ? COMMAND_FONT_SIZE.roomy : COMMAND_FONT_SIZE.compact,
   );
   const detail = {
     id: 'detail',
     text: kind === 'read' ? texts.youHold(pair) : texts.entryIndex(index),
   };
   const tally = texts.acks[kind](acks.length, voters.length);
-  const tallyY = isRoomy ? cells.y - 14 : cells.y + cells.height + 9;
+  const tallyY = isRoomy
+    ? cells.y - CELL_ROW.captionRise
+    : cells.y + cells.height + CELL_ROW.compactTallyDrop;
   const pitch = (cells.width + CELL_GAP) / voters.length;
   // Those that have acknowledged come first, so that the row fills like a bar.
   const acked = voters.filter((name) => acks.includes(name));
@@ -224,14 +276,18 @@ function layoutClientRequest(
         ...(hasAcked ? { variant: 'solid', tone: 'etcd' } : { variant: 'empty' }),
       },
       area(cells.x + i * pitch, cells.y, pitch - CELL_GAP, cells.height),
-      14,
+      FONT_SIZE.ack,
     );
   });
   const item = { id: 'request', label: texts.clientWaitsLabel, name: texts.clientWaits };
   return [
     createComponentMark({ ...item, tone: 'ink' }, bounds),
     tag,
-    createLabelMark(detail, { x: tag.x + tag.width + 10, y: tag.y + tag.height / 2 }, 13),
+    createLabelMark(
+      detail,
+      { x: tag.x + tag.width + INLINE_GAP, y: tag.y + tag.height / 2 },
+      FONT_SIZE.detail,
+    ),
     createLabelMark({ id: 'tally', text: tally, style: 'strong' }, { x: cells.x, y: tallyY }),
     ...boxes,
   ];
@@ -239,20 +295,30 @@ function layoutClientRequest(
 
 function layoutLines(id: string, card: Card, headline: string, sentence: string): Mark[] {
   const { bounds, cells, isRoomy } = card;
-  const y = bounds.y + YOU_CARD_HEADER + (isRoomy ? 22 : 14);
+  const y = bounds.y + YOU_CARD_HEADER + (isRoomy ? HEADLINE_Y.roomy : HEADLINE_Y.compact);
   const first = createLabelMark(
     { id: `${id}/headline`, text: headline, style: 'strong' },
     { x: cells.x, y },
-    isRoomy ? 18 : 14,
+    isRoomy ? HEADLINE_FONT_SIZE.roomy : HEADLINE_FONT_SIZE.compact,
   );
-  const at = isRoomy ? { x: cells.x, y: y + 25 } : { x: first.x + first.width + 10, y };
+  const at = isRoomy
+    ? { x: cells.x, y: y + SENTENCE.drop }
+    : { x: first.x + first.width + INLINE_GAP, y };
   const availableWidth = cells.x + cells.width - at.x;
   const second = { id: `${id}/sentence`, text: sentence };
-  return [first, createLabelMark(second, at, isRoomy ? 14 : 12, availableWidth)];
+  return [
+    first,
+    createLabelMark(
+      second,
+      at,
+      isRoomy ? SENTENCE.roomyFontSize : SENTENCE.compactFontSize,
+      availableWidth,
+    ),
+  ];
 }
 
 function layoutCaption(id: string, { cells, isRoomy }: Card, text: string): Mark[] {
-  const at = { x: cells.x, y: cells.y - 14 };
+  const at = { x: cells.x, y: cells.y - CELL_ROW.captionRise };
   return isRoomy ? [createLabelMark({ id: `${id}/caption`, text, style: 'quiet' }, at)] : [];
 }
 
@@ -284,12 +350,20 @@ function layoutCell({ firstIndex }: BoardContext, { cells }: Card, cell: Cell): 
   const color = isCompared ? 'inverse' : plainColor;
   const x = bounds.width / 2;
   const texts = [
-    markText(text, x, (write === '' ? 0.5 : 0.32) * height, 15, `strong middle ${color}`),
-    ...(write === '' ? [] : [markText(write, x, 0.74 * height, 11, `mono middle ${color}`)]),
+    markText(
+      text,
+      x,
+      (write === '' ? ENTRY_TEXT_Y.termAlone : ENTRY_TEXT_Y.termAboveWrite) * height,
+      FONT_SIZE.term,
+      `strong middle ${color}`,
+    ),
+    ...(write === ''
+      ? []
+      : [markText(write, x, ENTRY_TEXT_Y.write * height, FONT_SIZE.write, `mono middle ${color}`)]),
   ];
   const number = { id: `${id}/index`, text: String(index), style: 'middle quiet' };
   return [
     { ...entry, texts, ...(isCompared && { body: { ...entry.body, fill: 'tone' } }) },
-    createLabelMark(number, { x: bounds.x + x, y: y + height + 10 }, 11),
+    createLabelMark(number, { x: bounds.x + x, y: y + height + INDEX_DROP }, FONT_SIZE.index),
   ];
 }

@@ -1,4 +1,7 @@
-/** The levels in which the student is an etcd member: which drawing and which sentence to show. */
+/**
+ * The levels in which the student is an etcd member: which drawing and which sentence to show. The
+ * `matter` of a turn is what must be decided: a vote, a commit or a read.
+ */
 
 import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';
 import type { PlayedTurn } from '../../../scenario/levels/types';
@@ -94,6 +97,7 @@ function explainRejection(
  */
 function describePicture(picture: RaftPicture, { lang }: RoleContext): string {
   const texts = memberLevelTexts[lang];
+  // `rivals` are the members that lead the same term. `newest` has the most up-to-date log.
   const { members, requests, rivals, newest } = picture;
   const [first, second] = members.filter(({ name }) => rivals.includes(name));
   if (first && second) return texts.bothLead(first.name, second.name, first.term);

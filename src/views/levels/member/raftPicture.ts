@@ -41,11 +41,38 @@ const RESULT_LOOKS = {
   lost: FAILED_LOOK,
   stale: FAILED_LOOK,
 } as const;
+/** The line of requests is this many times as high on a wide canvas. */
+const WIDE_REQUESTS_SCALE = 1.4;
+const GAP = { aboveRequests: 6, aboveLogs: 4, besideRing: 16, belowRing: 8, small: 2 };
+/** On a narrow canvas, all rows together take at most `narrowShare` of the height. */
+const LOG_ROW = {
+  wideHeight: 44,
+  narrowMaxHeight: 28,
+  narrowShare: 0.36,
+  wideGap: 8,
+  narrowGap: 3,
+};
+const MEMBER_SIZE = { wide: 60, narrowMax: 50, narrowShare: 0.27 };
+/** The members' polygon. The ratios keep it from being stretched too far either way. */
+const RING = { marginX: 12, marginY: 6, maxWidthRatio: 2.2, maxHeightRatio: 1.05 };
+/** Avoids a division by zero where all members are on one vertical line. */
+const MIN_SINE = 0.01;
+/** Beside the student's member: "you" on its right, and the number of a move on its left. */
+const YOU_LABEL = { gap: 6, riseInFontSizes: 0.7 };
+const DISC = { offset: 14, fontSize: 10 };
+/** With more than `maxMembers`, links lie closer together, and the sign of a cut is small. */
+const CUT_SIGN = { size: 12, smallSize: 9, maxMembers: 3 };
+const STRIKE_INSET = 3;
+const MEMBER_FONT_SIZE = { narrow: 12, wide: 15 };
+const SMALL_FONT_SIZE = { narrow: 11, wide: 12 };
+const REQUEST_FONT_SIZE = { narrow: 12, wide: 16 };
+const LOG_FONT_SIZE = { name: 13, header: 11 };
 
 interface PictureContext {
   readonly picture: RaftPicture;
   readonly texts: MemberLevelTexts;
   readonly isNarrow: boolean;
+  /** Whether this is the student's run, and not that of the real etcd. */
   readonly isStudents: boolean;
 }
 
@@ -55,15 +82,18 @@ export function layoutRaftPicture(
   const { picture, canvas, differingMove, isStudents } = input;
   const { width, height, isNarrow } = canvas;
   const context = { picture, isNarrow, isStudents, texts: memberLevelTexts[input.lang] };
-  const requestsHeight = (isNarrow ? 1 : 1.4) * REQUESTS_HEIGHT;
-  const heightAboveRequests = height - requestsHeight - 6;
+  const requestsHeight = (isNarrow ? 1 : WIDE_REQUESTS_SCALE) * REQUESTS_HEIGHT;
+  const heightAboveRequests = height - requestsHeight - GAP.aboveRequests;
   const rowHeight = isNarrow
-    ? Math.min(28, (0.36 * heightAboveRequests) / picture.members.length)
-    : 44;
+    ? Math.min(
+        LOG_ROW.narrowMaxHeight,
+        (LOG_ROW.narrowShare * heightAboveRequests) / picture.members.length,
+      )
+    : LOG_ROW.wideHeight;
   const logsHeight = LOG_HEADER + picture.members.length * rowHeight;
   const ring = isNarrow
-    ? area(0, 0, width, heightAboveRequests - logsHeight - 4)
-    : area(0, 0, WIDE_RING_SHARE * width - 16, heightAboveRequests - 8);
+    ? area(0, 0, width, heightAboveRequests - logsHeight - GAP.aboveLogs)
+    : area(0, 0, WIDE_RING_SHARE * width - GAP.besideRing, heightAboveRequests - GAP.belowRing);
   const logsX = isNarrow ? 0 : WIDE_RING_SHARE * width;
   const logs = area(
     logsX,
@@ -83,7 +113,7 @@ function placeMembers({ members, you }: RaftPicture, bounds: Area): Map<string, 
   const names = [you, ...members.flatMap(({ name }) => (name === you ? [] : name))];
   const angles = names.map((_, i) => (2 * Math.PI * i) / names.length);
   // The polygon is stretched until it touches all sides of `bounds`.
-  const widest = Math.max(0.01, ...angles.map(Math.sin));
+  const widest = Math.max(MIN_SINE, ...angles.map(Math.sin));
   const highest = Math.min(0, ...angles.map(Math.cos));
   const { x } = getCenter(bounds);
   return new Map(
@@ -99,14 +129,16 @@ function placeMembers({ members, you }: RaftPicture, bounds: Area): Map<string, 
 function layoutRing(context: PictureContext, bounds: Area, differingMove: number | null): Mark[] {
   const { picture, texts, isNarrow } = context;
   const { members, messages, rivals, you } = picture;
-  const size = isNarrow ? Math.min(50, 0.27 * bounds.height) : 60;
-  const fontSize = isNarrow ? 12 : 15;
-  const width = Math.min(bounds.width - size - 12, 2.2 * bounds.height);
-  const height = Math.min(bounds.height - size - 6, 1.05 * width);
+  const size = isNarrow
+    ? Math.min(MEMBER_SIZE.narrowMax, MEMBER_SIZE.narrowShare * bounds.height)
+    : MEMBER_SIZE.wide;
+  const fontSize = isNarrow ? MEMBER_FONT_SIZE.narrow : MEMBER_FONT_SIZE.wide;
+  const width = Math.min(bounds.width - size - RING.marginX, RING.maxWidthRatio * bounds.height);
+  const height = Math.min(bounds.height - size - RING.marginY, RING.maxHeightRatio * width);
   const center = getCenter(bounds);
   const places = placeMembers(
     picture,
-    area(center.x - width / 2, center.y - height / 2 + 2, width, height),
+    area(center.x - width / 2, center.y - height / 2 + GAP.small, width, height),
   );
   const getPlace = (name: string) => places.get(name) ?? center;
 
@@ -130,24 +162,24 @@ function layoutRing(context: PictureContext, bounds: Area, differingMove: number
         tone: kind === 'grant' && rivals.includes(to) ? 'fail' : 'etcd',
       },
       getRoutePosition([getPlace(from), getPlace(to)], 0.5),
-      isNarrow ? 11 : 12,
+      isNarrow ? SMALL_FONT_SIZE.narrow : SMALL_FONT_SIZE.wide,
     );
   });
 
   const ownPlace = getPlace(you);
   const player = context.isStudents ? texts.youShort : 'etcd';
   const youLabel = { id: 'you', text: player, style: 'strong tone', tone: 'etcd' } as const;
-  const labelY = ownPlace.y + size / 2 - 0.7 * fontSize;
+  const labelY = ownPlace.y + size / 2 - YOU_LABEL.riseInFontSizes * fontSize;
   const marks = [
     ...links,
     ...cylinders,
     ...messageMarks,
-    createLabelMark(youLabel, { x: ownPlace.x + size / 2 + 6, y: labelY }, fontSize),
+    createLabelMark(youLabel, { x: ownPlace.x + size / 2 + YOU_LABEL.gap, y: labelY }, fontSize),
   ];
   if (differingMove === null) return marks;
   const disc = { id: 'differs', label: texts.differsHere, number: differingMove + 1 };
-  const at = { x: ownPlace.x - size / 2 - 14, y: labelY };
-  return [...marks, createStepMark({ ...disc, tone: 'etcd', state: 'done' }, at, 10)];
+  const at = { x: ownPlace.x - size / 2 - DISC.offset, y: labelY };
+  return [...marks, createStepMark({ ...disc, tone: 'etcd', state: 'done' }, at, DISC.fontSize)];
 }
 
 function layoutLinks(
@@ -155,7 +187,7 @@ function layoutLinks(
   getPlace: (name: string) => Point,
 ): Mark[] {
   const { members, cuts } = picture;
-  const cutSignSize = members.length > 3 ? 9 : 12;
+  const cutSignSize = members.length > CUT_SIGN.maxMembers ? CUT_SIGN.smallSize : CUT_SIGN.size;
   const layoutLink = (a: PictureMember, b: PictureMember): Mark => {
     const link = { id: `link/${a.name}/${b.name}`, route: [getPlace(a.name), getPlace(b.name)] };
     if (a.role === 'down' || b.role === 'down')
@@ -183,7 +215,7 @@ function layoutLogs({ picture, texts, isNarrow }: PictureContext, bounds: Area):
 
   function layoutRow({ name, role, commit, log }: PictureMember, row: number): Mark[] {
     const y = bounds.y + LOG_HEADER + row * rowHeight;
-    const height = rowHeight - (isNarrow ? 3 : 8);
+    const height = rowHeight - (isNarrow ? LOG_ROW.narrowGap : LOG_ROW.wideGap);
     const cells = log
       .filter(({ index }) => index >= firstIndex)
       .map(({ index, term, write }): Mark => {
@@ -191,7 +223,7 @@ function layoutLogs({ picture, texts, isNarrow }: PictureContext, bounds: Area):
         const isCommitted = index <= commit;
         const isInactive = role === 'down' && !isLost;
         const activeState = isCommitted ? 'committed' : 'uncommitted';
-        const cell = area(getX(index), y, pitch - 2, height);
+        const cell = area(getX(index), y, pitch - GAP.small, height);
         const mark = createLogEntryMark(
           {
             id: `entry/${name}/${index}/${term}`,
@@ -201,26 +233,33 @@ function layoutLogs({ picture, texts, isNarrow }: PictureContext, bounds: Area):
             tone: isLost ? 'fail' : 'etcd',
           },
           cell,
-          isNarrow ? 11 : 12,
+          isNarrow ? SMALL_FONT_SIZE.narrow : SMALL_FONT_SIZE.wide,
         );
         // A lost write is struck through.
-        const path = pathData`M3 ${height / 2}H${cell.width - 3}`;
+        const path = pathData`M${STRIKE_INSET} ${height / 2}H${cell.width - STRIKE_INSET}`;
         return isLost ? { ...mark, parts: [{ path, stroke: 'fail', strokeWidth: 1.5 }] } : mark;
       });
     const peerStyle = role === 'down' ? 'quiet' : '';
     const style = name === you ? 'strong tone' : peerStyle;
     const label = { id: `row/${name}`, text: name, style, tone: 'etcd' } as const;
-    return [createLabelMark(label, { x: bounds.x + 2, y: y + height / 2 }, 13), ...cells];
+    return [
+      createLabelMark(label, { x: bounds.x + GAP.small, y: y + height / 2 }, LOG_FONT_SIZE.name),
+      ...cells,
+    ];
   }
 
   const numbers = Array.from({ length: lastIndex - firstIndex + 1 }, (_, i) => {
     const index = firstIndex + i;
     const number = { id: `index/${index}`, text: String(index), style: 'middle quiet' };
-    return createLabelMark(number, { x: getX(index) + pitch / 2, y: headerY }, 11);
+    return createLabelMark(
+      number,
+      { x: getX(index) + pitch / 2, y: headerY },
+      LOG_FONT_SIZE.header,
+    );
   });
   const title = { id: 'logs', text: texts.logs, style: 'quiet' };
   return [
-    createLabelMark(title, { x: bounds.x + 2, y: headerY }, 11),
+    createLabelMark(title, { x: bounds.x + GAP.small, y: headerY }, LOG_FONT_SIZE.header),
     ...numbers,
     ...members.flatMap(layoutRow),
   ];
@@ -240,14 +279,14 @@ function pickRequests(requests: readonly PictureRequest[]): PictureRequest[] {
 }
 
 function layoutRequests({ picture, texts, isNarrow }: PictureContext, bounds: Area): Mark[] {
-  const fontSize = isNarrow ? 12 : 16;
+  const fontSize = isNarrow ? REQUEST_FONT_SIZE.narrow : REQUEST_FONT_SIZE.wide;
   let x = bounds.x;
   return pickRequests(picture.requests).flatMap((request) => {
     const { op, command, member, pair, result } = request;
     const label = `${texts.sentTo(command, member)} ${texts.results[result]}`;
     const commandTag = createTagMark(
       { id: `request/${op}`, label, text: command, isCode: true, isSolid: true },
-      { x, y: bounds.y + 2 },
+      { x, y: bounds.y + GAP.small },
       fontSize,
     );
     const value = op === 'get' ? pair : '';
@@ -259,7 +298,7 @@ function layoutRequests({ picture, texts, isNarrow }: PictureContext, bounds: Ar
         ...RESULT_LOOKS[result],
         isSolid: isHarmed(request),
       },
-      { x: x + commandTag.width + 2, y: commandTag.y },
+      { x: x + commandTag.width + GAP.small, y: commandTag.y },
       fontSize,
     );
     x = resultTag.x + resultTag.width + fontSize;

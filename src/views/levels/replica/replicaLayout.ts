@@ -1,5 +1,6 @@
 /**
- * A replica's board and picture: a frame for each run, above a table of the reads so far. A level
+ * The levels in which the student is a replica: what it knows (the board), and the outcome (the
+ * picture). Both have a frame for each simulated run, above a table of the reads so far. A level
  * may have two runs that look the same to the replica, so that one move has two outcomes.
  */
 
@@ -11,6 +12,7 @@ import type {
 import { stripBackticks } from '../../../store/diagnosis';
 import { type Area, area } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
+import { BASE_FONT_SIZE } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createNoteMark } from '../../../viz/kit/note';
 import { createStepMark } from '../../../viz/kit/step';
@@ -35,6 +37,17 @@ const RESULT_LOOKS = {
   late: { variant: 'tinted', tone: 'fail', icon: 'cross' },
   unanswered: { variant: 'tinted', tone: 'fail', icon: 'cross' },
 } as const;
+const CARD_HEIGHT = { narrow: 88, wide: 78 };
+const COMMAND_FONT_SIZE = { narrow: 12, wide: 15 };
+/** The sentence beside the command, which says what the client needs. */
+const NOTE = { gap: 10, bottomMargin: 4, narrowFontSize: 12, wideFontSize: 14 };
+const CAPTION = { height: 20, rise: 2, narrowFontSize: 11, wideFontSize: 13 };
+const ROW = { narrowHeight: 24, wideHeight: 28, gap: 3, narrowFontSize: 11, wideFontSize: 14 };
+/** The width of a result, as a share of the table's. */
+const RESULT_SHARE = { twoRuns: 0.29, oneRun: 0.5 };
+const DISC_FONT_SIZE = 10;
+/** Half the height of a tag at the base font size. */
+const TAG_HALF_HEIGHT = 10;
 
 type Context = RoleContext & { readonly canvas: LevelCanvas; readonly isStudents?: boolean };
 
@@ -53,35 +66,35 @@ export function layoutReplicaBoard(
   const read = picture.reads.findLast((other) => other.key === key);
   const hasTwoRuns = (read?.runs.length ?? 0) > 1;
 
-  const card = area(0, 0, width, isNarrow ? 88 : 78);
-  const fontSize = isNarrow ? 12 : 15;
+  const card = area(0, 0, width, isNarrow ? CARD_HEIGHT.narrow : CARD_HEIGHT.wide);
+  const fontSize = isNarrow ? COMMAND_FONT_SIZE.narrow : COMMAND_FONT_SIZE.wide;
   const middle = (YOU_CARD_HEADER + card.height) / 2;
   const command = createTagMark(
     { id: 'command', text: `get ${key}`, isCode: true, isSolid: true },
-    { x: PADDING, y: middle - (fontSize * 10) / 12 },
+    { x: PADDING, y: middle - (fontSize * TAG_HALF_HEIGHT) / BASE_FONT_SIZE },
     fontSize,
   );
   // A level states what a client needs in the goal that is named after its key.
   const goal = scenario.lab?.goals.find(({ id }) => id === key)?.text[lang] ?? '';
   const clientNeed = read?.written ? texts.lastWrite(read.written, peers.length + 1) : goal;
-  const noteX = command.x + command.width + 10;
+  const noteX = command.x + command.width + NOTE.gap;
   const note = createNoteMark(
     { id: 'need', paragraphs: [[stripBackticks(clientNeed), 'strong']] },
-    area(noteX, 0, width - noteX - GAP, card.height - YOU_CARD_HEADER - 4),
-    isNarrow ? 12 : 14,
+    area(noteX, 0, width - noteX - GAP, card.height - YOU_CARD_HEADER - NOTE.bottomMargin),
+    isNarrow ? NOTE.narrowFontSize : NOTE.wideFontSize,
   );
 
   // The board keeps the latest rows only, and its frames keep their size from move to move.
   const rowCount = isNarrow ? BOARD_ROWS.narrow : BOARD_ROWS.wide;
   const rows = listDecided(picture).slice(-rowCount);
   const tableTop = height - rowCount * getRowHeight(canvas);
-  const captionHeight = hasTwoRuns ? 20 : 0;
+  const captionHeight = hasTwoRuns ? CAPTION.height : 0;
   const top = card.height + GAP;
   const frames = area(0, top, width, tableTop - top - captionHeight - GAP / 2);
   const caption = createLabelMark(
     { id: 'one-move', text: texts.oneMove, style: 'middle' },
-    { x: width / 2, y: tableTop - captionHeight / 2 - 2 },
-    isNarrow ? 11 : 13,
+    { x: width / 2, y: tableTop - captionHeight / 2 - CAPTION.rise },
+    isNarrow ? CAPTION.narrowFontSize : CAPTION.wideFontSize,
     width,
   );
   return {
@@ -117,7 +130,7 @@ export function layoutReplicaPicture(
 }
 
 function getRowHeight({ isNarrow }: LevelCanvas): number {
-  return isNarrow ? 24 : 28;
+  return isNarrow ? ROW.narrowHeight : ROW.wideHeight;
 }
 
 function layoutRuns(
@@ -127,6 +140,7 @@ function layoutRuns(
   view: 'hidden' | 'undecided' | 'decided',
 ): Mark[] {
   const texts = replicaLevelTexts[lang];
+  // W replicas acknowledged the last write, and the read waits for R responses.
   const { runs, key, required, written } = read;
   const pitch = (bounds.width + GAP) / runs.length;
   return runs.flatMap((run, i) => {
@@ -142,7 +156,9 @@ function layoutRuns(
   });
 }
 
-/** One row for each read. With two runs, the move is in the middle, and each result under its run. */
+/**
+ * One row for each read. With two runs, the move is in the middle, and each result under its run.
+ */
 function layoutTable(
   { lang, canvas }: Context,
   reads: readonly PictureRead[],
@@ -152,19 +168,19 @@ function layoutTable(
   const texts = replicaLevelTexts[lang];
   const { width, isNarrow } = canvas;
   const rowHeight = getRowHeight(canvas);
-  const fontSize = isNarrow ? 11 : 14;
+  const fontSize = isNarrow ? ROW.narrowFontSize : ROW.wideFontSize;
   return reads.flatMap((read, row) => {
     const { key, required, written, runs } = read;
     const y = top + row * rowHeight;
-    const middle = y + (rowHeight - 3) / 2;
+    const middle = y + (rowHeight - ROW.gap) / 2;
     const hasTwoRuns = runs.length > 1;
-    const cellWidth = (hasTwoRuns ? 0.29 : 0.5) * width;
+    const cellWidth = (hasTwoRuns ? RESULT_SHARE.twoRuns : RESULT_SHARE.oneRun) * width;
     const cells = runs.map(({ lane, result, millis }, i) => {
       const text = texts.results[result](millis);
       const x = hasTwoRuns ? (i * (width - cellWidth)) / (runs.length - 1) : width - cellWidth;
       return createBoxMark(
         { id: `result/${row}/${lane}`, label: `${key}: ${text}`, text, ...RESULT_LOOKS[result] },
-        area(x, y, cellWidth, rowHeight - 3),
+        area(x, y, cellWidth, rowHeight - ROW.gap),
         fontSize,
       );
     });
@@ -179,6 +195,10 @@ function layoutTable(
     if (!isMarked) return [label, ...cells];
     const disc = { id: 'differs', label: texts.differsHere, number: marked.number };
     const at = { x: label.x - DISC_SPACE / 2, y: middle };
-    return [label, ...cells, createStepMark({ ...disc, tone: 'etcd', state: 'done' }, at, 10)];
+    return [
+      label,
+      ...cells,
+      createStepMark({ ...disc, tone: 'etcd', state: 'done' }, at, DISC_FONT_SIZE),
+    ];
   });
 }

@@ -24,6 +24,7 @@ export const replicaView: RoleView<ReplicaKnowledge, ReplicaReason, ReplicaPictu
   revealsFromStart: false,
   layoutBoard: layoutReplicaBoard,
   layoutPicture: layoutReplicaPicture,
+  // In a turn of the kind `count`, the student picks R. In any other, whether to answer or to wait.
   describeTurn({ kind, known: { key, value, peers } }, { lang }) {
     const texts = replicaLevelTexts[lang];
     if (kind === 'count') return texts.askedToCount(key);
@@ -101,12 +102,13 @@ function findPrice(
   const slow = listReadsWithResult(studentsPicture, 'fresh').filter(
     (read) => getSlowestMillis([read]) > NOTICEABLE_MILLIS,
   );
-  // Waiting is a price only beside the reads that did not wait.
-  const hasWaited = stale.length > 0 && unanswered.length === 0 && slow.length > 0;
+  // Slow reads are mentioned only as the contrast to stale ones, and only if all reads got an
+  // answer.
+  const mentionsWaiting = stale.length > 0 && unanswered.length === 0 && slow.length > 0;
   const sentences = [
     stale.length > 0 && texts.priceOfStale(formatKeys(stale)),
     unanswered.length > 0 && texts.priceOfSilence(formatKeys(unanswered)),
-    hasWaited && texts.priceOfWaiting(formatKeys(slow), getSlowestMillis(slow)),
+    mentionsWaiting && texts.priceOfWaiting(formatKeys(slow), getSlowestMillis(slow)),
     texts.priceOfKnowing,
   ];
   return { text: sentences.filter(Boolean).join(' ') };

@@ -20,6 +20,18 @@ const LINK_STATES = {
   counted: 'healthy',
   reachable: 'healthy',
 } as const;
+const FONT_SIZE = { narrow: 11, wide: 14 };
+const TITLE = { narrowHeight: 24, wideHeight: 30, left: 8, margins: 12 };
+const NODE_SIZE = { min: 28, max: 60, heightShare: 0.23 };
+/** Around a replica's copy of the value. */
+const COPY_GAP = { abovePeer: 3, betweenPeers: 4, besideOwn: 5, ownMargins: 8 };
+/**
+ * The student's replica. Its texts lie `textDrop` below its center, and links reach into its top.
+ */
+const OWN_NODE = { bottomMargin: 6, labelGap: 6, textDrop: 2, linkOverlap: 3 };
+/** As fractions of the link from a peer to the student's replica. */
+const PLACE_ON_LINK = { response: 0.35, distance: 0.62 };
+const DISTANCE_OFFSET = { x: 14, y: 12 };
 
 interface RunFrame {
   readonly run: PictureRun;
@@ -29,28 +41,35 @@ interface RunFrame {
   /** `hidden` leaves out the other replicas' copies. Only `decided` shows what the read did. */
   readonly view: 'hidden' | 'undecided' | 'decided';
   readonly isNarrow: boolean;
+  /** Whether the student made the move, and not the real store. */
   readonly isStudents: boolean;
 }
 
 export function layoutRun(frame: RunFrame, bounds: Area): Mark[] {
   const { run, read, title, texts, view, isNarrow, isStudents } = frame;
   const { lane, own, peers, latest } = run;
-  const fontSize = isNarrow ? 11 : 14;
-  const titleHeight = isNarrow ? 24 : 30;
+  const fontSize = isNarrow ? FONT_SIZE.narrow : FONT_SIZE.wide;
+  const titleHeight = isNarrow ? TITLE.narrowHeight : TITLE.wideHeight;
   const cellHeight = measureLogEntry('', fontSize).height;
-  const nodeSize = Math.max(28, Math.min(60, 0.23 * bounds.height));
+  const nodeSize = Math.max(
+    NODE_SIZE.min,
+    Math.min(NODE_SIZE.max, NODE_SIZE.heightShare * bounds.height),
+  );
   const pitch = bounds.width / peers.length;
   const copyY = bounds.y + titleHeight + cellHeight / 2;
-  const peerY = copyY + cellHeight / 2 + 3 + nodeSize / 2;
+  const peerY = copyY + cellHeight / 2 + COPY_GAP.abovePeer + nodeSize / 2;
   const ownCenter = {
     x: bounds.x + bounds.width / 2,
-    y: bounds.y + bounds.height - nodeSize / 2 - 6,
+    y: bounds.y + bounds.height - nodeSize / 2 - OWN_NODE.bottomMargin,
   };
   const getNodeArea = ({ x, y }: Point) =>
     area(x - nodeSize / 2, y - nodeSize / 2, nodeSize, nodeSize);
   const formatPair = (value: string) => `${read.key}=${value}`;
   // Where a long key would not fit, every copy shows its value alone.
-  const widthForCopy = Math.min(pitch - 4, (bounds.width - nodeSize) / 2 - 8);
+  const widthForCopy = Math.min(
+    pitch - COPY_GAP.betweenPeers,
+    (bounds.width - nodeSize) / 2 - COPY_GAP.ownMargins,
+  );
   const showsKey = measureLogEntry(formatPair(latest), fontSize).width <= widthForCopy;
 
   /** A replica's value. `place` gets its width, and returns its center. */
@@ -83,7 +102,7 @@ export function layoutRun(frame: RunFrame, bounds: Area): Mark[] {
     const at = { x: bounds.x + (i + 0.5) * pitch, y: peerY };
     const route = [
       { x: at.x, y: at.y + nodeSize / 2 },
-      { x: ownCenter.x, y: ownCenter.y - nodeSize / 2 + 3 },
+      { x: ownCenter.x, y: ownCenter.y - nodeSize / 2 + OWN_NODE.linkOverlap },
     ];
     const label =
       view === 'decided' || state === 'cut'
@@ -112,14 +131,17 @@ export function layoutRun(frame: RunFrame, bounds: Area): Mark[] {
     if (state === 'counted') {
       const response = { id: `${lane}/response/${name}`, label, text: value };
       const tone = value === latest ? 'etcd' : 'stale';
-      const place = getRoutePosition(route, 0.35);
+      const place = getRoutePosition(route, PLACE_ON_LINK.response);
       marks.push(createMessageMark({ ...response, kind: 'response', tone }, place, fontSize));
     }
     if (peers.length <= MAX_PEERS_WITH_DISTANCE && roundTripMillis >= MIN_SHOWN_MILLIS) {
-      const { x, y } = getRoutePosition(route, 0.62);
+      const { x, y } = getRoutePosition(route, PLACE_ON_LINK.distance);
       const isLeft = at.x < ownCenter.x;
       const distance = { id: `${lane}/distance/${name}`, text: texts.distance(roundTripMillis) };
-      const place = { x: x + (isLeft ? -14 : 14), y: y + 12 };
+      const place = {
+        x: x + (isLeft ? -DISTANCE_OFFSET.x : DISTANCE_OFFSET.x),
+        y: y + DISTANCE_OFFSET.y,
+      };
       marks.push(createLabelMark({ ...distance, style: isLeft ? 'right' : '' }, place, fontSize));
     }
     return { link, marks };
@@ -128,14 +150,17 @@ export function layoutRun(frame: RunFrame, bounds: Area): Mark[] {
   const peerLayouts = peers.map(layoutPeer);
   const heading = { id: `${lane}/title`, text: title, style: 'strong' };
   const you = { id: `${lane}/you`, text: texts.youShort, style: 'right strong tone' };
-  const besideOwn = { x: ownCenter.x - nodeSize / 2 - 6, y: ownCenter.y + 2 };
+  const besideOwn = {
+    x: ownCenter.x - nodeSize / 2 - OWN_NODE.labelGap,
+    y: ownCenter.y + OWN_NODE.textDrop,
+  };
   return [
     createFrameMark({ id: `${lane}/frame`, title: '', kind: 'group' }, bounds),
     createLabelMark(
       heading,
-      { x: bounds.x + 8, y: bounds.y + titleHeight / 2 },
+      { x: bounds.x + TITLE.left, y: bounds.y + titleHeight / 2 },
       fontSize,
-      bounds.width - 12,
+      bounds.width - TITLE.margins,
     ),
     ...peerLayouts.map(({ link }) => link),
     ...peerLayouts.flatMap(({ marks }) => marks),
@@ -146,8 +171,8 @@ export function layoutRun(frame: RunFrame, bounds: Area): Mark[] {
     ),
     ...(isStudents ? [createLabelMark({ ...you, tone: 'etcd' }, besideOwn, fontSize)] : []),
     layoutCopy(own.name, own.value, (width) => ({
-      x: ownCenter.x + (nodeSize + width) / 2 + 5,
-      y: ownCenter.y + 2,
+      x: ownCenter.x + (nodeSize + width) / 2 + COPY_GAP.besideOwn,
+      y: ownCenter.y + OWN_NODE.textDrop,
     })),
   ];
 }

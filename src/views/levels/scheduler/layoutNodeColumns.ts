@@ -22,6 +22,15 @@ const INSET = 4;
 const STRIPE_WIDTH = 8;
 /** In a narrower column, the free CPU gets a line under the node's name. */
 const MIN_WIDTH_FOR_INLINE_STATUS = 112;
+/** The free CPU, on a line of its own under the node's name. */
+const STATUS_LINE = { height: 12, x: 10, y: 31, fontSizes: [11] };
+/** The free CPU, right of the node's name. `margins` is the width that neither text can use. */
+const INLINE_STATUS = { right: 8, y: 16, margins: 22, fontSizes: [12, 11] };
+const NAME_FONT_SIZE = 13;
+/** From the bottom of the node's name to its first tag. */
+const TAG_OFFSET = { belowStatusLine: 10, belowName: -2 };
+const TAG_FONT_SIZE = { narrow: 10, wide: 12 };
+const POD_GAP = 3;
 
 export interface NodeColumn {
   readonly node: PictureNode;
@@ -45,7 +54,8 @@ export function layoutNodeColumns(
   const { width = 0, height = 0 } = areas[0] ?? {};
   const tagCount = Math.max(...columns.map(({ node }) => listTags(node, texts).length));
   const hasStatusLine = width < MIN_WIDTH_FOR_INLINE_STATUS;
-  const headerHeight = NAME_HEIGHT + (hasStatusLine ? 12 : 0) + tagCount * TAG_HEIGHT;
+  const headerHeight =
+    NAME_HEIGHT + (hasStatusLine ? STATUS_LINE.height : 0) + tagCount * TAG_HEIGHT;
   const maxCpus = Math.max(...columns.map(({ node }) => node.milliCpu)) / MILLI_CPU_PER_CPU;
   const cpuHeight = (height - headerHeight - INSET) / maxCpus;
   const getArea = (index: number) => areas[index] ?? bounds;
@@ -130,13 +140,23 @@ function layoutNode(
   const status = node.isOff ? texts.off : texts.free(cpus - requestedCpus);
   const color = node.isOff || requestedCpus > cpus ? 'no' : 'quiet';
   const statusText = hasStatusLine
-    ? fitMarkText([status], [11], width, { x: left + 10, y: 31, className: color })
-    : fitMarkText([status], [12, 11], width - left - 22 - measureText(name, 13, 'strong'), {
-        x: width - 8,
-        y: 16,
-        className: `right ${color}`,
-      });
-  const tagTop = bounds.y + NAME_HEIGHT + (hasStatusLine ? 10 : -2);
+    ? fitMarkText([status], STATUS_LINE.fontSizes, width, {
+        x: left + STATUS_LINE.x,
+        y: STATUS_LINE.y,
+        className: color,
+      })
+    : fitMarkText(
+        [status],
+        INLINE_STATUS.fontSizes,
+        width - left - INLINE_STATUS.margins - measureText(name, NAME_FONT_SIZE, 'strong'),
+        {
+          x: width - INLINE_STATUS.right,
+          y: INLINE_STATUS.y,
+          className: `right ${color}`,
+        },
+      );
+  const tagTop =
+    bounds.y + NAME_HEIGHT + (hasStatusLine ? TAG_OFFSET.belowStatusLine : TAG_OFFSET.belowName);
   const tagWidth = width - left - 2 * INSET;
   return [
     {
@@ -146,7 +166,12 @@ function layoutNode(
     },
     ...listTags(node, texts).map((tag, i) => {
       const at = { x: bounds.x + left + INSET, y: tagTop + i * TAG_HEIGHT };
-      return createTagMark(tag, at, hasStatusLine ? 10 : 12, tagWidth);
+      return createTagMark(
+        tag,
+        at,
+        hasStatusLine ? TAG_FONT_SIZE.narrow : TAG_FONT_SIZE.wide,
+        tagWidth,
+      );
     }),
   ];
 }
@@ -159,7 +184,12 @@ function stackPods({ node, pods }: NodeColumn, bounds: Area, cpuHeight: number):
     bottom -= height;
     // Until its kubelet rejects it, a pod that does not fit lies over the others.
     const top = Math.max(bottom, bounds.y + NAME_HEIGHT);
-    const block = area(bounds.x + left, top + 1.5, bounds.width - left - INSET, height - 3);
+    const block = area(
+      bounds.x + left,
+      top + POD_GAP / 2,
+      bounds.width - left - INSET,
+      height - POD_GAP,
+    );
     return createPodBlockMark(pod, block);
   });
 }

@@ -20,6 +20,11 @@ const MAX_RADIUS = 12;
 const LINE_HEIGHT = 15;
 const TEXT_X = 22;
 const PADDING = 8;
+const FONT_SIZE = 12;
+const NOTE = { fontSize: 11, smallFontSize: 10, rightMargin: 2 };
+const ICON = { x: 12, radius: 5 };
+/** Between the diagonal lines on a terminating pod. */
+const HATCH_SPACING = 7;
 
 export interface PodBlock {
   readonly name: string;
@@ -63,23 +68,37 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
   const isFailing = state === 'failing';
   const cpu = formatCpu(pod.milliCpu);
   const textWidth = width - TEXT_X - PADDING / 2;
-  const isCpuBesideName = measureText(`${name}  ${cpu}`, 12, 'strong') <= textWidth - PADDING / 2;
+  const isCpuBesideName =
+    measureText(`${name}  ${cpu}`, FONT_SIZE, 'strong') <= textWidth - PADDING / 2;
   const maxNotes = Math.max(0, Math.floor(height / LINE_HEIGHT) - 1);
   // The block's height already shows its request, so in a tight place the other notes come first.
   const notes = [...pod.notes, ...(isCpuBesideName ? [] : [cpu])].slice(0, maxNotes);
   const firstLineY = (height - notes.length * LINE_HEIGHT) / 2;
   const texts: MarkText[] = [
-    markText(truncateEnd(name, 12, textWidth, 'strong'), TEXT_X, firstLineY, 12, 'strong'),
-    ...(isCpuBesideName ? [markText(cpu, width - PADDING, firstLineY, 12, 'right quiet')] : []),
+    markText(
+      truncateEnd(name, FONT_SIZE, textWidth, 'strong'),
+      TEXT_X,
+      firstLineY,
+      FONT_SIZE,
+      'strong',
+    ),
+    ...(isCpuBesideName
+      ? [markText(cpu, width - PADDING, firstLineY, FONT_SIZE, 'right quiet')]
+      : []),
     ...notes.flatMap((note, i) => {
-      const fitsUnderName = measureText(note, 11) <= textWidth;
+      const fitsUnderName = measureText(note, NOTE.fontSize) <= textWidth;
       const x = fitsUnderName ? TEXT_X : PADDING;
       const placement = { x, y: firstLineY + (i + 1) * LINE_HEIGHT, className: 'quiet' };
-      return fitMarkText([note], [11, 10], width - x - 2, placement);
+      return fitMarkText(
+        [note],
+        [NOTE.fontSize, NOTE.smallFontSize],
+        width - x - NOTE.rightMargin,
+        placement,
+      );
     }),
   ];
   const hatch = {
-    path: buildHatch(width, height, radius, 7),
+    path: buildHatch(width, height, radius, HATCH_SPACING),
     stroke: 'tint',
     strokeWidth: 1.6,
   } as const;
@@ -90,8 +109,8 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
       ...(state === 'terminating' ? [hatch] : []),
       ...createIcon(
         POD_STATE_ICONS[state],
-        { x: 12, y: firstLineY },
-        5,
+        { x: ICON.x, y: firstLineY },
+        ICON.radius,
         isFailing ? 'fail' : 'tone',
       ),
     ],

@@ -1,4 +1,7 @@
-/** The scheduler's board and its whole picture: waiting pods above, and the nodes below. */
+/**
+ * The levels in which the student is kube-scheduler: what it knows (the board), and the real
+ * cluster (the picture). Both have the waiting pods above, and the nodes below.
+ */
 
 import type {
   PicturePod,
@@ -40,6 +43,13 @@ const MIN_WIDTH_FOR_INLINE_CPU = 110;
  * Captures `3 Insufficient cpu` of the scheduler's `0/3 nodes are available: 3 Insufficient cpu.`
  */
 const UNAVAILABILITY_REASONS = /available: (.*?)\.(?: |$)/;
+/** Below `minWideWidth`, the pods in the queue are only `narrowGap` apart. */
+const QUEUE = { padding: 10, minWideWidth: 500, narrowGap: 5, gapBelowCaption: 4 };
+/** The notes may use this much of a queued pod's padding. */
+const NOTE_OVERLAP = 6;
+const TEXT_INDENT = 2;
+const WAITING_POD = { maxWidth: 120, gap: 6, noteGap: 4, noteExtraHeight: 4 };
+const DISC = { inset: 6, fontSize: 10 };
 
 export function layoutSchedulerBoard(
   input: BoardInput<SchedulerBoard, SchedulerReason, PlacementPicture>,
@@ -92,7 +102,10 @@ function buildBoardColumns(
   });
 }
 
-/** The queue is lower than a node, so it has a smaller scale of its own. */
+/**
+ * The pod to place, and those that arrive later. The queue is not as tall as a node, so its pods
+ * are scaled down.
+ */
 function layoutQueue(
   { pod, upcoming, nodes }: SchedulerBoard,
   card: Area,
@@ -109,16 +122,19 @@ function layoutQueue(
     }),
   );
   const blocks = [toPodBlock(pod, texts), ...announced];
-  const gap = card.width < 500 ? 5 : GAP;
-  const top = card.y + YOU_CARD_HEADER + CAPTION_HEIGHT + 4;
-  const maxHeight = card.y + card.height - 10 - top;
+  const gap = card.width < QUEUE.minWideWidth ? QUEUE.narrowGap : GAP;
+  const top = card.y + YOU_CARD_HEADER + CAPTION_HEIGHT + QUEUE.gapBelowCaption;
+  const maxHeight = card.y + card.height - QUEUE.padding - top;
   const cpuHeight =
     maxHeight / (Math.max(...nodes.map(({ milliCpu }) => milliCpu)) / MILLI_CPU_PER_CPU);
-  const width = Math.min(MAX_QUEUED_WIDTH, (card.width - 20 + gap) / blocks.length - gap);
-  const getX = (i: number) => card.x + 10 + i * (width + gap);
+  const width = Math.min(
+    MAX_QUEUED_WIDTH,
+    (card.width - 2 * QUEUE.padding + gap) / blocks.length - gap,
+  );
+  const getX = (i: number) => card.x + QUEUE.padding + i * (width + gap);
   const pods = blocks.map((block, i) => {
     const noteCount = block.notes.length + (width < MIN_WIDTH_FOR_INLINE_CPU ? 1 : 0);
-    const textHeight = MIN_QUEUED_HEIGHT + NOTE_HEIGHT * noteCount - 6;
+    const textHeight = MIN_QUEUED_HEIGHT + NOTE_HEIGHT * noteCount - NOTE_OVERLAP;
     const height = Math.max(
       MIN_QUEUED_HEIGHT,
       textHeight,
@@ -131,7 +147,7 @@ function layoutQueue(
     return { ...mark, className: `${mark.className} receded` };
   });
   const captions = [texts.next, texts.later].slice(0, blocks.length).map((text, i) => {
-    const at = { x: getX(i) + 2, y: top - CAPTION_HEIGHT / 2 };
+    const at = { x: getX(i) + TEXT_INDENT, y: top - CAPTION_HEIGHT / 2 };
     return createLabelMark({ id: `queue/${i}`, text, style: 'quiet' }, at);
   });
   return { pods: hasPodLeftQueue ? pods.slice(1) : pods, captions };
@@ -167,8 +183,11 @@ export function layoutSchedulerPicture({
   const pod = turn && marks.find(({ key }) => key === getPodKey(turn.known.pod.name));
   if (pod === undefined) return marks;
   const disc = { id: 'differs', label: texts.differsHere, number: differingMove + 1 };
-  const corner = { x: pod.x + pod.width - 6, y: Math.max(DISC_RADIUS, pod.y) };
-  return [...marks, createStepMark({ ...disc, tone: 'scheduler', state: 'done' }, corner, 10)];
+  const corner = { x: pod.x + pod.width - DISC.inset, y: Math.max(DISC_RADIUS, pod.y) };
+  return [
+    ...marks,
+    createStepMark({ ...disc, tone: 'scheduler', state: 'done' }, corner, DISC.fontSize),
+  ];
 }
 
 /** `isBad` is false for a pod that the scheduler has not tried yet. */
@@ -184,22 +203,27 @@ function explainWaiting(pod: PicturePod, texts: SchedulerLevelTexts) {
 function layoutWaiting(pods: readonly PicturePod[], row: Area, texts: SchedulerLevelTexts): Mark[] {
   const [first] = pods;
   if (first === undefined) {
-    const at = { x: row.x + 2, y: row.y + row.height / 2 };
+    const at = { x: row.x + TEXT_INDENT, y: row.y + row.height / 2 };
     return [createLabelMark({ id: 'none', text: texts.nothingPending, style: 'quiet' }, at)];
   }
-  const width = Math.min(120, row.width / (pods.length + 1) - 6);
+  const width = Math.min(WAITING_POD.maxWidth, row.width / (pods.length + 1) - WAITING_POD.gap);
   const marks = pods.map((pod, i) =>
     createPodBlockMark(
       toPodBlock(pod, texts),
-      area(row.x + i * (width + 6), 3, width, row.height - 6),
+      area(
+        row.x + i * (width + WAITING_POD.gap),
+        WAITING_POD.gap / 2,
+        width,
+        row.height - WAITING_POD.gap,
+      ),
     ),
   );
   const explainedPod = pods.find(({ phase }) => phase === 'Failed') ?? first;
   const { text, isBad } = explainWaiting(explainedPod, texts);
-  const left = row.x + pods.length * (width + 6) + 4;
+  const left = row.x + pods.length * (width + WAITING_POD.gap) + WAITING_POD.noteGap;
   const note = createNoteMark(
     { id: `why/${text}`, paragraphs: [[text, isBad ? 'no' : 'quiet']] },
-    area(left, row.y, row.width - left, row.height + 4),
+    area(left, row.y, row.width - left, row.height + WAITING_POD.noteExtraHeight),
   );
   return [...marks, { ...note, y: row.y + (row.height - note.height) / 2 }];
 }

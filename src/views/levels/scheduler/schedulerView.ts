@@ -52,7 +52,10 @@ export const schedulerView: RoleView<SchedulerBoard, SchedulerReason, PlacementP
   findPrice,
 };
 
-/** Both choices, and the filter or the score that decided against the student's node. */
+/**
+ * Names the student's `choice` and kube-scheduler's `ownChoice`, and the filter or the score that
+ * decided against the student's node.
+ */
 function explainPlacement(turn: SchedulerTurn, texts: SchedulerLevelTexts): string[] {
   const { known, choice, ownChoice, reason } = turn;
   const { name } = known.pod;
