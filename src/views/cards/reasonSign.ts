@@ -4,7 +4,10 @@ import type { Queries } from '../../player/types';
 
 type Reason = NonNullable<Queries['explain']['response']>['reasons'][number];
 
-/** ✓ holds and ✕ blocks. = is a node that tied for first, and · is neither good nor bad. */
+/**
+ * Returns ✓ for a condition that is met, and ✕ for one that is not. A node that was not chosen gets
+ * = if its score tied for first. Anything that is neither good nor bad gets ·.
+ */
 export function getReasonSign({ code, holds, values }: Reason, reasons: readonly Reason[]): string {
   // This reason only quotes the kubelet's latest Event, which may be good or bad news.
   if (code === 'saidLast') return '·';

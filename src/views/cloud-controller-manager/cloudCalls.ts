@@ -64,8 +64,18 @@ const MAX_NAME_SHARE = 0.45;
 const NARROW_RESULT_SHARE = 0.53;
 /** What follows an error's name, such as `: quota exceeded` or ` (403)`. */
 const ERROR_DETAILS = / ?[:(].*/;
+const HTTP_OK = 200;
+/** On a wide canvas, this much of the arrow shows at each end of the track. */
+const WIDE_MARGIN = 20;
+/** Between the call's name and its result. */
+const RESULT_GAP = { afterMessage: 14, afterLabel: 8 };
+/** Between the arrow and the texts that interrupt it. */
+const ARROW_GAP = { beforeTexts: 4, afterTexts: 5 };
 
-/** The latest call about `pair`, or about anything in the band. One in flight comes first. */
+/**
+ * The latest call about `pair` (an object and its cloud resource), or without one about anything in
+ * `band` (all resources of one type). A call that is in flight takes precedence.
+ */
 export function findCall(
   { inFlightMessages, at }: CallInput,
   band: ResourceBand,
@@ -100,7 +110,7 @@ function toInFlightCall(message: FlightView, now: number): CallState | null {
 
 function toPastCall(exchange: CallExchange, now: number): CallState {
   const { call, about: subject, answer: response, isLost } = exchange;
-  const isRejected = response !== null && response.code !== 200;
+  const isRejected = response !== null && response.code !== HTTP_OK;
   return {
     call,
     subject,
@@ -133,7 +143,7 @@ export function layoutCall(
   track: Area,
 ): Mark[] {
   const [object] = pair ?? [];
-  const margin = input.isNarrow ? 0 : 20;
+  const margin = input.isNarrow ? 0 : WIDE_MARGIN;
   const line: CallLine = {
     id: `call ${object?.id ?? band.resourceType}`,
     track,
@@ -150,6 +160,7 @@ export function layoutCall(
   return [...layoutArrow(input, state, line, marks), ...marks];
 }
 
+/** Both of a lesson's layers show calls. `calls` also tells how long ago each was answered. */
 function showsCalls({ show }: CallInput): boolean {
   return show.has('call') || show.has('calls');
 }
@@ -187,7 +198,8 @@ function layoutExchange(
   const isMessage = isDrawnAsMessage(input, state);
   const message = { id, label, text: name, kind: 'request', tone: TONE } as const;
   const nameWidth = isMessage ? measureMessage(message).width : measureText(name, FONT_SIZE);
-  const afterName = start + nameWidth + (isMessage ? 14 : 8);
+  const afterName =
+    start + nameWidth + (isMessage ? RESULT_GAP.afterMessage : RESULT_GAP.afterLabel);
   const resultX = Math.max(afterName, isNarrow ? NARROW_RESULT_SHARE * end : 0);
   const resultSpace = end - resultX;
   const style = getResultStyle(state, isMessage);
@@ -222,10 +234,13 @@ function layoutArrow(
   { id, track, y, start }: CallLine,
   texts: readonly Mark[],
 ): Mark[] {
-  const afterTexts = Math.max(start, ...texts.map(({ x, width }) => x + width + 5));
+  const afterTexts = Math.max(
+    start,
+    ...texts.map(({ x, width }) => x + width + ARROW_GAP.afterTexts),
+  );
   const toRoute = (...xs: number[]) => xs.map((x) => ({ x, y }));
   return [
-    createLinkMark({ id: `from ${id}`, route: toRoute(track.x, start - 4) }),
+    createLinkMark({ id: `from ${id}`, route: toRoute(track.x, start - ARROW_GAP.beforeTexts) }),
     createArrowMark({
       id: `to ${id} ${afterTexts}`,
       route: toRoute(afterTexts, track.x + track.width - 1),

@@ -1,3 +1,5 @@
+/** The workspace's main panel for a cluster that compares replicated data stores. */
+
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
 import { HostPicture } from '../network/HostPicture';
@@ -17,7 +19,9 @@ export default function ConsistencyPanel({
   isHalf,
 }: PanelProps) {
   const lang = useOrreryState(({ view }) => view.lang);
+  // The time at which a lab hands over to the student. Undefined outside a lab.
   const start = useOrrery().labRules?.start;
+  // The other side of a comparison of two branches is read-only.
   const canHeal = useAllowsAction()('heal') && side === 'own';
   const isLab = start !== undefined;
   const hasRoom =

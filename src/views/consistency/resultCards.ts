@@ -1,4 +1,7 @@
-/** The results so far, below a store: of the user's own requests, or else of its clients. */
+/**
+ * The cards below a replicated data store. They show the results of the user's own requests, or
+ * else totals for the store's simulated clients.
+ */
 
 import type { LaneView, SentRequest, TallyRow } from '../../sim/consistency/laneView';
 import { type Area, area } from '../../viz/geometry';
@@ -15,11 +18,15 @@ interface ResultCard {
   readonly results: readonly string[];
 }
 
-/** With the gap above it, in font sizes. */
+/** A card's height with the gap above it, as a multiple of the font size. */
 export const CARD_HEIGHT = 3.9;
 const LINE_HEIGHT = 1.35;
 const MAX_PAIR_CHARS = 12;
 const MILLISECOND = 1_000;
+/** The left margin of a card's text, as a multiple of the gap between cards. */
+const TEXT_INDENT = 1.4;
+/** Keeps a card's outline inside its bounds. */
+const STROKE_WIDTH = 1;
 
 export function describeRequest(request: SentRequest, texts: StoreFigureTexts): ResultCard {
   const { writes, node, side, option, key, heard: response } = request;
@@ -87,13 +94,13 @@ export function layoutCards(
     const x = bounds.x + (i % columns) * (width + gap);
     const y = bounds.y + Math.floor(i / columns) * CARD_HEIGHT * fontSize + gap;
     const label = [titles, results].map((wordings) => wordings.find(Boolean)).join(', ');
-    const box = area(x, y, width - 1, CARD_HEIGHT * fontSize - gap - 1);
+    const box = area(x, y, width - STROKE_WIDTH, CARD_HEIGHT * fontSize - gap - STROKE_WIDTH);
     const fitLine = (wordings: readonly string[], line: number, className: string) => {
-      const at = { x: 1.4 * gap, y: (1 + LINE_HEIGHT * line) * fontSize, className };
+      const at = { x: TEXT_INDENT * gap, y: (1 + LINE_HEIGHT * line) * fontSize, className };
       return fitMarkText(wordings, [fontSize], width - 2 * gap, at);
     };
     return createKitMark('box', { id: `${id} card ${i}`, entity, label }, tone, box, {
-      body: { radius: gap, fill: 'card', stroke: 'rule', strokeWidth: 1 },
+      body: { radius: gap, fill: 'card', stroke: 'rule', strokeWidth: STROKE_WIDTH },
       texts: [...fitLine(titles, 0, 'strong'), ...fitLine(results, 1, 'tone')],
     });
   });

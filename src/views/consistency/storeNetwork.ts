@@ -1,4 +1,8 @@
-/** One store's sides or regions, the wires between all of its nodes, and the nodes themselves. */
+/**
+ * Draws the network of one replicated data store (a `lane`): its regions or the sides of a
+ * partition, the wires between its nodes, and the nodes. `show` holds the names of the visible
+ * layers.
+ */
 
 import { area } from '../../viz/geometry';
 import { createKitMark } from '../../viz/kit/kitMark';
@@ -19,6 +23,19 @@ import {
   type StoreContext,
 } from './storeMarks';
 
+const WIRE = { maxFontSize: 16, idleOpacity: 0.6 };
+const CUT_TAG = { minFontSize: 12, fontScale: 0.85, bottomMargin: 2 };
+/** The padding of "leader" or "primary" inside a cylinder, both sides together. */
+const TITLE_PADDING = 6;
+/** A caption may be this many times as wide as its node's slot. */
+const CAPTION_OVERHANG = 1.1;
+
+// These lengths are multiples of the font size.
+const PLATE = { radius: 0.6, headingX: 0.7, headingY: 1.1 };
+const CAPTION = { firstOffset: 0.8, lineHeight: 1.35 };
+const MIN_SLOT_FOR_TAG = 6.5;
+const MIN_RADIUS_FOR_TITLE = 1.8;
+
 /** A plate lies behind the nodes of one side of a partition, or of one region. */
 export function layoutPlates(store: StoreContext): Mark[] {
   const { lane, geometry, show, figureTexts, fontSize } = store;
@@ -35,7 +52,7 @@ export function layoutPlates(store: StoreContext): Mark[] {
     const id = `${lane.id} plate ${i}`;
     const tone = getStoreTone(lane);
     const plainFill = show.has('details') ? 'panel' : 'card';
-    const body = { radius: 0.6 * fontSize, fill: hasQuorum ? 'wash' : plainFill } as const;
+    const body = { radius: PLATE.radius * fontSize, fill: hasQuorum ? 'wash' : plainFill } as const;
     const plate = createKitMark('frame', { id }, tone, bounds, { body });
     if (geometry.plates.length === 1 || !show.has('headings')) return plate;
     const name = side ? figureTexts.side(side) : figureTexts.region(i + 1);
@@ -47,7 +64,7 @@ export function layoutPlates(store: StoreContext): Mark[] {
     const candidates = side ? [...longHeadings, name, side] : [name, String(i + 1)];
     const text = findFitting(candidates, fontSize, bounds.width - fontSize, 'strong');
     const style = hasQuorum ? 'strong tone' : 'strong quiet';
-    const at = { x: bounds.x + 0.7 * fontSize, y: bounds.y + 1.1 * fontSize };
+    const at = { x: bounds.x + PLATE.headingX * fontSize, y: bounds.y + PLATE.headingY * fontSize };
     return [plate, createLabelMark({ id: `${id} heading`, text, style, tone }, at, fontSize)];
   });
 }
@@ -78,7 +95,10 @@ export function layoutWires({
       route: getLinkRoute(a, b, r),
       state: isIdle ? 'unused' : stateInUse,
     } as const;
-    return { ...createLinkMark(link, Math.min(16, fontSize)), opacity: isIdle ? 0.6 : 1 };
+    return {
+      ...createLinkMark(link, Math.min(WIRE.maxFontSize, fontSize)),
+      opacity: isIdle ? WIRE.idleOpacity : 1,
+    };
   });
 }
 
@@ -100,7 +120,7 @@ export function layoutCuts({ lane, geometry, show, figureTexts, fontSize }: Stor
     ),
   );
   const tag: TagItem = {
-    // A command's steps look for this key.
+    // The numbered steps that explain a partition command are placed at the key `partition`.
     id: lane.order === 0 ? 'partition' : `${lane.id} partition`,
     text: figureTexts.partition,
     tone: 'fail',
@@ -112,10 +132,13 @@ export function layoutCuts({ lane, geometry, show, figureTexts, fontSize }: Stor
       label: figureTexts.heal,
     }),
   };
-  const size = Math.max(12, 0.85 * fontSize);
+  const size = Math.max(CUT_TAG.minFontSize, CUT_TAG.fontScale * fontSize);
   const { width, height } = measureTag(tag, size);
-  const at = { x: (geometry.gaps[0] ?? 0) - width / 2, y: plate.y + plate.height - height - 2 };
-  const hasRoomForTag = geometry.slotWidth > 6.5 * fontSize;
+  const at = {
+    x: (geometry.gaps[0] ?? 0) - width / 2,
+    y: plate.y + plate.height - height - CUT_TAG.bottomMargin,
+  };
+  const hasRoomForTag = geometry.slotWidth > MIN_SLOT_FOR_TAG * fontSize;
   return hasRoomForTag ? [...lines, createTagMark(tag, at, size)] : lines;
 }
 
@@ -129,8 +152,10 @@ export function layoutNode(node: PlacedNode, store: StoreContext): Mark[] {
   const { kind } = lane.protocol;
   const leaderTitle =
     node.leads && (kind === 'raft' || kind === 'primary') ? store.texts.strip.leads[kind] : '';
-  const hasRoomForTitle = radius >= 1.8 * fontSize;
-  const note = hasRoomForTitle ? findFitting([leaderTitle], fontSize, 2 * radius - 6) : '';
+  const hasRoomForTitle = radius >= MIN_RADIUS_FOR_TITLE * fontSize;
+  const note = hasRoomForTitle
+    ? findFitting([leaderTitle], fontSize, 2 * radius - TITLE_PADDING)
+    : '';
   const member = {
     id,
     name,
@@ -192,17 +217,20 @@ function layoutCaptions(node: PlacedNode, isOutsider: boolean, store: StoreConte
     { id: `${id} remark`, layer: 'clocks', style: remarkStyle, text: getRemark(node, store) },
   ].filter(({ text }) => text !== '');
   return captions.map((caption, line) => {
-    const distance = geometry.r + (0.8 + 1.35 * line) * fontSize;
+    const distance = geometry.r + (CAPTION.firstOffset + CAPTION.lineHeight * line) * fontSize;
     return createLabelMark(
       caption,
       { x, y: y + outward * distance },
       fontSize,
-      1.1 * geometry.slotWidth,
+      CAPTION_OVERHANG * geometry.slotWidth,
     );
   });
 }
 
-/** A node's value or hint, or a check mark if it confirmed a write. */
+/**
+ * A node's value, or the hint that it keeps for another node (hinted handoff). With the layer
+ * `copies`, a check mark instead, once the node has the write.
+ */
 function getValue(node: PlacedNode, isOutsider: boolean, store: StoreContext): string {
   const { show, arrivedMessages, register, geometry, fontSize } = store;
   if (show.has('copies') && !isOutsider) {

@@ -25,6 +25,15 @@ export default function FieldsFigure(props: FigureProps) {
 const MAX_ROWS = 3;
 const HEADER_HEIGHT = 41;
 const MANAGER_TONES: readonly Tone[] = ['w0', 'w1', 'w2', 'w3', 'w4', 'w5'];
+const FIRST_ERROR_CODE = 400;
+/** The sheets of the request and of the stored object. A share is of the canvas's width. */
+const NARROW_SHEET = { widthShare: 0.55, height: 116, gap: 30, arrowGap: 3 };
+const WIDE_SHEET = { widthShare: 0.3, height: 150, top: 12, storedLeftShare: 0.43, arrowGap: 4 };
+const MANAGERS = { gap: 18, headingY: 30, fontSize: 12 };
+const RESPONSE_GAP = 10;
+const ROW = { padding: 6, gap: 3 };
+/** How many of a long value's last characters are shown. */
+const VALUE_ENDING = { long: 11, short: 4 };
 
 interface LayoutContext {
   readonly view: FieldsView;
@@ -45,14 +54,20 @@ interface Areas {
 function divideCanvas(input: SheetInput): Areas {
   const { width, height } = getFluidSize(input);
   const extraHeight = height - BASE_HEIGHT[input.isNarrow ? 'narrow' : 'wide'];
+  // The sheets take a part of the extra height. The rest is for the response below them.
   const request = input.isNarrow
-    ? area(0, 0, 0.55 * width, 116 + extraHeight / 3)
-    : area(0, 12 + extraHeight / 4, 0.3 * width, 150 + extraHeight / 2);
+    ? area(0, 0, NARROW_SHEET.widthShare * width, NARROW_SHEET.height + extraHeight / 3)
+    : area(
+        0,
+        WIDE_SHEET.top + extraHeight / 4,
+        WIDE_SHEET.widthShare * width,
+        WIDE_SHEET.height + extraHeight / 2,
+      );
   const stored = input.isNarrow
-    ? { ...request, y: request.height + 30 }
-    : { ...request, x: 0.43 * width };
-  const managersLeft = stored.x + stored.width + 18;
-  const responseTop = stored.y + stored.height + 10;
+    ? { ...request, y: request.height + NARROW_SHEET.gap }
+    : { ...request, x: WIDE_SHEET.storedLeftShare * width };
+  const managersLeft = stored.x + stored.width + MANAGERS.gap;
+  const responseTop = stored.y + stored.height + RESPONSE_GAP;
   return {
     request,
     stored,
@@ -62,7 +77,7 @@ function divideCanvas(input: SheetInput): Areas {
 }
 
 function isRejected({ request }: FieldsView): boolean {
-  return (request.response?.code ?? 0) >= 400;
+  return (request.response?.code ?? 0) >= FIRST_ERROR_CODE;
 }
 
 /** The same field is in the same row of the request, the object and the managers. */
@@ -72,8 +87,14 @@ function layoutFields(input: SheetInput): Mark[] {
   const { request, stored, managers, response } = divideCanvas(input);
   const middle = { x: request.width / 2, y: request.y + request.height / 2 };
   const route = input.isNarrow
-    ? [request.height + 3, stored.y - 3].map((y) => ({ x: middle.x, y }))
-    : [request.width + 4, stored.x - 4].map((x) => ({ x, y: middle.y }));
+    ? [request.height + NARROW_SHEET.arrowGap, stored.y - NARROW_SHEET.arrowGap].map((y) => ({
+        x: middle.x,
+        y,
+      }))
+    : [request.width + WIDE_SHEET.arrowGap, stored.x - WIDE_SHEET.arrowGap].map((x) => ({
+        x,
+        y: middle.y,
+      }));
   const ctx = { view, labels: texts[input.lang] };
   const tone = isRejected(view) ? 'fail' : 'ink';
   return [
@@ -99,10 +120,10 @@ function layoutResponse({ view, labels }: LayoutContext, place: Area, isNarrow: 
   return [createNoteMark(note, place)];
 }
 
-function getRow(sheet: Area, index: number, padding = 6): Area {
-  const pitch = (sheet.height - HEADER_HEIGHT - 3) / MAX_ROWS;
+function getRow(sheet: Area, index: number, padding = ROW.padding): Area {
+  const pitch = (sheet.height - HEADER_HEIGHT - ROW.gap) / MAX_ROWS;
   const y = sheet.y + HEADER_HEIGHT + index * pitch;
-  return area(sheet.x + padding, y, sheet.width - 2 * padding, pitch - 3);
+  return area(sheet.x + padding, y, sheet.width - 2 * padding, pitch - ROW.gap);
 }
 
 function getTone({ managers }: FieldsView, manager: string | undefined): Tone {
@@ -111,7 +132,10 @@ function getTone({ managers }: FieldsView, manager: string | undefined): Tone {
 
 /** `details` has ever shorter forms of the value, of which the box shows the first that fits. */
 function toBox({ name, value }: OwnedField): Pick<BoxItem, 'text' | 'details'> {
-  return { text: name, details: [value, `…${value.slice(-11)}`, `…${value.slice(-4)}`] };
+  return {
+    text: name,
+    details: [value, `…${value.slice(-VALUE_ENDING.long)}`, `…${value.slice(-VALUE_ENDING.short)}`],
+  };
 }
 
 function layoutRequest({ view, labels }: LayoutContext, sheet: Area): Mark[] {
@@ -156,7 +180,7 @@ function layoutManagers({ view, labels }: LayoutContext, column: Area, sheet: Ar
     const tone = getTone(view, managers[0]);
     const text = managers.join(', ');
     const y = row.y + row.height / 2;
-    const route = [sheet.x + sheet.width - 6, row.x].map((x) => ({ x, y }));
+    const route = [sheet.x + sheet.width - ROW.padding, row.x].map((x) => ({ x, y }));
     const item = { id: `manager ${path} ${text}`, text, label: labels.owns(name, text) };
     return [
       createLinkMark({ id: `link ${path}`, route, tone }),
@@ -164,7 +188,12 @@ function layoutManagers({ view, labels }: LayoutContext, column: Area, sheet: Ar
     ];
   });
   return assignLayer('managers', [
-    createLabelMark(heading, { x: column.x, y: column.y + 30 }, 12, column.width),
+    createLabelMark(
+      heading,
+      { x: column.x, y: column.y + MANAGERS.headingY },
+      MANAGERS.fontSize,
+      column.width,
+    ),
     ...rows,
   ]);
 }

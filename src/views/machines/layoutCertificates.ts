@@ -16,6 +16,8 @@ const COLUMN_COUNT = 2;
 const SHEET_HEIGHT = 44;
 const SHEET_GAP = 6;
 const SECONDS_PER_DAY = 86_400;
+const PADDING = 8;
+const GAP_ABOVE_FRAME = 8;
 
 /** The certificates take the lower part of `bounds`, if the `rest` is enough for the workers. */
 export function layoutCertificates(
@@ -34,7 +36,7 @@ export function layoutCertificates(
     const validity = hasExpired ? texts.expired : texts.validFor(secondsLeft, daysLeft);
     const fileName = path.slice(path.lastIndexOf('/') + 1);
     const rowY = frame.y + TITLE_HEIGHT + (SHEET_HEIGHT + SHEET_GAP) * Math.floor(i / COLUMN_COUNT);
-    const row = area(frame.x + 8, rowY, frame.width - 16, SHEET_HEIGHT);
+    const row = area(frame.x + PADDING, rowY, frame.width - 2 * PADDING, SHEET_HEIGHT);
     // A sheet shows `kind` as its heading, and `name` below it.
     return createStoredObjectMark(
       {
@@ -50,6 +52,6 @@ export function layoutCertificates(
   const title = texts.certificates(machine.node.name);
   return {
     marks: [createFrameMark({ id: 'certificates', kind: 'group', title }, frame), ...sheets],
-    rest: { ...bounds, height: bounds.height - HEIGHT - 8 },
+    rest: { ...bounds, height: bounds.height - HEIGHT - GAP_ABOVE_FRAME },
   };
 }

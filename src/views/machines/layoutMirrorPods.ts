@@ -7,11 +7,15 @@ import { assignLayer, type Mark } from '../../viz/marks';
 import { COMPONENT_TONES, type MachinesModel } from './machinesModel';
 import { machinesTexts } from './machinesTexts';
 
-/** A machine's mirror pods are created within seconds of each other, so a later one is a new one. */
+/**
+ * A machine's mirror pods are created within seconds of each other, so a later one is a new one.
+ */
 const NEW_AFTER_MILLIS = 10_000;
+const TAG_RIGHT_MARGIN = 14;
 
 /**
- * `createdAt` is null if the API has no such pod. `oldest` is of the same machine's mirror pods.
+ * `createdAt` is null if the API has no such pod. `oldest` is the earliest creation time among the
+ * mirror pods of the same machine.
  */
 function getMirrorState(createdAt: number | null, oldest: number): 'deleted' | 'new' | 'stored' {
   if (createdAt === null) return 'deleted';
@@ -46,7 +50,7 @@ export function layoutMirrorPods(
         isSolid: state !== 'stored',
       };
       const { width, height } = measureTag(tag);
-      const x = podMark.x + podMark.width - width - 14;
+      const x = podMark.x + podMark.width - width - TAG_RIGHT_MARGIN;
       return createTagMark(tag, { x, y: podMark.y + (podMark.height - height) / 2 });
     });
   });

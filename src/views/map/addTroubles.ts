@@ -1,3 +1,7 @@
+/**
+ * Brings the diagnosis of the cluster into the map's model, so that the map shows what is failing.
+ */
+
 import type { PanelProps } from '../../hooks/viewProps';
 import { type Diagnosis, findSymptom, findTrouble } from '../../store/diagnosis';
 import type { MapModel, MapProcess } from './mapModel';

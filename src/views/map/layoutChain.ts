@@ -1,4 +1,8 @@
-/** Draws a chain of causes over the map or the Machines view: discs, outlines and changed lines. */
+/**
+ * Draws the answer to "Why?" over the map or the Machines view. The answer is a chain of causes,
+ * and each of its links gets a numbered disc. A link that changed a file or an object also gets a
+ * small diff (a sheet), with a line (a leader) to what the change configures.
+ */
 
 import type { Link } from '../../explain/why/types';
 import type { Lang } from '../../i18n/text';
@@ -41,6 +45,9 @@ const COMPONENTS_BY_KIND: Readonly<Record<string, MapComponent>> = {
   cloud: 'cloud-controller-manager',
   etcd: 'etcd',
 };
+const DEFAULT_CORNER_RADIUS = 4;
+/** From a large mark's right edge to the center of its last disc. */
+const DISC_INSET = 20;
 
 /** Returns the card that stands for an entity, such as `scheduler/kube-scheduler-cp-1`. */
 function findComponent(entity: string): MapComponent | undefined {
@@ -48,7 +55,7 @@ function findComponent(entity: string): MapComponent | undefined {
 }
 
 const isWire = ({ className }: Mark) => className.includes('kit-link');
-const isFrame = ({ key }: Mark) => key === 'control plane';
+const isControlPlaneFrame = ({ key }: Mark) => key === 'control plane';
 
 /**
  * Returns `marks` with the chain drawn in. What it is about gets an outline, each cause a numbered
@@ -66,25 +73,29 @@ export function layoutChain(
   const subjectMarks = findings.flatMap(({ subject }) => findMark(marks, listKeys(subject)) ?? []);
   const outlined = new Set([
     ...anchors.filter((mark) => mark !== undefined),
-    ...subjectMarks.filter((mark) => !isFrame(mark) && !mark.key.startsWith('kubectl/')),
+    ...subjectMarks.filter(
+      (mark) => !isControlPlaneFrame(mark) && !mark.key.startsWith('kubectl/'),
+    ),
   ]);
   const findAllMarks = (subject = '') =>
     listKeys(subject).flatMap((key) => findMark(marks, [key]) ?? []);
   const participants = findings
     .flatMap(({ subject, peer }) => [subject, peer])
     .flatMap((id) => findAllMarks(id));
-  const involved = [...outlined, ...participants].filter((mark) => !isFrame(mark));
+  const involved = [...outlined, ...participants].filter((mark) => !isControlPlaneFrame(mark));
   const mustStayVisible = [
     ...involved,
     ...links.flatMap(({ subject }) => findAllMarks(subject)),
-  ].filter((mark) => !isFrame(mark) && !isWire(mark));
+  ].filter((mark) => !isControlPlaneFrame(mark) && !isWire(mark));
 
   const { sheetsByLink, leaders } = layoutChanges(marks, links, mustStayVisible, size);
   const sheets = [...sheetsByLink.values()];
   const isInvolved = (mark: Mark) => involved.some((other) => isSameOrInside(mark, other));
   const background = removeCovered(marks, sheets).map((mark) => {
     if (outlined.has(mark)) return emphasize(mark);
-    return isInvolved(mark) || isFrame(mark) ? mark : { ...mark, opacity: FADED_OPACITY };
+    return isInvolved(mark) || isControlPlaneFrame(mark)
+      ? mark
+      : { ...mark, opacity: FADED_OPACITY };
   });
   const discPlaces = anchors.map((anchor, i) => sheetsByLink.get(i) ?? anchor);
   return [...background, ...leaders, ...sheets, ...layoutDiscs(links, discPlaces, size, lang)];
@@ -109,7 +120,8 @@ function findAnchors(marks: readonly Mark[], links: readonly Link[]): (Mark | un
   for (const link of links) {
     const mark = findMark(marks, [...listWireKeys(link), ...listKeys(link.subject)]);
     const parentAnchor = link.parent === null ? undefined : anchors[link.parent];
-    const sharesAnchor = link.origin !== undefined || mark === undefined || isFrame(mark);
+    const sharesAnchor =
+      link.origin !== undefined || mark === undefined || isControlPlaneFrame(mark);
     anchors.push(sharesAnchor ? (parentAnchor ?? mark) : mark);
   }
   return anchors;
@@ -190,7 +202,7 @@ function emphasize(mark: Mark): Mark {
       part.stroke ? { ...part, stroke: 'fail', strokeWidth: OUTLINE_WIDTH } : part;
     return { ...mark, parts: parts.map(paint) };
   }
-  const path = buildOutline(mark.width, mark.height, mark.body?.radius ?? 4, 0);
+  const path = buildOutline(mark.width, mark.height, mark.body?.radius ?? DEFAULT_CORNER_RADIUS, 0);
   return { ...mark, parts: [...parts, { path, stroke: 'fail', strokeWidth: OUTLINE_WIDTH }] };
 }
 
@@ -203,7 +215,7 @@ function getPreferredCenter(place: Mark, laterCount: number): Point {
   const right = place.x + place.width;
   if (isWire(place)) return center;
   if (place.height < MIN_LARGE_HEIGHT) return { x: right + STEP_RADIUS + 1, y: center.y };
-  return { x: right - 20 - laterCount * DISC_PITCH, y: place.y - 1 };
+  return { x: right - DISC_INSET - laterCount * DISC_PITCH, y: place.y - 1 };
 }
 
 /** A numbered disc for each link, at the first spot near its place that no other disc has. */

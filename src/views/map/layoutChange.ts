@@ -24,13 +24,25 @@ const COVERED_TEXT_COST = 120;
 
 /** Of `spec.containers[web].image: nginx`, the sheet has room for the last field and its value. */
 const PARENT_FIELDS = /^(?:\w+(?:\[[^\]]*\])?\.)+(?=\w+: )/;
+const TITLE_GAP = 4;
+const MIN_TITLE_HEIGHT = 20;
+const BOTTOM_PADDING = 2;
+/** Rows are moved up by this much, away from the sheet's lower edge. */
+const ROW_RISE = 3;
+/** The tinted band behind an added line. */
+const BAND = { inset: 5, height: 20 };
+/** From the edges of the map. The top leaves room for the numbered disc on the sheet. */
+const MARGIN = { side: 2, top: 12, topAndBottom: 14 };
 
 interface ChangeRow {
   readonly sign: '' | '−' | '+';
   readonly text: string;
 }
 
-/** The changed lines, as a sheet that covers nothing of the chain. Null if there is no room. */
+/**
+ * Returns the diff as a sheet close to `near` that covers none of the `taken` marks, or null if
+ * there is no room. `marks` is the whole map, and `index` tells several sheets apart.
+ */
 export function layoutChange(
   change: Change,
   index: number,
@@ -46,14 +58,14 @@ export function layoutChange(
   const { padding, rowHeight } = BOX;
   // In a low sheet, the title shrinks so that two rows fit.
   const titleHeight = Math.min(
-    BOX.titleHeight + 4,
+    BOX.titleHeight + TITLE_GAP,
     bounds.height - Math.min(allRows.length, 2) * rowHeight,
   );
   const maxRows = Math.floor((bounds.height - titleHeight) / rowHeight);
   const changedRows = allRows.filter(({ sign }) => sign !== '');
   const rows = allRows.length <= maxRows ? allRows : pickMiddleRows(changedRows, maxRows);
   const width = bounds.width - 2 * padding;
-  const getY = (row: number) => titleHeight + (row + 0.5) * rowHeight - 3;
+  const getY = (row: number) => titleHeight + (row + 0.5) * rowHeight - ROW_RISE;
   const { place } = change;
   const isFile = place.startsWith('/');
   const name = isFile ? place.slice(place.lastIndexOf('/') + 1) : place;
@@ -61,7 +73,9 @@ export function layoutChange(
   return createKitMark('box', { id: `change ${index}` }, 'fail', bounds, {
     body: { radius: 4, fill: 'card', stroke: 'tone', strokeWidth: 2.6 },
     parts: rows.flatMap(({ sign }, row): MarkPart[] => {
-      const path = `M5 ${getY(row) - 10}h${bounds.width - 10}v20H5z`;
+      const bandTop = getY(row) - BAND.height / 2;
+      const bandWidth = bounds.width - 2 * BAND.inset;
+      const path = `M${BAND.inset} ${bandTop}h${bandWidth}v${BAND.height}H${BAND.inset}z`;
       return sign === '+' ? [{ path, fill: 'wash' }] : [];
     }),
     texts: [
@@ -114,7 +128,9 @@ function fitRow(
   return truncateEnd(`${sign} ${shown}`, FONT_SIZE, width, 'mono');
 }
 
-/** The place of a card that is not on the chain, or else the nearest free spot. */
+/**
+ * The place of a component's card that has no part in the problem, or else the nearest free spot.
+ */
 function findSheetArea(
   rowCount: number,
   near: Area | undefined,
@@ -147,17 +163,22 @@ function findSheetArea(
 
 /** All wires lead to the API server's card, so that one must stay. */
 function isReplaceableCard({ key, height }: Mark): boolean {
-  const hasRoomForTwoRows = height >= 20 + 2 * BOX.rowHeight;
+  const hasRoomForTwoRows = height >= MIN_TITLE_HEIGHT + 2 * BOX.rowHeight;
   return key.startsWith('card ') && key !== 'card apiserver' && hasRoomForTwoRows;
 }
 
 function listGridSpots(rowCount: number, size: Size): Area[] {
-  const width = Math.min(BOX.width, size.width - 4);
-  const height = BOX.titleHeight + 4 + rowCount * BOX.rowHeight + 2;
+  const width = Math.min(BOX.width, size.width - 2 * MARGIN.side);
+  const height = BOX.titleHeight + TITLE_GAP + rowCount * BOX.rowHeight + BOTTOM_PADDING;
   const fractions = Array.from({ length: GRID_STEPS + 1 }, (_, i) => i / GRID_STEPS);
   return fractions.flatMap((x) =>
     fractions.map((y) =>
-      area(2 + x * (size.width - width - 4), 12 + y * (size.height - height - 14), width, height),
+      area(
+        MARGIN.side + x * (size.width - width - 2 * MARGIN.side),
+        MARGIN.top + y * (size.height - height - MARGIN.topAndBottom),
+        width,
+        height,
+      ),
     ),
   );
 }

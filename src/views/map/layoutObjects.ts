@@ -1,4 +1,6 @@
-/** The user's workloads and namespaces, in the free column above kubectl. */
+/**
+ * Lists the user's workloads and namespaces on the map, in the free column above kubectl's card.
+ */
 
 import { createLabelMark } from '../../viz/kit/label';
 import { createTagMark } from '../../viz/kit/tag';
@@ -7,8 +9,15 @@ import type { MapContext } from './mapContext';
 import type { MapGeometry } from './mapGeometry';
 
 const ROW_HEIGHT = 25;
-/** The discs of steps need this much room above kubectl. */
+/** The numbered discs that trace a command need this much room above kubectl. */
 const BOTTOM_GAP = 24;
+const FONT_SIZE = 12;
+/** From the top of a row: the center of a heading, and the top of a tag. */
+const HEADING_Y = 16;
+const TAG_Y = 3;
+/** The list may be this much wider than kubectl's card. */
+const OVERHANG = 14;
+const MAX_RESERVED_ITEMS = 2;
 
 export function layoutObjects(
   { model, texts, layers }: MapContext,
@@ -38,7 +47,7 @@ export function layoutObjects(
   for (const [i, { title, items }] of groups.entries()) {
     // A later group keeps a row for its title, and up to two for its items.
     const nextGroup = groups[i + 1];
-    const reservedRows = nextGroup ? 1 + Math.min(2, nextGroup.items.length) : 0;
+    const reservedRows = nextGroup ? 1 + Math.min(MAX_RESERVED_ITEMS, nextGroup.items.length) : 0;
     const rowsBelowTitle = rowCount - row - 1;
     if (rowsBelowTitle < 1) break;
     const maxItems = Math.max(1, rowsBelowTitle - reservedRows);
@@ -47,13 +56,25 @@ export function layoutObjects(
     const text = shown.length < items.length ? `${title} (${items.length})` : title;
     const heading = { id: `listed ${title}`, text, style: 'quiet' };
     marks.push(
-      createLabelMark(heading, { x: 0, y: row * ROW_HEIGHT + 16 }, 12, kubectl.width + 14),
+      createLabelMark(
+        heading,
+        { x: 0, y: row * ROW_HEIGHT + HEADING_Y },
+        FONT_SIZE,
+        kubectl.width + OVERHANG,
+      ),
     );
     for (const item of shown) {
       row += 1;
       const look = isFailing(item) ? ({ tone: 'fail', icon: 'warning' } as const) : {};
       const tag = { ...item, ...look, id: `listed ${item.id}`, entity: item.id };
-      marks.push(createTagMark(tag, { x: 0, y: row * ROW_HEIGHT + 3 }, 12, kubectl.width + 14));
+      marks.push(
+        createTagMark(
+          tag,
+          { x: 0, y: row * ROW_HEIGHT + TAG_Y },
+          FONT_SIZE,
+          kubectl.width + OVERHANG,
+        ),
+      );
     }
     row += 1;
   }

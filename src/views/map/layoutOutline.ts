@@ -16,6 +16,11 @@ const HEADER_HEIGHT = 48;
 const TITLE_HEIGHT = 28;
 /** A card that is lower than this has no line for its state below its name. */
 const MIN_SUBTITLED_HEIGHT = 84;
+const BOTTOM_PADDING = 6;
+const GAP_BELOW_NOTE = 8;
+const MIN_PODS_HEIGHT = 8;
+/** On a full-size card, the sentence about waiting work is this much larger than other text. */
+const WAITING_TEXT_SCALE = 1.1;
 
 export function layoutOutline(
   context: MapContext,
@@ -45,17 +50,18 @@ export function layoutOutline(
     bounds.x + padding,
     bounds.y + top,
     bounds.width - 2 * padding,
-    bounds.height - top - 6,
+    bounds.height - top - BOTTOM_PADDING,
   );
   const idleText = hasSubtitle ? texts.jobs[component] : texts.outline;
-  const waitingTextScale = isCompact ? 1 : 1.1;
+  const waitingTextScale = isCompact ? 1 : WAITING_TEXT_SCALE;
   const paragraph: Paragraph = waitingWork
     ? [waitingWork, '', waitingTextScale]
     : [idleText, 'quiet'];
   const note = createNoteMark({ id: `status ${component}`, paragraphs: [paragraph] }, content);
-  const noteHeight = note.height + 8;
+  const noteHeight = note.height + GAP_BELOW_NOTE;
   const podsArea = { ...content, y: content.y + noteHeight, height: content.height - noteHeight };
-  const pods = component === 'scheduler' && podsArea.height > 8 ? model.scheduler.pending : [];
+  const pods =
+    component === 'scheduler' && podsArea.height > MIN_PODS_HEIGHT ? model.scheduler.pending : [];
   return [card, note, ...layoutPods(pods, podsArea)];
 }
 

@@ -1,4 +1,4 @@
-/** The charts as a lesson's figure. Each layer is a chart, drawn up to the scene's time. */
+/** Metric charts in a lesson. `show` names the charts, which are drawn up to the current time. */
 
 import type { FigureProps } from '../../hooks/viewProps';
 import { MAX_CHARTS } from '../../sim/inspection/chartNames';

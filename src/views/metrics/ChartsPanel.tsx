@@ -1,4 +1,4 @@
-/** The charts on the stage. Dragging over them moves the run's cursor. */
+/** The workspace's panel of metric charts. Dragging over them moves through the run's time. */
 
 import './charts.css';
 import { type PointerEvent, useRef } from 'react';
@@ -58,10 +58,13 @@ export default function ChartsPanel({ instant, size }: PanelProps) {
     showsFuture: true,
     getEntity: formatChartEntity,
   });
-  // A lab's cursor cannot go into its setup.
+  // In a lab, the student cannot go back to the time in which its problem was set up.
   const clampTime = (at: number) => Math.round(Math.min(stop, Math.max(labRules?.start ?? 0, at)));
 
-  /** A click on a command goes to it. One on a chart asks why, if the page may. */
+  /**
+   * A click on a command goes to its time. A click on a chart opens the "Why?" explanation. Where
+   * that is withheld, as in an unsolved lab, it goes to the restart or selects the chart's subject.
+   */
   function onSelect(entity: string | null): void {
     const command = view?.commands.find(({ event }) => entity === `event/${event}`);
     if (command !== undefined) {

@@ -1,4 +1,4 @@
-/** What the charts and the Users band say, and how each chart's numbers are written. */
+/** The texts of the metric charts and of the strip of users' requests, and their number formats. */
 
 import type { Lang, LocalizedText } from '../../i18n/text';
 import type { ChartName } from '../../sim/inspection/chartNames';
@@ -130,18 +130,20 @@ export const CHART_STYLES: Readonly<Record<ChartName, ChartStyle>> = {
     minTop: 32 * MIB,
   },
 };
+/** From here on, a number is written without decimals. */
+const MIN_WHOLE_NUMBER = 10;
 
 export function formatCount(count: number): string {
-  return count.toLocaleString('en-US', { maximumFractionDigits: count < 10 ? 1 : 0 });
+  return count.toLocaleString('en-US', { maximumFractionDigits: count < MIN_WHOLE_NUMBER ? 1 : 0 });
 }
 
 function formatBytes(bytes: number): string {
   if (bytes >= GIB) return `${formatCount(bytes / GIB)} GiB`;
   const mebibytes = bytes / MIB;
-  return `${formatCount(mebibytes < 10 ? mebibytes : Math.floor(mebibytes))} MiB`;
+  return `${formatCount(mebibytes < MIN_WHOLE_NUMBER ? mebibytes : Math.floor(mebibytes))} MiB`;
 }
 
-/** `isTick` leaves out a long unit. */
+/** For a tick of an axis (`isTick`), a rate is written without "a second". */
 export function formatValue(value: number, unit: Unit, lang: Lang, isTick = false): string {
   switch (unit) {
     case 'percent':

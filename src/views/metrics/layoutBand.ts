@@ -1,4 +1,7 @@
-/** The Users band: one bar for each stretch of time, red by the share of its requests that failed. */
+/**
+ * The Users band, a strip along the timeline that shows the requests of an application's users.
+ * Each stretch of time has a bar, which is red by the share of its requests that failed.
+ */
 
 import { sum } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
@@ -15,6 +18,7 @@ const MIN_BAR_PITCH = 7;
 /** A single failure among thousands must still be seen. */
 const MIN_FAILED_HEIGHT = 4;
 export const FUTURE_OPACITY = 0.3;
+const BAR_GAP = 2;
 
 export interface BandBar {
   /** In microseconds, as are all times here. */
@@ -76,7 +80,7 @@ export function layoutBand(input: BandInput): Mark[] {
   });
   const bars = input.bars.filter(isShown).map((bar): Mark => {
     const pitch = toX(bar.to) - toX(bar.from);
-    const barWidth = Math.max(1, pitch - 2);
+    const barWidth = Math.max(1, pitch - BAR_GAP);
     const failedHeight = getFailedHeight(bar);
     const parts: MarkPart[] = [
       { path: buildRect(area(0, 0, barWidth, height - failedHeight)), fill: 'tint' },
@@ -99,6 +103,7 @@ export function layoutBand(input: BandInput): Mark[] {
   const segments = input.otherBars.filter(isShown).map((bar, i, shownBars) => {
     const y = Math.min(height - 1, Math.max(1, height - getFailedHeight(bar)));
     const continuesLine = shownBars[i - 1]?.to === bar.from;
+    // In SVG, `L` joins this segment to the previous one, and `M` leaves a gap.
     return (continuesLine ? 'L' : 'M') + pathData`${toX(bar.from)} ${y}H${toX(bar.to)}`;
   });
   if (segments.length === 0) return [baseline, ...bars];

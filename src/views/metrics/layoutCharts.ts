@@ -28,6 +28,31 @@ const COMMAND_WIDTH = { min: 36, wanted: 120, max: 260 };
 const RESTART_RADIUS = 7;
 /** On a narrow canvas: the header with the title alone, and with the metric's name below it. */
 const NARROW_HEADER = { short: 28, tall: 41, minCardForTall: 78 };
+/** Above and below a plot: at most `max` pixels, and at most the card's height over `divisor`. */
+const WIDE_HEADER = { max: 18, divisor: 6 };
+const CARD_FOOTER = { narrowMax: 8, wideMax: 15, divisor: 8 };
+const CARD_MARGIN = { narrow: 12, wide: 16 };
+/** Distances below the last chart. */
+const FOOTER_Y = { axis: 3, cursorEnd: 7, commands: 22, wideCaption: 32, narrowCaption: 49 };
+/** The caption that names the compared run. On a narrow canvas, it needs a line of its own. */
+const CAPTION = { wideX: 30, narrowHeight: 16 };
+const COMMAND_LABEL = { height: 20, padding: 10 };
+const DASHED = '5 4';
+const FONT_SIZE = 12;
+const TICK_FONT_SIZE = 11;
+/** On a narrow chart, the top value is written this far above the plot. */
+const NARROW_TICK_RISE = 10;
+const AXIS_TICK_COUNT = 4;
+const CROSS_RADIUS = 4;
+const TITLE_PADDING = 14;
+/** The title above a narrow plot. `margins` is the width of a line that its texts cannot use. */
+const HEADING_ABOVE = { y: 15, margins: 36, fontSizes: [13, 12, 11], readingFontSize: 14 };
+const CAPTION_ABOVE = { y: 31, margins: 32, fontSizes: [11, 10] };
+/** The title beside a wide plot. Each `share` is of its height. */
+const HEADING_BESIDE = { maxInset: 20, fontSizes: [15, 14, 13, 12] };
+const READING_BESIDE = { maxY: 54, shareWithoutCaption: 0.7, minHeightForLarge: 80 };
+const READING_FONT_SIZES = { small: [16], large: [22, 18] };
+const CAPTION_BESIDE = { minHeight: 64, fontSizes: [12, 11, 10] };
 
 export interface ChartsInput {
   readonly view: ChartsView;
@@ -54,37 +79,51 @@ export function layoutCharts(input: ChartsInput): Mark[] {
   if (Math.min(width, height) < MIN_SIZE) return [];
   const { left, right, isNarrow } = getPlotRange(width);
   const toX = scaleLinear([from, to], [left, right]).clamp(true);
-  const bottomMargin = FOOTER_HEIGHT + (isNarrow && input.other ? 16 : 0);
+  const bottomMargin = FOOTER_HEIGHT + (isNarrow && input.other ? CAPTION.narrowHeight : 0);
   const pitch = Math.min(
     MAX_CARD_HEIGHT,
     (height - bottomMargin + GAP) / Math.max(1, charts.length),
   );
-  const margin = isNarrow ? 12 : 16;
+  const margin = isNarrow ? CARD_MARGIN.narrow : CARD_MARGIN.wide;
   const cards = charts.flatMap((series, i) => {
     const card = area(margin, 1 + i * pitch, width - 2 * margin, pitch - GAP - 1);
     return assignLayer(series.name, layoutChart(input, series, card, toX));
   });
   const bottom = charts.length * pitch - GAP;
   const ticks = getTimeTicks(from, to, ((to - from) * MIN_TICK_SPACING) / (right - left));
-  const axisBounds = { x: left, y: bottom + 3, width: right - left };
-  const captionPlace = isNarrow ? { x: margin, y: bottom + 49 } : { x: 30, y: bottom + 32 };
-  const captionWidth = (isNarrow ? right : left - 8) - captionPlace.x;
+  const axisBounds = { x: left, y: bottom + FOOTER_Y.axis, width: right - left };
+  const captionPlace = isNarrow
+    ? { x: margin, y: bottom + FOOTER_Y.narrowCaption }
+    : { x: CAPTION.wideX, y: bottom + FOOTER_Y.wideCaption };
+  const captionWidth = (isNarrow ? right : left - GAP) - captionPlace.x;
   const text = input.other?.caption ?? '';
   // On a phone, lines through all charts would cross the titles, so each chart draws its own.
   const top = isNarrow ? bottom : 1;
   return [
     ...cards,
-    createAxisMark({ id: 'time axis', ticks, scale: toX }, axisBounds, 11),
+    createAxisMark({ id: 'time axis', ticks, scale: toX }, axisBounds, TICK_FONT_SIZE),
     ...(text
-      ? [createLabelMark({ id: 'dashed', text, style: 'quiet' }, captionPlace, 12, captionWidth)]
+      ? [
+          createLabelMark(
+            { id: 'dashed', text, style: 'quiet' },
+            captionPlace,
+            FONT_SIZE,
+            captionWidth,
+          ),
+        ]
       : []),
     ...layoutCommands(input, toX, top, bottom),
-    createRule('cursor', toX(cursor), top, bottom + 7),
+    createVerticalLine('cursor', toX(cursor), top, bottom + FOOTER_Y.cursorEnd),
   ];
 }
 
-/** A vertical line. */
-function createRule(id: string, x: number, top: number, bottom: number, dash?: string): Mark {
+function createVerticalLine(
+  id: string,
+  x: number,
+  top: number,
+  bottom: number,
+  dash?: string,
+): Mark {
   const style = dash ? ({ stroke: 'edge', dash } as const) : ({ stroke: 'ink' } as const);
   return createKitMark('rule', { id }, 'ink', area(x, top, 0, bottom - top), {
     parts: [{ path: pathData`M0 0V${bottom - top}`, strokeWidth: 1.5, ...style }],
@@ -97,27 +136,47 @@ function listShownCommands({ view, from, cursor, showsFuture }: ChartsInput) {
     .slice(-MAX_COMMANDS);
 }
 
-/** A label runs up to the next command. That of an only command may lie left of its line. */
+/**
+ * A line and a label at the time of each of the user's commands. A label runs up to the next
+ * command. If there is just one command, its label may lie left of the line instead.
+ */
 function layoutCommands(input: ChartsInput, toX: ToPixels, top: number, bottom: number): Mark[] {
   // Of the commands at one time, only the first is named.
   const commands = listShownCommands(input).filter(({ at }, i, shown) => shown[i - 1]?.at !== at);
   return commands.flatMap(({ at, event, label, isCode }, i) => {
     const next = commands[i + 1];
     const x = toX(at);
-    const roomAfter = (next ? toX(next.at) : input.width - 8) - x - 10;
-    const roomBefore = commands.length === 1 ? x - toX(input.from) - 10 : 0;
+    const roomAfter = (next ? toX(next.at) : input.width - GAP) - x - COMMAND_LABEL.padding;
+    const roomBefore = commands.length === 1 ? x - toX(input.from) - COMMAND_LABEL.padding : 0;
     const isBefore = roomAfter < COMMAND_WIDTH.wanted && roomBefore > roomAfter;
     const room = Math.min(COMMAND_WIDTH.max, isBefore ? roomBefore : roomAfter);
     const style = `${isCode ? 'mono ' : ''}strong`;
-    const text = room < COMMAND_WIDTH.min ? '' : truncateEnd(label[input.lang], 12, room, style);
-    const width = 10 + measureText(text, 12, style);
+    const text =
+      room < COMMAND_WIDTH.min ? '' : truncateEnd(label[input.lang], FONT_SIZE, room, style);
+    const width = COMMAND_LABEL.padding + measureText(text, FONT_SIZE, style);
     const item = { id: `event/${event}`, label: `${formatSeconds(at)}: ${label[input.lang]}` };
-    const bounds = area(isBefore ? x - width : x, bottom + 22, width, 20);
+    const bounds = area(
+      isBefore ? x - width : x,
+      bottom + FOOTER_Y.commands,
+      width,
+      COMMAND_LABEL.height,
+    );
     return [
-      createRule(`command ${event}`, x, top, bottom + 3, '5 4'),
+      createVerticalLine(`command ${event}`, x, top, bottom + FOOTER_Y.axis, DASHED),
       createKitMark('command', item, 'ink', bounds, {
         parts: [{ path: pathData`M${x - bounds.x} 2v16`, stroke: 'ink', strokeWidth: 1.5 }],
-        texts: text === '' ? [] : [markText(text, 5, 10, 12, style)],
+        texts:
+          text === ''
+            ? []
+            : [
+                markText(
+                  text,
+                  COMMAND_LABEL.padding / 2,
+                  COMMAND_LABEL.height / 2,
+                  FONT_SIZE,
+                  style,
+                ),
+              ],
       }),
     ];
   });
@@ -130,7 +189,10 @@ function layoutChart(input: ChartsInput, series: ChartSeries, card: Area, toX: T
   const { unit, tone } = CHART_STYLES[name];
   const { left, right, isNarrow } = getPlotRange(input.width);
   const headerHeight = getHeaderHeight(card, isNarrow);
-  const footerHeight = Math.min(isNarrow ? 8 : 15, card.height / 8);
+  const footerHeight = Math.min(
+    isNarrow ? CARD_FOOTER.narrowMax : CARD_FOOTER.wideMax,
+    card.height / CARD_FOOTER.divisor,
+  );
   const plotHeight = Math.max(0, card.height - headerHeight - footerHeight);
   const plot = area(left, card.y + headerHeight, right - left, plotHeight);
 
@@ -143,7 +205,8 @@ function layoutChart(input: ChartsInput, series: ChartSeries, card: Area, toX: T
   const futurePoints = points.slice(Math.max(0, pastPoints.length - 1));
   const highest = Math.max(0, ...[...points, ...otherPoints].map(({ value }) => value ?? 0));
   const axisTop = getAxisTop(series, highest);
-  const axisTopText = formatValue(axisTop, unit, lang, true);
+  const isTick = true;
+  const axisTopText = formatValue(axisTop, unit, lang, isTick);
   const toY = scaleLinear([0, axisTop], [plot.height, 0]);
   const drawLine = (id: string, line: readonly SeriesPoint[], style: Omit<MarkPart, 'path'>) =>
     createKitMark('series', { id: `${name} ${id}` }, tone, plot, {
@@ -153,8 +216,8 @@ function layoutChart(input: ChartsInput, series: ChartSeries, card: Area, toX: T
 
   const titleBounds = isNarrow
     ? { ...card, height: headerHeight - 2 }
-    : { ...card, width: left - card.x - 8 };
-  const tickWidth = measureText(axisTopText, 11) + 8;
+    : { ...card, width: left - card.x - GAP };
+  const tickWidth = measureText(axisTopText, TICK_FONT_SIZE) + GAP;
   const restartTimes = [...new Set(series.restarts)].filter((at) => at >= from && at <= until);
   return [
     createKitMark('frame', { id: `${name} card` }, 'muted', card, {
@@ -167,10 +230,10 @@ function layoutChart(input: ChartsInput, series: ChartSeries, card: Area, toX: T
       texts: layoutTicks(axisTopText, plot, headerHeight, isNarrow),
     }),
     layoutChartTitle(input, series, titleBounds, pastPoints, tickWidth),
-    drawLine('other', otherPoints, { stroke: 'edge', strokeWidth: 1.5, dash: '5 4' }),
+    drawLine('other', otherPoints, { stroke: 'edge', strokeWidth: 1.5, dash: DASHED }),
     { ...drawLine('future', futurePoints, solid), opacity: FUTURE_OPACITY },
     drawLine('past', pastPoints, solid),
-    ...(isNarrow ? layoutOwnRules(input, name, plot, toX) : []),
+    ...(isNarrow ? layoutLinesInPlot(input, name, plot, toX) : []),
     ...restartTimes.map((at) =>
       layoutRestart(input, series, at, { x: toX(at), y: plot.y + plot.height }),
     ),
@@ -178,7 +241,7 @@ function layoutChart(input: ChartsInput, series: ChartSeries, card: Area, toX: T
 }
 
 function getHeaderHeight(card: Area, isNarrow: boolean): number {
-  if (!isNarrow) return Math.min(18, card.height / 6);
+  if (!isNarrow) return Math.min(WIDE_HEADER.max, card.height / WIDE_HEADER.divisor);
   return card.height >= NARROW_HEADER.minCardForTall ? NARROW_HEADER.tall : NARROW_HEADER.short;
 }
 
@@ -190,19 +253,26 @@ function layoutTicks(
   isNarrow: boolean,
 ): MarkText[] {
   const createTick = (text: string, x: number, y: number) =>
-    markText(text, x, y, 11, 'right quiet');
-  if (!isNarrow) return [createTick(topText, -8, 1), createTick('0', -8, plot.height - 1)];
-  return headerHeight === NARROW_HEADER.tall ? [createTick(topText, plot.width, -10)] : [];
+    markText(text, x, y, TICK_FONT_SIZE, 'right quiet');
+  if (!isNarrow) return [createTick(topText, -GAP, 1), createTick('0', -GAP, plot.height - 1)];
+  return headerHeight === NARROW_HEADER.tall
+    ? [createTick(topText, plot.width, -NARROW_TICK_RISE)]
+    : [];
 }
 
 /** The lines of the commands and of the cursor, within one plot. */
-function layoutOwnRules(input: ChartsInput, chartName: string, plot: Area, toX: ToPixels): Mark[] {
+function layoutLinesInPlot(
+  input: ChartsInput,
+  chartName: string,
+  plot: Area,
+  toX: ToPixels,
+): Mark[] {
   const bottom = plot.y + plot.height;
   return [
     ...listShownCommands(input).map(({ at, event }) =>
-      createRule(`${chartName} command ${event}`, toX(at), plot.y, bottom, '5 4'),
+      createVerticalLine(`${chartName} command ${event}`, toX(at), plot.y, bottom, DASHED),
     ),
-    createRule(`${chartName} cursor`, toX(input.cursor), plot.y, bottom),
+    createVerticalLine(`${chartName} cursor`, toX(input.cursor), plot.y, bottom),
   ];
 }
 
@@ -213,7 +283,7 @@ function layoutRestart(input: ChartsInput, series: ChartSeries, at: number, cent
   const bounds = area(center.x - radius, center.y - radius, 2 * radius, 2 * radius);
   return createKitMark('restart', item, 'fail', bounds, {
     body: { fill: 'tone', radius },
-    parts: createIcon('cross', { x: radius, y: radius }, 4, 'on-solid'),
+    parts: createIcon('cross', { x: radius, y: radius }, CROSS_RADIUS, 'on-solid'),
   });
 }
 
@@ -288,13 +358,28 @@ function layoutTitleAbove(
   tickWidth: number,
 ): MarkText[] {
   const { heading, reading, readingStyle, caption } = title;
-  const headingWidth = width - 36 - measureText(reading, 14, 'strong');
+  const headingWidth =
+    width - HEADING_ABOVE.margins - measureText(reading, HEADING_ABOVE.readingFontSize, 'strong');
   const hasCaption = height > NARROW_HEADER.short;
   return [
-    fitTitleLine(heading, 15, [13, 12, 11], headingWidth, 'strong'),
-    markText(reading, width - 14, 15, 14, `right ${readingStyle}`),
+    fitTitleLine(heading, HEADING_ABOVE.y, HEADING_ABOVE.fontSizes, headingWidth, 'strong'),
+    markText(
+      reading,
+      width - TITLE_PADDING,
+      HEADING_ABOVE.y,
+      HEADING_ABOVE.readingFontSize,
+      `right ${readingStyle}`,
+    ),
     ...(hasCaption
-      ? [fitTitleLine(caption, 31, [11, 10], width - 32 - tickWidth, 'mono quiet')]
+      ? [
+          fitTitleLine(
+            caption,
+            CAPTION_ABOVE.y,
+            CAPTION_ABOVE.fontSizes,
+            width - CAPTION_ABOVE.margins - tickWidth,
+            'mono quiet',
+          ),
+        ]
       : []),
   ];
 }
@@ -305,15 +390,32 @@ function layoutTitleBeside(
   tickWidth: number,
 ): MarkText[] {
   const { heading, reading, readingStyle, caption } = title;
-  const inset = Math.min(20, height / 5);
-  const hasCaption = height >= 64;
-  const readingY = hasCaption ? Math.min(54, height / 2) : 0.7 * height;
-  const readingSizes = height < 80 ? [16] : [22, 18];
+  const inset = Math.min(HEADING_BESIDE.maxInset, height / 5);
+  const hasCaption = height >= CAPTION_BESIDE.minHeight;
+  const readingY = hasCaption
+    ? Math.min(READING_BESIDE.maxY, height / 2)
+    : READING_BESIDE.shareWithoutCaption * height;
+  const readingSizes =
+    height < READING_BESIDE.minHeightForLarge ? READING_FONT_SIZES.small : READING_FONT_SIZES.large;
   return [
-    fitTitleLine(heading, inset, [15, 14, 13, 12], width - 14 - tickWidth, 'strong'),
-    fitTitleLine(reading, readingY, readingSizes, width - 28, readingStyle),
+    fitTitleLine(
+      heading,
+      inset,
+      HEADING_BESIDE.fontSizes,
+      width - TITLE_PADDING - tickWidth,
+      'strong',
+    ),
+    fitTitleLine(reading, readingY, readingSizes, width - 2 * TITLE_PADDING, readingStyle),
     ...(hasCaption
-      ? [fitTitleLine(caption, height - inset, [12, 11, 10], width - 28, 'mono quiet')]
+      ? [
+          fitTitleLine(
+            caption,
+            height - inset,
+            CAPTION_BESIDE.fontSizes,
+            width - 2 * TITLE_PADDING,
+            'mono quiet',
+          ),
+        ]
       : []),
   ];
 }
@@ -328,7 +430,7 @@ function fitTitleLine(
 ): MarkText {
   const fitting = fontSizes.find((fontSize) => measureText(text, fontSize, style) <= width);
   const size = fitting ?? Math.min(...fontSizes);
-  return markText(truncateEnd(text, size, width, style), 14, y, size, style);
+  return markText(truncateEnd(text, size, width, style), TITLE_PADDING, y, size, style);
 }
 
 function listPoints(
@@ -360,6 +462,6 @@ function getAxisTop({ name }: ChartSeries, max: number): number {
   const { unit, minTop } = CHART_STYLES[name];
   const top = Math.max(minTop, max);
   if (unit === 'bytes') return 2 ** Math.ceil(Math.log2(top));
-  const [, roundTop = top] = scaleLinear([0, top], [0, 1]).nice(4).domain();
+  const [, roundTop = top] = scaleLinear([0, top], [0, 1]).nice(AXIS_TICK_COUNT).domain();
   return unit === 'count' ? Math.ceil(roundTop) : roundTop;
 }

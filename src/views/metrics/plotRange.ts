@@ -1,4 +1,4 @@
-/** Where the time axis lies in a box. The charts, the band and the scrubber share it. */
+/** Where the time axis lies in a box. The charts, the Users band and the timeline share it. */
 
 import { clamp } from '../../viz/geometry';
 

@@ -5,7 +5,8 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getQuestionHorizon } from '../../store/store';
 
 /**
- * A lesson's open question hides the future. What is not hidden then takes this share of the axis.
+ * While a lesson waits for a prediction, the rest of the run is hidden. The visible part then takes
+ * this share of the axis.
  */
 export const REACHABLE_SHARE = 0.85;
 /** A lab's axis begins this long before the student's work, to show how the trouble began. */

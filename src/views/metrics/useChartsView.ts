@@ -1,4 +1,6 @@
-/** Asks the player for the samples of the open run, and of a run to compare it with. */
+/**
+ * Queries the simulation's worker for the metric samples of the open run, and of a compared run.
+ */
 
 import { useRef } from 'react';
 import {
@@ -16,7 +18,9 @@ import { chartTexts } from './chartTexts';
 
 const POLL_MS = 300;
 
-/** The problems are known only where the page may ask why, so not in an unsolved lab. */
+/**
+ * Whether the "Why?" explanations are available. An unsolved lab withholds them, and the problems.
+ */
 export const canAskWhy = ({ diagnosis }: State) => diagnosis.problems !== null;
 
 /** Without `names`, the player chooses the charts. `at` is the moment of their current values. */
@@ -32,8 +36,8 @@ export function useChartsView(stop: number, names: readonly ChartName[] | undefi
 }
 
 /**
- * The dashed lines: the compared branch, or in the debrief of an outage the same run without its
- * trigger.
+ * The samples for the dashed lines: those of the compared branch. Once a lab about an outage has
+ * revealed its cause (the debrief), they are of the same run without the action that triggered it.
  */
 export function useDashedView(
   until: number,

@@ -1,4 +1,7 @@
-/** A row for each priority level: its name, its users' queues and its seats. Below is what they share. */
+/**
+ * Draws API Priority and Fairness. Each priority level has a row with its name, its users' queues
+ * and its seats (its share of the server's concurrency). Below are the CPU, watch cache and etcd.
+ */
 
 import type { FairnessView, FlowView, LevelView } from '../../../sim/apiserver/fairnessView';
 import { sumBy } from '../../../sim/kernel/lists';
@@ -46,6 +49,21 @@ const QUEUE_KEY_WIDTH = 12.5;
 const SERVICE_ACCOUNT_TONES = ['w0', 'w1', 'w2', 'w3', 'w4', 'w5'] as const;
 /** From this share of its limit, the CPU is drawn as full. */
 const FULL_CPU_SHARE = 0.95;
+const NAME_WIDTH = { narrow: 104, wide: 150 };
+const QUEUE_COLUMN = { narrowWidth: 104, wideShare: 0.25 };
+const FONT_SIZE = { level: 12, members: 10.5, usual: 11, smallTag: 9 };
+/** The vertical centers of texts, from the top of the header or of their cell. */
+const TEXT_Y = { header: 7, level: 6, members: 19, unlimited: 8 };
+/** Above and below the content of a row. */
+const ROW_PADDING = 3;
+const RULE_THICKNESS = 0.6;
+const QUEUE_GAP = 2;
+const SEAT_PITCH_STEP = 0.25;
+/** The count of rejected requests: below the level's name, or in a low row left of the queue. */
+const REJECTED_TAG = { belowNameY: 29, besideY: 11, besideWidth: 62 };
+const FOOTER = { topGap: 10, lineGap: 4, columnGap: 6 };
+/** The CPU's share of the footer's width, and the watch cache's share of the rest. */
+const FOOTER_SHARES = { cpu: 0.3, cache: 0.68 };
 
 function chooseLevels({ levels }: FairnessView): LevelView[] {
   const main = MAIN_LEVELS.flatMap((name) => levels.filter((level) => level.name === name));
@@ -62,20 +80,21 @@ export function layoutFairness(view: FairnessView, canvas: Canvas): Mark[] {
   const { width, height, isNarrow, lang } = canvas;
   const texts = fairnessTexts[lang];
   const levels = chooseLevels(view);
-  const nameWidth = isNarrow ? 104 : 150;
-  const queueWidth = isNarrow ? 104 : 0.25 * width;
+  const nameWidth = isNarrow ? NAME_WIDTH.narrow : NAME_WIDTH.wide;
+  const queueWidth = isNarrow ? QUEUE_COLUMN.narrowWidth : QUEUE_COLUMN.wideShare * width;
   const gap = isNarrow ? GAP / 2 : GAP;
   const seatsX = nameWidth + queueWidth + 2 * gap;
   const footerLines = isNarrow ? 2 : 1;
-  const footerHeight = footerLines * (BOX_HEIGHT + 4) + 6;
-  const rowsHeight = height - HEADER_HEIGHT - footerHeight - 4;
+  const footerHeight = footerLines * (BOX_HEIGHT + FOOTER.lineGap) - FOOTER.lineGap + FOOTER.topGap;
+  const rowsHeight = height - HEADER_HEIGHT - footerHeight - FOOTER.lineGap;
   const usualRowHeight = rowsHeight / sumBy(levels, getRelativeHeight);
   let y = HEADER_HEIGHT;
   const rows = levels.map((level): Row => {
     const top = y;
     const rowHeight = usualRowHeight * getRelativeHeight(level);
     y += rowHeight;
-    const toCell = (x: number, cellWidth: number) => area(x, top + 3, cellWidth, rowHeight - 6);
+    const toCell = (x: number, cellWidth: number) =>
+      area(x, top + ROW_PADDING, cellWidth, rowHeight - 2 * ROW_PADDING);
     return {
       level,
       server: view.id,
@@ -88,7 +107,7 @@ export function layoutFairness(view: FairnessView, canvas: Canvas): Mark[] {
   // One size for all seats, so that the levels can be compared.
   const pitch = Math.min(SEAT.maxPitch, ...rows.map(fitSeatPitch));
   const header = (id: string, text: string, x: number) =>
-    createLabelMark({ id, text, style: 'quiet' }, { x, y: 7 }, 11);
+    createLabelMark({ id, text, style: 'quiet' }, { x, y: TEXT_Y.header }, FONT_SIZE.usual);
   return [
     ...assignLayer('levels', [
       header('level', texts.level, 0),
@@ -99,7 +118,7 @@ export function layoutFairness(view: FairnessView, canvas: Canvas): Mark[] {
       header('queues', texts.queues, nameWidth + gap),
       ...rows.flatMap(layoutQueues),
     ]),
-    ...layoutFooter(view, canvas, y + 10),
+    ...layoutFooter(view, canvas, y + FOOTER.topGap),
   ];
 }
 
@@ -107,7 +126,7 @@ export function layoutFairness(view: FairnessView, canvas: Canvas): Mark[] {
 function fitSeatPitch({ level, seats: { width, height } }: Row): number {
   let pitch = SEAT.maxPitch;
   const getCapacity = () => Math.floor(width / pitch) * Math.floor(height / pitch);
-  while (pitch > SEAT.minPitch && getCapacity() < (level.seats ?? 0)) pitch -= 0.25;
+  while (pitch > SEAT.minPitch && getCapacity() < (level.seats ?? 0)) pitch -= SEAT_PITCH_STEP;
   return pitch;
 }
 
@@ -115,11 +134,21 @@ function layoutName({ level, server, texts, name, seats }: Row): Mark[] {
   const label = texts.describeLevel(level.name, level.seats);
   const title = { id: `level/${level.name}`, entity: server, text: level.name, label };
   const members = { id: `members/${level.name}`, text: texts.members[level.name] ?? '' };
-  const rule = area(0, name.y - 3, seats.x + seats.width, 0.6);
+  const rule = area(0, name.y - ROW_PADDING, seats.x + seats.width, RULE_THICKNESS);
   return [
     createKitMark('box', { id: `rule/${level.name}` }, 'muted', rule, { body: { fill: 'rule' } }),
-    createLabelMark({ ...title, style: 'strong' }, { x: 0, y: name.y + 6 }, 12, name.width),
-    createLabelMark({ ...members, style: 'quiet' }, { x: 0, y: name.y + 19 }, 10.5, name.width),
+    createLabelMark(
+      { ...title, style: 'strong' },
+      { x: 0, y: name.y + TEXT_Y.level },
+      FONT_SIZE.level,
+      name.width,
+    ),
+    createLabelMark(
+      { ...members, style: 'quiet' },
+      { x: 0, y: name.y + TEXT_Y.members },
+      FONT_SIZE.members,
+      name.width,
+    ),
   ];
 }
 
@@ -142,7 +171,12 @@ function layoutSeats({ level, server, texts, seats: bounds }: Row, pitch: number
   const id = `seats/${name}`;
   if (seats === null) {
     const item = { id, text: texts.unlimited, style: 'quiet' };
-    return createLabelMark(item, { x: bounds.x, y: bounds.y + 8 }, 11, bounds.width);
+    return createLabelMark(
+      item,
+      { x: bounds.x, y: bounds.y + TEXT_Y.unlimited },
+      FONT_SIZE.usual,
+      bounds.width,
+    );
   }
   const columns = Math.floor(bounds.width / pitch);
   const drawnCount = Math.min(seats, columns * Math.floor(bounds.height / pitch));
@@ -170,30 +204,35 @@ function layoutSeats({ level, server, texts, seats: bounds }: Row, pitch: number
   return createKitMark('box', item, 'muted', bounds, { body: {}, parts });
 }
 
-/** A tray for each user who waits, and the count of rejected requests. */
+/** A queue for each user who waits, and the count of rejected requests. */
 function layoutQueues({ level, server, texts, queues: bounds }: Row): Mark[] {
   const { name, seats, flows, hasQueues, rejected } = level;
   // A level without a limit neither queues nor rejects.
   if (seats === null) return [];
-  const pitch = QUEUE_HEIGHT + 2;
-  const lines = Math.max(1, Math.floor((bounds.height + 3) / pitch));
+  const pitch = QUEUE_HEIGHT + QUEUE_GAP;
+  const lines = Math.max(1, Math.floor((bounds.height + ROW_PADDING) / pitch));
   const waiting = flows.filter((flow) => flow.waiting > 0).slice(0, Math.min(lines, MAX_QUEUES));
-  // If no one waits, null stands for one empty tray.
-  const trayFlows = waiting.length > 0 ? waiting : [null];
-  const trays = trayFlows.flatMap((flow, i) => {
-    const tray = area(bounds.x, bounds.y + i * pitch, bounds.width, QUEUE_HEIGHT);
+  // If no one waits, null stands for one empty queue.
+  const queuedFlows = waiting.length > 0 ? waiting : [null];
+  const queues = queuedFlows.flatMap((flow, i) => {
+    const queueArea = area(bounds.x, bounds.y + i * pitch, bounds.width, QUEUE_HEIGHT);
     const user = getShortUser(flow?.user ?? '');
     const id = `queue/${name}/${i}`;
-    if (!hasQueues) return createBoxMark({ id, variant: 'empty', text: texts.noQueue }, tray, 11);
+    if (!hasQueues)
+      return createBoxMark(
+        { id, variant: 'empty', text: texts.noQueue },
+        queueArea,
+        FONT_SIZE.usual,
+      );
     const label = texts.describeQueue(user, flow?.waiting ?? 0);
     const item = { id, entity: server, label, tone: flow ? getUserTone(flow) : 'muted' } as const;
-    if (flow === null) return createQueueMark(item, tray, 11);
+    if (flow === null) return createQueueMark(item, queueArea, FONT_SIZE.usual);
     const text = texts.waiting(user, flow.waiting);
     const fittingKeys = Math.floor((bounds.width - QUEUE_TEXT_WIDTH) / QUEUE_KEY_WIDTH);
     const keyCount = clamp(flow.waiting, 1, fittingKeys);
-    return createQueueMark({ ...item, name: text, keyCount }, tray, 11);
+    return createQueueMark({ ...item, name: text, keyCount }, queueArea, FONT_SIZE.usual);
   });
-  if (rejected === 0) return trays;
+  if (rejected === 0) return queues;
   const tag = {
     id: `rejected/${name}`,
     entity: server,
@@ -204,9 +243,13 @@ function layoutQueues({ level, server, texts, queues: bounds }: Row): Mark[] {
   } as const;
   const hasRoomUnderName = lines > 1;
   const tagMark = hasRoomUnderName
-    ? createTagMark(tag, { x: 0, y: bounds.y + 29 }, 11)
-    : createTagMark(tag, { x: bounds.x - 62, y: bounds.y + 11 }, 9);
-  return [...trays, tagMark];
+    ? createTagMark(tag, { x: 0, y: bounds.y + REJECTED_TAG.belowNameY }, FONT_SIZE.usual)
+    : createTagMark(
+        tag,
+        { x: bounds.x - REJECTED_TAG.besideWidth, y: bounds.y + REJECTED_TAG.besideY },
+        FONT_SIZE.smallTag,
+      );
+  return [...queues, tagMark];
 }
 
 /** What all levels share: the CPU, the watch cache and etcd. A busy one is solid. */
@@ -214,10 +257,12 @@ function layoutFooter(view: FairnessView, canvas: Canvas, y: number): Mark[] {
   const { id: entity, cpu, lists, watches } = view;
   const { width, isNarrow, lang } = canvas;
   const texts = fairnessTexts[lang];
-  const cpuArea = area(0, y, isNarrow ? width : 0.3 * width, BOX_HEIGHT);
-  const [left, top] = isNarrow ? [0, y + BOX_HEIGHT + 4] : [cpuArea.width + 6, y];
-  const cacheArea = area(left, top, 0.68 * (width - left), BOX_HEIGHT);
-  const etcdX = left + cacheArea.width + 6;
+  const cpuArea = area(0, y, isNarrow ? width : FOOTER_SHARES.cpu * width, BOX_HEIGHT);
+  const [left, top] = isNarrow
+    ? [0, y + BOX_HEIGHT + FOOTER.lineGap]
+    : [cpuArea.width + FOOTER.columnGap, y];
+  const cacheArea = area(left, top, FOOTER_SHARES.cache * (width - left), BOX_HEIGHT);
+  const etcdX = left + cacheArea.width + FOOTER.columnGap;
   const createBox = (id: string, text: string, details: string[], tone: Tone, isBusy: boolean) => {
     const label = `${text}: ${details[0]}`;
     return { id, entity, text, details, tone, label, variant: isBusy ? 'solid' : 'plain' } as const;

@@ -1,4 +1,7 @@
-/** What the request's picture lists beside the stages: one stage's evidence, and a lesson's context. */
+/**
+ * The listings beside the picture of a request's way through the API server. A stage's "evidence"
+ * is what it decided by: the credentials, the RBAC bindings, or the object as it was at that stage.
+ */
 
 import { findingTexts } from '../../../explain/request/findingTexts';
 import { describeIdentity } from '../../../explain/request/identityLines';
@@ -106,6 +109,8 @@ function describeStage(
   else rows.push(...listFactRows(step, label));
 
   const { atStage, changedBy } = findingTexts[lang];
+  // Mutating admission is titled by the object as it was sent, and later stages by its last
+  // version.
   const mutation = stage === 'mutation' ? trace.mutations[0] : trace.mutations.at(-1);
   const title = showsObject ? atStage(mutation?.object.kind ?? '') : step.name;
   return { label, rows, title, tag: rows.some((row) => row.tag) ? changedBy : '' };
@@ -136,6 +141,7 @@ function listPermissionRows(
   const texts = gateTexts[lang];
   if (trace.bindings.length === 0)
     return describeAuthorizerDecisions(trace, texts).map((text) => ({ text }));
+  // A general binding, such as `system:discovery`, applies to everyone and explains no denial.
   const bindings = trace.bindings.filter(({ isDecisive, isGeneral }) =>
     isDenied ? showsAllFields || !isGeneral : isDecisive,
   );
@@ -149,7 +155,10 @@ function listPermissionRows(
   return isDenied ? [{ text: findingTexts[lang].ownBindings(bindings.length) }, ...rows] : rows;
 }
 
-/** The authors whose changes to the object would distract from this stage. */
+/**
+ * The authors whose changes to the object would distract from this stage. An author is an admission
+ * plugin, `defaults` for defaulting, or `strategy` for the resource's own code in the server.
+ */
 function listHiddenAuthors(trace: RequestTrace, step: StageFinding | undefined): string[] {
   const plugins = listMutatingPlugins(trace);
   const authors = step?.outcome === 'stopped' ? ['strategy'] : [];

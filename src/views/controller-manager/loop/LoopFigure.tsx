@@ -1,4 +1,7 @@
-/** A controller's loop as the lesson figures `queue` and `reconcile`. */
+/**
+ * A controller's loop as the lesson figures `queue` and `reconcile`. Each step of a lesson names
+ * layers in `show`, which choose what the figure reveals.
+ */
 
 import '../../../viz/sheetFigure.css';
 import { useMemo } from 'react';
@@ -12,7 +15,10 @@ import { assignLayer } from '../../../viz/marks';
 import { ReconcileFigure } from '../../charts/PathFigure';
 import { layoutLoop } from './loopLayout';
 
-/** The layer `chart` opens the statechart, and the names of the parts highlight them. */
+/**
+ * The layer `chart` opens the statechart. A layer named after a part, such as `cache`, highlights
+ * it.
+ */
 export default function ControllerFigure(props: FigureProps) {
   return props.show.has('chart') ? (
     <ReconcileFigure {...props} />

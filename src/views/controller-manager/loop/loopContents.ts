@@ -36,6 +36,10 @@ const GAP = 5;
 const COUNT_WIDTH = 34;
 /** A series of backoffs is listed whole only while each is at most this long. */
 const MAX_LISTED_BACKOFF_MICROS = 100_000;
+/** A pod without its name. */
+const POD_CELL_WIDTH = 12;
+/** Around a tag's text, both sides together. */
+const TAG_PADDING = 14;
 
 /** Centers a part's one or two rows in `bounds`. */
 export function layoutContents(part: LoopPart, bounds: Area, ctx: LoopContext): Mark[] {
@@ -114,6 +118,7 @@ function describeWorker({ view, texts, lang }: LoopContext): Row[] {
       [createKeyTag(key, 'taken', texts), texts.busy(working.length, workers)],
       [counts ? texts.counts(counts.desired, counts.cached) : ''],
     ];
+  // The first condition of the reconcile's statechart that was true says what it decided to do.
   const decision = path.pass?.visits.flatMap(({ guards }) => guards).find(({ answer }) => answer);
   const result = path.pass?.error
     ? texts.failed
@@ -133,7 +138,9 @@ export function formatInput({ type, name }: LoopInput, { texts, podNames }: Loop
   return `${type} ${podNames.has(name) ? formatPodName(name, podNames) : name}`;
 }
 
-/** The objects in etcd or in the cache. If they do not fit, pods lose their names, then some go. */
+/**
+ * The objects in etcd or in the cache. If they do not fit, pods shrink, and then some are left out.
+ */
 export function layoutObjects(
   side: 'stored' | 'cached',
   bounds: Area,
@@ -141,7 +148,7 @@ export function layoutObjects(
 ): Mark[] {
   const { objects, count } = view[side];
   const pods = describePods(objects.flatMap(({ pod }) => pod ?? []));
-  const createMarks = (isSmall: boolean) =>
+  const createMarks = ({ isSmall }: { readonly isSmall: boolean }) =>
     objects.map(({ id, kind, name, version, replicas, isStale }) => {
       const item = { id: `${side}-${id}`, label: `${kind} ${name}, resourceVersion ${version}.` };
       const pod = pods.get(id);
@@ -149,23 +156,26 @@ export function layoutObjects(
         return createPodMark(
           { ...pod, ...item },
           ORIGIN,
-          isSmall ? { size: 'cell', width: 12 } : { size: 'small' },
+          isSmall ? { size: 'cell', width: POD_CELL_WIDTH } : { size: 'small' },
         );
       const width = bounds.width - (isSmall ? COUNT_WIDTH : 0);
       const short = replicas === null ? name : `${name}: ${texts.desired(replicas)}`;
-      const text = measureText(`${kind} ${short}`, 12) + 14 < width ? `${kind} ${short}` : short;
+      const text =
+        measureText(`${kind} ${short}`, FONT_SIZE) + TAG_PADDING < width
+          ? `${kind} ${short}`
+          : short;
       return createTagMark(
         { ...item, text, tone: isStale && side === 'cached' ? 'stale' : 'ink' },
         ORIGIN,
-        12,
+        FONT_SIZE,
         width,
       );
     });
   for (const isSmall of [false, true]) {
-    const marks = flowMarks(createMarks(isSmall), bounds);
+    const marks = flowMarks(createMarks({ isSmall }), bounds);
     if (marks.length === count && count > 0) return marks;
   }
-  // Drop objects from the end until the count of the omitted ones fits behind them.
+  // Objects are dropped from the end until the count of the omitted ones fits behind them.
   const layoutWithCount = (shown: readonly Mark[]): Mark[] => {
     const text = count === 0 ? texts.empty : `+${count - shown.length}`;
     const rest = createLabelMark({ id: `${side}-rest`, text, label: text, style: 'quiet' }, ORIGIN);
@@ -173,7 +183,7 @@ export function layoutObjects(
     const hasFitted = placed.length > shown.length;
     return hasFitted || shown.length === 0 ? placed : layoutWithCount(shown.slice(0, -1));
   };
-  return layoutWithCount(createMarks(true));
+  return layoutWithCount(createMarks({ isSmall: true }));
 }
 
 /** Places marks from left to right, in rows around the middle of `bounds`, as far as they fit. */

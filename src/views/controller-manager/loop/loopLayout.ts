@@ -63,6 +63,33 @@ const WIDE_GAPS_WIDTH = 66;
 const USUAL_HEIGHT = 330;
 const INFORMER_TITLE_HEIGHT = 17;
 const CONTROLLER_TITLE_HEIGHT = 20;
+/**
+ * The gaps grow by a `stretch`: 0 at `USUAL_HEIGHT`, and 1 at `range` pixels more. Each `growth`
+ * below is what a stretch of 1 adds.
+ */
+const STRETCH = { range: 100, min: -0.2, max: 1 };
+const SERVER = { height: 55, growth: 20, noteX: 116, headerHeight: 30 };
+/** Between the API server and the controller, where the watch and the requests run. */
+const TRAFFIC_GAP = { narrow: 24, wide: 32, growth: 22 };
+const ROW_GAP = { narrow: 6, wide: 16, growth: 12 };
+const NARROW_GRID = { columns: 2, rows: 3, columnGap: 12 };
+const WIDE_ROW_COUNT = 2;
+const FRAME_MARGIN = { narrow: 3, wide: 7 };
+const PADDING = 8;
+const FONT_SIZE = 12;
+/** The controller's name is at the bottom left of its frame, and "Informer" at the top right. */
+const CONTROLLER_TITLE = { left: 10, bottom: 11, fontSize: 13 };
+const INFORMER_TITLE_Y = 9;
+const PART = { header: 30, headerWithSubtitle: 44, sidePaddings: 11 };
+/** From each side of the picture to the arrow of the watch or of the requests. */
+const ARROW_INSET = { narrow: 16, wide: 44 };
+/**
+ * The tag of an event that has not arrived. `margins` is the width between the arrows it leaves.
+ */
+const EVENT_TAG = { left: 6, halfHeight: 10, margins: 20 };
+const REQUEST_MARGINS = 22;
+/** From the worker's left edge, and from its arrow to the cache. */
+const READS_LABEL_OFFSET = { x: 6, y: 11 };
 
 export function layoutLoop(input: LoopLayoutInput): Mark[] {
   const { view, lang, width } = input;
@@ -96,8 +123,15 @@ export function layoutLoop(input: LoopLayoutInput): Mark[] {
   const title = isRunning || !view.obstacle ? chart : texts.obstacles[view.obstacle.cause];
   const arrows = pairs(PARTS).map(([from, to]) => connectAreas(parts[from], parts[to]));
   return [
-    addTexts(serverMark, createLabelMark(serverNote, { x: 116, y: 15 })),
-    ...layoutObjects('stored', area(8, 30, width - 16, server.height - 30), ctx),
+    addTexts(
+      serverMark,
+      createLabelMark(serverNote, { x: SERVER.noteX, y: SERVER.headerHeight / 2 }),
+    ),
+    ...layoutObjects(
+      'stored',
+      area(PADDING, SERVER.headerHeight, width - 2 * PADDING, server.height - SERVER.headerHeight),
+      ctx,
+    ),
     createKitMark(
       'frame',
       { id: 'controller', label: `${title}. ${label}` },
@@ -111,12 +145,28 @@ export function layoutLoop(input: LoopLayoutInput): Mark[] {
           strokeWidth: 1.3,
           ...(!isRunning && { dash: '5 4' }),
         },
-        texts: [markText(title, 10, frame.height - 11, 13, 'strong tone')],
+        texts: [
+          markText(
+            title,
+            CONTROLLER_TITLE.left,
+            frame.height - CONTROLLER_TITLE.bottom,
+            CONTROLLER_TITLE.fontSize,
+            'strong tone',
+          ),
+        ],
       },
     ),
     createKitMark('frame', { id: 'informer', label }, 'muted', informer, {
       body: { radius: 8, fill: 'panel' },
-      texts: [markText(texts.informer, informer.width - 8, 9, 12, 'right strong quiet')],
+      texts: [
+        markText(
+          texts.informer,
+          informer.width - PADDING,
+          INFORMER_TITLE_Y,
+          FONT_SIZE,
+          'right strong quiet',
+        ),
+      ],
     }),
     ...PARTS.flatMap((part) => layoutPart(part, parts[part], ctx)),
     ...arrows,
@@ -127,12 +177,14 @@ export function layoutLoop(input: LoopLayoutInput): Mark[] {
 /** The wide loop has three columns. The narrow one goes down on the left and up on the right. */
 function getAreas({ width, height }: Size) {
   const isNarrow = width < MIN_WIDE_INSIDE;
-  // The gaps grow with the height. 0 is their usual size, and 1 their largest.
-  const stretch = clamp((height - USUAL_HEIGHT) / 100, -0.2, 1);
-  const server = area(0, 0, width, 55 + 20 * Math.max(0, stretch));
-  const top = server.height + (isNarrow ? 24 : 32) + 22 * stretch;
+  const stretch = clamp((height - USUAL_HEIGHT) / STRETCH.range, STRETCH.min, STRETCH.max);
+  const server = area(0, 0, width, SERVER.height + SERVER.growth * Math.max(0, stretch));
+  const top =
+    server.height +
+    (isNarrow ? TRAFFIC_GAP.narrow : TRAFFIC_GAP.wide) +
+    TRAFFIC_GAP.growth * stretch;
   const frame = area(0, top, width, height - top);
-  const margin = isNarrow ? 3 : 7;
+  const margin = isNarrow ? FRAME_MARGIN.narrow : FRAME_MARGIN.wide;
   const grid = area(
     2 * margin,
     top + margin + INFORMER_TITLE_HEIGHT,
@@ -141,14 +193,24 @@ function getAreas({ width, height }: Size) {
   );
   const getNarrowCell = (part: LoopPart): Area => {
     const { column, row } = CELLS.narrow[part];
-    return getRow(getColumn(grid, column, 2, 12), row, 3, 6 + 12 * stretch);
+    return getRow(
+      getColumn(grid, column, NARROW_GRID.columns, NARROW_GRID.columnGap),
+      row,
+      NARROW_GRID.rows,
+      ROW_GAP.narrow + ROW_GAP.growth * stretch,
+    );
   };
   const getWideCell = (part: LoopPart): Area => {
     const { column, row } = CELLS.wide[part];
     const { startPercent, widthPercent, gapsBefore } = WIDE_COLUMNS[column];
     const percent = (grid.width - WIDE_GAPS_WIDTH) / 100;
     const x = grid.x + (startPercent * percent + gapsBefore);
-    return getRow({ ...grid, x, width: widthPercent * percent }, row, 2, 16 + 12 * stretch);
+    return getRow(
+      { ...grid, x, width: widthPercent * percent },
+      row,
+      WIDE_ROW_COUNT,
+      ROW_GAP.wide + ROW_GAP.growth * stretch,
+    );
   };
   const getCell = isNarrow ? getNarrowCell : getWideCell;
   const cells = PARTS.map((part) => [part, getCell(part)]);
@@ -174,7 +236,7 @@ function layoutPart(part: LoopPart, bounds: Area, ctx: LoopLayoutInput & LoopCon
     worker: view.working.length > 0,
   };
   const hasSubtitle = bounds.height >= MIN_FULL_HEIGHT;
-  const headerHeight = hasSubtitle ? 44 : 30;
+  const headerHeight = hasSubtitle ? PART.headerWithSubtitle : PART.header;
   const card = createComponentMark(
     {
       id: part,
@@ -190,9 +252,9 @@ function layoutPart(part: LoopPart, bounds: Area, ctx: LoopLayoutInput & LoopCon
     bounds,
   );
   const inside = area(
-    bounds.x + 8,
+    bounds.x + PADDING,
     bounds.y + headerHeight,
-    bounds.width - 11,
+    bounds.width - PART.sidePaddings,
     bounds.height - headerHeight,
   );
   return isRunning ? [card, ...layoutContents(part, inside, ctx)] : [card];
@@ -209,10 +271,12 @@ function layoutTraffic(
   const [, , watchExplanation] = texts.parts.reflector;
   const [, , cacheExplanation] = texts.parts.cache;
   const y = (server.height + frame.y) / 2;
-  const [left, right] = isNarrow ? [16, frame.width - 16] : [44, frame.width - 44];
+  const [left, right] = isNarrow
+    ? [ARROW_INSET.narrow, frame.width - ARROW_INSET.narrow]
+    : [ARROW_INSET.wide, frame.width - ARROW_INSET.wide];
   const getRoute = (x: number) => [server.height, parts.worker.y].map((end) => ({ x, y: end }));
   const isWatching = view.reflector.state === 'watching' && view.obstacle?.cause !== 'partitioned';
-  const maxWidth = (right - left - 20) / 2;
+  const maxWidth = (right - left - EVENT_TAG.margins) / 2;
   const watch = view.undelivered
     ? createTagMark(
         {
@@ -222,13 +286,13 @@ function layoutTraffic(
           tone: 'apiserver',
           isSolid: true,
         },
-        { x: left + 6, y: y - 10 },
-        12,
+        { x: left + EVENT_TAG.left, y: y - EVENT_TAG.halfHeight },
+        FONT_SIZE,
         maxWidth,
       )
     : createLabelMark(
         { id: 'watch', text: texts.watch, label: watchExplanation, style: 'quiet' },
-        { x: left + 8, y },
+        { x: left + PADDING, y },
       );
   const calls = groupCalls(pass?.visits.flatMap((visit) => visit.calls) ?? [], pathTexts[lang]);
   // There is room for one call: the one that failed the reconcile, or else the first.
@@ -244,9 +308,9 @@ function layoutTraffic(
       style: `right ${call?.isFailed ? 'no' : successStyle}`,
       tone: TONE,
     },
-    { x: right - 8, y },
-    12,
-    right - left - 22 - watch.width,
+    { x: right - PADDING, y },
+    FONT_SIZE,
+    right - left - REQUEST_MARGINS - watch.width,
   );
   const cacheArrow = connectAreas(parts.worker, parts.cache, { isDashed: true });
   const cacheArrowLabel = {
@@ -272,7 +336,10 @@ function layoutTraffic(
       ? []
       : [
           cacheArrow,
-          createLabelMark(cacheArrowLabel, { x: parts.worker.x - 6, y: cacheArrow.y - 11 }),
+          createLabelMark(cacheArrowLabel, {
+            x: parts.worker.x - READS_LABEL_OFFSET.x,
+            y: cacheArrow.y - READS_LABEL_OFFSET.y,
+          }),
         ]),
   ];
 }

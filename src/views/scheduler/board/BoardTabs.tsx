@@ -1,4 +1,7 @@
-/** The scheduler's tables and its scoring form, each with its query. */
+/**
+ * The tabs of the scheduler's panel: the filter table, the scoring form, the topology and the
+ * comparison of profiles. Each queries the simulation for its own data.
+ */
 
 import { memo, useCallback, useMemo, useState, useSyncExternalStore } from 'react';
 import { getWindowSize, subscribeToResize } from '../../../hooks/pageLayout';
@@ -29,6 +32,8 @@ interface TabProps {
 /** The height of the page's bars around a panel. */
 const PAGE_BARS_HEIGHT = 290;
 const MIN_ROWS_HEIGHT = 260;
+/** The height of what a tab shows besides its rows. */
+const RESERVED_HEIGHT = { table: 200, topology: 140 };
 
 /** Placeholder for a result that is loading (undefined), or has no pod (null) or no nodes. */
 function EmptyResult({ result, lang }: { readonly result: unknown; readonly lang: Lang }) {
@@ -58,11 +63,11 @@ function useRowsHeight(reservedHeight: number): number {
 export const MatrixTab = memo(function MatrixTab(props: TabProps & { readonly isBrief: boolean }) {
   const { pod, event, previousEvent, side, lang, isBrief } = props;
   const labels = boardTexts[lang];
-  const height = useRowsHeight(200);
-  const [wantsNow, setWantsNow] = useState(false);
-  const isNow = wantsNow || event === undefined;
-  const request = isNow ? { pod } : { pod, event, before: previousEvent };
-  const matrix = usePanelQuery('schedulingMatrix', request, side, !isNow);
+  const height = useRowsHeight(RESERVED_HEIGHT.table);
+  const [wantsCurrentCluster, setWantsCurrentCluster] = useState(false);
+  const usesCurrentCluster = wantsCurrentCluster || event === undefined;
+  const request = usesCurrentCluster ? { pod } : { pod, event, before: previousEvent };
+  const matrix = usePanelQuery('schedulingMatrix', request, side, !usesCurrentCluster);
   const messageParts = useMemo(() => unpackMessageParts(matrix?.messageParts ?? []), [matrix]);
   const highlight = useMessageHighlight(messageParts);
   const { store } = useOrrery();
@@ -76,11 +81,17 @@ export const MatrixTab = memo(function MatrixTab(props: TabProps & { readonly is
     <>
       <p className="board-chips">
         {event !== undefined && (
-          <button type="button" aria-pressed={isNow} onClick={() => setWantsNow(!wantsNow)}>
+          <button
+            type="button"
+            aria-pressed={usesCurrentCluster}
+            onClick={() => setWantsCurrentCluster(!wantsCurrentCluster)}
+          >
             {labels.tryNow}
           </button>
         )}
-        {isNow ? labels.untried : matrix.changes && labels.changesSince(matrix.changes)}
+        {usesCurrentCluster
+          ? labels.untried
+          : matrix.changes && labels.changesSince(matrix.changes)}
       </p>
       {messageParts.length > 0 && (
         <FailedMessage messageParts={messageParts} highlight={highlight} />
@@ -169,7 +180,7 @@ function TrialPreview({ side, lang, ...request }: TabProps & { readonly profile:
 export const TopologyTab = memo(function TopologyTab({ pod, side, lang }: TabProps) {
   const [constraint, setConstraint] = useState(0);
   const [toggledPaths, setToggledPaths] = useState<readonly string[]>([]);
-  const height = useRowsHeight(140);
+  const height = useRowsHeight(RESERVED_HEIGHT.topology);
   const toggle = useCallback(
     (path: string) =>
       setToggledPaths((old) =>
@@ -197,7 +208,7 @@ export const TopologyTab = memo(function TopologyTab({ pod, side, lang }: TabPro
 /** The results of two scheduler profiles for the same pod, side by side. */
 export const ProfilesTab = memo(function ProfilesTab({ pod, event, side, lang }: TabProps) {
   const [comparedProfiles, setComparedProfiles] = useState<readonly string[]>([]);
-  const height = useRowsHeight(200);
+  const height = useRowsHeight(RESERVED_HEIGHT.table);
   const request = { pod, event, sides: comparedProfiles };
   const comparison = usePanelQuery('schedulingProfiles', request, side, event !== undefined);
   if (!comparison || isEmpty(comparison.rows))

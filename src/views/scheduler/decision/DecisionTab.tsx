@@ -1,4 +1,6 @@
-/** The opened scheduler's picture, with the explanation of the clicked mark. */
+/**
+ * The tab that draws how the scheduler chose a pod's node, and explains the part that is clicked.
+ */
 
 import '../../../viz/explainedDrawing.css';
 import { useMemo, useState } from 'react';
@@ -17,7 +19,7 @@ import type { Decision } from './describeAttempt';
 import { layoutDecision } from './layoutDecision';
 import { useLatestDecision } from './useLatestDecision';
 
-/** Scales the kit's 12 px text to 15 px, and to 18 px on a projector. */
+/** Scales the drawing's 12 px text to 15 px, and to 18 px on a projector. `article` is a phone. */
 const MIN_SCALE = { study: 1.25, article: 1.25, projector: 1.5 };
 /** On a stage larger than this, the text grows. */
 const USUAL_CANVAS = { width: 700, height: 440 };

@@ -1,4 +1,7 @@
-/** Turns a pod's recorded attempt into stages and lanes. */
+/**
+ * Turns a pod's recorded scheduling attempt into what its picture shows: the stages (Queue, Filter,
+ * Score and Bind), and a lane for each node with its filter result or its scores.
+ */
 
 import { describeRefusal } from '../../../explain/refusalTexts';
 import type { Lang } from '../../../i18n/text';
@@ -25,7 +28,9 @@ export interface Decision {
   readonly board: SchedulingBoard;
   /** Undefined if the pod has not been tried. */
   readonly attempt: AttemptRef | undefined;
-  /** The attempt's results. Without an attempt, only its gate is shown. */
+  /**
+   * Each node's results in the attempt. Without an attempt, only a scheduling gate is read from it.
+   */
   readonly matrix: MatrixView | null;
   readonly lang: Lang;
 }
@@ -89,6 +94,8 @@ interface RowSpan {
   readonly count: number;
 }
 
+/** How many of the best nodes keep a lane of their own when there are too many nodes. */
+const MIN_FINALISTS = 2;
 const MAX_FINALISTS = 4;
 const MAX_PLUGIN_SCORE = 100;
 /** The part of a reason that the lane's title repeats: a cordon, a taint, or a single resource. */
@@ -135,8 +142,9 @@ function listRowSpans({ order, feasible, groups }: MatrixView, maxLanes: number)
   const listSingleRows = (length: number) =>
     Array.from({ length }, (_, first) => ({ first, count: 1 }));
   if (order.length <= maxLanes) return listSingleRows(order.length);
+  // One lane is kept for the other feasible nodes.
   const freeLanes = maxLanes - groups.length - 1;
-  const finalistCount = Math.min(feasible, MAX_FINALISTS, Math.max(2, freeLanes));
+  const finalistCount = Math.min(feasible, MAX_FINALISTS, Math.max(MIN_FINALISTS, freeLanes));
   const otherFeasible = { first: finalistCount, count: feasible - finalistCount };
   return [...listSingleRows(finalistCount), otherFeasible, ...groups];
 }

@@ -1,4 +1,7 @@
-/** A lane leads from a pod to a node. It ends at the filter, or goes on through the scores. */
+/**
+ * Draws a lane: the line from the pod to one node in the picture of a scheduling attempt. A badge
+ * shows the filters' result, followed by the reason for a rejection or by the terms of the score.
+ */
 
 import { getColumn } from '../../../viz/arrange';
 import { type Area, area, type Point } from '../../../viz/geometry';
@@ -41,9 +44,24 @@ export const TERM_HEIGHT = 26;
 const TERM_TEXT_Y = 7;
 const BAR = { y: 16, height: 5 };
 const BADGE_RADIUS = 8;
-const INDENT = 2 * BADGE_RADIUS + 6;
+const BADGE_GAP = 6;
+const INDENT = 2 * BADGE_RADIUS + BADGE_GAP;
 const ARROW_SPACE = 16;
 const OPERATOR_SPACE = 14;
+const BADGE_ICON_RADIUS = 4.6;
+const ARROW_HEAD_SIZE = 5;
+const STROKE_WIDTH = { winner: 2.4, other: 1.1 };
+/** Between the line to the node and what lies at its two ends. */
+const LINE_GAP = { afterContent: 4, beforeNode: 2 };
+/** Right of a lane's text. The winner needs room for its arrowhead. */
+const TEXT_MARGIN = { winner: 10, other: 2 };
+/** A detail follows the title after `gap`, if there is `minSpare` to spare. */
+const DETAIL = { gap: 8, minSpare: 10 };
+const TERM_PADDING = 2;
+/** The room for the number beside a stacked term's name. */
+const POINTS_WIDTH = 26;
+const FONT_SIZE = 12;
+const POINTS_FONT_SIZE = 13;
 
 /** `space` reaches from the filter's badge to the node. */
 export function layoutLane(lane: Lane, space: Area, options: LaneOptions): Mark[] {
@@ -61,29 +79,29 @@ export function layoutLane(lane: Lane, space: Area, options: LaneOptions): Mark[
     ? pathData`M${from.x} ${from.y}V${from.x}Q${from.x} 0 0 0`
     : pathData`M${from.x} ${from.y}C${from.x / 2} ${from.y} ${from.x / 2} 0 0 0`;
   const contentEnd = Math.max(
-    INDENT - 6,
-    ...content.map(({ x, width }) => x + width + 4 - space.x),
+    INDENT - BADGE_GAP,
+    ...content.map(({ x, width }) => x + width + LINE_GAP.afterContent - space.x),
   );
-  const end = { x: space.width - 2, y: 0 };
+  const end = { x: space.width - LINE_GAP.beforeNode, y: 0 };
   const lineToNode = contentEnd < end.x ? pathData`M${contentEnd} 0H${end.x}` : '';
   const badgeCenter = { x: BADGE_RADIUS, y: 0 };
   const parts: MarkPart[] = [
     {
       path: curveFromPod,
       stroke: icon === 'check' ? 'tone' : 'edge',
-      strokeWidth: isWinner ? 2.4 : 1.1,
+      strokeWidth: isWinner ? STROKE_WIDTH.winner : STROKE_WIDTH.other,
     },
     isWinner
       ? {
-          path: lineToNode + buildArrowHead(end, { x: 1, y: 0 }, 5),
+          path: lineToNode + buildArrowHead(end, { x: 1, y: 0 }, ARROW_HEAD_SIZE),
           stroke: 'tone',
-          strokeWidth: 2.4,
+          strokeWidth: STROKE_WIDTH.winner,
         }
       : { path: lineToNode, stroke: 'edge', strokeWidth: 1, dash: '1 4' },
     ...createIcon(icon ? 'dot' : 'ring', badgeCenter, BADGE_RADIUS),
-    ...(icon ? createIcon(icon, badgeCenter, 4.6, 'on-solid') : []),
+    ...(icon ? createIcon(icon, badgeCenter, BADGE_ICON_RADIUS, 'on-solid') : []),
   ];
-  const texts = icon ? [] : [markText('?', badgeCenter.x, 0, 12, 'middle strong quiet')];
+  const texts = icon ? [] : [markText('?', badgeCenter.x, 0, FONT_SIZE, 'middle strong quiet')];
   const bounds = { ...space, y, height: 0 };
   return [createKitMark('link', { id, layer }, lane.tone, bounds, { parts, texts }), ...content];
 }
@@ -92,12 +110,12 @@ export function layoutLane(lane: Lane, space: Area, options: LaneOptions): Mark[
 export function layoutLaneText({ icon, title, detail, ...item }: Lane, space: Area): Mark[] {
   if (title === '') return [];
   const at = { x: space.x + INDENT, y: space.y + space.height / 2 };
-  const width = space.width - INDENT - (item.isWinner ? 10 : 2);
+  const width = space.width - INDENT - (item.isWinner ? TEXT_MARGIN.winner : TEXT_MARGIN.other);
   const style = item.tone === 'muted' ? 'strong' : 'strong tone';
   const heading = createLabelMark({ ...item, id: `${item.id} title`, text: title, style }, at);
-  if (detail !== '' && heading.width + 10 + measureText(detail, 12) <= width) {
+  if (detail !== '' && heading.width + DETAIL.minSpare + measureText(detail, FONT_SIZE) <= width) {
     const detailItem = { ...item, id: `${item.id} detail`, text: detail, style: 'quiet' };
-    return [heading, createLabelMark(detailItem, { ...at, x: at.x + heading.width + 8 })];
+    return [heading, createLabelMark(detailItem, { ...at, x: at.x + heading.width + DETAIL.gap })];
   }
   const paragraphs = [
     [title, style],
@@ -107,7 +125,9 @@ export function layoutLaneText({ icon, title, detail, ...item }: Lane, space: Ar
     { ...item, id: heading.key, paragraphs },
     { ...at, width, height: space.height },
   );
-  const widths = (note.texts ?? []).map(({ text, className }) => measureText(text, 12, className));
+  const widths = (note.texts ?? []).map(({ text, className }) =>
+    measureText(text, FONT_SIZE, className),
+  );
   return [{ ...note, y: at.y - note.height / 2, width: Math.max(0, ...widths) }];
 }
 
@@ -124,26 +144,38 @@ function layoutTerm(lane: Lane, term: ScoreTerm, i: number, space: Area, isStack
     ? getTermColumn(space, 0, 1)
     : getTermColumn(space, i, terms.length);
   const rowsBelowCenter = isStacked ? i - terms.length / 2 : -0.5;
-  const top = space.y + space.height / 2 + rowsBelowCenter * TERM_HEIGHT + 2;
+  const top = space.y + space.height / 2 + rowsBelowCenter * TERM_HEIGHT + TERM_PADDING;
   const totalStyle = `strong ${isWinner ? 'tone' : ''}`;
   const style = term.isTotal ? totalStyle : '';
   const points = String(term.points);
   const sign = term.isTotal ? '=' : '+';
-  const operator = markText(sign, -OPERATOR_SPACE / 2, TERM_TEXT_Y, 12, 'middle quiet');
+  const operator = markText(sign, -OPERATOR_SPACE / 2, TERM_TEXT_Y, FONT_SIZE, 'middle quiet');
   const buildBar = (fraction: number) => buildRect(area(0, BAR.y, fraction * width, BAR.height));
-  return createKitMark('label', term, 'scheduler', area(x, top, width, TERM_HEIGHT - 4), {
-    parts: [
-      { path: buildBar(1), fill: 'wash' },
-      { path: buildBar(term.fraction), fill: isWinner ? 'tone' : 'edge' },
-    ],
-    texts: isStacked
-      ? [
-          markText(truncateEnd(term.name, 12, width - 26, style), 0, TERM_TEXT_Y, 12, style),
-          markText(points, width, TERM_TEXT_Y, 12, `right strong ${style}`),
-        ]
-      : [
-          ...(i > 0 ? [operator] : []),
-          markText(points, width / 2, TERM_TEXT_Y, 13, `middle ${style}`),
-        ],
-  });
+  return createKitMark(
+    'label',
+    term,
+    'scheduler',
+    area(x, top, width, TERM_HEIGHT - 2 * TERM_PADDING),
+    {
+      parts: [
+        { path: buildBar(1), fill: 'wash' },
+        { path: buildBar(term.fraction), fill: isWinner ? 'tone' : 'edge' },
+      ],
+      texts: isStacked
+        ? [
+            markText(
+              truncateEnd(term.name, FONT_SIZE, width - POINTS_WIDTH, style),
+              0,
+              TERM_TEXT_Y,
+              FONT_SIZE,
+              style,
+            ),
+            markText(points, width, TERM_TEXT_Y, FONT_SIZE, `right strong ${style}`),
+          ]
+        : [
+            ...(i > 0 ? [operator] : []),
+            markText(points, width / 2, TERM_TEXT_Y, POINTS_FONT_SIZE, `middle ${style}`),
+          ],
+    },
+  );
 }

@@ -1,4 +1,6 @@
-/** Lays out one scheduling attempt: its stages, the pod with its requirements, and a lane per node. */
+/**
+ * Lays out one scheduling attempt: its stages, the pod with its requirements, and a lane per node.
+ */
 
 import type { Size } from '../../../scenario/panel';
 import { sumBy } from '../../../sim/kernel/lists';
@@ -53,6 +55,20 @@ const NARROW = { lineX: 4, lineOffsetY: 34, lanesLeft: 10, maxTerms: 4 };
 const BASE_LANE_COUNT = 6;
 /** Where a bound pod sits in its node's box, below the node's name. */
 const BOUND_POD_INSET = { x: 6, y: 28 };
+/** The space that a lane should have beyond its least height, when counting how many fit. */
+const LANE_SPACING = 8;
+const MIN_TERM_COUNT = 2;
+const STACKED_TERMS_PADDING = 10;
+/** A height that does not limit a lane's text, for measuring it. */
+const UNLIMITED_TEXT_HEIGHT = 100;
+/** The headings of the score terms reach `overlap` into the first lane, and `overhang` sideways. */
+const HEADING = { overlap: 16, gapBelow: 4, overhang: 6 };
+/**
+ * The CPU usage at the right of a node's name. `margins` is the width that neither text can use.
+ */
+const USAGE = { right: 7, minNodeWidth: 130, margins: 22 };
+const NODE_NAME = { fontSize: 13, yAbovePod: 16 };
+const REQUIREMENT = { indent: 10, gap: 4, maxHeight: 96 };
 
 interface LanesGeometry {
   /** From the lanes' left end to the nodes, and down to the bottom of the picture. */
@@ -113,11 +129,11 @@ function layoutStageRows(input: DecisionInput, isNarrow: boolean): Mark[] {
 /** As many lanes and score terms as the track has room for. */
 function listDrawnLanes(input: DecisionInput, { track, isNarrow }: LanesGeometry): DrawnLane[] {
   const { attempt, matrix, lang } = input;
-  const fittingLanes = Math.floor(track.height / (LANE_HEIGHT.min + 8));
+  const fittingLanes = Math.floor(track.height / (LANE_HEIGHT.min + LANE_SPACING));
   const maxLanes = isNarrow ? BASE_LANE_COUNT : Math.max(BASE_LANE_COUNT, fittingLanes);
   // One column is left for the total.
   const fittingTerms = Math.floor((track.width - TRACK_PADDING) / TERM_PITCH) - 1;
-  const maxTerms = isNarrow ? NARROW.maxTerms : Math.max(2, fittingTerms);
+  const maxTerms = isNarrow ? NARROW.maxTerms : Math.max(MIN_TERM_COUNT, fittingTerms);
   if (!attempt || !matrix) return listUntriedLanes(input, maxLanes);
   return listLanes(matrix, { maxLanes, maxTerms }, lang);
 }
@@ -130,7 +146,7 @@ function layoutLanes(input: DecisionInput, pod: PodItem | null, geometry: LanesG
   // A pod that named its node never went through the scheduler.
   const hasBypassedScheduler = !input.attempt && boundNode !== '';
   const minHeights = lanes.map((lane) => measureLane(lane, boundNode, geometry));
-  let y = track.y + (headings.length > 0 ? HEADING_HEIGHT - 16 : 0);
+  let y = track.y + (headings.length > 0 ? HEADING_HEIGHT - HEADING.overlap : 0);
   const neededHeight = sumBy(minHeights, (minHeight) => minHeight + LANE_GAP);
   const sparePerLane = Math.max(0, input.height - y - neededHeight) / lanes.length;
 
@@ -143,7 +159,7 @@ function layoutLanes(input: DecisionInput, pod: PodItem | null, geometry: LanesG
     const nodeBox = { ...space, x: track.x + track.width, width: nodeWidth };
     if (i === 0) {
       // The headings sit just above the first lane's numbers.
-      const headingsBottom = space.y + (height - TERM_HEIGHT) / 2 - 4;
+      const headingsBottom = space.y + (height - TERM_HEIGHT) / 2 - HEADING.gapBelow;
       laneMarks.push(...headings.map((mark) => ({ ...mark, y: headingsBottom - mark.height })));
     }
     if (!hasBypassedScheduler)
@@ -166,8 +182,8 @@ function measureLane(lane: DrawnLane, boundNode: string, { track, isNarrow }: La
   const getsPod = lane.isWinner || lane.row.name === boundNode;
   return Math.max(
     getsPod ? LANE_HEIGHT.withPod : LANE_HEIGHT.min,
-    isNarrow ? (lane.terms?.length ?? 0) * TERM_HEIGHT + 10 : 0,
-    ...layoutLaneText(lane, { ...track, height: 100 }).map((mark) => mark.height),
+    isNarrow ? (lane.terms?.length ?? 0) * TERM_HEIGHT + STACKED_TERMS_PADDING : 0,
+    ...layoutLaneText(lane, { ...track, height: UNLIMITED_TEXT_HEIGHT }).map((mark) => mark.height),
   );
 }
 
@@ -190,7 +206,10 @@ function layoutHeadings(lane: DrawnLane | undefined, track: Area): Mark[] {
   return (lane?.terms ?? []).map(({ name }, i, { length }) => {
     const { x, width } = getTermColumn(track, i, length);
     const heading = { id: `heading ${name}`, paragraphs: [[name, 'middle quiet']] } as const;
-    return createNoteMark(heading, area(x - 6, 0, width + 12, HEADING_HEIGHT));
+    return createNoteMark(
+      heading,
+      area(x - HEADING.overhang, 0, width + 2 * HEADING.overhang, HEADING_HEIGHT),
+    );
   });
 }
 
@@ -207,16 +226,23 @@ function layoutNode(input: DecisionInput, lane: DrawnLane, box: Area, hasPod: bo
   const text = `${(requestedCpu + podCpu) / MILLI_CPU_PER_CPU}/${allocatableCpu / MILLI_CPU_PER_CPU} CPU`;
   const usage = createLabelMark(
     { id, text, style: 'right quiet' },
-    { ...box, x: box.x + box.width - 7 },
+    { ...box, x: box.x + box.width - USAGE.right },
   );
   const hasRoomForUsage =
     allocatableCpu > 0 &&
-    box.width >= Math.max(130, measureText(row.name, 13, 'strong') + usage.width + 22);
+    box.width >=
+      Math.max(
+        USAGE.minNodeWidth,
+        measureText(row.name, NODE_NAME.fontSize, 'strong') + usage.width + USAGE.margins,
+      );
   const mark = addTexts(
     createNodeMark({ id, name: row.name, label }, box),
     ...(hasRoomForUsage ? [usage] : []),
   );
-  const texts = (mark.texts ?? []).map((line) => ({ ...line, y: hasPod ? 16 : box.height / 2 }));
+  const texts = (mark.texts ?? []).map((line) => ({
+    ...line,
+    y: hasPod ? NODE_NAME.yAbovePod : box.height / 2,
+  }));
   const body = lane.isWinner ? { strokeWidth: 2.4 } : ({ stroke: 'edge', strokeWidth: 1 } as const);
   return { ...mark, texts, body: { ...mark.body, ...body } };
 }
@@ -238,7 +264,12 @@ function layoutWaitingPod(input: DecisionInput, pod: PodItem | null, space: Area
   ];
   if (board.pod === null) return marks;
   const addLine = (paragraph: Paragraph, item: { id: string; label?: string }) => {
-    const bounds = area(space.x + 10, getLowestEdge(marks) + 4, space.width - 10, 96);
+    const bounds = area(
+      space.x + REQUIREMENT.indent,
+      getLowestEdge(marks) + REQUIREMENT.gap,
+      space.width - REQUIREMENT.indent,
+      REQUIREMENT.maxHeight,
+    );
     marks.push(createNoteMark({ ...item, paragraphs: [paragraph] }, bounds));
   };
   const requirements = listPodRequirements(matrix?.pod ?? board.pod, lang);

@@ -1,4 +1,6 @@
-/** The scheduler's stages above the lanes, each with what it found. */
+/**
+ * The cards for the stages of a scheduling attempt, such as Filter and Score, with their results.
+ */
 
 import type { Lang } from '../../../i18n/text';
 import { getPackedItem, type MatrixView } from '../../../sim/scheduler/matrixView';
@@ -76,6 +78,8 @@ const CARD_PAINTS = {
 } as const;
 const GAP = 14;
 const MAX_NOTE_HEIGHT = 112;
+/** Around a card's text. `horizontal` and `vertical` are the two sides together. */
+const PADDING = { left: 8, top: 5, horizontal: 13, vertical: 9 };
 
 /** One row of cards. They are as high as `space`, or as their text needs. */
 export function layoutStages(stages: readonly Stage[], space: Area, lang: Lang): Mark[] {
@@ -92,10 +96,10 @@ export function layoutStages(stages: readonly Stage[], space: Area, lang: Lang):
     ] as const;
     return createNoteMark(
       { id: name, paragraphs },
-      area(x + 8, y + 5, width - 13, MAX_NOTE_HEIGHT),
+      area(x + PADDING.left, y + PADDING.top, width - PADDING.horizontal, MAX_NOTE_HEIGHT),
     );
   });
-  const height = Math.max(space.height, ...notes.map((note) => note.height + 9));
+  const height = Math.max(space.height, ...notes.map((note) => note.height + PADDING.vertical));
   return stages.flatMap(({ name, state }, i) => {
     const item = { id: `phase-${name}`, label: decisionTexts[lang].stages[name].explanation };
     const bounds = { ...getCard(i), height };

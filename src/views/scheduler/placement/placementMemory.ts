@@ -1,6 +1,6 @@
 /**
- * The arrangement that shows the first node's memory as the kubelet and the scheduler each count
- * it, above a row for each pod.
+ * Draws the first node's memory in two ways: the usage that the kubelet counts, and the requests
+ * that the scheduler counts. Below those totals, each pod has a row.
  */
 
 import { sumBy } from '../../../sim/kernel/lists';
@@ -35,6 +35,14 @@ const ROW = {
 const LAYER = 'memory';
 
 const MEBIBYTE = 2 ** 20;
+const MAX_ROW_HEIGHT = { narrow: 46, wide: 36 };
+const GAP = { belowTotals: 6, belowRows: 4, afterPod: 6, beforeBar: 8 };
+/** Above each total's bar. */
+const TOTAL_TITLE_HEIGHT = 20;
+/** The red line at a limit reaches `overhang` above and below its bar. */
+const LIMIT_LINE = { width: 2, overhang: 3 };
+/** From the top of a pod's row. On a narrow canvas, the bar is below the texts. */
+const ROW_Y = { text: 12, bar: 5, narrowBar: 25 };
 
 const formatMemory = (bytes = 0) => `${Math.round(bytes / MEBIBYTE)}Mi`;
 
@@ -52,12 +60,20 @@ export function layoutMemory(ctx: PlacementContext, space: Area): Mark[] {
     .filter(hasTerminated)
     .slice(0, Math.max(0, podsOnNode.length - ROW.maxCount));
   const pods = podsOnNode.filter((item) => !omitted.includes(item));
-  const rowsTop = HEADER_HEIGHT + 2 * TOTAL.height + 6;
+  const rowsTop = HEADER_HEIGHT + 2 * TOTAL.height + GAP.belowTotals;
   const rowCount = Math.max(ROW.maxCount, pods.length);
   const freeHeight = space.height - rowsTop - PADDING;
-  const rowHeight = Math.min(ctx.isNarrow ? 46 : 36, freeHeight / (rowCount + 1));
+  const rowHeight = Math.min(
+    ctx.isNarrow ? MAX_ROW_HEIGHT.narrow : MAX_ROW_HEIGHT.wide,
+    freeHeight / (rowCount + 1),
+  );
   // One more row, above the node, is for a pod that waits to be scheduled.
-  const box = area(space.x, space.y + rowHeight, space.width, rowsTop + rowCount * rowHeight + 4);
+  const box = area(
+    space.x,
+    space.y + rowHeight,
+    space.width,
+    rowsTop + rowCount * rowHeight + GAP.belowRows,
+  );
   const inside = area(box.x + PADDING, box.y, box.width - 2 * PADDING, rowHeight);
   // All pods' bars share one scale.
   const fullBarBytes = Math.max(
@@ -94,7 +110,7 @@ function layoutTotals(ctx: PlacementContext, node: PlacementNode, { x, y, width 
   const pods = listNodePods(ctx, node).sort(compareByAge);
   return totals.flatMap(({ name, getBytes, limit }, i) => {
     const { title, line, hint } = memoryTotals[name];
-    const bar = area(x, y + i * TOTAL.height + 20, width, TOTAL.barHeight);
+    const bar = area(x, y + i * TOTAL.height + TOTAL_TITLE_HEIGHT, width, TOTAL.barHeight);
     const segments = pods.map((item) => ({
       tone: buildPodItem(ctx, item).tone,
       fraction: getBytes(item) / capacityBytes,
@@ -112,18 +128,23 @@ function layoutTotals(ctx: PlacementContext, node: PlacementNode, { x, y, width 
       createKitMark('label', { ...item, id: `all-${name}` }, 'muted', bar, { parts }),
       createLabelMark(
         { ...item, id: `sum-${name}`, text: title(formatMemory(sum)), style: 'strong' },
-        { x, y: bar.y - 10 },
+        { x, y: bar.y - TOTAL_TITLE_HEIGHT / 2 },
       ),
       createKitMark(
         'label',
         { ...item, id: `line-${name}` },
         'fail',
-        area(lineX - 1, bar.y - 3, 2, bar.height + 6),
+        area(
+          lineX - LIMIT_LINE.width / 2,
+          bar.y - LIMIT_LINE.overhang,
+          LIMIT_LINE.width,
+          bar.height + 2 * LIMIT_LINE.overhang,
+        ),
         { body: { radius: 0, fill: 'tone' } },
       ),
       createLabelMark(
         { ...item, id: `limit-${name}`, text: line, style: sum > limit ? 'right no' : 'right' },
-        { x: lineX, y: bar.y - 10 },
+        { x: lineX, y: bar.y - TOTAL_TITLE_HEIGHT / 2 },
       ),
     ];
   });
@@ -150,11 +171,11 @@ function layoutPodRow(
       ? `${metadata.name}: ${amounts}`
       : (status.message ?? pod.label ?? '');
   const common = { layer: LAYER, label };
-  const middle = row.y + 12;
-  const barX = row.x + ROW.podWidth + ROW.priorityWidth + 8;
+  const middle = row.y + ROW_Y.text;
+  const barX = row.x + ROW.podWidth + ROW.priorityWidth + GAP.beforeBar;
   const bar = isNarrow
-    ? area(row.x, row.y + 25, row.width, ROW.narrowBarHeight)
-    : area(barX, row.y + 5, row.x + row.width - ROW.textWidth - barX, ROW.barHeight);
+    ? area(row.x, row.y + ROW_Y.narrowBar, row.width, ROW.narrowBarHeight)
+    : area(barX, row.y + ROW_Y.bar, row.x + row.width - ROW.textWidth - barX, ROW.barHeight);
   const toWidth = (bytes: number) => (bar.width * bytes) / fullBarBytes;
   const requestPart = {
     path: buildRect(area(0, 0, toWidth(request), bar.height)),
@@ -164,7 +185,7 @@ function layoutPodRow(
     createPodMark({ ...pod, layer: LAYER, label }, row, { width: ROW.podWidth }),
     createLabelMark(
       { ...common, id: `priority-${metadata.uid}`, text: labels.priority(spec.priority ?? 0) },
-      { x: row.x + ROW.podWidth + 6, y: middle },
+      { x: row.x + ROW.podWidth + GAP.afterPod, y: middle },
     ),
     createKitMark('label', { ...common, id: `request-${metadata.uid}` }, pod.tone, bar, {
       parts: hasTerminated(item) || request === 0 ? [] : [requestPart],
