@@ -1,0 +1,178 @@
+/** What each role says about a turn: the question, the options, and the real component's reason. */
+
+import { describe, expect, test } from 'vitest';
+import type { PlayedTurn } from '../../../../src/scenario/levels/types';
+import { LEAVE_PENDING } from '../../../../src/sim/scheduler/moves';
+import { apiServerView } from '../../../../src/views/levels/apiserver/apiServerView';
+import { controllerView } from '../../../../src/views/levels/controller/controllerView';
+import { memberView } from '../../../../src/views/levels/member/memberView';
+import { replicaView } from '../../../../src/views/levels/replica/replicaView';
+import type { RoleContext, RoleView } from '../../../../src/views/levels/roleView';
+import { schedulerView } from '../../../../src/views/levels/scheduler/schedulerView';
+import { partial } from '../../../support/partial';
+
+const CONTEXT = partial<RoleContext>({ lang: 'en' });
+
+const ask = (view: RoleView, turn: Partial<PlayedTurn>) =>
+  view.describeTurn(partial<PlayedTurn>(turn), CONTEXT);
+const nameOption = (view: RoleView, turn: Partial<PlayedTurn>, option: string) =>
+  view.describeOption(partial<PlayedTurn>(turn), option, CONTEXT);
+const explain = (view: RoleView, turn: Partial<PlayedTurn>) =>
+  view.explainDifference(partial<PlayedTurn>(turn), CONTEXT);
+const describePicture = (view: RoleView, picture: unknown) =>
+  view.describePicture(picture, CONTEXT);
+const summarize = (view: RoleView, picture: unknown) => view.summarize(picture, CONTEXT);
+
+test.each([
+  ['access', 'unauthorized', '', 'belongs to no user: `Unauthorized`'],
+  ['access', 'forbidden', '', 'no binding lets that user `get pods`'],
+  ['access', 'pass', '', '`ann`, who may do this'],
+  ['admit', 'admit', '', 'No admission plugin objected'],
+  ['admit', 'deny', 'privileged', 'Its reason: `privileged`'],
+])('kube-apiserver explains why its %s check chose %s', (type, ownChoice, message, sentence) => {
+  const turn = {
+    known: { type, action: 'get pods' },
+    reason: { user: 'ann', message },
+    choice: 'other',
+    ownChoice,
+  };
+  expect(explain(apiServerView, turn)).toContain(sentence);
+});
+
+describe('a controller', () => {
+  test.each([
+    [null, 'You were down'],
+    [{ kind: 'ReplicaSet', type: 'MODIFIED', isDeletion: false }, 'The ReplicaSet has changed'],
+    [{ kind: 'Pod', type: 'MODIFIED', isDeletion: true }, 'is being deleted'],
+    [{ kind: 'Pod', type: 'DELETED', isDeletion: true }, 'was deleted'],
+    [{ kind: 'Pod', type: 'ADDED', isDeletion: false }, 'There is news'],
+  ])('is told of the event %j', (event, sentence) => {
+    expect(ask(controllerView, { known: { type: 'count', event } })).toContain(sentence);
+  });
+
+  test("explains a rollout's step by all pods and the ready ones", () => {
+    const known = {
+      type: 'rollout',
+      sets: [
+        { size: 3, available: 3 },
+        { size: 2, available: 1 },
+      ],
+    };
+    const turn = {
+      known,
+      reason: { maxPods: 6, minAvailable: 2 },
+      choice: 'wait',
+      ownChoice: 'grow-new',
+    };
+    expect(explain(controllerView, turn)).toContain(
+      'There were 5 pods, and `maxSurge` allows 6. Of these, 4 were ready, and `maxUnavailable` requires 2.',
+    );
+  });
+});
+
+describe('an etcd member', () => {
+  test.each([
+    ['read', ['e1'], 'Ask the followers first'],
+    ['read', ['e1', 'e2'], 'Wait for one more'],
+    ['commit', ['e1'], 'Wait for one more'],
+  ])('can wait in a %s that %j have acknowledged', (kind, acks, option) => {
+    expect(nameOption(memberView, { known: { matter: { kind, acks } } }, 'wait')).toBe(option);
+  });
+
+  test.each([
+    ['e3', 'It had voted for `e3` in term 2.'],
+    [null, 'It knew that `e4` leads term 2.'],
+  ])('rejects an up-to-date candidate after the vote %s', (vote, sentence) => {
+    const known = { vote, term: 2, matter: { kind: 'vote', candidate: 'e2', term: 2 } };
+    expect(
+      explain(memberView, { known, reason: { isUpToDate: true, leader: 'e4' }, choice: 'grant' }),
+    ).toContain(sentence);
+  });
+
+  test('does not commit an entry of an earlier term by counting its replicas', () => {
+    const known = { voters: ['e1', 'e2', 'e3'], matter: { kind: 'commit', acks: ['e1', 'e2'] } };
+    expect(
+      explain(memberView, {
+        known,
+        reason: { quorum: 2, isOfEarlierTerm: true },
+        choice: 'commit',
+      }),
+    ).toContain('an entry of an earlier term');
+  });
+
+  test('counts only the reads if there are any', () => {
+    const writes = [
+      { op: 'put', result: 'ok' },
+      { op: 'put', result: 'unanswered' },
+    ];
+    expect(summarize(memberView, { rivals: [], requests: writes })).toBe('1 of 2 writes saved');
+    expect(
+      summarize(memberView, {
+        rivals: [],
+        requests: [...writes, { op: 'get', result: 'waiting' }],
+      }),
+    ).toBe('0 of 1 reads answered');
+  });
+});
+
+describe('a replica', () => {
+  test.each([
+    [[true, true], 'the others have gone silent'],
+    [[true, false], 'you can reach the others'],
+  ])('is alone only if all peers are silent: %j', (silences, sentence) => {
+    const peers = silences.map((isSilent) => ({ isSilent }));
+    expect(ask(replicaView, { known: { key: 'x', value: '1', peers } })).toContain(sentence);
+  });
+
+  test.each([
+    ['2', 'even in the run in which your copy was right'],
+    ['0', 'Too few replicas responded'],
+  ])('with the copy %s in one of two runs explains a missing answer', (value, sentence) => {
+    const runs = [value, '1'].map((ownValue) => ({
+      result: 'unanswered',
+      latest: '2',
+      own: { value: ownValue },
+    }));
+    expect(describePicture(replicaView, { reads: [{ key: 'x', required: 2, runs }] })).toContain(
+      sentence,
+    );
+  });
+});
+
+describe('kube-scheduler', () => {
+  const scores = ['a', 'b'].map((node) => ({ node, total: 100, plugins: {} }));
+
+  test.each([
+    ['c', 'A filter rejected `c`: `Insufficient cpu`.'],
+    ['b', 'Both nodes scored 100'],
+    [
+      LEAVE_PENDING,
+      'You left `web` Pending. kube-scheduler chose `a`. That node passed every filter.',
+    ],
+  ])('explains why it did not choose %s', (choice, sentence) => {
+    const reason = { scores, refusals: [{ node: 'c', reason: 'Insufficient cpu' }] };
+    const turn = {
+      kind: 'schedule',
+      known: { pod: { name: 'web' } },
+      choice,
+      ownChoice: 'a',
+      reason,
+    };
+    expect(explain(schedulerView, turn)).toContain(sentence);
+  });
+
+  test.each([
+    [{ phase: 'Failed', isReady: false }, 'rejected `web`', 0],
+    [{ isEnding: true }, '`web` is evicted', 0],
+    [{ isReady: false }, 'starts `web`', 0],
+    [{ isReady: false, node: '' }, '`web` is Pending', 0],
+    [{}, 'none is waiting', 1],
+  ])('describes a pod with %j', (fields, sentence, runningCount) => {
+    const picture = {
+      nodes: [{ name: 'a' }],
+      pods: [{ name: 'web', node: 'a', isReady: true, ...fields }],
+    };
+    expect(describePicture(schedulerView, picture)).toContain(sentence);
+    expect(summarize(schedulerView, picture)).toBe(`${runningCount} of 1 run`);
+  });
+});
