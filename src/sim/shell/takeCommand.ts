@@ -40,7 +40,7 @@ export function takeCommand(first: string, rows: string[]): TakenCommand | null 
     const stdin = bodyRows.map((row) => `${row}\n`).join('');
     const source = `${text}\n${stdin}${delimiter.value}`;
     const isLiteral = operator === '<<' && (delimiter.quoted || !EXPANDABLE.test(stdin));
-    // A plain body is returned apart, because an action allows far longer input than commands.
+    // A body without expansions is returned as `stdin`, which may be far longer than a saved command.
     if (
       isLiteral &&
       script.openDocuments.length === 1 &&

@@ -12,6 +12,12 @@ import { AwkInterpreter, Jump } from './interpreter';
 import { type AwkNode, AwkParser, containsGetline } from './parse';
 import { type AwkValue, isTrue } from './values';
 
+/** awk's exit code after any error. */
+const EXIT_ERROR = 2;
+/** This many characters of saved state count as one unit toward the shell's limit on work. */
+const STATE_CHARS_PER_UNIT = 16;
+
+/** The initial values of awk's built-in variables. */
 const DEFAULTS = ['FS= ', 'OFS= ', 'RS=\n', 'ORS=\n', 'SUBSEP=\x1c', 'NR=0', 'FNR=0'];
 /** `name=value`, as after `-v` or among the operands. */
 const ASSIGNMENT = /^([a-z_]\w*)=(.*)$/is;
@@ -24,11 +30,15 @@ export function createAwk(io: FilterIo): Filter {
     ? [getAll('f').map(io.readFile).join('\n'), ...operands]
     : operands;
   if (source === undefined)
-    throw new CommandError("usage: awk [-F value] [-v var=value] 'program text' [file ...]", 2);
+    throw new CommandError(
+      "usage: awk [-F value] [-v var=value] 'program text' [file ...]",
+      EXIT_ERROR,
+    );
   const files = rest.filter((operand) => !ASSIGNMENT.test(operand));
   const assignments = rest.slice(0, rest.length - files.length);
   io.charge(source.length);
   const { begin, rules, end, functions } = new AwkParser(source).parseProgram();
+  // The slice above holds only assignments if they all precede the files.
   if (!assignments.every((operand) => ASSIGNMENT.test(operand)))
     throw new UnsimulatedError('an assignment after a file in awk');
   const ruleNodes = rules.flatMap(({ patterns, body }) => [...patterns, body]);
@@ -57,6 +67,7 @@ export function createAwk(io: FilterIo): Filter {
     }
   }
 
+  // The filter is created again for each part of its input. Only the first time runs BEGIN.
   if (memory.state === undefined) {
     assign(awk, [...DEFAULTS, `FS=${get('F') ?? ' '}`, ...getAll('v')]);
     if (source.includes('ENVIRON'))
@@ -70,6 +81,7 @@ export function createAwk(io: FilterIo): Filter {
   return {
     files: readsNoInput ? ['/dev/null'] : files,
     needsWholeInput: files.length > 1 || source.includes('getline') || awk.getText('RS') !== '\n',
+    // Returns true once awk wants no more input.
     push(text, file) {
       if (memory.exit !== undefined) return true;
       awk.getVariable('FILENAME').value = file ?? '-';
@@ -90,7 +102,8 @@ export function createAwk(io: FilterIo): Filter {
 function assign(awk: AwkInterpreter, assignments: readonly string[]): void {
   for (const assignment of assignments) {
     const [, name, text = ''] = ASSIGNMENT.exec(assignment) ?? [];
-    if (name === undefined) throw new CommandError(`improper assignment: -v ${assignment}`, 2);
+    if (name === undefined)
+      throw new CommandError(`improper assignment: -v ${assignment}`, EXIT_ERROR);
     awk.getVariable(name).value = { input: decodeEscapes(text) };
   }
 }
@@ -115,7 +128,7 @@ function save({ fields, globals }: AwkInterpreter, { memory, charge }: FilterIo)
     [...globals].map(([name, { value, elements }]) => [name, value, [...elements]]),
   ];
   memory.state = JSON.stringify(state);
-  charge(memory.state.length / 16);
+  charge(memory.state.length / STATE_CHARS_PER_UNIT);
 }
 
 function restore(awk: AwkInterpreter, text: string): void {

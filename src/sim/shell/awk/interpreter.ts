@@ -35,6 +35,13 @@ export class Jump {
 type Flow = { readonly op: string; readonly value: AwkValue } | undefined;
 
 const MAX_DEPTH = 600;
+/** awk's exit code after any error. */
+const EXIT_ERROR = 2;
+
+/** The units of work for one node of the program, and for one element that `split` creates. */
+const UNITS = { node: 2, element: 4 };
+/** How many characters are one unit of work when they are copied, and when they are searched. */
+const CHARS_PER_UNIT = { copied: 16, scanned: 4 };
 
 /** A conversion of printf, such as `%-5s`, or `%%`. The letter `l` is only a length modifier. */
 const CONVERSION = /%[^a-km-z%]*./gi;
@@ -87,13 +94,13 @@ export class AwkInterpreter {
     const value = this.withDepthLimit(() => this.compute(node));
     const length = typeof value === 'number' ? 0 : toText(value).length;
     checkLength(length);
-    this.io.charge(length / 16);
+    this.io.charge(length / CHARS_PER_UNIT.copied);
     return value;
   }
 
   /** A separator of one character is literal, unless it is written as a pattern. */
   split(text: string, separator: string, isPattern = separator.length > 1): string[] {
-    this.io.charge(text.length / 4);
+    this.io.charge(text.length / CHARS_PER_UNIT.scanned);
     if (text === '') return [];
     if (!isPattern)
       return separator === ' ' ? (text.match(/[^ \t\n]+/g) ?? []) : text.split(separator);
@@ -109,7 +116,7 @@ export class AwkInterpreter {
   }
 
   private withDepthLimit<T>(action: () => T): T {
-    this.io.charge(2);
+    this.io.charge(UNITS.node);
     if (++this.depth > MAX_DEPTH) throw new LimitError('calls that are nested too deeply');
     try {
       return action();
@@ -210,7 +217,7 @@ export class AwkInterpreter {
       if (value === undefined)
         throw new CommandError(
           `run time error: not enough arguments passed to printf("${format}")`,
-          2,
+          EXIT_ERROR,
         );
       if (type === 'c' && isNumeric(value)) return String.fromCharCode(toNumber(value));
       return type === 's' || type === 'c' ? toText(value) : `${toNumber(value)}`;
@@ -276,7 +283,8 @@ export class AwkInterpreter {
   private getReference({ op, text, args }: AwkNode): Reference {
     if (op === '$') {
       const index = Math.trunc(toNumber(this.evaluate(args[0] ?? NOTHING)));
-      if (index < 0) throw new CommandError(`run time error: negative field index $${index}`, 2);
+      if (index < 0)
+        throw new CommandError(`run time error: negative field index $${index}`, EXIT_ERROR);
       return { get: () => this.fields[index] ?? '', set: (value) => this.setField(index, value) };
     }
     if (text === 'NF')
@@ -311,7 +319,7 @@ export class AwkInterpreter {
     const fields = Array.from({ length: count }, (_, i) => this.fields[i + 1] ?? '');
     checkLength(fields.length * this.getText('OFS').length);
     const input = fields.map(toText).join(this.getText('OFS'));
-    this.io.charge(fields.length + input.length / 16);
+    this.io.charge(fields.length + input.length / CHARS_PER_UNIT.copied);
     this.fields = [{ input }, ...fields];
   }
 
@@ -320,9 +328,10 @@ export class AwkInterpreter {
   }
 
   private compile(source: string): ReturnType<typeof compilePattern> {
+    const [isExtended, isAwk] = [true, true];
     const steps =
       this.patterns.get(source) ??
-      compilePattern(translateRegexp(source, true, true), this.io.charge);
+      compilePattern(translateRegexp(source, isExtended, isAwk), this.io.charge);
     this.patterns.set(source, steps);
     return steps;
   }
@@ -379,7 +388,7 @@ export class AwkInterpreter {
         const isPattern = third?.op === 'regex' || separator.length > 1;
         const parts = this.split(getText(first), separator, isPattern);
         const { elements } = this.getVariable(second.text);
-        this.io.charge(parts.length * 4);
+        this.io.charge(parts.length * UNITS.element);
         elements.clear();
         for (const [i, input] of parts.entries()) elements.set(`${i + 1}`, { input });
         return parts.length;
@@ -407,7 +416,7 @@ export class AwkInterpreter {
       case 'fflush':
         return 0;
       default:
-        throw new CommandError(`function ${name} never defined`, 2);
+        throw new CommandError(`function ${name} never defined`, EXIT_ERROR);
     }
   }
 
@@ -422,7 +431,7 @@ export class AwkInterpreter {
     let copiedUpTo = 0;
     let count = 0;
     for (const [from, to] of listMatches(this.compile(source), text, this.io.charge)) {
-      this.io.charge((replacement.length * (1 + to - from)) / 4);
+      this.io.charge((replacement.length * (1 + to - from)) / CHARS_PER_UNIT.scanned);
       result += text.slice(copiedUpTo, from);
       result += replacement.replace(REPLACEMENT_SPECIAL, (special) =>
         special === '&' ? text.slice(from, to) : special.slice(1),

@@ -82,6 +82,7 @@ const BUILTIN =
 const UNSIMULATED =
   /^(system|s?rand|sin|cos|atan2|exp|log|gensub|asorti?|strftime|systime|mktime|strtonum|nextfile|switch|ARG[CV]|IGNORECASE|PROCINFO|FPAT|FIELDWIDTHS|OFMT|CONVFMT|\|)$/;
 const MAX_DEPTH = 100;
+const EXIT_SYNTAX_ERROR = 2;
 
 /** A recursive descent parser that looks one token ahead. */
 export class AwkParser {
@@ -148,7 +149,7 @@ export class AwkParser {
     const line = this.source.slice(0, this.tokenEnd).split('\n').length;
     throw new CommandError(
       `line ${line}: syntax error at or near ${this.token.trim() || 'end of line'}`,
-      2,
+      EXIT_SYNTAX_ERROR,
     );
   }
 
@@ -265,6 +266,7 @@ export class AwkParser {
   private parseUnary(): AwkNode {
     const parseOperand = () => this.withDepthLimit(() => this.parseUnary());
     if (this.accept('!')) return createNode('!', [parseOperand()]);
+    // `-a` is read as `0 - a`.
     if (this.isAt('-', '+')) return createNode(this.take(), [createNumber('0'), parseOperand()]);
     let node = this.parsePrimary();
     if (['variable', 'element', '$'].includes(node.op)) {

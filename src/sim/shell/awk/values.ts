@@ -9,12 +9,14 @@ import { UnsimulatedError } from '../limits';
  */
 export type AwkValue = number | string | { readonly input: string } | null;
 
+const DEFAULT_PRECISION = 6;
+
 export function toText(value: AwkValue): string {
   if (value === null) return '';
   if (typeof value === 'string') return value;
   if (typeof value === 'object') return value.input;
   // awk's default format for other numbers is `%.6g`.
-  return Number.isSafeInteger(value) ? `${value}` : formatFloat(value, 'g', 6);
+  return Number.isSafeInteger(value) ? `${value}` : formatFloat(value, 'g', DEFAULT_PRECISION);
 }
 
 /** The decimal number at the start of a text, with the blanks around it. */
@@ -40,7 +42,7 @@ const ARITHMETIC: Readonly<Record<string, (a: number, b: number) => number>> = {
   '*': (a, b) => a * b,
   '/': (a, b) => a / b,
   '%': (a, b) => a % b,
-  // JavaScript's own powers may differ between engines.
+  // Multiplies, because the result of `**` may differ between JavaScript engines.
   '^'(base, exponent) {
     if (!Number.isInteger(exponent) || Math.abs(exponent) > MAX_EXPONENT)
       throw new UnsimulatedError(`the exponent ${exponent} in awk`);

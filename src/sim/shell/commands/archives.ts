@@ -1,6 +1,6 @@
 /**
- * `tar` and `gzip`, in the terminal. In a container they would mostly get a download or the image's
- * own files, and neither has real content.
+ * `tar` and `gzip`. They run in the terminal, but not in a container: there they would mostly get a
+ * download or the image's own files, and neither has real content.
  */
 
 import { gunzipSync, gzipSync } from 'fflate';
@@ -23,7 +23,14 @@ import {
 import { CommandError, checkLength, getLimits, UnsimulatedError } from '../limits';
 import { matchesGlob } from '../patterns';
 import type { FileEntry } from '../types';
-import { type Command, type Context, forEachFile, type Outcome, tryFile } from './context';
+import {
+  type Command,
+  type Context,
+  forEachFile,
+  type Outcome,
+  tryFile,
+  type Wording,
+} from './context';
 import { formatMode } from './fileStatus';
 import { parseCount } from './filter';
 import { formatDate } from './format';
@@ -35,6 +42,19 @@ import { formatArchive, type Member, parseArchive } from './tarFormat';
 const GZIP_MAGIC = '\x1f\udc8b';
 /** The header and the trailer, whose last four bytes are the uncompressed size (RFC 1952). */
 const MIN_GZIP_BYTES = 18;
+const SIZE_FIELD_BYTES = 4;
+const IS_LITTLE_ENDIAN = true;
+
+const EXIT_GZIP_WARNING = 2;
+const EXIT_TAR_FATAL = 2;
+
+/** What `run.charge` counts toward the shell's limit on work, besides one unit for each byte. */
+const WORK_UNITS = { compressedByte: 16, member: 256 };
+
+/** How BusyBox and the GNU tool name a file in an error; `%` is the file. */
+const PLAIN_NAME: Wording = ['%', '%'];
+const CANNOT_OPEN: Wording = ['%', '%: Cannot open'];
+const CANNOT_STAT: Wording = ['%', '%: Cannot stat'];
 
 export const compress = (text: string): string => fromBytes(gzipSync(toBytes(text), { mtime: 0 }));
 
@@ -47,10 +67,13 @@ function compressAndCharge({ run }: Context, text: string): string {
 function decompress({ run }: Context, text: string): string | null {
   const bytes = toBytes(text);
   if (!text.startsWith(GZIP_MAGIC) || bytes.length < MIN_GZIP_BYTES) return null;
-  const size = new DataView(bytes.buffer).getUint32(bytes.length - 4, true);
+  const size = new DataView(bytes.buffer).getUint32(
+    bytes.length - SIZE_FIELD_BYTES,
+    IS_LITTLE_ENDIAN,
+  );
   checkLength(size, getLimits(run.machine).input);
   // The stated size may be false, so the input is charged too.
-  run.charge(size + bytes.length * 16);
+  run.charge(size + bytes.length * WORK_UNITS.compressedByte);
   try {
     return fromBytes(gunzipSync(bytes));
   } catch {
@@ -76,16 +99,17 @@ function gzip(context: Context): Outcome {
     out(convert(input, 'stdin'));
     return 0;
   }
-  return forEachFile(context, operands, ['%', '%'], (file) => {
+  return forEachFile(context, operands, PLAIN_NAME, (file) => {
     const path = context.resolve(file);
     const text = convert(readFile(run, path), file);
     if (has('c') || has('t')) return out(text);
     const target = decompresses
       ? file.replace(/\.gz$/, '').replace(/\.tgz$/, '.tar')
       : `${file}.gz`;
-    if (target === file) throw new CommandError(`${file}: unknown suffix -- ignored`, 2);
+    if (target === file)
+      throw new CommandError(`${file}: unknown suffix -- ignored`, EXIT_GZIP_WARNING);
     if (findEntry(run, task.cwd, target) !== undefined && !has('f'))
-      throw new CommandError(`${target} already exists;\tnot overwritten`, 2);
+      throw new CommandError(`${target} already exists;\tnot overwritten`, EXIT_GZIP_WARNING);
     putEntry(run, context.resolve(target), { ...requireEntry(run, path), text });
     if (!has('k')) removeEntry(run, path);
   });
@@ -110,7 +134,7 @@ function tar(context: Context): Outcome {
   if (['c', 'x', 't'].filter(has).length !== 1)
     throw new CommandError(
       "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options",
-      2,
+      EXIT_TAR_FATAL,
     );
   if (getAll('C').length > 1) throw new UnsimulatedError('tar with several -C');
   const file = get('f') ?? '-';
@@ -120,12 +144,12 @@ function tar(context: Context): Outcome {
   const runMode = has('c') ? createArchive : readArchive;
   const isComplete = runMode(context, options, file, context.resolve(folder));
   if (isComplete) return 0;
-  throw new CommandError('Exiting with failure status due to previous errors', 2);
+  throw new CommandError('Exiting with failure status due to previous errors', EXIT_TAR_FATAL);
 }
 
 function openOrExit(context: Context, file: string, open: () => void): void {
-  if (!tryFile(context, file, ['%', '%: Cannot open'], open))
-    throw new CommandError('Error is not recoverable: exiting now', 2);
+  if (!tryFile(context, file, CANNOT_OPEN, open))
+    throw new CommandError('Error is not recoverable: exiting now', EXIT_TAR_FATAL);
 }
 
 /** Whether `--exclude` covers a name. A pattern may match any consecutive parts of its path. */
@@ -144,7 +168,7 @@ function createArchive(context: Context, options: Options, file: string, cwd: st
   if (operands.length === 0)
     throw new CommandError(
       "Cowardly refusing to create an empty archive\nTry 'tar --help' or 'tar --usage' for more information.",
-      2,
+      EXIT_TAR_FATAL,
     );
   if (operands.some((name) => name.split('/').includes('..')))
     throw new UnsimulatedError("'..' in a name for tar", 'use -C');
@@ -153,12 +177,13 @@ function createArchive(context: Context, options: Options, file: string, cwd: st
   // With the archive on standard output, the names go to standard error.
   const printName = file === '-' ? err : out;
   const members: Member[] = [];
-  const status = forEachFile(context, operands, ['%', '%: Cannot stat'], (root) => {
+  const status = forEachFile(context, operands, CANNOT_STAT, (root) => {
     for (const found of walkTree(run, cwd, root)) {
-      const entry = findEntry(run, cwd, found.name, false);
+      const followsLinks = false;
+      const entry = findEntry(run, cwd, found.name, followsLinks);
       if (entry === undefined || isExcluded(context, options, found.name)) continue;
       const name = entry.kind === 'directory' ? joinPath(found.name, '') : found.name;
-      run.charge(256 + (entry.text?.length ?? 0));
+      run.charge(WORK_UNITS.member + (entry.text?.length ?? 0));
       if (has('v')) printName(`${name}\n`);
       members.push({
         name: name.replace(/^\/+/, '') || './',
@@ -169,8 +194,9 @@ function createArchive(context: Context, options: Options, file: string, cwd: st
   const text = has('z')
     ? compressAndCharge(context, formatArchive(members))
     : formatArchive(members);
+  const isAppended = false;
   if (file === '-') out(text);
-  else openOrExit(context, file, () => writeFile(run, context.resolve(file), text, false));
+  else openOrExit(context, file, () => writeFile(run, context.resolve(file), text, isAppended));
   return status === 0;
 }
 
@@ -185,7 +211,7 @@ function loadArchive(context: Context, { has }: Options, file: string): string {
   const unpacked = has('z') || text.startsWith(GZIP_MAGIC) ? decompress(context, text) : text;
   if (unpacked === null) {
     err('\ngzip: stdin: not in gzip format\ntar: Child returned status 1\n');
-    throw new CommandError('Error is not recoverable: exiting now', 2);
+    throw new CommandError('Error is not recoverable: exiting now', EXIT_TAR_FATAL);
   }
   run.charge(unpacked.length);
   return unpacked;
@@ -213,7 +239,7 @@ function readArchive(context: Context, options: Options, file: string, cwd: stri
     else if (parts.length > 0) {
       if (has('v')) out(`${name}\n`);
       const path = context.resolve(joinPath(cwd, parts.join('/')), entry.kind === 'directory');
-      if (!tryFile(context, name, ['%', '%: Cannot open'], () => extract(context, path, entry)))
+      if (!tryFile(context, name, CANNOT_OPEN, () => extract(context, path, entry)))
         isComplete = false;
     }
   }

@@ -11,6 +11,11 @@ import { type Options, parseOptions } from './options';
 type NamedEntry = readonly [name: string, entry: FileEntry];
 
 const KIB = 1_024;
+/** The exit code of `ls` for a file that it cannot access. */
+const LS_FAILURE = { gnu: 2, busybox: 1 };
+/** Measuring this many bytes is one unit toward the shell's limit on work. */
+const BYTES_PER_WORK_UNIT = 16;
+const PERMISSION_BITS = { read: 0o4, write: 0o2, execute: 0o1 };
 const SETGID_BIT = 0o2000;
 const STICKY_BIT = 0o1000;
 const KIND_LETTERS = { file: '-', directory: 'd', link: 'l' } as const;
@@ -19,15 +24,16 @@ const KIND_LETTERS = { file: '-', directory: 'd', link: 'l' } as const;
 export function formatMode(entry: FileEntry): string {
   const mode = getMode(entry);
   const formatBits = (bits: number, executeLetter?: string) =>
-    (bits & 0o4 ? 'r' : '-') +
-    (bits & 0o2 ? 'w' : '-') +
-    (executeLetter ?? (bits & 0o1 ? 'x' : '-'));
+    (bits & PERMISSION_BITS.read ? 'r' : '-') +
+    (bits & PERMISSION_BITS.write ? 'w' : '-') +
+    (executeLetter ?? (bits & PERMISSION_BITS.execute ? 'x' : '-'));
   const owner = formatBits(mode >> 6);
   const group = formatBits(mode >> 3, mode & SETGID_BIT ? 's' : undefined);
   const others = formatBits(mode, mode & STICKY_BIT ? 't' : undefined);
   return KIND_LETTERS[entry.kind] + owner + group + others;
 }
 
+/** For an older file, `ls -l` shows the year instead of the time of day. */
 const HALF_YEAR_MICROS = 15_778_476 * SECOND;
 
 /** The padded columns of `ls -l`. BusyBox has fixed widths, and GNU fits them to the content. */
@@ -63,7 +69,7 @@ function formatLongEntries(
   };
   const rows = entries.map(([name, entry]) => {
     const size = getSize(entry);
-    run.charge(size / 16);
+    run.charge(size / BYTES_PER_WORK_UNIT);
     return {
       mode: formatMode(entry),
       links: entry.kind === 'directory' ? '2' : '1',
@@ -140,7 +146,7 @@ function ls(context: Context): number {
   const directoryStatus =
     directories.length > 0 ? forEachFile(context, directories, openWording, printDirectory) : 0;
   if (operandStatus === 0 && directoryStatus === 0) return 0;
-  return context.isGnu ? 2 : 1;
+  return context.isGnu ? LS_FAILURE.gnu : LS_FAILURE.busybox;
 }
 
 /** Applies `-S`, `-t` and `-r` to entries that are in order of name. */
@@ -154,6 +160,8 @@ function sortEntries({ run }: Context, entries: NamedEntry[], { has }: Options):
 const formatFullTime = (time: number) => formatDate('%F %T.%N %z', time);
 
 const BLOCK_KIB = 4;
+/** The unit in which `stat` counts blocks. */
+const SECTOR_BYTES = 512;
 
 /** A file takes whole blocks. */
 const getDiskUseKiB = (entry: FileEntry) =>
@@ -208,8 +216,8 @@ function stat(context: Context): number {
       }[kind],
       s: getSize(entry),
       // The number of blocks, and the bytes in each.
-      b: getDiskUseKiB(entry) * 2,
-      B: 512,
+      b: getDiskUseKiB(entry) * (KIB / SECTOR_BYTES),
+      B: SECTOR_BYTES,
       u: uid,
       U: getOwnerName(run.machine, uid) ?? 'UNKNOWN',
       g: gid,
@@ -242,7 +250,8 @@ function du(context: Context): number {
   };
   /** Prints the sizes of a tree, children first, and returns its total in bytes. */
   const measure = (name: string, depth: number): number => {
-    const path = context.resolve(name, false);
+    const followsLinks = false;
+    const path = context.resolve(name, followsLinks);
     const entry = requireEntry(run, path);
     const isFolder = entry.kind === 'directory';
     let bytes = has('b') ? getSize(entry) : getDiskUseKiB(entry) * KIB;

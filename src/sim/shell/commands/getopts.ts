@@ -4,6 +4,9 @@ import { CommandError } from '../limits';
 import { setVariable, write } from '../tasks';
 import type { Context } from './context';
 
+const EXIT_USAGE = 2;
+const STDERR_FD = 2;
+
 /**
  * The variable that says where to go on within a word of several options, such as `-ab`. It holds
  * `OPTIND:OFFSET`, so that a script that sets OPTIND starts at the beginning of a word again.
@@ -32,7 +35,7 @@ export function getopts(context: Context): number {
   const { run, task } = context;
   const [spec, name, ...givenWords] = context.args;
   if (spec === undefined || name === undefined)
-    throw new CommandError('usage: getopts optstring name [arg ...]', 2);
+    throw new CommandError('usage: getopts optstring name [arg ...]', EXIT_USAGE);
   const setResult = (option: string, argument: string | null, next: Position) => {
     const variables = { [name]: option, OPTARG: argument, OPTIND: `${next.index}` };
     for (const [key, text] of Object.entries(variables)) setVariable(run, task, key, text);
@@ -55,9 +58,10 @@ export function getopts(context: Context): number {
   const reject = (problem: string, silentResult: string) => {
     // A spec that begins with a colon leaves the message to the script.
     if (spec.startsWith(':')) return setResult(silentResult, letter, afterLetter);
-    write(run, task, 2, `${task.name}: ${problem} -- ${letter}\n`);
+    write(run, task, STDERR_FD, `${task.name}: ${problem} -- ${letter}\n`);
     setResult('?', null, afterLetter);
   };
+  // In the spec, a colon after a letter means that the option takes an argument.
   if (letter === ':' || !spec.includes(letter)) reject('illegal option', '?');
   else if (!spec.includes(`${letter}:`)) setResult(letter, null, afterLetter);
   else if (restOfWord !== '') setResult(letter, restOfWord, startOfWord(index + 1));

@@ -25,7 +25,7 @@ export function readOptionFile(
   return findEntry(run, task.cwd, path)?.kind === 'file' ? readFile(run, resolve(path)) : undefined;
 }
 
-/** The headers, the bearer token and the body of a request. A body is a form unless a header differs. */
+/** The headers, the bearer token and the body of a request. A body's default type is a form. */
 function readHeaders(lines: readonly string[], body: string | undefined) {
   const fields = [...lines.join('\n').matchAll(HEADER_LINE)];
   const { authorization = '', ...headers }: Record<string, string> = {

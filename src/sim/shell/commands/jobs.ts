@@ -23,7 +23,12 @@ import type { Machine, OutputTarget } from '../types';
 import type { Command, Context, Outcome } from './context';
 import { parseOptions } from './options';
 
-/** The machine handles a request after the event, so only the next one sees its effect. */
+const INIT_PID = 1;
+const EXIT_USAGE = 2;
+/** The width of the state's column in the output of `jobs`. */
+const STATE_WIDTH = 24;
+
+/** Sleeps for a microsecond. The machine starts and signals its programs only once the shell pauses. */
 const waitForMachine = ({ machine }: Run) => ({ kind: 'sleep', until: machine.now + 1 }) as const;
 
 function toOutputTarget(fd: Descriptor | undefined, host: string): OutputTarget {
@@ -53,7 +58,8 @@ export function startDaemon({ run, task, frame }: Context, isLastInTask: boolean
     ignoresHangup: task.traps.HUP === '',
     ...process,
   });
-  // The program now owns the open files. Only their places are kept, so stopping the line spares them.
+  // When a line is stopped, the shell restores the files that it has opened. The program now owns
+  // them, so the descriptors drop their saved content.
   for (const [number, fd] of Object.entries(task.fds))
     if (fd.kind === 'file')
       task.fds = { ...task.fds, [number]: { kind: 'file', host: fd.host, path: fd.path } };
@@ -99,7 +105,7 @@ function formatJob(
   showsPid = false,
 ): string {
   const pid = showsPid ? job.pid : '';
-  const state = describeJobState(exitCode).padEnd(24);
+  const state = describeJobState(exitCode).padEnd(STATE_WIDTH);
   const command = exitCode === null ? `${job.text} &` : job.text;
   return `[${job.number}]${getJobMark(job, jobs)} ${pid} ${state}${command}\n`;
 }
@@ -158,6 +164,7 @@ function disown(context: Context): number {
   return 0;
 }
 
+/** How often `wait` looks whether a daemon has ended. */
 const POLL_MICROS = 1_000_000;
 const EXIT_UNKNOWN_PID = 127;
 
@@ -204,7 +211,7 @@ function kill(context: Context): Outcome {
   const signal = parseSignal(name);
   if (signal === undefined && name !== '0') throw new UnsimulatedError(`kill -${name}`);
   if (operands.length === 0)
-    throw new CommandError('usage: kill [-s sigspec | -signum | -sigspec] pid ...', 2);
+    throw new CommandError('usage: kill [-s sigspec | -signum | -sigspec] pid ...', EXIT_USAGE);
   const { processes = [], jobs: daemons = [] } = run.machine;
   const requestsBefore = run.hostRequests.length;
   const missing: number[] = [];
@@ -214,19 +221,21 @@ function kill(context: Context): Outcome {
     const pid = toPid(task, operand);
     const target = findTask(run, pid);
     const process = processes.find((other) => other.pid === pid);
-    if (run.hosts && (pid === 1 || getBaseName(process?.argv[0] ?? '') === 'sshd'))
+    // Without init or sshd, the terminal could not reach the machine again.
+    if (run.hosts && (pid === INIT_PID || getBaseName(process?.argv[0] ?? '') === 'sshd'))
       throw new UnsimulatedError(`kill ${operand}`, 'use reboot');
     const runsOutsideShell =
       process !== undefined || daemons.some((job) => job.pid === pid && job.exitCode === null);
-    const isRunning = pid === 1 || runsOutsideShell || target?.exitCode === null;
+    const isRunning = pid === INIT_PID || runsOutsideShell || target?.exitCode === null;
     if (!isRunning) {
       missing.push(pid);
       continue;
     }
     // Signal 0 only tests for the process. KILL does not reach init (pid_namespaces(7)).
-    if (signal === undefined || (pid === 1 && signal === 'KILL')) continue;
+    if (signal === undefined || (pid === INIT_PID && signal === 'KILL')) continue;
     if (runsOutsideShell || isBeingSpawned(run, pid))
       run.hostRequests.push({ kind: 'signal', host: task.host, pid, signal });
+    // What is running, but is neither a daemon nor a task, is PID 1.
     else if (target === undefined) run.signalsToMain.push(signal);
     else if (operand.startsWith('%')) signalGroup(run, pid, signal);
     else sendSignal(run, target, signal);
@@ -247,7 +256,8 @@ function nohup(context: Context): Outcome {
   if (stdoutOnScreen) err("nohup: ignoring input and appending output to 'nohup.out'\n");
   else if (stderrOnScreen) err('nohup: ignoring input and redirecting stderr to stdout\n');
   const redirectedStdout = stdoutOnScreen ? undefined : task.fds[1];
-  const output = redirectedStdout ?? openFile(run, context.resolve('nohup.out'), true);
+  const isAppended = true;
+  const output = redirectedStdout ?? openFile(run, context.resolve('nohup.out'), isAppended);
   // This frame restores the descriptors when the command above it ends.
   task.frames.splice(-1, 0, { kind: 'redirects', fds: task.fds });
   task.fds = { ...task.fds, 1: output, ...(stderrOnScreen && { 2: output }) };

@@ -10,13 +10,14 @@ import type { Command, Context } from './context';
 import { formatDate } from './format';
 import { type Options, parseOptions } from './options';
 
-/** The kernel keeps this much of a process's name. */
+const EXIT_USAGE = 2;
+/** Linux keeps this much of a process's name. */
 const MAX_NAME_CHARS = 15;
 
 const getName = ({ argv }: ListedProcess) => getBaseName(argv[0] ?? '').slice(0, MAX_NAME_CHARS);
 
-/** PID 1, the shell's tasks and its daemons. `includesOthers` adds the machine's other processes. */
-function listProcesses({ run, task, frame }: Context, includesOthers: boolean): ListedProcess[] {
+/** PID 1, the shell's tasks and its daemons. The scope `machine` adds all other processes. */
+function listProcesses({ run, task, frame }: Context, scope: 'shell' | 'machine'): ListedProcess[] {
   const { mainCommand, processes = [], jobs = [] } = run.machine;
   const getRows = (other: Task): ListedProcess[] => {
     const topFrame = other.frames.at(-1);
@@ -35,7 +36,7 @@ function listProcesses({ run, task, frame }: Context, includesOthers: boolean): 
     .flatMap(getRows);
   if (rows[0]?.pid !== 1 && mainCommand !== undefined) rows.unshift({ pid: 1, argv: mainCommand });
   const runningDaemons = jobs.filter(({ exitCode }) => exitCode === null);
-  const all = [...rows, ...runningDaemons, ...(includesOthers ? processes : [])];
+  const all = [...rows, ...runningDaemons, ...(scope === 'machine' ? processes : [])];
   const byPid = new Map(all.map((row) => [row.pid, row]));
   return [...byPid.values()].sort((a, b) => a.pid - b.pid);
 }
@@ -100,10 +101,11 @@ const readList = ({ getAll }: Options, option: string): string[] =>
 
 function selectProcesses(context: Context, options: Options): ListedProcess[] {
   const { has } = options;
-  if (!has('p') && !has('C')) return listProcesses(context, has('e') || has('a') || has('x'));
+  const scope = has('e') || has('a') || has('x') ? 'machine' : 'shell';
+  if (!has('p') && !has('C')) return listProcesses(context, scope);
   const pids = readList(options, 'p');
   const names = readList(options, 'C').map((name) => name.slice(0, MAX_NAME_CHARS));
-  return listProcesses(context, true).filter(
+  return listProcesses(context, 'machine').filter(
     (process) => pids.includes(`${process.pid}`) || names.includes(getName(process)),
   );
 }
@@ -158,7 +160,9 @@ function listOtherProcesses(context: Context): ListedProcess[] {
       `${context.name} on this machine`,
       'it works on the nodes of a kubeadm cluster',
     );
-  return listProcesses(context, true).filter(({ argv }) => !argv.join(' ').includes(context.name));
+  return listProcesses(context, 'machine').filter(
+    ({ argv }) => !argv.join(' ').includes(context.name),
+  );
 }
 
 function pgrep(context: Context): number {
@@ -171,7 +175,7 @@ function pgrep(context: Context): number {
     context,
     'f,full a,list-full l,list-name x,exact c,count i,ignore-case n,newest o,oldest d,delimiter=',
   );
-  if (text === undefined) throw new CommandError('no matching criteria specified', 2);
+  if (text === undefined) throw new CommandError('no matching criteria specified', EXIT_USAGE);
   const pattern = compilePattern(
     (has('i') ? '(?i)' : '') + (has('x') ? `^(${text})$` : text),
     run.charge,
@@ -180,6 +184,7 @@ function pgrep(context: Context): number {
     hasMatch(pattern, has('f') ? process.argv.join(' ') : getName(process), run.charge),
   );
   const oldestFirst = matches.toSorted((a, b) => (a.startedAt ?? 0) - (b.startedAt ?? 0));
+  // `-n` keeps only the newest process, and `-o` the oldest.
   let found = matches;
   if (has('n')) found = oldestFirst.slice(-1);
   else if (has('o')) found = oldestFirst.slice(0, 1);

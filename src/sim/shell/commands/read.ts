@@ -7,6 +7,9 @@ import type { Context, Outcome } from './context';
 import { chomp, parseCount, splitLines } from './filter';
 import { type Options, parseOptions } from './options';
 
+/** Comparing this many characters with a separator is one unit toward the shell's limit on work. */
+const COMPARISONS_PER_UNIT = 64;
+
 /** Returns null until standard input has ended. The command then waits for `input`. */
 export function readWholeInput({ run, task, memory }: Context): string | null {
   const text = readInput(run, task, 'lines');
@@ -101,7 +104,7 @@ export function read(context: Context): Outcome {
   // Without a name, REPLY gets the line as it is.
   const isUnsplit = options.operands.length === 0 && !options.has('a');
   const separators = isUnsplit ? '' : (frame.env.IFS ?? task.variables.IFS ?? ' \t\n');
-  run.charge((text.length * separators.length) / 64);
+  run.charge((text.length * separators.length) / COMPARISONS_PER_UNIT);
   const arrayName = options.get('a');
   if (arrayName) {
     setElements(getVariables(run, task), arrayName, splitFields(text, separators, Infinity));

@@ -1,9 +1,16 @@
-/** `sort` in the C locale. */
+/**
+ * `sort` in the C locale. Where `hasCorrection` is false, the line was saved by an older version of
+ * Orrery, and keeps that version's order.
+ */
 
 import { hasCorrection } from '../../kernel/corrections';
 import { CommandError, UnsimulatedError } from '../limits';
 import { chomp, type Filter, type FilterIo, joinLines, mapText, splitLines } from './filter';
 import { type Options, parseOptions } from './options';
+
+const EXIT_ERROR = 2;
+/** This many characters of a line are one unit toward the shell's limit on work. */
+const CHARS_PER_UNIT = 16;
 
 const OPTION_SPEC =
   'r,reverse n,numeric-sort g h,human-numeric-sort V,version-sort u,unique f,ignore-case b s,stable k,key= t,field-separator= o,output=';
@@ -48,7 +55,7 @@ export function createSort(io: FilterIo): Filter {
   const tieBreakDirection = getTieBreakDirection(io, options, keys);
 
   function toRow(line: string): Row {
-    io.charge(keys.length * (1 + line.length / 16));
+    io.charge(keys.length * (1 + line.length / CHARS_PER_UNIT));
     const fields = line.split(separator ?? FIELD_BOUNDARY);
     const values = keys.map(({ firstField, lastField, modifiers }) => {
       const keyText = fields.slice(firstField - 1, lastField).join(separator ?? '');
@@ -71,8 +78,11 @@ export function createSort(io: FilterIo): Filter {
   }
 
   const outputFile = get('o');
+  const isAppended = false;
   const out =
-    outputFile === undefined ? io.out : (text: string) => io.writeFile(outputFile, text, false);
+    outputFile === undefined
+      ? io.out
+      : (text: string) => io.writeFile(outputFile, text, isAppended);
   return mapText({ ...io, out }, operands, (text) => {
     const rows = splitLines(text, io.charge).map(chomp).map(toRow);
     rows.sort((a, b) => compareKeys(a, b) || compareValues([a.line], [b.line]) * tieBreakDirection);
@@ -90,7 +100,7 @@ function parseKey(io: FilterIo, text: string, { has }: Options): SortKey {
   const modifiers = new Set([...keyModifiers, ...(ignoresGlobals ? [] : MODIFIERS.filter(has))]);
   const orders = ORDERS.filter((letter) => modifiers.has(letter));
   if (orders.length > 1)
-    throw new CommandError(`options '-${orders.join('')}' are incompatible`, 2);
+    throw new CommandError(`options '-${orders.join('')}' are incompatible`, EXIT_ERROR);
   return {
     firstField: Number(first),
     lastField: last === undefined ? undefined : Number(last),

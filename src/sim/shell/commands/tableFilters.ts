@@ -1,6 +1,6 @@
 /** `column`, `comm`, `nl` and `paste`, the filters that put text into columns. */
 
-import { CommandError, UnsimulatedError } from '../limits';
+import { CHARS_PER_UNIT, CommandError, UnsimulatedError } from '../limits';
 import {
   addCount,
   chomp,
@@ -14,7 +14,7 @@ import {
 import { decodeEscapes } from './format';
 import { parseOptions } from './options';
 
-/** A filter that gets the lines of each of its files. */
+/** A filter that reads all of its files, and then prints what `combine` makes of their lines. */
 function combineFiles(
   io: FilterIo,
   files: readonly string[],
@@ -80,7 +80,11 @@ export const TABLE_FILTERS: Readonly<Record<string, FilterFactory>> = {
       const widths: number[] = [];
       for (const row of rows)
         for (const [i, cell] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, cell.length);
-      io.charge(rows.length * widths.reduce((sum, width) => sum + 1 + (width + gap.length) / 4, 0));
+      // Padding can make the output far larger than the input, so it counts toward the limit on work.
+      io.charge(
+        rows.length *
+          widths.reduce((sum, width) => sum + 1 + (width + gap.length) / CHARS_PER_UNIT, 0),
+      );
       return rows.map((row) =>
         widths
           .map((width, i) => (row[i] ?? '').padEnd(i === widths.length - 1 ? 0 : width))
@@ -94,6 +98,7 @@ export const TABLE_FILTERS: Readonly<Record<string, FilterFactory>> = {
       throw new CommandError(
         operands.length < 2 ? 'missing operand' : `extra operand '${operands[2]}'`,
       );
+    // The options `-1`, `-2` and `-3` each hide their column.
     const shownColumns = ['1', '2', '3'].filter((column) => !has(column));
     return combineFiles(io, operands, ([left = [], right = []]) => {
       if (!isSorted(left) || !isSorted(right))

@@ -38,6 +38,7 @@ type HeaderField = keyof typeof HEADER;
 const PREFIX_AND_NAME = /^(?:(.{1,155})\/)??(.{1,100})$/s;
 /** The fields for a mode or an ID hold seven octal digits. */
 const ID_RANGE = 0o10000000;
+const PERMISSION_MASK = 0o7777;
 
 const roundUp = (bytes: number, unit: number) => Math.ceil(bytes / unit) * unit;
 const padTo = (bytes: string, unit: number) => bytes.padEnd(roundUp(bytes.length, unit), '\0');
@@ -74,6 +75,7 @@ function formatMember({ name, entry }: Member): string {
     prefix,
   };
   const sum = [...formatHeader(fields)].reduce((total, byte) => total + byte.charCodeAt(0), 0);
+  // Unlike the other numbers, it ends with a NUL and a space.
   const checksum = `${formatOctal(sum, HEADER.checksum.width - 1)} `;
   return formatHeader({ ...fields, checksum }) + padTo(content, BLOCK_BYTES);
 }
@@ -117,7 +119,7 @@ export function parseArchive(text: string): Member[] | null {
       name: [readField(header, 'prefix'), readField(header, 'name')].filter(Boolean).join('/'),
       entry: {
         kind,
-        mode: mode & 0o7777,
+        mode: mode & PERMISSION_MASK,
         uid,
         gid,
         modifiedAt: mtime * SECOND,

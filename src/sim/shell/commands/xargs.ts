@@ -4,7 +4,7 @@
  */
 
 import { hasCorrection } from '../../kernel/corrections';
-import { CommandError, checkLength } from '../limits';
+import { CHARS_PER_UNIT, CommandError, checkLength } from '../limits';
 import { reap } from '../tasks';
 import type { Context, Outcome } from './context';
 import { addCount, getCount, parseCount } from './filter';
@@ -21,10 +21,11 @@ const QUOTING = /\\.|"[^"]*"|'[^']*'|["']/g;
 
 export function xargs(context: Context): Outcome {
   const { run, memory } = context;
+  const optionsEndAtCommand = true;
   const options = parseOptions(
     context,
     'n,max-args= L= I= r,no-run-if-empty 0,null d,delimiter=',
-    true,
+    optionsEndAtCommand,
   );
   const isFirstCall = memory.pid === undefined;
   if (!isFirstCall && reap(run, Number(memory.pid)) !== 0) memory.status = EXIT_COMMAND_FAILED;
@@ -32,8 +33,10 @@ export function xargs(context: Context): Outcome {
   const placeholder = options.get('I');
   const input = `${memory.input}`;
   checkLength(input.length);
-  run.charge(input.length / 4);
-  const lines = splitInput(input, options, hasCorrection(run.machine, 'xargsQuotes'));
+  run.charge(input.length / CHARS_PER_UNIT);
+  // A line that was saved by an older version of Orrery keeps quotes as ordinary characters.
+  const readsQuotes = hasCorrection(run.machine, 'xargsQuotes');
+  const lines = splitInput(input, options, readsQuotes);
   const items = options.has('L') ? lines : lines.flat();
   const batchSize = getBatchSize(options, items.length);
   const start = addCount(memory, 'used', batchSize) - batchSize;

@@ -91,6 +91,7 @@ export const createCall = (name: string, ...args: FilterNode[]): FilterNode => (
 export function getLibraryCall(name: string, arity: number): FilterNode {
   if (UNSIMULATED.test(name)) throw new UnsimulatedError(`${name} in jq`);
   const missing = () => new CompileError(`${name}/${arity} is not defined`);
+  // A name such as `constructor` must not reach the library's table of functions.
   if (name in Object.prototype) throw missing();
   // These get pairs of a sort key and an element from `_pair`, and order them by the key.
   if (name === '_sort_by' || name === '_group_by')
@@ -103,6 +104,13 @@ export function getLibraryCall(name: string, arity: number): FilterNode {
     throw error instanceof ValidationError ? missing() : error;
   }
 }
+
+/** The units that `charge` counts toward the shell's limit on work, for each call of the library. */
+const UNITS_PER_CALL = 10;
+/** How much of a value's size makes one such unit, by the kind of work. */
+const SIZE_PER_UNIT = { shallow: 512, deep: 16, quadraticText: 16, quadraticOther: 4_096 };
+/** The size that is assumed for each null with which `setpath` pads an array. */
+const PADDING_SIZE = 64;
 
 const LIBRARY_LIMITS = { maxSteps: 200_000, maxOutputs: 200_000 };
 /** These look at one level or one path of their input. */
@@ -128,9 +136,15 @@ export function runLibrary(
 ): Value[] {
   const name = getOperationName(node);
   const [size, argumentSize] = [measure(input).size, measure([...args]).size];
-  charge(10 + (size + argumentSize) / (SHALLOW.test(name) ? 512 : 16));
+  charge(
+    UNITS_PER_CALL +
+      (size + argumentSize) / (SHALLOW.test(name) ? SIZE_PER_UNIT.shallow : SIZE_PER_UNIT.deep),
+  );
   if (QUADRATIC.test(name))
-    charge((size * argumentSize) / (typeof input === 'string' ? 16 : 4_096));
+    charge(
+      (size * argumentSize) /
+        (typeof input === 'string' ? SIZE_PER_UNIT.quadraticText : SIZE_PER_UNIT.quadraticOther),
+    );
   checkGrowth(name, input, args);
   const corrected = findCorrection(name, input, args);
   if (corrected !== undefined) return [corrected];
@@ -140,7 +154,7 @@ export function runLibrary(
       name === '%' && typeof arg === 'number' ? Math.trunc(arg) : arg;
     const vars = Object.fromEntries(args.map((arg, i) => [i, toOperand(arg)]));
     const results = runAst(node, input, { vars, limits: LIBRARY_LIMITS });
-    charge(Math.max(0, measure(results).size - size) / 16);
+    charge(Math.max(0, measure(results).size - size) / SIZE_PER_UNIT.deep);
     // Turns -0 into 0, because the library would treat them as different values.
     return results.map((value) => (value === 0 ? 0 : value));
   } catch (error) {
@@ -186,5 +200,6 @@ function checkGrowth(name: string, input: Value, args: readonly Value[]): void {
   if (name === 'transpose' && Array.isArray(input))
     for (const row of input) checkSize(measure(row).size * input.length);
   if (name === 'setpath' && Array.isArray(first))
-    for (const key of first) checkSize(typeof key === 'number' ? key * 64 : 0, first.length);
+    for (const key of first)
+      checkSize(typeof key === 'number' ? key * PADDING_SIZE : 0, first.length);
 }

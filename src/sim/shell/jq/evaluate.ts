@@ -59,8 +59,14 @@ export interface Environment {
   readonly charge: Charge;
 }
 
-/** Far below any engine's stack, so that a filter ends alike in all. */
+/** Far below any JavaScript engine's stack, so that a filter ends alike in all. */
 const MAX_DEPTH = 300;
+/** The units that `charge` counts toward the shell's limit on work, for each of these. */
+const UNITS = { node: 4, key: 2, rangeValue: 16 };
+/** Deep nesting and large scopes slow each step down. This many levels or names cost one unit. */
+const LEVELS_PER_UNIT = 4;
+/** Copying this much of a value costs one unit. */
+const SIZE_PER_UNIT = 16;
 const IDENTITY: FilterNode = { kind: 'Identity', span: SPAN };
 const CHILDREN = parseFilter('.[]?');
 const DEFINED_IN_JQ = new Map<string, Closure>(
@@ -108,7 +114,7 @@ export class Evaluator {
   private *evaluate(node: FilterNode, input: Item, scope: Scope, depth: number): Generator<Item> {
     const { charge } = this.environment;
     if (depth > MAX_DEPTH) throw new LimitError('calls that are nested too deeply');
-    charge(4 + (depth + scope.variables.size + scope.functions.size) / 4);
+    charge(UNITS.node + (depth + scope.variables.size + scope.functions.size) / LEVELS_PER_UNIT);
     const run = (child: FilterNode, item = input, inner = scope) =>
       this.evaluate(child, item, inner, depth + 1);
     const combine = (children: FilterNode[]) => this.combine(children, input, scope, depth);
@@ -124,7 +130,7 @@ export class Evaluator {
       case 'IndexAccess':
       case 'Iterate':
       case 'Slice':
-        return yield* this.access(node, input, scope, depth, false);
+        return yield* this.access(node, input, scope, depth, { isOptional: false });
       case 'Recurse':
         return yield* run(createCall('recurse', CHILDREN));
       case 'Pipe':
@@ -181,7 +187,7 @@ export class Evaluator {
       case 'Try':
         // In `.a?` and `.[]?`, only the error of the access itself is hidden.
         if (!node.handler && 'target' in node.body)
-          return yield* this.access(node.body, input, scope, depth, true);
+          return yield* this.access(node.body, input, scope, depth, { isOptional: true });
         try {
           yield* run(node.body);
         } catch (error) {
@@ -247,16 +253,17 @@ export class Evaluator {
     input: Item,
     scope: Scope,
     depth: number,
-    isOptional: boolean,
+    { isOptional }: { readonly isOptional: boolean },
   ): Generator<Item> {
     for (const operands of this.combine(listAccessOperands(node), input, scope, depth))
       for (const item of this.evaluate(node.target, input, scope, depth + 1))
         try {
           const key = getAccessKey(node, operands);
           // A slice copies its value.
-          if (getType(key) === 'object') this.environment.charge(measure(item.value).size / 16);
+          if (getType(key) === 'object')
+            this.environment.charge(measure(item.value).size / SIZE_PER_UNIT);
           const keys = node.kind === 'Iterate' ? listKeys(item.value) : [key];
-          this.environment.charge(keys.length * (2 + depth / 4));
+          this.environment.charge(keys.length * (UNITS.key + depth / LEVELS_PER_UNIT));
           for (const each of keys) yield descend(item, each);
         } catch (error) {
           if (!isOptional || !(error instanceof FilterError)) throw error;
@@ -286,7 +293,7 @@ export class Evaluator {
         return;
       case 'tostring/0':
       case 'tojson/0':
-        charge(measure(input.value).size / 16);
+        charge(measure(input.value).size / SIZE_PER_UNIT);
         return yield name === 'tostring' && typeof input.value === 'string'
           ? input
           : toItem(JSON.stringify(input.value));
@@ -320,7 +327,7 @@ export class Evaluator {
           const [from = 0, to = 0, step = 1] = values.map(Number);
           // The product is positive until `value` reaches `to`, in either direction.
           for (let value = from; (to - value) * step > 0; value += step) {
-            charge(16 + depth);
+            charge(UNITS.rangeValue + depth);
             yield { value };
           }
         }

@@ -16,7 +16,7 @@ import {
   splitLines,
 } from '../commands/filter';
 import { type Options, parseOptions } from '../commands/options';
-import { CommandError } from '../limits';
+import { CHARS_PER_UNIT, CommandError } from '../limits';
 import { checkNames, Evaluator } from './evaluate';
 import { CompileError, parseFilter } from './parseFilter';
 import { checkSize, FilterError, isObject, isTruthy, measure } from './values';
@@ -86,7 +86,7 @@ export function createJq(io: FilterIo): Filter {
     joinsFiles: needsWholeInput,
     push(newText, file) {
       const text = `${memory.rest ?? ''}${newText}`;
-      charge(text.length / 4);
+      charge(text.length / CHARS_PER_UNIT);
       // A file arrives whole, and its lines are counted from its start.
       if (file !== null) memory.lines = 0;
       const lineCount = addCount(memory, 'lines', newText.split('\n').length - 1);
@@ -101,6 +101,7 @@ export function createJq(io: FilterIo): Filter {
         for (const input of inputs)
           runFilter(evaluator.run(filter, input), format, `${file ?? '<stdin>'}:${lineCount}`);
       if (parsed.isInvalid) throw createParseError(parsed.rest, lineCount);
+      // jq never ends before its input does.
       return false;
     },
     finish() {
@@ -215,6 +216,9 @@ function parseJsonValues(text: string): ParsedInput {
 /** An integer, outside a string, with more digits than a JavaScript number may keep. */
 const LONG_INTEGER = /(?<![\w".])\d{16,21}(?![\w".])/g;
 
+/** A value's size times its depth overstates its indented text, so the estimate is divided by this. */
+const INDENT_DISCOUNT = 32;
+
 function getIndent({ has, get }: Options): string | number {
   if (has('c')) return 0;
   return has('tab') ? '\t' : parseCount(get('indent') ?? '2');
@@ -236,7 +240,7 @@ function createFormatter(options: Options, inputText: string): (value: Value) =>
   return (value) => {
     // Indentation multiplies the size of a deep value.
     const { size, depth } = measure(value);
-    checkSize((size * depth) / 32);
+    checkSize((size * depth) / INDENT_DISCOUNT);
     const isRaw = typeof value === 'string' && (has('r') || has('j'));
     const text = isRaw ? value : JSON.stringify(value, has('S') ? sortKeys : undefined, indent);
     return text.replace(/\d{16,}/g, (digits) => exactByRounded.get(digits) ?? digits) + terminator;

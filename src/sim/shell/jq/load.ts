@@ -1,4 +1,4 @@
-/** jq is fetched only for a run whose actions name it. */
+/** Loads jq on demand. Its code is large, and is fetched only for a run whose commands name it. */
 
 import { assert } from '../../kernel/assert';
 import type { FilterFactory } from '../commands/filter';
@@ -10,7 +10,7 @@ export async function loadJq(): Promise<void> {
   loadedJq ??= (await import('./jq')).createJq;
 }
 
-/** `hasJq` comes from the run's own state, so the result is the same whatever ran before it. */
+/** Asks the run's own `hasJq`, and not `loadedJq`, so that an earlier run cannot change the result. */
 export const createLoadedJq: FilterFactory = (io) => {
   if (!io.hasJq)
     throw new UnsimulatedError(

@@ -138,6 +138,7 @@ function regroup(original: readonly string[]): string {
     if (atom === '?') groupOptional(atoms, i);
     else if (atom === 'try') groupTry(atoms, i);
     else if (atom === '=' || atom === '|=') groupAssignment(atoms, i);
+    // `as PATTERN |` is a binding. In `reduce` and `foreach`, no pipe follows the pattern.
     else if (atom === 'as' && atoms[i + 2] === '|') i = groupBinding(atoms, i);
     else if (atom === 'def') groupDefinition(atoms, i);
   }
