@@ -1,4 +1,4 @@
-/** The valibot schema of a condition, such as the `when` of a moment or of a timeline entry. */
+/** The valibot schema of a condition that a scenario waits for, such as the `when` of a timeline entry. */
 
 import * as v from 'valibot';
 import { toCurrentEventPattern } from '../protocols/aliases';
@@ -6,11 +6,14 @@ import { getStaticEntityKinds } from '../sim/cluster/entityNames';
 import { duration, integer, name, optionalName } from '../sim/settings/valueSchemas';
 import { expectationFields, hasComparison, path } from './comparisonSchema';
 
+const MAX_LOG_INDEX = 1_000_000_000;
+
 const scalar = v.union(
   [v.string(), v.number(), v.boolean(), v.null()],
   'write a string, a number, true, false or null',
 );
 
+/** Which members may be the leader, and whether it alone or a majority must know that it is. */
 const leader = v.pipe(
   v.union(
     [
@@ -32,11 +35,11 @@ const leader = v.pipe(
 
 const commit = v.strictObject({
   member: v.optional(v.nullable(name), null),
-  index: v.optional(v.nullable(integer(1, 1_000_000_000)), null),
+  index: v.optional(v.nullable(integer(1, MAX_LOG_INDEX)), null),
   label: v.optional(v.nullable(v.string()), null),
 });
 
-/** In a consistency cluster, a name includes its lane: `etcd/c5`. */
+/** Where a scenario runs several stores side by side, a name includes its store: `etcd/c5`. */
 const participantName = v.union(
   [name, v.pipe(v.string(), v.regex(/^[a-z][a-z0-9-]*\/[a-z][a-z0-9-]*$/))],
   'write a name such as e1, or etcd/c5 in a consistency lab',
@@ -53,6 +56,7 @@ export const event = v.pipe(
   v.transform((pattern) => toCurrentEventPattern(pattern)),
 );
 
+/** A comparison with a field in the state of one simulated process. */
 const object = v.strictObject({
   entity: v.pipe(
     v.string(),

@@ -1,6 +1,7 @@
 /**
- * A lesson's dial is a small scenario with placeholders. Each setting of its controls gives one
- * document, whose only step states the outcome, so the lessons' checks and facts apply to it.
+ * A dial lets the reader of a lesson vary a few values, such as quorum sizes, and see the outcome.
+ * It is a small scenario with placeholders. Each setting of its controls gives an ordinary lesson
+ * document with one step, whose question has the dial's possible outcomes as its options.
  */
 
 import type { LocalizedText } from '../i18n/text';
@@ -52,7 +53,10 @@ const INHERITED_FIELDS = [
   'figure',
 ];
 
-/** `written` is the lesson's document as its author wrote it, and has passed the schema. */
+/**
+ * `written` is the lesson's document as its author wrote it, and has passed the schema.
+ * `lastLayers` is what the figure shows unless the dial has its own `show`.
+ */
 export function buildDialDocument(written: Fields, lastLayers: readonly string[]): Fields {
   const dial = (written.summary as { readonly dial: Fields }).dial;
   const { until, stop = until, show = lastLayers, facts = {}, outcomes } = dial;
@@ -68,6 +72,7 @@ export function buildDialDocument(written: Fields, lastLayers: readonly string[]
     ...(objects !== undefined && { objects }),
     timeline: dial.timeline ?? [],
     moments: dial.moments ?? {},
+    // The schema requires a step's text and question, which a dial never shows.
     lesson: [{ from: '0s', stop, show, facts, say: '-', ask: { question: '-', options } }],
   };
 }
@@ -118,6 +123,7 @@ export function turnDial(
   for (const [i, { values, atMost }] of controls.entries()) {
     const limiting = controls.findIndex(({ name }) => name === atMost);
     const limit = controls[limiting]?.values[turned[limiting] ?? 0];
+    // The control has no `atMost`.
     if (limit === undefined) continue;
     const highest = values.findLastIndex((value) => value <= limit);
     turned[i] = Math.min(turned[i] ?? 0, highest);
@@ -151,7 +157,7 @@ export function findDialMarks(
 }
 
 export function checkDialControls({ controls, document }: LessonDial): Finding[] {
-  const run = JSON.stringify(document);
+  const documentText = JSON.stringify(document);
   const isAscending = (values: DialControl['values']) =>
     values.every(
       (value, i) => typeof value === 'number' && (i === 0 || value > Number(values[i - 1])),
@@ -163,7 +169,7 @@ export function checkDialControls({ controls, document }: LessonDial): Finding[]
     const earlier = controls.slice(0, i);
     if (earlier.some((other) => other.name === name))
       report('name', `two controls are named ${name}`, 'rename one of them');
-    if (!run.includes(toPlaceholder(name)))
+    if (!documentText.includes(toPlaceholder(name)))
       report(
         'name',
         'this control changes nothing',

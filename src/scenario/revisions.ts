@@ -11,7 +11,7 @@ import { isLabDocument } from './labs/seeds';
 /** An entry of `public/archive/ID.revisions.json`, which lists them oldest first. */
 export interface StoredRevision {
   readonly revision: string;
-  /** The last engine whose work means this revision without naming it. */
+  /** Work that names no revision has this one, if it is from this simulation version or earlier. */
   readonly lastEngine?: number;
   readonly document: object;
 }
@@ -35,7 +35,7 @@ const VIEW_FIELDS = [
   'focus',
   'rate',
 ];
-/** `solution` is not among these, because it decides whether homework has a ticket. */
+/** `solution` is not among these, because it decides whether homework gets an extra goal. */
 const LAB_PROSE = [
   'task',
   'symptom',
@@ -52,6 +52,8 @@ const LAB_PROSE = [
 ];
 const ENTRY_PROSE = ['text', 'because', 'notes', 'label', 'source'];
 
+const REVISION_HEX_DIGITS = 8;
+
 /** `document` must be valid. A lab's seed must not have been replaced. */
 export function computeRevision(document: object): string {
   const { lab, branches, cluster, ...run } = omit(document, [...LESSON_FIELDS, ...VIEW_FIELDS]);
@@ -59,11 +61,11 @@ export function computeRevision(document: object): string {
   // The order and shape of this list are part of every released revision's hash.
   const parts = [
     run,
-    // Clients and stores have captions.
+    // Leaves out the captions of clients and stores, which are objects with a text for each language.
     JSON.stringify(cluster, (_, value) =>
       isJsonObject(value) && 'en' in value ? undefined : value,
     ),
-    // A dial changes only the real component's play.
+    // A level's dials do not affect the student's own run.
     rules.takeover ? { ...rules, takeover: omit(rules.takeover, ['dials']) } : rules,
     omitFromEach(branches, ENTRY_PROSE),
     omitFromEach(goals, ENTRY_PROSE),
@@ -73,7 +75,7 @@ export function computeRevision(document: object): string {
       foreground?.text,
     ]),
   ];
-  return sha256Hex(JSON.stringify(parts)).slice(0, 8);
+  return sha256Hex(JSON.stringify(parts)).slice(0, REVISION_HEX_DIGITS);
 }
 
 /** Returns what is stored of a shipped document. */
@@ -96,7 +98,7 @@ export async function findRevision(
   if (revision === current.revision) return current;
   const isUnrevisedWork = engine <= LAST_UNREVISED_ENGINE;
   if (revision === undefined && !isUnrevisedWork) return current;
-  // A lesson and its task have the same id.
+  // A lesson and its task share an id, and so a list of revisions. Only the task is a lab.
   const stored = (await loadStored()).filter(
     ({ document }) => isLabDocument(document) === isLabDocument(current.document),
   );

@@ -24,7 +24,9 @@ export function attachFiles(
   files: readonly { readonly name: string; readonly text: string }[],
   earlier: readonly UserAction[],
 ): Action {
+  // Every shell line is a `kubectl` action.
   if (action.do !== 'kubectl') return action;
+  // A file travels in the `files` of an action, so that a saved run has all that its lines read.
   const sentTexts = new Map(
     earlier.flatMap((item) =>
       item.action.do === 'kubectl' ? Object.entries(item.action.files ?? {}) : [],

@@ -1,4 +1,7 @@
-/** Decides whose points are certain enough for a grade book. */
+/**
+ * Chooses which graded submissions go into a grade book. A row is one submission, its `sender` is
+ * who uploaded it according to the course site, and its `student` is the name typed into it.
+ */
 
 import type { LocalizedText } from '../../i18n/text';
 import { getStudentKey } from '../../protocols/assignment/formats';
@@ -19,6 +22,7 @@ export interface ChosenRows {
   readonly undecided: readonly LeftOut[];
 }
 
+/** The reasons for which a row is known to hold no work at all. */
 const WITHOUT_WORK: readonly LocalizedText[] = [
   REASONS.emptyRow,
   REASONS.emptyFile,
@@ -102,6 +106,7 @@ export function getTotal(row: GradeRow): number | null {
   return listKnownPoints(row).includes(null) ? null : sumPoints(row);
 }
 
+/** The ticket is an added goal: to create an object that is named with the student's own code. */
 export function lacksOnlyTicket({ result, goals }: LabGrade): boolean {
   const missed = goals.filter(({ met }) => !met);
   return result === 'not passed' && missed.length === 1 && missed[0]?.isTicket === true;

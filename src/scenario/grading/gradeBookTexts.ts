@@ -1,4 +1,4 @@
-/** What the instructor should know about a grade book's file. */
+/** The warnings and notices that an instructor gets with an exported grade book. */
 
 import type { LocalizedText } from '../../i18n/text';
 

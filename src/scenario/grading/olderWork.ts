@@ -1,6 +1,7 @@
 /**
- * Notices when work of an earlier engine may have lost points only because Orrery has changed, so
- * that the instructor decides its grade. See docs/compatibility.md.
+ * Notices when homework that was done in an earlier engine (a version of the simulation) may have
+ * lost points only because Orrery has changed, so that the instructor decides its grade. See
+ * docs/compatibility.md.
  */
 
 import type { LocalizedText } from '../../i18n/text';
@@ -78,14 +79,15 @@ export function findLoweredGrade(
 ): LocalizedText | null {
   if (!isOlderEngine(seen?.engine ?? engine)) return null;
   const failed = lines.filter(({ command }) => command.failed);
+  // `seen` is the result that the student saw. Without it, a loss can only be suspected.
   if (seen === undefined) {
     const suspect = failed.find((line) => mayHaveWorked(line, lines));
     return suspect ? REASONS.doubtfulLine(...quote(suspect)) : null;
   }
-  const lost = seen.met.find((id) => goals.find((goal) => goal.id === id)?.status !== 'met');
-  if (lost === undefined) return null;
-  const broken = failed.find(({ index }) => !seen.failed.includes(index));
-  return broken ? REASONS.brokenLine(...quote(broken)) : REASONS.lostGoal(lost);
+  const lostGoal = seen.met.find((id) => goals.find((goal) => goal.id === id)?.status !== 'met');
+  if (lostGoal === undefined) return null;
+  const newlyFailed = failed.find(({ index }) => !seen.failed.includes(index));
+  return newlyFailed ? REASONS.brokenLine(...quote(newlyFailed)) : REASONS.lostGoal(lostGoal);
 }
 
 /**
@@ -115,12 +117,15 @@ function hasUsualError(line: string, errors: readonly string[]): boolean {
   return !(line.includes(';') && laterErrors.some((error) => error.startsWith('error')));
 }
 
+/** How many of a line's first words say what it does. */
+const KEY_WORDS = { kubeadmPhase: 5, other: 3 };
+
 /** The machine and the first words, which a second try has in common with the first. */
 function getAttemptKey(command: KubectlCommand): string {
   const machine = /^\s*ssh (?:\S+@)?(\S+)/.exec(command.line)?.[1] ?? command.location?.node ?? '';
   const words = getBareLine(command).split(/\s+/);
   // `kubeadm init phase certs apiserver` and `… certs ca` do different things.
-  const count = words[2] === 'phase' ? 5 : 3;
+  const count = words[2] === 'phase' ? KEY_WORDS.kubeadmPhase : KEY_WORDS.other;
   return [machine, ...words.slice(0, count)].join(' ');
 }
 

@@ -32,6 +32,8 @@ export interface Participant {
   readonly cells: Cells;
 }
 
+/** A row with at most this many filled cells is blank, or a remark. */
+const MAX_REMARK_CELLS = 2;
 /** A word and a number, such as `Participant 12`. */
 const IDENTIFIER = /^(\p{L}\D+?) ?(\d+)$/u;
 const NUMBER = /^\d+(?:[.,]\d+)?$/;
@@ -43,17 +45,19 @@ const LAST_MODIFIED = /^-$|\d[:.]\d\d\b.*\d{4}|\d{4}.*\d[:.]\d\d/;
  * not known is found by its position or its content.
  */
 export function readWorksheet(table: readonly Cells[], source: string): Worksheet | null {
-  // A row with at most two cells is blank, or a remark.
-  const filled = table.filter((cells) => cells.filter((cell) => cell.trim()).length > 2);
+  const filled = table.filter(
+    (cells) => cells.filter((cell) => cell.trim()).length > MAX_REMARK_CELLS,
+  );
   const [header = [], ...rows] = filled;
   const findColumn = (title: RegExp) => header.findIndex((cell) => title.test(cleanName(cell)));
   const titledIdColumn = findColumn(/^(?:identifier|식별자)$/i);
   const idColumn = Math.max(0, titledIdColumn);
   const participantRows = rows.filter((cells) => IDENTIFIER.test(cleanName(cells[idColumn] ?? '')));
   if (participantRows.length === 0) return null;
-  const titledMaxColumn = titledIdColumn < 0 ? -1 : findColumn(/^(?:maximum grade|scale)$/i);
+  const hasIdTitle = titledIdColumn >= 0;
+  const titledMaxColumn = hasIdTitle ? findColumn(/^(?:maximum grade|scale)$/i) : -1;
   const maxColumn =
-    titledMaxColumn < 0 ? findMaxColumn(participantRows, titledIdColumn >= 0) : titledMaxColumn;
+    titledMaxColumn < 0 ? findMaxColumn(participantRows, hasIdTitle) : titledMaxColumn;
   const gradeColumn = titledMaxColumn < 0 ? maxColumn - 1 : findColumn(/^grade$/i);
   if (gradeColumn < 0) return null;
   const max = cleanName(participantRows[0]?.[maxColumn] ?? '');

@@ -9,7 +9,7 @@ import type { Change, CheckResult, ValueCheck } from './types';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The cluster writes these by itself. */
+/** Resources that the cluster writes by itself, so that their changes are not the student's. */
 const BOOKKEEPING = ['events', 'leases', 'endpoints', 'endpointslices', 'ipaddresses'];
 /** The scheduler and the volume controller fill these in. */
 const BINDING_FIELD = /\.spec\.(nodeName|volumeName|claimRef)$/;
@@ -34,19 +34,20 @@ export function checkAgainstStart(check: ValueCheck, outcome: object, start: obj
     return { ok: false, path, expected, actual: 'not a Kubernetes object' };
   const listChanges = (): Change[] => {
     if (gained) return listGains(check, outcome, start);
-    if (same !== undefined) return objectPaths.flatMap((each) => listLosses(each, outcome, start));
+    if (same !== undefined)
+      return objectPaths.flatMap((each) => findDeletionOrReplacement(each, outcome, start));
     const paths = objectPaths.length > 0 ? objectPaths : [path];
     return paths.flatMap((each) => listEdits(each, check, outcome, start));
   };
   const [change] = listChanges();
   const actual = change ? `${change.kind}: ${change.what}` : 'unchanged';
   const ok = expectsNoChange === (change === undefined);
-  // A deleted object never gets its UID back.
+  // A deleted object never gets its UID back, so the goal can no longer be met.
   const isDeadEnd = same === true && !ok;
   return { ok, path, expected, actual, ...(change && { change }), ...(isDeadEnd && { isDeadEnd }) };
 }
 
-/** The paths of the Kubernetes objects that `path` finds. `objects` finds those that have no owner. */
+/** The paths of the Kubernetes objects at `path`. `objects` alone finds all that have no owner. */
 function listObjectPaths(path: string, start: object): string[] {
   if (path === 'objects')
     return Object.keys(getByPath(start, path) ?? {})
@@ -64,7 +65,7 @@ function isKubeObject(value: unknown): value is KubeObject {
   return getByPath(value, 'metadata.uid') !== undefined;
 }
 
-function listLosses(path: string, outcome: object, start: object): Change[] {
+function findDeletionOrReplacement(path: string, outcome: object, start: object): Change[] {
   const now = getByPath(outcome, path);
   if (!isKubeObject(now) || now.metadata.deletionTimestamp)
     return [{ kind: 'deleted', what: path }];

@@ -1,4 +1,7 @@
-/** Builds a lab's hard setting, in which one run has the faults of two variants of different groups. */
+/**
+ * Builds the hard setting of a troubleshooting lab. Each variant of the lab plants one fault, and a
+ * hard run has the faults of two variants, which must be of different groups.
+ */
 
 import type { LocalizedText } from '../../i18n/text';
 import { applyMergePatch } from '../../sim/kernel/json';
@@ -9,6 +12,8 @@ interface Grouped {
   readonly group?: unknown;
 }
 
+/** How long the cluster gets to recover after a repair, unless the lab says otherwise. */
+const DEFAULT_SETTLE = '30s';
 const TWO_FAULTS = { en: 'There are two faults.', ko: '장애는 2개예요.' };
 
 /** Returns the indexes of every two variants of different groups, the earlier variant first. */
@@ -21,7 +26,7 @@ export function listPairs(variants: readonly Grouped[]): [number, number][] {
   );
 }
 
-/** A fixed order without a pattern, so that one fault says nothing about the next seed's. */
+/** Shuffles in the same way each time, so that one seed's fault gives no hint of the next seed's. */
 export function scramble<T>(items: readonly T[]): T[] {
   return items
     .map((item, index) => ({ item, key: randomUint32(0, 'lab/order', index) }))
@@ -42,7 +47,7 @@ export function combineVariants(lab: WrittenPart, [first, second]: [number, numb
     secondVariant.solution ?? lab.solution,
   ];
   const causes = [firstVariant.cause ?? lab.cause, secondVariant.cause ?? lab.cause];
-  // `wrong` and `alternatives` stay out, because each is written for its fault alone.
+  // A variant's wrong and alternative solutions are left out: each is written for its fault alone.
   return {
     name: `pair-${first + 1}-${second + 1}`,
     variables: { ...firstVariant.variables, ...secondVariant.variables },
@@ -54,7 +59,7 @@ export function combineVariants(lab: WrittenPart, [first, second]: [number, numb
     ...(causes.some(Boolean) && { cause: joinTexts(causes, '\n\n') }),
     ...(Array.isArray(firstRepair) &&
       Array.isArray(secondRepair) && {
-        solution: [...firstRepair, { wait: lab.settle ?? '30s' }, ...secondRepair],
+        solution: [...firstRepair, { wait: lab.settle ?? DEFAULT_SETTLE }, ...secondRepair],
       }),
   };
 }

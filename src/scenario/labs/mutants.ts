@@ -29,6 +29,7 @@ interface Mutated {
   readonly description: string;
 }
 
+/** Words of the Kubernetes API that a student could mix up. */
 const OPPOSITES = [
   ['In', 'NotIn'],
   ['Exists', 'DoesNotExist'],
@@ -65,7 +66,9 @@ const NUMBERS: Mutation = {
   pattern: new RegExp(`${PLAIN_NUMBER.source}|${PATCH_VERSION.source}`, 'g'),
   listReplacements(digits) {
     const number = Number(digits);
-    return number < 10 ? [number + 1, Math.abs(number - 1)] : [number * 2, Math.floor(number / 2)];
+    // A count is changed by one. A larger number, such as a size, needs a larger change to matter.
+    const isCount = number < 10;
+    return isCount ? [number + 1, Math.abs(number - 1)] : [number * 2, Math.floor(number / 2)];
   },
 };
 
@@ -125,7 +128,7 @@ function mutateScalar(
   });
 }
 
-/** The kinds of change take turns, and so do the lines, so that the limit leaves some of each. */
+/** Interleaves the kinds of change and the solution's steps, so that the limit keeps some of each. */
 export function listMutants(solution: readonly TimedAction[]): Mutant[] {
   const dropped = solution.map((_, i) => ({
     name: `step ${i + 1}: dropped`,

@@ -1,4 +1,7 @@
-/** Finds the note with which a lab's goal responds to the student's latest attempt. */
+/**
+ * A lab's goal can have notes: feedback for a particular mistake. This finds the student's latest
+ * attempt, and the note that answers it.
+ */
 
 import type { Action } from '../../actions/registry';
 import type { Micros } from '../../sim/kernel/types';
@@ -13,7 +16,7 @@ interface Attempt {
   readonly line: string;
 }
 
-/** The terminal records what these have done. */
+/** For these actions, the terminal's records of its commands say whether a change was tried. */
 const TERMINAL_ACTIONS = ['kubectl', 'input', 'interrupt', 'hangup', 'quit'];
 
 /** The latest command or action with which the student tried to change something. */
@@ -32,11 +35,13 @@ export function findAttempt(
   return [...typed, ...others].sort((a, b) => a.at - b.at).at(-1);
 }
 
-/** A read is an attempt only if a goal is about what clients get. */
+/** etcdctl's commands that only look at the cluster, or list its keys. */
+const ETCDCTL_INSPECTION = /\b(list|status|health|help|timetolive|version)\b|get .*--prefix/;
+
+/** Reading a key counts as an attempt only if some goal checks more than etcd's own state. */
 function isReadOnly(action: Action, { goals }: Lab): boolean {
   if (action.do !== 'etcdctl') return false;
-  if (/\b(list|status|health|help|timetolive|version)\b|get .*--prefix/.test(action.command))
-    return true;
+  if (ETCDCTL_INSPECTION.test(action.command)) return true;
   const checks = goals.flatMap(({ expect }) => expect.flatMap(listAlternatives));
   return (
     /\b(get|watch) /.test(action.command) && checks.every(({ path }) => path.startsWith('etcd.'))

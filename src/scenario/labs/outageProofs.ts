@@ -1,4 +1,7 @@
-/** Shows that an on-call lab's outage comes from its trigger, and an overload from its scale. */
+/**
+ * Self-checks of an on-call lab, which replays a real outage: users' requests fail only because of
+ * its trigger, an overload goes away at a smaller scale, and restarting things does not fix it.
+ */
 
 import type { Scenario } from '../types';
 import { createLabChecker, type LabChecker } from './checker';
@@ -32,7 +35,7 @@ export async function proveOutage(lab: Lab, checker: LabChecker): Promise<ProofR
   return [...results, { name: 'a restart is no cure', problem, actions: restart, checklist }];
 }
 
-/** The same events, each of which stands for a tenth as many. */
+/** One simulated request, node or object stands for many real ones. This divides those by ten. */
 function scaleDown(scenario: Scenario): Scenario {
   const toTenth = (count: number) => Math.max(1, Math.round(count / 10));
   const timeline = scenario.timeline.map((entry) =>
@@ -50,6 +53,7 @@ function scaleDown(scenario: Scenario): Scenario {
   return { ...scenario, timeline, cluster: { ...cluster, kube: { ...cluster.kube, standsFor } } };
 }
 
+/** The result of a check that involves no student's work. A null `problem` means that it holds. */
 function toSetupProof(name: string, problem: string | null): ProofResult {
   return { name, problem, actions: [], checklist: null };
 }

@@ -1,4 +1,7 @@
-/** The parts of a guide in a run: which one is open, and what opening one does. */
+/**
+ * A guide is shown in parts, like pages. This tracks which part is open in a run, and runs a part's
+ * setup scripts when it is first opened.
+ */
 
 import { type Action, dispatchAction } from '../../actions/registry';
 import type { Dispatch } from '../../sim/cluster/dispatch';
@@ -8,9 +11,9 @@ import { quoteForShell } from '../../sim/text/commandLine';
 import { isSetupLine, SETUP_PREFIX } from './setupLine';
 import type { Lab, LabPart, TimedAction } from './types';
 
-/** The checks of a part are run again for at most this many of the times that it was left. */
 /** The exit code of a line that Ctrl-C has ended. */
 const EXIT_INTERRUPTED = 130;
+/** The checks of a part are run again for at most this many of the times that it was left. */
 const MAX_LEAVING_TIMES = 8;
 
 /** The number of the part that the student turned to last. Parts count from 1. */
@@ -42,7 +45,7 @@ export function hasCausesToFind({ parts, assigned }: Lab): boolean {
   return parts === undefined || (assigned !== undefined && parts.some(hasSetup));
 }
 
-/** The first part's setup is in the timeline. */
+/** Whether a part has a setup that has not run. The first part's always runs, from the timeline. */
 function needsSetup({ parts }: Lab, part: number, actions: readonly TimedAction[]): boolean {
   return (
     part > 1 &&
@@ -68,6 +71,7 @@ export function listLeavingTimes(actions: readonly TimedAction[], part: number):
 /**
  * Returns null if the part's goals can be checked: its setup has ended, and no setup up to it has
  * stopped at something that is not simulated. Otherwise a goal could pass because its fault never came.
+ * The problem is `{}` if the setup has not run or was interrupted.
  */
 export function findSetupProblem(
   lab: Lab,
@@ -87,7 +91,8 @@ export function findSetupProblem(
 
 /**
  * The lines that opening a part runs: its hidden setup, and then its visible `foreground` script.
- * With `files`, a line runs on the terminal's first machine, wherever the student has gone.
+ * The action `kubectl` runs any shell line. With `files`, even empty, it runs on the terminal's first
+ * machine, wherever the student has logged in. `\bash` bypasses an alias of that name.
  */
 export function listSetupActions({ setup, foreground }: LabPart) {
   const hidden = setup && `${SETUP_PREFIX}(cd; \\bash -c ${quoteForShell(setup.text)})`;
@@ -107,7 +112,7 @@ export function createDispatch(lab: Lab | undefined): Dispatch {
   };
 }
 
-/** The setup lines of all parts. The first world must load what they need, such as etcdctl. */
+/** The setup lines of all parts. A run must load the tools that they use before it starts. */
 export function listHiddenActions(lab: Lab | undefined): Action[] {
   return (lab?.parts ?? []).flatMap(listSetupActions);
 }

@@ -1,4 +1,7 @@
-/** Converts `lab.outage`, with the checks that its schema cannot express. */
+/**
+ * Reads the `outage` section of a lab that replays a real outage, and reports the mistakes in it that
+ * its schema cannot express.
+ */
 
 import { serializeDuration } from '../../sim/settings/valueSchemas';
 import { createFinding, type DocumentPath, type Finding } from '../findings';
@@ -55,6 +58,7 @@ export function readOutage(
     'add a timeline entry such as {at: 15s, do: traffic, service: shop}',
   );
   check(
+    // A trial is a goal that plays further events after the student's work, to test the repair.
     goals.some(({ trial, always }) => trial === undefined && always.length === 0),
     'no goal says that the harm has stopped',
     'add a goal with expect',

@@ -1,4 +1,7 @@
-/** Which seeds of a lab are on its hard setting, and which of them prove it. */
+/**
+ * A lab's seed picks its variant, and so its fault. A range of seeds is the hard setting, with two
+ * faults at once. A lab is proved by running its solution with several seeds.
+ */
 
 /** In a lab whose variants have groups, this seed and the next 999,998 each pick two variants. */
 export const FIRST_HARD_SEED = 1_000_001;

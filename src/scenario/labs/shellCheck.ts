@@ -1,4 +1,7 @@
-/** Runs a goal's shell check on a copy of the run. */
+/**
+ * Runs the shell script with which a guide checks a goal, on a copy of the student's run. An engine
+ * is a version of the simulation, and decides how strict the script's tools are.
+ */
 
 import { getCommandEngine } from '../../actions/commandEngine';
 import { SECOND } from '../../sim/kernel/time';
@@ -12,6 +15,7 @@ const MAX_OUTPUT_LINES = 20;
 const FIRST_CHECK_ENGINE = 17;
 /** A check that looks for `CN = jane` was written for OpenSSL 3.0, and must pass for new work too. */
 const EXPECTS_OPENSSL_30 = /\bopenssl\b.*\b(CN|OU?)\)? = /s;
+/** The last engine whose `openssl` prints names in that form. */
 const OPENSSL_30_ENGINE = 19;
 
 /** Older work is checked with the tools of its time, because a check may rely on them too. */
@@ -32,6 +36,7 @@ export async function runShellCheck(
   const command = `bash -c ${quoteForShell(script)}`;
   const engine = findCheckEngine(script, actions);
   const action = { do: 'kubectl', command, newShell: true, ...(engine && { engine }) } as const;
+  // One microsecond later, so that it follows all of the student's actions.
   const checkAction = { at: state.at + 1, action };
   const findCheck = (commands: ReturnType<typeof listCommands>) =>
     commands.findLast(({ line, since }) => line === command && since >= checkAction.at);

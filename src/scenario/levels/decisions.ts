@@ -1,4 +1,7 @@
-/** The decisions that a student can take over. Each is a call of `decide` in its component. */
+/**
+ * For each component that a student can play, the decisions that the student can make in its place.
+ * Each is a call of `decide` in that component; see README.md.
+ */
 
 import type { Role } from './level';
 

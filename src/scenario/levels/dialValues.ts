@@ -1,11 +1,14 @@
-/** Reads a level again with other values of its variables. */
+/**
+ * After a level, dials let the student watch the real component with other values of the lab's
+ * variables. This builds the scenario for such values.
+ */
 
 import { withSeed } from '../labs/seeds';
 import type { WrittenLab, WrittenPart } from '../labs/withoutSolution';
 import { readDocument } from '../read';
 import type { Scenario } from '../types';
 
-/** By variable. */
+/** The chosen value of each variable, by its name. */
 export type DialValues = Readonly<Record<string, string | number>>;
 
 /** `document` must be a valid level. Returns null if it is not valid with these values. */

@@ -3,7 +3,7 @@
 import type { LocalizedText } from '../../i18n/text';
 import type { Micros, Takeover } from '../../sim/kernel/types';
 
-/** In the order of the course. */
+/** The components that a student can play, in the order of the course. `member` is etcd's. */
 export const ROLES = ['scheduler', 'controller', 'member', 'replica', 'apiserver'] as const;
 export type Role = (typeof ROLES)[number];
 

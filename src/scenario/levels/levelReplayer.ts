@@ -1,4 +1,7 @@
-/** Runs a level up to the first decision that has no move, or to its end. */
+/**
+ * Runs a level, in which the student makes a component's decisions. Each answer is a move, and the
+ * run stops at the first decision that has none, or at the level's end.
+ */
 
 import type { Micros, Turn } from '../../sim/kernel/types';
 import type { LabReplayer, ReplayState, RunStep } from '../labs/replay';
@@ -37,6 +40,7 @@ export class LevelReplayer {
     return this.getCached(JSON.stringify(moves), async () => {
       if (moves.length === 0) return this.advance(await this.begin(), moves, 'student');
       const before = await this.play(moves.slice(0, -1));
+      // The last move counts only if all earlier ones were used, and a decision is still open.
       const isWaiting = before.next !== null && before.turns.length === moves.length - 1;
       return isWaiting ? this.advance(before, moves, 'student') : before;
     });

@@ -1,4 +1,7 @@
-/** Converts between a student's moves and the actions in which they are saved and shared. */
+/**
+ * Converts between a student's moves in a level, which are answers such as `node-a`, and the actions
+ * in which they are saved and shared.
+ */
 
 import type { Action } from '../../actions/registry';
 import type { Lab, TimedAction } from '../labs/types';
@@ -9,7 +12,7 @@ export function listMoves(actions: readonly { readonly action: Action }[]): stri
 
 /**
  * Every move is recorded at the start of the level, and waits there for its decision. Saved moves
- * thus stay valid if a later engine asks a little earlier or later.
+ * thus stay valid if a later version of the simulation asks a little earlier or later.
  */
 export function toMoveActions(
   { start }: Pick<Lab, 'start'>,

@@ -44,7 +44,8 @@ export async function playLevel(run: LevelRun, request: LevelRequest): Promise<L
   const status = getStatus(progress, checklist);
   const observer = await loadRoleObserver(lab.takeover.role);
 
-  // The reveal goes on with a trial, because that is where a level with trials is won or lost.
+  // A trial is a goal that plays further events, such as a node's failure, after the level. The
+  // reveal includes one, because a level with trials is won or lost there.
   const trial = progress.next === null ? findTrialToShow(lab, checklist) : undefined;
   const aftermath = request.aftermath ?? trial?.trial;
   const laterSteps =
@@ -77,7 +78,7 @@ function getStatus({ next }: LevelProgress, checklist: Checklist): LevelPlay['st
   return next === null || isDeadEnd ? 'lost' : 'waiting';
 }
 
-/** A level that is lost early shows the harm, but not the start of the next decision. */
+/** The reveal ends shortly after the first goal is broken. If none is, this returns Infinity. */
 function findRevealEnd({ goals }: Checklist): Micros {
   return Math.min(...goals.flatMap(({ brokenAt }) => brokenAt ?? [])) + AFTER_HARM_MICROS;
 }

@@ -1,4 +1,7 @@
-/** Converts a lab's validated `takeover` section to a `Level`. */
+/**
+ * Reads a lab's `takeover` section, which lets the student make a component's decisions, and reports
+ * the mistakes in it that its schema cannot express.
+ */
 
 import { randomUint32 } from '../../sim/kernel/random';
 import { formatSuggestion } from '../../sim/text/suggest';
@@ -47,6 +50,7 @@ export function readLevel(
     return [{ ...dial, value }];
   });
 
+  // The level ends once the cluster has had time to settle after the timeline's last entry.
   const end = Math.max(lab.start, ...timeline.map(({ at }) => at ?? 0)) + lab.settle;
   const until = Math.min(takeover.until ?? end, end);
   if (until < lab.start)

@@ -1,9 +1,13 @@
-/** The valibot schema of a lab's `takeover` section. */
+/**
+ * The valibot schema of a lab's `takeover` section, which lets the student make the decisions of one
+ * component. Its dials vary the lab's variables afterwards.
+ */
 
 import * as v from 'valibot';
 import { bilingual, duration } from '../../sim/settings/valueSchemas';
 import { ROLES } from './level';
 
+const MAX_DIALS = 2;
 const MAX_DIAL_VALUES = 12;
 
 const ENTITY_HELP = 'write the kind and name of a process, such as scheduler/scheduler or etcd/e3';
@@ -32,7 +36,7 @@ export const takeoverSchema = v.strictObject({
   ),
   subjects: v.optional(v.array(v.string(), 'write a list of names'), []),
   until: v.optional(duration),
-  dials: v.optional(v.pipe(v.array(dial), v.maxLength(2, 'use at most two dials')), []),
+  dials: v.optional(v.pipe(v.array(dial), v.maxLength(MAX_DIALS, 'use at most two dials')), []),
 });
 
 export type RawTakeover = v.InferOutput<typeof takeoverSchema>;

@@ -1,4 +1,8 @@
-/** A play of a level, as the page and the command line show it. */
+/**
+ * A play of a level, in which the student makes a component's decisions, as the page and the command
+ * line show it. A turn is one decision, and a move is the student's answer to it. A picture is the
+ * cluster's true state, and the reveal replays those pictures as frames.
+ */
 
 import type { ClusterWorld, RunContext } from '../../sim/cluster/contract';
 import type { Micros, SimEvent, Turn } from '../../sim/kernel/types';
@@ -42,7 +46,7 @@ export interface Frame<Picture = unknown> {
   readonly at: Micros;
   /** The number of moves that have been made. */
   readonly moveCount: number;
-  /** Set on the frames of a trial, which goes on from the end of the level. */
+  /** Set on frames after the level's end: the ID of the goal whose events they show, or ''. */
   readonly trial?: string;
 }
 

@@ -7,6 +7,9 @@ import { FIRST_COMMAND_ENGINE } from '../../actions/commandEngine';
 import { ENGINE } from '../../protocols/link/link';
 import type { Scenario } from '../types';
 
+/** The time, the action's name and its fields. */
+const PACKED_ENTRY_LENGTH = 3;
+
 /** Engine 17 wrote `legacyShell: false` on the commands that it added to an older document. */
 const LEGACY_SHELL_FALSE_ENGINE = 17;
 
@@ -26,7 +29,7 @@ export function isOlderEngine(engine: string | number = 0): boolean {
 export function markPackedCommands<T>(packed: T, engine: string | number = 0): T {
   if (!isOlderEngine(engine)) return packed;
   const markEntry = (entry: unknown): unknown => {
-    if (!Array.isArray(entry) || entry.length !== 3) return entry;
+    if (!Array.isArray(entry) || entry.length !== PACKED_ENTRY_LENGTH) return entry;
     const [time, name, fields] = entry;
     return isShellAction(name) ? [time, name, markCommand(Object(fields), Number(engine))] : entry;
   };
@@ -68,6 +71,7 @@ function markCommand(command: Readonly<Record<string, unknown>>, savedWith: numb
   const { legacyShell, engine: ownEngine, ...fields } = command;
   // The schema reports an invalid value.
   if (legacyShell !== undefined && typeof legacyShell !== 'boolean') return command;
+  // `legacyShell` is the field that `engine` replaced. True stands for the first engine.
   const earliest = legacyShell === false ? LEGACY_SHELL_FALSE_ENGINE : FIRST_COMMAND_ENGINE;
   const engine = ownEngine ?? (legacyShell ? FIRST_COMMAND_ENGINE : Math.max(earliest, savedWith));
   return engine === Number(ENGINE) ? fields : { ...fields, engine };

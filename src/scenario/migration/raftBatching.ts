@@ -6,8 +6,9 @@ const LAST_BATCHING_ENGINE = 15;
 const MIN_BATCHED_NODES = 100;
 
 /**
- * Engine 15 batched Raft's messages in a large cluster unless told otherwise. Documents that name
- * it or an earlier one keep that: with twice the events, a run could reach the page's memory limit.
+ * Version 15 of the simulation (its `engine`) batched Raft's messages in a large cluster by default.
+ * Documents that name it or an earlier one keep that: with twice the events, a run could reach the
+ * page's memory limit.
  */
 export function keepRaftBatching(scenario: Scenario, engine: number | undefined): Scenario {
   const { cluster } = scenario;

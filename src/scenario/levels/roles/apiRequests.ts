@@ -1,4 +1,4 @@
-/** Finds the API requests that a move caused, with the server's answers. */
+/** Finds the API request that a student's move in a level caused, with the server's answer. */
 
 import type { SimEvent, Turn } from '../../../sim/kernel/types';
 import type { ApiRequest, ApiResponse } from '../../../sim/kube/api';
@@ -27,6 +27,7 @@ export function findApiRequest(
 
 /** Leaves out the group, the version, the namespace and the query. */
 function shortenPath(path: string): string {
+  // `/api/v1` or `/apis/GROUP/VERSION`, and `/namespaces/NAME` if more follows it.
   const prefix = /^\/(?:api\/v1|apis\/[^/]+\/[^/]+)(?:\/namespaces\/[^/]+(?=\/))?/;
   return path.replace(prefix, '…').replace(/\?.*/, '');
 }

@@ -12,6 +12,8 @@ import type { KubeObject, Pod } from '../../../sim/kube/types';
 import type { RoleObserver } from '../types';
 import { findApiRequest } from './apiRequests';
 
+const HTTP_OK = 200;
+
 /** A board is what the student sees at a decision. A picture is the whole truth, shown afterwards. */
 export type ApiServerBoard = AccessBoard | AdmissionBoard | UpdateBoard;
 export type ApiServerPicture = AccessPicture | UpdatePicture;
@@ -64,7 +66,7 @@ export interface AnsweredRequest extends ShownRequest {
   /** '' if the token belongs to no user. */
   readonly user: string;
   readonly code: number;
-  /** Of authentication, authorization and admission. */
+  /** The outcomes of authentication, authorization and admission, in that order. */
   readonly stages: readonly StageOutcome[];
 }
 
@@ -154,14 +156,14 @@ function toAnsweredRequest({ request, response }: Exchange, turns: readonly Turn
     return isRejected ? 'overruled' : 'passed';
   };
   const authentication = getStageOutcome(access, 'unauthorized');
-  const hasEnded = authentication === 'rejected' || authentication === 'overruled';
+  const isUnauthenticated = authentication === 'rejected' || authentication === 'overruled';
   const answered: AnsweredRequest = {
     ...toShownRequest(access.known as AccessKnowledge),
     user: (access.reason as AccessReason).user,
     code: response.code,
     stages: [
       authentication,
-      getStageOutcome(hasEnded ? undefined : access, 'forbidden'),
+      getStageOutcome(isUnauthenticated ? undefined : access, 'forbidden'),
       getStageOutcome(admit, 'deny'),
     ],
   };
@@ -174,7 +176,7 @@ function observeUpdates(exchanges: readonly Exchange[]): UpdatePicture {
   const updates: AnsweredUpdate[] = [];
   let name = '';
   for (const { request, response } of exchanges) {
-    const result = response.code === 200 ? (response.body as KubeObject) : null;
+    const result = response.code === HTTP_OK ? (response.body as KubeObject) : null;
     if (request.method === 'PUT') {
       const sent = toShownVersion(request.body as KubeObject);
       const base = versions.find(({ version }) => version === sent.version) ?? sent;
@@ -222,7 +224,7 @@ function toShownRequest({
   };
 }
 
-/** The kind of a decision says what the server has recorded. */
+/** `known` is what the server knew at the decision. Its type depends on the decision's kind. */
 function toBoard({ kind, known }: Turn): ApiServerBoard {
   if (kind === 'update') {
     const { sent, stored } = known as UpdateKnowledge;

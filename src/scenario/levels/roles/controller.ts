@@ -47,7 +47,7 @@ export interface CountPicture {
   readonly wanted: number;
   /** The active pods, oldest first. */
   readonly pods: readonly ShownPod[];
-  /** Those in the controller's cache; null while its process is down. */
+  /** The pods in the controller's cache; null while its process is down. */
   readonly cached: readonly ShownPod[] | null;
 }
 
@@ -103,6 +103,7 @@ export interface CloudBoard {
 
 export const controllerRoleObserver: RoleObserver<ControllerPicture> = {
   observe,
+  // The picture is read from etcd, the controller and the cloud, which these events do not change.
   mayChangePicture: ({ to }) => !/^(kubelet|scheduler|apiserver)\//.test(to),
   toPageData: (turn, _, earlier) => ({ known: toBoard(turn, earlier), reason: turn.reason }),
   listRequests,
@@ -196,7 +197,7 @@ function toShownSet({ metadata, spec, status }: ReplicaSet): ShownReplicaSet {
   };
 }
 
-/** The kind of a decision says what its component has recorded. */
+/** `known` is what the controller knew at the decision. Its type depends on the decision's kind. */
 function toBoard({ kind, known, entity }: Turn, earlier: readonly SimEvent[]): ControllerBoard {
   if (kind === 'node') {
     const { node, reply } = known as NodeKnowledge;
@@ -248,6 +249,7 @@ function listRequests(turn: Turn, later: readonly SimEvent[]): string[] {
     if (choice === 'ask') return [describeCloudCall(turn.subject, later)];
     return choice === 'delete' ? find('DELETE', /\/nodes\//) : [];
   }
+  // The remaining decisions are a ReplicaSet's, whose moves create or delete a number of pods.
   const change = toCountChange(choice);
   const method = change > 0 ? 'POST' : 'DELETE';
   return later
@@ -260,6 +262,7 @@ function listRequests(turn: Turn, later: readonly SimEvent[]): string[] {
 
 /** The reply is left out while it is on its way. */
 function describeCloudCall(node: string, later: readonly SimEvent[]): string {
+  // The first event is that of the decision, which may itself be an earlier reply.
   const reply = later
     .slice(1)
     .map(({ body }) => body as CloudReply)

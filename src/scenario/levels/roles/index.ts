@@ -1,4 +1,7 @@
-/** Loads what the worker needs for one role's pictures. */
+/**
+ * Loads a role's observer on demand. It reads from a run what the page draws for a level in which the
+ * student plays that component.
+ */
 
 import type { Role } from '../level';
 import type { RoleObserver } from '../types';

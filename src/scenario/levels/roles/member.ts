@@ -14,7 +14,9 @@ import type { Scenario } from '../../types';
 import type { ObserverContext, RoleObserver } from '../types';
 import { listSentMessages } from './sentMessages';
 
+/** The true state of the cluster, which the page shows after the student's moves. */
 export interface RaftPicture {
+  /** The name of the member that the student plays. */
   readonly you: string;
   readonly members: readonly PictureMember[];
   /** The pairs of members whose link is cut in at least one direction. */
@@ -62,7 +64,7 @@ export interface PictureRequest {
   readonly result: 'waiting' | 'ok' | 'unanswered' | 'lost' | 'stale';
 }
 
-/** What the board shows at a decision. */
+/** What the student sees at a decision: only what the member itself knows. */
 export interface MemberBoard extends MemberKnowledge<readonly PictureEntry[]> {
   /** The client's request, such as `put x=1`. Empty for a vote. */
   readonly command: string;
@@ -73,8 +75,8 @@ export interface MemberBoard extends MemberKnowledge<readonly PictureEntry[]> {
 /** A message stays in the picture for this long after it has arrived. */
 const MESSAGE_SHOWN_MICROS = 8_000;
 /** What is sent later than this after a move is not sent because of it. */
-const MOVE_MICROS = 5_000;
-/** The messages of one instant are among this many of the latest events. */
+const MOVE_EFFECT_MICROS = 5_000;
+/** How many of the latest events are searched for messages that have just arrived. */
 const RECENT_EVENTS = 30;
 
 export const memberRoleObserver: RoleObserver<RaftPicture> = {
@@ -106,7 +108,7 @@ function observe(world: ClusterWorld, { scenario, events }: ObserverContext): Ra
   const arrived = toMessages(
     events.slice(-RECENT_EVENTS).filter(({ at }) => at > world.at - MESSAGE_SHOWN_MICROS),
   );
-  // A link has room for one message.
+  // The picture has room for one message between two members, and the later one in this list wins.
   const byLink = new Map(
     [...arrived, ...stillCounting].map((message) => [
       [message.from, message.to].sort().join(),
@@ -214,6 +216,7 @@ function isStale(read: ClientOperation, key: string, all: readonly ClientOperati
 }
 
 function toBoard({ known, at }: Turn<MemberKnowledge>, { timeline }: Scenario): MemberBoard {
+  // `matter` is what is being decided: a vote, a commit or a read.
   const { matter } = known;
   const log = known.log.map(toPictureEntry);
   if (matter.kind === 'vote') return { ...known, log, command: '', pair: '' };
@@ -233,21 +236,22 @@ function toBoard({ known, at }: Turn<MemberKnowledge>, { timeline }: Scenario): 
 function listRequests(turn: Turn, later: readonly SimEvent[]): string[] {
   const { matter } = turn.known as MemberKnowledge;
   const sent = listSentMessages(turn.entity, later).filter(
-    ({ sentAt }) => sentAt >= turn.at && sentAt < turn.at + MOVE_MICROS,
+    ({ sentAt }) => sentAt >= turn.at && sentAt < turn.at + MOVE_EFFECT_MICROS,
   );
   const messages = sent.map(({ body }) => body as Message);
   if (matter.kind === 'vote')
     return messages
       .filter(({ type, to }) => type === 'VoteResp' && to === matter.candidate)
       .map(({ to, term, reject = false }) => `MsgVoteResp → ${to} term=${term} reject=${reject}`);
-  // Waiting sends something only at first for a read: the heartbeats that confirm the leader.
+  // Waiting sends nothing, except that a read's first wait sends the heartbeats that confirm the
+  // leader. At that time, the leader's own acknowledgment is the only one.
   if ((turn.move ?? turn.ownChoice) === 'wait') {
     const asked = messages.filter(
       ({ type, context }) => type === 'Heartbeat' && context === turn.subject,
     );
     const names = [...new Set(asked.map(({ to }) => to))].sort().join(' ');
-    const isFirst = matter.kind === 'read' && matter.acks.length === 1;
-    return isFirst && names !== '' ? [`MsgHeartbeat → ${names}`] : [];
+    const isFirstWait = matter.kind === 'read' && matter.acks.length === 1;
+    return isFirstWait && names !== '' ? [`MsgHeartbeat → ${names}`] : [];
   }
   return sent
     .filter(({ body }) => body.type === 'Response')

@@ -28,6 +28,7 @@ import type { Scenario } from '../../types';
 import type { ObserverContext, RoleObserver } from '../types';
 import { listSentMessages } from './sentMessages';
 
+/** What really happened, which the page shows after the student's moves. */
 export interface ReplicaPicture {
   /** The reads at the student's node, oldest first. Each keeps the state in which it happened. */
   readonly reads: readonly PictureRead[];
@@ -43,8 +44,10 @@ export interface PictureRead {
   readonly runs: readonly PictureRun[];
 }
 
+/** How one read went in one lane. */
 export interface PictureRun {
   readonly lane: string;
+  /** The student's replica. */
   readonly own: PictureReplica;
   readonly peers: readonly PicturePeer[];
   /** The value of the last acknowledged write. */
@@ -82,20 +85,22 @@ function observe(world: ClusterWorld, context: ObserverContext): ReplicaPicture 
   const { scenario, runContext } = context;
   const { lab } = scenario.cluster;
   assert(lab !== null, 'a replica belongs to a consistency cluster');
-  const you = getShortName(scenario.lab?.takeover?.entities[0] ?? '');
+  const studentNode = getShortName(scenario.lab?.takeover?.entities[0] ?? '');
   const lanes = lab.lanes.map((lane) => ({
     lane,
     sent: viewSentRequests(world, lab, lane, world.at, runContext.cuts),
   }));
   const turns = (world.script.turns ?? []) as readonly ReplicaTurn[];
-  const reads = (lanes[0]?.sent ?? []).filter(({ node, writes }) => node === you && !writes);
+  const reads = (lanes[0]?.sent ?? []).filter(
+    ({ node, writes }) => node === studentNode && !writes,
+  );
   return {
     reads: reads.map((request) => {
       const { key } = request;
       const at = getSendTime(request);
       const turn = turns.find((candidate) => candidate.at === at && candidate.subject === key);
-      const required = turn === undefined ? null : getRequired(turn);
-      const read = { world, context, lab, you, key, at, turn };
+      const required = turn === undefined ? null : countRequiredResponses(turn);
+      const read = { world, context, lab, studentNode, key, at, turn };
       const runs = lanes.map(({ lane, sent }) => toRun(read, lane, sent));
       return { key, required, written: findWriteQuorum(scenario, key, at), runs };
     }),
@@ -104,11 +109,12 @@ function observe(world: ClusterWorld, context: ObserverContext): ReplicaPicture 
 
 type SentRequests = ReturnType<typeof viewSentRequests>;
 
+/** `heard` is the response, which a request that still waits does not have. */
 function getSendTime({ heard, askedAt }: SentRequests[number]): Micros {
   return heard?.sentAt ?? askedAt ?? 0;
 }
 
-function getRequired({ move, ownChoice, reason, known }: ReplicaTurn): number {
+function countRequiredResponses({ move, ownChoice, reason, known }: ReplicaTurn): number {
   return countResponses(move ?? ownChoice, reason.required, known.peers.length + 1);
 }
 
@@ -116,17 +122,17 @@ interface ReadContext {
   readonly world: ClusterWorld;
   readonly context: ObserverContext;
   readonly lab: ConsistencySpec;
-  readonly you: string;
+  readonly studentNode: string;
   readonly key: string;
   readonly at: Micros;
   readonly turn: ReplicaTurn | undefined;
 }
 
 function toRun(read: ReadContext, lane: LaneSpec, sent: SentRequests): PictureRun {
-  const { you, key, at, turn } = read;
+  const { studentNode, key, at, turn } = read;
   const ofKey = sent.filter((request) => request.key === key);
   const response = ofKey.find(
-    (request) => !request.writes && request.node === you && getSendTime(request) === at,
+    (request) => !request.writes && request.node === studentNode && getSendTime(request) === at,
   )?.heard;
   const write = ofKey.findLast(
     (request) => request.writes && request.heard?.outcome === 'ok' && getSendTime(request) < at,
@@ -140,7 +146,7 @@ function toRun(read: ReadContext, lane: LaneSpec, sent: SentRequests): PictureRu
   };
   return {
     lane: lane.name,
-    own: { name: you, value: turn?.known.value ?? readCopy(read, lane, you) },
+    own: { name: studentNode, value: turn?.known.value ?? readCopy(read, lane, studentNode) },
     peers: listPeers(read, lane, at + (response?.took ?? Number.POSITIVE_INFINITY)),
     latest: write?.heard?.value ?? '',
     result: getResult(),
@@ -149,12 +155,13 @@ function toRun(read: ReadContext, lane: LaneSpec, sent: SentRequests): PictureRu
   };
 }
 
-/** A level states what a client needs in the goal that is named after its key. */
+/** The latency limit for reading a key. A level states it in the goal whose ID is that key. */
 function findLimitMillis({ lab }: Scenario, key: string): number {
   const checks = lab?.goals.find(({ id }) => id === key)?.expect.flatMap(listAlternatives) ?? [];
   return checks.find(({ path }) => path.endsWith('.fastest'))?.atMost ?? Number.POSITIVE_INFINITY;
 }
 
+/** The value that the replica `name` holds now. Concurrent versions are joined with `|`. */
 function readCopy({ world, key }: ReadContext, lane: LaneSpec, name: string): string {
   const state = world.entities.get(toLaneEntityId(lane.name, name))?.state;
   return getLaneProtocol(lane).replica(state, key, world.at).values.join('|');
@@ -162,19 +169,19 @@ function readCopy({ world, key }: ReadContext, lane: LaneSpec, name: string): st
 
 /** A counted peer keeps the value that it responded with, although a read repair replaces it. */
 function listPeers(read: ReadContext, lane: LaneSpec, end: Micros): PicturePeer[] {
-  const { world, context, lab, you, at, turn } = read;
-  const coordinator = toLaneEntityId(lane.name, you);
+  const { world, context, lab, studentNode, at, turn } = read;
+  const coordinator = toLaneEntityId(lane.name, studentNode);
   const messages = context.events.filter((event) => event.kind === 'message' && event.at >= at);
   // The coordinator's own copy is one of the required responses. `VAL` is a peer's reply to `GET`.
   const counted = messages
     .filter((event) => event.to === coordinator && event.body.type === 'VAL' && event.at <= end)
-    .slice(0, turn === undefined ? 0 : getRequired(turn) - 1);
+    .slice(0, turn === undefined ? 0 : countRequiredResponses(turn) - 1);
   const partition = context.runContext.cuts.find(
     ({ from, to }) => from <= at && at < (to ?? Number.POSITIVE_INFINITY),
   );
-  const side = partition?.sides.find(({ members }) => members.includes(you));
+  const side = partition?.sides.find(({ members }) => members.includes(studentNode));
   return lab.nodes
-    .filter((name) => name !== you)
+    .filter((name) => name !== studentNode)
     .map((name) => {
       const id = toLaneEntityId(lane.name, name);
       const { latency } = getLinkRule(world.network, world.network.linkBetween(coordinator, id));
@@ -210,7 +217,7 @@ function listRequests(turn: Turn, later: readonly SimEvent[]): string[] {
   const asked = sent
     .filter(({ body, sentAt }) => body.type === 'GET' && sentAt === turn.at)
     .map(({ to }) => getShortName(to));
-  const waits = getRequired(turn as ReplicaTurn) > 1 && asked.length > 0;
+  const waits = countRequiredResponses(turn as ReplicaTurn) > 1 && asked.length > 0;
   // The turn's own event is the client's request.
   const { id } = Object(later[0]?.body);
   const response = sent

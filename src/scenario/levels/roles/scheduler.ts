@@ -18,6 +18,7 @@ import type { Scenario } from '../../types';
 import type { ObserverContext, RoleObserver } from '../types';
 import { findApiRequest } from './apiRequests';
 
+/** The nodes and the pods on them, as the page draws them. */
 export interface PlacementPicture {
   /** Sorted by name. */
   readonly nodes: readonly PictureNode[];
@@ -49,7 +50,7 @@ export interface PicturePod
   readonly message: string;
 }
 
-/** What the board shows at a decision. */
+/** What the student sees at a decision: the scheduler's cache, and the pod to place. */
 export interface SchedulerBoard extends PlacementPicture {
   readonly pod: PicturePod;
   readonly victims: readonly string[];
@@ -57,6 +58,7 @@ export interface SchedulerBoard extends PlacementPicture {
   readonly upcoming: readonly Pick<PicturePod, 'name' | 'milliCpu'>[];
 }
 
+/** Why the real scheduler would choose as it does. */
 export interface SchedulerReason {
   readonly refusals: readonly { readonly node: string; readonly reason: string }[];
   /** The feasible nodes, best first. Empty if there was at most one. */
@@ -76,11 +78,12 @@ export interface SchedulerReason {
 const ZONE_LABEL = 'topology.kubernetes.io/zone';
 /** A timeline entry with this name is not announced to the student. */
 const SURPRISE = 'surprise';
-/** Usage is rounded to this, so that small changes make no frames. */
+/** Usage is rounded to this, so that small changes do not each add a picture to the replay. */
 const PERCENT_STEP = 5;
 
 export const schedulerRoleObserver: RoleObserver<PlacementPicture> = {
   observe,
+  // Objects change only in etcd, and a node's power only by an action of the scenario.
   mayChangePicture: ({ to, kind }) => to.startsWith('etcd/') || kind === 'action',
   toPageData(turn, scenario) {
     const { known, reason } = turn as Turn<SchedulerKnowledge, SchedulingAttempt>;
@@ -88,6 +91,7 @@ export const schedulerRoleObserver: RoleObserver<PlacementPicture> = {
   },
   listRequests(turn, later) {
     const choice = turn.move ?? turn.ownChoice;
+    // A preemption's move names the victim. Otherwise the subject is the pod, as `namespace/name`.
     const name = turn.kind === 'preempt' ? choice : turn.subject.split('/')[1];
     if (choice === LEAVE_PENDING) return [];
     return findApiRequest(turn, later, ({ method, path }) =>

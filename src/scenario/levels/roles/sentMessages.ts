@@ -9,6 +9,7 @@ export function listSentMessages(
 ): Pick<SimEvent, 'to' | 'sentAt' | 'body'>[] {
   return events.flatMap(({ kind, from, to, sentAt, body }) => {
     if (from !== sender) return [];
+    // A message that the network has lost is recorded as an event that wraps it.
     if (kind === 'dropped') return { to, sentAt, body: (body as DroppedBody).message };
     return kind === 'message' ? { to, sentAt, body } : [];
   });
