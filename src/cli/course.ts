@@ -44,7 +44,7 @@ export async function loadCourse(
     ? listNamedFiles(root, relative(root, realPath).replaceAll(sep, '/'))
     : listFolder(root, basename(topFolder));
   const { files, problems } = await collectGuideFiles(
-    // The folder was named on purpose, so it counts even if it is hidden.
+    // Hidden files are skipped. The top folder was named on purpose, so it loses its leading dots.
     listed.map((file) => ({
       ...file,
       path: file.path.replace(/^\.+/, ''),
@@ -54,6 +54,7 @@ export async function loadCourse(
   const course =
     problems.length > 0 ? { title: '', guides: [], problems } : readGuides(files, readClusters());
   const toDiskPath = (file: string) => {
+    // A file in an archive has no path of its own on the disk.
     if (/\.zip$/i.test(realPath) && file !== basename(realPath)) return `${path}/${file}`;
     const relativePath = relative(resolve(), join(root, file)) || '.';
     return relativePath.startsWith('..') ? join(root, file) : relativePath;
@@ -107,8 +108,8 @@ export function listFolder(root: string, start: string): DiskFile[] {
     try {
       const realPath = realpathSync(join(root, path));
       const stats = statSync(realPath);
-      if (!`${realPath}${sep}`.startsWith(boundary + sep) || files.length > FILE_LIMITS.count)
-        return;
+      const isInside = `${realPath}${sep}`.startsWith(boundary + sep);
+      if (!isInside || files.length > FILE_LIMITS.count) return;
       if (stats.isFile()) files.push({ path, size: stats.size });
       if (!stats.isDirectory() || seen.has(realPath)) return;
       seen.add(realPath);
@@ -122,7 +123,10 @@ export function listFolder(root: string, start: string): DiskFile[] {
   return files;
 }
 
-/** A single file may lie among private ones, so it brings only its translation and what it names. */
+/**
+ * Lists a single Markdown file, its translation, and the files that its text names. The rest of its
+ * folder may be private, and stays out.
+ */
 function listNamedFiles(root: string, page: string): DiskFile[] {
   const [topFolder = ''] = page.split('/');
   const listExisting = (paths: readonly (string | null)[]) =>

@@ -1,4 +1,4 @@
-/** An instructor's guides as files of the site: `course/index.json`, and a document for each. */
+/** Publishes an instructor's guides with the site, as `course/index.json` and one JSON file for each. */
 
 import { type Course, formatGuideProblem, listMainGuides } from '../scenario/guides/types';
 import { loadCourse } from './course';
@@ -7,8 +7,9 @@ import type { Io } from './io';
 import { LABS_DIR, listBundledIds, listShippedGuides, SCENARIOS_DIR } from './packageFiles';
 import type { RequestListener } from './site';
 
-/** A class asks all at once, so its requests share one reading of the disk for this long. */
+/** The guides are read again from the disk, to show edits, but at most once in this time. */
 const REREAD_MILLIS = 1_000;
+const HTTP = { ok: 200, notFound: 404, unprocessable: 422 };
 
 /** Refuses a course in which a guide is broken, because its links would lead nowhere. */
 export async function buildCourseFiles(path: string, io: Io): Promise<Map<string, string>> {
@@ -40,8 +41,9 @@ export async function serveCourse(
       latest = { course: loadCourse(path), at: performance.now() };
     const course = await latest.course;
     const text = course.guides.length > 0 ? toSiteFiles(course).get(file) : undefined;
-    if (text !== undefined) return [200, text];
-    return [course.problems.length > 0 ? 422 : 404, JSON.stringify({ problems: course.problems })];
+    if (text !== undefined) return [HTTP.ok, text];
+    const status = course.problems.length > 0 ? HTTP.unprocessable : HTTP.notFound;
+    return [status, JSON.stringify({ problems: course.problems })];
   }
   const listener: RequestListener = (request, response) => {
     const [, file] = /^\/(course\/[\w-]+\.json)(\?|$)/.exec(request.url ?? '') ?? [];
@@ -49,9 +51,10 @@ export async function serveCourse(
     const headers = { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' };
     answer(file).then(
       ([status, body]) => response.writeHead(status, headers).end(body),
-      () => response.writeHead(404, headers).end('{"problems":[]}'),
+      () => response.writeHead(HTTP.notFound, headers).end('{"problems":[]}'),
     );
   };
+  // A single guide opens directly, and several open as a list.
   const [firstGuide, secondGuide] = listMainGuides(initialCourse);
   return {
     listener,
@@ -70,12 +73,12 @@ function toSiteId(id: string): string {
 }
 
 function toSiteFiles({ title, guides, problems }: Course): Map<string, string> {
-  const toText = (text: unknown) => (typeof text === 'string' ? { en: text, ko: text } : text);
+  const toBilingual = (text: unknown) => (typeof text === 'string' ? { en: text, ko: text } : text);
   const entries = guides.map(({ id, title, document, courseId }) => ({
     id: toSiteId(id),
     title,
     ...(courseId !== undefined && { courseId: toSiteId(courseId) }),
-    summary: toText(Object(document).metadata.summary ?? ''),
+    summary: toBilingual(Object(document).metadata.summary ?? ''),
   }));
   return new Map([
     [

@@ -15,7 +15,12 @@ import type { Scenario } from '../scenario/types';
 import { loadCourse } from './course';
 import type { Io } from './io';
 
+const EXIT = { ok: 0, guideFailed: 1, invalidInput: 2 };
+/** Of the command or check that a remark quotes. */
+const MAX_SUBJECT_CHARS = 100;
+
 const MARKS = { ok: '✓', failed: '✕', unsimulated: '?', skipped: '-' };
+/** The label of a remark. One about an entry that has succeeded is only a note. */
 const STATUS_WORDS = {
   ok: 'note',
   failed: 'failed',
@@ -47,7 +52,7 @@ export async function reportCourse(
     // The reader returns only valid documents.
     const { scenario } = readDocument(document) as { readonly scenario: Scenario };
     const code = await reportGuide(scenario, seed ?? scenario.seed, json, io, toDiskPath);
-    if (code !== 0) failed.push(guidePath);
+    if (code !== EXIT.ok) failed.push(guidePath);
   }
   if (guides.length > 1 && !json) {
     const lines = failed.map((name) => `  ✕ ${name}\n`).join('');
@@ -56,8 +61,8 @@ export async function reportCourse(
     );
   }
   for (const problem of problems) io.err(`${formatGuideProblem(problem)}\n`);
-  if (problems.length > 0) return 2;
-  return failed.length > 0 ? 1 : 0;
+  if (problems.length > 0) return EXIT.invalidInput;
+  return failed.length > 0 ? EXIT.guideFailed : EXIT.ok;
 }
 
 export async function reportGuide(
@@ -75,7 +80,7 @@ export async function reportGuide(
     : formatReport(scenario, seed, { ...report, entries }).join('\n');
   // Control characters are replaced, so that a guide cannot move the cursor or retitle the window.
   io.out(`${text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd')}\n`);
-  return ok ? 0 : 1;
+  return ok ? EXIT.ok : EXIT.guideFailed;
 }
 
 function formatReport(
@@ -91,7 +96,8 @@ function formatReport(
   const remarks = entries
     .filter(({ remark }) => remark !== undefined)
     .map(({ file, line, kind, text, status, remark, passesWithoutWork }) => {
-      const subject = kind === 'setup' ? 'the setup' : text.split('\n', 1).join('').slice(0, 100);
+      const subject =
+        kind === 'setup' ? 'the setup' : text.split('\n', 1).join('').slice(0, MAX_SUBJECT_CHARS);
       const label = passesWithoutWork && status === 'ok' ? 'warning' : STATUS_WORDS[status];
       return `${file}:${line}: ${label}: ${subject}\n    ${remark}`;
     });
@@ -101,9 +107,9 @@ function formatReport(
 /** One line for each kind of entry. Checks and commands have theirs even if there are none. */
 function formatSummary(summary: ReportSummary): string[] {
   const { checks, commands, setups, questions, checksWithoutWork, blocksWithoutCommand } = summary;
-  const untouched = checksWithoutWork > 0 ? `, ${checksWithoutWork} also without any work` : '';
+  const withoutWork = checksWithoutWork > 0 ? `, ${checksWithoutWork} also without any work` : '';
   return [
-    `checks: ${formatCounts(checks, 'passed')}${untouched}`,
+    `checks: ${formatCounts(checks, 'passed')}${withoutWork}`,
     `commands: ${formatCounts(commands, 'ran')}`,
     ...(setups.total > 0 ? [`setups: ${formatCounts(setups, 'ran')}`] : []),
     ...(questions.total > 0 ? [`questions: ${formatCounts(questions, 'have a true answer')}`] : []),

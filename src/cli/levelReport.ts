@@ -1,4 +1,7 @@
-/** What `orrery sim` prints for the moves of a level. */
+/**
+ * What `orrery sim` prints for a level: a lab in which the student makes a component's decisions,
+ * one move each.
+ */
 
 import type { LabChecker } from '../scenario/labs/checker';
 import { listMoves } from '../scenario/levels/moves';
@@ -13,7 +16,7 @@ export async function formatMoves(
 ): Promise<string[]> {
   const moves = listMoves(actions);
   const modules = await loadComponents(scenario.cluster, scenario);
-  // The checklist says why a run has failed.
+  // If the run fails, no moves are listed. The checklist, which is printed apart, has the reason.
   const play = await playLevel({ scenario, modules, checker }, { moves }).catch(() => null);
   if (play === null) return [];
   const { turns, next } = play;

@@ -20,7 +20,7 @@ parentPort?.on('message', async (batch: number) => {
   try {
     post({ report: await runBatch(job, batch, (progress) => post({ progress })) });
   } catch (error) {
-    // Errors lose their class when sent to another thread.
+    // An error would lose its class on the way to the main thread, so a refusal is sent as data.
     if (!(error instanceof FindRequestError)) throw error;
     post(error.refusal);
   }

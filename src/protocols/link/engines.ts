@@ -1,2 +1,5 @@
-/** The last engine whose saved work does not name the revision of its lab or starting cluster. */
+/**
+ * An engine is a numbered version of the simulation. Work saved with this one or an earlier one
+ * does not say which revision of its lab or starting cluster it was made with.
+ */
 export const LAST_UNREVISED_ENGINE = 15;

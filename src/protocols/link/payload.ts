@@ -3,6 +3,8 @@
 /** A payload is `VERSION.BASE64URL`. Version 1 is deflated JSON, and 2 is a coding made for commands. */
 const PAYLOAD_VERSION = 1;
 const COMMANDS_VERSION = 2;
+/** The link parameter that holds the user's actions. */
+const ACTIONS_PART = 'a';
 /** Gives null if the coder's code cannot be fetched. */
 const loadCommandCoder = () => import('./commandCoder').catch(() => null);
 /** Decompression stops at this size. Orrery never creates a larger link. */
@@ -49,8 +51,8 @@ export async function decodePayload(text: string, part: string): Promise<DecodeR
   if (match === null)
     return createProblem('truncated', part, 'the link is cut off or was never complete');
   const [, version, encoded = ''] = match;
-  // Only the actions, which are the part `a`, may use the coding for commands.
-  const usesCoder = Number(version) === COMMANDS_VERSION && part === 'a';
+  // Only the actions may use the coding for commands.
+  const usesCoder = Number(version) === COMMANDS_VERSION && part === ACTIONS_PART;
   const coder = usesCoder ? await loadCommandCoder() : null;
   if (usesCoder && coder === null)
     return createProblem('invalid', part, 'the code that reads it did not load; reload the page');
@@ -77,7 +79,7 @@ export async function decodePayload(text: string, part: string): Promise<DecodeR
   if (bytes === null) return createProblem('oversized', part, 'the link contains more than 5 MB');
   try {
     const json = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-    return isSafe(json)
+    return hasNoProtoKey(json)
       ? { value: JSON.parse(json) }
       : createProblem('tampered', part, 'the link contains a key that is not allowed');
   } catch {
@@ -85,8 +87,8 @@ export async function decodePayload(text: string, part: string): Promise<DecodeR
   }
 }
 
-/** Rejects `__proto__` keys, which could reach an object's prototype. */
-function isSafe(json: string): boolean {
+/** A `__proto__` key could reach an object's prototype. */
+function hasNoProtoKey(json: string): boolean {
   let safe = true;
   JSON.parse(json, (key, inner: unknown) => {
     if (key === '__proto__') safe = false;
