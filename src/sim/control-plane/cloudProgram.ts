@@ -14,7 +14,10 @@ import { Exit, fail, type Startup, startProgram } from './startup';
 
 const component = 'cloud-controller-manager';
 const SECURE_PORT = 10_258;
-/** The scheme of the nodes' provider IDs. */
+const PANIC_EXIT_CODE = 2;
+/** klog exits with this after a fatal line. */
+const FATAL_EXIT_CODE = 255;
+/** The only provider that is simulated. It is also the scheme of the nodes' provider IDs. */
 const PROVIDER_NAME = 'orrery';
 
 export const cloudProgram: Program<ControllersState> = {
@@ -27,7 +30,9 @@ function configure(startup: Startup<ControllersState>): Partial<ControllersState
   const flagChanges = state.hosting?.flagChanges;
   const commandLine = applyFlagChanges(flags, flagChanges ?? {});
   const values = parseCloudFlags(commandLine, release);
-  if (typeof values === 'string' && values.startsWith('panic')) throw new Exit(values, 2);
+  // A string in place of the values is the message with which the program exits.
+  if (typeof values === 'string' && values.startsWith('panic'))
+    throw new Exit(values, PANIC_EXIT_CODE);
   if (typeof values === 'string') fail(values);
   logSelfSignedCertificate(startup);
   const kubeconfig = getFlag('kubeconfig');
@@ -46,13 +51,13 @@ function configure(startup: Startup<ControllersState>): Partial<ControllersState
   if (provider !== PROVIDER_NAME)
     throw new Exit(
       `F main.go:84] Cloud provider could not be initialized: unknown cloud provider "${provider}"`,
-      255,
+      FATAL_EXIT_CODE,
     );
   const config = flags['cloud-config'];
   if (config && readFile(config) instanceof Error)
     throw new Exit(
       `F plugins.go:154] Couldn't open cloud provider configuration ${config}: &fs.PathError{Op:"open", Path:"${config}", Err:0x2}`,
-      255,
+      FATAL_EXIT_CODE,
     );
   const lease = getFlag('leader-elect-resource-name') || component;
   log(

@@ -7,7 +7,7 @@ import { formatStructured, formatUnhandled } from './klog';
 
 const REPLICA_SET = ['replica_set.go:587', 'sync "{key}" failed with {error}'] as const;
 
-/** The place and the text of the error that a controller reports after every failed sync. */
+/** By controller, the Go file and line, and the text, of the error after every failed sync. */
 const SYNC_ERRORS: Readonly<Record<string, readonly [place: string, template: string]>> = {
   replicaset: REPLICA_SET,
   replicationcontroller: REPLICA_SET,
@@ -30,7 +30,10 @@ const SYNC_ERRORS: Readonly<Record<string, readonly [place: string, template: st
   ],
 };
 
-/** These report an error only when they give up. Before that, they log this from the given --v on. */
+/**
+ * These controllers report an error only when they give up. While they retry, they log `message` if
+ * --v is at least `level`, with the object's key in `field`.
+ */
 const RETRY_MESSAGES: Readonly<
   Record<string, readonly [level: number, message: string, field: string]>
 > = {
@@ -47,6 +50,7 @@ function describeFailedSync(
   const err = String(error);
   if (name === 'node-route')
     return `E route_controller.go:118] Couldn't reconcile node routes: ${err}`;
+  // A controller without a row gets a file name that is made from its own, and the bare error.
   const [place = `${name.replaceAll('-', '_')}_controller.go:1`, template = '{error}'] =
     getOwn(SYNC_ERRORS, name) ?? [];
   const retry = getOwn(RETRY_MESSAGES, name);

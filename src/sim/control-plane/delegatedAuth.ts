@@ -34,7 +34,7 @@ export const DEFAULT_DELEGATION: Delegation = {
 
 export const getPathname = ({ path }: ProbeRequest) => path.replace(/\?.*/s, '');
 
-/** Returns null if the caller may get the path. */
+/** Returns the reply that refuses the request, or null if the caller may get the path. */
 export function denyCaller(request: ProbeRequest, context: PortContext): Reply | null {
   const delegation = context.state.hosting?.delegation ?? DEFAULT_DELEGATION;
   const path = getPathname(request);
@@ -88,7 +88,10 @@ function identifyCaller(
   return state ? authenticateToken({ state, now }, client.token, [TOKEN_ISSUER]).user : null;
 }
 
-/** The client CAs that the API servers publish. Stands for the ConfigMap extension-apiserver-authentication, which the program has cached. */
+/**
+ * The client CAs that the API servers publish. A real program reads them from its cached copy of
+ * the ConfigMap extension-apiserver-authentication.
+ */
 function listPublishedAuthorities({ state: { connection }, entities }: PortContext) {
   return (connection.endpoint ?? connection).servers.flatMap(
     (id) =>
@@ -96,13 +99,14 @@ function listPublishedAuthorities({ state: { connection }, entities }: PortConte
   );
 }
 
+/** The API server that would answer the program's TokenReviews and SubjectAccessReviews. */
 function findReviewer({ state, entities }: PortContext): ApiServerState | undefined {
   return state.connection.connectedServers
     .map((id) => entities.get(id)?.state as ApiServerState)
     .find(({ status, isServing }) => status === 'running' && isServing);
 }
 
-/** endpoints/handlers/responsewriters/errors.go, InternalError. */
+/** The reply while no API server answers (responsewriters/errors.go, InternalError). */
 function describeFailedReview({ path }: ProbeRequest, { state }: PortContext): Reply {
   const { host = '', address = host, port = 6443 } = state.connection.endpoint ?? {};
   const url = `https://${host}:${port}/apis/authorization.k8s.io/v1/subjectaccessreviews?timeout=10s`;

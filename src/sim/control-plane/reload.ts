@@ -7,7 +7,10 @@ import { readKeyPairFiles } from './serving';
 import { type KubeComponent, type Startup, startProgram } from './startup';
 import type { Hosting } from './types';
 
-/** `configure` returns the fields of the entity's state as the files are now. */
+/**
+ * Runs `configure` on the files as they are now. Returns its log, and those of its settings that
+ * differ from the running program's state.
+ */
 export function reloadProgram<State>(
   component: KubeComponent,
   launch: ProgramLaunch<State>,

@@ -7,12 +7,12 @@ import { DEFAULT_VERSION, parseVersion } from '../kube/release';
 import { type FlagTable, getFlagTable, type ProgramName } from './flags/flagTables';
 import { parseArguments } from './flags/parseArguments';
 
-const listPlugins = (areOptional: boolean) =>
+const listPlugins = ({ areOptional }: { readonly areOptional: boolean }) =>
   ADMISSION_PLUGINS.flatMap(({ name, isOptional = false }) =>
     isOptional === areOptional ? name : [],
   ).join(', ');
 
-/** The flags of a first start, with their defaults. */
+/** Help texts for the flags that a user needs to start the programs by hand. */
 const FLAG_EXPLANATIONS: Readonly<Record<string, string>> = {
   'advertise-address': 'The IP address at which the cluster reaches the server.',
   'advertise-client-urls': 'The URLs that the member announces to clients.',
@@ -26,7 +26,7 @@ const FLAG_EXPLANATIONS: Readonly<Record<string, string>> = {
     "The controllers to run: '*' for the default ones, NAME to add one, -NAME to leave one out. (default [*])",
   'cors-allowed-origins': 'Regular expressions for the web origins that may read responses.',
   'data-dir': 'The folder of its data. (default NAME.etcd)',
-  'enable-admission-plugins': `Admission plugins to add to the default ones: ${listPlugins(false)}. The others are ${listPlugins(true)}.`,
+  'enable-admission-plugins': `Admission plugins to add to the default ones: ${listPlugins({ areOptional: false })}. The others are ${listPlugins({ areOptional: true })}.`,
   'etcd-servers': 'The URLs of etcd, with commas between them. Required.',
   kubeconfig: 'The file that names the API server and the credentials.',
   'leader-elect': 'Work only while holding a Lease. (default true)',
@@ -69,7 +69,10 @@ function formatHelp(program: ProgramName, table: FlagTable): string[] {
   ];
 }
 
-/** Returns null if the arguments ask for neither. `version` is such as `v1.34.3`, or `3.6.5-0` for etcd. */
+/**
+ * Returns the lines for `--help` or `--version`, or null if the arguments ask for neither.
+ * `version` looks like `v1.34.3`, or `3.6.5-0` for etcd.
+ */
 export function answerInquiry(
   program: ProgramName,
   args: readonly string[],

@@ -15,10 +15,11 @@ export function reloadServer(startup: Startup<ApiServerState>): Partial<ApiServe
   const { state, readFile, getFlag } = startup;
   const { hosting } = state;
   if (hosting === undefined) return {};
-  const base = getDefaultCertificatePath(startup);
+  const defaultPath = getDefaultCertificatePath(startup);
+  // Without the two flags, the server uses the certificate that it has signed itself.
   const serving =
     readKeyPair(startup, 'tls-cert-file', 'tls-private-key-file') ??
-    readKeyPairFiles(readFile, `${base}.crt`, `${base}.key`);
+    readKeyPairFiles(readFile, `${defaultPath}.crt`, `${defaultPath}.key`);
   if (serving instanceof Error) {
     const err = `key failed with : ${serving.message}`;
     startup.log(formatStructured('E dynamic_serving_content.go:221', 'Unhandled Error', { err }));
