@@ -1,4 +1,4 @@
-/** The manifests that stand for Flannel, Calico and the like, and for metrics-server. */
+/** Simplified manifests that answer the download URLs of pod networks and of metrics-server. */
 
 import { AUTOSCALER_EXAMPLE_MANIFEST, AUTOSCALER_EXAMPLE_URL } from './autoscalerExample';
 
@@ -121,7 +121,7 @@ const METRICS_SERVER_URL =
 /** What answers a URL in place of the real file. */
 export interface StandIn {
   readonly text: string;
-  /** What the user must know of the exchange. */
+  /** Tells the user that this is not the real file. */
   readonly notice: string;
 }
 

@@ -1,4 +1,4 @@
-/** The notes with which `init`, `join` and `reset` say how far they have come. */
+/** The progress that `kubeadm init`, `join` and `reset` record in the trace, for the page to show. */
 
 export type KubeadmStep =
   | 'checked'

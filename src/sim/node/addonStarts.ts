@@ -15,7 +15,7 @@ import { appendLog, getContainerSpec, settleEnd, toOutput } from '../kubelet/run
 import type { KubeletState, RuntimeContainer } from '../kubelet/types';
 import { getSystem, hasLatestLineCorrection, type MachineContext, updateSystem } from './context';
 import { findHandshakeError } from './servingCertificate';
-import { accepts } from './sockets';
+import { accepts, KUBELET_PORT } from './sockets';
 import type { Socket } from './types';
 
 const METRICS_SERVER_IMAGE = /(^|\/)metrics-server(-amd64)?([:@]|$)/;
@@ -27,6 +27,7 @@ function hasFlag(container: RuntimeContainer, flag: string): boolean {
   return [...command, ...args].some((arg) => arg === flag || arg === `${flag}=true`);
 }
 
+/** Runs the start-up of each add-on container that this event has started. */
 export function followAddonStarts(ctx: MachineContext, before: KubeletState): void {
   for (const { uid, containers } of ctx.state.machine.pods.values())
     for (const container of containers) {
@@ -39,7 +40,8 @@ export function followAddonStarts(ctx: MachineContext, before: KubeletState): vo
 
 function printLines(ctx: MachineContext, uid: string, id: string, lines: readonly string[]): void {
   const stamped = lines.map((line) => stampLine(line, ctx.state.epoch + ctx.now));
-  changePod(ctx, uid, (run) => appendLog(run, id, ctx.now, toOutput('stderr', stamped)), true);
+  const isSyncing = true;
+  changePod(ctx, uid, (run) => appendLog(run, id, ctx.now, toOutput('stderr', stamped)), isSyncing);
 }
 
 /** Flannel takes its subnet from the Node. Its CNI configuration is in place before it fails. */
@@ -60,6 +62,7 @@ function startAgent(ctx: MachineContext, uid: string, container: RuntimeContaine
   );
 }
 
+/** Remembers a metrics-server that verifies the kubelets' certificates, and lets it try them. */
 function startMetricsServer(ctx: MachineContext, uid: string, container: RuntimeContainer): void {
   if (
     hasFlag(container, '--kubelet-insecure-tls') ||
@@ -84,7 +87,7 @@ function refusesConnections({ os, address }: KubeletState): boolean {
 function verifyKubelet({ now }: MachineContext, state: KubeletState): string | null {
   const { os, address: host, epoch } = state;
   if (os?.kubelet === undefined || refusesConnections(state))
-    return `dial tcp ${host}:10250: connect: connection refused`;
+    return `dial tcp ${host}:${KUBELET_PORT}: connect: connection refused`;
   const authorities = parseCertificates(os.kubelet.clientAuthority);
   return findHandshakeError(os.kubelet, { authorities, host, now: epoch + now });
 }
@@ -94,7 +97,7 @@ function tryScrapes(ctx: MachineContext, uid: string, id: string): boolean {
   const kubelets = listHosts(ctx.entities).filter(({ node }) => node.isRegistered);
   const failures = kubelets.flatMap((state) => {
     const error = verifyKubelet(ctx, state);
-    const err = `Get "https://${state.address}:10250/metrics/resource": ${error}`;
+    const err = `Get "https://${state.address}:${KUBELET_PORT}/metrics/resource": ${error}`;
     const values = { err, node: getNodeName(state) };
     return error ? formatStructured('E scraper.go:149', 'Failed to scrape node', values) : [];
   });
@@ -102,7 +105,7 @@ function tryScrapes(ctx: MachineContext, uid: string, id: string): boolean {
   return failures.length < kubelets.length;
 }
 
-/** metrics-server is ready once it has metrics. */
+/** Fails the readiness probe of a metrics-server that can scrape no kubelet. */
 export function answerScraperProbe(ctx: MachineContext, body: ProbeTimerBody): ProbeTimerBody {
   const { uid, container: name, probe } = body;
   const isScraper = getSystem(ctx).verifyingScrapers?.some(
@@ -113,7 +116,10 @@ export function answerScraperProbe(ctx: MachineContext, body: ProbeTimerBody): P
   return { ...body, failure: 'HTTP probe failed with statuscode: 500' };
 }
 
-/** The API server scrapes in the add-on's place, so the kubelet leaves out what the add-on would. */
+/**
+ * In the simulation, the API server collects metrics in place of metrics-server. Returns whether the
+ * real one would fail to scrape this kubelet, which then sends no metrics.
+ */
 export function isScrapeRefused(ctx: MachineContext): boolean {
   const isUnreachable = refusesConnections(ctx.state) || getSystem(ctx).kubelet?.awaitsCertificate;
   if (isUnreachable && hasLatestLineCorrection(ctx, 'addonsNeedMachines')) return true;

@@ -20,7 +20,7 @@ ff02::1 ip6-allnodes
 ff02::2 ip6-allrouters
 `;
 
-/** On real machines, whoever has provisioned them knows their addresses. */
+/** The login message lists the addresses, which a user of real machines would already know. */
 function formatMotd(machines: readonly MachineSpec[]): string {
   const rows = machines.map(({ name, address }) => `  ${address.padEnd(12)}${name}\n`);
   return `These machines are simulated by Orrery, and root can log in to each:\n${rows.join('')}`;

@@ -11,6 +11,7 @@ import { reloadDaemon } from './daemons';
 import { SERVING_RELOAD_MINOR } from './servingCertificate';
 import { parseComponentId } from './topology';
 
+/** A link counts too, since it may now lead to another certificate. */
 const mayBePem = (entry: FileEntry | null | undefined) =>
   entry?.kind === 'link' || entry?.text?.includes('-----BEGIN ') === true;
 
@@ -22,13 +23,13 @@ export function followCertificates(ctx: MachineContext, before: FileTree): void 
   const { containers, daemons } = getSystem(ctx);
   for (const watched of containers)
     if (parseComponentId(watched.entity) && !watched.isStopping) reloadContainer(ctx, watched);
-  // The entity of one that has just started does not have its settings yet.
+  // A daemon that has started in this very event has no settings to reload yet.
   for (const daemon of daemons)
     if (parseComponentId(daemon.entity) && !daemon.hasEnded && daemon.startedAt < ctx.now)
       reloadDaemon(ctx, daemon);
 }
 
-/** The kubelet's own client certificate changes only by rotation. */
+/** Reloads the client CA and the serving certificate. The client certificate changes only by rotation. */
 function reloadKubelet(ctx: MachineContext): void {
   const { kubelet } = getSystem(ctx);
   if (kubelet?.watchedPaths === undefined) return;

@@ -4,6 +4,7 @@ import type { FileTree } from '../shell/types';
 
 export const CNI_FOLDER = '/etc/cni/net.d';
 
+/** What the agent of the modeled pod network writes as it starts. */
 export const AGENT_FILES: FileTree = {
   [`${CNI_FOLDER}/10-pod-network.conflist`]: {
     kind: 'file',
@@ -26,7 +27,7 @@ interface NetworkConfig {
   readonly podRange: string;
   /** The programs that the runtime calls for each pod, including the one that assigns addresses. */
   readonly plugins: readonly string[];
-  /** It is the agent's, and not a plugin that connects only the pods of one machine. */
+  /** It is the modeled pod network, which spans machines. Other plugins connect only local pods. */
   readonly isModeled: boolean;
   /** A pod's packets leave with the machine's address. */
   readonly masquerades: boolean;

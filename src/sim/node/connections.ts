@@ -22,7 +22,7 @@ import { LOOPBACK } from './sockets';
 /** A machine at one instant. */
 export type MachineSnapshot = Pick<MachineContext, 'state' | 'cluster' | 'entities' | 'now'>;
 
-/** The container runtime answers for these. */
+/** An ordinary container, as opposed to a system program. The container runtime answers for it. */
 export function isWorkload({ process }: Acceptor): boolean {
   return process.owner.kind === 'container' && process.entity === '';
 }
@@ -47,19 +47,21 @@ export function getProgramContext(
   };
 }
 
-/** The body is absent if it is the usual one for the status. */
+/** Sends a process a probe or a request. The body is absent if it is the usual one for the status. */
 export function askProcess(
   machine: MachineSnapshot,
   { process, socket }: Acceptor,
   request: ProbeRequest,
 ): readonly [answer: ProbeAnswer, body?: string | undefined] {
   const { entity, owner, isFrozen } = process;
+  // A TCP probe has no path, and needs only an open port.
   if (request.path === '') return [200];
   if (isFrozen) return ['timeout'];
   if (request.isTls && !socket.isTls)
     return [{ error: 'http: server gave HTTP response to HTTPS client' }];
   if (!request.isTls && socket.isTls)
     return [400, 'Client sent an HTTP request to an HTTPS server.\n'];
+  // The only system process with a port is sshd.
   if (owner.kind === 'system') return [{ error: 'malformed HTTP response' }];
   if (entity.startsWith('kubelet/')) return askKubelet(machine.state, request);
   const program = findProgram(entity);
@@ -89,6 +91,12 @@ function askKubelet(
   return [200, `${JSON.stringify({ kind: 'PodList', apiVersion: 'v1', metadata: {}, items })}\n`];
 }
 
+/** curl's exit codes. */
+const CURL_UNSUPPORTED_PROTOCOL = 1;
+const CURL_SSL_CONNECT_ERROR = 35;
+const CURL_GOT_NOTHING = 52;
+const CURL_RECV_ERROR = 56;
+
 /** `code` and `message` are curl's. */
 const failTransfer = (code: number, message: string): NetworkReply => ({
   kind: 'refused',
@@ -107,8 +115,12 @@ export function replyToClient(
   const name = getBaseName(process.argv[0] ?? '');
   if (process.isFrozen) return { kind: 'timeout' };
   if (isTls && !socket.isTls)
-    return failTransfer(35, 'TLS connect error: error:0A00010B:SSL routines::wrong version number');
-  if (name === 'sshd') return failTransfer(1, 'Received HTTP/0.9 when not allowed');
+    return failTransfer(
+      CURL_SSL_CONNECT_ERROR,
+      'TLS connect error: error:0A00010B:SSL routines::wrong version number',
+    );
+  if (name === 'sshd')
+    return failTransfer(CURL_UNSUPPORTED_PROTOCOL, 'Received HTTP/0.9 when not allowed');
   if (name === 'etcd' && socket.isTls) {
     const failure = shakeHandsWithEtcd(machine, process, request);
     if (failure !== null) return failure;
@@ -147,7 +159,7 @@ function shakeHandsWithEtcd(
   { entity }: HostProcess,
   { host, port, isTls, client }: ConnectionRequest & { readonly kind: 'http' },
 ): NetworkReply | null {
-  if (!isTls) return failTransfer(52, 'Empty reply from server');
+  if (!isTls) return failTransfer(CURL_GOT_NOTHING, 'Empty reply from server');
   const listener = (entities.get(entity)?.state as MemberState | undefined)?.config.listener;
   if (client === undefined || !listener)
     return {
@@ -168,7 +180,10 @@ function shakeHandsWithEtcd(
   if (error === '') return null;
   return error.includes('x509')
     ? rejectCertificate(error, host)
-    : failTransfer(56, `OpenSSL SSL_read: tlsv13 alert ${error.replace(/.*tls: /, '')}`);
+    : failTransfer(
+        CURL_RECV_ERROR,
+        `OpenSSL SSL_read: tlsv13 alert ${error.replace(/.*tls: /, '')}`,
+      );
 }
 
 /** Handles a connection that has come over the network. */
@@ -178,7 +193,7 @@ export function acceptConnection(ctx: MachineContext, body: PodRequest): void {
   const isForMachine = arrived.host === state.address;
   const request = isForMachine && isLocal ? { ...arrived, host: LOOPBACK } : arrived;
   const acceptor = findAcceptor(ctx, request);
-  // A hostPort is a rule that forwards packets, and no socket.
+  // A connection to a pod's address or to a hostPort is forwarded, and has no socket on the machine.
   const isForwarded =
     !isForMachine ||
     request.port === 0 ||

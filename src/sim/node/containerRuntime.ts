@@ -44,7 +44,10 @@ const removeComments = (text: string): string =>
 const listOtherSettings = (text: string): string =>
   listSettings(text.replace(DISABLED_PLUGINS, '')).join();
 
-/** A second process waits for the lock on the first one's database (plugins/metadata/plugin.go). */
+/**
+ * Reads config.toml, of which only a disabled CRI plugin has an effect, and logs the start. A second
+ * containerd waits for the lock on the first one's database (plugins/metadata/plugin.go).
+ */
 export function startContainerd(ctx: MachineContext, daemon: Daemon): void {
   const file = getHostFiles(ctx.state)[CONTAINERD_CONFIG_PATH];
   const text = removeComments(file?.text ?? '');
@@ -53,10 +56,10 @@ export function startContainerd(ctx: MachineContext, daemon: Daemon): void {
   const settings = listOtherSettings(text);
   const hasOtherSettings =
     settings !== '' && settings !== listOtherSettings(removeComments(CONTAINERD_CONFIG));
-  const isChanged = disablesOtherPlugins || hasOtherSettings;
+  const hasIgnoredChanges = disablesOtherPlugins || hasOtherSettings;
   reportIgnored(ctx, 'containerd', [
     ...daemon.argv.slice(1).filter((arg) => arg.startsWith('-')),
-    ...(isChanged ? [`a change of ${CONTAINERD_CONFIG_PATH}`] : []),
+    ...(hasIgnoredChanges ? [`a change of ${CONTAINERD_CONFIG_PATH}`] : []),
   ]);
   const isSecond = getSystem(ctx).daemons.some(
     ({ program, pid, hasEnded }) => program === 'containerd' && pid !== daemon.pid && !hasEnded,

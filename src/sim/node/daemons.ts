@@ -35,11 +35,15 @@ import { isTaken } from './sockets';
 import { adoptStaticPods } from './staticPods';
 import type { Daemon, DaemonExit, DaemonLaunch, DaemonName, UnitName } from './types';
 
-/** A shell asks how its jobs have ended, so the latest records stay. */
+/** This many ended daemons are remembered, so that a shell can ask for their exit codes. */
 const MAX_ENDED_DAEMONS = 20;
 const UNSIMULATED_EXIT_CODE = 125;
+/** The Go runtime exits with this after a panic, and after SIGQUIT. */
+const GO_CRASH_EXIT_CODE = 2;
+/** A process that a signal ends exits with this plus the signal's number. */
+const SIGNAL_EXIT_BASE = 128;
 /** These shut down in order after TERM or INT, and exit with 0. The others die of the signal. */
-const GRACEFUL: readonly DaemonName[] = [
+const GRACEFUL_PROGRAMS: readonly DaemonName[] = [
   'kube-apiserver',
   'kube-scheduler',
   'kubelet',
@@ -72,6 +76,7 @@ export function startDaemon(ctx: MachineContext, launch: DaemonLaunch, onStarted
   const others = getSystem(ctx).daemons.filter((other) => other.pid !== pid);
   const forgotten = others.filter(({ hasEnded }) => hasEnded).slice(0, -MAX_ENDED_DAEMONS);
   updateSystem(ctx, { daemons: [...others.filter((other) => !forgotten.includes(other)), daemon] });
+  // A command such as `--version` prints its answer and starts no server.
   const answer =
     program === 'containerd'
       ? answerContainerd(ctx, argv.slice(1))
@@ -127,6 +132,7 @@ function startComponent(
   const entity = findFreeEntity(ctx, component);
   const launch = describeLaunch(ctx, daemon, entity || getTemplateEntity(ctx, component));
   const start = PROGRAMS[component].start(launch);
+  // Without settings, the program has failed as it started. Without an entity, it cannot be simulated.
   if (!('settings' in start)) {
     recordStarter(ctx, entity, daemon);
     applyDaemonOutput(ctx, daemon, start);
@@ -168,7 +174,8 @@ function startKubelet(ctx: MachineContext, daemon: Daemon, onStarted?: () => voi
     printKubeletLine(ctx, formatStructured(`E ${place}`, message, { err: error }), daemon);
     endDaemon(ctx, daemon, { code: 1, log: [], error });
   };
-  if (err?.startsWith(PANIC)) endDaemon(ctx, daemon, { code: 2, log: [err], error: err });
+  if (err?.startsWith(PANIC))
+    endDaemon(ctx, daemon, { code: GO_CRASH_EXIT_CODE, log: [err], error: err });
   else if (err !== null) fail('run.go:72', 'command failed', err);
   else if (listenError) fail('server.go:202', 'Failed to listen and serve', listenError);
   else if (clash)
@@ -193,7 +200,7 @@ function startKubelet(ctx: MachineContext, daemon: Daemon, onStarted?: () => voi
   }
 }
 
-/** Only the earliest exit counts. */
+/** Applies a program's sockets, log, files and exit. Of several exits, only the earliest counts. */
 export function applyDaemonOutput(ctx: MachineContext, daemon: Daemon, output: ProgramOutput) {
   const { pid, program } = daemon;
   const { sockets, ignored = [], log = [], exit } = output;
@@ -224,7 +231,7 @@ function endDaemon(ctx: MachineContext, { pid }: Daemon, exit: Omit<DaemonExit, 
   const daemon = findDaemon(ctx, pid) as Daemon;
   const { program, entity, owner } = daemon;
   const { code: exitCode, error = '', unsimulated, signal } = exit;
-  // The kubelet's KILL is the loss of its machine's power.
+  // The kubelet always gets TERM, because its entity takes KILL as the machine losing power.
   if (entity === ctx.self) {
     if (ctx.state.status !== 'stopped') passToKubelet(ctx, { type: 'STOP', signal: 'TERM' });
   } else if (entity !== '')
@@ -245,8 +252,9 @@ export function signalDaemon(ctx: MachineContext, pid: number, signal: Signal): 
   const daemon = findDaemon(ctx, pid);
   if (daemon === undefined || daemon.hasEnded || signal.startsWith('USR')) return;
   if (signal === 'HUP' && daemon.owner.kind === 'shell' && daemon.owner.ignoresHangup) return;
-  if (signal === 'QUIT') endDaemon(ctx, daemon, { code: 2, log: ['SIGQUIT: quit'] });
-  else if (GRACEFUL.includes(daemon.program) && (signal === 'TERM' || signal === 'INT'))
+  if (signal === 'QUIT')
+    endDaemon(ctx, daemon, { code: GO_CRASH_EXIT_CODE, log: ['SIGQUIT: quit'] });
+  else if (GRACEFUL_PROGRAMS.includes(daemon.program) && (signal === 'TERM' || signal === 'INT'))
     endDaemon(ctx, daemon, { code: 0, log: [] });
-  else endDaemon(ctx, daemon, { code: 128 + SIGNALS[signal], log: [], signal });
+  else endDaemon(ctx, daemon, { code: SIGNAL_EXIT_BASE + SIGNALS[signal], log: [], signal });
 }

@@ -1,4 +1,7 @@
-/** Lends the entities of a machine to the processes that start there, whatever has started them. */
+/**
+ * An entity is the simulation's actor for one program, such as a scheduler, and all exist from time 0.
+ * These functions assign an idle one to a process that a pod, a shell or systemd starts.
+ */
 
 import type { EntityId } from '../kernel/types';
 import type { KubeletState } from '../kubelet/types';
@@ -7,9 +10,9 @@ import { listExtraSchedulers } from './extraSchedulers';
 import { getComponentId } from './topology';
 import type { ComponentName, Daemon, Starter, WatchedContainer } from './types';
 
-type Lendable = ComponentName | 'kube-proxy';
+type AssignableProgram = ComponentName | 'kube-proxy';
 
-const getOwnEntity = (program: Lendable, node: string): EntityId =>
+const getOwnEntity = (program: AssignableProgram, node: string): EntityId =>
   program === 'kube-proxy' ? `${program}/${node}` : getComponentId(program, node);
 
 /** The process whose program an entity runs now. */
@@ -29,7 +32,7 @@ export function findRunner(
 /** Returns '' if all are in use. A scheduler in an ordinary pod leaves the machine's own entity free. */
 export function findFreeEntity(
   ctx: MachineContext,
-  component: Lendable,
+  component: AssignableProgram,
   isInPod = false,
 ): EntityId {
   const { name } = getSystem(ctx);
@@ -41,8 +44,8 @@ export function findFreeEntity(
   return candidates.find((id) => ctx.entities.get(id) && !findRunner(ctx, id)) ?? '';
 }
 
-/** A program without an entity can still fail as it starts. It reads the state of another of its kind. */
-export function getTemplateEntity(ctx: MachineContext, component: Lendable): EntityId {
+/** An entity of the same kind, whose state lets a program without its own one check its flags. */
+export function getTemplateEntity(ctx: MachineContext, component: AssignableProgram): EntityId {
   const local = getOwnEntity(component, getSystem(ctx).name);
   if (ctx.entities.get(local)) return local;
   const kindPrefix = local.slice(0, local.indexOf('/') + 1);
@@ -54,6 +57,7 @@ function getStarter(runner: Daemon | WatchedContainer): Starter {
   return runner.file === '' ? 'pod' : 'staticPod';
 }
 
+/** Remembers what has last started an entity's program. */
 export function recordStarter(
   ctx: MachineContext,
   id: EntityId,

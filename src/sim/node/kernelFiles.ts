@@ -26,7 +26,7 @@ export const MODULE_SIZES: ReadonlyMap<string, number> = new Map(
   }),
 );
 
-const PARAMETERS = {
+const DEFAULT_PARAMETERS = {
   'fs.inotify.max_user_instances': '128',
   'fs.inotify.max_user_watches': '30000',
   'net.ipv4.ip_forward': '0',
@@ -82,7 +82,7 @@ export const readHostName = (files: FileTree): string => files[HOST_NAME_PATH]?.
 const listColumns = (text?: string): string[][] =>
   listSettings(text).map((line) => line.split(/\s+/));
 
-/** The swap areas that are on. */
+/** The swap areas that are on. The file's first line is a heading. */
 export function listSwaps(files: FileTree): string[] {
   return listColumns(files[SWAPS_PATH]?.text)
     .slice(1)
@@ -96,6 +96,7 @@ export function listFstabSwaps(files: FileTree): string[] {
   );
 }
 
+/** The /proc/swaps of a kernel that has exactly these swap areas on. */
 export function withSwaps(names: readonly string[]): FileTree {
   const rows = [...new Set(names)].map(
     (name) => `${name.padEnd(39)} file\t\t${SWAP_BYTES / 1_024}\t\t0\t\t-2\n`,
@@ -132,7 +133,7 @@ export function bootKernel(files: FileTree): FileChanges {
       [...wanted].filter((name) => MODULE_SIZES.has(name)),
     ),
   };
-  for (const [name, value] of Object.entries(PARAMETERS))
+  for (const [name, value] of Object.entries(DEFAULT_PARAMETERS))
     changes[getParameterPath(name)] = toFile(`${value}\n`);
   for (const setting of read(listSysctlFiles(files))) {
     // A leading minus only silences an error.
@@ -145,6 +146,7 @@ export function bootKernel(files: FileTree): FileChanges {
   return changes;
 }
 
+/** The settings that the installation guide of kubeadm asks for. */
 const PREPARATION: FileTree = {
   '/etc/fstab': toFile('/dev/sda1\t/\text4\tdefaults\t0\t1\n'),
   '/etc/modules-load.d/k8s.conf': toFile('overlay\nbr_netfilter\n'),

@@ -31,7 +31,10 @@ export function admitKubeletRequest(ctx: MachineContext, request: KubeletRequest
   else passToKubelet(ctx, request);
 }
 
-/** The API server checks the kubelet's certificate only with --kubelet-certificate-authority. */
+/**
+ * Returns why the TLS handshake fails, or null. The API server checks the kubelet's certificate only
+ * with --kubelet-certificate-authority.
+ */
 function shakeHands(
   ctx: MachineContext,
   kubelet: KubeletSettings,
@@ -48,7 +51,7 @@ function shakeHands(
   });
 }
 
-/** A certificate that fails is refused, even if anonymous requests are not. */
+/** Returns null for 401. A bad certificate is refused even if anonymous requests are allowed. */
 function authenticate(
   { state, entities, event, now }: MachineContext,
   { clientAuthority, anonymousStatus }: KubeletSettings,

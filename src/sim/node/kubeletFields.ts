@@ -59,8 +59,12 @@ export const SIMPLE_FIELDS = Object.entries(FIELDS_BY_TYPE).flatMap(([type, entr
   }),
 );
 
+/** How much of a file an error quotes. */
+const MAX_QUOTED_CHARS = 2_000;
+
 const OUTPUT_OPTIONS = { splitStream: 'bool', infoBufferSize: 'any' };
 
+/** The Go struct against which the file is decoded. `$` is a struct's name, as errors print it. */
 const SHAPE: Shape = {
   $: 'KubeletConfiguration',
   ...Object.fromEntries(
@@ -112,7 +116,7 @@ const SHAPE: Shape = {
 
 export interface KubeletFile {
   readonly fields: Fields;
-  /** Their paths. The kubelet logs them, and starts. */
+  /** The paths of fields that the kubelet does not know. It logs them, and still starts. */
   readonly unknownFields: readonly string[];
   /** The first field of a wrong type. `fields` then has the top-level ones that are right. */
   readonly typeError?: string;
@@ -127,7 +131,7 @@ export const decodeKubeletFile = memoizeByText((text): KubeletFile | Error => {
   const { apiVersion, kind } = named;
   if (!kind || !apiVersion)
     return new Error(
-      `Object '${kind ? 'apiVersion' : 'Kind'}' is missing in '${text.slice(0, 2_000)}'`,
+      `Object '${kind ? 'apiVersion' : 'Kind'}' is missing in '${text.slice(0, MAX_QUOTED_CHARS)}'`,
     );
   if (kind !== 'KubeletConfiguration' || apiVersion !== 'kubelet.config.k8s.io/v1beta1')
     return new Error(

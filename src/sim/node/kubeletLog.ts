@@ -7,7 +7,7 @@ import { getNodeName, isFirstBoot } from '../kubelet/kubeletContext';
 import type { KubeletState } from '../kubelet/types';
 import { addNotice, logKubelet, type MachineContext, printKubeletLine } from './context';
 
-/** The place and the message for a failed request, by its purpose. */
+/** By a failed request's purpose, klog's severity with the Go file and line, and the message. */
 const REQUEST_FAILURES: Readonly<Record<string, readonly [head: string, message: string]>> = {
   NODE_REGISTERED: ['E kubelet_node_status.go:107', 'Unable to register node with API server'],
   NODE_REPORTED: ['E kubelet_node_status.go:486', 'Error updating node status, will retry'],
@@ -17,6 +17,7 @@ const REQUEST_FAILURES: Readonly<Record<string, readonly [head: string, message:
   STATUS_WRITTEN: ['E status_manager.go:1041', 'Failed to update status for pod'],
 };
 
+/** Turns a note, which is the simulation's record of a decision, into the real kubelet's log line. */
 export function logNote(
   ctx: MachineContext,
   { reason, data }: Extract<Effect, { kind: 'note' }>,

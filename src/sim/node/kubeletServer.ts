@@ -21,7 +21,7 @@ export interface ServerInput {
 
 type ServerSettings = Pick<KubeletSettings, 'sockets' | 'listenError' | 'refusesDebugging'>;
 
-/** An Error ends the kubelet before it tries to listen. */
+/** Returns an Error if the kubelet exits before it tries to listen. */
 export function configureServer(
   input: ServerInput,
   requested: readonly Socket[],
@@ -46,11 +46,17 @@ function findBindError({ address, port, isTls }: Socket, machineAddress: string)
   // The server parses its address as an IP address, and prints a failure as <nil>.
   if (isTls && !isIPv4(address) && !address.includes(':'))
     return 'listen tcp: lookup <nil>: no such host';
-  const isOwn = [ANY_ADDRESS, '::1', machineAddress].includes(address) || isLoopback(address);
-  return isOwn ? null : `listen tcp ${address}:${port}: bind: cannot assign requested address`;
+  const isLocalAddress =
+    [ANY_ADDRESS, '::1', machineAddress].includes(address) || isLoopback(address);
+  return isLocalAddress
+    ? null
+    : `listen tcp ${address}:${port}: bind: cannot assign requested address`;
 }
 
-/** Returns a string if the kubelet reads the files only when it listens. */
+/**
+ * Returns null if the serving certificate is usable. Otherwise returns an Error if the kubelet finds
+ * out as it starts, or the message alone if it finds out only when it listens.
+ */
 function checkKeyPair(input: ServerInput): Error | string | null {
   const { fields, keyPairPaths, readFile, minor } = input;
   if (fields.serverTLSBootstrap === true) return null;

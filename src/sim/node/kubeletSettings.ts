@@ -1,9 +1,11 @@
-/** The kubelet's name, ports, DNS settings and marks. A flag overrides the field of the same meaning. */
+/** The kubelet's name, ports, DNS, labels and taints. A flag overrides the field of the same meaning. */
 
 import { isIPv4, parseBool } from '../apiserver/flags';
 import type { Taint } from '../kube/types';
-import { ANY_ADDRESS, LOOPBACK } from './sockets';
+import { ANY_ADDRESS, KUBELET_PORT, LOOPBACK } from './sockets';
 import type { KubeletSettings } from './types';
+
+const DEFAULT_HEALTH_PORT = 10_248;
 
 export interface SettingFields {
   readonly authentication?: {
@@ -49,9 +51,9 @@ export function readKubeletSettings(
     );
   // No role grants anything to an anonymous caller.
   const statusIfAuthenticated = mode === 'Webhook' ? 403 : 200;
-  const healthPort = Number(flags['healthz-port'] ?? file.healthzPort ?? 10_248);
+  const healthPort = Number(flags['healthz-port'] ?? file.healthzPort ?? DEFAULT_HEALTH_PORT);
   const address = flags.address ?? (file.address || ANY_ADDRESS);
-  const serverPort = Number(flags.port ?? file.port ?? 10_250);
+  const serverPort = Number(flags.port ?? file.port ?? KUBELET_PORT);
   const sockets = [
     {
       address: flags['healthz-bind-address'] ?? (file.healthzBindAddress || LOOPBACK),
@@ -66,6 +68,7 @@ export function readKubeletSettings(
     providerId: flags['provider-id'] ?? file.providerID ?? '',
     asksAuthorizer: mode === 'Webhook',
     isStandalone,
+    // Port 0 turns a listener off.
     sockets: sockets.filter(({ port }) => port > 0),
     healthPort,
     clientAuthority,
@@ -81,7 +84,7 @@ export function readKubeletSettings(
 
 export function readNodeLabels(flags: Readonly<Record<string, string>>): Record<string, string> {
   const pairs = flags['node-labels']?.split(',').filter(Boolean) ?? [];
-  // The added sign gives a bare key the empty value.
+  // The added `=` gives a bare key the empty value.
   return Object.fromEntries(pairs.map((pair) => `${pair}=`.split('=', 2)));
 }
 

@@ -14,6 +14,7 @@ import { checkLabelValue, checkQualifiedName } from '../kube/nameRules';
 import type { Taint } from '../kube/types';
 import { type Fields, type Flags, SIMPLE_FIELDS } from './kubeletFields';
 import { readNodeLabels } from './kubeletSettings';
+import { MAX_PORT } from './sockets';
 
 export interface KubeletInput {
   /** With the defaults and the flags. */
@@ -28,6 +29,13 @@ type Problems = readonly (string | false | undefined)[];
 
 /** The release whose defaults for gates are known. A later one may have turned any of them on. */
 const RECORDED_MINOR = 34;
+
+const MIN_CFS_PERIOD_MICROS = 1_000;
+const DEFAULT_CFS_PERIOD_MICROS = 100_000;
+/** A pod's user namespace gets whole blocks of this many IDs. */
+const USER_ID_BLOCK = 65_536;
+const MAX_RESTART_PERIOD_SECONDS = 300;
+const MAX_SAMPLES_PER_MILLION = 1_000_000;
 
 const quote = JSON.stringify;
 const toMicros = (value: unknown): Micros => Number(parseGoDuration(`${value ?? 0}`));
@@ -117,7 +125,7 @@ interface Range {
 const RANGES: readonly Range[] = [
   { field: 'eventBurst' },
   { field: 'eventRecordQPS' },
-  { field: 'healthzPort', min: 1, max: 65_535, allowsZero: true },
+  { field: 'healthzPort', min: 1, max: MAX_PORT, allowsZero: true },
   { field: 'imageGCHighThresholdPercent', max: 100 },
   { field: 'imageGCLowThresholdPercent', max: 100 },
   { field: 'iptablesDropBit', max: 31 },
@@ -128,8 +136,8 @@ const RANGES: readonly Range[] = [
   { field: 'maxPods' },
   { field: 'oomScoreAdj', min: -1_000, max: 1_000 },
   { field: 'podsPerCore' },
-  { field: 'port', min: 1, max: 65_535 },
-  { field: 'readOnlyPort', max: 65_535 },
+  { field: 'port', min: 1, max: MAX_PORT },
+  { field: 'readOnlyPort', max: MAX_PORT },
   { field: 'registryBurst' },
   { field: 'registryPullQPS' },
 ];
@@ -154,7 +162,7 @@ function checkImages(input: KubeletInput): Problems {
   const [low, high] = ['imageGCLowThresholdPercent', 'imageGCHighThresholdPercent'] as const;
   const [minAge, maxAge] = [toMicros(fields.imageMinimumGCAge), toMicros(fields.imageMaximumGCAge)];
   const pulls = Number(fields.maxParallelImagePulls ?? 1);
-  const isUnverified = isAlphaGateOff(input, 'KubeletEnsureSecretPulledImages');
+  const isVerificationOff = isAlphaGateOff(input, 'KubeletEnsureSecretPulledImages');
   return [
     Number(fields[low]) >= Number(fields[high]) &&
       `${nameSetting(low)} ${fields[low]} must be less than ${nameSetting(high)} ${fields[high]}`,
@@ -170,7 +178,7 @@ function checkImages(input: KubeletInput): Problems {
       'maxParallelImagePulls cannot be larger than 1 unless SerializeImagePulls (--serialize-image-pulls) is set to false',
     ...['imagePullCredentialsVerificationPolicy', 'preloadedImagesVerificationAllowlist'].map(
       (field) =>
-        isUnverified &&
+        isVerificationOff &&
         `${fields[field] ?? ''}` !== '' &&
         `\`${field}\` must not be set if KubeletEnsureSecretPulledImages feature gate is not enabled`,
     ),
@@ -192,11 +200,13 @@ function checkChoices(input: KubeletInput): Problems {
   const period = toMicros(fields.cpuCFSQuotaPeriod);
   const quota = `${nameSetting('cpuCFSQuotaPeriod')} {${formatGoDuration(period)}}`;
   const factor = Number(fields.memoryThrottlingFactor);
-  const { idsPerPod = 65_536 } = Object(fields.userNamespaces);
+  const { idsPerPod = USER_ID_BLOCK } = Object(fields.userNamespaces);
   return [
     isAlphaGateOff(input, 'CustomCPUCFSQuotaPeriod')
-      ? period !== SECOND / 10 && `${quota} requires feature gate CustomCPUCFSQuotaPeriod`
-      : (period < 1_000 || period > SECOND) && `${quota} must be between 1ms and 1sec, inclusive`,
+      ? period !== DEFAULT_CFS_PERIOD_MICROS &&
+        `${quota} requires feature gate CustomCPUCFSQuotaPeriod`
+      : (period < MIN_CFS_PERIOD_MICROS || period > SECOND) &&
+        `${quota} must be between 1ms and 1sec, inclusive`,
     fields.runOnce === true &&
       'runOnce (--runOnce) true, Runonce mode has been deprecated and should not be set',
     isNoneOf(policy, 'none best-effort restricted single-numa-node') &&
@@ -210,9 +220,9 @@ function checkChoices(input: KubeletInput): Problems {
       `option ${quote(hairpinMode)} specified for ${nameSetting('hairpinMode')}. Valid options are "none", "hairpin-veth" or "promiscuous-bridge"`,
     (factor <= 0 || factor > 1) &&
       `memoryThrottlingFactor ${factor} must be greater than 0 and less than or equal to 1.0`,
-    idsPerPod < 65_536
+    idsPerPod < USER_ID_BLOCK
       ? 'userNamespaces.idsPerPod must not be less than 65536'
-      : idsPerPod % 65_536 !== 0 && 'userNamespaces.idsPerPod must be a multiple of 65536',
+      : idsPerPod % USER_ID_BLOCK !== 0 && 'userNamespaces.idsPerPod must be a multiple of 65536',
   ];
 }
 
@@ -238,7 +248,7 @@ function checkShutdown(input: KubeletInput): Problems {
     isAlphaGateOff(input, 'KubeletCrashLoopBackOffMax')
       ? maxContainerRestartPeriod !== undefined &&
         'FeatureGate KubeletCrashLoopBackOffMax not enabled, CrashLoopBackOff.MaxContainerRestartPeriod must not be set'
-      : (restartSeconds < 1 || restartSeconds > 300) &&
+      : (restartSeconds < 1 || restartSeconds > MAX_RESTART_PERIOD_SECONDS) &&
         `CrashLoopBackOff.MaxContainerRestartPeriod (got: ${restartSeconds} seconds) must be set between 1s and 300s`,
   ];
 }
@@ -280,7 +290,7 @@ function checkReservations(fields: Fields): Problems {
   ];
 }
 
-/** k8s.io/utils/cpuset. */
+/** Returns the error of k8s.io/utils/cpuset for an item such as `3` or `0-3`, or false. */
 function checkCpuRange(range: string): string | false {
   const bounds = range.split(/-(.*)/, 2);
   const invalid = bounds.find((bound) => !/^[+-]?\d+$/.test(bound));
@@ -289,7 +299,7 @@ function checkCpuRange(range: string): string | false {
   return Number(first) > Number(last) && `invalid range ${quote(range)} (${first} > ${last})`;
 }
 
-/** These rules are component-base's, and have no prefix. */
+/** These rules are component-base's, whose messages do not begin with `invalid configuration`. */
 function checkDiagnostics({ fields, minor }: KubeletInput): Problems {
   const previous = `1.${minor - 1}`;
   const { samplingRatePerMillion: rate = 0 } = Object(fields.tracing);
@@ -298,7 +308,8 @@ function checkDiagnostics({ fields, minor }: KubeletInput): Problems {
     (fields.showHiddenMetricsForVersion || previous) !== previous &&
       `--show-hidden-metrics-for-version must be omitted or have the value '${previous}'. Only the previous minor version is allowed`,
     rate < 0 && `${invalidRate} must be positive`,
-    rate > 1_000_000 && `${invalidRate} per million must be less than or equal to one million`,
+    rate > MAX_SAMPLES_PER_MILLION &&
+      `${invalidRate} per million must be less than or equal to one million`,
   ];
 }
 

@@ -6,8 +6,8 @@ import { getComponentId, listControlPlaneNodes } from './topology';
 import type { ControlPlaneSpec } from './types';
 
 /**
- * Adds to the scenario's servers those that run on spares and have the same CA, as an administrator
- * would after `kubeadm join --control-plane`. A single server has no load balancer.
+ * Adds to the scenario's servers those on other machines that run with the same CA, as an
+ * administrator would after `kubeadm join --control-plane`. A single server has no load balancer.
  */
 export function withJoinedServers(
   servers: readonly EntityId[],
@@ -17,13 +17,13 @@ export function withJoinedServers(
   const read = (id: EntityId) => entities.get(id)?.state as ApiServerState | undefined;
   const getAuthority = (id: EntityId) => read(id)?.hosting?.certificate.issuerKeyId;
   const authorities = servers.flatMap((id) => getAuthority(id) ?? []);
-  const all = [...servers];
+  const backends = [...servers];
   for (const [id] of entities) {
     if (!id.startsWith('apiserver/') || servers.includes(id)) continue;
     if (read(id)?.status === 'running' && authorities.includes(getAuthority(id) ?? ''))
-      all.push(id);
+      backends.push(id);
   }
-  return all;
+  return backends;
 }
 
 /** The names of the machines behind the cluster's endpoint. */

@@ -25,6 +25,7 @@ function hasAgentStarted({ state, now }: MachineContext): boolean {
   );
 }
 
+/** Records which of the CNI plugins, the shim and runc are missing. */
 function followSandboxPrograms(ctx: MachineContext): void {
   const files = getHostFiles(ctx.state);
   updateSystem(ctx, {
@@ -46,6 +47,7 @@ function enableForwarding(ctx: MachineContext, before: KubeletState): void {
     writeHostFiles(ctx, { [IP_FORWARD_PATH]: { kind: 'file', text: '1\n' } });
 }
 
+/** After an event, updates the node's pod range and network readiness from its CNI files. */
 export function followNetworkConfig(ctx: MachineContext, before: KubeletState): void {
   if (!ctx.state.os?.wasEmpty || ctx.state.machine === before.machine) return;
   if (hasAgentStarted(ctx)) writeHostFiles(ctx, AGENT_FILES);

@@ -1,8 +1,11 @@
-/** etcdctl and etcdutl in a pod. They are the terminal's tools, whose code is fetched only if needed. */
+/**
+ * Connects a machine to the code that runs etcdctl and etcdutl in a pod (terminal/podEtcdTools.ts).
+ * That code is loaded only when needed, so it registers its handler here.
+ */
 
 import type { MachineContext } from './context';
 
-/** The start of a tool, the end of its pause, and what its client of etcd gets and says. */
+/** The events that the handler takes: a tool starts or wakes, and then those of its etcd client. */
 export const POD_TOOL_EVENTS = [
   'TOOL_CALL',
   'TOOL_WAKE',

@@ -89,6 +89,7 @@ export function listHostProcesses(
   return [...system, ...daemons, ...containers].sort((a, b) => a.pid - b.pid);
 }
 
+/** The process and the socket that take a connection. */
 export interface Acceptor {
   readonly process: HostProcess;
   readonly socket: Socket;
@@ -118,7 +119,7 @@ export function listTakenSockets(
   );
 }
 
-/** A component always uses the machine's network. */
+/** The address of a container's network. A control plane component always uses the machine's. */
 export function getNetwork(
   { address }: KubeletState,
   { sandbox }: RuntimePod,
@@ -127,14 +128,19 @@ export function getNetwork(
   return parseComponentId(entity) === null ? (sandbox?.address ?? '') : address;
 }
 
+/** A container's PID is derived from its ID, and lies in this range. */
+const FIRST_CONTAINER_PID = 2_000;
+const CONTAINER_PID_COUNT = 27_000;
+
 /** A program that is unknown is shown under the name of its image. */
 export function getMainProcess(container: RuntimeContainer): Pick<HostProcess, 'pid' | 'argv'> {
   const { id, image, instance } = container;
   const { command = [], args = [] } = getContainerSpec(container);
   const started = instance.servers.find(({ isMain }) => isMain)?.argv ?? [];
   const declared = [...(command.length > 0 ? command : [getImageBaseName(image)]), ...args];
+  const idAsNumber = Number.parseInt(id.slice(0, 8), 16);
   return {
-    pid: 2_000 + (Number.parseInt(id.slice(0, 8), 16) % 27_000),
+    pid: FIRST_CONTAINER_PID + (idAsNumber % CONTAINER_PID_COUNT),
     argv: started.length > 0 ? started : declared,
   };
 }
@@ -146,6 +152,7 @@ function listProgramSockets(
 ): readonly Socket[] {
   if (isStopping) return [];
   if (!entity.startsWith(PROXY_ID_PREFIX) || sockets.length === 0) return sockets;
+  // kube-proxy also listens on the health check port of each Service that has one.
   const { services } = readRules(entities.get(entity)?.state as ProxyState, entities);
   const checks = services.flatMap(({ spec }) => spec.healthCheckNodePort || []);
   return [...sockets, ...checks.map((port) => ({ address: ANY_ADDRESS, port }))];

@@ -36,9 +36,10 @@ export function createProgramFiles(
 
 /** Where systemd looks for a bare name. */
 const SEARCH_PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
-/** Guides put the control plane into /usr/local/bin, so it need not be copied there. */
+/** Guides expect the control plane in /usr/local/bin, so such a path falls back to /usr/bin. */
 const LOCAL_CONTROL_PLANE = /^\/usr\/local(?=\/bin\/(etcd|kube-[\w-]+)$)/;
 const MAX_LINKS = 40;
+const EXECUTE_BITS = 0o111;
 
 function findFile(files: FileTree, path: string, links = 0): FileEntry | undefined {
   const entry =
@@ -61,9 +62,11 @@ export function findProgramFile(files: FileTree, command: string): FoundProgram 
     ? [command]
     : SEARCH_PATH.map((folder) => `${folder}/${command}`);
   const entries = paths.flatMap((path) => findFile(files, path) ?? []);
-  const executable = entries.find((entry) => entry.kind === 'file' && getMode(entry) & 0o111);
+  const executable = entries.find(
+    (entry) => entry.kind === 'file' && getMode(entry) & EXECUTE_BITS,
+  );
   if (executable === undefined) return { kind: entries.length > 0 ? 'denied' : 'missing' };
-  // A copy of any other tool has no text.
+  // A copy of a tool such as `ls` has no text, and counts as a script.
   const { text = '#!' } = executable;
   const name = parseProgramCopy(text);
   if (name !== undefined) return { kind: 'program', name };

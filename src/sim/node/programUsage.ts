@@ -1,4 +1,4 @@
-/** How a running component tells its kubelet what it needs, and learns what it gets. */
+/** How a running component tells its kubelet the CPU and memory it needs, and learns what it gets. */
 
 import { SECOND } from '../kernel/time';
 import type { Effect, Entities, EntityId, Micros } from '../kernel/types';
@@ -25,7 +25,10 @@ export interface ProgramUsage extends Demand {
   readonly cpuSeconds: number;
 }
 
-/** `demand` comes on top of the image's idle usage, until the next report. Nothing outside a machine. */
+/**
+ * `demand` is added to the image's idle usage, until the next report. A component that runs on no
+ * machine, as in a managed cluster, reports nothing.
+ */
 export function reportUsage(self: EntityId, demand: Demand): Effect[] {
   const node = parseProgramId(self)?.node;
   const body: ProgramUsageBody = { type: 'PROGRAM_USAGE', entity: self, demand };

@@ -9,6 +9,8 @@ import type { FileTree } from '../shell/types';
 import { getHostFiles } from './access';
 import { readNetworkConfig } from './cniFiles';
 
+const IPV4_ADDRESS_COUNT = 2 ** 32;
+
 export const ROUTES_PATH = '/proc/net/route';
 
 export interface Route {
@@ -19,6 +21,7 @@ export interface Route {
 export const parseAddress = (text: string): number | undefined =>
   parseIpv4Cidr(`${text}/32`)?.first;
 
+/** An absent address lies in no range. */
 export const isInRange = ({ first, size }: Ipv4Range, address = -1): boolean =>
   address >= first && address < first + size;
 
@@ -31,7 +34,7 @@ const fromField = (field = ''): number => Number.parseInt(swapBytes(field), 16);
 export function formatRoutes(routes: readonly Route[]): string {
   const rows = routes.map(
     ({ range, gateway }) =>
-      `eth0\t${toField(range.first)}\t${toField(gateway)}\t0003\t0\t0\t0\t${toField(2 ** 32 - range.size)}\n`,
+      `eth0\t${toField(range.first)}\t${toField(gateway)}\t0003\t0\t0\t0\t${toField(IPV4_ADDRESS_COUNT - range.size)}\n`,
   );
   return `Iface\tDestination\tGateway\tFlags\tRefCnt\tUse\tMetric\tMask\n${rows.join('')}`;
 }
@@ -42,7 +45,7 @@ const ROUTE_ROW = /^eth0\t(\w{8})\t(\w{8})\t.*\t(\w{8})$/gm;
 export function listRoutes(files: FileTree): Route[] {
   const rows = (files[ROUTES_PATH]?.text ?? '').matchAll(ROUTE_ROW);
   return [...rows].map(([, first, gateway, mask]) => ({
-    range: { first: fromField(first), size: 2 ** 32 - fromField(mask) },
+    range: { first: fromField(first), size: IPV4_ADDRESS_COUNT - fromField(mask) },
     gateway: fromField(gateway),
   }));
 }

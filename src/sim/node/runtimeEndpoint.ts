@@ -10,6 +10,7 @@ export function checkRuntimeEndpoint(state: KubeletState, endpoint: string): str
   const socket = endpoint.replace('unix://', '');
   const isContainerd = socket.replace(/^\/var/, '') === CONTAINERD_SOCKET;
   if (isContainerd && !isRuntimeDown(state)) return null;
+  // A containerd that runs while the runtime is down has its CRI plugin disabled.
   const isListening =
     isContainerd &&
     state.os?.daemons.some(({ program, hasEnded }) => program === 'containerd' && !hasEnded);

@@ -15,6 +15,7 @@ import {
   deriveHex,
   formatPrivateKey,
   isIpAddress,
+  KEY_ID_DIGITS,
   parseCertificates,
   verifyCertificate,
 } from '../kubeadm/pki/certificates';
@@ -27,6 +28,8 @@ const ISSUED_PATH = '/var/lib/kubelet/pki/kubelet-server-current.pem';
 /** The first release in which the gate ReloadKubeletServerCertificateFile is on by default. */
 export const SERVING_RELOAD_MINOR = 31;
 const INFORMER = 'servingRequest';
+/** As many characters as `generateName` appends. */
+const NAME_SUFFIX_LENGTH = 5;
 
 export function readServingCertificate(
   readFile: ReadFile,
@@ -66,8 +69,8 @@ export function followServingRequest(ctx: MachineContext): void {
   const { kubelet } = getSystem(ctx);
   const { node, connection, address, starts, epoch } = ctx.state;
   if (!kubelet?.awaitsCertificate || !node.isRegistered) return;
-  const keyId = deriveHex(`${ctx.self} serving ${starts}`, 40);
-  const name = `csr-${keyId.slice(0, 5)}`;
+  const keyId = deriveHex(`${ctx.self} serving ${starts}`, KEY_ID_DIGITS);
+  const name = `csr-${keyId.slice(0, NAME_SUFFIX_LENGTH)}`;
   if (connection.informers.get(INFORMER) === undefined) {
     const { nodeName } = kubelet;
     const subject = { ...getNodeSubject(nodeName), names: [nodeName, address] };

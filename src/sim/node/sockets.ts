@@ -1,9 +1,15 @@
-/** Which connections a listening socket accepts, and which sockets exclude each other. */
+/** Well-known addresses and ports, which connections a socket accepts, and which sockets conflict. */
 
 import type { Socket } from './types';
 
 export const ANY_ADDRESS = '0.0.0.0';
 export const LOOPBACK = '127.0.0.1';
+export const MAX_PORT = 65_535;
+
+// The default HTTPS ports.
+export const KUBELET_PORT = 10_250;
+export const CONTROLLER_MANAGER_PORT = 10_257;
+export const SCHEDULER_PORT = 10_259;
 
 export const isLoopback = (host: string): boolean =>
   host === 'localhost' || host.startsWith('127.');
@@ -13,6 +19,7 @@ export function accepts({ address, port: bound }: Socket, host: string, port: nu
   return port === bound && (address === ANY_ADDRESS || isLoopback(address) === isLoopback(host));
 }
 
+/** Whether binding this socket fails. One on all addresses conflicts with any other on its port. */
 export function isTaken({ address, port }: Socket, others: readonly Socket[]): boolean {
   return others.some((other) =>
     accepts(other, address === ANY_ADDRESS ? other.address : address, port),

@@ -33,7 +33,7 @@ disabled_plugins = []
       SystemdCgroup = false
 `;
 
-/** The kubelet's cgroup driver is systemd. */
+/** With `SystemdCgroup = true`, because the kubelet's cgroup driver is systemd. */
 export const CONTAINERD_CONFIG = DEFAULT_CONTAINERD_CONFIG.replace('false', 'true');
 
 const CONTAINERD_UNIT = `[Unit]

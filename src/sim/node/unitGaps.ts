@@ -1,13 +1,14 @@
-/** Finds the lines of a unit that have no effect here, so that the user is told. */
+/** Finds the lines of a systemd unit that the simulation ignores, so that the user is told. */
 
 import type { Unit } from './types';
 import { listSettings, parseTimeSpan } from './unitFiles';
 
 const ANY = /^/;
 const UNITS = /^(\S+\.(service|target)\s*)*$/;
+/** Has no `%` specifier but those that are simulated: the host name (`%H`, `%l`) and `%%`. */
 const WITHOUT_SPECIFIERS = /^([^%]|%[Hl%])*$/;
 
-/** By section and key, the values that are simulated, or that say what happens anyway. */
+/** By section and key, the values that are simulated, or that match the simulation's fixed behavior. */
 const SIMULATED: Readonly<Record<string, Pick<RegExp, 'test'>>> = {
   '[Unit]Description': ANY,
   '[Unit]Documentation': ANY,
@@ -36,6 +37,7 @@ export function listIgnoredSettings(loaded: Unit['loaded']): string[] {
     const accepted = section === '' ? undefined : SIMULATED[section + key];
     if (accepted?.test(value)) return [];
     if (accepted === WITHOUT_SPECIFIERS) return `the % specifiers of ${key}=`;
+    // A key that is known in another section is reported with the section in which it stands.
     const isMisplaced =
       !accepted && Object.keys(SIMULATED).some((name) => name.endsWith(`]${key}`));
     const place = section === '' ? ' before the first section' : ` under ${section}`;

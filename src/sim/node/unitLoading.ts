@@ -22,12 +22,14 @@ export function findLoadError(name: string, loaded: Unit['loaded']): LoadError |
   if (main === undefined) return { state: 'not-found', reason: `${unit} not found.` };
   // A link to /dev/null reads as an empty file.
   if (main === '') return { state: 'masked', reason: `${unit} is masked.` };
-  const header = splitLines(main).find((line) => line.startsWith('[') && !line.endsWith(']'));
-  if (header !== undefined)
+  const unclosedHeader = splitLines(main).find(
+    (line) => line.startsWith('[') && !line.endsWith(']'),
+  );
+  if (unclosedHeader !== undefined)
     return {
       state: 'error',
       reason: `${unit} failed to load properly, please adjust/correct and reload service manager: Bad message`,
-      detail: `Invalid section header '${header}'`,
+      detail: `Invalid section header '${unclosedHeader}'`,
     };
   const detail = findBadSetting(loaded);
   return detail === null

@@ -6,7 +6,7 @@ import type { FileChanges } from './types';
 
 interface UnreadFiles {
   readonly paths: RegExp;
-  /** What holds here instead. */
+  /** Tells the user what the simulation does instead. */
   readonly reason: string;
   /** The part of a text that nothing reads. Without it, every change counts. */
   readonly getUnreadPart?: (text: string) => string;

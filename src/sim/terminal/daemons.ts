@@ -1,4 +1,4 @@
-/** What a line has to do with processes outside of it: a machine's daemons, and other lines' jobs. */
+/** How a command line lists, starts and signals outside processes: daemons, and other lines' jobs. */
 
 import type { Effect, Entities } from '../kernel/types';
 import { listHosts } from '../kube-proxy/hostLookup';
@@ -19,7 +19,7 @@ const MAX_LOG_CHUNKS = 300;
 const KEPT_OLDEST_CHUNKS = 50;
 const KEPT_NEWEST_CHUNKS = 150;
 
-/** A new line's first process ID lies above those that may still be named. */
+/** A new line's first process ID, which lies above those of all running lines and of all daemons. */
 export function findFreePid({ commands }: KubectlState, entities: Entities): number {
   const used = [
     ...commands.flatMap(({ job }) => (job ? job.process.nextPid + RESERVED_PIDS : [])),

@@ -8,7 +8,7 @@ import type { NetworkReply, NetworkRequest } from '../shell/types';
 import { findReleaseFile } from './releaseFiles';
 import type { ToolIo } from './tool';
 
-/** An address that is reserved for documentation (RFC 5737). */
+/** Every download host resolves to this address, which is reserved for documentation (RFC 5737). */
 const SERVER_ADDRESS = '192.0.2.80';
 
 const getHostName = (url: string): string | undefined => /^\w+:\/\/([^/:?]+)/.exec(url)?.[1];

@@ -1,6 +1,6 @@
 /**
- * The terminal's messages all leave from the workstation's entity. These checks make those of a tool
- * on a node meet that node's names, rules and cuts.
+ * The simulation sends all of the terminal's messages from the workstation. These functions subject
+ * a tool that runs on a node to that node's /etc/hosts, Service rules and network partitions (cuts).
  */
 
 import { getServerHost } from '../dial/apiServers';
@@ -31,9 +31,11 @@ interface LineState {
 
 /** The first address of the default Service range. */
 const KUBERNETES_SERVICE_ADDRESS = '10.96.0.1';
+const KUBERNETES_SERVICE_PORT = 443;
 
 const getNode = ({ request }: ToolCall) => getNodeName(request.origin ?? '');
 
+/** Commands saved with an older Orrery ignore partitions, so their world has no network. */
 function getWorld({ ctx, job }: LineState): DialWorld {
   const world = getDialWorld(ctx);
   return hasCorrection(job, 'nodeNetwork') ? world : { ...world, network: undefined };
@@ -66,10 +68,12 @@ export function locateRequest(
   if (server === null) return request;
   const connection = dialForCall(line, call, server);
   const endpoint = locateServers(server, connection);
+  // A request that names no server is changed only if a partition is in its way.
   if (request.endpoint === undefined && connection.failure?.reason !== 'cut') return request;
   if (!isSilent(connection)) return { ...request, endpoint };
   const timeout = Math.min(request.timeout ?? Infinity, GO_DIAL_TIMEOUT_MICROS);
   if (waited < timeout) return getRedialDelay(waited, timeout);
+  // The request's own deadline may have come before that of Go's dialer.
   const error =
     timeout < GO_DIAL_TIMEOUT_MICROS
       ? 'context deadline exceeded'
@@ -89,7 +93,7 @@ function getUsualServer({ ctx }: LineState, call: ToolCall): ServerAddress | nul
   const { controlPlane } = ctx.state.spec as KubeSpec;
   const [host, port] = controlPlane
     ? [controlPlane.endpoint, API_SERVER_PORT]
-    : [KUBERNETES_SERVICE_ADDRESS, 443];
+    : [KUBERNETES_SERVICE_ADDRESS, KUBERNETES_SERVICE_PORT];
   return { host, port, isTls: true, serverName: host, authorities: null };
 }
 

@@ -8,7 +8,11 @@ const NOTICE = /^(Warning: )?Orrery: /;
 const REFUSAL =
   /^(?!Warning: ).*\bOrrery(:.* not (simulated|modeled|allow)| does not (model|simulate)| models )/;
 
-const getFirstLine = (text: string): string => text.slice(0, 500).split('\n', 1).join('');
+/** Keeps the patterns fast on a long line. */
+const MAX_CHECKED_CHARS = 500;
+
+const getFirstLine = (text: string): string =>
+  text.slice(0, MAX_CHECKED_CHARS).split('\n', 1).join('');
 
 /** Returns the sentence with which the text refuses something that is not simulated, if it does. */
 export function findRefusal(text: string): string | undefined {

@@ -28,13 +28,14 @@ import type { Resumption } from './types';
 
 interface ToolRun extends Omit<ToolCall, 'type'> {
   readonly number: number;
-  /** What replays the tool's generator. */
+  /** The results of the tool's effects so far, from which its generator is replayed. */
   readonly history: readonly Resumption[];
   /** The process gets it when the tool ends. */
   readonly output: readonly OutputLine[];
 }
 
 interface PodTools {
+  /** How many tools have been started, which gives each run its number. */
   readonly started: number;
   readonly runs: readonly ToolRun[];
   readonly client: ClientState;
@@ -82,11 +83,11 @@ export function handlePodEtcdTools(ctx: MachineContext): void {
   } else passToClient(ctx, body);
 }
 
-/** The client's notes are left out, because they would count as the kubelet's decisions. */
+/** Lets the etcd client handle an event. Its trace notes are dropped, or they would be the kubelet's. */
 function passToClient(ctx: MachineContext, body: ClientBody): void {
   const event = { ...ctx.event, body };
   const [client, effects] = etcdClient.react(getTools(ctx).client, event, ctx.entities);
-  // A snapshot has been handed over with the call's result.
+  // A saved snapshot travels with the call's result, so the client need not keep it.
   updateTools(ctx, { client: { ...client, files: [], done: [] } });
   for (const effect of effects)
     if (effect.kind === 'timer' || effect.kind === 'cancel')
@@ -136,6 +137,7 @@ const refuse = (what: string): Outcome => ({
   reply: { kind: 'unsimulated', reason: `${what} is not simulated` },
 });
 
+/** Carries out one effect of a tool. Returns its result, the reply that ends the tool, or `waits`. */
 function perform(
   ctx: MachineContext,
   run: ToolRun,
@@ -155,7 +157,7 @@ function perform(
     case 'dial': {
       const connection = dialFromPod(ctx, run, effect, files);
       if (!connection.destination?.pod) return { result: connection };
-      // The tool takes a destination for the member on that pod's node.
+      // The tool would mistake a pod for the etcd member on that pod's node, so none is passed on.
       return connection.failure
         ? { result: { ...connection, destination: null } }
         : refuse('an etcd in an ordinary pod');

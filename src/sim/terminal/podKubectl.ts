@@ -89,7 +89,7 @@ function* send(
   return failure(` ${address}:${url.port}: ${cause}`);
 }
 
-/** Stands for a watch by listing once a second. `objects` are those of the latest list. */
+/** Replaces a watch by listing once a second. `objects` are those of the latest list. */
 interface Poll {
   readonly request: RequestOptions;
   objects: readonly KubeObject[];
@@ -144,12 +144,12 @@ function createIo(context: Context): Omit<ConsoleIo, 'now'> {
 function* run(context: Context): Exchange<number> {
   if (/^(proxy|port-forward)$/.test(findCommand(context.args)?.command.name ?? ''))
     throw new UnsimulatedError('kubectl proxy or port-forward in a pod');
-  // Each turn runs the command from its start, so its clock counts only its own waits.
-  // `due` is the part of them that has yet to pass, which the next request carries as its delay.
+  // The shell replays the command from its start after each reply, so it keeps a clock of its own.
+  // `waited` is the sum of its waits. `due` is the part that the next request is delayed by.
   const clock = { waited: 0, due: 0 };
   let config = EMPTY_CONFIG;
   let poll: Poll | undefined;
-  let latest: unknown = null;
+  let latestBody: unknown = null;
   const program = runKubectl(context.args, {
     ...createIo(context),
     now: () => (Number(context.memory.startedAt) + clock.waited) / 1_000,
@@ -162,7 +162,7 @@ function* run(context: Context): Exchange<number> {
   function* ask(request: RequestOptions): Exchange<RequestResult> {
     const result = yield* send(context, config, request, clock.due);
     clock.due = 0;
-    latest = result.body;
+    latestBody = result.body;
     return result;
   }
   function* awaitChanges(
@@ -184,13 +184,13 @@ function* run(context: Context): Exchange<number> {
     if (effect.kind === 'changes' && poll)
       return toResult(yield* awaitChanges(poll, effect.within));
     if (effect.kind === 'pause') wait(effect.after);
-    else if (effect.kind === 'open') poll = openPoll(effect.request, latest);
+    else if (effect.kind === 'open') poll = openPoll(effect.request, latestBody);
     else throw new UnsimulatedError('this kubectl command in a pod');
     return toResult('silence');
   }
-  const whole = withDeletionWatches(program);
-  let step = whole.next();
-  while (!step.done) step = whole.next(yield* perform(step.value));
+  const watchingProgram = withDeletionWatches(program);
+  let step = watchingProgram.next();
+  while (!step.done) step = watchingProgram.next(yield* perform(step.value));
   return step.value;
 }
 

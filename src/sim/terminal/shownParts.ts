@@ -1,4 +1,7 @@
-/** What a line has looked at, from the commands that its shell has really started. */
+/**
+ * Finds which parts of a machine (containers, logs, kubelet, manifests) a command line has inspected,
+ * from the commands that its shell has started.
+ */
 
 import type { ShownPart } from '../kubectl/types';
 import { getBaseName } from '../shell/files';
@@ -32,6 +35,7 @@ function listParts({ argv: [path = '', ...args], cwd }: StartedCommand): ShownPa
     case 'service':
     case 'systemctl':
       return args.includes('status') ? ['kubelet', 'logs'] : ['kubelet'];
+    // Their arguments may name paths that they do not read.
     case 'echo':
     case 'ssh':
       return [];

@@ -33,6 +33,7 @@ export function formatKubeletConfig({ config, file }: ComponentSettings): string
   return applyOverrides(text, file.KubeletConfiguration);
 }
 
+/** The template has the default pod range. Without a configured one, its value is an empty string. */
 export function formatProxyConfig({ config, file }: ComponentSettings): string {
   const text = getProxyConfig(config.version).replace(POD_SUBNET, config.podSubnet || '""');
   return applyOverrides(text, file.KubeProxyConfiguration);

@@ -35,6 +35,10 @@ import { parseDuration } from './token';
 import { checkCertificateKey, failOnProblems } from './validation';
 
 const EXAMPLE_TOKEN = 'abcdef.0123456789abcdef';
+const ONE_YEAR = '8760h';
+const NANOS_PER_MICRO = 1_000;
+/** The random digits that give each of a user's certificates a key of its own. */
+const SALT_DIGITS = 8;
 
 function formatDefaults(kind: string, fields: object): string {
   const timeouts = Object.entries(DEFAULT_TIMEOUTS).map(([name, seconds]) => [
@@ -49,7 +53,7 @@ function formatDefaults(kind: string, fields: object): string {
   });
 }
 
-const describeNode = (name: string) => ({
+const createNodeRegistration = (name: string) => ({
   criSocket: CRI_SOCKET,
   imagePullPolicy: 'IfNotPresent',
   imagePullSerial: true,
@@ -78,7 +82,7 @@ function listInitDefaults(ctx: Context): string[] {
     formatDefaults('InitConfiguration', {
       bootstrapTokens: [token],
       localAPIEndpoint: { advertiseAddress: '1.2.3.4', bindPort: 6443 },
-      nodeRegistration: describeNode('node'),
+      nodeRegistration: createNodeRegistration('node'),
     }),
     formatClusterConfiguration(config, {
       dns: {},
@@ -104,7 +108,7 @@ const DEFAULT_DOCUMENTS: Readonly<Record<string, (ctx: Context) => string[]>> = 
         },
         tlsBootstrapToken: EXAMPLE_TOKEN,
       },
-      nodeRegistration: describeNode(machine.name),
+      nodeRegistration: createNodeRegistration(machine.name),
     }),
   ],
   reset: () => [
@@ -135,7 +139,8 @@ const validateCommand: Command = {
     if (ctx.options.has('allow-deprecated-api') && !hasChange(ctx.version, 'kubeadmValidateWarns'))
       fail('unknown flag: --allow-deprecated-api');
     if (!ctx.options.get('config')) fail('the --config flag is mandatory');
-    const file = readConfigFile(ctx, '', true);
+    const isStrict = true;
+    const file = readConfigFile(ctx, '', isStrict);
     if (file.JoinConfiguration) {
       const { discovery, controlPlane } = decodeDocument(joinSchema, file.JoinConfiguration);
       // Reading the settings, here and below, fails on an invalid one.
@@ -184,25 +189,25 @@ const userKubeconfigCommand: Command = {
     const settings = readInitSettings(ctx, '');
     // The output is the kubeconfig and nothing else.
     const quiet = { ...ctx, print() {} };
-    const context = 'unable to fetch the kubeadm-config ConfigMap';
+    const errorPrefix = 'unable to fetch the kubeadm-config ConfigMap';
     const { config } = options.get('config')
       ? settings
-      : yield* fetchConfiguration(quiet, loadClient(ctx), 'kubeconfig', context);
+      : yield* fetchConfiguration(quiet, loadClient(ctx), 'kubeconfig', errorPrefix);
     const authority = loadAuthority(
       toFileContext(settings, config),
       'ca',
       "couldn't create a kubeconfig; the CA files couldn't be loaded",
     );
     const lifetimeNanos = parseDuration(
-      options.get('validity-period') ?? '8760h',
+      options.get('validity-period') ?? ONE_YEAR,
       'validity-period',
     );
     const certificate = issueCertificate(
       { commonName, organizations: getList(ctx, 'org'), usages: ['clientAuth'] },
       authority,
       getTime(io),
-      drawHex(ctx, 8),
-      Math.max(0, Math.round(lifetimeNanos / 1_000)),
+      drawHex(ctx, SALT_DIGITS),
+      Math.max(0, Math.round(lifetimeNanos / NANOS_PER_MICRO)),
     );
     const token = options.get('token');
     const credentials = token ? [`token: ${JSON.stringify(token)}`] : embedKeyPair(certificate);

@@ -35,6 +35,7 @@ const FIXED_VALUES: Readonly<Record<string, string>> = {
   keyFile: '/etc/kubernetes/pki/apiserver-etcd-client.key',
 };
 
+/** Walks a document, and tells the user of each field that the simulation does not follow. */
 function reportIgnoredFields(ctx: Context, value: unknown, path: string): void {
   if (typeof value !== 'object' || value === null) return;
   // extraArgs and kubeletExtraArgs hold flags, not fields.
@@ -172,7 +173,7 @@ function checkDocument(ctx: Context, kind: string, document: Document, isStrict:
 }
 
 /**
- * Returns no documents without `--config`. `flags` are all that the command has. With `isStrict`, as
+ * Returns no documents without `--config`. `flags` lists the command's flags. With `isStrict`, as
  * for `config validate`, most warnings are errors.
  */
 export function readConfigFile(ctx: Context, flags: string, isStrict = false): ConfigFile {
@@ -237,6 +238,7 @@ export const commonFields = {
   timeouts: v.nullish(v.record(v.string(), v.string()), {}),
 };
 
+/** Only the default registry has images here. */
 export function requireUsualRepository(repository: unknown): void {
   if (repository && repository !== IMAGE_REPOSITORY)
     throw new UnsimulatedError(`the image repository ${repository}`, `use ${IMAGE_REPOSITORY}`);

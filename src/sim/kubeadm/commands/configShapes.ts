@@ -1,9 +1,12 @@
-/** The Go structs of kubeadm's configuration (apis/kubeadm/v1beta4 and v1beta3). */
+/**
+ * The Go structs of kubeadm's configuration (apis/kubeadm/v1beta4 and v1beta3), against which a file
+ * is checked for unknown fields and wrong types. `$` is a struct's name, as errors print it.
+ */
 
 import type { Shape } from '../../control-plane/configFile';
 import { hasChange, type Version } from '../../kube/release';
 
-/** Fields of the type string, from their names with spaces between them. `$` names a struct. */
+/** Fields of the type string, from their names with spaces between them. */
 const strings = (names: string) =>
   Object.fromEntries(names.split(' ').map((name) => [name, 'string']));
 

@@ -89,8 +89,9 @@ export function* discover(
   if (pins.length > 0) {
     if (!pins.some((pin) => pin.toLowerCase() === getPin(authority)))
       fail(`${invalid}: none of the public keys "${getPin(authority)}" are pinned`);
-    const context = `${UNVERIFIED}: failed to request the cluster-info ConfigMap`;
-    yield* request(createClient(secure), context, 'GET', INFO_PATH);
+    // A second request, now with TLS verified, proves that the server has a certificate of that CA.
+    const errorPrefix = `${UNVERIFIED}: failed to request the cluster-info ConfigMap`;
+    yield* request(createClient(secure), errorPrefix, 'GET', INFO_PATH);
   }
   yield* reportStep(ctx, 'discovered');
   const server = /server: (\S+)/.exec(kubeconfig)?.[1] ?? anonymous.server;

@@ -24,6 +24,7 @@ interface EtcdClient {
   send(kv: LocalRequest, urls?: readonly string[]): Program<Members | Error>;
 }
 
+const CLIENT_PORT = 2379;
 const DEADLINE_ERROR = 'context deadline exceeded';
 const REQUEST_TIMEOUT_MICROS = 2 * SECOND;
 
@@ -35,12 +36,12 @@ function* openEtcd(
 ): Program<EtcdClient> {
   const { io, topology } = ctx;
   const path = `${SYSTEM_PATH}/pods?labelSelector=${encodeURIComponent('component=etcd,tier=control-plane')}`;
-  const context = 'could not retrieve the list of etcd endpoints';
-  const { items } = yield* request<{ items: Pod[] }>(client, context, 'GET', path);
+  const errorPrefix = 'could not retrieve the list of etcd endpoints';
+  const { items } = yield* request<{ items: Pod[] }>(client, errorPrefix, 'GET', path);
   const memberUrls = items.flatMap(
     ({ metadata }) => metadata.annotations?.[ETCD_URLS_ANNOTATION] ?? [],
   );
-  if (memberUrls.length === 0) fail(`${context}: no etcd pods were found`);
+  if (memberUrls.length === 0) fail(`${errorPrefix}: no etcd pods were found`);
   const read = (name: string) => io.read(`${config.certificatesDir}/etcd/${name}`) ?? '';
   const certificate = loadKeyPair(read('healthcheck-client.crt'), read('healthcheck-client.key'));
   if (certificate instanceof Error) fail(`error creating etcd client: ${certificate.message}`);
@@ -49,14 +50,15 @@ function* openEtcd(
     for (const url of urls) {
       const machine = topology.machines.find(({ address }) => address === parseAddress(url).host);
       const to = toMemberId(machine?.name ?? '');
-      const isAdmitted = yield* inspect((entities) => {
+      const isHandshakeOk = yield* inspect((entities) => {
         const member = entities.get(to)?.state as MemberState | undefined;
         const listener = member?.status === 'stopped' ? null : (member?.config.listener ?? null);
         const tls = { url, roots, certificate: certificate instanceof Error ? null : certificate };
         return checkEtcdHandshake(listener, tls, getTime(io)) === '';
       });
-      if (!isAdmitted) continue;
+      if (!isHandshakeOk) continue;
       const { body } = yield { kind: 'etcdRequest', to, kv, within: REQUEST_TIMEOUT_MICROS };
+      // The next member is asked after a timeout, and after a learner's refusal.
       if (body === 'silence') continue;
       const { error, response } = body as ResponseBody;
       if (error.includes('not supported for learner')) continue;
@@ -94,7 +96,7 @@ export function* checkEtcd(
   if (hasChange(ctx.version, 'kubeadmEtcdQuorumCheck')) return;
   for (const { name, address } of ctx.topology.machines) {
     if (!members[name]?.isStarted) continue;
-    const url = `https://${address}:2379`;
+    const url = `https://${address}:${CLIENT_PORT}`;
     const isUp = yield* poll(ctx, ctx.timeouts.etcdAPICall, function* () {
       return !((yield* etcd.send(LIST_MEMBERS, [url])) instanceof Error);
     });
@@ -118,6 +120,7 @@ export function* joinEtcd(ctx: NodeContext, client: Client, config: ClusterConfi
       ? fail(`error creating local etcd static pod manifest file: ${result.message}`)
       : result;
   }
+  // The member may be left from an earlier attempt, in which case it is not added again.
   let members = yield* sendOrFail(LIST_MEMBERS);
   if (!Object.hasOwn(members, node.name))
     members = yield* sendOrFail({
@@ -139,13 +142,15 @@ export function* joinEtcd(ctx: NodeContext, client: Client, config: ClusterConfi
     `[etcd] Waiting for the new etcd member to join the cluster. This can take up to ${JOIN_SECONDS}s`,
   );
   const isUp = yield* poll(ctx, JOIN_SECONDS, function* () {
-    return !((yield* etcd.send(LIST_MEMBERS, [`https://${node.address}:2379`])) instanceof Error);
+    return !(
+      (yield* etcd.send(LIST_MEMBERS, [`https://${node.address}:${CLIENT_PORT}`])) instanceof Error
+    );
   });
   if (!isUp) fail('timeout waiting for etcd cluster to be available');
   yield* reportStep(ctx, 'promoted');
 }
 
-/** Assumed. The real one keeps trying for two minutes. */
+/** How long a reset tries to remove its member. The real kubeadm tries for two minutes. */
 const REMOVAL_SECONDS = 20;
 
 export function* leaveEtcd(ctx: Context, client: Client, config: ClusterConfiguration): Program {

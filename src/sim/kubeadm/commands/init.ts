@@ -202,7 +202,7 @@ function prepare(base: Context, selected: readonly string[] | null): InitContext
 /** `admin.conf` has no rights until `super-admin.conf` has bound its group to a role. */
 function* ensureAdminBinding(ctx: InitContext, admin: Client): Program {
   const path = '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings';
-  const context =
+  const errorPrefix =
     'could not bootstrap the admin user in file admin.conf: unable to create ClusterRoleBinding';
   let response = { code: 0, error: '' };
   yield* poll(ctx, ctx.timeouts.kubernetesAPICall, function* () {
@@ -210,11 +210,12 @@ function* ensureAdminBinding(ctx: InitContext, admin: Client): Program {
     // The code is 0 while the server cannot be reached.
     return response.code > 0 && response.code < 500;
   });
+  // Without the binding, the administrator may not even read it.
   const isMissing = response.code === 403 || response.code === 404;
   if (isMissing) {
     const superAdmin = loadOwnClient(ctx, `${KUBERNETES_DIR}/super-admin.conf`);
-    yield* request(superAdmin, context, 'POST', path, ADMIN_BINDING);
-  } else if (response.error !== '') fail(`${context}: ${response.error}`);
+    yield* request(superAdmin, errorPrefix, 'POST', path, ADMIN_BINDING);
+  } else if (response.error !== '') fail(`${errorPrefix}: ${response.error}`);
 }
 
 /** The client that all phases share. */
@@ -261,7 +262,10 @@ function* createTokens(ctx: InitContext): Program {
   yield* reportStep(ctx, 'token');
 }
 
-/** Without a certificate from the cluster, the kubelet keeps the one that kubeadm has signed. */
+/**
+ * Replaces the certificate that kubeadm embedded in kubelet.conf with one that the cluster signs. If
+ * the cluster signs none in time, the kubelet keeps the old one.
+ */
 function* finalizeKubelet(ctx: InitContext): Program {
   const { io, node } = ctx;
   if (!findCertificate(io.read(KUBELET_CONF) ?? '')) return;
@@ -338,7 +342,7 @@ ${formatJoin()}`);
     io.err(`Orrery: a modeled pod network is in ${POD_NETWORK_PATH}\n`);
 }
 
-/** In a cluster that was made before the run, the flag for its load balancer is easily forgotten. */
+/** Warns if a ready-made cluster's API server gets a new certificate without the load balancer's name. */
 function warnOfMissingEndpoint({ io, config, topology, machine }: InitContext): void {
   const { endpoint, isEmpty } = topology;
   const certificate = findCertificate(io.read(`${config.certificatesDir}/apiserver.crt`) ?? '');
@@ -348,8 +352,13 @@ function warnOfMissingEndpoint({ io, config, topology, machine }: InitContext): 
     );
 }
 
-/** Tells early what would fail minutes later, or what the pictures cannot show. */
-function* warnOfSurroundings({ io, config, topology, machine }: InitContext): Program {
+/** Warns if the endpoint does not lead to this machine, or if another machine already has a cluster. */
+function* warnOfWrongEndpointOrSecondCluster({
+  io,
+  config,
+  topology,
+  machine,
+}: InitContext): Program {
   const host = config.controlPlaneEndpoint.replace(/:\d+$/, '');
   const server = getComponentId('kube-apiserver', machine.name);
   if (host !== '' && !(yield* dialFromTerminal(host, API_SERVER_PORT)).servers.includes(server))
@@ -374,7 +383,7 @@ const PHASES: readonly Phase<InitContext>[] = [
       const checks = yield* checkControlPlaneNode(ctx, ctx.config, nodeChecks);
       reportPreflight(ctx, checks, ctx.ignoredChecks);
       yield* reportStep(ctx, 'checked');
-      yield* warnOfSurroundings(ctx);
+      yield* warnOfWrongEndpointOrSecondCluster(ctx);
       yield* pullImages(ctx, ctx.config);
     },
   },

@@ -15,7 +15,7 @@ import type { Program } from '../../kubectl/cli/program';
 import { readKubelet } from '../../node/access';
 import { askProcess } from '../../node/connections';
 import { findAcceptor } from '../../node/processTable';
-import { ANY_ADDRESS } from '../../node/sockets';
+import { ANY_ADDRESS, CONTROLLER_MANAGER_PORT, SCHEDULER_PORT } from '../../node/sockets';
 import { CONTROL_PLANE_ROLE, LAST_MASTER_MINOR, MASTER_ROLE } from '../../node/topology';
 import { readClusterSpec } from '../../terminal/nodeState';
 import { getRunTime, inspect } from '../../terminal/tool';
@@ -27,7 +27,7 @@ import {
 } from '../init/kubeletFiles';
 import { getManifestPath } from '../init/manifests';
 import { KUBERNETES_DIR, toFile } from '../pki/certificateFiles';
-import { formatPrivateKey } from '../pki/certificates';
+import { formatPrivateKey, KEY_ID_DIGITS } from '../pki/certificates';
 import { formatRequest } from '../pki/requests';
 import { changeOwnMachine, getTime, writeFiles } from '../tools/machine';
 import type { ComponentName } from '../types';
@@ -43,6 +43,8 @@ import {
   request,
 } from './command';
 import type { NodeContext } from './settings';
+
+const KUBELET_HEALTH_PORT = '10248';
 
 const INSTANCE_CONFIG_PATH = '/var/lib/kubelet/instance-config.yaml';
 /** From this minor release on, a node keeps its runtime's socket in that file. */
@@ -149,7 +151,8 @@ function* waitUntilHealthy(
 
 export function* waitForKubelet(ctx: NodeContext): Program {
   const { io, print, timeouts } = ctx;
-  const port = /^healthzPort: (\d+)/m.exec(io.read(KUBELET_CONFIG_PATH) ?? '')?.[1] ?? '10248';
+  const port =
+    /^healthzPort: (\d+)/m.exec(io.read(KUBELET_CONFIG_PATH) ?? '')?.[1] ?? KUBELET_HEALTH_PORT;
   if (port === '0') {
     print('[kubelet-check] Skipping the kubelet health check because the healthz port is set to 0');
     return;
@@ -182,8 +185,8 @@ export function* waitForControlPlane(ctx: NodeContext): Program {
   };
   const urls = {
     'kube-apiserver': `${locate('kube-apiserver', 'advertise-address', node.address, node.port)}/livez`,
-    'kube-controller-manager': `${locate('kube-controller-manager', 'bind-address', '127.0.0.1', 10_257)}/healthz`,
-    'kube-scheduler': `${locate('kube-scheduler', 'bind-address', '127.0.0.1', 10_259)}/livez`,
+    'kube-controller-manager': `${locate('kube-controller-manager', 'bind-address', '127.0.0.1', CONTROLLER_MANAGER_PORT)}/healthz`,
+    'kube-scheduler': `${locate('kube-scheduler', 'bind-address', '127.0.0.1', SCHEDULER_PORT)}/livez`,
   };
   print(
     `[control-plane-check] Waiting for healthy control plane components. This can take up to ${formatGoDuration(seconds * SECOND)}`,
@@ -243,7 +246,7 @@ export function* markControlPlane(ctx: NodeContext, client: Client): Program {
   yield* reportStep(ctx, 'marked');
 }
 
-/** Assumed time that the two controllers need for a request. */
+/** About the time that the controller manager needs to approve and sign a request. */
 const CSR_POLL_SECONDS = 0.5;
 /** After the usual time, something is wrong, and fewer requests keep the run short. */
 const SLOW_CSR_POLL_SECONDS = 2;
@@ -259,7 +262,7 @@ export function* requestNodeCertificate(
   client: Client,
   seconds: number,
 ): Program<string | Error> {
-  const keyId = drawHex(ctx, 40);
+  const keyId = drawHex(ctx, KEY_ID_DIGITS);
   const spec = {
     request: btoa(formatRequest(getNodeSubject(ctx.node.name), keyId)),
     signerName: SIGNERS.kubeletClient,

@@ -1,4 +1,7 @@
-/** `kubeadm init phase certs` for commands without the correction `certsPhase`. */
+/**
+ * `kubeadm init phase certs` as older versions of Orrery ran it, more leniently than the real one.
+ * Only commands that were saved with those versions get it (`certsPhase` in kernel/corrections.ts).
+ */
 
 import { UnsimulatedError } from '../../shell/limits';
 import type { ManagedCertificate } from '../pki/catalog';

@@ -9,6 +9,7 @@ import { isUnpublishedImage } from '../../node/componentImages';
 import { IP_FORWARD_PATH, listSwaps } from '../../node/kernelFiles';
 import { findProgramFile } from '../../node/programFiles';
 import { checkRuntimeEndpoint } from '../../node/runtimeEndpoint';
+import { CONTROLLER_MANAGER_PORT, KUBELET_PORT, SCHEDULER_PORT } from '../../node/sockets';
 import { readOwnNode, readProcesses } from '../../terminal/nodeState';
 import { getImage, getManifestPath } from '../init/manifests';
 import {
@@ -23,9 +24,6 @@ import type { ClusterConfiguration } from '../types';
 import { type Context, reportPreflight } from './command';
 import type { NodeContext } from './settings';
 
-const KUBELET_PORT = 10_250;
-const SCHEDULER_PORT = 10_259;
-const CONTROLLER_MANAGER_PORT = 10_257;
 const ETCD_PORTS = [2379, 2380];
 /** The static pods other than etcd. */
 const KUBE_COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
@@ -95,9 +93,10 @@ export function* checkNode(ctx: NodeContext, config?: ClusterConfiguration): Pro
 }
 
 const MIN_CPUS = 2;
+const MEGABYTE = 2 ** 20;
 const MIN_MEGABYTES = 1_700;
 
-/** What a control plane node needs besides. `common` come before the checks for etcd. */
+/** Adds a control plane node's checks to those of `checkNode` (`common`), in kubeadm's order. */
 export function* checkControlPlaneNode(
   ctx: NodeContext,
   config: ClusterConfiguration,
@@ -106,7 +105,8 @@ export function* checkControlPlaneNode(
   const { io, node, version } = ctx;
   const { capacity } = (yield* readOwnNode(io)).spec;
   const cpus = Math.ceil(toMilliValue(capacity.cpu) / 1_000);
-  const megabytes = Math.floor(toMilliValue(capacity.memory) / 1_000 / 2 ** 20);
+  const memoryBytes = toMilliValue(capacity.memory) / 1_000;
+  const megabytes = Math.floor(memoryBytes / MEGABYTE);
   if (config.version.minor > version.minor)
     io.err(
       `\t[WARNING KubernetesVersion]: Kubernetes version is greater than kubeadm version. Please consider to upgrade kubeadm. Kubernetes version: ${formatReleaseVersion(config.version).slice(1)}. Kubeadm version: 1.${version.minor}.x\n`,
@@ -139,7 +139,7 @@ export function listImages(config: ClusterConfiguration): string[] {
   ];
 }
 
-/** A release of Kubernetes has images if it has packages, and so has that of kubeadm itself. */
+/** The registry has the Kubernetes images of every release with packages, and of kubeadm's own. */
 function isPublished(image: string, kubeadm: Version): boolean {
   if (isUnpublishedImage(image)) return false;
   const release = image.includes('/kube-') ? parseVersion(getImageTag(image)) : null;

@@ -33,15 +33,15 @@ const KUBECONFIGS = 'admin super-admin kubelet bootstrap-kubelet controller-mana
 
 interface ResetContext extends Context {
   /**
-   * Directories that cleanup-node empties once the containers are gone, so that no warning says that
-   * etcd runs on without its data. Null if that phase does not follow.
+   * Directories that the phase cleanup-node empties after it has removed the containers. Emptying
+   * etcd's earlier would warn that it runs without its data. Null if that phase does not follow.
    */
-  readonly lateDirectories: string[] | null;
+  readonly deferredDirectories: string[] | null;
   /** Absent if the machine has no `admin.conf`, or the cluster does not answer. */
   cluster?: { readonly client: Client; readonly config: ClusterConfiguration } | undefined;
 }
 
-/** A reset goes on after any failure. Returns undefined after the warning. */
+/** Runs a step whose failure is only a warning. Returns undefined if it fails. */
 function* attempt<T>(
   ctx: Context,
   formatWarning: (error: string) => string,
@@ -59,6 +59,7 @@ function* attempt<T>(
 function emptyDirectory({ io }: Context, path: string): void {
   const entry = io.findEntry(path);
   if (entry?.kind !== 'directory') return;
+  // Removing the directory removes its contents. It is then put back with its mode.
   io.putEntry(path, null);
   io.putEntry(path, entry);
 }
@@ -68,8 +69,11 @@ function* readCluster(ctx: ResetContext): Program {
   if (ctx.io.read(path) === undefined) return;
   ctx.cluster = yield* attempt(ctx, String, function* () {
     const client = loadClient(ctx);
-    const context = 'Unable to fetch the kubeadm-config ConfigMap from cluster';
-    return { client, config: (yield* fetchConfiguration(ctx, client, 'reset', context)).config };
+    const errorPrefix = 'Unable to fetch the kubeadm-config ConfigMap from cluster';
+    return {
+      client,
+      config: (yield* fetchConfiguration(ctx, client, 'reset', errorPrefix)).config,
+    };
   });
 }
 
@@ -88,14 +92,14 @@ function* removeEtcdMember(ctx: ResetContext): Program {
   const dataVolumePath = /path: (\S+)\s+type: \S+\s+name: etcd-data/.exec(manifest ?? '')?.[1];
   const directory =
     cluster?.config.etcdDataDir ?? dataVolumePath ?? DEFAULT_CONFIGURATION.etcdDataDir;
-  if (ctx.lateDirectories) ctx.lateDirectories.push(directory);
+  if (ctx.deferredDirectories) ctx.deferredDirectories.push(directory);
   else emptyDirectory(ctx, directory);
   print(`[reset] Deleted contents of the etcd data directory: ${directory}`);
 }
 
 /**
- * etcd's data is in its entity, and the data directory only refers to it. So the entity is wiped
- * too, except for what a copy of that directory can restore.
+ * The simulated etcd member holds the data, and its directory only refers to it. So the member is
+ * wiped too, except for what a copy of that directory can restore.
  */
 function* forgetEtcdData({ machine }: Context): Program {
   const id = toMemberId(machine.name);
@@ -124,7 +128,8 @@ function* cleanUpNode(ctx: ResetContext): Program {
     io.resolve(options.get('cert-dir') || PKI_DIR),
     ...(isEnabled(ctx, 'cleanup-tmp-dir') ? [`${KUBERNETES_DIR}/tmp`] : []),
   ];
-  for (const path of [...(ctx.lateDirectories ?? []), ...directories]) emptyDirectory(ctx, path);
+  for (const path of [...(ctx.deferredDirectories ?? []), ...directories])
+    emptyDirectory(ctx, path);
   for (const path of KUBECONFIGS) io.putEntry(path, null);
   print(
     `[reset] Deleting contents of directories: [${directories.join(' ')}]`,
@@ -169,7 +174,7 @@ export const RESET_COMMANDS = defineWorkflow<ResetContext>({
     validateIgnoredChecks(ctx, getList(ctx, 'ignore-preflight-errors'));
     const skippedPhases = getList(ctx, 'skip-phases');
     const cleansUp = selected === null && !skippedPhases.includes('cleanup-node');
-    return { ...ctx, skippedPhases, lateDirectories: cleansUp ? [] : null };
+    return { ...ctx, skippedPhases, deferredDirectories: cleansUp ? [] : null };
   },
   finish({ print }): undefined {
     print(`

@@ -8,11 +8,13 @@ import { checkDnsSubdomain } from '../../kube/nameRules';
 import type { Taint } from '../../kube/types';
 import type { Program } from '../../kubectl/cli/program';
 import { readHostName } from '../../node/kernelFiles';
+import { MAX_PORT } from '../../node/sockets';
 import { API_SERVER_PORT } from '../../node/topology';
 import { UnsimulatedError } from '../../shell/limits';
 import { decodeClusterConfiguration } from '../init/clusterConfiguration';
 import type { FileContext, FilePhase } from '../init/filePhases';
 import { KUBERNETES_DIR } from '../pki/certificateFiles';
+import { KEY_ID_DIGITS } from '../pki/certificates';
 import { getTime, writeFiles } from '../tools/machine';
 import type { ClusterConfiguration, NodeAddress } from '../types';
 import { type Context, checkVersion, drawHex, fail, getList, reportStep } from './command';
@@ -37,7 +39,7 @@ export const DEFAULT_TIMEOUTS = {
   tlsBootstrap: 300,
   upgradeManifests: 300,
 };
-/** A command keeps every answer that it has had, so it cannot wait forever. */
+/** A command stores every reply so that it can be replayed, which limits how long it may poll. */
 const MAX_TIMEOUT_SECONDS = 1_200;
 
 export interface NodeContext extends Context {
@@ -89,7 +91,8 @@ function readCriSocket({ options, io }: Context, configured: string): string {
 
 function readTimeouts(configured: CommonFields['timeouts']): NodeContext['timeouts'] {
   const entries = Object.entries(configured).map(([name, text]) => {
-    const micros = parseDuration(text, name) / 1_000;
+    const nanos = parseDuration(text, name);
+    const micros = nanos / 1_000;
     return [name, Math.min(MAX_TIMEOUT_SECONDS, micros / SECOND)];
   });
   return { ...DEFAULT_TIMEOUTS, ...Object.fromEntries(entries) };
@@ -117,7 +120,7 @@ export function readNodeSettings(
     formatInvalid(
       'localAPIEndpoint.bindPort',
       port,
-      (port < 1 || port > 65_535) && 'port number is not valid',
+      (port < 1 || port > MAX_PORT) && 'port number is not valid',
     ),
   ]);
   const criSocket = readCriSocket(ctx, nodeRegistration.criSocket);
@@ -141,7 +144,7 @@ export function readNodeSettings(
   };
 }
 
-/** Volumes, Services and the pictures find a machine by the name of its Node. */
+/** Refuses a Node name other than the machine's, by which volumes, Services and diagrams find it. */
 export function requireOwnName<C extends NodeContext>(ctx: C): C {
   const { node, machine } = ctx;
   if (node.name === machine.name) return ctx;
@@ -185,7 +188,7 @@ export function toFileContext(
     members: [node],
     kubeconfigDir: io.resolve(options.get('kubeconfig-dir') || KUBERNETES_DIR),
     getTime: () => getTime(io),
-    createKey: () => drawHex(ctx, 40),
+    createKey: () => drawHex(ctx, KEY_ID_DIGITS),
     read: io.read,
     write: (files) => writeFiles(io, files),
     print,
@@ -193,6 +196,7 @@ export function toFileContext(
   };
 }
 
+/** Runs a phase that writes files, and reports their paths as a step of the command. */
 export function* runFilePhase(
   ctx: NodeContext,
   config: ClusterConfiguration,

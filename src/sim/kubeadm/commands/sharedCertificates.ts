@@ -1,4 +1,4 @@
-/** The keys that all control plane nodes share, on their way through a Secret (phases/copycerts). */
+/** Uploads the keys that all control plane nodes share to a Secret, and downloads them (phases/copycerts). */
 
 import type { KubeObject } from '../../kube/types';
 import type { Program } from '../../kubectl/cli/program';
@@ -47,7 +47,7 @@ function scramble(bytes: string, key: string): string {
 }
 
 /** Precedes each text before it is scrambled, so that a wrong key is detected. */
-const MARK = 'kubeadm ';
+const PLAINTEXT_PREFIX = 'kubeadm ';
 
 /** The keys of a Secret cannot have a slash. */
 const toSecretKey = (file: string): string => file.replace('/', '-');
@@ -59,6 +59,7 @@ export function* uploadCertificates(
   key: string,
 ): Program {
   ctx.print(`[upload-certs] Storing the certificates in ${LOCATION}`);
+  // This token owns the Secret, so the garbage collector deletes that when the token expires.
   const token = createTokenSecret(ctx, {
     token: generateToken(ctx),
     ttl: '2h',
@@ -66,12 +67,20 @@ export function* uploadCertificates(
     usages: [],
     groups: [],
   });
-  const context = 'error uploading certs: error creating token';
-  const { name, uid } = (yield* request<KubeObject>(client, context, 'POST', SECRETS_PATH, token))
-    .metadata;
+  const errorPrefix = 'error uploading certs: error creating token';
+  const { name, uid } = (yield* request<KubeObject>(
+    client,
+    errorPrefix,
+    'POST',
+    SECRETS_PATH,
+    token,
+  )).metadata;
   const data = listSharedFiles(config).map((file) => {
     const text = readFile(ctx, `${config.certificatesDir}/${file}`);
-    return [toSecretKey(file), text instanceof Error ? '' : btoa(scramble(MARK + text, key))];
+    return [
+      toSecretKey(file),
+      text instanceof Error ? '' : btoa(scramble(PLAINTEXT_PREFIX + text, key)),
+    ];
   });
   const owner = {
     apiVersion: 'v1',
@@ -93,21 +102,24 @@ export function* downloadCertificates(
 ): Program {
   ctx.print(`[download-certs] Downloading the certificates in ${LOCATION}`);
   const { code, error, body } = yield* client.send('GET', `${SECRETS_PATH}/kubeadm-certs`);
-  const context = 'error downloading certs: error downloading the secret';
+  const errorPrefix = 'error downloading certs: error downloading the secret';
   if (code === 404)
     fail(
-      `${context}: Secret "kubeadm-certs" was not found in the "kube-system" Namespace. This Secret might have expired. Please, run \`kubeadm init phase upload-certs --upload-certs\` on a control plane to generate a new one`,
+      `${errorPrefix}: Secret "kubeadm-certs" was not found in the "kube-system" Namespace. This Secret might have expired. Please, run \`kubeadm init phase upload-certs --upload-certs\` on a control plane to generate a new one`,
     );
-  if (error !== '') fail(`${context}: ${error}`);
+  if (error !== '') fail(`${errorPrefix}: ${error}`);
   const files = listSharedFiles(config).flatMap((file) => {
     const text = scramble(atob((body as WithData).data?.[toSecretKey(file)] ?? ''), key);
     // The first node did not have this file.
     if (text === '') return [];
-    if (!text.startsWith(MARK))
+    if (!text.startsWith(PLAINTEXT_PREFIX))
       fail(
         'error downloading certs: error decoding secret data with provided key: cipher: message authentication failed',
       );
-    const entry = toFile(text.slice(MARK.length), file.endsWith('.crt') ? 0o644 : 0o600);
+    const entry = toFile(
+      text.slice(PLAINTEXT_PREFIX.length),
+      file.endsWith('.crt') ? 0o644 : 0o600,
+    );
     return [[`${config.certificatesDir}/${file}`, entry] as const];
   });
   ctx.print(`[download-certs] Saving the certificates to the folder: "${config.certificatesDir}"`);

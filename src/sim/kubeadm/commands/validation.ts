@@ -4,8 +4,12 @@ import { checkWildcardHost } from '../../apiserver/kinds/metadataRules';
 import { formatAggregate } from '../../control-plane/configFile';
 import { parseIpv4Cidr } from '../../kube/addresses';
 import { checkDnsSubdomain } from '../../kube/nameRules';
+import { MAX_PORT } from '../../node/sockets';
 import { UnsimulatedError } from '../../shell/limits';
 import { type ClusterConfiguration, fail } from '../types';
+
+const IPV4_BITS = 32;
+const SHA256_BYTES = 32;
 
 /** `false` and '' stand for a rule that holds. */
 type Problems = readonly (string | false | undefined)[];
@@ -22,7 +26,7 @@ export const formatInvalid = (field: string, value: unknown, reason: Problems[nu
 function checkEndpoint(endpoint: string): string | false {
   // An address with a scheme has too many colons, so all of it counts as the host.
   const [, host = endpoint, port = ''] = /^([^:]*):([^:]*)$/.exec(endpoint) ?? [];
-  const isValidPort = /^\d+$/.test(port) && Number(port) >= 1 && Number(port) <= 65_535;
+  const isValidPort = /^\d+$/.test(port) && Number(port) >= 1 && Number(port) <= MAX_PORT;
   if (port !== '' && !isValidPort)
     return `hostport ${endpoint}: port ${port} must be a valid number between 1 and 65535, inclusive`;
   return (
@@ -42,23 +46,29 @@ function checkSubnet(text: string, minSize: number, checkMask: (mask: number) =>
     return 'expected one (IPv4 or IPv6) CIDR or two CIDRs from each family for dual-stack networking';
   return size < minSize
     ? `subnet with ${size} address(es) is too small, the minimum is ${minSize}`
-    : checkMask(32 - Math.log2(size));
+    : checkMask(IPV4_BITS - Math.log2(size));
 }
 
 /** The tenth address is that of the cluster's DNS. */
 const MIN_SERVICE_ADDRESSES = 10;
+const MIN_SERVICE_MASK = 12;
+const DEFAULT_NODE_MASK = 24;
+/** The pod range may be split into at most 2^16 ranges for nodes. */
+const MAX_MASK_DIFFERENCE = 16;
 
 function checkNetworking(config: ClusterConfiguration): Problems {
   const { dnsDomain, serviceSubnet, podSubnet, extraArgs } = config;
-  const nodeMask = Number(extraArgs?.['kube-controller-manager']?.['node-cidr-mask-size'] ?? 24);
+  const nodeMask = Number(
+    extraArgs?.['kube-controller-manager']?.['node-cidr-mask-size'] ?? DEFAULT_NODE_MASK,
+  );
   const checkServiceMask = (mask: number) =>
-    mask < 12 &&
+    mask < MIN_SERVICE_MASK &&
     'specified service subnet is too large; for 32-bit addresses, the mask must be >= 12';
   const checkPodMask = (mask: number) => {
     if (mask > nodeMask)
       return `the size of pod subnet with mask ${mask} is smaller than the size of node subnet with mask ${nodeMask}`;
     return (
-      nodeMask - mask > 16 &&
+      nodeMask - mask > MAX_MASK_DIFFERENCE &&
       `pod subnet mask (${mask}) and node-mask (${nodeMask}) difference is greater than 16`
     );
   };
@@ -82,7 +92,7 @@ function checkAlternativeName(name: string): string | false {
   return `altname is not a valid IP address, DNS label or a DNS label with subdomain wildcards: ${reasons.join('; ')}`;
 }
 
-/** `etcd` is that field as it was written. */
+/** `etcd` is the file's field as written, since `config` no longer shows if it had both kinds. */
 export function checkCluster(config: ClusterConfiguration, etcd: unknown): Problems {
   const checkAbsolute = (field: string, path: string) =>
     formatInvalid(field, path, !path.startsWith('/') && 'path is not absolute');
@@ -156,7 +166,7 @@ export function checkTokenRights(
   ];
 }
 
-/** Go's encoding/hex. */
+/** Returns the error of Go's hex.DecodeString, or false. */
 function checkHex(text: string): string | false {
   const [invalid] = /[^\da-f]/i.exec(text) ?? [];
   if (invalid === undefined) return text.length % 2 === 1 && 'encoding/hex: odd length hex string';
@@ -187,6 +197,8 @@ export function checkPin(pin: string): string | false {
   if (format.toLowerCase() !== 'sha256') return `unknown hash format "${format}". ${known}`;
   const bytes = Math.floor(hash.length / 2);
   const error =
-    bytes === 32 ? checkHex(hash) : `expected a 32 byte SHA-256 hash, found ${bytes} bytes`;
+    bytes === SHA256_BYTES
+      ? checkHex(hash)
+      : `expected a 32 byte SHA-256 hash, found ${bytes} bytes`;
   return error && `invalid hash "${pin}", ${error}`;
 }

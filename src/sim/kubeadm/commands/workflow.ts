@@ -11,9 +11,9 @@ export interface Phase<C> {
 
 interface Workflow<C> extends Omit<Command, 'run'> {
   readonly phases: readonly Phase<C>[];
-  /** By flag, the phases that take it when they run alone. `PARENT/all` has those of its parts. */
+  /** By flag, the phases that take it when they run alone. `PARENT all` takes the flags of all its parts. */
   readonly phaseFlags: Readonly<Record<string, RegExp>>;
-  /** Flags that the whole command lacks. */
+  /** Flags that only `kubeadm NAME phase` takes. */
   readonly onlyForPhases?: string;
   /** Reads the flags and the configuration. `selected` is null for the whole command. */
   prepare(
@@ -46,6 +46,7 @@ function* runPhases<C extends Context>(
       yield* run(ctx) ?? [];
     } catch (error) {
       if (!(error instanceof KubeadmError)) throw error;
+      // A failed preflight check already names its phase.
       const reason = error.message.replace(/^error execution phase \w+: /, '');
       yield* reportStep(ctx, 'blocked', reason.trim().replace(/\s+/g, ' '));
       fail(`error execution phase ${name}: ${reason}`);

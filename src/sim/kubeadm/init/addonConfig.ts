@@ -32,7 +32,7 @@ const COREFILE = `.:53 {
 
 export const PROXY_FOLDER = '/var/lib/kube-proxy';
 
-/** kubeadm also writes the zero values of many more fields. */
+/** An excerpt: the real kubeadm also writes the zero values of many more fields. */
 const PROXY_CONFIG = `apiVersion: kubeproxy.config.k8s.io/v1alpha1
 bindAddress: 0.0.0.0
 clientConnection:

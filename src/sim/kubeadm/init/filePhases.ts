@@ -21,6 +21,7 @@ import {
   formatPublicKey,
   isIpAddress,
   issueCertificate,
+  KEY_ID_DIGITS,
   parseKey,
   type Subject,
 } from '../pki/certificates';
@@ -37,7 +38,7 @@ export interface FileContext {
   readonly kubeconfigDir: string;
   /** In microseconds since 1970. */
   getTime(): number;
-  /** Without it, the keys of the CAs follow from the time. */
+  /** Returns a new key's identifier. Without it, the keys of the CAs are derived from the time. */
   readonly createKey?: () => string;
   read(path: string): string | undefined;
   write(files: FileTree): void;
@@ -46,7 +47,7 @@ export interface FileContext {
 }
 
 export interface FilePhase {
-  /** Such as `certs/ca`. A phase with parts has an entry of its own, which runs only with all. */
+  /** Such as `certs/ca`. The entry `certs` only prints a heading, when all of its parts run. */
   readonly name: string;
   run(ctx: FileContext): undefined;
 }
@@ -67,17 +68,21 @@ export function checkPemFile({ read }: Pick<FileContext, 'read'>, path: string):
   return `couldn't load the ${isKey ? 'private key' : 'certificate'} file ${path}: ${text === undefined ? `open ${path}: no such file or directory` : reason}`;
 }
 
-/** pkiutil.TryLoadCertAndKeyFromDisk. `context` begins the error. */
-export function loadAuthority(ctx: FileContext, name: AuthorityName, context: string): Certificate {
+/** Loads a CA, and fails unless it has its key (pkiutil.TryLoadCertAndKeyFromDisk). */
+export function loadAuthority(
+  ctx: FileContext,
+  name: AuthorityName,
+  errorPrefix: string,
+): Certificate {
   const base = locate(ctx, name);
   const authority =
     readCertificate(ctx, name) ??
-    fail(`${context}: failed to load certificate: ${checkPemFile(ctx, `${base}.crt`)}`);
+    fail(`${errorPrefix}: failed to load certificate: ${checkPemFile(ctx, `${base}.crt`)}`);
   const key =
     parseKey(ctx.read(`${base}.key`) ?? '') ??
-    fail(`${context}: failed to load key: ${checkPemFile(ctx, `${base}.key`)}`);
+    fail(`${errorPrefix}: failed to load key: ${checkPemFile(ctx, `${base}.key`)}`);
   if (key !== authority.keyId)
-    fail(`${context}: x509: provided PrivateKey doesn't match parent's PublicKey`);
+    fail(`${errorPrefix}: x509: provided PrivateKey doesn't match parent's PublicKey`);
   return authority;
 }
 
@@ -119,11 +124,13 @@ function ensureAuthority(ctx: FileContext, name: AuthorityName): void {
   ctx.write(toKeyPairFiles(base, keyId ? { ...authority, keyId, issuerKeyId: keyId } : authority));
 }
 
+/** The subject of a certificate or kubeconfig, and the name of the CA that signs it. */
 function describeCertificate({ config, node }: FileContext, name: string) {
   const managed = MANAGED_CERTIFICATES.find((candidate) => candidate.name === name);
   const host = config.controlPlaneEndpoint.replace(/:\d+$/, '') || node.address;
   const subject: Subject = managed?.getSubject(node, host) ?? getNodeSubject(node.name);
   const authority = managed?.authority ?? 'ca';
+  // Later releases grant this client its rights by a binding of its own, instead of by a group.
   if (
     name === 'apiserver-kubelet-client' &&
     hasChange(config.version, 'kubeadmKubeletClientBinding')
@@ -146,12 +153,12 @@ function ensureCertificate(ctx: FileContext, name: string): void {
   const base = locate(ctx, name);
   const label = toLabel(name);
   const { subject, authority } = describeCertificate(ctx, name);
-  const context = `couldn't load CA certificate ${authority}`;
+  const errorPrefix = `couldn't load CA certificate ${authority}`;
   const existing = readCertificate(ctx, name);
   const issuer =
     readCertificate(ctx, authority) ??
     fail(
-      `${context}: couldn't load ${toLabel(authority)} certificate authority from ${ctx.config.certificatesDir}`,
+      `${errorPrefix}: couldn't load ${toLabel(authority)} certificate authority from ${ctx.config.certificatesDir}`,
     );
   // kubeadm looks neither for the key of a certificate that exists, nor at its names.
   if (existing) {
@@ -163,7 +170,7 @@ function ensureCertificate(ctx: FileContext, name: string): void {
     return;
   }
   // Fails unless the CA's key is there to sign with.
-  loadAuthority(ctx, authority, context);
+  loadAuthority(ctx, authority, errorPrefix);
   if (hasEitherFile(ctx, name))
     fail(
       `failed to write or validate certificate "${name}": failure loading ${label} certificate: ${checkPemFile(ctx, `${base}.crt`)}`,
@@ -185,7 +192,7 @@ function ensureSigningKey(ctx: FileContext): void {
     ctx.print('[certs] Using the existing "sa" key');
     return;
   }
-  const key = ctx.createKey?.() ?? deriveHex(`sa ${ctx.getTime()}`, 40);
+  const key = ctx.createKey?.() ?? deriveHex(`sa ${ctx.getTime()}`, KEY_ID_DIGITS);
   ctx.print('[certs] Generating "sa" key and public key');
   ctx.write({
     [`${base}.key`]: toFile(formatPrivateKey(key)),
@@ -209,7 +216,7 @@ export function ensureKubeconfig(ctx: FileContext, name: string): undefined {
   const { config, node } = ctx;
   const file = `${name}.conf`;
   const path = `${ctx.kubeconfigDir}/${file}`;
-  const context = "couldn't create a kubeconfig; the CA files couldn't be loaded";
+  const errorPrefix = "couldn't create a kubeconfig; the CA files couldn't be loaded";
   const server = name.endsWith('admin') ? getSharedServer(config, node) : getLocalServer(node);
   if (!getSharedServer(config, node).endsWith(`:${node.port}`))
     ctx.warn(
@@ -217,7 +224,7 @@ export function ensureKubeconfig(ctx: FileContext, name: string): undefined {
     );
   const existing = ctx.read(path);
   if (existing !== undefined) {
-    const authority = readCertificate(ctx, 'ca') ?? loadAuthority(ctx, 'ca', context);
+    const authority = readCertificate(ctx, 'ca') ?? loadAuthority(ctx, 'ca', errorPrefix);
     if (findCertificate(existing, 'certificate-authority-data')?.keyId !== authority.keyId)
       fail(
         `a kubeconfig file "${path}" exists but does not contain a trusted CA in its current context's cluster. Total CA certificates found: 1`,
@@ -230,7 +237,7 @@ export function ensureKubeconfig(ctx: FileContext, name: string): undefined {
     ctx.print(`[kubeconfig] Using existing kubeconfig file: "${path}"`);
     return;
   }
-  const authority = loadAuthority(ctx, 'ca', context);
+  const authority = loadAuthority(ctx, 'ca', errorPrefix);
   const { subject } = describeCertificate(ctx, file);
   const certificate = issueCertificate(subject, authority, ctx.getTime(), node.name + file);
   const text = formatKubeconfig(server, authority, subject.commonName, embedKeyPair(certificate));

@@ -14,6 +14,7 @@ export function fail(message: string): never {
   throw new OpensslError(message);
 }
 
+/** One parsed command line, such as `openssl x509 -in ca.crt -noout`. */
 export interface Call {
   readonly name: string;
   readonly io: ToolIo;
@@ -125,6 +126,7 @@ export function writeOutput({ name, io }: Call, path: string | undefined, text: 
   if (io.findEntry(getParent(io.resolve(path)))?.kind !== 'directory')
     fail(`${name}: Can't open "${path}" for writing, No such file or directory`);
   const isNewKey = io.findEntry(path) === undefined && text.includes('PRIVATE KEY');
+  // openssl makes a new key readable only by its owner.
   if (isNewKey) io.putEntry(path, { kind: 'file', mode: 0o600 });
   io.write(path, text);
 }

@@ -1,4 +1,4 @@
-/** Names and extensions, as a command line or a configuration file gives them. */
+/** Parses openssl's configuration files, and the subjects and X.509 extensions that they describe. */
 
 import { getOwn, UnsimulatedError } from '../../shell/limits';
 import type { ToolIo } from '../../terminal/tool';

@@ -5,19 +5,33 @@ import type { Program } from '../../kubectl/cli/program';
 import type { KubectlState } from '../../kubectl/types';
 import { UnsimulatedError } from '../../shell/limits';
 import { inspect } from '../../terminal/tool';
-import { deriveHex, formatPem, formatPublicKey, getKeyBits } from '../pki/certificates';
+import {
+  deriveHex,
+  formatPem,
+  formatPublicKey,
+  getKeyBits,
+  KEY_ID_DIGITS,
+} from '../pki/certificates';
 import { getTime } from '../tools/machine';
 import { type Call, fail, loadKey, type OpensslCommand, toNumber, writeOutput } from './command';
 
 const NOTICE = 'Orrery: keys here are stand-ins without cryptography, so they protect nothing.';
-/** The search for primes takes about this long. It also tells two keys apart. */
+/** The search for primes takes about this long. Keys are derived from the time, so two differ. */
 const GENERATION_MICROS = 100_000;
+const MIN_KEY_BITS = 512;
+const MAX_KEY_BITS = 16_384;
+/** The identifier of a key of any other size ends in that size. */
+const DEFAULT_KEY_BITS = 2048;
+const SHA256_DIGITS = 64;
+const MAX_RANDOM_BYTES = 4_096;
+/** Random bytes are derived from the time, so the clock must advance between two calls. */
+const RANDOM_MICROS = 1_000;
 /** Stands for the DER encoding of a public key. */
 const DER_PREFIX = 'DER of the key ';
 
 export const NO_BYTES = '(Orrery does not simulate the bytes of keys and signatures)';
 
-/** In hexadecimal digits. The highest bit of a modulus is set. */
+/** A made-up RSA modulus in hexadecimal. It begins with `c`, since a real one has its highest bit set. */
 export const getModulus = (keyId: string): string =>
   `c${deriveHex(`modulus ${keyId}`, Math.ceil(getKeyBits(keyId) / 8) * 2 - 1)}`;
 
@@ -32,10 +46,10 @@ function formatKey({ options }: Call, keyId: string): string {
 export function* createKey(call: Call, path: string | undefined, size = '2048'): Program<string> {
   const { io } = call;
   const bits = toNumber(call, size);
-  if (bits < 512 || bits > 16_384) fail('Error setting RSA length');
+  if (bits < MIN_KEY_BITS || bits > MAX_KEY_BITS) fail('Error setting RSA length');
   yield { kind: 'pause', after: GENERATION_MICROS };
-  const digits = deriveHex(`openssl ${io.node} ${path} ${getTime(io)}`, 40);
-  const keyId = bits === 2048 ? digits : `${digits}-${bits}`;
+  const digits = deriveHex(`openssl ${io.node} ${path} ${getTime(io)}`, KEY_ID_DIGITS);
+  const keyId = bits === DEFAULT_KEY_BITS ? digits : `${digits}-${bits}`;
   writeOutput(call, path, formatKey(call, keyId));
   const wasNoticeShown = yield* inspect((entities) =>
     (entities.get('kubectl/kubectl')?.state as KubectlState | undefined)?.commands.some(
@@ -105,7 +119,7 @@ const digest: OpensslCommand = {
         io.read(path) ?? (path === '-' ? '' : fail(`${path}: No such file or directory`));
       // A public key's hash is the one that `kubeadm join` asks for.
       const hash = text.startsWith(DER_PREFIX)
-        ? deriveHex(`pin ${text.slice(DER_PREFIX.length)}`, 64)
+        ? deriveHex(`pin ${text.slice(DER_PREFIX.length)}`, SHA256_DIGITS)
         : sha256Hex(text);
       io.out(`SHA2-256(${path === '-' ? 'stdin' : path})= ${hash}\n`);
     }
@@ -119,12 +133,12 @@ const rand: OpensslCommand = {
   *run(call) {
     const { io, options, operands } = call;
     const count = toNumber(call, operands[0] ?? '');
-    if (count < 1 || count > 4_096 || !(options.has('hex') || options.has('base64')))
+    if (count < 1 || count > MAX_RANDOM_BYTES || !(options.has('hex') || options.has('base64')))
       throw new UnsimulatedError(
         'this openssl rand',
         'ask for 1 to 4096 bytes, with -hex or -base64',
       );
-    yield { kind: 'pause', after: 1_000 };
+    yield { kind: 'pause', after: RANDOM_MICROS };
     const hex = deriveHex(`rand ${io.node} ${getTime(io)}`, 2 * count);
     const bytes = hex.replace(/../g, (pair) => String.fromCharCode(Number.parseInt(pair, 16)));
     const text = options.has('hex') ? `${hex}\n` : btoa(bytes).replace(/.{1,64}/g, '$&\n');

@@ -1,4 +1,4 @@
-/** Certificates and requests as text. */
+/** Formats certificates and requests as `openssl x509 -text` and `openssl req -text` print them. */
 
 import { hasCorrection } from '../../kernel/corrections';
 import { formatDate } from '../../shell/commands/format';
@@ -11,6 +11,7 @@ export const formatTime = (time: number) => formatDate('%b %e %H:%M:%S %Y GMT', 
 
 export function formatName(name: Name, io: ToolIo): string {
   const formatAttribute = ([type, value]: Name[number]) => {
+    // OpenSSL 3.5 prints `CN=jane`. Commands saved with an older Orrery get 3.0's `CN = jane`.
     if (hasCorrection(io, 'openssl35')) return `${type}=${value}`;
     return `${type} = ${/[,+<>;]/.test(value) ? `"${value}"` : value}`;
   };
@@ -64,9 +65,12 @@ function formatSubject(subject: Name, keyId: string, io: ToolIo): string[] {
   ];
 }
 
+const HEX_DIGITS_IN_64_BITS = 16;
+
 /** OpenSSL prints a serial number that fits 64 bits as a number, and a longer one as bytes. */
 function formatSerial(serial: string): string[] {
-  if (serial.length > 16) return ['Serial Number:', `    ${serial.replace(/..(?!$)/g, '$&:')}`];
+  if (serial.length > HEX_DIGITS_IN_64_BITS)
+    return ['Serial Number:', `    ${serial.replace(/..(?!$)/g, '$&:')}`];
   const number = BigInt(`0x${serial}`);
   return [`Serial Number: ${number} (0x${number.toString(16)})`];
 }

@@ -57,18 +57,21 @@ If you enter '.', the field will be left blank.
 -----
 `;
 
-const isSelfSigning = ({ options }: Call) => options.has('x509') || options.has('CA');
+const INTERRUPTED_EXIT_CODE = 130;
+
+/** With these options, `req` writes a certificate instead of a request. */
+const makesCertificate = ({ options }: Call) => options.has('x509') || options.has('CA');
 
 /** Reads a line from `piped`, or else from the keyboard. */
 function* ask(io: ToolIo, prompt: string, piped: string[] | undefined): Program<string> {
   io.err(prompt);
   if (piped !== undefined) {
-    // What follows the last newline is no line.
+    // The last item is what follows the last newline, so the input has ended.
     if (piped.length <= 1) fail('Error making certificate request');
     return piped.shift() ?? '';
   }
   const input = (yield { kind: 'receive', terminal: 'lines' }).body as StreamInput;
-  if (input.kind === 'interrupt') throw new CommandError('interrupted', 130);
+  if (input.kind === 'interrupt') throw new CommandError('interrupted', INTERRUPTED_EXIT_CODE);
   if (input.kind !== 'input') return fail('Error making certificate request');
   io.err(input.text);
   return input.text.trim();
@@ -81,17 +84,18 @@ function* readSubject(call: Call, config: Config): Program<Name> {
   const section = getSetting(config, 'req', 'distinguished_name') ?? '';
   const entries = config.get(section) ?? fail('Error making certificate request');
   if (getSetting(config, 'req', 'prompt') === 'no') return toAttributes(io, entries);
-  const isAsked = !options.has('batch');
+  const isInteractive = !options.has('batch');
   const piped = io.read('-')?.split('\n');
   const answers: Name = [];
-  if (isAsked) io.err(INTRODUCTION);
+  if (isInteractive) io.err(INTRODUCTION);
   for (const [type, question] of entries.filter(([name]) => !/_(default|min|max)$/.test(name))) {
     const fallback = getSetting(config, section, `${type}_default`) ?? '';
-    const answer = (isAsked && (yield* ask(io, `${question} [${fallback}]:`, piped))) || fallback;
+    const answer =
+      (isInteractive && (yield* ask(io, `${question} [${fallback}]:`, piped))) || fallback;
     if (answer !== '' && answer !== '.') answers.push([type, answer]);
   }
   const extras = config.get(getSetting(config, 'req', 'attributes') ?? '');
-  if (isAsked && extras && !isSelfSigning(call)) {
+  if (isInteractive && extras && !makesCertificate(call)) {
     io.err(
       "\nPlease enter the following 'extra' attributes\nto be sent with your certificate request\n",
     );
@@ -120,7 +124,7 @@ function* readKey(call: Call, config: Config): Program<string> {
   return keyId;
 }
 
-/** Those of a section of the configuration, and then those of `-addext`. */
+/** The extensions of a section of the configuration, overridden by those of `-addext`. */
 function collectExtensions(
   { addedExtensions }: Call,
   config: Config,
@@ -150,9 +154,9 @@ export const req: OpensslCommand = {
     // `-section` names the section that is read in place of [req].
     const config = new Map(file).set('req', file.get(options.get('section') ?? 'req') ?? []);
     const isNew =
-      options.has('new') || options.has('newkey') || (isSelfSigning(call) && !options.has('in'));
+      options.has('new') || options.has('newkey') || (makesCertificate(call) && !options.has('in'));
     const request = isNew ? yield* createRequest(call, config) : loadRequest(call, 'X509 request');
-    if (isSelfSigning(call)) {
+    if (makesCertificate(call)) {
       const authority = loadAuthority(call);
       const section = options.get('extensions') ?? getSetting(config, 'req', 'x509_extensions');
       const extensions = collectExtensions(call, config, section, getKeyIds(request, authority));

@@ -23,6 +23,7 @@ const isSelfSigned = (certificate: Certificate): boolean => hasSigned(certificat
 /** Returns the certificate and its issuers, as far as the trusted ones have them. */
 function buildChain(certificate: Certificate, trusted: readonly Certificate[]): Certificate[] {
   const chain = [certificate];
+  // The loop also visits the issuers that it appends, and stops at a self-signed one.
   for (const child of chain) {
     if (child !== certificate && isSelfSigned(child)) break;
     const issuer = trusted.find((other) => hasSigned(other, child) && !chain.includes(other));

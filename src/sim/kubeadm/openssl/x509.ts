@@ -87,31 +87,34 @@ export const getKeyIds = (
   authorityKeyIdentifier: authority?.keyId ?? keyId,
 });
 
+const DEFAULT_DAYS = '30';
 const MAX_DAYS = 36_600;
 const NOT_A_CA_NOTICE =
   'Warning: Orrery: the certificate of -CA lacks basicConstraints=CA:TRUE, so Kubernetes will not trust what it signs; make it with openssl req -x509\n';
 
+/** Without `authority`, the certificate is self-signed. */
 export function sign(
   call: Call,
   request: SigningRequest,
   authority: Certificate | null,
-  given: Extensions,
+  extensions: Extensions,
 ): Certificate {
   const { io, options } = call;
-  const days = toNumber(call, options.get('days') ?? '30');
+  const days = toNumber(call, options.get('days') ?? DEFAULT_DAYS);
   if (days < -1) fail(`${call.name}: -days parameter arg must be >= -1`);
+  // Commands saved with an older Orrery behave as OpenSSL 3.0.
   const isVersion35 = hasCorrection(io, 'openssl35');
   if (days < 0 && isVersion35) fail('Error: end date before start date');
   if (days > MAX_DAYS) throw new UnsimulatedError('a certificate for more than 100 years');
-  const written = options.get('set_serial');
-  if (written !== undefined && !/^(\d{1,40}|0x[\da-f]{1,40})$/i.test(written))
-    fail(`${call.name}: Can't parse "${written}" as a number`);
-  const digits = written && BigInt(written).toString(16);
+  const serialOption = options.get('set_serial');
+  if (serialOption !== undefined && !/^(\d{1,40}|0x[\da-f]{1,40})$/i.test(serialOption))
+    fail(`${call.name}: Can't parse "${serialOption}" as a number`);
+  const serialHex = serialOption && BigInt(serialOption).toString(16);
   const notBefore = getTime(io);
   const hasOtherIssuerKey =
     authority !== null && (!isVersion35 || authority.keyId !== request.keyId);
   // OpenSSL 3.0 wrote version 1, without the keys' identifiers, unless it was given extensions.
-  const identifiers = (isVersion35 || Object.keys(given).length > 0) && {
+  const identifiers = (isVersion35 || Object.keys(extensions).length > 0) && {
     subjectKeyIdentifier: formatKeyId(request.keyId),
     ...(hasOtherIssuerKey && { authorityKeyIdentifier: formatKeyId(authority.keyId) }),
   };
@@ -119,8 +122,9 @@ export function sign(
   return signRequest(request, authority, {
     notBefore,
     notAfter: notBefore + days * DAY,
-    extensions: { ...given, ...identifiers },
-    serial: digits?.padStart(digits.length + (digits.length % 2), '0'),
+    extensions: { ...extensions, ...identifiers },
+    // A serial number is a whole number of bytes.
+    serial: serialHex?.padStart(serialHex.length + (serialHex.length % 2), '0'),
   });
 }
 

@@ -10,6 +10,9 @@ import { formatTimestamp } from '../../kube/time';
 
 export const DAY = 86_400_000_000;
 
+/** The length of a new key's identifier, in hexadecimal digits. */
+export const KEY_ID_DIGITS = 40;
+
 /** A key that does not have 2048 bits ends in its size, such as `-4096`. */
 export const identifier = v.pipe(v.string(), v.regex(/^[0-9a-f]{16,40}(-\d{3,5})?$/));
 /** A distinguished name in its order, such as `[['CN', 'jane'], ['O', 'dev']]`. */
@@ -62,7 +65,7 @@ export function issueCertificate(
   salt = '',
   lifetime = (authority === null ? 3650 : 365) * DAY,
 ): Certificate {
-  const keyId = deriveHex(`${commonName} ${now} ${salt}`, 40);
+  const keyId = deriveHex(`${commonName} ${now} ${salt}`, KEY_ID_DIGITS);
   const start = now - (now % 1_000_000);
   return {
     serial: `5${deriveHex(keyId, 15)}`,

@@ -16,6 +16,10 @@ import {
   type Subject,
 } from './certificates';
 
+const MICROS_PER_SECOND = 1_000_000;
+/** A serial number is a `4`, which keeps it positive, and this many hexadecimal digits. */
+const DERIVED_SERIAL_DIGITS = 31;
+
 const requestSchema = v.object({
   subject: nameSchema,
   keyId: identifier,
@@ -95,9 +99,11 @@ export function signRequest(
 ): Certificate {
   const issuer = authority === null ? subject : getDetails(authority).subject;
   const { basicConstraints = '', extendedKeyUsage = '' } = extensions;
-  const floorToSecond = (time: number) => Math.max(0, time - (time % 1_000_000));
+  const floorToSecond = (time: number) => Math.max(0, time - (time % MICROS_PER_SECOND));
   return {
-    serial: serial ?? `4${deriveHex(JSON.stringify([subject, keyId, notBefore, notAfter]), 31)}`,
+    serial:
+      serial ??
+      `4${deriveHex(JSON.stringify([subject, keyId, notBefore, notAfter]), DERIVED_SERIAL_DIGITS)}`,
     commonName: listValues(subject, 'CN').at(-1) ?? '',
     organizations: listValues(subject, 'O'),
     names: ['DNS', 'IP Address'].flatMap((type) => listAlternativeNames(extensions, type)),

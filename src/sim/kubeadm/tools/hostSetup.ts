@@ -1,4 +1,4 @@
-/** The tools with which guides prepare and inspect a machine. */
+/** `sysctl`, `modprobe`, `free` and other Linux tools with which guides prepare a machine. */
 
 import { toMilliValue } from '../../kube/quantity';
 import { PROXY_ID_PREFIX, type ProxyState } from '../../kube-proxy/types';
@@ -116,19 +116,22 @@ function sysctl(args: readonly string[], io: ToolIo): number {
   return code;
 }
 
-/** Assumed for the kernel, systemd and containerd. */
-const SYSTEM_BYTES = 300 * 2 ** 20;
+const KIB = 1_024;
+const MIB = 2 ** 20;
+const GIB = 2 ** 30;
+/** The memory that the kernel, systemd and containerd are assumed to use. */
+const SYSTEM_BYTES = 300 * MIB;
 
 function formatHuman(bytes: number): string {
   if (bytes === 0) return '0B';
-  const [size, unit] = bytes < 2 ** 30 ? [bytes / 2 ** 20, 'Mi'] : [bytes / 2 ** 30, 'Gi'];
+  const [size, unit] = bytes < GIB ? [bytes / MIB, 'Mi'] : [bytes / GIB, 'Gi'];
   return `${size < 10 ? size.toFixed(1) : Math.floor(size)}${unit}`;
 }
 
 /** The first one whose option is given applies. Without any, the unit is KiB. */
 const FREE_UNITS = [
-  { option: 'g', bytes: 2 ** 30 },
-  { option: 'm', bytes: 2 ** 20 },
+  { option: 'g', bytes: GIB },
+  { option: 'm', bytes: MIB },
   { option: 'b', bytes: 1 },
 ];
 
@@ -144,7 +147,7 @@ const free: Tool['run'] = function* (args, io) {
     pods.reduce((sum, bytes) => sum + bytes, SYSTEM_BYTES),
   );
   const swap = listSwaps(io.getFileTree()).length * SWAP_BYTES;
-  const unit = FREE_UNITS.find(({ option }) => has(option))?.bytes ?? 1_024;
+  const unit = FREE_UNITS.find(({ option }) => has(option))?.bytes ?? KIB;
   const format = (bytes: number) => (has('h') ? formatHuman(bytes) : `${Math.floor(bytes / unit)}`);
   const toRow = (title: string, cells: readonly string[]) =>
     title.padEnd(8) + cells.map((cell) => cell.padStart(12)).join('');
@@ -173,7 +176,7 @@ function lsbRelease(args: readonly string[], io: ToolIo): number {
   return 0;
 }
 
-/** Only the clean-up after `kubeadm reset`. kube-proxy's rules are in the table nat. */
+/** Simulates only flushing, as after `kubeadm reset`. kube-proxy's rules are in the table nat. */
 const iptables: Tool['run'] = function* (args, io) {
   if (!/^(-t (filter|nat|mangle|raw) )?-[FX]$/.test(args.join(' ')))
     throw new UnsimulatedError(`iptables ${args.join(' ')}`.trim(), RULES_HINT);
@@ -195,7 +198,7 @@ function ipvsadm(args: readonly string[]): number {
   throw new UnsimulatedError(`ipvsadm ${args.join(' ')}`.trim(), RULES_HINT);
 }
 
-/** Only what a repository's key needs. */
+/** Simulates only `--dearmor`, with which guides install the key of an apt repository. */
 function gpg(args: readonly string[], io: ToolIo): number {
   const { has, get, operands } = parseOptions({ name: 'gpg', args }, 'dearmor o,output= yes batch');
   if (!has('dearmor')) throw new UnsimulatedError('gpg without --dearmor');

@@ -12,7 +12,11 @@ import { printLines } from './machine';
 
 const readStaticName = (io: ToolIo): string => io.read(STATIC_HOST_NAME_PATH)?.trim() ?? '';
 
-function setHostName(io: ToolIo, name: string, isOnlyTransient: boolean): void {
+function setHostName(
+  io: ToolIo,
+  name: string,
+  { isOnlyTransient }: { readonly isOnlyTransient: boolean },
+): void {
   if (!isHostName(name))
     throw new CommandError(`Could not set static hostname: Invalid hostname '${name}'`);
   if (!isOnlyTransient) io.write(STATIC_HOST_NAME_PATH, `${name}\n`);
@@ -35,13 +39,14 @@ function printStatus(io: ToolIo): void {
 }
 
 export function hostnamectl(args: readonly string[], io: ToolIo): number {
+  // Commands saved with an older Orrery, which had no hostnamectl, must still fail.
   if (!hasCorrection(io, 'kubeletSettings')) throw new UnsimulatedError('hostnamectl');
   const { operands, has } = parseOptions({ name: 'hostnamectl', args }, 'static transient');
   const [verb = 'status', name] = operands;
   if (!['status', 'hostname', 'set-hostname'].includes(verb))
     throw new UnsimulatedError(`hostnamectl ${verb}`, 'there are status and hostname');
   if (verb !== 'status' && name !== undefined)
-    setHostName(io, name, has('transient') && !has('static'));
+    setHostName(io, name, { isOnlyTransient: has('transient') && !has('static') });
   else if (verb === 'set-hostname') throw new CommandError('Too few arguments.');
   else if (has('static')) printLines(io, readStaticName(io));
   else if (verb === 'hostname' || has('transient')) printLines(io, readHostName(io.getFileTree()));

@@ -22,6 +22,7 @@ const CHANGE_ROUTE =
 const SHOW_ROUTES = /^r(o|oute?)?( (show|list))?( default)?$/;
 const SHOW_ADDRESSES = /^a(ddr(ess)?)?( s(how)?(( dev)? eth0)?)?$/;
 
+// Exit codes.
 const BAD_ARGUMENT = 1;
 const REFUSED_BY_KERNEL = 2;
 
@@ -36,6 +37,7 @@ class IpError extends Error {
 }
 
 function formatRoute({ range, gateway }: Route): string {
+  // A route to a single address is printed without /32.
   const prefixLength = range.size === 1 ? '' : `/${32 - Math.log2(range.size)}`;
   return `${formatIpv4(range.first)}${prefixLength} via ${formatIpv4(gateway)} dev eth0`;
 }

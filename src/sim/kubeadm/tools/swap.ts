@@ -7,6 +7,13 @@ import { CommandError } from '../../shell/limits';
 import type { ToolIo } from '../../terminal/tool';
 import { printLines, writeFiles } from './machine';
 
+// The exit codes of util-linux.
+const SWAPON_FAILED = 255;
+const SWAPOFF_FAILED = 4;
+const SWAPOFF_BAD_USAGE = 16;
+
+const GIB = 2 ** 30;
+
 export function swapon(args: readonly string[], io: ToolIo): number {
   const { operands, has } = parseOptions(
     { name: 'swapon', args },
@@ -15,22 +22,23 @@ export function swapon(args: readonly string[], io: ToolIo): number {
   const files = io.getFileTree();
   const active = listSwaps(files);
   const configured = listFstabSwaps(files);
+  // Without anything to turn on, swapon lists the active areas.
   if (operands.length === 0 && !has('a')) {
     const width = Math.max('NAME'.length, ...active.map(({ length }) => length));
     const rows = active.map(
-      (name) => `${name.padEnd(width)} file   ${SWAP_BYTES / 2 ** 30}G   0B   -2`,
+      (name) => `${name.padEnd(width)} file   ${SWAP_BYTES / GIB}G   0B   -2`,
     );
     if (rows.length > 0) printLines(io, `${'NAME'.padEnd(width)} TYPE SIZE USED PRIO`, ...rows);
     return 0;
   }
-  // For older commands, turning swap on had no effect.
+  // In commands saved with an older Orrery, turning swap on has no effect.
   if (!hasCorrection(io, 'kubeletSettings')) return 0;
   const named = operands.map((path) => io.resolve(path));
   for (const path of named) {
     if (active.includes(path))
-      throw new CommandError(`${path}: swapon failed: Device or resource busy`, 255);
+      throw new CommandError(`${path}: swapon failed: Device or resource busy`, SWAPON_FAILED);
     if (!configured.includes(path) && io.findEntry(path)?.kind !== 'file')
-      throw new CommandError(`cannot open ${path}: No such file or directory`, 255);
+      throw new CommandError(`cannot open ${path}: No such file or directory`, SWAPON_FAILED);
   }
   writeFiles(io, withSwaps([...active, ...named, ...(has('a') ? configured : [])]));
   return 0;
@@ -38,12 +46,12 @@ export function swapon(args: readonly string[], io: ToolIo): number {
 
 export function swapoff(args: readonly string[], io: ToolIo): number {
   const { operands, has } = parseOptions({ name: 'swapoff', args }, 'a,all v,verbose');
-  if (operands.length === 0 && !has('a')) throw new CommandError('bad usage', 16);
+  if (operands.length === 0 && !has('a')) throw new CommandError('bad usage', SWAPOFF_BAD_USAGE);
   const active = listSwaps(io.getFileTree());
   const named = operands.map((path) => io.resolve(path));
   const unknown = named.find((path) => !active.includes(path));
   if (unknown !== undefined)
-    throw new CommandError(`${unknown}: swapoff failed: Invalid argument`, 4);
+    throw new CommandError(`${unknown}: swapoff failed: Invalid argument`, SWAPOFF_FAILED);
   if (active.length > 0)
     writeFiles(io, withSwaps(has('a') ? [] : active.filter((path) => !named.includes(path))));
   return 0;

@@ -6,6 +6,8 @@ import { CommandError, UnsimulatedError } from '../../shell/limits';
 import { parseSignal } from '../../shell/tasks';
 import { getNodeHint, runAtOnce, type Tool, type ToolIo } from '../tool';
 
+const USAGE_EXIT_CODE = 2;
+
 /** `$0` is the signal's name, and the arguments are the patterns or names. */
 const SCRIPTS = {
   pkill: 'pids=$(pgrep "$@") && kill -$0 $pids',
@@ -27,7 +29,7 @@ function joinSignalOption(args: readonly string[]): string[] {
 }
 
 function killByName(name: keyof typeof SCRIPTS, args: readonly string[], io: ToolIo): number {
-  // `kubectl proxy` and `port-forward` are no processes here.
+  // `kubectl proxy` and `port-forward` are not processes here, so their listeners are closed instead.
   if (args.some((arg) => /kubectl|port-forward|^proxy/.test(arg))) {
     if (readListeners(io).length === 0) return 1;
     writeListeners(io, []);
@@ -36,14 +38,17 @@ function killByName(name: keyof typeof SCRIPTS, args: readonly string[], io: Too
   if (io.node === null || !io.kube.controlPlane)
     throw new UnsimulatedError(`${name} of anything but kubectl here`, getNodeHint(io.kube));
   const words = joinSignalOption(args);
-  const given = words.find((word) => word.startsWith('-') && parseSignal(word.slice(1)));
-  const rest = words.filter((word) => word !== given && word !== '');
+  const signalOption = words.find((word) => word.startsWith('-') && parseSignal(word.slice(1)));
+  const rest = words.filter((word) => word !== signalOption && word !== '');
   const unsupported = rest.find((word) => UNSUPPORTED_OPTIONS[name].test(word));
   if (unsupported !== undefined) throw new UnsimulatedError(`${name} ${unsupported}`);
-  if (rest.length === 0) throw new CommandError('no matching criteria specified', 2);
+  if (rest.length === 0) throw new CommandError('no matching criteria specified', USAGE_EXIT_CODE);
+  // Commands saved with an older Orrery could match a longer name than the kernel keeps.
   const cutsNames = name === 'pkill' && !hasCorrection(io, 'pkillNames');
   const patterns = cutsNames ? rest.map((word) => word.slice(0, MAX_NAME_LENGTH)) : rest;
-  io.continueWith({ argv: ['bash', '-c', SCRIPTS[name], given?.slice(1) ?? 'TERM', ...patterns] });
+  io.continueWith({
+    argv: ['bash', '-c', SCRIPTS[name], signalOption?.slice(1) ?? 'TERM', ...patterns],
+  });
   return 0;
 }
 

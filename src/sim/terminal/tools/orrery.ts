@@ -6,6 +6,9 @@ import type { KubectlState } from '../../kubectl/types';
 import { CommandError, UnsimulatedError } from '../../shell/limits';
 import { inspect, type Tool, type ToolIo } from '../tool';
 
+const USAGE_EXIT_CODE = 2;
+const SETTLE_MICROS = 1_000;
+
 const USAGE = `Usage:
   orrery why                 List what is wrong
   orrery why NUMBER          Follow a problem of that list back to its cause
@@ -43,14 +46,15 @@ function* runOrrery([command = 'help', ...args]: readonly string[], io: ToolIo):
   if (command !== 'why')
     throw new CommandError(
       `this terminal has only orrery why; run orrery ${command} on your own computer`,
-      2,
+      USAGE_EXIT_CODE,
     );
   const question = parseQuestion(args, io.env.LANG?.startsWith('ko') ? 'ko' : 'en');
   // The answer is about the events before the question, which must include this line's own.
-  yield { kind: 'pause', after: 1_000 };
+  yield { kind: 'pause', after: SETTLE_MICROS };
   const isLoaded = yield* inspect(
     (entities) => (entities.get('kubectl/kubectl')?.state as KubectlState | undefined)?.hasOrrery,
   );
+  // The code of `why` is loaded only if a line spells out `orrery`, which `$cmd why` does not.
   if (!isLoaded) throw new UnsimulatedError('orrery under a computed name');
   const answer = (yield { kind: 'why', question }).body as WhyAnswer | undefined;
   if (answer === undefined) throw new CommandError('why is not available in this run', 1);
@@ -65,16 +69,21 @@ function parseQuestion(args: readonly string[], defaultLang: string): WhyQuestio
   const values: Record<string, string | undefined> = { lang: defaultLang };
   for (let arg = queue.shift(); arg !== undefined; arg = queue.shift()) {
     const flag = arg === '-n' ? 'namespace' : /^--(namespace|lang)$/.exec(arg)?.[1];
-    if (flag !== undefined && queue.length === 0) throw new CommandError(`${arg} needs a value`, 2);
+    if (flag !== undefined && queue.length === 0)
+      throw new CommandError(`${arg} needs a value`, USAGE_EXIT_CODE);
     if (flag !== undefined) values[flag] = queue.shift();
     else if (!arg.startsWith('-')) names.push(arg);
     else if (arg !== '--prove')
-      throw new CommandError(`unknown flag ${arg}; see orrery why --help`, 2);
+      throw new CommandError(`unknown flag ${arg}; see orrery why --help`, USAGE_EXIT_CODE);
   }
   const { lang, namespace } = values;
-  if (lang !== 'en' && lang !== 'ko') throw new CommandError(`--lang is ${lang}; use en or ko`, 2);
+  if (lang !== 'en' && lang !== 'ko')
+    throw new CommandError(`--lang is ${lang}; use en or ko`, USAGE_EXIT_CODE);
   if (names.length > 2 || (names.length === 2 && names.some((name) => name.includes('/'))))
-    throw new CommandError('ask about one thing at a time, such as deployment/web', 2);
+    throw new CommandError(
+      'ask about one thing at a time, such as deployment/web',
+      USAGE_EXIT_CODE,
+    );
   // kubectl also takes `KIND NAME`.
   const name = names.length === 0 ? undefined : names.join('/');
   return { name, namespace, lang, proves: args.includes('--prove') };

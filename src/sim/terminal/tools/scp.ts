@@ -42,6 +42,7 @@ function copyFile(source: Place, target: Place): string {
   const receive = [
     `file=${quote(target.path)}`,
     `[ -d "$file" ] && file="$file"/${quote(getBaseName(source.path))}`,
+    // The added x makes dirname keep the last folder of a path that ends in a slash.
     `[ -d "$(dirname "$file"x)" ] || ${noFolder}`,
     'read mode',
     'if [ -e "$file" ]; then cat > "$file"; else cat > "$file" && chmod "$mode" "$file"; fi',

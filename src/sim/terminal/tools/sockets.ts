@@ -19,6 +19,15 @@ const PORT_FILTER = /^$|^\(? ?sport (?:=|==|eq) :?(\d+) ?\)?$/;
 /** The first descriptor after the three standard streams. */
 const FIRST_SOCKET_FD = 3;
 
+/** The kernel keeps this many characters of a process's name. */
+const MAX_NAME_CHARS = 15;
+/** ss shows a listener's backlog as Send-Q. This is the default of net.core.somaxconn. */
+const BACKLOG = '4096';
+const NETSTAT_ADDRESS_WIDTH = 23;
+const NETSTAT_PROGRAM_WIDTH = 19;
+const COLUMN_GAP = 1;
+const MIN_COLUMN_WIDTH = 0;
+
 /** The Go programs listen on all addresses with one IPv6 socket. */
 const isDualStack = ({ address }: Socket, { owner, entity }: HostProcess) =>
   address === ANY_ADDRESS && (entity !== '' || owner.kind === 'unit');
@@ -52,12 +61,12 @@ function* ss(args: readonly string[], io: ToolIo): Program<number> {
   const { has } = options;
   const rows = (yield* listSockets('ss', options, io)).map(([socket, process]) => {
     const [local, peer] = isDualStack(socket, process) ? ['*', '*'] : [socket.address, ANY_ADDRESS];
-    const users = `users:(("${getName(process).slice(0, 15)}",pid=${process.pid},fd=${FIRST_SOCKET_FD + process.sockets.indexOf(socket)}))`;
+    const users = `users:(("${getName(process).slice(0, MAX_NAME_CHARS)}",pid=${process.pid},fd=${FIRST_SOCKET_FD + process.sockets.indexOf(socket)}))`;
     return [
       'tcp',
       'LISTEN',
       '0',
-      '4096',
+      BACKLOG,
       `${local}:${socket.port}`,
       `${peer}:*`,
       has('p') ? users : '',
@@ -72,8 +81,8 @@ function* ss(args: readonly string[], io: ToolIo): Program<number> {
   io.out(
     formatTable(
       rows.map((row) => (isOneProtocol ? row.slice(1) : row)),
-      1,
-      0,
+      COLUMN_GAP,
+      MIN_COLUMN_WIDTH,
     ),
   );
   return 0;
@@ -89,10 +98,10 @@ function* netstat(args: readonly string[], io: ToolIo): Program<number> {
       protocol,
       '     0',
       '     0',
-      `${local}:${socket.port}`.padEnd(23),
-      `${peer}:*`.padEnd(23),
+      `${local}:${socket.port}`.padEnd(NETSTAT_ADDRESS_WIDTH),
+      `${peer}:*`.padEnd(NETSTAT_ADDRESS_WIDTH),
       'LISTEN     ',
-      `${process.pid}/${getName(process)}`.slice(0, 19),
+      `${process.pid}/${getName(process)}`.slice(0, NETSTAT_PROGRAM_WIDTH),
     ];
   });
   rows.unshift(
@@ -102,8 +111,8 @@ function* netstat(args: readonly string[], io: ToolIo): Program<number> {
   io.out(
     formatTable(
       rows.map((row) => (options.has('p') ? row : row.slice(0, -1))),
-      1,
-      0,
+      COLUMN_GAP,
+      MIN_COLUMN_WIDTH,
     ),
   );
   return 0;

@@ -1,6 +1,6 @@
 /** `ssh-keygen` and `ssh-copy-id`. The keys are stand-ins, and sshd does not ask for one. */
 
-import { deriveHex, formatPem } from '../../kubeadm/pki/certificates';
+import { deriveHex, formatPem, KEY_ID_DIGITS } from '../../kubeadm/pki/certificates';
 import { confirm, getTime, printLines, writeFiles } from '../../kubeadm/tools/machine';
 import { parseOptions } from '../../shell/commands/options';
 import { getParent } from '../../shell/files';
@@ -9,6 +9,7 @@ import { HOME } from '../../shell/sessions';
 import { quoteForShell as quote } from '../../text/commandLine';
 import { runAtOnce, type Tool, type ToolIo } from '../tool';
 
+const FATAL_EXIT_CODE = 255;
 const SSH_FOLDER = `${HOME}/.ssh`;
 
 /** By the value of `-t`, the name with which a public key begins. */
@@ -24,7 +25,7 @@ function generateKey(args: readonly string[], io: ToolIo): number {
   if (operands.length > 0) throw new CommandError('Too many arguments.');
   const type = get('t') ?? 'rsa';
   const algorithm = getOwn(KEY_ALGORITHMS, type);
-  if (algorithm === undefined) throw new CommandError(`unknown key type ${type}`, 255);
+  if (algorithm === undefined) throw new CommandError(`unknown key type ${type}`, FATAL_EXIT_CODE);
   const passphrase = get('N') ?? get('P');
   if (passphrase) throw new UnsimulatedError('a key with a passphrase', "write -N ''");
   const print = (...lines: string[]) => has('q') || printLines(io, ...lines);
@@ -43,7 +44,7 @@ function generateKey(args: readonly string[], io: ToolIo): number {
       throw new CommandError(`Saving key "${path}" failed: No such file or directory`);
     writeFiles(io, { [folder]: { kind: 'directory', mode: 0o700 } });
   }
-  const keyId = deriveHex(`ssh-keygen ${io.node} ${path} ${getTime(io)}`, 40);
+  const keyId = deriveHex(`ssh-keygen ${io.node} ${path} ${getTime(io)}`, KEY_ID_DIGITS);
   const comment = get('C') ?? `root@${io.node ?? 'workstation'}`;
   writeFiles(io, {
     [path]: { kind: 'file', mode: 0o600, text: formatPem('OPENSSH PRIVATE KEY', keyId) },

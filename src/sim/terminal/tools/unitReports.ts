@@ -16,6 +16,14 @@ import type { FileTree } from '../../shell/types';
 import { getRunTime, type ToolIo } from '../tool';
 import { formatJournalEntry } from './journalctl';
 
+/** `systemctl status` aligns its labels to the right, and indents a tree below their values. */
+const LABEL_WIDTH = 11;
+const VALUE_INDENT = LABEL_WIDTH + ': '.length;
+/** The kernel keeps this many characters of a process's name. */
+const MAX_NAME_CHARS = 15;
+const COLUMN_GAP = 1;
+const MIN_COLUMN_WIDTH = 0;
+
 const SUBSTATES = {
   active: 'running',
   inactive: 'dead',
@@ -38,7 +46,7 @@ export function getFileState(files: FileTree, name: string) {
 const getLoadState = (name: string, { loaded }: Unit) =>
   findLoadError(name, loaded)?.state ?? 'loaded';
 
-/** systemd, format_timestamp_relative. */
+/** Such as `2min 5s`, with less detail as the age grows (systemd, format_timestamp_relative). */
 function formatAge(age: Micros): string {
   const seconds = Math.floor(age / SECOND);
   const minutes = Math.floor(seconds / 60);
@@ -51,15 +59,15 @@ function formatAge(age: Micros): string {
 export function formatStatus(
   machine: MachineState,
   name: string,
-  count: number,
+  journalLines: number,
   io: ToolIo,
 ): string {
   const unit = machine.units[name] as Unit;
   const state = getActiveState(unit);
   const { since, pid, argv, exitCode, result: cause = 'exit-code' } = unit;
   const [file, ...dropIns] = Object.keys(unit.loaded);
-  const field = (label: string, text: string) => `${label.padStart(11)}: ${text}`;
-  const branch = (text: string) => `${' '.repeat(13)}└─${text}`;
+  const field = (label: string, text: string) => `${label.padStart(LABEL_WIDTH)}: ${text}`;
+  const branch = (text: string) => `${' '.repeat(VALUE_INDENT)}└─${text}`;
   const exit =
     exitCode === SIGKILL_EXIT_CODE
       ? '(code=killed, signal=KILL)'
@@ -87,7 +95,7 @@ export function formatStatus(
   ];
   if (state === 'active')
     lines.push(
-      field('Main PID', `${pid} (${getBaseName(argv[0] ?? '').slice(0, 15)})`),
+      field('Main PID', `${pid} (${getBaseName(argv[0] ?? '').slice(0, MAX_NAME_CHARS)})`),
       field('CGroup', `/system.slice/${name}.service`),
       branch(`${pid} ${argv.join(' ')}`),
     );
@@ -96,7 +104,9 @@ export function formatStatus(
       field('Process', `${pid} ExecStart=${argv.join(' ')} ${exit}`),
       field('Main PID', `${pid} ${exit}`),
     );
-  const entries = machine.journal.filter((entry) => entry.unit === name && count > 0).slice(-count);
+  const entries = machine.journal
+    .filter((entry) => entry.unit === name && journalLines > 0)
+    .slice(-journalLines);
   const log = entries.map((entry) => formatJournalEntry(entry, io)).join('');
   return `${lines.join('\n')}\n${log && `\n${log}`}`;
 }
@@ -147,13 +157,13 @@ export function formatUnits(
   if ((get('t') ?? 'service') !== 'service' || operands.length > 1)
     throw new UnsimulatedError(`systemctl ${verb} with a pattern or another type than service`);
   const wanted = has('failed') ? 'failed' : get('state');
-  const isFiles = verb === 'list-unit-files';
+  const listsFiles = verb === 'list-unit-files';
   const rows = Object.entries(units)
     .filter(([, unit]) => unit.pid > 0 || Object.keys(unit.loaded).length > 0)
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, unit]) => {
       const state = getActiveState(unit);
-      return isFiles
+      return listsFiles
         ? [`${name}.service`, getFileState(files, name), 'enabled']
         : [
             `${name}.service`,
@@ -167,6 +177,6 @@ export function formatUnits(
     .filter((row) =>
       wanted ? row.slice(1, -1).includes(wanted) : has('a') || !row.includes('inactive'),
     );
-  const heading = isFiles ? 'UNIT FILE,STATE,PRESET' : 'UNIT,LOAD,ACTIVE,SUB,DESCRIPTION';
-  return formatTable([heading.split(','), ...rows], 1, 0);
+  const heading = listsFiles ? 'UNIT FILE,STATE,PRESET' : 'UNIT,LOAD,ACTIVE,SUB,DESCRIPTION';
+  return formatTable([heading.split(','), ...rows], COLUMN_GAP, MIN_COLUMN_WIDTH);
 }
