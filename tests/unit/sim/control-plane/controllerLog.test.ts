@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import type { RecordedNote } from '../../../../src/sim/control-plane/configuredProcess';
+import { describeControllerNote } from '../../../../src/sim/control-plane/controllerLog';
+
+const describeNote = (reason: string, data: object, verbosity = 0) =>
+  describeControllerNote({ reason, data } as unknown as RecordedNote, verbosity);
+
+test.each([
+  ['replicaset', true, 0, /^E replica_set\.go.*sync \\"ns\/web\\" failed with denied/],
+  ['deployment', true, 1, /^null$/],
+  ['deployment', true, 2, /^I .*"Error syncing deployment".* deployment="ns\/web" err="denied"/],
+  ['deployment', false, 0, /^E deployment_controller\.go.*"Unhandled Error" err="denied"/],
+  ['endpointslice', true, 0, /^I .*retrying.* key="ns\/web"/],
+  ['node-route', true, 0, /^E .*Couldn't reconcile node routes: denied$/],
+])('a failed sync of %s (retried: %s) at --v=%d', (name, again, verbosity, line) => {
+  const data = { controller: `${name}-controller`, key: 'ns/web', error: 'denied', again };
+  expect(String(describeNote('synced', data, verbosity))).toMatch(line);
+});
+
+test('a successful sync is not logged', () => {
+  expect(describeNote('synced', { controller: 'job-controller', key: 'ns/web' })).toBeNull();
+});
+
+test.each([
+  ['ns', 'object="ns/web"'],
+  ['', 'object="web"'],
+])('an Event in the namespace %j has %s', (namespace, field) => {
+  expect(describeNote('eventRecorded', { namespace, name: 'web' })).toContain(field);
+});
