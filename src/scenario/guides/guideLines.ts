@@ -47,7 +47,7 @@ const PLACEHOLDER = /(?<!<)<\p{L}(?:[\p{L}\p{N} _./|-]{0,60}[\p{L}\p{N}])?>|\*{3
 const QUOTED_PLACEHOLDER = /=['"]?1\.\d+\.x\b|:\/\/[^\s<>]{1,200}\/<\w+(-\w+)+>/;
 /** A synopsis of these tools has optional words in brackets, and alternatives in parentheses. */
 const SYNOPSIS =
-  /^(?:kubectl|kubeadm|etcd[cu]tl)\s[^|;&]*?\s(?:\[[$\w-][\w$= .-]*\]|\([\w$=-]+ ?\| ?[\w$=-]+\))(?:\s|$)/;
+  /^(?:kubectl|kubeadm|etcd(?:[cu]tl)?)(?:\s[^|;&]*?)?\s(?:\[[$\w-][\w$= .-]*\]|\([\w$=-]+ ?\| ?[\w$=-]+\))(?:\s|$)/;
 /** An escaped character, or a string in either kind of quotes. */
 const QUOTED = /\\.|'[^']*'|"(?:\\.|[^"\\])*"/gs;
 

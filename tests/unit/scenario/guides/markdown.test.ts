@@ -118,6 +118,12 @@ test('each command knows its line, and whether it has a placeholder', () => {
   ]);
 });
 
+test('a synopsis may have nothing but the program before its brackets', () => {
+  expect(listBlocks('~~~sh\netcd [flags]\n~~~')[0]?.guideLines).toMatchObject([
+    { hasPlaceholder: true },
+  ]);
+});
+
 const POD = '~~~yaml\napiVersion: v1\nkind: Pod\n~~~\n';
 const run = (line: string) => `~~~sh\n${line}\n~~~\n`;
 
@@ -129,6 +135,21 @@ test.each([
     'the text before it',
     `a.yaml:\n${POD}b.yaml:\n${POD}${run('k apply -f b.yaml -f a.yaml')}`,
     ['a.yaml', 'b.yaml'],
+  ],
+  [
+    'the text before it, if it is a patch',
+    `Create \`p.json\`:\n~~~json\n{"spec": {}}\n~~~\n${run('k patch po a --patch-file p.json')}`,
+    ['p.json'],
+  ],
+  [
+    'nothing, if no text names the patch',
+    `~~~yaml\nspec: {}\n~~~\n${run('k patch po a --patch-file p.yaml')}`,
+    [],
+  ],
+  [
+    'nothing, if it is a part of a manifest',
+    `In a.yaml:\n~~~yaml\nspec: {}\n~~~\n${run('k apply -f a.yaml')}`,
+    [],
   ],
   ['nothing, if two could be meant', POD + POD + run('k apply -f a.yaml'), []],
   ['nothing, if it is an excerpt', POD.replace('Pod', 'Pod\n...') + run('k apply -f a.yaml'), []],
