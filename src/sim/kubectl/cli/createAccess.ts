@@ -100,15 +100,36 @@ function buildBinding(shell: Shell): Fields {
   };
 }
 
+const BOUND_OBJECT_KINDS = ['Node', 'Pod', 'Secret'];
+
+/** Returns undefined for a token that is bound to its ServiceAccount alone. */
+function readBoundObjectRef(shell: Shell): Fields | undefined {
+  const kind = shell.getString('bound-object-kind');
+  const name = shell.getString('bound-object-name');
+  const uid = shell.getString('bound-object-uid');
+  if (kind === '') {
+    if (name !== '')
+      fatal('--bound-object-name can only be set if --bound-object-kind is provided');
+    if (uid !== '') fatal('--bound-object-uid can only be set if --bound-object-kind is provided');
+    return undefined;
+  }
+  if (!BOUND_OBJECT_KINDS.includes(kind))
+    fatal(`supported --bound-object-kind values are ${BOUND_OBJECT_KINDS.join(', ')}`);
+  if (name === '') fatal('--bound-object-name is required if --bound-object-kind is provided');
+  return { kind, apiVersion: 'v1', name, ...(uid !== '' && { uid }) };
+}
+
 function* createToken(shell: Shell): Program {
   const [name, kind] = [getNameArg('create token', shell), getBuiltInKind('ServiceAccount')];
   const seconds = getDurationFlag(shell, 'duration') / 1e6;
   if (seconds < 0) fatal('--duration must be greater than or equal to 0');
   if (!Number.isInteger(seconds))
     fatal('--duration cannot be expressed in units less than seconds');
+  const boundObjectRef = readBoundObjectRef(shell);
   const spec = {
     ...(shell.hasFlag('audience') && { audiences: shell.getStrings('audience') }),
     ...(seconds > 0 && { expirationSeconds: seconds }),
+    ...(boundObjectRef && { boundObjectRef }),
   };
   const response = yield* sendRequest(shell, {
     method: 'POST',
@@ -189,8 +210,14 @@ export const CREATE_ACCESS_COMMANDS = [
     name: 'create token',
     description: "Ask for a ServiceAccount's token",
     usage: 'NAME [--duration=10m]',
-    flags: { ...OUTPUT_FLAGS, audience: 'list', duration: 'text' },
-    unmodeledFlags: ['bound-object-kind', 'bound-object-name', 'bound-object-uid'],
+    flags: {
+      ...OUTPUT_FLAGS,
+      audience: 'list',
+      duration: 'text',
+      'bound-object-kind': 'text',
+      'bound-object-name': 'text',
+      'bound-object-uid': 'text',
+    },
     run: createToken,
   }),
 ];

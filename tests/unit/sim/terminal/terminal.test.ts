@@ -138,6 +138,16 @@ test('kubectl config adds a user and a context, also on a managed cluster', () =
   expect(type('kubectl config view')).toContain('token: REDACTED');
 });
 
+test('a token that is bound to a Secret ends with it', () => {
+  const { type, run } = openSession(bootCluster({ nodes: 1 }));
+  const create = 'kubectl create token default --bound-object-kind Secret';
+  expect(run(create).stderr).toContain('--bound-object-name is required');
+  type(`kubectl create secret generic key; T=$(${create} --bound-object-name key)`);
+  expect(run('kubectl --token $T get pods').stderr).toContain('Forbidden');
+  type('kubectl delete secret key; sleep 15');
+  expect(run('kubectl --token $T get pods').stderr).toContain('You must be logged in');
+});
+
 test('watch shows only its latest screen', () => {
   expect(openSession().run('watch -n 1 date +%S', 2.5).stdout).toBe('Every 1.0s: date +%S\n\n14\n');
 });
