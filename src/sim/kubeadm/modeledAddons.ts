@@ -113,6 +113,12 @@ spec:
   versionPriority: 100
 `;
 
+/** minikube's add-on does not check the kubelets' certificates. */
+export const MINIKUBE_METRICS_MANIFEST = METRICS_SERVER_MANIFEST.replace(
+  '        - --secure-port=10250\n',
+  '$&        - --kubelet-insecure-tls\n',
+);
+
 const POD_NETWORK_URL =
   /^https?:\/\/\S*(\/(kube-flannel|calico|canal|weave-daemonset-k8s[\w.-]*)\.ya?ml|weave\.works\/k8s\/net(\?\S*)?)$/;
 const METRICS_SERVER_URL =

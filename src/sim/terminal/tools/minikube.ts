@@ -4,6 +4,7 @@ import { formatLabelSelector } from '../../apiserver/kinds/columns';
 import { buildApiPath } from '../../kube/api';
 import type { KubeList, KubeObject, Node, Pod, Service } from '../../kube/types';
 import type { HostStatus } from '../../kube-proxy/types';
+import { MINIKUBE_METRICS_MANIFEST } from '../../kubeadm/modeledAddons';
 import type { Program } from '../../kubectl/cli/program';
 import { type ConsoleIo, runKubectl } from '../../kubectl/cli/runKubectl';
 import { requestApi } from '../../kubectl/taskSteps';
@@ -14,7 +15,7 @@ const ALTERNATIVES: ReadonlyMap<string, string> = new Map([
   ['version', 'try kubectl version'],
   ['dashboard', 'the map shows the cluster'],
   ['tunnel', 'try minikube service NAME --url, or give the scenario a cluster.cloud'],
-  ['addons', 'for metrics-server, give the scenario cluster.metrics: true'],
+  ['addons', 'there is only minikube addons enable metrics-server'],
   ['stop', 'use the menu "Break" to stop a node'],
   ['delete', 'rewind the run to its start'],
   ['logs', 'try kubectl get events, or kubectl logs'],
@@ -37,6 +38,8 @@ export function* runMinikube(
   }
   try {
     if (command === 'status') return yield* printStatus(args, io);
+    if (command === 'addons' && args.join(' ') === 'enable metrics-server')
+      return yield* enableMetricsServer(io);
     if (command === 'ssh') return yield* runSsh(args, io);
     if (command === 'ip') io.out(`${yield* getNodeAddress()}\n`);
     else if (command === 'service') yield* printServiceUrls(args, io);
@@ -68,6 +71,18 @@ function* getNodeAddress(): Program<string> {
   const address = addresses.find(({ type }) => type === 'InternalIP')?.address;
   if (address === undefined) throw new MinikubeError('Orrery: no node has an address yet');
   return address;
+}
+
+function* enableMetricsServer(io: ConsoleIo): Program<number> {
+  const code = yield* runKubectl(['apply', '-f', '-'], {
+    ...io,
+    read: (file) => (file === '-' ? MINIKUBE_METRICS_MANIFEST : io.read(file)),
+    out: () => {},
+  });
+  if (code !== 0) return code;
+  io.err("Warning: Orrery: a modeled metrics-server stands in for minikube's\n");
+  io.out("🌟  The 'metrics-server' addon is enabled\n");
+  return 0;
 }
 
 /** ssh joins its arguments, and the node's shell splits them again. */
