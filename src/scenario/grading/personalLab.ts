@@ -40,7 +40,11 @@ export function personalizeLab(document: object, seed: number, isShipped: boolea
   const code = getStudentCode(seed);
   const pickOne = <T>(list: readonly T[], key: string) =>
     list.filter((_, i) => i === randomUint32(seed, `assignment/${key}`, 0) % list.length);
-  const nodes = listNames(Object(written.cluster).nodes).filter((name) => /^node-\w+$/.test(name));
+  const cluster = Object(written.cluster);
+  // A course for bare machines builds their names into certificates and files, also from pieces.
+  const nodes = cluster.controlPlane?.bare
+    ? []
+    : listNames(cluster.nodes).filter((name) => /^node-\w+$/.test(name));
   const names = findNameVariables(written);
   // A level has no terminal in which to make a ticket.
   const mayHaveTicket = isShipped && lab.takeover === undefined;

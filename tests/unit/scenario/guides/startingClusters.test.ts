@@ -108,3 +108,15 @@ test("a guide's homework has personal names only if its nodes are called node-â€
   const playground = `---\ncluster: playground\n---\n${block('ls')}`;
   expect([hasNames(block('ls')), hasNames(playground)]).toEqual([false, true]);
 });
+
+test("minikube's metrics-server add-on makes kubectl top work", async () => {
+  const results = await play(
+    block('minikube addons enable metrics-server\nsleep 45\nkubectl top nodes'),
+  );
+  expect(results.at(-1)).toMatch(/^ok: NAME .* node01 /);
+});
+
+test('bare machines keep their names in homework', () => {
+  const { document } = readOnlyGuide(`---\ncluster: bare-machines\n---\n${block('ssh node-0 ls')}`);
+  expect(hasPersonalNames({ document, isShipped: false, isPersonal: true })).toBe(false);
+});
