@@ -6,7 +6,7 @@
 import type { Action } from '../../actions/registry';
 import { takeCommand } from '../../sim/shell/takeCommand';
 import type { TimedAction } from '../labs/types';
-import { listCodeBlocks, listQuestions, listRecoveryBlocks } from './questions';
+import { listCodeBlocks, listOtherTabBlocks, listQuestions, listRecoveryBlocks } from './questions';
 import type { CodeBlock, GuideLine, GuideNode, GuideQuestion } from './types';
 
 export interface PartProgress {
@@ -44,6 +44,9 @@ export function findProgress(
       for (const block of choices.ranBlocks) ran.add(block);
       cursor = choices.end;
     }
+    // Tabs are alternatives, so another tab's blocks start where the default tab's do.
+    for (const block of listOtherTabBlocks([node]))
+      if (findEnd(block, keys, cursor) >= 0) ran.add(block);
     for (const block of listCodeBlocks([node])) {
       if (block.guideLines.length > 0) latestRunnable = block;
       const end = isChoice ? -1 : findEnd(block, keys, cursor);

@@ -65,6 +65,14 @@ export function listCodeBlocks(nodes: readonly GuideNode[]): CodeBlock[] {
   });
 }
 
+/** The blocks that `listCodeBlocks` leaves out because they are in another tab than the default. */
+export function listOtherTabBlocks(nodes: readonly GuideNode[]): CodeBlock[] {
+  const defaults = new Set(listCodeBlocks(nodes));
+  const isCode = (node: GuideNode): node is CodeBlock =>
+    typeof node !== 'string' && node.kind === 'code';
+  return findAll(nodes, isCode).filter((block) => !defaults.has(block));
+}
+
 export function listTabs({
   children,
 }: GuideElement): { name: string; content: readonly GuideNode[] }[] {

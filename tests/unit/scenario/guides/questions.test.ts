@@ -146,6 +146,14 @@ test('text waits for its own run of a block, whether that is clicked or typed', 
   ).toEqual([type('ls')]);
 });
 
+test('a block in another tab than the default counts as run', () => {
+  const tab = (name: string) =>
+    `{{< tab name="${name}" codelang="bash" >}}\necho ${name}\n{{< /tab >}}`;
+  const { parts } = readOnlyGuide(`{{< tabs >}}\n${tab('Linux')}\n${tab('macOS')}\n{{< /tabs >}}`);
+  const { ran } = findProgress(parseGuideText(parts[0]?.text.en ?? ''), [type('echo macOS')]);
+  expect([...ran].map(({ text }) => text.trim())).toEqual(['echo macOS']);
+});
+
 test('only the right command goes on', () => {
   const text = `${COMPLETION}\nDone.`;
   const [wrong, right] = ['1', '$((1 + 1))'].map(
