@@ -91,9 +91,11 @@ export class ActivityLog {
     const first = history.event(this.scannedEvents);
     if (first === undefined) return;
     const { scenario, actions } = history.input;
+    const parts = scenario.lab?.parts;
     const ctx: ReaderContext & { event: SimEvent } = {
       event: first,
       isKubernetes: scenario.cluster.kube !== null,
+      courseParts: parts?.some(({ chapter }) => chapter) ? parts : undefined,
       isUserAction: (name) =>
         actions.some(({ at, action }) => at === ctx.event.at && action.do === name),
       get: (topic) => this.tracked.get(topic),

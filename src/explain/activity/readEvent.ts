@@ -48,6 +48,17 @@ function readAction(ctx: ReaderContext): void {
     ctx.report({ kind: 'command', actor, values: { command } });
     return;
   }
+  // A course counts its parts within each chapter, so the action's number would mean nothing.
+  const part = action.do === 'openPart' && 'part' in action ? Number(action.part) : undefined;
+  const title = part === undefined ? undefined : ctx.courseParts?.[part - 1]?.title;
+  if (title) {
+    ctx.report({
+      kind: 'action',
+      actor,
+      values: { en: `open “${title.en}”`, ko: `“${title.ko}” 열기` },
+    });
+    return;
+  }
   const { phrases } = getActionDefinition(action);
   ctx.report({ kind: 'action', actor, values: { en: phrases.en(action), ko: phrases.ko(action) } });
 }

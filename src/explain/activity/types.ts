@@ -37,6 +37,10 @@ export interface ReaderContext {
   readonly isKubernetes: boolean;
   /** Whether the user, not the scenario, performed an action of this name now. */
   isUserAction(name: string): boolean;
+  /** The parts of the guide, if it is a course of several chapters. */
+  readonly courseParts?:
+    | readonly { readonly title: Readonly<Record<'en' | 'ko', string>> }[]
+    | undefined;
   get(topic: string): TrackedValue | undefined;
   /** Sets a tracked value, and returns whether that changed it. */
   set(topic: string, value: TrackedValue): boolean;
