@@ -212,6 +212,11 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
             onChange={({ target }) => setQuestion(target.value)}
           />
         </label>
+        {problems.map((problem) => (
+          <p key={problem} role="alert">
+            {problem}
+          </p>
+        ))}
         <div className="assignment-choices">
           <fieldset>
             <legend>{texts.ownLabs}</legend>
@@ -259,11 +264,6 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
             </fieldset>
           )}
         </div>
-        {problems.map((problem) => (
-          <p key={problem} role="alert">
-            {problem}
-          </p>
-        ))}
         <footer className="is-sticky">
           <button
             type="submit"
