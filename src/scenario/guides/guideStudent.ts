@@ -16,6 +16,8 @@ export const MAX_COMMAND_MICROS = 330 * SECOND;
 /** A command or check that fails is tried again after these waits. */
 export const RETRY_MICROS = [15 * SECOND, 60 * SECOND];
 const MAX_SESSION_COMMAND_MICROS = 60 * SECOND;
+/** Long enough for an autoscaler to react, and too short to reach the console's limit on output. */
+const ENDLESS_LOOP_MICROS = 60 * SECOND;
 /** Links keep times in milliseconds. */
 const MILLISECOND = 1_000;
 
@@ -25,6 +27,9 @@ const MAY_PASS_LATER =
 /** A command that serves later ones, which a guide has the reader type "in another terminal". */
 const SERVER_COMMAND =
   /^(?:sudo )?(?:\S*\/)?(etcd|kubelet|kube-[a-z-]+|containerd)(?:\s|$)|^(?:k|kubectl)\s.*?\b(port-forward|proxy)(?:\s|$)/;
+
+/** A loop without a way out, such as a load generator, which the reader ends with Ctrl+C. */
+const ENDLESS_LOOP = /\bwhile (?:true|:|sleep [\d.]+) *[;\n]\s*do\b(?!.*\b(?:break|exit)\b)/s;
 
 const BACKGROUND_JOB = /&\s*$/;
 
@@ -88,7 +93,9 @@ export class GuideStudent {
     const { command = text, stdin } = takeCommand(first, rows) ?? {};
     const index = this.commands.length;
     await this.perform({ do: 'kubectl', command, ...(stdin !== undefined && { stdin }) });
-    await this.waitUntil((commands) => !blocksPrompt(commands[index]), MAX_COMMAND_MICROS);
+    const isEndless = ENDLESS_LOOP.test(command);
+    const limit = isEndless ? ENDLESS_LOOP_MICROS : MAX_COMMAND_MICROS;
+    await this.waitUntil((commands) => !blocksPrompt(commands[index]), limit);
     await this.wait(PAUSE_MICROS);
     const typed = this.commands[index];
     if (typed === undefined || typed.endedAt !== null) return toCommandOutcome(typed);
@@ -99,6 +106,8 @@ export class GuideStudent {
     if (isSession(typed) || BACKGROUND_JOB.test(command) || needsToStay)
       return { status: 'ok', output };
     await this.interrupt();
+    if (blocksPrompt(typed) && isEndless)
+      return { status: 'ok', output, remark: 'it loops until it is interrupted' };
     return blocksPrompt(typed) && !isInterruptedLater
       ? { status: 'failed', output, remark: 'it does not end' }
       : { status: 'ok', output };

@@ -15,7 +15,7 @@ import { parseGuideText } from './markdown';
 import { type CheckResult, type Outcome, toCheckOutcome, toCommandOutcome } from './outcomes';
 import { listCodeBlocks, listQuestions, listRecoveryBlocks, toLineOfText } from './questions';
 import { summarizeReport } from './reportSummary';
-import { findSampleOutput, showsErrors } from './shownErrors';
+import { findSampleOutput, showsAbsentError, showsErrors } from './shownErrors';
 import type { CodeBlock, GuideQuestion, GuideReport, ReportEntry } from './types';
 
 const NO_COMMAND =
@@ -330,6 +330,9 @@ class Rehearsal {
       isMeantToFail: (output) => block.mustFail || isShown(output),
       isInterruptedLater: isLastOfBlock && nextBlock?.interrupts === true,
     });
+    const ownSample = findSampleOutput(block, index, isLastOfBlock ? following : []);
+    if (outcome.status === 'ok' && showsAbsentError(ownSample, outcome.output))
+      return { ...outcome, remark: 'it succeeds, but the guide shows an error below it' };
     if (outcome.status !== 'failed' || block.mustFail || !isShown(outcome.output)) return outcome;
     const remark = 'it ends with the error that the guide shows';
     return { status: 'ok', output: outcome.output, remark, isExpectedError: true };

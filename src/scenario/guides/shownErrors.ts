@@ -29,6 +29,11 @@ export function findSampleOutput(
   return [...rows.slice(start, end), ...samples.map(({ text }) => text)].join('\n');
 }
 
+/** Whether `sample` starts with an error, although the command's `output` has none. */
+export function showsAbsentError(sample: string, output: readonly string[]): boolean {
+  return /^\s*error( from server|:)/i.test(sample) && !output.some((row) => /error/i.test(row));
+}
+
 /** Whether `sample` has every error of a failed command's `output`. */
 export function showsErrors(sample: string, output: readonly string[]): boolean {
   const rows = output.filter((row) => row.trim() !== '' && !SIDE_ROW.test(row));

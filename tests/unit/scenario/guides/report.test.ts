@@ -69,3 +69,22 @@ test('the report warns of each check that a student passes by only turning the p
   expect(entries.filter(({ kind }) => kind === 'setup')).toHaveLength(1);
   expect([ok, summary.checksWithoutWork]).toEqual([true, 2]);
 });
+
+test('a loop need not end, unless it has a way out', async () => {
+  const { entries } = await rehearse(
+    '---\ncluster: empty-machine\n---\n' +
+      block('while true; do sleep 100; done') +
+      block('while true; do sleep 100; test -f ready && break; done'),
+  );
+  expect(entries.map(({ status }) => status)).toEqual(['ok', 'failed']);
+});
+
+test('an error that the guide shows gets a note if it does not happen', async () => {
+  const { entries } = await rehearse(
+    `---\ncluster: empty-machine\n---\n${block('pwd\nls')}${block(NO_POD, 'text')}`,
+  );
+  expect(entries.map(({ remark }) => remark)).toEqual([
+    undefined,
+    expect.stringMatching(/^it succeeds/),
+  ]);
+});
