@@ -1,3 +1,5 @@
+/** The counters behind an API server's `/metrics`. server/counters.ts updates them. */
+
 import type { Micros } from '../kernel/types';
 import type { Distribution } from '../metrics/distribution';
 import type { SeriesList } from '../metrics/series';

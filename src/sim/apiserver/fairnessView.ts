@@ -11,11 +11,11 @@ export interface FairnessView {
   /** ID of the server. */
   readonly id: string;
   readonly levels: readonly LevelView[];
-  /** In cores. */
+  /** In cores, converted from millicores. */
   readonly cpu: { readonly used: number; readonly limit: number };
   /** The lists that are being sent, by where they are read from. */
   readonly lists: { readonly cache: number; readonly etcd: number };
-  /** How many watches of a real cluster the open ones stand for. */
+  /** The open watches, each counted as the number of real watches that it represents. */
   readonly watches: number;
 }
 
@@ -59,6 +59,7 @@ function groupByUser(requests: readonly InFlightRequest[]): FlowView[] {
   for (const request of requests) {
     const user = request.user?.name ?? '';
     const { seats = 0, waiting = 0 } = flows.get(user) ?? {};
+    // A request in the stage `fairness` is still queued, so it holds no seat.
     const heldSeats = request.stage === 'fairness' ? 0 : (request.flow?.seats ?? 1);
     flows.set(user, {
       user,

@@ -60,6 +60,7 @@ export function collectSchedulerMetrics(target: ScrapeTarget<SchedulerState>): M
 
 function getQueueLabel({ subQueue, gate }: QueuedPod): string {
   if (subQueue === 'activeQ') return 'active';
+  // The remaining sub-queues hold pods in backoff.
   if (subQueue !== 'unschedulablePods') return 'backoff';
   return gate === null ? 'unschedulable' : 'gated';
 }

@@ -1,4 +1,6 @@
-/** Lets expectations, goals and facts read any metric: `metrics.NAME{LABEL="VALUE"}`. */
+/**
+ * Lets a scenario's checks and texts read any metric, by the path `metrics.NAME{LABEL="VALUE"}`.
+ */
 
 import type { ComponentModule } from '../cluster/contract';
 import { failInvariant } from '../kernel/assert';
@@ -13,7 +15,9 @@ import type { Labels, MetricFamily } from './series';
 import { collectServerMetrics } from './serverMetrics';
 import { listSamples } from './textFormat';
 
-/** It has no entities, because each process keeps its own counters. */
+/**
+ * This module adds only `outcome`. It simulates no process, because each keeps its own counters.
+ */
 export const metrics: ComponentModule = {
   kinds: ['metrics'],
   createResolver: () => (id) => failInvariant(`there is an entity ${id}`),

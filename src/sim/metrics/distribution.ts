@@ -1,5 +1,6 @@
 /** The observations of a Prometheus histogram, as an immutable value. */
 
+import { SECOND } from '../kernel/time';
 import type { Micros } from '../kernel/types';
 
 export interface Distribution {
@@ -22,7 +23,7 @@ export const REQUEST_BOUNDS: readonly number[] = [
 
 /** Like Prometheus's ExponentialBuckets(0.001, 2, count). */
 export function listDoublingBounds(count: number): readonly number[] {
-  return Array.from({ length: count }, (_, i) => (1 << i) / 1_000);
+  return Array.from({ length: count }, (_, i) => 2 ** i / 1_000);
 }
 
 /** Upper bounds in seconds (etcd server/storage/wal/metrics.go). */
@@ -35,7 +36,7 @@ export function observe(
   duration: Micros,
   weight = 1,
 ): Distribution {
-  const seconds = duration / 1_000_000;
+  const seconds = duration / SECOND;
   let index = 0;
   while (index < bounds.length && seconds > (bounds[index] as number)) index += 1;
   const buckets = before.slice();

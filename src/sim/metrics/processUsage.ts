@@ -7,6 +7,10 @@ import type { ComponentName } from '../node/types';
 import { IDLE_USAGE } from './idleUsage';
 import { type MetricDefinition, type MetricFamily, withValue } from './series';
 
+const MEBIBYTE = 2 ** 20;
+/** Linux counts CPU time in hundredths of a second. */
+const CLOCK_TICKS_PER_SECOND = 100;
+
 /** A process at one instant. */
 export interface ScrapeTarget<State> {
   readonly self: EntityId;
@@ -31,7 +35,7 @@ export function readProcessUsage(
   if (usage) return { cpuSeconds: usage.cpuSeconds, memoryBytes: usage.bytes };
   const { milliCpu, mebibytes } = IDLE_USAGE[program];
   const cpuSeconds = (milliCpu * (now - startedAt)) / (1_000 * SECOND);
-  return { cpuSeconds, memoryBytes: mebibytes * 2 ** 20 };
+  return { cpuSeconds, memoryBytes: mebibytes * MEBIBYTE };
 }
 
 const CPU_SECONDS: MetricDefinition = {
@@ -46,10 +50,10 @@ const RESIDENT_MEMORY: MetricDefinition = {
   help: 'Resident memory size in bytes.',
 };
 
-/** Linux counts CPU time in hundredths of a second. */
 export function collectProcessMetrics({ cpuSeconds, memoryBytes }: ProcessUsage): MetricFamily[] {
+  const ticks = Math.floor(cpuSeconds * CLOCK_TICKS_PER_SECOND);
   return [
-    withValue(CPU_SECONDS, Math.floor(cpuSeconds * 100) / 100),
+    withValue(CPU_SECONDS, ticks / CLOCK_TICKS_PER_SECOND),
     withValue(RESIDENT_MEMORY, memoryBytes),
   ];
 }

@@ -5,6 +5,7 @@ import { countWaitingCopies } from '../apiserver/load/seating';
 import { getSeatedWeight } from '../apiserver/server/counters';
 import type { ApiServerState, InFlightRequest } from '../apiserver/types';
 import { sumBy } from '../kernel/lists';
+import { SECOND } from '../kernel/time';
 import { isReadMethod } from '../kube/api';
 import { type ProcessUsage, readProcessUsage, type ScrapeTarget } from './processUsage';
 import type { Series } from './series';
@@ -15,11 +16,12 @@ export function readServerUsage(target: ScrapeTarget<ApiServerState>): ProcessUs
   // A server on a machine has reported its load to its kubelet.
   if (load === undefined || hosting) return usage;
   return {
-    cpuSeconds: usage.cpuSeconds + advanceLoad(load, target.now).cpuMicros / 1e6,
+    cpuSeconds: usage.cpuSeconds + advanceLoad(load, target.now).cpuMicros / SECOND,
     memoryBytes: usage.memoryBytes + load.usage.bytes,
   };
 }
 
+/** A request with a `flow` has a priority level. It waits for a seat in the stage `fairness`. */
 export const isQueued = ({ flow, stage }: InFlightRequest) =>
   flow !== undefined && stage === 'fairness';
 

@@ -1,6 +1,7 @@
 /** Prometheus's text format, as Go's client writes it (prometheus/common expfmt). */
 
 import { compareStrings } from '../kernel/lists';
+import { SECOND } from '../kernel/time';
 import { type Distribution, mergeDistributions } from './distribution';
 import type { Labels, MetricFamily, Series } from './series';
 
@@ -42,8 +43,8 @@ export function listSamples(family: MetricFamily): Sample[] {
 /** Returns one series for each combination of the family's labels, sorted by their values. */
 function mergeSeries({ series, labelNames = [] }: MetricFamily): Series[] {
   const merged = new Map<string, Series>();
-  for (const { labels: all, value } of series) {
-    const labels = Object.fromEntries(labelNames.map((name) => [name, all[name] ?? '']));
+  for (const { labels: allLabels, value } of series) {
+    const labels = Object.fromEntries(labelNames.map((name) => [name, allLabels[name] ?? '']));
     const key = Object.values(labels).join('\0');
     const earlier = merged.get(key)?.value;
     merged.set(key, { labels, value: earlier === undefined ? value : addValues(earlier, value) });
@@ -69,7 +70,7 @@ function listHistogramSamples(
   });
   return [
     ...cumulative,
-    { name: `${name}_sum`, labels, value: sumMicros / 1_000_000 },
+    { name: `${name}_sum`, labels, value: sumMicros / SECOND },
     { name: `${name}_count`, labels, value: count },
   ];
 }
@@ -84,6 +85,7 @@ function formatSample({ name, labels, value }: Sample): string {
 /** Like strconv.FormatFloat(value, 'g', -1, 64), which writes a million as 1e+06. */
 function formatGoFloat(value: number): string {
   const [digits, exponent = '+0'] = value.toExponential().split('e');
-  if (Number(exponent) >= -4 && Number(exponent) < 6) return String(value);
+  const isWrittenInFull = Number(exponent) >= -4 && Number(exponent) < 6;
+  if (isWrittenInFull) return String(value);
   return `${digits}e${exponent.charAt(0)}${exponent.slice(1).padStart(2, '0')}`;
 }

@@ -1,4 +1,7 @@
-/** The decision that a student can take over: whether a user's new object is admitted. */
+/**
+ * In a game level, a student can decide in the API server's place whether a user's new object is
+ * admitted. kernel/takeover.ts explains `decide`.
+ */
 
 import { decide, isTakenOver } from '../../kernel/takeover';
 import type { ApiRequest } from '../../kube/api';
@@ -37,6 +40,7 @@ export function decideAdmission<Admitted extends { readonly flight: InFlightRequ
   const isCreation = info.verb === 'create' && kind !== null && object !== null;
   // A stage result ends or pauses the request; anything else means that the plugins admit it.
   const verdict = 'event' in pluginResult ? pluginResult : null;
+  // The student is asked only about a user's new object, and not while a plugin still waits.
   if (!isCreation || !isUserRequest(request) || verdict?.event === 'WAITS') return pluginResult;
   const rejection = verdict?.event === 'ANSWERED' ? (verdict.reply.body as Status) : null;
   const ownChoice = rejection === null ? 'admit' : 'deny';
@@ -53,6 +57,7 @@ export function decideAdmission<Admitted extends { readonly flight: InFlightRequ
     };
   });
   if (move === ownChoice) return pluginResult;
+  // The student has overruled the plugins, in one direction or the other.
   if (move === 'admit')
     return { flight: updateRequest(pluginResult.flight ?? inFlight, { refusedBy: '' }) };
   return rejectWith(forbiddenStatus(kind, object.metadata.name, 'admission denied the request'));

@@ -58,6 +58,7 @@ export function authenticateProxy(
     sentHeaders.flatMap(([header, value]) => (names.includes(header) && value !== '' ? value : []));
   const [name] = readValues(userHeaders);
   if (name === undefined) return null;
+  // An empty --requestheader-allowed-names accepts any certificate of the CA.
   const isAllowed = allowedNames.length === 0 || allowedNames.includes(certificate.commonName);
   if (!isAllowed) return null;
   const certificateError = verifyCertificate(certificate, authorities, {
@@ -79,6 +80,7 @@ export function authenticateProxy(
  */
 export function findProxyRejection({ state, now }: ApiServerContext): 401 | 403 | null {
   const { hosting, cache, epoch } = state;
+  // A managed server has no certificate files that could be wrong.
   if (hosting === undefined) return null;
   if (hosting.proxyCertificate === null) return 403;
   const { namespace, name } = AUTHENTICATION_CONFIG_MAP;

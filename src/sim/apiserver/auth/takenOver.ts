@@ -1,6 +1,7 @@
 /**
- * The decision that a student can take over: whether a user's request gets 401, gets 403 or passes.
- * One move answers for both authentication and authorization.
+ * In a game level, a student can decide in the API server's place whether a user's request gets
+ * 401, gets 403 or passes. One move answers for both authentication and authorization.
+ * kernel/takeover.ts explains `decide`.
  */
 
 import { decide, isTakenOver } from '../../kernel/takeover';
@@ -52,11 +53,13 @@ export function decideAuthentication(
   const move = findDifferingMove(ctx, inFlight);
   if (move === null) return serverResult;
   if (move === 'unauthorized') return { event: 'ANSWERED', reply: UNAUTHORIZED_REPLY };
+  // A caller whom the student lets in without valid credentials goes on as anonymous.
   const flight = serverResult.flight ?? inFlight;
   const user = flight.user ?? ANONYMOUS_USER;
   return { event: 'PASSED', flight: updateRequest(flight, { user }) };
 }
 
+/** The same for the authorization stage. */
 export function decideAuthorization(
   ctx: ApiServerContext,
   inFlight: InFlightRequest,

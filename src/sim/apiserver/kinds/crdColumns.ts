@@ -30,6 +30,7 @@ function isEstablished({ status: { conditions } }: Definition): boolean {
   return (conditions ?? []).some(({ type, status }) => type === 'Established' && status === 'True');
 }
 
+/** The row of kube/releaseChanges.ts that added these columns. Earlier releases lack them. */
 const since = 'crdColumns';
 
 export const CRD_COLUMNS: readonly Column[] = [

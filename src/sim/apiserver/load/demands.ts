@@ -5,8 +5,12 @@ import { updateState } from '../../kube/processLifecycle';
 import type { ApiServerContext } from '../server/etcdClient';
 import type { ClientDemand, ServerLoad } from './types';
 
-/** A demand fades away over this time. It outlasts the longest CrashLoopBackOff. */
+/**
+ * A demand (a user's recent CPU time) decays to zero over this time. It outlasts the longest
+ * CrashLoopBackOff.
+ */
 const FADE_MICROS = 360_000_000;
+/** Only this many users are remembered. */
 const MAX_USERS = 8;
 /** A request below this share of its user's demand is not recorded. */
 const MINOR_SHARE = 1 / 1_000;

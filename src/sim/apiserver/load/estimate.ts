@@ -1,4 +1,8 @@
-/** Works out what a request will cost, from the objects in the watch cache. */
+/**
+ * Estimates the CPU time, memory and Priority and Fairness seats of a request, from the objects in
+ * the watch cache. To model a large cluster, one simulated object or client counts as many real
+ * ones: its weight (see weights.ts). A request then counts as that many identical copies.
+ */
 
 import { sumBy } from '../../kernel/lists';
 import { getRequiredFieldValues } from '../../kube/fieldSelectors';
@@ -31,7 +35,7 @@ type CopyCost = Pick<RequestCost, 'seats' | 'cpuMicros' | 'bytes' | 'source'>;
 
 const SMALL_READ: CopyCost = { seats: 1, cpuMicros: REQUEST_MICROS, bytes: 0 };
 
-/** Returns undefined for a request that is free. */
+/** Returns undefined while costs are not modeled, and for the server's requests to itself. */
 export function estimateCost(
   ctx: ApiServerContext,
   inFlight: InFlightRequest,
@@ -40,8 +44,8 @@ export function estimateCost(
   const settings = getActiveLoad(ctx)?.settings;
   if (settings === undefined || request.client === ctx.self) return undefined;
   const kind = findKind(ctx, inFlight);
-  const clients = getClientWeight(settings, ctx.state.cache, inFlight);
-  const toCost = (cost: CopyCost, copies = clients): RequestCost => ({
+  const clientWeight = getClientWeight(settings, ctx.state.cache, inFlight);
+  const toCost = (cost: CopyCost, copies = clientWeight): RequestCost => ({
     ...cost,
     copies: request.copies ?? copies,
     served: 0,
@@ -59,7 +63,7 @@ export function estimateCost(
   }
   // A component would write each of the real objects. A user's command stays one request.
   const object = isUserRequest(request) ? undefined : findWrittenObject(ctx, inFlight, kind);
-  return toCost(writeCost, Math.max(clients, object ? getObjectWeight(settings, object) : 1));
+  return toCost(writeCost, Math.max(clientWeight, object ? getObjectWeight(settings, object) : 1));
 }
 
 function findKind(ctx: ApiServerContext, { info, request }: InFlightRequest): Kind | null {
@@ -95,6 +99,7 @@ function estimateList(
   const options = getListOptions(info);
   const { labelSelector, fieldSelector, resourceVersion, limit } = options;
   const isWatch = info.verb === 'watch';
+  // By default, a watch from the version '' or '0' begins with all existing objects.
   const startsWithList = options.sendInitialEvents ?? Number(resourceVersion) === 0;
   const isSingleObject = getRequiredFieldValues(fieldSelector, 'metadata.name').length > 0;
   if (isSingleObject || (isWatch && !startsWithList)) return SMALL_READ;
@@ -107,7 +112,7 @@ function estimateList(
   const page = measureObjects(settings, pageSize > 0 ? selected.slice(0, pageSize) : selected);
   // Each of the nodes that a worker stands for has only its share of that worker's pods.
   const [node] = getRequiredFieldValues(fieldSelector, 'spec.nodeName');
-  const sent = divide(page, getNodeWeight(settings, node ?? ''));
+  const sent = divideVolume(page, getNodeWeight(settings, node ?? ''));
   // The cache has an index by node. etcd has none, so a selector makes the server read everything.
   const scanFromCache = node === undefined ? stored : sent;
   const scanFromEtcd = hasSelector
@@ -126,6 +131,7 @@ function estimateList(
   });
   const seats = estimateListSeats(release, {
     storedCount: stored.count,
+    // etcd holds custom resources as JSON, and built-in kinds as protobuf.
     storedBytes: stored.bytes * (kind.custom ? 1 : PROTOBUF_SIZE_RATIO),
     limit,
     hasSelector,
@@ -134,7 +140,7 @@ function estimateList(
   return { ...price, seats, source: isFromCache ? 'cache' : 'etcd' };
 }
 
-function divide({ count, bytes }: Volume, parts: number): Volume {
+function divideVolume({ count, bytes }: Volume, parts: number): Volume {
   return { count: count / parts, bytes: bytes / parts };
 }
 
@@ -143,6 +149,7 @@ function isServedFromCache({ state }: ApiServerContext, info: RequestInfo, kind:
   const { resourceVersion, resourceVersionMatch, limit, continueToken } = getListOptions(info);
   if (isEventKind(kind) || continueToken !== '') return false;
   if (resourceVersionMatch !== '') return resourceVersionMatch === 'NotOlderThan';
+  // No version asks for a consistent read, and '0' accepts any.
   if (resourceVersion === '') return hasChange(state.release, 'consistentListsFromCache');
   return resourceVersion === '0' || limit <= 0;
 }

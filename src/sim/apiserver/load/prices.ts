@@ -5,9 +5,10 @@
 
 import type { Volume } from './weights';
 
-/** CPU time in microseconds. */
+/** The CPU time of a small read, and of a write, in microseconds. */
 export const REQUEST_MICROS = 1_000;
 export const WRITE_MICROS = 5_000;
+/** For each object of a list, and for each of its bytes. */
 const ENCODE_MICROS = { object: 75, byte: 0.0032 };
 const DECODE_MICROS = { object: 70, byte: 0.0047 };
 /** To test one cached object against a selector. */

@@ -1,7 +1,7 @@
 /**
- * The server's CPU. Every runnable thread gets the same share of it, and at most one core. One clock
- * measures that share, so a job's end on that clock is known when it starts, and one timer serves
- * all jobs.
+ * Models the API server's CPU by processor sharing: every runnable thread gets the same share, and
+ * at most one core. `threadClock` counts the CPU time that each thread has got. A job's end on that
+ * clock is known when it starts, so one timer serves all jobs.
  */
 
 import { sumBy } from '../../kernel/lists';
@@ -39,9 +39,11 @@ export function getActiveLoad({ state: { load }, now }: ApiServerContext): Serve
 
 const countThreads = ({ jobs }: ServerLoad) => sumBy(jobs, ({ threads }) => threads);
 
+/** The cores that the server can use, converted from millicores. */
+export const countCores = ({ milliCpu }: ServerLoad) => milliCpu / 1_000;
+
 /** The part of a core that each thread gets. */
-const getThreadShare = (load: ServerLoad) =>
-  Math.min(1, load.milliCpu / 1_000 / countThreads(load));
+const getThreadShare = (load: ServerLoad) => Math.min(1, countCores(load) / countThreads(load));
 
 /** Brings the totals up to `now`. Each job's memory grows evenly from its start to its end. */
 export function advanceLoad(load: ServerLoad, now: Micros): ServerLoad {
@@ -75,7 +77,7 @@ export function setLoad(ctx: ApiServerContext, load: ServerLoad): void {
   setProcessTimer(ctx, 'cpu', Math.max(0, after), { type: 'CPU_DONE' });
 }
 
-/** `price` is that of the whole job. */
+/** The price is that of the whole job, and its threads share the CPU time evenly. */
 export function startJob(
   ctx: ApiServerContext,
   job: Pick<CpuJob, 'id' | 'threads' | 'copies'>,

@@ -1,6 +1,6 @@
 /**
- * Continues the requests whose turn on the CPU has ended. One that stands for many real requests
- * may need further turns; see turns.ts.
+ * Continues the requests whose CPU job has ended. A simulated request may represent many identical
+ * real ones, its copies. If they had too few seats to run at once, the rest queue again (turns.ts).
  */
 
 import type { ApiServerContext } from '../server/etcdClient';
@@ -20,6 +20,7 @@ export function resumeAfterTurns(ctx: ApiServerContext): void {
     const { flow } = inFlight;
     const level = ctx.state.fairness.levels.find(({ name }) => name === flow?.level);
     if (cost.progress === 'paid' || flow === undefined || level === undefined) {
+      // All copies have run, or no priority level limits the rest.
       setInFlight(ctx, inFlight.request, inFlight);
       advanceRequest(ctx, inFlight);
     } else if (level.seats !== null && getRemainingWait(ctx, inFlight, level) <= 0) {

@@ -1,4 +1,7 @@
-/** Schemas of a cluster's `requestCosts` and `standsFor`. */
+/**
+ * Schemas of two scenario settings: `requestCosts` makes requests use the API server's CPU and
+ * memory, and `standsFor` lets one simulated node or object count as many real ones.
+ */
 
 import * as v from 'valibot';
 import { toMilliValue, toWholeUnits } from '../../kube/quantity';
@@ -6,14 +9,18 @@ import { label, quantity } from '../../kubelet/schema';
 import { duration, integer } from '../../settings/valueSchemas';
 import type { CostSettings } from './types';
 
+const MEBIBYTE = 2 ** 20;
+const GIBIBYTE = 2 ** 30;
+
+/** Requests cost something from 10 s on, in a server with 4 CPUs. */
 export const DEFAULT_COSTS: CostSettings = {
   from: 10_000_000,
   milliCpu: 4_000,
-  bytes: 8 * 2 ** 30,
+  bytes: 8 * GIBIBYTE,
 };
 
 const MIN_MILLI_CPU = 100;
-const MIN_BYTES = 512 * 2 ** 20;
+const MIN_BYTES = 512 * MEBIBYTE;
 
 export const requestCostsSchema = v.union(
   [
@@ -54,11 +61,13 @@ export function compileCostSettings(
   };
 }
 
+const MAX_WORKER_WEIGHT = 10_000;
+const MAX_OBJECT_WEIGHT = 10_000_000;
 const KIND_HELP = 'write a kind as in a manifest, such as Pod or ConfigMap';
 const nameSchema = v.string('write a name');
 
 export const standsForSchema = v.strictObject({
-  worker: v.optional(integer(1, 10_000), 1),
+  worker: v.optional(integer(1, MAX_WORKER_WEIGHT), 1),
   objects: v.optional(
     v.array(
       v.strictObject({
@@ -66,7 +75,7 @@ export const standsForSchema = v.strictObject({
         namespace: v.optional(nameSchema),
         name: v.optional(nameSchema),
         label: v.optional(label),
-        count: integer(1, 10_000_000),
+        count: integer(1, MAX_OBJECT_WEIGHT),
       }),
       'write a list such as [{ kind: Pod, label: app=web, count: 100 }]',
     ),

@@ -16,11 +16,15 @@ export function getSeatsPerCopy(
   return cost && options['enable-priority-and-fairness'] ? capSeats(cost.seats, level) : 1;
 }
 
+/** The seats that all copies would need to run at once. */
 export function getSeatDemand({ cost }: InFlightRequest): number {
   return cost === undefined ? 1 : cost.copies * cost.seats;
 }
 
-/** An empty level takes a request of any width (queueset.go, canAccommodateSeatsLocked). */
+/**
+ * An exempt level (`seats` is null) or an empty one takes a request however many seats it needs
+ * (queueset.go, canAccommodateSeatsLocked).
+ */
 export function canTakeSeats(
   state: ApiServerState,
   level: PriorityLevelState,
@@ -53,6 +57,7 @@ export function takeSeats(
 
 /** How many real requests wait for a seat. Some copies may wait while others run. */
 export function countWaitingCopies({ stage, flow, cost }: InFlightRequest): number {
+  // In this stage the whole request is queued.
   if (stage === 'fairness') return cost?.copies ?? 1;
   return cost?.progress === 'running' ? cost.copies - (flow?.seatedCopies ?? cost.copies) : 0;
 }

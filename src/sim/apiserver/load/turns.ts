@@ -9,11 +9,11 @@ import { updateRequest } from '../server/updates';
 import type { InFlightRequest } from '../types';
 import { recordDemand } from './demands';
 import { estimateCost } from './estimate';
-import { startJob } from './processor';
+import { countCores, startJob } from './processor';
 import type { CpuJob, RequestCost } from './types';
 import { getClientPod } from './weights';
 
-/** Cheap copies follow each other in one turn for this long, which saves events. */
+/** A thread runs cheap copies one after another for this long, so that they need fewer timers. */
 const TURN_MICROS = 250_000;
 
 /** Returns the request as it waits for the CPU, or null if it needs no CPU time. */
@@ -27,7 +27,7 @@ export function startTurn(
   const { load } = ctx.state;
   if (cost === undefined || load === undefined || cost.progress === 'paid') return null;
   const threads = flow?.seatedCopies ?? cost.copies;
-  const turnCpuMicros = TURN_MICROS * Math.min(threads, load.milliCpu / 1_000);
+  const turnCpuMicros = TURN_MICROS * Math.min(threads, countCores(load));
   const copiesPerThread = Math.max(1, Math.floor(turnCpuMicros / (threads * cost.cpuMicros)));
   const copies = Math.min(cost.copies, threads * copiesPerThread);
   const price = { cpuMicros: copies * cost.cpuMicros, bytes: threads * cost.bytes };
@@ -42,7 +42,10 @@ export function startTurn(
   return updateRequest(inFlight, { cost: { ...cost, progress: 'running' } });
 }
 
-/** Returns the request's cost after a turn. It is `paid` once no copy is left. */
+/**
+ * Returns the request's cost after a turn. Once no copy is left it is `paid`, and `copies` is the
+ * total again, since the one response answers all of them.
+ */
 export function finishTurn(cost: RequestCost, job: CpuJob): RequestCost {
   const { copies, served } = cost;
   return job.copies >= copies

@@ -33,7 +33,7 @@ export interface LoadSettings extends CostSettings {
   readonly workers: readonly string[];
 }
 
-/** One simulated request stands for a number of identical real ones: its copies. */
+/** One simulated request represents a number of identical real ones: its copies. */
 export interface RequestCost {
   /** The copies that the response will answer. */
   readonly copies: number;
@@ -45,7 +45,9 @@ export interface RequestCost {
   readonly bytes: number;
   /** Where a list is read from. */
   readonly source?: 'cache' | 'etcd';
-  /** Whether it waits for the CPU, uses it, or has used all that it needs. */
+  /**
+   * `waiting` for the CPU, `running` on it, or `paid`: it has had all the CPU time that it needs.
+   */
   readonly progress: 'waiting' | 'running' | 'paid';
 }
 
@@ -91,15 +93,20 @@ export interface ServerLoad {
   readonly runnableMicros: number;
   /** The most memory that the jobs have held since the last sample. */
   readonly peakBytes: number;
-  /** Those two totals at the last sample. */
+  /** `cpuMicros` and `runnableMicros` at the last sample. */
   readonly sample: { readonly cpuMicros: number; readonly runnableMicros: number };
   /** The last sample, above the figures of an idle server. */
   readonly usage: { readonly milliCpu: number; readonly bytes: number };
-  /** How many times longer than on a free core work took in the last sample. */
+  /**
+   * The factor by which waiting for the CPU slowed work down in the last sample; 1 = not at all.
+   */
   readonly slowdown: number;
   /** Since when every sample has found the CPU fully used; null = the last one did not. */
   readonly saturatedSince: Micros | null;
-  /** The following explain a crash, so they survive it. A managed server has `killedAt`. */
+  /**
+   * The last three fields explain an out-of-memory kill, so they survive the restart. Only a
+   * managed server records its time here; on a machine the kubelet does.
+   */
   readonly killedAt?: Micros | undefined;
   readonly cacheBytes: number;
   readonly demands: readonly ClientDemand[];

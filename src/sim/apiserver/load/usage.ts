@@ -29,7 +29,7 @@ export function scheduleSample(ctx: ApiServerContext): void {
   if (ctx.state.load) setProcessTimer(ctx, 'usage', SAMPLE_MICROS, SAMPLE_BODY);
 }
 
-/** Turns costs on in a server that may be running. */
+/** Makes requests cost CPU and memory from now on. A running server also starts sampling. */
 export function withCosts(state: ApiServerState, now: Micros): readonly [ApiServerState, Effect[]] {
   const { load, status } = state;
   if (load !== undefined) {
@@ -45,6 +45,7 @@ export function withCosts(state: ApiServerState, now: Micros): readonly [ApiServ
   return [next, status === 'stopped' ? [] : [sample]];
 }
 
+/** A server that starts spends CPU and memory on filling its watch cache. */
 export function startCacheFill(ctx: ApiServerContext): void {
   const load = getActiveLoad(ctx);
   if (load === undefined) return;
@@ -67,10 +68,12 @@ export function sampleUsage(ctx: ApiServerContext): void {
   const cacheBytes = state.cache.isReady ? stored.bytes * CACHE_MEMORY_RATIO : load.cacheBytes;
   // While the cache fills, its job holds that memory.
   const isCacheHeld = state.cache.isReady && !isFillingCache(state);
+  const usedCores = usedMicros / SAMPLE_MICROS;
   const usage = {
-    milliCpu: Math.round((usedMicros / SAMPLE_MICROS) * 1_000),
+    milliCpu: Math.round(usedCores * 1_000),
     bytes: roundToMebibytes(load.peakBytes + (isCacheHeld ? cacheBytes : 0)),
   };
+  // `hosting` is set for a server in a static pod, and absent for a managed one.
   const container = state.hosting && entities ? readUsage(entities, self, now) : null;
   const isSaturated = usage.milliCpu >= SATURATED_SHARE * load.milliCpu;
   // On a machine, the kubelet enforces the limit instead.

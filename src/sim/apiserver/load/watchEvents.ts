@@ -10,8 +10,11 @@ import { WATCH_EVENT_BYTES, WATCH_EVENT_MICROS } from './prices';
 import { getActiveLoad, startJob } from './processor';
 import { getClientPod, getClientWeight, getObjectWeight } from './weights';
 
-/** With such a selector, each real object concerns only one of the real watchers. */
-const OWN_OBJECTS_PATTERN = /(^|,)(spec\.nodeName|metadata\.name)==?[^,]/;
+/**
+ * A simulated watcher represents `weight` real ones, such as the kubelets of many nodes. If it
+ * selects one node or name, each of them selects its own, so a change reaches only one.
+ */
+const ONE_NODE_OR_NAME_SELECTOR = /(^|,)(spec\.nodeName|metadata\.name)==?[^,]/;
 
 /** What a watch must remember of its client, so that its events can be charged to that client. */
 export function describeWatchClient(
@@ -33,7 +36,7 @@ export function chargeWatchEvents(
 ): void {
   const settings = getActiveLoad(ctx)?.settings;
   if (settings === undefined) return;
-  const receivers = OWN_OBJECTS_PATTERN.test(getListOptions(info).fieldSelector) ? 1 : copies;
+  const receivers = ONE_NODE_OR_NAME_SELECTOR.test(getListOptions(info).fieldSelector) ? 1 : copies;
   const events = receivers * sumBy(changes, ({ object }) => getObjectWeight(settings, object));
   const price = { cpuMicros: events * WATCH_EVENT_MICROS, bytes: events * WATCH_EVENT_BYTES };
   const job = { id: `events/${id}`, threads: Math.min(copies, events), copies };

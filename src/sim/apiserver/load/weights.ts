@@ -1,4 +1,7 @@
-/** How many real objects and clients a simulated one stands for. */
+/**
+ * To model a large cluster cheaply, a scenario's `standsFor` lets one simulated object, node or
+ * client count as many real ones. That number is its weight.
+ */
 
 import { memoizeByIdentity } from '../../kernel/memoize';
 import { isLegacyToken } from '../../kube/accountTokens';

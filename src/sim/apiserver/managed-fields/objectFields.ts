@@ -20,7 +20,7 @@ export interface ObjectField {
 }
 
 /** What a manager owns at and below the current path. */
-type Claim = readonly [manager: ManagedFieldsEntry, paths: FieldPaths];
+type Ownership = readonly [manager: ManagedFieldsEntry, paths: FieldPaths];
 
 interface Child extends Pick<ObjectField, 'name' | 'value'> {
   /** Its key in `managedFields`, such as `f:image`. */
@@ -37,33 +37,34 @@ export function listObjectFields(object: Partial<KubeObject>, rootShape: Shape):
   function addChildren(
     parent: Pick<ObjectField, 'path' | 'value' | 'depth'>,
     shape: Shape,
-    claims: readonly Claim[],
-    isInAtomic: boolean,
+    ownerships: readonly Ownership[],
+    isInAtomic = false,
   ): void {
     for (const { name, value, step, label, shape: childShape } of listChildren(
       parent.value,
       shape,
     )) {
       // The manager of an atomic value owns all that is inside it.
-      const childClaims = isInAtomic
-        ? claims
-        : claims.map(([manager, paths]): Claim => [manager, paths?.[step]]);
+      const childOwnerships = isInAtomic
+        ? ownerships
+        : ownerships.map(([manager, paths]): Ownership => [manager, paths?.[step]]);
       const field = {
         path: parent.path + label,
         name,
         value,
         isParent: typeof value === 'object' && value !== null && !isEmpty(value),
         depth: parent.depth + 1,
-        managers: childClaims.flatMap(([manager, paths]) => (isMember(paths) ? manager : [])),
+        managers: childOwnerships.flatMap(([manager, paths]) => (isMember(paths) ? manager : [])),
       };
       fields.push(field);
       const isAtomic = childShape.isAtomic || (Array.isArray(value) && childShape.form !== 'list');
-      if (field.isParent) addChildren(field, childShape, childClaims, isInAtomic || isAtomic);
+      if (field.isParent) addChildren(field, childShape, childOwnerships, isInAtomic || isAtomic);
     }
   }
+  // The root is not listed, so its children have the depth 0.
   const root = { path: '', value: { ...object, metadata }, depth: -1 };
-  const claims = managedFields.map((entry): Claim => [entry, entry.fieldsV1]);
-  addChildren(root, rootShape, claims, false);
+  const ownerships = managedFields.map((entry): Ownership => [entry, entry.fieldsV1]);
+  addChildren(root, rootShape, ownerships);
   return fields;
 }
 
@@ -89,7 +90,8 @@ function listItems(items: readonly unknown[], shape: Shape): Child[] {
   const counts = new Map<string, number>();
   return items.map((item) => {
     const step = getItemStep(shape, item);
-    // An index would make an insertion look like a change of all later items.
+    // In a list without keys, an item is labeled by its name if it has one. An index would make an
+    // insertion look like a change of all later items.
     const isNamed = shape.keys.length === 0 && isJsonObject(item) && typeof item.name === 'string';
     const label = formatStep(isNamed ? `k:${canonicalJson({ name: item.name })}` : step);
     const count = (counts.get(label) ?? 0) + 1;

@@ -33,12 +33,12 @@ export function getWeight({ cost }: InFlightRequest): number {
   return cost?.copies ?? 1;
 }
 
-/** How many of them hold seats. The others wait for a later turn. */
+/** How many of those real requests hold Priority and Fairness seats. The others still wait. */
 export function getSeatedWeight(inFlight: InFlightRequest): number {
   return inFlight.flow?.seatedCopies ?? getWeight(inFlight);
 }
 
-/** The seats that one of them takes. */
+/** The seats that each of those real requests takes. */
 export function getSeats({ flow }: InFlightRequest): number {
   return flow?.seatsPerCopy ?? 1;
 }
@@ -79,7 +79,8 @@ export function countResponse(
   { code, rejectedFor, hasTimedOut = false }: RequestEnd,
 ): void {
   const { info, since, dispatchedAt = since, webhookMicros = 0, cost } = inFlight;
-  // Earlier turns have served some of the real requests that this one stands for.
+  // Some of the real requests that this one stands for have already run, so they count as
+  // successes.
   if (cost?.served) {
     const served = { ...cost, copies: cost.served, served: 0, progress: 'running' } as const;
     countResponse(ctx, { ...inFlight, cost: served }, { code: 200 });
@@ -92,13 +93,14 @@ export function countResponse(
   const isTerminated = rejectedFor !== undefined || hasTimedOut;
   const isHandled = rejectedFor === undefined && hasInstrumentedHandler(inFlight);
   if (!isHandled && !isTerminated) return;
-  const labels = getRequestLabels(info, getVerb(inFlight), code, isTerminated);
+  const labels = getRequestLabels(info, getVerb(inFlight), code, { isTerminated });
   if (isTerminated) counters.terminations = addToCounter(counters.terminations, labels, weight);
   if (!isHandled) return;
   counters.responses = addDuration(counters.responses, labels, duration, weight);
   const waited = dispatchedAt - since + webhookMicros;
   if (waited === 0) return;
-  // The correction takes the whole duration out, and puts it back without the wait.
+  // The SLI histogram is `responses` plus these corrections, and must not count time in queues and
+  // webhooks. So a negative observation cancels the whole duration, and a shorter one replaces it.
   const withoutTotal = addDuration(counters.sliCorrections, labels, duration, -weight);
   counters.sliCorrections = addDuration(withoutTotal, labels, duration - waited, weight);
 }
@@ -114,7 +116,7 @@ export function countDeparture(ctx: ApiServerContext, inFlight: InFlightRequest)
 
 export function countWatchEnd(ctx: ApiServerContext, { info, since, weight }: Watcher): void {
   const counters = draftCounters(ctx);
-  const labels = getRequestLabels(info, 'WATCH', 200, false);
+  const labels = getRequestLabels(info, 'WATCH', 200, { isTerminated: false });
   counters.responses = addDuration(counters.responses, labels, ctx.now - since, weight);
 }
 
@@ -123,6 +125,7 @@ function addDispatch(
   inFlight: InFlightRequest,
 ): SeriesList<number> {
   const { schema = '', level = '' } = inFlight.flow ?? {};
+  // Without Priority and Fairness there is no flow schema, and no such metric.
   if (schema === '') return dispatched;
   const labels = { flow_schema: schema, priority_level: level };
   return addToCounter(dispatched, labels, getWeight(inFlight));
@@ -177,7 +180,7 @@ function getRequestLabels(
   info: RequestInfo,
   verb: string,
   code: number,
-  isTerminated: boolean,
+  { isTerminated }: { readonly isTerminated: boolean },
 ): Labels {
   const { isResource, group, version, resource, subresource, query, path } = info;
   return {

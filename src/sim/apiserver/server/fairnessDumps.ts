@@ -68,16 +68,18 @@ function describeLevel(state: ApiServerState, level: PriorityLevelState): Row {
   const sumLevel = (series: readonly Series<number>[]) =>
     sumBy(series, ({ labels, value }) => (labels.priority_level === level.name ? value : 0));
   const rejected = state.counters.rejected;
+  const activeQueueCount = new Set(waiting.map((request) => getQueueIndex(request, level))).size;
+  const isIdle = waiting.length + executing.length === 0;
   return [
     level.name,
-    new Set(waiting.map((request) => getQueueIndex(request, level))).size,
-    waiting.length + executing.length === 0,
+    activeQueueCount,
+    isIdle,
     false, // IsQuiescing: a deleted level vanishes at once.
     sumBy([...waiting, ...executing], countWaitingCopies),
     sumBy(executing, getSeatedWeight),
     sumLevel(listDispatched(state)),
     sumLevel(rejected),
-    // A request that has waited too long counts as canceled.
+    // TimedoutRequests stays 0: a request that has waited too long counts as canceled.
     0,
     sumLevel(rejected.filter(({ labels }) => labels.reason === 'time-out')),
   ];
@@ -103,8 +105,8 @@ function describeQueues(state: ApiServerState, level: PriorityLevelState): Row[]
       sumBy(seated, getSeatedWeight),
       sumBy(seated, getHeldSeats),
       formatSeatSeconds(0),
-      pendingSeats,
-      pendingSeats,
+      pendingSeats, // InitialSeatsSum
+      pendingSeats, // MaxSeatsSum
       formatSeatSeconds(pendingSeats * ESTIMATED_SERVICE_SECONDS),
     ];
   });
@@ -116,6 +118,7 @@ function describeRequests(state: ApiServerState, level: PriorityLevelState): Row
   const { waiting, executing } = listRequests(state, level);
   // Go's RFC3339Nano drops the zeros at the end.
   const formatTime = (at: Micros) => formatMicroTime(state.epoch, at).replace(/\.?0*Z$/, 'Z');
+  // Only a level with several queues tells flows apart.
   const hasFlows = (level.queuing?.queues ?? 0) > 1;
   return [...waiting, ...executing].map((inFlight) => {
     const { flow, since, dispatchedAt = since, user, info, request } = inFlight;

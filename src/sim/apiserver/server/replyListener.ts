@@ -1,4 +1,7 @@
-/** Lets a replay see how each request was answered. */
+/**
+ * Lets code that replays a part of a run see each request together with its response. The events
+ * alone do not keep the server's internal record of a request.
+ */
 
 import type { InFlightRequest, Reply } from '../types';
 

@@ -1,4 +1,7 @@
-/** The decision that a student can take over: whether a user's update replaces the stored object. */
+/**
+ * In a game level, a student can decide in the API server's place whether a user's update replaces
+ * the stored object. kernel/takeover.ts explains `decide`.
+ */
 
 import { decide, isTakenOver } from '../../kernel/takeover';
 import type { ApiRequest } from '../../kube/api';

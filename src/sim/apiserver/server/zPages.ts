@@ -7,6 +7,7 @@ import { formatDate } from '../../shell/commands/format';
 import { FLAGS } from '../flags';
 import type { ApiServerContext } from './etcdClient';
 
+/** The feature gate that turns each page on. */
 const GATES = { '/flagz': 'ComponentFlagz', '/statusz': 'ComponentStatusz' } as const;
 
 export function listZPagePaths(release: Release): string[] {
