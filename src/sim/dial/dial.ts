@@ -1,4 +1,7 @@
-/** The one way to connect: from a machine or a pod, to a host and a port. */
+/**
+ * Works out what becomes of a TCP connection from a machine or a pod to a host and a port. Every
+ * simulated tool and program uses this, so that they agree. README.md lists the stages.
+ */
 
 import { getObjectKey } from '../kube/api';
 import { rejectInternet } from '../kube-proxy/dns';
@@ -16,12 +19,12 @@ import { chooseEndpoint } from './services';
 import type { Connection, DialWorld, Origin } from './types';
 
 /** The fields of a connection that a stage decides. */
-type Progress = Partial<Connection>;
+type StageResult = Partial<Connection>;
 
 /** Says where a connection that is opened now would end, or why it would fail. It sends nothing. */
 export function dial(world: DialWorld, origin: Origin, host: string, port: number): Connection {
   const address = resolveName(world, origin, host);
-  const progress: Progress =
+  const reached: StageResult =
     typeof address === 'string'
       ? { address, ...dialAddress(world, origin, address, port) }
       : { failure: address };
@@ -35,11 +38,11 @@ export function dial(world: DialWorld, origin: Origin, host: string, port: numbe
     destination: null,
     entity: '',
     failure: null,
-    ...progress,
+    ...reached,
   };
 }
 
-function dialAddress(world: DialWorld, origin: Origin, address: string, port: number): Progress {
+function dialAddress(world: DialWorld, origin: Origin, address: string, port: number): StageResult {
   const spec = readKubeSpec(world.entities)?.controlPlane;
   if (address === LOAD_BALANCER_ADDRESS && address === spec?.endpoint)
     return { isBalanced: true, ...dialBalancer(world, origin, spec, port) };
@@ -60,9 +63,10 @@ function dialAddress(world: DialWorld, origin: Origin, address: string, port: nu
       ...dialService(world, origin, entry, match, ip),
     };
   const destination = owner ?? { ip, port, node: '', pod: '' };
+  // The client may want the API server on that node, even if it is down now.
   const server = getComponentId('kube-apiserver', destination.node);
   const servers = isNodeAddress && world.entities.get(server) !== undefined ? [server] : [];
-  return { servers, ...reachListener(world, origin, destination, isLocal) };
+  return { servers, ...reachListener(world, origin, destination, { isLocal }) };
 }
 
 /** `entry` is where the Service's rules apply: at the client, or at the node of a node port. */
@@ -72,7 +76,8 @@ function dialService(
   entry: Origin,
   match: ServiceMatch,
   ip: string,
-): Progress {
+): StageResult {
+  // '' if the rules apply at the client, which then has no other node to reach first.
   const entryNode = entry === client ? '' : (entry.host ?? '');
   const failure = entryNode === '' ? null : findObstacle(world, client, { node: entryNode, ip });
   if (failure !== null) return { entry: entryNode, failure };
@@ -82,7 +87,7 @@ function dialService(
   if ('reason' in endpoint) return { entry: entryNode, failure: endpoint };
   // kube-proxy masquerades what comes in by an external address.
   const source = match.isExternal ? { host: entry.host } : client;
-  return { entry: entryNode, ...reachListener(world, source, endpoint, false) };
+  return { entry: entryNode, ...reachListener(world, source, endpoint, { isLocal: false }) };
 }
 
 /** Checks the path to a target, and then its port. `target.node` is '' if no node or pod has the address. */
@@ -90,9 +95,9 @@ function reachListener(
   world: DialWorld,
   origin: Origin,
   target: Destination,
-  isLocal: boolean,
-): Progress {
-  const destination = target.node === '' ? findExternalMember(world, target) : target;
+  { isLocal }: { readonly isLocal: boolean },
+): StageResult {
+  const destination = target.node === '' ? findExternalEtcdMember(world, target) : target;
   if (destination === null) return { failure: rejectAddress(target.ip) };
   const listener =
     findObstacle(world, origin, destination) ?? findListener(world, destination, isLocal);
@@ -101,7 +106,7 @@ function reachListener(
     : { destination, failure: listener };
 }
 
-function findExternalMember({ entities }: DialWorld, target: Destination): Destination | null {
+function findExternalEtcdMember({ entities }: DialWorld, target: Destination): Destination | null {
   const members = readKubeSpec(entities)?.controlPlane?.externalEtcd;
   const member = members?.find(({ address }) => address === target.ip);
   return member === undefined ? null : { ...target, node: member.name };

@@ -1,4 +1,7 @@
-/** Points an API client at the servers that a connection leads to. */
+/**
+ * Turns the result of `dial` into an API client's endpoint: the servers to send to, or a dial
+ * error.
+ */
 
 import type { ApiEndpoint, ServerAddress } from '../kube/api';
 import { formatDialError, GO_DIAL_TIMEOUT_MICROS, isSilent } from './errors';
@@ -24,6 +27,7 @@ export function locateServers(server: ServerAddress, connection: Connection): Ap
     authorities,
     address,
     servers,
+    // A Service may translate the port.
     targetPort: service !== '' && destination !== null ? destination.port : port,
     ...(servers.length === 0 && {
       dialFailure: { error: formatDialError(host, connection), after: failsAfter },

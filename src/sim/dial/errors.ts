@@ -33,9 +33,14 @@ export function getSymptom({ failure }: Pick<Connection, 'failure'>): Symptom | 
 /** The dial timeout of client-go's transport. */
 export const GO_DIAL_TIMEOUT_MICROS = 30_000_000;
 
-/** Linux sends the first packet again after 1, 2, 4 … s (RFC 6298). */
+const FIRST_RETRANSMISSION_MICROS = 1_000_000;
+
+/**
+ * Linux sends an unanswered SYN again after 1, 2, 4 … s (RFC 6298), so each delay is one second
+ * more than all earlier ones together. The last one ends with the timeout.
+ */
 export function getRedialDelay(waited: Micros, timeout: Micros): Micros {
-  return Math.min(waited + 1_000_000, timeout - waited);
+  return Math.min(waited + FIRST_RETRANSMISSION_MICROS, timeout - waited);
 }
 
 /**
@@ -54,10 +59,13 @@ export function formatDialError(
 
 function formatLookupError(failure: ConnectionFailure | null): string {
   if (failure?.reason === 'noNameServer') return 'i/o timeout';
+  // `code` is set for SERVFAIL and REFUSED, and absent for NXDOMAIN.
   return failure?.reason === 'noSuchName' && failure.code ? 'server misbehaving' : 'no such host';
 }
 
-/** Whether a Go client waits for its timeout. */
+/**
+ * Whether nothing answers at the resolved address, so that a Go client waits for its dial timeout.
+ */
 export function isSilent(connection: Pick<Connection, 'address' | 'failure'>): boolean {
   const symptom = getSymptom(connection);
   return connection.address !== '' && (symptom === 'timeout' || symptom === 'notSimulated');

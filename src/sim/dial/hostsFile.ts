@@ -29,11 +29,16 @@ export function resolveLocally(hostsFile: string, name: string): string | undefi
 /** One to three decimal numbers with dots between them. */
 const SHORT_ADDRESS_PATTERN = /^(0|[1-9]\d{0,9})(\.(0|[1-9]\d{0,7})){0,2}$/;
 
+const IPV4_BYTES = 4;
+const BYTE_VALUES = 256;
+
 /** inet_aton(3): the last number fills the bytes that are left, so `1.1` is 1.0.0.1. */
 function expandAddress(name: string): string | undefined {
   if (!SHORT_ADDRESS_PATTERN.test(name)) return undefined;
   const bytes = name.split('.').map(Number);
   const last = bytes.pop() ?? 0;
-  if (bytes.some((byte) => byte > 255) || last >= 256 ** (4 - bytes.length)) return undefined;
-  return formatIpv4(bytes.reduce((sum, byte, i) => sum + byte * 256 ** (3 - i), last));
+  const lastLimit = BYTE_VALUES ** (IPV4_BYTES - bytes.length);
+  if (bytes.some((byte) => byte >= BYTE_VALUES) || last >= lastLimit) return undefined;
+  const getPlaceValue = (index: number) => BYTE_VALUES ** (IPV4_BYTES - 1 - index);
+  return formatIpv4(bytes.reduce((sum, byte, i) => sum + byte * getPlaceValue(i), last));
 }

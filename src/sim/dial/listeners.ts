@@ -10,12 +10,20 @@ import { findAcceptor } from '../node/processTable';
 import { LOOPBACK } from '../node/sockets';
 import type { DialWorld } from './types';
 
+const SSH_PORT = 22;
+/** For its health check, and for its API. */
 const KUBELET_PORTS = [10_248, 10_250];
-/** The ports of sshd, of the kubelet and of kube-proxy on a node whose processes are not simulated. */
-export const MANAGED_NODE_PORTS = [22, ...KUBELET_PORTS, 10_249, 10_256];
+/** For its metrics, and for its health check. */
+const KUBE_PROXY_PORTS = [10_249, 10_256];
+/** The open ports of a managed cluster's node, whose processes are not simulated. */
+export const MANAGED_NODE_PORTS = [SSH_PORT, ...KUBELET_PORTS, ...KUBE_PROXY_PORTS];
+/** For clients, and for peers. */
 const EXTERNAL_ETCD_PORTS = [2379, 2380];
 
-/** Returns the process's entity, or '' if it has none. */
+/**
+ * Returns the ID of the simulated component that accepts, or '' if the listener is no component,
+ * like sshd or a workload. Returns a failure if nothing listens.
+ */
 export function findListener(
   world: DialWorld,
   { ip, port, node }: Destination,
@@ -31,6 +39,7 @@ export function findListener(
     return status !== 'stopped' && EXTERNAL_ETCD_PORTS.includes(port) ? id : refusal;
   }
   const isForMachine = ip === machine.address;
+  // Only a machine with a simulated operating system has a process table.
   if (machine.os !== undefined) {
     const host = isForMachine && isLoopback ? LOOPBACK : ip;
     const acceptor = findAcceptor({ state: machine, entities, now }, { host, port });

@@ -15,8 +15,10 @@ export function resolveName(
 ): string | ConnectionFailure {
   if (isAddress(name)) return name;
   // No entry of /etc/hosts ends with a dot.
-  const known = name.endsWith('.') ? undefined : resolveLocally(getHostsFile(world, origin), name);
-  if (known !== undefined) return known;
+  const localAddress = name.endsWith('.')
+    ? undefined
+    : resolveLocally(getHostsFile(world, origin), name);
+  if (localAddress !== undefined) return localAddress;
   const answer = queryDns(world, origin, name);
   if (!('kind' in answer)) return answer;
   if (answer.kind === 'addresses') return pick(origin, answer.addresses);
@@ -40,6 +42,7 @@ function queryDns(
   name: string,
 ): NetworkReply | ConnectionFailure {
   const resolver = getResolver(world, origin);
+  // A managed cluster's nodes have no `os` and no CoreDNS pods, so the Services answer directly.
   return findMachine(world, origin)?.os
     ? askNameServers(world, origin, resolver, name)
     : lookUpWithoutCoreDns(getRules(world, origin), resolver, name);

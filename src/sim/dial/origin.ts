@@ -18,7 +18,7 @@ import type { KubeSpec } from '../settings/spec';
 import { HOSTS_PATH } from './hostsFile';
 import type { DialWorld, Origin } from './types';
 
-/** The workstation's kubectl keeps the cluster's settings. */
+/** The cluster's settings are part of the state of the user's kubectl, which every cluster has. */
 export function readKubeSpec(entities: Entities): KubeSpec | undefined {
   return (entities.get('kubectl/kubectl')?.state as { spec?: KubeSpec } | undefined)?.spec;
 }
@@ -69,7 +69,10 @@ export function pick<T>(origin: Origin, items: readonly T[]): T {
   return origin.pick ? origin.pick(items) : (items[0] as T);
 }
 
-/** The world as a component sees it. Only the kernel calls one, and it passes both parts. */
+/**
+ * The casts are safe: the simulator passes `entities` and `network` to each component that it
+ * calls.
+ */
 export function getDialWorld(
   ctx: Pick<EventContext<unknown>, 'entities' | 'network' | 'now'>,
 ): DialWorld {

@@ -1,4 +1,7 @@
-/** What keeps packets from passing between two hosts: power, routes and cuts. */
+/**
+ * What keeps packets from passing between two hosts: a machine that is off, a missing route, a cut
+ * (a network partition in one direction), or disabled IP forwarding.
+ */
 
 import { findHost, isPoweredOn } from '../kube-proxy/hostLookup';
 import type { ConnectionFailure, Destination } from '../kube-proxy/types';
@@ -33,7 +36,9 @@ export function findObstacle(
   );
 }
 
-/** A handshake needs both directions. No cut separates the workstation from a host. */
+/**
+ * A handshake needs both directions. `client` is null for the workstation, which is never cut off.
+ */
 export function findCut(
   { network }: Pick<DialWorld, 'network'>,
   client: string | null,

@@ -29,18 +29,18 @@ export function chooseEndpoint(
   if (isCloudBalancer && !admitsSource(service, getAddress(world, client)))
     return { reason: 'notAdmitted', service: key };
   if (port === undefined) return { reason: 'noSuchPort', service: key };
-  const all = listEndpoints(getRules(world, entry), service, port);
-  const usable = filterUsable(all);
+  const endpoints = listEndpoints(getRules(world, entry), service, port);
+  const usable = filterUsable(endpoints);
   if (usable.length === 0) return { reason: 'noEndpoints', service: key };
   // The external policy does not apply to a client on the same node.
-  const isLocal = isExternal
+  const usesOnlyLocalEndpoints = isExternal
     ? service.spec.externalTrafficPolicy === 'Local' && (client.isOutside || entry !== client)
     : service.spec.internalTrafficPolicy === 'Local';
   const machine = findMachine(world, entry);
   const nodeName = machine === undefined ? '' : getNodeName(machine);
   const zone = machine?.spec.labels[ZONE_LABEL] ?? '';
-  const candidates = isLocal
-    ? filterUsable(all.filter(({ node }) => node === nodeName))
+  const candidates = usesOnlyLocalEndpoints
+    ? filterUsable(endpoints.filter(({ node }) => node === nodeName))
     : filterByHints(usable, nodeName, zone);
   if (candidates.length === 0) return { reason: 'noLocalEndpoints', service: key };
   return locateEndpoint(
@@ -49,7 +49,7 @@ export function chooseEndpoint(
   );
 }
 
-/** An endpoint names a Node, if anything, and a Node need not have its machine's name. */
+/** Finds an endpoint's machine by its node name, or by its address if no machine has that name. */
 export function locateEndpoint(
   { entities }: DialWorld,
   { ip, port, node, pod }: Destination,

@@ -35,13 +35,13 @@ export interface Origin {
   pick?<T>(items: readonly T[]): T;
   /** Likewise for the endpoints of a Service. */
   pickEndpoint?(match: ServiceMatch, endpoints: readonly ServiceEndpoint[]): ServiceEndpoint;
-  /** Absent if the client only asks what would happen. */
+  /** Absent if the caller only asks what would happen, so that its lookups have no effect. */
   readonly queries?: QueryAccount;
 }
 
-/** What CoreDNS needs in order to log a client's queries and to pay for them. */
+/** What CoreDNS needs in order to log a client's queries, and to use CPU and memory for them. */
 interface QueryAccount {
-  /** The lookups of which this one is a sample. */
+  /** The steady rate of lookups that this one represents; undefined for a single lookup. */
   readonly flow: Flow | undefined;
   readonly effects: Effect[];
   /** Returns a random number below 1. */

@@ -7,7 +7,10 @@ import { loadKeyPair } from '../kubeadm/pki/certificates';
 import type { HttpClient, NetworkReply, NetworkRequest } from '../shell/types';
 
 export type HttpRequest = Extract<NetworkRequest, { readonly kind: 'http' }>;
-/** The code 0 means that no response arrived, and `error` says why. */
+
+/** The `code` of a result if no response arrived. Its `error` says why. */
+const NO_RESPONSE = 0;
+
 type Result = Pick<ApiResult, 'code' | 'body' | 'rawBody' | 'error'> & {
   readonly headers?: Readonly<Record<string, string>> | undefined;
 };
@@ -18,14 +21,14 @@ const STREAM_PATH =
 
 /** Returns a reply instead if the request is not simulated. */
 export function toApiCall({
-  method: given,
+  method: requestedMethod,
   path,
   timeout,
   client,
 }: HttpRequest): RequestOptions | NetworkReply {
-  const method = METHODS.find((known) => known === given);
+  const method = METHODS.find((known) => known === requestedMethod);
   if (method === undefined)
-    return { kind: 'unsimulated', reason: `the method ${given} is not simulated` };
+    return { kind: 'unsimulated', reason: `the method ${requestedMethod} is not simulated` };
   if (STREAM_PATH.test(path))
     return {
       kind: 'unsimulated',
@@ -59,6 +62,7 @@ export function rejectCertificate(error: string, host: string): NetworkReply {
   return refuse(`no alternative certificate subject name matches target hostname '${host}'`);
 }
 
+/** The `Host` header without its port. */
 export const getServerName = ({ hostHeader }: HttpRequest) => hostHeader.replace(/:\d*$/, '');
 
 /** Like `toReply`, for a client that has dialed the server itself. */
@@ -74,15 +78,15 @@ export function toDirectReply(
       status: code,
       body: JSON.stringify({ code, body, error, warnings }),
     };
-  if (code !== 0) return toReply(result);
+  if (code !== NO_RESPONSE) return toReply(result);
   if (error.includes('x509')) return rejectCertificate(error, getServerName(request));
   return { kind: /timeout|deadline/i.test(error) ? 'timeout' : 'refused' };
 }
 
-/** The API server indents JSON for curl and wget. */
+/** Returns the HTTP response for a result. The API server indents JSON for curl and wget. */
 export function toReply(result: Result): NetworkReply {
   const { code, rawBody: body = result.body, error, headers } = result;
-  if (code === 0) return { kind: 'response', status: 500, body: `${error}\n` };
+  if (code === NO_RESPONSE) return { kind: 'response', status: 500, body: `${error}\n` };
   const capitalizedHeaders = Object.entries(headers ?? {}).map(([name, value]) => [
     name.replace(/\b[a-z]/g, (letter) => letter.toUpperCase()),
     value,

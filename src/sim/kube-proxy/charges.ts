@@ -1,6 +1,6 @@
 /**
- * Charges requests to the containers that serve them, which then use CPU and memory. A flow is a
- * steady rate of requests, of which only a sample is simulated.
+ * Charges requests to the containers that serve them. Such a container, the payer, then uses CPU
+ * and memory for them. A flow is a steady rate of requests, of which only a sample is simulated.
  */
 
 import type { DialWorld } from '../dial/types';
@@ -59,7 +59,7 @@ export function charge(
     typeof total === 'number' ? total : { ...total, perSecond: total.perSecond / targets.length };
   return targets.flatMap((target): Effect | [] => {
     const payer = findPayer(world, target);
-    if (payer === undefined || isPaying(payer.container, requests, world.now)) return [];
+    if (payer === undefined || isFlowUpToDate(payer.container, requests, world.now)) return [];
     const { pod, container } = payer;
     const body: ChargeBody = { type: 'CHARGE', uid: pod.uid, containerId: container.id, requests };
     return { kind: 'call', to: `kubelet/${target.node}`, body };
@@ -67,7 +67,7 @@ export function charge(
 }
 
 /** A flow that has not changed is renewed only when half of its lifetime is over. */
-function isPaying({ work }: RuntimeContainer, requests: Flow | number, now: Micros): boolean {
+function isFlowUpToDate({ work }: RuntimeContainer, requests: Flow | number, now: Micros): boolean {
   if (typeof requests === 'number') return false;
   const known = work?.flows[requests.key];
   return known?.perSecond === requests.perSecond && known.until - now > FLOW_LIFETIME_MICROS / 2;

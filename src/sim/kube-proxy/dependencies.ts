@@ -42,14 +42,15 @@ export function callDependencies(
   const { pod, container } = caller;
   const calls = depth < MAX_DEPTH ? (container.program.uses.perRequest?.calls ?? []) : [];
   for (const [index, call] of calls.entries()) {
-    let failed: Attempt | null = null;
+    let failedAttempt: Attempt | null = null;
     for (let attempt = 0; attempt <= call.retries; attempt += 1) {
-      const ownFlow = flow && { ...flow, key: `${flow.key}>${index}.${attempt}` };
-      failed = attemptCall(ctx, caller, call, ownFlow, depth);
-      if (failed === null) break;
+      // Each attempt of each call is a steady rate of its own, so that retries add to the load.
+      const attemptFlow = flow && { ...flow, key: `${flow.key}>${index}.${attempt}` };
+      failedAttempt = attemptCall(ctx, caller, call, attemptFlow, depth);
+      if (failedAttempt === null) break;
     }
-    if (failed !== null && !call.isOptional)
-      return { ...failed, pod: `${pod.namespace}/${pod.name}`, host: call.host };
+    if (failedAttempt !== null && !call.isOptional)
+      return { ...failedAttempt, pod: `${pod.namespace}/${pod.name}`, host: call.host };
   }
   return undefined;
 }
@@ -89,7 +90,10 @@ function attemptCall(
   return failedCall ? { ...attempt, failedCall } : null;
 }
 
-/** The endpoints of a Service share a flow. Anything else is paid by the pod that was reached. */
+/**
+ * A steady rate to a Service loads all its endpoints evenly. Any other call loads the pod that it
+ * reached.
+ */
 export function chargeCall(
   world: DialWorld,
   origin: Origin,

@@ -75,14 +75,16 @@ const decodeFile = memoizeByText((text) => decodeDocument<ProxyConfiguration>(te
 
 const SIMULATED_FIELD_PATTERN = /^(mode|clientConnection|clusterCIDR|\w+BindAddress)$/;
 
-/** The fields without an effect that differ from kubeadm's. */
-function listIgnoredFields(text: string, kubeadmsText: string): string[] {
-  if (text === kubeadmsText) return [];
+/**
+ * Lists the fields that have no effect here and that the user has changed from kubeadm's defaults.
+ */
+function listIgnoredFields(text: string, defaultText: string): string[] {
+  if (text === defaultText) return [];
   const readFields = (yaml: string): Record<string, unknown> => Object(readYaml(yaml)).value ?? {};
   const given = readFields(text);
-  const kubeadms = readFields(kubeadmsText);
+  const defaults = readFields(defaultText);
   return Object.keys(given).filter(
-    (key) => !SIMULATED_FIELD_PATTERN.test(key) && !isSameJson(given[key], kubeadms[key]),
+    (key) => !SIMULATED_FIELD_PATTERN.test(key) && !isSameJson(given[key], defaults[key]),
   );
 }
 
@@ -100,8 +102,8 @@ function configure(startup: Startup<ProxyState>): Partial<ProxyState> {
   const connection = openConnection(startup, config.clientConnection?.kubeconfig ?? '');
   ignore(...listIgnoredFields(configText, getProxyConfig(release)));
   if ((config.mode || 'iptables') !== 'iptables') ignore(`the mode ${config.mode}`);
-  if ((getFlag('hostname-override') || machine.name) !== machine.name)
-    ignore('--hostname-override');
+  const nodeName = getFlag('hostname-override') || machine.name;
+  if (nodeName !== machine.name) ignore('--hostname-override');
   for (const socket of [health, metrics])
     if (!isTaken(socket, startup.takenSockets)) startup.bind(socket);
   log(
@@ -119,6 +121,7 @@ function parseSocket(text: string, defaultPort: number): Socket {
   return { address, port: Number(port) };
 }
 
+/** Returns '' for a valid configuration. */
 function validate({
   mode = '',
   clusterCIDR = '',
@@ -184,6 +187,7 @@ function openConnection(
   const config = orFail(loadKubeconfig(path, readFile));
   if (!isInPod)
     return { ...connection, ...orFail(connect(config, { entities, now }, machine.name)) };
+  // A pod reaches the cluster's own endpoint by its default connection. Another server is dialed.
   if (config.server === `https://${spec.endpoint}:${API_SERVER_PORT}`) return connection;
   const { endpoint } = orFail(
     connect({ ...config, authority: '', isInsecure: true }, { entities, now }, machine.name),

@@ -1,4 +1,7 @@
-/** How a Service's users fare: the requests of its steady load, without those of other clients. */
+/**
+ * Counts the served and failed requests of a Service's users. A scenario simulates them as a steady
+ * load; the requests of other clients, such as curl, are not counted.
+ */
 
 import { sumBy } from '../kernel/lists';
 import { SECOND } from '../kernel/time';
@@ -43,6 +46,7 @@ export function withUserRequest(
   const earlier = recent.filter(
     (counts) => counts !== current && counts.second > second - RECENT_SECONDS,
   );
+  // A failure, or a pause in the requests, ends the time of uninterrupted service.
   const hasNoGap = users !== undefined && at - users.lastEndedAt <= MAX_GAP_MICROS;
   const servedSince = (hasNoGap ? users.servedSince : null) ?? at;
   const { served, failed } = addRequest(users);

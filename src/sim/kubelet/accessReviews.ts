@@ -17,6 +17,7 @@ export interface Caller {
   readonly groups: readonly string[];
 }
 
+/** Travels with the SubjectAccessReview, and comes back as its result's `what`. */
 interface ReviewPurpose extends Body {
   readonly type: 'ACCESS_REVIEWED';
   readonly request: KubeletRequest;

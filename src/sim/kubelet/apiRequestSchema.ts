@@ -1,10 +1,17 @@
-/** Schema of an image's `apiRequests`. */
+/** Schema of an image's `apiRequests` in a scenario: what its program asks of the API server. */
 
 import * as v from 'valibot';
 import { integer, parseDuration, positiveDuration } from '../settings/valueSchemas';
 
 const VERBS = ['get', 'list', 'watch', 'create', 'patch', 'delete'] as const;
 export const MIN_INTERVAL_MICROS = 100_000;
+
+const MAX_PAGE_SIZE = 100_000;
+const MAX_RETRIES = 10;
+const MAX_REQUESTS = 16;
+/** `$(NAME)`, which the container's environment replaces. */
+const VARIABLE_PATTERN = /^\$\(\w+\)$/;
+const DURATION_PATTERN = /^\d+(\.\d+)?(ms|s|m|h)$/;
 
 const text = v.string('write a string in quotation marks');
 const yesOrNo = v.boolean('write true or false');
@@ -27,7 +34,7 @@ const fields = v.strictObject({
   resourceVersion: v.optional(
     v.union([v.literal(0), text], 'write 0 to read from the watch cache, or leave it out'),
   ),
-  limit: v.optional(integer(1, 100_000)),
+  limit: v.optional(integer(1, MAX_PAGE_SIZE)),
   protobuf: v.optional(yesOrNo),
   /** The object to create, or a merge patch. */
   body: v.optional(v.record(v.string(), v.unknown(), 'write an object')),
@@ -37,16 +44,17 @@ const fields = v.strictObject({
       v.string(INTERVAL_HELP),
       v.check(
         (input) =>
-          /^\$\(\w+\)$/.test(input) ||
-          (/^\d+(\.\d+)?(ms|s|m|h)$/.test(input) && parseDuration(input) >= MIN_INTERVAL_MICROS),
+          VARIABLE_PATTERN.test(input) ||
+          (DURATION_PATTERN.test(input) && parseDuration(input) >= MIN_INTERVAL_MICROS),
         INTERVAL_HELP,
       ),
     ),
   ),
+  /** With false, the first request waits for one interval. */
   atStart: v.optional(yesOrNo),
   timeout: v.optional(positiveDuration),
   /** How often a response with Retry-After is retried. */
-  retries: v.optional(integer(0, 10)),
+  retries: v.optional(integer(0, MAX_RETRIES)),
   /** The pause after a failure. */
   backoff: v.optional(
     v.pipe(positiveDuration, v.minValue(MIN_INTERVAL_MICROS, 'write at least 100ms')),
@@ -95,7 +103,7 @@ export const apiRequestsSchema = v.pipe(
     ),
     'write a list such as [{ verb: list, resource: pods, every: 10s }]',
   ),
-  v.maxLength(16, 'use at most 16 requests'),
+  v.maxLength(MAX_REQUESTS, `use at most ${MAX_REQUESTS} requests`),
   v.check(
     (requests) => requests.filter(({ expires }) => expires !== undefined).length <= 1,
     'give expires to only one request',

@@ -1,6 +1,7 @@
 /**
- * Sends the `apiRequests` of images, with the token of the pod's ServiceAccount. They use the
- * kubelet's connection, so they pause while it is stopped.
+ * A scenario can declare that an image's program calls the API server (`apiRequests`). This sends
+ * those requests, with the token of the pod's ServiceAccount. They use the kubelet's connection, so
+ * they pause while it is stopped.
  */
 
 import { SECOND } from '../kernel/time';
@@ -37,6 +38,7 @@ interface RequestTag {
   readonly index: number;
 }
 
+/** A running container together with one of its declared requests. */
 interface Client {
   readonly tag: RequestTag;
   readonly run: PodRun;
@@ -101,7 +103,7 @@ function startClient(ctx: KubeletContext, client: Client): void {
   // A new program has no answer yet. One that ran before the kubelet restarted keeps its last one.
   const wasRunning = container.startedAt < ctx.now;
   if (wasRunning) scheduleExpiry(ctx, client);
-  else if (spec.expires !== undefined) setExpired(ctx, client, true);
+  else if (spec.expires !== undefined) setExpired(ctx, client, { isExpired: true });
   scheduleRequest(ctx, tag, spec.atStart === false ? (interval ?? 0) : 0);
 }
 
@@ -191,7 +193,7 @@ export function handleApiRequestTimer(ctx: KubeletContext): boolean {
   if (tag.type === 'POD_API_REQUEST') send(ctx, client);
   else {
     log(ctx, client, `the last answer about ${client.spec.resource} has expired`);
-    setExpired(ctx, client, true);
+    setExpired(ctx, client, { isExpired: true });
   }
   return true;
 }
@@ -213,7 +215,7 @@ export function handleApiRequestResult(ctx: KubeletContext, result: ApiResult): 
     send(ctx, client, nextPage);
     return true;
   }
-  if (spec.expires !== undefined) setExpired(ctx, client, false);
+  if (spec.expires !== undefined) setExpired(ctx, client, { isExpired: false });
   scheduleExpiry(ctx, client);
   if (interval !== undefined) scheduleRequest(ctx, tag, interval);
   return true;
@@ -225,7 +227,12 @@ function log(ctx: KubeletContext, { tag }: Client, line: string): void {
   );
 }
 
-function setExpired(ctx: KubeletContext, { tag, container }: Client, isExpired: boolean): void {
+/** A program with `expires` stops responding while it has no recent answer from the API server. */
+function setExpired(
+  ctx: KubeletContext,
+  { tag, container }: Client,
+  { isExpired }: { readonly isExpired: boolean },
+): void {
   if ((container.program.lacksApiAnswer ?? false) === isExpired) return;
   changePod(ctx, tag.uid, (run) => {
     updateContainer(run, container.id, (current) => ({

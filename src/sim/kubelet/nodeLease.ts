@@ -62,6 +62,7 @@ export function handleLeaseResponse(ctx: KubeletContext, response: ApiResult): b
   if (what.type !== 'LEASE_FOUND' && what.type !== 'NODE_LEASE_WRITTEN') return false;
   const { renewal } = what as LeaseRequestTag;
   if (error === '') {
+    // A Lease that was just read is renewed now; one that was written waits for the next interval.
     const lease = response.body as Lease; // the request was for a Lease
     rememberLease(ctx, lease);
     if (request.method === 'GET') updateLease(ctx, lease, renewal);
@@ -86,6 +87,7 @@ function retryUpdate(ctx: KubeletContext, { code, request }: ApiResult, renewal:
   else fetchLease(ctx, LAST_ROUND);
 }
 
+/** Tries again after a failure to read or create the Lease. */
 function retryEnsure(ctx: KubeletContext, renewal: Renewal): void {
   const { initial, max } = ENSURE_BACKOFF_MICROS;
   // A kubelet that starts before its control plane skips the short waits, which would only add

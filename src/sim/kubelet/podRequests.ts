@@ -1,4 +1,7 @@
-/** Serves a request that has reached a host, which needs power but no kubelet. */
+/**
+ * Serves a network request that has reached a pod's host. This works even while the kubelet is
+ * down.
+ */
 
 import { getDialWorld } from '../dial/origin';
 import { randomFraction } from '../kernel/random';
@@ -39,19 +42,24 @@ export function handlePodRequest(ctx: KubeletContext): void {
     ctx.state = stateAfterServing;
     return;
   }
-  // Only HTTP requests cost CPU. Those of an image's `asks` do not, since they measure the network.
+  // Only HTTP requests cost CPU. Those with `askedAt` come from an image's `asks` setting, and are
+  // free, since they only measure the network.
   const isFree = request.kind !== 'http' || call.askedAt !== undefined;
   const container = isFree ? undefined : findPayingContainer(pod, port, now);
   const outcome = container && workOnRequest(ctx, pod, container, body);
   // A request that is lost or fails on the way leaves no success in the access log.
   if (outcome?.reply === undefined) ctx.state = stateAfterServing;
-  // A sample of a flow is charged with its flow, and a lost request is not charged.
+  // Only a single request adds work here. One that represents a steady rate (a flow) is already
+  // counted in that rate, and a lost one does no work.
   if (container && outcome?.failure === undefined && body.flow === undefined)
     changeWork(ctx, pod.uid, container.id, (work) => withRequests(container, work, 1));
   respond({ reply, ...outcome });
 }
 
-/** A server skips a request whose client will have given up by its turn. */
+/**
+ * Returns the response's delay, and another reply if the container is overloaded or one of its own
+ * calls fails. A server skips a request whose client will have given up before it is served.
+ */
 function workOnRequest(
   ctx: KubeletContext,
   pod: RuntimePod,

@@ -1,4 +1,6 @@
-/** CoreDNS in a pod (coremain/run.go). */
+/**
+ * The CoreDNS process in a pod: its start, its reloads and its HTTP endpoints (coremain/run.go).
+ */
 
 import { readMountedFile } from '../../control-plane/startup';
 import type {
@@ -28,8 +30,13 @@ const HTTP_PLUGINS = [
 const EXPECTED_PLUGINS =
   /^(kubernetes|forward|hosts|log|loop|reload|health|ready|prometheus|errors|cache|loadbalance)$/;
 const EXPECTED_PROPERTIES = /^(pods insecure|fallthrough|ttl)\b/;
+/** What CoreDNS runs if it finds no Corefile and has no `-conf`. */
 const DEFAULT_COREFILE = '.:53 {\nwhoami\nlog\n}';
 const EXIT_DELAY_MICROS = 300_000;
+/** Go's flag package exits with this code. */
+const BAD_FLAG_EXIT_CODE = 2;
+/** The flags besides `-conf`. They are accepted, but have no effect here. */
+const OTHER_FLAGS = /^-(dns\.port|p|pidfile|plugins|quiet|version)$/;
 
 const exitWith = (line: string, code = 1): DnsStart => ({
   exit: { code, after: EXIT_DELAY_MICROS, log: [line] },
@@ -72,6 +79,7 @@ function loadCorefile({
   instance,
   account,
 }: ProgramLaunch<DnsState>): DnsStart | Error {
+  // The value of `-conf`; undefined without that flag.
   const path = / --?conf[= ](\S+)/.exec(argv.join(' '))?.[1];
   const text = readMountedFile(files, path ?? 'Corefile');
   if (text instanceof Error && path)
@@ -107,10 +115,8 @@ export const coreDnsProgram: Program<DnsState, DnsServer> = {
     const flags = launch.argv
       .flatMap((word) => /^-?(-[^=]+)/.exec(word)?.[1] ?? [])
       .filter((flag) => flag !== '-conf');
-    const unknown = flags.find(
-      (flag) => !/^-(dns\.port|p|pidfile|plugins|quiet|version)$/.test(flag),
-    );
-    if (unknown) return exitWith(`flag provided but not defined: ${unknown}`, 2);
+    const unknown = flags.find((flag) => !OTHER_FLAGS.test(flag));
+    if (unknown) return exitWith(`flag provided but not defined: ${unknown}`, BAD_FLAG_EXIT_CODE);
     const loaded = loadCorefile(launch);
     if (loaded instanceof Error) return exitWith(loaded.message);
     const taken = loaded.sockets?.find((socket) => isTaken(socket, launch.takenSockets));
@@ -121,6 +127,7 @@ export const coreDnsProgram: Program<DnsState, DnsServer> = {
   },
   reload(launch) {
     const running = launch.state.servers[launch.instance];
+    // Only the reload plugin reads a changed Corefile.
     if (!running?.zones.some(({ plugins }) => findDirective(plugins, 'reload'))) return {};
     const loaded = loadCorefile(launch);
     if (loaded instanceof Error)
@@ -137,6 +144,7 @@ export const coreDnsProgram: Program<DnsState, DnsServer> = {
   probe: getStatus,
   getBody(request, context) {
     const status = getStatus(request, context);
+    // The ready plugin names the plugin that it waits for.
     if (status === 503) return 'kubernetes';
     return status === 200 && request.path !== '/metrics' ? 'OK' : undefined;
   },

@@ -44,7 +44,7 @@ export function askNameServers(
 ): NetworkReply | ConnectionFailure {
   let cause: ConnectionFailure | undefined;
   for (const address of config.nameservers) {
-    if (isOutsideResolver(address)) return lookUpOutside(normalizeZone(text));
+    if (isResolverOutsideCluster(address)) return lookUpOutside(normalizeZone(text));
     const servers = findServers(world, origin, address);
     if ('reason' in servers) {
       cause ??= servers;
@@ -84,7 +84,8 @@ function chargeQueries(
   return findOverload(world, asked, draw());
 }
 
-function isOutsideResolver(address: string): boolean {
+/** The machines' own name server and the public ones know the internet's names, but no Service. */
+function isResolverOutsideCluster(address: string): boolean {
   const isLoopbackOrLinkLocal = /^(127|169\.254)\./.test(address);
   const isPublic = !isPrivateAddress(address) && !isLoopbackOrLinkLocal;
   return address === HOST_DNS_ADDRESS || isPublic;
@@ -122,6 +123,7 @@ function findServers(
   );
 }
 
+/** Sends one query for a full name to a pod. */
 function askServer(
   world: DialWorld,
   origin: Origin,
@@ -164,6 +166,7 @@ function runPlugins(
   records: ServiceCache | null,
   asked: string,
 ): NetworkReply {
+  // The first rewrite rule that matches replaces the name.
   const [, name = asked] = plugins.map(readRewrite).find((rule) => rule?.[0] === asked) ?? [];
   // A plugin without zones of its own serves that of its server block.
   const findZone = (zones: readonly string[]) =>
@@ -171,6 +174,7 @@ function runPlugins(
       isInZone(name, zone),
     );
   const hosts = findDirective(plugins, 'hosts');
+  // The arguments are `hosts [FILE [ZONES…]]`.
   if (hosts && findZone(hosts.args.slice(1)) !== undefined) {
     const addresses = hosts.block
       .filter((entry) => isIpAddress(entry.name) && entry.args.map(normalizeZone).includes(name))
@@ -190,8 +194,9 @@ function runPlugins(
       ? { ...reply, name: asked }
       : reply;
   }
+  // The arguments are `forward ZONE UPSTREAMS…`.
   const forward = plugins.find(
     (plugin) => plugin.name === 'forward' && findZone(plugin.args.slice(0, 1)) !== undefined,
   );
-  return forward?.args.slice(1).some(isOutsideResolver) ? lookUpOutside(name) : SERVFAIL;
+  return forward?.args.slice(1).some(isResolverOutsideCluster) ? lookUpOutside(name) : SERVFAIL;
 }

@@ -24,7 +24,7 @@ export interface DnsServer {
 }
 
 export interface DnsState extends ConnectedState {
-  /** By instance. */
+  /** By `instance`. */
   readonly servers: Readonly<Record<string, DnsServer>>;
 }
 
@@ -56,10 +56,11 @@ export const coreDnsComponent: Component<DnsState> = {
       settings,
       instance = '',
     } = event.body as { type: string; settings?: DnsServer; instance?: string };
+    // The event of a start or a reload carries the server's settings.
     if (settings !== undefined) startServer(ctx, settings);
     else if (type === 'STOP') stopServer(ctx, instance);
     else if (type === 'SYNC_DEADLINE' && isWaitingForApi(state, instance)) {
-      print(
+      writeLog(
         ctx,
         instance,
         '[INFO] plugin/kubernetes: waiting for Kubernetes API before starting server',
@@ -91,14 +92,14 @@ function stopServer(ctx: DnsContext, instance: string): void {
   for (const name of Object.keys(SERVICE_INFORMERS)) stopInformer(ctx, `${instance}/${name}`);
 }
 
-function print({ self, effects }: DnsContext, instance: string, ...log: string[]): void {
+function writeLog({ self, effects }: DnsContext, instance: string, ...log: string[]): void {
   effects.push(...reportOutput(self, { instance, log }));
 }
 
 function logFailure(ctx: DnsContext, { informer, error }: Note['data']): void {
   const [instance = ''] = String(informer).split('/');
   const type = getWatchedType(ctx.state.connection, informer);
-  print(
+  writeLog(
     ctx,
     instance,
     `[INFO] plugin/kubernetes: pkg/mod/k8s.io/client-go/tools/cache/reflector.go:251: failed to list ${type}: ${withServerAddress(error)}`,

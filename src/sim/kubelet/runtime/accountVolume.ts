@@ -6,6 +6,7 @@
 import { decodeStoredObject, holdsValidObject } from '../../apiserver/server/etcdClient';
 import { getNewestStore, listMembers } from '../../etcd/members';
 import { getLatestVersion } from '../../etcd/mvcc/keys';
+import { SECOND } from '../../kernel/time';
 import type { Entities, Micros } from '../../kernel/types';
 import { getAccountUserName, signToken, TOKEN_ISSUER } from '../../kube/accountTokens';
 import type { KubeObject, Pod } from '../../kube/types';
@@ -26,6 +27,9 @@ export interface TokenProjection {
  * (--service-account-extend-token-expiration).
  */
 const EXTENDED_LIFETIME = { asked: 3_607, given: 365 * 86_400 };
+/** For a projection without `expirationSeconds`. */
+const DEFAULT_LIFETIME_SECONDS = 3_600;
+const UUID_HEX_DIGITS = 32;
 
 export function readPodAccount(
   entities: Entities,
@@ -52,7 +56,7 @@ export function readPodAccount(
 export const isRotated = ({ expirationSeconds }: TokenProjection) =>
   expirationSeconds !== EXTENDED_LIFETIME.asked;
 
-/** The kubelet replaces a token after 80 % of its lifetime. */
+/** The kubelet replaces a token after 80 % of its lifetime: 0.8 s for each of its seconds. */
 const ROTATION_MICROS_PER_SECOND = 800_000;
 
 /** The token that the volume holds now. */
@@ -63,12 +67,12 @@ export function createPodToken(
 ): string {
   const { name, uid, namespace = '' } = pod.metadata;
   const { serviceAccountName = 'default' } = pod.spec;
-  const { audience, expirationSeconds = 3_600 } = projection;
+  const { audience, expirationSeconds = DEFAULT_LIFETIME_SECONDS } = projection;
   const lifetime = isRotated(projection) ? expirationSeconds : EXTENDED_LIFETIME.given;
   const rotationMicros = lifetime * ROTATION_MICROS_PER_SECOND;
   const tokenAge = (now - (account?.since ?? 0)) % rotationMicros;
-  const iat = Math.floor((state.epoch + now - tokenAge) / 1_000_000);
-  const idDigits = deriveHex(`${uid} ${projection.path} ${iat}`, 32);
+  const iat = Math.floor((state.epoch + now - tokenAge) / SECOND);
+  const idDigits = deriveHex(`${uid} ${projection.path} ${iat}`, UUID_HEX_DIGITS);
   return signToken(state.seed, {
     aud: [audience || TOKEN_ISSUER],
     exp: iat + lifetime,

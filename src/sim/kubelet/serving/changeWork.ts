@@ -1,4 +1,7 @@
-/** Changes what a container has to do, which needs a powered host but no kubelet. */
+/**
+ * Updates a container's load (its `work`: requests, CPU backlog and memory), and kills it if that
+ * exceeds its memory limit. This works even while the kubelet is down.
+ */
 
 import type { EventContext } from '../../kube/processLifecycle';
 import { isRunning, killContainers } from '../containerd';
@@ -35,14 +38,15 @@ export function changeWork(
   const next = isOverLimit ? killContainers(changed, now, after.name, 'OOMKilled') : changed;
   const pods = machine.pods.with(uid, next);
   ctx.state = copyKubelet(state, { machine: copyHost(machine, { pods }) });
-  const toStep = (amount: number) => Math.floor(amount / MEMORY_STEP_BYTES);
+  const countMemorySteps = (amount: number) => Math.floor(amount / MEMORY_STEP_BYTES);
   if (isOverLimit) {
     const body: ContainersChangedBody = { type: 'CONTAINERS_CHANGED', uid, hasNewEnd: true };
     effects.push({ kind: 'call', to: self, body });
-  } else if (toStep(bytes) > toStep(getContainerBytes(before, 'memory', now)))
+  } else if (countMemorySteps(bytes) > countMemorySteps(getContainerBytes(before, 'memory', now)))
     effects.push({ kind: 'call', to: self, body: { type: 'MEMORY_GREW' } });
 }
 
+/** Adds requests that were not sent as messages to the container's load. */
 export function handleCharge(ctx: WorkContext, { uid, containerId, requests }: ChargeBody): void {
   changeWork(ctx, uid, containerId, (work, container) => withRequests(container, work, requests));
 }

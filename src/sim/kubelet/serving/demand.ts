@@ -1,4 +1,8 @@
-/** Turns a container's requests into CPU, memory and waiting time. */
+/**
+ * Turns the requests that a container serves into CPU, memory and waiting time. They come as flows,
+ * which are steady rates, or as single requests. CPU time that it cannot get at once queues up as
+ * its backlog.
+ */
 
 import { sumBy } from '../../kernel/lists';
 import { SECOND } from '../../kernel/time';
@@ -17,6 +21,7 @@ const MAX_QUEUE_MICROS: Micros = SECOND / 2;
  * periods has the quota of both, and runs at full speed.
  */
 const BURST_MICROS: Micros = 200_000;
+const MILLI_CPU_PER_CORE = 1_000;
 const NO_DEMAND: Demand = { milliCpu: 0, bytes: 0 };
 
 function getFlowRate({ flows }: ContainerWork, now: Micros): number {
@@ -44,6 +49,7 @@ export function getWorkDemand({ work, program }: RuntimeContainer, now: Micros):
   const perSecond = getFlowRate(work, now) + getSingleRate(work, now);
   const reported = work.reported ?? NO_DEMAND;
   return {
+    // Microseconds of CPU per second, divided by 1,000, are millicores.
     milliCpu: Math.round(reported.milliCpu + (perSecond * cpu) / 1_000),
     bytes: Math.round(reported.bytes + perSecond * bytes),
   };
@@ -51,7 +57,7 @@ export function getWorkDemand({ work, program }: RuntimeContainer, now: Micros):
 
 /** The cores that are left for requests. */
 function getCores({ program }: RuntimeContainer, { availableMilliCpu }: ContainerWork): number {
-  return Math.max(1, availableMilliCpu - program.uses.milliCpu) / 1_000;
+  return Math.max(1, availableMilliCpu - program.uses.milliCpu) / MILLI_CPU_PER_CORE;
 }
 
 /** The CPU time since the container's start, assuming the demand at `work.at` for as long as it lasts. */
@@ -64,8 +70,11 @@ function getSpentCpu(container: RuntimeContainer, work: ContainerWork, now: Micr
   );
   const flowEnds = Object.values(flows).map(({ until }) => until);
   const requestsEnd = flowEnds.length > 0 ? Math.max(...flowEnds) : at + WINDOW_MICROS;
+  // Requests stop arriving at some time, but the usage that a component has reported goes on.
   const busyUntil = reported === null ? Math.min(now, requestsEnd) : now;
-  return work.spentCpu + (idleMilliCpu * (now - at) + busyMilliCpu * (busyUntil - at)) / 1_000;
+  const idleWork = idleMilliCpu * (now - at);
+  const busyWork = busyMilliCpu * (busyUntil - at);
+  return work.spentCpu + (idleWork + busyWork) / MILLI_CPU_PER_CORE;
 }
 
 /** Brings a container's work up to the present. */

@@ -1,4 +1,4 @@
-/** What a running program takes beyond its idle usage. */
+/** Types for the CPU and memory that a container uses for requests, beyond its idle usage. */
 
 import type { Micros } from '../../kernel/types';
 
@@ -36,11 +36,16 @@ export interface Demand {
 export interface ContainerWork {
   /** The instant for which `backlog` and `spentCpu` hold. */
   readonly at: Micros;
-  /** What a simulated component has last said that it needs. */
+  /**
+   * The usage that a control plane process in this container last reported; null for a workload.
+   */
   readonly reported: Demand | null;
   /** By key. */
   readonly flows: Readonly<Record<string, { readonly perSecond: number; readonly until: Micros }>>;
-  /** The requests that belong to no flow, in the window with this number and in the one before. */
+  /**
+   * The requests outside flows: `count` in the time window numbered `window`, and `before` in the
+   * previous one.
+   */
   readonly singles: { readonly window: number; readonly count: number; readonly before: number };
   /** CPU time that accepted requests still need. */
   readonly backlog: Micros;
@@ -50,7 +55,10 @@ export interface ContainerWork {
   readonly spentCpu: Micros;
 }
 
-/** Makes a container pay for requests or queries that are not sent to it as messages. */
+/**
+ * Makes a container use CPU and memory for requests or DNS queries that are not simulated one by
+ * one.
+ */
 export interface ChargeBody {
   readonly type: 'CHARGE';
   /** The pod's UID. */
