@@ -1,10 +1,14 @@
-/** The decision that a student can take over: what becomes of a Node that is not Ready. */
+/**
+ * In a game level, a student can decide in the cloud node lifecycle controller's place what becomes
+ * of a Node that is not Ready. kernel/takeover.ts explains `decide`.
+ */
 
 import type { SyncContext, SyncTask } from '../controller-manager/runtime/controller';
 import type { Node } from '../kube/types';
 import { callCloud } from './provider';
 import type { CloudCalls } from './types';
 
+/** `ask` asks the cloud provider whether the Node's machine still exists. */
 export type NodeMove = 'delete' | 'ask' | 'keep';
 
 export interface InstanceReply {
@@ -13,6 +17,7 @@ export interface InstanceReply {
   readonly body: boolean;
 }
 
+/** What the student sees before deciding. */
 export interface NodeKnowledge {
   readonly node: Node;
   /** Null until the provider has been asked. */
@@ -42,12 +47,13 @@ export function* checkInstanceExists(
       identity: `${uid} ${ownChoice}`,
     }));
 
-  const beforeAsking = decideMove('ask', ['delete', 'keep', 'ask'], null);
-  if (beforeAsking !== 'ask') return REPLY_FOR_MOVE[beforeAsking];
+  const moveBeforeAsking = decideMove('ask', ['delete', 'keep', 'ask'], null);
+  if (moveBeforeAsking !== 'ask') return REPLY_FOR_MOVE[moveBeforeAsking];
   const { error, body } = yield* callCloud('InstanceExists', instance);
   const reply = { error, body };
-  const ownChoice = error === '' && !body ? 'delete' : 'keep';
-  const afterReply = decideMove(ownChoice, ['delete', 'keep'], reply);
-  const followsReply = afterReply === ownChoice || afterReply === 'ask';
-  return followsReply ? reply : REPLY_FOR_MOVE[afterReply];
+  const isMachineGone = error === '' && !body;
+  const ownChoice = isMachineGone ? 'delete' : 'keep';
+  const moveAfterReply = decideMove(ownChoice, ['delete', 'keep'], reply);
+  const followsReply = moveAfterReply === ownChoice || moveAfterReply === 'ask';
+  return followsReply ? reply : REPLY_FOR_MOVE[moveAfterReply];
 }

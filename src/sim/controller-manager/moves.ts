@@ -1,4 +1,6 @@
-/** The moves of a student who has taken over a controller. */
+/**
+ * The choices (moves) of a student who plays a controller in a game level; see kernel/takeover.ts.
+ */
 
 export type RolloutMove = 'grow-new' | 'shrink-old' | 'wait';
 

@@ -1,2 +1,5 @@
-/** The scheduler's move that binds a pod nowhere. Its other moves name a node or a victim. */
+/**
+ * A student who plays the scheduler in a game level chooses this to bind a pod nowhere. The other
+ * choices are the name of a node or of a pod to preempt.
+ */
 export const LEAVE_PENDING = 'leave-pending';

@@ -8,7 +8,9 @@ import {
 } from '../kube/storage';
 
 interface DiskSpec {
+  /** The summary: `1Gi RWO` for a claim, and `1Gi Delete` for a volume. */
   readonly spec: string;
+  /** What must match for a claim to bind to a volume: size and access modes, and the class. */
   readonly criteria: readonly string[];
 }
 

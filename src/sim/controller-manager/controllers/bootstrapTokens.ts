@@ -19,6 +19,7 @@ const TOKENS = {
 const CLUSTER_INFO = 'kube-public/cluster-info';
 
 const SHARED_SETTINGS = {
+  // To save events, both controllers start only once the cluster uses bootstrap tokens.
   wakesOn: 'bootstrapTokens',
   workers: 1,
   retries: Number.POSITIVE_INFINITY,
@@ -29,11 +30,11 @@ const SHARED_SETTINGS = {
 const getObjects = ({ caches }: SyncContext<null>, informer: string) =>
   caches.informers.get(informer)?.objects;
 
-const readField = ({ data }: WithData, key: string) => atob(data?.[key] ?? '');
+const decodeField = ({ data }: WithData, key: string) => atob(data?.[key] ?? '');
 
 /** In microseconds. A time that cannot be read counts as past. */
 function getRemainingTime(secret: WithData, { epoch, now }: SyncContext<null>): number {
-  const text = readField(secret, 'expiration');
+  const text = decodeField(secret, 'expiration');
   if (text === '') return Number.POSITIVE_INFINITY;
   return isTime(text) ? parseTime(text) - epoch - now : 0;
 }
@@ -59,18 +60,18 @@ export const bootstrapSigner = defineController<null>({
     const kubeconfig = info?.data?.kubeconfig;
     if (info === undefined || kubeconfig === undefined) return;
     const signatures = [...(getObjects(ctx, 'signer/tokens')?.values() ?? [])].flatMap((secret) => {
-      const id = readField(secret, 'token-id');
+      const id = decodeField(secret, 'token-id');
       const isValid =
         secret.metadata.name === `bootstrap-token-${id}` &&
-        readField(secret, 'usage-bootstrap-signing') === 'true' &&
+        decodeField(secret, 'usage-bootstrap-signing') === 'true' &&
         getRemainingTime(secret, ctx) > 0;
-      const signature = signClusterInfo(kubeconfig, id, readField(secret, 'token-secret'));
+      const signature = signClusterInfo(kubeconfig, id, decodeField(secret, 'token-secret'));
       return isValid ? [[SIGNATURE_PREFIX + id, signature]] : [];
     });
-    const others = Object.entries(info.data ?? {}).filter(
+    const otherEntries = Object.entries(info.data ?? {}).filter(
       ([key]) => !key.startsWith(SIGNATURE_PREFIX),
     );
-    const data = Object.fromEntries([...signatures, ...others]);
+    const data = Object.fromEntries([...signatures, ...otherEntries]);
     if (isSameJson(data, info.data)) return;
     const path = buildApiPath(CONFIG_MAPS, info.metadata);
     yield* unwrapResponse(yield* callApi({ method: 'PUT', path, body: { ...info, data } }));
@@ -98,6 +99,7 @@ export const tokenCleaner = defineController<null>({
       path: buildApiPath(SECRETS, secret.metadata),
       body,
     });
+    // It is no error if the Secret is gone already (404), or has been replaced (409).
     if (response.code !== 404 && response.code !== 409) yield* unwrapResponse(response);
   },
 });

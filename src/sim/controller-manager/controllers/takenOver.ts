@@ -1,4 +1,7 @@
-/** The ReplicaSet controller's decision that a student can take over: how many pods to add. */
+/**
+ * In a game level, a student can decide in the ReplicaSet controller's place how many pods to add
+ * or delete. kernel/takeover.ts explains `decide`.
+ */
 
 import type { Micros } from '../../kernel/types';
 import type { Pod, ReplicaSet, ReplicationController } from '../../kube/types';
@@ -6,6 +9,7 @@ import { toCountChange, toCountMove } from '../moves';
 import type { SyncContext } from '../runtime/controller';
 import { checkPendingExpectations, type Expectations } from '../runtime/pods';
 
+/** What the student sees before deciding. */
 export interface PodCountKnowledge {
   readonly replicaSet: ReplicaSet | ReplicationController;
   /** The active pods in the cache. */
@@ -22,6 +26,7 @@ interface CountedSync extends PodCountKnowledge {
   readonly startedAt: Micros;
 }
 
+/** The numbers of pods that the student is offered to add, besides the controller's own choice. */
 const OFFERED_CHANGES = [-1, 0, 1, 2, 3];
 
 /**
@@ -34,9 +39,9 @@ export function decidePodCount(sync: CountedSync): number | undefined {
   const missing = spec.replicas - pods.length;
   // With the right number of pods there is nothing to ask, unless the spec has shrunk just as a pod
   // was lost: then doing nothing is a decision too.
-  const haveBothChanged =
+  const hasShrunkWithLostPod =
     metadata.generation !== status?.observedGeneration && pods.length < (status?.replicas ?? 0);
-  if ((missing === 0 && !haveBothChanged) || metadata.deletionTimestamp !== undefined)
+  if ((missing === 0 && !hasShrunkWithLostPod) || metadata.deletionTimestamp !== undefined)
     return undefined;
 
   const pending = checkPendingExpectations(ctx.memory, ctx.key, startedAt);
@@ -51,6 +56,7 @@ export function decidePodCount(sync: CountedSync): number | undefined {
     const podNames = awaitsOwnWrites ? [] : pods.map((pod) => pod.metadata.name);
     return {
       subject: ctx.key,
+      // No more pods can be deleted than exist.
       options: changes.filter((change) => -change <= pods.length).map(toCountMove),
       known: { replicaSet, pods } satisfies PodCountKnowledge,
       reason: { unseenWrites: pending.creations + pending.deletions } satisfies PodCountReason,

@@ -56,7 +56,7 @@ function* findAccount(
 
 export const tokenController = defineController<null>({
   name: 'serviceaccount-token-controller',
-  // It starts before the others, whose accounts once needed its tokens.
+  // It uses the manager's own credentials, since it used to issue the other controllers' tokens.
   account: '',
   wakesOn: 'tokenSecrets',
   workers: 5,
@@ -85,6 +85,7 @@ export const tokenController = defineController<null>({
     const path = buildApiPath(SECRETS, { namespace, name });
     const account = yield* findAccount(ctx, secret);
     if (account === null) {
+      // A token without its ServiceAccount is deleted, unless it is gone (404) or replaced (409).
       const response = yield* callApi({ method: 'DELETE', path, body: { preconditions: { uid } } });
       if (response.code !== 404 && response.code !== 409) yield* unwrapResponse(response);
       return;

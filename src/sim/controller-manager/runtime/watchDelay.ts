@@ -16,7 +16,8 @@ export function delayWatchEvents(ctx: ManagerContext): boolean {
   const { watchDelay, connection } = ctx.state;
   if (watchDelay === undefined || ctx.event.body.type !== 'ApiWatch') return false;
   const watch = ctx.event.body as ApiWatch;
-  const delay = watchDelay[connection.informers.findKey(({ stream }) => stream === watch.id) ?? ''];
+  const informerName = connection.informers.findKey(({ stream }) => stream === watch.id) ?? '';
+  const delay = watchDelay[informerName];
   if (delay === undefined) return false;
   const body: DelayedWatch = { type: 'DELAYED_WATCH', watch };
   setProcessTimer(ctx, `watch/${ctx.event.id}`, delay, body);

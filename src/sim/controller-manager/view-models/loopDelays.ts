@@ -79,6 +79,7 @@ export function findObstacle(
   const state = leader.controllers.get(controller.name);
   if (leader.status === 'paused') return { cause: 'paused' };
   if (state === undefined) {
+    // The controller has not started. If it is enabled, that is no obstacle: it starts on demand.
     const error = leader.hosting?.controllerError;
     if (error) return { cause: 'stopped', error };
     return isControllerEnabled(controller.name, leader.flags, leader.release)
@@ -87,15 +88,18 @@ export function findObstacle(
   }
   if (isPartitioned(world, leader)) return { cause: 'partitioned' };
   const { queue, because: causesByKey } = state;
-  if (countRequeues(queue, key) > 0 && queue.delayed.some((item) => item.key === key)) {
+  const isBackingOff =
+    countRequeues(queue, key) > 0 && queue.delayed.some((item) => item.key === key);
+  if (isBackingOff) {
     const ends = (causesByKey.get(key)?.slice() ?? []).map((id) =>
-      readEnd(history, id, controller, key),
+      readReconcileEnd(history, id, controller, key),
     );
     return { cause: 'backoff', error: ends.findLast((end) => end?.error)?.error ?? '' };
   }
   const watches = listWatches(controller, leader);
   if (watches.some(({ informer }) => informer?.chart.value !== 'watching'))
     return { cause: 'listing' };
+  // `again` holds the keys that were added while a worker was reconciling them.
   if (queue.again.includes(key)) return { cause: 'held' };
   if (queue.waiting.includes(key)) return { cause: 'busy' };
   const isStale = listWatchedObjects(world, watches, key).some(
@@ -104,7 +108,8 @@ export function findObstacle(
   return isStale ? { cause: 'stale' } : null;
 }
 
-function readEnd(
+/** Returns undefined unless the event with this ID ended a reconcile of the key. */
+function readReconcileEnd(
   history: RunHistory,
   id: EventId,
   { name }: Pick<Controller, 'name'>,
@@ -119,6 +124,7 @@ function readEnd(
   return { id, startedAt: event.at - Number(took), error: String(error ?? '') };
 }
 
+/** A failure is recent if it is younger than this time, and among this many latest reconciles. */
 const RECENT_FAILURE = { micros: 120_000_000, reconciles: 20 };
 
 /** Returns the controller that last failed at one of the user's keys, if that was recent. */
@@ -128,7 +134,7 @@ export function findRecoveredController(moment: QueryContext): string | undefine
     const key = findLastKey(moment, name);
     const ids = keys.get(key)?.filter((id) => id < eventCount) ?? [];
     return ids.slice(-RECENT_FAILURE.reconciles).flatMap((id) => {
-      const end = readEnd(history, id, { name }, key);
+      const end = readReconcileEnd(history, id, { name }, key);
       // A conflict is routine, and is retried within milliseconds.
       const hasFailed = end?.error && !end.error.includes('the object has been modified');
       return hasFailed && at - end.startedAt < RECENT_FAILURE.micros ? { id, name } : [];
@@ -139,6 +145,7 @@ export function findRecoveredController(moment: QueryContext): string | undefine
 
 /** A healthy controller reacts within milliseconds. */
 const MIN_DELAY_MICROS = 200_000;
+/** Bounds the search for a change that had to wait. */
 const MAX_CHANGES = 20;
 
 /** A watch through another API server can be a little faster than the response to the write. */
@@ -204,7 +211,7 @@ function findFirstSuccess(
 ): ReconcileEnd | undefined {
   for (const id of getEndIndex(history).get(controller.name)?.get(key) ?? []) {
     if (id <= change.id || id >= eventCount) continue;
-    const end = readEnd(history, id, controller, key);
+    const end = readReconcileEnd(history, id, controller, key);
     if (end?.error === '' && end.startedAt >= change.at - WATCH_LEAD_MICROS) return end;
   }
   return undefined;

@@ -37,7 +37,7 @@ export interface LoopView {
   readonly isServed: boolean;
   /** The resources that the controller watches. */
   readonly resources: readonly string[];
-  /** The key's objects in etcd and in the cache; only the first `objects` of `count`. */
+  /** The key's objects in etcd, and in the controller's cache. */
   readonly stored: ObjectList;
   readonly cached: ObjectList;
   /** How many watched objects the caches are behind, and the oldest of those changes. */
@@ -63,6 +63,7 @@ export interface LoopView {
   readonly delay: Delay | null;
 }
 
+/** `objects` holds the first few of `count` objects. */
 interface ObjectList {
   readonly objects: readonly (ObjectSummary & { readonly isStale: boolean })[];
   readonly count: number;
@@ -113,7 +114,8 @@ export function buildLoopView(
   const buildPath = (choice: ChartPathRequest): ChartPathView =>
     buildReconcilePath(moment, choice, { kind: 'controllers', controllers });
 
-  // A controller in trouble is more telling than the one that has merely run last.
+  // Each controller has one statechart, so `chart` is a controller's name. Without one, a
+  // controller in trouble is more telling than the one that has merely run last.
   const controllerName =
     request.chart ||
     findFailingController(leader) ||
@@ -131,6 +133,7 @@ export function buildLoopView(
   const watches = listWatches(controller, state && leader);
   const watched = listWatchedObjects(world, watches, key);
   const objectsOfKey = watched.filter(({ object }) => belongsToKey(object, key));
+  // If the key has no objects, the picture shows the user's other objects instead.
   const shown =
     objectsOfKey.length > 0
       ? objectsOfKey
@@ -240,6 +243,10 @@ function countReplicas(sync: ActiveSync | undefined): LoopView['counts'] {
   return { desired: replicaSet.spec.replicas, cached: pods.filter(isPodActive).length };
 }
 
+/**
+ * Returns the events that queued the key if it waits, or else the latest one that the informers
+ * got.
+ */
 function listInputs(
   { history, eventCount, at }: QueryContext,
   entity: string,

@@ -53,7 +53,9 @@ export function listWatches(
   }));
 }
 
-/** Of the objects that are gone on both sides, only those named after `key` are listed. */
+/**
+ * An object that is gone from both etcd and the cache is listed only if its name starts with `key`.
+ */
 export function listWatchedObjects(
   world: ClusterWorld,
   watches: readonly Watch[],

@@ -1,4 +1,7 @@
-/** The scheduler's two decisions that a student can take over: where a pod goes, and who makes room. */
+/**
+ * In a game level, a student can decide in the scheduler's place which node a pod gets, and which
+ * pods are preempted for it. kernel/takeover.ts explains `decide`.
+ */
 
 import { decide, isTakenOver } from '../../kernel/takeover';
 import { getObjectKey } from '../../kube/api';
@@ -38,7 +41,7 @@ export function decideAttempt(
   }));
   if (choice === ownChoice) return attempt;
   if (choice !== LEAVE_PENDING) return { ...attempt, node: choice, tied: [choice], message: '' };
-  // Without a refusal, the pod is tried again after its backoff.
+  // No plugin has rejected the pod, so it is tried again after its backoff.
   return { ...attempt, node: '', refusals: [], message: 'the scheduler chose no node' };
 }
 
@@ -53,15 +56,15 @@ function decideVictims(
   const victims: Pod[] = [];
   for (;;) {
     const candidates = running.filter((pod) => !victims.includes(pod));
-    const ownVictim = planned.victims.find((pod) => !victims.includes(pod));
-    if (ownVictim === undefined) return { ...planned, victims };
-    const name = decide('preempt', ownVictim.metadata.name, () => ({
+    const plannedVictim = planned.victims.find((pod) => !victims.includes(pod));
+    if (plannedVictim === undefined) return { ...planned, victims };
+    const name = decide('preempt', plannedVictim.metadata.name, () => ({
       subject: getObjectKey(queued.pod),
       options: candidates.map(({ metadata }) => metadata.name),
       known: getKnowledge(cycle, victims),
       reason: attempt,
     }));
-    victims.push(candidates.find(({ metadata }) => metadata.name === name) ?? ownVictim);
+    victims.push(candidates.find(({ metadata }) => metadata.name === name) ?? plannedVictim);
     const followsPlan = victims.every((pod, i) => pod === planned.victims[i]);
     // The scheduler may need a victim for another reason than its requests, such as a host port,
     // so its plan is followed to the end.

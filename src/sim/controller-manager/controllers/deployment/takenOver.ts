@@ -1,4 +1,7 @@
-/** The Deployment controller's decision that a student can take over: a rolling update's next step. */
+/**
+ * In a game level, a student can choose a rolling update's next step in the Deployment controller's
+ * place. kernel/takeover.ts explains `decide`.
+ */
 
 import type { Deployment, ReplicaSet } from '../../../kube/types';
 import type { RolloutMove } from '../../moves';
@@ -13,6 +16,7 @@ import {
   type ScaleStep,
 } from './rollout';
 
+/** What the student sees before deciding: the Deployment and its ReplicaSets. */
 export interface RolloutKnowledge {
   readonly deployment: Deployment;
   readonly old: readonly ReplicaSet[];
@@ -37,11 +41,12 @@ export function decideRollingStep(
 ): RollingPlan | null {
   const { deployment, old, newest } = known;
   const [oldest] = old.filter(isActiveSet).sort(compareByCreationTime);
+  // Without an old ReplicaSet that has pods, no rollout is in progress.
   if (oldest === undefined) return null;
-  const all = [...old, newest];
-  const ownChoice = findOwnMove(known);
+  const replicaSets = [...old, newest];
+  const ownChoice = findControllerMove(known);
   // A ReplicaSet that has yet to act on its new size will cause another sync.
-  if (ownChoice === 'wait' && !all.every(hasReachedItsSize)) return null;
+  if (ownChoice === 'wait' && !replicaSets.every(hasReachedItsSize)) return null;
 
   const wanted = deployment.spec.replicas;
   const move = ctx.decide<RolloutMove>('rollout', ownChoice, () => ({
@@ -52,7 +57,7 @@ export function decideRollingStep(
       maxPods: wanted + getMaxSurge(deployment),
       minAvailable: getMinAvailable(deployment),
     } satisfies RolloutReason,
-    identity: [ownChoice, ...all.map(describeSize).sort()].join(' '),
+    identity: [ownChoice, ...replicaSets.map(describeSize).sort()].join(' '),
   }));
   if (move === ownChoice) return null;
   const resize = (set: ReplicaSet, change: number): ScaleStep => ({
@@ -66,7 +71,7 @@ export function decideRollingStep(
   };
 }
 
-function findOwnMove({ deployment, old, newest }: RolloutKnowledge): RolloutMove {
+function findControllerMove({ deployment, old, newest }: RolloutKnowledge): RolloutMove {
   const growth = planNewReplicaSetScale(deployment, [...old, newest], newest);
   if (growth !== null) return 'grow-new';
   return planOldReplicaSetsScaleDown(deployment, old, newest).length > 0 ? 'shrink-old' : 'wait';
