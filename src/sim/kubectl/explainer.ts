@@ -1,6 +1,7 @@
 /**
- * Connects `orrery why` in the terminal to the code that answers it. An answer needs the run's past,
- * which no world has, so the player supplies that code.
+ * Connects `orrery why` in the terminal to the code that answers it, the explainer. An answer needs
+ * the run's earlier events, which the simulation's state does not keep. So src/player, which
+ * records them, supplies that code.
  */
 
 import type { ClusterSystem } from '../cluster/contract';
@@ -24,6 +25,7 @@ export interface WhyAnswer {
 export interface WhyBody extends Body {
   readonly type: 'WHY';
   readonly question: WhyQuestion;
+  /** Identifies the command that waits for the answer. */
   readonly token: Body;
   readonly answer?: WhyAnswer;
 }

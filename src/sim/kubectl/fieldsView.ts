@@ -42,7 +42,9 @@ interface FieldsRequest {
   readonly response: { readonly code: number; readonly message: string } | null;
 }
 
-/** The fields that are drawn, in their order. */
+/**
+ * The fields that are drawn, in their order: replicas, images, and the entries of data and labels.
+ */
 const SHOWN_PATHS = [/^\.spec\.replicas$/, /^\.spec\..*\.image$/, /^\.(data|metadata\.labels)\./];
 
 const listWrites = createEventFilter(
@@ -109,7 +111,8 @@ export function buildFieldsView(context: QueryContext): FieldsView | null {
 }
 
 function summarizeResponse({ code, body }: ApiResponse): FieldsRequest['response'] {
-  return { code, message: code < 400 ? '' : ((body as Status).message ?? '') };
+  const isAccepted = code < 400;
+  return { code, message: isAccepted ? '' : ((body as Status).message ?? '') };
 }
 
 function getOperation(request: ApiRequest): FieldsRequest['operation'] {

@@ -129,13 +129,10 @@ function fromReplicaSet(live: Deployment, replicaSet: ReplicaSet): Revision {
   const template = applyMergePatch(replicaSet.spec.template, {
     metadata: { labels: { 'pod-template-hash': null } },
   });
-  const pickAnnotations = ({ metadata }: KubeObject, isKept: boolean) =>
-    Object.entries(metadata.annotations ?? {}).filter(
-      ([key]) => ANNOTATIONS_TO_SKIP.includes(key) === isKept,
-    );
+  const listAnnotations = ({ metadata }: KubeObject) => Object.entries(metadata.annotations ?? {});
   const annotations = Object.fromEntries([
-    ...pickAnnotations(live, true),
-    ...pickAnnotations(replicaSet, false),
+    ...listAnnotations(live).filter(([key]) => ANNOTATIONS_TO_SKIP.includes(key)),
+    ...listAnnotations(replicaSet).filter(([key]) => !ANNOTATIONS_TO_SKIP.includes(key)),
   ]);
   return {
     number: Number(replicaSet.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0),

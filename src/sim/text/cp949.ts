@@ -9,6 +9,9 @@ const FIRST_EUC_KR_BYTE = 0xa1;
 /** What a decoder gives for a pair without a character: U+FFFD, or a private one. */
 const UNASSIGNED_PATTERN = /[\ufffd\p{Co}]/u;
 
+const FIRST_HANGUL_SYLLABLE = 0xac00;
+const LAST_HANGUL_SYLLABLE = 0xd7a3;
+
 const toCode = (lead: number, trail: number): number => 256 * lead + trail;
 
 const range = (first: number, last: number): number[] =>
@@ -35,6 +38,7 @@ export function decodeCp949(bytes: Uint8Array): string | null {
 
 /** The syllables that EUC-KR lacks fill the byte pairs that it leaves free, in Unicode's order. */
 function listCharacters(): Map<number, string> {
+  // The ranges that CP949 allows for the first and the second byte of a character.
   const leadBytes = range(0x81, 0xfd);
   const trailBytes = [...range(0x41, 0x5a), ...range(0x61, 0x7a), ...range(0x81, 0xfe)];
   const eucKr = new TextDecoder('euc-kr');
@@ -54,7 +58,9 @@ function listCharacters(): Map<number, string> {
       if (!UNASSIGNED_PATTERN.test(character)) table.set(toCode(lead, trail), character);
     }
   const eucKrCharacters = new Set(table.values());
-  const allSyllables = [...String.fromCharCode(...range(0xac00, 0xd7a3))];
+  const allSyllables = [
+    ...String.fromCharCode(...range(FIRST_HANGUL_SYLLABLE, LAST_HANGUL_SYLLABLE)),
+  ];
   const rareSyllables = allSyllables.filter((syllable) => !eucKrCharacters.has(syllable));
   for (const [i, syllable] of rareSyllables.entries()) table.set(freeCodes[i] ?? 0, syllable);
   return table;

@@ -38,6 +38,7 @@ interface FlagWord {
 
 function splitFlagWord(word: string, isGoFlag: boolean): FlagWord {
   const isShorthand = !isGoFlag && !word.startsWith('--');
+  // Both patterns capture the name, an optional `=`, and the rest of the word.
   const pattern = isShorthand ? /^-(.)(=)?(.*)$/s : /^--?([^=]*)(=)?(.*)$/s;
   const [, name = '', equals, tail = ''] = pattern.exec(word) ?? [];
   const dashes = isGoFlag ? '-' : '--';
@@ -57,8 +58,10 @@ export function* readArguments<Flag extends FlagDefinition>(
   words: readonly string[],
   { find, isGoFlag = false }: FlagSyntax<Flag>,
 ): Generator<Argument<Flag>> {
+  // Reversed, so that `pop` takes the next word.
   const queue = words.toReversed();
   for (let word = queue.pop(); word !== undefined && word !== '--'; word = queue.pop()) {
+    // A lone `-` is an operand.
     if (!/^-./s.test(word)) {
       yield { kind: 'operand', word };
       if (isGoFlag) break;

@@ -87,6 +87,7 @@ function escapeValue(text: string): string {
   return text.replace(ESCAPED_CHARACTER, (char) => (char === '\t' ? char : escapeCharacter(char)));
 }
 
+/** Without a named escape, uses `\x` for ASCII, `\u` up to U+FFFF, and `\U` beyond. */
 function escapeCharacter(char: string): string {
   const named = NAMED_ESCAPES[char];
   if (named !== undefined) return named;

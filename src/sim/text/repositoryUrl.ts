@@ -1,6 +1,7 @@
 /**
- * A scenario holds a repository as entries of `cluster.urls`, one for each file, at the addresses
- * where GitHub serves the files of the default branch. `git clone` collects them.
+ * Maps between a simulated Git repository and its files' URLs. A scenario holds one as entries of
+ * `cluster.urls`, one for each file, at the addresses where GitHub serves the files of the default
+ * branch. `git clone` collects them.
  */
 
 /** `https://HOST/PATH` or `git@HOST:PATH`, with or without `.git`. */
@@ -15,6 +16,7 @@ export interface Repository {
 
 export function parseCloneUrl(url: string): Repository | null {
   const [, host, path, name] = CLONE_URL.exec(url) ?? [];
+  // `.` and `..` cannot be the name of a new folder.
   if (name === undefined || /^\.+$/.test(name)) return null;
   return { name, filePrefix: `${`https://${host}/${path}`.toLowerCase()}/raw/HEAD/` };
 }

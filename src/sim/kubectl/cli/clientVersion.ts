@@ -1,4 +1,7 @@
-/** Which release of kubectl runs a command, and which rows of releaseChanges.ts it therefore has. */
+/**
+ * Finds which release of kubectl runs a command, and so which behaviors of kube/releaseChanges.ts
+ * apply.
+ */
 
 import { hasCorrection } from '../../kernel/corrections';
 import { hasChange, parseVersion, type Version } from '../../kube/release';
@@ -11,10 +14,16 @@ type Origin = Pick<Shell, 'release' | 'node' | 'env' | 'engine'>;
 /** Selects another kubectl than the installed one, to try a version skew. */
 export const VERSION_VARIABLE = 'ORRERY_KUBECTL_VERSION';
 
-/** The kubectl of the recordings. It runs where there is no cluster's release to follow. */
+/**
+ * The real kubectl whose output the tests compare with. It is used if no cluster's release is
+ * known.
+ */
 const RECORDED_VERSION: Version = { minor: 34, patch: 5 };
 
-/** Earlier engines acted as 1.34, except that they already had these changes. */
+/**
+ * Commands saved by an earlier version of the simulator (engine) get kubectl 1.34, plus these
+ * changes.
+ */
 const CHANGES_OF_EARLIER_ENGINES: readonly KubectlChange[] = [
   'kubectlAutoscaleNamespace',
   'kubectlContextShorthand',
@@ -40,7 +49,7 @@ export function* readClientVersion(origin: Origin): Program<Version> {
   return parseVersion(String(packageVersion)) ?? fallback;
 }
 
-/** Returns the `hasChange` of a command's `Shell`. */
+/** Returns a function that says whether this kubectl has a change. It becomes `Shell.hasChange`. */
 export function* readClientChanges(origin: Origin): Program<Shell['hasChange']> {
   if (!hasCorrection(origin, 'kubectlRelease'))
     return (name) => CHANGES_OF_EARLIER_ENGINES.includes(name);

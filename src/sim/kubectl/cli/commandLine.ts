@@ -27,11 +27,12 @@ export const GLOBAL_FLAGS: FlagSpecs = {
   'v,v': 'text',
   'help,h': 'switch',
 };
+/** Real flags that are rejected as not simulated, rather than as unknown. */
 const UNMODELED_GLOBAL_FLAGS = `as-uid cache-dir disable-compression kuberc log-flush-frequency
   match-server-version password profile profile-output tls-server-name username vmodule
   warnings-as-errors`.split(/\s+/);
 
-/** The commands that hold objects as Go structs. */
+/** The commands that hold objects as Go structs, which decides how their fields are printed. */
 const TYPED_COMMANDS = /^(create |set |rollout |run$|autoscale$|taint$)/;
 
 /** The value of a flag that is written without one. The other kinds take the next word. */
@@ -78,11 +79,12 @@ export function parseCommandLine(
         usageError(
           `invalid argument "${value}" for "${names}" flag: strconv.${parser}: parsing "${value}": invalid syntax`,
         );
-      if (flag.implied === 'true' && value !== 'true' && value !== 'false')
-        reject(`--${flag.name}`, 'ParseBool');
+      const isSwitch = flag.implied === 'true';
+      if (isSwitch && value !== 'true' && value !== 'false') reject(`--${flag.name}`, 'ParseBool');
       if (flag.name === 'v' && !/^[-+]?\d+$/.test(value)) reject('-v, --v', 'ParseInt');
       values.set(flag.name, [...(values.get(flag.name) ?? []), value]);
-    } else (argument.kind === 'rest' ? rest : args).push(argument.word);
+    } else if (argument.kind === 'rest') rest.push(argument.word);
+    else args.push(argument.word);
   }
   const getString = (flag: string, fallback = '') => values.get(flag)?.at(-1) ?? fallback;
   const longFlags = [...values].flatMap(([flag, all]) => all.map((value) => `--${flag}=${value}`));

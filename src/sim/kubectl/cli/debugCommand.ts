@@ -1,4 +1,4 @@
-/** `debug`, for a node (kubectl pkg/cmd/debug). */
+/** `kubectl debug node/NAME` (kubectl pkg/cmd/debug). Debugging a pod is not simulated. */
 
 import type { Fields } from '../../kernel/json';
 import { generateSuffix } from '../../kube/generatedNames';
@@ -76,7 +76,9 @@ function buildPodSpec(shell: Shell, nodeName: string, name: string, profile: Pro
 
 function* debugNode(shell: Shell, node: string, profile: Profile): Program {
   const container = shell.getString('container') || 'debugger';
-  const name = `node-debugger-${node}-${generateSuffix(0, `debug/${shell.now()}`, 0)}`;
+  // The time alone makes the suffix differ, so the other two inputs are 0.
+  const suffix = generateSuffix(0, `debug/${shell.now()}`, 0);
+  const name = `node-debugger-${node}-${suffix}`;
   if (!shell.getBool('quiet'))
     shell.out(`Creating debugging pod ${name} with container ${container} on node ${node}.\n`);
   if (profile.mountsRoot && !shell.kube?.controlPlane)
@@ -89,6 +91,7 @@ function* debugNode(shell: Shell, node: string, profile: Profile): Program {
   });
   const response = yield* createObject(shell, kind, pod, 'kubectl-debug');
   if (response.error !== '') fatal(createRequestError(response));
+  // `--attach` defaults to the value of `-i`.
   if (!shell.getBool('attach', shell.getBool('stdin'))) return;
   if (shell.getBool('tty') && profile.usesHostNamespaces)
     shell.err(`Orrery: for the node's processes, or in place of chroot /host, use ssh ${node}\n`);
@@ -108,6 +111,7 @@ function* runDebug(shell: Shell): Program {
   for (const info of yield* fetchObjects(shell, yield* resolveTargets(shell, names))) {
     const { apiVersion, kind } = info.kind;
     if (kind === 'Pod') failNotModeled('kubectl debug for a pod', 'try kubectl exec -it POD -- sh');
+    // Go prints the core group as an empty name before the slash.
     if (kind !== 'Node')
       fatal(
         `"${apiVersion.includes('/') ? '' : '/'}${apiVersion}, Kind=${kind}" not supported by debug`,

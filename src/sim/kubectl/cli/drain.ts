@@ -1,5 +1,6 @@
 /** Evicts a node's pods. The API has no drain operation: kubectl does all of it (kubectl pkg/drain). */
 
+import { SECOND } from '../../kernel/time';
 import { buildApiPath, getObjectKey } from '../../kube/api';
 import type { RequestOptions } from '../../kube/client/apiClient';
 import { formatGoDuration } from '../../kube/goDuration';
@@ -21,7 +22,7 @@ interface EvictingPod {
   readonly uid: string;
   /** The eviction was accepted, and the drain waits for the deletion. Until then it retries. */
   readonly isEvicted: boolean;
-  /** The time of the next request, in seconds slept. */
+  /** When the next request is due. The drain's clock is the seconds that it has slept. */
   readonly due: number;
 }
 
@@ -50,9 +51,10 @@ export function* evictPods(shell: Shell, node: string): Program<readonly string[
     dryRun === 'server' &&
     (!shell.getBool('disable-eviction') || shell.hasChange('kubectlDrainDryRun'));
   const errors: string[] = [];
+  // kubectl evicts all pods at the same time. This loop takes one step for each pod that is due.
   for (let slept = 0; pods.length > 0; ) {
     const due = Math.min(...pods.map((evictingPod) => evictingPod.due));
-    if (due > slept) yield* sleep((due - slept) * 1_000_000);
+    if (due > slept) yield* sleep((due - slept) * SECOND);
     slept = due;
     const remainingPods: EvictingPod[] = [];
     for (const pod of pods) {
@@ -115,6 +117,7 @@ function* filterPod(shell: Shell, { metadata, spec, status }: Pod): Program<PodD
       return shell.getBool('ignore-daemonsets')
         ? { skip: true, warning: 'ignoring DaemonSet-managed Pods' }
         : { error: 'DaemonSet-managed Pods (use --ignore-daemonsets to ignore)' };
+    // With --force, a pod whose DaemonSet is gone is evicted like any other.
     if (code !== 404 || !shell.getBool('force')) return { error };
   }
   if (metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined) return { skip: true };
@@ -126,6 +129,7 @@ function* filterPod(shell: Shell, { metadata, spec, status }: Pod): Program<PodD
     return { error: 'Pods with local storage (use --delete-emptydir-data to override)' };
   if (owner !== undefined) return {};
   if (shell.getBool('force')) return { warning: 'deleting Pods that declare no controller' };
+  // Older releases print these words twice.
   const repeatedWords = shell.hasChange('kubectlDrainMessage') ? '' : 'cannot delete ';
   return { error: `${repeatedWords}Pods that declare no controller (use --force to override)` };
 }
@@ -141,7 +145,7 @@ function* advanceEviction(
 ): Program<EvictingPod | string | null> {
   const { namespace, name, uid } = pod;
   const timeout = getDurationFlag(shell, 'timeout');
-  const isTimedOut = timeout > 0 && slept * 1_000_000 >= timeout;
+  const isTimedOut = timeout > 0 && slept * SECOND >= timeout;
   const usesEviction = !shell.getBool('disable-eviction');
   const dryRunSuffix = getDryRunMode(shell) === 'server' ? ' (server dry run)' : '';
   const getPod = () =>
@@ -156,6 +160,7 @@ function* advanceEviction(
       return { ...pod, due: slept + EVICTION_RETRY_SECONDS };
     };
     if (code === 404) return null;
+    // A PodDisruptionBudget does not allow the eviction yet.
     if (code === 429) return retryLater(evictionError);
     // A terminating namespace rejects evictions, but the namespace controller deletes the pod.
     if ((body as Status | null)?.details?.causes?.[0]?.reason === 'NamespaceTerminating') {
@@ -169,13 +174,15 @@ function* advanceEviction(
   if (isTimedOut) return `${waitError}: context deadline exceeded`;
   const { code, body, error } = yield* getPod();
   if (code !== 404 && error !== '') return `${waitError}: ${error}`;
-  if (code !== 404 && (body as Pod).metadata.uid === uid)
-    return { ...pod, isEvicted: true, due: slept + DELETION_POLL_SECONDS };
+  // A pod with the same name and another UID is a replacement.
+  const stillExists = code !== 404 && (body as Pod).metadata.uid === uid;
+  if (stillExists) return { ...pod, isEvicted: true, due: slept + DELETION_POLL_SECONDS };
   shell.out(`pod/${name} ${usesEviction ? `evicted${dryRunSuffix}` : 'deleted'}\n`);
   return null;
 }
 
 function buildEviction(shell: Shell, { namespace, name }: EvictingPod): RequestOptions {
+  // A negative value keeps the pod's own grace period.
   const grace = getNumberFlag(shell, 'grace-period', -1);
   const deleteOptions = {
     ...(grace >= 0 && { gracePeriodSeconds: grace }),

@@ -26,6 +26,7 @@ function* replaceFiles(shell: Shell): Program {
     if (shell.hasFlag(flag) && !isForced) fatal(`--${flag} must have --force specified`);
   if (isForced && getDryRunMode(shell) !== 'none')
     fatal('--dry-run can not be used when --force is set');
+  // Unreadable documents are reported last, except with --force, which reads all files first.
   const deferringShell = deferFailures(shell);
   const objects = yield* readFileObjects('replace', isForced ? shell : deferringShell);
   if (isForced) yield* deleteObjects(shell, objects, { isReplacing: true });

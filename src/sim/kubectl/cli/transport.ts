@@ -28,6 +28,7 @@ export function createTransport(
   const addTimeout = parseRequestTimeout(shell);
   const verbosity = Number(shell.getString('v', '0'));
   const isDetailed = verbosity >= VERBOSITY.bodiesAndResponseHeaders;
+  // `shell.now()` is in milliseconds, and klog's stamp takes microseconds.
   const log = (text: string) =>
     shell.err(`${stampLine(`I ${text}`, Math.round(shell.now() * 1_000))}\n`);
   const logBody = (title: string, body: unknown) => {
@@ -39,6 +40,7 @@ export function createTransport(
     log(`loader.go:402] Config loaded from file:  ${getKubeconfigPath(shell)}`);
 
   return function* send(effect) {
+    // Commands that an older version of the simulator saved still send the resourceVersion.
     const clearsVersion = hasCorrection(shell, 'createClearsVersion');
     const request = addTimeout(clearsVersion ? withoutOldVersion(effect.request) : effect.request);
     const target = `verb="${request.method}" url=${JSON.stringify(server + request.path)}`;
@@ -86,6 +88,7 @@ function parseRequestTimeout(shell: Shell): (request: Request) => Request {
 /** cli-runtime's Helper.Create clears the version, so that a saved object can be created again. */
 function withoutOldVersion(request: Request): Request {
   const { method, path, body } = request;
+  // Only the creation of an object is a POST with a field manager.
   if (
     method !== 'POST' ||
     !path.includes('fieldManager=') ||
