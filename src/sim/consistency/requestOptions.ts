@@ -1,4 +1,7 @@
-/** What a single request can ask of each product, spelled as the product spells it. */
+/**
+ * The consistency options of a single request to etcd, Cassandra, MongoDB and the other simulated
+ * stores, each spelled as in that product's client.
+ */
 
 import type { LaneSpec, ReadMode } from './types';
 
@@ -20,6 +23,7 @@ export function getRequestOptions(
   const replicaCount = protocol.kind === 'leaderless' ? protocol.n : nodeCount;
   const majority = Math.floor(replicaCount / 2) + 1;
   if (protocol.kind === 'leaderless') {
+    // Cassandra has one setting for both; the other stores have `r` for reads and `w` for writes.
     const parameter = op === 'read' ? 'r' : 'w';
     const spell = (level: string) =>
       product === 'cassandra' ? `CONSISTENCY ${level.toUpperCase()}` : `${parameter}=${level}`;

@@ -18,4 +18,5 @@ export const CHART_NAMES = [
 
 export type ChartName = (typeof CHART_NAMES)[number];
 
+/** How many charts are shown at once. */
 export const MAX_CHARTS = 4;

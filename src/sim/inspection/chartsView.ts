@@ -1,4 +1,7 @@
-/** What the Users band and the charts of metrics draw. Every list has one item for each of `times`. */
+/**
+ * The view model of the charts of metrics, and of the Users band, which shows served and failed
+ * requests over time. Each series has one item for each of `times`.
+ */
 
 import type { EventId, Micros } from '../kernel/types';
 import type { ChartName } from './chartNames';
@@ -27,7 +30,7 @@ export interface UsersSeries {
 }
 
 export interface FailedRequest {
-  /** What Why? is asked about. */
+  /** The ID for which a click opens the explanation panel, `Why?`. */
   readonly subject: string;
   readonly event: EventId;
   readonly at: Micros;
@@ -35,7 +38,7 @@ export interface FailedRequest {
 
 export interface ChartSeries {
   readonly name: ChartName;
-  /** The ID of the Service, process or workload that Why? is asked about. */
+  /** The ID of the Service, process or workload that the panel `Why?` explains. */
   readonly subject: string;
   /** The names of the Services or the workload; '' for a component. */
   readonly about: string;
@@ -46,9 +49,11 @@ export interface ChartSeries {
   readonly restarts: readonly Micros[];
 }
 
+/** A command that is marked on the time axis. */
 export interface ChartCommand {
   readonly at: Micros;
   readonly event: EventId;
   readonly label: { readonly en: string; readonly ko: string };
+  /** Whether the label is a command line rather than prose. */
   readonly isCode: boolean;
 }

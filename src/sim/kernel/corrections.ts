@@ -1,7 +1,10 @@
 /**
- * The corrections of the terminal and its tools that saved commands do not get, because they may
- * rely on the earlier behavior. Add a row only if a saved solution needs it, and ask for it with
- * `hasCorrection`. See docs/compatibility.md.
+ * Saved links and hand-ins contain terminal commands, with the version of the simulator (its
+ * engine) that ran them. This table lists the bug fixes that commands of older engines do not get,
+ * because they may rely on the earlier behavior.
+ *
+ * Add a row only if a saved solution needs it, and ask for it with `hasCorrection`. See
+ * docs/compatibility.md.
  */
 
 interface Correction {

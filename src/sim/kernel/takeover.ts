@@ -1,6 +1,7 @@
 /**
- * Lets a student make one component's decisions. A component calls `decide` where its rules have
- * chosen, and goes on with the answer. Without a takeover, the answer is its own choice.
+ * In a game level, a student takes over one component's decisions; each answer is a move. A
+ * component calls `decide` where its rules have chosen, and goes on with the answer. Without a
+ * takeover, the answer is its own choice.
  *
  * A move is no event and takes no time. A student who repeats the component's choices therefore
  * gets exactly the component's trace.
@@ -8,7 +9,9 @@
 
 import type { CurrentEvent, Question, Takeover, Turn } from './types';
 
-/** The reaction that is in progress under a takeover. */
+/**
+ * The handling of one event by a component that is taken over. `turns` are the decisions so far.
+ */
 interface Reaction {
   readonly takeover: Takeover;
   readonly event: CurrentEvent;

@@ -86,8 +86,11 @@ function sendRequest(
   const level = getRequestOptions(lane, kind, nodeCount)[option];
   const number = requests.length;
   const id = getRequestId(client, number);
+  // `seen: 0`: this client keeps no session, so it demands no version that it has seen before.
   const message: LaneRequest = { type: 'Request', id, client, operation, seen: 0, ...level };
   const giveUp: UserClientBody = { type: 'GIVE_UP', id };
+  // As in a Jepsen history, `f` is the kind of operation, and `call` and `ret` are its start and
+  // end.
   const request: UserRequest = {
     number,
     id: number,

@@ -5,14 +5,14 @@ import { CTL_COMMANDS } from './commands';
 import { GLOBAL_FLAGS } from './globalFlags';
 import type { CtlCommand } from './types';
 
-const isFileCommand = (name: string): boolean => /^snapshot (status|restore)/.test(name);
+const readsSnapshotFile = (name: string): boolean => /^snapshot (status|restore)/.test(name);
 
-/** `program` is `etcdctl` or `etcdutl`. */
+/** `program` is `etcdctl` or `etcdutl`. From 3.6, only etcdutl reads snapshot files. */
 export function listProgramCommands(program: string, release: EtcdRelease): CtlCommand[] {
   return CTL_COMMANDS.filter(({ name }) =>
     program === 'etcdutl'
-      ? isFileCommand(name) || name === 'version'
-      : !isFileCommand(name) || !hasEtcdChange(release, 'etcdCtlOnlySaves'),
+      ? readsSnapshotFile(name) || name === 'version'
+      : !readsSnapshotFile(name) || !hasEtcdChange(release, 'etcdCtlOnlySaves'),
   );
 }
 
@@ -22,12 +22,13 @@ export function asksForHelp(args: readonly string[]): boolean {
 
 /** The help of the commands that `args` name, or else of all. */
 export function formatHelp(program: string, args: readonly string[], release: EtcdRelease): string {
-  const all = listProgramCommands(program, release);
-  const named = all.filter(({ name }) => args.includes(name.split(' ')[0] ?? ''));
+  const allCommands = listProgramCommands(program, release);
+  const named = allCommands.filter(({ name }) => args.includes(name.split(' ')[0] ?? ''));
+  // A command declares a flag that takes a value as `name=`.
   const flags = [
     ...named.flatMap((command) => command.flags.map((flag) => `--${flag.replace('=', '')}`)),
     ...(program === 'etcdctl' ? GLOBAL_FLAGS : ['--write-out']),
   ];
-  const usages = (named.length > 0 ? named : all).map(({ usage }) => usage);
+  const usages = (named.length > 0 ? named : allCommands).map(({ usage }) => usage);
   return `Commands:\n  ${usages.join('\n  ')}\n\nFlags:\n  ${flags.join('\n  ')}\n`;
 }

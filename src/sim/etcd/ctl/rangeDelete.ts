@@ -14,7 +14,8 @@ export function formatRangeDeleteWarning(call: CtlCall, release: EtcdRelease): s
 function formatWarning({ key, end }: KeyInterval, release: EtcdRelease): string {
   if (hasEtcdChange(release, 'etcdRangeDeleteDelay'))
     return `Warning: Keys between ${quoteText(key)} and ${quoteText(end)} will be deleted. Please interrupt the command within next 2 seconds to cancel. You can provide \`--range\` flag to avoid the delay.\n`;
-  // Documents without a named release compare the output of `del` with the bare count.
+  // A scenario that selects no etcd version gets no notice: it may expect `del` to print only a
+  // count.
   return isNamedRelease(release) && hasEtcdChange(release, 'etcdRangeDeleteNotice')
     ? 'In etcd v3.6, the operation will be suspended for a few seconds to provide the user time to verify range.\n'
     : '';

@@ -1,4 +1,7 @@
-/** The decisions that a student can make in a member's place: votes, commits and reads. */
+/**
+ * In a game level, a student can decide on votes, commits and reads in a Raft member's place.
+ * kernel/takeover.ts explains `decide`.
+ */
 
 import { decide, isTakenOver } from '../../kernel/takeover';
 import {
@@ -74,6 +77,7 @@ export function commitAfterAck(ctx: RaftContext, from: MemberId, index: Index): 
   if (!isTakenOver('commit') || from === node.id) return maybeCommit(ctx);
   const blockers = findCommitBlockers(node, index);
   const [entry] = sliceEntries(node.log, index, index);
+  // The student is not asked if there is nothing to commit, or about a new leader's empty entry.
   if (blockers === null || entry === undefined || entry.data === null) return maybeCommit(ctx);
   const { replicated: acks, needed, blockedByOwnTermRule } = blockers;
   const hasQuorum = getCommittedIndex(node.config, (id) => node.progress[id]?.match) >= index;

@@ -12,11 +12,12 @@ import { type EtcdRelease, hasEtcdChange } from '../release';
 import { INVALID_AUTH_MANAGEMENT, type RpcError, USER_EMPTY } from './errors';
 
 type Request = KvRequest | LocalRequest;
+/** `login` means any user with a valid token. */
 type Access = 'anyone' | 'login' | 'root';
 
 function getRequiredAccess({ op }: Request, release: EtcdRelease): Access {
-  const isGuarded = hasEtcdChange(release, 'etcdMoreAuthChecks');
-  const isMaintenanceGuarded = isGuarded || hasEtcdChange(release, 'etcdStatusNeedsRoot');
+  const hasMoreAuthChecks = hasEtcdChange(release, 'etcdMoreAuthChecks');
+  const maintenanceNeedsRoot = hasMoreAuthChecks || hasEtcdChange(release, 'etcdStatusNeedsRoot');
   switch (op) {
     case 'defrag':
     case 'snapshot':
@@ -26,21 +27,21 @@ function getRequiredAccess({ op }: Request, release: EtcdRelease): Access {
       return 'root';
     case 'status':
       if (hasEtcdChange(release, 'etcdStatusWithoutRoot')) return 'login';
-      return isMaintenanceGuarded ? 'root' : 'anyone';
+      return maintenanceNeedsRoot ? 'root' : 'anyone';
     case 'moveLeader':
-      return isMaintenanceGuarded ? 'root' : 'anyone';
+      return maintenanceNeedsRoot ? 'root' : 'anyone';
     case 'compact':
     case 'alarm':
-      return isGuarded ? 'root' : 'anyone';
+      return hasMoreAuthChecks ? 'root' : 'anyone';
     case 'members':
     case 'alarms':
       if (hasEtcdChange(release, 'etcdListsWithoutRoot')) return 'login';
-      return isGuarded ? 'root' : 'anyone';
+      return hasMoreAuthChecks ? 'root' : 'anyone';
     case 'leaseGrant':
     case 'leaseRevoke':
     case 'leaseTTL':
     case 'leases':
-      return isGuarded ? 'login' : 'anyone';
+      return hasMoreAuthChecks ? 'login' : 'anyone';
     default:
       return 'anyone';
   }
@@ -58,7 +59,8 @@ export function checkAccess(
   const access = store.auth.enabled ? getRequiredAccess(request, release) : 'anyone';
   if (access === 'anyone') return null;
   if (token === null) return USER_EMPTY;
-  // Only root may defragment, and every user with a valid token may ask for a lease.
+  // Two stand-in requests test the caller: only root may defragment, and every user with a valid
+  // token may ask for a lease.
   if (access === 'root') return checkPermission(store, { op: 'defrag' }, token);
   const errors = [
     checkPermission(store, { op: 'leaseGrant', id: 0, ttl: 0 }, token),

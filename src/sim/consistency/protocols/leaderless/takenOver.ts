@@ -1,4 +1,7 @@
-/** The decision that a student can make in a coordinator's place: how many replicas a read needs. */
+/**
+ * In a game level, a student can decide in a coordinator's place how many replicas a read needs.
+ * kernel/takeover.ts explains `decide`.
+ */
 
 import { decide, isTakenOver } from '../../../kernel/takeover';
 import type { Micros } from '../../../kernel/types';
@@ -6,7 +9,10 @@ import { getReadableVersions } from './replica';
 import { getKeyOwners, getPingInterval, getVersionValues } from './rules';
 import type { LeaderlessNode } from './types';
 
-/** What the coordinator can see. It names no lane, so that lanes that look alike give equal knowledge. */
+/**
+ * What the coordinator can see. A scenario may run several stores side by side. This does not say
+ * which one it is from, so that the student is asked once for all stores that look alike.
+ */
 export interface ReplicaKnowledge {
   readonly name: string;
   readonly key: string;
