@@ -1,0 +1,85 @@
+/** The start, the reloads and the probes of CoreDNS, as the pages of its plugins describe them. */
+
+import { expect, test } from 'vitest';
+import { parseCorefile } from '../../../../src/sim/kube-proxy/coredns/corefile';
+import { coreDnsProgram } from '../../../../src/sim/kube-proxy/coredns/program';
+import type { DnsState } from '../../../../src/sim/kube-proxy/coredns/server';
+import type { ProbeRequest, ProgramContext, ProgramLaunch } from '../../../../src/sim/node/program';
+
+const toCorefile = (...plugins: string[]) => `.:53 {\n${plugins.join('\n')}\n}`;
+
+function createLaunch(corefile: string, fields: object = {}): ProgramLaunch<DnsState> {
+  const files = {
+    '/etc/Corefile': { kind: 'file', text: corefile },
+    '/etc/resolv.conf': { kind: 'file', text: 'nameserver 127.0.0.53' },
+  };
+  const launch = {
+    argv: ['coredns', '-conf', '/etc/Corefile'],
+    instance: 'c',
+    tag: 'v1.12.1',
+    takenSockets: [],
+    files,
+  };
+  return { ...launch, ...fields } as unknown as ProgramLaunch<DnsState>;
+}
+
+function createState(corefile: string, informers = new Map()): DnsState {
+  const server = { corefile, zones: parseCorefile(corefile, '') };
+  return { servers: { c: server }, connection: { informers } } as unknown as DnsState;
+}
+
+test('it listens for DNS and for each HTTP plugin, and names the plugins without an effect', () => {
+  const start = coreDnsProgram.start(createLaunch(toCorefile('health :9000', 'ready', 'autopath')));
+  expect(start.sockets?.map(({ port }) => port)).toEqual([53, 9000, 8181]);
+  expect(start.ignored).toEqual(['the plugin autopath']);
+});
+
+test.each([
+  [['loop', 'forward . /etc/resolv.conf'], 1],
+  [['loop', 'forward . 10.96.0.10:53'], 1],
+  [['loop', 'forward . 10.0.0.2'], undefined],
+  [['forward . /etc/resolv.conf'], undefined],
+])('with the plugins %j, a loop gives the exit code %s', (plugins, code) => {
+  expect(coreDnsProgram.start(createLaunch(toCorefile(...plugins))).exit?.code).toBe(code);
+});
+
+test.each([
+  [{ argv: ['coredns', '--colour'] }, 2, 'flag provided but not defined: -colour'],
+  [{ argv: ['coredns', '-conf=/missing'] }, 1, 'loading Caddyfile via flag: open /missing'],
+  [{ takenSockets: [{ address: '0.0.0.0', port: 53 }] }, 1, ':53: bind: address already in use'],
+])('a start with %j exits with %i', (fields, code, message) => {
+  const { exit } = coreDnsProgram.start(createLaunch(toCorefile('log'), fields));
+  expect(exit).toMatchObject({ code, log: [expect.stringContaining(message)] });
+});
+
+test('only the reload plugin reads a changed Corefile, and an invalid one keeps the old', () => {
+  const reload = (running: string, changed: string) =>
+    coreDnsProgram.reload?.(createLaunch(changed, { state: createState(running) }));
+  expect(reload(toCorefile('log'), toCorefile('errors'))).toEqual({});
+  expect(reload(toCorefile('reload'), toCorefile('reload'))).toEqual({});
+  expect(reload(toCorefile('reload'), toCorefile('log'))?.settings?.corefile).toBe(
+    toCorefile('log'),
+  );
+  expect(reload(toCorefile('reload'), toCorefile('lgo'))).toEqual({
+    log: expect.arrayContaining([expect.stringContaining('Restart failed')]),
+  });
+});
+
+test.each([
+  [8181, '/ready', true, 200],
+  [8181, '/ready', false, 503],
+  [8080, '/health', false, 200],
+  [8080, '/ready', true, 404],
+])('the probe :%i%s, with synced EndpointSlices: %s, gets %i', (port, path, hasSynced, status) => {
+  const informers = new Map([
+    ['c/services', { hasSynced: true, objects: new Map() }],
+    ['c/endpointslices', { hasSynced, objects: new Map() }],
+  ]);
+  const context = { instance: 'c', state: createState(toCorefile('health', 'ready'), informers) };
+  expect(
+    coreDnsProgram.probe?.(
+      { port, path } as ProbeRequest,
+      context as unknown as ProgramContext<DnsState>,
+    ),
+  ).toBe(status);
+});

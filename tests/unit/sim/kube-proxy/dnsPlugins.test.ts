@@ -1,0 +1,106 @@
+/** One query to one CoreDNS pod that has not synced with the API server. */
+
+import { expect, test } from 'vitest';
+import type { DialWorld } from '../../../../src/sim/dial/types';
+import { parseCorefile } from '../../../../src/sim/kube-proxy/coredns/corefile';
+import { askNameServers } from '../../../../src/sim/kube-proxy/coredns/resolve';
+import { parseResolvConf } from '../../../../src/sim/kube-proxy/resolverConfig';
+import { DNS_ID_PREFIX } from '../../../../src/sim/kube-proxy/types';
+
+const POD_ADDRESS = '10.244.0.2';
+
+function lookUp(corefile: string, name: string, nameservers = [POD_ADDRESS]) {
+  const program = { ports: [], respondsAfter: 0 };
+  const container = {
+    id: 'c',
+    image: 'registry.k8s.io/coredns/coredns:v1.12.1',
+    end: null,
+    startedAt: 0,
+    program,
+  };
+  const pod = { sandbox: { isReady: true, address: POD_ADDRESS }, containers: [container] };
+  const host = {
+    spec: { name: 'a' },
+    address: '10.0.0.21',
+    machine: { offSince: null, pods: new Map([['uid', pod]]) },
+  };
+  const dns = {
+    servers: { c: { instance: 'c', zones: parseCorefile(corefile, '') } },
+    connection: { informers: new Map() },
+  };
+  const slots = new Map<string, object>([
+    ['kubelet/a', { state: host }],
+    [`${DNS_ID_PREFIX}a`, { state: dns }],
+  ]);
+  const entities = Object.assign(slots, { valuesWithPrefix: () => [{ state: host }] });
+  const resolver = { ...parseResolvConf(''), nameservers };
+  return askNameServers(
+    { entities, now: 0 } as unknown as DialWorld,
+    { host: 'a' },
+    resolver,
+    name,
+  );
+}
+
+const toServer = (zone: string, ...lines: string[]) => `${zone} {\n${lines.join('\n')}\n}\n`;
+const HOSTS = 'hosts {\n10.1.1.1 db.test\n}';
+const HOSTS_WITH_FALLTHROUGH = 'hosts {\n10.1.1.1 db.test\nfallthrough\n}';
+const FORWARD = 'forward . 10.0.0.2';
+const FOUND = { kind: 'addresses', addresses: ['10.1.1.1'] };
+
+test.each([
+  ['hosts answers', toServer('.', HOSTS), 'db.test.', FOUND],
+  [
+    'hosts keeps other names from forward',
+    toServer('.', HOSTS, FORWARD),
+    'kubernetes.io.',
+    { code: 'SERVFAIL' },
+  ],
+  [
+    'fallthrough passes them on',
+    toServer('.', HOSTS_WITH_FALLTHROUGH, FORWARD),
+    'kubernetes.io.',
+    { kind: 'unsimulated' },
+  ],
+  [
+    'rewrite runs first',
+    toServer('.', HOSTS, 'rewrite name old.test db.test'),
+    'old.test.',
+    { ...FOUND, name: 'old.test' },
+  ],
+  [
+    'the most specific zone answers',
+    toServer('.', FORWARD) + toServer('test', HOSTS),
+    'db.test.',
+    FOUND,
+  ],
+  [
+    'a name outside all zones is refused',
+    toServer('test', HOSTS),
+    'db.other.',
+    { code: 'REFUSED' },
+  ],
+  [
+    'kubernetes fails before its sync',
+    toServer('.', 'kubernetes cluster.local', FORWARD),
+    'a.b.svc.cluster.local.',
+    { code: 'SERVFAIL' },
+  ],
+  [
+    'an upstream that does not exist fails',
+    toServer('.', 'forward . 10.9.9.9'),
+    'kubernetes.io.',
+    { code: 'SERVFAIL' },
+  ],
+])('%s', (_rule, corefile, name, expected) => {
+  expect(lookUp(corefile, name)).toMatchObject(expected);
+});
+
+test('a resolver goes on to its next name server, and reports the first failure', () => {
+  const corefile = toServer('.', HOSTS);
+  expect(lookUp(corefile, 'db.test.', ['10.9.9.9', POD_ADDRESS])).toMatchObject(FOUND);
+  expect(lookUp(corefile, 'db.test.', ['10.9.9.9', '10.8.8.8'])).toMatchObject({
+    reason: 'noNameServer',
+    cause: { address: '10.9.9.9' },
+  });
+});

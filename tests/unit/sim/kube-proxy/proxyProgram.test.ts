@@ -1,0 +1,58 @@
+/** The start of kube-proxy with a configuration file. */
+
+import { expect, test } from 'vitest';
+import { proxyProgram } from '../../../../src/sim/kube-proxy/proxyProgram';
+import type { ProxyState } from '../../../../src/sim/kube-proxy/types';
+import type { ProgramLaunch } from '../../../../src/sim/node/program';
+import { RELEASE } from '../../../support/kubeObjects';
+
+function start(settings: string, fields: object = {}) {
+  const text = `apiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\n${settings}\n`;
+  const launch = {
+    argv: ['kube-proxy', '--config=/config.yaml'],
+    files: { '/config.yaml': { kind: 'file', text } },
+    account: 'kube-proxy',
+    tag: 'v1.34.9',
+    cluster: { kube: { release: RELEASE } },
+    machine: { name: 'a' },
+    state: {},
+    env: {},
+    mounts: [],
+    takenSockets: [],
+    epoch: 0,
+    now: 0,
+    ...fields,
+  };
+  return proxyProgram.start(launch as unknown as ProgramLaunch<ProxyState>);
+}
+
+test('it serves health checks on every address, and metrics only locally', () => {
+  expect(start('').sockets).toEqual([
+    { address: '0.0.0.0', port: 10_256 },
+    { address: '127.0.0.1', port: 10_249 },
+  ]);
+  expect(start('metricsBindAddress: 0.0.0.0:9000').sockets?.[1]).toEqual({
+    address: '0.0.0.0',
+    port: 9_000,
+  });
+});
+
+test('a mode other than iptables is accepted, and named as not simulated', () => {
+  expect(start('mode: ipvs').ignored).toEqual(['the mode ipvs']);
+  expect(start('mode: iptables').ignored).toEqual([]);
+});
+
+test.each([
+  ['mode: userspace', 'Mode.ProxyMode: Invalid value'],
+  ['clusterCIDR: 10.244.0.0', 'must be a valid CIDR block'],
+  ['healthzBindAddress: localhost:1', 'HealthzBindAddress: Invalid value'],
+  ['metricsBindAddress: localhost:1', 'MetricsBindAddress: Invalid value'],
+])('it exits with %s', (setting, message) => {
+  expect(start(setting).exit?.log.join()).toContain(message);
+});
+
+test('outside a pod it needs a kubeconfig', () => {
+  expect(start('', { account: '' }).exit?.log.join()).toContain(
+    'unable to load in-cluster configuration',
+  );
+});

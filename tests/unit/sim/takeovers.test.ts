@@ -1,0 +1,183 @@
+/** A student's moves in a component's place, without a cluster. */
+
+import { describe, expect, test } from 'vitest';
+import { decideAdmission } from '../../../src/sim/apiserver/admission/takenOver';
+import type { ApiServerContext } from '../../../src/sim/apiserver/server/etcdClient';
+import { decideConflict } from '../../../src/sim/apiserver/server/takenOver';
+import type { InFlightRequest } from '../../../src/sim/apiserver/types';
+import { checkInstanceExists } from '../../../src/sim/cloud-controller-manager/takenOver';
+import { decideRollingStep } from '../../../src/sim/controller-manager/controllers/deployment/takenOver';
+import { toCountChange, toCountMove } from '../../../src/sim/controller-manager/moves';
+import type { SyncContext } from '../../../src/sim/controller-manager/runtime/controller';
+import { overrideRead } from '../../../src/sim/etcd/raft/takenOver';
+import type { PendingRead, RaftState } from '../../../src/sim/etcd/raft/types';
+import { coversEvent, decide, reactUnderTakeover } from '../../../src/sim/kernel/takeover';
+import type { CurrentEvent, Takeover } from '../../../src/sim/kernel/types';
+import type { Deployment, KubeObject, ReplicaSet } from '../../../src/sim/kube/types';
+import { decideAttempt } from '../../../src/sim/scheduler/framework/takenOver';
+import type { SchedulingAttempt, SchedulingCycle } from '../../../src/sim/scheduler/types';
+import { node, pod, spec, status, stored, WORKLOAD } from '../../support/kubeObjects';
+import { partial } from '../../support/partial';
+
+const TAKEOVER: Takeover = {
+  entities: ['a'],
+  kinds: [],
+  subjects: [],
+  from: 10,
+  until: 20,
+  moves: [],
+};
+const EVENT = partial<CurrentEvent>({ id: 1, to: 'a', at: 10 });
+
+function play<Result>(kind: string, moves: string[], react: () => Result, subjects: string[] = []) {
+  const [result, turns] = reactUnderTakeover(
+    { ...TAKEOVER, kinds: [kind], moves, subjects },
+    EVENT,
+    [],
+    react,
+  );
+  return { result, turns };
+}
+
+describe('decide', () => {
+  const askAbout = (subject: string) =>
+    decide('pick', 'own', () => ({
+      subject,
+      identity: subject,
+      options: ['own', 'x', 'y'],
+      known: null,
+      reason: null,
+    }));
+
+  test.each([
+    ['takes the moves in order', ['x', 'y'], ['a', 'b'], ['x', 'y']],
+    ['repeats the answer to a repeated question', ['x', 'y'], ['a', 'a', 'b'], ['x', 'x', 'y']],
+    ['ignores all moves after an impossible one', ['z', 'y'], ['a', 'b'], ['own', 'own']],
+  ])('%s', (_rule, moves, subjects, answers) => {
+    expect(play('pick', moves, () => subjects.map(askAbout)).result).toEqual(answers);
+  });
+
+  test("leaves other kinds and other subjects to the component's rules", () => {
+    expect(play('vote', ['x'], () => askAbout('a')).result).toBe('own');
+    expect(play('pick', ['x'], () => ['db', 'web-1'].map(askAbout), ['web', 'api']).result).toEqual(
+      ['own', 'x'],
+    );
+  });
+
+  test("a takeover covers its entities' events, including both ends of its time", () => {
+    expect([9, 10, 20, 21].map((at) => coversEvent(TAKEOVER, { ...EVENT, at }))).toEqual([
+      false,
+      true,
+      true,
+      false,
+    ]);
+    expect(coversEvent(TAKEOVER, { ...EVENT, to: 'b' })).toBe(false);
+  });
+});
+
+test.each([
+  [2, 'create-2'],
+  [0, 'nothing'],
+  [-1, 'delete-1'],
+])('a change of %i pods is the move %s', (change, move) => {
+  expect(toCountMove(change)).toBe(move);
+  expect(toCountChange(move)).toBe(change);
+});
+
+test.each([
+  ['kubectl/kubectl', 'store', false],
+  ['kubectl/kubectl', 'conflict', true],
+  ['kubelet/node-a', 'store', true],
+])('a stale update by %s, with the move %s, conflicts: %s', (client, move, conflicts) => {
+  const withVersion = (resourceVersion: string) =>
+    partial<KubeObject>({ metadata: { resourceVersion } });
+  const request = partial<InFlightRequest>({ request: { client } });
+  expect(
+    play('update', [move], () => decideConflict(request, withVersion('1'), withVersion('2')))
+      .result,
+  ).toBe(conflicts);
+});
+
+test.each([
+  ['kubectl/kubectl', 'create', 1],
+  ['kubectl/kubectl', 'update', 0],
+  ['controllers/a', 'create', 0],
+] as const)(
+  'admission of a request by %s to %s asks %i questions',
+  (client, verb, questionCount) => {
+    const ctx = { state: { cache: { objects: new Map() } } } as unknown as ApiServerContext;
+    const flight = partial<InFlightRequest>({
+      request: { client },
+      info: { verb },
+      kind: {},
+      object: {},
+    });
+    expect(
+      play('admit', ['admit'], () => decideAdmission(ctx, flight, { flight })).turns,
+    ).toHaveLength(questionCount);
+  },
+);
+
+const SYNC_CONTEXT = partial<SyncContext<null>>({ key: 'default/web', decide });
+
+test.each([
+  [[], { error: '', body: false }, 'delete'],
+  [[], { error: '', body: true }, 'keep'],
+  [[], { error: 'timeout', body: false }, 'keep'],
+  [['ask', 'delete'], { error: '', body: true }, 'delete'],
+  [['ask', 'keep'], { error: '', body: false }, 'keep'],
+])(
+  'with the moves %j and the reply %j, the cloud controller will %s the Node',
+  (moves, reply, fate) => {
+    const { result, turns } = play('node', moves, () => {
+      const task = checkInstanceExists(SYNC_CONTEXT, node('a'), {} as never);
+      task.next();
+      return task.next(reply as never).value as typeof reply;
+    });
+    expect(result.error === '' && !result.body ? 'delete' : 'keep').toBe(fate);
+    expect(turns[1]?.move ?? turns[1]?.ownChoice).toBe(fate);
+  },
+);
+
+test('a student shrinks the old ReplicaSet by one pod where the controller would grow the new one', () => {
+  const createSet = (name: string, replicas: number) =>
+    stored<ReplicaSet>(
+      'ReplicaSet',
+      name,
+      WORKLOAD,
+      spec({ replicas }),
+      status({ replicas, availableReplicas: replicas }),
+    );
+  const deployment = stored<Deployment>('Deployment', 'web', WORKLOAD, spec({ replicas: 4 }));
+  const known = { deployment, old: [createSet('old', 4)], newest: createSet('new', 0) };
+  const { result, turns } = play('rollout', ['shrink-old'], () =>
+    decideRollingStep(SYNC_CONTEXT, known),
+  );
+  expect(turns).toMatchObject([{ ownChoice: 'grow-new', reason: { maxPods: 5, minAvailable: 3 } }]);
+  expect(result).toMatchObject({ growth: null, scaleDown: [{ to: 3 }] });
+});
+
+test.each([
+  ['node-b', { node: 'node-b', tied: ['node-b'] }],
+  ['leave-pending', { node: '', refusals: [] }],
+])('the move %s overrules the scheduler', (move, expected) => {
+  const snapshot = {
+    order: ['node-a', 'node-b'],
+    nodes: new Map(),
+    objects: { poddisruptionbudgets: new Map() },
+  };
+  const cycle = { queued: { pod: pod('web') }, snapshot } as unknown as SchedulingCycle;
+  const attempt = partial<SchedulingAttempt>({ node: 'node-a', nominated: '', preemption: null });
+  expect(play('schedule', [move], () => decideAttempt(cycle, attempt)).result).toMatchObject(
+    expected,
+  );
+});
+
+test('a student lets a leader answer a read that no quorum has confirmed', () => {
+  const config = { voters: ['a', 'b', 'c'], outgoing: [] };
+  const leader = { config, log: { entries: [] } } as unknown as RaftState;
+  const read = partial<PendingRead>({ context: 'r', acks: [{ id: 'a' }] });
+  const { result, turns } = play('read', ['answer'], () => overrideRead(leader, read, false));
+  expect(result).toBe(true);
+  expect(turns).toMatchObject([{ ownChoice: 'wait', reason: { quorum: 2 } }]);
+});
