@@ -63,16 +63,44 @@ export function findTextEdits(opened: string, saved: string): TextEdit[] {
   });
 }
 
+/** A line of YAML with a value that the API server assigns. The group is all before the value. */
+const ASSIGNED_FIELD_PATTERN = /^( *(?:resourceVersion|uid): )/;
+
+/**
+ * A later engine may give an object another resourceVersion or UID. An edit that touches such a
+ * line then means the nearest line with that field.
+ */
+function withCurrentAssignedValues(edit: TextEdit, lines: readonly string[]): TextEdit {
+  let { remove, insert } = edit;
+  for (const [offset, savedLine] of splitLines(edit.remove).entries()) {
+    const [, field] = ASSIGNED_FIELD_PATTERN.exec(savedLine) ?? [];
+    if (field === undefined) continue;
+    const expectedIndex = edit.line - 1 + offset;
+    const [nearest] = lines
+      .map((text, index) => ({ text, distance: Math.abs(index - expectedIndex) }))
+      .filter(({ text }) => text.startsWith(field))
+      .sort((a, b) => a.distance - b.distance);
+    if (nearest === undefined) continue;
+    remove = remove.replace(savedLine, () => nearest.text);
+    insert = insert.replace(savedLine, () => nearest.text);
+  }
+  return { ...edit, remove, insert };
+}
+
 /**
  * Applies each edit at the nearest place that has its lines, because a later engine may print the
  * text differently. Returns the first edit that fits nowhere, if there is one.
  */
 export function applyTextEdits(opened: string, edits: readonly TextEdit[]): string | TextEdit {
   const starts = [0];
-  for (const { length } of splitLines(opened)) starts.push((starts.at(-1) ?? 0) + length);
+  const openedLines = splitLines(opened);
+  for (const { length } of openedLines) starts.push((starts.at(-1) ?? 0) + length);
   const padded = `\n${opened}`;
   let [result, copied] = ['', 0];
-  for (const edit of edits) {
+  for (const saved of edits) {
+    const edit = opened.includes(saved.remove)
+      ? saved
+      : withCurrentAssignedValues(saved, openedLines);
     const expected = Math.max(copied, starts[edit.line - 1] ?? opened.length);
     const lines = `\n${edit.remove}`;
     const [at] = [padded.indexOf(lines, expected), padded.lastIndexOf(lines, expected)]

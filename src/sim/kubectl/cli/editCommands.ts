@@ -149,6 +149,14 @@ function* fetchOriginalVersion(
     : { ...original, apiVersion: kind.apiVersion, kind: kind.kind };
 }
 
+/** Gives an edited text the UID and resourceVersion of the object as it is now. */
+function withIdentityOf(
+  { metadata: { uid, resourceVersion } }: KubeObject,
+  edited: Fields,
+): Fields {
+  return { ...edited, metadata: { ...Object(edited.metadata), uid, resourceVersion } };
+}
+
 function* editObject(
   { env = {}, node = null }: Shell,
   { kind, name, object }: ResourceInfo,
@@ -191,10 +199,12 @@ function* runEdit(shell: Shell): Program {
     fatal(
       `the namespace from the provided object "${metadata.namespace}" does not match the namespace "${info.namespace}". You must pass '--namespace=${metadata.namespace}' to perform this operation.`,
     );
-  const before = stripManagedFields({
-    ...(yield* fetchOriginalVersion(shell, info, metadata.resourceVersion)),
-  });
-  const after = stripManagedFields(document);
+  const original = yield* fetchOriginalVersion(shell, info, metadata.resourceVersion);
+  // A command that an earlier engine saved may name a version that this run numbers differently.
+  const isRenumbered =
+    shell.engine !== undefined && original.metadata.resourceVersion !== metadata.resourceVersion;
+  const before = stripManagedFields({ ...(isRenumbered ? info.object : original) });
+  const after = stripManagedFields(isRenumbered ? withIdentityOf(info.object, document) : document);
   if (isSameJson(before, after)) return shell.err('Edit cancelled, no changes made.\n');
   const desired = shell.getBool('save-config')
     ? { ...withLastApplied(after as unknown as KubeObject) }
