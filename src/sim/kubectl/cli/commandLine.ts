@@ -1,5 +1,6 @@
 /** Parses a kubectl command's flags as pflag does. */
 
+import { parseBool } from '../../apiserver/flags';
 import { readArguments } from '../../text/goFlags';
 import {
   type FlagSpecs,
@@ -80,9 +81,10 @@ export function parseCommandLine(
           `invalid argument "${value}" for "${names}" flag: strconv.${parser}: parsing "${value}": invalid syntax`,
         );
       const isSwitch = flag.implied === 'true';
-      if (isSwitch && value !== 'true' && value !== 'false') reject(`--${flag.name}`, 'ParseBool');
+      const parsed = isSwitch ? parseBool(value) : value;
+      if (parsed instanceof Error) reject(`--${flag.name}`, 'ParseBool');
       if (flag.name === 'v' && !/^[-+]?\d+$/.test(value)) reject('-v, --v', 'ParseInt');
-      values.set(flag.name, [...(values.get(flag.name) ?? []), value]);
+      values.set(flag.name, [...(values.get(flag.name) ?? []), String(parsed)]);
     } else if (argument.kind === 'rest') rest.push(argument.word);
     else args.push(argument.word);
   }
