@@ -26,6 +26,8 @@ function listProcesses({ run, task, frame }: Context, scope: 'shell' | 'machine'
     const hasTool =
       topFrame?.kind === 'command' &&
       topFrame.argv !== other.argv &&
+      // A daemon is listed among the jobs, with its own PID.
+      !topFrame.memory.isDaemon &&
       (other === task || topFrame.wait?.kind !== 'children');
     if (!hasTool) return [shellRow];
     const toolArgv = other === task ? frame.argv : topFrame.argv;
