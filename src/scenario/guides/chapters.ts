@@ -8,8 +8,8 @@ import { getFolder, isFolderIndex } from './paths';
 const NUMBERED_NAME = /^(?:(?:ch|chap|chapter|part|step|lesson|lab|module|section|제)[ ._-]?)?\d/i;
 /** A blog's posts start with their date. */
 const DATED_NAME = /^\d{4}-\d\d-\d\d/;
-/** The answers are no chapter, and neither is the README in another language. */
-const NO_CHAPTER =
+/** A file or folder of answers, or the README in another language. */
+const NOT_A_CHAPTER =
   /(^|\/|\d[._-])(solutions?|answers?|정답|풀이)(\/|\.\w+$)|(^|\/)readme[._-][\w-]+\.\w+$/i;
 /** Pages that give one of these different values cannot share a run. */
 const CLUSTER_KEYS = ['cluster', 'kubeVersion', 'etcdVersion'];
@@ -20,7 +20,8 @@ const CLUSTER_KEYS = ['cluster', 'kubeVersion', 'etcdVersion'];
  */
 export function findCourses(pages: readonly Draft[], root: string): Draft[][] {
   const candidates = pages.filter(
-    ({ path, settings }) => settings.course !== false && !NO_CHAPTER.test(path.slice(root.length)),
+    ({ path, settings }) =>
+      settings.course !== false && !NOT_A_CHAPTER.test(path.slice(root.length)),
   );
   const findIndex = (folder: string) =>
     pages.find(({ path }) => getFolder(path) === folder && isFolderIndex(path));
@@ -34,6 +35,8 @@ export function findCourses(pages: readonly Draft[], root: string): Draft[][] {
   // Several series, such as a course and its translation, are a course each.
   if (series.length > 1 && index?.settings.course !== true)
     return series.map(([folder, group]) => [...withIndex(folder, group)]).filter(canShareCluster);
+  // One course: the index and the numbered pages, and what they link to. `course: true` in the
+  // index's front matter adds all other pages.
   const numbered = series.flatMap(([folder, group]) => withIndex(folder, group));
   const start = index ? [index, ...numbered] : numbered;
   const linked = followLinks(start.length > 0 ? start : findFirstPage(candidates), candidates);
@@ -78,11 +81,15 @@ function findFirstPage(pages: readonly Draft[]): Draft[] {
   return first ? [first] : [];
 }
 
+/** Whether a line of the page starts like `Previous: [title](…)`. */
 function hasBackwardLink({ parts }: Draft): boolean {
   return parts.some(({ text }) => /^\W*(previous|prev|back|이전)[^\n[]{0,40}[[\]]/im.test(text));
 }
 
-/** The pages of a documentation site link to each other's URLs, and still each stands alone. */
+/**
+ * A documentation site's pages stand alone although they link to each other, so on such a page only a
+ * link to a `.md` file counts.
+ */
 function listLinkedPages(page: Draft, pages: readonly Draft[]): Draft[] {
   const paths = pages.map(({ path }) => path);
   const linkedPaths = (page.links ?? [])

@@ -13,12 +13,14 @@ export const EMPTY_MACHINE = 'empty-machine';
 /** etcd's own tutorials pass these variables to `--endpoints`, and set them on another page. */
 const ETCD_VARIABLES = 'ENDPOINTS=127.0.0.1:2379 ENDPOINT=127.0.0.1:2379';
 
+/** By the name that a guide's front matter gives as `cluster`. */
 export const DERIVED_CLUSTERS: ReadonlyMap<string, DerivedCluster> = new Map([
   [
     'one-node',
     {
       base: 'two-nodes',
       preparation: {
+        // Once the node has registered, it may run ordinary pods too.
         at: '12s',
         command: 'kubectl taint nodes --all node-role.kubernetes.io/control-plane-',
       },

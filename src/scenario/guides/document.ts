@@ -20,8 +20,8 @@ type Fields = Readonly<Record<string, unknown>>;
 /** The documents of the shipped starting clusters, by id. */
 export type Clusters = Readonly<Record<string, object>>;
 
-/** The engine with which guides began. */
-const ENGINE = 16;
+/** The version of the simulation that introduced guides. Every guide's document names it. */
+const FIRST_GUIDE_ENGINE = 16;
 /** When the nodes are ready, and the first part's setup starts. */
 const READY_SECONDS = 15;
 /** The time that the setup gets before the student begins, in addition to its sleeps. */
@@ -30,11 +30,13 @@ const MAX_SLEEP_SECONDS = 240;
 const MAX_START_SECONDS = 1_800;
 /** How long the document runs after the student's start, if there are no commands. */
 const RUN_SECONDS = 60;
+const MICROS_PER_SECOND = 1e6;
 const MAX_TITLE_CHARS = 300;
 const MAX_SUMMARY_CHARS = 2_000;
-/** What a link may unpack to, less room for a student's work. */
+/** A shared link holds at most 5 MB, of which the rest is left for a student's work. */
 export const MAX_DOCUMENT_CHARS = 4_000_000;
 
+/** The keys of the front matter that are copied to the top of the document. */
 const SCENARIO_KEYS = ['kubeVersion', 'etcdVersion', 'featureGates', 'seed', 'objects'];
 /** Other programs use these keys too, so they count only in a guide that lists its `lessons`. */
 const METADATA_KEYS = ['topic', 'level', 'minutes'];
@@ -58,7 +60,7 @@ export function buildDocument(
   const document = {
     apiVersion: API_VERSION,
     kind: 'Scenario',
-    engine: ENGINE,
+    engine: FIRST_GUIDE_ENGINE,
     metadata: {
       name: id,
       title: toTitle(draft.title, korean?.title),
@@ -181,9 +183,10 @@ function withMemory(cluster: Fields, memory: string | undefined): Fields {
   };
 }
 
+/** When the student's work begins: at the front matter's `start`, or after the first part's setup. */
 function getStartSeconds({ settings, parts, locate }: Draft): number {
   if (settings.start !== undefined) {
-    const seconds = Math.ceil(Number(parseDuration(toText(settings.start))) / 1e6);
+    const seconds = Math.ceil(Number(parseDuration(toText(settings.start))) / MICROS_PER_SECOND);
     if (seconds > READY_SECONDS && seconds <= MAX_START_SECONDS) return seconds;
     throw new GuideError(locate('start'), 'start is not valid', 'write a time from 16s to 30m');
   }
@@ -226,7 +229,7 @@ function listChmodLines({ path, text, node, mode: writtenMode }: MachineFile): s
   return [node === undefined ? line : `ssh ${node} ${quoteForShell(line)}`];
 }
 
-/** Leads a mistake in the document back to the part, check or setting that it was made from. */
+/** Traces a mistake in the document back to the part, check or setting that it was made from. */
 function toGuideError({ path, message, fix }: Finding, draft: Draft): GuideError {
   const [section, key, index] = path;
   const sources: Readonly<Record<string, readonly (Source | undefined)[]>> = {

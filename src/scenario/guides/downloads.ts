@@ -1,4 +1,7 @@
-/** Decides which URLs the simulated machines get one of the guide's files for. */
+/**
+ * The simulated machines have no internet. This lists the URLs that a guide's commands can download
+ * all the same, each with the text of one of the guide's own files.
+ */
 
 import { isJsonObject } from '../../sim/kernel/json';
 import type { Source } from '../labs/types';
@@ -85,7 +88,8 @@ function findExampleUrls(part: DraftPart): { url: string; name: string; source: 
   );
   return [part, ...scripts].flatMap(({ text, source = part.source }, position) =>
     text.split('\n').flatMap((row, i) => {
-      const fileLine = position === 0 ? part.fileLines?.[i] : undefined;
+      const isPartText = position === 0;
+      const fileLine = isPartText ? part.fileLines?.[i] : undefined;
       const place = { file: source.file, line: fileLine ?? source.line + i };
       return [...row.matchAll(EXAMPLE_URL)].map(([url, name = '']) => ({
         url,
@@ -109,6 +113,7 @@ function listRepositoryUrls(draft: Draft, folder: Folder): Download[] {
       const [match, otherMatch] = paths.filter(
         (path) => endsWithPath(path, urlPath) || endsWithPath(urlPath, path),
       );
+      // If several files fit, none is served.
       const text =
         match !== undefined && otherMatch === undefined ? folder.readIfText(match) : null;
       return text === null ? [] : [[url, text]];

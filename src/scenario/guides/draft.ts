@@ -1,4 +1,7 @@
-/** A guide between its files and its document. */
+/**
+ * A draft is a guide that has been read from Markdown or Killercoda's files, and is not yet a scenario
+ * document. A part is one section of it, which the page shows at a time.
+ */
 
 import type { ActionName } from '../../actions/registry';
 import type { Script, Source } from '../labs/types';
@@ -17,7 +20,9 @@ export interface DraftPart {
   readonly fileLines?: readonly number[];
   readonly solutions: readonly string[];
   readonly checks: readonly (Script & { readonly label: string })[];
+  /** Runs hidden, when the part is first opened. */
   readonly setup?: Script;
+  /** Runs in the student's terminal at that time. */
   readonly foreground?: Script;
   /** The texts of its `file=` blocks, by absolute path. */
   readonly files: Readonly<Record<string, string>>;
@@ -36,9 +41,9 @@ export interface MachineFile {
 }
 
 export interface Draft {
-  /** Of each machine, if it is not the cluster's own. */
+  /** The memory of each machine, if it differs from the starting cluster's. */
   readonly memory?: string;
-  /** The storage driver, if it is not the cluster's own. */
+  /** The storage driver, if it differs from the starting cluster's. */
   readonly storage?: string;
   /** The Markdown file or `index.json`. */
   readonly path: string;

@@ -11,12 +11,13 @@ const RESULT = /^(SUCCESS|FAILURE)$/;
  * typed rows as a here-document. Any other command is returned as it is.
  */
 export function takeTxnSession(command: string, rows: string[]): string {
+  // A command with `<` already has its input.
   if (!INTERACTIVE_TXN.test(command) || command.includes('<')) return command;
   const texts = rows.map((row) => row.trim());
   const promptRows = PROMPTS.map((prompt) => texts.findIndex((text) => prompt.test(text)));
-  const [firstPrompt = -1, , lastPrompt = -1] = promptRows;
-  const startsAtOnce = texts.slice(0, firstPrompt).every((text) => !isTyped(text));
-  if (promptRows.includes(-1) || !startsAtOnce) return command;
+  const [firstPrompt = -1, _successPrompt, lastPrompt = -1] = promptRows;
+  const followsCommandDirectly = texts.slice(0, firstPrompt).every((text) => !isTyped(text));
+  if (promptRows.includes(-1) || !followsCommandDirectly) return command;
   const afterSession = texts.findIndex(
     (text, i) => i > lastPrompt && (text === '' || RESULT.test(text)),
   );

@@ -11,11 +11,11 @@ type FileSource = Pick<CollectedFile, 'path' | 'size' | 'read'>;
 
 interface Collection {
   readonly files: readonly GuideFile[];
-  /** If there is one, there are no files. */
+  /** If there is a problem, `files` is empty. */
   readonly problems: readonly GuideProblem[];
 }
 
-const TOO_MUCH = [
+const TOO_MUCH_MESSAGE_AND_FIX = [
   `there are more than ${FILE_LIMITS.count} files or ${FILE_LIMITS.totalMegabytes} MB`,
   'open only the folder with the guides',
 ] as const;
@@ -25,7 +25,7 @@ export async function collectGuideFiles(sources: readonly FileSource[]): Promise
     const entries = (await unpackArchives(sources)).flatMap(keepUserFile);
     const totalBytes = entries.filter(isSmall).reduce((sum, { size }) => sum + size, 0);
     if (entries.length > FILE_LIMITS.count || totalBytes > FILE_LIMITS.totalMegabytes * MEGABYTE)
-      throw new GuideError({ file: sources[0]?.path ?? '', line: 1 }, ...TOO_MUCH);
+      throw new GuideError({ file: sources[0]?.path ?? '', line: 1 }, ...TOO_MUCH_MESSAGE_AND_FIX);
     const files: GuideFile[] = [];
     for (const entry of entries) {
       const bytes = isSmall(entry) ? await readOrRefuse(entry, () => entry.read()) : null;
@@ -49,7 +49,7 @@ async function unpackArchives(sources: readonly FileSource[]): Promise<readonly 
   for (const source of sources) {
     if (!isArchive(source)) entries.push(source);
     else if (source.size > FILE_LIMITS.totalMegabytes * MEGABYTE)
-      throw new GuideError({ file: source.path, line: 1 }, ...TOO_MUCH);
+      throw new GuideError({ file: source.path, line: 1 }, ...TOO_MUCH_MESSAGE_AND_FIX);
     else
       await readOrRefuse(source, async () =>
         entries.push(...(await listArchive(await source.read()))),
@@ -77,7 +77,7 @@ async function readOrRefuse<T>({ path }: FileSource, read: () => Promise<T>): Pr
     return await read();
   } catch (error) {
     const source = { file: path, line: 1 };
-    if (error instanceof ZipLimitError) throw new GuideError(source, ...TOO_MUCH);
+    if (error instanceof ZipLimitError) throw new GuideError(source, ...TOO_MUCH_MESSAGE_AND_FIX);
     throw new GuideError(
       source,
       'the file cannot be read',

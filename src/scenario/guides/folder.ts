@@ -1,4 +1,7 @@
-/** The opened folder, as the readers of one guide see it. */
+/**
+ * Gives access to the files that the user has opened, and collects the warnings and pictures of the
+ * one guide that is being read from them.
+ */
 
 import { decodeText, formatEncodingGuess } from '../../sim/text/decode';
 import type { Picture, Source } from '../labs/types';

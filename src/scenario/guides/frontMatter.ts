@@ -18,6 +18,7 @@ export function splitFrontMatter(file: string, text: string): SplitFile {
   const lines = text.split('\n');
   const start = lines.findIndex((line) => line.trim() !== '');
   const end = lines.findIndex((line, i) => i > start && /^(---|\.\.\.)\s*$/.test(line));
+  // The opening `---` is blanked, so that the YAML's lines keep their numbers in the file.
   const yamlLines = lines.slice(0, Math.max(0, end)).fill('', start, start + 1);
   const locate = (key: string) => ({
     file,

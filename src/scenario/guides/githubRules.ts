@@ -28,6 +28,7 @@ export function getFootnotes(env: Env): Footnotes {
 /** Runs between the parsing of blocks and that of their text, and takes the marks out of the text. */
 export function readMarks({ tokens }: StateCore): void {
   for (const [i, token] of tokens.entries()) {
+    // markdown-it's tokens are flat: a container's opening, a paragraph's opening, and its text.
     const paragraphText = tokens[i + 1]?.type === 'paragraph_open' ? tokens[i + 2] : undefined;
     if (token.type === 'heading_open') readHeadingId(token, tokens[i + 1]);
     if (token.type === 'list_item_open' && paragraphText) readTask(paragraphText);
@@ -66,7 +67,10 @@ function readAlert(tokens: readonly Token[], start: number, text: Token): void {
 const getRow = (state: StateBlock, line: number): string =>
   state.getLines(line, line + 1, state.blkIndent, false).trim();
 
-/** A widget's tag on a line of its own is a block, so it ends the paragraph or list before it. */
+/**
+ * A widget's tag on a line of its own is a block, so it ends the paragraph or list before it.
+ * As in all of markdown-it's rules, `isSilent` asks only whether the rule would match.
+ */
 export function readWidgetLine(
   state: StateBlock,
   line: number,

@@ -19,11 +19,12 @@ const NO_LANGUAGE = /^(|plain|plaintext|cmd|powershell)$/;
 /** `$`, `%`, `root@host:~#`, `[me@host ~]$`, `controlplane $`, `/ #` and `PS C:\>`. */
 const PROMPT =
   /^\s*(?:[$%❯➜]|\[[\w.-]+@[^\]]{1,80}\][$#]|[\w.-]+[@:][\w.:~/-]{1,80} ?[$#%]|(?:controlplane|master|node\d*|~|\/[\w/]*) ?#|(?!echo |grep )[\w.~/-]{1,40} ?\$|PS [A-Z]:[^>]{0,80}>)(?:\s+|$)/;
+/** A longer block is not split into commands. */
 const MAX_ROWS = 1_000;
 /** These are prompts only before a program, because they also start comments and quotations. */
 const ROOT_PROMPT = /^\s*[#>]\s+/;
 
-/** It includes programs that are not simulated, so that the report names them. */
+/** Words that begin a command. Some are not simulated, and are here so that the report names them. */
 const PROGRAMS =
   `k kubectl kubeadm kubelet etcd etcdctl etcdutl crictl ctr systemctl journalctl ssh scp
   sudo exit export unset alias source cd ls pwd cat echo printf cp mv rm mkdir touch chmod chown ln
@@ -51,6 +52,7 @@ const SYNOPSIS =
 /** An escaped character, or a string in either kind of quotes. */
 const QUOTED = /\\.|'[^']*'|"(?:\\.|[^"\\])*"/gs;
 
+/** Whether the author has marked the code as something to run, as with `{{exec}}`. */
 export const isMarked = ({ words }: Snippet): boolean =>
   words.some((word) => /^(exec|execute|run)$/.test(word));
 
@@ -90,6 +92,7 @@ export function toScript(snippet: Snippet): string {
     .join('\n');
 }
 
+/** True for a known program, an assignment such as `A=1` or `a=$(…)`, and `./script.sh`. */
 function startsWithProgram(row: string): boolean {
   const [word = ''] = row.trim().split(/\s/, 1);
   return (
@@ -139,6 +142,8 @@ function splitCommands({ text, line }: Snippet, kind: 'marked' | 'shell' | 'unkn
   // Without a language, the `command:` rows of a manifest must not make it a script.
   const needsPrompts = hasRootPrompts || (kind === 'unknown' && !startsWithProgram(opening));
   const guideLines: GuideLine[] = [];
+  // `commands`: each row is one. `output`: rows are skipped until a program starts one.
+  // `prompts`: only rows with a prompt are commands.
   let mode: 'commands' | 'output' | 'prompts' = needsPrompts ? 'prompts' : 'commands';
   let followsCommand = false;
   for (let row = rows.shift(); row !== undefined; row = rows.shift()) {
@@ -196,7 +201,8 @@ function removeContinuationPrompts(first: string, rows: string[]): void {
   const isRedirection =
     first.endsWith('\\') && !/^> {2}|^> -/.test(rows[0] ?? '') && !rows[1]?.startsWith('>');
   if (isRedirection) return;
-  for (let i = 0; /^>( |$)/.test(rows[i] ?? ''); i += 1) rows[i] = rows[i]?.slice(2) ?? '';
+  for (let i = 0; /^>( |$)/.test(rows[i] ?? ''); i += 1)
+    rows[i] = rows[i]?.slice('> '.length) ?? '';
 }
 
 /** Reads a block of actions: one line of a lab, or a list of them. */

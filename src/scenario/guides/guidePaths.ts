@@ -8,6 +8,7 @@ import { parseJson } from './killercoda';
 import { getBaseName, getFolder, isFolderIndex, joinInside, KOREAN_SUFFIX } from './paths';
 import { type Guide, GuideError, MARKDOWN_PATH } from './types';
 
+/** Markdown that any repository has, and that is no guide. */
 const PROJECT_FILE =
   /(^|\/)(license|copyright|changelog|contributing|code.of.conduct|security\.md$)[^/]*$/i;
 /** Tells Killercoda's `index.json` from another program's. An empty one is reported as broken. */
@@ -15,6 +16,10 @@ const KILLERCODA_INDEX = /"(details|backend)"|^\s*$/;
 const MAX_SLUG_CHARS = 45;
 /** Numbers are padded to this width, so that they sort as text. */
 const SORT_DIGITS = 9;
+/** Begins a name's sort key, and so orders these three kinds of name. */
+const SORT_PREFIX = { index: 'a', listed: 'b', other: 'c' };
+/** The length of the hash that makes an id unique. */
+const ID_HASH_CHARS = 6;
 
 /** The Markdown files of a Killercoda scenario are its steps, and a translation is no second guide. */
 export function listGuidePaths(files: Files): string[] {
@@ -61,9 +66,13 @@ function sortPaths(paths: readonly string[], folder: Folder): string[] {
   const padNumbers = (text: string) =>
     text.replace(/\d+/g, (digits) => digits.padStart(SORT_DIGITS, '0'));
   const toSortKey = (name: string, depth: number, names: readonly string[]) => {
-    if (isFolderIndex(name)) return 'a';
+    if (isFolderIndex(name)) return SORT_PREFIX.index;
     const rank = ranks.get(names.slice(0, depth + 1).join('/'));
-    return padNumbers(rank === undefined ? `c${name.toLowerCase()}` : `b${rank}`);
+    return padNumbers(
+      rank === undefined
+        ? `${SORT_PREFIX.other}${name.toLowerCase()}`
+        : `${SORT_PREFIX.listed}${rank}`,
+    );
   };
   return paths
     .map((path) => ({ path, key: path.split('/').map(toSortKey).join('\0') }))
@@ -97,5 +106,5 @@ export function createGuideId(path: string, root: string, earlier: readonly Guid
   const id = /^[a-z]/.test(slug) ? slug : `guide-${slug}`.replace(/-$/, '');
   const hasLostLetters = /[^\0-\x7f]/.test(name);
   const isTaken = earlier.some((guide) => guide.id === id);
-  return hasLostLetters || isTaken ? `${id}-${sha256Hex(idPath).slice(0, 6)}` : id;
+  return hasLostLetters || isTaken ? `${id}-${sha256Hex(idPath).slice(0, ID_HASH_CHARS)}` : id;
 }

@@ -1,4 +1,7 @@
-/** A patient student at a guide's terminal, who types, waits, and tries again if it was too early. */
+/**
+ * Simulates a patient student at a guide's terminal, for the guide's report: types each command, waits
+ * for it, and tries again if the cluster was not ready.
+ */
 
 import type { Action } from '../../actions/registry';
 import { SECOND } from '../../sim/kernel/time';
@@ -15,6 +18,7 @@ export const PAUSE_MICROS = 5 * SECOND;
 export const MAX_COMMAND_MICROS = 330 * SECOND;
 /** A command or check that fails is tried again after these waits. */
 export const RETRY_MICROS = [15 * SECOND, 60 * SECOND];
+/** For a line that is typed into a container's shell, which is called a session here. */
 const MAX_SESSION_COMMAND_MICROS = 60 * SECOND;
 /** Long enough for an autoscaler to react, and too short to reach the console's limit on output. */
 const ENDLESS_LOOP_MICROS = 60 * SECOND;
@@ -153,6 +157,7 @@ export class GuideStudent {
     const { state, actions } = this.checkpoint;
     if (actions.length >= MAX_ACTIONS)
       throw new Error(`a student's work holds at most ${MAX_ACTIONS} actions; split the guide`);
+    // The next whole millisecond.
     const at = (Math.floor(state.at / MILLISECOND) + 1) * MILLISECOND;
     this.checkpoint = { state, actions: [...actions, { at, action }] };
     await this.wait(at - state.at);

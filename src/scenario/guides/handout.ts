@@ -1,4 +1,7 @@
-/** Reads one Markdown file: its front matter, its parts, and the files beside it. */
+/**
+ * Reads a guide that is one Markdown file, a handout: its front matter, its parts, and the files
+ * beside it.
+ */
 
 import type { Draft, DraftPart } from './draft';
 import type { Folder } from './folder';
@@ -61,7 +64,7 @@ function getWrittenTitle({ title }: Settings): string {
   return typeof title === 'object' ? '' : String(title ?? '');
 }
 
-/** The first heading is the title if no other is as high. */
+/** The first heading is the title if all others are of a deeper level. */
 function findTitleHeading(
   [first, ...rest]: readonly Heading[],
   mustBeLevel1: boolean,
@@ -70,7 +73,7 @@ function findTitleHeading(
   return rest.every(({ level }) => level > first.level) ? first : undefined;
 }
 
-/** The highest headings start parts. */
+/** The headings of the top level each start a part. */
 function choosePartHeadings(headings: readonly Heading[]): Heading[] {
   const [highest = 0, secondHighest] = headings.map(({ level }) => level).sort();
   // A level that occurs once would put nearly everything into one part, so the next counts too.

@@ -11,7 +11,7 @@ const MAX_UNNAMED = { files: 100, chars: 100_000 };
 
 interface Options {
   readonly onlyNamed?: boolean;
-  /** The site's hundreds of samples then stay out, unless a command has the whole path of one. */
+  /** For a documentation page, the site's samples stay out, unless a command has the whole path of one. */
   readonly isHugoPage?: boolean;
 }
 
@@ -40,6 +40,7 @@ export function listHomeFiles(
 
 /** A documentation page may link to a sample, tell the reader to download it, and then apply the copy. */
 export function listDownloadedSamples(page: string, text: string, folder: Folder): MachineFile[] {
+  // The file names that follow `-f`.
   const appliedNames = new Set(text.match(/(?<=\s-f (?:\.\/)?)[\w.-]+/g));
   const samples = listSampleNames(text).filter(
     (name) => appliedNames.has(getBaseName(name)) && !name.includes('..'),

@@ -1,4 +1,7 @@
-/** Renders a part's Markdown as HTML, in which code and directives are placeholders. It is not safe yet. */
+/**
+ * Renders a part's Markdown as HTML, in which code and `<!-- orrery: … -->` directives are empty
+ * placeholder elements. The HTML is not sanitized; `markdown.ts` does that.
+ */
 
 import type { Env, Token } from 'markdown-it';
 import { FOOTNOTE_TOKEN, type Footnotes, getFootnotes, WIDGET_TOKEN } from './githubRules';

@@ -13,9 +13,11 @@ export function joinChapters(chapters: readonly Draft[], root: string, folder: F
   const [first] = chapters;
   if (first === undefined) throw new Error('a course needs a chapter');
   const hasIntroduction = isFolderIndex(first.path) && chapters.every(isBelow(first));
-  const findOwner = (key: string) => chapters.find(({ settings }) => key in settings) ?? first;
-  const runSettings = RUN_KEYS.map((key) => [key, findOwner(key).settings[key]]);
+  const findChapterWith = (key: string) =>
+    chapters.find(({ settings }) => key in settings) ?? first;
+  const runSettings = RUN_KEYS.map((key) => [key, findChapterWith(key).settings[key]]);
   const objects = chapters.flatMap(({ settings }) => settings.objects ?? []);
+  // The first page's summary describes the course only if that page is its introduction.
   const { summary, description, ...firstSettings } = first.settings;
   return {
     path: first.path,
@@ -26,7 +28,7 @@ export function joinChapters(chapters: readonly Draft[], root: string, folder: F
       ...Object.fromEntries(runSettings.filter(([, value]) => value !== undefined)),
       ...(objects.length > 0 && { objects }),
     },
-    locate: (key) => findOwner(key).locate(key),
+    locate: (key) => findChapterWith(key).locate(key),
     parts: chapters.flatMap(({ title, parts }) =>
       parts.map((part, i) => (i === 0 ? { ...part, chapter: title } : part)),
     ),
@@ -58,9 +60,9 @@ function listCourseFiles(chapters: readonly Draft[], root: string, folder: Folde
   for (const chapter of chapters) {
     const base = getFolder(chapter.path);
     const text = getText(chapter);
-    for (const file of base === root
-      ? []
-      : listHomeFiles(base, text, folder, { onlyNamed: true })) {
+    // The files beside a chapter at the top are in the copy already.
+    const namedFiles = base === root ? [] : listHomeFiles(base, text, folder, { onlyNamed: true });
+    for (const file of namedFiles) {
       const name = file.path.slice(`${HOME}/`.length);
       const pathFromRoot = base.slice(root.length) + name;
       const existing = files.get(file.path);

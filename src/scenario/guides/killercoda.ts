@@ -12,6 +12,9 @@ import { getBaseName, getFolder, joinInside } from './paths';
 import { readPart } from './readPart';
 import { GuideError } from './types';
 
+const MAX_WILDCARDS = 5;
+const MAX_ASSET_PATTERN_CHARS = 200;
+
 const optionalText = v.nullish(v.string());
 /** `courseData` and `code` are Katacoda's names for `background` and `foreground`. */
 const stepSchema = v.object({
@@ -24,7 +27,7 @@ const stepSchema = v.object({
   code: optionalText,
 });
 const assetSchema = v.object({
-  file: v.pipe(v.string(), v.maxLength(200)),
+  file: v.pipe(v.string(), v.maxLength(MAX_ASSET_PATTERN_CHARS)),
   target: optionalText,
   chmod: v.nullish(v.union([v.string(), v.number()])),
 });
@@ -94,6 +97,7 @@ export function readKillercoda(path: string, folder: Folder): Draft {
     memory: /4GB/.test(image) ? '4Gi' : '2246Mi',
     storage: 'local-path',
     locate,
+    // A scenario without steps still gets one empty part.
     parts: (steps.length > 0 ? steps : [{}]).map((step) => readStep(step, title, context)),
     files: listAssets(details.assets, context),
   };
@@ -169,7 +173,10 @@ function readStep(
   };
 }
 
-/** The script's aliases and folder stay in the terminal, unless it would end or change the shell. */
+/**
+ * The line that runs a foreground script. With `eval`, its aliases and working directory stay in the
+ * student's shell. A script with `exit` or `set -…` would end or change that shell, so it gets its own.
+ */
 function toTypedLine(script: string): string {
   const needsOwnShell = /(^|[;&|{]|then|else)\s*(exit\b|set +-)/m.test(script);
   return `${needsOwnShell ? 'bash -c' : 'eval'} ${quoteForShell(script.trim())}`;
@@ -185,7 +192,8 @@ function listAssets(assets: Index['details']['assets'], context: Context): Machi
       if (!pattern)
         throw new GuideError(locate(file), `${file} is outside the folder assets`, 'move it there');
       // Matching takes exponential time in the number of wildcards.
-      if (pattern.split(/\*+/).length > 6)
+      const wildcardCount = pattern.split(/\*+/).length - 1;
+      if (wildcardCount > MAX_WILDCARDS)
         throw new GuideError(locate(file), `${file} has too many wildcards`, 'use at most five');
       const isGlob = /[*?[{]/.test(pattern);
       const isMatch = picomatch(pattern === '*' ? '**' : pattern, { noextglob: true });
@@ -217,7 +225,8 @@ function listAssets(assets: Index['details']['assets'], context: Context): Machi
             'write an absolute path',
           );
         return {
-          ...{ path: `/${path}`, text },
+          path: `/${path}`,
+          text,
           ...(chmod != null && { mode: String(chmod) }),
           ...(/^(host02|node01)$/.test(host) && { node: 'node01' }),
         };

@@ -13,6 +13,7 @@ export interface LinkTarget {
   readonly element?: { readonly anchor: string; readonly occurrence: number };
 }
 
+/** A target with the name that a link's fragment gives it. */
 interface Place extends LinkTarget {
   readonly name: string;
 }

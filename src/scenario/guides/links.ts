@@ -1,4 +1,4 @@
-/** How an address in a guide names one of its pages or headings. Nothing here leaves the guide. */
+/** Resolves the links in a guide that lead to its own pages and headings. */
 
 import { decodeAddress, KOREAN_SUFFIX, resolveReference } from './paths';
 

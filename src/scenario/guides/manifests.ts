@@ -1,4 +1,7 @@
-/** Handouts show a manifest or a patch, and then use a file. This gives such a block a line that saves it. */
+/**
+ * Guides often show a manifest or a patch, and then use a file of it that no command has written.
+ * This gives such a block a command that saves it under that name.
+ */
 
 import type { Snippet } from './tokens';
 import type { CodeBlock } from './types';

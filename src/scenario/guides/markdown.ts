@@ -12,7 +12,7 @@ import { getFileName, type Snippet } from './tokens';
 import type { CodeBlock, GuideElement, GuideNode } from './types';
 import { readWidget } from './widgets';
 
-/** White space between their children means nothing, and React refuses it in a table. */
+/** White space between the children of these tags means nothing, and React refuses it in a table. */
 const CONTAINER_TAG = /^(table|thead|tbody|tfoot|tr|ul|ol|dl)$/;
 const HEADING_TAG = /^h[1-6]$/;
 /** Elements that cannot be inside a paragraph. */
@@ -20,7 +20,7 @@ const BLOCK_TAG = /^(summary|li|d[dt]|t[rdh]|tbody|thead|div)$/;
 const WEB_ADDRESS = /^(https?:\/\/|mailto:)/i;
 const EMBEDDED_PICTURE = /^data:image\/(png|jpeg|gif|webp);base64,/;
 const MAX_DEPTH = 40;
-/** For a list's `start`, and a cell's spans. */
+/** The limit for a list's `start`, and for a cell's `colspan` and `rowspan`. */
 const MAX_ATTRIBUTE_NUMBER = 1_000;
 const MAX_SHOWN_ADDRESS_CHARS = 200;
 
@@ -69,7 +69,7 @@ export function readGuideText(markdown: string, context: Context = { file: '' })
       open.pop();
     },
   }).end(html);
-  return buildQuestions(tidy(root));
+  return buildQuestions(tidyElements(root));
 }
 
 function toCodeBlock(snippet: Snippet, hasMarks: boolean): CodeBlock {
@@ -156,10 +156,10 @@ function isBlock(node: GuideNode): boolean {
  * Gives each heading its anchor, and removes the paragraphs that HTML inside Markdown leaves: empty
  * ones, and those that wrap a `<summary>` or a block.
  */
-function tidy(nodes: readonly GuideNode[]): GuideNode[] {
+function tidyElements(nodes: readonly GuideNode[]): GuideNode[] {
   return nodes.flatMap((node) => {
     if (typeof node === 'string' || node.kind !== 'element') return node;
-    const children = tidy(node.children);
+    const children = tidyElements(node.children);
     if (HEADING_TAG.test(node.tag))
       return { ...node, children, anchor: node.anchor ?? toAnchor(toLineOfText(children)) };
     if (node.tag === 'p' && children.every(isBlank)) return [];

@@ -8,16 +8,18 @@ import type { Folder } from './folder';
 import { listGuideLines } from './guideLines';
 import type { Block } from './outline';
 
-/** These marks hide a block, so a misspelled one shows it to students. */
+/** These words after a fence's language hide the block, so a misspelled one shows it to students. */
 const HIDING_MARKS = ['check', 'setup', 'solution'];
+const MAX_TYPO_DISTANCE = 1;
 /** A row that is surely a command, and not output. */
 const KUBECTL_ROW =
   /^kubectl (-|(get|describe|create|apply|delete|run|scale|edit|patch|label|logs|exec|rollout) )/;
+/** A command that a check usually runs for its exit code. */
 const TEST_COMMAND = /^(test|\[|grep|diff|(k|kubectl)( .*)? (get|wait|can-i|status))( |$)/;
 /** A script that reads exit codes itself, or stops at an error, loses no test's result. */
 const READS_STATUS = /\$\?|PIPESTATUS|^\s*(set\s.*(-[a-z]*e|errexit)|trap\s)/m;
 
-/** A block that ends with the text has no line after its last row. */
+/** An unclosed block runs to the end of the text, so it has no line after its last row of code. */
 export function hasClosingFence({ text, line, to }: Block): boolean {
   return to > line + text.split('\n').length;
 }
@@ -38,17 +40,18 @@ export function warnOfBlock(
     if (holdsHeading || rows.some(opensAnother))
       folder.warn(locate(block.from), 'the block is not closed', `end it with ${fence}`);
   }
-  const guideLines = listGuideLines(block, false);
+  const hasMarks = false;
+  const guideLines = listGuideLines(block, hasMarks);
   if (guideLines.length === 0) return;
   for (const word of block.words) {
-    const mark = findClosestMatch(word, HIDING_MARKS, 1);
+    const mark = findClosestMatch(word, HIDING_MARKS, MAX_TYPO_DISTANCE);
     if (mark !== null && mark !== word)
       folder.warn(locate(block.from), `"${word}" is ignored`, `did you mean "${mark}"?`);
   }
   const commands = guideLines
     .map((guideLine) => ('command' in guideLine ? guideLine.command : ''))
     .join('\n');
-  // The end of a row changes when it is joined with the next.
+  // Finds a kubectl row that is in no command. Its end is ignored, since a continued row loses it.
   const lostRow = rows.findIndex(
     (row) => KUBECTL_ROW.test(row) && !commands.includes(row.replace(/[\s\\]+$|\u00a0.*/, '')),
   );

@@ -10,7 +10,7 @@ export type CheckResult = Pick<GoalResult, 'status' | 'output' | 'unsimulated'>;
 /** What a word processor makes of a flag's hyphen and of quotes. */
 const TYPESET_CHARACTER = /(?<=\s)[–—](?=[a-z])|[“”‘’]/i;
 
-/** The last command of a line, whose exit code is the line's. */
+/** `kubectl diff` as the last command of a line, so that its exit code is the line's. */
 const KUBECTL_DIFF = /\b(k|kubectl) diff\b[^|;&]*$/;
 
 export function toCommandOutcome(command: RunningCommand | undefined): Outcome {

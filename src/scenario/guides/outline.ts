@@ -36,9 +36,9 @@ export interface Outline {
 }
 
 export const MAX_HEADINGS = 3_000;
-/** In the `<summary>` of a fold that holds a solution. */
+/** Marks a fold, which is a `<details>` element, as a solution if it is in the `<summary>`. */
 export const SOLUTION_WORD = /\b(solutions?|answers?)\b|^\W*show\W*$|정답|풀이|해답|답안|솔루션/i;
-/** A heading that says nothing else, apart from numbers and punctuation. */
+/** A heading that says only "Solution" or the like, apart from numbers and punctuation. */
 const SOLUTION_HEADING =
   /^[^\p{L}]*((sample |model )?(solutions?|answers?)|정답|풀이|해답|(모범 ?)?답안)[^\p{L}]*$/iu;
 
@@ -93,7 +93,7 @@ function toPlainText(inline: Token | undefined): string {
   return pieces.join('').trim();
 }
 
-/** The outermost alerts and tabs that are closed. */
+/** The lines of the outermost alerts and tabs that have their closing tag. */
 function listWidgetRanges(tokens: readonly Token[]): LineRange[] {
   const ranges: LineRange[] = [];
   const openLines: number[] = [];

@@ -1,6 +1,6 @@
 /** Paths among a guide's files. They are relative to the folder that was opened, and stay in it. */
 
-/** With a trailing slash, or ''. */
+/** The folder of a path, with a trailing slash, or '' for a file at the top. */
 export const getFolder = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
 
 export const getBaseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
@@ -14,6 +14,7 @@ export const isFolderIndex = (path: string): boolean =>
 
 /** Returns null if the path is absolute, or leaves the opened folder. */
 export function joinInside(folder: string, path: string): string | null {
+  // A leading slash, a drive letter or a URL's scheme.
   if (/^([/\\]|[a-z][\w+.-]*:)/i.test(path)) return null;
   const names: string[] = [];
   for (const name of `${folder}/${path}`.normalize('NFC').split(/[/\\]/)) {

@@ -1,6 +1,7 @@
 /**
- * How far a student is in a part. It follows from the run's actions, so that typed commands, undo,
- * a reload and a link all agree with the buttons.
+ * How far a student is in a part of a guide: which blocks have run, and how much text may be shown. It
+ * follows from the run's actions, so that typed commands, undo, a reload and a link all agree with
+ * the buttons.
  */
 
 import type { Action } from '../../actions/registry';
@@ -36,6 +37,7 @@ export function findProgress(
   };
   for (const [i, node] of nodes.entries()) {
     if (typeof node === 'string') continue;
+    // The directive `after` hides what follows until the block before it has run.
     if (node.kind === 'directive' && latestRunnable && !ran.has(latestRunnable)) hideFrom(i);
     const isChoice = node.kind === 'question' && node.type === 'complete';
     if (isChoice) {

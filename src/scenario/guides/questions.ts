@@ -15,8 +15,9 @@ import { chooseDefaultTab } from './widgets';
 /** Where an option's code goes in a command to complete. */
 export const BLANK = /_{4,}/g;
 const DIRECTIVES = ['predict', 'complete', 'after', 'prints'];
-/** One digit key chooses an option, and a phone shows them all. */
+/** Few enough that each has a digit key, and that a phone shows them all. */
 const MAX_OPTIONS = 6;
+/** The bold word that starts the reason of the right option. */
 const RIGHT_MARK = /^(right|correct|정답)[.!:]?$/i;
 
 /** Lines count from 1, at the start of the text that was parsed. */
@@ -144,7 +145,7 @@ function readQuestion(
   if (name === 'predict' && hasBlank(written))
     return fail('the block of a prediction has a blank', 'write "orrery: complete"');
 
-  // The fold with the answer is optional here, because homework has none.
+  // The `<details>` fold with the answer is optional here, because homework has none.
   const foldIndex = nodes.findIndex((node, i) => i > listIndex && !isSpace(node));
   const fold = nodes[foldIndex];
   const answerKey = hasTag('details')(fold) ? readAnswer(fold, labels.length) : null;

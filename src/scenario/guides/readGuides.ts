@@ -29,6 +29,7 @@ interface Drafts {
 
 export function readGuides(list: readonly GuideFile[], clusters: Clusters): Course {
   const files: Files = new Map(list.map(({ path, bytes }) => [path, bytes]));
+  // `root` is the one folder that holds all files, if there is one.
   const [top = ''] = list[0]?.path.split('/') ?? [];
   const root = list.every(({ path }) => path.startsWith(`${top}/`)) ? `${top}/` : '';
   const title = root.slice(0, -1);
@@ -64,8 +65,9 @@ export function readGuides(list: readonly GuideFile[], clusters: Clusters): Cour
   for (const chapters of chapterLists) {
     const chapterPaths = chapters.map(({ path }) => path);
     const [firstPath = ''] = chapterPaths;
-    const namesake = chapterLists.length > 1 ? getFolder(firstPath) : root;
-    const id = createGuideId(`${namesake.slice(0, -1)} course.md`, '', [...pages, ...courses]);
+    const courseFolder = chapterLists.length > 1 ? getFolder(firstPath) : root;
+    // The id is that of an imagined file `FOLDER course.md`.
+    const id = createGuideId(`${courseFolder.slice(0, -1)} course.md`, '', [...pages, ...courses]);
     const folder = new Folder(files);
     try {
       courses.push(buildGuide(id, readChapters(chapterPaths, root, folder), folder, clusters));

@@ -63,7 +63,7 @@ export function readPart(
         .trim(),
     )
     .filter((solution) => solution !== '')
-    // A solution that holds another must be cut out of homework first.
+    // Homework removes these texts in order, so one that contains another must come first.
     .sort((a, b) => b.length - a.length);
   return {
     title,
@@ -106,7 +106,8 @@ function readScript(
   const holdsHeading = !hasClosingFence(block) && /^##+ /m.test(text);
   if (holdsFence || holdsHeading)
     throw new GuideError(locate(block.from), 'the block is not closed', 'end it with ```');
-  if (!/^\s*[^\s#]/m.test(text))
+  const hasCommand = /^\s*[^\s#]/m.test(text);
+  if (!hasCommand)
     throw new GuideError(locate(block.from), `the ${kind} has no command`, 'add one, or remove it');
   return { text, source: locate(block.line), label: getCheckLabel(block.text) };
 }
@@ -144,8 +145,9 @@ function listActionNames(block: Block, locate: Locate): ActionName[] {
   );
 }
 
-/** Throws at the first mistake in a part's questions. Returns its `questionKey`. */
+/** Throws at the first mistake in a part's questions. Returns a summary that translations must share. */
 function checkQuestions(text: string, locate: Locate): string {
+  // Every question starts with such a comment, so most parts need no second parsing.
   if (!/orrery\s*:/i.test(text)) return '';
   const { nodes, problems } = readGuideText(text);
   const questions = listQuestions(nodes);

@@ -73,7 +73,7 @@ class Rehearsal {
 
   async play(): Promise<ReportEntry[]> {
     try {
-      await this.skipThroughGuide();
+      await this.findGoalsMetUntouched();
       const texts = this.parts.map(({ text }) => parseGuideText(text.en));
       const blocksByPart = texts.map(listCodeBlocks);
       for (const [i, part] of this.parts.entries()) {
@@ -98,8 +98,8 @@ class Rehearsal {
     this.entries.push({ part: this.part, ...source, kind, text, ...outcome });
   }
 
-  /** Runs `work` on a branch, whose actions and entries are then dropped. */
-  private async tryOut<T>(work: () => Promise<T>): Promise<T> {
+  /** Runs `work`, and then takes back its actions and its entries in the report. */
+  private async runAndDiscard<T>(work: () => Promise<T>): Promise<T> {
     const { checkpoint } = this.student;
     const { brokenSetup } = this;
     const entryCount = this.entries.length;
@@ -111,13 +111,13 @@ class Rehearsal {
   }
 
   /** Finds the checks that hold for a student who only turns the pages, which runs the setups. */
-  private async skipThroughGuide(): Promise<void> {
+  private async findGoalsMetUntouched(): Promise<void> {
     if (this.lab.goals.length === 0) return;
     const readGoals = async (goals: readonly Goal[]) => {
       for (const goal of goals)
         if ((await this.runCheck(goal)).status === 'met') this.goalsMetUntouched.add(goal);
     };
-    await this.tryOut(async () => {
+    await this.runAndDiscard(async () => {
       for (const [i, part] of this.parts.entries()) {
         await this.openPart(part, i + 1);
         // A check also counts at the end of the work, unless a setup before it has not run.
@@ -233,7 +233,7 @@ class Rehearsal {
       return;
     }
     const problems =
-      type === 'complete' ? await this.tryOut(() => this.playMistakes(question, place)) : [];
+      type === 'complete' ? await this.runAndDiscard(() => this.playMistakes(question, place)) : [];
     const played = await this.playBlock(block, place);
     for (const [i, { prints }] of options.entries()) {
       const missing = findMissingText(prints, played);

@@ -8,13 +8,17 @@ import { BARE_CLUSTER, inferStartingCluster } from './startingCluster';
 
 /** The target's minor and patch, in `kubeadm upgrade apply v1.33.2` or `apt install kubeadm=1.33.2`. */
 const UPGRADE = /\bkubeadm(?: upgrade apply (?:-\S+ ){0,3}v?|='?)1\.(\d+)\.(\d+)/;
-/** etcd 3.6 has these two only in etcdutl. */
+/** `etcdctl snapshot restore` and `status`, which etcd 3.6 has only in etcdutl. */
 const OLD_ETCDCTL = /\betcdctl\b(?:[^\n`]|(?<=\\)\n){0,400}? snapshot (?:restore|status)\b/;
 
+/** URLs of release binaries. The groups are the version and, for Kubernetes, its minor. */
 const KUBERNETES_DOWNLOAD = /\/v(1\.(\d+)\.\d+)\/bin\/linux\/\S{1,20}\/kube-apiserver\b/;
 const ETCD_DOWNLOAD = /\/etcd-v(3\.[4-6])\.\S{1,20}-linux-/;
 
-/** Bare machines run what the guide downloads. Its list of URLs may be a file of its repository. */
+/**
+ * A guide that installs Kubernetes by hand runs the releases that it downloads. Their URLs may be in
+ * its text, or in a file of its repository.
+ */
 function findDownloadedReleases(draft: Draft, folder: Folder): Readonly<Record<string, string>> {
   if ((draft.settings.cluster ?? inferStartingCluster(draft)) !== BARE_CLUSTER) return {};
   const files = [

@@ -1,4 +1,7 @@
-/** Sums up a guide's report. Checks decide a grade and commands do not, so they count apart. */
+/**
+ * Counts the entries of a guide's report by kind and status. Checks decide a grade and commands do
+ * not, so they are counted apart.
+ */
 
 import type { ReportEntry, ReportSummary, StatusCounts } from './types';
 

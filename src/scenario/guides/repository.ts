@@ -27,16 +27,20 @@ function findRoot(folder: Folder): string {
   return paths.every((path) => path.startsWith(root)) ? root : '';
 }
 
-/** The folder may have been renamed, so its README's title and the files in use count too. */
+/**
+ * Whether a cloned repository is the folder that the user has opened. That may have been renamed, so
+ * its README's title counts too, and so do the files that the guide's `text` uses.
+ */
 function isOpenedFolder({ name }: Repository, text: string, folder: Folder): boolean {
   const root = findRoot(folder);
   // GitHub's archive of a branch unpacks to NAME-BRANCH.
   if (`${toSlug(root)}-`.startsWith(`${toSlug(name)}-`)) return true;
   const title = /^# (.+)/m.exec(folder.readIfText(`${root}README.md`) ?? '')?.[1] ?? '';
   if (toSlug(title) === toSlug(name)) return true;
-  const entered = text.indexOf(`cd ${name}`);
-  const isNamed = (path: string) => !MARKDOWN_PATH.test(path) && text.includes(` ${path}`, entered);
-  return entered >= 0 && folder.list(root).filter(isNamed).length >= MIN_NAMED_FILES;
+  const cdPosition = text.indexOf(`cd ${name}`);
+  const isNamed = (path: string) =>
+    !MARKDOWN_PATH.test(path) && text.includes(` ${path}`, cdPosition);
+  return cdPosition >= 0 && folder.list(root).filter(isNamed).length >= MIN_NAMED_FILES;
 }
 
 /** Markdown is left out, because it has the answers that homework hides. */

@@ -3,7 +3,7 @@
 import type { CodeBlock } from './types';
 
 const ERROR_ROW = /^(error|fatal|failed)\b|\b(error|is invalid|is forbidden):/i;
-/** Orrery's advice, a warning, and a client's log in JSON or in klog's format. */
+/** Rows that are not the error itself: Orrery's advice, a warning, and a client's JSON or klog log. */
 const SIDE_ROW = /^(Orrery: |Warning: |\{"level":|[EWI]\d{4} |command terminated with exit code)/;
 /** Fewer words, such as "not found", could belong to any error. */
 const MIN_MATCHING_WORDS = 4;

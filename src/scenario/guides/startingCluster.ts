@@ -14,7 +14,10 @@ interface ClusterRule {
 
 export const BARE_CLUSTER = 'bare-machines';
 
-/** `server` is an everyday word, so it counts only as a machine to log in to. */
+/**
+ * The machines of a guide that installs Kubernetes by hand. `server` is an everyday word, so it
+ * counts only as a machine to log in to.
+ */
 const BARE_MACHINE_NAMES = [
   /\bjumpbox\b/,
   /@server(?![\w-])|\bssh server(?![\w-])/,
@@ -23,10 +26,16 @@ const BARE_MACHINE_NAMES = [
 ];
 
 /** A ready-made cluster may have nodes called node-0 and node-1, so a third name is needed. */
-const usesBareMachines = (text: string): boolean =>
-  /\b(ssh|scp) /.test(text) && BARE_MACHINE_NAMES.filter((name) => name.test(text)).length >= 3;
+const MIN_MACHINE_NAMES = 3;
 
-/** A row that runs etcd or one of its tools, perhaps after a prompt, variables or `sudo`. */
+const usesBareMachines = (text: string): boolean =>
+  /\b(ssh|scp) /.test(text) &&
+  BARE_MACHINE_NAMES.filter((name) => name.test(text)).length >= MIN_MACHINE_NAMES;
+
+/**
+ * A row that runs etcd or one of its tools, perhaps after a prompt, variables or `sudo`.
+ * The group matches only for the server itself.
+ */
 const ETCD_COMMAND =
   /^[ \t]*(?:[$%] +)?(?:(?:sudo|[A-Z_]+=\S*) +){0,8}(?:\S{0,80}\/)?(?:(etcd)(?= +(?:-|[&>\\])| *$)|etcd[cu]tl )/m;
 const KUBERNETES_WORD =

@@ -32,11 +32,16 @@ export const DIRECTIVE = /^\s*<!--+\s*orrery\s*:\s*(\S*?)(?:\s(.*?))?-+->\s*$/is
 
 /** A fence, and the words of Killercoda's mark after it, such as `exec interrupt`. */
 const FENCE_WITH_MARK = /^([\s>]*(?:`{3,}|~{3,})) *\{\{([\w ]*)\}\}\s*$/;
+/** Killercoda's mark after inline code, such as `{{exec}}`. */
 const INLINE_MARK = /^ ?\{\{((?:exec|execute|copy|open)\b[\w ]*|)\}\}/;
 /** People indent these, inside `<details>` or a list, further than CommonMark allows. */
 const OVER_INDENTED = /^\s*(```|~~~|<\/?(details|summary|p|t[rdh]|guide-\w+)\b)/;
+/** The start of an HTML comment, or of an element whose content is not Markdown. */
 const RAW_START = /^<(!--|(?:pre|script|style)(?=[\s>]))/i;
-/** The search for the end of each of these may read the whole text. With more, HTML is text. */
+/**
+ * The search for the end of each of these may read the whole text. To bound that time, HTML is read
+ * as plain text in a file with more than `MAX_OPEN_ENDED` of them.
+ */
 const OPEN_ENDED_HTML = /<(?:[!?]|pre|script|style|details)/gi;
 const MAX_OPEN_ENDED = 1_000;
 
@@ -95,6 +100,7 @@ function removeFenceMarks(markdown: string): { text: string; marks: Map<number, 
   const marks = new Map<number, string>();
   const lines = markdown.split('\n').map((line, i) => {
     const [, fence, mark = ''] = (line.includes('{{') && FENCE_WITH_MARK.exec(line)) || [];
+    // In Killercoda, the empty mark `{{}}` means that the block is only shown.
     if (fence !== undefined) marks.set(i, mark || 'norun');
     return fence ?? line;
   });

@@ -1,4 +1,7 @@
-/** What the reader of guides takes and gives. Importing this file loads no parser. */
+/**
+ * The types of guides: Markdown tutorials whose commands run on the simulated cluster. They are apart
+ * from the reader, so that importing them loads no parser.
+ */
 
 import type { Action } from '../../actions/registry';
 import type { LocalizedText } from '../../i18n/text';
@@ -42,7 +45,7 @@ export interface Course {
 /** Text, or one of the few elements that can neither run a script nor load anything. */
 export type GuideNode = string | GuideElement | CodeBlock | GuideQuestion | Directive;
 
-/** A comment such as `<!-- orrery: after -->`. Only that one is left in a parsed text. */
+/** A comment such as `<!-- orrery: after -->`. A parsed text keeps only those named `after`. */
 export interface Directive {
   readonly kind: 'directive';
   readonly name: string;

@@ -43,6 +43,7 @@ export function readWidget(
 
 /** Tabs are alternatives. The simulated machines run Debian, so a tab for it wins over the first. */
 export function chooseDefaultTab(names: readonly string[]): number {
+  // Without such a tab, the index -1 becomes that of the first.
   return Math.max(
     0,
     names.findIndex((name) => /linux|리눅스|debian|데비안|ubuntu|우분투|bash/i.test(name)),

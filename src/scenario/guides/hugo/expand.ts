@@ -10,7 +10,7 @@ import { findSiteFile, formatMissingFileFix, type SiteFolder } from './siteFiles
 import { type HugoNode, parseShortcodes, type Shortcode } from './syntax';
 import { detectLanguage, type HugoTexts, hugoTexts } from './texts';
 
-/** Files that each include the next one twice would otherwise fill the memory. */
+/** Without these limits, files that each include the next one twice would fill the memory. */
 const LIMITS = { files: 300, depth: 10, chars: 2_000_000 };
 
 /** The rows of included files and code samples have the line of the shortcode that brought them. */
@@ -50,7 +50,7 @@ class PageExpander {
       else writer.writeBlock(expansion);
       // Rows hold text that is already counted, but a parameter's value may be long.
       if (typeof expansion === 'string')
-        this.spend({ file: files.at(-1) ?? '', line: node.line }, expansion.length);
+        this.countTowardLimits({ file: files.at(-1) ?? '', line: node.line }, expansion.length);
     }
     return writer.rows;
   }
@@ -65,7 +65,11 @@ class PageExpander {
     const source = { file: files.at(-1) ?? page.path, line };
     const warn = (message: string, fix: string) => page.folder.warn(source, message, fix);
     return {
-      ...{ ...shortcode, page, texts, parent, warn },
+      ...shortcode,
+      page,
+      texts,
+      parent,
+      warn,
       expandBody: () => dedent(this.expandNodes(body ?? [], shortcode, files)),
       readFile: (kind, name) => this.readFile(kind, name, source)?.text ?? null,
       expandFile: (kind, name) => this.expandFile(kind, name, source, files),
@@ -83,7 +87,7 @@ class PageExpander {
     const text = path === undefined ? null : folder.readIfText(path);
     if (path === undefined || text === null) return null;
     this.fileCount += 1;
-    this.spend(source, text.length);
+    this.countTowardLimits(source, text.length);
     return { path, text };
   }
 
@@ -105,7 +109,7 @@ class PageExpander {
     return rows.map(({ text }) => ({ text, line: source.line }));
   }
 
-  private spend(source: Source, charCount: number): void {
+  private countTowardLimits(source: Source, charCount: number): void {
     this.charCount += charCount;
     if (this.fileCount > LIMITS.files || this.charCount > LIMITS.chars)
       throw new GuideError(

@@ -1,4 +1,7 @@
-/** The values that `param` and `skew` put into a page. Versions are those that Orrery runs. */
+/**
+ * The values that Hugo's shortcodes `param` and `skew` put into a documentation page. `skew` gives
+ * a Kubernetes version relative to the current one, which here is the one that Orrery runs.
+ */
 
 import { NEWEST_VERSION } from '../../../sim/kube/release';
 import type { Folder } from '../folder';
@@ -25,7 +28,7 @@ const SKEW_OFFSETS = new Map([
   ['oldestMinorVersion', -2],
 ]);
 
-/** Looks in the page's front matter, then in what the folders above it hand down, then in the site's. */
+/** Looks in the page's front matter, then in the `cascade` of its folders, then in the site's. */
 export function findParameter(name: string, page: Page): string | undefined {
   const value = [page.settings, ...listCascades(page), getSiteParameters(page)]
     .map((settings) => settings[name])

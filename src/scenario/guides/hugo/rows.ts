@@ -81,9 +81,14 @@ export function dedent(body: readonly Row[]): Row[] {
   return rows.slice(rows.findIndex(hasText), rows.findLastIndex(hasText) + 1);
 }
 
+const MIN_FENCE_CHARS = 3;
+
+/** The fence is longer than any run of backticks in the code. `info` follows the opening one. */
 export function toFencedBlock(code: readonly Row[], info: string, line: number): Row[] {
   const runs = code.flatMap(({ text }) => text.match(/`+/g) ?? []);
-  const fence = '`'.repeat(runs.reduce((most, run) => Math.max(most, run.length + 1), 3));
+  const fence = '`'.repeat(
+    runs.reduce((most, run) => Math.max(most, run.length + 1), MIN_FENCE_CHARS),
+  );
   const opening = { text: fence + info.replaceAll('`', ''), line };
   return [opening, ...code, { text: fence, line: code.at(-1)?.line ?? line }];
 }

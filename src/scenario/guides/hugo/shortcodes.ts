@@ -68,6 +68,7 @@ const SHORTCODES = new Map<string, (call: Call) => Expansion>(
     ref: (call: Call) => toAddress(getArgument(call, 'path')),
     relref: (call: Call) => toAddress(getArgument(call, 'path')),
     param: expandParameter,
+    // A parameter's value from the given offset on, as etcd.io uses it to drop a version's `v`.
     psubstr: (call: Call) => expandParameter(call).slice(Number(call.positional[1])),
     skew: ({ positional, page }: Call) => formatSkew(positional, page),
     'latest-version': ({ page }: Call) => `v${formatSkew([], page)}`,

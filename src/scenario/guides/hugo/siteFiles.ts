@@ -17,6 +17,9 @@ const REPOSITORY_SAMPLE_URL = /\/content\/[\w-]+\/examples\/([\w./-]*\w)/g;
 /** Markdown in these folders is a piece of other pages. */
 export const SITE_FRAGMENT = /(^|\/)(examples|includes|included|glossary)\//;
 
+/** Of several folders with one name, that with the highest rank is used. */
+const RANK = { other: 0, english: 1, abovePage: 2 };
+
 export function formatMissingFileFix(kind: SiteFolder): string {
   return `put the site's folder ${kind} beside the page, and open both`;
 }
@@ -38,14 +41,16 @@ export function findSiteFile(
   const tail = `/${joinInside(kind, relativeName)}`;
   // A site has one such folder for each language. The nearest comes first, and then the English one.
   const rank = (path: string) => {
+    // What precedes the site's folder in the path, such as `content/en/`.
     const parent = `/${path}`.slice(1, 1 - tail.length);
-    if (pageFolder.startsWith(parent)) return parent.length + 2;
-    return /(^|\/)en\//.test(parent) ? 1 : 0;
+    if (pageFolder.startsWith(parent)) return RANK.abovePage + parent.length;
+    return /(^|\/)en\//.test(parent) ? RANK.english : RANK.other;
   };
   const [inSiteFolder] = paths
     .filter((path) => `/${path}`.endsWith(tail))
     .sort((a, b) => rank(b) - rank(a));
   if (inSiteFolder !== undefined) return inSiteFolder;
+  // A glossary term never names a file beside the page.
   if (kind === 'glossary') return undefined;
   if (paths.includes(besidePage)) return besidePage;
   // Files that are dropped singly lose their folders.

@@ -19,13 +19,15 @@ interface Tag extends Omit<Shortcode, 'body'> {
   readonly isSelfClosing: boolean;
 }
 
-/** It gives up at the next opening, so a text full of unclosed ones is still read in linear time. */
+/** `{{< … >}}` or `{{% … %}}`. It stops at the next opening, so unclosed ones cost only linear time. */
 const TAG = /\{\{[<%]((?:(?!\{\{[<%]).){1,4000}?)[>%]\}\}/gs;
+/** The groups are a closing tag's slash, the name, the parameters and a self-closing tag's slash. */
 const TAG_CONTENT = /^(\/?)\s*([a-z][\w./-]*?)(?:\s(.*?))?(\/?)$/is;
 /** A value, perhaps after `name=`: in double quotes, in backticks, or a bare word. */
 const PARAMETER = /(?:([\w-]{1,60}) ?= ?)?(?:"((?:\\.|[^"\\])*)"|`([^`]*)`|(\S+))/g;
 /** A page shows a shortcode by putting its content between the marks of a C comment. */
 const ESCAPED_TAG = /^(\{\{[<%])\s?\/\*(.*)\*\/\s?([>%]\}\})$/s;
+/** A code fence, perhaps in a quotation or a list item. The groups are the fence and what follows. */
 const FENCE = /^[\s>]*(?:[-*+] +|\d+\. +)?(`{3,}(?=[^`]*$)|~{3,})(.*)$/;
 /** In code, only these are replaced. Any other is part of an example, as in a handout about Hugo. */
 const VALUE_NAMES =
@@ -115,7 +117,7 @@ function pairTags(pieces: readonly Piece[]): Map<number, number> {
   return closings;
 }
 
-/** The offsets of fenced lines and of inline code, in order. Markdown cannot be parsed yet. */
+/** The offsets of fenced lines and of inline code, in order. The text is not Markdown yet. */
 function listCodeRanges(text: string): { readonly from: number; readonly to: number }[] {
   const ranges = [];
   let openFence: string | null = null;
