@@ -24,6 +24,7 @@ export function GuideList() {
           <header>
             <h2>{title || texts.course}</h2>
           </header>
+          {/* A guide with a `courseId` is one chapter of another, and is listed in the fold. */}
           <GuideRows guides={guides.filter(({ courseId }) => courseId === undefined)} />
           {guides.some(({ courseId }) => courseId !== undefined) && (
             <details className="guide-pages">

@@ -28,11 +28,13 @@ export function GuideOpener({ incoming, takesManifests, onOther, children }: Pro
   async function open(course: Course): Promise<void> {
     const [first, second] = listMainGuides(course);
     ownCourse.setState(course, true);
+    // A single guide opens at once. Several, or any problems, are shown in the list of labs.
     if (first !== undefined && second === undefined && course.problems.length === 0)
       await openOwnGuide(first);
     else location.hash = LABS_PAGE.link;
     changeView(store, { incoming: null, manifests: null });
   }
+  // The dialog stays if there is no guide to open, or if the user must choose guide or manifests.
   const onRead = useEffectEvent((result: FoundGuides | null) => {
     if (result === null) onOther();
     else if (result.course.guides.length === 0 || (result.hasManifests && takesManifests))

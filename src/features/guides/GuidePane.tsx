@@ -1,4 +1,7 @@
-/** Above the dock's tabs: one part of a guide, its checks, and the way to the other parts. */
+/**
+ * Shows the open part of a guide, its checks, and the buttons that lead to other parts. A guide is
+ * a Markdown text with runnable commands, divided into parts (pages).
+ */
 
 import './guide.css';
 import {
@@ -49,9 +52,12 @@ interface Props {
   readonly hasTitle: boolean;
   /** The store of the page around the guide. */
   readonly page: Store;
+  /** Whether a class can vote on the guide's questions. */
   readonly isForClass: boolean;
   readonly state: ChecklistState;
+  /** Set during a presentation, where the text covers the picture between commands. */
   readonly slide: Slide | undefined;
+  /** Receives the handler for the presenter's Next and Back. */
   readonly clicker: RefObject<ClickHandler | null>;
   readonly children: ReactNode;
 }
@@ -89,9 +95,11 @@ export default function GuidePane(props: Props) {
     if (isSaved && Number(readValue(partKey) ?? 1) !== number) writeValue(partKey, number);
   }, [isSaved, partKey, number]);
   const setSlideOpen = slide?.onChange;
+  // A presented part shows its text until its first command runs.
   useEffect(() => setSlideOpen?.(position.done === 0), [setSlideOpen, position]);
   // A guide without checks is done when its commands have led to the last part.
-  const isDone = lab.goals[0] ? state.judgment?.passed : isLast && state.actions.length > 0;
+  const hasChecks = lab.goals.length > 0;
+  const isDone = hasChecks ? state.judgment?.passed : isLast && state.actions.length > 0;
   useEffect(() => {
     if (isSaved && isDone && !readWork(key, seed).isSolved)
       updateWork(key, seed, { isSolved: true });
@@ -101,7 +109,7 @@ export default function GuidePane(props: Props) {
   const [answers, recordAnswer] = useAnswers(isSaved ? `answers ${key} ${seed}` : null);
   const questions = listQuestions(nodes);
   const isWaiting = flow.progress.shownCount < nodes.length || flow.openQuestion !== undefined;
-  // The last part of a guide that only sums up starts with the result.
+  // A last part without commands only sums up, so the result comes before its text.
   const isEnding = isLast && number > 1 && blocks.every(({ guideLines }) => !guideLines[0]);
   const newText = useNewText(root, flow, number);
   const { ballot, showVotes } = useGuideVote(
@@ -142,7 +150,7 @@ export default function GuidePane(props: Props) {
     clicker,
     () => (direction) => (direction < 0 ? player.backward() : player.forward(nodes, reveal)),
   );
-  // In a low pane, the way on may be out of view.
+  // In a low pane, the question or command that the part waits for may be out of view.
   function scrollToWaiting(): void {
     const target = root.current?.querySelector<HTMLElement>(
       flow.openQuestion

@@ -1,3 +1,5 @@
+/** The errors and warnings that were found while reading a guide's Markdown files. */
+
 import './guideProblems.css';
 import type { GuideProblem } from '../../scenario/guides/types';
 

@@ -1,3 +1,5 @@
+/** The summary at the end of a guide: the checks that are still open, and the student's score. */
+
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Checklist, Lab } from '../../scenario/labs/types';
 import { useLabTexts } from '../labs/labTexts';

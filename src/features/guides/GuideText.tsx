@@ -1,4 +1,4 @@
-/** Shows a part's Markdown, which the reader has reduced to harmless elements, with Run buttons. */
+/** Renders a guide's parsed and sanitized Markdown. Code blocks with commands get a Run button. */
 
 import { createElement, type MouseEvent, type ReactNode, use } from 'react';
 import { describeAction } from '../../actions/registry';
@@ -6,6 +6,7 @@ import { useCopy } from '../../hooks/useCopy';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { BLANK } from '../../scenario/guides/questions';
 import type { CodeBlock, GuideNode } from '../../scenario/guides/types';
+import { SECOND } from '../../sim/kernel/time';
 import { GuideWidget } from './GuideWidget';
 import { GuideLinks } from './guideLinks';
 import { useGuideTexts } from './guideTexts';
@@ -17,14 +18,20 @@ export interface BlockProps {
   readonly onRun: (block: CodeBlock, event: MouseEvent) => void;
 }
 
-/** The part's own title is an `h2`. */
+/** Headings in the text are moved below the part's own title, which is an `h2`. */
 const HEADINGS: Readonly<Record<string, string>> = { h1: 'h3', h2: 'h3', h5: 'h4', h6: 'h4' };
 /** Columns of sample output must stay aligned. Other long lines wrap. */
 const TABLE_ROW = /\S {3,}[^\s#]/;
 
+/** HTML elements that cannot have children. */
+const VOID_TAG = /^(br|hr|img)$/;
+/** A block in one of these languages, or in none, is sample output unless it has commands. */
+const OUTPUT_LANGUAGE = /^(|text|txt|output|console)$/;
+
 /** A word, with the `>` before it and the `2>&1`, `&`, `|` or `\` after it. */
 const WORD = /((?:[<>]+ )?\S+(?: (?:2>&1|[\\&|]+)['"]?(?!\S))*)/;
 
+/** A piece with a hyphen or an inner space, at which a browser could break the line. */
 const BREAKABLE = /-|\S \S/;
 
 /** A browser would break a line after any hyphen, also in `--embed-certs`, and before a last `&`. */
@@ -87,7 +94,7 @@ export function GuideText(props: BlockProps & { readonly nodes: readonly GuideNo
         'data-anchor': anchor,
         ...(tag === 'a' && { target: '_blank', rel: 'noreferrer' }),
       },
-      /^(br|hr|img)$/.test(tag) ? undefined : children.map(render),
+      VOID_TAG.test(tag) ? undefined : children.map(render),
     );
     return tag !== 'table' ? (
       element
@@ -154,7 +161,7 @@ function useBlockText(block: CodeBlock) {
   // Orrery's own notation for a fault or a wait reads better as a phrase.
   const phrases = guideLines.map((guideLine) => {
     if ('command' in guideLine) return guideLine.command;
-    if ('wait' in guideLine) return `› ${texts.wait(guideLine.wait / 1e6)}`;
+    if ('wait' in guideLine) return `› ${texts.wait(guideLine.wait / SECOND)}`;
     return `› ${describeAction(guideLine.action, lang)}`;
   });
   const text = guideLines.every((guideLine) => 'command' in guideLine)
@@ -203,7 +210,7 @@ function Block({ block, index, hasRun, onRun }: CodeProps) {
     if (file !== undefined) return texts.save;
     return hasRun ? texts.runAgain : texts.run;
   }
-  const isOutput = guideLines.length === 0 && /^(|text|txt|output|console)$/.test(language);
+  const isOutput = guideLines.length === 0 && OUTPUT_LANGUAGE.test(language);
   const box = (
     <div className="guide-block" data-block={index} data-output={isOutput || undefined}>
       {file && <b className="mono">{file}</b>}

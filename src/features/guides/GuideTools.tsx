@@ -17,7 +17,10 @@ import { isUnlinked, ownCourse } from './courses';
 import { useGuideTexts } from './guideTexts';
 import { setAsHomework } from './homework';
 
+/** A guide that is added to a talk is planned with this time for each of its parts. */
 const PART_MINUTES = 3;
+const MAX_GUIDE_MINUTES = 90;
+const MAX_TITLE_CHARS = 100;
 
 interface Props {
   readonly opened: OpenedLab;
@@ -69,12 +72,15 @@ function AddGuideToTalk({ opened: { source, scenario, lab } }: Pick<Props, 'open
   const [talk, , append] = useTalkDraft();
   const [status, setStatus] = useState<'addToTalk' | 'added' | 'addFailed'>('addToTalk');
   async function add(): Promise<void> {
-    const title = scenario.title[store.getState().view.lang].slice(0, 100);
+    const title = scenario.title[store.getState().view.lang].slice(0, MAX_TITLE_CHARS);
     const part: TalkPart =
       source.kind === 'lab'
         ? { kind: 'lab', target: source.id, title, minutes: 0 }
         : await createMomentPart({ route: source, view: {} }, title);
-    append({ ...part, minutes: Math.min(90, PART_MINUTES * (lab.parts?.length ?? 1)) });
+    append({
+      ...part,
+      minutes: Math.min(MAX_GUIDE_MINUTES, PART_MINUTES * (lab.parts?.length ?? 1)),
+    });
     setStatus('added');
   }
   return (

@@ -1,3 +1,5 @@
+/** The button at the end of a guide. */
+
 import { LABS_PAGE } from '../../store/appLocation';
 import { useGuideLists } from './guideLists';
 import { useGuideTexts } from './guideTexts';

@@ -1,3 +1,8 @@
+/**
+ * Renders one part (page) of a guide, with its multiple-choice questions. A question either asks
+ * for a prediction of a command's result, or for the piece that completes a command.
+ */
+
 import type { MouseEvent, ReactNode } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { listCodeBlocks, listQuestions } from '../../scenario/guides/questions';
@@ -10,6 +15,7 @@ import { useGuideTexts } from './guideTexts';
 import type { GuideAnswer } from './useAnswers';
 import type { PartFlow } from './usePartFlow';
 
+/** A question's block that is longer than this is shown below its options. */
 const MAX_LEADING_BLOCK_CHARS = 150;
 
 interface Props {
@@ -28,6 +34,7 @@ export function PartText({ nodes, blocks, flow, answers, vote, onAnswer }: Props
   const texts = useGuideTexts();
   const { shown, progress, openQuestion } = flow;
   const questions = listQuestions(nodes);
+  // `detail` counts clicks, and is 0 if the keyboard has pressed the button.
   const onRun = (block: CodeBlock, { detail }: MouseEvent) => flow.runBlock(block, detail > 0);
   const blockProps = { blocks, ran: progress.ran, onRun };
   const isWaiting = shown.length < nodes.length && openQuestion === undefined;

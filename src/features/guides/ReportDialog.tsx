@@ -1,4 +1,7 @@
-/** The report of `orrery sim GUIDE --solution`: what failed or is not simulated, by file and line. */
+/**
+ * Runs every command of a guide for its author, and lists what failed or is not simulated, by file
+ * and line. `orrery sim GUIDE --solution` prints the same report.
+ */
 
 import './report.css';
 import { useEffect, useState } from 'react';

@@ -1,8 +1,11 @@
+/** Exports the user's session as a guide, a Markdown file whose commands can be run again. */
+
 import { useState } from 'react';
 import { saveFile } from '../../components/saveFile';
 import { type Orrery, useOrrery } from '../../hooks/useOrrery';
 import { renameOldKeys } from '../../scenario/oldKeys';
 import { getRunCluster } from '../../scenario/runCluster';
+import { SECOND } from '../../sim/kernel/time';
 import { waitForConsole } from '../console/consoleController';
 import { listRunReleases } from '../releases/runReleases';
 import { useWorkspaceTexts } from '../workspace/texts';
@@ -10,7 +13,7 @@ import { writeGuide } from './writeGuide';
 
 /** The keys of a scenario that a guide's front matter has too. */
 const CLUSTER_KEYS = ['cluster', 'objects', 'featureGates', 'etcdVersion'];
-/** A guide cannot start earlier or later. */
+/** The range that a guide's `start` setting accepts. */
 const START_SECONDS = { min: 16, max: 1_800 };
 
 /** A menu item that downloads the current branch's commands and faults as Markdown. */
@@ -49,7 +52,8 @@ async function recordGuide({ store, session }: Orrery): Promise<string> {
     place.route.kind === 'scenario'
       ? { cluster: place.route.id }
       : renameOldKeys(Object(place.route.document));
-  const start = Math.min(Math.floor((actions[0]?.at ?? 0) / 1e6), START_SECONDS.max);
+  // If the scenario has scripted events, the guide starts at the time of the user's first action.
+  const start = Math.min(Math.floor((actions[0]?.at ?? 0) / SECOND), START_SECONDS.max);
   const settings = {
     ...Object.fromEntries(Object.entries(written).filter(([key]) => CLUSTER_KEYS.includes(key))),
     kubeVersion: release?.version,

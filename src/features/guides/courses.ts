@@ -1,4 +1,7 @@
-/** The guides that are not shipped: those of the site's course, and those that the user has opened. */
+/**
+ * Loads the guides that are not built in: those that the site's owner has published as a course,
+ * and those from files that the user has dropped or chosen.
+ */
 
 import { createStore } from 'zustand/vanilla';
 import type { LocalizedText } from '../../i18n/text';
@@ -34,6 +37,9 @@ const UNLINKED_PREFIX = 'dropped-';
 /** Firefox refuses a URL of a million characters, and the student's work needs room too. */
 const MAX_LINK_CHARS = 500_000;
 
+const NOT_FOUND = 404;
+const UNPROCESSABLE_CONTENT = 422;
+
 export async function openOwnGuide({ id, document }: Guide): Promise<void> {
   const link = await formatLink({ route: { kind: 'custom', document }, view: {} });
   location.hash = link.length > MAX_LINK_CHARS ? `#/lab/${UNLINKED_PREFIX}${id}` : link;
@@ -49,7 +55,7 @@ export async function loadCourseGuide(id: string): Promise<object | undefined> {
   return undefined;
 }
 
-/** Every site has the list, which is usually empty. The classroom file has no site. */
+/** Every site has the list, which is usually empty. A page opened from a file has no site. */
 export async function loadSiteCourse(): Promise<SiteCourse | null> {
   if (!globalThis.location?.protocol.startsWith('http')) return null;
   const course = Object(await fetchJson('index'));
@@ -61,12 +67,14 @@ async function fetchJson(name: string): Promise<unknown> {
   const request = (cache: RequestCache) => fetch(`course/${name}.json`, { cache });
   const response = await request('no-cache').catch(() => request('force-cache'));
   // `orrery start` answers so while the author's files have errors.
-  if (response.status === 422) throw new CourseError((await response.json()).problems);
-  if (!response.ok && response.status !== 404) throw new Error(response.statusText);
-  // A host may leave the folder out, and may then answer with a page.
+  if (response.status === UNPROCESSABLE_CONTENT)
+    throw new CourseError((await response.json()).problems);
+  if (!response.ok && response.status !== NOT_FOUND) throw new Error(response.statusText);
+  // A static host without the folder may answer with an HTML page.
   return response.json().catch(() => null);
 }
 
+/** Whether the guide is too large for a link, and so exists only in this tab. */
 export function isUnlinked(source: LabSource): boolean {
   return source.kind === 'lab' && source.id.startsWith(UNLINKED_PREFIX);
 }

@@ -1,4 +1,7 @@
-/** Runs a guide's blocks and turns its pages, for the buttons and for a clicker. */
+/**
+ * Runs a guide's code blocks in the terminal and turns its pages (parts), for the buttons and for a
+ * presenter's clicker, which has only Next and Back.
+ */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Orrery } from '../../hooks/useOrrery';
@@ -8,6 +11,7 @@ import type { CodeBlock, GuideLine, GuideNode, GuideQuestion } from '../../scena
 import { getOpenPart, turnToPart } from '../../scenario/labs/parts';
 import type { Lab } from '../../scenario/labs/types';
 import type { UserAction } from '../../scenario/types';
+import { SECOND } from '../../sim/kernel/time';
 import { getPresentTime } from '../../store/commandSteps';
 import { changeView, type Store } from '../../store/store';
 import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
@@ -32,7 +36,7 @@ const SETUP_WAIT_SECONDS = [1, 4, 5, 10, 20, 30, 60, 60, 140];
 interface Position {
   /** From 1. */
   readonly part: number;
-  /** The number of the part's lines that lie behind, counted over all its blocks. */
+  /** How many of the part's lines have run or been skipped, counted over all its blocks. */
   readonly done: number;
 }
 
@@ -49,7 +53,7 @@ export class GuidePlayer {
   private queue: Promise<void> = Promise.resolve();
   /** Where the guide was, and how many actions there were, before each press of the clicker. */
   private readonly presses: (Position & { readonly actionCount: number })[] = [];
-  /** While a turn waits, the text is ahead of the run. */
+  /** Page turns that are on screen, but not yet recorded as actions of the run. */
   private pendingTurns = 0;
   private isStopped = false;
 
@@ -133,7 +137,7 @@ export class GuidePlayer {
     });
   }
 
-  /** Does nothing for a block that only a mistake leads to. */
+  /** Counts the lines up to this block's end as done. A wrong option's block changes nothing. */
   private movePast(nodes: readonly GuideNode[], block: CodeBlock): void {
     const blocks = listCodeBlocks(nodes);
     const before = blocks.slice(0, blocks.indexOf(block) + 1);
@@ -204,7 +208,10 @@ export class GuidePlayer {
     return this.queue;
   }
 
-  /** An action in the past would replace the later ones. This returns to the last if one matters. */
+  /**
+   * If the user has rewound the run, a new action would replace the later ones. So if one of those
+   * `matters`, this first goes forward to the last of them.
+   */
   private async leaveThePast(matters: (later: UserAction) => boolean): Promise<void> {
     const { store, session } = this.orrery;
     const later = this.actions.filter(({ at }) => at > getPresentTime(store.getState()));
@@ -236,7 +243,7 @@ export class GuidePlayer {
   }
 
   private async runLine(guideLine: GuideLine, next: GuideLine | undefined): Promise<unknown> {
-    if ('wait' in guideLine) return advanceTime(this.orrery, guideLine.wait / 1e6);
+    if ('wait' in guideLine) return advanceTime(this.orrery, guideLine.wait / SECOND);
     if ('action' in guideLine) return performAction(this.orrery, guideLine.action);
     const { command } = guideLine;
     // The next line saves the file, so the editor need not open.

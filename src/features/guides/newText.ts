@@ -23,6 +23,7 @@ export function useNewText(root: RefObject<HTMLElement | null>, flow: PartFlow, 
     const before = previous.current;
     previous.current = { part, elementCount: elements.length, wasAsking: isAsking };
     unread.current = null;
+    // A part that has just opened starts at its top.
     if (before.part !== part || before.elementCount === 0) return;
     // An answer's verdict is inside the question, which was the last element.
     const verdict = elements[before.elementCount - 1]?.querySelector('.guide-verdict');
@@ -43,6 +44,6 @@ export function scrollToText(first: Element): void {
   const pane = first.closest('.workspace-task');
   if (!pane) return;
   const top = first.getBoundingClientRect().top - pane.getBoundingClientRect().top - MARGIN;
-  // The page may be scaled, and scrolling is not.
+  // Rectangles are measured after the page's CSS scaling, and `scrollTop` before it.
   pane.scrollTop += (top * pane.clientHeight) / pane.getBoundingClientRect().height;
 }

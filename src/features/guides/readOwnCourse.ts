@@ -15,6 +15,7 @@ const clusterFiles = Object.entries(
     eager: true,
   }),
 );
+/** The example clusters that a guide can name, by their file names without `.yaml`. */
 const CLUSTERS = Object.fromEntries(
   clusterFiles.map(([path, document]) => [path.replace(/.*\/|\.yaml$/g, ''), document]),
 );

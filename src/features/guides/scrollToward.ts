@@ -4,16 +4,18 @@
 const MARGIN = 8;
 /** The share of the pane's height by which one press scrolls. */
 const PAGE_SHARE = 0.7;
+const ROUNDING_PIXELS = 1;
 
 /** Returns false if the element is already in view. */
 export function scrollToward(element: Element | null | undefined): boolean {
   const pane = element?.closest('.workspace-task');
   if (!element || !pane) return false;
+  // The element may be inside a closed `<details>`.
   for (const fold of pane.querySelectorAll('details')) fold.open ||= fold.contains(element);
   const buttonsTop = pane.querySelector('.labs-buttons')?.getBoundingClientRect().top ?? 0;
   const hiddenHeight = element.getBoundingClientRect().bottom - buttonsTop;
   const scrollTopBefore = pane.scrollTop;
-  if (hiddenHeight > 1)
+  if (hiddenHeight > ROUNDING_PIXELS)
     pane.scrollTop += Math.min(hiddenHeight + MARGIN, PAGE_SHARE * pane.clientHeight);
   return pane.scrollTop > scrollTopBefore;
 }

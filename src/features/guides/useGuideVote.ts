@@ -1,4 +1,4 @@
-/** In a talk, the class votes on a guide's open question, as it does on a lesson's. */
+/** When a guide is presented, the class votes from its phones on the open question. */
 
 import { useEffect, useState } from 'react';
 import { type CommandFinder, findLessonCommand, useKeyboard } from '../../hooks/keymap';
@@ -33,7 +33,7 @@ export function useGuideVote(page: Store, opened: OpenedLab, flow: PartFlow, par
     if (!isReady) return;
     let isCurrent = true;
     const { seed, scenario, lab } = opened;
-    // The two languages have the question on different lines, but in the same place.
+    // The id counts questions, because their line numbers differ between the two languages.
     const questionId = `g${part}.${progress.answeredCount}.${tryCount}`;
     async function publish(): Promise<void> {
       await session.waitForEdits();

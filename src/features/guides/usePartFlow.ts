@@ -1,4 +1,7 @@
-/** Runs the open part's blocks, and says how much of its text may be shown. */
+/**
+ * Runs the code blocks of a guide's open part (page), and says how much of its text may be shown.
+ * Text that would give away a result stays hidden until the block before it has run.
+ */
 
 import { useMemo, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -12,7 +15,7 @@ import type { GuidePlayer } from './guidePlayer';
 interface PassedBlock {
   readonly part: number;
   readonly index: number;
-  /** Undoing one of the actions up to here takes it back. */
+  /** The number of actions at that time. An undo below it makes the block count as not run. */
   readonly actionCount: number;
 }
 
@@ -36,6 +39,7 @@ export function usePartFlow(player: GuidePlayer, nodes: readonly GuideNode[], pa
   }, [nodes, blocks, actions, part, passed]);
   const shown = nodes.slice(0, progress.shownCount);
 
+  /** Takes a block as run, which uncovers the text after it. */
   function pass(block: CodeBlock): void {
     const actionCount = store.getState().run?.input.actions.length ?? 0;
     setPassed((before) => [...before, { part, index: blocks.indexOf(block), actionCount }]);

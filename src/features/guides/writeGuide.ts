@@ -1,4 +1,7 @@
-/** Turns a session into the Markdown of a guide, in which each change starts a part. */
+/**
+ * Turns a terminal session into the Markdown of a guide. Each command that changes the cluster
+ * starts a new part (a `##` heading).
+ */
 
 import { serializeActionFields } from '../../actions/definition';
 import { type Action, describeAction, getActionDefinition } from '../../actions/registry';
@@ -17,6 +20,7 @@ const MAX_TITLE_CHARS = 60;
 /** The menus' actions for which the transcript has the equivalent command. */
 const KUBECTL_ACTIONS =
   /^(scale|delete|cordon|uncordon|drain|label|taint|setImage|rollBack|expose)$/;
+/** Actions that are typed into a running command. */
 const FOLLOW_UPS = /^(input|interrupt|quit)$/;
 
 export interface Recording {
@@ -51,8 +55,9 @@ export function writeGuide(
     const hasSlept = previous?.action.do === 'kubectl' && /\bsleep /.test(previous.action.command);
     if (seconds >= MIN_WAIT_SECONDS && !hasSlept)
       pieces.push(formatActions([{ wait: `${seconds}s` }]));
-    if (previous === undefined || (at !== previous.at && entry?.hasChanged !== false))
-      pieces.push(`## ${formatTitle(action, lang)}`);
+    const startsPart =
+      previous === undefined || (at !== previous.at && entry?.hasChanged !== false);
+    if (startsPart) pieces.push(`## ${formatTitle(action, lang)}`);
     pieces.push(...formatCommand(command, entry, files), ...formatOutput(entry));
     previous = command;
   }
@@ -85,7 +90,7 @@ function formatCommand(
 ): string[] {
   const sent = Object.entries(action.do === 'kubectl' ? (action.files ?? {}) : {});
   const added = sent.filter(([name, text]) => files.get(name) !== text);
-  // A block can give a file only its first text.
+  // A `file=` block can only create a file with a plain name. Otherwise the action carries the files.
   const areNew = added.every(([name]) => !files.has(name) && /^[\w./-]+$/.test(name));
   for (const [name, text] of added) files.set(name, text);
   const line = areNew ? toShellLine(action, entry) : null;
@@ -111,6 +116,7 @@ function toShellLine(action: Action, entry: TranscriptEntry | undefined): string
   return action.stdin === undefined ? action.command : withInput(action.command, action.stdin);
 }
 
+/** Appends `input` as a here-document. */
 function withInput(command: string, input: string): string {
   let end = 'EOF';
   while (input.includes(end)) end += '_';
@@ -144,7 +150,7 @@ function formatInline(value: unknown): string {
   return isPlain ? value : JSON.stringify(value);
 }
 
-/** What a change prints says little, so only other commands get their output as a sample. */
+/** Commands that only read get their output as a sample. That of a change says little. */
 function formatOutput(entry: TranscriptEntry | undefined): string[] {
   const output =
     entry?.chunks
