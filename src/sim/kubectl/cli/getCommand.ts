@@ -152,17 +152,16 @@ function* runGet(shell: Shell): Program {
   }
   const nonEmptyTables = tables.filter(({ rows }) => rows.length > 0);
   if (nonEmptyTables.length === 0 && getBool('ignore-not-found')) return;
+  const isSingleObject = targets.length === 1 && targets[0]?.name !== '';
+  // A list is printed even after an error, but one missing object is not, nor a header for it.
+  if (isSingleObject && hasFailed) return;
   if (isDocument) {
     const rows = nonEmptyTables.flatMap((resultTable) => resultTable.rows);
     const objects = sortRows(shell, rows).map(({ object }) => object);
-    const isSingleObject = targets.length === 1 && targets[0]?.name !== '';
-    if (isSingleObject && hasFailed) return;
     const print = createGetPrinter();
     for (const value of isSingleObject ? objects : [toList(objects)]) shell.out(print(value));
     return;
   }
-  // If every request has failed, not even the header of custom columns is printed.
-  if (tables.length === 0 && hasFailed) return;
   if (!isTable && targets[0] !== undefined) {
     // Custom columns form one table for all kinds, and the header is printed even without rows.
     const rows = sortRows(
