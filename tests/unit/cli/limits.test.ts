@@ -17,6 +17,7 @@ import { MAX_MEMBERS } from '../../../src/scenario/checkDocument';
 import { MAX_DOCUMENT_CHARS } from '../../../src/scenario/guides/document';
 import { FILE_LIMITS } from '../../../src/scenario/guides/files';
 import { MAX_PICTURE_BYTES } from '../../../src/scenario/guides/folder';
+import { SHORTCODE_LIMITS } from '../../../src/scenario/guides/hugo/expand';
 import { GUIDE_LIMITS } from '../../../src/scenario/labs/schema';
 import { MAX_DEPTH, MAX_VALUES } from '../../../src/scenario/read';
 import { MAX_RUN_MICROS, MAX_TIMELINE_ENTRIES } from '../../../src/scenario/schema';
@@ -70,6 +71,7 @@ test('the numbers in docs/limits.md are those of the code', () => {
     'Run length (`until`)': MAX_RUN_MICROS / 3_600_000_000,
     'An opened folder or zip': FILE_LIMITS.count,
     'One file': FILE_LIMITS.fileMegabytes,
+    "A page's shortcodes": SHORTCODE_LIMITS.files,
     'A guide with its files': MAX_DOCUMENT_CHARS / 1_000_000,
     'Its pictures': MAX_PICTURE_BYTES / 1_000_000,
     'Parts; checks': GUIDE_LIMITS.parts,

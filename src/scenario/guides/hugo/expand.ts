@@ -11,7 +11,7 @@ import { type HugoNode, parseShortcodes, type Shortcode } from './syntax';
 import { detectLanguage, type HugoTexts, hugoTexts } from './texts';
 
 /** Without these limits, files that each include the next one twice would fill the memory. */
-const LIMITS = { files: 300, depth: 10, chars: 2_000_000 };
+export const SHORTCODE_LIMITS = { files: 300, depth: 10, chars: 2_000_000 };
 
 /** The rows of included files and code samples have the line of the shortcode that brought them. */
 export function expandPage(page: Page): Row[] {
@@ -97,10 +97,10 @@ class PageExpander {
     const chain = [...files, file.path];
     if (files.includes(file.path))
       throw new GuideError(source, `the includes loop: ${chain.join(' → ')}`, 'remove one of them');
-    if (files.length > LIMITS.depth)
+    if (files.length > SHORTCODE_LIMITS.depth)
       throw new GuideError(
         source,
-        `includes are nested more than ${LIMITS.depth} deep`,
+        `includes are nested more than ${SHORTCODE_LIMITS.depth} deep`,
         'include the text from the page itself',
       );
     this.page.folder.includedPaths.add(file.path);
@@ -111,10 +111,10 @@ class PageExpander {
 
   private countTowardLimits(source: Source, charCount: number): void {
     this.charCount += charCount;
-    if (this.fileCount > LIMITS.files || this.charCount > LIMITS.chars)
+    if (this.fileCount > SHORTCODE_LIMITS.files || this.charCount > SHORTCODE_LIMITS.chars)
       throw new GuideError(
         source,
-        `the page's shortcodes bring in more than ${LIMITS.files} files or ${LIMITS.chars / 1e6} MB`,
+        `the page's shortcodes bring in more than ${SHORTCODE_LIMITS.files} files or ${SHORTCODE_LIMITS.chars / 1e6} MB`,
         'include each text only once, or split the page',
       );
   }
