@@ -43,6 +43,8 @@ test('neither a client nor a server dry run changes anything', () => {
     'set env deploy/web A=1',
     'rollout undo deploy/web',
   ].flatMap((line) => [`${line} --dry-run=client`, `${line} --dry-run=server`])) {
+    // Before 1.37, kubectl waits for the pods that this has not deleted; see releases.test.ts.
+    if (words === 'drain node-a --disable-eviction --dry-run=server') continue;
     const { stdout, stderr, exit } = kubectl(words);
     expect([words, stderr, exit]).toEqual([words, '', 0]);
     // The real taint command prints no suffix.

@@ -60,7 +60,7 @@ test('empty machines show outlines, and no failure', () => {
     'etcd | not started',
   ]);
   expect(readTexts(map, 'control plane')).toEqual(['Control plane | 0 of 4 components running']);
-  expect(readTexts(map, 'kubelet/node01')).toEqual(['node01', 'kubelet not started']);
+  expect(readTexts(map, 'kubelet/node01')).toEqual(['node01', '10.0.0.21 · kubelet not started']);
   expect(readTexts(machines, 'kit-pod')).toEqual(
     Array(4).fill(expect.stringMatching(/not started$/)),
   );
