@@ -106,7 +106,7 @@ export function applyTextEdits(opened: string, edits: readonly TextEdit[]): stri
     const [at] = [padded.indexOf(lines, expected), padded.lastIndexOf(lines, expected)]
       .filter((offset) => offset >= copied)
       .sort((a, b) => Math.abs(a - expected) - Math.abs(b - expected));
-    if (at === undefined) return edit;
+    if (at === undefined) return saved;
     result += opened.slice(copied, at) + edit.insert;
     copied = at + edit.remove.length;
   }
