@@ -125,6 +125,7 @@ function prefetchConsole(scenario: Scenario): void {
 /** Loads the modules that other runs need, so that they can be played offline. */
 async function prefetchModules(): Promise<void> {
   await Promise.allSettled([
+    import('./stored-start/vocabulary'),
     // Prepare each module as for a run with a console and YAML request bodies, whose parsers load
     // on demand.
     ...COMPONENTS.map(async ({ loadModule }) =>
