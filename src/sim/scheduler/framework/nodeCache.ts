@@ -264,7 +264,8 @@ const MAX_CACHED_AGGREGATES = 64;
 /**
  * Returns a getter for a snapshot's sum, updated incrementally from the nodes that changed, usually
  * one of thousands. The sum is not part of any state and is mutated in place, so call the getter
- * for every read. Summing anew makes a zone spread or anti-affinity on 5,000 nodes 20 times as slow.
+ * for every read. Without the incremental sum, a zone spread or anti-affinity on 5,000 nodes takes
+ * 20 times as long.
  */
 export function getNodeAggregate<T>(
   { order, nodes, objects: { namespaces } }: Snapshot,
