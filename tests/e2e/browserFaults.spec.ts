@@ -223,6 +223,20 @@ test('Back to a page that the browser discarded restores the instant and the bra
   expect(await snapshot(page)).toMatchObject({ at, branch: 'B', playback: 'paused' });
 });
 
+test('Back restores them also if the URL was written too late for the history', async ({
+  cold: page,
+  context,
+}) => {
+  await enableSaveData(context);
+  await page.addInitScript(() =>
+    addEventListener('pagehide', () => {
+      if ('isOld' in window) history.replaceState(null, '', `${location.hash}&theme=light`);
+    }),
+  );
+  const at = await leaveAndReturn(page);
+  expect(await snapshot(page)).toMatchObject({ at, branch: 'B', playback: 'paused' });
+});
+
 if (isFull)
   test('Back to a page in the back/forward cache reuses it, and its worker still plays', async ({
     baseURL,

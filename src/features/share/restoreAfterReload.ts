@@ -18,6 +18,17 @@ export const LAST_POSITION_KEY = 'orrery.left';
 export interface LastPosition {
   readonly hash: string;
   readonly to: string;
+  /** See `getHistoryEntryKey`. */
+  readonly entryKey?: string | undefined;
+}
+
+/**
+ * Identifies the current history entry, in browsers with the Navigation API. The hash alone does
+ * not: if the URL is written just as another page takes over, the entry keeps the earlier one.
+ */
+export function getHistoryEntryKey(): string | undefined {
+  const { navigation } = window as { navigation?: { currentEntry: { key: string } | null } };
+  return navigation?.currentEntry?.key;
 }
 
 /** Private state that links do not contain: the user's guesses and the open dialog. */
@@ -80,12 +91,13 @@ function isBackOrReload(): boolean {
   return navigationEntry?.type !== 'navigate';
 }
 
-/** Reads and removes the stored value, and returns it if it belongs to the current URL. */
-function takeStored<T extends { readonly hash: string }>(key: string): T | null {
+/** Reads and removes the stored value, and returns it if it belongs to the current URL or entry. */
+function takeStored<T extends Omit<LastPosition, 'to'>>(key: string): T | null {
   try {
     const saved = JSON.parse(window.sessionStorage.getItem(key) ?? '') as T;
     window.sessionStorage.removeItem(key);
-    return saved.hash === window.location.hash ? saved : null;
+    const isSameEntry = saved.entryKey !== undefined && saved.entryKey === getHistoryEntryKey();
+    return isSameEntry || saved.hash === window.location.hash ? saved : null;
   } catch {
     return null;
   }

@@ -3,7 +3,7 @@ import { isReplaying } from '../../store/playback';
 import type { AddressBar } from '../../store/services/addressBar';
 import type { State, Store } from '../../store/store';
 import { buildLink } from './addressBar';
-import { LAST_POSITION_KEY, type LastPosition } from './restoreAfterReload';
+import { getHistoryEntryKey, LAST_POSITION_KEY, type LastPosition } from './restoreAfterReload';
 
 /**
  * Saves the position when the page is left before the URL has caught up, so that Back returns to
@@ -37,18 +37,27 @@ export function savePositionOnLeave(store: Store, address: AddressBar): void {
     const old = getLinkInputs(before);
     if (getLinkInputs(current).some((part, i) => part !== old[i])) void prepare(current);
   });
+
+  /** Returns the fragment that shows what is on screen, without its `#`. */
+  function getFragmentOnScreen(): string {
+    const { playback, instant } = store.getState();
+    // During a replay, the URL has its target, which is where the user wants to be.
+    const isInUrl = isReplaying(playback) || (address.isUpToDate() && playback.state !== 'playing');
+    if (isInUrl || preparedLink === '') return window.location.hash.slice(1);
+    return preparedLink
+      .replace(/&k=\d+/, '')
+      .replace(/([?&]t=)[^&]*/, `$1${(instant.at / 1e6).toFixed(6)}s`);
+  }
+
   for (const type of ['pagehide', 'pageshow'])
     window.addEventListener(type, () => {
-      const to = preparedLink
-        .replace(/&k=\d+/, '')
-        .replace(/([?&]t=)[^&]*/, `$1${(store.getState().instant.at / 1e6).toFixed(6)}s`);
-      const lastPosition: LastPosition = { hash: window.location.hash, to };
-      // While steps play, the URL has their result and not the instant on screen.
-      const { playback } = store.getState();
-      const isInUrl =
-        isReplaying(playback) || (address.isUpToDate() && playback.state !== 'playing');
+      const lastPosition: LastPosition = {
+        hash: window.location.hash,
+        to: getFragmentOnScreen(),
+        entryKey: getHistoryEntryKey(),
+      };
       try {
-        if (type === 'pageshow' || to === '' || isInUrl)
+        if (type === 'pageshow' || lastPosition.to === '')
           sessionStorage.removeItem(LAST_POSITION_KEY);
         else sessionStorage.setItem(LAST_POSITION_KEY, JSON.stringify(lastPosition));
       } catch {
