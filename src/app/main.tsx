@@ -151,6 +151,8 @@ async function prefetchForOffline(): Promise<void> {
   if (isEmbed) return;
   // A link's run may still be on its way to its moment.
   await session.waitUntilSettled();
+  // A precomputed picture is there long before the worker, which has loaded its code once it answers.
+  if (store.getState().run !== null) await session.query('lesson', {}).catch(() => undefined);
   await new Promise((resolve) => setTimeout(resolve, STARTUP_GRACE_MS));
   // Install the service worker first, so that the page can read from its cache.
   await loadOfflineCache().then(

@@ -189,7 +189,9 @@ export class InProcessPlayer implements Player {
       await nextTask();
       this.assertCurrent(run);
     }
-    const frame = this.buildFrame(target ?? run.resolveTarget('start', this.cursor), true);
+    // A replay shows how far it has got. Going back to the start of a stored run would cost time.
+    const interim = target ?? (options.isReplay ? run.furthestPosition : null);
+    const frame = this.buildFrame(interim ?? run.resolveTarget('start', this.cursor), true);
     const { view } = run;
     if (target === null) this.pendingTarget = { to: options.at, since, timelines: view.timelines };
     this.needsFullFrame = target === null;

@@ -139,7 +139,7 @@ export interface OpenOptions {
 export interface OpenResult {
   readonly frame: Frame;
   readonly run: RunView;
-  /** The target has not been computed yet, so the frame shows the start of the run. */
+  /** The target has not been computed yet, so the frame shows the run's start, or a replay's progress. */
   readonly isTargetPending: boolean;
 }
 

@@ -28,11 +28,15 @@ History.onReplayed = () => reply({ id: -1, answer: null });
 
 /** The number of runs that are being opened. */
 let pendingOpens = 0;
+let lastOpenedAt = Number.NEGATIVE_INFINITY;
+/** A command opens a branch, and then needs a few queries before its answer shows. */
+const ANSWER_GRACE_MS = 1_500;
 
 // Prefetch early: the network may be gone by the time another scenario is opened. It is over a
 // megabyte, though, which must not compete with a run that the user is waiting for.
 const prefetchTimer = setInterval(() => {
-  if (pendingOpens > 0 || player.isAwaitingTarget) return;
+  const isAnswering = performance.now() - lastOpenedAt < ANSWER_GRACE_MS;
+  if (pendingOpens > 0 || isAnswering || player.isAwaitingTarget) return;
   clearInterval(prefetchTimer);
   void prefetchModules();
 }, 3_000);
@@ -59,6 +63,7 @@ async function handleRequest(request: WorkerRequest): Promise<unknown> {
         })
         .finally(() => {
           pendingOpens -= 1;
+          lastOpenedAt = performance.now();
         });
       const { frame, run, isTargetPending } = opened;
       return {

@@ -17,8 +17,9 @@ import type { WhyQuestion } from '../../store/diagnosis';
 import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
 import type { State } from '../../store/store';
 import { clamp } from '../../viz/geometry';
+import { consoleStore } from '../console/consoleController';
 
-/** The first query loads the diagnostic code, which must not delay the first picture. */
+/** The first query loads the diagnostic code, which must not delay the first picture or answer. */
 const FIRST_DELAY_MS = 600;
 const PAUSED_DELAY_MS = 120;
 const PLAYING_DELAY_MS = { min: 1000, max: 5000 };
@@ -83,6 +84,7 @@ function pollProblems({ store, session, labRules }: Orrery): () => void {
     const state = store.getState();
     // The end of a seek schedules the next query.
     if (!isPaused(state) && state.playback.state !== 'playing') return;
+    if (!hasAsked && consoleStore.getState().isBusy) return schedule();
     isStale = false;
     isQuerying = true;
     hasAsked = true;
