@@ -27,3 +27,12 @@ test.each([
 ])('an Event in the namespace %j has %s', (namespace, field) => {
   expect(describeNote('eventRecorded', { namespace, name: 'web' })).toContain(field);
 });
+
+test.each([
+  ['zoneState', { zone: 'a', state: 'FullDisruption' }, /^I .* zone="a" newState="FullDisruption"/],
+  ['evicted', { pod: 'ns/web' }, /^I .*"Deleting pod".* pod="ns\/web"/],
+  ['nodeInitialized', { node: 'a' }, /^I .*Successfully initialized node a with cloud provider$/],
+  ['machineUnknown', { node: 'a', error: 'denied' }, /^E .*checking if node a exists: denied$/],
+])('the note %s is logged', (reason, data, line) => {
+  expect(describeNote(reason, { controller: 'some-controller', ...data })).toMatch(line);
+});

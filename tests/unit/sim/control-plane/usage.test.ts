@@ -22,3 +22,12 @@ test("the API server's help tells the default admission plugins from the others"
     /default ones: [^.]*NamespaceLifecycle[^.]*\. The others are [^.]*NodeRestriction/,
   );
 });
+
+test('only the controller manager lists its controllers', () => {
+  const list =
+    /All controllers: [^\n]*deployment-controller.*\n +Disabled-by-default.*token-cleaner/;
+  const getHelp = (program: 'kube-controller-manager' | 'cloud-controller-manager') =>
+    answerInquiry(program, ['--help'], 'v1.34.3')?.join('\n');
+  expect(getHelp('kube-controller-manager')).toMatch(list);
+  expect(getHelp('cloud-controller-manager')).not.toContain('All controllers');
+});

@@ -1,9 +1,11 @@
 /** The start, the reloads and the probes of CoreDNS, as the pages of its plugins describe them. */
 
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import type { CurrentEvent } from '../../../../src/sim/kernel/types';
+import { createConnection } from '../../../../src/sim/kube/client/apiClient';
 import { parseCorefile } from '../../../../src/sim/kube-proxy/coredns/corefile';
 import { coreDnsProgram } from '../../../../src/sim/kube-proxy/coredns/program';
-import type { DnsState } from '../../../../src/sim/kube-proxy/coredns/server';
+import { coreDnsComponent, type DnsState } from '../../../../src/sim/kube-proxy/coredns/server';
 import type { ProbeRequest, ProgramContext, ProgramLaunch } from '../../../../src/sim/node/program';
 
 const toCorefile = (...plugins: string[]) => `.:53 {\n${plugins.join('\n')}\n}`;
@@ -82,4 +84,36 @@ test.each([
       context as unknown as ProgramContext<DnsState>,
     ),
   ).toBe(status);
+});
+
+describe("a node's CoreDNS processes", () => {
+  const IDLE = { servers: {}, connection: createConnection(null, ['apiserver/a']) } as DnsState;
+
+  function deliver(state: DnsState, body: object) {
+    const event = { id: 1, at: 0, to: 'coredns/a', body } as CurrentEvent;
+    const [next, effects] = coreDnsComponent.react(state, event);
+    return { state: next, effects, informers: [...next.connection.informers.keys()].sort() };
+  }
+
+  function start(state: DnsState, instance: string, plugin: string) {
+    const zones = parseCorefile(toCorefile(plugin), '');
+    return deliver(state, { type: 'START', settings: { instance, account: 'coredns', zones } });
+  }
+
+  test('watch the API server only while they run with the kubernetes plugin', () => {
+    const { state, informers } = start(IDLE, 'c', 'kubernetes');
+    expect(informers).toEqual(['c/endpointslices', 'c/services']);
+    expect(start(state, 'c', 'log').informers).toEqual([]);
+    const stopped = deliver(start(state, 'd', 'kubernetes').state, { type: 'STOP', instance: 'c' });
+    expect(stopped.informers).toEqual(['d/endpointslices', 'd/services']);
+    expect(Object.keys(stopped.state.servers)).toEqual(['d']);
+  });
+
+  test('warn after 5 s if they still wait for the API server', () => {
+    const deadline = { type: 'SYNC_DEADLINE', instance: 'c' };
+    const { state, effects } = start(IDLE, 'c', 'kubernetes');
+    expect(effects).toContainEqual(expect.objectContaining({ after: 5e6, body: deadline }));
+    expect(JSON.stringify(deliver(state, deadline).effects)).toContain('unsynced Kubernetes API');
+    expect(deliver(start(IDLE, 'c', 'log').state, deadline).effects).toEqual([]);
+  });
 });

@@ -1,10 +1,11 @@
-/** The start of kube-proxy with a configuration file. */
+/** The start of kube-proxy with a configuration file, and its HTTP endpoints. */
 
 import { expect, test } from 'vitest';
 import { proxyProgram } from '../../../../src/sim/kube-proxy/proxyProgram';
 import type { ProxyState } from '../../../../src/sim/kube-proxy/types';
-import type { ProgramLaunch } from '../../../../src/sim/node/program';
+import type { ProbeRequest, ProgramContext, ProgramLaunch } from '../../../../src/sim/node/program';
 import { RELEASE } from '../../../support/kubeObjects';
+import { toEntities } from '../../../support/toolBench';
 
 function start(settings: string, fields: object = {}) {
   const text = `apiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\n${settings}\n`;
@@ -55,4 +56,36 @@ test('outside a pod it needs a kubeconfig', () => {
   expect(start('', { account: '' }).exit?.log.join()).toContain(
     'unable to load in-cluster configuration',
   );
+});
+
+test('it leaves a port alone that another process has', () => {
+  const takenSockets = [{ address: '0.0.0.0', port: 10_256 }];
+  expect(start('', { takenSockets }).sockets).toEqual([{ address: '127.0.0.1', port: 10_249 }]);
+});
+
+test('a changed field without an effect is named, and so is another name for the node', () => {
+  expect(start('oomScoreAdj: -500\nclusterCIDR: fd00::/48').ignored).toEqual(['oomScoreAdj']);
+  const listIgnored = (name: string) =>
+    start('', { argv: ['kube-proxy', `--hostname-override=${name}`] }).ignored;
+  expect(['a', 'b'].map(listIgnored)).toEqual([[], ['--hostname-override']]);
+});
+
+test.each([
+  [10_256, '/healthz', 200, expect.stringContaining('"healthy":true')],
+  [10_256, '/livez', 200, expect.stringContaining('"healthy":true')],
+  [10_256, '/metrics', 404, undefined],
+  [10_249, '/metrics', 200, undefined],
+  [10_249, '/proxyMode', 200, 'iptables'],
+  [10_249, '/livez', 404, undefined],
+])('a request to :%i%s gets %i', (port, path, status, body) => {
+  const request = { port, path } as ProbeRequest;
+  const context = {
+    state: { boot: 0, metricsPort: 10_249 },
+    entities: toEntities({}),
+    machine: { name: 'a' },
+    epoch: 0,
+    now: 0,
+  } as unknown as ProgramContext<ProxyState>;
+  expect(proxyProgram.probe(request, context)).toBe(status);
+  expect(proxyProgram.getBody?.(request, context)).toEqual(body);
 });
