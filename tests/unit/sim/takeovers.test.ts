@@ -1,4 +1,4 @@
-/** A student's moves in a component's place, without a cluster. */
+/** A student's moves in a component's place. */
 
 import { describe, expect, test } from 'vitest';
 import { decideAdmission } from '../../../src/sim/apiserver/admission/takenOver';
@@ -14,10 +14,21 @@ import type { PendingRead, RaftState } from '../../../src/sim/etcd/raft/types';
 import { coversEvent, decide, reactUnderTakeover } from '../../../src/sim/kernel/takeover';
 import type { CurrentEvent, Takeover } from '../../../src/sim/kernel/types';
 import type { Deployment, KubeObject, ReplicaSet } from '../../../src/sim/kube/types';
+import { createNodeInfo } from '../../../src/sim/scheduler/framework/nodeCache';
 import { decideAttempt } from '../../../src/sim/scheduler/framework/takenOver';
 import type { SchedulingAttempt, SchedulingCycle } from '../../../src/sim/scheduler/types';
 import { node, pod, spec, status, stored, WORKLOAD } from '../../support/kubeObjects';
 import { partial } from '../../support/partial';
+import { BareApi, inGroup, named, PODS, podWith, TEAM } from './apiserver/bareApi';
+import {
+  ack,
+  createNode,
+  createSettledLeader,
+  FIVE,
+  feed,
+  PROPOSE,
+  THREE,
+} from './etcd/raft/nodes';
 
 const TAKEOVER: Takeover = {
   entities: ['a'],
@@ -180,4 +191,113 @@ test('a student lets a leader answer a read that no quorum has confirmed', () =>
   const { result, turns } = play('read', ['answer'], () => overrideRead(leader, read, false));
   expect(result).toBe(true);
   expect(turns).toMatchObject([{ ownChoice: 'wait', reason: { quorum: 2 } }]);
+});
+
+test.each([
+  ['an up-to-date', 2, 'grant', 'grant', 'e3'],
+  ['an up-to-date', 2, 'reject', 'grant', null],
+  ['a lagging', 1, 'grant', 'reject', 'e3'],
+  ['a lagging', 1, 'reject', 'reject', null],
+])('%s candidate with %i entries gets the move %s', (_case, index, move, ownChoice, vote) => {
+  const request = { type: 'Vote', from: 'e3', term: 2, index, logTerm: 1 } as const;
+  const { result, turns } = play('vote', [move], () => feed(createNode('e2', [1, 1]), request));
+  expect(result.vote).toBe(vote);
+  expect(turns).toMatchObject([{ ownChoice, reason: { isUpToDate: index === 2 } }]);
+});
+
+test('a pre-vote is left to the member', () => {
+  const request = { type: 'PreVote', from: 'e3', term: 2, index: 2, logTerm: 1 } as const;
+  expect(play('vote', ['reject'], () => feed(createNode('e2', [1]), request)).turns).toEqual([]);
+});
+
+test.each([
+  ['commit', 'three', THREE, 'commit', 2],
+  ['wait', 'three', THREE, 'commit', 1],
+  ['commit', 'five', FIVE, 'wait', 2],
+  ['wait', 'five', FIVE, 'wait', 1],
+])('the move %s decides on an entry that two of %s have', (move, _size, config, own, commit) => {
+  const leader = createSettledLeader({ config });
+  const { result, turns } = play('commit', [move], () =>
+    feed(leader, PROPOSE, ack('e1', 2), ack('e2', 2)),
+  );
+  expect(result.commit).toBe(commit);
+  expect(turns).toMatchObject([{ ownChoice: own, known: { matter: { acks: ['e1', 'e2'] } } }]);
+});
+
+test.each([
+  [['b1'], 'b'],
+  [['a1', 'a2'], 'a'],
+  [['a1', 'b1'], 'b'],
+])('a student preempts %j, until the node %s has room', (moves, nominated) => {
+  const requesting = (name: string, cpu: string) =>
+    pod(name, spec({ containers: [{ name, image: 'web:1', resources: { requests: { cpu } } }] }));
+  const withTwoCpus = (name: string) =>
+    node(name, status({ allocatable: { cpu: '2', pods: '9' } }));
+  const plannedVictim = requesting('b1', '2');
+  const nodes = new Map([
+    ['a', createNodeInfo('a', withTwoCpus('a'), [requesting('a1', '1'), requesting('a2', '1')])],
+    ['b', createNodeInfo('b', withTwoCpus('b'), [plannedVictim])],
+  ]);
+  const snapshot = { nodes, objects: { poddisruptionbudgets: new Map() } };
+  const cycle = { queued: { pod: requesting('web', '2') }, snapshot } as unknown as SchedulingCycle;
+  const attempt = partial<SchedulingAttempt>({
+    preemption: { node: 'b', victims: [plannedVictim] },
+  });
+  const { result } = play('preempt', moves, () => decideAttempt(cycle, attempt));
+  expect(result.nominated).toBe(nominated);
+  expect(result.preemption?.victims.map(({ metadata }) => metadata.name)).toEqual(moves);
+});
+
+describe("in the API server's place", () => {
+  const CALLERS = {
+    'an administrator': [undefined, 'pass'],
+    'a user without rights': [{ user: 'ana' }, 'forbidden'],
+    'a caller with an unknown token': [{ token: 'wrong' }, 'unauthorized'],
+  } as const;
+
+  describe.each(Object.entries(CALLERS))('the request of %s', (_caller, [identity, ownChoice]) => {
+    test.each([
+      ['pass', 200],
+      ['unauthorized', 401],
+      ['forbidden', 403],
+    ])('gets, with the one move %s, %i', (move, code) => {
+      const api = new BareApi();
+      const { result, turns } = play('access', [move], () =>
+        api.send('GET', PODS, undefined, identity),
+      );
+      expect(result.code).toBe(code);
+      expect(turns).toMatchObject([{ subject: `GET ${PODS}`, ownChoice, move }]);
+    });
+  });
+
+  test("the student sees the rules of the namespace's bindings, and the authorizer's reason", () => {
+    const api = new BareApi();
+    const rbac = 'rbac.authorization.k8s.io';
+    const rules = [{ verbs: ['list'], apiGroups: [''], resources: ['pods'] }];
+    const roleRef = { apiGroup: rbac, kind: 'Role', name: 'reader' };
+    const subjects = [{ kind: 'User', name: 'ana' }];
+    api.create(inGroup(rbac, 'roles'), named('reader', { rules }));
+    api.create(inGroup(rbac, 'rolebindings'), named('ana-reads', { roleRef, subjects }));
+    const { turns } = play('access', [], () => api.send('GET', PODS, undefined, { user: 'ana' }));
+    expect(turns).toMatchObject([
+      {
+        known: { bindings: [{ rules }] },
+        reason: { user: 'ana', message: expect.stringContaining('RoleBinding "ana-reads/team"') },
+      },
+    ]);
+  });
+
+  test.each([
+    ['baseline', 'admit', 'admit', 201],
+    ['baseline', 'deny', 'admit', 403],
+    ['restricted', 'admit', 'deny', 201],
+    ['restricted', 'deny', 'deny', 403],
+  ])('a plain pod in a %s namespace gets the move %s', (level, move, ownChoice, code) => {
+    const api = new BareApi();
+    const namespaceLabels = { 'pod-security.kubernetes.io/enforce': level };
+    api.must('PATCH', TEAM, { metadata: { labels: namespaceLabels } });
+    const { result, turns } = play('admit', [move], () => api.send('POST', PODS, podWith()));
+    expect(result.code).toBe(code);
+    expect(turns).toMatchObject([{ ownChoice, known: { namespaceLabels } }]);
+  });
 });
