@@ -131,6 +131,14 @@ describe('an agent on every node that lists all pods', () => {
   });
 });
 
+test('without queues, the copies that find no seat within a second get 429', () => {
+  const flags = { 'enable-priority-and-fairness': false, 'max-requests-inflight': 20 };
+  const cluster = startAgents(LIST_PODS, { apiserver: { flags } });
+  cluster.runFor(4);
+  const rejection = listNotes(cluster, 'turnedAway').find(({ data }) => data.level === 'readOnly');
+  expect(rejection?.data.why).toBe('concurrency-limit');
+});
+
 test('a request that times out frees the CPU', () => {
   const cluster = startAgents({ verb: 'list', resource: 'pods', timeout: '2s', backoff: '1h' });
   cluster.runFor(1);

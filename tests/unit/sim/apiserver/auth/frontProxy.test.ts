@@ -4,7 +4,9 @@ import { expect, test } from 'vitest';
 import {
   addAuthenticationInfo,
   authenticateProxy,
+  findProxyRejection,
 } from '../../../../../src/sim/apiserver/auth/frontProxy';
+import type { ApiServerContext } from '../../../../../src/sim/apiserver/server/etcdClient';
 import type { KubeObject } from '../../../../../src/sim/kube/types';
 import {
   formatCertificate,
@@ -60,4 +62,21 @@ test('a server adds its names and CAs to those that the ConfigMap has', () => {
     },
   });
   expect(addAuthenticationInfo(existing, { data: { names: '["b"]' } })).toBe(existing);
+});
+
+const OTHER_NAMES = { ...SETTINGS, 'requestheader-allowed-names': '["other"]' };
+
+test.each([
+  ['a certificate that the ConfigMap allows', PROXY, SETTINGS, null],
+  ['a certificate that only its own flags allow', PROXY, OTHER_NAMES, 401],
+  ['a valid certificate before the ConfigMap exists', PROXY, undefined, null],
+  ['no certificate', null, SETTINGS, 403],
+])('an extension server checks a server with %s', (_case, proxyCertificate, data, rejection) => {
+  const key = '/registry/configmaps/kube-system/extension-apiserver-authentication';
+  const state = {
+    epoch: 0,
+    hosting: { proxyCertificate, authenticationInfo: SETTINGS },
+    cache: { objects: new Map(data && [[key, { data }]]) },
+  };
+  expect(findProxyRejection({ state, now: 0 } as unknown as ApiServerContext)).toBe(rejection);
 });

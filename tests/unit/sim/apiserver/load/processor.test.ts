@@ -13,7 +13,12 @@ import {
 import { compileCostSettings } from '../../../../../src/sim/apiserver/load/schema';
 import { startTurn } from '../../../../../src/sim/apiserver/load/turns';
 import type { LoadSettings } from '../../../../../src/sim/apiserver/load/types';
-import { sampleUsage, withCosts } from '../../../../../src/sim/apiserver/load/usage';
+import {
+  isFillingCache,
+  sampleUsage,
+  startCacheFill,
+  withCosts,
+} from '../../../../../src/sim/apiserver/load/usage';
 import { chargeWatchEvents } from '../../../../../src/sim/apiserver/load/watchEvents';
 import type { ApiServerContext } from '../../../../../src/sim/apiserver/server/etcdClient';
 import type {
@@ -129,6 +134,26 @@ test('a sample finds the server saturated only if it uses its whole CPU', () => 
 test('a managed server is killed when its idle 250 Mi and its work exceed its 512 Mi', () => {
   expect(sampleAfterWork(1, 262 * MEBIBYTE)?.killedAt).toBeUndefined();
   expect(sampleAfterWork(1, 263 * MEBIBYTE)?.killedAt).toBe(1e6);
+});
+
+test('a starting server fills its cache in four threads, and then holds that memory', () => {
+  const objects = [{ kind: 'ConfigMap', count: 100_000 }];
+  const ctx = createContext({ ...SETTINGS, standsFor: { worker: 1, objects } });
+  const stored = partial<KubeObject>({ kind: 'ConfigMap', metadata: { name: 'a' } });
+  const cache = { ...ctx.state.cache, objects: ctx.state.cache.objects.with('a', stored) };
+  ctx.state = { ...ctx.state, cache };
+  startCacheFill(ctx);
+  expect(ctx.state.load?.jobs).toMatchObject([{ threads: 4 }]);
+  expect(isFillingCache(ctx.state)).toBe(true);
+  ctx.now = 60e6;
+  takeFinishedJobs(ctx);
+  expect(isFillingCache(ctx.state)).toBe(false);
+  // The first sample still has the job's peak.
+  sampleUsage(ctx);
+  sampleUsage(ctx);
+  const { cacheBytes = 0, usage } = ctx.state.load ?? {};
+  expect(cacheBytes).toBeGreaterThan(100_000 * JSON.stringify(stored).length);
+  expect(usage?.bytes).toBe(Math.round(cacheBytes / MEBIBYTE) * MEBIBYTE);
 });
 
 test("a user's demands add up, and only the eight largest users are kept", () => {
