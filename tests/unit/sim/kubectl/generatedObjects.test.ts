@@ -50,6 +50,68 @@ describe('expose', () => {
       expose('deploy web --port=80 --selector=a=b', '{.spec.selector}'),
       '{"a":"b"}',
     ],
+    [
+      'numbers the names of several ports, each of which is its own target',
+      expose('deploy web --port=80,443', '{.spec.ports[*].name} {.spec.ports[*].targetPort}'),
+      'port-1 port-2 80 443',
+    ],
+    [
+      'prefers --protocol to the declared protocols',
+      expose('pod dns --port=53 --protocol=SCTP', '{.spec.ports[*].protocol}'),
+      'SCTP',
+    ],
+    [
+      "copies a pod's name and labels, and selects by those",
+      expose('pod dns', '{.metadata.name} {.metadata.labels} {.spec.selector}'),
+      'dns {"app":"dns"} {"app":"dns"}',
+    ],
+    [
+      'takes the name and the labels from flags',
+      expose('pod dns --name=front -l a=b', '{.metadata.name} {.metadata.labels}'),
+      'front {"a":"b"}',
+    ],
+    [
+      'copies the ports and the selector of a Service',
+      [
+        'kubectl expose deploy web --port=8080',
+        expose('service web --name=copy', '{.spec.ports[*].port} {.spec.selector}'),
+      ],
+      '8080 {"app":"web"}',
+    ],
+    [
+      'cuts a long name to 63 characters',
+      [
+        createPod('p'.repeat(70), { labels: { a: 'b' } }),
+        expose(`pod ${'p'.repeat(70)} --port=80`, '{.metadata.name}'),
+      ],
+      'p'.repeat(63),
+    ],
+    [
+      'takes --load-balancer-ip for a LoadBalancer',
+      expose(
+        'deploy web --port=80 --type=LoadBalancer --load-balancer-ip=10.0.0.9',
+        '{.spec.loadBalancerIP}',
+      ),
+      '10.0.0.9',
+    ],
+    [
+      'cannot convert a selector with expressions',
+      [
+        createWorkload('ReplicaSet', 'set', {
+          selector: {
+            matchLabels: { app: 'set' },
+            matchExpressions: [{ key: 'app', operator: 'Exists' }],
+          },
+        }),
+        'kubectl expose rs set --port=80',
+      ],
+      /couldn't convert expressions/,
+    ],
+    [
+      'merges --overrides into the Service',
+      expose(`pod dns --overrides='{"spec":{"type":"NodePort"}}'`, '{.spec.type} {.spec.selector}'),
+      'NodePort {"app":"dns"}',
+    ],
     ['needs a port', 'kubectl expose deploy web', /couldn't find port/],
     [
       'needs no port for a headless Service',
@@ -99,12 +161,74 @@ describe('debug', () => {
       debug('-- date', '{.nodeName} {.restartPolicy} {.tolerations[0]} {.containers[0].command}'),
       'n1 Never {"operator":"Exists"} ["date"]',
     ],
+    [
+      'netadmin may change the network of the host',
+      debug('--profile=netadmin', '{.hostNetwork} {.containers[0].securityContext.capabilities}'),
+      'true {"add":["NET_ADMIN","NET_RAW"]}',
+    ],
+    [
+      'restricted meets the Pod Security Standard of that name',
+      debug('--profile=restricted', '{.containers[0].securityContext}'),
+      '{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"runAsNonRoot":true,"seccompProfile":{"type":"RuntimeDefault"}}',
+    ],
+    [
+      "the container is named debugger, and has the host's files under /host",
+      debug('', '{.containers[0].name} {.containers[0].volumeMounts[0].mountPath}'),
+      'debugger /host',
+    ],
+    [
+      'flags give the container its name, variables and arguments',
+      debug(
+        '-c probe --env=A=b=c --arguments-only -- -v',
+        '{.containers[0].name} {.containers[0].env} {.containers[0].args}',
+      ),
+      'probe [{"name":"A","value":"b=c"}] ["-v"]',
+    ],
+    [
+      'it names the pod that it creates',
+      'kubectl debug node/n1 --image=busybox --profile=baseline',
+      /^Creating debugging pod node-debugger-n1-\w{5} with container debugger on node n1\.$/,
+    ],
+    ['--quiet does not', 'kubectl debug node/n1 --image=busybox --profile=baseline -q', ''],
+    ['it needs an image', 'kubectl debug node/n1', /you must specify --image/],
+    ['a bare name is a pod', 'kubectl debug dns --image=busybox', /kubectl debug for a pod/],
+    [
+      'a Deployment is not supported',
+      'kubectl debug deploy/web --image=busybox',
+      /"apps\/v1, Kind=Deployment" not supported by debug/,
+    ],
     ['-t needs -i', 'kubectl debug node/n1 --image=busybox -t', /-i\/--stdin is required/],
   ]);
 });
 
 describe('replace', () => {
   testLines([
+    [
+      'takes the current resourceVersion if the file has none',
+      [
+        pipeTo('replace', toConfigMap('applied', { labels: { a: 'b' } })),
+        read('cm applied', '{.metadata.labels} [{.metadata.annotations}]'),
+      ],
+      '{"a":"b"} []',
+    ],
+    [
+      'records the configuration with --save-config',
+      [
+        pipeTo('replace --save-config', toConfigMap('applied')),
+        read('cm applied', '{.metadata.annotations}'),
+      ],
+      /last-applied-configuration/,
+    ],
+    [
+      "asks the server nothing in a client's dry run",
+      pipeTo('replace --dry-run=client', toConfigMap('new')),
+      'configmap/new replaced (dry run)',
+    ],
+    [
+      'takes --grace-period only with --force',
+      pipeTo('replace --grace-period=1', toConfigMap('applied')),
+      /--grace-period must have --force/,
+    ],
     ['needs an existing object', pipeTo('replace', toConfigMap('new')), /NotFound/],
     [
       "keeps the file's resourceVersion",
@@ -125,6 +249,17 @@ describe('replace', () => {
       'takes no dry run with --force',
       pipeTo('replace --force --dry-run=client', toConfigMap('applied')),
       /--dry-run can not be used/,
+    ],
+  ]);
+});
+
+describe('create -f', () => {
+  const items = [toConfigMap('applied'), toConfigMap('new')];
+  testLines([
+    [
+      'goes on after an object that exists',
+      pipeTo('create', { apiVersion: 'v1', kind: 'List', items }),
+      /^configmap\/new created\n.*AlreadyExists.*error when creating "STDIN"/,
     ],
   ]);
 });
