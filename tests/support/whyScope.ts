@@ -1,9 +1,10 @@
 /** A made-up moment of a run, for testing one check of "Why?" without a cluster. */
 
 import type { History } from '../../src/player/history';
-import type { Finding, Suspect, Suspects } from '../../src/player/why/finding';
+import { collect, type Finding, type Suspect, type Suspects } from '../../src/player/why/finding';
+import type { RecentEvents } from '../../src/player/why/recentEvents';
 import type { Scope } from '../../src/player/why/scope';
-import { createScope } from '../../src/player/why/symptoms';
+import { createScope, iterateFindings } from '../../src/player/why/symptoms';
 import { getObjectId } from '../../src/sim/controller-manager/view-models/ownerChain';
 import { SECOND } from '../../src/sim/kernel/time';
 import { formatTimestamp } from '../../src/sim/kube/time';
@@ -34,19 +35,35 @@ export interface Moment {
   readonly objects?: readonly KubeObject[];
   /** The user's writes, earliest first. Null stands for an object that does not exist. */
   readonly writes?: readonly (readonly [before: KubeObject | null, after: KubeObject | null])[];
-  /** The user's other actions, each as the type of the message that an entity has received. */
-  readonly actions?: readonly (readonly [entity: string, type: string])[];
+  /** The user's other actions, each as the message that an entity has received. */
+  readonly actions?: readonly (readonly [
+    entity: string,
+    type: string,
+    event?: EventList[number],
+  ])[];
   /** By entity ID. */
   readonly states?: Readonly<Record<string, object>>;
+  /** The states before the last action, if it has changed them. */
+  readonly earlierStates?: Readonly<Record<string, object>>;
+  /** The links that the first action has cut, such as `etcd/e1>etcd/e2`. */
+  readonly cuts?: readonly string[];
   /** The names of the timers that every entity has pending. */
   readonly timers?: readonly string[];
   /** The Events of every object. */
   readonly events?: readonly object[];
+  /** Fields of the cluster's `KubeSpec`. */
+  readonly kube?: object;
+  /** Replaces fields of `scope.run`. */
+  readonly run?: object;
+  /** Replaces what the latest events say, such as the requests that have failed. */
+  readonly recent?: Partial<RecentEvents>;
+  /** A controller that the cluster has, and that the leading manager does not run. */
+  readonly disabledController?: string;
 }
 
 const ACTION_START = { kind: 'action', body: { type: 'script' } } as const;
 
-function listEvents({ writes = [], actions = [] }: Moment): EventList {
+function listEvents({ writes = [], actions = [], cuts }: Moment): EventList {
   const events: EventList = [];
   for (const [before, after] of writes) {
     const key = `/registry/${getObjectId((before ?? after) as KubeObject)}`;
@@ -63,42 +80,68 @@ function listEvents({ writes = [], actions = [] }: Moment): EventList {
     store(after);
     events.push({ to: 'client/user', body: { type: 'Response', id: body.id } });
   }
-  for (const [to, type] of actions) {
+  const cutting: Moment['actions'] = cuts ? [['network', 'network']] : [];
+  for (const [to, type, fields] of [...cutting, ...actions]) {
     const action = events.push(ACTION_START) - 1;
-    events.push({ kind: 'action', to, causes: [action], body: { type } });
+    events.push({ kind: 'action', to, causes: [action], body: { type }, ...fields });
   }
   return events;
 }
 
-/** A world with an intact network. */
-export function createWorld({ states = {}, timers = [] }: Moment): object {
+export function createWorld({ states = {}, timers = [], cuts = [] }: Moment): object {
   const pending = new Map(timers.map((name) => [name, {}]));
   const entities = new Map(
     Object.entries(states).map(([id, state]) => [id, { state, timers: pending }]),
   );
   const valuesWithPrefix = (prefix: string) =>
     [...entities].filter(([id]) => id.startsWith(prefix)).map(([, entity]) => entity);
-  return { entities: Object.assign(entities, { valuesWithPrefix }), network: { cuts: {} } };
+  const network = {
+    cuts: Object.fromEntries(cuts.map((link) => [link, true])),
+    linkBetween: (from: string, to: string) => ({ hostKey: `${from}>${to}` }),
+  };
+  return { entities: Object.assign(entities, { valuesWithPrefix }), network };
 }
 
 export function createTestScope(moment: Moment = {}): Scope {
-  const { objects = [], writes = [], events = [] } = moment;
+  const { objects = [], writes = [], events = [], disabledController } = moment;
   const byId = new Map(objects.map((object) => [getObjectId(object), object]));
   for (const [before, after] of writes)
     if (after) byId.set(getObjectId(after), after);
     else if (before) byId.delete(getObjectId(before));
   const world = createWorld(moment);
-  const history: History = Object.assign(createEventHistory(listEvents(moment)), {
-    worldAt: () => world,
-    input: { scenario: { cluster: { kube: { epoch: 0 } } } },
+  const earlierWorld = createWorld({
+    ...moment,
+    states: moment.earlierStates ?? moment.states ?? {},
   });
+  const eventList = listEvents(moment);
+  // The storage module supplies the list of a cluster's controllers.
+  const storage = { controllers: () => [{ name: disabledController }] };
+  const history: History = Object.assign(createEventHistory(eventList), {
+    worldAt: (eventCount: number) => (eventCount < eventList.length ? earlierWorld : world),
+    input: { scenario: { cluster: { kube: { epoch: 0, ...moment.kube } } } },
+    runContext: { cluster: {}, modules: { storage } },
+  });
+  const scope = createScope(history, NOW);
   const run = {
     objects: [...byId.values()],
     get: (id: string) => byId.get(id),
     getEvents: () => events,
     getChildren: () => [],
+    getControllerStatus: () => ({ controller: '', inactiveReason: null, error: '', retryAt: null }),
+    isKubeletRunning: () => true,
+    leader: disabledController && { name: 'manager', controllers: new Set() },
+    queryContext: scope,
+    epoch: 0,
+    now: NOW,
+    ...moment.run,
   };
-  return Object.defineProperty(createScope(history, NOW), 'run', { value: run });
+  const recent = { ...scope.recent, ...moment.recent };
+  return Object.defineProperties(scope, { run: { value: run }, recent: { value: recent } });
+}
+
+/** The IDs of a finding and of all that it leads to, depth first. */
+export function listFindingIds(finding: Finding | null | undefined): string[] {
+  return [...iterateFindings(collect(finding))].map(({ id }) => id);
 }
 
 /** Such as `deleted node/a`, or `changed node/a: spec.unschedulable`. */
