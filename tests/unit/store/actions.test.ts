@@ -6,6 +6,8 @@ import type { QuestionAnswer } from '../../../src/player/types';
 import type { UserAction } from '../../../src/scenario/types';
 import { commitBranchEdit } from '../../../src/store/actions/branches';
 import { leaveCommandStep, movePresent } from '../../../src/store/actions/commandSteps';
+import { askWhy, closeWhy, showAnswer, showProblems } from '../../../src/store/actions/diagnosis';
+import { focusWorkload, showCausalChain } from '../../../src/store/actions/focus';
 import { showLinkNotice, turnToLessonStep } from '../../../src/store/actions/navigation';
 import {
   clearGuess,
@@ -13,7 +15,7 @@ import {
   recordGuess,
   skipPassedQuestions,
 } from '../../../src/store/actions/questions';
-import { extendLiveRun } from '../../../src/store/actions/run';
+import { extendLiveRun, rewordRun } from '../../../src/store/actions/run';
 import { toggleBreakpoint } from '../../../src/store/actions/timeline';
 import { isOpenEnded } from '../../../src/store/openEnded';
 import { createOrreryStore, type State } from '../../../src/store/store';
@@ -123,4 +125,54 @@ test('an event count beyond the end means the end, but only of a complete run', 
     [true, false].map((isComplete) => isAtMoment(createState(isComplete), { eventCount: 99 })),
   ).toEqual([true, false]);
   expect([7, 8].map((at) => isAtMoment(createState(true), { at }))).toEqual([true, false]);
+});
+
+test('an unchanged chain or list of problems notifies nobody', () => {
+  const store = createStore();
+  const chain = partial<NonNullable<State['chain']>>({});
+  let notifications = 0;
+  store.subscribe(() => (notifications += 1));
+  for (let i = 0; i < 2; i += 1) {
+    showCausalChain(store, chain);
+    showProblems(store, partial<State['diagnosis']['problems']>([{ id: 'quorum' }]));
+  }
+  expect(notifications).toBe(2);
+  expect(store.getState()).toMatchObject({ chain, diagnosis: { problems: [{ id: 'quorum' }] } });
+});
+
+test('a workload stays in focus when the chain is cleared', () => {
+  const store = createStore({ chain: {} });
+  focusWorkload(store, 'deployment/default/web');
+  showCausalChain(store, null);
+  expect(store.getState()).toMatchObject({ chain: null, workload: 'deployment/default/web' });
+});
+
+test('a question is about the cursor, and takes only its own answer', () => {
+  const store = createStore({ instant: { at: 7 }, view: { dock: 'terminal', maximized: true } });
+  const answer = partial<Parameters<typeof showAnswer>[2]>({ chain: { verdict: 'healthy' } });
+  askWhy(store, 'etcd');
+  const { diagnosis, view } = store.getState();
+  expect(diagnosis.question).toEqual({ subject: 'etcd', at: 7 });
+  expect(view).toEqual({ dock: 'why', maximized: false });
+  showAnswer(store, { subject: 'network', at: 7 }, answer);
+  expect(store.getState().diagnosis.chain).toBeUndefined();
+  showAnswer(store, diagnosis.question ?? expect.fail('no question'), answer);
+  expect(store.getState().diagnosis.chain).toBe(answer.chain);
+});
+
+test('closing "Why?" drops its question, and returns to the terminal', () => {
+  const store = createStore();
+  askWhy(store, 'etcd');
+  closeWhy(store);
+  expect(store.getState().diagnosis.question).toBeUndefined();
+  expect(store.getState().view.dock).toBe('terminal');
+});
+
+test('a reworded run keeps what was computed, and forgets the guesses', () => {
+  const store = createStore({ run: { computedUntil: 5, input: { seed: 1 } }, guesses: { 0: {} } });
+  const input = partial<NonNullable<State['run']>['input']>({ seed: 1 });
+  rewordRun(store, input);
+  const { run, guesses } = store.getState();
+  expect(run?.input).toBe(input);
+  expect([run?.computedUntil, guesses]).toEqual([5, {}]);
 });
