@@ -193,3 +193,20 @@ test('a run of a day has a bounded number of evenly spaced samples', () => {
   expect(most).toBe(MAX_SAMPLES);
   expect(log.slots.map(({ at }) => at / (256 * SECOND))).toEqual([...Array(340).keys()]);
 });
+
+test('a line is marked unless it only reads, and nothing after the limit is', async () => {
+  const reading = ['kubectl get pods', 'k -n kube-system describe pods', 'ls'];
+  const writing = ['kubectl get pods; touch a', 'cat a > b', 'kubectl label node node-a a=b'];
+  const timeline = [...reading, ...writing, 'touch late'].map((command, i) => ({
+    at: `${i + 1}s`,
+    do: 'kubectl',
+    command,
+  }));
+  const linesPlayer = await openPlayer(createScenario({ timeline, objects: [], until: '8s' }));
+  const charts = await linesPlayer.query('charts', { until: 6 * SECOND });
+  expect(charts?.commands.map(({ label }) => label.en)).toEqual([
+    'get pods; touch a',
+    'cat a > b',
+    'label node node-a a=b',
+  ]);
+});

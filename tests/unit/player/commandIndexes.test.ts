@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { Work } from '../../../src/explain/command-steps/work';
 import { summarizeKubeadm } from '../../../src/player/command-steps/kubeadmWork';
 import { LeaseEffects } from '../../../src/player/command-steps/leaseWork';
+import { findLaterCommands } from '../../../src/player/command-steps/lineParts';
 import {
   listRejectedCreations,
   needsMore,
@@ -12,9 +13,12 @@ import type { ObjectWrite } from '../../../src/player/command-steps/storageLog';
 import { findDirectAction } from '../../../src/player/directActions';
 import type { History } from '../../../src/player/history';
 import { findLabStart } from '../../../src/player/labStart';
+import { createSparseIndex } from '../../../src/player/sparseIndex';
+import { inheritRunIndexes } from '../../../src/sim/inspection/eventIndex';
 import { SECOND } from '../../../src/sim/kernel/time';
 import type { KubeObject } from '../../../src/sim/kube/types';
 import { createEvent, createEventHistory } from '../../support/events';
+import { partial } from '../../support/partial';
 
 describe("a controller's creations", () => {
   /** One attempt every ten seconds, each answered with its code. */
@@ -123,4 +127,44 @@ test.each([
     activity: { scan() {}, actions },
   } as unknown as History;
   expect(findLabStart(history, 30 * SECOND)).toBe(given.shownFrom * SECOND);
+});
+
+test.each([
+  ['a; b; c', [3, 5]],
+  ['a && b', [3, 5]],
+  ['a | b', [3, 5]],
+  ['a b', []],
+])('the later commands of `%s` begin with the requests %j', (command, expected) => {
+  // By event, the tool call that the line is running. Event 4 comes between two calls.
+  const callIds = [undefined, 'a', 'a', 'b', undefined, 'c', 'c'];
+  const getLine = (since: number, id?: string) => ({
+    since,
+    job: { calls: [{ request: { id } }] },
+  });
+  const worldAt = (event: number) => {
+    const commands = [getLine(1, 'of another line'), getLine(2, callIds[event])];
+    return { entities: new Map([['kubectl/kubectl', { state: { commands } }]]) };
+  };
+  const start = { body: { type: 'script', action: { action: { command } } } };
+  const history = Object.assign(createEventHistory([start]), { worldAt });
+  const work = [6, 5, 4, 3, 2, 1].map((id) =>
+    partial<Work>({ start: { id }, activity: { kind: 'sentCreate' } }),
+  );
+  expect(findLaterCommands(history, partial({ event: 0, at: 2 }), work)).toEqual(expected);
+});
+
+test("a sparse index sees each relevant event once, and a branch's only those that it shares", () => {
+  const listTimes = createSparseIndex(
+    ({ kind }) => kind === 'action',
+    (): number[] => [],
+    (times, { at }) => times.push(at),
+  );
+  const action = (at: number) => ({ kind: 'action', at }) as const;
+  const shared = [action(1), { at: 2 }];
+  const run = createEventHistory([...shared, action(3)]);
+  const branch = createEventHistory([...shared, action(4)]);
+  expect(listTimes(run)).toEqual([1, 3]);
+  inheritRunIndexes(run, branch, shared.length);
+  expect(listTimes(branch)).toEqual([1, 4]);
+  expect(listTimes(run)).toEqual([1, 3]);
 });
