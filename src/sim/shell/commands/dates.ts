@@ -1,7 +1,7 @@
 /** The dates that `date -d` and `touch -d` read, in UTC (coreutils, "Date input formats"). */
 
 import { SECOND } from '../../kernel/time';
-import { daysFromCivil, formatCivilDate, parseTime } from '../../kube/time';
+import { daysFromCivil, formatCivilDate, isTime, parseTime } from '../../kube/time';
 import { MONTHS } from './format';
 
 const DAY_MICROS = 86_400 * SECOND;
@@ -110,7 +110,9 @@ function parseInstant(text: string, now: number): number {
   if (parts === undefined) return Number.NaN;
   const { date = formatDay(now), clock = '00:00', seconds = ':00', zoneHours, zoneMinutes } = parts;
   const zone = zoneHours ? `${zoneHours}:${zoneMinutes}` : 'Z';
-  return parseTime(`${date}T${clock}${seconds}${zone}`);
+  const timestamp = `${date}T${clock}${seconds}${zone}`;
+  // `parseTime` alone would let February 30 run over into March.
+  return isTime(timestamp) ? parseTime(timestamp) : Number.NaN;
 }
 
 function rewriteAsIso(text: string): string {
