@@ -186,7 +186,9 @@ const userKubeconfigCommand: Command = {
   *run(ctx) {
     const { options, io } = ctx;
     const commonName = options.get('client-name') || fail('required flag(s) "client-name" not set');
-    const settings = readInitSettings(ctx, '');
+    // Here `--token` is any bearer token, so it must not be checked as init's bootstrap token.
+    const getInitFlag = (flag: string) => (flag === 'token' ? undefined : options.get(flag));
+    const settings = readInitSettings({ ...ctx, options: { ...options, get: getInitFlag } }, '');
     // The output is the kubeconfig and nothing else.
     const quiet = { ...ctx, print() {} };
     const errorPrefix = 'unable to fetch the kubeadm-config ConfigMap';
