@@ -7,8 +7,13 @@ import { isScrapeRefused } from '../../../../src/sim/node/addonStarts';
 import { followCertificates } from '../../../../src/sim/node/certificateWatch';
 import { startContainerd } from '../../../../src/sim/node/containerRuntime';
 import { getSystem, type MachineContext } from '../../../../src/sim/node/context';
-import { findDaemon, signalDaemon } from '../../../../src/sim/node/daemons';
-import { logMissingNode, logNote } from '../../../../src/sim/node/kubeletLog';
+import { applyDaemonOutput, findDaemon, signalDaemon } from '../../../../src/sim/node/daemons';
+import {
+  logMissingNode,
+  logNote,
+  logRegistration,
+  logSyncErrors,
+} from '../../../../src/sim/node/kubeletLog';
 import { reportUsage } from '../../../../src/sim/node/programUsage';
 import { CONTAINERD_CONFIG, CONTAINERD_CONFIG_PATH } from '../../../../src/sim/node/systemFiles';
 import type { Daemon } from '../../../../src/sim/node/types';
@@ -60,6 +65,40 @@ test.each<[program: string, signal: Signal, exitCode: number | undefined]>([
   const machine = createMachine({ daemons: [{ pid: 700, program, entity: '', owner: UNIT }] });
   signalDaemon(machine, 700, signal);
   expect(findDaemon(machine, 700)?.exit?.code).toBe(exitCode);
+});
+
+describe('a daemon', () => {
+  const daemon = { pid: 700, program: 'etcd', entity: 'etcd/cp-1', owner: UNIT };
+
+  test.each<[received: Signal, passedOn: string]>([
+    ['TERM', 'TERM'],
+    ['INT', 'TERM'],
+    ['HUP', 'KILL'],
+    ['KILL', 'KILL'],
+  ])('that gets %s stops its component with %s', (received, signal) => {
+    const machine = createMachine({ daemons: [daemon] });
+    signalDaemon(machine, 700, received);
+    expect(machine.effects).toMatchObject([{ to: 'etcd/cp-1', body: { type: 'STOP', signal } }]);
+  });
+
+  test.each([
+    ['HUP', undefined],
+    ['TERM', true],
+  ] as const)('under nohup has ended after %s: %s', (signal, hasEnded) => {
+    const owner = { kind: 'shell', ignoresHangup: true };
+    const machine = createMachine({ daemons: [{ ...daemon, owner }] });
+    signalDaemon(machine, 700, signal);
+    expect(findDaemon(machine, 700)?.hasEnded).toBe(hasEnded);
+  });
+
+  test('that fails in several ways exits with the earliest', () => {
+    const machine = createMachine({ daemons: [daemon] });
+    const getDaemon = () => findDaemon(machine, 700) as Daemon;
+    for (const seconds of [5, 2, 9])
+      applyDaemonOutput(machine, getDaemon(), { exit: { code: seconds, after: seconds * SECOND } });
+    expect(getDaemon().exit).toMatchObject({ code: 2, at: machine.now + 2 * SECOND });
+    expect(getDaemon().hasEnded).toBeUndefined();
+  });
 });
 
 describe('containerd', () => {
@@ -161,6 +200,27 @@ describe('the kubelet', () => {
     [{ sockets: [{ address: '0.0.0.0', port: 10_255 }] }, true],
   ])('with %j refuses a scrape: %s', (kubelet, expected) => {
     expect(isScrapeRefused(createMachine({ kubelet }))).toBe(expected);
+  });
+
+  test('logs only the reasons for waiting that are new', () => {
+    const pod = { metadata: { namespace: 'ns', name: 'web' } };
+    const known = { app: { reason: 'ErrImagePull', message: 'not found' } };
+    const added = { sidecar: { reason: 'CrashLoopBackOff', message: 'back-off' } };
+    const createWithReasons = (reasons: object) =>
+      createMachine({ daemons }, {}, { workers: new Map([['uid', { pod, reasons }]]) });
+    const machine = createWithReasons({ ...known, ...added });
+    logSyncErrors(machine, createWithReasons(known).state);
+    expect(readJournal(machine)).toMatch(/^E.*Error syncing pod.*sidecar.*CrashLoopBackOff.*$/);
+  });
+
+  test.each([
+    ['cp-1', 0],
+    ['other', 1],
+  ])('that registers as %s leaves %d notices', (nodeName, notices) => {
+    const machine = createMachine({ daemons, kubelet: { nodeName } });
+    logRegistration(machine);
+    expect(readJournal(machine)).toMatch(new RegExp(`registered node" node="${nodeName}"$`));
+    expect(getSystem(machine).notices).toHaveLength(notices);
   });
 
   test('gets the usage of the components on its machine only', () => {
