@@ -131,6 +131,7 @@ export default defineConfig({
           ...sharedOptions,
           name: 'dom',
           include: DOM_TEST_FILES,
+          exclude: ISOLATED_TEST_FILES,
           // A second worker would load everything again for only a few files.
           maxWorkers: 1,
           setupFiles: ['tests/setup/properties.ts'],
