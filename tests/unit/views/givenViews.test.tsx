@@ -1,0 +1,124 @@
+// @vitest-environment happy-dom
+
+/** What figures and panels decide around their layouts, with given view objects and no run. */
+
+import { act, type ComponentType } from 'react';
+import { describe, expect, test, vi } from 'vitest';
+import type { LabRules } from '../../../src/hooks/useOrrery';
+import type { FigureProps, PanelProps } from '../../../src/hooks/viewProps';
+import { createOrreryStore, type State } from '../../../src/store/store';
+import ConsistencyPanel from '../../../src/views/consistency/ConsistencyPanel';
+import ControllerFigure, {
+  QueueFigure,
+} from '../../../src/views/controller-manager/loop/LoopFigure';
+import { useChainLayer } from '../../../src/views/map/useChainLayer';
+import { area } from '../../../src/viz/geometry';
+import { createKitMark } from '../../../src/viz/kit/kitMark';
+import { readText } from '../../support/drawnMarks';
+import { WAIT_OPTIONS } from '../../support/mountApp';
+import { partial } from '../../support/partial';
+import { renderAlone, renderHook } from '../../support/renderAlone';
+
+describe("a controller's loop", () => {
+  const createLoop = (name: string, dueAt: number | null) => ({
+    path: { isRunning: true, chart: 'replicaset', key: `default/${name}`, pass: null },
+    isServed: true,
+    resources: ['pods'],
+    stored: { objects: [], count: 0 },
+    cached: { objects: [], count: 0 },
+    behind: 0,
+    undelivered: null,
+    reflector: { state: 'watching', version: 5 },
+    fifo: 'RealFIFO',
+    inputs: [],
+    queue: [{ key: `default/${name}`, dueAt, waits: [] }],
+    queueSize: 1,
+    working: [],
+    workers: 5,
+    counts: null,
+    obstacle: null,
+  });
+
+  function draw(Figure: ComponentType<FigureProps>, layers: readonly string[], at = 0) {
+    const loops = { first: createLoop('web', null), second: createLoop('db', 9e6) };
+    const size = { width: 900, height: 500 };
+    const props = {
+      instant: { at, objects: new Map([['loops', { kind: 'loops', loops }]]) },
+      show: new Set(layers),
+      size,
+      bounds: { ...size, x: 0, y: 0 },
+      lang: 'en',
+      selection: null,
+    } as unknown as FigureProps;
+    return renderAlone(<Figure {...props} />);
+  }
+  const readQueue = (...args: Parameters<typeof draw>) =>
+    draw(...args)
+      .listTexts('[data-entity=queue] text')
+      .join(' ');
+
+  test('hides the keys of its queue until a step reveals them', () => {
+    expect(readQueue(QueueFigure, ['loop'])).toMatch(/\?$/);
+    expect(readQueue(QueueFigure, ['loop', 'keys'])).toContain('web');
+    expect(readQueue(ControllerFigure, ['loop'])).toContain('web');
+  });
+
+  test('is that of the controller that a layer names, and counts a delayed key down', () => {
+    expect(readQueue(ControllerFigure, ['second'], 2e6)).toMatch(/db.*\b7(\.0+)?\ss/);
+  });
+
+  test('highlights the part that a layer names, and gives way to the statechart', () => {
+    const countPaths = (layer: string) =>
+      draw(ControllerFigure, [layer]).listTexts('[data-entity=cache] path').length;
+    expect(countPaths('cache')).toBeGreaterThan(countPaths('queue'));
+    expect(countPaths('chart')).toBe(0);
+  });
+});
+
+test.each<[Partial<PanelProps> & { isLab?: boolean }, boolean]>([
+  [{}, true],
+  [{ size: { width: 699, height: 520 } }, false],
+  [{ size: { width: 700, height: 519 } }, false],
+  [{ isHalf: true }, false],
+  [{ variant: 'projector' }, false],
+  [{ isLab: true }, false],
+])('with %j, the stores share their panel with settings: %s', (fields, hasSettings) => {
+  const store = createOrreryStore();
+  const props = partial<PanelProps>({
+    size: { width: 700, height: 520 },
+    variant: 'study',
+    side: 'own',
+    isHalf: false,
+    ...fields,
+  });
+  const { container } = renderAlone(
+    <ConsistencyPanel {...props} instant={store.getState().instant} />,
+    { store, ...(fields.isLab && { labRules: partial<LabRules>({ start: 0 }) }) },
+  );
+  expect(container.querySelector('.lab-settings') !== null).toBe(hasSettings);
+  const pictureHeight = Number(container.querySelector('svg')?.getAttribute('height'));
+  expect(pictureHeight < props.size.height).toBe(hasSettings);
+});
+
+test('a chain of causes is drawn once it is asked for, and not on a compared branch', async () => {
+  const store = createOrreryStore({ dock: 'why' });
+  const { read } = renderHook(() => [useChainLayer('own'), useChainLayer('other')], null, {
+    store,
+  });
+  expect(read()).toEqual([null, null]);
+  const links = [{ subject: 'scheduler/a', parent: null, text: { en: 'It is down.' } }];
+  const diagnosis = partial<State['diagnosis']>({
+    question: { at: 0 },
+    chain: { verdict: 'explained', links },
+  });
+  act(() => store.setState({ diagnosis }));
+  // The drawing's code is loaded on demand.
+  await vi.waitFor(async () => {
+    await act(() => new Promise((resolve) => setTimeout(resolve, 20)));
+    expect(read()[0]).not.toBeNull();
+  }, WAIT_OPTIONS);
+  const [own, other] = read();
+  const card = createKitMark('box', { id: 'card scheduler' }, 'ink', area(20, 20, 260, 100), {});
+  expect(readText(own?.([card], { width: 800, height: 500 }) ?? [], 'cause/0')).toBe('1');
+  expect(other).toBeNull();
+});
