@@ -76,7 +76,7 @@ const ko: GapTranslations = {
     'x509 오류를 보려면 Service에 orrery/untrusted=true 어노테이션을 붙이세요',
   ],
   autoscalerWithoutMetrics: () => [
-    '이 클러스터에는 메트릭이 없어서 오토스케일러는 최솟값과 최댓값만 지켜요',
+    'metrics-server가 없으면 오토스케일러는 최솟값과 최댓값만 지켜요',
     '시나리오에 cluster.metrics: true를 적고 타임라인에 load를 넣으세요',
   ],
   customMetric: (name) => [

@@ -1,5 +1,6 @@
 /** The terminal's entry points: what the user types, and what arrives for a running line. */
 
+import type { ApiServerState } from '../apiserver/types';
 import type { CallOutput } from '../client/types';
 import { hasWritten } from '../etcd/ctl/commandText';
 import type { ResponseBody } from '../etcd/types';
@@ -219,11 +220,18 @@ export function onLineResponse(ctx: KubectlContext, result: ApiResult): void {
       if (isWatch(request)) line.updateCall(call, { isWatchOpen: error === '' });
       const { headers } = ctx.event.body as Partial<ApiResponse>;
       line.resume(call, {
-        ...withModelWarnings(result, ctx.state.spec as KubeSpec),
+        ...withModelWarnings(result, getAnsweringCluster(ctx)),
         ...(headers && { headers }),
       });
     }
   });
+}
+
+/** The cluster's settings as the server that answers has them: an add-on may have brought metrics. */
+function getAnsweringCluster({ state, entities, event }: KubectlContext): KubeSpec {
+  const kube = state.spec as KubeSpec;
+  const server = entities?.get(event.from)?.state as Partial<ApiServerState> | undefined;
+  return server?.hasMetricsAddon ? { ...kube, hasMetrics: true } : kube;
 }
 
 function withModelWarnings(result: ApiResult, kube: KubeSpec) {

@@ -116,6 +116,14 @@ test("minikube's metrics-server add-on makes kubectl top work", async () => {
   expect(results.at(-1)).toMatch(/^ok: NAME .* node01 /);
 });
 
+test('an autoscaler is said to lack metrics only without that add-on', async () => {
+  const autoscale =
+    'kubectl create deployment web --image=nginx\nkubectl autoscale deployment web --max=3';
+  const withAddon = `minikube addons enable metrics-server\nsleep 45\n${autoscale}`;
+  expect((await play(block(autoscale))).at(-1)).toMatch(/^ok: .*Without metrics-server/);
+  expect((await play(block(withAddon))).at(-1)).toMatch(/^ok: Warning: Orrery: requests cause/);
+});
+
 test('bare machines keep their names in homework', () => {
   const { document } = readOnlyGuide(`---\ncluster: bare-machines\n---\n${block('ssh node-0 ls')}`);
   expect(hasPersonalNames({ document, isShipped: false, isPersonal: true })).toBe(false);
