@@ -5,6 +5,7 @@ import type { ActionBody } from '../../sim/cluster/contract';
 import { getEntityKind } from '../../sim/cluster/hosts';
 import type { ScriptBody } from '../../sim/kernel/script';
 import type { ApiRequest } from '../../sim/kube/api';
+import { getFirstLine } from '../../sim/text/commandLine';
 import { ETCD_READERS, LANE_READERS } from './etcdReaders';
 import { KUBEADM_READERS } from './kubeadmReaders';
 import { KUBERNETES_READERS, readStoredObject, readWarningEvent } from './kubernetesReaders';
@@ -44,8 +45,7 @@ function readAction(ctx: ReaderContext): void {
     !('command' in action) || /^\s*(kubectl|k) [^|;&\n]*$/m.test(String(action.command));
   ctx.set('program', isKubectl ? {} : { actor: 'shell' });
   if ('command' in action && typeof action.command === 'string') {
-    const [command = ''] = action.command.trim().split('\n');
-    ctx.report({ kind: 'command', actor, values: { command } });
+    ctx.report({ kind: 'command', actor, values: { command: getFirstLine(action.command) } });
     return;
   }
   // A course counts its parts within each chapter, so the action's number would mean nothing.

@@ -7,6 +7,7 @@ import type { ChartCommand, ChartsView } from '../../sim/inspection/chartsView';
 import { createRunIndex } from '../../sim/inspection/eventIndex';
 import type { ScriptBody } from '../../sim/kernel/script';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
+import { getFirstLine } from '../../sim/text/commandLine';
 import type { PlayerQueryContext } from '../branchCache';
 import { getAction } from '../directActions';
 import type { History } from '../history';
@@ -120,7 +121,7 @@ function listCommands(history: History, until: Micros, reveals: boolean): ChartC
     // The scenario's actions have been validated.
     const action = ((event.body as ScriptBody).action as ActionBody).action as Action;
     if (!isShown || event.at > until || UNMARKED_ACTIONS.test(action.do)) return [];
-    const line = action.do === 'kubectl' ? (action.command.split('\n')[0] ?? '') : null;
+    const line = action.do === 'kubectl' ? getFirstLine(action.command) : null;
     if (line !== null && READING_COMMAND.test(line)) return [];
     const getLabel = (lang: 'en' | 'ko') =>
       line?.replace(/^kubectl /, '') ?? describeAction(action, lang);

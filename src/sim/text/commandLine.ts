@@ -24,6 +24,13 @@ export function removeRootPrompts(text: string): string {
   return hasCommand ? text : lines.map((line) => line.replace(ROOT_PROMPT, '')).join('\n');
 }
 
+/** Returns the line that names a command of several lines. A `{` or `(` by itself names nothing. */
+export function getFirstLine(command: string): string {
+  const lines = command.trim().split('\n');
+  const first = lines.find((line) => !/^\s*[{(]?\s*$/.test(line));
+  return first?.trimStart() ?? command.trim();
+}
+
 const QUOTED_OR_COMMENT = /\\.|'[^']*'|"(?:\\.|[^"\\])*"|(?<=^|[\s;|&])#[^\n]*|#/gs;
 
 /** Removes comments, and escapes a `#` inside a word, where it starts none (POSIX shell, 2.3). */
