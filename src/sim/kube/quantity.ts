@@ -3,6 +3,8 @@
  * pkg/api/resource/quantity.go).
  */
 
+export const MILLI_CPU_PER_CPU = 1_000;
+
 const SUFFIXES: Readonly<Record<string, readonly [base: bigint, exponent: number]>> = {
   n: [10n, -9],
   u: [10n, -6],

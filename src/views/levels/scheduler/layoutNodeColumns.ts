@@ -2,6 +2,7 @@
 
 import type { PictureNode } from '../../../scenario/levels/roles/scheduler';
 import { sumBy } from '../../../sim/kernel/lists';
+import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
 import { type Area, area } from '../../../viz/geometry';
 import { createFrameMark } from '../../../viz/kit/component';
 import { createNodeMark } from '../../../viz/kit/node';
@@ -9,7 +10,7 @@ import { pathData } from '../../../viz/kit/paths';
 import { createTagMark, type TagItem } from '../../../viz/kit/tag';
 import { fitMarkText, type Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
-import { createPodBlockMark, MILLI_CPU_PER_CPU, type PodBlock } from './podBlock';
+import { createPodBlockMark, type PodBlock } from './podBlock';
 import type { SchedulerLevelTexts } from './schedulerTexts';
 
 const GAP = 8;

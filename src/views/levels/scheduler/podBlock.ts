@@ -15,7 +15,6 @@ import { measureText, truncateEnd } from '../../../viz/text';
 import { formatCpu } from '../../scheduler/placement/placementTexts';
 import type { SchedulerLevelTexts } from './schedulerTexts';
 
-export const MILLI_CPU_PER_CPU = 1_000;
 const MAX_RADIUS = 12;
 const LINE_HEIGHT = 15;
 const TEXT_X = 22;

@@ -9,6 +9,7 @@ import type {
   SchedulerBoard,
   SchedulerReason,
 } from '../../../scenario/levels/roles/scheduler';
+import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
 import { LEAVE_PENDING } from '../../../sim/scheduler/moves';
 import { stripBackticks } from '../../../store/diagnosis';
 import { type Area, area } from '../../../viz/geometry';
@@ -19,13 +20,7 @@ import type { Mark } from '../../../viz/marks';
 import { type Board, type BoardInput, type PictureInput, toMoveId } from '../roleView';
 import { layoutYouCard, YOU_CARD_HEADER } from '../youCard';
 import { layoutNodeColumns, type NodeColumn } from './layoutNodeColumns';
-import {
-  createPodBlockMark,
-  getPodKey,
-  MILLI_CPU_PER_CPU,
-  type PodBlock,
-  toPodBlock,
-} from './podBlock';
+import { createPodBlockMark, getPodKey, type PodBlock, toPodBlock } from './podBlock';
 import { type SchedulerLevelTexts, schedulerLevelTexts } from './schedulerTexts';
 
 const GAP = 12;

@@ -4,6 +4,7 @@
 
 import type { Size } from '../../../scenario/panel';
 import { sumBy } from '../../../sim/kernel/lists';
+import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
 import { addTexts } from '../../../viz/arrange';
 import { type Area, area, clamp, getLowestEdge, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
@@ -37,7 +38,6 @@ const LANE_HEIGHT = { min: 25, max: 64, withPod: 56 };
 const LANE_GAP = 3;
 /** A lane grows by this share of its spare height. The rest separates it from the others. */
 const LANE_GROWTH = 0.7;
-const MILLI_CPU_PER_CPU = 1_000;
 const SECTION_GAP = 8;
 const STAGE_HEIGHT = 56;
 const HEADING_HEIGHT = 32;
