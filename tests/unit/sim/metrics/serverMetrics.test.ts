@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { ApiServerState } from '../../../../src/sim/apiserver/types';
+import { sumBy } from '../../../../src/sim/kernel/lists';
 import { readProcessUsage } from '../../../../src/sim/metrics/processUsage';
 import { collectServerMetrics } from '../../../../src/sim/metrics/serverMetrics';
 import { formatMetrics } from '../../../../src/sim/metrics/textFormat';
@@ -47,6 +48,18 @@ test('the histogram for service levels starts at 0.05 s, with all faster request
   const buckets = Object.entries(measureCreation('')).filter(([name]) => /sli.*bucket/.test(name));
   expect(buckets[0]).toEqual(['apiserver_request_sli_duration_seconds_bucket 0.05', 1]);
   expect(new Set(buckets.map(([, count]) => count))).toEqual(new Set([1]));
+});
+
+test('without a wait, both histograms have the same number of requests up to 0.05 s', () => {
+  const samples = Object.entries(parseScrape(scrape(booted)));
+  const countUpTo = (bound: string, histogram: string) =>
+    sumBy(samples, ([series, value]) =>
+      series.startsWith(`${histogram}_bucket`) && series.includes(`le="${bound}"`) ? value : 0,
+    );
+  expect(countUpTo('0.005', 'apiserver_request_duration_seconds')).toBeGreaterThan(0);
+  expect(countUpTo('0.05', 'apiserver_request_sli_duration_seconds')).toBe(
+    countUpTo('0.05', 'apiserver_request_duration_seconds'),
+  );
 });
 
 test('a dry run counts as a request, but not for service levels', () => {
