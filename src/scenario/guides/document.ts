@@ -200,7 +200,7 @@ function getStartSeconds({ settings, parts, locate }: Draft): number {
 /** The timeline's entries that put the guide's files on the machines. */
 function listFileEntries({ files, parts }: Draft): Fields[] {
   const blockFiles = parts.flatMap((part) => Object.entries(part.files));
-  // Of several blocks for one file, the student starts with the first.
+  // If several parts have the same file, the student starts with the earliest part's.
   const all: MachineFile[] = [
     ...files,
     ...blockFiles.reverse().map(([path, text]) => ({ path, text })),
