@@ -50,6 +50,7 @@ const CORRECTIONS = {
   nodeNetwork: { engine: 18, reason: "On a node, ssh, kubectl, kubeadm and etcdctl passed through cuts, and knew every machine's name whatever /etc/hosts said." },
   laterRemovals: { engine: 20, reason: 'Programs of 1.35 to 1.37 accepted the flags that those releases removed, and kubeadm 1.37 read v1beta3.' },
   preflightNames: { engine: 20, reason: 'kubeadm accepted `all` beside another name in --ignore-preflight-errors.' },
+  impossibleDates: { engine: 20, reason: 'date, touch and journalctl let a day that the month lacks run over into the next month.' },
   openssl35: { engine: 20, reason: 'openssl was 3.0, which printed `CN = jane`, took -days -1, and signed version 1 certificates, with which any key could be a CA.' },
 } as const satisfies Readonly<Record<string, Correction>>;
 

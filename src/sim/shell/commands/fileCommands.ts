@@ -281,7 +281,7 @@ function readTouchTime({ run, resolve }: Context, { get }: Options): number {
       ?.replace(/^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)/, '$1-$2-$3 $4:$5')
       .replace('.', ':');
   if (text === undefined) return now;
-  const time = parseDate(text, now);
+  const time = parseDate(text, now, run.machine);
   if (!(time >= 0)) throw new UnsimulatedError(`the date '${text}'`);
   return time;
 }

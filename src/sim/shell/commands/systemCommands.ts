@@ -75,7 +75,7 @@ function getDate(context: Context): string {
   const file = options.get('r');
   const time = file
     ? (requireEntry(run, context.resolve(file)).modifiedAt ?? run.machine.startedAt)
-    : parseDate(given ?? 'now', run.machine.now);
+    : parseDate(given ?? 'now', run.machine.now, run.machine);
   if (!(time >= 0)) throw new UnsimulatedError(`date -d '${given}'`);
   const iso =
     isoPrecision === undefined
