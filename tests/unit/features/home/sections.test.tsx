@@ -1,0 +1,136 @@
+// @vitest-environment happy-dom
+
+import { afterEach, describe, expect, test } from 'vitest';
+import CoursePage from '../../../../src/features/course/CoursePage';
+import { courseTexts } from '../../../../src/features/course/courseTexts';
+import { Doors } from '../../../../src/features/home/Doors';
+import { buildHomeChapters } from '../../../../src/features/home/homeChapters';
+import { LESSON_PATH } from '../../../../src/features/home/lessonPath';
+import { LEVEL_IDS } from '../../../../src/features/home/levelIds';
+import { loadStoredRevisions } from '../../../../src/features/home/storedRevisions';
+import InstructorsPage from '../../../../src/features/instructors/InstructorsPage';
+import { updateWork } from '../../../../src/features/labs/savedWork';
+import { ReferenceSheet } from '../../../../src/features/review/ReferenceSheet';
+import type { Orrery } from '../../../../src/hooks/useOrrery';
+import type { CatalogEntry } from '../../../../src/store/services/library';
+import { createOrreryStore, type State } from '../../../../src/store/store';
+import { press, waitUntil } from '../../../support/controls';
+import { partial } from '../../../support/partial';
+import { renderAlone } from '../../../support/renderAlone';
+
+/** Two lessons of the overview, and one of the chapter on filtering. */
+const ENTRIES = partial<CatalogEntry[]>([
+  { id: 'cluster-components', title: { en: 'Components' }, minutes: 20 },
+  { id: 'replicas-heal', title: { en: 'Replicas' }, minutes: 30 },
+  { id: 'feasible', title: { en: 'Feasible' }, minutes: 45 },
+]);
+
+/** The student has finished this many lessons, in order. */
+function createStoreAfter(lessonCount: number) {
+  const finished = ENTRIES.slice(0, lessonCount);
+  return createOrreryStore(
+    {},
+    finished.map(({ id }) => ({ lesson: id, step: 0, isFinished: true })),
+  );
+}
+
+afterEach(() => localStorage.clear());
+
+describe('the course page', () => {
+  async function showCourse(finishedCount: number, topic: string) {
+    const store = createStoreAfter(finishedCount);
+    store.setState(partial<State>({ place: { page: 'course', topic, notice: null } }));
+    const library = { list: async () => ENTRIES, loadDigests: async () => [] };
+    const page = renderAlone(<CoursePage />, partial<Orrery>({ store, library }));
+    await waitUntil(() => expect(page.listTexts('.sheet-title')).not.toEqual([]));
+    return page;
+  }
+
+  test.each([
+    { finished: 0, topic: '', current: 'Overview', start: /Start.*Components/, next: 1 },
+    { finished: 1, topic: '', current: 'Overview', start: /Continue.*Replicas/, next: 1 },
+    { finished: 2, topic: '', current: 'filtering', start: /Continue.*Feasible/, next: 1 },
+    { finished: 0, topic: 'filtering', current: 'filtering', start: /Start.*Feasible/, next: 1 },
+    { finished: 3, topic: '', current: 'Overview', start: /Start.*Components/, next: 0 },
+    { finished: 0, topic: 'terms', current: 'Index of terms', start: /Components/, next: 0 },
+  ])('after $finished lessons, the topic $topic opens $current', async (row) => {
+    const { listTexts } = await showCourse(row.finished, row.topic);
+    expect(listTexts('nav [aria-current=true]')).toEqual([expect.stringContaining(row.current)]);
+    expect(listTexts('.home-start')).toEqual([expect.stringMatching(row.start)]);
+    expect(listTexts('li.next')).toHaveLength(row.next);
+  });
+
+  test.each([
+    [0, '2 chapters, 3 lessons · 1 h 35 min in all'],
+    [1, '2 chapters, 3 lessons · 1 h 35 min in all · 1 of 3 lessons done'],
+  ])('after %i lessons, it says "%s"', async (finishedCount, summary) => {
+    const { listTexts } = await showCourse(finishedCount, '');
+    expect(listTexts('.contents-head > p')).toEqual([summary]);
+    expect(listTexts('.path-stop a + small')).toEqual(['50 min', '45 min']);
+    expect(listTexts('.path-bar .done')).toHaveLength(finishedCount);
+    expect(listTexts('.path-stop a[href="#/course/overview"]')).toEqual(['Overview']);
+  });
+
+  test('a total below an hour has only minutes', () => {
+    expect(courseTexts.en.totalTime(0, 40)).toBe('40 min in all');
+    expect([courseTexts.ko.totalTime(0, 40), courseTexts.ko.totalTime(1, 5)]).toEqual([
+      '모두 40분',
+      '모두 1시간 5분',
+    ]);
+  });
+});
+
+test("the home page's cards give the course's length, the next lesson and the solved levels", () => {
+  const [solved = '', started = ''] = LEVEL_IDS;
+  updateWork(solved, 1, { isSolved: true });
+  updateWork(started, 1, { hints: 1 });
+  const { listTexts } = renderAlone(<Doors chapters={buildHomeChapters(ENTRIES)} />, {
+    store: createStoreAfter(1),
+  });
+  expect(listTexts('a[href="#/course"] + p')).toEqual(['2 chapters, about 2 hours']);
+  expect(listTexts('a[href="#/s/replicas-heal"]')).toEqual(['Continue: Replicas']);
+  expect(listTexts('a[href="#/levels"] ~ .door-more')).toEqual([
+    `1 of ${LEVEL_IDS.length} levels solved`,
+  ]);
+});
+
+test("the instructors' page leads to each tool, and opens the two dialogs", async () => {
+  const { container, store, listTexts } = renderAlone(<InstructorsPage />);
+  const links = [...container.querySelectorAll('main a')].map((link) => [
+    link.textContent.replace(' →', ''),
+    link.getAttribute('href'),
+  ]);
+  expect(Object.fromEntries(links)).toEqual({
+    '50 minutes': '#/talk/first-hour-50',
+    '75 minutes': '#/talk/first-hour-75',
+    'Build a talk': '#/talk',
+    'Set an assignment': '#/assign',
+    'Grade hand-ins': '#/grade',
+    'Write a lesson': '#/write-a-lesson',
+    'Write a lab': '#/write-a-lab',
+    'Build a cluster': '#/build',
+  });
+  expect(listTexts('.door-more')).toEqual([]);
+  await press('Teach offline…');
+  expect(store.getState().view).toMatchObject({ offlineOpen: true, incoming: null });
+  await press('Open your handout…');
+  expect(store.getState().view.incoming).toEqual({ name: '', text: '' });
+});
+
+test("a chapter's reference sheet sets commands and ports, but not terms, in a fixed-width font", () => {
+  const chapter = LESSON_PATH.find(({ slug }) => slug === 'etcd') ?? expect.fail();
+  const { listTexts } = renderAlone(<ReferenceSheet chapter={chapter} />);
+  expect(listTexts('h2')).toEqual(['Definitions', 'Commands', 'Default ports']);
+  expect(listTexts('.is-ports div')).toEqual([
+    '2379 etcd, for clients',
+    '2380 etcd, between members',
+  ]);
+  expect(listTexts('.is-commands .mono')).toContain('$ etcdctl snapshot save FILE\n');
+  expect(listTexts('.is-definitions dt.mono')).toEqual([]);
+});
+
+test("a lab's earlier revisions are found by its id", async () => {
+  const [oldest] = await loadStoredRevisions('admission-plugin');
+  expect(oldest?.document).toMatchObject({ metadata: { name: 'admission-plugin' } });
+  expect(await loadStoredRevisions('not-shipped')).toEqual([]);
+});
