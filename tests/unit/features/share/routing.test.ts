@@ -39,6 +39,33 @@ describe('a link', () => {
     expect(view).toEqual({ rate: 0.5, free: false, tab: '', request: '', option: '', setting: '' });
   });
 
+  it.each([
+    ['t=1s', 'stage'],
+    ['k=3', 'stage'],
+    ['free=1', 'stage'],
+    ['p=raft', 'stage'],
+    ['tab=queue', 'stage'],
+    ['m=1s', 'stage'],
+    ['seed=7', 'lesson'],
+    ['lang=ko', 'lesson'],
+  ])('with %s opens the %s page', async (parameter, page) => {
+    expect((await open(`#/s/minority-leader?${parameter}`)).place.page).toBe(page);
+  });
+
+  it('names its bookmarks in order, and opens each known panel once', async () => {
+    const { place, openOptions } = await open(
+      '#/s/minority-leader?m=1s,2s&mn=cut,healed&p=raft,raft,nope',
+    );
+    expect(openOptions?.bookmarks).toEqual([
+      { at: 1e6, label: 'cut' },
+      { at: 2e6, label: 'healed' },
+    ]);
+    expect(place).toMatchObject({
+      panels: [expect.stringContaining('raft')],
+      notice: { kind: 'broken', problems: [{ kind: 'invalid', part: 'p' }] },
+    });
+  });
+
   it('sets seed, moment, focus, language and theme', async () => {
     const { openOptions, view } = await open(
       '#/s/minority-leader?t=4.106s&seed=7&f=etcd/e3/106&lang=ko&theme=dark&rate=2',
