@@ -47,6 +47,13 @@ test.each<[field: string, valid: unknown, invalid: unknown, message: string]>([
   ['containerLogMaxWorkers', 1, 0, 'greater than or equal to 1'],
   ['containerLogMonitorInterval', '3s', '2s', 'greater than or equal to 3s'],
   ['podLogsDir', '/logs', '/logs/', 'must be normalized'],
+  ['imageMaximumGCAge', '0s', '-1s', 'must not be negative'],
+  ['reservedSystemCPUs', '1', '1,a', 'parsing "a": invalid syntax'],
+  ['enforceNodeAllocatable', ['pods'], ['all'], 'option "all" specified'],
+  ['tracing', { samplingRatePerMillion: 0 }, { samplingRatePerMillion: -1 }, 'must be positive'],
+  ['enableSystemLogQuery', false, true, 'NodeLogQuery feature gate is required'],
+  ['imagePullCredentialsVerificationPolicy', '', 'AlwaysVerify', 'must not be set'],
+  ['crashLoopBackOff', {}, { maxContainerRestartPeriod: '5s' }, 'not enabled'],
   ['logging', { format: 'json' }, { format: 'xml' }, 'Unsupported log format'],
   [
     'registerWithTaints',
@@ -66,6 +73,7 @@ test.each<[valid: Flags, invalid: Flags, message: string]>([
     "unknown 'kubernetes.io'",
   ],
   [{ 'node-labels': 'a=b' }, { 'node-labels': 'a=b c' }, 'invalid node labels'],
+  [{ 'log-text-split-stream': 'false' }, { 'log-text-split-stream': 'true' }, 'Forbidden'],
   [
     { 'exit-on-lock-contention': 'true', 'lock-file': '/lock' },
     { 'exit-on-lock-contention': 'true' },
@@ -92,6 +100,28 @@ test.each([
 ])('with alpha gates on, a restart period of %s is valid: %s', (period, isValid) => {
   const file = { crashLoopBackOff: { maxContainerRestartPeriod: period } };
   expect(validate(file, {}, { AllAlpha: true }) === null).toBe(isValid);
+});
+
+test.each<[first: Fields, second: Fields, message: string]>([
+  [{ reservedSystemCPUs: '0' }, { kubeReservedCgroup: '/kube' }, "can't use reservedSystemCPUs"],
+  [
+    { shutdownGracePeriod: '30s' },
+    { shutdownGracePeriodByPodPriority: [{ priority: 0, shutdownGracePeriodSeconds: 30 }] },
+    'Cannot specify both',
+  ],
+])('%j and %j are valid only apart', (first, second, message) => {
+  expect([validate(first), validate(second)]).toEqual([null, null]);
+  expect(validate({ ...first, ...second })).toContain(message);
+});
+
+test.each([
+  ['1ms', true],
+  ['999us', false],
+  ['1s', true],
+  ['1001ms', false],
+])('with its own gate on, a CFS period of %s is valid: %s', (cpuCFSQuotaPeriod, isValid) => {
+  const gates = { AllAlpha: false, CustomCPUCFSQuotaPeriod: true };
+  expect(validate({ cpuCFSQuotaPeriod }, {}, gates) === null).toBe(isValid);
 });
 
 describe('the fields', () => {
