@@ -70,6 +70,7 @@ describe('the settings', () => {
     ['--pod-network-cidr=10.244.0.0/24', { config: { podSubnet: '10.244.0.0/24' } }],
     ['--pod-network-cidr=10.0.0.0/8', { config: { podSubnet: '10.0.0.0/8' } }],
     ['--service-cidr=10.96.0.0/28', { config: { serviceSubnet: '10.96.0.0/28' } }],
+    ['--apiserver-bind-port=0', { node: { port: 6443 } }],
   ])('of %j are %j', (line, expected) => {
     expect(readInitSettings(setUp(line).ctx)).toMatchObject(expected);
   });
@@ -85,6 +86,17 @@ describe('the settings', () => {
     ['--cert-dir=pki', 'path is not absolute'],
   ])('refuse %s', (line, message) => {
     expect(() => readInitSettings(setUp(line).ctx)).toThrow(message);
+  });
+
+  test.each([
+    ['', 'nodeRegistration: { imagePullPolicy: Never }', { pullsImages: false }],
+    ['', 'skipPhases: [addon]', { skippedPhases: ['addon'] }],
+    ['--skip-phases=certs', 'skipPhases: [addon]', { skippedPhases: ['certs'] }],
+    ['--node-name=flag', 'nodeRegistration: { name: file }', { node: { name: 'flag' } }],
+    ['', 'nodeRegistration: { ignorePreflightErrors: [Mem] }', { ignoredChecks: ['Mem'] }],
+  ])('of the flags %j and the file %j are %j', (line, fields, expected) => {
+    const { ctx } = setUp(line, `${HEADER}InitConfiguration\n${fields}`);
+    expect(readInitSettings(ctx)).toMatchObject(expected);
   });
 
   test('take timeouts from the file, up to twenty minutes', () => {
