@@ -76,6 +76,10 @@ describe('tar and gzip', () => {
     ['mkdir d; touch d/a; tar cf t d; touch d/b; tar xf t; ls d', 'a\nb\n'],
     ['touch a; tar cvf - a | tar tf -', 'a\n'],
     ['touch /tmp/a; tar cf t /tmp/a; tar tf t', 'tmp/a\n'],
+    ['mkdir d o; touch d/a; tar cf t d; tar xf t -C o --strip-components=1; ls o', 'a\n'],
+    ['echo a > f; tar czf t f; rm f; tar xOf t; ls', 'a\nt\n'],
+    ['touch a; tar cf t a none; echo $?; tar tf t a b; echo $?', '2\na\n2\n'],
+    ['ln -s f l; tar cf t l; rm l; tar xvf t; stat -c %N l', "l\n'l' -> 'f'\n"],
     [
       "echo ab > f; touch -d '2020-01-02 03:04' f; tar cf t f; tar tvf t",
       '-rw-r--r-- root/root         3 2020-01-02 03:04 f\n',
@@ -106,6 +110,9 @@ describe('ls, stat and du', () => {
     ["printf %1025s > a; printf %10241s > b; ls -lh a b | awk '{ print $5 }'", '1.1K\n11K\n'],
     ['printf %4096s > a; printf %4097s > b; du a b', '4\ta\n8\tb\n'],
     ['mkdir -p d/e/f; du -d 1 d', '8\td/e\n12\td\n'],
+    ['echo a > a; echo bbb > b; ls -S; du -b b', 'b\na\n4\tb\n'],
+    ['touch .h; ls; ls -A; ls -a', '.h\n.\n..\n.h\n'],
+    ['mkdir d; chmod 3751 d; stat -c "%A %05a|%-3u|" d', 'drwxr-s--t 03751|0  |\n'],
     ["touch -d @90 a; stat --printf '%Y %F %U|' a", '90 regular empty file root|'],
   ]);
 });
@@ -115,8 +122,21 @@ describe('the text filters', () => {
     [String.raw`printf 'b\nA\na\n' | sort -fu`, 'A\nb\n'],
     [String.raw`printf '1 a\n1 b\n' | sort -rn`, '1 b\n1 a\n'],
     [String.raw`printf '.5\n-1.5\nx\n' | sort -n`, '-1.5\nx\n.5\n'],
+    [String.raw`printf '1M\n2000K\n-1K\n-1G\n' | sort -h`, '-1G\n-1K\n2000K\n1M\n'],
+    [String.raw`printf '1e2\nx\n-5\n' | sort -g`, 'x\n-5\n1e2\n'],
+    [String.raw`printf '1.10\n1.9\n1.9~rc\n' | sort -V`, '1.9~rc\n1.9\n1.10\n'],
+    [String.raw`printf '1:b\n1:a\n0:c\n' | sort -s -t: -k1,1`, '0:c\n1:b\n1:a\n'],
+    [String.raw`printf ' b\na\n' > f; sort -b -o f f; cat f`, 'a\n b\n'],
     [String.raw`printf 'aaa b\n\nc d\n' | column -t`, 'aaa  b\nc    d\n'],
     ['seq 2 > a; echo x > b; paste a b', '1\tx\n2\t\n'],
+    ["seq 4 | paste -sd ',;'; seq 4 | paste -d: - -", '1,2;3,4\n1:2\n3:4\n'],
+    ['seq 2 > l; seq 2 3 > r; comm l r; comm -1 l r', '1\n\t\t2\n\t3\n\t2\n3\n'],
+    [
+      String.raw`printf 'a\n\nb\n' > f; nl f | tail -1; nl -ba f | tail -1`,
+      '     2\tb\n     3\tb\n',
+    ],
+    [String.raw`printf 'aa,b\nc,d\n' | column -t -s, -o '|'`, 'aa|b\nc |d\n'],
+    [': | xargs echo once; : | xargs -r echo never; printf a,b | xargs -d, -n1', 'once\na\nb\n'],
     [String.raw`printf 'a\nb\n' > l; echo b > r; comm -23 l r`, 'a\n'],
     [': | xargs -I{} echo never; echo a | xargs -I{} echo {}{}', 'aa\n'],
     ['seq 0 1 | xargs -n1 test 1 =; echo $?', '123\n'],
@@ -138,6 +158,9 @@ describe('the builtins', () => {
     ['getopts ab o -ab; getopts ab o -ab; echo "$o $OPTIND"', 'b 2\n'],
     ['getopts :a: o -:; echo "$o $OPTARG"', '? :\n'],
     ['getopts a; echo $?', '2\n'],
+    ['IFS=: read a b c <<< "1::3:4"; echo "$a|$b|$c"', '1||3:4\n'],
+    ['read <<< " a "; read b <<< " b "; echo "[$REPLY][$b]"', '[ a ][b]\n'],
+    ['echo ab,cde | { read -d , x; read -n 2 y; read z; echo $x $y $z; }', 'ab cd e\n'],
   ]);
 });
 
@@ -156,10 +179,14 @@ describe('job control', () => {
     ['(exit 3) & wait; echo $?', '0\n'],
     ['(exit 3) & first=$!; (exit 4) & wait $first $!; echo $?', '4\n'],
     ['wait 999; echo $?', '127\n'],
+    ['(sleep 1; exit 3) & (sleep 1; exit 4) & wait %-; echo $?', '3\n'],
+    [`sleep 8 & sleep 9 & jobs %?8 ${STATES}`, '[1]- Running\n'],
+    ['(exit 3) & sleep 1; jobs > list; grep -c "Exit 3" list', '1\n'],
   ]);
 
   testErrors([
     ['jobs %1', '%1: no such job'],
+    ['sleep 8 & sleep 9 & kill %sleep', 'ambiguous job spec'],
     ['disown', 'current: no such job'],
     ['kill', 'usage: kill'],
   ]);
@@ -188,6 +215,12 @@ describe('awk', () => {
     [`awk 'BEGIN { print 2 ^ 0, "-1e2" + 0, (1 <= 0), ("a" >= "b") }'`, '1 -100 0 0\n'],
     [`awk 'BEGIN { print (1 > 2), 3 > "f" }'; cat f`, '0 3\n'],
     [`awk 'BEGIN { print (1, 2) }'`, '1 2\n'],
+    [`awk 'BEGIN { do print "once"; while (0) }'`, 'once\n'],
+    [`awk 'BEGIN { for (;;) { if (++i == 1) continue; if (i == 3) break; print i } }'`, '2\n'],
+    [`awk 'BEGIN { print match("abbc", /b+/), RLENGTH, match("a", /b/), RLENGTH }'`, '2 2 0 -1\n'],
+    [`awk 'BEGIN { print substr("hello", 2, 3), substr("hello", 4), 2 ^ -1 }'`, 'ell lo 0.5\n'],
+    [`awk 'BEGIN { a[1]; a[2]; printf "%d %c", length(a), 65 }'`, '2 A'],
+    [`echo a b c | awk '{ NF = 2; print gsub(/[ab]/, "<&>"), $0, ($0 !~ /c/) }'`, '2 <a> <b> 1\n'],
     [`awk 'BEGIN { print 1 > "f"; close("f"); print 2 > "f" }'; cat f`, '2\n'],
     [`awk 'BEGIN { print 1 > "/dev/stderr"; print 2 }'`, '2\n'],
     [`awk 'BEGIN { if (a[1] == "") print (1 in a) }'`, '1\n'],
@@ -238,6 +271,10 @@ describe('jq', () => {
     ['def f(g): 2 | g; 1 as $x | f(. + $x)', [3]],
     ['0 or false, (null | not), env.HOME', [true, true, '/root']],
     ['try error({a: 1}) catch .a', [1]],
+    ['(1, 2) + (10, 20)', [11, 12, 21, 22]],
+    ['range(5; 0; -2), limit(2; 7, 8, 9)', [5, 3, 1, 7, 8]],
+    ['(false and error("x")), (true or error("x")), (true and null)', [false, true, false]],
+    ['[[1], 2] | [..]', [[[[1], 2], [1], 1, 2]]],
   ])('%s', (filter, results) => {
     const lines = results.map((result) => `${JSON.stringify(result)}\n`);
     expect(runOnNode(`jq -cn '${filter}'`).text).toBe(lines.join(''));
@@ -249,6 +286,9 @@ describe('jq', () => {
     [`echo '"a" ["b"]' | jq -rc .`, 'a\n["b"]\n'],
     [`echo '{"a":"}"} 1' | jq -c .`, '{"a":"}"}\n1\n'],
     ['echo .a > p; jq -n {a:1} | jq -f p', '1\n'],
+    ['seq 2 | jq -cs .; seq 2 | jq -R .; seq 2 | jq -Rs .', '[1,2]\n"1"\n"2"\n"1\\n2\\n"\n'],
+    [`jq -cnS '{b: 1, a: 2}'; jq -n --indent 1 '[1]'`, '{"a":2,"b":1}\n[\n 1\n]\n'],
+    [`echo 1 > f; jq -cn --rawfile a f --slurpfile b f '[$a, $b]'`, '["1\\n",[1]]\n'],
     [`jq -cn --arg a 1 '$ARGS.named'`, '{"a":"1"}\n'],
   ]);
 
