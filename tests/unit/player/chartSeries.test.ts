@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Sample } from '../../../src/player/charts/sample';
+import { DNS_WORKLOAD, type Sample } from '../../../src/player/charts/sample';
 import { buildSeries, buildUsersSeries, chooseCharts } from '../../../src/player/charts/series';
 import { countUsers, hasSteadyTraffic } from '../../../src/player/charts/userTotals';
 import { formatRunTime } from '../../../src/player/runTime';
@@ -83,6 +83,49 @@ test('a chart is chosen if it varies enough after the start of the cluster', () 
     return chooseCharts(buildSeries(['queued'], samples, samples[0] as Sample), samples).length;
   };
   expect([choose(50, 0, 0, 4), choose(0, 0, 0, 5)]).toEqual([0, 1]);
+});
+
+test.each<[ChartName, number]>([
+  ['memory', 30],
+  ['queued', 3],
+  ['database', 30],
+  ['leader', 2],
+  ['rejected', 3],
+  ['pending', 7],
+])('the chart %s combines the running processes into %i', (name, expected) => {
+  const processes = [
+    { name: 'a', memoryBytes: 10, dbBytes: 10, inQueue: 1, tooManyRequests: 5 },
+    { name: 'b', memoryBytes: 30, dbBytes: 30, inQueue: 2, tooManyRequests: 10 },
+    { name: 'down', isRunning: false, memoryBytes: 99, dbBytes: 99, inQueue: 99 },
+  ].map((fields) => server({ hasLeader: true, ...fields }));
+  const samples = toSamples({}, { apiServers: processes, etcd: processes, pendingPods: 7 });
+  expect(build(name, samples)?.values.at(-1)).toBe(expected);
+});
+
+test.each<[ChartName, number, number[]]>([
+  ['cpu', 100, []],
+  ['replicas', 3, []],
+  ['podMemory', 2_000, [5 * SECOND, 5 * SECOND]],
+])("a workload's chart %s shows %i, and the restarts %j", (name, current, restarts) => {
+  const web = { id: 'deployment/default/web', services: [], milliCpu: 100, ready: 3, bytes: 2_000 };
+  const samples = toSamples(
+    ...[1, 3].map((count) => ({ workloads: [{ ...web, restarts: count }] })),
+  );
+  expect(build(name, samples)).toMatchObject({ about: 'web', current, restarts });
+});
+
+test('a steady chart is chosen for a restart, or for a gap that means an outage', () => {
+  const choose = (name: ChartName, last: object) => {
+    const steady = { etcd: [server({ hasLeader: true, dbBytes: 1 })] };
+    const dns = { id: DNS_WORKLOAD, services: [], bytes: 1, restarts: 0 };
+    const start = { ...steady, workloads: [dns] };
+    const samples = toSamples(start, start, start, { ...start, ...last });
+    return chooseCharts(buildSeries([name], samples, samples[0] as Sample), samples).length;
+  };
+  const restarted = { id: DNS_WORKLOAD, services: [], bytes: 1, restarts: 1 };
+  expect([choose('leader', {}), choose('leader', { etcd: [] })]).toEqual([0, 1]);
+  expect(choose('database', { etcd: [] })).toBe(0);
+  expect([choose('dns', {}), choose('dns', { workloads: [restarted] })]).toEqual([0, 1]);
 });
 
 test('the users are the clients of a load, and without one all callers of a Service', () => {

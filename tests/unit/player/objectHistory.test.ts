@@ -128,6 +128,14 @@ describe('a managed cluster', () => {
     ]);
   });
 
+  it('lists the writes of an object earliest first, back to the start of the run', () => {
+    const { writes = [], since } = findFieldWrites(getMoment(history, 39), WEB) ?? {};
+    const revisions = writes.map(({ revision }) => revision);
+    expect(revisions).toEqual(revisions.toSorted((a, b) => a - b));
+    expect(writes.filter(({ isCreation }) => isCreation)).toEqual([writes[0]]);
+    expect(since).toBe('start');
+  });
+
   it('leaves out Leases and Events unless they are asked for', () => {
     const quiet = compare(history, 39, { from: 26e6 });
     expect(quiet.names).toEqual([]);
@@ -150,6 +158,40 @@ it('compares the files of machines and of the workstation', () => {
     { name: '/etc/kubernetes/manifests/kube-scheduler.yaml', change: 'removed' },
     { name: '/etc/resolv.conf', diff: ['- (file 0644 0:0)', '+ (file 0600 0:0)'] },
   ]);
+});
+
+describe('a long list of changes', () => {
+  const history = runCommands(SMALL_CLUSTER, [
+    [type(`seq 250 > long; echo ${'x'.repeat(400)} > wide; seq 30 > edited; mkdir folder`), 1],
+    [type("sed -i 's/^1$/one/; s/^30$/thirty/' edited"), 1],
+    [type('touch $(seq 203)'), 1],
+  ]);
+  const findDiff = (seconds: number, file: string) =>
+    compare(history, seconds, {}).changes.find(({ name }) => name.endsWith(`/${file}`))?.diff;
+
+  it('cuts a diff after 200 lines, and a line after 300 characters', () => {
+    expect(findDiff(10.9, 'long')?.slice(199)).toEqual(['+ 200', '  …']);
+    expect(findDiff(10.9, 'wide')).toEqual([`+ ${'x'.repeat(298)}…`]);
+  });
+
+  it('has no row for a folder', () => {
+    expect(findDiff(10.9, 'folder')).toBeUndefined();
+  });
+
+  it('puts an ellipsis between two distant edits of a file', () => {
+    expect(findDiff(11.9, 'edited')?.filter((line) => !/^ {2}\d/.test(line))).toEqual([
+      '- 1',
+      '+ one',
+      '  …',
+      '- 30',
+      '+ thirty',
+    ]);
+  });
+
+  it('shows 200 changes, and counts the rest', () => {
+    const { changes, omittedCount } = compare(history, 12.9, {});
+    expect([changes.length, omittedCount]).toEqual([200, 3]);
+  });
 });
 
 it('shows nothing of a lab’s setup, even if that continues after the start', () => {
