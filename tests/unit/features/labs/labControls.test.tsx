@@ -1,9 +1,10 @@
 // @vitest-environment happy-dom
 
-/** The controls around a lab: the tools below its picture, and its starting causes. */
+/** The controls around a lab: the tools below its picture, its starting causes and its harm. */
 
 import { act } from 'react';
 import { describe, expect, test, vi } from 'vitest';
+import { OutageHarm } from '../../../../src/features/labs/OutageDebrief';
 import StageTools from '../../../../src/features/labs/StageTools';
 import { causeTexts } from '../../../../src/features/why/causeTexts';
 import StartingCauses from '../../../../src/features/why/StartingCauses';
@@ -116,4 +117,17 @@ test.each([
 ])("the Why tab's texts agree with a count of %i", (count, texts) => {
   const { problems, replay, otherProblems } = causeTexts.en;
   expect([problems(count), replay(count), otherProblems(count)]).toEqual(texts);
+});
+
+test("an outage's harm is compared with the solution's, and counted again after an action", async () => {
+  const { session, answer } = createManualSession();
+  const { listTexts, rerender } = renderAlone(<OutageHarm actionCount={0} />, { session });
+  expect(listTexts('[aria-busy=true] dd')).toEqual(['…', '…']);
+  await answer({ failed: 12_345, failedWithSolution: 0 });
+  expect(listTexts('[aria-busy=false] dd')).toEqual(['12,345', '0']);
+  expect(listTexts('dt')[1]).toMatch(/solution/);
+  rerender(<OutageHarm actionCount={1} />);
+  expect(listTexts('[aria-busy=true] dd')).toEqual(['…', '…']);
+  await answer({ failed: 7, failedWithSolution: 3 });
+  expect(listTexts('dd')).toEqual(['7', '3']);
 });

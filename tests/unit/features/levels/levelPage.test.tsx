@@ -8,6 +8,7 @@ import { openLab } from '../../../../src/features/labs/openLab';
 import { readWork, updateWork } from '../../../../src/features/labs/savedWork';
 import type { LabWorkspaceProps } from '../../../../src/features/labs/workspaceProps';
 import { LevelList } from '../../../../src/features/levels/LevelList';
+import { LevelsPage } from '../../../../src/features/levels/LevelsPage';
 import LevelWorkspace from '../../../../src/features/levels/LevelWorkspace';
 import { createSession } from '../../../../src/features/playback/session';
 import { labClickHandlers } from '../../../../src/features/talk/clicks';
@@ -317,4 +318,16 @@ test('the list groups the levels by role, and names the progress of those that w
     'Elect a leader, Solved',
   ]);
   expect(listTexts('.sr-only')).toEqual([', Solved', ', In progress']);
+});
+
+test.each([
+  ['en', 'Be the component'],
+  ['ko', '컴포넌트 되어 보기'],
+] as const)('in %s, the page of all levels is titled "%s"', async (lang, title) => {
+  const page = await startApp('#/levels');
+  changeView(page.store, { lang });
+  const { listTexts } = renderAlone(<LevelsPage />, page);
+  expect(listTexts('h1')).toEqual([title]);
+  expect(document.title).toBe(`${title} · Orrery`);
+  expect(listTexts('main#stage [data-level=be-member-vote]')).toHaveLength(1);
 });
