@@ -6,6 +6,8 @@ import type { ApiServerContext } from '../../../src/sim/apiserver/server/etcdCli
 import { decideConflict } from '../../../src/sim/apiserver/server/takenOver';
 import type { InFlightRequest } from '../../../src/sim/apiserver/types';
 import { checkInstanceExists } from '../../../src/sim/cloud-controller-manager/takenOver';
+import { overrideReadQuorum } from '../../../src/sim/consistency/protocols/leaderless/takenOver';
+import type { LeaderlessNode } from '../../../src/sim/consistency/protocols/leaderless/types';
 import { decideRollingStep } from '../../../src/sim/controller-manager/controllers/deployment/takenOver';
 import { toCountChange, toCountMove } from '../../../src/sim/controller-manager/moves';
 import type { SyncContext } from '../../../src/sim/controller-manager/runtime/controller';
@@ -246,6 +248,51 @@ test.each([
   const { result } = play('preempt', moves, () => decideAttempt(cycle, attempt));
   expect(result.nominated).toBe(nominated);
   expect(result.preemption?.victims.map(({ metadata }) => metadata.name)).toEqual(moves);
+});
+
+describe("in a coordinator's place", () => {
+  const NOW = 10e6;
+  // A detector of 4 ms pings every millisecond, so three pings take 3,000 µs.
+  const coordinator = partial<LeaderlessNode>({
+    setup: { name: 'a', nodes: ['a', 'b', 'c', 'd'], spec: { n: 4, detector: 4_000 } },
+    copies: { x: [{ content: '1' }, { content: '2' }] },
+    lastMessageAt: { b: NOW - 3_000, c: NOW - 3_001 },
+  });
+  const read = (kind: string, moves: string[], required: number) =>
+    play(kind, moves, () => overrideReadQuorum(coordinator, 'x', required, NOW));
+
+  test.each([
+    ['count', '4', 2, '2', 4],
+    ['count', '1', 2, '2', 1],
+    ['count', '5', 2, '2', 2],
+    ['answer', 'answer', 2, 'wait', 1],
+    ['answer', 'wait', 2, 'wait', 2],
+    ['answer', 'wait', 1, 'answer', 3],
+  ])('the decision %s with the move %s overrides R = %i', (kind, move, required, own, count) => {
+    const { result, turns } = read(kind, [move], required);
+    expect(result).toBe(count);
+    expect(turns).toMatchObject([{ subject: 'x', ownChoice: own, reason: { required } }]);
+  });
+
+  test("the student sees the node's own siblings, and which peers have missed three pings", () => {
+    expect(read('count', [], 2).turns[0]?.known).toEqual({
+      name: 'a',
+      key: 'x',
+      value: '1|2',
+      peers: [
+        { name: 'b', isSilent: false },
+        { name: 'c', isSilent: true },
+        { name: 'd', isSilent: true },
+      ],
+    });
+  });
+
+  test('a read that looks the same is asked about again only at another time', () => {
+    const { result } = play('count', ['1', '4'], () =>
+      [2 * NOW, 2 * NOW, 3 * NOW].map((at) => overrideReadQuorum(coordinator, 'x', 2, at)),
+    );
+    expect(result).toEqual([1, 1, 4]);
+  });
 });
 
 describe("in the API server's place", () => {

@@ -1,7 +1,8 @@
 /** One query to one CoreDNS pod that has not synced with the API server. */
 
 import { expect, test } from 'vitest';
-import type { DialWorld } from '../../../../src/sim/dial/types';
+import type { DialWorld, Origin } from '../../../../src/sim/dial/types';
+import type { Effect } from '../../../../src/sim/kernel/types';
 import { parseCorefile } from '../../../../src/sim/kube-proxy/coredns/corefile';
 import { askNameServers } from '../../../../src/sim/kube-proxy/coredns/resolve';
 import { parseResolvConf } from '../../../../src/sim/kube-proxy/resolverConfig';
@@ -9,8 +10,13 @@ import { DNS_ID_PREFIX } from '../../../../src/sim/kube-proxy/types';
 
 const POD_ADDRESS = '10.244.0.2';
 
-function lookUp(corefile: string, name: string, nameservers = [POD_ADDRESS]) {
-  const program = { ports: [], respondsAfter: 0 };
+function lookUp(
+  corefile: string,
+  name: string,
+  nameservers = [POD_ADDRESS],
+  client: Partial<Origin> = {},
+) {
+  const program = { ports: [], respondsAfter: 0, uses: {} };
   const container = {
     id: 'c',
     image: 'registry.k8s.io/coredns/coredns:v1.12.1',
@@ -36,7 +42,7 @@ function lookUp(corefile: string, name: string, nameservers = [POD_ADDRESS]) {
   const resolver = { ...parseResolvConf(''), nameservers };
   return askNameServers(
     { entities, now: 0 } as unknown as DialWorld,
-    { host: 'a' },
+    { host: 'a', ...client },
     resolver,
     name,
   );
@@ -103,4 +109,29 @@ test('a resolver goes on to its next name server, and reports the first failure'
     reason: 'noNameServer',
     cause: { address: '10.9.9.9' },
   });
+});
+
+function listLogEffects(corefile: string, name: string): Effect[] {
+  const effects: Effect[] = [];
+  const client = { address: '10.244.0.7', queries: { effects, draw: () => 0 } };
+  lookUp(corefile, name, [POD_ADDRESS], client);
+  return effects;
+}
+
+test.each([
+  ['db.test.', HOSTS, 'NOERROR'],
+  ['web.test.', HOSTS, 'SERVFAIL'],
+  ['nowhere.', FORWARD, 'NXDOMAIN'],
+])("the log plugin writes a query for %s to its container's log", (name, plugin, code) => {
+  expect(listLogEffects(toServer('.', 'log', plugin), name)).toMatchObject([
+    {
+      to: 'kubelet/a',
+      body: { instance: 'c', log: [`[INFO] 10.244.0.7 - "A IN ${name} udp" ${code}`] },
+    },
+  ]);
+});
+
+test('a query is not logged if only another zone has the log plugin', () => {
+  const corefile = toServer('.', 'log', FORWARD) + toServer('test', HOSTS);
+  expect(listLogEffects(corefile, 'db.test.')).toEqual([]);
 });

@@ -1,6 +1,8 @@
 /** kubectl's flags, its version and its transport, without a cluster. */
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import type { ClusterSystem } from '../../../../src/sim/cluster/contract';
+import type { Component, CurrentEvent } from '../../../../src/sim/kernel/types';
 import {
   readClientChanges,
   readClientVersion,
@@ -15,7 +17,7 @@ import {
 import { withLaterFlags } from '../../../../src/sim/kubectl/cli/laterFlags';
 import type { KubectlCommand, Shell } from '../../../../src/sim/kubectl/cli/program';
 import { createTransport } from '../../../../src/sim/kubectl/cli/transport';
-import { mentionsOrrery } from '../../../../src/sim/kubectl/explainer';
+import { mentionsOrrery, withExplainer } from '../../../../src/sim/kubectl/explainer';
 import type { RequestEffect } from '../../../../src/sim/kubectl/taskSteps';
 import { partial } from '../../../support/partial';
 
@@ -132,4 +134,19 @@ test.each([
 test('only the command orrery loads the explainer', () => {
   const texts = ['orrery why', 'orrery/v1', 'orrery.session', 'orrery-lab'];
   expect(texts.filter(mentionsOrrery)).toEqual(['orrery why']);
+});
+
+test('the explainer leaves other components, and other messages to the terminal, as they are', () => {
+  const react = vi.fn<Component['react']>((state) => [state, []]);
+  const component: Component = { react };
+  const system = withExplainer(partial<ClusterSystem>({ components: () => component }), {
+    input: null,
+    modules: null,
+  });
+  expect(system.components('kubelet/a')).toBe(component);
+  const event = partial<CurrentEvent>({ to: 'kubectl/kubectl', body: { type: 'COMMAND' } });
+  const terminal = system.components('kubectl/kubectl');
+  expect(terminal).not.toBe(component);
+  expect(terminal.react('state', event)).toEqual(['state', []]);
+  expect(react.mock.calls[0]?.[1]).toBe(event);
 });

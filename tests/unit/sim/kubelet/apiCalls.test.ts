@@ -1,7 +1,7 @@
 /** The kubelet's Lease and access reviews, and the tokens and requests of its pods. */
 
 import * as v from 'valibot';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { type TokenClaims, verifyToken } from '../../../../src/sim/kube/accountTokens';
 import { type ApiResult, createConnection } from '../../../../src/sim/kube/client/apiClient';
 import type { KubeletRequest } from '../../../../src/sim/kube/podStreams';
@@ -79,6 +79,60 @@ test.each([
     ]);
   },
 );
+
+describe('a Lease that is not found', () => {
+  function reportMissingLease(nodes: Record<string, object>): KubeletContext {
+    const ctx = createContext();
+    const informers = new Map([['nodes', { objects: new Map(Object.entries(nodes)) }]]);
+    Object.assign(ctx.state.connection, { informers });
+    Object.assign(ctx, { now: 3e6 });
+    renewLease(ctx);
+    // The conflict makes the kubelet read the Lease again.
+    for (const code of [409, 404]) handleLeaseResponse(ctx, answerLatest(ctx, code, {}));
+    return ctx;
+  }
+
+  test('is created for 40 s, with the Node as its owner', () => {
+    const ctx = reportMissingLease({ a: { metadata: { uid: 'node-uid' } } });
+    expect(ctx.state.connection.calls.at(-1)?.request).toMatchObject({
+      method: 'POST',
+      path: '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases',
+      body: {
+        kind: 'Lease',
+        metadata: {
+          name: 'a',
+          namespace: 'kube-node-lease',
+          ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: 'a', uid: 'node-uid' }],
+        },
+        spec: {
+          holderIdentity: 'a',
+          leaseDurationSeconds: 40,
+          renewTime: '1970-01-01T00:00:03.000000Z',
+        },
+      },
+    });
+    const created = { spec: { holderIdentity: 'a' } };
+    handleLeaseResponse(ctx, answerLatest(ctx, 201, created));
+    expect(ctx.state.node.lease).toBe(created);
+    expect(ctx.effects.at(-1)).toMatchObject({ key: 'lease' });
+  });
+
+  test('is forgotten until the next renewal if the Node does not exist', () => {
+    const { state, effects } = reportMissingLease({});
+    expect(state.connection.calls.map(({ request }) => request.method)).toEqual(['PUT', 'GET']);
+    expect(state.node.lease).toBeNull();
+    expect(effects.at(-1)).toMatchObject({ key: 'lease' });
+  });
+});
+
+test('a kubelet that never had a Lease reads it first, and tries again after 7 s', () => {
+  const ctx = createContext();
+  Object.assign(ctx.state.node, { lease: null });
+  renewLease(ctx);
+  handleLeaseResponse(ctx, answerLatest(ctx, 500, {}));
+  expect(ctx.state.connection.calls.map(({ request }) => request.method)).toEqual(['GET']);
+  expect(ctx.effects.at(-1)).toMatchObject({ key: 'lease', after: 7e6 });
+});
 
 function startReview(kind: string): KubeletContext {
   const ctx = createContext();
