@@ -4,7 +4,7 @@
 
 import { act, type ComponentType } from 'react';
 import { describe, expect, test, vi } from 'vitest';
-import type { LabRules } from '../../../src/hooks/useOrrery';
+import type { LabRules, Orrery } from '../../../src/hooks/useOrrery';
 import type { FigureProps, PanelProps } from '../../../src/hooks/viewProps';
 import { createOrreryStore, type State } from '../../../src/store/store';
 import ConsistencyPanel from '../../../src/views/consistency/ConsistencyPanel';
@@ -18,6 +18,7 @@ import { readText } from '../../support/drawnMarks';
 import { WAIT_OPTIONS } from '../../support/mountApp';
 import { partial } from '../../support/partial';
 import { renderAlone, renderHook } from '../../support/renderAlone';
+import { ETCD_LANE } from './consistency/worlds';
 
 describe("a controller's loop", () => {
   const createLoop = (name: string, dueAt: number | null) => ({
@@ -98,6 +99,45 @@ test.each<[Partial<PanelProps> & { isLab?: boolean }, boolean]>([
   expect(container.querySelector('.lab-settings') !== null).toBe(hasSettings);
   const pictureHeight = Number(container.querySelector('svg')?.getAttribute('height'));
   expect(pictureHeight < props.size.height).toBe(hasSettings);
+});
+
+describe('a partition between the stores', () => {
+  function showPartition(side: PanelProps['side'], allowedActions?: readonly string[]) {
+    const instant = { at: 0, objects: new Map([[ETCD_LANE.id, ETCD_LANE]]) };
+    const props = partial<PanelProps>({
+      size: { width: 914, height: 500 },
+      variant: 'study',
+      side,
+    });
+    const perform = vi.fn();
+    const labRules = partial<LabRules>({
+      start: 0,
+      allowsAction: (action) => allowedActions?.includes(String(action)) === true,
+    });
+    const { container } = renderAlone(<ConsistencyPanel {...props} instant={instant} />, {
+      session: partial<Orrery['session']>({ act: perform }),
+      ...(allowedActions && { labRules }),
+    });
+    return { perform, healTag: container.querySelector('[data-entity=heal]') };
+  }
+
+  test.each([
+    ['own', undefined, true],
+    ['own', ['heal'], true],
+    ['own', ['partition'], false],
+    ['other', undefined, false],
+  ] as const)(
+    'on the %s branch, where a lab allows %j, can be healed: %s',
+    (side, allowed, can) => {
+      expect(showPartition(side, allowed).healTag !== null).toBe(can);
+    },
+  );
+
+  test('is healed by a click on its tag', () => {
+    const { perform, healTag } = showPartition('own');
+    act(() => void healTag?.dispatchEvent(new MouseEvent('click', { bubbles: true })));
+    expect(perform).toHaveBeenCalledExactlyOnceWith([{ do: 'heal' }]);
+  });
 });
 
 test('a chain of causes is drawn once it is asked for, and not on a compared branch', async () => {

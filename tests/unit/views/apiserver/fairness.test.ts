@@ -1,22 +1,27 @@
 import { expect, test } from 'vitest';
 import type { FairnessView, LevelView } from '../../../../src/sim/apiserver/fairnessView';
 import { layoutFairness } from '../../../../src/views/apiserver/fairness/fairnessLayout';
-import { getMark, hasMark, readText } from '../../../support/drawnMarks';
+import { getMark, hasMark, readText, readTone } from '../../../support/drawnMarks';
 
 function createLevel(name: string, fields: Partial<LevelView> = {}): LevelView {
   return { name, seats: 10, rejected: 0, hasQueues: true, flows: [], ...fields };
 }
 
-function draw(levels: readonly LevelView[], usedCpu = 0) {
+function draw(
+  levels: readonly LevelView[],
+  usedCpu = 0,
+  lists = { cache: 0, etcd: 0 },
+  isNarrow = false,
+) {
   const view: FairnessView = {
     kind: 'fairness',
     id: 'apiserver/a',
     levels,
     cpu: { used: usedCpu, limit: 4 },
-    lists: { cache: 0, etcd: 0 },
+    lists,
     watches: 0,
   };
-  return layoutFairness(view, { width: 700, height: 360, isNarrow: false, lang: 'en' });
+  return layoutFairness(view, { width: isNarrow ? 360 : 700, height: 360, isNarrow, lang: 'en' });
 }
 
 test('the main levels and one custom level get a row, or all levels if none is a main one', () => {
@@ -50,4 +55,55 @@ test('the CPU is filled only near its limit', () => {
   const isFilled = (used: number) =>
     getMark(draw([createLevel('a')], used), 'cpu').body?.fill === 'tone';
   expect([isFilled(3.7), isFilled(3.9)]).toEqual([false, true]);
+});
+
+test.each([
+  [{ cache: 1, etcd: 0 }, ['cache']],
+  [{ cache: 0, etcd: 1 }, ['etcd']],
+])('with the lists %j, %j is filled', (lists, keys) => {
+  const marks = draw([createLevel('a')], 0, lists);
+  expect(['cache', 'etcd'].filter((key) => getMark(marks, key).body?.fill === 'tone')).toEqual(
+    keys,
+  );
+});
+
+test.each([false, true])(
+  'the watch cache is below the CPU if the picture is narrow: %s',
+  (isNarrow) => {
+    const marks = draw([createLevel('a')], 0, undefined, isNarrow);
+    const [cpu, cache, etcd] = [
+      getMark(marks, 'cpu'),
+      getMark(marks, 'cache'),
+      getMark(marks, 'etcd'),
+    ];
+    expect(cache.y >= cpu.y + cpu.height).toBe(isNarrow);
+    expect(cache.x >= cpu.x + cpu.width).toBe(!isNarrow);
+    expect(etcd.x).toBeGreaterThan(cache.x + cache.width);
+    expect(etcd.y + etcd.height).toBeLessThanOrEqual(360);
+  },
+);
+
+test('a level without a limit has neither seats nor a queue, and one that rejects says so', () => {
+  const marks = draw([createLevel('a', { seats: null }), createLevel('b', { hasQueues: false })]);
+  expect(readText(marks, 'seats/a')).toBe('needs no seat');
+  expect(hasMark(marks, 'queue/a/0')).toBe(false);
+  expect(readText(marks, 'queue/b/0')).toBe('no queue');
+});
+
+test('a level with many seats gets a taller row, and all of its seats are drawn', () => {
+  const marks = draw([createLevel('a', { seats: 150 }), createLevel('b', { seats: 2_000 })]);
+  const [few, many] = [getMark(marks, 'seats/a'), getMark(marks, 'seats/b')];
+  expect(many.height).toBeGreaterThan(2 * few.height);
+  expect(many.y).toBeGreaterThan(few.y + few.height);
+  expect(many.parts?.map(({ path }) => path.split('M').length - 1)).toEqual([2_000]);
+});
+
+test("at most two users get a queue, in the color of the user's kind", () => {
+  const users = ['system:node:n1', 'ann', 'bob'];
+  const flows = users.map((user) => ({ user, seats: 0, waiting: 2 }));
+  const marks = draw([createLevel('a', { flows }), createLevel('b')]);
+  const queues = ['queue/a/0', 'queue/a/1', 'queue/b/0'];
+  expect(queues.map((key) => readTone(marks, key))).toEqual(['kubelet', 'ink', 'muted']);
+  expect(queues.map((key) => readText(marks, key))).toEqual(['n1 × 2', 'ann × 2', '']);
+  expect(hasMark(marks, 'queue/a/2')).toBe(false);
 });

@@ -140,3 +140,29 @@ test("a lesson's context has only the shown layers, and the token file's last th
   expect(list('stations', 'rights', 'quota', 'names')).toEqual([['Bob: get pods']]);
   expect(list('accounts')).toEqual([['ServiceAccount default', '/run/token']]);
 });
+
+test('a long rule is cut after two items, unless all fields are shown', () => {
+  const rules = ['get: pods, nodes, secrets, services'];
+  const trace = createTrace({
+    bindings: [{ title: 'reader', rules, isDecisive: true, isGeneral: false }],
+  });
+  const readRule = (showsAllFields: boolean) =>
+    readRows(
+      describeEvidence(trace, createStep('authorization', 'passed'), {
+        lang: 'en',
+        showsAllFields,
+      }),
+    )
+      .at(-1)
+      ?.trim();
+  expect([readRule(false), readRule(true)]).toEqual(['get: pods, nodes, …', rules[0]]);
+});
+
+test('a fact that repeats the finding is listed once', () => {
+  const step = createStep('storage', 'passed', ['The finding', 'Another fact']);
+  expect(readRows(describeEvidence(createTrace(), step, { lang: 'en' }))).toEqual([
+    'The finding',
+    'Another fact',
+    texts.stages.storage,
+  ]);
+});

@@ -8,12 +8,13 @@ import type {
 import type { FlightView } from '../../../../src/sim/network/types';
 import {
   type CallInput,
+  describeCall,
   findCall,
   layoutCall,
 } from '../../../../src/views/cloud-controller-manager/cloudCalls';
 import { cloudTexts } from '../../../../src/views/cloud-controller-manager/cloudTexts';
 import { area } from '../../../../src/viz/geometry';
-import { readStyles, readText } from '../../../support/drawnMarks';
+import { getMark, hasMark, readStyles, readText } from '../../../support/drawnMarks';
 import { partial } from '../../../support/partial';
 
 const PAIR = partial<ResourcePair>([{ id: 'shop' }, { subject: 'default/shop' }]);
@@ -86,4 +87,47 @@ test('a message in flight replaces the last call, but only in the row of its sub
   });
   expect(find(createFlight({ type: 'CloudCall', about: 'default/blog' }))).toBeNull();
   expect(find(createFlight({ type: 'CloudCall', call: 'CreateRoute' }))).toBeNull();
+});
+
+const ANSWER = { code: 200, said: '203.0.113.1', at: 8e6 };
+
+function layOut(exchange: Partial<CallExchange> | undefined, input: Partial<CallInput> = {}) {
+  return layoutCall({ ...INPUT, ...input }, createBand(exchange), PAIR, area(0, 0, 600, 30));
+}
+
+test.each([
+  [12e6 - 1, 'call shop'],
+  [12e6, 'past call shop'],
+])('a call is a message for 4 s after its response: at %i it is the mark %s', (at, key) => {
+  expect(readText(layOut({ answer: ANSWER }, { at }), key)).toBe('EnsureLoadBalancer');
+});
+
+test('a lesson that hides the calls shows only those that were answered', () => {
+  const show = new Set<string>();
+  expect(hasMark(layOut({}, { show }), 'answer call shop')).toBe(false);
+  expect(hasMark(layOut({ answer: ANSWER }, { show }), 'past call shop')).toBe(true);
+});
+
+test('only the layer `calls` tells how long ago a call was answered', () => {
+  const readLabel = (layer: string) =>
+    getMark(layOut({ answer: ANSWER }, { show: new Set([layer]) }), 'call shop').target?.label;
+  expect(readLabel('calls')).toContain(cloudTexts.en.ago(2));
+  expect(readLabel('call')).not.toContain(cloudTexts.en.ago(2));
+});
+
+test('a request on its way has no result yet', () => {
+  const marks = layOut(undefined, { inFlightMessages: [createFlight({ type: 'CloudCall' })] });
+  expect([hasMark(marks, 'call shop'), hasMark(marks, 'answer call shop')]).toEqual([true, false]);
+});
+
+test('a row without a call says so, and has an arrow only on a wide canvas', () => {
+  const listKeys = (isNarrow: boolean) => layOut(undefined, { isNarrow }).map(({ key }) => key);
+  expect(listKeys(true)).toEqual(['no call shop']);
+  expect(listKeys(false)).toContain('from call shop');
+});
+
+test("an error's short wording is its name", () => {
+  const answer = { code: 403, said: 'QuotaExceeded: no more addresses', at: 8e6 };
+  const call = findCall(INPUT, createBand({ answer }), PAIR) ?? expect.fail('no call');
+  expect(describeCall(call, cloudTexts.en)).toEqual([answer.said, 'QuotaExceeded']);
 });

@@ -1,11 +1,11 @@
 /** The picture of a controller's loop, drawn from a given state. */
 
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { loopTexts } from '../../../../src/explain/reconcile/loopTexts';
 import type { LoopView } from '../../../../src/sim/controller-manager/view-models/loopView';
 import { layoutLoop } from '../../../../src/views/controller-manager/loop/loopLayout';
 import { areasOverlap, containsArea } from '../../../../src/viz/geometry';
-import { getMark, hasMark, readText, readTone } from '../../../support/drawnMarks';
+import { getMark, hasMark, readStyles, readText, readTone } from '../../../support/drawnMarks';
 
 const texts = loopTexts.en;
 const PARTS = ['reflector', 'fifo', 'cache', 'handler', 'queue', 'worker'];
@@ -87,4 +87,48 @@ test.each([
   expect(
     readText(draw({ inputs, queue: [{ key, dueAt, waits: [] }], queueSize: 1 }), 'handler 0 0'),
   ).toBe(text);
+});
+
+test.each([
+  [{}, []],
+  [{ reflector: { state: 'listing', version: 0 } }, ['reflector']],
+  [{ queue: [{ key: 'default/web', dueAt: null, waits: [] }], queueSize: 1 }, ['queue']],
+  [{ queue: [{ key: 'default/web', dueAt: 1e6, waits: [] }], queueSize: 1 }, []],
+])('with %j, the parts %j are highlighted', (fields, parts) => {
+  const marks = draw(fields);
+  const hasHalo = (part: string) =>
+    getMark(marks, part).parts?.some(({ stroke }) => stroke === 'tint');
+  expect(PARTS.filter(hasHalo)).toEqual(parts);
+});
+
+test('an API server that is down says so', () => {
+  expect(readText(draw({}), 'server')).toContain(texts.truth);
+  expect(readText(draw({ isServed: false }), 'server')).toContain(texts.serverDown);
+});
+
+test("only a wide picture has room for the worker's read of the cache", () => {
+  expect([360, 800].map((width) => hasMark(draw({}, width), 'reads'))).toEqual([false, true]);
+});
+
+describe("the worker's requests", () => {
+  const createCall = (method: string, code: number | null) => ({
+    method,
+    path: '/api/v1/namespaces/default/pods',
+    code,
+    error: '',
+  });
+  const CALLS = [createCall('GET', 200), createCall('POST', 403)];
+
+  test.each([
+    ['waiting', '', [createCall('POST', null)], 'POST pods → …', 'strong'],
+    ['done', '', [], 'last: no request', 'quiet'],
+    ['done', '', CALLS, 'last: GET pods → 200', 'quiet'],
+    ['failed', 'forbidden', CALLS, 'last: POST pods → 403', 'no'],
+  ])('of a reconcile that is %s are summarized (%#)', (status, error, calls, text, style) => {
+    const pass = { status, error, visits: [{ calls, guards: [] }] };
+    const marks = draw({ path: { ...IDLE_LOOP.path, pass } });
+    expect(readText(marks, 'calls')).toBe(text);
+    expect(readStyles(marks, 'calls')).toContain(style);
+    expect(readTone(marks, 'up')).toBe(status === 'waiting' ? 'controller-manager' : 'muted');
+  });
 });

@@ -327,6 +327,26 @@ describe('an etcd member', () => {
     expect([readText(students, 'you'), hasMark(students, 'differs')]).toEqual(['you', false]);
   });
 
+  test('draws the log of a stopped member gray, except for a lost write', () => {
+    const log = ['x=1', 'x=2'].map((write, i) => ({ index: i + 1, term: 1, write }));
+    const members = picture.members.map((member) => ({ ...member, log }));
+    const requests = [{ op: 'put', command: 'put x=2', pair: 'x=2', result: 'lost' }];
+    const marks = drawPicture(memberView, { ...picture, members, requests });
+    const tones = ['e2/1', 'e4/1', 'e4/2'].map((key) => readTone(marks, `entry/${key}/1`));
+    expect(tones).toEqual(['etcd', 'muted', 'fail']);
+    expect(readStyles(marks, 'row/e4')).toContain('quiet');
+    expect(readStyles(marks, 'row/e1')).toContain('strong');
+  });
+
+  test('lists those that have acknowledged first, with an arrow from each peer among them', () => {
+    const marks = drawBoard(memberView, known);
+    expect(listKeys(marks, /^ack/)).toEqual(['ack/e1', 'ack/e3', 'ack/e2']);
+    expect(listKeys(marks, /^arrow/)).toEqual(['arrow/e3']);
+    expect([readText(marks, 'peer/e2'), readText(marks, 'peer/e3')]).toEqual(['e2 ?', 'e3']);
+    expect(hasMark(marks, 'own/caption')).toBe(true);
+    expect(hasMark(drawBoard(memberView, known, { canvas: NARROW }), 'own/caption')).toBe(false);
+  });
+
   test('shows the latest read with its value, after the latest write', () => {
     const requests = [
       { op: 'put', command: 'put x=1', pair: 'x=1', result: 'unanswered' },

@@ -72,3 +72,45 @@ test('a diff replaces a card that has no part in the problem, and removes its wi
     ),
   ).toEqual([true, true, false, false]);
 });
+
+test('only what has the problem gets a red outline', () => {
+  const marks = draw({ subject: 'node/n1' });
+  const outlined = MAP.filter(({ key }) =>
+    getMark(marks, key).parts?.some(({ stroke }) => stroke === 'fail'),
+  );
+  expect(outlined.map(({ key }) => key)).toEqual(['kubelet/n1']);
+});
+
+test("an origin has its disc at the cause that it explains, and not at its own subject's", () => {
+  const marks = draw(
+    { subject: 'node/n1' },
+    { subject: 'scheduler/a', origin: { kind: 'unknown' } },
+  );
+  expect(areasOverlap(getMark(marks, 'cause/1'), getMark(marks, 'kubelet/n1'))).toBe(true);
+});
+
+test.each([
+  ['90 pixels above', 20, 210, true],
+  ['91 pixels above', 20, 211, false],
+  ['diagonally above', 400, 210, false],
+])('a diff that is %s what it configures has a line to it (%#)', (_place, x, y, hasLeader) => {
+  const marks = [
+    createKitMark('box', { id: 'card etcd' }, 'ink', area(20, 20, 260, 100), {}),
+    createKitMark('box', { id: 'kubelet/n1' }, 'ink', area(x, y, 260, 100), {}),
+  ];
+  const change = { place: 'config', removed: [], added: ['a'] };
+  const link = { subject: 'node/n1', text: { en: '', ko: '' }, parent: null, change };
+  const drawn = layoutChain(marks, [link], { width: 800, height: 500 }, 'en');
+  expect(hasMark(drawn, 'change 0 leader')).toBe(hasLeader);
+});
+
+test('a diff is titled with the name of its file, and long lines keep the part that differs', () => {
+  const toLine = (file: string) => `/etc/kubernetes/pki/some/deep/folder/${file}`;
+  const change = { place: '/etc/app.conf', removed: [toLine('a.crt')], added: [toLine('b.crt')] };
+  const { texts = [] } = getMark(draw({ subject: 'node/n1', change }), 'change 0');
+  expect(texts.map(({ text }) => text)).toEqual([
+    'app.conf',
+    expect.stringMatching(/^− ….*\/a\.crt$/),
+    expect.stringMatching(/^\+ ….*\/b\.crt$/),
+  ]);
+});

@@ -12,9 +12,10 @@ import { layoutChange } from '../../../../src/views/map/layoutChange';
 import { layoutObjects } from '../../../../src/views/map/layoutObjects';
 import type { MapContext } from '../../../../src/views/map/mapContext';
 import type { MapGeometry } from '../../../../src/views/map/mapGeometry';
+import type { MapProcess } from '../../../../src/views/map/mapModel';
 import { area, areasOverlap } from '../../../../src/viz/geometry';
 import type { Mark } from '../../../../src/viz/marks';
-import { readText, readTone } from '../../../support/drawnMarks';
+import { getMark, readText, readTone } from '../../../support/drawnMarks';
 import { partial } from '../../../support/partial';
 
 const SIZE = { width: 800, height: 500 };
@@ -82,6 +83,51 @@ test('a component that runs on another machine is not missed, but a kubelet is',
     ['etcd/b'],
   ]);
   expect(findComponentStarts([partial<MachineView>({ components })]).neverStarted.size).toBe(0);
+});
+
+test.each([
+  ['running', 'shell', { origin: { startedBy: 'shell', port: 2379 } }],
+  ['running', 'systemd', { origin: { startedBy: 'systemd', port: 2379 } }],
+  ['running', '', {}],
+  ['stopped', 'shell', {}],
+  ['never', '', { isOutline: true }],
+])('a component that is %s and was started by "%s" gets %j', (state, startedBy, added) => {
+  const components = [{ component: 'etcd', entity: 'etcd/a', state, startedBy, port: 2379 }];
+  const { withStart } = findComponentStarts([
+    { wasEmpty: true, components } as unknown as MachineView,
+  ]);
+  const process = partial<MapProcess>({ active: { id: 'etcd/a' } });
+  expect(withStart(process)).toEqual({ ...process, ...added });
+});
+
+test("neither a lesson's map nor a phone's lists workloads", () => {
+  const countMarks = (isTall: boolean, layers?: Set<string>) => {
+    const context = partial<MapContext>({
+      model: { namespaces: [{ id: 'shop', name: 'shop' }] },
+      texts: { namespaces: 'Namespaces' },
+    });
+    const geometry = partial<MapGeometry>({ kubectl: { y: 150, width: 150 }, isTall });
+    return layoutObjects({ ...context, ...(layers && { layers }) }, geometry).length;
+  };
+  expect([countMarks(false), countMarks(true), countMarks(false, new Set())]).toEqual([2, 0, 0]);
+});
+
+test('certificates fill rows of two below the workers, and only with their layer', () => {
+  const certificates = ['/a', '/b', '/c'].map((path) => ({ path, expiresAt: 0 }));
+  const bounds = area(0, 0, 400, 300);
+  const draw = (layer: string) => {
+    const machines = [{ node: { name: 'cp' }, certificates }];
+    const context = partial<MachinesContext>({ layers: new Set([layer]), lang: 'en', machines });
+    return layoutCertificates(context, bounds, 0);
+  };
+  const { marks, rest } = draw('certificates');
+  const getSheet = (name: string) => getMark(marks, `file/cp/${name}`);
+  expect(getSheet('b').y).toBe(getSheet('a').y);
+  expect(getSheet('c').x).toBe(getSheet('a').x);
+  expect(areasOverlap(getSheet('a'), getSheet('b'))).toBe(false);
+  expect(areasOverlap(getSheet('a'), getSheet('c'))).toBe(false);
+  expect(rest?.height).toBeLessThan(getMark(marks, 'certificates').y);
+  expect(draw('mirrors')).toEqual({ marks: [], rest: bounds });
 });
 
 test('a short list of workloads keeps the failing one, and room for the namespaces', () => {

@@ -5,7 +5,7 @@ import type { ChartSeries, ChartsView } from '../../../../src/sim/inspection/cha
 import { CHART_STYLES } from '../../../../src/views/metrics/chartTexts';
 import { type BandBar, layoutBand } from '../../../../src/views/metrics/layoutBand';
 import { type ChartsInput, layoutCharts } from '../../../../src/views/metrics/layoutCharts';
-import { getMark, readText } from '../../../support/drawnMarks';
+import { getMark, hasMark, readText } from '../../../support/drawnMarks';
 import { partial } from '../../../support/partial';
 
 const SERIES: ChartSeries = {
@@ -110,3 +110,68 @@ test("a compared run's line follows its failures, with a gap where it had no req
   });
   expect(getMark(marks, 'other').parts?.[0]?.path).toBe('M0 30H100L100 20H200M300 10H400');
 });
+
+test('a narrow canvas draws the cursor and the commands within each plot', () => {
+  const view = createView({ commands: createCommands(5e6) });
+  const listOwnLines = (width: number) =>
+    ['queued cursor', 'queued command 0'].map((key) => hasMark(draw(view, { width }), key));
+  expect(listOwnLines(360)).toEqual([true, true]);
+  expect(listOwnLines(900)).toEqual([false, false]);
+  expect(readText(draw(view, { width: 360 }), 'queued axis')).toBe('10');
+});
+
+test('a canvas without room in either direction stays empty', () => {
+  expect(draw(createView(), { width: 99 })).toEqual([]);
+  expect(draw(createView(), { height: 99 })).toEqual([]);
+});
+
+test.each([
+  ['web', 'queued', / · web: 2\./],
+  ['', 'queued', /^[^·]+$/],
+  ['web', 'users', /^[^·]+ web$/],
+] as const)(
+  'a chart about "%s" of the kind %s names it in the right place',
+  (about, name, label) => {
+    const marks = draw(createView({ charts: [{ ...SERIES, name, about }] }));
+    expect(getMark(marks, `${name} title`).target?.label).toMatch(label);
+  },
+);
+
+test("a chart's label gives the range of the values up to the cursor", () => {
+  const marks = draw(createView({ charts: [{ ...SERIES, values: [8, 5, 9] }] }));
+  expect(getMark(marks, 'queued title').target?.label).toMatch(/: 5\. \D*5\D+8\./);
+});
+
+test('a command that the next one follows closely has a line, but no text', () => {
+  const marks = draw(createView({ commands: createCommands(5e6, 5.1e6) }));
+  expect([readText(marks, 'event/0'), readText(marks, 'event/1')]).toEqual(['', 'scale web']);
+  expect(hasMark(marks, 'command 0')).toBe(true);
+});
+
+test.each([
+  [true, { 'bar 0': 1, 'bar 10': 1, 'bar 20': 0.3 }],
+  [false, { 'bar 0': 1 }],
+])(
+  'with showsFuture: %s, the bars around the cursor have the opacities %j',
+  (showsFuture, shown) => {
+    const bars = [0, 10, 20, 30].map((from) => ({
+      from,
+      to: from + 10,
+      served: 1,
+      failed: 0,
+      failure: null,
+    }));
+    const [_baseline, ...marks] = layoutBand({
+      bars,
+      otherBars: [],
+      from: 0,
+      to: 30,
+      cursor: 15,
+      showsFuture,
+      width: 300,
+      height: 40,
+      lang: 'en',
+    });
+    expect(Object.fromEntries(marks.map(({ key, opacity = 1 }) => [key, opacity]))).toEqual(shown);
+  },
+);

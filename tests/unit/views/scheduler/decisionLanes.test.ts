@@ -1,6 +1,6 @@
 /** The stages and the nodes' lanes in the picture of a scheduling attempt, from given results. */
 
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { type MatrixView, packList } from '../../../../src/sim/scheduler/matrixView';
 import {
   type Decision,
@@ -8,9 +8,14 @@ import {
   listLanes,
 } from '../../../../src/views/scheduler/decision/describeAttempt';
 import { type Lane, layoutLane } from '../../../../src/views/scheduler/decision/lanes';
+import {
+  type DecisionInput,
+  layoutDecision,
+} from '../../../../src/views/scheduler/decision/layoutDecision';
 import { describeScoreStage } from '../../../../src/views/scheduler/decision/stages';
-import { area } from '../../../../src/viz/geometry';
-import { getMark, readText } from '../../../support/drawnMarks';
+import { area, areasOverlap, containsArea } from '../../../../src/viz/geometry';
+import { getMark, hasMark, readText } from '../../../support/drawnMarks';
+import { pod, spec } from '../../../support/kubeObjects';
 
 const WEIGHTS = { A: 1, B: 2, C: 1 };
 
@@ -120,4 +125,86 @@ test('terms read as a sum in columns, and have their names when stacked', () => 
   expect(terms.map(({ id }) => readText(stack, id))).toEqual(['A 50', 'B 80', 'Total 130']);
   expect(getMark(columns, 'b').y).toBe(getMark(columns, 'a').y);
   expect(getMark(stack, 'b').y).toBeGreaterThan(getMark(stack, 'a').y);
+});
+
+describe('the whole picture', () => {
+  const ATTEMPT = { event: 1, at: 0 };
+  const POD_KEY = 'pod/default/web';
+
+  function draw(podSpec: object | null, fields: object = {}) {
+    const board = {
+      pod: podSpec && pod('web', spec({ nodeName: '', ...podSpec })),
+      attempts: [ATTEMPT],
+      choices: { first: [] },
+      unowned: { first: [] },
+      queues: [],
+      hasScheduler: true,
+      isSchedulerWorking: true,
+    };
+    const defaults = { matrix: null, nodeNames: ['n1', 'n2'], lang: 'en', width: 900, height: 400 };
+    return layoutDecision({ board, ...defaults, ...fields } as unknown as DecisionInput);
+  }
+
+  function drawAttempt(podSpec: object, size: object = {}) {
+    const usage = { requested: { cpu: 1_000 }, allocatable: { cpu: 4_000 } };
+    const rows = [BEST, RUNNER_UP].map((row) => ({ ...row, ...usage }));
+    const matrix = createMatrix(rows, { requests: { cpu: 500 } });
+    return draw(podSpec, { attempt: ATTEMPT, matrix, ...size });
+  }
+
+  test('has a bound pod inside its node, whose CPU then includes it', () => {
+    const { marks } = drawAttempt({ nodeName: 'n1' });
+    expect(containsArea(getMark(marks, 'node/n1'), getMark(marks, POD_KEY))).toBe(true);
+    expect(readText(marks, 'slot')).toBe('web');
+    expect(readText(marks, 'node/n1')).toBe('n1 1.5/4 CPU');
+    expect(readText(marks, 'node/n2')).toBe('n2 1/4 CPU');
+  });
+
+  test('keeps a pod outside the nodes until it is bound, and outlines the winner', () => {
+    const { marks } = drawAttempt({});
+    const [winner, other] = [getMark(marks, 'node/n1'), getMark(marks, 'node/n2')];
+    expect(areasOverlap(winner, getMark(marks, POD_KEY))).toBe(false);
+    expect(areasOverlap(winner, other)).toBe(false);
+    expect(hasMark(marks, 'slot')).toBe(false);
+    expect(readText(marks, 'node/n1')).toBe('n1 1/4 CPU');
+    expect(winner.body?.strokeWidth).toBeGreaterThan(other.body?.strokeWidth ?? 0);
+  });
+
+  test('has headings above the terms if it is wide, and the pod above the nodes if narrow', () => {
+    const wide = drawAttempt({});
+    const heading = getMark(wide.marks, 'heading B');
+    expect(heading.y + heading.height).toBeLessThanOrEqual(getMark(wide.marks, 'points-B-n1').y);
+    expect(wide.height).toBe(400);
+
+    const { marks, height } = drawAttempt({}, { width: 360, height: 200 });
+    const lastNode = getMark(marks, 'node/n2');
+    expect(hasMark(marks, 'heading B')).toBe(false);
+    expect(readText(marks, 'node/n1')).toBe('n1');
+    expect(getMark(marks, 'asks').y).toBeLessThan(getMark(marks, 'node/n1').y);
+    expect(height).toBeGreaterThanOrEqual(lastNode.y + lastNode.height);
+  });
+
+  test('groups the untried nodes that have no room in the last of six lanes', () => {
+    const nodeNames = Array.from({ length: 9 }, (_, i) => `n${i + 1}`);
+    const { marks } = draw({}, { nodeNames, width: 360 });
+    expect(marks.filter(({ key }) => key.startsWith('node/'))).toHaveLength(5);
+    expect(readText(marks, 'group n6')).toBe('4 nodes');
+  });
+
+  test('draws no lanes for a pod that named its node, and lists that node first', () => {
+    const countLanes = (podSpec: object) =>
+      draw(podSpec).marks.filter(({ texts }) => texts?.[0]?.text === '?').length;
+    expect([countLanes({}), countLanes({ nodeName: 'n2' })]).toEqual([2, 0]);
+    const keys = draw({ nodeName: 'n2' }).marks.map(({ key }) => key);
+    expect(keys.filter((key) => key.startsWith('node/'))).toEqual(['node/n2', 'node/n1']);
+  });
+
+  test("lists the pod's requirements, or says that there are none, or that there is no pod", () => {
+    const { marks } = draw({ nodeSelector: { disk: 'ssd' } });
+    expect(readText(marks, 'asks')).toBe('Asks for');
+    expect(getMark(marks, 'needs disk: ssd').target?.label).toContain('NodeAffinity');
+    expect(readText(draw({}).marks, 'asks')).toBe('No requests or rules');
+    expect(readText(draw(null).marks, 'slot')).toBe('No pod yet');
+    expect(hasMark(draw(null).marks, 'asks')).toBe(false);
+  });
 });

@@ -93,3 +93,23 @@ test('an ended pod gives up its row only if there are more than four pods', () =
     .filter((key) => key.startsWith('amounts-'));
   expect(rows).toEqual(['amounts-a', 'amounts-c', 'amounts-d', 'amounts-e']);
 });
+
+test('a pod that waits has its row above the node, and counts for neither total', () => {
+  const pending = createPod('b', 200, { phase: 'Pending' });
+  const waiting = { ...pending, pod: { ...pending.pod, spec: { nodeName: '' } } };
+  const marks = draw([createPod('a', 100), waiting]);
+  expect(readText(marks, 'sum-requested')).toBe('Scheduler: 100Mi requested');
+  expect(getMark(marks, 'amounts-b').y).toBeLessThan(getMark(marks, 'sum-used').y);
+  expect(getMark(marks, 'amounts-a').y).toBeGreaterThan(getMark(marks, 'all-requested').y);
+});
+
+test.each([
+  [250, 0.5],
+  [900, 1],
+])(
+  "a usage of %i Mi fills %d of its bar, which holds at least half the node's memory",
+  (used, share) => {
+    const marks = draw([createPod('a', 100)], { a: used * MIB });
+    expect(getMark(marks, 'use-a').width / getMark(marks, 'request-a').width).toBeCloseTo(share);
+  },
+);
