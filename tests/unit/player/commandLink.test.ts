@@ -64,3 +64,21 @@ test('a distant target is reported when it is reached, and the timeline follows'
   ]);
   expect(player.isAwaitingTarget).toBe(false);
 });
+
+test('a replay opens as far as it is computed, and any other run at its start', async () => {
+  const clock = vi.spyOn(performance, 'now');
+  onTestFinished(() => clock.mockRestore());
+  async function openUnfinished(replay: { isReplay?: true }) {
+    const player = new InProcessPlayer();
+    await player.load(createInput([]));
+    // Opening gives up at its first look at the clock, with the five seconds that it inherits.
+    clock.mockReturnValue(1_000).mockReturnValueOnce(0);
+    const options = { at: { at: 9e6 }, branch: 'A', otherBranches: {}, breaks: [], ...replay };
+    const listener = { onProgress: () => {}, onRestarted: () => {} };
+    const { frame, isTargetPending } = await player.open(createInput([CREATE]), options, listener);
+    player.close();
+    return [isTargetPending, Math.round(frame.at / 1e6)];
+  }
+  expect(await openUnfinished({ isReplay: true })).toEqual([true, 5]);
+  expect(await openUnfinished({})).toEqual([true, 0]);
+});

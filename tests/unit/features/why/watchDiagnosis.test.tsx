@@ -3,6 +3,7 @@
 import { act } from 'react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ActionOrigin, Problem } from '../../../../src/explain/why/types';
+import { consoleStore } from '../../../../src/features/console/consoleController';
 import { ActionControls } from '../../../../src/features/why/ActionControls';
 import ProblemCount from '../../../../src/features/why/ProblemCount';
 import { showMoment, watchDiagnosis } from '../../../../src/features/why/watchDiagnosis';
@@ -39,6 +40,22 @@ test('problems are queried again only after the cursor has moved, and cleared at
   expect(query).toHaveBeenCalledTimes(2);
   stop();
   expect(store.getState().diagnosis.problems).toBeNull();
+});
+
+test('only the first query waits for a command that is being answered', async () => {
+  const { orrery, query, moveCursor } = createPausedRun();
+  onTestFinished(() => consoleStore.setState({ isBusy: false }));
+  onTestFinished(watchDiagnosis(orrery));
+  consoleStore.setState({ isBusy: true });
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(query).not.toHaveBeenCalled();
+  consoleStore.setState({ isBusy: false });
+  await vi.advanceTimersByTimeAsync(200);
+  expect(query).toHaveBeenCalledTimes(1);
+  consoleStore.setState({ isBusy: true });
+  moveCursor(200);
+  await vi.advanceTimersByTimeAsync(200);
+  expect(query).toHaveBeenCalledTimes(2);
 });
 
 test.each([
