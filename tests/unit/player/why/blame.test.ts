@@ -40,14 +40,16 @@ interface Case {
   readonly possible?: string;
   /** What every suspect has in common. The default is an edit of a ConfigMap. */
   readonly shared?: Partial<Suspect>;
+  /** The lines that every suspect has removed. */
+  readonly removed?: readonly string[];
 }
 
-function blame({ faults, certain = '', possible = '', shared }: Case): string[] {
+function blame({ faults, certain = '', possible = '', shared, removed = [] }: Case): string[] {
   const history = createRun(ACTIONS, faults);
   const toSuspect = (letter: string): Suspect => {
     const event = ACTIONS.findIndex(({ action }) => action.command === letter);
     const action = history.event(event) ?? null;
-    const change = { place: letter, removed: [], added: [] };
+    const change = { place: letter, removed, added: [] };
     return { action, event, change, subject: 'configmap/default/a', verb: 'changed', ...shared };
   };
   const root = {
@@ -85,6 +87,28 @@ test.each<[string, Case, string[]]>([
     'an edit that restarts pods clears nothing elsewhere',
     { faults: 'b', certain: 'a', possible: 'b', shared: { subject: 'deployment/default/web' } },
     ['a', 'hidden b'],
+  ],
+  [
+    'unless it removes a toleration',
+    {
+      faults: 'b',
+      certain: 'a',
+      possible: 'b',
+      shared: { subject: 'deployment/default/web' },
+      removed: ['spec.template.spec.tolerations[0].key: gpu'],
+    },
+    ['b'],
+  ],
+  [
+    'an action such as a cut is never cleared',
+    { faults: 'b', certain: 'a', possible: 'b', shared: { verb: 'acted' } },
+    ['a', 'hidden b'],
+  ],
+  ['no pair of three faults is blamed', { faults: 'abc', possible: 'abc' }, []],
+  [
+    'a file that later commands need is never left out of a replay',
+    { faults: 'a', possible: 'a', shared: { verb: 'created', isOnBareMachine: true } },
+    [],
   ],
 ])('%s', (_, given, expected) => {
   expect(blame(given)).toEqual(expected);

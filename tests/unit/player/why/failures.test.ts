@@ -262,6 +262,54 @@ describe('a rejection', () => {
     expect(check('Pod "web-1" is invalid', {}, [])).toBeNull();
   });
 
+  test('by a webhook is not blamed on a later edit of its timeout', () => {
+    const configure = (fields: object) =>
+      createObject('ValidatingWebhookConfiguration', 'checks', {
+        webhooks: [{ name: 'check', timeoutSeconds: 10, matchPolicy: 'Exact', ...fields }],
+      });
+    const widened = { matchPolicy: 'Equivalent' };
+    const writes = [
+      [configure({}), configure(widened)],
+      [configure(widened), configure({ ...widened, timeoutSeconds: 5 })],
+    ] as const;
+    expect(getSuspects(check('admission webhook "check" denied the request', { writes }))).toEqual({
+      certain: [expect.stringMatching(/matchPolicy$/)],
+    });
+  });
+
+  describe('by a ValidatingAdmissionPolicy', () => {
+    const MESSAGE = "ValidatingAdmissionPolicy 'rules' with binding 'all' denied request";
+    const createPolicy = (expression: string) =>
+      createObject('ValidatingAdmissionPolicy', 'rules', {
+        metadata: { namespace: undefined },
+        spec: { failurePolicy: 'Fail', validations: [{ expression }] },
+      });
+    const binding = createObject('ValidatingAdmissionPolicyBinding', 'all', {
+      metadata: { namespace: undefined },
+      spec: { policyName: 'rules' },
+    });
+    const creations = [
+      [null, createPolicy('true')],
+      [null, binding],
+    ] as const;
+
+    test('is blamed on the creation of both the policy and its binding', () => {
+      expect(getSuspects(check(MESSAGE, { writes: creations }))).toEqual({
+        certain: [
+          'created validatingadmissionpolicy/rules',
+          'created validatingadmissionpolicybinding/all',
+        ],
+      });
+    });
+
+    test('is blamed on a later edit of its rules alone', () => {
+      const writes = [...creations, [createPolicy('true'), createPolicy('false')]] as const;
+      expect(getSuspects(check(MESSAGE, { writes }))).toEqual({
+        certain: [expect.stringMatching(/^changed validatingadmissionpolicy\/rules/)],
+      });
+    });
+  });
+
   const setQuota = [
     null,
     createObject('ResourceQuota', 'team', { spec: { hard: { pods: '1' } } }),

@@ -99,6 +99,66 @@ test.each([
   });
 });
 
+test.each([
+  ['gated', { schedulingGates: [{ name: 'quota' }] }, 'schedulingGates'],
+  ['readinessGate', { readinessGates: [{ conditionType: 'routed' }] }, 'readinessGates'],
+  ['nodeSilent', { nodeName: 'nowhere' }, 'nodeName'],
+] as const)('%s is blamed on the edit that set %j, and on no other', (cause, fields, field) => {
+  const pod = createPod();
+  const broken = { ...pod, spec: { ...pod.spec, ...fields } } as Pod;
+  const edited = { ...broken, spec: { ...broken.spec, hostname: 'web' } } as Pod;
+  const writes = [
+    [pod, broken],
+    [broken, edited],
+  ] as const;
+  expect(getSuspects(check(edited, cause, { writes }))).toEqual({
+    certain: [expect.stringContaining(`changed pod/default/web: spec.${field}`)],
+  });
+});
+
+test.each(['warming', 'outlived'] as const)('a pod that is %s has no finding', (cause) => {
+  expect(check(createPod(), cause)).toBeNull();
+});
+
+describe("a container's end", () => {
+  test('is that of the container that failed, and quotes its message', () => {
+    const ended = (name: string, terminated: object) => ({
+      name,
+      state: { terminated },
+      lastState: {},
+    });
+    const containerStatuses = [
+      ended('web', { exitCode: 3, message: 'no database' }),
+      ended('helper', { exitCode: 0 }),
+    ];
+    const pod = { ...createPod(), status: { containerStatuses } } as unknown as Pod;
+    expect(check(pod, 'crashes')).toMatchObject({
+      text: { en: expect.stringContaining('3') },
+      quote: 'no database',
+    });
+  });
+
+  test.each([
+    ['OOMKilled', [], { resources: { limits: { memory: '1Mi' } } }, 'resources.limits.memory'],
+    [
+      'Error',
+      [{ message: 'Container web failed liveness probe, will be restarted' }],
+      { livenessProbe: { periodSeconds: 1 } },
+      'livenessProbe',
+    ],
+  ])('with %s and the Events %j first suspects %j', (reason, events, fields, field) => {
+    const status = { restartCount: 1, state: { terminated: { reason, exitCode: 137 } } };
+    const broken = createPod(fields, status);
+    const edited = createPod({ ...fields, image: 'nginx:2' }, status);
+    const writes = [
+      [createPod({}, status), broken],
+      [broken, edited],
+    ] as const;
+    const suspects = getSuspects(check(edited, 'crashes', { writes, events }));
+    expect(suspects?.possible?.[0]).toContain(`spec.containers[web].${field}`);
+  });
+});
+
 describe('a pod that reads a ConfigMap', () => {
   const envFrom = [{ configMapRef: { name: 'settings' } }];
   const pod = createPod({ envFrom });
