@@ -1,7 +1,7 @@
 /** Reads Moodle's grading worksheet by its titles, or in another language by its content. */
 
 import { expect, test } from 'vitest';
-import { readWorksheet } from '../../../../src/scenario/grading/worksheet';
+import { findParticipants, readWorksheet } from '../../../../src/scenario/grading/worksheet';
 
 const read = (...lines: string[]) =>
   readWorksheet(
@@ -36,4 +36,33 @@ test.each([
 ])('with unknown titles, rows that end in %s and %s give %j', (first, second, expected) => {
   const worksheet = read('A;B;C;D;E;F', `Person 1;Ana;;${first}`, `Person 2;Bo;;${second}`);
   expect(worksheet).toEqual(expected && expect.objectContaining(expected));
+});
+
+test('a remark above the titles is skipped, and a scale has no maximum', () => {
+  expect(
+    read('Week 3;Monday', 'Full name;Identifier;Grade;Scale', 'Ana Kim;Participant 7;;Pass, Fail'),
+  ).toMatchObject({
+    maxGrade: null,
+    gradeColumn: 2,
+    feedbackColumn: -1,
+    participants: [{ id: '7', names: ['Ana Kim', 'Participant'] }],
+  });
+});
+
+test.each([
+  ['a group, whose id is also a number of a participant', '3', 'Team 1 12', ['1', '2']],
+  ['a name that fits two groups', '9', 'Team 112', []],
+  ['a group that has lost its punctuation', '9', 'RB', ['4']],
+  ['an anonymous participant', '2', 'Participant', ['2']],
+  ['a name with a user name after it', '2', 'Bo Lee blee', ['2']],
+])('the folder of %s', (_, moodleId, name, ids) => {
+  const worksheet = read(
+    'Identifier;Full name;Group;Grade;Maximum Grade',
+    'Participant 1;Ana Kim;Team_1_12;;20.00',
+    'Participant 2;Bo Lee;Team_1_12;;20.00',
+    'Participant 3;Cy Oh;Team 11/2;;20.00',
+    'Participant 4;Di Na;R&B;;20.00',
+  );
+  const found = findParticipants(worksheet ?? expect.fail('no worksheet'), { moodleId, name }, '');
+  expect(found.map(({ id }) => id)).toEqual(ids);
 });
