@@ -72,7 +72,7 @@ export class ToolBench {
     let step = program.next();
     while (!step.done) {
       const result = { code: 200, error: '', warnings: [], ...this.perform(step.value) };
-      step = program.next(result as RequestResult);
+      step = program.next(result as unknown as RequestResult);
     }
     return step.value;
   }

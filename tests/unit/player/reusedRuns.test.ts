@@ -86,7 +86,7 @@ describe("a level's replayer", () => {
     const advance = vi.fn<LabReplayer['advance']>(async (state, actions, _end, _watch, accept) => {
       const move = actions.length > 0 ? 'made' : null;
       accept?.({ world: { script: { turns: [{ move }] } } } as never);
-      return state;
+      return state as NonNullable<typeof state>;
     });
     const replay = async (_: unknown, at: number) => ({ at });
     const replayer = new LevelReplayer(partial<Lab>({ start: 10 }), partial<Level>({ end: 50 }), {

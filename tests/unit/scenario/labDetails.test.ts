@@ -14,7 +14,7 @@ import {
 } from '../../../src/scenario/labs/parts';
 import { hasHardSetting, listProofSeeds } from '../../../src/scenario/labs/seedRanges';
 import type { Goal, Lab, LabPart, TimedAction } from '../../../src/scenario/labs/types';
-import type { KubectlCommand } from '../../../src/sim/kubectl/types';
+import type { RunningCommand } from '../../../src/sim/kubectl/types';
 
 const createLab = (fields: object) => ({ goals: [], ...fields }) as unknown as Lab;
 const toActions = (...actions: object[]) =>
@@ -109,7 +109,7 @@ describe("a guide's parts", () => {
   test('are spoiled by an earlier setup that is not simulated, and not by a later one', () => {
     const lab = createLab({ parts: [plain, withSetup, plain] });
     const line = listSetupActions(withSetup)[0]?.command;
-    const commands = [{ line, unsimulated: 'redis' }] as KubectlCommand[];
+    const commands = [{ line, unsimulated: 'redis' }] as RunningCommand[];
     expect(findSetupProblem(lab, 1, [], commands)).toBeNull();
     expect(findSetupProblem(lab, 3, [], commands)).toEqual({ unsimulated: 'redis' });
   });
@@ -131,7 +131,7 @@ describe('a note', () => {
 
   test('answers a command at the time of the action that started it, and not a later Ctrl-C', () => {
     const actions = toActions(type('ls'), type('rm a'), { do: 'interrupt' });
-    const commands = [{ since: 1, line: 'rm a', hasTriedChange: true }] as KubectlCommand[];
+    const commands = [{ since: 1, line: 'rm a', hasTriedChange: true }] as RunningCommand[];
     expect(findAttempt(createLab({}), actions, commands)).toEqual({ at: 1, line: 'rm a' });
   });
 

@@ -352,7 +352,7 @@ describe('saving a session as a guide', () => {
     [42.7, '42s'],
     [4_000, '1800s'],
   ])('after scripted events, a first command at %d s gives the start %s', async (at, start) => {
-    const scripted = { ...scenario, timeline: [command(1)] } as Scenario;
+    const scripted = { ...scenario, timeline: [command(1)] } as unknown as Scenario;
     const route = { kind: 'scenario', id: 'two-nodes' };
     expect((await save(route, [command(at)], scripted)).settings.start).toBe(start);
   });

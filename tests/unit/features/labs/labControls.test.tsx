@@ -43,7 +43,7 @@ describe('the tools below the picture', () => {
       session: { act: perform },
       labRules: { allowsAction: (action) => allowed.includes(Object(action).do ?? action) },
     });
-    const lab = partial<Lab>({ isGuided });
+    const lab = partial<Lab>(isGuided ? { isGuided } : {});
     return { perform, ...renderAlone(<StageTools lab={lab} />, { ...services, store }) };
   }
 

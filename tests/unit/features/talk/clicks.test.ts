@@ -49,7 +49,10 @@ test.each([
 test('a lab that leaves does not take the clicker from the next one', () => {
   const page = createOrreryStore();
   const register = (handler: ClickHandler) =>
-    renderHook((current: ClickHandler | null) => useLabClicks(page, current), handler);
+    renderHook(
+      (current: ClickHandler | null) => useLabClicks(page, current),
+      handler as ClickHandler | null,
+    );
   const nextHandler = async () => true;
   const [leaving, next] = [register(async () => false), register(nextHandler)];
   leaving.update(null);

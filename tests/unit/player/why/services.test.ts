@@ -106,7 +106,10 @@ describe('a Service', () => {
 
   function managedBy(object: typeof slice) {
     const ownerReferences = [{ kind: 'Service', name: 'web', controller: true }];
-    return { ...object, metadata: { ...object.metadata, ownerReferences } } as typeof slice;
+    return {
+      ...object,
+      metadata: { ...object.metadata, ownerReferences },
+    } as unknown as typeof slice;
   }
 
   describe('with a ready endpoint', () => {

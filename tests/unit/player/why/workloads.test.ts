@@ -216,7 +216,10 @@ describe('the symptoms of a cluster', () => {
   });
 
   test("leave out what has a controller, and a custom resource with a workload's kind", () => {
-    const owned = { ...short, metadata: { ...short.metadata, ...ownedBy(NODE) } } as KubeObject;
+    const owned = {
+      ...short,
+      metadata: { ...short.metadata, ...ownedBy(NODE) },
+    } as unknown as KubeObject;
     expect(listIds({ objects: [owned] })).toEqual([]);
     expect(listIds({ objects: [{ ...short, apiVersion: 'example.com/v1' }] })).toEqual([]);
   });

@@ -114,7 +114,7 @@ test('a resolver goes on to its next name server, and reports the first failure'
 function listLogEffects(corefile: string, name: string): Effect[] {
   const effects: Effect[] = [];
   const client = { address: '10.244.0.7', queries: { effects, draw: () => 0 } };
-  lookUp(corefile, name, [POD_ADDRESS], client);
+  lookUp(corefile, name, [POD_ADDRESS], client as never);
   return effects;
 }
 

@@ -49,11 +49,11 @@ test.each([
   ['healthzBindAddress: localhost:1', 'HealthzBindAddress: Invalid value'],
   ['metricsBindAddress: localhost:1', 'MetricsBindAddress: Invalid value'],
 ])('it exits with %s', (setting, message) => {
-  expect(start(setting).exit?.log.join()).toContain(message);
+  expect(start(setting).exit?.log?.join()).toContain(message);
 });
 
 test('outside a pod it needs a kubeconfig', () => {
-  expect(start('', { account: '' }).exit?.log.join()).toContain(
+  expect(start('', { account: '' }).exit?.log?.join()).toContain(
     'unable to load in-cluster configuration',
   );
 });

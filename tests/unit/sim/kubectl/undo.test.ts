@@ -65,7 +65,7 @@ test('a StatefulSet is patched with the data of a ControllerRevision', () => {
     ...ownedBy(live),
     revision,
     data: { spec: { template: { ...ofImage(revision).spec.template, $patch: 'replace' } } },
-  })) as [{ data: object }, { data: object }];
+  })) as unknown as [{ data: object }, { data: object }];
   expect(undo(0, live, [second, first]).patch).toEqual(first.data);
   expect(undo(2, live, [second, first]).output).toContain('skipped rollback');
   expect(undo(0, live, [second]).output).toContain('no last revision to roll back to');
