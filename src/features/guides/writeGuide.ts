@@ -13,7 +13,7 @@ import { SECOND } from '../../sim/kernel/time';
 import { formatYaml } from '../../sim/text/yamlWriter';
 import { guideTexts } from './guideTexts';
 
-/** A shorter time between two commands is typing, or the first one settling. */
+/** A shorter gap between two commands is taken for typing time, and is not recorded as a wait. */
 const MIN_WAIT_SECONDS = 10;
 const MAX_OUTPUT_ROWS = 20;
 const MAX_TITLE_CHARS = 60;
@@ -82,7 +82,7 @@ function formatTitle(action: Action, lang: Lang): string {
   return `\`${words.trim().slice(0, MAX_TITLE_CHARS)}\``;
 }
 
-/** `files` has those that the guide has written so far. */
+/** `files` holds the text of each file that the guide has created so far, and is updated. */
 function formatCommand(
   { action, followUps }: Command,
   entry: TranscriptEntry | undefined,
@@ -150,7 +150,7 @@ function formatInline(value: unknown): string {
   return isPlain ? value : JSON.stringify(value);
 }
 
-/** Commands that only read get their output as a sample. That of a change says little. */
+/** Returns a block of sample output, but only for a command that did not change the cluster. */
 function formatOutput(entry: TranscriptEntry | undefined): string[] {
   const output =
     entry?.chunks

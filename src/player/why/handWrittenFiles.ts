@@ -1,7 +1,8 @@
 /**
- * Finds the file and line that a program's error points to, in a cluster that is built by hand. There
- * the user has created every file, and a program needs them all. A replay without one therefore
- * proves nothing, and only the error's own words lead to a line.
+ * Finds the file and line that a program's error points to, in a cluster that is built by hand. The
+ * usual test, replaying the run without a suspected write, does not work there: the user wrote every
+ * file, and the program fails without any one of them. Instead, the paths, addresses and flags in
+ * the error message are looked up in the written lines.
  */
 
 import { BARE_MACHINE_TEXTS } from '../../explain/why/bareMachineTexts';
@@ -13,7 +14,7 @@ type Write = Suspect & Pick<LastingWrite, 'changes'>;
 const PATH = /(?<![\w/])(?:\/[\w.@-]+){2,}/g;
 const ADDRESS = /[\w.-]+:\d{2,5}\b/g;
 const FLAG = /--[a-z][\w-]+/g;
-/** With these errors the address is right, so the whole file that names it is suspected. */
+/** These errors mean that the server was reached, so the suspect is the file, not the address's line. */
 const CREDENTIAL_ERROR = /unknown authority|Unauthorized|expired/;
 
 /** Returns the writes whose lines have one of the words, each with only those lines. */
@@ -29,7 +30,7 @@ function findLines(writes: readonly Write[], words: readonly string[]): Suspect[
   });
 }
 
-/** Returns what the error points to among the writes of a program's inputs; nothing if it is unclear. */
+/** Returns the likely cause of `error` among the writes to a program's files, or [] if none matches. */
 export function suspectHandWritten(writes: readonly Write[], error: string): Suspect[] {
   const [first] = writes;
   if (first === undefined) return [];

@@ -1,4 +1,4 @@
-/** Plays a whole guide as a patient student would, and reports what failed or is not simulated. */
+/** Runs a guide's commands and checks, with retries, and reports what failed or is not simulated. */
 
 import type { Action } from '../../actions/registry';
 import { loadComponents } from '../../sim/cluster/registry';
@@ -53,7 +53,7 @@ class Rehearsal {
   private entries: ReportEntry[] = [];
   private part = 1;
   private source: Source = { file: '', line: 1 };
-  /** The notice at which a setup has stopped. No check after it means anything. */
+  /** The "not simulated" notice that stopped a setup script. Later checks are then not run. */
   private brokenSetup: string | undefined;
   /** The checks that a student passes without a command. */
   private readonly goalsMetUntouched = new Set<Goal>();
@@ -120,7 +120,8 @@ class Rehearsal {
     await this.runAndDiscard(async () => {
       for (const [i, part] of this.parts.entries()) {
         await this.openPart(part, i + 1);
-        // A check also counts at the end of the work, unless a setup before it has not run.
+        // A student can submit from here, which also runs the checks of later parts, up to the next
+        // part that has a setup.
         const isFirstOrHasSetup = i === 0 || listSetupActions(part).length > 0;
         if (!isFirstOrHasSetup) continue;
         const nextSetup = this.parts.findIndex(
@@ -225,7 +226,7 @@ class Rehearsal {
     return goals[this.lab.goals.indexOf(goal)] ?? { status: 'unchecked' };
   }
 
-  /** Plays the right option, and holds the answer against what the run prints. */
+  /** Runs the right option, and verifies the marked answer against the actual output. */
   private async playQuestion(question: GuideQuestion, place: BlockPlace): Promise<void> {
     const { type, options, answer, block, prompt, line } = question;
     if (answer === null) {
@@ -251,7 +252,7 @@ class Rehearsal {
     });
   }
 
-  /** Chooses every wrong option before the right one, and returns what is untrue in the answer. */
+  /** Runs every wrong option and then the right one. Returns where they differ from the guide. */
   private async playMistakes(
     { options, answer, block }: GuideQuestion,
     place: BlockPlace,

@@ -1,6 +1,7 @@
 /**
  * The valibot schema of a lab's `takeover` section, which lets the student make the decisions of one
- * component. Its dials vary the lab's variables afterwards.
+ * component. Its `dials` are sliders, shown after the level, that rerun it with other values of the
+ * lab's variables.
  */
 
 import * as v from 'valibot';
@@ -34,6 +35,7 @@ export const takeoverSchema = v.strictObject({
     v.array(v.string(), 'write a list of decisions, such as [schedule]'),
     v.minLength(1, 'add at least one decision'),
   ),
+  // Name prefixes. If there are any, the student decides only about objects that match one.
   subjects: v.optional(v.array(v.string(), 'write a list of names'), []),
   until: v.optional(duration),
   dials: v.optional(v.pipe(v.array(dial), v.maxLength(MAX_DIALS, 'use at most two dials')), []),

@@ -1,4 +1,7 @@
-/** Numbers of an API server that a scrape, the fairness dumps and the charts share. */
+/**
+ * Computes an API server's resource usage and request counts, for `/metrics`, the debug endpoints of
+ * Priority and Fairness, and the charts.
+ */
 
 import { advanceLoad } from '../apiserver/load/processor';
 import { countWaitingCopies } from '../apiserver/load/seating';
@@ -13,7 +16,7 @@ import type { Series } from './series';
 export function readServerUsage(target: ScrapeTarget<ApiServerState>): ProcessUsage {
   const { counters, load, hosting } = target.state;
   const usage = readProcessUsage('kube-apiserver', target, counters.startedAt);
-  // A server on a machine has reported its load to its kubelet.
+  // On a control plane node, `usage` comes from the kubelet and already includes the load.
   if (load === undefined || hosting) return usage;
   return {
     cpuSeconds: usage.cpuSeconds + advanceLoad(load, target.now).cpuMicros / SECOND,
@@ -28,7 +31,7 @@ export const isQueued = ({ flow, stage }: InFlightRequest) =>
 export const isExecuting = ({ flow, stage }: InFlightRequest) =>
   flow !== undefined && stage !== 'fairness';
 
-/** A request that finds no seat reaches no handler, but is counted among the responses. */
+/** Includes the requests that were rejected with 429 before they reached a handler. */
 export function listResponseCounts({ counters }: ApiServerState): Series<number>[] {
   return [
     ...counters.responses.map(({ labels, value }) => ({
@@ -58,7 +61,7 @@ function toFlowSeries(
   });
 }
 
-/** The counter has the requests that have ended, so those that still execute are added. */
+/** `counters.dispatched` counts only finished requests, so the executing ones are added. */
 export function listDispatched({ counters, inFlight }: ApiServerState): Series<number>[] {
   return [...counters.dispatched, ...toFlowSeries(inFlight.filter(isExecuting), getSeatedWeight)];
 }
@@ -67,7 +70,7 @@ const isWaiting = (inFlight: InFlightRequest) => countWaitingCopies(inFlight) > 
 
 export const getHeldSeats = ({ flow }: InFlightRequest) => flow?.seats ?? 1;
 
-/** A flow schema has a series from its first request on. */
+/** A flow schema that has ever had a request keeps its series, with 0 while it is idle. */
 export function listFlowGauges(
   state: ApiServerState,
 ): Record<'inQueue' | 'seats', Series<number>[]> {

@@ -32,7 +32,7 @@ export const LIMITS = {
   nesting: 64,
 };
 
-/** A line of the terminal never pauses, so `commandUnits` and `loopTurns` are for all of it. */
+/** A line of the terminal never pauses, so `commandUnits` and `loopIterations` are for all of it. */
 const TERMINAL_LIMITS: typeof LIMITS = {
   ...LIMITS,
   stepUnits: Infinity,

@@ -145,42 +145,43 @@ function* run(context: Context): Exchange<number> {
   if (/^(proxy|port-forward)$/.test(findCommand(context.args)?.command.name ?? ''))
     throw new UnsimulatedError('kubectl proxy or port-forward in a pod');
   // The shell replays the command from its start after each reply, so it keeps a clock of its own.
-  // `waited` is the sum of its waits. `due` is the part that the next request is delayed by.
-  const clock = { waited: 0, due: 0 };
+  // `totalWait` is the sum of its waits. `nextDelay` is the wait since the last request.
+  const clock = { totalWait: 0, nextDelay: 0 };
   let config = EMPTY_CONFIG;
   let poll: Poll | undefined;
   let latestBody: unknown = null;
   const program = runKubectl(context.args, {
     ...createIo(context),
-    now: () => (Number(context.memory.startedAt) + clock.waited) / 1_000,
+    now: () => (Number(context.memory.startedAt) + clock.totalWait) / 1_000,
     setConfig(chosen) {
       config = chosen;
     },
   });
   const wait = (time: number) =>
-    Object.assign(clock, { waited: clock.waited + time, due: clock.due + time });
-  function* ask(request: RequestOptions): Exchange<RequestResult> {
-    const result = yield* send(context, config, request, clock.due);
-    clock.due = 0;
+    Object.assign(clock, { totalWait: clock.totalWait + time, nextDelay: clock.nextDelay + time });
+  function* sendAfterDelay(request: RequestOptions): Exchange<RequestResult> {
+    const result = yield* send(context, config, request, clock.nextDelay);
+    clock.nextDelay = 0;
     latestBody = result.body;
     return result;
   }
+  /** Returns the first changes, or `closed` if a list fails, or `silence` at the timeout. */
   function* awaitChanges(
-    open: Poll,
-    within: number | null,
+    activePoll: Poll,
+    timeout: number | null,
   ): Exchange<readonly WatchedChange[] | string> {
-    for (let left = within ?? Infinity; left > 0; left -= POLL_MICROS) {
-      if (clock.waited > MAX_WAIT_MICROS)
+    for (let left = timeout ?? Infinity; left > 0; left -= POLL_MICROS) {
+      if (clock.totalWait > MAX_WAIT_MICROS)
         throw new UnsimulatedError('a kubectl in a pod that waits for more than two minutes');
       wait(POLL_MICROS);
-      const { error, body } = yield* ask(open.request);
-      const changes = error === '' ? listChanges(open, body as KubeList) : 'closed';
+      const { error, body } = yield* sendAfterDelay(activePoll.request);
+      const changes = error === '' ? listChanges(activePoll, body as KubeList) : 'closed';
       if (changes.length > 0) return changes;
     }
     return 'silence';
   }
   function* perform(effect: ProgramEffect): Exchange<RequestResult> {
-    if (effect.kind === 'request') return yield* ask(effect.request);
+    if (effect.kind === 'request') return yield* sendAfterDelay(effect.request);
     if (effect.kind === 'changes' && poll)
       return toResult(yield* awaitChanges(poll, effect.within));
     if (effect.kind === 'pause') wait(effect.after);

@@ -1,4 +1,7 @@
-/** The `fields` figure: a request, the object in etcd, and the manager of each of its fields. */
+/**
+ * The `fields` figure: a request, the object in etcd, and the manager of each of its fields. The
+ * request and the object are each drawn as a sheet of paper, with one row per field.
+ */
 
 import type { FigureProps } from '../../hooks/viewProps';
 import type { FieldsView, OwnedField } from '../../sim/kubectl/fieldsView';
@@ -24,16 +27,17 @@ export default function FieldsFigure(props: FigureProps) {
 
 const MAX_ROWS = 3;
 const HEADER_HEIGHT = 41;
+/** Each field manager gets the next of these colors. */
 const MANAGER_TONES: readonly Tone[] = ['w0', 'w1', 'w2', 'w3', 'w4', 'w5'];
 const FIRST_ERROR_CODE = 400;
-/** The sheets of the request and of the stored object. A share is of the canvas's width. */
+/** Sizes of both sheets, in pixels. A `…Share` is a fraction of the canvas's width. */
 const NARROW_SHEET = { widthShare: 0.55, height: 116, gap: 30, arrowGap: 3 };
 const WIDE_SHEET = { widthShare: 0.3, height: 150, top: 12, storedLeftShare: 0.43, arrowGap: 4 };
 const MANAGERS = { gap: 18, headingY: 30, fontSize: 12 };
 const RESPONSE_GAP = 10;
 const ROW = { padding: 6, gap: 3 };
 /** How many of a long value's last characters are shown. */
-const VALUE_ENDING = { long: 11, short: 4 };
+const VALUE_SUFFIX_CHARS = { long: 11, short: 4 };
 
 interface LayoutContext {
   readonly view: FieldsView;
@@ -130,11 +134,15 @@ function getTone({ managers }: FieldsView, manager: string | undefined): Tone {
   return MANAGER_TONES[managers.indexOf(manager ?? '')] ?? 'muted';
 }
 
-/** `details` has ever shorter forms of the value, of which the box shows the first that fits. */
+/** `details` lists the full value and two abbreviations. The box shows the first that fits. */
 function toBox({ name, value }: OwnedField): Pick<BoxItem, 'text' | 'details'> {
   return {
     text: name,
-    details: [value, `…${value.slice(-VALUE_ENDING.long)}`, `…${value.slice(-VALUE_ENDING.short)}`],
+    details: [
+      value,
+      `…${value.slice(-VALUE_SUFFIX_CHARS.long)}`,
+      `…${value.slice(-VALUE_SUFFIX_CHARS.short)}`,
+    ],
   };
 }
 
@@ -173,7 +181,12 @@ function layoutStored({ view, labels }: LayoutContext, sheet: Area): Mark[] {
 }
 
 function layoutManagers({ view, labels }: LayoutContext, column: Area, sheet: Area): Mark[] {
-  const heading = { id: 'managers', text: labels.managers, style: 'quiet', label: labels.record };
+  const heading = {
+    id: 'managers',
+    text: labels.managers,
+    style: 'quiet',
+    label: labels.managersHelp,
+  };
   const rows = view.stored.slice(0, MAX_ROWS).flatMap(({ path, name, managers }, i) => {
     if (managers.length === 0) return [];
     const row = getRow(column, i, 0);
@@ -213,7 +226,7 @@ export const texts = {
     sent: (field: string, value: string) => `The request has ${field}: ${value}.`,
     stored: (name: string) => `${name}, as it is stored in etcd.`,
     managers: 'Field managers',
-    record: 'kube-apiserver records the managers in metadata.managedFields.',
+    managersHelp: 'kube-apiserver records the managers in metadata.managedFields.',
     owns: (field: string, managers: string) => `The field ${field} belongs to ${managers}.`,
     response: (code: number, isRejected: boolean) =>
       `${isRejected ? 'rejected' : 'accepted'}: ${code}`,
@@ -229,7 +242,7 @@ export const texts = {
     sent: (field: string, value: string) => `요청에 담긴 ${field} 값: ${value}.`,
     stored: (name: string) => `etcd에 저장된 ${name}.`,
     managers: '필드 매니저',
-    record: 'kube-apiserver가 metadata.managedFields 필드에 매니저를 기록해요.',
+    managersHelp: 'kube-apiserver가 metadata.managedFields 필드에 매니저를 기록해요.',
     owns: (field: string, managers: string) => `${field} 필드의 소유자: ${managers}.`,
     response: (code: number, isRejected: boolean) => `${isRejected ? '거부' : '저장됨'}: ${code}`,
     answer: 'API 서버의 응답이에요. 거부된 요청은 아무것도 저장하지 않아요.',

@@ -14,7 +14,7 @@ import type { Controller } from '../runtime/controller';
 import type { ControllersState } from '../types';
 
 export interface Watch extends Omit<InformerOptions, 'query'> {
-  /** Absent while no process runs it. */
+  /** Undefined while no controller manager runs this informer. */
   readonly informer: Informer | undefined;
 }
 
@@ -23,7 +23,7 @@ export interface WatchedObject {
   readonly object: KubeObject;
   readonly stored: KubeObject | undefined;
   readonly cached: KubeObject | undefined;
-  /** A filled cache has not received the last change. */
+  /** The informer has synced, but has not received the object's latest change. */
   readonly isStale: boolean;
   /** etcd's revision of the last change. */
   readonly revision: number;
@@ -54,7 +54,8 @@ export function listWatches(
 }
 
 /**
- * An object that is gone from both etcd and the cache is listed only if its name starts with `key`.
+ * `key` is the work queue key that is shown, such as `default/web`. An object that is gone from both
+ * etcd and the cache is listed only if its `namespace/name` starts with that key.
  */
 export function listWatchedObjects(
   world: ClusterWorld,

@@ -25,14 +25,16 @@ import type {
   VoteDecision,
 } from './types';
 
-/** What the student sees before deciding: the member's state, and the matter to decide. */
+/** What the student sees before deciding: the member's state, and the pending request. */
 export interface MemberKnowledge<Log = readonly Entry[]>
   extends Pick<RaftState, 'id' | 'role' | 'term' | 'vote' | 'commit'> {
   readonly voters: readonly MemberId[];
   readonly log: Log;
+  /** What the decision is about. */
   readonly matter: VoteMatter | QuorumMatter;
 }
 
+/** A candidate's request for a vote. */
 export interface VoteMatter {
   readonly kind: 'vote';
   readonly candidate: MemberId;
@@ -41,6 +43,7 @@ export interface VoteMatter {
   readonly lastTerm: Term;
 }
 
+/** A commit or a read that the leader may complete once a majority has acknowledged it. */
 export interface QuorumMatter {
   readonly kind: 'commit' | 'read';
   /** The entry to commit, or the last one that the read would see. */
@@ -49,7 +52,7 @@ export interface QuorumMatter {
   readonly acks: readonly MemberId[];
 }
 
-/** Why the member would decide as it does: on a vote, or on a commit or read. */
+/** The facts behind the member's own choice. The first form is for a vote, the second for the rest. */
 export type MemberReason =
   | { readonly isUpToDate: boolean; readonly leader: MemberId | null }
   | { readonly quorum: number; readonly isOfEarlierTerm: boolean };
