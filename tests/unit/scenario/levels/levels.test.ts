@@ -126,6 +126,15 @@ test.each([
   expect((await playLevel(level, { moves: null })).status).toBe(status);
 });
 
+test("a dial overrides a variant's own value of its variable", () => {
+  const document = parse(readFileSync('public/labs/be-replica-quorum.yaml', 'utf8'));
+  for (const variant of document.lab.variants) variant.variables.r = [4];
+  const getDialValue = (values: Record<string, number>) =>
+    withDialValues(document, 1, values)?.lab?.takeover?.dials[0]?.value;
+  expect(getDialValue({})).toBe(4);
+  expect(getDialValue({ r: 2 })).toBe(2);
+});
+
 test('a victim on another node is evicted for nothing, and the pod goes where there is room', async () => {
   const { play } = await openLevel('be-scheduler-preemption');
   const { turns } = await play(['chat', 'video-1', 'video-2']);
