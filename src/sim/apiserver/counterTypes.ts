@@ -10,14 +10,16 @@ export interface ServerCounters {
   /** The durations of the requests that reached a handler. */
   readonly responses: SeriesList<Distribution>;
   /**
-   * Added to `responses`, these give the durations without the time in queues and webhooks. Most
-   * requests wait for neither, and so update only one histogram.
+   * Adjustments that, when added to `responses`, give the SLI histogram: the durations without the
+   * time spent in queues and webhooks. Most requests wait for neither, so they only have to update
+   * `responses`.
    */
   readonly sliCorrections: SeriesList<Distribution>;
-  /** Requests that found no seat or timed out. */
+  /** Requests that Priority and Fairness rejected, or that timed out. */
   readonly terminations: SeriesList<number>;
-  /** By flow schema: requests that had a seat and have ended, and those that got none. */
+  /** By flow schema, the requests that Priority and Fairness admitted and that have ended. */
   readonly dispatched: SeriesList<number>;
+  /** By flow schema and reason, the requests that Priority and Fairness rejected. */
   readonly rejected: SeriesList<number>;
   readonly etcdCalls: SeriesList<Distribution>;
 }

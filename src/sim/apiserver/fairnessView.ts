@@ -1,4 +1,7 @@
-/** Builds the view model of the figure that shows priority levels, their seats and their queues. */
+/**
+ * Builds the view model of the API Priority and Fairness figure, which shows the priority levels,
+ * their seats and their queues.
+ */
 
 import type { QueryContext } from '../cluster/contract';
 import { listStates } from '../cluster/hosts';
@@ -13,9 +16,12 @@ export interface FairnessView {
   readonly levels: readonly LevelView[];
   /** In cores, converted from millicores. */
   readonly cpu: { readonly used: number; readonly limit: number };
-  /** The lists that are being sent, by where they are read from. */
+  /** The number of LIST requests being served, from the watch cache and from etcd. */
   readonly lists: { readonly cache: number; readonly etcd: number };
-  /** The open watches, each counted as the number of real watches that it represents. */
+  /**
+   * The number of open watches. In a model of a large cluster, one simulated watch counts as many
+   * real ones (see load/weights.ts).
+   */
   readonly watches: number;
 }
 

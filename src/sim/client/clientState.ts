@@ -1,4 +1,4 @@
-/** A client's state before its first request. */
+/** Creates the initial state of a simulated etcd client. */
 
 import { getEtcdRelease } from '../etcd/release';
 import type { EtcdSpec } from '../etcd/types';

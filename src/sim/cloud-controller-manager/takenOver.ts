@@ -8,12 +8,12 @@ import type { Node } from '../kube/types';
 import { callCloud } from './provider';
 import type { CloudCalls } from './types';
 
-/** `ask` asks the cloud provider whether the Node's machine still exists. */
+/** The student's choices. `ask` queries the cloud provider for whether the machine exists. */
 export type NodeMove = 'delete' | 'ask' | 'keep';
 
 export interface InstanceReply {
   readonly error: string;
-  /** Whether the machine exists. It means nothing after an error. */
+  /** Whether the machine exists. Only valid if `error` is ''. */
   readonly body: boolean;
 }
 
@@ -24,7 +24,7 @@ export interface NodeKnowledge {
   readonly reply: InstanceReply | null;
 }
 
-/** The replies that make the controller do what a student has chosen. */
+/** Fake provider replies that make the controller carry out the student's choice. */
 const REPLY_FOR_MOVE = {
   delete: { error: '', body: false },
   keep: { error: 'the Node was kept without an answer', body: false },

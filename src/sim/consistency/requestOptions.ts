@@ -12,7 +12,10 @@ export interface RequestLevel {
   readonly acks?: number;
 }
 
-/** Returns the options that a store offers for a read or a write, by their spelling. */
+/**
+ * Returns the options that a store offers for a read or a write, keyed by the text that the
+ * product's client uses, such as `CONSISTENCY QUORUM`.
+ */
 export function getRequestOptions(
   { preset, protocol }: LaneSpec,
   op: 'read' | 'write',
@@ -23,7 +26,7 @@ export function getRequestOptions(
   const replicaCount = protocol.kind === 'leaderless' ? protocol.n : nodeCount;
   const majority = Math.floor(replicaCount / 2) + 1;
   if (protocol.kind === 'leaderless') {
-    // Cassandra has one setting for both; the other stores have `r` for reads and `w` for writes.
+    // Cassandra uses `CONSISTENCY` for reads and writes. The other stores use `r` and `w`.
     const parameter = op === 'read' ? 'r' : 'w';
     const spell = (level: string) =>
       product === 'cassandra' ? `CONSISTENCY ${level.toUpperCase()}` : `${parameter}=${level}`;

@@ -1,4 +1,7 @@
-/** cloud-controller-manager in a pod (k8s.io/cloud-provider, app/controllermanager.go). */
+/**
+ * Simulates the startup of cloud-controller-manager in a pod: its flags, credentials and log
+ * (k8s.io/cloud-provider, app/controllermanager.go).
+ */
 
 import { applyFlagChanges } from '../apiserver/commandLine';
 import { parseCloudFlags } from '../cloud-controller-manager/cloudFlags';
@@ -30,7 +33,7 @@ function configure(startup: Startup<ControllersState>): Partial<ControllersState
   const flagChanges = state.hosting?.flagChanges;
   const commandLine = applyFlagChanges(flags, flagChanges ?? {});
   const values = parseCloudFlags(commandLine, release);
-  // A string in place of the values is the message with which the program exits.
+  // On invalid flags, `parseCloudFlags` returns the error message with which the program exits.
   if (typeof values === 'string' && values.startsWith('panic'))
     throw new Exit(values, PANIC_EXIT_CODE);
   if (typeof values === 'string') fail(values);

@@ -1,4 +1,7 @@
-/** What the controllers log, in the words of pkg/controller and k8s.io/cloud-provider/controllers. */
+/**
+ * Turns the notes that simulated controllers record into log lines, worded as in pkg/controller and
+ * k8s.io/cloud-provider/controllers.
+ */
 
 import type { Note } from '../kernel/types';
 import { getOwn } from '../shell/limits';
@@ -7,7 +10,10 @@ import { formatStructured, formatUnhandled } from './klog';
 
 const REPLICA_SET = ['replica_set.go:587', 'sync "{key}" failed with {error}'] as const;
 
-/** By controller, the Go file and line, and the text, of the error after every failed sync. */
+/**
+ * By controller, the error that is logged after each failed sync: its Go file and line, and a
+ * template for its text.
+ */
 const SYNC_ERRORS: Readonly<Record<string, readonly [place: string, template: string]>> = {
   replicaset: REPLICA_SET,
   replicationcontroller: REPLICA_SET,
@@ -50,7 +56,8 @@ function describeFailedSync(
   const err = String(error);
   if (name === 'node-route')
     return `E route_controller.go:118] Couldn't reconcile node routes: ${err}`;
-  // A controller without a row gets a file name that is made from its own, and the bare error.
+  // For a controller that is not in `SYNC_ERRORS`, derive a file name from the controller's name,
+  // and log the bare error.
   const [place = `${name.replaceAll('-', '_')}_controller.go:1`, template = '{error}'] =
     getOwn(SYNC_ERRORS, name) ?? [];
   const retry = getOwn(RETRY_MESSAGES, name);
@@ -65,7 +72,7 @@ function describeFailedSync(
     : formatStructured(`I ${place}`, message, { logger: controller, [field]: key, err });
 }
 
-/** Returns null if the real controller prints nothing at this --v. */
+/** Returns the log line for a note, or null if a real controller logs nothing at this --v. */
 export function describeControllerNote(
   { reason, data }: RecordedNote,
   verbosity: number,

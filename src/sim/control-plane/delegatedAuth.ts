@@ -1,7 +1,8 @@
 /**
- * How the scheduler and the controller manager check who calls their own port (apiserver
- * pkg/server/options, DelegatingAuthenticationOptions and DelegatingAuthorizationOptions). The
- * reviews are answered at once from an API server's state, without messages.
+ * Authenticates and authorizes requests to the HTTPS ports of the scheduler and the controller
+ * manager (apiserver pkg/server/options, DelegatingAuthenticationOptions and
+ * DelegatingAuthorizationOptions). TokenReviews and SubjectAccessReviews are not sent over the
+ * simulated network, but are evaluated directly on an API server's state.
  */
 
 import {
@@ -54,13 +55,19 @@ export function denyCaller(request: ProbeRequest, context: PortContext): Reply |
     : toErrorReply(buildForbiddenStatus(decisions, user, attributes));
 }
 
-/** The first slash is optional, and a star at the end matches anything (authorization/path). */
+/**
+ * Whether `path` matches an always-allowed pattern. The pattern's leading slash is optional, and a
+ * trailing `*` matches any suffix (authorization/path).
+ */
 function matchesPath(pattern: string, path: string): boolean {
   const wanted = pattern.replace(/^\/?/, '/');
   return wanted.endsWith('*') ? path.startsWith(wanted.slice(0, -1)) : path === wanted;
 }
 
-/** Returns null for credentials that are checked and found bad. Unchecked ones count as none. */
+/**
+ * Returns the authenticated user, or null if the credentials are invalid. Credentials that the
+ * program is not configured to verify are ignored, so the caller is anonymous.
+ */
 function identifyCaller(
   { client }: ProbeRequest,
   { clientAuthorities, reviewsTokens }: Delegation,
@@ -114,7 +121,10 @@ function describeFailedReview({ path }: ProbeRequest, { state }: PortContext): R
   return { code: 500, body: `Internal Server Error: ${JSON.stringify(path)}: ${error}\n` };
 }
 
-/** Returns the body of a denial, else the metrics if they were asked for. */
+/**
+ * Returns the response body: the error if the caller is denied, the metrics for `/metrics`, and
+ * otherwise undefined.
+ */
 export function getPortBody(
   request: ProbeRequest,
   context: PortContext,
@@ -125,5 +135,8 @@ export function getPortBody(
   return getPathname(request) === '/metrics' ? scrape() : undefined;
 }
 
-/** What both programs serve besides their health checks. Only `/metrics` has a body here. */
+/**
+ * The paths that the scheduler and the controller manager serve besides their health checks. Only
+ * `/metrics` has a simulated body.
+ */
 export const SERVED_PATH = /^\/(metrics(\/slis)?|configz|debug\/(pprof|flags)\b.*)$/;

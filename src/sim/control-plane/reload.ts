@@ -1,4 +1,4 @@
-/** What the Kubernetes components do alike when a certificate's file changes while they run. */
+/** Shared helpers for Kubernetes components that reload certificate files while running. */
 
 import { isSameJson } from '../kernel/json';
 import type { ApiConnection } from '../kube/client/apiClient';
@@ -8,7 +8,7 @@ import { type KubeComponent, type Startup, startProgram } from './startup';
 import type { Hosting } from './types';
 
 /**
- * Runs `configure` on the files as they are now. Returns its log, and those of its settings that
+ * Runs `configure` again on the current files. Returns the log lines, and only the settings that
  * differ from the running program's state.
  */
 export function reloadProgram<State>(
@@ -20,7 +20,8 @@ export function reloadProgram<State>(
     { component, quietFlags: [], configure },
     launch,
   );
-  // Only changes are reported, so that an unrelated file costs no event.
+  // Only changed settings are returned, so that editing an unrelated file causes no simulation
+  // event.
   const changed = Object.entries(settings).filter(
     ([field, value]) =>
       field !== 'release' && !isSameJson(value, launch.state[field as keyof State]),
@@ -31,7 +32,10 @@ export function reloadProgram<State>(
   };
 }
 
-/** A program keeps what it has while the files are missing or do not fit together. */
+/**
+ * Returns `loaded`, or `old` if loading failed. A program keeps its previous certificate while the
+ * files are missing or the certificate does not match the key.
+ */
 export function orKeep<T>(loaded: T | Error | null, old: T): T {
   return loaded === null || loaded instanceof Error ? old : loaded;
 }
@@ -42,8 +46,9 @@ interface ClientState {
 }
 
 /**
- * The kubeconfig itself is read only once, and so is a certificate that it embeds. One that it names
- * by path is read again (client-go transport, ReloadTLSFiles).
+ * Reloads a client certificate that the kubeconfig references by path (client-go transport,
+ * ReloadTLSFiles). The kubeconfig itself, including an embedded certificate, is read only at
+ * startup.
  */
 export function reloadClientCertificate({ state, readFile }: Startup<ClientState>) {
   const { connection, hosting } = state;

@@ -1,4 +1,4 @@
-/** What a program prints for `--version` and `--help`. */
+/** Formats the `--version` and `--help` output of the Kubernetes components and etcd. */
 
 import { ADMISSION_PLUGINS } from '../apiserver/admission/plugins';
 import { parseBool } from '../apiserver/flags';
@@ -88,6 +88,7 @@ export function answerInquiry(
   const asksForVersion = isOn('version') || parsed.flags.version === 'raw';
   if (!asksForVersion || parsed.operands.some(Boolean)) return null;
   if (program === 'etcd') {
+    // For example, `3.6.5-0` and `v3.6.5` both become `3.6.5`.
     const withoutImageSuffix = version.replace(/^v|-.*/g, '');
     return [`etcd Version: ${withoutImageSuffix}`, 'Go OS/Arch: linux/amd64'];
   }

@@ -4,13 +4,16 @@
 
 export type RolloutMove = 'grow-new' | 'shrink-old' | 'wait';
 
-/** `change` is the number of pods to add, and negative for pods to delete. */
+/** Returns the move for adding `change` pods, such as `create-2`. A negative `change` deletes. */
 export function toCountMove(change: number): string {
   if (change === 0) return 'nothing';
   return change > 0 ? `create-${change}` : `delete-${-change}`;
 }
 
-/** The inverse of `toCountMove`. A move is a word, because links and hand-ins store it. */
+/**
+ * The inverse of `toCountMove`. Moves are strings because they are saved in shared links and in
+ * students' submissions.
+ */
 export function toCountChange(move: string): number {
   const [verb, count = 0] = move.split('-');
   return verb === 'delete' ? -Number(count) : Number(count);

@@ -1,4 +1,7 @@
-/** The two addresses that the API servers share: the load balancer, and the Service `kubernetes`. */
+/**
+ * Chooses the API server for a connection to one of the two addresses that all API servers share:
+ * the control plane's load balancer, and the Service `kubernetes`.
+ */
 
 import { canReadEtcd } from '../apiserver/server/health';
 import type { ApiServerState } from '../apiserver/types';
@@ -23,7 +26,10 @@ import type { Connection, DialWorld, Origin } from './types';
 /** The fields of a connection that follow from the choice of a server. */
 type ServerChoice = Partial<Connection>;
 
-/** A static pod's host is its node. A managed API server is its own host, named as in its ID. */
+/**
+ * Returns the host of an API server: the node of its static pod. A managed cluster's API server has
+ * no node, so the name in its ID is used as its host.
+ */
 export const getServerHost = (id: EntityId): string =>
   parseComponentId(id)?.node ?? id.slice(id.indexOf('/') + 1);
 
@@ -34,7 +40,10 @@ export function passesHealthCheck(server: ApiServerState, entities: Entities): b
   return server.isServing && canReadEtcd(server, entities);
 }
 
-/** The load balancer has no links of its own: a client reaches it if it reaches a server's host. */
+/**
+ * Connects through the load balancer. The load balancer is not a host in the simulated network, so
+ * it is treated as reachable if the client can reach any API server's host.
+ */
 export function dialBalancer(
   world: DialWorld,
   origin: Origin,
@@ -67,8 +76,9 @@ export function dialBalancer(
 }
 
 /**
- * The Service leads to the servers that the node's kube-proxy uses. They differ from the scenario's
- * if the user has run `kubeadm init` on another machine.
+ * Connects through the Service `kubernetes`. Its backends are the API servers that the node's
+ * kube-proxy uses. These differ from the scenario's servers if the user has run `kubeadm init` on
+ * another machine.
  */
 export function dialKubernetesService(world: DialWorld, origin: Origin): ServerChoice {
   const proxyServers = findProxy(world, origin)?.connection.endpoint?.servers ?? [];
@@ -111,7 +121,8 @@ function chooseServer(
     findCut(world, origin.host, getServerHost(other)),
   );
   return {
-    // A client may send to any of `servers`, so during a partition it gets only the chosen one.
+    // A client may send to any of `servers`, so during a partition only the chosen server is
+    // listed.
     servers: isPartlyCut ? [id] : configured,
     destination,
     entity: failure ? '' : id,

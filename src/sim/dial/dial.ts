@@ -1,6 +1,7 @@
 /**
- * Works out what becomes of a TCP connection from a machine or a pod to a host and a port. Every
- * simulated tool and program uses this, so that they agree. README.md lists the stages.
+ * Computes the outcome of a TCP connection from a machine or a pod to a host and port. Every
+ * simulated tool and program uses this, so that they all see the same failures. README.md lists the
+ * stages.
  */
 
 import { getObjectKey } from '../kube/api';
@@ -21,7 +22,7 @@ import type { Connection, DialWorld, Origin } from './types';
 /** The fields of a connection that a stage decides. */
 type StageResult = Partial<Connection>;
 
-/** Says where a connection that is opened now would end, or why it would fail. It sends nothing. */
+/** Returns where a connection opened now would end, or why it would fail. No message is sent. */
 export function dial(world: DialWorld, origin: Origin, host: string, port: number): Connection {
   const address = resolveName(world, origin, host);
   const reached: StageResult =
@@ -47,14 +48,15 @@ function dialAddress(world: DialWorld, origin: Origin, address: string, port: nu
   if (address === LOAD_BALANCER_ADDRESS && address === spec?.endpoint)
     return { isBalanced: true, ...dialBalancer(world, origin, spec, port) };
   const machine = findMachine(world, origin);
-  // Linux takes a connection to 0.0.0.0 as one to the loopback address.
+  // Linux treats a connection to 0.0.0.0 as a connection to the loopback address.
   const isLocal = isLoopback(address) || address === ANY_ADDRESS;
   if (isLocal && machine === undefined)
     return { failure: { reason: 'notListening', machine: origin.host, port } };
   const ip = isLocal ? getAddress(world, origin) : address;
   const owner = findAddress(world.entities, ip, port, machine);
   const isNodeAddress = owner?.pod === '';
-  // A node port follows the rules of its own node, whose kube-proxy pod may not run.
+  // A NodePort is translated by the kube-proxy rules of the dialed node, not the client's node. The
+  // rules can differ, for example if kube-proxy is not running on the dialed node.
   const entry = isNodeAddress && owner.node !== origin.host ? { host: owner.node } : origin;
   const match = matchService(getRules(world, entry), { ip, port, isNodeAddress });
   if (match !== null)
@@ -63,13 +65,16 @@ function dialAddress(world: DialWorld, origin: Origin, address: string, port: nu
       ...dialService(world, origin, entry, match, ip),
     };
   const destination = owner ?? { ip, port, node: '', pod: '' };
-  // The client may want the API server on that node, even if it is down now.
+  // List the node's API server in `servers` even if it is down, since the client may be dialing it.
   const server = getComponentId('kube-apiserver', destination.node);
   const servers = isNodeAddress && world.entities.get(server) !== undefined ? [server] : [];
   return { servers, ...reachListener(world, origin, destination, { isLocal }) };
 }
 
-/** `entry` is where the Service's rules apply: at the client, or at the node of a node port. */
+/**
+ * Connects through a Service. `entry` is the host whose kube-proxy rules apply: the client's host,
+ * or the dialed node for a NodePort.
+ */
 function dialService(
   world: DialWorld,
   client: Origin,
@@ -85,12 +90,15 @@ function dialService(
     return { entry: entryNode, ...dialKubernetesService(world, entry) };
   const endpoint = chooseEndpoint(world, client, entry, match, ip);
   if ('reason' in endpoint) return { entry: entryNode, failure: endpoint };
-  // kube-proxy masquerades what comes in by an external address.
+  // kube-proxy masquerades traffic to an external address, so the source becomes the entry node.
   const source = match.isExternal ? { host: entry.host } : client;
   return { entry: entryNode, ...reachListener(world, source, endpoint, { isLocal: false }) };
 }
 
-/** Checks the path to a target, and then its port. `target.node` is '' if no node or pod has the address. */
+/**
+ * Checks the network path to `target`, and then that something listens on its port. `target.node`
+ * is '' if no node or pod has the address.
+ */
 function reachListener(
   world: DialWorld,
   origin: Origin,

@@ -13,7 +13,7 @@ export const FAILED_DIAL_MICROS = 1_000;
 export function locateServers(server: ServerAddress, connection: Connection): ApiEndpoint {
   const { host, port, isTls, serverName, authorities } = server;
   const { address, service, destination, entity } = connection;
-  // A Service of the user's may lead to an API server too.
+  // A user-defined Service may also have an API server as its endpoint.
   const servers =
     connection.servers.length === 0 && entity.startsWith('apiserver/')
       ? [entity]

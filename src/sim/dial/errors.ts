@@ -1,10 +1,10 @@
-/** What a client notices of a failed connection. */
+/** Maps the cause of a failed connection to the error and the delay that a client observes. */
 
 import type { Micros } from '../kernel/types';
 import type { ConnectionFailure } from '../kube-proxy/types';
 import type { Connection } from './types';
 
-/** All that a real client can tell apart. */
+/** The kinds of failure that a real client can distinguish. */
 export type Symptom = 'unknownName' | 'dnsTimeout' | 'refused' | 'timeout' | 'notSimulated';
 
 const SYMPTOMS: Readonly<Record<ConnectionFailure['reason'], Symptom>> = {
@@ -25,7 +25,7 @@ const SYMPTOMS: Readonly<Record<ConnectionFailure['reason'], Symptom>> = {
   notSimulated: 'notSimulated',
 };
 
-/** Null if the connection opens. */
+/** Returns the failure as the client observes it, or null if the connection opens. */
 export function getSymptom({ failure }: Pick<Connection, 'failure'>): Symptom | null {
   return failure && SYMPTOMS[failure.reason];
 }
@@ -36,16 +36,17 @@ export const GO_DIAL_TIMEOUT_MICROS = 30_000_000;
 const FIRST_RETRANSMISSION_MICROS = 1_000_000;
 
 /**
- * Linux sends an unanswered SYN again after 1, 2, 4 … s (RFC 6298), so each delay is one second
- * more than all earlier ones together. The last one ends with the timeout.
+ * Returns the delay until the next connection attempt, when `waited` has already passed. Linux
+ * retransmits an unanswered SYN after 1, 2, 4 … s (RFC 6298), so each delay is one second longer
+ * than the sum of the earlier delays. The last delay is shortened to end at `timeout`.
  */
 export function getRedialDelay(waited: Micros, timeout: Micros): Micros {
   return Math.min(waited + FIRST_RETRANSMISSION_MICROS, timeout - waited);
 }
 
 /**
- * Go's error for a dial of `host`. A connection without a failure has reached another program than
- * the wanted one, and counts as refused.
+ * Returns Go's error message for a failed dial of `host`. If `failure` is null, the connection
+ * reached a different program than the client expected, which is reported as refused.
  */
 export function formatDialError(
   host: string,

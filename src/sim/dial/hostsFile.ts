@@ -4,12 +4,15 @@ import { formatIpv4 } from '../kube/addresses';
 
 export const HOSTS_PATH = '/etc/hosts';
 
-/** Bounds the work of one lookup. */
+/** Only this much of a hosts file is parsed, to limit the cost of a lookup. */
 const MAX_HOSTS_CHARS = 32_768;
 
 export const isAddress = (host: string): boolean => /^\d{1,3}(\.\d{1,3}){3}$/.test(host);
 
-/** Returns undefined for a name that only DNS can know. The first line with the name wins. */
+/**
+ * Returns the address for `name`, or undefined if a DNS query is needed. The first matching line of
+ * the hosts file wins.
+ */
 export function resolveLocally(hostsFile: string, name: string): string | undefined {
   if (isAddress(name)) return name;
   const wanted = name.toLowerCase();
@@ -32,7 +35,10 @@ const SHORT_ADDRESS_PATTERN = /^(0|[1-9]\d{0,9})(\.(0|[1-9]\d{0,7})){0,2}$/;
 const IPV4_BYTES = 4;
 const BYTE_VALUES = 256;
 
-/** inet_aton(3): the last number fills the bytes that are left, so `1.1` is 1.0.0.1. */
+/**
+ * Expands a short IPv4 address, or returns undefined if `name` is not one. As in inet_aton(3), the
+ * last number fills the remaining bytes, so `1.1` is 1.0.0.1.
+ */
 function expandAddress(name: string): string | undefined {
   if (!SHORT_ADDRESS_PATTERN.test(name)) return undefined;
   const bytes = name.split('.').map(Number);

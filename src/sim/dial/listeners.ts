@@ -11,18 +11,18 @@ import { LOOPBACK } from '../node/sockets';
 import type { DialWorld } from './types';
 
 const SSH_PORT = 22;
-/** For its health check, and for its API. */
+/** The kubelet's health check port and API port. */
 const KUBELET_PORTS = [10_248, 10_250];
-/** For its metrics, and for its health check. */
+/** kube-proxy's metrics port and health check port. */
 const KUBE_PROXY_PORTS = [10_249, 10_256];
 /** The open ports of a managed cluster's node, whose processes are not simulated. */
 export const MANAGED_NODE_PORTS = [SSH_PORT, ...KUBELET_PORTS, ...KUBE_PROXY_PORTS];
-/** For clients, and for peers. */
+/** etcd's client port and peer port. */
 const EXTERNAL_ETCD_PORTS = [2379, 2380];
 
 /**
- * Returns the ID of the simulated component that accepts, or '' if the listener is no component,
- * like sshd or a workload. Returns a failure if nothing listens.
+ * Returns the ID of the simulated component that accepts the connection, or '' if the listener is
+ * not a component, such as sshd or a workload. Returns a failure if nothing listens.
  */
 export function findListener(
   world: DialWorld,
@@ -53,7 +53,10 @@ export function findListener(
   return isForMachine || receivers.length > 0 ? refusal : { reason: 'noSuchAddress', address: ip };
 }
 
-/** Where the process table exists, it alone knows the ports of pods on the host's network. */
+/**
+ * Returns the pods that would receive a connection to `ip` and `port`. On a machine with a process
+ * table, host-network pods are excluded, because `findAcceptor` has already checked their sockets.
+ */
 function listPodReceivers(
   machine: KubeletState,
   ip: string,

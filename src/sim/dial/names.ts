@@ -30,7 +30,7 @@ export function resolveName(
   };
 }
 
-/** Asks only DNS, as nslookup does. An address gets its reverse record. */
+/** Queries DNS and skips /etc/hosts, as nslookup does. For an IP address, does a reverse lookup. */
 export function lookUpDns(world: DialWorld, origin: Origin, name: string): NetworkReply {
   const answer = queryDns(world, origin, name);
   return 'kind' in answer ? answer : { kind: 'timeout' };
@@ -42,7 +42,8 @@ function queryDns(
   name: string,
 ): NetworkReply | ConnectionFailure {
   const resolver = getResolver(world, origin);
-  // A managed cluster's nodes have no `os` and no CoreDNS pods, so the Services answer directly.
+  // A managed cluster's nodes have no `os` and no CoreDNS pods, so the answer is computed directly
+  // from the Services.
   return findMachine(world, origin)?.os
     ? askNameServers(world, origin, resolver, name)
     : lookUpWithoutCoreDns(getRules(world, origin), resolver, name);

@@ -1,4 +1,7 @@
-/** The network settings of a client: its address, names and Service rules. They default to its host's. */
+/**
+ * Reads the network settings of a connection's client (its `Origin`): the IP address, /etc/hosts,
+ * the resolver and the kube-proxy rules. Each defaults to the setting of the client's host.
+ */
 
 import type { Entities } from '../kernel/types';
 import type { EventContext } from '../kube/processLifecycle';
@@ -18,12 +21,18 @@ import type { KubeSpec } from '../settings/spec';
 import { HOSTS_PATH } from './hostsFile';
 import type { DialWorld, Origin } from './types';
 
-/** The cluster's settings are part of the state of the user's kubectl, which every cluster has. */
+/**
+ * Returns the cluster's settings. They are read from the state of the user's kubectl, because every
+ * cluster has that entity.
+ */
 export function readKubeSpec(entities: Entities): KubeSpec | undefined {
   return (entities.get('kubectl/kubectl')?.state as { spec?: KubeSpec } | undefined)?.spec;
 }
 
-/** Undefined for the workstation and for the hosts of a managed control plane. */
+/**
+ * Returns the state of the client's node. Undefined for the workstation (the user's computer
+ * outside the cluster) and for the hosts of a managed control plane.
+ */
 export function findMachine({ entities }: DialWorld, { host }: Origin): KubeletState | undefined {
   return host === null ? undefined : findHost(entities, host);
 }
@@ -36,7 +45,7 @@ export function findProxy({ entities }: DialWorld, { host }: Origin): ProxyState
   return entities.get(`${PROXY_ID_PREFIX}${host}`)?.state as ProxyState | undefined;
 }
 
-/** A host without kube-proxy knows no Service. */
+/** Returns the Service rules that apply to the client. They are empty without kube-proxy. */
 export function getRules(world: DialWorld, origin: Origin): ServiceCache {
   if (origin.rules !== undefined) return origin.rules;
   const proxy = findProxy(world, origin);
@@ -50,7 +59,10 @@ export function getResolver(world: DialWorld, origin: Origin): ResolverConfig {
   );
 }
 
-/** A host whose files are not simulated knows every machine by name, after its own entries. */
+/**
+ * Returns the text of the client's /etc/hosts. On a host whose files are not simulated, an entry
+ * for every machine is appended to the client's own entries.
+ */
 export function getHostsFile(world: DialWorld, origin: Origin): string {
   const machine = findMachine(world, origin);
   if (machine?.os) return origin.hostsFile ?? getHostFiles(machine)[HOSTS_PATH]?.text ?? '';
@@ -64,7 +76,7 @@ export function formatMachineHosts(entities: Entities): string {
   return [...machines, ...members].map(({ name, address }) => `${address} ${name}\n`).join('');
 }
 
-/** Lets the client choose one of several addresses or endpoints. `items` is not empty. */
+/** Chooses an item with `origin.pick`, or else the first item. `items` must not be empty. */
 export function pick<T>(origin: Origin, items: readonly T[]): T {
   return origin.pick ? origin.pick(items) : (items[0] as T);
 }

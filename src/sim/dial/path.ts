@@ -1,6 +1,6 @@
 /**
- * What keeps packets from passing between two hosts: a machine that is off, a missing route, a cut
- * (a network partition in one direction), or disabled IP forwarding.
+ * Finds what blocks packets between two hosts: a machine that is off, a missing route, a cut (a
+ * network partition in one direction), or disabled IP forwarding.
  */
 
 import { findHost, isPoweredOn } from '../kube-proxy/hostLookup';
@@ -24,7 +24,8 @@ export function findObstacle(
   if (to !== undefined && !isPoweredOn(to)) return { reason: 'hostOff', machine: node };
   if (origin.host === node) return null;
   const clientIp = getAddress(world, origin);
-  // Only the cluster's own hosts have routes to pods, so the workstation reaches only machines.
+  // Only the cluster's hosts have routes to pods. The workstation (the user's computer, whose
+  // `host` is null) can reach only node addresses.
   const hasRouteTo = (machine: KubeletState): boolean => {
     if (origin.host === null) return ip === machine.address;
     return from === undefined || isRouted(from, clientIp, machine, ip);
@@ -37,7 +38,8 @@ export function findObstacle(
 }
 
 /**
- * A handshake needs both directions. `client` is null for the workstation, which is never cut off.
+ * Returns a failure if either direction is cut, since a TCP handshake needs both. `client` is null
+ * for the workstation, which partitions never affect.
  */
 export function findCut(
   { network }: Pick<DialWorld, 'network'>,
@@ -49,7 +51,10 @@ export function findCut(
   return isCutBetween(network, server, client) ? { reason: 'cut', from: server, to: client } : null;
 }
 
-/** A machine forwards the packets between one of its pods and any other host. */
+/**
+ * Returns a failure if `ip` belongs to a pod and IP forwarding is disabled on the pod's machine.
+ * Traffic between a pod and another host needs forwarding.
+ */
 function checkForwarding(machine: KubeletState | undefined, ip: string): ConnectionFailure | null {
   if (machine?.os === undefined || machine.address === ip) return null;
   const isOff = getHostFiles(machine)[IP_FORWARD_PATH]?.text?.trim() === '0';

@@ -1,4 +1,4 @@
-/** Which endpoint of a Service gets a connection. */
+/** Chooses the endpoint of a Service that receives a connection, as kube-proxy's rules would. */
 
 import { getObjectKey } from '../kube/api';
 import { findAddress, findHost } from '../kube-proxy/hostLookup';
@@ -15,7 +15,10 @@ import { ZONE_LABEL } from '../kubelet/types';
 import { findMachine, getAddress, getRules, pick } from './origin';
 import type { DialWorld, Origin } from './types';
 
-/** `entry` is where the connection meets the Service's rules: the client, or the node of a node port. */
+/**
+ * Returns the chosen endpoint, or why there is none. `entry` is the host whose kube-proxy rules
+ * apply: the client's host, or the dialed node for a NodePort.
+ */
 export function chooseEndpoint(
   world: DialWorld,
   client: Origin,
@@ -32,7 +35,7 @@ export function chooseEndpoint(
   const endpoints = listEndpoints(getRules(world, entry), service, port);
   const usable = filterUsable(endpoints);
   if (usable.length === 0) return { reason: 'noEndpoints', service: key };
-  // The external policy does not apply to a client on the same node.
+  // `externalTrafficPolicy` does not apply to a client on the entry node itself.
   const usesOnlyLocalEndpoints = isExternal
     ? service.spec.externalTrafficPolicy === 'Local' && (client.isOutside || entry !== client)
     : service.spec.internalTrafficPolicy === 'Local';

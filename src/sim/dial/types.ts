@@ -1,4 +1,4 @@
-/** What `dial` takes and returns. */
+/** The arguments and the result of `dial`, which computes the outcome of a TCP connection. */
 
 import type { Effect, Entities, EntityId, Micros } from '../kernel/types';
 import type { ServiceEndpoint, ServiceMatch } from '../kube-proxy/rules';
@@ -13,35 +13,38 @@ import type { NetworkState } from '../network/state';
 
 export interface DialWorld {
   readonly entities: Entities;
-  /** Without it, no link counts as cut. */
+  /** The network's partitions. If undefined, there are assumed to be none. */
   readonly network?: NetworkState | undefined;
   readonly now: Micros;
 }
 
-/** The client's end of a connection. Only `host` is required; the rest defaults to that host's. */
+/** The client's end of a connection. Omitted settings default to the settings of `host`. */
 export interface Origin {
-  /** A machine, or a host of a managed control plane. Null for the workstation. */
+  /**
+   * The name of a node, or of a managed control plane's host. Null for the workstation, which is
+   * the user's computer outside the cluster.
+   */
   readonly host: string | null;
   /** The address of a client that is not the host itself, such as a pod. */
   readonly address?: string;
-  /** The connection has entered the cluster at `host`. */
+  /** Whether the client is outside the cluster, and its connection enters at `host`. */
   readonly isOutside?: boolean;
   /** The text of the client's /etc/hosts. */
   readonly hostsFile?: string | undefined;
   readonly resolver?: ResolverConfig;
-  /** The Services that the host's kube-proxy knows. */
+  /** The Services and EndpointSlices from which the host's kube-proxy has built its rules. */
   readonly rules?: ServiceCache;
   /** Chooses a name server or a DNS record from a list that is not empty. The default is the first. */
   pick?<T>(items: readonly T[]): T;
-  /** Likewise for the endpoints of a Service. */
+  /** Chooses one of a Service's endpoints. The default is to use `pick`. */
   pickEndpoint?(match: ServiceMatch, endpoints: readonly ServiceEndpoint[]): ServiceEndpoint;
-  /** Absent if the caller only asks what would happen, so that its lookups have no effect. */
+  /** Collects the side effects of DNS queries. Omit it for a dry run without side effects. */
   readonly queries?: QueryAccount;
 }
 
 /** What CoreDNS needs in order to log a client's queries, and to use CPU and memory for them. */
 interface QueryAccount {
-  /** The steady rate of lookups that this one represents; undefined for a single lookup. */
+  /** The request rate of which this lookup is a sample, or undefined for a single lookup. */
   readonly flow: Flow | undefined;
   readonly effects: Effect[];
   /** Returns a random number below 1. */
@@ -56,13 +59,13 @@ export interface Connection {
   readonly port: number;
   /** The key of the Service that has the address. */
   readonly service: string;
-  /** The other node whose node port the client dialed. */
+  /** The node whose NodePort the client dialed, if that is not the client's own node. */
   readonly entry: string;
   /** The address is the control plane's load balancer. */
   readonly isBalanced: boolean;
   /**
-   * The API servers behind the address, running or not. If a cut separates the client from some of
-   * them, only the one at `destination`.
+   * The API servers behind the address, running or not. If a partition separates the client from
+   * some of them, this lists only the server at `destination`.
    */
   readonly servers: readonly EntityId[];
   readonly destination: Destination | null;

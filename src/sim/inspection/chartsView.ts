@@ -1,6 +1,6 @@
 /**
- * The view model of the charts of metrics, and of the Users band, which shows served and failed
- * requests over time. Each series has one item for each of `times`.
+ * The view model of the metric charts, and of the strip labeled Users, which shows served and
+ * failed requests over time. Each series has one value per entry of `times`.
  */
 
 import type { EventId, Micros } from '../kernel/types';
@@ -14,23 +14,23 @@ export interface ChartsView {
   readonly times: readonly Micros[];
   /** The end of the run, which may lie after the last sample. */
   readonly end: Micros;
-  /** The moment of each chart's `current`. */
+  /** The time at which each chart's `current` value was read. */
   readonly at: Micros;
   readonly users: UsersSeries;
   readonly charts: readonly ChartSeries[];
   readonly commands: readonly ChartCommand[];
 }
 
-/** The requests that ended since the sample before. */
+/** For each sample, the requests that ended since the previous sample. */
 export interface UsersSeries {
   readonly served: readonly number[];
   readonly failed: readonly number[];
-  /** The last of them that failed. */
+  /** For each sample, the last request that failed, or null if none did. */
   readonly failures: readonly (FailedRequest | null)[];
 }
 
 export interface FailedRequest {
-  /** The ID for which a click opens the explanation panel, `Why?`. */
+  /** The ID that is passed to the explanation panel (`Why?`) when the failure is clicked. */
   readonly subject: string;
   readonly event: EventId;
   readonly at: Micros;

@@ -1,6 +1,7 @@
 /**
- * The statecharts of all controllers' reconciles. Importing this list loads the controllers' code,
- * so the page gets shapes from the worker instead.
+ * The statecharts of all controllers' reconcile functions. Importing this list loads the
+ * controllers' code, so the UI thread does not import it, and gets the charts' structure from the
+ * simulation's web worker instead.
  */
 
 import {

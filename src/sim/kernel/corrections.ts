@@ -1,10 +1,11 @@
 /**
- * Saved links and hand-ins contain terminal commands, with the version of the simulator (its
- * engine) that ran them. This table lists the bug fixes that commands of older engines do not get,
- * because they may rely on the earlier behavior.
+ * Keeps saved terminal commands working after bug fixes in the simulator. Shared links and
+ * students' submissions contain commands, together with the version of the simulator (its `engine`
+ * number) that ran them. A correction is a bug fix that is not applied to commands saved with an
+ * older engine, because those may rely on the earlier behavior.
  *
- * Add a row only if a saved solution needs it, and ask for it with `hasCorrection`. See
- * docs/compatibility.md.
+ * Add a row to `CORRECTIONS` only if a saved solution needs it, and check for it with
+ * `hasCorrection`. See docs/compatibility.md.
  */
 
 interface Correction {
@@ -12,7 +13,7 @@ interface Correction {
   readonly engine: number;
   /** What the commands of earlier engines may rely on. */
   readonly reason: string;
-  /** The nodes always had the corrected behavior. */
+  /** The bug affected only the workstation (the user's computer), not commands on the nodes. */
   readonly isWorkstationOnly?: true;
 }
 
@@ -54,15 +55,18 @@ const CORRECTIONS = {
   openssl35: { engine: 20, reason: 'openssl was 3.0, which printed `CN = jane`, took -days -1, and signed version 1 certificates, with which any key could be a CA.' },
 } as const satisfies Readonly<Record<string, Correction>>;
 
-/** Whatever runs on behalf of a command: its machine, or the `io` of a filter or tool. */
+/**
+ * Identifies where a command comes from. Callers pass the command's machine, or the `io` object of
+ * the filter or tool that it runs.
+ */
 export interface CommandOrigin {
-  /** The earlier engine with which the command was saved. Absent for a command of this one. */
+  /** The older engine with which the command was saved. Absent for the current engine. */
   readonly engine?: number | undefined;
   /** The kind of machine, such as `workstation`. Absent in a container, and where no correction depends on it. */
   readonly role?: string | undefined;
 }
 
-/** Whether a command gets the corrected behavior, rather than the one that it was saved with. */
+/** Whether the fix `name` applies to a command. If not, the caller keeps the old behavior. */
 export function hasCorrection(
   { engine, role }: CommandOrigin,
   name: keyof typeof CORRECTIONS,

@@ -1,16 +1,18 @@
 /**
- * In a game level, a student takes over one component's decisions; each answer is a move. A
- * component calls `decide` where its rules have chosen, and goes on with the answer. Without a
- * takeover, the answer is its own choice.
+ * Lets a student make a component's decisions in its place. This is called a takeover, and is how
+ * the game levels work. Each of the student's answers is a move. At each decision point, a
+ * component computes its own choice, passes it to `decide`, and continues with the returned value.
+ * Without a takeover, `decide` returns the component's own choice.
  *
- * A move is no event and takes no time. A student who repeats the component's choices therefore
- * gets exactly the component's trace.
+ * A move is not a simulation event and takes no simulated time. A student who always makes the same
+ * choice as the component therefore gets exactly the same sequence of events.
  */
 
 import type { CurrentEvent, Question, Takeover, Turn } from './types';
 
 /**
- * The handling of one event by a component that is taken over. `turns` are the decisions so far.
+ * The context in which a component that is taken over handles one event. `turns` lists the
+ * questions that the student has been asked so far, with the answers.
  */
 interface Reaction {
   readonly takeover: Takeover;
@@ -19,23 +21,23 @@ interface Reaction {
 }
 
 /**
- * Set only while one reaction runs. Decisions lie deep in the components' rules, and a parameter
- * would bring the takeover into every function on the way there.
+ * Set only while `reactUnderTakeover` runs. It is a module variable because `decide` is called deep
+ * inside the components, and a parameter would have to be passed through every function in between.
  */
 let reaction: Reaction | null = null;
 
 /**
- * Returns the student's move, or else `ownChoice`, which is what the component's rules chose. `ask`
- * is called only if a student may have to answer.
+ * Returns the student's move, or else `ownChoice`, which is what the component's rules chose.
+ * `buildQuestion` is called only if this `kind` of decision is taken over.
  */
 export function decide<Option extends string>(
   kind: string,
   ownChoice: Option,
-  ask: () => Omit<Question, 'options'> & { readonly options: readonly Option[] },
+  buildQuestion: () => Omit<Question, 'options'> & { readonly options: readonly Option[] },
 ): Option {
   if (reaction === null || !isTakenOver(kind)) return ownChoice;
   const { takeover, event, turns } = reaction;
-  const question = ask();
+  const question = buildQuestion();
   const { subject, identity, options } = question;
   const { subjects, moves } = takeover;
   const isStudentsSubject =
@@ -43,11 +45,12 @@ export function decide<Option extends string>(
   if (!isStudentsSubject) return ownChoice;
   const findOption = (move: string | null | undefined) => options.find((option) => option === move);
 
-  // A question that was asked before gets the same answer, and is no new turn.
+  // A repeated question gets the earlier answer, and is not added to `turns` again.
   const earlierTurn = turns.find((turn) => identity !== undefined && turn.identity === identity);
   if (earlierTurn !== undefined) return findOption(earlierTurn.move) ?? ownChoice;
 
-  // After a missing or impossible move, the later ones would answer other questions than were meant.
+  // Once a move is missing or invalid, all later moves are ignored, because they would be matched
+  // with the wrong questions.
   const isStudentPlaying = turns.at(-1)?.move !== null;
   const nextMove = isStudentPlaying ? findOption(moves[turns.length]) : undefined;
   const move = nextMove || null;
@@ -56,12 +59,12 @@ export function decide<Option extends string>(
   return move ?? ownChoice;
 }
 
-/** Whether `decide` may answer this kind of decision with something other than the own choice. */
+/** Whether a student makes this kind of decision for the event that is being handled. */
 export function isTakenOver(kind: string): boolean {
   return reaction?.takeover.kinds.includes(kind) === true;
 }
 
-/** Whether an event is for one of the student's entities, in the time in which the student decides. */
+/** Whether an event is addressed to an entity that is taken over, within the takeover's period. */
 export function coversEvent(
   { entities, from, until }: Takeover,
   { to, at }: CurrentEvent,
@@ -69,7 +72,10 @@ export function coversEvent(
   return at >= from && at <= until && entities.includes(to);
 }
 
-/** Runs an entity's reaction to `event`. Returns its result, and `turns` with the new ones added. */
+/**
+ * Calls `react`, an entity's handler for `event`, with the takeover active. Returns the handler's
+ * result, and `turns` with any new turns appended.
+ */
 export function reactUnderTakeover<Result>(
   takeover: Takeover,
   event: CurrentEvent,

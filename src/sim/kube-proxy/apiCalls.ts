@@ -1,4 +1,7 @@
-/** Turns a request of curl, wget or a pod's kubectl into one to the API server, and its result back. */
+/**
+ * Converts an HTTP request from curl, wget or a pod's kubectl to an API server call, and the call's
+ * result to an HTTP reply.
+ */
 
 import { toGoJson } from '../apiserver/server/encoding';
 import { type Credentials, METHODS } from '../kube/api';
@@ -19,7 +22,7 @@ type Result = Pick<ApiResult, 'code' | 'body' | 'rawBody' | 'error'> & {
 const STREAM_PATH =
   /[?&](watch|follow)=(true|1)|\/watch\/|\/pods\/[^/]+\/(log|exec|attach|portforward)\b/;
 
-/** Returns a reply instead if the request is not simulated. */
+/** Returns the API call for an HTTP request, or an `unsimulated` reply if it is not supported. */
 export function toApiCall({
   method: requestedMethod,
   path,
@@ -44,14 +47,18 @@ export function toApiCall({
   };
 }
 
-/** The server looks at a certificate before a token. The client has checked its key pair. */
+/**
+ * Returns the client's credentials. If there are both a certificate and a token, the server tries
+ * the certificate first. An invalid key pair is ignored here, since the client has already
+ * validated it.
+ */
 export function toCredentials({ certificate, key, token }: HttpClient): Credentials {
   const pair = loadKeyPair(certificate, key);
   if (!(pair instanceof Error)) return { certificate: pair, ...(token && { token }) };
   return token === '' ? null : { token };
 }
 
-/** Puts one of Go's x509 errors into OpenSSL's words. */
+/** Returns a refusal with OpenSSL's wording of a Go x509 error. */
 export function rejectCertificate(error: string, host: string): NetworkReply {
   const refuse = (certificateProblem: string): NetworkReply => ({
     kind: 'refused',

@@ -1,6 +1,7 @@
 /**
- * Charges requests to the containers that serve them. Such a container, the payer, then uses CPU
- * and memory for them. A flow is a steady rate of requests, of which only a sample is simulated.
+ * Accounts for the CPU and memory that requests consume in the containers that serve them. This is
+ * called charging, and the serving container is the payer. Requests are charged either individually
+ * or as a flow, which is a steady rate of requests of which only a sample is simulated.
  */
 
 import type { DialWorld } from '../dial/types';
@@ -49,7 +50,11 @@ export function findPayer({ entities, now }: DialWorld, target: Destination): Pa
   return undefined;
 }
 
-/** Each target pays for a number of single requests, or for an even share of a flow. */
+/**
+ * Returns the effects that report the load to the targets' kubelets. If `total` is a number, each
+ * target is charged that many requests. If it is a flow, its rate is split evenly among the
+ * targets.
+ */
 export function charge(
   world: DialWorld,
   targets: readonly Destination[],
@@ -66,7 +71,10 @@ export function charge(
   });
 }
 
-/** A flow that has not changed is renewed only when half of its lifetime is over. */
+/**
+ * Whether the container already has this flow at the same rate, with more than half of its lifetime
+ * left, so that it need not be charged again.
+ */
 function isFlowUpToDate({ work }: RuntimeContainer, requests: Flow | number, now: Micros): boolean {
   if (typeof requests === 'number') return false;
   const known = work?.flows[requests.key];
@@ -80,7 +88,10 @@ export function listServiceTargets(rules: ServiceCache, key: string, port: numbe
   return service && servicePort ? filterUsable(listEndpoints(rules, service, servicePort)) : [];
 }
 
-/** Returns a failure if the target loses this request. `draw` is a random number below 1. */
+/**
+ * Returns a failure if the target is overloaded and drops this request. `draw` is a random number
+ * in [0, 1).
+ */
 export function findOverload(
   world: DialWorld,
   target: Destination,

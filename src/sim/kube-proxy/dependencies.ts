@@ -1,6 +1,7 @@
 /**
- * The calls that a program makes to serve a request. They are decided at one instant and send no
- * messages, but they are charged to the name servers and the called pods.
+ * Simulates the calls that a workload makes to other services while it serves a request. Their
+ * outcomes are computed instantly, without network messages, but their CPU and memory cost is
+ * charged to the name servers and the called pods (see charges.ts).
  */
 
 import { dial } from '../dial/dial';
@@ -29,10 +30,16 @@ export interface Caller {
   readonly container: RuntimeContainer;
 }
 
-/** Limits the attempts behind one request, also where Services call each other in a circle. */
+/**
+ * The maximum length of a chain of calls. It bounds the work per request, even if Services call
+ * each other in a cycle.
+ */
 const MAX_DEPTH = 3;
 
-/** Makes the calls in order, and stops at the first that fails and is not optional. */
+/**
+ * Makes the caller's calls in order. Stops at the first required call that fails and returns it, or
+ * returns undefined if there is none.
+ */
 export function callDependencies(
   ctx: CallContext,
   caller: Caller,
@@ -44,7 +51,8 @@ export function callDependencies(
   for (const [index, call] of calls.entries()) {
     let failedAttempt: Attempt | null = null;
     for (let attempt = 0; attempt <= call.retries; attempt += 1) {
-      // Each attempt of each call is a steady rate of its own, so that retries add to the load.
+      // Each attempt of each call is charged as a separate flow (a steady request rate), so that
+      // retries add to the load.
       const attemptFlow = flow && { ...flow, key: `${flow.key}>${index}.${attempt}` };
       failedAttempt = attemptCall(ctx, caller, call, attemptFlow, depth);
       if (failedAttempt === null) break;
@@ -55,7 +63,7 @@ export function callDependencies(
   return undefined;
 }
 
-/** Returns null if it succeeds. */
+/** Makes one attempt at a call. Returns the details if it fails, or null if it succeeds. */
 function attemptCall(
   ctx: CallContext,
   { node, pod, container }: Caller,
@@ -91,8 +99,8 @@ function attemptCall(
 }
 
 /**
- * A steady rate to a Service loads all its endpoints evenly. Any other call loads the pod that it
- * reached.
+ * Returns the effects that charge a call's cost. A flow to a Service is spread evenly over all its
+ * endpoints. Any other call is charged to the pod that it reached.
  */
 export function chargeCall(
   world: DialWorld,

@@ -1,4 +1,7 @@
-/** kube-proxy in a pod (cmd/kube-proxy/app). Its errors were recorded from 1.34.3. */
+/**
+ * Simulates the kube-proxy process: its configuration, startup and HTTP endpoints
+ * (cmd/kube-proxy/app). The error messages were recorded from kube-proxy 1.34.3.
+ */
 
 import { isIPv4 } from '../apiserver/flags';
 import { decodeDocument, formatAggregate } from '../control-plane/configFile';
@@ -166,7 +169,10 @@ function validate({
   return formatAggregate(errors);
 }
 
-/** The kubeconfig decides the server. In a pod, the credentials are those of its ServiceAccount. */
+/**
+ * Returns kube-proxy's connection to the API server named in the kubeconfig at `path`. In a pod, it
+ * authenticates with the pod's ServiceAccount.
+ */
 function openConnection(
   { state, account, mounts, readFile, cluster, machine, entities, now }: Startup<ProxyState>,
   path: string,
@@ -187,7 +193,8 @@ function openConnection(
   const config = orFail(loadKubeconfig(path, readFile));
   if (!isInPod)
     return { ...connection, ...orFail(connect(config, { entities, now }, machine.name)) };
-  // A pod reaches the cluster's own endpoint by its default connection. Another server is dialed.
+  // The default connection already leads to the cluster's own endpoint. Any other server address
+  // has to be resolved with `connect`.
   if (config.server === `https://${spec.endpoint}:${API_SERVER_PORT}`) return connection;
   const { endpoint } = orFail(
     connect({ ...config, authority: '', isInsecure: true }, { entities, now }, machine.name),

@@ -1,6 +1,6 @@
 /**
- * Counts the served and failed requests of a Service's users. A scenario simulates them as a steady
- * load; the requests of other clients, such as curl, are not counted.
+ * Counts the served and failed requests of a Service's end users, whom a scenario simulates with a
+ * load generator. Requests from other clients, such as curl, are not counted.
  */
 
 import { sumBy } from '../kernel/lists';
@@ -16,16 +16,19 @@ import {
 } from './types';
 
 export interface UserOutcome extends UserCounts {
-  /** Requests per second that the load sends now. */
+  /** The requests per second that the load generator currently sends. */
   readonly rate: number;
   /** Seconds for which requests have kept arriving and none has failed. */
   readonly servedFor: number;
-  /** Of the requests of the last 10 s, rounded down. 0 if there were none. */
+  /** The percentage of requests served in the last 10 s, rounded down. 0 if there were none. */
   readonly successPercent: number;
 }
 
 const RECENT_SECONDS = 10;
-/** A load sends a request at least every second, and waits at most a second for the response. */
+/**
+ * A longer gap between two results means that the traffic has paused. The load generator sends a
+ * request at least every second, and waits at most a second for the response.
+ */
 const MAX_GAP_MICROS = 2 * SECOND;
 
 /** Returns the counts after one more request has ended. */

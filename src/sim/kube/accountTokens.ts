@@ -55,7 +55,7 @@ const encodeSegment = (value: object) => encodeBase64Url(canonicalJson(value));
 
 const HEADER = encodeSegment({ alg: 'RS256' });
 
-/** A token is not stored, because any server can verify it from its content. */
+/** Returns a signed token. Tokens are not stored, since any server with the key can verify them. */
 export function signToken(key: string | number, claims: TokenClaims | LegacyClaims): string {
   const payload = encodeSegment(claims);
   return `${HEADER}.${payload}.${sha256Hex(`${key}.${payload}`)}`;
@@ -74,7 +74,8 @@ export function verifyToken(
     const json = atob(payload.replaceAll('-', '+').replaceAll('_', '/'));
     const claims = JSON.parse(json) as TokenClaims | LegacyClaims;
     if (isLegacyToken(claims)) return claims;
-    // The hash is no secret, so a user can sign any text, and the claims need checking.
+    // The signature is a plain hash that a user can compute for any payload, so the shape of the
+    // claims has to be validated.
     const isWellFormed = Array.isArray(claims.aud) && claims['kubernetes.io'].serviceaccount.name;
     return isWellFormed ? claims : null;
   } catch {

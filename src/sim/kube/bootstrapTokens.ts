@@ -3,7 +3,7 @@
 import { sha256Hex } from '../kernel/sha256';
 
 export const TOKEN_SECRET_TYPE = 'bootstrap.kubernetes.io/token';
-/** Followed by a token's ID. */
+/** The prefix of a signature's key in cluster-info. The token's ID follows it. */
 export const SIGNATURE_PREFIX = 'jws-kubeconfig-';
 
 const toBase64Url = (bytes: string) =>
@@ -12,7 +12,7 @@ const toBase64Url = (bytes: string) =>
 const hexToBytes = (hex: string): string =>
   hex.replace(/../g, (pair) => String.fromCharCode(Number.parseInt(pair, 16)));
 
-/** A detached JWS, in which a plain digest takes the place of the HMAC. */
+/** Returns a token's signature of `kubeconfig` as a detached JWS, with SHA-256 in place of HMAC. */
 export function signClusterInfo(kubeconfig: string, id: string, secret: string): string {
   const header = JSON.stringify({ alg: 'HS256', kid: id });
   const digest = hexToBytes(sha256Hex(`${secret} ${kubeconfig}`));

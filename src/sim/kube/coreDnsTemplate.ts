@@ -1,4 +1,7 @@
-/** What ties kubeadm's CoreDNS pod to its Corefile, as the API server stores it. */
+/**
+ * The fields of kubeadm's CoreDNS pod template that depend on its Corefile (arguments, probes and
+ * the volume), with the API server's defaults filled in.
+ */
 
 import { isSameJson } from '../kernel/json';
 import type { Container } from './containerTypes';
@@ -36,9 +39,12 @@ export const COREDNS_VOLUMES = [
 ];
 
 /**
- * Returns a pod template as it is hashed for the names of its pods. Saved commands contain the names
- * of CoreDNS's pods, which came from a template without the fields above, so those are left out while
- * they are unchanged. A template from a real cluster, known by its security context, is hashed whole.
+ * Returns the form of a pod template from which the hash in its pods' names is computed.
+ *
+ * Commands in saved links refer to CoreDNS pods by names that were hashed without
+ * `COREDNS_CONTAINER_FIELDS` and `COREDNS_VOLUMES`. To keep those names valid, these fields are
+ * removed unless the user has changed them. A template from a real cluster, recognized by its
+ * `securityContext`, is returned unchanged.
  */
 export function withoutCoreDnsFields(template: PodTemplate): PodTemplate {
   if (template.spec?.serviceAccountName !== 'coredns') return template;

@@ -1,4 +1,7 @@
-/** The keys with which the controller manager signs, and those of a managed cluster's provider. */
+/**
+ * The controller manager's keys for signing certificates and tokens, and their fixed values in a
+ * managed cluster, where the cloud provider holds the keys.
+ */
 
 import type { Micros } from '../kernel/types';
 import { type Certificate, DAY, issueCertificate } from '../kubeadm/pki/certificates';
@@ -15,7 +18,7 @@ export interface ManagerKeys {
   readonly rootCa: string;
 }
 
-/** A managed cluster has no files, so these texts stand for its certificates. */
+/** Placeholder texts for certificates, since a managed cluster has no certificate files. */
 export const MANAGED_PEM = 'Held by the provider of this simulated cluster';
 const MANAGED_ROOT_CA = 'The authority of a simulated cluster has no certificate to show.\n';
 

@@ -1,4 +1,7 @@
-/** Stands for the manifest that the HorizontalPodAutoscaler Walkthrough of kubernetes.io applies. */
+/**
+ * A built-in substitute for php-apache.yaml, which the HorizontalPodAutoscaler Walkthrough on
+ * kubernetes.io applies from a URL.
+ */
 
 export const AUTOSCALER_EXAMPLE_URL =
   /^https?:\/\/(k8s\.io|kubernetes\.io|raw\.githubusercontent\.com\/kubernetes\/website\/\w+\/content\/\w+)\/examples\/application\/php-apache\.yaml$/;

@@ -30,7 +30,10 @@ function isEstablished({ status: { conditions } }: Definition): boolean {
   return (conditions ?? []).some(({ type, status }) => type === 'Established' && status === 'True');
 }
 
-/** The row of kube/releaseChanges.ts that added these columns. Earlier releases lack them. */
+/**
+ * The entry of kube/releaseChanges.ts for the Kubernetes release that added the columns marked with
+ * `since`. Earlier releases do not print those columns.
+ */
 const since = 'crdColumns';
 
 export const CRD_COLUMNS: readonly Column[] = [

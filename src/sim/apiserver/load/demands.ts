@@ -1,4 +1,7 @@
-/** Remembers which users ask for the most work, so that an overload can be explained. */
+/**
+ * Tracks which users have recently cost the API server the most CPU time, so that the explanation
+ * of an overload can name the client that caused it.
+ */
 
 import type { Micros } from '../../kernel/types';
 import { updateState } from '../../kube/processLifecycle';
@@ -6,13 +9,13 @@ import type { ApiServerContext } from '../server/etcdClient';
 import type { ClientDemand, ServerLoad } from './types';
 
 /**
- * A demand (a user's recent CPU time) decays to zero over this time. It outlasts the longest
- * CrashLoopBackOff.
+ * A demand (a user's recent CPU time) decays linearly to zero over this time, which is longer than
+ * the longest CrashLoopBackOff.
  */
 const FADE_MICROS = 360_000_000;
 /** Only this many users are remembered. */
 const MAX_USERS = 8;
-/** A request below this share of its user's demand is not recorded. */
+/** A request that costs less than this fraction of its user's demand is not recorded. */
 const MINOR_SHARE = 1 / 1_000;
 
 function getRemainingMicros({ cpuMicros, at }: ClientDemand, now: Micros): number {
@@ -26,7 +29,8 @@ export function recordDemand(ctx: ApiServerContext, added: Omit<ClientDemand, 'a
   const { demands } = state.load;
   const earlier = demands.find(({ user }) => user === added.user);
   const remaining = earlier ? getRemainingMicros(earlier, now) : 0;
-  // A user's small requests do not hide the large one that makes up its demand.
+  // A demand describes only its latest request. Small requests are skipped so that they do not
+  // replace the description of the expensive request that caused the demand.
   const isMinor = earlier !== undefined && added.cpuMicros < remaining * MINOR_SHARE;
   if (isMinor) return;
   const demand = { ...added, cpuMicros: remaining + added.cpuMicros, at: now };
@@ -36,7 +40,7 @@ export function recordDemand(ctx: ApiServerContext, added: Omit<ClientDemand, 'a
   updateState(ctx, { load: { ...state.load, demands: sorted.slice(0, MAX_USERS) } });
 }
 
-/** Returns the user that has recently asked for more work than all others together. */
+/** Returns the demand of a user who recently cost more than all others together, if any. */
 export function findHeaviestClient({ demands }: ServerLoad, now: Micros): ClientDemand | undefined {
   const total = demands.reduce((sum, demand) => sum + getRemainingMicros(demand, now), 0);
   return demands.find((demand) => getRemainingMicros(demand, now) > total / 2);

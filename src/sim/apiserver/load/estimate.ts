@@ -30,12 +30,15 @@ import {
   type Volume,
 } from './weights';
 
-/** The cost of one of the identical real requests that a simulated one stands for. */
+/** The cost of a single copy of a request. */
 type CopyCost = Pick<RequestCost, 'seats' | 'cpuMicros' | 'bytes' | 'source'>;
 
 const SMALL_READ: CopyCost = { seats: 1, cpuMicros: REQUEST_MICROS, bytes: 0 };
 
-/** Returns undefined while costs are not modeled, and for the server's requests to itself. */
+/**
+ * Returns the estimated cost of a request. Returns undefined while costs are not modeled, and for
+ * the server's requests to itself.
+ */
 export function estimateCost(
   ctx: ApiServerContext,
   inFlight: InFlightRequest,
@@ -61,7 +64,8 @@ export function estimateCost(
     const { count } = measureObjects(settings, listSelectedObjects(ctx, kind, info));
     return toCost({ ...list, cpuMicros: list.cpuMicros + count * WRITE_MICROS });
   }
-  // A component would write each of the real objects. A user's command stays one request.
+  // A component would write each of the real objects that the simulated object represents, so the
+  // write is multiplied by the object's weight. A user's command is not multiplied.
   const object = isUserRequest(request) ? undefined : findWrittenObject(ctx, inFlight, kind);
   return toCost(writeCost, Math.max(clientWeight, object ? getObjectWeight(settings, object) : 1));
 }
@@ -74,7 +78,10 @@ function findKind(ctx: ApiServerContext, { info, request }: InFlightRequest): Ki
   );
 }
 
-/** Returns the stored object, or for a creation as much of the new one as decides its weight. */
+/**
+ * Returns the object that a request writes, from the watch cache. For a creation, builds a partial
+ * object from the request body, with the fields that `getObjectWeight` reads.
+ */
 function findWrittenObject(
   { state }: ApiServerContext,
   { info, request }: InFlightRequest,
@@ -106,11 +113,12 @@ function estimateList(
   const isFromCache = isWatch || isServedFromCache(ctx, info, kind);
   const hasSelector = labelSelector !== '' || fieldSelector !== '';
   const stored = measureObjects(settings, listCachedByPrefix(ctx, kind.prefix));
-  // The cache ignores the limit if any revision will do.
+  // The watch cache ignores `limit` if resourceVersion is '0' (any revision).
   const pageSize = isWatch || resourceVersion === '0' ? 0 : Math.max(0, limit);
   const selected = listSelectedObjects(ctx, kind, info);
   const page = measureObjects(settings, pageSize > 0 ? selected.slice(0, pageSize) : selected);
-  // Each of the nodes that a worker stands for has only its share of that worker's pods.
+  // A simulated worker represents many real nodes and holds the pods of all of them. A list
+  // filtered by node returns the pods of only one real node, so divide by the node's weight.
   const [node] = getRequiredFieldValues(fieldSelector, 'spec.nodeName');
   const sent = divideVolume(page, getNodeWeight(settings, node ?? ''));
   // The cache has an index by node. etcd has none, so a selector makes the server read everything.
@@ -119,7 +127,8 @@ function estimateList(
     ? measureObjects(settings, listCachedByPrefix(ctx, getScopePrefix(kind, info)))
     : sent;
   const accept = request.headers?.accept;
-  // The components ask for protobuf, which custom resources do not have.
+  // Without an Accept header, a component is assumed to request protobuf. Custom resources are
+  // always sent as JSON.
   const wantsProtobuf = accept?.includes('protobuf') ?? !isUserRequest(request);
   const price = priceList({
     scanned: isFromCache ? scanFromCache : scanFromEtcd,
@@ -144,12 +153,15 @@ function divideVolume({ count, bytes }: Volume, parts: number): Volume {
   return { count: count / parts, bytes: bytes / parts };
 }
 
-/** storage/cacher/delegator, ShouldDelegateList. Events have no watch cache. */
+/**
+ * Whether a list is served from the watch cache rather than etcd (storage/cacher/delegator,
+ * ShouldDelegateList). Events have no watch cache.
+ */
 function isServedFromCache({ state }: ApiServerContext, info: RequestInfo, kind: Kind): boolean {
   const { resourceVersion, resourceVersionMatch, limit, continueToken } = getListOptions(info);
   if (isEventKind(kind) || continueToken !== '') return false;
   if (resourceVersionMatch !== '') return resourceVersionMatch === 'NotOlderThan';
-  // No version asks for a consistent read, and '0' accepts any.
+  // An empty resourceVersion requests a consistent read, and '0' accepts any revision.
   if (resourceVersion === '') return hasChange(state.release, 'consistentListsFromCache');
   return resourceVersion === '0' || limit <= 0;
 }

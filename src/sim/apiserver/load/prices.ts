@@ -1,6 +1,7 @@
 /**
- * The CPU time and memory of the API server's work. The figures are fitted to the lists of
- * tests/conformance/vectors/metrics/list-cost.json, unless they are marked as assumed.
+ * The price (CPU time and memory) of each kind of work that the API server does. The numbers are
+ * fitted to the LIST measurements in tests/conformance/vectors/metrics/list-cost.json, unless they
+ * are marked as assumed.
  */
 
 import type { Volume } from './weights';
@@ -8,26 +9,32 @@ import type { Volume } from './weights';
 /** The CPU time of a small read, and of a write, in microseconds. */
 export const REQUEST_MICROS = 1_000;
 export const WRITE_MICROS = 5_000;
-/** For each object of a list, and for each of its bytes. */
+/** The CPU time to encode and to decode a list, per object and per byte. */
 const ENCODE_MICROS = { object: 75, byte: 0.0032 };
 const DECODE_MICROS = { object: 70, byte: 0.0047 };
-/** To test one cached object against a selector. */
+/** The CPU time to match one cached object against a selector. */
 const FILTER_MICROS = 1.5;
-/** Assumed: an event is encoded once, and then only written to each connection. */
+/**
+ * Assumed: the CPU time to send one watch event to one watcher. It is small because an event is
+ * encoded once, and then only written to each connection.
+ */
 export const WATCH_EVENT_MICROS = 30;
-/** Assumed: a probe's TLS handshake and its checks. */
+/** Assumed: the CPU time of a health probe, for its TLS handshake and its checks. */
 export const PROBE_MICROS = 20_000;
 
-/** Protobuf compared with JSON. */
+/** The encoding time and the size of protobuf, as a fraction of JSON's. */
 const PROTOBUF_TIME_RATIO = 0.4;
 export const PROTOBUF_SIZE_RATIO = 0.7;
 
-/** Memory per byte of a list, while it is read from etcd and while it is encoded in one piece. */
+/**
+ * Bytes of memory per byte of a list: while it is read from etcd, and while it is encoded into a
+ * single buffer instead of being streamed.
+ */
 const ETCD_MEMORY_RATIO = { streamed: 1.1, buffered: 1.45 };
 const BUFFER_MEMORY_RATIO = 1;
-/** Assumed: a decoded object with its indexes, per byte of JSON. */
+/** Assumed: the memory of a cached object with its indexes, per byte of the object's JSON. */
 export const CACHE_MEMORY_RATIO = 2;
-/** Assumed: what an event that waits to be sent holds. */
+/** Assumed: the memory of a watch event that is waiting to be sent. */
 export const WATCH_EVENT_BYTES = 100;
 
 export interface Price {
@@ -36,10 +43,11 @@ export interface Price {
 }
 
 export interface ListWork {
-  /** What the server looks at, and what of that it sends. */
+  /** The objects that the server examines. */
   readonly scanned: Volume;
+  /** The objects that the server returns. */
   readonly sent: Volume;
-  /** The objects in one page; 0 = all. */
+  /** The number of objects per page, or 0 if the list is not paginated. */
   readonly pageSize: number;
   readonly isFromCache: boolean;
   readonly isProtobuf: boolean;
@@ -50,7 +58,10 @@ function getMicros(rate: typeof ENCODE_MICROS, { count, bytes }: Volume): number
   return count * rate.object + bytes * rate.byte;
 }
 
-/** Pages cost as much time as one list, but only one of them is in memory at once. */
+/**
+ * Returns the price of a list. Pagination saves no CPU time, but it divides the memory, because
+ * only one page is held at a time.
+ */
 export function priceList(work: ListWork): Price {
   const { scanned, sent, pageSize, isFromCache, isProtobuf, isStreamed } = work;
   const pages = pageSize > 0 ? Math.max(1, Math.ceil(sent.count / pageSize)) : 1;
@@ -68,7 +79,7 @@ export function priceList(work: ListWork): Price {
   };
 }
 
-/** A starting server lists everything from etcd, and keeps it. */
+/** Returns the price of loading all objects from etcd into the watch cache at startup. */
 export function priceCacheFill(stored: Volume): Price {
   return {
     cpuMicros: getMicros(DECODE_MICROS, stored),

@@ -1,7 +1,8 @@
 /**
- * Models the API server's CPU by processor sharing: every runnable thread gets the same share, and
- * at most one core. `threadClock` counts the CPU time that each thread has got. A job's end on that
- * clock is known when it starts, so one timer serves all jobs.
+ * Models the API server's CPU by processor sharing: every runnable thread gets an equal share, and
+ * at most one core. Since all threads advance at the same rate, a single counter, `threadClock`,
+ * tracks the CPU time per thread. The value of `threadClock` at which a job ends is known when the
+ * job starts, so only one timer is needed, for the job that ends first.
  */
 
 import { sumBy } from '../../kernel/lists';
@@ -11,7 +12,10 @@ import type { ApiServerContext } from '../server/etcdClient';
 import type { Price } from './prices';
 import type { CpuJob, LoadSettings, ServerLoad } from './types';
 
-/** Returns the load of a server that has just started. It keeps the crash details of `before`. */
+/**
+ * Returns the load state of a server that has just started. `before` is the state before a restart,
+ * from which the CPU limit and the details of an out-of-memory kill are carried over.
+ */
 export function createLoad(settings: LoadSettings, before?: ServerLoad): ServerLoad {
   return {
     settings,
@@ -32,7 +36,10 @@ export function createLoad(settings: LoadSettings, before?: ServerLoad): ServerL
   };
 }
 
-/** Returns undefined if load is not modeled, or not yet: requests then cost no CPU or memory. */
+/**
+ * Returns the server's load state, or undefined if load is not modeled or `settings.from` has not
+ * been reached. Requests then cost no CPU or memory.
+ */
 export function getActiveLoad({ state: { load }, now }: ApiServerContext): ServerLoad | undefined {
   return load !== undefined && now >= load.settings.from ? load : undefined;
 }
@@ -42,10 +49,13 @@ const countThreads = ({ jobs }: ServerLoad) => sumBy(jobs, ({ threads }) => thre
 /** The cores that the server can use, converted from millicores. */
 export const countCores = ({ milliCpu }: ServerLoad) => milliCpu / 1_000;
 
-/** The part of a core that each thread gets. */
+/** The fraction of a core that each thread gets. */
 const getThreadShare = (load: ServerLoad) => Math.min(1, countCores(load) / countThreads(load));
 
-/** Brings the totals up to `now`. Each job's memory grows evenly from its start to its end. */
+/**
+ * Returns `load` with its totals advanced to `now`. Each job's memory grows linearly from the job's
+ * start to its end.
+ */
 export function advanceLoad(load: ServerLoad, now: Micros): ServerLoad {
   const elapsed = now - load.updatedAt;
   if (elapsed <= 0) return load;
@@ -68,7 +78,10 @@ export function advanceLoad(load: ServerLoad, now: Micros): ServerLoad {
   };
 }
 
-/** Stores a load that is up to date, and sets the timer for the next job to end. */
+/**
+ * Stores `load`, which must already be advanced to the current time, and sets the timer for the job
+ * that ends next.
+ */
 export function setLoad(ctx: ApiServerContext, load: ServerLoad): void {
   updateState(ctx, { load });
   if (load.jobs.length === 0) return;
@@ -77,7 +90,7 @@ export function setLoad(ctx: ApiServerContext, load: ServerLoad): void {
   setProcessTimer(ctx, 'cpu', Math.max(0, after), { type: 'CPU_DONE' });
 }
 
-/** The price is that of the whole job, and its threads share the CPU time evenly. */
+/** Starts a CPU job. The price covers the whole job, and is split evenly among its threads. */
 export function startJob(
   ctx: ApiServerContext,
   job: Pick<CpuJob, 'id' | 'threads' | 'copies'>,
@@ -97,9 +110,10 @@ export function cancelJob(ctx: ApiServerContext, id: string): void {
   setLoad(ctx, { ...load, jobs: load.jobs.filter((job) => job.id !== id) });
 }
 
-/** A job is done if less than this remains, which absorbs rounding errors. */
+/** A job with less CPU time than this left is considered done, to absorb rounding errors. */
 const DONE_TOLERANCE_MICROS = 0.001;
 
+/** Removes the jobs that have ended from the load state, and returns them. */
 export function takeFinishedJobs(ctx: ApiServerContext): readonly CpuJob[] {
   if (ctx.state.load === undefined) return [];
   const load = advanceLoad(ctx.state.load, ctx.now);

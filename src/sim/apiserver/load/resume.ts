@@ -1,6 +1,7 @@
 /**
  * Continues the requests whose CPU job has ended. A simulated request may represent many identical
- * real ones, its copies. If they had too few seats to run at once, the rest queue again (turns.ts).
+ * real requests, called its copies. If there were too few Priority and Fairness seats to run all
+ * copies at once, the remaining copies are queued again (see turns.ts).
  */
 
 import type { ApiServerContext } from '../server/etcdClient';
@@ -20,7 +21,8 @@ export function resumeAfterTurns(ctx: ApiServerContext): void {
     const { flow } = inFlight;
     const level = ctx.state.fairness.levels.find(({ name }) => name === flow?.level);
     if (cost.progress === 'paid' || flow === undefined || level === undefined) {
-      // All copies have run, or no priority level limits the rest.
+      // All copies have run, or the request has no priority level that could limit the remaining
+      // copies.
       setInFlight(ctx, inFlight.request, inFlight);
       advanceRequest(ctx, inFlight);
     } else if (level.seats !== null && getRemainingWait(ctx, inFlight, level) <= 0) {
@@ -28,7 +30,7 @@ export function resumeAfterTurns(ctx: ApiServerContext): void {
       const reason = level.queuing === null ? 'concurrency-limit' : 'time-out';
       sendReply(ctx, inFlight, rejectTooManyRequests(ctx, flow, reason, cost.copies));
     } else {
-      // The remaining copies compete for the seats that the others have just left.
+      // The remaining copies queue again for the seats that the finished copies have released.
       const unseated = updateRequest(inFlight, { flow: undefined, stage: 'fairness' });
       setInFlight(ctx, inFlight.request, unseated);
       advanceRequest(ctx, unseated);

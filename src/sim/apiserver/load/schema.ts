@@ -12,7 +12,7 @@ import type { CostSettings } from './types';
 const MEBIBYTE = 2 ** 20;
 const GIBIBYTE = 2 ** 30;
 
-/** Requests cost something from 10 s on, in a server with 4 CPUs. */
+/** By default, requests are free for the first 10 s, and the server has 4 CPUs and 8 GiB. */
 export const DEFAULT_COSTS: CostSettings = {
   from: 10_000_000,
   milliCpu: 4_000,

@@ -1,13 +1,17 @@
 /**
- * How many seats of its priority level a request gets. A simulated request may stand for several
- * identical real ones, its copies, and each copy needs seats of its own.
+ * Computes how many Priority and Fairness seats a request occupies in its priority level. A
+ * simulated request may represent several identical real requests, called its copies, and each copy
+ * needs separate seats.
  */
 
 import { updateRequest } from '../server/updates';
 import type { ApiServerState, InFlightRequest, PriorityLevelState } from '../types';
 import { capSeats } from './seats';
 
-/** Without Priority and Fairness, the limits count requests. */
+/**
+ * Returns the seats that one copy needs. Without Priority and Fairness this is 1, because the
+ * max-in-flight limits count requests.
+ */
 export function getSeatsPerCopy(
   { options }: ApiServerState,
   level: PriorityLevelState,
@@ -22,8 +26,9 @@ export function getSeatDemand({ cost }: InFlightRequest): number {
 }
 
 /**
- * An exempt level (`seats` is null) or an empty one takes a request however many seats it needs
- * (queueset.go, canAccommodateSeatsLocked).
+ * Whether the priority level has room for one copy of the request. An exempt level (`seats` is
+ * null) or an idle level admits a request however many seats it needs (queueset.go,
+ * canAccommodateSeatsLocked).
  */
 export function canTakeSeats(
   state: ApiServerState,
@@ -36,8 +41,9 @@ export function canTakeSeats(
 }
 
 /**
- * Seats as many copies as fit. If one does not fit, the request also holds the leftover seats,
- * because that copy is first in line and nothing may pass it.
+ * Returns the request with seats assigned to as many copies as fit. If some copies do not fit, the
+ * request also holds the leftover seats, because its next copy is first in the queue and no other
+ * request may overtake it.
  */
 export function takeSeats(
   state: ApiServerState,
@@ -57,7 +63,7 @@ export function takeSeats(
 
 /** How many real requests wait for a seat. Some copies may wait while others run. */
 export function countWaitingCopies({ stage, flow, cost }: InFlightRequest): number {
-  // In this stage the whole request is queued.
+  // In the stage `fairness`, all copies of the request are queued.
   if (stage === 'fairness') return cost?.copies ?? 1;
   return cost?.progress === 'running' ? cost.copies - (flow?.seatedCopies ?? cost.copies) : 0;
 }

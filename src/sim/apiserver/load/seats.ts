@@ -1,4 +1,7 @@
-/** The work estimator of Priority and Fairness (apiserver pkg/util/flowcontrol/request). */
+/**
+ * Estimates how many seats a request needs, like the work estimator of API Priority and Fairness
+ * (apiserver pkg/util/flowcontrol/request).
+ */
 
 import { hasChange, type Version } from '../../kube/release';
 import type { PriorityLevelState } from '../types';
@@ -7,7 +10,7 @@ export interface ListShape {
   /** The resource's objects in all namespaces, and their size in etcd. */
   readonly storedCount: number;
   readonly storedBytes: number;
-  /** 0 = none. */
+  /** The request's `limit` parameter, or 0 if it has none. */
   readonly limit: number;
   readonly hasSelector: boolean;
   readonly isFromCache: boolean;
@@ -22,7 +25,10 @@ const MAX_SIZE_BASED_SEATS = 100;
 const WATCHES_PER_SEAT = 10;
 const MAX_SHARE_OF_LEVEL = 0.15;
 
-/** The estimate knows nothing of the namespace, nor of what a selector matches (list_work_estimator.go). */
+/**
+ * Returns the seats for a list. As in list_work_estimator.go, the estimate ignores the namespace
+ * and the number of objects that a selector matches.
+ */
 export function estimateListSeats(release: Version, list: ListShape): number {
   const { storedCount, limit } = list;
   if (storedCount === 0) return 1;
@@ -50,12 +56,18 @@ function estimateBySize(list: ListShape, returnedCount: number): number {
   return Math.min(Math.ceil(heldBytes / BYTES_PER_SEAT), MAX_SIZE_BASED_SEATS);
 }
 
-/** A write pays for the watch events that it causes (mutating_work_estimator.go). */
+/**
+ * Returns the seats for a write, which grow with the number of watches that it notifies
+ * (mutating_work_estimator.go).
+ */
 export function estimateWriteSeats(watches: number): number {
   return Math.max(1, Math.min(Math.ceil(watches / WATCHES_PER_SEAT), MAX_SEATS));
 }
 
-/** A level with queues lets no request take more than a share of its seats (apf_controller.go). */
+/**
+ * Returns `wanted`, limited to the most seats that one request may occupy. Only a priority level
+ * with queues has such a limit (apf_controller.go).
+ */
 export function capSeats(
   wanted: number,
   { seats, queuing }: Pick<PriorityLevelState, 'seats' | 'queuing'>,

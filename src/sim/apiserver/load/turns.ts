@@ -1,7 +1,8 @@
 /**
- * An authorized request uses its CPU time before it is carried out. It may stand for many identical
- * real requests, its copies, which use the CPU in turns: as many run at once as have seats, and the
- * others return to the queue. The request is carried out once, after the last turn.
+ * Makes an authorized request consume its CPU time before it is executed. A simulated request may
+ * represent many identical real requests, called its copies. The copies use the CPU in batches,
+ * called turns: the copies that have Priority and Fairness seats run, and the others return to the
+ * queue. The request itself is executed once, after the last turn.
  */
 
 import type { ApiServerContext } from '../server/etcdClient';
@@ -13,16 +14,23 @@ import { countCores, startJob } from './processor';
 import type { CpuJob, RequestCost } from './types';
 import { getClientPod } from './weights';
 
-/** A thread runs cheap copies one after another for this long, so that they need fewer timers. */
+/**
+ * The target duration of a turn. Each thread runs as many cheap copies in sequence as fit into this
+ * time, so that the simulation needs fewer timers.
+ */
 const TURN_MICROS = 250_000;
 
-/** Returns the request as it waits for the CPU, or null if it needs no CPU time. */
+/**
+ * Starts a CPU job for the request's next turn. Returns the request marked as `running`, or null if
+ * it needs no more CPU time.
+ */
 export function startTurn(
   ctx: ApiServerContext,
   inFlight: InFlightRequest,
 ): InFlightRequest | null {
   const { request, info, flow, user } = inFlight;
-  // An administrator who is let past the max-in-flight limit has no cost yet.
+  // An administrator's request that bypassed the max-in-flight limit has no `flow` and no cost yet,
+  // so the cost is estimated here.
   const cost = inFlight.cost ?? (flow ? undefined : estimateCost(ctx, inFlight));
   const { load } = ctx.state;
   if (cost === undefined || load === undefined || cost.progress === 'paid') return null;
@@ -43,8 +51,8 @@ export function startTurn(
 }
 
 /**
- * Returns the request's cost after a turn. Once no copy is left it is `paid`, and `copies` is the
- * total again, since the one response answers all of them.
+ * Returns the request's cost after a turn. When no copies remain, `progress` becomes `paid` and
+ * `copies` is reset to the total, because a single response answers all copies.
  */
 export function finishTurn(cost: RequestCost, job: CpuJob): RequestCost {
   const { copies, served } = cost;

@@ -1,10 +1,13 @@
-/** What requests cost an API server, in a cluster that has turned this on. */
+/**
+ * Types of the optional load model, in which requests consume an API server's CPU and memory. A
+ * scenario enables it with `requestCosts`.
+ */
 
 import type { Micros } from '../../kernel/types';
 
-/** How many real things a simulated one stands for. */
+/** How many real nodes or objects each simulated one represents, to model a large cluster. */
 export interface StandsFor {
-  /** For each worker node, with its kubelet and its pods. */
+  /** The number of real nodes per simulated worker. It also applies to its kubelet and pods. */
   readonly worker: number;
   /** The first rule that matches an object overrides `worker`. */
   readonly objects: readonly ObjectRule[];
@@ -22,7 +25,10 @@ export interface ObjectRule {
 export interface CostSettings {
   /** Earlier requests are free, so that a large cluster is set up quickly. */
   readonly from: Micros;
-  /** The limits of a managed server. One on a machine has those of its container. */
+  /**
+   * The CPU and memory limits of a managed cluster's API server. A server in a static pod uses its
+   * container's limits instead.
+   */
   readonly milliCpu: number;
   readonly bytes: number;
 }
@@ -33,13 +39,16 @@ export interface LoadSettings extends CostSettings {
   readonly workers: readonly string[];
 }
 
-/** One simulated request represents a number of identical real ones: its copies. */
+/**
+ * The cost of a request. One simulated request represents a number of identical real requests,
+ * called its copies, which run on the CPU in batches, called turns (see turns.ts).
+ */
 export interface RequestCost {
-  /** The copies that the response will answer. */
+  /** The number of copies that have yet to finish. Once `progress` is `paid`, the total. */
   readonly copies: number;
-  /** Further copies, which earlier turns have served. */
+  /** The number of copies that finished in earlier turns. They are not included in `copies`. */
   readonly served: number;
-  /** What one copy takes. Its priority level may grant it fewer seats. */
+  /** The seats, CPU time and memory of one copy. The priority level may cap the seats. */
   readonly seats: number;
   readonly cpuMicros: number;
   readonly bytes: number;
@@ -51,40 +60,40 @@ export interface RequestCost {
   readonly progress: 'waiting' | 'running' | 'paid';
 }
 
-/** Work that shares the CPU with all other jobs, thread by thread. */
+/** A unit of work on the CPU. The threads of all jobs get equal shares of the CPU. */
 export interface CpuJob {
   /** ID of the request, or the name of the server's own work. */
   readonly id: string;
   readonly threads: number;
   /** How many copies of the request it serves. */
   readonly copies: number;
-  /** Values of `ServerLoad.threadClock`. */
+  /** The job's start and end, as values of `ServerLoad.threadClock`. */
   readonly startsAt: number;
   readonly endsAt: number;
-  /** Its memory grows evenly to this. */
+  /** The job's memory at its end. It grows linearly from zero. */
   readonly bytes: number;
 }
 
-/** The work that one user has recently asked for. */
+/** The CPU time that one user's requests have recently cost (see demands.ts). */
 export interface ClientDemand {
   readonly user: string;
   /** Key of the pod that the user's token is bound to; '' = none. */
   readonly pod: string;
   readonly client: string;
-  /** Its latest request, such as `list pods`. */
+  /** The user's latest recorded request, such as `list pods`. */
   readonly request: string;
   readonly cpuMicros: number;
-  /** The memory that this request needs. */
+  /** The memory that `request` needs. */
   readonly bytes: number;
   readonly at: Micros;
 }
 
 export interface ServerLoad {
   readonly settings: LoadSettings;
-  /** The CPU that the server can get. */
+  /** The CPU that is available to the server. */
   readonly milliCpu: number;
   readonly jobs: readonly CpuJob[];
-  /** The following totals are up to date at this time. */
+  /** The time up to which the totals below have been computed. */
   readonly updatedAt: Micros;
   /** The CPU time that a thread would have got if it had run all along. */
   readonly threadClock: number;
@@ -95,17 +104,18 @@ export interface ServerLoad {
   readonly peakBytes: number;
   /** `cpuMicros` and `runnableMicros` at the last sample. */
   readonly sample: { readonly cpuMicros: number; readonly runnableMicros: number };
-  /** The last sample, above the figures of an idle server. */
+  /** The usage in the last sample, not including the usage of an idle server. */
   readonly usage: { readonly milliCpu: number; readonly bytes: number };
   /**
    * The factor by which waiting for the CPU slowed work down in the last sample; 1 = not at all.
    */
   readonly slowdown: number;
-  /** Since when every sample has found the CPU fully used; null = the last one did not. */
+  /** The time since which the CPU has been saturated in every sample, or null if it is not. */
   readonly saturatedSince: Micros | null;
   /**
-   * The last three fields explain an out-of-memory kill, so they survive the restart. Only a
-   * managed server records its time here; on a machine the kubelet does.
+   * The time of the last out-of-memory kill of a managed cluster's server. For a static pod, the
+   * kubelet records the kill instead. This field, `cacheBytes` and `demands` survive a restart, so
+   * that the kill can be explained afterwards.
    */
   readonly killedAt?: Micros | undefined;
   readonly cacheBytes: number;

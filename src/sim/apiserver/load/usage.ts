@@ -1,4 +1,4 @@
-/** Samples the server's CPU and memory once a second, and tells its kubelet. */
+/** Samples the API server's CPU and memory usage once a second, and reports it to the kubelet. */
 
 import { SECOND } from '../../kernel/time';
 import type { Effect, Micros } from '../../kernel/types';
@@ -16,9 +16,9 @@ const SAMPLE_MICROS = SECOND;
 const SAMPLE_BODY = { type: 'SAMPLE_USAGE' };
 const MEBIBYTE = 2 ** 20;
 const IDLE_BYTES = IDLE_USAGE['kube-apiserver'].mebibytes * MEBIBYTE;
-/** Above this share of its CPU, the server counts as saturated. */
+/** From this fraction of its available CPU on, the server is considered saturated. */
 const SATURATED_SHARE = 0.95;
-/** Even a starved container gets some CPU. */
+/** The lower bound of the available CPU, because even a starved container gets some. */
 const MIN_MILLI_CPU = 10;
 
 const CACHE_FILL_JOB = 'cache';
@@ -45,7 +45,7 @@ export function withCosts(state: ApiServerState, now: Micros): readonly [ApiServ
   return [next, status === 'stopped' ? [] : [sample]];
 }
 
-/** A server that starts spends CPU and memory on filling its watch cache. */
+/** Starts the CPU job with which a starting server fills its watch cache. */
 export function startCacheFill(ctx: ApiServerContext): void {
   const load = getActiveLoad(ctx);
   if (load === undefined) return;
@@ -66,7 +66,7 @@ export function sampleUsage(ctx: ApiServerContext): void {
   const usedMicros = cpuMicros - sample.cpuMicros;
   const stored = measureObjects(settings, state.cache.objects.values());
   const cacheBytes = state.cache.isReady ? stored.bytes * CACHE_MEMORY_RATIO : load.cacheBytes;
-  // While the cache fills, its job holds that memory.
+  // While the cache fills, its memory is already included in `peakBytes` through the fill job.
   const isCacheHeld = state.cache.isReady && !isFillingCache(state);
   const usedCores = usedMicros / SAMPLE_MICROS;
   const usage = {
@@ -76,7 +76,7 @@ export function sampleUsage(ctx: ApiServerContext): void {
   // `hosting` is set for a server in a static pod, and absent for a managed one.
   const container = state.hosting && entities ? readUsage(entities, self, now) : null;
   const isSaturated = usage.milliCpu >= SATURATED_SHARE * load.milliCpu;
-  // On a machine, the kubelet enforces the limit instead.
+  // Only a managed server is killed here. For a static pod, the kubelet enforces the memory limit.
   const isKilled = !state.hosting && IDLE_BYTES + usage.bytes > settings.bytes;
   setLoad(ctx, {
     ...load,

@@ -1,4 +1,7 @@
-/** The work of sending changes to watchers. It slows requests down, but delays no event. */
+/**
+ * Models the CPU and memory cost of sending watch events. This load slows down requests, but the
+ * events themselves are not delayed.
+ */
 
 import { sumBy } from '../../kernel/lists';
 import type { WatchedChange } from '../../kube/api';
@@ -11,12 +14,13 @@ import { getActiveLoad, startJob } from './processor';
 import { getClientPod, getClientWeight, getObjectWeight } from './weights';
 
 /**
- * A simulated watcher represents `weight` real ones, such as the kubelets of many nodes. If it
- * selects one node or name, each of them selects its own, so a change reaches only one.
+ * Matches a field selector for a single node or object name. A simulated watcher represents
+ * `weight` real watchers, such as the kubelets of many nodes. With this selector, each real watcher
+ * would select a different node or name, so a change is sent to only one of them.
  */
 const ONE_NODE_OR_NAME_SELECTOR = /(^|,)(spec\.nodeName|metadata\.name)==?[^,]/;
 
-/** What a watch must remember of its client, so that its events can be charged to that client. */
+/** Returns the fields that a watcher stores so that its events can be charged to its client. */
 export function describeWatchClient(
   { state }: ApiServerContext,
   inFlight: InFlightRequest,
@@ -28,7 +32,7 @@ export function describeWatchClient(
   };
 }
 
-/** Uses the server's CPU and memory for sending `changes` to all real watchers that this one stands for. */
+/** Starts a CPU job for sending `changes` to all real watchers that this watcher represents. */
 export function chargeWatchEvents(
   ctx: ApiServerContext,
   { id, client, info, weight: copies, sender }: Watcher,

@@ -52,7 +52,7 @@ export function getClientPod({ identity }: InFlightRequest): string {
   return pod === undefined ? '' : `${namespace}/${pod.name}`;
 }
 
-/** A client stands for as many as its pod, or else as the node that it runs on. */
+/** Returns the weight of the client's pod, or else of the node that the client runs on. */
 export function getClientWeight(
   settings: LoadSettings,
   cache: WatchCache,

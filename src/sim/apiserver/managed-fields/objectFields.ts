@@ -7,30 +7,33 @@ import { type FieldPaths, formatStep, isEmpty, isMember } from './fieldSets';
 import { ANY_SHAPE, getFieldShape, getItemStep, type Shape } from './shapes';
 
 export interface ObjectField {
-  /** The same in every version of the object: `.spec.containers[name="web"].image`. */
+  /**
+   * The field's path, such as `.spec.containers[name="web"].image`. It stays the same when the
+   * object is updated.
+   */
   readonly path: string;
   /** Null for an item of a list. */
   readonly name: string | null;
   readonly value: unknown;
-  /** Whether the fields inside the value follow in the list. */
+  /** Whether the value has children, which follow this field in the returned list. */
   readonly isParent: boolean;
-  /** The number of fields and items around this one. */
+  /** The nesting depth, which is 0 for a top-level field. */
   readonly depth: number;
   readonly managers: readonly ManagedFieldsEntry[];
 }
 
-/** What a manager owns at and below the current path. */
+/** A field manager, and the part of its field set that lies at and below the current path. */
 type Ownership = readonly [manager: ManagedFieldsEntry, paths: FieldPaths];
 
 interface Child extends Pick<ObjectField, 'name' | 'value'> {
-  /** Its key in `managedFields`, such as `f:image`. */
+  /** The child's key in `managedFields`, such as `f:image`. */
   readonly step: string;
-  /** What it adds to a path, such as `.image`. */
+  /** The text that the child appends to its parent's path, such as `.image`. */
   readonly label: string;
   readonly shape: Shape;
 }
 
-/** `managedFields` itself is left out, as kubectl leaves it out. */
+/** Returns all fields, depth first. As in kubectl's output, `managedFields` is omitted. */
 export function listObjectFields(object: Partial<KubeObject>, rootShape: Shape): ObjectField[] {
   const { managedFields = [], ...metadata } = object.metadata ?? {};
   const fields: ObjectField[] = [];

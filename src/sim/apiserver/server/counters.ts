@@ -28,17 +28,20 @@ export const EMPTY_COUNTERS: ServerCounters = {
   etcdCalls: NO_SERIES,
 };
 
-/** How many requests of a real cluster this one stands for. */
+/** Returns how many real requests this simulated request represents (see load/weights.ts). */
 export function getWeight({ cost }: InFlightRequest): number {
   return cost?.copies ?? 1;
 }
 
-/** How many of those real requests hold Priority and Fairness seats. The others still wait. */
+/**
+ * Returns how many of the represented real requests hold Priority and Fairness seats. The others
+ * are still queued.
+ */
 export function getSeatedWeight(inFlight: InFlightRequest): number {
   return inFlight.flow?.seatedCopies ?? getWeight(inFlight);
 }
 
-/** The seats that each of those real requests takes. */
+/** Returns the number of seats that each represented real request occupies. */
 export function getSeats({ flow }: InFlightRequest): number {
   return flow?.seatsPerCopy ?? 1;
 }
@@ -46,8 +49,8 @@ export function getSeats({ flow }: InFlightRequest): number {
 type CountersDraft = { -readonly [Name in keyof ServerCounters]: ServerCounters[Name] };
 
 /**
- * Replaces the counters with a copy, for the caller to assign to at once. This runs for every
- * request, and naming the fields is faster than a spread.
+ * Stores a shallow copy of the counters in the state and returns that copy, which the caller must
+ * update immediately. This runs for every request, and listing the fields is faster than a spread.
  */
 function draftCounters(ctx: ApiServerContext): CountersDraft {
   const { startedAt, responses, sliCorrections, terminations, dispatched, rejected, etcdCalls } =
@@ -67,9 +70,9 @@ function draftCounters(ctx: ApiServerContext): CountersDraft {
 
 interface RequestEnd {
   readonly code: number;
-  /** Why Priority and Fairness gave it no seat, such as `queue-full`. */
+  /** Why Priority and Fairness rejected the request, such as `queue-full`. */
   readonly rejectedFor?: string | undefined;
-  /** The server's own deadline has passed, not a handler's. */
+  /** Whether the server's overall request timeout expired, as opposed to a handler's timeout. */
   readonly hasTimedOut?: boolean;
 }
 
@@ -79,8 +82,8 @@ export function countResponse(
   { code, rejectedFor, hasTimedOut = false }: RequestEnd,
 ): void {
   const { info, since, dispatchedAt = since, webhookMicros = 0, cost } = inFlight;
-  // Some of the real requests that this one stands for have already run, so they count as
-  // successes.
+  // Some of the real requests that this simulated request represents have already finished. They
+  // are counted separately, as successes.
   if (cost?.served) {
     const served = { ...cost, copies: cost.served, served: 0, progress: 'running' } as const;
     countResponse(ctx, { ...inFlight, cost: served }, { code: 200 });
@@ -105,7 +108,10 @@ export function countResponse(
   counters.sliCorrections = addDuration(withoutTotal, labels, duration - waited, weight);
 }
 
-/** For a request that leaves without a response: a watch that starts, or one whose client hangs up. */
+/**
+ * Counts a request that ends without a response: a watch that has been established, or a request
+ * whose client disconnected.
+ */
 export function countDeparture(ctx: ApiServerContext, inFlight: InFlightRequest): void {
   const counters = draftCounters(ctx);
   // The queue gives the same reason for a canceled request as for one that has waited too long.
@@ -156,8 +162,8 @@ const INSTRUMENTED_PATH = /^\/(healthz|livez|readyz|apis?)$/;
 const CONNECT_SUBRESOURCES = new Set(['log', 'exec', 'portforward', 'attach', 'proxy']);
 
 /**
- * A real server counts responses in its handlers, so it misses a request that fails authentication,
- * authorization or routing.
+ * Whether the request reached a handler that records metrics. A real server counts responses in its
+ * handlers, so it does not count a request that fails authentication, authorization or routing.
  */
 function hasInstrumentedHandler({ kind, stage, info, cost }: InFlightRequest): boolean {
   if (kind !== null || (info.isResource && cost?.progress === 'running')) return true;
@@ -213,7 +219,7 @@ export function countEtcdCall(
   inFlight: InFlightRequest,
   call: EtcdCall,
 ): void {
-  // The health check has a client of its own.
+  // A real server's health check uses a separate etcd client, whose calls are not counted.
   if (inFlight.kind === null) return;
   const { group, resource } =
     call.what === 'namespace' ? { group: '', resource: 'namespaces' } : inFlight.info;
@@ -222,8 +228,8 @@ export function countEtcdCall(
 }
 
 /**
- * Counts a read of the request's object that a real server sends on its own. This one already has
- * the answer, so the read takes no time.
+ * Counts an extra etcd read of the request's object that a real server would make. The simulated
+ * server already knows the result and skips the read, so it is recorded with a duration of 0.
  */
 export function countImpliedRead(ctx: ApiServerContext, inFlight: InFlightRequest): void {
   const { group, resource } = inFlight.info;

@@ -13,11 +13,11 @@ export function dialFromServer(ctx: ApiServerContext, host: string, port: number
 }
 
 /**
- * Whether the connection times out although the simulated network would deliver the request, as when
- * only the return path is cut. The caller must then not send it.
+ * Whether the connection times out although the simulated network would deliver the request, as
+ * when a partition blocks only the return path. The caller must then not send the request.
  *
- * The network itself drops a request whose outbound link is cut or whose target machine is off. Those
- * requests are still sent, so that the picture shows where they are lost.
+ * The network itself drops a request whose outbound link is blocked or whose target machine is off.
+ * Such requests are still sent, so that the cluster diagram shows where they are lost.
  */
 export function mustWithholdRequest({ self }: ApiServerContext, connection: Connection): boolean {
   const { failure } = connection;

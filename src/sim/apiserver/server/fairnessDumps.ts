@@ -1,4 +1,7 @@
-/** The dumps of API Priority and Fairness (apiserver pkg/util/flowcontrol/apf_controller_debug.go). */
+/**
+ * Formats the tables served at `/debug/api_priority_and_fairness/dump_…` (apiserver
+ * pkg/util/flowcontrol/apf_controller_debug.go).
+ */
 
 import { compareStrings, sumBy } from '../../kernel/lists';
 import type { Micros } from '../../kernel/types';
@@ -12,7 +15,7 @@ import { dealHand } from './fairness';
 
 type Row = readonly (string | number | boolean)[];
 
-/** Returns null for any other path, and while Priority and Fairness is off. */
+/** Returns the dump at `path`, or null if there is none or Priority and Fairness is off. */
 export function formatFairnessDump(
   state: ApiServerState,
   { path, query }: RequestInfo,
@@ -44,7 +47,7 @@ const LEVEL_COLUMNS = `PriorityLevelName ActiveQueues IsIdle IsQuiescing Waiting
   ExecutingRequests DispatchedRequests RejectedRequests TimedoutRequests CancelledRequests`;
 const QUEUE_COLUMNS = `PriorityLevelName Index PendingRequests ExecutingRequests SeatsInUse
   NextDispatchR InitialSeatsSum MaxSeatsSum TotalWorkSum`;
-/** `FlowDistingsher` is the real spelling. */
+/** The typo in `FlowDistingsher` is copied from Kubernetes. */
 const REQUEST_COLUMNS = `PriorityLevelName FlowSchemaName QueueIndex RequestIndexInQueue
   FlowDistingsher ArriveTime InitialSeats FinalSeats AdditionalLatency StartTime`;
 const DETAIL_COLUMNS = 'UserName Verb APIPath Namespace Name APIVersion Resource SubResource';
@@ -57,7 +60,11 @@ function listRequests(
   return { waiting: requests.filter(isQueued), executing: requests.filter(isExecuting) };
 }
 
-/** On a real server, a request that finds a free seat passes through a queue too. -1 = there is none. */
+/**
+ * Returns the index of the request's queue, or -1 if its priority level has no queues. On a real
+ * server, even a request that gets a seat immediately passes through a queue, so such a request is
+ * reported in the first queue of its shuffle-sharding hand.
+ */
 function getQueueIndex({ flow }: InFlightRequest, { queuing }: PriorityLevelState): number {
   if (flow === undefined || queuing === null) return -1;
   return flow.queue >= 0 ? flow.queue : (dealHand(flow, queuing)[0] ?? 0);
@@ -85,12 +92,15 @@ function describeLevel(state: ApiServerState, level: PriorityLevelState): Row {
   ];
 }
 
-/** What a waiting request is expected to take (queueset.go, estimatedServiceDuration). */
+/** The assumed execution time of a waiting request (queueset.go, estimatedServiceDuration). */
 const ESTIMATED_SERVICE_SECONDS = 0.003;
 
 const formatSeatSeconds = (value: number) => `${value.toFixed(8)}ss`;
 
-/** The queues are served in turn, so they have no virtual time for `NextDispatchR`. */
+/**
+ * Returns one row per queue. The simulation serves the queues round-robin and keeps no virtual
+ * time, so `NextDispatchR` is always 0.
+ */
 function describeQueues(state: ApiServerState, level: PriorityLevelState): Row[] {
   const { waiting, executing } = listRequests(state, level);
   const executingQueues = executing.map((request) => getQueueIndex(request, level));
@@ -118,7 +128,7 @@ function describeRequests(state: ApiServerState, level: PriorityLevelState): Row
   const { waiting, executing } = listRequests(state, level);
   // Go's RFC3339Nano drops the zeros at the end.
   const formatTime = (at: Micros) => formatMicroTime(state.epoch, at).replace(/\.?0*Z$/, 'Z');
-  // Only a level with several queues tells flows apart.
+  // The flow distinguisher is printed only for a priority level with several queues.
   const hasFlows = (level.queuing?.queues ?? 0) > 1;
   return [...waiting, ...executing].map((inFlight) => {
     const { flow, since, dispatchedAt = since, user, info, request } = inFlight;
@@ -132,7 +142,8 @@ function describeRequests(state: ApiServerState, level: PriorityLevelState): Row
       hasFlows ? (flow?.distinguisher ?? '') : '',
       formatTime(since),
       getSeats(inFlight),
-      // FinalSeats and AdditionalLatency: a request frees all its seats as it ends.
+      // FinalSeats and AdditionalLatency are 0, because a simulated request releases all its seats
+      // when it ends.
       0,
       '0s',
       isQueued(inFlight) ? ZERO_TIME : formatTime(dispatchedAt),
@@ -150,7 +161,7 @@ function describeRequests(state: ApiServerState, level: PriorityLevelState): Row
 
 const MIN_COLUMN_WIDTH = 8;
 
-/** Like Go's tabwriter. Cells without a column are left out. */
+/** Aligns the columns like Go's tabwriter. Cells beyond the last of `columns` are dropped. */
 function formatTable(columns: string, rows: readonly Row[]): string {
   const header = columns.split(/\s+/);
   const last = header.length - 1;

@@ -18,7 +18,10 @@ export interface UpdateKnowledge {
   readonly stored: KubeObject;
 }
 
-/** Returns whether the update gets 409: if its version is stale, unless a student decides otherwise. */
+/**
+ * Returns whether the update is rejected with 409 Conflict. It is rejected if its resourceVersion
+ * is stale, unless a student decides otherwise.
+ */
 export function decideConflict(
   { request, user }: InFlightRequest,
   sent: KubeObject,
@@ -32,7 +35,8 @@ export function decideConflict(
     options: ['store', 'conflict'],
     known: { request, sent, stored } satisfies UpdateKnowledge,
     reason: null,
-    // A request is checked again if etcd has a newer object than the cache.
+    // A request is checked again if etcd has a newer object than the cache. The identity includes
+    // the stored resourceVersion, so that the second check is a new question to the student.
     identity: `update ${request.id} ${resourceVersion}`,
   }));
   return move === 'conflict';

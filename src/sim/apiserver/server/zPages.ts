@@ -17,8 +17,9 @@ export function listZPagePaths(release: Release): string[] {
 }
 
 /**
- * Returns null if `path` is no such page in the server's release. A real server picks the separator
- * between names and values at random, so that nobody parses the text.
+ * Returns the page's text, or null if the server's release does not serve `path`. A real server
+ * picks the separator between names and values at random, to discourage parsing. The separators
+ * here are fixed.
  */
 export function formatZPage(ctx: ApiServerContext, path: string): string | null {
   if (!listZPagePaths(ctx.state.release).includes(path)) return null;

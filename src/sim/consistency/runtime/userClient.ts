@@ -1,6 +1,6 @@
 /**
- * The client that sends the user's own reads and writes to a replicated store, and records how each
- * ended. Every node has one beside it: `u1` talks to `n1`.
+ * The client that sends the user's own reads and writes to a replicated store, and records their
+ * outcomes. There is one such client per node: `u1` sends to `n1`, and so on.
  */
 
 import { DEADLINE_EXCEEDED } from '../../etcd/server/errors';
@@ -18,8 +18,8 @@ import { createAnswerNote } from './workload';
 import type { OpenOperation, OperationRecord } from './workloadTypes';
 
 /**
- * A request that is open, or that has an `outcome`. `option` is what the user chose for it, such as
- * `CONSISTENCY ALL`, or '' if the store's own setting applied.
+ * A request that is pending, or that has finished with an `outcome`. `option` is the consistency
+ * option that the user chose, such as `CONSISTENCY ALL`, or '' if the store's setting applied.
  */
 export type UserRequest = (OpenOperation | OperationRecord) & { readonly option: string };
 
@@ -29,7 +29,7 @@ export interface UserClientState {
   /** The node that gets the requests. */
   readonly node: EntityId;
   readonly nodeCount: number;
-  /** A request's `number` is its index here. */
+  /** All requests sent so far, indexed by their `number`. */
   readonly requests: readonly UserRequest[];
 }
 
@@ -86,7 +86,8 @@ function sendRequest(
   const level = getRequestOptions(lane, kind, nodeCount)[option];
   const number = requests.length;
   const id = getRequestId(client, number);
-  // `seen: 0`: this client keeps no session, so it demands no version that it has seen before.
+  // `seen` is the highest version that a client has received. It is always 0 here, because this
+  // client keeps no session.
   const message: LaneRequest = { type: 'Request', id, client, operation, seen: 0, ...level };
   const giveUp: UserClientBody = { type: 'GIVE_UP', id };
   // As in a Jepsen history, `f` is the kind of operation, and `call` and `ret` are its start and
@@ -132,7 +133,7 @@ function finishRequest(
   ];
 }
 
-/** The options QUORUM and ALL depend on the number of replicas. */
+/** Updates the number of replicas, on which the options QUORUM and ALL depend. */
 function setReplicaCount(state: UserClientState, n: number): UserClientState {
   const { lane } = state;
   if (lane.protocol.kind !== 'leaderless') return state;

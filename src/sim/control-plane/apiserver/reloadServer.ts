@@ -1,7 +1,8 @@
 /**
- * The files that a running kube-apiserver reads again. It watches its serving certificate, the two
- * client CAs and the front proxy's certificate (pkg/server/dynamiccertificates). Its clients for
- * kubelets and etcd read their certificate for each connection.
+ * Reloads the certificate files of a running kube-apiserver. A real server watches its serving
+ * certificate, the two client CAs and the front proxy's certificate
+ * (pkg/server/dynamiccertificates). Its kubelet and etcd clients read their certificates for each
+ * connection.
  */
 
 import type { ApiServerState } from '../../apiserver/types';
@@ -16,7 +17,8 @@ export function reloadServer(startup: Startup<ApiServerState>): Partial<ApiServe
   const { hosting } = state;
   if (hosting === undefined) return {};
   const defaultPath = getDefaultCertificatePath(startup);
-  // Without the two flags, the server uses the certificate that it has signed itself.
+  // Without --tls-cert-file and --tls-private-key-file, the server uses its self-signed
+  // certificate.
   const serving =
     readKeyPair(startup, 'tls-cert-file', 'tls-private-key-file') ??
     readKeyPairFiles(readFile, `${defaultPath}.crt`, `${defaultPath}.key`);
@@ -24,9 +26,9 @@ export function reloadServer(startup: Startup<ApiServerState>): Partial<ApiServe
     const err = `key failed with : ${serving.message}`;
     startup.log(formatStructured('E dynamic_serving_content.go:221', 'Unhandled Error', { err }));
   }
-  const forKubelets = readKeyPair(startup, 'kubelet-client-certificate', 'kubelet-client-key');
-  const forExtensions = readKeyPair(startup, 'proxy-client-cert-file', 'proxy-client-key-file');
-  const forEtcd = readKeyPair(startup, 'etcd-certfile', 'etcd-keyfile');
+  const kubeletKeyPair = readKeyPair(startup, 'kubelet-client-certificate', 'kubelet-client-key');
+  const proxyKeyPair = readKeyPair(startup, 'proxy-client-cert-file', 'proxy-client-key-file');
+  const etcdKeyPair = readKeyPair(startup, 'etcd-certfile', 'etcd-keyfile');
   // The CAs that could be read are published again in extension-apiserver-authentication.
   const publishedAuthorities = (['client-ca-file', 'requestheader-client-ca-file'] as const)
     .filter((flag) => getFlag(flag) !== '' && !(readAuthorities(startup, flag) instanceof Error))
@@ -36,15 +38,16 @@ export function reloadServer(startup: Startup<ApiServerState>): Partial<ApiServe
     hosting: {
       ...hosting,
       certificate: orKeep(serving, hosting.certificate),
-      kubeletCertificate: orKeep(forKubelets, hosting.kubeletCertificate),
-      proxyCertificate: orKeep(forExtensions, hosting.proxyCertificate),
+      kubeletCertificate: orKeep(kubeletKeyPair, hosting.kubeletCertificate),
+      proxyCertificate: orKeep(proxyKeyPair, hosting.proxyCertificate),
       clientAuthorities: orKeep(clientAuthorities, hosting.clientAuthorities),
       authenticationInfo: {
         ...hosting.authenticationInfo,
         ...Object.fromEntries(publishedAuthorities),
       },
-      // etcd's client keeps no copy, so unreadable files leave it without a certificate.
-      etcd: { ...hosting.etcd, certificate: orKeep(forEtcd, null) },
+      // The etcd client does not cache its certificate, so it has none while the files are
+      // unreadable.
+      etcd: { ...hosting.etcd, certificate: orKeep(etcdKeyPair, null) },
     },
   };
 }

@@ -1,6 +1,7 @@
 /**
- * kubeadm's flags whose removal changes a real program but not the simulation, so that the user is
- * told. docs/removed-flags.md lists what the removal of each flag does.
+ * Builds notices for flags that kubeadm sets and the user has removed, where the removal would
+ * affect a real program but has no effect in the simulation. docs/removed-flags.md lists what the
+ * removal of each flag does.
  */
 
 import type { ProgramLaunch } from '../../node/program';
@@ -9,7 +10,7 @@ import type { ComponentName } from '../../node/types';
 const CORRUPTION_CHECK = "no longer compares its data with its peers' as it starts";
 const PROGRESS_INTERVAL = 'tells an idle watch of its progress every 10 min instead of every 5 s';
 
-/** By flag, what a real program does without it. */
+/** Returns, by flag, what a real program does without that flag. `tag` is the image tag. */
 function getConsequences(component: ComponentName | '', tag: string): Record<string, string> {
   if (component === 'kube-controller-manager')
     return {

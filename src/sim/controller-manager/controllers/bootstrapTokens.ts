@@ -19,7 +19,8 @@ const TOKENS = {
 const CLUSTER_INFO = 'kube-public/cluster-info';
 
 const SHARED_SETTINGS = {
-  // To save events, both controllers start only once the cluster uses bootstrap tokens.
+  // To avoid needless simulation events, both controllers start only once the cluster uses
+  // bootstrap tokens.
   wakesOn: 'bootstrapTokens',
   workers: 1,
   retries: Number.POSITIVE_INFINITY,
@@ -32,14 +33,20 @@ const getObjects = ({ caches }: SyncContext<null>, informer: string) =>
 
 const decodeField = ({ data }: WithData, key: string) => atob(data?.[key] ?? '');
 
-/** In microseconds. A time that cannot be read counts as past. */
+/**
+ * Returns the microseconds until a token expires: infinity if it has no expiration, and 0 if the
+ * expiration cannot be parsed.
+ */
 function getRemainingTime(secret: WithData, { epoch, now }: SyncContext<null>): number {
   const text = decodeField(secret, 'expiration');
   if (text === '') return Number.POSITIVE_INFINITY;
   return isTime(text) ? parseTime(text) - epoch - now : 0;
 }
 
-/** Keeps one signature in cluster-info for each valid token, by which a new node trusts the CA. */
+/**
+ * Maintains one signature per valid token in the ConfigMap cluster-info. A joining node verifies
+ * that signature before it trusts the cluster's CA.
+ */
 export const bootstrapSigner = defineController<null>({
   ...SHARED_SETTINGS,
   name: 'bootstrap-signer-controller',

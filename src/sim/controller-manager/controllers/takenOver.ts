@@ -30,15 +30,16 @@ interface CountedSync extends PodCountKnowledge {
 const OFFERED_CHANGES = [-1, 0, 1, 2, 3];
 
 /**
- * Returns the number of pods that a student adds, or undefined if the controller's rules apply.
- * The decision is `expectations` while the cache lacks the controller's own writes, else `replicas`.
+ * Returns the number of pods that the student adds (negative to delete), or undefined if the
+ * controller should follow its normal rules. The kind of decision is `expectations` while the cache
+ * has not observed the controller's own writes, and otherwise `replicas`.
  */
 export function decidePodCount(sync: CountedSync): number | undefined {
   const { ctx, startedAt, replicaSet, pods } = sync;
   const { metadata, spec, status } = replicaSet;
   const missing = spec.replicas - pods.length;
-  // With the right number of pods there is nothing to ask, unless the spec has shrunk just as a pod
-  // was lost: then doing nothing is a decision too.
+  // If the pod count is already right, the student is not asked. The exception is a scale-down that
+  // coincides with the loss of a pod, where the student has to recognize that nothing needs doing.
   const hasShrunkWithLostPod =
     metadata.generation !== status?.observedGeneration && pods.length < (status?.replicas ?? 0);
   if ((missing === 0 && !hasShrunkWithLostPod) || metadata.deletionTimestamp !== undefined)
@@ -52,7 +53,8 @@ export function decidePodCount(sync: CountedSync): number | undefined {
   const move = ctx.decide(kind, ownChoice, () => {
     const changes = [...new Set([...OFFERED_CHANGES, ownChange])].sort((a, b) => a - b);
     const lastWrite = ctx.memory.get(ctx.key)?.at;
-    // Expected pods arrive one by one, and only the last of them changes the question.
+    // While expectations are pending, the pod names are left out of the identity, so that the
+    // student is not asked again for each pod that arrives.
     const podNames = awaitsOwnWrites ? [] : pods.map((pod) => pod.metadata.name);
     return {
       subject: ctx.key,

@@ -1,4 +1,7 @@
-/** Fills the Secrets that ask for a ServiceAccount's token (pkg/controller/serviceaccount/tokens_controller.go). */
+/**
+ * The token controller, which populates Secrets of the type `kubernetes.io/service-account-token`
+ * (pkg/controller/serviceaccount/tokens_controller.go).
+ */
 
 import { isSameJson } from '../../kernel/json';
 import {
@@ -30,13 +33,19 @@ const INFORMER = 'tokens/secrets';
 
 const getSecrets = ({ caches }: ControllerContext<null>) => caches.informers.get(INFORMER)?.objects;
 
-/** Without the annotation for the UID, any account of that name will do. */
+/**
+ * Whether `account` matches the Secret's UID annotation. If the Secret has no such annotation, any
+ * existing account matches.
+ */
 function isOwner(account: KubeObject | null, { metadata }: TokenSecret): account is KubeObject {
   const uid = metadata.annotations?.[ACCOUNT_UID_ANNOTATION];
   return account !== null && (!uid || uid === account.metadata.uid);
 }
 
-/** The cache may not have an account yet that was created just before its Secret. */
+/**
+ * Returns the Secret's ServiceAccount, or null if it does not exist. Falls back to a GET, because
+ * an account that was created just before its Secret may not be in the cache yet.
+ */
 function* findAccount(
   ctx: ControllerContext<null>,
   secret: TokenSecret,
@@ -56,7 +65,8 @@ function* findAccount(
 
 export const tokenController = defineController<null>({
   name: 'serviceaccount-token-controller',
-  // It uses the manager's own credentials, since it used to issue the other controllers' tokens.
+  // This controller uses the controller manager's credentials instead of a ServiceAccount, because
+  // in Kubernetes it originally issued the other controllers' tokens.
   account: '',
   wakesOn: 'tokenSecrets',
   workers: 5,
@@ -85,7 +95,8 @@ export const tokenController = defineController<null>({
     const path = buildApiPath(SECRETS, { namespace, name });
     const account = yield* findAccount(ctx, secret);
     if (account === null) {
-      // A token without its ServiceAccount is deleted, unless it is gone (404) or replaced (409).
+      // Delete a Secret whose ServiceAccount does not exist. It is no error if the Secret is
+      // already gone (404) or has been replaced (409).
       const response = yield* callApi({ method: 'DELETE', path, body: { preconditions: { uid } } });
       if (response.code !== 404 && response.code !== 409) yield* unwrapResponse(response);
       return;

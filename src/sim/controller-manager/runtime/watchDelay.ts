@@ -1,4 +1,4 @@
-/** Makes a cache lag behind the API server, as the scenario's `watchDelay` asks. */
+/** Delays an informer's watch events by the scenario's `watchDelay`, so that its cache is stale. */
 
 import type { Body } from '../../kernel/types';
 import type { ApiWatch } from '../../kube/api';
@@ -24,7 +24,7 @@ export function delayWatchEvents(ctx: ManagerContext): boolean {
   return true;
 }
 
-/** Like `handleClientEvent`, but it also takes the watch events that were held back. */
+/** Like `handleClientEvent`, but also delivers the events that `delayWatchEvents` held back. */
 export function handleDelayedClientEvent(ctx: ManagerContext): ClientUpdates | null {
   const { event } = ctx;
   if (event.body.type !== 'DELAYED_WATCH') return handleClientEvent(ctx);

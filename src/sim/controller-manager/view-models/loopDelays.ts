@@ -29,7 +29,8 @@ export interface Obstacle {
     // An informer is not watching yet, or its cache lacks the change.
     | 'listing'
     | 'stale'
-    // The key waits: after a failure, for its own running reconcile, or for a free worker.
+    // The key is waiting: in backoff after a failure (`backoff`), for a running reconcile of the
+    // same key (`held`), or for a free worker (`busy`).
     | 'backoff'
     | 'held'
     | 'busy';
@@ -38,7 +39,7 @@ export interface Obstacle {
 
 /** A change that waited for its first successful reconcile. */
 export interface Delay {
-  /** Of the changed object. */
+  /** The name of the changed object. */
   readonly name: string;
   readonly changedAt: Micros;
   readonly wait: Micros;
@@ -61,7 +62,10 @@ interface OutsideChange {
   readonly isKeyObject: boolean;
 }
 
-/** Returns the first reason, from the process down to the cache, or null if nothing is in the way. */
+/**
+ * Returns the first obstacle to reconciling `key`, or null if there is none. It checks the
+ * controller manager's process first, then the work queue and the informers, and the cache last.
+ */
 export function findObstacle(
   history: RunHistory,
   world: ClusterWorld,
@@ -108,7 +112,7 @@ export function findObstacle(
   return isStale ? { cause: 'stale' } : null;
 }
 
-/** Returns undefined unless the event with this ID ended a reconcile of the key. */
+/** Returns the result of the reconcile of `key` that the event `id` ended, if it ended one. */
 function readReconcileEnd(
   history: RunHistory,
   id: EventId,
@@ -127,7 +131,10 @@ function readReconcileEnd(
 /** A failure is recent if it is younger than this time, and among this many latest reconciles. */
 const RECENT_FAILURE = { micros: 120_000_000, reconciles: 20 };
 
-/** Returns the controller that last failed at one of the user's keys, if that was recent. */
+/**
+ * Returns the name of the controller that most recently failed to reconcile one of the user's
+ * objects, or undefined if no such failure is recent.
+ */
 export function findRecoveredController(moment: QueryContext): string | undefined {
   const { history, eventCount, at } = moment;
   const failures = [...getEndIndex(history)].flatMap(([name, keys]) => {
@@ -143,22 +150,32 @@ export function findRecoveredController(moment: QueryContext): string | undefine
   return failures.sort((a, b) => b.id - a.id)[0]?.name;
 }
 
-/** A healthy controller reacts within milliseconds. */
+/** A shorter wait is not reported as a delay. A healthy controller reacts within milliseconds. */
 const MIN_DELAY_MICROS = 200_000;
 /** Bounds the search for a change that had to wait. */
 const MAX_CHANGES = 20;
 
-/** A watch through another API server can be a little faster than the response to the write. */
+/**
+ * A reconcile that started up to this long before a write's event is still attributed to that
+ * write, because a watch through another API server can deliver the change before the write's
+ * response.
+ */
 const WATCH_LEAD_MICROS = 5_000;
-/** A wait is examined near its start and near its end, since one obstacle may follow another. */
+/**
+ * The points at which a wait is checked for obstacles, as fractions of its duration. There are two,
+ * because one obstacle may be followed by another.
+ */
 const EXAMINED_SHARES = [0.1, 0.9];
 
-/** Looking at an earlier world rewinds to a checkpoint, so each delay is examined once. */
+/**
+ * Caches the obstacles of each delay. Finding them is expensive, because `worldAt` has to rebuild
+ * an earlier state of the simulation from a checkpoint.
+ */
 const obstacleCache = new WeakMap<RunHistory, Map<string, readonly Obstacle[]>>();
 
 /**
- * Returns the latest change that had to wait for its reconcile. It looks back as far as the last
- * outside change to the key's own object.
+ * Returns the latest change that had to wait for its reconcile, or null. The search goes back no
+ * further than the last `OutsideChange` to the object that `key` names.
  */
 export function findDelay(
   moment: QueryContext,
@@ -182,7 +199,10 @@ export function findDelay(
   return null;
 }
 
-/** Lists the user's writes, and an owner's writes to the key's object, the latest first. */
+/**
+ * Returns the user's writes to `objects`, and an owner's writes to the object that `key` names,
+ * newest first. Any write to an owned object, except to its status, is assumed to be the owner's.
+ */
 function listOutsideChanges(
   { history, eventCount }: QueryContext,
   key: string,
@@ -239,6 +259,7 @@ function listObstaclesBetween(
   return distinct;
 }
 
+/** Returns the number of events that have run `micros` after the given event. */
 function findEventCountAfter(history: RunHistory, { id, at }: SimEvent, micros: Micros): number {
   let eventCount = id;
   while ((history.event(eventCount)?.at ?? Number.POSITIVE_INFINITY) <= at + micros)

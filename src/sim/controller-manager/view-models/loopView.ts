@@ -31,7 +31,7 @@ import {
 } from './watchedObjects';
 
 export interface LoopView {
-  /** The controller, the key that the picture is about, and that key's latest reconcile. */
+  /** The controller, the work queue key that is displayed, and that key's latest reconcile. */
   readonly path: ChartPathView;
   /** Whether any API server runs. */
   readonly isServed: boolean;
@@ -40,8 +40,9 @@ export interface LoopView {
   /** The key's objects in etcd, and in the controller's cache. */
   readonly stored: ObjectList;
   readonly cached: ObjectList;
-  /** How many watched objects the caches are behind, and the oldest of those changes. */
+  /** The number of watched objects whose cached copy is stale. */
   readonly behind: number;
+  /** The oldest change that the caches have not received. */
   readonly undelivered: LoopInput | null;
   /** The least advanced state of the controller's informers, and their newest resourceVersion. */
   readonly reflector: {
@@ -49,7 +50,7 @@ export interface LoopView {
     readonly version: number;
   };
   readonly fifo: 'DeltaFIFO' | 'RealFIFO';
-  /** What queued the key, if it is waiting, or else the latest recent notification. */
+  /** The events that queued the key if it is waiting, or else the latest recent informer event. */
   readonly inputs: readonly LoopInput[];
   /** The first keys of the work queue, which has `queueSize` in all. */
   readonly queue: readonly QueuedKey[];
@@ -57,7 +58,7 @@ export interface LoopView {
   /** The keys that workers are reconciling. */
   readonly working: readonly string[];
   readonly workers: number;
-  /** What a busy worker of the ReplicaSet controller has read. */
+  /** The desired and the cached pod count that a running ReplicaSet reconcile has read. */
   readonly counts: { readonly desired: number; readonly cached: number } | null;
   readonly obstacle: Obstacle | null;
   readonly delay: Delay | null;
@@ -77,13 +78,16 @@ export interface LoopInput {
 
 export interface QueuedKey {
   readonly key: string;
-  /** When a delayed key is due; null = it only waits for a worker. */
+  /** When a delayed key becomes ready, or null if the key only waits for a worker. */
   readonly dueAt: Micros | null;
   /** The backoff after each of the latest failures in a row. */
   readonly waits: readonly Micros[];
 }
 
-/** The loops that a lesson figure can show, by the name of their layer. */
+/**
+ * The controller loops that a lesson figure can show, keyed by the controller's name without the
+ * suffix `-controller`.
+ */
 export interface LoopsView {
   readonly kind: 'loops';
   readonly loops: Readonly<Record<string, LoopView | null>>;
@@ -92,16 +96,16 @@ export interface LoopsView {
 const MAX_OBJECTS = 24;
 const MAX_KEYS = 4;
 const MAX_WAITS = 3;
-/** A notification takes no time, so it stays in the picture for this long. */
+/** An informer event is instantaneous, so it is displayed for this long to be visible. */
 const RECENT_INPUT_MICROS = 5_000_000;
-/** Bounds the search for that notification in a busy cluster. */
+/** Limits the search for the latest informer event in a busy cluster. */
 const MAX_SEARCHED_EVENTS = 2_000;
 /** client-go's feature InOrderInformers is on from this release (features/known_features.go). */
 const REAL_FIFO_MINOR = 33;
 
 /**
- * `request` may leave the controller and the key open. With `explainsDelay`, the view also says why
- * an earlier change had to wait.
+ * Builds the view of the controller and key in `request`. If either is empty, it is chosen
+ * automatically. With `explainsDelay`, the view also explains why an earlier change had to wait.
  */
 export function buildLoopView(
   moment: QueryContext,
@@ -114,8 +118,8 @@ export function buildLoopView(
   const buildPath = (choice: ChartPathRequest): ChartPathView =>
     buildReconcilePath(moment, choice, { kind: 'controllers', controllers });
 
-  // Each controller has one statechart, so `chart` is a controller's name. Without one, a
-  // controller in trouble is more telling than the one that has merely run last.
+  // Each controller has one statechart, so `chart` is a controller's name. If the request names
+  // none, prefer a controller that is failing or has recently failed over the one that ran last.
   const controllerName =
     request.chart ||
     findFailingController(leader) ||
@@ -177,7 +181,10 @@ function findBusyUserKey(state: ControllerState | undefined): string | undefined
   return [...listFailedKeys(queue), ...queue.waiting, ...queue.processing].find(isUserKey);
 }
 
-/** The picture has space for one key: a ready one, or else the chosen one among those delayed. */
+/**
+ * Sorts the queue for the diagram, which has space for only one key: ready keys first, then
+ * `chosenKey` if it is delayed, then the other delayed keys.
+ */
 function sortForPicture(queue: readonly QueuedKey[], chosenKey: string): QueuedKey[] {
   const ready = queue.filter(({ dueAt }) => dueAt === null);
   const delayed = queue.filter(({ dueAt }) => dueAt !== null);
@@ -224,7 +231,8 @@ function listQueuedKeys(queue: WorkQueue): QueuedKey[] {
   const delayed = queue.delayed.map(({ key, at }) => {
     const failureCount = countRequeues(queue, key);
     const length = Math.min(MAX_WAITS, failureCount);
-    // Asks the queue's own rate limiter, as if this were the only key.
+    // Recompute each backoff with the queue's rate limiter. The shared token bucket is reset, so
+    // that other keys do not affect the result.
     const waits = Array.from({ length }, (_, i) => {
       const failures = queue.failures.with(key, failureCount - length + i);
       const [, backoff] = recordFailure({ ...queue, failures, bucket: 0 }, key, 0);
@@ -244,8 +252,8 @@ function countReplicas(sync: ActiveSync | undefined): LoopView['counts'] {
 }
 
 /**
- * Returns the events that queued the key if it waits, or else the latest one that the informers
- * got.
+ * Returns the events that queued the key if the key is waiting, or else the latest recent event
+ * that the informers received.
  */
 function listInputs(
   { history, eventCount, at }: QueryContext,
@@ -283,7 +291,8 @@ function readInput(event: SimEvent | undefined, watches: readonly Watch[]): Loop
 function readList({ body }: ApiResponse, watches: readonly Watch[]): LoopInput | null {
   const { kind = '', items } = (body ?? {}) as Partial<KubeList>;
   if (!items) return null;
-  // A response names only its kind, such as `PodList`, and a watch only its resource.
+  // A list response has a kind, such as `PodList`, but a watch has a resource, such as `pods`.
+  // Match them by guessing the plural.
   const singular = kind.replace(/List$/, '').toLowerCase();
   const plurals = [singular, `${singular}s`, `${singular}es`];
   const watch = watches.find(({ resource }) => plurals.includes(resource));
@@ -294,7 +303,7 @@ function readWatchEvent({ id, events }: ApiWatch, watches: readonly Watch[]): Lo
   const informer = watches.find((watch) => watch.informer?.stream === id)?.informer;
   const last = events.findLast(({ type }) => type !== 'BOOKMARK' && type !== 'ERROR');
   if (informer === undefined || last === undefined) return null;
-  // A paused process has not read what arrived.
+  // Skip an event that has arrived but that the informer has not processed, as in a paused process.
   const isRead = Number(last.object.metadata.resourceVersion) <= Number(informer.version);
   return isRead ? { type: last.type, name: last.object.metadata.name } : null;
 }

@@ -93,7 +93,7 @@ function getStoragePrefix({ apiVersion, resource }: Watch): string {
   );
 }
 
-/** Returns null for an object that the picture leaves out. */
+/** Compares an etcd key's latest value with the cache. Returns null if it is not displayed. */
 function compareWithCache(
   { newest, older }: ReturnType<typeof getKeyHistories>[number],
   informer: Informer | undefined,
@@ -109,7 +109,7 @@ function compareWithCache(
   }
   const isCacheCurrent = cached?.metadata.resourceVersion === String(newest.mod);
   const lastValue = isDeleted ? older?.newest : newest;
-  // Decoding is slow, so a current copy in the cache stands in for the stored one.
+  // Decoding is slow, so the cached copy is used instead if it is up to date.
   const needsDecoding = !isCacheCurrent && lastValue && holdsValidObject(lastValue);
   const object = needsDecoding ? decodeStoredObject(lastValue) : cached;
   if (!object) return null;

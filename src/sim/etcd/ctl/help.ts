@@ -7,7 +7,10 @@ import type { CtlCommand } from './types';
 
 const readsSnapshotFile = (name: string): boolean => /^snapshot (status|restore)/.test(name);
 
-/** `program` is `etcdctl` or `etcdutl`. From 3.6, only etcdutl reads snapshot files. */
+/**
+ * Returns the commands of `program`, which is `etcdctl` or `etcdutl`. From etcd 3.6, only etcdutl
+ * reads snapshot files.
+ */
 export function listProgramCommands(program: string, release: EtcdRelease): CtlCommand[] {
   return CTL_COMMANDS.filter(({ name }) =>
     program === 'etcdutl'
@@ -20,7 +23,7 @@ export function asksForHelp(args: readonly string[]): boolean {
   return (args[0] ?? 'help') === 'help' || args.includes('-h') || args.includes('--help');
 }
 
-/** The help of the commands that `args` name, or else of all. */
+/** Returns the help for the commands named in `args`, or for all commands if none is named. */
 export function formatHelp(program: string, args: readonly string[], release: EtcdRelease): string {
   const allCommands = listProgramCommands(program, release);
   const named = allCommands.filter(({ name }) => args.includes(name.split(' ')[0] ?? ''));

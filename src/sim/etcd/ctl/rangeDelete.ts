@@ -1,11 +1,14 @@
-/** What `etcdctl del KEY END` says on standard error unless it has `--range` (del_command.go). */
+/**
+ * Formats the warning that `etcdctl del KEY END` prints to standard error when `--range` is not
+ * given (del_command.go).
+ */
 
 import type { KeyInterval } from '../mvcc/types';
 import { type EtcdRelease, hasEtcdChange, isNamedRelease } from '../release';
 import { quoteText } from './printData';
 import type { CtlCall } from './types';
 
-/** Returns one line for each such deletion, or '' if the command has nothing to warn of. */
+/** Returns one warning line per range deletion without `--range`, or '' if there is none. */
 export function formatRangeDeleteWarning(call: CtlCall, release: EtcdRelease): string {
   const ranges = (call.does === 'request' && call.implicitRanges) || [];
   return ranges.map((range) => formatWarning(range, release)).join('');

@@ -1,4 +1,7 @@
-/** etcd's --config-file, which replaces all flags and variables (server/embed/config.go). */
+/**
+ * Reads etcd's --config-file, which replaces all flags and environment variables
+ * (server/embed/config.go).
+ */
 
 import { FLAG_TABLES } from '../../control-plane/flags/flagTables';
 import { readMountedFile } from '../../control-plane/startup';
@@ -7,13 +10,16 @@ import { formatYamlError, readYaml } from '../../text/yamlReader';
 import type { EtcdFlags } from './initialCluster';
 import { BAD_FLAGS, StartError } from './settings';
 
-/** The sections of the file, and the prefix that makes each of their keys a flag. */
+/** The file's TLS sections, each with the prefix that turns its keys into flag names. */
 const TLS_SECTIONS = { 'client-transport-security': '', 'peer-transport-security': 'peer-' };
 
-/** Flags that count only inside those sections. */
+/** Matches the TLS flags, which are ignored outside `TLS_SECTIONS`. */
 const TLS_FLAG_PATTERN = /(cert|key|ca)-file$|client-cert-auth$/;
 
-/** The file's keys are the names of flags, apart from two sections. etcd skips any other key. */
+/**
+ * Returns the file's settings as flags. Apart from `TLS_SECTIONS`, the file's keys are flag names.
+ * Unknown keys are ignored, as in etcd.
+ */
 export function readConfigFile(path: string, { files, cwd }: ProgramLaunch<unknown>): EtcdFlags {
   const text = readMountedFile(files, path, cwd);
   if (text instanceof Error) throw new StartError(text.message, BAD_FLAGS);

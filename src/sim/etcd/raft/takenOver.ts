@@ -48,16 +48,23 @@ export interface QuorumMatter {
   readonly kind: 'commit' | 'read';
   /** The entry to commit, or the last one that the read would see. */
   readonly index: Index;
-  /** Who has stored the entry, or has confirmed the leader since the read arrived. */
+  /**
+   * The members that have stored the entry, or have confirmed the leader since the read arrived.
+   */
   readonly acks: readonly MemberId[];
 }
 
-/** The facts behind the member's own choice. The first form is for a vote, the second for the rest. */
+/**
+ * The facts behind the member's own choice. The first form is for a vote, the second for a commit
+ * or a read.
+ */
 export type MemberReason =
   | { readonly isUpToDate: boolean; readonly leader: MemberId | null }
   | { readonly quorum: number; readonly isOfEarlierTerm: boolean };
 
-/** Returns the member's vote, unless a student decides otherwise. Pre-votes stay with the member. */
+/**
+ * Returns the member's vote, unless a student decides otherwise. A student never decides pre-votes.
+ */
 export function overrideVote(node: RaftState, request: Message, vote: VoteDecision): VoteDecision {
   if (request.type !== 'Vote' || !isTakenOver('vote')) return vote;
   const { from: candidate, term = 0, index: lastIndex = 0, logTerm: lastTerm = 0 } = request;
@@ -72,8 +79,9 @@ export function overrideVote(node: RaftState, request: Message, vote: VoteDecisi
 }
 
 /**
- * `maybeCommit` after `from` has acknowledged the log up to `index`. A student is asked about
- * clients' entries, once for each follower that stores one.
+ * Runs `maybeCommit` after `from` has acknowledged the log up to `index`, unless a student decides
+ * otherwise. The student is asked only about entries written by clients, once per follower's
+ * acknowledgment.
  */
 export function commitAfterAck(ctx: RaftContext, from: MemberId, index: Index): boolean {
   const { node } = ctx;
@@ -97,7 +105,10 @@ export function commitAfterAck(ctx: RaftContext, from: MemberId, index: Index): 
   return choice === 'commit';
 }
 
-/** Whether the leader serves a read now. A student is asked once for each confirmation. */
+/**
+ * Whether the leader serves a pending read now: `isConfirmed`, unless a student decides otherwise.
+ * The student is asked again each time that another member confirms the leadership.
+ */
 export function overrideRead(node: RaftState, read: PendingRead, isConfirmed: boolean): boolean {
   if (!isTakenOver('read')) return isConfirmed;
   const acks = read.acks.map(({ id }) => id);

@@ -1,6 +1,7 @@
 /**
- * Who may make the calls that name no key, once authentication is on. A member checks this when a
- * call arrives (v3rpc/maintenance.go, v3rpc/key.go, v3_server.go). Releases differ in it.
+ * Authorizes etcd calls that do not address a key, such as maintenance, membership and lease calls,
+ * when authentication is enabled. A member checks this when a call arrives (v3rpc/maintenance.go,
+ * v3rpc/key.go, v3_server.go). The rules differ between etcd releases.
  */
 
 import { checkPermission } from '../kv/auth';
@@ -47,7 +48,10 @@ function getRequiredAccess({ op }: Request, release: EtcdRelease): Access {
   }
 }
 
-/** Returns null if the call may go on. Permissions for keys are checked when it is served. */
+/**
+ * Returns the error that rejects the call, or null if it is allowed. Permissions for reading and
+ * writing keys are checked later, when the call is served.
+ */
 export function checkAccess(
   store: KvStore,
   request: Request,
@@ -59,8 +63,8 @@ export function checkAccess(
   const access = store.auth.enabled ? getRequiredAccess(request, release) : 'anyone';
   if (access === 'anyone') return null;
   if (token === null) return USER_EMPTY;
-  // Two stand-in requests test the caller: only root may defragment, and every user with a valid
-  // token may ask for a lease.
+  // `checkPermission` is reused with dummy requests: `defrag` tests for root, and `leaseGrant`
+  // tests for any user with a valid token.
   if (access === 'root') return checkPermission(store, { op: 'defrag' }, token);
   const errors = [
     checkPermission(store, { op: 'leaseGrant', id: 0, ttl: 0 }, token),
@@ -71,14 +75,20 @@ export function checkAccess(
   return errors.find((error) => error !== null) ?? null;
 }
 
-/** A permission must cover some key (auth/range_perm_cache.go, isValidPermissionRange). */
+/**
+ * Whether this release rejects a permission because its key range is empty
+ * (auth/range_perm_cache.go, isValidPermissionRange).
+ */
 function isRejectedRange({ key, end }: KeyInterval, release: EtcdRelease): boolean {
   const isOneKeyOrOpenEnded = end === '' || end === '\0';
   const isEmpty = key === '' || (!isOneKeyOrOpenEnded && end <= key);
   return isEmpty && hasEtcdChange(release, 'etcdRejectsEmptyPermission');
 }
 
-/** A user sees a lease only with permission to read its keys (checkLeaseLeases, checkLeaseTimeToLive). */
+/**
+ * Returns the keys attached to the leases that the request would reveal. The user needs read
+ * permission for all of these keys (checkLeaseLeases, checkLeaseTimeToLive).
+ */
 function listRevealedKeys(store: KvStore, request: Request): string[] {
   if (request.op === 'leases')
     return [...store.leases.values()].flatMap(({ keys }) => [...keys.keys()]);

@@ -2,7 +2,10 @@
 
 import { isIPv4 } from '../../apiserver/flags';
 
-/** A line with the block that it opens: a server, a plugin or a plugin's property. */
+/**
+ * One line of a Corefile, with the nested block that it opens, if any. It declares a server, a
+ * plugin or a plugin's property.
+ */
 export interface Directive {
   readonly name: string;
   readonly args: readonly string[];
@@ -10,7 +13,7 @@ export interface Directive {
   readonly block: readonly Directive[];
 }
 
-/** A server block, for one of its zones. */
+/** One zone of a server block. A block that lists several zones yields one `Zone` for each. */
 export interface Zone {
   /** Without the final dot, so the root is ''. */
   readonly name: string;
@@ -20,7 +23,7 @@ export interface Zone {
 
 export const DNS_PORT = 53;
 
-/** plugin.cfg of CoreDNS 1.12. */
+/** The names of all plugins, from plugin.cfg of CoreDNS 1.12. */
 const PLUGINS =
   `acl any auto autopath azure bind bufsize cache cancel chaos clouddns debug dns64 dnssec
   dnstap erratic errors etcd file forward geoip grpc header health hosts import k8s_external
@@ -82,7 +85,10 @@ function readDirectives(text: string, path: string): readonly Directive[] | Erro
   );
 }
 
-/** The forward plugin takes resolv.conf, or an address with an optional scheme and port. */
+/**
+ * Whether `text` is a valid upstream for the forward plugin: /etc/resolv.conf, or an IP address
+ * with an optional scheme and port.
+ */
 function isUpstream(text: string): boolean {
   const isIpv6 = text.includes('::');
   return text === '/etc/resolv.conf' || isIpv6 || isIPv4(text.replace(/^\w+:\/\/|:\d+$/g, ''));

@@ -26,9 +26,13 @@ const HTTP_PLUGINS = [
   ['prometheus', 9153, '/metrics'],
 ] as const;
 
-/** The plugins that have an effect, and the others of kubeadm's Corefile. */
+/**
+ * Plugins that cause no "not simulated" notice: the simulated plugins, and the remaining plugins of
+ * kubeadm's default Corefile.
+ */
 const EXPECTED_PLUGINS =
   /^(kubernetes|forward|hosts|log|loop|reload|health|ready|prometheus|errors|cache|loadbalance)$/;
+/** Properties of the kubernetes plugin that cause no "not simulated" notice. */
 const EXPECTED_PROPERTIES = /^(pods insecure|fallthrough|ttl)\b/;
 /** What CoreDNS runs if it finds no Corefile and has no `-conf`. */
 const DEFAULT_COREFILE = '.:53 {\nwhoami\nlog\n}';
@@ -52,7 +56,7 @@ function listHttpPorts(zones: readonly Zone[]): { port: number; path: string }[]
   });
 }
 
-/** Names the settings that have no effect here, for the terminal's notice. */
+/** Returns a plugin's settings that have no effect here, for the "not simulated" notice. */
 function listIgnored(plugin: Directive): string[] {
   const { name, block } = plugin;
   if (name !== 'kubernetes')
@@ -62,7 +66,10 @@ function listIgnored(plugin: Directive): string[] {
     .filter((line) => !EXPECTED_PROPERTIES.test(line));
 }
 
-/** The loop plugin sends a query to its own server, and exits if that comes back. */
+/**
+ * Whether the loop plugin is enabled and the zone forwards to CoreDNS itself. The real plugin
+ * detects this with a probe query, and exits.
+ */
 function hasLoop({ plugins }: Zone, files: FileTree): boolean {
   const [, upstream = ''] = findDirective(plugins, 'forward')?.args ?? [];
   // An upstream is a file such as /etc/resolv.conf, or an address.
@@ -72,7 +79,10 @@ function hasLoop({ plugins }: Zone, files: FileTree): boolean {
   return forwardsToItself && findDirective(plugins, 'loop') !== undefined;
 }
 
-/** Returns an Error for a missing or invalid Corefile. It stops a start, but not a reload. */
+/**
+ * Loads the Corefile. Returns an Error if it is missing or invalid, which is fatal at startup but
+ * is only logged on a reload.
+ */
 function loadCorefile({
   argv,
   files,
@@ -111,7 +121,8 @@ function getStatus(
 
 export const coreDnsProgram: Program<DnsState, DnsServer> = {
   start(launch) {
-    // Go accepts both `-flag` and `--flag`, and names either with one dash.
+    // Go accepts both `-flag` and `--flag`, and prints either with one dash in errors. Normalize to
+    // `-flag`, without any `=value`.
     const flags = launch.argv
       .flatMap((word) => /^-?(-[^=]+)/.exec(word)?.[1] ?? [])
       .filter((flag) => flag !== '-conf');
@@ -144,7 +155,7 @@ export const coreDnsProgram: Program<DnsState, DnsServer> = {
   probe: getStatus,
   getBody(request, context) {
     const status = getStatus(request, context);
-    // The ready plugin names the plugin that it waits for.
+    // While not ready, the response body is the name of the plugin that is not ready.
     if (status === 503) return 'kubernetes';
     return status === 200 && request.path !== '/metrics' ? 'OK' : undefined;
   },

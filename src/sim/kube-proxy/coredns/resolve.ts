@@ -1,4 +1,7 @@
-/** A lookup on a kubeadm cluster: through the node's rules to a CoreDNS pod, and through its plugins. */
+/**
+ * Simulates a DNS lookup in a kubeadm cluster: the query follows the node's kube-proxy rules to a
+ * CoreDNS pod, and then passes through the plugins of that pod's Corefile.
+ */
 
 import { getAddress, getRules, pick } from '../../dial/origin';
 import { findObstacle } from '../../dial/path';
@@ -35,7 +38,10 @@ import { type DnsState, readRecords } from './server';
 const QUERIES_PER_NAME = 2;
 const SERVFAIL: NetworkReply = { kind: 'nxdomain', code: 'SERVFAIL' };
 
-/** The first name server that can be reached answers. */
+/**
+ * Looks up `text`, a name or an IP address. Tries the name servers in order, and returns the first
+ * reply.
+ */
 export function askNameServers(
   world: DialWorld,
   origin: Origin,
@@ -84,7 +90,10 @@ function chargeQueries(
   return findOverload(world, asked, draw());
 }
 
-/** The machines' own name server and the public ones know the internet's names, but no Service. */
+/**
+ * Whether `address` is the nodes' upstream name server or a public one. These resolve internet
+ * names, but not Services.
+ */
 function isResolverOutsideCluster(address: string): boolean {
   const isLoopbackOrLinkLocal = /^(127|169\.254)\./.test(address);
   const isPublic = !isPrivateAddress(address) && !isLoopbackOrLinkLocal;
@@ -160,7 +169,10 @@ function askServer(
   return reply;
 }
 
-/** Plugins run in the order of plugin.cfg, not in that of the file. `records` is null before a sync. */
+/**
+ * Answers a query with a zone's plugins. They run in the fixed order of plugin.cfg, not in the
+ * Corefile's order. `records` is null until CoreDNS's informers have synced.
+ */
 function runPlugins(
   { name: serverZone, plugins }: Zone,
   records: ServiceCache | null,
@@ -168,7 +180,7 @@ function runPlugins(
 ): NetworkReply {
   // The first rewrite rule that matches replaces the name.
   const [, name = asked] = plugins.map(readRewrite).find((rule) => rule?.[0] === asked) ?? [];
-  // A plugin without zones of its own serves that of its server block.
+  // A plugin that lists no zones serves the zone of its server block.
   const findZone = (zones: readonly string[]) =>
     (zones.length > 0 ? zones.map(normalizeZone) : [serverZone]).find((zone) =>
       isInZone(name, zone),
@@ -187,7 +199,7 @@ function runPlugins(
   const domain = kubernetes && findZone(kubernetes.args);
   if (domain !== undefined) {
     if (records === null) return SERVFAIL;
-    // The records are kept under the default domain, whichever one the plugin serves.
+    // `lookUpName` only handles the default cluster domain, so replace the plugin's domain with it.
     const defaultName = name.slice(0, name.length - domain.length) + CLUSTER_DOMAIN;
     const reply = lookUpName(records, defaultName);
     return reply.kind === 'addresses' && reply.name === defaultName

@@ -16,7 +16,7 @@ import type { ServiceCache } from '../types';
 import { findDirective, type Zone } from './corefile';
 
 export interface DnsServer {
-  /** The ID of its container. */
+  /** The ID of the container that runs this CoreDNS process. */
   readonly instance: string;
   readonly account: string;
   readonly corefile: string;
@@ -33,7 +33,7 @@ type DnsContext = EventContext<DnsState>;
 /** How long the kubernetes plugin waits for its first lists. */
 const STARTUP_TIMEOUT_MICROS = 5_000_000;
 
-/** Null until both lists have arrived. */
+/** Returns a process's cached Services and EndpointSlices, or null until both have synced. */
 export function readRecords(state: DnsState, instance: string): ServiceCache | null {
   const services = `${instance}/services`;
   const slices = `${instance}/endpointslices`;

@@ -19,7 +19,7 @@ interface ComponentSettings {
 export const getDnsAddress = (config: ClusterConfiguration): string =>
   getServiceAddress(config, 10);
 
-/** Lays a document of the `--config` file over kubeadm's text for that component. */
+/** Merges `overrides`, a document of the `--config` file, into kubeadm's default YAML `text`. */
 function applyOverrides(text: string, overrides: object | undefined): string {
   if (overrides === undefined) return text;
   const defaults: unknown = Object(readYaml(text)).value;
@@ -33,7 +33,10 @@ export function formatKubeletConfig({ config, file }: ComponentSettings): string
   return applyOverrides(text, file.KubeletConfiguration);
 }
 
-/** The template has the default pod range. Without a configured one, its value is an empty string. */
+/**
+ * Returns kube-proxy's configuration. The template's default pod CIDR is replaced with the
+ * configured CIDR, or with an empty string if none is configured.
+ */
 export function formatProxyConfig({ config, file }: ComponentSettings): string {
   const text = getProxyConfig(config.version).replace(POD_SUBNET, config.podSubnet || '""');
   return applyOverrides(text, file.KubeProxyConfiguration);

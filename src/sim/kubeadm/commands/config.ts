@@ -37,7 +37,7 @@ import { checkCertificateKey, failOnProblems } from './validation';
 const EXAMPLE_TOKEN = 'abcdef.0123456789abcdef';
 const ONE_YEAR = '8760h';
 const NANOS_PER_MICRO = 1_000;
-/** The random digits that give each of a user's certificates a key of its own. */
+/** The number of random hex digits that make the key of each issued certificate unique. */
 const SALT_DIGITS = 8;
 
 function formatDefaults(kind: string, fields: object): string {
@@ -143,7 +143,8 @@ const validateCommand: Command = {
     const file = readConfigFile(ctx, '', isStrict);
     if (file.JoinConfiguration) {
       const { discovery, controlPlane } = decodeDocument(joinSchema, file.JoinConfiguration);
-      // Reading the settings, here and below, fails on an invalid one.
+      // `readDiscovery` and `readInitSettings` are called only to validate: they throw on bad
+      // settings.
       readDiscovery(ctx, discovery);
       const key = controlPlane?.certificateKey ?? '';
       failOnProblems([checkCertificateKey('controlPlane.certificateKey', key)]);
@@ -189,7 +190,7 @@ const userKubeconfigCommand: Command = {
     // Here `--token` is any bearer token, so it must not be checked as init's bootstrap token.
     const getInitFlag = (flag: string) => (flag === 'token' ? undefined : options.get(flag));
     const settings = readInitSettings({ ...ctx, options: { ...options, get: getInitFlag } }, '');
-    // The output is the kubeconfig and nothing else.
+    // Suppress progress messages, so that the output contains only the kubeconfig.
     const quiet = { ...ctx, print() {} };
     const errorPrefix = 'unable to fetch the kubeadm-config ConfigMap';
     const { config } = options.get('config')

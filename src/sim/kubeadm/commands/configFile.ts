@@ -1,4 +1,4 @@
-/** The file of `--config`: several YAML documents, of which each kind counts once. */
+/** Reads and validates kubeadm's `--config` file, which has at most one YAML document per kind. */
 
 import * as v from 'valibot';
 import { decodeFields } from '../../control-plane/configFile';
@@ -17,14 +17,14 @@ import { type Context, fail, isEnabled, readFile } from './command';
 import { getShape } from './configShapes';
 
 type Document = Readonly<Record<string, unknown>>;
-/** By kind. */
+/** The file's documents, keyed by `kind`. */
 export type ConfigFile = Readonly<Record<string, Document | undefined>>;
 
-/** Fields that have no effect here, by their name or the end of their path. */
+/** Matches the fields whose effect is not simulated, by their name or the end of their path. */
 const IGNORED_FIELDS =
   /^(patches|featureGates|extraEnvs|(server|peer)CertSANs|imageTag|httpEndpoints|expires|timeout(ForControlPlane)?)$|(dns|local)\.imageRepository$/;
 
-/** Fields that have an effect only with this value. */
+/** Fields for which only this value is simulated. Any other value causes a notice. */
 const FIXED_VALUES: Readonly<Record<string, string>> = {
   encryptionAlgorithm: 'RSA-2048',
   certificateValidityPeriod: '8760h0m0s',
@@ -35,7 +35,7 @@ const FIXED_VALUES: Readonly<Record<string, string>> = {
   keyFile: '/etc/kubernetes/pki/apiserver-etcd-client.key',
 };
 
-/** Walks a document, and tells the user of each field that the simulation does not follow. */
+/** Walks a document recursively, and prints a notice for each field that is not simulated. */
 function reportIgnoredFields(ctx: Context, value: unknown, path: string): void {
   if (typeof value !== 'object' || value === null) return;
   // extraArgs and kubeletExtraArgs hold flags, not fields.
@@ -76,7 +76,8 @@ function checkFields(ctx: Context, kind: string, document: Document, isStrict: b
   const unknown: string[] = [];
   const known = decodeFields(document, getShape(kind, version, ctx.version) ?? 'any', unknown);
   if (known instanceof Error) {
-    // The decoder calls every struct's package v1, which is right only for Taint.
+    // `decodeFields` prints every struct's package as `v1`, which is right only for Taint. Replace
+    // it with kubeadm's API version.
     const problem = known.message.replace(/\bv1\.(?!Taint)/, `${version}.`);
     reportDecodingError(ctx, document, problem, isStrict);
     fail(problem);
@@ -93,7 +94,7 @@ function formatKind({ apiVersion, kind }: Document): string {
   return `schema.GroupVersionKind{Group:"${group}", Version:"${version}", Kind:"${kind}"}`;
 }
 
-/** The kinds whose fields are not checked here. */
+/** The expected apiVersion of each kind that is accepted without checking its fields. */
 const OTHER_VERSIONS: ReadonlyMap<string, string> = new Map([
   ['KubeletConfiguration', 'kubelet.config.k8s.io/v1beta1'],
   ['KubeProxyConfiguration', 'kubeproxy.config.k8s.io/v1alpha1'],
@@ -136,7 +137,7 @@ function checkApiVersion(ctx: Context, document: Document, isStrict: boolean): v
     ctx.io.err(`W your configuration file uses a deprecated ${subject} ${migrate}\n`);
 }
 
-/** Beside a file, kubeadm takes only the flags that no field stands for. */
+/** Matches the flags that kubeadm allows together with `--config`. */
 const MIXABLE_FLAGS =
   /^(config|kubeconfig(-dir)?|node-name|cri-socket|ignore-preflight-errors|upload-certs|skip-.*|print-manifest|client-name|org|validity-period|output|force)$/;
 
@@ -173,8 +174,8 @@ function checkDocument(ctx: Context, kind: string, document: Document, isStrict:
 }
 
 /**
- * Returns no documents without `--config`. `flags` lists the command's flags. With `isStrict`, as
- * for `config validate`, most warnings are errors.
+ * Returns the documents of the `--config` file, or {} without that flag. `flags` lists the
+ * command's flags. With `isStrict`, as for `config validate`, most warnings are errors.
  */
 export function readConfigFile(ctx: Context, flags: string, isStrict = false): ConfigFile {
   const path = ctx.options.get('config');
@@ -238,7 +239,7 @@ export const commonFields = {
   timeouts: v.nullish(v.record(v.string(), v.string()), {}),
 };
 
-/** Only the default registry has images here. */
+/** Throws for any image repository but the default, which is the only one that is simulated. */
 export function requireUsualRepository(repository: unknown): void {
   if (repository && repository !== IMAGE_REPOSITORY)
     throw new UnsimulatedError(`the image repository ${repository}`, `use ${IMAGE_REPOSITORY}`);

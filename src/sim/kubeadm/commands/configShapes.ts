@@ -6,7 +6,7 @@
 import type { Shape } from '../../control-plane/configFile';
 import { hasChange, type Version } from '../../kube/release';
 
-/** Fields of the type string, from their names with spaces between them. */
+/** Builds string-typed fields from a space-separated list of names. */
 const strings = (names: string) =>
   Object.fromEntries(names.split(' ').map((name) => [name, 'string']));
 

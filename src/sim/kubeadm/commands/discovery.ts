@@ -1,4 +1,7 @@
-/** How a new node comes to trust a cluster of which it knows a token (app/discovery/token). */
+/**
+ * The token-based discovery of `kubeadm join`, in which a new node uses a bootstrap token to fetch
+ * and verify the cluster's CA (app/discovery/token).
+ */
 
 import type { ClientConfig } from '../../control-plane/kubeconfig';
 import { SECOND } from '../../kernel/time';
@@ -24,9 +27,9 @@ export interface Discovery {
   /** `HOST:PORT`. */
   readonly endpoint: string;
   readonly token: string;
-  /** The hashes of which the CA must have one. Empty if any CA will do. */
+  /** The accepted hashes of the CA's public key. If empty, any CA is accepted. */
   readonly pins: readonly string[];
-  /** The token with which the node then logs in. */
+  /** The token with which the node authenticates after discovery. */
   readonly bootstrapToken: string;
 }
 
@@ -34,7 +37,10 @@ const INFO_PATH = '/api/v1/namespaces/kube-public/configmaps/cluster-info';
 const UNVERIFIED = "couldn't validate the identity of the API Server";
 const RETRY_SECONDS = 5;
 
-/** Asks until the ConfigMap has a signature for the token, which only the bootstrap signer adds. */
+/**
+ * Polls the ConfigMap cluster-info until the bootstrap signer has added a signature for `token`.
+ * Verifies that signature, and returns the ConfigMap's kubeconfig.
+ */
 function* fetchSignedInfo(ctx: NodeContext, client: Client, token: string): Program<string> {
   const { id, secret } = parseToken(token);
   let data: WithData['data'];

@@ -20,7 +20,7 @@ import { type NodeContext, toFileContext } from './settings';
 type Members = Membership['members'];
 
 interface EtcdClient {
-  /** Asks the members in turn, or only those at `urls`, until one answers. */
+  /** Sends `kv` to each of `urls` (by default, all members) in turn until a member answers. */
   send(kv: LocalRequest, urls?: readonly string[]): Program<Members | Error>;
 }
 
@@ -28,7 +28,7 @@ const CLIENT_PORT = 2379;
 const DEADLINE_ERROR = 'context deadline exceeded';
 const REQUEST_TIMEOUT_MICROS = 2 * SECOND;
 
-/** The members' addresses come from the annotations of their mirror pods. */
+/** Creates an etcd client for the URLs in the annotations of the members' mirror pods. */
 function* openEtcd(
   ctx: Context,
   client: Client,
@@ -92,7 +92,8 @@ export function* checkEtcd(
   const etcd = yield* openEtcd(ctx, client, config);
   const members = yield* retry(ctx, etcd, LIST_MEMBERS, ctx.timeouts.etcdAPICall);
   if (members instanceof Error) fail(`error syncing endpoints with etcd: ${members.message}`);
-  // The list was linearizable, so a quorum has answered.
+  // Newer releases only require a quorum, which the linearizable member list has just proved. Older
+  // releases also check each member.
   if (hasChange(ctx.version, 'kubeadmEtcdQuorumCheck')) return;
   for (const { name, address } of ctx.topology.machines) {
     if (!members[name]?.isStarted) continue;
@@ -109,7 +110,10 @@ export function* checkEtcd(
 
 const JOIN_SECONDS = 40;
 
-/** The member joins as a learner, which has no vote, so a failed start cannot cost the quorum. */
+/**
+ * Adds this node's etcd member. It joins as a non-voting learner and is promoted afterwards, so
+ * that a member that fails to start cannot break the quorum.
+ */
 export function* joinEtcd(ctx: NodeContext, client: Client, config: ClusterConfiguration): Program {
   const { node, topology, timeouts, print } = ctx;
   if (config.externalEtcd) return;

@@ -139,7 +139,7 @@ const initSchema = v.object({
 export interface InitContext extends NodeContext {
   readonly file: ConfigFile;
   readonly config: ClusterConfiguration;
-  /** The phases that make the tokens, the key and the client store them here. */
+  /** The following fields are mutable: the phases that create their values store them here. */
   tokens: readonly TokenSettings[];
   certificateKey: string;
   client?: Client;
@@ -183,7 +183,8 @@ export function readInitSettings(
 function prepare(base: Context, selected: readonly string[] | null): InitContext {
   const ctx = readInitSettings(base);
   validateIgnoredChecks(ctx, ctx.ignoredChecks);
-  // A certificate or a kubeconfig may be meant for another machine.
+  // The node name need not be this machine's if only certificates or kubeconfigs are written,
+  // because those may be meant for another machine.
   const onlyWritesCredentials = selected?.every((name) => /^(certs|kubeconfig)/.test(name));
   if (!onlyWritesCredentials) requireOwnName(ctx);
   const { config, file, skippedPhases } = ctx;
@@ -199,7 +200,10 @@ function prepare(base: Context, selected: readonly string[] | null): InitContext
   return { ...ctx, skippedPhases: [...skippedPhases, ...disabledAddons] };
 }
 
-/** `admin.conf` has no rights until `super-admin.conf` has bound its group to a role. */
+/**
+ * Creates the ClusterRoleBinding for the group of `admin.conf` if it is missing. `admin.conf` has
+ * no permissions without it, so the binding is created with `super-admin.conf`.
+ */
 function* ensureAdminBinding(ctx: InitContext, admin: Client): Program {
   const path = '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings';
   const errorPrefix =
@@ -342,7 +346,10 @@ ${formatJoin()}`);
     io.err(`Orrery: a modeled pod network is in ${POD_NETWORK_PATH}\n`);
 }
 
-/** Warns if a ready-made cluster's API server gets a new certificate without the load balancer's name. */
+/**
+ * In a scenario that starts with a running cluster, warns if the API server's new certificate lacks
+ * the load balancer's address.
+ */
 function warnOfMissingEndpoint({ io, config, topology, machine }: InitContext): void {
   const { endpoint, isEmpty } = topology;
   const certificate = findCertificate(io.read(`${config.certificatesDir}/apiserver.crt`) ?? '');

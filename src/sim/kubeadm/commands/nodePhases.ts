@@ -1,4 +1,7 @@
-/** What `init` and `join` both do to a node: start its kubelet, wait for it, and mark it. */
+/**
+ * The phases that `kubeadm init` and `kubeadm join` share: starting the kubelet, waiting for health
+ * checks, labeling and tainting a control plane node, and requesting the kubelet's certificate.
+ */
 
 import { hasCorrection } from '../../kernel/corrections';
 import { SECOND } from '../../kernel/time';
@@ -47,7 +50,7 @@ import type { NodeContext } from './settings';
 const KUBELET_HEALTH_PORT = '10248';
 
 const INSTANCE_CONFIG_PATH = '/var/lib/kubelet/instance-config.yaml';
-/** From this minor release on, a node keeps its runtime's socket in that file. */
+/** From this minor release on, the runtime's socket is written to `INSTANCE_CONFIG_PATH`. */
 const INSTANCE_CONFIG_MINOR = 34;
 
 export function* writeKubeletSettings(
@@ -86,7 +89,7 @@ export function restartKubelet({ io }: Context): Program {
   );
 }
 
-/** Returns why a process of this machine does not answer a URL with 200, or ''. */
+/** Probes a URL on this machine. Returns '' for status 200, and otherwise an error message. */
 function checkHealth({ io, machine }: Context, url: string): Program<string> {
   const [, scheme, host = '', port, path = ''] = /^(\w+):\/\/(.*):(\d+)(.*)/.exec(url) ?? [];
   const probe = { host, port: Number(port), path, isTls: scheme === 'https' };
@@ -109,7 +112,10 @@ function checkHealth({ io, machine }: Context, url: string): Program<string> {
   });
 }
 
-/** The API server may refuse anonymous requests, so it is asked with admin.conf (apiclient/wait.go). */
+/**
+ * Like `checkHealth`, but authenticates with admin.conf, because the API server may refuse
+ * anonymous requests (apiclient/wait.go).
+ */
 function* checkApiServer(ctx: Context, url: string): Program<string> {
   const portError = yield* checkHealth(ctx, url);
   const isServing = ['', 'status: 401', 'status: 403'].includes(portError);
@@ -121,7 +127,7 @@ function* checkApiServer(ctx: Context, url: string): Program<string> {
   return (yield* createClient({ ...config, server }).send('GET', '/livez')).error;
 }
 
-/** Checks the URLs together. Returns the last error of each one that never became healthy. */
+/** Polls all `urls` for up to `seconds`. Returns the last error of each that stayed unhealthy. */
 function* waitUntilHealthy(
   ctx: Context,
   urls: Readonly<Record<string, string>>,
@@ -246,11 +252,14 @@ export function* markControlPlane(ctx: NodeContext, client: Client): Program {
   yield* reportStep(ctx, 'marked');
 }
 
-/** About the time that the controller manager needs to approve and sign a request. */
+/** The polling interval, which is about how long it takes to approve and sign a CSR. */
 const CSR_POLL_SECONDS = 0.5;
-/** After the usual time, something is wrong, and fewer requests keep the run short. */
+/**
+ * The polling interval after `USUAL_CSR_SECONDS`. By then something is wrong, and polling less
+ * often keeps the simulation fast.
+ */
 const SLOW_CSR_POLL_SECONDS = 2;
-/** Enough for a new controller manager to win its Lease first. */
+/** How long a CSR may normally take, including a new controller manager's leader election. */
 export const USUAL_CSR_SECONDS = 20;
 
 /**

@@ -1,6 +1,7 @@
 /**
- * `kubeadm init phase certs` as older versions of Orrery ran it, more leniently than the real one.
- * Only commands that were saved with those versions get it (`certsPhase` in kernel/corrections.ts).
+ * A lenient implementation of `kubeadm init phase certs`, for compatibility. It is used only for
+ * commands that were saved with older versions of Orrery, which behaved this way (`certsPhase` in
+ * kernel/corrections.ts).
  */
 
 import { UnsimulatedError } from '../../shell/limits';
@@ -13,7 +14,7 @@ import { type Command, type Context, fail, getList } from './command';
 
 const KEY_PAIRS = MANAGED_CERTIFICATES.filter(({ name }) => !isKubeconfig(name));
 
-/** Issues both files again if either is missing, and checks no flag. */
+/** Issues a new certificate and key if either file is missing. Flags are not validated. */
 function ensureKeyPair(ctx: Context, { name, authority, getSubject }: ManagedCertificate): void {
   const { io, options, machine } = ctx;
   const locate = (pair: string) =>

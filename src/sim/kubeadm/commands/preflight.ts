@@ -31,7 +31,7 @@ const KUBE_COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-sche
 /** By the name of a check, its error, or false if it has passed. */
 type Checks = Record<string, string | false>;
 
-/** For example `FileAvailable--etc-kubernetes-kubelet.conf`. */
+/** Builds the name of a check, such as `FileAvailable--etc-kubernetes-kubelet.conf`. */
 const toCheckName = (check: string, path: string) => `${check}-${path.replaceAll('/', '-')}`;
 
 export function checkFilesAbsent({ io }: Context, paths: readonly string[]): Checks {
@@ -61,7 +61,7 @@ export function* checkRuntime({ io }: Context, socket: string): Program<string |
   );
 }
 
-/** What every node needs. `config` is known only to `init`. */
+/** Runs the checks that apply to every node. Only `init` passes `config`. */
 export function* checkNode(ctx: NodeContext, config?: ClusterConfiguration): Program<Checks> {
   const { io, version } = ctx;
   const { os } = yield* readOwnNode(io);
@@ -139,7 +139,10 @@ export function listImages(config: ClusterConfiguration): string[] {
   ];
 }
 
-/** The registry has the Kubernetes images of every release with packages, and of kubeadm's own. */
+/**
+ * Whether the simulated registry has `image`. It has the Kubernetes images of every release for
+ * which packages exist, and of the running kubeadm's version.
+ */
 function isPublished(image: string, kubeadm: Version): boolean {
   if (isUnpublishedImage(image)) return false;
   const release = image.includes('/kube-') ? parseVersion(getImageTag(image)) : null;

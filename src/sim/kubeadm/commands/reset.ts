@@ -34,7 +34,8 @@ const KUBECONFIGS = 'admin super-admin kubelet bootstrap-kubelet controller-mana
 interface ResetContext extends Context {
   /**
    * Directories that the phase cleanup-node empties after it has removed the containers. Emptying
-   * etcd's earlier would warn that it runs without its data. Null if that phase does not follow.
+   * etcd's data directory while etcd still runs would cause a warning. Null if cleanup-node will
+   * not run afterwards.
    */
   readonly deferredDirectories: string[] | null;
   /** Absent if the machine has no `admin.conf`, or the cluster does not answer. */
@@ -98,8 +99,9 @@ function* removeEtcdMember(ctx: ResetContext): Program {
 }
 
 /**
- * The simulated etcd member holds the data, and its directory only refers to it. So the member is
- * wiped too, except for what a copy of that directory can restore.
+ * Wipes the simulated etcd member's data. The data lives in the member's state and the data
+ * directory only refers to it, so emptying the directory is not enough. With `keepsCopies`, copies
+ * that the user made of the directory can still be restored.
  */
 function* forgetEtcdData({ machine }: Context): Program {
   const id = toMemberId(machine.name);

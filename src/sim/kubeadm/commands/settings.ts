@@ -1,4 +1,4 @@
-/** Turns the flags and the `--config` file into what the phases of `init` and `join` work with. */
+/** Builds the settings for the phases of `init` and `join` from the flags and `--config` file. */
 
 import type * as v from 'valibot';
 import { isIPv4 } from '../../apiserver/flags';
@@ -39,7 +39,10 @@ export const DEFAULT_TIMEOUTS = {
   tlsBootstrap: 300,
   upgradeManifests: 300,
 };
-/** A command stores every reply so that it can be replayed, which limits how long it may poll. */
+/**
+ * The upper limit for any timeout. A running command stores every reply so that it can be
+ * re-executed from its start, so it must not poll indefinitely.
+ */
 const MAX_TIMEOUT_SECONDS = 1_200;
 
 export interface NodeContext extends Context {
@@ -144,7 +147,10 @@ export function readNodeSettings(
   };
 }
 
-/** Refuses a Node name other than the machine's, by which volumes, Services and diagrams find it. */
+/**
+ * Throws if the Node's name differs from the machine's name. That is not simulated, because
+ * volumes, Services and diagrams look up a machine by its Node's name.
+ */
 export function requireOwnName<C extends NodeContext>(ctx: C): C {
   const { node, machine } = ctx;
   if (node.name === machine.name) return ctx;
@@ -154,7 +160,7 @@ export function requireOwnName<C extends NodeContext>(ctx: C): C {
   );
 }
 
-/** The ClusterConfiguration of the file, or the one that the flags stand for. */
+/** Returns the file's ClusterConfiguration, or builds one from the flags if the file has none. */
 export function readClusterSettings(ctx: Context, file: ConfigFile): ClusterConfiguration {
   const { get } = ctx.options;
   const document: NonNullable<ConfigFile[string]> = file.ClusterConfiguration ?? {

@@ -21,7 +21,7 @@ import { createTokenSecret, generateToken, SECRETS_PATH } from './token';
 
 const LOCATION = 'Secret "kubeadm-certs" in the "kube-system" Namespace';
 
-/** Relative to the certificates' folder. */
+/** Returns the paths of the shared files, relative to the certificates directory. */
 function listSharedFiles({ externalEtcd }: ClusterConfiguration): string[] {
   const etcd = externalEtcd
     ? ['etcd/ca.crt', 'apiserver-etcd-client.crt', 'apiserver-etcd-client.key']
@@ -37,7 +37,10 @@ function listSharedFiles({ externalEtcd }: ClusterConfiguration): string[] {
   ];
 }
 
-/** Stands for AES-GCM. It is an XOR with bytes that follow from the key, so it is its own inverse. */
+/**
+ * A simple substitute for AES-GCM. It XORs `bytes` with a keystream derived from `key`, so the same
+ * function encrypts and decrypts.
+ */
 function scramble(bytes: string, key: string): string {
   const padHex = deriveHex(key.toLowerCase(), 2 * bytes.length);
   return bytes.replace(/./gs, (character, i: number) => {
@@ -59,7 +62,8 @@ export function* uploadCertificates(
   key: string,
 ): Program {
   ctx.print(`[upload-certs] Storing the certificates in ${LOCATION}`);
-  // This token owns the Secret, so the garbage collector deletes that when the token expires.
+  // This token's Secret is the owner of kubeadm-certs, so the garbage collector deletes the
+  // certificates when the token expires.
   const token = createTokenSecret(ctx, {
     token: generateToken(ctx),
     ttl: '2h',
@@ -110,7 +114,7 @@ export function* downloadCertificates(
   if (error !== '') fail(`${errorPrefix}: ${error}`);
   const files = listSharedFiles(config).flatMap((file) => {
     const text = scramble(atob((body as WithData).data?.[toSecretKey(file)] ?? ''), key);
-    // The first node did not have this file.
+    // An empty entry means that the file was missing on the node that uploaded the certificates.
     if (text === '') return [];
     if (!text.startsWith(PLAINTEXT_PREFIX))
       fail(

@@ -1,6 +1,6 @@
 /**
- * In a game level, a student can decide in a coordinator's place how many replicas a read needs.
- * kernel/takeover.ts explains `decide`.
+ * In a game level, a student can play the coordinator node of a leaderless store such as Cassandra,
+ * and decide how many replicas must answer a read. kernel/takeover.ts explains `decide`.
  */
 
 import { decide, isTakenOver } from '../../../kernel/takeover';
@@ -10,13 +10,14 @@ import { getKeyOwners, getPingInterval, getVersionValues } from './rules';
 import type { LeaderlessNode } from './types';
 
 /**
- * What the coordinator can see. A scenario may run several stores side by side. This does not say
- * which one it is from, so that the student is asked once for all stores that look alike.
+ * What the student sees before deciding. A scenario may run several stores side by side. These
+ * fields do not identify the store, so the student is asked only once for all stores in which they
+ * are equal.
  */
 export interface ReplicaKnowledge {
   readonly name: string;
   readonly key: string;
-  /** The node's own copy. Empty if it has none. */
+  /** The value in the coordinator's local replica, or '' if it has none. */
   readonly value: string;
   /** The key's other replicas. */
   readonly peers: readonly { readonly name: string; readonly isSilent: boolean }[];
@@ -31,8 +32,9 @@ export interface ReplicaReason {
 const SILENT_PINGS = 3;
 
 /**
- * Returns `required` unless a student decides otherwise. The decision `count` chooses the number,
- * and `answer` chooses between the node's own copy and waiting for others.
+ * Returns the number of responses that a read waits for: `required`, unless a student decides
+ * otherwise. In a decision of the kind `count`, the student picks the number. In one of the kind
+ * `answer`, the student either answers from the local replica or waits for other replicas.
  */
 export function overrideReadQuorum(
   node: LeaderlessNode,
@@ -43,7 +45,7 @@ export function overrideReadQuorum(
   if (!isTakenOver('count') && !isTakenOver('answer')) return required;
   const owners = getKeyOwners(node, key);
   const known = getKnowledge(node, key, now);
-  // Decisions with the same identity look alike to the student, who answers them once.
+  // `decide` asks the student only once for all questions with the same identity.
   const identity = JSON.stringify([now, known]);
   const question = { subject: key, identity, known, reason: { required } };
   if (isTakenOver('count')) {
@@ -57,7 +59,10 @@ export function overrideReadQuorum(
   return countResponses(choice, required, owners.length);
 }
 
-/** The number of responses that a move waits for. `wait` means a quorum, unless more is set. */
+/**
+ * Converts a student's choice (`answer`, `wait` or a number) to a number of responses. `wait` means
+ * `required` if that is more than 1, and otherwise a majority of the replicas.
+ */
 export function countResponses(move: string, required: number, replicaCount: number): number {
   if (move === 'answer') return 1;
   if (move !== 'wait') return Number(move);

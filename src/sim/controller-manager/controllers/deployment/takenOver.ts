@@ -34,7 +34,10 @@ export interface RollingPlan {
   readonly scaleDown: ScaleStep[];
 }
 
-/** Returns a student's step of one pod, or null if the controller's rules apply. */
+/**
+ * Returns a plan for the student's choice, which resizes one ReplicaSet by one pod or waits.
+ * Returns null if the controller should follow its normal rules.
+ */
 export function decideRollingStep(
   ctx: SyncContext<null>,
   known: RolloutKnowledge,
@@ -45,7 +48,8 @@ export function decideRollingStep(
   if (oldest === undefined) return null;
   const replicaSets = [...old, newest];
   const ownChoice = findControllerMove(known);
-  // A ReplicaSet that has yet to act on its new size will cause another sync.
+  // The student is not asked while a ReplicaSet is still scaling, since its status update will
+  // trigger another sync.
   if (ownChoice === 'wait' && !replicaSets.every(hasReachedItsSize)) return null;
 
   const wanted = deployment.spec.replicas;
@@ -81,7 +85,10 @@ function hasReachedItsSize({ spec, status }: ReplicaSet): boolean {
   return (status.replicas ?? 0) === spec.replicas;
 }
 
-/** Ignores pods beyond the size, so that their deletion does not ask the student again. */
+/**
+ * Describes a ReplicaSet for the question's identity. Available pods in excess of `spec.replicas`
+ * are ignored, so that their deletion does not produce a new question.
+ */
 function describeSize({ metadata, spec, status }: ReplicaSet): string {
   const available = Math.min(status.availableReplicas ?? 0, spec.replicas);
   return `${metadata.name}=${available}/${spec.replicas}`;
