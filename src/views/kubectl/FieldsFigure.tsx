@@ -44,7 +44,7 @@ interface LayoutContext {
   readonly labels: (typeof texts)['en'];
 }
 
-/** The heights of the canvas at which the sheets have their base size; they grow with it. */
+/** The canvas heights at which the sheets have their base size. On a taller canvas, they grow. */
 const BASE_HEIGHT = { narrow: 330, wide: 250 } as const;
 
 interface Areas {
@@ -54,7 +54,10 @@ interface Areas {
   readonly response: Area;
 }
 
-/** On a phone, the request is above the stored object, and otherwise to its left. */
+/**
+ * Splits the canvas into four areas. The request is to the left of the stored object, or above it
+ * on a narrow canvas.
+ */
 function divideCanvas(input: SheetInput): Areas {
   const { width, height } = getFluidSize(input);
   const extraHeight = height - BASE_HEIGHT[input.isNarrow ? 'narrow' : 'wide'];
@@ -84,7 +87,7 @@ function isRejected({ request }: FieldsView): boolean {
   return (request.response?.code ?? 0) >= FIRST_ERROR_CODE;
 }
 
-/** The same field is in the same row of the request, the object and the managers. */
+/** Lays out the figure. A field has the same row in the request, the object and the managers. */
 function layoutFields(input: SheetInput): Mark[] {
   const view = input.instant.objects.get('fields');
   if (view?.kind !== 'fields') return [];

@@ -17,16 +17,18 @@ import { useMarkMotion } from './useMarkMotion';
 
 const MIN_WIDE_PIXELS = 600;
 const MIN_CANVAS = { narrow: { width: 330, height: 320 }, wide: { width: 640, height: 400 } };
-/** In a taller box, the drawing keeps its shape and leaves the rest empty. */
+/** The canvas grows to at most this multiple of its minimum height. Any space below stays empty. */
 const MAX_HEIGHT_FACTOR = 1.35;
 const MIN_SCALE = 0.1;
 const MAX_SCALE = 2.2;
-/** Keeps outlines inside the drawing. */
+/** A margin around the canvas, so that the outlines of shapes at its edge are not clipped. */
 const MARGIN_PIXELS = 3;
 
 interface Props {
   readonly caption: string;
-  /** Memoize it: the marks are laid out again whenever its identity changes. */
+  /**
+   * Lays out the marks. Memoize this function: it is called again whenever its identity changes.
+   */
   readonly layout: (canvas: LevelCanvas) => Board;
   readonly onMove?: (option: string) => void;
 }
@@ -50,7 +52,10 @@ function SizedDrawing({ caption, layout, onMove, size }: Props & { readonly size
   const [selected, setSelected] = useState<string | null>(null);
   const explanation = board.marks.find(({ target }) => target?.entity === selected)?.target?.label;
 
-  /** A mark that stands for an option makes that move. Any other toggles its explanation. */
+  /**
+   * Handles a click on a mark. If the mark represents one of the student's options, that option is
+   * chosen. For any other mark, its explanation is shown or hidden.
+   */
   function onSelect(entity: string | null): void {
     const option = toOption(entity);
     setSelected(option === null && entity !== selected ? entity : null);
@@ -74,6 +79,7 @@ function SizedDrawing({ caption, layout, onMove, size }: Props & { readonly size
   );
 }
 
+/** Returns the canvas size, in unscaled pixels, and the scale that fits it into `size`. */
 function fitCanvas(size: Size): { readonly canvas: LevelCanvas; readonly scale: number } {
   const isNarrow = size.width < MIN_WIDE_PIXELS;
   const minCanvas = MIN_CANVAS[isNarrow ? 'narrow' : 'wide'];

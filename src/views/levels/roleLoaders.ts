@@ -1,6 +1,6 @@
 /**
- * A role is the component that a student plays in a level. Its drawings and texts are loaded only
- * when one of its levels is opened.
+ * Lazy loaders for the drawings and texts of each role. A role is the component whose decisions the
+ * student makes in a level (a game). A role's code is loaded when a level first needs it.
  */
 
 import { lazyImport } from '../../hooks/lazyModule';

@@ -1,8 +1,11 @@
 /**
- * In a level, the student makes the decisions of one component: the role. Each role supplies two
- * drawings and their sentences. The board shows what the component knows while it decides. The
- * picture shows the whole cluster afterwards: in the reveal, which replays what the student's moves
- * caused, and in the comparison with the real component's result.
+ * The interface between the page of a level and the views of its role. A level is a game in which
+ * the student makes the decisions of one component, called the role. A turn is one such decision,
+ * and a move is the option that was chosen. Each role supplies two drawings, made of shapes
+ * (marks), and their sentences. The board, shown during a turn, has only the information that the
+ * component has. The picture shows the actual state of the whole cluster. It is used in the reveal,
+ * an animation of what the student's moves caused, and in the comparison, which puts the student's
+ * result beside the result of the simulated component.
  */
 
 import type { Lang } from '../../i18n/text';
@@ -13,7 +16,9 @@ import type { Scenario } from '../../scenario/types';
 import type { Turn } from '../../sim/kernel/types';
 import type { Mark, Tone } from '../../viz/marks';
 
-/** In unscaled pixels. A narrow canvas is at least 330 by 320, and a wide one 640 by 400. */
+/**
+ * The drawing area, in unscaled pixels. It is at least 330 by 320 if narrow, or else 640 by 400.
+ */
 export interface LevelCanvas extends Size {
   readonly isNarrow: boolean;
 }
@@ -24,75 +29,103 @@ export interface RoleContext {
 }
 
 export interface BoardInput<Known, Reason, Picture> extends RoleContext {
-  /** The decision that the clock waits for. The board must not show its `ownChoice` or `reason`. */
+  /**
+   * The pending decision, for which the simulation is paused. The board must not show the turn's
+   * `ownChoice` or `reason`, which are the component's answer.
+   */
   readonly turn: Turn<Known, Reason>;
   /** The student's earlier moves. */
   readonly earlier: readonly PlayedTurn<Known, Reason>[];
   /** The move that the student has just made, whose consequences are still being computed. */
   readonly chosen: string | null;
-  /** The whole truth. Draw from it only what the board marks as unknown to the component. */
+  /**
+   * The actual state of the cluster. Anything that the board draws from it must be labeled as
+   * unknown to the component.
+   */
   readonly picture: Picture;
   readonly canvas: LevelCanvas;
 }
 
 export interface PictureInput<Known, Reason, Picture> extends RoleContext {
   readonly picture: Picture;
-  /** The moves that have been made up to this frame. */
+  /** The moves that were made up to the moment that `picture` shows. */
   readonly turns: readonly PlayedTurn<Known, Reason>[];
-  /** In a comparison, the index of the first move that differs; otherwise null. */
+  /**
+   * In a comparison, the index of the first turn that the two sides decided differently, or null.
+   */
   readonly differingMove: number | null;
-  /** False for the real component's side of a comparison. */
+  /** True for the student's run, false for the run in which the component decided. */
   readonly isStudents: boolean;
   readonly canvas: LevelCanvas;
 }
 
 export interface Board {
-  /** A mark whose entity is `toMoveId(option)` makes that move. Other options get buttons. */
+  /**
+   * The shapes to draw. Clicking a mark whose entity is `toMoveId(option)` chooses that option. An
+   * option without such a mark gets a button.
+   */
   readonly marks: readonly Mark[];
-  /** The key of the mark that can be dragged onto the marks that make moves. */
+  /** The key of a mark that the student can drag onto an option's mark to choose that option. */
   readonly draggedKey?: string;
 }
 
 /**
- * The drawback of a solution that beats the real component, which explains why it acts otherwise.
+ * The drawback of a student's solution that meets the level's goals where the component fails them.
+ * It explains why the real component does not use that solution.
  */
 export interface Price {
   readonly text: string;
-  /** Shows the price on both sides. `result` is the sentence above them then. */
+  /**
+   * Further actions, such as stopping a node, that demonstrate the drawback in both runs of the
+   * comparison. `label` is the button's text, and `result` is the sentence shown above the runs.
+   */
   readonly experiment?: { readonly label: string; readonly result: string } & NonNullable<
     LevelRequest['aftermath']
   >;
 }
 
-/** In every text, code is in backticks. */
+/**
+ * The drawings and sentences of one role. `Known` is the component's input to a decision, `Reason`
+ * its recorded reason, and `Picture` the cluster's actual state. Texts put code in backticks.
+ */
 export interface RoleView<Known = unknown, Reason = unknown, Picture = unknown> {
   getTone(scenario: Scenario): Tone;
   /** The name of the real component, such as `kube-scheduler`. */
   getRealName(context: RoleContext): string;
-  /** How the component that plays here differs from the real one of that name, if it does. */
+  /** Describes how the simulated component differs from the real one, or returns null. */
   describeSimplification?(context: RoleContext): string | null;
-  /** Whether the reveal starts with the level, because the student has seen little of it. */
+  /**
+   * Whether the reveal plays from the start of the level, instead of from the last move. Set it if
+   * the boards show the student little of what happened.
+   */
   readonly revealsFromStart: boolean;
 
-  /** What the component knows. It is drawn while the clock waits. */
+  /** Lays out the information that the component has for the pending decision. */
   layoutBoard(input: BoardInput<Known, Reason, Picture>): Board;
-  /** The sentence above the board: what has happened, and what to do. */
+  /** Returns the sentence above the board: what has happened, and what the student must decide. */
   describeTurn(turn: Turn<Known, Reason>, context: RoleContext): string;
-  /** The text of an option's button, and of the class's vote. */
+  /** Returns the text of an option, for its button and for a classroom vote. */
   describeOption(turn: Turn<Known, Reason>, option: string, context: RoleContext): string;
-  /** A move that was made, in a few words. */
+  /** Describes a past move in a few words. */
   describeMove(turn: PlayedTurn<Known, Reason>, context: RoleContext): string;
-  /** What the student chose, what the component chose instead, and its recorded reason. */
+  /** Describes the student's choice, the component's different choice, and its recorded reason. */
   explainDifference(turn: PlayedTurn<Known, Reason>, context: RoleContext): string;
 
-  /** The whole truth. It is drawn in the reveal, and twice in the comparison. */
+  /** Lays out the cluster's actual state, for the reveal and for each side of the comparison. */
   layoutPicture(input: PictureInput<Known, Reason, Picture>): readonly Mark[];
-  /** The sentence above a frame of the reveal. */
+  /** Returns the sentence that is shown above `picture` during the reveal. */
   describePicture(picture: Picture, context: RoleContext): string;
-  /** The result in a few words, such as `4 of 5 run`. */
+  /** Returns the result in a few words, such as `4 of 5 run`. */
   summarize(picture: Picture, context: RoleContext): string;
-  /** Called if the student has solved a level that the component loses. */
-  findPrice?(students: Picture, components: Picture, context: RoleContext): Price | null;
+  /**
+   * Returns the drawback of the student's solution, given the final pictures of both runs. It is
+   * called only if the student met the level's goals and the component did not.
+   */
+  findPrice?(
+    studentsPicture: Picture,
+    componentsPicture: Picture,
+    context: RoleContext,
+  ): Price | null;
 }
 
 const MOVE_PREFIX = 'move:';
@@ -101,7 +134,7 @@ export function toMoveId(option: string): string {
   return MOVE_PREFIX + option;
 }
 
-/** Returns null for the entity of a mark that makes no move. */
+/** The inverse of `toMoveId`. Returns null if `entity` does not represent an option. */
 export function toOption(entity: string | null | undefined): string | null {
   return entity?.startsWith(MOVE_PREFIX) ? entity.slice(MOVE_PREFIX.length) : null;
 }

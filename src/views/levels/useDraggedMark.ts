@@ -1,4 +1,7 @@
-/** Drag and drop in a level's drawing, such as of a pod onto a node. A mark is a drawn shape. */
+/**
+ * Drag and drop, such as of a pod onto a node, in the drawing of a level (a game in which the
+ * student makes a component's decisions). A mark is a drawn shape.
+ */
 
 import { type PointerEvent, useMemo, useState } from 'react';
 import { getPointerPosition } from '../../hooks/useSize';
@@ -6,7 +9,7 @@ import { area, containsArea, type Point } from '../../viz/geometry';
 import type { Mark } from '../../viz/marks';
 import { type Board, toOption } from './roleView';
 
-/** A pointer that moves less than this, in unscaled pixels, is a click. */
+/** A pointer movement shorter than this, in unscaled pixels, is treated as a click. */
 const MIN_DRAG_DISTANCE = 4;
 
 interface Drag {
@@ -17,7 +20,9 @@ interface Drag {
 interface DraggedMark {
   readonly marks: readonly Mark[];
   readonly isDragging: boolean;
-  /** The entity of the move that a drop would make. */
+  /**
+   * The entity ID of the option's mark under the pointer during a drag, or null if there is none.
+   */
   readonly targetEntity: string | null;
   readonly handlers: Readonly<
     Record<
@@ -27,7 +32,10 @@ interface DraggedMark {
   >;
 }
 
-/** Lets a mouse or a finger drag the board's draggable mark onto a mark that makes a move. */
+/**
+ * Lets the user drag the mark `draggedKey`, by mouse or touch. Dropping it on a mark that
+ * represents one of the student's options calls `onMove` with that option.
+ */
 export function useDraggedMark(
   { marks, draggedKey }: Board,
   scale: number,
@@ -42,7 +50,7 @@ export function useDraggedMark(
     const dy = isDragging ? drag.to.y - drag.from.y : 0;
     const className = `${draggable.className} level-loose`;
     const moved = { ...draggable, className, x: draggable.x + dx, y: draggable.y + dy };
-    // It comes last, so that it passes over the other marks.
+    // The draggable mark is drawn last, so that it stays on top of the other marks.
     return [...marks.filter((mark) => mark !== draggable), moved];
   }, [marks, draggable, drag, isDragging]);
   const dropMark = isDragging
@@ -68,7 +76,8 @@ export function useDraggedMark(
       },
       onPointerMove(event) {
         if (drag === null) return;
-        // Capturing any earlier would take a plain click away from the mark.
+        // Capture the pointer only once a drag has begun, or a plain click would not reach the
+        // mark.
         if (isDragging) event.currentTarget.setPointerCapture(event.pointerId);
         setDrag({ ...drag, to: toCanvasPoint(event) });
       },

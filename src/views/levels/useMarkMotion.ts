@@ -1,4 +1,7 @@
-/** Animates the shapes (marks) of a level's drawing when its layout changes. */
+/**
+ * Animates the shapes (marks) in the drawing of a level when its layout changes. A level is a game
+ * in which the student makes a component's decisions.
+ */
 
 import { useLayoutEffect, useRef, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
@@ -6,12 +9,15 @@ import { interpolateMarks } from '../../viz/interpolateMarks';
 import type { Mark } from '../../viz/marks';
 
 const TRANSITION_MS = 320;
-/** The part of a transition in which a mark travels, unless it names its own. */
+/** The `timeSpan` (start and end, as fractions of the transition) for marks that do not set one. */
 const TRAVEL_SPAN = [0, 0.6] as const;
-/** A transition starts at this progress, so that its first frame already shows a response. */
+/** A transition starts at this progress, so that its first frame already shows a change. */
 const FIRST_PROGRESS = 0.1;
 
-/** Animates from the marks on screen to `target`. They jump if the canvas has changed. */
+/**
+ * Returns the marks to draw now, while animating from the previously drawn marks to `target`. The
+ * animation is skipped if `isImmediate` is set, `canvas` has changed or motion is reduced.
+ */
 export function useMarkMotion(
   target: readonly Mark[],
   canvas: object,
@@ -42,7 +48,10 @@ export function useMarkMotion(
   return shown;
 }
 
-/** With a time span, a mark takes its new look and click target immediately, and then travels. */
+/**
+ * Gives a mark the default `timeSpan`. That span starts at 0, so the mark's style and click target
+ * switch at the start of the transition instead of at its end.
+ */
 function withTimeSpan(mark: Mark): Mark {
   return mark.timeSpan === undefined ? { ...mark, timeSpan: TRAVEL_SPAN } : mark;
 }

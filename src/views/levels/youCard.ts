@@ -1,4 +1,7 @@
-/** The card that holds what the student's component knows. Every role's board has one. */
+/**
+ * Draws the card, titled "You: …", of the component that the student plays in a level (a game).
+ * Each level draws the information that its component has for a decision inside this card.
+ */
 
 import type { Lang } from '../../i18n/text';
 import type { Area } from '../../viz/geometry';
@@ -12,13 +15,13 @@ export const YOU_CARD_HEADER = 30;
 
 const CLOCK_WAITS = { en: 'The clock waits for you', ko: '고를 때까지 시간이 멈춰요' };
 const CLOCK_RIGHT_MARGIN = 14;
-/** `margins` is the space left and right of the title together. */
+/** The card's title. `margins` is the sum of the space to its left and to its right. */
 const TITLE = { fontSize: 15, margins: 24 };
 
 interface YouCard {
-  /** Such as `You: kube-scheduler`. */
+  /** The card's title, such as `You: kube-scheduler`. */
   readonly title: string;
-  /** What a click on the card says. */
+  /** The explanation that is shown when the card is clicked. */
   readonly label: string;
   readonly tone: Tone;
   readonly lang: Lang;

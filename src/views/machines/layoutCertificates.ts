@@ -1,4 +1,4 @@
-/** The certificates on the first control plane node's disk, and how long each is still valid. */
+/** Draws the certificates on the first control plane node's disk, with their remaining validity. */
 
 import { SECOND } from '../../sim/kernel/time';
 import { getColumn } from '../../viz/arrange';
@@ -19,7 +19,11 @@ const SECONDS_PER_DAY = 86_400;
 const PADDING = 8;
 const GAP_ABOVE_FRAME = 8;
 
-/** The certificates take the lower part of `bounds`, if the `rest` is enough for the workers. */
+/**
+ * Draws the certificates in the lower part of `bounds`, the area of the worker nodes, and returns
+ * the space left for the workers as `rest`. Draws nothing if the `certificates` layer is off, or if
+ * too little space would be left.
+ */
 export function layoutCertificates(
   { layers, lang, machines: [machine] }: MachinesContext,
   bounds: Area | null,
@@ -37,7 +41,7 @@ export function layoutCertificates(
     const fileName = path.slice(path.lastIndexOf('/') + 1);
     const rowY = frame.y + TITLE_HEIGHT + (SHEET_HEIGHT + SHEET_GAP) * Math.floor(i / COLUMN_COUNT);
     const row = area(frame.x + PADDING, rowY, frame.width - 2 * PADDING, SHEET_HEIGHT);
-    // A sheet shows `kind` as its heading, and `name` below it.
+    // `createStoredObjectMark` draws `kind` as the heading, and `name` below it.
     return createStoredObjectMark(
       {
         id: `file/${machine.node.name}${path}`,

@@ -8,21 +8,22 @@ import { COMPONENT_TONES, type MachinesModel } from './machinesModel';
 import { machinesTexts } from './machinesTexts';
 
 /**
- * A machine's mirror pods are created within seconds of each other, so a later one is a new one.
+ * The mirror pods of a node are first created within seconds of each other. A mirror pod that is
+ * younger than the oldest by more than this is therefore tagged as new (re-created).
  */
 const NEW_AFTER_MILLIS = 10_000;
 const TAG_RIGHT_MARGIN = 14;
 
 /**
- * `createdAt` is null if the API has no such pod. `oldest` is the earliest creation time among the
- * mirror pods of the same machine.
+ * Classifies a mirror pod. `createdAt` is null if the pod is missing from the API or terminating.
+ * `oldest` is the earliest creation time among the mirror pods of the same node.
  */
 function getMirrorState(createdAt: number | null, oldest: number): 'deleted' | 'new' | 'stored' {
   if (createdAt === null) return 'deleted';
   return createdAt - oldest > NEW_AFTER_MILLIS ? 'new' : 'stored';
 }
 
-/** `marks` holds the static pods, on whose right ends the tags are placed. */
+/** Returns a tag for the right end of each static pod's shape, which is looked up in `marks`. */
 export function layoutMirrorPods(
   { machines }: MachinesModel,
   objects: FigureProps['instant']['objects'],

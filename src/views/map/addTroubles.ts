@@ -1,12 +1,13 @@
 /**
- * Brings the diagnosis of the cluster into the map's model, so that the map shows what is failing.
+ * Adds the cluster's diagnosed problems to the model of the map (the cluster's overview diagram),
+ * so that the map shows what is failing.
  */
 
 import type { PanelProps } from '../../hooks/viewProps';
 import { type Diagnosis, findSymptom, findTrouble } from '../../store/diagnosis';
 import type { MapModel, MapProcess } from './mapModel';
 
-/** Marks the map's components, workloads and namespaces that a diagnosed problem affects. */
+/** Returns `model` with the components, workloads and namespaces that have a problem flagged. */
 export function addTroubles(
   model: MapModel,
   problems: Diagnosis['problems'],
@@ -25,7 +26,8 @@ export function addTroubles(
   const failingWorkload = model.workloads?.find(isFailing);
   return {
     ...model,
-    // The card shows a failing workload first. Its count of ready pods would hide a stuck rollout.
+    // The controller manager's card shows one workload. Prefer a failing workload, and attach its
+    // symptom, because the count of ready pods alone would not reveal a stuck rollout.
     'controller-manager': failingWorkload
       ? {
           ...manager,

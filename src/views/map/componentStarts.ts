@@ -1,18 +1,25 @@
-/** Which components have been started, and by what, on machines where a cluster is being built. */
+/**
+ * Determines which components have been started, and how, in scenarios where the user builds a
+ * cluster on empty machines. An entity is the ID of one instance of a component.
+ */
 
 import type { MachineComponentView, MachineView } from '../../sim/node/types';
 import type { MapProcess } from './mapModel';
 
 export interface ComponentStarts {
-  /** The machines began without a cluster. */
+  /** Whether any machine began the scenario without a cluster. */
   readonly wasEmpty: boolean;
-  /** The entities that have never run there. */
+  /** The entities that have never run. Empty unless `wasEmpty` is true. */
   readonly neverStarted: ReadonlySet<string>;
   /**
-   * Those of `neverStarted` whose component runs on another machine, so the map leaves them out.
+   * The entities in `neverStarted` whose component has been started on another machine. The map
+   * does not draw them.
    */
   readonly unneeded: ReadonlySet<string>;
-  /** Adds to a component whether it has ever run, and what started it if that was no pod. */
+  /**
+   * Returns `process` with `isOutline` set if its active instance has never run, or with `origin`
+   * set if that instance is running and was started by a shell or by systemd instead of as a pod.
+   */
   readonly withStart: <Process extends MapProcess>(process: Process) => Process;
 }
 
@@ -21,7 +28,7 @@ export function findComponentStarts(machines: readonly MachineView[]): Component
   const instances = machines.flatMap(({ components }) => components);
   const neverRun = wasEmpty ? instances.filter(({ state }) => state === 'never') : [];
   const neverStarted = new Set(neverRun.map(({ entity }) => entity));
-  // Each machine needs a kubelet of its own.
+  // Kubelets are excluded, because a kubelet on another machine cannot replace this machine's.
   const hasRunElsewhere = ({ component }: MachineComponentView) =>
     component !== 'kubelet' &&
     instances.some((other) => other.component === component && other.state !== 'never');

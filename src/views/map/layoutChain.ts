@@ -1,7 +1,9 @@
 /**
- * Draws the answer to "Why?" over the map or the Machines view. The answer is a chain of causes,
- * and each of its links gets a numbered disc. A link that changed a file or an object also gets a
- * small diff (a sheet), with a line (a leader) to what the change configures.
+ * Draws the answer to the user's "Why?" about a problem over the cluster map or the Machines view.
+ * The answer is a chain of causes. Each cause (a `Link`) has a `subject`, the component or object
+ * that it is about, and is drawn as a numbered disc. A cause that changed a file or an object also
+ * gets a small diff (a sheet), with a line (a leader) to what the change configures. A mark is a
+ * drawn shape, and a wire is a mark that connects two components.
  */
 
 import type { Link } from '../../explain/why/types';
@@ -26,12 +28,15 @@ import type { MapComponent } from './mapModel';
 const FADED_OPACITY = 0.35;
 const DISC_PITCH = 2 * STEP_RADIUS + 4;
 const MAX_LEADER_LENGTH = 90;
-/** A leader line keeps this distance from the ends of its target. */
+/** A leader line must be at least this far from the left and right edges of its target. */
 const LEADER_MARGIN = 12;
 const OUTLINE_WIDTH = 2.6;
-/** A mark that is lower than this has its discs beside it. */
+/** For a mark shorter than this, the discs are placed beside it instead of on its top edge. */
 const MIN_LARGE_HEIGHT = 36;
-/** Where a disc may go if its place is taken: along the row of discs first, then across it. */
+/**
+ * The offsets, in units of `DISC_PITCH`, that are tried in order until a disc overlaps no other
+ * disc: first along the row of discs, then in the next rows.
+ */
 const DISC_OFFSETS = [0, 1, 2].flatMap((across) =>
   [0, 1, 2, 3].map((along) => ({ along, across })),
 );
@@ -46,10 +51,10 @@ const COMPONENTS_BY_KIND: Readonly<Record<string, MapComponent>> = {
   etcd: 'etcd',
 };
 const DEFAULT_CORNER_RADIUS = 4;
-/** From a large mark's right edge to the center of its last disc. */
+/** The distance from a large mark's right edge to the center of its last disc. */
 const DISC_INSET = 20;
 
-/** Returns the card that stands for an entity, such as `scheduler/kube-scheduler-cp-1`. */
+/** Returns the map's component for an entity ID, such as `scheduler/kube-scheduler-cp-1`. */
 function findComponent(entity: string): MapComponent | undefined {
   return COMPONENTS_BY_KIND[entity.split('/')[0] ?? ''];
 }
@@ -58,8 +63,8 @@ const isWire = ({ className }: Mark) => className.includes('kit-link');
 const isControlPlaneFrame = ({ key }: Mark) => key === 'control plane';
 
 /**
- * Returns `marks` with the chain drawn in. What it is about gets an outline, each cause a numbered
- * disc, and each change a sheet with its lines. Everything else fades.
+ * Returns `marks` with the chain of causes added. The subjects of the causes are outlined, each
+ * cause gets a numbered disc, and each change gets a diff. Unrelated marks are faded.
  */
 export function layoutChain(
   marks: readonly Mark[],
@@ -68,7 +73,8 @@ export function layoutChain(
   lang: Lang,
 ): Mark[] {
   const anchors = findAnchors(marks, links);
-  // The last link of a branch names an origin, such as a command. The others are findings.
+  // Each branch of the chain ends in a link with an `origin`, such as the command that started the
+  // problem. `findings` are all other links, which describe the state of the cluster.
   const findings = links.filter(({ origin }) => origin === undefined);
   const subjectMarks = findings.flatMap(({ subject }) => findMark(marks, listKeys(subject)) ?? []);
   const outlined = new Set([
@@ -101,7 +107,7 @@ export function layoutChain(
   return [...background, ...leaders, ...sheets, ...layoutDiscs(links, discPlaces, size, lang)];
 }
 
-/** The mark for the first of `keys` that is drawn, as a mark's key or as its entity. */
+/** Tries `keys` in order, and returns the first mark whose key or entity ID matches. */
 function findMark(marks: readonly Mark[], keys: readonly string[]): Mark | undefined {
   for (const key of keys) {
     const found =
@@ -112,8 +118,9 @@ function findMark(marks: readonly Mark[], keys: readonly string[]): Mark | undef
 }
 
 /**
- * The mark at which each link has its disc. An origin, or what is not drawn, such as a ConfigMap,
- * shares the mark of the link that it explains.
+ * Returns, for each link, the mark at which its disc is placed. A link uses the mark of its parent
+ * (the link that it explains) if it is an origin, or if its subject has no mark of its own, as with
+ * a ConfigMap.
  */
 function findAnchors(marks: readonly Mark[], links: readonly Link[]): (Mark | undefined)[] {
   const anchors: (Mark | undefined)[] = [];
@@ -128,7 +135,8 @@ function findAnchors(marks: readonly Mark[], links: readonly Link[]): (Mark | un
 }
 
 /**
- * A sheet for each link with changed lines, by the link's index, near what those lines configure.
+ * Lays out a diff for each link that has a `change`, near the mark that the change configures.
+ * Returns the diffs by the link's index, and their leader lines.
  */
 function layoutChanges(
   marks: readonly Mark[],
@@ -154,14 +162,16 @@ function isSameOrInside(mark: Mark, outer: Mark): boolean {
   return mark === outer || (!isWire(outer) && !isWire(mark) && containsArea(outer, mark));
 }
 
-/** Removes what lies under a sheet, and the wire of each card that does. */
+/** Removes the marks that a diff covers completely, and the wires of the covered cards. */
 function removeCovered(marks: readonly Mark[], sheets: readonly Mark[]): Mark[] {
   const covered = marks.filter((mark) => sheets.some((sheet) => containsArea(sheet, mark)));
   const wireKeys = covered.map(({ key }) => key.replace(/^card /, 'wire '));
   return marks.filter((mark) => !covered.includes(mark) && !wireKeys.includes(mark.key));
 }
 
-/** A line from a sheet to what it configures, if that is right above or below it. */
+/**
+ * Draws a line from a diff to `target`, but only if `target` is close and directly above or below.
+ */
 function layoutLeader(sheet: Mark, target: Area): Mark[] {
   const { x } = getCenter(sheet);
   const [upper, lower] = sheet.y < target.y ? [sheet, target] : [target, sheet];
@@ -173,20 +183,20 @@ function layoutLeader(sheet: Mark, target: Area): Mark[] {
   return [emphasize(createLinkMark({ id: `${sheet.key} leader`, route }))];
 }
 
-/** The keys of the marks that can stand for a subject, best first. */
+/** Returns the keys of the marks that can represent `subject`, in order of preference. */
 function listKeys(subject: string): string[] {
   const [kind = '', name] = subject.split('/');
   const component = findComponent(subject);
   if (component === 'etcd') return [subject, 'card etcd', 'control plane'];
   if (component) return [`card ${component}`, subject, 'control plane'];
-  // The map does not draw a control plane node by itself.
+  // The map has no separate mark for a control plane node, so fall back to the control plane frame.
   if (NODE_KINDS.includes(kind)) return [`kubelet/${name}`, 'control plane'];
   if (name !== undefined && WORKLOAD_KINDS.includes(kind))
     return [`listed ${subject}`, 'card controller-manager'];
   return [subject];
 }
 
-/** The key of the wire between a link's subject and its peer, if the map draws one. */
+/** Returns the key of the wire between a link's subject and its peer, or [] if the map has none. */
 function listWireKeys({ subject, peer }: Link): string[] {
   if (subject.startsWith('kubectl/')) return ['wire kubectl'];
   if (peer === undefined) return [];
@@ -195,6 +205,7 @@ function listWireKeys({ subject, peer }: Link): string[] {
   return component && component !== 'etcd' ? [`wire ${component}`] : [];
 }
 
+/** Returns `mark` with a thick red outline, or, for a wire, with a thick red stroke. */
 function emphasize(mark: Mark): Mark {
   const { parts = [] } = mark;
   if (isWire(mark)) {
@@ -207,8 +218,9 @@ function emphasize(mark: Mark): Mark {
 }
 
 /**
- * A disc goes on a wire's middle, beside a small mark, or on a large mark's upper edge. There it
- * leaves room on its right for the `laterCount` discs that follow on the same mark.
+ * Returns the preferred center of a disc: the middle of a wire, beside a small mark, or on the top
+ * edge of a large mark. On a large mark, the disc is shifted left to leave room for the
+ * `laterCount` later discs of the same mark.
  */
 function getPreferredCenter(place: Mark, laterCount: number): Point {
   const center = getCenter(place);
@@ -218,7 +230,10 @@ function getPreferredCenter(place: Mark, laterCount: number): Point {
   return { x: right - DISC_INSET - laterCount * DISC_PITCH, y: place.y - 1 };
 }
 
-/** A numbered disc for each link, at the first spot near its place that no other disc has. */
+/**
+ * Draws a numbered disc for each link, at the first free position near the link's mark in `places`.
+ * The disc is omitted if the link has no mark, or if every position is taken.
+ */
 function layoutDiscs(
   links: readonly Link[],
   places: readonly (Mark | undefined)[],

@@ -1,4 +1,7 @@
-/** Draws on the map a small diff of the lines that the action behind a problem has changed. */
+/**
+ * Draws a small diff (a sheet) on the cluster map. It shows the lines of a file or an object that
+ * were changed by the action that caused a problem.
+ */
 
 import { least } from 'd3-array';
 import type { Change } from '../../explain/why/types';
@@ -11,18 +14,21 @@ import { measureText, truncateEnd, truncateText } from '../../viz/text';
 
 const BOX = { width: 250, padding: 10, titleHeight: 30, rowHeight: 21 };
 const FONT_SIZE = 12;
-/** A sheet asks for room for at most this many rows. */
+/** When searching for a free spot, a sheet is sized for at most this many rows. */
 const MAX_ROWS = 4;
-/** A shortened line keeps this many characters before the first that differs. */
+/** A line whose start is cut off keeps this many characters before the first changed character. */
 const CONTEXT_CHARS = 4;
 /** Free spots are searched on a grid with this many steps in each direction. */
 const GRID_STEPS = 12;
 /** The start of a line up to its value: `--flag=` or `field: `. */
 const LINE_KEY = /^[^=:]+(=|: )/;
-/** A sheet would rather be this much further away than cover one more text. */
+/** When spots are compared, each text that a sheet would cover costs as much as this distance. */
 const COVERED_TEXT_COST = 120;
 
-/** Of `spec.containers[web].image: nginx`, the sheet has room for the last field and its value. */
+/**
+ * Matches the parent fields of a path, which are removed to save space. For example,
+ * `spec.containers[web].image: nginx` is shown as `image: nginx`.
+ */
 const PARENT_FIELDS = /^(?:\w+(?:\[[^\]]*\])?\.)+(?=\w+: )/;
 const TITLE_GAP = 4;
 const MIN_TITLE_HEIGHT = 20;
@@ -31,7 +37,7 @@ const BOTTOM_PADDING = 2;
 const ROW_RISE = 3;
 /** The tinted band behind an added line. */
 const BAND = { inset: 5, height: 20 };
-/** From the edges of the map. The top leaves room for the numbered disc on the sheet. */
+/** The margins from the edges of the map. `top` leaves room for the sheet's numbered disc. */
 const MARGIN = { side: 2, top: 12, topAndBottom: 14 };
 
 interface ChangeRow {
@@ -40,8 +46,8 @@ interface ChangeRow {
 }
 
 /**
- * Returns the diff as a sheet close to `near` that covers none of the `taken` marks, or null if
- * there is no room. `marks` is the whole map, and `index` tells several sheets apart.
+ * Returns the diff as a sheet close to `near` that covers none of the `taken` marks (shapes), or
+ * null if there is no room. `marks` is the whole map, and `index` makes the sheet's ID unique.
  */
 export function layoutChange(
   change: Change,
@@ -56,7 +62,7 @@ export function layoutChange(
   const bounds = findSheetArea(Math.min(allRows.length, MAX_ROWS), near, marks, taken, size);
   if (bounds === undefined) return null;
   const { padding, rowHeight } = BOX;
-  // In a low sheet, the title shrinks so that two rows fit.
+  // If the sheet is short, shrink the title so that two rows still fit.
   const titleHeight = Math.min(
     BOX.titleHeight + TITLE_GAP,
     bounds.height - Math.min(allRows.length, 2) * rowHeight,
@@ -88,14 +94,17 @@ export function layoutChange(
   });
 }
 
-/** Of a long change, keeps the last removed rows and the first added ones. */
+/** Returns `count` consecutive rows, centered on the boundary between removed and added rows. */
 function pickMiddleRows(rows: readonly ChangeRow[], count: number): ChangeRow[] {
   const firstAdded = rows.findIndex(({ sign }) => sign === '+');
   const start = clamp(firstAdded - Math.floor(count / 2), 0, rows.length - count);
   return rows.slice(start, start + count);
 }
 
-/** A flag whose value has changed is named once, above its two values. */
+/**
+ * Returns the rows of the diff. If only the value of one flag or field has changed, its name gets a
+ * row without a sign, followed by rows for the old and the new value.
+ */
 function listChangeRows(change: Change): ChangeRow[] {
   const stripYamlPrefixes = (lines: readonly string[]) =>
     lines.map((line) => line.trim().replace(/^- /, '').replace(PARENT_FIELDS, ''));
@@ -111,7 +120,10 @@ function listChangeRows(change: Change): ChangeRow[] {
   ];
 }
 
-/** A line that is too long loses its start, as far as that is the same before and after. */
+/**
+ * Returns a row's text, shortened to fit `width`. The prefix that the old and new lines have in
+ * common is cut first, so that the changed part stays visible. Then the end is cut if necessary.
+ */
 function fitRow(
   { sign, text }: ChangeRow,
   changedRows: readonly ChangeRow[],
@@ -129,7 +141,8 @@ function fitRow(
 }
 
 /**
- * The place of a component's card that has no part in the problem, or else the nearest free spot.
+ * Finds the bounds for a sheet. The sheet preferably replaces the card of a component that is not
+ * involved in the problem. Otherwise it takes a free spot that is close and covers few texts.
  */
 function findSheetArea(
   rowCount: number,
@@ -152,7 +165,7 @@ function findSheetArea(
     least(boxes.filter(isFree), getCost);
 
   const cards = marks.filter(isReplaceableCard);
-  // Most clusters have no cloud-controller-manager, so its card is the first to give way.
+  // Most clusters have no cloud-controller-manager, so its card is the first to be replaced.
   const cloudCards = cards.filter(({ key }) => key === 'card cloud-controller-manager');
   return (
     findCheapest(cloudCards, getDistance) ??
@@ -161,7 +174,7 @@ function findSheetArea(
   );
 }
 
-/** All wires lead to the API server's card, so that one must stay. */
+/** Whether a sheet may replace this card. The API server's card stays, as all wires lead to it. */
 function isReplaceableCard({ key, height }: Mark): boolean {
   const hasRoomForTwoRows = height >= MIN_TITLE_HEIGHT + 2 * BOX.rowHeight;
   return key.startsWith('card ') && key !== 'card apiserver' && hasRoomForTwoRows;

@@ -9,10 +9,10 @@ import type { MapContext } from './mapContext';
 import type { MapGeometry } from './mapGeometry';
 
 const ROW_HEIGHT = 25;
-/** The numbered discs that trace a command need this much room above kubectl. */
+/** The space kept free above kubectl's card, for the numbered discs that show a command's steps. */
 const BOTTOM_GAP = 24;
 const FONT_SIZE = 12;
-/** From the top of a row: the center of a heading, and the top of a tag. */
+/** Offsets from the top of a row: `HEADING_Y` to a heading's center, and `TAG_Y` to a tag's top. */
 const HEADING_Y = 16;
 const TAG_Y = 3;
 /** The list may be this much wider than kubectl's card. */
@@ -23,7 +23,7 @@ export function layoutObjects(
   { model, texts, layers }: MapContext,
   { kubectl, isTall }: MapGeometry,
 ): Mark[] {
-  // A lesson's map, which has layers, and a phone's tall map do without the list.
+  // The list is omitted in lessons (only they set `layers`) and in the tall layout for phones.
   if (layers !== undefined || isTall) return [];
   const { workloads = [], namespaces = [], failing = [] } = model;
   const groups = [
@@ -45,7 +45,7 @@ export function layoutObjects(
   let row = 0;
   const rowCount = Math.floor((kubectl.y - BOTTOM_GAP) / ROW_HEIGHT);
   for (const [i, { title, items }] of groups.entries()) {
-    // A later group keeps a row for its title, and up to two for its items.
+    // Reserve rows for the next group: one for its title, and up to two for its items.
     const nextGroup = groups[i + 1];
     const reservedRows = nextGroup ? 1 + Math.min(MAX_RESERVED_ITEMS, nextGroup.items.length) : 0;
     const rowsBelowTitle = rowCount - row - 1;

@@ -1,6 +1,6 @@
 /**
- * Draws a component that has never run as an empty card on the map, with the work that waits for
- * it.
+ * Draws a component that has never been started as an outlined card on the cluster map. The card
+ * shows the work that is waiting for the component, such as unscheduled pods.
  */
 
 import { MAP_PART_NAMES } from '../../scenario/panel';
@@ -14,12 +14,12 @@ import type { MapComponent } from './mapModel';
 
 const HEADER_HEIGHT = 48;
 const TITLE_HEIGHT = 28;
-/** A card that is lower than this has no line for its state below its name. */
+/** A card shows the component's state below its name only if it is at least this tall. */
 const MIN_SUBTITLED_HEIGHT = 84;
 const BOTTOM_PADDING = 6;
 const GAP_BELOW_NOTE = 8;
 const MIN_PODS_HEIGHT = 8;
-/** On a full-size card, the sentence about waiting work is this much larger than other text. */
+/** The font scale of the sentence about waiting work, on a card that is not compact. */
 const WAITING_TEXT_SCALE = 1.1;
 
 export function layoutOutline(
@@ -65,7 +65,7 @@ export function layoutOutline(
   return [card, note, ...layoutPods(pods, podsArea)];
 }
 
-/** '' if nothing waits. */
+/** Returns a sentence about the work that is waiting for `component`, or '' if there is none. */
 function describeWaitingWork({ model, texts }: MapContext, component: MapComponent): string {
   const { workload } = model['controller-manager'];
   const { pending } = model.scheduler;

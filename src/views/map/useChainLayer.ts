@@ -1,4 +1,7 @@
-/** Loads the drawing of a chain of causes when the user first asks why. */
+/**
+ * Lazily loads the code that draws the chain of causes of a problem over the cluster map, when the
+ * user first opens the "Why?" explanation.
+ */
 
 import { useEffect, useMemo, useState } from 'react';
 import { lazyImport } from '../../hooks/lazyModule';
@@ -17,7 +20,7 @@ export function useChainLayer(side: BranchSide) {
   const lang = useOrreryState(({ view }) => view.lang);
   const [layoutModule, setLayoutModule] = useState<typeof import('./layoutChain') | null>(null);
   useEffect(() => {
-    // Without the drawing, the list still tells the whole chain.
+    // A failed load is ignored, because the whole chain is also shown as a list of sentences.
     if (isAsked) loadLayout().then(setLayoutModule, () => undefined);
   }, [isAsked]);
   return useMemo(

@@ -9,17 +9,18 @@ import { chartTexts } from './chartTexts';
 import { layoutCharts } from './layoutCharts';
 
 const MAX_PROJECTOR_SCALE = 1.5;
-/** Elsewhere, the text grows in a figure that is wider than `fromWidth`. */
+/** Except on a projector, a figure wider than `fromWidth` is scaled up, by at most `max`. */
 const WIDE_SCALE = { fromWidth: 900, max: 1.2 };
-/** The time axis and the commands below the charts. */
+/** The height of the time axis and the command labels below the charts. */
 const FOOTER_HEIGHT = 60;
 const MARGIN = 12;
-/** A projector's larger text needs this much height for each chart, in unscaled pixels. */
+/** The figure is scaled up only as far as each chart keeps this height, in unscaled pixels. */
 const MIN_CHART_HEIGHT = 84;
 
 export default function ChartsFigure(props: FigureProps) {
   const { instant, transition, size, bounds, show, lang, selection } = props;
-  // During an animation, the samples are read from its end, which has all that the cursor passes.
+  // During an animated transition, read the samples from its end state, which covers every time
+  // that the cursor passes on the way.
   const view = (transition?.objects ?? instant.objects).get('charts');
   if (view?.kind !== 'charts') return null;
   const charts = [...show]

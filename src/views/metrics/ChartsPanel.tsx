@@ -1,4 +1,4 @@
-/** The workspace's panel of metric charts. Dragging over them moves through the run's time. */
+/** The panel of metric charts. Dragging across the charts seeks to that time in the simulation. */
 
 import './charts.css';
 import { type PointerEvent, useRef } from 'react';
@@ -17,7 +17,7 @@ import { getAxisScale, getPlotRange } from './plotRange';
 import { useTimeAxis } from './timeAxis';
 import { canAskWhy, useChartsView, useDashedView } from './useChartsView';
 
-/** The entity of a chart's title, or with `at` that of a restart on the chart. */
+/** Returns the ID that a click reports for a chart's title or, with `at`, for a restart marker. */
 function formatChartEntity({ name }: ChartSeries, at?: number): string {
   return at === undefined ? `chart/${name}` : `chart/${name}/${at}`;
 }
@@ -33,11 +33,12 @@ export default function ChartsPanel({ instant, size }: PanelProps) {
   const scale = useOrreryState(({ view }) => getAxisScale(size.width, view.theme));
   const scenarioCharts = useOrreryState(({ run }) => run?.input.scenario.charts);
   const isUnsolvedLab = !useOrreryState(canAskWhy) && labRules !== undefined;
-  // A lab lists the CoreDNS chart only if CoreDNS is the cause, so it would give the answer away.
+  // Hide the CoreDNS chart until the lab (a troubleshooting exercise) is solved. A lab lists that
+  // chart only if CoreDNS is the cause, so showing it would give the answer away.
   const names = isUnsolvedLab ? scenarioCharts?.filter((name) => name !== 'dns') : scenarioCharts;
   const { from, to, stop } = useTimeAxis();
   const view = useChartsView(stop, names, instant.at);
-  const other = useDashedView(stop, view?.charts.map(({ name }) => name) ?? []);
+  const comparedRun = useDashedView(stop, view?.charts.map(({ name }) => name) ?? []);
   const isDragging = useRef(false);
   if (view === null)
     return (
@@ -49,7 +50,7 @@ export default function ChartsPanel({ instant, size }: PanelProps) {
   const marks = layoutCharts({
     ...canvas,
     view,
-    other,
+    other: comparedRun,
     from,
     to,
     lang,
@@ -62,8 +63,9 @@ export default function ChartsPanel({ instant, size }: PanelProps) {
   const clampTime = (at: number) => Math.round(Math.min(stop, Math.max(labRules?.start ?? 0, at)));
 
   /**
-   * A click on a command goes to its time. A click on a chart opens the "Why?" explanation. Where
-   * that is withheld, as in an unsolved lab, it goes to the restart or selects the chart's subject.
+   * Handles a click. A command's label seeks to the command's time. A chart's title or restart
+   * marker opens the "Why?" explanation for the chart's subject. If explanations are unavailable,
+   * as in an unsolved lab, a restart marker seeks to its time and a title selects the subject.
    */
   function onSelect(entity: string | null): void {
     const command = view?.commands.find(({ event }) => entity === `event/${event}`);

@@ -12,7 +12,7 @@ interface ChartStyle {
   readonly source: string;
   readonly unit: Unit;
   readonly tone: Tone;
-  /** The axis reaches at least this far, so that noise does not look like an outage. */
+  /** The minimum for the top of the y axis, so that noise does not look like an outage. */
   readonly minTop: number;
   /** Whether a current value is shown in red. */
   readonly isBad?: (value: number) => boolean;
@@ -43,7 +43,7 @@ export const CHART_STYLES: Readonly<Record<ChartName, ChartStyle>> = {
     unit: 'seconds',
     tone: 'apiserver',
     minTop: 1,
-    // The SLO of Kubernetes for a call on a single object.
+    // One second is the Kubernetes latency SLO for an API call on a single object.
     isBad: (seconds) => seconds > 1,
   },
   rejected: {
@@ -74,7 +74,7 @@ export const CHART_STYLES: Readonly<Record<ChartName, ChartStyle>> = {
     unit: 'seconds',
     tone: 'etcd',
     minTop: 0.1,
-    // The threshold of etcd's own alert.
+    // Half a second is the threshold of etcd's own alert on fsync duration.
     isBad: (seconds) => seconds > 0.5,
   },
   leader: {
@@ -130,7 +130,7 @@ export const CHART_STYLES: Readonly<Record<ChartName, ChartStyle>> = {
     minTop: 32 * MIB,
   },
 };
-/** From here on, a number is written without decimals. */
+/** Numbers of at least this size are written without decimals. */
 const MIN_WHOLE_NUMBER = 10;
 
 export function formatCount(count: number): string {
@@ -143,7 +143,7 @@ function formatBytes(bytes: number): string {
   return `${formatCount(mebibytes < MIN_WHOLE_NUMBER ? mebibytes : Math.floor(mebibytes))} MiB`;
 }
 
-/** For a tick of an axis (`isTick`), a rate is written without "a second". */
+/** Formats a value with its unit. For an axis tick (`isTick`), a rate omits "a second". */
 export function formatValue(value: number, unit: Unit, lang: Lang, isTick = false): string {
   switch (unit) {
     case 'percent':

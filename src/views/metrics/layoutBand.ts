@@ -1,6 +1,6 @@
 /**
- * The Users band, a strip along the timeline that shows the requests of an application's users.
- * Each stretch of time has a bar, which is red by the share of its requests that failed.
+ * Lays out the Users band, a strip along the timeline that shows the requests of an application's
+ * users. Each time interval has a bar, whose red part is the fraction of requests that failed.
  */
 
 import { sum } from 'd3-array';
@@ -15,29 +15,31 @@ import type { Mark, MarkPart } from '../../viz/marks';
 import { chartTexts, formatCount } from './chartTexts';
 
 const MIN_BAR_PITCH = 7;
-/** A single failure among thousands must still be seen. */
+/** The minimum height of a bar's red part, so that one failure among thousands is visible. */
 const MIN_FAILED_HEIGHT = 4;
 export const FUTURE_OPACITY = 0.3;
 const BAR_GAP = 2;
 
 export interface BandBar {
-  /** In microseconds, as are all times here. */
+  /** The start of the bar's interval. All times in this file are in microseconds. */
   readonly from: number;
   readonly to: number;
   readonly served: number;
   readonly failed: number;
-  /** One of the failed requests, to which a click on the bar leads. */
+  /** The failed request that a click on the bar selects, or null if there is none. */
   readonly failure: FailedRequest | null;
 }
 
 interface BandInput {
   readonly bars: readonly BandBar[];
-  /** Those of a compared run, whose failures are dashed. */
+  /** The bars of a run that is shown for comparison. Its failure rate is drawn as a dashed line. */
   readonly otherBars: readonly BandBar[];
   readonly from: number;
   readonly to: number;
   readonly cursor: number;
-  /** Bars after the cursor are pale instead of absent. */
+  /**
+   * If true, bars after `cursor` (the current time) are drawn faded. If false, they are omitted.
+   */
   readonly showsFuture: boolean;
   readonly width: number;
   readonly height: number;
@@ -51,7 +53,8 @@ export function listBars({ times, users }: ChartsView, duration: number, width: 
   const minBarDuration = (MIN_BAR_PITCH * duration) / Math.max(1, width);
   const samplesPerBar = Math.max(1, Math.ceil(minBarDuration / sampleInterval));
   const bars: BandBar[] = [];
-  // A sample counts the requests since the one before, so the first only starts a bar.
+  // Each sample counts the requests since the previous sample, so sample 0 only provides the start
+  // time of the first bar.
   for (let start = 1; start < times.length; start += samplesPerBar) {
     const end = Math.min(start + samplesPerBar, times.length);
     bars.push({
@@ -71,7 +74,8 @@ export function layoutBand(input: BandInput): Mark[] {
   const toX = scaleLinear([from, to], [0, width]).clamp(true);
   const getFailedHeight = ({ served, failed }: BandBar) =>
     failed === 0 ? 0 : Math.max(MIN_FAILED_HEIGHT, (height * failed) / (served + failed));
-  // A bar holds requests up to its end, so a lesson shows it only then.
+  // Without `showsFuture`, a bar appears only once the cursor has passed its end. Showing it
+  // earlier would reveal requests that have not happened yet.
   const isPast = (bar: BandBar) => (input.showsFuture ? bar.from < cursor : bar.to <= cursor);
   const isShown = (bar: BandBar) =>
     bar.to > from && bar.from < to && (input.showsFuture || isPast(bar));
@@ -99,7 +103,8 @@ export function layoutBand(input: BandInput): Mark[] {
       ...(!isPast(bar) && { opacity: FUTURE_OPACITY }),
     };
   });
-  // The compared run is a line along the tops of its failures, with gaps where it had no requests.
+  // The compared run is drawn as a line at the height of its bars' red parts, with gaps where that
+  // run had no requests.
   const segments = input.otherBars.filter(isShown).map((bar, i, shownBars) => {
     const y = Math.min(height - 1, Math.max(1, height - getFailedHeight(bar)));
     const continuesLine = shownBars[i - 1]?.to === bar.from;

@@ -1,4 +1,7 @@
-/** Up to four charts on one time axis, with the commands, the cursor and a compared run. */
+/**
+ * Lays out up to four metric charts on a shared time axis. Vertical lines mark the commands that
+ * were run and the current time (the cursor). A second run can be shown as dashed lines.
+ */
 
 import { scaleLinear } from 'd3-scale';
 import type { Lang } from '../../i18n/text';
@@ -18,17 +21,26 @@ import { getPlotRange } from './plotRange';
 
 const GAP = 8;
 const MIN_SIZE = 100;
-/** Under the charts: the time axis, then the commands. */
+/** The height of the time axis and the command labels below the charts. */
 const FOOTER_HEIGHT = 42;
 const MAX_CARD_HEIGHT = 220;
 const MIN_TICK_SPACING = 70;
 const MAX_COMMANDS = 30;
-/** A command's label is left out below `min`, and looks for a better side below `wanted`. */
+/**
+ * Widths of a command's label. With less room than `min`, its text is omitted. With less room than
+ * `wanted`, the label may move to the left of the command's line.
+ */
 const COMMAND_WIDTH = { min: 36, wanted: 120, max: 260 };
 const RESTART_RADIUS = 7;
-/** On a narrow canvas: the header with the title alone, and with the metric's name below it. */
+/**
+ * Header heights on a narrow canvas. `short` fits only the title. `tall` also fits the metric's
+ * name, and is used in a card that is at least `minCardForTall` high.
+ */
 const NARROW_HEADER = { short: 28, tall: 41, minCardForTall: 78 };
-/** Above and below a plot: at most `max` pixels, and at most the card's height over `divisor`. */
+/**
+ * The padding above (`WIDE_HEADER`) and below (`CARD_FOOTER`) a plot is the card's height divided
+ * by `divisor`, up to the given maximum in pixels.
+ */
 const WIDE_HEADER = { max: 18, divisor: 6 };
 const CARD_FOOTER = { narrowMax: 8, wideMax: 15, divisor: 8 };
 const CARD_MARGIN = { narrow: 12, wide: 16 };
@@ -45,10 +57,13 @@ const NARROW_TICK_RISE = 10;
 const AXIS_TICK_COUNT = 4;
 const CROSS_RADIUS = 4;
 const TITLE_PADDING = 14;
-/** The title above a narrow plot. `margins` is the width of a line that its texts cannot use. */
+/** The title above a narrow plot. `margins` is the total horizontal padding around its texts. */
 const HEADING_ABOVE = { y: 15, margins: 36, fontSizes: [13, 12, 11], readingFontSize: 14 };
 const CAPTION_ABOVE = { y: 31, margins: 32, fontSizes: [11, 10] };
-/** The title beside a wide plot. Each `share` is of its height. */
+/**
+ * The title beside a wide plot: the heading, the current value (reading) and the metric's name
+ * (caption). `shareWithoutCaption` is the reading's y, as a fraction of the title's height.
+ */
 const HEADING_BESIDE = { maxInset: 20, fontSizes: [15, 14, 13, 12] };
 const READING_BESIDE = { maxY: 54, shareWithoutCaption: 0.7, minHeightForLarge: 80 };
 const READING_FONT_SIZES = { small: [16], large: [22, 18] };
@@ -57,17 +72,19 @@ const CAPTION_BESIDE = { minHeight: 64, fontSizes: [12, 11, 10] };
 export interface ChartsInput {
   readonly view: ChartsView;
   readonly charts: readonly ChartSeries[];
-  /** A compared run, and the caption that says what it is. */
+  /** A second run, which is drawn as dashed lines for comparison, and its caption. */
   readonly other?: { readonly view: ChartsView; readonly caption: string } | null;
   readonly from: number;
   readonly to: number;
   readonly cursor: number;
-  /** What follows the cursor is pale instead of absent. */
+  /** If true, data after `cursor` (the current time) is drawn faded. If false, it is omitted. */
   readonly showsFuture: boolean;
   readonly width: number;
   readonly height: number;
   readonly lang: Lang;
-  /** Names the entity of a chart's title, or of its restart at a time. */
+  /**
+   * Returns the ID that a click reports for a chart's title or, with `at`, for a restart marker.
+   */
   getEntity(series: ChartSeries, at?: number): string;
 }
 
@@ -75,7 +92,7 @@ type ToPixels = (value: number) => number;
 
 export function layoutCharts(input: ChartsInput): Mark[] {
   const { charts, from, to, cursor, width, height } = input;
-  // While the window is resized, the stage can have no room for a moment.
+  // While the window is being resized, the available size can briefly be too small to draw in.
   if (Math.min(width, height) < MIN_SIZE) return [];
   const { left, right, isNarrow } = getPlotRange(width);
   const toX = scaleLinear([from, to], [left, right]).clamp(true);
@@ -97,7 +114,8 @@ export function layoutCharts(input: ChartsInput): Mark[] {
     : { x: CAPTION.wideX, y: bottom + FOOTER_Y.wideCaption };
   const captionWidth = (isNarrow ? right : left - GAP) - captionPlace.x;
   const text = input.other?.caption ?? '';
-  // On a phone, lines through all charts would cross the titles, so each chart draws its own.
+  // On a narrow canvas, vertical lines through all charts would cross the titles. There, these
+  // lines start below the last chart, and `layoutLinesInPlot` draws them inside each plot.
   const top = isNarrow ? bottom : 1;
   return [
     ...cards,
@@ -137,11 +155,11 @@ function listShownCommands({ view, from, cursor, showsFuture }: ChartsInput) {
 }
 
 /**
- * A line and a label at the time of each of the user's commands. A label runs up to the next
- * command. If there is just one command, its label may lie left of the line instead.
+ * Draws a vertical line and a label at the time of each of the user's commands. A label may extend
+ * to the next command's line. If there is only one command, its label may be left of the line.
  */
 function layoutCommands(input: ChartsInput, toX: ToPixels, top: number, bottom: number): Mark[] {
-  // Of the commands at one time, only the first is named.
+  // If several commands have the same time, only the first is drawn.
   const commands = listShownCommands(input).filter(({ at }, i, shown) => shown[i - 1]?.at !== at);
   return commands.flatMap(({ at, event, label, isCode }, i) => {
     const next = commands[i + 1];
@@ -182,7 +200,7 @@ function layoutCommands(input: ChartsInput, toX: ToPixels, top: number, bottom: 
   });
 }
 
-/** One card: its title, its axis, its lines and its restarts. */
+/** Draws one chart's card, with its title, y axis, data lines and restart markers. */
 function layoutChart(input: ChartsInput, series: ChartSeries, card: Area, toX: ToPixels): Mark[] {
   const { view, other, from, cursor, showsFuture, lang } = input;
   const { name, values } = series;
@@ -201,7 +219,7 @@ function layoutChart(input: ChartsInput, series: ChartSeries, card: Area, toX: T
   const points = listPoints(view.times, values, from, until);
   const otherPoints = listPoints(other?.view.times ?? [], otherValues, from, until);
   const pastPoints = points.filter(({ at }) => at <= cursor);
-  // The pale line starts at the last past point, so that the two lines meet.
+  // The faded line for the future starts at the last past point, so that the two lines meet.
   const futurePoints = points.slice(Math.max(0, pastPoints.length - 1));
   const highest = Math.max(0, ...[...points, ...otherPoints].map(({ value }) => value ?? 0));
   const axisTop = getAxisTop(series, highest);
@@ -245,7 +263,9 @@ function getHeaderHeight(card: Area, isNarrow: boolean): number {
   return card.height >= NARROW_HEADER.minCardForTall ? NARROW_HEADER.tall : NARROW_HEADER.short;
 }
 
-/** A narrow chart names only its top value, and only if the header has room for it. */
+/**
+ * Returns the labels of the y axis. A narrow chart has only the top label, if its header has room.
+ */
 function layoutTicks(
   topText: string,
   plot: Area,
@@ -260,7 +280,7 @@ function layoutTicks(
     : [];
 }
 
-/** The lines of the commands and of the cursor, within one plot. */
+/** Draws the vertical lines for the commands and for the cursor, inside one plot. */
 function layoutLinesInPlot(
   input: ChartsInput,
   chartName: string,
@@ -293,7 +313,7 @@ interface SeriesPoint {
   readonly value: number | null;
 }
 
-/** What a chart says beside its plot. */
+/** The texts that are shown beside or above a chart's plot. */
 interface ChartTitle {
   readonly heading: string;
   /** The value at the cursor, and the restarts so far. */
@@ -301,7 +321,7 @@ interface ChartTitle {
   readonly readingStyle: string;
   /** The metric's real name. */
   readonly caption: string;
-  /** All of it, for a screen reader. */
+  /** The texts above and the range of the values so far, joined for a screen reader. */
   readonly label: string;
 }
 
@@ -315,7 +335,8 @@ function describeChart(
   const { title, source, unit, isBad } = CHART_STYLES[series.name];
   const format = (value: number) => formatValue(value, unit, lang);
 
-  // While the run plays, the exact value lags behind the cursor, and the nearest sample is newer.
+  // `series.current` is the exact value at `view.at`. During playback, `view.at` lags behind the
+  // cursor, so use the last sample before the cursor if that sample is newer.
   const lastSample = pastPoints.at(-1);
   const isExact = view.at <= cursor && view.at >= (lastSample?.at ?? 0);
   const current = isExact ? series.current : (lastSample?.value ?? null);
@@ -325,7 +346,8 @@ function describeChart(
   const isAlarm = restartCount > 0 || (current !== null && isBad?.(current) === true);
   const calmColor = current === null ? 'quiet' : '';
 
-  // The users' chart names its Services in the caption. Others name their workload in the heading.
+  // `series.about` goes in the caption for the users' chart, where it names Services, and in the
+  // heading for the other charts, where it names a workload.
   const isUsers = series.name === 'users';
   const caption = isUsers ? `${source} ${series.about}` : source;
   const heading = isUsers || series.about === '' ? title[lang] : `${title[lang]} · ${series.about}`;
@@ -337,7 +359,7 @@ function describeChart(
   return { heading, reading, readingStyle: `strong ${isAlarm ? 'no' : calmColor}`, caption, label };
 }
 
-/** `tickWidth` is the part of `bounds` that the axis's top value takes. */
+/** Draws a chart's title. `tickWidth` is the width in `bounds` taken by the y axis's top label. */
 function layoutChartTitle(
   input: ChartsInput,
   series: ChartSeries,
@@ -420,7 +442,7 @@ function layoutTitleBeside(
   ];
 }
 
-/** Takes the first of the font sizes at which the text fits, or truncates it at the smallest. */
+/** Draws `text` at the first of `fontSizes` that fits, or truncated at the smallest size. */
 function fitTitleLine(
   text: string,
   y: number,
@@ -444,7 +466,7 @@ function listPoints(
     .filter(({ at }) => at >= from && at <= until);
 }
 
-/** A missing value leaves a gap. A lone value between two gaps is a short dash. */
+/** Returns the SVG path of a series. A null value leaves a gap, and an isolated value is a dash. */
 function buildLine(points: readonly SeriesPoint[], toX: ToPixels, toY: ToPixels): string {
   const hasValue = (i: number) => (points[i]?.value ?? null) !== null;
   return points
@@ -457,7 +479,7 @@ function buildLine(points: readonly SeriesPoint[], toX: ToPixels, toY: ToPixels)
     .join('');
 }
 
-/** A round number at or above `max`. For bytes, that is a power of two. */
+/** Returns the top of the y axis: a round number at or above `max`, or a power of two for bytes. */
 function getAxisTop({ name }: ChartSeries, max: number): number {
   const { unit, minTop } = CHART_STYLES[name];
   const top = Math.max(minTop, max);

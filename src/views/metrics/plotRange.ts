@@ -1,16 +1,19 @@
-/** Where the time axis lies in a box. The charts, the Users band and the timeline share it. */
+/**
+ * Computes the left and right ends of the time axis for a given width. The metric charts, the strip
+ * of users' requests and the timeline all use it, so that their times line up.
+ */
 
 import { clamp } from '../../viz/geometry';
 
-// These are pixels at a scale of 1.
+// The lengths below are in pixels at a scale of 1.
 
-/** In a narrower box, the titles go above the plots. */
+/** Below this width, the titles are placed above the plots instead of beside them. */
 const MIN_SIDE_TITLE_WIDTH = 600;
 const NARROW_MARGIN = 26;
 const RIGHT_MARGIN = 32;
-/** The titles beside the plots take a share of the width, within limits. */
+/** The width of the titles beside the plots: `share` of the total, clamped to `min` and `max`. */
 const TITLE_WIDTH = { share: 0.39, min: 290, max: 370 };
-/** On a projector, the charts grow in a box that is wider than `fromWidth`. */
+/** With the projector theme, charts wider than `fromWidth` are scaled up, by at most `max`. */
 const PROJECTOR_SCALE = { fromWidth: 720, max: 1.4 };
 
 export interface PlotRange {
@@ -27,7 +30,10 @@ export function getPlotRange(width: number, scale = 1): PlotRange {
   return { left, right: width - RIGHT_MARGIN * scale, isNarrow: false };
 }
 
-/** A projector enlarges the charts, as far as their titles still fit beside them. */
+/**
+ * Returns the scale of the charts. It is 1 except with the projector theme, which enlarges the
+ * charts only as far as their titles still fit beside them.
+ */
 export function getAxisScale(width: number, theme: string): number {
   return theme === 'projector'
     ? clamp(width / PROJECTOR_SCALE.fromWidth, 1, PROJECTOR_SCALE.max)

@@ -1,22 +1,27 @@
-/** The one time axis of the charts, the Users band and the scrubber. */
+/** The time range shared by the metric charts, the strip of users' requests and the scrubber. */
 
 import { useMemo } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getQuestionHorizon } from '../../store/store';
 
 /**
- * While a lesson waits for a prediction, the rest of the run is hidden. The visible part then takes
- * this share of the axis.
+ * While a lesson waits for the student to predict what happens next, the run is hidden from that
+ * time on. The visible part of the run then takes this fraction of the axis.
  */
 export const REACHABLE_SHARE = 0.85;
-/** A lab's axis begins this long before the student's work, to show how the trouble began. */
+/**
+ * In a lab (an exercise), the axis begins this long before the student takes over, to show how the
+ * problem began.
+ */
 const LAB_LEAD_MICROS = 180e6;
 
 export interface TimeAxis {
   /** The times at the two ends, in microseconds. */
   readonly from: number;
   readonly to: number;
-  /** Nothing later may be shown. */
+  /**
+   * The latest time whose data may be shown: the end of the run, or the time of an open question.
+   */
   readonly stop: number;
 }
 

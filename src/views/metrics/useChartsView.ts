@@ -19,11 +19,15 @@ import { chartTexts } from './chartTexts';
 const POLL_MS = 300;
 
 /**
- * Whether the "Why?" explanations are available. An unsolved lab withholds them, and the problems.
+ * Whether the "Why?" explanations are available. `diagnosis.problems` is null while a lab (an
+ * exercise) is unsolved, because the problems and their explanations would give the answer away.
  */
 export const canAskWhy = ({ diagnosis }: State) => diagnosis.problems !== null;
 
-/** Without `names`, the player chooses the charts. `at` is the moment of their current values. */
+/**
+ * Returns the chart data up to the time `stop`, or null while it loads. Without `names`, the worker
+ * picks the charts that vary most. `at` is the time at which current values are read.
+ */
 export function useChartsView(stop: number, names: readonly ChartName[] | undefined, at?: number) {
   const reveals = useOrreryState(canAskWhy);
   const until = useOrreryState(({ run }) => Math.min(stop, run?.computedUntil ?? 0));
@@ -36,8 +40,10 @@ export function useChartsView(stop: number, names: readonly ChartName[] | undefi
 }
 
 /**
- * The samples for the dashed lines: those of the compared branch. Once a lab about an outage has
- * revealed its cause (the debrief), they are of the same run without the action that triggered it.
+ * Returns the data and the caption for the dashed lines, or null if there are none. The data is
+ * from the branch (an alternative history of the run) that the user compares with. Without such a
+ * branch, once an outage lab has revealed its cause (the debrief), the data is from the same run
+ * without the action that triggered the outage.
  */
 export function useDashedView(
   until: number,
@@ -55,7 +61,7 @@ export function useDashedView(
   const source = branch ? { actions: branch.actions } : debriefSource;
   const request = source && isComplete ? { until, names, ...source } : null;
   const view = usePlayerQuery('charts', request, JSON.stringify([useBranchKey(), request]));
-  // The old line stays while the run grows, so that it does not flicker.
+  // Keep the previous data while the run is extended and queried again, to avoid flicker.
   const latest = useRef<ChartsView | null>(null);
   latest.current = source ? (view ?? latest.current) : null;
   const caption = branch ? texts.dashedBranch(branch.name) : texts.dashedWithout;

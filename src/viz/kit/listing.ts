@@ -1,5 +1,6 @@
 /**
- * A listing: a titled sheet of sentences and lines of code. A row can be highlighted and tagged.
+ * Draws a listing: a titled box (a sheet) with rows of prose or code. A row can be highlighted, and
+ * can have a short text (a tag) at its right end.
  */
 
 import { sumBy } from '../../sim/kernel/lists';
@@ -13,19 +14,19 @@ export interface ListingRow extends Pick<KitItem, 'label'> {
   readonly text: string;
   /** A `MarkText` class list. */
   readonly style?: string;
-  /** A line of code keeps its indentation and is shortened. Other rows wrap. */
+  /** If true, the row keeps its indentation and is truncated to one line. Other rows wrap. */
   readonly isCode?: boolean;
-  /** Marks the row with a band of this color. */
+  /** Highlights the row with a background of this color. */
   readonly tone?: Tone | undefined;
-  /** At the right end. */
+  /** A short text at the right end of the row. */
   readonly tag?: string;
-  /** The row is among the first to go when the listing is too long. */
+  /** Optional rows are the first to be dropped when the listing is too tall. */
   readonly isOptional?: boolean;
 }
 
 export interface ListingItem extends KitItem {
   readonly title: string;
-  /** The heading of the tags. */
+  /** The column heading above the rows' tags. */
   readonly tag?: string;
   readonly rows: readonly ListingRow[];
 }
@@ -38,12 +39,15 @@ const MAX_WRAPPED_LINES = 8;
 const PADDING = 6;
 const GAP = 1.5;
 const FONT_SIZE = BASE_FONT_SIZE;
-/** Above and below a row that wraps. */
+/** The padding above and below a row that wraps. */
 const WRAPPED_PADDING = 3;
 
 type DrawnRow = ListingRow & { readonly mark: Mark };
 
-/** The first mark is the sheet, which is as tall as the rows that fit into `bounds`. */
+/**
+ * Returns the sheet's shape, followed by a shape for each row that fits into `bounds`. The sheet is
+ * only as tall as those rows. `describeRest` returns the text that counts any omitted rows.
+ */
 export function createListingMarks(
   listing: ListingItem,
   bounds: Area,
@@ -87,13 +91,13 @@ function measureSheet(rows: readonly DrawnRow[]): number {
   return TITLE_HEIGHT + PADDING + sumBy(rows, ({ mark }) => mark.height + GAP);
 }
 
-/** Drops optional rows from the end, and then the others. */
+/** Drops rows from the end until the sheet fits `maxHeight`, starting with the optional rows. */
 function dropRowsToFit(rows: readonly DrawnRow[], maxHeight: number): DrawnRow[] {
   const kept = [...rows];
   while (kept.length > 0) {
     const lastOptional = kept.findLastIndex(({ isOptional }) => isOptional);
     const next = lastOptional < 0 ? kept.length - 1 : lastOptional;
-    // A heading, such as `spec:` in YAML, goes with the last of its rows.
+    // Also drop a heading, such as `spec:` in YAML, once the rows below it have been dropped.
     const isEmptyHeading = kept[next]?.text.endsWith(':');
     if (measureSheet(kept) <= maxHeight && !isEmptyHeading) break;
     kept.splice(next, 1);

@@ -1,5 +1,6 @@
 /**
- * A controller's picture: the API server above, and below it the informer, work queue and worker.
+ * Lays out the diagram of a controller's loop: the API server at the top, and below it a card for
+ * each part of the loop (reflector, FIFO, cache, event handler, work queue and worker).
  */
 
 import { pairs } from 'd3-array';
@@ -20,19 +21,19 @@ import { pathTexts } from '../../charts/pathTexts';
 import { formatInput, type LoopContext, layoutContents, layoutObjects } from './loopContents';
 
 interface LoopLayoutInput extends Size, Omit<LoopContext, 'texts' | 'podNames'> {
-  /** The parts to highlight. By default, those that hold work. */
+  /** The parts of the loop to highlight. By default, the busy parts are highlighted. */
   readonly highlighted?: ReadonlySet<string> | undefined;
-  /** A click on Reconcile opens the statechart. */
+  /** Whether a click on the worker's card (Reconcile) opens the controller's statechart. */
   readonly canOpen?: boolean;
 }
 
-/** In the order in which a change passes through them. */
+/** The parts of the loop, in the order in which a change to an object passes through them. */
 const PARTS: readonly LoopPart[] = ['reflector', 'fifo', 'cache', 'handler', 'queue', 'worker'];
-/** A part that is lower than this has no space for its subtitle. */
+/** A part's card shows its subtitle only if it is at least this tall. */
 const MIN_FULL_HEIGHT = 86;
 const TONE = 'controller-manager';
 
-/** Each part's cell, so that the loop is a ring of neighbors. */
+/** The grid cell of each part. Consecutive `PARTS` are placed so that the loop forms a ring. */
 const CELLS = {
   wide: {
     reflector: { column: 0, row: 0 },
@@ -52,24 +53,28 @@ const CELLS = {
   },
 } as const;
 
-/** Each wide column's start and width in percent, and the gaps before it in pixels. */
+/**
+ * The columns of the wide layout. The percentages are of the grid's width without its gaps, and
+ * `gapsBefore` is the sum of the gaps to the left of the column, in pixels.
+ */
 const WIDE_COLUMNS = [
   { startPercent: 0, widthPercent: 28, gapsBefore: 0 },
   { startPercent: 28, widthPercent: 39, gapsBefore: 20 },
   { startPercent: 67, widthPercent: 33, gapsBefore: 66 },
 ] as const;
 const WIDE_GAPS_WIDTH = 66;
-/** At this height the gaps have their usual size. */
+/** The height of the diagram at which the gaps have the base sizes that are given below. */
 const USUAL_HEIGHT = 330;
 const INFORMER_TITLE_HEIGHT = 17;
 const CONTROLLER_TITLE_HEIGHT = 20;
 /**
- * The gaps grow by a `stretch`: 0 at `USUAL_HEIGHT`, and 1 at `range` pixels more. Each `growth`
- * below is what a stretch of 1 adds.
+ * The gaps grow with the diagram's height, by a factor called `stretch`. It is 0 at `USUAL_HEIGHT`
+ * and 1 at `USUAL_HEIGHT + range`, and is clamped to `min` and `max`. In the constants below,
+ * `growth` is the number of pixels that is added at a stretch of 1.
  */
 const STRETCH = { range: 100, min: -0.2, max: 1 };
 const SERVER = { height: 55, growth: 20, noteX: 116, headerHeight: 30 };
-/** Between the API server and the controller, where the watch and the requests run. */
+/** The gap between the API server and the controller, for the watch and request arrows. */
 const TRAFFIC_GAP = { narrow: 24, wide: 32, growth: 22 };
 const ROW_GAP = { narrow: 6, wide: 16, growth: 12 };
 const NARROW_GRID = { columns: 2, rows: 3, columnGap: 12 };
@@ -81,14 +86,17 @@ const FONT_SIZE = 12;
 const CONTROLLER_TITLE = { left: 10, bottom: 11, fontSize: 13 };
 const INFORMER_TITLE_Y = 9;
 const PART = { header: 30, headerWithSubtitle: 44, sidePaddings: 11 };
-/** From each side of the picture to the arrow of the watch or of the requests. */
+/** The distance of the watch arrow from the left edge, and of the request arrow from the right. */
 const ARROW_INSET = { narrow: 16, wide: 44 };
 /**
- * The tag of an event that has not arrived. `margins` is the width between the arrows it leaves.
+ * The tag that shows an undelivered watch event. `margins` is subtracted from the distance between
+ * the two arrows, and the tag may take half of what remains.
  */
 const EVENT_TAG = { left: 6, halfHeight: 10, margins: 20 };
 const REQUEST_MARGINS = 22;
-/** From the worker's left edge, and from its arrow to the cache. */
+/**
+ * Places the label of the worker's cache read: `x` to the left of the worker, `y` above the arrow.
+ */
 const READS_LABEL_OFFSET = { x: 6, y: 11 };
 
 export function layoutLoop(input: LoopLayoutInput): Mark[] {
@@ -174,7 +182,10 @@ export function layoutLoop(input: LoopLayoutInput): Mark[] {
   ];
 }
 
-/** The wide loop has three columns. The narrow one goes down on the left and up on the right. */
+/**
+ * Computes the bounds of the API server, the frames and each part. The wide layout has three
+ * columns. In the narrow layout, the loop runs down the left column and up the right column.
+ */
 function getAreas({ width, height }: Size) {
   const isNarrow = width < MIN_WIDE_INSIDE;
   const stretch = clamp((height - USUAL_HEIGHT) / STRETCH.range, STRETCH.min, STRETCH.max);
@@ -215,7 +226,7 @@ function getAreas({ width, height }: Size) {
   const getCell = isNarrow ? getNarrowCell : getWideCell;
   const cells = PARTS.map((part) => [part, getCell(part)]);
   const parts = Object.fromEntries(cells) as Record<LoopPart, Area>;
-  // The informer's frame holds the columns up to that of the cache.
+  // The informer's frame spans from the first column to the cache's column.
   const informer = area(
     margin,
     top + margin,
@@ -260,7 +271,10 @@ function layoutPart(part: LoopPart, bounds: Area, ctx: LoopLayoutInput & LoopCon
   return isRunning ? [card, ...layoutContents(part, inside, ctx)] : [card];
 }
 
-/** The watch on its way down, the requests on their way up, and the worker's read of the cache. */
+/**
+ * Draws the labeled arrows for the watch (down from the API server), the controller's requests (up
+ * to the API server) and, in the wide layout, the worker's read of the cache.
+ */
 function layoutTraffic(
   ctx: LoopContext,
   { server, frame, parts, isNarrow }: ReturnType<typeof getAreas>,
@@ -295,7 +309,7 @@ function layoutTraffic(
         { x: left + PADDING, y },
       );
   const calls = groupCalls(pass?.visits.flatMap((visit) => visit.calls) ?? [], pathTexts[lang]);
-  // There is room for one call: the one that failed the reconcile, or else the first.
+  // Only one API call fits. Show the call that made the reconcile fail, or else the first call.
   const call = calls.find(({ isFailed }) => isFailed && pass?.error) ?? calls[0];
   const isCalling = pass?.status === 'waiting';
   const summary = (isNarrow ? call?.shortText : call?.text) ?? texts.noCalls;

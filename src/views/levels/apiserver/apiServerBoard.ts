@@ -1,6 +1,7 @@
 /**
- * What the student sees while deciding as the API server (the board): the request, and what the
- * server can check it against.
+ * Lays out the board of the API server levels. A level is a game in which the student makes a
+ * component's decisions, and its board is the drawing shown during a decision. This board shows the
+ * request, and the data that the server uses to accept or reject it.
  */
 
 import type {
@@ -30,11 +31,13 @@ const FONT_SIZE = { narrow: 12, wide: 15 };
 const STAGE_FONT_SIZE = { narrow: 11, wide: 13 };
 const SHEET_FONT_SIZE = { narrow: 10.5, admission: 14, update: 17 };
 const CLIENT_HEIGHT = { narrow: 60, wide: 84 };
-/** Between the client and the student's card. The arrow ends `tip` above the card. */
+/**
+ * The gap between the client and the student's card. The arrow ends `tip` pixels above the card.
+ */
 const ARROW_GAP = { narrow: 14, wide: 28, tip: 2 };
 const STAGE_HEIGHT = { narrow: 22, wide: 28 };
 const GAP_BELOW_STAGES = { narrow: 6, wide: 18 };
-/** As multiples of the font size. */
+/** The height and the vertical center of a table's title, as multiples of the font size. */
 const TABLE_TITLE = { height: 1.7, centerY: 0.7 };
 const TABLE_ROW = { maxPitch: 46, narrowGap: 3, wideGap: 6 };
 const ADMISSION_SHEET = { lineCount: 2, bottomPadding: 6 };
@@ -42,7 +45,7 @@ const VERSION_TITLE_Y = 10;
 const COLUMN_GAP = { narrow: 6, wide: 20 };
 const ROW_GAP = 4;
 
-/** The inside of the student's card. */
+/** The area inside the student's card, with the settings that are needed to draw in it. */
 interface Content extends Area {
   readonly isNarrow: boolean;
   readonly fontSize: number;
@@ -81,12 +84,15 @@ export function layoutApiServerBoard(input: BoardInput<ApiServerBoard, unknown, 
   ];
 }
 
-/** Authentication, authorization and admission in a row, above the facts that decide them. */
+/**
+ * Draws a row of the three stages (authentication, authorization and admission), and below it the
+ * data that the current stage checks.
+ */
 function layoutChecks(board: AccessBoard | AdmissionBoard, content: Content): Mark[] {
   const { x, y, width, height, texts, isNarrow } = content;
   const stageHeight = isNarrow ? STAGE_HEIGHT.narrow : STAGE_HEIGHT.wide;
   const stageWidth = (width + STAGE_GAP) / texts.stages.length - STAGE_GAP;
-  // One move answers both authentication and authorization.
+  // The student decides authentication and authorization together, so both are shown as active.
   const states =
     board.type === 'access'
       ? (['active', 'active', 'ahead'] as const)
@@ -112,7 +118,7 @@ function layoutChecks(board: AccessBoard | AdmissionBoard, content: Content): Ma
   ];
 }
 
-/** Two tables: the token file, and the RoleBindings of the request's namespace. */
+/** Draws two tables: the token file, and the RoleBindings of the request's namespace. */
 function layoutRules({ tokens, bindings, namespace }: AccessBoard, content: Content): Mark[] {
   const { texts, isNarrow, fontSize } = content;
   const tables = [
@@ -165,9 +171,9 @@ function layoutRules({ tokens, bindings, namespace }: AccessBoard, content: Cont
   });
 }
 
-/** The object to admit, and the labels of its namespace. */
+/** Draws the object that awaits admission, and the labels of its namespace. */
 function layoutAdmission(board: AdmissionBoard, content: Content): Mark[] {
-  // A label's prefix gets a line of its own, because the whole key fits in no column.
+  // Put a label's prefix on a separate line, because the whole key is too wide for a column.
   const labels = board.namespaceLabels.flatMap(([key, value]) =>
     `${key}: ${value}`.split(AFTER_SLASH),
   );
@@ -188,7 +194,7 @@ function layoutAdmission(board: AdmissionBoard, content: Content): Mark[] {
   });
 }
 
-/** The version that the client sends, beside the one that is stored. */
+/** Draws the version of the object that the client sent, beside the version in etcd. */
 function layoutUpdate({ kind, name, sent, stored }: UpdateBoard, content: Content): Mark[] {
   const { texts, isNarrow } = content;
   const fontSize = isNarrow ? SHEET_FONT_SIZE.narrow : SHEET_FONT_SIZE.update;
@@ -223,14 +229,14 @@ export function toVersionLines({ version, data }: ShownVersion): string[] {
   return [`resourceVersion: ${version}`, ...fields];
 }
 
-/** The left (0) or right (1) half. */
+/** Returns the left (`index` 0) or right (`index` 1) half of the content area. */
 function getColumn({ x, y, width, height, isNarrow }: Content, index: number): Area {
   const gap = isNarrow ? COLUMN_GAP.narrow : COLUMN_GAP.wide;
   const half = (width - gap) / 2;
   return area(x + index * (half + gap), y, half, height);
 }
 
-/** The upper (0) or lower (1) half. */
+/** Returns the upper (`index` 0) or lower (`index` 1) half of the content area. */
 function getRow({ x, y, width, height }: Content, index: number): Area {
   const half = (height - ROW_GAP) / 2;
   return area(x, y + index * (half + ROW_GAP), width, half);

@@ -1,4 +1,7 @@
-/** The outcome of the student's decisions as the API server: a row for each request it answered. */
+/**
+ * Lays out the results of a level (a game) in which the student makes the API server's decisions.
+ * Each answered request gets a row.
+ */
 
 import type {
   AccessPicture,
@@ -18,7 +21,9 @@ import type { LevelCanvas } from '../roleView';
 import { toVersionLines } from './apiServerBoard';
 import type { ApiServerLevelTexts } from './apiServerTexts';
 
-/** Rows keep their height for as long as there are at most this many. */
+/**
+ * Rows are sized to fit at least this many, so that their height is stable as requests are added.
+ */
 const USUAL_ROW_COUNT = 5;
 const STAGE_STATES = {
   unreached: 'ahead',
@@ -28,24 +33,27 @@ const STAGE_STATES = {
   overruled: 'failed',
 } as const satisfies Record<StageOutcome, string>;
 
-/** The three stages, and the response. */
+/** One column each for authentication, authorization, admission and the response. */
 const COLUMN_COUNT = 4;
 const STORED_OBJECT_WIDTH = 216;
-/** The share of an update's row that names the change. The rest shows its result. */
+/** The fraction of an update's row that shows the change. The remainder shows the result. */
 const CHANGE_SHARE = 0.56;
 const FIRST_ERROR_CODE = 400;
 const HTTP_CONFLICT = 409;
 const ACCESS_FONT_SIZE = { narrow: 10.5, wide: 13 };
-/** A request's row has a title above a line of boxes. `reserved` is the title and the gap below. */
+/**
+ * A request's row has a title above a line of boxes. `reserved` is the height of the title plus the
+ * gap below the boxes, and `titleRise` is the distance of the title above the boxes.
+ */
 const ACCESS_ROW = { maxHeight: 84, boxTop: 22, titleRise: 12, reserved: 30, maxBoxHeight: 34 };
 const COLUMN_GAP = { narrow: 4, wide: 18 };
 const ARROW_MARGIN = 2;
 const UPDATE_FONT_SIZE = { narrow: 11, wide: 15 };
 const UPDATE_ROW = { maxPitch: 60, narrowGap: 4, wideGap: 12, resultGap: 6 };
-/** Between the stored object and the updates, which are below it on a narrow canvas. */
+/** The gap between the stored object and the list of updates (beside it, or below if narrow). */
 const SHEET_GAP = { narrow: 8, wide: 24 };
 
-/** A stage has passed a request that it should have rejected, or the other way around. */
+/** Whether any stage passed a request that its rules reject, or rejected one that they allow. */
 export function isMishandled({ stages }: AnsweredRequest): boolean {
   return stages.includes('missed') || stages.includes('overruled');
 }
@@ -54,7 +62,7 @@ export function isServed({ code }: AnsweredRequest): boolean {
   return code < FIRST_ERROR_CODE;
 }
 
-/** The update got a conflict, although it was based on the stored version. */
+/** Whether the update was rejected with 409 although it was based on the stored version. */
 export function isRejectedInVain({ code, isStale }: AnsweredUpdate): boolean {
   return code === HTTP_CONFLICT && !isStale;
 }
@@ -132,7 +140,7 @@ function getResponseLook(request: AnsweredRequest): Pick<BoxItem, 'variant' | 't
   return isServed(request) ? { variant: 'tinted', tone: 'apiserver' } : { variant: 'plain' };
 }
 
-/** The stored object, and a row for each update with its change and its result. */
+/** Draws the stored object, and a row for each update with its change and its result. */
 export function layoutUpdatePicture(
   { name, stored, updates }: UpdatePicture,
   { width, height, isNarrow }: LevelCanvas,

@@ -1,4 +1,4 @@
-/** The sentences of the levels in which the student is kube-apiserver. */
+/** English and Korean texts for the levels (games) in which the student plays kube-apiserver. */
 
 const STATUS_NAMES: Readonly<Record<number, string>> = {
   200: 'OK',

@@ -1,4 +1,7 @@
-/** The levels in which the student is kube-apiserver: which drawing and which sentence to show. */
+/**
+ * Selects the drawings and sentences for the levels (games) in which the student makes the
+ * decisions of kube-apiserver. See `RoleView` for what each member is used for.
+ */
 
 import type {
   AccessPicture,
@@ -68,7 +71,10 @@ export const apiServerView: RoleView<ApiServerBoard, ApiServerReason, ApiServerP
   },
 };
 
-/** An update is told apart by its user, an access by its token, and an admission by its object. */
+/**
+ * Returns a short name for a turn's request: the user for an update, the token for an access check,
+ * and the object's name for an admission check.
+ */
 function nameRequest({
   known,
   subject: user,
@@ -82,7 +88,7 @@ function nameMove(move: string, { lang }: RoleContext): string {
   return names[move] ?? move;
 }
 
-/** Why the real kube-apiserver chose as it did. `ownChoice` is its move, not the student's. */
+/** Explains the simulated kube-apiserver's decision, which is `ownChoice` (not the student's). */
 function explainRealChoice(
   { known, reason, ownChoice }: PlayedTurn<ApiServerBoard, ApiServerReason>,
   texts: ApiServerLevelTexts,
@@ -103,6 +109,7 @@ function explainRealChoice(
     : `${texts.allowed(user)} ${texts.recordedReason(message)}`;
 }
 
+/** Describes the latest request that was handled wrongly, or reports that there is none. */
 function describeAccess({ requests }: AccessPicture, texts: ApiServerLevelTexts): string {
   const mishandled = requests.findLast(isMishandled);
   if (mishandled === undefined) return requests.length === 0 ? texts.noRequests : texts.allHandled;

@@ -1,6 +1,7 @@
 /**
- * The level in which the student is the cloud's node lifecycle controller: what that controller
- * knows (the board), and the real machines beside their Nodes (the picture).
+ * Lays out the level (a game) in which the student plays the cloud node lifecycle controller. The
+ * board, shown during a decision, has only the controller's inputs. The picture, shown afterwards,
+ * has the cloud's actual machines and their Node objects.
  */
 
 import type { Lang } from '../../../i18n/text';
@@ -23,35 +24,39 @@ const PADDING = 14;
 const NODE_TONES = { Ready: 'kubelet', NotReady: 'stale', missing: 'muted' } as const;
 
 const MAX_REPLY_LINES = 3;
-/** The room for a frame's title. */
+/** The height reserved for a frame's title. */
 const FRAME_HEADER = 36;
-/** Below the content of a frame. */
+/** The padding below the content of a frame. */
 const FRAME_PADDING = 12;
 const BOARD_FONT_SIZE = { narrow: 12, wide: 15 };
 const CLOUD_HEIGHT = { narrow: 84, wide: 130 };
 const MACHINE_WIDTH = 140;
-/** Between the cloud and the student's card. The arrow ends `tip` above the card. */
+/** The gap between the cloud and the student's card. The arrow ends `tip` pixels above the card. */
 const ARROW_GAP = { narrow: 18, wide: 34, tip: 2 };
 const CARD_TOP_PADDING = { narrow: 8, wide: 20 };
 const NODE_HEIGHT = { narrow: 82, wide: 110 };
 const NODE_FONT_SIZE = { narrow: 12, wide: 14 };
-/** On a wide canvas, the Node takes this much of the reply's half. */
+/** On a wide canvas, the Node is this much wider than half the row, and the reply is narrower. */
 const NODE_EXTRA_WIDTH = 30;
 /**
- * On a narrow canvas, from the Node's top: to the reply, and that plus the margin below the reply.
+ * Places the provider's reply on a narrow canvas. `top` is its offset from the top of the Node, and
+ * `topAndMargin` is that offset plus the margin below the reply.
  */
 const NARROW_REPLY = { top: 90, topAndMargin: 98 };
 const REPLY = { padding: 10, top: 28, fontSize: 12, largeScale: 1.5, lineHeight: 1.3 };
 const PICTURE_FONT_SIZE = { narrow: 11, wide: 15 };
-/** The picture's two frames, of machines and of Nodes. */
+/** Sizes of the picture's two frames: one around the machines, and one around the Nodes. */
 const FRAME = { maxHeight: 170, heightShare: 0.43, gap: 36, narrowColumnGap: 6 };
-/** A machine's state is written at this share of its height. */
+/** The vertical position of a machine's state label, as a fraction of the machine's height. */
 const STATE_Y_SHARE = 0.62;
 const STATUS_BOX = { inset: 4, fromBottom: 30, height: 24 };
 
 type Machine = CloudPicture['machines'][number];
 
-/** The hidden machine above the student's card, which has the Node and the provider's reply. */
+/**
+ * Draws the machine as an outline, because the controller cannot see its state. Below it, the
+ * student's card shows the Node object and the cloud provider's reply.
+ */
 export function layoutCloudBoard(board: CloudBoard, canvas: LevelCanvas, lang: Lang): Mark[] {
   const texts = controllerLevelTexts[lang];
   const { width, height, isNarrow } = canvas;
@@ -106,7 +111,10 @@ export function layoutCloudBoard(board: CloudBoard, canvas: LevelCanvas, lang: L
   ];
 }
 
-/** `true` or `false` is large. An error is long, and wraps. */
+/**
+ * Returns the text, font size and style of the provider's reply. `true` or `false` gets a large
+ * font. An error message is long, so it gets a small font and is wrapped by the caller.
+ */
 function describeReply({ reply }: CloudBoard, fontSize: number, lang: Lang) {
   if (reply === null)
     return { text: controllerLevelTexts[lang].notAsked, size: REPLY.fontSize, style: 'quiet' };
@@ -131,12 +139,12 @@ function layoutReply(board: CloudBoard, bounds: Area, fontSize: number, lang: La
   ];
 }
 
-/** The Node was deleted, although its machine exists. */
+/** Whether the Node object was deleted although its machine was not. */
 function hasLostNode({ state, node }: Machine): boolean {
   return node === 'missing' && state !== 'deleted';
 }
 
-/** The link stands for the machine's heartbeats. */
+/** Returns the state of the line between a machine and its Node, which represents heartbeats. */
 function getLinkState(machine: Machine) {
   if (machine.state !== 'running' || hasLostNode(machine)) return 'unused';
   return machine.node === 'Ready' ? 'healthy' : 'cut';
@@ -150,7 +158,7 @@ function getStatusLook(machine: Machine): Pick<BoxItem, 'variant' | 'tone'> {
   };
 }
 
-/** Each machine above its Node. */
+/** Draws a row of the cloud's machines, with each machine's Node object below it. */
 export function layoutCloudPicture(picture: CloudPicture, canvas: LevelCanvas, lang: Lang): Mark[] {
   const texts = controllerLevelTexts[lang];
   const { width, height, isNarrow } = canvas;

@@ -1,5 +1,8 @@
 /**
- * The levels in which the student is the ReplicaSet, Deployment or cloud node lifecycle controller.
+ * Selects the drawings and sentences for the levels (games) in which the student makes a
+ * controller's decisions. The data's `type` identifies the controller: `count` is the ReplicaSet
+ * controller, `rollout` the Deployment controller, and `cloud` the cloud node lifecycle controller.
+ * A turn's `known` holds the controller's inputs for that decision.
  */
 
 import type {
@@ -96,7 +99,7 @@ function hasDecisionKind({ lab }: Scenario, kind: string): boolean {
   return lab?.takeover?.kinds.includes(kind) === true;
 }
 
-/** Each kind of board has its own kind of moves. */
+/** Returns the button text for `option`. The set of options depends on the controller. */
 function describeOption({ known }: Turn<ControllerBoard>, option: string, { lang }: RoleContext) {
   const texts = controllerLevelTexts[lang];
   if (known.type === 'count') return texts.change(toCountChange(option));
@@ -104,7 +107,7 @@ function describeOption({ known }: Turn<ControllerBoard>, option: string, { lang
   return texts.nodeMoves[option as NodeMove];
 }
 
-/** Why the real controller chose as it did. */
+/** Explains the decision that the simulated controller would have made in this turn. */
 function explainRealChoice(
   { known, reason }: PlayedTurn<ControllerBoard, ControllerReason>,
   { lang }: RoleContext,
@@ -134,7 +137,7 @@ function countPods({ sets }: RolloutPicture) {
   return { ready: pods.filter(({ isReady }) => isReady).length, total: pods.length };
 }
 
-/** Returns the machines without a Node, and the deleted machines that still have one. */
+/** Returns the machines without a Node, and the deleted machines that still have a Node. */
 function listMismatches({ machines }: CloudPicture): CloudPicture['machines'] {
   return machines.filter(({ state, node }) => (state === 'deleted') !== (node === 'missing'));
 }

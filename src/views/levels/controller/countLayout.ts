@@ -1,6 +1,7 @@
 /**
- * The level in which the student is the ReplicaSet controller: what that controller knows (the
- * board), and the pods that really exist beside those in its cache (the picture).
+ * Lays out the level (a game) in which the student plays the ReplicaSet controller. The board,
+ * shown during a decision, has only the controller's inputs. The picture, shown afterwards,
+ * compares the pods that actually exist with the pods in the controller's cache.
  */
 
 import type { Lang } from '../../../i18n/text';
@@ -20,26 +21,31 @@ import { type GridCell, layoutPodGrid, toPodItem } from './podGrid';
 
 const TONE = 'controller-manager';
 const PADDING = 14;
-/** Pods keep their size for as long as there are at most this many. */
+/**
+ * The grid is sized for at least this many pods, so that pods do not resize as the count changes.
+ */
 const USUAL_POD_COUNT = 6;
 const EVENT_FRAME_HEIGHT = { narrow: 72, wide: 96 };
-/** `reserved` is the height of the frame around the box: its title and its padding. */
+/** The box that shows the event. `reserved` is the height of its frame's title and padding. */
 const EVENT_BOX = { top: 34, reserved: 44 };
 const EVENT_FONT_SIZE = { narrow: 13, wide: 18 };
-/** Between the event and the student's card. The arrow ends `tip` above the card. */
+/** The gap between the event and the student's card. The arrow ends `tip` pixels above the card. */
 const ARROW_GAP = { narrow: 20, wide: 32, tip: 2 };
 const CARD_TOP_PADDING = { narrow: 10, wide: 24 };
-/** From the center of a caption to what it names below. */
+/** The vertical distance from the center of a caption to the top of the content below it. */
 const CAPTION_OFFSET = 16;
 const REPLICA_SET = { narrowHeight: 66, wideHeight: 100, wideWidth: 190 };
 const REPLICA_SET_FONT_SIZE = { narrow: 12, wide: 17 };
 /** The cached pods are right of the ReplicaSet, or below it on a narrow canvas. */
 const CACHE = { wideLeft: 230, narrowTop: 96, narrowTopAndMargin: 104 };
-/** The picture's two frames. `reserved` is the height of a frame's title and padding. */
+/**
+ * Sizes of the picture's two frames, for the actual and the cached pods. `clusterShare` is the
+ * first frame's fraction of the height. `reserved` is the height of a frame's title and padding.
+ */
 const FRAME = { clusterShare: 0.55, gap: 10, contentTop: 38, reserved: 46 };
 const SURPLUS_TAG = { fontSize: 9, rise: 9 };
 
-/** The newest event above the student's card, which has the ReplicaSet and the cached pods. */
+/** Draws the newest watch event, above the student's card with the ReplicaSet and cached pods. */
 export function layoutCountBoard(board: CountBoard, canvas: LevelCanvas, lang: Lang): Mark[] {
   const texts = controllerLevelTexts[lang];
   const { width, height, isNarrow } = canvas;
@@ -113,7 +119,7 @@ export function layoutCountBoard(board: CountBoard, canvas: LevelCanvas, lang: L
   ];
 }
 
-/** The pods that exist, above those that the controller knows of. */
+/** Draws the pods that actually exist, above the pods in the controller's cache. */
 export function layoutCountPicture(picture: CountPicture, canvas: LevelCanvas, lang: Lang): Mark[] {
   const texts = controllerLevelTexts[lang];
   const { wanted, pods, cached } = picture;
@@ -122,7 +128,7 @@ export function layoutCountPicture(picture: CountPicture, canvas: LevelCanvas, l
   const cache = area(0, cluster.height + FRAME.gap, width, height - cluster.height - FRAME.gap);
   const getContent = ({ y, height }: typeof cluster) =>
     area(PADDING, y + FRAME.contentTop, width - 2 * PADDING, height - FRAME.reserved);
-  // Each missing pod leaves a dotted place, and each pod beyond `wanted` gets a tag.
+  // Each missing pod gets a dotted placeholder, and each pod beyond `wanted` a "too many" tag.
   const missingPods = Array.from(
     { length: Math.max(0, wanted - pods.length) },
     (_, i): GridCell => ({ id: `gap/${i}`, label: texts.wants(wanted), gap: texts.missing }),

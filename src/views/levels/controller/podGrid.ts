@@ -1,4 +1,4 @@
-/** Pods in a grid, as large as their area allows. */
+/** Lays out pods in a grid, at the largest size that fits the available area. */
 
 import { splitPodName } from '../../../explain/podNames';
 import type { ShownPod } from '../../../scenario/levels/roles/controller';
@@ -8,19 +8,19 @@ import { getPodState, getWorkloadTone } from '../../../viz/kit/describePods';
 import { createPodMark, type PodItem } from '../../../viz/kit/pod';
 import type { Mark } from '../../../viz/marks';
 
-/** A pod, or the dotted place of one that is missing. */
+/** A pod, or a dotted placeholder for a missing pod. */
 export type GridCell =
   | PodItem
   | {
       readonly id: string;
       readonly label: string;
-      /** The text in the place of the missing pod. */
+      /** The text shown in the placeholder. */
       readonly gap: string;
     };
 
 const GAP = 8;
 const SMALLEST_SIZE = { size: 'small', fontSize: 12, minWidth: 64, height: 19 } as const;
-/** Largest first. */
+/** The sizes at which pods can be drawn, largest first. The grid uses the first size that fits. */
 const SIZES = [
   { size: 'large', fontSize: 14, minWidth: 170, height: 54 },
   { size: 'large', fontSize: 12, minWidth: 132, height: 46 },
@@ -29,7 +29,10 @@ const SIZES = [
   SMALLEST_SIZE,
 ] as const;
 
-/** `idPrefix` keeps the IDs apart when a pod is drawn twice, in the cluster and in the cache. */
+/**
+ * Converts a pod to the item that is drawn for it. `idPrefix` keeps the IDs unique when the same
+ * pod is drawn twice, in the cluster and in the cache.
+ */
 export function toPodItem(pod: ShownPod, idPrefix: string): PodItem {
   const { workload, suffix } = splitPodName(pod.name);
   const state = getPodState(pod);
@@ -40,7 +43,10 @@ export function toPodItem(pod: ShownPod, idPrefix: string): PodItem {
   return { id: `${idPrefix}/${pod.name}`, label, workload, suffix, tone, state, status };
 }
 
-/** Pods keep their size for as long as there are at most `usualCount`. */
+/**
+ * Draws `cells` in a grid within `bounds`. The grid is sized for at least `usualCount` cells, so
+ * that pods do not change size while their number stays within that count.
+ */
 export function layoutPodGrid(
   cells: readonly GridCell[],
   bounds: Area,

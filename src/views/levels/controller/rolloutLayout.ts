@@ -1,6 +1,7 @@
 /**
- * The level in which the student is the Deployment controller: the counts that it knows (the
- * board), and the real pods (the picture). Both have a column of pods for each ReplicaSet.
+ * Lays out the level (a game) in which the student plays the Deployment controller. The board,
+ * shown during a decision, has only the replica counts that the controller reads. The picture,
+ * shown afterwards, has the actual pods. Both have a column of pods for each ReplicaSet.
  */
 
 import type { Lang } from '../../../i18n/text';
@@ -24,7 +25,9 @@ import { layoutPodGrid, toPodItem } from './podGrid';
 
 const PADDING = 14;
 const METER_GAP = 6;
-/** Pods keep their size for as long as a ReplicaSet has at most this many. */
+/**
+ * A column is sized for at least this many pods, so that pods do not resize as the count changes.
+ */
 const USUAL_POD_COUNT = 3;
 const METER_HEIGHT = 54;
 /** The meter, above the columns, shows how many of the wanted replicas serve requests. */
@@ -33,7 +36,7 @@ const GAP_ABOVE_COLUMNS = 10;
 const GAP_ABOVE_PODS = 14;
 const COLUMN_GAP = { narrow: 10, wide: 28 };
 const FONT_SIZE = { narrow: 12, wide: 16 };
-/** A lone ReplicaSet leaves room for a second one. */
+/** The width is split into at least this many columns, even if there is only one ReplicaSet. */
 const MIN_COLUMN_COUNT = 2;
 const MAX_PODS_WIDTH = 260;
 

@@ -1,6 +1,9 @@
 /**
- * What the student sees while deciding as an etcd member (the board): its own state beside the
- * request, below the other members. The `matter` to decide is a vote, a commit or a read.
+ * Lays out the board of the etcd member levels. A level is a game in which the student makes a
+ * component's decisions, and its board is the drawing shown during a decision. This board shows the
+ * other members at the top, and below them two cards: the member's own Raft state, and the pending
+ * request. `known` is the member's state, and `known.matter` is that request: a vote, a commit or a
+ * read.
  */
 
 import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';
@@ -20,26 +23,30 @@ import { type MemberLevelTexts, memberLevelTexts } from './memberTexts';
 
 const GAP = 12;
 const PADDING = 14;
+/** The number of log entries that a card shows. Each entry is drawn as one cell. */
 const MAX_CELLS = 7;
 const CELL_GAP = 3;
 const WIDE_CARD_HEIGHT = 196;
 const WIDE_ARROW_GAP = 32;
-/** On a narrow canvas the cards are stacked, and each takes this share of its height. */
+/** On a narrow canvas the cards are stacked, and each takes this fraction of the canvas height. */
 const NARROW_CARD_SHARE = 0.345;
 /**
- * A card that is lower than this has its two lines of text in one, and no caption above the log.
+ * The minimum height for a card's roomy layout. A shorter card uses the compact layout, which joins
+ * its two lines of text into one and omits the caption above the log.
  */
 const MIN_ROOMY_HEIGHT = 150;
 const NARROW_GAP = { betweenCards: 6, aboveCards: 10 };
-/** Between two texts on one line. */
+/** The gap between two texts on the same line. */
 const INLINE_GAP = 10;
 
-// A card or frame is `roomy` from `MIN_ROOMY_HEIGHT` on, and `compact` below it.
-/** The row of cells. `compactReserved` is the height that the rest of a compact card needs. */
+// Below, `roomy` values apply to a card or frame that is at least `MIN_ROOMY_HEIGHT` tall, and
+// `compact` values to a shorter one. A "drop" is an offset downward, and a "rise" an offset upward.
+/** The row of cells. `compactReserved` is the height of everything else in a compact card. */
 const CELL_ROW = { maxHeight: 44, compactReserved: 78, captionRise: 14, compactTallyDrop: 9 };
 const SPACE_BELOW_CELLS = { roomy: 26, compact: 19 };
-/** The lines of a log entry are at these shares of its height. Its index is below it. */
+/** The vertical positions of a log entry's texts, as fractions of the entry's height. */
 const ENTRY_TEXT_Y = { termAlone: 0.5, termAboveWrite: 0.32, write: 0.74 };
+/** The distance from the bottom of a log entry to its index, which is written below it. */
 const INDEX_DROP = 10;
 const FONT_SIZE = { note: 12, detail: 13, ack: 14, term: 15, write: 11, index: 11 };
 const HEADLINE_Y = { roomy: 22, compact: 14 };
@@ -50,25 +57,29 @@ const COMMAND_FONT_SIZE = { roomy: 16, compact: 12 };
 const PEER = { maxSize: 64, messageDrop: 28, noteY: 16 };
 const PEER_FONT_SIZE = { roomy: 15, compact: 13 };
 /**
- * The peers are centered between `top` and the frame's bottom margin. `reserved` is both together.
+ * The other members (peers) are centered between `top` and the frame's bottom margin. `reserved` is
+ * the sum of `top` and that margin.
  */
 const ROOMY_PEERS = { top: 36, reserved: 100 };
 const COMPACT_PEERS = { top: 30, reserved: 36, minSpare: 40 };
-/** Each peer's arrow ends a little further right on the card, and bends at its own height. */
+/**
+ * To keep the peers' arrows apart, each successive arrow ends `endStep` further right on the
+ * request's card, and bends `bendStep` higher.
+ */
 const ARROW = { firstEndX: 30, endStep: 14, bendY: 5, bendStep: 4, startGap: 2, scaleFontSize: 16 };
 
 interface BoardContext {
   readonly known: MemberBoard;
   readonly texts: MemberLevelTexts;
-  /** The first index that both logs show, so that their cells can be compared. */
+  /** The first log index that is drawn. Both logs start there, so that their cells line up. */
   readonly firstIndex: number;
 }
 
 interface Card {
   readonly bounds: Area;
-  /** It is at least `MIN_ROOMY_HEIGHT` high. */
+  /** Whether the card is at least `MIN_ROOMY_HEIGHT` tall. */
   readonly isRoomy: boolean;
-  /** The row at its bottom, for log entries or acknowledgments. */
+  /** The area of the row at the bottom of the card, which holds log entries or acknowledgments. */
   readonly cells: Area;
 }
 
@@ -134,7 +145,10 @@ function toCard(bounds: Area): Card {
   return { bounds, isRoomy, cells };
 }
 
-/** The other members, with an arrow from each one whose message is part of the decision. */
+/**
+ * Draws the other members. An arrow leads to the request's `card` from the candidate of a vote, or
+ * from each member that has acknowledged a commit or a read.
+ */
 function layoutOthers({ known, texts }: BoardContext, frame: Area, card: Area): Mark[] {
   const { matter } = known;
   const peers = known.voters.filter((name) => name !== known.id);
@@ -165,7 +179,8 @@ function layoutOthers({ known, texts }: BoardContext, frame: Area, card: Area): 
       isRoomy ? PEER_FONT_SIZE.roomy : PEER_FONT_SIZE.compact,
     );
     if (!hasSent) return [member];
-    // An arrow from the other half of the board runs through the gap above the cards.
+    // The arrow of a peer to the left of the request's card bends right, in the gap above the
+    // cards.
     const endX = Math.max(x, card.x + ARROW.firstEndX + ARROW.endStep * i);
     const bendY = frame.height + ARROW.bendY + ARROW.bendStep * (peers.length / 2 - i);
     const bend: Point[] =
@@ -241,7 +256,10 @@ function layoutVoteRequest(context: BoardContext, matter: VoteMatter, card: Card
   ];
 }
 
-/** The client's command, and a box for each member that is filled once it has acknowledged. */
+/**
+ * Draws the client's command, and a box for each member. A member's box is filled once that member
+ * has acknowledged the commit or read.
+ */
 function layoutClientRequest(
   { known, texts }: BoardContext,
   { kind, index, acks }: QuorumMatter,
@@ -263,7 +281,7 @@ function layoutClientRequest(
     ? cells.y - CELL_ROW.captionRise
     : cells.y + cells.height + CELL_ROW.compactTallyDrop;
   const pitch = (cells.width + CELL_GAP) / voters.length;
-  // Those that have acknowledged come first, so that the row fills like a bar.
+  // Members that have acknowledged come first, so that the row fills like a progress bar.
   const acked = voters.filter((name) => acks.includes(name));
   const silent = voters.filter((name) => !acks.includes(name));
   const boxes = [...acked, ...silent].map((name, i) => {
@@ -293,6 +311,7 @@ function layoutClientRequest(
   ];
 }
 
+/** Draws a card's headline, with `sentence` below it (roomy card) or beside it (compact card). */
 function layoutLines(id: string, card: Card, headline: string, sentence: string): Mark[] {
   const { bounds, cells, isRoomy } = card;
   const y = bounds.y + YOU_CARD_HEADER + (isRoomy ? HEADLINE_Y.roomy : HEADLINE_Y.compact);
@@ -328,9 +347,9 @@ interface Cell {
   readonly label: string;
   readonly text: string;
   readonly write: string;
-  /** Null for an entry in another member's log. */
+  /** Whether the entry is committed. Null in the candidate's log, where that is unknown. */
   readonly isCommitted: boolean | null;
-  /** The two last entries are what a vote compares. */
+  /** True for the last entry of each log during a vote, because Raft compares those two entries. */
   readonly isCompared: boolean;
 }
 
@@ -339,7 +358,7 @@ function getCellState({ isCompared, isCommitted }: Cell) {
   return isCommitted === null ? 'inactive' : 'uncommitted';
 }
 
-/** One log entry, above its index. An entry that a vote compares is filled. */
+/** Draws one log entry, with its index below it. An entry with `isCompared` gets a solid fill. */
 function layoutCell({ firstIndex }: BoardContext, { cells }: Card, cell: Cell): Mark[] {
   const { id, index, label, text, write, isCommitted, isCompared } = cell;
   const pitch = (cells.width + CELL_GAP) / MAX_CELLS;

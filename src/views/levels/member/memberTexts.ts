@@ -1,8 +1,8 @@
-/** The texts of the levels in which the student is an etcd member. */
+/** English and Korean texts for the levels (games) in which the student plays an etcd member. */
 
 import { withParticle } from '../../../i18n/korean';
 
-/** A key that ends in `Label` is what a click on a mark shows. */
+/** A text whose key ends in `Label` is the explanation shown when a drawn shape is clicked. */
 const en = {
   roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', down: 'down' },
   you: (name: string, role: string) => `You: ${name}, ${role}`,

@@ -1,6 +1,7 @@
 /**
- * The levels in which the student is an etcd member: which drawing and which sentence to show. The
- * `matter` of a turn is what must be decided: a vote, a commit or a read.
+ * Selects the drawings and sentences for the levels (games) in which the student makes the
+ * decisions of an etcd member. A turn is one decision. Its `known` is the member's state, and
+ * `known.matter` is the pending request: a vote, a commit or a read.
  */
 
 import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';
@@ -24,7 +25,7 @@ export const memberView: RoleView<MemberBoard, MemberReason, RaftPicture> = {
   describeTurn({ known: { matter, command } }, { lang }) {
     const texts = memberLevelTexts[lang];
     if (matter.kind === 'vote') return texts.asksForVote(matter.candidate, matter.term);
-    // The leader's own acknowledgment is among them.
+    // `acks` includes the leader itself, so subtract it to count the followers.
     const followers = matter.acks.length - 1;
     if (matter.kind === 'commit') return texts.followersStored(followers, command);
     return followers === 0 ? texts.readArrives(command) : texts.followersConfirmed(followers);
@@ -51,7 +52,7 @@ export const memberView: RoleView<MemberBoard, MemberReason, RaftPicture> = {
     if (rivals.length > 0) return texts.twoLeaders;
     if (requests.some(({ result }) => result === 'lost')) return texts.harms.lost;
     if (requests.some(({ result }) => result === 'stale')) return texts.harms.stale;
-    // A level about reads has writes too, which only set it up.
+    // If there are reads, count only them. The writes of such a level only create the data to read.
     const op = requests.some((request) => request.op === 'get') ? 'get' : 'put';
     const counted = requests.filter((request) => request.op === op);
     const answered = counted.filter(({ result }) => result === 'ok');
@@ -71,13 +72,17 @@ function explainDifference(turn: MemberTurn, { lang }: RoleContext): string {
   if (!('quorum' in reason) || reason.isOfEarlierTerm) return texts.earlierTerm;
   const counts = [matter.acks.length, voters.length, reason.quorum] as const;
   if (choice === 'wait') return texts.youWaited(...counts);
-  // An early answer can happen to be right, and then no harm shows the risk.
+  // Answering without a quorum may happen to cause no visible harm, so spell out the risk if the
+  // members that have not responded could elect another leader.
   const silentCount = voters.length - matter.acks.length;
   const risk = silentCount >= reason.quorum ? ` ${texts.othersCouldElect(silentCount)}` : '';
   return texts.youHurried(...counts) + risk;
 }
 
-/** Why etcd refused a vote: it had voted or knew a leader, or the candidate's log was behind. */
+/**
+ * Explains why etcd rejected a vote request: the member had already voted or already had a leader
+ * in this term, or the candidate's log was behind.
+ */
 function explainRejection(
   { known, reason }: MemberTurn,
   { lastIndex, lastTerm }: VoteMatter,
@@ -92,8 +97,8 @@ function explainRejection(
 }
 
 /**
- * The worst harm: two leaders, a lost write or a stale read. Otherwise the leader and the last
- * request.
+ * Describes the worst safety violation: two leaders, a lost write or a stale read, in that order.
+ * If there is none, names the leader and the result of the last client request.
  */
 function describePicture(picture: RaftPicture, { lang }: RoleContext): string {
   const texts = memberLevelTexts[lang];

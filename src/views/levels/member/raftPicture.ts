@@ -1,4 +1,8 @@
-/** The whole etcd cluster: its members and links, every log, and what the clients were told. */
+/**
+ * Lays out the actual state of the etcd cluster in a level (a game) in which the student plays one
+ * member. It shows the members in a ring with their network links, each member's log, and the
+ * responses that clients received.
+ */
 
 import type {
   MemberBoard,
@@ -20,11 +24,14 @@ import type { Mark } from '../../../viz/marks';
 import type { PictureInput } from '../roleView';
 import { type MemberLevelTexts, memberLevelTexts } from './memberTexts';
 
+/** The number of log entries that are shown for each member. */
 const MAX_CELLS = 6;
 const NAME_WIDTH = 30;
 const LOG_HEADER = 16;
 const REQUESTS_HEIGHT = 24;
-/** On a wide canvas, the members take this share of the width, and the logs the rest. */
+/**
+ * On a wide canvas, the ring of members takes this fraction of the width, with the logs beside it.
+ */
 const WIDE_RING_SHARE = 0.47;
 const MESSAGE_KINDS = {
   requestVote: 'request',
@@ -41,10 +48,12 @@ const RESULT_LOOKS = {
   lost: FAILED_LOOK,
   stale: FAILED_LOOK,
 } as const;
-/** The line of requests is this many times as high on a wide canvas. */
+/** On a wide canvas, `REQUESTS_HEIGHT` is multiplied by this factor. */
 const WIDE_REQUESTS_SCALE = 1.4;
 const GAP = { aboveRequests: 6, aboveLogs: 4, besideRing: 16, belowRing: 8, small: 2 };
-/** On a narrow canvas, all rows together take at most `narrowShare` of the height. */
+/**
+ * One member's log. On a narrow canvas, all logs together take at most `narrowShare` of the height.
+ */
 const LOG_ROW = {
   wideHeight: 44,
   narrowMaxHeight: 28,
@@ -53,14 +62,18 @@ const LOG_ROW = {
   narrowGap: 3,
 };
 const MEMBER_SIZE = { wide: 60, narrowMax: 50, narrowShare: 0.27 };
-/** The members' polygon. The ratios keep it from being stretched too far either way. */
+/** The polygon on whose corners the members are placed. The ratios limit its aspect ratio. */
 const RING = { marginX: 12, marginY: 6, maxWidthRatio: 2.2, maxHeightRatio: 1.05 };
 /** Avoids a division by zero where all members are on one vertical line. */
 const MIN_SINE = 0.01;
-/** Beside the student's member: "you" on its right, and the number of a move on its left. */
+/** The "you" label, to the right of the student's member. */
 const YOU_LABEL = { gap: 6, riseInFontSizes: 0.7 };
+/** The numbered disc, left of the student's member, for the first move that differs from etcd's. */
 const DISC = { offset: 14, fontSize: 10 };
-/** With more than `maxMembers`, links lie closer together, and the sign of a cut is small. */
+/**
+ * The size of the symbol on a cut network link. With more than `maxMembers` members, the links are
+ * closer together, so `smallSize` is used.
+ */
 const CUT_SIGN = { size: 12, smallSize: 9, maxMembers: 3 };
 const STRIKE_INSET = 3;
 const MEMBER_FONT_SIZE = { narrow: 12, wide: 15 };
@@ -72,7 +85,7 @@ interface PictureContext {
   readonly picture: RaftPicture;
   readonly texts: MemberLevelTexts;
   readonly isNarrow: boolean;
-  /** Whether this is the student's run, and not that of the real etcd. */
+  /** True for the run in which the student decided, false for the run in which etcd decided. */
   readonly isStudents: boolean;
 }
 
@@ -108,19 +121,21 @@ export function layoutRaftPicture(
   ];
 }
 
-/** The student's member is at the bottom, and the others follow clockwise. */
+/**
+ * Returns each member's position: the student's at the bottom, and the others clockwise from it.
+ */
 function placeMembers({ members, you }: RaftPicture, bounds: Area): Map<string, Point> {
   const names = [you, ...members.flatMap(({ name }) => (name === you ? [] : name))];
   const angles = names.map((_, i) => (2 * Math.PI * i) / names.length);
   // The polygon is stretched until it touches all sides of `bounds`.
-  const widest = Math.max(MIN_SINE, ...angles.map(Math.sin));
-  const highest = Math.min(0, ...angles.map(Math.cos));
+  const maxSine = Math.max(MIN_SINE, ...angles.map(Math.sin));
+  const minCosine = Math.min(0, ...angles.map(Math.cos));
   const { x } = getCenter(bounds);
   return new Map(
     names.map((name, i) => {
       const angle = angles[i] ?? 0;
-      const down = (Math.cos(angle) - highest) / (1 - highest);
-      const across = Math.sin(angle) / widest;
+      const down = (Math.cos(angle) - minCosine) / (1 - minCosine);
+      const across = Math.sin(angle) / maxSine;
       return [name, { x: x - (across * bounds.width) / 2, y: bounds.y + down * bounds.height }];
     }),
   );
@@ -202,7 +217,7 @@ function layoutLinks(
   return members.flatMap((a, i) => members.slice(i + 1).map((b) => layoutLink(a, b)));
 }
 
-/** One row for each member, with equal indexes above each other. */
+/** Draws each member's log as a row. Entries with the same index are aligned in a column. */
 function layoutLogs({ picture, texts, isNarrow }: PictureContext, bounds: Area): Mark[] {
   const { members, requests, you } = picture;
   const lastIndex = Math.max(1, ...members.map(({ log }) => log.at(-1)?.index ?? 0));
@@ -265,11 +280,15 @@ function layoutLogs({ picture, texts, isNarrow }: PictureContext, bounds: Area):
   ];
 }
 
+/** Whether the request is an acknowledged write that was lost, or a read of a stale value. */
 function isHarmed({ result }: PictureRequest): boolean {
   return result === 'lost' || result === 'stale';
 }
 
-/** The first harmed request, or else the latest. A read comes with the write that it must see. */
+/**
+ * Selects the client requests to show: the first lost write or stale read, or else the latest
+ * request. If that is a read, the last write before it is included, as the value to expect.
+ */
 function pickRequests(requests: readonly PictureRequest[]): PictureRequest[] {
   const harmedIndex = requests.findIndex(isHarmed);
   const candidates = harmedIndex < 0 ? requests : requests.slice(0, harmedIndex + 1);

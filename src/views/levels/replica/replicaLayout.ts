@@ -1,7 +1,9 @@
 /**
- * The levels in which the student is a replica: what it knows (the board), and the outcome (the
- * picture). Both have a frame for each simulated run, above a table of the reads so far. A level
- * may have two runs that look the same to the replica, so that one move has two outcomes.
+ * Lays out the levels (games) in which the student plays a replica in a leaderless store. The board
+ * is shown during a decision, and the picture shows the outcome afterwards. Both have a frame for
+ * each simulated run, above a table of the reads so far. A level may simulate two runs that the
+ * replica cannot tell apart. The student's decision (a move) then applies to both runs, and can
+ * have a different outcome in each.
  */
 
 import type { PictureRead, ReplicaPicture } from '../../../scenario/levels/roles/replica';
@@ -25,7 +27,7 @@ import { layoutRun } from './runFrame';
 
 const GAP = 8;
 const PADDING = 14;
-/** The room for the numbered disc that marks the first differing move. */
+/** The width reserved for the numbered disc at the first move that differs from Cassandra's. */
 const DISC_SPACE = 24;
 const PICTURE_ROWS = 4;
 const BOARD_ROWS = { narrow: 2, wide: 3 };
@@ -39,11 +41,11 @@ const RESULT_LOOKS = {
 } as const;
 const CARD_HEIGHT = { narrow: 88, wide: 78 };
 const COMMAND_FONT_SIZE = { narrow: 12, wide: 15 };
-/** The sentence beside the command, which says what the client needs. */
+/** The sentence beside the client's command, which states the client's requirement for the read. */
 const NOTE = { gap: 10, bottomMargin: 4, narrowFontSize: 12, wideFontSize: 14 };
 const CAPTION = { height: 20, rise: 2, narrowFontSize: 11, wideFontSize: 13 };
 const ROW = { narrowHeight: 24, wideHeight: 28, gap: 3, narrowFontSize: 11, wideFontSize: 14 };
-/** The width of a result, as a share of the table's. */
+/** The width of a result cell, as a fraction of the table's width. */
 const RESULT_SHARE = { twoRuns: 0.29, oneRun: 0.5 };
 const DISC_FONT_SIZE = 10;
 /** Half the height of a tag at the base font size. */
@@ -51,7 +53,7 @@ const TAG_HALF_HEIGHT = 10;
 
 type Context = RoleContext & { readonly canvas: LevelCanvas; readonly isStudents?: boolean };
 
-/** The reads for which a move has been made. */
+/** Returns the reads for which the replica has already decided how many responses to wait for. */
 export function listDecided({ reads }: ReplicaPicture): PictureRead[] {
   return reads.filter(({ required }) => required !== null);
 }
@@ -74,7 +76,7 @@ export function layoutReplicaBoard(
     { x: PADDING, y: middle - (fontSize * TAG_HALF_HEIGHT) / BASE_FONT_SIZE },
     fontSize,
   );
-  // A level states what a client needs in the goal that is named after its key.
+  // The client's requirement is the text of the level's goal whose ID equals the key being read.
   const goal = scenario.lab?.goals.find(({ id }) => id === key)?.text[lang] ?? '';
   const clientNeed = read?.written ? texts.lastWrite(read.written, peers.length + 1) : goal;
   const noteX = command.x + command.width + NOTE.gap;
@@ -84,7 +86,8 @@ export function layoutReplicaBoard(
     isNarrow ? NOTE.narrowFontSize : NOTE.wideFontSize,
   );
 
-  // The board keeps the latest rows only, and its frames keep their size from move to move.
+  // Show only the latest reads. Space for all `rowCount` rows is always reserved, so that the
+  // frames above the table do not change size between moves.
   const rowCount = isNarrow ? BOARD_ROWS.narrow : BOARD_ROWS.wide;
   const rows = listDecided(picture).slice(-rowCount);
   const tableTop = height - rowCount * getRowHeight(canvas);
@@ -116,7 +119,8 @@ export function layoutReplicaPicture(
   const decided = listDecided(picture);
   const rows = decided.slice(-PICTURE_ROWS);
   const tableTop = canvas.height - PICTURE_ROWS * getRowHeight(canvas);
-  // A comparison shows both sides at the first read for which their moves differ.
+  // When the student's run is compared with Cassandra's, both pictures show the first read that the
+  // two decided differently. Otherwise, show the latest decided read.
   const differingRead = differingMove === null ? undefined : decided[differingMove];
   const read = differingRead ?? decided.at(-1) ?? picture.reads[0];
   const frames = area(0, 0, canvas.width, tableTop - GAP);
@@ -140,7 +144,8 @@ function layoutRuns(
   view: 'hidden' | 'undecided' | 'decided',
 ): Mark[] {
   const texts = replicaLevelTexts[lang];
-  // W replicas acknowledged the last write, and the read waits for R responses.
+  // `written` is W, the number of replicas that acknowledged the last write. `required` is R, the
+  // number of responses that the read waits for.
   const { runs, key, required, written } = read;
   const pitch = (bounds.width + GAP) / runs.length;
   return runs.flatMap((run, i) => {
@@ -157,7 +162,8 @@ function layoutRuns(
 }
 
 /**
- * One row for each read. With two runs, the move is in the middle, and each result under its run.
+ * Draws a table row for each read, with the move and its result. With two runs, the move is in the
+ * middle, and each result is below its run's frame. The `marked` read gets a numbered disc.
  */
 function layoutTable(
   { lang, canvas }: Context,

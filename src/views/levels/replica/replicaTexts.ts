@@ -1,6 +1,6 @@
-/** The texts of the levels in which the student is a replica. */
+/** English and Korean texts for the levels (games) in which the student plays a store's replica. */
 
-/** A key that ends in `Label` or `Labels` is what a click on a mark shows. */
+/** A text whose key ends in `Label` or `Labels` is shown when a drawn shape is clicked. */
 const en = {
   you: (name: string) => `You: ${name}, a replica`,
   youLabel: 'A client has sent you this read. The sentence says what the client needs.',

@@ -1,4 +1,7 @@
-/** The levels in which the student is a replica that coordinates reads: drawings and sentences. */
+/**
+ * Selects the drawings and sentences for the levels (games) in which the student plays a replica
+ * that coordinates reads in a leaderless store. See `RoleView` for what each member is used for.
+ */
 
 import type {
   PictureRead,
@@ -14,7 +17,9 @@ import type { Price, RoleContext, RoleView } from '../roleView';
 import { layoutReplicaBoard, layoutReplicaPicture, listDecided } from './replicaLayout';
 import { replicaLevelTexts } from './replicaTexts';
 
-/** A read that takes longer has noticeably waited for another replica. */
+/**
+ * A read that takes longer than this is reported as slow, because it waited for another replica.
+ */
 const NOTICEABLE_MILLIS = 10;
 
 export const replicaView: RoleView<ReplicaKnowledge, ReplicaReason, ReplicaPicture> = {
@@ -24,7 +29,8 @@ export const replicaView: RoleView<ReplicaKnowledge, ReplicaReason, ReplicaPictu
   revealsFromStart: false,
   layoutBoard: layoutReplicaBoard,
   layoutPicture: layoutReplicaPicture,
-  // In a turn of the kind `count`, the student picks R. In any other, whether to answer or to wait.
+  // In a turn of kind `count`, the student picks R, the number of responses to wait for. In other
+  // turns, the student chooses between answering from the local copy and waiting.
   describeTurn({ kind, known: { key, value, peers } }, { lang }) {
     const texts = replicaLevelTexts[lang];
     if (kind === 'count') return texts.askedToCount(key);
@@ -59,7 +65,7 @@ export const replicaView: RoleView<ReplicaKnowledge, ReplicaReason, ReplicaPictu
   findPrice,
 };
 
-/** What came of the latest read. A stale value in any run comes first. */
+/** Describes the latest decided read. If it returned a stale value in any run, that is reported. */
 function describePicture(picture: ReplicaPicture, { lang }: RoleContext): string {
   const texts = replicaLevelTexts[lang];
   const { key = '', runs = [] } = listDecided(picture).at(-1) ?? {};
@@ -76,7 +82,7 @@ function describePicture(picture: ReplicaPicture, { lang }: RoleContext): string
   return texts.outcomes[run.result](key, run.millis);
 }
 
-/** The reads that have this result in at least one run. */
+/** Returns the reads whose result is `wanted` in at least one of the simulated runs. */
 function listReadsWithResult(
   { reads }: ReplicaPicture,
   wanted: PictureRun['result'],
@@ -88,7 +94,7 @@ function getSlowestMillis(reads: readonly PictureRead[]): number {
   return Math.max(0, ...reads.flatMap(({ runs }) => runs.map(({ millis }) => millis)));
 }
 
-/** What the student's choices have cost: stale values, missing answers or time. */
+/** Describes the drawbacks of the student's choices: stale, unanswered or slow reads. */
 function findPrice(
   studentsPicture: ReplicaPicture,
   _: ReplicaPicture,
@@ -102,8 +108,7 @@ function findPrice(
   const slow = listReadsWithResult(studentsPicture, 'fresh').filter(
     (read) => getSlowestMillis([read]) > NOTICEABLE_MILLIS,
   );
-  // Slow reads are mentioned only as the contrast to stale ones, and only if all reads got an
-  // answer.
+  // Mention slow reads only to contrast them with stale reads, and only if every read was answered.
   const mentionsWaiting = stale.length > 0 && unanswered.length === 0 && slow.length > 0;
   const sentences = [
     stale.length > 0 && texts.priceOfStale(formatKeys(stale)),

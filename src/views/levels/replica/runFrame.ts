@@ -1,4 +1,7 @@
-/** Draws one run of a read: the other replicas with their copies, above the student's replica. */
+/**
+ * Draws how a read went in one simulated run of a level (a game) in which the student plays a
+ * replica. The other replicas (peers) and their copies of the value are above the student's.
+ */
 
 import type { PicturePeer, PictureRead, PictureRun } from '../../../scenario/levels/roles/replica';
 import { type Area, area, getRoutePosition, type Point } from '../../../viz/geometry';
@@ -10,9 +13,9 @@ import { createMessageMark } from '../../../viz/kit/message';
 import type { Mark } from '../../../viz/marks';
 import type { ReplicaLevelTexts } from './replicaTexts';
 
-/** A shorter round trip is not worth a label. */
+/** A round-trip time below this is not labeled. */
 const MIN_SHOWN_MILLIS = 5;
-/** With more peers, the round trips have no room. */
+/** With more peers than this, there is no room to label the round-trip times. */
 const MAX_PEERS_WITH_DISTANCE = 2;
 const LINK_STATES = {
   cut: 'cut',
@@ -23,13 +26,17 @@ const LINK_STATES = {
 const FONT_SIZE = { narrow: 11, wide: 14 };
 const TITLE = { narrowHeight: 24, wideHeight: 30, left: 8, margins: 12 };
 const NODE_SIZE = { min: 28, max: 60, heightShare: 0.23 };
-/** Around a replica's copy of the value. */
+/** The gaps around the box that shows a replica's copy of the value. */
 const COPY_GAP = { abovePeer: 3, betweenPeers: 4, besideOwn: 5, ownMargins: 8 };
 /**
- * The student's replica. Its texts lie `textDrop` below its center, and links reach into its top.
+ * Spacing around the student's replica. The texts beside it are `textDrop` pixels below its center,
+ * and the links from its peers overlap its top by `linkOverlap` pixels.
  */
 const OWN_NODE = { bottomMargin: 6, labelGap: 6, textDrop: 2, linkOverlap: 3 };
-/** As fractions of the link from a peer to the student's replica. */
+/**
+ * The positions of the response and of the round-trip label (`distance`), as fractions of the way
+ * from a peer to the student's replica.
+ */
 const PLACE_ON_LINK = { response: 0.35, distance: 0.62 };
 const DISTANCE_OFFSET = { x: 14, y: 12 };
 
@@ -38,10 +45,15 @@ interface RunFrame {
   readonly read: PictureRead;
   readonly title: string;
   readonly texts: ReplicaLevelTexts;
-  /** `hidden` leaves out the other replicas' copies. Only `decided` shows what the read did. */
+  /**
+   * How much is shown. `hidden` replaces the peers' values with "?". `undecided` shows the values
+   * before the student's decision. `decided` also shows which peers the read used.
+   */
   readonly view: 'hidden' | 'undecided' | 'decided';
   readonly isNarrow: boolean;
-  /** Whether the student made the move, and not the real store. */
+  /**
+   * True for the run in which the student decided, false for the run in which the store decided.
+   */
   readonly isStudents: boolean;
 }
 
@@ -65,21 +77,27 @@ export function layoutRun(frame: RunFrame, bounds: Area): Mark[] {
   const getNodeArea = ({ x, y }: Point) =>
     area(x - nodeSize / 2, y - nodeSize / 2, nodeSize, nodeSize);
   const formatPair = (value: string) => `${read.key}=${value}`;
-  // Where a long key would not fit, every copy shows its value alone.
+  // If `key=value` would not fit, every copy shows only its value.
   const widthForCopy = Math.min(
     pitch - COPY_GAP.betweenPeers,
     (bounds.width - nodeSize) / 2 - COPY_GAP.ownMargins,
   );
   const showsKey = measureLogEntry(formatPair(latest), fontSize).width <= widthForCopy;
 
-  /** A replica's value. `place` gets its width, and returns its center. */
-  function layoutCopy(name: string, value: string, place: (width: number) => Point): Mark {
+  /**
+   * Draws a replica's copy of the value. `getCenterForWidth` positions the box, given its width.
+   */
+  function layoutCopy(
+    name: string,
+    value: string,
+    getCenterForWidth: (width: number) => Point,
+  ): Mark {
     const isOwn = name === own.name;
     const isHidden = view === 'hidden' && !isOwn;
     const shownValue = showsKey ? formatPair(value) : value;
     const text = isHidden ? '?' : shownValue;
     const { width, height } = measureLogEntry(text, fontSize);
-    const { x, y } = place(width);
+    const { x, y } = getCenterForWidth(width);
     const labelWhileHidden = isOwn
       ? texts.ownCopyLabel(formatPair(value))
       : texts.unknownCopy(name);

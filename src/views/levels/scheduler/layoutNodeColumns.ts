@@ -1,4 +1,4 @@
-/** Draws each node as a column that its pods fill from the bottom, by their CPU requests. */
+/** Draws each node as a column, with its pods stacked in it as blocks sized by CPU request. */
 
 import type { PictureNode } from '../../../scenario/levels/roles/scheduler';
 import { sumBy } from '../../../sim/kernel/lists';
@@ -19,16 +19,16 @@ const TAG_HEIGHT = 24;
 const ZONE_TITLE_HEIGHT = 26;
 const ZONE_PADDING = 5;
 const INSET = 4;
-/** The width of the stripe that the kit draws on a tainted node. */
+/** The width of the stripe that `createNodeMark` draws on a tainted node. */
 const STRIPE_WIDTH = 8;
-/** In a narrower column, the free CPU gets a line under the node's name. */
+/** In a column narrower than this, the free CPU is shown below the node's name, not beside it. */
 const MIN_WIDTH_FOR_INLINE_STATUS = 112;
 /** The free CPU, on a line of its own under the node's name. */
 const STATUS_LINE = { height: 12, x: 10, y: 31, fontSizes: [11] };
-/** The free CPU, right of the node's name. `margins` is the width that neither text can use. */
+/** The free CPU, beside the node's name. `margins` is the total padding around the two texts. */
 const INLINE_STATUS = { right: 8, y: 16, margins: 22, fontSizes: [12, 11] };
 const NAME_FONT_SIZE = 13;
-/** From the bottom of the node's name to its first tag. */
+/** The vertical offset from the bottom of the node's name to its first tag (a taint or usage). */
 const TAG_OFFSET = { belowStatusLine: 10, belowName: -2 };
 const TAG_FONT_SIZE = { narrow: 10, wide: 12 };
 const POD_GAP = 3;
@@ -36,7 +36,7 @@ const POD_GAP = 3;
 export interface NodeColumn {
   readonly node: PictureNode;
   readonly pods: readonly PodBlock[];
-  /** Set if selecting the node is a move. */
+  /** Set if the student can choose this node by clicking it. `entity` identifies that option. */
   readonly move?: { readonly entity: string; readonly label: string };
 }
 
@@ -61,13 +61,14 @@ export function layoutNodeColumns(
   const cpuHeight = (height - headerHeight - INSET) / maxCpus;
   const getArea = (index: number) => areas[index] ?? bounds;
   const nodes = columns.flatMap((column, i) => layoutNode(column, getArea(i), cpuHeight, texts));
-  // Pods come last, so that one that travels passes over every node.
+  // Pods are drawn last, so that a pod that moves in an animation stays on top of the nodes.
   const pods = columns.flatMap((column, i) => stackPods(column, getArea(i), cpuHeight));
   return { marks: [...zoneFrames, ...nodes, ...pods], podWidth: width - 2 * INSET, cpuHeight };
 }
 
 /**
- * Returns each column's area. With several zones, the columns are grouped, each zone in a frame.
+ * Returns each column's area. With several zones, the columns are grouped by zone, and a frame
+ * around each group is returned too.
  */
 function placeColumns(columns: readonly NodeColumn[], bounds: Area, texts: SchedulerLevelTexts) {
   const zones = [...new Set(columns.map(({ node }) => node.zone))];
@@ -183,7 +184,8 @@ function stackPods({ node, pods }: NodeColumn, bounds: Area, cpuHeight: number):
   return pods.map((pod) => {
     const height = (pod.milliCpu / MILLI_CPU_PER_CPU) * cpuHeight;
     bottom -= height;
-    // Until its kubelet rejects it, a pod that does not fit lies over the others.
+    // Keep the block inside the node. A pod that does not fit then overlaps the other pods, until
+    // the kubelet rejects it.
     const top = Math.max(bottom, bounds.y + NAME_HEIGHT);
     const block = area(
       bounds.x + left,

@@ -1,5 +1,6 @@
 /**
- * Draws a pod as a block whose height is its CPU request, in the colors and icons of other pods.
+ * Draws a pod as a block whose height is proportional to its CPU request. The block uses the same
+ * colors and state icons as the pods in the other views.
  */
 
 import { splitPodName } from '../../../explain/podNames';
@@ -22,7 +23,7 @@ const PADDING = 8;
 const FONT_SIZE = 12;
 const NOTE = { fontSize: 11, smallFontSize: 10, rightMargin: 2 };
 const ICON = { x: 12, radius: 5 };
-/** Between the diagonal lines on a terminating pod. */
+/** The distance between the diagonal lines on a terminating pod. */
 const HATCH_SPACING = 7;
 
 export interface PodBlock {
@@ -30,7 +31,7 @@ export interface PodBlock {
   readonly milliCpu: number;
   readonly state: PodState;
   readonly label: string;
-  /** Lines under the name, the most important first. Those that do not fit are left out. */
+  /** Lines of text below the name, most important first. Lines that do not fit are omitted. */
   readonly notes: readonly string[];
   readonly entity?: string;
 }
@@ -70,7 +71,7 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
   const isCpuBesideName =
     measureText(`${name}  ${cpu}`, FONT_SIZE, 'strong') <= textWidth - PADDING / 2;
   const maxNotes = Math.max(0, Math.floor(height / LINE_HEIGHT) - 1);
-  // The block's height already shows its request, so in a tight place the other notes come first.
+  // The CPU request is the first line to be dropped, because the block's height already shows it.
   const notes = [...pod.notes, ...(isCpuBesideName ? [] : [cpu])].slice(0, maxNotes);
   const firstLineY = (height - notes.length * LINE_HEIGHT) / 2;
   const texts: MarkText[] = [

@@ -1,6 +1,7 @@
 /**
- * The levels in which the student is kube-scheduler: what it knows (the board), and the real
- * cluster (the picture). Both have the waiting pods above, and the nodes below.
+ * Lays out the levels (games) in which the student plays kube-scheduler. The board, shown during a
+ * decision, has the scheduler's view of the cluster. The picture, shown afterwards, has the
+ * cluster's actual state. Both show the waiting pods above the nodes.
  */
 
 import type {
@@ -25,22 +26,22 @@ import { type SchedulerLevelTexts, schedulerLevelTexts } from './schedulerTexts'
 
 const GAP = 12;
 const CAPTION_HEIGHT = 20;
-/** Of the board's height. */
+/** The fraction of the board's height that the scheduling queue takes. */
 const QUEUE_SHARE = 0.38;
 const MAX_QUEUED_WIDTH = 150;
 const MIN_QUEUED_HEIGHT = 26;
 const WAITING_ROW_HEIGHT = 44;
 const DISC_RADIUS = 9;
 const NOTE_HEIGHT = 15;
-/** In a narrower pod, the CPU request takes a line of its own. */
+/** In a pod's block narrower than this, the CPU request needs a separate line. */
 const MIN_WIDTH_FOR_INLINE_CPU = 110;
 /**
  * Captures `3 Insufficient cpu` of the scheduler's `0/3 nodes are available: 3 Insufficient cpu.`
  */
 const UNAVAILABILITY_REASONS = /available: (.*?)\.(?: |$)/;
-/** Below `minWideWidth`, the pods in the queue are only `narrowGap` apart. */
+/** In a queue narrower than `minWideWidth`, the pods are only `narrowGap` pixels apart. */
 const QUEUE = { padding: 10, minWideWidth: 500, narrowGap: 5, gapBelowCaption: 4 };
-/** The notes may use this much of a queued pod's padding. */
+/** The lines of text below a queued pod's name may extend this far into the block's padding. */
 const NOTE_OVERLAP = 6;
 const TEXT_INDENT = 2;
 const WAITING_POD = { maxWidth: 120, gap: 6, noteGap: 4, noteExtraHeight: 4 };
@@ -68,7 +69,10 @@ export function layoutSchedulerBoard(
   };
 }
 
-/** While a pod is placed, the nodes are the options. During preemption, the pods on them are. */
+/**
+ * Builds the board's node columns and makes the student's options clickable: the nodes when a pod
+ * is being scheduled, and the pods on the nodes during preemption.
+ */
 function buildBoardColumns(
   { turn, chosen, picture }: BoardInput<SchedulerBoard, SchedulerReason, PlacementPicture>,
   texts: SchedulerLevelTexts,
@@ -83,12 +87,12 @@ function buildBoardColumns(
     const action = stripBackticks(texts.evict(pod.name));
     return { ...block, entity: toMoveId(pod.name), label: `${action}. ${block.label}` };
   };
-  return nodes.map((known): NodeColumn => {
-    const { name } = known;
+  return nodes.map((knownNode): NodeColumn => {
+    const { name } = knownNode;
     const usedPercent = picture.nodes.find((node) => node.name === name)?.usedPercent;
     const arriving = isPlacing && chosen === name ? [nextPod] : [];
     return {
-      node: usedPercent === undefined ? known : { ...known, usedPercent },
+      node: usedPercent === undefined ? knownNode : { ...knownNode, usedPercent },
       pods: [...pods.filter((pod) => pod.node === name), ...arriving].map(toBlock),
       ...(isPlacing && {
         move: { entity: toMoveId(name), label: texts.bindTo(nextPod.name, name) },
@@ -98,8 +102,8 @@ function buildBoardColumns(
 }
 
 /**
- * The pod to place, and those that arrive later. The queue is not as tall as a node, so its pods
- * are scaled down.
+ * Draws the scheduling queue: the pod to schedule now, and the pods that will arrive later. The
+ * queue is shorter than a node's column, so its pods are drawn at a smaller scale.
  */
 function layoutQueue(
   { pod, upcoming, nodes }: SchedulerBoard,
@@ -137,7 +141,7 @@ function layoutQueue(
     );
     const bounds = area(getX(i), top, width, Math.min(maxHeight, height));
     const mark = createPodBlockMark(block, bounds);
-    // The first pod is filled, because it is the one to drag.
+    // Only the first pod gets a tinted fill, because it is the pod that the student drags.
     if (i === 0) return { ...mark, body: { ...mark.body, fill: 'tint' } as const };
     return { ...mark, className: `${mark.className} receded` };
   });
@@ -160,7 +164,8 @@ export function layoutSchedulerPicture({
   const columns = picture.nodes.map((node): NodeColumn => {
     const pods = picture.pods.filter((pod) => pod.node === node.name && !hasNoNode(pod));
     const blocks = pods.map((pod) => toPodBlock(pod, texts));
-    // The API server learns of a power failure only later, but the picture shows what is so.
+    // Draw the pods of a powered-off node as failing right away, although their status in the API
+    // changes only later.
     const stopped = blocks.map((block): PodBlock => ({ ...block, state: 'failing' }));
     return { node, pods: node.isOff ? stopped : blocks };
   });
@@ -173,7 +178,7 @@ export function layoutSchedulerPicture({
   ];
 
   if (differingMove === null) return marks;
-  // A numbered disc marks the pod of the first move that differs.
+  // Put a numbered disc on the pod that the student and kube-scheduler first decided differently.
   const turn = turns[differingMove];
   const pod = turn && marks.find(({ key }) => key === getPodKey(turn.known.pod.name));
   if (pod === undefined) return marks;
@@ -185,7 +190,10 @@ export function layoutSchedulerPicture({
   ];
 }
 
-/** `isBad` is false for a pod that the scheduler has not tried yet. */
+/**
+ * Returns the reason why `pod` is not running on a node. `isBad`, which shows the text in red, is
+ * false for a pod that the scheduler has not tried yet.
+ */
 function explainWaiting(pod: PicturePod, texts: SchedulerLevelTexts) {
   if (pod.phase === 'Failed')
     return { text: texts.rejectedBy(pod.node, pod.printedStatus), isBad: true };
@@ -194,7 +202,7 @@ function explainWaiting(pod: PicturePod, texts: SchedulerLevelTexts) {
   return { text: `Pending: ${reasons}`, isBad: true };
 }
 
-/** The pods that have no place: those that are Pending, and those that a kubelet rejected. */
+/** Draws the row of unscheduled and kubelet-rejected pods, with the reason for one of them. */
 function layoutWaiting(pods: readonly PicturePod[], row: Area, texts: SchedulerLevelTexts): Mark[] {
   const [first] = pods;
   if (first === undefined) {

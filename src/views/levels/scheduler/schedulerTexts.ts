@@ -1,10 +1,10 @@
-/** The texts of the levels in which the student is kube-scheduler. */
+/** English and Korean texts for the levels (games) in which the student plays kube-scheduler. */
 
 import type { PreemptionTieBreaker } from '../../../sim/scheduler/types';
 
 type TieBreakerTexts = Readonly<Record<PreemptionTieBreaker | 'only', string>>;
 
-/** A key that ends in `Label` is what a click on a mark shows. */
+/** A text whose key ends in `Label` is the explanation shown when a drawn shape is clicked. */
 const en = {
   you: 'You: kube-scheduler',
   youLabel:

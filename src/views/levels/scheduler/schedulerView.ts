@@ -1,4 +1,7 @@
-/** The levels in which the student is kube-scheduler: which drawing and which sentence to show. */
+/**
+ * Selects the drawings and sentences for the levels (games) in which the student makes the
+ * decisions of kube-scheduler. See `RoleView` for what each member is used for.
+ */
 
 import { splitPodName } from '../../../explain/podNames';
 import type {
@@ -15,7 +18,10 @@ import { type SchedulerLevelTexts, schedulerLevelTexts } from './schedulerTexts'
 
 type SchedulerTurn = PlayedTurn<SchedulerBoard, SchedulerReason>;
 
-/** Long enough for the node's power to go off, which the picture shows immediately. */
+/**
+ * How long the simulation runs after `findPrice`'s experiment stops a node. A second is enough,
+ * because the drawing shows a powered-off node immediately.
+ */
 const EXPERIMENT_MICROS = 1_000_000;
 
 export const schedulerView: RoleView<SchedulerBoard, SchedulerReason, PlacementPicture> = {
@@ -53,8 +59,8 @@ export const schedulerView: RoleView<SchedulerBoard, SchedulerReason, PlacementP
 };
 
 /**
- * Names the student's `choice` and kube-scheduler's `ownChoice`, and the filter or the score that
- * decided against the student's node.
+ * Returns sentences that name the student's `choice`, kube-scheduler's choice (`ownChoice`), and
+ * the filter or score plugin that ruled out the student's node.
  */
 function explainPlacement(turn: SchedulerTurn, texts: SchedulerLevelTexts): string[] {
   const { known, choice, ownChoice, reason } = turn;
@@ -83,7 +89,10 @@ function explainVictim({ choice, reason }: SchedulerTurn, texts: SchedulerLevelT
   ];
 }
 
-/** The most notable thing in the picture, from a power failure down to all pods running. */
+/**
+ * Describes the first of these that applies: a powered-off node, a rejected pod, a terminating pod,
+ * a starting pod, a pending pod, or that all pods are running.
+ */
 function describePicture(picture: PlacementPicture, { lang }: RoleContext): string {
   const texts = schedulerLevelTexts[lang];
   const { nodes, pods } = picture;
@@ -107,14 +116,17 @@ function listRunning({ nodes, pods }: PlacementPicture): PicturePod[] {
   return pods.filter(({ node, isReady, isEnding }) => isReady && !isEnding && isOn(node));
 }
 
-/** Finds the node whose failure costs the student the most pods of one workload. */
+/**
+ * Describes the drawback of the student's placement: the node whose failure would take down the
+ * most pods of one workload. Returns null unless kube-scheduler would lose fewer of them there.
+ */
 function findPrice(
   studentsPicture: PlacementPicture,
   schedulersPicture: PlacementPicture,
   { lang }: RoleContext,
 ): Price | null {
   const getWorkload = ({ name }: PicturePod) => splitPodName(name).workload;
-  /** The running pods of this pod's workload on its node. */
+  /** Counts the running pods that have the same workload and the same node as `pod`. */
   const countSiblings = (picture: PlacementPicture, pod: PicturePod) =>
     listRunning(picture).filter(
       (other) => other.node === pod.node && getWorkload(other) === getWorkload(pod),

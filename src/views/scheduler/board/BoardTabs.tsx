@@ -24,7 +24,7 @@ interface TabProps {
   readonly pod: string;
   readonly side: BranchSide;
   readonly lang: Lang;
-  /** The events of the shown attempt and of the one before it. */
+  /** `event` identifies the shown scheduling attempt, and `previousEvent` the attempt before it. */
   readonly event?: number | undefined;
   readonly previousEvent?: number | undefined;
 }
@@ -32,7 +32,7 @@ interface TabProps {
 /** The height of the page's bars around a panel. */
 const PAGE_BARS_HEIGHT = 290;
 const MIN_ROWS_HEIGHT = 260;
-/** The height of what a tab shows besides its rows. */
+/** The height of everything in a tab other than its rows. */
 const RESERVED_HEIGHT = { table: 200, topology: 140 };
 
 /** Placeholder for a result that is loading (undefined), or has no pod (null) or no nodes. */
@@ -59,7 +59,10 @@ function useRowsHeight(reservedHeight: number): number {
   );
 }
 
-/** Each node against each plugin: as the attempt recorded it, or tried against the cluster now. */
+/**
+ * A table of each plugin's result for each node. It shows the recorded attempt, or a dry run
+ * against the current cluster if there is no attempt or the user asks for one.
+ */
 export const MatrixTab = memo(function MatrixTab(props: TabProps & { readonly isBrief: boolean }) {
   const { pod, event, previousEvent, side, lang, isBrief } = props;
   const labels = boardTexts[lang];
@@ -102,7 +105,7 @@ export const MatrixTab = memo(function MatrixTab(props: TabProps & { readonly is
   );
 });
 
-/** A packed list has one entry in `ends` for each of its items. */
+/** Whether a `PackedList` is empty. Its `ends` array has one entry for each item. */
 function isEmpty(packed: { readonly ends: ArrayLike<number> }): boolean {
   return packed.ends.length === 0;
 }
@@ -118,8 +121,8 @@ function ScoringError({ error }: { readonly error: string | undefined }) {
 }
 
 /**
- * Shows the profile called `name`, or else the first one, and previews how a change would affect
- * the pod's search.
+ * A form for editing the scheduler profile called `name`, or else the first profile. It previews
+ * how the edits would change the choice of a node for the pod.
  */
 export const ScoringTab = memo(function ScoringTab({
   name,
@@ -150,10 +153,11 @@ export const ScoringTab = memo(function ScoringTab({
   );
 });
 
-/** What the scheduler would choose with the profile that is being edited. */
+/** Shows which node the scheduler would choose with the profile that is being edited. */
 function TrialPreview({ side, lang, ...request }: TabProps & { readonly profile: ProfileConfig }) {
   const labels = boardTexts[lang];
-  // During playback every answer is a few events old, and dimming it would flicker.
+  // A stale result is dimmed only while paused. During playback, every result is a few events old,
+  // so the dimming would flicker.
   const isPaused = useIsPaused();
   const { response: matrix, isStale } = usePanelAnswer(
     'schedulingTrial',
@@ -176,7 +180,7 @@ function TrialPreview({ side, lang, ...request }: TabProps & { readonly profile:
   );
 }
 
-/** The pod's topology constraints, over the tree of zones and nodes. */
+/** Shows the pod's topology constraints on a tree of the zones and nodes. */
 export const TopologyTab = memo(function TopologyTab({ pod, side, lang }: TabProps) {
   const [constraint, setConstraint] = useState(0);
   const [toggledPaths, setToggledPaths] = useState<readonly string[]>([]);

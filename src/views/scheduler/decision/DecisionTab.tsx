@@ -1,5 +1,6 @@
 /**
- * The tab that draws how the scheduler chose a pod's node, and explains the part that is clicked.
+ * The tab that draws how the scheduler chose a pod's node. Clicking a shape in the drawing shows
+ * its explanation in the footer.
  */
 
 import '../../../viz/explainedDrawing.css';
@@ -19,11 +20,16 @@ import type { Decision } from './describeAttempt';
 import { layoutDecision } from './layoutDecision';
 import { useLatestDecision } from './useLatestDecision';
 
-/** Scales the drawing's 12 px text to 15 px, and to 18 px on a projector. `article` is a phone. */
+/**
+ * The minimum scale for each page layout. It enlarges the drawing's 12 px text to 15 px, or to 18
+ * px on a projector. `article` is the layout for phones.
+ */
 const MIN_SCALE = { study: 1.25, article: 1.25, projector: 1.5 };
-/** On a stage larger than this, the text grows. */
+/**
+ * The canvas size at a scale of 1. With more space, the drawing can be scaled beyond `MIN_SCALE`.
+ */
 const USUAL_CANVAS = { width: 700, height: 440 };
-/** The text shrinks if the canvas would be narrower than this. */
+/** The scale is reduced if the canvas would otherwise be narrower than this, in unscaled pixels. */
 const MIN_CANVAS_WIDTH = 260;
 
 export function DecisionTab(props: PanelProps & Omit<Decision, 'matrix'>) {
@@ -33,7 +39,8 @@ export function DecisionTab(props: PanelProps & Omit<Decision, 'matrix'>) {
   const { containerRef, width, height, scale } = useFittedCanvas(props);
   const { decision, isCurrent } = useLatestDecision(board, attempt, side);
   const bindingProgress = useBindingProgress(decision?.attempt, instant.at);
-  // An attempt records its own nodes. The names are joined so that the memo compares them by value.
+  // Node names are needed only without an attempt, because an attempt includes its nodes. They are
+  // joined into a string so that `useMemo` compares them by value.
   const joinedNodeNames = decision?.attempt ? '' : listNodeNames(instant).join();
   const drawing = useMemo(() => {
     if (decision === undefined) return undefined;
@@ -71,7 +78,7 @@ export function DecisionTab(props: PanelProps & Omit<Decision, 'matrix'>) {
   );
 }
 
-/** Measures the element that gets `containerRef`. The canvas's size is in unscaled units. */
+/** Returns the scale and the unscaled canvas size that fit the element given `containerRef`. */
 function useFittedCanvas({ size: stage, variant }: PanelProps) {
   const [containerRef, measured] = useSize<HTMLDivElement>();
   const container = measured?.width ? measured : stage;
@@ -81,12 +88,16 @@ function useFittedCanvas({ size: stage, variant }: PanelProps) {
   );
   const maxScale = Math.max(1, container.width) / MIN_CANVAS_WIDTH;
   const scale = Math.min(Math.max(MIN_SCALE[variant], scaleToFit), maxScale);
-  // On a phone the container takes the picture's height, so the picture asks for none.
+  // On a phone, the container's height follows the drawing's. Pass a height of 0, so that the
+  // layout uses only the height that it needs.
   const height = variant === 'article' ? 0 : Math.floor(container.height / scale);
   return { containerRef, width: Math.floor(container.width / scale), height, scale };
 }
 
-/** While the run is paused, the pod stays at its start, because on its way it hides the scores. */
+/**
+ * Returns the progress (0 to 1) of the pod's animation to its node. It is 0 while the simulation is
+ * paused, because a pod stopped halfway would cover the scores, and with reduced motion.
+ */
 function useBindingProgress(attempt: AttemptRef | undefined, now: number): number {
   const reducedMotion = useOrreryState(({ view }) => view.reducedMotion);
   const isPaused = useIsPaused();
@@ -97,7 +108,7 @@ function listNodeNames({ objects }: PanelProps['instant']): string[] {
   return [...objects.values()].flatMap((view) => (view.kind === 'node' ? view.name : []));
 }
 
-/** The scheduler's own words for a failed attempt, or else a hint. */
+/** Returns the footer's default text: the scheduler's message for a failed attempt, or a hint. */
 function getFootnote({ board: { pod }, attempt, matrix, lang }: Decision): string {
   if (pod === null) return decisionTexts[lang].createPod;
   if (attempt === undefined) return '';

@@ -1,10 +1,12 @@
-/** Texts of the scheduler's stages and lanes. */
+/** English and Korean texts for the drawing of a scheduling attempt. */
 
 import type { Lang } from '../../../i18n/text';
 import type { PluginScore } from '../../../sim/scheduler/types';
 import { PLUGIN_TEXTS } from '../board/matrixTexts';
 
-/** Names a column of scores by what it measures, or else by its plugin. */
+/**
+ * Returns the heading for a plugin's score: what the plugin measures, or else the plugin's name.
+ */
 export function getScoreName({ plugin, operands }: PluginScore, lang: Lang): string {
   const strategy = operands?.[0]?.strategy;
   if (strategy === 'LeastAllocated' || strategy === 'MostAllocated')
@@ -15,7 +17,7 @@ export function getScoreName({ plugin, operands }: PluginScore, lang: Lang): str
 const en = {
   caption: 'How the scheduler chose a node',
   hint: 'Click a reason or a score to see why.',
-  /** A stage's card shows its `purpose` until it has a finding. A click shows the `explanation`. */
+  /** A stage's card shows its `purpose` until it has a result. A click shows the `explanation`. */
   stages: {
     Queue: {
       purpose: 'Holds pods that have no node',

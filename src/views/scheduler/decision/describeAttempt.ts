@@ -1,6 +1,6 @@
 /**
- * Turns a pod's recorded scheduling attempt into what its picture shows: the stages (Queue, Filter,
- * Score and Bind), and a lane for each node with its filter result or its scores.
+ * Converts a pod's recorded scheduling attempt into the data for its drawing: the stages (Queue,
+ * Filter, Score and Bind), and a row (a lane) for each node with its filter result or its scores.
  */
 
 import { describeRefusal } from '../../../explain/refusalTexts';
@@ -29,13 +29,17 @@ export interface Decision {
   /** Undefined if the pod has not been tried. */
   readonly attempt: AttemptRef | undefined;
   /**
-   * Each node's results in the attempt. Without an attempt, only a scheduling gate is read from it.
+   * The filter and score results for each node. If there is no attempt, it is not used for node
+   * results, but `gate` still gives the reason why the pod is gated.
    */
   readonly matrix: MatrixView | null;
   readonly lang: Lang;
 }
 
-/** The node that the pod got in this attempt or without any, or ''. */
+/**
+ * Returns the pod's node if this attempt bound the pod, or if the pod has a node without any
+ * attempt. Otherwise returns ''.
+ */
 export function getBoundNode({ board, attempt, matrix }: Decision): string {
   const node = board.pod?.spec.nodeName ?? '';
   const isLatest = attempt?.event === board.attempts.at(-1)?.event;
@@ -82,7 +86,9 @@ function describeBinding(decision: Decision): Omit<Stage, 'name'> {
     : { state: 'failed', lines: [texts.notBound(matrix.node)] };
 }
 
-/** A node's lane, or that of `count` nodes with the same outcome, of which `row` is the first. */
+/**
+ * The lane of one node, or of `count` nodes with the same outcome. `row` is the first such node.
+ */
 export interface NodeLane extends Lane {
   readonly row: MatrixRow;
   readonly count: number;
@@ -94,11 +100,15 @@ interface RowSpan {
   readonly count: number;
 }
 
-/** How many of the best nodes keep a lane of their own when there are too many nodes. */
+/** Limits on how many top-scoring nodes (finalists) get a separate lane when nodes are grouped. */
 const MIN_FINALISTS = 2;
 const MAX_FINALISTS = 4;
 const MAX_PLUGIN_SCORE = 100;
-/** The part of a reason that the lane's title repeats: a cordon, a taint, or a single resource. */
+/**
+ * Matches the part of a rejection's reason that the lane's title already shows: a whole cordon
+ * message, or the prefix that names a taint (in English or Korean) or a resource. The prefix is
+ * kept if a `;` follows, which means that there are several reasons.
+ */
 const REPEATED_IN_TITLE = /^cordon.*|^(taint|테인트|cpu:|memory:) (?!.*;)/;
 
 export function listLanes(
@@ -116,7 +126,7 @@ export function listLanes(
     const id = `verdict-${name}`;
     const label = `${name}: ${describeRow({ matrix, row, lang })}`;
     const lane = { id, entity: id, label, row, count, detail: '' };
-    // `matrix.refused` rejects the pod itself, and so every node.
+    // `matrix.refused` is a rejection of the pod before any filtering, so it applies to every node.
     const refusal = matrix.refused ?? (row.wasAsked ? row.refusals[0] : undefined);
     if (refusal) {
       const title = summarizeRefusal(refusal, lang);
@@ -135,8 +145,9 @@ export function listLanes(
 }
 
 /**
- * With more than `maxLanes` nodes, only the best keep a lane of their own. The other feasible nodes
- * share one, and the rejected ones share one for each reason.
+ * Groups the matrix's rows into lanes. With more than `maxLanes` nodes, only the top-scoring nodes
+ * get separate lanes. The other feasible nodes share one lane, and the rejected nodes share one
+ * lane for each reason.
  */
 function listRowSpans({ order, feasible, groups }: MatrixView, maxLanes: number): RowSpan[] {
   const listSingleRows = (length: number) =>
@@ -149,7 +160,10 @@ function listRowSpans({ order, feasible, groups }: MatrixView, maxLanes: number)
   return [...listSingleRows(finalistCount), otherFeasible, ...groups];
 }
 
-/** The plugins that tell the nodes apart: the winner's strongest, then by the size of the lead. */
+/**
+ * Returns the score plugins whose scores differ between nodes. The plugin that gives the winner its
+ * largest lead over the runner-up comes first, then the others by absolute difference.
+ */
 function listDecidingPlugins(matrix: MatrixView): string[] {
   const [best, runnerUp] = getTopScores(matrix);
   const [strongest, ...others] = best && runnerUp ? listLeads(best, runnerUp) : [];
@@ -164,8 +178,8 @@ function listDecidingPlugins(matrix: MatrixView): string[] {
 }
 
 /**
- * Returns a function that writes a node's score as a sum. The plugins that matter most get a term
- * each, the others share one, and the total comes last.
+ * Returns a function that splits a node's score into the terms of a sum. The first plugins from
+ * `listDecidingPlugins` get a term each, all other plugins share one term, and the total is last.
  */
 function createTermLister(matrix: MatrixView, maxTerms: number, lang: Lang) {
   const texts = decisionTexts[lang];

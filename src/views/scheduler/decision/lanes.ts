@@ -14,13 +14,13 @@ import { type Mark, type MarkPart, markText, type Tone } from '../../../viz/mark
 import { measureText, truncateEnd } from '../../../viz/text';
 
 export interface Lane extends KitItem {
-  /** Absent if the filters have no result for the node. */
+  /** Whether the node passed the filters. Absent if the node was not evaluated. */
   readonly icon?: 'check' | 'cross';
   readonly tone: Tone;
   readonly title: string;
   readonly detail: string;
   readonly isWinner?: boolean;
-  /** The node's points, which take the place of the title. */
+  /** The terms of the node's score. If there are any, they are drawn instead of the title. */
   readonly terms?: readonly ScoreTerm[];
 }
 
@@ -33,10 +33,12 @@ export interface ScoreTerm extends KitItem {
 }
 
 export interface LaneOptions {
-  /** Where the lanes leave the pod: to the right, or downward if `isNarrow`. */
+  /**
+   * The point on the pod where all lanes start. They run to the right, or downward if `isNarrow`.
+   */
   readonly from: Point;
   readonly isNarrow: boolean;
-  /** Terms are written below each other with their names, instead of in columns. */
+  /** If true, score terms are listed vertically with their names, instead of in columns. */
   readonly isStacked: boolean;
 }
 
@@ -51,11 +53,11 @@ const OPERATOR_SPACE = 14;
 const BADGE_ICON_RADIUS = 4.6;
 const ARROW_HEAD_SIZE = 5;
 const STROKE_WIDTH = { winner: 2.4, other: 1.1 };
-/** Between the line to the node and what lies at its two ends. */
+/** The gaps at the two ends of the line from a lane's content to its node. */
 const LINE_GAP = { afterContent: 4, beforeNode: 2 };
-/** Right of a lane's text. The winner needs room for its arrowhead. */
+/** The margin to the right of a lane's text. The chosen node's lane needs room for an arrowhead. */
 const TEXT_MARGIN = { winner: 10, other: 2 };
-/** A detail follows the title after `gap`, if there is `minSpare` to spare. */
+/** The detail is drawn `gap` after the title, if both fit on one line with `minSpare` left over. */
 const DETAIL = { gap: 8, minSpare: 10 };
 const TERM_PADDING = 2;
 /** The room for the number beside a stacked term's name. */
@@ -63,11 +65,12 @@ const POINTS_WIDTH = 26;
 const FONT_SIZE = 12;
 const POINTS_FONT_SIZE = 13;
 
-/** `space` reaches from the filter's badge to the node. */
+/** Draws one lane. `space` is the area from the filter's badge to the left edge of the node. */
 export function layoutLane(lane: Lane, space: Area, options: LaneOptions): Mark[] {
   const { icon, terms = [], isWinner, layer = '' } = lane;
   const y = space.y + space.height / 2;
-  // A path cannot be interpolated. So a lane whose course changes gets a new id, and fades in.
+  // SVG paths are not interpolated between layouts. The ID therefore includes the lane's geometry,
+  // so that a changed lane is treated as a new shape and fades in.
   const id = [lane.id, lane.title, lane.tone, options.from.y, space.width, y].join(' ');
   const content =
     terms.length > 0
@@ -106,7 +109,7 @@ export function layoutLane(lane: Lane, space: Area, options: LaneOptions): Mark[
   return [createKitMark('link', { id, layer }, lane.tone, bounds, { parts, texts }), ...content];
 }
 
-/** The detail follows the title, or goes below it if the lane is high enough. */
+/** Draws a lane's title and detail on one line if they fit, or else wrapped within `space`. */
 export function layoutLaneText({ icon, title, detail, ...item }: Lane, space: Area): Mark[] {
   if (title === '') return [];
   const at = { x: space.x + INDENT, y: space.y + space.height / 2 };
@@ -131,13 +134,16 @@ export function layoutLaneText({ icon, title, detail, ...item }: Lane, space: Ar
   return [{ ...note, y: at.y - note.height / 2, width: Math.max(0, ...widths) }];
 }
 
-/** The column of one of a lane's `count` terms, between the badge and the arrow. */
+/** Returns column `index` of the `count` score columns between a lane's badge and its arrow. */
 export function getTermColumn(space: Area, index: number, count: number): Area {
   const row = { ...space, x: space.x + INDENT, width: space.width - INDENT - ARROW_SPACE };
   return getColumn(row, index, count, OPERATOR_SPACE);
 }
 
-/** A number above its bar. In columns, `+` or `=` precedes it; stacked, its name does. */
+/**
+ * Draws one term of a score as a number above a bar. The number is preceded by `+` or `=` in the
+ * column layout, and by the term's name if `isStacked`.
+ */
 function layoutTerm(lane: Lane, term: ScoreTerm, i: number, space: Area, isStacked: boolean): Mark {
   const { terms = [], isWinner } = lane;
   const { x, width } = isStacked

@@ -1,5 +1,7 @@
 /**
- * Lays out one scheduling attempt: its stages, the pod with its requirements, and a lane per node.
+ * Lays out the drawing of one scheduling attempt: its stages, the pod with its requirements, and a
+ * line (a lane) from the pod to each node, with that node's filter result or score. The track is
+ * the area between the pod and the nodes, which holds the lanes.
  */
 
 import type { Size } from '../../../scenario/panel';
@@ -32,11 +34,11 @@ export interface DecisionInput extends Decision, Size {
   readonly nodeNames: readonly string[];
 }
 
-/** A narrower picture has the pod above the lanes. */
+/** Below this width, the pod is drawn above the lanes instead of to their left. */
 const MIN_WIDE_WIDTH = 440;
 const LANE_HEIGHT = { min: 25, max: 64, withPod: 56 };
 const LANE_GAP = 3;
-/** A lane grows by this share of its spare height. The rest separates it from the others. */
+/** The fraction of a lane's spare height that is added to the lane. The remainder is spacing. */
 const LANE_GROWTH = 0.7;
 const SECTION_GAP = 8;
 const STAGE_HEIGHT = 56;
@@ -55,38 +57,40 @@ const NARROW = { lineX: 4, lineOffsetY: 34, lanesLeft: 10, maxTerms: 4 };
 const BASE_LANE_COUNT = 6;
 /** Where a bound pod sits in its node's box, below the node's name. */
 const BOUND_POD_INSET = { x: 6, y: 28 };
-/** The space that a lane should have beyond its least height, when counting how many fit. */
+/** The spacing that is added to `LANE_HEIGHT.min` when calculating how many lanes fit. */
 const LANE_SPACING = 8;
 const MIN_TERM_COUNT = 2;
 const STACKED_TERMS_PADDING = 10;
-/** A height that does not limit a lane's text, for measuring it. */
+/** The height used to measure a lane's text. It is large enough that the text is not cut off. */
 const UNLIMITED_TEXT_HEIGHT = 100;
-/** The headings of the score terms reach `overlap` into the first lane, and `overhang` sideways. */
-const HEADING = { overlap: 16, gapBelow: 4, overhang: 6 };
 /**
- * The CPU usage at the right of a node's name. `margins` is the width that neither text can use.
+ * The headings of the score columns extend `overlap` pixels into the first lane, and `overhang`
+ * pixels beyond each side of their column.
  */
+const HEADING = { overlap: 16, gapBelow: 4, overhang: 6 };
+/** The CPU usage beside a node's name. `margins` is the total padding around the two texts. */
 const USAGE = { right: 7, minNodeWidth: 130, margins: 22 };
 const NODE_NAME = { fontSize: 13, yAbovePod: 16 };
 const REQUIREMENT = { indent: 10, gap: 4, maxHeight: 96 };
 
 interface LanesGeometry {
-  /** From the lanes' left end to the nodes, and down to the bottom of the picture. */
+  /** The area for the lanes: from their left end to the nodes, and down to the picture's bottom. */
   readonly track: Area;
   readonly nodeWidth: number;
-  /** Where the lanes leave the waiting pod. */
+  /** The point on the waiting pod where all lanes start. */
   readonly from: Point;
   readonly isNarrow: boolean;
 }
 
-/** The picture fills its size, and grows higher if it must. */
+/** Lays out the picture. The returned height exceeds `input.height` if the content needs more. */
 export function layoutDecision(input: DecisionInput): Size & { readonly marks: Mark[] } {
   const { board, width, height } = input;
   const isNarrow = width < MIN_WIDE_WIDTH;
   const stageMarks = layoutStageRows(input, isNarrow);
   const top = getLowestEdge(stageMarks) + SECTION_GAP;
 
-  // Beside the lanes, the waiting pod is centered vertically. That takes a trial layout.
+  // In the wide layout, the waiting pod is centered vertically. It is laid out once to measure its
+  // height, and then again at its final position.
   const pod = board.pod && describeChosenPod(board, board.pod);
   const podColumnWidth = isNarrow
     ? width - 2
@@ -111,12 +115,12 @@ export function layoutDecision(input: DecisionInput): Size & { readonly marks: M
     isNarrow,
   });
 
-  // The pod comes last, so that it passes over everything on its way to the node.
+  // The pod is drawn last, so that it stays on top while it is animated to its node.
   const marks = [...stageMarks, ...laneMarks, ...waitingMarks, ...boundPodMarks];
   return { width, height: Math.max(height, getLowestEdge(marks) + 1), marks };
 }
 
-/** The four stages in one row, or in two if the picture is narrow. */
+/** Draws the four stages in one row, or in two rows if the picture is narrow. */
 function layoutStageRows(input: DecisionInput, isNarrow: boolean): Mark[] {
   const stages = describeStages(input);
   const layoutRow = (row: typeof stages, top: number) =>
@@ -126,7 +130,7 @@ function layoutStageRows(input: DecisionInput, isNarrow: boolean): Mark[] {
   return [...firstRow, ...layoutRow(stages.slice(2), getLowestEdge(firstRow) + SECTION_GAP)];
 }
 
-/** As many lanes and score terms as the track has room for. */
+/** Returns the lanes to draw, with as many lanes and score terms as fit in the track. */
 function listDrawnLanes(input: DecisionInput, { track, isNarrow }: LanesGeometry): DrawnLane[] {
   const { attempt, matrix, lang } = input;
   const fittingLanes = Math.floor(track.height / (LANE_HEIGHT.min + LANE_SPACING));
@@ -143,7 +147,7 @@ function layoutLanes(input: DecisionInput, pod: PodItem | null, geometry: LanesG
   const lanes = listDrawnLanes(input, geometry);
   const headings = isNarrow ? [] : layoutHeadings(lanes[0], track);
   const boundNode = getBoundNode(input);
-  // A pod that named its node never went through the scheduler.
+  // A pod that was created with `spec.nodeName` never went through the scheduler.
   const hasBypassedScheduler = !input.attempt && boundNode !== '';
   const minHeights = lanes.map((lane) => measureLane(lane, boundNode, geometry));
   let y = track.y + (headings.length > 0 ? HEADING_HEIGHT - HEADING.overlap : 0);
@@ -177,7 +181,7 @@ function layoutLanes(input: DecisionInput, pod: PodItem | null, geometry: LanesG
   return { laneMarks, boundPodMarks };
 }
 
-/** The least height that holds a lane's node, its stacked terms and its text. */
+/** Returns the minimum height that fits a lane's node, its stacked score terms and its text. */
 function measureLane(lane: DrawnLane, boundNode: string, { track, isNarrow }: LanesGeometry) {
   const getsPod = lane.isWinner || lane.row.name === boundNode;
   return Math.max(
@@ -187,12 +191,12 @@ function measureLane(lane: DrawnLane, boundNode: string, { track, isNarrow }: La
   );
 }
 
-/** A node that has not been tried has a name, but no results. */
+/** A lane whose `row` may have only a name, because there are no results before an attempt. */
 type DrawnLane = Omit<NodeLane, 'row'> & {
   readonly row: Partial<NodeLane['row']> & { readonly name: string };
 };
 
-/** The last lane stands for all nodes that have no room. */
+/** Returns lanes without results, for a pod with no attempt. Excess nodes share the last lane. */
 function listUntriedLanes(input: DecisionInput, maxLanes: number): DrawnLane[] {
   const names = [...new Set([getBoundNode(input), ...input.nodeNames])].filter(Boolean);
   return names.slice(0, maxLanes).map((name, i) => {
@@ -213,7 +217,10 @@ function layoutHeadings(lane: DrawnLane | undefined, track: Area): Mark[] {
   });
 }
 
-/** A node shows the CPU that was requested at the attempt, with the pod's own once it is there. */
+/**
+ * Draws a lane's node, or a box for a group of nodes. A node shows its requested and allocatable
+ * CPU at the time of the attempt. If `hasPod`, the scheduled pod's request is added.
+ */
 function layoutNode(input: DecisionInput, lane: DrawnLane, box: Area, hasPod: boolean): Mark {
   const { row, count, label = '' } = lane;
   if (count > 1) {
@@ -247,7 +254,7 @@ function layoutNode(input: DecisionInput, lane: DrawnLane, box: Area, hasPod: bo
   return { ...mark, texts, body: { ...mark.body, ...body } };
 }
 
-/** The pod, or the place that it has left, above its requirements. */
+/** Draws the pod, or an empty slot if it is bound or missing, with its requirements below. */
 function layoutWaitingPod(input: DecisionInput, pod: PodItem | null, space: Area): Mark[] {
   const { board, matrix, lang } = input;
   const texts = decisionTexts[lang];

@@ -15,7 +15,9 @@ import { decisionTexts, getScoreName } from './decisionTexts';
 export interface Stage {
   readonly name: keyof typeof decisionTexts.en.stages;
   readonly state: 'ahead' | 'active' | 'done' | 'failed';
-  /** The finding, then its evidence. Without them, the stage says what it is for. */
+  /**
+   * The stage's result, then a supporting detail. If absent, the card shows the stage's purpose.
+   */
   readonly lines?: readonly string[];
 }
 
@@ -32,7 +34,7 @@ function describeFiltering({ feasible, evaluated, refused, order }: MatrixView, 
   return texts.filtered(feasible, evaluated, order.length - evaluated);
 }
 
-/** If no node is feasible, PostFilter runs instead of Score. */
+/** Describes the Score stage, or PostFilter, which runs in its place if no node is feasible. */
 export function describeScoreStage(matrix: MatrixView | null, lang: Lang): Stage {
   const name = 'Score';
   if (!matrix?.order.length) return { name, state: 'ahead' };
@@ -52,12 +54,18 @@ export function describeScoreStage(matrix: MatrixView | null, lang: Lang): Stage
   return { name, state: 'done', lines: [texts.leads(node, best.total - runnerUp.total), reason] };
 }
 
-/** The scores of the two best nodes. A single feasible node is not scored. */
+/**
+ * Returns the scores of the two best nodes. A score is undefined if the node was not scored, as
+ * when only one node is feasible.
+ */
 export function getTopScores({ rows }: MatrixView) {
   return [getPackedItem(rows, 0)?.score, getPackedItem(rows, 1)?.score] as const;
 }
 
-/** How many points each plugin gives `best` more than `other`, the most first. */
+/**
+ * Returns each plugin's score for `best`, with `lead`, the weighted points by which it exceeds the
+ * plugin's score for `other`. The largest lead comes first.
+ */
 export function listLeads(best: NodeScore, other: NodeScore): (PluginScore & { lead: number })[] {
   return best.plugins
     .map((entry, i) => ({
@@ -68,7 +76,7 @@ export function listLeads(best: NodeScore, other: NodeScore): (PluginScore & { l
 }
 
 const SIGNS = { ahead: '', active: '', done: '✓ ', failed: '✕ ' };
-/** '' leaves each line its own color. */
+/** The text color for each state. With '', each line keeps its default color. */
 const TEXT_COLORS = { ahead: 'quiet', active: 'inverse', done: '', failed: '' };
 const CARD_PAINTS = {
   ahead: { fill: 'card', stroke: 'edge', dash: '4 3' },
@@ -78,10 +86,10 @@ const CARD_PAINTS = {
 } as const;
 const GAP = 14;
 const MAX_NOTE_HEIGHT = 112;
-/** Around a card's text. `horizontal` and `vertical` are the two sides together. */
+/** The padding around a card's text. `horizontal` and `vertical` are the sums of both sides. */
 const PADDING = { left: 8, top: 5, horizontal: 13, vertical: 9 };
 
-/** One row of cards. They are as high as `space`, or as their text needs. */
+/** Draws a row of cards. All have the height of `space`, or more if a card's text needs it. */
 export function layoutStages(stages: readonly Stage[], space: Area, lang: Lang): Mark[] {
   const getCard = (i: number) => getColumn(space, i, stages.length, GAP);
   const notes = stages.map(({ name, state, lines }, i) => {

@@ -1,4 +1,4 @@
-/** Asks the player for the filter results and scores of a scheduling attempt. */
+/** Queries the simulation for the filter results and scores of a scheduling attempt. */
 
 import { useState } from 'react';
 import { usePanelQuery } from '../../../hooks/queryHooks';
@@ -10,11 +10,14 @@ import type { Decision } from './describeAttempt';
 interface LatestDecision {
   /** Undefined until the first results have arrived. */
   readonly decision: Omit<Decision, 'lang'> | undefined;
-  /** False while `decision` is still that of an earlier attempt. */
+  /** False while the requested attempt is loading and `decision` still holds an earlier attempt. */
   readonly isCurrent: boolean;
 }
 
-/** Keeps the previous decision until the new attempt's results arrive, so the two never mix. */
+/**
+ * Returns an attempt together with its results. The previous pair is kept until the new results
+ * arrive, so that one attempt is never drawn with another attempt's results.
+ */
 export function useLatestDecision(
   board: SchedulingBoard,
   attempt: AttemptRef | undefined,

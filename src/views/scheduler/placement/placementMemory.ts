@@ -1,6 +1,6 @@
 /**
- * Draws the first node's memory in two ways: the usage that the kubelet counts, and the requests
- * that the scheduler counts. Below those totals, each pod has a row.
+ * Draws two bars for the first node's memory: actual usage, on which the kubelet bases evictions,
+ * and the sum of requests, on which the scheduler bases placement. Each pod has a row below them.
  */
 
 import { sumBy } from '../../../sim/kernel/lists';
@@ -37,11 +37,11 @@ const LAYER = 'memory';
 const MEBIBYTE = 2 ** 20;
 const MAX_ROW_HEIGHT = { narrow: 46, wide: 36 };
 const GAP = { belowTotals: 6, belowRows: 4, afterPod: 6, beforeBar: 8 };
-/** Above each total's bar. */
+/** The height of the title above each of the two total bars. */
 const TOTAL_TITLE_HEIGHT = 20;
 /** The red line at a limit reaches `overhang` above and below its bar. */
 const LIMIT_LINE = { width: 2, overhang: 3 };
-/** From the top of a pod's row. On a narrow canvas, the bar is below the texts. */
+/** Vertical offsets from the top of a pod's row. On a narrow canvas, the bar is below the texts. */
 const ROW_Y = { text: 12, bar: 5, narrowBar: 25 };
 
 const formatMemory = (bytes = 0) => `${Math.round(bytes / MEBIBYTE)}Mi`;
@@ -55,7 +55,7 @@ export function layoutMemory(ctx: PlacementContext, space: Area): Mark[] {
   const podsOnNode = ctx.pods
     .filter(({ pod }) => pod.spec.nodeName === node.name)
     .sort(compareByAge);
-  // Pods that have ended give up their rows first.
+  // If there are more than `ROW.maxCount` pods, omit terminated pods, oldest first.
   const omitted = podsOnNode
     .filter(hasTerminated)
     .slice(0, Math.max(0, podsOnNode.length - ROW.maxCount));
@@ -91,7 +91,10 @@ export function layoutMemory(ctx: PlacementContext, space: Area): Mark[] {
   ];
 }
 
-/** Two bars on one scale. Each has a line where its component starts to evict. */
+/**
+ * Draws the usage and request bars on the same scale. A red line marks each bar's limit: the
+ * kubelet's eviction threshold for usage, and the node's allocatable memory for requests.
+ */
 function layoutTotals(ctx: PlacementContext, node: PlacementNode, { x, y, width }: Area): Mark[] {
   const { capacityBytes = 1, thresholdBytes = 0 } = node.memory ?? {};
   const { memoryTotals } = ctx.labels;
@@ -150,7 +153,7 @@ function layoutTotals(ctx: PlacementContext, node: PlacementNode, { x, y, width 
   });
 }
 
-/** The pale bar is the request, and the solid one is what the pod uses. */
+/** Draws one pod's row, with a pale bar for its memory request and a solid bar for its usage. */
 function layoutPodRow(
   ctx: PlacementContext,
   node: PlacementNode,
@@ -163,7 +166,7 @@ function layoutPodRow(
   const pod = buildPodItem(ctx, item);
   const [used, request] = [getUsedBytes(node, item), item.requests.memory ?? 0];
   const disruption = status.conditions?.find(({ type }) => type === 'DisruptionTarget')?.reason;
-  // An evicted or preempted pod shows that in place of its amounts.
+  // For an evicted or preempted pod, the cause is shown instead of its usage and request.
   const disruptionText = labels.disruptions[disruption ?? ''];
   const amounts = labels.memoryUse(used === 0 ? '' : formatMemory(used), formatMemory(request));
   const label =
