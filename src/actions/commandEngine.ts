@@ -1,14 +1,15 @@
 /**
- * A saved command names the version of the simulation, its engine, in which it was typed. Tools have
- * become stricter since, and that number decides which of their older behaviors the command keeps.
+ * Defines the `engine` field of a saved command: the version of the simulation in which the command
+ * was typed. Later versions of the simulated tools are stricter, so this number selects the older
+ * behaviors that still apply when the command is run again.
  */
 
 import * as v from 'valibot';
 import { integer } from '../sim/settings/valueSchemas';
 
 /**
- * The oldest engine that a command can name. Older commands run as if they were typed in it, and
- * `legacyShell: true` is another way to name it.
+ * The lowest valid value of `engine`. Commands from even older versions run with this version's
+ * behavior. `legacyShell: true` is an alias for this value.
  */
 export const FIRST_COMMAND_ENGINE = 15;
 
@@ -26,7 +27,7 @@ interface SavedCommand {
   readonly legacyShell?: boolean | undefined;
 }
 
-/** Returns undefined for a command of the current engine. */
+/** Returns the command's engine version, or undefined if it uses the current version. */
 export function getCommandEngine({ engine, legacyShell }: SavedCommand): number | undefined {
   return engine ?? (legacyShell ? FIRST_COMMAND_ENGINE : undefined);
 }

@@ -1,6 +1,7 @@
 /**
- * The action that opens a part of a guide. It dispatches nothing itself, because only the guide
- * knows the part's setup, which `scenario/labs/parts.ts` runs.
+ * The action that opens a part (page) of a guide, a Markdown tutorial with runnable commands. The
+ * action dispatches no event, because the part's setup script is stored in the guide and not in the
+ * action. `scenario/labs/parts.ts` runs that script.
  */
 
 import * as v from 'valibot';

@@ -1,6 +1,7 @@
 /**
- * A student's move in a level, where they decide in place of a component. It dispatches no event:
- * `scenario/compile.ts` collects the moves, and the component reads them at its decisions.
+ * The action that records a student's move in a level, an exercise in which the student makes the
+ * decisions of a component such as the scheduler. The action dispatches no event:
+ * `scenario/compile.ts` collects all moves, and the component reads the next one at each decision.
  */
 
 import * as v from 'valibot';

@@ -1,11 +1,14 @@
 /**
- * A proxy for the session, the object that plays simulation runs, which loads the real one on first
- * use. Pages without a run, such as the home page, then need not download its code.
+ * A proxy for the session (the object that plays simulation runs) that loads the real session on
+ * first use. Pages without a run, such as the home page, then need not download the session's code.
  */
 
 import type { Session } from '../store/services/session';
 
-/** Before the session exists there is no run, so these have nothing to stop or to wait for. */
+/**
+ * No-op methods that are used until the session has loaded. No run exists before then, so there is
+ * nothing to stop or to wait for.
+ */
 const WITHOUT_RUN: Partial<Session> = {
   pause() {},
   close() {},
@@ -21,9 +24,14 @@ interface DeferredSession {
   readonly prepare: () => Promise<unknown>;
 }
 
-/** Any other call that comes before `prepare` has resolved loads the session and waits for it. */
+/**
+ * Returns the proxy. Until the session has loaded, calling a method that is not in `WITHOUT_RUN`
+ * starts the load, and returns a promise of the real method's result.
+ */
 export function deferSession(load: () => Promise<() => Session>): DeferredSession {
-  /** Empty at first. It is filled in place, because it is the proxy's target. */
+  /**
+   * The real session's methods, once loaded. Mutated in place, because it is the proxy's target.
+   */
   const methods: Partial<Session> = {};
   const isLoaded = () => methods.open !== undefined;
   async function prepare(): Promise<Session> {
@@ -34,7 +42,7 @@ export function deferSession(load: () => Promise<() => Session>): DeferredSessio
   }
   const session = new Proxy(methods as Session, {
     get(_target, name: keyof Session | 'then') {
-      // Otherwise `await` would take the session for a promise.
+      // The proxy must have no `then` method, or `await` would treat it as a promise.
       if (name === 'then' || typeof name === 'symbol') return undefined;
       if (isLoaded()) return methods[name];
       const callLater = async (...args: unknown[]) => {

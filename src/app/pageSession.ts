@@ -1,5 +1,6 @@
 /**
- * Connects a session to the browser's worker and clock. `deferredSession.ts` loads it on demand.
+ * Connects a session (the object that plays simulation runs) to the browser's worker and clock.
+ * `deferredSession.ts` loads this module on demand.
  */
 
 import { fetchHeadStart } from '../features/home/bundledScenarios';

@@ -1,4 +1,7 @@
-/** Reads guides from the disk: a folder, a zip archive, a Markdown file or Killercoda's index.json. */
+/**
+ * Reads guides (Markdown tutorials with runnable commands) from the disk. The source can be a
+ * folder, a zip archive, a Markdown file or Killercoda's index.json.
+ */
 
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
@@ -15,7 +18,10 @@ import { readYaml } from '../sim/text/yamlReader';
 import { RefusalError } from './errors';
 import { EXAMPLES_DIR, listBundledIds } from './packageFiles';
 
-/** A word after `-f`, `-k`, `cd` or `ls`. Elsewhere a bare word, such as "documents", is prose. */
+/**
+ * Matches a word without a dot or slash after `-f`, `-k`, `cd` or `ls`. Anywhere else, such a word
+ * (for example "documents") is treated as prose and not as a path.
+ */
 const BARE_ARGUMENT = /(?<=(?:-[fk]|\bcd|\bls) +)[\w-]+(?![\w./-])/u;
 /** A word with a dot or a slash in it, such as `web.yaml` or `manifests/`. */
 const PATH_LIKE_WORD = /(?<![\p{L}\p{N}_%./-])[\p{L}\p{N}_%-]*[./][\p{L}\p{N}_%./-]*/u;
@@ -27,8 +33,9 @@ interface DiskFile {
 }
 
 /**
- * `siteFolder` is a folder above a single Markdown file, in which its samples and includes are found.
- * `toDiskPath` turns the path of a file in a guide into one that an editor can open.
+ * Reads all guides at `path`. If `path` is a single Markdown page, `siteFolder` may name an
+ * ancestor folder in which to look for the page's code samples and included pages. The returned
+ * `toDiskPath` converts the path of a file in a guide into a path that an editor can open.
  */
 export async function loadCourse(
   path: string,
@@ -36,7 +43,8 @@ export async function loadCourse(
 ): Promise<Course & { readonly toDiskPath: (file: string) => string }> {
   if (!existsSync(path)) throw new RefusalError(`${path}: no such file or folder; check the path`);
   const realPath = realpathSync(basename(path) === 'index.json' ? dirname(path) : path);
-  // The name of a guide's folder is part of its paths, because it may be the guide's id.
+  // Paths are relative to the parent of the top folder, so they include that folder's name, which
+  // may become the guide's id.
   const isMarkdown = MARKDOWN_PATH.test(realPath) && statSync(realPath).isFile();
   const topFolder = isMarkdown ? chooseTopFolder(realPath, siteFolder) : realPath;
   const root = dirname(topFolder);
@@ -44,7 +52,8 @@ export async function loadCourse(
     ? listNamedFiles(root, relative(root, realPath).replaceAll(sep, '/'))
     : listFolder(root, basename(topFolder));
   const { files, problems } = await collectGuideFiles(
-    // Hidden files are skipped. The top folder was named on purpose, so it loses its leading dots.
+    // `collectGuideFiles` skips hidden paths. The user chose the top folder explicitly, so its
+    // leading dots are removed to keep it from being skipped.
     listed.map((file) => ({
       ...file,
       path: file.path.replace(/^\.+/, ''),
@@ -85,7 +94,7 @@ function chooseTopFolder(page: string, siteFolder: string | undefined): string {
   return topFolder;
 }
 
-/** The documents of the bundled clusters that a guide can start from, by ID. */
+/** Returns the parsed YAML of each bundled example cluster that a guide can start from, by ID. */
 export function readClusters(): Clusters {
   return Object.fromEntries(
     listBundledIds(EXAMPLES_DIR).map((id) => {
@@ -96,8 +105,9 @@ export function readClusters(): Clusters {
 }
 
 /**
- * Lists the files at or below `start`, by their paths from `root`. It follows no symbolic link out
- * of the first folder of `start`, and stops soon after there are too many files.
+ * Lists the files at or below `start`, with paths relative to `root`. Symbolic links that point
+ * outside the first folder of `start` are not followed. The listing stops once it has more than
+ * `FILE_LIMITS.count` files.
  */
 export function listFolder(root: string, start: string): DiskFile[] {
   const [firstFolder = ''] = start.split('/');
@@ -124,8 +134,8 @@ export function listFolder(root: string, start: string): DiskFile[] {
 }
 
 /**
- * Lists a single Markdown file, its translation, and the files that its text names. The rest of its
- * folder may be private, and stays out.
+ * Lists a single Markdown file, its Korean translation, and the files that its text refers to.
+ * Other files in the same folder may be private, so they are not listed.
  */
 function listNamedFiles(root: string, page: string): DiskFile[] {
   const [topFolder = ''] = page.split('/');
@@ -138,15 +148,16 @@ function listNamedFiles(root: string, page: string): DiskFile[] {
   const translation = page.replace(/\.\w+$/, (extension) => `.ko${extension}`);
   const pages = new Map(listExisting([page, translation]).map((file) => [file.path, file]));
   const attachments = new Map<string, DiskFile>();
-  // A map's iterator also visits the included pages that are added on the way.
+  // The loop adds included pages to `pages`, and a Map's iterator visits those new entries too.
   for (const { path, size } of pages.values()) {
     if (size > FILE_LIMITS.fileMegabytes * MEGABYTE) continue;
     const { text } = decodeText(readFileSync(join(root, path)));
-    // The guide's files are put into /root, and a dot after a path may end a sentence.
+    // Strip a leading `/root/`, the folder that the guide's files are copied to in the simulation,
+    // and trailing dots, which may be the end of a sentence.
     const named = (text.match(NAMED_PATH) ?? [])
       .map((word) => resolveReference('', word.replace(/^\/root\/|\.+$/g, '')))
       .map((inner) => (inner ? joinInside(getFolder(page), inner) : null));
-    // A page that is only mentioned would become a guide of its own, so it stays out.
+    // Skip Markdown files and index.json here, because each would be read as a separate guide.
     for (const file of listExisting(named))
       if (!MARKDOWN_PATH.test(file.path) && basename(file.path) !== 'index.json')
         attachments.set(file.path, file);
@@ -159,7 +170,7 @@ function listNamedFiles(root: string, page: string): DiskFile[] {
   return [...pages.values(), ...attachments.values()];
 }
 
-/** `a/b/c.md` has `a` and `a/b`. */
+/** Returns the ancestor folders of a path: `a` and `a/b` for `a/b/c.md`. */
 function listParentFolders(path: string): string[] {
   const names = path.split('/').slice(0, -1);
   return names.map((_, i) => names.slice(0, i + 1).join('/'));

@@ -1,4 +1,7 @@
-/** Publishes an instructor's guides with the site, as `course/index.json` and one JSON file for each. */
+/**
+ * Adds an instructor's guides (Markdown tutorials with runnable commands) to the served or exported
+ * site, as `course/index.json` and one JSON file per guide.
+ */
 
 import { type Course, formatGuideProblem, listMainGuides } from '../scenario/guides/types';
 import { loadCourse } from './course';
@@ -7,11 +10,14 @@ import type { Io } from './io';
 import { LABS_DIR, listBundledIds, listShippedGuides, SCENARIOS_DIR } from './packageFiles';
 import type { RequestListener } from './site';
 
-/** The guides are read again from the disk, to show edits, but at most once in this time. */
+/** Requests reread the guides from the disk, to pick up edits, at most once per this interval. */
 const REREAD_MILLIS = 1_000;
 const HTTP = { ok: 200, notFound: 404, unprocessable: 422 };
 
-/** Refuses a course in which a guide is broken, because its links would lead nowhere. */
+/**
+ * Returns the JSON files to publish, by path. Throws if any guide has an error, because links to
+ * that guide would be broken.
+ */
 export async function buildCourseFiles(path: string, io: Io): Promise<Map<string, string>> {
   const course = await loadCourse(path);
   if (course.problems.length > 0)
@@ -21,7 +27,10 @@ export async function buildCourseFiles(path: string, io: Io): Promise<Map<string
   return toSiteFiles(course);
 }
 
-/** Returns a listener that serves the guides beside the site, and the address at which they open. */
+/**
+ * Returns an HTTP listener that serves the guides and passes other requests to `serveSite`, and the
+ * URL fragment that opens the guides.
+ */
 export async function serveCourse(
   path: string,
   serveSite: RequestListener,
@@ -62,7 +71,10 @@ export async function serveCourse(
   };
 }
 
-/** A guide opens as `#/lab/ID`, like a shipped lab, so an ID that is taken gets a suffix. */
+/**
+ * Returns the ID under which a guide is published. Guides share the route `#/lab/ID` with the
+ * built-in labs, so `-guide` is appended to an ID that is already in use, and to `index`.
+ */
 function toSiteId(id: string): string {
   const shipped = [
     ...listBundledIds(LABS_DIR),

@@ -1,4 +1,7 @@
-/** What `orrery sim GUIDE --solution` prints: every command with its output, and then what went wrong. */
+/**
+ * Runs a guide (a Markdown tutorial with runnable commands) for `orrery sim GUIDE --solution`, and
+ * prints every command with its output, followed by the failures and a summary.
+ */
 
 import { rehearseGuide } from '../scenario/guides/rehearse';
 import {
@@ -16,11 +19,11 @@ import { loadCourse } from './course';
 import type { Io } from './io';
 
 const EXIT = { ok: 0, guideFailed: 1, invalidInput: 2 };
-/** Of the command or check that a remark quotes. */
+/** The maximum length of the command or check that is quoted in the heading of a remark. */
 const MAX_SUBJECT_CHARS = 100;
 
 const MARKS = { ok: '✓', failed: '✕', unsimulated: '?', skipped: '-' };
-/** The label of a remark. One about an entry that has succeeded is only a note. */
+/** The label printed before an entry's remark, by the entry's status. */
 const STATUS_WORDS = {
   ok: 'note',
   failed: 'failed',
@@ -31,13 +34,15 @@ const STATUS_WORDS = {
 interface CourseOptions {
   readonly seed: number | null;
   readonly json: boolean;
-  /** Plays each chapter alone, instead of the course. */
+  /** Whether to run each chapter as a separate guide, instead of all chapters in sequence. */
   readonly separate: boolean;
-  /** A folder above a documentation page, with the site's samples and includes. */
+  /**
+   * An ancestor folder of a documentation page, which holds its code samples and included pages.
+   */
   readonly folder: string | undefined;
 }
 
-/** Plays each guide at `path`. With `json`, it prints one line for each. Returns the exit code. */
+/** Runs each guide at `path`, and returns the exit code. `json` prints one JSON line per guide. */
 export async function reportCourse(
   path: string,
   { seed, json, separate, folder }: CourseOptions,
@@ -49,7 +54,7 @@ export async function reportCourse(
   const failed = [];
   for (const { document, warnings, path: guidePath } of guides) {
     for (const warning of warnings) io.err(`${formatGuideProblem(warning)}\n`);
-    // The reader returns only valid documents.
+    // `loadCourse` returns only valid documents, so the cast is safe.
     const { scenario } = readDocument(document) as { readonly scenario: Scenario };
     const code = await reportGuide(scenario, seed ?? scenario.seed, json, io, toDiskPath);
     if (code !== EXIT.ok) failed.push(guidePath);
@@ -104,7 +109,10 @@ function formatReport(
   return [`${id} · seed ${seed}`, ...transcript, '', ...remarks, ...formatSummary(summary)];
 }
 
-/** One line for each kind of entry. Checks and commands have theirs even if there are none. */
+/**
+ * Returns one line of counts per kind of entry. The lines for checks and commands are always
+ * included, and the other lines only if their count is above zero.
+ */
 function formatSummary(summary: ReportSummary): string[] {
   const { checks, commands, setups, questions, checksWithoutWork, blocksWithoutCommand } = summary;
   const withoutWork = checksWithoutWork > 0 ? `, ${checksWithoutWork} also without any work` : '';

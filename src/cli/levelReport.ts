@@ -9,14 +9,18 @@ import { playLevel } from '../scenario/levels/playLevel';
 import type { RunInput } from '../scenario/types';
 import { loadComponents } from '../sim/cluster/registry';
 
-/** Lists each move with what it sent, and then the decision that still waits for one. */
+/**
+ * Returns lines that list each move with the requests that it caused, then the first move that
+ * could not be played, if any, and the decision that is still unanswered.
+ */
 export async function formatMoves(
   { scenario, actions }: RunInput,
   checker: LabChecker,
 ): Promise<string[]> {
   const moves = listMoves(actions);
   const modules = await loadComponents(scenario.cluster, scenario);
-  // If the run fails, no moves are listed. The checklist, which is printed apart, has the reason.
+  // If the simulation fails, no moves are listed. The error appears in the checklist of goals,
+  // which is printed separately.
   const play = await playLevel({ scenario, modules, checker }, { moves }).catch(() => null);
   if (play === null) return [];
   const { turns, next } = play;

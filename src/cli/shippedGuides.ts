@@ -1,4 +1,4 @@
-/** Reads the guides in `public/guides` with the reader that users' guides go through. */
+/** Reads the built-in guides in `public/guides`, with the same parser as users' own guides. */
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -7,7 +7,7 @@ import { formatGuideProblem } from '../scenario/guides/types';
 import { listFolder, readClusters } from './course';
 import { GUIDES_DIR } from './packageFiles';
 
-/** Returns the guide's document. Throws if it has a problem or a warning. */
+/** Returns the guide as a scenario document. Throws if parsing reports any error or warning. */
 export function readShippedGuide(id: string): object {
   const root = fileURLToPath(GUIDES_DIR);
   const files = listFolder(root, id).map(({ path }) => ({

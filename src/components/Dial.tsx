@@ -1,10 +1,13 @@
-/** A slider with fixed stops, for a setting whose effect a picture shows while it is dragged. */
+/**
+ * A slider with discrete values (stops), for a setting whose effect is drawn elsewhere on the page
+ * while the user drags.
+ */
 
 import './dial.css';
 import { greatest } from 'd3-array';
 import { type CSSProperties, useEffect, useId, useRef, useState } from 'react';
 
-/** A value of a dial, or a mark at one of its values. */
+/** A slider value and its label. Used both for the stops and for the labeled ticks (`marks`). */
 export interface DialStop<T> {
   readonly value: T;
   readonly text: string;
@@ -12,35 +15,39 @@ export interface DialStop<T> {
 
 interface DialProps<T> {
   readonly label: string;
-  /** In order. Values are compared with `===`. */
+  /** The selectable values, from left to right. They are compared with `===`. */
   readonly stops: readonly DialStop<T>[];
   readonly value: T;
-  /** Replaces the stop's text if the real value lies between `value` and the next stop. */
+  /** Shown instead of the stop's text, for an actual value between `value` and the next stop. */
   readonly valueText?: string;
   /** Called for each stop that the thumb reaches. */
   readonly onChange?: (value: T) => void;
   /**
-   * Called once, when the thumb is let go at another value than it started from. Until the result
-   * settles, the thumb stays there and the dial is pending.
+   * Called when the user releases the thumb at a different value from where the drag began. If it
+   * returns a promise, the thumb stays at the new value and is styled as pending until that
+   * settles.
    */
   readonly onRelease?: (value: T) => unknown;
-  /** Whether a pause during a drag also counts as a release, so that the picture follows it. */
+  /** Whether `onRelease` is also called when a drag pauses, so that the effect shows mid-drag. */
   readonly releasesOnPause?: boolean;
   /**
-   * Labeled ticks at the values where the setting's effect changes. An empty list keeps the room
-   * for a tick that is being computed.
+   * Labeled ticks at the values where the setting's effect changes. Pass an empty list to reserve
+   * the space for ticks that are still being computed.
    */
   readonly marks?: readonly DialStop<T>[];
-  /** Whether the picture does not show the result of `value` yet. */
+  /** Whether the effect of `value` is still being computed. */
   readonly isPending?: boolean;
   readonly isDisabled?: boolean;
   /** The input's `name`. */
   readonly name?: string;
 }
 
-/** Keys and screen readers have no release, so a pause of this length stands for it. */
+/** Keyboard and screen reader input has no release event, so this much idle time ends a gesture. */
 const RELEASE_PAUSE_MS = 300;
-/** Keys that move the thumb, and must not also move the run or turn a lesson's page. */
+/**
+ * Keys that move the thumb. Their events must not reach the page's shortcuts, which would seek in
+ * the simulation or change the lesson's step.
+ */
 const THUMB_KEYS = /^(Arrow|Home$|End$)/;
 
 export function Dial<T extends string | number>(props: DialProps<T>) {
@@ -109,7 +116,10 @@ export function Dial<T extends string | number>(props: DialProps<T>) {
   );
 }
 
-/** Follows one gesture. `heldValue` is the thumb's value until `onRelease` has settled. */
+/**
+ * Tracks a drag or a series of key presses, and calls `onRelease` at its end. `heldValue` is the
+ * thumb's position from the first move until `onRelease` has settled, and null otherwise.
+ */
 function useHeldValue<T>(props: DialProps<T>) {
   const [heldValue, setHeldValue] = useState<T | null>(null);
   const latestProps = useRef(props);
@@ -121,7 +131,7 @@ function useHeldValue<T>(props: DialProps<T>) {
   /** Set while a pointer is down. Aborting it removes the window's listeners. */
   const pointerListeners = useRef<AbortController | null>(null);
   const pauseTimer = useRef<ReturnType<typeof setTimeout>>(undefined);
-  /** Tells whether another release has happened while `onRelease` was pending. */
+  /** Incremented on each release, to detect a newer release while `onRelease` is being awaited. */
   const releaseCount = useRef(0);
   useEffect(
     () => () => {
@@ -138,7 +148,7 @@ function useHeldValue<T>(props: DialProps<T>) {
     gesture.current = null;
     const releaseNumber = ++releaseCount.current;
     const { onRelease, valueText, stops } = latestProps.current;
-    // If the real value lies between two stops, releasing at either of them changes it.
+    // If the actual value lies between two stops, even a release at the starting stop is a change.
     const isBetweenStops = valueText !== undefined && stops.every(({ text }) => text !== valueText);
     try {
       if (endedGesture.to !== endedGesture.from || isBetweenStops)
@@ -166,7 +176,8 @@ function useHeldValue<T>(props: DialProps<T>) {
     const letGo = ({ type }: Event) => {
       pointerListeners.current?.abort();
       pointerListeners.current = null;
-      // The browser cancels a touch that turns out to scroll the page, which must change nothing.
+      // The browser fires `pointercancel` when a touch becomes a page scroll. Restore the old
+      // value.
       if (type === 'pointercancel' && gesture.current !== null) {
         latestProps.current.onChange?.(gesture.current.from);
         gesture.current = null;

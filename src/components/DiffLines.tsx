@@ -1,4 +1,7 @@
-/** Lines that start with `+`, `-` or a space. The element around them colors them by `data-sign`. */
+/**
+ * Renders the lines of a diff, each of which starts with `+`, `-` or a space. That character is set
+ * as `data-sign`, so that the parent element's CSS can color the line.
+ */
 export function DiffLines({ lines }: { readonly lines: readonly string[] }) {
   return lines.map((line, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: the lines never move

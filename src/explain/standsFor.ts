@@ -1,4 +1,7 @@
-/** Describes in words a scenario's `standsFor`, by which one simulated node or object counts as many. */
+/**
+ * Formats a scenario's `standsFor` setting as text. The setting models a large cluster by counting
+ * each simulated worker node or matching object as many.
+ */
 
 import type { LocalizedText } from '../i18n/text';
 import type { StandsFor } from '../sim/apiserver/load/types';

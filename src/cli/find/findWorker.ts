@@ -1,6 +1,7 @@
 /**
- * A worker thread of `orrery find`. It starts with the find request and runs each batch whose
- * number it receives.
+ * A worker thread of `orrery find`, which searches for a seed and faults that produce a given
+ * condition. `workerData` holds the search request. Each message from the main thread is the number
+ * of a batch of simulation runs to execute.
  */
 
 import { parentPort, workerData } from 'node:worker_threads';
@@ -20,7 +21,8 @@ parentPort?.on('message', async (batch: number) => {
   try {
     post({ report: await runBatch(job, batch, (progress) => post({ progress })) });
   } catch (error) {
-    // An error would lose its class on the way to the main thread, so a refusal is sent as data.
+    // An error loses its class when it is passed to the main thread, so the details of a
+    // `FindRequestError` are posted as a plain message.
     if (!(error instanceof FindRequestError)) throw error;
     post(error.refusal);
   }

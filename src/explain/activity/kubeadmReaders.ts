@@ -1,4 +1,7 @@
-/** Reads the progress of `kubeadm init`, `join` and `reset`. */
+/**
+ * Converts the progress notes that the simulated `kubeadm init`, `join` and `reset` record into
+ * activities, which the page describes with the sentences in `kubeadmTexts.ts`.
+ */
 
 import { KUBEADM_NOTE, type KubeadmNote } from '../../sim/kubeadm/steps';
 import { KUBEADM_TEXTS } from './kubeadmTexts';
@@ -9,13 +12,16 @@ export const isKubeadmActivity = ({ kind }: Pick<Activity, 'kind'>) => kind in K
 const capitalize = <S extends string>(text: S) =>
   (text.charAt(0).toUpperCase() + text.slice(1)) as Capitalize<S>;
 
-/** The folders that a file's name is shown without, such as `/etc/kubernetes/pki/`. */
+/**
+ * Matches the folder prefix that is removed from displayed paths, such as `/etc/kubernetes/pki/`.
+ */
 const KUBERNETES_FOLDER = /^.*\/(pki|manifests|kubernetes)\//;
 
 export const KUBEADM_READERS: Readonly<Record<string, NoteReader>> = {
   [KUBEADM_NOTE](data, ctx) {
     const { step, node, names, number } = data as unknown as KubeadmNote;
-    // `names` are the files or objects of a phase. A blocked phase has only its error there.
+    // `names` lists the files or objects of a kubeadm phase. For `blocked`, it holds the error
+    // message.
     const [first = ''] = names;
     const shownNames = step === 'blocked' ? [] : names;
     ctx.report({

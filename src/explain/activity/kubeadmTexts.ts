@@ -1,4 +1,7 @@
-/** The sentences about `kubeadm init`, `join` and `reset`. `texts.ts` describes the notation. */
+/**
+ * The sentences that describe each phase of `kubeadm init`, `join` and `reset`. `texts.ts` explains
+ * placeholders such as `{nodes}`.
+ */
 
 export const KUBEADM_TEXTS = {
   kubeadmChecked: {

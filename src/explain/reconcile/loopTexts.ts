@@ -1,4 +1,7 @@
-/** The texts of the picture of a controller's loop: its parts, and what can hold it up. */
+/**
+ * English and Korean texts for the diagram of a controller's reconcile loop: the loop's stages,
+ * from reflector to worker, and the reasons why a reconcile can be delayed.
+ */
 
 import type { Obstacle } from '../../sim/controller-manager/view-models/loopDelays';
 

@@ -1,4 +1,4 @@
-/** The sentences that say what each stage of the API server found in a request. */
+/** English and Korean sentences that describe the result of each API server stage for a request. */
 
 import type { RequestTrace } from '../../sim/apiserver/traceBuilder';
 

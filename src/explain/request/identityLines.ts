@@ -1,4 +1,7 @@
-/** What a request's certificate or token says, and what the API server made of each part. */
+/**
+ * Lists the fields of a request's client certificate or token, and explains how the API server
+ * interprets each field.
+ */
 
 import type { Lang } from '../../i18n/text';
 import type { RequestTrace } from '../../sim/apiserver/traceBuilder';
@@ -16,7 +19,7 @@ const en = {
     'service account': 'The ServiceAccount’s token',
     nothing: 'No credentials',
   },
-  /** A short tag, and what a click on the line says. */
+  /** For each kind of field, a short tag and the explanation that is shown when it is clicked. */
   meanings: {
     user: ['user', 'The API server takes this as the user’s name. No User object exists.'],
     group: ['group', 'The user is in this group. Bindings can name it.'],
@@ -80,7 +83,8 @@ function listClaimLines(claims: TokenClaims | LegacyClaims): Line[] {
     ServiceAccount: serviceaccount,
     Pod: pod,
     Secret: secret,
-    // A pod's token also names the pod's Node, but does not depend on it.
+    // A token that is bound to a pod also names the pod's Node, but stays valid if the Node is
+    // deleted.
     Node: pod ? undefined : node,
   };
   return [
@@ -105,7 +109,8 @@ function listLines({ identity, clientCertificate, token }: RequestTrace): Line[]
     const addedGroups = groups.filter((group) => !clientCertificate.organizations.includes(group));
     return [...listCertificateLines(clientCertificate), ...addedGroups.map(toAddedLine)];
   }
-  // Only a token file lists groups. The server adds all others.
+  // Among tokens, only those from a token file come with groups. `system:authenticated`, and every
+  // group of any other token, is added by the API server.
   const groupLines = groups.map((group): Line => {
     const isListed = by === 'token file' && group !== 'system:authenticated';
     return isListed ? [group, 'group'] : toAddedLine(group);
@@ -116,7 +121,10 @@ function listLines({ identity, clientCertificate, token }: RequestTrace): Line[]
   return [...tokenLines, [user.name, by === 'nothing' ? 'anonymous' : 'user'], ...groupLines];
 }
 
-/** Null if the request has not been authenticated, or has nothing that the server could read. */
+/**
+ * Returns the annotated fields of the request's credentials. Returns null if authentication has not
+ * run yet, or if the API server could not read the credentials.
+ */
 export function describeIdentity(trace: RequestTrace, lang: Lang) {
   const texts = lang === 'ko' ? ko : en;
   const lines = listLines(trace).map(([text, meaning]) => {

@@ -1,10 +1,13 @@
-/** Prints the object of an API request as YAML lines, each with the stage that changed it last. */
+/**
+ * Formats the object of an API request as YAML lines. Each line is annotated with its author: the
+ * admission plugin or other stage of the API server that last changed the field.
+ */
 
 import type { RequestTrace } from '../../sim/apiserver/traceBuilder';
 import { isSameJson } from '../../sim/kernel/json';
 
 export interface ObjectVersion {
-  /** Who made this version, such as an admission plugin. '' for the one that the others are compared with. */
+  /** The author of this version, such as an admission plugin, or '' for the baseline version. */
   readonly by: string;
   readonly object: unknown;
 }
@@ -16,28 +19,42 @@ export interface ObjectLine {
   /** Added, changed or removed. */
   readonly sign: '' | '+' | '~' | '−';
   readonly by: string;
-  /** Whether the line is changed or asked for, or is the parent of such a line. */
+  /**
+   * Whether the line is changed, is listed in `LineOptions.paths`, or is the parent of such a line.
+   */
   readonly isEssential: boolean;
 }
 
 export interface LineOptions {
-  /** Otherwise a field with a single author takes a single line. */
+  /**
+   * Whether to expand every nested field. If false, a field that is unchanged, or was added whole
+   * by one author, is printed inline on one line.
+   */
   readonly isExpanded: boolean;
   /** Fields that these authors added are left out. */
   readonly hidden: readonly string[];
-  /** These fields always get lines of their own. */
+  /**
+   * The paths of fields that are always printed on a separate line, with their parents expanded.
+   */
   readonly paths: readonly string[];
 }
 
-/** `managedFields` is as long as the object, and `resourceVersion` is known only once it is stored. */
+/**
+ * Fields that are never printed: `managedFields` would double the output, and `resourceVersion` is
+ * assigned only when the object is stored.
+ */
 const OMITTED_FIELDS = ['metadata.managedFields', 'metadata.resourceVersion'];
 
-/** The versions of a request's object up to a stage. Without a stage, it is the body as sent. */
+/**
+ * Returns the successive versions of a request's object up to `stage`, baseline first. If `stage`
+ * is undefined, returns only the request body as it was sent.
+ */
 export function listVersions(
   { existing, body, mutations }: RequestTrace,
   stage: string | undefined,
 ): ObjectVersion[] {
-  // The resource's strategy runs after the mutation stage.
+  // Changes by the resource's REST strategy happen after mutating admission, so that stage omits
+  // them.
   const reached = mutations.filter(({ by }) => stage !== 'mutation' || by !== 'strategy');
   const [first, last] = [reached[0], reached.at(-1)];
   if (stage === undefined || !first || !last) return [{ by: '', object: body }];
@@ -57,7 +74,10 @@ export function listObjectLines(
   return listChildren(versions, '', '', options);
 }
 
-/** The lines of the fields or items of one value. `versions` are that value's own. */
+/**
+ * Returns the lines for the fields or list items of the value at `path`. `versions` holds the
+ * versions of that value, and not of the whole object.
+ */
 function listChildren(
   versions: readonly ObjectVersion[],
   path: string,
@@ -93,7 +113,7 @@ interface FieldPlace {
   readonly indent: string;
 }
 
-/** The lines of one field: a single line with its value inline, or a line and its children. */
+/** Returns the lines of one field: one line with the value inline, or a key and its children. */
 function listFieldLines(
   versions: readonly ObjectVersion[],
   { path, key, isItem, indent }: FieldPlace,
@@ -102,23 +122,25 @@ function listFieldLines(
   const [before, after] = [versions[0]?.object, versions.at(-1)?.object];
   if ((before ?? after) === undefined || OMITTED_FIELDS.includes(path)) return [];
   const authors = listAuthors(versions);
-  const isAsked = options.paths.some((asked) => asked.startsWith(path));
+  const isInRequestedPath = options.paths.some((requested) => requested.startsWith(path));
   const isNew = before === undefined;
-  if (isNew && !isAsked && authors.every((author) => options.hidden.includes(author))) return [];
+  if (isNew && !isInRequestedPath && authors.every((author) => options.hidden.includes(author)))
+    return [];
 
   // One line is enough for a field that is unchanged, or that one author has added whole.
   const isAddedWhole = isNew && authors.length === 1;
-  const isOpen = options.isExpanded || isAsked || (authors.length > 0 && !isAddedWhole);
+  const showsChildren =
+    options.isExpanded || isInRequestedPath || (authors.length > 0 && !isAddedWhole);
   // As in kubectl's YAML, a list is not indented under its key.
   const childIndent = Array.isArray(after) && !isItem ? indent : `${indent}  `;
-  const children = isOpen ? listChildren(versions, path, childIndent, options) : [];
+  const children = showsChildren ? listChildren(versions, path, childIndent, options) : [];
   const label = indent + (isItem ? '-' : `${key}:`);
   const [firstChild, ...otherChildren] = children;
   if (firstChild === undefined) {
     const by = authors.at(-1) ?? '';
     const text = `${label} ${formatInline(after ?? before).replaceAll('\n', '\\n')}`;
     const sign = by === '' ? '' : getSign(before, after);
-    return [{ path, text, sign, by, isEssential: isAsked || by !== '' }];
+    return [{ path, text, sign, by, isEssential: isInRequestedPath || by !== '' }];
   }
   const isEssential = children.some((line) => line.isEssential);
   // An item's dash shares a line with its first field.
@@ -131,7 +153,10 @@ function listFieldLines(
   return [{ path, text: label, sign: by === '' ? '' : '+', by, isEssential }, ...children];
 }
 
-/** Who has changed a value, in order. Nobody has if it ends as it began. */
+/**
+ * Returns the authors that changed a value, in order, or [] if its first and last versions are
+ * equal.
+ */
 function listAuthors(versions: readonly ObjectVersion[]): string[] {
   if (isSameJson(versions[0]?.object, versions.at(-1)?.object)) return [];
   return versions

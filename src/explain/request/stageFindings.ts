@@ -1,4 +1,7 @@
-/** Lists the stages that a picture of a request shows, and says what each of them found. */
+/**
+ * Lists the API server stages to show in the diagram of a request, each with a sentence about its
+ * result (its finding).
+ */
 
 import { API_STAGE_NAMES } from '../../i18n/apiStages';
 import type { Lang } from '../../i18n/text';
@@ -12,14 +15,14 @@ export interface StageFinding {
   readonly outcome: StageOutcome;
   /** One sentence; '' for a stage that was not reached. */
   readonly finding: string;
-  /** Where the finding comes from. */
+  /** A detail that supports the finding, such as the RBAC binding that allowed the request. */
   readonly source: string;
   readonly facts: readonly string[];
 }
 
 type Step = RequestTrace['steps'][number];
 
-/** A longer user name is not repeated after authentication. */
+/** The authorization sentence omits a longer user name, which authentication has already shown. */
 const MAX_NAME_LENGTH = 10;
 const FIRST_ERROR_CODE = 400;
 const MAIN_STAGES: readonly TraceStage[] = [
@@ -31,7 +34,11 @@ const MAIN_STAGES: readonly TraceStage[] = [
   'storage',
 ];
 
-/** A minor stage is listed only if the request ended there or asked for it, unless `isComplete`. */
+/**
+ * Returns a finding for each stage to show. With `isComplete`, that is every stage in the trace.
+ * Otherwise it is `MAIN_STAGES`, `reading`, the stage where the request ended, and impersonation or
+ * CORS if the request used them. The outcome `ahead` means that a stage was not reached.
+ */
 export function listStageFindings(
   trace: RequestTrace | null,
   lang: Lang,
@@ -75,7 +82,8 @@ export function listStageFindings(
     isAdmission && trace.response !== null && !hasSucceeded && trace.rejectedBy === '';
   if (!isHandlerError) return steps.map(toFinding);
   return steps.flatMap((step) => {
-    // An eviction's check of disruption budgets, for one, is part of the resource's storage.
+    // An error after validating admission is shown under storage. For example, an eviction checks
+    // PodDisruptionBudgets in the resource's storage code.
     if (trace.stage === 'admission' && step.stage === 'storage')
       return { ...toFinding({ ...step, outcome: 'stopped' }), source: texts.handler };
     if (step.outcome !== 'stopped') return toFinding(step);
@@ -89,7 +97,7 @@ export function listStageFindings(
   });
 }
 
-/** The admission plugins and webhooks that changed the object. */
+/** Returns the admission plugins and webhooks that changed the object. */
 export function listMutatingPlugins({ steps }: RequestTrace): string[] {
   const authors = steps.flatMap(({ changes }) => changes.map(({ by }) => by));
   return [...new Set(authors)].filter((by) => by !== 'defaults' && by !== 'strategy');
@@ -97,13 +105,13 @@ export function listMutatingPlugins({ steps }: RequestTrace): string[] {
 
 type Description = readonly [finding?: string | undefined, source?: string | undefined];
 
-/** A step's facts are lines of the form `NAME: VALUE`. */
+/** Returns the value of the fact `name`. A step's facts are strings of the form `NAME: VALUE`. */
 function getFact({ facts }: Step, name: string): string | undefined {
   const prefix = `${name}: `;
   return facts.find((fact) => fact.startsWith(prefix))?.slice(prefix.length);
 }
 
-/** A ServiceAccount is shown without `system:serviceaccount:NAMESPACE:`. */
+/** Returns the user name, without a ServiceAccount's `system:serviceaccount:NAMESPACE:` prefix. */
 const getShortUserName = ({ user }: RequestTrace) => user.replace(/^system:serviceaccount:.*:/, '');
 
 function describeStep(trace: RequestTrace, step: Step, texts: FindingTexts): Description {

@@ -1,4 +1,7 @@
-/** The sentences about a cluster that is built by hand, where a fault is often a step left out. */
+/**
+ * Sentences of the "Why?" root cause analysis for a cluster that the user installs by hand, where
+ * the cause is often a skipped installation step.
+ */
 
 import type { LocalizedText } from '../../i18n/text';
 

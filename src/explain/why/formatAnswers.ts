@@ -1,4 +1,7 @@
-/** The text that `orrery why` prints. */
+/**
+ * Formats the output of `orrery why`: the list of a cluster's problems, or the chain of causes
+ * behind one symptom.
+ */
 
 import type { Lang, LocalizedText } from '../../i18n/text';
 import type { Chain, Evidence, Link, Problem, Proof, Symptom } from './types';
@@ -36,7 +39,7 @@ const MAX_LISTED_SYMPTOMS = 5;
 
 const withoutBackticks = (text: LocalizedText, lang: Lang) => text[lang].replaceAll('`', '');
 
-/** A titled list after an empty line, or nothing if there are no symptoms. */
+/** Returns an empty line, the title and the symptoms, or [] if there are no symptoms. */
 function formatSymptomList(
   title: LocalizedText,
   symptoms: readonly Symptom[],
@@ -50,7 +53,10 @@ function formatSymptomList(
     : ['', title[lang], ...lines.slice(0, MAX_LISTED_SYMPTOMS), ...rest];
 }
 
-/** `roots` has a sentence about each problem's root cause, unless that is its symptom. */
+/**
+ * Returns the numbered list of problems. `roots[i]` describes the root cause of `problems[i]`, and
+ * is undefined if the symptom is itself the root cause.
+ */
 export function formatProblems(
   problems: readonly Problem[],
   roots: readonly (LocalizedText | undefined)[],
@@ -80,7 +86,8 @@ export function formatChain(
   lang: Lang,
 ): string {
   const formatLink = ({ text, parent, quote, evidence, change, origin }: Link, i: number) => {
-    // A link explains the one above it, unless it names another.
+    // A link is normally the cause of the link printed above it. If it is the cause of an earlier
+    // link, that link's number is printed in parentheses.
     const branch = parent === null || parent === i - 1 ? '' : `(${parent + 1}) `;
     const details = [
       ...(origin?.kind === 'action'
@@ -96,8 +103,8 @@ export function formatChain(
       .map((line) => `   ${line}`);
     return [`${i + 1}. ${branch}${withoutBackticks(text, lang)}`, ...indented];
   };
-  const isWell = verdict === 'healthy' || verdict === 'changing';
-  const lines = isWell
+  const hasNoProblem = verdict === 'healthy' || verdict === 'changing';
+  const lines = hasNoProblem
     ? [
         TERMINAL_TEXTS.healthySubject(name)[lang],
         ...formatSymptomList(

@@ -1,4 +1,4 @@
-/** The sentences that lead from an overloaded API server to its cause. */
+/** Sentences of the "Why?" root cause analysis that explain an overloaded API server. */
 
 import type { LocalizedText } from '../../i18n/text';
 

@@ -1,4 +1,4 @@
-/** The sentences, in English and Korean, with which "Why?" leads from a symptom to its cause. */
+/** English and Korean sentences of "Why?", the feature that traces a symptom to its root cause. */
 
 import { withParticle } from '../../i18n/korean';
 import type { LocalizedText } from '../../i18n/text';
@@ -6,7 +6,11 @@ import type { ActionOrigin, Change, Proof } from './types';
 
 const text = (en: string, ko: string): LocalizedText => ({ en, ko });
 
-/** Adds 이 or 가 to a process's name. `withParticle` would spell out the last letter of a word. */
+/**
+ * Appends the Korean subject particle (이 or 가) to a process's name. The particle depends on how the
+ * name's ending is pronounced. A name that ends in two lowercase letters is a program's name, which
+ * takes 가 unless it is kubelet. Any other name is left to `withParticle`.
+ */
 function asSubject({ ko }: LocalizedText): string {
   if (!/[a-z]{2}$/.test(ko)) return withParticle(ko, '이/가');
   return ko + (ko.endsWith('kubelet') ? '이' : '가');

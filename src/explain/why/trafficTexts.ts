@@ -1,10 +1,10 @@
-/** The sentences that lead from a failed request to its cause. */
+/** Sentences of the "Why?" root cause analysis that explain a failed request to a Service. */
 
 import type { LocalizedText } from '../../i18n/text';
 
 const text = (en: string, ko: string): LocalizedText => ({ en, ko });
 
-/** A fully qualified name ends in a dot, which would double the sentence's own. */
+/** Removes a fully qualified name's trailing dot, which would double the sentence's period. */
 function withoutRootDot(name: string): string {
   return name.replace(/\.$/, '');
 }

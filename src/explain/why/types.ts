@@ -1,37 +1,41 @@
-/** What is wrong in a cluster, and the chain of causes from a symptom to the action behind it. */
+/**
+ * Types of the "Why?" root cause analysis: a cluster's problems, and the chain of causes that leads
+ * from a symptom back to the command or fault behind it.
+ */
 
 import type { LocalizedText } from '../../i18n/text';
 import type { Micros } from '../../sim/kernel/types';
 
 /**
- * The ID of a view: an entity (`apiserver/kube-apiserver-cp-1`, `etcd/e1`, `kubelet/node-a`,
- * `kubectl/kubectl`), a machine (`machine/cp-1`) or an object (`deployment/default/web`,
- * `node/node-a`). `etcd` is the members together, and `network` the links between machines.
+ * The ID of what a symptom or cause is about: a process (`apiserver/kube-apiserver-cp-1`,
+ * `etcd/e1`, `kubelet/node-a`, `kubectl/kubectl`), a machine (`machine/cp-1`) or an object
+ * (`deployment/default/web`, `node/node-a`). `etcd` means the whole etcd cluster, and `network` the
+ * connections between machines.
  */
 export type Subject = string;
 
 export interface Symptom {
-  /** Stays the same while the symptom lasts, and on other branches. */
+  /** Stable while the symptom lasts, and across branches (alternative histories) of the run. */
   readonly id: string;
   readonly subject: Subject;
   /** One sentence. Code is in backticks, in this and all other texts. */
   readonly text: LocalizedText;
 }
 
-/** A root cause, with all that follows from it. Its own fields are those of the worst symptom. */
+/** A root cause and all of its symptoms. The inherited fields describe the worst symptom. */
 export interface Problem extends Symptom {
   /** Where the root cause is. */
   readonly root: Subject;
-  /** Worst first. Each subject that the problem affects has at least one. */
+  /** Sorted worst first. Includes at least one symptom for each affected subject. */
   readonly symptoms: readonly Symptom[];
 }
 
-/** A real command that shows what a link says. */
+/** A command that the user can run to confirm a `Link`. */
 export interface Evidence {
   readonly command: string;
-  /** The machine on which to type it. Absent if it works wherever kubectl or etcdctl does. */
+  /** The machine to run the command on. Absent if any shell with kubectl or etcdctl will do. */
   readonly node?: string;
-  /** A part of its output. */
+  /** An excerpt of the command's output. */
   readonly shows: string;
 }
 
@@ -39,60 +43,62 @@ export interface Evidence {
 export interface Change {
   /** A path, an object such as `deployment/web`, or the name of a process. */
   readonly place: string;
-  /** The machine of a file. */
+  /** The machine that has the file, if `place` is a path. */
   readonly node?: string;
   readonly removed: readonly string[];
   readonly added: readonly string[];
 }
 
-/** A command or a fault. */
+/** The command or injected fault at which a chain of causes ends. */
 export interface ActionOrigin {
   readonly kind: 'action';
-  /** The action's event, as the `steps` query takes it. */
+  /** Identifies the action's simulation event, in the form that the `steps` query accepts. */
   readonly event: number;
   readonly at: Micros;
   readonly actor: 'you' | 'scenario';
+  /** Whether the action is a command line, as opposed to a menu action or a fault. */
   readonly isLine: boolean;
-  /** The line as typed, or a phrase for an action that is no line. */
+  /** The command line as typed, or a description of any other action. */
   readonly command: LocalizedText;
 }
 
-/** Where a chain ends: at an action, at how the scenario began, or at what Orrery cannot tell. */
+/** Where a chain of causes ends: at an action, at the scenario's initial state, or unexplained. */
 export type Origin = ActionOrigin | { readonly kind: 'start' } | { readonly kind: 'unknown' };
 
+/** One statement in a chain of causes. */
 export interface Link {
   readonly text: LocalizedText;
   readonly subject: Subject;
-  /** The other end, if the link is about a connection. */
+  /** The other endpoint, if the statement is about a network connection. */
   readonly peer?: Subject;
   /** The index of the link that this one explains; null for the first. */
   readonly parent: number | null;
-  /** The system's own message. */
+  /** The error or status message of the simulated component, verbatim. */
   readonly quote?: string;
   readonly evidence?: Evidence;
   readonly change?: Change;
-  /** Only the last link of a branch has one. */
+  /** Set only on the last link of each branch of the chain. */
   readonly origin?: Origin;
 }
 
 export interface Chain {
   /**
-   * `explained`: every branch ends at an action or a starting condition. `unknown`: at least one
-   * does not. `changing`: something is starting, which is no problem. `healthy` and `notFound`
-   * have no links.
+   * `explained`: every branch ends at an action or at the initial state. `unknown`: at least one
+   * branch does not. `changing`: something is still starting, which is not a problem. With
+   * `healthy` and `notFound`, `links` is empty.
    */
   readonly verdict: 'explained' | 'unknown' | 'changing' | 'healthy' | 'notFound';
   /** The ID of the symptom that the first link states; '' if there is none. */
   readonly symptom: string;
-  /** Depth first: each link follows the one that it explains. */
+  /** In depth-first order, so each link comes after the link that it explains. */
   readonly links: readonly Link[];
-  /** The actions at its ends, earliest first. */
+  /** The actions at which the chain's branches end, earliest first. */
   readonly actions: readonly ActionOrigin[];
   /** Other symptoms with the same root cause. */
   readonly sameCause: readonly Symptom[];
 }
 
-/** The result of replaying a run without some of its actions. */
+/** The result of testing a cause by simulating the run again without the suspected actions. */
 export interface Proof {
   /** `absent` means that the symptom is gone because its subject never came to exist. */
   readonly result: 'gone' | 'absent' | 'remains';

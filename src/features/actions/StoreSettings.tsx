@@ -22,7 +22,7 @@ interface StoreSettingsProps {
 
 export const TEXTS = { en: { reads: 'Reads' }, ko: { reads: '읽기' } };
 
-/** Releasing a dial records its action. Only the values that a lab allows are offered. */
+/** Releasing a slider calls `onAct` with the change. In a lab, only allowed values are offered. */
 export function StoreSettings({ lane: view, onAct }: StoreSettingsProps) {
   const lang = useOrreryState((state) => state.view.lang);
   const { name: lane, protocol, nodes, order } = view;
@@ -30,7 +30,8 @@ export function StoreSettings({ lane: view, onAct }: StoreSettingsProps) {
   // A lab may forbid some settings. Elsewhere every action is allowed.
   const allows: (action: Action) => boolean = useAllowsAction();
   const { labRules } = useOrrery();
-  // One action sets both R and W, so it must not undo a change that the view does not show yet.
+  // The quorum that was last requested, until `onAct` settles. One action sets both R and W, so a
+  // second change must start from this value, or it would revert the first change.
   const pendingQuorum = useRef<Quorum | null>(null);
 
   async function changeQuorum(current: Quorum, name: keyof Quorum, size: number): Promise<void> {
@@ -65,7 +66,7 @@ export function StoreSettings({ lane: view, onAct }: StoreSettingsProps) {
           label={name.toUpperCase()}
           stops={quorums.map((quorum) => ({ value: quorum[name], text: String(quorum[name]) }))}
           value={current[name]}
-          // In a lab, a mark would give the answer away.
+          // The ticks show where the quorums overlap, which would give away the answer of a lab.
           {...(labRules === undefined && { marks })}
           onRelease={(size) => changeQuorum(current, name, size)}
         />
@@ -75,7 +76,7 @@ export function StoreSettings({ lane: view, onAct }: StoreSettingsProps) {
 
   function listReadDials() {
     if (!('reads' in protocol)) return [];
-    // A mode is shown as the store's own option for it, such as `--consistency=s`.
+    // Each read mode is labeled with the store's client option for it, such as `--consistency=s`.
     const options = Object.entries(getRequestOptions(view, 'read', nodes.length));
     const findOptionName = (mode: string) => options.find(([, { reads }]) => reads === mode)?.[0];
     const stops = getReadModes(protocol.kind)
@@ -116,7 +117,7 @@ function listQuorumActions(lane: string, from: Quorum, { n, r, w }: Quorum): Act
   return actions;
 }
 
-/** One of N, R and W is set to `size`. */
+/** A request to set one of N, R and W (`name`) to `size`. */
 interface QuorumChange {
   readonly lane: string;
   readonly from: Quorum;
@@ -124,7 +125,10 @@ interface QuorumChange {
   readonly size: number;
 }
 
-/** A lab may allow only some pairs of R and W. If the other one cannot stay, it moves too. */
+/**
+ * Returns the quorum after the change, or undefined if the lab forbids it. A lab may allow only
+ * some pairs of R and W, so changing R may also change W, and vice versa.
+ */
 function findAllowedQuorum(
   { lane, from, name, size }: QuorumChange,
   allows: (action: Action) => boolean,

@@ -22,10 +22,12 @@ const RULES = [
 ] as const;
 
 /**
- * Matches `etcd/e1`, and `lab/LANE/n1` of a consistency cluster. Captures the store and the host.
+ * Matches the ID of an etcd member (`etcd/e1`), or of a replica (`lab/LANE/n1`) in a consistency
+ * cluster, where several replicated stores (lanes) run side by side. Captures the store's ID and
+ * the host's name.
  */
 const HOST_ID = /^(etcd|lab\/[^/]+)\/([en]\d+)$/;
-/** An etcd member or a replica, as opposed to a Kubernetes node. */
+/** Matches the name of an etcd member (`e1`) or a replica (`n1`), but not of a Kubernetes node. */
 const HOST_NAME = /^[en]\d+$/;
 
 export function listHostChoices(
@@ -53,7 +55,10 @@ export function listHostChoices(
   }));
 }
 
-/** Offers to turn on the Raft options that are off. `lamp` is the view of etcd's overall status. */
+/**
+ * Returns a menu item to turn on each Raft option that is off. `lamp` is the view object that holds
+ * etcd's overall status.
+ */
 function listDisabledRules(objects: ViewObjects, target: string): Offer[] {
   const status = objects.get('lamp');
   if (status?.kind !== 'lamp') return [];
@@ -63,11 +68,15 @@ function listDisabledRules(objects: ViewObjects, target: string): Offer[] {
   ]);
 }
 
-/** Each write has a new value, so that a read tells which one it saw. */
+/**
+ * Returns menu items that send a read or a write to `node`. Each write uses a new value, so that a
+ * read's result identifies the write that it saw.
+ */
 function listRequests(lane: LaneView, node: string, consistency: ConsistencySpec): Offer[] {
   const { key: shownKey = 'x', sent = [] } = lane;
   const value = String(sent.filter(({ writes }) => writes).length + 1);
-  // A write to a key of the clients' workload would distort their measurements.
+  // Avoid the keys that the simulated clients use, because a write would distort their
+  // measurements.
   const freeKey = [shownKey, 'y', 'z'].find((key) => !isMeasuredKey(consistency, key));
   return (['read', 'write'] as const).flatMap((op) => {
     const key = op === 'read' ? shownKey : freeKey;
@@ -97,7 +106,7 @@ function listRegions({ regions = [] }: LaneView, target: string): Offer[] {
     ]);
 }
 
-/** A host can join any other side of a partition, or form one of its own. */
+/** Returns menu items that move `host` to each other side of a network partition, or isolate it. */
 function listSides(objects: ViewObjects, host: string): Offer[] {
   const { sides = [], links = [] } = findNetwork(objects) ?? {};
   const hosts = [...new Set(links.map(({ from }) => from))];
@@ -105,7 +114,7 @@ function listSides(objects: ViewObjects, host: string): Offer[] {
   const currentSides = sides.length > 0 ? sides.map(({ members }) => members) : [hosts];
   const isAlone =
     hosts.length < 2 || currentSides.some((side) => side.length === 1 && side[0] === host);
-  // An empty side stands for a new one.
+  // The empty list represents a new side, on which the host would be alone.
   const possibleSides: (readonly string[])[] = isAlone ? currentSides : [...currentSides, []];
   return possibleSides
     .filter((side) => !side.includes(host))

@@ -1,4 +1,4 @@
-/** Starts traffic in one step in a cluster that has no Service for it yet. */
+/** Menu items that create a Service and start sending traffic to it, in a cluster that has none. */
 
 import { DEFAULT_RATE } from '../../actions/traffic';
 import type { AnyAction } from '../../sim/cluster/dispatch';
@@ -6,8 +6,9 @@ import type { Choice } from './choice';
 import { MENU_ITEMS } from './menuItems';
 
 /**
- * Derives menu items that also start clients from those that expose a Deployment, or else from the
- * one that deploys an app. The first requests fail, because the Service has no endpoints yet.
+ * Returns a copy of each menu item that exposes a Deployment, extended to also start clients. If
+ * there is no such item, it extends the item that deploys an app with a Service and clients. The
+ * first requests fail, because the Service has no endpoints yet.
  */
 export function listFirstTrafficChoices(choices: readonly Choice[]): Choice[] {
   const hasService = choices.some(({ item }) => item === 'traffic' || item === 'stopTraffic');

@@ -1,4 +1,7 @@
-/** Leads from a lab to the hand-in, once the student's last command is part of the saved work. */
+/**
+ * The button that submits a lab as homework. It first waits for the student's pending commands, so
+ * that they are included in the saved work.
+ */
 
 import { useEffect, useEffectEvent, useState } from 'react';
 import { type Orrery, useOrrery } from '../../hooks/useOrrery';
@@ -14,11 +17,14 @@ import { waitForGuide } from '../guides/guidePlayer';
 import { getLabServices } from '../labs/labRun';
 import { useAssignmentTexts } from './assignmentTexts';
 
-/** A command that takes longer, in simulated time, is handed in while it runs, with a notice. */
+/**
+ * How long to wait, in simulated time, for a running command. If it takes longer, the work is
+ * submitted anyway, and the student is shown a notice.
+ */
 const MAX_COMMAND_MICROS = 600 * SECOND;
 
 interface Props {
-  /** Gets the command that is handed in before its end, if there is one. */
+  /** Called when the work can be submitted, with the command line that did not finish, or null. */
   readonly onReady: (unfinishedLine: string | null) => void;
 }
 
@@ -57,7 +63,10 @@ function listPendingLines(): string[] {
   return [...(enteredLine ? [enteredLine] : []), ...queuedLines].map(({ command }) => command);
 }
 
-/** Returns the line that has not ended or was never run, or null if all work is done. */
+/**
+ * Waits for the pending commands. Returns a command line that did not finish or was rejected, or
+ * null if all of them finished.
+ */
 async function finishCommands(orrery: Orrery): Promise<string | null> {
   const { store, session } = orrery;
   // Read before waiting, to know whether a line was under way at the click.
@@ -65,7 +74,8 @@ async function finishCommands(orrery: Orrery): Promise<string | null> {
   await waitForGuide(store);
   await waitForConsole();
   await session.waitForEdits();
-  // The terminal is about to close, so the student would not see that it refused a waiting line.
+  // Report a queued line that was rejected during the wait. The terminal is about to close, so the
+  // student would not see the error there.
   const { rejectedLine } = consoleStore.getState();
   const refusedLine = rejectedLine === rejectedBefore ? null : (rejectedLine?.line ?? null);
   const { run } = store.getState();
@@ -81,8 +91,8 @@ async function finishCommands(orrery: Orrery): Promise<string | null> {
     ? await session.query('commandEnd', { tool: 'kubectl', within: MAX_COMMAND_MICROS })
     : present;
   if (end === null) return lastCommand?.line ?? refusedLine;
-  // Grading lets the cluster settle for a fixed time after a command's start. A long command would
-  // use that time up, so the clock moves on until that long after its end.
+  // Grading lets the cluster settle for `lab.settle` after a command starts. A long command would
+  // use up that time, so advance the clock to `lab.settle` after the command's end.
   const settledAt = end + (run.input.scenario.lab?.settle ?? 0);
   await advanceTime(orrery, Math.ceil(Math.max(0, settledAt - present) / SECOND));
   return refusedLine;

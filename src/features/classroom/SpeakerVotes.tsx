@@ -34,20 +34,24 @@ interface VotesProps {
   readonly frame: RefObject<HTMLIFrameElement | null>;
 }
 
-/** Shows the votes on this step's question, or on the question that this step answers. */
+/**
+ * Shows the votes on the current lesson step's question, or on the question that the step answers.
+ */
 export function Votes(props: VotesProps) {
-  // A poll's id is `ROUND/QUESTION`. A lesson's question starts with the index of its step.
+  // A poll's id is `ROUND/QUESTION`. In a lesson, QUESTION starts with the index of the lesson
+  // step.
   const firstPollId = useOrreryState((state) => getPollId(state, FIRST_ROUND));
   const [, ...questionPath] = firstPollId.split('/');
   const question = questionPath.join('/');
   const index = Number(questionPath[0]);
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
   const ask = getFigureQuestion(lesson?.[index]);
-  // Despite its name, this holds any poll that is not a lesson's: a level's, a guide's or a slide's.
+  // `levelPoll` holds every poll outside a lesson: in a level, in a guide or on a slide.
   const levelPoll = useOrreryState(({ view }) => view.levelPoll);
   if (ask) return <LessonPoll key={question} {...{ question, index, ask }} {...props} />;
   if (question === '' || levelPoll === null) return null;
-  // A slide's poll has an `answer`. A level's has none, because playing the move shows its result.
+  // A slide's poll has a correct `answer`. A level's poll has none, because the chosen option is
+  // simulated to show its result.
   const rows = levelPoll.options.map(
     (text, option): VoteRow => ({
       guess: { kind: 'choice', option },
@@ -86,8 +90,8 @@ interface VoteRow {
 /** Time for peer discussion between the two votes. */
 const DISCUSSION_MS = 90_000;
 /**
- * Discussion helps most when 35 to 70% are correct (Crouch and Mazur, Peer Instruction: ten years,
- * 2001).
+ * The share of correct first votes at which the presenter is advised to let the class discuss.
+ * Discussion helps most at 35 to 70% (Crouch and Mazur, Peer Instruction: ten years, 2001).
  */
 const DISCUSSION_RANGE = { min: 0.35, max: 0.7 };
 const MIN_VOTES_FOR_ADVICE = 5;
@@ -99,7 +103,7 @@ function LessonPoll(props: VotesProps & { question: string; index: number; ask: 
   const lang = useOrreryState(({ view }) => view.lang);
   const answer = useAnswer(index);
   const facts = { ...useStepFacts(index), ...useStepFacts(index + 1), ...answer?.facts };
-  // If the question has no explanation of its own, the lesson's next step gives it.
+  // If the question has no explanation, use the narration of the lesson's next step.
   const nextNarration = useOrreryState(({ run }) => run?.input.scenario.lesson[index + 1]?.say);
   const explanations = ask.explain.length > 0 ? ask.explain : (nextNarration ?? []);
   const candidates = useCandidates(frame, question, ask.kind === 'entity');
@@ -147,7 +151,7 @@ interface PollProps {
 function Poll({ room, question, rows, isOpen }: PollProps) {
   const labels = useClassTexts();
   const { voteRound, projector } = useStore(room.state);
-  // The speaker counts raised hands, which add to the votes from phones.
+  // Raised hands, which the presenter counts and enters. They are added to the votes from phones.
   const [hands, setHands] = useState<HandCounts>(
     () => readTabJson(handsSchema, `hands ${question}`) ?? {},
   );
@@ -240,13 +244,16 @@ function Poll({ room, question, rows, isOpen }: PollProps) {
   );
 }
 
-/** What to do after the first vote. */
+/** Returns the advice after the first vote: explain again, let the class discuss, or move on. */
 function chooseAdvice(correctShare: number): 'explain' | 'talk' | 'goOn' {
   if (correctShare < DISCUSSION_RANGE.min) return 'explain';
   return correctShare > DISCUSSION_RANGE.max ? 'goOn' : 'talk';
 }
 
-/** Reads the key's code, because with Shift a digit key types another character. */
+/**
+ * Calls `onDigit` when a digit key is pressed. It uses `event.code`, because with Shift held
+ * `event.key` is a symbol.
+ */
 function useDigitKeys(onDigit: (digit: number, hasShift: boolean) => void): void {
   useEffect(() => {
     function onKey(event: KeyboardEvent): void {
@@ -261,7 +268,8 @@ function useDigitKeys(onDigit: (digit: number, hasShift: boolean) => void): void
 }
 
 /**
- * Queries the correct answer right away, unlike the projector window, which waits for the reveal.
+ * Returns the correct answer to a lesson step's question, or null while loading. The presenter sees
+ * it right away, whereas the projector window waits until the answer is revealed.
  */
 function useAnswer(step: number): QuestionAnswer | null {
   const { session } = useOrrery();
@@ -275,8 +283,9 @@ function useAnswer(step: number): QuestionAnswer | null {
 }
 
 /**
- * For a question that is answered by clicking in the figure: the ids of the clickable objects, read
- * from the projector's page in its order. They are kept after the figure has moved on.
+ * Returns the ids of the clickable objects, for a question that is answered by clicking in the
+ * figure. They are polled from the DOM of the projector's iframe, in document order, and saved so
+ * that they stay available after the figure changes.
  */
 function useCandidates(frame: VotesProps['frame'], question: string, isEnabled: boolean): string[] {
   const [ids, setIds] = useState(accessTabStorage(`things ${question}`) ?? '');

@@ -1,4 +1,7 @@
-/** Gives each session one player that shows the effects of a command step by step. */
+/**
+ * Creates and caches one `CommandStepPlayer` per session. That player shows the effects of a
+ * command on the cluster step by step.
+ */
 
 import { useEffect } from 'react';
 import { type Orrery, useOrrery } from '../../hooks/useOrrery';

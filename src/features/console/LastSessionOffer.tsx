@@ -1,4 +1,7 @@
-/** Links in the terminal that restore the user's earlier sessions in this playground. */
+/**
+ * Links in the terminal that restore the user's earlier sessions in this playground (a cluster for
+ * free experiments).
+ */
 
 import { useMemo } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
@@ -10,7 +13,10 @@ import {
 } from '../share/lastSession';
 import { consoleTexts } from './consoleTexts';
 
-/** Leads from an untouched playground to the work that was last done in it, in any tab. */
+/**
+ * Links to the latest session that any tab has saved for this cluster. Renders nothing once the
+ * user has acted in the current run.
+ */
 export function LastSessionOffer() {
   const lang = useOrreryState(({ view }) => view.lang);
   const cluster = useOrreryState((state) =>

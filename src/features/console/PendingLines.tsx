@@ -1,6 +1,6 @@
 /**
- * The terminal's lines that have no output yet: those just entered, and, while a saved run is being
- * computed again (replayed), the commands that it has not reached.
+ * Renders the terminal's command lines that have no output yet: lines that were just entered and,
+ * while a saved run is being simulated again (replayed), commands that the replay has not reached.
  */
 
 import { useState } from 'react';
@@ -15,14 +15,15 @@ import { consoleStore } from './consoleController';
 import { CommandText } from './TranscriptItem';
 import { useShellPrompt } from './useShellPrompt';
 
-/** As many as the transcript holds. */
+/** Equal to the maximum number of entries in the terminal's transcript. */
 const MAX_REPLAYED_LINES = 200;
 
 type Transcript = readonly TranscriptEntry[] | undefined;
 
 export function PendingLines({ transcript }: { readonly transcript: Transcript }) {
   const isReplay = useOrreryState(({ playback }) => isReplaying(playback));
-  // If the entered line has itself caused the replay, it is already listed among the replayed ones.
+  // If entering a line triggered the replay, the line is already in `replayed`, so it is omitted
+  // here.
   const enteredLine = useStore(consoleStore, (state) =>
     isReplay && state.isComputing ? null : state.enteredLine,
   );
@@ -40,7 +41,7 @@ export function PendingLines({ transcript }: { readonly transcript: Transcript }
       key={i}
       className="tty-line tty-pending"
       data-replayed={i < replayed.length || undefined}
-      // A line may change the prompt of those after it.
+      // Only the first line shows a prompt, because running it may change the later lines' prompt.
       data-prompt={i === 0 ? prompt : undefined}
     >
       <CommandText line={line} />
@@ -48,13 +49,13 @@ export function PendingLines({ transcript }: { readonly transcript: Transcript }
   ));
 }
 
-/** The commands between the transcript's last entry and the time to which the run is replaying. */
+/** Returns the commands between the transcript's last entry and the target time of the replay. */
 function useReplayedLines(transcript: Transcript): readonly string[] {
   const actions = useOrreryState(({ run }) => run?.input.actions);
   const replayTarget = useOrreryState(({ playback }) =>
     playback.state === 'seeking' && isReplaying(playback) ? playback.ahead : undefined,
   );
-  // The list stays after the replay, until the transcript has caught up.
+  // Remember the last replay, so that its commands stay listed until the transcript includes them.
   const [lastReplay, setLastReplay] = useState({ until: replayTarget, transcript, actions });
   if (
     replayTarget !== undefined &&
@@ -72,7 +73,7 @@ function useReplayedLines(transcript: Transcript): readonly string[] {
     .slice(-MAX_REPLAYED_LINES);
 }
 
-/** The action's command line. Menu actions have none, and a guide's setup stays hidden. */
+/** Returns the action's command line, or [] for a menu action or a guide's hidden setup script. */
 function listLines({ action }: UserAction): string[] {
   if (action.do === 'etcdctl') return [withProgramName(action.command)];
   return action.do === 'kubectl' && !isSetupLine(action.command) ? [action.command] : [];

@@ -1,4 +1,4 @@
-/** Says above the prompt that a line is being worked on, once that takes long enough to notice. */
+/** A progress bar above the terminal's prompt, shown when a command is slow to simulate. */
 
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
@@ -19,7 +19,7 @@ export function WorkProgress({ onStop }: Props) {
     consoleStore,
     (state) => state.isComputing || state.enteredLine !== null,
   );
-  // A line that has opened an editor waits for the user.
+  // A command that has opened an editor is waiting for the user, so no progress is shown.
   const isEditing = useOrreryState(({ view }) => view.manifests !== null);
   return isWorking && !isEditing && <Progress onStop={onStop} />;
 }

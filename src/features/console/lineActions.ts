@@ -19,13 +19,13 @@ import type { ConsoleLine } from './commandLines';
 interface LineContext {
   /** The etcd member that the user has chosen, if any. */
   readonly member: string | null;
-  /** A running command waits for the line at its prompt. */
+  /** Whether the line is input for a running command that is showing a prompt. */
   readonly isInput: boolean;
 }
 
 /**
- * Validates the action in the same way as one read from a shared link, so that every accepted line
- * can be restored. `finding` is the first error, if there is one.
+ * Returns the action for a line, and its first validation error (`finding`), if any. Validation is
+ * the same as for an action from a shared link, so every accepted line can be restored from a link.
  */
 export function buildLineAction(
   { scenario, actions }: RunInput,
@@ -49,8 +49,8 @@ function createAction(
   if (context.isInput) return { do: 'input', text: source };
   const member = context.member ?? firstMember ?? 'leader';
   if (tool !== 'kubectl') return createEtcdctlAction(command, member);
-  // The `kubectl` action runs any shell line. An etcdctl in it talks to the first member by
-  // default.
+  // The `kubectl` action runs any shell line. etcdctl in such a line connects to the first member
+  // by default, so `member` is recorded only if the user chose a different one.
   const namesMember = command.includes('etcdctl') && member !== firstMember;
   return {
     do: 'kubectl',
@@ -60,12 +60,13 @@ function createAction(
   };
 }
 
-/** Any long flag besides the four that a consistency cluster's stores simulate. */
+/** Matches any long flag other than the four that `parseStoreCommand` supports. */
 const UNSUPPORTED_FLAG = /\s--(?!(endpoints|consistency|command-timeout|print-value-only)\b)/;
 
 /**
- * Parses etcdctl for a consistency cluster, where simplified stores run side by side. They only get
- * and put single keys, so this returns null for any other command.
+ * Parses an etcdctl command for a consistency cluster, where simplified replicated stores run side
+ * by side. Those stores only support get and put of a single key, so any other command returns
+ * null.
  */
 export function parseStoreCommand(
   command: string,

@@ -4,9 +4,10 @@ import { useStore } from 'zustand';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { consoleStore } from './consoleController';
 
-/** Returns the shell's prompt for the next line, unless that is `$`. */
+/** Returns the shell's prompt for the next line, or undefined for the default prompt `$`. */
 export function useShellPrompt(): string | undefined {
-  // The machine on which the scenario's terminal starts, if that is not the workstation.
+  // The node on which the terminal starts. Undefined if it starts on the user's simulated
+  // workstation.
   const firstNode = useOrreryState(
     ({ run }) => run?.input.scenario.cluster.kube?.controlPlane?.terminal,
   );

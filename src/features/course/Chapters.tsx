@@ -8,7 +8,7 @@ import { useHomeTranslate } from '../home/texts';
 
 interface Props {
   readonly chapters: readonly HomeChapter[];
-  /** The chapters whose lessons are listed. */
+  /** The chapters whose lessons the page currently lists. They are marked with `aria-current`. */
   readonly shownChapters: readonly HomeChapter[];
 }
 

@@ -47,24 +47,29 @@ export default function CoursePage() {
 
 const MINUTES_PER_HOUR = 60;
 
-/** The topic, the last segment of the page's address, names a chapter, a component, or one of these. */
+/**
+ * The last segment of the page's URL is its `topic`: a chapter, a component, or the name of one of
+ * these lists.
+ */
 const LISTS = ['terms', 'examples'] as const;
 
-/** Brings the element that gets the returned ref into view whenever another topic is chosen. */
+/**
+ * Returns a ref for the lesson list, which is focused and scrolled into view when `topic` changes.
+ */
 function useScrollToTopic(topic: string) {
-  const sheet = useRef<HTMLDivElement>(null);
+  const content = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (topic === '') {
       window.scrollTo(0, 0);
       return;
     }
-    // On a phone the lessons are below the chapters.
-    sheet.current?.focus({ preventScroll: true });
-    const top = sheet.current?.getBoundingClientRect().top ?? 0;
+    // On a phone the lessons are below the chapters, so they may be off screen.
+    content.current?.focus({ preventScroll: true });
+    const top = content.current?.getBoundingClientRect().top ?? 0;
     const startsInUpperHalf = top >= 0 && top <= getWindowSize().height / 2;
-    if (!startsInUpperHalf) sheet.current?.scrollIntoView();
+    if (!startsInUpperHalf) content.current?.scrollIntoView();
   }, [topic]);
-  return sheet;
+  return content;
 }
 
 function Course({ entries }: { readonly entries: readonly CatalogEntry[] }) {
@@ -78,12 +83,12 @@ function Course({ entries }: { readonly entries: readonly CatalogEntry[] }) {
   const chosenChapters = selectChapters(chapters, topic);
   const isChosen = chosenChapters.length > 0;
   const next = findLessonToOpen(isChosen ? chosenChapters : chapters, visits);
-  // Without a choice, the chapter of the student's next lesson is open.
+  // If the URL selects no chapter, show the chapter that contains the student's next lesson.
   const shownChapters = isChosen
     ? chosenChapters
     : chapters.filter(({ lessons }) => lessons.some(({ id }) => id === next?.lesson.id));
   const { count, done, minutes } = getProgress(chapters, visits);
-  const sheet = useScrollToTopic(topic);
+  const content = useScrollToTopic(topic);
   return (
     <>
       <div className="contents-head">
@@ -122,7 +127,7 @@ function Course({ entries }: { readonly entries: readonly CatalogEntry[] }) {
             </a>
           </p>
         </nav>
-        <div ref={sheet} className="contents-sheet" tabIndex={-1}>
+        <div ref={content} className="contents-sheet" tabIndex={-1}>
           {openList === 'terms' && <TermIndex />}
           {openList === 'examples' && (
             <ExampleList examples={entries.filter(({ isExample }) => isExample)} />

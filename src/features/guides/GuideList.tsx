@@ -1,4 +1,4 @@
-/** The guides at the top of the labs' list. */
+/** Lists the guides (Markdown tutorials with runnable commands) at the top of the labs page. */
 
 import { useMemo } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -24,7 +24,7 @@ export function GuideList() {
           <header>
             <h2>{title || texts.course}</h2>
           </header>
-          {/* A guide with a `courseId` is one chapter of another, and is listed in the fold. */}
+          {/* A guide with a `courseId` is a chapter of a longer guide, and goes in `<details>`. */}
           <GuideRows guides={guides.filter(({ courseId }) => courseId === undefined)} />
           {guides.some(({ courseId }) => courseId !== undefined) && (
             <details className="guide-pages">

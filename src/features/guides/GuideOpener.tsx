@@ -1,4 +1,7 @@
-/** In the Open dialog: opens the guides among the user's files, or says why it cannot. */
+/**
+ * The part of the Open dialog that opens guides (Markdown tutorials with runnable commands) from
+ * the user's files, or shows the errors that prevent it.
+ */
 
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
@@ -15,9 +18,9 @@ interface Props {
   readonly incoming: IncomingInput;
   /** Whether the page has a cluster to which manifests could be applied. */
   readonly takesManifests: boolean;
-  /** Called if the input is not meant as a guide. */
+  /** Called if the input is not a guide, or if the user chooses to apply it as manifests. */
   readonly onOther: () => void;
-  /** Shown below the problems, for another try. */
+  /** Rendered below the errors, so that the user can try again. */
   readonly children: ReactNode;
 }
 
@@ -34,7 +37,8 @@ export function GuideOpener({ incoming, takesManifests, onOther, children }: Pro
     else location.hash = LABS_PAGE.link;
     changeView(store, { incoming: null, manifests: null });
   }
-  // The dialog stays if there is no guide to open, or if the user must choose guide or manifests.
+  // The dialog stays open if there is no valid guide, or if the user must choose between opening
+  // the guide and applying the manifests.
   const onRead = useEffectEvent((result: FoundGuides | null) => {
     if (result === null) onOther();
     else if (result.course.guides.length === 0 || (result.hasManifests && takesManifests))

@@ -44,20 +44,22 @@ import { usePartFlow } from './usePartFlow';
 
 interface Props {
   readonly opened: OpenedLab;
-  /** Whether the open part and the result count toward the student's progress. */
+  /** Whether the open part, the answers and the result are saved as the student's progress. */
   readonly isSaved: boolean;
-  /** Whether the last part leads on to other pages. */
+  /** Whether the last part has a button to the next guide or to the list of labs. */
   readonly hasLinks: boolean;
-  /** False if the page's header names the guide. */
+  /** Whether to show the guide's title. False if the page's header already shows it. */
   readonly hasTitle: boolean;
-  /** The store of the page around the guide. */
+  /** The store of the enclosing page. The guide's simulation has a separate store. */
   readonly page: Store;
   /** Whether a class can vote on the guide's questions. */
   readonly isForClass: boolean;
   readonly state: ChecklistState;
-  /** Set during a presentation, where the text covers the picture between commands. */
+  /**
+   * Set during a presentation, where the text is a slide that covers the cluster between commands.
+   */
   readonly slide: Slide | undefined;
-  /** Receives the handler for the presenter's Next and Back. */
+  /** This component sets the ref to the handler for the presenter's Next and Back keys. */
   readonly clicker: RefObject<ClickHandler | null>;
   readonly children: ReactNode;
 }
@@ -70,7 +72,8 @@ export default function GuidePane(props: Props) {
   const [texts, labTexts] = [useGuideTexts(), useLabTexts()];
   const lang = useOrreryState(({ view }) => view.lang);
   const isInTalk = useOrreryState(({ view }) => view.talk !== null);
-  // The open part is stored, because only some guides record their turns in the run.
+  // The open part's number is saved in storage, because only some guides record page turns as
+  // actions of the run.
   const partKey = `part ${key} ${seed}`;
   const [player] = useState(() => {
     const saved = Number(isSaved && readValue(partKey));
@@ -95,9 +98,10 @@ export default function GuidePane(props: Props) {
     if (isSaved && Number(readValue(partKey) ?? 1) !== number) writeValue(partKey, number);
   }, [isSaved, partKey, number]);
   const setSlideOpen = slide?.onChange;
-  // A presented part shows its text until its first command runs.
+  // In a presentation, the slide with the part's text stays open until the part's first command
+  // runs.
   useEffect(() => setSlideOpen?.(position.done === 0), [setSlideOpen, position]);
-  // A guide without checks is done when its commands have led to the last part.
+  // A guide without checks is done once the last part is open and at least one action has run.
   const hasChecks = lab.goals.length > 0;
   const isDone = hasChecks ? state.judgment?.passed : isLast && state.actions.length > 0;
   useEffect(() => {
@@ -109,7 +113,7 @@ export default function GuidePane(props: Props) {
   const [answers, recordAnswer] = useAnswers(isSaved ? `answers ${key} ${seed}` : null);
   const questions = listQuestions(nodes);
   const isWaiting = flow.progress.shownCount < nodes.length || flow.openQuestion !== undefined;
-  // A last part without commands only sums up, so the result comes before its text.
+  // A last part without commands is only a summary, so `result` is rendered above its text.
   const isEnding = isLast && number > 1 && blocks.every(({ guideLines }) => !guideLines[0]);
   const newText = useNewText(root, flow, number);
   const { ballot, showVotes } = useGuideVote(
@@ -131,16 +135,20 @@ export default function GuidePane(props: Props) {
     ([, goal]) => (goal.part ?? parts.length) === number,
   );
   const metCount = goals.filter(([i]) => checklist?.goals[i]?.status === 'met').length;
-  /** For the clicker: brings a block, or else the text's end, into view. False if nothing had to move. */
+  /**
+   * Called on the presenter's Next. Brings `block` into view, or the end of the text if `block` is
+   * undefined. Returns false if it neither scrolled nor reopened the slide.
+   */
   function reveal(block: CodeBlock | undefined): boolean {
     const isCovered =
       root.current !== null && getComputedStyle(root.current).visibility === 'hidden';
     const selector = block ? `[data-block="${blocks.indexOf(block)}"]` : '.guide-end';
     if (!isCovered) return scrollToward(root.current?.querySelector(selector));
-    // Between commands, the class reads what has just appeared. After the last, it sees the checks.
+    // The slide is closed. Reopen it if the last command revealed new text, or if the part has no
+    // commands left and has checks to show.
     const hasUnread = newText.hasUnread();
     if (!hasUnread && (block !== undefined || goals.length === 0)) return false;
-    // A press that is already waiting must find the text open.
+    // Render synchronously, so that a key press that is already queued sees the slide as open.
     flushSync(() => slide?.onChange(true));
     if (hasUnread) newText.showUnread();
     else scrollIntoTask(root.current?.querySelector('.labs-goals') ?? null);
@@ -150,7 +158,8 @@ export default function GuidePane(props: Props) {
     clicker,
     () => (direction) => (direction < 0 ? player.backward() : player.forward(nodes, reveal)),
   );
-  // In a low pane, the question or command that the part waits for may be out of view.
+  // Scrolls to the unanswered question or the next command, which a short pane may have out of
+  // view.
   function scrollToWaiting(): void {
     const target = root.current?.querySelector<HTMLElement>(
       flow.openQuestion
@@ -162,7 +171,8 @@ export default function GuidePane(props: Props) {
   const turnTo = (other: number) => void player.turnTo(other);
   const findLinkAction = useGuideLinks(root, opened, number, turnTo);
   const showsMinutes = number === 1 && hasLinks && lab.chapter !== '';
-  // A talk sums up at its own end.
+  // A talk (a presentation of several lessons and labs) has its own summary, so the guide's is
+  // hidden.
   const result = (
     <GuideResult {...{ lab, checklist, answers }} isLast={isLast && !isInTalk} onTurn={turnTo} />
   );
@@ -196,7 +206,7 @@ export default function GuidePane(props: Props) {
           answers={answers.filter((answer) => answer.part === number)}
         />
       </GuideLinks>
-      {/* A check's label would say what is about to happen. */}
+      {/* Checks stay hidden while the part waits, because their labels would give away results. */}
       {goals.length > 0 && !isWaiting && (
         <section className="labs-goals" aria-label={texts.checks}>
           <ul>

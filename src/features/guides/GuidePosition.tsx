@@ -1,4 +1,6 @@
-/** Says where the student is in a guide, with lists that lead to its other chapters and parts. */
+/**
+ * Shows which part (page) of a guide is open, with dropdowns to jump to other chapters and parts.
+ */
 
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { LabPart } from '../../scenario/labs/types';
@@ -6,7 +8,7 @@ import { useGuideTexts } from './guideTexts';
 
 interface Props {
   readonly parts: readonly LabPart[];
-  /** Of the open part, from 1. */
+  /** The number of the open part, starting at 1. */
   readonly number: number;
   /** Shown after the position, such as how long the guide takes. */
   readonly note: string | null;
@@ -26,14 +28,15 @@ export function GuidePosition({ parts, number, note, onTurn }: Props) {
     chapter ? { part: i + 1, label: chapter[lang] } : [],
   );
   const chapter = chapters.findLast(({ part }) => part <= number);
-  // In a course, the parts are counted within their chapter.
+  // If the guide has chapters, parts are numbered from the start of their chapter.
   const first = chapter?.part ?? 1;
   const end = chapters.find(({ part }) => part > number)?.part ?? parts.length + 1;
   const siblings = parts
     .slice(first - 1, end - 1)
     .map(({ title }, i) => ({ part: first + i, label: `${i + 1}. ${title[lang]}` }));
   const position = number - first + 1;
-  // In a talk, the page's header counts the talk's own parts.
+  // In a talk (a presentation of several lessons and labs), the page's header already counts the
+  // talk's parts, so the guide uses the short form "2/5".
   const count = isInTalk
     ? `${position}/${siblings.length}`
     : texts.position(position, siblings.length);

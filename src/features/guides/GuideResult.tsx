@@ -1,4 +1,4 @@
-/** The summary at the end of a guide: the checks that are still open, and the student's score. */
+/** The summary at the end of a guide: the checks that have not passed, and the student's score. */
 
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Checklist, Lab } from '../../scenario/labs/types';
@@ -15,7 +15,10 @@ interface Props {
   readonly onTurn: (part: number) => void;
 }
 
-/** The last part sums up the checks and the answers of all parts. */
+/**
+ * Summarizes the checks and answers of all parts (pages) if `isLast` is set. An error that kept the
+ * checks from running is shown on any part.
+ */
 export function GuideResult({ lab, checklist, isLast, answers, onTurn }: Props) {
   const [texts, labTexts] = [useGuideTexts(), useLabTexts()];
   const lang = useOrreryState(({ view }) => view.lang);
@@ -31,8 +34,8 @@ export function GuideResult({ lab, checklist, isLast, answers, onTurn }: Props) 
   const unfinishedParts = lab.goals
     .filter((_, i) => checklist.goals[i]?.status !== 'met')
     .flatMap(({ part }) => (part !== undefined && part < lastPart ? part : []));
-  const judged = answers.filter(({ isRight }) => isRight !== null);
-  const missedParts = judged.filter(({ isRight }) => !isRight).map(({ part }) => part);
+  const scoredAnswers = answers.filter(({ isRight }) => isRight !== null);
+  const missedParts = scoredAnswers.filter(({ isRight }) => !isRight).map(({ part }) => part);
   const renderLinks = (parts: readonly number[]) =>
     [...new Set(parts)]
       .sort((a, b) => a - b)
@@ -56,9 +59,9 @@ export function GuideResult({ lab, checklist, isLast, answers, onTurn }: Props) 
           {texts.stillOpen} {renderLinks(unfinishedParts)}
         </p>
       )}
-      {judged.length > 0 && (
+      {scoredAnswers.length > 0 && (
         <p>
-          {texts.score(judged.length - missedParts.length, judged.length)}{' '}
+          {texts.score(scoredAnswers.length - missedParts.length, scoredAnswers.length)}{' '}
           {missedParts.length > 0 && texts.lookAgain} {renderLinks(missedParts)}
         </p>
       )}

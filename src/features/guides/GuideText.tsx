@@ -12,15 +12,20 @@ import { GuideLinks } from './guideLinks';
 import { useGuideTexts } from './guideTexts';
 
 export interface BlockProps {
-  /** The part's blocks, in order. */
+  /** All code blocks of the open part (page), in order. */
   readonly blocks: readonly CodeBlock[];
   readonly ran: ReadonlySet<CodeBlock>;
   readonly onRun: (block: CodeBlock, event: MouseEvent) => void;
 }
 
-/** Headings in the text are moved below the part's own title, which is an `h2`. */
+/**
+ * Maps heading tags to `h3` or `h4`, so that they rank below the part's title, which is an `h2`.
+ */
 const HEADINGS: Readonly<Record<string, string>> = { h1: 'h3', h2: 'h3', h5: 'h4', h6: 'h4' };
-/** Columns of sample output must stay aligned. Other long lines wrap. */
+/**
+ * Detects table columns by a gap of three or more spaces that is not followed by a `#` comment. A
+ * block with a table scrolls instead of wrapping, so that its columns stay aligned.
+ */
 const TABLE_ROW = /\S {3,}[^\s#]/;
 
 /** HTML elements that cannot have children. */
@@ -28,13 +33,19 @@ const VOID_TAG = /^(br|hr|img)$/;
 /** A block in one of these languages, or in none, is sample output unless it has commands. */
 const OUTPUT_LANGUAGE = /^(|text|txt|output|console)$/;
 
-/** A word, with the `>` before it and the `2>&1`, `&`, `|` or `\` after it. */
+/**
+ * Matches a shell word, together with a preceding `<` or `>` and a following `2>&1`, `&`, `|` or
+ * `\`.
+ */
 const WORD = /((?:[<>]+ )?\S+(?: (?:2>&1|[\\&|]+)['"]?(?!\S))*)/;
 
-/** A piece with a hyphen or an inner space, at which a browser could break the line. */
+/** Matches a hyphen or an inner space, where a browser could break the line. */
 const BREAKABLE = /-|\S \S/;
 
-/** A browser would break a line after any hyphen, also in `--embed-certs`, and before a last `&`. */
+/**
+ * Wraps shell words in spans that prevent line breaks inside them. A browser would otherwise break
+ * after any hyphen, as in `--embed-certs`, or before a trailing `&`.
+ */
 function keepWordsWhole(code: string): ReactNode[] {
   return code.split(WORD).map((word, i) =>
     BREAKABLE.test(word) ? (
@@ -48,7 +59,10 @@ function keepWordsWhole(code: string): ReactNode[] {
   );
 }
 
-/** The rest of a wrapped line is indented, so that it does not read as another command. */
+/**
+ * Puts each line in a span with a hanging indent, so a wrapped line does not look like two
+ * commands.
+ */
 function indentWrappedLines(code: string): ReactNode[] {
   return code.split('\n').flatMap((line, i) => [
     i > 0 && '\n',
@@ -59,7 +73,7 @@ function indentWrappedLines(code: string): ReactNode[] {
   ]);
 }
 
-/** Questions are drawn by `PartText`. */
+/** Renders `nodes`, except for questions, which `PartText` renders. */
 export function GuideText(props: BlockProps & { readonly nodes: readonly GuideNode[] }) {
   const { nodes, blocks, ran, onRun } = props;
   function render(node: GuideNode, key: number): ReactNode {
@@ -114,7 +128,7 @@ interface LocalLinkProps {
   readonly children: ReactNode;
 }
 
-/** A link that leads to no place in the guide is plain text. */
+/** Renders a link to another place in the guide, or plain text if the target does not exist. */
 function LocalLink({ address, anchor, children }: LocalLinkProps) {
   const findLinkAction = use(GuideLinks);
   const follow = address === undefined ? null : findLinkAction(address);
@@ -123,7 +137,8 @@ function LocalLink({ address, anchor, children }: LocalLinkProps) {
     event.preventDefault();
     follow?.();
   }
-  // The page's fragment holds the guide and the work, so the link has no address of its own.
+  // The URL fragment already encodes the guide and the student's work, so it cannot hold an anchor.
+  // `href` keeps the current fragment, and `onClick` navigates.
   return (
     <a href={location.hash} data-anchor={anchor} onClick={onClick}>
       {children}
@@ -158,7 +173,7 @@ function useBlockText(block: CodeBlock) {
   const texts = useGuideTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const { guideLines } = block;
-  // Orrery's own notation for a fault or a wait reads better as a phrase.
+  // Faults and waits are shown as readable phrases instead of their YAML source.
   const phrases = guideLines.map((guideLine) => {
     if ('command' in guideLine) return guideLine.command;
     if ('wait' in guideLine) return `› ${texts.wait(guideLine.wait / SECOND)}`;
@@ -170,7 +185,10 @@ function useBlockText(block: CodeBlock) {
   return { text, phrases };
 }
 
-/** A question's block, which its options run. `value` is what has been put into its blanks. */
+/**
+ * Renders a question's code block, without a Run button, because choosing an option runs it.
+ * `value` is shown in the block's blanks.
+ */
 export function QuestionBlock({ block, value }: { block: CodeBlock; value: ReactNode }) {
   const texts = useGuideTexts();
   const lines = useBlockText(block).text.split('\n');

@@ -1,4 +1,7 @@
-/** What an instructor does with an open guide: test it, present it, and set it as homework. */
+/**
+ * An instructor's tools for an open guide (a Markdown tutorial with runnable commands): test its
+ * commands, present it, add it to a talk, and assign it as homework.
+ */
 
 import { useState } from 'react';
 import { useStore } from 'zustand';
@@ -17,7 +20,9 @@ import { isUnlinked, ownCourse } from './courses';
 import { useGuideTexts } from './guideTexts';
 import { setAsHomework } from './homework';
 
-/** A guide that is added to a talk is planned with this time for each of its parts. */
+/**
+ * The estimated minutes per part (page) of a guide, for the schedule of a talk (a presentation).
+ */
 const PART_MINUTES = 3;
 const MAX_GUIDE_MINUTES = 90;
 const MAX_TITLE_CHARS = 100;
@@ -46,7 +51,9 @@ export function GuideMenu({ opened, onTest }: Props) {
   );
 }
 
-/** Unlike the header's link, this one has none of the user's commands. */
+/**
+ * Copies a link to the guide. Unlike the header's link, it does not include the user's commands.
+ */
 function CopyGuideLink({
   opened: { source },
   className,
@@ -99,7 +106,9 @@ function AddGuideToTalk({ opened: { source, scenario, lab } }: Pick<Props, 'open
   );
 }
 
-/** Tells the guide's author what to do before class. */
+/**
+ * A dismissible banner on a guide opened from the user's files, with buttons to test and share it.
+ */
 export function OwnGuideNotice({ opened, onTest }: Props) {
   const texts = useGuideTexts();
   const guide = useStore(ownCourse)?.guides.find(({ id }) => id === opened.scenario.id);

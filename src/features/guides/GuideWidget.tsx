@@ -1,4 +1,4 @@
-/** Draws what Markdown has no element for: alerts, tabs, tasks and footnotes. */
+/** Renders a guide's extensions to Markdown: alerts, tabs, task checkboxes and footnotes. */
 
 import { type KeyboardEvent, type ReactNode, useId, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
@@ -27,7 +27,7 @@ export function GuideWidget({ widget, element, renderNodes }: Props) {
       );
     case 'tabs':
       return <Tabs element={element} renderNodes={renderNodes} />;
-    // Only a tab that is outside any tabs gets here.
+    // Reached only for a `tab` outside a `tabs` widget, because `Tabs` renders its own children.
     case 'tab':
       return (
         <div>
@@ -59,7 +59,7 @@ function Tabs({ element, renderNodes }: Omit<Props, 'widget'>) {
   function onKeyDown(event: KeyboardEvent): void {
     const step = ARROW_STEPS[event.key];
     if (step === undefined) return;
-    // The arrow keys would also move the timeline.
+    // Keep the arrow keys from also triggering the page's shortcuts for the timeline.
     event.preventDefault();
     event.stopPropagation();
     const next = (selected + step + tabs.length) % tabs.length;

@@ -22,23 +22,25 @@ interface Props {
   readonly nodes: readonly GuideNode[];
   readonly blocks: readonly CodeBlock[];
   readonly flow: PartFlow;
-  /** Those of this part. */
+  /** The student's answers to the questions of this part. */
   readonly answers: readonly GuideAnswer[];
-  /** The option of the open question that this phone has voted for. */
+  /** In a class vote, the option of the current question that this device has voted for. */
   readonly vote?: number | undefined;
   readonly onAnswer: (question: GuideQuestion, option: number) => void;
 }
 
-/** A part's text, up to the first block or question that the student has yet to do. */
+/**
+ * Renders the part's text up to the first question or code block that the student must do first.
+ */
 export function PartText({ nodes, blocks, flow, answers, vote, onAnswer }: Props) {
   const texts = useGuideTexts();
   const { shown, progress, openQuestion } = flow;
   const questions = listQuestions(nodes);
-  // `detail` counts clicks, and is 0 if the keyboard has pressed the button.
+  // `event.detail` is the click count, which is 0 if the button was activated with the keyboard.
   const onRun = (block: CodeBlock, { detail }: MouseEvent) => flow.runBlock(block, detail > 0);
   const blockProps = { blocks, ran: progress.ran, onRun };
   const isWaiting = shown.length < nodes.length && openQuestion === undefined;
-  const awaited = listCodeBlocks(shown).findLast(({ guideLines }) => guideLines.length > 0);
+  const blockToRun = listCodeBlocks(shown).findLast(({ guideLines }) => guideLines.length > 0);
   function render(node: GuideNode, key: number): ReactNode {
     if (typeof node === 'string' || node.kind !== 'question')
       return <GuideText key={key} nodes={[node]} {...blockProps} />;
@@ -57,8 +59,8 @@ export function PartText({ nodes, blocks, flow, answers, vote, onAnswer }: Props
   return (
     <div className="guide-text">
       {shown.map(render)}
-      {isWaiting && awaited && (
-        <button type="button" className="skip-question" onClick={() => flow.pass(awaited)}>
+      {isWaiting && blockToRun && (
+        <button type="button" className="skip-question" onClick={() => flow.pass(blockToRun)}>
           {texts.showRest}
         </button>
       )}
@@ -83,7 +85,8 @@ function Question({ question, chosen, vote, onChoose, ...blockProps }: QuestionP
   const latest = isPrediction && !isDone ? undefined : chosen.at(-1);
   const isRight = latest === answer;
   const isWrong = answer !== null && latest !== undefined && !isRight;
-  // Homework does not say which command was right, so the student may try another.
+  // In homework, `answer` is null and no verdict is shown, so the options of a fill-in question
+  // stay available after one has run.
   const isOpen = !isDone || (answer === null && !isPrediction);
   const title = isPrediction ? labels.predict : texts.complete;
   const renderText = (nodes: readonly GuideNode[] = []) => (

@@ -28,7 +28,7 @@ const MARKS: Readonly<Record<ReportEntry['status'], MarkKind>> = {
   skipped: 'untested',
 };
 
-/** A report depends only on the guide and its seed, and can take a minute. */
+/** Caches reports, which depend only on the guide and its seed and can take a minute to compute. */
 const reports = new WeakMap<OpenedLab, Promise<GuideReport | null>>();
 
 interface Props {
@@ -111,7 +111,9 @@ function Report({ report: { ok, summary, entries } }: { readonly report: GuideRe
   );
 }
 
-/** One row for each kind of entry. Setups and questions get theirs only if one went wrong. */
+/**
+ * Renders one row of counts per kind of entry. Setups and questions appear only after a failure.
+ */
 function Summary({ summary }: { readonly summary: ReportSummary }) {
   const texts = useGuideTexts();
   const { checks, checksWithoutWork, blocksWithoutCommand } = summary;

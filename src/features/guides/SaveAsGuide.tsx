@@ -11,7 +11,7 @@ import { listRunReleases } from '../releases/runReleases';
 import { useWorkspaceTexts } from '../workspace/texts';
 import { writeGuide } from './writeGuide';
 
-/** The keys of a scenario that a guide's front matter has too. */
+/** The scenario's keys that are copied into the guide's front matter. */
 const CLUSTER_KEYS = ['cluster', 'objects', 'featureGates', 'etcdVersion'];
 /** The range that a guide's `start` setting accepts. */
 const START_SECONDS = { min: 16, max: 1_800 };
@@ -45,17 +45,19 @@ async function recordGuide({ store, session }: Orrery): Promise<string> {
   const { run, place, view, instant } = store.getState();
   if (run === null || !('route' in place)) throw new Error('there is no run');
   const { scenario, seed } = run.input;
-  // Actions at time zero choose the release.
+  // Actions at time zero only select the Kubernetes release, which is written as `kubeVersion`.
   const actions = run.input.actions.filter(({ at }) => at > 0);
   const [release] = listRunReleases(getRunCluster(scenario, run.input.actions));
-  const written =
+  const sourceFields =
     place.route.kind === 'scenario'
       ? { cluster: place.route.id }
       : renameOldKeys(Object(place.route.document));
   // If the scenario has scripted events, the guide starts at the time of the user's first action.
   const start = Math.min(Math.floor((actions[0]?.at ?? 0) / SECOND), START_SECONDS.max);
   const settings = {
-    ...Object.fromEntries(Object.entries(written).filter(([key]) => CLUSTER_KEYS.includes(key))),
+    ...Object.fromEntries(
+      Object.entries(sourceFields).filter(([key]) => CLUSTER_KEYS.includes(key)),
+    ),
     kubeVersion: release?.version,
     // Generated names, which commands may use, depend on the seed.
     seed,

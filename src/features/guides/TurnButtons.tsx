@@ -1,4 +1,4 @@
-/** The buttons below a guide's text that lead back and on. */
+/** The Back and Next buttons below a guide's text, which move between its parts (pages). */
 
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { OpenedLab } from '../labs/openLab';
@@ -8,11 +8,11 @@ import { NextGuide } from './NextGuide';
 
 interface Props {
   readonly opened: OpenedLab;
-  /** Of the open part, from 1. */
+  /** The number of the open part, starting at 1. */
   readonly number: number;
-  /** Whether the last part leads on to other pages. */
+  /** Whether the last part has a button to the next guide or to the list of labs. */
   readonly hasLinks: boolean;
-  /** The part still waits for a block or an answer. */
+  /** Whether the student still has to run a code block or answer a question in this part. */
   readonly isWaiting: boolean;
   readonly onTurn: (part: number) => void;
 }
@@ -22,14 +22,15 @@ export function TurnButtons({ opened, number, hasLinks, isWaiting, onTurn }: Pro
   const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   const { parts = [] } = opened.lab;
   const nextPart = parts[number];
-  function renderButton(label: string, target: number, isDue = false) {
+  function renderButton(label: string, target: number, isPrimary = false) {
     if (parts.length <= 1) return null;
     const exists = parts[target - 1] !== undefined;
-    // At either end the button keeps the focus, which a disabled one would lose.
+    // Use `aria-disabled`, because a `disabled` button would lose the focus on the first or last
+    // part.
     return (
       <button
         type="button"
-        className={isDue ? 'btn primary' : 'btn'}
+        className={isPrimary ? 'btn primary' : 'btn'}
         aria-disabled={!exists}
         onClick={() => exists && onTurn(target)}
       >

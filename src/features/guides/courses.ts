@@ -1,6 +1,6 @@
 /**
- * Loads the guides that are not built in: those that the site's owner has published as a course,
- * and those from files that the user has dropped or chosen.
+ * Loads the guides (Markdown tutorials with runnable commands) that are not built in. They come
+ * from a course that the site's owner has published, or from files that the user has opened.
  */
 
 import { createStore } from 'zustand/vanilla';
@@ -16,7 +16,7 @@ export interface SiteCourse {
     readonly id: string;
     readonly title: LocalizedText;
     readonly summary?: LocalizedText;
-    /** The id of the guide that has this page as one of its chapters. */
+    /** If this guide is a single chapter, the id of the multi-chapter guide that contains it. */
     readonly courseId?: string;
   }[];
   readonly problems?: readonly GuideProblem[];
@@ -29,12 +29,12 @@ export class CourseError extends Error {
   }
 }
 
-/** The files that were dropped or chosen last. They last as long as the tab. */
+/** The guides from the files that the user last dropped or chose. They are kept only in memory. */
 export const ownCourse = createStore<Course | null>()(() => null);
 
-/** Starts the id of a guide that is too large for a link. */
+/** The id prefix of a guide that is too large to be encoded in a link. */
 const UNLINKED_PREFIX = 'dropped-';
-/** Firefox refuses a URL of a million characters, and the student's work needs room too. */
+/** Firefox rejects a URL of a million characters, and the URL must also hold the student's work. */
 const MAX_LINK_CHARS = 500_000;
 
 const NOT_FOUND = 404;
@@ -45,7 +45,10 @@ export async function openOwnGuide({ id, document }: Guide): Promise<void> {
   location.hash = link.length > MAX_LINK_CHARS ? `#/lab/${UNLINKED_PREFIX}${id}` : link;
 }
 
-/** Returns undefined if neither course has the guide. Rejects if it cannot be fetched or read. */
+/**
+ * Returns the document of a guide from the user's files or the site's course, or undefined if
+ * neither has `id`. Rejects if the guide cannot be fetched or read.
+ */
 export async function loadCourseGuide(id: string): Promise<object | undefined> {
   const dropped = ownCourse.getState()?.guides.find((guide) => UNLINKED_PREFIX + guide.id === id);
   if (dropped !== undefined) return dropped.document;
@@ -55,18 +58,24 @@ export async function loadCourseGuide(id: string): Promise<object | undefined> {
   return undefined;
 }
 
-/** Every site has the list, which is usually empty. A page opened from a file has no site. */
+/**
+ * Fetches `course/index.json`, which every site has, usually with no guides. Returns null if the
+ * page was not served over HTTP, or if the response has no list of guides.
+ */
 export async function loadSiteCourse(): Promise<SiteCourse | null> {
   if (!globalThis.location?.protocol.startsWith('http')) return null;
   const course = Object(await fetchJson('index'));
   return Array.isArray(course.guides) ? course : null;
 }
 
-/** The server is asked first, because files may change. Without a network, the browser's copy does. */
+/**
+ * Fetches `course/NAME.json`. It revalidates with the server, because the files may have changed,
+ * and falls back to the browser's cache if the network fails.
+ */
 async function fetchJson(name: string): Promise<unknown> {
   const request = (cache: RequestCache) => fetch(`course/${name}.json`, { cache });
   const response = await request('no-cache').catch(() => request('force-cache'));
-  // `orrery start` answers so while the author's files have errors.
+  // `orrery start` responds with 422 while the author's files have errors.
   if (response.status === UNPROCESSABLE_CONTENT)
     throw new CourseError((await response.json()).problems);
   if (!response.ok && response.status !== NOT_FOUND) throw new Error(response.statusText);

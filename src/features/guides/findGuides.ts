@@ -1,4 +1,7 @@
-/** Tells whether what the user has dropped, chosen or pasted holds guides, and reads them if so. */
+/**
+ * Detects and reads guides (Markdown tutorials with runnable commands) in the files or text that
+ * the user has dropped, chosen or pasted.
+ */
 
 import { lazyImport } from '../../hooks/lazyModule';
 import { type Course, looksLikeGuide } from '../../scenario/guides/types';
@@ -7,16 +10,19 @@ import { collectFiles } from '../assignments/inputs';
 
 const loadReader = lazyImport(() => import('./readOwnCourse'));
 
-/** Markdown with a block of commands. YAML has its fences indented, inside a string. */
+/**
+ * Matches an unindented shell code fence, or Killercoda's `{{exec}}` marker. A fence inside a YAML
+ * string is indented, so it does not match.
+ */
 const PASTED_GUIDE = /^(```|~~~)(bash|sh|shell|console)\b|`\{\{exec/m;
 
 export interface FoundGuides {
   readonly course: Course;
-  /** The input may be meant as manifests instead. */
+  /** Whether the input also has YAML, which the user may want to apply as manifests instead. */
   readonly hasManifests: boolean;
 }
 
-/** A quick test, which reads nothing. */
+/** Returns whether the input might contain guides, without reading any file's contents. */
 export function mayHoldGuides({ name, text, files = [] }: IncomingInput): boolean {
   if (name === '' && files.length === 0) return PASTED_GUIDE.test(text);
   const isInFolder = (entry: File | FileSystemEntry) =>
@@ -24,7 +30,10 @@ export function mayHoldGuides({ name, text, files = [] }: IncomingInput): boolea
   return files.some(isInFolder) || looksLikeGuide([name, ...files.map((file) => file.name)]);
 }
 
-/** Returns null if the input holds something else. Rejects if the reader cannot be fetched. */
+/**
+ * Returns the guides in the input, or null if it is not a guide. Rejects if the lazily loaded
+ * parser cannot be fetched.
+ */
 export async function findGuides(input: IncomingInput): Promise<FoundGuides | null> {
   if (!mayHoldGuides(input)) return null;
   const { name, text, files = [] } = input;
@@ -37,7 +46,7 @@ export async function findGuides(input: IncomingInput): Promise<FoundGuides | nu
   const hasManifests = isPasted
     ? /^apiVersion:/m.test(text)
     : paths.some((path) => /\.ya?ml$/i.test(path));
-  // A README without commands only describes the manifests beside it.
+  // Treat manifests with a README that has no commands as manifests, and not as a guide.
   const isOnlyProse = course.problems.length === 0 && !course.guides.some(hasCommands);
   return hasManifests && isOnlyProse ? null : { course, hasManifests };
 }

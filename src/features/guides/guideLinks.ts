@@ -6,12 +6,17 @@ import { createLinkResolver, type LinkTarget } from '../../scenario/guides/linkT
 import type { OpenedLab } from '../labs/openLab';
 import { scrollToText } from './newText';
 
-/** Returns the function that follows a link of the open part, or null if it leads nowhere. */
+/**
+ * Returns a function that navigates to a link's target, or null if the guide has no such target.
+ */
 type FindLinkAction = (address: string) => (() => void) | null;
 
 export const GuideLinks = createContext<FindLinkAction>(() => null);
 
-/** `root` holds the text of the open `part`. Returns the value for `GuideLinks`. */
+/**
+ * Returns the value for the `GuideLinks` context. `part` is the number of the open part (page), and
+ * `root` is the element that contains its text.
+ */
 export function useGuideLinks(
   root: RefObject<HTMLElement | null>,
   { lab, scenario }: OpenedLab,
@@ -23,7 +28,7 @@ export function useGuideLinks(
     () => createLinkResolver(lab.parts ?? [], scenario.title[lang], lang),
     [lab, scenario, lang],
   );
-  // The target is shown once its part has been drawn.
+  // A link's target is kept here until its part has been rendered, and is then scrolled to.
   const [pending, setPending] = useState<LinkTarget | null>(null);
   useEffect(() => {
     if (pending?.part !== part || root.current === null) return;
@@ -40,7 +45,7 @@ export function useGuideLinks(
   };
 }
 
-/** The focus moves too, because the link that had it may be gone. */
+/** Scrolls to a link's target and focuses it, because the clicked link may have been unmounted. */
 function showTarget(root: HTMLElement, { element }: LinkTarget): void {
   const candidates = [...root.querySelectorAll<HTMLElement>('[data-anchor]')].filter(
     ({ dataset }) => dataset.anchor === element?.anchor,

@@ -1,4 +1,7 @@
-/** All guides that can be opened, by where they come from. */
+/**
+ * Lists all available guides (Markdown tutorials with runnable commands), grouped by source: the
+ * user's own files, the course published on this site, and the built-in guides.
+ */
 
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
@@ -13,11 +16,11 @@ export interface ListedGuide {
   readonly title: LocalizedText;
   readonly summary?: LocalizedText;
   readonly minutes?: number;
-  /** The id of the guide that has this page as one of its chapters. */
+  /** If this guide is a single chapter, the id of the multi-chapter guide that contains it. */
   readonly courseId?: string;
-  /** Absent for a dropped guide, whose link takes time to build. */
+  /** Absent for a guide from the user's files, whose link is slow to build. Use `open` instead. */
   readonly link?: string;
-  /** Names the guide in saved work. */
+  /** Returns the key under which the student's work on this guide is saved. */
   getKey(): string;
   open(): void;
 }
@@ -33,7 +36,7 @@ export function useGuideLists(): readonly GuideList[] {
   const dropped = useStore(ownCourse);
   const [site, setSite] = useState<SiteCourse | null>(null);
   useEffect(() => {
-    // Without a network, the other lists still work.
+    // Errors other than `CourseError` are ignored, so that the other lists still work offline.
     void loadSiteCourse().then(setSite, (error) => {
       if (error instanceof CourseError)
         setSite({ title: '', guides: [], problems: error.problems });

@@ -26,15 +26,18 @@ import {
 } from '../console/consoleController';
 import { playNextCommandStep, showPreviousCommandStep } from '../talk/clicks';
 
-/** Lets the cluster react to a setup or to the last command. */
+/**
+ * Simulated time that is given to the cluster to react to a setup script or to the last command.
+ */
 const PAUSE_SECONDS = 5;
 /**
- * A part's setup is waited for in these intervals. One that takes longer goes on in the background.
+ * The intervals of simulated time after which to check whether a part's setup script has ended. A
+ * script that outlasts all of them continues in the background.
  */
 const SETUP_WAIT_SECONDS = [1, 4, 5, 10, 20, 30, 60, 60, 140];
 
 interface Position {
-  /** From 1. */
+  /** The number of the open part, starting at 1. */
   readonly part: number;
   /** How many of the part's lines have run or been skipped, counted over all its blocks. */
   readonly done: number;
@@ -42,16 +45,19 @@ interface Position {
 
 const queues = new WeakMap<Store, Promise<void>>();
 
-/** Resolves when the blocks and turns that were clicked in this store's guide have run. */
+/** Resolves when all queued code blocks and page turns of the guide in `store` have run. */
 export async function waitForGuide(store: Store): Promise<void> {
   await queues.get(store);
 }
 
 export class GuidePlayer {
   readonly position: StoreApi<Position>;
-  /** Blocks and turns happen in the order of their clicks. */
+  /**
+   * Serializes code blocks and page turns, so that they run in the order in which they were
+   * clicked.
+   */
   private queue: Promise<void> = Promise.resolve();
-  /** Where the guide was, and how many actions there were, before each press of the clicker. */
+  /** The position and the number of actions before each press of Next, so that Back can undo it. */
   private readonly presses: (Position & { readonly actionCount: number })[] = [];
   /** Page turns that are on screen, but not yet recorded as actions of the run. */
   private pendingTurns = 0;
@@ -69,7 +75,10 @@ export class GuidePlayer {
     return this.orrery.store.getState().run?.input.actions ?? [];
   }
 
-  /** Follows undo, redo and other tabs. Returns a function that stops the player. */
+  /**
+   * Keeps `position` in sync with the run's actions, which undo, redo and other tabs can change.
+   * Returns a function that stops the player.
+   */
   start(): () => void {
     this.isStopped = false;
     const follow = (before?: readonly UserAction[]) => {
@@ -89,7 +98,7 @@ export class GuidePlayer {
     };
   }
 
-  /** The text changes at once, and the run records the turn after the commands before it. */
+  /** Shows `part` immediately, and queues the action that records the page turn in the run. */
   async turnTo(part: number): Promise<void> {
     this.position.setState({ part, done: 0 });
     this.pendingTurns += 1;
@@ -100,7 +109,7 @@ export class GuidePlayer {
   private async recordTurn(part: number): Promise<void> {
     const action = turnToPart(this.lab, this.actions, part);
     if (action?.do !== 'openPart' || getOpenPart(this.actions) === part) return;
-    await this.leaveThePast(() => true);
+    await this.seekPastLaterActions(() => true);
     await performAction(this.orrery, action);
     await this.orrery.session.waitForEdits();
     getCommandStepPlayer(this.orrery).skip();
@@ -115,18 +124,22 @@ export class GuidePlayer {
     await advanceTime(this.orrery, PAUSE_SECONDS);
   }
 
-  /** `nodes` are those of the open part. */
+  /** Queues the commands of `block`. `nodes` is the parsed text of the open part. */
   runBlock(nodes: readonly GuideNode[], block: CodeBlock): Promise<void> {
     this.movePast(nodes, block);
     return this.enqueue(() => this.runLines(block));
   }
 
-  /** Runs a question's block as this option has it. A wrong command before it is undone first. */
+  /**
+   * Queues the code block of a question's option. If a wrong option was run before, its recovery
+   * blocks run first, to undo its effects.
+   */
   runOption(nodes: readonly GuideNode[], question: GuideQuestion, option: number): Promise<void> {
     const { options, answer } = question;
     const block = options[option]?.block ?? question.block;
     const { part } = this.position.getState();
-    // After a wrong command, the clicker's next press runs the right one.
+    // A wrong option does not advance `position`, so the clicker's next press runs the right
+    // option.
     this.movePast(nodes, answer === null ? question.block : block);
     return this.enqueue(async () => {
       const { tried, ran } = findProgress(nodes, listPartActions(this.actions, part));
@@ -137,7 +150,10 @@ export class GuidePlayer {
     });
   }
 
-  /** Counts the lines up to this block's end as done. A wrong option's block changes nothing. */
+  /**
+   * Advances `position.done` to the end of `block`. Does nothing for a wrong option's block, which
+   * is not among the part's blocks.
+   */
   private movePast(nodes: readonly GuideNode[], block: CodeBlock): void {
     const blocks = listCodeBlocks(nodes);
     const before = blocks.slice(0, blocks.indexOf(block) + 1);
@@ -146,8 +162,10 @@ export class GuidePlayer {
   }
 
   /**
-   * Plays the next step of the command on screen, or else the next command, or else opens the next
-   * part. `reveal` scrolls toward a block or the text's end, and returns false once that is in view.
+   * Handles the clicker's Next. It shows the next step of the current command's animation, or else
+   * runs the next command, or else opens the next part. Before running anything, it calls `reveal`,
+   * which scrolls toward the next block or the end of the text and returns false once that is in
+   * view. Returns false at the end of the guide.
    */
   async forward(
     nodes: readonly GuideNode[],
@@ -172,7 +190,11 @@ export class GuidePlayer {
     return true;
   }
 
-  /** Shows the previous step, or else takes the last press back. Returns false at the start. */
+  /**
+   * Handles the clicker's Back. It shows the previous step of the current command's animation, or
+   * else undoes the last Next, or else opens the previous part. Returns false at the start of the
+   * guide.
+   */
   async backward(): Promise<boolean> {
     await this.waitUntilIdle();
     const { part, done } = this.position.getState();
@@ -202,35 +224,39 @@ export class GuidePlayer {
       await this.orrery.session.waitUntilSettled();
       if (!this.isStopped) await work();
     };
-    // A crashed run shows its own error.
+    // Errors are ignored here, because the page already reports a crashed simulation.
     this.queue = this.queue.then(run).catch(() => undefined);
     queues.set(this.orrery.store, this.queue);
     return this.queue;
   }
 
   /**
-   * If the user has rewound the run, a new action would replace the later ones. So if one of those
-   * `matters`, this first goes forward to the last of them.
+   * If the user has rewound the run, a new action would discard the actions after the current time.
+   * If `mustKeep` is true for any of those actions, this seeks past the last of them first.
    */
-  private async leaveThePast(matters: (later: UserAction) => boolean): Promise<void> {
+  private async seekPastLaterActions(mustKeep: (later: UserAction) => boolean): Promise<void> {
     const { store, session } = this.orrery;
     const later = this.actions.filter(({ at }) => at > getPresentTime(store.getState()));
-    if (!later.some(matters)) return;
+    if (!later.some(mustKeep)) return;
     session.pauseAndSeek({ at: later.at(-1)?.at ?? 0 });
     await advanceTime(this.orrery, PAUSE_SECONDS);
   }
 
-  /** Each command waits for the one before it to settle, as if it were typed. */
+  /**
+   * Runs a block's lines from index `from` up to but excluding `to`. Each command waits for the
+   * previous command to settle, as it would if the student typed them.
+   */
   private async runLines({ guideLines, interrupts }: CodeBlock, from = 0, to = guideLines.length) {
     const { orrery } = this;
     changeView(orrery.store, { dock: 'terminal', maximized: false });
-    await this.leaveThePast(({ action }) => action.do === 'openPart');
+    await this.seekPastLaterActions(({ action }) => action.do === 'openPart');
     const running = consoleStore.getState().transcript?.findLast(({ isRunning }) => isRunning);
     if (interrupts && from === 0 && running) await interruptCommand(orrery, running);
     for (const [i, guideLine] of [...guideLines.entries()].slice(from, to)) {
       if (this.isStopped) return;
       if ('hasPlaceholder' in guideLine) {
-        // The student completes this command, and the rest of the block waits with it at the prompt.
+        // The student must fill in the placeholder, so this command and the block's remaining
+        // commands are put at the prompt instead of being run.
         const rest = guideLines
           .slice(i, to)
           .flatMap((later) => ('command' in later ? later.command : []));
@@ -246,7 +272,8 @@ export class GuidePlayer {
     if ('wait' in guideLine) return advanceTime(this.orrery, guideLine.wait / SECOND);
     if ('action' in guideLine) return performAction(this.orrery, guideLine.action);
     const { command } = guideLine;
-    // The next line saves the file, so the editor need not open.
+    // This command opens an editor, and the next line supplies the edits. Record the command
+    // directly, so that the editor is not shown.
     if (next !== undefined && 'action' in next && 'edits' in next.action)
       return performAction(this.orrery, { do: 'kubectl', command });
     const asWritten = { tool: 'kubectl', command, source: command } as const;

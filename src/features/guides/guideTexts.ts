@@ -1,4 +1,7 @@
-/** English and Korean texts of guides: their pane, their report, their list and their files. */
+/**
+ * English and Korean UI texts for guides (Markdown tutorials with runnable commands): the guide
+ * pane, the test report, the list of guides, and opening and saving guide files.
+ */
 
 import { useOrreryState } from '../../hooks/useOrrery';
 

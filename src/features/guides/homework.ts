@@ -1,4 +1,4 @@
-/** Hands an open guide to the page that sets an assignment. */
+/** Passes the open guide to the page on which an instructor creates an assignment. */
 
 import { createStore } from 'zustand/vanilla';
 import type { LabSource } from '../../store/appLocation';

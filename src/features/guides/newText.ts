@@ -1,14 +1,16 @@
-/** Brings the text that a block or an answer has uncovered into view. */
+/**
+ * Scrolls to the text of a guide that appears after a code block runs or a question is answered.
+ */
 
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import type { PartFlow } from './usePartFlow';
 
-/** In pixels, around the new text. */
+/** The gap above the new text after scrolling, in pixels. */
 const MARGIN = 10;
 
 /**
- * Scrolls to new text as it appears. A presented guide's text is covered while commands play, so
- * the returned functions let the clicker show that text later.
+ * Scrolls to new text as it appears. In a presentation, the text is hidden while a command is
+ * animated, so the returned functions let the presenter's Next key scroll to the new text later.
  */
 export function useNewText(root: RefObject<HTMLElement | null>, flow: PartFlow, part: number) {
   const { shownCount, tried } = flow.progress;
@@ -23,9 +25,10 @@ export function useNewText(root: RefObject<HTMLElement | null>, flow: PartFlow, 
     const before = previous.current;
     previous.current = { part, elementCount: elements.length, wasAsking: isAsking };
     unread.current = null;
-    // A part that has just opened starts at its top.
+    // A part (page) that has just opened stays scrolled to its top.
     if (before.part !== part || before.elementCount === 0) return;
-    // An answer's verdict is inside the question, which was the last element.
+    // After an answer, the new text begins with the verdict. That is rendered inside the question,
+    // which was the last element before this update.
     const verdict = elements[before.elementCount - 1]?.querySelector('.guide-verdict');
     unread.current = (before.wasAsking && verdict) || elements[before.elementCount] || null;
     if (unread.current) scrollToText(unread.current);
@@ -39,11 +42,13 @@ export function useNewText(root: RefObject<HTMLElement | null>, flow: PartFlow, 
   };
 }
 
-/** Shows as much after `first` as fits, without losing its start. */
+/**
+ * Scrolls `first` to the top of the pane, so that as much as possible of the text after it shows.
+ */
 export function scrollToText(first: Element): void {
   const pane = first.closest('.workspace-task');
   if (!pane) return;
   const top = first.getBoundingClientRect().top - pane.getBoundingClientRect().top - MARGIN;
-  // Rectangles are measured after the page's CSS scaling, and `scrollTop` before it.
+  // `getBoundingClientRect` includes the page's CSS scaling and `scrollTop` does not, so convert.
   pane.scrollTop += (top * pane.clientHeight) / pane.getBoundingClientRect().height;
 }

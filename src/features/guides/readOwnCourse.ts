@@ -25,7 +25,7 @@ export async function readOwnCourse(sources: readonly CollectedFile[]): Promise<
   return problems.length > 0 ? { title: '', guides: [], problems } : readGuides(files, CLUSTERS);
 }
 
-/** False for a README that only describes the manifests beside it. */
+/** Returns whether the guide has any check or runnable block. A plain README has neither. */
 export function hasCommands({ document }: Guide): boolean {
   const result = readDocument(document);
   const lab = 'scenario' in result ? result.scenario.lab : undefined;

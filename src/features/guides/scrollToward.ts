@@ -2,11 +2,13 @@
 
 /** In pixels, between the element and the buttons below the text. */
 const MARGIN = 8;
-/** The share of the pane's height by which one press scrolls. */
+/** The maximum distance that one call scrolls, as a fraction of the pane's height. */
 const PAGE_SHARE = 0.7;
 const ROUNDING_PIXELS = 1;
 
-/** Returns false if the element is already in view. */
+/**
+ * Scrolls down toward `element`. Returns false if nothing scrolled, as when it is already in view.
+ */
 export function scrollToward(element: Element | null | undefined): boolean {
   const pane = element?.closest('.workspace-task');
   if (!element || !pane) return false;

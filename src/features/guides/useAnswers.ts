@@ -1,4 +1,4 @@
-/** A student's answers to a guide's questions. They earn no points. */
+/** Stores a student's answers to a guide's multiple-choice questions. They do not affect grades. */
 
 import { useEffect, useState } from 'react';
 import * as v from 'valibot';
@@ -10,17 +10,20 @@ import { useTalkAnswer } from '../talk/useTalkAnswer';
 
 const answerSchema = v.object({
   part: v.number(),
-  /** Among the part's questions, from 0. */
+  /** The question's index within its part (page), starting at 0. */
   index: v.number(),
   /** The latest choice. After an undo, a prediction can be answered again. */
   option: v.number(),
-  /** Whether the first choice was right. Null in homework, which has no answers. */
+  /** Whether the first choice was right. Null in homework, which omits the correct answers. */
   isRight: v.nullable(v.boolean()),
 });
 
 export type GuideAnswer = v.InferOutput<typeof answerSchema>;
 
-/** Without a storage key, the answers stay in memory. Starting over clears them. */
+/**
+ * Returns the answers and a function that records one. If `storageKey` is null, they are kept only
+ * in memory. They are cleared when the student restarts the guide.
+ */
 export function useAnswers(storageKey: string | null) {
   const { store } = useOrrery();
   const reportToTalk = useTalkAnswer();
@@ -45,7 +48,7 @@ export function useAnswers(storageKey: string | null) {
     const { prompt, options, answer } = question;
     const isRight = answer === null ? null : option === answer;
     const others = answers.filter((other) => other !== earlier);
-    // Only the first choice is judged.
+    // A repeated answer updates `option`, but keeps `isRight` from the first attempt.
     const all = [...others, { isRight: earlier ? earlier.isRight : isRight, ...given }];
     setAnswers(all);
     if (storageKey !== null) writeValue(storageKey, all);

@@ -1,4 +1,6 @@
-/** When a guide is presented, the class votes from its phones on the open question. */
+/**
+ * Publishes the current question of a presented guide as a poll, which students answer by phone.
+ */
 
 import { useEffect, useState } from 'react';
 import { type CommandFinder, findLessonCommand, useKeyboard } from '../../hooks/keymap';
@@ -13,17 +15,21 @@ import { buildLabLink, type OpenedLab } from '../labs/openLab';
 import { useClassPoll } from '../talk/useClassPoll';
 import type { PartFlow } from './usePartFlow';
 
-/** A poll's id has to fit a class message. */
+/** The scenario's id is cut to this length, so that the poll's id fits in a classroom message. */
 const MAX_ID_CHARS = 60;
 
 const findVotesKey: CommandFinder<'votes'> = (keystroke, allowsCharacters) =>
   findLessonCommand(keystroke, allowsCharacters) === 'votes' ? 'votes' : null;
 
-/** `part` is null unless the guide is shown to a class. */
+/**
+ * Returns this device's `ballot` and the presenter's `showVotes` function. `part` is the number of
+ * the open part (page), or null if the guide is not being shown to a class.
+ */
 export function useGuideVote(page: Store, opened: OpenedLab, flow: PartFlow, part: number | null) {
   const { store, session } = useOrrery();
   const { openQuestion: question, progress } = flow;
-  // A phone finds the part and the question from the actions, so the link waits for the turn.
+  // A student's phone derives the part and the question from the actions in the poll's link. So the
+  // poll is published only after the page turn has been recorded as an action.
   const isReady = useOrreryState(
     ({ run }) => run !== null && getOpenPart(run.input.actions) === part,
   );
@@ -33,7 +39,8 @@ export function useGuideVote(page: Store, opened: OpenedLab, flow: PartFlow, par
     if (!isReady) return;
     let isCurrent = true;
     const { seed, scenario, lab } = opened;
-    // The id counts questions, because their line numbers differ between the two languages.
+    // The id uses the number of answered questions and not the question's line number, which
+    // differs between English and Korean.
     const questionId = `g${part}.${progress.answeredCount}.${tryCount}`;
     async function publish(): Promise<void> {
       await session.waitForEdits();
@@ -52,7 +59,7 @@ export function useGuideVote(page: Store, opened: OpenedLab, flow: PartFlow, par
         answer: question?.answer ?? undefined,
       });
     }
-    // A crashed run shows its own error.
+    // Errors are ignored here, because the page already reports a crashed simulation.
     publish().catch(() => undefined);
     return () => {
       isCurrent = false;

@@ -1,5 +1,5 @@
 /**
- * Runs the code blocks of a guide's open part (page), and says how much of its text may be shown.
+ * Runs the code blocks of a guide's open part (page), and computes how much of its text to show.
  * Text that would give away a result stays hidden until the block before it has run.
  */
 
@@ -11,11 +11,16 @@ import type { CodeBlock, GuideNode, GuideQuestion } from '../../scenario/guides/
 import { changeView } from '../../store/store';
 import type { GuidePlayer } from './guidePlayer';
 
-/** A block that counts as run, although the run may lack its commands, as after a placeholder. */
+/**
+ * A code block that is treated as run even if its commands are not among the run's actions, for
+ * example because the student skipped it or had to fill in a placeholder.
+ */
 interface PassedBlock {
   readonly part: number;
   readonly index: number;
-  /** The number of actions at that time. An undo below it makes the block count as not run. */
+  /**
+   * The run's action count when the block was passed. Undoing below this count drops the record.
+   */
   readonly actionCount: number;
 }
 
@@ -27,7 +32,7 @@ export function usePartFlow(player: GuidePlayer, nodes: readonly GuideNode[], pa
   const [passed, setPassed] = useState<readonly PassedBlock[]>([]);
   const [pendingCount, setPendingCount] = useState(0);
   const actionCount = actions?.length ?? 0;
-  // After an undo, the blocks that were passed later count as not run again.
+  // After an undo, drop the blocks that were passed after the undone action.
   if (passed.some((block) => block.actionCount > actionCount))
     setPassed(passed.filter((block) => block.actionCount <= actionCount));
   const blocks = useMemo(() => listCodeBlocks(nodes), [nodes]);
@@ -39,12 +44,12 @@ export function usePartFlow(player: GuidePlayer, nodes: readonly GuideNode[], pa
   }, [nodes, blocks, actions, part, passed]);
   const shown = nodes.slice(0, progress.shownCount);
 
-  /** Takes a block as run, which uncovers the text after it. */
+  /** Marks `block` as run, which reveals the text after it. */
   function pass(block: CodeBlock): void {
     const actionCount = store.getState().run?.input.actions.length ?? 0;
     setPassed((before) => [...before, { part, index: blocks.indexOf(block), actionCount }]);
   }
-  /** Counts as busy until `running` ends, and then takes `block` as run. */
+  /** Keeps `isBusy` true until `running` resolves, and then marks `block` as run. */
   async function track(running: Promise<void>, block: CodeBlock | undefined): Promise<void> {
     setPendingCount((count) => count + 1);
     await running;
@@ -61,7 +66,8 @@ export function usePartFlow(player: GuidePlayer, nodes: readonly GuideNode[], pa
     pass,
     runBlock(block: CodeBlock, isByPointer: boolean): void {
       void track(player.runBlock(nodes, block), block);
-      // After a mouse's click, Enter must not run the block again. A touch screen has no Enter.
+      // After a mouse click, move the focus to the terminal, so that Enter does not run the block
+      // again. A touch screen has no Enter key, so it is left alone.
       if (isByPointer && !matchMedia('(pointer: coarse)').matches)
         changeView(store, { consoleLine: '' });
     },

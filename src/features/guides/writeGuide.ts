@@ -17,7 +17,7 @@ import { guideTexts } from './guideTexts';
 const MIN_WAIT_SECONDS = 10;
 const MAX_OUTPUT_ROWS = 20;
 const MAX_TITLE_CHARS = 60;
-/** The menus' actions for which the transcript has the equivalent command. */
+/** Matches the menu actions for which the transcript has an equivalent kubectl command. */
 const KUBECTL_ACTIONS =
   /^(scale|delete|cordon|uncordon|drain|label|taint|setImage|rollBack|expose)$/;
 /** Actions that are typed into a running command. */
@@ -31,7 +31,7 @@ export interface Recording {
   readonly transcript: readonly TranscriptEntry[];
 }
 
-/** An action with what was typed into it, such as the edits that `vi` saves. */
+/** An action together with the input that was sent to it, such as the edits that `vi` saves. */
 interface Command extends UserAction {
   readonly followUps: UserAction[];
 }
@@ -90,7 +90,8 @@ function formatCommand(
 ): string[] {
   const sent = Object.entries(action.do === 'kubectl' ? (action.files ?? {}) : {});
   const added = sent.filter(([name, text]) => files.get(name) !== text);
-  // A `file=` block can only create a file with a plain name. Otherwise the action carries the files.
+  // A `file=` code block can only create a new file with a simple path. In any other case, the
+  // action is written as YAML, which includes its files.
   const areNew = added.every(([name]) => !files.has(name) && /^[\w./-]+$/.test(name));
   for (const [name, text] of added) files.set(name, text);
   const line = areNew ? toShellLine(action, entry) : null;
@@ -101,7 +102,7 @@ function formatCommand(
   return [...blocks, formatActions([line ?? toFields(action), ...rest])];
 }
 
-/** Null for what no command does, such as a power failure. */
+/** Returns the action as a shell command, or null if there is none, as for a power failure. */
 function toShellLine(action: Action, entry: TranscriptEntry | undefined): string | null {
   if (action.do === 'etcdctl')
     return action.command.includes('\n') ? null : withProgramName(action.command);
@@ -120,7 +121,8 @@ function toShellLine(action: Action, entry: TranscriptEntry | undefined): string
 function withInput(command: string, input: string): string {
   let end = 'EOF';
   while (input.includes(end)) end += '_';
-  // Of several commands, only the last would get the input, unless they are grouped.
+  // In a line with several commands, only the last would receive the input, so group them in
+  // braces.
   const head = /[|;&#\n]/.test(command) ? `{ ${command}\n}` : command;
   return `${head} <<'${end}'\n${input.replace(/\n?$/, '\n')}${end}`;
 }
@@ -136,14 +138,15 @@ function formatActions(guideLines: readonly (string | object)[]): string {
   );
 }
 
-/** YAML on one line, as in `{do: crash, target: node01}`. */
+/** Formats `value` as YAML on one line, as in `{do: crash, target: node01}`. */
 function formatInline(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(formatInline).join(', ')}]`;
   if (typeof value === 'object' && value !== null) {
     const fields = Object.entries(value).map((field) => field.map(formatInline).join(': '));
     return `{${fields.join(', ')}}`;
   }
-  // YAML would read words such as `no` and `on` as booleans.
+  // Simple words and durations such as `30s` need no quotes, except for words such as `no` and
+  // `on`, which YAML would read as booleans.
   const isPlain =
     typeof value === 'string' &&
     /^(?!(true|false|null|yes|no|on|off|y|n)$)([a-z][\w./-]*|\d+s)$/i.test(value);
@@ -163,6 +166,7 @@ function formatOutput(entry: TranscriptEntry | undefined): string[] {
   return [fence('text', shownRows.join('\n'))];
 }
 
+/** Returns a fenced code block. The fence is made longer than any run of backticks in `text`. */
 function fence(info: string, text: string): string {
   let mark = '```';
   while (text.includes(mark)) mark += '`';

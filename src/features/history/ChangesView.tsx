@@ -12,7 +12,9 @@ import { type HistoryTexts, historyTexts } from './historyTexts';
 
 const MINUTE_MICROS = 60_000_000;
 const MAX_COMMAND_CHARS = 60;
-/** Longer differences, and those of a long list, start folded. */
+/**
+ * A diff starts collapsed if it has more lines, or the list has more changes, than these limits.
+ */
 const MAX_OPEN_LINES = 24;
 const MAX_OPEN_CHANGES = 12;
 
@@ -94,12 +96,15 @@ export default function ChangesView() {
   );
 }
 
-/** Returns the moments to choose from, in order. A later name for the same time wins. */
+/**
+ * Returns the times that can be compared, sorted, each with a label. If several entries of `names`
+ * have the same time, the last entry's label is used.
+ */
 function useMoments(changes: Changes | undefined): (readonly [at: number, name: string])[] {
   const lang = useOrreryState(({ view }) => view.lang);
   const now = useOrreryState(({ instant }) => instant.at);
   const bookmarks = useOrreryState(({ marks }) => marks.bookmarks);
-  // While a lesson's question is open, the times after it are hidden.
+  // During a lesson's question, times after `horizon` are omitted, as they could reveal the answer.
   const horizon = useOrreryState(getQuestionHorizon) ?? Number.POSITIVE_INFINITY;
   const texts = historyTexts[lang];
   if (changes === undefined) return [];
@@ -134,7 +139,7 @@ interface ItemProps {
 function ChangeItem({ change, texts, isOpen, isCurrent }: ItemProps) {
   const { store } = useOrrery();
   const { id, kind, name, place, diff } = change;
-  // A file on the workstation has neither an id nor a place.
+  // A file on the user's simulated workstation has neither an `id` nor a `place`.
   const location = place || (id === '' ? texts.workstation : '');
   const countLines = (sign: string) => diff.filter((line) => line.startsWith(sign)).length;
   return (

@@ -131,7 +131,9 @@ export default function FieldWritesView({ id, onGoTo }: Props) {
   );
 }
 
-/** A long value wraps under itself, so that the indentation still shows the structure. */
+/**
+ * Returns a hanging indent for a YAML line, so that a wrapped value stays indented under its key.
+ */
 function getHangingIndent(text: string): CSSProperties | undefined {
   // A list item's dash counts as indentation.
   const indentation = text.search(/[^ -]|$/);

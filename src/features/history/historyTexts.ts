@@ -1,4 +1,7 @@
-/** English and Korean texts for the writes behind an object's fields, and for what has changed. */
+/**
+ * English and Korean texts for `FieldWritesView` (who set each field) and `ChangesView` (what
+ * changed between two times).
+ */
 
 import type { Lang } from '../../i18n/text';
 

@@ -61,7 +61,9 @@ interface DoorProps {
   readonly children?: ReactNode;
 }
 
-/** A card that is one link. Its last line may hold another. */
+/**
+ * A card whose whole area links to `link`. `children` is its last line, and may be a second link.
+ */
 export function Door({ link, title, text, children }: DoorProps) {
   return (
     <div className="door">

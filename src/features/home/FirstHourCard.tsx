@@ -5,7 +5,7 @@ import { FIRST_HOUR, getChapterLink, readHourProgress } from '../talk/firstHour'
 import { StartButton } from './StartButton';
 import { useHomeTranslate } from './texts';
 
-/** The parts of the first hour, each a link, and the button that starts or continues it. */
+/** Renders a link to each chapter, and the button that starts or continues the introduction. */
 export function FirstHourCard() {
   const translate = useHomeTranslate();
   const lang = useOrreryState(({ view }) => view.lang);

@@ -1,4 +1,7 @@
-/** The examples' summaries, generated at build time. The home page's first load does without them. */
+/**
+ * Adds summaries, extracted at build time, to the catalog entries of the example clusters. They are
+ * in a separate module to keep them out of the home page's initial download.
+ */
 
 import type { LocalizedText } from '../../i18n/text';
 import type { CatalogEntry } from '../../store/services/library';

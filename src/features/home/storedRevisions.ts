@@ -1,5 +1,6 @@
 /**
- * Loads the earlier revisions of a lab from public/archive, for saved work that was done in one.
+ * Loads the earlier revisions of a lab from public/archive. They are needed to open work that a
+ * student saved before the lab was changed.
  */
 
 import type { StoredRevision } from '../../scenario/revisions';

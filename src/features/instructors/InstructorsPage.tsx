@@ -19,7 +19,7 @@ import { Notice } from '../notices/Notice';
 import { FIRST_HOUR, LECTURE_CUTS } from '../talk/firstHour';
 import { instructorTexts } from './instructorTexts';
 
-/** Gathers everything for teaching and authoring, starting with the ready lecture. */
+/** Renders the ready-made lecture, followed by the cards for teaching and for authoring. */
 export default function InstructorsPage() {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);

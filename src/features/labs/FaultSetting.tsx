@@ -1,6 +1,8 @@
 /**
- * Lets a student choose between one fault and two, or ask for other faults. The seed decides both:
- * from `FIRST_HARD_SEED` on, a lab has two faults. So each choice is a plain link.
+ * Lets the student of a troubleshooting lab choose between one injected fault and two, or switch to
+ * different faults. The seed determines which faults are injected and how many: seeds from
+ * `FIRST_HARD_SEED` up have two. Each choice is therefore a plain link to the lab with another
+ * seed.
  */
 
 import { useMemo } from 'react';

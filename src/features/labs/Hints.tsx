@@ -1,4 +1,7 @@
-/** A lab's hints, which are uncovered one at a time. A click on a hint's command types it. */
+/**
+ * A lab's hints, revealed one at a time. Clicking a hint's command puts it at the terminal's
+ * prompt.
+ */
 
 import { useEffect, useRef } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
@@ -13,14 +16,14 @@ interface HintsProps {
   readonly count: number;
 }
 
-/** The hints that the student has asked for. */
+/** Renders the first `count` hints, which the student has asked for. */
 export function Hints({ hints, count }: HintsProps) {
   const { store } = useOrrery();
   const texts = useLabTexts();
   const list = useRef<HTMLOListElement>(null);
   const initialCount = useRef(count);
-  // Focusing a new hint scrolls to it and has it read aloud. After the last one, the button that
-  // had the focus is gone.
+  // Focus each new hint, which scrolls to it and makes screen readers announce it. This also keeps
+  // the focus from being lost when the hint button disappears after the last hint.
   useEffect(() => {
     if (count > initialCount.current)
       list.current?.querySelector<HTMLElement>('li:last-child')?.focus();

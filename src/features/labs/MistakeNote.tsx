@@ -23,10 +23,11 @@ export function MistakeNote({ goal, mistake }: Props) {
   const { note, isDeadEnd, brokenAt = 0 } = mistake;
   const orrery = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  // The checker simulates into the future, and a violation found there may still be prevented.
+  // The goal checker simulates ahead of the current time, so `brokenAt` may be in the future, where
+  // the student can still prevent it.
   const hasHappened = useOrreryState((state) => brokenAt <= getPresentTime(state));
   const [isUndoing, setUndoing] = useState(false);
-  // The goal's general explanation is also shown for unfinished work, which needs no undo.
+  // `goal.because` is also shown when the work is merely unfinished, so it gets no Undo button.
   const isGeneralExplanation = note === goal.because;
   const canUndo = isDeadEnd || !isGeneralExplanation;
 

@@ -10,8 +10,8 @@ import { LabText } from './LabText';
 import { useLabTexts } from './labTexts';
 
 /**
- * Compares the failed requests with those of the solution. It asks again when `actionCount`
- * changes.
+ * Shows how many requests failed in the student's run and with the reference solution. The numbers
+ * are queried again when `actionCount` changes.
  */
 export function OutageHarm({ actionCount }: { readonly actionCount: number }) {
   const texts = useLabTexts();

@@ -12,14 +12,18 @@ interface Props {
 }
 
 const MAX_LINE_CHARS = 200;
-/** What `jq -e` prints. It explains nothing, so it is not shown as the reason of a failure. */
+/**
+ * Matches the bare output of `jq -e`, which explains nothing and is not shown as a failure's
+ * reason.
+ */
 const BARE_VERDICT = /^\s*(true|false|null)\s*$/;
 
-/** The text of a goal that a command checks. It unfolds into what that command printed. */
+/** Renders the goal's text, which expands to show the output of the check's command. */
 export function ShellCheck({ goal, result, showsScript }: Props) {
   const texts = useLabTexts();
   const { status, output, exitCode, unsimulated } = result ?? {};
-  // Until the student has run a command in this part, a failing check is expected.
+  // A failing check is expected until the student has run a command in this part (page) of the
+  // guide, so its output is not highlighted before then.
   const hasTried = useOrreryState(({ run }) => {
     const lastAction = run?.input.actions.at(-1)?.action;
     return lastAction !== undefined && lastAction.do !== 'openPart';

@@ -1,4 +1,4 @@
-/** The controls below a lab's picture: cut or heal the network, and configure replicated stores. */
+/** The controls below a lab's diagram: cut or heal the network, and configure replicated stores. */
 
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lab } from '../../scenario/labs/types';
@@ -10,7 +10,7 @@ import { ContextMenu } from '../actions/ContextMenu';
 import { StoreSettings } from '../actions/StoreSettings';
 import { performActions } from './performActions';
 
-/** The actions that a member's menu offers. */
+/** The actions in the context menu of an etcd member or a replica. */
 const CLICK_ACTIONS = ['crash', 'restart', 'set', 'relocate', 'send'];
 
 export const TEXTS = {
@@ -32,7 +32,8 @@ export default function StageTools({ lab }: { readonly lab: Lab }) {
   const orrery = useOrrery();
   const allows = useAllowsAction();
   const { lang, cutting } = useOrreryState(({ view }) => view);
-  // Null for a Kubernetes cluster, whose map has no such tools. This avoids a render per frame.
+  // A Kubernetes cluster is drawn as a map, which has none of these tools. Selecting null in that
+  // case avoids a re-render on every frame.
   const objects = useOrreryState((state) => (hasMap(state) ? null : state.instant.objects));
   const lanes = objects ? readConsistencyObjects(objects).lanes : [];
   const isConsistencyCluster = lanes.length > 0;
@@ -41,7 +42,8 @@ export default function StageTools({ lab }: { readonly lab: Lab }) {
   const opensOnClick = lab.isGuided === true || isConsistencyCluster;
   const canCut = allows('partition');
   const hasCuts = objects !== null && (findNetwork(objects)?.cuts.length ?? 0) > 0;
-  // A consistency cluster has its button for healing in the picture.
+  // A consistency cluster (replicated stores side by side) already has a Heal button in its
+  // diagram.
   const canHeal = allows('heal') && !isConsistencyCluster && hasCuts;
   const canClick = canCut || CLICK_ACTIONS.some((name) => allows(name));
   const showsTools = objects !== null && opensOnClick && cutting === null;

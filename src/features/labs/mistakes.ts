@@ -8,8 +8,8 @@ import type { ChecklistState } from './useChecklist';
 type LabServices = Pick<Orrery, 'store' | 'session'>;
 
 /**
- * Returns a goal that can no longer be met, or else the first unmet goal with an explanation. Later
- * goals often fail only because of that one.
+ * Returns the result of a goal that can no longer be met, or else of the first unmet goal that has
+ * an explanation. Only the first is reported, because later goals often fail as a consequence.
  */
 export function findMistake(lab: Lab, state: ChecklistState): GoalResult | undefined {
   if (state.actions.length === 0) return undefined;
@@ -20,12 +20,14 @@ export function findMistake(lab: Lab, state: ChecklistState): GoalResult | undef
 }
 
 /**
- * The unmet goals of the latest judgment, each with its note or else its general explanation. A
- * judgment is a full check, which lets the cluster settle first; `checklist` is the live status.
+ * Returns the unmet goals of the latest judgment, each with its specific `note` or else the goal's
+ * general explanation (`because`). A judgment is a full check of the goals, made after the cluster
+ * has settled, whereas `state.checklist` is their live status.
  */
 function listExplainedFailures(lab: Lab, state: ChecklistState): GoalResult[] {
   const judgment = state.judgment ?? state.lastFailure;
-  // A judgment stays valid during commands that only read. The next attempt at a fix outdates it.
+  // `attemptedAt` is the time of the student's last action that was not read-only. If it has
+  // changed since the judgment, the judgment is out of date.
   const isCurrent =
     judgment?.attemptedAt !== undefined && judgment.attemptedAt === state.checklist?.attemptedAt;
   if (!isCurrent) return [];
@@ -35,7 +37,10 @@ function listExplainedFailures(lab: Lab, state: ChecklistState): GoalResult[] {
   });
 }
 
-/** Other commands may have followed the mistake, so this undoes one at a time and checks again. */
+/**
+ * Undoes actions until `mistake` is gone. Other commands may have followed the faulty command, so
+ * the goal is checked again after each undo.
+ */
 export async function undoMistake(services: LabServices, mistake: GoalResult): Promise<void> {
   const { store, session } = services;
   const countActions = () => store.getState().run?.input.actions.length ?? 0;

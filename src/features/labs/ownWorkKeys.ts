@@ -13,14 +13,16 @@ const KEY_PREFIX = 'document ';
 const MAX_PROSE_LINES = 100;
 const BLANK_OR_FENCE = /^\s*(```|~~~|$)/;
 
-/** What is stored, under its own hash, of each document that the student has worked in. */
+/** The record that is stored for each document the student has worked in, keyed by its hash. */
 const recordSchema = v.object({
   workKey: v.string(),
-  /** A hash of what decides the outcome, such as the cluster and the checks, but not the prose. */
+  /**
+   * A hash of the fields that affect the result, such as the cluster and checks, but not the prose.
+   */
   revision: v.string(),
   name: v.string(),
   title: v.string(),
-  /** Hashes of the first lines of its English text. */
+  /** Hashes of the first `MAX_PROSE_LINES` distinct lines of the document's English text. */
   lines: v.array(v.number()),
 });
 type DocumentRecord = v.InferOutput<typeof recordSchema>;
@@ -31,18 +33,21 @@ export function findOwnWorkKey(document: unknown): string {
   const known = readRecord(KEY_PREFIX + hash);
   if (known !== undefined) return known.workKey;
   const keys = listKeys();
-  // Work that was saved before records existed has no record, and is stored under the hash.
+  // Saved work may have no document record. Such work is stored directly under the document's hash.
   if (keys.some((key) => key.startsWith(`work ${hash} `))) return hash;
   const records = keys
     .filter((key) => key.startsWith(KEY_PREFIX))
     .flatMap((key) => readRecord(key) ?? []);
-  // Describing a document computes its revision, which is wasted if there is nothing to compare.
+  // `describeDocument` has to compute the revision, so skip it if there are no records to compare.
   const description = records.length > 0 ? describeDocument(document) : undefined;
   if (description === undefined) return hash;
   return records.find((record) => isCorrection(record, description))?.workKey ?? hash;
 }
 
-/** Call it once the document has work, so that a corrected copy finds that work. */
+/**
+ * Stores the record that lets `findOwnWorkKey` map a corrected copy of `document` to `workKey`.
+ * Call this when the student has saved work for the document.
+ */
 export function rememberOwnDocument(document: unknown, workKey: string): void {
   const key = KEY_PREFIX + hashDocument(document);
   if (readRecord(key) !== undefined) return;
@@ -62,10 +67,11 @@ function hashDocument(document: unknown): string {
 }
 
 /**
- * Whether `after` is a corrected copy of `before`.
+ * Returns whether `after` is a corrected copy of `before`.
  *
- * The revision is not enough: all guides without checks and with as many parts share one. Neither is
- * the name, because many guides are a README.md, and a second download gets another name.
+ * Equal revisions are not sufficient, because all guides with no checks and the same number of
+ * parts have the same revision. The name is not reliable either: many guides are called README.md,
+ * and a file that is downloaded a second time gets a different name.
  */
 function isCorrection(before: Description, after: Description): boolean {
   if (before.revision !== after.revision) return false;
@@ -73,19 +79,22 @@ function isCorrection(before: Description, after: Description): boolean {
   const hasSameTitle = before.title === after.title;
   if (hasSameName && hasSameTitle) return true;
   if (!hasSameName && !hasSameTitle) return false;
-  // If only one of them matches, at least half of the prose must too.
+  // If only the name or only the title matches, at least half of the prose lines must match too.
   const sharedCount = after.lines.filter((line) => before.lines.includes(line)).length;
   return sharedCount > 0 && 2 * sharedCount >= Math.max(before.lines.length, after.lines.length);
 }
 
-/** Returns undefined for a document too damaged to have a revision, which does not open either. */
+/**
+ * Returns the fields that `isCorrection` compares, or undefined if the document is too malformed to
+ * compute them. Such a document cannot be opened anyway.
+ */
 function describeDocument(document: unknown): Description | undefined {
   const { metadata, lab } = Object(document);
   const toEnglish = (text: unknown): string => String(Object(text).en ?? text ?? '');
   try {
     const texts: unknown[] = lab.parts?.map(({ text }: { text: unknown }) => text) ?? [lab.task];
     const lines = texts.flatMap((text) => toEnglish(text).split('\n'));
-    // Any two guides share their blank lines and fences.
+    // Ignore blank lines and code fences, which even unrelated guides have in common.
     const prose = lines.filter((line) => !BLANK_OR_FENCE.test(line));
     return {
       revision: computeRevision(Object(document)),

@@ -9,12 +9,14 @@ import { readWork, updateWork } from './savedWork';
 export interface LabProgress {
   /** The hints that are shown, and whether the student has solved the lab or given up. */
   readonly work: SavedWork;
-  /** The lab with this seed is homework, so its solution stays hidden. */
+  /**
+   * Whether this lab and seed are assigned as homework, in which case the solution stays hidden.
+   */
   readonly isAssigned: boolean;
   record(changes: Partial<SavedWork>): void;
 }
 
-/** Without `isSaved`, the progress starts empty and lasts only while the lab is open. */
+/** Returns the progress. If `isSaved` is false, it starts empty and is not written to storage. */
 export function useLabProgress({ key, seed, lab }: OpenedLab, isSaved: boolean): LabProgress {
   const [work, setWork] = useState(() => (isSaved ? readWork(key, seed) : createWork(key, seed)));
   const [isAssigned] = useState(

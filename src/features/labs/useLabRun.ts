@@ -6,7 +6,7 @@ import type { LabWork } from '../../scenario/labs/types';
 import { createLabRun, type LabRun } from './labRun';
 import type { OpenedLab } from './openLab';
 
-/** Where a lab is opened. `workspaceProps.ts` says what each mode offers. */
+/** The context in which a lab is opened. `workspaceProps.ts` lists the features of each mode. */
 export type LabMode = 'practice' | 'exam' | 'assignment' | 'preview' | 'talk';
 
 export function savesWork(mode: LabMode | undefined): boolean {

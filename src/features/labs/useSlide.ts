@@ -7,8 +7,8 @@ import { isPresented } from '../../store/view';
 import type { Slide } from '../workspace/Dock';
 
 /**
- * For an audience, a lab's task is a slide that covers the picture until a command runs. Returns
- * that slide's state, or undefined if the task stays beside the picture.
+ * In a presentation, a lab's task is a slide that covers the cluster diagram until a command runs.
+ * Returns the slide's state, or undefined if the task is shown beside the diagram as usual.
  */
 export function useSlide(lab: Lab): Slide | undefined {
   const { store } = useOrrery();
@@ -18,13 +18,15 @@ export function useSlide(lab: Lab): Slide | undefined {
   useEffect(
     () =>
       store.subscribe(({ run }, before) => {
-        // The actions with which a run opens are not new.
+        // Ignore the update that opens a run, because its saved actions are not new commands.
         if (run === null || before.run === null) return;
         const added = run.input.actions.slice(before.run.input.actions.length);
         if (added.some(({ action }) => action.do !== 'openPart')) setOpen(false);
       }),
     [store],
   );
-  // A guided lab's list of steps must stay visible, unless a talk's clicker picks them.
+  // A guided lab lists commands for the user to pick from, which must stay visible, so it has no
+  // slide. The exception is a talk (a prepared presentation), where the presenter's Next key picks
+  // them.
   return hasAudience && (!lab.isGuided || isInTalk) ? { isOpen, onChange: setOpen } : undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * Draws a lesson's figure for a side run: the student's own attempt at a task, or the result of a
- * slider (dial) that changes a setting.
+ * Draws a lesson's figure for a simulation other than the lesson's own: the student's attempt at a
+ * task, or the result of a slider (dial) that changes a setting.
  */
 
 import { useEffect, useMemo } from 'react';
@@ -22,7 +22,8 @@ interface Props {
 }
 
 export function AttemptFigure({ layers, isStale, onEscape }: Props) {
-  // An embedded lesson has a container, and must not take the page's landmark or its id.
+  // Only a lesson that is embedded in another page has a `containerRef`. It must not claim that
+  // page's `main` landmark or the id `stage`.
   const isEmbedded = useOrrery().containerRef !== undefined;
   const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
   const isProjector = useOrreryState(({ view }) => view.theme === 'projector');

@@ -11,7 +11,7 @@ interface Props {
   readonly excluded?: readonly number[];
   /** In a class vote, the option that this student has voted for. */
   readonly chosen?: number | undefined;
-  /** False if another question on the screen has the digit keys. */
+  /** Whether the digit keys choose an option. False if another question on screen uses them. */
   readonly hasKeys?: boolean;
   readonly onChoose: (option: number) => void;
 }
@@ -29,7 +29,7 @@ export function Choices({ labels, excluded = [], chosen, hasKeys = true, onChoos
     },
     choose,
     areKeysEnabled,
-    // The question gets a digit before the page's other shortcuts do.
+    // Handle the digit keys before the page's other shortcuts do.
     'first',
   );
   return (

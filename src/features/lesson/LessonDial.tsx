@@ -33,19 +33,19 @@ interface Props {
   readonly hasNextLesson: boolean;
 }
 
-/** The dial's runs are only queried. The lesson's own run and its branches do not change. */
+/** Each setting is simulated through a query, so the lesson's own run and history do not change. */
 export default function LessonDial({ dial, hasNextLesson }: Props) {
   const { store, containerRef } = useOrrery();
   const isEmbedded = Boolean(containerRef);
   const lessonContext = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
   const isPresenting = useOrreryState(({ view }) => view.presenting !== null);
-  // For each control, the index of its value.
+  // For each slider (`dial.controls`), the index of its selected value.
   const [setting, setSetting] = useState(() => getStartSetting(dial));
   const getResult = useDialResults(dial, setting);
   const result = getResult(setting);
   const playback = useResultPlayback(result);
-  // For each control, the settings that turning it alone reaches.
+  // For each slider, the settings that can be reached by moving only that slider.
   const sweeps = listDialSweeps(dial, setting);
   const text = useRef<HTMLDivElement>(null);
   const shrinksLongText = false;
@@ -58,14 +58,18 @@ export default function LessonDial({ dial, hasNextLesson }: Props) {
     lessonContext.lessonPlayback.playbackStore.setState({ isDialOpen: false });
     requestAnimationFrame(() => document.getElementById('stage')?.focus({ preventScroll: true }));
   }
-  /** Goes on to what follows the lesson. */
+  /**
+   * Closes the sliders and, unless the lesson is embedded, navigates to whatever follows the
+   * lesson.
+   */
   function leave(): void {
     close();
     if (!isEmbedded) lessonContext.lessonNavigation.next();
   }
   /**
-   * A presenter's clicker has only Next and Back. They turn the first control, and leave at its
-   * ends.
+   * Handles Next and Back. A presenter's clicker has no other keys, so in a presentation they move
+   * the first slider. `atEnd` is called if it cannot move further, and always outside a
+   * presentation.
    */
   function turnFirstControl(direction: number, atEnd: () => void): void {
     const [firstSweep] = sweeps;
@@ -143,8 +147,8 @@ export default function LessonDial({ dial, hasNextLesson }: Props) {
 }
 
 /**
- * Lists the question with each of its answers, so that the tallest one's height can be reserved.
- * The first result's facts stand in for those of all settings.
+ * Returns one caption (the question and an answer) per possible outcome, so that the height of the
+ * tallest can be reserved. The values (`facts`) of the first result fill the placeholders in all.
  */
 function useDialCaptions(dial: DialSpec, result: DialResult | undefined): readonly Caption[] {
   const lang = useOrreryState(({ view }) => view.lang);
@@ -168,8 +172,8 @@ function DialAnswer({ dial, result }: Pick<Props, 'dial'> & { result: DialResult
 }
 
 /**
- * Returns a playback that stands at the latest picture. It changes in the same render as the result,
- * so that the picture never lags behind the sentence.
+ * Returns a lesson playback that is stopped at the last frame of the latest result. It is replaced
+ * in the same render as `result`, so that the figure never lags behind the answer's text.
  */
 function useResultPlayback(result: DialResult | undefined) {
   const { store } = useOrrery();

@@ -7,11 +7,14 @@ import type { Segment } from '../../player/narration';
 /** One paragraph for each language that is shown. */
 export type Caption = readonly {
   readonly lang: Lang;
-  /** Each starts on a new line. */
+  /** The paragraph's pieces of text, each of which starts on a new line. */
   readonly lines: readonly { readonly segments: readonly Segment[]; readonly isBold: boolean }[];
 }[];
 
-/** In pixels: two lines on a desktop, and four on a phone. A taller text gets a smaller font. */
+/**
+ * A first paragraph taller than this, in pixels, gets a smaller font. The value is two lines on a
+ * desktop, and four on a phone.
+ */
 const MAX_SHORT_TEXT_HEIGHT = 96;
 
 /** `clientHeight` is rounded, so a caption can be a little taller than it measures. */
@@ -21,7 +24,7 @@ export function measureText(box: Element): number {
   return [...box.children].reduce((sum, { clientHeight }) => sum + clientHeight, 0);
 }
 
-/** Chooses the font size of a `.step-text`, and returns the height of its text. */
+/** Sets the font size class of a `.step-text` element, and returns the height of its text. */
 export function fitText(box: Element): number {
   box.classList.remove('whole', 'long-text');
   const isLong = (box.firstElementChild?.clientHeight ?? 0) > MAX_SHORT_TEXT_HEIGHT;
@@ -30,8 +33,9 @@ export function fitText(box: Element): number {
 }
 
 /**
- * Sets `--caption-height` on the page, so that the lesson's other views use it too. Memoize
- * `captions`, because each change lays all of them out.
+ * Sets the CSS variable `--caption-height` to the height of the tallest caption. It is set on the
+ * page element, so that the lesson's other views can use it too. Memoize `captions`, because every
+ * change measures all of them again.
  */
 export function useCaptionHeight(
   box: RefObject<HTMLElement | null>,
@@ -94,7 +98,7 @@ function createCopy(box: HTMLElement, caption: Caption): HTMLElement {
   return copy;
 }
 
-/** Mirrors what decides the line breaks of `InlineNarration`. */
+/** Creates an element for `segment` that wraps in the same way as in `InlineNarration`. */
 function createSegment(segment: Segment): HTMLElement {
   const textContent = segment.kind === 'missing' ? '…' : segment.text;
   const isUnbroken = segment.kind === 'fact' || segment.kind === 'term';

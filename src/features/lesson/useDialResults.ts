@@ -7,11 +7,13 @@ import type { DialResult } from '../../player/types';
 import { type DialSetting, type LessonDial, listDialSweeps } from '../../scenario/dials';
 
 /**
- * Returns a function that looks up the simulated result of a dial's setting.
+ * Returns a function that looks up the simulated result of a setting (one value per slider), or
+ * gives undefined if it has not been computed yet.
  *
- * The current setting is computed first, and then those that one control reaches, nearest first.
- * Those are needed to mark where the outcome flips, and are then ready before the slider gets there.
- * Only one run is requested at a time, so a fast drag leaves no queue behind.
+ * The current setting is simulated first, followed by the settings that differ from it in one
+ * slider, nearest first. Their results are needed for the ticks that show where the outcome
+ * changes, and are then cached before the user drags there. Only one simulation is requested at a
+ * time, so a fast drag does not build up a queue.
  */
 export function useDialResults(
   dial: LessonDial,

@@ -1,7 +1,7 @@
 /**
- * Shows the student's result in a level beside that of the real component, such as kube-scheduler,
- * which has made the same decisions its own way. A `play` is the simulated result of one side's
- * moves.
+ * In a level, the student makes the decisions of a component such as kube-scheduler. This view
+ * shows the student's result beside the result of the real component's own decisions. A `play` is
+ * the simulated result of one side's moves.
  */
 
 import { type ReactNode, useMemo, useRef } from 'react';
@@ -17,13 +17,16 @@ import { useDials } from './useDials';
 import { useLevelQuery } from './useLevelQuery';
 import { compareResults, findFirstDifference } from './verdicts';
 
-/** Without given moves, the real component decides. */
+/** Passing null as `moves` lets the real component make every decision. */
 const COMPONENTS_OWN_MOVES = null;
 const STATUS_SIGNS = { solved: '✓', lost: '✕', waiting: '' };
 
 interface Props {
   readonly play: LevelPlay;
-  /** A later event that both sides go through, to show the drawback of the student's solution. */
+  /**
+   * An event to simulate after the level on both sides, to show a drawback of the student's
+   * solution.
+   */
   readonly experiment: Price['experiment'] | null;
   readonly controls: ReactNode;
 }
@@ -33,17 +36,17 @@ export function Comparison({ play, experiment, controls }: Props) {
   const texts = useLevelTexts();
   const dials = useDials();
   const moves = useMemo(() => play.turns.map(({ choice }) => choice), [play]);
-  // The experiment is written for the level's own settings.
+  // The experiment assumes the level's default settings, so it is skipped once a slider has moved.
   const aftermath = dials.isTurned ? null : experiment;
   const studentsAftermath = useAftermath(moves, aftermath);
   const componentsAftermath = useAftermath(COMPONENTS_OWN_MOVES, aftermath);
-  // While a dial's result is computed, the last one stays, and is marked as outdated.
+  // While the result for a new slider value is computed, show the previous result as outdated.
   const lastDialPlay = useRef(dials.play);
   lastDialPlay.current = dials.play ?? lastDialPlay.current;
   const componentsPlay = componentsAftermath ?? lastDialPlay.current;
   const differingMove = dials.isTurned ? null : findFirstDifference(play);
 
-  // The goals say nothing about what happens after the level.
+  // The goals cover only the level itself, so solved or lost is not shown during the experiment.
   const hasResult = !aftermath;
 
   function getSentence(): string {
@@ -77,7 +80,10 @@ export function Comparison({ play, experiment, controls }: Props) {
   );
 }
 
-/** The play of `moves` followed by the experiment. With null for `moves`, the component plays. */
+/**
+ * Returns the result of simulating `moves` and then the experiment (`aftermath`), or undefined
+ * while it loads or if there is no experiment. If `moves` is null, the real component decides.
+ */
 function useAftermath(
   moves: LevelRequest['moves'],
   aftermath: Props['experiment'],

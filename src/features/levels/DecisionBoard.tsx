@@ -1,6 +1,6 @@
 /**
- * A level's main view while the simulation waits for the student to decide in place of a component:
- * a drawing of what that component knows, and a button for each move that it can make.
+ * The main view of a level (an exercise in which the student makes a component's decisions) while a
+ * decision is pending. It draws the state that the component can see, and a button for each option.
  */
 
 import { useCallback, useMemo } from 'react';
@@ -12,9 +12,9 @@ import { CodeText } from '../labs/LabText';
 import { useLevel } from './levelContext';
 import { useLevelTexts } from './levelTexts';
 
-/** Only so many options have a digit key. */
+/** Only the first nine options have a keyboard shortcut, the digits 1 to 9. */
 const DIGIT_KEY_COUNT = 9;
-/** Which options a board draws does not depend on its size. */
+/** An arbitrary size for computing `drawnOptions`, which does not depend on the canvas's size. */
 const ANY_CANVAS: LevelCanvas = { width: 640, height: 400, isNarrow: false };
 
 interface Props {
@@ -35,8 +35,8 @@ export function DecisionBoard({ play, turn, chosen, onMove }: Props) {
     (canvas: LevelCanvas) => view.layoutBoard({ ...input, chosen, canvas }),
     [view, input, chosen],
   );
-  // The options that can be chosen on the drawing itself, such as nodes. Their buttons are hidden
-  // until the keyboard reaches them.
+  // The options that can be clicked in the drawing itself, such as nodes. Their buttons are hidden
+  // until they receive keyboard focus.
   const drawnOptions = useMemo(() => {
     const { marks } = view.layoutBoard({ ...input, chosen: null, canvas: ANY_CANVAS });
     return new Set(marks.map(({ target }) => toOption(target?.entity)));

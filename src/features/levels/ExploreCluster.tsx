@@ -1,6 +1,6 @@
 /**
- * Opens the cluster of a finished level, with the student's moves, in the ordinary workspace, where
- * it has a timeline, a terminal and an inspector.
+ * After a level (an exercise in which the student makes a component's decisions), opens the
+ * resulting cluster in the ordinary workspace, with a timeline, a terminal and an inspector.
  */
 
 import { useMemo } from 'react';
@@ -19,8 +19,8 @@ interface Props {
 
 export default function ExploreCluster({ opened, work, onClose }: Props) {
   const texts = useLevelTexts();
-  // A lab with a `takeover` allows only moves, so this copy of its rules drops that. The scenario
-  // keeps its own copy, so the student's moves are still played.
+  // A lab with a `takeover` section allows no actions except moves, so the section is removed from
+  // this copy. `opened.scenario` still has it, so the student's moves are still simulated.
   const withCommandsAllowed = useMemo(() => {
     const { takeover: _takeover, ...lab } = opened.lab;
     return { ...opened, lab: { ...lab, allow: [{ do: 'etcdctl', choices: {} } as const] } };

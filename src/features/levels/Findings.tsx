@@ -1,6 +1,7 @@
 /**
- * The explanation beside a finished level: the student's first move that the real component would
- * not have made, the drawback (`price`) of beating that component, and the rule that it follows.
+ * The explanation beside a finished level, an exercise in which the student makes a component's
+ * decisions. It shows the student's first move that differs from the real component's, the drawback
+ * (`price`) of a solution that beats the component, and the rule that the component follows.
  */
 
 import { useEffect, useMemo, useState } from 'react';
@@ -15,7 +16,9 @@ import { useLevelTexts } from './levelTexts';
 import { useLevelQuery } from './useLevelQuery';
 import { findFirstDifference } from './verdicts';
 
-/** The request for the real component's play. Its identity must not change. */
+/**
+ * Requests the result of the real component's decisions. A constant, as it is compared by identity.
+ */
 const COMPONENT_PLAYS = { moves: null };
 
 interface Props {
@@ -30,7 +33,8 @@ export function Findings({ play, hasLinks, experiment, onExperiment }: Props) {
   const texts = useLevelTexts();
   const differingIndex = findFirstDifference(play);
   const differingTurn = differingIndex === null ? undefined : play.turns[differingIndex];
-  // A student who plays a talk alone gets only the rule, to keep the talk short.
+  // A student who goes through a talk (a presentation) without a presenter is not shown the
+  // drawback, to keep the talk short.
   const isInSoloTalk = useOrreryState(({ view }) => view.talk?.alone !== undefined);
   const price = usePrice(play);
   const { cause } = opened.lab;
@@ -91,13 +95,16 @@ export function Findings({ play, hasLinks, experiment, onExperiment }: Props) {
   );
 }
 
-/** Null unless the student has solved a level that the component loses. */
+/**
+ * Returns the drawback of the student's solution. Returns null unless the student solved the level
+ * and the real component fails it.
+ */
 function usePrice(play: LevelPlay): Price | null {
   const { view, context } = useLevel();
   const componentsPlay = useLevelQuery(play.status === 'solved' ? COMPONENT_PLAYS : null)?.play;
   return useMemo(() => {
     if (play.status !== 'solved' || componentsPlay?.status !== 'lost') return null;
-    // A trial's frames show what happens after the level.
+    // Frames with `trial` set show events after the level's end, so they are skipped.
     const getFinalPicture = ({ frames }: LevelPlay) =>
       frames.findLast(({ trial }) => trial === undefined)?.picture;
     return (

@@ -1,4 +1,7 @@
-/** Reminds the student of the rules that earlier levels about the same component have taught. */
+/**
+ * Reminds the student of the rules taught by other levels about the same component. A level is an
+ * exercise in which the student makes that component's decisions.
+ */
 
 import { CodeText } from '../labs/LabText';
 import { getLabStatus } from '../labs/labWork';
@@ -13,7 +16,9 @@ function getFirstSentence(text: string): string {
   return first;
 }
 
-/** The rules of this role's other levels that the student has solved, each in its first sentence. */
+/**
+ * Lists the first sentence of each rule from the component's other levels that have been solved.
+ */
 export function FoundRules() {
   const { opened, context } = useLevel();
   const texts = useLevelTexts();

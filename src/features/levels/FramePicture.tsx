@@ -1,4 +1,7 @@
-/** The picture of a level's cluster. A frame is one snapshot of the simulated result (`play`). */
+/**
+ * Draws the cluster of a level, an exercise in which the student makes a component's decisions. A
+ * frame is one snapshot of the simulated result (`play`).
+ */
 
 import { useCallback } from 'react';
 import type { Frame, LevelPlay } from '../../scenario/levels/types';
@@ -10,13 +13,13 @@ interface Props {
   readonly play: LevelPlay;
   readonly frame: Frame;
   readonly caption: string;
-  /** False for the real component's play. */
+  /** Whether `play` results from the student's moves, and not from the real component's. */
   readonly isStudents: boolean;
   /** The index of the first move in which the student and the component differ. */
   readonly differingMove: number | null;
 }
 
-/** Draws the whole cluster, as it really is, at one moment of a level's play. */
+/** Draws the actual state of the whole cluster at `frame`, not only what the component can see. */
 export function FramePicture({ play, frame, caption, isStudents, differingMove }: Props) {
   const { view, context } = useLevel();
   const layout = useCallback(

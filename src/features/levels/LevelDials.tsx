@@ -1,5 +1,7 @@
 /**
- * Sliders (dials) that change a level's settings, after which the real component plays it again.
+ * Sliders (dials) that change the settings of a level, an exercise in which the student makes a
+ * component's decisions. After each change, the level is simulated with the real component
+ * deciding.
  */
 
 import { Dial } from '../../components/Dial';
@@ -10,15 +12,19 @@ import type { Dials } from './useDials';
 
 const MIN_VALUES_OF_RANGE = 3;
 
-/** The dials under the comparison, with a mark wherever the component's result flips. */
+/**
+ * Renders the sliders, with a tick wherever the component's result flips between solved and lost.
+ */
 export function LevelDials({ dials }: { readonly dials: Dials }) {
   const { level, context, realName } = useLevel();
   const texts = useLevelTexts();
 
   function findFlips(dial: LevelDial) {
-    // A value that is still being computed is undefined, and gets no mark yet.
+    // For each value, whether the real component solves the level. An entry is undefined while it
+    // is being computed, and produces no tick.
     const solves = dials.listResults(dial);
-    // A dial with two values is a choice, as between strategies, and not a range.
+    // A slider with two values is a choice, such as between strategies, so it gets no threshold
+    // ticks.
     if (dial.values.length < MIN_VALUES_OF_RANGE) return [];
     return dial.values.flatMap((value, i) => {
       if (solves[i] !== true) return [];

@@ -1,4 +1,7 @@
-/** The checklist of a level's goals. */
+/**
+ * The checklist of goals in a level, an exercise in which the student makes a component's
+ * decisions.
+ */
 
 import type { LevelPlay } from '../../scenario/levels/types';
 import { LabText } from '../labs/LabText';
@@ -7,10 +10,10 @@ import { StatusMark } from '../labs/StatusMark';
 import { useLevel } from './levelContext';
 import { findFailedGoals } from './verdicts';
 
-/** The status that each icon stands for. */
+/** Maps each kind of `StatusMark` icon to a goal status. */
 const GOAL_STATUSES = { done: 'met', failed: 'unmet', untested: 'unchecked' } as const;
 
-/** Lists a level's goals with their status. The first one that is lost also says why. */
+/** Lists a level's goals with their status, and shows the reason under the first failed goal. */
 export function LevelGoals({ play }: { readonly play: LevelPlay | null }) {
   const { lab } = useLevel().opened;
   const texts = useLabTexts();

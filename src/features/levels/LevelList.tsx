@@ -1,4 +1,7 @@
-/** Lists the levels, grouped by role: the component whose decisions the student makes in them. */
+/**
+ * Lists the levels, exercises in which the student makes a component's decisions. They are grouped
+ * by that component (`role`).
+ */
 
 import './levelList.css';
 import { useOrreryState } from '../../hooks/useOrrery';

@@ -1,4 +1,7 @@
-/** The side pane of a level: its task, its goals, the moves or the explanation, and the buttons. */
+/**
+ * The side pane of a level, an exercise in which the student makes a component's decisions. It
+ * shows the task, the goals, the moves or the explanation, and the buttons.
+ */
 
 import type { ReactNode } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
@@ -26,7 +29,8 @@ export function LevelPane({ play, hasTitle, hintCount, buttons, children }: Prop
   const labTexts = useLabTexts();
   const levels = listLevelsOfSameRole(scenario.id);
   const index = levels.findIndex(({ id }) => id === scenario.id);
-  // A talk has its own count of parts.
+  // A talk (a presentation) shows its own progress, so the level's position in its series is
+  // hidden.
   const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   const status = play?.status ?? 'waiting';
   const Heading = hasTitle ? 'h1' : 'h2';

@@ -28,7 +28,7 @@ type Props = LabWorkspaceProps & { readonly level: Level };
 
 /** The student has opened the level's cluster in the ordinary workspace. */
 interface ClusterVisit {
-  /** The level that it belongs to. */
+  /** The level that the visit belongs to. A visit from any other level is ignored. */
   readonly opened: Props['opened'];
   /** The moves made before the visit. */
   readonly work: LabWork;
@@ -40,7 +40,8 @@ export default function LevelWorkspace(props: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const view = useRoleView(level);
   const isSaved = replayed === null && savesWork(mode);
-  // Exploring the cluster unmounts the level. So unsaved moves are kept here, also after the visit.
+  // Exploring the cluster unmounts `LevelRun`. Moves that are not saved to storage are kept in this
+  // state, so that they are restored when the student returns.
   const [lastVisit, setLastVisit] = useState<ClusterVisit>();
   const visit = lastVisit?.opened === opened ? lastVisit : undefined;
   const openLevel = useMemo(() => {
@@ -73,7 +74,7 @@ export default function LevelWorkspace(props: Props) {
 }
 
 interface LevelRunProps extends Omit<RunningLevelProps, 'run' | 'page'> {
-  /** Null continues the student's saved work. */
+  /** The moves to start from, or null to continue the student's saved work. */
   readonly work: LabWork | null;
   /** Whether the role's drawings have loaded. The simulation starts without waiting for them. */
   readonly isReady: boolean;
@@ -92,7 +93,10 @@ function LevelRun({ work, isReady, ...props }: LevelRunProps) {
   );
 }
 
-/** A failed load is thrown, so that the page offers to try again. */
+/**
+ * Loads the drawing code for the level's component, and returns null until it is ready. A load
+ * error is thrown during render, so that the page offers to try again.
+ */
 function useRoleView({ role }: Level): RoleView | null {
   const [loaded, setLoaded] = useState<{ role: string; view?: RoleView; error?: unknown }>();
   useEffect(() => {

@@ -4,7 +4,10 @@ import { LEVELS_PAGE } from '../../store/appLocation';
 import { LabsBar } from '../labs/LabsBar';
 import { LevelList } from './LevelList';
 
-/** The page that lists only the levels. The home page links to it. */
+/**
+ * The page that lists the levels, exercises in which the student makes a component's decisions. The
+ * home page links to it.
+ */
 export function LevelsPage() {
   const title = LEVELS_PAGE.title[useOrreryState(({ view }) => view.lang)];
   return (

@@ -1,4 +1,7 @@
-/** The list of decisions that the student has made so far in a level. */
+/**
+ * Lists the moves made so far in a level, an exercise in which the student makes a component's
+ * decisions.
+ */
 
 import type { PlayedTurn } from '../../scenario/levels/types';
 import { StepDisc } from '../../viz/StepDisc';
