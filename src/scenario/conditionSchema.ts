@@ -13,7 +13,10 @@ const scalar = v.union(
   'write a string, a number, true, false or null',
 );
 
-/** Which members may be the leader, and whether it alone or a majority must know that it is. */
+/**
+ * Waits for a Raft leader among `members`. `known` sets whether it is enough that the member
+ * considers itself the leader (`self`), or a majority must recognize it.
+ */
 const leader = v.pipe(
   v.union(
     [
@@ -39,7 +42,10 @@ const commit = v.strictObject({
   label: v.optional(v.nullable(v.string()), null),
 });
 
-/** Where a scenario runs several stores side by side, a name includes its store: `etcd/c5`. */
+/**
+ * A message's sender or receiver. In a scenario that compares several data stores, the name is
+ * prefixed with the store, as in `etcd/c5`.
+ */
 const participantName = v.union(
   [name, v.pipe(v.string(), v.regex(/^[a-z][a-z0-9-]*\/[a-z][a-z0-9-]*$/))],
   'write a name such as e1, or etcd/c5 in a consistency lab',
@@ -82,7 +88,9 @@ export const condition = v.pipe(
     ...expectationFields,
     path: v.optional(path),
     action: v.optional(name),
+    // A deadline, from which on the condition holds in any case.
     orAt: v.optional(duration),
+    // The name of another moment. Events up to that moment are ignored.
     after: optionalName,
   }),
   v.check(

@@ -1,7 +1,8 @@
 /**
- * A dial lets the reader of a lesson vary a few values, such as quorum sizes, and see the outcome.
- * It is a small scenario with placeholders. Each setting of its controls gives an ordinary lesson
- * document with one step, whose question has the dial's possible outcomes as its options.
+ * A dial is a set of controls in a lesson's summary, with which the reader varies a few values,
+ * such as quorum sizes, and sees the outcome. It is written as a small scenario with placeholders.
+ * This file turns each setting of the controls into an ordinary lesson document with one step,
+ * whose multiple-choice question has the dial's possible outcomes as its options.
  */
 
 import type { LocalizedText } from '../i18n/text';
@@ -11,20 +12,22 @@ import { createFinding, type DocumentPath, type Finding } from './findings';
 type Fields = Readonly<Record<string, unknown>>;
 
 export interface DialControl {
-  /** Written as `${name}` in the dial's run. */
+  /** The dial's scenario refers to the control's value as `${name}`. */
   readonly name: string;
   readonly label: LocalizedText;
   readonly values: readonly (string | number)[];
   readonly start: string | number;
-  /** The name of an earlier control that this one cannot exceed, as R cannot exceed N. */
+  /**
+   * The name of an earlier control that limits this one, as the replica count limits a read quorum.
+   */
   readonly atMost?: string | undefined;
 }
 
 export interface DialOutcome {
   readonly text: LocalizedText;
-  /** A mark on a control at the last value that has this outcome. */
+  /** A label to show on a control, at the last value that has this outcome. */
   readonly upTo?: LocalizedText | undefined;
-  /** A mark at the first value that has it. */
+  /** A label to show at the first value that has this outcome. */
   readonly from?: LocalizedText | undefined;
 }
 
@@ -41,7 +44,7 @@ export interface LessonDial {
 export type DialSetting = readonly number[];
 
 const DIAL_PATH = ['summary', 'dial'];
-/** The fields that a dial's run takes from its lesson. */
+/** The top-level fields that a dial's scenario inherits from its lesson. */
 const INHERITED_FIELDS = [
   'apiVersion',
   'kind',
@@ -54,8 +57,9 @@ const INHERITED_FIELDS = [
 ];
 
 /**
- * `written` is the lesson's document as its author wrote it, and has passed the schema.
- * `lastLayers` is what the figure shows unless the dial has its own `show`.
+ * Builds a dial's scenario document, with its placeholders still in it. `written` is the lesson's
+ * document as its author wrote it, and has passed the schema. `lastLayers` are the layers of the
+ * figure to show, unless the dial has its own `show`.
  */
 export function buildDialDocument(written: Fields, lastLayers: readonly string[]): Fields {
   const dial = (written.summary as { readonly dial: Fields }).dial;
@@ -86,7 +90,10 @@ export function toWrittenDialPath(path: DocumentPath): DocumentPath {
   return stepField === 'ask' ? [...DIAL_PATH, 'outcomes', ...inOptions] : [...DIAL_PATH, ...inStep];
 }
 
-/** Returns the document for one setting. A placeholder that is a whole string keeps its type. */
+/**
+ * Returns the document with each placeholder replaced by its value in `setting`. If a string is
+ * exactly one placeholder, the value keeps its type, so a number stays a number.
+ */
 export function fillDialDocument({ controls, document }: LessonDial, setting: DialSetting): Fields {
   const fill = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(fill);
@@ -110,8 +117,8 @@ export function getStartSetting({ controls }: LessonDial): DialSetting {
 }
 
 /**
- * Returns the setting after one control is turned. A control stops at its limit, and follows a
- * limit that is lowered.
+ * Returns the setting after `control` is set to its value at `index`. Every control with `atMost`
+ * is then clamped to the value of the control that limits it.
  */
 export function turnDial(
   { controls }: LessonDial,
@@ -131,7 +138,7 @@ export function turnDial(
   return turned;
 }
 
-/** For each control, the settings that turning only this control reaches, in order. */
+/** Returns, for each control, the settings that can be reached by changing only that control. */
 export function listDialSweeps(dial: LessonDial, setting: DialSetting): DialSetting[][] {
   return dial.controls.map(({ values }, control) =>
     values
@@ -141,8 +148,9 @@ export function listDialSweeps(dial: LessonDial, setting: DialSetting): DialSett
 }
 
 /**
- * Returns the marks along one control, given the outcome of each of its values. A value that is not
- * computed yet is undefined, and gives no mark.
+ * Returns the `upTo` and `from` labels along one control, at the values where the outcome changes.
+ * `byValue` holds each value's index in `outcomes`, or undefined if it is not computed yet, in
+ * which case no label is placed at that boundary.
  */
 export function findDialMarks(
   outcomes: readonly DialOutcome[],

@@ -1,6 +1,7 @@
 /**
- * A cluster's first seconds, computed by the build so that a visitor's run can continue from
- * there. This file decides which runs may do so. See docs/design/player.md.
+ * A stored start is the first seconds of a cluster's simulation, computed at build time so that the
+ * browser can continue from there instead of computing them. This file decides whether a run (a
+ * scenario, a seed and the user's actions) can use a stored start. See docs/design/player.md.
  */
 
 import { listRunActions } from '../../scenario/compile';
@@ -11,29 +12,37 @@ import type { ClusterWorld, ComponentModules } from '../../sim/cluster/contract'
 import type { Micros, SimEvent } from '../../sim/kernel/types';
 
 export interface StoredStart {
-  /** See `getStartKey`. */
+  /** Identifies the cluster and the seed. See `getStartKey`. */
   readonly key: string;
-  /** See `getLateJoinersKey`. It is separate from the key because it needs the components' code. */
+  /**
+   * Lists the processes that only a later action starts; see `getLateJoinersKey`. It is not part of
+   * `key`, because computing it requires the components' code to be loaded.
+   */
   readonly lateJoiners: string;
-  /** The events end just before this time, so an action may be due at it. */
+  /** The exclusive end time of `events`. A run's first action may be at exactly this time. */
   readonly until: Micros;
   readonly events: readonly SimEvent[];
-  /** The world before each page of events, and then the world after the last event. */
+  /** The simulation's state before each page (batch) of `events`, and after the last event. */
   readonly worlds: readonly ClusterWorld[];
-  /** The trace's digest before each page, because every link's fingerprint covers these events. */
+  /**
+   * The hash of all earlier events, before each page. It is needed because the fingerprint in a
+   * shared link also covers the stored events.
+   */
   readonly digests: readonly number[];
 }
 
 /**
- * Returns what determines a run before `until`: its cluster and seed. Returns null if the run's
- * script takes part by then, or if the run may end earlier.
+ * Returns a key made of the run's cluster and seed, which determine all events before `until`.
+ * Returns null if the run cannot use a stored start: it has an action before `until`, must observe
+ * every event, is live, or ends before `until`.
  */
 export function getStartKey(
   { scenario, seed, actions, now }: RunInput,
   until: Micros,
 ): string | null {
   const actsEarly = [...scenario.timeline, ...actions].some(({ at }) => at !== null && at < until);
-  // Conditions and a level's takeover look at every event, from the first one on.
+  // These test every event from the first one on: `when` conditions, named moments, and a takeover
+  // (in which the student makes a component's decisions).
   const watchesEvents =
     scenario.timeline.some(({ when }) => when !== null) ||
     Object.keys(scenario.moments).length > 0 ||
@@ -43,7 +52,10 @@ export function getStartKey(
   return JSON.stringify([getRunCluster(scenario, actions), seed]);
 }
 
-/** Even an action that comes much later may add an entity to the first world. */
+/**
+ * Returns the key of the processes that the run's actions add, such as a new etcd member. They
+ * exist idle from time 0, so even an action after the stored start changes the initial state.
+ */
 export function getRunLateJoiners(input: RunInput, modules: ComponentModules): string {
   const cluster = getRunCluster(input.scenario, input.actions);
   return getLateJoinersKey(cluster, modules, listRunActions(input));

@@ -1,6 +1,7 @@
 /**
- * Names the classes and constants in the simulation's state, so that `objectGraph.ts` can write that
- * state as JSON. The build fails at any value that is neither plain data nor listed here.
+ * Gives names to the classes and constants in the simulation's state, so that `objectGraph.ts` can
+ * serialize the state as JSON and restore it. The build fails if the state contains a value that is
+ * neither plain data nor listed here.
  */
 
 import { KIND_VERSIONS } from '../../sim/apiserver/kinds';
@@ -17,7 +18,10 @@ import { INITIAL_TRAFFIC_STATE } from '../../sim/kube-proxy/traffic';
 import type { LinkLookup } from '../../sim/network/links';
 import type { GraphVocabulary } from './objectGraph';
 
-/** `linkBetween` is the function in the network's state, which each run creates for itself. */
+/**
+ * `linkBetween` is the lookup function in the network's state. It is a parameter because each run
+ * creates a separate instance.
+ */
 export function createVocabulary(linkBetween: LinkLookup): GraphVocabulary {
   const kinds = KIND_VERSIONS.map((kind) => [`${kind.apiVersion}/${kind.resource}`, kind]);
   return {
@@ -36,7 +40,7 @@ export function createVocabulary(linkBetween: LinkLookup): GraphVocabulary {
     constants: {
       ...Object.fromEntries(kinds),
       linkBetween,
-      // Plain data must be listed too if the simulation recognizes it with `===`.
+      // Plain data must be listed too if the simulation compares it by identity (`===`).
       INITIAL_TRAFFIC_STATE,
     },
   };

@@ -1,4 +1,7 @@
-/** Explains why the API server rejected a request: a webhook, a policy, a missing object or RBAC. */
+/**
+ * Explains why the API server rejected a request: a webhook, a policy, a missing object or RBAC.
+ * Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
@@ -35,7 +38,10 @@ interface Webhook {
 }
 type WebhookConfiguration = KubeObject & { readonly webhooks?: readonly Webhook[] };
 
-/** A webhook's fields, except those that cannot decide whether it is called, or where. */
+/**
+ * Matches the field paths of a webhook configuration, except three that do not affect whether or
+ * where the webhook is called.
+ */
 const WEBHOOK_FIELDS = /^webhooks(?!.*\.(timeoutSeconds|sideEffects|reinvocationPolicy)$)/;
 
 export const listWebhookConfigurations = (scope: Scope): WebhookConfiguration[] =>
@@ -44,11 +50,11 @@ export const listWebhookConfigurations = (scope: Scope): WebhookConfiguration[] 
 /** A kind of object that makes admission reject requests. */
 interface PolicyRule {
   readonly kind: string;
-  /** Matches the rejection. Its group, if it has one, is the name of the policy object. */
+  /** Matches the rejection's message. The capture group, if any, is the policy object's name. */
   readonly message: RegExp;
-  /** The policy's fields that decide. */
+  /** Matches the paths of the policy's fields that determine what it rejects. */
   readonly policyFields: RegExp;
-  /** The fields by which a workload can come into conflict with the policy. */
+  /** Matches the paths of the workload's fields that can violate the policy. */
   readonly workloadFields?: RegExp;
 }
 
@@ -80,17 +86,17 @@ const POLICY_RULES: readonly PolicyRule[] = [
 /** Matches no field's path. */
 const NO_FIELDS = /$^/;
 
-/** Rejections for an object that does not exist. The group is its name. */
+/** Rejections caused by a missing object. The capture group is the missing object's name. */
 const MISSING_OBJECT_RULES = [
   { kind: 'serviceaccount', message: /serviceaccount "([^"]+)" not found/ },
   { kind: 'priorityclass', message: /no PriorityClass with name (\S+) was found/ },
   { kind: 'runtimeclass', message: /RuntimeClass "([^"]+)" not found/ },
 ];
 
-/** The words of a rejection that is about the request, and not about a server's health. */
+/** Matches errors that are caused by the request itself, and not by an unhealthy server. */
 const REQUEST_ERROR = /forbidden|denied|is invalid|Unauthorized|not found|could not find/;
 
-/** Returns null if the obstacle is gone, so that the next attempt may succeed. */
+/** Returns the cause of a rejection, or null if the cause is gone and a retry may succeed. */
 export function checkRejection(scope: Scope, rejection: Rejection): Finding | null {
   const { message, namespace, owners } = rejection;
   const [, webhookName] = /webhook "([^"]+)"/.exec(message) ?? [];
@@ -100,7 +106,7 @@ export function checkRejection(scope: Scope, rejection: Rejection): Finding | nu
   for (const { kind, message: pattern } of MISSING_OBJECT_RULES) {
     const [, name] = pattern.exec(message) ?? [];
     if (name === undefined) continue;
-    // A controller creates each namespace's default account.
+    // The ServiceAccount `default` is created by a controller, so that controller is checked.
     if (name === 'default') return checkController(scope, 'serviceaccount-controller');
     const id = kind === 'serviceaccount' ? `${kind}/${namespace}/${name}` : `${kind}/${name}`;
     return checkReference(scope, { id, owners });
@@ -108,7 +114,10 @@ export function checkRejection(scope: Scope, rejection: Rejection): Finding | nu
   return checkOtherRejection(scope, rejection);
 }
 
-/** Whether the user has written to a policy since the rejection, which may then be out of date. */
+/**
+ * Whether the user has written to `object` since the rejected attempt. If so, the rejection may no
+ * longer apply.
+ */
 function hasChangedSinceAttempt(scope: Scope, object: KubeObject, { triedAt }: Rejection): boolean {
   if (triedAt === null) return false;
   return listWriteEvents(scope, [getObjectId(object)]).some((event) => event > triedAt);
@@ -157,7 +166,10 @@ function checkPolicyRejection(
   return describePolicy(scope, policy, decidingFields, listWorkloadEdits);
 }
 
-/** Whether the user has written to a namespace, and left it with no level that restricts pods. */
+/**
+ * Whether the user has written to a Namespace, and no change that is still in effect sets its
+ * `enforce` label to a Pod Security level other than `privileged`.
+ */
 function isPodSecurityLifted(scope: Scope, namespace: KubeObject, enforceLabel: RegExp): boolean {
   const enforcesNothing = suspectFields(scope, [namespace], enforceLabel).every(({ changes }) =>
     changes.every(({ after }) => !after || after === 'privileged'),
@@ -165,7 +177,10 @@ function isPodSecurityLifted(scope: Scope, namespace: KubeObject, enforceLabel: 
   return enforcesNothing && listWriteEvents(scope, [getObjectId(namespace)]).length > 0;
 }
 
-/** Matches only the limits that a rejection names, because a quota's others have no part in it. */
+/**
+ * Returns a pattern for a ResourceQuota's scopes and for the limits that `message` names, so that
+ * edits to other limits are not blamed. If no limit is named, the whole spec matches.
+ */
 function matchQuotaFields(message: string): RegExp {
   // Such as `limited: pods=2,requests.cpu=1` or `must specify limits.cpu for: web`.
   const [, limits = ''] = /(?:limited:|must specify) (.*)/.exec(message) ?? [];
@@ -177,7 +192,10 @@ function matchQuotaFields(message: string): RegExp {
     : new RegExp(`^spec\\.(scope|hard\\.(${resources.join('|')})$)`);
 }
 
-/** For a rejection that names no policy: RBAC, an unhealthy API server, or an invalid template. */
+/**
+ * Explains a rejection that names no policy: by RBAC, an unhealthy API server or an invalid
+ * template.
+ */
 function checkOtherRejection(scope: Scope, { message, owners }: Rejection): Finding | null {
   const denial = parseDenial(message);
   if (denial !== null)
@@ -192,7 +210,8 @@ function checkOtherRejection(scope: Scope, { message, owners }: Rejection): Find
   const api = checkApi(scope);
   if (api || !REQUEST_ERROR.test(message)) return api;
   const owner = owners.at(-1);
-  // A user's own request has no template to suspect, and a terminating namespace rejects on purpose.
+  // There is nothing to blame for a user's command, which has no pod template, or for a terminating
+  // namespace, which is meant to reject new objects.
   if (owner === undefined || /being terminated/.test(message)) return null;
   const listSuspects = (): Suspects => {
     const programs = ['apiserver', 'controllers'].flatMap((kind) => listExpected(scope, kind));
@@ -222,7 +241,8 @@ function describePolicy(
     const laterWorkloadEdits = listEdits().filter(
       ({ event }) => policyChange !== undefined && event > policyChange.event,
     );
-    // A binding only applies the rules of its ValidatingAdmissionPolicy. Other kinds have none.
+    // A binding's rules are in the ValidatingAdmissionPolicy that it names, so changes to that
+    // object are suspected too. Other kinds have no `policyName`, and the lookup finds nothing.
     const rulesId = `validatingadmissionpolicy/${Object(policy).spec?.policyName}`;
     const ruleChanges = suspectFields(scope, [rulesId], /^spec/);
     const ruleEdits = ruleChanges.filter(isEdit);

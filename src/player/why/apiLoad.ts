@@ -1,6 +1,7 @@
 /**
- * Finds API servers that lack CPU, memory or seats (the concurrency of API Priority and Fairness),
- * and the client that uses them up.
+ * Finds API servers that lack CPU, memory or seats (the units of concurrency in API Priority and
+ * Fairness), and the client that causes the load. Part of the "Why?" diagnosis, whose terms are
+ * defined in `finding.ts`.
  */
 
 import { LOAD_TEXTS } from '../../explain/why/loadTexts';
@@ -27,9 +28,14 @@ import { listOwners, suspectSpec } from './podSpecs';
 import { suspectEvent, suspectInputs } from './processChanges';
 import type { Scope } from './scope';
 
-/** A shorter burst of work, such as the relists after a restart, is no problem. */
+/**
+ * How long the CPU must be saturated to be reported. This ignores bursts such as the relists after
+ * a restart.
+ */
 const OVERLOAD_MICROS = 10 * SECOND;
-/** A server that serves again may be about to run out of memory once more. */
+/**
+ * How long an OOM kill is still reported once the server is back, because it may be killed again.
+ */
 const RECENT_KILL_MICROS = 60 * SECOND;
 /** A request that has been queued for longer than this is starved. */
 const STARVATION_MICROS = SECOND;
@@ -48,7 +54,7 @@ function checkServerLoad(scope: Scope, entity: string): Finding | null {
     const { load, inFlight } = scope.getState<ApiServerState>(entity) as ApiServerState;
     if (load === undefined) return null;
     const heaviest = findHeaviestClient(load, scope.at);
-    // Requests wait for seats unfairly only if they are not the heaviest client's own.
+    // The heaviest client's requests are meant to be queued, so only other users can be starved.
     const starvedRequest = inFlight.find(
       ({ stage, since, user }) =>
         stage === 'fairness' &&
@@ -96,7 +102,10 @@ function findMemoryShortage(scope: Scope, entity: string): Finding | null {
   };
 }
 
-/** When the server's container was last killed for memory. A new pod, after an edit, has no such past. */
+/**
+ * Returns when the server's container last ended, if that was an OOM kill. Editing the manifest
+ * creates a new pod, which has no record of earlier kills.
+ */
 function findContainerKill(scope: Scope, entity: string): Micros | undefined {
   const kubelet = scope.getKubelet(parseProgramId(entity)?.node ?? '');
   const source = Object.values(kubelet?.os?.staticPods ?? {}).find(
@@ -109,12 +118,14 @@ function findContainerKill(scope: Scope, entity: string): Micros | undefined {
   return end?.reason === 'OOMKilled' ? end.at : undefined;
 }
 
-/** Every change that might have added load: to the server's own inputs, or to any object. */
+/**
+ * Lists every change that might have added load: to the server's flags and files, or to any object.
+ */
 function listChanges(scope: Scope, entity: string) {
   return sortLatestFirst([...suspectInputs(scope, entity), ...listObjectChanges(scope)]);
 }
 
-/** The server's own watch cache does not fit into its memory. */
+/** Builds the root cause for a server whose watch cache does not fit into its memory. */
 function describeCache(scope: Scope, entity: string, { cacheBytes }: ServerLoad): Finding {
   const listSuspects = (): Suspects => {
     const memoryEdits = suspectInputs(scope, entity).filter(({ changes }) =>
@@ -128,7 +139,7 @@ function describeCache(scope: Scope, entity: string, { cacheBytes }: ServerLoad)
   return { id: `cache:${entity}`, subject: entity, text, listSuspects };
 }
 
-/** The client behind a load: a workload's pods, or a user. */
+/** Builds the finding for the client that causes the load: a workload's pods, or a user. */
 function describeClient(scope: Scope, entity: string, demand: ClientDemand): Finding {
   const { user, client, request } = demand;
   const base = { id: `client:${user}`, subject: client };
@@ -138,7 +149,8 @@ function describeClient(scope: Scope, entity: string, demand: ClientDemand): Fin
     const workload = owners.at(-1) ?? pod;
     const listSuspects = (): Suspects => {
       const suspects = suspectSpec(scope, owners, /^spec/);
-      // A workload that was always there has become too heavy by another change.
+      // If no action created or edited the workload, another change may have made its requests
+      // expensive, so all changes are suspected first.
       const isOriginalWorkload = suspects.certain?.every(({ action }) => action === null);
       return isOriginalWorkload
         ? { possible: listChanges(scope, entity), initial: suspects.certain ?? [] }
@@ -148,9 +160,10 @@ function describeClient(scope: Scope, entity: string, demand: ClientDemand): Fin
     return { ...base, subject: getObjectId(workload), text, listSuspects };
   }
   const text = LOAD_TEXTS.heavyUser(user, request);
-  // The demand came from a pod that is gone, so it will end by itself.
+  // The pod that sent the requests is gone, so the load is temporary and has no suspects.
   if (demand.pod !== '') return { ...base, text };
   const listSuspects = (): Suspects => {
+    // `FLOOD` is the message of an action that sends a large number of requests.
     const flood = readLog(scope, 'deliveries').findLast(({ body }) => body.type === 'FLOOD');
     return flood && client.startsWith('kubectl/')
       ? { certain: suspectEvent(scope, flood.id, entity) }

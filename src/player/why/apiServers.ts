@@ -1,4 +1,7 @@
-/** Checks the API servers, and their connection to etcd. */
+/**
+ * Checks the API servers and their connections to etcd. Part of the "Why?" diagnosis, whose terms
+ * are defined in `finding.ts`.
+ */
 
 import { BARE_MACHINE_TEXTS } from '../../explain/why/bareMachineTexts';
 import { WHY_TEXTS } from '../../explain/why/texts';
@@ -20,7 +23,7 @@ export function checkApiServer(scope: Scope, entity: string): Finding | null {
   return scope.once(`server:${entity}`, () => {
     const state = scope.getState<ApiServerState>(entity) as ApiServerState;
     const process = checkProcess(scope, entity, () => checkStorage(scope, entity));
-    // A lack of memory explains more than the restart that follows from it.
+    // An OOM kill is reported in preference to the restart that follows it.
     const memory = checkServerMemory(scope, entity);
     if (memory && !state.isServing) return memory;
     if (process) return process;
@@ -29,7 +32,8 @@ export function checkApiServer(scope: Scope, entity: string): Finding | null {
     if (storage) return storage;
     const base = { id: `server:${entity}`, subject: entity };
     if (!state.isServing) return { ...base, text: WHY_TEXTS.starting(label) };
-    // A managed server's flags can make it unreachable. On a machine, `checkAdmittance` finds that.
+    // A managed server (one without `hosting`, which runs on no simulated machine) can be
+    // unreachable because of its flags. For a server on a machine, `checkAdmittance` detects this.
     const { unreachableReason } = state.options;
     if (unreachableReason === null || state.hosting) return null;
     const listSuspects = () => ({ possible: suspectInputs(scope, entity) });
@@ -37,7 +41,7 @@ export function checkApiServer(scope: Scope, entity: string): Finding | null {
   });
 }
 
-/** gRPC's log line for a failed connection. The groups are the address and the reason. */
+/** Matches gRPC's log line for a failed connection, and captures the address and the reason. */
 const DIAL_ERROR = /Addr: "([^"]*)".*desc = "(.*)/;
 const ETCD_CLIENT_PORT = 2379;
 const FIRST_SERVER_ERROR_CODE = 500;
@@ -53,7 +57,8 @@ function checkStorage(scope: Scope, entity: string): Finding | null {
       .filter((member) => !members.includes(member))
       .map((member) => checkRemoval(scope, member)),
   );
-  // Without a quorum, it no longer matters which member a server dials.
+  // For each endpoint, the findings that keep the server from using it. A lost quorum affects all
+  // members, and is reported instead of a single member's fault.
   const obstacles = endpoints.map((member) =>
     collect(checkQuorum(scope) ?? checkMember(scope, member), ...findCuts(scope, entity, member)),
   );
@@ -77,7 +82,8 @@ function checkStorage(scope: Scope, entity: string): Finding | null {
     return suspectEtcdConnection(scope, [entity, ...endpoints], error);
   };
   if (endpoints.length === 0 && removals.length > 0) return { ...finding, causes: removals };
-  // A server that dials no member's client port would fail even if etcd were well.
+  // A server with a wrong etcd address would fail even if etcd were healthy, so its configuration
+  // is suspected in addition to the causes.
   const isMisdirected =
     address !== '' && (endpoints.length === 0 || !address.endsWith(`:${ETCD_CLIENT_PORT}`));
   if (areAllBlocked)
@@ -86,10 +92,10 @@ function checkStorage(scope: Scope, entity: string): Finding | null {
       causes: collect(...obstacles.flat()),
       ...(isMisdirected && { listSuspects }),
     };
-  // Without an error to go by, or with a managed server, the failure is taken to be temporary.
+  // Without a logged error, or on a managed server, the failure is treated as temporary.
   if (logLine === undefined || state.hosting === undefined)
     return isRunning && state.isServing ? finding : null;
-  // The log may be about a member that has come back since.
+  // A logged "connection refused" is out of date if the member listens again by now.
   const isStale =
     !isMisdirected &&
     reason?.includes('connection refused') &&
@@ -98,7 +104,10 @@ function checkStorage(scope: Scope, entity: string): Finding | null {
   return { ...finding, listSuspects };
 }
 
-/** `ends` are the API server and the members that it dials. */
+/**
+ * Lists the suspects for a failed connection to etcd: expired certificates, or else changed flags
+ * and files. `ends` are the API server and the members that it dials.
+ */
 function suspectEtcdConnection(scope: Scope, ends: readonly string[], error: string): Suspects {
   const suspectEtcdCertificates = (entity: string) => {
     const program = describeProgram(scope, entity);
@@ -116,7 +125,10 @@ function suspectEtcdConnection(scope: Scope, ends: readonly string[], error: str
   );
 }
 
-/** Whether a member accepts connections at an address. One with unknown sockets is assumed to. */
+/**
+ * Whether any of `members` listens on `address`. A member whose sockets are unknown is assumed to
+ * listen.
+ */
 function isListening(scope: Scope, members: readonly string[], address: string): boolean {
   const [host = '', port] = address.split(':');
   return members.some((member) => {
@@ -151,7 +163,10 @@ export function checkApi(scope: Scope): Finding | null {
   });
 }
 
-/** Returns a finding if a server runs, but every component that dials it is turned away. */
+/**
+ * Returns a finding if a server runs, but at least half of the components that connect to it fail,
+ * as with a wrong certificate or port.
+ */
 export function checkAdmittance(scope: Scope, server: string): Finding | null {
   return scope.once(`admittance:${server}`, () => {
     const { failures, servedAt, settledAt } = scope.recent;
@@ -163,10 +178,11 @@ export function checkAdmittance(scope: Scope, server: string): Finding | null {
         ? { client, ...failure }
         : [];
     });
-    // It takes two refused clients to suspect the server, and no success since the second refusal.
+    // The server is suspected only if two clients were refused, and it has accepted no component's
+    // request since the second client began to fail.
     const [, secondRefusalAt] = refusals.map(({ firstAt }) => firstAt).sort((a, b) => a - b);
     if (secondRefusalAt === undefined || (servedAt.get(server) ?? 0) > secondRefusalAt) return null;
-    // If most clients are not refused, the refused ones have faults of their own.
+    // If most clients are not refused, the fault is with the refused clients instead of the server.
     const clients = ['scheduler', 'controllers'].flatMap((kind) => listExpected(scope, kind));
     const unrefusedClients = [...clients, ...scope.listEntities('kubelet')].filter(
       (client) =>
@@ -195,14 +211,17 @@ export function checkAdmittance(scope: Scope, server: string): Finding | null {
   });
 }
 
-/** The start of a message, for finding it in a log, which escapes quotes and prints other numbers. */
+/**
+ * Returns a message up to its first quote or digit, for searching a log. The remainder may differ
+ * there, because logs escape quotes and may print different numbers.
+ */
 export const getMessageCore = (message: string): string => message.replace(/["\d].*/s, '').trim();
 
-/** The API servers that a client's requests can go to. */
+/** Returns the API servers that a client's requests can reach. */
 export function listServers(scope: Scope, client: string): string[] {
   const { connection } = scope.getState<Partial<ConnectedState>>(client) ?? {};
   const { servers = [] } = connection?.endpoint ?? connection ?? {};
   const expected = listExpected(scope, 'apiserver');
-  // A load balancer also leads to the servers that have joined since.
+  // Several servers imply a load balancer, which also forwards to servers that were added later.
   return servers.length > 1 ? expected : servers.filter((server) => expected.includes(server));
 }

@@ -1,6 +1,7 @@
 /**
- * Checks for a cluster that the user builds by hand on bare machines, which begin without any program
- * of Kubernetes. They find failing units, and the steps that were left out.
+ * Checks a cluster that the user builds by hand on bare machines (simulated hosts that begin
+ * without any Kubernetes programs). Finds failing systemd units and setup steps that were left out.
+ * Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
  */
 
 import { BARE_MACHINE_TEXTS as TEXTS } from '../../explain/why/bareMachineTexts';
@@ -16,7 +17,7 @@ import { checkUnit } from './machines';
 import { type Denial, formatResource, suspectPermissions } from './permissions';
 import type { Scope } from './scope';
 
-/** Returns the failing units of each bare machine, and what keeps its pods from working. */
+/** Returns findings for each bare machine's failing units, missing programs and missing routes. */
 export function checkBareMachines(scope: Scope): Finding[] {
   const machines = scope
     .listKubelets()
@@ -31,9 +32,13 @@ export function checkBareMachines(scope: Scope): Finding[] {
   });
 }
 
-/** A unit whose program cannot even be executed has no entity that another check would find. */
+/**
+ * Checks the systemd units that have failed or wait for a restart. If a unit's program cannot even
+ * be executed, there is no simulated process, so no other check would notice.
+ */
 function checkFailedUnits(scope: Scope, { os, spec }: KubeletState): (Finding | null)[] {
-  // A component's unit is left to `components.ts`, which can tell when its dependency is at fault.
+  // The units of control plane components are skipped. `components.ts` checks those, and can detect
+  // that a dependency such as etcd is at fault.
   const runsComponent = (pid: number) =>
     os?.daemons.some(
       (daemon) => daemon.pid === pid && COMPONENT_NAMES.some((name) => name === daemon.program),
@@ -93,7 +98,7 @@ export function checkRoutes(scope: Scope, node: string): Finding[] {
   });
 }
 
-/** The groups are the user, the verb and the subresource. */
+/** Matches a kubelet's 403 message, and captures the user, the verb and the subresource. */
 const KUBELET_DENIAL =
   /Forbidden \(user=([^,]+), verb=(\w+), resource=nodes, subresource(?:\(s\))?=\[?(\w+)/;
 

@@ -1,6 +1,7 @@
 /**
- * Decides which of a root cause's suspects to blame. A change of exactly what blocks is blamed
- * outright. Any other is blamed only if a short replay without it removes the finding.
+ * Decides which of a root cause's suspects to blame. A `certain` suspect is blamed directly. A
+ * `possible` suspect is blamed only if the finding is gone in a replay, which is the same run
+ * computed again without the suspect's action.
  *
  * A finding is something that a check has found wrong, and a suspect is a user's or a scenario's
  * change that may have caused it. `finding.ts` defines both, and the three grades of suspect.
@@ -22,17 +23,26 @@ import { createScope, iterateFindings, listSymptoms } from './symptoms';
 /** How long after a change the checks first run to see its effect. Each further wait is twice as long. */
 const FIRST_CHECK_MICROS = 35 * SECOND;
 const SECOND_CHECK_MICROS = 2 * FIRST_CHECK_MICROS;
-/** Bounds the work for one answer. It counts events, so that the answer is the same on any computer. */
+/**
+ * Limits the replays for one answer. The limit is in events instead of wall-clock time, so that the
+ * answer is the same on any computer.
+ */
 const MAX_REPLAYED_EVENTS = 40_000;
-/** The most actions that one search replays the run without. */
+/** The maximum number of actions that one search tests with a replay. */
 const MAX_TRIED_SUSPECTS = 6;
-/** Suspects that came after the finding are skipped without a replay, so more may be looked at. */
+/**
+ * The maximum number of actions that one search considers. It is higher because an action that came
+ * after the finding is skipped without a replay.
+ */
 const MAX_CONSIDERED_SUSPECTS = 3 * MAX_TRIED_SUSPECTS;
 /** A replay is extended to cover another suspect only if that adds fewer events than this. */
 const MAX_EXTENSION_EVENTS = MAX_REPLAYED_EVENTS / 8;
-/** Two faults within this time may hide one another. */
+/** If two faults are less than this far apart, one may mask the other. */
 const OVERLAP_MICROS = 120 * SECOND;
-/** A replay runs this much longer, because a command that succeeds may take longer than one that fails. */
+/**
+ * Extra time for a replay that tests a failed command, because the command may take longer when it
+ * succeeds.
+ */
 export const COMMAND_MARGIN_MICROS = 5 * SECOND;
 
 /** What the checks have found at one moment. */
@@ -53,10 +63,10 @@ function diagnose(scope: Scope): Diagnosis {
   };
 }
 
-/** The IDs of a run's root causes at earlier moments, by time. */
+/** Caches the IDs of a run's root causes at earlier moments, keyed by time. */
 const getPastDiagnoses = memoizeByIdentity((_: History) => new Map<string, ReadonlySet<string>>());
 
-/** What a replay without some changes shows. `unclear` proves nothing either way. */
+/** What happened to a finding in a replay without some changes. `unclear` proves nothing. */
 type Outcome = 'gone' | 'remains' | 'unclear';
 
 /** Blames the root causes of one answer to "Why?", which share a budget of replayed events. */
@@ -67,16 +77,16 @@ export class Blamer {
   private isIncomplete = false;
   /** The blamed suspects, by the root cause's ID. */
   private readonly verdicts = new Map<string, readonly Suspect[]>();
-  /** By the IDs of the removed actions and the time at which the replay ends. */
+  /** Caches each replay's result, keyed by the IDs of the removed actions and the end time. */
   private readonly replays = new Map<string, Diagnosis>();
 
-  /** `typedAt` is set if the chain is about a failed command. */
+  /** If a failed command is being explained, `typedAt` is the time at which it was typed. */
   constructor(
     private readonly scope: Scope,
     private readonly typedAt: Micros | undefined,
   ) {}
 
-  /** Returns nothing if Orrery cannot tell. */
+  /** Returns the suspects to blame for a root cause, or [] if none can be determined. */
   blame(root: Finding): readonly Suspect[] {
     const suspects = this.verdicts.get(root.id) ?? this.decide(root);
     this.verdicts.set(root.id, suspects);
@@ -103,7 +113,8 @@ export class Blamer {
       ({ action }) => !triedActions.includes(action),
     );
     if (initial.length > 0 && this.hasLastedSince(root, initial, possible)) {
-      // Something else may have broken it before the checks first saw it.
+      // An unrelated change soon after the `initial` suspects may have caused the finding before it
+      // was first observed, so those changes are tested first.
       const since = Math.max(...initial.map(({ event }) => this.getTime(event)));
       const isSoonAfter = ({ event }: Suspect) =>
         this.getTime(event) > since && this.getTime(event) < since + SECOND_CHECK_MICROS;
@@ -119,13 +130,16 @@ export class Blamer {
     return this.findSingleFault(root, [...reverts, ...others]) ?? [];
   }
 
-  /** A change may have done no harm until a later one took away what it relied on. */
+  /**
+   * Looks for a change after the `blamed` ones that is the real fault. A blamed change may have
+   * been harmless until a later change removed something that it relied on.
+   */
   private findLaterFault(
     root: Finding,
     blamed: readonly Suspect[],
     possible: readonly Suspect[],
   ): Suspect[] | undefined {
-    // A deletion, or an action such as a cut, does its harm at once.
+    // A deletion, or an action such as a network cut, takes effect at once, so it stays blamed.
     const isImmediate = ({ verb, action }: Suspect) =>
       verb === 'deleted' || (verb === 'acted' && action !== null);
     if (blamed.some(isImmediate)) return undefined;
@@ -133,8 +147,8 @@ export class Blamer {
     const reverts = listReverts(this.scope).filter((revert) =>
       isRelatedRevert(root, revert, blamed),
     );
-    // An edit that restarts a program usually just exposes what was wrong already. It is a fault
-    // itself only if it edits the same file or object as a blamed one, or removes a toleration.
+    // An edit that restarts a program usually just exposes an existing fault. It is tested only if
+    // it is to the same file or object as a blamed change, or if it removes a toleration.
     const isFault = (later: Suspect) =>
       later.event > lastBlamedEvent &&
       (!causesRestart(later) ||
@@ -143,7 +157,10 @@ export class Blamer {
     return this.findSingleFault(root, [...reverts, ...possible].filter(isFault));
   }
 
-  /** An edit that restarts a program may only have exposed an earlier fault, which is then blamed. */
+  /**
+   * If all of `found` are edits that restart a program, looks for an earlier fault that the restart
+   * has merely exposed. Returns undefined if there is no such fault.
+   */
   private findEarlierFault(
     root: Finding,
     found: readonly Suspect[],
@@ -151,7 +168,8 @@ export class Blamer {
   ): Suspect[] | undefined {
     const [edit] = found;
     if (edit === undefined || !found.every(causesRestart)) return undefined;
-    // A latent fault has no effect until the next start: an object, or a file of the same machine.
+    // A latent fault has no effect until the program's next start. The candidates are changes to
+    // objects of a `LATENT_KIND`, and to files on the same machine as `edit`.
     const mayBeLatent = (other: Suspect) =>
       other.event < edit.event &&
       !causesRestart(other) &&
@@ -162,13 +180,17 @@ export class Blamer {
     return this.findSingleFault(root, listAllChanges(this.scope).filter(mayBeLatent));
   }
 
-  /** Finds a second fault behind the certain ones. A program reports only the first that it meets. */
+  /**
+   * Finds a second fault that the `certain` suspects mask, since a program reports only its first
+   * error.
+   */
   private findHiddenFault(
     root: Finding,
     certain: readonly Suspect[],
     possible: readonly Suspect[],
   ): Suspect[] {
-    // A fault that came long before the certain ones would have shown by itself.
+    // Changes long before the `certain` suspects are skipped, because their effect would already
+    // have been visible.
     const getActionTime = (suspect: Suspect | undefined) => suspect?.action?.at ?? 0;
     const mayOverlap = (suspect: Suspect) =>
       getActionTime(suspect) > getActionTime(certain[0]) ||
@@ -180,7 +202,7 @@ export class Blamer {
       .slice(0, MAX_TRIED_SUSPECTS);
     const tryAlsoWithout = (more: readonly Suspect[]) =>
       this.tryWithout(root, [...certain, ...more], others.flat());
-    // If the finding goes with the certain suspects alone, nothing is hidden behind them.
+    // There is a second fault only if the finding remains without the `certain` suspects.
     if (others.length === 0 || tryAlsoWithout([]) !== 'remains') return [];
     const hidden = others.find((other) => tryAlsoWithout(other) === 'gone') ?? [];
     return hidden.map((suspect) => ({ ...suspect, isHidden: true }));
@@ -199,7 +221,9 @@ export class Blamer {
     return undefined;
   }
 
-  /** Finds two actions that each cause the finding, so that it goes only if both are removed. */
+  /**
+   * Finds two actions that each cause the finding, so that it disappears only if both are removed.
+   */
   private findFaultPair(root: Finding, suspects: readonly Suspect[]): Suspect[] | undefined {
     const groups = groupByAction(suspects).slice(0, MAX_TRIED_SUSPECTS);
     const tryWithout = (...removed: Suspect[][]) => this.tryWithout(root, removed.flat(), suspects);
@@ -217,7 +241,10 @@ export class Blamer {
     return undefined;
   }
 
-  /** Whether the finding appeared right after the `initial` suspects, so that the `later` ones did not cause it. */
+  /**
+   * Whether the finding appeared soon after the `initial` suspects, and none of the `later`
+   * suspects can have caused it.
+   */
   private hasLastedSince(
     root: Finding,
     initial: readonly Suspect[],
@@ -229,7 +256,7 @@ export class Blamer {
       .map((at) => Math.min(this.scope.at, at))
       .find((at) => this.wasPresent(root, at));
     if (seenAt === undefined) return false;
-    // A suspect that no replay has cleared must have come after the finding was seen.
+    // If replays were skipped, the `later` suspects are ruled out only if all came after `seenAt`.
     return !this.isIncomplete || later.every(({ action }) => (action?.at ?? 0) > seenAt);
   }
 
@@ -251,8 +278,9 @@ export class Blamer {
   }
 
   /**
-   * Replays the run without the actions of `suspects`. `otherSuspects` may cause the same
-   * finding later, so the replay lasts until those have had their effect too.
+   * Replays the run without the actions of `suspects`, and returns what happens to the finding.
+   * `otherSuspects` may cause the same finding later, so the replay lasts until they have taken
+   * effect too.
    */
   private tryWithout(
     root: Finding,
@@ -275,7 +303,8 @@ export class Blamer {
       if (replay === null) return 'unclear';
       return hasFailed(replay.scope, typedAt) ? 'remains' : 'gone';
     }
-    // If the routine checks miss the finding in the real run, its absence in a replay means nothing.
+    // If `listSymptoms` does not reach the finding even in the real run, its absence from a replay
+    // proves nothing.
     if (!this.wasPresent(root, now)) return 'unclear';
     const isAffordable = ({ action }: Suspect) => getCost(action?.at ?? 0) < MAX_EXTENSION_EVENTS;
     const until = this.findReplayEnd(root, [...suspects, ...otherSuspects.filter(isAffordable)]);
@@ -288,7 +317,11 @@ export class Blamer {
     return diagnosis.findingIds.has(root.id) || isUnsettled(diagnosis, root) ? 'unclear' : 'gone';
   }
 
-  /** When a replay may end: at the first check after the last change at which the real run had the finding. */
+  /**
+   * Returns a replay's end time: the first time after the last of `changes` at which the real run
+   * had the finding. It is searched for by doubling the wait, and is at least `FIRST_CHECK_MICROS`
+   * after that change.
+   */
   private findReplayEnd(root: Finding, changes: readonly Suspect[]): Micros {
     const now = this.scope.at;
     const lastChangeAt = Math.max(...changes.map(({ event }) => this.getTime(event)));
@@ -297,7 +330,9 @@ export class Blamer {
     return Math.max(lastChangeAt + FIRST_CHECK_MICROS, Math.min(now, lastChangeAt + wait));
   }
 
-  /** Returns null if the budget does not cover `cost` events, or the replay fails. */
+  /**
+   * Diagnoses a replay at `until`. Returns null if `cost` exceeds the budget or the replay fails.
+   */
   private replay(removed: readonly SimEvent[], until: Micros, cost: number): Diagnosis | null {
     const key = `${removed.map(({ id }) => id)} ${until}`;
     const cached = this.replays.get(key);
@@ -314,9 +349,13 @@ export class Blamer {
   }
 }
 
-/** A process that fails in another way, or that is only just starting, has not been shown to work. */
+/**
+ * Whether the finding's process still has a finding in the replay, without a root cause elsewhere.
+ * It then fails in another way or is still starting, so the replay does not show that it works.
+ */
 function isUnsettled({ scope }: Diagnosis, { id, subject }: Finding): boolean {
-  // An ID such as `process:scheduler/a:error` names the entity, whatever the subject is.
+  // The entity is taken from an ID such as `process:scheduler/a:error`, because the finding's
+  // subject may be something else, such as the machine.
   const entity = /^\w+:(\w+\/[\w.-]+)/.exec(id)?.[1] ?? subject;
   if (scope.getState(entity) === undefined) return false;
   const isElsewhere = (root: Finding) => root.subject !== entity && !root.id.includes(entity);
@@ -348,7 +387,10 @@ function causesRestart({ change, subject }: Suspect): boolean {
 const removesToleration = ({ change }: Suspect) =>
   change?.removed.some((line) => line.includes('.tolerations['));
 
-/** Groups suspects by their action. Leaves out the actions without which any replay would fail. */
+/**
+ * Groups suspects by their action. Skips actions that only wrote files which later commands need
+ * (see `isNeededFile`).
+ */
 function groupByAction(suspects: readonly Suspect[]): Suspect[][] {
   const replayable = suspects.filter((suspect) => !isNeededFile(suspect));
   const actions = new Set(replayable.flatMap(({ action }) => action ?? []));
@@ -357,7 +399,10 @@ function groupByAction(suspects: readonly Suspect[]): Suspect[][] {
   );
 }
 
-/** Writes that took back an earlier one, such as the removal of a label that a command had added. */
+/**
+ * Lists the writes that undid an earlier write, such as the removal of a label that a command had
+ * added.
+ */
 const listReverts = memoizeByIdentity((scope: Scope): Suspect[] => {
   if (scope.kube === null) return [];
   const isOutsideScratch = (path: string) => !SCRATCH_FOLDER.test(path);
@@ -367,7 +412,11 @@ const listReverts = memoizeByIdentity((scope: Scope): Suspect[] => {
   return sortLatestFirst([...files, ...listObjectChanges(scope, { reverts: true })]);
 });
 
-/** Most reverts are repairs, so one of a file is worth a replay only if that file is in question. */
+/**
+ * Whether a revert should be tested with a replay. A revert on an object always is. A revert in a
+ * file is usually a repair, and is tested only if the finding is about that machine or a `related`
+ * suspect changed the same file.
+ */
 function isRelatedRevert(
   { subject }: Finding,
   { change }: Suspect,
@@ -382,7 +431,10 @@ function isRelatedRevert(
 /** No component reads the files in these folders. */
 const SCRATCH_FOLDER = /^\/(root|home|tmp|var\/log)\//;
 
-/** Every change that is still in effect, for a finding whose own suspects explain nothing. */
+/**
+ * Lists the changes to files, settings and objects that are still in effect. They are tested when a
+ * finding's own suspects do not explain it.
+ */
 const listAllChanges = memoizeByIdentity((scope: Scope): Suspect[] => {
   const files = scope
     .listKubelets()
@@ -393,15 +445,17 @@ const listAllChanges = memoizeByIdentity((scope: Scope): Suspect[] => {
 });
 
 const POLICY_KIND = /Policy|Webhook|Quota|LimitRange|APIService|FlowSchema/;
-/** A change of these moves pods, and so may hide a fault without ending it. */
+/** Changing these fields moves pods, which may hide a fault without repairing it. */
 const POD_MOVING_FIELD = /^metadata|replicas|restartedAt|unschedulable/;
 
-/** Whether a change of an object is worth a replay for a finding about something else. */
+/**
+ * Whether a change to an object could break other objects, and so should be tested with a replay.
+ */
 function mayBreakOthers({ verb, before, after, changes }: ObjectChange): boolean {
   if (verb === 'created') return POLICY_KIND.test(after.kind);
   // A single pod's edit or deletion is taken to affect only that pod.
   if (before.kind === 'Pod') return false;
   if (verb === 'deleted') return true;
-  // Scaling to zero removes pods instead of moving them, so it does count.
+  // A change to `0` is included, because scaling to zero removes pods instead of moving them.
   return changes.some((change) => change.after === '0' || !POD_MOVING_FIELD.test(change.field));
 }

@@ -1,4 +1,7 @@
-/** Builds the chain of causes from a subject's symptom to the actions behind it. */
+/**
+ * Builds the answer to "Why?": a chain of links that leads from a symptom, through its causes, to
+ * the actions that are to blame. `finding.ts` defines the terms.
+ */
 
 import type { Action } from '../../actions/registry';
 import { WHY_TEXTS } from '../../explain/why/texts';
@@ -19,7 +22,10 @@ import type { Scope } from './scope';
 
 const NO_CHAIN = { symptom: '', links: [], actions: [], sameCause: [] } as const;
 
-/** `findings` is null if the subject does not exist. */
+/**
+ * `findings` are about the object or component that the user asked about; null if it does not
+ * exist.
+ */
 export function buildChain(scope: Scope, findings: readonly Finding[] | null): Chain {
   const problems = findings?.filter(isWrong) ?? [];
   // Temporary findings, such as a pod that is starting, are shown only if there is no real problem.
@@ -85,7 +91,7 @@ function getVerdict(links: readonly Link[]): Chain['verdict'] {
   return links.some(({ origin }) => origin?.kind === 'unknown') ? 'unknown' : 'explained';
 }
 
-/** Each action once, the earliest first. */
+/** Returns the distinct actions that the links blame, earliest first. */
 function listBlamedActions(links: readonly Link[]): ActionOrigin[] {
   const byEvent = new Map<number, ActionOrigin>();
   for (const { origin } of links) if (origin?.kind === 'action') byEvent.set(origin.event, origin);
@@ -99,11 +105,11 @@ function listSymptomsWithSameRoot(scope: Scope, findings: readonly Finding[]): F
     .flatMap(({ symptoms }) => symptoms);
 }
 
-/** Is equal for the suspects that come from one action, or from one starting condition. */
+/** Returns a key that is equal for suspects from the same action or the same initial condition. */
 const getOriginKey = ({ action, condition, subject }: Suspect) =>
   action?.id ?? condition?.en ?? subject;
 
-/** Keeps the first of the suspects with one origin, and orders them by time, hidden faults last. */
+/** Keeps one suspect per `getOriginKey`, and sorts them by time, with `isHidden` suspects last. */
 function dropRepeats(suspects: readonly Suspect[]): Suspect[] {
   return suspects
     .filter(
@@ -128,9 +134,9 @@ function describeSuspect(scope: Scope, suspect: Suspect) {
 
 function toOrigin(scope: Scope, event: SimEvent): ActionOrigin {
   const { input } = scope.history;
-  // The actions of a run have been validated.
+  // The cast is safe, because a run's actions are validated before it starts.
   const action = getAction(event) as Action;
-  // A lab's setup is among the user's actions, but is shown as the scenario's.
+  // A lab's setup commands are stored among the user's actions, but are attributed to the scenario.
   const isUserAction = input.actions.some(
     (other) => other.at === event.at && other.action.do === action.do,
   );
@@ -149,13 +155,16 @@ function toOrigin(scope: Scope, event: SimEvent): ActionOrigin {
   };
 }
 
-/** Whether a command of evidence would work now. One that would itself fail shows nothing. */
+/**
+ * Whether the command that demonstrates a finding would work now. If not, it is not offered to the
+ * user.
+ */
 function canRun(scope: Scope, { command, node }: Evidence): boolean {
   if (node === undefined) {
     const obstacles = command.startsWith('kubectl')
       ? [checkApi(scope), checkKubeconfig(scope), checkAdministrator(scope)]
       : [];
-    // A full etcd rejects only writes.
+    // etcd's NOSPACE alarm blocks only writes, so it does not prevent these read-only commands.
     return collect(...obstacles).every(({ causes }) => causes?.[0]?.id === 'space');
   }
   // A command on a machine needs ssh to reach it, and crictl also needs containerd.

@@ -1,4 +1,8 @@
-/** Indexes what the user and the scenario have changed: objects, files, units and processes. */
+/**
+ * Builds an index of what the user and the scenario have changed (objects, files, systemd units and
+ * processes) from a run's events. Part of the "Why?" diagnosis, whose terms are defined in
+ * `finding.ts`.
+ */
 
 import { findKindByEtcdKey } from '../../sim/apiserver/kinds';
 import { parseRequestInfo } from '../../sim/apiserver/server/requestInfo';
@@ -10,16 +14,17 @@ import type { KubeObject } from '../../sim/kube/types';
 import { createSparseIndex } from '../sparseIndex';
 import type { Scope } from './scope';
 
-/** A write that kubectl or etcdctl has asked for. */
+/** A write to etcd that was requested with kubectl or etcdctl. */
 export interface UserWrite {
   readonly id: EventId;
   /** The event that delivered the request. */
   readonly request: EventId;
-  /** The stored texts; null if the key did not exist. */
+  /** The key's values in etcd before and after the write; null where the key does not exist. */
   readonly before: string | null;
   readonly after: string | null;
 }
 
+/** A note (an event's record of something that happened in it), with the event's ID and time. */
 export interface NotedEvent extends Note {
   readonly id: EventId;
   readonly at: Micros;
@@ -28,15 +33,16 @@ export interface NotedEvent extends Note {
 interface ChangeLog {
   readonly writes: UserWrite[];
   readonly notes: NotedEvent[];
-  /** Actions as their entities received them, and all changes of the network. */
+  /** The events that delivered an action to a process, and all changes to the network. */
   readonly deliveries: SimEvent[];
-  /** What etcdctl has asked of a member. */
+  /** The requests that etcdctl has sent to etcd members. */
   readonly etcdRequests: SimEvent[];
 }
 
 /** A user's write that has had no response yet. */
 interface OpenWrite {
   readonly request: SimEvent;
+  /** Whether the request may write this etcd key. */
   readonly isOwnKey: (key: string) => boolean;
 }
 
@@ -46,7 +52,7 @@ const LOGGED_NOTES =
 const MAX_REQUEST_MICROS = 61 * SECOND;
 
 const USER_CLIENT = /^(client|kubectl)\//;
-/** Renewals and Events are most of a run's writes. */
+/** The keys of Events and lease renewals. They make up most of a run's writes, and are skipped. */
 const ROUTINE_KEY = /^\/registry\/(events|masterleases|leases\/kube-node-lease)\//;
 
 /** Whether an event can add anything to the log. The index skips all others. */
@@ -108,7 +114,7 @@ function addMessage({ log, openWrites }: ChangeIndex, event: SimEvent): void {
 /** Logs a value that etcd has stored, if one of the user's open requests is for its key. */
 function addStoredValue(index: ChangeIndex, { id, at }: SimEvent, { data }: Note): void {
   const { log, openWrites, values } = index;
-  // Every member applies a write, and the first one counts.
+  // Every member applies each write. A lagging member's repeat of an older revision is ignored.
   if (Number(data.revision) < index.revision) return;
   index.revision = Number(data.revision);
   const key = String(data.key);
@@ -146,7 +152,7 @@ function matchEtcdRequest({ operation }: RequestBody): OpenWrite['isOwnKey'] {
   return (key) => (isRange ? key.startsWith(request.key) : key === request.key);
 }
 
-/** Returns one list of the log, up to the scope's moment. */
+/** Returns one of the lists of `ChangeLog`, without the entries after the scope's moment. */
 export function readLog<List extends keyof ChangeLog>(
   { history, eventCount }: Scope,
   list: List,

@@ -1,4 +1,8 @@
-/** Checks the components that are clients of the API server: their access, and their leader. */
+/**
+ * Checks the components that are clients of the API server: whether they can use the API, and
+ * whether one of their replicas is the elected leader. Part of the "Why?" diagnosis, whose terms
+ * are defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { ApiServerState } from '../../sim/apiserver/types';
@@ -21,7 +25,10 @@ import { describeProgram, suspectByError, suspectExpiry, suspectInputs } from '.
 import type { RequestFailure } from './recentEvents';
 import type { Scope } from './scope';
 
-/** A shorter failure may be only a load balancer that tries several servers, or a cache that lags. */
+/**
+ * Shorter failures are ignored. They may come from a load balancer that tries several servers, or
+ * from a cache that lags.
+ */
 const MIN_FAILING_MICROS = 2 * SECOND;
 const UNAUTHORIZED = 401;
 const FORBIDDEN = 403;
@@ -71,7 +78,8 @@ export function checkAccess(scope: Scope, client: string): Finding | null {
 }
 
 function describeFailure(code: number, label: Finding['text'], address: string): Finding['text'] {
-  // The only lasting 403 that is not RBAC's is admission's rejection of the client's Lease.
+  // The caller handles RBAC denials. The only other 403 that `findLastingFailure` returns is an
+  // admission rejection of the client's Lease.
   const textByCode = {
     [UNAUTHORIZED]: WHY_TEXTS.unauthorized,
     [FORBIDDEN]: WHY_TEXTS.leaseRejected,
@@ -79,7 +87,7 @@ function describeFailure(code: number, label: Finding['text'], address: string):
   return (textByCode ?? WHY_TEXTS.cannotConnect)(label, address);
 }
 
-/** Finds a failure that has lasted, and that is about the client instead of about one object. */
+/** Returns a persistent request failure that affects the client as a whole, not just one object. */
 function findLastingFailure(scope: Scope, client: string): RequestFailure | undefined {
   const { failures, settledAt } = scope.recent;
   const isKubelet = client.startsWith('kubelet/');
@@ -88,12 +96,14 @@ function findLastingFailure(scope: Scope, client: string): RequestFailure | unde
     // Other server errors are found by the checks of the servers.
     if (code >= FIRST_SERVER_ERROR_CODE) return /space exceeded/.test(message);
     if (code !== FORBIDDEN) return true;
-    // A kubelet loses its right to a pod's objects with the pod.
+    // A kubelet loses access to a pod's objects when the pod is deleted, so only a 403 for Leases
+    // or Nodes is a fault.
     if (isKubelet && !/ (leases|nodes)\//.test(request)) return false;
     const denial = parseDenial(message);
-    // Admission may reject any other object for its own sake.
+    // This is an admission rejection. Only a rejected Lease stops the whole client.
     if (denial === null) return request.includes(' leases/');
-    // One controller's ServiceAccount may be denied because of one object, which reports that itself.
+    // A denial of a single controller's ServiceAccount is ignored. It may concern only one object,
+    // and the check of that object reports it.
     const isProcessUser = !denial.user.startsWith('system:serviceaccount:');
     return (isProcessUser || !client.startsWith('controllers/')) && isStillDenied(scope, denial);
   };
@@ -107,7 +117,10 @@ function getAddress(scope: Scope, client: string): string {
   return endpoint ? `${endpoint.host}:${endpoint.port}` : '';
 }
 
-/** Whether a client dials a port that no server uses. It would fail even if the servers were well. */
+/**
+ * Whether a client dials a port that no server listens on, and so would fail even with healthy
+ * servers.
+ */
 function isMisdirected(scope: Scope, client: string): boolean {
   const { port = API_SERVER_PORT } =
     scope.getState<ConnectedState>(client)?.connection.endpoint ?? {};
@@ -116,7 +129,10 @@ function isMisdirected(scope: Scope, client: string): boolean {
   return port !== API_SERVER_PORT && !listServers(scope, client).some(isServed);
 }
 
-/** Either end of a connection may have changed. */
+/**
+ * Lists the suspects for a failing connection: the client's expired certificates, or else changes
+ * to the client's flags and files, and then to the servers'.
+ */
 function suspectConnection(scope: Scope, client: string, error: string): Suspects {
   const mayBeExpired = /expired|Unauthorized/.test(error);
   const expired = mayBeExpired ? suspectExpiry(scope, describeProgram(scope, client)) : [];
@@ -139,7 +155,10 @@ export function checkReplica(scope: Scope, entity: string): Finding | null {
   );
 }
 
-/** Controllers read their files only once the manager leads, so it runs until it has the Lease. */
+/**
+ * Finds a controller manager that exits because a controller cannot start. Controllers read their
+ * files only after the leader election is won, so the process runs normally until then.
+ */
 function checkControllerStart(scope: Scope, entity: string): Finding | null {
   const quote = scope.getState<ControllersState>(entity)?.hosting?.controllerError;
   if (!quote) return null;
@@ -152,10 +171,13 @@ function checkControllerStart(scope: Scope, entity: string): Finding | null {
   }));
 }
 
-/** A standby waits 15 s for a lease to expire, and a moment more for its next attempt. */
+/**
+ * How long a standby may take to become the leader. It waits 15 s for the Lease to expire, and then
+ * for its next attempt.
+ */
 const TAKEOVER_MICROS = 30 * SECOND;
 
-/** Checks that one of some replicas leads and works. */
+/** Checks that one of `replicas` is the elected leader and is healthy. */
 export function checkLeader(
   scope: Scope,
   kind: string,
@@ -169,7 +191,8 @@ export function checkLeader(
       (replica) => scope.getState<CandidateState>(replica) as CandidateState,
     );
     const leaderIndex = states.findIndex((state) => state.status === 'running' && isLeading(state));
-    // A healthy leader is all that is needed. A faulty one is the answer if no other could take over.
+    // With a healthy leader there is no finding. If the leader is the only replica, its own finding
+    // is the result.
     if (leaderIndex >= 0 && (findings[leaderIndex] === null || replicas.length === 1))
       return findings[leaderIndex] ?? null;
     const program = getProgramName(first);

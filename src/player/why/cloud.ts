@@ -1,4 +1,7 @@
-/** Checks the cloud provider and its controller manager. */
+/**
+ * Checks the simulated cloud provider and the cloud-controller-manager. Part of the "Why?"
+ * diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { isCloudControllerEnabled } from '../../sim/cloud-controller-manager/cloudFlags';
@@ -24,7 +27,10 @@ const CONTROLLERS = {
 } as const;
 const CONTROLLER_FLAGS = /--(controllers|configure-cloud-routes)/;
 
-/** Checks what the cluster needs to get a resource of this type from its cloud. */
+/**
+ * Checks everything that is needed to create a cloud resource of this type: the
+ * cloud-controller-manager, its connection, the provider's availability, permissions and quota.
+ */
 export function checkCloud(scope: Scope, type: CloudResourceType): Finding | null {
   // Volumes are the CSI driver's work, and need no cloud-controller-manager.
   const manager =
@@ -39,7 +45,7 @@ export function checkCloud(scope: Scope, type: CloudResourceType): Finding | nul
   return manager ?? cut ?? checkProvider(scope, type) ?? checkQuota(scope, type);
 }
 
-/** Finds a controller that no running replica has turned on. */
+/** Returns a finding if `controller` is disabled in every running replica. */
 function checkEnabled(scope: Scope, controller: string): Finding | null {
   const replicas = scope.listEntities('cloud').flatMap((entity) => {
     const state = scope.getState<ControllersState>(entity);
@@ -66,7 +72,7 @@ function checkEnabled(scope: Scope, controller: string): Finding | null {
   return scope.once(id, () => ({ id, subject, text, listSuspects }));
 }
 
-/** A root cause that is one of the provider's settings, such as `quota.volumes`. */
+/** Builds the root cause for one of the provider's settings, such as `quota.volumes`. */
 function describeProviderSetting(
   scope: Scope,
   field: string,

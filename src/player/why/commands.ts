@@ -1,4 +1,7 @@
-/** The user's commands with their results: lines of the terminal, and requests of an etcd client. */
+/**
+ * Looks up the user's commands and their results: command lines in the terminal, and requests of an
+ * etcd client. Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import type { Action } from '../../actions/registry';
 import { formatCommand } from '../../scenario/labs/formatCommand';
@@ -10,17 +13,17 @@ import type { Scope } from './scope';
 
 export interface Command
   extends Pick<KubectlCommand, 'line' | 'since' | 'endedAt' | 'failed' | 'location'> {
-  /** What it has printed to standard error. */
+  /** The command's standard error. */
   readonly error: string;
   /** Set for a request of an etcd client: the member that it went to. */
   readonly member?: string;
 }
 
-/** The lines of the terminal, earliest first. */
+/** Returns the terminal's command lines, earliest first. */
 export function listCommands(scope: Scope): Command[] {
   const { commands = [] } = scope.getState<KubectlState>('kubectl/kubectl') ?? {};
   return commands.map(({ line, since, endedAt, failed, location, said: chunks, output }) => {
-    // A line without separate streams has only its whole output.
+    // If a command's streams were not recorded separately, its whole output is used as the error.
     const stderr = chunks
       ?.filter(({ isError }) => isError)
       .map(({ text }) => text)
@@ -29,7 +32,7 @@ export function listCommands(scope: Scope): Command[] {
   });
 }
 
-/** Finds the terminal's line, or else the etcd client's request, that began at a time. */
+/** Finds the command line, or else the etcd client's request, that began at `typedAt`. */
 export function findCommand(scope: Scope, typedAt: Micros): Command | undefined {
   const line = listCommands(scope).findLast(({ since }) => since === typedAt);
   if (line !== undefined) return line;
@@ -41,7 +44,7 @@ export function findCommand(scope: Scope, typedAt: Micros): Command | undefined 
   const answer = readLog(scope, 'notes').find(
     ({ reason, data }) => reason === 'answer' && data.sentAt === typedAt,
   );
-  // The actions of a run have been validated.
+  // The cast is safe, because a run's actions are validated before it starts.
   const action = getAction(start) as Action;
   return {
     line: formatCommand(action, 'en'),
@@ -53,7 +56,9 @@ export function findCommand(scope: Scope, typedAt: Micros): Command | undefined 
   };
 }
 
-/** A command that still runs, or that was never typed, has not been shown to succeed. */
+/**
+ * Whether the command at `typedAt` has not succeeded: it failed, still runs, or was never typed.
+ */
 export function hasFailed(scope: Scope, typedAt: Micros): boolean {
   const command = findCommand(scope, typedAt);
   return command === undefined || command.failed || command.endedAt === null;

@@ -1,7 +1,9 @@
 /**
- * Checks whether the process of a control plane component runs, and if not, why. A component runs on
- * a simulated machine (as a static pod, as a unit or from a shell), or else is managed and has none.
- * An entity is the ID of a simulated process, such as `scheduler/kube-scheduler-cp-1`.
+ * Checks whether the process of a control plane component runs, and if not, why. A component either
+ * runs on a simulated machine (as a static pod, as a systemd unit or from a shell), or is managed
+ * and has no machine. An `entity` is the ID of a simulated process, such as
+ * `scheduler/kube-scheduler-cp-1`. Part of the "Why?" diagnosis, whose terms are defined in
+ * `finding.ts`.
  */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
@@ -53,13 +55,13 @@ const PROGRAM_NAMES: Readonly<Record<string, string>> = {
 export const getProgramName = (entity: string): string =>
   PROGRAM_NAMES[getEntityKind(entity)] ?? getEntityKind(entity);
 
-/** The machine that a process runs on. A managed control plane has none. */
+/** Returns the kubelet state of the process's machine, or undefined for a managed component. */
 function getMachine(scope: Scope, entity: string): KubeletState | undefined {
   const kubelet = scope.getKubelet(parseProgramId(entity)?.node ?? '');
   return kubelet?.os ? kubelet : undefined;
 }
 
-/** Such as `kube-scheduler on cp-1`, or `etcd member e2`. */
+/** Returns a process's display name, such as `kube-scheduler on cp-1` or `etcd member e2`. */
 export function labelProcess(scope: Scope, entity: string): LocalizedText {
   const [program, name] = [getProgramName(entity), getNameFromId(entity)];
   const node = program === 'kubelet' ? name : getMachine(scope, entity)?.spec.name;
@@ -83,7 +85,8 @@ export function listExpected(scope: Scope, kind: string): string[] {
     const { usualComponents, starters } = kubelet.os;
     const program = getProgramName(entity);
     const wasEverStarted = entity in starters;
-    // A further scheduler, or a program in an ordinary pod, is its workload's concern.
+    // An additional scheduler, or a component in an ordinary pod, is checked with its workload
+    // instead.
     const isMainInstance = kind === 'etcd' || entity.endsWith(`${program}-${kubelet.spec.name}`);
     // The cloud-controller-manager is the exception, because it always runs in an ordinary pod.
     if (starters[entity] === 'pod' || !isMainInstance)
@@ -96,17 +99,19 @@ export function listExpected(scope: Scope, kind: string): string[] {
     if (hasManifest) return true;
     const hadManifest =
       usualComponents.some((name) => name === program) || starters[entity] === 'staticPod';
-    // A lost manifest is a fault, unless the machine was taken out of the cluster.
+    // A component whose manifest was removed should still run, unless its machine has left the
+    // cluster.
     return hadManifest ? isInCluster(scope, kubelet) : wasEverStarted;
   });
 }
 
-/** The errors with which a component exits when the one that it depends on is down. */
+/** Matches the errors with which a component exits when its dependency is down. */
 const DEPENDENT_EXIT = /leader ?election lost|lost lease|deadline exceeded|connection refused/i;
 
 /**
- * Returns null if the process runs. `checkDependency` finds what is wrong with the component that this
- * one needs, such as an API server's etcd. It is called only if that may be why the process is down.
+ * Returns why a process does not run, or null if it runs. `checkDependency` checks the component
+ * that the process needs, such as an API server's etcd. It is called only if the dependency may be
+ * the cause.
  */
 export function checkProcess(
   scope: Scope,
@@ -140,7 +145,10 @@ export function checkProcess(
   });
 }
 
-/** Finds out why a component on a machine is stopped, by what should have started it. */
+/**
+ * Explains why a component on a machine is stopped, by checking what should have started it:
+ * systemd, a shell or the kubelet.
+ */
 function checkHostedProcess(
   scope: Scope,
   entity: string,
@@ -156,12 +164,12 @@ function checkHostedProcess(
   const { daemons = [], starters = {}, staticPods = {} } = kubelet.os ?? {};
   const staticPod = Object.values(staticPods).find(({ pod }) => getPodComponent(pod) === program);
   const daemon = daemons.findLast((other) => other.program === program);
-  // It runs as a systemd unit.
+  // The component runs as a systemd unit.
   if (daemon?.owner.kind === 'unit' && !staticPod) {
     const dependency = DEPENDENT_EXIT.test(daemon.exit?.error ?? '') && checkDependency();
     return { ...down, causes: collect(dependency || checkUnit(scope, node, daemon.owner.unit)) };
   }
-  // The user has started it from a shell, so nothing restarts it.
+  // The user started the component from a shell, so nothing restarts it.
   if (daemon && !staticPod && starters[entity] === 'shell') {
     const end = readLog(scope, 'notes').findLast(
       ({ reason, data }) => reason === 'processEnded' && data.pid === daemon.pid,
@@ -169,7 +177,7 @@ function checkHostedProcess(
     const listSuspects = () => ({ certain: suspectEvent(scope, end?.id, entity) });
     return { ...down, quote: daemon.exit?.error, listSuspects };
   }
-  // In all other cases it runs in a pod, which needs the kubelet.
+  // In all other cases the component runs in a pod, which needs the kubelet.
   const kubeletFinding = checkKubeletProcess(scope, node);
   if (program === 'cloud-controller-manager') {
     const cause = kubeletFinding ?? checkDependency() ?? checkCloudDaemonSet(scope);
@@ -180,7 +188,8 @@ function checkHostedProcess(
   const manifestFault = checkManifest(scope, kubelet, entity);
   if (manifestFault) return { ...down, causes: collect(manifestFault, kubeletFinding) };
   if (kubeletFinding) {
-    // A container outlives its kubelet, so something else has stopped it.
+    // Containers keep running when the kubelet stops, so an action that stopped this container is
+    // suspected in addition.
     const stop = readLog(scope, 'notes').findLast(
       ({ reason, data }) => reason === 'containerStopped' && data.entity === entity,
     );
@@ -195,7 +204,9 @@ function checkHostedProcess(
   return checkComponentContainer(scope, entity, kubelet, staticPod, checkDependency);
 }
 
-/** The kubelet runs and has the component's manifest, so the fault is with its container. */
+/**
+ * Explains a stopped component by its container. The kubelet and the manifest are known to be fine.
+ */
 function checkComponentContainer(
   scope: Scope,
   entity: string,
@@ -221,7 +232,8 @@ function checkComponentContainer(
   const dependency = exitedForDependency && checkDependency();
   if (dependency) return { ...failing, causes: [dependency] };
   const inputs = describeProgram(scope, entity);
-  // If its dependency is back, or its files have been restored, it only waits for its next start.
+  // If the dependency is back, or the component's files have been restored, the container is only
+  // waiting out its restart backoff.
   const wasRestored = () =>
     inputs !== null &&
     hasChangedSince(scope, inputs, scope.history.getEventCountAt(since)) &&
@@ -235,7 +247,9 @@ function checkComponentContainer(
   return { ...failing, causes: [createErrorFinding(base, trouble, listSuspects)] };
 }
 
-/** The cloud-controller-manager has no manifest on its machine, but a DaemonSet. */
+/**
+ * Checks the DaemonSet that runs the cloud-controller-manager, which has no static pod manifest.
+ */
 function checkCloudDaemonSet(scope: Scope): Finding | null {
   const subject = 'daemonset/kube-system/cloud-controller-manager';
   const daemonSet = scope.run.get(subject);
@@ -261,7 +275,9 @@ function describeTrouble(
   return { ...base, text: WHY_TEXTS.keepsExiting(label), evidence };
 }
 
-/** The root cause below a failing container: the error with which it exits, or cannot start. */
+/**
+ * Builds the root cause for a failing container: the error with which it exits or fails to start.
+ */
 function createErrorFinding(
   { id, subject }: FindingBase,
   { kind, quote, evidence }: ContainerTrouble,
@@ -275,7 +291,7 @@ function createErrorFinding(
 function checkManifest(scope: Scope, kubelet: KubeletState, entity: string): Finding | null {
   const [node, program] = [kubelet.spec.name, getProgramName(entity)];
   const { manifests, staticPodPath } = buildMachineView(kubelet);
-  // A kubelet that has not started yet has no folder.
+  // A kubelet that has never started has no `staticPodPath` yet, so nothing can be concluded.
   if (kubelet.starts === 0 || manifests.some(({ component }) => component === program)) return null;
   const path = `${MANIFESTS_FOLDER}/${program}.yaml`;
   const base = { id: `process:${entity}:error`, subject: `machine/${node}` };
@@ -328,7 +344,10 @@ function describeInvalidManifest(
 /** The manifests of the control plane, which `checkManifest` looks at. */
 const COMPONENT_MANIFEST = /\/(kube-(apiserver|scheduler|controller-manager)|etcd)\.yaml$/;
 
-/** Checks the static pods that are no components, and the probes of those that are. */
+/**
+ * Finds invalid manifests and failing containers among the static pods that are not control plane
+ * components.
+ */
 export function checkStaticPods(scope: Scope, kubelet: KubeletState): Finding[] {
   if (kubelet.os === undefined || kubelet.status !== 'running') return [];
   const node = kubelet.spec.name;
@@ -363,7 +382,7 @@ export function checkStaticPods(scope: Scope, kubelet: KubeletState): Finding[] 
   return [...invalid, ...failing];
 }
 
-/** Fewer failures in a row are normal while a container starts. */
+/** Consecutive probe failures are reported from this number on. Fewer are normal during startup. */
 const MIN_PROBE_FAILURES = 3;
 
 /** Checks the probes of a component that otherwise works. */
@@ -374,7 +393,8 @@ export function checkProbes(scope: Scope, entity: string): Finding | null {
   );
   if (kubelet?.status !== 'running' || source === undefined) return null;
   const { uid, name, namespace } = source.pod.metadata;
-  // Only failures of the present container count, and only since the cluster was last disturbed.
+  // Ignore probes of earlier containers, and probes from before the cluster settled after its last
+  // disruption.
   const probe = kubelet.workers
     .get(uid)
     ?.probes.find(

@@ -1,4 +1,7 @@
-/** Checks one controller of kube-controller-manager. */
+/**
+ * Checks one controller of kube-controller-manager. Part of the "Why?" diagnosis, whose terms are
+ * defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { isControllerDisabled } from '../../sim/controller-manager/view-models/workloads';

@@ -1,4 +1,7 @@
-/** Checks an object that was deleted and is still there. */
+/**
+ * Explains why an object with a `deletionTimestamp` still exists. Part of the "Why?" diagnosis,
+ * whose terms are defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
@@ -14,7 +17,10 @@ import { suspectFields } from './objectChanges';
 import { listOwners } from './podSpecs';
 import type { Scope } from './scope';
 
-/** A deletion may take this long without being stuck. The namespace controller alone waits 5 s. */
+/**
+ * How long a deletion may take before it is considered stuck. The namespace controller alone waits
+ * 5 s.
+ */
 const DELETION_MICROS = 10 * SECOND;
 /** The finalizers that Kubernetes removes by itself. */
 const BUILT_IN_FINALIZER = /^(foregroundDeletion|orphan)$|(kubernetes|k8s)\.io\/|^external-/;
@@ -33,14 +39,14 @@ export function checkDeletion(scope: Scope, object: KubeObject): Finding | null 
     };
     if (scope.getAge(deletionTimestamp) < DELETION_MICROS) return finding;
     const causes = collect(...listObstacles(scope, object)).filter(isWrong);
-    const foreignFinalizers = finalizers.filter((finalizer) => !BUILT_IN_FINALIZER.test(finalizer));
-    if (foreignFinalizers.length > 0) {
+    const customFinalizers = finalizers.filter((finalizer) => !BUILT_IN_FINALIZER.test(finalizer));
+    if (customFinalizers.length > 0) {
       const listSuspects = () => ({
         certain: suspectFields(scope, listOwners(scope, object), /metadata\.finalizers$/),
       });
       return {
         ...finding,
-        text: WHY_TEXTS.heldByFinalizer(kind, name, foreignFinalizers.join(', ')),
+        text: WHY_TEXTS.heldByFinalizer(kind, name, customFinalizers.join(', ')),
         causes,
         listSuspects,
       };
@@ -60,7 +66,10 @@ export function checkDeletion(scope: Scope, object: KubeObject): Finding | null 
   });
 }
 
-/** Checks what has to act, or to disappear, before an object can. */
+/**
+ * Checks what an object's deletion waits for: the responsible node or controller, and the objects
+ * that must be deleted first.
+ */
 function listObstacles(scope: Scope, object: KubeObject): (Finding | null)[] {
   const { kind, metadata } = object;
   if (kind === 'Pod') return [checkNode(scope, (object as Pod).spec.nodeName ?? '')];

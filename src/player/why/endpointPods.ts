@@ -1,4 +1,8 @@
-/** Checks a pod to which a failed request was sent. It reads the node's containers, since the pod's status may lag. */
+/**
+ * Checks the pod to which a failed request was sent. It reads the containers' actual state on the
+ * node, because the pod's status may be out of date. Part of the "Why?" diagnosis, whose terms are
+ * defined in `finding.ts`.
+ */
 
 import { LOAD_TEXTS } from '../../explain/why/loadTexts';
 import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
@@ -19,7 +23,10 @@ import { describeOutOfMemory, listAfflictions, suspectProgram } from './pods';
 import { suspectEvent, suspectLoads } from './processChanges';
 import type { Scope } from './scope';
 
-/** `failure` is absent if the connection opened. Returns null if the pod is not at fault. */
+/**
+ * Returns why the destination pod failed a request, or null if the pod is not at fault. `failure`
+ * is undefined if the connection was established.
+ */
 export function checkEndpointPod(
   scope: Scope,
   { pod: key, node }: Destination,
@@ -31,7 +38,7 @@ export function checkEndpointPod(
     id: `endpoint:${pod ? getPodFindingId(scope, pod) : node}`,
     subject: `pod/${key}`,
   };
-  // The request's way is checked in order: the machine, the containers, the program, and its port.
+  // The request's path is checked in order: the machine, the containers, the program and its port.
   const machine = scope.getKubelet(node)?.machine;
   if (machine?.offSince !== null || failure?.reason === 'notForwarding')
     return {
@@ -55,7 +62,7 @@ export function checkEndpointPod(
     if (causes.some(isWrong) || !pod || listAfflictions(scope, pod).length === 0) return ended;
     return { ...ended, listSuspects: () => suspectProgram(scope, pod) };
   }
-  // The program serves only while the API server answers its own requests.
+  // The program depends on the API server, and its own API requests get no answer.
   if (running.some(({ program }) => program.lacksApiAnswer)) {
     const causes = collect(checkApi(scope), ...listOverloads(scope));
     const finding = { ...base, text: LOAD_TEXTS.lacksAnswer(name) };
@@ -85,7 +92,10 @@ export function checkEndpointPod(
     : describeEarlyReadiness(scope, pod, base);
 }
 
-/** A pod got requests before it listened. Whatever made it start has exposed its missing probe. */
+/**
+ * Builds the root cause for a pod that received requests before it listened. The suspects are the
+ * actions that made it start, and so exposed its lack of a readiness probe.
+ */
 function describeEarlyReadiness(
   scope: Scope,
   pod: Pod,

@@ -1,4 +1,7 @@
-/** Checks etcd's members, its quorum and its alarms. */
+/**
+ * Checks etcd's members, its quorum and its alarms. Part of the "Why?" diagnosis, whose terms are
+ * defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { findMostAdvancedMember, listMembers, toMemberId } from '../../sim/etcd/members';
@@ -20,25 +23,27 @@ import {
 } from './processChanges';
 import type { Scope } from './scope';
 
-/** kubeadm adds a member and then starts it, so for this long one that has not started is no fault. */
+/** How long a newly added member may take to start. kubeadm adds a member before it starts it. */
 const JOIN_PATIENCE_MICROS = 10 * SECOND;
-/** An action that has written this share of the quota is among those that filled it. */
+/** An action is blamed for a full database if it wrote at least this fraction of the quota. */
 const LARGE_SHARE = 0.1;
 
-/** The voters and learners, as the member with the newest log knows them. */
+/** Returns the voters and learners in the Raft configuration of the member with the newest log. */
 function getConfiguration(scope: Scope) {
   const newest = findMostAdvancedMember(listMembers(scope.world));
   const { voters = [], learners = [] } = newest?.starts ? newest.raft.config : {};
   return { voters: voters.map(toMemberId), learners: learners.map(toMemberId) };
 }
 
-/** A member that was removed from the cluster need not run. */
+/**
+ * Returns the members that should run, which excludes members that were removed from the cluster.
+ */
 export function listEtcdMembers(scope: Scope): string[] {
   const { voters, learners } = getConfiguration(scope);
   return voters.length > 0 ? [...voters, ...learners] : listExpected(scope, 'etcd');
 }
 
-/** The user's latest request to etcd that matches. */
+/** Returns the user's latest etcd request that satisfies `matches`. */
 function findRequest(scope: Scope, matches: (request: { op: string; member?: string }) => boolean) {
   return readLog(scope, 'etcdRequests').findLast(({ body }) => {
     const { operation } = body as RequestBody;
@@ -63,7 +68,7 @@ function checkMemberProcess(scope: Scope, entity: string): Finding | null {
   }));
 }
 
-/** For a member that an API server still dials, although it is no longer in the cluster. */
+/** Returns a finding if the user has removed this member, which an API server still dials. */
 export function checkRemoval(scope: Scope, entity: string): Finding | null {
   const { starts = 0 } = scope.getState<MemberState>(entity) ?? {};
   if (starts === 0) return null;
@@ -110,7 +115,7 @@ function suspectMembers(scope: Scope, members: readonly string[], error = ''): S
   return suspectByError([...changes, ...suspectSettings(scope, 'network')], error);
 }
 
-/** A deposed leader may not know it yet, so the one with the highest term counts. */
+/** Returns the leader with the highest term, since a deposed leader may still have the role. */
 function findLeader(scope: Scope): MemberState | undefined {
   return listMembers(scope.world)
     .filter(({ status, raft }) => status === 'running' && raft.role === 'leader')
@@ -121,7 +126,7 @@ export function checkQuorum(scope: Scope): Finding | null {
   return scope.once('quorum', () => {
     const { voters } = getConfiguration(scope);
     if (voters.length === 0) {
-      // No member has ever started, so the first one's trouble is the answer.
+      // No member has ever started, so the first finding about a member's process is returned.
       const findings = listEtcdMembers(scope).map((member) => checkMemberProcess(scope, member));
       return collect(...findings)[0] ?? null;
     }
@@ -129,7 +134,7 @@ export function checkQuorum(scope: Scope): Finding | null {
     const faults = voters.map((member) => checkMemberProcess(scope, member));
     if (voters.length === 1 && faults[0]) return faults[0];
     const running = voters.filter((_, i) => faults[i] === null);
-    // For each running member, the cuts to each running member. It always reaches itself.
+    // `cuts[i][j]` lists the network cuts between the running members `i` and `j`.
     const cuts = running.map((a) => running.map((b) => (a === b ? [] : findCuts(scope, a, b))));
     const reachedCounts = cuts.map((row) => row.filter((found) => found.length === 0).length);
     const connected = Math.max(0, ...reachedCounts);
@@ -158,10 +163,11 @@ export function checkSpace(scope: Scope): Finding | null {
       const { quota } = newest.config.kv;
       const largeWrites = suspectLargeWrites(scope, quota * LARGE_SHARE);
       if (largeWrites.length > 0) return { certain: largeWrites };
-      // Every write has taken its share, so the last one is no more to blame than the others.
+      // Many small writes filled the database, so the initial quota is blamed, not the last write.
       return { certain: [createStartSuspect('etcd', WHY_TEXTS.quotaSetAtStart(quota))] };
     };
-    // On machines, etcdctl would also need endpoints and certificates.
+    // No command is offered for etcd on machines, where etcdctl also needs endpoints and
+    // certificates.
     const evidence = scope.kube?.controlPlane
       ? undefined
       : { command: 'etcdctl alarm list', shows: 'NOSPACE' };
@@ -169,7 +175,7 @@ export function checkSpace(scope: Scope): Finding | null {
   });
 }
 
-/** The actions that had each written at least `minBytes` when the alarm was raised. */
+/** Returns the actions that had each written at least `minBytes` when the alarm was raised. */
 function suspectLargeWrites(scope: Scope, minBytes: number): Suspect[] {
   const alarm = readLog(scope, 'notes').findLast(
     ({ reason, data }) => reason === 'alarm' && data.on,

@@ -1,4 +1,7 @@
-/** Builds the real commands that show a finding. */
+/**
+ * Builds evidence: a command that the user can run to confirm a finding, together with a text that
+ * its output contains. Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import type { Evidence } from '../../explain/why/types';
 import type { KubeObject } from '../../sim/kube/types';
@@ -15,7 +18,10 @@ export function formatNamespaceFlag(namespace = 'default'): string {
   return namespace === 'default' ? '' : ` -n ${namespace}`;
 }
 
-/** A kubectl command about an object. `shows` is a text that its output contains. */
+/**
+ * Returns a kubectl command about an object as evidence. `shows` is a text that its output
+ * contains.
+ */
 export function showObject(
   verb: 'get' | 'describe' | 'logs',
   { kind, metadata }: KubeObject,
@@ -28,7 +34,7 @@ export function showObject(
   return { command: command.trim(), shows };
 }
 
-/** Returns the line to type on any machine. */
+/** Returns the command line to type, wrapped in `ssh` if it must run on a particular machine. */
 export function formatEvidence({ command, node }: Evidence): string {
   if (node === undefined) return command;
   return `ssh ${node} ${/[|'"$]/.test(command) ? quoteForShell(command) : command}`;

@@ -1,10 +1,17 @@
-/** Finds the write behind each field's present value, as `git blame` does for lines. */
+/**
+ * Finds the write that gave each field its current value, as `git blame` does for lines. Part of
+ * the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import type { EventId } from '../../sim/kernel/types';
 
-/** An object, a file or a process's settings, flattened. Null if it does not exist. */
+/**
+ * An object, a file or a process's settings as a map from field to value. Null if it does not
+ * exist.
+ */
 export type Fields = ReadonlyMap<string, string> | null;
 
+/** One write, with all fields before and after it. */
 export interface Revision {
   readonly event: EventId;
   readonly before: Fields;
@@ -22,19 +29,23 @@ export interface LastingWrite {
   readonly event: EventId;
   readonly verb: 'created' | 'changed' | 'deleted';
   readonly changes: readonly FieldChange[];
-  /** It has put fields back to their first values. That is usually a repair, but need not be. */
+  /**
+   * Set if the write restored fields to their original values, which is usually but not always a
+   * repair.
+   */
   readonly isRevert?: true;
 }
 
 /**
- * Returns the writes that made `current` what it is: its deletion, or else its creation, its changes
- * and its reverts. To delete something and create it again counts as one change.
+ * Returns the writes that are still in effect in `current`. If `current` is null, that is the
+ * deletion. Otherwise it is the creation, the edits and the reverts. A deletion followed by a new
+ * creation is treated as one edit.
  */
 export function listLastingWrites(revisions: readonly Revision[], current: Fields): LastingWrite[] {
   const [first, last] = [revisions[0], revisions.at(-1)];
   if (first === undefined || last === undefined) return [];
   if (current === null) {
-    // If the last write did not delete it, something other than the user did.
+    // The user's last write was not a deletion, so something other than the user deleted it.
     if (last.after !== null) return [];
     return [{ event: last.event, verb: 'deleted', changes: diffFields(last.before, null) }];
   }
@@ -55,7 +66,7 @@ export function listLastingWrites(revisions: readonly Revision[], current: Field
 
 type DatedChange = FieldChange & { readonly event: EventId };
 
-/** The latest change of each field. What is created again is compared with what was deleted. */
+/** Returns the latest change of each field. A re-creation is compared with the deleted version. */
 function listLatestChanges(revisions: readonly Revision[], original: Fields): DatedChange[] {
   const byField = new Map<string, DatedChange>();
   let lastExisting = original;
@@ -83,8 +94,9 @@ function diffFields(before: Fields, after: Fields): FieldChange[] {
 }
 
 /**
- * Flattens a value to paths such as `spec.containers[web].image`. A list's item is named by its name
- * or key, so that an insertion does not shift the others. A list of plain values is one field.
+ * Flattens a value to paths such as `spec.containers[web].image`. A list item is identified by its
+ * `name` or `key`, if it has one, so that an insertion does not change the paths of other items. A
+ * list of scalars is one field.
  */
 export function flattenFields(value: unknown, path = '', fields = new Map<string, string>()) {
   const isList = Array.isArray(value);
@@ -100,13 +112,13 @@ export function flattenFields(value: unknown, path = '', fields = new Map<string
   return fields;
 }
 
-/** Enough to recognize a change, and short enough for a card. */
+/** Limits on a diff, so that it fits on the card that shows the answer. */
 const MAX_SHOWN_LINES = 4;
 const MAX_SHOWN_CHARS = 120;
-/** The API server fills these in. */
+/** Matches fields for which the API server sets a default. */
 const DEFAULTED = /\.(timeoutSeconds|periodSeconds|\w+Threshold|scheme|protocol|defaultMode)$/;
 
-/** The lines of a small diff that shows some changes. */
+/** Returns the removed and added lines of a short diff of `changes`. */
 export function formatChanges(
   changes: readonly FieldChange[],
   format: (field: string, value: string) => string = (field, value) => `${field}: ${value}`,
@@ -125,7 +137,10 @@ export function formatChanges(
   return { removed: listLines('before', 'after'), added: listLines('after', 'before') };
 }
 
-/** Leaves out new defaults and then annotations, each unless nothing else would be left. */
+/**
+ * Drops newly added `DEFAULTED` fields, and then annotations. Each step is skipped if it would
+ * leave no changes.
+ */
 function dropMinorChanges(changes: readonly FieldChange[]): readonly FieldChange[] {
   const deliberate = changes.filter(
     ({ field, before }) => before !== undefined || !DEFAULTED.test(field),
@@ -135,7 +150,10 @@ function dropMinorChanges(changes: readonly FieldChange[]): readonly FieldChange
   return major.length > 0 ? major : deliberate;
 }
 
-/** Of a whole file or list in one field, returns the lines or items that `other` lacks. */
+/**
+ * If `value` is a multi-line text or a list, returns the lines or items that are not in `other`.
+ * Any other value is returned whole.
+ */
 function listDistinctParts(value: string, other: string): string[] {
   if (value.includes('\n')) {
     const otherLines = other.split('\n');
@@ -148,7 +166,7 @@ function listDistinctParts(value: string, other: string): string[] {
   return areBothLists && !isReordered ? distinctItems : [value];
 }
 
-/** The quoted items of a list of strings, as `flattenFields` writes it. */
+/** Splits a JSON list of strings, as `flattenFields` writes it, into its quoted items. */
 function splitList(text: string): string[] {
   return /^\[".*"\]$/.test(text) ? (text.match(/"(?:[^"\\]|\\.)*"/g) ?? []) : [];
 }

@@ -1,4 +1,7 @@
-/** Finds the action that changed each line of a machine's files, and the files that a program reads. */
+/**
+ * Finds the action that changed each line of the files on a simulated machine, and determines which
+ * files a program reads. Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import type { Evidence } from '../../explain/why/types';
 import { memoizeByIdentity } from '../../sim/kernel/memoize';
@@ -28,17 +31,20 @@ export interface FileChange extends Suspect, Pick<LastingWrite, 'changes' | 'isR
   readonly originalText: string;
 }
 
-/** The node name of the user's own computer, which is no machine of the cluster. */
+/** The `node` value for the user's own simulated computer, which is not part of the cluster. */
 export const WORKSTATION = '';
-/** The field that stands for a file's execute permission. The NUL keeps it apart from any line's. */
+/**
+ * The field name for a file's execute permission. The leading NUL avoids a clash with a line's
+ * field.
+ */
 const MODE_FIELD = '\0mode';
 const EXECUTE_BITS = 0o111;
-/** Lines that change nothing but a log: comments, and the verbosity. */
+/** Matches lines that cannot break a program: blank lines, comments and the log verbosity flag. */
 const INERT_LINE = /^\s*(#.*|- --v=\d+)?$/;
 
 const getTreeCache = memoizeByIdentity((_: History) => new Map<string, FileTree>());
 
-/** A machine's files at an earlier position of the run. */
+/** Returns a machine's files as they were after `eventCount` events. */
 export function readFiles({ history }: Scope, node: string, eventCount: EventId): FileTree {
   const [cache, key] = [getTreeCache(history), `${node} ${eventCount}`];
   const cached = cache.get(key);
@@ -57,7 +63,7 @@ export const getFiles = (scope: Scope, node: string): FileTree => {
   return kubelet ? getHostFiles(kubelet) : readFiles(scope, node, scope.eventCount);
 };
 
-/** By path, the events that have written to it. */
+/** Returns the events that have written to each of a machine's files, keyed by path. */
 export function listFileWrites(scope: Scope, node: string): Map<string, EventId[]> {
   const writes = new Map<string, EventId[]>();
   for (const { id, reason, data } of readLog(scope, 'notes'))
@@ -81,7 +87,10 @@ export function suspectFiles(
     .sort((a, b) => a.event - b.event);
 }
 
-/** Returns the lasting changes of one file. `events` are those that may have written to it. */
+/**
+ * Returns the changes to one file that are still in effect. `events` are the events that may have
+ * written to it.
+ */
 export function blameFile(
   scope: Scope,
   node: string,
@@ -98,14 +107,15 @@ export function blameFile(
   const revisions = events
     .map((event, i) => ({ event, before: versions[i] ?? null, after: versions[i + 1] ?? null }))
     .filter((_, i) => entries[i] !== entries[i + 1]);
-  // A program that creates a removed file again, as etcd does, does not bring back its contents.
+  // If the last logged write removed the file, it is treated as deleted even if it exists again. A
+  // program such as etcd may have re-created it, but without its contents.
   const present = entries.at(-1) === undefined ? null : toFields(current);
   const writes = listLastingWrites(revisions, present).flatMap((write) =>
     followCopy(scope, node, path, write),
   );
   return writes.flatMap(({ editedAt, draft, ...write }) => {
     const { verb, event, changes } = write;
-    // A file that was created and removed again is as it was.
+    // Creating a file and removing it again is no change, unless another file refers to its path.
     if (verb === 'deleted' && entries[0] === undefined && !isNamedElsewhere(scope, node, path))
       return [];
     // Keys and certificates are not shown, whether as PEM files or as a kubeconfig's `…-data:`.
@@ -130,12 +140,18 @@ export function blameFile(
 }
 
 interface CopiedWrite extends LastingWrite {
-  /** The file in which the lines were edited, and when, before it was copied or moved into place. */
+  /**
+   * The file in which the lines were edited before it was copied or moved into place. `editedAt` is
+   * the event of that edit.
+   */
   readonly draft?: string;
   readonly editedAt?: EventId;
 }
 
-/** Splits a write that has put another file in place, by the edits that had been made to that one. */
+/**
+ * If a write copied or moved an edited draft over `path`, splits it into one write per edit of the
+ * draft, so that the edit is blamed instead of the copy.
+ */
 function followCopy(scope: Scope, node: string, path: string, write: LastingWrite): CopiedWrite[] {
   if (write.verb !== 'changed' || write.isRevert || node === WORKSTATION) return [write];
   const readText = (file: string, eventCount: EventId) =>
@@ -148,7 +164,8 @@ function followCopy(scope: Scope, node: string, path: string, write: LastingWrit
     ) ?? [];
   if (draft === undefined) return [write];
   const findEdit = ({ before, after }: FieldChange) => {
-    // Undefined while there is no such file, so that to create the draft is no edit of it.
+    // Returns undefined while the draft does not exist, so that its creation is not taken for an
+    // edit.
     const hasLine = (eventCount: EventId) =>
       readText(draft, eventCount)
         ?.split('\n')
@@ -167,14 +184,16 @@ function followCopy(scope: Scope, node: string, path: string, write: LastingWrit
   }));
 }
 
-/** Whether a configuration file mentions a path, so that its absence may matter. */
+/**
+ * Whether a file under /etc or /var contains `path`, in which case a program may need that file.
+ */
 function isNamedElsewhere(scope: Scope, node: string, path: string): boolean {
   return Object.entries(getFiles(scope, node)).some(
     ([other, { text }]) => /^\/(etc|var)\//.test(other) && text?.includes(path),
   );
 }
 
-/** A command that shows a write's effect: `ls` for a deletion, or else `grep` for a new line. */
+/** Returns a command that shows a write's effect: `ls` for a deletion, or `grep` for a new line. */
 function showFile(node: string, path: string, write: LastingWrite): Evidence | undefined {
   const file = quoteIfNeeded(path);
   if (write.verb === 'deleted') return { command: `ls ${file}`, node, shows: 'No such file' };
@@ -185,8 +204,9 @@ function showFile(node: string, path: string, write: LastingWrite): Evidence | u
 }
 
 /**
- * Returns a function that turns a version of a file into fields, one for each line. A line such as
- * `--port=1` is known by its key, `--port=`, unless some version has that key twice.
+ * Returns a function that converts a version of a file into fields, one per line. A line such as
+ * `--port=1` has the key `--port=`, so that a new value is a change to the same field. If any
+ * version has a key twice, the whole line is used as the key instead.
  */
 function createLineReader(entries: readonly (FileEntry | undefined)[]) {
   const listLines = ({ text = '' }: FileEntry) =>
@@ -215,12 +235,18 @@ function createLineReader(entries: readonly (FileEntry | undefined)[]) {
 }
 
 const ABSOLUTE_PATH = /(?<=[\s="':-])\/[\w.@-]+(\/[\w.@-]+)*/g;
-/** A volume brings a whole folder, of which its program reads only what its flags name. */
+/**
+ * Matches the path lines of a manifest's volumes. They are ignored, because a volume mounts a whole
+ * folder, and the program reads only the files that its flags name.
+ */
 const VOLUME_LINE = /^[\s-]*(mountPath|path):.*$/gm;
 /** Once this many paths are known, no further file is searched for more. */
 const MAX_INPUTS = 60;
 
-/** Returns a test for the files that a program reads: `seeds`, and all that they name in turn. */
+/**
+ * Returns a predicate for the files that a program reads: the paths in `seeds` and, transitively,
+ * every absolute path that those files mention.
+ */
 export function matchInputs(files: FileTree, seeds: readonly string[]): (path: string) => boolean {
   const inputs = new Set(seeds);
   // The loop also visits the paths that it adds.
@@ -230,7 +256,8 @@ export function matchInputs(files: FileTree, seeds: readonly string[]): (path: s
     for (const [named] of ` ${text.replace(VOLUME_LINE, '')}`.matchAll(ABSOLUTE_PATH))
       inputs.add(named);
   }
-  // The kubelet's folder of manifests holds other programs.
+  // Files below a mentioned folder are inputs too, except static pod manifests, which configure
+  // other programs than the kubelet.
   const folders = [...inputs].filter((path) => !path.endsWith('/manifests'));
   return (path) => inputs.has(path) || folders.some((folder) => path.startsWith(`${folder}/`));
 }

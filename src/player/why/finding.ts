@@ -1,51 +1,83 @@
-/** A finding is one step of a diagnosis: something that is wrong now, and where to look next. */
+/**
+ * The basic types of "Why?", the feature that traces a fault in the simulated cluster back to the
+ * action that caused it. README.md has an overview. The terms in this folder are:
+ * - An action is something that the user or the scenario's script does, such as a command.
+ * - An entity is a simulated process, with an ID such as `kubelet/cp-1`.
+ * - A check (`checkX`) examines one moment of a run, and returns a finding, or null if all is
+ *   well.
+ * - A finding is something that is wrong at that moment. Its `causes` are further findings.
+ * - A symptom is a finding from which a diagnosis starts.
+ * - A root cause is a finding that has `listSuspects`. A finding that leads to no root cause is
+ *   temporary, like a container that is starting.
+ * - A suspect is a change that may have caused a root cause. `suspectX` functions list suspects.
+ * - A replay is the same run computed again without some actions, to test whether they are to
+ *   blame.
+ * - A chain is the answer that the user sees: a symptom, its causes and the blamed actions.
+ */
 
 import type { Change, Evidence, Link, Subject } from '../../explain/why/types';
 import type { LocalizedText } from '../../i18n/text';
 import type { EventId, SimEvent } from '../../sim/kernel/types';
 
 export interface Finding extends Pick<Link, 'text' | 'subject' | 'peer'> {
-  /** Contains no generated name and no message, so that the same finding has the same ID in a replay. */
+  /**
+   * Identifies the finding in both a run and its replays, and therefore contains no generated name
+   * and no message.
+   */
   readonly id: string;
+  /** The error message or log line to show with the finding. */
   readonly quote?: string | undefined;
   readonly evidence?: Evidence | undefined;
   /** The findings that explain this one. */
   readonly causes?: readonly Finding[];
-  /** Only a root cause has this. It is a function because it reads the run's history, which is slow. */
+  /**
+   * Lists the changes that may be to blame. Only a root cause has this field. It is a function
+   * because it reads the run's history, which is slow.
+   */
   readonly listSuspects?: () => Suspects;
-  /** For a failed command, the time at which it was typed. A replay types it again. */
+  /** For a failed command, the time at which it was typed, which identifies it in a replay. */
   readonly typedAt?: number;
 }
 
 /** A change that is still in effect, and the action that made it. */
 export interface Suspect {
-  /** Null if it is part of how the scenario began. */
+  /** The action's event, or null if the state was like this from the scenario's start. */
   readonly action: SimEvent | null;
-  /** Where the change took place. */
+  /** The event in which the change took place. */
   readonly event: EventId;
   readonly subject: Subject;
   /** `acted` is a fault that changes no file or object, such as a network cut. */
   readonly verb: 'created' | 'changed' | 'deleted' | 'acted';
   readonly change?: Change;
   readonly evidence?: Evidence | undefined;
-  /** It would break the same thing in another way, if the first fault were repaired. */
+  /** Set for a second fault, which would cause the same finding once the first is repaired. */
   readonly isHidden?: true;
-  /** It has changed a file of a bare machine; see `handWrittenFiles.ts`. */
+  /** Set for a change to a file in a cluster that is built by hand; see `handWrittenFiles.ts`. */
   readonly isOnBareMachine?: true;
-  /** Describes a starting condition. Problems with the same one are one problem. */
+  /**
+   * Describes the initial condition that is to blame, if no action is. Root causes with the same
+   * condition are grouped into one problem.
+   */
   readonly condition?: LocalizedText;
 }
 
+/** A root cause's suspects, in three grades. */
 export interface Suspects {
-  /** Changes of exactly what blocks. All of them are blamed. */
+  /** Changes to the very field, file or process that is at fault. All are blamed. */
   readonly certain?: readonly Suspect[];
-  /** Likeliest first. One is blamed only if a replay without it removes the finding. */
+  /** Changes that are blamed only if a replay without them lacks the finding, likeliest first. */
   readonly possible?: readonly Suspect[];
-  /** Blamed if the finding has been there ever since, as when an object was created broken. */
+  /**
+   * Creations or initial conditions. They are blamed if the finding has existed since they took
+   * place, as when an object was created with a mistake.
+   */
   readonly initial?: readonly Suspect[];
 }
 
-/** The root causes that a finding leads to. It has none if it is temporary, like a container's start. */
+/**
+ * Returns the root causes among a finding and its transitive causes. A temporary finding, such as a
+ * container that is starting, has none.
+ */
 export function listRoots(finding: Finding): Finding[] {
   const deeper = finding.causes?.flatMap(listRoots) ?? [];
   return [...new Set(finding.listSuspects ? [finding, ...deeper] : deeper)];
@@ -56,12 +88,15 @@ export function isWrong(finding: Finding | null | undefined): finding is Finding
   return finding != null && listRoots(finding).length > 0;
 }
 
-/** Leaves out the checks that found nothing. */
+/** Returns the distinct findings among some checks' results, without null, undefined and false. */
 export function collect(...findings: readonly (Finding | null | undefined | false)[]): Finding[] {
   return [...new Set(findings.filter((finding): finding is Finding => Boolean(finding)))];
 }
 
-/** Keeps only the latest suspect: when two things do not match, the last edit broke the match. */
+/**
+ * Returns a list of only the latest suspect. When two things must match, such as a selector and a
+ * label, the latest edit is taken to have broken the match.
+ */
 export function pickLatest(suspects: readonly Suspect[]): Suspect[] {
   return suspects.toSorted((a, b) => a.event - b.event).slice(-1);
 }
@@ -72,12 +107,12 @@ export function sortLatestFirst(suspects: readonly Suspect[]): Suspect[] {
 
 /**
  * Whether a suspect created a file, or edited /etc/hosts, in a cluster that is built by hand. Later
- * commands depend on that, so a replay without it would fail whatever is wrong.
+ * commands depend on such a write, so a replay without it would fail regardless of the real fault.
  */
 export const isNeededFile = ({ isOnBareMachine, verb, change }: Suspect): boolean =>
   isOnBareMachine === true && (verb === 'created' || change?.place === '/etc/hosts');
 
-/** Blames the way the scenario began, instead of any action. */
+/** Returns a suspect that represents the scenario's initial state instead of an action. */
 export function createStartSuspect(subject: Subject, condition?: LocalizedText): Suspect {
   return { action: null, event: 0, subject, verb: 'acted', ...(condition && { condition }) };
 }

@@ -17,14 +17,14 @@ const FLAG = /--[a-z][\w-]+/g;
 /** These errors mean that the server was reached, so the suspect is the file, not the address's line. */
 const CREDENTIAL_ERROR = /unknown authority|Unauthorized|expired/;
 
-/** Returns the writes whose lines have one of the words, each with only those lines. */
+/** Returns the writes that added a line containing one of `words`, each reduced to those lines. */
 function findLines(writes: readonly Write[], words: readonly string[]): Suspect[] {
   const hasWord = (line = '') =>
     line.split(/[\s="',]+|https?:\/\//).some((word) => words.includes(word));
   return writes.flatMap((write) => {
     const changes = write.changes.filter(({ after }) => hasWord(after));
     if (changes.length === 0 || write.change === undefined) return [];
-    // A unit's line is shown without the backslash that continues it.
+    // A trailing backslash, which continues a line in a systemd unit file, is not shown.
     const lines = formatChanges(changes, (_, line) => line.replace(/\\$/, '').trim());
     return { ...write, change: { ...write.change, ...lines } };
   });
@@ -47,10 +47,11 @@ export function suspectHandWritten(writes: readonly Write[], error: string): Sus
     changes.some(({ after }) => addresses.some((address) => after?.includes(address)));
   const unwrittenPaths = paths.filter((path) => !isWritten(path));
   const likeliestFirst = [
-    // A line that names a file which nobody has written, then a written file that the error names.
+    // First, lines with a path that is in the error but was never written. Second, written files
+    // whose path is in the error.
     findLines(writes, unwrittenPaths),
     writes.filter(({ change }) => paths.some((path) => path === change?.place)),
-    // Then a line with the error's address, and last one with its flag.
+    // Third, lines with an address that is in the error. Fourth, lines with a flag that is.
     CREDENTIAL_ERROR.test(error) ? writes.filter(hasAddress) : findLines(writes, addresses),
     findLines(writes, error.match(FLAG) ?? []),
   ];

@@ -1,2 +1,2 @@
-/** The name that ends an ID, such as `e1` of `etcd/e1` or `web` of `pod/default/web`. */
+/** Returns the last segment of an ID: `e1` for `etcd/e1`, or `web` for `pod/default/web`. */
 export const getNameFromId = (id: string): string => id.slice(id.lastIndexOf('/') + 1);

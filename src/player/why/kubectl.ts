@@ -1,4 +1,7 @@
-/** Checks the terminal's own access to the cluster, and explains a command that has failed. */
+/**
+ * Checks whether the user's kubectl can access the cluster, and explains commands that have failed.
+ * Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { parseServerUrl } from '../../sim/control-plane/connect';
@@ -41,12 +44,13 @@ import type { Scope } from './scope';
 const KUBECTL = 'kubectl/kubectl';
 const KUBECONFIG = '/root/.kube/config';
 
-/** The machine on which the user types kubectl when no `ssh` is open. */
+/** Returns the machine on which the user's commands run outside of an `ssh` session. */
 const getHomeMachine = (scope: Scope) => scope.kube?.controlPlane?.terminal ?? WORKSTATION;
 
 function suspectKubeconfig(scope: Scope, node: string): Suspect[] {
   if (node !== WORKSTATION) return suspectFiles(scope, node, (path) => path === KUBECONFIG);
-  // Writes on the workstation are not logged, so its file is compared after each command line.
+  // File writes on the user's own computer are not logged, so the kubeconfig is compared after each
+  // command line instead.
   const lineEnds = readLog(scope, 'notes').filter(({ reason }) => reason === 'ended');
   const changes = blameFile(
     scope,
@@ -57,7 +61,7 @@ function suspectKubeconfig(scope: Scope, node: string): Suspect[] {
   return changes.filter(({ isRevert }) => !isRevert);
 }
 
-/** Reads the user's kubeconfig, so that its fault shows before any command fails. */
+/** Checks the user's kubeconfig directly, so that a fault is found before any command fails. */
 export function checkKubeconfig(scope: Scope): Finding | null {
   return scope.once('kubeconfig', () => {
     const node = getHomeMachine(scope);
@@ -66,7 +70,8 @@ export function checkKubeconfig(scope: Scope): Finding | null {
     const hasFault = (eventCount: number) =>
       findKubeconfigFault(scope, readFiles(scope, node, eventCount))?.text.en === fault.text.en;
     const listSuspects = (): Suspects => {
-      // The latest edit may have changed another entry, and left the fault as it was.
+      // Only an edit that introduced the fault is blamed. A later edit may have changed another
+      // entry.
       const edits = suspectKubeconfig(scope, node).filter(
         ({ event }) => !hasFault(event) && hasFault(event + 1),
       );
@@ -84,11 +89,14 @@ export function checkKubeconfig(scope: Scope): Finding | null {
 
 interface KubeconfigFault extends Pick<Finding, 'text' | 'quote'> {
   readonly isExpired?: true;
-  /** The address, if that is what is wrong. */
+  /** The server's URL, set only if it is wrong. */
   readonly server?: string;
 }
 
-/** Judges some version of the user's files by the cluster as it is now. */
+/**
+ * Validates the kubeconfig in `files`, which may be an earlier version, against the current
+ * cluster.
+ */
 function findKubeconfigFault(scope: Scope, files: FileTree): KubeconfigFault | null {
   const { controlPlane, epoch = 0 } = scope.kube ?? {};
   if (controlPlane === undefined || controlPlane.isEmpty) return null;
@@ -118,15 +126,20 @@ function findKubeconfigFault(scope: Scope, files: FileTree): KubeconfigFault | n
     : { text: WHY_TEXTS.kubeconfigMisdirected(server), server };
 }
 
-/** Flags by which a line chooses another identity or server, and so may fail on purpose. */
+/**
+ * Matches options that select another identity or server. A command with one may be meant to fail.
+ */
 const ACCESS_OVERRIDE = /--(as|token|user|context|kubeconfig|server)\b|KUBECONFIG=/;
-/** The words of kubectl and etcdctl for a server that cannot be reached or used. */
+/** Matches the errors of kubectl and etcdctl for a server that cannot be reached or used. */
 const CONNECTION_ERROR =
   /connection (to the server|refused)|Unable to connect|must be logged in|provide credentials|error loading config|context was not found|deadline exceeded|[tT]imeout|etcdserver:|timed out|no leader|EOF/;
 
 const OVERLOAD_ERROR = /too many requests|[tT]imeout|deadline exceeded/;
 
-/** A basic request of the administrator, in the words with which it would be denied. */
+/**
+ * The message with which the API server would deny a basic request of the administrator.
+ * `checkAdministrator` parses it to obtain a sample request.
+ */
 const ADMINISTRATOR_DENIAL = 'User "kubernetes-admin" cannot list resource "pods" in API group ""';
 
 /** Returns a finding if a change has taken away the administrator's own rights. */
@@ -141,7 +154,10 @@ export function checkAdministrator(scope: Scope): Finding | null {
 /** Errors of the API server's call to a kubelet, whose port is 10250 unless it was changed. */
 const KUBELET_ERROR = /:1025\d|resource=nodes|error dialing backend|provide credentials \( pods/;
 
-/** Only `logs`, `exec` and the like show that the API server cannot use a kubelet. */
+/**
+ * Explains the user's latest `kubectl logs`, `exec`, `port-forward` or `attach`, if it failed
+ * because the API server could not use a kubelet. Only these commands reveal such a fault.
+ */
 export function checkKubeletRequest(scope: Scope): Finding | null {
   const command = listCommands(scope).findLast(
     ({ line }) => /\b(logs|exec|port-forward|attach)\b/.test(line) && /\b(k|kubectl)\b/.test(line),
@@ -160,7 +176,7 @@ export function checkKubeletRequest(scope: Scope): Finding | null {
   return mayBeRepaired ? null : checkCommand(scope, command);
 }
 
-/** Explains a failed command. `scope` is the moment at which it ended. */
+/** Explains a failed command. `scope` should be the moment at which the command ended. */
 export function checkCommand(scope: Scope, command: Command): Finding {
   const message = command.error.trim();
   const finding = {
@@ -170,7 +186,8 @@ export function checkCommand(scope: Scope, command: Command): Finding {
     typedAt: command.since,
     quote: message.split('\n').at(-1),
   };
-  // An API that is only starting is no problem in itself, but it does explain a failed command.
+  // Temporary findings are dropped, except an API that is still starting, which does explain a
+  // failed command.
   const causes = collect(...listCommandCauses(scope, command, message)).filter(
     (cause) => cause.id === 'api' || isWrong(cause),
   );
@@ -179,7 +196,10 @@ export function checkCommand(scope: Scope, command: Command): Finding {
     : { ...finding, listSuspects: () => suspectAccess(scope, command, message) };
 }
 
-/** Suspects for a failure that no check explains: edits at either end of the command's connection. */
+/**
+ * Lists the suspects for a failure that no check explains: edits to the configuration at either end
+ * of the failed connection.
+ */
 function suspectAccess(scope: Scope, { line, location }: Command, message: string) {
   if (ACCESS_OVERRIDE.test(line) || !scope.kube) return {};
   if (KUBELET_ERROR.test(message)) {
@@ -248,14 +268,15 @@ function listCommandCauses(
   }
   const overloads = OVERLOAD_ERROR.test(message) ? listOverloads(scope) : [];
   if (overloads.length > 0) return overloads;
-  // Bare machines have no default kubeconfig, so naming one is no experiment there.
+  // In a cluster that is built by hand there is no default kubeconfig, so a flag such as
+  // `--kubeconfig` does not suggest that the command was meant to fail.
   const overridesAccess = ACCESS_OVERRIDE.test(line) && !scope.kube.controlPlane?.isBare;
   if (!CONNECTION_ERROR.test(message) || overridesAccess) return [];
   const isAtHome = (location?.node ?? WORKSTATION) === getHomeMachine(scope);
   return [isAtHome && checkKubeconfig(scope), checkApi(scope)];
 }
 
-/** The object's name in `kubectl rollout status TYPE/NAME` or `kubectl wait TYPE NAME`. */
+/** Returns NAME from `kubectl rollout status TYPE/NAME` or `kubectl wait TYPE NAME`. */
 function findAwaitedName(line: string): string | undefined {
   const subcommand = line.replace(/^\S+ /, '');
   if (!/^(rollout|wait)/.test(subcommand)) return undefined;

@@ -1,4 +1,7 @@
-/** Finds a program's own words for its trouble, and the command that prints them. */
+/**
+ * Finds the log line in which a program reports its error, and the command that prints that log.
+ * Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import type { Evidence } from '../../explain/why/types';
 import { readContainerLog } from '../../sim/kubelet/runtime/containerLogs';
@@ -28,7 +31,7 @@ function toLogLine(line: string, command: string, node: string): LogLine {
   return { quote: shows === message ? shows : `${shows}…`, evidence: { command, node, shows } };
 }
 
-/** The latest matching line of a unit's journal. */
+/** Returns the latest matching line of a systemd unit's journal. */
 export function findJournalLine(
   { os }: KubeletState,
   unit: string,
@@ -41,7 +44,9 @@ export function findJournalLine(
   return entry && os && toLogLine(entry.text, `journalctl -u ${unit}`, os.name);
 }
 
-/** The latest matching line of a container's log. `uid` is its pod's. */
+/**
+ * Returns the latest matching line of a container's log. `uid` is the UID of the container's pod.
+ */
 export function findContainerLine(
   scope: Scope,
   kubelet: KubeletState,
@@ -50,13 +55,16 @@ export function findContainerLine(
   matches: (text: string) => boolean,
 ): LogLine | undefined {
   const { lines = [] } = readContainerLog(kubelet, uid, id, scope.at) ?? {};
-  // Orrery's own remarks in a log are not the program's words.
+  // Lines that begin with `Orrery: ` are the simulator's notices, not the program's output.
   const line = lines.findLast(({ text }) => !text.startsWith('Orrery: ') && matches(text));
   const command = `crictl logs ${id.slice(0, SHORT_ID_CHARS)}`;
   return line && toLogLine(line.text, command, kubelet.spec.name);
 }
 
-/** Searches the log of a component's latest process. A managed one has no log on a machine. */
+/**
+ * Returns the latest matching log line of a component's latest process. Returns undefined for a
+ * managed component, which runs on no simulated machine.
+ */
 export function findLogLine(
   scope: Scope,
   entity: string,

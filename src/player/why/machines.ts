@@ -1,4 +1,7 @@
-/** Checks a machine's power, its units, and the containers of its static pods. */
+/**
+ * Checks a simulated machine's power, its systemd units and the containers of its static pods. Part
+ * of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { LocalizedText } from '../../i18n/text';
@@ -22,18 +25,20 @@ import {
 } from './processChanges';
 import type { Scope } from './scope';
 
-/** A container that has not started after this long is stuck, even if nothing says why. */
+/** A container that has not started after this long is considered stuck, even without an error. */
 export const START_PATIENCE_MICROS = 60 * SECOND;
-/** How much of a unit's error is enough to find it in the journal. */
+/** How many leading characters of a unit's error are searched for in the journal. */
 const ERROR_SEARCH_CHARS = 40;
-/** A container that was stopped is taken to be failing from this many restarts on. */
+/**
+ * From this many restarts on, a container that was stopped or killed is considered to be failing.
+ */
 const MIN_LOOP_RESTARTS = 2;
 
-/** Whether a machine belongs to the cluster. One that never joined, or was taken out, is not checked. */
+/** Whether a machine belongs to the cluster. False if it never joined or was removed. */
 export function isInCluster(scope: Scope, kubelet: KubeletState): boolean {
   if (scope.run.get(`node/${kubelet.spec.name}`) !== undefined) return true;
   if (kubelet.machine.offSince !== null) return (kubelet.os?.usualComponents.length ?? 0) > 0;
-  // On a bare machine, only the user's own unit starts a kubelet.
+  // In a cluster that is built by hand, a machine belongs once the user has started its kubelet.
   if (kubelet.os?.wasBare) return kubelet.os.units.kubelet.state !== 'inactive';
   return kubelet.os ? '/etc/kubernetes/kubelet.conf' in getHostFiles(kubelet) : kubelet.starts > 0;
 }
@@ -85,7 +90,7 @@ export function checkUnit(scope: Scope, node: string, name: string): Finding | n
           ? suspectDisabling(scope, node, name, subject)
           : {
               certain: suspectEvent(scope, note?.id, subject),
-              // A kubelet that cannot start does not show what else is wrong with it.
+              // A stopped kubelet reports no errors, so its changed files may be a second fault.
               possible: suspectInputs(scope, `kubelet/${node}`),
             };
       return { id, subject, text, evidence: showStatus('inactive'), listSuspects };
@@ -191,14 +196,14 @@ export function checkStopped(scope: Scope, entity: string, label: LocalizedText)
     : { ...base, text: WHY_TEXTS.notRunning(label), listSuspects: () => ({ certain }) };
 }
 
-/** Why the container of a static pod does not run. */
+/** Describes why the container of a static pod does not run. */
 export interface ContainerTrouble extends Partial<LogLine> {
   readonly kind: 'exited' | 'cannotStart';
-  /** When the attempt began. */
+  /** When the failed attempt to run the container began. */
   readonly since: number;
 }
 
-/** Returns null if the container runs, or may be about to. */
+/** Returns why a static pod's first container is down, or null if it runs or may be about to. */
 export function findContainerTrouble(
   scope: Scope,
   kubelet: KubeletState,
@@ -216,7 +221,8 @@ export function findContainerTrouble(
     // A container that was stopped once or twice is simply started again.
     if (wasStopped && end.reason !== 'OOMKilled' && restarts < MIN_LOOP_RESTARTS) return null;
     const isError = (text: string) => /error|fatal|flag|^F\d|panic/i.test(text);
-    // After a crash, the last line says why. After a stop, it is only a shutdown message.
+    // After a crash, the last log line gives the reason. After a stop, the last line is only a
+    // shutdown message, so an error line is searched for instead.
     const explainsEnd = wasStopped ? isError : (text: string) => text !== '';
     const line =
       findContainerLine(scope, kubelet, uid, container, (text) => text.startsWith('Error: ')) ??
@@ -224,7 +230,8 @@ export function findContainerTrouble(
     const isOutOfMemory = end.reason === 'OOMKilled';
     return { kind: 'exited', since: startedAt, ...(isOutOfMemory ? { quote: end.reason } : line) };
   }
-  // The container has not run, so the kubelet's journal since the manifest's last edit may say why.
+  // The container has not run, so the reason is looked for in the kubelet's journal, from the
+  // manifest's last edit on.
   const write = listFileWrites(scope, kubelet.spec.name).get(file)?.at(-1);
   const since = Math.max(kubelet.startedAt, scope.history.event(write ?? -1)?.at ?? 0);
   const isAboutPod = (text: string) =>

@@ -1,4 +1,7 @@
-/** Turns what follows `orrery why` into subjects. */
+/**
+ * Resolves the argument of the terminal command `orrery why` to subjects: the IDs of the objects,
+ * processes or findings to explain.
+ */
 
 import { KINDS } from '../../sim/apiserver/kinds';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
@@ -9,7 +12,7 @@ import { listExpected } from './components';
 import { groupSymptoms } from './problems';
 import type { Scope } from './scope';
 
-/** The names by which a user may mean a component, perhaps followed by one `instance` of it. */
+/** The accepted names of each component. An optional suffix, `instance`, selects one replica. */
 const COMPONENTS = [
   { kind: 'apiserver', pattern: /^(kube-)?api-?server(?:[-/](?<instance>.+))?$/ },
   { kind: 'scheduler', pattern: /^(kube-)?scheduler(?:[-/](?<instance>.+))?$/ },
@@ -29,7 +32,9 @@ const FIXED_NAMES: ReadonlyMap<string, readonly string[]> = new Map([
   ['coredns', ['deployment/kube-system/coredns', 'service/kube-system/kube-dns']],
 ]);
 
-/** `namespace` is undefined unless the user has named one. */
+/**
+ * Returns the subjects that `name` refers to. `namespace` is undefined unless the user gave one.
+ */
 export function resolveName(
   scope: Scope,
   name: string,
@@ -78,15 +83,16 @@ function resolveObject(
   const inNamespace = objects.filter(({ metadata }) =>
     [undefined, namespace ?? 'default'].includes(metadata.namespace),
   );
-  // An object that exists in one namespace only needs no -n.
+  // Without -n, if `default` has no such object, the first match in any namespace is used.
   const chosen =
     inNamespace.length > 0 || namespace !== undefined ? inNamespace : objects.slice(0, 1);
   if (chosen.length > 0) return chosen.map(getObjectId);
-  // An object that does not exist may be the subject of a finding that says so.
+  // A missing object may still be the subject of a finding. It is unknown here whether its kind is
+  // namespaced, so both forms of its ID are returned.
   return [`${kind}/${namespace ?? 'default'}/${objectName}`, `${kind}/${objectName}`];
 }
 
-/** The latest command that failed, other than `orrery` itself. */
+/** Returns the subject for the latest failed command other than `orrery` itself, or [] if none. */
 function findLastCommand(scope: Scope): string[] {
   const start = readLog(scope, 'deliveries').findLast(({ at, to }) => {
     const command = /^(kubectl|client)\//.test(to) ? findCommand(scope, at) : undefined;

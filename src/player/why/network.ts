@@ -1,4 +1,7 @@
-/** Checks the links between machines. */
+/**
+ * Finds the network links that an action has cut, and the action that cut each. Part of the "Why?"
+ * diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { memoizeByIdentity } from '../../sim/kernel/memoize';
@@ -13,7 +16,7 @@ import type { Scope } from './scope';
 
 const getCutCache = memoizeByIdentity((_: History) => new Map<number, object>());
 
-/** The links that are cut after an event, as the keys of an object. */
+/** Returns an object whose keys are the links that are cut after an event. */
 function getCutsAfter({ history }: Scope, { id }: SimEvent): object {
   const cache = getCutCache(history);
   const cuts = cache.get(id) ?? history.worldAt(id + 1).network.cuts;
@@ -21,10 +24,10 @@ function getCutsAfter({ history }: Scope, { id }: SimEvent): object {
   return cuts;
 }
 
-/** The direction of a link, by the names of its hosts. */
+/** The host names of one direction of a link: `[from, to]`. */
 type HostPair = readonly string[];
 
-/** Says whether the links are one connection, all of one host's, or a partition. */
+/** Returns the text for a set of cut links: one cut connection, an isolated host or a partition. */
 function describeCutLinks(pairs: readonly HostPair[], from: string, to: string): Finding['text'] {
   const isInEveryPair = (host: string) => pairs.every((pair) => pair.includes(host));
   if (isInEveryPair(from) && isInEveryPair(to)) return WHY_TEXTS.linkCut(from, to);
@@ -32,10 +35,11 @@ function describeCutLinks(pairs: readonly HostPair[], from: string, to: string):
   return isolated ? WHY_TEXTS.isolated(isolated) : WHY_TEXTS.partitioned();
 }
 
-/** The finding for the links that one event has cut. A link is written `FROM>TO`. */
+/** Builds the finding for the links that one event has cut. A link is written `FROM>TO`. */
 function describeCut(scope: Scope, event: number, links: readonly string[]): Finding {
   const pairs = links.map((link) => link.split('>').map(getNameFromId));
-  // The evidence must be typed on the terminal's side.
+  // A link from the terminal's host is preferred, because the user can run the evidence command
+  // there.
   const terminalHost = scope.kube?.controlPlane?.terminal;
   const [from = '', to = ''] = pairs.find(([host]) => host === terminalHost) ?? pairs[0] ?? [];
   const target = scope.getKubelet(to)?.os;
@@ -51,7 +55,7 @@ function describeCut(scope: Scope, event: number, links: readonly string[]): Fin
   };
 }
 
-/** The finding of each cut link. The links that one action has cut share one. */
+/** Maps each cut link to its finding. Links that one action has cut share a finding. */
 const mapCuts = memoizeByIdentity((scope: Scope): Map<string, Finding> => {
   const links = Object.keys(scope.world.network.cuts);
   const changes =

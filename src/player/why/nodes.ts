@@ -1,4 +1,7 @@
-/** Checks a Node, and the kubelet behind it. */
+/**
+ * Checks a Node object and its kubelet. Part of the "Why?" diagnosis, whose terms are defined in
+ * `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { UNINITIALIZED_TAINT } from '../../sim/cloud-controller-manager/types';
@@ -72,7 +75,10 @@ export function checkNode(scope: Scope, name: string): Finding | null {
   });
 }
 
-/** For a running kubelet without a Node. It registers only as it starts, so a deletion lasts. */
+/**
+ * Explains a running kubelet that has no Node. A kubelet registers only at startup, so a deleted
+ * Node is not re-created.
+ */
 function checkRegistration(scope: Scope, name: string): Finding | null {
   const kubelet = scope.getKubelet(name);
   if (kubelet?.status !== 'running') return null;
@@ -103,7 +109,10 @@ function checkRegistration(scope: Scope, name: string): Finding | null {
   };
 }
 
-/** Explains a node that has no CNI plugin, unless the pod that installs one has only just come. */
+/**
+ * Explains a node that has no CNI plugin. The finding is temporary if the node has a new DaemonSet
+ * pod that may be installing the plugin.
+ */
 function checkPodNetwork(scope: Scope, node: Node): Finding {
   const { name } = node.metadata;
   const base = {
@@ -135,7 +144,7 @@ function checkPodNetwork(scope: Scope, node: Node): Finding {
   return { ...base, evidence, listSuspects };
 }
 
-/** The DaemonSets of network agents that have not managed to create all of their pods. */
+/** Returns the DaemonSets of CNI agents that have not created all of their pods. */
 function listUncreatedAgents(scope: Scope): DaemonSet[] {
   return scope
     .listObjects<DaemonSet>('DaemonSet')
@@ -150,7 +159,8 @@ function listUncreatedAgents(scope: Scope): DaemonSet[] {
 function checkForwarding(scope: Scope, name: string): Finding | null {
   const { os, machine } = scope.getKubelet(name) ?? {};
   if (!os || getFiles(scope, name)[IP_FORWARD_PATH]?.text?.trim() !== '0') return null;
-  // On a bare machine, the network plugin may turn it on with the first pod.
+  // In a cluster that is built by hand, the CNI plugin may enable forwarding when the first pod
+  // starts, so a node without pods is not reported.
   if (os.wasBare && ![...(machine?.pods.values() ?? [])].some(({ sandbox }) => sandbox))
     return null;
   return {
@@ -174,7 +184,7 @@ function checkConditions(scope: Scope, node: Node): Finding | null {
   if (pressure) {
     // `taken` is the disk space and memory that an action has used up on the node.
     const fields = pressure.type === 'DiskPressure' ? /^taken\.eph/ : /^taken\.memory/;
-    // The change is left out, because it is a setting of the simulation and not of any real file.
+    // `change` is dropped so that no diff is shown: `taken` is internal to the simulation.
     const certain = suspectSettings(scope, `kubelet/${name}`, fields)
       .filter(({ changes }) => changes.some(({ after }) => Number(after) > 0))
       .map(({ change: _, ...suspect }) => suspect);
@@ -183,7 +193,8 @@ function checkConditions(scope: Scope, node: Node): Finding | null {
       text: WHY_TEXTS.pressure(name, pressure.type),
       evidence: showObject('describe', node, pressure.reason ?? ''),
     };
-    // The condition stays for five minutes after its cause.
+    // A pressure condition stays for five minutes after its cause has ended, and is then reported
+    // as temporary.
     const isOver = scope.getKubelet(name)?.pressure.metSince.every((since) => since === null);
     return isOver ? finding : { ...finding, listSuspects: () => ({ certain }) };
   }
@@ -195,7 +206,7 @@ function checkConditions(scope: Scope, node: Node): Finding | null {
   const cloud = isNew
     ? null
     : checkCloud(scope, taint.key === UNINITIALIZED_TAINT.key ? 'machines' : 'routes');
-  // If the cloud works and the taint stays, the kubelet's own flags are in question.
+  // If the cloud is healthy but the taint remains, the kubelet's configuration is suspected.
   const isStuck = !cloud && scope.getAge(creationTimestamp) > START_PATIENCE_MICROS;
   const listSuspects = () => ({ possible: suspectInputs(scope, `kubelet/${name}`) });
   return {

@@ -1,4 +1,7 @@
-/** Finds the action that last set each field of each object, as `git blame` does for lines. */
+/**
+ * Finds the action that last set each field of each Kubernetes object, as `git blame` does for
+ * lines. Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import type { Evidence } from '../../explain/why/types';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
@@ -41,8 +44,8 @@ const parseWrite = memoizeByIdentity((write: UserWrite) => {
 });
 
 /**
- * All changes of objects that are still in effect, earliest first. With `reverts`, it lists only the
- * writes that put a field back to its first value, which are otherwise left out.
+ * Returns all changes to objects that are still in effect, earliest first. With `reverts`, returns
+ * only the writes that restored a field's original value, which are otherwise left out.
  */
 export function listObjectChanges(scope: Scope, { reverts = false } = {}): ObjectChange[] {
   return blameObjects(scope).filter(({ isRevert = false }) => isRevert === reverts);
@@ -54,7 +57,8 @@ const blameObjects = memoizeByIdentity((scope: Scope): ObjectChange[] => {
     const objectWrites = writes.filter((write) => write.id === id);
     const current = scope.run.get(id);
     const revisions = objectWrites.map(({ event, before, after }, i) => {
-      // A controller removes what the user has marked for deletion.
+      // If the user's last write set `deletionTimestamp` and the object is gone now, that write is
+      // treated as the deletion, although a controller did the final removal.
       const isGone = !current && i === objectWrites.length - 1 && after?.metadata.deletionTimestamp;
       return {
         event,
@@ -75,7 +79,7 @@ const blameObjects = memoizeByIdentity((scope: Scope): ObjectChange[] => {
     .map((change) => narrowChange(change, ALL_FIELDS));
 });
 
-/** Keeps the matching fields of a change. */
+/** Returns a change reduced to the fields that match, with a diff and evidence for those fields. */
 export function narrowChange(whole: ObjectChange, fields: RegExp): ObjectChange {
   const { verb, after } = whole;
   const changes = whole.changes.filter(({ field }) => fields.test(field));
@@ -96,8 +100,9 @@ function showChange({ verb, after, changes }: ObjectChange): Evidence | undefine
 }
 
 /**
- * Returns the changes of the matching fields of some objects, and their deletions. `objects` lists
- * objects or their IDs, or is a test for the changes.
+ * Returns the changes to some objects that are still in effect and touch a field that matches
+ * `fields`, plus the objects' deletions. `objects` is a list of objects or IDs, or a predicate on
+ * the changes.
  */
 export function suspectFields(
   scope: Scope,
@@ -120,7 +125,7 @@ export const isCreation = ({ verb }: Suspect): boolean => verb === 'created';
 /** A deletion counts as an edit too. */
 export const isEdit = ({ verb }: Suspect): boolean => verb !== 'created';
 
-/** Returns the creation of an object, whatever has become of its fields. */
+/** Returns the write that created an object, even if its fields have been changed since. */
 export function suspectCreation(scope: Scope, object: KubeObject): ObjectChange[] {
   const id = getObjectId(object);
   return listObjectChanges(scope).filter((change) => change.subject === id && isCreation(change));

@@ -1,4 +1,7 @@
-/** Finds the role or the binding whose change has taken a permission away. */
+/**
+ * Finds the change to an RBAC role or binding that took a permission away. Part of the "Why?"
+ * diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import {
   anyRuleAllows,
@@ -15,11 +18,14 @@ export interface Denial extends AuthorizerAttributes {
   readonly user: string;
 }
 
-/** The groups are the user, verb, resource, subresource, API group and namespace. */
+/**
+ * Matches an RBAC denial, and captures the user, verb, resource, subresource, API group and
+ * namespace.
+ */
 const DENIAL =
   /User "([^"]+)" cannot (\w+) resource "([^"/]+)\/?([^"]*)" in API group "([^"]*)"(?: in the namespace "([^"]+)")?/;
 
-/** Reads the API server's message for a 403. */
+/** Parses the API server's message for an RBAC denial. Returns null for any other message. */
 export function parseDenial(message: string): Denial | null {
   const [, user, verb = '', resource = '', subresource = '', group = '', namespace = ''] =
     DENIAL.exec(message) ?? [];
@@ -31,7 +37,7 @@ export function parseDenial(message: string): Denial | null {
 export const formatResource = ({ resource, subresource }: Denial): string =>
   subresource ? `${resource}/${subresource}` : resource;
 
-/** The message names no groups, so these are the ones that follow from the user's name. */
+/** Infers a user's groups from the user name, because a denial's message does not list them. */
 function listGroups(user: string): string[] {
   // Such as `system:serviceaccount:NAMESPACE:NAME` or `system:node:NAME`.
   const [, kind, namespace] = user.split(':');
@@ -45,7 +51,10 @@ function listGroups(user: string): string[] {
   return ['system:authenticated', ...(kind === 'node' ? ['system:nodes'] : [])];
 }
 
-/** A client may not have tried again since its permission was restored. */
+/**
+ * Whether RBAC still denies the request on every serving API server. The permission may have been
+ * restored since the client last tried.
+ */
 export function isStillDenied(scope: Scope, denial: Denial): boolean {
   const user = { name: denial.user, groups: listGroups(denial.user) };
   return scope.listEntities('apiserver').every((entity) => {
@@ -55,7 +64,7 @@ export function isStillDenied(scope: Scope, denial: Denial): boolean {
   });
 }
 
-/** Returns the changes before which a binding and its role allowed what is denied now. */
+/** Returns the edits and deletions of roles and bindings that removed the denied permission. */
 export function suspectPermissions(scope: Scope, denial: Denial): ObjectChange[] {
   const changes = listObjectChanges(scope).filter(
     ({ verb, before }) => verb !== 'created' && /Role(Binding)?$/.test(before.kind),

@@ -1,4 +1,7 @@
-/** Leads from a field of a pod to the write that put it into the pod or into its template. */
+/**
+ * Traces a field of a pod to the write that set it, on the pod or on an owner's pod template. Part
+ * of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import { getControllerRef } from '../../sim/controller-manager/runtime/caches';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
@@ -7,12 +10,16 @@ import { type Suspects, sortLatestFirst } from './finding';
 import { isCreation, suspectFields } from './objectChanges';
 import type { Scope } from './scope';
 
-/** Returns an object and its controllers, from the inside out. A mirror pod's Node does not count. */
+/**
+ * Returns an object followed by its controlling owners, such as [Pod, ReplicaSet, Deployment]. The
+ * Node that owns a mirror pod is left out.
+ */
 export function listOwners(scope: Scope, object: KubeObject): KubeObject[] {
   const owners = new Set([object]);
   // The loop also visits the owners that it adds.
   for (const owned of owners) {
-    // No controller is treated like a Node: either ends the list.
+    // `kind` defaults to `Node` for an object without a controller, because both cases end the
+    // list.
     const { kind = 'Node', name } = getControllerRef(owned) ?? {};
     const id = `${kind.toLowerCase()}/${owned.metadata.namespace}/${name}`;
     const owner = kind === 'Node' ? undefined : scope.run.get(id);
@@ -21,12 +28,18 @@ export function listOwners(scope: Scope, object: KubeObject): KubeObject[] {
   return [...owners];
 }
 
-/** A replay may name a workload's pods differently, so their findings are named after it. */
+/**
+ * Returns the ID for a finding about a pod. It is based on the pod's top-level owner, because
+ * generated pod names may differ in a replay.
+ */
 export function getPodFindingId(scope: Scope, pod: KubeObject): string {
   return `pods:${getObjectId(listOwners(scope, pod).at(-1) ?? pod)}`;
 }
 
-/** Suspects for fields that are wrong in themselves: the edit of them, or else their creation. */
+/**
+ * Lists the suspects for fields that are known to be wrong: the edits that set them, or the
+ * creation of the object that contained them.
+ */
 export function suspectSpec(scope: Scope, owners: readonly KubeObject[], fields: RegExp): Suspects {
   const changes = suspectFields(scope, owners, fields);
   const [edits, creations] = [

@@ -1,4 +1,7 @@
-/** Explains a pod that is not ready or keeps restarting, and lists the changes that may be to blame. */
+/**
+ * Explains a pod that is not ready or keeps restarting, and lists the changes that may be to blame.
+ * Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
@@ -32,7 +35,7 @@ const WARM_UP_MICROS = 30 * SECOND;
 /** Kubernetes' defaults for a probe. */
 const DEFAULT_PERIOD_SECONDS = 10;
 const DEFAULT_FAILURE_THRESHOLD = 3;
-/** From this many restarts on, a container's end is no longer taken for an accident. */
+/** From this many restarts on, a container is considered to be in a crash loop. */
 const MIN_LOOP_RESTARTS = 2;
 /** A container has left its crash loop once it has run this many times as long as its last run. */
 const RECOVERY_FACTOR = 1.2;
@@ -42,7 +45,10 @@ const listStatuses = ({ status }: Pod): ContainerStatus[] => [
   ...(status.containerStatuses ?? []),
 ];
 
-/** Matches some fields of a container or init container, or of any one if `name` is undefined. */
+/**
+ * Returns a pattern for the paths of `fields` in the container or init container `name`, or in any
+ * container if `name` is undefined.
+ */
 const matchContainer = (name: string | undefined, fields: string) =>
   new RegExp(
     `[cC]ontainers\\[${name === undefined ? '[^\\]]*' : escapePattern(name)}\\]\\.(${fields})`,
@@ -59,7 +65,8 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
   const quote = event?.message ?? getMessage?.(pod as never) ?? '';
   const showPod = (shows = event?.reason) =>
     shows ? showObject('describe', pod, shows) : undefined;
-  // Suspects the edits of some fields. Other edits of the template may be a second fault.
+  // Returns a `listSuspects` function that blames the writes to `fields`. If those are certain,
+  // edits of the pod template are listed too, as a possible second fault.
   const blameFields = (fields: RegExp) => (): Suspects => {
     const suspects = suspectSpec(scope, owners, fields);
     const templateEdits = suspectFields(scope, owners, /^spec\.template/)
@@ -69,7 +76,7 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
   };
   const starting = { ...base, text: WHY_TEXTS.podStarting(name) };
   switch (cause) {
-    // The pod's node does not report on it, or does not confirm its deletion.
+    // The pod's node has stopped reporting, or has not confirmed the pod's deletion.
     case 'nodeSilent':
     case 'unconfirmed': {
       const text = WHY_TEXTS.podOnLostNode(name, nodeName);
@@ -123,7 +130,7 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
         /Image/.test(state.waiting?.reason ?? ''),
       );
       const { reason = '' } = status?.state.waiting ?? {};
-      // `ErrImageNeverPull` is the fault of the pull policy, and any other reason that of the image.
+      // `ErrImageNeverPull` is blamed on `imagePullPolicy`, and any other reason on `image`.
       const fields = matchContainer(
         status?.name,
         reason.includes('Never') ? 'imagePullPolicy' : 'image$',
@@ -175,7 +182,7 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
       const finding = { ...base, text: WHY_TEXTS.podProbeFails(name), quote, evidence: showPod() };
       const runningFor = scope.getAge(state?.running?.startedAt ?? creationTimestamp);
       if (runningFor < WARM_UP_MICROS + getStartupAllowance(pod)) return finding;
-      // The system's own pods are not ready without the API.
+      // Pods in kube-system need the API to become ready, so the API is checked first.
       const api = namespace === 'kube-system' && checkApi(scope);
       if (api) return { ...finding, causes: [api] };
       return {
@@ -209,7 +216,10 @@ export function checkPodCause(scope: Scope, pod: Pod, shortfall: Shortfall): Fin
   }
 }
 
-/** A pod without a node has not asked for its image yet, so that fault would only show next. */
+/**
+ * Finds an image of an unscheduled pod that no node has or can pull. No pull has been attempted
+ * yet, so this fault would otherwise appear only after the pod is scheduled.
+ */
 function checkUntriedImage(scope: Scope, pod: Pod): Finding | null {
   const kubelets = scope.listKubelets();
   const container = [...(pod.spec.initContainers ?? []), ...pod.spec.containers].find(
@@ -232,7 +242,9 @@ function checkUntriedImage(scope: Scope, pod: Pod): Finding | null {
   };
 }
 
-/** A startup probe says how long its author expects the program to take. */
+/**
+ * Returns the longest time that the pod's startup probes allow for starting, or 0 without probes.
+ */
 function getStartupAllowance({ spec }: Pod): number {
   const seconds = spec.containers.map(({ startupProbe: probe }) =>
     probe
@@ -243,7 +255,10 @@ function getStartupAllowance({ spec }: Pod): number {
   return Math.max(...seconds) * SECOND;
 }
 
-/** The ID of the ConfigMap or Secret that a kubelet's error names, itself or by its volume. */
+/**
+ * Returns the ID of the ConfigMap or Secret that a kubelet's error refers to, either by name or
+ * through the name of its volume.
+ */
 function findMissingConfiguration(pod: Pod, message: string): string | undefined {
   const [, volume] = /for volume "([^"]+)"/.exec(message) ?? [];
   const source = pod.spec.volumes?.find(({ name }) => name === volume);
@@ -259,11 +274,15 @@ function findMissingConfiguration(pod: Pod, message: string): string | undefined
   return ofNamedKind.find(isNamed) ?? (source && ofNamedKind[0]);
 }
 
-/** Finds a crash loop in a pod that is ready now, as it is for a moment after each start. */
+/**
+ * Finds a crash loop in a pod that is currently ready, as a looping pod briefly is after each
+ * restart.
+ */
 export function findRestartLoop(scope: Scope, pod: Pod): Finding | null {
   const isLooping = listStatuses(pod).some(({ restartCount, state, lastState: { terminated } }) => {
     if (!state.running || !terminated?.startedAt || !terminated.finishedAt) return false;
-    // `Unknown` follows a power loss, and any other SIGKILL comes from outside the pod.
+    // Two endings are not the container's fault: `Unknown`, which follows a power loss, and a
+    // SIGKILL that came neither from an OOM kill nor from a failed probe.
     const isOwnFailure =
       terminated.reason !== 'Unknown' &&
       (terminated.reason === 'OOMKilled' ||
@@ -283,7 +302,7 @@ const findProbeKill = (scope: Scope, pod: Pod) =>
   scope.run.getEvents(pod).findLast(({ message }) => /failed \w+ probe/.test(message));
 const wasKilledByProbe = (scope: Scope, pod: Pod) => findProbeKill(scope, pod) !== undefined;
 
-/** Picks the line of a crashed container's log that is likeliest to say why. */
+/** Matches the log lines that are likely to give the reason for a crash. */
 const ERROR_WORDS =
   /error|fail|can(no|')t|not |no such|invalid|denied|emerg|fatal|unknown|must|lost/i;
 const NAME_ERROR = /resolve|bad address|not found in upstream|no servers could be reached/;
@@ -314,7 +333,8 @@ function describeCrash(scope: Scope, pod: Pod): Finding {
   const statuses = listStatuses(pod).filter(getEnd);
   const status = statuses.find((candidate) => getEnd(candidate)?.exitCode !== 0) ?? statuses.at(-1);
   const end = status && getEnd(status);
-  // The pod has failed as a whole, as by an eviction. An empty `listSuspects` means "cause unknown".
+  // The pod has failed as a whole, for example by eviction. A `listSuspects` that returns `{}`
+  // makes the finding a root cause without any known suspect.
   if (status === undefined || end === undefined || pod.status.reason) {
     const node = checkNode(scope, pod.spec.nodeName ?? '');
     const finding = { ...base, text: WHY_TEXTS.podFailed(name), quote: formatExitState(pod) };
@@ -345,7 +365,8 @@ function describeCrash(scope: Scope, pod: Pod): Finding {
     quote,
     evidence: end.message === undefined && line ? line.evidence : showPod('Exit Code'),
   };
-  // One end by a signal or a power loss is followed by a restart.
+  // A container that was killed once, by SIGKILL or a power loss, will simply restart, so the
+  // finding is temporary.
   const wasKilled = end.exitCode === SIGKILL_EXIT_CODE || end.reason === 'Unknown';
   const isOneOff = status.restartCount < MIN_LOOP_RESTARTS && wasKilled;
   if (isOneOff && pod.status.phase !== 'Failed' && suspectInjectedFault(scope, pod).length === 0)
@@ -357,7 +378,10 @@ function describeCrash(scope: Scope, pod: Pod): Finding {
   return { ...finding, listSuspects: () => suspectProgram(scope, pod, undefined, quote) };
 }
 
-/** A container that served requests may have run out of memory because they grew. */
+/**
+ * Builds the root cause for an OOM kill. If the pod has served requests, the actions that set the
+ * traffic are suspected too, since more requests use more memory.
+ */
 export function describeOutOfMemory(scope: Scope, pod: Pod, container: string): Finding {
   const { name, uid } = pod.metadata;
   const runtime = scope.getKubelet(pod.spec.nodeName ?? '')?.machine.pods.get(uid);
@@ -381,7 +405,10 @@ export function describeOutOfMemory(scope: Scope, pod: Pod, container: string): 
   };
 }
 
-/** The actions that have injected a fault into a pod, by its name or by one of its labels. */
+/**
+ * Returns the deliveries of the actions that made a pod crash, hang or recover. An action selects
+ * the pod by name or by label.
+ */
 export function listAfflictions(scope: Scope, { metadata, spec }: Pod) {
   const names = [
     metadata.name,
@@ -395,7 +422,10 @@ export function listAfflictions(scope: Scope, { metadata, spec }: Pod) {
   );
 }
 
-/** The action that has made a pod crash or hang, unless a later one has let it recover. */
+/**
+ * Returns the action that made a pod crash or hang, or [] if there is none or the pod has
+ * recovered.
+ */
 function suspectInjectedFault(scope: Scope, pod: Pod) {
   const fault = scope
     .getKubelet(pod.spec.nodeName ?? '')
@@ -406,13 +436,14 @@ function suspectInjectedFault(scope: Scope, pod: Pod) {
     : [];
 }
 
-/** What a program may fail for. Labels, the number of replicas and the like are not among it. */
+/** Matches the fields of a pod spec that can make its program fail, unlike labels or `replicas`. */
 const PROGRAM_FIELDS =
   /[cC]ontainers\[|volumes\[|securityContext|hostNetwork|dns(Policy|Config)|serviceAccount/;
 
 /**
- * Suspects for a pod whose program fails: an injected fault, or else edits of its template and its
- * configuration. `blocking` matches the fields that state what has failed, such as the probe.
+ * Lists the suspects for a pod whose program fails: an injected fault, or else edits to its
+ * template, ConfigMaps and Secrets. `blocking` matches the fields that are directly involved in the
+ * failure, such as a failing probe's. Edits to those are tested first.
  */
 export function suspectProgram(scope: Scope, pod: Pod, blocking?: RegExp, error = ''): Suspects {
   const injections = suspectInjectedFault(scope, pod);
@@ -422,14 +453,16 @@ export function suspectProgram(scope: Scope, pod: Pod, blocking?: RegExp, error 
   const blockingEdits = blocking ? suspectFields(scope, owners, blocking).filter(isEdit) : [];
   const edits = suspectFields(scope, owners, PROGRAM_FIELDS).filter(isEdit);
   const dataEdits = suspectFields(scope, configurations, /^(data|binaryData)/).filter(isEdit);
-  // Any edit of a template starts new pods, and so may only bring out a fault in their configuration.
+  // Other template edits come after edits to ConfigMaps and Secrets. Any template edit starts new
+  // pods, and so may merely have exposed a fault in those objects.
   const possible = [blockingEdits, dataEdits, edits].flatMap(sortLatestFirst);
-  // If something was broken and put right since, the pod did not fail from its creation on.
+  // If a fault was injected, or a write to a ConfigMap or Secret is no longer in effect, the
+  // failure may not date from the pod's creation, so no creation is suspected.
   const lastingWriteCount = suspectFields(scope, configurations).length;
   const wasRepaired =
     listAfflictions(scope, pod).length > 0 ||
     listWriteEvents(scope, configurations).length > lastingWriteCount;
-  // An error that names a mounted file points at the ConfigMap or Secret that has it.
+  // If the error names a mounted file, the ConfigMap or Secret with that key is suspected.
   const isNamedInError = ({ data = {} }: KubeObject & { data?: object }) =>
     Object.keys(data).some((key) => error.includes(`/${key}`));
   const namedInError = configurations

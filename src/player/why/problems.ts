@@ -1,4 +1,7 @@
-/** Groups what is wrong by its root cause. */
+/**
+ * Groups symptoms into problems, so that symptoms with a common root cause are listed together.
+ * Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import type { Problem, Symptom } from '../../explain/why/types';
 import { memoizeByIdentity } from '../../sim/kernel/memoize';
@@ -7,7 +10,7 @@ import type { Scope } from './scope';
 import { iterateFindings, listSymptoms } from './symptoms';
 
 export interface SymptomGroup {
-  /** The worst first. */
+  /** The most severe symptom comes first. */
   readonly symptoms: readonly [Finding, ...Finding[]];
   readonly roots: readonly Finding[];
 }
@@ -15,13 +18,13 @@ export interface SymptomGroup {
 export const toSymptom = ({ id, subject, text }: Finding): Symptom => ({ id, subject, text });
 
 /**
- * Symptoms that share a root cause are one problem. So are the root causes on machines that one
- * action has made, such as a power cut in a zone.
+ * Returns one group per problem. Symptoms are grouped if they share a root cause, or if their root
+ * causes come from the same action, such as a power cut that turns off several machines.
  */
 export const groupSymptoms = memoizeByIdentity((scope: Scope): SymptomGroup[] => {
   const symptoms = listSymptoms(scope).filter(isWrong);
   const allRoots = [...new Set(symptoms.flatMap(listRoots))];
-  // A single root cause needs no grouping, which spares the reading of its suspects.
+  // With a single root cause, `listGroupingKeys` is skipped, because listing suspects is slow.
   const keysByRoot = new Map(
     allRoots.map((root) => [root, allRoots.length > 1 ? listGroupingKeys(root) : [root.id]]),
   );
@@ -33,7 +36,7 @@ export const groupSymptoms = memoizeByIdentity((scope: Scope): SymptomGroup[] =>
       symptoms: [...overlapping.flatMap((group) => group.symptoms), symptom],
       keys: new Set([...keys, ...overlapping.flatMap((group) => [...group.keys])]),
     };
-    // The merged group takes the place of the first that it has absorbed, so the worst stay first.
+    // The merged group takes the position of the first group in it, to keep the order of severity.
     const [first] = overlapping;
     const position = first === undefined ? groups.length : groups.indexOf(first);
     groups = groups.filter((group) => !overlapping.includes(group));
@@ -45,16 +48,18 @@ export const groupSymptoms = memoizeByIdentity((scope: Scope): SymptomGroup[] =>
   }));
 });
 
-/** Root causes that have a key in common are one problem. */
+/** Returns a root cause's keys for grouping. Root causes that share any key form one problem. */
 function listGroupingKeys({ id, subject, listSuspects }: Finding): string[] {
-  // One `kubectl apply` may well bring two objects with a mistake each.
+  // Findings about objects are not grouped by action, because one `kubectl apply` can create two
+  // objects with unrelated mistakes.
   const isAboutObject = /^(pods|image|spec|unused|port|claim|missing|policy|deletion):/.test(id);
   const { certain = [], possible = [] } = listSuspects?.() ?? {};
   const candidates = [...new Set(possible.map(({ action }) => action?.id))];
-  // Without a replay, two roots are taken for one if the same actions are in question for both.
+  // Grouping runs no replays, so root causes without a certain suspect are grouped if their
+  // possible suspects are the same actions.
   if (!isAboutObject && certain.length === 0 && candidates.length > 0)
     return [id, `action:${candidates}`];
-  // Findings about objects are therefore grouped only by a change of a node, such as a taint.
+  // As an exception, findings about objects are grouped by a change to a Node, such as a taint.
   const suspects = isAboutObject
     ? certain.filter((suspect) => suspect.subject.startsWith('node/'))
     : certain;

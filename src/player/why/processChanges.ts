@@ -1,4 +1,7 @@
-/** Finds the actions that have stopped a process, or changed the flags and files that it reads. */
+/**
+ * Finds the actions that have stopped a process, or changed the flags and files that it reads. Part
+ * of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { Subject } from '../../explain/why/types';
@@ -24,7 +27,9 @@ import { suspectHandWritten } from './handWrittenFiles';
 import { getNameFromId } from './ids';
 import type { Scope } from './scope';
 
-/** The action behind an event as a suspect, or nothing if there is none. */
+/**
+ * Returns the action that caused `event` as a list of one suspect, or [] if no action caused it.
+ */
 export function suspectEvent(
   scope: Scope,
   event: EventId | undefined,
@@ -42,7 +47,10 @@ export function suspectStop(scope: Scope, entity: string, types = /^(STOP|WIPE)$
   return suspectEvent(scope, stops[0]?.id, entity);
 }
 
-/** Returns the `traffic` action behind each load that runs. */
+/**
+ * Returns the latest `traffic` action for each Service that simulated users are sending requests
+ * to.
+ */
 export function suspectLoads(scope: Scope): Suspect[] {
   const actions = readLog(scope, 'deliveries').filter(({ to }) => to === TRAFFIC_ID);
   return Object.keys(readTraffic(scope.world.entities)?.loads ?? {}).flatMap((service) => {
@@ -56,7 +64,7 @@ export type SettingChange = Suspect & Pick<LastingWrite, 'changes'>;
 /** The messages that change a setting of an entity. */
 const SETTING_MESSAGES = /^(FLAGS|TOKENS|RECONFIGURE|TERMS|FILL|SLOW|SET)$/;
 
-/** The fields in which the states of the various entities keep their settings. */
+/** The fields that hold settings, across the state types of all kinds of entity. */
 interface Settings {
   readonly machine?: { readonly flags?: object; readonly tokens?: string; readonly taken?: object };
   /** A managed component's command line, by flag. */
@@ -68,7 +76,7 @@ interface Settings {
   readonly slowDisk?: number | null;
 }
 
-/** An entity's settings after `eventCount` events, flattened to fields. */
+/** Returns an entity's settings after `eventCount` events, flattened to fields. */
 function readSettings(scope: Scope, entity: string, eventCount: EventId) {
   const world = eventCount === scope.eventCount ? scope.world : scope.history.worldAt(eventCount);
   if (entity === 'network') {
@@ -108,7 +116,7 @@ export function suspectSettings(scope: Scope, entity: string, fields = /./): Set
   const current = readSettings(scope, entity, scope.eventCount);
   const writes = listLastingWrites(revisions, current).filter(({ isRevert }) => !isRevert);
   return writes.flatMap((write) => {
-    // The log's verbosity breaks nothing.
+    // `--v` only sets the log verbosity, so it is never suspected.
     const changes = write.changes.filter(({ field }) => fields.test(field) && field !== '--v');
     const change = { place: getNameFromId(entity), ...formatChanges(changes) };
     const suspects = changes.length > 0 ? suspectEvent(scope, write.event, entity) : [];
@@ -116,7 +124,7 @@ export function suspectSettings(scope: Scope, entity: string, fields = /./): Set
   });
 }
 
-/** The entities whose settings an action has changed. */
+/** Returns the entities whose settings an action has changed. */
 export const listSettingOwners = memoizeByIdentity((scope: Scope): string[] => [
   ...new Set(
     readLog(scope, 'deliveries')
@@ -125,19 +133,22 @@ export const listSettingOwners = memoizeByIdentity((scope: Scope): string[] => [
   ),
 ]);
 
-/** What a kubelet and containerd depend on without any file naming it. */
+/** By unit, the paths that the program depends on although no unit file mentions them. */
 const UNIT_INPUTS: Readonly<Record<string, readonly string[]>> = {
   kubelet: ['/usr/bin/kubelet', '/etc/hosts', '/etc/hostname', '/etc/fstab', '/proc/swaps'],
   containerd: ['/etc/containerd'],
 };
 
-/** A program on a machine. */
+/** A program's machine, and a predicate for the files that the program reads. */
 export interface Program {
   readonly node: string;
   readonly isInput: (path: string) => boolean;
 }
 
-/** A unit's program reads the unit's files, and all the files that they name. */
+/**
+ * Returns the `Program` of a systemd unit. Its inputs are the unit files and the files they
+ * mention.
+ */
 export function describeUnit(scope: Scope, node: string, unit: string): Program {
   const files = getFiles(scope, node);
   const paths = [...Object.keys(files), ...listFileWrites(scope, node).keys()];
@@ -145,7 +156,7 @@ export function describeUnit(scope: Scope, node: string, unit: string): Program 
   return { node, isInput: matchInputs(files, [...unitFiles, ...(UNIT_INPUTS[unit] ?? [])]) };
 }
 
-/** Returns null for a process that runs on no machine. */
+/** Returns an entity's machine and input files, or null if it runs on no simulated machine. */
 export function describeProgram(scope: Scope, entity: string): Program | null {
   const isKubelet = entity.startsWith('kubelet/');
   const { node = getNameFromId(entity), component } = parseProgramId(entity) ?? {};
@@ -162,17 +173,24 @@ export function describeProgram(scope: Scope, entity: string): Program | null {
   return { node, isInput: matchInputs(getFiles(scope, node), seeds) };
 }
 
-/** Returns the lasting changes of all that a process reads, the likeliest to break it first. */
+/**
+ * Returns the changes to a process's input files that are still in effect, likeliest cause first.
+ * For a process without a machine, returns the changes to its settings.
+ */
 export function suspectInputs(scope: Scope, entity: string, program?: Program): SettingChange[] {
   const { node, isInput } = program ?? describeProgram(scope, entity) ?? {};
   if (node === undefined || isInput === undefined) return suspectSettings(scope, entity).reverse();
   const changes = sortLatestFirst(suspectFiles(scope, node, isInput)) as FileChange[];
-  // Any edit of a manifest restarts its program, and so may only bring out an earlier fault.
+  // Manifest edits come last. Any such edit restarts the program, and so may merely have exposed an
+  // earlier fault.
   const isManifest = ({ path }: FileChange) => path.includes('/manifests/');
   return [...changes.filter((change) => !isManifest(change)), ...changes.filter(isManifest)];
 }
 
-/** If the error names the changes of exactly one action, they are certain. Otherwise they are tried first. */
+/**
+ * Grades `changes` by whether `error` mentions them. If all mentioned changes come from one action,
+ * they are `certain`. Otherwise all changes are `possible`, with the mentioned ones first.
+ */
 export function suspectByError(changes: readonly SettingChange[], error: string): Suspects {
   const certain = suspectHandWritten(
     changes.filter((change) => change.isOnBareMachine),
@@ -187,7 +205,7 @@ export function suspectByError(changes: readonly SettingChange[], error: string)
     : { possible: [...named, ...others] };
 }
 
-/** Shorter words, such as `tcp`, are in too many messages to point at a change. */
+/** Shorter words, such as `tcp`, occur in too many messages to identify a change. */
 const MIN_WORD_CHARS = 4;
 
 /** Splits at blanks, punctuation and `://`, but keeps paths and `host:port` whole. Drops short words. */
@@ -201,13 +219,14 @@ function isNamedBy(error: string, suspect: SettingChange, all: readonly SettingC
   const isOnlyChange = all.every(
     (other) => other === suspect || other.change?.place !== change?.place,
   );
-  // An error that names a file points at a change only if the file has no other.
+  // A file's path in the error identifies a change only if it is the only change to that file.
   if (change?.node && words.has(change.place) && isOnlyChange) return true;
   if (verb !== 'changed' && verb !== 'acted') return false;
   return changes.some(({ field, before, after }) => {
     const flag = /--[\w-]+/.exec(after ?? before ?? '')?.[0] ?? field;
     const oldWords = listWords(before);
-    // A plain word, or the address of every machine, may be in any message.
+    // Lowercase words and bare numbers or IP addresses are ignored, since any message may contain
+    // them.
     const isDistinctive = (word: string) =>
       !oldWords.includes(word) && /[\d/.A-Z-]/.test(word) && !/^[\d.]+$/.test(word);
     return [flag, ...listWords(after).filter(isDistinctive)].some((word) => words.has(word));

@@ -1,4 +1,7 @@
-/** The proof of a chain: the same run without the blamed actions, up to the same moment. */
+/**
+ * Verifies an answer of "Why?" by replaying the run up to the same moment without the blamed
+ * actions, and checking whether the symptom is gone.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { Proof } from '../../explain/why/types';
@@ -10,10 +13,14 @@ import { startReplay } from './replay';
 import type { Scope } from './scope';
 import { createScope, iterateFindings, listSymptoms } from './symptoms';
 
-/** The worker answers other messages after this many events. */
+/** The replay pauses after this many events, so that the web worker can handle other messages. */
 const SLICE_EVENTS = 500;
 
-/** Yields between slices of the replay. Returns null if it cannot be completed. */
+/**
+ * Replays the run without the actions in `events`, and returns what became of the finding whose ID
+ * is `symptom`. Yields after every `SLICE_EVENTS` events. Returns null if there is nothing to
+ * remove or the replay fails.
+ */
 export function* proveChain(
   scope: Scope,
   symptom: string,
@@ -47,8 +54,8 @@ function hasSymptom(original: Scope, replay: Scope, symptom: string): boolean {
   if (since !== undefined) return hasFailed(replay, Number(since));
   const listWrongFindings = (scope: Scope) =>
     [...iterateFindings(listSymptoms(scope))].filter(isWrong);
-  // The same subject may be broken in another way, as when a second fault comes to light.
-  // All cuts share the subject `network`, so another cut is not the same symptom.
+  // Another problem with the same subject, such as a second fault, also means that the symptom
+  // remains. The exception is `network`, which is the subject of all cuts, even unrelated ones.
   const subject = listWrongFindings(original).find(({ id }) => id === symptom)?.subject;
   return listWrongFindings(replay).some(
     (finding) => finding.id === symptom || (finding.subject === subject && subject !== 'network'),

@@ -1,4 +1,7 @@
-/** The player's queries `problems`, `why` and `whyProof`. */
+/**
+ * Handles the page's "Why?" queries to the simulation worker: `problems` lists what is wrong, `why`
+ * explains one subject, and `whyProof` verifies the explanation with a replay.
+ */
 
 import { findLastSyncNote } from '../../sim/controller-manager/view-models/workloads';
 import type { Micros } from '../../sim/kernel/types';
@@ -15,6 +18,7 @@ import { explainSubjects } from './subjects';
 import { createScope } from './symptoms';
 import { isWithheld } from './withholding';
 
+/** A run, and the position in it that the user is looking at. */
 interface Cursor {
   readonly history: History;
   readonly at: Micros;
@@ -24,10 +28,10 @@ interface Cursor {
 type Request<Name extends keyof Queries> = Queries[Name]['request'];
 type Response<Name extends keyof Queries> = Queries[Name]['response'];
 
-/** A chain is usually asked for at the moment whose problems were just listed. */
+/** Caches each run's latest scope, since `why` usually follows `problems` for the same moment. */
 const latestScopes = new WeakMap<History, Scope>();
 
-/** The scope of the moment that is asked for, or null while a lab withholds its causes. */
+/** Returns the scope for the requested time, or null if the answer would spoil a lab. */
 function openScope(cursor: Cursor, { at, reveals }: Request<'problems'>): Scope | null {
   const { history } = cursor;
   const time = at === undefined ? cursor.at : Math.max(0, Math.min(at, history.computedUntil));
@@ -42,8 +46,8 @@ function openScope(cursor: Cursor, { at, reveals }: Request<'problems'>): Scope 
 }
 
 /**
- * Brings the indexes that a chain needs up to date, and ignores the results. The branch of a later
- * fault inherits them, so that its first "Why?" is fast.
+ * Updates the indexes that a `why` query needs, and ignores the results. When the user later causes
+ * a fault, the run's new branch inherits the indexes, so its first "Why?" is fast.
  */
 function readAhead(scope: Scope): void {
   readLog(scope, 'writes');

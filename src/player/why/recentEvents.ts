@@ -1,4 +1,7 @@
-/** Reads from the latest events which API requests have failed, because no state remembers that. */
+/**
+ * Scans a run's latest events for failed API requests, which no process keeps in its state. Part of
+ * the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import { parseRequestInfo } from '../../sim/apiserver/server/requestInfo';
 import { SECOND } from '../../sim/kernel/time';
@@ -7,11 +10,18 @@ import type { ApiRequest, ApiResponse } from '../../sim/kube/api';
 import type { Status } from '../../sim/kube/types';
 import type { History } from '../history';
 
-/** Longer than the backoff of an informer, so that a failure that lasts shows twice. */
+/**
+ * How far back events are scanned. It exceeds an informer's backoff, so a persistent failure
+ * appears at least twice.
+ */
 const WINDOW_MICROS = 130 * SECOND;
-/** Time for an election, and for an API server to fill its cache. */
+/**
+ * How long the cluster needs after a disruption to elect a leader and sync an API server's cache.
+ */
 const SETTLING_MICROS = 6 * SECOND;
-/** Failures are keyed by kind of request. This key is for those of the connection itself. */
+/**
+ * The key in `failures` for errors of the connection itself, rather than of one kind of request.
+ */
 const CONNECTION = '';
 
 const NO_RESPONSE = 0;
@@ -29,13 +39,19 @@ export interface RequestFailure {
 }
 
 export interface RecentEvents {
-  /** By client and then by `VERB RESOURCE/SUBRESOURCE`, the failures that no success has ended. */
+  /**
+   * The failures that no success has followed, keyed by client and then by
+   * `VERB RESOURCE/SUBRESOURCE`.
+   */
   readonly failures: ReadonlyMap<EntityId, ReadonlyMap<string, RequestFailure>>;
   /** When each API server last accepted a request of a component. */
   readonly servedAt: ReadonlyMap<EntityId, Micros>;
-  /** Until then, a failure may be due to a server's or a member's start, or a change of the network. */
+  /**
+   * Failures before this time may be temporary: they may be due to an etcd election or to an event
+   * that matches `isDisturbance`.
+   */
   readonly settledAt: Micros;
-  /** Until then, etcd may be without a leader for such a reason. */
+  /** Before this time, etcd may lack a leader merely because of such a disturbance. */
   readonly electsUntil: Micros;
 }
 
@@ -65,7 +81,7 @@ class RequestTracker {
   private readonly requestsById = new Map<string, ApiRequest>();
 
   add(event: SimEvent): void {
-    // A process that starts again has had no failures.
+    // A restart clears the process's recorded failures.
     for (const { reason, data } of event.notes)
       if (reason === 'containerStarted') this.failures.delete(String(data.entity));
       else if (reason === 'unitChanged' && data.unit === 'kubelet')
@@ -87,7 +103,7 @@ class RequestTracker {
     const clientFailures = this.failures.get(event.to);
     if (code < FIRST_ERROR_CODE && COMPONENT.test(event.to))
       this.servedAt.set(event.from, event.at);
-    // Most responses are successes, with no failure to end.
+    // Fast path for the common case: a success, for a client with no recorded failure to clear.
     if (code < FIRST_ERROR_CODE && !clientFailures?.size) return;
     const message =
       (typeof status === 'string' ? status.trim() : (status as Status)?.message) ?? '';

@@ -1,4 +1,7 @@
-/** Checks an object that another one names, such as a pod's ConfigMap or a claim's StorageClass. */
+/**
+ * Checks that a referenced object exists, such as a pod's ConfigMap or a claim's StorageClass. Part
+ * of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import type { KubeObject, Pod } from '../../sim/kube/types';
@@ -24,15 +27,15 @@ export function listConfigurations({ metadata, spec }: Pick<Pod, 'metadata' | 's
 }
 
 interface Reference {
-  /** The object that is named. */
+  /** The ID of the referenced object. */
   readonly id: string;
   /** The key that is needed in its `data`, if any. */
   readonly key?: string | undefined;
-  /** The object that names it, and that one's controllers. */
+  /** The referring object and its controlling owners. */
   readonly owners: readonly KubeObject[];
 }
 
-/** Returns null if the object is there by now, so that the next attempt will find it. */
+/** Returns a root cause if the referenced object or key is missing, or null if it exists by now. */
 export function checkReference(scope: Scope, { id, key, owners }: Reference): Finding | null {
   const object: (KubeObject & { data?: object }) | undefined = scope.run.get(id);
   if (object !== undefined && (key === undefined || key in (object.data ?? {}))) return null;

@@ -1,4 +1,7 @@
-/** Plays a run again without some of its actions. */
+/**
+ * Computes a run again without some of its actions. "Why?" uses such replays to test whether those
+ * actions caused a fault.
+ */
 
 import type { Action } from '../../actions/registry';
 import type { UserAction } from '../../scenario/types';
@@ -6,14 +9,23 @@ import type { Micros, SimEvent } from '../../sim/kernel/types';
 import { getAction } from '../directActions';
 import type { History } from '../history';
 
-/** An action without effect. It keeps a timeline's entry in place, since conditions may wait for it. */
+/**
+ * A no-op that replaces a removed action in the scenario's timeline. The entry must remain, because
+ * other entries' conditions may refer to it.
+ */
 const NO_ACTION: Action = { do: 'openPart', part: 1 };
 
-/** Whether an event ran an entry. A conditional entry has no time, so only its action is compared. */
+/**
+ * Whether `event` executed this scheduled action. An entry with a `when` condition has no time, so
+ * only its action is compared.
+ */
 const isEntryOf = ({ at, action }: { at: Micros | null; action: Action }, event: SimEvent) =>
   (at ?? event.at) === event.at && JSON.stringify(action) === JSON.stringify(getAction(event));
 
-/** What replaces a removed action, if anything. An editor must still be closed, without its edits. */
+/**
+ * Returns the replacement for a removed action, or null. Input to an editor is replaced by input
+ * without edits, because the editor must still be closed.
+ */
 const getStandIn = ({ do: name }: Action): Action | null =>
   name === 'input' ? { do: 'input', edits: [] } : null;
 
@@ -27,7 +39,7 @@ function removeUserActions({ input }: History, removed: readonly SimEvent[]): Us
   });
 }
 
-/** The user's actions without the removed ones, or null if one of those is the scenario's own. */
+/** Returns the user's actions without `removed`, or null if a removed action is the scenario's. */
 export function listOtherActions(
   history: History,
   removed: readonly SimEvent[],
@@ -36,7 +48,10 @@ export function listOtherActions(
   return isScripted ? null : removeUserActions(history, removed);
 }
 
-/** Returns a run that has yet to be computed up to `until`. It shares the past before the first action. */
+/**
+ * Returns a fork of the run without `removed`, which the caller then computes up to `until`. It
+ * shares the events from before the first removed action with the original.
+ */
 export function startReplay(
   history: History,
   removed: readonly SimEvent[],
@@ -47,10 +62,11 @@ export function startReplay(
   const timeline = scenario.timeline.map((entry) =>
     isRemoved(entry, removed) ? { ...entry, action: getStandIn(entry.action) ?? NO_ACTION } : entry,
   );
-  // What the user does after `now` is not known yet in a live run.
+  // Actions after `now` are dropped, because a live run would not have them yet.
   const actions = removeUserActions(history, removed).filter(({ at }) => at <= now);
   const input = { scenario: { ...scenario, timeline }, seed, actions, now: until };
-  // A conditional entry is queued when its condition holds, which may be long before it runs.
+  // An action with a `when` condition is queued as soon as the condition holds, possibly long
+  // before it runs. The fork must therefore start at the event that queued it.
   const triggers = removed.map(({ at, causes }) => history.event(causes[0] ?? -1)?.at ?? at);
   const replay = history.fork(input, Math.max(1, Math.min(...triggers)));
   replay.isReplay = true;

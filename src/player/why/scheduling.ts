@@ -1,4 +1,7 @@
-/** Finds out why a pod has no node. */
+/**
+ * Explains why a pod has not been scheduled to a node. Part of the "Why?" diagnosis, whose terms
+ * are defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
@@ -29,7 +32,9 @@ import type { Scope } from './scope';
 
 /** The scheduler's longest backoff. */
 const RETRY_MICROS = 10 * SECOND;
-/** A pod that is younger than this may yet get room, as when a rollout replaces an old pod. */
+/**
+ * A younger pod that lacks room is not a problem yet. A rollout may be about to remove an old pod.
+ */
 const NEW_POD_MICROS = RETRY_MICROS / 2;
 const DEFAULT_SCHEDULER = getSchedulerName({});
 
@@ -65,7 +70,8 @@ export function checkScheduler(scope: Scope, pod: Pod): Finding {
     );
     if (schedulerName === DEFAULT_SCHEDULER) return { possible: schedulerEdits };
     const { certain = [] } = suspectSpec(scope, listOwners(scope, pod), /schedulerName$/);
-    // Unless the pod was edited to name it, this scheduler may have run until its own settings changed.
+    // If no edit set `schedulerName`, a scheduler with that name may have run until its
+    // configuration was changed, so those changes are tested first.
     return certain.some(isEdit) ? { certain } : { possible: schedulerEdits, initial: certain };
   };
   const evidence = showObject('get', pod, `schedulerName: ${schedulerName}`, '-o yaml');
@@ -77,28 +83,36 @@ export function checkScheduler(scope: Scope, pod: Pod): Finding {
   };
 }
 
-/** A scheduler's own error is a fault once it has lasted this long. */
+/** How old a pod must be before its `SchedulerError` is treated as a root cause. */
 const SCHEDULER_ERROR_MICROS = 60 * SECOND;
 /** The fields of a workload that decide how much room its pods need, and where. */
 const DEMAND_FIELDS =
   /^spec\.(replicas|parallelism)|resources|[aA]ffinity|topologySpread|hostPort|nodeSelector|volumes/;
-/** The taints that stand for a node's condition. */
+/** Matches the taints that Kubernetes adds for a node's condition, such as `not-ready`. */
 const CONDITION_TAINT = /^node\.(cloudprovider\.)?kubernetes\.io\/(?!unschedulable)/;
 const CORDON: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 const PLACEMENT_FIELDS = /nodeSelector|nodeAffinity|tolerations/;
-/** The scheduler's reasons that are about the state of nodes, and not about room. */
+/**
+ * Matches the scheduler's reasons that concern taints, cordons and labels, rather than capacity.
+ */
 const NODE_REASON = /taint|unschedulable|node affinity\/selector|no nodes available/;
 
-/** A node on which a pod is meant to run. It is open to the pod, or closed by a taint or a cordon. */
+/**
+ * A node on which a pod is meant to run. It is "closed" if a taint or a cordon keeps the pod away,
+ * and "open" otherwise.
+ */
 interface Candidate {
   readonly node: Node;
   /** Whether no taint or cordon keeps the pod away. */
   readonly isOpen: boolean;
-  /** The taints and cordons that actions have put in the pod's way. */
+  /** The changes that added the taints or the cordon that keep the pod away. */
   readonly barriers: readonly ObjectChange[];
 }
 
-/** Returns the nodes that are meant for the pod: it selects them, and tolerates the taints that they began with. */
+/**
+ * Returns the nodes that are meant for the pod: it selects them, and tolerates the taints that they
+ * had from the start.
+ */
 function listCandidates(scope: Scope, pod: Pod): Candidate[] {
   return scope.listObjects<Node>('Node').flatMap((node) => {
     if (!matchesRequiredNodeAffinity(pod, node)) return [];
@@ -113,7 +127,8 @@ function listCandidates(scope: Scope, pod: Pod): Candidate[] {
         key === CORDON.key ? 'unschedulable' : `taints\\[${escapePattern(key)}\\]`,
       )
       .map((field) => suspectFields(scope, [node], new RegExp(`^spec\\.${field}`)));
-    // A taint that no action has added is meant to be there, like that of the control plane.
+    // A taint that no action added is intentional, like the control plane's, so the node is no
+    // candidate.
     if (barriers.some((changes) => changes.length === 0)) return [];
     return { node, isOpen: taints.length === 0, barriers: barriers.flat() };
   });
@@ -168,27 +183,32 @@ export function checkUnschedulable(scope: Scope, pod: Pod, message: string): Fin
     const fields = new RegExp(`resources\\.(requests|limits)\\.${escapePattern(resource)}`);
     return { ...finding, listSuspects: () => suspectSpec(scope, owners, fields) };
   }
-  // No node is meant for it. Without a selector, a kubelet that has lost its Node explains that better.
+  // There are no candidates, so the pod's selector or the nodes' labels are suspected. The
+  // exception is a pod without a selector while a kubelet has lost its Node, which the next case
+  // reports.
   const hasSelector =
     pod.spec.nodeSelector !== undefined || pod.spec.affinity?.nodeAffinity !== undefined;
   if (candidates.length === 0 && (hasSelector || nodeFindings.length === 0))
     return scope.listObjects('Node').length === 0
       ? finding
       : { ...finding, listSuspects: () => suspectPlacement(scope, pod) };
-  // All of its nodes are tainted or cordoned.
+  // All candidate nodes are tainted or cordoned.
   if (closedNodes.length === candidates.length) {
     const listSuspects = () => ({ certain: [...barriers, ...suspectNarrowing(scope, pod)] });
     return { ...finding, causes: nodeFindings, ...(barriers.length > 0 && { listSuspects }) };
   }
-  // A node is open now, so a message that names only closed nodes is older than the repair.
-  // Each reason begins with its count of nodes: `1 Insufficient cpu, 2 node(s) had …`.
+  // A node is open now, so a message with only `NODE_REASON`s is out of date, and the pod just
+  // waits for the scheduler. Each reason begins with its count of nodes:
+  // `1 Insufficient cpu, 2 node(s) had …`.
   const reasons = quote.replace(/^.*?available: /, '').split(/, (?=\d)/);
   if (reasons.every((reason) => NODE_REASON.test(reason)))
     return { ...finding, causes: checkOwnScheduler() };
   return explainLackOfRoom(scope, pod, finding, candidates, nodeFindings);
 }
 
-/** Some nodes are open to a pod, but have no room. `nodeFindings` are about the other nodes. */
+/**
+ * Explains a pod whose open nodes lack capacity. `nodeFindings` are about closed or missing nodes.
+ */
 function explainLackOfRoom(
   scope: Scope,
   pod: Pod,
@@ -208,7 +228,7 @@ function explainLackOfRoom(
     );
   if (isMakingRoom || scope.getAge(pod.metadata.creationTimestamp) < NEW_POD_MICROS) return finding;
   const edits = suspectFields(scope, owners, DEMAND_FIELDS).filter(isEdit);
-  // To ask for more pods is no mistake if the nodes that are closed to them would hold them.
+  // Scaling up is not blamed if the closed nodes would have room for the pending pods.
   const isOnlyScaled = edits.every(({ changes }) =>
     changes.every(({ field }) => !field.includes('template')),
   );
@@ -255,10 +275,14 @@ function withoutSelectors(pod: Pod): Pod {
   return { ...pod, spec };
 }
 
-/** Returns the edits that keep a pod from nodes that would otherwise take it. */
+/**
+ * Returns the edits to a pod's selector, affinity or tolerations that exclude otherwise usable
+ * nodes.
+ */
 function suspectNarrowing(scope: Scope, pod: Pod): ObjectChange[] {
   const hasOtherNode = listCandidates(scope, withoutSelectors(pod)).some(({ isOpen }) => isOpen);
-  // Removing a toleration loses nodes. A new selector matters only if it excludes an open one.
+  // Removing or changing a toleration is always suspected. A change to the selector is suspected
+  // only if some node would be open without any selector.
   const losesNodes = ({ changes }: ObjectChange) =>
     changes.some(({ field, before }) =>
       field.includes('tolerations') ? before !== undefined : hasOtherNode,
@@ -268,7 +292,10 @@ function suspectNarrowing(scope: Scope, pod: Pod): ObjectChange[] {
     .filter(losesNodes);
 }
 
-/** Other workloads that ask for resources or ports. */
+/**
+ * Returns the changes to other workloads that compete with the pod through resource requests, host
+ * ports or anti-affinity.
+ */
 function suspectCompetitors(scope: Scope, pod: Pod): ObjectChange[] {
   const ownerIds = listOwners(scope, pod).map(getObjectId);
   const competingFields = /"(requests|hostPort|podAntiAffinity)"/;
@@ -283,7 +310,10 @@ function suspectCompetitors(scope: Scope, pod: Pod): ObjectChange[] {
   ).reverse();
 }
 
-/** No node is meant for the pod, because the nodes have changed or the pod has. */
+/**
+ * Lists the suspects for a pod without candidate nodes: the changes that took a matching Node or
+ * label away, or else the writes to the pod's selector, affinity and tolerations.
+ */
 function suspectPlacement(scope: Scope, pod: Pod): Suspects {
   const wasSelected = ({ verb, before, after }: ObjectChange) =>
     before.kind === 'Node' &&
@@ -292,13 +322,15 @@ function suspectPlacement(scope: Scope, pod: Pod): Suspects {
   const labelFields = /^metadata\.labels/;
   const owners = listOwners(scope, pod);
   const lastPlacementEdit = suspectFields(scope, owners, PLACEMENT_FIELDS).at(-1)?.event ?? 0;
-  // To take back a label that a command had added is a fault too, once a pod relies on it.
+  // Removing a label that an earlier command added is a revert, which is normally ignored. It is
+  // suspected here if it came after the last write to the pod's placement fields.
   const reverts = listObjectChanges(scope, { reverts: true })
     .filter((change) => change.event > lastPlacementEdit && wasSelected(change))
     .map((change) => narrowChange(change, labelFields));
   const losses = [...suspectFields(scope, wasSelected, labelFields), ...reverts];
   if (losses.length === 0) return suspectSpec(scope, owners, PLACEMENT_FIELDS);
-  // With its label back, a node would still have its taints and its cordon.
+  // If all of those nodes are also tainted or cordoned, restoring the label would not be enough, so
+  // the taints and cordons are blamed too.
   const formerNodes = listCandidates(scope, withoutSelectors(pod)).filter(({ node }) =>
     losses.some(({ subject }) => subject === getObjectId(node)),
   );

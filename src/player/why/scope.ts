@@ -1,4 +1,7 @@
-/** What every check of "Why?" reads: the processes and objects at one moment of a run, and its history. */
+/**
+ * A `Scope` is the input of every check in the "Why?" diagnosis: the processes and objects at one
+ * moment of a run, and the run's history. It also caches the checks' results for that moment.
+ */
 
 import type { ClusterWorld, QueryContext } from '../../sim/cluster/contract';
 import { listStates } from '../../sim/cluster/hosts';
@@ -33,12 +36,15 @@ export class Scope implements QueryContext {
     this.kube = history.input.scenario.cluster.kube;
   }
 
-  /** Checks an object of any kind. Kinds depend on each other in circles, as webhooks and pods do. */
+  /**
+   * Checks an object of any kind. The function is injected to avoid import cycles, because the
+   * checks of different kinds, such as webhooks and pods, call each other.
+   */
   check(object: KubeObject): Finding | null {
     return this.checkObject(this, object);
   }
 
-  /** The objects in etcd, which are known even while no API server serves them. */
+  /** The objects, read directly from etcd, so they are available even if no API server runs. */
   get run(): RunSnapshot {
     this.snapshot ??= getRunSnapshot(this);
     return this.snapshot;
@@ -75,12 +81,14 @@ export class Scope implements QueryContext {
     );
   }
 
-  /** The time since a timestamp of an object. */
+  /** Returns the simulated time that has passed since an object's timestamp. */
   getAge(timestamp: string): Micros {
     return this.at - toRunMicros(this.kube?.epoch ?? 0, timestamp);
   }
 
-  /** Runs a check once. A check that leads back to itself finds nothing the second time. */
+  /**
+   * Memoizes a check by `key`. A recursive call with the same key returns null, which ends cycles.
+   */
   once(key: string, check: () => Finding | null): Finding | null {
     if (!this.results.has(key)) {
       this.results.set(key, null);

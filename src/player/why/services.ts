@@ -1,4 +1,7 @@
-/** Checks that a Service leads to pods that answer, and that a cloud has given it an address. */
+/**
+ * Checks that a Service has working endpoints and, for a LoadBalancer, an external address. Also
+ * checks aggregated APIs. Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import {
@@ -30,7 +33,10 @@ import { listOwners, suspectSpec } from './podSpecs';
 import { checkReference } from './references';
 import type { Scope } from './scope';
 
-/** A Service is often created just before its workload. */
+/**
+ * A younger Service that selects no pods is no problem, since it is often created before its
+ * workload.
+ */
 const NEW_SERVICE_MICROS = 5 * SECOND;
 
 export function checkService(scope: Scope, service: Service): Finding | null {
@@ -58,7 +64,7 @@ const selects = (selector: Labels = {}, labels: Labels = {}) =>
 const getPodLabels = (object: WorkloadObject) =>
   object.kind === 'Pod' ? object.metadata.labels : object.spec?.template?.metadata?.labels;
 
-/** Checks that a Service has ready endpoints, and that its ports lead to open ones. */
+/** Checks that a Service has ready endpoints, and that they listen on its target ports. */
 function checkEndpoints(scope: Scope, service: Service, view: ServiceView): Finding | null {
   const { name, namespace, cause, id: subject } = view;
   // An ExternalName Service, or one without a selector, is not meant to select pods.
@@ -81,7 +87,7 @@ function checkEndpoints(scope: Scope, service: Service, view: ServiceView): Find
   }
   const command = `kubectl get endpointslices -l kubernetes.io/service-name=${name}${formatNamespaceFlag(namespace)}`;
   const finding = { id: `endpoints:${subject}`, subject, text: WHY_TEXTS.noEndpoints(name) };
-  // A ready pod that is no endpoint has been missed by the controller.
+  // A ready pod is missing from the endpoints, so the EndpointSlice controller is checked.
   if (pods.some(isReady))
     return { ...finding, causes: collect(checkController(scope, 'endpointslice-controller')) };
   // The workloads and bare pods whose pods the Service would select.
@@ -116,7 +122,10 @@ function checkEndpoints(scope: Scope, service: Service, view: ServiceView): Find
   };
 }
 
-/** Either the selector has changed, or the pods that it selected are gone. */
+/**
+ * Lists the suspects for a Service that selects no pods: an edit of its selector, or the deletion,
+ * relabeling or scaling to zero of what it selected.
+ */
 function suspectSelection(scope: Scope, service: Service): Suspects {
   const { selector } = service.spec;
   const wasSelected = ({ before }: ObjectChange) =>
@@ -147,7 +156,7 @@ function suspectSelection(scope: Scope, service: Service): Suspects {
   return { initial: suspectFields(scope, [service], /^spec\.selector/) };
 }
 
-/** Finds a port of a Service on whose target none of the ready pods listens. */
+/** Finds a Service port whose `targetPort` none of the ready pods listens on. */
 function checkTargetPort(scope: Scope, service: Service, pods: readonly Pod[]): Finding | null {
   const listOpenPorts = ({ metadata, spec }: Pod) =>
     scope
@@ -159,7 +168,7 @@ function checkTargetPort(scope: Scope, service: Service, pods: readonly Pod[]): 
   const deadPort = service.spec.ports?.find(({ name, protocol = 'TCP' }) =>
     ready.every((pod) => {
       const port = resolveEndpointPorts(pod, service).find((other) => other.name === name)?.port;
-      // A program without known ports listens on any.
+      // A program whose ports are unknown is assumed to listen on all ports.
       const isClosed = (ports: readonly number[]) => ports.length > 0 && !ports.includes(port ?? 0);
       return (
         port === undefined ||
@@ -204,7 +213,7 @@ function checkBalancer(
     quote: balancer.warning,
     evidence: showObject('get', service, '<pending>'),
   };
-  // Its `loadBalancerClass` leaves it to another controller than the cloud's.
+  // The Service's `loadBalancerClass` assigns it to a controller other than the cloud's.
   if (balancer.state === 'foreign')
     return { ...finding, listSuspects: () => suspectSpec(scope, [service], /loadBalancerClass/) };
   if (balancer.state !== 'noCloud')

@@ -1,4 +1,7 @@
-/** Checks that a claim gets a volume, and that a pod gets its disks. */
+/**
+ * Explains an unbound PersistentVolumeClaim, and a pod whose volumes cannot be attached. Part of
+ * the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { getObjectId } from '../../sim/controller-manager/view-models/ownerChain';
@@ -15,7 +18,9 @@ import { isEdit, suspectCreation, suspectFields } from './objectChanges';
 import { checkReference } from './references';
 import type { Scope } from './scope';
 
-/** The binder's periodic pass comes within this time. */
+/**
+ * How long a new claim may stay unbound. The volume binder's periodic sync runs within this time.
+ */
 const BINDING_MICROS = 20 * SECOND;
 
 /** Checks the process of the CSI driver. */
@@ -52,7 +57,8 @@ export function checkClaim(scope: Scope, object: KubeObject): Finding | null {
     const volumes = scope
       .listObjects('PersistentVolume')
       .filter((volume) => (Object(volume).spec.storageClassName ?? '') === className);
-    // A StatefulSet writes its claims from templates.
+    // A StatefulSet's claims come from its `volumeClaimTemplates`, so writes to it are suspected
+    // too.
     const owners = [
       object,
       ...scope
@@ -77,7 +83,8 @@ export function checkClaim(scope: Scope, object: KubeObject): Finding | null {
         /^(StorageClass|PersistentVolume)$/.test(before.kind),
       );
       const storageClass = scope.run.get(classId);
-      // A claim that still waits for its provisioner has a class that names one which does not run.
+      // A lasting `ExternalProvisioning` event means that the StorageClass names a provisioner that
+      // does not run, so the StorageClass is suspected instead of the claim.
       const hasMissingProvisioner =
         storageClass !== undefined && event?.reason === 'ExternalProvisioning';
       const initial = (hasMissingProvisioner ? [storageClass] : owners).flatMap((creator) =>
@@ -89,7 +96,7 @@ export function checkClaim(scope: Scope, object: KubeObject): Finding | null {
   });
 }
 
-/** Checks what attaches a pod's disks. */
+/** Checks the cloud provider, the CSI driver and the controller that attach a pod's volumes. */
 export function checkVolumes(scope: Scope, pod: Pod): Finding | null {
   if (getPodClaims(pod).length === 0) return null;
   return (

@@ -1,4 +1,7 @@
-/** Finds what is wrong with the thing that the user asks about. */
+/**
+ * Answers "Why?" for a subject, which is the object, process, machine or command that the user asks
+ * about. `finding.ts` defines the other terms.
+ */
 
 import type { Chain } from '../../explain/why/types';
 import { buildChain } from './chain';
@@ -12,7 +15,11 @@ import { createScope, iterateFindings, listSymptoms } from './symptoms';
 import { sortForTask } from './taskSymptoms';
 import { TRAFFIC_PREFIX } from './traffic';
 
-/** `subjects` are IDs of symptoms or of views, `task`, or one `command/EVENT`. */
+/**
+ * Returns the chain of causes for `subjects`. Each is the ID of a finding, an object, a process or
+ * a machine, or `task` for all of a lab's problems. `command/EVENT` is a failed command, and must
+ * be the only subject.
+ */
 export function explainSubjects(scope: Scope, subjects: readonly string[]): Chain {
   const [, event] = /^command\/(\d+)$/.exec(subjects[0] ?? '') ?? [];
   if (event !== undefined) return explainCommand(scope, Number(event));
@@ -24,7 +31,8 @@ export function explainSubjects(scope: Scope, subjects: readonly string[]): Chai
 /** Returns a subject's findings: none if it is healthy, and null if there is no such thing. */
 function findSymptoms(scope: Scope, subject: string): Finding[] | null {
   const groups = groupSymptoms(scope);
-  // A lab's debrief asks for all problems, starting with the one that its task describes.
+  // The explanation at the end of a lab covers all problems, starting with the one in the lab's
+  // task.
   if (subject === 'task') {
     const task = scope.history.input.scenario.lab?.task.en ?? '';
     const leadingSymptoms = groups.flatMap(({ symptoms, roots }) =>
@@ -38,7 +46,7 @@ function findSymptoms(scope: Scope, subject: string): Finding[] | null {
   const findings = [...iterateFindings(listSymptoms(scope))];
   const named = findings.find(({ id }) => id === subject);
   if (named) return [named];
-  // Traffic without a finding is being served.
+  // A Service's traffic has a finding only while requests fail, so here it is healthy.
   if (subject.startsWith(TRAFFIC_PREFIX)) return [];
   if (subject === 'users') return findings.filter(({ id }) => id.startsWith(TRAFFIC_PREFIX));
   const object = scope.kube === null ? undefined : scope.run.get(subject);
@@ -54,7 +62,7 @@ function findSymptoms(scope: Scope, subject: string): Finding[] | null {
   }
   const subjectFindings = findings.filter((finding) => finding.subject === subject);
   const [firstFinding] = subjectFindings;
-  // Each cut of the network is a finding of its own. For anything else, one is enough.
+  // All network cuts are returned. For any other subject, one finding is enough.
   if (firstFinding !== undefined)
     return subject === 'network'
       ? subjectFindings
@@ -69,7 +77,10 @@ function findSymptoms(scope: Scope, subject: string): Finding[] | null {
   return exists ? [] : null;
 }
 
-/** Returns the first symptom that leads to each root, because one need not lead to all of them. */
+/**
+ * Returns, for each root cause, the first symptom that leads to it. A single symptom may not lead
+ * to all root causes.
+ */
 function coverRoots({
   symptoms,
   roots,
@@ -79,7 +90,10 @@ function coverRoots({
   );
 }
 
-/** A kubelet or a member has no finding of its own if what it depends on has one. */
+/**
+ * Returns the findings that affect a kubelet or an etcd member but have another subject: power and
+ * containerd for a kubelet, or the quorum and the space alarm for a member.
+ */
 function findDependency(findings: readonly Finding[], subject: string): Finding[] {
   const name = getNameFromId(subject);
   const ids = subject.startsWith('etcd/')
@@ -88,7 +102,10 @@ function findDependency(findings: readonly Finding[], subject: string): Finding[
   return findings.filter(({ id }) => ids.includes(id));
 }
 
-/** A command is explained as of its end, because the cluster may have been repaired since. */
+/**
+ * Explains a failed command by the state at its end, because the cluster may have been repaired
+ * since.
+ */
 function explainCommand(scope: Scope, event: number): Chain {
   const { history } = scope;
   const command =

@@ -1,4 +1,7 @@
-/** Runs every check on one moment of a run. */
+/**
+ * Runs every check on one moment of a run. Part of the "Why?" diagnosis, whose terms are defined in
+ * `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { getControllerRef } from '../../sim/controller-manager/runtime/caches';
@@ -41,9 +44,12 @@ export function createScope(
   return new Scope(history, eventCount, at, checkObject);
 }
 
-/** Returns the findings from which a diagnosis starts, the worst first. Their causes hang below them. */
+/**
+ * Returns the top-level findings, the most severe first. Their `causes` lead to all other findings.
+ */
 export const listSymptoms = memoizeByIdentity((scope: Scope): Finding[] => {
-  // `cluster.lab` is set for the stores of a consistency lab, which the checks of etcd do not fit.
+  // `cluster.lab` is set in a consistency lab, which compares several kinds of data store. The etcd
+  // checks do not apply there.
   const etcdFindings = scope.history.input.scenario.cluster.lab === null ? checkEtcd(scope) : [];
   if (scope.kube === null) return collect(...etcdFindings, ...listCuts(scope));
   const kubelets = scope.listKubelets().filter((kubelet) => isInCluster(scope, kubelet));
@@ -96,7 +102,10 @@ function checkComponents(scope: Scope): Finding[] {
   return collect(...servers, checkLeader(scope, 'cloud'), ...replicas, ...drivers);
 }
 
-/** Nothing reports that kube-proxy is gone, or that its rules no longer follow the cluster. */
+/**
+ * Finds a deleted kube-proxy DaemonSet, or a kube-proxy that cannot use the API. Neither fault
+ * shows in any object's status.
+ */
 function checkKubeProxy(scope: Scope): Finding | null {
   const subject = 'daemonset/kube-system/kube-proxy';
   if (scope.kube?.controlPlane === undefined) return null;
@@ -143,7 +152,10 @@ function checkObject(scope: Scope, object: KubeObject): Finding | null {
 const isMirrorPod = (pod: Pod) =>
   isStaticPod(pod) || 'kubernetes.io/config.mirror' in (pod.metadata.annotations ?? {});
 
-/** A mirror pod says only what its kubelet last reported, so the machine is asked instead. */
+/**
+ * Checks the control plane component behind a mirror pod. The pod's status is ignored, because it
+ * is only what the kubelet last reported.
+ */
 function checkMirrorPod(scope: Scope, pod: Pod): Finding | null {
   const [component, node] = [getPodComponent(pod), pod.spec.nodeName ?? ''];
   if (component === '') return null;
@@ -154,7 +166,7 @@ function checkMirrorPod(scope: Scope, pod: Pod): Finding | null {
   return checkComponent(scope, entity) ?? checkProbes(scope, entity);
 }
 
-/** Yields the symptoms and all that they lead to, each once. */
+/** Yields `findings` and their transitive causes, depth first and each once. */
 export function* iterateFindings(
   findings: readonly Finding[],
   seen = new Set<Finding>(),

@@ -1,12 +1,15 @@
-/** Orders symptoms for a lab's debrief, whose chain starts where the student started. */
+/**
+ * Orders symptoms for the explanation at the end of a lab, so that it begins with the symptom that
+ * the lab's task gave the student.
+ */
 
 import type { Finding } from './finding';
 import { TRAFFIC_PREFIX } from './traffic';
 
 /**
- * Failing users come first, then a failing kubectl, and then the namespaced objects that the task
- * names, the earliest first. A node does not count, because a task names it as the place to work.
- * The rest keep their order.
+ * Sorts failing user traffic first, then a failing kubectl, and then the namespaced objects that
+ * the task's text names, in order of mention. Nodes are not matched, because a task names a node as
+ * the place to work. All other symptoms keep their order.
  */
 export function sortForTask(symptoms: readonly Finding[], task: string): Finding[] {
   const words = task.split(/[^\w-]+/);
@@ -19,7 +22,8 @@ export function sortForTask(symptoms: readonly Finding[], task: string): Finding
   };
   return symptoms.toSorted((a, b) => {
     const [first, second] = [getPosition(a), getPosition(b)];
-    // Of a Service and a Deployment with one name, the longer chain includes the other.
+    // On a tie, as between a Service and a Deployment with the same name, the symptom with the
+    // longer chain of causes comes first, because that chain includes the other.
     return first - second || (first === rank.unnamed ? 0 : getDepth(b) - getDepth(a));
   });
 }

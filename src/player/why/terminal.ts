@@ -1,4 +1,7 @@
-/** Answers `orrery why` in the terminal. The answer depends only on the run up to the question. */
+/**
+ * Answers the terminal command `orrery why`, which lists the cluster's problems or explains one.
+ * The answer becomes part of the run, so it depends only on the events before the question.
+ */
 
 import { formatChain, formatProblems, TERMINAL_TEXTS } from '../../explain/why/formatAnswers';
 import type { RunInput } from '../../scenario/types';
@@ -16,10 +19,13 @@ import { explainSubjects } from './subjects';
 import { createScope, listSymptoms } from './symptoms';
 import { isWithheld } from './withholding';
 
-/** For a run that keeps no events, the history that was computed for its last question. */
+/** For a run that keeps no events, caches the `History` that was computed for its last question. */
 const getSpareHistory = memoizeByIdentity((_: ExplainedRun): { current?: History } => ({}));
 
-/** A lab's checker and `orrery serve` keep no events, so their past is computed again. */
+/**
+ * Returns the run's event history. The lab checker and `orrery serve` keep no events, so for them
+ * the run is computed again up to the current event.
+ */
 function getHistory(run: ExplainedRun, { id, at }: CurrentEvent): History {
   if (run instanceof History) return run;
   const input = run.input as RunInput;
@@ -87,7 +93,10 @@ function computeAnswer(scope: Scope, { name, namespace, lang, proves }: WhyQuest
   return { text: formatChain(name, chain, step.value, formatEvidence, lang), exitCode: 0 };
 }
 
-/** The text of the deepest cause that still names its subject. An `:error` finding says only "it". */
+/**
+ * Returns the text of the deepest cause on the way to the first root cause. `:error` findings are
+ * skipped, because their text does not name the failing component.
+ */
 function describeRoot(symptom: Finding): Finding['text'] | undefined {
   const [root] = listRoots(symptom);
   const next = symptom.causes?.find((cause) => root && listRoots(cause).includes(root));

@@ -1,4 +1,8 @@
-/** Leads from a user's failed request, along the way that it took, to what stopped it. */
+/**
+ * Explains failing requests from the simulated users of a Service, by following a failed request's
+ * path through DNS, kube-proxy's rules and the pod. Part of the "Why?" diagnosis, whose terms are
+ * defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { TRAFFIC_TEXTS } from '../../explain/why/trafficTexts';
@@ -24,7 +28,7 @@ import { isEdit, suspectFields } from './objectChanges';
 import { suspectLoads } from './processChanges';
 import type { Scope } from './scope';
 
-/** Requests count as failing for this long after the last one that failed. */
+/** A Service's traffic is reported as failing for this long after its last failed request. */
 const FAILING_MICROS = 5 * SECOND;
 const DNS_SERVICE = 'kube-system/kube-dns';
 const DNS_PORT = 53;
@@ -47,7 +51,10 @@ export function listFailingLoads(scope: Scope): Finding[] {
   });
 }
 
-/** Explains one failed attempt to reach a Service. A pod's own failed call is followed in turn. */
+/**
+ * Explains one failed attempt to reach a Service. If the pod failed because its own call to another
+ * Service failed, that call is explained recursively.
+ */
 function checkAttempt(scope: Scope, attempt: Attempt): Finding[] {
   const { node, service, destination, failure, failedCall } = attempt;
   if (failedCall !== undefined) {
@@ -81,7 +88,10 @@ function checkAttempt(scope: Scope, attempt: Attempt): Finding[] {
   return collect(object && isRejected && describeRejection(scope, object), staleRules);
 }
 
-/** Returns the key of the Service that a name which was not found would have belonged to, or ''. */
+/**
+ * Returns the `NAMESPACE/NAME` of the Service that an unresolved host name refers to, or '' if the
+ * name does not have a Service's form. `caller` is the calling pod's `NAMESPACE/NAME`.
+ */
 function guessService(host: string, caller: string): string {
   // `NAME`, or `NAME.NAMESPACE.svc` with or without the cluster's domain.
   const [, name, namespace = caller.split('/')[0]] =
@@ -94,7 +104,7 @@ function checkNameServers(
   node: string,
   { name, cause }: ConnectionFailure & { readonly reason: 'noNameServer' },
 ): Finding {
-  // The failure names only the machine of a name server that did not listen.
+  // The failure records only the name server's machine, so the CoreDNS pod is looked up by node.
   const server = scope
     .listObjects<Pod>('Pod', 'kube-system')
     .find(
@@ -118,7 +128,10 @@ function checkNameServers(
   };
 }
 
-/** The Service exists, so the fault is with the name servers or with what they know. */
+/**
+ * Explains a name that does not resolve although its Service exists: CoreDNS cannot use the API, or
+ * its ConfigMap was edited.
+ */
 function checkRecord(scope: Scope, name: string): Finding {
   const finding = {
     id: `record:${name}`,
@@ -164,7 +177,7 @@ function describeRejection(scope: Scope, service: Service): Finding {
   };
 }
 
-/** A Service's address and usable endpoints as a text, so that two caches can be compared. */
+/** Returns a Service's cluster IP and usable endpoints as a string, for comparing two caches. */
 function formatRules(cache: ServiceCache, key: string): string {
   const service = findService(cache, key);
   if (service === undefined) return '';
@@ -174,7 +187,10 @@ function formatRules(cache: ServiceCache, key: string): string {
   return [service.spec.clusterIP, ...endpoints.sort()].join();
 }
 
-/** Compares a node's rules for a Service with what etcd holds. Without a cause, they only lag. */
+/**
+ * Returns a finding if a node's kube-proxy rules for a Service differ from the objects in etcd. If
+ * no cause is found, the rules merely lag, and the finding is temporary.
+ */
 function checkRules(scope: Scope, node: string, service: string): Finding | null {
   const { entities } = scope.world;
   const entity = PROXY_ID_PREFIX + node;
@@ -182,7 +198,7 @@ function checkRules(scope: Scope, node: string, service: string): Finding | null
   if (proxy === undefined || scope.getKubelet(node)?.machine.offSince !== null) return null;
   const current = formatRules(readStoredServices(entities), service);
   if (formatRules(readRules(proxy, entities), service) === current) return null;
-  // The rules are frozen while no kube-proxy runs. One that runs may be cut off from the API.
+  // `isFrozen` means that no kube-proxy runs. A running kube-proxy may be cut off from the API.
   const cause = proxy.isFrozen ? checkProxyPod(scope, node) : checkAccess(scope, entity);
   return {
     id: `rules:${node}:${service}`,
@@ -192,7 +208,7 @@ function checkRules(scope: Scope, node: string, service: string): Finding | null
   };
 }
 
-/** Says why no kube-proxy runs on a node. */
+/** Explains why no kube-proxy runs on a node. */
 function checkProxyPod(scope: Scope, node: string): Finding {
   const daemonSet = scope.run.get(KUBE_PROXY);
   const cause = daemonSet && scope.check(daemonSet);

@@ -1,20 +1,29 @@
-/** Decides whether "Why?" must stay silent, because it would give a lab's answer away. */
+/**
+ * Decides whether the "Why?" diagnosis must refuse to answer, because it would reveal the solution
+ * of a lab (an exercise for the student).
+ */
 
 import { evaluateChecks } from '../../scenario/labs/goalChecks';
 import { getOutcome } from '../../scenario/outcome';
 import type { Scope } from './scope';
 
-/** `reveals` says that the student has solved the lab or given up, which only the page knows. */
+/**
+ * `reveals` is true if the student has solved the lab or given up, which only the page keeps track
+ * of.
+ */
 export function isWithheld(scope: Scope, reveals = false): boolean {
   const { lab } = scope.history.input.scenario;
   if (lab === undefined) return false;
   // Work that an instructor has assigned never gets the answer.
   if (lab.assigned !== undefined) return true;
-  // A lab with parts is a guide, which has no fault to keep secret.
+  // A lab with `parts` is a step-by-step guide, which has no hidden fault.
   return lab.parts === undefined && !reveals && !isSolved(scope);
 }
 
-/** Judges only goals about the present state. Any other would need a replay, so its lab counts as unsolved. */
+/**
+ * Whether the lab's `state` goals are met now. A lab with a goal that needs a replay (a `trial`, or
+ * a goal with a `check`) is treated as unsolved.
+ */
 function isSolved({ history, world, at }: Scope): boolean {
   const { goals = [], start = 0 } = history.input.scenario.lab ?? {};
   const stateGoals = goals.filter(({ kind }) => kind === 'state');

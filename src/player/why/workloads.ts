@@ -1,4 +1,7 @@
-/** Checks a workload or a pod, starting from the reason that `diagnoseWorkload` or `diagnosePod` gives. */
+/**
+ * Checks a workload or a pod, starting from the reason that `diagnoseWorkload` or `diagnosePod`
+ * returns. Part of the "Why?" diagnosis, whose terms are defined in `finding.ts`.
+ */
 
 import { WHY_TEXTS } from '../../explain/why/texts';
 import { isPodActive } from '../../sim/controller-manager/runtime/pods';
@@ -28,7 +31,10 @@ import { listOwners, suspectSpec } from './podSpecs';
 import { checkPodCause, findRestartLoop } from './pods';
 import type { Scope } from './scope';
 
-/** Pods are at most three levels below a workload. This is the depth of their deepest owner. */
+/**
+ * The greatest depth below a workload at which `listPods` looks for children, so that it finds pods
+ * up to three levels down.
+ */
 const MAX_OWNER_DEPTH = 2;
 
 export function checkWorkload(scope: Scope, owner: WorkloadObject): Finding | null {
@@ -59,7 +65,7 @@ export function checkWorkload(scope: Scope, owner: WorkloadObject): Finding | nu
       shortfall.cause === 'nodeSilent'
         ? pods.filter((pod) => !isReady(pod)).map((pod) => checkPod(scope, pod))
         : [];
-    // One pod stands for all that have the same cause.
+    // Of the findings that have the same first cause, only one is kept.
     const causes = [cause, ...otherPodFindings.filter(isWrong)].filter(
       (finding, i, all) =>
         all.findIndex((other) => other.causes?.[0] === finding.causes?.[0]) === i,
@@ -68,7 +74,9 @@ export function checkWorkload(scope: Scope, owner: WorkloadObject): Finding | nu
   });
 }
 
-/** The active pods below an owner. The depth is bounded, because owner references may form a cycle. */
+/**
+ * Returns an owner's active pods. The depth is limited, because owner references may form a cycle.
+ */
 function listPods(scope: Scope, owner: KubeObject, depth = 0): Pod[] {
   if (owner.kind === 'Pod') return isPodActive(owner as Pod) ? [owner as Pod] : [];
   const children = depth > MAX_OWNER_DEPTH ? [] : scope.run.getChildren(owner);
@@ -161,7 +169,10 @@ function checkShortfall(scope: Scope, owner: WorkloadObject, shortfall: Shortfal
   }
 }
 
-/** A template selects no node: either a node has lost its label, or the selector is wrong. */
+/**
+ * Lists the suspects for a pod template that selects no node: the changes that removed a node's
+ * matching label, or else the writes to the selector.
+ */
 function suspectNodeChoice(scope: Scope, owner: WorkloadObject) {
   const selector = Object.entries(owner.spec?.template?.spec.nodeSelector ?? {});
   const matches = ({ metadata }: KubeObject) =>
@@ -176,7 +187,10 @@ function suspectNodeChoice(scope: Scope, owner: WorkloadObject) {
     : suspectSpec(scope, [owner], /nodeSelector|nodeAffinity/);
 }
 
-/** A rollout is about to remove the pods of an earlier template, whatever is wrong with that. */
+/**
+ * Whether a pod belongs to an old ReplicaSet of an unpaused Deployment. The rollout will remove the
+ * pod, so its faults are not reported, unless its node is lost or it is terminating.
+ */
 function isReplaced(scope: Scope, pod: Pod, cause: Shortfall['cause']): boolean {
   const [replicaSet, deployment] = listOwners(scope, pod).slice(1);
   if (deployment?.kind !== 'Deployment' || /^(nodeSilent|unconfirmed|ending)$/.test(cause))

@@ -1,5 +1,5 @@
 /**
- * An engine is a numbered version of the simulation. Work saved with this one or an earlier one
- * does not say which revision of its lab or starting cluster it was made with.
+ * The last engine (numbered version of the simulation) whose saved work does not record a revision,
+ * which is the hash that identifies the released version of its lab or starting cluster.
  */
 export const LAST_UNREVISED_ENGINE = 15;

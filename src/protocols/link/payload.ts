@@ -1,11 +1,14 @@
-/** Encodes and decodes the compressed parts of a link. */
+/** Encodes and decodes payloads: the compressed parameters of a link that shares a run. */
 
-/** A payload is `VERSION.BASE64URL`. Version 1 is deflated JSON, and 2 is a coding made for commands. */
+/**
+ * A payload is `VERSION.BASE64URL`. Version 1 is deflated JSON. Version 2 is JSON compressed by
+ * `commandCoder.ts`, which is specialized for terminal commands.
+ */
 const PAYLOAD_VERSION = 1;
 const COMMANDS_VERSION = 2;
 /** The link parameter that holds the user's actions. */
 const ACTIONS_PART = 'a';
-/** Gives null if the coder's code cannot be fetched. */
+/** Loads the version 2 coder on demand. Resolves to null if the module cannot be fetched. */
 const loadCommandCoder = () => import('./commandCoder').catch(() => null);
 /** Decompression stops at this size. Orrery never creates a larger link. */
 export const MAX_PAYLOAD_BYTES = 5 * 1024 * 1024;
@@ -34,7 +37,10 @@ export async function encodePayload(value: unknown): Promise<string> {
   return `${PAYLOAD_VERSION}.${toBase64Url(packed ?? new Uint8Array())}`;
 }
 
-/** Uses format 2 for actions with commands, if its code can be loaded and its result is shorter. */
+/**
+ * Encodes the user's actions. Uses version 2 if they contain commands, the coder can be loaded and
+ * its result is shorter. Otherwise uses version 1.
+ */
 export async function encodeCommands(actions: unknown): Promise<string> {
   const json = JSON.stringify(actions);
   const deflated = await encodePayload(actions);
@@ -44,14 +50,14 @@ export async function encodeCommands(actions: unknown): Promise<string> {
   return coded.length < deflated.length ? coded : deflated;
 }
 
-/** Never throws. `part` names the link part in the returned problem. */
+/** Returns a payload's value, or a problem. Never throws. `part` is the link parameter's name. */
 export async function decodePayload(text: string, part: string): Promise<DecodeResult> {
   // Line wrapping may have inserted whitespace, which no payload contains.
   const match = /^(\d{1,6})\.(.*)$/s.exec(text.replace(/\s+/g, ''));
   if (match === null)
     return createProblem('truncated', part, 'the link is cut off or was never complete');
   const [, version, encoded = ''] = match;
-  // Only the actions may use the coding for commands.
+  // Version 2 is accepted only for the parameter that holds the actions.
   const usesCoder = Number(version) === COMMANDS_VERSION && part === ACTIONS_PART;
   const coder = usesCoder ? await loadCommandCoder() : null;
   if (usesCoder && coder === null)
@@ -87,7 +93,7 @@ export async function decodePayload(text: string, part: string): Promise<DecodeR
   }
 }
 
-/** A `__proto__` key could reach an object's prototype. */
+/** Whether `json` is free of `__proto__` keys, which could be used for prototype pollution. */
 function hasNoProtoKey(json: string): boolean {
   let safe = true;
   JSON.parse(json, (key, inner: unknown) => {

@@ -18,7 +18,7 @@ export interface LeftOut {
 export interface ChosenRows {
   /** One row for each sender. */
   readonly counted: readonly GradeRow[];
-  /** The senders whose points the instructor has to decide. */
+  /** The rows whose points the instructor has to decide, each with the reason. */
   readonly undecided: readonly LeftOut[];
 }
 
@@ -30,13 +30,16 @@ const WITHOUT_WORK: readonly LocalizedText[] = [
   REASONS.largeAttachment,
 ];
 
-/** Picks one row for each student from all that was handed in, or says why the instructor must. */
+/**
+ * Picks one row per student, and lists it as `undecided` if the instructor must decide its points.
+ */
 export function chooseRows(rows: readonly GradeRow[]): ChosenRows {
   const getKey = ({ sender, student }: GradeRow) => getStudentKey(getSenderId(sender) || student);
   const attributable = rows.filter(
     (row) => row.sender || row.enteredPoints || (row.student !== '' && row.status !== 'duplicate'),
   );
-  // A file that came by another way, such as email, belongs to the sender who uses its name.
+  // A row without a sender, such as an emailed file, is assigned to the sender whose own submission
+  // has the same student name.
   const sentRowsByStudent = new Map(
     attributable
       .filter(({ sender, status, isDisputed }) => sender && status === 'graded' && !isDisputed)
@@ -57,7 +60,7 @@ export function chooseRows(rows: readonly GradeRow[]): ChosenRows {
   return { counted, undecided };
 }
 
-/** The row that stands for one student's rows. With a `reason`, its points are not certain. */
+/** Picks one of a student's rows. `reason` is set if the instructor must decide the points. */
 function chooseStudentRow(rows: readonly GradeRow[]): {
   row: GradeRow | undefined;
   reason?: LocalizedText;
@@ -76,7 +79,8 @@ function chooseStudentRow(rows: readonly GradeRow[]): {
     return { row: doubtful, reason: { en: joinReasons('en'), ko: joinReasons('ko') } };
   }
   const distinctPoints = new Set(candidates.map((row) => listPoints(row).join()));
-  // Different seeds mean two students, who can have the same name on a form.
+  // Each student's work has its own random seed, so different seeds mean two students who entered
+  // the same name on a form.
   const distinctSeeds = new Set(candidates.flatMap(({ seed }) => seed ?? []));
   const disagree = distinctPoints.size > 1 || distinctSeeds.size > 1;
   return {
@@ -85,7 +89,7 @@ function chooseStudentRow(rows: readonly GradeRow[]): {
   };
 }
 
-/** False for what cannot change a grade, such as a screenshot or a second copy. */
+/** Whether a row can affect a grade. False for a screenshot or a duplicate, for example. */
 export function mayHoldWork({ status, reasons }: GradeRow): boolean {
   if (status === 'duplicate' || status === 'foreign') return false;
   return !reasons.some((reason) => WITHOUT_WORK.includes(reason));
@@ -95,7 +99,10 @@ export function getName({ sender, student }: GradeRow): string {
   return sender?.name ?? (getSenderId(sender) || student);
 }
 
-/** A lab that could not be replayed has null, not 0, until the instructor enters its points. */
+/**
+ * Returns the points for each lab. A lab that could not be replayed for grading has null, not 0,
+ * until the instructor enters its points.
+ */
 export function listKnownPoints(row: GradeRow): (number | null)[] {
   return listPoints(row).map((points, i) =>
     (row.labs[i]?.result ?? 'error') === 'error' ? (row.enteredPoints?.[i] ?? null) : points,
@@ -106,13 +113,16 @@ export function getTotal(row: GradeRow): number | null {
   return listKnownPoints(row).includes(null) ? null : sumPoints(row);
 }
 
-/** The ticket is an added goal: to create an object that is named with the student's own code. */
+/**
+ * Whether the only missed goal is the ticket: an extra goal in homework, to create an object whose
+ * name has the student's personal code.
+ */
 export function lacksOnlyTicket({ result, goals }: LabGrade): boolean {
   const missed = goals.filter(({ met }) => !met);
   return result === 'not passed' && missed.length === 1 && missed[0]?.isTicket === true;
 }
 
-/** Points out grades that follow the rules, but that the instructor may want to change. */
+/** Returns notes on grades that follow the rules, but that the instructor may want to change. */
 export function listNotes({ labs }: GradeRow, lang: keyof LocalizedText): string[] {
   return labs.filter(lacksOnlyTicket).map(({ lab }) => `${lab}: ${REASONS.onlyTicket[lang]}`);
 }

@@ -1,7 +1,7 @@
 /**
- * Notices when homework that was done in an earlier engine (a version of the simulation) may have
- * lost points only because Orrery has changed, so that the instructor decides its grade. See
- * docs/compatibility.md.
+ * Homework is graded by running the student's commands again. This file detects work from an
+ * earlier engine (version of the simulation) that may have lost points only because the simulation
+ * has changed since, so that the instructor can decide its grade. See docs/compatibility.md.
  */
 
 import type { LocalizedText } from '../../i18n/text';
@@ -14,20 +14,23 @@ import type { LabGrade } from './grades';
 import { REASONS } from './reasons';
 
 interface TypedLine {
-  /** The position of its action in the work. */
+  /** The index of the command's action among the submitted actions. */
   readonly index: number;
   readonly command: KubectlCommand;
 }
 
-/** Students choose what they type, and a reason has to fit in a table. */
+/** Quoted commands and errors are cut to this length, so that a reason fits in a table. */
 const MAX_QUOTED_CHARS = 200;
 
-/** The errors that every engine has given for the usual mistakes. Any other may be a new strictness. */
+/**
+ * The errors that all engines print for common mistakes. Any other error may come from a check that
+ * was added after the student did the work.
+ */
 const FAMILIAR_ERRORS = [
-  // The API server, or the way to it.
+  // Errors from the API server or the connection to it.
   /^(Error from server|The \w+ ".*" is invalid|The request is invalid|The connection to the server|Unable to connect)/,
   /^error: (failed to create|unable to drain|error when|You must be logged in|timed out|\S+ ".*" (is invalid|not found|could not be patched))/,
-  // A command's words, and the files that they name.
+  // Wrong arguments or flags, and errors in the files that they name.
   /^(error: )?(unknown (command|flag|shorthand flag)|required flag|flag needs an argument|invalid argument|subcommand is required)/i,
   /^error: (the server doesn't have|the path|error (parsing|validating)|no objects passed|exactly one|at least one|you must|must specify|there is no need|resource\(s\) were provided|unable to find container|resource mapping not found)/i,
   /^error: .*(already has a value|--overwrite is false|not found$|is required$)/,
@@ -45,7 +48,7 @@ const FAMILIAR_ERRORS = [
   /^Orrery: /,
 ];
 
-/** A command that changes nothing, and whose output goes nowhere. */
+/** Matches a read-only command without a pipe or redirection. Its failure cannot affect a grade. */
 const READ_ONLY_LINE =
   /^(kubectl (-n \S+ )?(get|describe|logs|explain|top|auth (can-i|whoami)|wait|rollout (status|history))|systemctl status|crictl (ps|pods|logs|inspect)|journalctl|cat|grep|ls)\b[^;&|>\n]*$/;
 
@@ -61,7 +64,10 @@ export function listTypedLines(
   });
 }
 
-/** What a hand-in keeps of the grade that its student saw. Undefined if the work has no grade. */
+/**
+ * Returns the result to store in a submission as the one that the student saw: the engine, the met
+ * goals and the failed commands. Returns undefined if the work has no grade.
+ */
 export function toSeenResult(grade: LabGrade | undefined): HandIn['labs'][number]['seen'] {
   if (grade?.result !== 'passed' && grade?.result !== 'not passed') return undefined;
   return {
@@ -71,7 +77,10 @@ export function toSeenResult(grade: LabGrade | undefined): HandIn['labs'][number
   };
 }
 
-/** Returns why work that is not passed must be set aside, or null if its grade stands. */
+/**
+ * For work that did not pass, returns why the instructor should review it, or null if the grade
+ * stands.
+ */
 export function findLoweredGrade(
   { engine, seen }: HandIn['labs'][number],
   goals: readonly GoalResult[],
@@ -91,14 +100,14 @@ export function findLoweredGrade(
 }
 
 /**
- * Whether a line that fails now may have worked for the student. Hand-ins up to engine 17 hold no
- * results, so this is judged from the line and its error.
+ * Whether a command that fails now may have worked for the student. Submissions up to engine 17
+ * store no results, so this is inferred from the command line and its error.
  */
 function mayHaveWorked({ index, command }: TypedLine, lines: readonly TypedLine[]): boolean {
   const errors = listErrors(command);
   if (errors.length === 0 || READ_ONLY_LINE.test(getBareLine(command))) return false;
   if (hasUsualError(command.line, errors)) return false;
-  // A student who has tried again has seen the error.
+  // If a similar command succeeded later, the student saw this one fail too, and retried it.
   return !lines.some(
     (later) =>
       later.index > index &&
@@ -117,10 +126,10 @@ function hasUsualError(line: string, errors: readonly string[]): boolean {
   return !(line.includes(';') && laterErrors.some((error) => error.startsWith('error')));
 }
 
-/** How many of a line's first words say what it does. */
+/** How many leading words of a command line are compared to recognize a retry. */
 const KEY_WORDS = { kubeadmPhase: 5, other: 3 };
 
-/** The machine and the first words, which a second try has in common with the first. */
+/** Returns a key that a command and its retry share: the machine and the command's first words. */
 function getAttemptKey(command: KubectlCommand): string {
   const machine = /^\s*ssh (?:\S+@)?(\S+)/.exec(command.line)?.[1] ?? command.location?.node ?? '';
   const words = getBareLine(command).split(/\s+/);
@@ -129,12 +138,17 @@ function getAttemptKey(command: KubectlCommand): string {
   return [machine, ...words.slice(0, count)].join(' ');
 }
 
-/** The line without what only says where and as whom it runs. */
+/**
+ * Returns the command line without a leading `ssh HOST` or `sudo`, and with the alias `k` expanded.
+ */
 function getBareLine({ line }: KubectlCommand): string {
   return line.replace(/^\s*(ssh \S+ +)?(sudo +)?/, '').replace(/^k /, 'kubectl ');
 }
 
-/** The lines of standard error, without warnings, and without Orrery's notices beside a tool's own error. */
+/**
+ * Returns the lines of standard error without warnings. The simulator's `Orrery: ` notices are
+ * dropped too if the tool printed an error itself, unless the command is not simulated.
+ */
 function listErrors({ said: chunks = [], unsimulated }: KubectlCommand): string[] {
   const errors = chunks
     .flatMap(({ text, isError }) => (isError ? text.split('\n') : []))

@@ -1,6 +1,6 @@
 /**
- * Reads the grading worksheet of a Moodle assignment, and finds students in it. The order of its
- * columns is that of mod/assign/gradingtable.php.
+ * Parses the grading worksheet of a Moodle assignment, and finds students in it. The column order
+ * follows Moodle's mod/assign/gradingtable.php.
  */
 
 import { cleanName } from '../../protocols/assignment/formats';
@@ -22,27 +22,32 @@ export interface Worksheet {
 
 export interface Participant {
   readonly id: string;
-  /** As in the names of downloaded folders: only "Participant" if marking is anonymous. */
+  /**
+   * The names that the participant's folder in Moodle's download may have: the full name, or the
+   * identifier's word, such as "Participant", if marking is anonymous.
+   */
   readonly names: Cells;
   /** The cells before the grade, such as the name, ID number, email address and group. */
   readonly details: Cells;
-  /** The cells that may name the group. There are several if no column's title is known. */
+  /**
+   * The cells that may hold the group's name: several if the group column was not found by title.
+   */
   readonly groups: Cells;
   readonly isLocked: boolean;
   readonly cells: Cells;
 }
 
-/** A row with at most this many filled cells is blank, or a remark. */
+/** A row with at most this many non-empty cells is blank or a remark, and is skipped. */
 const MAX_REMARK_CELLS = 2;
 /** A word and a number, such as `Participant 12`. */
 const IDENTIFIER = /^(\p{L}\D+?) ?(\d+)$/u;
 const NUMBER = /^\d+(?:[.,]\d+)?$/;
-/** A dash, or a time of day and a year in either order. */
+/** Matches a "Last modified" cell: a dash, or a time of day and a year in either order. */
 const LAST_MODIFIED = /^-$|\d[:.]\d\d\b.*\d{4}|\d{4}.*\d[:.]\d\d/;
 
 /**
- * Returns null for any other table. Titles are in the site's language, so a column whose title is
- * not known is found by its position or its content.
+ * Parses a table as a grading worksheet, or returns null if it is not one. Column titles are in the
+ * site's language, so a column with an unknown title is found by its position or content.
  */
 export function readWorksheet(table: readonly Cells[], source: string): Worksheet | null {
   const filled = table.filter(
@@ -91,8 +96,9 @@ export function readWorksheet(table: readonly Cells[], source: string): Workshee
 }
 
 /**
- * In any language, the maximum is the same number in all rows, between the grade and a word, with a
- * date further on. Unless `mayBeWhole`, it must have decimals, as Moodle itself writes it.
+ * Returns the index of the "Maximum grade" column, or -1, without using titles. That column has the
+ * same number in every row, follows the grade, precedes a word, and has a date further right.
+ * Unless `mayBeWhole`, the number must have decimals, as Moodle writes it.
  */
 function findMaxColumn(rows: readonly Cells[], mayBeWhole: boolean): number {
   const [firstRow = []] = rows;
@@ -114,7 +120,10 @@ function toLetters(text: string): string {
   return text.toLowerCase().replace(/[^\p{L}\p{M}\p{N}]/gu, '');
 }
 
-/** Returns nobody if the name fits several groups, as `Team 112` fits `Team 1/12` and `Team 11/2`. */
+/**
+ * Returns a group's members, or [] if the name matches several groups. For example, `Team 112`
+ * matches both `Team 1/12` and `Team 11/2`.
+ */
 function findMembers(participants: readonly Participant[], group: string): Participant[] {
   const similar = participants
     .flatMap((member) => member.groups.map((text, column) => ({ member, text, column })))
@@ -131,7 +140,8 @@ function findByFolder(
   moodleId: string,
   folderName: string,
 ): Participant[] {
-  // A group's folder has the group's id, which may also be the number of some participant.
+  // A group's folder has the group's id, which may equal some participant's id, so the name must
+  // match as well.
   const letters = toLetters(folderName);
   const isNamed = ({ names }: Participant) => names.map(toLetters).includes(letters);
   const numbered = participants.filter(({ id }) => id === moodleId);
@@ -144,7 +154,7 @@ function findByFolder(
   );
 }
 
-/** Returns the one participant who fits, or the members of a group, or nobody. */
+/** Returns the participant who matches a submission, the members of a matching group, or []. */
 export function findParticipants(
   { participants }: Worksheet,
   sender: Sender | undefined,
@@ -159,9 +169,10 @@ export function findParticipants(
   const toKey = (text: string) => text.toLowerCase().replaceAll(' ', '');
   const toAccount = (text: string) => toKey(text).replace(/@.*/, '');
   const ids = [sender?.email, sender?.login, sender?.number].flatMap((id) => id ?? []);
-  // A namesake with another address or number is someone else.
-  for (const clue of ids.length > 0 ? ids : [sender?.name ?? student]) {
-    const found = findByDetail(clue, clue.includes('@') ? toKey : toAccount);
+  // The name is used only if the sender has no email, login or number, because a participant with
+  // the same name but other identifiers is someone else.
+  for (const searchText of ids.length > 0 ? ids : [sender?.name ?? student]) {
+    const found = findByDetail(searchText, searchText.includes('@') ? toKey : toAccount);
     if (found.length === 1) return found;
   }
   return [];
