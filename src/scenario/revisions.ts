@@ -1,6 +1,8 @@
 /**
- * A revision is one released state of a lab, a lesson's task or a starting cluster, named by a hash
- * that ignores its prose. Saved work names its revision; see docs/compatibility.md.
+ * Computes and looks up revisions. A revision is one released version of a lab (a graded exercise),
+ * a lesson's task or a starting cluster, identified by a hash that ignores explanatory text. Saved
+ * work records its revision, so that it can be replayed against the same content; see
+ * docs/compatibility.md.
  */
 
 import { LAST_UNREVISED_ENGINE } from '../protocols/link/engines';
@@ -8,21 +10,30 @@ import { isJsonObject } from '../sim/kernel/json';
 import { sha256Hex } from '../sim/kernel/sha256';
 import { isLabDocument } from './labs/seeds';
 
-/** An entry of `public/archive/ID.revisions.json`, which lists them oldest first. */
+/** An entry of `public/archive/ID.revisions.json`, which lists revisions oldest first. */
 export interface StoredRevision {
   readonly revision: string;
-  /** Work that names no revision has this one, if it is from this simulation version or earlier. */
+  /**
+   * Saved work without a revision uses this entry if the work's `engine` (simulation version) is at
+   * most this number.
+   */
   readonly lastEngine?: number;
   readonly document: object;
 }
 
-/** What a link, an assignment or saved work says about its origin. New work says nothing. */
+/**
+ * The revision and simulation version recorded in a link, an assignment or saved work. Both are
+ * undefined for new work.
+ */
 export interface Origin {
   readonly revision?: string | undefined;
   readonly engine?: number | undefined;
 }
 
-/** Fields that explain or present a run. The stored revision of a starting cluster lacks them. */
+/**
+ * `LESSON_FIELDS` and `VIEW_FIELDS` only explain or present a run, so they are not hashed.
+ * `LESSON_FIELDS` are also left out of a starting cluster's stored revision.
+ */
 const LESSON_FIELDS = ['lesson', 'summary', 'figure', 'expect'];
 const VIEW_FIELDS = [
   'metadata',
@@ -35,7 +46,10 @@ const VIEW_FIELDS = [
   'focus',
   'rate',
 ];
-/** `solution` is not among these, because it decides whether homework gets an extra goal. */
+/**
+ * The fields of a lab that are not hashed. `solution` is hashed, because it determines whether
+ * homework gets an extra goal.
+ */
 const LAB_PROSE = [
   'task',
   'symptom',
@@ -54,18 +68,20 @@ const ENTRY_PROSE = ['text', 'because', 'notes', 'label', 'source'];
 
 const REVISION_HEX_DIGITS = 8;
 
-/** `document` must be valid. A lab's seed must not have been replaced. */
+/**
+ * Returns the revision hash. `document` must be valid, and a lab must still have its original seed.
+ */
 export function computeRevision(document: object): string {
   const { lab, branches, cluster, ...run } = omit(document, [...LESSON_FIELDS, ...VIEW_FIELDS]);
   const { goals, variants, parts: guideParts, ...rules } = omit(lab, LAB_PROSE);
-  // The order and shape of this list are part of every released revision's hash.
+  // Changing the order or shape of this list would change the hash of every released revision.
   const parts = [
     run,
     // Leaves out the captions of clients and stores, which are objects with a text for each language.
     JSON.stringify(cluster, (_, value) =>
       isJsonObject(value) && 'en' in value ? undefined : value,
     ),
-    // A level's dials do not affect the student's own run.
+    // `dials` are sliders shown after a game level. They do not affect the student's run.
     rules.takeover ? { ...rules, takeover: omit(rules.takeover, ['dials']) } : rules,
     omitFromEach(branches, ENTRY_PROSE),
     omitFromEach(goals, ENTRY_PROSE),
@@ -78,7 +94,7 @@ export function computeRevision(document: object): string {
   return sha256Hex(JSON.stringify(parts)).slice(0, REVISION_HEX_DIGITS);
 }
 
-/** Returns what is stored of a shipped document. */
+/** Returns the archive entry for a document that ships with the app. */
 export function toStoredRevision(document: object): StoredRevision {
   return {
     revision: computeRevision(document),
@@ -87,8 +103,8 @@ export function toStoredRevision(document: object): StoredRevision {
 }
 
 /**
- * Returns the revision that work of this origin was made with, or null if this version lacks it.
- * `loadStored` is called only if the origin does not name the current one.
+ * Returns the revision that the work was made with, or null if this build does not have it.
+ * `loadStored` is called only if the work may be from a revision other than `current`.
  */
 export async function findRevision(
   current: StoredRevision,

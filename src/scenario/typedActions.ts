@@ -16,17 +16,19 @@ export function createEtcdctlAction(line: string, member: string): Action {
 }
 
 /**
- * Lets a console line read the editor's files: each is sent with the first line, and again if it
- * has changed and the line names it.
+ * Adds the editor's files to a shell command's action, so that the command can read them. A
+ * non-empty file is attached to the first command, and again to any command that mentions it after
+ * it has changed.
  */
 export function attachFiles(
   action: Action,
   files: readonly { readonly name: string; readonly text: string }[],
   earlier: readonly UserAction[],
 ): Action {
-  // Every shell line is a `kubectl` action.
+  // Despite its name, the `kubectl` action is used for every shell line.
   if (action.do !== 'kubectl') return action;
-  // A file travels in the `files` of an action, so that a saved run has all that its lines read.
+  // Files are stored in the actions, so that a saved run contains everything that its commands
+  // read. `sentTexts` holds the latest text that was attached for each file.
   const sentTexts = new Map(
     earlier.flatMap((item) =>
       item.action.do === 'kubectl' ? Object.entries(item.action.files ?? {}) : [],

@@ -1,17 +1,23 @@
-/** Decides which Markdown pages of a folder are the chapters of a course, and in which order. */
+/**
+ * Decides which Markdown pages of a folder are the chapters of a course, and in which order. A
+ * course is a tutorial of several pages that run on one shared cluster.
+ */
 
 import type { Draft } from './draft';
 import { findLinkedPage } from './links';
 import { getFolder, isFolderIndex } from './paths';
 
-/** A file or folder such as `03-etcd.md`, `chapter2` or `4장.md`. `week2.md` is a handout of its own. */
+/**
+ * Matches a numbered file or folder name, such as `03-etcd.md`, `chapter2` or `4장.md`. It does not
+ * match `week2.md`, which is treated as a standalone page.
+ */
 const NUMBERED_NAME = /^(?:(?:ch|chap|chapter|part|step|lesson|lab|module|section|제)[ ._-]?)?\d/i;
-/** A blog's posts start with their date. */
+/** Matches the name of a blog post, whose leading date must not be read as a chapter number. */
 const DATED_NAME = /^\d{4}-\d\d-\d\d/;
-/** A file or folder of answers, or the README in another language. */
+/** Matches a file or folder of answers, or a translated README. */
 const NOT_A_CHAPTER =
   /(^|\/|\d[._-])(solutions?|answers?|정답|풀이)(\/|\.\w+$)|(^|\/)readme[._-][\w-]+\.\w+$/i;
-/** Pages that give one of these different values cannot share a run. */
+/** Front matter keys. Pages with different values for any of these keys cannot share a cluster. */
 const CLUSTER_KEYS = ['cluster', 'kubeVersion', 'etcdVersion'];
 
 /**
@@ -32,11 +38,12 @@ export function findCourses(pages: readonly Draft[], root: string): Draft[][] {
     const introduction = findIndex(folder);
     return introduction && candidates.includes(introduction) ? [introduction, ...group] : group;
   };
-  // Several series, such as a course and its translation, are a course each.
+  // If several folders have numbered pages, such as a course and its translation, each folder
+  // becomes a separate course.
   if (series.length > 1 && index?.settings.course !== true)
     return series.map(([folder, group]) => [...withIndex(folder, group)]).filter(canShareCluster);
-  // One course: the index and the numbered pages, and what they link to. `course: true` in the
-  // index's front matter adds all other pages.
+  // Otherwise there is one course: the index page, the numbered pages, and the pages that they link
+  // to. `course: true` in the index's front matter adds all other pages.
   const numbered = series.flatMap(([folder, group]) => withIndex(folder, group));
   const start = index ? [index, ...numbered] : numbered;
   const linked = followLinks(start.length > 0 ? start : findFirstPage(candidates), candidates);
@@ -58,17 +65,19 @@ function groupNumberedPages(pages: readonly Draft[], root: string): Map<string, 
   return groups;
 }
 
-/** Adds the pages that `start` leads to, in the order of their links. */
+/** Returns `start`, followed by all pages reachable from it through links, in link order. */
 function followLinks(start: readonly Draft[], pages: readonly Draft[]): Draft[] {
   const reached = new Set(start);
-  // A set's iterator also visits what is added on the way.
+  // A set's iterator also visits the pages that are added during the loop.
   for (const page of reached) for (const next of listLinkedPages(page, pages)) reached.add(next);
   return [...reached];
 }
 
 /**
- * Without an index or numbers, a course starts at the page with a link that no other page leads
- * to. If the chapters also link backward, the first and the last are the ones with a single link.
+ * Returns the first page of a course that has no index and no numbered pages: a page that has
+ * links, but that no other page links to. If the chapters also link backward, the first and the
+ * last chapter each have a single link, and the chapter whose link is not a "Previous" link is
+ * chosen.
  */
 function findFirstPage(pages: readonly Draft[]): Draft[] {
   const links = new Map(pages.map((page) => [page, listLinkedPages(page, pages)]));
@@ -87,8 +96,8 @@ function hasBackwardLink({ parts }: Draft): boolean {
 }
 
 /**
- * A documentation site's pages stand alone although they link to each other, so on such a page only a
- * link to a `.md` file counts.
+ * Returns the pages that `page` links to. The pages of a documentation site link to each other
+ * without forming a course, so on such a site only links to `.md` files are followed.
  */
 function listLinkedPages(page: Draft, pages: readonly Draft[]): Draft[] {
   const paths = pages.map(({ path }) => path);

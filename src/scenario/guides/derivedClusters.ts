@@ -1,4 +1,7 @@
-/** The starting clusters that only guides have. Each is a shipped one without its workers. */
+/**
+ * Defines the starting clusters that are available only to guides (Markdown tutorials). Each is a
+ * cluster from `public/examples` with its worker nodes removed.
+ */
 
 export interface DerivedCluster {
   /** The id of a document in `public/examples`. */
@@ -10,17 +13,20 @@ export interface DerivedCluster {
 export const PLAIN_ETCD = 'etcd';
 export const EMPTY_MACHINE = 'empty-machine';
 
-/** etcd's own tutorials pass these variables to `--endpoints`, and set them on another page. */
+/**
+ * etcd's tutorials pass these variables to `--endpoints` but define them on another page, so they
+ * are exported in advance.
+ */
 const ETCD_VARIABLES = 'ENDPOINTS=127.0.0.1:2379 ENDPOINT=127.0.0.1:2379';
 
-/** By the name that a guide's front matter gives as `cluster`. */
+/** The keys are the values of `cluster` in a guide's front matter. */
 export const DERIVED_CLUSTERS: ReadonlyMap<string, DerivedCluster> = new Map([
   [
     'one-node',
     {
       base: 'two-nodes',
       preparation: {
-        // Once the node has registered, it may run ordinary pods too.
+        // The node has registered by this time. Removing its taint lets it run ordinary pods.
         at: '12s',
         command: 'kubectl taint nodes --all node-role.kubernetes.io/control-plane-',
       },

@@ -1,4 +1,8 @@
-/** Turns a guide into an ordinary scenario document, whose lab has parts. */
+/**
+ * Converts a parsed guide (a Markdown tutorial) into a scenario document, the format that the
+ * simulation runs. The guide's sections become `lab.parts`, and its check scripts become
+ * `lab.goals`.
+ */
 
 import { isJsonObject } from '../../sim/kernel/json';
 import { parseDuration } from '../../sim/settings/valueSchemas';
@@ -20,11 +24,11 @@ type Fields = Readonly<Record<string, unknown>>;
 /** The documents of the shipped starting clusters, by id. */
 export type Clusters = Readonly<Record<string, object>>;
 
-/** The version of the simulation that introduced guides. Every guide's document names it. */
+/** The version of the simulation that introduced guides. It is every guide's `engine` field. */
 const FIRST_GUIDE_ENGINE = 16;
 /** When the nodes are ready, and the first part's setup starts. */
 const READY_SECONDS = 15;
-/** The time that the setup gets before the student begins, in addition to its sleeps. */
+/** The time reserved for the setup script before the student begins, on top of its `sleep`s. */
 const SETUP_SECONDS = 30;
 const MAX_SLEEP_SECONDS = 240;
 const MAX_START_SECONDS = 1_800;
@@ -33,16 +37,22 @@ const RUN_SECONDS = 60;
 const MICROS_PER_SECOND = 1e6;
 const MAX_TITLE_CHARS = 300;
 const MAX_SUMMARY_CHARS = 2_000;
-/** A shared link holds at most 5 MB, of which the rest is left for a student's work. */
+/** A shared link holds at most 5 MB. This limit leaves 1 MB of that for the student's work. */
 export const MAX_DOCUMENT_CHARS = 4_000_000;
 
 /** The keys of the front matter that are copied to the top of the document. */
 const SCENARIO_KEYS = ['kubeVersion', 'etcdVersion', 'featureGates', 'seed', 'objects'];
-/** Other programs use these keys too, so they count only in a guide that lists its `lessons`. */
+/**
+ * Other programs use these front matter keys too, so they are copied only if the front matter also
+ * has a `lessons` list.
+ */
 const METADATA_KEYS = ['topic', 'level', 'minutes'];
 const LAB_KEYS = ['chapter', 'order', 'lessons'];
 
-/** `korean` is the same guide in Korean, with as many parts and checks. */
+/**
+ * Returns a validated scenario document, or throws a `GuideError`. `korean` is the guide's
+ * translation, which must have the same number of parts and checks as `draft`.
+ */
 export function buildDocument(
   id: string,
   draft: Draft,
@@ -70,7 +80,8 @@ export function buildDocument(
     },
     until: `${start + RUN_SECONDS}s`,
     ...pick(base, [...SCENARIO_KEYS, 'panels', 'charts']),
-    // An author who describes the cluster also chooses its releases.
+    // Kubernetes and etcd versions are inferred only if the front matter has no inline cluster
+    // definition.
     ...(base.cluster !== settings.cluster && inferReleases(draft, folder)),
     ...pick(settings, SCENARIO_KEYS),
     cluster: {
@@ -127,7 +138,8 @@ function listGoals({ checks }: DraftPart, korean: DraftPart | undefined, part: n
   return checks.map(({ label, text, source }, i) => ({
     id: `check-${part}-${i + 1}`,
     text: toBilingual(toOneLine(label), korean?.checks[i]?.label),
-    // The first comment is the label. It is prose, which must not change the revision.
+    // Removes the script's leading comment, which is the check's label. Rewording a label must not
+    // change the lab's revision (its content hash), which saved work refers to.
     check: text.replace(/^#(?!!).*/, ''),
     part,
     source,
@@ -140,7 +152,7 @@ function getSummary(draft: Draft | undefined): string | undefined {
   return summary.slice(0, MAX_SUMMARY_CHARS);
 }
 
-/** A document has a plain string where both languages agree. */
+/** Returns a plain string if both languages have the same text, and `{ en, ko }` otherwise. */
 const toBilingual = (en: string, ko = en) => (en === ko ? en : { en, ko });
 const toTitle = (en: string, ko = en) => toBilingual(toOneLine(en), toOneLine(ko));
 const toOneLine = (text: string) =>
@@ -154,6 +166,7 @@ function pick(fields: Fields, keys: readonly string[]): Fields {
   return Object.fromEntries(Object.entries(fields).filter(([key]) => keys.includes(key)));
 }
 
+/** Returns the document fields of the starting cluster that the guide defines, names or implies. */
 function chooseCluster(draft: Draft, clusters: Clusters): Fields {
   const { settings, locate } = draft;
   const cluster = settings.cluster ?? inferStartingCluster(draft);
@@ -172,7 +185,7 @@ function chooseCluster(draft: Draft, clusters: Clusters): Fields {
   return { ...base, cluster: { ...Object(base.cluster), nodes: [] }, timeline };
 }
 
-/** Gives every machine that the cluster describes this much memory. */
+/** Returns `cluster` with `memory` set on the control plane and on every node. */
 function withMemory(cluster: Fields, memory: string | undefined): Fields {
   const { controlPlane, nodes } = cluster;
   if (memory === undefined) return cluster;
@@ -183,7 +196,10 @@ function withMemory(cluster: Fields, memory: string | undefined): Fields {
   };
 }
 
-/** When the student's work begins: at the front matter's `start`, or after the first part's setup. */
+/**
+ * Returns the time at which the student begins: the front matter's `start`, or else an estimate of
+ * when the first part's setup has finished.
+ */
 function getStartSeconds({ settings, parts, locate }: Draft): number {
   if (settings.start !== undefined) {
     const seconds = Math.ceil(Number(parseDuration(toText(settings.start))) / MICROS_PER_SECOND);
@@ -197,7 +213,7 @@ function getStartSeconds({ settings, parts, locate }: Draft): number {
   return READY_SECONDS + SETUP_SECONDS + Math.min(slept, MAX_SLEEP_SECONDS);
 }
 
-/** The timeline's entries that put the guide's files on the machines. */
+/** Returns the timeline entries that write the guide's files to the simulated machines. */
 function listFileEntries({ files, parts }: Draft): Fields[] {
   const blockFiles = parts.flatMap((part) => Object.entries(part.files));
   // If several parts have the same file, the student starts with the earliest part's.
@@ -209,7 +225,8 @@ function listFileEntries({ files, parts }: Draft): Fields[] {
     .filter(({ node }) => node === undefined)
     .map(({ path, text }) => [path, text]);
   const chmodLines = all.flatMap(listChmodLines);
-  // A line's `files` are written before it runs, so the empty command `:` is enough to write them.
+  // An action's `files` are written before its command runs, so the no-op command `:` is enough to
+  // write them.
   const script =
     chmodLines.length > 0 ? { command: 'bash', stdin: chmodLines.join('\n') } : { command: ':' };
   return [
@@ -220,7 +237,10 @@ function listFileEntries({ files, parts }: Draft): Fields[] {
   ];
 }
 
-/** A copy of a folder loses the files' modes, so every script with `#!` is made executable. */
+/**
+ * Returns the `chmod` command for a file, if it needs one. Opened files carry no permissions, so a
+ * file that starts with `#!` is made executable by default.
+ */
 function listChmodLines({ path, text, node, mode: writtenMode }: MachineFile): string[] {
   const mode = writtenMode ?? (text.startsWith('#!') ? '+x' : undefined);
   // Files are writable from the start.
@@ -229,7 +249,10 @@ function listChmodLines({ path, text, node, mode: writtenMode }: MachineFile): s
   return [node === undefined ? line : `ssh ${node} ${quoteForShell(line)}`];
 }
 
-/** Traces a mistake in the document back to the part, check or setting that it was made from. */
+/**
+ * Converts a validation error in the generated document into an error at the part, check or front
+ * matter line that caused it.
+ */
 function toGuideError({ path, message, fix }: Finding, draft: Draft): GuideError {
   const [section, key, index] = path;
   const sources: Readonly<Record<string, readonly (Source | undefined)[]>> = {

@@ -1,6 +1,6 @@
 /**
- * The simulated machines have no internet. This lists the URLs that a guide's commands can download
- * all the same, each with the text of one of the guide's own files.
+ * Lists the URLs that the commands of a guide (a Markdown tutorial) can download. The simulated
+ * machines have no internet, so each URL is served from a file that was opened with the guide.
  */
 
 import { isJsonObject } from '../../sim/kernel/json';
@@ -14,13 +14,17 @@ import { GuideError } from './types';
 
 type Download = [url: string, text: string];
 
-/** The path of a file in a repository on GitHub, after the owner, the repository and the branch. */
+/**
+ * Matches a raw file URL on GitHub. The group is the path after the owner, repository and branch.
+ */
 const REPOSITORY_URL =
   /https:\/\/(?:raw\.githubusercontent\.com\/[\w.-]+\/[\w.-]+|github\.com\/[\w.-]+\/[\w.-]+\/raw)\/(?:refs\/heads\/)?[\w.-]+\/([\w./-]*\w)/g;
 
-/** Returns the text for each URL of the front matter, and for each that names a file of the course. */
+/**
+ * Returns the content of each URL that is listed in the front matter or refers to an opened file.
+ */
 export function listDownloads(draft: Draft, folder: Folder): Record<string, string> {
-  // A chapter's `urls` name files beside that chapter.
+  // The paths in a chapter's `urls` are relative to that chapter, so each is resolved separately.
   const mapped = (draft.chapters ?? [draft]).flatMap((page) => listMappedUrls(page, folder));
   return Object.fromEntries([
     ...listCloneUrls(draft, folder),
@@ -30,6 +34,9 @@ export function listDownloads(draft: Draft, folder: Folder): Record<string, stri
   ]);
 }
 
+/**
+ * Returns the downloads that the front matter's `urls` map to a file, a `file=` block or a folder.
+ */
 function listMappedUrls({ path, settings, locate, parts }: Draft, folder: Folder): Download[] {
   const { urls = {} } = settings;
   const source = locate('urls');
@@ -58,7 +65,10 @@ function listFolderUrls(url: string, path: string, folder: Folder): Download[] {
   });
 }
 
-/** A page of kubernetes.io applies the files of the site's folder `examples` by their URLs. */
+/**
+ * Returns the downloads for URLs below `k8s.io/examples/`, which pages of kubernetes.io pass to
+ * kubectl. They are served from the site's `examples` folder. URLs already in `mapped` are skipped.
+ */
 function listExampleUrls(
   { parts }: Draft,
   mapped: readonly Download[],
@@ -101,8 +111,9 @@ function findExampleUrls(part: DraftPart): { url: string; name: string; source: 
 }
 
 /**
- * A course often downloads its own files from GitHub. A file's name alone could be another
- * project's, so its folder must match as well.
+ * Returns the downloads for GitHub URLs that refer to an opened file, since a course often
+ * downloads files from its own repository. The parent folder must match too, because a file of the
+ * same name could belong to another project.
  */
 function listRepositoryUrls(draft: Draft, folder: Folder): Download[] {
   const paths = folder.list('');

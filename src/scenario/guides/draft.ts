@@ -1,6 +1,7 @@
 /**
- * A draft is a guide that has been read from Markdown or Killercoda's files, and is not yet a scenario
- * document. A part is one section of it, which the page shows at a time.
+ * Defines `Draft`: a guide (a tutorial) that has been read from Markdown or from Killercoda's
+ * files, but not yet converted into a scenario document. A part is one section of a guide. The app
+ * shows one part at a time.
  */
 
 import type { ActionName } from '../../actions/registry';
@@ -12,7 +13,7 @@ export interface DraftPart {
   readonly title: string;
   /** The title of the chapter that starts with this part. */
   readonly chapter?: string;
-  /** The ids that the author gave its heading. */
+  /** The explicit ids of the part's heading, as in `{#cleanup}`. */
   readonly anchors?: readonly string[];
   readonly text: string;
   readonly source: Source;
@@ -20,14 +21,17 @@ export interface DraftPart {
   readonly fileLines?: readonly number[];
   readonly solutions: readonly string[];
   readonly checks: readonly (Script & { readonly label: string })[];
-  /** Runs hidden, when the part is first opened. */
+  /** A script that runs, hidden from the student, when the part is first opened. */
   readonly setup?: Script;
-  /** Runs in the student's terminal at that time. */
+  /** A script that runs visibly in the student's terminal when the part is first opened. */
   readonly foreground?: Script;
-  /** The texts of its `file=` blocks, by absolute path. */
+  /** The contents of the part's `file=` code blocks, by absolute path. */
   readonly files: Readonly<Record<string, string>>;
   readonly actionNames: readonly ActionName[];
-  /** The kinds, sizes and answers of its questions, in which a translation must agree. */
+  /**
+   * A summary of each question's type, answer and number of options. A translation is used only if
+   * it has the same summary.
+   */
   readonly questionKey: string;
 }
 
@@ -36,7 +40,7 @@ export interface MachineFile {
   readonly path: string;
   readonly text: string;
   readonly mode?: string;
-  /** Absent for the terminal's first machine. */
+  /** The node that gets the file. Undefined means the machine on which the terminal starts. */
   readonly node?: string;
 }
 
@@ -48,15 +52,15 @@ export interface Draft {
   /** The Markdown file or `index.json`. */
   readonly path: string;
   readonly title: string;
-  /** The front matter, or what stands for it. */
+  /** The front matter, or the equivalent settings derived from Killercoda's `index.json`. */
   readonly settings: Readonly<Record<string, unknown>>;
-  /** Returns the line of a setting. */
+  /** Returns the file and line of a key in `settings`, for error messages. */
   readonly locate: (key: string) => Source;
   readonly parts: readonly DraftPart[];
   readonly files: readonly MachineFile[];
-  /** The addresses of its links, as written. */
+  /** The targets of the page's links, as written. */
   readonly links?: readonly string[];
-  /** The page is from a documentation site, as its shortcodes or its front matter show. */
+  /** True if the page has the shortcodes or the front matter keys of a Hugo site. */
   readonly isHugoPage?: boolean;
   /** The pages that a course was joined from. */
   readonly chapters?: readonly Draft[];
@@ -64,7 +68,7 @@ export interface Draft {
   readonly root?: string;
 }
 
-/** All of a guide's Markdown and scripts. */
+/** Returns all of a guide's Markdown and scripts as one string, for searching. */
 export function joinTexts({ parts }: Draft): string {
   return parts
     .flatMap(({ text, setup, foreground, checks }) => [

@@ -1,14 +1,17 @@
-/** Reads what a page shows of an interactive `etcdctl txn`: its prompts, and the rows typed at them. */
+/**
+ * Converts a tutorial's transcript of an interactive `etcdctl txn`, which mixes prompts and typed
+ * input, into a command that runs without interaction.
+ */
 
 const INTERACTIVE_TXN = /\betcdctl\s.*\btxn\b.*\s(-i|--interactive)(\s|$)/;
-/** In the order in which etcdctl asks. */
+/** The prompts of `etcdctl txn`, in the order in which it prints them. */
 const PROMPTS = [/^compares:$/, /^success requests \(.*\):$/, /^failure requests \(.*\):$/];
 /** What etcdctl prints once it has run the transaction. */
 const RESULT = /^(SUCCESS|FAILURE)$/;
 
 /**
- * If `rows` start with the session of `command`, removes them, and returns the command with the
- * typed rows as a here-document. Any other command is returned as it is.
+ * If `rows` start with the transcript of `command`, removes the transcript from `rows` and returns
+ * the command with the typed input as a here-document. Otherwise returns `command` unchanged.
  */
 export function takeTxnSession(command: string, rows: string[]): string {
   // A command with `<` already has its input.
@@ -22,7 +25,7 @@ export function takeTxnSession(command: string, rows: string[]): string {
     (text, i) => i > lastPrompt && (text === '' || RESULT.test(text)),
   );
   const end = afterSession < 0 ? texts.length : afterSession;
-  // An empty line ends each answer.
+  // etcdctl expects an empty line after the input for each prompt.
   const input = promptRows.flatMap((promptRow, i) => [
     ...texts.slice(promptRow + 1, promptRows[i + 1] ?? end).filter(isTyped),
     '',

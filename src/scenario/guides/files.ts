@@ -1,4 +1,7 @@
-/** Reads the files that were dropped or named, and unpacks their zip archives, within limits. */
+/**
+ * Reads the files of a guide (a Markdown tutorial) that the user dropped on the page or passed on
+ * the command line. Unpacks zip archives and enforces `FILE_LIMITS`.
+ */
 
 import { type CollectedFile, isSystemFile } from '../grading/submissions';
 import { createZipBudget, listEntries, MEGABYTE, ZipLimitError } from '../grading/zip';
@@ -41,7 +44,10 @@ export async function collectGuideFiles(sources: readonly FileSource[]): Promise
 const isSmall = ({ size }: FileSource): boolean => size <= FILE_LIMITS.fileMegabytes * MEGABYTE;
 const isArchive = ({ path }: FileSource): boolean => /\.zip$/i.test(path);
 
-/** An archive beside Markdown is just a file, and stays packed. */
+/**
+ * Replaces each zip archive with its entries. If the other files already include a guide, the
+ * archives are treated as that guide's assets and stay packed.
+ */
 async function unpackArchives(sources: readonly FileSource[]): Promise<readonly FileSource[]> {
   const plainPaths = sources.filter((source) => !isArchive(source)).map(({ path }) => path);
   if (looksLikeGuide(plainPaths)) return sources;

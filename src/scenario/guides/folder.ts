@@ -1,6 +1,6 @@
 /**
- * Gives access to the files that the user has opened, and collects the warnings and pictures of the
- * one guide that is being read from them.
+ * Provides access to the files that the user has opened. One `Folder` is created for each guide
+ * (Markdown tutorial) that is read, and collects that guide's warnings and pictures.
  */
 
 import { decodeText, formatEncodingGuess } from '../../sim/text/decode';
@@ -17,7 +17,7 @@ const PICTURE_TYPES = new Map([
   ['webp', 'webp'],
   ['svg', 'svg+xml'],
 ]);
-/** With the rest of a guide, its pictures then fit the 5 MB that a link may unpack to. */
+/** The limit for all pictures of a guide. It keeps the guide within the 5 MB of a shared link. */
 export const MAX_PICTURE_BYTES = 2_000_000;
 const TOO_LARGE = `has more than ${FILE_LIMITS.fileMegabytes} MB`;
 
@@ -37,14 +37,17 @@ export class Folder {
     this.warnings.push({ file, line, message, fix });
   }
 
-  /** The paths below `folder`, relative to it. */
+  /** Returns the paths of the files below `folder`, relative to `folder`. */
   list(folder: string): string[] {
     return [...this.files.keys()].flatMap((path) =>
       path.startsWith(folder) ? path.slice(folder.length) : [],
     );
   }
 
-  /** Returns the path of a file that a guide names at `source`. Windows and macOS ignore its case. */
+  /**
+   * Returns the path of the file `name` in `folder`. Falls back to a case-insensitive match, as on
+   * Windows and macOS. `source` is the line that refers to the file, for error messages.
+   */
   find(folder: string, name: string, source: Source): string | undefined {
     const path = joinInside(folder, name);
     if (path === null)
@@ -57,7 +60,7 @@ export class Folder {
     return [...this.files.keys()].find((other) => other.toLowerCase() === path.toLowerCase());
   }
 
-  /** Reads a file that the guide consists of. */
+  /** Returns the text of a file that the guide requires. Throws if it is too large or binary. */
   read(path: string): string {
     const bytes = this.files.get(path);
     const source = { file: path, line: 1 };
@@ -72,7 +75,10 @@ export class Folder {
     return text;
   }
 
-  /** Returns null for a file that the simulated machines cannot hold: a large one, or not text. */
+  /**
+   * Returns a file's text, or null if it is missing, too large or binary. The simulated machines
+   * cannot store large or binary files.
+   */
   readIfText(path: string): string | null {
     const bytes = this.files.get(path);
     const isBinary = /\.(png|jpe?g|gif|webp|pdf|zip|gz|tgz|pptx?|docx?|xlsx?)$/i.test(path);
@@ -80,7 +86,10 @@ export class Folder {
     return text === null || text.includes('\0') ? null : text;
   }
 
-  /** `base` is a second folder to look in. */
+  /**
+   * Adds the picture at `address` to `pictures` as a data URL, or warns if it cannot be used.
+   * `address` is resolved relative to `source.file`, and then relative to the folder `base`.
+   */
   addPicture(address: string, source: Source, base = ''): void {
     if (/^(data:|https?:|\/\/)/i.test(address)) return;
     const path = resolveReference(source.file, address);
@@ -111,10 +120,11 @@ export class Folder {
     );
     if (exact !== undefined) return exact;
     const paths = [...this.files.keys()];
-    // Files that are dropped singly lose their folders.
+    // Files that are dropped individually have no folder in their path, so only names are compared.
     const hasFolders = paths.some((other) => other.includes('/'));
     const wanted = (hasFolders ? path : getBaseName(path)).toLowerCase();
-    // An absolute address starts at the repository, or at a site's folder `static`.
+    // An absolute address is relative to the repository's root or to a site's `static` folder, so
+    // it is matched against the end of each path.
     const isTail = (other: string) =>
       address.startsWith('/') && other.toLowerCase().endsWith(`/${wanted}`);
     return paths.find((other) => other.toLowerCase() === wanted) ?? paths.find(isTail);

@@ -7,10 +7,10 @@ import { GuideError } from './types';
 export type Settings = Readonly<Record<string, unknown>>;
 
 interface SplitFile {
-  /** The front matter leaves empty lines behind, so that every line keeps its number. */
+  /** The file's lines, with the front matter replaced by empty lines to preserve line numbers. */
   readonly lines: readonly string[];
   readonly settings: Settings;
-  /** Returns the line of a setting. */
+  /** Returns the file and line of a key in `settings`, for error messages. */
   readonly locate: (key: string) => Source;
 }
 
@@ -24,7 +24,8 @@ export function splitFrontMatter(file: string, text: string): SplitFile {
     file,
     line: Math.max(1, 1 + yamlLines.findIndex((line) => line.startsWith(`${key}:`))),
   });
-  // Prose between two horizontal rules does not start with a key.
+  // `---` is also a horizontal rule, so the block is front matter only if it starts with a YAML
+  // key.
   const firstEntry = yamlLines.find((line) => !/^\s*(#|$)/.test(line)) ?? '';
   if (lines[start]?.trim() !== '---' || !/^\s*[\w-]+ *:/.test(firstEntry))
     return { lines, settings: {}, locate };

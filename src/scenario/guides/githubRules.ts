@@ -1,4 +1,7 @@
-/** Teaches markdown-it what GitHub and Hugo add to Markdown: ids, alerts, tasks and footnotes. */
+/**
+ * markdown-it rules for the syntax that GitHub and Hugo add to Markdown: heading ids, alerts, task
+ * lists and footnotes.
+ */
 
 import type { Env, StateBlock, StateCore, StateInline, Token } from 'markdown-it';
 import { ALERT_KINDS, formatWidgetTags, WIDGET_TAG } from './widgets';
@@ -13,7 +16,7 @@ const ALERT_MARK = /^\[!(\w+)\][ \t]*(.*)\n?/;
 const TASK_MARK = /^\[([ xX])\][ \t]+/;
 const FOOTNOTE_DEFINITION = /^\[\^([^\s\]]{1,100})\]:(.*)/;
 const FOOTNOTE_REFERENCE = /\[\^([^\s\]]{1,100})\]/y;
-/** A row that starts another block does not continue a footnote. */
+/** Matches a line that starts another Markdown block, and so ends a footnote. */
 const BLOCK_START = /^(\[[^\]]+\]:|#+ |```|~~~|[-*+>] |\d+\. |<|---)/;
 const FOOTNOTE_INDENT = 2;
 
@@ -25,10 +28,14 @@ export function getFootnotes(env: Env): Footnotes {
   return env.footnotes as Footnotes;
 }
 
-/** Runs between the parsing of blocks and that of their text, and takes the marks out of the text. */
+/**
+ * Converts heading ids (`{#id}`), task boxes (`[x]`) and alert markers (`[!NOTE]`) into attributes
+ * and widget tags. Runs after block parsing and before inline parsing.
+ */
 export function readMarks({ tokens }: StateCore): void {
   for (const [i, token] of tokens.entries()) {
-    // markdown-it's tokens are flat: a container's opening, a paragraph's opening, and its text.
+    // markdown-it's tokens are a flat list, so a container's first text is two tokens later, after
+    // `paragraph_open`.
     const paragraphText = tokens[i + 1]?.type === 'paragraph_open' ? tokens[i + 2] : undefined;
     if (token.type === 'heading_open') readHeadingId(token, tokens[i + 1]);
     if (token.type === 'list_item_open' && paragraphText) readTask(paragraphText);
@@ -49,7 +56,10 @@ function readTask(text: Token): void {
   );
 }
 
-/** `start` is the index of the token that opens the quotation. */
+/**
+ * Turns a blockquote that starts with an alert marker into an alert widget. `start` is the index of
+ * its `blockquote_open` token.
+ */
 function readAlert(tokens: readonly Token[], start: number, text: Token): void {
   const [mark = '', name = '', title = ''] = ALERT_MARK.exec(text.content) ?? [];
   const kind = ALERT_KINDS.find((known) => known === name.toLowerCase());
@@ -68,8 +78,9 @@ const getRow = (state: StateBlock, line: number): string =>
   state.getLines(line, line + 1, state.blkIndent, false).trim();
 
 /**
- * A widget's tag on a line of its own is a block, so it ends the paragraph or list before it.
- * As in all of markdown-it's rules, `isSilent` asks only whether the rule would match.
+ * Parses a line that has only a widget tag, such as `<guide-tabs>`, as a block, which ends the
+ * preceding paragraph or list. As in all markdown-it rules, `isSilent` means to test for a match
+ * without emitting tokens.
  */
 export function readWidgetLine(
   state: StateBlock,
@@ -85,7 +96,10 @@ export function readWidgetLine(
   return true;
 }
 
-/** Like a link's definition, a footnote's leaves no token. Its paragraphs are joined into one. */
+/**
+ * Parses `[^label]: text` and stores the text in `state.env`, joined into one paragraph. Like a
+ * link definition, it emits no token.
+ */
 export function readFootnoteDefinition(
   state: StateBlock,
   start: number,
@@ -111,7 +125,7 @@ export function readFootnoteDefinition(
   return true;
 }
 
-/** Without a definition, `[^a]` stays text. */
+/** Parses a reference such as `[^a]`. If the footnote is not defined, the reference stays text. */
 export function readFootnoteReference(state: StateInline, isSilent: boolean): boolean {
   FOOTNOTE_REFERENCE.lastIndex = state.pos;
   const [mark = '', label] = FOOTNOTE_REFERENCE.exec(state.src) ?? [];

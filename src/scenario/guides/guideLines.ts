@@ -1,4 +1,8 @@
-/** Finds the commands in a piece of code, among prompts, comments and sample output. */
+/**
+ * Extracts the runnable commands from a Markdown code block, which may also contain prompts,
+ * comments and sample output. A block is "marked" if its author has tagged it as runnable, as with
+ * Killercoda's `{{exec}}`.
+ */
 
 import * as v from 'valibot';
 import type { Action } from '../../actions/registry';
@@ -16,15 +20,24 @@ const SHELL_LANGUAGE =
   /^(bash|sh|shell|zsh|ksh|shell-?script|shell-?session|sh-session|bash-session|console|terminal|command)$/;
 const NO_LANGUAGE = /^(|plain|plaintext|cmd|powershell)$/;
 
-/** `$`, `%`, `root@host:~#`, `[me@host ~]$`, `controlplane $`, `/ #` and `PS C:\>`. */
+/**
+ * Matches shell prompts such as `$`, `%`, `root@host:~#`, `[me@host ~]$`, `controlplane $`, `/ #`
+ * and `PS C:\>`.
+ */
 const PROMPT =
   /^\s*(?:[$%❯➜]|\[[\w.-]+@[^\]]{1,80}\][$#]|[\w.-]+[@:][\w.:~/-]{1,80} ?[$#%]|(?:controlplane|master|node\d*|~|\/[\w/]*) ?#|(?!echo |grep )[\w.~/-]{1,40} ?\$|PS [A-Z]:[^>]{0,80}>)(?:\s+|$)/;
-/** A longer block is not split into commands. */
+/** A block with more lines than this is not split into commands. */
 const MAX_ROWS = 1_000;
-/** These are prompts only before a program, because they also start comments and quotations. */
+/**
+ * `#` and `>` also start comments and quotations, so they are treated as prompts only if a known
+ * program follows.
+ */
 const ROOT_PROMPT = /^\s*[#>]\s+/;
 
-/** Words that begin a command. Some are not simulated, and are here so that the report names them. */
+/**
+ * Words that begin a command. Programs that are not simulated are included, so that the guide's
+ * report can list them as not simulated.
+ */
 const PROGRAMS =
   `k kubectl kubeadm kubelet etcd etcdctl etcdutl crictl ctr systemctl journalctl ssh scp
   sudo exit export unset alias source cd ls pwd cat echo printf cp mv rm mkdir touch chmod chown ln
@@ -32,21 +45,30 @@ const PROGRAMS =
   sleep ps vi vim nano apt apt-get apt-mark yum dnf brew tar git make bash sh helm kustomize docker
   podman minikube kind k3d gcloud aws az eksctl terraform vagrant for while until`.split(/\s+/);
 
-/** A table's header, a key of YAML or JSON, a sentence, or kubectl's answer to a change. */
+/**
+ * Matches a line that looks like output: a table header, a YAML or JSON key, a sentence, or a
+ * kubectl result such as `pod/web created`.
+ */
 const OUTPUT =
   /^(?:[A-Z][\w-]*(?:[\s,.!]|$)|[\w./-]+:(?:\s|$)|[-+|"<…=*]|\.\.\.|[[{]\s*$|\[[^\s[]|\{\s*"|\d|[^\0-\x7f]|(?:yes|no)$|[\w.]+(?:\/\S+| "\S+") (?:successfully|[a-z]+ed)\b)/;
-/** A name, a key or a URL, but not the path of a script. */
+/** Matches a line with only a name, a key or a URL, but not the path of a script. */
 const LONE_WORD = /^\w[\w.:-]*$|^(?!bin\/)\w[\w.:-]*\/[\w.:/-]*(?<!\.sh|\.py)$/;
 /** Programs that are often run without an argument. */
 const SHORT_COMMAND =
   /^(clear|date|df|env|free|history|hostname|hostnamectl|id|lsmod|mount|popd|printenv|reboot|top|tree|uname|uptime|wait|whoami)\b/;
-/** Three columns, which no command has. */
+/** Matches three aligned columns, which indicate table output and not a command. */
 const TABLE_ROW = /^\S+ {2,}[^\s#-]\S* {2,}[^\s#]/;
 /** `<pod-name>`, `<file|url>`, or `***` for a secret. */
 const PLACEHOLDER = /(?<!<)<\p{L}(?:[\p{L}\p{N} _./|-]{0,60}[\p{L}\p{N}])?>|\*{3}/u;
-/** These count in quotes too: a package's version such as `=1.37.x-*`, and a name in a URL's path. */
+/**
+ * Placeholders that are recognized even inside quotes: a package version such as `=1.37.x-*`, and
+ * `<some-name>` in a URL's path.
+ */
 const QUOTED_PLACEHOLDER = /=['"]?1\.\d+\.x\b|:\/\/[^\s<>]{1,200}\/<\w+(-\w+)+>/;
-/** A synopsis of these tools has optional words in brackets, and alternatives in parentheses. */
+/**
+ * Matches a usage line of kubectl, kubeadm or an etcd tool, by its `[optional]` words or `(a|b)`
+ * alternatives.
+ */
 const SYNOPSIS =
   /^(?:kubectl|kubeadm|etcd(?:[cu]tl)?)(?:\s[^|;&]*?)?\s(?:\[[$\w-][\w$= .-]*\]|\([\w$=-]+ ?\| ?[\w$=-]+\))(?:\s|$)/;
 /** An escaped character, or a string in either kind of quotes. */
@@ -59,7 +81,9 @@ export const isMarked = ({ words }: Snippet): boolean =>
 const isOnlyShown = ({ words }: Snippet): boolean =>
   words.some((word) => /^(norun|no-run|noexec|output|file=.*)$/.test(word));
 
-/** Whether a reader would expect a Run button: its language, a mark or a prompt says so. */
+/**
+ * Whether the block looks runnable: it has a shell language, is marked, or starts with a prompt.
+ */
 export function isShellBlock(snippet: Snippet): boolean {
   const { language, text, isInline } = snippet;
   if (isInline || isOnlyShown(snippet) || text.trim() === '') return false;
@@ -68,8 +92,10 @@ export function isShellBlock(snippet: Snippet): boolean {
 }
 
 /**
- * In a text that marks its commands, a block that starts with a machine's prompt, such as
- * `controlplane $`, only shows a session.
+ * Returns the commands, actions and waits that the block's Run button executes. `hasMarks` is true
+ * if any block of the same text is marked. In that case, an unmarked block that starts with a
+ * prompt other than a plain `$`, such as `controlplane $`, is treated as a transcript and is not
+ * run.
  */
 export function listGuideLines(snippet: Snippet, hasMarks: boolean): GuideLine[] {
   const { language, words } = snippet;
@@ -84,7 +110,10 @@ export function listGuideLines(snippet: Snippet, hasMarks: boolean): GuideLine[]
   return NO_LANGUAGE.test(language) ? splitCommands(snippet, 'unknown') : [];
 }
 
-/** The text of a check or a setup. One that is written with prompts loses them and its output. */
+/**
+ * Returns the script of a `check` or `setup` block. If the block is written with `$` prompts, the
+ * prompts and the sample output are removed.
+ */
 export function toScript(snippet: Snippet): string {
   if (!/^\s*\$ /.test(snippet.text.replace(/^(\s*#.*\n)+/, ''))) return snippet.text;
   return splitCommands(snippet, 'marked')
@@ -103,7 +132,11 @@ function startsWithProgram(row: string): boolean {
 
 const isBlankRow = (row: string): boolean => /^\s*(#|$)/.test(row);
 
-/** A `{` opens JSON or a group of commands. Returns the text that decides: the first inside. */
+/**
+ * A `{` can open JSON or a shell command group. For such a row, returns the first text inside the
+ * braces, so that the caller can tell which it is. Returns `row` itself if that does not help, or
+ * if it has no opening brace.
+ */
 function skipOpeningBrace(row: string, following: readonly string[]): string {
   const [, afterBrace = row] = /^\s*\{\s+([^;]+)/.exec(row) ?? [];
   if (row.trim() !== '{') return startsWithProgram(afterBrace) ? afterBrace : row;
@@ -111,7 +144,10 @@ function skipOpeningBrace(row: string, following: readonly string[]): string {
   return inner === undefined || /^(}|\/\/|')/.test(inner) ? row : inner;
 }
 
-/** After a command, a lone word that is no program is what the command printed. */
+/**
+ * Whether `row` looks like sample output. Directly after a command, a single word that is not a
+ * known program is also treated as output.
+ */
 function looksLikeOutput(row: string, followsCommand: boolean): boolean {
   if (startsWithProgram(row)) return false;
   const isLoneWord = followsCommand && LONE_WORD.test(row.trimEnd()) && !SHORT_COMMAND.test(row);
@@ -120,8 +156,8 @@ function looksLikeOutput(row: string, followsCommand: boolean): boolean {
 }
 
 /**
- * After a prompt, only rows with a prompt are commands. Without prompts, their look decides, unless
- * the author has marked the block as one to run.
+ * Splits a block into commands. Once a prompt has appeared, only rows with a prompt are commands.
+ * Without prompts, rows that look like output are skipped, unless the block is marked.
  */
 function splitCommands({ text, line }: Snippet, kind: 'marked' | 'shell' | 'unknown'): GuideLine[] {
   const rows = text.replaceAll('\u00a0', ' ').split('\n');
@@ -139,11 +175,12 @@ function splitCommands({ text, line }: Snippet, kind: 'marked' | 'shell' | 'unkn
   const hasRootPrompts = kind !== 'marked' && !rows.some(isCommand) && rows.some(isRootCommand);
   const start = rows.findIndex((row) => !isBlankRow(row));
   const opening = skipOpeningBrace(rows[start] ?? '', rows.slice(start + 1));
-  // Without a language, the `command:` rows of a manifest must not make it a script.
+  // A block without a language needs prompts unless it starts with a program. Otherwise the rows
+  // under `command:` in a manifest would be mistaken for a script.
   const needsPrompts = hasRootPrompts || (kind === 'unknown' && !startsWithProgram(opening));
   const guideLines: GuideLine[] = [];
-  // `commands`: each row is one. `output`: rows are skipped until a program starts one.
-  // `prompts`: only rows with a prompt are commands.
+  // `commands`: every row is a command. `output`: rows are skipped until a row starts with a known
+  // program. `prompts`: only rows with a prompt are commands.
   let mode: 'commands' | 'output' | 'prompts' = needsPrompts ? 'prompts' : 'commands';
   let followsCommand = false;
   for (let row = rows.shift(); row !== undefined; row = rows.shift()) {
@@ -176,7 +213,11 @@ function splitCommands({ text, line }: Snippet, kind: 'marked' | 'shell' | 'unkn
   return guideLines;
 }
 
-/** Quoted text, such as `"<h1>"`, counts only if it is nothing but several words in brackets. */
+/**
+ * Whether the command has a placeholder that the student must replace. Comments and here-documents
+ * are ignored. So is quoted text such as `"<h1>"`, unless it is exactly a hyphenated placeholder
+ * such as `"<pod-name>"` or matches `QUOTED_PLACEHOLDER`.
+ */
 function hasPlaceholder(command: string): boolean {
   const rows = command.split('\n');
   const hereDocumentRow = rows.findIndex((row) => row.includes('<<'));
@@ -187,7 +228,11 @@ function hasPlaceholder(command: string): boolean {
   return QUOTED_PLACEHOLDER.test(code) || PLACEHOLDER.test(unquoted) || SYNOPSIS.test(unquoted);
 }
 
-/** A command that never ends takes the rest of the block, and the shell says what it lacks. */
+/**
+ * Returns the command that starts with `first`, and removes its continuation lines from `rows`. An
+ * incomplete command, such as one with an unclosed quote, consumes all remaining rows, and the
+ * shell reports the syntax error when it is run.
+ */
 function takeSource(first: string, rows: string[]): string {
   const rest = [...rows];
   const source = takeCommand(first, rest)?.source;
@@ -195,9 +240,10 @@ function takeSource(first: string, rows: string[]): string {
   return source ?? [first, ...taken].join('\n');
 }
 
-/** Bash shows `> ` before each further row of a command. */
+/** Removes the `> ` that Bash prints before each continuation line from the start of `rows`. */
 function removeContinuationPrompts(first: string, rows: string[]): void {
-  // After a backslash, a single `> out` is a redirection. A prompt is followed by an indent or a flag.
+  // After a backslash, a single row like `> out` is a redirection. The `>` is treated as a prompt
+  // only if an indent or a flag follows it, or if the next row also starts with `>`.
   const isRedirection =
     first.endsWith('\\') && !/^> {2}|^> -/.test(rows[0] ?? '') && !rows[1]?.startsWith('>');
   if (isRedirection) return;
@@ -205,7 +251,10 @@ function removeContinuationPrompts(first: string, rows: string[]): void {
     rows[i] = rows[i]?.slice('> '.length) ?? '';
 }
 
-/** Reads a block of actions: one line of a lab, or a list of them. */
+/**
+ * Parses an `action` block: YAML with one item or a list of items, each of which is a shell
+ * command, a `wait`, or a simulator action such as `{do: crash, target: node01}`.
+ */
 export function readActions({
   text,
   line,
@@ -218,18 +267,18 @@ export function readActions({
   const starts = text.split('\n').flatMap((row, i) => (row.startsWith('- ') ? i : []));
   const guideLines: GuideLine[] = [];
   for (const [i, item] of [parsed.value].flat().entries()) {
-    const at = { line: line + 1 + (starts[i] ?? 0) };
+    const location = { line: line + 1 + (starts[i] ?? 0) };
     if (typeof item === 'string') {
-      guideLines.push({ ...at, command: item });
+      guideLines.push({ ...location, command: item });
       continue;
     }
     const schema = 'wait' in Object(item) && !('do' in Object(item)) ? waitSchema : actionSchema;
     const result = v.safeParse(schema, item);
     if (!result.success)
       return toFindings(schema, result.issues)[0] ?? { message: '', fix: example };
-    // The schema is built from the definitions.
+    // The cast is safe because `actionSchema` is built from the same definitions as `Action`.
     const guideLine = result.output as unknown as Action | { readonly wait: number };
-    guideLines.push({ ...at, ...('do' in guideLine ? { action: guideLine } : guideLine) });
+    guideLines.push({ ...location, ...('do' in guideLine ? { action: guideLine } : guideLine) });
   }
   return { guideLines };
 }

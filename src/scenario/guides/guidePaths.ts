@@ -1,4 +1,7 @@
-/** Which of the opened files are guides, in which order they are listed, and under which ids. */
+/**
+ * Decides which of the opened files are guides (Markdown or Killercoda tutorials), sorts them, and
+ * assigns their ids.
+ */
 
 import { sha256Hex } from '../../sim/kernel/sha256';
 import { type Files, Folder } from './folder';
@@ -8,20 +11,26 @@ import { parseJson } from './killercoda';
 import { getBaseName, getFolder, isFolderIndex, joinInside, KOREAN_SUFFIX } from './paths';
 import { type Guide, GuideError, MARKDOWN_PATH } from './types';
 
-/** Markdown that any repository has, and that is no guide. */
+/** Matches standard repository files, such as LICENSE and CHANGELOG, which are not guides. */
 const PROJECT_FILE =
   /(^|\/)(license|copyright|changelog|contributing|code.of.conduct|security\.md$)[^/]*$/i;
-/** Tells Killercoda's `index.json` from another program's. An empty one is reported as broken. */
+/**
+ * Distinguishes the content of Killercoda's `index.json` from other files of that name. An empty
+ * file matches too, so that it is reported as broken.
+ */
 const KILLERCODA_INDEX = /"(details|backend)"|^\s*$/;
 const MAX_SLUG_CHARS = 45;
 /** Numbers are padded to this width, so that they sort as text. */
 const SORT_DIGITS = 9;
-/** Begins a name's sort key, and so orders these three kinds of name. */
+/** Prefixes of sort keys: a folder's index sorts first, then the names in `structure.json`. */
 const SORT_PREFIX = { index: 'a', listed: 'b', other: 'c' };
 /** The length of the hash that makes an id unique. */
 const ID_HASH_CHARS = 6;
 
-/** The Markdown files of a Killercoda scenario are its steps, and a translation is no second guide. */
+/**
+ * Returns the sorted paths of the guides. A Killercoda scenario is listed by its `index.json`,
+ * without the Markdown files of its steps. Translations are not listed separately.
+ */
 export function listGuidePaths(files: Files): string[] {
   const paths = [...files.keys()];
   const folder = new Folder(files);
@@ -47,7 +56,7 @@ export function listGuidePaths(files: Files): string[] {
       !describesScenarios(path) &&
       !(isSite && SITE_FRAGMENT.test(path)),
   );
-  // If nothing looks like a guide, the user still meant to open something.
+  // If the filters leave nothing, fall back to any Markdown file, and then to any `index.json`.
   const choices = [
     [...indexes, ...handouts],
     markdown,
@@ -80,7 +89,7 @@ function sortPaths(paths: readonly string[], folder: Folder): string[] {
     .map(({ path }) => path);
 }
 
-/** A broken file only loses the order. */
+/** Returns the paths listed in a `structure.json`, or [] if the file is invalid. */
 function listStructureItems(path: string, folder: Folder): string[] {
   try {
     const { items } = Object(parseJson(path, folder.read(path)));
@@ -91,9 +100,14 @@ function listStructureItems(path: string, folder: Folder): string[] {
   }
 }
 
-/** Saved work and hand-ins name a guide by its id, so it depends only on the path if it can. */
+/**
+ * Returns a guide's id. Saved work and submissions refer to it, so it is derived from the path
+ * alone where possible. A hash is appended if the name has non-ASCII characters, or if a guide in
+ * `earlier` already has the id.
+ */
 export function createGuideId(path: string, root: string, earlier: readonly Guide[]): string {
-  // An index is named after its folder, which for the topmost one is the opened folder.
+  // An index page, such as a README, is named after its folder. The top-level index is named after
+  // the opened folder, so `root` stays in its path.
   const isTopIndex = getFolder(path) === root && isFolderIndex(path);
   const idPath = isTopIndex ? path : path.slice(root.length);
   const isNamedByFolder = isFolderIndex(idPath) && idPath.includes('/');

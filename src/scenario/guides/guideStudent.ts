@@ -1,6 +1,7 @@
 /**
- * Simulates a patient student at a guide's terminal, for the guide's report: types each command, waits
- * for it, and tries again if the cluster was not ready.
+ * Simulates a student who follows a guide (a Markdown tutorial) in the terminal: types each
+ * command, waits for it, and retries if the cluster was not ready. `rehearse.ts` uses it to test a
+ * guide.
  */
 
 import type { Action } from '../../actions/registry';
@@ -13,22 +14,32 @@ import { type LabReplayer, listCommands, type ReplayState } from '../labs/replay
 import type { TimedAction } from '../labs/types';
 import { type Outcome, toCommandOutcome } from './outcomes';
 
-/** The time between two commands, and for which a watch is followed. */
+/** The pause between two commands. It is also how long a watch runs before it is interrupted. */
 export const PAUSE_MICROS = 5 * SECOND;
 export const MAX_COMMAND_MICROS = 330 * SECOND;
 /** A command or check that fails is tried again after these waits. */
 export const RETRY_MICROS = [15 * SECOND, 60 * SECOND];
-/** For a line that is typed into a container's shell, which is called a session here. */
+/**
+ * The timeout for a line typed into a session, which here means a container's interactive shell.
+ */
 const MAX_SESSION_COMMAND_MICROS = 60 * SECOND;
-/** Long enough for an autoscaler to react, and too short to reach the console's limit on output. */
+/**
+ * How long an endless loop runs before it is interrupted: long enough for an autoscaler to react,
+ * but too short to reach the console's output limit.
+ */
 const ENDLESS_LOOP_MICROS = 60 * SECOND;
-/** Links keep times in milliseconds. */
+/**
+ * Actions are aligned to whole milliseconds, because shared links store times at that precision.
+ */
 const MILLISECOND = 1_000;
 
-/** What a command prints when the cluster only needs more time. */
+/** Matches errors that may go away once the cluster has had more time, and so justify a retry. */
 const MAY_PASS_LATER =
   /not ?found|refused|not ready|waiting to start|not running|does not have a host|unable to|timed? ?out|no matching|not available|unavailable|being (deleted|terminated)|no such|^$/i;
-/** A command that serves later ones, which a guide has the reader type "in another terminal". */
+/**
+ * Matches a long-running server that later commands depend on, which a guide typically tells the
+ * reader to start "in another terminal".
+ */
 const SERVER_COMMAND =
   /^(?:sudo )?(?:\S*\/)?(etcd|kubelet|kube-[a-z-]+|containerd)(?:\s|$)|^(?:k|kubectl)\s.*?\b(port-forward|proxy)(?:\s|$)/;
 
@@ -37,14 +48,14 @@ const ENDLESS_LOOP = /\bwhile (?:true|:|sleep [\d.]+) *[;\n]\s*do\b(?!.*\b(?:bre
 
 const BACKGROUND_JOB = /&\s*$/;
 
-/** The student's work and the cluster that it has led to. */
+/** The student's actions so far, and the resulting state of the simulation. */
 export interface Checkpoint {
   readonly state: ReplayState;
   readonly actions: readonly TimedAction[];
 }
 
 export interface Expectations {
-  /** Whether the guide means the command to fail with this output, so that waiting cannot help. */
+  /** Whether the guide expects the command to fail with this output. If so, it is not retried. */
   readonly isMeantToFail: (output: readonly string[]) => boolean;
   /** The guide's next block starts with Ctrl+C, so the command need not end by itself. */
   readonly isInterruptedLater: boolean;
@@ -53,7 +64,7 @@ export interface Expectations {
 export class GuideStudent {
   constructor(
     private readonly replayer: LabReplayer,
-    /** Assigning an earlier one takes back everything since. */
+    /** Assigning an earlier checkpoint undoes all actions since then. */
     public checkpoint: Checkpoint,
   ) {}
 
@@ -105,9 +116,10 @@ export class GuideStudent {
     if (typed === undefined || typed.endedAt !== null) return toCommandOutcome(typed);
     const { output, editor } = typed;
     if (editor) return { status: 'skipped', output, remark: 'the student has to edit the file' };
-    // Ctrl+C may end a server in the foreground too, so a watch goes on beside one.
-    const needsToStay = typed.isStreaming && this.commands.some(isForegroundServer);
-    if (isSession(typed) || BACKGROUND_JOB.test(command) || needsToStay)
+    // Ctrl+C could also stop a server in the foreground, so a watch is left running if there is
+    // such a server.
+    const mustKeepWatching = typed.isStreaming && this.commands.some(isForegroundServer);
+    if (isSession(typed) || BACKGROUND_JOB.test(command) || mustKeepWatching)
       return { status: 'ok', output };
     await this.interrupt();
     if (blocksPrompt(typed) && isEndless)
@@ -132,14 +144,20 @@ export class GuideStudent {
     return remark ? { status: 'unsimulated', output, remark } : { status: 'ok', output };
   }
 
-  /** An action block may have saved the file already. */
+  /**
+   * Closes an open editor without edits. The guide's `action` block may already have saved the
+   * file.
+   */
   private async closeEditor(): Promise<void> {
     if (!this.commands.some(({ editor }) => editor)) return;
     await this.perform({ do: 'input', edits: [] });
     await this.wait(SECOND);
   }
 
-  /** A second start of the same server in the foreground replaces the first, whose port it needs. */
+  /**
+   * If `command` starts a server that already runs in the foreground, interrupts the running server
+   * to free its port.
+   */
   private async stopEarlierServer(command: string): Promise<void> {
     const server = getServerName(command);
     const running = this.commands.filter(isForegroundServer);
@@ -192,6 +210,7 @@ function isSession({ job }: RunningCommand): boolean {
   return job?.calls.some(({ awaits }) => awaits === 'lines') === true;
 }
 
+/** Whether the command is still running, and is not a watch, an editor or an interactive shell. */
 function blocksPrompt(command: RunningCommand | undefined): boolean {
   return (
     command?.endedAt === null && !command.isStreaming && !command.editor && !isSession(command)

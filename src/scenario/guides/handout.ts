@@ -1,6 +1,6 @@
 /**
- * Reads a guide that is one Markdown file, a handout: its front matter, its parts, and the files
- * beside it.
+ * Reads a handout: a guide (a tutorial) that consists of one Markdown file. Parses the front
+ * matter, splits the text at its headings into parts, and collects the files in the same folder.
  */
 
 import type { Draft, DraftPart } from './draft';
@@ -14,7 +14,7 @@ import { getBaseName, getFolder } from './paths';
 import { locateLine, readPart } from './readPart';
 import { GuideError, MARKDOWN_PATH } from './types';
 
-/** Front matter by which a page without shortcodes still shows that it is from a Hugo site. */
+/** Front matter keys that identify a page of a Hugo site even if it has no shortcodes. */
 const HUGO_KEYS = ['weight', 'content_type', 'linkTitle'];
 
 export function readHandout(path: string, folder: Folder): Draft {
@@ -38,7 +38,8 @@ export function readHandout(path: string, folder: Folder): Draft {
     );
 
   const writtenTitle = getWrittenTitle(settings);
-  // A site shows the front matter's title, so the page's own headings are all sections.
+  // A Hugo site takes its title from the front matter, so there only a level 1 heading can be a
+  // title heading.
   const titleHeading = findTitleHeading(outline.headings, isHugoPage && writtenTitle !== '');
   const title = writtenTitle || titleHeading?.text || getBaseName(path).replace(MARKDOWN_PATH, '');
   if (titleHeading) lines.fill('', titleHeading.from, titleHeading.to);
@@ -64,7 +65,7 @@ function getWrittenTitle({ title }: Settings): string {
   return typeof title === 'object' ? '' : String(title ?? '');
 }
 
-/** The first heading is the title if all others are of a deeper level. */
+/** Returns the first heading if all other headings are of a deeper level. */
 function findTitleHeading(
   [first, ...rest]: readonly Heading[],
   mustBeLevel1: boolean,
@@ -73,10 +74,11 @@ function findTitleHeading(
   return rest.every(({ level }) => level > first.level) ? first : undefined;
 }
 
-/** The headings of the top level each start a part. */
+/** Returns the headings that start a part: those of the highest level. */
 function choosePartHeadings(headings: readonly Heading[]): Heading[] {
   const [highest = 0, secondHighest] = headings.map(({ level }) => level).sort();
-  // A level that occurs once would put nearly everything into one part, so the next counts too.
+  // If the highest level occurs only once, nearly everything would be in one part, so the headings
+  // of the next level start parts too.
   return headings.filter(({ level }) => level <= (secondHighest ?? highest));
 }
 
@@ -85,14 +87,18 @@ function withAnchors(part: DraftPart, added: readonly string[] = []): DraftPart 
   return anchors.length > 0 ? { ...part, anchors } : part;
 }
 
-/** A setup before the first heading needs no part of its own, and joins the first section's. */
+/**
+ * Returns all parts, without the introduction if it has no visible text and no checks. Its setup
+ * script and anchors then move to the first section.
+ */
 function dropEmptyIntroduction(
   introduction: DraftPart,
   sections: readonly DraftPart[],
   isHugoPage: boolean,
 ): DraftPart[] {
   const [first, ...rest] = sections;
-  // kubernetes.io marks its sections with comments such as `<!-- overview -->`.
+  // kubernetes.io labels its sections with comments such as `<!-- overview -->`, which are
+  // invisible.
   const shown = isHugoPage ? introduction.text.replace(/<!-- ?\w+ ?-->/g, '') : introduction.text;
   const isEmpty = shown.trim() === '' && introduction.checks.length === 0;
   if (first === undefined || !isEmpty) return [introduction, ...sections];

@@ -1,4 +1,7 @@
-/** Chooses the files of a guide's folder that the student finds in the home folder. */
+/**
+ * Chooses which files from the folder of a guide (a Markdown tutorial) are copied to the student's
+ * home directory on the simulated machine.
+ */
 
 import { HOME, type MachineFile } from './draft';
 import type { Folder } from './folder';
@@ -6,16 +9,22 @@ import { findSiteFile, listSampleNames, SITE_FRAGMENT } from './hugo/siteFiles';
 import { getBaseName } from './paths';
 import { MARKDOWN_PATH } from './types';
 
-/** Beyond this, the home folder gets only the files that the guide names. */
+/** If the folder exceeds either limit, only the files that the guide mentions are copied. */
 const MAX_UNNAMED = { files: 100, chars: 100_000 };
 
 interface Options {
   readonly onlyNamed?: boolean;
-  /** For a documentation page, the site's samples stay out, unless a command has the whole path of one. */
+  /**
+   * If true, files in the site's shared folders, such as `examples`, are copied only if the guide
+   * mentions their full path.
+   */
   readonly isHugoPage?: boolean;
 }
 
-/** Returns the text files below `base`, other than Markdown. `text` is the guide's. */
+/**
+ * Returns the text files below `base`, other than Markdown. `text` is the guide's text, which is
+ * searched for file names.
+ */
 export function listHomeFiles(
   base: string,
   text: string,
@@ -38,7 +47,10 @@ export function listHomeFiles(
   return readFiles(names.filter(createNameTest(text)));
 }
 
-/** A documentation page may link to a sample, tell the reader to download it, and then apply the copy. */
+/**
+ * Returns the site's sample files that `text` links to and also passes to `-f` by their bare name.
+ * Such a page expects the reader to have downloaded them.
+ */
 export function listDownloadedSamples(page: string, text: string, folder: Folder): MachineFile[] {
   // The file names that follow `-f`.
   const appliedNames = new Set(text.match(/(?<=\s-f (?:\.\/)?)[\w.-]+/g));
@@ -52,7 +64,7 @@ export function listDownloadedSamples(page: string, text: string, folder: Folder
   });
 }
 
-/** Returns whether a text names a file, or one of the folders that it is in. */
+/** Returns a predicate for whether `text` mentions a file or one of its parent folders. */
 function createNameTest(text: string): (path: string) => boolean {
   const words = text.normalize('NFC').match(/[\p{L}\p{N}_.%/-]+/gu) ?? [];
   // `/root/app/`, `./app` and `app.` at the end of a sentence all name `app`.

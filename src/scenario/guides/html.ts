@@ -1,6 +1,7 @@
 /**
- * Renders a part's Markdown as HTML, in which code and `<!-- orrery: … -->` directives are empty
- * placeholder elements. The HTML is not sanitized; `markdown.ts` does that.
+ * Renders a section of a guide (a Markdown tutorial) as HTML, in which code and
+ * `<!-- orrery: … -->` directives are empty placeholder elements. The HTML is not sanitized;
+ * `markdown.ts` does that.
  */
 
 import type { Env, Token } from 'markdown-it';
@@ -22,7 +23,10 @@ export const KEPT_TAGS = new Set(
   `a b blockquote br code dd del details div dl dt em h1 h2 h3 h4 h5 h6 hr i img ins kbd li mark ol p
   pre s samp small strong sub summary sup table tbody td tfoot th thead tr u ul var`.split(/\s+/),
 );
-/** These leave only their content. Any other tag, such as `<pod-name>`, is shown as text. */
+/**
+ * These tags are removed, but their content is kept. A tag that is in neither list, such as
+ * `<pod-name>`, is shown as text.
+ */
 const UNWRAPPED_TAGS = new Set(
   `abbr article aside big caption center col colgroup figcaption figure font picture section source
   span strike tt wbr`.split(/\s+/),
@@ -30,7 +34,7 @@ const UNWRAPPED_TAGS = new Set(
 export const SNIPPET_TAG = 'guide-snippet';
 export const DIRECTIVE_TAG = 'guide-directive';
 
-/** What the placeholders stand for, in their order in the HTML. */
+/** The content that was replaced by placeholder elements, in the order of the HTML. */
 interface Collected {
   readonly snippets: Snippet[];
   readonly directives: Directive[];
@@ -39,11 +43,11 @@ interface Collected {
 }
 
 export function renderHtml(markdown: string): Collected & { readonly html: string } {
-  const parsing: Env = {};
-  const tokens = tokenize(markdown, parsing);
+  const parserEnv: Env = {};
+  const tokens = tokenize(markdown, parserEnv);
   const collected: Collected = { snippets: [], directives: [], footnoteNumbers: new Map() };
   const body = markdownIt.renderer.render(tokens, markdownIt.options, { ...collected });
-  return { ...collected, html: body + renderFootnotes(getFootnotes(parsing), collected) };
+  return { ...collected, html: body + renderFootnotes(getFootnotes(parserEnv), collected) };
 }
 
 function renderFootnotes(footnotes: Footnotes, collected: Collected): string {
@@ -58,7 +62,7 @@ function renderFootnotes(footnotes: Footnotes, collected: Collected): string {
 function setRule(type: string, render: (token: Token, collected: Collected) => string): void {
   markdownIt.renderer.rules[type] = (tokens, i, _options, env) => {
     const token = tokens[i];
-    // markdown-it hands each rule the object that `render` was called with.
+    // markdown-it passes each rule the `env` given to `render`, which here is a `Collected`.
     return token ? render(token, env as unknown as Collected) : '';
   };
 }

@@ -1,11 +1,17 @@
-/** Joins the chapters of a course into one guide, so that they share a cluster and a run. */
+/**
+ * Joins several Markdown pages, the chapters of a course, into one guide (a tutorial), so that they
+ * all run in the same simulated cluster.
+ */
 
 import { type Draft, HOME, type MachineFile } from './draft';
 import type { Folder } from './folder';
 import { listHomeFiles } from './homeFiles';
 import { getBaseName, getFolder, isFolderIndex } from './paths';
 
-/** The front matter that is about the run. It counts in whichever chapter has it first. */
+/**
+ * Front matter keys that configure the simulation. Each is taken from the first chapter that sets
+ * it.
+ */
 const RUN_KEYS = ['cluster', 'kubeVersion', 'etcdVersion', 'featureGates', 'seed'];
 
 /** `root` is the opened folder, with a trailing slash, or ''. */
@@ -43,8 +49,9 @@ function isBelow(index: Draft): (chapter: Draft) => boolean {
 }
 
 /**
- * The home folder is a copy of the opened one. A chapter's commands may also expect to start in
- * its own folder, so a file beside it that it names is at the top of the home folder too.
+ * Returns the files for the student's home directory, which is a copy of the opened folder. A
+ * chapter's commands may assume that they start in the chapter's folder, so the files there that
+ * the chapter mentions are also copied directly into the home directory.
  */
 function listCourseFiles(chapters: readonly Draft[], root: string, folder: Folder): MachineFile[] {
   const getText = ({ parts }: Draft) =>
@@ -60,7 +67,7 @@ function listCourseFiles(chapters: readonly Draft[], root: string, folder: Folde
   for (const chapter of chapters) {
     const base = getFolder(chapter.path);
     const text = getText(chapter);
-    // The files beside a chapter at the top are in the copy already.
+    // If the chapter is in the root folder, its files are already in `copied`.
     const namedFiles = base === root ? [] : listHomeFiles(base, text, folder, { onlyNamed: true });
     for (const file of namedFiles) {
       const name = file.path.slice(`${HOME}/`.length);

@@ -50,7 +50,7 @@ type Index = v.InferOutput<typeof indexSchema>;
 
 interface Context {
   readonly folder: Folder;
-  /** The folder of `index.json`, from which it names its files. */
+  /** The folder of `index.json`. The file names in `index.json` are relative to this folder. */
   readonly base: string;
   readonly indexPath: string;
   /** Returns the line of `index.json` that has this key or value. */
@@ -92,8 +92,8 @@ export function readKillercoda(path: string, folder: Folder): Draft {
       summary: description || undefined,
       cluster: /1node/.test(image) ? 'one-node' : 'two-nodes',
     },
-    // Exercises in preemption depend on the size. Killercoda's "2GB" is assumed to be a little over 2Gi,
-    // because published runs have that much in use.
+    // Preemption exercises depend on the nodes' memory. Killercoda's "2GB" is assumed to be a
+    // little over 2Gi, because published runs on Killercoda have that much in use.
     memory: /4GB/.test(image) ? '4Gi' : '2246Mi',
     storage: 'local-path',
     locate,
@@ -118,9 +118,12 @@ export function parseJson(file: string, json: string): unknown {
   }
 }
 
-/** Browsers word a syntax error differently, and only some give its position. */
+/**
+ * Returns the offset, message and fix for a JSON syntax error. It looks for common mistakes itself,
+ * because browsers word the error differently, and only some report a position.
+ */
 function explainJsonError(json: string, error: string) {
-  // Blanking the strings keeps the offsets, and hides the slashes of URLs.
+  // Masks the strings, so that `//` in a URL is not mistaken for a comment. Offsets are preserved.
   const structure = json.replace(/"(?:\\.|[^"\\\n])*"/g, (string) => '"'.repeat(string.length));
   const comment = structure.search(/\/[/*]|#/);
   if (comment >= 0) return { offset: comment, message: 'JSON has no comments', fix: 'remove it' };
@@ -174,15 +177,19 @@ function readStep(
 }
 
 /**
- * The line that runs a foreground script. With `eval`, its aliases and working directory stay in the
- * student's shell. A script with `exit` or `set -…` would end or change that shell, so it gets its own.
+ * Returns the command line that runs a foreground script. With `eval`, the script's aliases and
+ * working directory persist in the student's shell. A script with `exit` or `set -…` would end or
+ * reconfigure that shell, so it runs with `bash -c` instead.
  */
 function toTypedLine(script: string): string {
   const needsOwnShell = /(^|[;&|{]|then|else)\s*(exit\b|set +-)/m.test(script);
   return `${needsOwnShell ? 'bash -c' : 'eval'} ${quoteForShell(script.trim())}`;
 }
 
-/** A pattern with a wildcard keeps each file's folders. A plain name keeps only the file's name. */
+/**
+ * Returns the files that the `assets` of `index.json` copy to the machines. A file matched by a
+ * wildcard or a folder keeps its relative path. A file named exactly keeps only its base name.
+ */
 function listAssets(assets: Index['details']['assets'], context: Context): MachineFile[] {
   const { folder, base, locate } = context;
   const names = folder.list(`${base}assets/`);

@@ -1,4 +1,7 @@
-/** Finds the part of a guide, and the place in it, to which one of its links leads. */
+/**
+ * Resolves a link within a guide (a Markdown tutorial) to a part, which is one section of the
+ * guide, and to an element in that part.
+ */
 
 import type { Lang } from '../../i18n/text';
 import type { LabPart } from '../labs/types';
@@ -7,21 +10,24 @@ import { parseGuideText } from './markdown';
 import type { GuideNode } from './types';
 
 export interface LinkTarget {
-  /** From 1. */
+  /** The part's number, starting at 1. */
   readonly part: number;
-  /** Absent for the part's start. `occurrence` counts the part's elements with that anchor, from 0. */
+  /**
+   * Undefined if the link leads to the start of the part. `occurrence` is the element's zero-based
+   * index among the part's elements with the same anchor.
+   */
   readonly element?: { readonly anchor: string; readonly occurrence: number };
 }
 
-/** A target with the name that a link's fragment gives it. */
+/** A target and the URL fragment (`name`) that leads to it. */
 interface Place extends LinkTarget {
   readonly name: string;
 }
 
-/** Returns null for an address that leads out of the guide, or to no heading of the same page. */
+/** Returns null if `address` leads out of the guide, or to a missing anchor on the same page. */
 export type LinkResolver = (address: string, fromPart: number) => LinkTarget | null;
 
-/** `title` is the guide's, which is also the first heading of a guide without chapters. */
+/** `title` is the guide's title. In a guide without chapters, it is the first heading's anchor. */
 export function createLinkResolver(
   parts: readonly LabPart[],
   title: string,
@@ -40,7 +46,8 @@ export function createLinkResolver(
       return { part: fromPart, element: { anchor: fragment, occurrence: 0 } };
     const places = placesByFile.get(file) ?? listPlaces(parts, file, title, lang);
     placesByFile.set(file, places);
-    // Older sites and hand-written links differ in their hyphens and punctuation.
+    // Older sites and hand-written links vary in hyphens and punctuation, so if there is no exact
+    // match, only letters and digits are compared.
     const toLetters = (name: string) => name.replace(/[^\p{L}\p{N}]/gu, '');
     const place =
       places.find(({ name }) => name === fragment) ??

@@ -1,11 +1,18 @@
-/** Resolves the links in a guide that lead to its own pages and headings. */
+/**
+ * Resolves the links in a guide (a Markdown tutorial) that lead to the guide's pages and headings.
+ */
 
 import { decodeAddress, KOREAN_SUFFIX, resolveReference } from './paths';
 
-/** Footnotes are numbered in each part. No heading's anchor has a colon. */
+/**
+ * Starts a footnote's anchor, as in `fn:1`. Numbering restarts in each section. The colon avoids
+ * clashes with the anchors of headings, which never contain a colon.
+ */
 export const FOOTNOTE_ANCHOR_PREFIX = 'fn:';
 
-/** Returns the anchor that GitHub and Hugo give a heading, without the number of a repeated one. */
+/**
+ * Returns the anchor that GitHub and Hugo give a heading, without the `-1` suffix of a duplicate.
+ */
 export function toAnchor(heading: string): string {
   return heading
     .normalize('NFC')
@@ -26,7 +33,7 @@ export function isLocalAddress(address: string): boolean {
   return address !== '' && !/^\s*([/\\]{2}|[^/?#]*:)/.test(address);
 }
 
-/** Returns the one of `paths` to which a link in `file` leads. */
+/** Returns the entry of `paths` that the link `address` in `file` leads to, if any. */
 export function findLinkedPage(
   file: string,
   address: string,
@@ -39,7 +46,8 @@ export function findLinkedPage(
     const target = resolveReference(base, address);
     if (target === null) continue;
     const key = toPageKey(target);
-    // An absolute address starts at the repository or the site, which may be any opened folder.
+    // An absolute address is relative to the root of the repository or site, which may be any
+    // opened folder, so it is matched against the end of each path.
     const isTail = (path: string) => address.startsWith('/') && toPageKey(path).endsWith(`/${key}`);
     const found = paths.find((path) => toPageKey(path) === key) ?? paths.find(isTail);
     if (found !== undefined) return found;

@@ -1,4 +1,7 @@
-/** Turns a part's Markdown into a tree that is safe to show, even if its author is not trusted. */
+/**
+ * Parses a section of a guide (a Markdown tutorial) into a sanitized tree of `GuideNode`s, which is
+ * safe to render even if the author is not trusted.
+ */
 
 import { Parser } from 'htmlparser2';
 import type { Picture } from '../labs/types';
@@ -12,7 +15,10 @@ import { getFileName, type Snippet } from './tokens';
 import type { CodeBlock, GuideElement, GuideNode } from './types';
 import { readWidget } from './widgets';
 
-/** White space between the children of these tags means nothing, and React refuses it in a table. */
+/**
+ * Whitespace between the children of these tags is dropped. It has no effect, and React rejects it
+ * in a table.
+ */
 const CONTAINER_TAG = /^(table|thead|tbody|tfoot|tr|ul|ol|dl)$/;
 const HEADING_TAG = /^h[1-6]$/;
 /** Elements that cannot be inside a paragraph. */
@@ -38,7 +44,7 @@ export function parseGuideText(markdown: string, context: Context = { file: '' }
   return readGuideText(markdown, context).nodes;
 }
 
-/** Also returns what is wrong with the text's questions. */
+/** Like `parseGuideText`, but also returns the errors in the text's quiz questions. */
 export function readGuideText(markdown: string, context: Context = { file: '' }) {
   const { html, snippets, directives } = renderHtml(markdown);
   const hasMarks = snippets.some(isMarked);
@@ -51,22 +57,25 @@ export function readGuideText(markdown: string, context: Context = { file: '' })
     [DIRECTIVE_TAG, directives.values()],
   ]);
   const root: GuideNode[] = [];
-  /** The open tags, innermost last. One that is not kept shares the children of its parent. */
-  const open = [{ tag: '', children: root }];
+  /**
+   * The open tags, innermost last. A dropped tag shares its parent's `children` array, so that its
+   * content is kept.
+   */
+  const openTags = [{ tag: '', children: root }];
   new Parser({
     onopentag(tag, attributes) {
-      const siblings = open.at(-1)?.children ?? root;
-      const element = open.length < MAX_DEPTH ? toElement(tag, attributes, context) : null;
+      const siblings = openTags.at(-1)?.children ?? root;
+      const element = openTags.length < MAX_DEPTH ? toElement(tag, attributes, context) : null;
       const node = placeholders.get(tag)?.next().value ?? element;
       if (node !== null) siblings.push(node);
-      open.push({ tag, children: element?.children ?? siblings });
+      openTags.push({ tag, children: element?.children ?? siblings });
     },
     ontext(text) {
-      const { tag = '', children = root } = open.at(-1) ?? {};
+      const { tag = '', children = root } = openTags.at(-1) ?? {};
       if (text.trim() !== '' || !CONTAINER_TAG.test(tag)) children.push(text);
     },
     onclosetag() {
-      open.pop();
+      openTags.pop();
     },
   }).end(html);
   return buildQuestions(tidyElements(root));
@@ -94,7 +103,9 @@ function createElement(tag: string, attributes: GuideElement['attributes'] = {})
   return { kind: 'element', tag, attributes, children: [] };
 }
 
-/** Copies only the attributes that are harmless. Returns null if only the content is kept. */
+/**
+ * Returns an element with only the safe attributes, or null to drop the tag and keep its content.
+ */
 function toElement(tag: string, written: Attributes, context: Context): OpenElement | null {
   const widget = readWidget(tag, written);
   if (widget !== null) return { ...createElement(widget.type === 'task' ? 'span' : 'div'), widget };
@@ -127,7 +138,10 @@ function toLink(written: Attributes): OpenElement | null {
   return target.anchor ? { ...createElement('a'), ...target } : null;
 }
 
-/** A picture that is not the guide's own is not loaded. Its description stands in for it. */
+/**
+ * Returns an `img` for a picture that is embedded or among the guide's files. Any other picture is
+ * never loaded, and is replaced by its alt text.
+ */
 function toPicture(
   { src = '', alt = '' }: Attributes,
   { file, pictures = [] }: Context,

@@ -1,4 +1,7 @@
-/** Warns of slips after which a guide still opens, but does not do what its author meant. */
+/**
+ * Warns about mistakes that do not stop a guide (a Markdown tutorial) from opening, but make it
+ * behave differently than its author intended.
+ */
 
 import { getLiteral, type Node } from '../../sim/shell/syntax';
 import { tryParse } from '../../sim/shell/takeCommand';
@@ -8,7 +11,9 @@ import type { Folder } from './folder';
 import { listGuideLines } from './guideLines';
 import type { Block } from './outline';
 
-/** These words after a fence's language hide the block, so a misspelled one shows it to students. */
+/**
+ * These words after a fence's language hide the block. A typo in them would reveal it to students.
+ */
 const HIDING_MARKS = ['check', 'setup', 'solution'];
 const MAX_TYPO_DISTANCE = 1;
 /** A row that is surely a command, and not output. */
@@ -16,15 +21,25 @@ const KUBECTL_ROW =
   /^kubectl (-|(get|describe|create|apply|delete|run|scale|edit|patch|label|logs|exec|rollout) )/;
 /** A command that a check usually runs for its exit code. */
 const TEST_COMMAND = /^(test|\[|grep|diff|(k|kubectl)( .*)? (get|wait|can-i|status))( |$)/;
-/** A script that reads exit codes itself, or stops at an error, loses no test's result. */
+/**
+ * Matches a script that reads exit codes itself or stops at the first error. Such a script does not
+ * ignore a failed test, so it gets no warning.
+ */
 const READS_STATUS = /\$\?|PIPESTATUS|^\s*(set\s.*(-[a-z]*e|errexit)|trap\s)/m;
 
-/** An unclosed block runs to the end of the text, so it has no line after its last row of code. */
+/**
+ * Whether the block's range extends past its last line of code, which means that it has a closing
+ * fence.
+ */
 export function hasClosingFence({ text, line, to }: Block): boolean {
   return to > line + text.split('\n').length;
 }
 
-/** `opening` is the block's first line, and `locate` gives the place of a line of the Markdown. */
+/**
+ * Warns about a missing closing fence, a misspelled word from `HIDING_MARKS`, or a kubectl command
+ * that is read as output. `opening` is the block's first line. `locate` maps a line index to a file
+ * and line.
+ */
 export function warnOfBlock(
   block: Block,
   opening: string,
@@ -51,7 +66,9 @@ export function warnOfBlock(
   const commands = guideLines
     .map((guideLine) => ('command' in guideLine ? guideLine.command : ''))
     .join('\n');
-  // Finds a kubectl row that is in no command. Its end is ignored, since a continued row loses it.
+  // Finds a kubectl row that is not part of any extracted command. Trailing whitespace and
+  // backslashes, and anything after a non-breaking space, are ignored, because extraction may
+  // change them.
   const lostRow = rows.findIndex(
     (row) => KUBECTL_ROW.test(row) && !commands.includes(row.replace(/[\s\\]+$|\u00a0.*/, '')),
   );
@@ -63,7 +80,10 @@ export function warnOfBlock(
     );
 }
 
-/** A test before the last command looks like a condition, but students get the points without it. */
+/**
+ * Warns if a check script has a test before its last command. Only the last exit code decides the
+ * check, so students would pass even if the earlier test fails.
+ */
 export function warnOfCheck({ text, source }: Script, folder: Folder): void {
   const script = READS_STATUS.test(text) ? undefined : tryParse(text)?.node;
   if (source && script?.kind === 'list' && script.items.slice(0, -1).some(isTest))

@@ -1,4 +1,7 @@
-/** What a guide's report says about a command or a check that has ended. */
+/**
+ * Converts the result of a command or a check script into a status and a remark for the report that
+ * `rehearse.ts` produces when it tests a guide (a Markdown tutorial).
+ */
 
 import type { RunningCommand } from '../../sim/kubectl/types';
 import type { GoalResult } from '../labs/types';
@@ -7,10 +10,10 @@ import type { ReportEntry } from './types';
 export type Outcome = Pick<ReportEntry, 'status' | 'output' | 'remark' | 'isExpectedError'>;
 export type CheckResult = Pick<GoalResult, 'status' | 'output' | 'unsimulated'>;
 
-/** What a word processor makes of a flag's hyphen and of quotes. */
+/** Matches the dashes and curly quotes that a word processor substitutes for `-`, `"` and `'`. */
 const TYPESET_CHARACTER = /(?<=\s)[–—](?=[a-z])|[“”‘’]/i;
 
-/** `kubectl diff` as the last command of a line, so that its exit code is the line's. */
+/** Matches a line that ends with `kubectl diff`, and so has that command's exit code. */
 const KUBECTL_DIFF = /\b(k|kubectl) diff\b[^|;&]*$/;
 
 export function toCommandOutcome(command: RunningCommand | undefined): Outcome {
@@ -26,7 +29,7 @@ export function toCommandOutcome(command: RunningCommand | undefined): Outcome {
       remark: 'it answers no, and exits with 1',
       isExpectedError: true,
     };
-  // `kubectl diff` exits with more than 1 after an error.
+  // `kubectl diff` exits with 1 if it finds differences, and with a higher code on an error.
   if (exit === 1 && KUBECTL_DIFF.test(line) && output.some((row) => row.startsWith('@@ ')))
     return {
       status: 'ok',

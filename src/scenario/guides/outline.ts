@@ -1,4 +1,7 @@
-/** Finds what the reader needs of a Markdown text: headings, code, solutions and pictures. */
+/**
+ * Extracts the structure of a Markdown text: its headings, code blocks, solutions, pictures and
+ * links. It is used to split a tutorial into sections.
+ */
 
 import { Parser } from 'htmlparser2';
 import type { Env, Token } from 'markdown-it';
@@ -6,7 +9,7 @@ import { type Footnotes, getFootnotes, WIDGET_TOKEN } from './githubRules';
 import { getSnippet, SNIPPET_TOKEN, type Snippet, tokenize } from './tokens';
 import { WIDGET_TAG } from './widgets';
 
-/** Lines count from 0, and `to` is the first line after it. */
+/** A range of zero-based line indexes. `to` is exclusive. */
 export interface LineRange {
   readonly from: number;
   readonly to: number;
@@ -15,20 +18,23 @@ export interface LineRange {
 export interface Heading extends LineRange {
   readonly level: number;
   readonly text: string;
-  /** From `{#id}` after the text, and from `<a name>` in it. */
+  /** Explicit ids, from `{#id}` after the heading's text or from `<a name>` inside it. */
   readonly anchors: readonly string[];
 }
 
-/** A piece of code with the lines that it takes, including its fences. */
+/** A code block and its line range, including the fences. */
 export type Block = Snippet & LineRange;
 
 export interface Outline {
-  /** Without those in a list, a quotation, a widget or `<details>`, and those that start a solution. */
+  /**
+   * Excludes the headings inside a list, a quotation, an alert, a tab or `<details>`, and the
+   * headings of solution sections.
+   */
   readonly headings: readonly Heading[];
   readonly blocks: readonly Block[];
   readonly solutions: readonly LineRange[];
   readonly pictures: readonly { readonly address: string; readonly line: number }[];
-  /** The addresses of its links, in order. */
+  /** The targets of the text's links, in order. */
   readonly links: readonly string[];
   readonly footnotes: Footnotes;
   /** The targets of reference links, by their label in capitals. */
@@ -36,7 +42,7 @@ export interface Outline {
 }
 
 export const MAX_HEADINGS = 3_000;
-/** Marks a fold, which is a `<details>` element, as a solution if it is in the `<summary>`. */
+/** A `<details>` element, called a fold here, is a solution if its `<summary>` matches this. */
 export const SOLUTION_WORD = /\b(solutions?|answers?)\b|^\W*show\W*$|정답|풀이|해답|답안|솔루션/i;
 /** A heading that says only "Solution" or the like, apart from numbers and punctuation. */
 const SOLUTION_HEADING =
@@ -60,7 +66,7 @@ export function readOutline(markdown: string): Outline {
   const blocks = tokens
     .filter(({ type }) => type === SNIPPET_TOKEN)
     .map((token) => ({ ...getSnippet(token), ...getRange(token) }));
-  // A file that is called "Solution" as a whole is a guide like any other.
+  // The first heading is the file's title, so it never starts a solution section.
   const solutionSections = headings.flatMap(({ from, level, text }, i) => {
     if (i === 0 || i > MAX_HEADINGS || !SOLUTION_HEADING.test(text)) return [];
     const next = headings.find((other) => other.from > from && other.level <= level);
@@ -110,16 +116,16 @@ function listWidgetRanges(tokens: readonly Token[]): LineRange[] {
 /** The `<details>` elements that have their closing tag. */
 function listFolds(inlines: readonly Token[]): (LineRange & { readonly summary: string })[] {
   const folds = [];
-  const open: { from: number; summary: string }[] = [];
+  const openFolds: { from: number; summary: string }[] = [];
   let isInSummary = false;
   for (const token of inlines) {
-    const innermost = open.at(-1);
+    const innermost = openFolds.at(-1);
     const tag = token.type === 'html_inline' && /^<(\/?\w+)/.exec(token.content.toLowerCase())?.[1];
-    if (tag === 'details') open.push({ from: getRange(token).from, summary: '' });
+    if (tag === 'details') openFolds.push({ from: getRange(token).from, summary: '' });
     else if (tag === 'summary' || tag === '/summary') isInSummary = tag === 'summary';
     else if (innermost && tag === '/details') {
       folds.push({ ...innermost, to: getRange(token).to });
-      open.pop();
+      openFolds.pop();
     } else if (innermost && isInSummary && token.type === 'text')
       innermost.summary += token.content;
   }

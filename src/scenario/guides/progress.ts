@@ -1,7 +1,7 @@
 /**
- * How far a student is in a part of a guide: which blocks have run, and how much text may be shown. It
- * follows from the run's actions, so that typed commands, undo, a reload and a link all agree with
- * the buttons.
+ * Computes a student's progress in one part (section) of a guide (a Markdown tutorial): which code
+ * blocks have run, and how much of the text may be shown. Progress is derived from the recorded
+ * actions, so it is also correct after typed commands, undo, a reload, or opening a shared link.
  */
 
 import type { Action } from '../../actions/registry';
@@ -12,14 +12,19 @@ import type { CodeBlock, GuideLine, GuideNode, GuideQuestion } from './types';
 
 export interface PartProgress {
   readonly ran: ReadonlySet<CodeBlock>;
-  /** For each command to complete, the options that have run, oldest first. */
+  /**
+   * For each fill-in-the-blank question, the indexes of the options that have run, oldest first.
+   */
   readonly tried: ReadonlyMap<GuideQuestion, readonly number[]>;
-  /** The number of nodes that may be shown. The others wait for a block or a question. */
+  /**
+   * How many nodes may be shown. Later nodes are hidden until a block is run or a question is
+   * answered.
+   */
   readonly shownCount: number;
   readonly answeredCount: number;
 }
 
-/** `passed` are blocks that count as run although their commands are not among the actions. */
+/** The blocks in `passed` are treated as run even though their commands are not in `actions`. */
 export function findProgress(
   nodes: readonly GuideNode[],
   actions: readonly Action[],
@@ -28,7 +33,8 @@ export function findProgress(
   const keys = actions.map(getActionKey);
   const ran = new Set(passed);
   const tried = new Map<GuideQuestion, readonly number[]>();
-  // A part may repeat a command, so each block is looked for after the one before it.
+  // An index into `keys`. A part may repeat a command, so the search for each block starts after
+  // the previous block's match.
   let cursor = 0;
   let latestRunnable: CodeBlock | undefined;
   let shownCount = nodes.length;
@@ -46,7 +52,8 @@ export function findProgress(
       for (const block of choices.ranBlocks) ran.add(block);
       cursor = choices.end;
     }
-    // Tabs are alternatives, so another tab's blocks start where the default tab's do.
+    // Tabs are alternatives, so the blocks of the other tabs are searched from the same position as
+    // those of the default tab, and do not advance `cursor`.
     for (const block of listOtherTabBlocks([node]))
       if (findEnd(block, keys, cursor) >= 0) ran.add(block);
     for (const block of listCodeBlocks([node])) {
@@ -62,7 +69,9 @@ export function findProgress(
   return { ran, tried, shownCount, answeredCount };
 }
 
-/** Finds the options of a command to complete that have run, from the action at `from` on. */
+/**
+ * Finds which options of a fill-in-the-blank question have run, searching `keys` from `from` on.
+ */
 function findChoices(question: GuideQuestion, keys: readonly string[], from: number) {
   const runs = question.options
     .map((option, index) => ({ option, index, end: findEnd(option.block, keys, from) }))
@@ -74,7 +83,7 @@ function findChoices(question: GuideQuestion, keys: readonly string[], from: num
   const recoveries = listRecoveryBlocks(last.option).filter(
     (block) => findEnd(block, keys, last.end) >= 0,
   );
-  // Without an answer, as in homework, any choice goes on.
+  // If the question has no known answer, as in homework, any choice lets the student continue.
   const isSettled = question.answer === null || options.includes(question.answer);
   return {
     options,
@@ -85,14 +94,17 @@ function findChoices(question: GuideQuestion, keys: readonly string[], from: num
 
 /** The actions that were taken while a part was open. */
 export function listPartActions(actions: readonly TimedAction[], part: number): Action[] {
-  let open = 1;
+  let openPart = 1;
   return actions.flatMap(({ action }) => {
-    if (action.do === 'openPart') open = action.part;
-    return action.do !== 'openPart' && open === part ? action : [];
+    if (action.do === 'openPart') openPart = action.part;
+    return action.do !== 'openPart' && openPart === part ? action : [];
   });
 }
 
-/** Returns the index after the block's last line, or -1 if its lines are not all there in order. */
+/**
+ * Searches `keys`, from `from` on, for all of the block's lines in order. Returns the index after
+ * the last match, or -1 if a line is missing.
+ */
 function findEnd({ guideLines }: CodeBlock, keys: readonly string[], from: number): number {
   const wanted = guideLines.flatMap(getLineKey);
   let end = wanted.length === 0 ? -1 : from;
@@ -103,7 +115,10 @@ function findEnd({ guideLines }: CodeBlock, keys: readonly string[], from: numbe
   return end;
 }
 
-/** A line and the action that it becomes have the same key. A wait leaves no action. */
+/**
+ * Returns the same key that `getActionKey` returns for the action that this line records. A wait
+ * records no action, so it returns [], which `flatMap` drops.
+ */
 function getLineKey(guideLine: GuideLine): string | [] {
   if ('wait' in guideLine) return [];
   if ('action' in guideLine) return getActionKey(guideLine.action);
@@ -119,7 +134,10 @@ function getActionKey(action: Action): string {
   return `${action.do} ${'target' in action ? JSON.stringify(action.target) : ''}`;
 }
 
-/** A typed command may be on one line where the guide has several. */
+/**
+ * Collapses whitespace and line continuations, since a student may type a multi-line command on one
+ * line.
+ */
 function normalize(command: string): string {
   return command.replace(/(\\\n|\s)+/g, ' ').trim();
 }

@@ -1,4 +1,8 @@
-/** Builds a guide's questions from the comments, blocks and lists that they are written as. */
+/**
+ * Parses the multiple-choice questions of a guide (a Markdown tutorial). A question is written as
+ * an `<!-- orrery: predict -->` or `<!-- orrery: complete -->` comment, followed by its text, a
+ * shell block, a numbered list of options, and a `<details>` element (a "fold") with the answer.
+ */
 
 import { formatSuggestion } from '../../sim/text/suggest';
 import { SOLUTION_WORD } from './outline';
@@ -12,12 +16,14 @@ import type {
 } from './types';
 import { chooseDefaultTab } from './widgets';
 
-/** Where an option's code goes in a command to complete. */
+/**
+ * Matches the blank in a `complete` question's command, which the chosen option's code replaces.
+ */
 export const BLANK = /_{4,}/g;
 const DIRECTIVES = ['predict', 'complete', 'after', 'prints'];
 /** Few enough that each has a digit key, and that a phone shows them all. */
 const MAX_OPTIONS = 6;
-/** The bold word that starts the reason of the right option. */
+/** Matches the bold word that starts the explanation of the correct option. */
 const RIGHT_MARK = /^(right|correct|정답)[.!:]?$/i;
 
 /** Lines count from 1, at the start of the text that was parsed. */
@@ -27,7 +33,10 @@ export interface QuestionProblem {
   readonly fix: string;
 }
 
-/** A question with a problem stays the text and the block that it was written as. */
+/**
+ * Replaces the nodes of each question with one `GuideQuestion`. An invalid question is reported in
+ * `problems`, and its nodes stay ordinary text and code.
+ */
 export function buildQuestions(written: readonly GuideNode[]) {
   const nodes: GuideNode[] = [];
   const problems: QuestionProblem[] = [];
@@ -56,7 +65,7 @@ export function buildQuestions(written: readonly GuideNode[]) {
   return { nodes, problems };
 }
 
-/** The blocks of a student who makes no mistake and changes no tab, in order. */
+/** Returns the code blocks in order, using each question's correct option and each default tab. */
 export function listCodeBlocks(nodes: readonly GuideNode[]): CodeBlock[] {
   return nodes.flatMap((node) => {
     if (typeof node === 'string' || node.kind === 'directive') return [];
@@ -93,12 +102,16 @@ export function listQuestions(nodes: readonly GuideNode[]): GuideQuestion[] {
   return nodes.filter((node) => typeof node !== 'string' && node.kind === 'question');
 }
 
-/** The blocks that undo a wrong choice. */
+/**
+ * Returns the runnable blocks in a wrong option's explanation, which undo that option's effects.
+ */
 export function listRecoveryBlocks({ reason }: GuideOption): CodeBlock[] {
   return listCodeBlocks(reason).filter(isRunnable);
 }
 
-/** One line of text, with code in backticks and without blocks. */
+/**
+ * Flattens `nodes` into one line of text. Inline code keeps its backticks; code blocks are dropped.
+ */
 export function toLineOfText(nodes: readonly GuideNode[]): string {
   const toText = (node: GuideNode): string => {
     if (typeof node === 'string') return node;
@@ -109,7 +122,9 @@ export function toLineOfText(nodes: readonly GuideNode[]): string {
   return nodes.map(toText).join('').replace(/\s+/g, ' ').trim();
 }
 
-/** `nodeCount` says how many of the `following` nodes the question consists of. */
+/**
+ * Parses the question after a directive. `nodeCount` is how many of the `following` nodes it uses.
+ */
 function readQuestion(
   { name, line }: Directive,
   following: readonly GuideNode[],
@@ -184,7 +199,8 @@ function readAnswer(
   { children }: GuideElement,
   optionCount: number,
 ): { readonly answer: number; readonly reasons: readonly GuideNode[][] } | Failure {
-  // Only such a fold is left out of homework.
+  // When a guide is exported as homework, only folds whose summary matches `SOLUTION_WORD` are
+  // removed. With any other summary, students would see the answer.
   if (!SOLUTION_WORD.test(toLineOfText(children.filter(hasTag('summary')))))
     return {
       message: 'the fold after the options is not their answer',
@@ -236,7 +252,7 @@ function completeBlocks(
   if (new Set(values).size < values.length)
     return { message: 'two options give the same command', fix: 'remove or change one' };
   return values.map((value = '') => {
-    // A function, because `$` in a value must stay as it is.
+    // The replacement is a function, so that `$` in `value` is not read as a substitution pattern.
     const fill = (text: string) => text.replace(BLANK, () => value);
     const guideLines = block.guideLines.map((guideLine) =>
       'command' in guideLine ? { ...guideLine, command: fill(guideLine.command) } : guideLine,
@@ -249,7 +265,10 @@ const isIncomplete = (guideLine: CodeBlock['guideLines'][number]) =>
   'command' in guideLine && guideLine.command.search(BLANK) >= 0;
 const hasBlank = ({ guideLines }: CodeBlock) => guideLines.some(isIncomplete);
 
-/** A command that still has its blank goes to the prompt instead of running. */
+/**
+ * Flags each command that still has a blank, so that Run inserts it at the prompt instead of
+ * executing it.
+ */
 function withPlaceholders(block: CodeBlock): CodeBlock {
   const guideLines = block.guideLines.map((guideLine) =>
     isIncomplete(guideLine) ? { ...guideLine, hasPlaceholder: true as const } : guideLine,
@@ -290,7 +309,9 @@ const hasTag =
   (node: GuideNode | undefined): node is GuideElement =>
     isElement(node) && node.tag === tag;
 
-/** A list with empty lines between its items wraps each in a paragraph. */
+/**
+ * Removes the `<p>` wrappers that Markdown adds to list items that are separated by empty lines.
+ */
 function unwrap(nodes: readonly GuideNode[]): GuideNode[] {
   return nodes.flatMap((node) => (isElement(node) && node.tag === 'p' ? node.children : node));
 }

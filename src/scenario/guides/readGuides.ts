@@ -1,4 +1,8 @@
-/** Reads the guides among some files into scenario documents: each page, and each course of chapters. */
+/**
+ * Converts the opened files into guides: Markdown or Killercoda tutorials that run on the simulated
+ * cluster. Each page becomes a guide. Pages that form a course are also joined, as chapters, into
+ * one more guide.
+ */
 
 import { findCourses } from './chapters';
 import { buildDocument, type Clusters } from './document';
@@ -50,11 +54,11 @@ export function readGuides(list: readonly GuideFile[], clusters: Clusters): Cour
       if (MARKDOWN_PATH.test(path)) handouts.push(drafts.draft);
       for (const included of folder.includedPaths) includedPaths.add(included);
     } catch (error) {
-      // A broken guide stops no other.
+      // The error is recorded, and the remaining guides are still read.
       if (!(error instanceof GuideError)) throw error;
       problems.push(error.problem);
     }
-  // A text that another page includes is no guide of its own.
+  // A file that another page includes through a shortcode is not listed as a guide.
   const isPage = ({ path }: Guide | Draft) => !includedPaths.has(path);
   const pages = readPages.filter(isPage);
 
@@ -66,14 +70,15 @@ export function readGuides(list: readonly GuideFile[], clusters: Clusters): Cour
     const chapterPaths = chapters.map(({ path }) => path);
     const [firstPath = ''] = chapterPaths;
     const courseFolder = chapterLists.length > 1 ? getFolder(firstPath) : root;
-    // The id is that of an imagined file `FOLDER course.md`.
+    // The course's id is derived from the made-up file name `FOLDER course.md`.
     const id = createGuideId(`${courseFolder.slice(0, -1)} course.md`, '', [...pages, ...courses]);
     const folder = new Folder(files);
     try {
       courses.push(buildGuide(id, readChapters(chapterPaths, root, folder), folder, clusters));
       for (const path of chapterPaths) courseIds.set(path, id);
     } catch (error) {
-      // Each chapter is valid, so together they are beyond a limit. They still open one by one.
+      // Each chapter is valid alone, so the joined course must have exceeded a limit. The chapters
+      // can still be opened separately.
       if (!(error instanceof GuideError)) throw error;
       const message = `the chapters are not joined into a course: ${error.message}`;
       joinWarnings.set(firstPath, { ...error.problem, message });
@@ -130,7 +135,10 @@ function readChapters(paths: readonly string[], root: string, folder: Folder): D
   return { draft, korean: joinChapters(translated, root, new Folder(new Map())) };
 }
 
-/** Both languages share one run, so a translation must have the same parts, checks and questions. */
+/**
+ * Returns the page's Korean translation, if it has a usable one. Both languages share one
+ * simulation, so a translation with different parts, checks or questions is ignored with a warning.
+ */
 function readTranslation({ path, parts }: Draft, folder: Folder): Draft | undefined {
   const koreanPath = folder
     .list('')

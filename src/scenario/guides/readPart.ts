@@ -1,4 +1,7 @@
-/** Reads one section of a Markdown file into a part: its text, checks, setup, files and solutions. */
+/**
+ * Reads one section of a Markdown tutorial into a `DraftPart`: its text, its check scripts (which
+ * grade the student), its setup script, its files and its solutions.
+ */
 
 import type { ActionName } from '../../actions/registry';
 import type { Script, Source } from '../labs/types';
@@ -27,7 +30,7 @@ interface MarkdownFile {
 
 type Locate = (index: number) => Source;
 
-/** `index` counts the Markdown's lines from 0. */
+/** Returns the source file and line for `index`, a zero-based index into `lines`. */
 export function locateLine({ path, fileLines }: MarkdownFile, index: number): Source {
   return { file: path, line: fileLines?.[index] ?? fileLines?.at(-1) ?? index + 1 };
 }
@@ -47,7 +50,7 @@ export function readPart(
   for (const { address, line } of outline.pictures)
     if (isInside(line)) folder.addPicture(address, locate(line), base);
 
-  // Checks and setups leave empty lines behind, so that every line keeps its number.
+  // Check and setup blocks are hidden by replacing them with empty lines, to preserve line numbers.
   const shownLines = lines.slice(range.from, range.to);
   for (const { from, to } of [...listMarked('check'), ...listMarked('setup')])
     shownLines.fill('', from - range.from, to - range.from);
@@ -63,7 +66,8 @@ export function readPart(
         .trim(),
     )
     .filter((solution) => solution !== '')
-    // Homework removes these texts in order, so one that contains another must come first.
+    // The homework export deletes these texts from the part one by one. The longest comes first,
+    // because a solution may contain another solution.
     .sort((a, b) => b.length - a.length);
   return {
     title,
@@ -81,7 +85,10 @@ export function readPart(
   };
 }
 
-/** Each part is parsed alone, so it needs the footnotes and link targets that it uses. */
+/**
+ * Returns the footnote and link definitions that `text` refers to. They are appended to the part,
+ * because each part is later parsed without the rest of the file.
+ */
 function formatDefinitions(text: string, { footnotes, references }: Outline): string {
   const lowerCase = text.toLowerCase();
   const notes = [...footnotes]
@@ -122,7 +129,7 @@ function getCheckLabel(script: string): string {
   return (comment ?? `\`${first.replaceAll('`', "'")}\``).slice(0, MAX_LABEL_CHARS);
 }
 
-/** Returns the path and text of a `file=` block, or nothing for another. */
+/** Returns the path and text of a `file=` block, or [] for any other block. */
 function listFileEntries(block: Block, locate: Locate): [string, string][] {
   const name = getFileName(block);
   if (name === undefined) return [];
@@ -147,7 +154,7 @@ function listActionNames(block: Block, locate: Locate): ActionName[] {
 
 /** Throws at the first mistake in a part's questions. Returns a summary that translations must share. */
 function checkQuestions(text: string, locate: Locate): string {
-  // Every question starts with such a comment, so most parts need no second parsing.
+  // Every question starts with an `<!-- orrery: … -->` comment. Without one, parsing is skipped.
   if (!/orrery\s*:/i.test(text)) return '';
   const { nodes, problems } = readGuideText(text);
   const questions = listQuestions(nodes);

@@ -1,4 +1,8 @@
-/** Runs a guide's commands and checks, with retries, and reports what failed or is not simulated. */
+/**
+ * Tests a guide (a Markdown tutorial) by running its commands and check scripts, with retries, and
+ * reports what failed or is not simulated. A part is one section of the guide. It may have a setup
+ * script, and each of its check scripts is a `Goal`.
+ */
 
 import type { Action } from '../../actions/registry';
 import { loadComponents } from '../../sim/cluster/registry';
@@ -40,7 +44,7 @@ export async function rehearseGuide(
   return { ok, summary: summarizeReport(entries), entries, actions: student.checkpoint.actions };
 }
 
-/** Where a block stands in its guide. */
+/** The position of a code block in the guide. */
 interface BlockPlace {
   /** Where the part's text starts. */
   readonly origin: Source;
@@ -55,7 +59,7 @@ class Rehearsal {
   private source: Source = { file: '', line: 1 };
   /** The "not simulated" notice that stopped a setup script. Later checks are then not run. */
   private brokenSetup: string | undefined;
-  /** The checks that a student passes without a command. */
+  /** The checks that pass even if the student runs no command. */
   private readonly goalsMetUntouched = new Set<Goal>();
   /** The checks that failed in their own part, each with the index of its entry. */
   private readonly failedChecks = new Map<Goal, number>();
@@ -98,7 +102,7 @@ class Rehearsal {
     this.entries.push({ part: this.part, ...source, kind, text, ...outcome });
   }
 
-  /** Runs `work`, and then takes back its actions and its entries in the report. */
+  /** Runs `work`, and then rolls back the simulation and the report to their earlier state. */
   private async runAndDiscard<T>(work: () => Promise<T>): Promise<T> {
     const { checkpoint } = this.student;
     const { brokenSetup } = this;
@@ -110,7 +114,9 @@ class Rehearsal {
     return result;
   }
 
-  /** Finds the checks that hold for a student who only turns the pages, which runs the setups. */
+  /**
+   * Fills `goalsMetUntouched` by opening each part, which runs its setup, and running no commands.
+   */
   private async findGoalsMetUntouched(): Promise<void> {
     if (this.lab.goals.length === 0) return;
     const readGoals = async (goals: readonly Goal[]) => {
@@ -202,7 +208,10 @@ class Rehearsal {
     });
   }
 
-  /** A goal also counts if a later part meets it. */
+  /**
+   * Reruns the checks that failed in an earlier part, because a goal is also met if its check
+   * passes at the end of the guide.
+   */
   private async checkAgainAtEnd(): Promise<void> {
     for (const [goal, index] of this.failedChecks) {
       const entry = this.entries[index];
@@ -260,7 +269,7 @@ class Rehearsal {
     const problems: string[] = [];
     for (const [i, option] of options.entries()) {
       if (i === answer) continue;
-      // As a block that must fail, it is not tried again after a wait.
+      // `mustFail` prevents the retries that normally follow a failed command.
       const played = await this.playBlock({ ...option.block, mustFail: true }, place);
       const missing = findMissingText(option.prints, played);
       if (played.some(({ status }) => status === 'unsimulated'))
@@ -278,7 +287,7 @@ class Rehearsal {
     return problems;
   }
 
-  /** Returns the entries that it has added to the report. */
+  /** Runs the block's lines, and returns the report entries that were added for them. */
   private async playBlock(block: CodeBlock, place: BlockPlace): Promise<ReportEntry[]> {
     const { guideLines, mustFail, interrupts, isShell } = block;
     if (isShell && guideLines.length === 0) {
@@ -351,14 +360,20 @@ function locate({ origin, fileLines }: BlockPlace, lineInPart: number): Source {
   return { file: origin.file, line: fileLines?.[lineInPart - 1] ?? origin.line + lineInPart - 1 };
 }
 
-/** A setup in the background may run forever, but one in the student's terminal may not. */
+/**
+ * Returns the outcome of a setup script. A hidden setup may keep running, but a foreground script
+ * that does not end is a failure, since it blocks the student's terminal.
+ */
 function toSetupOutcome(command: RunningCommand | undefined): Outcome {
   if (command?.endedAt !== null) return toCommandOutcome(command);
   const status = isSetupLine(command.line) ? 'ok' : 'failed';
   return { status, output: command.output, remark: 'it does not end' };
 }
 
-/** In a block that is marked with `fails`, an error is right, and its absence is the failure. */
+/**
+ * Adjusts the entries of a block that is marked `fails`: failed commands become `ok`, and if no
+ * command failed, the last entry becomes `failed`.
+ */
 function expectFailure(entries: readonly ReportEntry[]): ReportEntry[] {
   const last = entries.at(-1);
   const hasSucceeded = entries.every((entry) => entry.status === 'ok' && !entry.isExpectedError);
@@ -373,7 +388,10 @@ function expectFailure(entries: readonly ReportEntry[]): ReportEntry[] {
   });
 }
 
-/** Ignores the widths of a table's columns. */
+/**
+ * Returns the first of `texts` that the entries' output lacks. Runs of whitespace are collapsed, so
+ * column widths are ignored.
+ */
 function findMissingText(
   texts: readonly string[],
   entries: readonly ReportEntry[],

@@ -1,4 +1,7 @@
-/** Chooses older releases for a guide whose commands cannot work with the newest. */
+/**
+ * Infers the Kubernetes and etcd versions for a guide (a Markdown tutorial) whose commands need an
+ * older release than the default.
+ */
 
 import { NEWEST_VERSION, OLDEST_MINOR } from '../../sim/kube/release';
 import { type Draft, joinTexts } from './draft';
@@ -6,7 +9,10 @@ import type { Folder } from './folder';
 import { listCloneUrls } from './repository';
 import { BARE_CLUSTER, inferStartingCluster } from './startingCluster';
 
-/** The target's minor and patch, in `kubeadm upgrade apply v1.33.2` or `apt install kubeadm=1.33.2`. */
+/**
+ * Captures the minor and patch version of an upgrade's target, as in
+ * `kubeadm upgrade apply v1.33.2` or `apt install kubeadm=1.33.2`.
+ */
 const UPGRADE = /\bkubeadm(?: upgrade apply (?:-\S+ ){0,3}v?|='?)1\.(\d+)\.(\d+)/;
 /** `etcdctl snapshot restore` and `status`, which etcd 3.6 has only in etcdutl. */
 const OLD_ETCDCTL = /\betcdctl\b(?:[^\n`]|(?<=\\)\n){0,400}? snapshot (?:restore|status)\b/;
@@ -16,8 +22,8 @@ const KUBERNETES_DOWNLOAD = /\/v(1\.(\d+)\.\d+)\/bin\/linux\/\S{1,20}\/kube-apis
 const ETCD_DOWNLOAD = /\/etcd-v(3\.[4-6])\.\S{1,20}-linux-/;
 
 /**
- * A guide that installs Kubernetes by hand runs the releases that it downloads. Their URLs may be in
- * its text, or in a file of its repository.
+ * For a guide that installs Kubernetes by hand, returns the versions of the binaries that it
+ * downloads. The URLs may be in the guide's text or in a file of its repository.
  */
 function findDownloadedReleases(draft: Draft, folder: Folder): Readonly<Record<string, string>> {
   if ((draft.settings.cluster ?? inferStartingCluster(draft)) !== BARE_CLUSTER) return {};
@@ -32,7 +38,10 @@ function findDownloadedReleases(draft: Draft, folder: Folder): Readonly<Record<s
   return { ...(isKnown && { kubeVersion }), ...(etcdVersion && { etcdVersion }) };
 }
 
-/** Returns fields of a scenario. It chooses nothing that the front matter sets. */
+/**
+ * Returns `kubeVersion` and `etcdVersion` for the scenario, where they can be inferred. The caller
+ * lets the front matter override them.
+ */
 export function inferReleases(draft: Draft, folder: Folder): Readonly<Record<string, string>> {
   const text = joinTexts(draft);
   const choose = (key: string, value: string, reason: string) => {
@@ -46,7 +55,7 @@ export function inferReleases(draft: Draft, folder: Folder): Readonly<Record<str
     return { [key]: value };
   };
   const [, minor = 0, patch] = UPGRADE.exec(text)?.map(Number) ?? [];
-  // An upgrade to a minor's first release starts at the minor before it.
+  // An upgrade to 1.N.0 starts from 1.(N-1).0. An upgrade to a later patch starts from 1.N.0.
   const startMinor = patch === 0 ? minor - 1 : minor;
   const isKnown = startMinor >= OLDEST_MINOR && minor <= NEWEST_VERSION.minor;
   return {

@@ -1,6 +1,6 @@
 /**
- * Counts the entries of a guide's report by kind and status. Checks decide a grade and commands do
- * not, so they are counted apart.
+ * Counts the results of a test run of a guide (see `rehearse.ts`) by kind and status. Check scripts
+ * determine a student's grade and commands do not, so they are counted separately.
  */
 
 import type { ReportEntry, ReportSummary, StatusCounts } from './types';

@@ -1,4 +1,7 @@
-/** Lets a guide clone the repository that it is part of. The opened folder stands in for it. */
+/**
+ * Lets a guide (a Markdown tutorial) run `git clone` on the repository that contains it. The
+ * simulation has no internet, so the clone is served from the folder that the user opened.
+ */
 
 import { parseCloneUrl, type Repository, toFileUrl } from '../../sim/text/repositoryUrl';
 import { type Draft, joinTexts } from './draft';
@@ -8,10 +11,15 @@ import { MARKDOWN_PATH } from './types';
 /** `git clone` with its options, which may continue over several lines, up to its URL. */
 const CLONE_COMMAND = /\bgit clone\b(?:[^\n]|\\\n){0,200}?\s["']?((?:https?:\/\/|git@)[\w.:/-]+)/g;
 
-/** The clone shares a document's 4 MB with the guide. */
+/**
+ * The cloned files are stored in the guide's scenario document, which is limited to 4 MB in total.
+ */
 const MAX_CLONE = { files: 500, chars: 1_000_000 };
 
-/** A guide that names this many of the folder's files after `cd REPOSITORY` works in that folder. */
+/**
+ * If a guide mentions this many of the opened files after `cd REPOSITORY`, the opened folder is
+ * assumed to be that repository.
+ */
 const MIN_NAMED_FILES = 3;
 
 const toSlug = (text: string): string =>
@@ -28,8 +36,8 @@ function findRoot(folder: Folder): string {
 }
 
 /**
- * Whether a cloned repository is the folder that the user has opened. That may have been renamed, so
- * its README's title counts too, and so do the files that the guide's `text` uses.
+ * Whether a cloned repository is the folder that the user has opened. The folder may have been
+ * renamed, so besides its name, this checks the README's title and the files that `text` mentions.
  */
 function isOpenedFolder({ name }: Repository, text: string, folder: Folder): boolean {
   const root = findRoot(folder);
@@ -43,7 +51,10 @@ function isOpenedFolder({ name }: Repository, text: string, folder: Folder): boo
   return cdPosition >= 0 && folder.list(root).filter(isNamed).length >= MIN_NAMED_FILES;
 }
 
-/** Markdown is left out, because it has the answers that homework hides. */
+/**
+ * Returns the text files of the clone. Markdown is left out, because it contains the solutions that
+ * are hidden when the guide is assigned as homework.
+ */
 function readRepository(draft: Draft, folder: Folder): [path: string, text: string][] {
   const root = findRoot(folder);
   const files: [string, string][] = [];

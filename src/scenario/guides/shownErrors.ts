@@ -1,14 +1,22 @@
-/** Recognizes an error that a guide prints below its command, and therefore expects. */
+/**
+ * Compares a command's errors with the sample output that a tutorial shows below the command. An
+ * error that the tutorial shows is expected, and is not reported as a failure.
+ */
 
 import type { CodeBlock } from './types';
 
 const ERROR_ROW = /^(error|fatal|failed)\b|\b(error|is invalid|is forbidden):/i;
 /** Rows that are not the error itself: Orrery's advice, a warning, and a client's JSON or klog log. */
 const SIDE_ROW = /^(Orrery: |Warning: |\{"level":|[EWI]\d{4} |command terminated with exit code)/;
-/** Fewer words, such as "not found", could belong to any error. */
+/**
+ * The minimum number of words to compare. A shorter phrase, such as "not found", fits many errors.
+ */
 const MIN_MATCHING_WORDS = 4;
 const ELLIPSIS = /\.{3}|…/;
-/** Addresses, ages, hashes and the random ends of pod names differ in every run. */
+/**
+ * Matches words that differ between runs, and so are masked before comparing: addresses, ages,
+ * hashes and the random suffixes of pod names.
+ */
 const VARYING_WORD = /\d|^[bcdfghjklmnpqrstvwxz]{5}$/;
 
 /**
@@ -46,8 +54,8 @@ export function showsErrors(sample: string, output: readonly string[]): boolean 
 }
 
 /**
- * Go wraps an error as `context: context: cause`. The contexts name files and differ between
- * releases, so only the end is compared.
+ * Whether `sample` contains the end of `error`. Go wraps errors as `context: context: cause`. The
+ * contexts contain file names and differ between releases, so they are not compared.
  */
 function hasRootCause(sample: string, error: string): boolean {
   const causeWords: string[] = [];
@@ -69,7 +77,10 @@ function hasShortenedForm(sample: string, error: string): boolean {
   });
 }
 
-/** Drops punctuation and line breaks, because a page wraps and quotes an error as it likes. */
+/**
+ * Splits `text` into lowercase words, and replaces each `VARYING_WORD` with `#`. Punctuation and
+ * line breaks are dropped, because tutorials wrap and quote errors in different ways.
+ */
 function toWords(text: string): string[] {
   const words = text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
   return words.map((word) => (VARYING_WORD.test(word) ? '#' : word));

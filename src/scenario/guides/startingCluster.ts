@@ -1,4 +1,7 @@
-/** Chooses the starting cluster of a guide whose front matter names none. */
+/**
+ * Infers the starting cluster from the text of a guide (a Markdown tutorial) whose front matter has
+ * no `cluster`.
+ */
 
 import { EMPTY_MACHINE, PLAIN_ETCD } from './derivedClusters';
 import { type Draft, joinTexts } from './draft';
@@ -15,8 +18,8 @@ interface ClusterRule {
 export const BARE_CLUSTER = 'bare-machines';
 
 /**
- * The machines of a guide that installs Kubernetes by hand. `server` is an everyday word, so it
- * counts only as a machine to log in to.
+ * The host names in a guide that installs Kubernetes by hand. `server` is a common word, so it
+ * matches only after `@` or `ssh`.
  */
 const BARE_MACHINE_NAMES = [
   /\bjumpbox\b/,
@@ -44,7 +47,10 @@ const KUBERNETES_WORD =
 const isAboutEtcdAlone = (text: string): boolean =>
   ETCD_COMMAND.test(text) && !KUBERNETES_WORD.test(text);
 
-/** Whether the guide's first use of etcd is to start it, which needs its ports to be free. */
+/**
+ * Whether the guide's first etcd command starts the server. Such a guide needs a machine on which
+ * etcd's ports are free.
+ */
 const startsEtcdItself = (text: string): boolean =>
   isAboutEtcdAlone(text) && ETCD_COMMAND.exec(text)?.[1] !== undefined;
 

@@ -1,4 +1,7 @@
-/** Parses Markdown as people write it: CommonMark, tables, some HTML, and Killercoda's marks. */
+/**
+ * Configures markdown-it and tokenizes a tutorial. It accepts CommonMark, tables, some HTML, and
+ * Killercoda's marks, which are annotations after code such as `{{exec}}`.
+ */
 
 import { Parser } from 'htmlparser2';
 import MarkdownIt, { type Env, type StateBlock, type Token } from 'markdown-it';
@@ -11,14 +14,14 @@ import {
   WIDGET_TOKEN,
 } from './githubRules';
 
-/** Code as it is written. Lines count from 0. */
+/** A code block or a piece of inline code. Line numbers start at 0. */
 export interface Snippet {
   readonly text: string;
   readonly language: string;
   /** What follows the language, and what is between `{{` and `}}` after the code. */
   readonly words: readonly string[];
   readonly isInline: boolean;
-  /** The line of `text`. */
+  /** The line on which `text` starts. */
   readonly line: number;
   /** The Markdown of the paragraph or heading before a block. */
   readonly lead?: string;
@@ -27,27 +30,34 @@ export interface Snippet {
 export const SNIPPET_TOKEN = 'snippet';
 
 export const DIRECTIVE_TOKEN = 'directive';
-/** The prefix keeps an ordinary comment from being read as one. */
+/**
+ * Matches `<!-- orrery: NAME ARGUMENT -->`. The `orrery:` prefix distinguishes a directive from an
+ * ordinary comment.
+ */
 export const DIRECTIVE = /^\s*<!--+\s*orrery\s*:\s*(\S*?)(?:\s(.*?))?-+->\s*$/is;
 
 /** A fence, and the words of Killercoda's mark after it, such as `exec interrupt`. */
 const FENCE_WITH_MARK = /^([\s>]*(?:`{3,}|~{3,})) *\{\{([\w ]*)\}\}\s*$/;
 /** Killercoda's mark after inline code, such as `{{exec}}`. */
 const INLINE_MARK = /^ ?\{\{((?:exec|execute|copy|open)\b[\w ]*|)\}\}/;
-/** People indent these, inside `<details>` or a list, further than CommonMark allows. */
+/**
+ * Matches fences and tags that authors often indent so far, inside `<details>` or a list, that
+ * CommonMark reads them as indented code. Such text is unindented and parsed again.
+ */
 const OVER_INDENTED = /^\s*(```|~~~|<\/?(details|summary|p|t[rdh]|guide-\w+)\b)/;
 /** The start of an HTML comment, or of an element whose content is not Markdown. */
 const RAW_START = /^<(!--|(?:pre|script|style)(?=[\s>]))/i;
 /**
- * The search for the end of each of these may read the whole text. To bound that time, HTML is read
- * as plain text in a file with more than `MAX_OPEN_ENDED` of them.
+ * Matches the HTML openers for which finding the end may scan the whole text. To bound the parsing
+ * time, HTML is read as plain text in a file with more than `MAX_OPEN_ENDED` matches.
  */
 const OPEN_ENDED_HTML = /<(?:[!?]|pre|script|style|details)/gi;
 const MAX_OPEN_ENDED = 1_000;
 
 export const markdownIt = new MarkdownIt({ html: true, linkify: true });
 markdownIt.linkify.set({ fuzzyLink: false, fuzzyEmail: false });
-// An HTML block would swallow a fence that follows `<details>` without an empty line.
+// Replaces the built-in rule for HTML blocks, which would swallow a fence that follows `<details>`
+// without an empty line.
 markdownIt.block.ruler.at('html_block', readRawBlock, { alt: ['paragraph', 'blockquote'] });
 // `markdown.ts` decides which addresses are kept.
 markdownIt.validateLink = () => true;
@@ -59,7 +69,8 @@ markdownIt.block.ruler.before('reference', FOOTNOTE_TOKEN, readFootnoteDefinitio
 });
 markdownIt.inline.ruler.before('link', FOOTNOTE_TOKEN, readFootnoteReference);
 markdownIt.core.ruler.after('block', 'marks', readMarks);
-// CommonMark wants a space after `)**`, where Korean attaches a particle: `**파드(Pod)**를`.
+// In CommonMark, `**` after punctuation closes only if a space or punctuation follows. Korean
+// attaches a particle directly, as in `**파드(Pod)**를`, so a following Hangul letter is allowed too.
 markdownIt.inline.State = class extends markdownIt.inline.State {
   override scanDelims(start: number, canSplitWord: boolean) {
     const run = super.scanDelims(start, canSplitWord);
@@ -68,7 +79,10 @@ markdownIt.inline.State = class extends markdownIt.inline.State {
   }
 };
 
-/** Returns the block tokens. Each piece of code that may be run is a `snippet` with its `meta`. */
+/**
+ * Returns the block tokens. Code blocks and runnable inline code become `SNIPPET_TOKEN`s, with a
+ * `Snippet` in `meta`.
+ */
 export function tokenize(markdown: string, env: Env = {}, firstLine = 0): Token[] {
   const { text, marks } = removeFenceMarks(markdown);
   markdownIt.set({ html: (markdown.match(OPEN_ENDED_HTML)?.length ?? 0) <= MAX_OPEN_ENDED });
@@ -95,7 +109,10 @@ export function tokenize(markdown: string, env: Env = {}, firstLine = 0): Token[
   });
 }
 
-/** With a mark after it, a fence would close no block. `marks` has their words, by line. */
+/**
+ * Removes marks such as `{{exec}}` from fence lines, because a fence with text after it does not
+ * close a block. `marks` holds the words of each removed mark, by line.
+ */
 function removeFenceMarks(markdown: string): { text: string; marks: Map<number, string> } {
   const marks = new Map<number, string>();
   const lines = markdown.split('\n').map((line, i) => {
@@ -107,7 +124,10 @@ function removeFenceMarks(markdown: string): { text: string; marks: Map<number, 
   return { text: lines.join('\n'), marks };
 }
 
-/** Turns what was taken for indented code, from the line `from` on, back into Markdown. */
+/**
+ * Unindents text that was misread as indented code, and puts its marks back, so that it can be
+ * parsed again. `from` is the text's first line.
+ */
 function restoreIndentedText(
   code: string,
   from: number,
@@ -132,7 +152,10 @@ function toSnippet(token: Token, snippet: Snippet): Token {
   return Object.assign(token, { type: SNIPPET_TOKEN, meta: snippet });
 }
 
-/** Also reads `{.bash}`, `bash,check` and `file="a b.yaml"`. */
+/**
+ * Splits a fence's info string into the language, which may be '', and the words after it. Also
+ * accepts `{.bash}`, `bash,check` and `file="a b.yaml"`.
+ */
 function splitInfo(info: string, hasNoLanguage: boolean): string[] {
   const words = (info.match(/(?:[^\s,{}"]|"[^"]*")+/g) ?? []).map((word) =>
     word.includes('=') ? word.replaceAll('"', '') : word.toLowerCase().replace(/^\./, ''),

@@ -1,6 +1,7 @@
 /**
- * The types of guides: Markdown tutorials whose commands run on the simulated cluster. They are apart
- * from the reader, so that importing them loads no parser.
+ * The types of guides: Markdown tutorials whose commands run on the simulated cluster. A guide is
+ * shown one part (section) at a time. The types are in a separate file from the parser, so that
+ * importing them does not load the parser.
  */
 
 import type { Action } from '../../actions/registry';
@@ -36,16 +37,19 @@ export interface Guide {
 /** Everything that was found in the opened files. */
 export interface Course {
   readonly title: string;
-  /** Guides that were joined from chapters come first, and then every page alone. */
+  /** The guides that were joined from chapters, followed by one guide for each page. */
   readonly guides: readonly Guide[];
-  /** Why the other guides did not open. */
+  /** The errors of the guides that could not be read. */
   readonly problems: readonly GuideProblem[];
 }
 
 /** Text, or one of the few elements that can neither run a script nor load anything. */
 export type GuideNode = string | GuideElement | CodeBlock | GuideQuestion | Directive;
 
-/** A comment such as `<!-- orrery: after -->`. A parsed text keeps only those named `after`. */
+/**
+ * A comment such as `<!-- orrery: after -->`. Only `after` directives remain in the parsed tree;
+ * the other directives are consumed when the questions are built.
+ */
 export interface Directive {
   readonly kind: 'directive';
   readonly name: string;
@@ -53,7 +57,10 @@ export interface Directive {
   readonly line: number;
 }
 
-/** A prediction of what a block does, or a block with a blank. Choosing an option runs the block. */
+/**
+ * A multiple-choice question. `predict` asks what a code block will do, and `complete` asks what
+ * belongs in a blank in the block. Choosing an option runs the block.
+ */
 export interface GuideQuestion {
   readonly kind: 'question';
   readonly type: 'predict' | 'complete';
@@ -71,9 +78,15 @@ export interface GuideQuestion {
 export interface GuideOption {
   readonly label: readonly GuideNode[];
   readonly block: CodeBlock;
-  /** Why it is right or wrong. After a wrong command, its blocks undo the damage. */
+  /**
+   * The explanation of why the option is right or wrong. For a wrong command, the code blocks in
+   * the explanation undo the command's effects.
+   */
   readonly reason: readonly GuideNode[];
-  /** What the block prints if this prediction is true, or with this option in its blank. */
+  /**
+   * Texts that the block is expected to print: for `predict`, if this option is true, and for
+   * `complete`, with this option in the blank.
+   */
   readonly prints: readonly string[];
 }
 
@@ -92,9 +105,14 @@ export interface GuideElement {
     readonly colSpan?: number;
     readonly rowSpan?: number;
   };
-  /** The name by which a link leads here. It is not an `id`, which could clash with the page's. */
+  /**
+   * The fragment that links use to reach this element. It is not rendered as an `id`, which could
+   * clash with the ids of the app.
+   */
   readonly anchor?: string;
-  /** The address of a link to another place in the guide. The browser never gets it. */
+  /**
+   * The target of a link within the guide. The app resolves it, and never renders it as an `href`.
+   */
   readonly link?: string;
   /** What the element is drawn as, instead of its tag. */
   readonly widget?: Widget;
@@ -108,15 +126,18 @@ export interface CodeBlock {
   readonly language: string;
   readonly isInline: boolean;
   readonly line: number;
-  /** The file that has this text from the start, or that the block's one command writes. */
+  /**
+   * The file that holds the block's text: either created at the start (`file=`), or written by the
+   * block's only command.
+   */
   readonly file?: string;
   /** Empty if the block has no Run button. */
   readonly guideLines: readonly GuideLine[];
-  /** The block looks like shell input. If it has no lines all the same, the report lists it. */
+  /** The block looks like shell input. The report lists such a block if `guideLines` is empty. */
   readonly isShell: boolean;
-  /** Ctrl+C comes first. */
+  /** Ctrl+C is sent before the block runs. */
   readonly interrupts: boolean;
-  /** The block shows an error on purpose. */
+  /** The block is marked `fails`: its commands are expected to produce an error. */
   readonly mustFail: boolean;
   readonly isSolution: boolean;
 }
@@ -141,7 +162,7 @@ export interface ReportEntry extends Source {
   readonly output: readonly string[];
   /** In English: what went wrong, or what the author should know. */
   readonly remark?: string;
-  /** The command has failed as the guide means it to, so its status is `ok`. */
+  /** The command failed in the way that the guide expects, so its status is `ok`. */
   readonly isExpectedError?: true;
   /** The check also passes for a student who runs no command. */
   readonly passesWithoutWork?: true;
@@ -163,7 +184,7 @@ export interface GuideReport {
   readonly ok: boolean;
   readonly summary: ReportSummary;
   readonly entries: readonly ReportEntry[];
-  /** What was played, as a student's work. */
+  /** The actions that were run, in the same format as a student's saved work. */
   readonly actions: readonly TimedAction[];
 }
 
@@ -187,7 +208,7 @@ export function formatGuideProblem({ file, line, message, fix }: GuideProblem): 
   return `${file}:${line}: ${message}; ${fix}`;
 }
 
-/** Ends the reading of one guide. */
+/** An error that stops one guide from being read. Other guides are unaffected. */
 export class GuideError extends Error {
   readonly problem: GuideProblem;
   constructor({ file, line }: Source, message: string, fix: string) {

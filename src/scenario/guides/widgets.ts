@@ -1,13 +1,14 @@
 /**
- * The parts of a text for which Markdown has no element: alerts, tabs, tasks and footnotes. In a
- * document's Markdown and in the HTML made from it, each is a tag such as `<guide-tab name="Linux">`.
+ * Defines widgets: the elements of a tutorial for which Markdown has no syntax (alerts, tabs, tasks
+ * and footnotes). In the stored Markdown and in the HTML made from it, each widget is a custom tag
+ * such as `<guide-tab name="Linux">`.
  */
 
 export const ALERT_KINDS = ['note', 'tip', 'important', 'warning', 'caution'] as const;
 export type AlertKind = (typeof ALERT_KINDS)[number];
 
 export type Widget =
-  /** An empty `title` stands for the name of the kind, in the reader's language. */
+  /** If `title` is empty, the name of `kind` is shown, in the reader's language. */
   | { readonly type: 'alert'; readonly kind: AlertKind; readonly title: string }
   | { readonly type: 'tab'; readonly name: string }
   | { readonly type: 'task'; readonly isDone: boolean }
@@ -27,7 +28,10 @@ export function formatWidgetTags({ type, ...fields }: Widget): [string, string] 
   return [`<${TAG_PREFIX}${type}${attributes.join('')}>`, `</${TAG_PREFIX}${type}>`];
 }
 
-/** Returns null for any other tag. The HTML parser gives the attributes' names in lower case. */
+/**
+ * Returns the widget for a tag, or null if it is not a widget tag. The HTML parser lowercases
+ * attribute names, hence `isdone`.
+ */
 export function readWidget(
   tag: string,
   attributes: Readonly<Record<string, string>>,
@@ -41,9 +45,12 @@ export function readWidget(
   return type === 'tabs' || type === 'footnotes' ? { type } : null;
 }
 
-/** Tabs are alternatives. The simulated machines run Debian, so a tab for it wins over the first. */
+/**
+ * Returns the index of the tab to show first. The simulated machines run Debian, so a tab for Linux
+ * or Bash is preferred.
+ */
 export function chooseDefaultTab(names: readonly string[]): number {
-  // Without such a tab, the index -1 becomes that of the first.
+  // If no name matches, `Math.max` turns -1 into 0, the first tab.
   return Math.max(
     0,
     names.findIndex((name) => /linux|리눅스|debian|데비안|ubuntu|우분투|bash/i.test(name)),

@@ -1,6 +1,7 @@
 /**
- * The goal checks that compare the cluster with what it was when the work started: `same` (the object
- * was not replaced), `unchanged` (its fields were not edited) and `gained` (a list got exactly these).
+ * Implements the checks with which a lab (a graded exercise) compares the cluster with its state
+ * when the student started: `same` (the object was not replaced), `unchanged` (its fields were not
+ * edited) and `gained` (exactly the given items were added to a list).
  */
 
 import type { KubeObject, Node } from '../../sim/kube/types';
@@ -9,9 +10,12 @@ import type { Change, CheckResult, ValueCheck } from './types';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Resources that the cluster writes by itself, so that their changes are not the student's. */
+/** Resources that the cluster updates by itself. They are skipped when all objects are compared. */
 const BOOKKEEPING = ['events', 'leases', 'endpoints', 'endpointslices', 'ipaddresses'];
-/** The scheduler and the volume controller fill these in. */
+/**
+ * Fields that the scheduler and the volume controller set. Setting them for the first time is not
+ * treated as an edit.
+ */
 const BINDING_FIELD = /\.spec\.(nodeName|volumeName|claimRef)$/;
 
 export function comparesWithStart({ same, unchanged, gained }: ValueCheck): boolean {
@@ -27,7 +31,7 @@ export function checkAgainstStart(check: ValueCheck, outcome: object, start: obj
     ? `gained exactly ${JSON.stringify(gained)}`
     : `is ${expectsNoChange ? '' : 'not '}${quality}`;
   const objectPaths = listObjectPaths(path, start);
-  // A misspelled path must not count as something that was left alone.
+  // The path must have existed at the start. Otherwise a misspelled path would pass as unchanged.
   const existed = checkExpectation({ path, exists: true }, start);
   if (!existed.ok) return { ...existed, expected };
   if (same !== undefined && objectPaths.length === 0)
@@ -35,9 +39,11 @@ export function checkAgainstStart(check: ValueCheck, outcome: object, start: obj
   const listChanges = (): Change[] => {
     if (gained) return listGains(check, outcome, start);
     if (same !== undefined)
-      return objectPaths.flatMap((each) => findDeletionOrReplacement(each, outcome, start));
+      return objectPaths.flatMap((objectPath) =>
+        findDeletionOrReplacement(objectPath, outcome, start),
+      );
     const paths = objectPaths.length > 0 ? objectPaths : [path];
-    return paths.flatMap((each) => listEdits(each, check, outcome, start));
+    return paths.flatMap((comparedPath) => listEdits(comparedPath, check, outcome, start));
   };
   const [change] = listChanges();
   const actual = change ? `${change.kind}: ${change.what}` : 'unchanged';
@@ -47,13 +53,18 @@ export function checkAgainstStart(check: ValueCheck, outcome: object, start: obj
   return { ok, path, expected, actual, ...(change && { change }), ...(isDeadEnd && { isDeadEnd }) };
 }
 
-/** The paths of the Kubernetes objects at `path`. `objects` alone finds all that have no owner. */
+/**
+ * Returns the paths of the Kubernetes objects at `path`. The bare path `objects` selects all
+ * objects without an owner, except for `BOOKKEEPING` resources.
+ */
 function listObjectPaths(path: string, start: object): string[] {
   if (path === 'objects')
     return Object.keys(getByPath(start, path) ?? {})
       .filter((resource) => !BOOKKEEPING.includes(resource))
       .flatMap((resource) => listObjectPaths(`objects.${resource}.*`, start))
-      .filter((each) => getByPath(start, `${each}.metadata.ownerReferences.0`) === undefined);
+      .filter(
+        (objectPath) => getByPath(start, `${objectPath}.metadata.ownerReferences.0`) === undefined,
+      );
   const resource = /^(?:objects|select)\.([a-z]+)/.exec(path)?.[1];
   return getAllByPath(start, path)
     .filter(isKubeObject)
@@ -78,7 +89,7 @@ function listEdits(path: string, check: ValueCheck, outcome: object, start: obje
   const exceptions = (check.except ?? []).map((field) =>
     `${base}.${toDottedPath(field)}`.split('.'),
   );
-  /** An exception covers all that is below it, and its `*` stands for any key. */
+  /** Whether the field is at or below a path in `check.except`, where `*` matches any key. */
   function isExcepted(fieldPath: string): boolean {
     const keys = fieldPath.split('.');
     return exceptions.some(
@@ -110,7 +121,10 @@ function listEdits(path: string, check: ValueCheck, outcome: object, start: obje
   return compare(read(start, path), read(outcome, path), path);
 }
 
-/** Leaves out what the cluster maintains: the status, most metadata, and the taints of conditions. */
+/**
+ * Returns the fields that a user edits. Leaves out the status, all metadata except labels, and the
+ * `node.kubernetes.io/` taints, which the cluster maintains.
+ */
 function getWrittenFields(object: KubeObject): Fields {
   const fields = { ...object, status: null, metadata: { labels: object.metadata.labels } };
   if (object.kind !== 'Node') return fields;
@@ -119,7 +133,9 @@ function getWrittenFields(object: KubeObject): Fields {
   return { ...fields, spec: { ...spec, taints } };
 }
 
-/** The items that a list has gained although it should not, and those that it should have gained. */
+/**
+ * Returns the unexpected items that were added to a list, and the expected items that are missing.
+ */
 function listGains(check: ValueCheck, outcome: object, start: object): Change[] {
   const { path, gained = [], except = [] } = check;
   const read = (from: object) =>

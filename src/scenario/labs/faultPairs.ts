@@ -1,6 +1,6 @@
 /**
- * Builds the hard setting of a troubleshooting lab. Each variant of the lab plants one fault, and a
- * hard run has the faults of two variants, which must be of different groups.
+ * Builds the hard mode of a troubleshooting lab. A variant is a version of the lab that injects one
+ * fault. Hard mode combines the faults of two variants, which must differ in their `group`.
  */
 
 import type { LocalizedText } from '../../i18n/text';
@@ -12,11 +12,11 @@ interface Grouped {
   readonly group?: unknown;
 }
 
-/** How long the cluster gets to recover after a repair, unless the lab says otherwise. */
+/** How long the cluster may take to recover after a repair, unless the lab sets `settle`. */
 const DEFAULT_SETTLE = '30s';
 const TWO_FAULTS = { en: 'There are two faults.', ko: '장애는 2개예요.' };
 
-/** Returns the indexes of every two variants of different groups, the earlier variant first. */
+/** Returns the index pairs of all variants with different groups, with the lower index first. */
 export function listPairs(variants: readonly Grouped[]): [number, number][] {
   const grouped = [...variants.entries()].filter(([, { group }]) => group !== undefined);
   return grouped.flatMap(([first, { group }]) =>
@@ -26,7 +26,10 @@ export function listPairs(variants: readonly Grouped[]): [number, number][] {
   );
 }
 
-/** Shuffles in the same way each time, so that one seed's fault gives no hint of the next seed's. */
+/**
+ * Shuffles deterministically. Seeds pick faults from the shuffled list, so that a student cannot
+ * guess one seed's fault from the previous seed's.
+ */
 export function scramble<T>(items: readonly T[]): T[] {
   return items
     .map((item, index) => ({ item, key: randomUint32(0, 'lab/order', index) }))
@@ -35,8 +38,9 @@ export function scramble<T>(items: readonly T[]): T[] {
 }
 
 /**
- * Returns one variant with the faults of both. The first may hide the second, so the pair has the
- * first's symptom, and the second is repaired once the first's repair has settled.
+ * Returns a variant with the faults of both variants. The first fault may mask the second, so the
+ * result shows the first variant's symptom. Its solution repairs the first fault, waits for the
+ * cluster to settle, and then repairs the second.
  */
 export function combineVariants(lab: WrittenPart, [first, second]: [number, number]): WrittenPart {
   const variants = lab.variants as readonly WrittenPart[];
@@ -47,7 +51,8 @@ export function combineVariants(lab: WrittenPart, [first, second]: [number, numb
     secondVariant.solution ?? lab.solution,
   ];
   const causes = [firstVariant.cause ?? lab.cause, secondVariant.cause ?? lab.cause];
-  // A variant's wrong and alternative solutions are left out: each is written for its fault alone.
+  // The variants' `wrong` and `alternatives` solutions are left out, because they assume a single
+  // fault.
   return {
     name: `pair-${first + 1}-${second + 1}`,
     variables: { ...firstVariant.variables, ...secondVariant.variables },
@@ -64,7 +69,7 @@ export function combineVariants(lab: WrittenPart, [first, second]: [number, numb
   };
 }
 
-/** A written text is one string for both languages, or a map of them. */
+/** Joins texts per language. Each text is either one string for both languages, or `{ en, ko }`. */
 function joinTexts(texts: readonly unknown[], separator: string): LocalizedText {
   const join = (lang: keyof LocalizedText) =>
     texts

@@ -1,6 +1,7 @@
 /**
- * Mutation testing for a lab's goals: tries small changes to its solution. A changed solution that
- * still passes is either another right answer, or shows a gap in the goals.
+ * Mutation testing for the goals of a lab (a graded exercise): runs the lab's solution with small
+ * changes. A changed solution that still passes is either another right answer, or shows a gap in
+ * the goals.
  */
 
 import type { Action } from '../../actions/registry';
@@ -66,7 +67,8 @@ const NUMBERS: Mutation = {
   pattern: new RegExp(`${PLAIN_NUMBER.source}|${PATCH_VERSION.source}`, 'g'),
   listReplacements(digits) {
     const number = Number(digits);
-    // A count is changed by one. A larger number, such as a size, needs a larger change to matter.
+    // A small number is probably a count, and is changed by one. A larger number, such as a size,
+    // is doubled and halved, because a change by one would have no effect.
     const isCount = number < 10;
     return isCount ? [number + 1, Math.abs(number - 1)] : [number * 2, Math.floor(number / 2)];
   },
@@ -90,7 +92,7 @@ const NAMES: Mutation = {
   listReplacements: (name) => [`${name}x`],
 };
 
-/** Returns each copy of `value` with one change in it. `field` is the name of the field that holds it. */
+/** Returns one copy of `value` for each possible change. `field` is the key that holds `value`. */
 function mutate(value: unknown, mutation: Mutation, field: string): Mutated[] {
   if (value === null || value === undefined || FIXED_FIELDS.includes(field)) return [];
   if (typeof value !== 'object') return mutateScalar(value, mutation, field);
@@ -128,7 +130,10 @@ function mutateScalar(
   });
 }
 
-/** Interleaves the kinds of change and the solution's steps, so that the limit keeps some of each. */
+/**
+ * Returns up to `MAX_MUTANTS` changed solutions. The kinds of change and the solution's steps are
+ * interleaved, so that all are represented within the limit.
+ */
 export function listMutants(solution: readonly TimedAction[]): Mutant[] {
   const dropped = solution.map((_, i) => ({
     name: `step ${i + 1}: dropped`,
@@ -147,14 +152,14 @@ export function listMutants(solution: readonly TimedAction[]): Mutant[] {
   return interleave([dropped, ...changed]).slice(0, MAX_MUTANTS);
 }
 
-/** The first of each list, then the second of each, and so on. */
+/** Returns the first item of each list, then the second item of each list, and so on. */
 function interleave(lists: readonly (readonly Mutant[])[]): Mutant[] {
   return Array.from({ length: MAX_MUTANTS }, (_, i) =>
     lists.flatMap((list) => list[i] ?? []),
   ).flat();
 }
 
-/** Judges each mutant, and returns the names of those that pass. */
+/** Grades each mutant, and returns the names of the mutants that pass. */
 export async function tryMutants(
   { solution }: Lab,
   checker: LabChecker,

@@ -1,6 +1,6 @@
 /**
- * A lab's goal can have notes: feedback for a particular mistake. This finds the student's latest
- * attempt, and the note that answers it.
+ * Selects feedback in a lab (a graded exercise). A goal can have notes, each of which explains one
+ * particular mistake. This module finds the student's latest attempt, and the note that matches it.
  */
 
 import type { Action } from '../../actions/registry';
@@ -10,13 +10,16 @@ import { evaluateChecks, listAlternatives } from './goalChecks';
 import type { Goal, GoalResult, Lab, TimedAction } from './types';
 
 interface Attempt {
-  /** The time of its action. */
+  /** The time of the action that made the attempt. */
   readonly at: Micros;
   /** A command's line, or an action's name and values, as in `crash e1`. */
   readonly line: string;
 }
 
-/** For these actions, the terminal's records of its commands say whether a change was tried. */
+/**
+ * Actions that go through the terminal. They are not attempts themselves; the terminal's command
+ * records (`hasTriedChange`) are used instead.
+ */
 const TERMINAL_ACTIONS = ['kubectl', 'input', 'interrupt', 'hangup', 'quit'];
 
 /** The latest command or action with which the student tried to change something. */
@@ -38,7 +41,10 @@ export function findAttempt(
 /** etcdctl's commands that only look at the cluster, or list its keys. */
 const ETCDCTL_INSPECTION = /\b(list|status|health|help|timetolive|version)\b|get .*--prefix/;
 
-/** Reading a key counts as an attempt only if some goal checks more than etcd's own state. */
+/**
+ * Whether an action only inspects etcd, and so is not an attempt. Reading or watching a key is
+ * still an attempt if any goal checks a path outside `etcd.`.
+ */
 function isReadOnly(action: Action, { goals }: Lab): boolean {
   if (action.do !== 'etcdctl') return false;
   if (ETCDCTL_INSPECTION.test(action.command)) return true;
@@ -52,7 +58,9 @@ function toLine(action: Action): string {
   return 'command' in action ? String(action.command) : Object.values(action).flat(2).join(' ');
 }
 
-/** Each word of `pattern` must begin a word of the line. `|` separates other spellings. */
+/**
+ * Whether every word of `pattern` is a prefix of some word in `line`. `|` separates alternatives.
+ */
 function hasWords(line: string, pattern: string): boolean {
   const words = line.split(/[^\w.-]+/);
   return pattern
@@ -62,7 +70,10 @@ function hasWords(line: string, pattern: string): boolean {
     );
 }
 
-/** `attempt` is the line of the student's latest attempt. */
+/**
+ * Returns the goal's first note whose `after` matches `attempt`, the student's latest command, and
+ * whose `when` checks pass.
+ */
 export function findNote(
   { notes = [] }: Goal,
   attempt: string,

@@ -1,6 +1,7 @@
 /**
- * Self-checks of an on-call lab, which replays a real outage: users' requests fail only because of
- * its trigger, an overload goes away at a smaller scale, and restarting things does not fix it.
+ * Validates an on-call lab, which is an exercise that reproduces a real outage. It verifies that
+ * users' requests fail only because of the outage's trigger, that an overload disappears at a
+ * smaller scale, and that restarts do not fix the outage.
  */
 
 import type { Scenario } from '../types';
@@ -35,7 +36,10 @@ export async function proveOutage(lab: Lab, checker: LabChecker): Promise<ProofR
   return [...results, { name: 'a restart is no cure', problem, actions: restart, checklist }];
 }
 
-/** One simulated request, node or object stands for many real ones. This divides those by ten. */
+/**
+ * Returns the scenario at a tenth of its scale. Each simulated request, node or object represents a
+ * number of real ones (`weight`, `standsFor`), and those numbers are divided by ten.
+ */
 function scaleDown(scenario: Scenario): Scenario {
   const toTenth = (count: number) => Math.max(1, Math.round(count / 10));
   const timeline = scenario.timeline.map((entry) =>
@@ -53,7 +57,9 @@ function scaleDown(scenario: Scenario): Scenario {
   return { ...scenario, timeline, cluster: { ...cluster, kube: { ...cluster.kube, standsFor } } };
 }
 
-/** The result of a check that involves no student's work. A null `problem` means that it holds. */
+/**
+ * Builds the result of a validation that runs no student actions. A null `problem` means it passed.
+ */
 function toSetupProof(name: string, problem: string | null): ProofResult {
   return { name, problem, actions: [], checklist: null };
 }

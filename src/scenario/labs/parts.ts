@@ -1,6 +1,7 @@
 /**
- * A guide is shown in parts, like pages. This tracks which part is open in a run, and runs a part's
- * setup scripts when it is first opened.
+ * A guide (a Markdown tutorial) is shown one part, or section, at a time. This module tracks which
+ * part is open, and runs a part's setup scripts, which prepare the cluster, when it is first
+ * opened.
  */
 
 import { type Action, dispatchAction } from '../../actions/registry';
@@ -13,18 +14,28 @@ import type { Lab, LabPart, TimedAction } from './types';
 
 /** The exit code of a line that Ctrl-C has ended. */
 const EXIT_INTERRUPTED = 130;
-/** The checks of a part are run again for at most this many of the times that it was left. */
+/**
+ * A part's checks are also evaluated at the times when the student left the part. This limits how
+ * many of those times are used.
+ */
 const MAX_LEAVING_TIMES = 8;
 
-/** The number of the part that the student turned to last. Parts count from 1. */
+/** Returns the number of the part that the student opened last. Parts are numbered from 1. */
 export function getOpenPart(actions: readonly TimedAction[]): number {
-  return actions.reduce((open, { action }) => (action.do === 'openPart' ? action.part : open), 1);
+  return actions.reduce(
+    (openPart, { action }) => (action.do === 'openPart' ? action.part : openPart),
+    1,
+  );
 }
 
-/** Returns the action that turns the page, or null if the run does not depend on the open part. */
+/**
+ * Returns the `openPart` action to record, or null if nothing in the guide depends on which part is
+ * open.
+ */
 export function turnToPart(lab: Lab, actions: readonly TimedAction[], part: number): Action | null {
   const { goals, parts = [] } = lab;
-  // A course records its turns too, so that a link to the work opens at the same chapter.
+  // A course (a guide with chapters) always records the action, so that a shared link opens at the
+  // same chapter.
   const isCourse = parts.some(({ chapter }) => chapter !== undefined);
   const dependsOnOpenPart =
     isCourse || goals.length > 0 || parts.slice(1).some(hasSetup) || parts.some(hasDirective);
@@ -32,20 +43,27 @@ export function turnToPart(lab: Lab, actions: readonly TimedAction[], part: numb
   return { do: 'openPart', part, ...(needsSetup(lab, part, actions) && { setup: true }) };
 }
 
-/** A comment such as `<!-- orrery: … -->` holds text back until a command has run in its own part. */
+/**
+ * Whether the part has an `<!-- orrery: … -->` directive. A directive hides text until a command
+ * has run while that part is open, so the open part must be recorded.
+ */
 const hasDirective = ({ text }: LabPart) => /<!--+\s*orrery\s*:/i.test(text.en);
 
 const hasSetup = (part?: LabPart) => (part?.setup ?? part?.foreground) !== undefined;
 
 /**
- * Whether the student has to find out what is wrong, so that the page must not show it. A guide
- * teaches, unless it is homework with a setup, which may have planted a fault.
+ * Whether the student must diagnose a fault, in which case the app must not reveal causes. True for
+ * every lab that is not a guide, and for a guide assigned as homework that has a setup script,
+ * which may have injected a fault.
  */
 export function hasCausesToFind({ parts, assigned }: Lab): boolean {
   return parts === undefined || (assigned !== undefined && parts.some(hasSetup));
 }
 
-/** Whether a part has a setup that has not run. The first part's always runs, from the timeline. */
+/**
+ * Whether a part has a setup that has not run yet. Always false for part 1, whose setup is run by
+ * the scenario's timeline.
+ */
 function needsSetup({ parts }: Lab, part: number, actions: readonly TimedAction[]): boolean {
   return (
     part > 1 &&
@@ -69,9 +87,10 @@ export function listLeavingTimes(actions: readonly TimedAction[], part: number):
 }
 
 /**
- * Returns null if the part's goals can be checked: its setup has ended, and no setup up to it has
- * stopped at something that is not simulated. Otherwise a goal could pass because its fault never came.
- * The problem is `{}` if the setup has not run or was interrupted.
+ * Returns why the part's goals cannot be checked, or null if they can. A goal could pass wrongly if
+ * the setup never injected its fault. The result has `unsimulated` if the setup of this or an
+ * earlier part stopped at a feature that is not simulated, and is `{}` if a setup has not run or
+ * was interrupted.
  */
 export function findSetupProblem(
   lab: Lab,
@@ -90,9 +109,10 @@ export function findSetupProblem(
 }
 
 /**
- * The lines that opening a part runs: its hidden setup, and then its visible `foreground` script.
- * The action `kubectl` runs any shell line. With `files`, even empty, it runs on the terminal's first
- * machine, wherever the student has logged in. `\bash` bypasses an alias of that name.
+ * Returns the actions that opening a part runs: the hidden setup, and then the visible `foreground`
+ * script. Despite its name, the `kubectl` action runs any shell line. With a `files` field, even an
+ * empty one, it runs on the machine where the terminal started, even if the student has logged in
+ * elsewhere. `\bash` bypasses any alias named `bash`.
  */
 export function listSetupActions({ setup, foreground }: LabPart) {
   const hidden = setup && `${SETUP_PREFIX}(cd; \\bash -c ${quoteForShell(setup.text)})`;
@@ -112,7 +132,7 @@ export function createDispatch(lab: Lab | undefined): Dispatch {
   };
 }
 
-/** The setup lines of all parts. A run must load the tools that they use before it starts. */
+/** Returns the setup actions of all parts, so that the tools they use can be loaded in advance. */
 export function listHiddenActions(lab: Lab | undefined): Action[] {
   return (lab?.parts ?? []).flatMap(listSetupActions);
 }

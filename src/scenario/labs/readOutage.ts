@@ -1,6 +1,6 @@
 /**
- * Reads the `outage` section of a lab that replays a real outage, and reports the mistakes in it that
- * its schema cannot express.
+ * Reads the `outage` section of a lab (a graded exercise) that reproduces a real outage, and
+ * reports the errors that schema validation cannot detect.
  */
 
 import { serializeDuration } from '../../sim/settings/valueSchemas';
@@ -21,7 +21,7 @@ export function readOutage(
   const check = (isMet: boolean, message: string, fix: string, path: DocumentPath = PATH) => {
     if (!isMet) findings.push(createFinding(path, message, fix));
   };
-  // Homework leaves these out, because they would give the answer away.
+  // A lab that is assigned as homework omits these fields, because they would reveal the answer.
   if (assigned === undefined) {
     check(
       report !== undefined,
@@ -58,7 +58,8 @@ export function readOutage(
     'add a timeline entry such as {at: 15s, do: traffic, service: shop}',
   );
   check(
-    // A trial is a goal that plays further events after the student's work, to test the repair.
+    // Requires a goal that checks the final state, so a goal without `always` or `trial`. A `trial`
+    // runs further events after the student's work, to test the repair.
     goals.some(({ trial, always }) => trial === undefined && always.length === 0),
     'no goal says that the harm has stopped',
     'add a goal with expect',

@@ -1,6 +1,6 @@
 /**
- * Marks the shell line that runs the setup script of a guide's part; `:` is the shell's no-op. The
- * terminal hides such a line, because the script may give away the fault that it plants.
+ * The prefix of the shell line that runs a tutorial's setup script; `:` is the shell's no-op. The
+ * terminal hides lines with this prefix, because the script may reveal the fault that it injects.
  */
 export const SETUP_PREFIX = ': setup; ';
 

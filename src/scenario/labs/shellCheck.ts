@@ -1,6 +1,7 @@
 /**
- * Runs the shell script with which a guide checks a goal, on a copy of the student's run. An engine
- * is a version of the simulation, and decides how strict the script's tools are.
+ * Runs the shell script with which a guide (a Markdown tutorial) grades a goal, on a copy of the
+ * student's simulation. An engine is a version of the simulation. Tools such as kubectl are
+ * stricter in later engines.
  */
 
 import { getCommandEngine } from '../../actions/commandEngine';
@@ -11,14 +12,21 @@ import type { GoalResult, TimedAction } from './types';
 
 const TIMEOUT_MICROS = 120 * SECOND;
 const MAX_OUTPUT_LINES = 20;
-/** The engine that introduced shell checks, so none needs the tools of an earlier one. */
+/** The engine that introduced shell checks. A check never runs with an older engine. */
 const FIRST_CHECK_ENGINE = 17;
-/** A check that looks for `CN = jane` was written for OpenSSL 3.0, and must pass for new work too. */
+/**
+ * Matches a check that expects the output format of OpenSSL 3.0, such as `CN = jane`. Such a check
+ * runs with `OPENSSL_30_ENGINE`, so that it also passes for work from the current engine.
+ */
 const EXPECTS_OPENSSL_30 = /\bopenssl\b.*\b(CN|OU?)\)? = /s;
-/** The last engine whose `openssl` prints names in that form. */
+/** The last engine whose `openssl` prints names as `CN = jane`. */
 const OPENSSL_30_ENGINE = 19;
 
-/** Older work is checked with the tools of its time, because a check may rely on them too. */
+/**
+ * Returns the engine to run a check with, or undefined for the current engine. Work saved by an
+ * older engine is checked with that engine, because the script may rely on the tools' older
+ * behavior.
+ */
 function findCheckEngine(script: string, actions: readonly TimedAction[]): number | undefined {
   const last = actions.findLast(({ action }) => action.do === 'kubectl')?.action;
   const engine = last && getCommandEngine(last);
@@ -26,7 +34,10 @@ function findCheckEngine(script: string, actions: readonly TimedAction[]): numbe
   return Math.max(engine, FIRST_CHECK_ENGINE);
 }
 
-/** `actions` have led to `state`. The new shell has none of the student's aliases and variables. */
+/**
+ * Runs `script` from `state`, which is the result of `actions`. The script gets a new shell,
+ * without the student's aliases and variables.
+ */
 export async function runShellCheck(
   replayer: LabReplayer,
   script: string,
@@ -48,7 +59,7 @@ export async function runShellCheck(
   );
   const { exit, unsimulated, output: lines = [] } = findCheck(listCommands(end.world)) ?? {};
   const output = lines.slice(-MAX_OUTPUT_LINES);
-  // A program that is not simulated answers every request with such a sentence.
+  // A program that is not simulated responds to every request with "Orrery: … is not simulated".
   const notice = unsimulated ?? lines.find((line) => /^Orrery: .* is not simulated/.test(line));
   if (notice !== undefined) return { status: 'unchecked', output, unsimulated: notice };
   if (exit === undefined)

@@ -1,6 +1,7 @@
 /**
- * After a level, dials let the student watch the real component with other values of the lab's
- * variables. This builds the scenario for such values.
+ * Builds the scenario for a level's dials. A level is an exercise in which the student makes a
+ * component's decisions. Dials are sliders, shown afterwards, that rerun the level with the real
+ * component and other values of the level's variables.
  */
 
 import { withSeed } from '../labs/seeds';
@@ -11,14 +12,17 @@ import type { Scenario } from '../types';
 /** The chosen value of each variable, by its name. */
 export type DialValues = Readonly<Record<string, string | number>>;
 
-/** `document` must be a valid level. Returns null if it is not valid with these values. */
+/**
+ * Returns the scenario with its variables set to `values`, or null if that makes it invalid.
+ * `document` must be a valid level.
+ */
 export function withDialValues(
   document: object,
   seed: number,
   values: DialValues,
 ): Scenario | null {
   const { lab } = document as WrittenLab;
-  // A variable lists the values that a seed chooses from, so a list of one fixes it.
+  // A variable is a list from which the seed picks a value, so a one-item list forces that value.
   const lists = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, [value]]));
   const fixValues = (part: WrittenPart) => ({
     ...part,

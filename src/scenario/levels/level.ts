@@ -1,27 +1,33 @@
-/** A level is a lab in which the student makes the decisions of one component. */
+/**
+ * The types of levels. A level is a lab (a graded exercise) in which the student takes over one
+ * component, such as the scheduler, and makes its decisions.
+ */
 
 import type { LocalizedText } from '../../i18n/text';
 import type { Micros, Takeover } from '../../sim/kernel/types';
 
-/** The components that a student can play, in the order of the course. `member` is etcd's. */
+/** The components that a student can play, in teaching order. `member` is an etcd member. */
 export const ROLES = ['scheduler', 'controller', 'member', 'replica', 'apiserver'] as const;
 export type Role = (typeof ROLES)[number];
 
 /** A lab's `takeover` section. */
 export interface Level extends Omit<Takeover, 'moves'> {
   readonly role: Role;
-  /** When the level is judged. It is the same for every play. */
+  /** The simulated time at which the level is graded. It does not depend on the student's moves. */
   readonly end: Micros;
   readonly dials: readonly LevelDial[];
 }
 
-/** Lets the student try the real component with other values of one of the lab's variables. */
+/**
+ * A slider, shown after the level, that reruns it with the real component and another value of one
+ * of the lab's variables.
+ */
 export interface LevelDial {
   readonly variable: string;
   /** The value with which the level was played. */
   readonly value: string | number;
   readonly label: LocalizedText;
   readonly values: readonly (string | number)[];
-  /** Follows each value, such as `CPU`. */
+  /** The unit that is shown after each value, such as `CPU`. */
   readonly unit: string;
 }

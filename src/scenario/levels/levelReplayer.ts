@@ -1,6 +1,7 @@
 /**
- * Runs a level, in which the student makes a component's decisions. Each answer is a move, and the
- * run stops at the first decision that has none, or at the level's end.
+ * Runs a level: an exercise in which the student makes a component's decisions. A move is the
+ * student's answer to one decision, and a play is the simulation for one list of moves. A play
+ * stops at the first decision without a move, or at the end of the level.
  */
 
 import type { Micros, Turn } from '../../sim/kernel/types';
@@ -13,7 +14,7 @@ import { toMoveActions } from './moves';
 const MAX_CACHED_PLAYS = 200;
 
 export interface LevelProgress {
-  /** The state at the end of the level, or just before the event of `next`. */
+  /** The state at the end of the level, or just before the event in which `next` is decided. */
   readonly state: ReplayState;
   /** The state when the level starts. */
   readonly first: ReplayState;
@@ -25,7 +26,7 @@ export interface LevelProgress {
   readonly next: Turn | null;
 }
 
-/** Plays that begin with the same moves share that part, so a move costs only what follows it. */
+/** Caches plays by their moves, so a new move simulates only the events after the previous move. */
 export class LevelReplayer {
   private readonly plays = new Map<string, Promise<LevelProgress>>();
 
@@ -35,12 +36,16 @@ export class LevelReplayer {
     private readonly replayer: LabReplayer,
   ) {}
 
-  /** Moves beyond the level's end, or after an impossible one, are left unused. */
+  /**
+   * Plays the level with `moves`. Moves after the level's end, or after an invalid move, are
+   * ignored.
+   */
   play(moves: readonly string[]): Promise<LevelProgress> {
     return this.getCached(JSON.stringify(moves), async () => {
       if (moves.length === 0) return this.advance(await this.begin(), moves, 'student');
       const before = await this.play(moves.slice(0, -1));
-      // The last move counts only if all earlier ones were used, and a decision is still open.
+      // The last move is applied only if all earlier moves were used and a decision is still
+      // pending.
       const isWaiting = before.next !== null && before.turns.length === moves.length - 1;
       return isWaiting ? this.advance(before, moves, 'student') : before;
     });

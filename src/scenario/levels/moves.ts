@@ -1,6 +1,6 @@
 /**
- * Converts between a student's moves in a level, which are answers such as `node-a`, and the actions
- * in which they are saved and shared.
+ * Converts between moves and the actions in which they are saved and shared. In a game level, the
+ * student makes a component's decisions, and a move is one answer, such as `node-a`.
  */
 
 import type { Action } from '../../actions/registry';
@@ -11,8 +11,9 @@ export function listMoves(actions: readonly { readonly action: Action }[]): stri
 }
 
 /**
- * Every move is recorded at the start of the level, and waits there for its decision. Saved moves
- * thus stay valid if a later version of the simulation asks a little earlier or later.
+ * Returns one action per move, all timed at the start of the level. Each decision consumes the next
+ * move, so saved moves stay valid if a later version of the simulation reaches the decisions
+ * slightly earlier or later.
  */
 export function toMoveActions(
   { start }: Pick<Lab, 'start'>,

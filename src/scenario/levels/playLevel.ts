@@ -1,6 +1,7 @@
 /**
- * Turns a play of a level into what the page shows: the moves, the next decision, and the reveal,
- * which is the series of pictures of what really happened.
+ * Runs a level, in which the student makes a component's decisions, and returns what the page
+ * shows: the student's answers (moves), the next decision, and the reveal. The reveal is a replay
+ * of the cluster's true state, as a series of snapshots called pictures.
  */
 
 import type { ComponentModules } from '../../sim/cluster/contract';
@@ -21,7 +22,10 @@ const AFTER_HARM_MICROS = 1_500_000;
 export interface LevelRequest {
   /** The student's moves, or null to let the component play. */
   readonly moves: readonly string[] | null;
-  /** What happens after the level, in place of a goal's trial. Times count from the level's end. */
+  /**
+   * Actions to run after the level, instead of a goal's `trial`. Times are relative to the level's
+   * end.
+   */
   readonly aftermath?: { readonly actions: readonly TimedAction[]; readonly duration: Micros };
 }
 
@@ -44,8 +48,8 @@ export async function playLevel(run: LevelRun, request: LevelRequest): Promise<L
   const status = getStatus(progress, checklist);
   const observer = await loadRoleObserver(lab.takeover.role);
 
-  // A trial is a goal that plays further events, such as a node's failure, after the level. The
-  // reveal includes one, because a level with trials is won or lost there.
+  // A goal's `trial` runs further events after the level, such as a node failure. The reveal
+  // includes one trial, because the trials decide whether such a level is won.
   const trial = progress.next === null ? findTrialToShow(lab, checklist) : undefined;
   const aftermath = request.aftermath ?? trial?.trial;
   const laterSteps =
@@ -78,12 +82,12 @@ function getStatus({ next }: LevelProgress, checklist: Checklist): LevelPlay['st
   return next === null || isDeadEnd ? 'lost' : 'waiting';
 }
 
-/** The reveal ends shortly after the first goal is broken. If none is, this returns Infinity. */
+/** Returns a time shortly after the first goal was broken, or Infinity if no goal was broken. */
 function findRevealEnd({ goals }: Checklist): Micros {
   return Math.min(...goals.flatMap(({ brokenAt }) => brokenAt ?? [])) + AFTER_HARM_MICROS;
 }
 
-/** Returns the first trial that fails, or else the first one. */
+/** Returns the first goal whose trial fails, or else the first goal that has a trial. */
 function findTrialToShow({ goals }: Lab, checklist: Checklist): Lab['goals'][number] | undefined {
   const trials = goals.filter(({ trial }) => trial !== null);
   const hasFailed = (id: string) =>
@@ -100,7 +104,9 @@ function describeTurns({ turns, steps }: LevelProgress, observer: RoleObserver):
   });
 }
 
-/** Plays share their first steps, whose pictures are read only once. */
+/**
+ * Caches each step's picture. Runs that start with the same moves share their `RunStep` objects.
+ */
 const pictures = new WeakMap<RunStep, { readonly picture: unknown; readonly json: string }>();
 
 /** Returns a frame for each change of the picture. */

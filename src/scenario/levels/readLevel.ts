@@ -1,6 +1,7 @@
 /**
- * Reads a lab's `takeover` section, which lets the student make a component's decisions, and reports
- * the mistakes in it that its schema cannot express.
+ * Reads the `takeover` section of a lab (a graded exercise), which turns the lab into a level where
+ * the student makes a component's decisions. Reports the errors that schema validation cannot
+ * detect.
  */
 
 import { randomUint32 } from '../../sim/kernel/random';
@@ -37,7 +38,7 @@ export function readLevel(
   const variables = { ...lab.variables, ...lab.variants[0]?.variables };
   const dials = takeover.dials.flatMap((dial, i): LevelDial[] => {
     const choices = variables[dial.variable] ?? [];
-    // The same draw by which the seed chose the variable's value for the lab.
+    // Repeats the random draw with which the seed chose this variable's value for the lab.
     const value = choices[randomUint32(seed, `lab/${dial.variable}`, 0) % choices.length];
     if (value === undefined) {
       const fix = formatSuggestion(dial.variable, Object.keys(variables));

@@ -1,7 +1,8 @@
 /**
- * A play of a level, in which the student makes a component's decisions, as the page and the command
- * line show it. A turn is one decision, and a move is the student's answer to it. A picture is the
- * cluster's true state, and the reveal replays those pictures as frames.
+ * The types that describe a level's progress to the page and the command line. In a level, the
+ * student makes a component's decisions. A turn is one decision, and a move is the student's
+ * answer. A picture is a snapshot of the cluster's true state. The reveal is the replay of those
+ * pictures, as frames, that is shown after the moves.
  */
 
 import type { ClusterWorld, RunContext } from '../../sim/cluster/contract';
@@ -9,22 +10,31 @@ import type { Micros, SimEvent, Turn } from '../../sim/kernel/types';
 import type { Checklist } from '../labs/types';
 import type { Scenario } from '../types';
 
-/** What the worker reads from a run for one role's pictures. */
+/**
+ * Extracts the display data for one role (a component that the student plays). Runs in the worker.
+ */
 export interface RoleObserver<Picture = unknown> {
   /**
-   * Returns the whole truth as plain data. Each change becomes a frame of the reveal, so leave out
-   * what changes all the time, such as the clock.
+   * Returns the cluster's true state as plain data. Each change becomes a frame of the reveal, so
+   * leave out values that change constantly, such as the clock.
    */
   observe(world: ClusterWorld, context: ObserverContext): Picture;
-  /** Whether the picture can have changed. If absent, it is read after every event. */
+  /**
+   * Whether `event` can change the picture. If undefined, `observe` is called after every event.
+   */
   mayChangePicture?(event: SimEvent): boolean;
-  /** Reduces what a component has recorded to what the page draws. If absent, the page gets all. */
+  /**
+   * Reduces a turn's `known` and `reason` to what the page draws. If undefined, they are unchanged.
+   */
   toPageData?(
     turn: Turn,
     scenario: Scenario,
     earlier: readonly SimEvent[],
   ): Pick<Turn, 'known' | 'reason'>;
-  /** Returns what a move really sent, verbatim and short. `later` starts with the turn's event. */
+  /**
+   * Returns short summaries, in the protocol's own terms, of the requests that a move caused.
+   * `later` holds the events from the turn's event on.
+   */
   listRequests(turn: Turn, later: readonly SimEvent[]): readonly string[];
 }
 
@@ -46,16 +56,21 @@ export interface Frame<Picture = unknown> {
   readonly at: Micros;
   /** The number of moves that have been made. */
   readonly moveCount: number;
-  /** Set on frames after the level's end: the ID of the goal whose events they show, or ''. */
+  /**
+   * Set only on frames after the level's end: the ID of the goal whose `trial` the frame shows, or
+   * '' if the frame shows a requested `aftermath`.
+   */
   readonly trial?: string;
 }
 
-/** A level as far as some moves, or the component itself, have played it. */
+/** The state of a level after the student's moves, or after the real component has played it. */
 export interface LevelPlay<Picture = unknown> {
-  /** `waiting`: the clock stands at `next`. `lost`: a goal is missed, or can no longer be met. */
+  /**
+   * `waiting`: the simulation is paused at `next`. `lost`: a goal failed, or can no longer be met.
+   */
   readonly status: 'waiting' | 'lost' | 'solved';
   readonly turns: readonly PlayedTurn[];
-  /** The decision that the clock waits for; null unless the status is `waiting`. */
+  /** The decision that the student must make next; null unless the status is `waiting`. */
   readonly next: Turn | null;
   /** Oldest first, and never empty. */
   readonly frames: readonly Frame<Picture>[];

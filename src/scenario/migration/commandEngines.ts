@@ -1,13 +1,14 @@
 /**
- * Adds an `engine` field, the version of the simulation that saved it, to each shell command of an
- * older link or document. The field is per command, so one run can mix commands of several engines.
+ * Adds an `engine` field to each shell command of an older link or document, so that the command
+ * keeps its original behavior. The engine is the version of the simulation that saved the command.
+ * The field is per command, so one run can mix commands of several engines.
  */
 
 import { FIRST_COMMAND_ENGINE } from '../../actions/commandEngine';
 import { ENGINE } from '../../protocols/link/link';
 import type { Scenario } from '../types';
 
-/** The time, the action's name and its fields. */
+/** An action in a link is the tuple `[time, action name, fields]`. */
 const PACKED_ENTRY_LENGTH = 3;
 
 /** Engine 17 wrote `legacyShell: false` on the commands that it added to an older document. */
@@ -23,8 +24,9 @@ export function isOlderEngine(engine: string | number = 0): boolean {
 }
 
 /**
- * `packed` has the form of a link's `a` parameter: a list of `[time, action name, fields]`, or
- * `{b: branches}` with such a list inside each branch. It may be damaged, so each level is checked.
+ * Adds `engine` to the shell commands in a link's `a` parameter. `packed` is a list of
+ * `[time, action name, fields]`, or `{b: branches}` with such a list inside each branch. The link
+ * may be damaged, so the shape is checked at every depth.
  */
 export function markPackedCommands<T>(packed: T, engine: string | number = 0): T {
   if (!isOlderEngine(engine)) return packed;
@@ -37,11 +39,14 @@ export function markPackedCommands<T>(packed: T, engine: string | number = 0): T
   const markBranch = (branch: unknown): unknown =>
     Array.isArray(branch) ? branch.map(markList) : branch;
   const branches: unknown = Object(packed).b;
-  // The value keeps its shape.
+  // The cast is safe, because the result has the same shape as `packed`.
   return (Array.isArray(branches) ? { b: branches.map(markBranch) } : markList(packed)) as T;
 }
 
-/** `engine` is that of the scenario's document. A lesson's task is marked when it is read. */
+/**
+ * Adds `engine`, the version of the scenario's document, to the scenario's shell commands. A
+ * lesson's task is handled separately, when the task is read.
+ */
 export function markScenarioCommands(scenario: Scenario, engine = 0): Scenario {
   if (!isOlderEngine(engine)) return scenario;
   const { timeline, branches, summary, lab } = scenario;
@@ -49,7 +54,7 @@ export function markScenarioCommands(scenario: Scenario, engine = 0): Scenario {
   return { ...scenario, ...markActions(parts, engine) };
 }
 
-/** Marks the actions anywhere in plain data, which keeps its shape. */
+/** Returns a copy of `value` in which every shell action, at any depth, is tagged with `engine`. */
 export function markActions<T>(value: T, engine: number): T {
   // A Kubernetes object holds no actions, whatever its fields are named.
   if (typeof value !== 'object' || value === null || 'apiVersion' in value) return value;
@@ -64,14 +69,15 @@ export function markActions<T>(value: T, engine: number): T {
 }
 
 /**
- * `savedWith` is the engine of the link or document. The command's own `engine` or `legacyShell`
- * takes precedence. A command of the current engine gets no field.
+ * Returns `command` with its `engine` field set. `savedWith` is the engine of the link or document;
+ * an existing `engine` or `legacyShell` field takes precedence. A command of the current engine
+ * gets no field.
  */
 function markCommand(command: Readonly<Record<string, unknown>>, savedWith: number): object {
   const { legacyShell, engine: ownEngine, ...fields } = command;
-  // The schema reports an invalid value.
+  // An invalid `legacyShell` is left in place, so that schema validation reports it.
   if (legacyShell !== undefined && typeof legacyShell !== 'boolean') return command;
-  // `legacyShell` is the field that `engine` replaced. True stands for the first engine.
+  // `legacyShell` is the older form of `engine`. True means `FIRST_COMMAND_ENGINE`.
   const earliest = legacyShell === false ? LEGACY_SHELL_FALSE_ENGINE : FIRST_COMMAND_ENGINE;
   const engine = ownEngine ?? (legacyShell ? FIRST_COMMAND_ENGINE : Math.max(earliest, savedWith));
   return engine === Number(ENGINE) ? fields : { ...fields, engine };

@@ -6,9 +6,9 @@ const LAST_BATCHING_ENGINE = 15;
 const MIN_BATCHED_NODES = 100;
 
 /**
- * Version 15 of the simulation (its `engine`) batched Raft's messages in a large cluster by default.
- * Documents that name it or an earlier one keep that: with twice the events, a run could reach the
- * page's memory limit.
+ * Turns on Raft message batching for a large cluster whose document has an `engine` (simulation
+ * version) of 15 or earlier, where batching was the default. Without batching, such a run has twice
+ * the events, and could reach the page's memory limit.
  */
 export function keepRaftBatching(scenario: Scenario, engine: number | undefined): Scenario {
   const { cluster } = scenario;

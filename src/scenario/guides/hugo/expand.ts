@@ -13,7 +13,10 @@ import { detectLanguage, type HugoTexts, hugoTexts } from './texts';
 /** Without these limits, files that each include the next one twice would fill the memory. */
 export const SHORTCODE_LIMITS = { files: 300, depth: 10, chars: 2_000_000 };
 
-/** The rows of included files and code samples have the line of the shortcode that brought them. */
+/**
+ * Returns the page's lines with all shortcodes expanded. Rows from included files and code samples
+ * carry the line number of the shortcode that inserted them.
+ */
 export function expandPage(page: Page): Row[] {
   return new PageExpander(page).expandText(page.text, [page.path]);
 }
@@ -29,7 +32,7 @@ class PageExpander {
     this.texts = hugoTexts[hasKoreanTitle ? 'ko' : detectLanguage(page.text)];
   }
 
-  /** `files` leads from the page, through its includes, to the file that has `text`. */
+  /** `files` is the include chain: the page first, and the file that contains `text` last. */
   expandText(text: string, files: readonly string[]): Row[] {
     return this.expandNodes(parseShortcodes(text, files.at(-1) ?? ''), null, files);
   }
@@ -48,7 +51,8 @@ class PageExpander {
       const expansion = expandShortcode(this.createCall(node, parent, files));
       if (typeof expansion === 'string') writer.writeText(expansion, node.line);
       else writer.writeBlock(expansion);
-      // Rows hold text that is already counted, but a parameter's value may be long.
+      // The text in rows was counted when its file was read. A string may be a long parameter
+      // value, so it is counted here.
       if (typeof expansion === 'string')
         this.countTowardLimits({ file: files.at(-1) ?? '', line: node.line }, expansion.length);
     }

@@ -15,7 +15,7 @@ export interface Page {
   readonly folder: Folder;
 }
 
-/** For a page of etcd.io that was opened without the `_index.md` of its release. */
+/** Default parameters for a page of etcd.io that was opened without its release's `_index.md`. */
 const ETCD_PARAMETERS: Settings = {
   version: 'v3.6',
   git_version_tag: 'v3.6.0',
@@ -28,7 +28,10 @@ const SKEW_OFFSETS = new Map([
   ['oldestMinorVersion', -2],
 ]);
 
-/** Looks in the page's front matter, then in the `cascade` of its folders, then in the site's. */
+/**
+ * Returns a parameter's value from the page's front matter, or else from the `cascade` of a parent
+ * folder's `_index.md`, or else from the site's defaults.
+ */
 export function findParameter(name: string, page: Page): string | undefined {
   const value = [page.settings, ...listCascades(page), getSiteParameters(page)]
     .map((settings) => settings[name])
@@ -36,7 +39,10 @@ export function findParameter(name: string, page: Page): string | undefined {
   return value === undefined ? undefined : String(value);
 }
 
-/** The arguments are such as `currentVersion`, or `currentVersionAddMinor -1 "-"`. */
+/**
+ * Returns the version for a `skew` shortcode, whose arguments look like `currentVersion` or
+ * `currentVersionAddMinor -1 "-"`.
+ */
 export function formatSkew(
   [name = '', added = '0', separator = '.']: readonly string[],
   page: Page,
@@ -64,7 +70,7 @@ function listCascades({ path, folder }: Page): Settings[] {
 
 function getSiteParameters(page: Page): Settings {
   const count = (pattern: RegExp) => page.text.match(pattern)?.length ?? 0;
-  // Only kubernetes.io gives its pages a `content_type`.
+  // Guesses which site the page is from. Only pages of kubernetes.io have a `content_type`.
   if (!('content_type' in page.settings) && count(/etcd/gi) > count(/kube/gi))
     return ETCD_PARAMETERS;
   const { minor, patch } = getRelease(page);

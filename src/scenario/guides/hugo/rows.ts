@@ -2,7 +2,7 @@
 
 export interface Row {
   readonly text: string;
-  /** From 1. */
+  /** The line number in the source page, starting at 1. */
   readonly line: number;
 }
 
@@ -40,7 +40,7 @@ export class RowWriter {
   /** Writes rows of their own, indented so that they stay in the list item or quotation around them. */
   writeBlock(block: readonly Row[]): void {
     const written = this.current.text;
-    // A table's cell has room for one line only.
+    // A Markdown table cell cannot span lines, so the rows are joined.
     if (written.trimStart().startsWith('|') && this.indentAfterBlock === null) {
       this.append(block.map(({ text }) => text).join(' '));
       return;
@@ -83,7 +83,10 @@ export function dedent(body: readonly Row[]): Row[] {
 
 const MIN_FENCE_CHARS = 3;
 
-/** The fence is longer than any run of backticks in the code. `info` follows the opening one. */
+/**
+ * Wraps `code` in a fence that is longer than any run of backticks in the code. `info` is the text
+ * after the opening fence, such as the language.
+ */
 export function toFencedBlock(code: readonly Row[], info: string, line: number): Row[] {
   const runs = code.flatMap(({ text }) => text.match(/`+/g) ?? []);
   const fence = '`'.repeat(

@@ -1,4 +1,4 @@
-/** What each shortcode of kubernetes.io, etcd.io and Hugo itself becomes in Markdown. */
+/** Expands each shortcode of kubernetes.io, etcd.io and Hugo itself into Markdown. */
 
 import { splitFrontMatter } from '../frontMatter';
 import { getBaseName } from '../paths';
@@ -9,11 +9,11 @@ import type { SiteFolder } from './siteFiles';
 import type { Shortcode } from './syntax';
 import type { HugoTexts } from './texts';
 
-/** A shortcode in its page. */
+/** One use of a shortcode, with its page and the helpers that are needed to expand it. */
 export interface Call extends Shortcode {
   readonly page: Page;
   readonly texts: HugoTexts;
-  /** The shortcode whose body this one is in. */
+  /** The enclosing shortcode, or null at the top level. */
   readonly parent: Shortcode | null;
   /** Returns the body with its own shortcodes expanded, and without its indentation. */
   expandBody(): Row[];
@@ -22,14 +22,17 @@ export interface Call extends Shortcode {
   /** Returns a Markdown file's expanded text, or null if it is missing. */
   expandFile(kind: SiteFolder, name: string): Row[] | null;
   warn(message: string, fix: string): void;
-  /** Warns, and returns an alert that tells the reader too. */
+  /** Records a warning about a missing file, and returns an alert to show in the file's place. */
   reportMissing(kind: SiteFolder, name: string): Row[];
 }
 
-/** A string continues the line, and rows are a block. */
+/** A string is inserted inline. Rows are inserted as a block. */
 type Expansion = string | readonly Row[];
 
-/** Most tasks include this text, which says how to get a cluster. */
+/**
+ * The name of the file that most task pages of kubernetes.io include to explain how to get a
+ * cluster. If the file is missing, a built-in sentence replaces it.
+ */
 const CLUSTER_PREREQUISITE = /^task-tutorial-prereqs/;
 const ALERT_COLORS = new Map<string, AlertKind>([
   ['success', 'tip'],
@@ -81,12 +84,12 @@ export function expandShortcode(call: Call): Expansion {
   return (SHORTCODES.get(call.name) ?? expandUnknown)(call);
 }
 
-/** A shortcode takes either named parameters or positional ones, of which the main one is first. */
+/** Returns the parameter `name`, or else the first positional parameter. */
 function getArgument({ named, positional }: Shortcode, name: string): string {
   return named.get(name) ?? positional[0] ?? '';
 }
 
-/** Shows the content without the markup. */
+/** Expands an unsupported shortcode to its body, or else to its `text` or `title` parameter. */
 function expandUnknown(call: Call): Expansion {
   const { body, named, line } = call;
   if (body === null) return named.get('text') ?? named.get('title') ?? '';
@@ -95,7 +98,7 @@ function expandUnknown(call: Call): Expansion {
   return isInline ? (rows[0]?.text ?? '') : toParagraphs(rows, line);
 }
 
-/** Blank rows keep the text apart from that before and after it. */
+/** Surrounds `rows` with blank rows, so that they do not merge with adjacent paragraphs. */
 function toParagraphs(rows: readonly Row[], line: number): Row[] {
   return [{ text: '', line }, ...rows, { text: '', line: rows.at(-1)?.line ?? line }];
 }
@@ -117,7 +120,10 @@ export function wrapInAlert(
   return wrap(formatWidgetTags({ type: 'alert', kind, title }), rows, line);
 }
 
-/** Without its closing tag, the content is already part of the text that follows. */
+/**
+ * Returns the expanded body. If the closing tag is missing, warns and returns no rows: the content
+ * is then parsed as ordinary text after the shortcode.
+ */
 function expandRequiredBody(call: Call): Row[] {
   if (call.body === null)
     call.warn(`${call.name} is not closed`, `end it with {{< /${call.name} >}}`);
@@ -139,7 +145,7 @@ function expandTab(call: Call): Expansion {
   const name = named.get('header') ?? getArgument(call, 'name');
   const included = named.get('include');
   const rows = included === undefined ? expandRequiredBody(call) : expandInclude(call, included);
-  // The tabs of a `tabpane` hold code, unless they or the pane say `text=true`.
+  // The tabs of a `tabpane` contain code, unless the tab or the pane sets `text=true`.
   const getOption = (key: string) => named.get(key) ?? parent?.named.get(key);
   const isPaneCode = parent?.name === 'tabpane' && getOption('text') !== 'true';
   const language = isPaneCode ? (getOption('lang') ?? name) : named.get('codelang');
@@ -163,7 +169,10 @@ function findHeading(call: Call): string | undefined {
   return Object.hasOwn(call.texts.headings, name) ? call.texts.headings[name] : undefined;
 }
 
-/** Older pages put each section into a `capture`, and the site added the headings of some. */
+/**
+ * Older pages wrap each section in a `capture`. As on the site, a well-known section name, such as
+ * `prerequisites`, gets a heading.
+ */
 function expandCapture(call: Call): Expansion {
   const heading = findHeading(call);
   const headingRows = heading === undefined ? [] : toRows(`## ${heading}`, call.line);
@@ -177,7 +186,10 @@ function expandInclude(call: Call, name: string): Row[] {
   return toParagraphs(toRows(call.texts.hasCluster, call.line), call.line);
 }
 
-/** Pages also use a sample as if the reader had downloaded it, so it is in the home folder. */
+/**
+ * Expands to a code block with `file=`, which also creates the file in the home directory, because
+ * pages often assume that the reader has downloaded the sample.
+ */
 function expandCodeSample(call: Call): Expansion {
   const name = getArgument(call, 'file');
   const text = call.readFile('examples', name);
@@ -200,7 +212,7 @@ function expandFigure(call: Call): Expansion {
   return toParagraphs(toRows(`${picture}\n\n${caption}`, line), line);
 }
 
-/** Spaces and brackets would end a Markdown link. */
+/** Percent-encodes the spaces and brackets that would end a Markdown link. */
 function toAddress(path: string): string {
   return path.replace(/[ ()<>]/g, (character) => `%${character.charCodeAt(0).toString(16)}`);
 }
@@ -232,7 +244,10 @@ function expandGlossaryDefinition(call: Call): Expansion {
   return toParagraphs(toRows(text, call.line), call.line);
 }
 
-/** The page `workload-resources/replica-set-v1` is about the kind ReplicaSet. */
+/**
+ * Returns the link's text. By default it is the kind, derived from the page's name:
+ * `workload-resources/replica-set-v1` gives `ReplicaSet`.
+ */
 function expandApiReference({ named }: Call): string {
   const kind = getBaseName(named.get('page') ?? '')
     .replace(/-v\d\w*$/, '')
@@ -254,7 +269,7 @@ function expandVersionCheck({ page, texts }: Call): string {
   return version ? `${texts.needsVersion(version)} ${texts.checkVersion}` : texts.checkVersion;
 }
 
-/** An unknown value becomes a placeholder, which the student fills in. */
+/** Returns the parameter's value, or the placeholder `<name>` for the student to fill in. */
 function expandParameter(call: Call): string {
   const name = getArgument(call, 'name');
   const value = findParameter(name, call.page);

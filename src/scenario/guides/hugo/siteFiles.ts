@@ -1,4 +1,6 @@
-/** Where a documentation site keeps its code samples, included texts and glossary. */
+/**
+ * Finds a documentation site's code samples, includes and glossary entries among the opened files.
+ */
 
 import type { Source } from '../../labs/types';
 import type { Folder } from '../folder';
@@ -7,24 +9,26 @@ import { GuideError } from '../types';
 
 export type SiteFolder = 'examples' | 'includes' | 'glossary';
 
-/** The site serves its folder `examples` under these addresses. The group is the path in it. */
+/**
+ * Matches a URL in the `examples` folder of kubernetes.io. The group is the path in that folder.
+ */
 export const EXAMPLE_URL =
   /https?:\/\/(?:www\.)?(?:k8s|kubernetes)\.io\/(?:[a-z]{2}(?:-[a-z]{2})?\/)?examples\/([\w./-]*\w)/g;
 
-/** The same files in the site's repository on GitHub. */
+/** Matches the path of an example file in the site's GitHub repository. */
 const REPOSITORY_SAMPLE_URL = /\/content\/[\w-]+\/examples\/([\w./-]*\w)/g;
 
-/** Markdown in these folders is a piece of other pages. */
+/** Matches the folders whose Markdown files are included in other pages, and are not pages. */
 export const SITE_FRAGMENT = /(^|\/)(examples|includes|included|glossary)\//;
 
-/** Of several folders with one name, that with the highest rank is used. */
+/** If the file exists in several site folders, the copy with the highest rank is used. */
 const RANK = { other: 0, english: 1, abovePage: 2 };
 
 export function formatMissingFileFix(kind: SiteFolder): string {
   return `put the site's folder ${kind} beside the page, and open both`;
 }
 
-/** Returns the path of the file that a page names at `source`, if it is among the opened ones. */
+/** Returns the path of the opened file that the shortcode or URL at `source` refers to, if any. */
 export function findSiteFile(
   kind: SiteFolder,
   name: string,
@@ -32,14 +36,15 @@ export function findSiteFile(
   folder: Folder,
 ): string | undefined {
   const pageFolder = getFolder(source.file);
-  // As in Hugo, a leading slash stands for the site's folder and not for the disk's.
+  // As in Hugo, a leading slash refers to the site's folder, not to the root of the file system.
   const relativeName = name.replace(/^\/(?!\/)/, '');
   const besidePage = joinInside(pageFolder, relativeName);
   if (besidePage === null)
     throw new GuideError(source, `${name} is outside the opened folder`, 'move the file into it');
   const paths = folder.list('');
   const tail = `/${joinInside(kind, relativeName)}`;
-  // A site has one such folder for each language. The nearest comes first, and then the English one.
+  // A site has an `examples`, `includes` and `glossary` folder for each language. Prefer the folder
+  // nearest above the page, and then the English folder.
   const rank = (path: string) => {
     // What precedes the site's folder in the path, such as `content/en/`.
     const parent = `/${path}`.slice(1, 1 - tail.length);
@@ -53,7 +58,7 @@ export function findSiteFile(
   // A glossary term never names a file beside the page.
   if (kind === 'glossary') return undefined;
   if (paths.includes(besidePage)) return besidePage;
-  // Files that are dropped singly lose their folders.
+  // Files that are dropped individually have no folder in their path, so only names are compared.
   const hasFolders = paths.some((path) => path.includes('/'));
   return hasFolders ? undefined : paths.find((path) => path === getBaseName(name));
 }
@@ -61,7 +66,7 @@ export function findSiteFile(
 const listGroups = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].map(([, group = '']) => group);
 
-/** The paths in `examples` that a text's shortcodes and URLs name. */
+/** Returns the paths, relative to `examples`, that the shortcodes and URLs in `text` refer to. */
 export function listSampleNames(text: string): string[] {
   const inShortcodes = /[<%] ?(?:code\w*|example) [^{}]{0,200}?file="\/?(\w[\w./-]*)/g;
   return [
@@ -71,12 +76,15 @@ export function listSampleNames(text: string): string[] {
   ];
 }
 
-/** Returns the paths, from the page's folder or from the site's, at which a text may expect files. */
+/**
+ * Returns candidate paths for the samples, includes and glossary entries that `text` refers to.
+ * Each is relative to the page's folder or to a folder of the site.
+ */
 export function listSiteReferences(text: string): string[] {
   const samples = listSampleNames(text);
   const included = listGroups(text, /(?:[<%] ?include +|\binclude=)"?\/?([\w./-]+\w)/g);
   return [
-    // A translation uses the English site's samples where it has none of its own.
+    // A translated page falls back to the English site's samples.
     ...samples.flatMap((name) => [name, `examples/${name}`, `en/examples/${name}`]),
     ...included.flatMap((name) => [name, `${name}.md`, `includes/${name}`, `includes/${name}.md`]),
     ...listGroups(text, /\bterm_id="([\w-]+)"/g).flatMap((id) => [

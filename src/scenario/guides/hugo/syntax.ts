@@ -19,17 +19,26 @@ interface Tag extends Omit<Shortcode, 'body'> {
   readonly isSelfClosing: boolean;
 }
 
-/** `{{< … >}}` or `{{% … %}}`. It stops at the next opening, so unclosed ones cost only linear time. */
+/**
+ * Matches `{{< … >}}` or `{{% … %}}`. A match cannot run past the next opening delimiter, which
+ * keeps the search linear if tags are unclosed.
+ */
 const TAG = /\{\{[<%]((?:(?!\{\{[<%]).){1,4000}?)[>%]\}\}/gs;
 /** The groups are a closing tag's slash, the name, the parameters and a self-closing tag's slash. */
 const TAG_CONTENT = /^(\/?)\s*([a-z][\w./-]*?)(?:\s(.*?))?(\/?)$/is;
 /** A value, perhaps after `name=`: in double quotes, in backticks, or a bare word. */
 const PARAMETER = /(?:([\w-]{1,60}) ?= ?)?(?:"((?:\\.|[^"\\])*)"|`([^`]*)`|(\S+))/g;
-/** A page shows a shortcode by putting its content between the marks of a C comment. */
+/**
+ * Matches an escaped shortcode, whose content is wrapped in a C-style comment. Hugo prints it
+ * literally, without the comment markers.
+ */
 const ESCAPED_TAG = /^(\{\{[<%])\s?\/\*(.*)\*\/\s?([>%]\}\})$/s;
 /** A code fence, perhaps in a quotation or a list item. The groups are the fence and what follows. */
 const FENCE = /^[\s>]*(?:[-*+] +|\d+\. +)?(`{3,}(?=[^`]*$)|~{3,})(.*)$/;
-/** In code, only these are replaced. Any other is part of an example, as in a handout about Hugo. */
+/**
+ * The only shortcodes that are expanded inside code. Any other shortcode there is assumed to be an
+ * example, as in a tutorial about Hugo, and stays text.
+ */
 const VALUE_NAMES =
   /^(glossary_tooltip|skew|param|psubstr|(rel)?ref|latest-(version|semver)|release-branch)$/;
 const MAX_NESTING = 20;
@@ -103,21 +112,24 @@ function readTag(content: string, line: number): Tag | null {
   return { name, line, positional, named, isClosing, isSelfClosing };
 }
 
-/** Returns the index of the closing tag for that of each opening tag that has one. */
+/** Returns a map from the index of each opening tag to the index of its closing tag, if any. */
 function pairTags(pieces: readonly Piece[]): Map<number, number> {
   const closings = new Map<number, number>();
   const openByName = new Map<string, number[]>();
   for (const [i, piece] of pieces.entries()) {
     if ('text' in piece || piece.isSelfClosing) continue;
-    const open = openByName.get(piece.name) ?? [];
-    openByName.set(piece.name, open);
-    if (!piece.isClosing) open.push(i);
-    else closings.set(open.pop() ?? -1, i);
+    const unclosedIndexes = openByName.get(piece.name) ?? [];
+    openByName.set(piece.name, unclosedIndexes);
+    if (!piece.isClosing) unclosedIndexes.push(i);
+    else closings.set(unclosedIndexes.pop() ?? -1, i);
   }
   return closings;
 }
 
-/** The offsets of fenced lines and of inline code, in order. The text is not Markdown yet. */
+/**
+ * Returns the offset ranges of fenced lines and inline code, in order. The text still contains
+ * shortcodes, so it is scanned directly instead of with the Markdown parser.
+ */
 function listCodeRanges(text: string): { readonly from: number; readonly to: number }[] {
   const ranges = [];
   let openFence: string | null = null;

@@ -1,4 +1,7 @@
-/** The words that shortcodes put into a page, in the page's language. Headings are kubernetes.io's. */
+/**
+ * The English and Korean texts that shortcodes insert into a page. The headings are the same as on
+ * kubernetes.io.
+ */
 
 import type { Lang } from '../../../i18n/text';
 import type { SiteFolder } from './siteFiles';
@@ -101,7 +104,10 @@ export type HugoTexts = typeof en;
 
 export const hugoTexts: Readonly<Record<Lang, HugoTexts>> = { en, ko };
 
-/** Even a Korean page is mostly commands and output, so this share of Hangul is enough. */
+/**
+ * The fraction of Hangul characters above which a page is treated as Korean. It is low because even
+ * a Korean page is mostly commands and output.
+ */
 const MIN_HANGUL_SHARE = 0.02;
 
 export function detectLanguage(text: string): Lang {

@@ -1,11 +1,15 @@
-/** Finds the API request that a student's move in a level caused, with the server's answer. */
+/**
+ * Finds the API request that resulted from a student's decision in a game level, and its response
+ * code.
+ */
 
 import type { SimEvent, Turn } from '../../../sim/kernel/types';
 import type { ApiRequest, ApiResponse } from '../../../sim/kube/api';
 
 /**
- * Returns the first request of the turn's process that `matches`, as in
- * `POST …/pods/web/binding 201`. The code is left out while the answer is on its way.
+ * Returns a one-item list that summarizes the first matching request from the turn's process, as in
+ * `POST …/pods/web/binding 201`, or [] if there is none. The status code is left out if the
+ * response has not arrived.
  */
 export function findApiRequest(
   { entity }: Turn,

@@ -1,4 +1,7 @@
-/** Reads users' requests and their outcomes for the levels in which the student is kube-apiserver. */
+/**
+ * Extracts users' requests and their outcomes from the simulation, for the game levels in which the
+ * student makes the decisions of kube-apiserver.
+ */
 
 import type {
   AdmissionKnowledge,
@@ -14,7 +17,9 @@ import { findApiRequest } from './apiRequests';
 
 const HTTP_OK = 200;
 
-/** A board is what the student sees at a decision. A picture is the whole truth, shown afterwards. */
+/**
+ * A board is what the student sees at a decision. A picture is the true state, shown afterwards.
+ */
 export type ApiServerBoard = AccessBoard | AdmissionBoard | UpdateBoard;
 export type ApiServerPicture = AccessPicture | UpdatePicture;
 export type ApiServerReason = AccessReason | AdmissionReason | null;
@@ -22,7 +27,7 @@ export type ApiServerReason = AccessReason | AdmissionReason | null;
 export interface ShownRequest {
   /** The bearer token, or ''. */
   readonly token: string;
-  /** As RBAC sees it, such as `get secrets`. */
+  /** The RBAC verb and resource, such as `get secrets`. */
   readonly action: string;
   readonly name: string;
   readonly namespace: string;
@@ -41,7 +46,7 @@ export interface AccessBoard extends ShownRequest {
 export interface AdmissionBoard extends ShownRequest {
   readonly type: 'admit';
   readonly kind: string;
-  /** The fields that decide, as YAML lines. */
+  /** The object's fields that are relevant to admission, as YAML lines. */
   readonly lines: readonly string[];
   readonly namespaceLabels: readonly (readonly [string, string])[];
 }
@@ -59,7 +64,10 @@ export interface UpdateBoard {
   readonly stored: ShownVersion;
 }
 
-/** `missed`: the stage let through what its rules reject. `overruled`: the opposite. */
+/**
+ * `missed`: the student allowed a request that the real stage rejects. `overruled`: the student
+ * rejected a request that the real stage allows.
+ */
 export type StageOutcome = 'unreached' | 'passed' | 'rejected' | 'missed' | 'overruled';
 
 export interface AnsweredRequest extends ShownRequest {
@@ -77,11 +85,11 @@ export interface AccessPicture {
 
 export interface AnsweredUpdate {
   readonly user: string;
-  /** The version that the user had read. */
+  /** The resourceVersion that the user had read. */
   readonly basedOn: string;
-  /** Another version was stored by then. */
+  /** True if a newer version had been stored before this update arrived. */
   readonly isStale: boolean;
-  /** The version that the update became; '' if it was rejected. */
+  /** The resourceVersion after the update, or '' if the update was rejected. */
   readonly became: string;
   readonly code: number;
   /** What the user has edited, as YAML lines. */
@@ -124,7 +132,9 @@ function isUser(entity: string): boolean {
   return entity.startsWith('kubectl/');
 }
 
-/** Every decision of the API server is about a request. */
+/**
+ * Returns the request that a turn is about. Every API server decision has it in `known.request`.
+ */
 function getRequest({ known }: Turn): ApiRequest {
   return (known as { readonly request: ApiRequest }).request;
 }
@@ -148,7 +158,8 @@ function toAnsweredRequest({ request, response }: Exchange, turns: readonly Turn
     turns.find((turn) => turn.kind === kind && getRequest(turn).id === request.id);
   const [access, admit] = [findTurn('access'), findTurn('admit')];
   if (access === undefined) return [];
-  // Compares what was done with what the stage's own rules would have done.
+  // Compares the student's move with the server's choice. `rejection` is the move that rejects a
+  // request at this stage.
   const getStageOutcome = (turn: Turn | undefined, rejection: string): StageOutcome => {
     if (turn === undefined) return 'unreached';
     const isRejected = (turn.move ?? turn.ownChoice) === rejection;
@@ -224,7 +235,9 @@ function toShownRequest({
   };
 }
 
-/** `known` is what the server knew at the decision. Its type depends on the decision's kind. */
+/**
+ * Builds the board from `known`, the server's data at the decision, whose type depends on `kind`.
+ */
 function toBoard({ kind, known }: Turn): ApiServerBoard {
   if (kind === 'update') {
     const { sent, stored } = known as UpdateKnowledge;
@@ -239,7 +252,8 @@ function toBoard({ kind, known }: Turn): ApiServerBoard {
       type: 'admit',
       kind: object.kind,
       lines: object.kind === 'Pod' ? describeContainers(object as Pod) : [],
-      // Every namespace has the label `kubernetes.io/metadata.name`, which decides nothing.
+      // Hides the label `kubernetes.io/metadata.name`, which every namespace has and which does not
+      // affect the decision.
       namespaceLabels: Object.entries(namespaceLabels).filter(([key]) => !key.endsWith('.name')),
     };
   }

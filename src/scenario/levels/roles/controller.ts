@@ -1,4 +1,7 @@
-/** Reads the pods, ReplicaSets and Nodes for the levels in which the student is a controller. */
+/**
+ * Extracts pods, ReplicaSets and Nodes from the simulation, for the game levels in which the
+ * student makes the decisions of a controller.
+ */
 
 import { buildPodView, type PodView } from '../../../sim/apiserver/objectViews';
 import type { InstanceReply, NodeKnowledge } from '../../../sim/cloud-controller-manager/takenOver';
@@ -32,7 +35,9 @@ import type { Scenario } from '../../types';
 import type { ObserverContext, RoleObserver } from '../types';
 import { findApiRequest } from './apiRequests';
 
-/** A picture is the whole truth, shown afterwards. A board is what the student sees at a decision. */
+/**
+ * A picture is the true state, shown afterwards. A board is what the student sees at a decision.
+ */
 export type ControllerPicture = CountPicture | RolloutPicture | CloudPicture;
 export type ControllerBoard = CountBoard | RolloutBoard | CloudBoard;
 export type ControllerReason = PodCountReason | RolloutReason | null;
@@ -56,7 +61,10 @@ export interface CountBoard {
   readonly name: string;
   readonly wanted: number;
   readonly pods: readonly ShownPod[];
-  /** The newest event about the ReplicaSet or a pod; null if none has come since a restart. */
+  /**
+   * The newest watch event for a ReplicaSet or a pod; null if none has arrived since the last
+   * start.
+   */
   readonly event: {
     readonly type: string;
     readonly kind: string;
@@ -75,7 +83,7 @@ export interface ShownReplicaSet {
 export interface RolloutBoard {
   readonly type: 'rollout';
   readonly wanted: number;
-  /** Oldest first. The last is the new one, and old ones without pods are left out. */
+  /** Oldest first, so the new ReplicaSet is last. Old ReplicaSets without pods are left out. */
   readonly sets: readonly ShownReplicaSet[];
 }
 
@@ -103,7 +111,8 @@ export interface CloudBoard {
 
 export const controllerRoleObserver: RoleObserver<ControllerPicture> = {
   observe,
-  // The picture is read from etcd, the controller and the cloud, which these events do not change.
+  // The picture is read from etcd, the controller and the cloud provider, so events delivered to a
+  // kubelet, the scheduler or the API server cannot change it.
   mayChangePicture: ({ to }) => !/^(kubelet|scheduler|apiserver)\//.test(to),
   toPageData: (turn, _, earlier) => ({ known: toBoard(turn, earlier), reason: turn.reason }),
   listRequests,
@@ -112,7 +121,8 @@ export const controllerRoleObserver: RoleObserver<ControllerPicture> = {
 function observe(world: ClusterWorld, { runContext, scenario }: ObserverContext) {
   const { objects = {} } = getOutcome(world, runContext);
   const { kinds, entities } = getLevel(scenario);
-  // Each resource holds objects of its own kind, and each entity the state of its own component.
+  // The casts below are safe: each resource holds only objects of one kind, and each entity's ID
+  // determines the type of its state.
   if (kinds.includes('node')) {
     const provider = world.entities.get(PROVIDER_ID)?.state as ProviderState | undefined;
     return observeCloud(provider?.machines ?? [], (objects.nodes ?? {}) as Record<string, Node>);
@@ -197,7 +207,10 @@ function toShownSet({ metadata, spec, status }: ReplicaSet): ShownReplicaSet {
   };
 }
 
-/** `known` is what the controller knew at the decision. Its type depends on the decision's kind. */
+/**
+ * Builds the board from `known`, the controller's data at the decision, whose type depends on
+ * `kind`.
+ */
 function toBoard({ kind, known, entity }: Turn, earlier: readonly SimEvent[]): ControllerBoard {
   if (kind === 'node') {
     const { node, reply } = known as NodeKnowledge;
@@ -225,7 +238,8 @@ function findNewestEvent(received: readonly SimEvent[]): CountBoard['event'] {
   const sinceStart = received.slice(
     received.findLastIndex(({ body }) => body.type === 'START') + 1,
   );
-  // A delayed informer gets each message first from the network, and later from its timer.
+  // A delayed informer receives each message twice: as `ApiWatch` from the network, and later as
+  // `DELAYED_WATCH` from a timer. For pods, only the second delivery is used then.
   const isDelayed = received.some(({ body }) => body.type === 'DELAYED_WATCH');
   const newest = sinceStart
     .flatMap(({ body }) => {
@@ -249,7 +263,7 @@ function listRequests(turn: Turn, later: readonly SimEvent[]): string[] {
     if (choice === 'ask') return [describeCloudCall(turn.subject, later)];
     return choice === 'delete' ? find('DELETE', /\/nodes\//) : [];
   }
-  // The remaining decisions are a ReplicaSet's, whose moves create or delete a number of pods.
+  // The other decisions are the ReplicaSet controller's. Their moves create or delete some pods.
   const change = toCountChange(choice);
   const method = change > 0 ? 'POST' : 'DELETE';
   return later
@@ -260,9 +274,9 @@ function listRequests(turn: Turn, later: readonly SimEvent[]): string[] {
     .flatMap(({ id }) => findApiRequest(turn, later, (request) => request.id === id));
 }
 
-/** The reply is left out while it is on its way. */
+/** Formats the `InstanceExists` call for `node`, followed by its reply if that has arrived. */
 function describeCloudCall(node: string, later: readonly SimEvent[]): string {
-  // The first event is that of the decision, which may itself be an earlier reply.
+  // Skips the event in which the decision was made, since it may be the reply to an earlier call.
   const reply = later
     .slice(1)
     .map(({ body }) => body as CloudReply)

@@ -1,6 +1,6 @@
 /**
- * Loads a role's observer on demand. It reads from a run what the page draws for a level in which the
- * student plays that component.
+ * Loads `RoleObserver`s on demand. A role is a component that the student can play in a game level.
+ * Its observer extracts the data that the page draws from the simulation.
  */
 
 import type { Role } from '../level';

@@ -1,4 +1,7 @@
-/** Reads the members, logs and clients for the levels in which the student is an etcd member. */
+/**
+ * Extracts the members, Raft logs and client requests from the simulation, for the game levels in
+ * which the student makes the decisions of an etcd member.
+ */
 
 import type { ClientOperation, ClientState } from '../../../sim/client/types';
 import type { ClusterWorld } from '../../../sim/cluster/contract';
@@ -21,9 +24,12 @@ export interface RaftPicture {
   readonly members: readonly PictureMember[];
   /** The pairs of members whose link is cut in at least one direction. */
   readonly cuts: readonly (readonly [string, string])[];
-  /** What has just arrived, and the votes and confirmations that still count. */
+  /**
+   * The messages that have just arrived, plus the student's votes in the current term and the
+   * acknowledgments for the latest pending read.
+   */
   readonly messages: readonly PictureMessage[];
-  /** The requests of the clients that have a title, oldest first. */
+  /** The requests of the clients that are listed in the scenario's `titles`, oldest first. */
   readonly requests: readonly PictureRequest[];
   /** The members that lead the same term. Empty while Election Safety holds. */
   readonly rivals: readonly string[];
@@ -60,7 +66,10 @@ export interface PictureRequest {
   readonly member: string;
   /** What was written or read, such as `x=1`. Empty for a read without an answer. */
   readonly pair: string;
-  /** `lost`: acknowledged, but not in the newest log. `stale`: it missed an acknowledged write. */
+  /**
+   * `lost`: a write was acknowledged, but is not in the most up-to-date log. `stale`: a read missed
+   * an acknowledged write.
+   */
   readonly result: 'waiting' | 'ok' | 'unanswered' | 'lost' | 'stale';
 }
 
@@ -74,7 +83,7 @@ export interface MemberBoard extends MemberKnowledge<readonly PictureEntry[]> {
 
 /** A message stays in the picture for this long after it has arrived. */
 const MESSAGE_SHOWN_MICROS = 8_000;
-/** What is sent later than this after a move is not sent because of it. */
+/** Only messages sent within this time after a move are shown as the move's effect. */
 const MOVE_EFFECT_MICROS = 5_000;
 /** How many of the latest events are searched for messages that have just arrived. */
 const RECENT_EVENTS = 30;
@@ -104,13 +113,13 @@ function observe(world: ClusterWorld, { scenario, events }: ObserverContext): Ra
   const confirmations = (ownState?.raft.reads.at(-1)?.acks ?? [])
     .filter(({ id }) => id !== you)
     .map(({ id }): PictureMessage => ({ from: id, to: you, kind: 'confirm', term }));
-  const stillCounting = [...votes, ...confirmations];
+  const currentVotesAndAcks = [...votes, ...confirmations];
   const arrived = toMessages(
     events.slice(-RECENT_EVENTS).filter(({ at }) => at > world.at - MESSAGE_SHOWN_MICROS),
   );
-  // The picture has room for one message between two members, and the later one in this list wins.
+  // The picture shows one message per pair of members. Later entries replace earlier entries.
   const byLink = new Map(
-    [...arrived, ...stillCounting].map((message) => [
+    [...arrived, ...currentVotesAndAcks].map((message) => [
       [message.from, message.to].sort().join(),
       message,
     ]),
@@ -223,7 +232,7 @@ function toBoard({ known, at }: Turn<MemberKnowledge>, { timeline }: Scenario): 
   const seen = log.filter(({ index }) => index <= matter.index);
   if (matter.kind === 'commit')
     return { ...known, log, command: `put ${seen.at(-1)?.write}`, pair: '' };
-  // Raft knows a read only by its ID. The server around it knows the key.
+  // Raft has only the read's ID, not its key, so the key is taken from the timeline's latest `get`.
   const key = timeline
     .flatMap((entry) =>
       entry.action.do === 'get' && (entry.at ?? 0) <= at ? entry.action.key : [],
@@ -243,13 +252,13 @@ function listRequests(turn: Turn, later: readonly SimEvent[]): string[] {
     return messages
       .filter(({ type, to }) => type === 'VoteResp' && to === matter.candidate)
       .map(({ to, term, reject = false }) => `MsgVoteResp → ${to} term=${term} reject=${reject}`);
-  // Waiting sends nothing, except that a read's first wait sends the heartbeats that confirm the
-  // leader. At that time, the leader's own acknowledgment is the only one.
+  // The move `wait` sends nothing, except that the first `wait` of a read sends the heartbeats that
+  // confirm leadership. That first `wait` is recognized by `acks` holding only the leader.
   if ((turn.move ?? turn.ownChoice) === 'wait') {
-    const asked = messages.filter(
+    const heartbeats = messages.filter(
       ({ type, context }) => type === 'Heartbeat' && context === turn.subject,
     );
-    const names = [...new Set(asked.map(({ to }) => to))].sort().join(' ');
+    const names = [...new Set(heartbeats.map(({ to }) => to))].sort().join(' ');
     const isFirstWait = matter.kind === 'read' && matter.acks.length === 1;
     return isFirstWait && names !== '' ? [`MsgHeartbeat → ${names}`] : [];
   }

@@ -1,6 +1,7 @@
 /**
- * Reads the clients' reads and the replicas' copies for the levels in which the student is a replica.
- * A level may run several lanes, which are the same store under different conditions.
+ * Extracts the clients' reads and the replicas' values from the simulation, for the game levels in
+ * which the student is a replica of a leaderless store. A level may run several lanes, which are
+ * copies of the same store under different conditions.
  */
 
 import type { ClusterWorld } from '../../../sim/cluster/contract';
@@ -30,15 +31,17 @@ import { listSentMessages } from './sentMessages';
 
 /** What really happened, which the page shows after the student's moves. */
 export interface ReplicaPicture {
-  /** The reads at the student's node, oldest first. Each keeps the state in which it happened. */
+  /**
+   * The reads sent to the student's node, oldest first, each with the state in which it happened.
+   */
   readonly reads: readonly PictureRead[];
 }
 
 export interface PictureRead {
   readonly key: string;
-  /** The number of responses that it waits for; null until the node has decided. */
+  /** The number of responses that the read waits for; null until the node has decided. */
   readonly required: number | null;
-  /** The number of replicas that acknowledged the key's last write; null if the level does not say. */
+  /** The write quorum of the key's last write; null if the level has not set one. */
   readonly written: number | null;
   /** One for each lane. */
   readonly runs: readonly PictureRun[];
@@ -64,7 +67,7 @@ export interface PictureReplica {
 }
 
 export interface PicturePeer extends PictureReplica {
-  /** `counted`: its response is one of those that the read waited for. */
+  /** `counted`: the peer's response is among the responses that the read waited for. */
   readonly state: 'reachable' | 'counted' | 'cut' | 'down';
   readonly roundTripMillis: number;
 }
@@ -72,7 +75,7 @@ export interface PicturePeer extends PictureReplica {
 type ReplicaTurn = Turn<ReplicaKnowledge, ReplicaReason>;
 
 const MICROS_PER_MILLI = 1_000;
-/** These make up nearly all events, and change no picture. */
+/** Event types that are skipped: they make up nearly all events, and never change the picture. */
 const ROUTINE_TYPES = ['PING', 'PING_DUE', 'WAKE'];
 
 export const replicaRoleObserver: RoleObserver<ReplicaPicture> = {
@@ -109,7 +112,10 @@ function observe(world: ClusterWorld, context: ObserverContext): ReplicaPicture 
 
 type SentRequests = ReturnType<typeof viewSentRequests>;
 
-/** `heard` is the response, which a request that still waits does not have. */
+/**
+ * Returns when a request was sent. A finished request has that time in its response (`heard`), and
+ * a pending request has it in `askedAt`.
+ */
 function getSendTime({ heard, askedAt }: SentRequests[number]): Micros {
   return heard?.sentAt ?? askedAt ?? 0;
 }
@@ -130,11 +136,11 @@ interface ReadContext {
 
 function toRun(read: ReadContext, lane: LaneSpec, sent: SentRequests): PictureRun {
   const { studentNode, key, at, turn } = read;
-  const ofKey = sent.filter((request) => request.key === key);
-  const response = ofKey.find(
+  const requestsForKey = sent.filter((request) => request.key === key);
+  const response = requestsForKey.find(
     (request) => !request.writes && request.node === studentNode && getSendTime(request) === at,
   )?.heard;
-  const write = ofKey.findLast(
+  const write = requestsForKey.findLast(
     (request) => request.writes && request.heard?.outcome === 'ok' && getSendTime(request) < at,
   );
   const getResult = (): PictureRun['result'] => {
@@ -167,7 +173,10 @@ function readCopy({ world, key }: ReadContext, lane: LaneSpec, name: string): st
   return getLaneProtocol(lane).replica(state, key, world.at).values.join('|');
 }
 
-/** A counted peer keeps the value that it responded with, although a read repair replaces it. */
+/**
+ * Returns the other replicas' states for one read. A `counted` peer shows the value that it
+ * responded with, even if read repair has since replaced that value.
+ */
 function listPeers(read: ReadContext, lane: LaneSpec, end: Micros): PicturePeer[] {
   const { world, context, lab, studentNode, at, turn } = read;
   const coordinator = toLaneEntityId(lane.name, studentNode);
@@ -214,10 +223,10 @@ function findWriteQuorum({ timeline }: Scenario, key: string, before: Micros): n
 function listRequests(turn: Turn, later: readonly SimEvent[]): string[] {
   const sent = listSentMessages(turn.entity, later);
   const { key } = turn.known as ReplicaKnowledge;
-  const asked = sent
+  const queriedPeers = sent
     .filter(({ body, sentAt }) => body.type === 'GET' && sentAt === turn.at)
     .map(({ to }) => getShortName(to));
-  const waits = countRequiredResponses(turn as ReplicaTurn) > 1 && asked.length > 0;
+  const waitsForPeers = countRequiredResponses(turn as ReplicaTurn) > 1 && queriedPeers.length > 0;
   // The turn's own event is the client's request.
   const { id } = Object(later[0]?.body);
   const response = sent
@@ -225,7 +234,7 @@ function listRequests(turn: Turn, later: readonly SimEvent[]): string[] {
     .map(({ body }) => body as LaneResponse)
     .find((body) => body.id === id && body.ok);
   return [
-    ...(waits ? [`GET ${key} → ${[...new Set(asked)].sort().join(' ')}`] : []),
+    ...(waitsForPeers ? [`GET ${key} → ${[...new Set(queriedPeers)].sort().join(' ')}`] : []),
     ...(response ? [`Response ${key}=${response.value}`] : []),
   ];
 }

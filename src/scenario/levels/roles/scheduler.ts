@@ -1,4 +1,7 @@
-/** Reads the nodes and pods for the levels in which the student is kube-scheduler. */
+/**
+ * Extracts the nodes and pods from the simulation, for the game levels in which the student makes
+ * the decisions of kube-scheduler.
+ */
 
 import { buildPodView, type PodView } from '../../../sim/apiserver/objectViews';
 import type { ClusterWorld } from '../../../sim/cluster/contract';
@@ -32,14 +35,17 @@ export interface PictureNode {
   readonly milliCpu: number;
   readonly taints: readonly string[];
   readonly isReady: boolean;
-  /** The scheduler knows neither of these. `usedPercent` is absent unless the level configures images. */
+  /**
+   * `isOff` and `usedPercent` come from the kubelet, and are invisible to the scheduler.
+   * `usedPercent` is undefined unless the level configures images.
+   */
   readonly isOff?: boolean;
   readonly usedPercent?: number;
 }
 
 export interface PicturePod
   extends Pick<PodView, 'name' | 'node' | 'phase' | 'printedStatus' | 'isReady' | 'isEnding'> {
-  /** The request, which a rejected pod also keeps. */
+  /** The pod's CPU request. Unlike in `PodView`, it is not 0 for a rejected or finished pod. */
   readonly milliCpu: number;
   readonly priority: number;
   /** The keys of the taints that the pod tolerates, apart from the built-in ones. */
@@ -54,7 +60,7 @@ export interface PicturePod
 export interface SchedulerBoard extends PlacementPicture {
   readonly pod: PicturePod;
   readonly victims: readonly string[];
-  /** Pods that the level has announced. The real scheduler cannot see them. */
+  /** Pods that the level will create later, shown as a hint. The real scheduler cannot see them. */
   readonly upcoming: readonly Pick<PicturePod, 'name' | 'milliCpu'>[];
 }
 
@@ -76,9 +82,9 @@ export interface SchedulerReason {
 }
 
 const ZONE_LABEL = 'topology.kubernetes.io/zone';
-/** A timeline entry with this name is not announced to the student. */
+/** The pods of a timeline entry with this name are left out of `upcoming`. */
 const SURPRISE = 'surprise';
-/** Usage is rounded to this, so that small changes do not each add a picture to the replay. */
+/** CPU usage is rounded to a multiple of this, so that small changes do not each add a frame. */
 const PERCENT_STEP = 5;
 
 export const schedulerRoleObserver: RoleObserver<PlacementPicture> = {
@@ -104,7 +110,7 @@ export const schedulerRoleObserver: RoleObserver<PlacementPicture> = {
 
 function observe(world: ClusterWorld, { runContext, scenario }: ObserverContext): PlacementPicture {
   const { objects = {} } = getOutcome(world, runContext);
-  // Each resource holds objects of its own kind.
+  // The casts are safe, because each resource holds only objects of one kind.
   const nodes = Object.values(objects.nodes ?? {}) as Node[];
   const pods = Object.values(objects.pods ?? {}) as Pod[];
   const budgets = Object.values(objects.poddisruptionbudgets ?? {}) as PodDisruptionBudget[];
@@ -129,7 +135,7 @@ function toBoard(
   { pod, nodes, budgets, victims }: SchedulerKnowledge,
   upcoming: SchedulerBoard['upcoming'],
 ): SchedulerBoard {
-  // A pod that is only assumed on its node does not name it yet.
+  // An assumed pod, whose binding is not confirmed yet, has no `spec.nodeName`, so it is set here.
   const placed = nodes.flatMap(({ node, pods }) =>
     pods.map((placedPod) => ({
       ...placedPod,

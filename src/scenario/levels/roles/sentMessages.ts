@@ -1,4 +1,6 @@
-/** Finds what a process has sent, whether or not it arrived. */
+/**
+ * Lists the messages that a simulated process has sent, including those that the network dropped.
+ */
 
 import type { DroppedBody } from '../../../sim/kernel/effects';
 import type { EntityId, SimEvent } from '../../../sim/kernel/types';

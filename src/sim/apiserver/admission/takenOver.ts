@@ -22,7 +22,7 @@ export interface AdmissionKnowledge {
   readonly namespaceLabels: Labels;
 }
 
-/** Why the server would decide as it does. */
+/** The facts behind the server's own decision. */
 export interface AdmissionReason {
   readonly user: string;
   /** The error of the plugin that rejects the object, or ''. */
@@ -38,7 +38,8 @@ export function decideAdmission<Admitted extends { readonly flight: InFlightRequ
   if (!isTakenOver('admit')) return pluginResult;
   const { request, info, kind, object, user } = inFlight;
   const isCreation = info.verb === 'create' && kind !== null && object !== null;
-  // A stage result ends or pauses the request; anything else means that the plugins admit it.
+  // A `StageResult`, which has an `event`, ends or pauses the request. Any other result means that
+  // the plugins admitted the object.
   const verdict = 'event' in pluginResult ? pluginResult : null;
   // The student is asked only about a user's new object, and not while a plugin still waits.
   if (!isCreation || !isUserRequest(request) || verdict?.event === 'WAITS') return pluginResult;

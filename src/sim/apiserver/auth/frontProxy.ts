@@ -1,6 +1,7 @@
 /**
- * The front proxy: a client whose certificate allows it to name the user in headers
- * (authentication/request/headerrequest). The server is such a client of extension API servers.
+ * Implements front proxy authentication (authentication/request/headerrequest upstream): a client
+ * with a trusted certificate may specify the user in request headers. kube-apiserver acts as such a
+ * client when it forwards requests to extension API servers.
  */
 
 import { memoizeByIdentity } from '../../kernel/memoize';
@@ -15,7 +16,10 @@ import {
 import { type ApiServerContext, REGISTRY_PREFIX } from '../server/etcdClient';
 import type { UserInfo } from '../types';
 
-/** By flag, the text of a CA file or a JSON list. This is also the data of the ConfigMap. */
+/**
+ * Maps the name of a flag, such as `requestheader-allowed-names`, to a JSON list or to the text of
+ * a CA file. It is also the `data` of `AUTHENTICATION_CONFIG_MAP`.
+ */
 type AuthenticationInfo = Readonly<Record<string, string>>;
 
 export const AUTHENTICATION_CONFIG_MAP = {
@@ -44,7 +48,10 @@ const parseSettings = memoizeByIdentity((info: AuthenticationInfo) => {
   };
 });
 
-/** Returns the user whom the headers name, or null if the client may not name one or does not. */
+/**
+ * Returns the user in the headers, or null if there is none or the client's certificate is not
+ * trusted.
+ */
 export function authenticateProxy(
   info: AuthenticationInfo,
   certificate: Certificate,
@@ -75,12 +82,13 @@ export function authenticateProxy(
 }
 
 /**
- * Returns the status with which an extension API server rejects this server's requests, or null. It
- * takes its settings from the ConfigMap, and treats a client without a certificate as anonymous.
+ * Returns the HTTP status with which an extension API server would reject requests from this
+ * kube-apiserver, or null if it accepts them. The extension server reads its settings from
+ * `AUTHENTICATION_CONFIG_MAP`, and treats a client without a certificate as anonymous (403).
  */
 export function findProxyRejection({ state, now }: ApiServerContext): 401 | 403 | null {
   const { hosting, cache, epoch } = state;
-  // A managed server has no certificate files that could be wrong.
+  // `hosting` is undefined on a managed cluster, which has no certificate files to misconfigure.
   if (hosting === undefined) return null;
   if (hosting.proxyCertificate === null) return 403;
   const { namespace, name } = AUTHENTICATION_CONFIG_MAP;
@@ -92,7 +100,11 @@ export function findProxyRejection({ state, now }: ApiServerContext): 401 | 403 
 
 const getData = (configMap: object) => (configMap as { readonly data?: AuthenticationInfo }).data;
 
-/** Several servers share the ConfigMap, so each only adds to it (clusterauthenticationtrust). */
+/**
+ * Merges the data of `desired` into the existing ConfigMap. Several API servers share the
+ * ConfigMap, so entries are added but never removed, as in upstream's clusterauthenticationtrust
+ * controller.
+ */
 export function addAuthenticationInfo(existing: KubeObject, desired: object): KubeObject {
   const stored = getData(existing) ?? {};
   const changes = Object.entries(getData(desired) ?? {}).flatMap(([key, text]) => {

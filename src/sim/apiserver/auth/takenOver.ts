@@ -1,7 +1,7 @@
 /**
  * In a game level, a student can decide in the API server's place whether a user's request gets
- * 401, gets 403 or passes. One move answers for both authentication and authorization.
- * kernel/takeover.ts explains `decide`.
+ * 401, gets 403 or passes. The student's one answer, called a move, covers both authentication and
+ * authorization. kernel/takeover.ts explains `decide`.
  */
 
 import { decide, isTakenOver } from '../../kernel/takeover';
@@ -36,7 +36,7 @@ export interface AccessKnowledge {
   }[];
 }
 
-/** Why the server would decide as it does. */
+/** The facts behind the server's own decision. */
 export interface AccessReason {
   /** '' if authentication fails. */
   readonly user: string;
@@ -44,7 +44,9 @@ export interface AccessReason {
   readonly message: string;
 }
 
-/** Returns the result of the authentication stage: its own, unless a student decides otherwise. */
+/**
+ * Returns the authentication stage's result: `serverResult`, unless the student decides otherwise.
+ */
 export function decideAuthentication(
   ctx: ApiServerContext,
   inFlight: InFlightRequest,
@@ -59,7 +61,9 @@ export function decideAuthentication(
   return { event: 'PASSED', flight: updateRequest(flight, { user }) };
 }
 
-/** The same for the authorization stage. */
+/**
+ * Returns the authorization stage's result: `serverResult`, unless the student decides otherwise.
+ */
 export function decideAuthorization(
   ctx: ApiServerContext,
   inFlight: InFlightRequest,
@@ -67,7 +71,7 @@ export function decideAuthorization(
 ): StageResult {
   const move = findDifferingMove(ctx, inFlight);
   if (move === null) return serverResult;
-  // No authorizer has made this decision.
+  // `decisions` is cleared, because the student made this decision and no authorizer did.
   const flight = updateRequest(inFlight, { decisions: [] });
   if (move === 'pass') return { event: 'PASSED', flight };
   return denyRequest(flight, flight.user ?? ANONYMOUS_USER, getAuthorizerAttributes(flight));
