@@ -1,4 +1,7 @@
-/** All that the page keeps in the browser is written here, so that no refusal goes unnoticed. */
+/**
+ * All writes to the browser's storage go through this module, so that every failed write is
+ * recorded and shown to the user.
+ */
 
 import { createStore } from 'zustand/vanilla';
 
@@ -8,15 +11,21 @@ export interface KeyValueStorage {
   setItem(key: string, value: string): void;
 }
 
-/** The browser asks before it closes a tab with unstored `work`, but not for a `setting`. */
+/**
+ * What a stored value is. If `work` could not be stored, the browser asks for confirmation before
+ * closing the tab. A `setting` causes no such prompt.
+ */
 type StoredKind = 'work' | 'setting';
 
-/** The keys whose latest value the browser has refused. `StorageNotice` shows while there are any. */
+/** The keys whose latest write failed. `StorageNotice` is shown while there are any. */
 export const unstoredKeysStore = createStore<Readonly<Record<string, StoredKind>>>(() => ({}));
 
 let hasAskedToPersist = false;
 
-/** Returns false if storage is full or blocked. Blocked storage makes `getStorage` throw. */
+/**
+ * Writes a value. Returns false if storage is full or blocked. `getStorage` is a function because
+ * merely accessing blocked storage throws.
+ */
 export function storeItem(
   getStorage: () => KeyValueStorage,
   key: string,
@@ -38,7 +47,7 @@ export function markUnstored(key: string, kind: StoredKind): void {
   if (!(key in unstoredKeysStore.getState())) unstoredKeysStore.setState({ [key]: kind });
 }
 
-/** Call it when the value has been stored, downloaded or deleted. */
+/** Forgets a failed write. Call it once the value has been stored, downloaded or deleted. */
 export function clearUnstored(key: string): void {
   const { [key]: kind, ...others } = unstoredKeysStore.getState();
   if (kind !== undefined) unstoredKeysStore.setState(others, true);
@@ -53,8 +62,9 @@ export function hasUnstoredWork(): boolean {
 }
 
 /**
- * Asks the browser not to evict the work when the disk runs low. Chromium and WebKit, which both name
- * AppleWebKit, decide by themselves. Firefox would show a prompt.
+ * Requests persistent storage, so that the browser does not evict the user's work when the disk
+ * runs low. This is done only in Chromium and WebKit (both have `AppleWebKit` in their user agent),
+ * which decide silently. Firefox would show a permission prompt.
  */
 function askToPersist(): void {
   if (hasAskedToPersist || !globalThis.navigator?.userAgent.includes('AppleWebKit')) return;

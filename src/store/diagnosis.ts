@@ -1,4 +1,7 @@
-/** What is wrong in the cluster, and what the user has asked about it. */
+/**
+ * The state of the Why tab: the problems detected in the cluster, the user's question about one of
+ * them, and the chain of causes that answers it.
+ */
 
 import type { Chain, Problem, Symptom } from '../explain/why/types';
 import type { Queries } from '../player/types';
@@ -6,11 +9,16 @@ import { parseProgramId } from '../sim/node/topology';
 import type { Instant } from './instant';
 
 export interface Diagnosis {
-  /** At the cursor, and a second or so behind it during playback. Null if unknown or withheld. */
+  /**
+   * The problems at the timeline cursor's time. They lag by about a second during playback. Null if
+   * they are unknown or hidden from the user.
+   */
   readonly problems: readonly Problem[] | null;
-  /** Without one, the Why tab lists the problems. */
+  /** The user's current question. If there is none, the Why tab lists the problems. */
   readonly question?: WhyQuestion | undefined;
-  /** The answer to `question`, once it is known. Null if there is none. */
+  /**
+   * The chain of causes that answers `question`. Undefined until computed; null if there is none.
+   */
   readonly chain?: Chain | null | undefined;
   /**
    * Whether the problem is gone in a replay without the blamed actions. It arrives after the chain,
@@ -19,16 +27,19 @@ export interface Diagnosis {
   readonly proof?: Queries['whyProof']['response'] | undefined;
   /** The cause whose numbered marker on the map was clicked. Each click makes a new object. */
   readonly pointed?: { readonly index: number };
-  /** Set by "Replay without it": the branch that it has opened, and the one that it has left. */
+  /**
+   * Set by the button "Replay without it", which reruns the simulation without a problem's cause.
+   * `branch` names the new branch, and `parent` the branch that was open before.
+   */
   readonly replay?: { readonly branch: string; readonly parent: string };
 }
 
 export interface WhyQuestion {
-  /** As the `why` query takes it. */
+  /** What the question is about, in the format of the `why` query's `subject`. */
   readonly subject: string;
   /** Simulated microseconds. */
   readonly at: number;
-  /** It stays about its moment when time moves on, as a lab's debrief does. */
+  /** If true, `at` does not follow the cursor. The debrief after a lab uses this. */
   readonly isPinned?: boolean;
 }
 
@@ -36,7 +47,8 @@ export interface WhyQuestion {
 const symptomIndexes = new WeakMap<object, ReadonlyMap<string, Symptom>>();
 
 /**
- * The worst problem is listed first. It is added last, so that its symptoms replace the others'.
+ * Maps each subject to its symptom. `problems` is sorted worst first, and is reversed here so that
+ * the worst problem's symptom overwrites the others.
  */
 function indexSymptoms(problems: readonly Problem[]): ReadonlyMap<string, Symptom> {
   const symptoms = problems.toReversed().flatMap((problem) => problem.symptoms);
@@ -52,9 +64,10 @@ export function findSymptom(problems: Diagnosis['problems'], subject: string): S
 }
 
 /**
- * Returns what is wrong with a process that neither "Running" nor "Stopped" describes: it runs but
- * does not work, or it keeps exiting. The map, the opened picture, the card and the sentence above
- * the picture all show this in place of the process's state.
+ * Returns the symptom of a process that runs but does not work, or that keeps exiting. Neither
+ * "Running" nor "Stopped" describes such a process, so the UI shows the symptom in place of the
+ * state: on the cluster map, in the process's diagram, on its card and in the sentence above the
+ * diagram.
  */
 export function findTrouble(
   problems: Diagnosis['problems'],
@@ -80,14 +93,17 @@ interface WhyState {
   readonly view: { readonly dock: string | null };
 }
 
-/** The picture shows a chain only beside its list, and only at the moment that it is about. */
+/**
+ * Returns the chain of causes to draw in the cluster's diagram, or null. It is drawn only while the
+ * Why tab is open and the cursor is at the question's time.
+ */
 export function getDrawnChain({ diagnosis, instant, view }: WhyState): Chain | null {
   const { chain, question } = diagnosis;
   const isShown = view.dock === 'why' && question?.at === instant.at;
   return isShown && (chain?.verdict === 'explained' || chain?.verdict === 'unknown') ? chain : null;
 }
 
-/** For places that cannot set code apart, such as a mark's label. */
+/** Removes backticks, for places that cannot render inline code, such as a label in a diagram. */
 export function stripBackticks(text: string): string {
   return text.replaceAll('`', '');
 }

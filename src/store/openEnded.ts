@@ -10,17 +10,17 @@ import type { State } from './store';
 export function isOpenEnded(state: State): boolean {
   if (state.run === null || !canExtendRun(state)) return false;
   const { input } = state.run;
-  // The run has been extended before.
+  // `until` is set once the run has been extended, so it can be extended again.
   if (input.until !== undefined) return true;
-  // `cluster.lab` describes replicated stores that are compared over a fixed time.
+  // A scenario with `cluster.lab` compares replicated data stores over a fixed time, so it ends.
   if (input.scenario.cluster.lab !== null) return false;
   const hasLesson = input.scenario.lesson.length > 0;
   return endsWithUserAction(input) || (isPlayground(input.scenario) && !hasLesson);
 }
 
 /**
- * The last action is the user's, unless it is that of a branch or a button that the scenario
- * offers.
+ * Whether the run's last action was the user's own, as opposed to the last action of a branch or a
+ * summary button that the scenario predefines.
  */
 function endsWithUserAction({ scenario, actions }: RunInput): boolean {
   const last = actions.at(-1);

@@ -1,4 +1,7 @@
-/** Adds the branch that "Replay without it" opens: the same run without the cause of a problem. */
+/**
+ * Adds the branch (an alternative history of the run) that the button "Replay without it" opens:
+ * the same run without the action that caused a problem.
+ */
 
 import {
   allocateBranchName,
@@ -9,7 +12,7 @@ import {
   recordEdit,
 } from './branches';
 
-/** Forks the current branch with other actions, such as its own without one of them. */
+/** Adds a child of the current branch with the actions `replay.actions`, and makes it current. */
 export function addReplayBranch(
   branches: Branches,
   replay: Pick<Branch, 'actions' | 'label' | 'forkedAt'>,

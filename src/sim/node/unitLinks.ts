@@ -1,4 +1,7 @@
-/** `systemctl enable` is a link in the `.wants` folder of a target (systemd.unit(5)). */
+/**
+ * Builds and finds the symlinks that enable a systemd unit. `systemctl enable` creates them in the
+ * `.wants` or `.requires` folder of a target (systemd.unit(5)).
+ */
 
 import type { FileTree } from '../shell/types';
 import type { Unit } from './types';
@@ -6,7 +9,10 @@ import { readSetting } from './unitFiles';
 
 export const ADMIN_UNIT_FOLDER = '/etc/systemd/system';
 
-/** Returns the links that a unit's `[Install]` section asks for. Without any, it cannot be enabled. */
+/**
+ * Returns a symlink for each `WantedBy` and `RequiredBy` target in the unit's `[Install]` section.
+ * A unit without such targets cannot be enabled.
+ */
 export function createUnitLinks(name: string, loaded: Unit['loaded']): FileTree {
   const [file = ''] = Object.keys(loaded);
   const paths = Object.entries({ WantedBy: 'wants', RequiredBy: 'requires' }).flatMap(
@@ -19,6 +25,7 @@ export function createUnitLinks(name: string, loaded: Unit['loaded']): FileTree 
   return Object.fromEntries(paths.map((path) => [path, { kind: 'link', text: file }]));
 }
 
+/** Matches the path of a symlink that enables a service, and captures the service's name. */
 const UNIT_LINK = new RegExp(`^${ADMIN_UNIT_FOLDER}/[^/]+\\.(?:wants|requires)/([^/]+)\\.service$`);
 
 export function listUnitLinks(files: FileTree, name: string): string[] {
@@ -29,7 +36,7 @@ export function listUnitLinks(files: FileTree, name: string): string[] {
 
 const BOOT_FOLDER = `${ADMIN_UNIT_FOLDER}/multi-user.target.wants`;
 
-/** The packages enable their units. */
+/** The symlinks that installing the containerd and kubelet packages creates to enable them. */
 export const INSTALLED_LINKS: FileTree = {
   [BOOT_FOLDER]: { kind: 'directory' },
   ...Object.fromEntries(

@@ -1,6 +1,6 @@
 /**
- * Why systemd refuses to start a unit (load-fragment.c, service_verify). The messages are those of
- * `systemd-analyze verify` 252.
+ * Validates unit files, and finds the error with which systemd would refuse to start a unit
+ * (load-fragment.c, service_verify). The messages are those of `systemd-analyze verify` 252.
  */
 
 import type { Unit } from './types';
@@ -9,9 +9,9 @@ import { readSetting, splitLines } from './unitFiles';
 
 interface LoadError {
   readonly state: 'not-found' | 'masked' | 'bad-setting' | 'error';
-  /** What systemctl says. */
+  /** The message that systemctl prints. */
   readonly reason: string;
-  /** What the journal says. */
+  /** The message that is written to the journal. */
   readonly detail?: string;
 }
 
@@ -20,7 +20,7 @@ export function findLoadError(name: string, loaded: Unit['loaded']): LoadError |
   const texts = Object.values(loaded);
   const [main] = texts;
   if (main === undefined) return { state: 'not-found', reason: `${unit} not found.` };
-  // A link to /dev/null reads as an empty file.
+  // A unit is masked by a symlink to /dev/null, which reads as an empty file.
   if (main === '') return { state: 'masked', reason: `${unit} is masked.` };
   const unclosedHeader = splitLines(main).find(
     (line) => line.startsWith('[') && !line.endsWith(']'),
@@ -42,6 +42,7 @@ function findBadSetting(loaded: Unit['loaded']): string | null {
   const commands = readSetting(loaded, 'ExecStart').flatMap((line) => line.split(/\s;\s/));
   const commandError = commands.map(findCommandError).find((error) => error !== null);
   if (commandError) return commandError;
+  // Besides `/`, the path may start with `-` (optional), `~` (home) or `%` (a specifier).
   if (/^[^-/~%]/.test(read('WorkingDirectory')))
     return `WorkingDirectory= path is not absolute: ${read('WorkingDirectory')}`;
   const isOneshot = read('Type') === 'oneshot';
@@ -57,9 +58,12 @@ function findBadSetting(loaded: Unit['loaded']): string | null {
 }
 
 const ESCAPED_OR_QUOTED = /\\.|"(\\.|[^"\\])*"|'[^']*'/g;
-/** The first word, after the prefixes that say how it is run. */
+/** Captures a command's executable, skipping systemd's special prefixes such as `-` and `@`. */
 const EXECUTABLE = /^[-+!@:]*["']?([^\s"']*)/;
-/** `%` begins a specifier, which may stand for an absolute path. */
+/**
+ * Matches a relative path such as `bin/app`. A leading `%` is not matched, because it begins a
+ * systemd specifier, which may expand to an absolute path.
+ */
 const RELATIVE_PATH = /^[^/%].*\//;
 
 function findCommandError(command: string): string | null {
@@ -72,7 +76,10 @@ function findCommandError(command: string): string | null {
     : null;
 }
 
-/** A job fails as a whole if the unit, or one that it requires, cannot be loaded. */
+/**
+ * Returns the first load error of the unit or of any unit that it requires, or null. Either kind of
+ * error makes systemd's start job fail.
+ */
 export function findJobError(
   name: string,
   load: (name: string) => Unit['loaded'],

@@ -1,4 +1,7 @@
-/** The files that configure a real machine and that nothing reads here, so that the user is told. */
+/**
+ * Lists the files that configure a real Linux machine but that the simulation ignores, so that a
+ * user who edits such a file gets a notice that the edit has no effect.
+ */
 
 import type { FileTree } from '../shell/types';
 import { IP_FORWARD_PATH, listSettings } from './kernelFiles';
@@ -6,9 +9,12 @@ import type { FileChanges } from './types';
 
 interface UnreadFiles {
   readonly paths: RegExp;
-  /** Tells the user what the simulation does instead. */
+  /** The end of the notice, which explains what the simulation does instead. */
   readonly reason: string;
-  /** The part of a text that nothing reads. Without it, every change counts. */
+  /**
+   * Returns the part of the file's text that the simulation ignores. Only a change to that part
+   * causes a notice. By default, it is the whole text.
+   */
   readonly getUnreadPart?: (text: string) => string;
 }
 
@@ -50,7 +56,8 @@ export function describeUnreadFiles(before: FileTree, changes: FileChanges): str
     const changed = Object.keys(changes).find((path) => {
       const [old, next] = [before[path], changes[path]];
       if (!paths.test(path) || (next ?? old)?.kind === 'directory') return false;
-      // Loading or removing a module brings or takes its parameters.
+      // These files appear and disappear when a kernel module is loaded or removed, which is not an
+      // edit by the user.
       if (path.startsWith('/proc/sys/net/bridge/') && !(old && next)) return false;
       return getUnreadPart(old?.text ?? '') !== getUnreadPart(next?.text ?? '');
     });

@@ -1,5 +1,5 @@
 /**
- * A student who plays the scheduler in a game level chooses this to bind a pod nowhere. The other
- * choices are the name of a node or of a pod to preempt.
+ * The option that leaves a pod unscheduled, in a game level where a student makes the scheduler's
+ * decisions. Every other option is the name of a node, or of a pod to preempt.
  */
 export const LEAVE_PENDING = 'leave-pending';

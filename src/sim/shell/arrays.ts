@@ -1,6 +1,7 @@
 /**
- * Bash's arrays, stored among the other variables: element 0 of `a` is `a` itself, as in Bash,
- * element 1 is `a[1]`, and `a[` marks an associative array.
+ * Implements Bash's arrays on top of the shell's flat map of variables. Element 0 of array `a` is
+ * stored under the name `a`, as in Bash, and element 1 under `a[1]`. An entry named `a[` marks the
+ * array as associative.
  */
 
 import { ShellError } from './limits';
@@ -12,7 +13,9 @@ export interface Variables {
   get(name: string): string | undefined;
   /** A value of null unsets the variable. */
   set(name: string, value: string | null): void;
-  /** The stored names that belong to a variable. */
+  /**
+   * Returns the stored names of a variable's elements and of its marker, such as `a` and `a[1]`.
+   */
   listNames(name: string): string[];
 }
 
@@ -52,7 +55,7 @@ export function getNextIndex(variables: Variables, name: string): number {
   return Number(listKeys(variables, name).at(-1) ?? -1) + 1;
 }
 
-/** A negative index counts from the end. */
+/** Returns the key of the element at `index`. A negative index counts from the array's end. */
 export function resolveIndex(variables: Variables, name: string, index: bigint): string {
   const position = Number(index) + (index < 0n ? getNextIndex(variables, name) : 0);
   if (position < 0) throw new ShellError(`${name}: bad array subscript`);

@@ -1,6 +1,6 @@
 /** The rules for a machine's host name. */
 
-/** A node keeps its host name in the file where the kernel shows it. */
+/** The file in which a simulated node stores its host name. Linux exposes it at the same path. */
 export const HOST_NAME_PATH = '/proc/sys/kernel/hostname';
 
 /** Linux's HOST_NAME_MAX. */

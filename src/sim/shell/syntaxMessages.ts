@@ -1,4 +1,4 @@
-/** Words a syntax error as Bash, dash or BusyBox's ash does. */
+/** Formats a syntax error with the wording of Bash, dash or BusyBox's ash. */
 
 import type { Dialect, SyntaxProblem } from './syntax';
 

@@ -1,4 +1,7 @@
-/** Finds where a command ends in a text of several, for the console and for a guide's blocks. */
+/**
+ * Splits the first command off a text of several lines. Used for the terminal's input and for the
+ * code blocks of guides (Markdown tutorials).
+ */
 
 import { LimitError } from './limits';
 import { type ParsedScript, parseScript } from './parse';
@@ -16,8 +19,8 @@ interface TakenCommand {
 const EXPANDABLE = /[$`]|\\[\\\n]/;
 
 /**
- * Reads the command that begins with the line `first`, and removes from `rows` the lines that
- * continue it. Returns null if they do not complete it.
+ * Reads the command that begins with the line `first`, and removes its continuation lines from
+ * `rows`. Returns null if `rows` ends before the command is complete.
  */
 export function takeCommand(first: string, rows: string[]): TakenCommand | null {
   let text = first;
@@ -33,14 +36,15 @@ export function takeCommand(first: string, rows: string[]): TakenCommand | null 
     const { delimiter, operator, pos } = document;
     // `<<` without a word is a syntax error, which the shell reports when the command runs.
     if (delimiter === undefined) break;
-    // A page may have indented the delimiter along with the rest.
+    // Whitespace is ignored, because a web page may have indented the whole here-document.
     const delimiterRow = rows.findIndex((row) => row.trim() === delimiter.value);
     if (delimiterRow < 0) return null;
     const bodyRows = rows.splice(0, delimiterRow + 1).slice(0, -1);
     const stdin = bodyRows.map((row) => `${row}\n`).join('');
     const source = `${text}\n${stdin}${delimiter.value}`;
     const isLiteral = operator === '<<' && (delimiter.quoted || !EXPANDABLE.test(stdin));
-    // A body without expansions is returned as `stdin`, which may be far longer than a saved command.
+    // A here-document without expansions is returned separately as `stdin`, because a saved `stdin`
+    // may be far longer than a saved command.
     if (
       isLiteral &&
       script.openDocuments.length === 1 &&
@@ -57,7 +61,10 @@ export function takeCommand(first: string, rows: string[]): TakenCommand | null 
   return { command: text.trim(), source: text.trim() };
 }
 
-/** Null for a text beyond the shell's limits, which is refused when it runs. */
+/**
+ * Parses `text` as Bash. Returns null if it exceeds the shell's limits; the shell reports that
+ * error later, when the text is run.
+ */
 export function tryParse(text: string): ParsedScript | null {
   try {
     return parseScript(text, 'bash');
@@ -80,7 +87,7 @@ function startsWithDocument(script: Node): boolean {
   );
 }
 
-/** A line copied from a web page often has spaces after the backslash that continues it. */
+/** Removes the spaces after a trailing backslash, which lines copied from web pages often have. */
 export function trimAfterBackslash(row: string): string {
   return row.replace(/ \\[ \t]+$/, ' \\');
 }

@@ -1,4 +1,4 @@
-/** The lines of a claim's or a volume's spec that the disks figure prints. */
+/** Summarizes the spec of a PersistentVolumeClaim or PersistentVolume for the `disks` figure. */
 
 import { formatAccessModes } from '../apiserver/kinds/storageKinds';
 import {

@@ -1,4 +1,7 @@
-/** How a command line lists, starts and signals outside processes: daemons, and other lines' jobs. */
+/**
+ * Lets a terminal command line list, start and signal processes that run outside its own shell:
+ * daemons on the simulated hosts, and the background jobs of other command lines.
+ */
 
 import type { Effect, Entities } from '../kernel/types';
 import { listHosts } from '../kube-proxy/hostLookup';
@@ -10,16 +13,19 @@ import { TERMINAL_PID } from '../shell/process';
 import type { HostRequest, ListedJob } from '../shell/types';
 import type { LineCallback } from './types';
 
-/** A line that has started a daemon with `&` stays this long, so that it shows how the start goes. */
+/**
+ * How long a command line stays open after it has started a daemon with `&`, so that the daemon's
+ * startup output is shown.
+ */
 export const START_MICROS = 2_000_000;
 
-/** The process IDs that a running line may still use. */
+/** How many PIDs are reserved for the future processes of each running command line. */
 const RESERVED_PIDS = 100;
 const MAX_LOG_CHUNKS = 300;
 const KEPT_OLDEST_CHUNKS = 50;
 const KEPT_NEWEST_CHUNKS = 150;
 
-/** A new line's first process ID, which lies above those of all running lines and of all daemons. */
+/** Returns the first PID for a new command line, above those of all running lines and daemons. */
 export function findFreePid({ commands }: KubectlState, entities: Entities): number {
   const used = [
     ...commands.flatMap(({ job }) => (job ? job.process.nextPid + RESERVED_PIDS : [])),
@@ -28,7 +34,10 @@ export function findFreePid({ commands }: KubectlState, entities: Entities): num
   return Math.max(TERMINAL_PID, ...used) + 1;
 }
 
-/** What shells have started on a host, apart from the tasks of the line `except`. */
+/**
+ * Returns the daemons and background jobs that shells have started on `host`. `except` is the
+ * number of a command line whose own tasks are left out.
+ */
 export function listJobs(
   { commands }: KubectlState,
   entities: Entities,
@@ -53,7 +62,11 @@ export function listJobs(
   return [...daemons, ...tasks.filter((task) => daemons.every(({ pid }) => pid !== task.pid))];
 }
 
-/** A signal goes to the line that runs the process as a task, or else to the machine. */
+/**
+ * Converts a shell's spawn or signal request into a simulation effect. A signal is sent to the
+ * other command line that runs the process as a shell task, if there is one, and otherwise to the
+ * host.
+ */
 export function toEffect(
   request: HostRequest,
   line: number,
@@ -79,7 +92,7 @@ export function toEffect(
   return { kind: 'call', to: self, body };
 }
 
-/** A log may grow forever, so its line keeps the start and the newest part. */
+/** Shortens a long output to its oldest and newest chunks, since a daemon may log forever. */
 export function shortenLog(chunks: readonly OutputChunk[]): readonly OutputChunk[] {
   if (chunks.length <= MAX_LOG_CHUNKS) return chunks;
   const gap = { text: 'Orrery: older lines of this log are left out\n', isError: false };

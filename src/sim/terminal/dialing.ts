@@ -1,16 +1,19 @@
-/** How a tool of the terminal opens a connection from the machine on which it runs. */
+/** Opens connections for the terminal's commands, from the host on which the command runs. */
 
 import { getRedialDelay, getSymptom } from '../dial/errors';
 import type { Connection } from '../dial/types';
 import type { Micros } from '../kernel/types';
 import { type Program, sleep } from '../kubectl/cli/program';
 
-/** Takes no time. */
+/** Makes one connection attempt and returns its result, without advancing simulated time. */
 export function* dialFromTerminal(host: string, port: number): Program<Connection> {
   return (yield { kind: 'dial', host, port }).body as Connection;
 }
 
-/** Tries again while nothing answers, so the connection opens if a cut heals in time. */
+/**
+ * Connects, and retries for up to `timeout` while attempts get no answer. The connection therefore
+ * succeeds if a network partition heals in time.
+ */
 export function* openConnection(host: string, port: number, timeout: Micros): Program<Connection> {
   for (let waited = 0; ; ) {
     const connection = yield* dialFromTerminal(host, port);

@@ -1,6 +1,8 @@
 /**
- * Answers the terminal's requests for the URLs of `cluster.urls`, and on empty or practice machines
- * for those of a cluster's setup. Nothing leaves the simulation.
+ * Simulates downloads in the terminal; no real request is made. Serves the URLs that the scenario
+ * lists in `cluster.urls`. If the hosts have no cluster yet (`isEmpty`) or are prepared for a
+ * course (`isForPractice`), it also serves placeholders for the files that installing Kubernetes
+ * needs.
  */
 
 import { findModeledAddon, type StandIn } from '../kubeadm/modeledAddons';
@@ -13,7 +15,7 @@ const SERVER_ADDRESS = '192.0.2.80';
 
 const getHostName = (url: string): string | undefined => /^\w+:\/\/([^/:?]+)/.exec(url)?.[1];
 
-/** Guides download a repository's key, programs and add-ons from these. */
+/** The hosts from which installation guides download apt keys, binaries and add-on manifests. */
 const SETUP_HOSTS =
   /^((pkgs|dl)\.k8s\.io|github\.com|raw\.githubusercontent\.com|docs\.projectcalico\.org|download\.docker\.com|storage\.googleapis\.com)$/;
 const KEY_URL =
@@ -35,7 +37,7 @@ function readStandIn(url: string, io: ToolIo): string | undefined {
   return text;
 }
 
-/** Returns null for a request to any other host. */
+/** Answers a DNS lookup, connection or HTTP request for a download host. Otherwise returns null. */
 export function answerDownload(request: NetworkRequest, io: ToolIo): NetworkReply | null {
   const { urls = {}, controlPlane } = io.kube;
   const allowsSetup = controlPlane?.isEmpty ?? controlPlane?.isForPractice;

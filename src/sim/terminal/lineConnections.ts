@@ -1,6 +1,7 @@
 /**
- * The simulation sends all of the terminal's messages from the workstation. These functions subject
- * a tool that runs on a node to that node's /etc/hosts, Service rules and network partitions (cuts).
+ * The simulation sends all of the terminal's messages from the workstation (the user's computer
+ * outside the cluster), even for a command that runs on a node. These functions apply that node's
+ * /etc/hosts, Service rules and network partitions ("cuts") to such a command.
  */
 
 import { getServerHost } from '../dial/apiServers';
@@ -35,7 +36,10 @@ const KUBERNETES_SERVICE_PORT = 443;
 
 const getNode = ({ request }: ToolCall) => getNodeName(request.origin ?? '');
 
-/** Commands saved with an older Orrery ignore partitions, so their world has no network. */
+/**
+ * Returns the cluster state that `dial` uses. `network` is left out for a command saved by an older
+ * version of Orrery, so that the command ignores partitions as it did then.
+ */
 function getWorld({ ctx, job }: LineState): DialWorld {
   const world = getDialWorld(ctx);
   return hasCorrection(job, 'nodeNetwork') ? world : { ...world, network: undefined };
@@ -49,7 +53,8 @@ export function dialForCall(
   const world = getWorld(line);
   if (from !== undefined) return dial(world, { host: from }, host, port);
   const node = getNode(call);
-  // The line may have written the file in this very event.
+  // /etc/hosts is read from `line.hosts`, because the command line may have written it during the
+  // current simulation event, in which case `world` does not have the change yet.
   const writtenHosts = line.hosts.getFiles(node ?? '')[HOSTS_PATH]?.text ?? '';
   const hostsFile = hasCorrection(line.job, 'nodeNetwork')
     ? writtenHosts
@@ -57,7 +62,10 @@ export function dialForCall(
   return dial(world, { host: node, hostsFile }, host, port);
 }
 
-/** Returns the request with its servers, or the time to wait before the next attempt. */
+/**
+ * Resolves which API servers `request` reaches. Returns the request to send, or a delay after which
+ * to call again if the connection attempt got no answer. `waited` is the time spent so far.
+ */
 export function locateRequest(
   line: LineState,
   call: ToolCall,
@@ -68,7 +76,7 @@ export function locateRequest(
   if (server === null) return request;
   const connection = dialForCall(line, call, server);
   const endpoint = locateServers(server, connection);
-  // A request that names no server is changed only if a partition is in its way.
+  // A request without an explicit endpoint is left unchanged, unless a partition blocks it.
   if (request.endpoint === undefined && connection.failure?.reason !== 'cut') return request;
   if (!isSilent(connection)) return { ...request, endpoint };
   const timeout = Math.min(request.timeout ?? Infinity, GO_DIAL_TIMEOUT_MICROS);
@@ -85,8 +93,9 @@ export function locateRequest(
 }
 
 /**
- * Where a request without an endpoint goes: one of `kubectl proxy`, or any on a managed cluster. Null
- * on the workstation, where no cut matters.
+ * Returns the API server address for a request without an explicit endpoint, which is any request
+ * of `kubectl proxy` or on a managed cluster. Returns null on the workstation, which partitions do
+ * not affect.
  */
 function getUsualServer({ ctx }: LineState, call: ToolCall): ServerAddress | null {
   if (getNode(call) === null) return null;
@@ -97,7 +106,10 @@ function getUsualServer({ ctx }: LineState, call: ToolCall): ServerAddress | nul
   return { host, port, isTls: true, serverName: host, authorities: null };
 }
 
-/** Whether the API server's message of this event would have had to cross a cut. */
+/**
+ * Whether a partition separates the node that runs `call` from the API server that sent the message
+ * being handled.
+ */
 export function hasCrossedCut(line: LineState, call: ToolCall): boolean {
   return findCut(getWorld(line), getNode(call), getServerHost(line.ctx.event.from)) !== null;
 }

@@ -1,4 +1,7 @@
-/** Lets the workstation's curl reach the etcd members of a managed cluster, as its etcdctl does. */
+/**
+ * Lets curl on the workstation (the user's computer outside the cluster) read `/metrics` from the
+ * etcd members of a managed cluster, which etcdctl can reach from there too.
+ */
 
 import { toMemberId } from '../etcd/memberId';
 import type { MemberState } from '../etcd/types';
@@ -9,7 +12,10 @@ import type { NetworkReply, NetworkRequest } from '../shell/types';
 
 const CLIENT_PORT = 2379;
 
-/** Returns null unless the request is for a member. A member has a name, but no address. */
+/**
+ * Answers a request to an etcd member, or returns null for any other host. These members have no IP
+ * address, so a member's name resolves to the name itself.
+ */
 export function answerForManagedMember(
   request: NetworkRequest,
   entities: Entities,

@@ -1,6 +1,7 @@
 /**
- * Tells Orrery's own sentences apart from a tool's errors. They are recognized by their wording,
- * because some arrive as text from the API server or from a container.
+ * Distinguishes Orrery's own messages, such as "… is not simulated", from the errors of simulated
+ * commands. They are recognized by their wording, because some arrive as plain text from the API
+ * server or from a container.
  */
 
 const NOTICE = /^(Warning: )?Orrery: /;
@@ -14,7 +15,7 @@ const MAX_CHECKED_CHARS = 500;
 const getFirstLine = (text: string): string =>
   text.slice(0, MAX_CHECKED_CHARS).split('\n', 1).join('');
 
-/** Returns the sentence with which the text refuses something that is not simulated, if it does. */
+/** Returns the first line of `text` if it reports that something is not simulated. */
 export function findRefusal(text: string): string | undefined {
   const line = getFirstLine(text);
   return REFUSAL.test(line) ? line : undefined;

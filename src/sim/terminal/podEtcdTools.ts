@@ -1,6 +1,7 @@
 /**
- * etcdctl and etcdutl in a pod, as in a CronJob that takes backups. The machine runs the node's own
- * tools with the container's files, user and network, and is the client of etcd for them.
+ * Runs etcdctl and etcdutl in a pod, as in a CronJob that takes backups. The pod's node runs the
+ * same implementations as the terminal does, but with the container's files, user and network. The
+ * node also holds the etcd client that sends their requests.
  */
 
 import { client as etcdClient } from '../client/client';
@@ -30,7 +31,7 @@ interface ToolRun extends Omit<ToolCall, 'type'> {
   readonly number: number;
   /** The results of the tool's effects so far, from which its generator is replayed. */
   readonly history: readonly Resumption[];
-  /** The process gets it when the tool ends. */
+  /** The output so far, which is delivered to the container's process when the tool exits. */
   readonly output: readonly OutputLine[];
 }
 
@@ -41,7 +42,10 @@ interface PodTools {
   readonly client: ClientState;
 }
 
-/** The timer of a pause, and the token of a call to etcd. */
+/**
+ * Identifies the `ToolRun` to resume. It is the body of the timer that ends a pause, and the token
+ * that comes back with the result of an etcd call.
+ */
 interface WakeBody {
   readonly type: 'TOOL_WAKE';
   readonly number: number;
@@ -52,7 +56,7 @@ const UNSIMULATED_EXIT_CODE = 125;
 function getTools(ctx: MachineContext): PodTools {
   const client = () =>
     createClientState(createIdleClientSpec(ctx.state.spec.name), ctx.cluster.etcd);
-  // Only this file writes the field.
+  // The cast is safe, because only this file writes `podTools`.
   return (getSystem(ctx).podTools as PodTools) ?? { started: 0, runs: [], client: client() };
 }
 
@@ -65,7 +69,8 @@ export function handlePodEtcdTools(ctx: MachineContext): void {
   const { started, runs } = getTools(ctx);
   if (body.type === 'TOOL_CALL') {
     const { uid, processId, request } = body;
-    // A kubelet that restarts has lost the timers, and repeats its processes' calls.
+    // A restarted kubelet has lost its timers and repeats its processes' calls, so an earlier run
+    // of the same call is dropped.
     const isRepeated = (run: ToolRun) =>
       run.uid === uid && run.processId === processId && run.request.id === request.id;
     updateTools(ctx, { started: started + 1, runs: runs.filter((run) => !isRepeated(run)) });
@@ -83,7 +88,10 @@ export function handlePodEtcdTools(ctx: MachineContext): void {
   } else passToClient(ctx, body);
 }
 
-/** Lets the etcd client handle an event. Its trace notes are dropped, or they would be the kubelet's. */
+/**
+ * Passes an event to the embedded etcd client, and forwards the client's effects. Its trace notes
+ * are dropped, because they would be attributed to the kubelet.
+ */
 function passToClient(ctx: MachineContext, body: ClientBody): void {
   const event = { ...ctx.event, body };
   const [client, effects] = etcdClient.react(getTools(ctx).client, event, ctx.entities);
@@ -121,7 +129,7 @@ function advance(ctx: MachineContext, initial: ToolRun, firstResult: unknown): v
       return;
     }
     if ('reply' in outcome) {
-      // The tools write only after their last wait.
+      // Files are written back only here, because the tools write none before their last wait.
       const change = { before: machine.files, after: files, at: ctx.now };
       changePod(ctx, run.uid, (latest) => writeFiles(latest, container, change));
       finish(ctx, run, outcome.reply);
@@ -157,7 +165,9 @@ function perform(
     case 'dial': {
       const connection = dialFromPod(ctx, run, effect, files);
       if (!connection.destination?.pod) return { result: connection };
-      // The tool would mistake a pod for the etcd member on that pod's node, so none is passed on.
+      // The address belongs to a pod, which the tool would mistake for the etcd member on that
+      // pod's node. A failure is returned without its destination, and a success is refused as not
+      // simulated.
       return connection.failure
         ? { result: { ...connection, destination: null } }
         : refuse('an etcd in an ordinary pod');

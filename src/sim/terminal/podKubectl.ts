@@ -25,12 +25,16 @@ import { toResult } from './effects';
 import { withDeletionWatches } from './execution';
 
 const ACCOUNT_FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount';
-/** client-go's limit for a dial. */
+/** client-go's dial timeout. */
 const TIMEOUT_MICROS = 30_000_000;
 const POLL_MICROS = 1_000_000;
 const MAX_WAIT_MICROS = 120_000_000;
 
-/** Without a kubeconfig, client-go uses the pod's variables and its mounted token (rest.InClusterConfig). */
+/**
+ * Builds a kubeconfig from the pod's environment and its mounted ServiceAccount token, which
+ * client-go uses when there is no kubeconfig (rest.InClusterConfig). Returns undefined if either is
+ * missing.
+ */
 function formatInClusterConfig(context: Context, env: ConsoleIo['env']): string | undefined {
   const read = (name: string) => readOptionFile(context, `${ACCOUNT_FOLDER}/${name}`);
   const token = read('token');
@@ -89,16 +93,16 @@ function* send(
   return failure(` ${address}:${url.port}: ${cause}`);
 }
 
-/** Replaces a watch by listing once a second. `objects` are those of the latest list. */
+/** Emulates a watch by listing once a second. `objects` holds the items of the latest list. */
 interface Poll {
   readonly request: RequestOptions;
   objects: readonly KubeObject[];
 }
 
-function openPoll(request: RequestOptions, latest: unknown): Poll {
+function openPoll(request: RequestOptions, latestBody: unknown): Poll {
   const [path, query = ''] = request.path.split('?');
   const selectors = query.split('&').filter((part) => /^(field|label)Selector=/.test(part));
-  const objects = (latest as Partial<KubeList> | null)?.items ?? [];
+  const objects = (latestBody as Partial<KubeList> | null)?.items ?? [];
   return { request: { ...request, path: `${path}?${selectors.join('&')}` }, objects };
 }
 

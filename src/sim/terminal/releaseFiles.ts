@@ -1,6 +1,7 @@
 /**
- * Stand-ins for the releases of Kubernetes, etcd and the container runtime. Each has the names and
- * the layout of the real download, and its programs are small files that run the simulated ones.
+ * Generates placeholder downloads for the releases of Kubernetes, etcd and the container runtime.
+ * Each has the file names and layout of the real download, but each binary is a small file that
+ * starts the simulated program.
  */
 
 import { sha256Hex } from '../kernel/sha256';
@@ -18,13 +19,13 @@ const KUBERNETES_RELEASES = String.raw`(?:dl\.k8s\.io(?:/release)?|storage\.goog
 
 const toUrlPattern = (source: string): RegExp => new RegExp(`^https://${source}$`);
 
-/** `repository` and `file` are patterns too. */
+/** Builds the pattern of a GitHub release URL. `repository` and `file` are regex sources. */
 const toGitHubPattern = (repository: string, file: string): RegExp =>
   toUrlPattern(String.raw`github\.com/${repository}/releases/download/v${VERSION}/${file}`);
 
 const STABLE_VERSION_URL = toUrlPattern(String.raw`${KUBERNETES_RELEASES}/stable\.txt`);
 
-/** The group of each pattern is the program's name. */
+/** The URLs of single binaries. Each pattern captures the program's name. */
 const PROGRAM_URLS: readonly RegExp[] = [
   toUrlPattern(
     `${KUBERNETES_RELEASES}/v${VERSION}/bin/linux/${ARCHITECTURE}/(kube(?:ctl|adm|let|-proxy|-scheduler|-apiserver|-controller-manager))`,
@@ -35,7 +36,7 @@ const PROGRAM_URLS: readonly RegExp[] = [
 interface Archive {
   readonly name: string;
   readonly url: RegExp;
-  /** Where the programs lie in it. Absent if the group of `url` names that folder. */
+  /** The archive's folder that holds the programs. If absent, `url` captures the folder's name. */
   readonly folder?: string;
   readonly programs: readonly string[];
 }
@@ -88,7 +89,7 @@ function createArchive(folder: string, programs: readonly string[], modifiedAt: 
   return compress(formatArchive(members));
 }
 
-/** Returns what the URL names, and the text of its file. */
+/** Returns the name and content of the binary or archive at `url`, or null if it is unknown. */
 function findProgramDownload(url: string, epoch: number): { name: string; text: string } | null {
   for (const pattern of PROGRAM_URLS) {
     const name = pattern.exec(url)?.[1];

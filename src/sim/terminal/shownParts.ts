@@ -1,6 +1,6 @@
 /**
- * Finds which parts of a machine (containers, logs, kubelet, manifests) a command line has inspected,
- * from the commands that its shell has started.
+ * Finds which parts of a node (containers, logs, kubelet, manifests) the user has inspected with a
+ * command line, judging by the commands that its shell has started.
  */
 
 import type { ShownPart } from '../kubectl/types';
@@ -35,7 +35,7 @@ function listParts({ argv: [path = '', ...args], cwd }: StartedCommand): ShownPa
     case 'service':
     case 'systemctl':
       return args.includes('status') ? ['kubelet', 'logs'] : ['kubelet'];
-    // Their arguments may name paths that they do not read.
+    // These commands are ignored, because their arguments may name paths that they do not read.
     case 'echo':
     case 'ssh':
       return [];

@@ -1,12 +1,15 @@
-/** Decodes CP949, the encoding of Korean Windows. Node's `euc-kr` lacks its 8,822 rarer syllables. */
+/**
+ * Decodes CP949, the encoding of Korean Windows. CP949 extends EUC-KR by 8,822 rarer syllables,
+ * which Node's `euc-kr` decoder lacks.
+ */
 
-/** By the code of their two bytes. Built on first use. */
+/** Maps each two-byte code to its character. Built on first use. */
 let characters: ReadonlyMap<number, string> | undefined;
 
 const FIRST_NON_ASCII_BYTE = 0x80;
 /** EUC-KR uses only bytes from this one up, in both positions. */
 const FIRST_EUC_KR_BYTE = 0xa1;
-/** What a decoder gives for a pair without a character: U+FFFD, or a private one. */
+/** Matches what decoders return for an unassigned byte pair: U+FFFD or a private-use character. */
 const UNASSIGNED_PATTERN = /[\ufffd\p{Co}]/u;
 
 const FIRST_HANGUL_SYLLABLE = 0xac00;
@@ -36,7 +39,10 @@ export function decodeCp949(bytes: Uint8Array): string | null {
   return new TextDecoder('utf-16le').decode(codeUnits.subarray(0, length));
 }
 
-/** The syllables that EUC-KR lacks fill the byte pairs that it leaves free, in Unicode's order. */
+/**
+ * Builds the table from two-byte codes to characters. CP949 assigns the syllables that EUC-KR
+ * lacks, in Unicode order, to the byte pairs outside EUC-KR's range.
+ */
 function listCharacters(): Map<number, string> {
   // The ranges that CP949 allows for the first and the second byte of a character.
   const leadBytes = range(0x81, 0xfd);

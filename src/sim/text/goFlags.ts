@@ -3,19 +3,22 @@
 export interface FlagDefinition {
   /** The long name. */
   readonly name: string;
-  /** Its value when it stands alone. Such a flag takes another only after `=`. */
+  /**
+   * The flag's value when none is given, such as `true`. If this is set, an explicit value must be
+   * written as `--flag=value`.
+   */
   readonly implied?: string | undefined;
 }
 
 export interface FlagSyntax<Flag> {
   find(name: string, isShorthand: boolean): Flag | undefined;
-  /** Go's own package has no shorthands, and stops at the first operand. */
+  /** Parses like Go's `flag` package, which has no shorthands and stops at the first operand. */
   readonly isGoFlag?: boolean;
 }
 
 export type Argument<Flag> =
   | { readonly kind: 'flag'; readonly flag: Flag; readonly value: string }
-  /** `rest` follows `--`. */
+  /** The kind `rest` is for the words after `--`, or after the first operand with `isGoFlag`. */
   | { readonly kind: 'operand' | 'rest'; readonly word: string }
   | {
       readonly kind: 'unknown' | 'incomplete';
@@ -30,9 +33,9 @@ interface FlagWord {
   readonly name: string;
   readonly isShorthand: boolean;
   readonly hasEquals: boolean;
-  /** What follows the `=`, or a shorthand's letter. */
+  /** The text after the `=`, or after a shorthand's letter. */
   readonly tail: string;
-  /** How an error message names it. */
+  /** The flag as it is written in error messages. */
   readonly mention: string;
 }
 
@@ -53,7 +56,10 @@ function describeUnknownFlag(word: string, flagWord: FlagWord, isGoFlag: boolean
   return isShorthand ? `unknown shorthand flag: ${mention}` : `unknown flag: ${mention}`;
 }
 
-/** Goes on after an error, so that a caller may leave unknown flags to a subcommand. */
+/**
+ * Yields each flag and operand in `words`. Parsing continues after an error, so that a caller can
+ * leave unknown flags to a subcommand.
+ */
 export function* readArguments<Flag extends FlagDefinition>(
   words: readonly string[],
   { find, isGoFlag = false }: FlagSyntax<Flag>,

@@ -58,7 +58,9 @@ function isCollection(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
 }
 
-/** A list of maps or lists shares its lines with their brackets, as in `[{` and `}, {`. */
+/**
+ * Formats a list. If all items are maps or lists, their brackets are joined, as in `[{` and `}, {`.
+ */
 function formatList(items: readonly unknown[], indent: string): string {
   if (items.every(isCollection))
     return `[${items.map((item) => formatValue(item, indent)).join(', ')}]`;
@@ -82,7 +84,7 @@ function formatString(text: string, indent: string): string {
   return `"\\\n${lines.join('')}${indent}"`;
 }
 
-/** Unlike a key, a value keeps its tabs. */
+/** Escapes a string value. Tabs are left as they are, whereas in keys they are escaped. */
 function escapeValue(text: string): string {
   return text.replace(ESCAPED_CHARACTER, (char) => (char === '\t' ? char : escapeCharacter(char)));
 }

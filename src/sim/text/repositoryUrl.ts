@@ -1,7 +1,7 @@
 /**
- * Maps between a simulated Git repository and its files' URLs. A scenario holds one as entries of
- * `cluster.urls`, one for each file, at the addresses where GitHub serves the files of the default
- * branch. `git clone` collects them.
+ * Maps between a simulated Git repository and its files' URLs. A scenario stores a repository as
+ * one entry of `cluster.urls` per file, under the URL at which GitHub serves that file on the
+ * default branch. `git clone` collects these entries.
  */
 
 /** `https://HOST/PATH` or `git@HOST:PATH`, with or without `.git`. */
@@ -21,11 +21,11 @@ export function parseCloneUrl(url: string): Repository | null {
   return { name, filePrefix: `${`https://${host}/${path}`.toLowerCase()}/raw/HEAD/` };
 }
 
-/** A URL has no white space. */
+/** Returns the URL of a repository's file, with whitespace and `%` in `path` percent-encoded. */
 export const toFileUrl = ({ filePrefix }: Repository, path: string): string =>
   filePrefix + path.replace(/[\s%]/g, encodeURIComponent);
 
-/** Returns the texts by path. A path that would leave the clone's folder is left out. */
+/** Returns the path and text of each file of the repository. Paths with `..` are skipped. */
 export function listRepositoryFiles(
   { filePrefix }: Repository,
   urls: Readonly<Record<string, string>>,

@@ -1,10 +1,16 @@
-/** Store actions for the list of branches, and for the comparison of two. */
+/**
+ * Store actions for a run's branches (alternative histories, each with its own user actions), and
+ * for comparing two branches.
+ */
 
 import { type Branches, type Cursor, renameBranch } from '../branches';
 import type { ComparedBranch } from '../comparedBranch';
 import type { Store } from '../store';
 
-/** For an edit that leaves the open run as it is. Dropped branches lose their timelines. */
+/**
+ * Stores an edited list of branches, and discards the timelines of removed branches. Only for edits
+ * that do not change the run being shown.
+ */
 export function commitBranchEdit(store: Store, branches: Branches): void {
   const remaining = Object.entries(store.getState().branchTimelines).filter(([name]) =>
     branches.list.some((branch) => branch.name === name),

@@ -1,16 +1,19 @@
-/** Store actions for the problems, and for asking why. */
+/**
+ * Store actions for the cluster's detected problems, and for the Why tab, which explains a problem
+ * as a chain of causes.
+ */
 
 import type { Diagnosis, WhyQuestion } from '../diagnosis';
 import type { Store } from '../store';
 
-/** An unchanged list keeps its identity, so that nothing is drawn again. */
+/** Stores the problems. An equal list is not stored, which avoids a re-render. */
 export function showProblems(store: Store, problems: Diagnosis['problems']): void {
   const { diagnosis } = store.getState();
   if (JSON.stringify(diagnosis.problems) !== JSON.stringify(problems))
     store.setState({ diagnosis: { ...diagnosis, problems } });
 }
 
-/** Opens the Why tab with a subject's chain, by default at the cursor. */
+/** Opens the Why tab with the causes of `subject`'s problem, by default at the cursor's time. */
 export function askWhy(store: Store, subject: string, moment?: Omit<WhyQuestion, 'subject'>): void {
   openWhyTab(store, { question: { subject, at: store.getState().instant.at, ...moment } });
 }
@@ -27,7 +30,7 @@ function openWhyTab(store: Store, content: Omit<Diagnosis, 'problems'>): void {
   }));
 }
 
-/** The question no longer fits the run. The open tab stays. */
+/** Clears the question and its answer when they no longer apply to the run. The tab stays open. */
 export function dropQuestion(store: Store): void {
   store.setState(({ diagnosis: { problems } }) => ({ diagnosis: { problems } }));
 }
@@ -39,7 +42,7 @@ export function closeWhy(store: Store): void {
   }));
 }
 
-/** An answer to an earlier question is ignored. */
+/** Stores the answer to `question`, unless that is no longer the current question. */
 export function showAnswer(
   store: Store,
   question: WhyQuestion,
@@ -49,7 +52,7 @@ export function showAnswer(
   if (diagnosis.question === question) store.setState({ diagnosis: { ...diagnosis, ...answer } });
 }
 
-/** The user has clicked the map's numbered marker for the cause with this index in the chain. */
+/** Records a click on the cluster map's numbered marker for the cause at `index` in the chain. */
 export function pointAtLink(store: Store, index: number): void {
   store.setState(({ diagnosis }) => ({ diagnosis: { ...diagnosis, pointed: { index } } }));
 }

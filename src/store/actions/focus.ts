@@ -1,6 +1,6 @@
 /**
- * Store actions for what follows from the selection: its chain of causes, and the workload (such as
- * a Deployment) whose details are drawn.
+ * Store actions for state that is derived from the user's selection: the selection's chain of
+ * causes, and the workload (such as a Deployment) whose details are drawn.
  */
 
 import type { CausalChainView } from '../../sim/cluster/contract';

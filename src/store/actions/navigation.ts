@@ -25,7 +25,7 @@ interface LinkedPage {
   readonly loadsRun: boolean;
 }
 
-/** Following a link closes all dialogs. */
+/** Shows the page that a link points to, and closes all dialogs. */
 export function showLinkedPage(store: Store, { place, view, extraView, loadsRun }: LinkedPage) {
   store.setState((state) => ({
     place,
@@ -45,7 +45,10 @@ export function showLinkedPage(store: Store, { place, view, extraView, loadsRun 
   }));
 }
 
-/** Before any page has opened, the notice is shown on the home page (`gallery`). */
+/**
+ * Shows a notice about a link on the current page, or on the home page (`gallery`) if no page has
+ * opened yet.
+ */
 export function showLinkNotice(store: Store, notice: LinkNoticeData): void {
   store.setState(({ place }) => ({
     place: place.page === 'opening' ? { page: 'gallery', notice } : { ...place, notice },
@@ -57,7 +60,10 @@ export function dismissLinkNotice(store: Store): void {
   if (place.page !== 'opening') store.setState({ place: { ...place, notice: null } });
 }
 
-/** Turns the open lesson to a step. On a return, the step's end is shown. */
+/**
+ * Moves the open lesson to `step`. `isReturn` means that the user is coming back to the step, which
+ * is then shown at its end.
+ */
 export function turnToLessonStep(store: Store, step: number, isReturn: boolean): void {
   const { place, view } = store.getState();
   if (place.page !== 'lesson') return;
@@ -70,8 +76,8 @@ export function turnToLessonStep(store: Store, step: number, isReturn: boolean):
 }
 
 /**
- * Opens a lesson's run in the workspace. An empty `request` selects the one that the lesson is
- * about.
+ * Leaves a lesson and opens its run in the workspace. `view.request` is cleared, which selects the
+ * request that the lesson is about.
  */
 export function leaveLessonForExplore(store: Store, place: Page<'stage'>): void {
   store.setState(({ view }) => ({
@@ -80,7 +86,7 @@ export function leaveLessonForExplore(store: Store, place: Page<'stage'>): void 
   }));
 }
 
-/** A lab starts from the default view, whatever an earlier attempt left open. */
+/** Opens a lab (a graded exercise) with the default view, discarding an earlier attempt's view. */
 export function showLabStage(
   store: Store,
   place: Page<'stage'>,

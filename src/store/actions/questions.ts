@@ -1,4 +1,7 @@
-/** Store actions for a lesson's questions. `index` is the zero-based step that asks. */
+/**
+ * Store actions for a lesson's questions. `index` is the zero-based index of the lesson step that
+ * has the question.
+ */
 
 import type { QuestionAnswer } from '../../player/types';
 import type { Guess } from '../../protocols/guess';
@@ -17,7 +20,10 @@ export function recordSkip(store: Store, index: number): void {
   }));
 }
 
-/** Does nothing if the guess was cleared while its answer was being computed. */
+/**
+ * Stores the correct answer beside the user's guess. Does nothing if the guess was cleared while
+ * the answer was being computed.
+ */
 export function recordAnswer(store: Store, index: number, answer: QuestionAnswer): void {
   const { guesses } = store.getState();
   const guess = guesses[index];
@@ -30,12 +36,15 @@ export function clearGuess(store: Store, index: number): void {
   store.setState({ guesses });
 }
 
-/** Takes over guesses that were made elsewhere, such as before a reload or by the presenter. */
+/** Replaces all guesses with ones made elsewhere, such as before a reload or by a presenter. */
 export function adoptGuesses(store: Store, guesses: Guesses): void {
   store.setState({ guesses });
 }
 
-/** Marks the open questions of the steps that have been passed, so that they hide nothing. */
+/**
+ * Marks the unanswered questions of already passed steps as skipped, because an unanswered question
+ * hides its outcome.
+ */
 export function skipPassedQuestions(store: Store, isPassed: (index: number) => boolean): void {
   const { run, guesses } = store.getState();
   const skipped = (run?.input.scenario.lesson ?? []).flatMap(({ ask }, index) =>

@@ -1,4 +1,7 @@
-/** Store actions for the life of a run: it loads, grows and closes. */
+/**
+ * Store actions for loading, extending and closing a run, which is one simulation of a scenario.
+ * The "player" computes the run incrementally and reports its progress.
+ */
 
 import type { RunView } from '../../player/types';
 import type { RunInput, UserAction } from '../../scenario/types';
@@ -12,7 +15,7 @@ interface OpenedRun {
   readonly run: RunView;
   readonly input: RunInput;
   readonly instant: Instant;
-  /** What changes together with the run, such as its branches and the selection. */
+  /** Other state to set in the same update, such as the run's branches and the selection. */
   readonly extraState: Partial<State>;
 }
 
@@ -25,10 +28,10 @@ export function showLoadedRun(store: Store, { run, input, instant, extraState }:
   }));
 }
 
-/** The player has computed more of the run that was opened with `input`. */
+/** Stores the player's progress on the run that was opened with `input`. */
 export function showGrownRun(store: Store, run: RunView, input: RunInput): void {
   store.setState((state) => {
-    // A live run's input grows too, so the store has a newer one than that with which it opened.
+    // `extendLiveRun` updates a live run's input, so the store's copy is newer than `input`.
     const isLive = input.now !== undefined;
     const latestInput = isLive ? (state.run?.input ?? input) : input;
     return { ...toRunState(run, latestInput, state), instant: applyGrowth(state.instant, run) };
@@ -36,8 +39,9 @@ export function showGrownRun(store: Store, run: RunView, input: RunInput): void 
 }
 
 /**
- * A live run, which a local server plays in real time, has reached the time `now` and has performed
- * these actions on the way. They belong to the original branch, whichever branch is open.
+ * Advances a live run, which a local server plays in real time, to the time `now`. `newActions`
+ * were performed since the last update. They are added to the original branch, whichever branch is
+ * open.
  */
 export function extendLiveRun(store: Store, newActions: readonly UserAction[], now: number): void {
   const { run, branches } = store.getState();
@@ -55,18 +59,24 @@ export function extendLiveRun(store: Store, newActions: readonly UserAction[], n
   });
 }
 
-/** `input` must differ from the open run's only in its texts, so that nothing is computed again. */
+/**
+ * Replaces the open run's input without recomputing the run, and clears the lesson's guesses.
+ * `input` may differ from the current input only in its display texts.
+ */
 export function rewordRun(store: Store, input: RunInput): void {
   const { run } = store.getState();
   if (run !== null) store.setState({ run: { ...run, input }, guesses: {} });
 }
 
-/** Shows what the tab stored before its reload, until the replay has a picture of its own. */
+/**
+ * Shows the cluster state that the browser tab saved before a reload, as a placeholder until the
+ * run has been recomputed.
+ */
 export function showStoredPicture(store: Store, picture: Pick<Instant, 'at' | 'objects'>): void {
   store.setState(({ instant }) => ({ instant: { ...instant, ...picture } }));
 }
 
-/** An unresponsive player was replaced at this simulated time. */
+/** Shows the notice that an unresponsive player was replaced at the simulated time `at`. */
 export function showRestartNotice(store: Store, at: number): void {
   store.setState({ restartedAt: at });
 }
@@ -86,7 +96,7 @@ function toRunState(
   { branches, marks }: Pick<State, 'branches' | 'marks'>,
 ): Pick<State, 'run' | 'branchTimelines' | 'marks'> {
   const { [branches.current]: timeline = EMPTY_TIMELINE, ...timelinesByName } = timelines;
-  // A branch may have been dropped meanwhile.
+  // Ignores the timelines of branches that were removed while the player was computing.
   const otherTimelines = Object.entries(timelinesByName).filter(([name]) =>
     branches.list.some((branch) => branch.name === name),
   );

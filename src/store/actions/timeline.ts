@@ -22,7 +22,7 @@ export function removeBookmarkAt(store: Store, at: number): void {
   changeMarks(store, (marks) => dropBookmark(marks, at));
 }
 
-/** The hits are unknown until `showBreakpointHits`. */
+/** Adds or removes a breakpoint. Clears all hits until `showBreakpointHits` stores new ones. */
 export function toggleBreakpoint(store: Store, spec: BreakSpec): void {
   changeMarks(store, (marks) => {
     const others = marks.breakpoints.filter((other) => !isSameBreak(other, spec));
@@ -35,7 +35,7 @@ export function showBreakpointHits(store: Store, breakpointHits: readonly BreakH
   changeMarks(store, (marks) => ({ ...marks, breakpointHits }));
 }
 
-/** '' ends the search. */
+/** Sets the text to search for in the timeline's events. An empty string ends the search. */
 export function searchEvents(store: Store, search: string): void {
   changeMarks(store, (marks) => ({ ...marks, search }));
 }

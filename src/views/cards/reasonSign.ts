@@ -1,4 +1,4 @@
-/** The sign in front of each reason that a card lists. */
+/** Chooses the symbol in front of each reason on a card that explains a component's decision. */
 
 import type { Queries } from '../../player/types';
 
@@ -13,7 +13,7 @@ export function getReasonSign({ code, holds, values }: Reason, reasons: readonly
   if (code === 'saidLast') return '·';
   if (holds) return '✓';
   if (code !== 'total') return '✕';
-  // What remains is the total score of a node that was not chosen.
+  // The reason is the total score of a node that the scheduler did not choose.
   const chosenNode = reasons.find((other) => other.code === 'total' && other.holds);
   return chosenNode?.values.total === values.total ? '=' : '·';
 }

@@ -1,4 +1,7 @@
-/** A call to the provider and its response, on the arrow from an object to its resource. */
+/**
+ * Draws a call from cloud-controller-manager to the cloud provider, and the response. They appear
+ * on the arrow from a Kubernetes object to its cloud resource.
+ */
 
 import type {
   CallExchange,
@@ -56,9 +59,11 @@ interface CallLine {
 
 const TONE = 'cloud-controller-manager';
 const FONT_SIZE = 12;
-/** For this long after its response, a call is drawn as a message. */
+/** For this long after its response, a call keeps its message shape. Then it becomes plain text. */
 const FRESH_MICROS = 4 * SECOND;
-/** A call is named with its subject only if both take at most this share of the track. */
+/**
+ * A call's label includes its subject only if the label fits in this fraction of the track's width.
+ */
 const MAX_NAME_SHARE = 0.45;
 /** On a narrow canvas, all results line up at this share of the width. */
 const NARROW_RESULT_SHARE = 0.53;
@@ -73,8 +78,9 @@ const RESULT_GAP = { afterMessage: 14, afterLabel: 8 };
 const ARROW_GAP = { beforeTexts: 4, afterTexts: 5 };
 
 /**
- * The latest call about `pair` (an object and its cloud resource), or without one about anything in
- * `band` (all resources of one type). A call that is in flight takes precedence.
+ * Returns the latest call about `pair` (an object and its cloud resource). If `pair` is undefined,
+ * returns the latest call about anything in `band` (all resources of one type). A call that is in
+ * flight takes precedence.
  */
 export function findCall(
   { inFlightMessages, at }: CallInput,
@@ -122,7 +128,9 @@ function toPastCall(exchange: CallExchange, now: number): CallState {
   };
 }
 
-/** Wordings of a call's outcome, longest first. */
+/**
+ * Returns alternative texts for a call's outcome, longest first, so that one can be chosen to fit.
+ */
 export function describeCall(state: CallState, labels: CloudTexts): string[] {
   const { call, result, responseProgress, isFailure, age } = state;
   if (responseProgress === 0) {
@@ -160,7 +168,10 @@ export function layoutCall(
   return [...layoutArrow(input, state, line, marks), ...marks];
 }
 
-/** Both of a lesson's layers show calls. `calls` also tells how long ago each was answered. */
+/**
+ * Whether the lesson step shows the layer `call` or `calls`. Both show the calls, and `calls` adds
+ * how long ago each was answered.
+ */
 function showsCalls({ show }: CallInput): boolean {
   return show.has('call') || show.has('calls');
 }
@@ -174,7 +185,10 @@ function layoutNoCall({ labels }: CallInput, { id, start, y }: CallLine): Mark {
   return createLabelMark({ id: `no ${id}`, text, label, style: 'quiet' }, { x: start, y });
 }
 
-/** The call's name and its result. With `hasOwnRow`, the row already names the subject. */
+/**
+ * Draws the call's name and its result. With `hasOwnRow`, the subject is omitted from the name,
+ * because the row already shows it.
+ */
 function layoutExchange(
   input: CallInput,
   state: CallState,
@@ -184,7 +198,7 @@ function layoutExchange(
   const { labels, show, isNarrow } = input;
   const { call, subject, requestProgress, responseProgress, age } = state;
   const hasResponse = responseProgress > 0;
-  // A lesson that hides the calls still shows those that were answered.
+  // Without either layer of calls, a call is drawn only once it has a response.
   if (!showsCalls(input) && !hasResponse) return [];
 
   const wordings = describeCall(state, labels);
@@ -227,7 +241,7 @@ function getResultStyle({ isFailure, responseProgress }: CallState, isMessage: b
   return isMessage && responseProgress > 0 ? 'strong tone' : 'quiet';
 }
 
-/** The arrow is interrupted by `texts`. It is solid only after a call that succeeded. */
+/** Draws the arrow, with a gap for `texts`. It is dashed unless the latest call succeeded. */
 function layoutArrow(
   input: CallInput,
   state: CallState | null,

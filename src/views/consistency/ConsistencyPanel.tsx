@@ -10,7 +10,7 @@ import { layoutStage } from './stageLayout';
 const MIN_SIZE_FOR_SETTINGS = { width: 700, height: 520 };
 const SETTINGS_HEIGHT = 80;
 
-/** The stores of a consistency cluster, and below them its two main settings if there is space. */
+/** Draws the replicated data stores, and below them the two main settings if there is space. */
 export default function ConsistencyPanel({
   instant,
   size: box,
@@ -19,9 +19,10 @@ export default function ConsistencyPanel({
   isHalf,
 }: PanelProps) {
   const lang = useOrreryState(({ view }) => view.lang);
-  // The time at which a lab hands over to the student. Undefined outside a lab.
+  // The simulated time at which the student takes control in a lab (a graded exercise). Undefined
+  // outside a lab.
   const start = useOrrery().labRules?.start;
-  // The other side of a comparison of two branches is read-only.
+  // Healing a partition is not offered on the read-only side of a comparison of two branches.
   const canHeal = useAllowsAction()('heal') && side === 'own';
   const isLab = start !== undefined;
   const hasRoom =

@@ -1,16 +1,23 @@
-/** Marks on the dials for N, R and W where read and write quorums overlap, that is, R + W > N. */
+/**
+ * Labels the sliders ("dials") for N, R and W with the points at which read and write quorums begin
+ * or cease to overlap. They overlap if R + W > N.
+ */
 
 import type { DialStop } from '../../components/Dial';
 import type { Lang } from '../../i18n/text';
 import { type Quorum, quorumsOverlap } from './pbsEstimate';
 
-/** Given the quorums at each stop of a dial, marks the index at which they begin or cease to overlap. */
+/**
+ * Returns a label for the first or last position of each range in which the quorums overlap.
+ * `quorums` holds N, R and W for each position of the slider.
+ */
 export function findOverlapMarks(quorums: readonly Quorum[], lang: Lang): DialStop<number>[] {
   const overlaps = quorums.map(quorumsOverlap);
   const texts = overlapTexts[lang];
   return overlaps.flatMap((hasOverlap, index) => {
     if (!hasOverlap) return [];
-    // Beyond either end of the dial the neighbor is undefined, so an end gets no mark for that.
+    // `=== false` excludes the undefined neighbor beyond either end of the slider, because an end
+    // is not a boundary of the overlap.
     if (overlaps[index - 1] === false) return { value: index, text: texts.from };
     return overlaps[index + 1] === false ? { value: index, text: texts.upTo } : [];
   });

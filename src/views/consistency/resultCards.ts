@@ -13,7 +13,7 @@ import { formatRoundedLatency } from './laneSummary';
 interface ResultCard {
   readonly entity: string;
   readonly tone: Tone;
-  /** Wordings, longest first. The first that fits is drawn, and empty ones are skipped. */
+  /** Alternative texts, longest first. The first that fits is drawn, and empty ones are skipped. */
   readonly titles: readonly string[];
   readonly results: readonly string[];
 }
@@ -55,7 +55,9 @@ export function describeRequest(request: SentRequest, texts: StoreFigureTexts): 
   return createCard('ink', `✓ ${shortPair}`, formatLatency(response.took, texts));
 }
 
-/** The card for all reads, or all writes, that the clients on one side have sent. */
+/**
+ * Returns the card that totals the reads, or the writes, of the clients on one side of a partition.
+ */
 export function describeRow(row: TallyRow, lane: LaneView, texts: StoreFigureTexts): ResultCard {
   const { f: operation, side, ok, offered, stale, p50: median } = row;
   // A click on the card opens a client that sends such requests.

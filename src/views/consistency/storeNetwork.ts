@@ -36,7 +36,7 @@ const CAPTION = { firstOffset: 0.8, lineHeight: 1.35 };
 const MIN_SLOT_FOR_TAG = 6.5;
 const MIN_RADIUS_FOR_TITLE = 1.8;
 
-/** A plate lies behind the nodes of one side of a partition, or of one region. */
+/** Draws a background rectangle (a "plate") behind each region or each side of a partition. */
 export function layoutPlates(store: StoreContext): Mark[] {
   const { lane, geometry, show, figureTexts, fontSize } = store;
   const { protocol } = lane;
@@ -85,7 +85,8 @@ export function layoutWires({
     const isApart = a.side !== b.side;
     const cuts = network?.cuts ?? [];
     const isCut = isApart || cuts.some(({ from, to }) => ends.includes(from) && ends.includes(to));
-    // A wire between two sides only fades, because the partition has a line of its own.
+    // A wire across a partition is faded instead of drawn as cut, because `layoutCuts` draws the
+    // partition.
     const isIdle = isApart || a.status === 'stopped' || b.status === 'stopped';
     const stateInUse = isCut ? 'cut' : 'healthy';
     const link = {
@@ -102,7 +103,10 @@ export function layoutWires({
   });
 }
 
-/** A dashed line between the sides. With the layer `heal`, its tag removes it. */
+/**
+ * Draws a dashed line and a tag between the sides of a partition. If the layer `heal` is shown, a
+ * click on the tag heals the partition.
+ */
 export function layoutCuts({ lane, geometry, show, figureTexts, fontSize }: StoreContext): Mark[] {
   const [plate] = geometry.plates;
   // Nodes have a side only during a partition.
@@ -120,7 +124,8 @@ export function layoutCuts({ lane, geometry, show, figureTexts, fontSize }: Stor
     ),
   );
   const tag: TagItem = {
-    // The numbered steps that explain a partition command are placed at the key `partition`.
+    // The first store's tag has the ID `partition`, to which the numbered markers that explain a
+    // partition command are anchored.
     id: lane.order === 0 ? 'partition' : `${lane.id} partition`,
     text: figureTexts.partition,
     tone: 'fail',
@@ -175,8 +180,10 @@ export function layoutNode(node: PlacedNode, store: StoreContext): Mark[] {
 }
 
 /**
- * An outsider holds no replica of the key, and is dotted like a learner. A candidate looks like a
- * follower unless details are shown outside a partition, because elections are not the topic here.
+ * Returns the role whose style the node is drawn in. A node without a replica of the key
+ * (`isOutsider`) gets a learner's dotted outline. A candidate is drawn as a follower, because
+ * elections are not this figure's topic, unless the layer `details` is shown and there is no
+ * partition.
  */
 function getDrawnRole(node: PlacedNode, isOutsider: boolean, { show }: StoreContext) {
   const role = getMemberRole(node);
@@ -228,13 +235,14 @@ function layoutCaptions(node: PlacedNode, isOutsider: boolean, store: StoreConte
 }
 
 /**
- * A node's value, or the hint that it keeps for another node (hinted handoff). With the layer
- * `copies`, a check mark instead, once the node has the write.
+ * Returns the caption with the node's value, or with the hint that it keeps for another node
+ * (hinted handoff). If the layer `copies` is shown, a replica instead gets a check mark once it has
+ * the write.
  */
 function getValue(node: PlacedNode, isOutsider: boolean, store: StoreContext): string {
   const { show, arrivedMessages, register, geometry, fontSize } = store;
   if (show.has('copies') && !isOutsider) {
-    // The node that distributes a write has it too.
+    // A node has the write if it has confirmed it, or if it received the client's request itself.
     const hasWrite = arrivedMessages.some((flight) =>
       isConfirmation(flight)
         ? flight.from === node.id
@@ -248,7 +256,10 @@ function getValue(node: PlacedNode, isOutsider: boolean, store: StoreContext): s
   return measureText(full, fontSize, 'strong') < geometry.slotWidth ? full : value;
 }
 
-/** One more fact about the node. The layers that are shown decide which. */
+/**
+ * Returns the node's last caption, or ''. Depending on the visible layers, it is the node's clock,
+ * its clock skew, or a note about Sentinel, a hinted write or its log.
+ */
 function getRemark(node: PlacedNode, { lane, show, instant, figureTexts }: StoreContext): string {
   if (!show.has('remarks')) return '';
   const { protocol, clocks } = lane;

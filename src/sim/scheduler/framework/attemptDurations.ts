@@ -6,7 +6,10 @@ import { listDoublingBounds } from '../../metrics/distribution';
 import { addToHistogram } from '../../metrics/series';
 import { type SchedulerContext, updateSchedulerState } from './schedulerContext';
 
-/** Upper bounds in seconds (pkg/scheduler/metrics, schedulingLatency). */
+/**
+ * The upper bounds of the histogram's buckets, in seconds (pkg/scheduler/metrics,
+ * schedulingLatency).
+ */
 export const ATTEMPT_BOUNDS = listDoublingBounds(15);
 
 export function countAttempt(

@@ -1,6 +1,7 @@
 /**
- * In a game level, a student can decide in the scheduler's place which node a pod gets, and which
- * pods are preempted for it. kernel/takeover.ts explains `decide`.
+ * Lets a student make the scheduler's decisions in a game level: which node a pod is bound to, and
+ * which pods are preempted for it. `decide` (kernel/takeover.ts) returns the student's answer, or
+ * the scheduler's own choice if no student is playing.
  */
 
 import { decide, isTakenOver } from '../../kernel/takeover';
@@ -11,7 +12,7 @@ import type { NodeInfo, Preemption, SchedulingAttempt, SchedulingCycle, Snapshot
 import { withoutPod } from './nodeCache';
 import { getPodRequests } from './podRequests';
 
-/** The scheduler's snapshot, as plain data. */
+/** What the student sees before deciding: the pod and the scheduler's snapshot, as plain data. */
 export interface SchedulerKnowledge {
   readonly pod: Pod;
   readonly nodes: readonly { readonly node: Node; readonly pods: readonly Pod[] }[];
@@ -20,7 +21,7 @@ export interface SchedulerKnowledge {
   readonly victims: readonly string[];
 }
 
-/** Returns the attempt as it ends: the scheduler's own, unless a student decides otherwise. */
+/** Returns `attempt` with the student's decision applied, or unchanged if there is none. */
 export function decideAttempt(
   cycle: SchedulingCycle,
   attempt: SchedulingAttempt,
@@ -30,7 +31,8 @@ export function decideAttempt(
     const preemption = decideVictims(cycle, attempt, attempt.preemption);
     return { ...attempt, preemption, nominated: preemption.node };
   }
-  // A pod that waits for its victims to terminate has nothing to decide yet.
+  // The pod has a nominated node and waits for its victims to terminate, so the student is not
+  // asked.
   if (attempt.node === '' && attempt.nominated !== '') return attempt;
   const ownChoice = attempt.node || LEAVE_PENDING;
   const choice = decide('schedule', ownChoice, () => ({
@@ -66,8 +68,8 @@ function decideVictims(
     }));
     victims.push(candidates.find(({ metadata }) => metadata.name === name) ?? plannedVictim);
     const followsPlan = victims.every((pod, i) => pod === planned.victims[i]);
-    // The scheduler may need a victim for another reason than its requests, such as a host port,
-    // so its plan is followed to the end.
+    // While the student's victims match the scheduler's plan, `hasRoom` is skipped. It checks only
+    // resource requests, and the plan may need more victims, for example to free a host port.
     if (followsPlan) continue;
     const freedNode = listNodes(snapshot).find(
       (info) =>
@@ -97,7 +99,7 @@ function getKnowledge(
   return {
     pod: queued.pod,
     nodes: listNodes(snapshot).flatMap(({ node, pods }) => (node === null ? [] : { node, pods })),
-    // This cache holds only budgets.
+    // The cast is safe, because this cache holds only PodDisruptionBudgets.
     budgets: [...snapshot.objects.poddisruptionbudgets.values()] as PodDisruptionBudget[],
     victims: victims.map(({ metadata }) => metadata.name),
   };

@@ -1,6 +1,7 @@
 /**
- * The `awk` command. A filter that waits for more input must be plain data, so between two parts of
- * a stream awk's variables are kept as JSON in `memory.state`. `memory.exit` is set by `exit`.
+ * The `awk` command. Standard input may arrive in chunks, and the shell creates the command anew
+ * for each chunk, keeping only the plain data in `io.memory`. awk's variables are therefore saved
+ * as JSON in `memory.state`. `memory.exit` holds the exit code once the program has called `exit`.
  */
 
 import { hasCorrection } from '../../kernel/corrections';
@@ -38,7 +39,8 @@ export function createAwk(io: FilterIo): Filter {
   const assignments = rest.slice(0, rest.length - files.length);
   io.charge(source.length);
   const { begin, rules, end, functions } = new AwkParser(source).parseProgram();
-  // The slice above holds only assignments if they all precede the files.
+  // `assignments` was cut from the start of the operands, so it contains a file name if an
+  // assignment follows a file.
   if (!assignments.every((operand) => ASSIGNMENT.test(operand)))
     throw new UnsimulatedError('an assignment after a file in awk');
   const ruleNodes = rules.flatMap(({ patterns, body }) => [...patterns, body]);
@@ -67,7 +69,8 @@ export function createAwk(io: FilterIo): Filter {
     }
   }
 
-  // The filter is created again for each part of its input. Only the first time runs BEGIN.
+  // `createAwk` is called for each chunk of input. The first call runs BEGIN, and later calls
+  // restore the saved variables.
   if (memory.state === undefined) {
     assign(awk, [...DEFAULTS, `FS=${get('F') ?? ' '}`, ...getAll('v')]);
     if (source.includes('ENVIRON'))
@@ -88,7 +91,7 @@ export function createAwk(io: FilterIo): Filter {
       if (file !== null) awk.getVariable('FNR').value = 0;
       awk.unread = splitRecords(awk, text).reverse();
       while (memory.exit === undefined && awk.readRecord()) run(listSelectedBodies());
-      // Only standard input arrives in parts.
+      // A file arrives whole, so the variables need saving only between chunks of standard input.
       if (file === null) save(awk, io);
       return memory.exit !== undefined;
     },

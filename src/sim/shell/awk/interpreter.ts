@@ -31,7 +31,10 @@ export class Jump {
   ) {}
 }
 
-/** `break`, `continue` or `return`, on its way out of the enclosing statements. */
+/**
+ * The result of a statement: a `break`, `continue` or `return` that the enclosing statements must
+ * handle, or undefined if execution continues normally.
+ */
 type Flow = { readonly op: string; readonly value: AwkValue } | undefined;
 
 const MAX_DEPTH = 600;
@@ -51,7 +54,7 @@ const ARGUMENT_TYPE = /\*|[^%]$/g;
 const REPLACEMENT_SPECIAL = /\\[\\&]|&/g;
 
 export class AwkInterpreter {
-  /** The record, and then its fields. */
+  /** `$0` (the whole record) at index 0, followed by the fields `$1`, `$2` and so on. */
   fields: AwkValue[] = [''];
   /** The records that are still to be read, in reverse order. */
   unread: string[] = [];
@@ -76,7 +79,9 @@ export class AwkInterpreter {
     return toText(this.getVariable(name).value);
   }
 
-  /** Returns false at the end of the input. */
+  /**
+   * Reads the next record into `target`, by default `$0`. Returns false at the end of the input.
+   */
   readRecord(target = RECORD): boolean {
     const input = this.unread.pop();
     if (input === undefined) return false;
@@ -98,7 +103,10 @@ export class AwkInterpreter {
     return value;
   }
 
-  /** A separator of one character is literal, unless it is written as a pattern. */
+  /**
+   * Splits `text` into fields. A separator of one character is literal unless `isPattern` is set,
+   * except that a single space splits at any run of whitespace.
+   */
   split(text: string, separator: string, isPattern = separator.length > 1): string[] {
     this.io.charge(text.length / CHARS_PER_UNIT.scanned);
     if (text === '') return [];
@@ -194,7 +202,8 @@ export class AwkInterpreter {
     if (file === '/dev/stdout') io.out(text);
     else if (file === '/dev/stderr') io.err(text);
     else {
-      // `>` truncates a file only when it opens it.
+      // `>` truncates the file only on the first write. Later writes append until `close` is
+      // called.
       const isOpen = io.memory[`open ${file}`] === 1;
       io.writeFile(file, text, redirection === '>>' || isOpen);
       io.memory[`open ${file}`] = 1;
@@ -222,7 +231,8 @@ export class AwkInterpreter {
       if (type === 'c' && isNumeric(value)) return String.fromCharCode(toNumber(value));
       return type === 's' || type === 'c' ? toText(value) : `${toNumber(value)}`;
     });
-    // The escapes of an awk string are decoded already.
+    // The parser has already decoded the string's escapes, so backslashes are doubled to keep
+    // `formatPrintf` from decoding them again.
     return formatPrintf(format.replaceAll('\\', '\\\\'), args, () => {});
   }
 
@@ -263,7 +273,7 @@ export class AwkInterpreter {
       case 'in':
         return Number(this.getVariable(second.text).elements.has(toText(this.evaluate(first))));
       case 'regex':
-        // A pattern alone stands for `$0 ~ pattern`.
+        // A regular expression on its own is short for `$0 ~ /pattern/`.
         return this.compute({ op: '~', text, args: [RECORD, node] });
       case '~':
       case '!~': {

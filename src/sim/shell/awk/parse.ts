@@ -4,8 +4,9 @@ import { decodeEscapes } from '../commands/format';
 import { CommandError, LimitError, UnsimulatedError } from '../limits';
 
 /**
- * `op` is an operator or keyword as written, or one of `number`, `string`, `regex`, `variable`,
- * `element`, `call`, `assign`, `postfix`, `concat`, `group`, `block` and `forIn`.
+ * A node of the syntax tree. `op` is an operator or keyword as written, or one of `number`,
+ * `string`, `regex`, `variable`, `element`, `call`, `assign`, `postfix`, `concat`, `group`, `block`
+ * and `forIn`.
  */
 export interface AwkNode {
   readonly op: string;
@@ -17,7 +18,7 @@ export interface AwkNode {
 export interface AwkProgram {
   readonly begin: AwkNode[];
   readonly end: AwkNode[];
-  /** A rule has no pattern, one, or two for a range of records. */
+  /** The pattern-action rules. `patterns` has 0 or 1 entries, or 2 for a range of records. */
   readonly rules: { readonly patterns: readonly AwkNode[]; readonly body: AwkNode }[];
   readonly functions: Map<string, { readonly names: readonly string[]; readonly body: AwkNode }>;
 }
@@ -30,11 +31,12 @@ const createNode = (op: string, args: readonly AwkNode[] = [], text = ''): AwkNo
 const createNumber = (text: string): AwkNode => createNode('number', [], text);
 /** `$0`, the whole record. */
 export const RECORD = createNode('$', [createNumber('0')]);
-/** An empty block, which stands for any part that was left out. */
+/** An empty block, used as the placeholder for an omitted statement or expression. */
 export const NOTHING = createNode('block');
 
 export function containsGetline(nodes: readonly AwkNode[]): boolean {
-  // A long sum is a deep tree, so the walk does not recurse.
+  // Uses an explicit stack, because a long expression such as `a + b + …` makes a tree deep enough
+  // to overflow the call stack.
   const pending = [...nodes];
   for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
     if (node.op === 'getline') return true;
@@ -90,7 +92,7 @@ export class AwkParser {
   private token = '';
   private tokenEnd = 0;
   private depth = 0;
-  /** In the arguments of `print`, `>` redirects. */
+  /** True while parsing the arguments of `print`, where `>` is a redirection, not a comparison. */
   private isPrinting = false;
 
   constructor(private readonly source: string) {
@@ -124,7 +126,7 @@ export class AwkParser {
     this.token = TOKEN.exec(this.source)?.[1] ?? '';
     this.tokenEnd = TOKEN.lastIndex;
     if (UNSIMULATED.test(this.token)) throw new UnsimulatedError(`${this.token} in awk`);
-    // A statement may go on in the next line after these.
+    // awk allows a line break after these tokens.
     if ([',', '&&', '||', '?', ':'].includes(token)) this.skip('\n');
     return token;
   }
@@ -174,7 +176,10 @@ export class AwkParser {
     return statement;
   }
 
-  /** All loops but `forIn` become `for`, with a start, a condition, a step and a body. */
+  /**
+   * Parses a block, an `if` or a loop, or returns null for any other statement. Every loop except
+   * `for (key in array)` becomes a `for` node with a start, a condition, a step and a body.
+   */
   private parseCompound(): AwkNode | null {
     const parseCondition = () => this.parseEnclosed('(', ')')[0] ?? this.fail();
     if (this.isAt('{')) return this.parseBlock();
@@ -285,7 +290,8 @@ export class AwkParser {
     const parseOperand = () => this.withDepthLimit(() => this.parsePrimary());
     if (this.isAt('(')) return createNode('group', this.parseEnclosed('(', ')'));
     if (this.isAt('/', '/=')) {
-      // Where an operand is due, a slash begins a pattern, so the text is read again as one.
+      // In place of an operand, a slash begins a regular expression. It was tokenized as a
+      // division, so the source is scanned again from the slash.
       REGEX.lastIndex = this.tokenEnd - token.length;
       const [, text] = REGEX.exec(this.source) ?? this.fail();
       this.tokenEnd = REGEX.lastIndex;

@@ -56,7 +56,7 @@ export function applyOperator(op: string, left: AwkValue, right: AwkValue): AwkV
   if (op === 'concat') return toText(left) + toText(right);
   const result = ARITHMETIC[op]?.(toNumber(left), toNumber(right));
   if (result !== undefined) {
-    // mawk prints `inf`, and the other awks stop.
+    // Implementations differ here (mawk prints `inf`, the others abort), so it is not simulated.
     if (!Number.isFinite(result))
       throw new UnsimulatedError('a division by zero or an overflow in awk');
     return result;

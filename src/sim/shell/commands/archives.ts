@@ -1,6 +1,6 @@
 /**
- * `tar` and `gzip`. They run in the terminal, but not in a container: there they would mostly get a
- * download or the image's own files, and neither has real content.
+ * `tar` and `gzip`. They are available in the terminal, but not in containers. A container would
+ * mostly run them on downloads or on its image's files, whose content is not simulated.
  */
 
 import { gunzipSync, gzipSync } from 'fflate';
@@ -40,7 +40,10 @@ import { formatArchive, type Member, parseArchive } from './tarFormat';
 
 /** The bytes 1f 8b. In a text, a byte that is not UTF-8 is a lone surrogate (see text/bytes.ts). */
 const GZIP_MAGIC = '\x1f\udc8b';
-/** The header and the trailer, whose last four bytes are the uncompressed size (RFC 1952). */
+/**
+ * The size of gzip's header plus its trailer. The trailer's last four bytes hold the uncompressed
+ * size (RFC 1952).
+ */
 const MIN_GZIP_BYTES = 18;
 const SIZE_FIELD_BYTES = 4;
 const IS_LITTLE_ENDIAN = true;
@@ -48,7 +51,10 @@ const IS_LITTLE_ENDIAN = true;
 const EXIT_GZIP_WARNING = 2;
 const EXIT_TAR_FATAL = 2;
 
-/** What `run.charge` counts toward the shell's limit on work, besides one unit for each byte. */
+/**
+ * The cost of a compressed byte and of an archive member, in units of the shell's limit on work
+ * (see `run.charge`). Each uncompressed byte costs one more unit.
+ */
 const WORK_UNITS = { compressedByte: 16, member: 256 };
 
 /** How BusyBox and the GNU tool name a file in an error; `%` is the file. */
@@ -72,7 +78,7 @@ function decompress({ run }: Context, text: string): string | null {
     IS_LITTLE_ENDIAN,
   );
   checkLength(size, getLimits(run.machine).input);
-  // The stated size may be false, so the input is charged too.
+  // The size in the trailer may be wrong, so the compressed bytes count toward the limit too.
   run.charge(size + bytes.length * WORK_UNITS.compressedByte);
   try {
     return fromBytes(gunzipSync(bytes));
@@ -118,7 +124,10 @@ function gzip(context: Context): Outcome {
 const TAR_OPTIONS =
   'c,create x,extract t,list f,file= C,directory= z,gzip v,verbose p,preserve-permissions O,to-stdout exclude= strip-components=';
 
-/** In `tar czf FILE`, the first word is options, whose values follow it in their order. */
+/**
+ * Rewrites tar's old-style arguments as ordinary options: `czf FILE` becomes `-c -z -f FILE`. The
+ * values follow the first word in the order of their letters.
+ */
 function expandOldStyle([first = '', ...rest]: readonly string[]): string[] {
   if (first.startsWith('-')) return [first, ...rest];
   const options = [...first].flatMap((letter) => {
@@ -161,7 +170,7 @@ function isExcluded({ run }: Context, { getAll }: Options, name: string): boolea
   );
 }
 
-/** Returns false if a file was missing. */
+/** Implements `tar -c`. Returns false if a file to be archived was missing. */
 function createArchive(context: Context, options: Options, file: string, cwd: string): boolean {
   const { run, out, err } = context;
   const { operands, has } = options;

@@ -8,7 +8,7 @@ import { MONTHS } from './format';
 const DAY_MICROS = 86_400 * SECOND;
 const MAX_DATE_CHARS = 200;
 
-/** Months are counted apart from seconds, because their length varies. */
+/** A relative time, such as `+2 hours`. Months are separate, because their length varies. */
 interface Offset {
   readonly seconds: number;
   readonly months: number;
@@ -26,7 +26,7 @@ const UNITS: Readonly<Record<string, Partial<Offset>>> = {
   year: { months: 12 },
 };
 
-/** Words that stand for an offset, or for its count as in `next week`. */
+/** Words that are replaced by a whole offset, or by an offset's number as in `next week`. */
 const OFFSET_WORDS: Readonly<Record<string, string>> = {
   now: '0 day',
   today: '0 day',
@@ -74,7 +74,10 @@ export function parseDate(text: string, now: number, origin: CommandOrigin = {})
   return addMonths(base, offset.months) + offset.seconds * SECOND;
 }
 
-/** Adds up the offsets that end a text, and returns what precedes them. Null if it is ambiguous. */
+/**
+ * Returns the sum of the offsets at the end of `text`, and the date or time before them as
+ * `instant`. Returns null if a signed number could also be a time zone.
+ */
 function splitOffsets(text: string): { instant: string; offset: Offset } | null {
   const offset = { seconds: 0, months: 0 };
   let instant = text;
@@ -91,7 +94,7 @@ function splitOffsets(text: string): { instant: string; offset: Offset } | null 
   return { instant, offset };
 }
 
-/** A day that the month lacks runs over into the next, so January 31 plus a month is in March. */
+/** Adds calendar months. Surplus days overflow, so January 31 plus one month is in March. */
 function addMonths(time: number, months: number): number {
   const [year = 0, month = 1, day = 1] = formatDay(time).split('-').map(Number);
   const monthsSinceYearZero = year * 12 + month - 1 + months;

@@ -13,7 +13,7 @@ type NamedEntry = readonly [name: string, entry: FileEntry];
 const KIB = 1_024;
 /** The exit code of `ls` for a file that it cannot access. */
 const LS_FAILURE = { gnu: 2, busybox: 1 };
-/** Measuring this many bytes is one unit toward the shell's limit on work. */
+/** Computing a file's size costs one unit of the shell's limit on work per this many bytes. */
 const BYTES_PER_WORK_UNIT = 16;
 const PERMISSION_BITS = { read: 0o4, write: 0o2, execute: 0o1 };
 const SETGID_BIT = 0o2000;
@@ -163,7 +163,7 @@ const BLOCK_KIB = 4;
 /** The unit in which `stat` counts blocks. */
 const SECTOR_BYTES = 512;
 
-/** A file takes whole blocks. */
+/** Returns a file's disk usage, which is its size rounded up to whole blocks. */
 const getDiskUseKiB = (entry: FileEntry) =>
   entry.kind === 'link' ? 0 : Math.ceil(getSize(entry) / (BLOCK_KIB * KIB)) * BLOCK_KIB;
 
@@ -173,7 +173,7 @@ const SIZE_UNITS = [
   { suffix: 'K', bytes: KIB },
 ];
 
-/** As coreutils does, rounds up, and shows one decimal for a size below 10. */
+/** Formats a size for `-h`. Like coreutils, rounds up, and shows one decimal below 10. */
 function formatHumanSize(bytes: number): string {
   const unit = SIZE_UNITS.find((candidate) => bytes >= candidate.bytes);
   if (unit === undefined) return `${bytes}`;
@@ -190,7 +190,10 @@ function getOwnerName({ user }: Machine, id = 0): string | undefined {
 /** A directive of `stat -c`, such as `%-10s`: a flag, a width and a letter. */
 const STAT_DIRECTIVE = /%([-0]?)(\d{0,2})(.)/g;
 
-/** The default output, without the lines for the inode and the other times, which files here lack. */
+/**
+ * The default format of `stat`, without the inode and the access, change and birth times, which
+ * simulated files do not have.
+ */
 const STAT_FORMAT =
   '  File: %n\n  Size: %-10s\tBlocks: %-10b IO Block: 4096   %F\nAccess: (%04a/%A)  Uid: (%5u/%8U)   Gid: (%5g/%8G)\nModify: %y';
 

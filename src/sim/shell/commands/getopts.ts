@@ -8,8 +8,9 @@ const EXIT_USAGE = 2;
 const STDERR_FD = 2;
 
 /**
- * The variable that says where to go on within a word of several options, such as `-ab`. It holds
- * `OPTIND:OFFSET`, so that a script that sets OPTIND starts at the beginning of a word again.
+ * The name of the shell variable that holds the position within a word of several options, such as
+ * `-ab`. Its value is `OPTIND:OFFSET`. OPTIND is included so that the offset is discarded when a
+ * script changes OPTIND.
  */
 const POSITION_VARIABLE = '_GETOPTS';
 /** The offset of the first letter after the dash. */
@@ -56,7 +57,7 @@ export function getopts(context: Context): number {
   const nextWord = words[index];
   const afterLetter = restOfWord === '' ? startOfWord(index + 1) : { index, offset: offset + 1 };
   const reject = (problem: string, silentResult: string) => {
-    // A spec that begins with a colon leaves the message to the script.
+    // A spec that begins with a colon selects silent mode, in which the script reports errors.
     if (spec.startsWith(':')) return setResult(silentResult, letter, afterLetter);
     write(run, task, STDERR_FD, `${task.name}: ${problem} -- ${letter}\n`);
     setResult('?', null, afterLetter);

@@ -1,4 +1,4 @@
-/** What curl and wget send besides the URL: headers, a body, and their certificates. */
+/** Reads the options of curl and wget that set a request's headers, body and TLS certificates. */
 
 import { loadKeyPair, parseCertificates } from '../../kubeadm/pki/certificates';
 import { findEntry, readFile } from '../files';
@@ -25,7 +25,10 @@ export function readOptionFile(
   return findEntry(run, task.cwd, path)?.kind === 'file' ? readFile(run, resolve(path)) : undefined;
 }
 
-/** The headers, the bearer token and the body of a request. A body's default type is a form. */
+/**
+ * Returns a request's headers, bearer token and body. If there is a body, the content type defaults
+ * to a URL-encoded form.
+ */
 function readHeaders(lines: readonly string[], body: string | undefined) {
   const fields = [...lines.join('\n').matchAll(HEADER_LINE)];
   const { authorization = '', ...headers }: Record<string, string> = {
@@ -38,7 +41,10 @@ function readHeaders(lines: readonly string[], body: string | undefined) {
 
 export const CURL_BODY_OPTIONS = ['d', 'data-binary', 'data-raw', 'json'];
 
-/** `@FILE` stands for a file's content, and `@-` for standard input. `-d` drops its line breaks. */
+/**
+ * Returns the request body from curl's data options, or undefined if there are none. `@FILE` reads
+ * a file and `@-` reads standard input. `-d` removes the line breaks from what it reads.
+ */
 function readCurlBody(context: Context, options: Options): string | undefined {
   const parts = CURL_BODY_OPTIONS.flatMap((option) =>
     options.getAll(option).map((value) => {
@@ -55,7 +61,10 @@ function readCurlBody(context: Context, options: Options): string | undefined {
   return parts.length === 0 ? undefined : parts.join('&');
 }
 
-/** Returns curl's exit code and message if it cannot use one of its files. */
+/**
+ * Returns the headers, body and TLS settings of a curl command, or curl's exit code and error
+ * message if a certificate or key file is unusable.
+ */
 export function readCurlClient(
   context: Context,
   options: Options,
@@ -90,7 +99,10 @@ export function readCurlClient(
   };
 }
 
-/** Whether wget checks certificates. BusyBox's does only on Alpine, which has `/etc/os-release`. */
+/**
+ * Whether wget verifies the server's certificate. GNU wget always does. BusyBox's wget does only on
+ * Alpine, which is detected by the presence of `/etc/os-release`.
+ */
 export const verifiesServers = ({ isGnu, run }: Context) => isGnu || '/etc/os-release' in run.files;
 
 export function readWgetClient(context: Context, options: Options): HttpClient {

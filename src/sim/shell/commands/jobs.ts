@@ -1,6 +1,7 @@
 /**
- * Job control: `jobs`, `wait`, `kill`, `disown` and `nohup`. Also starts daemons, which are programs
- * such as etcd that a machine runs outside the shell, and that can outlive the line that starts them.
+ * Job control: `jobs`, `wait`, `kill`, `disown` and `nohup`. Also starts daemons: programs such as
+ * etcd that the simulated host (the "machine") runs outside the shell, and that can outlive the
+ * command line that started them.
  */
 
 import { getBaseName } from '../files';
@@ -28,7 +29,10 @@ const EXIT_USAGE = 2;
 /** The width of the state's column in the output of `jobs`. */
 const STATE_WIDTH = 24;
 
-/** Sleeps for a microsecond. The machine starts and signals its programs only once the shell pauses. */
+/**
+ * Returns a sleep of one microsecond. The machine handles the spawn and signal requests in
+ * `run.hostRequests` only while the shell is paused.
+ */
 const waitForMachine = ({ machine }: Run) => ({ kind: 'sleep', until: machine.now + 1 }) as const;
 
 function toOutputTarget(fd: Descriptor | undefined, host: string): OutputTarget {
@@ -38,8 +42,9 @@ function toOutputTarget(fd: Descriptor | undefined, host: string): OutputTarget 
 }
 
 /**
- * Asks the machine to run the current command as a daemon. The shell waits for it, unless it is the
- * last command of a background job and writes to no pipe: then it outlives its line.
+ * Requests that the machine run the current command as a daemon. The shell waits for the daemon to
+ * exit, unless the command is the last of a background job and does not write to a pipe. In that
+ * case the daemon is detached, and keeps running after the command line ends.
  */
 export function startDaemon({ run, task, frame }: Context, isLastInTask: boolean): Outcome {
   const { host, cwd } = task;
@@ -58,8 +63,8 @@ export function startDaemon({ run, task, frame }: Context, isLastInTask: boolean
     ignoresHangup: task.traps.HUP === '',
     ...process,
   });
-  // When a line is stopped, the shell restores the files that it has opened. The program now owns
-  // them, so the descriptors drop their saved content.
+  // A file descriptor saves the file's previous content, which the shell restores if the command
+  // line is stopped. The daemon now owns these files, so the saved content is dropped.
   for (const [number, fd] of Object.entries(task.fds))
     if (fd.kind === 'file')
       task.fds = { ...task.fds, [number]: { kind: 'file', host: fd.host, path: fd.path } };
@@ -110,7 +115,10 @@ function formatJob(
   return `[${job.number}]${getJobMark(job, jobs)} ${pid} ${state}${command}\n`;
 }
 
-/** What Bash says before a prompt about the daemons that have ended, and the jobs that remain. */
+/**
+ * Returns the `lines` that Bash prints before a prompt for daemons that have exited, such as
+ * `[1]+ Done`, and the `jobs` that are still running.
+ */
 export function collectEndedJobs(jobs: readonly Job[], machine: Machine) {
   const ended = machine.jobs?.filter(({ exitCode }) => exitCode !== null) ?? [];
   const lines = jobs.flatMap((job) => {
@@ -120,7 +128,10 @@ export function collectEndedJobs(jobs: readonly Job[], machine: Machine) {
   return { lines, jobs: jobs.filter(({ pid }) => getExitCode(machine, pid) === null) };
 }
 
-/** Takes `%2`, `%%`, `%+`, `%-`, `%name` and `%?text`, without the first `%`. */
+/**
+ * Returns the jobs that match a job spec: `%2`, `%%`, `%+`, `%-`, `%name` or `%?text`. `name` is
+ * the spec without its leading `%`.
+ */
 function listMatchingJobs(jobs: readonly Job[], name: string): Job[] {
   if (name === '' || name === '%' || name === '+') return jobs.slice(-1);
   // With only one job, the previous job is the current one.
@@ -149,7 +160,7 @@ function jobs(context: Context): number {
   const listed = chosen.filter((job) => !has('r') || getCode(job) === null);
   for (const job of listed)
     out(has('p') ? `${job.pid}\n` : formatJob(job, task.jobs, getCode(job), has('l')));
-  // A job that has ended is reported once.
+  // A finished job is removed from the job table once it has been listed.
   task.jobs = task.jobs.filter((job) => getCode(job) === null || !listed.includes(job));
   return 0;
 }
@@ -164,7 +175,7 @@ function disown(context: Context): number {
   return 0;
 }
 
-/** How often `wait` looks whether a daemon has ended. */
+/** How often `wait` checks whether a daemon has exited. */
 const POLL_MICROS = 1_000_000;
 const EXIT_UNKNOWN_PID = 127;
 
@@ -205,7 +216,7 @@ function parseKillArguments(args: readonly string[]): {
 
 function kill(context: Context): Outcome {
   const { run, task, frame } = context;
-  // The command runs again after it has waited for the machine.
+  // `kill` is called a second time after `waitForMachine`, and then only returns the saved status.
   if (frame.wait !== null) return Number(frame.memory.status);
   const { name, operands } = parseKillArguments(context.args);
   const signal = parseSignal(name);
@@ -221,7 +232,7 @@ function kill(context: Context): Outcome {
     const pid = toPid(task, operand);
     const target = findTask(run, pid);
     const process = processes.find((other) => other.pid === pid);
-    // Without init or sshd, the terminal could not reach the machine again.
+    // Killing init or sshd is refused, because the terminal could not reach the machine again.
     if (run.hosts && (pid === INIT_PID || getBaseName(process?.argv[0] ?? '') === 'sshd'))
       throw new UnsimulatedError(`kill ${operand}`, 'use reboot');
     const runsOutsideShell =
@@ -235,7 +246,7 @@ function kill(context: Context): Outcome {
     if (signal === undefined || (pid === INIT_PID && signal === 'KILL')) continue;
     if (runsOutsideShell || isBeingSpawned(run, pid))
       run.hostRequests.push({ kind: 'signal', host: task.host, pid, signal });
-    // What is running, but is neither a daemon nor a task, is PID 1.
+    // A running process that is neither a daemon nor one of the shell's tasks must be PID 1.
     else if (target === undefined) run.signalsToMain.push(signal);
     else if (operand.startsWith('%')) signalGroup(run, pid, signal);
     else sendSignal(run, target, signal);
@@ -245,7 +256,10 @@ function kill(context: Context): Outcome {
   return run.hostRequests.length > requestsBefore ? waitForMachine(run) : context.memory.status;
 }
 
-/** Only a daemon's output goes to nohup.out. That of a tool stays on the screen. */
+/**
+ * Runs a command. Output is redirected to nohup.out only if the command is a daemon. Any other
+ * command keeps printing to the terminal.
+ */
 function nohup(context: Context): Outcome {
   const { run, task, args, err } = context;
   const outcome = context.replace(args);
@@ -258,7 +272,8 @@ function nohup(context: Context): Outcome {
   const redirectedStdout = stdoutOnScreen ? undefined : task.fds[1];
   const isAppended = true;
   const output = redirectedStdout ?? openFile(run, context.resolve('nohup.out'), isAppended);
-  // This frame restores the descriptors when the command above it ends.
+  // Inserts a frame below the command's on the task's stack, to restore the original file
+  // descriptors when the command ends.
   task.frames.splice(-1, 0, { kind: 'redirects', fds: task.fds });
   task.fds = { ...task.fds, 1: output, ...(stderrOnScreen && { 2: output }) };
   if (task.isJob) task.traps = { ...task.traps, HUP: '' };

@@ -1,11 +1,14 @@
-/** kubectl in a container whose image has it. Its code is fetched only for a run that may need it. */
+/**
+ * The `kubectl` command for containers whose image includes it. This is a stub: the implementation
+ * is loaded lazily, only for a simulation run that may need it.
+ */
 
 import { UnsimulatedError } from '../limits';
 import type { Command } from './context';
 
 let loadedKubectl: Command | undefined;
 
-/** Called by the lazily loaded module that implements kubectl for pods. */
+/** Registers the implementation, once its module has been loaded. */
 export function provideKubectl(command: Command): void {
   loadedKubectl = command;
 }

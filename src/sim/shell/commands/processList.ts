@@ -11,18 +11,22 @@ import { formatDate } from './format';
 import { type Options, parseOptions } from './options';
 
 const EXIT_USAGE = 2;
-/** Linux keeps this much of a process's name. */
+/** Linux truncates a process's name to this many characters. */
 const MAX_NAME_CHARS = 15;
 
 const getName = ({ argv }: ListedProcess) => getBaseName(argv[0] ?? '').slice(0, MAX_NAME_CHARS);
 
-/** PID 1, the shell's tasks and its daemons. The scope `machine` adds all other processes. */
+/**
+ * Returns PID 1, the shell's tasks and the daemons that shells have started, sorted by PID. With
+ * the scope `machine`, the host's other processes are included too.
+ */
 function listProcesses({ run, task, frame }: Context, scope: 'shell' | 'machine'): ListedProcess[] {
   const { mainCommand, processes = [], jobs = [] } = run.machine;
   const getRows = (other: Task): ListedProcess[] => {
     const topFrame = other.frames.at(-1);
     const shellRow = { pid: other.pid, argv: other.argv };
-    // A tool runs inside its shell's task, where a real one has a process of its own.
+    // A simulated command such as `sleep` runs inside its shell's task. A real one would be a
+    // separate process, so it gets an extra row with a new PID.
     const hasTool =
       topFrame?.kind === 'command' &&
       topFrame.argv !== other.argv &&
@@ -75,7 +79,7 @@ function getColumns({ user, startedAt: bootedAt }: Machine): Readonly<Record<str
   };
 }
 
-/** The heading and the row of each standard format, with columns in braces. */
+/** The heading line and the row template of each standard format. `{pid}` inserts a column. */
 const FORMATS = {
   busybox: ['PID   USER     TIME  COMMAND', '{pid} {user}  0:00 {args}'],
   user: [
@@ -154,9 +158,13 @@ function ps(context: Context): number {
   return processes.length === 0 ? 1 : 0;
 }
 
-/** All processes but the asking command, and the shells that have it in their command lines. */
+/**
+ * Returns the host's processes, except those whose command line contains the current command's
+ * name: `pgrep` or `pidof` itself, and any shell that was started to run it.
+ */
 function listOtherProcesses(context: Context): ListedProcess[] {
-  // Without a table of processes, the list would lack the machine's servers and tunnels.
+  // On a machine without a process table, the result would wrongly omit its servers and tunnels, so
+  // the command is refused.
   if (context.run.machine.processes === undefined)
     throw new UnsimulatedError(
       `${context.name} on this machine`,

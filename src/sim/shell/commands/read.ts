@@ -10,7 +10,10 @@ import { type Options, parseOptions } from './options';
 /** Comparing this many characters with a separator is one unit toward the shell's limit on work. */
 const COMPARISONS_PER_UNIT = 64;
 
-/** Returns null until standard input has ended. The command then waits for `input`. */
+/**
+ * Returns all of standard input, collected in `memory.input`. Returns null if the input has not
+ * ended yet, in which case the caller must return `{ kind: 'input' }` to wait for more.
+ */
 export function readWholeInput({ run, task, memory }: Context): string | null {
   const text = readInput(run, task, 'lines');
   memory.input = `${memory.input ?? ''}${text ?? ''}`;
@@ -28,8 +31,9 @@ function unreadInput({ run: { state }, task }: Context, text: string): void {
 const CONTINUED_LINE = /(?<!\\)\\\n$/;
 
 /**
- * Reads up to the delimiter, the limit of `-n` or the end of the input, which leaves the line
- * incomplete. Returns null if it must wait, and keeps what it has so far in `memory.line`.
+ * Reads up to the delimiter, the character limit of `-n` or the end of the input. `isComplete` is
+ * false in the last case. Returns null if more input is needed, and saves the partial line in
+ * `memory.line`.
  */
 function readLine(
   context: Context,
@@ -60,7 +64,8 @@ function readLine(
     memory.line = buffered;
     return null;
   }
-  // A loop over lines ends with its input, so it does not count toward the limit on iterations.
+  // A `while read` loop ends with its input, so each line that is read is subtracted from the count
+  // of iterations that guards against endless loops.
   if (!hasInputEnded) run.state.iterations -= 1;
   const end = hasDelimiter ? delimiterIndex : maxChars;
   unreadInput(context, buffered.slice(hasDelimiter ? end + 1 : end));
@@ -68,8 +73,8 @@ function readLine(
 }
 
 /**
- * Splits a line at the characters of IFS. Blanks among them run together, and are trimmed from each
- * field. The last of `maxFields` takes the rest of the line.
+ * Splits a line at `separators`, the characters of IFS. Consecutive whitespace separators count as
+ * one, and are trimmed from each field. Field number `maxFields` holds the rest of the line.
  */
 function splitFields(line: string, separators: string, maxFields: number): string[] {
   const isSeparator = (i: number) => i < line.length && separators.includes(line.charAt(i));

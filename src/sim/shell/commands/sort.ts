@@ -1,6 +1,6 @@
 /**
- * `sort` in the C locale. Where `hasCorrection` is false, the line was saved by an older version of
- * Orrery, and keeps that version's order.
+ * `sort` in the C locale. `hasCorrection` is false for a command that was saved by an older version
+ * of Orrery. Such a command sorts as that version did, so that saved work replays the same way.
  */
 
 import { hasCorrection } from '../../kernel/corrections';
@@ -37,12 +37,12 @@ interface SortKey {
   readonly modifiers: ReadonlySet<string>;
 }
 
-/** What a line's key is compared by, item after item. */
+/** The comparable form of one key of a line. Two values are compared element by element. */
 type SortValue = readonly (string | number)[];
 
 interface Row {
   readonly line: string;
-  /** One for each key. */
+  /** The line's value for each sort key. */
   readonly values: readonly SortValue[];
 }
 
@@ -94,7 +94,8 @@ export function createSort(io: FilterIo): Filter {
 function parseKey(io: FilterIo, text: string, { has }: Options): SortKey {
   const { first, last } = KEY_SYNTAX.exec(text)?.groups ?? {};
   if (first === undefined) throw new UnsimulatedError(`sort -k ${text}`);
-  // A key with modifiers takes none of the global ones. Work saved before that correction gets both.
+  // A key with its own modifiers ignores the global ones. In commands saved before the fix
+  // `sortKeys`, both apply.
   const keyModifiers = MODIFIERS.filter((letter) => text.includes(letter));
   const ignoresGlobals = keyModifiers.length > 0 && hasCorrection(io, 'sortKeys');
   const modifiers = new Set([...keyModifiers, ...(ignoresGlobals ? [] : MODIFIERS.filter(has))]);
@@ -108,7 +109,10 @@ function parseKey(io: FilterIo, text: string, { has }: Options): SortKey {
   };
 }
 
-/** Lines with equal keys are compared whole: 1 is ascending, -1 descending, and 0 keeps their order. */
+/**
+ * Returns how lines with equal keys are ordered: 1 for ascending by the whole line, -1 for
+ * descending, and 0 to keep their input order.
+ */
 function getTieBreakDirection(io: FilterIo, { has }: Options, keys: readonly SortKey[]): number {
   const isCorrected = hasCorrection(io, 'sortKeys');
   if (has('s') || (has('u') && isCorrected)) return 0;
@@ -127,7 +131,7 @@ function toSortValue(keyText: string, modifiers: ReadonlySet<string>): SortValue
   }
   if (modifiers.has('g')) {
     const float = Number.parseFloat(keyText);
-    // What is no number comes first.
+    // A key that is not a number becomes an empty value, which sorts first.
     return Number.isNaN(float) ? [] : [float];
   }
   const text = modifiers.has('b') ? keyText.trimStart() : keyText;
@@ -149,7 +153,7 @@ function toVersionValue(version: string): SortValue {
     );
 }
 
-/** The first item that differs decides. If there is none, the shorter value comes first. */
+/** Compares by the first element that differs. If none differs, the shorter value comes first. */
 function compareValues(a: SortValue = [], b: SortValue = []): number {
   for (const [i, left] of a.entries()) {
     const right = b[i];

@@ -122,7 +122,7 @@ export const TABLE_FILTERS: Readonly<Record<string, FilterFactory>> = {
   paste(io) {
     const { has, get, operands } = parseOptions(io, 's,serial d,delimiters=');
     const delimiters = decodeEscapes(get('d') ?? '\t');
-    // The delimiters are used in turn, and `\0` stands for none.
+    // The delimiters are used in rotation, and `\0` means an empty delimiter.
     const getDelimiter = (i: number) => delimiters.charAt(i % delimiters.length).replace('\0', '');
     const join = (cells: readonly string[]) =>
       cells.map((cell, i) => (i === 0 ? cell : getDelimiter(i - 1) + cell)).join('');
@@ -130,7 +130,7 @@ export const TABLE_FILTERS: Readonly<Record<string, FilterFactory>> = {
       if (has('s')) return inputs.map(join);
       // Reversed, so that `pop` takes the next line.
       for (const lines of inputs) lines.reverse();
-      // Each `-` takes the next line of the same input.
+      // All `-` operands share standard input, so `paste - -` joins consecutive lines.
       const stdinLines = inputs[operands.indexOf('-')] ?? [];
       const sources = inputs.map((lines, i) => (operands[i] === '-' ? stdinLines : lines));
       const rows: string[] = [];

@@ -1,4 +1,4 @@
-/** The bytes of a tar archive (POSIX pax, "ustar Interchange Format"). */
+/** Encodes and decodes tar archives (POSIX pax, "ustar Interchange Format"). */
 
 import { SECOND } from '../../kernel/time';
 import { fromByteString, toByteString } from '../../text/bytes';
@@ -36,7 +36,7 @@ type HeaderField = keyof typeof HEADER;
 
 /** A path that is too long for `name` is split at a slash, and its start goes into `prefix`. */
 const PREFIX_AND_NAME = /^(?:(.{1,155})\/)??(.{1,100})$/s;
-/** The fields for a mode or an ID hold seven octal digits. */
+/** A mode, UID or GID is stored modulo this, because its field holds seven octal digits. */
 const ID_RANGE = 0o10000000;
 const PERMISSION_MASK = 0o7777;
 
@@ -75,7 +75,7 @@ function formatMember({ name, entry }: Member): string {
     prefix,
   };
   const sum = [...formatHeader(fields)].reduce((total, byte) => total + byte.charCodeAt(0), 0);
-  // Unlike the other numbers, it ends with a NUL and a space.
+  // Unlike the other numeric fields, the checksum ends with a NUL and a space.
   const checksum = `${formatOctal(sum, HEADER.checksum.width - 1)} `;
   return formatHeader({ ...fields, checksum }) + padTo(content, BLOCK_BYTES);
 }
@@ -92,7 +92,7 @@ function readField(header: string, field: HeaderField): string {
   return fromByteString(value);
 }
 
-/** Returns null for a text that is no archive. */
+/** Returns the archive's members, or null if `text` is not a valid tar archive. */
 export function parseArchive(text: string): Member[] | null {
   const bytes = toByteString(text);
   const members: Member[] = [];

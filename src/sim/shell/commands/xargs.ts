@@ -1,6 +1,7 @@
 /**
- * `xargs`. It is called again each time that a command it started has ended, and keeps in `memory`
- * that command's `pid`, the number of items `used`, and its own exit `status`.
+ * The `xargs` command. The shell calls `xargs` again each time a child command has exited. Between
+ * calls, `memory` holds the child's `pid`, the number of items `used` so far, and the exit `status`
+ * of xargs itself.
  */
 
 import { hasCorrection } from '../../kernel/corrections';
@@ -34,7 +35,7 @@ export function xargs(context: Context): Outcome {
   const input = `${memory.input}`;
   checkLength(input.length);
   run.charge(input.length / CHARS_PER_UNIT);
-  // A line that was saved by an older version of Orrery keeps quotes as ordinary characters.
+  // In a command saved by an older version of Orrery, quotes in the input are ordinary characters.
   const readsQuotes = hasCorrection(run.machine, 'xargsQuotes');
   const lines = splitInput(input, options, readsQuotes);
   const items = options.has('L') ? lines : lines.flat();

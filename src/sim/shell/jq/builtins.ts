@@ -1,4 +1,7 @@
-/** jq's functions: those of values come from jq-ts, and those of filters are written in jq. */
+/**
+ * jq's built-in functions. Functions that take plain values come from the jq-ts package ("the
+ * library"). Functions that take filters, such as `map(f)`, are defined here in jq.
+ */
 
 import { RuntimeError, runAst, ValidationError, type Value, validate } from '@gabrielbryk/jq-ts';
 import { type Charge, LimitError, UnsimulatedError } from '../limits';
@@ -69,11 +72,11 @@ def _update(p; f): reduce path(p) as $p ([., []]; [first(.[0] | getpath($p) | f)
   .trim()
   .split('\n');
 
-/** Real functions that the library lacks, or whose work it does not bound. */
+/** jq functions that are refused, because the library lacks them or does not limit their work. */
 const UNSIMULATED =
   /^(debug|stderr|input_\w+|halt\w*|builtins|have_\w+|combinations|skip|(to|from|truncate_)stream|pow|(log|exp)\d*|a?(sin|cos|tan)h?|trunc|fabs|cbrt|JOIN)$/;
 
-/** The place in the source of a node that is built here and so has none. */
+/** A dummy source position, for syntax nodes that are built in code instead of parsed. */
 export const SPAN = { start: 0, end: 0 };
 export const createVariable = (name: string | number): FilterNode => ({
   kind: 'Var',
@@ -87,13 +90,17 @@ export const createCall = (name: string, ...args: FilterNode[]): FilterNode => (
   span: SPAN,
 });
 
-/** Builds a call of a library function with the arguments `$0`, `$1`… Throws if there is none. */
+/**
+ * Builds a call of a library function, with the variables `$0`, `$1`… as its arguments. Throws if
+ * the function does not exist or is not simulated.
+ */
 export function getLibraryCall(name: string, arity: number): FilterNode {
   if (UNSIMULATED.test(name)) throw new UnsimulatedError(`${name} in jq`);
   const missing = () => new CompileError(`${name}/${arity} is not defined`);
   // A name such as `constructor` must not reach the library's table of functions.
   if (name in Object.prototype) throw missing();
-  // These get pairs of a sort key and an element from `_pair`, and order them by the key.
+  // The input of these two functions is the `[sort key, element]` pairs that `_pair` builds, so
+  // they sort or group by `first`.
   if (name === '_sort_by' || name === '_group_by')
     return createCall(name.slice(1), createCall('first'));
   const call = createCall(name, ...Array.from({ length: arity }, (_, i) => createVariable(i)));
@@ -105,17 +112,17 @@ export function getLibraryCall(name: string, arity: number): FilterNode {
   }
 }
 
-/** The units that `charge` counts toward the shell's limit on work, for each call of the library. */
+/** The fixed cost of each library call, in units of the shell's limit on work. */
 const UNITS_PER_CALL = 10;
-/** How much of a value's size makes one such unit, by the kind of work. */
+/** How many characters of JSON (see `measure`) cost one unit of work, by the kind of function. */
 const SIZE_PER_UNIT = { shallow: 512, deep: 16, quadraticText: 16, quadraticOther: 4_096 };
 /** The size that is assumed for each null with which `setpath` pads an array. */
 const PADDING_SIZE = 64;
 
 const LIBRARY_LIMITS = { maxSteps: 200_000, maxOutputs: 200_000 };
-/** These look at one level or one path of their input. */
+/** Cheap functions, which read only one level or one path of their input. */
 const SHALLOW = /^(type|length|not|has|keys\w*|setpath|arrays|objects|strings|scalars|values)$/;
-/** The work of these grows with the product of their input and their argument. */
+/** Functions whose cost is proportional to the input's size times the argument's size. */
 const QUADRATIC = /^(test|match|capture|scan|splits?|contains|inside|r?index|indices|delpaths)$/;
 
 /** The name of a function or the symbol of a binary operator; otherwise ''. */
@@ -167,7 +174,10 @@ export function runLibrary(
   }
 }
 
-/** jq's result or error where the library's differs. */
+/**
+ * Handles the cases in which the library differs from real jq, by returning jq's result or throwing
+ * jq's error. Returns undefined in all other cases.
+ */
 function findCorrection(
   name: string,
   input: Value,

@@ -1,6 +1,7 @@
 /**
- * Evaluates a jq filter. The library's own evaluator sorts keys, iterates over null, drops the
- * results before an error and has no bound on memory, so only operators and simple functions go to it.
+ * Evaluates a jq filter. The evaluator of the jq-ts package ("the library") is used only for
+ * operators and simple functions. Unlike jq, it sorts keys, iterates over null and drops the
+ * results that precede an error, and it has no memory limit.
  */
 
 import type { Value } from '@gabrielbryk/jq-ts';
@@ -28,10 +29,13 @@ import {
 type NodeOf<Kind> = Extract<FilterNode, { kind: Kind }>;
 type AccessNode = Extract<FilterNode, { target: unknown }>;
 
-/** A value on its way through a filter. */
+/** An input or result of a filter. */
 interface Item {
   readonly value: Value;
-  /** Where the value is in the input. Set only inside `path(...)`, and lost by a computed value. */
+  /**
+   * The value's path in the input. It is tracked only inside `path(...)`, and is undefined for a
+   * value that was computed instead of selected from the input.
+   */
   readonly path?: Value[] | undefined;
 }
 
@@ -52,16 +56,22 @@ interface Closure {
 /** What a filter can read besides its input. */
 export interface Environment {
   readonly variables: ReadonlyMap<string, Value>;
-  /** In seconds. */
+  /** The current time, in seconds. */
   readonly now: number;
   /** The inputs that have not been read. */
   readonly inputs: Iterable<Value>;
   readonly charge: Charge;
 }
 
-/** Far below any JavaScript engine's stack, so that a filter ends alike in all. */
+/**
+ * The recursion limit. It is far below every JavaScript engine's stack limit, so that a filter has
+ * the same result in all browsers.
+ */
 const MAX_DEPTH = 300;
-/** The units that `charge` counts toward the shell's limit on work, for each of these. */
+/**
+ * The cost of a syntax node, an accessed key and a value of `range`, in units of the shell's limit
+ * on work.
+ */
 const UNITS = { node: 4, key: 2, rangeValue: 16 };
 /** Deep nesting and large scopes slow each step down. This many levels or names cost one unit. */
 const LEVELS_PER_UNIT = 4;
@@ -76,10 +86,13 @@ const DEFINED_IN_JQ = new Map<string, Closure>(
   }),
 );
 
-/** The cases of `callBuiltin` that the library does not know. */
+/** The functions that `callBuiltin` implements and that the library lacks. */
 const NATIVE_FUNCTIONS = ['error/0', 'inputs/0'];
 
-/** As jq does, rejects a name that is defined nowhere before the filter runs. */
+/**
+ * Throws a `CompileError` if the filter uses a variable or function that is not defined anywhere.
+ * Like jq, this checks before the filter runs.
+ */
 export function checkNames(filter: FilterNode, variables: ReadonlyMap<string, Value>): void {
   // The list grows while it is walked, until it holds the whole tree.
   const nodes: (FilterNode | NodeOf<'As'>['pattern'])[] = [filter];
@@ -164,7 +177,7 @@ export class Evaluator {
           yield* runLibrary({ ...node, expr: createVariable(0) }, null, values, charge).map(toItem);
         return;
       case 'Binary': {
-        // In jq, the results of the left side vary fastest.
+        // If both sides have several results, jq loops over the right side's in the outer loop.
         const operation = { ...node, right: createVariable(0), left: createVariable(1) };
         for (const values of combine([node.right, node.left]))
           yield* runLibrary(operation, null, values, charge).map(toItem);
@@ -185,7 +198,7 @@ export class Evaluator {
         return;
       }
       case 'Try':
-        // In `.a?` and `.[]?`, only the error of the access itself is hidden.
+        // In `.a?` and `.[]?`, only the last access has its error suppressed, not its target.
         if (!node.handler && 'target' in node.body)
           return yield* this.access(node.body, input, scope, depth, { isOptional: true });
         try {
@@ -235,7 +248,10 @@ export class Evaluator {
     }
   }
 
-  /** Yields each combination of the results of `nodes`. The last one varies fastest. */
+  /**
+   * Yields each combination of the results of the given filters. The last filter is the innermost
+   * loop.
+   */
   private *combine(
     [first, ...rest]: readonly FilterNode[],
     input: Item,
@@ -259,7 +275,8 @@ export class Evaluator {
       for (const item of this.evaluate(node.target, input, scope, depth + 1))
         try {
           const key = getAccessKey(node, operands);
-          // A slice copies its value.
+          // An object as the key means a slice, which copies the value and so costs work by its
+          // size.
           if (getType(key) === 'object')
             this.environment.charge(measure(item.value).size / SIZE_PER_UNIT);
           const keys = node.kind === 'Iterate' ? listKeys(item.value) : [key];
@@ -342,11 +359,12 @@ export class Evaluator {
       }
     }
     const call = getLibraryCall(name, args.length);
-    // In jq, these take the values of an object too.
+    // In jq, these functions also accept an object, so its values are passed as an array.
     const subject = ['add', 'join', 'flatten'].includes(name)
       ? listKeys(input.value).map((key) => getIndex(input.value, key))
       : input.value;
-    // A function that selects by type keeps the path.
+    // A function that returns its input, such as `arrays`, yields the same item to preserve its
+    // path.
     for (const values of combinations)
       for (const value of runLibrary(call, subject, values, charge))
         yield value === input.value ? input : { value };
@@ -405,7 +423,10 @@ function bind(scope: Scope, pattern: NodeOf<'As'>['pattern'], value: Value): Sco
   );
 }
 
-/** `a += b` is `b as $x | a |= . + $x`. */
+/**
+ * Rewrites an assignment as a call of `_assign` or `_update`. `a += b` becomes
+ * `b as $x | a |= . + $x`.
+ */
 function expandAssignment({ op, left, right }: NodeOf<'Assignment'>): FilterNode {
   if (op === '=' || op === '|=') return createCall(op === '=' ? '_assign' : '_update', left, right);
   const binding = parseFilter(`. as $_operand | . ${op.slice(0, -1)} $_operand`) as NodeOf<'As'>;

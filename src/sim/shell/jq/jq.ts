@@ -1,6 +1,7 @@
 /**
- * The `jq` command: its options, its stream of inputs and its printing. Input may arrive in parts.
- * Between them, `memory` keeps the unfinished JSON (`rest`), the count of `lines` and the `status`.
+ * The `jq` command: parses its options and input, and prints the results. Input may arrive in
+ * chunks. Between chunks, `memory` holds the unfinished JSON text (`rest`), the number of `lines`
+ * read and the exit `status`.
  */
 
 import type { Value } from '@gabrielbryk/jq-ts';
@@ -62,7 +63,7 @@ export function createJq(io: FilterIo): Filter {
     format: (value: Value) => string,
     place: string,
   ): void {
-    // With `--exit-status`, the last result of any input decides.
+    // With `--exit-status`, an input without results keeps the status of the previous result.
     memory.status = usesExitStatus ? (memory.status ?? EXIT.noResult) : EXIT.ok;
     try {
       reportCompileError(() => {
@@ -101,7 +102,7 @@ export function createJq(io: FilterIo): Filter {
         for (const input of inputs)
           runFilter(evaluator.run(filter, input), format, `${file ?? '<stdin>'}:${lineCount}`);
       if (parsed.isInvalid) throw createParseError(parsed.rest, lineCount);
-      // jq never ends before its input does.
+      // False requests more input: jq always reads its input to the end.
       return false;
     },
     finish() {
@@ -115,7 +116,10 @@ export function createJq(io: FilterIo): Filter {
   };
 }
 
-/** The filter's inputs: JSON values, or lines with `--raw-input`. `--slurp` makes them one. */
+/**
+ * Parses the filter's inputs: JSON values, or lines with `--raw-input`. `--slurp` combines them
+ * into a single input.
+ */
 function parseInput({ charge }: FilterIo, { has }: Options, text: string): ParsedInput {
   if (has('R')) {
     const lines = splitLines(text, charge).map(chomp);
@@ -142,7 +146,10 @@ function reportCompileError<T>(action: () => T): T {
   }
 }
 
-/** jq's message for input that is not JSON. Most often it is a table or YAML, which begins with a word. */
+/**
+ * Builds jq's error for input that is not JSON. Such input is usually a table or YAML, so the case
+ * of a leading bare word gets jq's exact message.
+ */
 function createParseError(invalidText: string, lineCount: number): CommandError {
   const linesAfterError = invalidText.split('\n').length - 1;
   const line = lineCount - linesAfterError + 1;
@@ -216,7 +223,7 @@ function parseJsonValues(text: string): ParsedInput {
 /** An integer, outside a string, with more digits than a JavaScript number may keep. */
 const LONG_INTEGER = /(?<![\w".])\d{16,21}(?![\w".])/g;
 
-/** A value's size times its depth overstates its indented text, so the estimate is divided by this. */
+/** `size * depth` overestimates the length of a value's indented JSON, so it is divided by this. */
 const INDENT_DISCOUNT = 32;
 
 function getIndent({ has, get }: Options): string | number {
@@ -232,7 +239,8 @@ function sortKeys(_key: string, value: Value): Value {
 
 function createFormatter(options: Options, inputText: string): (value: Value) => string {
   const { has } = options;
-  // jq prints a number that it has not changed as it was written, such as an etcd member's ID.
+  // jq prints an unmodified number with its original digits, but JavaScript rounds long integers
+  // such as etcd member IDs. `exactByRounded` maps each rounded integer back to the input's digits.
   const longIntegers = inputText.match(LONG_INTEGER) ?? [];
   const exactByRounded = new Map(longIntegers.map((exact) => [`${Number(exact)}`, exact]));
   const indent = getIndent(options);

@@ -1,4 +1,7 @@
-/** Loads jq on demand. Its code is large, and is fetched only for a run whose commands name it. */
+/**
+ * Loads jq on demand. Its code is large, so it is fetched only for a simulation run in which a
+ * command mentions `jq`.
+ */
 
 import { assert } from '../../kernel/assert';
 import type { FilterFactory } from '../commands/filter';
@@ -10,7 +13,10 @@ export async function loadJq(): Promise<void> {
   loadedJq ??= (await import('./jq')).createJq;
 }
 
-/** Asks the run's own `hasJq`, and not `loadedJq`, so that an earlier run cannot change the result. */
+/**
+ * Creates the jq command. Availability is decided by `io.hasJq`, which belongs to the current run.
+ * Checking `loadedJq` instead would make the result depend on whether an earlier run had loaded jq.
+ */
 export const createLoadedJq: FilterFactory = (io) => {
   if (!io.hasJq)
     throw new UnsimulatedError(

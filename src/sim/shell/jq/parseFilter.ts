@@ -1,6 +1,7 @@
 /**
- * Parses a filter with jq-ts. Its grammar lacks some forms and groups others differently from jq
- * 1.8, so the text first gets the parentheses and quotes that make both read it alike.
+ * Parses a jq filter with the jq-ts package ("the library"). The library's grammar lacks some of jq
+ * 1.8's syntax and differs in precedence, so the source is first rewritten with explicit
+ * parentheses and quotes.
  */
 
 import { LexError, ParseError, parse } from '@gabrielbryk/jq-ts';
@@ -28,15 +29,15 @@ const CLOSERS = new Map([
   ['{', '}'],
   ['if', 'end'],
 ]);
-/** What comes before an operand of `as` or of an assignment. */
+/** A token that precedes the left operand of `as` or of an assignment. */
 const SEPARATOR = /^([|,;:]|then|elif|else)$/;
-/** What ends the body of `as` or `def`. */
+/** A token that ends the body of `as` or `def`. */
 const BODY_END = /^(;|then|elif|else)$/;
-/** What ends the right side of `=` or `|=`. */
+/** A token that ends the right side of `=` or `|=`. */
 const ASSIGNMENT_END = /^([|,;]|\/\/|then|elif|else)$/;
-/** What is followed by the start of a term. */
+/** An operator or keyword after which a new term starts. */
 const OPERATOR = /^([-+*/%|<>=!,;:]+|then|elif|else|and|or|as|try|catch|reduce|foreach)$/;
-/** The library's parser recurses on each operator. */
+/** Limits a filter's length, because the library's parser recurses on each operator. */
 const MAX_TOKENS = 3_000;
 
 export function parseFilter(source: string): FilterNode {
@@ -119,7 +120,10 @@ function addGroup(atoms: string[], group: string): void {
   atoms.push(group);
 }
 
-/** Joins a group into one atom. An `if` gets the `else .` that jq implies, and `[a | b]` parentheses. */
+/**
+ * Joins a group's atoms into one. Adds the `else .` that jq implies to an `if` without `else`, and
+ * rewrites `[a | b]` as `[(a | b)]`.
+ */
 function closeGroup(opener: string, atoms: string[], closer: string): string {
   if (opener === 'if')
     return `(if ${regroup(atoms)}${atoms.includes('else') ? '' : ' else .'} end)`;
@@ -128,8 +132,8 @@ function closeGroup(opener: string, atoms: string[], closer: string): string {
 }
 
 /**
- * Joins atoms, with parentheses that spell out jq's precedence. It works from the right, so that
- * what a construct governs is already one atom.
+ * Joins atoms, adding parentheses that make jq's precedence explicit. Works from right to left, so
+ * that a nested construct is already a single atom when the enclosing one is reached.
  */
 function regroup(original: readonly string[]): string {
   const atoms = [...original];
@@ -149,7 +153,7 @@ function regroup(original: readonly string[]): string {
 const findStart = (atoms: readonly string[], index: number): number =>
   atoms.slice(0, index).findLastIndex((atom) => SEPARATOR.test(atom)) + 1;
 
-/** The first atom after `index` that matches, or else the end. */
+/** Returns the index of the first atom after `index` that matches, or `atoms.length`. */
 function findEnd(atoms: readonly string[], index: number, pattern: RegExp): number {
   const end = atoms.findIndex((atom, i) => i > index && pattern.test(atom));
   return end < 0 ? atoms.length : end;
@@ -160,7 +164,10 @@ function parenthesize(atoms: string[], start: number, end: number, suffix = ''):
   atoms.splice(start, end - start, `(${atoms.slice(start, end).join(' ')}${suffix})`);
 }
 
-/** `(.a.b)?` hides every error, while `.a.b?` hides only the last step's. `|.` keeps them apart. */
+/**
+ * Rewrites `(.a.b)?` as `((.a.b)|.)?`. In jq, `(.a.b)?` suppresses every error, while `.a.b?`
+ * suppresses only that of `.b`. Without the added pipe, both would parse to the same tree.
+ */
 function groupOptional(atoms: string[], index: number): void {
   if (atoms[index - 1]?.startsWith('(') && beginsTerm(atoms, index - 1))
     parenthesize(atoms, index - 1, index, '|.');

@@ -1,9 +1,12 @@
-/** jq's values: indexing with jq's errors, and their sizes, which bound a filter's memory. */
+/**
+ * Helpers for jq's values: indexing with jq's error messages, and measuring sizes in order to limit
+ * a filter's memory.
+ */
 
 import type { Value } from '@gabrielbryk/jq-ts';
 import { LimitError } from '../limits';
 
-/** What `try` catches. */
+/** A runtime error of a filter, which jq's `try` can catch. */
 export class FilterError {
   constructor(readonly value: Value) {}
 }
@@ -28,7 +31,7 @@ export function describeValue(value: Value): string {
   return `${getType(value)} (${shown})`;
 }
 
-/** A slice's key is `{start, end}`, as in jq's paths. */
+/** Returns `value[key]`. For a slice, `key` is `{start, end}`, as in jq's paths. */
 export function getIndex(value: Value, key: Value): Value {
   if (value === null) return null;
   if (isObject(value) && typeof key === 'string')
@@ -60,7 +63,7 @@ interface Extent {
   readonly depth: number;
 }
 
-/** Values never change, so each is measured once, however often it is shared. */
+/** Caches the results of `measure`, which is safe because values are immutable. */
 const extents = new WeakMap<object, Extent>();
 
 /** The size that is assumed for a number, a boolean or null. */
@@ -68,7 +71,10 @@ const SCALAR_SIZE = 8;
 /** Two quotes or two brackets. */
 const DELIMITERS_SIZE = 2;
 
-/** Throws if the value is too large. `level` is how deep it lies in the value being measured. */
+/**
+ * Returns a value's approximate size and its depth, and throws if either exceeds its limit. `level`
+ * is the current depth of the recursion.
+ */
 export function measure(value: Value, level = 0): Extent {
   checkSize(typeof value === 'string' ? value.length : 0, level);
   if (typeof value === 'string') return { size: value.length + DELIMITERS_SIZE, depth: 0 };

@@ -1,4 +1,7 @@
-/** `git clone`, for the repository whose folder the user has opened as a guide. */
+/**
+ * A simulated `git clone`. It can clone only the repository whose local folder the user has opened
+ * as a guide (a Markdown tutorial).
+ */
 
 import { writeFiles } from '../../kubeadm/tools/machine';
 import { parseOptions } from '../../shell/commands/options';
@@ -33,7 +36,7 @@ function clone(args: readonly string[], io: ToolIo): number {
   }
   if (!has('q')) io.err(`Cloning into '${folder}'...\n`);
   for (const [path, text] of files) {
-    // An opened folder has no modes, so every script is taken to be executable.
+    // The browser does not report file modes, so every file with a shebang is made executable.
     const mode = text.startsWith('#!') ? 0o755 : 0o644;
     writeFiles(io, { [`${folder}/${path}`]: { kind: 'file', text, mode } });
   }

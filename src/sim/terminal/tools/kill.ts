@@ -1,4 +1,6 @@
-/** `pkill` and `killall`. They let `pgrep` or `pidof` find the processes, and `kill` signal them. */
+/**
+ * `pkill` and `killall`, implemented as shell scripts that call `pgrep` or `pidof`, then `kill`.
+ */
 
 import { hasCorrection } from '../../kernel/corrections';
 import { readListeners, writeListeners } from '../../kubectl/cli/tunnelCommands';
@@ -15,7 +17,10 @@ const SCRIPTS = {
     'for name; do if pids=$(pidof "$name"); then kill -$0 $pids; else echo "$name: no process found" >&2; failed=1; fi; done; exit $failed',
 };
 
-/** pkill passes its other options on to pgrep, except unknown signals and those that print. */
+/**
+ * The options that are refused. For pkill, these are unknown signals and pgrep's output options;
+ * all others are passed on to pgrep. killall supports no option besides the signal.
+ */
 const UNSUPPORTED_OPTIONS = { pkill: /^-([A-Z\d]|[acdl]$)/, killall: /^-/ };
 
 /** The kernel keeps this many characters of a process's name. */
@@ -43,7 +48,8 @@ function killByName(name: keyof typeof SCRIPTS, args: readonly string[], io: Too
   const unsupported = rest.find((word) => UNSUPPORTED_OPTIONS[name].test(word));
   if (unsupported !== undefined) throw new UnsimulatedError(`${name} ${unsupported}`);
   if (rest.length === 0) throw new CommandError('no matching criteria specified', USAGE_EXIT_CODE);
-  // Commands saved with an older Orrery could match a longer name than the kernel keeps.
+  // In commands saved by an older version of Orrery, pkill matched names longer than the kernel
+  // keeps. Their patterns are truncated so that they still match.
   const cutsNames = name === 'pkill' && !hasCorrection(io, 'pkillNames');
   const patterns = cutsNames ? rest.map((word) => word.slice(0, MAX_NAME_LENGTH)) : rest;
   io.continueWith({

@@ -1,4 +1,7 @@
-/** `orrery why`, the one command that no real cluster has. */
+/**
+ * The `orrery why` command, which explains the cause of a problem in the simulated cluster. It is
+ * the only command of the terminal that has no real counterpart.
+ */
 
 import type { Program } from '../../kubectl/cli/program';
 import type { WhyAnswer, WhyQuestion } from '../../kubectl/explainer';
@@ -49,12 +52,14 @@ function* runOrrery([command = 'help', ...args]: readonly string[], io: ToolIo):
       USAGE_EXIT_CODE,
     );
   const question = parseQuestion(args, io.env.LANG?.startsWith('ko') ? 'ko' : 'en');
-  // The answer is about the events before the question, which must include this line's own.
+  // The answer covers only events before the question. The pause makes it include the events of
+  // earlier commands on the same command line.
   yield { kind: 'pause', after: SETTLE_MICROS };
   const isLoaded = yield* inspect(
     (entities) => (entities.get('kubectl/kubectl')?.state as KubectlState | undefined)?.hasOrrery,
   );
-  // The code of `why` is loaded only if a line spells out `orrery`, which `$cmd why` does not.
+  // The code behind `why` is loaded only if a command line contains the literal word `orrery`, so
+  // it may be missing for `$cmd why`.
   if (!isLoaded) throw new UnsimulatedError('orrery under a computed name');
   const answer = (yield { kind: 'why', question }).body as WhyAnswer | undefined;
   if (answer === undefined) throw new CommandError('why is not available in this run', 1);

@@ -1,4 +1,4 @@
-/** `scp`, as a script that copies through a pipe between the shells of two machines. */
+/** `scp`, implemented as a generated shell script that pipes the data between two hosts. */
 
 import { parseOptions } from '../../shell/commands/options';
 import { getBaseName } from '../../shell/files';
@@ -10,7 +10,7 @@ import { runAtOnce, type Tool, type ToolIo } from '../tool';
 interface Place {
   readonly path: string;
   readonly isRemote: boolean;
-  /** Returns the command that runs a script on its machine. */
+  /** Returns the shell command that runs `script` on the operand's host. */
   run(script: string): string;
 }
 
@@ -29,7 +29,10 @@ function parsePlace(operand: string, sshOptions: string): Place {
 
 const failWith = (message: string): string => `{ echo ${quote(`scp: ${message}`)} >&2; exit 1; }`;
 
-/** The first line in the pipe is the file's mode, which a new copy gets. */
+/**
+ * Returns a script that copies one file. The source sends the file's mode on the first line, and
+ * the target applies that mode if it creates the file.
+ */
 function copyFile(source: Place, target: Place): string {
   const path = quote(source.path);
   const missing = source.isRemote ? source.path : `stat local "${source.path}"`;
@@ -83,7 +86,8 @@ function runScp(args: readonly string[], io: ToolIo): number {
       : failWith(`${target.path}: Not a directory`);
     steps.unshift(target.run(`[ -d ${folder} ] || ${otherwise}`));
   }
-  // Courses seldom say when to log out, so students run the jumpbox's commands on another machine.
+  // Courses rarely say when to log out of a node, so students run commands that are meant for the
+  // jump host (`terminal`) elsewhere. If a local source is missing there, a hint is printed.
   const { isBare, terminal } = io.controlPlane ?? {};
   const lacksSource = sources.some(({ isRemote, path }) => !isRemote && !io.findEntry(path));
   if (isBare && lacksSource && terminal !== undefined && io.node !== terminal)

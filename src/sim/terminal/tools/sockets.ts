@@ -13,7 +13,7 @@ import type { Tool, ToolIo } from '../tool';
 
 const OPTIONS = 't,tcp u,udp l,listening a,all n,numeric p,processes,programs H,no-header';
 
-/** Nothing, or a filter of ss such as `sport = :6443`. */
+/** Matches an empty filter, or an ss filter such as `sport = :6443`, and captures the port. */
 const PORT_FILTER = /^$|^\(? ?sport (?:=|==|eq) :?(\d+) ?\)?$/;
 
 /** The first descriptor after the three standard streams. */
@@ -28,7 +28,10 @@ const NETSTAT_PROGRAM_WIDTH = 19;
 const COLUMN_GAP = 1;
 const MIN_COLUMN_WIDTH = 0;
 
-/** The Go programs listen on all addresses with one IPv6 socket. */
+/**
+ * Whether a socket is shown as IPv6. Go programs listen on all addresses with one dual-stack
+ * socket, and simulated components and systemd units are taken to be Go programs.
+ */
 const isDualStack = ({ address }: Socket, { owner, entity }: HostProcess) =>
   address === ANY_ADDRESS && (entity !== '' || owner.kind === 'unit');
 

@@ -1,4 +1,7 @@
-/** `ssh-keygen` and `ssh-copy-id`. The keys are stand-ins, and sshd does not ask for one. */
+/**
+ * `ssh-keygen` and `ssh-copy-id`. The keys are placeholders without cryptography, and the simulated
+ * sshd does not check them.
+ */
 
 import { deriveHex, formatPem, KEY_ID_DIGITS } from '../../kubeadm/pki/certificates';
 import { confirm, getTime, printLines, writeFiles } from '../../kubeadm/tools/machine';
@@ -12,14 +15,17 @@ import { runAtOnce, type Tool, type ToolIo } from '../tool';
 const FATAL_EXIT_CODE = 255;
 const SSH_FOLDER = `${HOME}/.ssh`;
 
-/** By the value of `-t`, the name with which a public key begins. */
+/** Maps each value of `-t` to the algorithm name at the start of the public key. */
 const KEY_ALGORITHMS: Readonly<Record<string, string>> = {
   rsa: 'ssh-rsa',
   ecdsa: 'ecdsa-sha2-nistp256',
   ed25519: 'ssh-ed25519',
 };
 
-/** The default type is RSA, as before OpenSSH 9.5, since guides go on to name `id_rsa`. */
+/**
+ * Implements `ssh-keygen`. The default key type is RSA, as before OpenSSH 9.5, because tutorials
+ * refer to `id_rsa` in their later steps.
+ */
 function generateKey(args: readonly string[], io: ToolIo): number {
   const { get, has, operands } = parseOptions({ name: 'ssh-keygen', args }, 't= b= f= N= P= C= q');
   if (operands.length > 0) throw new CommandError('Too many arguments.');

@@ -1,4 +1,4 @@
-/** What `systemctl status`, `show` and the lists print. */
+/** Formats the output of `systemctl status`, `show`, `list-units` and `list-unit-files`. */
 
 import { SECOND } from '../../kernel/time';
 import type { Micros } from '../../kernel/types';
@@ -34,7 +34,10 @@ const SUBSTATES = {
 export const getActiveState = ({ state, hasFailed }: Unit): keyof typeof SUBSTATES =>
   hasFailed ? 'failed' : state;
 
-/** Unlike the load state, this follows the disk without a `daemon-reload`. */
+/**
+ * Returns the unit file's state, such as `enabled`. Unlike the load state, it is computed from the
+ * files on disk, so it changes without a `daemon-reload`.
+ */
 export function getFileState(files: FileTree, name: string) {
   const loaded = loadUnitFiles(files, name);
   const { state } = findLoadError(name, loaded) ?? {};
@@ -46,7 +49,10 @@ export function getFileState(files: FileTree, name: string) {
 const getLoadState = (name: string, { loaded }: Unit) =>
   findLoadError(name, loaded)?.state ?? 'loaded';
 
-/** Such as `2min 5s`, with less detail as the age grows (systemd, format_timestamp_relative). */
+/**
+ * Formats an age such as `2min 5s`, with less detail as it grows (systemd,
+ * format_timestamp_relative).
+ */
 function formatAge(age: Micros): string {
   const seconds = Math.floor(age / SECOND);
   const minutes = Math.floor(seconds / 60);
@@ -173,7 +179,7 @@ export function formatUnits(
             readDescription(unit),
           ];
     })
-    // The states stand between the name and the last column.
+    // `--state` is matched against the state columns, which are all but the first and the last.
     .filter((row) =>
       wanted ? row.slice(1, -1).includes(wanted) : has('a') || !row.includes('inactive'),
     );

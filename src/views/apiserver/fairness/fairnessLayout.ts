@@ -41,13 +41,13 @@ const QUEUE_HEIGHT = 17;
 const BOX_HEIGHT = 24;
 /** A level with more seats than `minSeats` gets a row that is `factor` times as tall. */
 const TALL_ROW = { minSeats: 150, factor: 2.1 };
-/** The distance between two seats, and the share of it that a seat fills. */
+/** Bounds for the distance between seats (the pitch), and the fraction of it that a seat fills. */
 const SEAT = { minPitch: 2, maxPitch: 10, fill: 0.78 };
-/** In a queue: the width kept for its text, and that of one waiting request. */
+/** The width reserved for a queue's text, and (below) the width of one waiting request. */
 const QUEUE_TEXT_WIDTH = 82;
 const QUEUE_KEY_WIDTH = 12.5;
 const SERVICE_ACCOUNT_TONES = ['w0', 'w1', 'w2', 'w3', 'w4', 'w5'] as const;
-/** From this share of its limit, the CPU is drawn as full. */
+/** The CPU is drawn as full once its usage reaches this fraction of its limit. */
 const FULL_CPU_SHARE = 0.95;
 const NAME_WIDTH = { narrow: 104, wide: 150 };
 const QUEUE_COLUMN = { narrowWidth: 104, wideShare: 0.25 };
@@ -59,7 +59,10 @@ const ROW_PADDING = 3;
 const RULE_THICKNESS = 0.6;
 const QUEUE_GAP = 2;
 const SEAT_PITCH_STEP = 0.25;
-/** The count of rejected requests: below the level's name, or in a low row left of the queue. */
+/**
+ * Offsets of the tag that counts rejected requests. The tag is below the level's name, or left of
+ * the queue if the row is too short.
+ */
 const REJECTED_TAG = { belowNameY: 29, besideY: 11, besideWidth: 62 };
 const FOOTER = { topGap: 10, lineGap: 4, columnGap: 6 };
 /** The CPU's share of the footer's width, and the watch cache's share of the rest. */
@@ -68,7 +71,8 @@ const FOOTER_SHARES = { cpu: 0.3, cache: 0.68 };
 function chooseLevels({ levels }: FairnessView): LevelView[] {
   const main = MAIN_LEVELS.flatMap((name) => levels.filter((level) => level.name === name));
   const custom = levels.filter(({ name }) => ![...MAIN_LEVELS, ...MINOR_LEVELS].includes(name));
-  // Without Priority and Fairness, a server has none of the default levels, and just two others.
+  // With Priority and Fairness disabled, a server has no default levels and only two others, so
+  // both are shown.
   return main.length === 0 ? custom : [...main, ...custom.slice(0, MAX_CUSTOM_LEVELS)];
 }
 
@@ -152,10 +156,10 @@ function layoutName({ level, server, texts, name, seats }: Row): Mark[] {
   ];
 }
 
-/** Of `system:serviceaccount:default:agent`, only `agent`. */
+/** Returns the last part of a user name: `agent` for `system:serviceaccount:default:agent`. */
 const getShortUser = (user: string) => user.slice(user.lastIndexOf(':') + 1);
 
-/** A ServiceAccount's color follows from its name, so it is the same in every row. */
+/** Returns a user's color. A ServiceAccount's is hashed from its name, so all rows agree. */
 function getUserTone({ user }: FlowView): Tone {
   if (user.startsWith('system:node:')) return 'kubelet';
   if (!user.startsWith('system:serviceaccount:')) return 'ink';
@@ -212,7 +216,7 @@ function layoutQueues({ level, server, texts, queues: bounds }: Row): Mark[] {
   const pitch = QUEUE_HEIGHT + QUEUE_GAP;
   const lines = Math.max(1, Math.floor((bounds.height + ROW_PADDING) / pitch));
   const waiting = flows.filter((flow) => flow.waiting > 0).slice(0, Math.min(lines, MAX_QUEUES));
-  // If no one waits, null stands for one empty queue.
+  // If no request is waiting, a single empty queue is drawn, represented by null.
   const queuedFlows = waiting.length > 0 ? waiting : [null];
   const queues = queuedFlows.flatMap((flow, i) => {
     const queueArea = area(bounds.x, bounds.y + i * pitch, bounds.width, QUEUE_HEIGHT);
@@ -252,7 +256,10 @@ function layoutQueues({ level, server, texts, queues: bounds }: Row): Mark[] {
   return [...queues, tagMark];
 }
 
-/** What all levels share: the CPU, the watch cache and etcd. A busy one is solid. */
+/**
+ * Draws boxes for the resources that all levels share: the CPU, the watch cache and etcd. A busy
+ * resource's box is filled.
+ */
 function layoutFooter(view: FairnessView, canvas: Canvas, y: number): Mark[] {
   const { id: entity, cpu, lists, watches } = view;
   const { width, isNarrow, lang } = canvas;

@@ -1,4 +1,4 @@
-/** The words of the figure of priority levels. */
+/** The English and Korean texts of the API Priority and Fairness figure. */
 
 /** Korean groups digits as English does. */
 const formatCount = (count: number) => count.toLocaleString('en-US');
@@ -20,7 +20,7 @@ const MEMBERS_KO: Readonly<Record<string, string>> = {
   'global-default': '그 밖의 사용자',
 };
 
-/** In the order in which they are drawn. */
+/** The default priority levels that the figure shows, from top to bottom. */
 export const MAIN_LEVELS = Object.keys(MEMBERS_EN);
 
 const en = {

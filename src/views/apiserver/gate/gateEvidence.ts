@@ -1,6 +1,7 @@
 /**
- * The listings beside the picture of a request's way through the API server. A stage's "evidence"
- * is what it decided by: the credentials, the RBAC bindings, or the object as it was at that stage.
+ * Builds the text panels beside the figure of a request's stages in the API server (the "gate"). A
+ * stage's "evidence" is the data on which the stage based its decision: the credentials, the RBAC
+ * bindings, or the object as it was at that stage.
  */
 
 import { findingTexts } from '../../../explain/request/findingTexts';
@@ -34,7 +35,9 @@ const MAX_TOKEN_LINES = 3;
 const toCode = (text: string): ListingRow => ({ text, style: 'mono' });
 export const toError = (text: string): ListingRow => ({ text, style: 'no', tone: 'fail' });
 
-/** Without a stage, the evidence is the request itself. */
+/**
+ * Returns the evidence panel for the stage `step`, or for the request as sent if it is undefined.
+ */
 export function describeEvidence(
   trace: RequestTrace,
   step: StageFinding | undefined,
@@ -42,7 +45,7 @@ export function describeEvidence(
 ): ListingItem {
   const { lang } = options;
   const evidence = step ? describeStage(trace, step, options) : describeRequest(trace, options);
-  // If the client got no response, that comes first at every stage.
+  // If the client got no response, every stage's panel starts with the client's error.
   const lossRows = trace.loss
     ? [toError(trace.loss.error), { text: gateTexts[lang].clientError }]
     : [];
@@ -109,19 +112,19 @@ function describeStage(
   else rows.push(...listFactRows(step, label));
 
   const { atStage, changedBy } = findingTexts[lang];
-  // Mutating admission is titled by the object as it was sent, and later stages by its last
-  // version.
+  // The title names the object's kind. Mutating admission reads it from the object as it was sent,
+  // and later stages from the object's last version.
   const mutation = stage === 'mutation' ? trace.mutations[0] : trace.mutations.at(-1);
   const title = showsObject ? atStage(mutation?.object.kind ?? '') : step.name;
   return { label, rows, title, tag: rows.some((row) => row.tag) ? changedBy : '' };
 }
 
-/** Validation has an error for each field. Any other stage has the response's message. */
+/** Returns a rejection's errors: one per field for validation, or else the response's message. */
 function listErrors({ response }: RequestTrace, { stage, facts }: StageFinding): readonly string[] {
   return stage === 'validation' && facts.length > 0 ? facts : [response?.message ?? ''];
 }
 
-/** Only a browser's request has an `Origin`. */
+/** Returns a row with the CORS result, for answered requests with an `Origin` (from a browser). */
 function listCorsRows({ response, origin }: RequestTrace, texts: GateTexts): ListingRow[] {
   if (response === null || origin === '') return [];
   return [response.isCorsAllowed ? { text: texts.corsAllowed } : toError(texts.corsBlocked)];
@@ -141,7 +144,8 @@ function listPermissionRows(
   const texts = gateTexts[lang];
   if (trace.bindings.length === 0)
     return describeAuthorizerDecisions(trace, texts).map((text) => ({ text }));
-  // A general binding, such as `system:discovery`, applies to everyone and explains no denial.
+  // For a denial, bindings that apply to everyone, such as `system:discovery`, are hidden by
+  // default.
   const bindings = trace.bindings.filter(({ isDecisive, isGeneral }) =>
     isDenied ? showsAllFields || !isGeneral : isDecisive,
   );
@@ -156,8 +160,9 @@ function listPermissionRows(
 }
 
 /**
- * The authors whose changes to the object would distract from this stage. An author is an admission
- * plugin, `defaults` for defaulting, or `strategy` for the resource's own code in the server.
+ * Returns the authors whose changes to the object are hidden as irrelevant to this stage. An author
+ * is an admission plugin, `defaults` for defaulting, or `strategy` for the API server's
+ * resource-specific code.
  */
 function listHiddenAuthors(trace: RequestTrace, step: StageFinding | undefined): string[] {
   const plugins = listMutatingPlugins(trace);
@@ -167,7 +172,7 @@ function listHiddenAuthors(trace: RequestTrace, step: StageFinding | undefined):
   return plugins.length > 0 ? [...authors, 'defaults'] : authors;
 }
 
-/** Each fact of validation is the server's own error, which starts with the field's path. */
+/** Returns the paths of the invalid fields. Each validation error in `facts` starts with one. */
 function listInvalidPaths(step: StageFinding | undefined): string[] {
   return step?.stage === 'validation' ? step.facts.map((fact) => fact.split(': ')[0] ?? '') : [];
 }
@@ -210,7 +215,10 @@ function listObjectRows(
   return isPartial ? [...rows, { text: texts.omitted, style: 'quiet', isOptional: true }] : rows;
 }
 
-/** The stored objects and files that a lesson step talks about. */
+/**
+ * Returns panels with the stored objects and files that a lesson step refers to. `show` holds the
+ * names of the layers that the step reveals.
+ */
 export function describeContext(
   gate: GateView,
   show: ReadonlySet<string>,

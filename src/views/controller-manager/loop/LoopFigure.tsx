@@ -1,6 +1,6 @@
 /**
- * A controller's loop as the lesson figures `queue` and `reconcile`. Each step of a lesson names
- * layers in `show`, which choose what the figure reveals.
+ * The lesson figures `queue` and `reconcile`, which draw a controller's loop from informer to
+ * worker. `show` holds the names of the layers that the current lesson step reveals.
  */
 
 import '../../../viz/sheetFigure.css';
@@ -16,8 +16,8 @@ import { ReconcileFigure } from '../../charts/PathFigure';
 import { layoutLoop } from './loopLayout';
 
 /**
- * The layer `chart` opens the statechart. A layer named after a part, such as `cache`, highlights
- * it.
+ * Draws the statechart of a reconcile if the layer `chart` is shown, and otherwise the loop. A
+ * layer named after a part of the loop, such as `cache`, highlights that part.
  */
 export default function ControllerFigure(props: FigureProps) {
   return props.show.has('chart') ? (
@@ -27,7 +27,10 @@ export default function ControllerFigure(props: FigureProps) {
   );
 }
 
-/** The keys stay hidden until the layer `keys`, because the lesson asks what the queue holds. */
+/**
+ * Draws the loop, but hides the work queue's keys until the layer `keys` is shown, because the
+ * lesson first has the student guess them.
+ */
 export function QueueFigure(props: FigureProps) {
   return <Loop {...props} hidesKeys={!props.show.has('keys')} />;
 }
@@ -38,11 +41,13 @@ function Loop(props: FigureProps & { highlighted?: ReadonlySet<string>; hidesKey
   const loops = model?.kind === 'loops' ? Object.entries(model.loops) : [];
   // A layer may name the controller to show.
   const [, view] = loops.find(([layer]) => show.has(layer)) ?? loops[0] ?? [];
-  // Only a delayed key counts down. Without one, a constant time spares a layout in each frame.
+  // The time is needed only for a delayed key's countdown. Otherwise it is fixed at 0, so that the
+  // layout is not recomputed in every frame.
   const now = view?.queue[0]?.dueAt ? instant.at : 0;
   const drawing = useMemo(() => {
     const canvas = fitInsideCanvas(bounds);
-    // The loop is drawn whole, so all its marks go on a layer that is shown.
+    // Only shapes on a visible layer are drawn, so the whole loop is assigned to the first such
+    // layer.
     const [layer = ''] = show;
     const marks = view ? layoutLoop({ ...canvas, view, now, lang, highlighted, hidesKeys }) : [];
     return placeOnStage({ ...canvas, marks: assignLayer(layer, marks) }, canvas.scale, {

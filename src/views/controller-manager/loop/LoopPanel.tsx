@@ -1,4 +1,4 @@
-/** The inside of kube-controller-manager: one controller's loop, and what has delayed its work. */
+/** The panel for kube-controller-manager: one controller's loop, and what has delayed its work. */
 
 import '../../charts/path.css';
 import { useContext, useMemo, useState } from 'react';
@@ -37,7 +37,8 @@ export default function LoopPanel({ instant, side, size }: PanelProps) {
   const result = usePanelQuery('controllerLoop', request, side);
   const { view, leader } = result ?? {};
   const { width, height } = containerSize ?? size;
-  // Only a delayed key counts down. Without one, a constant time spares a layout in each frame.
+  // The time is needed only for a delayed key's countdown. Otherwise it is fixed at 0, so that the
+  // layout is not recomputed in every frame.
   const now = view?.queue[0]?.dueAt ? instant.at : 0;
   const drawing = useMemo(() => {
     const isNarrow = width < MIN_WIDE_INSIDE + CANVAS_MARGIN.x;
@@ -120,8 +121,9 @@ function describeDelay({ obstacle, delay }: LoopView, texts: LoopTexts): string 
 }
 
 /**
- * Builds the action that toggles a controller. The first entry that names a controller wins, so an
- * alias later in the list can stay.
+ * Builds the action that turns a controller on or off by editing `--controllers`. The new entry
+ * goes first. The first matching entry wins, so later entries that use an alias need not be
+ * removed.
  */
 function createToggleAction({ disabled, controllersFlag }: ManagerReplicaView, controller: string) {
   // In `--controllers`, `name` turns a controller on and `-name` turns it off.

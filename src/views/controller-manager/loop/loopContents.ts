@@ -1,4 +1,7 @@
-/** What each part of a controller's loop holds: objects, keys and a few words. */
+/**
+ * Lays out the objects, keys and status texts inside each box ("part") of the diagram of a
+ * controller's loop: reflector, FIFO, cache, event handler, work queue and worker.
+ */
 
 import { formatPodName, type PodName } from '../../../explain/podNames';
 import { getGuardLabel } from '../../../explain/reconcile/describeReconcile';
@@ -20,23 +23,23 @@ export interface LoopContext {
   readonly lang: Lang;
   readonly texts: LoopTexts;
   readonly podNames: ReadonlyMap<string, PodName>;
-  /** A lesson asks what the work queue holds. */
+  /** Hides the work queue's keys, while a lesson has the student guess them. */
   readonly hidesKeys?: boolean;
 }
 
 /** One line inside a part. Empty strings are skipped. */
 type Row = (string | TagItem)[];
 
-/** Marks are created here, and then placed by `flowMarks`. */
+/** The initial position of each shape (`Mark`), before `flowMarks` moves it into place. */
 const ORIGIN = { x: 0, y: 0 };
 const FONT_SIZE = 12;
 const ROW_HEIGHT = 21;
 const GAP = 5;
 /** The room for `+12`, the count of the objects that are left out. */
 const COUNT_WIDTH = 34;
-/** A series of backoffs is listed whole only while each is at most this long. */
+/** If any of a key's recent backoffs is longer than this, only the latest is shown. */
 const MAX_LISTED_BACKOFF_MICROS = 100_000;
-/** A pod without its name. */
+/** The width of a pod that is drawn without its name. */
 const POD_CELL_WIDTH = 12;
 /** Around a tag's text, both sides together. */
 const TAG_PADDING = 14;
@@ -48,7 +51,7 @@ export function layoutContents(part: LoopPart, bounds: Area, ctx: LoopContext): 
   const rows = ROW_DESCRIBERS[part](ctx);
   const pitch = Math.min(ROW_HEIGHT, bounds.height / 2);
   return rows.flatMap((row, rowIndex) => {
-    // A tag shrinks to what the row's texts leave.
+    // A tag may use only the width that the row's plain texts leave free.
     const texts = row.filter((item) => typeof item === 'string' && item !== '');
     const textWidth = measureText(texts.join(''), FONT_SIZE) + texts.length * GAP + 1;
     const marks = row.filter(Boolean).map((item, column) => {
@@ -88,7 +91,10 @@ function describeHandler(ctx: LoopContext): Row[] {
   ];
 }
 
-/** The first key. One that is not due yet has been planned, or is backing off after errors. */
+/**
+ * Returns the rows that show the work queue's first key. A key with a `dueAt` was either scheduled
+ * for later, or is backing off after errors.
+ */
 function describeQueue({ view, texts, now, hidesKeys }: LoopContext): Row[] {
   if (hidesKeys) return [['?']];
   const [first] = view.queue;
@@ -118,7 +124,7 @@ function describeWorker({ view, texts, lang }: LoopContext): Row[] {
       [createKeyTag(key, 'taken', texts), texts.busy(working.length, workers)],
       [counts ? texts.counts(counts.desired, counts.cached) : ''],
     ];
-  // The first condition of the reconcile's statechart that was true says what it decided to do.
+  // The reconcile's decision is described by the first guard in its statechart that was true.
   const decision = path.pass?.visits.flatMap(({ guards }) => guards).find(({ answer }) => answer);
   const result = path.pass?.error
     ? texts.failed
@@ -139,7 +145,8 @@ export function formatInput({ type, name }: LoopInput, { texts, podNames }: Loop
 }
 
 /**
- * The objects in etcd or in the cache. If they do not fit, pods shrink, and then some are left out.
+ * Draws the objects in etcd or in the informer's cache. If they do not fit, pods are drawn smaller,
+ * and if necessary the last objects are replaced by a count.
  */
 export function layoutObjects(
   side: 'stored' | 'cached',
