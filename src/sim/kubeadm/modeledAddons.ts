@@ -1,4 +1,7 @@
-/** Simplified manifests that answer the download URLs of pod networks and of metrics-server. */
+/**
+ * The simulation has no internet access. When a command downloads the manifest of a pod network
+ * (such as Flannel or Calico) or of metrics-server, it gets one of these simplified manifests.
+ */
 
 import { AUTOSCALER_EXAMPLE_MANIFEST, AUTOSCALER_EXAMPLE_URL } from './autoscalerExample';
 
@@ -113,18 +116,19 @@ spec:
   versionPriority: 100
 `;
 
-/** minikube's add-on does not check the kubelets' certificates. */
+/** The manifest for minikube's add-on, which does not verify the kubelets' certificates. */
 export const MINIKUBE_METRICS_MANIFEST = METRICS_SERVER_MANIFEST.replace(
   '        - --secure-port=10250\n',
   '$&        - --kubelet-insecure-tls\n',
 );
 
+/** Matches the installation URLs of Flannel, Calico, Canal and Weave Net. */
 const POD_NETWORK_URL =
   /^https?:\/\/\S*(\/(kube-flannel|calico|canal|weave-daemonset-k8s[\w.-]*)\.ya?ml|weave\.works\/k8s\/net(\?\S*)?)$/;
 const METRICS_SERVER_URL =
   /^https?:\/\/\S*\/metrics-server(\/releases\/[\w./-]+\/components|-components)?\.ya?ml$/;
 
-/** What answers a URL in place of the real file. */
+/** The text that is served for a URL in place of the real file. */
 export interface StandIn {
   readonly text: string;
   /** Tells the user that this is not the real file. */

@@ -1,4 +1,7 @@
-/** The progress that `kubeadm init`, `join` and `reset` record in the trace, for the page to show. */
+/**
+ * The milestones that `kubeadm init`, `join` and `reset` record as notes in the simulation's event
+ * trace, so that the UI can show their progress.
+ */
 
 export type KubeadmStep =
   | 'checked'
@@ -16,7 +19,7 @@ export type KubeadmStep =
   | 'token'
   | 'addons'
   | 'blocked'
-  // The node's member has left etcd.
+  // The node's etcd member has been removed from the etcd cluster.
   | 'left'
   | 'cleaned';
 
@@ -25,8 +28,8 @@ export const KUBEADM_NOTE = 'kubeadmStep';
 export interface KubeadmNote {
   readonly step: KubeadmStep;
   readonly node: string;
-  /** The paths of the files that it has written, the add-on's name, or the error. */
+  /** Depending on the step: the paths of the written files, the add-on's name, or the error. */
   readonly names: readonly string[];
-  /** The number of the terminal's line. */
+  /** The sequence number of the terminal command that ran kubeadm. */
   readonly number: number;
 }

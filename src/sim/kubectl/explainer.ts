@@ -1,14 +1,15 @@
 /**
- * Connects `orrery why` in the terminal to the code that answers it, the explainer. An answer needs
- * the run's earlier events, which the simulation's state does not keep. So src/player, which
- * records them, supplies that code.
+ * Connects the terminal command `orrery why`, which diagnoses a problem in the cluster, to the code
+ * that computes its answer (the explainer). The explainer needs the run's earlier events, which the
+ * simulation's state does not keep. So src/player, which records the events, registers the
+ * explainer here.
  */
 
 import type { ClusterSystem } from '../cluster/contract';
 import type { Body, Component, CurrentEvent } from '../kernel/types';
 
 export interface WhyQuestion {
-  /** Undefined asks for the list of problems. */
+  /** The name of the object to explain. If undefined, the answer lists all problems. */
   readonly name: string | undefined;
   readonly namespace: string | undefined;
   readonly lang: 'en' | 'ko';
@@ -21,7 +22,10 @@ export interface WhyAnswer {
   readonly exitCode: number;
 }
 
-/** The terminal sends this to itself. It arrives with the answer, if there is an explainer. */
+/**
+ * A message that the terminal sends to itself. `withExplainer` fills in `answer` on delivery, if an
+ * explainer is loaded.
+ */
 export interface WhyBody extends Body {
   readonly type: 'WHY';
   readonly question: WhyQuestion;
@@ -30,7 +34,10 @@ export interface WhyBody extends Body {
   readonly answer?: WhyAnswer;
 }
 
-/** A `History`, or just the `RunInput` and the component modules of a run that keeps no events. */
+/**
+ * The run to explain: a `History`, or, if the run records no events, only its `RunInput` and
+ * component modules.
+ */
 export interface ExplainedRun {
   readonly input: unknown;
   readonly modules: unknown;
@@ -39,7 +46,7 @@ export interface ExplainedRun {
 /** Must depend only on the events before `event`, so that a replay gets the same answer. */
 type Explainer = (run: ExplainedRun, question: WhyQuestion, event: CurrentEvent) => WhyAnswer;
 
-/** Set by the player, and called only once a run may need the explainer. */
+/** Imports the explainer. Set by src/player, and called only when a run may need the explainer. */
 let loader: (() => Promise<Explainer>) | undefined;
 let explain: Explainer | undefined;
 
@@ -47,10 +54,13 @@ export function provideExplainer(load: () => Promise<Explainer>): void {
   loader = load;
 }
 
-/** Whether a text may call the command `orrery`. `orrery/v1` and `orrery.session` do not count. */
+/**
+ * Whether the text may invoke the command `orrery`. Names such as `orrery/v1` and `orrery.session`
+ * do not match.
+ */
 export const mentionsOrrery = (text: string): boolean => /orrery(?![\w./-])/.test(text);
 
-/** Loads the explainer if the text of a run's input may call it. */
+/** Loads the explainer if `text`, the run's input, may invoke `orrery`. */
 export async function loadExplainer(text: string): Promise<void> {
   if (mentionsOrrery(text)) explain ??= await loader?.();
 }

@@ -1,4 +1,7 @@
-/** The view model of the `fields` figure: who owns an object's main fields, and the latest write. */
+/**
+ * Builds the data for the `fields` figure, which illustrates server-side apply: the field managers
+ * that own an object's main fields, and the latest write to the object.
+ */
 
 import { findKindByResource } from '../apiserver/kinds';
 import { listObjectFields } from '../apiserver/managed-fields/objectFields';
@@ -43,7 +46,8 @@ interface FieldsRequest {
 }
 
 /**
- * The fields that are drawn, in their order: replicas, images, and the entries of data and labels.
+ * The paths of the fields to draw, in drawing order: replicas, images, and the entries of `data`
+ * and `labels`.
  */
 const SHOWN_PATHS = [/^\.spec\.replicas$/, /^\.spec\..*\.image$/, /^\.(data|metadata\.labels)\./];
 
@@ -62,7 +66,7 @@ const getPath = (request: ApiRequest) => parseRequestInfo(request).path;
 const getManager = (request: ApiRequest) =>
   parseRequestInfo(request).query.fieldManager ?? 'kubectl';
 
-/** Builds the view for the first object that was applied on the server's side; null if none was. */
+/** Builds the view for the first object written with server-side apply. Null if there is none. */
 export function buildFieldsView(context: QueryContext): FieldsView | null {
   const writes = listWrites(context).map(({ body }) => body as ApiRequest);
   const firstApply = writes.find(isApply);
@@ -92,7 +96,8 @@ export function buildFieldsView(context: QueryContext): FieldsView | null {
   const response = listResponses(context)
     .map(({ body }) => body as ApiResponse)
     .findLast(({ id }) => id === latest.id);
-  // A client may send anything as `managedFields`, and the figure does not need its copy.
+  // Drop `managedFields` from the request body: a client may send any value there, and the figure
+  // takes ownership from the stored object.
   const { managedFields: _, ...metadata } = asFields(asFields(latest.body).metadata);
   return {
     kind: 'fields',

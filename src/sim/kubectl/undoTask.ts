@@ -1,6 +1,6 @@
 /**
- * `rollout undo`, which just writes an earlier template: the API has no undo (kubectl
- * pkg/polymorphichelpers/rollback.go).
+ * `kubectl rollout undo`. The API has no undo operation, so kubectl patches the workload with the
+ * pod template of an earlier revision (kubectl pkg/polymorphichelpers/rollback.go).
  */
 
 import { formatLabelSelector } from '../apiserver/kinds/columns';
@@ -28,8 +28,8 @@ import {
 
 interface WorkloadInfo {
   /**
-   * Typed as a Deployment; StatefulSets and DaemonSets have their selector and template in the same
-   * place.
+   * The workload as read from the server. StatefulSets and DaemonSets are also typed as
+   * `Deployment`, since their selector and template are in the same place.
    */
   readonly live: Deployment;
   readonly path: string;
@@ -37,7 +37,10 @@ interface WorkloadInfo {
   readonly title: string;
 }
 
-/** A rollback leaves the last-applied annotation as it is, which can mislead the next `apply`. */
+/**
+ * Warns if the workload is managed with `kubectl apply`. A rollback does not update the
+ * last-applied annotation, which can mislead the next `apply`.
+ */
 export function warnOfAppliedWorkload(shell: Shell, kind: Kind, { metadata }: KubeObject): void {
   const isApplied = metadata.annotations?.[LAST_APPLIED_ANNOTATION] !== undefined;
   if (isApplied && shell.hasChange('kubectlUndoWarning'))

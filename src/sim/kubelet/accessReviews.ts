@@ -1,6 +1,7 @@
 /**
- * In the authorization mode Webhook, the kubelet asks the API server whether a caller may use
- * `nodes/proxy` (pkg/kubelet/server/auth.go). Unlike the real one, it caches no answer.
+ * The kubelet's authorization mode Webhook: before serving a request, the kubelet sends a
+ * SubjectAccessReview to check that the caller may use `nodes/proxy` (pkg/kubelet/server/auth.go).
+ * Unlike the real kubelet, it does not cache the results.
  */
 
 import { SECOND } from '../kernel/time';
@@ -17,7 +18,7 @@ export interface Caller {
   readonly groups: readonly string[];
 }
 
-/** Travels with the SubjectAccessReview, and comes back as its result's `what`. */
+/** The context attached to a SubjectAccessReview request. It is returned as `ApiResult.what`. */
 interface ReviewPurpose extends Body {
   readonly type: 'ACCESS_REVIEWED';
   readonly request: KubeletRequest;
@@ -26,7 +27,7 @@ interface ReviewPurpose extends Body {
 }
 
 const REVIEWS = { apiVersion: 'authorization.k8s.io/v1', resource: 'subjectaccessreviews' };
-/** Assumed: the real client gives up after five attempts. */
+/** An assumed timeout, in place of the real client's limit of five attempts. */
 const REVIEW_TIMEOUT_MICROS = 10 * SECOND;
 
 /** The API server reads logs with GET, and opens the other streams with POST. */
@@ -52,7 +53,10 @@ export function reviewAccess(ctx: KubeletContext, request: KubeletRequest, calle
   sendRequest(ctx, { method: 'POST', path, body, timeout: REVIEW_TIMEOUT_MICROS }, purpose);
 }
 
-/** Keeps what a client sends on a stream that is still under review. Returns whether it was kept. */
+/**
+ * Buffers a client's input or hang-up on a stream whose access review is still pending. Returns
+ * whether the current event was buffered.
+ */
 export function holdStreamMessage(ctx: KubeletContext): boolean {
   const { connection, heldMessages = [] } = ctx.state;
   const body = ctx.event.body as Body & { readonly id: string };
@@ -64,7 +68,9 @@ export function holdStreamMessage(ctx: KubeletContext): boolean {
   return isUnderReview;
 }
 
-/** Serves or rejects the reviewed request. Returns whether the response was that of a review. */
+/**
+ * Serves or rejects the reviewed request. Returns false if `response` is not for an access review.
+ */
 export function handleReviewResponse(ctx: KubeletContext, response: ApiResult): boolean {
   if (response.what.type !== 'ACCESS_REVIEWED') return false;
   const { request, server, user } = response.what as ReviewPurpose;
@@ -80,8 +86,8 @@ export function handleReviewResponse(ctx: KubeletContext, response: ApiResult): 
     ctx.effects.push({ kind: 'send', to: server, body });
     return true;
   }
-  // The request is now served as if it had just come from its API server, which need not be the
-  // one that answered the review.
+  // Replay the request and its buffered messages as if they had just arrived from the API server
+  // that sent them. That may not be the server that answered the review.
   for (const body of [request, ...streamMessages]) {
     const replayContext = { ...ctx, event: { ...ctx.event, from: server, body } };
     handleServerEvent(replayContext);

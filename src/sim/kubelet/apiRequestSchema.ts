@@ -1,4 +1,7 @@
-/** Schema of an image's `apiRequests` in a scenario: what its program asks of the API server. */
+/**
+ * The schema of `apiRequests`, with which a scenario declares the requests that a container image's
+ * program sends to the API server.
+ */
 
 import * as v from 'valibot';
 import { integer, parseDuration, positiveDuration } from '../settings/valueSchemas';
@@ -9,7 +12,7 @@ export const MIN_INTERVAL_MICROS = 100_000;
 const MAX_PAGE_SIZE = 100_000;
 const MAX_RETRIES = 10;
 const MAX_REQUESTS = 16;
-/** `$(NAME)`, which the container's environment replaces. */
+/** Matches `$(NAME)`, a reference to an environment variable of the container. */
 const VARIABLE_PATTERN = /^\$\(\w+\)$/;
 const DURATION_PATTERN = /^\d+(\.\d+)?(ms|s|m|h)$/;
 
@@ -26,7 +29,7 @@ const fields = v.strictObject({
     v.pipe(v.string(VERSION_HELP), v.regex(/^([a-z\d.-]+\/)?v\d\w*$/, VERSION_HELP)),
     'v1',
   ),
-  /** Absent = all namespaces, or a cluster-scoped resource. */
+  /** If absent, the request is for all namespaces or for a cluster-scoped resource. */
   namespace: v.optional(text),
   name: v.optional(text),
   labelSelector: v.optional(text),
@@ -38,7 +41,10 @@ const fields = v.strictObject({
   protobuf: v.optional(yesOrNo),
   /** The object to create, or a merge patch. */
   body: v.optional(v.record(v.string(), v.unknown(), 'write an object')),
-  /** The pause after each answer. Absent = the request is repeated only until it succeeds. */
+  /**
+   * The delay between a response and the next request. If absent, the request is repeated only
+   * until it succeeds.
+   */
   every: v.optional(
     v.pipe(
       v.string(INTERVAL_HELP),
@@ -50,12 +56,12 @@ const fields = v.strictObject({
       ),
     ),
   ),
-  /** With false, the first request waits for one interval. */
+  /** If false, the first request is delayed by `every` instead of being sent at startup. */
   atStart: v.optional(yesOrNo),
   timeout: v.optional(positiveDuration),
-  /** How often a response with Retry-After is retried. */
+  /** The maximum number of retries after responses with Retry-After. */
   retries: v.optional(integer(0, MAX_RETRIES)),
-  /** The pause after a failure. */
+  /** The delay before the next request after a failure. */
   backoff: v.optional(
     v.pipe(positiveDuration, v.minValue(MIN_INTERVAL_MICROS, 'write at least 100ms')),
   ),
@@ -78,7 +84,7 @@ const FIELDS_BY_VERB: Readonly<Record<ImageApiRequest['verb'], readonly string[]
   delete: ['name', ...SELECTOR_FIELDS, ...REPEATING_FIELDS],
 };
 
-/** Returns what to change, or '' if the fields fit together. */
+/** Returns an error message if the fields conflict with the verb or with each other, or ''. */
 function findConflict(request: ImageApiRequest): string {
   const { verb, name, body, every, atStart, expires } = request;
   const allowed = ['verb', 'resource', 'apiVersion', 'namespace', ...FIELDS_BY_VERB[verb]];

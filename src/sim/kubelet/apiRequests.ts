@@ -1,7 +1,7 @@
 /**
- * A scenario can declare that an image's program calls the API server (`apiRequests`). This sends
- * those requests, with the token of the pod's ServiceAccount. They use the kubelet's connection, so
- * they pause while it is stopped.
+ * Sends the API requests that a scenario declares for a container image (`apiRequests`), with the
+ * token of the pod's ServiceAccount. The requests share the kubelet's API client, so they pause
+ * while the kubelet is stopped.
  */
 
 import { SECOND } from '../kernel/time';
@@ -30,7 +30,10 @@ import {
 } from './runtime/podRun';
 import type { RuntimeContainer } from './types';
 
-/** Names one declared request of one container, in timers and as the purpose of a request. */
+/**
+ * Identifies one declared request of one container. It is attached to timers and to API requests,
+ * so that their handlers can find the `Client`.
+ */
 interface RequestTag {
   readonly type: 'POD_API_REQUEST' | 'POD_API_EXPIRED';
   readonly uid: string;
@@ -44,19 +47,19 @@ interface Client {
   readonly run: PodRun;
   readonly container: RuntimeContainer;
   readonly spec: ImageApiRequest;
-  /** Replaces `$(NAME)` by the container's variable. */
+  /** Replaces each `$(NAME)` with the value of the container's environment variable. */
   expand(text?: string): string;
 }
 
 const INFORMER_PREFIX = 'pod-client/';
-/** The pause after a failed request that has no interval. */
+/** The delay after a failure, for a request that has neither `backoff` nor `every`. */
 const DEFAULT_BACKOFF_MICROS = 5 * SECOND;
 
 function listDeclaredRequests({ state }: KubeletContext, { image }: RuntimeContainer) {
   return findImageSpec(state.spec.images, image)?.apiRequests ?? [];
 }
 
-/** Returns null once the container has ended. */
+/** Returns the client that `tag` identifies, or null if its container is no longer running. */
 function findClient(ctx: KubeletContext, tag: RequestTag): Client | null {
   const run = openPodRun(ctx.state, tag.uid, ctx.now);
   const container = run?.pod.containers.find(({ id }) => id === tag.containerId);
@@ -100,14 +103,19 @@ function startClient(ctx: KubeletContext, client: Client): void {
     });
     return;
   }
-  // A new program has no answer yet. One that ran before the kubelet restarted keeps its last one.
+  // With `expires`, a new container starts out expired, since it has had no response yet. A
+  // container that was already running when the kubelet restarted keeps its state, and only its
+  // expiry timer is restarted.
   const wasRunning = container.startedAt < ctx.now;
   if (wasRunning) scheduleExpiry(ctx, client);
   else if (spec.expires !== undefined) setExpired(ctx, client, { isExpired: true });
   scheduleRequest(ctx, tag, spec.atStart === false ? (interval ?? 0) : 0);
 }
 
-/** Undefined for a request that is not repeated; an Error if a variable gives a bad duration. */
+/**
+ * Returns the request's `every` in microseconds. Returns undefined if the request is not periodic,
+ * and an Error if a variable expands to an invalid duration.
+ */
 function getInterval({ spec, expand }: Client): Micros | Error | undefined {
   if (spec.every === undefined) return undefined;
   const nanos = parseGoDurationNanos(expand(spec.every));
@@ -123,10 +131,10 @@ function scheduleExpiry(ctx: KubeletContext, { tag, spec }: Client): void {
   if (spec.expires) setProcessTimer(ctx, `expiry/${tag.containerId}`, spec.expires, expiry);
 }
 
-/** The lifetime that the default token volume asks for. */
+/** The token projection of the default `kube-api-access` volume, with the lifetime it requests. */
 const DEFAULT_TOKEN = { path: 'token', expirationSeconds: 3_607 };
 
-/** A pod without a mounted token is anonymous. */
+/** Returns the pod's ServiceAccount token, or null (anonymous) if the pod has no token volume. */
 function getCredentials({ run, container }: Client): Credentials {
   const { snapshot } = container.instance;
   const hasToken = snapshot.pod.spec.volumes?.some(({ name }) =>
@@ -165,7 +173,7 @@ function send(ctx: KubeletContext, client: Client, continueToken = ''): void {
     ...(spec.name !== undefined && { name: encodeURIComponent(expand(spec.name)) }),
   });
   const query = buildQuery(client, continueToken);
-  // `$(NOW)` makes each patch a change.
+  // `$(NOW)` expands to the current time, so that a repeated patch always changes the object.
   const expandValue = (_key: string, value: unknown) =>
     typeof value === 'string' ? expand(value.replaceAll('$(NOW)', String(ctx.now))) : value;
   const request = {
@@ -204,7 +212,8 @@ export function handleApiRequestResult(ctx: KubeletContext, result: ApiResult): 
   const client = findClient(ctx, result.what as RequestTag);
   if (client === null) return true;
   const { tag, spec } = client;
-  const interval = getInterval(client) as Micros | undefined; // an invalid one has ended the container
+  // Never an Error here, because `startClient` ends a container whose interval is invalid.
+  const interval = getInterval(client) as Micros | undefined;
   if (result.error !== '') {
     log(ctx, client, `failed to ${spec.verb} ${spec.resource}: ${result.error}`);
     scheduleRequest(ctx, tag, spec.backoff ?? interval ?? DEFAULT_BACKOFF_MICROS);
@@ -227,7 +236,10 @@ function log(ctx: KubeletContext, { tag }: Client, line: string): void {
   );
 }
 
-/** A program with `expires` stops responding while it has no recent answer from the API server. */
+/**
+ * Records whether the program's last successful response is older than `expires`. While that is so,
+ * the program does not answer probes or requests.
+ */
 function setExpired(
   ctx: KubeletContext,
   { tag, container }: Client,
@@ -239,12 +251,12 @@ function setExpired(
       ...current,
       program: { ...current.program, lacksApiAnswer: isExpired },
     }));
-    // Probes that have been succeeding must run again.
+    // Updating `changedAt` makes the kubelet rerun the probes that have been succeeding.
     updateContents(run, { changedAt: ctx.now + 1 });
   });
 }
 
-/** Closes the requests and watches of a pod's containers that have ended. */
+/** Cancels the requests and watches of all containers that have ended. */
 export function closeEndedApiRequests(ctx: KubeletContext): void {
   const hasEnded = (uid: string, containerId: string) =>
     !getRuntimePod(ctx, uid)?.containers.some(

@@ -1,7 +1,8 @@
 /**
  * The kubelet's heartbeat: it renews its node's Lease (component-helpers,
- * apimachinery/lease/controller.go). A renewal has at most two rounds of five writes. The first
- * starts from the Lease that the kubelet remembers, and the second from one that it has just read.
+ * apimachinery/lease/controller.go). A renewal makes at most two rounds of five update attempts.
+ * The first round starts from the kubelet's cached copy of the Lease, and the second from a fresh
+ * read.
  */
 
 import { randomFraction } from '../kernel/random';
@@ -26,14 +27,17 @@ const LEASE_NAMESPACE = 'kube-node-lease';
 /** nodeLeaseDurationSeconds. The Lease is renewed four times per duration. */
 const LEASE_SECONDS = 40;
 const RENEW_INTERVAL_MICROS: Micros = 10 * SECOND;
-/** Each interval is longer by up to this share, so that the nodes do not renew together. */
+/** Each interval is extended by a random fraction up to this, to spread the nodes' renewals. */
 const RENEW_JITTER_FACTOR = 0.04;
-/** maxUpdateRetries. */
+/** The number of update attempts in a round (maxUpdateRetries). */
 const MAX_WRITES_PER_ROUND = 5;
-/** The wait after a failure to read or create the Lease, which doubles (backoffEnsureLease). */
+/**
+ * The backoff after a failure to read or create the Lease. It doubles with each failure
+ * (backoffEnsureLease).
+ */
 const ENSURE_BACKOFF_MICROS = { initial: 200_000, max: 7 * SECOND };
 
-/** How far a renewal has come. It travels with the renewal's requests. */
+/** The progress of a renewal. It is attached to each request and returned with the response. */
 interface Renewal {
   readonly isLastRound: boolean;
   /** Failed updates in this round. */
@@ -49,20 +53,20 @@ interface LeaseRequestTag extends RequestPurpose {
 const FIRST_ROUND: Renewal = { isLastRound: false, failedWrites: 0, failedEnsures: 0 };
 const LAST_ROUND: Renewal = { ...FIRST_ROUND, isLastRound: true };
 
-/** Updates the remembered Lease, or fetches it first if there is none. */
+/** Renews the kubelet's cached Lease, or fetches the Lease first if none is cached. */
 export function renewLease(ctx: KubeletContext): void {
   const { lease } = ctx.state.node;
   if (lease === null) fetchLease(ctx, LAST_ROUND);
   else updateLease(ctx, lease, FIRST_ROUND);
 }
 
-/** Returns whether the response belonged to this module. */
+/** Continues a renewal. Returns false if `response` is not for a Lease request. */
 export function handleLeaseResponse(ctx: KubeletContext, response: ApiResult): boolean {
   const { what, request, code, error } = response;
   if (what.type !== 'LEASE_FOUND' && what.type !== 'NODE_LEASE_WRITTEN') return false;
   const { renewal } = what as LeaseRequestTag;
   if (error === '') {
-    // A Lease that was just read is renewed now; one that was written waits for the next interval.
+    // After a read, update the Lease. After a successful write, wait for the next interval.
     const lease = response.body as Lease; // the request was for a Lease
     rememberLease(ctx, lease);
     if (request.method === 'GET') updateLease(ctx, lease, renewal);
@@ -90,8 +94,8 @@ function retryUpdate(ctx: KubeletContext, { code, request }: ApiResult, renewal:
 /** Tries again after a failure to read or create the Lease. */
 function retryEnsure(ctx: KubeletContext, renewal: Renewal): void {
   const { initial, max } = ENSURE_BACKOFF_MICROS;
-  // A kubelet that starts before its control plane skips the short waits, which would only add
-  // failed requests to the start of every cluster.
+  // If the kubelet has no Lease yet, its control plane may still be starting. Use the longest delay
+  // at once, since short retries would only add failed requests to the start of every cluster.
   if (ctx.state.node.lease === null) {
     setProcessTimer(ctx, 'lease', max, { type: 'LEASE' });
     return;

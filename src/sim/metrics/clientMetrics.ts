@@ -111,7 +111,10 @@ const QUEUE_NAMES: ReadonlyMap<string, string> = new Map([
   ['ttl-after-finished', 'ttl_jobs_to_delete'],
 ]);
 
-/** A key that is added again while a worker has it counts as waiting (client-go workqueue, Add). */
+/**
+ * Returns `workqueue_depth` for each controller. The depth includes keys that were added again
+ * while a worker was processing them (client-go workqueue, Add).
+ */
 export function listQueueDepths({ controllers }: ControllersState): Series<number>[] {
   return [...controllers].flatMap(([controller, { queue }]) => {
     const name = QUEUE_NAMES.get(controller.replace(/-controller$/, ''));

@@ -16,7 +16,8 @@ import { collectServerMetrics } from './serverMetrics';
 import { listSamples } from './textFormat';
 
 /**
- * This module adds only `outcome`. It simulates no process, because each keeps its own counters.
+ * The component module for metrics. It only provides `outcome`, the values that a scenario can
+ * read. It simulates no process, because every process keeps its own counters.
  */
 export const metrics: ComponentModule = {
   kinds: ['metrics'],
@@ -24,13 +25,14 @@ export const metrics: ComponentModule = {
   bootstrap: () => [],
   view: () => [],
   outcome: ({ world, at }) =>
-    // A key is any selector, and is computed on demand. So there is no list of keys to enumerate.
+    // Any selector is a valid key of `metrics`, and its value is computed on access. The keys
+    // cannot be listed, so the property is not enumerable.
     Object.defineProperty({}, 'metrics', {
       value: createLookup((selector) => sumSelected(selector, world.entities, at)),
     }),
 };
 
-/** The label `job` and the collector, by the kind of entity. */
+/** For each kind of simulated process (entity), its `job` label and its collector function. */
 const JOBS = new Map<string, readonly [string, (target: ScrapeTarget<never>) => MetricFamily[]]>([
   ['apiserver', ['kube-apiserver', collectServerMetrics]],
   ['etcd', ['etcd', collectEtcdMetrics]],
@@ -84,7 +86,9 @@ interface Source {
   readonly target: Labels;
 }
 
-/** Returns the metric of each process that has samples of this name. */
+/**
+ * Returns the metric family that produces samples named `name`, once for each process that has it.
+ */
 function listSources(name: string, entities: Entities, now: Micros): Source[] {
   return [...entities].flatMap(([self, { state }]) => {
     const [kind = '', instance = ''] = self.split('/');

@@ -7,8 +7,9 @@ export interface Distribution {
   readonly count: number;
   readonly sumMicros: Micros;
   /**
-   * The observations in each bucket, not cumulative. The bucket after the last bound is +Inf. Empty
-   * buckets at the end are left out, so that the usual observation copies one or two numbers.
+   * The number of observations in each bucket, not cumulative. The bucket after the last bound is
+   * +Inf. Trailing empty buckets are omitted, so that recording a typical short duration copies
+   * only one or two numbers.
    */
   readonly buckets: readonly number[];
 }
@@ -49,7 +50,7 @@ export function mergeDistributions(a: Distribution, b: Distribution): Distributi
   return addScaled(a, b, 1);
 }
 
-/** Returns what one process has observed between two moments. */
+/** Returns the observations that were added between two snapshots of the same histogram. */
 export function subtractDistribution(later: Distribution, earlier: Distribution): Distribution {
   return addScaled(later, earlier, -1);
 }
@@ -65,8 +66,8 @@ function addScaled(a: Distribution, b: Distribution, factor: 1 | -1): Distributi
 }
 
 /**
- * Returns seconds, or null without observations. Like PromQL's histogram_quantile, it interpolates
- * within a bucket and never exceeds the last bound.
+ * Estimates a quantile in seconds, or returns null if there are no observations. Like PromQL's
+ * histogram_quantile, it interpolates within a bucket and never exceeds the last bound.
  */
 export function estimateQuantile(
   { count, buckets }: Distribution,

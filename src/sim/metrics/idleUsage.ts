@@ -1,4 +1,4 @@
-/** What the control plane's programs are assumed to use in a cluster at rest. */
+/** The assumed CPU and memory usage of each control plane component in an idle cluster. */
 export const IDLE_USAGE = {
   etcd: { milliCpu: 25, mebibytes: 50 },
   'kube-apiserver': { milliCpu: 50, mebibytes: 250 },

@@ -1,4 +1,7 @@
-/** The CPU time and memory of a control plane process, from the figures that `kubectl top` shows. */
+/**
+ * Computes the CPU time and memory metrics of a control plane process, from the same data that
+ * `kubectl top` shows.
+ */
 
 import { SECOND } from '../kernel/time';
 import type { Entities, EntityId, Micros } from '../kernel/types';
@@ -11,7 +14,7 @@ const MEBIBYTE = 2 ** 20;
 /** Linux counts CPU time in hundredths of a second. */
 const CLOCK_TICKS_PER_SECOND = 100;
 
-/** A process at one instant. */
+/** The process whose metrics are collected, with its state at the time of the scrape. */
 export interface ScrapeTarget<State> {
   readonly self: EntityId;
   readonly state: State;
@@ -24,7 +27,10 @@ export interface ProcessUsage {
   readonly memoryBytes: number;
 }
 
-/** A process outside a container, such as a managed one, uses what its image would. */
+/**
+ * Returns the usage of the process's container. For a process that runs in no container, as in a
+ * managed control plane, the usage is estimated from `IDLE_USAGE`.
+ */
 export function readProcessUsage(
   program: ComponentName,
   target: ScrapeTarget<unknown>,

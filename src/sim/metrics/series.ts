@@ -1,4 +1,7 @@
-/** Metrics with labels: what a process keeps of them, and what a scrape reads. */
+/**
+ * Types and helpers for labeled Prometheus metrics: the series that a process stores and updates,
+ * and the metric families that a scrape returns.
+ */
 
 import type { Micros } from '../kernel/types';
 import { type Distribution, EMPTY_DISTRIBUTION, observe } from './distribution';
@@ -13,7 +16,9 @@ export interface Series<Value = number | Distribution> {
 export interface MetricDefinition {
   readonly name: string;
   readonly type: 'counter' | 'gauge' | 'histogram';
-  /** Verbatim, with a Kubernetes metric's stability in front. */
+  /**
+   * The real help text. For a Kubernetes metric, it starts with the stability, such as `[ALPHA]`.
+   */
   readonly help: string;
   /** In alphabetical order, which is how they are printed. */
   readonly labelNames?: readonly string[];
@@ -21,15 +26,15 @@ export interface MetricDefinition {
   readonly bounds?: readonly number[];
 }
 
-/** Series that agree in all of the definition's labels count as one, with their sum. */
+/** A metric with its series. Series with equal values for all `labelNames` are summed on output. */
 export interface MetricFamily extends MetricDefinition {
   readonly series: readonly Series[];
 }
 
 /**
- * What a process has counted since its start, with the latest series first. A cluster at rest
- * updates the same few again and again, so a search ends early. A map would need a key made of the
- * labels, and building that doubled the cost of counting.
+ * The series of one metric since the process started, most recently updated first. An idle cluster
+ * keeps updating the same few series, so a linear search ends early. A map would need a key built
+ * from the labels, which was measured to double the cost of an update.
  */
 export type SeriesList<Value> = readonly Series<Value>[];
 
@@ -54,7 +59,10 @@ export function addToHistogram(
   return withLatest(histogram, index, labels, observe(before, bounds, duration, weight));
 }
 
-/** Returns the list's length if the series is new. All series of a list have the same label names. */
+/**
+ * Returns the index of the series with these labels, or `list.length` if there is none. All series
+ * in a list must have the same label names.
+ */
 function findSeries(list: SeriesList<unknown>, labels: Labels): number {
   let index = 0;
   while (index < list.length && !hasLabels(list[index] as Series<unknown>, labels)) index += 1;
@@ -83,7 +91,7 @@ export function withSeries(definition: MetricDefinition, series: readonly Series
   return { ...definition, series };
 }
 
-/** For a metric without labels. */
+/** Returns the family of a metric that has no labels, and therefore a single value. */
 export function withValue(definition: MetricDefinition, value: Series['value']): MetricFamily {
   return withSeries(definition, [{ labels: {}, value }]);
 }

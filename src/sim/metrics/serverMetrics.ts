@@ -23,7 +23,7 @@ import {
 const TARGET_LABELS = ['group', 'resource', 'scope', 'subresource', 'verb', 'version'];
 const FLOW_LABELS = ['flow_schema', 'priority_level'];
 const ETCD_LABELS = ['group', 'operation', 'resource'];
-/** The histogram for service level objectives lacks the two lowest bounds. */
+/** The SLI duration histogram has the buckets of `REQUEST_BOUNDS`, except for the two lowest. */
 const SLI_SKIPPED_BOUNDS = 2;
 
 const METRICS = {
@@ -149,11 +149,11 @@ function listSliDurations({ counters }: ApiServerState): Series<Distribution>[] 
 
 function listObjectCounts(state: ApiServerState): Series<number>[] {
   const kinds = [...KINDS.filter((kind) => !kind.isQuestion), ...listServedCustomKinds({ state })];
-  // The versions of a custom resource share their objects.
+  // All versions of a custom resource share the same stored objects, so count each resource once.
   const byResource = new Map(kinds.map((kind) => [formatGroupResource(kind), kind.prefix]));
   const settings = state.load?.settings;
   return [...byResource].map(([resource, prefix]) => {
-    // A prefix ends with `/`, and `0` is the next character.
+    // Select all keys under the prefix. It ends with `/`, and `0` is the next character in ASCII.
     const objects = state.cache.objects.valuesInRange(prefix, `${prefix.slice(0, -1)}0`);
     const value = sumBy(objects, (object) => (settings ? getObjectWeight(settings, object) : 1));
     return { labels: { resource }, value };

@@ -24,14 +24,20 @@ export function readServerUsage(target: ScrapeTarget<ApiServerState>): ProcessUs
   };
 }
 
-/** A request with a `flow` has a priority level. It waits for a seat in the stage `fairness`. */
+/**
+ * Whether the request is waiting for a seat. `flow` is set once a request has a priority level, and
+ * `fairness` is the stage in which it is queued.
+ */
 export const isQueued = ({ flow, stage }: InFlightRequest) =>
   flow !== undefined && stage === 'fairness';
 
 export const isExecuting = ({ flow, stage }: InFlightRequest) =>
   flow !== undefined && stage !== 'fairness';
 
-/** Includes the requests that were rejected with 429 before they reached a handler. */
+/**
+ * Returns the series of `apiserver_request_total`, including the requests that were rejected with
+ * 429 before they reached a handler.
+ */
 export function listResponseCounts({ counters }: ApiServerState): Series<number>[] {
   return [
     ...counters.responses.map(({ labels, value }) => ({
@@ -40,7 +46,7 @@ export function listResponseCounts({ counters }: ApiServerState): Series<number>
     })),
     ...counters.terminations
       .filter(({ labels }) => labels.code === '429')
-      // A request for a plain path has no subresource in this metric.
+      // In this metric, a request for a non-resource URL has an empty `subresource` label.
       .map((series) =>
         series.labels.resource === ''
           ? { ...series, labels: { ...series.labels, subresource: '' } }
@@ -49,7 +55,10 @@ export function listResponseCounts({ counters }: ApiServerState): Series<number>
   ];
 }
 
-/** Without Priority and Fairness, a request has a flow but no schema. */
+/**
+ * Returns one series per request, labeled with its flow schema and priority level. Requests without
+ * a schema, as when Priority and Fairness is disabled, are left out.
+ */
 function toFlowSeries(
   requests: readonly InFlightRequest[],
   getValue: (inFlight: InFlightRequest) => number,

@@ -1,4 +1,7 @@
-/** The few numbers that the charts draw. A scrape at the same instant prints the same ones. */
+/**
+ * Reads the few metrics that the UI's charts plot. The values equal those that a scrape of
+ * `/metrics` would return at the same time.
+ */
 
 import { countWaitingCopies } from '../apiserver/load/seating';
 import type { ApiServerState } from '../apiserver/types';
@@ -16,13 +19,16 @@ import { listResponseCounts, readServerUsage } from './serverReadings';
 export interface Signals {
   readonly apiServers: readonly ApiServerSignals[];
   readonly etcd: readonly EtcdSignals[];
-  /** `scheduler_pending_pods` of the scheduler that has the most. A standby queues pods too. */
+  /**
+   * The highest `scheduler_pending_pods` of any scheduler. The values are not summed, because a
+   * standby scheduler queues the same pods.
+   */
   readonly pendingPods: number;
   /** `workqueue_depth`, summed over all queues. */
   readonly queueDepth: number;
 }
 
-/** Counters restart from zero whenever `starts` grows. */
+/** `starts` is how often the process has started. Its counters are reset to zero at each start. */
 interface ProcessSignals {
   readonly name: string;
   readonly isRunning: boolean;
@@ -32,7 +38,7 @@ interface ProcessSignals {
 export interface ApiServerSignals extends ProcessSignals, ProcessUsage {
   /** `apiserver_request_duration_seconds`, without watches and streams. */
   readonly requestDurations: Distribution;
-  /** `apiserver_request_total`: all of it, the code 429, and the codes from 500. */
+  /** These three are `apiserver_request_total` for all status codes, for 429, and for 5xx. */
   readonly responses: number;
   readonly tooManyRequests: number;
   readonly serverErrors: number;
@@ -44,7 +50,10 @@ export interface ApiServerSignals extends ProcessSignals, ProcessUsage {
 
 export interface EtcdSignals extends ProcessSignals, EtcdReadings {}
 
-/** A process that has never started is left out. */
+/**
+ * Returns the signals at the time `at`. API servers and etcd members that have never started are
+ * left out.
+ */
 export function readSignals({ entities }: Pick<World, 'entities'>, at: Micros): Signals {
   const apiServers: ApiServerSignals[] = [];
   const etcd: EtcdSignals[] = [];

@@ -1,4 +1,6 @@
-/** Prometheus's text format, as Go's client writes it (prometheus/common expfmt). */
+/**
+ * Formats metrics in Prometheus's text format, as the Go client does (prometheus/common expfmt).
+ */
 
 import { compareStrings } from '../kernel/lists';
 import { SECOND } from '../kernel/time';
@@ -17,7 +19,7 @@ export interface Sample {
   readonly value: number;
 }
 
-/** A metric with labels is absent until it has a series. */
+/** Returns the body of a `/metrics` response. Families that have no series yet are omitted. */
 export function formatMetrics(program: string, families: readonly MetricFamily[]): string {
   const lines = families
     .filter(({ series }) => series.length > 0)
@@ -52,7 +54,7 @@ function mergeSeries({ series, labelNames = [] }: MetricFamily): Series[] {
   return [...merged].sort(([a], [b]) => compareStrings(a, b)).map(([, sum]) => sum);
 }
 
-/** The series of a family all have the same type of value. */
+/** Adds two values. They come from the same family, so both are numbers or both are histograms. */
 function addValues(a: Series['value'], b: Series['value']): Series['value'] {
   return typeof a === 'number' ? a + (b as number) : mergeDistributions(a, b as Distribution);
 }

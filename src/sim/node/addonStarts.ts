@@ -1,4 +1,7 @@
-/** What Flannel and metrics-server need from the machines, and how they fail without it. */
+/**
+ * Simulates how two add-ons fail on a misconfigured node: Flannel if the Node has no podCIDR, and
+ * metrics-server if it cannot connect to the kubelets or verify their certificates.
+ */
 
 import type { ApiServerState } from '../apiserver/types';
 import { formatStructured, stampLine } from '../control-plane/klog';
@@ -27,7 +30,10 @@ function hasFlag(container: RuntimeContainer, flag: string): boolean {
   return [...command, ...args].some((arg) => arg === flag || arg === `${flag}=true`);
 }
 
-/** Runs the start-up of each add-on container that this event has started. */
+/**
+ * Runs the startup checks of each add-on container that started during the current event. `before`
+ * is the state before the event.
+ */
 export function followAddonStarts(ctx: MachineContext, before: KubeletState): void {
   for (const { uid, containers } of ctx.state.machine.pods.values())
     for (const container of containers) {
@@ -44,7 +50,11 @@ function printLines(ctx: MachineContext, uid: string, id: string, lines: readonl
   changePod(ctx, uid, (run) => appendLog(run, id, ctx.now, toOutput('stderr', stamped)), isSyncing);
 }
 
-/** Flannel takes its subnet from the Node. Its CNI configuration is in place before it fails. */
+/**
+ * Makes a Flannel agent (`--kube-subnet-mgr`) exit with an error if its Node has no podCIDR.
+ * Flannel has installed its CNI configuration by then, so the CNI plugin is called for new pods and
+ * fails too.
+ */
 function startAgent(ctx: MachineContext, uid: string, container: RuntimeContainer): void {
   const name = getNodeName(ctx.state);
   const hasFailed =
@@ -62,7 +72,10 @@ function startAgent(ctx: MachineContext, uid: string, container: RuntimeContaine
   );
 }
 
-/** Remembers a metrics-server that verifies the kubelets' certificates, and lets it try them. */
+/**
+ * Unless this metrics-server has --kubelet-insecure-tls, adds it to `verifyingScrapers` and logs
+ * the errors of its first scrape.
+ */
 function startMetricsServer(ctx: MachineContext, uid: string, container: RuntimeContainer): void {
   if (
     hasFlag(container, '--kubelet-insecure-tls') ||
@@ -79,8 +92,9 @@ function startMetricsServer(ctx: MachineContext, uid: string, container: Runtime
 }
 
 function refusesConnections({ os, address }: KubeletState): boolean {
-  const isOpen = (socket: Socket) => socket.isTls && accepts(socket, address, socket.port);
-  return os?.kubelet !== undefined && !os.kubelet.sockets.some(isOpen);
+  const isReachableTlsSocket = (socket: Socket) =>
+    socket.isTls && accepts(socket, address, socket.port);
+  return os?.kubelet !== undefined && !os.kubelet.sockets.some(isReachableTlsSocket);
 }
 
 /** Returns why a client that trusts the cluster's CA cannot connect to this kubelet, or null. */

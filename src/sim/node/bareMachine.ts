@@ -1,4 +1,7 @@
-/** The files of a machine that has only Debian, as its installer leaves it. */
+/**
+ * Builds the files of a bare machine: a host with a fresh Debian installation, and without
+ * Kubernetes or a container runtime.
+ */
 
 import type { FileTree } from '../shell/types';
 import { bootKernel } from './kernelFiles';
@@ -7,10 +10,13 @@ import type { MachineSpec } from './types';
 
 export const MOTD_PATH = '/etc/motd';
 
-/** The installer sets up swap. */
+/** The /etc/fstab of a fresh installation, which enables swap. */
 const FSTAB = '/dev/sda1\t/\text4\tdefaults\t0\t1\n/swapfile\tnone\tswap\tsw\t0\t0\n';
 
-/** Debian gives the machine's own name a loopback address, and knows no other machine. */
+/**
+ * Returns Debian's default /etc/hosts, which maps the host's own name to a loopback address and
+ * lists no other hosts.
+ */
 const formatHostsFile = (name: string): string => `127.0.0.1\tlocalhost
 127.0.1.1\t${name}
 
@@ -20,7 +26,10 @@ ff02::1 ip6-allnodes
 ff02::2 ip6-allrouters
 `;
 
-/** The login message lists the addresses, which a user of real machines would already know. */
+/**
+ * Returns a login message that lists the hosts' addresses, which a user of real hosts would
+ * already know.
+ */
 function formatMotd(machines: readonly MachineSpec[]): string {
   const rows = machines.map(({ name, address }) => `  ${address.padEnd(12)}${name}\n`);
   return `These machines are simulated by Orrery, and root can log in to each:\n${rows.join('')}`;

@@ -1,4 +1,7 @@
-/** Tells the running components that a certificate or a key has changed. Each knows what it reloads. */
+/**
+ * Makes the running components on a host reload their certificates and keys when such a file
+ * changes. Each component decides which of its files it reloads.
+ */
 
 import { hasCorrection } from '../kernel/corrections';
 import { parseCertificates } from '../kubeadm/pki/certificates';
@@ -11,7 +14,10 @@ import { reloadDaemon } from './daemons';
 import { SERVING_RELOAD_MINOR } from './servingCertificate';
 import { parseComponentId } from './topology';
 
-/** A link counts too, since it may now lead to another certificate. */
+/**
+ * Whether the entry may be a certificate or key. Any symbolic link qualifies, since it may point to
+ * one.
+ */
 const mayBePem = (entry: FileEntry | null | undefined) =>
   entry?.kind === 'link' || entry?.text?.includes('-----BEGIN ') === true;
 
@@ -23,13 +29,16 @@ export function followCertificates(ctx: MachineContext, before: FileTree): void 
   const { containers, daemons } = getSystem(ctx);
   for (const watched of containers)
     if (parseComponentId(watched.entity) && !watched.isStopping) reloadContainer(ctx, watched);
-  // A daemon that has started in this very event has no settings to reload yet.
+  // Skip daemons that started during the current event, since they have no settings to reload yet.
   for (const daemon of daemons)
     if (parseComponentId(daemon.entity) && !daemon.hasEnded && daemon.startedAt < ctx.now)
       reloadDaemon(ctx, daemon);
 }
 
-/** Reloads the client CA and the serving certificate. The client certificate changes only by rotation. */
+/**
+ * Reloads the kubelet's client CA and, from `SERVING_RELOAD_MINOR` on, its serving certificate. Its
+ * client certificate is not reloaded here, since that changes only by rotation.
+ */
 function reloadKubelet(ctx: MachineContext): void {
   const { kubelet } = getSystem(ctx);
   if (kubelet?.watchedPaths === undefined) return;

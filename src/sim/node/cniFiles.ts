@@ -1,10 +1,13 @@
-/** The CNI configuration of a machine. */
+/**
+ * Reads a host's CNI configuration from /etc/cni/net.d. The "modeled pod network" is the
+ * simulation's simplified substitute for add-ons such as Flannel (kubeadm/modeledAddons.ts).
+ */
 
 import type { FileTree } from '../shell/types';
 
 export const CNI_FOLDER = '/etc/cni/net.d';
 
-/** What the agent of the modeled pod network writes as it starts. */
+/** The files that the modeled pod network's agent writes when it starts. */
 export const AGENT_FILES: FileTree = {
   [`${CNI_FOLDER}/10-pod-network.conflist`]: {
     kind: 'file',
@@ -23,15 +26,20 @@ export const CNI_PLUGINS: readonly string[] =
 const MODELED_PLUGIN = 'orrery';
 
 interface NetworkConfig {
-  /** '' if the Node's podCIDR decides. */
+  /**
+   * The CIDR for pod addresses, or '' if the configuration has none and the Node's podCIDR applies.
+   */
   readonly podRange: string;
   /** The programs that the runtime calls for each pod, including the one that assigns addresses. */
   readonly plugins: readonly string[];
-  /** It is the modeled pod network, which spans machines. Other plugins connect only local pods. */
+  /**
+   * True for the modeled pod network, which routes between hosts. Other plugins connect only the
+   * pods on one host.
+   */
   readonly isModeled: boolean;
-  /** A pod's packets leave with the machine's address. */
+  /** Whether the source address of a pod's outgoing packets is replaced with the host's. */
   readonly masquerades: boolean;
-  /** The plugin turns on the kernel's forwarding whenever it sets up a pod. */
+  /** Whether the plugin enables `net.ipv4.ip_forward` whenever it sets up a pod. */
   readonly enablesForwarding: boolean;
 }
 
@@ -46,7 +54,10 @@ function toCompactJson(text: string): string {
   }
 }
 
-/** containerd takes the first file by name. Returns null unless that names a plugin. */
+/**
+ * Parses the alphabetically first configuration file, as containerd does. Returns null if there is
+ * none, or if it is invalid or names no plugin.
+ */
 export function readNetworkConfig(files: FileTree): NetworkConfig | null {
   const [path = ''] = Object.keys(files)
     .filter((name) => CONFIG_PATH.test(name))

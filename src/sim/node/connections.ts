@@ -1,4 +1,7 @@
-/** What a connection to a port of a machine gets, whether a probe, a pod or the terminal opens it. */
+/**
+ * Computes the response to a connection to a port on a simulated host (a machine). Used for the
+ * kubelet's probes, and for requests from pods and from the terminal.
+ */
 
 import { createFailureStatus } from '../apiserver/server/status';
 import { checkTls } from '../etcd/program/listener';
@@ -19,10 +22,13 @@ import type { ProbeAnswer, ProbeRequest, ProgramContext } from './program';
 import { findProgram } from './programs';
 import { LOOPBACK } from './sockets';
 
-/** A machine at one instant. */
+/** The part of `MachineContext` that is needed to read a host's current state. */
 export type MachineSnapshot = Pick<MachineContext, 'state' | 'cluster' | 'entities' | 'now'>;
 
-/** An ordinary container, as opposed to a system program. The container runtime answers for it. */
+/**
+ * Whether the accepting process is an ordinary container, rather than a simulated system program
+ * such as etcd. Requests to an ordinary container are served by the container runtime's code.
+ */
 export function isWorkload({ process }: Acceptor): boolean {
   return process.owner.kind === 'container' && process.entity === '';
 }
@@ -47,7 +53,10 @@ export function getProgramContext(
   };
 }
 
-/** Sends a process a probe or a request. The body is absent if it is the usual one for the status. */
+/**
+ * Returns a process's response to a probe or an HTTP request. If the body is undefined, the default
+ * body for the status applies (`getUsualBody`).
+ */
 export function askProcess(
   machine: MachineSnapshot,
   { process, socket }: Acceptor,
@@ -63,14 +72,17 @@ export function askProcess(
     return [400, 'Client sent an HTTP request to an HTTPS server.\n'];
   // The only system process with a port is sshd.
   if (owner.kind === 'system') return [{ error: 'malformed HTTP response' }];
-  if (entity.startsWith('kubelet/')) return askKubelet(machine.state, request);
+  if (entity.startsWith('kubelet/')) return getKubeletResponse(machine.state, request);
   const program = findProgram(entity);
   const context = getProgramContext(machine, entity, 'id' in owner ? owner.id : '');
   return [program?.probe(request, context) ?? 200, program?.getBody?.(request, context)];
 }
 
-/** pkg/kubelet/server/server.go. Only its HTTPS port checks the caller. */
-function askKubelet(
+/**
+ * Returns the kubelet's status code and body for an anonymous request
+ * (pkg/kubelet/server/server.go). Only the HTTPS port authenticates and authorizes callers.
+ */
+function getKubeletResponse(
   { os, workers }: KubeletState,
   { port, path, isTls }: ProbeRequest,
 ): readonly [number, string?] {
@@ -97,13 +109,13 @@ const CURL_SSL_CONNECT_ERROR = 35;
 const CURL_GOT_NOTHING = 52;
 const CURL_RECV_ERROR = 56;
 
-/** `code` and `message` are curl's. */
+/** Returns the reply for a failed transfer, with curl's exit code and error message. */
 const failTransfer = (code: number, message: string): NetworkReply => ({
   kind: 'refused',
   failure: { code, message },
 });
 
-/** What curl, wget or nc gets from a process that is no workload. */
+/** Returns the reply that curl, wget or nc receives from a system program, such as etcd or sshd. */
 export function replyToClient(
   machine: MachineSnapshot,
   acceptor: Acceptor,
@@ -153,7 +165,9 @@ function getUsualBody(status: number, path: string): string | undefined {
   return status === 200 ? 'ok' : `${path.slice(1)} check failed\n`;
 }
 
-/** Returns null if the client is admitted. */
+/**
+ * Simulates the TLS handshake with etcd. Returns the failure, or null if the handshake succeeds.
+ */
 function shakeHandsWithEtcd(
   { entities, state, now }: MachineSnapshot,
   { entity }: HostProcess,
@@ -193,7 +207,8 @@ export function acceptConnection(ctx: MachineContext, body: PodRequest): void {
   const isForMachine = arrived.host === state.address;
   const request = isForMachine && isLocal ? { ...arrived, host: LOOPBACK } : arrived;
   const acceptor = findAcceptor(ctx, request);
-  // A connection to a pod's address or to a hostPort is forwarded, and has no socket on the machine.
+  // A connection to a pod's address or to a hostPort has no listening socket on the host, and is
+  // forwarded to the pod. Port 0 matches any port of a pod.
   const isForwarded =
     !isForMachine ||
     request.port === 0 ||

@@ -1,4 +1,7 @@
-/** containerd as a process, which systemd or a shell starts. Containers outlive it. */
+/**
+ * Simulates the containerd process, which systemd or a shell starts. Containers keep running when
+ * it exits.
+ */
 
 import { hasCorrection } from '../kernel/corrections';
 import { formatMicroTime } from '../kube/time';
@@ -22,7 +25,10 @@ import {
 } from './systemFiles';
 import type { Daemon } from './types';
 
-/** Returns what a command that starts no server prints, or null. */
+/**
+ * Returns the output of a containerd command that only prints, such as `--version` or `config
+ * default`. Returns null for any other arguments.
+ */
 export function answerContainerd(ctx: MachineContext, args: readonly string[]): string[] | null {
   const line = args.join(' ');
   if (/^(-v|--version)$/.test(line))
@@ -37,16 +43,21 @@ export function answerContainerd(ctx: MachineContext, args: readonly string[]): 
 const DISABLED_PLUGINS = /^\s*disabled_plugins\s*=\s*\[([^\]]*)\]/m;
 const CRI_PLUGIN = /["'](io\.containerd\.grpc\.v1\.)?cri["'],?/;
 
-/** In TOML, a comment may follow a value, or stand inside a list. */
+/**
+ * Removes TOML comments, including those after a value or inside a list. A `#` in a quoted string
+ * is kept.
+ */
 const removeComments = (text: string): string =>
   text.replace(/("[^"\n]*"|'[^'\n]*')|#.*/g, (_, quoted = '') => quoted);
 
+/** Returns all settings except `disabled_plugins`, joined into one string for comparison. */
 const listOtherSettings = (text: string): string =>
   listSettings(text.replace(DISABLED_PLUGINS, '')).join();
 
 /**
- * Reads config.toml, of which only a disabled CRI plugin has an effect, and logs the start. A second
- * containerd waits for the lock on the first one's database (plugins/metadata/plugin.go).
+ * Reads config.toml and logs containerd's startup. The only setting with a simulated effect is
+ * disabling the CRI plugin. If containerd is already running, the new process waits for the lock on
+ * the database (plugins/metadata/plugin.go).
  */
 export function startContainerd(ctx: MachineContext, daemon: Daemon): void {
   const file = getHostFiles(ctx.state)[CONTAINERD_CONFIG_PATH];
@@ -77,7 +88,10 @@ export function startContainerd(ctx: MachineContext, daemon: Daemon): void {
   if (daemon.owner.kind === 'shell') followRuntime(ctx);
 }
 
-/** Tells the kubelet that a containerd has started or ended. */
+/**
+ * After containerd has started or exited, schedules a node status update, and resumes the kubelet's
+ * pod workers if the runtime is up.
+ */
 export function followRuntime(ctx: MachineContext): void {
   if (ctx.state.status === 'stopped') return;
   scheduleNodeStatusUpdate(ctx);

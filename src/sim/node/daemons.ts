@@ -1,4 +1,8 @@
-/** The programs that a machine runs outside of containers, for a shell or for systemd. */
+/**
+ * Starts, signals and stops daemons: the programs that a shell or systemd runs on a host outside of
+ * containers, such as the kubelet or etcd. The behavior of a Kubernetes component is simulated by
+ * an actor (an entity), which is assigned to the daemon when it starts (entities.ts).
+ */
 
 import { formatStructured } from '../control-plane/klog';
 import { answerInquiry } from '../control-plane/usage';
@@ -35,14 +39,17 @@ import { isTaken } from './sockets';
 import { adoptStaticPods } from './staticPods';
 import type { Daemon, DaemonExit, DaemonLaunch, DaemonName, UnitName } from './types';
 
-/** This many ended daemons are remembered, so that a shell can ask for their exit codes. */
+/** How many exited daemons stay in the list, so that a shell can still read their exit codes. */
 const MAX_ENDED_DAEMONS = 20;
 const UNSIMULATED_EXIT_CODE = 125;
 /** The Go runtime exits with this after a panic, and after SIGQUIT. */
 const GO_CRASH_EXIT_CODE = 2;
 /** A process that a signal ends exits with this plus the signal's number. */
 const SIGNAL_EXIT_BASE = 128;
-/** These shut down in order after TERM or INT, and exit with 0. The others die of the signal. */
+/**
+ * These programs shut down gracefully on SIGTERM or SIGINT, and exit with 0. The others are killed
+ * by the signal.
+ */
 const GRACEFUL_PROGRAMS: readonly DaemonName[] = [
   'kube-apiserver',
   'kube-scheduler',
@@ -69,7 +76,11 @@ function getVersion(ctx: MachineContext, program: DaemonName): string {
   );
 }
 
-/** `onStarted` is called before the program's first work, unless it ends at once. */
+/**
+ * Starts a daemon. `onStarted` is called before the program begins its work. It is not called if
+ * the command only prints, as with `--version`, if a containerd subcommand is not simulated, or if
+ * a kubelet fails to start.
+ */
 export function startDaemon(ctx: MachineContext, launch: DaemonLaunch, onStarted?: () => void) {
   const { program, pid, argv, owner } = launch;
   const daemon: Daemon = { ...launch, entity: '', startedAt: ctx.now, sockets: [] };
@@ -89,7 +100,7 @@ export function startDaemon(ctx: MachineContext, launch: DaemonLaunch, onStarted
   }
   const hasSubcommand = /^[^-]/.test(argv[1] ?? '');
   if (program === 'kubelet') startKubelet(ctx, daemon, onStarted);
-  else if (program === 'containerd' && hasSubcommand) refuse(ctx, daemon, argv.join(' '));
+  else if (program === 'containerd' && hasSubcommand) endAsUnsimulated(ctx, daemon, argv.join(' '));
   else {
     onStarted?.();
     if (program === 'containerd') startContainerd(ctx, daemon);
@@ -132,14 +143,15 @@ function startComponent(
   const entity = findFreeEntity(ctx, component);
   const launch = describeLaunch(ctx, daemon, entity || getTemplateEntity(ctx, component));
   const start = PROGRAMS[component].start(launch);
-  // Without settings, the program has failed as it started. Without an entity, it cannot be simulated.
+  // If `start` has no settings, the program failed during startup. If it started but no entity is
+  // free, this process cannot be simulated.
   if (!('settings' in start)) {
     recordStarter(ctx, entity, daemon);
     applyDaemonOutput(ctx, daemon, start);
   } else if (entity === '') {
     const isRunning = findRunner(ctx, getTemplateEntity(ctx, component)) !== undefined;
     const isSecond = isRunning || component === 'kube-scheduler' || component === 'kube-proxy';
-    refuse(
+    endAsUnsimulated(
       ctx,
       daemon,
       isSecond ? `another ${component} on this machine` : `${component} on a worker`,
@@ -152,7 +164,7 @@ function startComponent(
   }
 }
 
-function refuse(ctx: MachineContext, daemon: Daemon, what: string): void {
+function endAsUnsimulated(ctx: MachineContext, daemon: Daemon, what: string): void {
   const unsimulated = `Orrery: ${what} is not simulated`;
   const log = daemon.owner.kind === 'unit' ? [unsimulated] : [];
   endDaemon(ctx, daemon, { code: UNSIMULATED_EXIT_CODE, log, unsimulated });
@@ -160,7 +172,8 @@ function refuse(ctx: MachineContext, daemon: Daemon, what: string): void {
 
 function startKubelet(ctx: MachineContext, daemon: Daemon, onStarted?: () => void): void {
   const isSecond = ctx.state.status !== 'stopped';
-  // A second kubelet must not change the settings of the one that runs.
+  // If a kubelet is already running, configure the new one on a throwaway copy of the context, so
+  // that the running kubelet's settings are not overwritten.
   const settingsContext = isSecond ? { ...ctx, effects: [] } : ctx;
   if (!isSecond) {
     updateDaemon(ctx, daemon.pid, { entity: ctx.self });
@@ -184,7 +197,7 @@ function startKubelet(ctx: MachineContext, daemon: Daemon, onStarted?: () => voi
       'Failed to listen and serve',
       `listen tcp ${clash.address}:${clash.port}: bind: address already in use`,
     );
-  else if (isSecond) refuse(ctx, daemon, 'another kubelet on this machine');
+  else if (isSecond) endAsUnsimulated(ctx, daemon, 'another kubelet on this machine');
   else {
     updateDaemon(ctx, daemon.pid, { sockets });
     onStarted?.();
@@ -200,7 +213,10 @@ function startKubelet(ctx: MachineContext, daemon: Daemon, onStarted?: () => voi
   }
 }
 
-/** Applies a program's sockets, log, files and exit. Of several exits, only the earliest counts. */
+/**
+ * Applies a program's output to the host: its sockets, log lines, files and scheduled exit. If an
+ * exit is already scheduled, the earlier of the two is kept.
+ */
 export function applyDaemonOutput(ctx: MachineContext, daemon: Daemon, output: ProgramOutput) {
   const { pid, program } = daemon;
   const { sockets, ignored = [], log = [], exit } = output;
@@ -217,7 +233,7 @@ export function applyDaemonOutput(ctx: MachineContext, daemon: Daemon, output: P
   followDaemons(ctx);
 }
 
-/** Ends the daemons whose time has come, and sets the timers of those that are about to end. */
+/** Ends the daemons whose scheduled exit time has been reached, and sets timers for later exits. */
 export function followDaemons(ctx: MachineContext): void {
   for (const daemon of getSystem(ctx).daemons) {
     const { pid, exit, hasEnded } = daemon;
@@ -231,7 +247,8 @@ function endDaemon(ctx: MachineContext, { pid }: Daemon, exit: Omit<DaemonExit, 
   const daemon = findDaemon(ctx, pid) as Daemon;
   const { program, entity, owner } = daemon;
   const { code: exitCode, error = '', unsimulated, signal } = exit;
-  // The kubelet always gets TERM, because its entity takes KILL as the machine losing power.
+  // Stop the daemon's entity. The kubelet's entity (`ctx.self`) is always sent TERM, because it
+  // interprets KILL as the host losing power.
   if (entity === ctx.self) {
     if (ctx.state.status !== 'stopped') passToKubelet(ctx, { type: 'STOP', signal: 'TERM' });
   } else if (entity !== '')
@@ -247,7 +264,10 @@ function endDaemon(ctx: MachineContext, { pid }: Daemon, exit: Omit<DaemonExit, 
     noteMachine(ctx, 'processEnded', { program, entity, pid, exitCode, lastLine: error });
 }
 
-/** Go programs ignore the two user signals, and exit with 2 after QUIT. */
+/**
+ * Delivers a signal to a daemon. As Go programs do, daemons ignore SIGUSR1 and SIGUSR2, and exit
+ * with 2 on SIGQUIT.
+ */
 export function signalDaemon(ctx: MachineContext, pid: number, signal: Signal): void {
   const daemon = findDaemon(ctx, pid);
   if (daemon === undefined || daemon.hasEnded || signal.startsWith('USR')) return;

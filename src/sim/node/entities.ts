@@ -1,6 +1,7 @@
 /**
- * An entity is the simulation's actor for one program, such as a scheduler, and all exist from time 0.
- * These functions assign an idle one to a process that a pod, a shell or systemd starts.
+ * An entity is the simulation's actor for one program, such as a scheduler. All entities are
+ * created before the run starts. These functions assign an idle entity to a process that a pod, a
+ * shell or systemd starts.
  */
 
 import type { EntityId } from '../kernel/types';
@@ -15,7 +16,7 @@ type AssignableProgram = ComponentName | 'kube-proxy';
 const getOwnEntity = (program: AssignableProgram, node: string): EntityId =>
   program === 'kube-proxy' ? `${program}/${node}` : getComponentId(program, node);
 
-/** The process whose program an entity runs now. */
+/** Returns the running daemon or container to which the entity `id` is assigned. */
 export function findRunner(
   machine: { readonly state: KubeletState },
   id: EntityId,
@@ -29,7 +30,11 @@ export function findRunner(
   );
 }
 
-/** Returns '' if all are in use. A scheduler in an ordinary pod leaves the machine's own entity free. */
+/**
+ * Returns an idle entity for the component on this host, or '' if there is none. A scheduler in an
+ * ordinary pod (`isInPod`) may use only the extra entities, so that the host's main scheduler
+ * entity stays free.
+ */
 export function findFreeEntity(
   ctx: MachineContext,
   component: AssignableProgram,
@@ -44,7 +49,10 @@ export function findFreeEntity(
   return candidates.find((id) => ctx.entities.get(id) && !findRunner(ctx, id)) ?? '';
 }
 
-/** An entity of the same kind, whose state lets a program without its own one check its flags. */
+/**
+ * Returns an entity of the component's kind, preferably on this host. If no entity is free for a
+ * process, this one's state is used to validate the process's flags.
+ */
 export function getTemplateEntity(ctx: MachineContext, component: AssignableProgram): EntityId {
   const local = getOwnEntity(component, getSystem(ctx).name);
   if (ctx.entities.get(local)) return local;
@@ -57,7 +65,9 @@ function getStarter(runner: Daemon | WatchedContainer): Starter {
   return runner.file === '' ? 'pod' : 'staticPod';
 }
 
-/** Remembers what has last started an entity's program. */
+/**
+ * Records how the entity's program was last started: by systemd, a shell, a static pod or a pod.
+ */
 export function recordStarter(
   ctx: MachineContext,
   id: EntityId,

@@ -1,14 +1,19 @@
 /**
- * The simulation cannot create an actor (an entity) during a run, so each machine has idle ones for
- * the schedulers that a user may add.
+ * The simulation cannot create an actor (an entity) during a run. So each host is given idle
+ * scheduler entities in advance, for additional schedulers that a user may start.
  */
 
 import type { EntityId } from '../kernel/types';
 import type { ControlPlaneSpec } from './types';
 
-/** Three are enough for a rolling update of two replicas on one node. */
+/**
+ * The numbers in the extra schedulers' names. Three entities per host are enough for a rolling
+ * update of two replicas on one node.
+ */
 const SCHEDULER_NUMBERS = [2, 3, 4];
-/** Later machines get none, so that a large cluster does not pay for idle entities. */
+/**
+ * Only this many hosts get extra schedulers, to limit the cost of idle entities in large clusters.
+ */
 const MAX_MACHINES = 20;
 
 export const listExtraSchedulers = (node: string): EntityId[] =>
@@ -20,6 +25,6 @@ export function listAllExtraSchedulers(spec: ControlPlaneSpec | undefined): Enti
     .flatMap(({ name }) => listExtraSchedulers(name));
 }
 
-/** The node of an extra scheduler, from its ID or name. Undefined for any other entity. */
+/** Returns the node of an extra scheduler, given its ID or name. Undefined for any other entity. */
 export const getExtraSchedulerNode = (id: string): string | undefined =>
   /scheduler-\d@(.+)$/.exec(id)?.[1];

@@ -1,4 +1,7 @@
-/** The kernel's modules, parameters, host name and swap, which are files under /proc (proc(5), sysctl.d(5)). */
+/**
+ * Simulates the kernel's modules, parameters, host name and swap areas. This state is stored as
+ * files under /proc (proc(5), sysctl.d(5)).
+ */
 
 import { HOST_NAME_PATH } from '../shell/hostName';
 import type { FileEntry, FileTree } from '../shell/types';
@@ -9,7 +12,7 @@ export const MODULES_PATH = '/proc/modules';
 export const STATIC_HOST_NAME_PATH = '/etc/hostname';
 const SWAPS_PATH = '/proc/swaps';
 
-/** Assumed for every swap area. */
+/** The assumed size of every swap area. */
 export const SWAP_BYTES = 2 * 2 ** 30;
 
 /** The modules that can be loaded, with assumed sizes in bytes. */
@@ -42,20 +45,29 @@ export const BRIDGE_PARAMETERS = ['iptables', 'ip6tables'].map(
 
 const toFile = (text: string): FileEntry => ({ kind: 'file', text });
 
-/** The kernel keeps `net.ipv4.conf.all.forwarding` and `net.ipv4.ip_forward` in one variable. */
+/**
+ * Returns the file of a sysctl parameter. `net.ipv4.conf.all.forwarding` maps to the file of
+ * `net.ipv4.ip_forward`, because the kernel keeps both in one variable.
+ */
 export function getParameterPath(name: string): string {
   const path = `/proc/sys/${name.replaceAll('.', '/')}`;
   return path === '/proc/sys/net/ipv4/conf/all/forwarding' ? IP_FORWARD_PATH : path;
 }
 
-/** The kernel takes the number with which a value begins. Undefined if it refuses the value. */
+/**
+ * Returns the leading number of a value, which is all that the kernel reads. Returns undefined if
+ * the kernel would reject the value.
+ */
 export const parseParameterValue = (value: string): string | undefined =>
   /^\s*(\d+)(\s|$)/.exec(value)?.[1];
 
-/** A file hides those of the same name in earlier folders. */
+/** In ascending priority: a file overrides files of the same name in the earlier folders. */
 const CONFIG_FOLDERS = ['/usr/lib', '/usr/local/lib', '/etc'];
 
-/** The `.conf` files of such folders as `sysctl.d`, in the order in which they apply. */
+/**
+ * Returns the `.conf` files in all folders named `folderName`, such as `sysctl.d`, in the order in
+ * which they are applied.
+ */
 function listConfigFiles(files: FileTree, folderName: string): string[] {
   const paths = Object.keys(files).filter((path) => path.endsWith('.conf'));
   const pathsByName = new Map<string, string>();
@@ -70,7 +82,7 @@ export const listSysctlFiles = (files: FileTree) => [
   ...('/etc/sysctl.conf' in files ? ['/etc/sysctl.conf'] : []),
 ];
 
-/** The lines that are neither empty nor comments. */
+/** Returns the trimmed lines that are neither empty nor comments. */
 export const listSettings = (text = '') =>
   text.split('\n').flatMap((line) => (/^\s*([#;]|$)/.test(line) ? [] : line.trim()));
 
@@ -82,21 +94,24 @@ export const readHostName = (files: FileTree): string => files[HOST_NAME_PATH]?.
 const listColumns = (text?: string): string[][] =>
   listSettings(text).map((line) => line.split(/\s+/));
 
-/** The swap areas that are on. The file's first line is a heading. */
+/** Returns the active swap areas from /proc/swaps, whose first line is a heading. */
 export function listSwaps(files: FileTree): string[] {
   return listColumns(files[SWAPS_PATH]?.text)
     .slice(1)
     .map(([name = '']) => name);
 }
 
-/** Those that a boot or `swapon -a` turns on. An area that /etc/fstab names is taken to exist. */
+/**
+ * Returns the swap areas in /etc/fstab that a boot or `swapon -a` activates. They are assumed to
+ * exist.
+ */
 export function listFstabSwaps(files: FileTree): string[] {
   return listColumns(files['/etc/fstab']?.text).flatMap(([name = '', , type, options = '']) =>
     type === 'swap' && !options.split(',').includes('noauto') ? name : [],
   );
 }
 
-/** The /proc/swaps of a kernel that has exactly these swap areas on. */
+/** Returns the file /proc/swaps with exactly these swap areas active. */
 export function withSwaps(names: readonly string[]): FileTree {
   const rows = [...new Set(names)].map(
     (name) => `${name.padEnd(39)} file\t\t${SWAP_BYTES / 1_024}\t\t0\t\t-2\n`,
@@ -106,7 +121,10 @@ export function withSwaps(names: readonly string[]): FileTree {
   };
 }
 
-/** The files of a kernel that has exactly these modules. */
+/**
+ * Returns the changes to /proc for exactly these loaded modules. The bridge parameters are created
+ * or removed along with br_netfilter.
+ */
 export function withModules(files: FileTree, names: readonly string[]): FileChanges {
   const lines = names.map(
     (name) => `${name} ${MODULE_SIZES.get(name)} 0 - Live 0x0000000000000000\n`,
@@ -118,11 +136,14 @@ export function withModules(files: FileTree, names: readonly string[]): FileChan
   return { [MODULES_PATH]: toFile(lines.join('')), ...Object.fromEntries(bridge) };
 }
 
-/** What a boot makes of /etc/hostname, /etc/fstab, /etc/modules-load.d and /etc/sysctl.d. */
+/**
+ * Returns the files under /proc after a boot, as configured by /etc/hostname, /etc/fstab,
+ * /etc/modules-load.d and /etc/sysctl.d.
+ */
 export function bootKernel(files: FileTree): FileChanges {
   const read = (paths: readonly string[]) =>
     paths.flatMap((path) => listSettings(files[path]?.text));
-  // containerd's unit loads overlay by itself.
+  // `overlay` is always added below, because containerd's unit loads that module.
   const listed = read(listConfigFiles(files, 'modules-load.d'));
   const wanted = new Set(['overlay', ...listed.map((name) => name.replaceAll('-', '_'))]);
   const changes: Record<string, FileEntry | null> = {
@@ -136,7 +157,7 @@ export function bootKernel(files: FileTree): FileChanges {
   for (const [name, value] of Object.entries(DEFAULT_PARAMETERS))
     changes[getParameterPath(name)] = toFile(`${value}\n`);
   for (const setting of read(listSysctlFiles(files))) {
-    // A leading minus only silences an error.
+    // In sysctl.d, a leading `-` only suppresses errors, so it is stripped.
     const [name = '', text = ''] = setting.replace(/^-/, '').split(/\s*=\s*/);
     const path = getParameterPath(name);
     const value = parseParameterValue(text);
@@ -146,12 +167,12 @@ export function bootKernel(files: FileTree): FileChanges {
   return changes;
 }
 
-/** The settings that the installation guide of kubeadm asks for. */
+/** The configuration files that kubeadm's installation guide requires. */
 const PREPARATION: FileTree = {
   '/etc/fstab': toFile('/dev/sda1\t/\text4\tdefaults\t0\t1\n'),
   '/etc/modules-load.d/k8s.conf': toFile('overlay\nbr_netfilter\n'),
   '/etc/sysctl.d/k8s.conf': toFile('net.ipv4.ip_forward = 1\n'),
 };
 
-/** A machine that was prepared for kubeadm, and then booted. */
+/** The configuration and /proc files of a host that was prepared for kubeadm and then booted. */
 export const PREPARED_KERNEL_FILES = { ...PREPARATION, ...bootKernel(PREPARATION) } as FileTree;

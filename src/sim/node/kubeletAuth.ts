@@ -1,4 +1,7 @@
-/** Whom the kubelet serves logs, exec and port-forward (pkg/kubelet/server, InstallAuthFilter). */
+/**
+ * Authenticates and authorizes the API server's requests to a kubelet for logs, exec and
+ * port-forward (pkg/kubelet/server, InstallAuthFilter).
+ */
 
 import type { ApiServerState } from '../apiserver/types';
 import type { KubeletRequest, KubeletResponse, KubeletResult } from '../kube/podStreams';
@@ -51,7 +54,10 @@ function shakeHands(
   });
 }
 
-/** Returns null for 401. A bad certificate is refused even if anonymous requests are allowed. */
+/**
+ * Returns the caller's identity, or null if the request must be rejected with 401. An invalid
+ * client certificate is rejected even if anonymous requests are allowed.
+ */
 function authenticate(
   { state, entities, event, now }: MachineContext,
   { clientAuthority, anonymousStatus }: KubeletSettings,

@@ -1,4 +1,7 @@
-/** The kubelet's configuration file, and the flags that override its fields. Types are 1.34.3's. */
+/**
+ * Decodes the kubelet's configuration file, and applies the defaults and the flags that override
+ * its fields. The field types are those of Kubernetes 1.34.3.
+ */
 
 import { parseBool, parseInteger } from '../apiserver/flags';
 import { decodeFields, type Shape } from '../control-plane/configFile';
@@ -8,7 +11,10 @@ import { formatYamlError, readYaml } from '../text/yamlReader';
 export type Flags = Readonly<Record<string, string>>;
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** `field:flag` names the flag that overrides a field, if a rule of kubeletValidation.ts reads it. */
+/**
+ * The top-level fields, grouped by Go type. An entry `field:flag` also names the flag that
+ * overrides the field. Flags are listed only for the fields that kubeletValidation.ts checks.
+ */
 const FIELDS_BY_TYPE = {
   bool: `cgroupsPerQOS:cgroups-per-qos cpuCFSQuota enableContentionProfiling
     enableControllerAttachDetach enableDebugFlagsHandler
@@ -59,7 +65,7 @@ export const SIMPLE_FIELDS = Object.entries(FIELDS_BY_TYPE).flatMap(([type, entr
   }),
 );
 
-/** How much of a file an error quotes. */
+/** The maximum number of characters of the file that an error message quotes. */
 const MAX_QUOTED_CHARS = 2_000;
 
 const OUTPUT_OPTIONS = { splitStream: 'bool', infoBufferSize: 'any' };
@@ -118,7 +124,10 @@ export interface KubeletFile {
   readonly fields: Fields;
   /** The paths of fields that the kubelet does not know. It logs them, and still starts. */
   readonly unknownFields: readonly string[];
-  /** The first field of a wrong type. `fields` then has the top-level ones that are right. */
+  /**
+   * The error for the first field with a wrong type. If it is set, `fields` contains only the
+   * top-level fields that were decoded successfully.
+   */
   readonly typeError?: string;
 }
 
@@ -138,7 +147,8 @@ export const decodeKubeletFile = memoizeByText((text): KubeletFile | Error => {
       `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/kubelet/apis/config/scheme/scheme.go:33"`,
     );
   const unknownFields: string[] = [];
-  // The YAML becomes JSON with sorted keys before it is decoded.
+  // The real kubelet converts the YAML to JSON with sorted keys before decoding it. Sort the keys
+  // here too, so that the same error is reported first.
   const decoded = Object.entries(yaml.value as object)
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([key, value]) => decodeFields<Fields>({ [key]: value }, SHAPE, unknownFields));
@@ -150,7 +160,10 @@ export const decodeKubeletFile = memoizeByText((text): KubeletFile | Error => {
   };
 });
 
-/** pkg/kubelet/apis/config/v1beta1/defaults.go. These fields get their default also when set to zero. */
+/**
+ * Defaults that also apply if the field is explicitly set to its zero value
+ * (pkg/kubelet/apis/config/v1beta1/defaults.go).
+ */
 const ZERO_DEFAULTS: Fields = {
   hairpinMode: 'promiscuous-bridge',
   imageMinimumGCAge: '2m',
@@ -184,7 +197,7 @@ function parseFlagValue(type: string, text: string): unknown {
 /** An empty string, 0, or a duration such as `0s`. */
 const ZERO_VALUE = /^(0[a-z]*)?$/;
 
-/** Lays the file over the defaults, and the flags over both. */
+/** Returns the effective configuration: flags override the file, which overrides the defaults. */
 export function resolveFields(file: Fields, flags: Flags): Fields {
   const written = Object.entries(file).filter(
     ([field, value]) => !(field in ZERO_DEFAULTS && ZERO_VALUE.test(`${value}`)),

@@ -1,4 +1,7 @@
-/** What a running kubelet writes to the journal about its failures. */
+/**
+ * Writes the journal lines of a running kubelet, mostly about failures, in the real kubelet's
+ * words.
+ */
 
 import { formatEventFailure, formatStructured } from '../control-plane/klog';
 import type { Effect } from '../kernel/types';
@@ -7,7 +10,10 @@ import { getNodeName, isFirstBoot } from '../kubelet/kubeletContext';
 import type { KubeletState } from '../kubelet/types';
 import { addNotice, logKubelet, type MachineContext, printKubeletLine } from './context';
 
-/** By a failed request's purpose, klog's severity with the Go file and line, and the message. */
+/**
+ * The log line for a failed API request, by the request's purpose. `head` is klog's severity letter
+ * followed by the Go file and line.
+ */
 const REQUEST_FAILURES: Readonly<Record<string, readonly [head: string, message: string]>> = {
   NODE_REGISTERED: ['E kubelet_node_status.go:107', 'Unable to register node with API server'],
   NODE_REPORTED: ['E kubelet_node_status.go:486', 'Error updating node status, will retry'],
@@ -54,7 +60,10 @@ export function logNote(
     });
 }
 
-/** Without an API server, only the journal tells why a container does not start. */
+/**
+ * Logs each container's new waiting reason. While the API server is down, the journal is the only
+ * place that shows why a container does not start.
+ */
 export function logSyncErrors(ctx: MachineContext, before: KubeletState): void {
   for (const [podUID, { pod, reasons }] of ctx.state.workers) {
     const old = before.workers.get(podUID)?.reasons;
@@ -69,7 +78,10 @@ export function logSyncErrors(ctx: MachineContext, before: KubeletState): void {
   }
 }
 
-/** A kubelet registers only as it starts, so without its Node every heartbeat fails. */
+/**
+ * Logs a failed status update if the kubelet's Node has been deleted. A kubelet registers only at
+ * startup, so every later heartbeat fails.
+ */
 export function logMissingNode(ctx: MachineContext): void {
   const { status, node, connection } = ctx.state;
   const name = getNodeName(ctx.state);

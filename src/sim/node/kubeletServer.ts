@@ -1,4 +1,7 @@
-/** Whether the kubelet's server can start, and on which sockets (pkg/kubelet/server/server.go). */
+/**
+ * Determines whether the kubelet's HTTP servers can start, and which sockets they listen on
+ * (pkg/kubelet/server/server.go).
+ */
 
 import { isIPv4 } from '../apiserver/flags';
 import type { ReadFile } from '../control-plane/kubeconfig';
@@ -12,7 +15,7 @@ const SELF_SIGNED_KEY_PATH = SELF_SIGNED_PATH.replace(/crt$/, 'key');
 
 export interface ServerInput {
   readonly fields: Fields;
-  /** '' for a path that is not set. */
+  /** The configured paths of the serving certificate and key. A path that is not set is ''. */
   readonly keyPairPaths: readonly [certificate: string, key: string];
   readonly readFile: ReadFile;
   readonly machineAddress: string;
@@ -21,7 +24,10 @@ export interface ServerInput {
 
 type ServerSettings = Pick<KubeletSettings, 'sockets' | 'listenError' | 'refusesDebugging'>;
 
-/** Returns an Error if the kubelet exits before it tries to listen. */
+/**
+ * Returns the settings of the kubelet's servers, or an Error if the kubelet exits before it tries
+ * to listen.
+ */
 export function configureServer(
   input: ServerInput,
   requested: readonly Socket[],
@@ -35,7 +41,7 @@ export function configureServer(
   const server = wanted.find(({ isTls }) => isTls);
   const listenError = server && (findBindError(server, machineAddress) ?? keyPairError);
   return {
-    // The kubelet goes on without its health port.
+    // Drop the sockets that cannot be bound. Failing to bind the health port is not fatal.
     sockets: wanted.filter((socket) => findBindError(socket, machineAddress) === null),
     ...(listenError && { listenError }),
     ...(fields.enableDebuggingHandlers === false && { refusesDebugging: true }),
@@ -43,7 +49,8 @@ export function configureServer(
 }
 
 function findBindError({ address, port, isTls }: Socket, machineAddress: string): string | null {
-  // The server parses its address as an IP address, and prints a failure as <nil>.
+  // The real kubelet parses the address as an IP address. If that fails, it tries to listen on the
+  // host "<nil>".
   if (isTls && !isIPv4(address) && !address.includes(':'))
     return 'listen tcp: lookup <nil>: no such host';
   const isLocalAddress =
@@ -54,8 +61,9 @@ function findBindError({ address, port, isTls }: Socket, machineAddress: string)
 }
 
 /**
- * Returns null if the serving certificate is usable. Otherwise returns an Error if the kubelet finds
- * out as it starts, or the message alone if it finds out only when it listens.
+ * Returns null if the serving certificate is usable. Otherwise returns an Error if the kubelet
+ * detects the problem during startup, or a plain message if it does so only when it starts to
+ * listen.
  */
 function checkKeyPair(input: ServerInput): Error | string | null {
   const { fields, keyPairPaths, readFile, minor } = input;
@@ -65,7 +73,8 @@ function checkKeyPair(input: ServerInput): Error | string | null {
   const read: ReadFile = (path) =>
     path === '' ? new Error('open : no such file or directory') : readFile(path);
   const missing = paths.filter((path) => read(path) instanceof Error);
-  // Without both files, it signs a new certificate (client-go util/cert, CanReadCertAndKey).
+  // If neither file exists, the kubelet generates a self-signed certificate (client-go util/cert,
+  // CanReadCertAndKey).
   if (isSelfSigned && missing.length === 2) return null;
   if (isSelfSigned && missing.length === 1)
     return new Error(

@@ -1,4 +1,7 @@
-/** The kubelet's name, ports, DNS, labels and taints. A flag overrides the field of the same meaning. */
+/**
+ * Reads the kubelet's node name, authentication, ports, DNS, labels and taints from its flags and
+ * configuration file. A flag overrides the corresponding field of the file.
+ */
 
 import { isIPv4, parseBool } from '../apiserver/flags';
 import type { Taint } from '../kube/types';
@@ -49,7 +52,8 @@ export function readKubeletSettings(
     return new Error(
       `failed to run Kubelet: no client provided, cannot use webhook ${usesTokenWebhook ? 'authentication' : 'authorization'}`,
     );
-  // No role grants anything to an anonymous caller.
+  // The status for an anonymous caller, if anonymous access is enabled. In Webhook mode it is 403,
+  // since no role grants anonymous callers access to the kubelet.
   const statusIfAuthenticated = mode === 'Webhook' ? 403 : 200;
   const healthPort = Number(flags['healthz-port'] ?? file.healthzPort ?? DEFAULT_HEALTH_PORT);
   const address = flags.address ?? (file.address || ANY_ADDRESS);

@@ -1,6 +1,7 @@
 /**
- * What the kubelet checks before it contacts the container runtime, with the messages of 1.34.3
- * (pkg/kubelet/apis/config/validation; cmd/kubelet/app/options).
+ * Validates the kubelet's flags and configuration, as the kubelet does before it contacts the
+ * container runtime. The messages are those of 1.34.3 (pkg/kubelet/apis/config/validation;
+ * cmd/kubelet/app/options).
  */
 
 import { parseBool, parseGoDuration } from '../apiserver/flags';
@@ -17,7 +18,7 @@ import { readNodeLabels } from './kubeletSettings';
 import { MAX_PORT } from './sockets';
 
 export interface KubeletInput {
-  /** With the defaults and the flags. */
+  /** The effective configuration, after defaults and flags have been applied. */
   readonly fields: Fields;
   readonly flags: Flags;
   readonly gates: Readonly<Record<string, unknown>>;
@@ -27,12 +28,15 @@ export interface KubeletInput {
 /** One entry for each rule: its message if it is broken, and otherwise a falsy value. */
 type Problems = readonly (string | false | undefined)[];
 
-/** The release whose defaults for gates are known. A later one may have turned any of them on. */
+/**
+ * The minor release whose feature gate defaults are known. A later release may have enabled any
+ * alpha gate, so there a gate is assumed to be on unless it is explicitly disabled.
+ */
 const RECORDED_MINOR = 34;
 
 const MIN_CFS_PERIOD_MICROS = 1_000;
 const DEFAULT_CFS_PERIOD_MICROS = 100_000;
-/** A pod's user namespace gets whole blocks of this many IDs. */
+/** `userNamespaces.idsPerPod` must be a multiple of this. */
 const USER_ID_BLOCK = 65_536;
 const MAX_RESTART_PERIOD_SECONDS = 300;
 const MAX_SAMPLES_PER_MILLION = 1_000_000;
@@ -44,7 +48,7 @@ function isAlphaGateOff({ gates, minor }: KubeletInput, name: string): boolean {
   return (gates[name] ?? gates.AllAlpha ?? minor > RECORDED_MINOR) === false;
 }
 
-/** Returns why the kubelet exits, or null. */
+/** Returns the error with which the kubelet exits, or null if the configuration is valid. */
 export function validateKubelet(input: KubeletInput): string | null {
   const { fields, flags } = input;
   const labelError = checkLabels(readNodeLabels(flags));
@@ -108,7 +112,7 @@ function checkLogging(input: KubeletInput): Problems {
   ];
 }
 
-/** Such as `maxPods (--max-pods)`. */
+/** Returns a field's name with its flag, as errors print it: `maxPods (--max-pods)`. */
 function nameSetting(field: string): string {
   return `${field} (--${SIMPLE_FIELDS.find((other) => other.field === field)?.flag})`;
 }
@@ -313,7 +317,7 @@ function checkDiagnostics({ fields, minor }: KubeletInput): Problems {
   ];
 }
 
-/** Has `//`, a part `.` or `..`, or a slash at its end. */
+/** Matches a path that contains `//`, has a segment `.` or `..`, or ends with a slash. */
 const UNNORMALIZED_PATH = /\/\.{0,2}\/|.\/\.{0,2}$/;
 
 function checkLogFiles(input: KubeletInput): Problems {
@@ -328,7 +332,8 @@ function checkLogFiles(input: KubeletInput): Problems {
     toMicros(fields.containerLogMonitorInterval) < 3 * SECOND &&
       'containerLogMonitorInterval must be a positive time duration greater than or equal to 3s',
     Number(fields.containerLogMaxFiles) <= 1 && 'containerLogMaxFiles must be greater than 1',
-    // A relative path is joined to the file's folder, which normalizes it.
+    // Only absolute paths are checked. A relative path is resolved against the configuration file's
+    // folder, which normalizes it.
     folder.startsWith('/') &&
       UNNORMALIZED_PATH.test(folder) &&
       `pod logs path ${quote(folder)} must be normalized`,

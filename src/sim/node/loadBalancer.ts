@@ -1,4 +1,4 @@
-/** Which API servers the load balancer of a kubeadm cluster forwards to. */
+/** Determines the API servers to which the load balancer of a kubeadm cluster forwards requests. */
 
 import type { ApiServerState } from '../apiserver/types';
 import type { Entities, EntityId } from '../kernel/types';
@@ -6,8 +6,9 @@ import { getComponentId, listControlPlaneNodes } from './topology';
 import type { ControlPlaneSpec } from './types';
 
 /**
- * Adds to the scenario's servers those on other machines that run with the same CA, as an
- * administrator would after `kubeadm join --control-plane`. A single server has no load balancer.
+ * Returns `servers` plus every other running API server whose certificate has the same CA. This
+ * models an administrator adding a backend after `kubeadm join --control-plane`. A cluster with a
+ * single server has no load balancer, so nothing is added.
  */
 export function withJoinedServers(
   servers: readonly EntityId[],
@@ -26,7 +27,7 @@ export function withJoinedServers(
   return backends;
 }
 
-/** The names of the machines behind the cluster's endpoint. */
+/** Returns the names of the hosts that are backends of the cluster's endpoint. */
 export function listBackends(spec: ControlPlaneSpec, entities: Entities): string[] {
   const toServer = ({ name }: { readonly name: string }) => getComponentId('kube-apiserver', name);
   const servers = withJoinedServers(listControlPlaneNodes(spec).map(toServer), entities);

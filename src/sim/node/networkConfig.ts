@@ -1,6 +1,7 @@
 /**
- * A machine that began without a cluster has a pod network while a CNI configuration lies in
- * /etc/cni/net.d. An agent writes one as it starts, and so can the user.
+ * Tracks the pod network of a host on which the user builds the cluster (`wasEmpty`). Its network
+ * is ready only while /etc/cni/net.d contains a CNI configuration. The agent of a network add-on
+ * writes that file when it starts, or the user can write it by hand.
  */
 
 import { setHostState } from '../kubelet/kubeletContext';
@@ -34,7 +35,10 @@ function followSandboxPrograms(ctx: MachineContext): void {
   });
 }
 
-/** The plugins bridge and ptp call EnableIP4Forward, so courses need not set the parameter. */
+/**
+ * Enables IP forwarding when a new pod sandbox is set up, if the CNI plugin does so. The plugins
+ * bridge and ptp call EnableIP4Forward, which is why tutorials need not set the sysctl.
+ */
 function enableForwarding(ctx: MachineContext, before: KubeletState): void {
   const { machine, address } = ctx.state;
   const files = getHostFiles(ctx.state);

@@ -1,11 +1,14 @@
 /**
- * Connects a machine to the code that runs etcdctl and etcdutl in a pod (terminal/podEtcdTools.ts).
- * That code is loaded only when needed, so it registers its handler here.
+ * Forwards a host's events to the code that runs etcdctl and etcdutl in a pod
+ * (terminal/podEtcdTools.ts). That code is loaded lazily, and registers its handler here.
  */
 
 import type { MachineContext } from './context';
 
-/** The events that the handler takes: a tool starts or wakes, and then those of its etcd client. */
+/**
+ * The event types that are forwarded to the handler. They start or resume a tool, or belong to the
+ * tool's etcd client.
+ */
 export const POD_TOOL_EVENTS = [
   'TOOL_CALL',
   'TOOL_WAKE',
@@ -22,7 +25,7 @@ export function providePodTools(loaded: (ctx: MachineContext) => void): void {
   handler = loaded;
 }
 
-/** Returns false if the code has not been fetched. */
+/** Passes the current event to the handler. Returns false if the handler has not been loaded. */
 export function handlePodToolEvent(ctx: MachineContext): boolean {
   handler?.(ctx);
   return handler !== undefined;

@@ -1,6 +1,6 @@
 /**
- * The processes of a machine and their ports. `ps`, `pgrep`, `ss` and `crictl` print this table, and
- * connections and probes look up their port in it.
+ * Lists the processes of a simulated host and their sockets. `ps`, `pgrep`, `ss` and `crictl` print
+ * this table, and connections and probes use it to find the process that listens on a port.
  */
 
 import type { Entities, EntityId, Micros } from '../kernel/types';
@@ -20,16 +20,16 @@ export interface HostProcess {
   readonly pid: number;
   readonly argv: readonly string[];
   readonly startedAt: Micros;
-  /** What started it, and so what stops it. */
+  /** What started the process. This also determines how it is stopped. */
   readonly owner:
     | { readonly kind: 'system' }
     | Daemon['owner']
     | { readonly kind: 'container'; readonly id: string };
-  /** The entity that runs its program; '' if that is no system program. */
+  /** The actor (entity) that simulates the process's program, or '' if there is none. */
   readonly entity: EntityId;
-  /** The kernel accepts its connections, but it answers none. */
+  /** The process is paused or hung: the kernel accepts connections, but they get no response. */
   readonly isFrozen: boolean;
-  /** The address of the network that has its sockets: the machine's, or its pod's. */
+  /** Identifies the network namespace of `sockets` by its IP address: the host's or the pod's. */
   readonly network: string;
   readonly sockets: readonly Socket[];
 }
@@ -39,7 +39,7 @@ const SYSTEM_PROCESSES = [
   { pid: 540, argv: ['/usr/sbin/sshd', '-D'], sockets: [{ address: ANY_ADDRESS, port: 22 }] },
 ];
 
-/** In the order of their IDs. A machine that is off has none. */
+/** Returns the host's processes sorted by PID, or [] if the host is powered off. */
 export function listHostProcesses(
   state: KubeletState,
   entities: Entities,
@@ -89,18 +89,21 @@ export function listHostProcesses(
   return [...system, ...daemons, ...containers].sort((a, b) => a.pid - b.pid);
 }
 
-/** The process and the socket that take a connection. */
+/** The process and the socket that accept a connection. */
 export interface Acceptor {
   readonly process: HostProcess;
   readonly socket: Socket;
 }
 
-/** `host` is a loopback address, the machine's, or that of one of its pods. */
+/**
+ * Returns the process and socket that listen on `host` and `port`, or null. `host` is a loopback
+ * address, the address of this machine, or the address of one of its pods.
+ */
 export function findAcceptor(
   { state, entities, now }: { state: KubeletState; entities: Entities; now: Micros },
   { host: dialed, port }: { host: string; port: number },
 ): Acceptor | null {
-  // Linux takes a connection to 0.0.0.0 as one to the loopback address.
+  // Linux treats a connection to 0.0.0.0 as a connection to the loopback address.
   const host = dialed === ANY_ADDRESS ? LOOPBACK : dialed;
   const network = isLoopback(host) || host === state.spec.name ? state.address : host;
   for (const process of listHostProcesses(state, entities, now)) {
@@ -119,7 +122,10 @@ export function listTakenSockets(
   );
 }
 
-/** The address of a container's network. A control plane component always uses the machine's. */
+/**
+ * Returns the IP address of a container's network namespace. A control plane component always uses
+ * the host's address.
+ */
 export function getNetwork(
   { address }: KubeletState,
   { sandbox }: RuntimePod,
@@ -132,7 +138,10 @@ export function getNetwork(
 const FIRST_CONTAINER_PID = 2_000;
 const CONTAINER_PID_COUNT = 27_000;
 
-/** A program that is unknown is shown under the name of its image. */
+/**
+ * Returns the PID and command line of a container's main process. If the command is unknown, the
+ * image's name is used as the program's name.
+ */
 export function getMainProcess(container: RuntimeContainer): Pick<HostProcess, 'pid' | 'argv'> {
   const { id, image, instance } = container;
   const { command = [], args = [] } = getContainerSpec(container);
@@ -145,7 +154,7 @@ export function getMainProcess(container: RuntimeContainer): Pick<HostProcess, '
   };
 }
 
-/** A program closes its ports when it is asked to stop. */
+/** Returns the sockets of a system program's container, which are closed once it starts to stop. */
 function listProgramSockets(
   { entity, isStopping, sockets = [] }: WatchedContainer,
   entities: Entities,

@@ -1,4 +1,7 @@
-/** The programs of Kubernetes and its runtime. They are files, which can be moved or removed. */
+/**
+ * Represents the binaries of Kubernetes and its container runtime as files on a host, so that the
+ * user can move or remove them, and resolves a command to such a file.
+ */
 
 import { normalizePath } from '../kubelet/runtime/volumeMounts';
 import { getMode } from '../shell/files';
@@ -6,7 +9,7 @@ import { formatProgramCopy, parseProgramCopy } from '../shell/lookup';
 import type { FileEntry, FileTree } from '../shell/types';
 import type { DaemonName } from './types';
 
-/** The servers among them, which a shell or systemd can start. */
+/** The long-running programs, which a shell or systemd can start as daemons. */
 export const SHELL_DAEMONS: readonly DaemonName[] = [
   'etcd',
   'kube-apiserver',
@@ -34,9 +37,12 @@ export function createProgramFiles(
   );
 }
 
-/** Where systemd looks for a bare name. */
+/** The folders in which systemd looks up a command that has no slash. */
 const SEARCH_PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
-/** Guides expect the control plane in /usr/local/bin, so such a path falls back to /usr/bin. */
+/**
+ * Matches the `/usr/local` in the path of a control plane binary. Installation guides expect these
+ * binaries in /usr/local/bin, so `findFile` falls back to /usr/bin if they are not there.
+ */
 const LOCAL_CONTROL_PLANE = /^\/usr\/local(?=\/bin\/(etcd|kube-[\w-]+)$)/;
 const MAX_LINKS = 40;
 const EXECUTE_BITS = 0o111;
@@ -53,10 +59,10 @@ function findFile(files: FileTree, path: string, links = 0): FileEntry | undefin
 
 type FoundProgram =
   | { readonly kind: 'program'; readonly name: string }
-  /** `unreadable` is neither a program nor a script. */
+  /** `unreadable` means an executable file that is neither a known program nor a script. */
   | { readonly kind: 'script' | 'missing' | 'denied' | 'unreadable' };
 
-/** Finds what a path or a bare name executes, without a shell. */
+/** Resolves a path or command name as systemd does, without a shell, and classifies the file. */
 export function findProgramFile(files: FileTree, command: string): FoundProgram {
   const paths = command.includes('/')
     ? [command]
@@ -66,7 +72,7 @@ export function findProgramFile(files: FileTree, command: string): FoundProgram 
     (entry) => entry.kind === 'file' && getMode(entry) & EXECUTE_BITS,
   );
   if (executable === undefined) return { kind: entries.length > 0 ? 'denied' : 'missing' };
-  // A copy of a tool such as `ls` has no text, and counts as a script.
+  // A copy of a built-in tool such as `ls` has no text. The default `#!` classifies it as a script.
   const { text = '#!' } = executable;
   const name = parseProgramCopy(text);
   if (name !== undefined) return { kind: 'program', name };

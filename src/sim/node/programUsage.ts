@@ -1,4 +1,7 @@
-/** How a running component tells its kubelet the CPU and memory it needs, and learns what it gets. */
+/**
+ * Lets a control plane component report its CPU and memory demand to the kubelet of its node, and
+ * read back the usage and the available CPU of its container.
+ */
 
 import { SECOND } from '../kernel/time';
 import type { Effect, Entities, EntityId, Micros } from '../kernel/types';
@@ -19,15 +22,16 @@ export interface ProgramUsageBody {
 
 /** `milliCpu` and `bytes` are what `kubectl top` shows. */
 export interface ProgramUsage extends Demand {
-  /** What its limit and the node's other containers would let it have. */
+  /** The CPU that the container can get, given its limit and the node's other containers. */
   readonly availableMilliCpu: number;
-  /** Since the container started. */
+  /** CPU time used since the container started. */
   readonly cpuSeconds: number;
 }
 
 /**
- * `demand` is added to the image's idle usage, until the next report. A component that runs on no
- * machine, as in a managed cluster, reports nothing.
+ * Returns the effect that reports `demand` to the component's kubelet. The demand is added to the
+ * image's idle usage until the next report. Returns [] for a component that runs on no node, as in
+ * a managed cluster.
  */
 export function reportUsage(self: EntityId, demand: Demand): Effect[] {
   const node = parseProgramId(self)?.node;
@@ -50,7 +54,10 @@ export function applyUsage(ctx: WorkContext, { entity, demand }: ProgramUsageBod
   if (watched) changeWork(ctx, watched.uid, watched.id, (work) => ({ ...work, reported: demand }));
 }
 
-/** Null if the component runs in no container. `instance` is a container's ID. */
+/**
+ * Returns the usage of the component's container, or null if it has no running container.
+ * `instance` selects a specific container by its ID.
+ */
 export function readUsage(
   entities: Entities,
   self: EntityId,

@@ -1,6 +1,7 @@
 /**
- * The routes that a user has added to a machine, and what they mean for pods. Like the kernel's other
- * state they are a file under /proc, which a boot empties.
+ * Stores the routes that a user has added to a host, and determines whether pods on different hosts
+ * can reach each other. Like other kernel state, the routes are kept in a file under /proc, and are
+ * lost on a reboot.
  */
 
 import { type Ipv4Range, parseIpv4Cidr } from '../kube/addresses';
@@ -21,7 +22,7 @@ export interface Route {
 export const parseAddress = (text: string): number | undefined =>
   parseIpv4Cidr(`${text}/32`)?.first;
 
-/** An absent address lies in no range. */
+/** Whether `address` is in the range. Returns false if `address` is undefined. */
 export const isInRange = ({ first, size }: Ipv4Range, address = -1): boolean =>
   address >= first && address < first + size;
 
@@ -50,7 +51,10 @@ export function listRoutes(files: FileTree): Route[] {
   }));
 }
 
-/** The most specific route decides. The modeled network routes between the nodes that have it. */
+/**
+ * Whether the host `from` delivers packets for `address` to the host `to`. The most specific
+ * matching route decides. Without one, both hosts must run the modeled pod network (cniFiles.ts).
+ */
 export function hasRoute(from: KubeletState, to: KubeletState, address: string): boolean {
   if (from.address === to.address || address === to.address) return true;
   const [route] = listRoutes(getHostFiles(from))
@@ -61,8 +65,9 @@ export function hasRoute(from: KubeletState, to: KubeletState, address: string):
 }
 
 /**
- * Whether a packet from `client` on one machine reaches `address` on another, and the answer comes
- * back. Only machines that began without a cluster can lack a route.
+ * Whether a packet from the address `client` on the host `from` reaches `address` on the host `to`,
+ * and the reply comes back. Routes are checked only on hosts where the user builds the cluster
+ * (`wasEmpty`). A preinstalled cluster is always fully routed.
  */
 export function isRouted(
   from: KubeletState,

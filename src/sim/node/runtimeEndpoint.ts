@@ -1,16 +1,21 @@
-/** What the kubelet, kubeadm and crictl get when they connect to the container runtime. */
+/**
+ * Simulates the connection from the kubelet, kubeadm or crictl to the container runtime's socket.
+ */
 
 import { isRuntimeDown } from '../kubelet/kubeletContext';
 import type { KubeletState } from '../kubelet/types';
 
 export const CONTAINERD_SOCKET = '/run/containerd/containerd.sock';
 
-/** Returns cri-client's error, or null. `/var/run` is a link to `/run`. */
+/**
+ * Returns cri-client's error for connecting to `endpoint`, or null on success. The socket may be
+ * named under `/var/run`, which is a link to `/run`.
+ */
 export function checkRuntimeEndpoint(state: KubeletState, endpoint: string): string | null {
   const socket = endpoint.replace('unix://', '');
   const isContainerd = socket.replace(/^\/var/, '') === CONTAINERD_SOCKET;
   if (isContainerd && !isRuntimeDown(state)) return null;
-  // A containerd that runs while the runtime is down has its CRI plugin disabled.
+  // If containerd is running although `isRuntimeDown` is true, its CRI plugin must be disabled.
   const isListening =
     isContainerd &&
     state.os?.daemons.some(({ program, hasEnded }) => program === 'containerd' && !hasEnded);

@@ -1,4 +1,7 @@
-/** The programs that containerd calls to create a pod's sandbox, which a bare machine may lack. */
+/**
+ * Checks for the binaries that containerd needs to create a pod sandbox: the CNI plugins, the shim
+ * and runc. They may be missing on a host where the user installs everything by hand.
+ */
 
 import type { FileTree } from '../shell/types';
 import { CNI_PLUGIN_FOLDER, readNetworkConfig } from './cniFiles';

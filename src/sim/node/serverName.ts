@@ -1,4 +1,4 @@
-/** Lets the kubelet follow a change of its machine's /etc/hosts. */
+/** Resolves the API server's host name again for the kubelet after /etc/hosts has changed. */
 
 import { locateFrom } from '../control-plane/connect';
 import { HOSTS_PATH, isAddress, resolveLocally } from '../dial/hostsFile';
@@ -6,7 +6,10 @@ import { copyKubelet } from '../kubelet/updates';
 import { getHostFiles } from './access';
 import type { MachineContext } from './context';
 
-/** Go resolves a name for each new connection, so an open one keeps its address. */
+/**
+ * Updates the address of the kubelet's API endpoint from /etc/hosts. Does nothing while the kubelet
+ * is connected, because Go resolves a name only when it opens a new connection.
+ */
 export function followServerName(ctx: MachineContext): void {
   const { connection, spec } = ctx.state;
   const { endpoint, connectedServers } = connection;

@@ -1,6 +1,7 @@
 /**
- * The certificate of the kubelet's server. It is self-signed, unless `serverTLSBootstrap` makes the
- * kubelet request one that an administrator approves (pkg/kubelet/certificate/kubelet.go).
+ * Manages the kubelet's serving certificate. It is self-signed by default. With
+ * `serverTLSBootstrap`, the kubelet requests it with a CertificateSigningRequest, which an
+ * administrator must approve (pkg/kubelet/certificate/kubelet.go).
  */
 
 import type { ReadFile } from '../control-plane/kubeconfig';
@@ -42,7 +43,10 @@ export function readServingCertificate(
   return servingCertificate ? { servingCertificate } : { awaitsCertificate: isRequested };
 }
 
-/** Returns why the handshake fails, or null. A client without `authorities` checks nothing. */
+/**
+ * Returns the error of a TLS handshake with the kubelet, or null. If `client.authorities` is
+ * undefined, the client does not verify the certificate.
+ */
 export function findHandshakeError(
   { servingCertificate, awaitsCertificate }: KubeletSettings,
   client: {
@@ -54,7 +58,8 @@ export function findHandshakeError(
   const { authorities, host, now } = client;
   if (awaitsCertificate) return 'remote error: tls: internal error';
   if (authorities === undefined) return null;
-  // A kubelet without the file signs a certificate for its name alone.
+  // Without a certificate file, the kubelet uses a self-signed certificate that has only its host
+  // name as a SAN.
   const selfSignedError = isIpAddress(host)
     ? `x509: cannot validate certificate for ${host} because it doesn't contain any IP SANs`
     : 'x509: certificate signed by unknown authority';
@@ -64,7 +69,10 @@ export function findHandshakeError(
   return error && `tls: failed to verify certificate: ${error}`;
 }
 
-/** Sends one request for each start of the kubelet, and takes the certificate when it is issued. */
+/**
+ * While the kubelet awaits its serving certificate, creates a CertificateSigningRequest once per
+ * kubelet start, and installs the certificate when it has been issued.
+ */
 export function followServingRequest(ctx: MachineContext): void {
   const { kubelet } = getSystem(ctx);
   const { node, connection, address, starts, epoch } = ctx.state;

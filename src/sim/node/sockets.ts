@@ -14,12 +14,18 @@ export const SCHEDULER_PORT = 10_259;
 export const isLoopback = (host: string): boolean =>
   host === 'localhost' || host.startsWith('127.');
 
-/** `host` is one that leads to the socket's machine. */
+/**
+ * Whether the socket accepts a connection to `host` and `port`. The caller must already have
+ * checked that `host` refers to the socket's machine.
+ */
 export function accepts({ address, port: bound }: Socket, host: string, port: number): boolean {
   return port === bound && (address === ANY_ADDRESS || isLoopback(address) === isLoopback(host));
 }
 
-/** Whether binding this socket fails. One on all addresses conflicts with any other on its port. */
+/**
+ * Whether binding this socket conflicts with one of `others`. A socket on 0.0.0.0 conflicts with
+ * every other socket on the same port.
+ */
 export function isTaken({ address, port }: Socket, others: readonly Socket[]): boolean {
   return others.some((other) =>
     accepts(other, address === ANY_ADDRESS ? other.address : address, port),

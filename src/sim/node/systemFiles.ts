@@ -1,4 +1,4 @@
-/** What Debian and containerd put on every machine. */
+/** The files that Debian and the containerd package install on a simulated host. */
 
 import { HOST_DNS_ADDRESS } from '../kube-proxy/resolverConfig';
 import { HOST_NAME_PATH } from '../shell/hostName';
@@ -33,7 +33,7 @@ disabled_plugins = []
       SystemdCgroup = false
 `;
 
-/** With `SystemdCgroup = true`, because the kubelet's cgroup driver is systemd. */
+/** The default configuration with `SystemdCgroup = true`, to match the kubelet's cgroup driver. */
 export const CONTAINERD_CONFIG = DEFAULT_CONTAINERD_CONFIG.replace('false', 'true');
 
 const CONTAINERD_UNIT = `[Unit]
@@ -58,7 +58,7 @@ const FOLDERS =
 export const toFiles = (texts: Readonly<Record<string, string>>): FileTree =>
   Object.fromEntries(Object.entries(texts).map(([path, text]) => [path, { kind: 'file', text }]));
 
-/** A managed cluster's nodes have these too. */
+/** The files that exist on every node, including the nodes of a managed cluster. */
 export const COMMON_FILES = toFiles({
   [CRICTL_CONFIG_PATH]: 'runtime-endpoint: unix:///run/containerd/containerd.sock\n',
   '/etc/resolv.conf': `nameserver ${HOST_DNS_ADDRESS}\n`,
@@ -76,7 +76,7 @@ const SSHD_CONFIG = `# Orrery shows only the settings that guides change.
 #PasswordAuthentication yes
 `;
 
-/** What containerd's package installs besides its program. */
+/** The files that containerd's package installs besides the binary. */
 export const CONTAINERD_FILES: FileTree = {
   '/etc/containerd': { kind: 'directory' },
   ...toFiles({
@@ -85,7 +85,9 @@ export const CONTAINERD_FILES: FileTree = {
   }),
 };
 
-/** Debian itself. `/etc/hosts` names `machines`. */
+/**
+ * Returns the files of the base Debian system. `/etc/hosts` gets one entry for each of `machines`.
+ */
 export function createSystemFiles(
   name: string,
   machines: readonly { readonly name: string; readonly address: string }[],

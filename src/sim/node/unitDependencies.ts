@@ -1,15 +1,21 @@
-/** Which services start together, and in which order (systemd.unit(5)). */
+/**
+ * Resolves the dependencies between systemd services: which services start together, and in which
+ * order (systemd.unit(5)).
+ */
 
 import type { Unit } from './types';
 import { listSettings } from './unitFiles';
 
-/** Returns a unit's files, which are none if there is no such unit. */
+/** Returns a unit's files by path, or an empty object if the unit does not exist. */
 type LoadUnit = (name: string) => Unit['loaded'];
 
 /** The operating system's own services, which always run. */
 export const SYSTEM_SERVICE = /^(sshd?|systemd-.*|cron|dbus)\.service$/;
 
-/** Targets, such as the network, have been reached before any service starts. */
+/**
+ * Returns the services that a unit lists under `kind`, without the suffix `.service`. System
+ * services and targets such as network.target are left out, since they are assumed to be active.
+ */
 export function listDependencies(
   loaded: Unit['loaded'],
   kind: 'Requires' | 'Wants' | 'After',
@@ -36,7 +42,11 @@ export function findMissingUnit(name: string, load: LoadUnit): string | undefine
   return others.find((unit) => Object.keys(load(unit)).length === 0);
 }
 
-/** `After=` only orders the services that start anyway. `Requires=` and `Wants=` add to them. */
+/**
+ * Returns the services to start, in order: `names`, plus those pulled in by `Requires=` and
+ * `Wants=`. `After=` only affects the order. A service is left out if one that it requires is
+ * missing.
+ */
 export function listStartOrder(names: readonly string[], load: LoadUnit): string[] {
   const canStart = (name: string) => findMissingUnit(name, load) === undefined;
   const waiting = new Set(names.filter(canStart));

@@ -1,14 +1,21 @@
-/** Finds the lines of a systemd unit that the simulation ignores, so that the user is told. */
+/**
+ * Finds the settings of a systemd unit that the simulation ignores, so that the user can be warned.
+ */
 
 import type { Unit } from './types';
 import { listSettings, parseTimeSpan } from './unitFiles';
 
 const ANY = /^/;
 const UNITS = /^(\S+\.(service|target)\s*)*$/;
-/** Has no `%` specifier but those that are simulated: the host name (`%H`, `%l`) and `%%`. */
+/**
+ * Matches a value whose only `%` specifiers are simulated ones: `%H`, `%l` (host name) and `%%`.
+ */
 const WITHOUT_SPECIFIERS = /^([^%]|%[Hl%])*$/;
 
-/** By section and key, the values that are simulated, or that match the simulation's fixed behavior. */
+/**
+ * For each section and key, a test for the values that need no warning, because they are simulated
+ * or match what the simulation always does.
+ */
 const SIMULATED: Readonly<Record<string, Pick<RegExp, 'test'>>> = {
   '[Unit]Description': ANY,
   '[Unit]Documentation': ANY,
@@ -37,7 +44,8 @@ export function listIgnoredSettings(loaded: Unit['loaded']): string[] {
     const accepted = section === '' ? undefined : SIMULATED[section + key];
     if (accepted?.test(value)) return [];
     if (accepted === WITHOUT_SPECIFIERS) return `the % specifiers of ${key}=`;
-    // A key that is known in another section is reported with the section in which it stands.
+    // If the key is valid only in another section, the warning also names the section it was found
+    // in.
     const isMisplaced =
       !accepted && Object.keys(SIMULATED).some((name) => name.endsWith(`]${key}`));
     const place = section === '' ? ' before the first section' : ` under ${section}`;

@@ -1,4 +1,7 @@
-/** The rules for kubeadm's settings (apis/kubeadm/validation). Each returns all that is wrong. */
+/**
+ * Validates kubeadm's flags and configuration, with the messages of apis/kubeadm/validation. The
+ * checks return their errors instead of throwing, so that all of them can be reported together.
+ */
 
 import { checkWildcardHost } from '../../apiserver/kinds/metadataRules';
 import { formatAggregate } from '../../control-plane/configFile';
@@ -11,7 +14,7 @@ import { type ClusterConfiguration, fail } from '../types';
 const IPV4_BITS = 32;
 const SHA256_BYTES = 32;
 
-/** `false` and '' stand for a rule that holds. */
+/** One entry per validation rule: an error message, or a falsy value if the rule is satisfied. */
 type Problems = readonly (string | false | undefined)[];
 
 export function failOnProblems(problems: Problems): void {
@@ -19,12 +22,13 @@ export function failOnProblems(problems: Problems): void {
   if (errors.length > 0) fail(formatAggregate(errors));
 }
 
-/** Returns false if there is no reason. */
+/** Formats an "Invalid value" error for `field`, or returns false if `reason` is falsy. */
 export const formatInvalid = (field: string, value: unknown, reason: Problems[number]) =>
   reason ? `${field}: Invalid value: ${JSON.stringify(value)}: ${reason}` : false;
 
 function checkEndpoint(endpoint: string): string | false {
-  // An address with a scheme has too many colons, so all of it counts as the host.
+  // Split `HOST:PORT`. With more than one colon, as in a URL, the whole text is validated as the
+  // host.
   const [, host = endpoint, port = ''] = /^([^:]*):([^:]*)$/.exec(endpoint) ?? [];
   const isValidPort = /^\d+$/.test(port) && Number(port) >= 1 && Number(port) <= MAX_PORT;
   if (port !== '' && !isValidPort)
@@ -36,7 +40,10 @@ function checkEndpoint(endpoint: string): string | false {
   );
 }
 
-/** `checkMask` gets the length of a well-formed range's prefix. */
+/**
+ * Returns the error for an invalid CIDR or one with fewer than `minSize` addresses. Otherwise
+ * returns the result of calling `checkMask` with the prefix length.
+ */
 function checkSubnet(text: string, minSize: number, checkMask: (mask: number) => string | false) {
   if (text.includes(':')) throw new UnsimulatedError('IPv6');
   const ranges = text.split(',').map((part) => parseIpv4Cidr(part));
@@ -49,7 +56,7 @@ function checkSubnet(text: string, minSize: number, checkMask: (mask: number) =>
     : checkMask(IPV4_BITS - Math.log2(size));
 }
 
-/** The tenth address is that of the cluster's DNS. */
+/** The Service range needs at least ten addresses, because the cluster's DNS uses the tenth. */
 const MIN_SERVICE_ADDRESSES = 10;
 const MIN_SERVICE_MASK = 12;
 const DEFAULT_NODE_MASK = 24;
@@ -87,12 +94,15 @@ function checkNetworking(config: ClusterConfiguration): Problems {
 function checkAlternativeName(name: string): string | false {
   const isIpv6 = /^[\da-f]*:[\da-f]*:[\da-f:]*$/i.test(name);
   if (isIpv6 || checkWildcardHost(name).length === 0) return false;
-  // The added star makes the name invalid as a wildcard, which gives that rule's message too.
+  // The real error includes the wildcard rule's message. Appending `*` makes that check fail too.
   const reasons = [...checkDnsSubdomain(name), ...checkWildcardHost(`${name}*`)];
   return `altname is not a valid IP address, DNS label or a DNS label with subdomain wildcards: ${reasons.join('; ')}`;
 }
 
-/** `etcd` is the file's field as written, since `config` no longer shows if it had both kinds. */
+/**
+ * Validates a ClusterConfiguration. `etcd` is the raw field from the file. It is needed because the
+ * decoded `config` does not show whether both `local` and `external` were set.
+ */
 export function checkCluster(config: ClusterConfiguration, etcd: unknown): Problems {
   const checkAbsolute = (field: string, path: string) =>
     formatInvalid(field, path, !path.startsWith('/') && 'path is not absolute');
@@ -138,6 +148,7 @@ export function checkCluster(config: ClusterConfiguration, etcd: unknown): Probl
 
 const GROUP_FORMAT = 'system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]';
 
+/** Validates the usages and groups of the bootstrap token at `bootstrapTokens[index]`. */
 export function checkTokenRights(
   { usages, groups }: { readonly usages: readonly string[]; readonly groups: readonly string[] },
   index = 0,
@@ -174,7 +185,7 @@ function checkHex(text: string): string | false {
   return `encoding/hex: invalid byte: U+${code} '${invalid}'`;
 }
 
-/** A key for AES-256, in hexadecimal. */
+/** The length of the certificate key, an AES-256 key, in hexadecimal digits. */
 export const CERTIFICATE_KEY_DIGITS = 64;
 
 export function checkCertificateKey(field: string, key: string): string | false {
@@ -188,7 +199,7 @@ export function checkCertificateKey(field: string, key: string): string | false 
   );
 }
 
-/** A value of `--discovery-token-ca-cert-hash` (util/pubkeypin). */
+/** Returns the error for an invalid `--discovery-token-ca-cert-hash`, or false (util/pubkeypin). */
 export function checkPin(pin: string): string | false {
   const [format = '', hash, ...rest] = pin.split(':');
   const known = 'Known format(s) are: sha256';

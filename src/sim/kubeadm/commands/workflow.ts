@@ -1,4 +1,8 @@
-/** Runs the phases of `init`, `join` and `reset`: all, all but some, or one (cmd/phases/workflow). */
+/**
+ * Runs the phases of `kubeadm init`, `join` and `reset` (cmd/phases/workflow). The whole command
+ * runs every phase that is not skipped, and `kubeadm NAME phase` runs only the named one. A
+ * subphase, such as `ca` in `certs/ca`, is called a part here.
+ */
 
 import { type Program, sleep } from '../../kubectl/cli/program';
 import { type Command, type Context, fail, KubeadmError, reportStep } from './command';
@@ -11,22 +15,28 @@ export interface Phase<C> {
 
 interface Workflow<C> extends Omit<Command, 'run'> {
   readonly phases: readonly Phase<C>[];
-  /** By flag, the phases that take it when they run alone. `PARENT all` takes the flags of all its parts. */
+  /**
+   * For each flag, a pattern of the phase names that accept it under `kubeadm NAME phase`. `phase
+   * PARENT all` accepts the flags of all subphases of PARENT.
+   */
   readonly phaseFlags: Readonly<Record<string, RegExp>>;
-  /** Flags that only `kubeadm NAME phase` takes. */
+  /** Flags that are accepted by `kubeadm NAME phase`, but not by the whole command. */
   readonly onlyForPhases?: string;
-  /** Reads the flags and the configuration. `selected` is null for the whole command. */
+  /**
+   * Builds the phases' context from the flags and the configuration. `selected` lists the phases
+   * chosen with `kubeadm NAME phase`, and is null when the whole command runs.
+   */
   prepare(
     ctx: Context,
     selected: readonly string[] | null,
   ): C & { readonly skippedPhases: readonly string[] };
-  /** Runs before the first phase, also of a selection. */
+  /** Runs before the first phase, both in the whole command and under `kubeadm NAME phase`. */
   begin?(ctx: C): Program;
   /** Runs after the last phase of the whole command. */
   finish?(ctx: C): Program | undefined;
 }
 
-/** Assumed time for a phase's own work, such as making keys. */
+/** The assumed duration of a top-level phase's local work, such as generating keys. */
 const PHASE_MICROS = 200_000;
 
 const isWithin = (name: string, parent: string) => `${name}/`.startsWith(`${parent}/`);
@@ -46,7 +56,8 @@ function* runPhases<C extends Context>(
       yield* run(ctx) ?? [];
     } catch (error) {
       if (!(error instanceof KubeadmError)) throw error;
-      // A failed preflight check already names its phase.
+      // The error of a failed preflight check already has this prefix. Strip it to avoid repeating
+      // it.
       const reason = error.message.replace(/^error execution phase \w+: /, '');
       yield* reportStep(ctx, 'blocked', reason.trim().replace(/\s+/g, ' '));
       fail(`error execution phase ${name}: ${reason}`);
@@ -60,7 +71,9 @@ function listParts(phases: readonly Phase<never>[], parent: string): string[] {
   );
 }
 
-/** Returns the phases that `words` name, and the words that are left. */
+/**
+ * Returns the phases selected by the words after `kubeadm NAME phase`, and the remaining operands.
+ */
 function selectPhases<C>({ name: command, phases }: Workflow<C>, words: readonly string[]) {
   const [parent, part, ...rest] = words;
   const parents = [...new Set(phases.map(({ name }) => getParent(name)))];
@@ -76,11 +89,14 @@ function selectPhases<C>({ name: command, phases }: Workflow<C>, words: readonly
   return { selected, operands: rest };
 }
 
-/** The long names in a specification for `parseOptions`, such as `force` in `force,f config=`. */
+/**
+ * Returns the long flag names of a `parseOptions` specification: `force` and `config` for `force,f
+ * config=`.
+ */
 const listLongNames = (flags: string): string[] =>
   flags.split(/\s+/).map((flag) => flag.replace(/[,=].*/, ''));
 
-/** Returns `kubeadm NAME phase` and `kubeadm NAME`. */
+/** Returns the workflow's two commands, `kubeadm NAME phase` and `kubeadm NAME`. */
 export function defineWorkflow<C extends Context>(workflow: Workflow<C>): Command[] {
   const { name, phases, phaseFlags, operand, prepare, finish } = workflow;
   const flags = `${workflow.flags} ${workflow.onlyForPhases ?? ''}`.trim();

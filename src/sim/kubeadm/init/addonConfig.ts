@@ -1,4 +1,7 @@
-/** The ConfigMaps and the rights of kubeadm's two add-ons (cmd/kubeadm/app/phases/addons). */
+/**
+ * Builds the ConfigMaps and RBAC objects of kubeadm's two add-ons, CoreDNS and kube-proxy
+ * (cmd/kubeadm/app/phases/addons).
+ */
 
 import { hasChange, type Version } from '../../kube/release';
 import type { Manifest } from '../../kubectl/types';
@@ -52,7 +55,7 @@ metricsBindAddress: ""
 mode: ""
 nodePortAddresses: null`;
 
-/** kube-proxy's configuration as the kubeadm of a release writes it. */
+/** Returns the kube-proxy configuration that this version of kubeadm writes. */
 export function getProxyConfig(version: Version): string {
   return hasChange(version, 'kubeadmNamesProxyMode')
     ? PROXY_CONFIG.replace('mode: ""', 'mode: iptables')
@@ -92,7 +95,7 @@ export function createCoreDnsConfig(domain = 'cluster.local'): Manifest[] {
   ];
 }
 
-/** `server` is the URL of the API server. */
+/** Returns kube-proxy's ConfigMap and ClusterRoleBinding. `server` is the API server's URL. */
 export function createProxyConfig(server: string, configuration: string): Manifest[] {
   const name = 'default';
   const kubeconfig = formatYaml({

@@ -1,6 +1,7 @@
 /**
- * The phases that only write files: certificates, kubeconfigs and manifests. `kubeadm init` and
- * `join` run them on a machine, and so does a cluster that was made before the run.
+ * The kubeadm phases that only write files: certificates, kubeconfigs and static pod manifests.
+ * They are run by `kubeadm init` and `kubeadm join`, and also generate the files of a cluster that
+ * is already installed when the simulation starts.
  */
 
 import { hasChange } from '../../kube/release';
@@ -36,9 +37,12 @@ export interface FileContext {
   /** The members that etcd's manifest lists, including this node. */
   readonly members: readonly NodeAddress[];
   readonly kubeconfigDir: string;
-  /** In microseconds since 1970. */
+  /** Returns the current time, in microseconds since 1970. */
   getTime(): number;
-  /** Returns a new key's identifier. Without it, the keys of the CAs are derived from the time. */
+  /**
+   * Returns the identifier of a new key. If this function is absent, the keys of the CAs are
+   * derived from the time.
+   */
   readonly createKey?: () => string;
   read(path: string): string | undefined;
   write(files: FileTree): void;
@@ -47,15 +51,20 @@ export interface FileContext {
 }
 
 export interface FilePhase {
-  /** Such as `certs/ca`. The entry `certs` only prints a heading, when all of its parts run. */
+  /**
+   * Such as `certs/ca`. A parent entry such as `certs` only prints a heading, and runs only when
+   * all of its subphases are selected.
+   */
   readonly name: string;
   run(ctx: FileContext): undefined;
 }
 
 const toLabel = (name: string) => name.replace(/^etcd-/, 'etcd/');
-const locate = ({ config }: FileContext, name: string) => getBasePath(name, config.certificatesDir);
+/** Returns the path of a key pair's files, without the extension `.crt` or `.key`. */
+const getKeyPairPath = ({ config }: FileContext, name: string) =>
+  getBasePath(name, config.certificatesDir);
 const readCertificate = (ctx: FileContext, name: string) =>
-  findCertificate(ctx.read(`${locate(ctx, name)}.crt`) ?? '');
+  findCertificate(ctx.read(`${getKeyPairPath(ctx, name)}.crt`) ?? '');
 
 /** Returns why a certificate or key cannot be loaded, or '' (util/pkiutil). */
 export function checkPemFile({ read }: Pick<FileContext, 'read'>, path: string): string {
@@ -68,13 +77,16 @@ export function checkPemFile({ read }: Pick<FileContext, 'read'>, path: string):
   return `couldn't load the ${isKey ? 'private key' : 'certificate'} file ${path}: ${text === undefined ? `open ${path}: no such file or directory` : reason}`;
 }
 
-/** Loads a CA, and fails unless it has its key (pkiutil.TryLoadCertAndKeyFromDisk). */
+/**
+ * Loads a CA's certificate, and fails if its private key is missing or does not match
+ * (pkiutil.TryLoadCertAndKeyFromDisk).
+ */
 export function loadAuthority(
   ctx: FileContext,
   name: AuthorityName,
   errorPrefix: string,
 ): Certificate {
-  const base = locate(ctx, name);
+  const base = getKeyPairPath(ctx, name);
   const authority =
     readCertificate(ctx, name) ??
     fail(`${errorPrefix}: failed to load certificate: ${checkPemFile(ctx, `${base}.crt`)}`);
@@ -87,14 +99,20 @@ export function loadAuthority(
 }
 
 const hasEitherFile = (ctx: FileContext, name: string) =>
-  ['crt', 'key'].some((extension) => ctx.read(`${locate(ctx, name)}.${extension}`) !== undefined);
+  ['crt', 'key'].some(
+    (extension) => ctx.read(`${getKeyPairPath(ctx, name)}.${extension}`) !== undefined,
+  );
 
-/** A CA without its key is external, so what it signs must be there already (UsingExternalCA). */
+/**
+ * If `ca.crt` exists without `ca.key`, the CA is external and kubeadm cannot sign with it. In that
+ * case, fails unless the API server's key pairs already exist (UsingExternalCA).
+ */
 export function checkExternalAuthority(ctx: FileContext): void {
-  if (!readCertificate(ctx, 'ca') || ctx.read(`${locate(ctx, 'ca')}.key`) !== undefined) return;
+  if (!readCertificate(ctx, 'ca') || ctx.read(`${getKeyPairPath(ctx, 'ca')}.key`) !== undefined)
+    return;
   for (const name of ['apiserver', 'apiserver-kubelet-client']) {
     const [keyError, certificateError] = ['key', 'crt'].map((extension) =>
-      checkPemFile(ctx, `${locate(ctx, name)}.${extension}`),
+      checkPemFile(ctx, `${getKeyPairPath(ctx, name)}.${extension}`),
     );
     if (keyError || certificateError)
       fail(
@@ -109,14 +127,15 @@ export function createAuthority(name: AuthorityName, now: number): Certificate {
 }
 
 function ensureAuthority(ctx: FileContext, name: AuthorityName): void {
-  const base = locate(ctx, name);
+  const base = getKeyPairPath(ctx, name);
   const label = toLabel(name);
   if (readCertificate(ctx, name)) {
     const keyless = ctx.read(`${base}.key`) === undefined ? ' keyless' : '';
     ctx.print(`[certs] Using existing ${label}${keyless} certificate authority`);
     return;
   }
-  // Half a key pair is not overwritten: loading it fails with the reason.
+  // If there is a key or an unreadable certificate, do not overwrite it. `loadAuthority` fails with
+  // the reason.
   if (hasEitherFile(ctx, name)) loadAuthority(ctx, name, `failure loading ${label} certificate`);
   const keyId = ctx.createKey?.();
   const authority = createAuthority(name, ctx.getTime());
@@ -124,24 +143,26 @@ function ensureAuthority(ctx: FileContext, name: AuthorityName): void {
   ctx.write(toKeyPairFiles(base, keyId ? { ...authority, keyId, issuerKeyId: keyId } : authority));
 }
 
-/** The subject of a certificate or kubeconfig, and the name of the CA that signs it. */
+/** Returns the subject of a certificate or kubeconfig, and the name of the CA that signs it. */
 function describeCertificate({ config, node }: FileContext, name: string) {
   const managed = MANAGED_CERTIFICATES.find((candidate) => candidate.name === name);
   const host = config.controlPlaneEndpoint.replace(/:\d+$/, '') || node.address;
   const subject: Subject = managed?.getSubject(node, host) ?? getNodeSubject(node.name);
   const authority = managed?.authority ?? 'ca';
-  // Later releases grant this client its rights by a binding of its own, instead of by a group.
+  // Newer kubeadm releases authorize this client with a dedicated binding, so its certificate has
+  // no group (organization).
   if (
     name === 'apiserver-kubelet-client' &&
     hasChange(config.version, 'kubeadmKubeletClientBinding')
   )
     return { subject: { ...subject, organizations: [] }, authority };
   if (name !== 'apiserver') return { subject, authority };
-  // The catalog has the names for the default Service range and DNS domain.
-  const names = (subject.names ?? []).map((usual) =>
-    usual === '10.96.0.1'
+  // `MANAGED_CERTIFICATES` assumes the default Service range and DNS domain. Replace those names
+  // with the configured ones.
+  const names = (subject.names ?? []).map((defaultName) =>
+    defaultName === '10.96.0.1'
       ? getServiceAddress(config, 1)
-      : usual.replace(/(?<=\.svc\.)cluster\.local$/, () => config.dnsDomain),
+      : defaultName.replace(/(?<=\.svc\.)cluster\.local$/, () => config.dnsDomain),
   );
   return {
     subject: { ...subject, names: [...new Set([...names, ...config.certSans])] },
@@ -150,7 +171,7 @@ function describeCertificate({ config, node }: FileContext, name: string) {
 }
 
 function ensureCertificate(ctx: FileContext, name: string): void {
-  const base = locate(ctx, name);
+  const base = getKeyPairPath(ctx, name);
   const label = toLabel(name);
   const { subject, authority } = describeCertificate(ctx, name);
   const errorPrefix = `couldn't load CA certificate ${authority}`;
@@ -160,7 +181,7 @@ function ensureCertificate(ctx: FileContext, name: string): void {
     fail(
       `${errorPrefix}: couldn't load ${toLabel(authority)} certificate authority from ${ctx.config.certificatesDir}`,
     );
-  // kubeadm looks neither for the key of a certificate that exists, nor at its names.
+  // For an existing certificate, kubeadm checks only the issuer, not the key file or the SANs.
   if (existing) {
     if (existing.issuerKeyId !== issuer.keyId)
       fail(
@@ -169,7 +190,7 @@ function ensureCertificate(ctx: FileContext, name: string): void {
     ctx.print(`[certs] Using existing ${label} certificate and key on disk`);
     return;
   }
-  // Fails unless the CA's key is there to sign with.
+  // Called only to fail if the CA's private key cannot be loaded.
   loadAuthority(ctx, authority, errorPrefix);
   if (hasEitherFile(ctx, name))
     fail(
@@ -187,7 +208,7 @@ function ensureCertificate(ctx: FileContext, name: string): void {
 }
 
 function ensureSigningKey(ctx: FileContext): void {
-  const base = locate(ctx, 'sa');
+  const base = getKeyPairPath(ctx, 'sa');
   if (ctx.read(`${base}.key`) !== undefined) {
     ctx.print('[certs] Using the existing "sa" key');
     return;
@@ -211,7 +232,10 @@ export function ensureKeyPair(ctx: FileContext, name: string): undefined {
   else ensureCertificate(ctx, name);
 }
 
-/** The administrators use the shared endpoint, and a node's own programs its API server. */
+/**
+ * Writes the kubeconfig `NAME.conf`, or validates it if it exists. `admin` and `super-admin` point
+ * to the control plane endpoint, and the others to this node's own API server.
+ */
 export function ensureKubeconfig(ctx: FileContext, name: string): undefined {
   const { config, node } = ctx;
   const file = `${name}.conf`;
@@ -245,7 +269,7 @@ export function ensureKubeconfig(ctx: FileContext, name: string): undefined {
   ctx.write({ [path]: toFile(renameCluster(text, config)) });
 }
 
-/** Gives the cluster and the context of a kubeconfig the configured name. */
+/** Replaces the default cluster name `kubernetes` in a kubeconfig's cluster and context entries. */
 export const renameCluster = (kubeconfig: string, { clusterName }: ClusterConfiguration) =>
   kubeconfig.replace(/(?<=^ {2}name: |cluster: |@)kubernetes$/gm, () => clusterName);
 
@@ -257,7 +281,9 @@ export function writeManifest({ config, node, members, write }: FileContext, nam
 const KEY_PAIRS = `ca apiserver apiserver-kubelet-client front-proxy-ca front-proxy-client etcd-ca
   etcd-server etcd-peer etcd-healthcheck-client apiserver-etcd-client sa`.split(/\s+/);
 
-/** A phase that announces itself, and its parts. */
+/**
+ * Returns a parent phase that only prints its title, followed by one subphase for each of `parts`.
+ */
 function definePhase(
   name: string,
   getTitle: (ctx: FileContext) => string,
@@ -272,7 +298,7 @@ function definePhase(
   ];
 }
 
-/** In the order of `kubeadm init`. */
+/** All phases that write files, in the order in which `kubeadm init` runs them. */
 export const FILE_PHASES: readonly FilePhase[] = [
   ...definePhase(
     'certs',
@@ -307,5 +333,8 @@ export const FILE_PHASES: readonly FilePhase[] = [
   ),
 ];
 
-/** What only the first control plane node has. The kubelet of any other asks for its certificate. */
+/**
+ * Whether the phase runs only on the first control plane node. The other nodes have no
+ * super-admin.conf, and their kubelets get a certificate through TLS bootstrapping.
+ */
 export const isOnlyForInit = ({ name }: FilePhase) => /\/(super-admin|kubelet)$/.test(name);

@@ -1,4 +1,6 @@
-/** What the commands of openssl share: options, and reading and writing files. */
+/**
+ * Helpers shared by the simulated openssl subcommands: option parsing, and file input and output.
+ */
 
 import type { Program } from '../../kubectl/cli/program';
 import { getParent } from '../../shell/files';
@@ -7,7 +9,10 @@ import type { ToolIo } from '../../terminal/tool';
 import { type Certificate, parseCertificates, parseKey } from '../pki/certificates';
 import { parseRequest, type SigningRequest } from '../pki/requests';
 
-/** Ends a command, which prints the message as it is. The library's error stack is left out. */
+/**
+ * Makes a subcommand fail and print this message unchanged. Unlike the real openssl, no error stack
+ * of the library follows.
+ */
 export class OpensslError extends Error {}
 
 export function fail(message: string): never {
@@ -18,7 +23,7 @@ export function fail(message: string): never {
 export interface Call {
   readonly name: string;
   readonly io: ToolIo;
-  /** In the order in which they were given. A switch has ''. */
+  /** The value of each option, in command line order. An option without a value maps to ''. */
   readonly options: ReadonlyMap<string, string>;
   /** Every value of `-addext`, the one option that may be repeated. */
   readonly addedExtensions: readonly string[];
@@ -26,13 +31,16 @@ export interface Call {
 }
 
 export interface OpensslCommand {
-  /** Separated by spaces. One that takes a value ends in `=`. */
+  /** The accepted option names, separated by spaces. A name ends in `=` if it takes a value. */
   readonly options: string;
   readonly hasOperands?: boolean;
   run(call: Call): number | Program<number>;
 }
 
-/** Options have one dash or two, and take their value after `=` or as the next argument. */
+/**
+ * Parses a subcommand's arguments. An option starts with one or two dashes, and its value follows
+ * `=` or is the next argument.
+ */
 export function parseCall(
   name: string,
   command: OpensslCommand,
@@ -60,7 +68,7 @@ export function parseCall(
   return { name, io, options, addedExtensions, operands };
 }
 
-/** Splits at the first separator. Without one, there is no second part. */
+/** Splits `text` at the first `separator`. The second item is undefined if there is none. */
 export function splitOnce(text: string, separator: string): [string, string | undefined] {
   const index = text.indexOf(separator);
   return index < 0 ? [text, undefined] : [text.slice(0, index), text.slice(index + 1)];
@@ -75,10 +83,11 @@ export function toNumber({ name }: Call, text: string): number {
 export const formatOpenError = (path: string) =>
   `Can't open "${path}" for reading, No such file or directory`;
 
-/** Without a path, reads standard input. */
+/** Returns the text of the file, or of standard input if `path` is undefined. */
 function readInput(io: ToolIo, path: string | undefined): string | undefined {
   const text = path === undefined ? (io.read('-') ?? '') : io.read(path);
-  // A real PEM block holds DER, whose first byte 0x30 gives `M` in base64. Orrery's hold JSON.
+  // Detect a real PEM block: it holds DER, whose first byte 0x30 is encoded as `M` in base64. The
+  // simulation's PEM blocks hold JSON instead.
   if (/-----BEGIN [A-Z ]+-----\s+M[A-I]/.test(text ?? ''))
     throw new UnsimulatedError('reading a key or certificate that was made outside Orrery');
   return text;
@@ -90,7 +99,9 @@ function formatLoadError(text: string | undefined, what: string, path = '<stdin>
     : `Could not find ${what} from ${path}`;
 }
 
-/** Returns the key's identifier. */
+/**
+ * Reads a key file and returns the key's identifier, which is all that a simulated key contains.
+ */
 export function loadKey(io: ToolIo, path: string | undefined, what = 'private key'): string {
   const text = readInput(io, path);
   return (
@@ -116,7 +127,7 @@ export function loadRequest({ io, options }: Call, what: string): SigningRequest
   return parseRequest(text ?? '') ?? fail(`${cause}error: unable to load ${what}${source}`);
 }
 
-/** Without a path, writes to standard output. */
+/** Writes `text` to the file, or to standard output if `path` is undefined. */
 export function writeOutput({ name, io }: Call, path: string | undefined, text: string): void {
   if (path === undefined || path === '-' || path === '/dev/stdout') {
     io.out(text);

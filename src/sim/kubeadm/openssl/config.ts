@@ -7,7 +7,7 @@ import { PURPOSES } from '../pki/requests';
 import { fail, formatOpenError, splitOnce } from './command';
 
 type Entry = readonly [name: string, value: string];
-/** The entries by section. Those before the first heading are in `default`. */
+/** The entries of each section. Entries before the first heading are in the section `default`. */
 export type Config = ReadonlyMap<string, readonly Entry[]>;
 
 export function parseConfig(text: string): Config {
@@ -44,11 +44,14 @@ const ATTRIBUTES: Readonly<Record<string, string>> = {
   postalCode: 'postalCode',
 };
 
-/** A country has two letters, and a common name at most 64 (RFC 5280, appendix A). */
+/** A country code must have two characters, and a common name at most 64 (RFC 5280, appendix A). */
 const hasValidLength = (type: string, { length }: string): boolean =>
   (type !== 'C' || length === 2) && (type !== 'CN' || length <= 64);
 
-/** Takes long and short attribute names, and warns of those that it leaves out. */
+/**
+ * Converts entries to subject attributes. Accepts long and short names (`commonName`, `CN`), and
+ * skips unknown or empty attributes with a warning.
+ */
 export function toAttributes(io: ToolIo, entries: readonly Entry[]): Name {
   const attributes: Name = [];
   for (const [written, value] of entries) {
@@ -108,7 +111,7 @@ const USAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 };
 
-/** The identifiers of a certificate's own key and of its issuer's. */
+/** The key identifiers of a certificate's subject and issuer. */
 export type KeyIds = Readonly<Record<'subjectKeyIdentifier' | 'authorityKeyIdentifier', string>>;
 
 const IP_ADDRESS = /^(\d+(\.\d+){3}|[\da-f:]*:[\da-f:]*)$/i;
@@ -127,7 +130,7 @@ function formatItem(extension: string, item: string): string | undefined {
 
 export function readExtensions(config: Config, section: string, keys: KeyIds): Extensions {
   const reject = () => fail(`Error checking extension section ${section}`);
-  // `@NAME` stands for the entries of another section.
+  // An item `@NAME` expands to the entries of the section NAME.
   const readItemsOf = (other: string) =>
     (config.get(other) ?? reject()).map((entry) => entry.join(':'));
   const entries = (config.get(section) ?? reject()).map(([name, text]) => {

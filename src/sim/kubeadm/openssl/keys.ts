@@ -1,4 +1,7 @@
-/** `genrsa`, `genpkey`, `rsa` and `pkey`, and `dgst`, with which a key's hash is taken. */
+/**
+ * The openssl subcommands for keys (`genrsa`, `genpkey`, `rsa`, `pkey`), hashes (`dgst`) and random
+ * bytes (`rand`). There is no real cryptography: a key is only an identifier.
+ */
 
 import { sha256Hex } from '../../kernel/sha256';
 import type { Program } from '../../kubectl/cli/program';
@@ -16,22 +19,28 @@ import { getTime } from '../tools/machine';
 import { type Call, fail, loadKey, type OpensslCommand, toNumber, writeOutput } from './command';
 
 const NOTICE = 'Orrery: keys here are stand-ins without cryptography, so they protect nothing.';
-/** The search for primes takes about this long. Keys are derived from the time, so two differ. */
+/**
+ * The simulated duration of key generation. A key's identifier is derived from the time, so this
+ * pause also makes consecutive keys differ.
+ */
 const GENERATION_MICROS = 100_000;
 const MIN_KEY_BITS = 512;
 const MAX_KEY_BITS = 16_384;
-/** The identifier of a key of any other size ends in that size. */
+/** A key of any other size has the size appended to its identifier, as in `…-4096`. */
 const DEFAULT_KEY_BITS = 2048;
 const SHA256_DIGITS = 64;
 const MAX_RANDOM_BYTES = 4_096;
 /** Random bytes are derived from the time, so the clock must advance between two calls. */
 const RANDOM_MICROS = 1_000;
-/** Stands for the DER encoding of a public key. */
+/** `-outform der` prints this prefix and the key's identifier in place of real DER bytes. */
 const DER_PREFIX = 'DER of the key ';
 
 export const NO_BYTES = '(Orrery does not simulate the bytes of keys and signatures)';
 
-/** A made-up RSA modulus in hexadecimal. It begins with `c`, since a real one has its highest bit set. */
+/**
+ * Returns a made-up RSA modulus in hexadecimal. It begins with `c`, because the highest bit of a
+ * real modulus is set.
+ */
 export const getModulus = (keyId: string): string =>
   `c${deriveHex(`modulus ${keyId}`, Math.ceil(getKeyBits(keyId) / 8) * 2 - 1)}`;
 
@@ -117,7 +126,8 @@ const digest: OpensslCommand = {
     for (const path of operands.length > 0 ? operands : ['-']) {
       const text =
         io.read(path) ?? (path === '-' ? '' : fail(`${path}: No such file or directory`));
-      // A public key's hash is the one that `kubeadm join` asks for.
+      // For a public key in DER, print the hash that `kubeadm join` expects in
+      // --discovery-token-ca-cert-hash.
       const hash = text.startsWith(DER_PREFIX)
         ? deriveHex(`pin ${text.slice(DER_PREFIX.length)}`, SHA256_DIGITS)
         : sha256Hex(text);

@@ -11,7 +11,8 @@ export const formatTime = (time: number) => formatDate('%b %e %H:%M:%S %Y GMT', 
 
 export function formatName(name: Name, io: ToolIo): string {
   const formatAttribute = ([type, value]: Name[number]) => {
-    // OpenSSL 3.5 prints `CN=jane`. Commands saved with an older Orrery get 3.0's `CN = jane`.
+    // OpenSSL 3.5 prints `CN=jane`. Commands that were saved by an older version of the simulator
+    // keep the format of OpenSSL 3.0, `CN = jane`.
     if (hasCorrection(io, 'openssl35')) return `${type}=${value}`;
     return `${type} = ${/[,+<>;]/.test(value) ? `"${value}"` : value}`;
   };
@@ -29,7 +30,7 @@ const TITLES: Readonly<Record<string, string>> = {
   nsComment: 'Netscape Comment',
 };
 
-/** Two lines for each extension. */
+/** Returns two lines per extension: its title and its indented value. */
 export function formatExtensions(extensions: Extensions): string[] {
   return Object.entries(extensions).flatMap(([name, value]) => [
     `${TITLES[name]}: ${value.startsWith('critical,') ? 'critical' : ''}`,
@@ -45,7 +46,10 @@ function formatSigned(title: string, data: readonly string[]): string {
   return [title, ...indent(parts)].join('\n');
 }
 
-/** Fifteen bytes on a line, after a zero byte that keeps the number positive. */
+/**
+ * Formats the modulus with 15 bytes (45 characters) per line. OpenSSL prepends a zero byte, so that
+ * the number is not read as negative.
+ */
 function formatModulusLines(keyId: string): string[] {
   const bytes = `00${getModulus(keyId)}`.replace(/..(?!$)/g, '$&:');
   return bytes.match(/.{1,45}/g) ?? [];

@@ -1,4 +1,7 @@
-/** `req`, which makes and reads requests, and with `-x509` makes a certificate at once. */
+/**
+ * `openssl req`, which creates and prints certificate signing requests. With `-x509` or `-CA`, it
+ * creates a certificate instead.
+ */
 
 import type { StreamInput } from '../../kube/podStreams';
 import type { Program } from '../../kubectl/cli/program';
@@ -21,7 +24,7 @@ import { createKey, formatModulus } from './keys';
 import { formatName, formatRequestText } from './print';
 import { getKeyIds, loadAuthority, sign, writeCertificate } from './x509';
 
-/** The settings of the distribution's openssl.cnf that matter here. */
+/** The part of the distribution's openssl.cnf that the simulation uses. */
 const DEFAULT_CONFIG = parseConfig(`[req]
 distinguished_name = dn
 attributes = attributes
@@ -59,14 +62,17 @@ If you enter '.', the field will be left blank.
 
 const INTERRUPTED_EXIT_CODE = 130;
 
-/** With these options, `req` writes a certificate instead of a request. */
+/** Whether `req` writes a certificate instead of a request. */
 const makesCertificate = ({ options }: Call) => options.has('x509') || options.has('CA');
 
-/** Reads a line from `piped`, or else from the keyboard. */
-function* ask(io: ToolIo, prompt: string, piped: string[] | undefined): Program<string> {
+/**
+ * Prints the prompt and returns the answer: the next of the `piped` lines of standard input, or a
+ * line from the keyboard if nothing is piped.
+ */
+function* promptForLine(io: ToolIo, prompt: string, piped: string[] | undefined): Program<string> {
   io.err(prompt);
   if (piped !== undefined) {
-    // The last item is what follows the last newline, so the input has ended.
+    // The last item is the text after the final newline. If only that is left, the input has ended.
     if (piped.length <= 1) fail('Error making certificate request');
     return piped.shift() ?? '';
   }
@@ -91,7 +97,8 @@ function* readSubject(call: Call, config: Config): Program<Name> {
   for (const [type, question] of entries.filter(([name]) => !/_(default|min|max)$/.test(name))) {
     const fallback = getSetting(config, section, `${type}_default`) ?? '';
     const answer =
-      (isInteractive && (yield* ask(io, `${question} [${fallback}]:`, piped))) || fallback;
+      (isInteractive && (yield* promptForLine(io, `${question} [${fallback}]:`, piped))) ||
+      fallback;
     if (answer !== '' && answer !== '.') answers.push([type, answer]);
   }
   const extras = config.get(getSetting(config, 'req', 'attributes') ?? '');
@@ -99,7 +106,7 @@ function* readSubject(call: Call, config: Config): Program<Name> {
     io.err(
       "\nPlease enter the following 'extra' attributes\nto be sent with your certificate request\n",
     );
-    for (const [, question] of extras) yield* ask(io, `${question} []:`, piped);
+    for (const [, question] of extras) yield* promptForLine(io, `${question} []:`, piped);
   }
   return answers.length > 0
     ? toAttributes(io, answers)
@@ -124,7 +131,7 @@ function* readKey(call: Call, config: Config): Program<string> {
   return keyId;
 }
 
-/** The extensions of a section of the configuration, overridden by those of `-addext`. */
+/** Returns the extensions in a section of the configuration, overridden by those of `-addext`. */
 function collectExtensions(
   { addedExtensions }: Call,
   config: Config,

@@ -1,4 +1,7 @@
-/** `verify`, which follows a certificate's issuers through `-CAfile` up to a self-signed one. */
+/**
+ * `openssl verify`, which checks that the certificates in `-CAfile` form a chain from the given
+ * certificate to a self-signed root.
+ */
 
 import type { ToolIo } from '../../terminal/tool';
 import { type Certificate, hasSigned, maySign, parseCertificates } from '../pki/certificates';
@@ -20,7 +23,9 @@ const FAILURE_EXIT_CODE = 2;
 
 const isSelfSigned = (certificate: Certificate): boolean => hasSigned(certificate, certificate);
 
-/** Returns the certificate and its issuers, as far as the trusted ones have them. */
+/**
+ * Returns the certificate followed by its chain of issuers, until no issuer is found in `trusted`.
+ */
 function buildChain(certificate: Certificate, trusted: readonly Certificate[]): Certificate[] {
   const chain = [certificate];
   // The loop also visits the issuers that it appends, and stops at a self-signed one.
@@ -32,28 +37,34 @@ function buildChain(certificate: Certificate, trusted: readonly Certificate[]): 
   return chain;
 }
 
-/** Returns what `verify` says about a certificate that it rejects, or null. */
+/** Returns the error that `verify` prints for an invalid certificate, or null if it is valid. */
 function findProblem(
   certificate: Certificate,
   trusted: readonly Certificate[],
   io: ToolIo,
 ): string | null {
   const chain = buildChain(certificate, trusted);
-  const blame = (culprit: Certificate, [code, text]: readonly [number, string]) =>
+  const formatError = (culprit: Certificate, [code, text]: readonly [number, string]) =>
     `${formatName(getDetails(culprit).subject, io)}\nerror ${code} at ${chain.indexOf(culprit)} depth lookup: ${text}`;
   const issuers = chain.slice(1);
   const top = issuers.at(-1);
   if (top === undefined)
-    return blame(certificate, isSelfSigned(certificate) ? ERRORS.selfSigned : ERRORS.noIssuer);
-  if (!isSelfSigned(top)) return blame(top, ERRORS.noIssuerOfIssuer);
-  // A self-signed certificate that is trusted itself need not be a CA.
+    return formatError(
+      certificate,
+      isSelfSigned(certificate) ? ERRORS.selfSigned : ERRORS.noIssuer,
+    );
+  if (!isSelfSigned(top)) return formatError(top, ERRORS.noIssuerOfIssuer);
+  // Every issuer must be a CA, unless the certificate is self-signed and is itself in `trusted`.
   const nonCa = !isSelfSigned(certificate) && issuers.find((issuer) => !maySign(issuer));
-  if (nonCa) return blame(nonCa, ERRORS.notACa);
+  if (nonCa) return formatError(nonCa, ERRORS.notACa);
   const expired = chain.find(({ notAfter }) => notAfter <= getTime(io));
-  return expired ? blame(expired, ERRORS.expired) : null;
+  return expired ? formatError(expired, ERRORS.expired) : null;
 }
 
-/** Without a path, reads standard input. Returns whether the certificate is valid. */
+/**
+ * Verifies the certificate in a file, or on standard input if `path` is undefined. Prints the
+ * result, and returns whether the certificate is valid.
+ */
 function verifyFile(
   path: string | undefined,
   trusted: readonly Certificate[],

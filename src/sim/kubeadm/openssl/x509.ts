@@ -1,4 +1,4 @@
-/** `x509`, which reads certificates and signs requests. */
+/** `openssl x509`, which prints certificates and signs certificate requests. */
 
 import { hasCorrection } from '../../kernel/corrections';
 import { SECOND } from '../../kernel/time';
@@ -59,7 +59,10 @@ const PRINTERS: Readonly<Record<string, Printer>> = {
   },
 };
 
-/** Prints what the options ask for, in their order, and then the certificate. */
+/**
+ * Writes the fields selected by options such as `-subject`, in command line order. The PEM block
+ * follows, unless `-noout` or `-checkend` is given.
+ */
 export function writeCertificate(call: Call, certificate: Certificate): void {
   const { options } = call;
   const lines = [...options.keys()].flatMap(
@@ -69,7 +72,7 @@ export function writeCertificate(call: Call, certificate: Certificate): void {
   writeOutput(call, options.get('out'), lines.map((line) => `${line}\n`).join('') + pem);
 }
 
-/** Returns the CA of `-CA` and `-CAkey`, or null without them. */
+/** Loads the CA named by `-CA` and `-CAkey`. Returns null if there is no `-CA`. */
 export function loadAuthority({ io, options }: Call): Certificate | null {
   const path = options.get('CA');
   if (path === undefined) return null;
@@ -92,7 +95,10 @@ const MAX_DAYS = 36_600;
 const NOT_A_CA_NOTICE =
   'Warning: Orrery: the certificate of -CA lacks basicConstraints=CA:TRUE, so Kubernetes will not trust what it signs; make it with openssl req -x509\n';
 
-/** Without `authority`, the certificate is self-signed. */
+/**
+ * Signs the request, applying `-days` and `-set_serial`. If `authority` is null, the certificate is
+ * self-signed.
+ */
 export function sign(
   call: Call,
   request: SigningRequest,
@@ -102,7 +108,7 @@ export function sign(
   const { io, options } = call;
   const days = toNumber(call, options.get('days') ?? DEFAULT_DAYS);
   if (days < -1) fail(`${call.name}: -days parameter arg must be >= -1`);
-  // Commands saved with an older Orrery behave as OpenSSL 3.0.
+  // Commands that were saved by an older version of the simulator behave like OpenSSL 3.0.
   const isVersion35 = hasCorrection(io, 'openssl35');
   if (days < 0 && isVersion35) fail('Error: end date before start date');
   if (days > MAX_DAYS) throw new UnsimulatedError('a certificate for more than 100 years');
@@ -113,7 +119,8 @@ export function sign(
   const notBefore = getTime(io);
   const hasOtherIssuerKey =
     authority !== null && (!isVersion35 || authority.keyId !== request.keyId);
-  // OpenSSL 3.0 wrote version 1, without the keys' identifiers, unless it was given extensions.
+  // If no extensions are given, OpenSSL 3.0 writes a version 1 certificate, which has no key
+  // identifiers.
   const identifiers = (isVersion35 || Object.keys(extensions).length > 0) && {
     subjectKeyIdentifier: formatKeyId(request.keyId),
     ...(hasOtherIssuerKey && { authorityKeyIdentifier: formatKeyId(authority.keyId) }),
@@ -123,12 +130,15 @@ export function sign(
     notBefore,
     notAfter: notBefore + days * DAY,
     extensions: { ...extensions, ...identifiers },
-    // A serial number is a whole number of bytes.
+    // Pad to an even number of hexadecimal digits, since a serial number consists of whole bytes.
     serial: serialHex?.padStart(serialHex.length + (serialHex.length % 2), '0'),
   });
 }
 
-/** With `-new`, the options stand for the request. */
+/**
+ * Returns the request to sign. With `-new`, it is built from `-subj` and the key instead of being
+ * read from the input.
+ */
 function readRequest(call: Call): SigningRequest {
   const { io, options } = call;
   if (options.has('new')) {
@@ -150,7 +160,7 @@ function signInput(call: Call): Certificate {
   const path = options.get('extfile');
   const config = path === undefined ? null : loadConfig(io, path);
   const request = readRequest(call);
-  // The file is opened before the CA is read, so a failure leaves it empty.
+  // openssl truncates the output file before it loads the CA, so a failure leaves the file empty.
   writeOutput(call, options.get('out'), '');
   const authority = loadAuthority(call);
   const ownKey = options.get('signkey') ?? options.get('key');

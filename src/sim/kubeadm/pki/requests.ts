@@ -1,4 +1,4 @@
-/** Certificate requests as PEM files, and the certificates that a CA makes of them. */
+/** Reads and writes certificate signing requests as PEM files, and signs them into certificates. */
 
 import * as v from 'valibot';
 import {
@@ -17,7 +17,10 @@ import {
 } from './certificates';
 
 const MICROS_PER_SECOND = 1_000_000;
-/** A serial number is a `4`, which keeps it positive, and this many hexadecimal digits. */
+/**
+ * A generated serial number is a `4`, which keeps the sign bit clear, followed by this many
+ * hexadecimal digits.
+ */
 const DERIVED_SERIAL_DIGITS = 31;
 
 const requestSchema = v.object({
@@ -35,13 +38,13 @@ export const PURPOSES = {
 export const listValues = (name: Name, type: string) =>
   name.flatMap(([attribute, value]) => (attribute === type ? [value] : []));
 
-/** `type` is `DNS`, `IP Address`, `email` or `URI`. */
+/** Returns the subject alternative names of one `type`: `DNS`, `IP Address`, `email` or `URI`. */
 export function listAlternativeNames({ subjectAltName = '' }: Extensions, type: string): string[] {
   const names = subjectAltName.replace(/^critical,/, '').split(', ');
   return names.flatMap((name) => (name.startsWith(`${type}:`) ? name.slice(type.length + 1) : []));
 }
 
-/** Go writes the organizations first. */
+/** Converts a subject to a distinguished name. As in Go, organizations precede the common name. */
 export function toName({ commonName, organizations = [] }: Subject): Name {
   return [...organizations.map((name): Name[number] => ['O', name]), ['CN', commonName]];
 }
@@ -56,7 +59,7 @@ function toAlternativeNames({ names = [] }: Subject): Extensions {
 export const formatSigningRequest = (request: SigningRequest) =>
   formatPem('CERTIFICATE REQUEST', request);
 
-/** The request of a Go program, such as the kubelet. */
+/** Returns the PEM text of a request as a Go program, such as the kubelet, would create it. */
 export function formatRequest(subject: Subject, keyId: string): string {
   const extensions = toAlternativeNames(subject);
   return formatSigningRequest({ subject: toName(subject), keyId, extensions });
@@ -67,7 +70,10 @@ export function parseRequest(text: string): SigningRequest | undefined {
   return v.is(requestSchema, content) ? content : undefined;
 }
 
-/** A certificate that openssl has signed stores its details. Those of kubeadm's are derived. */
+/**
+ * Returns the full subject, issuer and extensions. A certificate created by `signRequest` stores
+ * them in `details`. For one issued by kubeadm, they are derived from the other fields.
+ */
 export function getDetails(certificate: Certificate): NonNullable<Certificate['details']> {
   const { details, isCa, usages, keyId, issuer, issuerKeyId } = certificate;
   if (details !== undefined) return details;
@@ -86,12 +92,12 @@ export function getDetails(certificate: Certificate): NonNullable<Certificate['d
 }
 
 export interface SigningTerms extends Pick<Certificate, 'notBefore' | 'notAfter'> {
-  /** The signer chooses them. It may ignore those of the request. */
+  /** The certificate's extensions. The signer chooses them, and may ignore the requested ones. */
   readonly extensions: Extensions;
   readonly serial?: string | undefined;
 }
 
-/** Without `authority`, the certificate is self-signed. */
+/** Issues a certificate for the request. If `authority` is null, the certificate is self-signed. */
 export function signRequest(
   { subject, keyId }: SigningRequest,
   authority: Certificate | null,

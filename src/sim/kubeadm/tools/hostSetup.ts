@@ -1,4 +1,7 @@
-/** `sysctl`, `modprobe`, `free` and other Linux tools with which guides prepare a machine. */
+/**
+ * `sysctl`, `modprobe`, `free` and other Linux tools that installation guides use to prepare a host
+ * for Kubernetes.
+ */
 
 import { toMilliValue } from '../../kube/quantity';
 import { PROXY_ID_PREFIX, type ProxyState } from '../../kube-proxy/types';
@@ -74,7 +77,8 @@ function sysctl(args: readonly string[], io: ToolIo): number {
     'a,all w,write p,load system n,values q,quiet',
   );
   let code = 0;
-  // Takes `NAME` or `NAME=VALUE`. A name may have slashes for dots, and a dash in front.
+  // Prints the parameter for `NAME`, or sets it for `NAME=VALUE`. A name may use slashes instead of
+  // dots, and may start with a dash.
   const readOrSet = (setting: string) => {
     const [name = '', value] = setting
       .replace(/^-/, '')
@@ -128,7 +132,10 @@ function formatHuman(bytes: number): string {
   return `${size < 10 ? size.toFixed(1) : Math.floor(size)}${unit}`;
 }
 
-/** The first one whose option is given applies. Without any, the unit is KiB. */
+/**
+ * The unit options of `free`. If several are given, the first in this list wins. The default unit
+ * is KiB.
+ */
 const FREE_UNITS = [
   { option: 'g', bytes: GIB },
   { option: 'm', bytes: MIB },
@@ -176,11 +183,14 @@ function lsbRelease(args: readonly string[], io: ToolIo): number {
   return 0;
 }
 
-/** Simulates only flushing, as after `kubeadm reset`. kube-proxy's rules are in the table nat. */
+/**
+ * Simulates only `-F` and `-X`, which are used to clean up after `kubeadm reset`. Flushing the
+ * `nat` table removes kube-proxy's rules.
+ */
 const iptables: Tool['run'] = function* (args, io) {
   if (!/^(-t (filter|nat|mangle|raw) )?-[FX]$/.test(args.join(' ')))
     throw new UnsimulatedError(`iptables ${args.join(' ')}`.trim(), RULES_HINT);
-  // The other tables have no rules here.
+  // Only the `nat` table has simulated rules, so the other commands have nothing to do.
   if (args.join(' ') !== '-t nat -F') return 0;
   const id = `${PROXY_ID_PREFIX}${io.node}`;
   const isProxyStopped = yield* inspect(
@@ -192,7 +202,9 @@ const iptables: Tool['run'] = function* (args, io) {
   return 0;
 };
 
-/** kube-proxy never uses IPVS here, so the tables are empty. */
+/**
+ * Simulates only `--clear`, which does nothing because the simulated kube-proxy never uses IPVS.
+ */
 function ipvsadm(args: readonly string[]): number {
   if (/^(-C|--clear)$/.test(args.join(' '))) return 0;
   throw new UnsimulatedError(`ipvsadm ${args.join(' ')}`.trim(), RULES_HINT);

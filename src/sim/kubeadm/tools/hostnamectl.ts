@@ -1,4 +1,4 @@
-/** `hostnamectl` sets the host name both now and for later boots. */
+/** `hostnamectl`, which shows or sets the host name, both the current one and /etc/hostname. */
 
 import { hasCorrection } from '../../kernel/corrections';
 import { KERNEL_VERSION } from '../../kube/release';
@@ -20,7 +20,7 @@ function setHostName(
   if (!isHostName(name))
     throw new CommandError(`Could not set static hostname: Invalid hostname '${name}'`);
   if (!isOnlyTransient) io.write(STATIC_HOST_NAME_PATH, `${name}\n`);
-  // systemd prefers the static name, so a transient one counts only without it.
+  // systemd prefers the static name, so a transient name takes effect only if no static one is set.
   io.write(HOST_NAME_PATH, `${readStaticName(io) || name}\n`);
 }
 
@@ -39,7 +39,7 @@ function printStatus(io: ToolIo): void {
 }
 
 export function hostnamectl(args: readonly string[], io: ToolIo): number {
-  // Commands saved with an older Orrery, which had no hostnamectl, must still fail.
+  // Older versions of the simulator had no hostnamectl. Commands saved by them must still fail.
   if (!hasCorrection(io, 'kubeletSettings')) throw new UnsimulatedError('hostnamectl');
   const { operands, has } = parseOptions({ name: 'hostnamectl', args }, 'static transient');
   const [verb = 'status', name] = operands;

@@ -1,4 +1,7 @@
-/** `ip`, for the machine's own interface and for routes to pods. The messages are iproute2's. */
+/**
+ * The `ip` command: shows a host's addresses, and shows or changes its routes to pod ranges. The
+ * messages are those of iproute2.
+ */
 
 import { formatIpv4, type Ipv4Range, parseIpv4Cidr } from '../../kube/addresses';
 import {
@@ -13,10 +16,10 @@ import { UnsimulatedError } from '../../shell/limits';
 import type { ToolIo } from '../../terminal/tool';
 import { printLines } from './machine';
 
-/** 10.0.0.0/16, in which all machines lie. */
+/** 10.0.0.0/16, the network that contains the addresses of all simulated hosts. */
 const MACHINE_RANGE: Ipv4Range = { first: 10 * 2 ** 24, size: 2 ** 16 };
 
-// ip takes abbreviations, such as `ip r a` for `ip route add`.
+// The supported command lines. ip accepts abbreviations, such as `ip r a` for `ip route add`.
 const CHANGE_ROUTE =
   /^r(?:o|oute?)? (?<verb>a|add|replace|d|del|delete) (?!default)(?<prefix>\S+)(?: via (?<via>\S+))?(?: dev eth0)?$/;
 const SHOW_ROUTES = /^r(o|oute?)?( (show|list))?( default)?$/;
@@ -26,7 +29,7 @@ const SHOW_ADDRESSES = /^a(ddr(ess)?)?( s(how)?(( dev)? eth0)?)?$/;
 const BAD_ARGUMENT = 1;
 const REFUSED_BY_KERNEL = 2;
 
-/** ip prints the message as it is, without its own name. */
+/** An error whose message is printed unchanged, without an `ip:` prefix. */
 class IpError extends Error {
   constructor(
     readonly exitCode: number,

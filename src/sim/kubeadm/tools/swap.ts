@@ -1,4 +1,7 @@
-/** `swapon` and `swapoff`. Swap is only on or off: no page is ever swapped out. */
+/**
+ * `swapon` and `swapoff`. Only the list of active swap areas is simulated: no memory is ever
+ * swapped out.
+ */
 
 import { hasCorrection } from '../../kernel/corrections';
 import { listFstabSwaps, listSwaps, SWAP_BYTES, withSwaps } from '../../node/kernelFiles';
@@ -31,7 +34,7 @@ export function swapon(args: readonly string[], io: ToolIo): number {
     if (rows.length > 0) printLines(io, `${'NAME'.padEnd(width)} TYPE SIZE USED PRIO`, ...rows);
     return 0;
   }
-  // In commands saved with an older Orrery, turning swap on has no effect.
+  // In commands saved by an older version of the simulator, turning swap on has no effect.
   if (!hasCorrection(io, 'kubeletSettings')) return 0;
   const named = operands.map((path) => io.resolve(path));
   for (const path of named) {

@@ -11,18 +11,18 @@ import { fatal, type Program, type Shell } from './program';
 
 type Origin = Pick<Shell, 'release' | 'node' | 'env' | 'engine'>;
 
-/** Selects another kubectl than the installed one, to try a version skew. */
+/** This environment variable overrides kubectl's version, so that a user can try a version skew. */
 export const VERSION_VARIABLE = 'ORRERY_KUBECTL_VERSION';
 
 /**
- * The real kubectl whose output the tests compare with. It is used if no cluster's release is
- * known.
+ * The version of the real kubectl whose recorded output the tests compare against. It is the
+ * fallback if the cluster's release is unknown.
  */
 const RECORDED_VERSION: Version = { minor: 34, patch: 5 };
 
 /**
- * Commands saved by an earlier version of the simulator (engine) get kubectl 1.34, plus these
- * changes.
+ * Commands saved by an earlier version of the simulator (an earlier `engine`) behave like kubectl
+ * 1.34, plus these changes from later releases.
  */
 const CHANGES_OF_EARLIER_ENGINES: readonly KubectlChange[] = [
   'kubectlAutoscaleNamespace',
@@ -31,7 +31,10 @@ const CHANGES_OF_EARLIER_ENGINES: readonly KubectlChange[] = [
   'kubectlDrainDryRun',
 ];
 
-/** A node has its package's version, and the workstation the cluster's. */
+/**
+ * Returns kubectl's version. On a node, this is the version of the installed package. On the
+ * workstation (the user's own computer, outside the cluster), it is the cluster's release.
+ */
 export function* readClientVersion(origin: Origin): Program<Version> {
   const { node, release, env } = origin;
   const selected = env?.[VERSION_VARIABLE];
@@ -49,7 +52,10 @@ export function* readClientVersion(origin: Origin): Program<Version> {
   return parseVersion(String(packageVersion)) ?? fallback;
 }
 
-/** Returns a function that says whether this kubectl has a change. It becomes `Shell.hasChange`. */
+/**
+ * Returns the function for `Shell.hasChange`, which reports whether this version of kubectl
+ * includes a named behavior change.
+ */
 export function* readClientChanges(origin: Origin): Program<Shell['hasChange']> {
   if (!hasCorrection(origin, 'kubectlRelease'))
     return (name) => CHANGES_OF_EARLIER_ENGINES.includes(name);

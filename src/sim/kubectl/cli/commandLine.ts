@@ -36,17 +36,23 @@ const UNMODELED_GLOBAL_FLAGS = `as-uid cache-dir disable-compression kuberc log-
 /** The commands that hold objects as Go structs, which decides how their fields are printed. */
 const TYPED_COMMANDS = /^(create |set |rollout |run$|autoscale$|taint$)/;
 
-/** The value of a flag that is written without one. The other kinds take the next word. */
+/**
+ * By kind of flag, the value that a flag gets when it is written without one. Flags of the other
+ * kinds consume the next word as their value.
+ */
 const IMPLIED_VALUES: Partial<Record<FlagSpecs[string], string>> = { switch: 'true', optional: '' };
 
-/** A later flag replaces an earlier one of the same long name, and its shorthand. */
+/**
+ * Merges flag definitions. For the same long name, the later definition wins, including its
+ * shorthand.
+ */
 export function mergeFlags(...specs: readonly FlagSpecs[]): FlagSpecs {
   const entries = specs.flatMap((spec) => Object.entries(spec));
   const byLongName = new Map(entries.map((entry) => [entry[0].split(',')[0], entry]));
   return Object.fromEntries(byLongName.values());
 }
 
-/** `words` are those other than the command's name. */
+/** Parses `words`, the command's arguments without its name, into operands and flag values. */
 export function parseCommandLine(
   {
     name: command,

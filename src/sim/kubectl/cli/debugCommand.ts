@@ -17,7 +17,7 @@ interface Profile {
 }
 
 const GENERAL: Profile = { usesHostNamespaces: true, mountsRoot: true };
-/** From profiles.go. */
+/** The values of `--profile`, as defined in kubectl's profiles.go. */
 const PROFILES = new Map<string, Profile>(
   Object.entries({
     legacy: GENERAL,
@@ -76,7 +76,7 @@ function buildPodSpec(shell: Shell, nodeName: string, name: string, profile: Pro
 
 function* debugNode(shell: Shell, node: string, profile: Profile): Program {
   const container = shell.getString('container') || 'debugger';
-  // The time alone makes the suffix differ, so the other two inputs are 0.
+  // The current time is enough to vary the suffix, so the seed and the ordinal are 0.
   const suffix = generateSuffix(0, `debug/${shell.now()}`, 0);
   const name = `node-debugger-${node}-${suffix}`;
   if (!shell.getBool('quiet'))

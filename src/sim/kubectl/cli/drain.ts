@@ -20,13 +20,15 @@ interface EvictingPod {
   readonly namespace: string;
   readonly name: string;
   readonly uid: string;
-  /** The eviction was accepted, and the drain waits for the deletion. Until then it retries. */
+  /** True once the eviction has been accepted, and the drain is only waiting for the deletion. */
   readonly isEvicted: boolean;
-  /** When the next request is due. The drain's clock is the seconds that it has slept. */
-  readonly due: number;
+  /** When to send this pod's next request, in seconds that the drain has slept since its start. */
+  readonly nextRequestAt: number;
 }
 
-/** Returns the errors for the pods that remain. */
+/**
+ * Evicts the node's pods and waits until they are gone. Returns the errors for pods that remain.
+ */
 export function* evictPods(shell: Shell, node: string): Program<readonly string[]> {
   const selection = yield* getPodsForDeletion(shell, node);
   if (selection.errors.length > 0) return selection.errors;
@@ -38,7 +40,7 @@ export function* evictPods(shell: Shell, node: string): Program<readonly string[
       name,
       uid,
       isEvicted: false,
-      due: 0,
+      nextRequestAt: 0,
     }),
   );
   if (dryRun === 'client') {
@@ -46,19 +48,22 @@ export function* evictPods(shell: Shell, node: string): Program<readonly string[
       shell.out(`evicting pod ${namespace}/${name} (dry run)\n`);
     return [];
   }
-  // A server dry run deletes no pod. Without evictions, kubectl used to wait for that all the same.
+  // A server-side dry run deletes no pod, so there is nothing to wait for. With --disable-eviction,
+  // older kubectl releases wait anyway.
   const skipsWaiting =
     dryRun === 'server' &&
     (!shell.getBool('disable-eviction') || shell.hasChange('kubectlDrainDryRun'));
   const errors: string[] = [];
-  // kubectl evicts all pods at the same time. This loop takes one step for each pod that is due.
-  for (let slept = 0; pods.length > 0; ) {
-    const due = Math.min(...pods.map((evictingPod) => evictingPod.due));
-    if (due > slept) yield* sleep((due - slept) * SECOND);
-    slept = due;
+  // kubectl evicts all pods concurrently. To model that, each iteration sleeps until the earliest
+  // `nextRequestAt`, and then advances every pod whose time has come.
+  for (let sleptSeconds = 0; pods.length > 0; ) {
+    const wakeAt = Math.min(...pods.map((evictingPod) => evictingPod.nextRequestAt));
+    if (wakeAt > sleptSeconds) yield* sleep((wakeAt - sleptSeconds) * SECOND);
+    sleptSeconds = wakeAt;
     const remainingPods: EvictingPod[] = [];
     for (const pod of pods) {
-      const next = pod.due > slept ? pod : yield* advanceEviction(shell, pod, slept);
+      const next =
+        pod.nextRequestAt > sleptSeconds ? pod : yield* advanceEviction(shell, pod, sleptSeconds);
       if (typeof next === 'string') errors.push(next);
       else if (next !== null && !(next.isEvicted && skipsWaiting)) remainingPods.push(next);
     }
@@ -103,8 +108,8 @@ interface PodDeleteStatus {
 }
 
 /**
- * The first error wins. Only the last filter's warning is kept, so the emptyDir warning never
- * appears (filters.go).
+ * Decides whether to evict a pod, skip it, or fail (filters.go). As in kubectl, the first error
+ * wins and only the last filter's warning is kept, so the emptyDir warning never appears.
  */
 function* filterPod(shell: Shell, { metadata, spec, status }: Pod): Program<PodDeleteStatus> {
   const owner = metadata.ownerReferences?.find(({ controller }) => controller);
@@ -129,7 +134,7 @@ function* filterPod(shell: Shell, { metadata, spec, status }: Pod): Program<PodD
     return { error: 'Pods with local storage (use --delete-emptydir-data to override)' };
   if (owner !== undefined) return {};
   if (shell.getBool('force')) return { warning: 'deleting Pods that declare no controller' };
-  // Older releases print these words twice.
+  // Older releases print "cannot delete" twice: here, and in the prefix that the caller adds.
   const repeatedWords = shell.hasChange('kubectlDrainMessage') ? '' : 'cannot delete ';
   return { error: `${repeatedWords}Pods that declare no controller (use --force to override)` };
 }
@@ -141,11 +146,11 @@ function* filterPod(shell: Shell, { metadata, spec, status }: Pod): Program<PodD
 function* advanceEviction(
   shell: Shell,
   pod: EvictingPod,
-  slept: number,
+  sleptSeconds: number,
 ): Program<EvictingPod | string | null> {
   const { namespace, name, uid } = pod;
   const timeout = getDurationFlag(shell, 'timeout');
-  const isTimedOut = timeout > 0 && slept * SECOND >= timeout;
+  const isTimedOut = timeout > 0 && sleptSeconds * SECOND >= timeout;
   const usesEviction = !shell.getBool('disable-eviction');
   const dryRunSuffix = getDryRunMode(shell) === 'server' ? ' (server dry run)' : '';
   const getPod = () =>
@@ -157,7 +162,7 @@ function* advanceEviction(
     const { code, body, error } = yield* sendRequest(shell, buildEviction(shell, pod));
     const retryLater = (message: string) => {
       shell.err(`${message} (will retry after ${EVICTION_RETRY_SECONDS}s): ${error}\n`);
-      return { ...pod, due: slept + EVICTION_RETRY_SECONDS };
+      return { ...pod, nextRequestAt: sleptSeconds + EVICTION_RETRY_SECONDS };
     };
     if (code === 404) return null;
     // A PodDisruptionBudget does not allow the eviction yet.
@@ -176,7 +181,8 @@ function* advanceEviction(
   if (code !== 404 && error !== '') return `${waitError}: ${error}`;
   // A pod with the same name and another UID is a replacement.
   const stillExists = code !== 404 && (body as Pod).metadata.uid === uid;
-  if (stillExists) return { ...pod, isEvicted: true, due: slept + DELETION_POLL_SECONDS };
+  if (stillExists)
+    return { ...pod, isEvicted: true, nextRequestAt: sleptSeconds + DELETION_POLL_SECONDS };
   shell.out(`pod/${name} ${usesEviction ? `evicted${dryRunSuffix}` : 'deleted'}\n`);
   return null;
 }

@@ -123,7 +123,8 @@ function* runExpose(shell: Shell): Program {
   const serviceKind = getBuiltInKind('Service');
   const typedShell = { ...shell, hasTypedObjects: true };
   const print = createResultPrinter(typedShell);
-  // For `expose`, --selector is the Service's selector and does not filter objects.
+  // For `expose`, --selector is the new Service's selector. Hide it from `fetchNamedObjects`, which
+  // would use it to filter objects.
   const getStringWithoutSelector: Shell['getString'] = (flag, fallback) =>
     flag === 'selector' ? '' : shell.getString(flag, fallback);
   for (const info of yield* fetchNamedObjects({ ...shell, getString: getStringWithoutSelector })) {

@@ -17,7 +17,7 @@ export function getBuiltInKind(name: string, apiVersion?: string): Kind {
   return match ?? fatal(`the server doesn't have a resource type "${name}"`);
 }
 
-/** The namespace is set only if the command line names one. */
+/** Builds an object from `fields`. It gets a namespace only if `--namespace` is given. */
 export function buildObject(shell: Shell, kind: Kind, name: string, fields: Fields): KubeObject {
   const namespaceField = kind.isNamespaced &&
     shell.hasFlag('namespace') && { namespace: shell.namespace };

@@ -6,7 +6,7 @@ import type { KubectlCommand, Shell } from './program';
 
 interface LaterFlags extends Partial<Pick<KubectlCommand, 'flags' | 'unmodeledFlags'>> {
   readonly since: KubectlChange;
-  /** Absent for a global flag. */
+  /** The commands that accept the flags. Absent for a global flag. */
   readonly commands?: readonly string[];
 }
 
@@ -27,7 +27,9 @@ const LATER_FLAGS: readonly LaterFlags[] = [
   { since: 'kubectlExplainDepth', commands: ['explain'], flags: { 'max-depth': 'text' } },
 ];
 
-/** Returns the command with the flags that it has in one release. */
+/**
+ * Returns the command with the additional flags of the kubectl release that `hasChange` describes.
+ */
 export function withLaterFlags(
   command: KubectlCommand,
   hasChange: Shell['hasChange'],

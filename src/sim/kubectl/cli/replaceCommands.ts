@@ -26,7 +26,8 @@ function* replaceFiles(shell: Shell): Program {
     if (shell.hasFlag(flag) && !isForced) fatal(`--${flag} must have --force specified`);
   if (isForced && getDryRunMode(shell) !== 'none')
     fatal('--dry-run can not be used when --force is set');
-  // Unreadable documents are reported last, except with --force, which reads all files first.
+  // Errors for unreadable documents are reported after the other objects have been replaced. With
+  // --force they are reported at once, because all files are read before anything is deleted.
   const deferringShell = deferFailures(shell);
   const objects = yield* readFileObjects('replace', isForced ? shell : deferringShell);
   if (isForced) yield* deleteObjects(shell, objects, { isReplacing: true });
@@ -49,7 +50,7 @@ function* replaceFiles(shell: Shell): Program {
   deferringShell.reportFailures();
 }
 
-/** If the file has no resourceVersion, the current one is used. */
+/** Replaces the object with a PUT. If the file has no resourceVersion, fetches the current one. */
 function* putObject(shell: Shell, info: FileObject): Program<RequestResult> {
   let body = info.object;
   if (getDryRunMode(shell) === 'client') return { code: 200, body, error: '', warnings: [] };

@@ -1,4 +1,7 @@
-/** `--request-timeout`, and the log of requests at `-v=6` to `-v=8` (client-go, round_trippers.go). */
+/**
+ * Wraps kubectl's API requests, to apply `--request-timeout` and to log them at `-v=6` to `-v=8`
+ * (client-go, round_trippers.go).
+ */
 
 import { parseGoDuration } from '../../apiserver/flags';
 import { stampLine } from '../../control-plane/klog';
@@ -12,7 +15,7 @@ import { getKubeconfigPath } from './kubeconfig';
 import { fatal, type Program, type Shell } from './program';
 import { getStreamId } from './streamReader';
 
-/** rest/request.go, truncateBody. */
+/** A logged body is truncated to this length (rest/request.go, truncateBody). */
 const MAX_BODY_CHARS = 1_024;
 
 /** The lowest `-v` at which each part of a request is logged. */
@@ -85,10 +88,13 @@ function parseRequestTimeout(shell: Shell): (request: Request) => Request {
   };
 }
 
-/** cli-runtime's Helper.Create clears the version, so that a saved object can be created again. */
+/**
+ * Removes `metadata.resourceVersion` from a create request, as cli-runtime's Helper.Create does, so
+ * that an exported object can be created again.
+ */
 function withoutOldVersion(request: Request): Request {
   const { method, path, body } = request;
-  // Only the creation of an object is a POST with a field manager.
+  // A create request is recognized as a POST with a `fieldManager` parameter.
   if (
     method !== 'POST' ||
     !path.includes('fieldManager=') ||
@@ -108,7 +114,7 @@ function getHeaders({ headers, body, credentials }: Request): Record<string, str
   };
 }
 
-/** klog's form of a value with line breaks. */
+/** Formats a multi-line value as klog does. */
 const formatBlock = (lines: readonly string[]): string => `<\n\t${lines.join('\n\t')}\n >`;
 
 function formatHeaders(headers: Readonly<Record<string, string>>): string {

@@ -1,6 +1,7 @@
 /**
- * The token and the CA certificate in a pod's volumes. The real kubelet asks the API server for
- * them. Here they follow from what etcd holds when the pod starts, so that they cost no events.
+ * Produces the ServiceAccount token and the CA certificate in a pod's volumes. The real kubelet
+ * requests them from the API server. Here they are computed from the contents of etcd when the pod
+ * starts, which saves simulating those requests.
  */
 
 import { decodeStoredObject, holdsValidObject } from '../../apiserver/server/etcdClient';
@@ -23,11 +24,11 @@ export interface TokenProjection {
 }
 
 /**
- * In seconds. The default volume asks for 3,607, which the server extends to a year
- * (--service-account-extend-token-expiration).
+ * Token lifetimes in seconds. The default volume requests 3,607, which the API server extends to a
+ * year (--service-account-extend-token-expiration).
  */
 const EXTENDED_LIFETIME = { asked: 3_607, given: 365 * 86_400 };
-/** For a projection without `expirationSeconds`. */
+/** The token lifetime for a projection without `expirationSeconds`. */
 const DEFAULT_LIFETIME_SECONDS = 3_600;
 const UUID_HEX_DIGITS = 32;
 
@@ -56,10 +57,13 @@ export function readPodAccount(
 export const isRotated = ({ expirationSeconds }: TokenProjection) =>
   expirationSeconds !== EXTENDED_LIFETIME.asked;
 
-/** The kubelet replaces a token after 80 % of its lifetime: 0.8 s for each of its seconds. */
+/**
+ * The kubelet rotates a token after 80% of its lifetime. Multiplying the lifetime in seconds by
+ * this constant gives that time in microseconds.
+ */
 const ROTATION_MICROS_PER_SECOND = 800_000;
 
-/** The token that the volume holds now. */
+/** Returns the token that the projected volume contains at the current time. */
 export function createPodToken(
   { state, now }: PodRun,
   { pod, account }: PodSnapshot,
@@ -78,7 +82,7 @@ export function createPodToken(
     exp: iat + lifetime,
     iat,
     iss: TOKEN_ISSUER,
-    // Grouped as a UUID.
+    // Insert the dashes of a UUID.
     jti: idDigits.replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'),
     'kubernetes.io': {
       namespace,

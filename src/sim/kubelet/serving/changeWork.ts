@@ -1,6 +1,6 @@
 /**
- * Updates a container's load (its `work`: requests, CPU backlog and memory), and kills it if that
- * exceeds its memory limit. This works even while the kubelet is down.
+ * Updates a container's load (its `work`: requests, CPU backlog and memory), and kills the
+ * container if it exceeds its memory limit. This works even while the kubelet is down.
  */
 
 import type { EventContext } from '../../kube/processLifecycle';
@@ -14,10 +14,13 @@ import type { ChargeBody, ContainerWork } from './types';
 
 export type WorkContext = Pick<EventContext<KubeletState>, 'state' | 'self' | 'now' | 'effects'>;
 
-/** The eviction manager looks again when a container's memory crosses a multiple of this. */
+/** The eviction manager is notified whenever a container's memory grows past a multiple of this. */
 const MEMORY_STEP_BYTES = 2 ** 20;
 
-/** `change` gets work that is up to date. Memory beyond the container's limit kills it at once. */
+/**
+ * Advances the container's `work` to the current time, and then applies `change` to it. If the
+ * container then exceeds its memory limit, it is OOM-killed at once.
+ */
 export function changeWork(
   ctx: WorkContext,
   uid: string,
@@ -46,7 +49,9 @@ export function changeWork(
     effects.push({ kind: 'call', to: self, body: { type: 'MEMORY_GREW' } });
 }
 
-/** Adds requests that were not sent as messages to the container's load. */
+/**
+ * Adds to a container's load the cost of requests that are not simulated as individual messages.
+ */
 export function handleCharge(ctx: WorkContext, { uid, containerId, requests }: ChargeBody): void {
   changeWork(ctx, uid, containerId, (work, container) => withRequests(container, work, requests));
 }

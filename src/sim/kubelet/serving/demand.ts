@@ -1,7 +1,7 @@
 /**
- * Turns the requests that a container serves into CPU, memory and waiting time. They come as flows,
- * which are steady rates, or as single requests. CPU time that it cannot get at once queues up as
- * its backlog.
+ * Computes a container's CPU usage, memory usage and response time from the requests that it
+ * serves. Requests arrive individually ("singles") or as flows, which are steady rates of which
+ * only samples are simulated. CPU time that is not available at once accumulates in a backlog.
  */
 
 import { sumBy } from '../../kernel/lists';
@@ -10,15 +10,15 @@ import type { Micros } from '../../kernel/types';
 import type { RuntimeContainer } from '../types';
 import type { ContainerWork, Demand, Flow } from './types';
 
-/** A flow ends this long after its last sample. A load sends one at least every second. */
+/** A flow expires this long after its last sample. Load generators send at least one per second. */
 export const FLOW_LIFETIME_MICROS: Micros = 3 * SECOND;
-/** Single requests become a rate over this time. */
+/** The length of the sliding window over which individual requests are averaged into a rate. */
 const WINDOW_MICROS: Micros = 10 * SECOND;
-/** Flows fill a server's queue up to this waiting time, and lose the rest (an assumption). */
+/** The longest queueing delay that flows can cause (an assumption). Excess requests are dropped. */
 const MAX_QUEUE_MICROS: Micros = SECOND / 2;
 /**
- * The kernel enforces a CPU limit per 100 ms (--cpu-cfs-quota-period). A burst that spans two such
- * periods has the quota of both, and runs at full speed.
+ * How long a container can run without being throttled. The kernel enforces a CPU limit per 100 ms
+ * (--cpu-cfs-quota-period), and a burst that spans two periods can use the quota of both.
  */
 const BURST_MICROS: Micros = 200_000;
 const MILLI_CPU_PER_CORE = 1_000;
@@ -35,14 +35,17 @@ function moveWindow({ singles }: ContainerWork, now: Micros): ContainerWork['sin
   return { window, count: 0, before: window === singles.window + 1 ? singles.count : 0 };
 }
 
-/** The previous window counts with the part of it that is still recent. */
+/**
+ * Returns the individual requests per second over the sliding window. The previous window's count
+ * is weighted by how much of it the sliding window still covers.
+ */
 function getSingleRate(work: ContainerWork, now: Micros): number {
   const { count, before } = moveWindow(work, now);
   const overlap = 1 - (now % WINDOW_MICROS) / WINDOW_MICROS;
   return ((count + before * overlap) * SECOND) / WINDOW_MICROS;
 }
 
-/** What a container wants on top of its image's idle usage. */
+/** Returns the CPU and memory that a container needs in addition to its image's idle usage. */
 export function getWorkDemand({ work, program }: RuntimeContainer, now: Micros): Demand {
   if (work === undefined) return NO_DEMAND;
   const { cpu = 0, bytes = 0 } = program.uses.perRequest ?? {};
@@ -55,12 +58,15 @@ export function getWorkDemand({ work, program }: RuntimeContainer, now: Micros):
   };
 }
 
-/** The cores that are left for requests. */
+/** Returns the cores available for serving requests, after subtracting the idle usage. */
 function getCores({ program }: RuntimeContainer, { availableMilliCpu }: ContainerWork): number {
   return Math.max(1, availableMilliCpu - program.uses.milliCpu) / MILLI_CPU_PER_CORE;
 }
 
-/** The CPU time since the container's start, assuming the demand at `work.at` for as long as it lasts. */
+/**
+ * Returns the CPU time used since the container started. The demand at `work.at` is assumed to have
+ * stayed constant until `now`, or until the requests stopped.
+ */
 function getSpentCpu(container: RuntimeContainer, work: ContainerWork, now: Micros): Micros {
   const { at, availableMilliCpu, reported, flows } = work;
   const idleMilliCpu = Math.min(container.program.uses.milliCpu, availableMilliCpu);
@@ -70,14 +76,17 @@ function getSpentCpu(container: RuntimeContainer, work: ContainerWork, now: Micr
   );
   const flowEnds = Object.values(flows).map(({ until }) => until);
   const requestsEnd = flowEnds.length > 0 ? Math.max(...flowEnds) : at + WINDOW_MICROS;
-  // Requests stop arriving at some time, but the usage that a component has reported goes on.
+  // Demand from requests ends at `requestsEnd`. Demand that a control plane process has reported
+  // does not expire.
   const busyUntil = reported === null ? Math.min(now, requestsEnd) : now;
   const idleWork = idleMilliCpu * (now - at);
   const busyWork = busyMilliCpu * (busyUntil - at);
   return work.spentCpu + (idleWork + busyWork) / MILLI_CPU_PER_CORE;
 }
 
-/** Brings a container's work up to the present. */
+/**
+ * Returns the container's `work` advanced to `now`, with a new backlog and without expired flows.
+ */
 export function advanceWork(
   container: RuntimeContainer,
   availableMilliCpu: number,
@@ -100,7 +109,8 @@ export function advanceWork(
   );
   const unfinished =
     backlog + arrivals * (container.program.uses.perRequest?.cpu ?? 0) - cores * (now - at);
-  // Flows fill the queue only up to its limit, but what single requests have added stays.
+  // Flows can grow the backlog only up to the queue limit. A larger backlog, caused by individual
+  // requests, is not truncated.
   const maxBacklog = Math.max(backlog, cores * MAX_QUEUE_MICROS);
   return {
     at: now,
@@ -113,7 +123,10 @@ export function advanceWork(
   };
 }
 
-/** `work` is up to date. `requests` is a flow, or a number of single requests. */
+/**
+ * Returns `work` with `requests` added: either a flow, or a number of individual requests. `work`
+ * must already be advanced to the current time.
+ */
 export function withRequests(
   { program }: RuntimeContainer,
   work: ContainerWork,
@@ -130,7 +143,7 @@ export function withRequests(
   };
 }
 
-/** The share of requests that a container loses because its queue is full. */
+/** Returns the fraction of requests that a container drops because its queue is full. */
 export function getLostShare(container: RuntimeContainer, now: Micros): number {
   if (container.work === undefined) return 0;
   const work = advanceWork(container, container.work.availableMilliCpu, now);
@@ -141,7 +154,9 @@ export function getLostShare(container: RuntimeContainer, now: Micros): number {
   return isQueueFull && wantedCores > cores ? 1 - cores / wantedCores : 0;
 }
 
-/** How long a request that arrives now takes. `work` is up to date. */
+/**
+ * Returns the response time of a new request. `work` must already be advanced to the current time.
+ */
 export function getResponseTime(container: RuntimeContainer, work: ContainerWork): Micros {
   const cpu = container.program.uses.perRequest?.cpu ?? 0;
   const throttled = (work.backlog + cpu) / getCores(container, work) - BURST_MICROS;

@@ -2,16 +2,16 @@
 
 import type { Micros } from '../../kernel/types';
 
-/** What serving one request takes. */
+/** The cost of serving one request. */
 export interface RequestCost {
-  /** The time on one core. */
+  /** CPU time, on one core. */
   readonly cpu: Micros;
-  /** Memory that stays in use for a second. */
+  /** Memory that each request occupies for one second. */
   readonly bytes: number;
   readonly calls: readonly DependencyCall[];
 }
 
-/** A name that a program looks up and connects to for each request. */
+/** A host that a program resolves and connects to for each request that it serves. */
 export interface DependencyCall {
   readonly host: string;
   readonly port: number;
@@ -21,9 +21,9 @@ export interface DependencyCall {
   readonly isOptional: boolean;
 }
 
-/** The steady stream of requests of which a simulated one is a sample. */
+/** A steady stream of requests. Only samples are simulated, and each sample carries this rate. */
 export interface Flow {
-  /** Tells it apart from the other flows to the same container. */
+  /** Distinguishes this flow from the other flows to the same container. */
   readonly key: string;
   readonly perSecond: number;
 }
@@ -34,30 +34,30 @@ export interface Demand {
 }
 
 export interface ContainerWork {
-  /** The instant for which `backlog` and `spentCpu` hold. */
+  /** The time at which `backlog` and `spentCpu` were computed. */
   readonly at: Micros;
   /**
    * The usage that a control plane process in this container last reported; null for a workload.
    */
   readonly reported: Demand | null;
-  /** By key. */
+  /** The active flows by `Flow.key`, each with its rate and its expiry time. */
   readonly flows: Readonly<Record<string, { readonly perSecond: number; readonly until: Micros }>>;
   /**
-   * The requests outside flows: `count` in the time window numbered `window`, and `before` in the
-   * previous one.
+   * Counts the individual requests, which belong to no flow: `count` in the time window numbered
+   * `window`, and `before` in the previous window.
    */
   readonly singles: { readonly window: number; readonly count: number; readonly before: number };
   /** CPU time that accepted requests still need. */
   readonly backlog: Micros;
-  /** The millicores that it could get at `at`. */
+  /** The millicores that were available to the container at the time `at`. */
   readonly availableMilliCpu: number;
-  /** CPU time since its start. */
+  /** CPU time used since the container started. */
   readonly spentCpu: Micros;
 }
 
 /**
- * Makes a container use CPU and memory for requests or DNS queries that are not simulated one by
- * one.
+ * A message that makes a container use CPU and memory for requests or DNS queries that are not
+ * simulated individually.
  */
 export interface ChargeBody {
   readonly type: 'CHARGE';
