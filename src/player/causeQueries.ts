@@ -1,4 +1,7 @@
-/** The types of the player's queries about causes: why something happened, and what it changed. */
+/**
+ * The types of the queries about causes, which the page sends to the player (the worker that runs
+ * the simulation): why something happened, and what it changed.
+ */
 
 import type { FeedRow } from '../explain/activity/types';
 import type { CommandSteps, CommandStepsRequest } from '../explain/command-steps/types';
@@ -9,42 +12,56 @@ import type { ChartsView } from '../sim/inspection/chartsView';
 import type { ChartsRequest } from './charts/chartsRequest';
 
 interface WhyMoment {
-  /** The default is the cursor. */
+  /** The simulated time to examine. The default is the playback cursor. */
   readonly at?: number;
-  /** The student has solved the lab or given up. */
+  /** Set once the student has solved the lab or given up, so that its causes may be shown. */
   readonly reveals?: boolean;
 }
 
 export interface CauseQueries {
-  /** The earlier rows that led to a row of the feed, the direct cause first. */
+  /** The earlier rows that led to a row of the activity feed, the direct cause first. */
   activityCauses: { request: Pick<FeedRow, 'event' | 'kind'>; response: readonly FeedRow[] };
-  /** What is wrong, by root cause. This and the next two are null while a lab withholds them. */
+  /**
+   * The cluster's problems, one for each root cause. In a lab, `problems`, `why` and `whyProof`
+   * return null as long as the causes are hidden from the student.
+   */
   problems: { request: WhyMoment; response: readonly Problem[] | null };
   /**
-   * `subject` is the ID of a problem, a symptom or a view, or `command/EVENT`. `task` asks for one
-   * chain of all problems, which starts at the symptom that the lab's task describes.
+   * The chain of causes of `subject`, which is the ID of a problem, a symptom or an object on
+   * screen, or `command/EVENT`. The subject `task` returns one chain of all problems, which starts
+   * at the symptom that the lab's task describes.
    */
   why: { request: WhyMoment & { readonly subject: string }; response: Chain | null };
   /**
-   * Replays the run without the actions of these events. `actions` are the user's other actions, or
-   * null if one of the events is the scenario's own.
+   * Simulates the run again without the actions of `events`, to test whether they cause `symptom`.
+   * In the response, `actions` are the user's remaining actions, or null if one of `events` comes
+   * from the scenario and not from the user.
    */
   whyProof: {
     request: WhyMoment & { readonly symptom: string; readonly events: readonly number[] };
     response: (Proof & { readonly actions: readonly UserAction[] | null }) | null;
   };
-  /** The samples of the Users band and the charts; null if the run that is asked for does not exist. */
+  /**
+   * The data for the charts and for the strip of served and failed requests; null if the requested
+   * run does not exist.
+   */
   charts: { request: ChartsRequest; response: ChartsView | null };
-  /** The writes to a pod or workload and to what it owns. Nothing after `until` counts. */
+  /** The writes to a pod or workload and to the objects that it owns, up to the time `until`. */
   objectLife: {
     request: { readonly id: string; readonly until: number; readonly hasStatusWrites: boolean };
     response: ObjectLife;
   };
-  /** What a command or action does, including what lies after the cursor; null if there is none. */
+  /**
+   * The steps that follow from a command or action, including those after the cursor; null if there
+   * is no such command.
+   */
   steps: { request: CommandStepsRequest; response: CommandSteps | null };
   /** An object's YAML at the cursor, with the write behind each field; null if it does not exist. */
   fieldWrites: { request: { readonly id: string }; response: FieldWrites | null };
-  /** The default moments are just before the latest action, and the cursor. */
+  /**
+   * The objects and files that differ between two times. By default, `from` is just before the
+   * latest action, and `to` is the cursor.
+   */
   changes: {
     request: { readonly from?: number; readonly to?: number; readonly hasRoutine: boolean };
     response: Changes;

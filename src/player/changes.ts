@@ -1,4 +1,7 @@
-/** Answers the `changes` query: how the objects and the machines' files differ between two moments. */
+/**
+ * Answers the `changes` query: how the API objects, and the files on the nodes and in the user's
+ * terminal, differ between two moments. A world is the simulation's whole state at one moment.
+ */
 
 import { CACHE_PATH } from '../explain/activity/machineReaders';
 import { diffObjects } from '../explain/follow/diffObjects';
@@ -23,14 +26,17 @@ const MAX_DIFF_LINES = 200;
 const MAX_LINE_CHARS = 300;
 const MAX_ACTIONS = 50;
 
-/** The mode of a file that has none of its own. */
+/** The permissions of a file whose entry has no `mode`. */
 const DEFAULT_FILE_MODE = 0o644;
 
 const ROUTINE_KINDS = /^(Event|Lease)$/;
 /** The etcd keys of Events, of the system's namespaces and of its `system:` roles. */
 const SYSTEM_KEY = /^\/registry\/events\/|\/(kube-(system|public|node-lease)\/|system:)/;
 const HEARTBEAT_FIELD = 'lastHeartbeatTime';
-/** Logs and etcd's data change all the time, so only their creation or removal is worth showing. */
+/**
+ * Logs and etcd's data files. They change all the time, so only their creation or removal is shown
+ * by default.
+ */
 const GROWING_PATH = /^\/var\/(log|lib\/etcd)\//;
 
 /** A change whose diff is computed only if it is shown. Routine ones are hidden by default. */
@@ -49,21 +55,21 @@ export function listChanges(
   request: Queries['changes']['request'],
 ): Changes {
   history.activity.scan(history);
-  // In a lab, the setup and the scenario's own actions are hidden, because they are the answer.
+  // In a lab, the setup and the scenario's actions are hidden, because they would reveal the fault.
   const labStart = findLabStart(history, now);
   const start = labStart ?? 0;
   const actions = history.activity.actions
     .filter(({ event, at }) => event < eventCount && at >= start)
     .filter(({ activity }) => labStart === null || activity.actor === 'you')
     .slice(-MAX_ACTIONS);
-  // A lab may act again later, so its future is not shown either.
+  // A lab's scenario may have more actions later, so the time after the cursor is hidden too.
   const end = labStart === null ? Math.max(now, history.computedUntil) : now;
   const clamp = (at: number) => Math.max(start, Math.min(end, at));
   const requestedFrom = clamp(request.from ?? actions.at(-1)?.at ?? start);
   const requestedTo = clamp(request.to ?? now);
   const from = Math.min(requestedFrom, requestedTo);
   const to = Math.max(requestedFrom, requestedTo);
-  // The moment of an action stands for the state just before that action.
+  // Returns the state at the time `at`. If an action runs at that time, it is the state before it.
   const getWorld = (at: number) => {
     const action = actions.find((entry) => entry.at === at);
     if (action !== undefined) return history.worldAt(action.event);
@@ -102,7 +108,7 @@ function compareObjects(from: ClusterWorld, to: ClusterWorld, hasRoutine: boolea
   const readEntries = (world: ClusterWorld) =>
     new Map(listRegistryEntries(getNewestStore(listMembers(world))).map((kv) => [kv.key, kv]));
   const [earlier, later] = [readEntries(from), readEntries(to)];
-  // A long list is cut at its end, and the user's own objects must stay in it.
+  // System objects go last, so that the user's objects survive the truncation to `MAX_CHANGES`.
   const allKeys = [...new Set([...earlier.keys(), ...later.keys()])].sort();
   const keys = [
     ...allKeys.filter((key) => !SYSTEM_KEY.test(key)),
@@ -119,7 +125,7 @@ function compareObjects(from: ClusterWorld, to: ClusterWorld, hasRoutine: boolea
     const diffAll = () => diffObjects({ ...before }, { ...after });
     const diffWithoutHeartbeats = () =>
       diffObjects(withoutHeartbeats(before), withoutHeartbeats(after));
-    // A write may have changed nothing but `managedFields`.
+    // Skips an object in which only fields that the diff omits, such as `managedFields`, changed.
     if (change === 'changed' && diffAll().length === 0) return [];
     const isHeartbeat = kind === 'Node' && diffWithoutHeartbeats().length === 0;
     const isRecreated = change === 'changed' && before?.metadata.uid !== metadata.uid;
@@ -143,7 +149,10 @@ function withoutHeartbeats(node: KubeObject | undefined): Record<string, unknown
   );
 }
 
-/** The files of each machine, by its name. The workstation's name is ''. */
+/**
+ * Returns the files of each node, keyed by its name. The key '' is the user's workstation, on which
+ * the terminal runs.
+ */
 function listFileTrees({ entities }: ClusterWorld): Map<string, FileTree> {
   const terminal = entities.get('kubectl/kubectl')?.state as KubectlState | undefined;
   const trees = new Map([['', (terminal && getTerminalState(terminal).files['']) ?? {}]]);
@@ -161,7 +170,7 @@ function compareFiles(from: ClusterWorld, to: ClusterWorld): Candidate[] {
     const trees = [earlier.get(place) ?? {}, later.get(place) ?? {}];
     const paths = Object.keys({ ...trees[0], ...trees[1] }).sort();
     return paths.flatMap((path): Candidate | [] => {
-      // A folder changes with the files in it.
+      // Directories are skipped. Only the files in them are compared.
       const [before, after] = trees.map((tree) =>
         tree[path]?.kind === 'directory' ? undefined : tree[path],
       );
@@ -184,7 +193,7 @@ function compareFiles(from: ClusterWorld, to: ClusterWorld): Candidate[] {
   });
 }
 
-/** What `ls -l` would show besides the content: `file 0644 0:0`. */
+/** Formats a file's type, mode and owner, such as `file 0644 0:0`. */
 function formatAttributes(entry: FileEntry | undefined): string {
   if (entry === undefined) return '';
   const { kind, mode = DEFAULT_FILE_MODE, uid = 0, gid = 0 } = entry;
@@ -200,7 +209,7 @@ function diffFile(before: FileEntry | undefined, after: FileEntry | undefined): 
     .split('\n')
     .slice(1, -1)
     .filter((line) => !line.startsWith('\\'));
-  // An ellipsis stands for each further header, and a space follows each line's sign.
+  // Replaces each remaining hunk header with an ellipsis, and adds a space after each line's sign.
   const contentLines = hunkLines.map((line) =>
     line.startsWith('@@') ? '  …' : `${line.charAt(0)} ${line.slice(1)}`,
   );

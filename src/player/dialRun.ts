@@ -1,4 +1,7 @@
-/** Runs a lesson's dial, the controls with which a student varies the scenario, at one setting. */
+/**
+ * Simulates a lesson's scenario for one setting of its dial. A dial is a set of controls with which
+ * a student varies the scenario.
+ */
 
 import { type DialSetting, fillDialDocument } from '../scenario/dials';
 import { readDocument } from '../scenario/read';
@@ -14,13 +17,18 @@ import { nextTask } from './nextTask';
 import { buildScenePoints, loadFigureHandlers } from './scene';
 import type { DialResult } from './types';
 
-/** The worker answers other messages after this many events. */
+/** The worker yields to its message queue after this many events. */
 const SLICE_EVENTS = 2_000;
 
-/** The latest run of each lesson's dial, whose past the next setting may share. */
+/**
+ * The latest dial run of each lesson. The next run reuses its events up to where the two differ.
+ */
 const latestRuns = new WeakMap<RunInput, History>();
 
-/** `lesson` is the input of the lesson's own run, which gives the seed and does not change. */
+/**
+ * Simulates `setting`, and returns the outcome with the scene to draw. `lesson` is the input of the
+ * lesson's main run. It provides the seed, and is the key of `latestRuns`.
+ */
 export async function runDial(lesson: RunInput, setting: DialSetting): Promise<DialResult> {
   const dial = lesson.scenario.summary?.dial;
   if (dial === undefined) throw new Error('the lesson has no dial');
@@ -36,7 +44,7 @@ export async function runDial(lesson: RunInput, setting: DialSetting): Promise<D
   ]);
   const previous = latestRuns.get(lesson);
   const forkTime = previous ? findForkTime(previous, scenario) : 0;
-  // A run that differs from its very start has no past to share.
+  // If the runs differ from the very start, nothing can be reused.
   const run =
     previous && forkTime > 1 ? previous.fork(input, forkTime) : new History(input, modules);
   run.extend(SLICE_EVENTS);

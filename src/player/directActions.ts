@@ -1,24 +1,33 @@
-/** Indexes the events that are part of an action itself: its delivery, and its client's requests. */
+/**
+ * Maps events to the action (a command of the user or the scenario) that they are directly part of:
+ * the action's delivery, and the requests and responses of the client that runs it.
+ */
 
 import type { ActionBody } from '../sim/cluster/contract';
 import type { ScriptBody } from '../sim/kernel/script';
 import type { EventId, SimEvent } from '../sim/kernel/types';
 import { createSparseIndex } from './sparseIndex';
 
-/** The entities whose work always belongs to an action, however much later they do it. */
+/**
+ * Matches the IDs of the simulated clients that run actions. Their events always belong to an
+ * action, however long after it they occur.
+ */
 const USER_CLIENT = /^(kubectl|client|flapper)\b/;
-/** Stands for the action of what the scenario does by itself, such as applying its objects. */
+/**
+ * Used instead of an action's event ID for what the scenario does at its start, such as applying
+ * its objects.
+ */
 const NO_ACTION = -1;
 
-/** Each map leads to the event of an action, or to `NO_ACTION`. */
+/** The values of each map are the event ID of an action, or `NO_ACTION`. */
 interface DirectActionIndex {
   readonly byEvent: Map<EventId, EventId>;
-  /** By the number of the terminal's line. */
+  /** Keyed by the sequence number of a command line in the terminal. */
   readonly byLine: Map<unknown, EventId>;
   readonly byRequest: Map<unknown, EventId>;
 }
 
-/** The fields by which a message names its line or its request. */
+/** The fields of a message that identify its request (`id`) or its command line (`number`). */
 interface AddressedBody {
   readonly id?: string;
   readonly number?: number;
@@ -32,12 +41,13 @@ const getIndex = createSparseIndex(
     index.byEvent.set(event.id, event.body.type === 'script' ? event.id : readAction(index, event)),
 );
 
-/** The terminal's notes that carry the number of their line. */
+/** The reasons of the notes (annotations on an event) that include a command line's number. */
 const LINE_NOTES = ['typed', 'ended', 'prompted'];
 
 /**
- * Returns the action of an event, and remembers it for the event's line or request. Lines run side by
- * side and share a connection, so a line's number or a request's ID counts before any recorded cause.
+ * Returns the action that an event belongs to, and records it for the event's command line or
+ * request. Command lines can run concurrently over one connection, so the line number and the
+ * request ID take precedence over the event's recorded `causes`.
  */
 function readAction({ byEvent, byLine, byRequest }: DirectActionIndex, event: SimEvent): EventId {
   const { to, body, notes, causes } = event;
@@ -53,13 +63,17 @@ function readAction({ byEvent, byLine, byRequest }: DirectActionIndex, event: Si
   const typedNote = notes.find(({ reason }) => reason === 'typed');
   if (typedNote !== undefined) byLine.set(typedNote.data.number, actionOfCause);
   const notedLine = notes.find(({ reason }) => LINE_NOTES.includes(reason))?.data.number;
-  // Saving a file is an action of its own, to which the rest of the editor's line belongs.
+  // Saving a file in an editor is a separate action. The remaining events of the command line that
+  // opened the editor belong to that action.
   if (body.type === 'CLOSE_EDITOR') byLine.set(notedLine ?? byLine.size, actionOfCause);
   const line = number ?? token?.number ?? notedLine;
   return byLine.get(line) ?? byRequest.get(requestId) ?? actionOfCause;
 }
 
-/** Returns null for what the scenario does at its start, and undefined for any other component's work. */
+/**
+ * Returns the event ID of the action that `event` is directly part of. Returns null for what the
+ * scenario does at its start, and undefined for an event that involves no action or client.
+ */
 export function findDirectAction(
   history: Parameters<typeof getIndex>[0],
   event: EventId,
@@ -68,7 +82,9 @@ export function findDirectAction(
   return action === NO_ACTION ? null : action;
 }
 
-/** Returns the action of an event that the feed lists as an action or a command. */
+/**
+ * Returns the action in an event's body. The event must be one that runs an action or a command.
+ */
 export function getAction({ body }: SimEvent): ActionBody['action'] {
   return ((body as ScriptBody).action as ActionBody).action;
 }

@@ -36,7 +36,10 @@ import type { History } from './history';
 import { findLabStart } from './labStart';
 import { getWriteIndex, type StoredRevision, walkCauses } from './writeIndex';
 
-/** A Lease has thousands of versions, and in a long run each may have to be recomputed. */
+/**
+ * The most versions to examine. A Lease has thousands, and in a long run reading each one may
+ * require simulating part of the run again.
+ */
 const MAX_VERSIONS = 300;
 /** The response to a write follows within this time, unless it is lost. */
 const RESPONSE_MICROS = SECOND;
@@ -93,7 +96,8 @@ export function findFieldWrites(
 
   const lines = formatLines(fields).map(({ field, text }): FieldLine => {
     const { version, replaced } = setters.get(field.path) ?? {};
-    // The name of a manager would point at the field that a lab has broken.
+    // In a lab, the managers of fields that were set before the student's work began are hidden,
+    // because they would reveal which field the lab has broken.
     const managers = labStart !== null && version === undefined ? [] : field.managers;
     return {
       path: field.path,
@@ -128,8 +132,9 @@ function findShape(key: string, entries: readonly KeyValue[]): Shape {
 }
 
 /**
- * Returns the writes that have led to a value, latest first, and one more than can be shown. Those
- * of an earlier object of the same name, and those that a restored backup has undone, are skipped.
+ * Returns the versions of an object up to `current`, latest first, and at most `MAX_VERSIONS` + 1
+ * of them. Skips the versions of an earlier object with the same name, and versions that were
+ * undone by restoring a backup.
  */
 function listVersions(history: History, current: KeyValue, eventCount: number): Version[] {
   const { key, create } = current;
@@ -154,14 +159,20 @@ function listVersions(history: History, current: KeyValue, eventCount: number): 
   return versions;
 }
 
-/** A cluster may begin with objects in etcd, whose first version no event has written. */
+/**
+ * Returns the value before a version, read from etcd's state, or null if the version created the
+ * object. This is needed because a cluster may start with objects that no event has written.
+ */
 function readPreviousValue(history: History, { stored, kv }: Version): KeyValue | null {
   if (kv.version === 1) return null;
   const store = getNewestStore(listMembers(history.worldAt(stored.event)));
   return store && getLatestVersion(store, kv.key);
 }
 
-/** One line of YAML for each field. A list's item with fields has none: its dash precedes the first. */
+/**
+ * Returns a line of YAML for each field. A list item that has fields gets no line of its own: its
+ * dash goes on the line of its first field.
+ */
 function formatLines(fields: readonly ObjectField[]): { field: ObjectField; text: string }[] {
   /** By depth, the column at which a field or an item's dash begins. */
   const columns = [0];
@@ -208,7 +219,10 @@ function describeWrite(history: History, version: Version, labStart: Micros | nu
   };
 }
 
-/** Saving in an editor is an action of its own, but the line that opened the editor says more. */
+/**
+ * Returns the command that caused `request`. If the cause is saving a file in an editor, returns
+ * the command that opened the editor instead, which is more informative.
+ */
 function findCommandEntry(history: History, request: SimEvent): ActivityEntry | undefined {
   const entry = findActionEntry(history, request.id);
   const event = entry && history.event(entry.event);
@@ -239,7 +253,7 @@ function findRequest(
   );
 }
 
-/** The response with the new resourceVersion names the request for certain. */
+/** Finds the request by its response, which has the new resourceVersion. This match is exact. */
 function findRequestByResponse(
   history: History,
   { stored, at, kv }: Version,
@@ -255,8 +269,10 @@ function findRequestByResponse(
 }
 
 /**
- * For a write whose response is a Status, such as a binding. The nearest request among the causes
- * must be checked, since a request that had to wait is resumed by another one.
+ * Finds the request among the causes of `etcdRequest`. This is the fallback for writes whose
+ * response is a Status, such as a binding. The nearest request among the causes may be the wrong
+ * one, because a request that had to wait is resumed by another request, so it is checked against
+ * the etcd key.
  */
 function findRequestByCause(
   history: History,
@@ -293,7 +309,7 @@ function findController(history: History, request: SimEvent): string {
   if (!/^(controllers|cloud)\//.test(request.from)) return '';
   for (const { body, to } of walkCauses(history, request)) {
     if ('controller' in body && to === request.from) return String(body.controller);
-    // What came before the notification is the work of another controller.
+    // The causes before the watch event belong to another controller, so the search stops.
     if (body.type === 'ApiWatch') break;
   }
   return '';

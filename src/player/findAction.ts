@@ -1,6 +1,7 @@
 /**
- * Finds the action behind an event. "Why?" in the feed, an object's life and `orrery why` all use it.
- * It consults the same traces from which a command's steps are built, so that they all agree.
+ * Finds the action (a command of the user or the scenario) that caused an event. It is used by
+ * "Why?" in the activity feed, by an object's history and by `orrery why`. It reads the same
+ * `CommandTrace`s from which a command's steps are built, so that all of these agree.
  */
 
 import type { ActivityEntry, FeedRow } from '../explain/activity/types';
@@ -13,14 +14,16 @@ import { WAIT_MICROS } from './command-steps/traceLimits';
 import { findDirectAction } from './directActions';
 import type { History } from './history';
 
-/** Each command that is considered costs a pass over the events after it. */
-const MAX_ASKED_COMMANDS = 20;
-/** An older command is not considered. This leaves room for two of the longest waits that are followed. */
+/** The most commands to check. Each one costs a pass over the events after it. */
+const MAX_CHECKED_COMMANDS = 20;
+/**
+ * Commands older than this are not checked. It allows for two waits of the longest traced length.
+ */
 const MAX_COMMAND_AGE_MICROS = 2 * WAIT_MICROS;
 
 /**
- * Returns the event of the action, or undefined if no action is known to be behind it. An event may
- * hold the work of several commands, among which `entry` chooses.
+ * Returns the event of the action that caused `event`, or undefined if none is known. One event may
+ * contain activities caused by different commands, so `entry` selects the activity to explain.
  */
 export function findAction(
   history: History,
@@ -34,14 +37,15 @@ export function findAction(
   history.activity.scan(history);
   const activity = entry ?? history.activity.entries.findLast((other) => other.event === event);
   if (activity === undefined) {
-    // Most of a component's writes, such as those of a status, are no activity.
+    // Most of a component's writes, such as status updates, have no entry in the activity feed. For
+    // these, look for the command whose trace includes the request.
     const request = history.event(event);
     if (request?.body.type !== 'ApiRequest') return undefined;
     const sent = { event, at: request.at };
     const command = findOwningCommand(history, sent, ({ scope }) => scope.has(event));
     return command && history.event(command.event);
   }
-  // Steps leave out some work, such as replication, which belongs to what it follows from.
+  // A command's trace omits some activities, such as replication, so their causes are tried too.
   for (const link of [activity, ...new CauseFinder(history).findChain(activity)]) {
     const action = isActionEntry(link)
       ? link
@@ -51,7 +55,9 @@ export function findAction(
   return undefined;
 }
 
-/** A run's recent traces, by command. Each can go on from where the last question left it. */
+/**
+ * Caches a run's recent traces by command, so that a later call resumes a trace where it stopped.
+ */
 const getTraces = memoizeByIdentity((_: History) => new Map<ActivityEntry, CommandTrace>());
 
 /** Returns the latest command whose work includes an activity or a request. */
@@ -61,16 +67,16 @@ function findOwningCommand(
   ownsWork: (trace: CommandTrace) => boolean,
 ): ActivityEntry | undefined {
   const traces = getTraces(history);
-  let asked = 0;
+  let checkedCount = 0;
   for (const command of iterateCommands(history, entry.event)) {
     const isTooOld = entry.at - command.at > MAX_COMMAND_AGE_MICROS;
-    if (asked === MAX_ASKED_COMMANDS || isTooOld) break;
-    asked += 1;
+    if (checkedCount === MAX_CHECKED_COMMANDS || isTooOld) break;
+    checkedCount += 1;
     const start = history.event(command.event) as SimEvent;
     const trace = traces.get(command) ?? new CommandTrace(history, start, command);
-    if (traces.size > MAX_ASKED_COMMANDS) traces.clear();
+    if (traces.size > MAX_CHECKED_COMMANDS) traces.clear();
     traces.set(command, trace);
-    // Reads on until the trace has seen the entry's event.
+    // Advances the trace until it has processed the entry's event.
     trace.advance(entry.event + 1 - trace.next);
     if (ownsWork(trace)) return command;
   }
@@ -88,7 +94,7 @@ export function findActionEntry(
   return history.activity.actions.findLast((action) => action.event === id);
 }
 
-/** Returns the activities that led to one, the direct cause first and the action last. */
+/** Returns the activities that led to `entry`, the direct cause first and the action last. */
 export function listActivityCauses(history: History, entry: ActivityEntry): ActivityEntry[] {
   if (isActionEntry(entry)) return [];
   const action = findActionEntry(history, entry.event, entry);
@@ -98,7 +104,7 @@ export function listActivityCauses(history: History, entry: ActivityEntry): Acti
   return action === undefined ? between : [...between, action];
 }
 
-/** Answers the feed's "Why?" with rows of the feed. */
+/** Returns the causes of a row of the activity feed, as feed rows, for that row's "Why?" button. */
 export function explainActivity(
   history: History,
   { event, kind }: Pick<FeedRow, 'event' | 'kind'>,

@@ -1,19 +1,24 @@
-/** The player's queries about the work on a lab. */
+/**
+ * The types of the queries that evaluate a student's work in a lab. The page sends them to the
+ * player, the worker that runs the simulation.
+ */
 
 import type { Checklist } from '../scenario/labs/types';
 
 export interface LabQueries {
   /**
    * A lab's checklist for the actions up to the cursor; null if the scenario is not a lab. With
-   * `judge`, the result of handing in now: the cluster settles, and the trials are played.
+   * `judge`, it is the result of submitting now: the simulation continues until the cluster has
+   * settled, and then runs the lab's trials, the extra events that test the student's fix.
    */
   labChecklist: {
     request: { readonly judge: boolean; readonly at?: number };
     response: Checklist | null;
   };
   /**
-   * The users' requests that fail until the work is judged, and those that fail if the lab's
-   * solution is run at its start. Null if the scenario is not a lab.
+   * How many requests of the simulated users fail until the student's work is judged, and how many
+   * would fail if the lab's solution were run at the lab's start. Null if the scenario is not a
+   * lab.
    */
   labHarm: {
     request: Record<string, never>;

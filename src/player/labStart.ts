@@ -1,4 +1,7 @@
-/** Finds where an object's history must begin in a lab, whose setup would give its fault away. */
+/**
+ * Finds the earliest time whose history may be shown in a lab. The lab's setup is hidden, because
+ * it would reveal the fault that the student has to find.
+ */
 
 import { SECOND } from '../sim/kernel/time';
 import type { Micros } from '../sim/kernel/types';
@@ -8,8 +11,8 @@ import type { History } from './history';
 const WRITE_MICROS = SECOND;
 
 /**
- * Returns the moment before which nothing may be shown at `now`, or null outside a lab. A lab that
- * acts again while the student works moves that moment past its action.
+ * Returns the time before which history is hidden, as of `now`, or null outside a lab. If the lab's
+ * scenario runs another action while the student works, the time moves to just after that action.
  */
 export function findLabStart(history: History, now: Micros): Micros | null {
   const { lab } = history.input.scenario;

@@ -1,4 +1,8 @@
-/** Answers the `level` query, which plays a game level. It depends on neither the cursor nor the open branch. */
+/**
+ * Answers the `level` query, which simulates a level with a given list of decisions. A level is an
+ * exercise in which the student makes the decisions of a component, such as the scheduler. The
+ * result depends on neither the playback cursor nor the open branch.
+ */
 
 import { LabChecker } from '../scenario/labs/checker';
 import { type LevelRun, playLevel } from '../scenario/levels/playLevel';
@@ -8,7 +12,7 @@ import type { History } from './history';
 import { nextTask } from './nextTask';
 import type { Queries } from './types';
 
-/** Enough for the level itself, and every position of its dials. */
+/** Enough for a level's own scenario, and one variation for every value of its sliders (dials). */
 const MAX_CACHED_RUNS = 30;
 const runs = new RecentMap<string, LevelRun>(MAX_CACHED_RUNS);
 

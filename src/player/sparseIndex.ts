@@ -1,4 +1,7 @@
-/** An index of a few of a run's events, which a branch inherits without reading the others again. */
+/**
+ * An index over a small subset of a run's events. A new branch of the run inherits the subset, so
+ * it does not have to scan all events again.
+ */
 
 import { createRunIndex } from '../sim/inspection/eventIndex';
 import type { SimEvent } from '../sim/kernel/types';
@@ -6,13 +9,14 @@ import type { SimEvent } from '../sim/kernel/types';
 interface SparseIndex<State> {
   readonly events: SimEvent[];
   readonly state: State;
-  /** How many of `events` the state has taken in. */
+  /** How many of `events` have been applied to `state`. */
   added: number;
 }
 
 /**
- * Returns a function that gives the state after `add` has seen each relevant event of a run. A branch
- * copies the relevant events of the shared past, and builds a state of its own from them.
+ * Returns a function that returns a run's index state, after calling `add` once for each relevant
+ * event. A branch copies the relevant events from before its fork, and builds its own state from
+ * them.
  */
 export function createSparseIndex<State>(
   isRelevant: (event: SimEvent) => boolean,

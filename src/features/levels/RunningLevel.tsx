@@ -35,25 +35,34 @@ import { type Moves, useMoves } from './useMoves';
 
 export interface RunningLevelProps extends LabWorkspaceProps {
   readonly run: LabRun;
-  /** The store of the page around the level. */
+  /** The store of the surrounding page. The level's own run is in a separate store. */
   readonly page: Store;
+  /** Whether the student's progress in this level is saved. */
   readonly isSaved: boolean;
   /** Opens the cluster with these moves in the ordinary workspace. */
   readonly onExplore: (moves: readonly string[]) => void;
 }
 
-/** What the student has chosen to look at. It holds only until the next move or undo. */
+/**
+ * Which view the student has selected for the stage. The next move or undo resets the selection.
+ */
 interface StageChoice {
+  /** The simulated result that was on screen when the student selected the view. */
   readonly play: LevelPlay | null;
   /**
-   * `own` is the student's own play. Null until the student chooses: a solved level then goes on to
-   * the comparison by itself.
+   * `own` shows only the student's moves, and `comparison` shows them beside the real component's.
+   * Null until the student selects one, in which case a solved level switches to the comparison
+   * automatically.
    */
   readonly stage: 'own' | 'comparison' | null;
+  /** A what-if that the comparison applies to both sides, to show what a choice costs. */
   readonly experiment: Price['experiment'] | null;
 }
 
-/** Selects the level's rule, which a talk scrolls to before it goes on. */
+/**
+ * CSS selector of the rule that the level teaches. In a talk (a sequence of slides, lessons and
+ * labs), the Continue button scrolls to the rule before it opens the next part.
+ */
 const RULE_SELECTOR = '[data-finding="rule"]';
 
 export function RunningLevel(props: RunningLevelProps) {
@@ -87,7 +96,7 @@ export function RunningLevel(props: RunningLevelProps) {
   useLevelKeys(moves, isBoardShown, showVotes);
 
   const stage = useRef<HTMLDivElement>(null);
-  // A move or an undo can remove the element that had the focus.
+  // A move or an undo can remove the focused element. The stage then receives the focus.
   useEffect(() => {
     const hasMoved = play !== null && (play.turns.length > 0 || lastChoice !== null);
     if (hasMoved && document.activeElement === document.body)
@@ -159,7 +168,8 @@ export function RunningLevel(props: RunningLevelProps) {
   }
 
   const isLost = play?.status === 'lost';
-  // In a talk, the comparison leads on to the next part, and not back to another try.
+  // In a talk, the comparison is followed by the talk's next part, so Undo is not highlighted and
+  // no hint is offered.
   const isLeavingForTalk = mode === 'talk' && isComparing;
   const undoButton = (
     <button
@@ -204,7 +214,7 @@ export function RunningLevel(props: RunningLevelProps) {
   }
 
   function renderUnsolvedButtons() {
-    // After a single move, Undo does the same.
+    // After a single move, Undo has the same effect as starting over, so only Undo is offered.
     const canStartOver = isLost && play.turns.length > 1 && mode !== 'talk';
     const hasHintLeft = mode !== 'exam' && work.hints < lab.hints.length && !isLeavingForTalk;
     return (
@@ -286,7 +296,10 @@ interface ExtraProps {
   readonly render: NonNullable<LabWorkspaceProps['renderExtra']>;
 }
 
-/** Gives an embedding page the same checklist as any other lab does. */
+/**
+ * Calls the embedding page's `renderExtra` with the level's result, converted to the checklist
+ * state that ordinary labs pass to it.
+ */
 function EmbedderExtra({ moves: { play, isPending }, render }: ExtraProps) {
   const actions = useOrreryState(({ run }) => run?.input.actions);
   const state = useMemo(() => {
@@ -297,7 +310,7 @@ function EmbedderExtra({ moves: { play, isPending }, render }: ExtraProps) {
       judgment,
       actions: actions ?? [],
       isJudging: isPending,
-      // A level is judged after every move, without being asked.
+      // A level is judged automatically after every move, so `judge` has nothing to do.
       lastFailure: null,
       judge() {},
     };

@@ -6,7 +6,10 @@ interface Props {
   readonly isQuiet?: boolean;
 }
 
-/** The one sentence above a level's picture. */
+/**
+ * The sentence above the picture in a level, an exercise in which the student makes a component's
+ * decisions. It describes the pending decision or the picture.
+ */
 export function StageHeader({ sentence, isQuiet = false }: Props) {
   return (
     <p className="level-sentence" role="status" aria-busy={isQuiet}>

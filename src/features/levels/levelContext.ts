@@ -1,6 +1,6 @@
 /**
- * Gives a level's components the open level. A level is an exercise in which the student makes the
- * decisions of a component, such as the scheduler.
+ * The React context that provides the open level. A level is an exercise in which the student makes
+ * the decisions of a cluster component, such as the scheduler.
  */
 
 import { createContext, useContext } from 'react';
@@ -8,9 +8,11 @@ import type { Level } from '../../scenario/levels/level';
 import type { RoleContext, RoleView } from '../../views/levels/roleView';
 import type { OpenedLab } from '../labs/openLab';
 
-/** The open level, and the pictures and texts of its role. */
+/**
+ * The open level, with the pictures and texts for its role (the component that the student plays).
+ */
 export interface OpenLevel {
-  /** A level is a lab in which the student takes over a component. */
+  /** The lab that defines the level. Every level is a lab with a `takeover` section. */
   readonly opened: OpenedLab;
   readonly level: Level;
   /** Draws and describes the decisions of the component that the student plays. */

@@ -25,7 +25,10 @@ export function findNextLevel(id: string): LabEntry | undefined {
   return index < 0 ? undefined : COURSE_LEVELS[index + 1];
 }
 
-/** Returns the levels of the same role as a shipped level, itself included. */
+/**
+ * Returns the shipped levels in which the student plays the same component as in level `id`,
+ * including that level.
+ */
 export function listLevelsOfSameRole(id: string): readonly LabEntry[] {
   const level = COURSE_LEVELS.find((entry) => entry.id === id);
   return COURSE_LEVELS.filter(({ role }) => role === level?.role);

@@ -1,4 +1,7 @@
-/** The texts that the pages of all levels share. */
+/**
+ * English and Korean texts shared by the pages of all levels. A level is an exercise in which the
+ * student makes the decisions of a component, such as the scheduler.
+ */
 
 import { useOrreryState } from '../../hooks/useOrrery';
 

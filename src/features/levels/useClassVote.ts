@@ -1,4 +1,7 @@
-/** When a level is presented, the class votes from its phones on the next move. */
+/**
+ * Lets a class vote from their phones on the next move while a level is presented. A level is an
+ * exercise in which the student makes the decisions of a component, such as the scheduler.
+ */
 
 import { useEffect, useState } from 'react';
 import { formatLink } from '../../protocols/link/link';
@@ -12,7 +15,10 @@ import { useLevel } from './levelContext';
 import type { Moves } from './useMoves';
 
 interface ClassVote extends Omit<ReturnType<typeof useClassPoll>, 'ballot'> {
-  /** On a phone that follows the class, a move is a vote. */
+  /**
+   * The `moves` that were passed in. On a student's phone that follows the presenter, `move` casts
+   * a vote instead of making the move, and undo is disabled.
+   */
   readonly moves: Moves;
   readonly isVoting: boolean;
 }
@@ -26,7 +32,7 @@ export function useClassVote(page: Store, moves: Moves, isForClass: boolean): Cl
     let isCurrent = true;
     const { next, turns } = play;
     const madeMoves = turns.map(({ choice }) => choice);
-    // The moves so far identify the decision.
+    // The moves made so far identify the pending decision, so their hash goes into the poll's id.
     const movesHash = randomUint32(0, madeMoves.join(' '), 0);
     // An empty id closes the poll once no decision is left.
     const question =
@@ -37,7 +43,7 @@ export function useClassVote(page: Store, moves: Moves, isForClass: boolean): Cl
             question: view.describeTurn(next, context),
             options: next.options.map((option) => view.describeOption(next, option, context)),
           };
-    // The link brings the class's phones to the same decision.
+    // The students' phones open this link, which shows them the same decision.
     void formatLink(buildLabLink(opened, { actions: toMoveActions(opened.lab, madeMoves) })).then(
       (link) => isCurrent && setPoll({ ...question, link }),
     );

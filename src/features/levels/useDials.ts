@@ -1,6 +1,7 @@
 /**
  * Holds the values of a level's sliders (dials), and simulates how the real component does with
- * each combination of them.
+ * those values. A level is an exercise in which the student makes the decisions of a component,
+ * such as the scheduler.
  */
 
 import { useEffect, useMemo, useState } from 'react';
@@ -12,11 +13,15 @@ import { useLevel } from './levelContext';
 
 export interface Dials {
   readonly values: DialValues;
+  /** Whether any dial differs from its initial value. */
   readonly isTurned: boolean;
-  /** The component's play with `values`; undefined while it is computed. */
+  /** The real component's result with `values`; undefined while it is being computed. */
   readonly play: LevelPlay | undefined;
   turn(variable: string, value: string | number): void;
-  /** Whether the component solves the level with each of a dial's values, as far as is known. */
+  /**
+   * Returns, for each value of `dial`, whether the real component solves the level while the other
+   * dials stay as they are. An entry is undefined until it has been simulated.
+   */
   listResults(dial: LevelDial): readonly (boolean | undefined)[];
 }
 
@@ -28,12 +33,14 @@ export function useDials(): Dials {
     [level],
   );
   const [values, setValues] = useState(initial);
-  // By the JSON of a setting. Null if the setting makes no valid scenario.
+  // The simulated results, keyed by the JSON of a setting (a value for every dial). An entry is
+  // null if the setting does not produce a valid scenario.
   const [plays, setPlays] = useState<ReadonlyMap<string, LevelPlay | null>>(new Map());
   const listSettings = ({ variable, values: stops }: LevelDial) =>
     stops.map((value): DialValues => ({ ...values, [variable]: value }));
 
-  // The setting on screen comes first. The others follow one by one, for the marks on the dials.
+  // The current setting is simulated first. The settings that differ in one dial follow one at a
+  // time, so that each slider can show which of its values solve the level.
   const missingKey = [values, ...level.dials.flatMap(listSettings)]
     .map((setting) => JSON.stringify(setting))
     .find((key) => !plays.has(key));
@@ -46,7 +53,7 @@ export function useDials(): Dials {
       ? opened.scenario
       : withDialValues(opened.document, opened.seed, JSON.parse(missingKey));
     if (scenario === null) storePlay(null);
-    // A crashed run shows its own error.
+    // A failed query is ignored here, because a crashed simulation is reported elsewhere.
     else session.query('level', { moves: null, scenario }).then(storePlay, () => undefined);
   }, [session, opened, initial, missingKey]);
 

@@ -1,5 +1,7 @@
 /**
- * Animates a level's result: steps through its snapshots (frames) at a pace that can be followed.
+ * Animates the result of a level by stepping through snapshots of the cluster (frames) on a timer.
+ * A level is an exercise in which the student makes the decisions of a component, such as the
+ * scheduler.
  */
 
 import { useEffect, useState } from 'react';
@@ -7,7 +9,7 @@ import { useOrreryState } from '../../hooks/useOrrery';
 import type { Frame } from '../../scenario/levels/types';
 import { clamp } from '../../viz/geometry';
 
-/** A film takes about this long, unless that would be too slow or too fast for one frame. */
+/** The target duration of the whole animation. The two limits below, per frame, take precedence. */
 const FILM_MS = 6_000;
 const MIN_FRAME_MS = 140;
 const MAX_FRAME_MS = 900;
@@ -20,7 +22,8 @@ export interface Film {
 }
 
 /**
- * Plays from the index `first`, and again when `frames` changes. Reduced motion shows only the end.
+ * Plays `frames` from the index `first`, and restarts whenever `frames` changes. If the user
+ * prefers reduced motion, it starts at the last frame.
  */
 export function useFilm(frames: readonly Frame[], first: number): Film {
   const reducedMotion = useOrreryState(({ view }) => view.reducedMotion);
@@ -39,7 +42,7 @@ export function useFilm(frames: readonly Frame[], first: number): Film {
     return () => clearTimeout(timer);
   }, [position, lastIndex, frameMs]);
   return {
-    // A play has at least one frame.
+    // The cast is safe: a level's result has at least one frame.
     frame: frames[index] as Frame,
     isOver: index === lastIndex,
     replay: () => setPosition({ frames, start: 0, index: 0 }),

@@ -1,6 +1,7 @@
 /**
- * Reports a level's result to the talk that it is part of. A talk is a sequence of slides, lessons
- * and labs.
+ * Reports a level's result to the talk that includes the level. A level is an exercise in which the
+ * student makes the decisions of a component, such as the scheduler. A talk is a sequence of
+ * slides, lessons and labs.
  */
 
 import { useEffect } from 'react';
@@ -9,7 +10,10 @@ import { LEVEL_ANSWER_ID, useTalkAnswer } from '../talk/useTalkAnswer';
 import { useLevel } from './levelContext';
 import { findFailedGoals } from './verdicts';
 
-/** Keeps a level's first result for the ending of a talk: why it was lost, and its rule. */
+/**
+ * Records the result of the student's first attempt for the talk's last page: why the level was
+ * lost, and the rule that it teaches.
+ */
 export function useLevelAnswer(play: LevelPlay | null): void {
   const { opened, context } = useLevel();
   const recordAnswer = useTalkAnswer();

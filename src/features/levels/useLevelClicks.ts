@@ -1,4 +1,7 @@
-/** Lets a presenter step through a level with a clicker, which has only Next and Back. */
+/**
+ * Lets a presenter step through a level with a clicker, which has only Next and Back. A level is an
+ * exercise in which the student makes the decisions of a component, such as the scheduler.
+ */
 
 import { useCallback, useLayoutEffect, useRef } from 'react';
 import type { Lab } from '../../scenario/labs/types';
@@ -17,8 +20,9 @@ interface LevelControls {
 }
 
 /**
- * The clicker plays the class's vote, or else the real component's move. After the last move it
- * shows the comparison and the rule. Backward, it takes each of those back.
+ * Next makes the move that the class has voted for, or else the real component's move. After the
+ * last move, Next shows the comparison and scrolls to the level's rule. Back closes the comparison,
+ * or undoes a move.
  */
 export function useLevelClicks(page: Store, level: LevelControls): void {
   // The handler is registered once, and reads the latest props from here.

@@ -1,4 +1,8 @@
-/** A level's keyboard shortcuts: a digit makes a move, and others undo it or show the votes. */
+/**
+ * The keyboard shortcuts of a level: a digit chooses an option, and other keys undo a move or show
+ * the class's votes. A level is an exercise in which the student makes the decisions of a
+ * component, such as the scheduler.
+ */
 
 import {
   type CommandFinder,
@@ -10,10 +14,10 @@ import {
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Moves } from './useMoves';
 
-/** A number is the index of an option. */
+/** A command that is a number chooses the option with that index. */
 type LevelCommand = 'undo' | 'votes' | number;
 
-/** A level has the keys that a lesson's question has, and Undo. */
+/** Maps a keystroke to a command. The keys are the same as for a lesson's question, plus Undo. */
 const findLevelCommand: CommandFinder<LevelCommand> = (keystroke, allowsCharacters) => {
   if (findCommand(keystroke, allowsCharacters) === 'undo') return 'undo';
   const command = findLessonCommand(keystroke, allowsCharacters);

@@ -1,6 +1,6 @@
 /**
- * Asks the simulation's worker for the result of a level with given moves. With null for the moves,
- * the real component decides.
+ * Queries the simulation's worker for the result of a level, an exercise in which the student makes
+ * a component's decisions (moves). If the request's `moves` is null, the real component decides.
  */
 
 import { useEffect, useState } from 'react';
@@ -16,13 +16,13 @@ export interface LevelAnswer {
 }
 
 /**
- * Returns the latest answer, which belongs to an earlier request until the worker has answered this
- * one. Requests are compared by identity, and null sends none.
+ * Returns the worker's latest response. Until `request` has been answered, that is the response to
+ * an earlier request. Requests are compared by identity, and a null `request` sends no query.
  */
 export function useLevelQuery(request: Request | null): LevelAnswer | null {
   const { session } = useOrrery();
   const isOpen = useOrreryState(({ run }) => run !== null);
-  // A query is lost if the worker is replaced.
+  // A pending query is lost when the worker is restarted, so the effect depends on `restartedAt`.
   const restartedAt = useOrreryState((state) => state.restartedAt);
   const [answer, setAnswer] = useState<LevelAnswer | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a restart sends the request again
@@ -31,7 +31,7 @@ export function useLevelQuery(request: Request | null): LevelAnswer | null {
     let isCurrent = true;
     session.query('level', request).then(
       (play) => isCurrent && setAnswer({ request, play }),
-      // A crashed run shows its own error.
+      // A failed query is ignored here, because a crashed simulation is reported elsewhere.
       () => undefined,
     );
     return () => {

@@ -1,6 +1,7 @@
 /**
- * The student's moves in a level, and their simulated result (`play`). The moves are saved as the
- * actions of the level's run.
+ * Holds the student's decisions (moves) in a level, and their simulated result (`play`). The moves
+ * are saved as the actions of the level's run. A level is an exercise in which the student makes
+ * the decisions of a component, such as the scheduler.
  */
 
 import { useEffect, useMemo, useRef, useState } from 'react';
@@ -12,12 +13,15 @@ import type { LabRun } from '../labs/labRun';
 import { useLevelQuery } from './useLevelQuery';
 
 export interface Moves {
-  /** Null until the worker has answered. While `isPending`, it is the play of the moves before. */
+  /**
+   * The simulated result; null until the worker first responds. While `isPending`, it is still the
+   * result of the previous list of moves.
+   */
   readonly play: LevelPlay | null;
   readonly isPending: boolean;
-  /** The move that the student has just added to `play`, or null. */
+  /** The move that the student has just made and that is not in `play` yet, or null. */
   readonly chosen: string | null;
-  /** Saved moves that answer no decision, as in a link that was edited. */
+  /** The number of saved moves that match no decision of the level, as in a hand-edited link. */
   readonly unusedCount: number;
   readonly canUndo: boolean;
   move(option: string): void;
@@ -27,11 +31,11 @@ export interface Moves {
 
 export function useMoves(lab: Lab, run: LabRun): Moves {
   const actions = useOrreryState((state) => state.run?.input.actions);
-  // As JSON, the moves keep their identity for as long as they are the same.
+  // The moves are held as a JSON string, so that hooks compare them by value.
   const storedJson = actions && JSON.stringify(listMoves(actions));
-  // The moves are kept here too, because the store gets them only with `run.openActions`, below.
+  // A local copy is needed because the store is updated only later, by `run.openActions` below.
   const [movesJson, setMovesJson] = useState(storedJson);
-  /** The student's latest moves, until the store has them. Meanwhile the store is outdated. */
+  /** The student's latest moves while the store is still outdated; null once it has caught up. */
   const movesAheadOfStore = useRef<readonly string[] | null>(null);
   useEffect(() => {
     if (movesAheadOfStore.current === null) setMovesJson(storedJson);
@@ -46,7 +50,8 @@ export function useMoves(lab: Lab, run: LabRun): Moves {
   const playedMoves = play?.turns.map(({ choice }) => choice) ?? [];
   const requestedMoves = request?.moves ?? [];
 
-  // `openActions` simulates the whole run again, so it waits until the move's result is on screen.
+  // Copies the moves to the store. `openActions` simulates the whole run again, so it is deferred
+  // until the move's result is on screen.
   useEffect(() => {
     const moves = movesAheadOfStore.current;
     if (answer === null || isPending || moves === null) return;

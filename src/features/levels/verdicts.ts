@@ -1,6 +1,7 @@
 /**
- * Judges the simulated result of a level (a `play`): which goals it has failed, and how the
- * student's compares with the real component's.
+ * Evaluates the simulated result of a level (a `LevelPlay`): which goals failed, and how the
+ * student's result compares with the real component's. A level is an exercise in which the student
+ * makes the decisions of a component, such as the scheduler.
  */
 
 import type { GoalResult } from '../../scenario/labs/types';
@@ -9,11 +10,14 @@ import type { LevelPlay } from '../../scenario/levels/types';
 interface FailedGoals {
   /** The results of the goals that are shown as failed. */
   readonly failed: readonly GoalResult[];
-  /** The one among them whose explanation is shown. */
+  /** The entry of `failed` whose explanation is shown. */
   readonly mistake: GoalResult | undefined;
 }
 
-/** While moves remain, only a goal that can no longer be met counts as failed. */
+/**
+ * Returns the goals to show as failed. While a decision is still pending, these are only the goals
+ * that can no longer be met.
+ */
 export function findFailedGoals(play: LevelPlay | null): FailedGoals {
   const isOver = play !== null && play.checklist.waitsFor === undefined;
   const missed = (play?.checklist.goals ?? []).filter(
@@ -32,13 +36,17 @@ export function findFirstDifference({ turns }: LevelPlay): number | null {
   return index < 0 ? null : index;
 }
 
-/** Says who has solved the level. `alone`: the component has lost, and the student is not done. */
+/**
+ * Returns how the student did compared with the real component. `better` and `worse` mean that only
+ * the student, or only the component, solved the level. `alone` means that the component lost and
+ * the student has not finished.
+ */
 export function compareResults(
-  students: LevelPlay,
-  components: LevelPlay,
+  studentPlay: LevelPlay,
+  componentPlay: LevelPlay,
 ): 'both' | 'better' | 'worse' | 'neither' | 'alone' {
-  const hasComponentSolved = components.status === 'solved';
-  if (students.status === 'solved') return hasComponentSolved ? 'both' : 'better';
+  const hasComponentSolved = componentPlay.status === 'solved';
+  if (studentPlay.status === 'solved') return hasComponentSolved ? 'both' : 'better';
   if (hasComponentSolved) return 'worse';
-  return students.status === 'lost' ? 'neither' : 'alone';
+  return studentPlay.status === 'lost' ? 'neither' : 'alone';
 }

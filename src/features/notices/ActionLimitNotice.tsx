@@ -4,7 +4,7 @@ import { useOrreryState } from '../../hooks/useOrrery';
 import { MAX_ACTIONS } from '../../scenario/actionLimit';
 import { countFreeActions } from '../../store/actionSelectors';
 
-/** The notice appears when this many actions are left. */
+/** The notice appears when at most this many actions can still be added. */
 const WARNING_ACTIONS = 50;
 
 export function ActionLimitNotice() {

@@ -1,4 +1,4 @@
-/** Says, above any page, that the browser has refused to store something. */
+/** A banner, shown above any page, that warns when a write to the browser's storage has failed. */
 
 import './storageNotice.css';
 import { useState } from 'react';
@@ -9,7 +9,8 @@ import { hasUnstoredWork, unstoredKeysStore } from '../../store/browserStorage';
 export default function StorageNotice() {
   const texts = storageTexts[useOrreryState(({ view }) => view.lang)];
   const keys = Object.keys(useStore(unstoredKeysStore));
-  // A hidden notice returns for other work, but not for each further command.
+  // The storage keys that had failed when the user hid the notice. The notice reappears if another
+  // key fails, but not if one of these fails again.
   const [hiddenKeys, setHiddenKeys] = useState<readonly string[]>([]);
   if (keys.every((key) => hiddenKeys.includes(key))) return null;
   return (

@@ -1,5 +1,6 @@
 /**
- * The handlers of the keyboard shortcuts that work on every page. They are part of the first load.
+ * The handlers of the keyboard shortcuts that work on every page. This file is in the initial
+ * bundle.
  */
 
 import type { GlobalCommand } from '../../hooks/keymap';
@@ -22,7 +23,7 @@ export const GLOBAL_HANDLERS: Readonly<Record<GlobalCommand, CommandHandler>> = 
   motion: createViewCommand(({ reducedMotion }) => ({ reducedMotion: !reducedMotion })),
   palette: createViewCommand(({ paletteOpen }) => ({ paletteOpen: !paletteOpen })),
   speaker: ({ store }) => openSpeakerWindow(store),
-  // A student who follows a class cannot start one.
+  // Opens the classroom dialog, except on a student's device that already follows a presenter.
   class: createViewCommand(({ role }) => (role === 'follower' ? {} : { classroom: 'class' })),
   present: createViewCommand(togglePresenting),
   qr({ store, session }) {
@@ -47,7 +48,10 @@ export function createViewCommand(
   return (ctx) => changeView(ctx.store, getChanges(ctx.store.getState().view, ctx));
 }
 
-/** Escape closes the topmost thing first: a sheet, the selection, an open card, presentation mode. */
+/**
+ * Handles Escape by closing only the topmost thing: first an open editor or overlay, then a
+ * component's detail view or the selection, and finally presentation mode.
+ */
 function dismissTopmost({ store }: CommandContext): void {
   const { view, selection } = store.getState();
   if (view.marksOpen) changeView(store, { marksOpen: false });
@@ -67,8 +71,9 @@ function dismissTopmost({ store }: CommandContext): void {
 }
 
 /**
- * Whether Escape closes a component's detail view and returns to the cluster's map. It clears a
- * selection first, unless the view is that of a node, which needs the node to stay selected.
+ * Whether Escape should close a component's detail view and return to the cluster's map. If
+ * something is selected, Escape clears the selection instead. A node's detail view is the
+ * exception, because it needs the node to stay selected.
  */
 function canGoBackToMap(state: State): boolean {
   const panel = getStagePanel(state);

@@ -3,7 +3,10 @@
 import type { SeekTarget } from '../../player/types';
 import type { State } from '../../store/store';
 
-/** Whether the cursor is at a seek's target. An event count beyond the run's end means that end. */
+/**
+ * Whether the playback cursor is at `moment`. An event count past the end of a complete run is
+ * treated as the end of the run.
+ */
 export function isAtMoment(
   { instant, run }: Pick<State, 'instant' | 'run'>,
   moment: SeekTarget,

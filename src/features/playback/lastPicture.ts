@@ -1,7 +1,7 @@
 /**
- * Caches the cluster's picture and the terminal's transcript in sessionStorage, so that a reload
- * can show them while the run is computed again. A cache from another build, run or moment, or a
- * damaged one, counts as absent.
+ * Caches the objects drawn on screen (the picture) and the terminal's transcript in sessionStorage,
+ * so that they can be shown after a reload while the run is simulated again. The cache is ignored
+ * if it is damaged, or comes from another build, run or moment.
  */
 
 import type { TranscriptEntry } from '../../player/types';
@@ -13,7 +13,9 @@ import type { State } from '../../store/store';
 import { ViewObjects } from '../../store/viewObjects';
 
 const STORAGE_KEY = 'orrery.picture';
-/** Leaves most of the tab's storage to what cannot be computed again. */
+/**
+ * A larger picture is not cached, which leaves sessionStorage for data that cannot be recomputed.
+ */
 const MAX_CHARS = 1_500_000;
 
 interface StoredPicture {
@@ -30,7 +32,8 @@ interface LastPicture {
 
 export function writeLastPicture(state: State, transcript: readonly TranscriptEntry[]): void {
   const { run, instant, view } = state;
-  // A run without actions opens quickly, and a frame shares its tab's storage with other frames.
+  // Nothing is cached for a run without actions, which opens quickly anyway, or in an iframe, which
+  // shares sessionStorage with the other frames of its tab.
   const isInFrame = view.role === 'embed' || window.top !== window;
   if (!run?.input.actions.length || isInFrame) return;
   const { at, eventCount, objects } = instant;
@@ -41,11 +44,14 @@ export function writeLastPicture(state: State, transcript: readonly TranscriptEn
     if (json.length <= MAX_CHARS)
       sessionStorage.setItem(STORAGE_KEY, `${computeChecksum(state, json)} ${json}`);
   } catch {
-    // If storage is full or denied, the replay shows its own pictures.
+    // Storage is full or blocked. A reload then shows the simulation's progress instead.
   }
 }
 
-/** Returns the picture of the moment to which the run is replaying, or null. */
+/**
+ * Returns the cached picture if it is of the moment that the run is being simulated up to, and null
+ * otherwise.
+ */
 export function readLastPicture(state: State): LastPicture | null {
   const { playback } = state;
   const target = playback.state === 'seeking' ? playback.replayTo : undefined;
@@ -66,7 +72,10 @@ export function readLastPicture(state: State): LastPicture | null {
   }
 }
 
-/** Covers the build and the run as well as the text. */
+/**
+ * Hashes `json` together with the build version and the run's input, so that a cache from another
+ * build or run fails the check.
+ */
 function computeChecksum({ run }: State, json: string): number {
   const build = document.querySelector<HTMLMetaElement>('meta[name="version"]')?.content;
   const { scenario, seed = 0, actions } = run?.input ?? {};

@@ -1,6 +1,7 @@
 /**
- * Keeps a picture of the cluster on screen while a run is computed again from its saved actions. It
- * is the picture stored before a reload if there is one, and otherwise the latest computed so far.
+ * Keeps a picture of the cluster on screen during a replay, that is, while a run is simulated again
+ * from its saved actions. It shows the picture cached before a reload if there is one, and
+ * otherwise the latest state computed so far.
  */
 
 import type { Orrery } from '../../hooks/useOrrery';
@@ -9,9 +10,11 @@ import type { State } from '../../store/store';
 import { consoleStore } from '../console/consoleController';
 import { readLastPicture, writeLastPicture } from './lastPicture';
 
-/** Returns a function that stops watching. */
+/**
+ * Subscribes to the store to show a picture during replays. Returns a function that unsubscribes.
+ */
 export function showReplays({ store, session }: Pick<Orrery, 'store' | 'session'>): () => void {
-  /** Null while no run replays. */
+  /** Where the picture on screen comes from; null outside a replay. */
   let pictureSource: 'stored' | 'computed' | null = null;
 
   function onReplayStart(state: State): void {
@@ -26,10 +29,12 @@ export function showReplays({ store, session }: Pick<Orrery, 'store' | 'session'
     const wasStored = pictureSource === 'stored';
     pictureSource = null;
     if (playback.state === 'loading') {
-      // While a command is waiting, the stored transcript stays until that command replaces it.
+      // If a terminal command is pending, the cached transcript stays until that command replaces
+      // it.
       if (!consoleStore.getState().isBusy) forgetTranscript();
     } else if (wasStored && instant.eventCount === 0) {
-      // A stopped replay must not leave a picture of a moment that it has not reached.
+      // The replay was stopped before it reached the cached picture's moment, so the picture is
+      // replaced with the latest computed state.
       session.preview();
     }
   }
@@ -42,7 +47,7 @@ export function showReplays({ store, session }: Pick<Orrery, 'store' | 'session'
   }
 
   function onLeave(): void {
-    // During a replay, the picture that is already stored stays valid.
+    // Nothing is written during a replay, because the cached picture is still valid.
     if (pictureSource === null)
       writeLastPicture(store.getState(), consoleStore.getState().transcript ?? []);
   }

@@ -1,4 +1,7 @@
-/** What an exam asks one to write down: a chapter's definitions, commands and ports. */
+/**
+ * The reference lists on a chapter's review page: the definitions, commands and ports to memorize
+ * for an exam.
+ */
 
 import { GLOSSARY } from '../../i18n/glossary';
 import type { LocalizedText } from '../../i18n/text';

@@ -1,4 +1,7 @@
-/** Keeps links to the last few sessions in each playground, so that a closed tab loses nothing. */
+/**
+ * Saves the last few sessions of each playground (a cluster for free experiments) in localStorage,
+ * so that closing the tab loses no work. A session is saved as a link that contains its actions.
+ */
 
 import { formatLink } from '../../protocols/link/link';
 import { isJsonObject } from '../../sim/kernel/json';
@@ -10,25 +13,27 @@ import { getUserActions, type State, type Store } from '../../store/store';
 import { buildLink } from './addressBar';
 
 const KEY_PREFIX = 'orrery.session/';
+/** The scenario ids of the playgrounds. */
 const CLUSTERS = ['playground', 'two-nodes', 'empty-machines', 'bare-machines'];
-/** A longer link would take the room that labs need for their work. */
+/** A longer link is not saved, to leave room in localStorage for the work in labs. */
 const MAX_LINK_CHARS = 500_000;
 const MAX_SESSIONS = 5;
 /** The limit for all links of one playground together. */
 const MAX_CLUSTER_CHARS = 2 * MAX_LINK_CHARS;
 
 export interface SavedSession {
-  /** With its `#`. */
+  /** The link's URL fragment, including the `#`. */
   readonly link: string;
+  /** The number of commands that the user has run. */
   readonly commands: number;
   /** Milliseconds since 1970. */
   readonly savedAt: number;
-  /** A hash of its actions, by which a tab finds the session that it continues. */
+  /** A hash of the session's actions. A tab uses it to find the saved session that it continues. */
   readonly actionsHash?: number;
 }
 
 interface LastSession extends SavedSession {
-  /** Newest first. */
+  /** The playground's older sessions, newest first. */
   readonly earlier: readonly SavedSession[];
 }
 
@@ -47,7 +52,7 @@ export function hasOwnBranch({ branches }: State): boolean {
   return branches.list.some(({ actions }) => actions.length > 0);
 }
 
-/** Returns null if there is none. Damaged sessions are left out. */
+/** Returns a playground's latest session, or null if it has none. Damaged sessions are skipped. */
 export function readLastSession(cluster: string): LastSession | null {
   const [last, ...earlier] = readSessions(cluster);
   return last === undefined ? null : { ...last, earlier };
@@ -69,7 +74,10 @@ function isSession(value: unknown): value is SavedSession {
   return hasLink && [commands, savedAt].every(Number.isSafeInteger);
 }
 
-/** Puts the session first, in the place of the one that it continues. Returns false if it cannot. */
+/**
+ * Stores `session` as the latest, and removes the saved session that it continues, whose
+ * `actionsHash` is `continuedHash`. Returns false if the link is too long or storage fails.
+ */
 function writeSession(cluster: string, session: SavedSession, continuedHash: number): boolean {
   const key = KEY_PREFIX + cluster;
   if (session.link.length > MAX_LINK_CHARS) {
@@ -88,7 +96,7 @@ function writeSession(cluster: string, session: SavedSession, continuedHash: num
 }
 
 function hashActions(branches: readonly Branch[]): number {
-  // An action that is read from a link may list its fields in another order.
+  // Keys are sorted, because an action parsed from a link may have its fields in another order.
   const sortFields = (_: string, value: unknown): unknown =>
     isJsonObject(value)
       ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
@@ -98,30 +106,34 @@ function hashActions(branches: readonly Branch[]): number {
 }
 
 /**
- * Saves after each change, and when the present (the time at which the next command would run) has
- * moved on. A link that is only viewed is not saved. Returns a function that stops saving.
+ * Saves the session after each edit, and whenever the time at which the next command would run has
+ * advanced. A session that was opened but not edited is not saved. Returns a function that stops
+ * saving.
  */
 export function saveLastSessions(store: Store): () => void {
   /** The latest save that has been started. */
   let latestSave: { readonly branches: State['branches']; readonly at: number } | null = null;
-  /** The open run's branches as it was opened, or as it was last stored. */
-  let visit = { branches: store.getState().branches.list };
+  /**
+   * The open run's branches as of when it was opened or last saved. Their hash identifies the saved
+   * session that the next save replaces.
+   */
+  let baseline = { branches: store.getState().branches.list };
   return store.subscribe((state) => {
     const { branches, playback, steps } = state;
     const cluster = getSessionCluster(state);
     const hasEdited = branches.past.length + branches.future.length > 0;
-    if (!hasEdited) visit = { branches: branches.list };
+    if (!hasEdited) baseline = { branches: branches.list };
     if (cluster === null || !hasEdited || !hasOwnBranch(state)) return;
-    // While another run loads, the store has its place but still the earlier actions.
+    // While another run loads, `state.place` is already the new run's, but the actions are not.
     if (playback.state === 'loading') return;
-    // During playback the time moves in every frame. Following it would save constantly.
+    // During playback the cursor moves on every frame. It is ignored then, to avoid constant saves.
     const at = playback.state === 'playing' ? (steps.present ?? 0) : getPresentTime(state);
     const isSaved = latestSave?.branches === branches && at <= latestSave.at;
     if (isSaved) return;
     const thisSave = { branches, at };
     latestSave = thisSave;
     // Another run may have opened by the time that the link is ready.
-    const thisVisit = visit;
+    const thisBaseline = baseline;
     buildLinkAtPresent(state)
       .then(formatLink)
       .then((link) => {
@@ -129,15 +141,15 @@ export function saveLastSessions(store: Store): () => void {
         const isStored = writeSession(
           cluster,
           describeSession(state, link),
-          hashActions(thisVisit.branches),
+          hashActions(thisBaseline.branches),
         );
-        if (isStored) thisVisit.branches = branches.list;
+        if (isStored) thisBaseline.branches = branches.list;
       })
       .catch(() => markUnstored(KEY_PREFIX + cluster, 'work'));
   });
 }
 
-/** The link opens where the next command would run, even if the user is looking at the past. */
+/** Builds a link to the time at which the next command would run, even if the user has rewound. */
 function buildLinkAtPresent(state: State) {
   const instant = { ...state.instant, at: getPresentTime(state), event: null };
   return buildLink({ ...state, instant });
@@ -148,7 +160,7 @@ function describeSession(state: State, link: string): SavedSession {
   return { link, commands, savedAt: Date.now(), actionsHash: hashActions(state.branches.list) };
 }
 
-/** What is typed into a running command does not count as another one. */
+/** Whether an action counts as a command. Keystrokes sent to a running command do not. */
 function isCommand(name: string): boolean {
   return !['input', 'interrupt', 'quit'].includes(name);
 }

@@ -1,4 +1,7 @@
-/** Resolves a link to a run: a bundled scenario, a document, or a live run. */
+/**
+ * Turns a parsed link into the page to show and the run to open. The link may name a bundled
+ * scenario, contain a scenario document, or point to a live run on a server.
+ */
 
 import { lazyImport } from '../../hooks/lazyModule';
 import { LAST_UNREVISED_ENGINE } from '../../protocols/link/engines';
@@ -38,7 +41,8 @@ const loadLiveRun = lazyImport(() => import('./liveRun'));
 
 /** Whether a link has parameters whose meaning has changed between versions. */
 function mayBeOlderLink(scenarioId: string, view: LinkViewState): boolean {
-  // Lessons have gained and lost steps, so current links name a step by its id.
+  // Only older links name a lesson's step by number. Current links use its id, because steps get
+  // added and removed.
   const hasStepNumber = view.stepId === undefined && (view.number ?? view.step) !== undefined;
   const isUnversionedPlayground =
     scenarioId === 'playground' && view.t !== undefined && view.engine === undefined;
@@ -46,7 +50,7 @@ function mayBeOlderLink(scenarioId: string, view: LinkViewState): boolean {
   return hasStepNumber || view.branch !== undefined || isUnversionedPlayground || predatesRevisions;
 }
 
-/** A note about the link's version does not count. */
+/** Whether the resolution reports a problem with the link, other than a note about its version. */
 function hasLinkProblem({ place: { notice } }: LinkResolution): boolean {
   return (notice?.kind === 'version' ? notice.also : notice) !== null;
 }
@@ -64,7 +68,7 @@ export async function resolveBundled(
   const isOtherRevision = view.revision !== undefined && view.revision !== scenario?.revision;
   if (scenario !== null && !mayBeOlder && !isOtherRevision) {
     const resolution = await resolveRun(route, scenario, view, problems, raw);
-    // A link that fits the current scenario needs none of the tables of older links.
+    // If the link is valid for the current scenario, the compatibility code is not loaded.
     if (!hasLinkProblem(resolution)) return resolution;
   }
   const target = await (await loadOlderLinks()).findLinkTarget(route.id, view, scenario, library);
@@ -93,7 +97,7 @@ export async function resolveCustom(
   if ('scenario' in parsedDocument) {
     if (!isEngine2(view.engine))
       return resolveRun(route, parsedDocument.scenario, view, problems, raw);
-    // Links of engine 2 carry their document in an older format.
+    // Links made with version 2 of the simulation engine have an older document format.
     const document = (await loadMigrations()).migrateOlderDocument(route.document);
     const migrated = readDocument(document);
     const { scenario } = 'scenario' in migrated ? migrated : parsedDocument;
@@ -104,7 +108,10 @@ export async function resolveCustom(
   return resolveHome(createBrokenNotice([...problems, ...documentProblems], raw), view);
 }
 
-/** Opens the run on the page's own server at its current time, and follows it. */
+/**
+ * Resolves a link to a live run on the server that served this page. The run opens at the server's
+ * current time, and keeps up with the server.
+ */
 export async function resolveLive(
   { token }: Extract<ParsedLink['link']['route'], { kind: 'live' }>,
   view: LinkViewState,
@@ -142,7 +149,10 @@ export async function resolveLive(
   };
 }
 
-/** Translates the generated names in a link or document of an earlier engine first. */
+/**
+ * Like `resolveCurrentRun`, but if the link was made with an earlier version of the simulation
+ * engine, first translates the generated names (such as pod names) in the link and its document.
+ */
 async function resolveRun(
   route: RunRoute,
   scenario: Scenario,
@@ -159,6 +169,7 @@ async function resolveRun(
   return withVersionNote(resolution, run.note);
 }
 
+/** Resolves a link that needs no translation from an earlier version of the simulation engine. */
 async function resolveCurrentRun(
   route: RunRoute,
   scenario: Scenario,
@@ -175,7 +186,7 @@ async function resolveCurrentRun(
   );
   const { view, adjustments } = await clampLinkView(requestedView, scenario, initialBranchSet);
   const branchSet = { ...initialBranchSet, current: view.branch ?? initialBranchSet.current };
-  // A problem names the link's parameter: `a` has the actions, and `p` the panels.
+  // Each problem names the link parameter that it is in: `a` for actions, and `p` for panels.
   const actionProblems = toInvalidProblems('a', findings);
   const { panels, unknownNames } = parsePanelNames(view.panels ?? []);
   const panelProblems = unknownNames.map(
@@ -185,7 +196,7 @@ async function resolveCurrentRun(
       detail: `there is no panel ${name}; write raft or net`,
     }),
   );
-  // Which of these settings the link itself names.
+  // Which settings the link specifies explicitly.
   const explicit = {
     lang: view.lang !== undefined,
     theme: view.theme !== undefined,
@@ -199,7 +210,8 @@ async function resolveCurrentRun(
   const isLesson = hasScenes(scenario) && !needsExplore(requestedView);
   const { actions } = getCurrentBranch(branchSet);
   const input = { scenario, seed: view.seed ?? scenario.seed, actions };
-  // The lesson's narration ends with the original run.
+  // A lesson has no narration after the scenario's `until`, so a link to a later time opens as a
+  // free run.
   const isPastLesson =
     scenario.lesson.length > 0 && actions.length === 0 && (view.t ?? 0) > scenario.until;
   // A free run is shown without the lesson's narration and questions.
@@ -226,7 +238,7 @@ async function resolveCurrentRun(
         at,
         label: view.bookmarkNames?.[i] ?? '',
       })),
-      // A scenario with branches of its own opens beside the first of them.
+      // If the scenario defines its own branches, the first of them, `B`, is shown for comparison.
       comparedBranchName:
         view.beside ?? (scenario.branches.length > 0 && view.branch === undefined ? 'B' : null),
       expectedFingerprint: getExpectedFingerprint(view),
@@ -239,8 +251,8 @@ async function resolveCurrentRun(
 }
 
 /**
- * The action parser includes every action definition, so it is loaded only for links that have
- * actions.
+ * Parses the link's actions into branches. The parser imports every action definition, so it is
+ * loaded only for links that have actions.
  */
 async function readBranches({ actions: packed, until, engine }: LinkViewState, scenario: Scenario) {
   if (packed === undefined) return { branches: [], findings: [] };
@@ -248,7 +260,10 @@ async function readBranches({ actions: packed, until, engine }: LinkViewState, s
   return unpackBranches(packed, scenario, until, engine ?? 0);
 }
 
-/** Returns null if the link has no fingerprint. */
+/**
+ * Returns the fingerprint by which `verifyLink` checks that the run still gives the same result, or
+ * null if the link has none.
+ */
 function getExpectedFingerprint({
   fingerprint,
   engine,
@@ -262,8 +277,9 @@ function getExpectedFingerprint({
 }
 
 /**
- * The event count `k` takes precedence over the time `t` (but see `verifyLink`), and `t` over the
- * lesson step. Without any of them a lesson opens at its first step.
+ * Returns the moment at which the run opens. The event count `k` takes precedence over the time `t`
+ * (but see `verifyLink`), and `t` over the lesson step. Without any of them a lesson opens at its
+ * first step.
  */
 export function getInitialSeekTarget(
   { k, t, step }: LinkViewState,
@@ -273,7 +289,7 @@ export function getInitialSeekTarget(
   if (t !== undefined) return { at: t };
   // `poster` is the moment that the scenario names as its opening picture.
   if (lesson.length === 0) return 'poster';
-  // The summary is at the instant of the last step.
+  // A step number past the last step means the lesson's summary, which uses the last step's moment.
   return { lessonStep: Math.min((step ?? 1) - 1, lesson.length - 1) };
 }
 

@@ -20,7 +20,7 @@ import { moveInTalk, openPart } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';
 import { LEVEL_ANSWER_ID } from './useTalkAnswer';
 
-/** More would not fit on one page, so the rest are collapsed. */
+/** How many mistakes are listed directly. More would not fit on one page, so they are collapsed. */
 const UNFOLDED_MISTAKES = 4;
 
 const scrollEnding: ClickHandler = async (direction) =>
@@ -32,14 +32,16 @@ export default function Ending() {
   const { lang, talk } = useOrreryState(({ view }) => view);
   const { lessons, getTitle } = useCatalog();
   useLabClicks(orrery.store, scrollEnding);
-  // A phone that follows a class is not sent the talk, so it assumes the first hour.
+  // `talk` is null on a student's phone that follows a presenter. The introductory talk, "The first
+  // hour", is then assumed.
   const parts =
     (talk ?? findShippedTalk(HOUR_NAME, lang))?.parts.filter((part) => !isEnding(part)) ?? [];
   // Set if a student plays the talk by themselves, in which case their answers are stored.
   const soloPlay = talk?.alone;
   const [answers] = useState(() => (soloPlay ? readPlayedTalk(soloPlay.name).answers : []));
   const mistakes = answers.filter(({ isRight }) => !isRight);
-  // The first hour has slides, and a finding for each topic. Other talks list their parts' titles.
+  // Only "The first hour" has slides. For that talk, the page lists the parts' one-sentence
+  // conclusions (`finding`). For other talks, it lists the parts' titles.
   const isStory = parts.some(({ kind }) => kind === 'slide');
   const findings = parts.flatMap((part) =>
     isStory ? (findStoryPart(getPartKey(part))?.finding?.[lang] ?? []) : getTitle(part),
@@ -122,7 +124,9 @@ export default function Ending() {
   );
 }
 
-/** Each answer is folded, so that the student can try the question again first. */
+/**
+ * Lists wrongly answered questions. Each answer is collapsed, so that the student can retry first.
+ */
 function Mistakes({ mistakes }: { readonly mistakes: readonly TalkAnswer[] }) {
   const texts = useTalkTexts();
   return mistakes.map(({ part, id, question, chosen, correct }) => (

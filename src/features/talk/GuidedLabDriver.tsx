@@ -15,7 +15,10 @@ interface Props extends GuidedLabInTalk {
   readonly clicker: RefObject<ClickHandler | null>;
 }
 
-/** Connects a guided lab to its talk. For an audience, it lists the steps to pick from. */
+/**
+ * Connects a guided lab to the talk (a sequence of slides, lessons and labs) that includes it. When
+ * the lab is presented to an audience, it also renders the commands to pick from.
+ */
 export default function GuidedLabDriver({ clicker, ...props }: Props) {
   const { lab } = props.opened;
   const orrery = useOrrery();

@@ -1,4 +1,7 @@
-/** A diagram of the shop's cluster, laid out like the map. It illustrates a slide, and does not run. */
+/**
+ * A static diagram for a slide of the introductory talk. It shows the cluster that runs the talk's
+ * example app, an online shop, in the same layout as the simulation's map.
+ */
 
 import type { CSSProperties } from 'react';
 import type { SlideCluster as Cluster, Component } from './story/slides';
@@ -29,7 +32,7 @@ export function SlideCluster({ cluster, stressed }: Props) {
   const cloudState = isRunning && !hasCloud ? 'stopped' : controlPlane;
   // A machine becomes a node once there is a control plane to register with.
   const machineName = isRunning ? texts.node : texts.machine;
-  // The slide's text says all that the diagram shows.
+  // The diagram is hidden from screen readers, because the slide's text has the same information.
   return (
     <div className="slide-cluster" aria-hidden="true">
       <div className="slide-plane">
@@ -70,7 +73,7 @@ export function SlideCluster({ cluster, stressed }: Props) {
   );
 }
 
-/** An empty name is a pod that is missing. */
+/** Draws a box for each pod. An empty name is drawn as a missing pod. */
 function Pods({ names }: { readonly names: readonly string[] }) {
   return [...names.entries()].map(([i, name]) => (
     <span key={i} data-missing={name === ''}>

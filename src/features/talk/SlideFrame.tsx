@@ -1,5 +1,6 @@
 /**
- * The layout around a talk's slides and its last page: the header, the progress and the buttons.
+ * The layout around a talk's slides and its last page: the header, the progress bar and the
+ * buttons. A talk is a sequence of slides, lessons and labs.
  */
 
 import './slide.css';
@@ -21,15 +22,17 @@ interface Props {
 
 export function SlideFrame({ id, title, className, buttons, children }: Props) {
   const texts = useTalkTexts();
+  // `isLed` is set if a presenter controls this window. `role` is `own` in an ordinary window, as
+  // opposed to the speaker view, a student's phone or an iframe.
   const { talk, lang, isLed, role } = useOrreryState(({ view }) => view);
-  // `isLed`: a presenter moves this window. Its `role` is `own` unless it mirrors or follows another.
   const main = useRef<HTMLElement>(null);
-  // The button that led here is gone, so the slide takes the focus. Its copy in the speaker view
-  // must not, because that window has keys of its own.
+  // The button that opened this slide no longer exists, so the slide is focused. The slide's copy
+  // in the speaker view is not, because that window has its own keyboard shortcuts.
   useEffect(() => {
     if (role === 'own') main.current?.focus({ preventScroll: true });
   }, [role]);
-  // A phone that follows a class is not sent the talk, so it assumes the first hour.
+  // `talk` is null on a student's phone that follows a presenter. The introductory talk, "The first
+  // hour", is then assumed.
   const isFirstHour = talk === null || talk.alone?.name.startsWith('first-hour');
   return (
     <div className="page home labs-page is-working slide-page">
@@ -64,7 +67,7 @@ function ChapterTrack({ talk }: { readonly talk: RunningTalk }) {
   const current = isOver ? chapters.length : findChapterIndex(talk);
   return (
     <div className="slide-track">
-      {/* The header's menu tells the same to a screen reader. */}
+      {/* Screen readers get the same information from the header's menu. */}
       <ol aria-hidden="true">
         {chapters.map(({ start }, i) => (
           <li key={start} data-state={getChapterState(i, current)} />

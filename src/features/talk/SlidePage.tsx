@@ -24,11 +24,11 @@ import { useTalkAnswer } from './useTalkAnswer';
 interface Props {
   readonly id: string;
   readonly slide: Slide;
-  /** The link shows the answer. */
+  /** Whether the page's link ends in `/answer`, which opens the slide with its answer shown. */
   readonly isAnswered: boolean;
 }
 
-/** A number is the index of an option. */
+/** Maps a keystroke to a command. A number chooses the option with that index. */
 const findSlideCommand: CommandFinder<'votes' | 'next' | number> = (
   keystroke,
   allowsCharacters,
@@ -43,11 +43,11 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
   const texts = useTalkTexts();
   const { lang, talk, letterKeys } = useOrreryState(({ view }) => view);
   const recordAnswer = useTalkAnswer();
-  /** `chosen` is null if the answer was shown without a choice. */
+  /** Null until the answer is shown. `chosen` is null if it was shown without a choice. */
   const [answer, setAnswer] = useState<{ readonly chosen: number | null } | null>(
     isLinkAnswered ? { chosen: null } : null,
   );
-  // Another window of the class shows and hides the answer through the link.
+  // In a window that follows the presenter, the answer is shown and hidden by a change of link.
   useEffect(() => {
     setAnswer((given) => (isLinkAnswered ? (given ?? { chosen: null }) : null));
   }, [isLinkAnswered]);
@@ -208,7 +208,7 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
   );
 }
 
-/** An option without a sign keeps its number. */
+/** The symbol on each option once the answer is shown. With null, the option keeps its number. */
 const VERDICT_SIGNS = { right: '✓', wrong: '✕', other: null };
 
 function judgeOption(
@@ -229,7 +229,7 @@ function scrollTowardEnd(lastElement: Element | null): boolean {
   return overflow > ROUNDING_PIXELS && scrollOnward(pane);
 }
 
-/** A new term is between asterisks, so every second piece is one. */
+/** Renders a slide's text. Terms between asterisks, the odd pieces of the split, become `<dfn>`. */
 function SlideText({ text }: { readonly text: string }) {
   return text.split('*').map((piece, i) =>
     // biome-ignore lint/suspicious/noArrayIndexKey: the pieces are never reordered

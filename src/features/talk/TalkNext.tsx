@@ -5,8 +5,8 @@ import { useTalkTexts } from './talkTexts';
 
 interface Props {
   /**
-   * A CSS selector for the activity's conclusion. If that is out of sight, the first press scrolls
-   * to it.
+   * A CSS selector for the activity's conclusion. If that element extends below the button, the
+   * first press scrolls to it instead of continuing.
    */
   readonly point?: string;
   /** False while the activity is unfinished, which makes the button less prominent. */
@@ -14,7 +14,8 @@ interface Props {
 }
 
 /**
- * The Continue button of a lab, a level or a guide. It is absent outside a talk, and at its end.
+ * The Continue button of an exercise that is part of a talk (a sequence of slides, lessons and
+ * labs). It renders nothing outside a talk, or in the talk's last part.
  */
 export function TalkNext({ point, isDue = true }: Props) {
   const orrery = useOrrery();

@@ -38,7 +38,7 @@ const MAX_TITLE_CHARS = 100;
 
 const loadHandout = lazyImport(() => import('./talkHandout'));
 
-/** `source` is a shipped talk's name or an encoded talk; '' is the draft. */
+/** `source` is a shipped talk's name, a talk encoded for a link, or '' for the user's own draft. */
 export default function TalkPlan({ source }: { readonly source: string }) {
   const orrery = useOrrery();
   const texts = useTalkTexts();
@@ -58,8 +58,9 @@ export default function TalkPlan({ source }: { readonly source: string }) {
   const validLinkedTalk = linkedTalk === 'broken' ? null : linkedTalk;
   const talk = isDraft ? draft : validLinkedTalk;
 
-  function open(index: number): void {
-    // The parts replace each other in the history, and Back returns here.
+  function openPartAt(index: number): void {
+    // Opening a part replaces the current history entry, so an entry is added first. The browser's
+    // Back button then returns to this page.
     history.pushState(null, '', location.href);
     if (talk !== null) openPart(orrery, talk, index);
   }
@@ -97,15 +98,17 @@ export default function TalkPlan({ source }: { readonly source: string }) {
               />
             ) : (
               <>
-                {/* A ready lecture is long, and its buttons must not be below the fold. */}
-                {isShipped && <TalkOutputs talk={talk} name={source} onStart={() => open(0)} />}
+                {/* A shipped talk has a long list of parts, so its buttons come first. */}
+                {isShipped && (
+                  <TalkOutputs talk={talk} name={source} onStart={() => openPartAt(0)} />
+                )}
                 {isShipped && <p className="talk-about">{texts.aboutLecture}</p>}
                 <PartList
                   parts={talk.parts}
                   onChange={isDraft ? (parts) => save({ ...talk, parts }) : null}
-                  onOpen={open}
+                  onOpen={openPartAt}
                 />
-                {!isShipped && <TalkOutputs talk={talk} onStart={() => open(0)} />}
+                {!isShipped && <TalkOutputs talk={talk} onStart={() => openPartAt(0)} />}
               </>
             )}
             <div className="talk-buttons">
@@ -170,7 +173,7 @@ function ReadyTalks({ onPick }: { readonly onPick: (talk: Talk) => void }) {
 
 interface OutputsProps {
   readonly talk: Talk;
-  /** A shipped talk's link holds only its name. */
+  /** Set for a shipped talk, whose link contains this name instead of the encoded talk. */
   readonly name?: string;
   readonly onStart: () => void;
 }
@@ -193,7 +196,7 @@ function TalkOutputs({ talk, name, onStart }: OutputsProps) {
     useMemo(() => ({ route: { kind: 'talk', payload }, view: {} }), [payload]),
   );
   const [copyStatus, copy] = useCopy();
-  // The number of the part that the handout is being built for. Null while none is.
+  // The number of the part being added to the handout. Null while no handout is being built.
   const [handoutProgress, setHandoutProgress] = useState<number | 'failed' | null>(null);
   const handoutJob = useRef<AbortController>(null);
   useEffect(() => () => handoutJob.current?.abort(), []);

@@ -35,7 +35,7 @@ export default function TalkProgress() {
     const storeProgress = (state: State, previous?: State): void => {
       const { place, run, guesses, view } = state;
       if (view.talk !== talk) return;
-      // The talk's buttons must not appear in another lesson that the student opens.
+      // If the student navigates elsewhere, the talk ends, so that its buttons do not appear there.
       if (!showsPart(place, part)) changeView(store, { talk: null });
       if (place.page !== 'lesson' || run?.input.scenario.id !== part.target) return;
       // Within a lesson, the step is stored too.
@@ -60,11 +60,14 @@ function showsPart(place: AppLocation, { kind, target }: TalkPart): boolean {
   const runRoute = 'route' in place ? place.route : null;
   const source = place.page === 'lab' ? place.source : runRoute;
   if (source === null) return false;
-  // A moment is a link to any run, so it has no id to compare.
+  // A part of kind `moment` is a link to an arbitrary run, so it has no id to compare.
   return kind === 'moment' || ('id' in source && source.id === target);
 }
 
-/** The questions of the lesson on screen that have both a guess and a verdict. */
+/**
+ * Returns the open lesson's questions that the student has answered, and whose correct answer is
+ * known.
+ */
 function listLessonAnswers({ run, guesses, view: { lang } }: State): Omit<TalkAnswer, 'part'>[] {
   return (run?.input.scenario.lesson ?? []).flatMap(({ id, ask }, step) => {
     const entry = guesses[step];

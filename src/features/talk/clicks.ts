@@ -1,6 +1,7 @@
 /**
- * A presenter's clicker has only Next and Back. The lab or slide on screen gets each press first,
- * then the steps of the running command, and only then does the talk go to another part.
+ * Handles a presenter's clicker, which has only Next and Back, during a talk (a sequence of slides,
+ * lessons and labs). A press goes first to the lab or slide on screen, and then steps through the
+ * effects of the current command. If neither uses the press, the talk moves to another part.
  */
 
 import { useEffect } from 'react';
@@ -12,21 +13,21 @@ import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 /** 1 is Next, and -1 is Back. */
 export type Direction = 1 | -1;
 
-/** If no more than this is hidden below a pane's edge, it is only padding. */
+/** A pane with at most this much left to scroll is treated as at its end: the rest is padding. */
 const MAX_PADDING_PIXELS = 16;
-/** A press scrolls by this share of a pane's height. */
+/** A press scrolls by this fraction of a pane's height. */
 const SCROLL_SHARE = 0.8;
 
-/** Returns false if the talk should go on to another part. */
+/** Handles a press. Resolves to false if it did not use the press, so that the talk moves on. */
 export type ClickHandler = (direction: Direction) => Promise<boolean>;
 
 /**
- * The handler of the lab or slide on screen, by the page's store. A lab has a store of its own,
- * which the page cannot reach, so it registers here.
+ * The handler of the lab or slide on screen, keyed by the page's store. A lab has a separate store
+ * that the page cannot access, so the lab registers its handler here.
  */
 export const labClickHandlers = new WeakMap<Store, ClickHandler>();
 
-/** Keeps a talk at a lab that is still loading. */
+/** Swallows every press, so that the talk does not skip a lab that is still loading. */
 export const ignoreClick: ClickHandler = async () => true;
 
 export function useLabClicks(page: Store, handler: ClickHandler | null): void {
@@ -40,7 +41,7 @@ export function useLabClicks(page: Store, handler: ClickHandler | null): void {
   }, [page, handler]);
 }
 
-/** Scrolls a pane by most of its height, so that a class reads all of it. False at its end. */
+/** Scrolls a pane down by most of its height. Returns false if it was already at its end. */
 export function scrollOnward(pane: Element | null): boolean {
   if (pane === null) return false;
   const topBefore = pane.scrollTop;
@@ -50,14 +51,16 @@ export function scrollOnward(pane: Element | null): boolean {
 }
 
 /**
- * A press fast-forwards through a command's long wait, but only once, because some commands wait
- * forever. The key is the store's `branches`, which is a new object after each action.
+ * Records the commands whose long wait has been fast-forwarded by a press. Each command is
+ * fast-forwarded only once, because some wait forever. The key is the store's `branches`, which is
+ * a new object after each action.
  */
 const skippedWaits = new WeakMap<State['branches'], 'computing' | 'done'>();
 
 /**
  * Shows the next step of the command on screen, such as the next component that reacts to it.
- * Returns false if it has none left. With `hasNextCommand`, nothing plays after the last step.
+ * Returns false if the command has no steps left. If `hasNextCommand` is set, playback stops at the
+ * last step instead of continuing past it.
  */
 export function playNextCommandStep(orrery: Orrery, hasNextCommand: boolean): boolean {
   const state = orrery.store.getState();
@@ -71,7 +74,7 @@ export function playNextCommandStep(orrery: Orrery, hasNextCommand: boolean): bo
   const canSkip = isPresenter && isAtWait && !skippedWaits.has(state.branches);
   if (command !== null && canSkip && isAtLongWait(state, command)) {
     skippedWaits.set(state.branches, 'computing');
-    // A crashed run shows its own error.
+    // `finish` also runs on failure. A crashed simulation is reported elsewhere.
     const finish = () => void skippedWaits.set(state.branches, 'done');
     const player = getCommandStepPlayer(orrery);
     player.skipping = player.skipLongWait(command).then(finish, finish);
@@ -81,7 +84,7 @@ export function playNextCommandStep(orrery: Orrery, hasNextCommand: boolean): bo
   return hasStepsLeft && orrery.session.playNextCommandStep();
 }
 
-/** Returns false at a command's first step. */
+/** Shows the previous step of the command on screen. Returns false at its first step. */
 export function showPreviousCommandStep(orrery: Orrery): boolean {
   const { view, steps } = orrery.store.getState();
   return view.role === 'own' && steps.index > 0 && getCommandStepPlayer(orrery).stepBack();

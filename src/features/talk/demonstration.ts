@@ -26,14 +26,20 @@ export interface Demonstration {
   readonly end: number;
 }
 
-/** The current branch's commands up to `end`. Actions at time zero are settings of the cluster. */
+/**
+ * Returns the current branch's commands up to the time `end`. Actions at time zero are skipped,
+ * because they only configure the cluster.
+ */
 export function readDemonstration({ branches }: State, end: number): Demonstration {
   const { name, actions } = getCurrentBranch(branches);
   const times = actions.filter(startsCommand).map(({ at }) => at);
   return { branch: name, times: [...new Set(times)].filter((at) => at > 0 && at <= end), end };
 }
 
-/** The input of a running command belongs to it, except for the file that an editor saves. */
+/**
+ * Whether an action starts a new command. Input to a running command does not, except for saving a
+ * file in an editor.
+ */
 function startsCommand({ action }: UserAction): boolean {
   if (action.do === 'input') return (action.edits?.length ?? 0) > 0;
   return !['hangup', 'interrupt', 'quit'].includes(action.do);
@@ -46,7 +52,8 @@ export function findCommandIndex(
   direction: Direction,
 ): number | null {
   const current = getCurrentBranch(state.branches);
-  // What the presenter types between two commands starts a branch, which the clicker leaves again.
+  // A command that the presenter types between two saved ones starts a new branch (a detour). The
+  // next press of the clicker returns to the demonstration's branch.
   const isDetour = current.name !== branch;
   // On a detour, the position is just before the fork, and Back returns to the command shown there.
   const now = isDetour ? current.forkedAt - 1 : getPresentTime(state);
@@ -56,7 +63,8 @@ export function findCommandIndex(
 }
 
 /**
- * Seeks to where the terminal ends with this command's output, and shows its first or last step.
+ * Seeks to a time at which command `index` is the last one in the terminal, and shows the command's
+ * first or last step.
  */
 export async function showCommand(
   orrery: Orrery,

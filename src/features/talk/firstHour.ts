@@ -1,14 +1,17 @@
 /**
- * The outline of the first hour, a guided introduction. Keep it small: it is part of the first
- * load.
+ * The outline of "The first hour", the introductory talk made of slides, lessons and labs. Keep
+ * this file small: it is in the initial bundle.
  */
 
 const LINK = '#/talk/first-hour';
 
-/** `minutes` are estimates, from the counts in tests/e2e/firstHour.spec.ts. `tone` is a CSS color. */
+/**
+ * The talk's title, link and chapters. `minutes` are estimates, from the counts in
+ * tests/e2e/firstHour.spec.ts. `tone` is the name of a CSS color variable.
+ */
 export const FIRST_HOUR = {
   title: { en: 'The first hour', ko: '첫 1시간' },
-  /** Starts the hour, or continues where the student stopped. */
+  /** Starts the talk, or continues where the student stopped. */
   link: LINK,
   chapters: [
     {
@@ -40,21 +43,24 @@ export const FIRST_HOUR = {
   ],
 } as const;
 
-/** The same story as a lecture, in two lengths. */
+/** The versions of the talk for a lecturer, in two lengths. */
 export const LECTURE_CUTS = [
   { minutes: 50, link: `${LINK}-50` },
   { minutes: 75, link: `${LINK}-75` },
 ] as const;
 
-/** `index` counts from 0. */
+/** Returns the link that starts the talk at a chapter. `index` counts from 0. */
 export function getChapterLink(index: number): string {
   return `${LINK}/${index + 1}`;
 }
 
-/** Followed by a talk's name, the key of a student's progress in it. */
+/** A student's progress in a talk is in localStorage under this prefix plus the talk's name. */
 export const PLAYED_KEY_PREFIX = 'orrery.played/';
 
-/** Null if the student has not started. `chapter` counts from 0. */
+/**
+ * Returns the student's progress in this talk, or null if they have not started. `chapter` counts
+ * from 0.
+ */
 export function readHourProgress(): {
   readonly chapter: number;
   readonly isFinished: boolean;

@@ -1,4 +1,7 @@
-/** Chooses the lessons that the last page of a talk recommends. */
+/**
+ * Chooses the lessons that the last page of a talk recommends. A talk is a sequence of slides,
+ * lessons and labs.
+ */
 
 import { getPartKey, type TalkPart } from '../../protocols/talk';
 import type { LabEntry } from '../../scenario/labs/types';
@@ -12,7 +15,10 @@ interface NextLesson {
   readonly mistakeCount: number;
 }
 
-/** The lessons behind the most mistakes. The talk's order breaks ties, and fills the list. */
+/**
+ * Returns the lessons that cover the parts in which the student made the most mistakes. Ties,
+ * including lessons without any mistake, are in the order of the talk.
+ */
 export function chooseNextLessons(
   parts: readonly TalkPart[],
   mistakes: readonly TalkAnswer[],
@@ -22,7 +28,7 @@ export function chooseNextLessons(
   const distinctParts = new Map(parts.map((part) => [getPartKey(part), part]));
   for (const [key, { kind, target }] of distinctParts) {
     const mistakeCount = mistakes.filter(({ part }) => part === key).length;
-    // A lesson that the student has just passed is not worth taking again.
+    // A lesson that was itself in the talk is recommended only if the student made a mistake in it.
     const failedLesson = kind === 'lesson' && mistakeCount > 0 ? target : undefined;
     const lessonOfLab =
       kind === 'lab' ? labs.find(({ id }) => id === target)?.lessons[0] : undefined;

@@ -12,12 +12,12 @@ import { isEnding, listChapters } from './talkChapters';
 import { openPart } from './talkNavigation';
 
 /**
- * `source` is a shipped talk's name or an encoded talk, and `start` the index of the part to open.
- * Without a `start`, it continues where the student stopped.
+ * Opens `talk` at the part with the index `start`, or where the student stopped if `start` is null.
+ * `source` is a shipped talk's name or an encoded talk.
  */
 export function playAlone(orrery: Orrery, talk: Talk, source: string, start: number | null): void {
   const isShipped = findShippedTalk(source, 'en') !== null;
-  // Other talks are stored under a hash of their parts, since their encoding varies by browser.
+  // Progress in a custom talk is keyed by a hash of its parts, because `source` varies by browser.
   const name = isShipped
     ? source
     : randomUint32(0, talk.parts.map(getPartKey).join(), 0).toString(16);

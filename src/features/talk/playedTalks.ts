@@ -8,11 +8,11 @@ import { storeItem } from '../../store/browserStorage';
 import { PLAYED_KEY_PREFIX } from './firstHour';
 
 const answerSchema = v.object({
-  /** The key of the talk's part. */
+  /** The part of the talk that asked the question, as returned by `getPartKey`. */
   part: v.string(),
-  /** Names the question within its part. */
+  /** Identifies the question within that part. */
   id: v.string(),
-  /** These three are as the student read them, in the language of that time. */
+  /** `question`, `chosen` and `correct` are display texts, in the language used when answering. */
   question: v.string(),
   chosen: v.string(),
   correct: v.string(),
@@ -20,12 +20,12 @@ const answerSchema = v.object({
 });
 
 const playedTalkSchema = v.object({
-  /** The key of the part to continue with. If the talk no longer has it, the chapter decides. */
+  /** The key of the part to resume at. If the talk no longer has that part, `chapter` is used. */
   part: v.string(),
   chapter: v.pipe(v.number(), v.integer(), v.minValue(0)),
   isFinished: v.boolean(),
   answers: v.array(answerSchema),
-  /** The place within that part: a lesson's step, or a lab with the work done in this talk. */
+  /** A link to the position in that part: a lesson's step, or a lab with the work done so far. */
   link: v.optional(v.pipe(v.string(), v.regex(/^#\/(?:s|lab)\//))),
 });
 
@@ -34,7 +34,10 @@ export type TalkAnswer = v.InferOutput<typeof answerSchema>;
 
 const NOT_STARTED: PlayedTalk = { part: '', chapter: 0, isFinished: false, answers: [] };
 
-/** What the browser refused to store, so that the ending still has this visit's answers. */
+/**
+ * Progress that could not be written to localStorage, by talk name. It is kept in memory so that
+ * the talk's last page can still list the answers.
+ */
 const unstored = new Map<string, PlayedTalk>();
 
 export function readPlayedTalk(name: string): PlayedTalk {
@@ -53,7 +56,7 @@ export function updatePlayedTalk(name: string, changes: Partial<PlayedTalk>): vo
   else unstored.set(name, played);
 }
 
-/** By the talk's name. */
+/** The progress in each talk, keyed by the talk's name. */
 export type PlayedTalks = Readonly<Record<string, PlayedTalk>>;
 
 export function readPlayedTalks(): PlayedTalks {
@@ -62,7 +65,7 @@ export function readPlayedTalks(): PlayedTalks {
     for (const key of Object.keys(localStorage))
       if (key.startsWith(PLAYED_KEY_PREFIX)) names.add(key.slice(PLAYED_KEY_PREFIX.length));
   } catch {
-    // Blocked storage has no talks.
+    // localStorage is blocked, so only the progress in memory is returned.
   }
   return Object.fromEntries([...names].map((name) => [name, readPlayedTalk(name)]));
 }
@@ -74,14 +77,17 @@ export function parsePlayedTalks(value: unknown): PlayedTalks | null {
   return parsed.success && !Array.isArray(value) ? parsed.output : null;
 }
 
-/** Keeps whichever got further, and the answers of both. Returns how many talks have changed. */
+/**
+ * Merges imported progress into the stored progress. For each talk, it keeps the position that is
+ * further along, and the answers of both. Returns how many talks have changed.
+ */
 export function importPlayedTalks(talks: PlayedTalks): number {
   let changedCount = 0;
   for (const [name, imported] of Object.entries(talks)) {
     const known = readPlayedTalk(name);
     const isNotStarted = known.part === '';
     const isFurther = imported.isFinished || imported.chapter > known.chapter || isNotStarted;
-    // The known link belongs to the known part, so it goes even if the import has none.
+    // The stored `link` points into the old part, so it is cleared even if the import has none.
     if (isFurther && !known.isFinished)
       updatePlayedTalk(name, { link: undefined, ...imported, answers: known.answers });
     for (const answer of imported.answers) recordAnswer(name, answer);
@@ -90,7 +96,10 @@ export function importPlayedTalks(talks: PlayedTalks): number {
   return changedCount;
 }
 
-/** Only the first answer counts: the second one is given after seeing the first one's result. */
+/**
+ * Stores an answer unless the question already has one. A later answer is ignored, because the
+ * student has seen the solution by then.
+ */
 export function recordAnswer(name: string, answer: TalkAnswer): void {
   const { answers } = readPlayedTalk(name);
   if (!answers.some(({ part, id }) => part === answer.part && id === answer.id))

@@ -1,4 +1,7 @@
-/** Groups the parts of a talk into chapters, by which its audience sees the progress. */
+/**
+ * Groups the parts of a talk into the chapters that its progress bar shows. A talk is a sequence of
+ * slides, lessons and labs.
+ */
 
 import type { LocalizedText } from '../../i18n/text';
 import type { RunningTalk, Talk, TalkPart } from '../../protocols/talk';
@@ -7,9 +10,9 @@ import { SLIDES, type Slide } from './story/slides';
 import { ENDING } from './story/story';
 
 export interface Chapter {
-  /** The index of its first part. */
+  /** The index of the chapter's first part in `Talk.parts`. */
   readonly start: number;
-  /** Absent if the chapter is one part, whose title it has. */
+  /** Absent if the chapter consists of a single part. That part's title is then used. */
   readonly title?: LocalizedText;
 }
 
@@ -22,8 +25,9 @@ export function isEnding({ kind, target }: TalkPart): boolean {
 }
 
 /**
- * Some slides open a titled chapter, which lasts until the next such slide. Each part before the
- * first of them is a chapter by itself. The talk's last page belongs to the chapter before it.
+ * Returns the talk's chapters. A slide with `opens` starts a titled chapter, which lasts until the
+ * next slide with `opens`. Before the first titled chapter, each part is a chapter by itself. The
+ * talk's last page belongs to the chapter before it.
  */
 export function listChapters({ parts }: Talk): readonly Chapter[] {
   const chapters: Chapter[] = [];

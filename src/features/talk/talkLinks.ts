@@ -1,6 +1,6 @@
 /**
- * Parses what follows `#/talk/` in a link, and loads the talk that it names. docs/links.md lists
- * the forms.
+ * Parses what follows `#/talk/` in a link, and loads the talk that it names. A talk is a sequence
+ * of slides, lessons and labs. docs/links.md lists the forms of these links.
  */
 
 import type { Lang } from '../../i18n/text';
@@ -12,9 +12,11 @@ export const HOUR_NAME = 'first-hour';
 
 export type TalkAddress =
   | { readonly page: 'slide'; readonly id: string; readonly isAnswered: boolean }
-  /** `source` is a shipped talk's name or an encoded talk; '' is the draft. */
+  /**
+   * The talk's outline. `source` is a shipped talk's name, an encoded talk, or '' for the draft.
+   */
   | { readonly page: 'plan'; readonly source: string }
-  /** `chapter` counts from 0. Null continues where the student stopped. */
+  /** Plays the talk from `chapter`, which counts from 0. Null resumes where the student stopped. */
   | { readonly page: 'play'; readonly source: string; readonly chapter: number | null };
 
 export function parseTalkAddress(payload: string): TalkAddress {
@@ -26,12 +28,12 @@ export function parseTalkAddress(payload: string): TalkAddress {
   const [mode = ''] = rest;
   const isChapterNumber = /^\d+$/.test(mode);
   if (isChapterNumber) return { page: 'play', source, chapter: Number(mode) - 1 };
-  // The first hour is meant to be played, so it needs no `/play`.
+  // The introductory talk starts playing even without `/play`. Other talks show their outline.
   const plays = mode === 'play' || source === HOUR_NAME;
   return plays ? { page: 'play', source, chapter: null } : { page: 'plan', source };
 }
 
-/** Returns null if the link is damaged. */
+/** Returns the shipped or encoded talk that `source` names, or null if the link is damaged. */
 export async function loadTalk(source: string, lang: Lang): Promise<Talk | null> {
   const shipped = findShippedTalk(source, lang);
   if (shipped !== null) return shipped;

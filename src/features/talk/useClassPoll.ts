@@ -1,6 +1,6 @@
 /**
- * Lets a class vote from its phones on a level's move, a guide's question or a slide. Lessons have
- * polls of their own.
+ * Lets a class vote from their phones on a slide's question, or on the next move or answer in an
+ * exercise. Lessons have a separate polling mechanism.
  */
 
 import { useCallback, useEffect } from 'react';
@@ -9,10 +9,10 @@ import { changeView, type Store } from '../../store/store';
 import type { LevelPoll } from '../../store/view';
 import { findWinningOption } from '../classroom/voteCounts';
 
-/** A poll's id has to fit a class message. */
+/** The scenario id is truncated, so that a poll's id fits in the messages sent to the phones. */
 const MAX_SCENARIO_ID_CHARS = 60;
 
-/** The id of a poll about a lab or a level. `question` tells its polls apart. */
+/** Returns the id of a poll in a lab. `question` distinguishes the polls of the same lab. */
 export function formatPollId(question: string, seed: number, scenarioId: string): string {
   return `${question}/${seed}/${scenarioId.slice(0, MAX_SCENARIO_ID_CHARS)}`;
 }
@@ -27,12 +27,13 @@ interface ClassPoll {
 }
 
 /**
- * `page` is the page's store, not a lab's. `poll` is compared by identity, and null leaves the page's
- * poll as it is. Its `id` has the form `question/seed/name`, and is '' once nothing is asked.
+ * Publishes `poll` to the class, and returns the controls for voting. `page` is the page's store,
+ * not a lab's. `poll` is compared by identity, and null leaves the current poll unchanged.
+ * `poll.id` has the form `question/seed/name`, or is '' to close the poll.
  */
 export function useClassPoll(page: Store, poll: LevelPoll | null): ClassPoll {
   const { role, isLed, classroom, levelPoll, levelVote } = useStore(page, (state) => state.view);
-  // Opening a link clears the poll, even if the question stays on screen.
+  // Opening a link clears the stored poll even if the question stays on screen, so it is set again.
   const isCleared = levelPoll === null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a cleared poll is set again
   useEffect(() => {

@@ -33,6 +33,7 @@ export interface GuidedLabInTalk {
   readonly page: Store;
   readonly opened: OpenedLab;
   readonly state: ChecklistState;
+  /** Opens and closes the task's text over the cluster's picture. Set only when presenting. */
   readonly slide: Slide | undefined;
 }
 
@@ -46,7 +47,7 @@ export function useGuidedLab(props: GuidedLabInTalk, choices: readonly Choice[])
   const poll = usePickPoll(opened, state, choices);
   const { showVotes, findClassChoice } = useClassPoll(page, poll);
   useRecordedResult(opened, state);
-  // The handler waits for the session, and then needs the props of that time.
+  // The handler awaits the session first, so it reads the props from a ref to get current ones.
   const latestProps = useRef(props);
   useLayoutEffect(() => {
     latestProps.current = props;
@@ -65,12 +66,12 @@ export function useGuidedLab(props: GuidedLabInTalk, choices: readonly Choice[])
       }
       const pane = document.querySelector<HTMLElement>('.workspace-task');
       const isTaskHidden = pane !== null && getComputedStyle(pane).visibility === 'hidden';
-      // Picking the next step takes priority over playing this command to the end of the run.
+      // After the command's last step, a press picks the next command instead of playing further.
       const hasNextCommand = true;
       if (playNextCommandStep(orrery, hasNextCommand) || checks.isJudging) return true;
       // After a command's steps, the class sees the goals and the steps to pick from again.
       if (isTaskHidden) {
-        // A press that is already waiting must find the text open.
+        // Rendered synchronously, so that a press that is already queued sees the task as visible.
         flushSync(() => slide?.onChange(true));
         return true;
       }
@@ -94,13 +95,13 @@ export function useGuidedLab(props: GuidedLabInTalk, choices: readonly Choice[])
 
 const toCommand = ({ action }: UserAction) => formatCommand(action, 'en');
 
-/** The first step of the solution that has not run. */
+/** Returns the first step of the lab's solution that has not been run yet. */
 function findNextStep({ solution }: Lab, actions: readonly UserAction[]): UserAction | undefined {
   const done = actions.map(toCommand);
   return solution.find((step) => !done.includes(toCommand(step)));
 }
 
-/** The class's poll on the next step. Null until its link is ready. */
+/** Returns the poll on which step to run next, or null until the poll's link has been built. */
 function usePickPoll(
   opened: OpenedLab,
   state: ChecklistState,

@@ -1,6 +1,7 @@
 /**
- * Adapts a lab to the talk that includes it: a guide may end early, and the work is kept apart from
- * the student's saved work.
+ * Adapts a lab to the talk (a sequence of slides, lessons and labs) that includes it. The talk may
+ * use only the first parts of a guide, which is a lab in several parts. Work done in the talk is
+ * kept apart from the student's saved work.
  */
 
 import { useEffect, useMemo } from 'react';
@@ -15,7 +16,7 @@ import type { LabMode } from '../labs/useLabRun';
 import { updatePlayedTalk } from './playedTalks';
 import { leftLabLinks } from './talkNavigation';
 
-/** Returns the lab as far as the talk shows it. */
+/** Returns the lab without the parts that the talk leaves out. */
 export function useTalkLab(opened: OpenedLab, mode: LabMode | undefined): OpenedLab {
   const talk = useOrreryState(({ view }) => view.talk);
   const current = talk?.parts[talk.index];
@@ -27,8 +28,8 @@ export function useTalkLab(opened: OpenedLab, mode: LabMode | undefined): Opened
 }
 
 /**
- * Keeps the work done during a talk in a link, which leaves what the student has saved in this lab
- * untouched. Without a `part`, it does nothing.
+ * Saves the work done during a talk as a link, so that the student's own saved work in this lab is
+ * not overwritten. Does nothing if `part` is undefined.
  */
 function useWorkInLink(opened: OpenedLab, part: TalkPart | undefined): void {
   const page = useOrrery();
@@ -46,7 +47,7 @@ function useWorkInLink(opened: OpenedLab, part: TalkPart | undefined): void {
       leftLabLinks.set(talkPart, link);
       if (soloTalkName === undefined) return;
       updatePlayedTalk(soloTalkName, { part: getPartKey(talkPart), link });
-      // A reload then keeps the work too.
+      // The link also goes into the address bar, so that the work survives a reload.
       history.replaceState(null, '', link);
     }
     // The lab's run is in a store of its own.

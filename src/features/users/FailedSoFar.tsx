@@ -3,7 +3,9 @@ import { useOrreryState } from '../../hooks/useOrrery';
 import { chartTexts } from '../../views/metrics/chartTexts';
 import { useUserTotals } from './useUserTotals';
 
-/** The number of users' requests that have failed up to the cursor. */
+/**
+ * Shows how many requests of the cluster's simulated users have failed, up to the playback cursor.
+ */
 export function FailedSoFar() {
   const texts = chartTexts[useOrreryState(({ view }) => view.lang)];
   const { services, failed } = useUserTotals();

@@ -1,4 +1,7 @@
-/** The strip of served and failed requests under a lesson's figure, up to the scene's time. */
+/**
+ * The strip under a lesson's figure that shows the simulated users' served and failed requests, up
+ * to the time that the lesson is showing.
+ */
 
 import { sum } from 'd3-array';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -9,7 +12,10 @@ import { getRoundStep } from '../../viz/axis';
 import { useActiveQuestion, useLessonPlaybackState } from '../lesson/lessonContext';
 import { UsersBand } from './UsersBand';
 
-/** The strip needs only the users' requests, which the query returns with any list of charts. */
+/**
+ * No charts are requested: the query always returns the users' requests, which is all that is
+ * needed.
+ */
 const NO_CHARTS = [] as const;
 const MIN_AXIS_MICROS = 50_000_000;
 
@@ -21,7 +27,8 @@ export default function LessonBand() {
   const step = useLessonPlaybackState((playback) => playback.step);
   const stepEnd = useOrreryState(({ run }) => run?.lesson.steps[step]?.at) ?? end;
   const view = useChartsView(end, NO_CHARTS);
-  // The axis grows in leaps, so that a long wait at the end does not squeeze the first steps.
+  // The axis is extended in round steps as the lesson advances. An axis over the whole run would
+  // squeeze the first steps together if the run ends with a long wait.
   const axisEnd = Math.max(MIN_AXIS_MICROS, getRoundStep(Math.max(1, stepEnd, cursor)));
   return (
     <UsersBand
@@ -39,7 +46,10 @@ export default function LessonBand() {
   );
 }
 
-/** Adds up the sampled counts until `cursor`. A lesson's scene has totals only at its key moments. */
+/**
+ * Adds up the sampled counts until `cursor`. The totals cannot be read from the lesson's animation,
+ * which has the cluster's state only at a few key moments.
+ */
 function sumUntil(view: ChartsView | null, cursor: number) {
   const sampleCount = view?.times.filter((at) => at <= cursor).length ?? 0;
   const sumPast = (counts: readonly number[] = []) => sum(counts.slice(0, sampleCount));

@@ -1,4 +1,7 @@
-/** The strip of served and failed requests in the workspace, above the scrubber. */
+/**
+ * The strip above the workspace's timeline that shows the simulated users' served and failed
+ * requests.
+ */
 
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { FailedRequest } from '../../sim/inspection/chartsView';
@@ -10,7 +13,10 @@ import { canAskWhy, useChartsView, useDashedView } from '../../views/metrics/use
 import { UsersBand } from './UsersBand';
 import { useUserTotals } from './useUserTotals';
 
-/** The strip needs only the users' requests, which the query returns with any list of charts. */
+/**
+ * No charts are requested: the query always returns the users' requests, which is all that is
+ * needed.
+ */
 const NO_CHARTS = [] as const;
 
 export default function RunBand() {
@@ -24,7 +30,8 @@ export default function RunBand() {
   const totals = useUserTotals();
 
   function showFailure(failure: FailedRequest): void {
-    // A lab hides the time before the student's work starts.
+    // A lab hides the time before the student's work starts, so an earlier failure opens at that
+    // start.
     const at = Math.max(failure.at, labRules?.start ?? 0);
     if (canAskWhy(store.getState())) askWhy(store, failure.subject, { at });
     else session.look({ at });

@@ -3,8 +3,8 @@ import { describeStandsFor } from '../../explain/standsFor';
 import { useOrreryState } from '../../hooks/useOrrery';
 
 /**
- * A scenario can model a large cluster by letting one node or object stand for many. This note says
- * so, and is absent from other scenarios.
+ * A note on how many real nodes or objects each simulated one represents, in a scenario that models
+ * a large cluster that way. Renders nothing in other scenarios.
  */
 export function ScaleNote() {
   const lang = useOrreryState(({ view }) => view.lang);

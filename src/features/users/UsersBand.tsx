@@ -27,7 +27,7 @@ interface UsersBandProps {
   readonly showsFuture: boolean;
   /** Called when a bar with failures, or the count of them, is clicked. */
   onFailure(failure: FailedRequest): void;
-  /** Follows the title. */
+  /** Rendered after the title. */
   readonly children?: ReactNode;
 }
 

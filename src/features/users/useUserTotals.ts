@@ -3,7 +3,7 @@ import { useOrreryState } from '../../hooks/useOrrery';
 import { countUsers, type UserTotals } from '../../player/charts/userTotals';
 import { TRAFFIC_ID } from '../../sim/kube-proxy/types';
 
-/** The users' requests up to the workspace's cursor. */
+/** Returns the totals of the simulated users' requests, up to the playback cursor. */
 export function useUserTotals(): UserTotals {
   const traffic = useOrreryState(({ instant }) => instant.objects.get(TRAFFIC_ID));
   return useMemo(() => countUsers(traffic?.kind === 'traffic' ? traffic : undefined), [traffic]);

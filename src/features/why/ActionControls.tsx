@@ -12,7 +12,10 @@ import { useCauseTexts } from './causeTexts';
 
 interface Props {
   readonly action: ActionOrigin;
-  /** One replay leaves out all of a chain's actions, so only the last has its proof. */
+  /**
+   * Whether this is the last action in the chain of causes. A single replay omits all of the
+   * chain's actions at once, so its result is shown only under the last one.
+   */
   readonly isLast: boolean;
 }
 
@@ -21,7 +24,8 @@ export function ActionControls({ action, isLast }: Props) {
   const { lang, texts } = useCauseTexts();
   const { question, chain, proof } = useOrreryState(({ diagnosis }) => diagnosis);
   const blamedActions = chain?.actions ?? [];
-  // A lab has no branches, and does not show its setup.
+  // In a lab, the run without the actions cannot be opened, because a lab has no branches. Nor can
+  // the student go to an action in the lab's hidden setup.
   const remainingActions = isLast && labRules === undefined ? proof?.actions : null;
   const canGoToAction = labRules === undefined || action.at >= labRules.start;
 

@@ -14,9 +14,10 @@ export default function CauseSummary({ id }: { readonly id: string }) {
   const { lang, texts } = useCauseTexts();
   const problems = useOrreryState(({ diagnosis }) => diagnosis.problems);
   const subject = toSubject(id);
-  // A chain may take a replay, so it is asked for again only when the problems have changed.
+  // Computing a chain of causes may simulate the run again, so the query is repeated only when the
+  // problems have changed.
   const problemsKey = useMemo(() => JSON.stringify(problems), [problems]);
-  // A lab withholds its causes unless `reveals` is set.
+  // In a lab, the query returns null unless `reveals` is set.
   const chain = usePlayerQuery(
     'why',
     { subject, reveals: labRules !== undefined },

@@ -41,7 +41,7 @@ export function ChainList({ links, renderAction }: Props) {
               tone="fail"
               state={origin?.kind === 'unknown' ? 'ahead' : 'done'}
             />
-            {/* A link explains the one above it, unless it starts another branch. */}
+            {/* Names the item that this cause explains, unless it is the one directly above. */}
             {parent !== null && parent !== i - 1 && <small>{texts.explains(parent + 1)}</small>}
             <p className="cause-text">
               <CodeText text={text[lang]} />
@@ -69,7 +69,7 @@ function ChangedLines({ change: { removed, added } }: { readonly change: Change 
       // biome-ignore lint/suspicious/noArrayIndexKey: the lines never move
       <Tag key={i}>
         <span className="sr-only">{label}: </span>
-        {/* A YAML list's dash would read as the sign of a removed line. */}
+        {/* A YAML list's dash is dropped, because it would look like a diff's minus sign. */}
         {line.trim().replace(/^- /, '')}
       </Tag>
     ));
@@ -82,7 +82,9 @@ function ChangedLines({ change: { removed, added } }: { readonly change: Change 
   );
 }
 
-/** Puts the command that shows this cause in a real cluster into the terminal. */
+/**
+ * A button that types into the terminal the command that would reveal this cause in a real cluster.
+ */
 function EvidenceButton({ evidence }: { readonly evidence: Evidence }) {
   const { store } = useOrrery();
   const { texts } = useCauseTexts();

@@ -1,6 +1,6 @@
 /**
- * The button above the cluster's picture that counts its problems. While it is mounted, it also
- * keeps the diagnosis up to date.
+ * The button above the cluster's picture that shows the number of problems. While it is mounted, it
+ * also keeps the store's `diagnosis` (the problems and their causes) up to date.
  */
 
 import './why.css';

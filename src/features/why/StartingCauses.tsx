@@ -1,4 +1,6 @@
-/** Shown after a lab: the chain of causes of its fault, as it was when the student's work began. */
+/**
+ * Shown after a lab: the chain of causes of the lab's fault, at the time the student's work began.
+ */
 
 import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -6,7 +8,7 @@ import { askWhy } from '../../store/actions/diagnosis';
 import { ChainList } from './ChainList';
 import { useCauseTexts } from './causeTexts';
 
-/** Asks the `why` query about whatever the lab's task is to fix. */
+/** The special subject for which the `why` query explains the fault that the lab asks to fix. */
 const SUBJECT = 'task';
 
 export default function StartingCauses({ at }: { readonly at: number }) {
@@ -19,7 +21,7 @@ export default function StartingCauses({ at }: { readonly at: number }) {
   const isInWhyTab = useOrreryState(
     ({ view, diagnosis }) => view.dock === 'why' && diagnosis.question?.subject === SUBJECT,
   );
-  // A lab that asks for something new starts with a healthy cluster.
+  // There are no causes in a lab that starts healthy and asks the student to build something.
   if (!chain?.links.length) return null;
   return (
     <>

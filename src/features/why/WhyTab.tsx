@@ -13,8 +13,12 @@ import { ChainList } from './ChainList';
 import { useCauseTexts } from './causeTexts';
 import { showMoment } from './watchDiagnosis';
 
+/** `Sentences` lists at most this many, followed by "and N more". */
 const MAX_SENTENCES = 4;
-/** A problem's row shows its symptom and its root cause, so only more than these are counted. */
+/**
+ * A problem's row already shows two symptoms, the main one and the root cause. "Affects N things"
+ * is added only if there are more.
+ */
 const SHOWN_SYMPTOM_COUNT = 2;
 
 export default function WhyTab() {
@@ -24,16 +28,16 @@ export default function WhyTab() {
   const root = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each new subject is read from its heading
   useEffect(() => {
-    // The arrow keys must go on to the next tab.
+    // Focuses the heading, unless a tab has the focus: the arrow keys must keep switching tabs.
     if (document.activeElement?.role !== 'tab') root.current?.querySelector('h2')?.focus();
   }, [question?.subject]);
   useEffect(() => {
-    // A click on a disc on the map focuses its item in the list.
+    // Clicking a cause's numbered marker on the map focuses that cause in the list.
     if (pointed)
       root.current?.querySelectorAll<HTMLElement>('.causes > li')[pointed.index]?.focus();
   }, [pointed]);
   const listTitle = problems?.length ? texts.problems(problems.length) : texts.noProblems;
-  // The problems are null until they are known.
+  // `problems` is null until the first query has returned.
   const overviewTitle = problems ? listTitle : texts.why;
   const chainTitle = question?.subject.startsWith('command/') ? texts.commandTitle : texts.title;
   return (
@@ -174,7 +178,10 @@ function ProblemList({ problems }: { readonly problems: readonly Problem[] }) {
   );
 }
 
-/** After "Replay without it", says where the user is and leads back. */
+/**
+ * Shown on the branch that "Replay without it" has created. Names the branch, and has buttons to
+ * return to the original branch or compare the two.
+ */
 function ReplayNote() {
   const { store, session } = useOrrery();
   const { texts } = useCauseTexts();

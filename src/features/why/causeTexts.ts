@@ -1,4 +1,7 @@
-/** English and Korean texts for the Why tab. The causes' own sentences come from the player. */
+/**
+ * English and Korean texts for the Why tab. The sentences that describe the causes themselves come
+ * from the simulation's worker.
+ */
 
 import { useOrreryState } from '../../hooks/useOrrery';
 

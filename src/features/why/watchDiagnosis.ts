@@ -19,7 +19,10 @@ import type { State } from '../../store/store';
 import { clamp } from '../../viz/geometry';
 import { consoleStore } from '../console/consoleController';
 
-/** The first query loads the diagnostic code, which must not delay the first picture or answer. */
+/**
+ * The first query loads the diagnostic code. It is delayed so that it does not slow down the first
+ * render, or the first command's output.
+ */
 const FIRST_DELAY_MS = 600;
 const PAUSED_DELAY_MS = 120;
 const PLAYING_DELAY_MS = { min: 1000, max: 5000 };
@@ -28,7 +31,7 @@ const PLAYING_COST_RATIO = 20;
 
 const isPaused = ({ playback }: State) => playback.state === 'paused' || playback.state === 'atEnd';
 
-/** Returns a function that stops watching and clears the diagnosis. */
+/** Keeps the store's `diagnosis` up to date. Returns a function that stops and clears it. */
 export function watchDiagnosis(orrery: Orrery): () => void {
   const { store } = orrery;
   const stopPolling = pollProblems(orrery);
@@ -38,7 +41,7 @@ export function watchDiagnosis(orrery: Orrery): () => void {
     const hasMovedOn = !question.isPinned && state.instant.at > question.at;
     const shouldAskAgain = hasMovedOn && state.view.dock === 'why' && isPaused(state);
     if (question !== before.diagnosis.question) void answerQuestion(orrery, question);
-    else if (hasOtherPast(state, before, question.at)) dropQuestion(store);
+    else if (haveActionsChanged(state, before, question.at)) dropQuestion(store);
     else if (shouldAskAgain) askWhy(store, question.subject);
   });
   const { question } = store.getState().diagnosis;
@@ -55,21 +58,24 @@ export function watchDiagnosis(orrery: Orrery): () => void {
  * Whether the actions up to `at` have changed, as after an undo or on another branch. A chain of
  * causes refers to events by number, so it is then no longer valid.
  */
-function hasOtherPast(state: State, before: State, at: number): boolean {
+function haveActionsChanged(state: State, before: State, at: number): boolean {
   if (state.run?.input.actions === before.run?.input.actions) return false;
   const formatPast = ({ run }: State) =>
     JSON.stringify(run?.input.actions.filter((action) => action.at <= at));
   return formatPast(state) !== formatPast(before);
 }
 
-/** Asks again whenever the cursor has moved, one query at a time. Returns a function that stops. */
+/**
+ * Queries the problems whenever the playback cursor has moved, with at most one query in flight.
+ * Returns a function that stops polling.
+ */
 function pollProblems({ store, session, labRules }: Orrery): () => void {
   let timer: ReturnType<typeof setTimeout> | null = setTimeout(poll, FIRST_DELAY_MS);
   /** The cursor has moved since the last query was sent. */
   let isStale = true;
   let isQuerying = false;
   let isStopped = false;
-  let hasAsked = false;
+  let hasQueried = false;
   let lastQueryMs = 0;
 
   function schedule(): void {
@@ -82,21 +88,23 @@ function pollProblems({ store, session, labRules }: Orrery): () => void {
   async function poll(): Promise<void> {
     timer = null;
     const state = store.getState();
-    // The end of a seek schedules the next query.
+    // No query is sent while loading or seeking. The subscription below schedules one afterwards.
     if (!isPaused(state) && state.playback.state !== 'playing') return;
-    if (!hasAsked && consoleStore.getState().isBusy) return schedule();
+    // The first query is postponed while a terminal command is being computed.
+    if (!hasQueried && consoleStore.getState().isBusy) return schedule();
     isStale = false;
     isQuerying = true;
-    hasAsked = true;
+    hasQueried = true;
     const startedAt = performance.now();
-    // A lab withholds its problems without `reveals`. Its page watches only once it may show them.
+    // In a lab, the query returns null unless `reveals` is set. Setting it is safe, because a lab's
+    // page starts polling only once the student may see the problems.
     const problems = await session
       .query('problems', { reveals: labRules !== undefined })
-      // The run was replaced, or has crashed and shows its own error.
+      // The run was replaced, or has crashed, which is reported elsewhere.
       .catch(() => undefined);
     isQuerying = false;
     lastQueryMs = performance.now() - startedAt;
-    // An answer about another branch would be shown until the next one.
+    // The response is dropped if the user has switched branches in the meantime.
     const isSameBranch = store.getState().branches.current === state.branches.current;
     if (!isStopped && isSameBranch && problems !== undefined) showProblems(store, problems);
     schedule();
@@ -105,8 +113,8 @@ function pollProblems({ store, session, labRules }: Orrery): () => void {
   const unsubscribe = store.subscribe((state, before) => {
     if (state.instant === before.instant && state.playback === before.playback) return;
     isStale = true;
-    // A pause does not wait out the longer delay of playback.
-    if (timer !== null && hasAsked && isPaused(state) && !isPaused(before)) {
+    // On a pause, the pending timer is replaced, because it has the longer delay used in playback.
+    if (timer !== null && hasQueried && isPaused(state) && !isPaused(before)) {
       clearTimeout(timer);
       timer = null;
     }
@@ -120,12 +128,14 @@ function pollProblems({ store, session, labRules }: Orrery): () => void {
 }
 
 /**
- * Shows the chain of causes first. Its proof, a replay without the blamed actions, follows later.
+ * Fetches and shows the chain of causes for `question`. Then fetches the proof, which is the result
+ * of simulating the run again without the actions that the chain blames.
  */
 async function answerQuestion(orrery: Orrery, question: WhyQuestion): Promise<void> {
   const { store, session, labRules } = orrery;
   const state = store.getState();
-  // The chain is drawn on the map, or on the Machines view unless an object is being followed.
+  // The chain can be drawn on the map, and on the Machines view unless an object's sequence diagram
+  // (`view.followed`) replaces it. From any other view, switch to the map.
   const canDrawHere = getStagePanel(state)?.name === 'machines' && state.view.followed === '';
   if (hasMap(state) && !canDrawHere) showMainPanel(store, 'cluster');
   showMoment(orrery, question.at);
@@ -142,7 +152,7 @@ async function answerQuestion(orrery: Orrery, question: WhyQuestion): Promise<vo
   showAnswer(store, question, { proof });
 }
 
-/** Pauses at a moment. Looking back does not move the time at which the next command runs. */
+/** Pauses at the time `at`. Going back does not change the time at which the next command runs. */
 export function showMoment({ store, session }: Orrery, at: number): void {
   const state = store.getState();
   if (at < state.instant.at) movePresent(store, getPresentTime(state));

@@ -1,4 +1,7 @@
-/** Answers the queries of the charts, and of the Users band, the strip of served and failed requests. */
+/**
+ * Answers the `charts` query, which provides the data for the metric charts and for the Users band
+ * (the strip of served and failed requests).
+ */
 
 import { type Action, describeAction } from '../../actions/registry';
 import type { ActionBody, QueryHandlers } from '../../sim/cluster/contract';
@@ -18,13 +21,15 @@ import { readSample, type Sample } from './sample';
 import type { SampleSlot } from './sampleLog';
 import { buildSeries, buildUsersSeries, chooseCharts } from './series';
 
-/** The worker answers other messages after this many events, or this many new samples. */
+/** The worker yields to its message queue after this many events, or this many new samples. */
 const SLICE_EVENTS = 1_000;
 const SLICE_SAMPLES = 10;
 
-/** Actions that get no marker on a chart: they set the scene, or are only a part of another command. */
+/**
+ * Actions that get no marker on a chart: they only set up the scenario, or are part of a command.
+ */
 const UNMARKED_ACTIONS = /^(traffic|openPart|input|interrupt|hangup|quit|request|requestCosts)$/;
-/** A single command that changes nothing, which gets no marker either. */
+/** Matches a line with a single read-only command and no redirection. It gets no marker either. */
 const READING_COMMAND =
   /^(sleep|ls|cat|(kubectl|k)( -n \S+)? (get|describe|logs|top|explain|events|auth))\b[^;&>]*$/;
 
@@ -41,7 +46,7 @@ export async function queryCharts(
   request: ChartsRequest,
 ): Promise<ChartsView | null> {
   const { lab } = context.history.input.scenario;
-  // An assigned lab never reveals the cause of its outage.
+  // An assigned lab, which is handed out without its solution, never reveals its outage's cause.
   const reveals = request.reveals === true && lab?.assigned === undefined;
   let history = request.actions ? context.branch(request.actions) : context.history;
   if (request.withoutTrigger) {
@@ -58,13 +63,13 @@ export async function queryCharts(
   return buildChartsView(history, { ...request, reveals });
 }
 
-/** Builds the charts for a lesson whose figure they are. */
+/** Builds the charts for a lesson that shows them as its figure. */
 export const figureHandlers: QueryHandlers = {
   kinds: [],
   queries: {},
   buildFigureViews({ history, at, eventCount }, { figure }) {
     if (figure !== 'charts') return [];
-    // Scenes are built only from the player's own runs.
+    // The cast is safe: a lesson's figures are built only from the player's own `History` objects.
     const view = buildChartsView(history as History, { until: at, eventCount, names: CHART_NAMES });
     return [[view.id, view]];
   },
@@ -93,7 +98,10 @@ function buildChartsView(history: History, request: ChartsRequest): ChartsView {
   };
 }
 
-/** Reads a slot's sample once, and then lets go of its world. */
+/**
+ * Returns a slot's sample, computing it on first use. Then drops the slot's snapshot of the
+ * simulation (`world`) to free memory.
+ */
 function readSlot(history: History, slot: SampleSlot): Sample {
   slot.sample ??= readSample(slot.world ?? history.worldAt(slot.eventCount), slot.at);
   slot.world = null;
@@ -112,13 +120,16 @@ function isTrigger(history: History, event: SimEvent): boolean {
   return times.includes(event.at) && !isUserAction(history, event);
 }
 
-/** Of a lab's own commands only the trigger is marked, and only once the cause is known. */
+/**
+ * Returns the commands to mark on the charts. In a lab, these are the user's commands and, if
+ * `reveals` is set, the action that triggered the outage.
+ */
 function listCommands(history: History, until: Micros, reveals: boolean): ChartCommand[] {
   const isLab = history.input.scenario.lab !== undefined;
   return getActionEvents(history).flatMap((event) => {
     const isShown =
       !isLab || isUserAction(history, event) || (reveals && isTrigger(history, event));
-    // The scenario's actions have been validated.
+    // The casts are safe: the scenario's actions have been validated.
     const action = ((event.body as ScriptBody).action as ActionBody).action as Action;
     if (!isShown || event.at > until || UNMARKED_ACTIONS.test(action.do)) return [];
     const line = action.do === 'kubectl' ? getFirstLine(action.command) : null;
@@ -130,10 +141,13 @@ function listCommands(history: History, until: Micros, reveals: boolean): ChartC
   });
 }
 
-/** For each run, its replay without the trigger. */
+/** Caches, for each run, the same run simulated without the actions that trigger its outage. */
 const replays = new WeakMap<History, History>();
 
-/** Returns null if the run is not that of an outage, or another run has been opened. */
+/**
+ * Simulates the run again, up to `until`, without the actions that trigger the lab's outage.
+ * Returns null if the run has no such action, or if another run is opened in the meantime.
+ */
 async function replayWithoutTrigger(
   { history, isAbandoned }: PlayerQueryContext,
   until: Micros,

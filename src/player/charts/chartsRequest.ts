@@ -2,20 +2,25 @@ import type { UserAction } from '../../scenario/types';
 import type { ChartName } from '../../sim/inspection/chartNames';
 import type { Micros } from '../../sim/kernel/types';
 
-/** What the Users band and the charts ask the player for. */
+/**
+ * The request of the `charts` query, which the charts and the Users band (the strip of served and
+ * failed requests) send to the simulation's worker.
+ */
 export interface ChartsRequest {
-  /** Nothing later is sampled. */
+  /** The time of the last sample. */
   readonly until: Micros;
-  /** Among the events at `until`, the position of the last sample. */
+  /** How many events precede the last sample. It picks a point among several events at `until`. */
   readonly eventCount?: number;
-  /** The cursor. The default is `until`. */
+  /** The playback cursor, at which the current values are read. The default is `until`. */
   readonly at?: Micros;
   /** The charts to build. The default is the four that vary most. The Users band asks for none. */
   readonly names?: readonly ChartName[] | undefined;
   /** The actions of the branch to sample, if it is not the active one. */
   readonly actions?: readonly UserAction[];
-  /** The student has solved the lab or given up. */
+  /**
+   * Set once the student has solved the lab or given up, so that the outage's trigger may be shown.
+   */
   readonly reveals?: boolean;
-  /** Asks for the same run without the trigger of the lab's outage. It needs `reveals`. */
+  /** Samples the run without the action that triggers the lab's outage. Requires `reveals`. */
   readonly withoutTrigger?: boolean;
 }

@@ -1,4 +1,7 @@
-/** Reads the numbers of one sample from a world. */
+/**
+ * Reads one sample, the values of all charted metrics at one moment, from the simulation's state (a
+ * world).
+ */
 
 import type { ClusterWorld } from '../../sim/cluster/contract';
 import { sumBy } from '../../sim/kernel/lists';
@@ -14,10 +17,12 @@ import { readSignals, type Signals } from '../../sim/metrics/signals';
 import { countUsers, type UserTotals } from './userTotals';
 
 export const DNS_WORKLOAD = 'deployment/kube-system/coredns';
-/** Bounds the size of a sample. Workloads behind a Service with requests come first. */
+/**
+ * The most workloads in a sample, besides CoreDNS. Those behind a Service with traffic come first.
+ */
 const MAX_WORKLOADS = 12;
 
-/** What the charts and the Users band know of one moment. */
+/** The metrics of one moment, for the charts and the strip of served and failed requests. */
 export interface Sample extends Signals {
   readonly at: Micros;
   readonly users: UserTotals;
@@ -27,10 +32,10 @@ export interface Sample extends Signals {
 export interface WorkloadSample {
   /** Such as `deployment/default/web`. */
   readonly id: string;
-  /** The Services with requests that select its pods. */
+  /** The keys of the Services that select the workload's pods and receive traffic. */
   readonly services: readonly string[];
   readonly ready: number;
-  /** The mean of the running pods, or null if none runs. */
+  /** The mean CPU usage of the running pods, or null if none is running. */
   readonly milliCpu: number | null;
   /** The memory of the running pod that uses most, or null if none runs. */
   readonly bytes: number | null;
@@ -43,7 +48,7 @@ export function readSample(world: ClusterWorld, at: Micros): Sample {
   return { ...readSignals(world, at), at, users, workloads };
 }
 
-/** An empty selector selects nothing. */
+/** Whether `selector` matches `labels`. An empty selector matches nothing. */
 function selects(selector: Labels | undefined, labels: Labels = {}): boolean {
   const matchLabels = selector ?? {};
   return Object.keys(matchLabels).length > 0 && selectorMatches({ matchLabels }, labels);
@@ -57,7 +62,7 @@ function readWorkloads(
   const services = readStoredServices(entities).services.filter((service) =>
     usedServices.includes(getObjectKey(service)),
   );
-  // A StatefulSet has the same selector, template and count of ready replicas.
+  // StatefulSets are typed as Deployments here, because the fields that are read are the same.
   const owners = ['deployment', 'statefulset']
     .flatMap((kind) =>
       listStoredObjects<Deployment>(entities, `${kind}s`).map((owner) => ({
@@ -94,7 +99,10 @@ function readWorkloads(
   });
 }
 
-/** The numbers that the kubelets give to metrics-server, for the pods that have a running container. */
+/**
+ * Returns the CPU and memory usage of each pod that has a running container, by UID. These are the
+ * values that the kubelets report to metrics-server.
+ */
 function readPodUsage(entities: Entities, at: Micros) {
   const usageByUid = new Map<string, { readonly milliCpu: number; readonly bytes: number }>();
   for (const host of listHosts(entities).filter(isPoweredOn)) {

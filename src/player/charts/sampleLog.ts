@@ -9,33 +9,45 @@ import { SECOND } from '../../sim/kernel/time';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
 import type { Sample } from './sample';
 
-/** Beyond this many, every second sample is dropped. Counters are totals, so no request is lost. */
+/**
+ * When a run has more samples than this, every other one is dropped and the interval doubles. The
+ * counters in a sample are cumulative, so no request goes uncounted.
+ */
 export const MAX_SAMPLES = 360;
 
-/** Branches share the slots of their common past, so each is read once. */
+/**
+ * A moment at which a sample is taken. Branches of a run share the slots from before their fork, so
+ * each sample is computed only once.
+ */
 export interface SampleSlot {
   readonly at: Micros;
   readonly eventCount: number;
-  /** Spares a replay, until the sample has been read from it. */
+  /** The state at `at`, kept until `sample` is computed so that it need not be simulated again. */
   world: ClusterWorld | null;
   sample: Sample | null;
 }
 
-/** The simulation's loop only notes worlds. They are read when a view asks for the samples. */
+/**
+ * The sample slots of one run. The simulation loop only stores a reference to the world in each
+ * slot. The samples are computed later, when a chart needs them.
+ */
 export class SampleLog {
   slots: SampleSlot[] = [];
   private interval: Micros = SECOND;
   private nextAt: Micros = 0;
 
-  /** Without `keepsWorlds`, a slot is two numbers, and its world is replayed on demand. */
+  /** If `keepsWorlds` is false, slots hold no world, and the state is simulated again on demand. */
   constructor(public keepsWorlds: boolean) {}
 
-  /** Adds the slots before `nextEventAt`, the time until which `world` stays as it is. */
+  /** Adds a slot for each sample time before `nextEventAt`. Until then, the state is `world`. */
   record(world: ClusterWorld, nextEventAt: Micros): void {
     this.addSlots(world.eventCount, this.keepsWorlds ? world : null, nextEventAt);
   }
 
-  /** Notes the samples before an event that was not computed here, so that its world is not at hand. */
+  /**
+   * Adds the slots before an event that was loaded from a precomputed file instead of simulated. No
+   * world is available for these slots.
+   */
   recordStored({ id, at }: SimEvent): void {
     this.addSlots(id, null, at);
   }
@@ -63,7 +75,9 @@ export class SampleLog {
   }
 }
 
-/** Whether the band or the charts are on the screen from the run's start. */
+/**
+ * Whether the charts, or the strip of served and failed requests, are shown from the run's start.
+ */
 export function showsSamples(input: RunInput): boolean {
   const { figure, panels } = input.scenario;
   return figure === 'charts' || panels.includes('charts') || startsTraffic(input);

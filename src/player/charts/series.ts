@@ -1,4 +1,7 @@
-/** Turns samples into the lines of the charts, and chooses the charts that are worth drawing. */
+/**
+ * Turns samples (the metrics at regular times) into the lines of the charts, and chooses the charts
+ * that are worth drawing.
+ */
 
 import { CHART_NAMES, type ChartName, MAX_CHARTS } from '../../sim/inspection/chartNames';
 import type { ChartSeries, UsersSeries } from '../../sim/inspection/chartsView';
@@ -14,7 +17,7 @@ import {
 } from '../../sim/metrics/distribution';
 import { DNS_WORKLOAD, type Sample, type WorkloadSample } from './sample';
 
-/** Rates, shares and percentiles are those of at least this much time before a sample. */
+/** Rates, percentages and percentiles are computed over a window of at least this length. */
 const WINDOW_MICROS = 5 * SECOND;
 const P99 = 0.99;
 
@@ -33,7 +36,10 @@ interface SampleWindow {
 
 interface ChartSource {
   read(window: SampleWindow): number | null;
-  /** The ID of what is measured. Of several processes, it is the one that is worst off. */
+  /**
+   * Returns the ID of what is measured. If there are several processes, it is the least healthy
+   * one.
+   */
   getSubject(window: SampleWindow): string;
   countRestarts?(sample: Sample, workload: string): number;
   /** A chart is worth drawing if its values differ by at least this much, in its own unit. */
@@ -43,7 +49,10 @@ interface ChartSource {
 const listRunning = <P extends Process>(all: readonly P[]) =>
   all.filter(({ isRunning }) => isRunning);
 
-/** A counter starts at 0 with its process, so an earlier process's reading does not count. */
+/**
+ * Returns the reading of the same process in `earlier`. Returns undefined if the process has
+ * restarted since, because a restart resets its counters.
+ */
 function findEarlier<P extends Process>(process: P, earlier: readonly P[]): P | undefined {
   return earlier.find(
     ({ name, starts, isRunning }) =>
@@ -97,7 +106,10 @@ function readSum<P extends Process>(all: readonly P[], read: (process: P) => num
   return running.length === 0 ? null : sumBy(running, read);
 }
 
-/** A total starts again from 0 when a `traffic` action takes the place of pods as the users. */
+/**
+ * Returns the increase of a request counter, allowing for a reset to 0. A reset happens when a
+ * `traffic` action starts, because its requests are then counted instead of those from pods.
+ */
 const getIncrease = (later: number, earlier: number) => (later < earlier ? later : later - earlier);
 
 function readServedShare({ now, before }: SampleWindow): number | null {
@@ -106,7 +118,7 @@ function readServedShare({ now, before }: SampleWindow): number | null {
   return all === 0 ? null : (100 * served) / all;
 }
 
-/** The API server that is worst off: one that is down, or else the one that uses the most memory. */
+/** Returns the ID of an API server that is down, or else of the one that uses the most memory. */
 function getApiServer({ now: { apiServers } }: SampleWindow): string {
   const [worst] = apiServers.toSorted(
     (a, b) => Number(a.isRunning) - Number(b.isRunning) || b.memoryBytes - a.memoryBytes,
@@ -118,7 +130,10 @@ function findWorkload({ workloads }: Sample, id: string): WorkloadSample | undef
   return workloads.find((workload) => workload.id === id);
 }
 
-/** A chart of one field of a workload: the one that `fixedId` names, or else the chosen one. */
+/**
+ * Defines a chart of one field of a workload. The workload is `fixedId` if that is given, and
+ * otherwise the result of `chooseWorkload`.
+ */
 function defineWorkloadChart(
   field: 'milliCpu' | 'ready' | 'bytes',
   minSpread: number,
@@ -225,18 +240,18 @@ export function buildUsersSeries(samples: readonly Sample[]): UsersSeries {
   };
 }
 
-/** `current` is the sample at the cursor. */
+/** Builds the line of each chart in `names`. `current` is the sample at the playback cursor. */
 export function buildSeries(
   names: readonly ChartName[],
   samples: readonly Sample[],
   current: Sample,
 ): ChartSeries[] {
   const workload = chooseWorkload(samples);
-  const openWindow = (now: Sample): SampleWindow => {
+  const getWindow = (now: Sample): SampleWindow => {
     const before = samples.findLast(({ at }) => at <= now.at - WINDOW_MICROS) ?? samples[0] ?? now;
     return { now, before, workload };
   };
-  const [windows, latest] = [samples.map(openWindow), openWindow(current)];
+  const [windows, latest] = [samples.map(getWindow), getWindow(current)];
   return names.map((name) => {
     const { read, getSubject, countRestarts } = SOURCES[name];
     const restartCounts = samples.map((sample) => countRestarts?.(sample, workload) ?? 0);
@@ -266,7 +281,7 @@ function listTitleIds(
   return isOneMember || WORKLOAD_CHARTS.includes(name) ? [subject] : [];
 }
 
-/** The time of a sample, once for each restart since the sample before it. */
+/** Returns a time for each restart: the time of the first sample that counts the restart. */
 function listRestartTimes(samples: readonly Sample[], restartCounts: readonly number[]): number[] {
   return samples.flatMap(({ at }, i) => {
     const count = restartCounts[i] ?? 0;
@@ -275,7 +290,10 @@ function listRestartTimes(samples: readonly Sample[], restartCounts: readonly nu
   });
 }
 
-/** The workload behind the busiest Service, or else the user's workload with the most CPU. */
+/**
+ * Returns the ID of the workload to chart: the one behind the busiest Service, or else the one
+ * outside kube-system that uses the most CPU.
+ */
 function chooseWorkload(samples: readonly Sample[]): string {
   const [service = ''] = samples.at(-1)?.users.services ?? [];
   const all = samples.flatMap(({ workloads }) => workloads);

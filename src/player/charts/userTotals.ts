@@ -1,9 +1,12 @@
-/** Counts the users' served and failed requests, for the Users band and the charts. */
+/**
+ * Counts the served and failed requests of the cluster's simulated users, for the charts and the
+ * Users band (the strip that shows these counts).
+ */
 
 import type { FailedRequest } from '../../sim/inspection/chartsView';
 import type { RequestRecord, ServiceTraffic, TrafficState } from '../../sim/kube-proxy/types';
 
-/** A few requests, such as a student's `curl`, are not yet traffic. */
+/** Fewer requests than this, such as a student's `curl`, are not considered steady traffic. */
 const MIN_POD_REQUESTS = 10;
 
 export interface UserTotals {
@@ -22,8 +25,9 @@ interface ServiceTotals {
 }
 
 /**
- * The users are the clients of the `traffic` action. Without any, they are the pods that call a
- * Service. Both together would count a request again for each call that it causes.
+ * Returns the totals of the requests that `traffic` actions send. If there is no such action, it
+ * counts the requests that pods send to Services instead. The two are never added up, because a
+ * user's request would be counted again for each internal call that it causes.
  */
 export function countUsers(traffic: TrafficState | undefined): UserTotals {
   // The key '' collects the requests that went to no Service.

@@ -1,14 +1,23 @@
-/** Shows `kubeadm init`, `join` and `reset` as their phases, instead of as their many requests. */
+/**
+ * Summarizes `kubeadm init`, `join` and `reset` by their phases instead of their many requests, for
+ * the list of steps that explains what a command did.
+ */
 
 import { isKubeadmActivity } from '../../explain/activity/kubeadmReaders';
 import type { Work } from '../../explain/command-steps/work';
 
-/** These phases only write to the API. Run alone, one is shown like any other request. */
+/**
+ * The phases that only write to the API. If a command runs only these, it is not summarized, and is
+ * shown like any other API request.
+ */
 const API_PHASES = /^kubeadm(Configured|Uploaded|Marked|Token|Addons)$/;
-/** The activities on a machine that can explain why kubeadm is stuck. */
+/** The kinds of activity on a node that can explain why kubeadm is stuck. */
 const FAULTS = /^(container(Exited|BackOff)|unitFailed|manifestInvalid)$/;
 
-/** Picks the phases and what they start from a command's work. Undefined for any other command. */
+/**
+ * Returns the kubeadm phases in `allWork`, with the containers that started and the unresolved
+ * faults on the same nodes. Returns undefined unless there is a phase outside `API_PHASES`.
+ */
 export function summarizeKubeadm(allWork: readonly Work[]): Work[] | undefined {
   const phases = allWork.filter(({ activity }) => isKubeadmActivity(activity));
   if (phases.every(({ activity }) => API_PHASES.test(activity.kind))) return undefined;
@@ -22,7 +31,7 @@ export function summarizeKubeadm(allWork: readonly Work[]): Work[] | undefined {
   const steps = [...phases, ...machineWork].sort((a, b) => a.event - b.event);
   return steps.map((step, i) => {
     if (!phases.includes(step)) return step;
-    // A phase reports only when it has finished, so it is taken to begin where the step before ended.
+    // A phase is recorded only when it ends, so its start is set to the end of the previous step.
     const previous = steps[i - 1] ?? step;
     return { ...step, entity: 'kubectl/kubectl', start: { id: previous.event, at: previous.at } };
   });

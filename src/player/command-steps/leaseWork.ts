@@ -1,6 +1,7 @@
 /**
- * Follows a leader election's Lease after a command has changed or deleted it. Nothing watches a
- * Lease, so its holder notices only at the next renewal, and no recorded cause leads there.
+ * Finds the effects of a command that changes or deletes a leader election's Lease, for the list of
+ * steps that explains the command. Nothing watches a Lease, so its holder notices only at the next
+ * renewal, and the simulation records no causal link from the command to that renewal.
  */
 
 import type { Activity } from '../../explain/activity/types';
@@ -11,7 +12,7 @@ import type { KubeObject, Lease } from '../../sim/kube/types';
 import { readWrite } from './apiWork';
 import { isUserCall, type ObjectWrite } from './storageLog';
 
-/** Covers a leader's renew deadline, and then the Lease's expiry. */
+/** How long to wait for an election: the leader's renew deadline, and then the Lease's expiry. */
 const ELECTION_MICROS = 35 * SECOND;
 
 interface LeaseChange {
@@ -26,12 +27,12 @@ export class LeaseEffects {
   /** The command's changes whose effects may still come, by the Lease's name. */
   private readonly changes = new Map<string, LeaseChange>();
 
-  /** Until when the command must be followed to see those effects. */
+  /** The time up to which events must be read to see the effects of `changes`. */
   get waitsUntil(): Micros {
     return Math.max(0, ...[...this.changes.values()].map(({ at }) => at + ELECTION_MICROS));
   }
 
-  /** Takes each write to a Lease, and returns the work that it adds to the command's steps. */
+  /** Must be called for every write to a Lease. Returns the work to add to the command's steps. */
   addWrite(event: SimEvent, write: ObjectWrite): Work[] {
     if (!isUserCall(write.call)) return this.describeRenewal(event, write);
     this.recordUserChange(event, write);
@@ -48,11 +49,13 @@ export class LeaseEffects {
     const { name } = object.metadata;
     const formerHolder = getHolder(before);
     if (call.isOwn && formerHolder) this.changes.set(name, { formerHolder, at });
-    // A Lease without a holder disturbs nobody, and what follows a later command belongs to that one.
+    // Stops tracking the Lease if it had no holder to affect, or if the write is another command's.
     else this.changes.delete(name);
   }
 
-  /** Handles a component's write. It is a step only if it creates the deleted Lease again. */
+  /**
+   * Handles a component's write to a Lease. Returns a step only if it recreates a deleted Lease.
+   */
   private describeRenewal(event: SimEvent, write: ObjectWrite): Work[] {
     const { name } = write.object.metadata;
     const change = this.changes.get(name);

@@ -1,4 +1,7 @@
-/** Finds where each command of a line such as `a; b` begins, so that its steps can be kept apart. */
+/**
+ * Finds where each command of a shell line such as `a; b` begins, so that the steps that explain
+ * the line can be grouped by command.
+ */
 
 import type { ActivityEntry } from '../../explain/activity/types';
 import { getComponent, type Work } from '../../explain/command-steps/work';
@@ -7,7 +10,7 @@ import type { KubectlState } from '../../sim/kubectl/types';
 import { getAction } from '../directActions';
 import type { History } from '../history';
 
-/** Each request that is looked at costs a short replay. */
+/** The most requests to examine. Each one requires simulating a short part of the run again. */
 const MAX_REQUESTS = 50;
 /** A line without these has only one command. */
 const COMMAND_SEPARATOR = /[;&|\n]/;
@@ -38,7 +41,9 @@ export function findLaterCommands(
   return [...firstRequestByCall.values()].slice(1);
 }
 
-/** The ID of the tool call, such as one kubectl, that a line's shell is running at an event. */
+/**
+ * Returns the ID of the program invocation, such as one kubectl, that `line` is running at `event`.
+ */
 function findRunningCall(history: History, line: ActivityEntry, event: EventId) {
   const terminal = history.worldAt(event).entities.get('kubectl/kubectl');
   const { commands = [] } = (terminal?.state ?? {}) as Partial<KubectlState>;

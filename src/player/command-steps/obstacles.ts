@@ -1,6 +1,8 @@
 /**
- * Follows work that the API server had rejected, once a write may have removed the obstacle.
- * Components do not watch quotas or permissions. They retry on a timer, which records no cause.
+ * Links a write that removes an obstacle, such as a raised quota, to the retry of the requests that
+ * the API server had rejected because of it. The retry can then be shown among the steps of the
+ * command that made the write. Components do not watch quotas or permissions. They retry on a
+ * timer, so the simulation records no causal link.
  */
 
 import type { ActivityEntry } from '../../explain/activity/types';
@@ -17,7 +19,10 @@ import type { ApiCall, ObjectWrite, StorageLog } from './storageLog';
 
 type Change = 'create' | 'update' | 'delete';
 
-/** These `changes` of an object of this `kind` may end a rejection with this `message`. */
+/**
+ * A write that may fix a rejection: one of the `changes` to an object of this `kind` may fix a
+ * rejection whose error matches `message`.
+ */
 interface Remedy {
   readonly kind: RegExp;
   readonly changes: readonly Change[];
@@ -42,12 +47,16 @@ function getChange({ isRemoval, before }: ObjectWrite): Change {
   return before === null ? 'create' : 'update';
 }
 
-/** The scheduler's longest backoff, and time for the request to arrive. */
+/**
+ * The minimum wait for a retry: the scheduler's longest backoff, plus time for the request to
+ * arrive.
+ */
 const MIN_RETRY_MICROS = 12_000_000;
 /**
- * A retry is awaited for this many times as long as the work has been failing. A backoff that doubles
- * is as long as all earlier ones together, and reconciles that a watch event starts in between fail
- * too, and double it without waiting.
+ * The wait for a retry is this factor times how long the work has been failing. With exponential
+ * backoff, the next delay is about the sum of all earlier delays. The factor is higher than 1
+ * because reconciles that watch events trigger in between also fail, and each doubles the delay
+ * again.
  */
 const BACKOFF_FACTOR = 4;
 const FIRST_ERROR_CODE = 400;
@@ -55,13 +64,16 @@ const FIRST_ERROR_CODE = 400;
 /** Tracks, for one command, the rejected work that waits for its retry. */
 export class Obstacles {
   /**
-   * The step that shows each wait, and when to give up on it. The key is the pod to bind, or the owner
-   * that needs an object: `replicasets/default/web-1`.
+   * The work that is waiting for a retry. `wait` is the step that shows the wait, and `until` is
+   * when to stop expecting the retry. The key is the pod to bind, or the owner of the object to
+   * create, such as `replicasets/default/web-1`.
    */
   private readonly blocked = new Map<string, { readonly wait: Work; readonly until: Micros }>();
-  /** The wait that each retry has ended, by the retry's request ID. */
+  /** The `wait` step that each retry has ended, keyed by the retry's request ID. */
   private readonly retries = new Map<string, Work>();
-  /** The owners for which the command has made a controller create something. */
+  /**
+   * The owners, such as ReplicaSets, for which a controller sent a create because of the command.
+   */
   private readonly owners = new Set<string>();
 
   constructor(
@@ -69,20 +81,25 @@ export class Obstacles {
     private readonly history: History,
   ) {}
 
-  /** The steps that still wait for a retry, and whose owner still needs the object. */
+  /** Returns the steps that still wait for a retry, if their owner still needs the object. */
   listWaits(now: Micros): Work[] {
     return [...this.blocked].flatMap(([owner, { wait, until }]) =>
       now <= until && needsMore(this.storage.getObject(`/registry/${owner}`)) ? wait : [],
     );
   }
 
-  /** Takes a request that the command has caused, and remembers whose object it creates. */
+  /**
+   * Must be called for each request that the command causes. Records the owner of a created object.
+   */
   addOwnCall({ event }: ApiCall): void {
     const owner = getCreationOwner(event);
     if (owner !== undefined) this.owners.add(owner);
   }
 
-  /** Returns the command's creations that are rejected as of an event, and wait for no retry. */
+  /**
+   * Returns the creates caused by the command that are still rejected before the event `before`,
+   * except for those in `blocked`.
+   */
   listOwnRejections(before: number): RejectedCreation[] {
     if (this.owners.size === 0) return [];
     return listRejectedCreations(this.history, before).filter(
@@ -96,9 +113,9 @@ export class Obstacles {
   }
 
   /**
-   * Starts to wait for the retry of each rejection that a write may have ended. `entries` has the
-   * rejections to consider, and the work that has ended some of them. Another command's write matters
-   * only to this command's own work.
+   * Starts waiting for the retry of each rejection that `write` may have fixed. `entries` holds the
+   * rejections to consider, and the later successes that cancel some of them. If `write` comes from
+   * another command, only rejections of this command's work are considered.
    */
   addWrite(event: SimEvent, write: ObjectWrite, entries: Iterable<ActivityEntry>): void {
     const { kind, metadata } = write.object;
@@ -125,7 +142,9 @@ export class Obstacles {
     }
   }
 
-  /** Returns whether a request is the first retry of blocked work, which then no longer waits. */
+  /**
+   * Returns whether a request is the first retry of blocked work. If so, removes it from `blocked`.
+   */
   takeRetry({ id, info, name, event }: ApiCall): boolean {
     if (this.blocked.size === 0) return false;
     const key =
@@ -137,7 +156,7 @@ export class Obstacles {
     return true;
   }
 
-  /** Returns the work for each retry that an event rejects. */
+  /** Returns a `retryRejected` step for each retry to which `event` replies with an error. */
   readReplies(event: SimEvent): Work[] {
     if (this.retries.size === 0) return [];
     return event.notes.flatMap(({ reason, data }) => {
@@ -156,7 +175,9 @@ function toRejection({ at, activity }: ActivityEntry): RejectedCreation {
   return { owner: String(latest?.object), entity: actor, controller, message, since: at };
 }
 
-/** Returns the rejections before an event that no later attempt has overcome, by object name. */
+/**
+ * Returns the rejections before the event `before` that no success has followed, by object name.
+ */
 function findRejections(
   entries: Iterable<ActivityEntry>,
   before: number,
@@ -170,7 +191,7 @@ function findRejections(
       rejections.set(String(latest.object).replace(/.*\//, ''), entry);
     else if (rejections.size > 0 && (kind === 'bound' || kind.endsWith('Created'))) {
       const name = String(values?.name ?? names);
-      // A success counts only if its attempt was decided on after the rejection.
+      // A success cancels the rejection only if its attempt began after the rejection.
       const rejection = rejections.get(name);
       if (rejection !== undefined && decision > rejection.event) rejections.delete(name);
     }

@@ -1,6 +1,6 @@
 /**
- * Indexes the objects that a controller wanted to create and the API server rejected. Events are no
- * reliable record of that, because a recorder merges and drops repeated ones.
+ * Indexes the controllers' create requests that the API server rejected. Kubernetes Events are not
+ * a reliable record of these, because the event recorder merges and drops repeated Events.
  */
 
 import { parseRequestInfo } from '../../sim/apiserver/server/requestInfo';
@@ -12,7 +12,7 @@ import type { KubeObject } from '../../sim/kube/types';
 import type { History } from '../history';
 
 export interface RejectedCreation {
-  /** The object that needs the new one: `replicasets/default/web-1`. */
+  /** The owner of the object that could not be created, such as `replicasets/default/web-1`. */
   readonly owner: string;
   readonly entity: string;
   readonly controller: string;
@@ -21,14 +21,17 @@ export interface RejectedCreation {
   readonly since: Micros;
 }
 
-/** What a reply has left: a rejection, or null once a later attempt has succeeded. */
+/** The result of a create request. `rejection` is null for a success that follows a rejection. */
 interface Outcome {
   readonly event: EventId;
   readonly at: Micros;
   readonly rejection: RejectedCreation | null;
 }
 
-/** A reconcile that creates some pods and then fails within this time has failed again. */
+/**
+ * A failure within this time after a success is treated as part of the same reconcile, so it
+ * continues the earlier series of failures.
+ */
 const RECONCILE_MICROS = SECOND;
 const FIRST_ERROR_CODE = 400;
 const NOT_FOUND = 404;
@@ -46,14 +49,19 @@ export function getCreationOwner({ from, body }: SimEvent): string | undefined {
   return `${resource}/${parseRequestInfo(request).namespace}/${owner.name}`;
 }
 
-/** `replicasets/default/web-1` is reconciled by `replicaset-controller`. */
+/**
+ * Returns an owner's controller, such as `replicaset-controller` for `replicasets/default/web-1`.
+ */
 function getControllerName(owner: string): string {
   const [resource = ''] = owner.split('/');
   const kind = resource === 'controllers' ? 'replicationcontroller' : resource.slice(0, -1);
   return `${kind}-controller`;
 }
 
-/** Returns what a reply adds to the earlier outcomes of an owner's creations, if anything. */
+/**
+ * Returns the outcome to append to an owner's `earlier` outcomes, or undefined if the reply changes
+ * nothing.
+ */
 function readReply(
   earlier: readonly Outcome[],
   request: SimEvent,
@@ -63,11 +71,12 @@ function readReply(
   const { id: event, at } = reply;
   const last = earlier.at(-1);
   if (code < FIRST_ERROR_CODE) {
-    // The pods of one batch are sent together, so only a later request overcomes a rejection.
+    // The pods of one batch are sent together, so a success cancels a rejection only if its request
+    // was sent after that rejection.
     const overcomesRejection = last?.rejection && request.at > last.at;
     return overcomesRejection ? { event, at, rejection: null } : undefined;
   }
-  // A conflict or a missing namespace is no obstacle that anyone could remove.
+  // A conflict or a missing namespace is ignored, because it is not a rule that a user could lift.
   if (code === NOT_FOUND || code === CONFLICT) return undefined;
   const continuesSeries = last && (last.rejection || at - last.at < RECONCILE_MICROS);
   const previous = continuesSeries ? earlier.findLast(({ rejection }) => rejection) : undefined;
@@ -77,7 +86,10 @@ function readReply(
   return { event, at, rejection: { owner, entity: request.from, controller, message, since } };
 }
 
-/** `unanswered` has the creations by request ID, and `outcomes` their results by owner. */
+/**
+ * `unanswered` holds the pending create requests by request ID, and `outcomes` the results by
+ * owner.
+ */
 const getIndex = createRunIndex(
   () => ({ unanswered: new Map<string, SimEvent>(), outcomes: new Map<string, Outcome[]>() }),
   ({ unanswered, outcomes }, event) => {
@@ -98,7 +110,9 @@ const getIndex = createRunIndex(
   },
 );
 
-/** Returns the rejections before an event that no later attempt has overcome. */
+/**
+ * Returns each owner's latest rejection before the event `before`, unless a success has followed.
+ */
 export function listRejectedCreations(history: History, before: EventId): RejectedCreation[] {
   return [...getIndex(history).outcomes.values()].flatMap(
     (outcomes) => outcomes.findLast(({ event }) => event < before)?.rejection ?? [],

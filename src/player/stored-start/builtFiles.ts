@@ -1,17 +1,23 @@
-/** Lists the files that hold a cluster's precomputed first seconds. They lie beside the worker's script. */
+/**
+ * Lists the files that hold stored starts, the precomputed first seconds of a cluster's simulation.
+ * The files are in the same directory as the worker's script.
+ */
 
 import type { Micros } from '../../sim/kernel/types';
 
 export interface StoredStartFile {
-  /** The `key` and `until` of the start in the file. */
+  /** Identifies the runs that can use the file (see `getStartKey`). */
   readonly key: string;
+  /** The simulated time up to which the start is precomputed. */
   readonly until: Micros;
-  /** The file's name, which includes a hash of its contents. The file repeats it. */
+  /**
+   * The file's name, which includes a hash of its contents. The name is also stored in the file.
+   */
   readonly name: string;
 }
 
 /**
- * A run takes the first file that fits it. tools/build/viteStoredStarts.ts replaces this list, which
- * stays empty in development and in Node.
+ * A run uses the first file whose `key` matches. The production build fills in this list (see
+ * tools/build/viteStoredStarts.ts). It stays empty in development and in Node.
  */
 export const STORED_START_FILES: readonly StoredStartFile[] = [];

@@ -1,4 +1,7 @@
-/** Downloads a run's stored start, its precomputed first seconds. If that fails, the run computes them. */
+/**
+ * Downloads a run's stored start, the precomputed first seconds of its simulation. If the download
+ * fails, the run simulates those seconds itself.
+ */
 
 import type { RunInput } from '../../scenario/types';
 import { getEntityHost } from '../../sim/cluster/hosts';
@@ -9,16 +12,21 @@ import type { StoredStartFile } from './builtFiles';
 import { decodeGraph, type EncodedGraph } from './objectGraph';
 import { getStartKey, type StoredStart } from './storedStart';
 
-/** A file holds this as JSON. It is compressed by the build, because not every host compresses. */
+/** The JSON in a stored start's file. The build gzips it, because not every web host compresses. */
 export interface StoredStartJson {
   readonly name: string;
   readonly graph: EncodedGraph;
 }
 
-/** Resolves to null if the run has no stored start, or it cannot be had in time. Never rejects. */
+/**
+ * Resolves to null if the run has no stored start, or if it fails to load in time. Never rejects.
+ */
 export type StoredStartLoader = (input: RunInput) => Promise<StoredStart | null>;
 
-/** How long a run waits for its file once its code has arrived: about as long as a start takes to compute. */
+/**
+ * How long to wait for the file after the components' code has loaded. Simulating the start instead
+ * takes about as long.
+ */
 const MAX_WAIT_MS = 3_000;
 
 export function createStoredStartLoader(
@@ -26,7 +34,10 @@ export function createStoredStartLoader(
   fetchFile: (name: string) => Promise<Response>,
   maxWaitMs = MAX_WAIT_MS,
 ): StoredStartLoader {
-  /** Finished loads are not kept: a run appends to the start's lists, which would keep it in memory. */
+  /**
+   * The loads in progress, by file name. Finished loads are not cached: a run appends to the
+   * start's arrays, so a cached start would keep that run's data in memory.
+   */
   const activeLoads = new Map<string, Promise<StoredStart | null>>();
 
   async function load(name: string, cluster: ClusterSpec): Promise<StoredStart> {
@@ -50,7 +61,8 @@ export function createStoredStartLoader(
         .catch(() => null)
         .finally(() => activeLoads.delete(name));
     activeLoads.set(name, loading);
-    // The player reports code that cannot be loaded.
+    // The timeout starts once the components' code has loaded. A failure to load that code is
+    // ignored here, because the player reports it.
     await loadComponents(cluster).catch(() => null);
     return new Promise((resolve) => {
       const timeout = setTimeout(resolve, maxWaitMs, null);
@@ -59,7 +71,9 @@ export function createStoredStartLoader(
   };
 }
 
-/** Rejects a damaged file too, because gzip has a checksum. */
+/**
+ * Decompresses and parses a response. Rejects if the file is damaged, since gzip has a checksum.
+ */
 function readCompressedJson({ body }: Response): Promise<StoredStartJson> {
   return new Response(body?.pipeThrough(new DecompressionStream('gzip'))).json();
 }

@@ -1,10 +1,10 @@
 /**
  * Converts an object graph to JSON and back. Unlike plain JSON, the result keeps classes, and an
- * object that is referenced twice is still one object. The simulation relies on that: it shares
- * most of its state between worlds, and detects changes by identity.
+ * object that is referenced twice is still one object. The simulation relies on that: its
+ * successive snapshots share most of their objects, and it detects changes by identity.
  */
 
-/** What the writer and the reader must agree on, because JSON cannot hold it. */
+/** The values that JSON cannot represent. Encoding and decoding must use the same vocabulary. */
 export interface GraphVocabulary {
   /** Prototypes by name. An instance must keep all its state in ordinary fields. */
   readonly classes: Readonly<Record<string, object>>;
@@ -17,7 +17,9 @@ export interface EncodedGraph {
   readonly root: EncodedValue;
 }
 
-/** What many objects have in common, so that their field names are written only once. */
+/**
+ * A type and a list of field names. Objects refer to a shape, so the names are written only once.
+ */
 interface Shape {
   /** One of `BUILT_IN_TYPES`, or the name of a class. */
   readonly type: string;
@@ -25,9 +27,9 @@ interface Shape {
 }
 
 /**
- * An array is the index of a shape, followed by that object's contents. A negative number refers
- * to an earlier string or object: -1 to the first that was completed, -2 to the second. All other
- * values stand for themselves.
+ * An array is the index of a shape, followed by that object's contents. A negative number refers to
+ * an earlier string or object: -1 to the first that was completely encoded, -2 to the second. All
+ * other values are literals.
  */
 type EncodedValue = null | boolean | number | string | readonly [number, ...EncodedValue[]];
 
@@ -38,7 +40,7 @@ const BUILT_IN_TYPES = new Map<unknown, string>([
   [Set.prototype, 'Set'],
 ]);
 
-/** Throws, with the path from the root, at any value that could not be restored exactly. */
+/** Encodes `root`. Throws at any value that could not be restored exactly, and names its path. */
 export function encodeGraph(root: unknown, { classes, constants }: GraphVocabulary): EncodedGraph {
   const typeNames = new Map(BUILT_IN_TYPES);
   for (const [name, prototype] of Object.entries(classes)) typeNames.set(prototype, name);
@@ -62,7 +64,7 @@ export function encodeGraph(root: unknown, { classes, constants }: GraphVocabula
 
   function encode(value: unknown): EncodedValue {
     if (value === null || typeof value === 'boolean') return value;
-    if (typeof value === 'number' && standsForItself(value)) return value;
+    if (typeof value === 'number' && isLiteralNumber(value)) return value;
     const reference = references.get(value);
     if (reference !== undefined) return reference;
     const encoded = encodeFirstOccurrence(value);
@@ -103,8 +105,11 @@ export function encodeGraph(root: unknown, { classes, constants }: GraphVocabula
   return { root: encode(root), shapes };
 }
 
-/** JSON has no infinite numbers, and the negative ones are taken by references. */
-function standsForItself(value: number): boolean {
+/**
+ * Whether a number can be written as a JSON literal. JSON has no infinity or NaN, and negative
+ * numbers are reserved for references.
+ */
+function isLiteralNumber(value: number): boolean {
   return Number.isFinite(value) && (value > 0 || Object.is(value, 0));
 }
 
@@ -127,7 +132,9 @@ function hasOnlyOrdinaryFields(object: object): boolean {
 
 type EncodedObject = Extract<EncodedValue, readonly unknown[]>;
 
-/** Throws if the graph names a class or a constant that the vocabulary lacks. */
+/**
+ * Restores an encoded graph. Throws if it names a class or a constant that the vocabulary lacks.
+ */
 export function decodeGraph(graph: EncodedGraph, { classes, constants }: GraphVocabulary): unknown {
   const completed: unknown[] = [];
   const builders = graph.shapes.map(createBuilder);
@@ -161,7 +168,8 @@ export function decodeGraph(graph: EncodedGraph, { classes, constants }: GraphVo
       case 'Map':
         return (encoded) => toMap(decodeItems(encoded));
       case 'Object': {
-        // An object that gains many fields one by one becomes a slow dictionary in V8. A copy does not.
+        // Each object is copied from a template that has all its fields, because V8 switches an
+        // object to slow dictionary mode if many fields are added one by one.
         const template = Object.fromEntries(keys.map((key) => [key, null]));
         return (encoded) => decodeFields({ ...template }, keys, encoded);
       }

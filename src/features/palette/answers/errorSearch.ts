@@ -1,19 +1,25 @@
-/** Finds the labs in which an error message appears, whatever names and addresses it has there. */
+/**
+ * Finds the labs that show an error message like the one in a search query. The match is
+ * approximate, so object names and addresses may differ.
+ */
 
 import type { SearchPage } from './passages';
 import { isKorean, listStems } from './words';
 
-/** Tells an error message from other output, and from a question. */
+/** Matches words that are typical of error messages, and not of other output or of questions. */
 export const ERROR_WORD =
   /refus|fail|error|errimage|forbid|denied|unauthori|unable|cannot|backoff|back-off|exceed|expired|x509|insufficient|untolerated|unbound|unknown|invalid|notready|not found|no such|didn't|timeout|timed out|terminating|nospace|violate|unschedulable/i;
 
 const MAX_LABS = 3;
-/** The share of the shorter text's words that both the query and a message must have. */
+/** A query matches a message if they share at least this fraction of the shorter text's words. */
 const MIN_SHARE = 0.7;
-/** A shorter message counts as this long, so that it does not match every long query. */
+/**
+ * A message with fewer words is treated as having this many, so that a very short message does not
+ * match every long query.
+ */
 const MIN_MESSAGE_WORDS = 6;
 
-/** Returns a search that compares word stems, and gives the best matching labs first. */
+/** Returns a search function that compares word stems, and lists the best matching labs first. */
 export function createErrorSearch(pages: readonly SearchPage[]): (query: string) => SearchPage[] {
   const messages = pages.flatMap((page) =>
     (page.errors ?? []).map((message, rank) => ({
@@ -32,7 +38,7 @@ export function createErrorSearch(pages: readonly SearchPage[]): (query: string)
         MIN_SHARE * Math.min(stems.length, Math.max(messageStems.size, MIN_MESSAGE_WORDS));
       return sharedCount >= neededCount ? { page, rank, sharedCount } : [];
     });
-    // A lab lists its most typical error first.
+    // Ties are broken by `rank`, because a lab lists its most typical error first.
     matches.sort((a, b) => b.sharedCount - a.sharedCount || a.rank - b.rank);
     return [...new Set(matches.map(({ page }) => page))].slice(0, MAX_LABS);
   };

@@ -1,6 +1,7 @@
 /**
- * Self-test questions about the HorizontalPodAutoscaler. A topic makes one question for each
- * combination of its parameters, and reads the answer from a simulated `experiment`. Times are in
+ * Self-test questions about the HorizontalPodAutoscaler. Each topic is a question template that
+ * yields one question for each combination of its parameters. The correct answer is not written
+ * here: `readAnswer` reads it from a simulation of the scenario in `experiment`. Times are in
  * seconds.
  */
 

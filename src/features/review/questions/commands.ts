@@ -1,7 +1,8 @@
 /**
- * Self-test questions about what a few commands leave behind. A topic makes one question for each
- * combination of its parameters, and reads the answer from a simulated `experiment`. Times are in
- * seconds.
+ * Self-test questions about the state of the cluster after a few commands. Each topic is a question
+ * template that yields one question for each combination of its parameters. The correct answer is
+ * not written here: `readAnswer` reads it from a simulation of the scenario in `experiment`. Times
+ * are in seconds.
  */
 
 import {
@@ -22,7 +23,10 @@ const FIRST_LINE_SECOND = 10;
 const SECONDS_PER_LINE = 6;
 const SETTLE_SECONDS = 4;
 
-/** Returns a question's listing of `lines`, and the experiment that runs them beside `setup`. */
+/**
+ * Returns the shell commands `lines` formatted for display under the question, and an experiment
+ * that runs them in addition to the timeline entries in `setup`.
+ */
 function runLines(lines: readonly string[], setup: readonly object[], settings: object = {}) {
   const getSecond = (index: number) => FIRST_LINE_SECOND + SECONDS_PER_LINE * index;
   const timeline = [...setup, ...lines.map((line, i) => command(getSecond(i), line))];
@@ -57,7 +61,9 @@ const healingTopic = createTopic(
   },
 );
 
-/** By the reason of the Event that reports each stage. */
+/**
+ * The stages of starting a Deployment's pod, keyed by the `reason` of the Event that reports each.
+ */
 const STAGES = {
   ScalingReplicaSet: text('creates the ReplicaSet', '레플리카셋을 만드는'),
   SuccessfulCreate: text('creates the Pod object', '파드 오브젝트를 만드는'),
@@ -104,7 +110,7 @@ const podTemplateTopic = createTopic(
   }),
 );
 
-/** When the endpoints are counted: after the question's two lines. */
+/** The time at which the endpoints are counted, which is after the question's two commands. */
 const COUNT_SECOND = FIRST_LINE_SECOND + 2 * SECONDS_PER_LINE;
 
 const endpointsTopic = createTopic(
@@ -174,7 +180,7 @@ const workQueueTopic = createTopic('work-queue', combine([1, 2, 3, 4], [2, 3]), 
       `While a controller’s only worker is busy with another object, you change ${count} of its ReplicaSets ${times} times each. How many keys wait in its queue?`,
       `컨트롤러의 유일한 워커가 다른 오브젝트를 처리하는 동안 레플리카셋 ${count}개를 ${times}번씩 바꿨어요. 큐에서 기다리는 키는 몇 개일까요?`,
     ),
-    // It ends before the worker has finished its 2 s with `busy`.
+    // The run ends at 41.5 s, while the worker is still in its 2 s sync of `busy`.
     experiment: { cluster: { ...createCluster(1), controllers }, timeline, seconds: 41.5 },
     readAnswer: (get) => get('queues.replicaset-controller.waiting'),
   };
@@ -192,13 +198,13 @@ const levelTriggeredTopic = createTopic(
       sizes.map((size) => `kubectl scale deployment web --replicas=${size}`),
       [
         deployWeb(1),
-        // The two lines run at seconds 10 and 16.
+        // The controllers are down while the two commands run, at seconds 10 and 16.
         act(9, 'crash', 'controller-manager'),
         act(18, 'restart', 'controller-manager'),
       ],
       { controllers: { flags: { 'leader-elect': false } } },
     ),
-    // The first pod was created before the controllers went down.
+    // Subtracts the first pod, which was created before the controllers went down.
     readAnswer: (get) => Number(get('events.reasons.SuccessfulCreate.count')) - 1,
   }),
 );

@@ -1,7 +1,8 @@
 /**
- * Self-test questions about etcd's log, terms and backups, and about what replication costs and
- * loses. A topic makes one question for each combination of its parameters, and reads the answer
- * from a simulated `experiment`. Times are in seconds.
+ * Self-test questions about etcd's log, terms and backups, and about the latency and lost writes of
+ * replicated stores. Each topic is a question template that yields one question for each
+ * combination of its parameters. The correct answer is not written here: `readAnswer` reads it from
+ * a simulation of the scenario in `experiment`. Times are in seconds.
  */
 
 import { act } from './manifests';
@@ -24,7 +25,9 @@ const etcdctl = (second: number, command: string) => ({
   command,
 });
 
-/** An experiment with etcd alone. The leadership is handed to e1, which has it from second 5. */
+/**
+ * Returns an experiment with only etcd. Leadership is transferred to e1, which leads by second 5.
+ */
 function runEtcd(
   etcd: object,
   actions: readonly object[],
@@ -56,7 +59,8 @@ const logTopic = createTopic(
   'log-replication',
   combine([5, 7], [1, 2, 3]),
   (members, reachedFollowers) => {
-    // The write comes just after the cut, while e1 still leads. Its side has the reached followers.
+    // The write is sent just after the partition, while e1 is still the leader. e1's side of the
+    // partition has `reachedFollowers` other members.
     const cut = { ...partition('e', members, reachedFollowers + 1), at: '6s' };
     return {
       prompt: text(
@@ -97,7 +101,7 @@ const backupTopic = createTopic('etcd-backup', combine([1, 2, 3]), (writesBefore
 
 const HEAL_SECOND = 15.5;
 
-/** By whether the terms of e1 and of e3 have grown. */
+/** The answers' labels. The key is whether e1's term has grown, and whether e3's has. */
 const TERM_ANSWERS = {
   'false,false': text('Neither', '둘 다 그대로'),
   'false,true': text('Only that of e3', 'e3만'),
@@ -128,7 +132,10 @@ const rejoinTopic = createTopic(
   TERM_ANSWERS,
 );
 
-/** An experiment with one store on five nodes, whose clients read and write. n1 leads. */
+/**
+ * Returns an experiment with one replicated data store on five nodes, and clients that read and
+ * write. `lane` holds the store's settings. n1 is the leader.
+ */
 function runStore(
   lane: object,
   timeline: readonly object[],
@@ -152,7 +159,7 @@ function runStore(
   return { cluster: { lab }, panels: ['cap'], timeline, seconds };
 }
 
-/** Rounds away the short trips within the client's region. */
+/** The latency is rounded to a multiple of this, which hides the round trips within a region. */
 const ROUNDING_MILLIS = 20;
 
 const distanceTopic = createTopic(
@@ -190,7 +197,9 @@ const STORES = {
   'redis-sentinel-5s': text('Redis with Sentinel', 'Sentinel을 쓰는 Redis'),
   'mongodb-5': text('MongoDB with w: majority', 'w: majority로 쓰는 MongoDB'),
 };
-/** By whether writes succeed on the side of n1, and on that of n5. */
+/**
+ * The answers' labels. The key is whether writes succeed on n1's side, and whether they do on n5's.
+ */
 const SIDE_ANSWERS = {
   'true,true': text('On both sides', '양쪽 모두'),
   'true,false': text('Only on the side of n1', 'n1이 있는 쪽만'),
@@ -198,7 +207,7 @@ const SIDE_ANSWERS = {
   'false,false': text('On neither side', '어느 쪽도 아님'),
 };
 
-function askAboutSides(lesson: string, presets: readonly (keyof typeof STORES)[]): Topic {
+function createPartitionTopic(lesson: string, presets: readonly (keyof typeof STORES)[]): Topic {
   return createTopic(
     lesson,
     combine(presets, [2, 3]),
@@ -238,8 +247,11 @@ const lostWritesTopic = createTopic(
   YES_NO,
 );
 
-const partitionTopic = askAboutSides('cap-side-by-side', ['etcd-linearizable', 'cassandra-one']);
-const singleDatabaseTopic = askAboutSides('ca-illusion', ['rdbms-single', 'rdbms-2pc']);
+const partitionTopic = createPartitionTopic('cap-side-by-side', [
+  'etcd-linearizable',
+  'cassandra-one',
+]);
+const singleDatabaseTopic = createPartitionTopic('ca-illusion', ['rdbms-single', 'rdbms-2pc']);
 
 export const CONSENSUS_TOPICS = [
   copiesTopic,

@@ -1,6 +1,7 @@
 /**
- * Self-test questions about what overloads an API server. A topic makes one question for each
- * combination of its parameters, and reads the answer from a simulated `experiment`. Times are in
+ * Self-test questions about what overloads an API server. Each topic is a question template that
+ * yields one question for each combination of its parameters. The correct answer is not written
+ * here: `readAnswer` reads it from a simulation of the scenario in `experiment`. Times are in
  * seconds.
  */
 
@@ -8,8 +9,10 @@ import { createTopic, listKeys, text, YES_NO } from './topic';
 
 const LIST_PODS = { verb: 'list', resource: 'pods', every: '10s' };
 
-/** What an agent on every node asks of the API server, and how the question says it. */
-/** The keys are part of the questions' ids, which browsers have stored. */
+/**
+ * The request that an agent on every node sends to the API server, and its wording in the question.
+ * Do not rename the keys: they are part of the question ids that browsers have stored.
+ */
 const AGENTS = {
   all: {
     request: LIST_PODS,

@@ -1,6 +1,7 @@
 /**
- * Self-test questions about failovers, machines, certificates and upgrades. A topic makes one
- * question for each combination of its parameters, and reads the answer from a simulated
+ * Self-test questions about failovers, failed nodes, certificates and upgrades. Each topic is a
+ * question template that yields one question for each combination of its parameters. The correct
+ * answer is not written here: `readAnswer` reads it from a simulation of the scenario in
  * `experiment`. Times are in seconds.
  */
 
@@ -124,7 +125,7 @@ const UPGRADE_COMMANDS = [
   'apt-get install -y kubelet=1.37.1-1.1',
   'systemctl daemon-reload && systemctl restart kubelet',
 ];
-/** Makes the packages of 1.37 installable. The question leaves this out. */
+/** Makes the packages of 1.37 installable. This command runs first, but the question omits it. */
 const PREPARE_COMMAND =
   'sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list && apt-get update && apt-mark unhold kubeadm kubelet';
 
@@ -145,7 +146,7 @@ const upgradeTopic = createTopic('upgrades', combine([1, 2, 4]), (count) => {
       kubeVersion: '1.36.3',
     },
     readAnswer(get) {
-      /** Such as `1.37`, from an image's tag or a kubelet's version. */
+      /** Returns a minor version such as `1.37`, from an image's tag or a kubelet's version. */
       const readMinorVersion = (path: string) =>
         /1\.\d+/.exec(String(get(`machines.cp-1.${path}`)))?.[0];
       return `kube-apiserver ${readMinorVersion('components.kube-apiserver.image')}, kubelet ${readMinorVersion('kubeletVersion')}`;

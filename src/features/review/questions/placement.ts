@@ -1,7 +1,8 @@
 /**
- * Self-test questions about how many replicas the scheduling rules let run, all in one cluster. A
- * topic makes one question for each combination of its parameters, and reads the answer from a
- * simulated `experiment`. Times are in seconds.
+ * Self-test questions about how many replicas can be scheduled under various rules. All use the
+ * same six nodes. Each topic is a question template that yields one question for each combination
+ * of its parameters. The correct answer is not written here: `readAnswer` reads it from a
+ * simulation of the scenario in `experiment`. Times are in seconds.
  */
 
 import type { LocalizedText } from '../../../i18n/text';
@@ -31,11 +32,14 @@ const createAffinityTerm = (app: string, key: keyof typeof TOPOLOGY_KEYS) => ({
 const withResources = (resources: object) => ({
   containers: [{ name: 'app', image: IMAGE, resources }],
 });
-/** Only one such pod fits on a node. */
+/** A pod spec that requests 1.5 of a node's 2 CPUs, so that only one pod fits on each node. */
 const WHOLE_NODE = withResources({ requests: { cpu: '1500m' } });
 
-/** Asks how many pods with this `spec`, which `rule` puts in words, get a node. */
-function askHowMany(
+/**
+ * Builds the question of how many replicas with the pod spec `spec` are scheduled. `rule` describes
+ * that spec in the prompt.
+ */
+function createCountQuestion(
   rule: LocalizedText,
   spec: object,
   setup: readonly object[] = [],
@@ -58,7 +62,7 @@ const nodeSelectorTopic = createTopic(
   'node-selector',
   combine(['ssd', 'hdd'], ['a', 'b', 'c']),
   (disk, zone) =>
-    askHowMany(
+    createCountQuestion(
       text(
         `Each requests 1.5 CPUs, and its nodeSelector has disk=${disk} and zone=${zone}.`,
         `파드마다 CPU 1.5개를 요청하고, nodeSelector에는 disk=${disk}, zone=${zone} 조건이 있어요.`,
@@ -73,7 +77,7 @@ const antiAffinityTopic = createTopic(
   (type, key) => {
     const podAffinityTerm = createAffinityTerm('web', key);
     const term = type === 'required' ? podAffinityTerm : { weight: 100, podAffinityTerm };
-    return askHowMany(
+    return createCountQuestion(
       text(
         `They have a ${type} podAntiAffinity to each other, by ${key}.`,
         `파드끼리 ${key} 기준의 ${type} podAntiAffinity가 있어요.`,
@@ -91,7 +95,7 @@ const requestsTopic = createTopic(
   'requests-limits',
   combine([0.5, 1.5, 2.5], [3, 4]),
   (request, limit) =>
-    askHowMany(
+    createCountQuestion(
       text(
         `Each requests ${request} CPUs, with a limit of ${limit}.`,
         `파드마다 CPU request는 ${request}개, limit은 ${limit}개예요.`,
@@ -104,7 +108,7 @@ const affinityTopic = createTopic(
   'near-data',
   combine(['node-1', 'node-4'], listKeys(TOPOLOGY_KEYS)),
   (nodeName, key) =>
-    askHowMany(
+    createCountQuestion(
       text(
         `Each requests 1.5 CPUs, and has a required podAffinity by ${key} to a tiny pod on ${nodeName}.`,
         `파드마다 CPU 1.5개를 요청하고, ${nodeName}의 작은 파드에 대해 ${key} 기준의 required podAffinity가 있어요.`,
@@ -133,7 +137,7 @@ const spreadBy = (maxSkew: number, fields: object = {}) => ({
 });
 
 const spreadTopic = createTopic('zone-spread', combine([1, 2], [0.5, 1.5]), (maxSkew, cpu) =>
-  askHowMany(
+  createCountQuestion(
     text(
       `Each requests ${cpu} CPUs, and they must spread over the zones with maxSkew ${maxSkew}.`,
       `파드마다 CPU ${cpu}개를 요청하고, maxSkew ${maxSkew} 이내로 영역에 분산돼야 해요.`,
@@ -146,7 +150,7 @@ const taintedZoneTopic = createTopic(
   'two-of-six',
   combine([1, 2, 3], ['Ignore', 'Honor']),
   (maxSkew, nodeTaintsPolicy) => ({
-    ...askHowMany(
+    ...createCountQuestion(
       text(
         `They must spread over the zones with maxSkew ${maxSkew} and nodeTaintsPolicy ${nodeTaintsPolicy}. node-6 has a NoSchedule taint.`,
         `maxSkew ${maxSkew}, nodeTaintsPolicy ${nodeTaintsPolicy} 설정으로 영역에 분산돼야 해요. node-6에는 NoSchedule 테인트가 있어요.`,
@@ -165,7 +169,7 @@ const schedulerNameTopic = createTopic(
   'custom-scheduler',
   combine(['default-scheduler', 'packer'], [0.5, 1.5]),
   (schedulerName, cpu) =>
-    askHowMany(
+    createCountQuestion(
       text(
         `Each requests ${cpu} CPUs and has the schedulerName ${schedulerName}. kube-scheduler runs alone, with its default configuration.`,
         `파드마다 CPU ${cpu}개를 요청하고 schedulerName에 ${schedulerName} 값을 적었어요. 스케줄러는 기본 설정의 kube-scheduler뿐이에요.`,

@@ -1,4 +1,7 @@
-/** The slides between the activities of the first hour. Each states a need, and asks one question. */
+/**
+ * The slides of the introductory talk, "The first hour", in which the student puts an online shop
+ * on Kubernetes. Each slide describes a problem and asks one question before the next exercise.
+ */
 
 import type { LocalizedText } from '../../../i18n/text';
 
@@ -6,13 +9,13 @@ export type Component = 'controllers' | 'scheduler' | 'apiserver' | 'cloud' | 'e
 
 export interface SlideOption {
   readonly text: LocalizedText;
-  /** Why it is right or wrong. */
+  /** Why the option is right or wrong. */
   readonly because: LocalizedText;
   readonly isRight?: true;
 }
 
 export interface Slide {
-  /** The index of the chapter that the slide opens. */
+  /** Set if the slide starts a chapter: that chapter's index in `FIRST_HOUR.chapters`. */
   readonly opens?: number;
   readonly title: LocalizedText;
   /** Code is in backticks, new terms are in asterisks, and a blank line separates paragraphs. */
@@ -21,17 +24,19 @@ export interface Slide {
   readonly options: readonly SlideOption[];
   /** What the student does next. It appears with the answer. */
   readonly next: LocalizedText;
-  /** The picture stresses this component once the question is answered. */
+  /** The component that the diagram highlights once the question is answered. */
   readonly stressedComponent?: Component;
   readonly cluster: SlideCluster;
 }
 
-/** The shop's cluster at one point of the story. */
+/** What a slide's diagram shows: the shop's cluster at that point of the talk. */
 export interface SlideCluster {
   /** `unknown` draws the control plane without names, and `stopped` as outlines. */
   readonly controlPlane: 'unknown' | 'stopped' | 'running';
   readonly hasCloud?: true;
-  /** The number of etcd members on each side of a network partition, or one number without one. */
+  /**
+   * The number of etcd members on each side of a network partition. Has one entry if there is none.
+   */
   readonly members?: readonly number[];
   /** The pods of each node. Null is a node that does not answer, and '' is a missing pod. */
   readonly nodes: readonly (readonly string[] | null)[];
@@ -39,7 +44,7 @@ export interface SlideCluster {
   readonly pending?: readonly string[];
 }
 
-/** For a name that is the same in both languages. */
+/** Returns a text that is the same in both languages, such as a component's name. */
 const untranslated = (text: string): LocalizedText => ({ en: text, ko: text });
 /** The shop's three pods on two nodes. */
 const SHOP_NODES = [['shop', 'shop'], ['shop']];

@@ -7,7 +7,10 @@ import type { Lang, LocalizedText } from '../../../i18n/text';
 import { getPartKey, type Talk, type TalkPart } from '../../../protocols/talk';
 import { FIRST_HOUR } from '../firstHour';
 
-/** The versions (cuts) of the story: the hour for one student, and the lectures of 50 and 75 minutes. */
+/**
+ * The names of the talk's versions (cuts): one for a student working alone, and lectures of 50 and
+ * 75 minutes.
+ */
 const CUTS = ['first-hour', 'first-hour-50', 'first-hour-75'] as const;
 
 export const ENDING: TalkPart = { kind: 'slide', target: 'ending', minutes: 0 };
@@ -16,7 +19,7 @@ interface StoryPart extends Omit<TalkPart, 'minutes'> {
   /** The part's length in each of `CUTS`. 0 leaves it out of that cut. */
   readonly minutes: readonly [number, number, number];
   readonly notes: LocalizedText;
-  /** The lesson for a student who made a mistake here. */
+  /** The id of the lesson to recommend to a student who made a mistake in this part. */
   readonly lesson?: string;
   /** What the part has shown, in one sentence. The talk's last page lists these. */
   readonly finding?: LocalizedText;
@@ -315,7 +318,7 @@ const STORY: readonly StoryPart[] = [
   },
 ];
 
-/** Returns null unless the name is that of the hour or one of its cuts. */
+/** Returns the version of the talk with this name, or null if `name` is not in `CUTS`. */
 export function findShippedTalk(name: string, lang: Lang): Talk | null {
   const cutIndex = (CUTS as readonly string[]).indexOf(name);
   if (cutIndex < 0) return null;
@@ -332,7 +335,10 @@ export function findShippedTalk(name: string, lang: Lang): Talk | null {
   };
 }
 
-/** A part keeps its notes in any talk, such as an instructor's copy of a cut. */
+/**
+ * Returns the script's entry for a key from `getPartKey`. The key does not depend on the talk, so a
+ * part also has its notes in an instructor's edited copy.
+ */
 export function findStoryPart(key: string): StoryPart | undefined {
   return STORY.find((part) => getPartKey(part) === key);
 }
