@@ -407,7 +407,7 @@ export function describeOutOfMemory(scope: Scope, pod: Pod, container: string): 
 
 /**
  * Returns the deliveries of the actions that made a pod crash, hang or recover. An action selects
- * the pod by name or by label.
+ * pods of one namespace, by name or by label.
  */
 export function listAfflictions(scope: Scope, { metadata, spec }: Pod) {
   const names = [
@@ -418,6 +418,7 @@ export function listAfflictions(scope: Scope, { metadata, spec }: Pod) {
     ({ to, body }) =>
       to === `kubelet/${spec.nodeName}` &&
       body.type === 'AFFLICT' &&
+      (body as AfflictBody).namespace === metadata.namespace &&
       names.includes((body as AfflictBody).pod),
   );
 }

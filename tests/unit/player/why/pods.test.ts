@@ -3,7 +3,12 @@
 import { describe, expect, test } from 'vitest';
 import { isWrong } from '../../../../src/player/why/finding';
 import { getPodFindingId, suspectSpec } from '../../../../src/player/why/podSpecs';
-import { checkPodCause, findRestartLoop, suspectProgram } from '../../../../src/player/why/pods';
+import {
+  checkPodCause,
+  findRestartLoop,
+  listAfflictions,
+  suspectProgram,
+} from '../../../../src/player/why/pods';
 import type { Shortfall } from '../../../../src/sim/controller-manager/view-models/shortfallEvidence';
 import type { Pod } from '../../../../src/sim/kube/types';
 import { partial } from '../../../support/partial';
@@ -245,4 +250,16 @@ test("a pod's finding is named after its outermost controller", () => {
   ];
   const pod = createPod({}, {}, ownedBy('ReplicaSet', 'shop-1'));
   expect(getPodFindingId(createTestScope({ objects }), pod)).toBe('pods:deployment/default/shop');
+});
+
+test.each([
+  { selector: 'web', namespace: 'shop', count: 1 },
+  { selector: 'app=web', namespace: 'shop', count: 1 },
+  { selector: 'app=db', namespace: 'shop', count: 0 },
+  { selector: 'app=web', namespace: 'default', count: 0 },
+])('a fault for $selector in $namespace is listed $count times for shop/web', (given) => {
+  const pod = createPod({}, {}, { namespace: 'shop', labels: { app: 'web' } });
+  const body = { type: 'AFFLICT', pod: given.selector, namespace: given.namespace, to: 'crash' };
+  const scope = createTestScope({ objects: [pod], actions: [['kubelet/a', 'AFFLICT', { body }]] });
+  expect(listAfflictions(scope, pod)).toHaveLength(given.count);
 });
