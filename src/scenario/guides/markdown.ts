@@ -140,7 +140,7 @@ function toLink(written: Attributes): OpenElement | null {
 
 /**
  * Returns an `img` for a picture that is embedded or among the guide's files. Any other picture is
- * never loaded, and is replaced by its alt text.
+ * never loaded, and is replaced by its alt text or address, as a link if it is on the web.
  */
 function toPicture(
   { src = '', alt = '' }: Attributes,

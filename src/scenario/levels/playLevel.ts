@@ -16,8 +16,8 @@ import { toMoveActions } from './moves';
 import { loadRoleObserver } from './roles';
 import type { Frame, LevelPlay, PlayedTurn, RoleObserver } from './types';
 
-/** How long the reveal goes on after a goal is broken. */
-const AFTER_HARM_MICROS = 1_500_000;
+/** How long the replay continues after a goal is violated. */
+const REPLAY_AFTER_VIOLATION_MICROS = 1_500_000;
 
 export interface LevelRequest {
   /** The student's moves, or null to let the component play. */
@@ -48,8 +48,8 @@ export async function playLevel(run: LevelRun, request: LevelRequest): Promise<L
   const status = getStatus(progress, checklist);
   const observer = await loadRoleObserver(lab.takeover.role);
 
-  // A goal's `trial` runs further events after the level, such as a node failure. The reveal
-  // includes one trial, because the trials decide whether such a level is won.
+  // A goal's `trial` runs further events after the level, such as a node failure. The replay
+  // includes one of these follow-up tests, because they decide whether such a level is won.
   const trial = progress.next === null ? findTrialToShow(lab, checklist) : undefined;
   const aftermath = request.aftermath ?? trial?.trial;
   const laterSteps =
@@ -84,7 +84,9 @@ function getStatus({ next }: LevelProgress, checklist: Checklist): LevelPlay['st
 
 /** Returns a time shortly after the first goal was broken, or Infinity if no goal was broken. */
 function findRevealEnd({ goals }: Checklist): Micros {
-  return Math.min(...goals.flatMap(({ brokenAt }) => brokenAt ?? [])) + AFTER_HARM_MICROS;
+  return (
+    Math.min(...goals.flatMap(({ brokenAt }) => brokenAt ?? [])) + REPLAY_AFTER_VIOLATION_MICROS
+  );
 }
 
 /** Returns the first goal whose trial fails, or else the first goal that has a trial. */

@@ -1,4 +1,4 @@
-/** The charts of metrics, in the order in which they are stacked. */
+/** The charts of metrics, in their default order from top to bottom. */
 export const CHART_NAMES = [
   'users',
   'requests',

@@ -64,8 +64,8 @@ export function listJobs(
 
 /**
  * Converts a shell's spawn or signal request into a simulation effect. A signal is sent to the
- * other command line that runs the process as a shell task, if there is one, and otherwise to the
- * host.
+ * other command line that runs the process as a shell task. If there is none, or the process is a
+ * daemon, the signal goes to the host.
  */
 export function toEffect(
   request: HostRequest,

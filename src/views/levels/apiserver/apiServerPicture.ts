@@ -63,7 +63,7 @@ export function isServed({ code }: AnsweredRequest): boolean {
 }
 
 /** Whether the update was rejected with 409 although it was based on the stored version. */
-export function isRejectedInVain({ code, isStale }: AnsweredUpdate): boolean {
+export function isWronglyRejected({ code, isStale }: AnsweredUpdate): boolean {
   return code === HTTP_CONFLICT && !isStale;
 }
 
@@ -162,7 +162,7 @@ export function layoutUpdatePicture(
   const rows = updates.flatMap((update, i) => {
     const { user, changes, basedOn, became: newVersion, code } = update;
     const isLost = wasStored(update) && changes.some((line) => lostChanges.includes(line));
-    const isWrong = update.undone.length > 0 || isRejectedInVain(update);
+    const isWrong = update.undone.length > 0 || isWronglyRejected(update);
     const y = list.y + i * rowPitch;
     const boxHeight = rowPitch - (isNarrow ? UPDATE_ROW.narrowGap : UPDATE_ROW.wideGap);
     const change = `${user} · ${changes.join(', ')}`;

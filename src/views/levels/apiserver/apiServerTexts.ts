@@ -45,9 +45,9 @@ const en = {
   admitted: 'No admission plugin objected.',
   recordedReason: (message: string) => `Its reason: \`${message}\``,
   noRequests: 'No request has been answered yet.',
-  strangerGot: (name: string) => `A stranger’s request for \`${name}\` was served.`,
-  strangerMisled: 'A client with an invalid token was told that it only lacks a permission.',
-  userGot: (user: string, action: string) =>
+  unauthenticatedServed: (name: string) => `A stranger’s request for \`${name}\` was served.`,
+  forbiddenForBadToken: 'A client with an invalid token was told that it only lacks a permission.',
+  unauthorizedServed: (user: string, action: string) =>
     `\`${user}\` could \`${action}\` without the right to.`,
   objectStored: (name: string) => `\`${name}\` is stored, although its namespace forbids it.`,
   lockedOut: (user: string, code: number) =>
@@ -110,9 +110,10 @@ const ko: ApiServerLevelTexts = {
   admitted: '거부한 어드미션 플러그인이 없었어요.',
   recordedReason: (message) => `기록된 이유: \`${message}\``,
   noRequests: '아직 응답한 요청이 없어요.',
-  strangerGot: (name) => `낯선 사람의 \`${name}\` 요청이 처리됐어요.`,
-  strangerMisled: '토큰이 잘못된 클라이언트에게 권한만 없다고 알렸어요.',
-  userGot: (user, action) => `\`${user}\` 사용자가 권한 없이 \`${action}\` 요청에 성공했어요.`,
+  unauthenticatedServed: (name) => `낯선 사람의 \`${name}\` 요청이 처리됐어요.`,
+  forbiddenForBadToken: '토큰이 잘못된 클라이언트에게 권한만 없다고 알렸어요.',
+  unauthorizedServed: (user, action) =>
+    `\`${user}\` 사용자가 권한 없이 \`${action}\` 요청에 성공했어요.`,
   objectStored: (name) => `네임스페이스가 금지하는 \`${name}\` 오브젝트가 저장됐어요.`,
   lockedOut: (user, code) => `\`${user}\` 사용자가 통과해야 할 검사에서 ${code} 응답을 받았어요.`,
   allHandled: '모든 요청이 가야 할 단계까지만 갔어요.',

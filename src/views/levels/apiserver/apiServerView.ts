@@ -15,8 +15,8 @@ import type { RoleContext, RoleView } from '../roleView';
 import { layoutApiServerBoard } from './apiServerBoard';
 import {
   isMishandled,
-  isRejectedInVain,
   isServed,
+  isWronglyRejected,
   layoutAccessPicture,
   layoutUpdatePicture,
   wasStored,
@@ -114,14 +114,17 @@ function describeAccess({ requests }: AccessPicture, texts: ApiServerLevelTexts)
   const mishandled = requests.findLast(isMishandled);
   if (mishandled === undefined) return requests.length === 0 ? texts.noRequests : texts.allHandled;
   const { user, action, name, code, stages } = mishandled;
-  if (user === '') return isServed(mishandled) ? texts.strangerGot(name) : texts.strangerMisled;
+  if (user === '')
+    return isServed(mishandled) ? texts.unauthenticatedServed(name) : texts.forbiddenForBadToken;
   if (!isServed(mishandled)) return texts.lockedOut(user, code);
   const hasSlippedPastAdmission = stages.at(-1) === 'missed';
-  return hasSlippedPastAdmission ? texts.objectStored(name) : texts.userGot(user, action);
+  return hasSlippedPastAdmission
+    ? texts.objectStored(name)
+    : texts.unauthorizedServed(user, action);
 }
 
 function describeUpdates(picture: UpdatePicture, texts: ApiServerLevelTexts): string {
-  const rejected = picture.updates.find(isRejectedInVain);
+  const rejected = picture.updates.find(isWronglyRejected);
   if (rejected) return texts.rejectedInVain(rejected.user);
   const stale = picture.updates.find(({ undone }) => undone.length > 0);
   return stale

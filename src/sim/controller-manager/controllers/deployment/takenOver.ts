@@ -48,8 +48,8 @@ export function decideRollingStep(
   if (oldest === undefined) return null;
   const replicaSets = [...old, newest];
   const ownChoice = findControllerMove(known);
-  // The student is not asked while a ReplicaSet is still scaling, since its status update will
-  // trigger another sync.
+  // If the controller would wait and a ReplicaSet is still scaling, the student is not asked: the
+  // ReplicaSet's status update will trigger another sync.
   if (ownChoice === 'wait' && !replicaSets.every(hasReachedItsSize)) return null;
 
   const wanted = deployment.spec.replicas;
@@ -86,8 +86,8 @@ function hasReachedItsSize({ spec, status }: ReplicaSet): boolean {
 }
 
 /**
- * Describes a ReplicaSet for the question's identity. Available pods in excess of `spec.replicas`
- * are ignored, so that their deletion does not produce a new question.
+ * Describes a ReplicaSet for the key that detects a repeated question. Available pods in excess of
+ * `spec.replicas` are ignored, so that their deletion does not produce a new question.
  */
 function describeSize({ metadata, spec, status }: ReplicaSet): string {
   const available = Math.min(status.availableReplicas ?? 0, spec.replicas);
