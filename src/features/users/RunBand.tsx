@@ -5,7 +5,7 @@
 
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { FailedRequest } from '../../sim/inspection/chartsView';
-import { askWhy } from '../../store/actions/diagnosis';
+import { askWhy, askWhyOnceDiagnosed } from '../../store/actions/diagnosis';
 import { closeCharts, showMainPanel, showsCharts } from '../../store/panelSelectors';
 import { chartTexts } from '../../views/metrics/chartTexts';
 import { useTimeAxis } from '../../views/metrics/timeAxis';
@@ -33,8 +33,12 @@ export default function RunBand() {
     // A lab hides the time before the student's work starts, so an earlier failure opens at that
     // start.
     const at = Math.max(failure.at, labRules?.start ?? 0);
-    if (canAskWhy(store.getState())) askWhy(store, failure.subject, { at });
-    else session.look({ at });
+    if (canAskWhy(store.getState())) {
+      askWhy(store, failure.subject, { at });
+      return;
+    }
+    session.look({ at });
+    if (labRules === undefined) askWhyOnceDiagnosed(store, failure.subject, at);
   }
 
   return (

@@ -18,6 +18,20 @@ export function askWhy(store: Store, subject: string, moment?: Omit<WhyQuestion,
   openWhyTab(store, { question: { subject, at: store.getState().instant.at, ...moment } });
 }
 
+/**
+ * Like `askWhy`, for a click that comes before the first list of problems, which shows whether the
+ * run offers explanations at all. The question is dropped if the user goes elsewhere meanwhile.
+ */
+export function askWhyOnceDiagnosed(store: Store, subject: string, at: number): void {
+  const unsubscribe = store.subscribe(({ instant, place, diagnosis }, before) => {
+    const hasMoved = instant.at !== before.instant.at && instant.at !== at;
+    const hasLeft = hasMoved || place !== before.place;
+    if (!hasLeft && diagnosis.problems === null) return;
+    unsubscribe();
+    if (!hasLeft) askWhy(store, subject, { at });
+  });
+}
+
 /** Opens the Why tab with the list of problems. */
 export function listProblems(store: Store, replay?: Diagnosis['replay']): void {
   openWhyTab(store, replay ? { replay } : {});

@@ -6,7 +6,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getPointerPosition } from '../../hooks/useSize';
 import type { PanelProps } from '../../hooks/viewProps';
 import type { ChartSeries } from '../../sim/inspection/chartsView';
-import { askWhy } from '../../store/actions/diagnosis';
+import { askWhy, askWhyOnceDiagnosed } from '../../store/actions/diagnosis';
 import { parseSelection } from '../../store/selection';
 import { select } from '../../store/store';
 import { Drawing } from '../../viz/Drawing';
@@ -78,9 +78,13 @@ export default function ChartsPanel({ instant, size }: PanelProps) {
     const subject = view?.charts.find((series) => series.name === name)?.subject;
     const at = restartAt === undefined ? instant.at : clampTime(restartAt);
     if (!subject) return;
-    if (canAskWhy(store.getState())) askWhy(store, subject, { at });
-    else if (restartAt !== undefined) session.look({ at });
+    if (canAskWhy(store.getState())) {
+      askWhy(store, subject, { at });
+      return;
+    }
+    if (restartAt !== undefined) session.look({ at });
     else select(store, parseSelection(subject));
+    if (labRules === undefined) askWhyOnceDiagnosed(store, subject, at);
   }
 
   function seekTo(event: PointerEvent<HTMLElement>): void {

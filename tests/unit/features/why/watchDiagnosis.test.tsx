@@ -8,7 +8,7 @@ import { ActionControls } from '../../../../src/features/why/ActionControls';
 import ProblemCount from '../../../../src/features/why/ProblemCount';
 import { showMoment, watchDiagnosis } from '../../../../src/features/why/watchDiagnosis';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
-import { askWhy, showProblems } from '../../../../src/store/actions/diagnosis';
+import { askWhy, askWhyOnceDiagnosed, showProblems } from '../../../../src/store/actions/diagnosis';
 import { createOrreryStore, type State } from '../../../../src/store/store';
 import { partial } from '../../../support/partial';
 import { renderAlone } from '../../../support/renderAlone';
@@ -40,6 +40,19 @@ test('problems are queried again only after the cursor has moved, and cleared at
   expect(query).toHaveBeenCalledTimes(2);
   stop();
   expect(store.getState().diagnosis.problems).toBeNull();
+});
+
+test.each([
+  { cursor: 200, question: { subject: 'first', at: 200 } },
+  { cursor: 300, question: undefined },
+])('a click at 200 before the first problems, then the cursor at $cursor', async (row) => {
+  const { orrery, store, moveCursor } = createPausedRun();
+  onTestFinished(watchDiagnosis(orrery));
+  askWhyOnceDiagnosed(store, 'first', 200);
+  moveCursor(row.cursor);
+  expect(store.getState().diagnosis.question).toBeUndefined();
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(store.getState().diagnosis.question).toEqual(row.question);
 });
 
 test('only the first query waits for a command that is being answered', async () => {
