@@ -1,6 +1,6 @@
 /**
- * The `awk` command. Standard input may arrive in chunks, and the shell creates the command anew
- * for each chunk, keeping only the plain data in `io.memory`. awk's variables are therefore saved
+ * The `awk` command. Standard input may arrive in chunks, and the shell recreates the filter for
+ * each chunk, keeping only the plain data in `io.memory`. awk's variables are therefore saved
  * as JSON in `memory.state`. `memory.exit` holds the exit code once the program has called `exit`.
  */
 
