@@ -22,8 +22,9 @@ const FIRST_OF_EACH_ROLE = LEVELS.filter(({ text }) => /^ {2}order: 1$/m.test(te
 const PACKING = 'be-scheduler-packing';
 
 const level = (page: Page) => page.locator('.labs-workspace[data-busy="false"] .level');
+/** An option that the board draws also has a hidden button, which exists before the drawing does. */
 const option = (page: Page, move: string) =>
-  page.locator(`[data-entity="move:${move}"], [data-move="${move}"]`).first();
+  page.locator(`[data-entity="move:${move}"], [data-move="${move}"]:not([data-drawn])`).first();
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 
 async function readSolution(text: string): Promise<string[]> {
