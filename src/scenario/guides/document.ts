@@ -80,8 +80,8 @@ export function buildDocument(
     },
     until: `${start + RUN_SECONDS}s`,
     ...pick(base, [...SCENARIO_KEYS, 'panels', 'charts']),
-    // Kubernetes and etcd versions are inferred only if the front matter has no inline cluster
-    // definition.
+    // An author who defines the cluster in the front matter also chooses its Kubernetes and etcd
+    // versions, so they are not inferred in that case.
     ...(base.cluster !== settings.cluster && inferReleases(draft, folder)),
     ...pick(settings, SCENARIO_KEYS),
     cluster: {

@@ -87,8 +87,9 @@ export class Folder {
   }
 
   /**
-   * Adds the picture at `address` to `pictures` as a data URL, or warns if it cannot be used.
-   * `address` is resolved relative to `source.file`, and then relative to the folder `base`.
+   * Adds the picture at `address` to `pictures` as a data URL, or warns if it cannot be used. Web
+   * addresses and data URLs are ignored. `address` is resolved relative to `source.file`, and then
+   * relative to the folder `base`.
    */
   addPicture(address: string, source: Source, base = ''): void {
     if (/^(data:|https?:|\/\/)/i.test(address)) return;

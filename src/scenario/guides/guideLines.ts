@@ -82,7 +82,9 @@ const isOnlyShown = ({ words }: Snippet): boolean =>
   words.some((word) => /^(norun|no-run|noexec|output|file=.*)$/.test(word));
 
 /**
- * Whether the block looks runnable: it has a shell language, is marked, or starts with a prompt.
+ * Whether the block looks runnable: it has a shell language, is marked, or starts with a prompt and
+ * has a language that matches `NO_LANGUAGE`. Always false for inline code, an empty block, or a
+ * block with a word such as `norun`.
  */
 export function isShellBlock(snippet: Snippet): boolean {
   const { language, text, isInline } = snippet;

@@ -38,8 +38,8 @@ export function readHandout(path: string, folder: Folder): Draft {
     );
 
   const writtenTitle = getWrittenTitle(settings);
-  // A Hugo site takes its title from the front matter, so there only a level 1 heading can be a
-  // title heading.
+  // A Hugo site shows the title from the front matter. If the page has one, its first heading is
+  // treated as a title only if it is of level 1.
   const titleHeading = findTitleHeading(outline.headings, isHugoPage && writtenTitle !== '');
   const title = writtenTitle || titleHeading?.text || getBaseName(path).replace(MARKDOWN_PATH, '');
   if (titleHeading) lines.fill('', titleHeading.from, titleHeading.to);
@@ -88,8 +88,8 @@ function withAnchors(part: DraftPart, added: readonly string[] = []): DraftPart 
 }
 
 /**
- * Returns all parts, without the introduction if it has no visible text and no checks. Its setup
- * script and anchors then move to the first section.
+ * Returns all parts. The introduction is left out if it has no visible text and no checks, and a
+ * section follows it. Its setup script and anchors then move to the first section.
  */
 function dropEmptyIntroduction(
   introduction: DraftPart,

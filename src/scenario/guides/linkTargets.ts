@@ -27,7 +27,9 @@ interface Place extends LinkTarget {
 /** Returns null if `address` leads out of the guide, or to a missing anchor on the same page. */
 export type LinkResolver = (address: string, fromPart: number) => LinkTarget | null;
 
-/** `title` is the guide's title. In a guide without chapters, it is the first heading's anchor. */
+/**
+ * `title` is the guide's title. In a guide without chapters, its anchor leads to the first part.
+ */
 export function createLinkResolver(
   parts: readonly LabPart[],
   title: string,

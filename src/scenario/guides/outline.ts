@@ -66,7 +66,8 @@ export function readOutline(markdown: string): Outline {
   const blocks = tokens
     .filter(({ type }) => type === SNIPPET_TOKEN)
     .map((token) => ({ ...getSnippet(token), ...getRange(token) }));
-  // The first heading is the file's title, so it never starts a solution section.
+  // The first heading never starts a solution section, so that a file with the title "Solution" is
+  // read like any other guide.
   const solutionSections = headings.flatMap(({ from, level, text }, i) => {
     if (i === 0 || i > MAX_HEADINGS || !SOLUTION_HEADING.test(text)) return [];
     const next = headings.find((other) => other.from > from && other.level <= level);

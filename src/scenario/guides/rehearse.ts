@@ -371,8 +371,8 @@ function toSetupOutcome(command: RunningCommand | undefined): Outcome {
 }
 
 /**
- * Adjusts the entries of a block that is marked `fails`: failed commands become `ok`, and if no
- * command failed, the last entry becomes `failed`.
+ * Adjusts the entries of a block that is marked `fails`: failed commands become `ok`. If every
+ * command ran and succeeded, the last entry becomes `failed`.
  */
 function expectFailure(entries: readonly ReportEntry[]): ReportEntry[] {
   const last = entries.at(-1);

@@ -71,8 +71,9 @@ function hasWords(line: string, pattern: string): boolean {
 }
 
 /**
- * Returns the goal's first note whose `after` matches `attempt`, the student's latest command, and
- * whose `when` checks pass.
+ * Returns the goal's first note whose `after`, if it has one, matches `attempt`, and whose `when`
+ * checks pass. `attempt` is the line of the latest command or action with which the student tried
+ * to change something.
  */
 export function findNote(
   { notes = [] }: Goal,

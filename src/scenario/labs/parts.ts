@@ -89,8 +89,8 @@ export function listLeavingTimes(actions: readonly TimedAction[], part: number):
 /**
  * Returns why the part's goals cannot be checked, or null if they can. A goal could pass wrongly if
  * the setup never injected its fault. The result has `unsimulated` if the setup of this or an
- * earlier part stopped at a feature that is not simulated, and is `{}` if a setup has not run or
- * was interrupted.
+ * earlier part stopped at a feature that is not simulated. It is `{}` if this part's setup has not
+ * run, or if the hidden setup of this or an earlier part was interrupted.
  */
 export function findSetupProblem(
   lab: Lab,

@@ -6,9 +6,9 @@ const LAST_BATCHING_ENGINE = 15;
 const MIN_BATCHED_NODES = 100;
 
 /**
- * Turns on Raft message batching for a large cluster whose document has an `engine` (simulation
- * version) of 15 or earlier, where batching was the default. Without batching, such a run has twice
- * the events, and could reach the page's memory limit.
+ * Makes Raft message batching the default for a large cluster whose document has an `engine`
+ * (simulation version) of 15 or earlier, as it was in version 15. Without batching, such a run has
+ * twice the events, and could reach the page's memory limit.
  */
 export function keepRaftBatching(scenario: Scenario, engine: number | undefined): Scenario {
   const { cluster } = scenario;

@@ -49,8 +49,8 @@ const parseSettings = memoizeByIdentity((info: AuthenticationInfo) => {
 });
 
 /**
- * Returns the user in the headers, or null if there is none or the client's certificate is not
- * trusted.
+ * Returns the user in the headers. Returns null if there is none, or if the client's certificate is
+ * not trusted or its common name is not among the allowed names.
  */
 export function authenticateProxy(
   info: AuthenticationInfo,

@@ -100,8 +100,8 @@ export function readCurlClient(
 }
 
 /**
- * Whether wget verifies the server's certificate. GNU wget always does. BusyBox's wget does only on
- * Alpine, which is detected by the presence of `/etc/os-release`.
+ * Whether wget verifies the server's certificate unless `--no-check-certificate` is given. GNU wget
+ * does. BusyBox's wget does only on Alpine, which is detected by the presence of `/etc/os-release`.
  */
 export const verifiesServers = ({ isGnu, run }: Context) => isGnu || '/etc/os-release' in run.files;
 

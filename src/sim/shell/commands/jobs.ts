@@ -232,7 +232,8 @@ function kill(context: Context): Outcome {
     const pid = toPid(task, operand);
     const target = findTask(run, pid);
     const process = processes.find((other) => other.pid === pid);
-    // Killing init or sshd is refused, because the terminal could not reach the machine again.
+    // On the terminal's machines, signaling init or sshd is refused, because the terminal could not
+    // reach a machine without them.
     if (run.hosts && (pid === INIT_PID || getBaseName(process?.argv[0] ?? '') === 'sshd'))
       throw new UnsimulatedError(`kill ${operand}`, 'use reboot');
     const runsOutsideShell =

@@ -1,6 +1,7 @@
 /**
- * `sort` in the C locale. `hasCorrection` is false for a command that was saved by an older version
- * of Orrery. Such a command sorts as that version did, so that saved work replays the same way.
+ * `sort` in the C locale. `hasCorrection` is false for a command that was saved by a version of
+ * Orrery from before the named fix. Such a command sorts as that version did, so that saved work
+ * replays the same way.
  */
 
 import { hasCorrection } from '../../kernel/corrections';

@@ -1,6 +1,7 @@
 /**
- * jq's built-in functions. Functions that take plain values come from the jq-ts package ("the
- * library"). Functions that take filters, such as `map(f)`, are defined here in jq.
+ * jq's built-in functions. Most functions that take plain values come from the jq-ts package ("the
+ * library"). The others, and functions that take filters, such as `map(f)`, are defined here in jq,
+ * or by `callBuiltin` in `evaluate.ts`.
  */
 
 import { RuntimeError, runAst, ValidationError, type Value, validate } from '@gabrielbryk/jq-ts';

@@ -1,7 +1,7 @@
 /**
- * Evaluates a jq filter. The evaluator of the jq-ts package ("the library") is used only for
- * operators and simple functions. Unlike jq, it sorts keys, iterates over null and drops the
- * results that precede an error, and it has no memory limit.
+ * Evaluates a jq filter. Unlike jq, the evaluator of the jq-ts package ("the library") sorts keys,
+ * iterates over null and drops the results that precede an error. It also has no memory limit. It
+ * is therefore used only for operators and simple functions.
  */
 
 import type { Value } from '@gabrielbryk/jq-ts';
