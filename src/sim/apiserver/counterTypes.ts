@@ -15,7 +15,7 @@ export interface ServerCounters {
    * `responses`.
    */
   readonly sliCorrections: SeriesList<Distribution>;
-  /** Requests that Priority and Fairness rejected, or that timed out. */
+  /** Requests that Priority and Fairness or a max-in-flight limit rejected, or that timed out. */
   readonly terminations: SeriesList<number>;
   /** By flow schema, the requests that Priority and Fairness admitted and that have ended. */
   readonly dispatched: SeriesList<number>;

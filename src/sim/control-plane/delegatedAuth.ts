@@ -65,8 +65,9 @@ function matchesPath(pattern: string, path: string): boolean {
 }
 
 /**
- * Returns the authenticated user, or null if the credentials are invalid. Credentials that the
- * program is not configured to verify are ignored, so the caller is anonymous.
+ * Returns the authenticated user, or null if the credentials are invalid or no API server is
+ * available to review the token. Credentials that the program is not configured to verify are
+ * ignored. A caller without any other credentials is anonymous.
  */
 function identifyCaller(
   { client }: ProbeRequest,

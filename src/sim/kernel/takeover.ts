@@ -59,7 +59,11 @@ export function decide<Option extends string>(
   return move ?? ownChoice;
 }
 
-/** Whether a student makes this kind of decision for the event that is being handled. */
+/**
+ * Whether this kind of decision is taken over for the event that is being handled. Even then,
+ * `decide` returns the component's own choice for a subject outside the takeover's `subjects`, or
+ * if the student's move is missing or invalid.
+ */
 export function isTakenOver(kind: string): boolean {
   return reaction?.takeover.kinds.includes(kind) === true;
 }

@@ -171,7 +171,8 @@ function validate({
 
 /**
  * Returns kube-proxy's connection to the API server named in the kubeconfig at `path`. In a pod, it
- * authenticates with the pod's ServiceAccount.
+ * authenticates with the pod's ServiceAccount, and an empty `path` selects the in-cluster
+ * configuration.
  */
 function openConnection(
   { state, account, mounts, readFile, cluster, machine, entities, now }: Startup<ProxyState>,

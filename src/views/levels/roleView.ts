@@ -2,10 +2,11 @@
  * The interface between the page of a level and the views of its role. A level is a game in which
  * the student makes the decisions of one component, called the role. A turn is one such decision,
  * and a move is the option that was chosen. Each role supplies two drawings, made of shapes
- * (marks), and their sentences. The board, shown during a turn, has only the information that the
- * component has. The picture shows the actual state of the whole cluster. It is used in the reveal,
- * an animation of what the student's moves caused, and in the comparison, which puts the student's
- * result beside the result of the simulated component.
+ * (marks), and their sentences. The board, shown during a turn, has the information that the
+ * component has, and labels anything else as unknown to the component. The picture shows the actual
+ * state of the whole cluster. It is used in the reveal, an animation of what the student's moves
+ * caused, and in the comparison, which puts the student's result beside the result of the simulated
+ * component.
  */
 
 import type { Lang } from '../../i18n/text';

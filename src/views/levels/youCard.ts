@@ -1,6 +1,6 @@
 /**
  * Draws the card, titled "You: …", of the component that the student plays in a level (a game).
- * Each level draws the information that its component has for a decision inside this card.
+ * Every role's board has one, which holds some or all of the component's inputs to a decision.
  */
 
 import type { Lang } from '../../i18n/text';

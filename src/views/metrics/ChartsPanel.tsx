@@ -66,6 +66,7 @@ export default function ChartsPanel({ instant, size }: PanelProps) {
    * Handles a click. A command's label seeks to the command's time. A chart's title or restart
    * marker opens the "Why?" explanation for the chart's subject. If explanations are unavailable,
    * as in an unsolved lab, a restart marker seeks to its time and a title selects the subject.
+   * Outside a lab, the explanation then opens when the first diagnosis arrives.
    */
   function onSelect(entity: string | null): void {
     const command = view?.commands.find(({ event }) => entity === `event/${event}`);

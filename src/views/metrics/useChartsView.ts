@@ -19,14 +19,15 @@ import { chartTexts } from './chartTexts';
 const POLL_MS = 300;
 
 /**
- * Whether the "Why?" explanations are available. `diagnosis.problems` is null while a lab (an
- * exercise) is unsolved, because the problems and their explanations would give the answer away.
+ * Whether the "Why?" explanations are available. `diagnosis.problems` is null until the first
+ * diagnosis arrives. It is also null while a lab (an exercise) is unsolved, because the problems
+ * and their explanations would give the answer away.
  */
 export const canAskWhy = ({ diagnosis }: State) => diagnosis.problems !== null;
 
 /**
  * Returns the chart data up to the time `stop`, or null while it loads. Without `names`, the worker
- * picks the charts that vary most. `at` is the time at which current values are read.
+ * picks the charts, preferring those that vary. `at` is the time at which current values are read.
  */
 export function useChartsView(stop: number, names: readonly ChartName[] | undefined, at?: number) {
   const reveals = useOrreryState(canAskWhy);

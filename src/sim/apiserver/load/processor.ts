@@ -14,7 +14,7 @@ import type { CpuJob, LoadSettings, ServerLoad } from './types';
 
 /**
  * Returns the load state of a server that has just started. `before` is the state before a restart,
- * from which the CPU limit and the details of an out-of-memory kill are carried over.
+ * from which the available CPU and the details of an out-of-memory kill are carried over.
  */
 export function createLoad(settings: LoadSettings, before?: ServerLoad): ServerLoad {
   return {

@@ -70,7 +70,9 @@ function draftCounters(ctx: ApiServerContext): CountersDraft {
 
 interface RequestEnd {
   readonly code: number;
-  /** Why Priority and Fairness rejected the request, such as `queue-full`. */
+  /**
+   * Why Priority and Fairness or a max-in-flight limit rejected the request, such as `queue-full`.
+   */
   readonly rejectedFor?: string | undefined;
   /** Whether the server's overall request timeout expired, as opposed to a handler's timeout. */
   readonly hasTimedOut?: boolean;

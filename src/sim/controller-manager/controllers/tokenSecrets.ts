@@ -43,8 +43,9 @@ function isOwner(account: KubeObject | null, { metadata }: TokenSecret): account
 }
 
 /**
- * Returns the Secret's ServiceAccount, or null if it does not exist. Falls back to a GET, because
- * an account that was created just before its Secret may not be in the cache yet.
+ * Returns the Secret's ServiceAccount, or null if it does not exist or does not match the Secret's
+ * UID annotation. Falls back to a GET, because an account that was created just before its Secret
+ * may not be in the cache yet.
  */
 function* findAccount(
   ctx: ControllerContext<null>,

@@ -133,7 +133,8 @@ const RECENT_FAILURE = { micros: 120_000_000, reconciles: 20 };
 
 /**
  * Returns the name of the controller that most recently failed to reconcile one of the user's
- * objects, or undefined if no such failure is recent.
+ * objects, or undefined if no such failure is recent. For each controller, only the user's key that
+ * it reconciled last is examined.
  */
 export function findRecoveredController(moment: QueryContext): string | undefined {
   const { history, eventCount, at } = moment;
@@ -259,7 +260,7 @@ function listObstaclesBetween(
   return distinct;
 }
 
-/** Returns the number of events that have run `micros` after the given event. */
+/** Returns how many events the whole run has processed by `micros` after the given event. */
 function findEventCountAfter(history: RunHistory, { id, at }: SimEvent, micros: Micros): number {
   let eventCount = id;
   while ((history.event(eventCount)?.at ?? Number.POSITIVE_INFINITY) <= at + micros)

@@ -80,8 +80,8 @@ export function overrideVote(node: RaftState, request: Message, vote: VoteDecisi
 
 /**
  * Runs `maybeCommit` after `from` has acknowledged the log up to `index`, unless a student decides
- * otherwise. The student is asked only about entries written by clients, once per follower's
- * acknowledgment.
+ * otherwise. The student is asked only about entries written by clients, once for each follower
+ * that stores the entry.
  */
 export function commitAfterAck(ctx: RaftContext, from: MemberId, index: Index): boolean {
   const { node } = ctx;

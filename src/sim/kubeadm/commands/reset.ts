@@ -34,8 +34,8 @@ const KUBECONFIGS = 'admin super-admin kubelet bootstrap-kubelet controller-mana
 interface ResetContext extends Context {
   /**
    * Directories that the phase cleanup-node empties after it has removed the containers. Emptying
-   * etcd's data directory while etcd still runs would cause a warning. Null if cleanup-node will
-   * not run afterwards.
+   * etcd's data directory any earlier would cause a warning that etcd is running without its data.
+   * Null if cleanup-node will not run afterwards.
    */
   readonly deferredDirectories: string[] | null;
   /** Absent if the machine has no `admin.conf`, or the cluster does not answer. */

@@ -17,9 +17,7 @@ import type { Price, RoleContext, RoleView } from '../roleView';
 import { layoutReplicaBoard, layoutReplicaPicture, listDecided } from './replicaLayout';
 import { replicaLevelTexts } from './replicaTexts';
 
-/**
- * A read that takes longer than this is reported as slow, because it waited for another replica.
- */
+/** A read that takes longer than this counts as slow: it has waited for another replica. */
 const NOTICEABLE_MILLIS = 10;
 
 export const replicaView: RoleView<ReplicaKnowledge, ReplicaReason, ReplicaPicture> = {
