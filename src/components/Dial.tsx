@@ -23,9 +23,9 @@ interface DialProps<T> {
   /** Called for each stop that the thumb reaches. */
   readonly onChange?: (value: T) => void;
   /**
-   * Called when the user releases the thumb at a different value from where the drag began. If it
-   * returns a promise, the thumb stays at the new value and is styled as pending until that
-   * settles.
+   * Called once per gesture, when the user releases the thumb at a different value from where it
+   * began. If it returns a promise, the thumb stays at the new value and is styled as pending until
+   * that settles.
    */
   readonly onRelease?: (value: T) => unknown;
   /** Whether `onRelease` is also called when a drag pauses, so that the effect shows mid-drag. */

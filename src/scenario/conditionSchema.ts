@@ -88,9 +88,9 @@ export const condition = v.pipe(
     ...expectationFields,
     path: v.optional(path),
     action: v.optional(name),
-    // A deadline, from which on the condition holds in any case.
+    // A deadline. From then on the condition holds regardless of events, but `after` still applies.
     orAt: v.optional(duration),
-    // The name of another moment. Events up to that moment are ignored.
+    // The name of an action or of another moment. Only the events after it count.
     after: optionalName,
   }),
   v.check(

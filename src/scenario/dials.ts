@@ -138,7 +138,10 @@ export function turnDial(
   return turned;
 }
 
-/** Returns, for each control, the settings that can be reached by changing only that control. */
+/**
+ * Returns, for each control, the settings that can be reached by changing only that control, in the
+ * order of its values.
+ */
 export function listDialSweeps(dial: LessonDial, setting: DialSetting): DialSetting[][] {
   return dial.controls.map(({ values }, control) =>
     values

@@ -37,7 +37,8 @@ const MAIN_STAGES: readonly TraceStage[] = [
 /**
  * Returns a finding for each stage to show. With `isComplete`, that is every stage in the trace.
  * Otherwise it is `MAIN_STAGES`, `reading`, the stage where the request ended, and impersonation or
- * CORS if the request used them. The outcome `ahead` means that a stage was not reached.
+ * CORS if the request used them, but not a stage that a successful request skipped. The outcome
+ * `ahead` means that a stage was not reached.
  */
 export function listStageFindings(
   trace: RequestTrace | null,

@@ -55,7 +55,7 @@ function formatSymptomList(
 
 /**
  * Returns the numbered list of problems. `roots[i]` describes the root cause of `problems[i]`, and
- * is undefined if the symptom is itself the root cause.
+ * is undefined if the root cause is the symptom itself, or just the symptom's own error message.
  */
 export function formatProblems(
   problems: readonly Problem[],

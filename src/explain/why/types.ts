@@ -43,7 +43,7 @@ export interface Evidence {
 export interface Change {
   /** A path, an object such as `deployment/web`, or the name of a process. */
   readonly place: string;
-  /** The machine that has the file, if `place` is a path. */
+  /** The machine that has the file, if `place` is a path. Absent for the user's own computer. */
   readonly node?: string;
   readonly removed: readonly string[];
   readonly added: readonly string[];
@@ -73,7 +73,7 @@ export interface Link {
   readonly peer?: Subject;
   /** The index of the link that this one explains; null for the first. */
   readonly parent: number | null;
-  /** The error or status message of the simulated component, verbatim. */
+  /** The simulated component's own error or status message, or an excerpt of it. */
   readonly quote?: string;
   readonly evidence?: Evidence;
   readonly change?: Change;

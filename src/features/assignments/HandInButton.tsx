@@ -1,6 +1,6 @@
 /**
- * The button that submits a lab as homework. It first waits for the student's pending commands, so
- * that they are included in the saved work.
+ * The button that leads from a lab to the sheet on which homework is handed in. It first waits for
+ * the student's pending commands, so that they are included in the saved work.
  */
 
 import { useEffect, useEffectEvent, useState } from 'react';
@@ -18,8 +18,8 @@ import { getLabServices } from '../labs/labRun';
 import { useAssignmentTexts } from './assignmentTexts';
 
 /**
- * How long to wait, in simulated time, for a running command. If it takes longer, the work is
- * submitted anyway, and the student is shown a notice.
+ * How long to wait, in simulated time, for a running command. If it takes longer, the hand-in sheet
+ * opens anyway, with a notice about that command.
  */
 const MAX_COMMAND_MICROS = 600 * SECOND;
 

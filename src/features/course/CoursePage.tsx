@@ -54,7 +54,8 @@ const MINUTES_PER_HOUR = 60;
 const LISTS = ['terms', 'examples'] as const;
 
 /**
- * Returns a ref for the lesson list, which is focused and scrolled into view when `topic` changes.
+ * Returns a ref for the topic's content, which is focused and scrolled into view when another topic
+ * is chosen. Without a topic, the page scrolls to its top.
  */
 function useScrollToTopic(topic: string) {
   const content = useRef<HTMLDivElement>(null);

@@ -1,4 +1,4 @@
-/** Stores a student's answers to a guide's multiple-choice questions. They do not affect grades. */
+/** Stores a student's answers to a guide's multiple-choice questions. They earn no points. */
 
 import { useEffect, useState } from 'react';
 import * as v from 'valibot';

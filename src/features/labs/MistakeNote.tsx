@@ -27,7 +27,8 @@ export function MistakeNote({ goal, mistake }: Props) {
   // the student can still prevent it.
   const hasHappened = useOrreryState((state) => brokenAt <= getPresentTime(state));
   const [isUndoing, setUndoing] = useState(false);
-  // `goal.because` is also shown when the work is merely unfinished, so it gets no Undo button.
+  // `goal.because` is also shown when the work is merely unfinished, so it gets an Undo button only
+  // if the goal can no longer be met.
   const isGeneralExplanation = note === goal.because;
   const canUndo = isDeadEnd || !isGeneralExplanation;
 

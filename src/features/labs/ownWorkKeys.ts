@@ -33,7 +33,8 @@ export function findOwnWorkKey(document: unknown): string {
   const known = readRecord(KEY_PREFIX + hash);
   if (known !== undefined) return known.workKey;
   const keys = listKeys();
-  // Saved work may have no document record. Such work is stored directly under the document's hash.
+  // Work saved by a version without document records has none, and is stored directly under the
+  // document's hash.
   if (keys.some((key) => key.startsWith(`work ${hash} `))) return hash;
   const records = keys
     .filter((key) => key.startsWith(KEY_PREFIX))

@@ -13,7 +13,10 @@ import { findFailedGoals } from './verdicts';
 /** Maps each kind of `StatusMark` icon to a goal status. */
 const GOAL_STATUSES = { done: 'met', failed: 'unmet', untested: 'unchecked' } as const;
 
-/** Lists a level's goals with their status, and shows the reason under the first failed goal. */
+/**
+ * Lists a level's goals with their status. The reason is shown under one failed goal: the first
+ * that can no longer be met, or else the first.
+ */
 export function LevelGoals({ play }: { readonly play: LevelPlay | null }) {
   const { lab } = useLevel().opened;
   const texts = useLabTexts();

@@ -34,7 +34,8 @@ import type { Scope } from './scope';
  */
 const OVERLOAD_MICROS = 10 * SECOND;
 /**
- * How long an OOM kill is still reported once the server is back, because it may be killed again.
+ * A server that serves again is still reported for this long after its OOM kill, because it may be
+ * killed again.
  */
 const RECENT_KILL_MICROS = 60 * SECOND;
 /** A request that has been queued for longer than this is starved. */

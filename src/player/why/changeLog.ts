@@ -52,7 +52,10 @@ const LOGGED_NOTES =
 const MAX_REQUEST_MICROS = 61 * SECOND;
 
 const USER_CLIENT = /^(client|kubectl)\//;
-/** The keys of Events and lease renewals. They make up most of a run's writes, and are skipped. */
+/**
+ * The keys of Events, and of the leases of nodes and API servers. They make up most of a run's
+ * writes, and are skipped.
+ */
 const ROUTINE_KEY = /^\/registry\/(events|masterleases|leases\/kube-node-lease)\//;
 
 /** Whether an event can add anything to the log. The index skips all others. */

@@ -50,7 +50,10 @@ export interface Suspect {
   readonly verb: 'created' | 'changed' | 'deleted' | 'acted';
   readonly change?: Change;
   readonly evidence?: Evidence | undefined;
-  /** Set for a second fault, which would cause the same finding once the first is repaired. */
+  /**
+   * Set for a second fault, which would break the same thing, perhaps in another way, once the
+   * first is repaired.
+   */
   readonly isHidden?: true;
   /** Set for a change to a file in a cluster that is built by hand; see `handWrittenFiles.ts`. */
   readonly isOnBareMachine?: true;
@@ -63,7 +66,10 @@ export interface Suspect {
 
 /** A root cause's suspects, in three grades. */
 export interface Suspects {
-  /** Changes to the very field, file or process that is at fault. All are blamed. */
+  /**
+   * Changes to the very field, file or process that is at fault. All are blamed, unless a replay
+   * shows that a later change is the real fault.
+   */
   readonly certain?: readonly Suspect[];
   /** Changes that are blamed only if a replay without them lacks the finding, likeliest first. */
   readonly possible?: readonly Suspect[];

@@ -52,8 +52,8 @@ function listGroups(user: string): string[] {
 }
 
 /**
- * Whether RBAC still denies the request on every serving API server. The permission may have been
- * restored since the client last tried.
+ * Whether the request is still denied by every serving API server that uses RBAC. The permission
+ * may have been restored since the client last tried.
  */
 export function isStillDenied(scope: Scope, denial: Denial): boolean {
   const user = { name: denial.user, groups: listGroups(denial.user) };

@@ -19,7 +19,8 @@ export const toSymptom = ({ id, subject, text }: Finding): Symptom => ({ id, sub
 
 /**
  * Returns one group per problem. Symptoms are grouped if they share a root cause, or if their root
- * causes come from the same action, such as a power cut that turns off several machines.
+ * causes on machines come from the same action, such as a power cut in a zone. `listGroupingKeys`
+ * has the rules for root causes about objects.
  */
 export const groupSymptoms = memoizeByIdentity((scope: Scope): SymptomGroup[] => {
   const symptoms = listSymptoms(scope).filter(isWrong);

@@ -189,7 +189,8 @@ export function suspectInputs(scope: Scope, entity: string, program?: Program): 
 
 /**
  * Grades `changes` by whether `error` mentions them. If all mentioned changes come from one action,
- * they are `certain`. Otherwise all changes are `possible`, with the mentioned ones first.
+ * they are `certain`. Otherwise all changes are `possible`, with the mentioned ones first. In a
+ * cluster that is built by hand, a match from `suspectHandWritten` takes precedence.
  */
 export function suspectByError(changes: readonly SettingChange[], error: string): Suspects {
   const certain = suspectHandWritten(

@@ -50,7 +50,7 @@ export async function encodeCommands(actions: unknown): Promise<string> {
   return coded.length < deflated.length ? coded : deflated;
 }
 
-/** Returns a payload's value, or a problem. Never throws. `part` is the link parameter's name. */
+/** Returns a payload's value, or a problem. Never throws. `part` names the part of the link. */
 export async function decodePayload(text: string, part: string): Promise<DecodeResult> {
   // Line wrapping may have inserted whitespace, which no payload contains.
   const match = /^(\d{1,6})\.(.*)$/s.exec(text.replace(/\s+/g, ''));
