@@ -96,8 +96,8 @@ export function findFieldWrites(
 
   const lines = formatLines(fields).map(({ field, text }): FieldLine => {
     const { version, replaced } = setters.get(field.path) ?? {};
-    // In a lab, the managers of fields that were set before the student's work began are hidden,
-    // because they would reveal which field the lab has broken.
+    // In a lab, the managers of fields that have not been set since `labStart` are hidden, because
+    // they would reveal which field the lab has broken.
     const managers = labStart !== null && version === undefined ? [] : field.managers;
     return {
       path: field.path,

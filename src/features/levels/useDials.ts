@@ -20,7 +20,8 @@ export interface Dials {
   turn(variable: string, value: string | number): void;
   /**
    * Returns, for each value of `dial`, whether the real component solves the level while the other
-   * dials stay as they are. An entry is undefined until it has been simulated.
+   * dials stay as they are. An entry is undefined until it has been simulated, or if its setting
+   * does not produce a valid scenario.
    */
   listResults(dial: LevelDial): readonly (boolean | undefined)[];
 }

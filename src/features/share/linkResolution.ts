@@ -22,7 +22,7 @@ export interface LinkResolution {
   readonly view: Partial<View>;
   /** Null if there is no run to open. */
   readonly openOptions: OpenRunOptions | null;
-  /** The simulated time that the link points to. */
+  /** The simulated time that the link points to, clamped to the end of the run. */
   readonly linkedAt?: number | undefined;
   /** The connection to a live run; absent for a local run. */
   readonly live?: LiveRun;

@@ -211,7 +211,7 @@ async function resolveCurrentRun(
   const { actions } = getCurrentBranch(branchSet);
   const input = { scenario, seed: view.seed ?? scenario.seed, actions };
   // A lesson has no narration after the scenario's `until`, so a link to a later time opens as a
-  // free run.
+  // free run by default, unless its branch has actions.
   const isPastLesson =
     scenario.lesson.length > 0 && actions.length === 0 && (view.t ?? 0) > scenario.until;
   // A free run is shown without the lesson's narration and questions.
@@ -238,7 +238,8 @@ async function resolveCurrentRun(
         at,
         label: view.bookmarkNames?.[i] ?? '',
       })),
-      // If the scenario defines its own branches, the first of them, `B`, is shown for comparison.
+      // If the scenario defines its own branches and the link selects none, the first of them, `B`,
+      // is shown for comparison.
       comparedBranchName:
         view.beside ?? (scenario.branches.length > 0 && view.branch === undefined ? 'B' : null),
       expectedFingerprint: getExpectedFingerprint(view),

@@ -41,7 +41,10 @@ export function useLabClicks(page: Store, handler: ClickHandler | null): void {
   }, [page, handler]);
 }
 
-/** Scrolls a pane down by most of its height. Returns false if it was already at its end. */
+/**
+ * Scrolls a pane down by most of its height, so that the audience can read all of it. Returns false
+ * if it was already at its end.
+ */
 export function scrollOnward(pane: Element | null): boolean {
   if (pane === null) return false;
   const topBefore = pane.scrollTop;

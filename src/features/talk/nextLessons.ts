@@ -28,7 +28,8 @@ export function chooseNextLessons(
   const distinctParts = new Map(parts.map((part) => [getPartKey(part), part]));
   for (const [key, { kind, target }] of distinctParts) {
     const mistakeCount = mistakes.filter(({ part }) => part === key).length;
-    // A lesson that was itself in the talk is recommended only if the student made a mistake in it.
+    // A part that is a lesson recommends itself only if the student made a mistake in it. If the
+    // introductory talk's script names a lesson for the part, that one takes precedence.
     const failedLesson = kind === 'lesson' && mistakeCount > 0 ? target : undefined;
     const lessonOfLab =
       kind === 'lab' ? labs.find(({ id }) => id === target)?.lessons[0] : undefined;

@@ -17,7 +17,8 @@ import { openPart } from './talkNavigation';
  */
 export function playAlone(orrery: Orrery, talk: Talk, source: string, start: number | null): void {
   const isShipped = findShippedTalk(source, 'en') !== null;
-  // Progress in a custom talk is keyed by a hash of its parts, because `source` varies by browser.
+  // Progress in a custom talk is keyed by a hash of its parts, because its encoding in `source`
+  // varies by browser.
   const name = isShipped
     ? source
     : randomUint32(0, talk.parts.map(getPartKey).join(), 0).toString(16);

@@ -25,7 +25,9 @@ const playedTalkSchema = v.object({
   chapter: v.pipe(v.number(), v.integer(), v.minValue(0)),
   isFinished: v.boolean(),
   answers: v.array(answerSchema),
-  /** A link to the position in that part: a lesson's step, or a lab with the work done so far. */
+  /**
+   * A link to the position in that part: a lesson's step, or a lab with the work done in this talk.
+   */
   link: v.optional(v.pipe(v.string(), v.regex(/^#\/(?:s|lab)\//))),
 });
 

@@ -29,7 +29,10 @@ const SLICE_SAMPLES = 10;
  * Actions that get no marker on a chart: they only set up the scenario, or are part of a command.
  */
 const UNMARKED_ACTIONS = /^(traffic|openPart|input|interrupt|hangup|quit|request|requestCosts)$/;
-/** Matches a line with a single read-only command and no redirection. It gets no marker either. */
+/**
+ * Matches a line that starts with a read-only command and has no `;`, `&` or `>`. It gets no marker
+ * either.
+ */
 const READING_COMMAND =
   /^(sleep|ls|cat|(kubectl|k)( -n \S+)? (get|describe|logs|top|explain|events|auth))\b[^;&>]*$/;
 

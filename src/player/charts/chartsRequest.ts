@@ -7,7 +7,7 @@ import type { Micros } from '../../sim/kernel/types';
  * failed requests) send to the simulation's worker.
  */
 export interface ChartsRequest {
-  /** The time of the last sample. */
+  /** The time of the last sample, or an upper bound if the run has not been simulated that far. */
   readonly until: Micros;
   /** How many events precede the last sample. It picks a point among several events at `until`. */
   readonly eventCount?: number;

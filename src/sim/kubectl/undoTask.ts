@@ -38,8 +38,9 @@ interface WorkloadInfo {
 }
 
 /**
- * Warns if the workload is managed with `kubectl apply`. A rollback does not update the
- * last-applied annotation, which can mislead the next `apply`.
+ * Warns if the workload is managed with `kubectl apply`, in the kubectl releases that have this
+ * warning. A rollback does not update the last-applied annotation, which can mislead the next
+ * `apply`.
  */
 export function warnOfAppliedWorkload(shell: Shell, kind: Kind, { metadata }: KubeObject): void {
   const isApplied = metadata.annotations?.[LAST_APPLIED_ANNOTATION] !== undefined;

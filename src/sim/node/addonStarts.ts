@@ -52,8 +52,8 @@ function printLines(ctx: MachineContext, uid: string, id: string, lines: readonl
 
 /**
  * Makes a Flannel agent (`--kube-subnet-mgr`) exit with an error if its Node has no podCIDR.
- * Flannel has installed its CNI configuration by then, so the CNI plugin is called for new pods and
- * fails too.
+ * Flannel has installed its CNI configuration by then. So on a host where the user builds the
+ * cluster (`wasEmpty`), the CNI plugin is called for new pods and fails too.
  */
 function startAgent(ctx: MachineContext, uid: string, container: RuntimeContainer): void {
   const name = getNodeName(ctx.state);

@@ -13,7 +13,8 @@ export type Fields = Readonly<Record<string, unknown>>;
 
 /**
  * The top-level fields, grouped by Go type. An entry `field:flag` also names the flag that
- * overrides the field. Flags are listed only for the fields that kubeletValidation.ts checks.
+ * overrides the field. Flags are listed only for the fields that are read from the result of
+ * `resolveFields`, as in kubeletValidation.ts and kubeletServer.ts.
  */
 const FIELDS_BY_TYPE = {
   bool: `cgroupsPerQOS:cgroups-per-qos cpuCFSQuota enableContentionProfiling

@@ -61,8 +61,8 @@ export function logNote(
 }
 
 /**
- * Logs each container's new waiting reason. While the API server is down, the journal is the only
- * place that shows why a container does not start.
+ * Logs each container's new waiting reason. If the API server is down or the kubelet is standalone,
+ * the journal is the only place that shows why a container does not start.
  */
 export function logSyncErrors(ctx: MachineContext, before: KubeletState): void {
   for (const [podUID, { pod, reasons }] of ctx.state.workers) {

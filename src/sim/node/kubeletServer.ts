@@ -73,8 +73,8 @@ function checkKeyPair(input: ServerInput): Error | string | null {
   const read: ReadFile = (path) =>
     path === '' ? new Error('open : no such file or directory') : readFile(path);
   const missing = paths.filter((path) => read(path) instanceof Error);
-  // If neither file exists, the kubelet generates a self-signed certificate (client-go util/cert,
-  // CanReadCertAndKey).
+  // If no paths are configured and neither default file exists, the kubelet generates a self-signed
+  // certificate (client-go util/cert, CanReadCertAndKey).
   if (isSelfSigned && missing.length === 2) return null;
   if (isSelfSigned && missing.length === 1)
     return new Error(

@@ -58,7 +58,10 @@ const FOLDERS =
 export const toFiles = (texts: Readonly<Record<string, string>>): FileTree =>
   Object.fromEntries(Object.entries(texts).map(([path, text]) => [path, { kind: 'file', text }]));
 
-/** The files that exist on every node, including the nodes of a managed cluster. */
+/**
+ * The files that the nodes of a managed cluster share with other hosts. A bare machine starts
+ * without crictl's configuration (bareMachine.ts).
+ */
 export const COMMON_FILES = toFiles({
   [CRICTL_CONFIG_PATH]: 'runtime-endpoint: unix:///run/containerd/containerd.sock\n',
   '/etc/resolv.conf': `nameserver ${HOST_DNS_ADDRESS}\n`,

@@ -32,7 +32,10 @@ const SHA256_DIGITS = 64;
 const MAX_RANDOM_BYTES = 4_096;
 /** Random bytes are derived from the time, so the clock must advance between two calls. */
 const RANDOM_MICROS = 1_000;
-/** `-outform der` prints this prefix and the key's identifier in place of real DER bytes. */
+/**
+ * For a public key, `-outform der` prints this prefix and the key's identifier in place of real DER
+ * bytes.
+ */
 const DER_PREFIX = 'DER of the key ';
 
 export const NO_BYTES = '(Orrery does not simulate the bytes of keys and signatures)';

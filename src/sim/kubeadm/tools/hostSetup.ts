@@ -185,7 +185,7 @@ function lsbRelease(args: readonly string[], io: ToolIo): number {
 
 /**
  * Simulates only `-F` and `-X`, which are used to clean up after `kubeadm reset`. Flushing the
- * `nat` table removes kube-proxy's rules.
+ * `nat` table removes kube-proxy's rules, and is simulated only if kube-proxy has stopped.
  */
 const iptables: Tool['run'] = function* (args, io) {
   if (!/^(-t (filter|nat|mangle|raw) )?-[FX]$/.test(args.join(' ')))

@@ -20,7 +20,10 @@ interface EvictingPod {
   readonly namespace: string;
   readonly name: string;
   readonly uid: string;
-  /** True once the eviction has been accepted, and the drain is only waiting for the deletion. */
+  /**
+   * True once the eviction has been accepted, and the drain is only waiting for the deletion. Until
+   * then, the drain retries the eviction.
+   */
   readonly isEvicted: boolean;
   /** When to send this pod's next request, in seconds that the drain has slept since its start. */
   readonly nextRequestAt: number;

@@ -17,7 +17,10 @@ export function getBuiltInKind(name: string, apiVersion?: string): Kind {
   return match ?? fatal(`the server doesn't have a resource type "${name}"`);
 }
 
-/** Builds an object from `fields`. It gets a namespace only if `--namespace` is given. */
+/**
+ * Builds an object from `fields`. A namespaced object gets a namespace only if `--namespace` is
+ * given or `fields.metadata` has one.
+ */
 export function buildObject(shell: Shell, kind: Kind, name: string, fields: Fields): KubeObject {
   const namespaceField = kind.isNamespaced &&
     shell.hasFlag('namespace') && { namespace: shell.namespace };
