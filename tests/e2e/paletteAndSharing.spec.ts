@@ -160,7 +160,10 @@ test.describe('sharing', () => {
     await runPaletteEntry(page, 'crash e3', 'action/crash/e3');
     await page.keyboard.press('Alt+l');
     await page.getByRole('checkbox', { name: 'my changes' }).uncheck();
-    const url = await page.getByRole('textbox', { name: 'Link' }).inputValue();
+    const link = page.getByRole('textbox', { name: 'Link' });
+    // The field is empty at first, and keeps the previous link until the new one is built.
+    await expect(link).not.toHaveValue(/^$|[?&](a|h|w)=/);
+    const url = await link.inputValue();
     expect(url).not.toMatch(/[?&](a|h|w)=/);
     const other = await openInNewContext(browser, url);
     await expect(other.locator('.notice')).toHaveText([]);

@@ -84,6 +84,9 @@ test.describe('on a laptop', () => {
 
   test('a drag cuts the wires, etcdctl meets the cut, and its tag heals it', async ({ page }) => {
     await open(page, '#/lab/cap-side-by-side?lang=en');
+    // The tools load lazily and take their height from the picture, which then moves its members.
+    await expect(page.locator('.stage-tools')).toBeVisible();
+    await getMember(page, 'n4').scrollIntoViewIfNeeded();
     const { x = 0, y = 0 } = (await getMember(page, 'n4').boundingBox()) ?? {};
     await page.mouse.move(x - 30, y - 10);
     await page.mouse.down();

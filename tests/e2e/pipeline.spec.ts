@@ -43,6 +43,8 @@ test('a flag is changed from the figure, and another is found through the palett
   await page.getByRole('dialog').getByRole('combobox').fill('flag anonymous');
   await page.getByRole('option', { name: '--anonymous-auth' }).click();
   await expect(page.getByRole('textbox', { name: '--anonymous-auth' })).toBeVisible();
+  // The dialog's close event comes with the next frame. Until then, the key would not reopen it.
+  await expect(page.locator('dialog.palette')).toHaveCount(0);
   await mark.press('/');
   await page.getByRole('dialog').getByRole('combobox').fill('kube-api-burst');
   await page.getByRole('option', { name: '--kube-api-burst' }).click();

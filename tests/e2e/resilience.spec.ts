@@ -156,7 +156,8 @@ test.describe('an Explore page whose code throws', () => {
     await expect(restore).toBeEnabled();
     await page.unroute('**/assets/RunPage-*.js');
     await expect(async () => {
-      if (await restore.isVisible()) await restore.click();
+      // A reload that an earlier click began can remove the button between the check and the click.
+      if (await restore.isVisible()) await restore.click({ timeout: 5_000 });
       await expect(page.locator('[data-panel="raft"]').first()).toBeVisible({ timeout: 5_000 });
     }).toPass();
     await expect.poll(async () => (await snapshot(page)).at).toBe(4_000_000);

@@ -28,6 +28,16 @@ function settled(page: Page): Promise<void> {
   return page.evaluate(() => window.orrery?.settled() ?? Promise.resolve());
 }
 
+/** The lanes load lazily, and are drawn at a default width until they have been measured. */
+async function waitForLanes(page: Page): Promise<void> {
+  const getWidthError = () =>
+    page.locator(plot).evaluate((box) => {
+      const drawnWidth = Number(box.querySelector('.tl-canvas > svg')?.getAttribute('width'));
+      return Math.abs(drawnWidth - box.clientWidth);
+    });
+  await expect.poll(getWidthError).toBeLessThanOrEqual(1);
+}
+
 /** Locates the bookmark flags. */
 function flags(page: Page) {
   return page.locator('[data-sign^="bookmark/"]');
@@ -110,6 +120,7 @@ test('a bookmark survives a reload, can be named, followed and removed', async (
   await waitUntilReady(page);
   await settled(page);
   await expect(flags(page)).toHaveCount(1);
+  await waitForLanes(page);
   const box = await flags(page).boundingBox();
   if (box === null) throw new Error('the flag is not drawn');
   await page.mouse.click(box.x + 4, box.y + box.height / 2);
@@ -150,6 +161,7 @@ test('the wheel zooms around the pointer, and keys and a double click fit the ru
   page,
 }) => {
   await open(page, '#/s/minority-leader?t=2.92s');
+  await waitForLanes(page);
   const box = await page.locator(plot).boundingBox();
   if (box === null) throw new Error('the timeline is not drawn');
   const events = () =>
@@ -179,6 +191,7 @@ test('the wheel zooms around the pointer, and keys and a double click fit the ru
 
 test('the hover card shows the message verbatim, on hover and on focus', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.92s');
+  await waitForLanes(page);
   const mark = page.locator('[data-layer="marks"] [role="button"][aria-label^="e4 commit 106"]');
   const near =
     (await mark.count()) > 0

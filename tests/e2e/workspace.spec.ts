@@ -93,6 +93,8 @@ test('the arrow keys step, Home and End seek', SMOKE, async ({ page }) => {
 
 test('dragging on the timeline scrubs', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.92s');
+  // Until its milestones arrive, the scale is even, and 30% of it lies after the cursor.
+  await expect(page.locator('.tl-milestones li').first()).toBeAttached();
   const box = await page.locator('.tl-scrubber').boundingBox();
   if (box === null) throw new Error('the timeline is not drawn');
   const before = (await snapshot(page)).at;
