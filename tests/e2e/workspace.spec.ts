@@ -93,7 +93,7 @@ test('the arrow keys step, Home and End seek', SMOKE, async ({ page }) => {
 
 test('dragging on the timeline scrubs', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=2.92s');
-  // Until its milestones arrive, the scale is even, and 30% of it lies after the cursor.
+  // The scale is even until the milestones arrive, and a drag keeps the scale that it began with.
   await expect(page.locator('.tl-milestones li').first()).toBeAttached();
   const box = await page.locator('.tl-scrubber').boundingBox();
   if (box === null) throw new Error('the timeline is not drawn');
