@@ -268,6 +268,7 @@ test('2.1.1, 2.4.1, 2.5.7: skip links work, Escape closes a glossary card, and k
   await page.keyboard.press('Escape');
   await expect(page.locator('.term-card:popover-open')).toHaveCount(0);
   await open(page, `${ETCD}&lang=en`);
+  await expect(page.locator('[data-announcer]')).toBeAttached();
   for (const id of ['dock', 'stage', 'timeline']) {
     await page.locator(`.skip[href="#${id}"]`).press('Enter');
     await expect(page.locator(`#${id}`)).toBeFocused();
@@ -355,6 +356,7 @@ test('2.3.3: without motion Explore outlines what has changed, and plays in stil
 }) => {
   await openWithReducedMotion(page, '#/s/minority-leader?t=0.4s&p=raft&free=1&lang=en');
   await expect(page.locator('[data-announcer]')).toBeAttached();
+  await expect(page.locator('.raft-ring [data-entity="etcd/e1"]').first()).toBeAttached();
   await expect(page.locator('#stage [data-changed]')).toHaveCount(0);
   await page.evaluate(() => window.orrery?.seek({ at: 3_000_000 }));
   await expect(page.locator('#stage [data-state="leader"] [data-changed]').first()).toBeVisible();

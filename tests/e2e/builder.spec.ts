@@ -14,6 +14,7 @@ async function downloadFile(page: Page, name: string | RegExp): Promise<Buffer> 
 
 test('a picture, a table and the trace can be exported', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=4s&free=1');
+  await expect(page.locator('#stage [data-entity="etcd/e1"]').first()).toBeAttached();
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByLabel('Picture, data').check();
   const svg = (await downloadFile(page, /: SVG$/)).toString();
@@ -42,6 +43,7 @@ test('a cluster is exported as a slide and as tables with one value per column',
     await page.getByLabel('Picture, data').check();
   };
   await share('#/s/stateful?mode=explore&t=60s&p=cluster');
+  await expect(page.locator('#stage .map-drawing')).toBeAttached();
   const svg = (await downloadFile(page, /: SVG$/)).toString();
   expect(svg).toMatch(/ width="1280" height="720"/);
   for (const word of ['StatefulSet', 'StatefulSets · 60.000\u00a0s'])
