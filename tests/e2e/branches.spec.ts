@@ -67,6 +67,8 @@ test.describe('a branch', () => {
     expect(await getBranchLetters(page)).toBe('AB');
     await expect.poll(async () => (await getSnapshot(page)).ghosts).toEqual(['A']);
     expect((await getMember(page, 'e1'))?.status).toBe('stopped');
+    // The action's steps move the cursor until a seek ends them.
+    await advanceBy(page, 0);
     const changedFingerprint = await getFingerprint(page);
     expect(changedFingerprint).not.toBe(originalFingerprint);
     const { at } = await getSnapshot(page);

@@ -135,6 +135,7 @@ test('the request rate and the read mode can be changed, and the link keeps both
   await page.keyboard.press('ArrowLeft');
   await expect(page.locator('[data-dial="clients"] b')).toHaveText('100 ms');
   await expect(page.locator('[data-dial="clients"]')).toHaveAttribute('data-pending', 'false');
+  await page.evaluate(() => window.orrery?.settled());
   const after = await getLane(page, 'majority');
   expect(p50(after)).toBeLessThan(p50(before) / 2);
   expect(offered(after) / offered(before)).toBeGreaterThan(1.9);
