@@ -1,7 +1,7 @@
 /** What Safari and iOS need, with their behavior emulated in Chromium, and the scaled layouts. */
 
 import type { Locator } from '@playwright/test';
-import { expect, open, SIZES, test } from './support/test';
+import { expect, open, SIZES, test, waitUntilReady } from './support/test';
 
 const LESSON = '#/s/minority-leader?lang=en';
 const CLUSTER = '#/s/replicas-heal?t=12s&mode=explore&lang=en';
@@ -35,6 +35,8 @@ test('the Enter that ends a composition submits nothing, and a long line grows w
   await field.fill('word');
   expect((await getBox(field)).height).toBe(height);
   await page.reload();
+  // The next test cannot reset a page that is still loading.
+  await waitUntilReady(page);
 });
 
 test('on an enlarged page, a definition opens below its term and dialogs fit the window', async ({
@@ -54,7 +56,9 @@ test('on an enlarged page, a definition opens below its term and dialogs fit the
   await expect(card).toHaveCount(0);
 
   await page.keyboard.press('q');
-  const { x, y, width, height } = await getBox(page.locator('dialog.fullscreen'));
+  const dialog = page.locator('dialog.fullscreen');
+  await expect(dialog).toBeVisible();
+  const { x, y, width, height } = await getBox(dialog);
   for (const gap of [x, y, width - 1920, height - 1080]) expect(gap).toBeCloseTo(0, 0);
 });
 
@@ -94,6 +98,8 @@ test.describe('with touch', () => {
     }) => {
       await page.setViewportSize({ width, height });
       await open(page, CLUSTER);
+      // The listener for long presses loads with the menus, which a phone hides.
+      await expect(page.locator('.menu > summary[title="Break"]')).toBeAttached();
       const label = page.locator('.map-drawing [data-entity="kubelet/node-a"] text').first();
       await label.scrollIntoViewIfNeeded();
       const node = await getBox(label);
