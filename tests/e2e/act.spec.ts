@@ -4,7 +4,7 @@ import { chooseFromMenu } from './support/workspace';
 const SLOW = { timeout: 60_000 };
 
 test('in the playground, the pod of a stopped node is replaced within a few clicks', async ({
-  page,
+  reloading: page,
 }) => {
   test.slow();
   await open(page, '#/s/playground?lang=en');
