@@ -146,7 +146,8 @@ test('the 50-minute lecture is three clicks from home, and a clicker plays all o
     if (activity === 'slide scheduler' && !results.has('returned')) {
       await expect(async () => {
         await page.keyboard.press('PageUp');
-        expect(page.url()).toContain('#/lab/be-controller-count');
+        // `page.url()` can lag, and one press too many would undo the level's last move.
+        expect(await page.evaluate(() => location.hash)).toContain('#/lab/be-controller-count');
       }).toPass({ intervals: [500] });
       await expect(page.locator('.level')).toHaveAttribute('data-status', 'solved');
       results.add('returned');

@@ -72,10 +72,14 @@ export class Student {
   async playActivity(): Promise<boolean> {
     const { page } = this;
     // Waits until another activity has loaded.
+    const previous = new RegExp(`^(${this.activity})?$`);
+    // A lab can become busy again, so the activity is not read a second time.
     await expect
-      .poll(() => readActivity(page), POLL)
-      .not.toMatch(new RegExp(`^(${this.activity})?$`));
-    this.activity = await readActivity(page);
+      .poll(async () => {
+        this.activity = await readActivity(page);
+        return this.activity;
+      }, POLL)
+      .not.toMatch(previous);
     this.commandSteps = 0;
     this.seen.clear();
     // The menu says "Part 4 of 6".
@@ -126,8 +130,11 @@ export class Student {
         await expect(page.locator('.level')).toHaveAttribute('data-status', 'lost');
         this.add({ animationSeconds: FILM_SECONDS });
         await this.press('.level-buttons .primary');
-      } else
-        await this.decide(`[data-entity="move:${move}"], [data-move="${move}"]`, { x: 16, y: 10 });
+      } else {
+        // An option that the board draws also has a hidden button, which exists before the drawing.
+        const option = `[data-entity="move:${move}"], [data-move="${move}"]:not([data-drawn])`;
+        await this.decide(option, { x: 16, y: 10 });
+      }
     }
     await page.locator('.level[data-status="solved"]').waitFor();
     this.add({ animationSeconds: FILM_SECONDS });
