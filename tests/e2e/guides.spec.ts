@@ -114,6 +114,7 @@ test('in a talk, the clicker turns the parts and plays each command', async ({ c
   await press(page, 'Present');
   const [title, entries] = [page.locator('.guide h2'), page.locator('.tty-entry')];
   await expect(title).toHaveText('Ask for a Deployment');
+  await expect(page.locator('html')).toHaveAttribute('data-clicker');
   await expect(page.locator('[data-console]')).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(entries).toHaveText([/node01/]);
@@ -175,7 +176,7 @@ test('chapters share a run, lead to each other, and reload where they were', asy
   await pane.getByRole('link', { name: 'Onward' }).click();
   await expect(pane.getByRole('heading', { name: '읽어 보기' })).toBeInViewport();
   await press(page, 'Run');
-  await expect(page.locator('.tty-entry').last()).toContainText('kept');
+  await expect(page.locator('[data-command^="cat note"]')).toContainText('kept');
   await page.reload();
   await expect(pane.locator('h2')).toHaveText('Second');
   await pane.getByLabel('Go to a chapter').selectOption('Write');
@@ -282,10 +283,13 @@ test('a clicker shows a question before it runs its block, and the answer after 
   await page.locator('.guide').waitFor();
   await chooseFromMenu(page, 'More', 'Add to talk', 'Added');
   await press(page, 'Present');
+  await expect(page.locator('html')).toHaveAttribute('data-clicker');
   await expect(page.locator('[data-console]')).toBeVisible();
   for (const state of ['open', 'answered']) {
     const question = page.locator(`[data-question][data-state=${state}]`);
     await expect(async () => {
+      // Presses that pile up behind a running command would go past the question.
+      await expect(page.locator('[data-console]')).toHaveAttribute('data-console', 'ready');
       await page.keyboard.press('PageDown');
       await expect(question).toBeVisible({ timeout: 1_500 });
     }).toPass();
