@@ -108,6 +108,7 @@ test("a compacted revision gives etcd's real error, for the slider and for a wat
 }) => {
   await open(page, await buildLink('t=9.5s&free=1'));
   await page.locator(`${PANEL} .etcd-members [data-member="e1"]`).click();
+  await expect(position(page)).toHaveAttribute('data-member', 'e1');
   await goTo(page, 7);
   await expect(page.locator(`${PANEL} [data-refusal="past"]`)).toContainText(COMPACTED);
   await expect(slider(page)).toHaveAttribute('aria-valuetext', /compacted/);
@@ -201,8 +202,19 @@ test('the etcd browser follows playback and counts a lease down', async ({ page 
   const lease = page.locator(`${PANEL} [data-lease="7b"]`);
   await expect(lease).toContainText('59 s');
   await page.locator(`${PANEL} .etcd-position`).click();
+  // Playback passes revisions 8 and 9 in under two seconds, which a poll could miss.
+  const shown = await position(page).evaluateHandle((element) => {
+    const revisions: (string | null)[] = [];
+    const observer = new MutationObserver(() =>
+      revisions.push(element.getAttribute('data-revision')),
+    );
+    observer.observe(element, { attributeFilter: ['data-revision'] });
+    return revisions;
+  });
   await page.keyboard.press(' ');
-  await expect(position(page)).toHaveAttribute('data-revision', /^[89]$/, { timeout: 20_000 });
+  await expect
+    .poll(() => shown.jsonValue(), { timeout: 20_000 })
+    .toContainEqual(expect.stringMatching(/^[89]$/));
   await page.keyboard.press(' ');
   await expect(lease).not.toContainText('59 s');
   await expect(lease).toContainText('/leases/scheduler');

@@ -49,6 +49,7 @@ test('with many messages in flight the drawing is up to date as soon as the run 
   const route = { kind: 'custom', document: HEAVY } as const;
   const link = await formatLink({ route, view: { t: START, seed: 42, rate: 1 } });
   await open(page, link);
+  await expect(page.locator('svg.raft-ring').first()).toBeVisible();
   for (let pauses = 0; pauses < 4; pauses += 1) {
     const { at: before } = await snapshot(page);
     await page.keyboard.press('Alt+k');
