@@ -7,6 +7,7 @@ import {
   SIZES,
   snapshot,
   test,
+  waitUntilReady,
 } from './support/test';
 import { openFold } from './support/workspace';
 
@@ -83,6 +84,10 @@ test('firing a timer forks and changes the role that the chart shows', async ({ 
   const before = await snapshot(page);
   const next = page.locator('[data-possible="TIMER_FIRED"]');
   await next.getByRole('button').click();
+  // Pause where the action left the cursor. Its steps would otherwise play on to the election.
+  await waitUntilReady(page);
+  const { at, step } = await snapshot(page);
+  await page.evaluate((to) => window.orrery?.seek(to), { at, step });
   await expect.poll(() => activeStates(page)).toEqual(['precandidate']);
   expect(await getBranches(page)).toMatchObject({ branch: 'B', branches: ['A', 'B'] });
   expect(await getMachineState(page, 'etcd/e2')).toBe('precandidate');

@@ -132,6 +132,9 @@ test('a partition can be undone, redone and shared in a link', async ({ reloadin
   const before = await getFingerprint(page);
   await cutByKeys(page);
   await expect.poll(() => sides(page)).toEqual(TWO_AND_THREE);
+  // Redo returns to the instant of the undo, so the partition's steps must not move the cursor.
+  const { at, step } = await snapshot(page);
+  await page.evaluate((to) => window.orrery?.seek(to), { at, step });
   const cut = await getFingerprint(page);
   expect(cut).not.toBe(before);
   await getLinkActions(page);
