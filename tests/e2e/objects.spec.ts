@@ -86,7 +86,11 @@ test('a manifest gets completion and errors by line, is kept when closed, and ca
   await expect(dialog.getByRole('textbox')).toBeFocused();
   await page.keyboard.press('Control+End');
   await page.keyboard.type('  minReadyS');
-  await dialog.getByRole('option', { name: 'minReadySeconds' }).click();
+  // The list for an earlier prefix stays on screen until its replacement comes, and ignores clicks.
+  await dialog
+    .locator('.cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled)')
+    .getByRole('option', { name: 'minReadySeconds' })
+    .click();
   await page.keyboard.type('-1');
   await expect(dialog.locator('[data-finding="error"]')).toHaveText(
     'Line 16 Deployment shopspec.minReadySeconds: Invalid value: -1: must be greater than or equal to 0',
@@ -131,6 +135,8 @@ test('the valid objects of dropped files are applied; one is edited from its car
   await expect(dialog.locator('[data-finding="error"]')).toContainText('Bad.yaml:4');
   await dialog.getByRole('button', { name: 'Apply the good one' }).click();
   await expect(page.locator('[data-command]').last()).toContainText('configmap/good created');
+  // The output comes before the steps, and a dialog pauses only steps that have begun.
+  await waitUntilReady(page);
 
   await chooseFromMenu(page, 'More', 'Objects');
   await page.locator('.object-list .row').first().click();
@@ -145,6 +151,7 @@ test('the valid objects of dropped files are applied; one is edited from its car
   await expect(dialog.locator('.cm-deletedChunk')).toHaveText('replicas: 3');
   await page.keyboard.press('Control+Enter');
   await expect(page.locator('[data-command]').last()).toContainText('replicaset.apps/web edited');
+  await waitUntilReady(page);
   await page.locator(inspector).getByRole('button', { name: 'YAML' }).click();
   await dialog
     .getByRole('option', { name: /^replicas: 5/ })
