@@ -123,27 +123,19 @@ function openQuestion(page: Page) {
 /** Skips the first question of a scenario, advances, and returns the run's answer. */
 async function getAnswerForSeed(page: Page, seed: number): Promise<string> {
   await open(page, `#/s/first-election?t=0s&lang=en&seed=${seed}`);
-  await page.keyboard.press('Alt+m');
   for (let i = 0; i < 10 && (await openQuestion(page).count()) === 0; i += 1) {
     await page.keyboard.press('Shift+ArrowRight');
     await page.evaluate(() => window.orrery?.settled());
   }
   await expectFutureHidden(page);
   await page.locator('.skip-question').click();
-  const answer = page.locator('[data-answer]').first();
-  for (let i = 0; i < 10; i += 1) {
-    await page.evaluate(() => window.orrery?.settled());
-    // The answer is queried only when it is shown, which takes a moment.
-    if (await answer.waitFor({ timeout: 700 }).then(isThere, isNotThere)) break;
-    if ((await openQuestion(page).count()) > 0) await page.locator('.skip-question').click();
-    else await page.keyboard.press('Shift+ArrowRight');
-  }
-  return (await answer.textContent()) ?? '';
+  // Skipping goes to the moment that reveals the answer.
+  return (await page.locator('[data-answer]').first().textContent()) ?? '';
 }
-const isThere = () => true;
-const isNotThere = () => false;
 
 test('another seed gives another answer', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await expect(page.locator('html')).toHaveAttribute('data-motion', 'reduced');
   const answers = new Set<string>();
   for (const seed of [1, 2, 3, 7, 42]) answers.add(await getAnswerForSeed(page, seed));
   expect(answers.size).toBeGreaterThan(1);
@@ -162,10 +154,13 @@ test('a guess stays pinned until the run has shown the answer, and is then grade
       .textContent()
       .then(String),
   );
-  await expect(page.locator('.question.pinned')).toContainText('Now');
+  const pinned = page.locator('.question.pinned[data-question="1"]');
+  await expect(pinned).toContainText('Now');
   await expect(page.locator('[data-answer]')).toHaveCount(0);
   const verdict = page.locator('.question.answered[data-question="1"]');
-  for (let i = 0; i < 8 && (await verdict.count()) === 0; i += 1) {
+  await page.evaluate(() => window.orrery?.settled());
+  // The verdict needs a query, so it can come later than the reveal. One more step would hide it.
+  for (let i = 0; i < 8 && (await pinned.count()) > 0; i += 1) {
     if ((await openQuestion(page).count()) > 0) await page.locator('.skip-question').click();
     else await page.keyboard.press('Shift+ArrowRight');
     await page.evaluate(() => window.orrery?.settled());
