@@ -130,6 +130,8 @@ async function waitForStep({
     return null;
   }
   await until('its narration', () => shown() === String(step));
+  // A font that arrives can change the narration's height, and with it the figure's.
+  await document.fonts.ready;
   // Guesses are graded after the run has been queried.
   await window.orrery?.settled();
   if (awaited !== null)
@@ -250,14 +252,22 @@ test('a step plays by itself and reveals its sentence clause by clause', async (
   await open(page, '#/s/first-election?lang=en');
   await expect(next(page)).toHaveClass(/primary/);
   await next(page).click();
+  // Next is ignored until the step has appeared.
+  await expect(sentence(page)).toHaveAttribute('data-step', '2');
   await next(page).click();
+  await expect(next(page)).toHaveText('Show me');
+  // One clause is gray for less than a second, which an assertion's polling can miss.
+  const oneGrayClause = page.evaluate(async () => {
+    while (document.querySelectorAll('.step-text span.later').length !== 1)
+      await new Promise(requestAnimationFrame);
+  });
   await next(page).click();
   // Space controls playback, not the button that was clicked.
   await expect(page.locator('.steps .again')).toHaveText('Pause');
-  await expect(page.locator('.step-text span.later')).toHaveCount(1);
   await page.keyboard.press('Space');
   await expect(page.locator('.steps .again')).toHaveText('Play');
   await page.keyboard.press('Space');
+  await oneGrayClause;
   await expect(page.locator('.step-text span.later')).toHaveCount(0);
   await expect(sentence(page)).toHaveAttribute('data-step', '3');
 });
@@ -344,6 +354,8 @@ test('answered options move with the figure when the window is resized', async (
   await page.setViewportSize({ width: 1366, height: 768 });
   const left = async () => (await page.locator('.option.correct').boundingBox())?.x;
   await expect.poll(left).toBeGreaterThan(1366 / 2);
+  // The narration gets its new height a frame later, which resizes the figure again.
+  await waitUntilReady(page);
   expect(await findLayoutProblems(page)).toEqual([]);
 });
 
@@ -431,6 +443,8 @@ for (const [id, lang, width, height] of [
       const drawing = page.locator('.picture svg').first();
       await expect(drawing).toBeVisible();
       await page.evaluate(() => document.fonts.ready);
+      // The figure follows the narration's height a frame later.
+      await waitUntilReady(page);
       places.add(JSON.stringify(await drawing.boundingBox()));
       const [text, header] = [sentence(page), page.locator('.header')];
       const [textBox, headerBox] = [await text.boundingBox(), await header.boundingBox()];
@@ -534,6 +548,9 @@ test('on a phone the last figure is above the summary text', async ({ page }) =>
   await open(page, '#/s/etc-to-etcd?lang=en&step=8&e=8');
   const picture = page.locator('.picture');
   await expect(picture.getByText('port=443').first()).toBeVisible();
+  // The summary replaces a placeholder, and the figure learns of its new size a frame later.
+  await expect(page.locator('.summary-task')).toBeAttached();
+  await waitUntilReady(page);
   const lowest = await picture.locator('[data-entity="client/app"] .body').boundingBox();
   const words = await page.locator('.lesson-summary').boundingBox();
   expect((lowest?.y ?? 0) + (lowest?.height ?? 0)).toBeLessThanOrEqual(words?.y ?? 0);
