@@ -61,6 +61,13 @@ export function lazyComponent<P extends object>(
   };
 }
 
+let loadingComponentCount = 0;
+
+/** Whether a mounted component is still waiting for its code. */
+export function isAnyComponentLoading(): boolean {
+  return loadingComponentCount > 0;
+}
+
 /**
  * Rerenders the calling component once `load` resolves, and returns the error if it rejects.
  * Suspense is not used because it delays content that arrives soon after a fallback by 300 ms, once
@@ -80,6 +87,14 @@ export function useLazyLoad(isLoaded: boolean, load: () => Promise<unknown>): un
       isMounted = false;
     };
   }, [isLoaded, load]);
+  const isLoading = !isLoaded && failure === null;
+  useLayoutEffect(() => {
+    if (!isLoading) return;
+    loadingComponentCount += 1;
+    return () => {
+      loadingComponentCount -= 1;
+    };
+  }, [isLoading]);
   return isLoaded ? null : failure;
 }
 

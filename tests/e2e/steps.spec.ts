@@ -97,6 +97,7 @@ test('a wide table offers its other columns, and a clicker blanks the screen', a
   await expect(page.locator('[data-output]')).not.toHaveJSProperty('scrollLeft', 0);
   await expect(page.locator('.tty-pinned').first()).toBeInViewport();
   await chooseFromMenu(page, 'More', 'Present');
+  await waitUntilReady(page);
   await field.press('.');
   expect(await snapshot(page)).toMatchObject({ view: { isBlack: true } });
   await page.keyboard.press('.');

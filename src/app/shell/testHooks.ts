@@ -1,6 +1,6 @@
 /** `window.orrery`: a stable API for tests and curious users; see README.md. */
 
-import { lazyImport } from '../../hooks/lazyModule';
+import { isAnyComponentLoading, lazyImport } from '../../hooks/lazyModule';
 import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
 import type { CausalChainView } from '../../sim/cluster/contract';
@@ -72,7 +72,7 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
     await session.waitUntilSettled();
     await session.waitUntilComputed();
     await session.waitUntilSettled();
-    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 0)));
+    await waitUntilDrawn();
   }
   return {
     get ready() {
@@ -163,6 +163,18 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
     },
     settled,
   };
+}
+
+/**
+ * Waits for a whole frame in which no component is loading. A component that has just loaded is
+ * measured in the next frame, and may only then mount lazy components of its own.
+ */
+async function waitUntilDrawn(): Promise<void> {
+  let wasLoading: boolean;
+  do {
+    wasLoading = isAnyComponentLoading();
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 0)));
+  } while (wasLoading || isAnyComponentLoading());
 }
 
 function toSeekTarget(target: ScriptTarget): SeekTarget {

@@ -105,6 +105,8 @@ class WarmPage {
       await page.goto('/#/');
       await waitForHooks(page);
     }
+    // The previous test may have ended during a reload.
+    await page.waitForFunction(() => window.orrery !== undefined);
     await page.evaluate(async (hasLanes) => {
       await window.orrery?.reset(hasLanes ? { lanesOpen: true } : undefined);
       // Media queries update on a frame. Without one, the page would miss that the next test
