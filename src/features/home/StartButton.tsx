@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 
 interface Props {
   readonly link: string;
@@ -10,7 +10,7 @@ interface Props {
 /** A page's primary button, also pressed by Enter. */
 export function StartButton({ link, label, caption }: Props) {
   const button = useRef<HTMLAnchorElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const onKeyDown = ({ key, target, repeat }: KeyboardEvent) => {
       // A focused control handles Enter itself.
       const isUnfocused = target instanceof Element && target.matches('body, [tabindex="-1"]');

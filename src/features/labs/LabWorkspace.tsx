@@ -24,6 +24,7 @@ import { Workspace } from '../workspace/Workspace';
 import { LabMenus } from './LabMenus';
 import { LabNotices, ReplayNotice } from './LabNotices';
 import type { LabRun } from './labRun';
+import { StageTools } from './StageTools';
 import { TaskPane } from './TaskPane';
 import { useChecklist } from './useChecklist';
 import { savesWork, useLabRun } from './useLabRun';
@@ -34,7 +35,6 @@ const ManifestsDialog = lazyComponent(() => import('../manifests/ManifestsDialog
 const GuidedLabDriver = lazyComponent(() => import('../talk/GuidedLabDriver'));
 const GuidePane = lazyComponent(() => import('../guides/GuidePane'));
 const LevelWorkspace = lazyComponent(() => import('../levels/LevelWorkspace'));
-const StageTools = lazyComponent(() => import('./StageTools'));
 const TaskPrompt = lazyComponent(() => import('./TaskPrompt'));
 
 const NO_WORK = { actions: [] };

@@ -28,7 +28,7 @@ export const TEXTS = {
   },
 };
 
-export default function StageTools({ lab }: { readonly lab: Lab }) {
+export function StageTools({ lab }: { readonly lab: Lab }) {
   const orrery = useOrrery();
   const allows = useAllowsAction();
   const { lang, cutting } = useOrreryState(({ view }) => view);

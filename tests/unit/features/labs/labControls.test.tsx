@@ -5,7 +5,7 @@
 import { act } from 'react';
 import { describe, expect, test, vi } from 'vitest';
 import { OutageHarm } from '../../../../src/features/labs/OutageDebrief';
-import StageTools from '../../../../src/features/labs/StageTools';
+import { StageTools } from '../../../../src/features/labs/StageTools';
 import { causeTexts } from '../../../../src/features/why/causeTexts';
 import StartingCauses from '../../../../src/features/why/StartingCauses';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
