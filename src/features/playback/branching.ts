@@ -211,6 +211,8 @@ export function createBranching({
     },
     actAtStart: (actions) =>
       enqueue(async () => {
+        // Pausing would cancel the seek of the previous change, and lose the user's moment.
+        await waitForTarget();
         pause();
         await waitForSeeks();
         const { branches, instant, run } = store.getState();
