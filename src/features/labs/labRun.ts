@@ -71,12 +71,16 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
   };
   let latestRequestId = 0;
   let isKeyRemembered = false;
-  /** The packed actions, as JSON, that this tab has last read or written. Null while opening. */
-  let syncedActions: string | null = null;
+  /** The packed actions, as JSON, that this tab has last read or written. */
+  let syncedActions = '';
+  /** False while the run opens or awaits reopening. Its actions must not be saved then. */
+  let isOpen = false;
+  const readStoredActions = () => JSON.stringify(readWork(key, seed).actions);
 
   async function open({ actions, at = 0 }: LabWork, past = listUndoEntries(actions)) {
     const requestId = ++latestRequestId;
-    syncedActions = null;
+    isOpen = false;
+    syncedActions = readStoredActions();
     const cursor = Math.max(lab.start, actions.at(-1)?.at ?? 0, at);
     await session.open({
       input: { scenario, seed, actions, until: cursor + getExtensionMicros(scenario) },
@@ -88,14 +92,16 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       selection: null,
     });
     if (requestId !== latestRequestId) return false;
-    syncedActions = JSON.stringify(readWork(key, seed).actions);
+    isOpen = true;
     restoreUndoHistory(store, past);
+    // Another tab may have saved work while the run was opening.
+    if (replayed === null && syncedActions !== readStoredActions()) followStorage();
     return true;
   }
 
   function save(state: State, before: State): void {
     const { run, playback, steps } = state;
-    if (syncedActions === null || run === null) return;
+    if (!isOpen || run === null) return;
     const hasActed = run.input.actions !== before.run?.input.actions;
     const hasStopped = playback.state === 'paused' && before.playback.state !== 'paused';
     const hasSettled = steps.present !== null && steps.present !== before.steps.present;
@@ -121,9 +127,8 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
   /** Another tab, or an import, may have changed the work. */
   function followStorage(): void {
     // `useLab` opens the lab again. Until then, nothing may overwrite that work.
-    if (needsReopening(opened)) syncedActions = null;
-    if (syncedActions !== null && syncedActions !== JSON.stringify(readWork(key, seed).actions))
-      void open(readSavedAttempt(opened));
+    if (needsReopening(opened)) isOpen = false;
+    if (isOpen && syncedActions !== readStoredActions()) void open(readSavedAttempt(opened));
   }
 
   /** A seek by event number can land in the setup. */
@@ -187,11 +192,7 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       };
     },
     saveActions(actions) {
-      if (replayed !== null) return;
-      const isOpening = syncedActions === null;
-      write(actions, lab.start);
-      // The run that is still opening has older actions, which must not be saved over these.
-      if (isOpening) syncedActions = null;
+      if (replayed === null) write(actions, lab.start);
     },
     async openActions(actions) {
       await open({ actions });
