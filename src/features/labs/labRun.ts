@@ -29,6 +29,7 @@ import { restrictSession } from './labSession';
 import { readValue, subscribeToStorage, writeValue } from './labStorage';
 import { needsReopening, type OpenedLab, readSavedAttempt, rememberWorkKey } from './openLab';
 import { readWork, updateWork } from './savedWork';
+import { unstoredWorkHandlers } from './unstoredWork';
 
 export interface LabRun {
   readonly orrery: Orrery;
@@ -36,7 +37,7 @@ export interface LabRun {
   start(): () => void;
   /** Removes all actions. Undo brings them back. */
   startOver(): Promise<void>;
-  /** Stores these actions in place of the current ones, unless the run is a replay. */
+  /** Stores these actions in place of the current ones. A replay only passes them on. */
   saveActions(actions: readonly UserAction[]): void;
   openActions(actions: readonly UserAction[]): Promise<void>;
 }
@@ -193,6 +194,7 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
     },
     saveActions(actions) {
       if (replayed === null) write(actions, lab.start);
+      else unstoredWorkHandlers.get(page.store)?.({ actions });
     },
     async openActions(actions) {
       await open({ actions });

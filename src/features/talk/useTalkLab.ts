@@ -5,13 +5,14 @@
  */
 
 import { useEffect, useMemo } from 'react';
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { type Orrery, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatLink } from '../../protocols/link/link';
 import { getPartKey, type TalkPart } from '../../protocols/talk';
-import type { State } from '../../store/store';
+import type { LabWork } from '../../scenario/labs/types';
 import { getWork } from '../labs/AttemptLink';
 import { getLabServices } from '../labs/labRun';
 import { buildLabLink, type OpenedLab } from '../labs/openLab';
+import { unstoredWorkHandlers } from '../labs/unstoredWork';
 import type { LabMode } from '../labs/useLabRun';
 import { updatePlayedTalk } from './playedTalks';
 import { leftLabLinks } from './talkNavigation';
@@ -39,9 +40,9 @@ function useWorkInLink(opened: OpenedLab, part: TalkPart | undefined): void {
   useEffect(() => {
     if (part === undefined) return;
     let latestRequestId = 0;
-    async function save(state: State, talkPart: TalkPart): Promise<void> {
+    async function save(work: LabWork, talkPart: TalkPart): Promise<void> {
       const requestId = ++latestRequestId;
-      const link = await formatLink(buildLabLink(opened, getWork(state)));
+      const link = await formatLink(buildLabLink(opened, work));
       const hasLeftLab = !location.hash.startsWith('#/lab/');
       if (requestId !== latestRequestId || hasLeftLab) return;
       leftLabLinks.set(talkPart, link);
@@ -50,15 +51,8 @@ function useWorkInLink(opened: OpenedLab, part: TalkPart | undefined): void {
       // The link also goes into the address bar, so that the work survives a reload.
       history.replaceState(null, '', link);
     }
-    // The lab's run is in a store of its own.
-    const unsubscribe = getLabServices(page).store.subscribe((state, before) => {
-      const isThisLab =
-        state.run?.input.scenario.id === opened.scenario.id &&
-        page.store.getState().view.talk === talk;
-      const hasActed = state.run?.input.actions !== before.run?.input.actions;
-      const hasSettled =
-        state.steps.present !== null && state.steps.present !== before.steps.present;
-      if (isThisLab && before.run !== null && (hasActed || hasSettled)) void save(state, part);
+    const unsubscribe = subscribeToWork(page, opened, (work) => {
+      if (page.store.getState().view.talk === talk) void save(work, part);
     });
     return () => {
       // Cancels a save that is under way.
@@ -66,6 +60,27 @@ function useWorkInLink(opened: OpenedLab, part: TalkPart | undefined): void {
       unsubscribe();
     };
   }, [page, talk, opened, soloTalkName, part]);
+}
+
+/** Calls `onWork` whenever the work on the lab changes. Returns an unsubscribe function. */
+function subscribeToWork(
+  page: Orrery,
+  { lab, scenario }: OpenedLab,
+  onWork: (work: LabWork) => void,
+): () => void {
+  // A level's moves reach its store only once they have been simulated, and by then the presenter
+  // may have left.
+  if (lab.takeover !== undefined) {
+    unstoredWorkHandlers.set(page.store, onWork);
+    return () => unstoredWorkHandlers.delete(page.store);
+  }
+  // The lab's run is in a store of its own.
+  return getLabServices(page).store.subscribe((state, before) => {
+    const isThisLab = state.run?.input.scenario.id === scenario.id;
+    const hasActed = state.run?.input.actions !== before.run?.input.actions;
+    const hasSettled = state.steps.present !== null && state.steps.present !== before.steps.present;
+    if (isThisLab && before.run !== null && (hasActed || hasSettled)) onWork(getWork(state));
+  });
 }
 
 /** Drops the parts of a guide after `lastPart`, which counts from 1. NaN keeps all of them. */

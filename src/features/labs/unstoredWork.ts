@@ -1,0 +1,7 @@
+/** Passes on work that a lab does not save itself. A talk keeps such work in a link. */
+
+import type { LabWork } from '../../scenario/labs/types';
+import type { Store } from '../../store/store';
+
+/** The handler of each page, by the page's store. It receives the actions of `saveActions`. */
+export const unstoredWorkHandlers = new WeakMap<Store, (work: LabWork) => void>();
