@@ -51,7 +51,8 @@ export function PartText({ nodes, blocks, flow, answers, vote, onAnswer }: Props
         question={node}
         chosen={progress.tried.get(node) ?? (predicted === undefined ? [] : [predicted])}
         vote={vote}
-        onChoose={(option) => flow.isBusy || onAnswer(node, option)}
+        isBusy={flow.isBusy}
+        onChoose={(option) => onAnswer(node, option)}
         {...blockProps}
       />
     );
@@ -72,10 +73,12 @@ interface QuestionProps extends BlockProps, Pick<Props, 'vote'> {
   readonly question: GuideQuestion;
   /** The student's prediction, or the options that have run, oldest first. */
   readonly chosen: readonly number[];
+  /** A block is still running. */
+  readonly isBusy: boolean;
   readonly onChoose: (option: number) => void;
 }
 
-function Question({ question, chosen, vote, onChoose, ...blockProps }: QuestionProps) {
+function Question({ question, chosen, vote, isBusy, onChoose, ...blockProps }: QuestionProps) {
   const texts = useGuideTexts();
   const labels = questionTexts[useOrreryState(({ view }) => view.lang)];
   const { type, prompt, written, options, answer, block } = question;
@@ -143,6 +146,7 @@ function Question({ question, chosen, vote, onChoose, ...blockProps }: QuestionP
           excluded={isPrediction || answer === null ? [] : chosen}
           chosen={vote}
           hasKeys={!isDone}
+          isDisabled={isBusy}
           onChoose={onChoose}
         />
       )}

@@ -13,14 +13,18 @@ interface Props {
   readonly chosen?: number | undefined;
   /** Whether the digit keys choose an option. False if another question on screen uses them. */
   readonly hasKeys?: boolean;
+  /** No option can be chosen at the moment, as while a command runs. */
+  readonly isDisabled?: boolean;
   readonly onChoose: (option: number) => void;
 }
 
 /** The options of a lesson's or a guide's question. A digit key chooses one. */
-export function Choices({ labels, excluded = [], chosen, hasKeys = true, onChoose }: Props) {
+export function Choices(props: Props) {
+  const { labels, excluded = [], chosen, hasKeys = true, isDisabled = false, onChoose } = props;
   const areKeysEnabled = useOrreryState(({ view }) => view.letterKeys && !view.isBlack);
+  const canChoose = (option: number) => !isDisabled && !excluded.includes(option);
   function choose(option: number): void {
-    if (!excluded.includes(option)) onChoose(option);
+    if (canChoose(option)) onChoose(option);
   }
   useKeyboard(
     (keystroke, allowsCharacters) => {
@@ -40,7 +44,8 @@ export function Choices({ labels, excluded = [], chosen, hasKeys = true, onChoos
           <button
             type="button"
             data-option={option}
-            aria-disabled={excluded.includes(option) || undefined}
+            data-excluded={excluded.includes(option) || undefined}
+            aria-disabled={!canChoose(option) || undefined}
             aria-pressed={chosen === undefined ? undefined : chosen === option}
             onClick={() => choose(option)}
           >
