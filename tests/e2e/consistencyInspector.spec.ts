@@ -55,6 +55,8 @@ test('a node, its client and an operation open with their charts and their state
   const answer = await card.getAttribute('data-event');
   await page.keyboard.press('[');
   await expect(card).not.toHaveAttribute('data-event', answer ?? '');
+  const cause = Number(await card.getAttribute('data-event'));
+  await expect.poll(() => page.evaluate(() => window.orrery?.chain()?.event)).toBe(cause);
   await page.keyboard.press(']');
   await expect(card).toHaveAttribute('data-event', answer ?? '');
   await part.locator('[data-actor]').first().click();
@@ -105,7 +107,8 @@ test('firing a transition creates a branch, and one that cannot be fired says wh
       ),
     )
     .toBe(2);
-  // This is the state at that instant; the candidate may win or lose later.
+  // The action's steps play on, and the candidate wins or loses within them.
+  await page.evaluate(() => window.orrery?.seek({ at: 13_000_001 }));
   await expect.poll(() => activeStates(page)).toEqual(['candidate']);
   await page.keyboard.press('Control+z');
   await page.evaluate(() => window.orrery?.settled());
