@@ -17,6 +17,7 @@ import type { History } from '../history';
 import { nextTask } from '../nextTask';
 import { startReplay } from '../why/replay';
 import type { ChartsRequest } from './chartsRequest';
+import { isReadOnlyCommand } from './readOnlyCommands';
 import { readSample, type Sample } from './sample';
 import type { SampleSlot } from './sampleLog';
 import { buildSeries, buildUsersSeries, chooseCharts } from './series';
@@ -29,12 +30,6 @@ const SLICE_SAMPLES = 10;
  * Actions that get no marker on a chart: they only set up the scenario, or are part of a command.
  */
 const UNMARKED_ACTIONS = /^(traffic|openPart|input|interrupt|hangup|quit|request|requestCosts)$/;
-/**
- * Matches a line that starts with a read-only command and has no `;`, `&` or `>`. It gets no marker
- * either.
- */
-const READING_COMMAND =
-  /^(sleep|ls|cat|(kubectl|k)( -n \S+)? (get|describe|logs|top|explain|events|auth))\b[^;&>]*$/;
 
 const getActionEvents = createRunIndex(
   (): SimEvent[] => [],
@@ -135,8 +130,8 @@ function listCommands(history: History, until: Micros, reveals: boolean): ChartC
     // The casts are safe: the scenario's actions have been validated.
     const action = ((event.body as ScriptBody).action as ActionBody).action as Action;
     if (!isShown || event.at > until || UNMARKED_ACTIONS.test(action.do)) return [];
+    if (action.do === 'kubectl' && isReadOnlyCommand(action.command)) return [];
     const line = action.do === 'kubectl' ? getFirstLine(action.command) : null;
-    if (line !== null && READING_COMMAND.test(line)) return [];
     const getLabel = (lang: 'en' | 'ko') =>
       line?.replace(/^kubectl /, '') ?? describeAction(action, lang);
     const label = { en: getLabel('en'), ko: getLabel('ko') };
