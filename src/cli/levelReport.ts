@@ -24,8 +24,8 @@ export async function formatMoves(
   const play = await playLevel({ scenario, modules, checker }, { moves }).catch(() => null);
   if (play === null) return [];
   const { turns, next } = play;
-  const lines = turns.flatMap(({ kind, subject, choice, ownChoice, requests }, i) => {
-    const comparison = choice === ownChoice ? '' : ` (the component: ${ownChoice})`;
+  const lines = turns.flatMap(({ kind, subject, choice, componentChoice, requests }, i) => {
+    const comparison = choice === componentChoice ? '' : ` (the component: ${componentChoice})`;
     const requestLines = requests.map((request) => `     ${request}`);
     return [`${i + 1}. ${kind} ${subject}: ${choice}${comparison}`, ...requestLines];
   });

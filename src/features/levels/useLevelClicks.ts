@@ -57,8 +57,7 @@ function handleClick(
   }
   const classChoice = findClassChoice();
   const votedMove = classChoice === null ? undefined : next.options[classChoice];
-  // `ownChoice` is what the real component would choose.
-  moves.move(votedMove ?? findReplicaMove(lab, play) ?? next.ownChoice);
+  moves.move(votedMove ?? findReplicaMove(lab, play) ?? next.componentChoice);
   return true;
 }
 

@@ -32,7 +32,7 @@ export function findFailedGoals(play: LevelPlay | null): FailedGoals {
 
 /** The index of the first move that the real component would not have made, or null. */
 export function findFirstDifference({ turns }: LevelPlay): number | null {
-  const index = turns.findIndex(({ choice, ownChoice }) => choice !== ownChoice);
+  const index = turns.findIndex(({ choice, componentChoice }) => choice !== componentChoice);
   return index < 0 ? null : index;
 }
 

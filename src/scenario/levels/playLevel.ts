@@ -101,7 +101,7 @@ function describeTurns({ turns, steps }: LevelProgress, observer: RoleObserver):
   const events = steps.map(({ event }) => event);
   return turns.map((turn) => {
     const later = events.filter(({ id }) => id >= turn.event);
-    const choice = turn.move ?? turn.ownChoice;
+    const choice = turn.move ?? turn.componentChoice;
     return { ...turn, choice, requests: observer.listRequests(turn, later) };
   });
 }

@@ -37,14 +37,18 @@ export function* checkInstanceExists(
   instance: CloudCalls['InstanceExists'][0],
 ): SyncTask<InstanceReply> {
   const { name, uid } = node.metadata;
-  const decideMove = (ownChoice: NodeMove, options: NodeMove[], reply: InstanceReply | null) =>
-    ctx.decide('node', ownChoice, () => ({
+  const decideMove = (
+    componentChoice: NodeMove,
+    options: NodeMove[],
+    reply: InstanceReply | null,
+  ) =>
+    ctx.decide('node', componentChoice, () => ({
       subject: name,
       options,
       known: { node, reply } satisfies NodeKnowledge,
       reason: null,
       // The controller checks the Node in every pass, but the student is asked only once.
-      identity: `${uid} ${ownChoice}`,
+      identity: `${uid} ${componentChoice}`,
     }));
 
   const moveBeforeAsking = decideMove('ask', ['delete', 'keep', 'ask'], null);
@@ -52,8 +56,8 @@ export function* checkInstanceExists(
   const { error, body } = yield* callCloud('InstanceExists', instance);
   const reply = { error, body };
   const isMachineGone = error === '' && !body;
-  const ownChoice = isMachineGone ? 'delete' : 'keep';
-  const moveAfterReply = decideMove(ownChoice, ['delete', 'keep'], reply);
-  const followsReply = moveAfterReply === ownChoice || moveAfterReply === 'ask';
+  const componentChoice = isMachineGone ? 'delete' : 'keep';
+  const moveAfterReply = decideMove(componentChoice, ['delete', 'keep'], reply);
+  const followsReply = moveAfterReply === componentChoice || moveAfterReply === 'ask';
   return followsReply ? reply : REPLY_FOR_MOVE[moveAfterReply];
 }

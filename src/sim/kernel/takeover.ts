@@ -27,27 +27,27 @@ interface Reaction {
 let reaction: Reaction | null = null;
 
 /**
- * Returns the student's move, or else `ownChoice`, which is what the component's rules chose.
+ * Returns the student's move, or else `componentChoice`, which is what the component's rules chose.
  * `buildQuestion` is called only if this `kind` of decision is taken over.
  */
 export function decide<Option extends string>(
   kind: string,
-  ownChoice: Option,
+  componentChoice: Option,
   buildQuestion: () => Omit<Question, 'options'> & { readonly options: readonly Option[] },
 ): Option {
-  if (reaction === null || !isTakenOver(kind)) return ownChoice;
+  if (reaction === null || !isTakenOver(kind)) return componentChoice;
   const { takeover, event, turns } = reaction;
   const question = buildQuestion();
   const { subject, identity, options } = question;
   const { subjects, moves } = takeover;
   const isStudentsSubject =
     subjects.length === 0 || subjects.some((prefix) => subject.startsWith(prefix));
-  if (!isStudentsSubject) return ownChoice;
+  if (!isStudentsSubject) return componentChoice;
   const findOption = (move: string | null | undefined) => options.find((option) => option === move);
 
   // A repeated question gets the earlier answer, and is not added to `turns` again.
   const earlierTurn = turns.find((turn) => identity !== undefined && turn.identity === identity);
-  if (earlierTurn !== undefined) return findOption(earlierTurn.move) ?? ownChoice;
+  if (earlierTurn !== undefined) return findOption(earlierTurn.move) ?? componentChoice;
 
   // Once a move is missing or invalid, all later moves are ignored, because they would be matched
   // with the wrong questions.
@@ -55,8 +55,8 @@ export function decide<Option extends string>(
   const nextMove = isStudentPlaying ? findOption(moves[turns.length]) : undefined;
   const move = nextMove || null;
   const place = { entity: event.to, event: event.id, at: event.at };
-  reaction.turns = [...turns, { ...question, ...place, kind, ownChoice, move }];
-  return move ?? ownChoice;
+  reaction.turns = [...turns, { ...question, ...place, kind, componentChoice, move }];
+  return move ?? componentChoice;
 }
 
 /**

@@ -227,8 +227,8 @@ export interface Turn<Known = unknown, Reason = unknown> extends Question<Known,
   readonly event: EventId;
   readonly at: Micros;
   /** What the component's rules chose. */
-  readonly ownChoice: string;
-  /** The student's move. If it is null, the run has gone on with `ownChoice`. */
+  readonly componentChoice: string;
+  /** The student's move. If it is null, the run has gone on with `componentChoice`. */
   readonly move: string | null;
 }
 

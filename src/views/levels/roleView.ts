@@ -32,7 +32,7 @@ export interface RoleContext {
 export interface BoardInput<Known, Reason, Picture> extends RoleContext {
   /**
    * The pending decision, for which the simulation is paused. The board must not show the turn's
-   * `ownChoice` or `reason`, which are the component's answer.
+   * `componentChoice` or `reason`, which are the component's answer.
    */
   readonly turn: Turn<Known, Reason>;
   /** The student's earlier moves. */

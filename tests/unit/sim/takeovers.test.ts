@@ -148,7 +148,7 @@ test.each([
       return task.next(reply as never).value as typeof reply;
     });
     expect(result.error === '' && !result.body ? 'delete' : 'keep').toBe(fate);
-    expect(turns[1]?.move ?? turns[1]?.ownChoice).toBe(fate);
+    expect(turns[1]?.move ?? turns[1]?.componentChoice).toBe(fate);
   },
 );
 
@@ -166,7 +166,9 @@ test('a student shrinks the old ReplicaSet by one pod where the controller would
   const { result, turns } = play('rollout', ['shrink-old'], () =>
     decideRollingStep(SYNC_CONTEXT, known),
   );
-  expect(turns).toMatchObject([{ ownChoice: 'grow-new', reason: { maxPods: 5, minAvailable: 3 } }]);
+  expect(turns).toMatchObject([
+    { componentChoice: 'grow-new', reason: { maxPods: 5, minAvailable: 3 } },
+  ]);
   expect(result).toMatchObject({ growth: null, scaleDown: [{ to: 3 }] });
 });
 
@@ -192,7 +194,7 @@ test('a student lets a leader answer a read that no quorum has confirmed', () =>
   const read = partial<PendingRead>({ context: 'r', acks: [{ id: 'a' }] });
   const { result, turns } = play('read', ['answer'], () => overrideRead(leader, read, false));
   expect(result).toBe(true);
-  expect(turns).toMatchObject([{ ownChoice: 'wait', reason: { quorum: 2 } }]);
+  expect(turns).toMatchObject([{ componentChoice: 'wait', reason: { quorum: 2 } }]);
 });
 
 test.each([
@@ -200,11 +202,11 @@ test.each([
   ['an up-to-date', 2, 'reject', 'grant', null],
   ['a lagging', 1, 'grant', 'reject', 'e3'],
   ['a lagging', 1, 'reject', 'reject', null],
-])('%s candidate with %i entries gets the move %s', (_case, index, move, ownChoice, vote) => {
+])('%s candidate with %i entries gets the move %s', (_case, index, move, componentChoice, vote) => {
   const request = { type: 'Vote', from: 'e3', term: 2, index, logTerm: 1 } as const;
   const { result, turns } = play('vote', [move], () => feed(createNode('e2', [1, 1]), request));
   expect(result.vote).toBe(vote);
-  expect(turns).toMatchObject([{ ownChoice, reason: { isUpToDate: index === 2 } }]);
+  expect(turns).toMatchObject([{ componentChoice, reason: { isUpToDate: index === 2 } }]);
 });
 
 test('a pre-vote is left to the member', () => {
@@ -223,7 +225,9 @@ test.each([
     feed(leader, PROPOSE, ack('e1', 2), ack('e2', 2)),
   );
   expect(result.commit).toBe(commit);
-  expect(turns).toMatchObject([{ ownChoice: own, known: { matter: { acks: ['e1', 'e2'] } } }]);
+  expect(turns).toMatchObject([
+    { componentChoice: own, known: { pending: { acks: ['e1', 'e2'] } } },
+  ]);
 });
 
 test.each([
@@ -271,7 +275,7 @@ describe("in a coordinator's place", () => {
   ])('the decision %s with the move %s overrides R = %i', (kind, move, required, own, count) => {
     const { result, turns } = read(kind, [move], required);
     expect(result).toBe(count);
-    expect(turns).toMatchObject([{ subject: 'x', ownChoice: own, reason: { required } }]);
+    expect(turns).toMatchObject([{ subject: 'x', componentChoice: own, reason: { required } }]);
   });
 
   test("the student sees the node's own siblings, and which peers have missed three pings", () => {
@@ -302,20 +306,23 @@ describe("in the API server's place", () => {
     'a caller with an unknown token': [{ token: 'wrong' }, 'unauthorized'],
   } as const;
 
-  describe.each(Object.entries(CALLERS))('the request of %s', (_caller, [identity, ownChoice]) => {
-    test.each([
-      ['pass', 200],
-      ['unauthorized', 401],
-      ['forbidden', 403],
-    ])('gets, with the one move %s, %i', (move, code) => {
-      const api = new BareApi();
-      const { result, turns } = play('access', [move], () =>
-        api.send('GET', PODS, undefined, identity),
-      );
-      expect(result.code).toBe(code);
-      expect(turns).toMatchObject([{ subject: `GET ${PODS}`, ownChoice, move }]);
-    });
-  });
+  describe.each(Object.entries(CALLERS))(
+    'the request of %s',
+    (_caller, [identity, componentChoice]) => {
+      test.each([
+        ['pass', 200],
+        ['unauthorized', 401],
+        ['forbidden', 403],
+      ])('gets, with the one move %s, %i', (move, code) => {
+        const api = new BareApi();
+        const { result, turns } = play('access', [move], () =>
+          api.send('GET', PODS, undefined, identity),
+        );
+        expect(result.code).toBe(code);
+        expect(turns).toMatchObject([{ subject: `GET ${PODS}`, componentChoice, move }]);
+      });
+    },
+  );
 
   test("the student sees the rules of the namespace's bindings, and the authorizer's reason", () => {
     const api = new BareApi();
@@ -339,12 +346,12 @@ describe("in the API server's place", () => {
     ['baseline', 'deny', 'admit', 403],
     ['restricted', 'admit', 'deny', 201],
     ['restricted', 'deny', 'deny', 403],
-  ])('a plain pod in a %s namespace gets the move %s', (level, move, ownChoice, code) => {
+  ])('a plain pod in a %s namespace gets the move %s', (level, move, componentChoice, code) => {
     const api = new BareApi();
     const namespaceLabels = { 'pod-security.kubernetes.io/enforce': level };
     api.must('PATCH', TEAM, { metadata: { labels: namespaceLabels } });
     const { result, turns } = play('admit', [move], () => api.send('POST', PODS, podWith()));
     expect(result.code).toBe(code);
-    expect(turns).toMatchObject([{ ownChoice, known: { namespaceLabels } }]);
+    expect(turns).toMatchObject([{ componentChoice, known: { namespaceLabels } }]);
   });
 });

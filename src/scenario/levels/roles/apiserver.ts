@@ -162,8 +162,8 @@ function toAnsweredRequest({ request, response }: Exchange, turns: readonly Turn
   // request at this stage.
   const getStageOutcome = (turn: Turn | undefined, rejection: string): StageOutcome => {
     if (turn === undefined) return 'unreached';
-    const isRejected = (turn.move ?? turn.ownChoice) === rejection;
-    if (turn.ownChoice === rejection) return isRejected ? 'rejected' : 'missed';
+    const isRejected = (turn.move ?? turn.componentChoice) === rejection;
+    if (turn.componentChoice === rejection) return isRejected ? 'rejected' : 'missed';
     return isRejected ? 'overruled' : 'passed';
   };
   const authentication = getStageOutcome(access, 'unauthorized');

@@ -255,7 +255,7 @@ function findNewestEvent(received: readonly SimEvent[]): CountBoard['event'] {
 }
 
 function listRequests(turn: Turn, later: readonly SimEvent[]): string[] {
-  const choice = turn.move ?? turn.ownChoice;
+  const choice = turn.move ?? turn.componentChoice;
   const find = (method: string, path: RegExp) =>
     findApiRequest(turn, later, (request) => request.method === method && path.test(request.path));
   if (turn.kind === 'rollout') return choice === 'wait' ? [] : find('PUT', /\/replicasets\/[^/]+$/);

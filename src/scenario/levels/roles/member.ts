@@ -225,12 +225,11 @@ function isStale(read: ClientOperation, key: string, all: readonly ClientOperati
 }
 
 function toBoard({ known, at }: Turn<MemberKnowledge>, { timeline }: Scenario): MemberBoard {
-  // `matter` is what is being decided: a vote, a commit or a read.
-  const { matter } = known;
+  const { pending } = known;
   const log = known.log.map(toPictureEntry);
-  if (matter.kind === 'vote') return { ...known, log, command: '', pair: '' };
-  const seen = log.filter(({ index }) => index <= matter.index);
-  if (matter.kind === 'commit')
+  if (pending.kind === 'vote') return { ...known, log, command: '', pair: '' };
+  const seen = log.filter(({ index }) => index <= pending.index);
+  if (pending.kind === 'commit')
     return { ...known, log, command: `put ${seen.at(-1)?.write}`, pair: '' };
   // Raft has only the read's ID, not its key, so the key is taken from the timeline's latest `get`.
   const key = timeline
@@ -243,29 +242,29 @@ function toBoard({ known, at }: Turn<MemberKnowledge>, { timeline }: Scenario): 
 }
 
 function listRequests(turn: Turn, later: readonly SimEvent[]): string[] {
-  const { matter } = turn.known as MemberKnowledge;
+  const { pending } = turn.known as MemberKnowledge;
   const sent = listSentMessages(turn.entity, later).filter(
     ({ sentAt }) => sentAt >= turn.at && sentAt < turn.at + MOVE_EFFECT_MICROS,
   );
   const messages = sent.map(({ body }) => body as Message);
-  if (matter.kind === 'vote')
+  if (pending.kind === 'vote')
     return messages
-      .filter(({ type, to }) => type === 'VoteResp' && to === matter.candidate)
+      .filter(({ type, to }) => type === 'VoteResp' && to === pending.candidate)
       .map(({ to, term, reject = false }) => `MsgVoteResp → ${to} term=${term} reject=${reject}`);
   // The move `wait` sends nothing, except that the first `wait` of a read sends the heartbeats that
   // confirm leadership. That first `wait` is recognized by `acks` holding only the leader.
-  if ((turn.move ?? turn.ownChoice) === 'wait') {
+  if ((turn.move ?? turn.componentChoice) === 'wait') {
     const heartbeats = messages.filter(
       ({ type, context }) => type === 'Heartbeat' && context === turn.subject,
     );
     const names = [...new Set(heartbeats.map(({ to }) => to))].sort().join(' ');
-    const isFirstWait = matter.kind === 'read' && matter.acks.length === 1;
+    const isFirstWait = pending.kind === 'read' && pending.acks.length === 1;
     return isFirstWait && names !== '' ? [`MsgHeartbeat → ${names}`] : [];
   }
   return sent
     .filter(({ body }) => body.type === 'Response')
     .map(({ body }) => body as ResponseBody)
     .map(({ value, revision }) =>
-      matter.kind === 'read' ? `RangeResponse value=${value}` : `PutResponse revision=${revision}`,
+      pending.kind === 'read' ? `RangeResponse value=${value}` : `PutResponse revision=${revision}`,
     );
 }

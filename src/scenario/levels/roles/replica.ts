@@ -120,8 +120,8 @@ function getSendTime({ heard, askedAt }: SentRequests[number]): Micros {
   return heard?.sentAt ?? askedAt ?? 0;
 }
 
-function countRequiredResponses({ move, ownChoice, reason, known }: ReplicaTurn): number {
-  return countResponses(move ?? ownChoice, reason.required, known.peers.length + 1);
+function countRequiredResponses({ move, componentChoice, reason, known }: ReplicaTurn): number {
+  return countResponses(move ?? componentChoice, reason.required, known.peers.length + 1);
 }
 
 interface ReadContext {

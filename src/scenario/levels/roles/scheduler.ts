@@ -96,7 +96,7 @@ export const schedulerRoleObserver: RoleObserver<PlacementPicture> = {
     return { known: toBoard(known, listUpcomingPods(scenario, turn)), reason: toReason(reason) };
   },
   listRequests(turn, later) {
-    const choice = turn.move ?? turn.ownChoice;
+    const choice = turn.move ?? turn.componentChoice;
     // A preemption's move names the victim. Otherwise the subject is the pod, as `namespace/name`.
     const name = turn.kind === 'preempt' ? choice : turn.subject.split('/')[1];
     if (choice === LEAVE_PENDING) return [];

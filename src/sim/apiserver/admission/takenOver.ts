@@ -44,8 +44,8 @@ export function decideAdmission<Admitted extends { readonly flight: InFlightRequ
   // The student is asked only about a user's new object, and not while a plugin still waits.
   if (!isCreation || !isUserRequest(request) || verdict?.event === 'WAITS') return pluginResult;
   const rejection = verdict?.event === 'ANSWERED' ? (verdict.reply.body as Status) : null;
-  const ownChoice = rejection === null ? 'admit' : 'deny';
-  const move = decide<AdmissionMove>('admit', ownChoice, () => {
+  const componentChoice = rejection === null ? 'admit' : 'deny';
+  const move = decide<AdmissionMove>('admit', componentChoice, () => {
     const namespace = ctx.state.cache.objects.get(`/registry/namespaces/${info.namespace}`);
     const namespaceLabels = namespace?.metadata.labels ?? {};
     const message = rejection?.message ?? '';
@@ -57,7 +57,7 @@ export function decideAdmission<Admitted extends { readonly flight: InFlightRequ
       identity: `admit ${request.id}`,
     };
   });
-  if (move === ownChoice) return pluginResult;
+  if (move === componentChoice) return pluginResult;
   // The student has overruled the plugins, in one direction or the other.
   if (move === 'admit')
     return { flight: updateRequest(pluginResult.flight ?? inFlight, { refusedBy: '' }) };

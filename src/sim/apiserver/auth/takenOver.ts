@@ -88,8 +88,8 @@ function findDifferingMove(ctx: ApiServerContext, inFlight: InFlightRequest): Ac
   if (!isTakenOver('access') || !isUserRequest(request)) return null;
   const { user, error } = identify(ctx, request);
   const decisions = user ? runAuthorizers(ctx, user, getAuthorizerAttributes(inFlight)) : [];
-  const ownChoice = getServerMove(user, isGranted(decisions));
-  const move = decide<AccessMove>('access', ownChoice, () => {
+  const componentChoice = getServerMove(user, isGranted(decisions));
+  const move = decide<AccessMove>('access', componentChoice, () => {
     const { cache, options } = ctx.state;
     const prefix = `/registry/rolebindings/${info.namespace}/`;
     const bindings = (listCachedByPrefix(ctx, prefix) as RoleBinding[]).map((binding) => ({
@@ -105,5 +105,5 @@ function findDifferingMove(ctx: ApiServerContext, inFlight: InFlightRequest): Ac
       identity: `access ${request.id}`,
     };
   });
-  return move === ownChoice ? null : move;
+  return move === componentChoice ? null : move;
 }

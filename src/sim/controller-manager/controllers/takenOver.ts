@@ -49,8 +49,8 @@ export function decidePodCount(sync: CountedSync): number | undefined {
   const awaitsOwnWrites = pending.answer;
   const kind = awaitsOwnWrites ? 'expectations' : 'replicas';
   const ownChange = awaitsOwnWrites ? 0 : missing;
-  const ownChoice = toCountMove(ownChange);
-  const move = ctx.decide(kind, ownChoice, () => {
+  const componentChoice = toCountMove(ownChange);
+  const move = ctx.decide(kind, componentChoice, () => {
     const changes = [...new Set([...OFFERED_CHANGES, ownChange])].sort((a, b) => a - b);
     const lastWrite = ctx.memory.get(ctx.key)?.at;
     // While expectations are pending, the pod names are left out of the identity, so that the
@@ -65,5 +65,5 @@ export function decidePodCount(sync: CountedSync): number | undefined {
       identity: [kind, ctx.key, metadata.generation, lastWrite, ...podNames].join(' '),
     };
   });
-  return move === ownChoice ? undefined : toCountChange(move);
+  return move === componentChoice ? undefined : toCountChange(move);
 }

@@ -507,15 +507,15 @@ class SyncRun implements SyncContext {
   }
 
   decide<Option extends string>(
-    ...[kind, ownChoice, ask]: Parameters<typeof decide<Option>>
+    ...[kind, componentChoice, ask]: Parameters<typeof decide<Option>>
   ): Option {
     const index = this.decisionCount;
     this.decisionCount += 1;
     const { recordedMoves } = this.syncing;
     // A recorded move was one of this decision's options.
-    if (!this.isLive) return (recordedMoves?.[index] as Option | undefined) ?? ownChoice;
-    const move = decide(kind, ownChoice, ask);
-    if (move !== ownChoice)
+    if (!this.isLive) return (recordedMoves?.[index] as Option | undefined) ?? componentChoice;
+    const move = decide(kind, componentChoice, ask);
+    if (move !== componentChoice)
       this.syncing = updateSync(this.syncing, {
         recordedMoves: { ...recordedMoves, [index]: move },
       });

@@ -31,11 +31,11 @@ export interface MemberKnowledge<Log = readonly Entry[]>
   readonly voters: readonly MemberId[];
   readonly log: Log;
   /** What the decision is about. */
-  readonly matter: VoteMatter | QuorumMatter;
+  readonly pending: PendingVote | PendingQuorum;
 }
 
 /** A candidate's request for a vote. */
-export interface VoteMatter {
+export interface PendingVote {
   readonly kind: 'vote';
   readonly candidate: MemberId;
   readonly term: Term;
@@ -44,7 +44,7 @@ export interface VoteMatter {
 }
 
 /** A commit or a read that the leader may complete once a majority has acknowledged it. */
-export interface QuorumMatter {
+export interface PendingQuorum {
   readonly kind: 'commit' | 'read';
   /** The entry to commit, or the last one that the read would see. */
   readonly index: Index;
@@ -92,15 +92,15 @@ export function commitAfterAck(ctx: RaftContext, from: MemberId, index: Index): 
   if (blockers === null || entry === undefined || entry.data === null) return maybeCommit(ctx);
   const { replicated: acks, needed, blockedByOwnTermRule } = blockers;
   const hasQuorum = getCommittedIndex(node.config, (id) => node.progress[id]?.match) >= index;
-  const ownChoice = hasQuorum && !blockedByOwnTermRule ? 'commit' : 'wait';
-  const choice = decide('commit', ownChoice, () => ({
+  const componentChoice = hasQuorum && !blockedByOwnTermRule ? 'commit' : 'wait';
+  const choice = decide('commit', componentChoice, () => ({
     subject: String(index),
     identity: `commit ${node.term} ${index} ${acks.length}`,
     options: ['commit', 'wait'] as const,
     known: getKnowledge(node, { kind: 'commit', index, acks }),
     reason: { quorum: needed, isOfEarlierTerm: blockedByOwnTermRule },
   }));
-  if (choice === ownChoice) return maybeCommit(ctx);
+  if (choice === componentChoice) return maybeCommit(ctx);
   if (choice === 'commit') commitTo(ctx, index);
   return choice === 'commit';
 }
@@ -122,8 +122,8 @@ export function overrideRead(node: RaftState, read: PendingRead, isConfirmed: bo
   return choice === 'answer';
 }
 
-function getKnowledge(node: RaftState, matter: MemberKnowledge['matter']): MemberKnowledge {
+function getKnowledge(node: RaftState, pending: MemberKnowledge['pending']): MemberKnowledge {
   const { id, role, term, vote, commit, config, log } = node;
   const voters = getVoterIds(config);
-  return { id, role, term, vote, commit, voters, log: log.entries.slice(), matter };
+  return { id, role, term, vote, commit, voters, log: log.entries.slice(), pending };
 }

@@ -34,14 +34,14 @@ export function decideAttempt(
   // The pod has a nominated node and waits for its victims to terminate, so the student is not
   // asked.
   if (attempt.node === '' && attempt.nominated !== '') return attempt;
-  const ownChoice = attempt.node || LEAVE_PENDING;
-  const choice = decide('schedule', ownChoice, () => ({
+  const componentChoice = attempt.node || LEAVE_PENDING;
+  const choice = decide('schedule', componentChoice, () => ({
     subject: getObjectKey(cycle.queued.pod),
     options: [...cycle.snapshot.order.toSorted(), LEAVE_PENDING],
     known: getKnowledge(cycle, []),
     reason: attempt,
   }));
-  if (choice === ownChoice) return attempt;
+  if (choice === componentChoice) return attempt;
   if (choice !== LEAVE_PENDING) return { ...attempt, node: choice, tied: [choice], message: '' };
   // No plugin has rejected the pod, so it is tried again after its backoff.
   return { ...attempt, node: '', refusals: [], message: 'the scheduler chose no node' };

@@ -46,7 +46,7 @@ export const apiServerView: RoleView<ApiServerBoard, ApiServerReason, ApiServerP
     const texts = apiServerLevelTexts[context.lang];
     const difference = texts.differs(
       nameMove(turn.choice, context),
-      nameMove(turn.ownChoice, context),
+      nameMove(turn.componentChoice, context),
     );
     return `${difference} ${explainRealChoice(turn, texts)}`;
   },
@@ -88,22 +88,22 @@ function nameMove(move: string, { lang }: RoleContext): string {
   return names[move] ?? move;
 }
 
-/** Explains the simulated kube-apiserver's decision, which is `ownChoice` (not the student's). */
+/** Explains the simulated kube-apiserver's decision, which is `componentChoice` (not the student's). */
 function explainRealChoice(
-  { known, reason, ownChoice }: PlayedTurn<ApiServerBoard, ApiServerReason>,
+  { known, reason, componentChoice }: PlayedTurn<ApiServerBoard, ApiServerReason>,
   texts: ApiServerLevelTexts,
 ): string {
   if (known.type === 'update') {
     const { sent, stored } = known;
-    return ownChoice === 'store'
+    return componentChoice === 'store'
       ? texts.current(sent.version)
       : texts.stale(sent.version, stored.version);
   }
   const { user = '', message = '' } = reason ?? {};
   if (known.type === 'admit')
     return message === '' ? texts.admitted : texts.recordedReason(message);
-  if (ownChoice === 'unauthorized') return texts.unknownToken(message || 'Unauthorized');
-  if (ownChoice === 'forbidden') return texts.noBinding(user, known.action);
+  if (componentChoice === 'unauthorized') return texts.unknownToken(message || 'Unauthorized');
+  if (componentChoice === 'forbidden') return texts.noBinding(user, known.action);
   return message === ''
     ? texts.allowed(user)
     : `${texts.allowed(user)} ${texts.recordedReason(message)}`;

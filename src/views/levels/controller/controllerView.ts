@@ -60,7 +60,7 @@ export const controllerView: RoleView<ControllerBoard, ControllerReason, Control
   },
   explainDifference(turn, context) {
     const yours = describeOption(turn, turn.choice, context);
-    const theirs = describeOption(turn, turn.ownChoice, context);
+    const theirs = describeOption(turn, turn.componentChoice, context);
     const difference = controllerLevelTexts[context.lang].differs(yours, theirs);
     return `${difference} ${explainRealChoice(turn, context)}`;
   },

@@ -2,12 +2,12 @@
  * Lays out the board of the etcd member levels. A level is a game in which the student makes a
  * component's decisions, and its board is the drawing shown during a decision. This board shows the
  * other members at the top, and below them two cards: the member's own Raft state, and the pending
- * request. `known` is the member's state, and `known.matter` is that request: a vote, a commit or a
+ * request. `known` is the member's state, and `known.pending` is that request: a vote, a commit or a
  * read.
  */
 
 import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';
-import type { MemberReason, QuorumMatter, VoteMatter } from '../../../sim/etcd/raft/takenOver';
+import type { MemberReason, PendingQuorum, PendingVote } from '../../../sim/etcd/raft/takenOver';
 import { type Area, area, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
 import { createComponentMark, createFrameMark } from '../../../viz/kit/component';
@@ -87,10 +87,13 @@ export function layoutMemberBoard(
   input: BoardInput<MemberBoard, MemberReason, RaftPicture>,
 ): Board {
   const { known } = input.turn;
-  const { matter, log } = known;
+  const { pending, log } = known;
   const { width, height, isNarrow } = input.canvas;
   const texts = memberLevelTexts[input.lang];
-  const lastIndex = Math.max(log.at(-1)?.index ?? 0, matter.kind === 'vote' ? matter.lastIndex : 0);
+  const lastIndex = Math.max(
+    log.at(-1)?.index ?? 0,
+    pending.kind === 'vote' ? pending.lastIndex : 0,
+  );
   const context = { known, texts, firstIndex: Math.max(1, lastIndex - MAX_CELLS + 1) };
 
   const cardHeight = isNarrow ? Math.floor(NARROW_CARD_SHARE * height) : WIDE_CARD_HEIGHT;
@@ -120,9 +123,9 @@ export function layoutMemberBoard(
       ...layoutOthers(context, othersFrame, requestCard.bounds),
       ...layoutYouCard({ ...you, tone: 'etcd', lang: input.lang }, ownCard.bounds),
       ...layoutOwnState(context, ownCard),
-      ...(matter.kind === 'vote'
-        ? layoutVoteRequest(context, matter, requestCard)
-        : layoutClientRequest(context, matter, requestCard)),
+      ...(pending.kind === 'vote'
+        ? layoutVoteRequest(context, pending, requestCard)
+        : layoutClientRequest(context, pending, requestCard)),
     ],
   };
 }
@@ -150,9 +153,9 @@ function toCard(bounds: Area): Card {
  * from each member that has acknowledged a commit or a read.
  */
 function layoutOthers({ known, texts }: BoardContext, frame: Area, card: Area): Mark[] {
-  const { matter } = known;
+  const { pending } = known;
   const peers = known.voters.filter((name) => name !== known.id);
-  const senders = matter.kind === 'vote' ? [matter.candidate] : matter.acks;
+  const senders = pending.kind === 'vote' ? [pending.candidate] : pending.acks;
   const isRoomy = frame.height >= MIN_ROOMY_HEIGHT;
   // A roomy frame also draws each message, below its sender.
   const size = Math.min(
@@ -162,7 +165,7 @@ function layoutOthers({ known, texts }: BoardContext, frame: Area, card: Area): 
   const y = isRoomy
     ? ROOMY_PEERS.top + (frame.height - ROOMY_PEERS.reserved - size) / 2
     : COMPACT_PEERS.top + (frame.height - COMPACT_PEERS.reserved - size) / 2;
-  const text = matter.kind === 'vote' ? 'RequestVote' : texts.ack[matter.kind];
+  const text = pending.kind === 'vote' ? 'RequestVote' : texts.ack[pending.kind];
   const marks = peers.flatMap((name, i) => {
     const x = (frame.width * (i + 0.5)) / peers.length;
     const hasSent = senders.includes(name);
@@ -171,7 +174,7 @@ function layoutOthers({ known, texts }: BoardContext, frame: Area, card: Area): 
         id: `peer/${name}`,
         label: texts.peerLabel(name),
         name,
-        role: hasSent && matter.kind === 'vote' ? 'candidate' : 'follower',
+        role: hasSent && pending.kind === 'vote' ? 'candidate' : 'follower',
         tone: hasSent ? 'etcd' : 'muted',
         note: isRoomy && !hasSent ? '?' : '',
       },
@@ -196,7 +199,7 @@ function layoutOthers({ known, texts }: BoardContext, frame: Area, card: Area): 
       ARROW.scaleFontSize,
     );
     if (!isRoomy) return [arrow, member];
-    const kind = matter.kind === 'vote' ? 'request' : 'response';
+    const kind = pending.kind === 'vote' ? 'request' : 'response';
     const place = { x, y: y + size + PEER.messageDrop, direction: { x: 0, y: 1 } };
     const message = createMessageMark({ id: `sent/${name}`, text, kind, tone: 'etcd' }, place);
     return [arrow, member, message];
@@ -219,7 +222,7 @@ function layoutOwnState(context: BoardContext, card: Card): Mark[] {
       const isCommitted = index <= commit;
       const label = `${texts.entryLabel(index, term, isCommitted)} ${write}`.trim();
       const cell = { id: `own/${index}`, index, label, write, text: `T${term}` };
-      const isCompared = known.matter.kind === 'vote' && index === log.at(-1)?.index;
+      const isCompared = known.pending.kind === 'vote' && index === log.at(-1)?.index;
       return layoutCell(context, card, { ...cell, isCommitted, isCompared });
     });
   return [
@@ -234,9 +237,9 @@ function layoutOwnState(context: BoardContext, card: Card): Mark[] {
   ];
 }
 
-function layoutVoteRequest(context: BoardContext, matter: VoteMatter, card: Card): Mark[] {
+function layoutVoteRequest(context: BoardContext, pending: PendingVote, card: Card): Mark[] {
   const { texts, firstIndex } = context;
-  const { candidate, term, lastIndex, lastTerm } = matter;
+  const { candidate, term, lastIndex, lastTerm } = pending;
   const lastEntryText = texts.lastEntry(lastIndex, lastTerm);
   const entries = Array.from({ length: lastIndex - firstIndex + 1 }, (_, i) => {
     const index = firstIndex + i;
@@ -262,7 +265,7 @@ function layoutVoteRequest(context: BoardContext, matter: VoteMatter, card: Card
  */
 function layoutClientRequest(
   { known, texts }: BoardContext,
-  { kind, index, acks }: QuorumMatter,
+  { kind, index, acks }: PendingQuorum,
   card: Card,
 ): Mark[] {
   const { voters, command, pair } = known;

@@ -1,12 +1,12 @@
 /**
  * Selects the drawings and sentences for the levels (games) in which the student makes the
  * decisions of an etcd member. A turn is one decision. Its `known` is the member's state, and
- * `known.matter` is the pending request: a vote, a commit or a read.
+ * `known.pending` is the pending request: a vote, a commit or a read.
  */
 
 import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';
 import type { PlayedTurn } from '../../../scenario/levels/types';
-import type { MemberReason, VoteMatter } from '../../../sim/etcd/raft/takenOver';
+import type { MemberReason, PendingVote } from '../../../sim/etcd/raft/takenOver';
 import type { RoleContext, RoleView } from '../roleView';
 import { layoutMemberBoard } from './memberBoard';
 import { type MemberLevelTexts, memberLevelTexts } from './memberTexts';
@@ -22,28 +22,33 @@ export const memberView: RoleView<MemberBoard, MemberReason, RaftPicture> = {
   revealsFromStart: false,
   layoutBoard: layoutMemberBoard,
   layoutPicture: layoutRaftPicture,
-  describeTurn({ known: { matter, command } }, { lang }) {
+  describeTurn({ known: { pending, command } }, { lang }) {
     const texts = memberLevelTexts[lang];
-    if (matter.kind === 'vote') return texts.asksForVote(matter.candidate, matter.term);
+    if (pending.kind === 'vote') return texts.asksForVote(pending.candidate, pending.term);
     // `acks` includes the leader itself, so subtract it to count the followers.
-    const followers = matter.acks.length - 1;
-    if (matter.kind === 'commit') return texts.followersStored(followers, command);
+    const followers = pending.acks.length - 1;
+    if (pending.kind === 'commit') return texts.followersStored(followers, command);
     return followers === 0 ? texts.readArrives(command) : texts.followersConfirmed(followers);
   },
-  describeOption({ known: { matter, pair } }, option, { lang }) {
+  describeOption({ known: { pending, pair } }, option, { lang }) {
     const texts = memberLevelTexts[lang];
-    if (matter.kind === 'vote') return option === 'grant' ? texts.grant : texts.reject;
+    if (pending.kind === 'vote') return option === 'grant' ? texts.grant : texts.reject;
     if (option !== 'wait') return option === 'commit' ? texts.commit : texts.answer(pair);
-    const hasAsked = matter.kind === 'commit' || matter.acks.length > 1;
+    const hasAsked = pending.kind === 'commit' || pending.acks.length > 1;
     return hasAsked ? texts.waitForMore : texts.askFollowers;
   },
-  describeMove({ known: { matter, command, voters }, choice }, { lang }) {
+  describeMove({ known: { pending, command, voters }, choice }, { lang }) {
     const texts = memberLevelTexts[lang];
-    if (matter.kind === 'vote') {
+    if (pending.kind === 'vote') {
       const describeVote = choice === 'grant' ? texts.granted : texts.rejected;
-      return describeVote(matter.candidate, matter.term);
+      return describeVote(pending.candidate, pending.term);
     }
-    return texts.movedAt(command, texts.verbs[choice] ?? choice, matter.acks.length, voters.length);
+    return texts.movedAt(
+      command,
+      texts.verbs[choice] ?? choice,
+      pending.acks.length,
+      voters.length,
+    );
   },
   explainDifference,
   describePicture,
@@ -63,18 +68,18 @@ export const memberView: RoleView<MemberBoard, MemberReason, RaftPicture> = {
 function explainDifference(turn: MemberTurn, { lang }: RoleContext): string {
   const texts = memberLevelTexts[lang];
   const { known, reason, choice } = turn;
-  const { matter, voters } = known;
-  if (matter.kind === 'vote') {
+  const { pending, voters } = known;
+  if (pending.kind === 'vote') {
     if (choice === 'reject')
-      return `${texts.youRejected(matter.candidate)} ${texts.mayVote(matter.term)}`;
-    return `${texts.youGranted(matter.candidate)} ${explainRejection(turn, matter, texts)}`;
+      return `${texts.youRejected(pending.candidate)} ${texts.mayVote(pending.term)}`;
+    return `${texts.youGranted(pending.candidate)} ${explainRejection(turn, pending, texts)}`;
   }
   if (!('quorum' in reason) || reason.isOfEarlierTerm) return texts.earlierTerm;
-  const counts = [matter.acks.length, voters.length, reason.quorum] as const;
+  const counts = [pending.acks.length, voters.length, reason.quorum] as const;
   if (choice === 'wait') return texts.youWaited(...counts);
   // Answering without a quorum may happen to cause no visible harm, so spell out the risk if the
   // members that have not responded could elect another leader.
-  const silentCount = voters.length - matter.acks.length;
+  const silentCount = voters.length - pending.acks.length;
   const risk = silentCount >= reason.quorum ? ` ${texts.othersCouldElect(silentCount)}` : '';
   return texts.youHurried(...counts) + risk;
 }
@@ -85,7 +90,7 @@ function explainDifference(turn: MemberTurn, { lang }: RoleContext): string {
  */
 function explainRejection(
   { known, reason }: MemberTurn,
-  { lastIndex, lastTerm }: VoteMatter,
+  { lastIndex, lastTerm }: PendingVote,
   texts: MemberLevelTexts,
 ): string {
   if ('isUpToDate' in reason && reason.isUpToDate)

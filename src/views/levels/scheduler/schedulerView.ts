@@ -59,17 +59,17 @@ export const schedulerView: RoleView<SchedulerBoard, SchedulerReason, PlacementP
 };
 
 /**
- * Returns sentences that name the student's `choice`, kube-scheduler's choice (`ownChoice`), and
+ * Returns sentences that name the student's `choice`, kube-scheduler's choice (`componentChoice`), and
  * the filter or score plugin that ruled out the student's node.
  */
 function explainPlacement(turn: SchedulerTurn, texts: SchedulerLevelTexts): string[] {
-  const { known, choice, ownChoice, reason } = turn;
+  const { known, choice, componentChoice, reason } = turn;
   const { name } = known.pod;
   const yours = choice === LEAVE_PENDING ? texts.youLeft(name) : texts.youBound(name, choice);
-  const theirs = ownChoice === LEAVE_PENDING ? texts.choseNone : texts.chose(ownChoice);
+  const theirs = componentChoice === LEAVE_PENDING ? texts.choseNone : texts.chose(componentChoice);
   const refusal = reason.refusals.find(({ node }) => node === choice);
   if (refusal !== undefined) return [yours, theirs, texts.filteredOut(choice, refusal.reason)];
-  const best = reason.scores.find(({ node }) => node === ownChoice);
+  const best = reason.scores.find(({ node }) => node === componentChoice);
   const chosen = reason.scores.find(({ node }) => node === choice);
   if (best === undefined || chosen === undefined) return [yours, theirs, texts.passedFilters];
   if (best.total === chosen.total) return [yours, theirs, texts.tied(best.total)];

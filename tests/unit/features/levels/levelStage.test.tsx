@@ -52,7 +52,7 @@ function renderInLevel(element: ReactNode, view = {}, services: Partial<Orrery> 
 const createPlay = (status: LevelPlay['status'], picture: string) =>
   partial<LevelPlay>({
     status,
-    turns: ['a', 'b'].map((choice) => ({ choice, ownChoice: 'a' })),
+    turns: ['a', 'b'].map((choice) => ({ choice, componentChoice: 'a' })),
     frames: [
       { picture: 'start', moveCount: 0 },
       { picture: 'first move', moveCount: 1 },

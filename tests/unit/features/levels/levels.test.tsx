@@ -24,8 +24,8 @@ import { createManualSession, renderAlone, renderHook } from '../../../support/r
 const LAB = partial<Lab>({ start: 0, takeover: { role: 'scheduler' } });
 const createPlay = (...choices: string[]) =>
   partial<LevelPlay>({
-    turns: choices.map((choice) => ({ choice, ownChoice: 'a' })),
-    next: { options: ['a', 'b'], ownChoice: 'a' },
+    turns: choices.map((choice) => ({ choice, componentChoice: 'a' })),
+    next: { options: ['a', 'b'], componentChoice: 'a' },
   });
 
 test.each([

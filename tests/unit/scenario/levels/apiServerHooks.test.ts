@@ -14,7 +14,7 @@ test.each([
 test('a harmless pod that the student denies gets 403', async () => {
   const level = await openLevel('be-apiserver-access', 2);
   const { turns } = await level.play(['unauthorized', 'pass', 'pass', 'deny']);
-  expect(turns.at(-1)).toMatchObject({ ownChoice: 'admit', requests: ['POST …/pods 403'] });
+  expect(turns.at(-1)).toMatchObject({ componentChoice: 'admit', requests: ['POST …/pods 403'] });
 });
 
 test('a stale update that is stored undoes the change before it', async () => {

@@ -24,7 +24,7 @@ test('a sync that is replayed after a rewind repeats the move of the student', a
 test('a delayed cache lacks the pods that a hasty controller creates twice', async () => {
   const level = await openLevel('be-controller-expectations');
   const { turns, frames } = await level.play(['create-2', 'create-2']);
-  expect(turns.map(({ kind, ownChoice }) => [kind, ownChoice])).toEqual([
+  expect(turns.map(({ kind, componentChoice }) => [kind, componentChoice])).toEqual([
     ['replicas', 'create-2'],
     ['expectations', 'nothing'],
   ]);

@@ -81,13 +81,16 @@ describe('the API server', () => {
     ['allow', 'unauthorized', ['overruled', 'unreached']],
     ['forbidden', null, ['passed', 'rejected']],
     ['forbidden', 'allow', ['passed', 'missed']],
-  ])('whose rules say %s, after the move %s, has the stages %j', (ownChoice, move, stages) => {
-    const known = { request: { id: '1' }, info: {} };
-    const turn = createTurn({ kind: 'access', ownChoice, move, known, reason: {} });
-    expect(observe('access', createExchange({ id: '1' }, {}), [turn])).toMatchObject({
-      requests: [{ stages: [...stages, 'unreached'] }],
-    });
-  });
+  ])(
+    'whose rules say %s, after the move %s, has the stages %j',
+    (componentChoice, move, stages) => {
+      const known = { request: { id: '1' }, info: {} };
+      const turn = createTurn({ kind: 'access', componentChoice, move, known, reason: {} });
+      expect(observe('access', createExchange({ id: '1' }, {}), [turn])).toMatchObject({
+        requests: [{ stages: [...stages, 'unreached'] }],
+      });
+    },
+  );
 
   test.each([
     [200, { became: '3', undone: ['a: new'] }],
@@ -205,7 +208,7 @@ describe('an etcd member', () => {
     [{ kind: 'read', acks: ['e1', 'e2'] }, 'wait', []],
     [{ kind: 'read' }, 'answer', ['RangeResponse value=1']],
     [{ kind: 'commit' }, 'commit', ['PutResponse revision=7']],
-  ])('deciding %j, with the move %s, sends %j', (matter, move, requests) => {
+  ])('deciding %j, with the move %s, sends %j', (pending, move, requests) => {
     const sentAtOnce = [
       { type: 'VoteResp', to: 'e2', term: 2 },
       { type: 'VoteResp', to: 'e3', term: 2 },
@@ -214,7 +217,7 @@ describe('an etcd member', () => {
       { type: 'Response', value: '1', revision: 7 },
     ].map((body) => createEvent({ from: YOU, body }));
     const sentLater = createEvent({ from: YOU, at: 1_000_000, body: { type: 'Response' } });
-    const turn = createTurn({ move, subject: 'this read', known: { matter } });
+    const turn = createTurn({ move, subject: 'this read', known: { pending } });
     expect(memberRoleObserver.listRequests(turn, [...sentAtOnce, sentLater])).toEqual(requests);
   });
 
@@ -232,7 +235,7 @@ describe('an etcd member', () => {
         { at: 1, action: { do: 'get', key: 'later' } },
       ],
     });
-    const turn = createTurn({ known: { matter: { kind, index: 2 }, log } });
+    const turn = createTurn({ known: { pending: { kind, index: 2 }, log } });
     expect(memberRoleObserver.toPageData?.(turn, scenario, []).known).toMatchObject(board);
   });
 });

@@ -16,7 +16,7 @@ describe('an etcd member', () => {
     const { picture, turns } = await play<RaftPicture>('be-member-vote', ['grant', 'grant']);
     expect(picture.rivals).toEqual(['e1', 'e2']);
     expect(turns[1]).toMatchObject({
-      ownChoice: 'reject',
+      componentChoice: 'reject',
       known: { vote: 'e1' },
       reason: { isUpToDate: true },
       requests: ['MsgVoteResp → e2 term=2 reject=false'],
@@ -36,7 +36,7 @@ describe('an etcd member', () => {
   test('confirms a write that is then lost by committing without a quorum', async () => {
     const { picture, turns } = await play<RaftPicture>('be-member-commit', ['commit']);
     expect(turns[0]).toMatchObject({
-      known: { matter: { acks: ['e1', 'e3'] } },
+      known: { pending: { acks: ['e1', 'e3'] } },
       reason: { quorum: 3 },
       requests: ['PutResponse revision=3'],
     });

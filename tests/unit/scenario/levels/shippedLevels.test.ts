@@ -65,7 +65,7 @@ describe.each(sample(SHIPPED_LEVELS))('$id', ({ id, text }) => {
   test.each(seeds)('copying the component gives its very trace, with seed %i', async (seed) => {
     const level = await openLevel(id, seed);
     const { first, turns } = await level.replayer.playComponent();
-    const choices = turns.map(({ ownChoice }) => ownChoice);
+    const choices = turns.map(({ componentChoice }) => componentChoice);
     const copied = await level.replayer.play(choices);
     expect(copied.turns.map(({ move }) => move)).toEqual(choices);
     expect(copied.next).toBeNull();
@@ -156,7 +156,7 @@ describe.each(sample(SHIPPED_LEVELS))('$id', ({ id, text }) => {
           view.describeTurn(turn, context),
           view.describeMove(turn, context),
           ...turn.options.map((option) => view.describeOption(turn, option, context)),
-          ...(turn.choice === turn.ownChoice ? [] : [view.explainDifference(turn, context)]),
+          ...(turn.choice === turn.componentChoice ? [] : [view.explainDifference(turn, context)]),
         );
       for (const { picture } of frames)
         sentences.push(view.describePicture(picture, context), view.summarize(picture, context));

@@ -117,9 +117,9 @@ test.each([
   ],
 ])('the question for a student who sees %s', (_case, patches, add, expected) => {
   let asked: string | undefined;
-  const decide = (kind: string, ownChoice: string) => {
-    asked = `${kind}: ${ownChoice}`;
-    return ownChoice;
+  const decide = (kind: string, componentChoice: string) => {
+    asked = `${kind}: ${componentChoice}`;
+    return componentChoice;
   };
   const memory = new Map([[KEY, { add, del: 0, at: 0 }]]);
   const ctx = { key: KEY, memory, decide } as unknown as SyncContext<Expectations>;

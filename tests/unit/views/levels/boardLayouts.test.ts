@@ -79,7 +79,7 @@ describe('an etcd member', () => {
       commit: 0,
       voters: ['e1', 'e2', 'e3'],
       log: createLog(2),
-      matter: { kind: 'vote', candidate: 'e2', term: 4, lastIndex: 3, lastTerm: 2 },
+      pending: { kind: 'vote', candidate: 'e2', term: 4, lastIndex: 3, lastTerm: 2 },
     });
     expect([1, 2, 3].map((index) => readText(marks, `theirs/${index}`))).toEqual(['?', '?', 'T2']);
     const filled = marks.filter(({ body }) => body?.fill === 'tone');

@@ -250,7 +250,7 @@ describe('an etcd member', () => {
     log: createLog(2),
     command: 'get x',
     pair: 'x=1',
-    matter: { kind: 'read', index: 2, acks: ['e1', 'e3'] },
+    pending: { kind: 'read', index: 2, acks: ['e1', 'e3'] },
   };
 
   test.each([
@@ -281,8 +281,8 @@ describe('an etcd member', () => {
   });
 
   test('sees the last seven indexes of the longer log, in both logs', () => {
-    const matter = { kind: 'vote', candidate: 'e2', term: 3, lastIndex: 9, lastTerm: 1 };
-    const marks = drawBoard(memberView, { ...known, log: createLog(4), matter });
+    const pending = { kind: 'vote', candidate: 'e2', term: 3, lastIndex: 9, lastTerm: 1 };
+    const marks = drawBoard(memberView, { ...known, log: createLog(4), pending });
     expect(listKeys(marks, /^own\/\d$/)).toEqual(['own/3', 'own/4']);
     const theirs = listKeys(marks, /^theirs\/\d$/);
     expect(theirs).toHaveLength(7);

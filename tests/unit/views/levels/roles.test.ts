@@ -141,7 +141,7 @@ describe('kube-apiserver', () => {
     const { marks } = drawBoard(apiServerView, { known, subject: 'bob' });
     expect(readText(marks, 'sent')).toMatch(/resourceVersion:.*1/);
     expect(readText(marks, 'stored')).toMatch(/resourceVersion:.*2/);
-    expect(explain(apiServerView, { known, choice: 'store', ownChoice: 'conflict' })).toBe(
+    expect(explain(apiServerView, { known, choice: 'store', componentChoice: 'conflict' })).toBe(
       'You chose “Store it”, and kube-apiserver “409 Conflict”. The request was based on version 1, and version 2 was stored by then.',
     );
   });
@@ -214,7 +214,7 @@ describe('a controller', () => {
     const known = { type: 'cloud', name: 'n1', status: 'Unknown', message: '', reply };
     expect(readText(drawBoard(controllerView, { known }).marks, 'said/0')).toBe(text);
     expect(
-      explain(controllerView, { known, reason: null, choice: 'delete', ownChoice: 'keep' }),
+      explain(controllerView, { known, reason: null, choice: 'delete', componentChoice: 'keep' }),
     ).toContain(reason);
   });
 });
@@ -253,7 +253,7 @@ describe('an etcd member', () => {
     log,
     command: 'put x=1',
     pair: '',
-    matter: { kind: 'commit', index: 2, acks: ['e1', 'e4'] },
+    pending: { kind: 'commit', index: 2, acks: ['e1', 'e4'] },
   };
 
   test('names the leader of the highest term, and what each member knows to be committed', () => {
@@ -313,7 +313,7 @@ describe('an etcd member', () => {
   ])('explains the rejection of a log that ends in term %i', (lastTerm, reason) => {
     const known = {
       ...board,
-      matter: { kind: 'vote', candidate: 'e2', term: 3, lastIndex: 1, lastTerm },
+      pending: { kind: 'vote', candidate: 'e2', term: 3, lastIndex: 1, lastTerm },
     };
     expect(
       explain(memberView, { known, reason: { isUpToDate: false, leader: null }, choice: 'grant' }),
@@ -459,7 +459,7 @@ describe('kube-scheduler', () => {
       kind: 'schedule',
       known: { pod: { name: 'new' } },
       choice: 'b',
-      ownChoice: 'a',
+      componentChoice: 'a',
       reason: { refusals: [], scores },
     };
     expect(explain(schedulerView, turn)).toContain('150 against 100, mostly because of `Large`');

@@ -29,15 +29,18 @@ test.each([
   ['access', 'pass', '', '`ann`, who may do this'],
   ['admit', 'admit', '', 'No admission plugin objected'],
   ['admit', 'deny', 'privileged', 'Its reason: `privileged`'],
-])('kube-apiserver explains why its %s check chose %s', (type, ownChoice, message, sentence) => {
-  const turn = {
-    known: { type, action: 'get pods' },
-    reason: { user: 'ann', message },
-    choice: 'other',
-    ownChoice,
-  };
-  expect(explain(apiServerView, turn)).toContain(sentence);
-});
+])(
+  'kube-apiserver explains why its %s check chose %s',
+  (type, componentChoice, message, sentence) => {
+    const turn = {
+      known: { type, action: 'get pods' },
+      reason: { user: 'ann', message },
+      choice: 'other',
+      componentChoice,
+    };
+    expect(explain(apiServerView, turn)).toContain(sentence);
+  },
+);
 
 describe('a controller', () => {
   test.each([
@@ -62,7 +65,7 @@ describe('a controller', () => {
       known,
       reason: { maxPods: 6, minAvailable: 2 },
       choice: 'wait',
-      ownChoice: 'grow-new',
+      componentChoice: 'grow-new',
     };
     expect(explain(controllerView, turn)).toContain(
       'There were 5 pods, and `maxSurge` allows 6. Of these, 4 were ready, and `maxUnavailable` requires 2.',
@@ -76,21 +79,21 @@ describe('an etcd member', () => {
     ['read', ['e1', 'e2'], 'Wait for one more'],
     ['commit', ['e1'], 'Wait for one more'],
   ])('can wait in a %s that %j have acknowledged', (kind, acks, option) => {
-    expect(nameOption(memberView, { known: { matter: { kind, acks } } }, 'wait')).toBe(option);
+    expect(nameOption(memberView, { known: { pending: { kind, acks } } }, 'wait')).toBe(option);
   });
 
   test.each([
     ['e3', 'It had voted for `e3` in term 2.'],
     [null, 'It knew that `e4` leads term 2.'],
   ])('rejects an up-to-date candidate after the vote %s', (vote, sentence) => {
-    const known = { vote, term: 2, matter: { kind: 'vote', candidate: 'e2', term: 2 } };
+    const known = { vote, term: 2, pending: { kind: 'vote', candidate: 'e2', term: 2 } };
     expect(
       explain(memberView, { known, reason: { isUpToDate: true, leader: 'e4' }, choice: 'grant' }),
     ).toContain(sentence);
   });
 
   test('does not commit an entry of an earlier term by counting its replicas', () => {
-    const known = { voters: ['e1', 'e2', 'e3'], matter: { kind: 'commit', acks: ['e1', 'e2'] } };
+    const known = { voters: ['e1', 'e2', 'e3'], pending: { kind: 'commit', acks: ['e1', 'e2'] } };
     expect(
       explain(memberView, {
         known,
@@ -155,7 +158,7 @@ describe('kube-scheduler', () => {
       kind: 'schedule',
       known: { pod: { name: 'web' } },
       choice,
-      ownChoice: 'a',
+      componentChoice: 'a',
       reason,
     };
     expect(explain(schedulerView, turn)).toContain(sentence);

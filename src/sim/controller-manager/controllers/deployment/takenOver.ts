@@ -47,13 +47,13 @@ export function decideRollingStep(
   // Without an old ReplicaSet that has pods, no rollout is in progress.
   if (oldest === undefined) return null;
   const replicaSets = [...old, newest];
-  const ownChoice = findControllerMove(known);
+  const componentChoice = findControllerMove(known);
   // If the controller would wait and a ReplicaSet is still scaling, the student is not asked: the
   // ReplicaSet's status update will trigger another sync.
-  if (ownChoice === 'wait' && !replicaSets.every(hasReachedItsSize)) return null;
+  if (componentChoice === 'wait' && !replicaSets.every(hasReachedItsSize)) return null;
 
   const wanted = deployment.spec.replicas;
-  const move = ctx.decide<RolloutMove>('rollout', ownChoice, () => ({
+  const move = ctx.decide<RolloutMove>('rollout', componentChoice, () => ({
     subject: ctx.key,
     options: ['shrink-old', 'grow-new', 'wait'],
     known,
@@ -61,9 +61,9 @@ export function decideRollingStep(
       maxPods: wanted + getMaxSurge(deployment),
       minAvailable: getMinAvailable(deployment),
     } satisfies RolloutReason,
-    identity: [ownChoice, ...replicaSets.map(describeSize).sort()].join(' '),
+    identity: [componentChoice, ...replicaSets.map(describeSize).sort()].join(' '),
   }));
-  if (move === ownChoice) return null;
+  if (move === componentChoice) return null;
   const resize = (set: ReplicaSet, change: number): ScaleStep => ({
     set,
     to: set.spec.replicas + change,
