@@ -1,6 +1,7 @@
 /** Puts a row of the feed into words. */
 
 import { API_STAGE_NAMES } from '../../i18n/apiStages';
+import { capitalize } from '../../i18n/capitalize';
 import { getKoreanReading, isParticle, pickParticle } from '../../i18n/korean';
 import type { Lang } from '../../i18n/text';
 import type { RequestStage } from '../../sim/apiserver/types';
@@ -68,7 +69,7 @@ export function formatMilestone(row: FeedRow, context: WordingContext): string {
   const template = ACTIVITY_TEXTS[row.kind].milestone?.[lang] ?? '';
   const label = joinParts(fillTemplate(template, row, describeActor(row, lang, lanes), context));
   const isPhrase = row.kind === 'action' && lang === 'en';
-  return isPhrase ? label.charAt(0).toUpperCase() + label.slice(1) : label;
+  return isPhrase ? capitalize(label) : label;
 }
 
 export function fillTemplate(

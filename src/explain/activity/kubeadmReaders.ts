@@ -3,14 +3,12 @@
  * activities, which the page describes with the sentences in `kubeadmTexts.ts`.
  */
 
+import { capitalize } from '../../i18n/capitalize';
 import { KUBEADM_NOTE, type KubeadmNote } from '../../sim/kubeadm/steps';
 import { KUBEADM_TEXTS } from './kubeadmTexts';
 import type { Activity, NoteReader } from './types';
 
 export const isKubeadmActivity = ({ kind }: Pick<Activity, 'kind'>) => kind in KUBEADM_TEXTS;
-
-const capitalize = <S extends string>(text: S) =>
-  (text.charAt(0).toUpperCase() + text.slice(1)) as Capitalize<S>;
 
 /**
  * Matches the folder prefix that is removed from displayed paths, such as `/etc/kubernetes/pki/`.

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { type Action, describeAction } from '../../actions/registry';
 import { Menu } from '../../components/Menu';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { capitalize } from '../../i18n/capitalize';
 import { checkAction, getKnownNames } from '../../scenario/checkTimeline';
 import type { AllowedAction, Lab } from '../../scenario/labs/types';
 import { changeView } from '../../store/store';
@@ -220,7 +221,7 @@ function ActionForm({ lab, entry, names, onSubmit }: ActionFormProps) {
         data-action={entry.do}
         disabled={action === null || problem !== undefined}
       >
-        {lang === 'en' ? label.charAt(0).toUpperCase() + label.slice(1) : label}
+        {lang === 'en' ? capitalize(label) : label}
       </button>
       {problem !== undefined && (
         <p role="alert" lang="en">

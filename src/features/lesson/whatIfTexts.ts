@@ -1,5 +1,6 @@
 /** Texts for a lesson's what-if, and the sentences that compare its two runs. */
 
+import { capitalize } from '../../i18n/capitalize';
 import { withParticle } from '../../i18n/korean';
 import type { Lang } from '../../i18n/text';
 import { formatFactDuration } from '../../player/narration';
@@ -183,7 +184,7 @@ export function describeWhatIf(
     // Capitalize only ordinary words; names and commands stay lowercase.
     stopped: joinStatements(stoppedStatements.flat()).replace(
       /^(no|nobody|only|there)\b/,
-      (word) => word[0]?.toUpperCase() + word.slice(1),
+      capitalize,
     ),
     lesson:
       differingStatements.length === 0

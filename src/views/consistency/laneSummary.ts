@@ -1,5 +1,6 @@
 /** Turns a lane's measurements into the text that the consistency cluster panel shows. */
 
+import { capitalize } from '../../i18n/capitalize';
 import { formatGroupedNumber, formatRunTime } from '../../player/narration';
 import type {
   LaneLetters,
@@ -373,10 +374,6 @@ export function formatShortOperation({
   const letter = { write: 'w', read: 'r', add: 'a' }[f];
   if (value === null) return outcome === 'ok' ? `${letter} –` : letter;
   return `${letter} ${value}`;
-}
-
-function capitalize(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** What the panel reads from a frame. */

@@ -4,6 +4,7 @@
  */
 
 import type { FigureProps, PanelProps } from '../../hooks/viewProps';
+import { capitalize } from '../../i18n/capitalize';
 import type { ComparedFields, CopiesView, FileCopy } from '../../sim/kubectl/queries';
 import { routeBetween } from '../../viz/arrange';
 import { getFluidSize } from '../../viz/fluidCanvas';
@@ -89,7 +90,7 @@ function layoutCopies(input: SheetInput): Mark[] {
 
 /** Turns `ann.yaml` into `Ann`. */
 function getOwnerName({ file }: FileCopy): string {
-  return file.charAt(0).toUpperCase() + file.slice(1).replace(/\.\w+$/, '');
+  return capitalize(file.replace(/(?<=.)\.\w+$/, ''));
 }
 
 function isEdited({ lines, read }: FileCopy, field: string): boolean {

@@ -5,7 +5,7 @@
 
 import { scaleLinear } from 'd3-scale';
 import type { Size } from '../../scenario/panel';
-import { type Area, area, getCenter, type Point } from '../../viz/geometry';
+import { type Area, area, clamp, getCenter, type Point } from '../../viz/geometry';
 import type { MapComponent, MapPlace } from './mapModel';
 
 interface GeometryInput extends Size {
@@ -50,8 +50,8 @@ const getRowHeights = scaleLinear(
 
 const getRight = ({ x, width }: Area) => x + width;
 const getBottom = ({ y, height }: Area) => y + height;
-const clamp = (value: number, min: number, max: number) =>
-  Math.round(Math.max(min, Math.min(max, value)));
+const clampToPixel = (value: number, min: number, max: number) =>
+  Math.round(clamp(value, min, max));
 const across = (y: number, ...xs: number[]) => xs.map((x) => ({ x, y }));
 const down = (x: number, ...ys: number[]) => ys.map((y) => ({ x, y }));
 
@@ -82,7 +82,7 @@ function layoutGrid(bounds: Area, { isLesson, hasCloud }: GeometryInput, indent:
   const gap = 14;
   // The left cards have the long names, and the right ones the wide contents.
   const half = (width - gap) / 2;
-  const leftWidth = clamp(width - gap - 310, Math.min(half + 4, 224), half);
+  const leftWidth = clampToPixel(width - gap - 310, Math.min(half + 4, 224), half);
   const splitRow = (top: number, height: number) =>
     [
       area(x, top, leftWidth, height),
@@ -122,7 +122,7 @@ function arrangeWide(input: GeometryInput): MapGeometry {
   const [top, padding] = height >= MIN_FRAMED_HEIGHT ? [FRAME_TITLE_HEIGHT, 12] : [0, 0];
   // The wires need room for a step's disc.
   const gap = (isLesson ? 22 : 34) - padding;
-  const nodesWidth = clamp(width * (isLesson ? 0.2 : 0.226), 160, 420);
+  const nodesWidth = clampToPixel(width * (isLesson ? 0.2 : 0.226), 160, 420);
   const nodes = area(width - nodesWidth, 0, nodesWidth, height);
   const frame = area(sideWidth + gap, 0, nodes.x - sideWidth - 2 * gap + 4, height);
   const { cards, routes } = layoutGrid(
@@ -157,7 +157,7 @@ function arrangeWide(input: GeometryInput): MapGeometry {
 /** The cards keep their places, and the nodes move below them. */
 function arrangeTall(input: GeometryInput): MapGeometry {
   const { width, height } = input;
-  const plane = area(0, 0, width, height - clamp(height * 0.27, 84, 280));
+  const plane = area(0, 0, width, height - clampToPixel(height * 0.27, 84, 280));
   const { cards, routes, passageX } = layoutGrid(plane, input, KUBECTL.width + 34);
   const { apiserver } = cards;
   const { y } = getCenter(apiserver);

@@ -1,5 +1,6 @@
 /** The stage's caption of a member: its role and term, the end of its log, and what it is doing. */
 
+import { capitalize } from '../../../i18n/capitalize';
 import { getQuorumSize } from '../../../sim/etcd/raft/commit';
 import type { MemberView } from '../../../sim/etcd/viewTypes';
 import { type Area, area } from '../../../viz/geometry';
@@ -31,7 +32,7 @@ export function layoutCaption(context: RingContext, member: MemberView, box: Are
   const role = createLabelMark(
     {
       id: `${id} role`,
-      text: word.charAt(0).toUpperCase() + word.slice(1),
+      text: capitalize(word),
       style: isActing ? 'strong tone' : 'strong',
       tone: 'etcd',
     },

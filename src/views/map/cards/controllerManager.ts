@@ -1,5 +1,6 @@
 /** kube-controller-manager: the controllers of the current command, or else some work queues. */
 
+import { capitalize } from '../../../i18n/capitalize';
 import { stripBackticks } from '../../../store/diagnosis';
 import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
@@ -76,7 +77,7 @@ function getTitle(name: string): string {
     .split('-')
     .map((word) => KINDS.find((kind) => kind.toLowerCase() === word) ?? word)
     .join(' ');
-  return FEATURED_TITLES.get(name) ?? words.charAt(0).toUpperCase() + words.slice(1);
+  return FEATURED_TITLES.get(name) ?? capitalize(words);
 }
 
 export const controllerManagerMiniature: Miniature = {
