@@ -2,10 +2,11 @@
 
 /** Plays the level "Elect a leader" on its page, with the real simulation. */
 
-import { afterEach, describe, expect, test, vi } from 'vitest';
-import { getLabServices } from '../../../../src/features/labs/labRun';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { createLabRun, getLabServices } from '../../../../src/features/labs/labRun';
 import { openLab } from '../../../../src/features/labs/openLab';
 import { readWork, updateWork } from '../../../../src/features/labs/savedWork';
+import { unstoredWorkHandlers } from '../../../../src/features/labs/unstoredWork';
 import type { LabWorkspaceProps } from '../../../../src/features/labs/workspaceProps';
 import { LevelList } from '../../../../src/features/levels/LevelList';
 import { LevelsPage } from '../../../../src/features/levels/LevelsPage';
@@ -14,7 +15,8 @@ import { createSession } from '../../../../src/features/playback/session';
 import { labClickHandlers } from '../../../../src/features/talk/clicks';
 import { readPlayedTalk } from '../../../../src/features/talk/playedTalks';
 import { InProcessPlayer } from '../../../../src/player/inProcessPlayer';
-import { toMoveActions } from '../../../../src/scenario/levels/moves';
+import { listMoves, toMoveActions } from '../../../../src/scenario/levels/moves';
+import { packActions } from '../../../../src/scenario/packBranches';
 import { changeView } from '../../../../src/store/store';
 import type { View } from '../../../../src/store/view';
 import { WAIT_OPTIONS } from '../../../support/mountApp';
@@ -242,7 +244,43 @@ test('an embedding page gets a judgment only once the level is over', async () =
   await find('output', 'false');
 });
 
+describe('when work is saved while the run opens', () => {
+  async function startRun() {
+    const result = await openLab({ kind: 'lab', id: ID }, 1);
+    const opened = result.status === 'opened' ? result.opened : expect.fail(result.status);
+    const page = await openPage({});
+    const { store, session } = getLabServices(page);
+    const open = vi.spyOn(session, 'open');
+    const run = createLabRun(page, opened, null);
+    onTestFinished(run.start());
+    const actions = toMoveActions(opened.lab, ['grant']);
+    return { run, open, actions, revision: opened.revision, store };
+  }
+
+  test("another tab's work is opened", async () => {
+    const { actions, revision, store } = await startRun();
+    updateWork(ID, 1, { actions: packActions(actions), revision });
+    await poll(() => listMoves(store.getState().run?.input.actions ?? [])).toEqual(['grant']);
+  });
+
+  test("this tab's work is neither opened twice nor replaced", async () => {
+    const { run, open, actions, store } = await startRun();
+    run.saveActions(actions);
+    await poll(() => store.getState().run?.isComplete).toBe(true);
+    expect(open).toHaveBeenCalledTimes(1);
+    expect(readWork(ID, 1).actions).toHaveLength(1);
+  });
+});
+
 describe('in a talk', () => {
+  test('a move is passed on before it has been simulated', async () => {
+    const { store, find } = await showLevel({ mode: 'talk' });
+    const onWork = vi.fn();
+    unstoredWorkHandlers.set(store, onWork);
+    (await find('[data-move=grant]')).click();
+    expect(onWork.mock.calls.map(([work]) => listMoves(work.actions))).toEqual([['grant']]);
+  });
+
   test('each decision is a new poll, the clicker plays it, and the end closes it', async () => {
     const { store, find, waitForMoves, listButtons } = await showLevel({
       mode: 'talk',

@@ -80,6 +80,13 @@ test('the picture advances during a replay, and a line typed meanwhile runs at i
   expect(store.getState().branches.list).toHaveLength(2);
 });
 
+test('a setting that is changed during a replay keeps the moment', async () => {
+  const { store, session } = await replay();
+  await session.actAtStart([{ do: 'heal' }]);
+  await session.waitUntilSettled();
+  expect(store.getState().instant.at).toBe(TARGET);
+});
+
 test('a reload shows the last picture and transcript, and then the same from the run', async () => {
   const { objects } = await leavePicture();
   const { store, session } = await replay();

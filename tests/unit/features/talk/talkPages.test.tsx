@@ -4,6 +4,7 @@ import { act, type ReactNode } from 'react';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { optionCounters } from '../../../../src/features/classroom/voteCounts';
 import type { OpenedLab } from '../../../../src/features/labs/openLab';
+import { unstoredWorkHandlers } from '../../../../src/features/labs/unstoredWork';
 import type { ChecklistState } from '../../../../src/features/labs/useChecklist';
 import type { LabMode } from '../../../../src/features/labs/useLabRun';
 import type { ClickHandler } from '../../../../src/features/talk/clicks';
@@ -404,6 +405,17 @@ describe('a lab as a part of a talk', () => {
     const { link } = await parseLink(location.hash);
     expect(link.view.seed).toBe(3);
     expect(JSON.stringify(link.view.actions)).toContain('kubectl get pods');
+  });
+
+  test("a level's moves are remembered as soon as they are made", async () => {
+    location.hash = '#/lab/drain';
+    const part = { ...LAB };
+    const level = partial<OpenedLab>({ ...opened, lab: { takeover: { role: 'member' } } });
+    const talk = { ...TALK, parts: [part], index: 0 };
+    const page = partial<Orrery>({ store: createOrreryStore({ talk }) });
+    renderHook(() => useTalkLab(level, 'talk'), null, page);
+    unstoredWorkHandlers.get(page.store)?.({ actions: [command('kubectl get pods')] });
+    await waitUntil(() => expect(leftLabLinks.get(part)).toMatch(/^#\/lab\/drain\?.*a=/));
   });
 
   test("a presenter's work is only remembered for Back, and practice not at all", async () => {
