@@ -23,6 +23,17 @@ test('a click or a digit chooses an option, unless it is excluded or does not ex
   expect(onChoose.mock.calls).toEqual([[2], [1]]);
 });
 
+test('disabled options say so and cannot be chosen, but are not marked as wrong', async () => {
+  const onChoose = vi.fn();
+  const page = renderAlone(
+    <Choices labels={['a', 'b']} excluded={[0]} isDisabled={true} onChoose={onChoose} />,
+  );
+  await page.click('[data-option="1"]');
+  expect(onChoose).not.toHaveBeenCalled();
+  expect(page.listTexts('[aria-disabled="true"]')).toEqual(['1a', '2b']);
+  expect(page.listTexts('[data-excluded]')).toEqual(['1a']);
+});
+
 test("a dial's settings are computed one at a time, nearest first", async () => {
   const { session, answer, listRequests } = createManualSession();
   const dial = partial<LessonDial>({ controls: [{ name: 'x', values: [1, 2, 3] }] });
