@@ -88,7 +88,7 @@ function nameMove(move: string, { lang }: RoleContext): string {
   return names[move] ?? move;
 }
 
-/** Explains the simulated kube-apiserver's decision, which is `componentChoice` (not the student's). */
+/** Explains the simulated kube-apiserver's decision, not the student's. */
 function explainRealChoice(
   { known, reason, componentChoice }: PlayedTurn<ApiServerBoard, ApiServerReason>,
   texts: ApiServerLevelTexts,

@@ -2,8 +2,8 @@
  * Lays out the board of the etcd member levels. A level is a game in which the student makes a
  * component's decisions, and its board is the drawing shown during a decision. This board shows the
  * other members at the top, and below them two cards: the member's own Raft state, and the pending
- * request. `known` is the member's state, and `known.pending` is that request: a vote, a commit or a
- * read.
+ * request. `known` is the member's state, and `known.pending` is that request: a vote, a commit or
+ * a read.
  */
 
 import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/member';

@@ -59,8 +59,8 @@ export const schedulerView: RoleView<SchedulerBoard, SchedulerReason, PlacementP
 };
 
 /**
- * Returns sentences that name the student's `choice`, kube-scheduler's choice (`componentChoice`), and
- * the filter or score plugin that ruled out the student's node.
+ * Returns sentences that name the student's choice, kube-scheduler's choice, and the filter or
+ * score plugin that ruled out the student's node.
  */
 function explainPlacement(turn: SchedulerTurn, texts: SchedulerLevelTexts): string[] {
   const { known, choice, componentChoice, reason } = turn;
