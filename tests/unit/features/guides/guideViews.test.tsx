@@ -133,6 +133,24 @@ test.each([
   expect(listTexts('.choices button')).toHaveLength(row.hasRun ? 0 : 2);
 });
 
+test.each([
+  { isBusy: true, answerCount: 0 },
+  { isBusy: false, answerCount: 1 },
+])('with isBusy $isBusy, a click gives $answerCount answers', async ({ isBusy, answerCount }) => {
+  const nodes = [PREDICTION];
+  const flow = partial<PartFlow>({
+    shown: nodes,
+    progress: { ran: new Set(), tried: new Map() },
+    isBusy,
+  });
+  const onAnswer = vi.fn();
+  const { click } = renderAlone(
+    <PartText {...{ nodes, flow, onAnswer }} answers={[]} blocks={[BLOCK]} />,
+  );
+  await click('[data-option="0"]');
+  expect(onAnswer).toHaveBeenCalledTimes(answerCount);
+});
+
 test("a question keeps its latest choice, but its first choice's verdict", () => {
   const { read } = renderHook(() => useAnswers(null), null);
   const choose = (index: number, option: number) => {

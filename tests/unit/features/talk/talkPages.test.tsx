@@ -413,9 +413,11 @@ describe('a lab as a part of a talk', () => {
     const level = partial<OpenedLab>({ ...opened, lab: { takeover: { role: 'member' } } });
     const talk = { ...TALK, parts: [part], index: 0 };
     const page = partial<Orrery>({ store: createOrreryStore({ talk }) });
-    renderHook(() => useTalkLab(level, 'talk'), null, page);
+    const { update } = renderHook((mode: LabMode) => useTalkLab(level, mode), 'talk', page);
     unstoredWorkHandlers.get(page.store)?.({ actions: [command('kubectl get pods')] });
     await waitUntil(() => expect(leftLabLinks.get(part)).toMatch(/^#\/lab\/drain\?.*a=/));
+    update('practice');
+    expect(unstoredWorkHandlers.has(page.store)).toBe(false);
   });
 
   test("a presenter's work is only remembered for Back, and practice not at all", async () => {
