@@ -14,8 +14,8 @@ export default defineConfig({
   // Tests in one file mostly open the same run, which their shared page has already computed.
   fullyParallel: false,
   workers: 2,
-  timeout: 120_000,
-  // The timeout is long enough for a busy machine.
+  // The timeouts only end a test that hangs, so they are long enough for a busy machine.
+  timeout: 180_000,
   expect: { timeout: 30_000 },
   forbidOnly: true,
   // A test that passes only on retry is a bug.

@@ -22,7 +22,6 @@ import { chooseFromMenu, openTab } from './support/workspace';
  * whole build, which is expensive.
  */
 const FULL = process.env.ORRERY_FULL === '1';
-test.describe.configure({ timeout: 180_000 });
 
 async function stepInFullRun(title: string, step: () => Promise<void>): Promise<void> {
   if (FULL) await test.step(title, step);
