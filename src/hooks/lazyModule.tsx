@@ -63,7 +63,7 @@ export function lazyComponent<P extends object>(
 
 let loadingComponentCount = 0;
 
-/** Whether a mounted component is still waiting for its code. */
+/** Whether a mounted component is still waiting in `useLazyLoad` for its code. */
 export function isAnyComponentLoading(): boolean {
   return loadingComponentCount > 0;
 }

@@ -28,8 +28,8 @@ import { createSession } from '../playback/session';
 import { restrictSession } from './labSession';
 import { readValue, subscribeToStorage, writeValue } from './labStorage';
 import { needsReopening, type OpenedLab, readSavedAttempt, rememberWorkKey } from './openLab';
+import { replayWorkHandlers } from './replayWork';
 import { readWork, updateWork } from './savedWork';
-import { unstoredWorkHandlers } from './unstoredWork';
 
 export interface LabRun {
   readonly orrery: Orrery;
@@ -74,7 +74,7 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
   let isKeyRemembered = false;
   /** The packed actions, as JSON, that this tab has last read or written. */
   let syncedActions = '';
-  /** False while the run opens or awaits reopening. Its actions must not be saved then. */
+  /** False while the run opens or awaits reopening. `save` then ignores its changes. */
   let isOpen = false;
   const readStoredActions = () => JSON.stringify(readWork(key, seed).actions);
 
@@ -194,7 +194,7 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
     },
     saveActions(actions) {
       if (replayed === null) write(actions, lab.start);
-      else unstoredWorkHandlers.get(page.store)?.({ actions });
+      else replayWorkHandlers.get(page.store)?.({ actions });
     },
     async openActions(actions) {
       await open({ actions });

@@ -12,7 +12,7 @@ import type { LabWork } from '../../scenario/labs/types';
 import { getWork } from '../labs/AttemptLink';
 import { getLabServices } from '../labs/labRun';
 import { buildLabLink, type OpenedLab } from '../labs/openLab';
-import { unstoredWorkHandlers } from '../labs/unstoredWork';
+import { replayWorkHandlers } from '../labs/replayWork';
 import type { LabMode } from '../labs/useLabRun';
 import { updatePlayedTalk } from './playedTalks';
 import { leftLabLinks } from './talkNavigation';
@@ -71,8 +71,8 @@ function subscribeToWork(
   // A level's moves reach its store only once they have been simulated, and by then the presenter
   // may have left.
   if (lab.takeover !== undefined) {
-    unstoredWorkHandlers.set(page.store, onWork);
-    return () => unstoredWorkHandlers.delete(page.store);
+    replayWorkHandlers.set(page.store, onWork);
+    return () => replayWorkHandlers.delete(page.store);
   }
   // The lab's run is in a store of its own.
   return getLabServices(page).store.subscribe((state, before) => {

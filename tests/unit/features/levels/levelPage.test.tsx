@@ -5,8 +5,8 @@
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createLabRun, getLabServices } from '../../../../src/features/labs/labRun';
 import { openLab } from '../../../../src/features/labs/openLab';
+import { replayWorkHandlers } from '../../../../src/features/labs/replayWork';
 import { readWork, updateWork } from '../../../../src/features/labs/savedWork';
-import { unstoredWorkHandlers } from '../../../../src/features/labs/unstoredWork';
 import type { LabWorkspaceProps } from '../../../../src/features/labs/workspaceProps';
 import { LevelList } from '../../../../src/features/levels/LevelList';
 import { LevelsPage } from '../../../../src/features/levels/LevelsPage';
@@ -276,7 +276,7 @@ describe('in a talk', () => {
   test('a move is passed on before it has been simulated', async () => {
     const { store, find } = await showLevel({ mode: 'talk' });
     const onWork = vi.fn();
-    unstoredWorkHandlers.set(store, onWork);
+    replayWorkHandlers.set(store, onWork);
     (await find('[data-move=grant]')).click();
     expect(onWork.mock.calls.map(([work]) => listMoves(work.actions))).toEqual([['grant']]);
   });

@@ -4,7 +4,7 @@ import { act, type ReactNode } from 'react';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { optionCounters } from '../../../../src/features/classroom/voteCounts';
 import type { OpenedLab } from '../../../../src/features/labs/openLab';
-import { unstoredWorkHandlers } from '../../../../src/features/labs/unstoredWork';
+import { replayWorkHandlers } from '../../../../src/features/labs/replayWork';
 import type { ChecklistState } from '../../../../src/features/labs/useChecklist';
 import type { LabMode } from '../../../../src/features/labs/useLabRun';
 import type { ClickHandler } from '../../../../src/features/talk/clicks';
@@ -414,10 +414,10 @@ describe('a lab as a part of a talk', () => {
     const talk = { ...TALK, parts: [part], index: 0 };
     const page = partial<Orrery>({ store: createOrreryStore({ talk }) });
     const { update } = renderHook((mode: LabMode) => useTalkLab(level, mode), 'talk', page);
-    unstoredWorkHandlers.get(page.store)?.({ actions: [command('kubectl get pods')] });
+    replayWorkHandlers.get(page.store)?.({ actions: [command('kubectl get pods')] });
     await waitUntil(() => expect(leftLabLinks.get(part)).toMatch(/^#\/lab\/drain\?.*a=/));
     update('practice');
-    expect(unstoredWorkHandlers.has(page.store)).toBe(false);
+    expect(replayWorkHandlers.has(page.store)).toBe(false);
   });
 
   test("a presenter's work is only remembered for Back, and practice not at all", async () => {
