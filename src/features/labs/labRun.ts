@@ -97,7 +97,7 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
     restoreUndoHistory(store, past);
     // Another tab may have saved work while the run was opening.
     if (replayed === null && syncedActions !== readStoredActions()) followStorage();
-    return true;
+    return isOpen;
   }
 
   function save(state: State, before: State): void {

@@ -263,6 +263,19 @@ describe('when work is saved while the run opens', () => {
     await poll(() => listMoves(store.getState().run?.input.actions ?? [])).toEqual(['grant']);
   });
 
+  test("starting over does not erase another tab's newer work", async () => {
+    const { run, open, actions, revision, store } = await startRun();
+    await poll(() => store.getState().run?.isComplete).toBe(true);
+    const stopListening = store.subscribe(() => {
+      if (open.mock.calls.length < 2) return;
+      stopListening();
+      updateWork(ID, 1, { actions: packActions(actions), revision });
+    });
+    await run.startOver();
+    await poll(() => store.getState().run?.input.actions.length).toBe(1);
+    expect(readWork(ID, 1).actions).toHaveLength(1);
+  });
+
   test("this tab's work is neither opened twice nor replaced", async () => {
     const { run, open, actions, store } = await startRun();
     run.saveActions(actions);
