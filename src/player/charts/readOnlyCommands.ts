@@ -1,18 +1,24 @@
 /** Recognizes shell commands that change nothing, which get no marker on the charts. */
 
+import { removeComments } from '../../sim/text/commandLine';
+
 const KUBECTL_READ = /^(kubectl|k)( -n \S+)? (get|describe|logs|top|explain|events|auth)\b/;
 /** Programs that only wait, or print what they read. */
-const READ_ONLY_PROGRAM = /^(sleep|ls|cat|grep|head|tail|sort|uniq|wc|cut|tr|awk|jq|base64)\b/;
+const READ_ONLY_PROGRAM =
+  /^(sleep|ls|cat|tac|less|more|[ef]?grep|head|tail|sort|uniq|wc|cut|tr|rev|fold|nl|column|awk|jq|base64)\b/;
+/** `sed` without an option that edits a file in place, such as `-i`, `-Ei` or `--in-place`. */
+const READ_ONLY_SED = /^sed\b(?!.*\s(-[a-zA-Z]*i|--in-place))/;
+const READ_ONLY_STAGES = [KUBECTL_READ, READ_ONLY_PROGRAM, READ_ONLY_SED];
 const QUOTED_TEXT = /'[^']*'|"[^"]*"/g;
 /** A redirection, a background job or a list, whose effect is not examined. */
 const OTHER_OPERATOR = /[;&>]/;
 
 /** Whether each line, and each stage of a pipeline, is known to only read. */
 export function isReadOnlyCommand(command: string): boolean {
-  const unquoted = command.replace(QUOTED_TEXT, '_').replaceAll('\\\n', ' ');
+  const unquoted = removeComments(command).replace(QUOTED_TEXT, '_').replaceAll('\\\n', ' ');
   if (OTHER_OPERATOR.test(unquoted)) return false;
   return unquoted
     .split(/[|\n]/)
     .map((stage) => stage.trim())
-    .every((stage) => stage === '' || KUBECTL_READ.test(stage) || READ_ONLY_PROGRAM.test(stage));
+    .every((stage) => stage === '' || READ_ONLY_STAGES.some((pattern) => pattern.test(stage)));
 }

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { isReadOnlyCommand } from '../../../src/player/charts/readOnlyCommands';
 
 test.each([
+  'kubectl get pods | sed -n 1p | less',
+  "kubectl get pods\n# they're ready; go on",
   'kubectl get pods | grep web | wc -l',
   "kubectl get pods | grep -E 'web|db'",
   "kubectl get pods -o json | jq '.items[] | select(.n > 1)'",
@@ -18,6 +20,8 @@ test.each([
   'kubectl get pod web || kubectl run web --image=nginx',
   'cat <<EOF | kubectl apply -f -\nkind: Namespace\nEOF',
   'kubectl get pods > pods.txt',
+  'sed -Ei s/a/b/ web.yaml',
+  'sed s/a/b/ --in-place web.yaml',
 ])('%j may change something', (command) => {
   expect(isReadOnlyCommand(command)).toBe(false);
 });
