@@ -63,10 +63,7 @@ export function useMomentKey(): string {
 
 /** A key for the current run, including its actions. */
 export function useBranchKey(): string {
-  return useOrreryState(
-    ({ branches, run }) =>
-      `${run?.input.scenario.id} ${run?.input.seed} ${branches.current} ${run?.input.actions.length}`,
-  );
+  return useOrreryState(({ runId }) => String(runId));
 }
 
 /**

@@ -22,6 +22,11 @@ export interface State {
   readonly place: AppLocation;
   /** Null if no run is open. */
   readonly run: LoadedRun | null;
+  /**
+   * Identifies the input that `run` and `instant` were computed from; 0 if no run is open. It
+   * changes in the same update as they do, and no other opening in any store of the page has it.
+   */
+  readonly runId: number;
   readonly instant: Instant;
   readonly playback: Playback;
   readonly steps: CommandPlayback;
@@ -55,6 +60,7 @@ export type Store = StoreApi<State>;
 /** The state when no run is open. */
 export const EMPTY_RUN_STATE: Omit<State, 'place' | 'view' | 'lessonProgress'> = {
   run: null,
+  runId: 0,
   instant: EMPTY_INSTANT,
   playback: LOADING_PLAYBACK,
   steps: NO_COMMAND_PLAYBACK,

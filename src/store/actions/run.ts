@@ -19,10 +19,14 @@ interface OpenedRun {
   readonly extraState: Partial<State>;
 }
 
+/** Shared by all stores, so that state outside a store can tell a lab's run from the page's. */
+let lastRunId = 0;
+
 export function showLoadedRun(store: Store, { run, input, instant, extraState }: OpenedRun): void {
   store.setState((state) => ({
     ...extraState,
     ...toRunState(run, input, { ...state, ...extraState }),
+    runId: ++lastRunId,
     instant,
     playback: reducePlayback(state.playback, { type: 'LOADED' }),
   }));
@@ -55,6 +59,7 @@ export function extendLiveRun(store: Store, newActions: readonly UserAction[], n
   );
   store.setState({
     run: { ...run, input: { ...run.input, actions, now } },
+    ...(newActions.length > 0 && showsOriginal && { runId: ++lastRunId }),
     ...(newActions.length > 0 && { branches: { ...branches, list } }),
   });
 }
