@@ -4,8 +4,8 @@ import '../components/dialog.css';
 import { type MouseEvent, type ReactNode, useCallback } from 'react';
 import { useStore } from 'zustand';
 import { Modal } from '../components/Modal';
-import { GLOBAL_HANDLERS, runHandler } from '../features/playback/globalCommands';
-import { reloadAtCurrentMoment } from '../features/share/restoreAfterReload';
+import { reloadAtCurrentMoment } from '../features/links/restoreAfterReload';
+import { GLOBAL_HANDLERS, runHandler } from '../features/workspace/globalCommands';
 import {
   type CommandFinder,
   findCommand,
@@ -33,7 +33,7 @@ const CoursePage = lazyComponent(() => import('../features/course/CoursePage'), 
 const InstructorsPage = lazyComponent(() => import('../features/instructors/InstructorsPage'), {
   isPage: true,
 });
-const RunPage = lazyComponent(() => import('../features/workspace/RunPage'), { isPage: true });
+const RunPage = lazyComponent(() => import('../features/explore/RunPage'), { isPage: true });
 
 const LessonPage = lazyComponent(
   async () => ({ default: (await import('../features/lesson/LessonPage')).LessonPage }),
@@ -53,7 +53,7 @@ const SelfTestPage = lazyComponent(() => import('../features/review/SelfTestPage
   isPage: true,
 });
 
-const LabPages = lazyComponent(() => import('../features/labs/LabPages'), { isPage: true });
+const LabPages = lazyComponent(() => import('../features/lab-pages/LabPages'), { isPage: true });
 
 const TalkPage = lazyComponent(() => import('../features/talk/TalkPage'), { isPage: true });
 const Clicker = lazyComponent(() => import('../features/talk/Clicker'));
@@ -69,7 +69,7 @@ const KeysDialog = lazyComponent(() => import('./shell/KeysDialog'), { Frame: Di
 const PaletteDialog = lazyComponent(() => import('../features/palette/PaletteDialog'), {
   Frame: DialogErrorFrame,
 });
-const OpenDialog = lazyComponent(() => import('../features/share/OpenDialog'), {
+const OpenDialog = lazyComponent(() => import('../features/open/OpenDialog'), {
   Frame: DialogErrorFrame,
 });
 const ManifestsDialog = lazyComponent(() => import('../features/manifests/ManifestsDialog'), {

@@ -2,7 +2,7 @@ import '../styles/tokens.css';
 import '../styles/base.css';
 import '../styles/controls.css';
 import './shell/skeleton.css';
-import { bundledScenarios, fetchHeadStart } from '../features/home/bundledScenarios';
+import { bundledScenarios, fetchHeadStart } from '../features/catalog/bundledScenarios';
 import { prestartWorker } from '../player/workerPlayer';
 import { findFigure } from '../scenario/figures';
 import { FIGURE_LOADERS } from '../views/figureLoaders';
@@ -56,7 +56,7 @@ async function prefetchScenario(id: string): Promise<void> {
   }
   const skeleton = Object.assign(document.createElement('div'), { className: 'skeleton' });
   document.getElementById('root')?.append(skeleton);
-  prefetch(import('../features/workspace/RunPage'));
+  prefetch(import('../features/explore/RunPage'));
   prefetchPanels(scenario.panels);
 }
 

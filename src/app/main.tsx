@@ -2,14 +2,14 @@
 
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { bundledScenarios } from '../features/catalog/bundledScenarios';
+import { findChapter } from '../features/catalog/lessonPath';
+import { createLibrary } from '../features/catalog/library';
 import { readWindowRole } from '../features/classroom/windowRole';
-import { bundledScenarios } from '../features/home/bundledScenarios';
-import { findChapter } from '../features/home/lessonPath';
-import { createLibrary } from '../features/home/library';
+import { listenForDropAndPaste } from '../features/files/dropAndPaste';
+import { createAddressBar } from '../features/links/addressBar';
+import { restoreAfterReload } from '../features/links/restoreAfterReload';
 import { recordLessonStop, trackLessonProgress } from '../features/playback/lessonProgress';
-import { createAddressBar } from '../features/share/addressBar';
-import { listenForDropAndPaste } from '../features/share/dropAndPaste';
-import { restoreAfterReload } from '../features/share/restoreAfterReload';
 import { stopCompositionKey } from '../hooks/compositionKeys';
 import { lazyImport, prefetchLazyModules } from '../hooks/lazyModule';
 import {
@@ -134,7 +134,7 @@ void window.orrery.ready.then(async () => {
   // Starts the worker, so that the first run that the user opens finds its code loaded.
   prepareSession().catch(() => undefined);
   if (!isEmbed)
-    void import('../features/share/savePositionOnLeave').then(
+    void import('../features/links/savePositionOnLeave').then(
       ({ savePositionOnLeave }) => savePositionOnLeave(store, address),
       () => undefined,
     );

@@ -3,7 +3,7 @@
  * `deferredSession.ts` loads this module on demand.
  */
 
-import { fetchHeadStart } from '../features/home/bundledScenarios';
+import { fetchHeadStart } from '../features/catalog/bundledScenarios';
 import { browserClock } from '../features/playback/drawingLoop';
 import { createSession } from '../features/playback/session';
 import { withHeadStart } from '../player/headStart';

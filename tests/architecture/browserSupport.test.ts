@@ -33,7 +33,7 @@ const SCRIPT_RULES: readonly Rule[] = [
     pattern: /getScreenCTM/,
     example: 'svg.getScreenCTM()',
     instead: 'use getLayoutRect or getPointerPosition',
-    allowedIn: ['src/features/export/domToSvg.ts'],
+    allowedIn: ['src/viz/capture/domToSvg.ts'],
   },
   {
     name: 'the clipboard, which Safari offers only during a click',
@@ -54,7 +54,7 @@ const SCRIPT_RULES: readonly Rule[] = [
     pattern: /window\.open\(/,
     example: 'window.open(link)',
     instead: 'open the window in the event handler, as openSpeakerWindow does',
-    allowedIn: ['src/features/classroom/speakerWindow.ts'],
+    allowedIn: ['src/features/workspace/speakerWindow.ts'],
   },
   {
     name: 'VideoEncoder (Firefox 130)',

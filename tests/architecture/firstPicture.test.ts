@@ -11,7 +11,7 @@ test("a run's first picture does not wait for the schemas of actions and scenari
   );
   const reached = new Set([
     'src/app/main.tsx',
-    'src/features/workspace/RunPage.tsx',
+    'src/features/explore/RunPage.tsx',
     'src/views/map/MapPanel.tsx',
   ]);
   // A Set's iterator also visits what is added meanwhile, so this follows all imports.

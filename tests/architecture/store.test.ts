@@ -59,11 +59,11 @@ test('the README names every file that creates a small store', () => {
 test('browser storage is written only through storeItem, which reports a refusal', () => {
   const writers = [...modules].filter(([, source]) => source.includes('.setItem('));
   expect(writers.map(([file]) => file).sort()).toEqual([
-    // A cache.
-    'src/features/playback/lastPicture.ts',
     // These two write while the page closes, when nothing can be shown.
-    'src/features/share/restoreAfterReload.ts',
-    'src/features/share/savePositionOnLeave.ts',
+    'src/features/links/restoreAfterReload.ts',
+    'src/features/links/savePositionOnLeave.ts',
+    // A cache.
+    'src/features/workspace/lastPicture.ts',
     'src/store/browserStorage.ts',
   ]);
 });

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadInput } from '../../src/cli/input';
-import { resolveLink } from '../../src/features/share/resolveLink';
+import { resolveLink } from '../../src/features/links/resolveLink';
 import { encodePayload, parseLink } from '../../src/protocols/link/link';
 import { listNumberedSteps } from '../../src/protocols/link/stepIds';
 import { ARCHIVED_STEP_COUNTS } from '../../src/scenario/archive';

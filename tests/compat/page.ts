@@ -1,5 +1,5 @@
+import { createAddressBar } from '../../src/features/links/addressBar';
 import { createSession } from '../../src/features/playback/session';
-import { createAddressBar } from '../../src/features/share/addressBar';
 import { InProcessPlayer } from '../../src/player/inProcessPlayer';
 import type { Library } from '../../src/store/services/library';
 import { createOrreryStore } from '../../src/store/store';

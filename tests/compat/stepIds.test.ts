@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { listBundledIds } from '../../src/cli/packageFiles';
-import { getLessonLink } from '../../src/features/home/lessonPath';
-import { findLinkTarget } from '../../src/features/share/olderLinks';
-import { resolveLink } from '../../src/features/share/resolveLink';
-import { toPreviewUrl } from '../../src/features/share/sharedLink';
+import { getLessonLink } from '../../src/features/catalog/lessonPath';
+import { findLinkTarget } from '../../src/features/links/olderLinks';
+import { resolveLink } from '../../src/features/links/resolveLink';
+import { toPreviewUrl } from '../../src/features/links/sharedLink';
 import { parseLink } from '../../src/protocols/link/link';
 import { NUMBERED_STEPS } from '../../src/protocols/link/numberedSteps';
 import {

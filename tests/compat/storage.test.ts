@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { readLastSession } from '../../src/features/links/lastSession';
+import { resolveLink } from '../../src/features/links/resolveLink';
 import { formatProgressFile, parseProgressFile } from '../../src/features/progress/progressFile';
-import { readLastSession } from '../../src/features/share/lastSession';
-import { resolveLink } from '../../src/features/share/resolveLink';
 import { parseLink } from '../../src/protocols/link/link';
 import { readProgress, writeProgress } from '../../src/store/lessonProgress';
 import { readPreferences, writePreferences } from '../../src/store/preferences';

@@ -6,8 +6,8 @@ import { openRun } from '#engine-12';
 import { createWork } from '../../src/features/labs/labWork';
 import { needsReopening, openLab, readSavedAttempt } from '../../src/features/labs/openLab';
 import { importWork, readWork } from '../../src/features/labs/savedWork';
-import { findLinkTarget, translateTarget } from '../../src/features/share/olderLinks';
-import { buildSharedLink } from '../../src/features/share/sharedLink';
+import { findLinkTarget, translateTarget } from '../../src/features/links/olderLinks';
+import { buildSharedLink } from '../../src/features/links/sharedLink';
 import { migrateInWorker } from '../../src/player/workerJobs';
 import { ENGINE, formatLink, parseLink } from '../../src/protocols/link/link';
 import { gradeLab } from '../../src/scenario/grading/gradeLab';
@@ -20,7 +20,7 @@ import { createTestLibrary } from '../support/testApp';
 import { runScript } from './commandLine';
 import { RECORDED_DIR, readRecordedText } from './recorded';
 
-vi.mock('../../src/features/labs/shippedLabs', () => ({}));
+vi.mock('../../src/features/catalog/shippedLabs', () => ({}));
 vi.mock('../../src/player/workerJobs', () => ({
   migrateInWorker: vi.fn((run) => migrateNames(run)),
 }));

@@ -1,6 +1,6 @@
 /** A chapter's summary and self-test, and progress files. */
 
-import { LESSON_PATH } from '../../src/features/home/lessonPath';
+import { LESSON_PATH } from '../../src/features/catalog/lessonPath';
 import { getLabel, QUESTIONS } from '../../src/features/review/questions/questionBank';
 import { parseHistory } from '../../src/features/review/testHistory';
 import { expect, expectAccessible, open, test } from './support/test';

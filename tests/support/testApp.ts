@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { toCatalogEntry } from '../../src/features/home/catalogEntry';
-import { toLessonDigest } from '../../src/features/home/lessonDigest';
-import { createLibrary } from '../../src/features/home/library';
+import { toCatalogEntry } from '../../src/features/catalog/catalogEntry';
+import { createLibrary } from '../../src/features/catalog/library';
+import { toLessonDigest } from '../../src/features/lesson/lessonDigest';
+import { createAddressBar } from '../../src/features/links/addressBar';
+import { resolveLink } from '../../src/features/links/resolveLink';
 import { createSession } from '../../src/features/playback/session';
-import { createAddressBar } from '../../src/features/share/addressBar';
-import { resolveLink } from '../../src/features/share/resolveLink';
 import { InProcessPlayer } from '../../src/player/inProcessPlayer';
 import { parseLink } from '../../src/protocols/link/link';
 import { computeRevision } from '../../src/scenario/revisions';

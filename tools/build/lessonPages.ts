@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseSiteUrl, setPageUrl } from '../../src/cli/siteUrl';
-import { toLessonDigest } from '../../src/features/home/lessonDigest';
+import { toLessonDigest } from '../../src/features/lesson/lessonDigest';
 import type { SearchPage } from '../../src/features/palette/answers/passages';
 import { toLabPage, toLessonPage } from '../../src/features/palette/answers/scenarioPage';
 import type { Scenario } from '../../src/scenario/types';
@@ -15,7 +15,7 @@ import { createCardRenderer, type FlattenedSvg } from './lessonCard';
 import { getLessonFacts } from './lessonFacts';
 
 export { readShippedGuide } from '../../src/cli/shippedGuides';
-export { toCatalogEntry } from '../../src/features/home/catalogEntry';
+export { toCatalogEntry } from '../../src/features/catalog/catalogEntry';
 export { computeRevision } from '../../src/scenario/revisions';
 export { getHeadStart, parseScenarioCached } from './drawFigure';
 export { renderHomeMap } from './drawHomeMap';

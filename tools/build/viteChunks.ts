@@ -34,7 +34,7 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
     ],
   },
   // What opens and plays a run. The home page does without it.
-  { name: 'session', paths: ['src/app/pageSession.ts', 'src/features/share/resolveRunLink.ts'] },
+  { name: 'session', paths: ['src/app/pageSession.ts', 'src/features/links/resolveRunLink.ts'] },
   // The lesson page and the drawing kit that figures share.
   {
     name: 'lesson',

@@ -6,7 +6,7 @@ import type { EventView } from '../../sim/cluster/contract';
 import type { Branch } from '../../store/branches';
 import type { ComparedBranch } from '../../store/comparedBranch';
 import { getQuestionHorizon } from '../../store/store';
-import { goToEvent } from '../inspector/chainNavigation';
+import { goToEvent } from '../playback/chainNavigation';
 import { listBranchDifferences } from './branchDifferences';
 import {
   branchTexts,

@@ -1,7 +1,7 @@
+import { LabText } from '../../components/LabText';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { AssignedLab, GradeRow } from '../../scenario/grading/grades';
 import { listMissedGoals } from '../../scenario/grading/missedGoals';
-import { LabText } from '../labs/LabText';
 import { useAssignmentTexts } from './assignmentTexts';
 
 const MAX_LISTED = 5;

@@ -11,13 +11,13 @@ import {
   type Submission,
 } from '../../scenario/grading/submissions';
 import { LABS_PAGE } from '../../store/appLocation';
+import { canPickFolder } from '../files/folderPicker';
+import { readIncomingFile } from '../files/incomingFile';
+import { collectFiles, FileButton, useDroppedInput } from '../files/inputs';
 import { LabsBar } from '../labs/LabsBar';
 import { useLabTexts } from '../labs/labTexts';
-import { canPickFolder } from '../manifests/folderPicker';
-import { readIncomingFile } from '../share/incomingFile';
 import { useAssignmentTexts } from './assignmentTexts';
 import { GradeTable } from './GradeTable';
-import { collectFiles, FileButton, useDroppedInput } from './inputs';
 import { LinkAndFile } from './LinkAndFile';
 import { readOwnAssignments, useAssignment } from './openAssignment';
 

@@ -4,7 +4,7 @@ import { useCopy } from '../../hooks/useCopy';
 import { useOrrery } from '../../hooks/useOrrery';
 import type { Assignment, HandIn } from '../../protocols/assignment/formats';
 import { encodePayload } from '../../protocols/link/link';
-import { getLinkReach, isLocalUrl } from '../share/sharedLink';
+import { getLinkReach, isLocalUrl } from '../links/sharedLink';
 import { useAssignmentTexts } from './assignmentTexts';
 
 /** Offers an assignment or a hand-in in its two forms. `name` begins the name of the file. */

@@ -6,8 +6,8 @@ import { findAssignment } from '../../protocols/assignment/findInText';
 import { type Assignment, toAssignment } from '../../protocols/assignment/formats';
 import { type AssignedLab, loadAssignedLabs } from '../../scenario/grading/grades';
 import { describeDamage } from '../../scenario/grading/reasons';
+import { loadLabDocument } from '../catalog/shippedLabs';
 import { readValue, writeValue } from '../labs/labStorage';
-import { loadLabDocument } from '../labs/shippedLabs';
 import { assignmentTexts } from './assignmentTexts';
 
 export interface OpenedAssignment {

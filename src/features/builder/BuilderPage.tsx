@@ -1,8 +1,8 @@
 /** The scenario builder page. */
 
 import { decodeBlob } from '../../sim/text/decode';
-import '../home/home.css';
-import '../home/homeBreakpoints.css';
+import '../../styles/home.css';
+import '../../styles/homeBreakpoints.css';
 import './builder.css';
 import { useDeferredValue, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { Menu } from '../../components/Menu';
@@ -18,12 +18,12 @@ import { MAX_SCENARIO_BYTES } from '../../sim/settings/inputLimits';
 import { BUILDER_PAGE, NEW_LESSON_PAGE } from '../../store/appLocation';
 import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
+import { canPickFolder } from '../files/folderPicker';
 import { HeaderActions } from '../home/HomeBar';
+import { getLinkReach } from '../links/sharedLink';
 import { isManifestText } from '../manifests/documents';
-import { canPickFolder } from '../manifests/folderPicker';
 import { Notice } from '../notices/Notice';
 import { addRunToSource } from '../share/runAsFile';
-import { getLinkReach } from '../share/sharedLink';
 import { useBuilderTexts } from './builderTexts';
 import { ClusterForm } from './ClusterForm';
 import { ClusterSketch } from './ClusterSketch';

@@ -15,11 +15,11 @@ import type { LessonQuestion, Scenario } from '../../scenario/types';
 import { showPage, showPageAfresh } from '../../store/actions/navigation';
 import { rewordRun } from '../../store/actions/run';
 import { changeView, createOrreryStore, type State } from '../../store/store';
+import { buildLink } from '../links/addressBar';
+import { resolveLink } from '../links/resolveLink';
 import { collectDocumentWarnings, collectRunWarnings } from '../notices/collectWarnings';
 import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
-import { buildLink } from '../share/addressBar';
-import { resolveLink } from '../share/resolveLink';
 
 interface ParsedDraft {
   readonly scenario: Scenario;

@@ -5,6 +5,7 @@
 
 import { type ReactNode, type RefObject, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { CodeText } from '../../components/LabText';
 import { isHandledByElement } from '../../hooks/keymap';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { findMatchingVariant, renderNarration } from '../../player/narration';
@@ -12,11 +13,10 @@ import type { QuestionAnswer } from '../../player/types';
 import type { Guess } from '../../protocols/guess';
 import { sumBy } from '../../sim/kernel/lists';
 import { isCorrectGuess } from '../../store/guesses';
-import { CodeText } from '../labs/LabText';
 import { useStepFacts } from '../lesson/lessonContext';
 import { InlineNarration } from '../lesson/Sentence';
-import { type FigureQuestion, getFigureQuestion } from '../lesson/trackSegments';
 import { toggleVotes } from '../lesson/useLessonKeys';
+import { type FigureQuestion, getFigureQuestion } from '../playback/trackSegments';
 import { useClassTexts } from './classTexts';
 import type { Room } from './room';
 import { formatMinutesSeconds, useNow } from './SpeakerNotes';

@@ -12,9 +12,9 @@ import { isPlaying } from '../../store/playback';
 import type { State } from '../../store/store';
 import type { View } from '../../store/view';
 import { getLessonContextStore } from '../lesson/lessonContext';
-import { getFigureQuestion } from '../lesson/trackSegments';
-import { buildLink, getMomentKey } from '../share/addressBar';
-import { getInitialSeekTarget } from '../share/resolveRunLink';
+import { buildLink, getMomentKey } from '../links/addressBar';
+import { getInitialSeekTarget } from '../links/resolveRunLink';
+import { getFigureQuestion } from '../playback/trackSegments';
 
 /** The presenter's windows share more state with each other than with a class. */
 export interface SharedWindowState extends PresenterState {

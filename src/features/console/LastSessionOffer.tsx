@@ -10,7 +10,7 @@ import {
   hasOwnBranch,
   readLastSession,
   type SavedSession,
-} from '../share/lastSession';
+} from '../links/lastSession';
 import { consoleTexts } from './consoleTexts';
 
 /**

@@ -10,7 +10,7 @@ import { askWhy } from '../../store/actions/diagnosis';
 import { getPresentTime } from '../../store/commandSteps';
 import { changeView, type State, select } from '../../store/store';
 import { EntrySteps } from '../command-steps/EntrySteps';
-import { goToEvent } from '../inspector/chainNavigation';
+import { goToEvent } from '../playback/chainNavigation';
 import { WholeWords } from '../timeline/SentenceText';
 import { consoleTexts } from './consoleTexts';
 import { FlagReference } from './FlagReference';

@@ -1,10 +1,10 @@
 import { useOrreryState } from '../../hooks/useOrrery';
 import { isLessonFinished, type LessonProgress } from '../../store/lessonProgress';
 import type { LessonDigest } from '../../store/services/library';
-import type { HomeChapter, HomeLesson } from '../home/homeChapters';
-import { getLessonLink } from '../home/lessonPath';
+import type { HomeChapter, HomeLesson } from '../catalog/homeChapters';
+import { getLessonLink } from '../catalog/lessonPath';
+import { useDigests } from '../catalog/useDigests';
 import { useHomeTranslate } from '../home/texts';
-import { useDigests } from '../home/useDigests';
 import { ReviewLinks } from '../review/ReviewLinks';
 import { useCourseTexts } from './courseTexts';
 

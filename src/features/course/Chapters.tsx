@@ -2,7 +2,7 @@
 
 import { useOrreryState } from '../../hooks/useOrrery';
 import { COURSE_PAGE } from '../../store/appLocation';
-import { getProgress, type HomeChapter } from '../home/homeChapters';
+import { getProgress, type HomeChapter } from '../catalog/homeChapters';
 import { LessonCount } from '../home/LessonProgress';
 import { useHomeTranslate } from '../home/texts';
 

@@ -1,7 +1,7 @@
 /** The page at which a student chooses a chapter and a lesson. */
 
-import '../home/home.css';
-import '../home/homeBreakpoints.css';
+import '../../styles/home.css';
+import '../../styles/homeBreakpoints.css';
 import '../home/contents.css';
 import './course.css';
 import { useEffect, useRef } from 'react';
@@ -10,18 +10,18 @@ import { getWindowSize } from '../../hooks/pageLayout';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { COURSE_PAGE } from '../../store/appLocation';
 import type { CatalogEntry } from '../../store/services/library';
-import { DigestsFailure } from '../home/DigestsFailure';
-import { HomeBar } from '../home/HomeBar';
+import { DigestsFailure } from '../catalog/DigestsFailure';
 import {
   buildHomeChapters,
   findLessonToOpen,
   getProgress,
   selectChapters,
-} from '../home/homeChapters';
-import { COURSE_SLUG, getLessonLink } from '../home/lessonPath';
+} from '../catalog/homeChapters';
+import { COURSE_SLUG, getLessonLink } from '../catalog/lessonPath';
+import { useCatalog } from '../catalog/useCatalog';
+import { HomeBar } from '../home/HomeBar';
 import { StartButton } from '../home/StartButton';
 import { useHomeTranslate } from '../home/texts';
-import { useCatalog } from '../home/useCatalog';
 import { Notice } from '../notices/Notice';
 import { Chapters } from './Chapters';
 import { ChapterView } from './ChapterView';

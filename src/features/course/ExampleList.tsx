@@ -2,7 +2,7 @@
 
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { CatalogEntry } from '../../store/services/library';
-import { withSummaries } from '../home/exampleSummaries';
+import { withSummaries } from '../catalog/exampleSummaries';
 import { useCourseTexts } from './courseTexts';
 
 export default function ExampleList({ examples }: { readonly examples: readonly CatalogEntry[] }) {

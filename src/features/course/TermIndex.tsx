@@ -2,9 +2,9 @@
 
 import './termIndex.css';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { DigestsFailure } from '../home/DigestsFailure';
-import { groupTerms, type TermGroup } from '../home/termGroups';
-import { useDigests } from '../home/useDigests';
+import { DigestsFailure } from '../catalog/DigestsFailure';
+import { groupTerms, type TermGroup } from '../catalog/termGroups';
+import { useDigests } from '../catalog/useDigests';
 import { useCourseTexts } from './courseTexts';
 
 export const termIndexTexts = {

@@ -11,8 +11,8 @@ import { findLessonStepAt, hasScenes } from '../../store/lessonSteps';
 import { isPlaying } from '../../store/playback';
 import { changeView, type Store } from '../../store/store';
 import { getLessonContextStore } from '../lesson/lessonContext';
+import { buildLink } from '../links/addressBar';
 import { switchToLesson } from '../playback/switchMode';
-import { buildLink } from '../share/addressBar';
 import { getPreferredHeight } from './fitToFrame';
 import { createHostChannel, pickCommandId } from './hostChannel';
 

@@ -7,7 +7,7 @@ import { lazyImport } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import { changeView, getQuestionHorizon } from '../../store/store';
-import { getStepPosition } from '../lesson/trackSegments';
+import { getStepPosition } from '../playback/trackSegments';
 import { shareTexts } from '../share/texts';
 import {
   type ExportTarget,

@@ -11,10 +11,10 @@ import { adoptGuesses } from '../../store/actions/questions';
 import { getVisibleTimes } from '../../store/loadedRun';
 import type { Session } from '../../store/services/session';
 import { copyStore, type State, type Store, showFrame } from '../../store/store';
+import { captureSvgImage, type SvgImage } from '../../viz/capture/domToSvg';
 import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
 import { Picture } from '../workspace/Picture';
-import { captureSvgImage, type SvgImage } from './domToSvg';
 import { createOffscreenRenderer, type ExportJob, SLIDE_SIZE, type VideoSource } from './offscreen';
 import { type Rows, readTableRows, waitForFrames } from './tableRows';
 

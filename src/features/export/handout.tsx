@@ -2,15 +2,15 @@
 
 import { findMatchingVariant } from '../../player/narration';
 import { nextTask } from '../../player/nextTask';
+import { renderTag } from '../../viz/capture/boxToSvg';
+import { captureSvgContent, embedFonts } from '../../viz/capture/domToSvg';
 import { escapeHtml } from '../../viz/escapeHtml';
 import { getKeyframeTimes } from '../lesson/lessonPlayback';
 import { lessonTexts } from '../lesson/lessonTexts';
 import { type BlockLabel, formatTerms, summaryTexts } from '../lesson/summaryTexts';
-import { getStepPosition } from '../lesson/trackSegments';
+import { isLocalUrl, MAX_QR_CHARS } from '../links/sharedLink';
+import { getStepPosition } from '../playback/trackSegments';
 import { encodeQrPath } from '../share/QrCode';
-import { isLocalUrl, MAX_QR_CHARS } from '../share/sharedLink';
-import { renderTag } from './boxToSvg';
-import { captureSvgContent, embedFonts } from './domToSvg';
 import looks from './handout.css?inline';
 import { type LessonScript, type ScriptQuestion, SlideFigure } from './lessonSlides';
 import { createOffscreenRenderer, type ExportJob } from './offscreen';

@@ -17,11 +17,11 @@ import { findFigure } from '../../scenario/figures';
 import type { Size } from '../../scenario/panel';
 import type { Scenario } from '../../scenario/types';
 import { FIGURE_LOADERS } from '../../views/figureLoaders';
+import { captureSvgImage, type SvgImage } from '../../viz/capture/domToSvg';
 import { layoutLessonAreas } from '../lesson/lessonLayout';
 import { getLeadInMillis } from '../lesson/lessonPlayback';
 import { type BlockLabel, getBlockLabel } from '../lesson/summaryTexts';
-import { type FigureQuestion, getFigureQuestion, getStepPosition } from '../lesson/trackSegments';
-import { captureSvgImage, type SvgImage } from './domToSvg';
+import { type FigureQuestion, getFigureQuestion, getStepPosition } from '../playback/trackSegments';
 import { createOffscreenRenderer, SLIDE_SIZE, type VideoSource } from './offscreen';
 
 /**

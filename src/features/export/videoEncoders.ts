@@ -9,7 +9,7 @@ import {
   WebMOutputFormat,
 } from 'mediabunny';
 import { nextTask } from '../../player/nextTask';
-import { decodeImage, waitForImageFonts } from './domToSvg';
+import { decodeImage, waitForImageFonts } from '../../viz/capture/domToSvg';
 import { type ExportJob, GIF, SLIDE_SIZE, type VideoSource, WEBM } from './offscreen';
 
 /** Paints each frame of the first `seconds` on the canvas and yields its number. */

@@ -7,7 +7,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import { ENGINE, formatLink } from '../../protocols/link/link';
 import { changeView } from '../../store/store';
-import { useLinkUrl } from '../share/sharedLink';
+import { useLinkUrl } from '../links/sharedLink';
 import { findTexts } from './findTexts';
 
 interface Props {

@@ -20,7 +20,7 @@ import { formatMermaid } from './formatMermaid';
 import { layoutSequence } from './layoutSequence';
 import { buildSequenceRows } from './sequenceRows';
 
-const loadExport = lazyImport(() => import('../export/domToSvg'));
+const loadExport = lazyImport(() => import('../../viz/capture/domToSvg'));
 
 /** Time between queries while the run grows. */
 const POLL_MS = 500;

@@ -9,7 +9,7 @@ import { type Course, listMainGuides } from '../../scenario/guides/types';
 import { LABS_PAGE } from '../../store/appLocation';
 import { changeView } from '../../store/store';
 import type { IncomingInput } from '../../store/view';
-import { openOwnGuide, ownCourse } from './courses';
+import { openOwnGuide, ownCourse } from '../catalog/courses';
 import { type FoundGuides, findGuides } from './findGuides';
 import { GuideProblems } from './GuideProblems';
 import { useGuideTexts } from './guideTexts';

@@ -11,12 +11,12 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { MAX_TALK_PARTS, type TalkPart } from '../../protocols/talk';
 import { TALK_PAGE } from '../../store/appLocation';
 import { togglePresenting } from '../../store/view';
+import { isUnlinked, ownCourse } from '../catalog/courses';
 import type { OpenedLab } from '../labs/openLab';
 import { createMomentPart, useTalkDraft } from '../talk/talkDraft';
 import { useTalkTexts } from '../talk/talkTexts';
 import { ViewButton } from '../workspace/Header';
 import { useWorkspaceTexts } from '../workspace/texts';
-import { isUnlinked, ownCourse } from './courses';
 import { useGuideTexts } from './guideTexts';
 import { setAsHomework } from './homework';
 

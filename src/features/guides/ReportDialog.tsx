@@ -14,10 +14,10 @@ import type {
   ReportSummary,
   StatusCounts,
 } from '../../scenario/guides/types';
+import { ownCourse } from '../catalog/courses';
 import { getLabServices } from '../labs/labRun';
 import type { OpenedLab } from '../labs/openLab';
 import { type MarkKind, StatusMark } from '../labs/StatusMark';
-import { ownCourse } from './courses';
 import { GuideProblems } from './GuideProblems';
 import { useGuideTexts } from './guideTexts';
 

@@ -6,7 +6,7 @@
 import { lazyImport } from '../../hooks/lazyModule';
 import { type Course, looksLikeGuide } from '../../scenario/guides/types';
 import type { IncomingInput } from '../../store/view';
-import { collectFiles } from '../assignments/inputs';
+import { collectFiles } from '../files/inputs';
 
 const loadReader = lazyImport(() => import('./readOwnCourse'));
 

@@ -7,9 +7,15 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { LocalizedText } from '../../i18n/text';
 import type { Guide, GuideProblem } from '../../scenario/guides/types';
+import {
+  CourseError,
+  loadSiteCourse,
+  openOwnGuide,
+  ownCourse,
+  type SiteCourse,
+} from '../catalog/courses';
+import { GUIDE_ENTRIES } from '../catalog/shippedLabs';
 import { getWorkKey } from '../labs/openLab';
-import { GUIDE_ENTRIES } from '../labs/shippedLabs';
-import { CourseError, loadSiteCourse, openOwnGuide, ownCourse, type SiteCourse } from './courses';
 
 export interface ListedGuide {
   readonly id: string;

@@ -5,7 +5,12 @@ import { getWindowSize, subscribeToResize } from '../../hooks/pageLayout';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { COURSE_PAGE } from '../../store/appLocation';
 import type { HomeMap, HomeMapDrawing } from '../../store/services/library';
-import { getComponentTopic, getProgress, type HomeChapter, selectChapters } from './homeChapters';
+import {
+  getComponentTopic,
+  getProgress,
+  type HomeChapter,
+  selectChapters,
+} from '../catalog/homeChapters';
 import { LessonCount } from './LessonProgress';
 import { useHomeTranslate } from './texts';
 

@@ -3,11 +3,11 @@
 import type { ReactNode } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { COURSE_PAGE, LABS_PAGE, LEVELS_PAGE, PENDING_PAGE } from '../../store/appLocation';
+import { findLessonToOpen, getProgress, type HomeChapter } from '../catalog/homeChapters';
+import { getLessonLink } from '../catalog/lessonPath';
+import { LEVEL_IDS } from '../catalog/levelIds';
 import { getLabStatus } from '../labs/labWork';
 import { useAllWork } from '../labs/savedWork';
-import { findLessonToOpen, getProgress, type HomeChapter } from './homeChapters';
-import { getLessonLink } from './lessonPath';
-import { LEVEL_IDS } from './levelIds';
 import { useHomeTranslate } from './texts';
 
 const MINUTES_PER_HOUR = 60;

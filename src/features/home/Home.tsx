@@ -1,15 +1,15 @@
-import './home.css';
-import './homeBreakpoints.css';
+import '../../styles/home.css';
+import '../../styles/homeBreakpoints.css';
 import './contents.css';
+import { DigestsFailure } from '../catalog/DigestsFailure';
+import { buildHomeChapters } from '../catalog/homeChapters';
+import { useCatalog } from '../catalog/useCatalog';
 import { Notice } from '../notices/Notice';
 import { ContentsMap } from './ContentsMap';
-import { DigestsFailure } from './DigestsFailure';
 import { Doors } from './Doors';
 import { FirstHourCard } from './FirstHourCard';
 import { HomeBar, OfflineStatus } from './HomeBar';
-import { buildHomeChapters } from './homeChapters';
 import { useHomeTranslate } from './texts';
-import { useCatalog } from './useCatalog';
 
 /** The home page: the map, one way to start, and four doors. */
 export function Home() {

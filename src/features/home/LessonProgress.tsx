@@ -1,4 +1,4 @@
-import type { Progress } from './homeChapters';
+import type { Progress } from '../catalog/homeChapters';
 import { useHomeTranslate } from './texts';
 
 interface Props {

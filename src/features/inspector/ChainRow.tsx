@@ -7,7 +7,12 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { EventView } from '../../sim/cluster/contract';
 import { changeView } from '../../store/store';
 import { whyTexts } from '../../views/cards/whyTexts';
-import { goToEvent, selectVisibleChain, walkToCause, walkToEffect } from './chainNavigation';
+import {
+  goToEvent,
+  selectVisibleChain,
+  walkToCause,
+  walkToEffect,
+} from '../playback/chainNavigation';
 
 /** A longer chain shows its first and last events and a count of the rest. */
 const MAX_CRUMBS = 6;

@@ -9,7 +9,7 @@ import type { EventView } from '../../sim/cluster/contract';
 import { useCardTranslate } from '../../views/cards/cardLabels';
 import { CardHead, EntityLinks, EventLinks, Fold, LazyWhyCard } from '../../views/cards/cardParts';
 import { cardTexts } from '../../views/cards/cardTexts';
-import { selectVisibleChain } from './chainNavigation';
+import { selectVisibleChain } from '../playback/chainNavigation';
 
 // Loaded when the first consistency cluster event is shown.
 const OperationSection = lazyComponent(() => import('../../views/consistency/OperationSection'));

@@ -1,7 +1,7 @@
 /** The instructors' start page: a card (`Door`) for each tool for teaching and authoring. */
 
-import '../home/home.css';
-import '../home/homeBreakpoints.css';
+import '../../styles/home.css';
+import '../../styles/homeBreakpoints.css';
 import '../home/contents.css';
 import './instructors.css';
 import { useEffect } from 'react';

@@ -7,7 +7,7 @@ import { formatLink, type Link } from '../../protocols/link/link';
 import type { LabWork } from '../../scenario/labs/types';
 import { getPresentTime } from '../../store/commandSteps';
 import type { State } from '../../store/store';
-import { getLinkReach } from '../share/sharedLink';
+import { getLinkReach } from '../links/sharedLink';
 import { getLabServices } from './labRun';
 import { useLabTexts } from './labTexts';
 import { buildLabLink, type OpenedLab } from './openLab';

@@ -1,14 +1,14 @@
 import { useEffect, useRef, useState } from 'react';
+import { LabText } from '../../components/LabText';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { hasHardSetting } from '../../scenario/labs/seedRanges';
 import type { UserAction } from '../../scenario/types';
-import { getNextLessonId } from '../home/lessonPath';
+import { findNextLab } from '../catalog/labCourse';
+import { getNextLessonId } from '../catalog/lessonPath';
 import { LabAnchor } from './AttemptLink';
 import { CommandList } from './CommandList';
 import { NextFaultLinks } from './FaultSetting';
-import { LabText } from './LabText';
-import { findNextLab } from './labCourse';
 import { useLabTexts } from './labTexts';
 import { OutageHarm, OutageReport } from './OutageDebrief';
 import { buildLabLink, findUnusedSeed, getTaskLesson, type OpenedLab } from './openLab';

@@ -1,10 +1,10 @@
 /** A lab's live checklist. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
+import { LabText } from '../../components/LabText';
 import { describeFound } from '../../explain/goals/describeFound';
 import { formatRunTime } from '../../player/narration';
 import type { Goal, GoalResult, Lab } from '../../scenario/labs/types';
-import { LabText } from './LabText';
 import { useLabTexts } from './labTexts';
 import { MistakeNote } from './MistakeNote';
 import { findMistake } from './mistakes';

@@ -4,11 +4,11 @@
  */
 
 import { useEffect, useRef } from 'react';
+import { LabText } from '../../components/LabText';
 import { useOrrery } from '../../hooks/useOrrery';
 import type { Hint } from '../../scenario/labs/types';
 import { changeView } from '../../store/store';
 import { Words } from './CommandList';
-import { LabText } from './LabText';
 import { useLabTexts } from './labTexts';
 
 interface HintsProps {

@@ -1,5 +1,5 @@
-import '../home/home.css';
-import '../home/homeBreakpoints.css';
+import '../../styles/home.css';
+import '../../styles/homeBreakpoints.css';
 import '../../viz/kit/kit.css';
 import './labs.css';
 import { type ReactNode, useEffect } from 'react';

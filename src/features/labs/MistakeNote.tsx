@@ -1,10 +1,10 @@
 /** Explains under a lab's goal which mistake the student has made, and offers to undo it. */
 
 import { useState } from 'react';
+import { LabText } from '../../components/LabText';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Goal, GoalResult } from '../../scenario/labs/types';
 import { getPresentTime } from '../../store/commandSteps';
-import { LabText } from './LabText';
 import { undoMistake } from './mistakes';
 
 const DEAD_END = {

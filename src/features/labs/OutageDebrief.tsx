@@ -3,10 +3,10 @@
  * report of that outage.
  */
 
+import { LabText } from '../../components/LabText';
 import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Outage } from '../../scenario/labs/types';
-import { LabText } from './LabText';
 import { useLabTexts } from './labTexts';
 
 /**

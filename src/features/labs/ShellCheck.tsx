@@ -1,8 +1,8 @@
 /** A goal of a guide that is checked by running a shell command, with that command's result. */
 
+import { LabText } from '../../components/LabText';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Goal, GoalResult } from '../../scenario/labs/types';
-import { LabText } from './LabText';
 import { useLabTexts } from './labTexts';
 
 interface Props {

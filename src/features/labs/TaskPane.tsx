@@ -1,6 +1,7 @@
 /** Above the dock's tabs: the task, the goals, the hints and, at the end, the solution. */
 
 import { type ReactNode, useEffect, useState } from 'react';
+import { LabText } from '../../components/LabText';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { hasHardSetting } from '../../scenario/labs/seedRanges';
 import type { CatalogEntry } from '../../store/services/library';
@@ -12,7 +13,6 @@ import { Debrief } from './Debrief';
 import { FaultSetting } from './FaultSetting';
 import { Goals, scrollIntoTask } from './Goals';
 import { Hints } from './Hints';
-import { LabText } from './LabText';
 import { useLabTexts } from './labTexts';
 import { buildLabLink, findUnusedSeed, type OpenedLab } from './openLab';
 import { type ChecklistState, countMetGoals, withLastTrials } from './useChecklist';

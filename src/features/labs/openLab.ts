@@ -15,10 +15,10 @@ import type { Scenario, UserAction } from '../../scenario/types';
 import { unpackActions } from '../../scenario/unpackBranches';
 import type { LabSource, VersionNote } from '../../store/appLocation';
 import { MAX_EXTENDED_MICROS } from '../../store/runExtension';
+import { loadCurrentRevision, loadRevision } from '../catalog/shippedLabs';
 import { findLatestWork, type SavedWork } from './labWork';
 import { findOwnWorkKey, rememberOwnDocument } from './ownWorkKeys';
 import { readAllWork, readWork } from './savedWork';
-import { loadCurrentRevision, loadRevision } from './shippedLabs';
 
 export interface OpenedLab {
   readonly source: LabSource;

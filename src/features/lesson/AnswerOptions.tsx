@@ -13,6 +13,7 @@ import type { Guess } from '../../protocols/guess';
 import type { Figure } from '../../scenario/figures';
 import type { Size } from '../../scenario/panel';
 import { isCorrectGuess } from '../../store/guesses';
+import { getFigureQuestion } from '../playback/trackSegments';
 import {
   type ActiveQuestion,
   useActiveQuestion,
@@ -24,7 +25,6 @@ import { lessonTexts } from './lessonTexts';
 import { layoutOptions, type OptionsPlacement, type Rect } from './optionsLayout';
 import { fetchAnswer } from './questionState';
 import { InlineNarration } from './Sentence';
-import { getFigureQuestion } from './trackSegments';
 
 interface Props {
   readonly figureRef: RefObject<HTMLElement | null>;

@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { getNextLessonId } from '../home/lessonPath';
+import { getNextLessonId } from '../catalog/lessonPath';
 import { isFoundRun } from '../playback/lessonSteps';
+import { buildSegments, findSegmentIndex } from '../playback/trackSegments';
 import { getStepRange, isAtPartEdge } from '../talk/talkNavigation';
 import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
-import { buildSegments, findSegmentIndex } from './trackSegments';
 
 const TaskLink = lazyComponent(() => import('./TaskLink'));
 

@@ -14,10 +14,10 @@ import { COURSE_PAGE } from '../../store/appLocation';
 import { formatSelection } from '../../store/selection';
 import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
-import { getNextLessonId } from '../home/lessonPath';
+import { getNextLessonId } from '../catalog/lessonPath';
+import { buildLink } from '../links/addressBar';
 import { Notice } from '../notices/Notice';
 import { browserClock } from '../playback/drawingLoop';
-import { buildLink } from '../share/addressBar';
 import { AnswerOptions } from './AnswerOptions';
 import { Candidates } from './Candidates';
 import { Controls } from './Controls';
@@ -56,7 +56,7 @@ const LessonDial = lazyComponent(() => import('./LessonDial'));
 const LessonSummary = lazyComponent(() => import('./LessonSummary'));
 /** Holds the summary's place while it loads, so that the figure does not jump. */
 const EMPTY_SUMMARY = <div className="lesson-summary lesson-side" aria-busy="true" />;
-const LessonBand = lazyComponent(() => import('../users/LessonBand'));
+const LessonBand = lazyComponent(() => import('./LessonBand'));
 const ScaleNote = lazyComponent(async () => ({
   default: (await import('../users/ScaleNote')).ScaleNote,
 }));

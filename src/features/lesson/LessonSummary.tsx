@@ -1,17 +1,17 @@
 /** The summary screen after a lesson's last step. The takeaway is in the narration above it. */
 
 import './summary.css';
+import { LabText } from '../../components/LabText';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { LocalizedText } from '../../i18n/text';
 import { renderNarration } from '../../player/narration';
 import { isAttempt } from '../../scenario/attempts';
 import type { CatalogEntry } from '../../store/services/library';
-import { findChapterEndingAt } from '../home/lessonPath';
-import { LabText } from '../labs/LabText';
-import { LessonLabs } from '../labs/LessonLabs';
+import { findChapterEndingAt } from '../catalog/lessonPath';
 import { ReviewLinks } from '../review/ReviewLinks';
 import { reviewTexts } from '../review/reviewTexts';
 import { LessonFindButton } from './LessonFindButton';
+import { LessonLabs } from './LessonLabs';
 import { useLessonContext } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
 import { InlineNarration } from './Sentence';

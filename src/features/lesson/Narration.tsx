@@ -6,14 +6,14 @@ import type { LocalizedText } from '../../i18n/text';
 import { getUserActions } from '../../store/store';
 import { getSecondLang } from '../../store/view';
 import { switchToLesson } from '../playback/switchMode';
+import { buildTrack } from '../playback/trackSegments';
 import { Hint } from './Hint';
 import { lessonTexts } from './lessonTexts';
 import { Sentences } from './Sentence';
-import { buildTrack } from './trackSegments';
 import { type CurrentLessonStep, useLesson } from './useLesson';
 
 const Questions = lazyComponent(() => import('./Questions'));
-const CustomRunNarration = lazyComponent(() => import('../actions/CustomRunNarration'));
+const CustomRunNarration = lazyComponent(() => import('./CustomRunNarration'));
 
 /** What a run's author has to say at the cursor: the lesson's step, or else the description. */
 export function Narration() {

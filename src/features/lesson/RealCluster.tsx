@@ -7,10 +7,10 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { renderNarration, toPlainText } from '../../player/narration';
 import type { RealBlock } from '../../player/types';
 import { changeView } from '../../store/store';
+import { getStepPosition } from '../playback/trackSegments';
 import { useLessonContext, useLessonPlaybackState, useStepFacts } from './lessonContext';
 import { hasRealBlocks } from './lessonLayout';
 import { getBlockLabel, summaryTexts } from './summaryTexts';
-import { getStepPosition } from './trackSegments';
 
 interface Props {
   readonly step: number;

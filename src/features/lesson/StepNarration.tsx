@@ -14,9 +14,9 @@ import {
 } from '../../player/narration';
 import type { Clause, LessonStep } from '../../scenario/types';
 import { getSecondLang } from '../../store/view';
+import { getFigureQuestion } from '../playback/trackSegments';
 import { useActiveQuestion, useLessonPlaybackState, useStepFacts } from './lessonContext';
 import { InlineNarration } from './Sentence';
-import { getFigureQuestion } from './trackSegments';
 import { type Caption, fitText, measureText, useCaptionHeight } from './useCaptionHeight';
 
 // It is invisible, so the first picture does not wait for it.

@@ -8,6 +8,7 @@ import { formatFactDuration } from '../../player/narration';
 import type { Queries } from '../../player/types';
 import { describeUserActions } from '../actions/branchTexts';
 import { browserClock } from '../playback/drawingLoop';
+import { getStepPosition } from '../playback/trackSegments';
 import { LessonBar } from './LessonBar';
 import { LessonFigure } from './LessonFigure';
 import {
@@ -20,7 +21,6 @@ import { layoutLesson } from './lessonLayout';
 import type { LessonNavigation } from './lessonNavigation';
 import { createLessonPlayback } from './lessonPlayback';
 import { lessonTexts } from './lessonTexts';
-import { getStepPosition } from './trackSegments';
 import { useEscapeKey, useLessonKeys } from './useLessonKeys';
 import { describeWhatIf, whatIfTexts } from './whatIfTexts';
 

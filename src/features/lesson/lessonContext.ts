@@ -4,9 +4,9 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Facts } from '../../player/narration';
 import type { Store } from '../../store/store';
+import { type FigureQuestion, getFigureQuestion } from '../playback/trackSegments';
 import type { LessonNavigation } from './lessonNavigation';
 import type { LessonPlayback, LessonPlaybackState } from './lessonPlayback';
-import { type FigureQuestion, getFigureQuestion } from './trackSegments';
 
 /** The context shared by the lesson page's components: playback and navigation. */
 export interface LessonContextValue {

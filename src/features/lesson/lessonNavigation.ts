@@ -11,10 +11,10 @@ import { parseSelection } from '../../store/selection';
 import { changeView, type Store, select } from '../../store/store';
 import { goToPreviousPage, isFoundRun } from '../playback/lessonSteps';
 import { switchToExplore } from '../playback/switchMode';
+import { getFigureQuestion } from '../playback/trackSegments';
 import { isAtPartEdge, moveInTalk } from '../talk/talkNavigation';
 import type { LessonPlayback, LessonPlaybackState } from './lessonPlayback';
 import { fetchAnswer } from './questionState';
-import { getFigureQuestion } from './trackSegments';
 
 /** Navigation within a lesson. Buttons, keys and clicks on the figure all go through it. */
 export interface LessonNavigation {

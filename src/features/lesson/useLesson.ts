@@ -8,7 +8,7 @@ import { chooseVariant, type Facts, renderNarration, type Segment } from '../../
 import type { LessonStep } from '../../scenario/types';
 import { findLessonStepAt, getNextStop, getPreviousStop } from '../../store/lessonSteps';
 import { getQuestionHorizon, isGuided } from '../../store/store';
-import { getStepPosition } from './trackSegments';
+import { getStepPosition } from '../playback/trackSegments';
 
 export interface CurrentLessonStep {
   readonly index: number;

@@ -4,11 +4,11 @@
  */
 
 import { useCallback, useMemo } from 'react';
+import { CodeText } from '../../components/LabText';
 import type { LevelPlay } from '../../scenario/levels/types';
 import type { Turn } from '../../sim/kernel/types';
 import { LevelDrawing } from '../../views/levels/LevelDrawing';
 import { type LevelCanvas, toOption } from '../../views/levels/roleView';
-import { CodeText } from '../labs/LabText';
 import { useLevel } from './levelContext';
 import { useLevelTexts } from './levelTexts';
 

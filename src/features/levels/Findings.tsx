@@ -5,12 +5,12 @@
  */
 
 import { useEffect, useMemo, useState } from 'react';
+import { CodeText, LabText } from '../../components/LabText';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { LevelPlay } from '../../scenario/levels/types';
 import type { CatalogEntry } from '../../store/services/library';
 import type { Price } from '../../views/levels/roleView';
 import { StepDisc } from '../../viz/StepDisc';
-import { CodeText, LabText } from '../labs/LabText';
 import { useLevel } from './levelContext';
 import { useLevelTexts } from './levelTexts';
 import { useLevelQuery } from './useLevelQuery';

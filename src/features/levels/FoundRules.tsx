@@ -3,12 +3,12 @@
  * exercise in which the student makes that component's decisions.
  */
 
-import { CodeText } from '../labs/LabText';
+import { CodeText } from '../../components/LabText';
+import { listLevelsOfSameRole } from '../catalog/levelCourse';
 import { getLabStatus } from '../labs/labWork';
 import { StatusMark } from '../labs/StatusMark';
 import { useAllWork } from '../labs/savedWork';
 import { useLevel } from './levelContext';
-import { listLevelsOfSameRole } from './levelCourse';
 import { useLevelTexts } from './levelTexts';
 
 function getFirstSentence(text: string): string {

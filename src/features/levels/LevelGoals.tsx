@@ -3,8 +3,8 @@
  * decisions.
  */
 
+import { LabText } from '../../components/LabText';
 import type { LevelPlay } from '../../scenario/levels/types';
-import { LabText } from '../labs/LabText';
 import { useLabTexts } from '../labs/labTexts';
 import { StatusMark } from '../labs/StatusMark';
 import { useLevel } from './levelContext';

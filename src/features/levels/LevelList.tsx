@@ -7,11 +7,11 @@ import './levelList.css';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { ROLES, type Role } from '../../scenario/levels/level';
 import type { Tone } from '../../viz/marks';
+import { COURSE_LEVELS, ROLE_TITLES } from '../catalog/levelCourse';
 import { useLabTexts } from '../labs/labTexts';
 import { getLabStatus } from '../labs/labWork';
 import { STATUS_MARKS, StatusMark } from '../labs/StatusMark';
 import { useAllWork } from '../labs/savedWork';
-import { COURSE_LEVELS, ROLE_TITLES } from './levelCourse';
 import { useLevelTexts } from './levelTexts';
 
 const ROLE_TONES: Readonly<Record<Role, Tone>> = {

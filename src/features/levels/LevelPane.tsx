@@ -4,14 +4,14 @@
  */
 
 import type { ReactNode } from 'react';
+import { LabText } from '../../components/LabText';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { LevelPlay } from '../../scenario/levels/types';
+import { listLevelsOfSameRole } from '../catalog/levelCourse';
 import { Hints } from '../labs/Hints';
-import { LabText } from '../labs/LabText';
 import { useLabTexts } from '../labs/labTexts';
 import { LevelGoals } from './LevelGoals';
 import { useLevel } from './levelContext';
-import { listLevelsOfSameRole } from './levelCourse';
 import { useLevelTexts } from './levelTexts';
 
 interface Props {

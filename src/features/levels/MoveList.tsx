@@ -3,9 +3,9 @@
  * decisions.
  */
 
+import { CodeText } from '../../components/LabText';
 import type { PlayedTurn } from '../../scenario/levels/types';
 import { StepDisc } from '../../viz/StepDisc';
-import { CodeText } from '../labs/LabText';
 import { useLevel } from './levelContext';
 import { useLevelTexts } from './levelTexts';
 

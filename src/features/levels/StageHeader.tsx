@@ -1,4 +1,4 @@
-import { CodeText } from '../labs/LabText';
+import { CodeText } from '../../components/LabText';
 
 interface Props {
   readonly sentence: string;

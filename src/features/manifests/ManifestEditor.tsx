@@ -13,6 +13,7 @@ import { changeView } from '../../store/store';
 import type { IncomingInput } from '../../store/view';
 import { actionTexts } from '../actions/texts';
 import { saveKubectlEdit } from '../console/consoleController';
+import { canPickFolder } from '../files/folderPicker';
 import {
   createApplyAction,
   MAX_MANIFEST_CHARS,
@@ -22,7 +23,6 @@ import {
 import { type DryRunProgress, type DryRunReport, runDryRun, useDryRun } from './dryRun';
 import { Findings, toCodeProblem } from './Findings';
 import { getCompletions, getHoverInfo } from './fieldHelp';
-import { canPickFolder } from './folderPicker';
 import { manifestTexts } from './manifestTexts';
 import { useEditorKeys } from './useEditorKeys';
 

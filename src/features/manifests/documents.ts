@@ -12,7 +12,7 @@ import { findCommandNamespaces, withDefaultNamespace } from '../../sim/text/here
 import type { YamlPosition } from '../../sim/text/yamlPositions';
 import { createLineIndex, formatYamlError, readYamlDocuments } from '../../sim/text/yamlReader';
 import { formatYaml } from '../../sim/text/yamlWriter';
-import { getEntryPath, getFile, listFolder } from './fileEntries';
+import { getEntryPath, getFile, listFolder } from '../files/fileEntries';
 
 export interface ManifestFile {
   readonly name: string;

@@ -10,7 +10,7 @@ import {
   TALK_PAGE,
 } from '../../store/appLocation';
 import type { CatalogEntry, LessonDigest } from '../../store/services/library';
-import { buildHomeChapters } from '../home/homeChapters';
+import { buildHomeChapters } from '../catalog/homeChapters';
 import { reviewTexts } from '../review/reviewTexts';
 import { formatLabTitle } from './answers/passages';
 import type { PaletteEntry } from './paletteEntry';

@@ -24,8 +24,8 @@ import type { CatalogEntry, LessonDigest } from '../../store/services/library';
 import { changeView, getQuestionHorizon, getUserActions, type State } from '../../store/store';
 import type { View } from '../../store/view';
 import { canFollow, followObject, formatObjectId } from '../follow/followObject';
-import { selectVisibleChain } from '../inspector/chainNavigation';
-import { getStepPosition } from '../lesson/trackSegments';
+import { selectVisibleChain } from '../playback/chainNavigation';
+import { getStepPosition } from '../playback/trackSegments';
 import { getActionEntries } from './actionEntries';
 import { getAuthoringEntries } from './authoringEntries';
 import {

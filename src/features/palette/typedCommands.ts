@@ -9,7 +9,7 @@ import { hasConsole } from '../../store/actionSelectors';
 import { showPage } from '../../store/actions/navigation';
 import type { State } from '../../store/store';
 import { changeView, getQuestionHorizon } from '../../store/store';
-import { buildTrack } from '../lesson/trackSegments';
+import { buildTrack } from '../playback/trackSegments';
 import { toActionEntry } from './actionEntries';
 import { inBothLanguages, type PaletteEntry } from './paletteEntry';
 

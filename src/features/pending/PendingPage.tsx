@@ -1,6 +1,6 @@
 import { decodeBlob } from '../../sim/text/decode';
-import '../home/home.css';
-import '../home/homeBreakpoints.css';
+import '../../styles/home.css';
+import '../../styles/homeBreakpoints.css';
 import './pending.css';
 import { useEffect, useRef, useState } from 'react';
 import {

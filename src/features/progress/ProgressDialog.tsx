@@ -1,4 +1,4 @@
-import '../share/openDialog.css';
+import '../files/openDialog.css';
 import './progressDialog.css';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { Modal } from '../../components/Modal';
@@ -7,9 +7,9 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { LocalizedText } from '../../i18n/text';
 import { adoptLessonProgress, readProgress } from '../../store/lessonProgress';
 import type { IncomingInput } from '../../store/view';
+import { readIncomingFile } from '../files/incomingFile';
 import { importWork, useAllWork } from '../labs/savedWork';
 import { useTestHistory } from '../review/testHistory';
-import { readIncomingFile } from '../share/incomingFile';
 import { importPlayedTalks, readPlayedTalks } from '../talk/playedTalks';
 import { formatProgressFile, mergeProgress, parseProgressFile } from './progressFile';
 

@@ -1,7 +1,7 @@
 /** The reference tables at the end of a chapter's review page. */
 
 import { useOrreryState } from '../../hooks/useOrrery';
-import type { Chapter } from '../home/lessonPath';
+import type { Chapter } from '../catalog/lessonPath';
 import { formatTerms } from '../lesson/summaryTexts';
 import { getReferenceLists } from './referenceLists';
 import { Command, TextWithCode } from './SummarySheet';

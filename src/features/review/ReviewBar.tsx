@@ -1,8 +1,8 @@
-import '../home/home.css';
-import '../home/homeBreakpoints.css';
+import '../../styles/home.css';
+import '../../styles/homeBreakpoints.css';
 import './reviewPage.css';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { type Chapter, findChapter } from '../home/lessonPath';
+import { type Chapter, findChapter } from '../catalog/lessonPath';
 import { Notice } from '../notices/Notice';
 import { Header } from '../workspace/Header';
 

@@ -2,9 +2,9 @@
 
 import { useEffect, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { DigestsFailure } from '../home/DigestsFailure';
-import { COURSE_SLUG, LESSON_PATH } from '../home/lessonPath';
-import { useDigests } from '../home/useDigests';
+import { DigestsFailure } from '../catalog/DigestsFailure';
+import { COURSE_SLUG, LESSON_PATH } from '../catalog/lessonPath';
+import { useDigests } from '../catalog/useDigests';
 import { ComparisonTable } from './ComparisonTable';
 import { listChapterLessons } from './chapterReview';
 import { COMPARISONS } from './comparisons';

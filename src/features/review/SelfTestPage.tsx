@@ -5,7 +5,7 @@ import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { COURSE_SLUG } from '../home/lessonPath';
+import { COURSE_SLUG } from '../catalog/lessonPath';
 import { ReviewBar, useChapter } from './ReviewBar';
 import { ReviewLinks } from './ReviewLinks';
 import { RunLink } from './RunLink';

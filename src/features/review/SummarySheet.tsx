@@ -6,7 +6,7 @@ import { Fragment } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
 import type { LessonSnippet } from '../../store/services/library';
-import { type Chapter, LESSON_PATH } from '../home/lessonPath';
+import { type Chapter, LESSON_PATH } from '../catalog/lessonPath';
 import {
   type ChapterLesson,
   chooseReferences,

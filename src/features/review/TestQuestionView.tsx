@@ -2,7 +2,7 @@
 
 import { useEffect, useRef } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { useDigests } from '../home/useDigests';
+import { useDigests } from '../catalog/useDigests';
 import { getLabel } from './questions/questionBank';
 import { RunLink } from './RunLink';
 import { reviewTexts } from './reviewTexts';

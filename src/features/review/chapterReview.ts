@@ -1,8 +1,8 @@
 /** Selects what a chapter's summary shows from its lessons' digests. */
 
 import type { LessonDigest, LessonSnippet } from '../../store/services/library';
-import { countTerms, isBasicCommand, listCommandNames } from '../home/lessonDigest';
-import { type Chapter, getChapterLessons, type PathLesson } from '../home/lessonPath';
+import { type Chapter, getChapterLessons, type PathLesson } from '../catalog/lessonPath';
+import { countTerms, isBasicCommand, listCommandNames } from '../lesson/lessonDigest';
 
 export type ChapterLesson = LessonDigest & PathLesson;
 

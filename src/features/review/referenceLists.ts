@@ -5,7 +5,7 @@
 
 import { GLOSSARY } from '../../i18n/glossary';
 import type { LocalizedText } from '../../i18n/text';
-import { type Chapter, getChapterLessons } from '../home/lessonPath';
+import { type Chapter, getChapterLessons } from '../catalog/lessonPath';
 import { text } from './questions/topic';
 
 export interface ReferenceList {

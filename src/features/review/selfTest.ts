@@ -1,6 +1,6 @@
 /** Draws a self-test from the question bank, and keeps its order and score. */
 
-import { type Chapter, getChapterLessons, LESSON_PATH } from '../home/lessonPath';
+import { type Chapter, getChapterLessons, LESSON_PATH } from '../catalog/lessonPath';
 import { QUESTIONS, type Question } from './questions/questionBank';
 
 export interface TestQuestion extends Question {

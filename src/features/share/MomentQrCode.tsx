@@ -3,15 +3,15 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import type { Link } from '../../protocols/link/link';
 import { changeView } from '../../store/store';
-import { isFoundRun } from '../playback/lessonSteps';
-import { QrScreen } from './QrCode';
 import {
   buildSharedLink,
   fitToQrCode,
   MAX_QR_CHARS,
   useLinkUrl,
   useMomentLink,
-} from './sharedLink';
+} from '../links/sharedLink';
+import { isFoundRun } from '../playback/lessonSteps';
+import { QrScreen } from './QrCode';
 import { shareTexts } from './texts';
 
 /**

@@ -9,8 +9,6 @@ import { formatGroupedNumber, formatRunTime } from '../../player/narration';
 import type { Link } from '../../protocols/link/link';
 import { changeView } from '../../store/store';
 import { escapeHtml } from '../../viz/escapeHtml';
-import { QrCode } from './QrCode';
-import { exportRunAsYaml, forkIntoBuilder } from './runAsFile';
 import {
   buildSharedLink,
   fitToQrCode,
@@ -21,7 +19,9 @@ import {
   toPreviewUrl,
   useLinkUrl,
   useMomentLink,
-} from './sharedLink';
+} from '../links/sharedLink';
+import { QrCode } from './QrCode';
+import { exportRunAsYaml, forkIntoBuilder } from './runAsFile';
 import { type ShareKind, shareTexts } from './texts';
 
 const SHARE_KINDS: readonly ShareKind[] = ['moment', 'run', 'file', 'along'];

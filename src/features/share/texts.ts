@@ -1,7 +1,7 @@
 /** English and Korean texts for the Share dialog. */
 
 import type { Lang } from '../../i18n/text';
-import type { LinkReach } from './sharedLink';
+import type { LinkReach } from '../links/sharedLink';
 
 export type ShareKind = 'moment' | 'run' | 'file' | 'along';
 

@@ -4,10 +4,10 @@
  */
 
 import { useCallback, useState } from 'react';
+import { CodeText } from '../../components/LabText';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getPartKey } from '../../protocols/talk';
-import { CodeText } from '../labs/LabText';
-import { GUIDE_ENTRIES, LAB_ENTRIES, LEVEL_ENTRIES } from '../labs/shippedLabs';
+import { GUIDE_ENTRIES, LAB_ENTRIES, LEVEL_ENTRIES } from '../catalog/shippedLabs';
 import { type ClickHandler, scrollOnward, useLabClicks } from './clicks';
 import { chooseNextLessons } from './nextLessons';
 import { readPlayedTalk, type TalkAnswer, updatePlayedTalk } from './playedTalks';

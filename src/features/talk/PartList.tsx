@@ -3,7 +3,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { MAX_PART_MINUTES, type Talk, type TalkPart } from '../../protocols/talk';
 import { listStepIds } from '../../scenario/stepIds';
 import type { Scenario } from '../../scenario/types';
-import { buildTrack, findSegmentIndex } from '../lesson/trackSegments';
+import { buildTrack, findSegmentIndex } from '../playback/trackSegments';
 import { createLessonPart, sumMinutes, useCatalog } from './talkDraft';
 import { getStepRange } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';

@@ -2,11 +2,11 @@ import { type FormEvent, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { parseLink } from '../../protocols/link/link';
 import { MAX_TALK_PARTS, type TalkPart } from '../../protocols/talk';
+import { COURSE_LABS } from '../catalog/labCourse';
+import { getChapterLessons, LESSON_PATH } from '../catalog/lessonPath';
+import { COURSE_LEVELS, ROLE_TITLES } from '../catalog/levelCourse';
+import { GUIDE_ENTRIES } from '../catalog/shippedLabs';
 import { useGuideTexts } from '../guides/guideTexts';
-import { getChapterLessons, LESSON_PATH } from '../home/lessonPath';
-import { COURSE_LABS } from '../labs/labCourse';
-import { GUIDE_ENTRIES } from '../labs/shippedLabs';
-import { COURSE_LEVELS, ROLE_TITLES } from '../levels/levelCourse';
 import { createLessonPart, createMomentPart, useCatalog, usePendingMoment } from './talkDraft';
 import { useTalkTexts } from './talkTexts';
 

@@ -4,6 +4,7 @@
  */
 
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { CodeText } from '../../components/LabText';
 import {
   type CommandFinder,
   findLessonCommand,
@@ -11,7 +12,6 @@ import {
   useKeyboard,
 } from '../../hooks/keymap';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { CodeText } from '../labs/LabText';
 import { type ClickHandler, scrollOnward, useLabClicks } from './clicks';
 import { SlideCluster } from './SlideCluster';
 import { SlideFrame } from './SlideFrame';

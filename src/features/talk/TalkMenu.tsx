@@ -5,7 +5,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { RunningTalk } from '../../protocols/talk';
 import { changeView } from '../../store/store';
 import { togglePresenting } from '../../store/view';
-import { useLinkUrl } from '../share/sharedLink';
+import { useLinkUrl } from '../links/sharedLink';
 import { findChapterIndex, listChapters } from './talkChapters';
 import { useCatalog } from './talkDraft';
 import { moveInTalk, openPart } from './talkNavigation';

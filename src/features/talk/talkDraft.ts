@@ -12,10 +12,10 @@ import {
   type TalkPart,
 } from '../../protocols/talk';
 import type { CatalogEntry } from '../../store/services/library';
-import { COURSE_LABS } from '../labs/labCourse';
-import { GUIDE_ENTRIES } from '../labs/shippedLabs';
-import { COURSE_LEVELS } from '../levels/levelCourse';
-import { buildSharedLink } from '../share/sharedLink';
+import { COURSE_LABS } from '../catalog/labCourse';
+import { COURSE_LEVELS } from '../catalog/levelCourse';
+import { GUIDE_ENTRIES } from '../catalog/shippedLabs';
+import { buildSharedLink } from '../links/sharedLink';
 import { findSlide } from './talkChapters';
 import { useTalkTexts } from './talkTexts';
 

@@ -10,10 +10,10 @@ import { describeUserActions } from '../actions/branchTexts';
 import { buildHandout, buildListHandout, type Handout, toStandaloneHtml } from '../export/handout';
 import { buildLessonScript } from '../export/lessonSlides';
 import type { ExportJob } from '../export/offscreen';
+import { resolveLink } from '../links/resolveLink';
+import { fitToQrCode } from '../links/sharedLink';
 import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
-import { resolveLink } from '../share/resolveLink';
-import { fitToQrCode } from '../share/sharedLink';
 import { findSlide } from './talkChapters';
 import { getPartLink, getStepRange } from './talkNavigation';
 

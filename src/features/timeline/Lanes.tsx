@@ -6,7 +6,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { removeBookmarkAt } from '../../store/actions/timeline';
 import { formatSelection, parseSelection } from '../../store/selection';
 import { changeView, getQuestionHorizon, select } from '../../store/store';
-import { selectVisibleChain } from '../inspector/chainNavigation';
+import { selectVisibleChain } from '../playback/chainNavigation';
 import { scrubRun } from './gestures';
 import { Plot } from './Plot';
 import { useEventDetails, useTimelineOverlays } from './useTimelineOverlays';

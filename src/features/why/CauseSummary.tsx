@@ -2,11 +2,11 @@
 
 import './why.css';
 import { useMemo } from 'react';
+import { CodeText } from '../../components/LabText';
 import { useBranchKey, usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { COMPONENT_NAMES, getComponentId } from '../../sim/node/topology';
 import { askWhy } from '../../store/actions/diagnosis';
-import { CodeText } from '../labs/LabText';
 import { useCauseTexts } from './causeTexts';
 
 export default function CauseSummary({ id }: { readonly id: string }) {

@@ -5,12 +5,12 @@
 
 import './why.css';
 import type { ReactNode } from 'react';
+import { CodeText } from '../../components/LabText';
 import type { ActionOrigin, Change, Evidence, Link } from '../../explain/why/types';
 import { useOrrery } from '../../hooks/useOrrery';
 import { formatEvidence } from '../../player/why/evidence';
 import { changeView } from '../../store/store';
 import { StepDisc } from '../../viz/StepDisc';
-import { CodeText } from '../labs/LabText';
 import { useCauseTexts } from './causeTexts';
 
 /** A change shows at most this many removed lines, and as many added ones. */

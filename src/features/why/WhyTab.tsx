@@ -2,12 +2,12 @@
 
 import './why.css';
 import { useEffect, useRef } from 'react';
+import { CodeText } from '../../components/LabText';
 import type { Chain, Problem } from '../../explain/why/types';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import { askWhy, closeWhy, listProblems } from '../../store/actions/diagnosis';
 import type { WhyQuestion } from '../../store/diagnosis';
-import { CodeText } from '../labs/LabText';
 import { ActionControls } from './ActionControls';
 import { ChainList } from './ChainList';
 import { useCauseTexts } from './causeTexts';

@@ -9,8 +9,8 @@ import { useTranslate } from '../../hooks/useTexts';
 import type { Theme } from '../../protocols/theme';
 import { changeView } from '../../store/store';
 import { getOtherLang, THEMES, togglePresenting, type View } from '../../store/view';
-import { openSpeakerWindow } from '../classroom/speakerWindow';
-import { EditButton } from '../share/EditButton';
+import { EditButton } from '../builder/EditButton';
+import { openSpeakerWindow } from './speakerWindow';
 import { useWorkspaceTexts } from './texts';
 
 const TalkMenu = lazyComponent(() => import('../talk/TalkMenu'));

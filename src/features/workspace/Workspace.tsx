@@ -22,11 +22,11 @@ import { getQuestionHorizon } from '../../store/store';
 import StepSentence from '../command-steps/StepSentence';
 import { ActionLimitNotice } from '../notices/ActionLimitNotice';
 import { BatchNotice } from '../notices/BatchNotice';
-import { showReplays } from '../playback/replay';
 import Transport from '../timeline/Transport';
 import { ScaleNote } from '../users/ScaleNote';
 import { Dock, type DockPlace, type Slide } from './Dock';
 import { Picture } from './Picture';
+import { showReplays } from './replay';
 import { useWorkspaceTexts } from './texts';
 
 // Viewing comes before acting, so the action definitions load after the first picture.

@@ -22,8 +22,8 @@ import {
   savedClassSchema,
 } from '../../../src/features/classroom/windowMessages';
 import { readWindowRole } from '../../../src/features/classroom/windowRole';
-import { resolveLink } from '../../../src/features/share/resolveLink';
-import { restoreAfterReload } from '../../../src/features/share/restoreAfterReload';
+import { resolveLink } from '../../../src/features/links/resolveLink';
+import { restoreAfterReload } from '../../../src/features/links/restoreAfterReload';
 import { createHistory, History } from '../../../src/player/history';
 import type { WorkerReply } from '../../../src/player/wire';
 import { createPlayer } from '../../../src/player/workerPlayer';

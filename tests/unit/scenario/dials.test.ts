@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { getChapterLessons, LESSON_PATH } from '../../../src/features/home/lessonPath';
+import { getChapterLessons, LESSON_PATH } from '../../../src/features/catalog/lessonPath';
 import { runDial } from '../../../src/player/dialRun';
 import { renderNarration } from '../../../src/player/narration';
 import {

@@ -3,7 +3,7 @@
 import { findMatchingVariant } from '../../../player/narration';
 import { SUMMARY_STEP_ID } from '../../../scenario/stepIds';
 import type { Scenario } from '../../../scenario/types';
-import { fillFacts, type RunValues } from '../../home/lessonDigest';
+import { fillFacts, type RunValues } from '../../lesson/lessonDigest';
 import { formatLabTitle, type Passage, type SearchPage } from './passages';
 
 export function toLessonPage(scenario: Scenario, run: RunValues): SearchPage {

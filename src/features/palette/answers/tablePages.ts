@@ -1,7 +1,7 @@
 /** The summaries' tables and lists for search, with each row as a plain sentence. */
 
 import type { Lang } from '../../../i18n/text';
-import { LESSON_PATH } from '../../home/lessonPath';
+import { LESSON_PATH } from '../../catalog/lessonPath';
 import { COMPARISONS } from '../../review/comparisons';
 import { getLabel } from '../../review/questions/questionBank';
 import { getReferenceLists } from '../../review/referenceLists';

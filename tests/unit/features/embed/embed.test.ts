@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readWindowRole } from '../../../../src/features/classroom/windowRole';
 import { fitFigure } from '../../../../src/features/embed/fitToFrame';
-import { toPreviewUrl } from '../../../../src/features/share/sharedLink';
+import { toPreviewUrl } from '../../../../src/features/links/sharedLink';
 import {
   COMMANDS,
   parseEmbedOptions,

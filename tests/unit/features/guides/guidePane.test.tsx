@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { act, type ComponentProps } from 'react';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
-import { ownCourse } from '../../../../src/features/guides/courses';
+import { ownCourse } from '../../../../src/features/catalog/courses';
 import { GuideList } from '../../../../src/features/guides/GuideList';
 import GuidePane from '../../../../src/features/guides/GuidePane';
 import { waitForGuide } from '../../../../src/features/guides/guidePlayer';
@@ -26,7 +26,7 @@ import { partial } from '../../../support/partial';
 import { createRecordingPage } from '../../../support/recordingPage';
 import { renderAlone, renderHook } from '../../../support/renderAlone';
 
-vi.mock('../../../../src/features/labs/shippedLabs', () => ({
+vi.mock('../../../../src/features/catalog/shippedLabs', () => ({
   GUIDE_ENTRIES: [
     { id: 'first', title: { en: 'First' }, summary: { en: 'Start here' }, minutes: 5 },
     { id: 'second', title: { en: 'Second' } },

@@ -6,8 +6,8 @@ import { act } from 'react';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { HandInButton } from '../../../../src/features/assignments/HandInButton';
+import { ownCourse } from '../../../../src/features/catalog/courses';
 import { consoleStore } from '../../../../src/features/console/consoleController';
-import { ownCourse } from '../../../../src/features/guides/courses';
 import { GuideOpener } from '../../../../src/features/guides/GuideOpener';
 import { GuideMenu, OwnGuideNotice } from '../../../../src/features/guides/GuideTools';
 import { handedGuide } from '../../../../src/features/guides/homework';
@@ -30,7 +30,7 @@ import { partial } from '../../../support/partial';
 import { createRecordingPage } from '../../../support/recordingPage';
 import { renderAlone } from '../../../support/renderAlone';
 
-vi.mock('../../../../src/features/labs/shippedLabs', () => ({
+vi.mock('../../../../src/features/catalog/shippedLabs', () => ({
   LAB_ENTRIES: [],
   LEVEL_ENTRIES: [],
   GUIDE_ENTRIES: [],

@@ -1,13 +1,13 @@
 // @vitest-environment happy-dom
 
 import { afterEach, describe, expect, test } from 'vitest';
+import { buildHomeChapters } from '../../../../src/features/catalog/homeChapters';
+import { LESSON_PATH } from '../../../../src/features/catalog/lessonPath';
+import { LEVEL_IDS } from '../../../../src/features/catalog/levelIds';
+import { loadStoredRevisions } from '../../../../src/features/catalog/storedRevisions';
 import CoursePage from '../../../../src/features/course/CoursePage';
 import { courseTexts } from '../../../../src/features/course/courseTexts';
 import { Doors } from '../../../../src/features/home/Doors';
-import { buildHomeChapters } from '../../../../src/features/home/homeChapters';
-import { LESSON_PATH } from '../../../../src/features/home/lessonPath';
-import { LEVEL_IDS } from '../../../../src/features/home/levelIds';
-import { loadStoredRevisions } from '../../../../src/features/home/storedRevisions';
 import InstructorsPage from '../../../../src/features/instructors/InstructorsPage';
 import { updateWork } from '../../../../src/features/labs/savedWork';
 import { ReferenceSheet } from '../../../../src/features/review/ReferenceSheet';

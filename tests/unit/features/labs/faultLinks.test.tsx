@@ -9,7 +9,7 @@ import { partial } from '../../../support/partial';
 import { renderAlone } from '../../../support/renderAlone';
 
 // The real module needs the build's plugin for YAML files.
-vi.mock('../../../../src/features/labs/shippedLabs', () => ({}));
+vi.mock('../../../../src/features/catalog/shippedLabs', () => ({}));
 
 describe('the links to other faults', () => {
   async function listLinks(Links: typeof FaultSetting, seed: number) {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { createExam, recordGoals } from '../../../../src/features/labs/exam';
+import { createExam, recordGoals } from '../../../../src/features/lab-pages/exam';
 import { createWork, getLabStatus } from '../../../../src/features/labs/labWork';
 import {
   formatProgressFile,

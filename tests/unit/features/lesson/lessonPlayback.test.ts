@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { createLessonNavigation } from '../../../../src/features/lesson/lessonNavigation';
 import { createLessonPlayback } from '../../../../src/features/lesson/lessonPlayback';
-import { buildSegments, findSegmentIndex } from '../../../../src/features/lesson/trackSegments';
+import { buildSegments, findSegmentIndex } from '../../../../src/features/playback/trackSegments';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
 import type { LessonScene } from '../../../../src/player/types';
 import type { LessonStep } from '../../../../src/scenario/types';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { describeWhatIf } from '../../../../src/features/lesson/whatIfTexts';
-import { buildLink } from '../../../../src/features/share/addressBar';
+import { buildLink } from '../../../../src/features/links/addressBar';
 import { openApp } from '../../../support/testApp';
 
 /** Stops a member at the end of a step of `minority-leader`, counted from 0. */

@@ -25,7 +25,7 @@ import { renderAlone } from '../../../support/renderAlone';
 import { startApp } from '../../../support/testApp';
 
 // The real module needs the build's plugin for YAML files.
-vi.mock('../../../../src/features/labs/shippedLabs', async () => {
+vi.mock('../../../../src/features/catalog/shippedLabs', async () => {
   const { parse } = await import('yaml');
   const { SHIPPED_LEVELS } = await import('../../../support/labs');
   const documents = SHIPPED_LEVELS.filter(({ id }) => /member|taint/.test(id))

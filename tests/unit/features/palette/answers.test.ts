@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { toCatalogEntry } from '../../../../src/features/home/catalogEntry';
+import { toCatalogEntry } from '../../../../src/features/catalog/catalogEntry';
 import { withAnswers } from '../../../../src/features/palette/answers/answerEntries';
 import { createAnswerSearch } from '../../../../src/features/palette/answers/answerSearch';
 import { GLOSSARY_PAGES } from '../../../../src/features/palette/answers/passages';

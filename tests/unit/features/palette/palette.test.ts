@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { listBranchDifferences } from '../../../../src/features/actions/branchDifferences';
 import { describeUserActions } from '../../../../src/features/actions/branchTexts';
+import { buildLink } from '../../../../src/features/links/addressBar';
 import {
   buildPaletteEntries,
   filterPaletteEntries,
@@ -10,7 +11,6 @@ import {
   type PaletteEntry,
   searchEntries,
 } from '../../../../src/features/palette/paletteEntry';
-import { buildLink } from '../../../../src/features/share/addressBar';
 import {
   formatKeyCap,
   getCommandKeyCaps,

@@ -1,10 +1,10 @@
 /** What is derived from all lessons: search, the index and the chapters' summaries. */
 
 import { describe, expect, test } from 'vitest';
-import { toCatalogEntry } from '../../../../src/features/home/catalogEntry';
-import { listCommandNames } from '../../../../src/features/home/lessonDigest';
-import { getPathIndex, LESSON_PATH } from '../../../../src/features/home/lessonPath';
-import { groupTerms } from '../../../../src/features/home/termGroups';
+import { toCatalogEntry } from '../../../../src/features/catalog/catalogEntry';
+import { getPathIndex, LESSON_PATH } from '../../../../src/features/catalog/lessonPath';
+import { groupTerms } from '../../../../src/features/catalog/termGroups';
+import { listCommandNames } from '../../../../src/features/lesson/lessonDigest';
 import { buildPaletteEntries } from '../../../../src/features/palette/paletteEntries';
 import { searchEntries } from '../../../../src/features/palette/paletteEntry';
 import { listChapterLessons, rankSnippets } from '../../../../src/features/review/chapterReview';

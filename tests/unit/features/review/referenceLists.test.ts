@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findChapter } from '../../../../src/features/home/lessonPath';
+import { findChapter } from '../../../../src/features/catalog/lessonPath';
 import { getReferenceLists } from '../../../../src/features/review/referenceLists';
 
 function listNames(slug: string, kind: string) {

@@ -4,7 +4,7 @@ import {
   findChapter,
   getChapterLessons,
   LESSON_PATH,
-} from '../../../../src/features/home/lessonPath';
+} from '../../../../src/features/catalog/lessonPath';
 import { getLabel } from '../../../../src/features/review/questions/questionBank';
 import {
   createSelfTest,

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Action } from '../../../../src/actions/registry';
-import { toIframeTag, toMarkdownLink } from '../../../../src/features/share/ShareDialog';
 import {
   buildSharedLink,
   getLinkReach,
   hasChanges,
-} from '../../../../src/features/share/sharedLink';
+} from '../../../../src/features/links/sharedLink';
+import { toIframeTag, toMarkdownLink } from '../../../../src/features/share/ShareDialog';
 import { InProcessPlayer } from '../../../../src/player/inProcessPlayer';
 import { formatLink, type Link, parseLink } from '../../../../src/protocols/link/link';
 import { getRunEnd } from '../../../../src/scenario/runEnd';

@@ -37,7 +37,7 @@ import { partial } from '../../../support/partial';
 import { createRecordingPage } from '../../../support/recordingPage';
 import { renderAlone, renderHook } from '../../../support/renderAlone';
 
-vi.mock('../../../../src/features/labs/shippedLabs', () => ({
+vi.mock('../../../../src/features/catalog/shippedLabs', () => ({
   LAB_ENTRIES: [{ id: 'drain', title: { en: 'Drain' }, chapter: 'nodes', lessons: ['node-dies'] }],
   LEVEL_ENTRIES: [],
   GUIDE_ENTRIES: [],

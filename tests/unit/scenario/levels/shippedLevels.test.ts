@@ -2,7 +2,7 @@
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { findChapter } from '../../../../src/features/home/lessonPath';
+import { findChapter } from '../../../../src/features/catalog/lessonPath';
 import { compileRun } from '../../../../src/scenario/compile';
 import { proveLab } from '../../../../src/scenario/labs/proofs';
 import { listMoves, toMoveActions } from '../../../../src/scenario/levels/moves';

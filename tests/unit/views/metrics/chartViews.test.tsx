@@ -5,12 +5,12 @@
 import { act, type ReactNode } from 'react';
 import { describe, expect, test, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
+import LessonBand from '../../../../src/features/lesson/LessonBand';
 import {
   LessonContext,
   type LessonContextValue,
 } from '../../../../src/features/lesson/lessonContext';
 import { FailedSoFar } from '../../../../src/features/users/FailedSoFar';
-import LessonBand from '../../../../src/features/users/LessonBand';
 import RunBand from '../../../../src/features/users/RunBand';
 import { ScaleNote } from '../../../../src/features/users/ScaleNote';
 import type { LabRules, Orrery } from '../../../../src/hooks/useOrrery';

@@ -1,0 +1,209 @@
+/** Everything that a student works with in one lab. */
+
+import '../../viz/kit/kit.css';
+import '../labs/labs.css';
+import '../labs/task.css';
+import { type KeyboardEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { type Command, type CommandFinder, findCommand, useKeyboard } from '../../hooks/keymap';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { OrreryContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { HidesCausesContext } from '../../hooks/viewProps';
+import { hasCausesToFind } from '../../scenario/labs/parts';
+import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
+import type { Store } from '../../store/store';
+import { PromptContext } from '../console/promptContext';
+import { LabMenus } from '../labs/LabMenus';
+import { LabNotices, ReplayNotice } from '../labs/LabNotices';
+import type { LabRun } from '../labs/labRun';
+import { StageTools } from '../labs/StageTools';
+import { TaskPane } from '../labs/TaskPane';
+import { useChecklist } from '../labs/useChecklist';
+import { savesWork, useLabRun } from '../labs/useLabRun';
+import { useSlide } from '../labs/useSlide';
+import type { LabWorkspaceProps } from '../labs/workspaceProps';
+import {
+  type ClickHandler,
+  ignoreClick,
+  playNextCommandStep,
+  showPreviousCommandStep,
+  useLabClicks,
+} from '../talk/clicks';
+import { runCommand } from '../workspace/keyboardCommands';
+import { Workspace } from '../workspace/Workspace';
+
+const ManifestsDialog = lazyComponent(() => import('../manifests/ManifestsDialog'));
+const GuidedLabDriver = lazyComponent(() => import('../talk/GuidedLabDriver'));
+const GuidePane = lazyComponent(() => import('../guides/GuidePane'));
+const LevelWorkspace = lazyComponent(() => import('../levels/LevelWorkspace'));
+const TaskPrompt = lazyComponent(() => import('../labs/TaskPrompt'));
+
+const NO_WORK = { actions: [] };
+
+export function LabWorkspace(props: LabWorkspaceProps) {
+  const level = props.opened.lab.takeover;
+  return level === undefined ? (
+    <TerminalLab {...props} />
+  ) : (
+    <LevelWorkspace {...props} level={level} />
+  );
+}
+
+function TerminalLab(props: LabWorkspaceProps) {
+  const { opened, replayed = null, mode } = props;
+  const page = useOrrery();
+  const run = useLabRun(opened, replayed ?? (savesWork(mode) ? null : NO_WORK));
+  return (
+    run !== null && (
+      <OrreryContext value={run.orrery}>
+        <RunningLab {...props} run={run} page={page.store} />
+      </OrreryContext>
+    )
+  );
+}
+
+/** The other shortcuts would lead into the setup or to actions that a lab forbids. */
+const LAB_COMMANDS: readonly Command[] = [
+  'playPause',
+  'stepBack',
+  'stepForward',
+  'start',
+  'slower',
+  'faster',
+  'undo',
+  'redo',
+  'console',
+  'inspector',
+  'table',
+  'black',
+];
+
+const findLabCommand: CommandFinder<Command> = (keystroke, allowsCharacters) => {
+  const command = findCommand(keystroke, allowsCharacters);
+  return command !== null && LAB_COMMANDS.includes(command) ? command : null;
+};
+
+interface RunningLabProps extends LabWorkspaceProps {
+  readonly run: LabRun;
+  readonly page: Store;
+}
+
+function RunningLab({ run, page, ...props }: RunningLabProps) {
+  const { opened, replayed = null, mode = 'practice', hasTitle = true, renderExtra } = props;
+  const orrery = useOrrery();
+  const { store, session } = orrery;
+  const isGuide = opened.lab.parts !== undefined;
+  const isSaved = replayed === null && savesWork(mode);
+  const checklistState = useChecklist(opened.lab);
+  const [isRevealed, setRevealed] = useState(false);
+  const manifests = useOrreryState(({ view }) => view.manifests);
+  const teaches = opened.lab.isGuided || !hasCausesToFind(opened.lab);
+  // An open component explains its decisions, which would solve the lab.
+  const isBare = useOrreryState(hasMap) && !isRevealed && replayed === null && !teaches;
+  useEffect(() => {
+    const shown = getStagePanel(store.getState())?.name;
+    if (isBare && shown !== 'machines' && shown !== 'charts') showMainPanel(store, 'cluster');
+  }, [store, isBare]);
+  const isAlone = useOrreryState(({ view }) => view.talk?.alone !== undefined);
+  const slide = useSlide(opened.lab);
+  const isDriven = mode === 'talk' && !isGuide && opened.lab.isGuided === true;
+  const guideClicker = useRef<ClickHandler>(null);
+  const onClick = useCallback<ClickHandler>(
+    async (direction) => {
+      if (isGuide || isDriven) return (guideClicker.current ?? ignoreClick)(direction);
+      await orrery.session.waitForEdits();
+      return direction > 0 ? playNextCommandStep(orrery, false) : showPreviousCommandStep(orrery);
+    },
+    [orrery, isGuide, isDriven],
+  );
+  useLabClicks(page, onClick);
+  const isSolved = checklistState.judgment?.passed === true;
+  const listsSteps = isDriven && slide !== undefined;
+  const prompt = useMemo(() => {
+    const { lab } = opened;
+    // A guide's own commands take the place of the terminal's examples.
+    if (lab.parts !== undefined) return false;
+    // A presented lab lists its steps below the task, so that the terminal has room for the output.
+    if (listsSteps) return false;
+    return lab.isGuided || lab.draft !== undefined ? (
+      <TaskPrompt {...{ lab, isSolved, page }} isInTalk={mode === 'talk'} />
+    ) : null;
+  }, [opened, isSolved, page, mode, listsSteps]);
+  const isBusy = useOrreryState(
+    ({ playback }) => playback.state === 'loading' || playback.state === 'seeking',
+  );
+  const handleCommand = useCallback(
+    (command: Command) => {
+      // A student's stray full stop must not black out the screen.
+      if (command !== 'black' || store.getState().view.presenting !== null)
+        runCommand(command, { store, session });
+    },
+    [store, session],
+  );
+  useKeyboard(
+    findLabCommand,
+    handleCommand,
+    useOrreryState(({ view }) => view.letterKeys),
+  );
+
+  // The page takes Escape at the window, so it is handled on its way there.
+  function onKeyDown({ key, target, defaultPrevented }: KeyboardEvent): void {
+    const isInDialog = target instanceof Element && target.closest('dialog') !== null;
+    if (key === 'Escape' && !defaultPrevented && !isInDialog) handleCommand('escape');
+  }
+
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: it only handles keys that bubble from its controls
+    <div
+      className="labs-workspace"
+      data-lab={opened.scenario.id}
+      data-seed={opened.seed}
+      data-busy={isBusy}
+      onKeyDown={onKeyDown}
+    >
+      {replayed !== null && savesWork(mode) && <ReplayNotice opened={opened} />}
+      <PromptContext value={prompt}>
+        <HidesCausesContext value={isBare}>
+          <Workspace
+            task={
+              isGuide ? (
+                <GuidePane
+                  {...{ opened, isSaved, hasTitle, slide, page }}
+                  isForClass={mode === 'talk' && !isAlone}
+                  hasLinks={mode === 'practice' && !hasTitle}
+                  state={checklistState}
+                  clicker={guideClicker}
+                >
+                  {renderExtra?.(checklistState)}
+                </GuidePane>
+              ) : (
+                <TaskPane
+                  {...{ opened, mode, hasTitle, isSaved }}
+                  state={checklistState}
+                  onReveal={setRevealed}
+                  onStartOver={run.startOver}
+                >
+                  {isDriven && (
+                    <GuidedLabDriver
+                      {...{ page, opened, slide }}
+                      state={checklistState}
+                      clicker={guideClicker}
+                    />
+                  )}
+                  {renderExtra?.(checklistState)}
+                </TaskPane>
+              )
+            }
+            slide={slide}
+            menus={<LabMenus opened={opened} onStartOver={run.startOver} />}
+            tools={<StageTools lab={opened.lab} />}
+            notices={<LabNotices opened={opened} replayed={replayed} />}
+            isBare={isBare}
+            revealsCauses={isRevealed || (isGuide && opened.lab.assigned === undefined)}
+            isNested={mode === 'preview'}
+          />
+        </HidesCausesContext>
+      </PromptContext>
+      {manifests !== null && <ManifestsDialog request={manifests} />}
+    </div>
+  );
+}

@@ -1,0 +1,30 @@
+import { useOrreryState } from '../../hooks/useOrrery';
+import { findLabsAfterLesson } from '../catalog/labCourse';
+import { findLevelsOfLesson, ROLE_TITLES } from '../catalog/levelCourse';
+
+const MAX_LINKS = 2;
+const HEADING = { en: 'Practice in a lab', ko: '실습으로 연습하기' };
+
+/** The section of a shipped lesson's summary that leads to its levels and labs. */
+export function LessonLabs() {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const lesson = useOrreryState(({ place }) =>
+    'route' in place && place.route.kind === 'scenario' ? place.route.id : '',
+  );
+  const labs = findLabsAfterLesson(lesson).slice(0, MAX_LINKS);
+  const levels = findLevelsOfLesson(lesson).slice(0, MAX_LINKS);
+  if (labs.length + levels.length === 0) return null;
+  return (
+    <section className="next-lesson" data-labs>
+      <h2>{HEADING[lang]}</h2>
+      {[...levels, ...labs].map(({ id, title, role }) => (
+        <p key={id}>
+          <a href={`#/lab/${id}`}>
+            {role && `${ROLE_TITLES[role][lang]}: `}
+            {title[lang]}
+          </a>
+        </p>
+      ))}
+    </section>
+  );
+}

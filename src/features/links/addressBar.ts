@@ -1,0 +1,473 @@
+/**
+ * Keeps the URL and the page in sync. Every hash change is opened. The URL is written shortly after
+ * the run is paused, and never during playback.
+ */
+
+import { lazyImport } from '../../hooks/lazyModule';
+import { ENGINE, formatLink, type Link, parseLink } from '../../protocols/link/link';
+import { getLastLateActionTime } from '../../scenario/runEnd';
+import { listStepIds } from '../../scenario/stepIds';
+import { focusWorkload } from '../../store/actions/focus';
+import { dismissLinkNotice, showLinkedPage, showLinkNotice } from '../../store/actions/navigation';
+import type { BranchSet } from '../../store/branches';
+import { getScenarioBranches } from '../../store/branches';
+import { getListedPanels } from '../../store/panelSelectors';
+import { isReplaying } from '../../store/playback';
+import { formatSelection } from '../../store/selection';
+import { findRootWorkload } from '../../store/selectors';
+import type { AddressBar, OpenExtras } from '../../store/services/addressBar';
+import type { Library } from '../../store/services/library';
+import type { Session } from '../../store/services/session';
+import { type State, type Store, select } from '../../store/store';
+import { getStepLabels } from '../playback/trackSegments';
+import { formatPanelNames, type LinkResolution, withVersionNote } from './linkResolution';
+import type { LiveRun } from './liveRun';
+import { resolveLink } from './resolveLink';
+
+/** The subset of `window` that is used. */
+interface BrowserWindow {
+  readonly location: { readonly href: string; hash: string };
+  readonly history: Pick<History, 'pushState' | 'replaceState'>;
+  addEventListener(type: 'hashchange', listener: () => void): void;
+  removeEventListener(type: 'hashchange', listener: () => void): void;
+}
+
+interface AddressBarDeps {
+  readonly browserWindow: BrowserWindow;
+  readonly store: Store;
+  readonly session: Session;
+  readonly library: Library;
+  /** Loads the session's code. A run's page waits for it, because it calls the session as it mounts. */
+  readonly prepareSession?: () => Promise<unknown>;
+}
+
+const WRITE_DEBOUNCE_MS = 400;
+/** Packing imports every action definition, which home and lessons do not need. */
+const loadPacking = lazyImport(() => import('../../scenario/packBranches'));
+const loadMigrations = lazyImport(() => import('../../scenario/olderDocuments'));
+const loadVerification = lazyImport(() => import('./verifyLink'));
+// Registered for prefetching, so that short links open after the network drops.
+lazyImport(() => import('../../protocols/link/commandCoder'));
+
+export function createAddressBar({
+  browserWindow,
+  store,
+  session,
+  library,
+  prepareSession,
+}: AddressBarDeps): AddressBar {
+  let latestRequestId = 0;
+  /** Whether the URL already names the next page, while the store still holds the previous one. */
+  let isResolving = false;
+  let lastHash = '';
+  let openPromise: Promise<void> = Promise.resolve();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  /** The key of the moment that the URL already describes. */
+  let writtenKey: string | null = null;
+  /** Whether the next paused moment gets its own history entry. */
+  let shouldPush = false;
+  /** The connection to a live run's server. */
+  let liveRun: LiveRun | null = null;
+
+  const isEmbed = () => store.getState().view.role === 'embed';
+
+  async function openCurrentHash(extras: OpenExtras = {}): Promise<void> {
+    const raw = browserWindow.location.hash;
+    const requestId = ++latestRequestId;
+    clearTimeout(timer);
+    shouldPush = false;
+    lastHash = raw;
+    isResolving = true;
+    const parsed = await parseLink(raw);
+    const resolution = await resolveLink(parsed, raw, library)
+      .then(async (resolved) => {
+        if (resolved.openOptions !== null) await prepareSession?.();
+        return resolved;
+      })
+      .catch(() => null);
+    if (requestId !== latestRequestId) return;
+    isResolving = false;
+    if (resolution === null) {
+      showLinkNotice(store, { kind: 'unfetched' });
+      return;
+    }
+    const isCurrent = () => requestId === latestRequestId;
+    await applyResolution(resolution, extras, isCurrent);
+    // The check fails if the run is closed or crashes first, which has its own message.
+    const link = isCurrent() ? await migrateOpenDocument(parsed.link).catch(() => null) : null;
+    const migrated = link && (await resolveLink({ ...parsed, link }, raw, library));
+    if (migrated !== null && isCurrent())
+      await applyResolution(
+        withVersionNote(migrated, { reason: 'barePackets' }),
+        extras,
+        isCurrent,
+      );
+    if (isCurrent()) writtenKey = getMomentKey(store.getState());
+  }
+
+  async function applyResolution(
+    { place, view, openOptions, ...rest }: LinkResolution,
+    { view: extraView, fromLessonStep }: OpenExtras,
+    isCurrent: () => boolean,
+  ): Promise<void> {
+    liveRun?.close();
+    liveRun = rest.live ?? null;
+    const { run, branches, playback } = store.getState();
+    // While a run loads, the store still holds the one before it.
+    const isSameRun =
+      openOptions !== null &&
+      playback.state !== 'loading' &&
+      getRunKey(openOptions.input, openOptions.branchSet) === getRunKey(run?.input, branches);
+    showLinkedPage(store, {
+      place:
+        place.page === 'stage' && fromLessonStep !== undefined
+          ? { ...place, fromLessonStep }
+          : place,
+      view,
+      extraView,
+      loadsRun: openOptions !== null && !isSameRun,
+    });
+    if (openOptions === null) session.close();
+    else if (isSameRun) {
+      select(store, openOptions.selection);
+      if (openOptions.workload) focusWorkload(store, openOptions.workload);
+      session.pauseAndSeek(openOptions.moment);
+      if (openOptions.comparedBranchName !== (store.getState().comparedBranch?.name ?? null))
+        await session.compareWith(openOptions.comparedBranchName);
+      await session.waitUntilSettled();
+    } else await session.open(openOptions);
+    if (!isCurrent()) return;
+    if (liveRun !== null) followLiveRun(liveRun);
+    // Only a fingerprint or an event's number can differ from the run.
+    if (
+      !openOptions ||
+      !(openOptions.expectedFingerprint || 'eventCount' in Object(openOptions.moment))
+    )
+      return;
+    // Verification fails if the run is closed first, which needs no message.
+    await loadVerification()
+      .then(({ verifyLink }) =>
+        verifyLink({ store, session, isCurrent }, openOptions, rest.linkedAt),
+      )
+      .catch(() => undefined);
+  }
+
+  /** Plays a live run as it progresses, until the user pauses. */
+  function followLiveRun(source: LiveRun): void {
+    source.follow(
+      (message) => session.follow(message.type === 'now' ? [] : [message.action], message.now),
+      () => liveRun === source && session.pause(),
+    );
+    session.play();
+  }
+
+  /**
+   * Returns the link with `cluster.network.raw` set if its document needs that, which only running
+   * it shows. A link with an engine number already says which network it was made with.
+   */
+  async function migrateOpenDocument({ route, view }: Link): Promise<Link | null> {
+    const isOlder = store.getState().run?.input.scenario.isOlder === true;
+    if (route.kind !== 'custom' || view.engine !== undefined || !isOlder) return null;
+    const { mayNeedBarePackets, withBarePackets } = await loadMigrations();
+    if (!mayNeedBarePackets(route.document)) return null;
+    const isNeeded = await session.query('needsBarePackets', {});
+    return isNeeded
+      ? { route: { ...route, document: withBarePackets(route.document) }, view }
+      : null;
+  }
+
+  /** Builds the link to the paused moment, with its fingerprint. */
+  async function buildFingerprintedLink(): Promise<Link> {
+    const state = store.getState();
+    // A link to a lesson step needs no fingerprint.
+    if (state.place.page !== 'stage' || state.run === null) return buildLink(state);
+    const [link, { fingerprint }, { checksums }] = await Promise.all([
+      buildLink(state),
+      session.query('fingerprint', {}),
+      session.query('traceChecksums', {}),
+    ]);
+    return {
+      ...link,
+      view: { ...link.view, fingerprint, engine: ENGINE, ...(checksums && { checksums }) },
+    };
+  }
+
+  async function writeHash(method: 'pushState' | 'replaceState'): Promise<void> {
+    clearTimeout(timer);
+    const state = store.getState();
+    const result = withStepsSkipped(state);
+    const momentKey = getMomentKey(state);
+    if (isResolving || momentKey === null || momentKey === writtenKey) return;
+    const [requestId, hashAtStart] = [latestRequestId, browserWindow.location.hash];
+    // The fingerprint query fails if the run is closed or crashes meanwhile.
+    const link = await (result === state ? buildFingerprintedLink() : buildLink(result)).catch(
+      () => null,
+    );
+    if (link === null) return;
+    const hash = await formatLink(withStepLabel(link, state));
+    if (getMomentKey(store.getState()) !== momentKey) return;
+    // Do not overwrite a link that was followed meanwhile.
+    if (requestId !== latestRequestId || hashAtStart !== browserWindow.location.hash) return;
+    writtenKey = momentKey;
+    lastHash = hash;
+    // An iframe shares its history with the host page, so never push there.
+    browserWindow.history[isEmbed() ? 'replaceState' : method](null, '', hash);
+  }
+
+  function onChange(state = store.getState(), before?: State): void {
+    const momentKey = getMomentKey(state);
+    if (momentKey === null || momentKey === writtenKey) return;
+    // The frames of a command's steps must not put the write off.
+    if (before?.playback.state === 'playing' && momentKey === getMomentKey(before)) return;
+    clearTimeout(timer);
+    if (shouldPush) {
+      shouldPush = false;
+      void writeHash('pushState');
+      return;
+    }
+    const hashAtChange = browserWindow.location.hash;
+    timer = setTimeout(() => {
+      // A link may just have been followed, with its hashchange event still to come.
+      if (browserWindow.location.hash !== hashAtChange) onChange();
+      else void writeHash('replaceState');
+    }, WRITE_DEBOUNCE_MS);
+  }
+
+  return {
+    start() {
+      const onHash = () => {
+        if (browserWindow.location.hash !== lastHash) openPromise = openCurrentHash();
+      };
+      browserWindow.addEventListener('hashchange', onHash);
+      const unsubscribe = store.subscribe(onChange);
+      lastHash = '\0';
+      onHash();
+      return () => {
+        browserWindow.removeEventListener('hashchange', onHash);
+        unsubscribe();
+        clearTimeout(timer);
+        // A link that is still loading must not open afterwards.
+        latestRequestId += 1;
+      };
+    },
+    async waitUntilOpened() {
+      // The hashchange event fires in a separate task.
+      if (browserWindow.location.hash !== lastHash)
+        await new Promise((resolve) => setTimeout(resolve, 0));
+      // Another link may be followed meanwhile.
+      for (let awaited: Promise<void> | undefined; awaited !== openPromise; ) {
+        awaited = openPromise;
+        await awaited;
+      }
+    },
+    open(hash, extras) {
+      browserWindow.history.replaceState(null, '', hash);
+      openPromise = openCurrentHash(extras);
+      return openPromise;
+    },
+    async reseed(seed) {
+      const { route, view } = await buildLink(store.getState());
+      // Drop what is specific to this run: the moment and the bookmarks.
+      const { t: _t, k: _k, seed: _seed, bookmarks: _marks, bookmarkNames: _names, ...rest } = view;
+      const isDefault = store.getState().run?.input.scenario.seed === seed;
+      const hash = await formatLink({ route, view: isDefault ? rest : { ...rest, seed } });
+      if (isEmbed()) void this.open(hash, {});
+      else browserWindow.location.hash = hash;
+    },
+    async getMomentLink() {
+      if (!isReplaying(store.getState().playback)) session.pause();
+      // Wait for pending changes to the run.
+      await waitUntilLoaded(store);
+      await session.waitUntilSettled();
+      return buildFingerprintedLink();
+    },
+    async toUrl(link) {
+      return `${store.getState().view.pageForAll || browserWindow.location.href.replace(/[?#].*/s, '')}${await formatLink(withStepLabel(link, store.getState()), true)}`;
+    },
+    async retryOpen() {
+      await openCurrentHash();
+      const { place } = store.getState();
+      return place.page !== 'opening' && place.notice?.kind !== 'unfetched';
+    },
+    pushMoment() {
+      shouldPush = true;
+      onChange();
+    },
+    isUpToDate: () => writtenKey === (getMomentKey(store.getState()) ?? ''),
+    dismissNotice: () => dismissLinkNotice(store),
+  };
+}
+
+/** In a link to the current lesson, writes the step as the label that the page shows. */
+function withStepLabel(link: Link, { place, run }: State): Link {
+  const { step, ...view } = link.view;
+  const isCurrentRoute =
+    'route' in place && JSON.stringify(place.route) === JSON.stringify(link.route);
+  const stepLabel =
+    step && run && isCurrentRoute ? getStepLabels(run.input.scenario)[step - 1] : undefined;
+  return stepLabel === undefined ? link : { ...link, view: { ...view, number: stepLabel } };
+}
+
+function waitUntilLoaded(store: Store): Promise<void> {
+  return new Promise((resolve) => {
+    const check = () => {
+      if (store.getState().playback.state === 'loading') return;
+      unsubscribe();
+      resolve();
+    };
+    const unsubscribe = store.subscribe(check);
+    check();
+  });
+}
+
+/** Equal inputs come from the same parser, so their keys are in the same order. */
+function getRunKey(input: unknown, { list, current }: BranchSet): string | null {
+  return input === undefined ? null : JSON.stringify([input, list, current]);
+}
+
+/**
+ * Builds a link to the current state. Defaults are omitted, so an unchanged scenario has a short
+ * link.
+ */
+export async function buildLink(state: State): Promise<Link> {
+  const { place, run, instant, selection, view } = state;
+  const { bookmarks } = state.marks;
+  if (
+    place.page === 'pending' ||
+    place.page === 'build' ||
+    place.page === 'labs' ||
+    place.page === 'levels' ||
+    place.page === 'instructors' ||
+    place.page === 'exam'
+  )
+    return { route: { kind: place.page }, view: {} };
+  if (place.page === 'course') return { route: { kind: 'course', topic: place.topic }, view: {} };
+  if (place.page === 'lab')
+    return { route: place.source, view: place.seed === undefined ? {} : { seed: place.seed } };
+  if (place.page === 'talk') return { route: { kind: 'talk', payload: place.payload }, view: {} };
+  if (place.page === 'assignment') return { route: place.address, view: {} };
+  if ('chapter' in place) return { route: { kind: place.page, chapter: place.chapter }, view: {} };
+  if (run === null || !('route' in place)) return { route: { kind: 'gallery' }, view: {} };
+  const { scenario, seed } = run.input;
+  const commonParams = {
+    // The document's generated names are the current ones by now.
+    ...(place.route.kind === 'custom' && scenario.cluster.kube !== null && { engine: ENGINE }),
+    ...(seed !== scenario.seed && { seed }),
+    ...(place.explicit.lang && { lang: view.lang }),
+    ...(place.explicit.theme && { theme: view.theme }),
+  };
+  if (place.page === 'lesson') {
+    const stepId = listStepIds(scenario)[place.step];
+    const stepParams = { step: place.step + 1, ...(stepId !== undefined && { stepId }) };
+    return { route: place.route, view: { ...commonParams, ...(place.step > 0 && stepParams) } };
+  }
+  const focus = formatSelection(selection);
+  const workload = getPinnedWorkload(state);
+  // At an event, the event count gives the exact position; between events only the time does.
+  const isAtEvent = instant.event?.at === instant.at;
+  const until = Math.max(
+    run.input.until ?? 0,
+    ...state.branches.list.map(({ actions }) => getLastLateActionTime(scenario, actions)),
+  );
+  return {
+    route: place.route,
+    view: {
+      t: instant.at,
+      ...(scenario.revision !== undefined && { revision: scenario.revision }),
+      ...(isAtEvent && { k: instant.eventCount }),
+      ...(until > 0 && { until }),
+      ...commonParams,
+      ...(place.panels !== undefined ? { panels: formatPanelNames(getListedPanels(state)) } : {}),
+      ...(view.tab !== '' && { tab: view.tab }),
+      ...(view.request !== '' && { request: view.request }),
+      ...(view.option !== '' && { option: view.option }),
+      ...(view.followed !== '' && { followed: view.followed }),
+      ...(workload !== '' && { workload }),
+      ...(focus !== null && { focus }),
+      ...((place.explicit.rate || view.rate !== scenario.rate) && { rate: view.rate }),
+      ...(view.free && { free: true as const }),
+      ...(await getBranchParams(state)),
+      ...(bookmarks.length > 0 && { bookmarks: bookmarks.map(({ at }) => at) }),
+      ...(bookmarks.some(({ label }) => label !== '') && {
+        bookmarkNames: bookmarks.map(({ label }) => label),
+      }),
+    },
+  };
+}
+
+/** Returns the workload that is drawn although something else is selected; '' if none. */
+function getPinnedWorkload(state: State): string {
+  const impliedWorkload = findRootWorkload(
+    state.instant.objects,
+    formatSelection(state.selection) ?? '',
+  );
+  return !impliedWorkload && getListedPanels(state).includes('workload') ? state.workload : '';
+}
+
+/**
+ * Returns link parameters for the user's branches. The scenario's own branches and the default
+ * branch are omitted.
+ */
+async function getBranchParams({
+  run,
+  branches,
+  comparedBranch: beside,
+}: State): Promise<Partial<Link['view']>> {
+  const scenario = run?.input.scenario;
+  if (scenario === undefined) return {};
+  const scenarioBranches = new Map(
+    getScenarioBranches(scenario, 'en').map(({ name, actions }) => [name, actions]),
+  );
+  const userBranches = branches.list.filter(
+    ({ name, actions, parent }) => parent !== null && scenarioBranches.get(name) !== actions,
+  );
+  const packing = userBranches.length === 0 ? null : await loadPacking();
+  const actions = packing?.packBranches(userBranches, scenarioBranches.size);
+  const defaultBranch = scenarioBranches.size === 0 ? (userBranches.at(-1)?.name ?? 'A') : 'A';
+  const comparedBranch = beside?.name ?? null;
+  return {
+    ...(actions !== undefined && { actions, engine: ENGINE }),
+    ...((branches.current !== defaultBranch ||
+      (scenarioBranches.size > 0 && comparedBranch === null)) && {
+      branch: branches.current,
+    }),
+    ...(comparedBranch !== null && { beside: comparedBranch }),
+  };
+}
+
+/** While a command's steps play, the URL already has its result, so a reload loses nothing. */
+function withStepsSkipped(state: State): State {
+  const { playback, steps, instant } = state;
+  if (playback.state !== 'playing' || !steps.present || playback.until !== steps.present)
+    return state;
+  const result = { ...instant, at: steps.present, eventCount: 0, event: null };
+  return { ...state, playback: { state: 'paused' }, instant: result };
+}
+
+/** A key that changes whenever the URL should; null while the run is playing or loading. */
+export function getMomentKey(state: State): string | null {
+  const { place, run, instant, selection, view, playback, branches, comparedBranch, marks } =
+    withStepsSkipped(state);
+  if (place.page === 'lesson' && run !== null)
+    return JSON.stringify([place.step, run.input.seed, view.lang, view.theme]);
+  const isPaused = playback.state === 'paused' || playback.state === 'atEnd';
+  if (place.page !== 'stage' || run === null || !isPaused) return null;
+  const userBranches = branches.list.map(({ name, label, actions }) => [name, label, actions]);
+  return JSON.stringify([
+    [
+      instant.at,
+      instant.eventCount,
+      formatSelection(selection),
+      view.rate,
+      view.lang,
+      view.theme,
+      view.free,
+      view.tab,
+      view.request,
+      view.option,
+      view.followed,
+      getPinnedWorkload(state),
+    ],
+    [branches.current, userBranches, comparedBranch?.name, marks.bookmarks, getListedPanels(state)],
+  ]);
+}

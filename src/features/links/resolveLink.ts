@@ -1,0 +1,120 @@
+/**
+ * Resolves a parsed link to the page and run to show. An invalid link still resolves to a page,
+ * with a notice.
+ */
+
+import { lazyImport } from '../../hooks/lazyModule';
+import type { LinkProblem, LinkViewState, ParsedLink } from '../../protocols/link/link';
+import { isLabDocument } from '../../scenario/labs/seeds';
+import type { LabSource, LinkNoticeData, LinkNoticeProblem } from '../../store/appLocation';
+import type { Library } from '../../store/services/library';
+import { COURSE_SLUG, findChapter } from '../catalog/lessonPath';
+import {
+  createBrokenNotice,
+  createMissingNotice,
+  getRequestedView,
+  type LinkResolution,
+  resolveHome,
+} from './linkResolution';
+
+const loadLabOpener = lazyImport(() => import('../labs/openLab'));
+const loadRunLinks = lazyImport(() => import('./resolveRunLink'));
+
+export async function resolveLink(
+  parsed: ParsedLink,
+  raw: string,
+  library: Library,
+): Promise<LinkResolution> {
+  const { route, view } = parsed.link;
+  const problems = parsed.problems.map(toNoticeProblem);
+  const notice = createBrokenNotice(problems, raw);
+  switch (route.kind) {
+    case 'gallery':
+      return { ...resolveHome(notice, view), view: { ...getRequestedView(view), talk: null } };
+    case 'lab':
+      return resolveLab(route, view, notice);
+    case 'course':
+      return {
+        place: { page: 'course', topic: route.topic, notice },
+        view: getRequestedView(view),
+        openOptions: null,
+      };
+    case 'labs':
+    case 'levels':
+    case 'exam':
+    case 'instructors':
+    case 'pending':
+      return {
+        place: { page: route.kind, notice },
+        view: getRequestedView(view),
+        openOptions: null,
+      };
+    case 'talk':
+      return {
+        place: { page: 'talk', payload: route.payload, notice },
+        // A slide is a part of the running talk.
+        view: { ...getRequestedView(view), ...(!/^slide\//.test(route.payload) && { talk: null }) },
+        openOptions: null,
+      };
+    case 'assign':
+    case 'assignment':
+    case 'hand-in':
+    case 'grade':
+      return {
+        place: { page: 'assignment', address: route, notice },
+        view: getRequestedView(view),
+        openOptions: null,
+      };
+    case 'build': {
+      const text = route.isNewLesson || route.isNewLab ? '' : route.text;
+      const handed = text !== undefined && { handed: { name: route.isNewLab ? 'lab' : '', text } };
+      return {
+        place: { page: 'build', notice },
+        view: { ...getRequestedView(view), ...handed },
+        openOptions: null,
+      };
+    }
+    case 'review':
+    case 'self-test':
+      if (
+        findChapter(route.chapter) === null &&
+        (route.kind === 'review' || route.chapter !== COURSE_SLUG)
+      )
+        return resolveHome(createMissingNotice(route.chapter, await library.list()), view);
+      // These pages open their own runs.
+      return {
+        place: { page: route.kind, chapter: route.chapter, notice },
+        view: getRequestedView(view),
+        openOptions: null,
+      };
+    case 'unknown':
+      return resolveHome(notice ?? createMissingNotice(route.path, await library.list()), view);
+    case 'live':
+      return (await loadRunLinks()).resolveLive(route, view, problems, raw);
+    case 'custom':
+      if (isLabDocument(route.document)) return resolveLab(route, view, notice);
+      return (await loadRunLinks()).resolveCustom(route, view, problems, raw);
+    case 'scenario':
+      return (await loadRunLinks()).resolveBundled(route, view, problems, raw, library);
+  }
+}
+
+async function resolveLab(
+  route: LabSource,
+  view: LinkViewState,
+  notice: LinkNoticeData | null,
+): Promise<LinkResolution> {
+  const { source, attempt } =
+    (view.actions ?? view.revision) === undefined
+      ? { source: route, attempt: undefined }
+      : await (await loadLabOpener()).readLabLink(route, view);
+  return {
+    place: { page: 'lab', source, seed: view.seed, attempt, at: view.t, notice },
+    view: getRequestedView(view),
+    openOptions: null,
+  };
+}
+
+function toNoticeProblem({ kind, part, message }: LinkProblem): LinkNoticeProblem {
+  return { kind, part, detail: message };
+}

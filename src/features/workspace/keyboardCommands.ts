@@ -1,0 +1,82 @@
+/** The handlers of keyboard commands. Buttons call the same underlying functions. */
+
+import type { Command } from '../../hooks/keymap';
+import { getNextRate } from '../../player/playbackRate';
+import { getDockTab } from '../../store/actionSelectors';
+import { listProblems } from '../../store/actions/diagnosis';
+import { toggleBookmarkAt } from '../../store/actions/timeline';
+import { getBranchToCompare } from '../../store/branches';
+import { changeView } from '../../store/store';
+import { walkToCause, walkToEffect } from '../playback/chainNavigation';
+import { goToPreviousPage, isFoundRun } from '../playback/lessonSteps';
+import { switchToLesson } from '../playback/switchMode';
+import {
+  type CommandContext,
+  type CommandHandler,
+  createViewCommand,
+  GLOBAL_HANDLERS,
+  runHandler,
+} from './globalCommands';
+
+export function runCommand(command: Command, ctx: CommandContext): void {
+  runHandler(COMMAND_HANDLERS[command], ctx);
+}
+
+const COMMAND_HANDLERS: Readonly<Record<Command, CommandHandler>> = {
+  ...GLOBAL_HANDLERS,
+  playPause: ({ session }) => session.toggle(),
+  stepBack: ({ session }) => session.pauseAndSeek('previous'),
+  stepForward: ({ session }) => session.pauseAndSeek('next'),
+  rawBack: ({ session }) => session.pauseAndSeek('previousRaw'),
+  rawForward: ({ session }) => session.pauseAndSeek('nextRaw'),
+  lessonBack: ({ session }) => session.previousLessonStep(),
+  lessonForward: ({ session }) => session.nextLessonStep(),
+  start: ({ session }) => session.pauseAndSeek('start'),
+  end: ({ session }) => session.pauseAndSeek('end'),
+  slower: createViewCommand(({ rate }) => ({ rate: getNextRate(rate, -1) })),
+  faster: createViewCommand(({ rate }) => ({ rate: getNextRate(rate, 1) })),
+  inspector: ({ store }) =>
+    changeView(store, {
+      dock: getDockTab(store.getState()) === 'inspect' ? 'terminal' : 'inspect',
+      maximized: false,
+    }),
+  table: createViewCommand(({ tableView }) => ({ tableView: !tableView })),
+  compress: createViewCommand(({ compress }) => ({ compress: !compress })),
+  panel1() {
+    const stage = document.getElementById('stage');
+    (stage?.querySelector<HTMLElement>('[data-panel] [tabindex="0"]') ?? stage)?.focus();
+  },
+  maximize: createViewCommand(({ maximized }) => ({ maximized: !maximized })),
+  cause: ({ store, session }) => walkToCause(store, session),
+  effect: ({ store, session }) => walkToEffect(store, session),
+  why({ store }) {
+    const { chain, diagnosis, view } = store.getState();
+    if (chain === null && diagnosis.problems !== null) listProblems(store);
+    else changeView(store, { whyOpen: !view.whyOpen, dock: 'inspect' });
+  },
+  undo: ({ session }) => void session.undo(),
+  redo: ({ session }) => void session.redo(),
+  bookmark: ({ store }) => {
+    const { instant, run } = store.getState();
+    if (run === null) return;
+    toggleBookmarkAt(store, instant.at);
+  },
+  marks: createViewCommand(({ marksOpen }) => ({ marksOpen: !marksOpen })),
+  split: ({ store, session }) => {
+    const { branches, comparedBranch } = store.getState();
+    const other = getBranchToCompare(branches);
+    if (other !== undefined) void session.compareWith(comparedBranch === null ? other.name : null);
+  },
+  cutMode: createViewCommand(({ cutting }) =>
+    cutting === null ? { cutting: { group: [] } } : { cutting: null },
+  ),
+  propose: createViewCommand(() => ({ proposing: true })),
+  console: createViewCommand(() => ({ dock: 'terminal', consoleLine: '' })),
+  share: createViewCommand(({ shareOpen }) => ({ shareOpen: !shareOpen })),
+  depth: ({ store, session }) =>
+    isFoundRun(store.getState()) ? goToPreviousPage(store) : void switchToLesson(store, session),
+  black({ store, session }) {
+    session.pause();
+    changeView(store, { isBlack: true });
+  },
+};
