@@ -7,14 +7,17 @@ import { rehearseGuide } from '../scenario/guides/rehearse';
 import {
   formatGuideProblem,
   type GuideReport,
-  listMainGuides,
-  listPages,
   type ReportEntry,
   type ReportSummary,
   type StatusCounts,
 } from '../scenario/guides/types';
-import { readDocument } from '../scenario/read';
 import type { Scenario } from '../scenario/types';
+import {
+  chooseGuides,
+  createGuidePlayer,
+  type PlayedGuide,
+  type PlayOptions,
+} from './chooseGuides';
 import { loadCourse } from './course';
 import type { Io } from './io';
 
@@ -31,11 +34,8 @@ const STATUS_WORDS = {
   skipped: 'skipped',
 };
 
-interface CourseOptions {
-  readonly seed: number | null;
+interface CourseOptions extends PlayOptions {
   readonly json: boolean;
-  /** Whether to run each chapter as a separate guide, instead of all chapters in sequence. */
-  readonly separate: boolean;
   /**
    * An ancestor folder of a documentation page, which holds its code samples and included pages.
    */
@@ -45,19 +45,18 @@ interface CourseOptions {
 /** Runs each guide at `path`, and returns the exit code. `json` prints one JSON line per guide. */
 export async function reportCourse(
   path: string,
-  { seed, json, separate, folder }: CourseOptions,
+  { json, folder, ...options }: CourseOptions,
   io: Io,
 ): Promise<number> {
   const course = await loadCourse(path, folder);
   const { problems, toDiskPath } = course;
-  const guides = separate ? listPages(course) : listMainGuides(course);
+  const play = createGuidePlayer(options.seed);
+  const guides = await chooseGuides(course, options, play, io);
   const failed = [];
-  for (const { document, warnings, path: guidePath } of guides) {
-    for (const warning of warnings) io.err(`${formatGuideProblem(warning)}\n`);
-    // `loadCourse` returns only valid documents, so the cast is safe.
-    const { scenario } = readDocument(document) as { readonly scenario: Scenario };
-    const code = await reportGuide(scenario, seed ?? scenario.seed, json, io, toDiskPath);
-    if (code !== EXIT.ok) failed.push(guidePath);
+  for (const guide of guides) {
+    for (const warning of guide.warnings) io.err(`${formatGuideProblem(warning)}\n`);
+    const code = printReport(await play(guide), json, io, toDiskPath);
+    if (code !== EXIT.ok) failed.push(guide.path);
   }
   if (guides.length > 1 && !json) {
     const lines = failed.map((name) => `  ✕ ${name}\n`).join('');
@@ -75,9 +74,16 @@ export async function reportGuide(
   seed: number,
   json: boolean,
   io: Io,
-  toDiskPath = (file: string) => file,
 ): Promise<number> {
-  const report = await rehearseGuide(scenario, seed);
+  return printReport({ scenario, seed, report: await rehearseGuide(scenario, seed) }, json, io);
+}
+
+function printReport(
+  { scenario, seed, report }: PlayedGuide,
+  json: boolean,
+  io: Io,
+  toDiskPath = (file: string) => file,
+): number {
   const { ok, summary } = report;
   const entries = report.entries.map((entry) => ({ ...entry, file: toDiskPath(entry.file) }));
   const text = json

@@ -68,6 +68,7 @@ function createSimCommand() {
     .option('--lang <LANG>', 'the language of --steps, en or ko (default: en)')
     .option('--solution', "play a lab's reference solution, or every block of a guide")
     .option('--separate', 'with --solution, play each chapter of a course on a cluster of its own')
+    .option('--together', 'with --solution, play the chapters of a course on one cluster')
     .option(
       '--folder <DIR>',
       "a folder above a documentation page, with the site's examples and includes",
@@ -90,7 +91,10 @@ type SimValues = Partial<
     'seed' | 'until' | 'events' | 'trace' | 'histories' | 'lesson' | 'lang' | 'folder',
     string
   > &
-    Record<'json' | 'hash' | 'link' | 'solution' | 'prove' | 'steps' | 'separate', true> &
+    Record<
+      'json' | 'hash' | 'link' | 'solution' | 'prove' | 'steps' | 'separate' | 'together',
+      true
+    > &
     Record<'command', string[]>
 >;
 
@@ -252,6 +256,9 @@ function readOptions(args: readonly string[], io: Io) {
   if (values.prove && (values.solution || values.command || values.link))
     throw new UsageError('--prove cannot be combined with --solution, --command or --link');
   if (values.separate && !values.solution) throw new UsageError('--separate needs --solution');
+  if (values.together && !values.solution) throw new UsageError('--together needs --solution');
+  if (values.together && values.separate)
+    throw new UsageError('--together cannot be combined with --separate');
   const lang = (['en', 'ko'] as const).find((name) => name === (values.lang ?? 'en'));
   if (lang === undefined) throw new UsageError(`--lang ${values.lang}: write en or ko`);
   if (values.lang !== undefined && !values.steps) throw new UsageError('--lang needs --steps');
@@ -261,6 +268,7 @@ function readOptions(args: readonly string[], io: Io) {
     stepsLang: values.steps ? lang : null,
     solution: values.solution === true,
     separate: values.separate === true,
+    together: values.together === true,
     folder: values.folder,
     commands: values.command ?? [],
     prove: values.prove === true,

@@ -6,6 +6,7 @@
 import type { Draft } from './draft';
 import { findLinkedPage } from './links';
 import { getFolder, isFolderIndex } from './paths';
+import type { JoinReason } from './types';
 
 /**
  * Matches a numbered file or folder name, such as `03-etcd.md`, `chapter2` or `4장.md`. It does not
@@ -50,6 +51,20 @@ export function findCourses(pages: readonly Draft[], root: string): Draft[][] {
   const chapters =
     index?.settings.course === true ? [...new Set([...linked, ...candidates])] : linked;
   return chapters.length > 1 && canShareCluster(chapters) ? [chapters] : [];
+}
+
+/**
+ * Pages count as linked only if no chapter is in the course by its number alone. So one
+ * cross-reference among ten exercises does not make them linked, and neither does a link from each
+ * back to the README.
+ */
+export function findJoinReason(chapters: readonly Draft[], root: string): JoinReason {
+  if (chapters.some(({ settings }) => settings.course === true)) return 'mark';
+  const numbered = [...groupNumberedPages(chapters, root).values()].flat();
+  const targets = new Set(chapters.flatMap((page) => listLinkedPages(page, chapters)));
+  const isLinked = (page: Draft) => targets.has(page) || listLinkedPages(page, numbered).length > 0;
+  // A single numbered page starts no series, so links have joined it.
+  return numbered.length < 2 || numbered.every(isLinked) ? 'links' : 'numbers';
 }
 
 /** Groups the pages by the folder that holds their first numbered file or folder. */

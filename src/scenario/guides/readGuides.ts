@@ -4,7 +4,7 @@
  * one more guide.
  */
 
-import { findCourses } from './chapters';
+import { findCourses, findJoinReason } from './chapters';
 import { buildDocument, type Clusters } from './document';
 import type { Draft } from './draft';
 import { type Files, Folder } from './folder';
@@ -74,7 +74,8 @@ export function readGuides(list: readonly GuideFile[], clusters: Clusters): Cour
     const id = createGuideId(`${courseFolder.slice(0, -1)} course.md`, '', [...pages, ...courses]);
     const folder = new Folder(files);
     try {
-      courses.push(buildGuide(id, readChapters(chapterPaths, root, folder), folder, clusters));
+      const course = buildGuide(id, readChapters(chapterPaths, root, folder), folder, clusters);
+      courses.push({ ...course, joinedBy: findJoinReason(chapters, root) });
       for (const path of chapterPaths) courseIds.set(path, id);
     } catch (error) {
       // Each chapter is valid alone, so the joined course must have exceeded a limit. The chapters

@@ -32,7 +32,12 @@ export interface Guide {
   readonly warnings: readonly GuideProblem[];
   /** The id of the guide that has this page as one of its chapters. */
   readonly courseId?: string;
+  /** Set if the guide was joined from chapters. */
+  readonly joinedBy?: JoinReason;
 }
+
+/** Why pages form a course: `course: true` in front matter, their links, or only their names. */
+export type JoinReason = 'mark' | 'links' | 'numbers';
 
 /** Everything that was found in the opened files. */
 export interface Course {

@@ -92,7 +92,7 @@ describe('the report', () => {
   async function report(files: Readonly<Record<string, string>>, options = {}) {
     const folder = writeFolder(files);
     const { printed, io } = createIo();
-    const defaults = { seed: 7, json: false, separate: false, folder: undefined };
+    const defaults = { seed: 7, json: false, separate: false, together: false, folder: undefined };
     const code = await reportCourse(folder, { ...defaults, ...options }, io);
     const shorten = (text: string) => text.replaceAll(`${folder}/`, '');
     return { code, out: shorten(printed.out), err: shorten(printed.err) };
@@ -176,6 +176,75 @@ describe('the report', () => {
     expect(lines.map((line) => JSON.parse(line))).toMatchObject(
       ids.map((scenario) => ({ scenario, seed: 7, ok: true })),
     );
+  });
+
+  describe('of a course', () => {
+    /** Passes alone, and fails after itself. */
+    const CLASH = toGuide(block('mkdir /tmp/work'));
+    const CLASHING = { '1.md': CLASH, '2.md': CLASH };
+    const NEXT = '\n[Next](2.md)';
+    const BACK = '\n[Back](README.md)';
+    const MARKED = '---\ncluster: empty-machine\ncourse: true\n---\nText';
+
+    async function listReports(files: Readonly<Record<string, string>>, options = {}) {
+      const { code, out, err } = await report(files, { json: true, ...options });
+      const lines = out.trimEnd().split('\n');
+      return { code, ids: lines.map((line) => JSON.parse(line).scenario), err };
+    }
+
+    test.each([
+      ['linked', 'are linked', { ...CLASHING, '1.md': CLASH + NEXT }],
+      ['linked backward', 'are linked', { ...CLASHING, '2.md': `${CLASH}\n[Previous](1.md)` }],
+      ['listed', 'are linked', { ...CLASHING, 'README.md': toGuide('[a](1.md) [b](2.md)') }],
+      ['linked without numbers', 'are linked', { 'a.md': `${CLASH}\n[b](b.md)`, 'b.md': CLASH }],
+      ['marked', 'are marked', { ...CLASHING, 'README.md': MARKED }],
+      ['wrong alone too', 'are numbered', { ...CLASHING, '3.md': toGuide(block('cat /none')) }],
+    ])('is one failing run if its pages are %s', async (_, reason, files) => {
+      expect(await listReports(files)).toEqual({
+        code: 1,
+        ids: ['notes-course'],
+        err: expect.stringMatching(`played together .* because they ${reason}.*--separate`),
+      });
+    });
+
+    test('is one passing run if a numbered page needs an earlier one', async () => {
+      const files = { '1.md': CLASH, '2.md': toGuide(block('ls /tmp/work')) };
+      expect(await listReports(files)).toMatchObject({ code: 0, ids: ['notes-course'] });
+    });
+
+    test.each([
+      ['one cross-reference', { ...CLASHING, '1.md': CLASH + NEXT, '3.md': CLASH }],
+      ['links back', { '1.md': CLASH + BACK, '2.md': CLASH + BACK, 'README.md': toGuide('A') }],
+    ])('is separate reports for clashing exercises with only %s', async (_, files) => {
+      const { code, ids, err } = await listReports(files);
+      expect([code, ids.length]).toEqual([0, 3]);
+      expect(err).toMatch(/the 3 pages are played separately.*--together/);
+    });
+
+    test('is chosen for each course, and keeps the pages outside of them', async () => {
+      const page = toGuide('Text');
+      const files = { 'a/1.md': CLASH, 'a/2.md': CLASH, 'b/1.md': page, 'b/2.md': page };
+      expect(await listReports({ ...files, 'other.md': page })).toMatchObject({
+        code: 0,
+        ids: ['notes-b-course', 'a-1', 'a-2', 'other'],
+      });
+    });
+
+    test('is the shared run with --together, also if that fails', async () => {
+      expect(await listReports(CLASHING, { together: true })).toEqual({
+        code: 1,
+        ids: ['notes-course'],
+        err: '',
+      });
+    });
+
+    test('says so if --together finds no course', async () => {
+      expect(await listReports({ 'a.md': CLASH, 'b.md': CLASH }, { together: true })).toEqual({
+        code: 0,
+        ids: ['a', 'b'],
+        err: expect.stringContaining('these pages form no course'),
+      });
+    });
   });
 });
 
