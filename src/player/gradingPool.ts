@@ -3,6 +3,7 @@
 import {
   type Assignment,
   cleanName,
+  findHandInRelease,
   getStudentSeed,
   type HandIn,
 } from '../protocols/assignment/formats';
@@ -55,7 +56,8 @@ export async function gradeSubmissions(
     }
     const { handIn, ...origin } = submission;
     const { reasons = [], isDuplicate, isDisputed = false } = matches.get(submission) ?? {};
-    const row = { ...origin, student: handIn.student, reasons, isDisputed };
+    const release = findHandInRelease(handIn);
+    const row = { ...origin, student: handIn.student, release, reasons, isDisputed };
     if (isDuplicate) return { ...row, status: 'duplicate', seed: null, labs: [] };
     const seed = getStudentSeed(assignment, handIn.student);
     const grades: LabGrade[] = [];

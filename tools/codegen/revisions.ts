@@ -1,22 +1,9 @@
-/**
- * `npm run revisions` stores the current revision of each shipped lab, task and starting cluster.
- * It restores released revisions from git, and drops those that were stored but never released.
- */
+/** `npm run revisions` stores the current revision of each shipped lab, task and starting cluster. */
 
-import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { readStoredRevisions } from '../../src/cli/olderInput';
 import { SCENARIO_TEXTS } from '../../src/cli/scenarioTexts';
 import { type StoredRevision, toStoredRevision } from '../../src/scenario/revisions';
 import { parseScenario } from '../../src/scenario/yaml';
-
-const LIST_FILE = 'tests/compat/releasedRevisions.txt';
-
-/** Returns null without git, or if the file is new. */
-function readReleased(path: string): StoredRevision[] | null {
-  const { status, stdout } = spawnSync('git', ['show', `main:${path}`], { encoding: 'utf8' });
-  return status === 0 ? JSON.parse(stdout) : null;
-}
+import { storeRevisions } from './storeRevisions';
 
 function listCurrent(id: string, text: string): StoredRevision[] {
   const parsed = parseScenario(text);
@@ -25,20 +12,7 @@ function listCurrent(id: string, text: string): StoredRevision[] {
   return [Object(parsed.document), ...(task ? [task] : [])].map(toStoredRevision);
 }
 
-/** The lines of `LIST_FILE`, each an id and a revision. */
-const listed = new Set(existsSync(LIST_FILE) ? readFileSync(LIST_FILE, 'utf8').split('\n') : []);
-listed.delete('');
-for (const [id, text] of Object.entries(SCENARIO_TEXTS)) {
-  const path = `public/archive/${id}.revisions.json`;
-  const stored = readStoredRevisions(id);
-  const released = readReleased(path) ?? stored;
-  const added = listCurrent(id, text).filter(
-    ({ revision }) => !released.some((entry) => entry.revision === revision),
-  );
-  const kept = [...released, ...added];
-  for (const { revision } of stored) listed.delete(`${id} ${revision}`);
-  for (const { revision } of kept) listed.add(`${id} ${revision}`);
-  for (const { revision } of added) process.stdout.write(`stored ${id} ${revision}\n`);
-  writeFileSync(path, `[\n${kept.map((entry) => JSON.stringify(entry)).join(',\n')}\n]\n`);
-}
-writeFileSync(LIST_FILE, `${[...listed].sort().join('\n')}\n`);
+const current = new Map(
+  Object.entries(SCENARIO_TEXTS).map(([id, text]) => [id, listCurrent(id, text)]),
+);
+for (const change of storeRevisions(process.cwd(), current)) process.stdout.write(`${change}\n`);

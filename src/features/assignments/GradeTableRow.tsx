@@ -1,6 +1,7 @@
 /** One hand-in: who sent it, its results, and fields for the instructor's points. */
 
 import { useOrreryState } from '../../hooks/useOrrery';
+import { ORRERY_VERSION } from '../../protocols/orreryReleases';
 import {
   getName,
   getTotal,
@@ -45,6 +46,7 @@ export function GradeTableRow({ opened: { assignment, labs }, row, fields, isCou
     <>
       <small>{row.source}</small>
       <small>{row.context}</small>
+      {row.release && row.release !== ORRERY_VERSION && <small>Orrery {row.release}</small>}
     </>
   );
   const titles = labs.map(({ title }) => title[lang]);

@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import { sha256Hex } from '../../sim/kernel/sha256';
 import { ENGINE, type LinkProblem } from '../link/link';
+import { findVersionOfEngine, ORRERY_VERSION } from '../orreryReleases';
 
 export const MAX_LABS = 30;
 export const MAX_NAME_CHARS = 100;
@@ -44,6 +45,8 @@ const assignmentSchema = v.object({
 const handInSchema = v.object({
   orrery: v.literal('hand-in'),
   version: v.picklist([1, VERSION]),
+  /** The release of Orrery that wrote it. Absent before 1.4.0; see `findHandInRelease`. */
+  release: v.optional(v.pipe(v.string(), v.regex(/^[\w.+-]{1,40}$/))),
   student: v.pipe(
     nameSchema,
     v.check((name) => cleanName(name) !== ''),
@@ -110,10 +113,19 @@ export function createHandIn(
   student: string,
   labs: HandIn['labs'],
 ): HandIn {
-  const head = { orrery: 'hand-in', version } as const;
+  const head = { orrery: 'hand-in', version, release: ORRERY_VERSION } as const;
   const marked = labs.map((work) => ({ engine: Number(ENGINE), ...work }));
   const content = { ...head, student, assignment: id, title, labs: marked };
   return { ...content, checksum: computeChecksum(content) };
+}
+
+/**
+ * Returns the release of Orrery that the student had. A hand-in that names none is placed by its
+ * newest engine. Null if it has no work, or comes from a build between two releases.
+ */
+export function findHandInRelease({ release, labs }: HandIn): string | null {
+  const engines = labs.map(({ seen, engine = 12 }) => seen?.engine ?? engine);
+  return release ?? findVersionOfEngine(Math.max(...engines));
 }
 
 /** Detects damage and casual edits. It has no secret, so grading never relies on it. */

@@ -91,6 +91,7 @@ export function formatGradesJson({ assignment, labs, rows, site }: GradeTable): 
       notes: listNotes(row, 'en'),
       source: row.source,
       submittedWith: row.context,
+      release: row.release ?? null,
       seed: row.seed,
       sender: row.sender ?? null,
       points: getTotal(row),

@@ -54,6 +54,8 @@ export interface GradeRow {
   /** See `Match`. */
   readonly isDisputed?: boolean;
   readonly student: string;
+  /** The release of Orrery that the student had, if it is known. */
+  readonly release?: string | null;
   readonly status: 'graded' | Rejection['status'];
   readonly reasons: readonly LocalizedText[];
   /** Null, and `labs` is empty, unless the status is `graded`. */

@@ -1,0 +1,29 @@
+/**
+ * Orrery's own releases. Git tags do not travel with every copy of the repository, so this table is
+ * the record. docs/contributors.md says how to add a row.
+ */
+
+export interface OrreryRelease {
+  readonly version: string;
+  /** Null for the last row, because a commit cannot contain its own hash. */
+  readonly commit: string | null;
+  readonly engine: number;
+}
+
+/** Oldest first. Releases 1.0.0 to 1.3.0 all print `1.0.0`; their engines tell them apart. */
+export const ORRERY_RELEASES = [
+  { version: '0.4.0', commit: '241f68241dbdc25951ca7227875c900536296fa8', engine: 8 },
+  { version: '1.0.0', commit: 'c7b762e26478040bbcf1dd6335a914477057db36', engine: 12 },
+  { version: '1.1.0', commit: '1e1a3b8221caacbeeb29966573aecbb5b6739f75', engine: 15 },
+  { version: '1.2.0', commit: 'a1f52e5cedfd643986c6aacbc75d6d867686f86a', engine: 17 },
+  { version: '1.3.0', commit: '49b0351da4096d340bce7f5f810bb0e5410bfab1', engine: 20 },
+  { version: '1.4.0', commit: null, engine: 20 },
+] as const satisfies readonly OrreryRelease[];
+
+/** The number of this release. */
+export const ORRERY_VERSION: string = (ORRERY_RELEASES.at(-1) ?? ORRERY_RELEASES[0]).version;
+
+/** Returns the number of the first release with this engine, or null if no release had it. */
+export function findVersionOfEngine(engine: number): string | null {
+  return ORRERY_RELEASES.find((release) => release.engine === engine)?.version ?? null;
+}
