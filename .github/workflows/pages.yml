@@ -16,7 +16,7 @@ concurrency:
 jobs:
   build:
     # A pull request from a fork's own main branch matches the filter above too.
-    if: github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push'
+    if: github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event != 'pull_request'
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:
