@@ -11,7 +11,7 @@ import { createAddressBar } from '../features/links/addressBar';
 import { restoreAfterReload } from '../features/links/restoreAfterReload';
 import { recordLessonStop, trackLessonProgress } from '../features/playback/lessonProgress';
 import { stopCompositionKey } from '../hooks/compositionKeys';
-import { lazyImport, prefetchLazyModules } from '../hooks/lazyModule';
+import { lazyImport } from '../hooks/lazyModule';
 import {
   computePageScale,
   detectBrowserZoom,
@@ -48,6 +48,7 @@ const PAGE_TITLES: Partial<Record<AppLocation['page'], LocalizedText>> = {
   instructors: INSTRUCTORS_PAGE.title,
 };
 const loadOfflineCache = lazyImport(() => import('../features/offline/offlineCache'));
+const loadPrefetch = lazyImport(() => import('../features/offline/prefetch'));
 const getStorage = () => window.localStorage;
 const store = createOrreryStore(
   { ...getInitialView(), ...readWindowRole(window) },
@@ -138,14 +139,11 @@ void window.orrery.ready.then(async () => {
       ({ savePositionOnLeave }) => savePositionOnLeave(store, address),
       () => undefined,
     );
-  return prefetchForOffline();
+  return prepareForOffline();
 });
 
-/**
- * A lecture hall's network can fail at any time, so fetch everything else once the first picture is
- * shown.
- */
-async function prefetchForOffline(): Promise<void> {
+/** A lecture hall's network can fail at any time, so store the site once the first picture is shown. */
+async function prepareForOffline(): Promise<void> {
   const { connection } = navigator as { connection?: { readonly saveData?: boolean } };
   const savesData = connection?.saveData === true;
   if (isEmbed) return;
@@ -154,15 +152,17 @@ async function prefetchForOffline(): Promise<void> {
   // A precomputed picture is there long before the worker, which has loaded its code once it answers.
   if (store.getState().run !== null) await session.query('lesson', {}).catch(() => undefined);
   await new Promise((resolve) => setTimeout(resolve, STARTUP_GRACE_MS));
-  // Install the service worker first, so that the page can read from its cache.
-  await loadOfflineCache().then(
-    ({ cacheAutomatically }) => cacheAutomatically(store, savesData),
-    () => undefined,
-  );
-  if (savesData) return;
-  const isAllFetched = await prefetchLazyModules(waitForIdle);
-  if (!isAllFetched)
-    window.addEventListener('online', () => void prefetchForOffline(), { once: true });
+  try {
+    const [{ cacheAutomatically }, { prefetchWhenPresenting }] = await Promise.all([
+      loadOfflineCache(),
+      loadPrefetch(),
+    ]);
+    await cacheAutomatically(store, savesData);
+    if (!savesData) prefetchWhenPresenting(store, waitForIdle);
+  } catch {
+    // The network has gone already.
+    window.addEventListener('online', () => void prepareForOffline(), { once: true });
+  }
 }
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Lazy loading of modules and components, with error boundaries, retries and idle-time prefetching.
+ * Lazy loading of modules and components, with error boundaries, retries and prefetching.
  */
 
 import {
@@ -184,11 +184,6 @@ function FailureMessage({ error, retry }: { error: unknown; retry: () => Promise
     </p>
   );
 }
-
-/**
- * Code that the first paint does not need is loaded on demand, or else as soon as the browser is
- * idle.
- */
 
 /**
  * Returns a memoized loader and registers it for prefetching. A failed load is retried on the next

@@ -18,6 +18,8 @@ export type WorkerCall =
   | { readonly call: 'follow'; readonly newActions: readonly UserAction[]; readonly now: number }
   /** Checks that the worker is alive. */
   | { readonly call: 'ping' }
+  /** Loads the code of all runs, so that they play without a network. */
+  | { readonly call: 'prefetch' }
   /** Precomputes the run that will probably be opened next. */
   | { readonly call: 'precompute'; readonly input: RunInput }
   /**

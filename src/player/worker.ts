@@ -32,15 +32,6 @@ let lastOpenedAt = Number.NEGATIVE_INFINITY;
 /** A command opens a branch, and then needs a few queries before its answer shows. */
 const ANSWER_GRACE_MS = 1_500;
 
-// Prefetch early: the network may be gone by the time another scenario is opened. It is over a
-// megabyte, though, which must not compete with a run that the user is waiting for.
-const prefetchTimer = setInterval(() => {
-  const isAnswering = performance.now() - lastOpenedAt < ANSWER_GRACE_MS;
-  if (pendingOpens > 0 || isAnswering || player.isAwaitingTarget) return;
-  clearInterval(prefetchTimer);
-  void prefetchModules();
-}, 3_000);
-
 addEventListener('message', (event: MessageEvent<WorkerRequest>) => {
   const id = event.data?.id;
   handleRequest(event.data).then(
@@ -85,20 +76,18 @@ async function handleRequest(request: WorkerRequest): Promise<unknown> {
         void prefetchQueries(request.input.scenario.cluster);
       prefetchConsole(request.input.scenario);
       return player.precompute(request.input);
+    case 'prefetch':
+      await waitForPause();
+      return prefetchModules();
     case 'findBatch':
-      // A find worker never opens another scenario.
-      clearInterval(prefetchTimer);
       return (await import('./findWorker')).runFindBatch(request.request, request.batch, (answer) =>
         reply({ id: -1, answer }),
       );
     case 'paths':
-      clearInterval(prefetchTimer);
       return (await import('./findWorker')).listOutcomePaths(request.request);
     case 'gradeLab':
-      clearInterval(prefetchTimer);
       return (await import('../scenario/grading/gradeLab')).gradeLab(request.job);
     case 'migrateRun':
-      clearInterval(prefetchTimer);
       return (await import('../scenario/migration/migrateRun')).migrateRun(request.run);
     case 'ping':
       return null;
@@ -125,6 +114,15 @@ function prefetchConsole(scenario: Scenario): void {
     import('../sim/terminal/terminal'),
     import('./transcript'),
   ]);
+}
+
+/** All code is over a megabyte, which must not compete with a run that the user is waiting for. */
+async function waitForPause(): Promise<void> {
+  const isBusy = () =>
+    pendingOpens > 0 ||
+    performance.now() - lastOpenedAt < ANSWER_GRACE_MS ||
+    player.isAwaitingTarget;
+  while (isBusy()) await new Promise((resolve) => setTimeout(resolve, ANSWER_GRACE_MS));
 }
 
 /** Loads the modules that other runs need, so that they can be played offline. */

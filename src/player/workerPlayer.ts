@@ -295,7 +295,21 @@ export function prestartWorker(): (input: RunInput) => void {
 function takeWorker(): Worker {
   const ready = spareWorker;
   spareWorker = null;
-  return ready ?? createWorker();
+  if (ready !== null) return ready;
+  const worker = createWorker();
+  playerWorkers.push(new WeakRef(worker));
+  if (prefetchesCode) worker.postMessage(PREFETCH_REQUEST);
+  return worker;
+}
+
+const PREFETCH_REQUEST: WorkerRequest = { call: 'prefetch', id: -1 };
+const playerWorkers: WeakRef<Worker>[] = [];
+let prefetchesCode = false;
+
+/** Makes the players' workers, later ones too, load the code of all runs. */
+export function prefetchWorkerCode(): void {
+  prefetchesCode = true;
+  for (const worker of playerWorkers) worker.deref()?.postMessage(PREFETCH_REQUEST);
 }
 
 /** Also used for find jobs: a second entry point would bundle all components twice. */

@@ -82,7 +82,7 @@ test('after a new deployment "Try again" returns to the same instant, branch and
   await expect(answered(page)).toHaveCount(1);
 });
 
-test('everything still works when the network drops after prefetching', async ({
+test('without a service worker, a presenter loads everything ahead and outlasts the network', async ({
   page,
   context,
 }) => {
@@ -92,9 +92,11 @@ test('everything still works when the network drops after prefetching', async ({
     if (/^(engine12|migrateRun|[\w-]+\.revisions)-/.test(name)) missing.delete(name);
   page.on('requestfinished', (request) => missing.delete(request.url().split('/').at(-1) ?? ''));
   await open(page, '#/s/minority-leader');
+  await chooseFromMenu(page, 'More', 'Present');
   // The page prefetches every built file while idle, including those of its workers.
   await expect.poll(() => [...missing], { timeout: 90_000 }).toEqual([]);
   await context.setOffline(true);
+  await page.keyboard.press('Escape');
   await page.keyboard.press('e');
   await expect(page.locator('.run-page')).toBeVisible();
   await chooseFromMenu(page, 'More', 'Network');
@@ -272,4 +274,14 @@ test("a run's link shows the frame's shape until its page has loaded", async ({ 
   await (await request).continue();
   await expect(page.locator('.workspace')).toBeVisible();
   await expect(page.locator('.skeleton')).toHaveCount(0);
+});
+
+test('an untouched home page makes under 50 requests', async ({ page }) => {
+  const requested: string[] = [];
+  page.on('request', (request) => requested.push(request.url()));
+  await open(page, '');
+  // The last thing that a visit loads by itself. Whatever it prefetched would follow at once.
+  await expect.poll(() => requested.some((url) => /\/prefetch-/.test(url))).toBe(true);
+  await page.waitForTimeout(2_000);
+  expect(requested.length, requested.join('\n')).toBeLessThan(50);
 });

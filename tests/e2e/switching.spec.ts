@@ -70,12 +70,7 @@ for (let seed = FIRST_SEED; seed < FIRST_SEED + SEED_COUNT; seed += 1)
           await arrival;
         }
         fetched.add(url);
-        if (!/\/worker-[^/]*$/.test(url)) return route.continue();
-        // As in its first seconds, the worker has not prefetched the code of other runs.
-        const response = await route.fetch();
-        // The prefetch runs on a timer, which the appended loop cancels.
-        const body = `${await response.text()};for (let id = 0; id < 9; id++) clearInterval(id);`;
-        return route.fulfill({ response, body });
+        return route.continue();
       });
       await open(page, last);
       await expectOpen(page, last);
