@@ -9,6 +9,7 @@ import {
   existsSync,
   mkdirSync,
   readdirSync,
+  readFileSync,
   renameSync,
   rmSync,
   statSync,
@@ -25,6 +26,7 @@ const INPUTS = [
   'node_modules/.package-lock.json',
 ];
 const BUNDLED_FILE = /\.(?:ts|m?js|json)$/;
+const CONTENTS_FILE = 'contents.txt';
 const PREFIX = 'command-';
 
 /**
@@ -38,14 +40,40 @@ export function prepareCommand(root) {
   const bundle = join(cache, PREFIX + hashInputs(root));
   const entry = join(bundle, 'cli.js');
   try {
-    if (!existsSync(entry)) buildBundle(root, cache, bundle);
+    if (existsSync(bundle) && !isIntact(bundle)) rmSync(bundle, { recursive: true });
+    if (!existsSync(bundle)) buildBundle(root, cache, bundle);
     const claim = claimFolder(bundle);
     process.once('exit', () => rmSync(claim, { force: true }));
     removeUnusedBundles(cache);
   } catch {
     // A bundle that is already there works without being written to.
   }
-  return existsSync(entry) ? entry : null;
+  return isIntact(bundle) ? entry : null;
+}
+
+/**
+ * Describes a bundle's scripts by size and time, which is enough to notice damage, and quicker than
+ * reading them for each call.
+ * @param {string} folder
+ */
+function describeScripts(folder) {
+  return readdirSync(folder)
+    .filter((name) => BUNDLED_FILE.test(name))
+    .sort()
+    .map((name) => {
+      const { size, mtimeMs } = statSync(join(folder, name));
+      return `${name} ${size} ${mtimeMs}\n`;
+    })
+    .join('');
+}
+
+/** @param {string} bundle */
+function isIntact(bundle) {
+  try {
+    return readFileSync(join(bundle, CONTENTS_FILE), 'utf8') === describeScripts(bundle);
+  } catch {
+    return false;
+  }
 }
 
 /** @param {string} root */
@@ -75,8 +103,11 @@ function buildBundle(root, cache, bundle) {
     claimFolder(draft);
     const args = ['--import', 'tsx', 'tools/build/command.ts', draft];
     const { status, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
-    if (status === 0) renameSync(draft, bundle);
-    else process.stderr.write(`${stderr}note: bundling failed, so the command runs its sources\n`);
+    if (status === 0) {
+      writeFileSync(join(draft, CONTENTS_FILE), describeScripts(draft));
+      renameSync(draft, bundle);
+    } else
+      process.stderr.write(`${stderr}note: bundling failed, so the command runs its sources\n`);
   } catch (error) {
     // Another call may have finished the same bundle first.
     if (!existsSync(bundle)) throw error;

@@ -75,6 +75,12 @@ test('after a failed build the sources run, not the earlier bundle', async () =>
   expect(listCache()).toHaveLength(1);
 });
 
+test('a damaged bundle is made again', async () => {
+  await runCommand();
+  write(`.cache/${listCache()[0]}/cli.js`, 'not a script');
+  expect([await runCommand(), countBuilds()]).toEqual(['bundle 1', 2]);
+});
+
 test('the sources run if the cache cannot be written', async () => {
   write('.cache', '');
   expect(await runCommand()).toBe('source 1');
