@@ -70,6 +70,7 @@ const BENCHMARKS: Readonly<
   reload: async ({ dist, runs, names: [pods = '60', seconds = '1800'] }) =>
     (await import('./reload')).benchReload(Number(pods), Number(seconds), runs, dist),
   'far-seek': async ({ dist }) => (await import('./response')).benchFarSeek(dist),
+  start: async ({ names: [commit = 'HEAD~'] }) => (await import('./start')).benchStart(commit),
   compare: ({ names: [commit = '', ...benchmarks], runs, io }) =>
     benchCompare({
       commit,

@@ -36,9 +36,6 @@ export async function withBrowserHarness<T>(
     readonly dist?: string;
   } = {},
 ): Promise<T> {
-  const executablePath = findChromium({ mayInstall: true });
-  if (executablePath === null)
-    throw new Error('needs Chromium or Chrome; see tools/test/chromium.ts');
   const outDir = mkdtempSync(join(tmpdir(), 'orrery-bench-'));
   try {
     // The same loader as `npm run build`: the configuration imports TypeScript.
@@ -55,11 +52,7 @@ export async function withBrowserHarness<T>(
         }),
       });
     const server = await startThrottledServer(dist ?? outDir, networkProfile);
-    const asRoot = process.getuid?.() === 0;
-    const browser = await playwright.launch({
-      executablePath,
-      args: ['--disable-gpu', ...(asRoot ? ['--no-sandbox'] : [])],
-    });
+    const browser = await launchBrowser();
     try {
       const { address } = server;
       const open = async (url: string) => {
@@ -75,6 +68,17 @@ export async function withBrowserHarness<T>(
   } finally {
     rmSync(outDir, { recursive: true, force: true });
   }
+}
+
+export function launchBrowser(): Promise<Browser> {
+  const executablePath = findChromium({ mayInstall: true });
+  if (executablePath === null)
+    throw new Error('needs Chromium or Chrome; see tools/test/chromium.ts');
+  const asRoot = process.getuid?.() === 0;
+  return playwright.launch({
+    executablePath,
+    args: ['--disable-gpu', ...(asRoot ? ['--no-sandbox'] : [])],
+  });
 }
 
 /** Longer than the page's delays before and between prefetches. */

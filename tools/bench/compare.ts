@@ -124,7 +124,7 @@ function measure({ root, dist }: Side, call: readonly string[]): BenchResults {
   return results;
 }
 
-function cloneCommit(sha: string, folder: string): void {
+export function cloneCommit(sha: string, folder: string): void {
   run('.', 'git', 'clone', '--quiet', '--shared', '--no-checkout', '.', folder);
   run(folder, 'git', 'checkout', '--quiet', '--detach', sha);
 }
@@ -136,7 +136,7 @@ export function checkOutSources(commit: string, folder: string): string {
   return folder;
 }
 
-function resolveCommit(commit: string): string {
+export function resolveCommit(commit: string): string {
   try {
     const revision = `${commit}^{commit}`;
     return run('.', 'git', 'rev-parse', '--quiet', '--verify', '--end-of-options', revision).trim();
