@@ -5,8 +5,9 @@ import { descriptionsPlugin } from './tools/build/viteDescriptions.ts';
 import { licensesPlugins } from './tools/build/viteLicenses.ts';
 import { notFoundPlugin } from './tools/build/viteNotFound.ts';
 import { offlinePlugin } from './tools/build/viteOffline.ts';
+import { precomputePlugin } from './tools/build/vitePrecompute.ts';
 import { scenariosPlugin } from './tools/build/viteScenarios.ts';
-import { storedStartsPlugins } from './tools/build/viteStoredStarts.ts';
+import { storedStartsPlugin } from './tools/build/viteStoredStarts.ts';
 import { workerEntryPlugin } from './tools/build/viteWorkerEntry.ts';
 
 /**
@@ -72,7 +73,6 @@ function preloadPage(): Plugin {
 }
 
 const licenses = licensesPlugins();
-const storedStarts = storedStartsPlugins();
 const chunking = createChunking();
 
 export default defineConfig({
@@ -80,7 +80,6 @@ export default defineConfig({
   plugins: [
     react(),
     scenariosPlugin(),
-    storedStarts.page,
     descriptionsPlugin(),
     notFoundPlugin(),
     licenses.page,
@@ -88,19 +87,20 @@ export default defineConfig({
     preloadPage(),
     chunking.check,
     offlinePlugin(),
+    precomputePlugin(),
   ],
   worker: {
     format: 'es',
     plugins: () => [
       descriptionsPlugin(),
-      storedStarts.worker,
+      storedStartsPlugin(),
       licenses.worker,
       workerEntryPlugin(),
     ],
     // The code that a worker needs at startup is one file, because several files would be larger in
     // total.
     rolldownOptions: {
-      // The list of stored starts waits for their clusters to boot, which is intended.
+      // The list of stored starts waits for the scenarios' parser, which is intended.
       checks: { pluginTimings: false },
       treeshake: { ...TREESHAKE, manualPureFunctions: ['v'] },
       output: { codeSplitting: chunking.worker },
@@ -114,8 +114,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     manifest: true,
     rolldownOptions: {
-      // Most of the build time goes to running scenarios for their preview pictures. That is
-      // intended, so the warning is off.
+      // Much of the time goes to compiling scenarios. That is intended, so the warning is off.
       checks: { pluginTimings: false },
       // The first load lists hundreds of file names, and hexadecimal hashes compress better.
       output: { codeSplitting: chunking.page, hashCharacters: 'hex' },

@@ -1,12 +1,13 @@
 /** `orrery export`, which copies the static site to a folder. */
 
+import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { lstatSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { createCommand, parseCommandLine, reportErrors } from './commandLine';
 import { RefusalError, UsageError } from './errors';
 import type { Io } from './io';
-import { findSiteDir, NO_SITE_MESSAGE } from './packageFiles';
+import { findSiteDir, isSiteUnfinished, NO_SITE_MESSAGE, PACKAGE_DIR } from './packageFiles';
 import { checkWritableFolder } from './paths';
 import { parseSiteUrl, setPageUrl } from './siteUrl';
 
@@ -46,6 +47,7 @@ export function runExportCommand(args: readonly string[], io: Io): number | Prom
       throw new UsageError(`--site ${site}: write a URL such as https://example.org/orrery/`);
     const siteDir = findSiteDir();
     if (siteDir === null) throw new RefusalError(NO_SITE_MESSAGE);
+    if (isSiteUnfinished(siteDir)) finishBuild(io);
     const write = (added?: ReadonlyMap<string, string>) => {
       const count = exportSite(siteDir, folder, siteUrl, added);
       io.out(`Exported ${count} files to ${resolve(folder)}\n`);
@@ -57,6 +59,17 @@ export function runExportCommand(args: readonly string[], io: Io): number | Prom
       write(await buildCourseFiles(guides, io)),
     );
   });
+}
+
+/** In a checkout, `npm test` and an interrupted `npm start` leave a site without its static pages. */
+function finishBuild(io: Io): void {
+  io.err('Finishing the build of the site first…\n');
+  const args = ['--import', 'tsx', 'tools/build/build.ts'];
+  const { status } = spawnSync(process.execPath, args, {
+    cwd: PACKAGE_DIR,
+    stdio: ['ignore', 2, 2],
+  });
+  if (status !== 0) throw new RefusalError(NO_SITE_MESSAGE);
 }
 
 /** Returns the number of files. If a file is in the way, it throws before it writes anything. */

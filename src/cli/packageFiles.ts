@@ -29,6 +29,13 @@ export function findSiteDir(): string | null {
   return existsSync(join(folder, 'index.html')) ? folder : null;
 }
 
+/** A file that a built site has until its head starts, stored starts and static pages are written. */
+export const UNFINISHED_MARKER = '.vite/unfinished';
+
+export function isSiteUnfinished(siteDir: string): boolean {
+  return existsSync(join(siteDir, UNFINISHED_MARKER));
+}
+
 export function readVersion(): string {
   return JSON.parse(readFileSync(join(PACKAGE_DIR, 'package.json'), 'utf8')).version;
 }

@@ -5,6 +5,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { join } from 'node:path';
 import compression from 'compression';
 import sirv from 'sirv';
+import { isSiteUnfinished } from './packageFiles';
 
 export type RequestListener = (request: IncomingMessage, response: ServerResponse) => void;
 type Middleware = (...args: [...Parameters<RequestListener>, next: () => void]) => void;
@@ -34,6 +35,11 @@ export function createSiteListener(siteDir: string): RequestListener {
     // The site has no media that need ranges, and sirv throws on a range that ends before it starts.
     request.headers.range = undefined;
     sendFile(request, response, () => {
+      // The page computes a start that is not written yet. A 404 would be logged as an error.
+      if (/^\/assets\/.*\.(?:json|bin)$/.test(request.url ?? '') && isSiteUnfinished(siteDir)) {
+        response.writeHead(204, { 'Cache-Control': 'no-store' }).end();
+        return;
+      }
       // This page also repairs links that have lost their `#`.
       const page = readFileSync(join(siteDir, '404.html'));
       response.writeHead(404, { 'Content-Type': 'text/html; charset=utf-8' }).end(page);

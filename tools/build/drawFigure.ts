@@ -1,11 +1,5 @@
-/**
- * Renders a lesson's first picture with the same code that draws it during playback. The DOM
- * globals exist only while rendering, because other build code would otherwise assume that it runs
- * in a browser.
- */
+/** Renders a lesson's first picture with the same code that draws it during playback. */
 
-import { setTimeout } from 'node:timers/promises';
-import { Window } from 'happy-dom';
 import { type ComponentType, createElement } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
@@ -13,35 +7,18 @@ import type { FigureProps } from '../../src/hooks/viewProps';
 import type { Lang } from '../../src/i18n/text';
 import type { HeadStart } from '../../src/player/headStart';
 import { History } from '../../src/player/history';
-import { InProcessPlayer } from '../../src/player/inProcessPlayer';
 import { type SceneFrame, ScenePlayback } from '../../src/player/sceneTiming';
 import { findFigure } from '../../src/scenario/figures';
 import type { Scenario } from '../../src/scenario/types';
-import { parseScenario } from '../../src/scenario/yaml';
 import { loadComponents } from '../../src/sim/cluster/registry';
 import { observeWorld } from '../../src/sim/inspection/observer';
 import { FIGURE_LOADERS } from '../../src/views/figureLoaders';
+import { toStaticMarkup, withDom } from './staticDom';
 
 type FigureMarkup = Readonly<Record<Lang, string>>;
 
 /** In CSS pixels. */
 export const COVER_SIZE = { width: 800, height: 408 } as const;
-
-/** Each scenario file is imported in three ways but should be parsed and run only once. */
-function memoize<K, V>(compute: (key: K) => V): (key: K) => V {
-  const cache = new Map<K, V>();
-  return (key) => {
-    const value = cache.get(key) ?? compute(key);
-    cache.set(key, value);
-    return value;
-  };
-}
-
-export const parseScenarioCached = memoize((text: string) => parseScenario(text));
-
-export const getHeadStart = memoize((scenario: Scenario) =>
-  new InProcessPlayer().computeHeadStart({ scenario, seed: scenario.seed, actions: [] }),
-);
 
 /** Simulated time by which any cluster has started up. */
 const CLUSTER_READY_MICROS = 10_000_000;
@@ -50,8 +27,8 @@ const CLUSTER_READY_MICROS = 10_000_000;
  * Renders the picture on a scenario's static page. An example has no first step, so its cluster is
  * drawn after startup.
  */
-export async function renderCover(scenario: Scenario): Promise<FigureMarkup> {
-  const firstFigure = await renderFirstFigure(scenario, await getHeadStart(scenario));
+export async function renderCover(scenario: Scenario, headStart: HeadStart): Promise<FigureMarkup> {
+  const firstFigure = await renderFirstFigure(scenario, headStart);
   if (firstFigure !== null) return firstFigure;
   const modules = await loadComponents(scenario.cluster, scenario);
   const history = new History({ scenario, seed: scenario.seed, actions: [] }, modules);
@@ -123,54 +100,4 @@ function renderMarkup(Figure: ComponentType<FigureProps>, props: FigureProps): s
   const markup = container.innerHTML;
   flushSync(() => root.unmount());
   return toStaticMarkup(markup);
-}
-
-/**
- * Strips interactive attributes, and moves inline styles to `data-style` because the page's CSP
- * ignores them.
- */
-export function toStaticMarkup(markup: string): string {
-  return markup
-    .replaceAll(/ (?:role|tabindex|aria-[\w-]+|data-entity)="[^"]*"/g, '')
-    .replaceAll(' style="', ' data-style="')
-    .replaceAll(/(\d\.\d)\d+/g, '$1');
-}
-
-const DOM_GLOBALS = [
-  'window',
-  'document',
-  'navigator',
-  'Node',
-  'Element',
-  'Text',
-  'HTMLElement',
-  'SVGElement',
-];
-let renderQueue: Promise<unknown> = Promise.resolve();
-
-/**
- * Runs `draw` with DOM globals installed, one call at a time. React cleans up a moment later and
- * still needs `window` then.
- */
-export function withDom<T>(draw: () => T): Promise<T> {
-  const result = renderQueue.then(async () => {
-    const window = new Window() as unknown as Record<string, unknown>;
-    const originalDescriptors = DOM_GLOBALS.map((name) =>
-      Object.getOwnPropertyDescriptor(globalThis, name),
-    );
-    for (const name of DOM_GLOBALS)
-      Object.defineProperty(globalThis, name, { value: window[name], configurable: true });
-    try {
-      return draw();
-    } finally {
-      await setTimeout(10);
-      DOM_GLOBALS.forEach((name, i) => {
-        Reflect.deleteProperty(globalThis, name);
-        if (originalDescriptors[i] !== undefined)
-          Object.defineProperty(globalThis, name, originalDescriptors[i]);
-      });
-    }
-  });
-  renderQueue = result.catch(() => undefined);
-  return result;
 }

@@ -12,7 +12,7 @@ import { layoutMap } from '../../src/views/map/layoutMap';
 import { MAP_COMPONENTS, type MapModel } from '../../src/views/map/mapModel';
 import { mapTexts } from '../../src/views/map/mapTexts';
 import { drawMarks } from '../../src/viz/drawMarks';
-import { toStaticMarkup, withDom } from './drawFigure';
+import { toStaticMarkup, withDom } from './staticDom';
 
 /** What the page leaves for the map at 1440×900, 1366×768 and 1024×768, and on a phone. */
 const SIZES = [

@@ -3,7 +3,7 @@
 import { SCENARIO_TEXTS } from '../../src/cli/scenarioTexts';
 import { isLabDocument } from '../../src/scenario/labs/seeds';
 import { computeRevision, type StoredRevision } from '../../src/scenario/revisions';
-import { parseScenarioCached } from './drawFigure';
+import { parseScenarioFile } from './parseScenarioFile';
 
 /**
  * Returns the stored revisions of a scenario that the page needs. It has the current revision
@@ -13,8 +13,9 @@ export function listEarlierRevisions(
   id: string,
   stored: readonly StoredRevision[],
 ): StoredRevision[] {
-  const parsed = parseScenarioCached(SCENARIO_TEXTS[id] ?? '');
-  if (!('scenario' in parsed)) return [...stored];
+  const text = SCENARIO_TEXTS[id];
+  if (text === undefined) return [...stored];
+  const parsed = parseScenarioFile(id, text);
   const task = parsed.scenario.summary?.task?.document;
   const currentRevisions = [Object(parsed.document), ...(task ? [task] : [])].map(computeRevision);
   return stored.filter(({ revision, lastEngine, document }, i) => {

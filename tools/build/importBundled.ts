@@ -15,6 +15,12 @@ const CACHE_DIR = resolve('node_modules/.cache/orrery');
  * out.
  */
 export async function importBundled<Module>(entry: string): Promise<Module> {
+  // Code imported by the Vite config cannot use `import()` after the config has been loaded.
+  return createRequire(import.meta.url)(await bundleForNode(entry));
+}
+
+/** Returns the path of the bundle, which is deleted when this process exits. */
+export async function bundleForNode(entry: string): Promise<string> {
   mkdirSync(CACHE_DIR, { recursive: true });
   const outDir = mkdtempSync(join(CACHE_DIR, 'bundled-'));
   process.once('exit', () => rmSync(outDir, { recursive: true, force: true }));
@@ -39,6 +45,5 @@ export async function importBundled<Module>(entry: string): Promise<Module> {
       rolldownOptions: { output: { entryFileNames: 'entry.mjs', chunkFileNames: '[hash].mjs' } },
     },
   });
-  // Code imported by the Vite config cannot use `import()` after the config has been loaded.
-  return createRequire(import.meta.url)(join(outDir, 'entry.mjs'));
+  return join(outDir, 'entry.mjs');
 }

@@ -1,35 +1,19 @@
-/** Builds the static pages and link preview images of the bundled scenarios. */
+/** Builds the static page and the link preview image of a bundled scenario. */
 
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { parseSiteUrl, setPageUrl } from '../../src/cli/siteUrl';
-import { toLessonDigest } from '../../src/features/lesson/lessonDigest';
-import type { SearchPage } from '../../src/features/palette/answers/passages';
-import { toLabPage, toLessonPage } from '../../src/features/palette/answers/scenarioPage';
+import { setPageUrl } from '../../src/cli/siteUrl';
+import type { HeadStart } from '../../src/player/headStart';
 import type { Scenario } from '../../src/scenario/types';
-import type { LessonDigest } from '../../src/store/services/library';
 import { COVER_SIZE, renderCover } from './drawFigure';
-import labErrors from './labErrors.json' with { type: 'json' };
-import { CARD, renderLessonPage } from './lessonArticle';
+import { type Article, renderLessonPage } from './lessonArticle';
 import { createCardRenderer, type FlattenedSvg } from './lessonCard';
 import { getLessonFacts } from './lessonFacts';
 
-export { readShippedGuide } from '../../src/cli/shippedGuides';
-export { toCatalogEntry } from '../../src/features/catalog/catalogEntry';
-export { computeRevision } from '../../src/scenario/revisions';
-export { getHeadStart, parseScenarioCached } from './drawFigure';
-export { renderHomeMap } from './drawHomeMap';
-export { listEarlierRevisions } from './earlierRevisions';
-export { storeStart } from './storeStart';
-
-export async function buildDigest(scenario: Scenario): Promise<LessonDigest> {
-  return toLessonDigest(scenario, await getLessonFacts(scenario));
-}
-
-export async function buildSearchPage(scenario: Scenario): Promise<SearchPage> {
-  return scenario.lab
-    ? toLabPage(scenario, labErrors)
-    : toLessonPage(scenario, await getLessonFacts(scenario));
+export interface Preview {
+  /** The PNG that a link preview shows, in base64. */
+  readonly card: string;
+  readonly picture: Article['picture'];
 }
 
 const STYLE_SHEETS = [
@@ -45,39 +29,31 @@ function readStyleSheet(file: string): string {
   );
 }
 
-/** Returns `ORRERY_SITE` with a trailing slash, or '' if it is unset. Throws if it is not a URL. */
-export function readSiteUrl(value = ''): string {
-  const url = value === '' ? '' : parseSiteUrl(value);
-  if (url !== null) return url;
-  throw new Error(`ORRERY_SITE=${value}: write a URL such as https://example.org/orrery/`);
+export const ARTICLE_CSS = STYLE_SHEETS.map(readStyleSheet).join('\n');
+
+let cardRenderer: ReturnType<typeof createCardRenderer> | undefined;
+
+export async function drawPreview(scenario: Scenario, headStart: HeadStart): Promise<Preview> {
+  cardRenderer ??= createCardRenderer(ARTICLE_CSS);
+  const cover = await renderCover(scenario, headStart);
+  const flat = cardRenderer.flatten(cover.en);
+  return {
+    card: (await cardRenderer.card(scenario.title.en, flat)).toString('base64'),
+    picture: { en: cropPicture(cover.en, flat), ko: cropPicture(cover.ko, flat) },
+  };
 }
 
-/**
- * Returns every file under `s/`, keyed by its path in the site. `fonts` lists the style sheets that
- * declare fonts.
- */
-export async function buildLessonPages(
-  scenarios: readonly Scenario[],
-  site: string,
+/** `fonts` lists the style sheets in `assets` that declare fonts. */
+export async function renderStaticPage(
+  scenario: Scenario,
+  picture: Article['picture'],
+  siteUrl: string,
   fonts: readonly string[],
-): Promise<ReadonlyMap<string, string | Buffer>> {
-  const css = STYLE_SHEETS.map(readStyleSheet).join('\n');
-  const { flatten, card } = createCardRenderer(css);
-  const sheets = ['s/article.css', ...fonts];
-  const files: Promise<readonly [string, string | Buffer]>[] = [];
-  const add = (path: string, content: string | Promise<Buffer>) =>
-    files.push(Promise.resolve(content).then((resolved) => [`s/${path}`, resolved]));
-  add('article.css', css);
-  for (const scenario of scenarios) {
-    const cover = await renderCover(scenario);
-    const flat = flatten(cover.en);
-    add(`${scenario.id}/${CARD.file}`, card(scenario.title.en, flat));
-    const picture = { en: cropPicture(cover.en, flat), ko: cropPicture(cover.ko, flat) };
-    const facts = await getLessonFacts(scenario);
-    const page = renderLessonPage({ scenario, facts, picture, sheets });
-    add(`${scenario.id}/index.html`, site ? setPageUrl(page, `${site}s/${scenario.id}/`) : page);
-  }
-  return new Map(await Promise.all(files));
+): Promise<string> {
+  const sheets = ['s/article.css', ...fonts.map((name) => `assets/${name}`)];
+  const facts = await getLessonFacts(scenario);
+  const page = renderLessonPage({ scenario, facts, picture, sheets });
+  return siteUrl ? setPageUrl(page, `${siteUrl}s/${scenario.id}/`) : page;
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Plugin } from 'vite';
-import { API_DESCRIPTIONS } from './descriptions/apiDescriptions.ts';
+import { loadScenarioModules } from './viteScenarios.ts';
 
 /** Gives the page the API's descriptions as data, since their module reads files in Node. */
 export function descriptionsPlugin(): Plugin {
@@ -8,7 +8,10 @@ export function descriptionsPlugin(): Plugin {
     enforce: 'pre',
     load: {
       filter: { id: /descriptions\/apiDescriptions\.ts$/ },
-      handler: () => `export const API_DESCRIPTIONS = ${JSON.stringify(API_DESCRIPTIONS)};`,
+      async handler() {
+        const { API_DESCRIPTIONS } = await loadScenarioModules();
+        return `export const API_DESCRIPTIONS = ${JSON.stringify(API_DESCRIPTIONS)};`;
+      },
     },
   };
 }

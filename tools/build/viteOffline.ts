@@ -24,7 +24,8 @@ const PRECACHED_ROOT_FILES = /^(?:icon.*|manifest\.webmanifest)$/;
 /**
  * After the bundle is written, versions the build and writes the service worker, the table of
  * contents used to pack the classroom file, and the precache list for `npm run size`. See
- * docs/hosting.md.
+ * docs/hosting.md. Head starts and stored starts are written later, and so are not precached: the
+ * worker can compute them.
  */
 export function offlinePlugin(): Plugin {
   return {
@@ -36,7 +37,7 @@ export function offlinePlugin(): Plugin {
       async handler({ dir = 'dist' }) {
         const read = (path: string) => readFileSync(join(dir, path));
         const write = (path: string, text: string) => writeFileSync(join(dir, path), text);
-        const assets = readdirSync(join(dir, 'assets')).filter((name) => !isComputedStart(name));
+        const assets = readdirSync(join(dir, 'assets'));
         const rootFiles = readdirSync(dir).filter((name) => PRECACHED_ROOT_FILES.test(name));
         const scripts = assets.filter((name) => name.endsWith('.js'));
         checkRelinkable(new Map(scripts.map((name) => [name, String(read(`assets/${name}`))])));
@@ -90,15 +91,6 @@ export function offlinePlugin(): Plugin {
       },
     },
   };
-}
-
-const scenarioIds = ['public/scenarios', 'public/examples']
-  .flatMap((folder) => readdirSync(folder))
-  .map((file) => file.replace('.yaml', ''));
-
-/** Head starts (`.json`) and stored starts (`.bin`) are not precached: the worker can compute them. */
-function isComputedStart(name: string): boolean {
-  return scenarioIds.includes(name.replace(/-[\w-]{8}\.(?:json|bin)$/, ''));
 }
 
 /** Builds an entry point as a single non-module script. */

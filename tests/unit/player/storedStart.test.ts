@@ -13,7 +13,8 @@ import type { RunInput, Scenario, UserAction } from '../../../src/scenario/types
 import { canonicalJson } from '../../../src/sim/kernel/json';
 import { SECOND } from '../../../src/sim/kernel/time';
 import { addToDigest, EMPTY_DIGEST } from '../../../src/sim/kernel/traceDigest';
-import { type PackedStart, storeStart } from '../../../tools/build/storeStart';
+import { planStart } from '../../../tools/build/precomputedFiles';
+import { storeStart as storePlannedStart } from '../../../tools/build/storeStart';
 import { createHistory, getComponentModules } from '../../support/components';
 import { parseScenarioOnce } from '../../support/parsedScenarios';
 
@@ -22,6 +23,12 @@ function readExample(id: string, extraYaml = ''): Scenario {
   if ('problems' in parsed) throw new Error(JSON.stringify(parsed.problems));
   return parsed.scenario;
 }
+
+async function storeStart(scenario: Scenario, until: number) {
+  const start = planStart(scenario, until, 'any engine');
+  return { ...start, bytes: await storePlannedStart(start) };
+}
+type PackedStart = Awaited<ReturnType<typeof storeStart>>;
 
 const type = (seconds: number, command: string): UserAction => ({
   at: seconds * SECOND,

@@ -1,0 +1,60 @@
+/**
+ * Adds head starts, stored starts and static pages to the bundled site in a folder. The site plays
+ * without them. Threads share the work, and a result that is in the cache is only copied.
+ */
+
+import { once } from 'node:events';
+import { readdirSync, rmSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { Worker } from 'node:worker_threads';
+import { UNFINISHED_MARKER } from '../../src/cli/packageFiles';
+import { parseSiteUrl } from '../../src/cli/siteUrl';
+import { tuneForWorkerThreads } from '../../src/cli/v8Flags';
+import { bundleForNode } from './importBundled';
+import { hashDrawing, hashEngine, hashSite } from './inputHashes';
+import type { PrecomputeSettings } from './precomputeJobs';
+import { ResultCache } from './resultCache';
+
+const CACHE_DIR = '.cache/precomputed';
+/** Each thread loads and warms up its own simulation, so more than a few gain nothing. */
+const MAX_THREADS = 4;
+
+// Exits in order, so that the threads' temporary bundle is deleted.
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1));
+
+const [siteDir = 'dist'] = process.argv.slice(2);
+const sourcesHash = hashSite();
+const settings: PrecomputeSettings = {
+  siteDir,
+  cacheDir: CACHE_DIR,
+  siteUrl: readSiteUrl(process.env.ORRERY_SITE),
+  fonts: readdirSync(join(siteDir, 'assets')).filter((name) => /^fonts-.*\.css$/.test(name)),
+  engineHash: hashEngine(),
+  drawingHash: hashDrawing(),
+};
+const script = await bundleForNode('tools/build/precomputeThread.ts');
+// Otherwise the new code's results would be cached under the old code's hash.
+if (hashSite() !== sourcesHash) throw new Error('The sources have changed; build again.');
+
+tuneForWorkerThreads();
+const nextJob = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+const threadCount = Math.min(MAX_THREADS, availableParallelism());
+const usedKeys = await Promise.all(Array.from({ length: threadCount }, runThread));
+new ResultCache(CACHE_DIR).keepOnly(new Set(usedKeys.flat()));
+rmSync(join(siteDir, UNFINISHED_MARKER), { force: true });
+
+/** Resolves to the keys of the results that the thread has used. */
+async function runThread(): Promise<readonly string[]> {
+  const thread = new Worker(script, { execArgv: [], workerData: { settings, nextJob } });
+  const [keys] = await once(thread, 'message');
+  await thread.terminate();
+  return keys;
+}
+
+/** Returns `ORRERY_SITE` with a trailing slash, or '' if it is unset. Throws if it is not a URL. */
+function readSiteUrl(value = ''): string {
+  const url = value === '' ? '' : parseSiteUrl(value);
+  if (url !== null) return url;
+  throw new Error(`ORRERY_SITE=${value}: write a URL such as https://example.org/orrery/`);
+}

@@ -1,0 +1,110 @@
+/** Turns the shipped scenario files into the modules that the page imports; see viteScenarios.ts. */
+
+import { basename } from 'node:path';
+import { readShippedGuide } from '../../src/cli/shippedGuides';
+import { toCatalogEntry } from '../../src/features/catalog/catalogEntry';
+import { toLessonDigest } from '../../src/features/lesson/lessonDigest';
+import { toLabPage, toLessonPage } from '../../src/features/palette/answers/scenarioPage';
+import { hasHardSetting } from '../../src/scenario/labs/seedRanges';
+import type { LabEntry } from '../../src/scenario/labs/types';
+import { computeRevision } from '../../src/scenario/revisions';
+import type { Scenario } from '../../src/scenario/types';
+import { type RenderedDrawing, renderHomeMap } from './drawHomeMap';
+import { listEarlierRevisions } from './earlierRevisions';
+import labErrors from './labErrors.json' with { type: 'json' };
+import { getLessonFacts } from './lessonFacts';
+import { parseScenarioFile } from './parseScenarioFile';
+import { getHeadStartName } from './precomputedFiles';
+
+export { API_DESCRIPTIONS } from './descriptions/apiDescriptions';
+export { listStoredStarts } from './precomputedFiles';
+
+export interface ModuleRequest {
+  readonly file: string;
+  readonly text: string;
+  /** What follows the `?` in the import. */
+  readonly query: string;
+  /** Null for the development server, which has no head starts. */
+  readonly engineHash: string | null;
+}
+
+const mapsBySource = new Map<string, Promise<readonly RenderedDrawing[]>>();
+
+export async function generateModule(request: ModuleRequest): Promise<string> {
+  const { file, text, query, engineHash } = request;
+  if (file.endsWith('.revisions.json'))
+    return JSON.stringify(
+      listEarlierRevisions(basename(file, '.revisions.json'), JSON.parse(text)),
+    );
+  const guideId = /([^/]+)\/README\.md$/.exec(file)?.[1];
+  // JSON is YAML too.
+  const yaml = guideId === undefined ? text : JSON.stringify(readShippedGuide(guideId));
+  const { scenario, document } = parseScenarioFile(file, yaml);
+  if (query.startsWith('map')) {
+    const map = mapsBySource.get(text) ?? renderHomeMap(scenario);
+    mapsBySource.set(text, map);
+    return generateMapModule(await map, basename(file), query);
+  }
+  const getRevision = () => computeRevision(Object(document));
+  const exportsByQuery: Readonly<Record<string, () => unknown>> = {
+    text: () => text,
+    document: () => document,
+    lab: () => ({
+      ...toLabEntry(scenario),
+      revision: getRevision(),
+      ...(hasHardSetting(Object(document)) && { hasHardSetting: true }),
+    }),
+    digest: async () => toLessonDigest(scenario, await getLessonFacts(scenario)),
+    passages: async () =>
+      scenario.lab
+        ? toLabPage(scenario, labErrors)
+        : toLessonPage(scenario, await getLessonFacts(scenario)),
+    summary: () => scenario.description,
+    entry: () => toCatalogEntry(scenario),
+  };
+  const exported = (await exportsByQuery[query]?.()) ?? { ...scenario, revision: getRevision() };
+  const code = `export default ${JSON.stringify(exported)};`;
+  if (query !== '' || engineHash === null) return code;
+  // The file is written after the bundle, beside this module's chunk.
+  const name = JSON.stringify(getHeadStartName(scenario, engineHash));
+  return `${code} export const headStart = new URL(/* @vite-ignore */ ${name}, import.meta.url).href;`;
+}
+
+function toLabEntry({
+  id,
+  title,
+  description,
+  level,
+  minutes,
+  lab,
+}: Scenario): Omit<LabEntry, 'revision'> {
+  if (lab === undefined) throw new Error(`${id} has no "lab" section`);
+  const { chapter, order, lessons } = lab;
+  return {
+    id,
+    title,
+    summary: description,
+    ...(lab.outage && { isOnCall: true }),
+    level,
+    minutes,
+    chapter,
+    order,
+    lessons,
+    ...(lab.parts && { isGuide: true }),
+    ...(lab.takeover && { role: lab.takeover.role, rule: lab.cause }),
+  };
+}
+
+/** The module of one drawing for a query such as `map-0-en`, or of the list of drawings for `map`. */
+function generateMapModule(map: readonly RenderedDrawing[], file: string, query: string): string {
+  const [, index, lang] = query.split('-');
+  if (lang === 'en' || lang === 'ko')
+    return `export default ${JSON.stringify(map[Number(index)]?.markup[lang])};`;
+  const drawings = map.map(({ markup, ...drawing }, i) => {
+    const loaders = Object.keys(markup).map(
+      (key) => `${key}: async () => (await import('./${file}?map-${i}-${key}')).default`,
+    );
+    return `{ ...${JSON.stringify(drawing)}, loadMarkup: { ${loaders.join(', ')} } }`;
+  });
+  return `export default [${drawings.join(', ')}];`;
+}
