@@ -1,13 +1,12 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { createChunking, PAGE_CHUNK } from './tools/build/viteChunks.ts';
-import { descriptionsPlugin } from './tools/build/viteDescriptions.ts';
+import { engine12Plugins } from './tools/build/viteEngine12.ts';
 import { licensesPlugins } from './tools/build/viteLicenses.ts';
 import { notFoundPlugin } from './tools/build/viteNotFound.ts';
 import { offlinePlugin } from './tools/build/viteOffline.ts';
 import { precomputePlugin } from './tools/build/vitePrecompute.ts';
-import { scenariosPlugin } from './tools/build/viteScenarios.ts';
-import { storedStartsPlugin } from './tools/build/viteStoredStarts.ts';
+import { scenarioPlugins } from './tools/build/viteScenarios.ts';
 import { workerEntryPlugin } from './tools/build/viteWorkerEntry.ts';
 
 /**
@@ -73,14 +72,18 @@ function preloadPage(): Plugin {
 }
 
 const licenses = licensesPlugins();
+const { scenarios, data } = scenarioPlugins();
+const engine12 = engine12Plugins();
 const chunking = createChunking();
 
 export default defineConfig({
   base: './',
   plugins: [
     react(),
-    scenariosPlugin(),
-    descriptionsPlugin(),
+    scenarios,
+    data,
+    engine12.link,
+    engine12.copy,
     notFoundPlugin(),
     licenses.page,
     contentSecurityPolicy(),
@@ -91,12 +94,7 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [
-      descriptionsPlugin(),
-      storedStartsPlugin(),
-      licenses.worker,
-      workerEntryPlugin(),
-    ],
+    plugins: () => [data, engine12.link, licenses.worker, workerEntryPlugin()],
     // The code that a worker needs at startup is one file, because several files would be larger in
     // total.
     rolldownOptions: {

@@ -32,7 +32,8 @@ export function hashDrawing(root = '.'): string {
 /** Changes whenever any file of the built site may change. */
 export function hashSite(root = '.'): string {
   const paths = ['src', 'public', 'tools/engine12', 'index.html', 'vite.config.ts', 'LICENSE'];
-  const { ORRERY_SITE = '', NODE_ENV = '' } = process.env;
+  // Vite sets NODE_ENV to this default while it builds.
+  const { ORRERY_SITE = '', NODE_ENV = 'production' } = process.env;
   const files = listFiles(root, [...paths, 'tsconfig.json', ...TOOLS]);
   return hashValue([hashFiles(root, files), ORRERY_SITE, NODE_ENV]);
 }

@@ -1,6 +1,7 @@
 /** Turns the shipped scenario files into the modules that the page imports; see viteScenarios.ts. */
 
 import { basename } from 'node:path';
+import { SCENARIO_TEXTS } from '../../src/cli/scenarioTexts';
 import { readShippedGuide } from '../../src/cli/shippedGuides';
 import { toCatalogEntry } from '../../src/features/catalog/catalogEntry';
 import { toLessonDigest } from '../../src/features/lesson/lessonDigest';
@@ -16,29 +17,27 @@ import { getLessonFacts } from './lessonFacts';
 import { parseScenarioFile } from './parseScenarioFile';
 import { getHeadStartName } from './precomputedFiles';
 
-export { API_DESCRIPTIONS } from './descriptions/apiDescriptions';
-export { listStoredStarts } from './precomputedFiles';
-
 export interface ModuleRequest {
   readonly file: string;
   readonly text: string;
   /** What follows the `?` in the import. */
   readonly query: string;
-  /** Null for the development server, which has no head starts. */
-  readonly engineHash: string | null;
 }
 
 const mapsBySource = new Map<string, Promise<readonly RenderedDrawing[]>>();
 
-export async function generateModule(request: ModuleRequest): Promise<string> {
-  const { file, text, query, engineHash } = request;
+/** `engineHash` is null for the development server, which has no head starts. */
+export async function generateModule(
+  { file, text, query }: ModuleRequest,
+  engineHash: string | null,
+): Promise<string> {
   if (file.endsWith('.revisions.json'))
     return JSON.stringify(
       listEarlierRevisions(basename(file, '.revisions.json'), JSON.parse(text)),
     );
   const guideId = /([^/]+)\/README\.md$/.exec(file)?.[1];
   // JSON is YAML too.
-  const yaml = guideId === undefined ? text : JSON.stringify(readShippedGuide(guideId));
+  const yaml = guideId === undefined ? text : readGuideText(guideId, engineHash !== null);
   const { scenario, document } = parseScenarioFile(file, yaml);
   if (query.startsWith('map')) {
     const map = mapsBySource.get(text) ?? renderHomeMap(scenario);
@@ -68,6 +67,11 @@ export async function generateModule(request: ModuleRequest): Promise<string> {
   // The file is written after the bundle, beside this module's chunk.
   const name = JSON.stringify(getHeadStartName(scenario, engineHash));
   return `${code} export const headStart = new URL(/* @vite-ignore */ ${name}, import.meta.url).href;`;
+}
+
+/** A build has read every guide already. The development server follows changes. */
+function readGuideText(id: string, isBuild: boolean): string {
+  return (isBuild && SCENARIO_TEXTS[id]) || JSON.stringify(readShippedGuide(id));
 }
 
 function toLabEntry({

@@ -3,7 +3,8 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { promisify } from 'node:util';
+import { gzip } from 'node:zlib';
 import { build, type Plugin, type Rolldown } from 'vite';
 import {
   type BuildContents,
@@ -38,6 +39,8 @@ export function offlinePlugin(): Plugin {
         const read = (path: string) => readFileSync(join(dir, path));
         const write = (path: string, text: string) => writeFileSync(join(dir, path), text);
         const assets = readdirSync(join(dir, 'assets'));
+        // Other threads compress the files meanwhile.
+        const measuring = Promise.all(assets.map((name) => measure(name, read(`assets/${name}`))));
         const rootFiles = readdirSync(dir).filter((name) => PRECACHED_ROOT_FILES.test(name));
         const scripts = assets.filter((name) => name.endsWith('.js'));
         checkRelinkable(new Map(scripts.map((name) => [name, String(read(`assets/${name}`))])));
@@ -51,14 +54,7 @@ export function offlinePlugin(): Plugin {
         const meta = `<meta name="version" content="${version}" />`;
         write('index.html', page.replace('<title>', `${meta}\n    <title>`));
 
-        const sizes = assets.map((name) => {
-          const bytes = read(`assets/${name}`);
-          return {
-            name,
-            plain: bytes.length,
-            kept: (isScriptOrStyle(name) ? gzipSync(bytes) : bytes).length,
-          };
-        });
+        const sizes = await measuring;
         const readAll = (names: readonly string[]) =>
           names.map((name) => read(`assets/${name}`)).join('');
         const unusedFonts = listUnusedFonts(
@@ -91,6 +87,12 @@ export function offlinePlugin(): Plugin {
       },
     },
   };
+}
+
+/** `kept` is the size in the offline copy. */
+async function measure(name: string, bytes: Buffer) {
+  const kept = isScriptOrStyle(name) ? await promisify(gzip)(bytes) : bytes;
+  return { name, plain: bytes.length, kept: kept.length };
 }
 
 /** Builds an entry point as a single non-module script. */

@@ -1,23 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
-import { importBundled } from './importBundled';
-import { hashEngine } from './inputHashes';
-
-type ScenarioModules = typeof import('./scenarioModules');
-
-let scenarioModules: Promise<ScenarioModules> | undefined;
-let engineHash: string | undefined;
-
-/** Loads the part of the bundling that needs the simulation. All plugins share one copy. */
-export function loadScenarioModules(): Promise<ScenarioModules> {
-  scenarioModules ??= importBundled<ScenarioModules>('tools/build/scenarioModules.ts');
-  return scenarioModules;
-}
-
-export function getEngineHash(): string {
-  engineHash ??= hashEngine();
-  return engineHash;
-}
+import { hashEngine } from './inputHashes.ts';
+import { type ScenarioCompiler, startScenarioCompiler } from './scenarioCompiler.ts';
 
 const SCENARIO_FILE =
   /(?:\.yaml|public\/guides\/[^/]+\/README\.md|public\/archive\/[^/]+\.revisions\.json)(?:\?|$)/;
@@ -38,23 +22,43 @@ const SCENARIO_FILE =
  * | `x.yaml?lab`         | the entry in the list of labs; also for a guide's `README.md`           |
  * | `x.yaml?document`    | the document before a seed is applied                                   |
  * | `ID.revisions.json`  | the revisions that the page does not have in another form               |
+ *
+ * `data` fills in two modules for the page and the workers: the API's descriptions, whose source
+ * reads files in Node, and the list of stored starts.
  */
-export function scenariosPlugin(): Plugin {
+export function scenarioPlugins(): { readonly scenarios: Plugin; readonly data: Plugin } {
+  let compiler: ScenarioCompiler;
   return {
-    name: 'scenarios',
-    enforce: 'pre',
-    load: {
-      filter: { id: SCENARIO_FILE },
-      async handler(id) {
-        const [file = '', query = ''] = id.split('?');
-        this.addWatchFile(file);
-        const { generateModule } = await loadScenarioModules();
-        return generateModule({
-          file,
-          text: readFileSync(file, 'utf8'),
-          query,
-          engineHash: this.environment.mode === 'build' ? getEngineHash() : null,
-        });
+    scenarios: {
+      name: 'scenarios',
+      enforce: 'pre',
+      // The bundler waits, or its own work would keep the compiler from starting.
+      async buildStart() {
+        const isBuild = this.environment.mode === 'build';
+        compiler = await startScenarioCompiler(isBuild ? hashEngine() : null);
+      },
+      load: {
+        filter: { id: SCENARIO_FILE },
+        handler(id) {
+          const [file = '', query = ''] = id.split('?');
+          this.addWatchFile(file);
+          return compiler.compile({ file, text: readFileSync(file, 'utf8'), query });
+        },
+      },
+      async buildEnd() {
+        // It is missing if it has failed to start.
+        await compiler?.close();
+      },
+    },
+    data: {
+      name: 'data-modules',
+      enforce: 'pre',
+      load: {
+        filter: { id: /(?:descriptions\/apiDescriptions|stored-start\/builtFiles)\.ts$/ },
+        async handler(id) {
+          const { descriptions, storedStarts } = await compiler.dataModules;
+          return id.endsWith('builtFiles.ts') ? storedStarts : descriptions;
+        },
       },
     },
   };

@@ -11,13 +11,13 @@ export interface StoredStartFile {
   /** The simulated time up to which the start is precomputed. */
   readonly until: Micros;
   /**
-   * The file's name, which includes a hash of its contents. The name is also stored in the file.
+   * The file's name, which includes a hash of the engine and the scenario. The name is also stored in the file.
    */
   readonly name: string;
 }
 
 /**
  * A run uses the first file whose `key` matches. The production build fills in this list (see
- * tools/build/viteStoredStarts.ts). It stays empty in development and in Node.
+ * tools/build/viteScenarios.ts). It stays empty in development and in Node.
  */
 export const STORED_START_FILES: readonly StoredStartFile[] = [];

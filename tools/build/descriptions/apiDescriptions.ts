@@ -1,7 +1,7 @@
 /**
  * The Kubernetes API's descriptions of types and fields. They are not ours, so they are read from
  * two packages. The simulation imports this file as `#api-descriptions`, and the page gets its value
- * from `tools/build/viteDescriptions.ts`.
+ * from `tools/build/viteScenarios.ts`.
  */
 
 import { existsSync, readFileSync } from 'node:fs';
