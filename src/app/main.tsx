@@ -28,6 +28,7 @@ import {
   PENDING_PAGE,
 } from '../store/appLocation';
 import { readProgress, writeProgress } from '../store/lessonProgress';
+import { logError } from '../store/logError';
 import { isPlaying } from '../store/playback';
 import { getPreferenceChanges, readPreferences, writePreferences } from '../store/preferences';
 import { formatSelection } from '../store/selection';
@@ -299,7 +300,7 @@ function subscribeToCursor(store: Store, session: Session): () => void {
       showCausalChain(store, null);
       return;
     }
-    const chain = await session.query('chain', { selection: name }).catch(() => null);
+    const chain = await session.query('chain', { selection: name }).catch(logError);
     if (requestedKey === chainKey) showCausalChain(store, chain);
   }
   onStateChange(store.getState());
@@ -310,10 +311,10 @@ function subscribeToCursor(store: Store, session: Session): () => void {
  * A key that changes whenever the causal chain must be fetched again; '' if the selection has no
  * chain.
  */
-function getChainKey({ selection, run, instant, playback, branches }: State): string {
+function getChainKey({ selection, run, instant, playback, runId }: State): string {
   if (run === null || selection === null || selection.kind === 'entity') return '';
   // An event's effects are fully known only when the run is complete.
-  const branch = `${run.input.seed} ${branches.current} ${run.input.actions.length} ${run.isComplete}`;
+  const branch = `${runId} ${run.isComplete}`;
   if (selection.kind === 'event') return `${branch} event/${selection.id}`;
   // A log entry can change with every event, but refetching during playback would be too fast to
   // read.

@@ -1,11 +1,11 @@
 /** A glossary term in a sentence, with a popover that defines it. */
 
 import './term.css';
-import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
-import { useOrrery, useOrreryState } from '../hooks/useOrrery';
+import { useId, useLayoutEffect, useRef, useState } from 'react';
+import { useCatalogEntries } from '../hooks/useCatalogEntries';
+import { useOrreryState } from '../hooks/useOrrery';
 import { placePopover, useLightDismiss } from '../hooks/usePopover';
 import { GLOSSARY } from '../i18n/glossary';
-import type { LocalizedText } from '../i18n/text';
 
 interface GlossaryTermProps {
   /** The term's English name in the glossary. */
@@ -58,19 +58,7 @@ export function GlossaryTerm({ name, text, lang }: GlossaryTermProps) {
 
 /** Links to the lesson that shows the term, unless that is the current lesson or does not exist. */
 function LessonLink({ id, lang }: { readonly id: string; readonly lang: 'en' | 'ko' }) {
-  const { library } = useOrrery();
   const currentId = useOrreryState(({ run }) => run?.input.scenario.id);
-  const [title, setTitle] = useState<LocalizedText | null>(null);
-  useEffect(() => {
-    let isCurrent = true;
-    library.list().then(
-      (entries) => isCurrent && setTitle(entries.find((entry) => entry.id === id)?.title ?? null),
-      // The definition is shown even without the catalog.
-      () => undefined,
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [library, id]);
-  return title === null || id === currentId ? null : <a href={`#/s/${id}`}>{title[lang]}</a>;
+  const title = useCatalogEntries().find((entry) => entry.id === id)?.title;
+  return title === undefined || id === currentId ? null : <a href={`#/s/${id}`}>{title[lang]}</a>;
 }

@@ -27,6 +27,8 @@ export interface State {
    * changes in the same update as they do, and no other opening in any store of the page has it.
    */
   readonly runId: number;
+  /** How many links have opened another run. An action or a switch of branches does not count. */
+  readonly linkCount: number;
   readonly instant: Instant;
   readonly playback: Playback;
   readonly steps: CommandPlayback;
@@ -58,7 +60,7 @@ export interface State {
 export type Store = StoreApi<State>;
 
 /** The state when no run is open. */
-export const EMPTY_RUN_STATE: Omit<State, 'place' | 'view' | 'lessonProgress'> = {
+export const EMPTY_RUN_STATE: Omit<State, 'place' | 'linkCount' | 'view' | 'lessonProgress'> = {
   run: null,
   runId: 0,
   instant: EMPTY_INSTANT,
@@ -83,6 +85,7 @@ export function createOrreryStore(
   return createStore<State>()(() => ({
     ...EMPTY_RUN_STATE,
     place: { page: 'opening' },
+    linkCount: 0,
     lessonProgress: progress,
     view: { ...DEFAULT_VIEW, ...view },
   }));

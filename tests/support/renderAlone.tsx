@@ -4,11 +4,18 @@ import { act, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, vi } from 'vitest';
 import { type Orrery, OrreryContext } from '../../src/hooks/useOrrery';
+import { LOADING_PLAYBACK, reducePlayback } from '../../src/store/playback';
 import { createOrreryStore } from '../../src/store/store';
+
+const PAUSED = reducePlayback(LOADING_PLAYBACK, { type: 'LOADED' });
 
 export function renderAlone(element: ReactNode, services: Partial<Orrery> = {}) {
   vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
   const orrery = { store: createOrreryStore(), session: {}, ...services } as Orrery;
+  // A component asks its session only while a run is open.
+  const { runId, playback } = orrery.store.getState();
+  if (orrery.session.query !== undefined && runId === 0)
+    orrery.store.setState({ runId: 1, ...(playback.state === 'loading' && { playback: PAUSED }) });
   const container = document.body.appendChild(document.createElement('div'));
   const root = createRoot(container);
   const rerender = (next: ReactNode) =>

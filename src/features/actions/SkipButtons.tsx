@@ -1,8 +1,9 @@
 /** Buttons that skip to the end of a long wait in the cluster. */
 
 import './clusterMenu.css';
-import { useIsPaused, useLatestQuery, useMomentKey } from '../../hooks/queryHooks';
+import { useIsPaused } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import type { LocalizedText } from '../../i18n/text';
 import type { WaitKind } from '../../sim/controller-manager/view-models/waits';
 import { canExtendRun } from '../../store/runExtension';
@@ -40,7 +41,7 @@ export function SkipButtons({ onSkip }: { readonly onSkip?: () => void }) {
         ? Number.POSITIVE_INFINITY
         : (state.run?.input.now ?? state.instant.end.at),
   );
-  const waits = useLatestQuery('waits', {}, useMomentKey(), useIsPaused() ? 0 : POLL_MS) ?? [];
+  const waits = useRunQuery('waits', {}, { intervalMs: useIsPaused() ? 0 : POLL_MS }).data ?? [];
   return (
     waits
       .filter(({ until }) => until - now >= MIN_WAIT_MICROS && until <= limit)

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { useBranchKey, usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { getPresentTime } from '../../store/commandSteps';
 import { ViewObjects } from '../../store/viewObjects';
 
@@ -15,6 +15,6 @@ export function usePresentObjects(isNeeded = true): ViewObjects {
     isNeeded && getPresentTime(state) > state.instant.at ? state.steps.present : null,
   );
   const request = at === null || actions === undefined ? null : { actions, at };
-  const view = usePlayerQuery('view', request, `${useBranchKey()} ${at}`);
+  const view = useRunQuery('view', request, { position: null }).data;
   return useMemo(() => view && ViewObjects.of(view.objects), [view]) ?? shown;
 }

@@ -3,7 +3,8 @@
  * the student's pending commands, so that they are included in the saved work.
  */
 
-import { useEffect, useEffectEvent, useState } from 'react';
+import { useEffectEvent, useState } from 'react';
+import { useAsync } from '../../hooks/useAsync';
 import { type Orrery, useOrrery } from '../../hooks/useOrrery';
 import { SECOND } from '../../sim/kernel/time';
 import { getPresentTime } from '../../store/commandSteps';
@@ -33,18 +34,17 @@ export function HandInButton({ onReady }: Props) {
   const texts = useAssignmentTexts();
   const [isWaiting, setWaiting] = useState(false);
   const reportReady = useEffectEvent(onReady);
-  useEffect(() => {
-    if (!isWaiting) return;
-    let isCurrent = true;
-    const lastLine = listPendingLines().at(-1) ?? null;
-    void finishCommands({ ...page, ...getLabServices(page) })
-      // A crashed run has nothing more to wait for.
-      .catch(() => lastLine)
-      .then((unfinishedLine) => isCurrent && reportReady(unfinishedLine));
-    return () => {
-      isCurrent = false;
-    };
-  }, [page, isWaiting]);
+  useAsync(
+    async (signal) => {
+      if (!isWaiting) return;
+      const lastLine = listPendingLines().at(-1) ?? null;
+      const unfinishedLine = await finishCommands({ ...page, ...getLabServices(page) })
+        // A crashed run has nothing more to wait for, and shows its own error.
+        .catch(() => lastLine);
+      if (!signal.aborted) reportReady(unfinishedLine);
+    },
+    [page, isWaiting],
+  );
   return (
     <button
       type="button"

@@ -1,5 +1,5 @@
-import { useEffect, useState } from 'react';
 import { saveFile } from '../../components/saveFile';
+import { useAsync } from '../../hooks/useAsync';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery } from '../../hooks/useOrrery';
 import type { Assignment, HandIn } from '../../protocols/assignment/formats';
@@ -18,19 +18,16 @@ export function LinkAndFile({
   const { address } = useOrrery();
   const texts = useAssignmentTexts();
   const [copyState, copy] = useCopy();
-  const [encoded, setEncoded] = useState({ value, url: '' });
-  const { url } = encoded;
-  const isStale = url === '' || encoded.value !== value;
   const kind = value.orrery;
-  useEffect(() => {
-    let isCurrent = true;
-    void encodePayload(value)
-      .then((payload) => address.toUrl({ route: { kind: value.orrery, payload }, view: {} }))
-      .then((text) => isCurrent && setEncoded({ value, url: text }));
-    return () => {
-      isCurrent = false;
-    };
-  }, [address, value]);
+  const { data: url = '', isStale } = useAsync(
+    async () =>
+      address.toUrl({
+        route: { kind: value.orrery, payload: await encodePayload(value) },
+        view: {},
+      }),
+    [address, value],
+    { keepsPrevious: true },
+  );
   function download(): void {
     const content = kind === 'assignment' ? { ...value, site: url.replace(/#.*/, '') } : value;
     const json = `${JSON.stringify(content, null, 2)}\n`;

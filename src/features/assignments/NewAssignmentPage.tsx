@@ -2,6 +2,7 @@
 
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import { type FormEvent, useEffect, useState } from 'react';
+import { useAsync } from '../../hooks/useAsync';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { LocalizedText } from '../../i18n/text';
 import {
@@ -290,8 +291,7 @@ interface CreatedProps {
 
 function CreatedAssignment({ assignment, onAnother }: CreatedProps) {
   const [texts, labTexts] = [useAssignmentTexts(), useLabTexts()];
-  const [payload, setPayload] = useState('');
-  useEffect(() => void encodePayload(assignment).then(setPayload), [assignment]);
+  const payload = useAsync(() => encodePayload(assignment), [assignment]).data ?? '';
   return (
     <main id="stage" tabIndex={-1} className="labs-sheet assignment-sheet">
       <h1 tabIndex={-1} ref={focusOnMount}>

@@ -1,6 +1,6 @@
 /** Opens an assignment with its labs, and remembers the instructor's own. */
 
-import { useEffect, useState } from 'react';
+import { useAsync } from '../../hooks/useAsync';
 import type { LocalizedText } from '../../i18n/text';
 import { findAssignment } from '../../protocols/assignment/findInText';
 import { type Assignment, toAssignment } from '../../protocols/assignment/formats';
@@ -33,16 +33,7 @@ async function openAssignment(text: string): Promise<OpenResult> {
 
 /** `text` is a link or a file's content. Returns null while it is opening, and for no text. */
 export function useAssignment(text: string | null): OpenResult | null {
-  const [last, setLast] = useState<{ text: string; result: OpenResult } | null>(null);
-  useEffect(() => {
-    if (text === null) return;
-    let isCurrent = true;
-    void openAssignment(text).then((result) => isCurrent && setLast({ text, result }));
-    return () => {
-      isCurrent = false;
-    };
-  }, [text]);
-  return last?.text === text ? last.result : null;
+  return useAsync(() => (text === null ? null : openAssignment(text)), [text]).data ?? null;
 }
 
 /** Returns the assignments that were made in this browser, newest first. */

@@ -9,6 +9,7 @@ import { Menu } from '../../components/Menu';
 import { saveFile } from '../../components/saveFile';
 import YamlEditor, { type YamlEditorHandle } from '../../components/YamlEditor';
 import { lazyComponent } from '../../hooks/lazyModule';
+import { useCatalogEntries } from '../../hooks/useCatalogEntries';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatLink, type LinkViewState } from '../../protocols/link/link';
@@ -16,7 +17,6 @@ import type { Problem } from '../../scenario/types';
 import { locateFindings, parseScenario } from '../../scenario/yaml';
 import { MAX_SCENARIO_BYTES } from '../../sim/settings/inputLimits';
 import { BUILDER_PAGE, NEW_LESSON_PAGE } from '../../store/appLocation';
-import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
 import { canPickFolder } from '../files/folderPicker';
 import { HeaderActions } from '../home/HomeBar';
@@ -449,8 +449,7 @@ function StartFrom({ onChosen }: { readonly onChosen: () => void }) {
   const { library } = useOrrery();
   const labels = useBuilderTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const [entries, setEntries] = useState<readonly CatalogEntry[]>([]);
-  useEffect(() => void library.list().then(setEntries), [library]);
+  const entries = useCatalogEntries();
   async function fork(name: string): Promise<void> {
     const text = await library.loadText(name);
     if (text !== null) importDraft({ name, text });

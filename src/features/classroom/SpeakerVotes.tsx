@@ -8,6 +8,7 @@ import { useStore } from 'zustand';
 import { CodeText } from '../../components/LabText';
 import { isHandledByElement } from '../../hooks/keymap';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { findMatchingVariant, renderNarration } from '../../player/narration';
 import type { QuestionAnswer } from '../../player/types';
 import type { Guess } from '../../protocols/guess';
@@ -272,14 +273,7 @@ function useDigitKeys(onDigit: (digit: number, hasShift: boolean) => void): void
  * it right away, whereas the projector window waits until the answer is revealed.
  */
 function useAnswer(step: number): QuestionAnswer | null {
-  const { session } = useOrrery();
-  const [answer, setAnswer] = useState<QuestionAnswer | null>(null);
-  // The query fails if the run has been closed.
-  useEffect(
-    () => void session.query('answer', { lessonStep: step }).then(setAnswer, () => null),
-    [session, step],
-  );
-  return answer;
+  return useRunQuery('answer', { lessonStep: step }, { position: null }).data ?? null;
 }
 
 /**

@@ -4,6 +4,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { CommandSteps } from '../../explain/command-steps/types';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { isStalled } from '../../store/commandSteps';
+import { logError } from '../../store/logError';
 import { StepsCard } from './StepsCard';
 import { stepsTexts } from './stepsTexts';
 
@@ -32,23 +33,21 @@ export function EntrySteps({ event, shown, rows, hasChanged, hasError }: Props) 
   // A later action can continue a stalled command, and undoing it stalls the command again.
   const mayChange =
     known === null || !known.isFinal || known.steps.some(({ kind }) => kind === 'stall');
-  const actions = useOrreryState(({ run }) =>
-    mayChange || isOpen ? run?.input.actions.length : undefined,
-  );
+  const runId = useOrreryState((state) => (mayChange || isOpen ? state.runId : 0));
   useEffect(() => {
-    if (shown !== null || actions === undefined) return;
+    if (shown !== null || runId === 0) return;
     // Only the entries that are scrolled into view are worth a query.
     const observer = new IntersectionObserver((changes) => {
       if (!changes.some(({ isIntersecting }) => isIntersecting)) return;
       observer.disconnect();
-      session.query('steps', { event }).then(setKnown, () => undefined);
+      session.query('steps', { event }).then(setKnown, logError);
     });
     const timer = setTimeout(() => box.current && observer.observe(box.current), QUERY_DELAY_MS);
     return () => {
       clearTimeout(timer);
       observer.disconnect();
     };
-  }, [session, event, shown, actions]);
+  }, [session, event, shown, runId]);
   const [isCrowded, setCrowded] = useState(false);
   // A change's steps matter more than a few lines that confirm it, but never more than an error.
   const isOutputFirst = shown !== null && (hasError || rows > (hasChanged ? 6 : 2));

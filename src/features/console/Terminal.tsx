@@ -4,8 +4,8 @@ import { getFirstNode } from '../../sim/node/topology';
 import './terminal.css';
 import { type MouseEvent, useContext, useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import type { ConsoleTool } from '../../player/types';
 import { findEtcdLane } from '../../sim/consistency/types';
 import { isCatchingUp } from '../../store/commandSteps';
@@ -57,23 +57,13 @@ export default function Terminal() {
 /** Keeps the transcript at the present, which is ahead of the cursor while steps are shown. */
 function TranscriptUpdater({ isBusy }: { isBusy: boolean }) {
   const at = useOrreryState((state) => (isCatchingUp(state) ? state.steps.present : null));
-  // Undoing a command and entering another leaves the branch's name and length unchanged.
-  const moment = useOrreryState(
-    ({ run, instant, playback }) =>
-      `${at ?? instant.eventCount} ${run?.input.actions.at(-1)?.at} ${playback.state === 'loading'}`,
-  );
   const isPolled = useOrreryState(({ playback }) => at === null && playback.state === 'playing');
-  const key = useRef('');
-  const branch = useBranchKey();
-  // A line that is being run fetches its own output.
-  if (!isBusy) key.current = `${branch} ${moment}`;
   const request = at === null ? {} : { at };
-  const transcript = useLatestQuery(
-    'transcript',
-    request,
-    key.current,
-    isPolled ? TRANSCRIPT_POLL_MS : 0,
-  );
+  // A line that is being run fetches its own output.
+  const { data: transcript } = useRunQuery('transcript', isBusy ? null : request, {
+    intervalMs: isPolled ? TRANSCRIPT_POLL_MS : 0,
+    position: ({ instant }) => at ?? instant.eventCount,
+  });
   useLayoutEffect(
     () => consoleStore.setState({ transcript, ...(transcript && { storedTranscript: undefined }) }),
     [transcript],

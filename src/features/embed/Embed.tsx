@@ -5,6 +5,7 @@ import '../lesson/lessonPageBreakpoints.css';
 import './embed.css';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
+import { useAsync } from '../../hooks/useAsync';
 import { OrreryContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import { parseEmbedOptions } from '../../protocols/embed/hostProtocol';
@@ -185,18 +186,17 @@ function FullWindowLink() {
   const { store, session, address } = useOrrery();
   const labels = useEmbedTexts();
   const momentKey = useOrreryState(getMomentKey);
-  const [url, setUrl] = useState(location.pathname + location.hash);
-  useEffect(() => {
-    if (momentKey === null) return;
-    let isCurrent = true;
-    const state = store.getState();
-    void buildLink(state)
-      .then(({ route, view }) => address.toUrl({ route, view: { ...view, lang: state.view.lang } }))
-      .then((newUrl) => isCurrent && setUrl(newUrl));
-    return () => {
-      isCurrent = false;
-    };
-  }, [store, address, momentKey]);
+  const { data: url = location.pathname + location.hash } = useAsync(
+    () => {
+      if (momentKey === null) return null;
+      const state = store.getState();
+      return buildLink(state).then(({ route, view }) =>
+        address.toUrl({ route, view: { ...view, lang: state.view.lang } }),
+      );
+    },
+    [store, address, momentKey],
+    { keepsPrevious: true },
+  );
   return (
     <a
       className="embed-open-link"

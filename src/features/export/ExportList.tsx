@@ -4,6 +4,7 @@ import './exportList.css';
 import { Fragment, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { saveFile } from '../../components/saveFile';
 import { lazyImport } from '../../hooks/lazyModule';
+import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import { changeView, getQuestionHorizon } from '../../store/store';
@@ -233,11 +234,11 @@ function useVideoExport(
     at < Math.min(until, end.at) ? at : 0,
   );
   const [choiceIndex, setChoiceIndex] = useState(0);
-  const [loadedScript, setLoadedScript] = useState<LessonScript | null>(null);
-  useEffect(() => {
-    // Errors are reported when the user requests a file.
-    if (step !== null) getScript().then(setLoadedScript, () => undefined);
-  }, [getScript, step]);
+  // An error is shown when the user requests a file.
+  const { data: loadedScript = null } = useAsync(
+    () => (step === null ? null : getScript()),
+    [getScript, step],
+  );
   const choices =
     step === null
       ? VIDEO_DURATIONS_SECONDS.map((seconds) => ({

@@ -5,9 +5,9 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { saveFile } from '../../components/saveFile';
 import type { ObjectLife } from '../../explain/follow/types';
 import { lazyImport } from '../../hooks/lazyModule';
-import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { useSize } from '../../hooks/useSize';
 import type { LayoutVariant } from '../../scenario/panel';
 import { getQuestionHorizon } from '../../store/store';
@@ -35,13 +35,15 @@ function useObjectLife(id: string, hasStatusWrites: boolean): ObjectLife | undef
     const computed = run === null || run.isComplete ? instant.end.at : run.computedUntil;
     return Math.min(computed, getQuestionHorizon(state) ?? computed);
   });
-  // A long run is read only as far as it has been viewed.
-  const second = useOrreryState(({ run, instant }) =>
-    run?.timeline.detailed ? Math.floor(instant.at / 1e6) : 0,
-  );
-  const isLoading = useOrreryState(({ playback }) => playback.state === 'loading');
-  const key = `${useBranchKey()} ${isLoading} ${until} ${second} ${hasStatusWrites}`;
-  return useLatestQuery('objectLife', { id, until, hasStatusWrites }, key, POLL_MS);
+  return useRunQuery(
+    'objectLife',
+    { id, until, hasStatusWrites },
+    {
+      intervalMs: POLL_MS,
+      // A long run is read only as far as it has been viewed.
+      position: ({ run, instant }) => (run?.timeline.detailed ? Math.floor(instant.at / 1e6) : 0),
+    },
+  ).data;
 }
 
 export default function FollowView({ id, layout }: { id: string; layout: LayoutVariant }) {

@@ -3,7 +3,8 @@
  * the user's files, or shows the errors that prevent it.
  */
 
-import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
+import { type ReactNode, useEffectEvent } from 'react';
+import { useAsync } from '../../hooks/useAsync';
 import { useOrrery } from '../../hooks/useOrrery';
 import { type Course, listMainGuides } from '../../scenario/guides/types';
 import { LABS_PAGE } from '../../store/appLocation';
@@ -27,7 +28,6 @@ interface Props {
 export function GuideOpener({ incoming, takesManifests, onOther, children }: Props) {
   const { store } = useOrrery();
   const texts = useGuideTexts();
-  const [found, setFound] = useState<FoundGuides | 'reading' | 'unfetched'>('reading');
   async function open(course: Course): Promise<void> {
     const [first, second] = listMainGuides(course);
     ownCourse.setState(course, true);
@@ -39,26 +39,23 @@ export function GuideOpener({ incoming, takesManifests, onOther, children }: Pro
   }
   // The dialog stays open if there is no valid guide, or if the user must choose between opening
   // the guide and applying the manifests.
-  const onRead = useEffectEvent((result: FoundGuides | null) => {
+  const onRead = useEffectEvent((result: FoundGuides | null): FoundGuides | null => {
     if (result === null) onOther();
     else if (result.course.guides.length === 0 || (result.hasManifests && takesManifests))
-      setFound(result);
+      return result;
     else void open(result.course);
+    return null;
   });
-  useEffect(() => {
-    let isCurrent = true;
-    setFound('reading');
-    findGuides(incoming).then(
-      (result) => isCurrent && onRead(result),
-      () => isCurrent && setFound('unfetched'),
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [incoming]);
+  const { data: found, error } = useAsync(
+    async (signal) => {
+      const result = await findGuides(incoming);
+      return signal.aborted ? null : onRead(result);
+    },
+    [incoming],
+  );
 
-  if (found === 'reading') return <p role="status">{texts.reading}</p>;
-  if (found === 'unfetched') return <p role="alert">{texts.unfetched}</p>;
+  if (error !== null) return <p role="alert">{texts.unfetched}</p>;
+  if (found == null) return <p role="status">{texts.reading}</p>;
   const { course, hasManifests } = found;
   const manifestsButton = hasManifests && (
     <button type="button" className="btn" onClick={onOther}>

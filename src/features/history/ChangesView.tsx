@@ -4,8 +4,8 @@ import './history.css';
 import { useState } from 'react';
 import { DiffLines } from '../../components/DiffLines';
 import type { Change, Changes } from '../../explain/follow/types';
-import { useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { changeView, getQuestionHorizon } from '../../store/store';
 import { formatTime } from '../../viz/axis';
 import { type HistoryTexts, historyTexts } from './historyTexts';
@@ -28,10 +28,8 @@ export default function ChangesView() {
   // Routine changes (Leases, Events, heartbeats and logs) happen all the time, so they start hidden.
   const [hasRoutine, setHasRoutine] = useState(false);
   const request = { ...chosenRange, hasRoutine };
-  const answer = usePlayerQuery('changes', request, `${useMomentKey()} ${JSON.stringify(request)}`);
   // Keep the previous result while loading, so that the selects keep their options and the focus.
-  const [result, setResult] = useState(answer);
-  if (answer !== undefined && answer !== result) setResult(answer);
+  const { data: result, isStale } = useRunQuery('changes', request, { keepsPrevious: true });
   const moments = useMoments(result);
   if (result === undefined)
     return (
@@ -42,7 +40,7 @@ export default function ChangesView() {
 
   const { changes, omittedCount } = result;
   // While a new choice loads, the selects already show it.
-  const range = { from: result.from, to: result.to, ...(answer === undefined && chosenRange) };
+  const range = { from: result.from, to: result.to, ...(isStale && chosenRange) };
   const renderMomentSelect = (side: 'from' | 'to') => (
     <label>
       {texts[side]}
@@ -74,7 +72,7 @@ export default function ChangesView() {
           {texts.routine(result.routineCount)}
         </label>
       </div>
-      <div key={`${result.from} ${result.to}`} className="changes" aria-busy={answer === undefined}>
+      <div key={`${result.from} ${result.to}`} className="changes" aria-busy={isStale}>
         {changes.map((change) => (
           <ChangeItem
             key={`${change.id} ${change.place} ${change.name}`}

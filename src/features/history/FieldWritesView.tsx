@@ -13,8 +13,8 @@ import {
 import { describeActivity } from '../../explain/activity/describeActivity';
 import { describeActor } from '../../explain/activity/describeActor';
 import type { FieldLine, FieldWrite, FieldWrites } from '../../explain/follow/types';
-import { useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { useWordingContext } from '../../hooks/useWordingContext';
 import { formatTime } from '../../viz/axis';
 import { clamp } from '../../viz/geometry';
@@ -42,7 +42,7 @@ interface Props {
 export default function FieldWritesView({ id, onGoTo }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const texts = historyTexts[lang];
-  const answer = usePlayerQuery('fieldWrites', { id }, `${useMomentKey()} ${id}`);
+  const answer = useRunQuery('fieldWrites', { id }).data;
   const [chosenPath, setChosenPath] = useState('');
   const list = useRef<HTMLDivElement>(null);
   const index = answer?.lines.findIndex(({ path }) => path === chosenPath) ?? -1;

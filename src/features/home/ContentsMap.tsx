@@ -1,7 +1,8 @@
 /** The map as a table of contents: a drawing from the build, with a link on each component. */
 
-import { useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { useLayoutEffect, useRef, useSyncExternalStore } from 'react';
 import { getWindowSize, subscribeToResize } from '../../hooks/pageLayout';
+import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { COURSE_PAGE } from '../../store/appLocation';
 import type { HomeMap, HomeMapDrawing } from '../../store/services/library';
@@ -110,26 +111,17 @@ function useDrawing(): LoadedDrawing | null | undefined {
   const chosen = useSyncExternalStore(subscribeToResize, () =>
     chooseDrawing(map, getWindowSize(), theme === 'projector'),
   );
-  const [loaded, setLoaded] = useState<LoadedDrawing | null>();
-  useEffect(() => {
-    let isCurrent = true;
-    chosen?.loadMarkup[lang]().then(
-      (markup) => isCurrent && setLoaded({ ...chosen, markup }),
-      () => isCurrent && setLoaded((previous) => previous ?? null),
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [chosen, lang]);
-  return map === null ? null : loaded;
+  const { data, error } = useAsync(
+    () => chosen?.loadMarkup[lang]().then((markup) => ({ ...chosen, markup })) ?? null,
+    [chosen, lang],
+    { keepsPrevious: true },
+  );
+  return map === null || (data === undefined && error !== null) ? null : data;
 }
 
 /** Undefined while loading. Without a map, the course still leads to every lesson. */
 function useHomeMap(): HomeMap | null | undefined {
   const { library } = useOrrery();
-  const [map, setMap] = useState<HomeMap | null>();
-  useEffect(() => {
-    library.loadHomeMap().then(setMap, () => setMap(null));
-  }, [library]);
-  return map;
+  const { data, error } = useAsync(() => library.loadHomeMap(), [library]);
+  return error === null ? data : null;
 }

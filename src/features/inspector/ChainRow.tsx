@@ -2,8 +2,8 @@
 
 import '../../views/cards/why.css';
 import { useState } from 'react';
-import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import type { EventView } from '../../sim/cluster/contract';
 import { changeView } from '../../store/store';
 import { whyTexts } from '../../views/cards/whyTexts';
@@ -87,14 +87,8 @@ export default function ChainRow() {
 
 function WhySentence({ event }: { event: number }) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const run = useOrreryState((state) => state.run);
   const labels = whyTexts[lang];
-  const actionCount = run?.input.actions.length ?? 0;
-  const answer = usePlayerQuery(
-    'explain',
-    { selection: `event/${event}` },
-    `${actionCount} ${event}`,
-  );
+  const answer = useRunQuery('explain', { selection: `event/${event}` }, { position: null }).data;
   if (answer === undefined) return <p className="why-sentence" aria-busy="true" />;
   return (
     <p className="why-sentence" role="status">

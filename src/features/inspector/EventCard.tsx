@@ -1,8 +1,8 @@
 /** The inspector card for an event. */
 
 import { lazyComponent } from '../../hooks/lazyModule';
-import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { formatRunTime } from '../../player/narration';
 import type { Queries } from '../../player/types';
 import type { EventView } from '../../sim/cluster/contract';
@@ -17,7 +17,7 @@ const OperationSection = lazyComponent(() => import('../../views/consistency/Ope
 /** Shows an event's raw body and the decisions that it led to. */
 export default function EventCard({ id }: { id: number }) {
   const translate = useCardTranslate();
-  const answer = usePlayerQuery('event', { id }, String(id));
+  const answer = useRunQuery('event', { id }, { position: null }).data;
   if (answer === undefined) return <p aria-busy="true">{translate('event.loading')}</p>;
   if (answer === null) return <p>{translate('event.gone', { id })}</p>;
   return <EventBody {...answer} />;

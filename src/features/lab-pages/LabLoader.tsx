@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react';
+import { useAsync } from '../../hooks/useAsync';
 import { formatPath } from '../../scenario/read';
 import { LABS_PAGE, type LabSource } from '../../store/appLocation';
 import { CourseError, isUnlinked } from '../catalog/courses';
@@ -17,32 +18,26 @@ const LOADING: LabLoad = { status: 'loading' };
 
 /** Opens the lab again whenever `source` is another object, or stored work needs that. */
 export function useLab(source: LabSource, seed: number | undefined): LabLoad {
-  const [last, setLast] = useState({ source, seed, load: LOADING });
+  // Set to open the same lab once more, perhaps with the seed that the first opening chose.
+  const [again, setAgain] = useState<{
+    source: LabSource;
+    seed: number | undefined;
+    chosenSeed?: number;
+  }>();
+  const repeat = again?.source === source && again.seed === seed ? again : undefined;
+  const { data, error } = useAsync(
+    () => openLab(source, repeat?.chosenSeed ?? seed),
+    [source, seed, repeat],
+  );
   useEffect(() => {
-    let isCurrent = true;
-    let shown = LOADING;
-    function show(load: LabLoad): void {
-      shown = load;
-      if (isCurrent) setLast({ source, seed, load });
-    }
-    function open(chosenSeed: number | undefined): void {
-      const retry = () => open(chosenSeed);
-      void openLab(source, chosenSeed).then(show, (error) =>
-        show({ status: 'unfetched', retry, error }),
-      );
-    }
-    open(seed);
-    const unsubscribe = subscribeToStorage(() => {
-      if (shown.status !== 'opened' || !needsReopening(shown.opened)) return;
-      open(shown.opened.seed);
-      show(LOADING);
+    if (data?.status !== 'opened') return;
+    const { opened } = data;
+    return subscribeToStorage(() => {
+      if (needsReopening(opened)) setAgain({ source, seed, chosenSeed: opened.seed });
     });
-    return () => {
-      isCurrent = false;
-      unsubscribe();
-    };
-  }, [source, seed]);
-  return last.source === source && last.seed === seed ? last.load : LOADING;
+  }, [data, source, seed]);
+  if (error === null) return data ?? LOADING;
+  return { status: 'unfetched', error, retry: () => setAgain({ source, seed, ...repeat }) };
 }
 
 interface Props {

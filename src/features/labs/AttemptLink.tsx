@@ -1,6 +1,7 @@
 /** Links to a lab and to attempts at it. */
 
 import { type ReactNode, useEffect, useState } from 'react';
+import { useAsync } from '../../hooks/useAsync';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery } from '../../hooks/useOrrery';
 import { formatLink, type Link } from '../../protocols/link/link';
@@ -75,15 +76,10 @@ interface LabAnchorProps {
 
 /** Formatting a link compresses it, which is asynchronous. */
 export function LabAnchor({ link, children, ...props }: LabAnchorProps) {
-  const [hash, setHash] = useState<string>();
   const json = JSON.stringify(link);
-  useEffect(() => {
-    let isCurrent = true;
-    void formatLink(JSON.parse(json)).then((formatted) => isCurrent && setHash(formatted));
-    return () => {
-      isCurrent = false;
-    };
-  }, [json]);
+  const { data: hash } = useAsync(() => formatLink(JSON.parse(json)), [json], {
+    keepsPrevious: true,
+  });
   return (
     <a {...props} href={hash}>
       {children}

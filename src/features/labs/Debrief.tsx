@@ -62,7 +62,7 @@ export function Debrief({ opened, actions, takesFocus, hasLinks, onHide }: Props
       <div className="labs-prose">
         <LabText text={lab.cause} />
       </div>
-      {lab.outage && <OutageHarm actionCount={actions.length} />}
+      {lab.outage && <OutageHarm />}
       {hasLinks && nextLesson && (
         <footer>
           <a className="btn primary" href={`#/s/${nextLesson}`}>

@@ -4,19 +4,16 @@
  */
 
 import { LabText } from '../../components/LabText';
-import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import type { Outage } from '../../scenario/labs/types';
 import { useLabTexts } from './labTexts';
 
-/**
- * Shows how many requests failed in the student's run and with the reference solution. The numbers
- * are queried again when `actionCount` changes.
- */
-export function OutageHarm({ actionCount }: { readonly actionCount: number }) {
+/** Shows how many requests failed in the student's run and with the reference solution. */
+export function OutageHarm() {
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const harm = usePlayerQuery('labHarm', {}, `${actionCount}`);
+  const harm = useRunQuery('labHarm', {}, { position: null }).data;
   return (
     <dl className="labs-harm" aria-busy={!harm}>
       <div>

@@ -2,9 +2,9 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { LabText } from '../../components/LabText';
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useCatalogEntries } from '../../hooks/useCatalogEntries';
+import { useOrreryState } from '../../hooks/useOrrery';
 import { hasHardSetting } from '../../scenario/labs/seedRanges';
-import type { CatalogEntry } from '../../store/services/library';
 import { FlagReference } from '../console/FlagReference';
 import { TalkNext } from '../talk/TalkNext';
 import { FailedSoFar } from '../users/FailedSoFar';
@@ -194,12 +194,9 @@ function GiveUp({ needsConfirmation, onConfirm }: GiveUpProps) {
 
 /** Collapsed, because a lesson's title can name the cause. */
 function LessonLinks({ ids }: { readonly ids: readonly string[] }) {
-  const { library } = useOrrery();
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const [catalog, setCatalog] = useState<readonly CatalogEntry[]>([]);
-  // Without the catalog there are no links, and the lab still works.
-  useEffect(() => void library.list().then(setCatalog, () => undefined), [library]);
+  const catalog = useCatalogEntries();
   const lessons = ids.flatMap((id) => catalog.find((entry) => entry.id === id) ?? []);
   if (lessons.length === 0) return null;
   return (

@@ -1,11 +1,14 @@
 /** Keeps a lab's checklist up to date, and judges the work when it looks complete. */
 
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { useIsPaused, useLatestQuery } from '../../hooks/queryHooks';
+import { useIsPaused } from '../../hooks/queryHooks';
+import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import type { Checklist, Lab } from '../../scenario/labs/types';
 import type { UserAction } from '../../scenario/types';
 import { getPresentTime, isCatchingUp } from '../../store/commandSteps';
+import { logError } from '../../store/logError';
 import { isReplaying } from '../../store/playback';
 
 /** Time between queries during playback. */
@@ -42,12 +45,11 @@ export function useChecklist(lab: Lab): ChecklistState {
       !isReplaying(playback) &&
       instant.at >= lab.start,
   );
-  const eventCount = useOrreryState(({ instant }) => settledAt ?? instant.eventCount);
-  // A query is lost if the worker is replaced.
-  const restartedAt = useOrreryState((state) => state.restartedAt);
-  const key = `${isReady} ${restartedAt} ${eventCount} ${actions.length} ${actions.at(-1)?.at}`;
   const request = { judge: false, ...(settledAt !== null && { at: settledAt }) };
-  const answer = useLatestQuery('labChecklist', request, key, isPaused ? 0 : POLL_MS);
+  const { data: answer } = useRunQuery('labChecklist', request, {
+    intervalMs: isPaused ? 0 : POLL_MS,
+    position: ({ instant }) => `${isReady} ${settledAt ?? instant.eventCount}`,
+  });
   const preview = answer != null && answer.at >= lab.start ? answer : null;
 
   const [last, setLast] = useState<Judgment | null>(null);
@@ -58,8 +60,7 @@ export function useChecklist(lab: Lab): ChecklistState {
     setJudgedActions(actions);
     await session.waitUntilSettled();
     const at = getPresentTime(store.getState());
-    // The query fails if the run is closed or crashes; a crashed run shows its own error.
-    const checklist = await session.query('labChecklist', { judge: true, at }).catch(() => null);
+    const checklist = await session.query('labChecklist', { judge: true, at }).catch(logError);
     if (requestId !== latestRequestId.current) return;
     setLast({ actions, checklist });
     setJudgedActions(null);
@@ -97,14 +98,12 @@ export function useChecklist(lab: Lab): ChecklistState {
 function useSettledTime(): number | null {
   const { session } = useOrrery();
   const present = useOrreryState((state) => (isCatchingUp(state) ? state.steps.present : null));
-  const [settledAt, setSettledAt] = useState(present);
-  useEffect(() => {
-    let isCurrent = true;
-    void session.waitUntilSettled().then(() => isCurrent && setSettledAt(present));
-    return () => {
-      isCurrent = false;
-    };
-  }, [session, present]);
+  const [first] = useState(present);
+  const { data: settledAt = first } = useAsync(
+    () => session.waitUntilSettled().then(() => present),
+    [session, present],
+    { keepsPrevious: true },
+  );
   return present === null ? null : settledAt;
 }
 

@@ -3,6 +3,7 @@
 import './whatIf.css';
 import { useEffect, useMemo, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { renderNarration } from '../../player/narration';
 import type { Queries } from '../../player/types';
 import { isAttempt } from '../../scenario/attempts';
@@ -40,22 +41,17 @@ interface ViewProps extends Pick<Props, 'summary' | 'index'> {
 
 /** The attempt is only queried. The lesson's own run and its branches do not change. */
 export default function Attempt({ summary, index, hasNextLesson }: Props) {
-  const { store, session, containerRef } = useOrrery();
+  const { store, containerRef } = useOrrery();
   const outer = useLessonContext();
-  const [run, setRun] = useState<AttemptRun>(null);
+  const { data = null, error } = useRunQuery(
+    'summaryWhatIf',
+    { actionIndex: index },
+    { position: null },
+  );
+  const run: AttemptRun = error === null ? data : 'failed';
   const [showsLesson, setShowsLesson] = useState(false);
   const lastStep = useOrreryState((state) => (state.run?.input.scenario.lesson.length ?? 1) - 1);
   const nextIndex = summary.actions.findIndex((button, i) => i > index && isAttempt(button));
-  useEffect(() => {
-    let isCurrent = true;
-    session.query('summaryWhatIf', { actionIndex: index }).then(
-      (result) => isCurrent && setRun(result),
-      () => isCurrent && setRun('failed'),
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [session, index]);
   const context = useMemo((): LessonContextValue => {
     const { playbackStore } = outer.lessonPlayback;
     const scene =

@@ -1,9 +1,9 @@
-import { useRef } from 'react';
 import { type Action, describeAction, describeActions } from '../../actions/registry';
 import { describeConsequence } from '../../explain/consequenceTexts';
 import { lazyComponent } from '../../hooks/lazyModule';
-import { useBranchKey, useIsPaused, usePlayerQuery } from '../../hooks/queryHooks';
+import { useIsPaused } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { formatRunTime } from '../../player/narration';
 import { getUserActions } from '../../store/store';
 import { getSecondLang } from '../../store/view';
@@ -36,15 +36,15 @@ export default function CustomRunNarration() {
   // A challenge replaces the lesson's ending, so a list of the skipped ending would look like its
   // result.
   const isChallenge = useOrreryState(isLastActionFromChallenge);
-  const key = `${useBranchKey()} ${JSON.stringify(run?.input.actions)}`;
-  const missedActions =
-    usePlayerQuery('missedActions', run?.isComplete === true ? {} : null, key) ?? [];
+  const { data: missedActions = [] } = useRunQuery('missedActions', run?.isComplete ? {} : null, {
+    position: null,
+  });
   const userActions = getUserActions({ run, branches }).map(({ action }) => action);
   const labels = branchTexts[lang];
   const userActionsText = labels.youChanged(
     describeUserActions(userActions, lang, challengeButtons),
   );
-  const consequence = useLatestConsequence(key);
+  const consequence = useLatestConsequence();
   const otherLang = useOrreryState(({ view }) => getSecondLang(view, consequence));
   const narration = explanation ?? consequence?.[lang];
   return (
@@ -73,24 +73,15 @@ export default function CustomRunNarration() {
  * Describes the latest consequence of the user's last action, with its time. Null if there is none
  * or the run has no Kubernetes.
  */
-function useLatestConsequence(branchKey: string): { en: string; ko: string } | null {
-  const { store } = useOrrery();
-  const requestKey = useOrreryState((state) => JSON.stringify(getConsequencesQuery(state)));
+function useLatestConsequence(): { en: string; ko: string } | null {
+  const requestJson = useOrreryState((state) => JSON.stringify(getConsequencesQuery(state)));
   const isPaused = useIsPaused();
-  // While the run is still being computed, query again at each pause.
-  const progressKey = useOrreryState(
-    ({ run, instant }) => run?.isComplete || (isPaused && instant.at),
-  );
-  const cacheKey = `${branchKey} ${requestKey}`;
-  const answer = usePlayerQuery(
-    'consequences',
-    getConsequencesQuery(store.getState()),
-    `${cacheKey} ${progressKey}`,
-  );
-  // Keep the previous sentence until the next response arrives.
-  const lastAnswer = useRef({ about: cacheKey, all: answer });
-  if (answer !== undefined) lastAnswer.current = { about: cacheKey, all: answer };
-  const consequences = lastAnswer.current.about === cacheKey ? lastAnswer.current.all : undefined;
+  const { data, request } = useRunQuery('consequences', JSON.parse(requestJson), {
+    // While the run is still being computed, query again at each pause.
+    position: ({ run, instant }) => run?.isComplete || (isPaused && instant.at),
+    keepsPrevious: true,
+  });
+  const consequences = JSON.stringify(request) === requestJson ? data : undefined;
   const latestConsequence = useOrreryState((state) => {
     const { at, end } = state.instant;
     const lastActionAt = getUserActions(state).findLast((item) => item.at <= at)?.at ?? at;

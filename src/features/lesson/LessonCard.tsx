@@ -2,8 +2,8 @@ import { type RefObject, useEffect, useLayoutEffect, useState } from 'react';
 import { findTermForEntity } from '../../components/glossaryMatching';
 import { describeRefusal } from '../../explain/refusalTexts';
 import { lazyComponent } from '../../hooks/lazyModule';
-import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import type { Queries } from '../../player/types';
 import type { Size } from '../../scenario/panel';
 import type { ExplanationValues } from '../../sim/inspection/explanation';
@@ -60,11 +60,7 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
           instant.event,
         ) ?? selection);
   });
-  const answer = usePlayerQuery(
-    'explain',
-    hasArrived ? { selection: subject } : null,
-    `${subject} ${at} ${eventCount}`,
-  );
+  const answer = useRunQuery('explain', hasArrived ? { selection: subject } : null).data;
   const [placement, setPlacement] = useState<{ card: Pick<Rect, 'x' | 'y'>; line: string } | null>(
     null,
   );

@@ -5,8 +5,9 @@ import './lessonPageBreakpoints.css';
 import './scrolling.css';
 import './locator.css';
 import './summary.css';
-import { type MouseEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { type MouseEvent, useEffect, useMemo, useRef } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
+import { useCatalogEntries } from '../../hooks/useCatalogEntries';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getScaledStyle, SLIDE_HEIGHT, useSize, useSlideScale } from '../../hooks/useSize';
 import { formatLink } from '../../protocols/link/link';
@@ -281,22 +282,8 @@ function LessonStep({ next }: FrameProps) {
 
 /** Returns null after the last lesson, in a talk, or while loading. */
 export function useNextLesson(): CatalogEntry | null {
-  const { library } = useOrrery();
-  const id = useOrreryState(({ run }) => run?.input.scenario.id);
-  const [next, setNext] = useState<CatalogEntry | null>(null);
-  useEffect(() => {
-    let isCurrent = true;
-    library.list().then(
-      (entries) => {
-        const nextId = getNextLessonId(id ?? '');
-        if (isCurrent) setNext(entries.find((entry) => entry.id === nextId) ?? null);
-      },
-      // Without a network, Next falls back to the list of lessons.
-      () => undefined,
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [library, id]);
+  const nextId = getNextLessonId(useOrreryState(({ run }) => run?.input.scenario.id) ?? '');
+  // Without a network, Next falls back to the list of lessons.
+  const next = useCatalogEntries().find((entry) => entry.id === nextId) ?? null;
   return useOrreryState(({ view }) => view.talk === null) ? next : null;
 }

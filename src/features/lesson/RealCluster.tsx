@@ -1,9 +1,10 @@
 /** "In a real cluster": the YAML and the commands of a step, as the run supplies them. */
 
 import './realCluster.css';
-import { Fragment, useEffect, useState } from 'react';
+import { Fragment } from 'react';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { renderNarration, toPlainText } from '../../player/narration';
 import type { RealBlock } from '../../player/types';
 import { changeView } from '../../store/store';
@@ -44,23 +45,12 @@ function BeforeMaterial({ firstStep }: { readonly firstStep: number }) {
 }
 
 function Material({ step, isEarlier, isFolded }: Props & { readonly isEarlier: boolean }) {
-  const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const input = useOrreryState(({ run }) => run?.input);
   const facts = useStepFacts(step);
   const isOver = useLessonPlaybackState(({ state }) => state === 'over') || isEarlier;
-  const [blocks, setBlocks] = useState<readonly RealBlock[] | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `input` identifies the run that is queried.
-  useEffect(() => {
-    let isCurrent = true;
-    session.query('realCluster', { lessonStep: step }).then(
-      (result) => isCurrent && setBlocks(result),
-      () => isCurrent && setBlocks([]),
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [session, step, input]);
+  const { data, error } = useRunQuery('realCluster', { lessonStep: step }, { position: null });
+  const blocks = error === null ? (data ?? null) : [];
   const labels = summaryTexts[lang];
   const lesson = input?.scenario.lesson ?? [];
   // The blocks show the end of the step, which is the answer to the question before it.

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatLink } from '../../protocols/link/link';
 import { getLabStatus } from '../labs/labWork';
@@ -14,17 +14,10 @@ export default function TaskLink({ document }: { readonly document: object }) {
     'route' in place && place.route.kind === 'scenario' ? place.route.id : '',
   );
   const status = getLabStatus(useAllWork(), id);
-  const [hash, setHash] = useState<string>();
-  useEffect(() => {
+  const { data: hash } = useAsync(() => {
     const route =
       id === '' ? ({ kind: 'custom', document } as const) : ({ kind: 'lab', id } as const);
-    let isCurrent = true;
-    void formatLink({ route, view: isEmbedded ? { lang } : {} }).then(
-      (link) => isCurrent && setHash(link),
-    );
-    return () => {
-      isCurrent = false;
-    };
+    return formatLink({ route, view: isEmbedded ? { lang } : {} });
   }, [id, document, isEmbedded, lang]);
   return (
     <a

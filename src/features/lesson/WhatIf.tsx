@@ -3,6 +3,7 @@
 import './whatIf.css';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { useSize } from '../../hooks/useSize';
 import { formatFactDuration } from '../../player/narration';
 import type { Queries } from '../../player/types';
@@ -42,22 +43,13 @@ export default function WhatIf({ member }: { readonly member: string }) {
     );
     return next < 0 ? null : next;
   });
-  const [futures, setFutures] = useState<WhatIfResult | 'failed' | null>(null);
   const [side, setSide] = useState<Side>('stopped');
-  useEffect(() => {
-    let isCurrent = true;
-    const { at = 0, eventCount = 0 } = originState.sceneFrame ?? {};
-    session.query('whatIf', { at, eventCount, member, question }).then(
-      (result) => isCurrent && setFutures(result),
-      () => isCurrent && setFutures('failed'),
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [session, originState, member, question]);
+  const { at = 0, eventCount = 0 } = originState.sceneFrame ?? {};
+  const request = { at, eventCount, member, question };
+  const { data = null, error } = useRunQuery('whatIf', request, { position: null });
+  const futures: WhatIfResult | 'failed' | null = error === null ? data : 'failed';
 
   const continuePastQuestion = useCallback(() => {
-    setFutures(null);
     setSide('stopped');
     setQuestion(null);
   }, []);

@@ -5,6 +5,7 @@
  */
 
 import { type ReactNode, useMemo, useRef } from 'react';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import type { LevelRequest } from '../../scenario/levels/playLevel';
 import type { Frame, LevelPlay } from '../../scenario/levels/types';
 import type { Price } from '../../views/levels/roleView';
@@ -14,7 +15,6 @@ import { useLevel } from './levelContext';
 import { useLevelTexts } from './levelTexts';
 import { StageHeader } from './StageHeader';
 import { useDials } from './useDials';
-import { useLevelQuery } from './useLevelQuery';
 import { compareResults, findFirstDifference } from './verdicts';
 
 /** Passing null as `moves` lets the real component make every decision. */
@@ -88,9 +88,8 @@ function useAftermath(
   moves: LevelRequest['moves'],
   aftermath: Props['experiment'],
 ): LevelPlay | undefined {
-  const request = useMemo(() => (aftermath ? { moves, aftermath } : null), [moves, aftermath]);
-  const answer = useLevelQuery(request);
-  return answer?.request === request ? answer.play : undefined;
+  const request = aftermath ? { moves, aftermath } : null;
+  return useRunQuery('level', request, { position: null, ignoresActions: true }).data;
 }
 
 interface SideProps {

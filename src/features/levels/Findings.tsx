@@ -4,11 +4,11 @@
  * (`price`) of a solution that beats the component, and the rule that the component follows.
  */
 
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { CodeText, LabText } from '../../components/LabText';
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useCatalogEntries } from '../../hooks/useCatalogEntries';
+import { useOrreryState } from '../../hooks/useOrrery';
 import type { LevelPlay } from '../../scenario/levels/types';
-import type { CatalogEntry } from '../../store/services/library';
 import type { Price } from '../../views/levels/roleView';
 import { StepDisc } from '../../viz/StepDisc';
 import { useLevel } from './levelContext';
@@ -114,12 +114,9 @@ function usePrice(play: LevelPlay): Price | null {
 }
 
 function LessonLink({ id }: { readonly id: string | undefined }) {
-  const { library } = useOrrery();
   const { lang } = useLevel().context;
   const texts = useLevelTexts();
-  const [catalog, setCatalog] = useState<readonly CatalogEntry[]>([]);
-  // Without the catalog there is no link, and the level still works.
-  useEffect(() => void library.list().then(setCatalog, () => undefined), [library]);
+  const catalog = useCatalogEntries();
   const lesson = catalog.find((entry) => entry.id === id);
   if (lesson === undefined) return null;
   return (

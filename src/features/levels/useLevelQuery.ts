@@ -3,8 +3,8 @@
  * a component's decisions (moves). If the request's `moves` is null, the real component decides.
  */
 
-import { useEffect, useState } from 'react';
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useMemo } from 'react';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import type { Queries } from '../../player/types';
 import type { LevelPlay } from '../../scenario/levels/types';
 
@@ -17,26 +17,10 @@ export interface LevelAnswer {
 
 /**
  * Returns the worker's latest response. Until `request` has been answered, that is the response to
- * an earlier request. Requests are compared by identity, and a null `request` sends no query.
+ * an earlier request. The request holds the moves, so the run's own actions do not matter.
  */
 export function useLevelQuery(request: Request | null): LevelAnswer | null {
-  const { session } = useOrrery();
-  const isOpen = useOrreryState(({ run }) => run !== null);
-  // A pending query is lost when the worker is restarted, so the effect depends on `restartedAt`.
-  const restartedAt = useOrreryState((state) => state.restartedAt);
-  const [answer, setAnswer] = useState<LevelAnswer | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a restart sends the request again
-  useEffect(() => {
-    if (request === null || !isOpen) return;
-    let isCurrent = true;
-    session.query('level', request).then(
-      (play) => isCurrent && setAnswer({ request, play }),
-      // A failed query is ignored here, because a crashed simulation is reported elsewhere.
-      () => undefined,
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [session, request, isOpen, restartedAt]);
-  return answer;
+  const options = { position: null, ignoresActions: true, intervalMs: 0 };
+  const { data: play, request: answered } = useRunQuery('level', request, options);
+  return useMemo(() => (play && answered ? { request: answered, play } : null), [play, answered]);
 }

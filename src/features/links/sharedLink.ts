@@ -3,7 +3,7 @@
  * include.
  */
 
-import { useEffect, useState } from 'react';
+import { useAsync } from '../../hooks/useAsync';
 import { useOrrery } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
 import type { Link } from '../../protocols/link/link';
@@ -89,18 +89,8 @@ export function fitToQrCode(url: string): string {
  */
 export function useMomentLink(): Link | null | 'failed' {
   const { address } = useOrrery();
-  const [link, setLink] = useState<Link | null | 'failed'>(null);
-  useEffect(() => {
-    let isCurrent = true;
-    address.getMomentLink().then(
-      (momentLink) => isCurrent && setLink(momentLink),
-      () => isCurrent && setLink('failed'),
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [address]);
-  return link;
+  const { data = null, error } = useAsync(() => address.getMomentLink(), [address]);
+  return error === null ? data : 'failed';
 }
 
 /**
@@ -108,13 +98,5 @@ export function useMomentLink(): Link | null | 'failed' {
  */
 export function useLinkUrl(link: Link): string {
   const { address } = useOrrery();
-  const [url, setUrl] = useState('');
-  useEffect(() => {
-    let isCurrent = true;
-    void address.toUrl(link).then((text) => isCurrent && setUrl(text));
-    return () => {
-      isCurrent = false;
-    };
-  }, [address, link]);
-  return url;
+  return useAsync(() => address.toUrl(link), [address, link], { keepsPrevious: true }).data ?? '';
 }

@@ -5,8 +5,8 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import YamlEditor, { type YamlEditorHandle } from '../../components/YamlEditor';
-import { useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { canExtendRun } from '../../store/runExtension';
 import { changeView } from '../../store/store';
@@ -199,7 +199,8 @@ function mergeDrafts(
 export function KubectlEditEditor({ line, onDone }: { line: string; onDone: () => void }) {
   const { session } = useOrrery();
   const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
-  const momentKey = useMomentKey();
+  const runId = useOrreryState((state) => state.runId);
+  const eventCount = useOrreryState(({ instant }) => instant.eventCount);
   const savedDrafts = useSavedDrafts();
   const [drafts, setDrafts] = useDrafts(
     line,
@@ -227,7 +228,7 @@ export function KubectlEditEditor({ line, onDone }: { line: string; onDone: () =
         controller.signal.aborted || setLiveObject({ text: '', error: error.message }),
     );
     return () => controller.abort();
-  }, [session, line, momentKey, setDrafts]);
+  }, [session, line, runId, eventCount, setDrafts]);
 
   const [draft] = drafts;
   if (liveObject === null) return <p aria-busy="true">{labels.fetching}</p>;
@@ -298,7 +299,7 @@ function ManifestEditor({
     canExtendRun(state) ? Number.POSITIVE_INFINITY : state.instant.end.at - state.instant.at,
   );
   const savedDrafts = useSavedDrafts();
-  const table = usePlayerQuery('fieldTable', {}, '');
+  const table = useRunQuery('fieldTable', {}, { position: null, ignoresActions: true }).data;
   const editor = useRef<YamlEditorHandle>(null);
   const [cursorTarget, setCursorTarget] = useState<{ file: string; line?: number }>({ file: '' });
   const [canceledDrafts, setCanceledDrafts] = useState<readonly ManifestDraft[] | null>(null);

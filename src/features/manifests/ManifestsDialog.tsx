@@ -3,9 +3,9 @@ import { useLayoutEffect, useRef, useState } from 'react';
 import { Modal } from '../../components/Modal';
 import { saveFile } from '../../components/saveFile';
 import { lazyComponent } from '../../hooks/lazyModule';
-import { useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { getPresentTime, isCatchingUp } from '../../store/commandSteps';
 import { isPlaying } from '../../store/playback';
 import { changeView } from '../../store/store';
@@ -102,15 +102,10 @@ function ExportView({ id, onGoTo }: ExportProps) {
     isPortable,
     ...(isWholeCluster ? filter : { id, withOwned: scope === 'owned' }),
   };
-  const answer = usePlayerQuery(
-    'exportedObjects',
-    exportRequest,
-    `${useMomentKey()} ${JSON.stringify(exportRequest)}`,
-  );
   // Keep the previous result while loading, so that the selects keep their options.
-  const [lastAnswer, setLastAnswer] = useState(answer);
-  if (answer !== undefined && answer !== lastAnswer) setLastAnswer(answer);
-  const { text = '', kinds = [], namespaces = [] } = lastAnswer ?? {};
+  const { data, isStale } = useRunQuery('exportedObjects', exportRequest, { keepsPrevious: true });
+  const { text = '', kinds = [], namespaces = [] } = data ?? {};
+  const canExport = !isStale && Boolean(data?.count);
   const name = isWholeCluster
     ? [filter.namespace, filter.kind.toLowerCase()].filter(Boolean).join('-') || 'cluster'
     : id.replaceAll('/', '-');
@@ -164,7 +159,7 @@ function ExportView({ id, onGoTo }: ExportProps) {
           readOnly
           wrap="off"
           aria-label="YAML"
-          aria-busy={answer === undefined}
+          aria-busy={isStale}
           value={text.slice(0, MAX_PREVIEW_CHARS)}
         />
       )}
@@ -175,13 +170,13 @@ function ExportView({ id, onGoTo }: ExportProps) {
             <span className="hint-text"> · {labels.previewTruncated}</span>
           )}
         </p>
-        <button type="button" className="btn" disabled={!answer?.count} onClick={() => copy(text)}>
+        <button type="button" className="btn" disabled={!canExport} onClick={() => copy(text)}>
           {labels.copy[copyStatus]}
         </button>
         <button
           type="button"
           className="btn primary"
-          disabled={!answer?.count}
+          disabled={!canExport}
           onClick={() => saveFile(`${name}.yaml`, text, 'application/yaml')}
         >
           {labels.download}

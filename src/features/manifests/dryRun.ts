@@ -4,8 +4,7 @@
  */
 
 import { useEffect, useState } from 'react';
-import { useMomentKey } from '../../hooks/queryHooks';
-import { useOrrery } from '../../hooks/useOrrery';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { createSpareWorker } from '../../player/spareWorker';
 import type { Player } from '../../player/types';
 import type {
@@ -111,7 +110,8 @@ export function useDryRun(
   isEnabled: boolean,
 ) {
   const { session } = useOrrery();
-  const momentKey = useMomentKey();
+  const runId = useOrreryState((state) => state.runId);
+  const eventCount = useOrreryState(({ instant }) => instant.eventCount);
   const [report, setReport] = useState<DryRunReport | null>(null);
   const [progress, setProgress] = useState<DryRunProgress | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the response depends on the cursor
@@ -179,6 +179,6 @@ export function useDryRun(
       controller.abort();
       setProgress(null);
     };
-  }, [session, texts, line, isEnabled, momentKey]);
+  }, [session, texts, line, isEnabled, runId, eventCount]);
   return { report, progress };
 }

@@ -1,9 +1,10 @@
 /** Warns the author of a custom scenario about things that it specifies but its run does not do. */
 
 import './notices.css';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { lazyImport } from '../../hooks/lazyModule';
 import { getWindowSize } from '../../hooks/pageLayout';
+import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Finding } from '../../scenario/findings';
 import { formatPath } from '../../scenario/read';
@@ -33,25 +34,26 @@ export default function ScenarioWarnings() {
   const source = useOrreryState(({ view }) => view.source);
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = warningTexts[lang];
-  const [warnings, setWarnings] = useState<readonly string[]>([]);
-  const [isOnlyAssumptions, setOnlyAssumptions] = useState(false);
   const [dismissedScenario, setDismissedScenario] = useState<unknown>(null);
   const scenario = run?.input.scenario;
 
-  useEffect(() => {
-    if (run === null || !isOriginalBranch) return;
-    let isCurrent = true;
-    void collectRunWarnings(run, session.query, lang).then(async (allFindings) => {
-      const findings = allFindings.filter(({ mayBeIntentional }) => !mayBeIntentional);
-      const lines = await formatFindings(findings, source);
-      if (!isCurrent) return;
-      setWarnings(lines);
-      setOnlyAssumptions(findings.every((item) => 'isAssumed' in item));
-    });
-    return () => {
-      isCurrent = false;
-    };
-  }, [run, session, isOriginalBranch, source, lang]);
+  const { data } = useAsync(
+    () => {
+      if (run === null || !isOriginalBranch) return null;
+      return collectRunWarnings(run, session.query, lang).then(async (allFindings) => {
+        const findings = allFindings.filter(({ mayBeIntentional }) => !mayBeIntentional);
+        return {
+          scenario: run.input.scenario,
+          warnings: await formatFindings(findings, source),
+          isOnlyAssumptions: findings.every((item) => 'isAssumed' in item),
+        };
+      });
+    },
+    [run, session, isOriginalBranch, source, lang],
+    { keepsPrevious: true },
+  );
+  if (data === undefined || data.scenario !== scenario) return null;
+  const { warnings, isOnlyAssumptions } = data;
 
   if (warnings.length === 0 || !isOriginalBranch || dismissedScenario === scenario) return null;
   const dismissButton = (

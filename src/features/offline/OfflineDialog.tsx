@@ -4,12 +4,12 @@ import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { Modal } from '../../components/Modal';
 import { saveFile } from '../../components/saveFile';
+import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatLink } from '../../protocols/link/link';
 import { changeView, type State } from '../../store/store';
 import { buildLink } from '../links/addressBar';
 import { buildSharedLink } from '../links/sharedLink';
-import type { BuildContents } from './buildContents';
 import { buildClassroomFile } from './classroomFile';
 import { cacheForOffline, fetchContents, offlineStatusStore } from './offlineCache';
 import { offlineTexts } from './offlineTexts';
@@ -57,9 +57,8 @@ function OfflineOptions() {
   const { store } = useOrrery();
   const labels = useOfflineTexts();
   const state = useStore(offlineStatusStore);
-  const [contents, setContents] = useState<BuildContents | null>(null);
   // Only the sizes need this. A download fetches it again and reports any failure.
-  useEffect(() => void fetchContents().then(setContents, () => undefined), []);
+  const { data: contents = null } = useAsync(() => fetchContents(), []);
   const formatSize = (kind: 'stored' | 'packed') =>
     contents === null ? '' : labels.size((contents[kind] / 1e6).toFixed(0));
   return (

@@ -7,10 +7,10 @@ import {
   CommandList,
   CommandRoot,
 } from 'cmdk';
-import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { Modal } from '../../components/Modal';
+import { useCatalogEntries } from '../../hooks/useCatalogEntries';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { CatalogEntry } from '../../store/services/library';
 import { changeView, select } from '../../store/store';
 import { getSecondLang } from '../../store/view';
 import { withSummaries } from '../catalog/exampleSummaries';
@@ -82,7 +82,7 @@ function PaletteSearch({ onClose, onPick }: Props) {
   // Snapshot the state on open, so that the list does not change while the user chooses.
   const [state] = useState(() => store.getState());
   const isExplore = state.place.page === 'stage';
-  const catalog = useCatalog();
+  const catalog = useCatalogEntries();
   const { lessons } = useDigests();
   const entries = useMemo(
     () =>
@@ -251,23 +251,4 @@ function PaletteItem({
       )}
     </CommandItem>
   );
-}
-
-const NO_ENTRIES: readonly CatalogEntry[] = [];
-
-/** The catalog loads shortly after the palette opens; the other entries work without it. */
-function useCatalog(): readonly CatalogEntry[] {
-  const { library } = useOrrery();
-  const [catalog, setCatalog] = useState(NO_ENTRIES);
-  useEffect(() => {
-    let isCurrent = true;
-    library.list().then(
-      (entries) => isCurrent && setCatalog(entries),
-      () => undefined,
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [library]);
-  return catalog;
 }

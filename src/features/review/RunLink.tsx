@@ -1,4 +1,5 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import type { ReactNode } from 'react';
+import { useAsync } from '../../hooks/useAsync';
 import { ENGINE, formatLink } from '../../protocols/link/link';
 import { toDocument, type Variant } from './questions/topic';
 
@@ -11,10 +12,9 @@ export function RunLink({
   readonly children: ReactNode;
 }) {
   const { experiment, prompt, at = experiment.seconds } = question;
-  const [href, setHref] = useState<string>();
-  useEffect(() => {
+  const { data: href } = useAsync(() => {
     const route = { kind: 'custom', document: toDocument(experiment, prompt) } as const;
-    void formatLink({ route, view: { t: at * 1_000_000, engine: ENGINE } }).then(setHref);
+    return formatLink({ route, view: { t: at * 1_000_000, engine: ENGINE } });
   }, [experiment, prompt, at]);
   return (
     <a className="link" href={href}>

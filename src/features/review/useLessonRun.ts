@@ -1,6 +1,6 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo } from 'react';
+import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import type { Scenario } from '../../scenario/types';
 import { getInitialBranchSet } from '../../store/branches';
 import { createLessonPlayback, type LessonPlayback } from '../lesson/lessonPlayback';
 import { browserClock } from '../playback/drawingLoop';
@@ -12,13 +12,11 @@ import { browserClock } from '../playback/drawingLoop';
 export function useLessonRun(lesson: string): LessonPlayback | null {
   const { store, session, library } = useOrrery();
   const place = useOrreryState((state) => state.place);
-  const [opened, setOpened] = useState<Scenario | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: following any link closes the run, and changes `place`.
-  useEffect(() => {
-    let isCurrent = true;
-    async function open(): Promise<void> {
+  const { data: opened } = useAsync(
+    async (signal) => {
       const found = await library.find(lesson);
-      if (!isCurrent || found === null) return;
+      if (signal.aborted || found === null) return null;
       const steps = found.lesson.map((step) => ({ ...step, ask: null }));
       const scenario = { ...found, lesson: steps };
       await session.open({
@@ -30,15 +28,11 @@ export function useLessonRun(lesson: string): LessonPlayback | null {
         moment: { at: 0 },
         selection: null,
       });
-      if (isCurrent && store.getState().playback.state !== 'broken') setOpened(scenario);
-    }
-    // The summary is usable without its picture.
-    open().catch(() => undefined);
-    return () => {
-      isCurrent = false;
-    };
-  }, [store, session, library, lesson, place]);
-  const isOpen = useOrreryState(({ run }) => run?.input.scenario === opened);
+      return store.getState().playback.state === 'broken' ? null : scenario;
+    },
+    [store, session, library, lesson, place],
+  );
+  const isOpen = useOrreryState(({ run }) => run !== null && run.input.scenario === opened);
   const playback = useMemo(() => {
     const fetchScene = (step: number) => session.query('scene', { lessonStep: step });
     return isOpen ? createLessonPlayback({ store, fetchScene, clock: browserClock }) : null;

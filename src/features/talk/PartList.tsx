@@ -1,8 +1,8 @@
-import { useEffect, useRef, useState } from 'react';
+import { useRef } from 'react';
+import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { MAX_PART_MINUTES, type Talk, type TalkPart } from '../../protocols/talk';
 import { listStepIds } from '../../scenario/stepIds';
-import type { Scenario } from '../../scenario/types';
 import { buildTrack, findSegmentIndex } from '../playback/trackSegments';
 import { createLessonPart, sumMinutes, useCatalog } from './talkDraft';
 import { getStepRange } from './talkNavigation';
@@ -110,10 +110,9 @@ function StepRange({
   const { library } = useOrrery();
   const texts = useTalkTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const [scenario, setScenario] = useState<Scenario | null>(null);
   // A lesson that cannot be fetched keeps its range.
-  useEffect(
-    () => void library.find(part.target).then(setScenario, () => undefined),
+  const { data: scenario = null } = useAsync(
+    () => library.find(part.target),
     [library, part.target],
   );
   if (scenario === null) return null;

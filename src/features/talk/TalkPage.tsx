@@ -1,7 +1,8 @@
 /** The pages under `#/talk`: a talk's plan, its start for one student, and its slides. */
 
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
+import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { playAlone } from './playAlone';
 import { SlidePage } from './SlidePage';
@@ -22,21 +23,18 @@ export default function TalkPage() {
 
 function Start({ source, chapter }: { readonly source: string; readonly chapter: number | null }) {
   const orrery = useOrrery();
-  const [isBroken, setBroken] = useState(false);
-  useEffect(() => {
-    let isCurrent = true;
-    void loadTalk(source, orrery.store.getState().view.lang).then((talk) => {
-      if (!isCurrent) return;
-      if (talk === null) return setBroken(true);
+  const { data: talk, error } = useAsync(
+    async (signal) => {
+      const loaded = await loadTalk(source, orrery.store.getState().view.lang);
       // A part that the talk does not have continues it.
-      playAlone(orrery, talk, source, listChapters(talk)[chapter ?? -1]?.start ?? null);
-    });
-    return () => {
-      isCurrent = false;
-    };
-  }, [orrery, source, chapter]);
+      if (loaded !== null && !signal.aborted)
+        playAlone(orrery, loaded, source, listChapters(loaded)[chapter ?? -1]?.start ?? null);
+      return loaded;
+    },
+    [orrery, source, chapter],
+  );
   // The plan says what is wrong with the link.
-  return isBroken ? (
+  return talk === null || error !== null ? (
     <TalkPlan source={source} />
   ) : (
     <main id="stage" tabIndex={-1} data-busy="true" />

@@ -8,6 +8,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { saveFile } from '../../components/saveFile';
 import { NotStoredWarning } from '../../components/storedText';
 import { lazyImport } from '../../hooks/lazyModule';
+import { useAsync } from '../../hooks/useAsync';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { encodePayload } from '../../protocols/link/link';
@@ -183,15 +184,10 @@ function TalkOutputs({ talk, name, onStart }: OutputsProps) {
   const orrery = useOrrery();
   const texts = useTalkTexts();
   const { getTitle } = useCatalog();
-  const [encoded, setEncoded] = useState('');
+  const { data: encoded = '' } = useAsync(() => encodePayload(talk), [talk], {
+    keepsPrevious: true,
+  });
   const payload = name ?? encoded;
-  useEffect(() => {
-    let isCurrent = true;
-    void encodePayload(talk).then((text) => isCurrent && setEncoded(text));
-    return () => {
-      isCurrent = false;
-    };
-  }, [talk]);
   const url = useLinkUrl(
     useMemo(() => ({ route: { kind: 'talk', payload }, view: {} }), [payload]),
   );

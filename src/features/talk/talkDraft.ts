@@ -1,8 +1,9 @@
 /** The talk that is being built, and the titles and times of its parts. */
 
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { useStoredText } from '../../components/storedText';
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useCatalogEntries } from '../../hooks/useCatalogEntries';
+import { useOrreryState } from '../../hooks/useOrrery';
 import { formatLink, type Link } from '../../protocols/link/link';
 import {
   isTalk,
@@ -69,11 +70,9 @@ export function sumMinutes(parts: readonly TalkPart[]): number {
 
 /** Until the catalog has loaded, or if it cannot, a lesson's title is its id. */
 export function useCatalog() {
-  const { library } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const { ending } = useTalkTexts();
-  const [lessons, setLessons] = useState<readonly CatalogEntry[]>([]);
-  useEffect(() => void library.list().then(setLessons, () => undefined), [library]);
+  const lessons = useCatalogEntries();
   const getTitle = ({ kind, target, title }: TalkPart) =>
     title ??
     (kind === 'slide' ? (findSlide({ kind, target })?.title[lang] ?? ending) : undefined) ??

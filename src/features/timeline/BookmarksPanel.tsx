@@ -1,7 +1,7 @@
 import './bookmarks.css';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { formatRunTime } from '../../player/narration';
 import type { BreakHit, BreakSpec } from '../../player/types';
 import {
@@ -64,13 +64,14 @@ function BreakpointList() {
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const breaks = useOrreryState(({ marks }) => marks.breakpoints);
-  const run = useOrreryState((state) => state.run);
-  const branch = useOrreryState(({ branches }) => branches.current);
   const horizon = useOrreryState(getQuestionHorizon);
   const currentEvent = useOrreryState(({ instant }) => instant.eventCount - 1);
   const specs = [...BUILT_IN_BREAKPOINTS, ...breaks.filter(({ kind }) => kind === 'state')];
-  const key = [run?.input.seed, branch, run?.input.actions.length, JSON.stringify(specs)].join(' ');
-  const hits = usePlayerQuery('breaks', run === null ? null : { specs }, key);
+  const { data: hits } = useRunQuery(
+    'breaks',
+    { specs },
+    { position: ({ run }) => run?.isComplete === true },
+  );
   const labels = bookmarkTexts[lang];
   return (
     <div className="marks-conditions">
@@ -133,7 +134,8 @@ function StateBreakpointForm() {
   const [pickedState, setPickedState] = useState('');
   const members = names === '' ? [] : names.split(' ');
   const entity = members.includes(pickedEntity) ? pickedEntity : (members[0] ?? '');
-  const chart = usePlayerQuery('chart', entity === '' ? null : { entity }, entity);
+  const request = entity === '' ? null : { entity };
+  const chart = useRunQuery('chart', request, { position: null, keepsPrevious: true }).data;
   const states = (chart?.states ?? []).map(({ path }) => path);
   const state = states.includes(pickedState) ? pickedState : (states.at(-1) ?? '');
   const labels = bookmarkTexts[lang];

@@ -1,6 +1,7 @@
 /** The timeline's tooltip for an event, a bookmark, a question or another branch. */
 
-import { type CSSProperties, useEffect, useId, useState } from 'react';
+import { type CSSProperties, useEffect, useId } from 'react';
+import { useAsync } from '../../hooks/useAsync';
 import type { Lang } from '../../i18n/text';
 import type { Queries } from '../../player/types';
 import type { EventView } from '../../sim/cluster/contract';
@@ -61,18 +62,8 @@ interface EventProps extends Props {
 }
 
 function EventLines({ event, count, lang, onDescribe }: EventProps) {
-  const [message, setMessage] = useState<EventMessage | null>(null);
-  useEffect(() => {
-    let isCurrent = true;
-    onDescribe?.(event.id).then(
-      (details) => isCurrent && setMessage(details === null ? null : formatEventMessage(details)),
-      // If the query fails, the label is enough; a crashed run shows its own error.
-      () => undefined,
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [event.id, onDescribe]);
+  const { data: details } = useAsync(() => onDescribe?.(event.id) ?? null, [event.id, onDescribe]);
+  const message = details ? formatEventMessage(details) : null;
   const labels = timelineTexts[lang];
   return (
     <>

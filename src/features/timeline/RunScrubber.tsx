@@ -7,8 +7,8 @@ import {
   formatSentence,
 } from '../../explain/activity/describeActivity';
 import type { Milestones } from '../../explain/activity/types';
-import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { useSize } from '../../hooks/useSize';
 import { useWordingContext } from '../../hooks/useWordingContext';
 import { REACHABLE_SHARE, useTimeAxis } from '../../views/metrics/timeAxis';
@@ -60,13 +60,14 @@ export function RunScrubber({ isEven }: { readonly isEven: boolean }) {
 /** `ems` is the length of the line, in units of the labels' font size. */
 function useMilestones(until: number, count: number, ems: number) {
   const { labRules } = useOrrery();
-  const lastActionAt = useOrreryState(({ run }) => run?.input.actions.at(-1)?.at);
   const isComplete = useOrreryState(({ run }) => run?.isComplete === true);
-  const key = `${useBranchKey()} ${lastActionAt} ${isComplete} ${until} ${count}`;
   // In a lab, what the components did could give the cause away.
   const request = { until, count, ...(labRules && { actor: 'you' }) };
   const { rows, busyTimes } =
-    useLatestQuery('milestones', request, key, isComplete ? 0 : POLL_MS) ?? NO_MILESTONES;
+    useRunQuery('milestones', request, {
+      intervalMs: isComplete ? 0 : POLL_MS,
+      position: () => isComplete,
+    }).data ?? NO_MILESTONES;
   const context = useWordingContext(rows);
   const milestones = useMemo(
     () =>

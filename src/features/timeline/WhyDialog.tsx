@@ -5,7 +5,7 @@ import { useMemo } from 'react';
 import { Modal } from '../../components/Modal';
 import { describeActivity } from '../../explain/activity/describeActivity';
 import type { FeedRow } from '../../explain/activity/types';
-import { usePlayerQuery } from '../../hooks/queryHooks';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { useWordingContext } from '../../hooks/useWordingContext';
 import { formatTime } from '../../viz/axis';
 import { SentenceText } from './SentenceText';
@@ -39,7 +39,8 @@ interface WhyDialogProps {
 }
 
 export default function WhyDialog({ row, onClose, onShowEvents }: WhyDialogProps) {
-  const causes = usePlayerQuery('activityCauses', { event: row.event, kind: row.kind }, row.key);
+  const request = { event: row.event, kind: row.kind };
+  const causes = useRunQuery('activityCauses', request, { position: null }).data;
   const omitted = Math.max(0, (causes?.length ?? 0) + 1 - MAX_ROWS);
   const rows = useMemo(
     () => [row, ...(causes ?? [])].toSpliced(MAX_ROWS - 1, omitted),

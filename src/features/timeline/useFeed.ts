@@ -1,7 +1,8 @@
 import { useMemo } from 'react';
 import type { FeedRow } from '../../explain/activity/types';
-import { useBranchKey, useIsPaused, useLatestQuery } from '../../hooks/queryHooks';
+import { useIsPaused } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 
 /** Time between queries during playback. */
 const POLL_MS = 250;
@@ -9,9 +10,8 @@ const POLL_MS = 250;
 /** Returns the newest activities up to the cursor; undefined until the first answer. */
 export function useFeed(limit: number, hasRoutine: boolean): readonly FeedRow[] | undefined {
   const eventCount = useOrreryState(({ instant }) => instant.eventCount);
-  const isLoading = useOrreryState(({ playback }) => playback.state === 'loading');
-  const key = `${useBranchKey()} ${isLoading} ${eventCount} ${limit} ${hasRoutine}`;
-  const answer = useLatestQuery('feed', { limit, hasRoutine }, key, useIsPaused() ? 0 : POLL_MS);
+  const intervalMs = useIsPaused() ? 0 : POLL_MS;
+  const answer = useRunQuery('feed', { limit, hasRoutine }, { intervalMs }).data;
   // After a step back, the previous answer must not show the future.
   const futureCount = answer?.filter(({ event }) => event >= eventCount).length ?? 0;
   const signature = useMemo(() => JSON.stringify(answer), [answer]);

@@ -3,8 +3,8 @@
 import './why.css';
 import { useMemo } from 'react';
 import { CodeText } from '../../components/LabText';
-import { useBranchKey, usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { COMPONENT_NAMES, getComponentId } from '../../sim/node/topology';
 import { askWhy } from '../../store/actions/diagnosis';
 import { useCauseTexts } from './causeTexts';
@@ -18,10 +18,10 @@ export default function CauseSummary({ id }: { readonly id: string }) {
   // problems have changed.
   const problemsKey = useMemo(() => JSON.stringify(problems), [problems]);
   // In a lab, the query returns null unless `reveals` is set.
-  const chain = usePlayerQuery(
+  const { data: chain } = useRunQuery(
     'why',
     { subject, reveals: labRules !== undefined },
-    `${useBranchKey()} ${subject} ${problemsKey}`,
+    { position: () => problemsKey },
   );
   if (chain?.verdict !== 'explained' && chain?.verdict !== 'unknown') return null;
   const { links } = chain;

@@ -2,8 +2,8 @@
  * Shown after a lab: the chain of causes of the lab's fault, at the time the student's work began.
  */
 
-import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { askWhy } from '../../store/actions/diagnosis';
 import { ChainList } from './ChainList';
 import { useCauseTexts } from './causeTexts';
@@ -17,7 +17,7 @@ export default function StartingCauses({ at }: { readonly at: number }) {
   // A student can give up while the lab's setup is still being computed.
   const hasStarted = useOrreryState(({ run, instant }) => run !== null && instant.at >= at);
   const request = hasStarted ? { subject: SUBJECT, at, reveals: true } : null;
-  const chain = usePlayerQuery('why', request, `${at}`);
+  const chain = useRunQuery('why', request, { position: null, ignoresActions: true }).data;
   const isInWhyTab = useOrreryState(
     ({ view, diagnosis }) => view.dock === 'why' && diagnosis.question?.subject === SUBJECT,
   );

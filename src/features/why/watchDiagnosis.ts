@@ -14,6 +14,7 @@ import {
 } from '../../store/actions/diagnosis';
 import { getPresentTime } from '../../store/commandSteps';
 import type { WhyQuestion } from '../../store/diagnosis';
+import { logError } from '../../store/logError';
 import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
 import type { State } from '../../store/store';
 import { clamp } from '../../viz/geometry';
@@ -100,13 +101,11 @@ function pollProblems({ store, session, labRules }: Orrery): () => void {
     // page starts polling only once the student may see the problems.
     const problems = await session
       .query('problems', { reveals: labRules !== undefined })
-      // The run was replaced, or has crashed, which is reported elsewhere.
-      .catch(() => undefined);
+      .catch(logError);
     isQuerying = false;
     lastQueryMs = performance.now() - startedAt;
-    // The response is dropped if the user has switched branches in the meantime.
-    const isSameBranch = store.getState().branches.current === state.branches.current;
-    if (!isStopped && isSameBranch && problems !== undefined) showProblems(store, problems);
+    const isSameRun = store.getState().runId === state.runId;
+    if (!isStopped && isSameRun && problems !== null) showProblems(store, problems);
     schedule();
   }
 
@@ -142,13 +141,13 @@ async function answerQuestion(orrery: Orrery, question: WhyQuestion): Promise<vo
   const moment = { at: question.at, reveals: labRules !== undefined };
   const chain = await session
     .query('why', { ...moment, subject: question.subject })
-    .catch(() => null);
+    .catch(logError);
   showAnswer(store, question, { chain });
   if (!chain?.actions.length || store.getState().diagnosis.question !== question) return;
   const events = chain.actions.map(({ event }) => event);
   const proof = await session
     .query('whyProof', { ...moment, symptom: chain.symptom, events })
-    .catch(() => null);
+    .catch(logError);
   showAnswer(store, question, { proof });
 }
 

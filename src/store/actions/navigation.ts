@@ -41,7 +41,10 @@ export function showLinkedPage(store: Store, { place, view, extraView, loadsRun 
       ...DIALOGS_CLOSED,
       ...extraView,
     },
-    ...(loadsRun && { playback: reducePlayback(state.playback, { type: 'LOAD' }) }),
+    ...(loadsRun && {
+      linkCount: state.linkCount + 1,
+      playback: reducePlayback(state.playback, { type: 'LOAD' }),
+    }),
   }));
 }
 

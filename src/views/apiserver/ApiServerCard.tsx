@@ -1,7 +1,8 @@
 /** The inspector card of an API server. */
 
-import { useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
+import { useIsPaused } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { formatRunTime } from '../../player/narration';
 import type { ApiServerView } from '../../sim/apiserver/types';
 import { getShortName } from '../../sim/inspection/explanation';
@@ -80,8 +81,7 @@ function RecentResponses({ id }: { id: string }) {
   const { store, labRules } = useOrrery();
   const texts = apiServerTexts[useOrreryState(({ view }) => view.lang)];
   const isPaused = useIsPaused();
-  const responses =
-    usePlayerQuery('apiResponses', isPaused ? { id } : null, `${useMomentKey()} ${id}`) ?? [];
+  const responses = useRunQuery('apiResponses', isPaused ? { id } : null).data ?? [];
   if (responses.length === 0 || labRules !== undefined) return null;
   return (
     <section>

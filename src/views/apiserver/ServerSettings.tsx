@@ -6,7 +6,7 @@
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import type { Action } from '../../actions/registry';
 import { TableHead } from '../../components/TableHead';
-import { useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
+import { useIsPaused } from '../../hooks/queryHooks';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatRunTime } from '../../player/narration';
 import {
@@ -22,6 +22,7 @@ import type { ApiServerView } from '../../sim/apiserver/types';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { type FlagDescription, getFlagDescription } from './flagTexts';
 import './serverSettings.css';
+import { useRunQuery } from '../../hooks/useRunQuery';
 
 interface Props {
   readonly server: ApiServerView;
@@ -324,11 +325,7 @@ function AuditLines({ id }: { id: string }) {
   const texts = useSettingsTexts();
   const [word, setWord] = useState('');
   const isPaused = useIsPaused();
-  const lines = usePlayerQuery(
-    'auditLog',
-    isPaused ? { id, word } : null,
-    `${useMomentKey()} ${id} ${word}`,
-  );
+  const lines = useRunQuery('auditLog', isPaused ? { id, word } : null).data;
   if (!isPaused) return <p>{texts.pauseToRead}</p>;
   return (
     <>

@@ -2,8 +2,8 @@
 
 import './why.css';
 import { useState } from 'react';
-import { usePlayerQuery } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { formatRunTime } from '../../player/narration';
 import { select } from '../../store/store';
 import { getReasonSign } from './reasonSign';
@@ -19,15 +19,14 @@ const MAX_COLLAPSED_REASONS = 8;
 export default function WhyCard({ selection, title }: { selection: string; title?: string }) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const eventCount = useOrreryState(({ instant }) => instant.eventCount);
-  const branch = useOrreryState(({ branches, run }) => `${branches.current} ${run?.input.seed}`);
   const isPaused = useOrreryState(
     ({ playback }) => playback.state === 'paused' || playback.state === 'atEnd',
   );
   const [expandedSelection, setExpandedSelection] = useState('');
   const labels = whyTexts[lang];
-  const key = `${branch} ${selection} ${selection.startsWith('event/') ? '' : eventCount}`;
-  const answer = usePlayerQuery('explain', isPaused ? { selection } : null, key);
+  const { data: answer } = useRunQuery('explain', isPaused ? { selection } : null, {
+    position: ({ instant }) => (selection.startsWith('event/') ? null : instant.eventCount),
+  });
   if (answer === undefined || answer === null) return null;
   const heading =
     title ??

@@ -3,9 +3,10 @@
 import { type ReactNode, useCallback, useContext, useState } from 'react';
 import type { ProcessView } from '../../actions/definition';
 import { lazyComponent } from '../../hooks/lazyModule';
-import { useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
+import { useIsPaused } from '../../hooks/queryHooks';
 import { useCopy } from '../../hooks/useCopy';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { CardCausesContext } from '../../hooks/viewProps';
 import { formatRunTime } from '../../player/narration';
 import type { ChartTransitionView, ChartView, EventView } from '../../sim/cluster/contract';
@@ -288,12 +289,7 @@ export function RawState({ entity }: { entity: string }) {
   const [isOpen, setOpen] = useState(false);
   const [copied, copy] = useCopy();
   const isPaused = useIsPaused();
-  const moment = useMomentKey();
-  const answer = usePlayerQuery(
-    'snapshot',
-    isOpen && isPaused ? { entity } : null,
-    `${moment} ${entity}`,
-  );
+  const answer = useRunQuery('snapshot', isOpen && isPaused ? { entity } : null).data;
   const json = answer == null ? null : JSON.stringify(answer, null, 2);
   return (
     <details className="card-fold" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>

@@ -4,9 +4,10 @@ import '../cards/dataTable.css';
 import './latency.css';
 import { memo, useMemo } from 'react';
 import { TableHead } from '../../components/TableHead';
-import { useBranchKey, useLatestQuery } from '../../hooks/queryHooks';
+import { useOtherBranch } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import type { PanelProps } from '../../hooks/viewProps';
 import type { Queries } from '../../player/types';
 import type {
@@ -110,14 +111,12 @@ const NO_NOTES: Queries['notes']['response'] = [];
  * Returns the completed requests of all clients in the branch, as far as the run has been computed.
  */
 function useCompletedRequests(side: PanelProps['side']): readonly CompletedRequest[] {
-  const branch = useBranchKey();
-  const otherBranch = useOrreryState(({ branches, comparedBranch }) =>
-    side === 'own' ? undefined : branches.list.find(({ name }) => name === comparedBranch?.name),
-  );
-  const stepCount = useOrreryState(({ instant }) => instant.end.eventCount);
-  const key = `${branch} ${stepCount} ${otherBranch?.name} ${otherBranch?.actions.length}`;
+  const otherBranch = useOtherBranch(side);
   const query = { reason: 'answer', ...(otherBranch && { actions: otherBranch.actions }) };
-  const notes = useLatestQuery('notes', query, key, POLL_INTERVAL_MS) ?? NO_NOTES;
+  const { data: notes = NO_NOTES } = useRunQuery('notes', query, {
+    intervalMs: POLL_INTERVAL_MS,
+    position: ({ instant }) => instant.end.eventCount,
+  });
   return useMemo(() => notes.map(toCompletedRequest), [notes]);
 }
 

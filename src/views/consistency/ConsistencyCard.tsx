@@ -1,7 +1,8 @@
 import './card.css';
 import { lazyComponent } from '../../hooks/lazyModule';
-import { useChart, useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
+import { useChart, useIsPaused } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import type { Translate } from '../../hooks/useTexts';
 import { formatFactDuration, formatRunTime } from '../../player/narration';
 import type { ChartField } from '../../sim/cluster/contract';
@@ -116,8 +117,7 @@ function ActorCard({ id, lane }: { id: string; lane: LaneView }) {
   const inspectorTexts = laneInspectorTexts[lang];
   const register = useRegisterName();
   const isPaused = useIsPaused();
-  const moment = useMomentKey();
-  const answer = usePlayerQuery('actor', isPaused ? { entity: id } : null, `${moment} ${id}`);
+  const answer = useRunQuery('actor', isPaused ? { entity: id } : null).data;
   const chart = useChart(id, getActorState(lane, id));
   const fire = useFireEvent(id);
   const client = lane.recent.clients.find(({ name }) => id === `${lane.id}/${name}`);

@@ -1,6 +1,7 @@
 import './card.css';
-import { useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
+import { useIsPaused } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { formatFactDuration, formatRunTime } from '../../player/narration';
 import type { ActorLink, OperationDetails } from '../../sim/consistency/queries';
 import { select } from '../../store/store';
@@ -14,8 +15,7 @@ import { laneInspectorTexts } from './inspectorTexts';
  */
 export default function OperationSection({ event }: { event: number }) {
   const isPaused = useIsPaused();
-  const moment = useMomentKey();
-  const answer = usePlayerQuery('operation', isPaused ? { event } : null, `${moment} ${event}`);
+  const answer = useRunQuery('operation', isPaused ? { event } : null).data;
   return answer == null ? null : <OperationFields operation={answer} event={event} />;
 }
 

@@ -2,8 +2,9 @@
 
 import './pbs.css';
 import type { ReactNode } from 'react';
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { Dial } from '../../components/Dial';
+import { useAsync } from '../../hooks/useAsync';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import type { Lang } from './consistencyTexts';
@@ -260,29 +261,15 @@ function useEstimate(
   readonly failed: boolean;
   readonly isStale: boolean;
 } {
-  const [answeredKey, setAnsweredKey] = useState('');
-  const key = [n, r, w, legs].join();
-  const [answer, setAnswer] = useState<EstimateWithTimes | null>(null);
-  const [failed, setFailed] = useState(false);
-  useEffect(() => {
-    let isCurrent = true;
-    const query = createQuorumQuery({ n, r, w }, legs);
-    estimate(query).then(
-      (result) => {
-        if (!isCurrent) return;
-        setFailed(false);
-        setAnsweredKey(key);
-        setAnswer({ ...result, waits: query.waits, latencies: query.latencies });
-      },
-      () => {
-        if (isCurrent) setFailed(true);
-      },
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [estimate, n, r, w, legs, key]);
-  return { answer, failed, isStale: answeredKey !== key };
+  const { data, error, isStale } = useAsync(
+    async () => {
+      const query = createQuorumQuery({ n, r, w }, legs);
+      return { ...(await estimate(query)), waits: query.waits, latencies: query.latencies };
+    },
+    [estimate, n, r, w, legs],
+    { keepsPrevious: true },
+  );
+  return { answer: data ?? null, failed: error !== null, isStale };
 }
 
 interface EstimateWithTimes extends QuorumEstimate {

@@ -1,8 +1,9 @@
 /** Detail pane of the etcd browser for one key. */
 
 import './store.css';
-import { memo, useEffect, useState } from 'react';
+import { memo, useState } from 'react';
 import { TableHead } from '../../components/TableHead';
+import { useAsync } from '../../hooks/useAsync';
 import type { KeyHistoryView, KeyView } from '../../sim/etcd/storeViews';
 import {
   decodeAsText,
@@ -69,22 +70,13 @@ function useKeyHistory(
   params: Omit<KeyDetailProps, 'toYaml' | 'onRevision' | 'texts'>,
 ): KeyHistoryView | null {
   const { name, member, revision, cacheKey, queryKey } = params;
-  const [result, setResult] = useState<{ name: string; answer: KeyHistoryView | null } | null>(
-    null,
-  );
   // biome-ignore lint/correctness/useExhaustiveDependencies: the response depends on the cursor.
-  useEffect(() => {
-    let isCurrent = true;
-    queryKey({ member, revision, key: name }).then(
-      (answer) => isCurrent && setResult({ name, answer }),
-      // A failed run reports its own error.
-      () => undefined,
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [name, member, revision, cacheKey, queryKey]);
-  return result?.name === name ? result.answer : null;
+  const { data } = useAsync(
+    async () => ({ name, history: await queryKey({ member, revision, key: name }) }),
+    [name, member, revision, cacheKey, queryKey],
+    { keepsPrevious: true },
+  );
+  return data?.name === name ? data.history : null;
 }
 
 type ValueFormat = 'text' | 'yaml' | 'hex';
@@ -153,20 +145,8 @@ function HexDump({ value }: { value: string }) {
 
 /** Converts a JSON object to YAML. Returns null if the text is not one. */
 function useYaml(text: string | null, toYaml: ToYaml): string | null {
-  const [converted, setConverted] = useState<{
-    readonly text: string;
-    readonly yaml: string;
-  } | null>(null);
   const value = text === null ? null : getCachedJsonObject(text);
-  useEffect(() => {
-    if (text === null || value === null) return;
-    let isCurrent = true;
-    void toYaml(value).then((yaml) => isCurrent && setConverted({ text, yaml }));
-    return () => {
-      isCurrent = false;
-    };
-  }, [text, value, toYaml]);
-  return converted !== null && converted.text === text ? converted.yaml : null;
+  return useAsync(() => value && toYaml(value), [value, toYaml]).data ?? null;
 }
 
 const parseCache = new Map<string, object | null>();

@@ -1,9 +1,10 @@
 /** Inspector card for an etcd member. */
 
 import { lazyComponent } from '../../hooks/lazyModule';
-import { useChart, useIsPaused, useMomentKey, usePlayerQuery } from '../../hooks/queryHooks';
+import { useChart, useIsPaused } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import type { Translate } from '../../hooks/useTexts';
 import { formatFactDuration, formatRunTime } from '../../player/narration';
 import type { MemberView } from '../../sim/etcd/viewTypes';
@@ -126,10 +127,9 @@ function isRunningLeader({ role, status }: MemberView): boolean {
 function useMemberFields(member: MemberView) {
   const t = useCardTranslate();
   const isPaused = useIsPaused();
-  const moment = useMomentKey();
   const hasEvent = useOrreryState(({ instant }) => instant.event !== null);
   const query = isPaused && hasEvent ? { entity: member.id } : null;
-  const answer = usePlayerQuery('before', query, `${moment} ${member.id}`);
+  const answer = useRunQuery('before', query).data;
   const before = isPaused && answer?.kind === 'member' ? answer : null;
   return getMemberFields(member, before, t('inspector.none')).map((field) => ({
     ...field,

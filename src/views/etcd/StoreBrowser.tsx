@@ -1,8 +1,9 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { lazyImport } from '../../hooks/lazyModule';
-import { useBranchKey, useLatestQuery, useMomentKey } from '../../hooks/queryHooks';
+import { useOtherBranch } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import type { PanelProps } from '../../hooks/viewProps';
 import type { Queries } from '../../player/types';
 import { isPlaying } from '../../store/playback';
@@ -10,11 +11,11 @@ import { changeView } from '../../store/store';
 import { LATEST_POSITION, StorePanel, type StorePosition } from './StorePanel';
 
 /**
- * Connects the etcd browser to the session. The key resets it to the latest revision for each run.
+ * Connects the etcd browser to the session. The key resets it to the latest revision for each link.
  */
 export default function StoreBrowser(props: PanelProps) {
-  const run = useOrreryState(({ run }) => `${run?.input.scenario.id} ${run?.input.seed}`);
-  return <ConnectedStorePanel key={run} {...props} />;
+  const linkCount = useOrreryState((state) => state.linkCount);
+  return <ConnectedStorePanel key={linkCount} {...props} />;
 }
 
 /** Loaded when the first JSON object is viewed. */
@@ -29,24 +30,18 @@ const CLOCK_STEP_MICROS = 100_000;
 function ConnectedStorePanel({ instant, size, variant, side }: PanelProps) {
   const { store, session } = useOrrery();
   const [position, setPosition] = useState<StorePosition>(LATEST_POSITION);
-  const moment = useMomentKey();
-  const branch = useBranchKey();
-  const otherBranch = useOrreryState(({ branches, comparedBranch }) =>
-    side === 'own' ? undefined : branches.list.find(({ name }) => name === comparedBranch?.name),
-  );
+  const otherBranch = useOtherBranch(side);
   const beside = otherBranch && { actions: otherBranch.actions, at: instant.at };
-  // Identifies the branch being shown, so that query results are not reused for another one.
-  const run = otherBranch
-    ? `${branch} beside ${otherBranch.name} ${otherBranch.actions.length}`
-    : branch;
+  const runId = useOrreryState((state) => state.runId);
   const isPlaybackRunning = useOrreryState(({ playback }) => isPlaying(playback));
   const cursorEventCount = useOrreryState(({ instant }) => instant.eventCount);
-  const key = `${otherBranch ? `${run} ${instant.at}` : moment} ${position.member} ${position.revision}`;
-  const view = useLatestQuery(
+  const { data: view } = useRunQuery(
     'etcd',
     { ...position, ...(beside && { beside }) },
-    key,
-    isPlaybackRunning ? PLAYBACK_QUERY_INTERVAL_MS : 0,
+    {
+      intervalMs: isPlaybackRunning ? PLAYBACK_QUERY_INTERVAL_MS : 0,
+      ...(beside && { position: null }),
+    },
   );
   const { selection, onSelect } = usePanelSelection(side);
   useSelectedMember(selection, setPosition);
@@ -82,7 +77,7 @@ function ConnectedStorePanel({ instant, size, variant, side }: PanelProps) {
         view={view}
         position={position}
         onPositionChange={setPosition}
-        run={run}
+        run={`${runId} ${otherBranch?.name ?? ''}`}
         queryKey={queryKey}
         toYaml={toYaml}
         onGoTo={onGoTo}

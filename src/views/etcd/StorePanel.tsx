@@ -212,7 +212,7 @@ export interface StorePanelProps {
   /** The requested position. `view` may still belong to an earlier one. */
   readonly position: StorePosition;
   readonly onPositionChange: (position: StorePosition) => void;
-  /** Identifies the run and all its actions. */
+  /** Identifies the run and the branch that `view` comes from. */
   readonly run: string;
   readonly queryKey: QueryKey;
   readonly toYaml: ToYaml;

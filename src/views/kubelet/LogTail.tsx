@@ -1,5 +1,5 @@
-import { useBranchKey, useIsPaused, useLatestQuery } from '../../hooks/queryHooks';
-import { useOrreryState } from '../../hooks/useOrrery';
+import { useIsPaused } from '../../hooks/queryHooks';
+import { useRunQuery } from '../../hooks/useRunQuery';
 
 /** Time between queries during playback. */
 const LOG_POLL_MS = 500;
@@ -12,10 +12,15 @@ interface Props {
 
 /** The last log lines of a pod's containers, read from its host. */
 export function LogTail({ node, uid, heading }: Props) {
-  // A container can print between two events, so the key has the time.
-  const moment = useOrreryState(({ instant }) => `${instant.eventCount} ${instant.at}`);
-  const key = `${useBranchKey()} ${moment} ${uid}`;
-  const tail = useLatestQuery('logTail', { node, uid }, key, useIsPaused() ? 0 : LOG_POLL_MS);
+  const { data: tail } = useRunQuery(
+    'logTail',
+    { node, uid },
+    {
+      intervalMs: useIsPaused() ? 0 : LOG_POLL_MS,
+      // A container can print between two events.
+      position: ({ instant }) => `${instant.eventCount} ${instant.at}`,
+    },
+  );
   if (tail?.uid !== uid) return null;
   return tail.containers.map(({ name, text }) => (
     <section key={name} data-log={name}>

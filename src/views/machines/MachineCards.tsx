@@ -1,8 +1,9 @@
 /** The inspector's cards for a machine's files and containers. A lab offers a command instead. */
 
 import './machines.css';
-import { useIsPaused, useLatestQuery, useMomentKey } from '../../hooks/queryHooks';
+import { useIsPaused } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { changeView } from '../../store/store';
 import { CardHead, EntityLink, Fields, Fold } from '../cards/cardParts';
 import { LogTail } from '../kubelet/LogTail';
@@ -93,12 +94,8 @@ export function FileCard({ id }: { readonly id: string }) {
   const path = `/${names.join('/')}`;
   const texts = useTexts();
   const machine = useMachine(node);
-  const answer = useLatestQuery(
-    'machineFile',
-    { node, path },
-    `${useMomentKey()} ${id}`,
-    useIsPaused() ? 0 : POLL_MS,
-  );
+  const intervalMs = useIsPaused() ? 0 : POLL_MS;
+  const answer = useRunQuery('machineFile', { node, path }, { intervalMs }).data;
   const hidesCauses = useHidesCauses();
   if (answer?.node !== node || answer.path !== path) return null;
   const { text, children, isTruncated } = answer;
@@ -194,13 +191,9 @@ export function MachineSection({ node }: { readonly node: string }) {
 }
 
 function Journal({ node }: { readonly node: string }) {
-  const text = useLatestQuery(
-    'journalTail',
-    { node },
-    `${useMomentKey()} ${node}`,
-    useIsPaused() ? 0 : POLL_MS,
-  );
-  return <pre lang="en">{text}</pre>;
+  const intervalMs = useIsPaused() ? 0 : POLL_MS;
+  const { data, request } = useRunQuery('journalTail', { node }, { intervalMs });
+  return <pre lang="en">{request?.node === node && data}</pre>;
 }
 
 export function ConcealedCard({ name, line }: { readonly name: string; readonly line: string }) {

@@ -3,8 +3,9 @@
  * user first opens the "Why?" explanation.
  */
 
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { lazyImport } from '../../hooks/lazyModule';
+import { useAsync } from '../../hooks/useAsync';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { BranchSide } from '../../hooks/viewProps';
 import type { Size } from '../../scenario/panel';
@@ -18,11 +19,10 @@ export function useChainLayer(side: BranchSide) {
   const chain = useOrreryState((state) => (side === 'own' ? getDrawnChain(state) : null));
   const isAsked = useOrreryState(({ diagnosis }) => diagnosis.question !== undefined);
   const lang = useOrreryState(({ view }) => view.lang);
-  const [layoutModule, setLayoutModule] = useState<typeof import('./layoutChain') | null>(null);
-  useEffect(() => {
-    // A failed load is ignored, because the whole chain is also shown as a list of sentences.
-    if (isAsked) loadLayout().then(setLayoutModule, () => undefined);
-  }, [isAsked]);
+  // If the code cannot be fetched, the whole chain is still shown as a list of sentences.
+  const { data: layoutModule } = useAsync(() => (isAsked ? loadLayout() : null), [isAsked], {
+    keepsPrevious: true,
+  });
   return useMemo(
     () =>
       chain && layoutModule

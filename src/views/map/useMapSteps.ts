@@ -1,6 +1,6 @@
-import { useMemo, useRef } from 'react';
-import { useBranchKey, usePlayerQuery } from '../../hooks/queryHooks';
+import { useMemo } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import { useWordingContext } from '../../hooks/useWordingContext';
 import type { BranchSide } from '../../hooks/viewProps';
 import { NO_COMMAND_PLAYBACK } from '../../store/commandSteps';
@@ -20,10 +20,11 @@ export function useMapSteps(side: BranchSide): readonly MapStep[] {
   // In a lab, the filter that rejected a node is the student's to find.
   const event = useOrrery().labRules ? undefined : findDecision(progress);
   const request = event === undefined ? null : { pod: '', event };
-  const answer = usePlayerQuery('schedulingMatrix', request, `${useBranchKey()} ${event}`);
   // The previous pod's scores stay until the next ones arrive.
-  const last = useRef(answer);
-  if (request === null || answer !== undefined) last.current = answer;
-  const attempt = last.current;
+  const { data } = useRunQuery('schedulingMatrix', request, {
+    position: null,
+    keepsPrevious: true,
+  });
+  const attempt = request === null ? undefined : data;
   return useMemo(() => buildSteps(progress, wording, attempt), [progress, wording, attempt]);
 }

@@ -2,15 +2,9 @@
  * Queries the simulation's worker for the metric samples of the open run, and of a compared run.
  */
 
-import { useRef } from 'react';
-import {
-  useBranchKey,
-  useIsPaused,
-  useLatestQuery,
-  useOtherBranch,
-  usePlayerQuery,
-} from '../../hooks/queryHooks';
+import { useIsPaused, useOtherBranch } from '../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
 import type { ChartName } from '../../sim/inspection/chartNames';
 import type { ChartsView } from '../../sim/inspection/chartsView';
 import type { State } from '../../store/store';
@@ -32,12 +26,11 @@ export const canAskWhy = ({ diagnosis }: State) => diagnosis.problems !== null;
 export function useChartsView(stop: number, names: readonly ChartName[] | undefined, at?: number) {
   const reveals = useOrreryState(canAskWhy);
   const until = useOrreryState(({ run }) => Math.min(stop, run?.computedUntil ?? 0));
-  const lastActionAt = useOrreryState(({ run }) => run?.input.actions.at(-1)?.at);
   const isComplete = useOrreryState(({ run }) => run?.isComplete === true);
   const request = { until, names, reveals, ...(at !== undefined && { at }) };
-  const key = JSON.stringify([useBranchKey(), lastActionAt, request]);
   const isSettled = useIsPaused() && isComplete;
-  return useLatestQuery('charts', request, key, isSettled ? 0 : POLL_MS) ?? null;
+  const intervalMs = isSettled ? 0 : POLL_MS;
+  return useRunQuery('charts', request, { position: null, intervalMs }).data ?? null;
 }
 
 /**
@@ -61,10 +54,7 @@ export function useDashedView(
   const debriefSource = isDebrief ? { withoutTrigger: true, reveals: true } : null;
   const source = branch ? { actions: branch.actions } : debriefSource;
   const request = source && isComplete ? { until, names, ...source } : null;
-  const view = usePlayerQuery('charts', request, JSON.stringify([useBranchKey(), request]));
-  // Keep the previous data while the run is extended and queried again, to avoid flicker.
-  const latest = useRef<ChartsView | null>(null);
-  latest.current = source ? (view ?? latest.current) : null;
+  const { data: view } = useRunQuery('charts', request, { position: null, keepsPrevious: true });
   const caption = branch ? texts.dashedBranch(branch.name) : texts.dashedWithout;
-  return latest.current && { view: latest.current, caption };
+  return source && view ? { view, caption } : null;
 }

@@ -9,13 +9,13 @@ import {
   type ReactNode,
   type RefObject,
   type SyntheticEvent,
-  useEffect,
   useLayoutEffect,
   useMemo,
   useRef,
   useState,
 } from 'react';
 import { lazyImport } from '../../hooks/lazyModule';
+import { useAsync } from '../../hooks/useAsync';
 import type { ChartView } from '../../sim/cluster/contract';
 import { formatTime } from '../axis';
 import { Drawing } from '../Drawing';
@@ -143,25 +143,16 @@ const MAX_CACHED_LAYOUTS = 64;
 function useChartLayout(chart: ChartView, width: number | null, isExpanded: boolean) {
   const key = width === null ? null : getLayoutKey(chart, width, isExpanded);
   const chartKey = `${isExpanded} ${chart.states.map(({ path }) => path)}`;
-  const [failedKey, setFailedKey] = useState<string | null>(null);
-  const [, setLoadedKey] = useState<string | null>(null);
-  const isFailed = failedKey !== null && failedKey === key;
+  const [attempt, setAttempt] = useState(0);
   const latestChart = useRef(chart);
   latestChart.current = chart;
-  useEffect(() => {
-    if (key === null || width === null || layoutCache.has(key) || isFailed) return;
-    let isCurrent = true;
-    layoutChart(getLayoutEngine(), latestChart.current, width, isExpanded).then(
-      (marks) => {
-        cacheLayout(key, marks);
-        if (isCurrent) setLoadedKey(key);
-      },
-      () => isCurrent && setFailedKey(key),
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another attempt computes the layout again.
+  const { error } = useAsync(() => {
+    if (key === null || width === null || layoutCache.has(key)) return null;
+    return layoutChart(getLayoutEngine(), latestChart.current, width, isExpanded).then((marks) =>
+      cacheLayout(key, marks),
     );
-    return () => {
-      isCurrent = false;
-    };
-  }, [key, width, isExpanded, isFailed]);
+  }, [key, width, isExpanded, attempt]);
   const marks = key === null ? undefined : layoutCache.get(key);
   if (key !== null && marks !== undefined) {
     cacheLayout(key, marks);
@@ -169,8 +160,8 @@ function useChartLayout(chart: ChartView, width: number | null, isExpanded: bool
   }
   return {
     marks: lastLayoutByChart.get(chartKey) ?? null,
-    isFailed,
-    retry: () => setFailedKey(null),
+    isFailed: error !== null,
+    retry: () => setAttempt(attempt + 1),
   };
 }
 

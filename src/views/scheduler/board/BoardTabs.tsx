@@ -159,7 +159,7 @@ function TrialPreview({ side, lang, ...request }: TabProps & { readonly profile:
   // A stale result is dimmed only while paused. During playback, every result is a few events old,
   // so the dimming would flicker.
   const isPaused = useIsPaused();
-  const { response: matrix, isStale } = usePanelAnswer(
+  const { data: matrix, isStale } = usePanelAnswer(
     'schedulingTrial',
     request,
     side,

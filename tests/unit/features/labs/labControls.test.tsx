@@ -121,12 +121,12 @@ test.each([
 
 test("an outage's harm is compared with the solution's, and counted again after an action", async () => {
   const { session, answer } = createManualSession();
-  const { listTexts, rerender } = renderAlone(<OutageHarm actionCount={0} />, { session });
+  const { listTexts, store } = renderAlone(<OutageHarm />, { session });
   expect(listTexts('[aria-busy=true] dd')).toEqual(['…', '…']);
   await answer({ failed: 12_345, failedWithSolution: 0 });
   expect(listTexts('[aria-busy=false] dd')).toEqual(['12,345', '0']);
   expect(listTexts('dt')[1]).toMatch(/solution/);
-  rerender(<OutageHarm actionCount={1} />);
+  act(() => store.setState({ runId: 2 }));
   expect(listTexts('[aria-busy=true] dd')).toEqual(['…', '…']);
   await answer({ failed: 7, failedWithSolution: 3 });
   expect(listTexts('dd')).toEqual(['7', '3']);
