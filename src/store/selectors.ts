@@ -181,3 +181,11 @@ function findPendingEntry(
   }
   return null;
 }
+
+/**
+ * A key for state that survives the user's actions and branches, but not another link, scenario or
+ * seed. State that depends on the actions is keyed by `runId`.
+ */
+export function getOpeningKey({ linkCount, run }: State): string {
+  return `${linkCount} ${run?.input.scenario.id} ${run?.input.seed}`;
+}

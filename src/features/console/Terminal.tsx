@@ -10,6 +10,7 @@ import type { ConsoleTool } from '../../player/types';
 import { findEtcdLane } from '../../sim/consistency/types';
 import { isCatchingUp } from '../../store/commandSteps';
 import { isReplaying } from '../../store/playback';
+import { getOpeningKey } from '../../store/selectors';
 import { changeView } from '../../store/store';
 import { CommandLine } from './CommandLine';
 import { splitCommands } from './commandLines';
@@ -34,7 +35,7 @@ const TOP_MARGIN = 4;
 
 export default function Terminal() {
   const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
-  const runKey = useOrreryState(({ run }) => `${run?.input.scenario.id} ${run?.input.seed}`);
+  const runKey = useOrreryState(getOpeningKey);
   const cluster = useOrreryState(({ run }) => run?.input.scenario.cluster);
   useLayoutEffect(() => resetConsoleForRun(runKey), [runKey]);
   // An entered line reports a failure.

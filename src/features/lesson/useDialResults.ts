@@ -2,9 +2,11 @@
 
 import { sum } from 'd3-array';
 import { useEffect, useRef, useState } from 'react';
-import { useOrrery } from '../../hooks/useOrrery';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { DialResult } from '../../player/types';
 import { type DialSetting, type LessonDial, listDialSweeps } from '../../scenario/dials';
+
+const NO_RESULTS: ReadonlyMap<string, DialResult> = new Map();
 
 /**
  * Returns a function that looks up the simulated result of a setting (one value per slider), or
@@ -20,8 +22,11 @@ export function useDialResults(
   setting: DialSetting,
 ): (setting: DialSetting) => DialResult | undefined {
   const { session } = useOrrery();
-  const [results, setResults] = useState<ReadonlyMap<string, DialResult>>(new Map());
+  const runId = useOrreryState((state) => state.runId);
+  const [known, setKnown] = useState({ runId, results: NO_RESULTS });
+  const results = known.runId === runId ? known.results : NO_RESULTS;
   const isRunning = useRef(false);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a result of an earlier run changes `known`, and frees the worker.
   useEffect(() => {
     const getDistance = (other: DialSetting) =>
       sum(other, (index, control) => Math.abs(index - (setting[control] ?? 0)));
@@ -36,8 +41,8 @@ export function useDialResults(
       .catch((error: unknown) => ({ problem: error instanceof Error ? error.message : '' }))
       .then((result) => {
         isRunning.current = false;
-        setResults((known) => new Map(known).set(next.join(), result));
+        setKnown({ runId, results: new Map(results).set(next.join(), result) });
       });
-  }, [session, dial, setting, results]);
+  }, [session, dial, setting, runId, results, known]);
   return (wanted) => results.get(wanted.join());
 }

@@ -7,13 +7,14 @@ import './why.css';
 import { useEffect } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { askWhy, listProblems } from '../../store/actions/diagnosis';
+import { getOpeningKey } from '../../store/selectors';
 import { useCauseTexts } from './causeTexts';
 import { watchDiagnosis } from './watchDiagnosis';
 
 export default function ProblemCount() {
   const orrery = useOrrery();
   const { texts } = useCauseTexts();
-  const runKey = useOrreryState(({ run }) => `${run?.input.scenario.id} ${run?.input.seed}`);
+  const runKey = useOrreryState(getOpeningKey);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run starts without problems
   useEffect(() => watchDiagnosis(orrery), [orrery, runKey]);
   const problems = useOrreryState(({ diagnosis }) => diagnosis.problems) ?? [];

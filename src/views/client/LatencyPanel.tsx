@@ -16,6 +16,7 @@ import type {
   SentRequest,
   SettledOutcome,
 } from '../../sim/client/types';
+import { getOpeningKey } from '../../store/selectors';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { createIcon } from '../../viz/kit/icons';
@@ -40,7 +41,7 @@ const POLL_INTERVAL_MS = 500;
  * Plots each request's latency at the time of its response. The key resets the panel for each run.
  */
 export default function LatencyPanel(props: PanelProps) {
-  const run = useOrreryState(({ run }) => `${run?.input.scenario.id} ${run?.input.seed}`);
+  const run = useOrreryState(getOpeningKey);
   return <LatencyFigure key={run} {...props} />;
 }
 

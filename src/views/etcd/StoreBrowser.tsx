@@ -7,6 +7,7 @@ import { useRunQuery } from '../../hooks/useRunQuery';
 import type { PanelProps } from '../../hooks/viewProps';
 import type { Queries } from '../../player/types';
 import { isPlaying } from '../../store/playback';
+import { getOpeningKey } from '../../store/selectors';
 import { changeView } from '../../store/store';
 import { LATEST_POSITION, StorePanel, type StorePosition } from './StorePanel';
 
@@ -14,8 +15,8 @@ import { LATEST_POSITION, StorePanel, type StorePosition } from './StorePanel';
  * Connects the etcd browser to the session. The key resets it to the latest revision for each link.
  */
 export default function StoreBrowser(props: PanelProps) {
-  const linkCount = useOrreryState((state) => state.linkCount);
-  return <ConnectedStorePanel key={linkCount} {...props} />;
+  const opening = useOrreryState(getOpeningKey);
+  return <ConnectedStorePanel key={opening} {...props} />;
 }
 
 /** Loaded when the first JSON object is viewed. */
