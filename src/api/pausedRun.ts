@@ -172,6 +172,7 @@ export class PausedRun implements Api.Run {
   /** Calls that are not awaited one by one still take effect in the order they were made. */
   #enqueue<T>(task: () => Promise<T>): Promise<T> {
     const result = this.#queue.then(task);
+    // The caller gets the error from `result`.
     this.#queue = result.catch(() => {});
     return result;
   }

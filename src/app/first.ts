@@ -32,6 +32,7 @@ if (id === undefined) {
 } else {
   // Evaluating the main bundle blocks this thread, so give the worker its run first.
   void prefetchScenario(id)
+    // The page requests the scenario again, and shows a failure.
     .catch(() => undefined)
     .then(() => import('./main'));
 }
@@ -61,5 +62,6 @@ async function prefetchScenario(id: string): Promise<void> {
 }
 
 function prefetch(promise: Promise<unknown> | null): void {
+  // The code that needs the result requests it again, and shows a failure.
   promise?.catch(() => undefined);
 }

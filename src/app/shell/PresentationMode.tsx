@@ -53,6 +53,7 @@ export default function PresentationMode() {
       document.documentElement
         .requestFullscreen?.()
         .then(() => keyboard?.lock(['Escape']))
+        // If the browser refuses, the presentation fills the window instead.
         .catch(() => undefined);
     }
     // After a reload the page has no user activation yet.
@@ -63,6 +64,7 @@ export default function PresentationMode() {
       removeActivationListeners();
       accessTabStorage('presenting', null);
       keyboard?.unlock();
+      // This fails only if the user has left full screen meanwhile.
       if (document.fullscreenElement) document.exitFullscreen().catch(() => undefined);
     };
   }, [store]);

@@ -26,6 +26,7 @@ import { readDocument } from '../../scenario/read';
 import { createSizeProblem } from '../../scenario/sizeProblem';
 import { parseScenario } from '../../scenario/yaml';
 import { LABS_PAGE, type LabSource } from '../../store/appLocation';
+import { logError } from '../../store/logError';
 import { COURSE_LABS, LAB_CHAPTERS } from '../catalog/labCourse';
 import { COURSE_LEVELS, ROLE_TITLES } from '../catalog/levelCourse';
 import { GUIDE_ENTRIES, loadCurrentRevision } from '../catalog/shippedLabs';
@@ -101,14 +102,14 @@ function AssignmentForm({ onCreated }: { readonly onCreated: (value: Assignment)
   async function addGuide(source: LabSource): Promise<void> {
     const document =
       source.kind === 'lab'
-        ? (await loadCurrentRevision(source.id).catch(() => null))?.document
+        ? (await loadCurrentRevision(source.id).catch(logError))?.document
         : source.document;
     setProblems(document ? addDocument(document) : [labTexts.unfetched]);
   }
 
   /** The hard setting is the seed of the lab's document, so that goes into the assignment. */
   async function addHardLab(lab: PickedLab): Promise<void> {
-    const current = await loadCurrentRevision(getLabId(lab.entry)).catch(() => null);
+    const current = await loadCurrentRevision(getLabId(lab.entry)).catch(logError);
     setProblems(current ? [] : [labTexts.unfetched]);
     if (current === null) return;
     const document = withSeed(current.document, FIRST_HARD_SEED) as LabDocument;

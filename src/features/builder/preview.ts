@@ -14,6 +14,7 @@ import { createFinding, type Finding } from '../../scenario/findings';
 import type { LessonQuestion, Scenario } from '../../scenario/types';
 import { showPage, showPageAfresh } from '../../store/actions/navigation';
 import { rewordRun } from '../../store/actions/run';
+import { logError } from '../../store/logError';
 import { changeView, createOrreryStore, type State } from '../../store/store';
 import { buildLink } from '../links/addressBar';
 import { resolveLink } from '../links/resolveLink';
@@ -88,7 +89,7 @@ function createPreview(page: Orrery): Preview {
     if (run === null) return EMPTY_REPORT;
     const answers = run.input.scenario.lesson.map(async ({ ask: question }, step) => {
       const answer =
-        question && (await session.query('answer', { lessonStep: step }).catch(() => null));
+        question && (await session.query('answer', { lessonStep: step }).catch(logError));
       return question && answer ? toAnswerFinding(step, question, answer, view.lang) : [];
     });
     return {

@@ -74,6 +74,7 @@ export async function loadSiteCourse(): Promise<SiteCourse | null> {
  */
 async function fetchJson(name: string): Promise<unknown> {
   const request = (cache: RequestCache) => fetch(`course/${name}.json`, { cache });
+  // Offline, the browser's copy is used.
   const response = await request('no-cache').catch(() => request('force-cache'));
   // `orrery start` responds with 422 while the author's files have errors.
   if (response.status === UNPROCESSABLE_CONTENT)

@@ -72,7 +72,7 @@ function StartClassForm({ room, onClose }: { readonly room: Room; readonly onClo
         history.replaceState(null, '', `${buildPageUrl({})}${location.hash}`);
         room.lead(config);
       },
-      // Without one, the presenter types the broker's address.
+      // Without the server's settings, the presenter types the broker's address.
       () => undefined,
     );
   }, [room]);

@@ -2,6 +2,7 @@
 
 import { ORIGINAL_BRANCH } from '../../store/branches';
 import { isStalled } from '../../store/commandSteps';
+import { logError } from '../../store/logError';
 import { isPlaying } from '../../store/playback';
 import type { Session } from '../../store/services/session';
 import type { State, Store } from '../../store/store';
@@ -39,8 +40,7 @@ export function followLiveRequests(
     if (isAsking || run.computedUntil === before.run?.computedUntil) return;
     isAsking = true;
     void ask(state, run.computedUntil)
-      // A crashed run shows its own error.
-      .catch(() => undefined)
+      .catch(logError)
       .finally(() => {
         isAsking = false;
       });

@@ -8,6 +8,7 @@ import type { ConsoleTool, TranscriptEntry } from '../../player/types';
 import { isPlayground } from '../../scenario/runEnd';
 import { isEtcdCommandLine } from '../../sim/etcd/ctl/commandText';
 import { getPresentTime } from '../../store/commandSteps';
+import { logError } from '../../store/logError';
 import { isPlaying, isReplaying } from '../../store/playback';
 import { changeView, getUserActions } from '../../store/store';
 import { formatTime } from '../../viz/axis';
@@ -55,9 +56,9 @@ export function CommandLine({ tool, running }: Props) {
   const isAtEditor = running?.editor !== undefined;
   const isRunning = running !== undefined && !isAtEditor;
   const prompt = isAtEditor ? undefined : running?.prompt;
-  const onInterrupt = () => void interrupt(orrery).catch(() => undefined);
+  const onInterrupt = () => void interrupt(orrery).catch(logError);
   const isAtPrompt = prompt !== undefined;
-  const endSession = () => void endInput(orrery).catch(() => undefined);
+  const endSession = () => void endInput(orrery).catch(logError);
 
   function setLine(next: string, at = next.length): void {
     caret.current = at;
@@ -96,7 +97,8 @@ export function CommandLine({ tool, running }: Props) {
   async function complete({ value, selectionStart }: HTMLTextAreaElement): Promise<void> {
     const before = value.slice(0, selectionStart);
     const at = getPresentTime(store.getState());
-    const matches = await session.query('completions', { tool, before, at }).catch(() => []);
+    const matches =
+      (await session.query('completions', { tool, before, at }).catch(logError)) ?? [];
     // Drop the completions if the user has kept typing.
     if (field.current?.value !== value) return;
     replaceWord((word) => applyCompletion(word, matches));
@@ -202,7 +204,7 @@ export function CommandLine({ tool, running }: Props) {
             type="button"
             className="tty-note link"
             onClick={() =>
-              void openEditor(orrery, consoleStore.getState().transcript).catch(() => undefined)
+              void openEditor(orrery, consoleStore.getState().transcript).catch(logError)
             }
           >
             {labels.openEditor}

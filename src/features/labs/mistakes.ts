@@ -3,6 +3,7 @@
 import type { Orrery } from '../../hooks/useOrrery';
 import type { GoalResult, Lab } from '../../scenario/labs/types';
 import { getPresentTime } from '../../store/commandSteps';
+import { logError } from '../../store/logError';
 import type { ChecklistState } from './useChecklist';
 
 type LabServices = Pick<Orrery, 'store' | 'session'>;
@@ -60,7 +61,7 @@ async function isStillPresent(
 ): Promise<boolean> {
   const at = getPresentTime(store.getState());
   // The query fails if the run is closed, which leaves nothing to undo.
-  const checklist = await session.query('labChecklist', { judge: true, at }).catch(() => null);
+  const checklist = await session.query('labChecklist', { judge: true, at }).catch(logError);
   const result = checklist?.goals.find(({ id }) => id === mistake.id);
   return mistake.isDeadEnd ? result?.isDeadEnd === true : result?.note?.en === mistake.note?.en;
 }

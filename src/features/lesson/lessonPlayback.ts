@@ -2,6 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { LEAD_IN_MS, type SceneFrame, ScenePlayback } from '../../player/sceneTiming';
 import type { LessonScene } from '../../player/types';
 import type { LessonStep } from '../../scenario/types';
+import { logError } from '../../store/logError';
 import type { Store } from '../../store/store';
 import { createDrawingLoop, type FrameClock } from '../playback/drawingLoop';
 
@@ -86,10 +87,10 @@ export function createLessonPlayback({
   function loadScene(step: number): Promise<LessonScene | null> {
     const cached = scenes.get(step);
     if (cached !== undefined) return cached;
-    const pending = fetchScene(step).catch(() => {
-      // Do not cache the failure. A crashed run shows its own error.
+    const pending = fetchScene(step).catch((error: unknown) => {
+      // Do not cache the failure.
       scenes.delete(step);
-      return null;
+      return logError(error);
     });
     scenes.set(step, pending);
     return pending;

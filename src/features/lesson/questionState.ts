@@ -8,6 +8,7 @@ import type { LessonQuestion } from '../../scenario/types';
 import { clearGuess, recordAnswer, recordGuess, recordSkip } from '../../store/actions/questions';
 import { findOpenQuestion, type Guesses, getRevealTime } from '../../store/guesses';
 import { findLessonStepAt, getNextStop } from '../../store/lessonSteps';
+import { logError } from '../../store/logError';
 import type { Session } from '../../store/services/session';
 import { isGuided, type Store } from '../../store/store';
 
@@ -65,8 +66,7 @@ export function resetQuestion(store: Store, session: Session, index: number): vo
 /** Queries the correct answer. Call it only once the run reveals the answer anyway. */
 export async function fetchAnswer(store: Store, session: Session, index: number): Promise<void> {
   const { run } = store.getState();
-  // The query fails if the run is closed while it is being computed.
-  const answer = await session.query('answer', { lessonStep: index }).catch(() => null);
+  const answer = await session.query('answer', { lessonStep: index }).catch(logError);
   if (store.getState().run?.input !== run?.input || answer === null) return;
   recordAnswer(store, index, answer);
 }

@@ -9,6 +9,7 @@ import { useOrrery } from '../../hooks/useOrrery';
 import { type DialValues, withDialValues } from '../../scenario/levels/dialValues';
 import type { LevelDial } from '../../scenario/levels/level';
 import type { LevelPlay } from '../../scenario/levels/types';
+import { logError } from '../../store/logError';
 import { useLevel } from './levelContext';
 
 export interface Dials {
@@ -54,8 +55,7 @@ export function useDials(): Dials {
       ? opened.scenario
       : withDialValues(opened.document, opened.seed, JSON.parse(missingKey));
     if (scenario === null) storePlay(null);
-    // A failed query is ignored here, because a crashed simulation is reported elsewhere.
-    else session.query('level', { moves: null, scenario }).then(storePlay, () => undefined);
+    else session.query('level', { moves: null, scenario }).then(storePlay, logError);
   }, [session, opened, initial, missingKey]);
 
   const getPlay = (setting: DialValues) => plays.get(JSON.stringify(setting)) ?? undefined;

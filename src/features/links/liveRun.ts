@@ -32,6 +32,7 @@ export async function connectToLiveRun(token: string): Promise<LiveRun> {
     initial: first.value,
     follow: (onMessage, onEnd) =>
       void forwardMessages(messages, onMessage)
+        // The stream breaks when the server stops, which ends the run like any other end.
         .catch(() => undefined)
         .finally(onEnd),
     close: () => controller.abort(),

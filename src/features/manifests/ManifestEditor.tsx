@@ -114,16 +114,12 @@ export function ApplyEditor({
       files.length > 0 ? files : [new File([text], 'pasted.yaml')],
       controller.signal,
       setFilesRead,
-    ).then(
-      (result) => {
-        if (controller.signal.aborted) return;
-        setDrafts((before) => mergeDrafts(before, result.texts));
-        setSkipped(result.skipped);
-        setFilesRead(null);
-      },
-      // Reading was canceled.
-      () => undefined,
-    );
+    ).then((result) => {
+      if (controller.signal.aborted) return;
+      setDrafts((before) => mergeDrafts(before, result.texts));
+      setSkipped(result.skipped);
+      setFilesRead(null);
+    }, logError);
     return () => {
       controller.abort();
       setFilesRead(null);

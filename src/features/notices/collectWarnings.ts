@@ -8,6 +8,7 @@ import type { Scenario } from '../../scenario/types';
 import { findScenarioWarnings } from '../../scenario/warnings';
 import { findUnmodeledSettings } from '../../sim/settings/unmodeled';
 import type { LoadedRun } from '../../store/loadedRun';
+import { logError } from '../../store/logError';
 
 export const BARE_PACKETS_HINT = {
   en: {
@@ -48,7 +49,9 @@ export async function collectRunWarnings(
     ({ path }) => !warnedPaths.has(path.join()) && (isComplete || !path.includes('facts')),
   );
   const needsBarePackets =
-    shouldQuery && gaps.length > 0 && (await query('needsBarePackets', {}).catch(() => false));
+    shouldQuery &&
+    gaps.length > 0 &&
+    (await query('needsBarePackets', {}).catch(logError)) === true;
   return [
     ...(needsBarePackets
       ? [{ path: ['cluster', 'network'], ...BARE_PACKETS_HINT[lang], atKey: false }]
@@ -56,7 +59,6 @@ export async function collectRunWarnings(
     ...documentWarnings,
     ...gaps,
     ...refused.map((warning) => ({ ...warning, atKey: false })),
-    // A crashed run shows its own error.
-    ...(shouldQuery ? await query('lessonWarnings', {}).catch(() => []) : []),
+    ...(shouldQuery ? ((await query('lessonWarnings', {}).catch(logError)) ?? []) : []),
   ];
 }

@@ -91,6 +91,7 @@ function watchForUpdates(registration: ServiceWorkerRegistration, store: Store):
   if (controller !== null) void sendToServiceWorker(controller, 'tidy');
   setInterval(() => {
     const { presenting, classroom } = store.getState().view;
+    // Offline the check fails, and the next one tries again.
     if (presenting === null && classroom === null) registration.update().catch(() => undefined);
   }, UPDATE_CHECK_INTERVAL_MS);
 }

@@ -77,6 +77,7 @@ async function fetchWithFallback(
   fallback: () => Promise<Response>,
 ): Promise<Response> {
   const timeout = new Promise<null>((resolve) => setTimeout(resolve, NETWORK_TIMEOUT_MS, null));
+  // Without a network, the fallback answers.
   const response = await Promise.race([fetch(request).catch(() => null), timeout]);
   return response === null || response.status >= 500 ? fallback() : response;
 }

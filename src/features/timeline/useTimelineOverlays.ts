@@ -155,7 +155,7 @@ export function useEventDetails(): (id: number) => Promise<EventDetails | null> 
       const cached = cache.get(id);
       if (cached !== undefined) return cached;
       const pending = session.query('event', { id });
-      // Do not cache a failure.
+      // Do not cache a failure. The caller gets the error.
       pending.catch(() => cache.delete(id));
       cache.set(id, pending);
       const oldest = cache.keys().next();
