@@ -7,6 +7,7 @@ import type { MemberView } from '../sim/etcd/viewTypes';
 import type { ViewObject } from '../sim/inspection/viewObject';
 import type { NetworkView } from '../sim/network/types';
 import type { Instant } from './instant';
+import type { State } from './store';
 
 type ObjectLookup = { get(key: string): ViewObject | undefined; values(): Iterable<ViewObject> };
 

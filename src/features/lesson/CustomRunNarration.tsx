@@ -74,6 +74,7 @@ export default function CustomRunNarration() {
  * or the run has no Kubernetes.
  */
 function useLatestConsequence(): { en: string; ko: string } | null {
+  const { store } = useOrrery();
   const requestJson = useOrreryState((state) => JSON.stringify(getConsequencesQuery(state)));
   const isPaused = useIsPaused();
   const { data, request } = useRunQuery('consequences', JSON.parse(requestJson), {

@@ -3,7 +3,7 @@
  * a component's decisions (moves). If the request's `moves` is null, the real component decides.
  */
 
-import { useMemo } from 'react';
+import { useRef } from 'react';
 import { useRunQuery } from '../../hooks/useRunQuery';
 import type { Queries } from '../../player/types';
 import type { LevelPlay } from '../../scenario/levels/types';
@@ -20,7 +20,14 @@ export interface LevelAnswer {
  * an earlier request. The request holds the moves, so the run's own actions do not matter.
  */
 export function useLevelQuery(request: Request | null): LevelAnswer | null {
-  const options = { position: null, ignoresActions: true, intervalMs: 0 };
-  const { data: play, request: answered } = useRunQuery('level', request, options);
-  return useMemo(() => (play && answered ? { request: answered, play } : null), [play, answered]);
+  const { data: play, isStale } = useRunQuery('level', request, {
+    position: ({ restartedAt }) => restartedAt,
+    ignoresActions: true,
+    intervalMs: 0,
+  });
+  // The board does not pass through the plays of moves that were already followed by others.
+  const answer = useRef<LevelAnswer | null>(null);
+  if (!isStale && request && play && play !== answer.current?.play)
+    answer.current = { request, play };
+  return answer.current;
 }

@@ -8,6 +8,7 @@ import YamlEditor, { type YamlEditorHandle } from '../../components/YamlEditor';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useRunQuery } from '../../hooks/useRunQuery';
 import { getActionObstacle } from '../../store/actionSelectors';
+import { logError } from '../../store/logError';
 import { canExtendRun } from '../../store/runExtension';
 import { changeView } from '../../store/store';
 import type { IncomingInput } from '../../store/view';

@@ -165,7 +165,7 @@ function ExportView({ id, onGoTo }: ExportProps) {
       )}
       <footer>
         <p role="status">
-          {lastAnswer && labels.exportedCount(lastAnswer.count, lastAnswer.leftOut)}
+          {data && labels.exportedCount(data.count, data.leftOut)}
           {text.length > MAX_PREVIEW_CHARS && (
             <span className="hint-text"> · {labels.previewTruncated}</span>
           )}

@@ -79,7 +79,7 @@ describe('the causes at the start', () => {
   function showCauses(at: number) {
     const { session, answer, listRequests } = createManualSession();
     const store = createOrreryStore();
-    store.setState(partial<State>({ run: {}, instant: { at } }));
+    store.setState(partial<State>({ run: { input: {} }, instant: { at } }));
     const page = renderAlone(<StartingCauses at={START} />, { store, session });
     return { ...page, answer, listRequests };
   }

@@ -24,7 +24,7 @@ const inLevel = (element: ReactNode) => <LevelContext value={LEVEL}>{element}</L
 
 function createOpenRun() {
   const store = createOrreryStore();
-  store.setState(partial<State>({ run: {} }));
+  store.setState(partial<State>({ run: { input: {} } }));
   return { store, ...createManualSession() };
 }
 
