@@ -64,7 +64,7 @@ const createPlay = (status: LevelPlay['status'], picture: string) =>
 describe('the comparison', () => {
   function compare(status: LevelPlay['status'], experiment: Price['experiment'] | null = null) {
     const store = createOrreryStore();
-    store.setState(partial<State>({ run: {} }));
+    store.setState(partial<State>({ run: { input: {} } }));
     const query = async (_: string, { moves, aftermath }: LevelRequest) =>
       createPlay('lost', aftermath ? `after ${moves?.join('') ?? 'its own moves'}` : 'theirs');
     const session = { query } as unknown as Orrery['session'];

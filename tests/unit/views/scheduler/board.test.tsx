@@ -273,6 +273,7 @@ describe('in a run', () => {
       return player.query(name, request);
     };
     const orrery = { store: createOrreryStore(), session: { query } } as Orrery;
+    orrery.store.setState({ runId: 1, playback: { state: 'paused' } });
     const box = document.createElement('div');
     const root = createRoot(box);
     onTestFinished(() => root.unmount());
