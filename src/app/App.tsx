@@ -17,7 +17,7 @@ import {
 import { lazyComponent, ReloadContext } from '../hooks/lazyModule';
 import { type Orrery, OrreryContext, useOrrery, useOrreryState } from '../hooks/useOrrery';
 import { useTranslate } from '../hooks/useTexts';
-import { unstoredKeysStore } from '../store/browserStorage';
+import { unstoredKeysStore } from '../store/storage/unstored';
 import { changeView } from '../store/store';
 import { DIALOGS_CLOSED } from '../store/view';
 import { CrashBoundary } from './shell/CrashBoundary';

@@ -50,11 +50,7 @@ const PAGE_TITLES: Partial<Record<AppLocation['page'], LocalizedText>> = {
 };
 const loadOfflineCache = lazyImport(() => import('../features/offline/offlineCache'));
 const loadPrefetch = lazyImport(() => import('../features/offline/prefetch'));
-const getStorage = () => window.localStorage;
-const store = createOrreryStore(
-  { ...getInitialView(), ...readWindowRole(window) },
-  readProgress(getStorage),
-);
+const store = createOrreryStore({ ...getInitialView(), ...readWindowRole(window) }, readProgress());
 const loadSession = lazyImport(() => import('./pageSession'));
 const { session, prepare: prepareSession } = deferSession(async () => {
   const { createPageSession } = await loadSession();
@@ -83,9 +79,9 @@ store.subscribe((after, before) => {
   // Settings from a link last for this visit only; settings that the user chose are saved.
   const changes =
     after.place === before.place ? getPreferenceChanges(before.view, after.view) : null;
-  if (changes !== null) writePreferences(getStorage, changes);
+  if (changes !== null) writePreferences(changes);
   if (after.lessonProgress !== before.lessonProgress)
-    writeProgress(getStorage, after.lessonProgress, before.lessonProgress);
+    writeProgress(after.lessonProgress, before.lessonProgress);
   if (after.place !== before.place) void prefetchScenarioPanels(after.place);
 });
 document.addEventListener('visibilitychange', () => {
@@ -117,7 +113,7 @@ window.orrery = createTestHooks({
   startOver() {
     stopAddressSync();
     window.history.replaceState(null, '', window.location.pathname);
-    resetStore(store, getInitialView(), readProgress(getStorage));
+    resetStore(store, getInitialView(), readProgress());
     resetCount += 1;
     renderApp(resetCount);
     const start = () => {
@@ -208,7 +204,7 @@ async function prefetchScenarioPanels(appLocation: AppLocation): Promise<void> {
 }
 
 function getInitialView(): Partial<View> {
-  const { lang, theme, reducedMotion, hintSeen, ...rest } = readPreferences(getStorage);
+  const { lang, theme, reducedMotion, hintSeen, ...rest } = readPreferences();
   const prefersDark = window.matchMedia('(prefers-color-scheme: dark)').matches;
   return {
     lang: lang ?? (navigator.language.startsWith('ko') ? 'ko' : 'en'),

@@ -1,9 +1,7 @@
-/**
- * Which lessons the user has finished, and where the others were left. Saved in localStorage if
- * available.
- */
+/** Which lessons the user has finished, and where the others were left. */
 
-import { type KeyValueStorage, storeItem } from './browserStorage';
+import { storageKey } from './storage/keys';
+import { readStored, updateStored } from './storage/storage';
 
 export interface LessonVisit {
   readonly lesson: string;
@@ -68,15 +66,10 @@ export function isLessonFinished(progress: LessonProgress, lesson: string): bool
   return findVisit(progress, lesson)?.isFinished ?? false;
 }
 
-const STORAGE_KEY = 'orrery.lessons';
+const KEY = storageKey('lessons');
 
-export function readProgress(getStorage: () => KeyValueStorage): LessonProgress {
-  try {
-    const raw: unknown = JSON.parse(getStorage().getItem(STORAGE_KEY) ?? '[]');
-    return Array.isArray(raw) ? raw.filter(isVisit) : NO_PROGRESS;
-  } catch {
-    return NO_PROGRESS;
-  }
+export function readProgress(): LessonProgress {
+  return readStored(KEY) ?? NO_PROGRESS;
 }
 
 /**
@@ -84,24 +77,19 @@ export function readProgress(getStorage: () => KeyValueStorage): LessonProgress 
  * progress for other lessons.
  */
 export function writeProgress(
-  getStorage: () => KeyValueStorage,
   progress: LessonProgress,
   before: LessonProgress = progress.slice(0, -1),
 ): void {
   const changed = progress.filter((visit) => !before.includes(visit));
-  const merged = new Map<string, LessonVisit>();
-  for (const visit of [...progress, ...readProgress(getStorage), ...changed]) {
-    const isFinished = visit.isFinished || merged.get(visit.lesson)?.isFinished === true;
-    merged.delete(visit.lesson);
-    merged.set(visit.lesson, { ...visit, isFinished });
-  }
-  storeItem(getStorage, STORAGE_KEY, JSON.stringify([...merged.values()]), 'setting');
-}
-
-function isVisit(raw: unknown): raw is LessonVisit {
-  if (typeof raw !== 'object' || raw === null) return false;
-  const { lesson, step, isFinished } = raw as Record<string, unknown>;
-  return typeof lesson === 'string' && Number.isInteger(step) && typeof isFinished === 'boolean';
+  updateStored(KEY, (stored = []) => {
+    const merged = new Map<string, LessonVisit>();
+    for (const visit of [...progress, ...stored, ...changed]) {
+      const isFinished = visit.isFinished || merged.get(visit.lesson)?.isFinished === true;
+      merged.delete(visit.lesson);
+      merged.set(visit.lesson, { ...visit, isFinished });
+    }
+    return [...merged.values()];
+  });
 }
 
 /** Takes over progress that includes an imported file's. */

@@ -2,8 +2,9 @@
 
 import type { Lang } from '../i18n/text';
 import type { Theme } from '../protocols/theme';
-import { type KeyValueStorage, storeItem } from './browserStorage';
 import type { Pace } from './commandSteps';
+import { storageKey } from './storage/keys';
+import { readStored, updateStored } from './storage/storage';
 import type { View } from './view';
 
 export interface Preferences {
@@ -18,7 +19,7 @@ export interface Preferences {
   readonly pace: Pace;
 }
 
-const STORAGE_KEY = 'orrery.preferences';
+const KEY = storageKey('preferences');
 const DEFAULT_PREFERENCES: Preferences = {
   lang: null,
   bothLanguages: false,
@@ -30,20 +31,15 @@ const DEFAULT_PREFERENCES: Preferences = {
   pace: 'steps',
 };
 
-export function readPreferences(getStorage: () => KeyValueStorage): Preferences {
-  try {
-    return parsePreferences(JSON.parse(getStorage().getItem(STORAGE_KEY) ?? '{}'));
-  } catch {
-    return DEFAULT_PREFERENCES;
-  }
+export function readPreferences(): Preferences {
+  const stored = readStored(KEY) ?? {};
+  // Fields of another release are left out, because the caller spreads these into the view.
+  const known = Object.entries(stored).filter(([name]) => name in DEFAULT_PREFERENCES);
+  return { ...DEFAULT_PREFERENCES, ...Object.fromEntries(known) };
 }
 
-export function writePreferences(
-  getStorage: () => KeyValueStorage,
-  changes: Partial<Preferences>,
-): void {
-  const preferences = { ...readPreferences(getStorage), ...changes };
-  storeItem(getStorage, STORAGE_KEY, JSON.stringify(preferences), 'setting');
+export function writePreferences(changes: Partial<Preferences>): void {
+  updateStored(KEY, (stored) => ({ ...DEFAULT_PREFERENCES, ...stored, ...changes }));
 }
 
 /** Returns the changes between two views that should be saved, or null. */
@@ -61,20 +57,4 @@ export function getPreferenceChanges(before: View, after: View): Partial<Prefere
     ...(before.hint && !after.hint && { hintSeen: true }),
   };
   return Object.keys(changes).length === 0 ? null : changes;
-}
-
-function parsePreferences(raw: unknown): Preferences {
-  if (typeof raw !== 'object' || raw === null) return DEFAULT_PREFERENCES;
-  const { lang, bothLanguages, theme, reducedMotion, hintSeen, letterKeys, lanesOpen, pace } =
-    raw as Record<string, unknown>;
-  return {
-    lang: lang === 'en' || lang === 'ko' ? lang : null,
-    bothLanguages: bothLanguages === true,
-    theme: theme === 'light' || theme === 'dark' || theme === 'projector' ? theme : null,
-    reducedMotion: typeof reducedMotion === 'boolean' ? reducedMotion : null,
-    hintSeen: hintSeen === true,
-    letterKeys: letterKeys !== false,
-    lanesOpen: lanesOpen === true,
-    pace: pace === 'real' ? pace : 'steps',
-  };
 }

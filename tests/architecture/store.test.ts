@@ -17,7 +17,6 @@ const SMALL_STORES = [
   'roomStore',
   'testStore',
   'useDrafts',
-  'useMemoryFallback',
 ];
 
 /** Matches `a.setState`, `a(b).setState` and `{ setState } = a`. */
@@ -54,16 +53,4 @@ test('the README names every file that creates a small store', () => {
     .map(([file]) => file)
     .filter((file) => !file.startsWith('src/store/') && !readme.includes(file.slice('src'.length)));
   expect(unlisted).toEqual([]);
-});
-
-test('browser storage is written only through storeItem, which reports a refusal', () => {
-  const writers = [...modules].filter(([, source]) => source.includes('.setItem('));
-  expect(writers.map(([file]) => file).sort()).toEqual([
-    // These two write while the page closes, when nothing can be shown.
-    'src/features/links/restoreAfterReload.ts',
-    'src/features/links/savePositionOnLeave.ts',
-    // A cache.
-    'src/features/workspace/lastPicture.ts',
-    'src/store/browserStorage.ts',
-  ]);
 });

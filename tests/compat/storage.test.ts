@@ -1,11 +1,12 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { readLastSession } from '../../src/features/links/lastSession';
 import { resolveLink } from '../../src/features/links/resolveLink';
 import { formatProgressFile, parseProgressFile } from '../../src/features/progress/progressFile';
 import { parseLink } from '../../src/protocols/link/link';
 import { readProgress, writeProgress } from '../../src/store/lessonProgress';
 import { readPreferences, writePreferences } from '../../src/store/preferences';
+import { KEY_KINDS } from '../../src/store/storage/keys';
+import { stubLocalStorage } from '../support/fakeStorage';
 import { createTestLibrary } from '../support/testApp';
 import { readRecorded } from './recorded';
 
@@ -13,29 +14,20 @@ const recorded = readRecorded<{ localStorage: Record<string, string>; keys: stri
   'storage.json',
 );
 
-function createStorage(values: Record<string, string>) {
-  return () => ({
-    getItem: (key: string) => values[key] ?? null,
-    setItem: (key: string, value: string) => {
-      values[key] = value;
-    },
-  });
-}
-
 test('preferences and progress are read, and written back in the same form', () => {
-  const written: Record<string, string> = {};
-  const [source, target] = [createStorage(recorded.localStorage), createStorage(written)];
-  writePreferences(target, readPreferences(source));
-  writeProgress(target, readProgress(source));
+  stubLocalStorage(recorded.localStorage);
+  const [preferences, progress] = [readPreferences(), readProgress()];
+  const written = stubLocalStorage();
+  writePreferences(preferences);
+  writeProgress(progress);
   for (const key of ['orrery.preferences', 'orrery.lessons'])
-    expect(JSON.parse(written[key] ?? 'null')).toMatchObject(
+    expect(JSON.parse(written.getItem(key) ?? 'null')).toMatchObject(
       JSON.parse(recorded.localStorage[key] ?? ''),
     );
 });
 
 test('a playground’s last session is offered with all its commands', async () => {
-  vi.stubGlobal('localStorage', createStorage(readRecorded('last-session-v1.json'))());
-  onTestFinished(() => void vi.unstubAllGlobals());
+  stubLocalStorage(readRecorded('last-session-v1.json'));
   const { link = '', commands } = readLastSession('playground') ?? {};
   const library = createTestLibrary('playground');
   const { openOptions } = await resolveLink(await parseLink(link), link, library);
@@ -44,13 +36,9 @@ test('a playground’s last session is offered with all its commands', async () 
   expect(openOptions?.input.actions[2]?.action).toMatchObject({ command: 'sleep 1500' });
 });
 
-test('the source still has every storage key and key prefix', () => {
-  const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.tsx?$/.test(file))
-    .map((file) => readFileSync(`src/${file}`, 'utf8'));
-  expect(recorded.keys.filter((key) => !sources.some((text) => text.includes(`'${key}'`)))).toEqual(
-    [],
-  );
+test('the table still has every storage key and key prefix', () => {
+  const prefixes = Object.values(KEY_KINDS).map(({ prefix }) => prefix);
+  expect(prefixes).toEqual(expect.arrayContaining(recorded.keys));
 });
 
 test('a progress file of version 1 is read whole, and written back in the same form', () => {

@@ -2,7 +2,6 @@
 
 import { LESSON_PATH } from '../../src/features/catalog/lessonPath';
 import { getLabel, QUESTIONS } from '../../src/features/review/questions/questionBank';
-import { parseHistory } from '../../src/features/review/testHistory';
 import { expect, expectAccessible, open, test } from './support/test';
 
 test('every summary shows all its lessons and some YAML or commands on one page', async ({
@@ -40,7 +39,7 @@ test('a skipped question comes back at the end and on a later visit', async ({ p
   const readTest = async () => {
     await expect(page.locator('.test-track')).toHaveText('1 of 8');
     const stored = await page.evaluate(() => localStorage.getItem('orrery.selfTests') ?? '');
-    const ids = parseHistory(stored).latest.etcd ?? [];
+    const ids: string[] = JSON.parse(stored).latest.etcd ?? [];
     return ids.flatMap((id) => QUESTIONS.filter((question) => question.id === id));
   };
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();

@@ -5,12 +5,12 @@ import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
 import type { CausalChainView } from '../../sim/cluster/contract';
 import { getDockTab } from '../../store/actionSelectors';
-import { forgetUnstoredKeys } from '../../store/browserStorage';
 import { getStagePanel } from '../../store/panelSelectors';
 import { type Preferences, writePreferences } from '../../store/preferences';
 import { formatSelection } from '../../store/selection';
 import type { AddressBar } from '../../store/services/addressBar';
 import type { Session } from '../../store/services/session';
+import { clearStorage } from '../../store/storage/storage';
 import type { State, Store } from '../../store/store';
 
 const loadAliases = lazyImport(() => import('../../protocols/aliases'));
@@ -83,10 +83,8 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
       // Otherwise pending operations on the old run would affect the new one.
       await session.waitUntilSettled();
       session.close();
-      window.localStorage.clear();
-      window.sessionStorage.clear();
-      forgetUnstoredKeys();
-      if (preferences !== undefined) writePreferences(() => window.localStorage, preferences);
+      clearStorage();
+      if (preferences !== undefined) writePreferences(preferences);
       window.scrollTo(0, 0);
       startOver();
     },

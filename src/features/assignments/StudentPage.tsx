@@ -2,6 +2,7 @@
 
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { useStorageVersion, useStored } from '../../hooks/useStored';
 import {
   cleanName,
   createHandIn,
@@ -21,12 +22,12 @@ import {
 } from '../../scenario/grading/grades';
 import { toSeenResult } from '../../scenario/grading/olderWork';
 import { LABS_PAGE, type LabSource } from '../../store/appLocation';
+import { storageKey } from '../../store/storage/keys';
+import { readStored, updateStored } from '../../store/storage/storage';
 import { focusOnMount } from '../files/inputs';
 import { LabLoader, useLab } from '../lab-pages/LabLoader';
 import { LabWorkspace } from '../lab-pages/LabWorkspace';
-import { STUDENT_KEY_PREFIX } from '../labs/assignedSeeds';
 import { LabsBar } from '../labs/LabsBar';
-import { readValue, useStorageVersion, writeValue } from '../labs/labStorage';
 import { useLabTexts } from '../labs/labTexts';
 import { getWorkKey } from '../labs/openLab';
 import { STATUS_MARKS, StatusMark } from '../labs/StatusMark';
@@ -84,20 +85,16 @@ function toSource(lab: AssignedLab, seed: number): LabSource {
 }
 
 /** Returns the name that was last used for an assignment in this browser, and the open lab. */
-function readPlace(key: string, labCount: number): { student: string; current: number } {
-  const { student, current }: Record<string, unknown> = Object(readValue(key));
-  return {
-    student: typeof student === 'string' ? cleanName(student) : '',
-    current: Array.from({ length: labCount }, (_, i) => i).find((i) => i === current) ?? 0,
-  };
+function readPlace(id: string, labCount: number): { student: string; current: number } {
+  const { student = '', current = 0 } = readStored(storageKey('student', id)) ?? {};
+  return { student: cleanName(student), current: current < labCount ? current : 0 };
 }
 
 function Student({ opened }: { readonly opened: OpenedAssignment }) {
   const { assignment, labs } = opened;
   const [texts, labTexts] = [useAssignmentTexts(), useLabTexts()];
   const lang = useOrreryState(({ view }) => view.lang);
-  const storageKey = STUDENT_KEY_PREFIX + assignment.id;
-  const [place, setPlace] = useState(() => readPlace(storageKey, labs.length));
+  const [place, setPlace] = useState(() => readPlace(assignment.id, labs.length));
   // A reload continues the work. Opening the link asks for the name, as computers are shared.
   const [step, setStep] = useState<'name' | 'work' | 'handIn'>(() =>
     place.student !== '' && isReload() ? 'work' : 'name',
@@ -110,7 +107,7 @@ function Student({ opened }: { readonly opened: OpenedAssignment }) {
   const workKeys = useMemo(() => sources.map(getWorkKey), [sources]);
   function work(next: typeof place): void {
     setPlace(next);
-    writeValue(storageKey, next);
+    updateStored(storageKey('student', assignment.id), () => next);
     setStep('work');
   }
   function showHandIn(line: string | null): void {
@@ -276,14 +273,10 @@ function HandInSheet({ opened, student, unfinishedLine, onOpen }: HandInProps) {
   const lang = useOrreryState(({ view }) => view.lang);
   const { question } = opened.assignment;
   const seed = getStudentSeed(opened.assignment, student);
-  const answersKey = `answers ${opened.assignment.id} ${seed}`;
-  const [answers, setAnswers] = useState(() =>
-    opened.labs.map((_, i) => String(Object(readValue(answersKey))[i] ?? '')),
+  const [stored, saveAnswers] = useStored(
+    storageKey('homeworkAnswers', `${opened.assignment.id} ${seed}`),
   );
-  function saveAnswers(next: string[]): void {
-    setAnswers(next);
-    writeValue(answersKey, next);
-  }
+  const answers = useMemo(() => opened.labs.map((_, i) => stored?.[i] ?? ''), [opened, stored]);
   // Graded without the answers, so that typing does not start the replay again.
   const unanswered = useMemo(() => {
     const labs = opened.labs.map((lab) => {

@@ -6,8 +6,9 @@ import { findAssignment } from '../../protocols/assignment/findInText';
 import { type Assignment, toAssignment } from '../../protocols/assignment/formats';
 import { type AssignedLab, loadAssignedLabs } from '../../scenario/grading/grades';
 import { describeDamage } from '../../scenario/grading/reasons';
+import { storageKey } from '../../store/storage/keys';
+import { readStored, updateStored } from '../../store/storage/storage';
 import { loadLabDocument } from '../catalog/shippedLabs';
-import { readValue, writeValue } from '../labs/labStorage';
 import { assignmentTexts } from './assignmentTexts';
 
 export interface OpenedAssignment {
@@ -17,7 +18,7 @@ export interface OpenedAssignment {
 
 type OpenResult = OpenedAssignment | { readonly problem: LocalizedText };
 
-const STORAGE_KEY = 'assignments';
+const STORAGE_KEY = storageKey('assignments');
 const MAX_REMEMBERED = 20;
 
 async function openAssignment(text: string): Promise<OpenResult> {
@@ -38,12 +39,11 @@ export function useAssignment(text: string | null): OpenResult | null {
 
 /** Returns the assignments that were made in this browser, newest first. */
 export function readOwnAssignments(): Assignment[] {
-  const stored = readValue(STORAGE_KEY);
-  return (Array.isArray(stored) ? stored : [])
+  return (readStored(STORAGE_KEY) ?? [])
     .map(toAssignment)
     .flatMap((result) => ('value' in result ? result.value : []));
 }
 
 export function rememberAssignment(assignment: Assignment): void {
-  writeValue(STORAGE_KEY, [assignment, ...readOwnAssignments()].slice(0, MAX_REMEMBERED));
+  updateStored(STORAGE_KEY, (stored = []) => [assignment, ...stored].slice(0, MAX_REMEMBERED));
 }

@@ -1,10 +1,11 @@
 /** The points that the instructor types, saved in the browser for each assignment. */
 
 import { useMemo } from 'react';
+import { useStored } from '../../hooks/useStored';
 import { type GradeRow, parsePoints } from '../../scenario/grading/grades';
 import { getSenderId } from '../../scenario/grading/senders';
 import { sha256Hex } from '../../sim/kernel/sha256';
-import { readValue, useStorageVersion, writeValue } from '../labs/labStorage';
+import { storageKey } from '../../store/storage/keys';
 import type { OpenedAssignment } from './openAssignment';
 
 export interface PointsField {
@@ -27,21 +28,18 @@ export function useEnteredPoints(
   { assignment, labs }: OpenedAssignment,
   rows: readonly GradeRow[] | null,
 ) {
-  useStorageVersion();
   const hashes = useMemo(() => rows?.map(hashRow) ?? [], [rows]);
-  const storageKey = `points ${assignment.id}`;
-  const stored: Record<string, unknown> = Object(readValue(storageKey));
+  const [stored = {}, storePoints] = useStored(storageKey('points', assignment.id));
   return rows?.map((row, i): { row: GradeRow; fields: PointsField[] } => {
     // A grade book has no place for points without a name.
     if (row.sender === undefined && row.student === '') return { row, fields: [] };
     const fields = labs.map(({ id }): PointsField => {
       const key = `${hashes[i]} ${id}`;
-      const value = stored[key];
-      const text = typeof value === 'string' ? value : '';
+      const { [key]: text = '', ...others } = stored;
       return {
         text,
         isInvalid: text.trim() !== '' && parsePoints(text) === null,
-        onChange: (next) => writeValue(storageKey, { ...stored, [key]: next || undefined }),
+        onChange: (next) => storePoints(next === '' ? others : { ...stored, [key]: next }),
       };
     });
     const enteredPoints = fields.map(({ text }) => parsePoints(text));

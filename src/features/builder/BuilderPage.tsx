@@ -17,6 +17,7 @@ import type { Problem } from '../../scenario/types';
 import { locateFindings, parseScenario } from '../../scenario/yaml';
 import { MAX_SCENARIO_BYTES } from '../../sim/settings/inputLimits';
 import { BUILDER_PAGE, NEW_LESSON_PAGE } from '../../store/appLocation';
+import { subscribeToStorage } from '../../store/storage/storage';
 import { changeView } from '../../store/store';
 import { canPickFolder } from '../files/folderPicker';
 import { HeaderActions } from '../home/HomeBar';
@@ -92,12 +93,7 @@ function useInitialDraft(): boolean {
   useLayoutEffect(() => {
     resumeLastDraft(blankScenario);
     setReady(true);
-    // A page in the back/forward cache misses storage events from other tabs.
-    const eventTypes = ['storage', 'pageshow'];
-    for (const type of eventTypes) window.addEventListener(type, reloadDrafts);
-    return () => {
-      for (const type of eventTypes) window.removeEventListener(type, reloadDrafts);
-    };
+    return subscribeToStorage(reloadDrafts);
   }, []);
   useLayoutEffect(() => {
     if (incoming === null) return;
@@ -306,7 +302,7 @@ function useLastNonNull<T>(name: string, value: T | null): T | null {
 function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () => void }) {
   const { address } = useOrrery();
   const labels = useBuilderTexts();
-  const { textsByName, unsavedNames, lastDeleted, skippedFiles } = useDrafts();
+  const { textsByName, unsavedNames, conflictName, lastDeleted, skippedFiles } = useDrafts();
   const [copyStatus, copy] = useCopy();
   const [link, setLink] = useState({ of: '', url: '' });
   const [unreadableFile, setUnreadableFile] = useState('');
@@ -388,6 +384,7 @@ function DraftBar({ draft, onRun }: { readonly draft: Draft; readonly onRun: () 
       )}
       <div className="bd-alerts" role="alert">
         {unsavedNames.length > 0 && <p>{labels.unsaved(unsavedNames.join(', '))}</p>}
+        {conflictName !== null && <p>{labels.conflict(conflictName)}</p>}
         {unreadableFile !== '' && <p>{labels.unreadable(unreadableFile)}</p>}
         {linkReach !== 'everywhere' && (
           <p>{linkReach === 'fileOnly' ? labels.tooLong : labels.longLink}</p>

@@ -62,6 +62,8 @@ const en = {
   saved: 'Saved in this browser',
   notYetSaved: 'Saved with the first change',
   unsaved: (names: string) => `Not saved: ${names}. Download the file before you leave.`,
+  conflict: (name: string) =>
+    `Another tab has changed this draft too. Its text is kept as the draft ${name}.`,
   unreadable: (name: string) =>
     `${name} was not opened: a scenario must be a text file of at most 2 MB.`,
   download: 'Download',
@@ -169,6 +171,7 @@ const ko: typeof en = {
   saved: '이 브라우저에 저장했어요',
   notYetSaved: '고치면 바로 저장해요',
   unsaved: (names) => `저장하지 못했어요: ${names}. 나가기 전에 파일로 내려받으세요.`,
+  conflict: (name) => `다른 탭에서도 이 초안을 고쳤어요. 그 내용은 ${name} 초안으로 보관했어요.`,
   unreadable: (name) => `${name} 파일은 열지 못했어요. 시나리오는 2 MB 이하의 텍스트예요.`,
   download: '내려받기',
   copyLink: '링크 복사',

@@ -7,7 +7,9 @@
 import { create } from 'zustand';
 import type { RunInput } from '../../scenario/types';
 import { cleanAndKeepNamespaces } from '../../sim/text/hereDocuments';
-import { clearUnstored, markUnstored, storeItem } from '../../store/browserStorage';
+import { storageKey } from '../../store/storage/keys';
+import { listStored, readStored, replaceStored, updateStored } from '../../store/storage/storage';
+import { findUnstored } from '../../store/storage/unstored';
 import type { Store } from '../../store/store';
 import { isManifestText, readManifestFiles } from '../manifests/documents';
 import { getValueAtPath, parseDraft } from './draftText';
@@ -26,6 +28,8 @@ interface DraftsState {
   readonly draftKey: number;
   /** Names of the drafts that exist only in memory. */
   readonly unsavedNames: readonly string[];
+  /** The draft that holds another tab's text, after both tabs have edited the open one. */
+  readonly conflictName: string | null;
   /** The last deleted draft, which can be restored. */
   readonly lastDeleted: Draft | null;
   /** Files from the last manifest import that were not manifests. */
@@ -34,46 +38,29 @@ interface DraftsState {
   readonly lastRun: { readonly text: string; readonly input: RunInput } | null;
 }
 
-const DRAFT_KEY_PREFIX = 'orrery.draft/';
-const LAST_DRAFT_KEY = 'orrery.lastDraft';
+const LAST_DRAFT_KEYS = [storageKey('lastDraftOfTab'), storageKey('lastDraft')];
 
 export const useDrafts = create<DraftsState>(() => ({
   textsByName: new Map(),
   currentDraft: { name: '', text: '' },
   draftKey: 0,
   unsavedNames: [],
+  conflictName: null,
   lastDeleted: null,
   skippedFiles: [],
   lastRun: null,
 }));
 const { getState, setState } = useDrafts;
 
-/** The text that this tab last saw in storage, by draft name. */
-const lastSeenTexts = new Map<string, string>();
-
-/** Returns null if storage is denied or full. */
-function tryStorage<T>(access: () => T): T | null {
-  try {
-    return access();
-  } catch {
-    return null;
-  }
-}
-
 /** Loads the stored drafts, including changes made by other tabs. */
 export function reloadDrafts(): void {
-  const { textsByName, currentDraft, unsavedNames } = getState();
-  const stored = tryStorage(() => Object.entries<string>(localStorage)) ?? [];
-  const drafts = new Map([
-    ...stored
-      .filter(([key]) => key.startsWith(DRAFT_KEY_PREFIX))
-      .map(([key, text]) => [key.slice(DRAFT_KEY_PREFIX.length), text] as const),
-    ...[...textsByName].filter(([name]) => unsavedNames.includes(name)),
-  ]);
-  for (const [name, text] of drafts)
-    if (!unsavedNames.includes(name)) lastSeenTexts.set(name, text);
+  const { currentDraft } = getState();
+  const drafts = listStored('builderDraft');
   setState({
     textsByName: drafts,
+    unsavedNames: [...drafts.keys()].filter((name) =>
+      findUnstored(storageKey('builderDraft', name)),
+    ),
     currentDraft: { ...currentDraft, text: drafts.get(currentDraft.name) ?? currentDraft.text },
   });
 }
@@ -82,13 +69,10 @@ export function reloadDrafts(): void {
 export function resumeLastDraft(blank: string): void {
   reloadDrafts();
   const { textsByName, currentDraft } = getState();
-  const last = tryStorage(
-    () => sessionStorage.getItem(LAST_DRAFT_KEY) ?? localStorage.getItem(LAST_DRAFT_KEY),
+  const name = [currentDraft.name, ...LAST_DRAFT_KEYS.map(readStored), ...textsByName.keys()].find(
+    (candidate) => candidate !== undefined && textsByName.has(candidate),
   );
-  const name = [currentDraft.name, last, ...textsByName.keys()].find(
-    (candidate) => candidate !== null && textsByName.has(candidate),
-  );
-  if (name == null) createBlankDraft(blank);
+  if (name === undefined) createBlankDraft(blank);
   else openDraft(name);
 }
 
@@ -99,8 +83,7 @@ export function openDraft(name: string): void {
     currentDraft: { name, text },
     draftKey: draftKey + Number(name !== currentDraft.name),
   }));
-  storeItem(() => sessionStorage, LAST_DRAFT_KEY, name, 'setting');
-  storeItem(() => localStorage, LAST_DRAFT_KEY, name, 'setting');
+  for (const key of LAST_DRAFT_KEYS) updateStored(key, () => name);
 }
 
 export function createBlankDraft(blank: string): void {
@@ -132,35 +115,24 @@ export function saveDraftCopy({ name, text }: Draft): void {
 }
 
 export function saveDraft({ name, text }: Draft): void {
-  const key = DRAFT_KEY_PREFIX + name;
-  const storedText = tryStorage(() => localStorage.getItem(key));
-  const hasConflict =
-    storedText !== null && storedText !== text && storedText !== lastSeenTexts.get(name);
-  const mayOverwrite = !hasConflict || saveConflictCopy(name, storedText);
-  const isSaved = mayOverwrite && storeItem(() => localStorage, key, text, 'work');
-  if (isSaved) lastSeenTexts.set(name, text);
-  else markUnstored(key, 'work');
-  setState(({ textsByName, unsavedNames }) => ({
-    textsByName: new Map(textsByName).set(name, text),
-    unsavedNames: [
-      ...unsavedNames.filter((otherName) => otherName !== name),
-      ...(isSaved ? [] : [name]),
-    ],
-  }));
+  const seen = getState().textsByName.get(name);
+  updateStored(storageKey('builderDraft', name), (stored, keepCopy) => {
+    const hasConflict = stored !== undefined && stored !== text && stored !== seen;
+    if (hasConflict && !saveConflictDraft(name, stored)) keepCopy('conflict');
+    return text;
+  });
+  reloadDrafts();
   openDraft(name);
 }
 
 /** Saves what another tab wrote in the meantime as a separate draft. Returns false if it cannot. */
-function saveConflictCopy(name: string, text: string): boolean {
+function saveConflictDraft(name: string, text: string): boolean {
   reloadDrafts();
-  const copyKey = DRAFT_KEY_PREFIX + findFreeName(name);
-  const isSaved = storeItem(() => localStorage, copyKey, text, 'work');
-  // Without its copy, the other tab's text stays where it is, and is not at risk.
-  clearUnstored(copyKey);
-  if (!isSaved) return false;
-  lastSeenTexts.set(name, text);
-  reloadDrafts();
-  return true;
+  const conflictName = findFreeName(name);
+  const isSaved = updateStored(storageKey('builderDraft', conflictName), () => text);
+  if (isSaved) setState({ conflictName });
+  else removeFromStorage(conflictName, text);
+  return isSaved;
 }
 
 /** Appends manifest files, with their comments, to the open draft. Its run applies them first. */
@@ -208,12 +180,12 @@ export function renameDraft(requestedName: string): void {
   // survive the page.
   const { unsavedNames } = getState();
   if (!unsavedNames.includes(name) || unsavedNames.includes(currentDraft.name))
-    removeFromStorage(currentDraft.name);
+    removeFromStorage(currentDraft.name, currentDraft.text);
 }
 
 export function deleteOpenDraft(blank: string): void {
   const { currentDraft } = getState();
-  removeFromStorage(currentDraft.name);
+  removeFromStorage(currentDraft.name, currentDraft.text);
   setState({ lastDeleted: currentDraft });
   resumeLastDraft(blank);
 }
@@ -224,13 +196,11 @@ export function restoreDeletedDraft(): void {
   setState({ lastDeleted: null });
 }
 
-function removeFromStorage(name: string): void {
-  tryStorage(() => localStorage.removeItem(DRAFT_KEY_PREFIX + name));
-  clearUnstored(DRAFT_KEY_PREFIX + name);
-  setState(({ textsByName, unsavedNames }) => ({
-    textsByName: new Map([...textsByName].filter(([otherName]) => otherName !== name)),
-    unsavedNames: unsavedNames.filter((otherName) => otherName !== name),
-  }));
+/** The draft stays if another tab has changed it since this one saw the text `seen`. */
+function removeFromStorage(name: string, seen: string): void {
+  replaceStored(storageKey('builderDraft', name), seen, undefined);
+  if (getState().conflictName === name) setState({ conflictName: null });
+  reloadDrafts();
 }
 
 function findFreeName(requestedName: string): string {

@@ -2,15 +2,17 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { getTermsBeforeStep } from '../../components/glossaryMatching';
-import { NotStoredWarning, useStoredText } from '../../components/storedText';
+import { NotStoredWarning } from '../../components/NotStoredWarning';
 import { useFieldHeight } from '../../hooks/useFieldHeight';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { useStored } from '../../hooks/useStored';
 import { GLOSSARY } from '../../i18n/glossary';
 import { renderNarration } from '../../player/narration';
 import { listNumberedSteps } from '../../protocols/link/stepIds';
 import { getPartKey } from '../../protocols/talk';
 import { listStepIds } from '../../scenario/stepIds';
 import type { Scenario } from '../../scenario/types';
+import { storageKey } from '../../store/storage/keys';
 import { useLessonPlaybackState, useStepFacts } from '../lesson/lessonContext';
 import { InlineNarration } from '../lesson/Sentence';
 import { findStoryPart } from '../talk/story/story';
@@ -32,7 +34,6 @@ export function formatMinutesSeconds(millis: number): string {
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
-const NOTES_KEY_PREFIX = 'orrery.notes.';
 /** The target of a part can be a whole link. */
 const MAX_TARGET_CHARS = 200;
 
@@ -85,7 +86,7 @@ export function PartNotes() {
   const notes = usePartNotes();
   const part = useOrreryState(({ view: { talk } }) => talk?.parts[talk.index]);
   if (part === undefined) return null;
-  const name = `${NOTES_KEY_PREFIX}${part.kind}/${part.target.slice(0, MAX_TARGET_CHARS)}`;
+  const name = `${part.kind}/${part.target.slice(0, MAX_TARGET_CHARS)}`;
   return (
     <section className="speaker-notes">
       <h2>{labels.notes}</h2>
@@ -107,12 +108,12 @@ function getNoteKey(scenario: Scenario, step: number): string {
   const stepId = listStepIds(scenario)[step];
   const screen = listNumberedSteps(scenario.id).findIndex(({ id }) => id === stepId) + 1;
   const hasIds = scenario.lesson.every(({ id }) => id !== undefined);
-  return `${NOTES_KEY_PREFIX}${scenario.id}.${hasIds ? screen || stepId : step + 1}`;
+  return `${scenario.id}.${hasIds ? screen || stepId : step + 1}`;
 }
 
 function PersonalNote({ name }: { readonly name: string }) {
   const labels = useClassTexts();
-  const [text, write] = useStoredText('localStorage', name, '');
+  const [text = '', write] = useStored(storageKey('speakerNote', name));
   const field = useRef<HTMLTextAreaElement>(null);
   useFieldHeight(field, text);
   return (
@@ -122,7 +123,7 @@ function PersonalNote({ name }: { readonly name: string }) {
         aria-label={labels.personalNoteHint}
         placeholder={labels.personalNoteHint}
         value={text}
-        onChange={({ target }) => write(target.value)}
+        onChange={({ target }) => write(target.value || undefined)}
         // A presentation clicker's keys must still work while the textarea has focus.
         onKeyDownCapture={(event) => {
           if (!/^(?:Escape|Page)/.test(event.key)) return;
@@ -130,7 +131,7 @@ function PersonalNote({ name }: { readonly name: string }) {
           window.dispatchEvent(new KeyboardEvent('keydown', { key: event.key }));
         }}
       />
-      <NotStoredWarning prefix={NOTES_KEY_PREFIX} file="notes.txt" />
+      <NotStoredWarning kind="speakerNote" file="notes.txt" />
     </>
   );
 }

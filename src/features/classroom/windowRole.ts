@@ -3,6 +3,7 @@
 import { isRunningTalk, parseStoredTalk } from '../../protocols/talk';
 import type { Theme } from '../../protocols/theme';
 import type { View } from '../../store/view';
+import { accessTabStorage } from './tabStorage';
 
 /**
  * Parameters that belong to the window rather than to a link. They go before the `#`, so hash
@@ -10,9 +11,6 @@ import type { View } from '../../store/view';
  */
 const WINDOW_PARAMS =
   /[?&]((?:mode=(?:speaker|mirror|embed)|(?:follow|room|ui|origin|plan)=[^&]*))(?=&|$)/g;
-
-/** Prefix of the sessionStorage keys for class state. */
-export const CLASS_KEY_PREFIX = 'orrery.class.';
 
 /**
  * Returns the window's role in a class or host page. Window parameters written after the `#` are
@@ -37,23 +35,15 @@ export function readWindowRole({ location, history }: Window): Partial<View> {
   if (mode === 'speaker' || mode === 'mirror') return { role: mode, classroom: 'joined' };
   if (params.has('follow')) return { role: 'follower', classroom: 'joined', isLed: true };
   if (params.has('class')) return { classroom: 'class' };
-  const talk = parseStoredTalk(readSessionValue('talk'), isRunningTalk);
-  const presenting = readSessionValue('presenting')?.match(
+  const talk = parseStoredTalk(accessTabStorage('talk'), isRunningTalk);
+  const presenting = accessTabStorage('presenting')?.match(
     /^(?:light|dark|projector)$/,
   )?.[0] as Theme;
   return {
-    ...((readSessionValue('windows') ?? readSessionValue('led')) !== null && {
+    ...((accessTabStorage('windows') ?? accessTabStorage('led')) !== null && {
       classroom: 'joined',
     }),
     ...(talk && { talk }),
     ...(presenting && { presenting, theme: 'projector' }),
   };
-}
-
-function readSessionValue(name: string): string | null {
-  try {
-    return sessionStorage.getItem(CLASS_KEY_PREFIX + name);
-  } catch {
-    return null;
-  }
 }

@@ -19,9 +19,10 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { parseGuideText } from '../../scenario/guides/markdown';
 import { listCodeBlocks, listQuestions } from '../../scenario/guides/questions';
 import type { CodeBlock, GuideQuestion } from '../../scenario/guides/types';
+import { storageKey } from '../../store/storage/keys';
+import { readStored, updateStored } from '../../store/storage/storage';
 import type { Store } from '../../store/store';
 import { GoalRow, scrollIntoTask } from '../labs/Goals';
-import { readValue, writeValue } from '../labs/labStorage';
 import { useLabTexts } from '../labs/labTexts';
 import type { OpenedLab } from '../labs/openLab';
 import { StatusMark } from '../labs/StatusMark';
@@ -74,9 +75,9 @@ export default function GuidePane(props: Props) {
   const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   // The open part's number is saved in storage, because only some guides record page turns as
   // actions of the run.
-  const partKey = `part ${key} ${seed}`;
+  const workId = `${key} ${seed}`;
   const [player] = useState(() => {
-    const saved = Number(isSaved && readValue(partKey));
+    const saved = (isSaved && readStored(storageKey('guidePart', workId))) || 1;
     return new GuidePlayer(orrery, lab, parts[saved - 1] === undefined ? 1 : saved);
   });
   useEffect(() => player.start(), [player]);
@@ -95,8 +96,9 @@ export default function GuidePane(props: Props) {
   const root = useRef<HTMLElement>(null);
   useEffect(() => {
     root.current?.closest('.workspace-task')?.scrollTo(0, 0);
-    if (isSaved && Number(readValue(partKey) ?? 1) !== number) writeValue(partKey, number);
-  }, [isSaved, partKey, number]);
+    if (isSaved)
+      updateStored(storageKey('guidePart', workId), () => (number > 1 ? number : undefined));
+  }, [isSaved, workId, number]);
   const setSlideOpen = slide?.onChange;
   // In a presentation, the slide with the part's text stays open until the part's first command
   // runs.
@@ -110,7 +112,7 @@ export default function GuidePane(props: Props) {
   }, [isSaved, isDone, key, seed]);
 
   const flow = usePartFlow(player, nodes, number);
-  const [answers, recordAnswer] = useAnswers(isSaved ? `answers ${key} ${seed}` : null);
+  const [answers, recordAnswer] = useAnswers(isSaved ? workId : null);
   const questions = listQuestions(nodes);
   const isWaiting = flow.progress.shownCount < nodes.length || flow.openQuestion !== undefined;
   // A last part without commands is only a summary, so `result` is rendered above its text.

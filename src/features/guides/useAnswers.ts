@@ -1,46 +1,37 @@
 /** Stores a student's answers to a guide's multiple-choice questions. They earn no points. */
 
-import { useEffect, useState } from 'react';
-import * as v from 'valibot';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
+import { useStored } from '../../hooks/useStored';
 import { toLineOfText } from '../../scenario/guides/questions';
 import type { GuideQuestion } from '../../scenario/guides/types';
-import { readValue, writeValue } from '../labs/labStorage';
+import { type Stored, storageKey } from '../../store/storage/keys';
+import type { State } from '../../store/store';
 import { useTalkAnswer } from '../talk/useTalkAnswer';
 
-const answerSchema = v.object({
-  part: v.number(),
-  /** The question's index within its part (page), starting at 0. */
-  index: v.number(),
-  /** The latest choice. After an undo, a prediction can be answered again. */
-  option: v.number(),
-  /** Whether the first choice was right. Null in homework, which omits the correct answers. */
-  isRight: v.nullable(v.boolean()),
-});
+export type GuideAnswer = Stored<'guideAnswers'>[number];
 
-export type GuideAnswer = v.InferOutput<typeof answerSchema>;
+const NO_ANSWERS: readonly GuideAnswer[] = [];
 
 /**
- * Returns the answers and a function that records one. If `storageKey` is null, they are kept only
- * in memory. They are cleared when the student restarts the guide.
+ * Returns the answers and a function that records one. `workId` is the guide's key and the seed.
+ * Without it, the answers are kept only in memory. They are cleared when the student restarts the guide.
  */
-export function useAnswers(storageKey: string | null) {
+export function useAnswers(workId: string | null) {
   const { store } = useOrrery();
   const reportToTalk = useTalkAnswer();
-  const [answers, setAnswers] = useState<readonly GuideAnswer[]>(() => {
-    const stored = v.safeParse(v.array(answerSchema), storageKey && readValue(storageKey));
-    return stored.success ? stored.output : [];
-  });
+  const [stored = NO_ANSWERS, storeAnswers] = useStored(storageKey('guideAnswers', workId ?? ''));
+  const [unsaved, setUnsaved] = useState(NO_ANSWERS);
+  const [answers, setAnswers] = workId === null ? [unsaved, setUnsaved] : [stored, storeAnswers];
+  const clearAnswers = useEffectEvent(() => setAnswers(NO_ANSWERS));
   useEffect(
     () =>
-      store.subscribe(({ run, branches }) => {
-        const hasStartedOver =
-          run?.input.actions.length === 0 && branches.past.at(-1)?.edit.kind === 'drop';
-        if (!hasStartedOver || answers.length === 0) return;
-        setAnswers([]);
-        if (storageKey !== null) writeValue(storageKey, []);
+      // Only the change counts: later answers, also from another tab, belong to the new start.
+      store.subscribe((state, before) => {
+        if (findRestart(state) !== null && findRestart(state) !== findRestart(before))
+          clearAnswers();
       }),
-    [store, storageKey, answers],
+    [store],
   );
   function record(question: GuideQuestion, given: Omit<GuideAnswer, 'isRight'>): void {
     const { part, index, option } = given;
@@ -51,7 +42,6 @@ export function useAnswers(storageKey: string | null) {
     // A repeated answer updates `option`, but keeps `isRight` from the first attempt.
     const all = [...others, { isRight: earlier ? earlier.isRight : isRight, ...given }];
     setAnswers(all);
-    if (storageKey !== null) writeValue(storageKey, all);
     if (answer === null || earlier !== undefined) return;
     const getLabel = (i: number) => toLineOfText(options[i]?.label ?? []);
     reportToTalk({
@@ -63,4 +53,10 @@ export function useAnswers(storageKey: string | null) {
     });
   }
   return [answers, record] as const;
+}
+
+/** Returns the undo entry of Start over, if the student has not acted since. */
+function findRestart({ run, branches }: State): object | null {
+  const latest = branches.past.at(-1);
+  return run?.input.actions.length === 0 && latest?.edit.kind === 'drop' ? latest : null;
 }

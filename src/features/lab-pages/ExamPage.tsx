@@ -3,11 +3,11 @@
 import '../labs/labList.css';
 import { useEffect, useMemo, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { useStorageVersion } from '../../hooks/useStored';
 import type { Checklist } from '../../scenario/labs/types';
 import { LABS_PAGE } from '../../store/appLocation';
 import { COURSE_LABS, LAB_CHAPTERS } from '../catalog/labCourse';
 import { LabsBar } from '../labs/LabsBar';
-import { useStorageVersion } from '../labs/labStorage';
 import { useLabTexts } from '../labs/labTexts';
 import { StatusMark } from '../labs/StatusMark';
 import { countMetGoals } from '../labs/useChecklist';
@@ -119,7 +119,7 @@ function ExamSetup() {
           type="button"
           className="btn primary"
           disabled={count === 0}
-          onClick={() => writeExam(createExam(candidates, size, Date.now(), Math.random))}
+          onClick={() => writeExam(createExam(candidates, size, Date.now(), Math.random), null)}
         >
           {labels.start}
         </button>
@@ -135,7 +135,7 @@ function ExamControls({ exam, now }: { readonly exam: Exam; readonly now: number
   const [texts, labels] = [useLabTexts(), useExamTexts()];
   const [isAsking, setAsking] = useState(false);
   const minutes = Math.ceil((exam.endsAt - now) / 60_000);
-  const finish = () => writeExam({ ...exam, endsAt: Date.now() });
+  const finish = () => writeExam({ ...exam, endsAt: Date.now() }, exam);
   return (
     <>
       <nav className="labs-exam-tabs" aria-label={texts.exam}>
@@ -145,7 +145,7 @@ function ExamControls({ exam, now }: { readonly exam: Exam; readonly now: number
             type="button"
             aria-label={`${texts.position(i + 1, exam.labs.length)}${isExamLabSolved(lab) ? `, ${texts.status.solved}` : ''}`}
             aria-pressed={i === exam.current}
-            onClick={() => writeExam({ ...exam, current: i })}
+            onClick={() => writeExam({ ...exam, current: i }, exam)}
           >
             <StatusMark kind={isExamLabSolved(lab) ? 'done' : 'empty'} />
             {i + 1}
@@ -199,7 +199,7 @@ function GoalRecorder({ id, checklist }: { readonly id: string; readonly checkli
   useEffect(() => {
     const exam = readExam();
     if (exam !== null && !isAwaitingJudgment)
-      writeExam(recordGoals(exam, id, met, total, Date.now()));
+      writeExam(recordGoals(exam, id, met, total, Date.now()), exam);
   }, [id, met, total, isAwaitingJudgment]);
   return null;
 }
@@ -231,7 +231,7 @@ function ExamResult({ exam }: { readonly exam: Exam }) {
         ))}
       </ol>
       <footer>
-        <button type="button" className="btn primary" onClick={() => writeExam(null)}>
+        <button type="button" className="btn primary" onClick={() => writeExam(null, exam)}>
           {labels.again}
         </button>
       </footer>

@@ -2,10 +2,10 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { useAsync } from '../../hooks/useAsync';
 import { formatPath } from '../../scenario/read';
 import { LABS_PAGE, type LabSource } from '../../store/appLocation';
+import { subscribeToStorage } from '../../store/storage/storage';
 import { CourseError, isUnlinked } from '../catalog/courses';
 import { GuideProblems } from '../guides/GuideProblems';
 import { useGuideTexts } from '../guides/guideTexts';
-import { subscribeToStorage } from '../labs/labStorage';
 import { useLabTexts } from '../labs/labTexts';
 import { needsReopening, type OpenedLab, type OpenLabResult, openLab } from '../labs/openLab';
 

@@ -1,26 +1,12 @@
 /** Exam practice: a timed set of labs without hints. */
 
-import * as v from 'valibot';
-import { readValue, writeValue } from '../labs/labStorage';
+import { type Stored, storageKey } from '../../store/storage/keys';
+import { readStored, replaceStored } from '../../store/storage/storage';
 
-const count = v.pipe(v.number(), v.integer(), v.minValue(0));
-
-const examSchema = v.object({
-  /** Every lab of the exam uses this seed. */
-  seed: count,
-  /** Wall-clock times, in milliseconds since the epoch. Finishing early moves `endsAt`. */
-  startedAt: count,
-  endsAt: count,
-  /** The index of the lab on screen. */
-  current: count,
-  /** `met` and `total` count goals at the last check in time; both are 0 until the lab is opened. */
-  labs: v.pipe(v.array(v.object({ id: v.string(), met: count, total: count })), v.minLength(1)),
-});
-
-export type Exam = v.InferOutput<typeof examSchema>;
+export type Exam = NonNullable<Stored<'exam'>>;
 
 export const MINUTES_PER_LAB = 8;
-const STORAGE_KEY = 'exam';
+const STORAGE_KEY = storageKey('exam');
 
 interface Candidate {
   readonly id: string;
@@ -67,10 +53,11 @@ export function isExamLabSolved({ met, total }: Exam['labs'][number]): boolean {
 }
 
 export function readExam(): Exam | null {
-  const parsed = v.safeParse(examSchema, readValue(STORAGE_KEY));
-  return parsed.success ? parsed.output : null;
+  const exam = readStored(STORAGE_KEY);
+  return exam?.labs.length ? exam : null;
 }
 
-export function writeExam(exam: Exam | null): void {
-  writeValue(STORAGE_KEY, exam);
+/** `seen` is the exam on screen. One that another tab has started since is kept as a copy. */
+export function writeExam(exam: Exam | null, seen: Exam | null): void {
+  replaceStored(STORAGE_KEY, seen, exam);
 }

@@ -2,10 +2,11 @@ import { useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { packActions } from '../../scenario/packBranches';
 import { getPresentTime } from '../../store/commandSteps';
+import { storageKey } from '../../store/storage/keys';
+import { updateStored } from '../../store/storage/storage';
 import { actionLimitTexts } from '../notices/ActionLimitNotice';
 import { versionTexts } from '../notices/VersionNotice';
 import { getWork, LabAnchor } from './AttemptLink';
-import { writeValue } from './labStorage';
 import { useLabTexts } from './labTexts';
 import { type Attempt, buildLabLink, type OpenedLab, readSavedAttempt } from './openLab';
 import { readWork, updateWork } from './savedWork';
@@ -40,8 +41,9 @@ function RevisionNotice({ opened }: Pick<Props, 'opened'>) {
   const { text, otherLabel } = versionTexts[lang][versionNote];
   const canLeave = versionNote === 'olderLab' && !('origin' in source);
   function startCurrentRevision(): void {
-    writeValue(`drafts ${key} ${seed}`, {});
-    updateWork(key, seed, { actions: [], at: 0, hints: 0, revision: undefined });
+    updateStored(storageKey('editorDrafts', `${key} ${seed}`), () => undefined);
+    const changes = { actions: [], at: 0, hints: 0, revision: undefined };
+    updateWork(key, seed, changes, readWork(key, seed).actions);
   }
   return (
     <p role="status">

@@ -3,12 +3,11 @@
  * never see the run, so they cannot show its setup.
  */
 
-import * as v from 'valibot';
 import type { Action } from '../../actions/registry';
-import type { EditorFile, LabRules, Orrery } from '../../hooks/useOrrery';
+import type { LabRules, Orrery } from '../../hooks/useOrrery';
 import { createPlayer } from '../../player/workerPlayer';
 import { isActionAllowed } from '../../scenario/labs/allowedActions';
-import type { Lab, LabWork } from '../../scenario/labs/types';
+import type { LabWork } from '../../scenario/labs/types';
 import { packActions } from '../../scenario/packBranches';
 import { getExtensionMicros } from '../../scenario/runEnd';
 import type { UserAction } from '../../scenario/types';
@@ -21,12 +20,13 @@ import {
   type UndoEntry,
 } from '../../store/branches';
 import { getPresentTime } from '../../store/commandSteps';
+import { subscribeToStorage } from '../../store/storage/storage';
 import { changeView, createOrreryStore, type State } from '../../store/store';
 import { consoleStore, resetConsoleForRun } from '../console/consoleController';
 import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
+import { createDrafts } from './editorDrafts';
 import { restrictSession } from './labSession';
-import { readValue, subscribeToStorage, writeValue } from './labStorage';
 import { needsReopening, type OpenedLab, readSavedAttempt, rememberWorkKey } from './openLab';
 import { replayWorkHandlers } from './replayWork';
 import { readWork, updateWork } from './savedWork';
@@ -58,7 +58,7 @@ export function getLabServices(page: Orrery): Pick<Orrery, 'store' | 'session'> 
 export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork | null): LabRun {
   const { store, session: unrestricted } = getLabServices(page);
   const { key, seed, scenario, lab } = opened;
-  const drafts = createDrafts(lab, replayed === null ? `drafts ${key} ${seed}` : null);
+  const drafts = createDrafts(lab, replayed === null ? `${key} ${seed}` : null);
   const session = restrictSession(unrestricted, store, lab, drafts);
   const labRules: LabRules = {
     start: lab.start,
@@ -74,6 +74,8 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
   let isKeyRemembered = false;
   /** The packed actions, as JSON, that this tab has last read or written. */
   let syncedActions = '';
+  /** The stored actions from which the run on screen was made. */
+  let shownActions: readonly unknown[] = [];
   /** False while the run opens or awaits reopening. `save` then ignores its changes. */
   let isOpen = false;
   const readStoredActions = () => JSON.stringify(readWork(key, seed).actions);
@@ -115,7 +117,8 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
   function write(actions: readonly UserAction[], at: number): void {
     const packed = packActions(actions);
     syncedActions = JSON.stringify(packed);
-    updateWork(key, seed, { actions: packed, at, revision: opened.revision });
+    updateWork(key, seed, { actions: packed, at, revision: opened.revision }, shownActions);
+    shownActions = packed;
     if (actions.length > 0) rememberKey();
   }
 
@@ -129,7 +132,12 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
   function followStorage(): void {
     // `useLab` opens the lab again. Until then, nothing may overwrite that work.
     if (needsReopening(opened)) isOpen = false;
-    if (isOpen && syncedActions !== readStoredActions()) void open(readSavedAttempt(opened));
+    if (isOpen && syncedActions !== readStoredActions()) void openSaved();
+  }
+
+  async function openSaved(): Promise<void> {
+    const { actions } = readWork(key, seed);
+    if (await open(readSavedAttempt(opened))) shownActions = actions;
   }
 
   /** A seek by event number can land in the setup. */
@@ -184,6 +192,7 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
         action.do === 'kubectl' ? action.command : [],
       );
       consoleStore.setState(({ history }) => ({ history: [...new Set([...history, ...lines])] }));
+      if (replayed === null) shownActions = readWork(key, seed).actions;
       void open(work);
       return () => {
         latestRequestId += 1;
@@ -229,29 +238,4 @@ function listUndoEntries(actions: readonly UserAction[]): readonly UndoEntry[] {
     cursor: { at: action.at },
     edit: { kind: 'act', actions: [action], evicted: null },
   }));
-}
-
-const draftsSchema = v.record(
-  v.string(),
-  v.array(v.object({ name: v.string(), text: v.string(), isEdited: v.boolean() })),
-);
-
-/** The editor starts with the lab's files. Without a storage key, its drafts stay in memory. */
-function createDrafts(lab: Lab, storageKey: string | null): LabRules['drafts'] {
-  const stored = v.safeParse(draftsSchema, storageKey === null ? {} : readValue(storageKey));
-  const files = Object.entries(lab.files).map(([name, text]) => ({ name, text, isEdited: false }));
-  const drafts = new Map<string, readonly EditorFile[]>([
-    ['', files],
-    ...Object.entries(stored.success ? stored.output : {}),
-  ]);
-  return {
-    get: (key) => drafts.get(key) ?? [],
-    set(key, added) {
-      const plain = added.map(({ name, text, isEdited }) => ({ name, text, isEdited }));
-      // `kubectl edit` fetches an unchanged object again.
-      if (key === '' || plain.some(({ isEdited }) => isEdited)) drafts.set(key, plain);
-      else drafts.delete(key);
-      if (storageKey !== null) writeValue(storageKey, Object.fromEntries(drafts));
-    },
-  };
 }

@@ -7,7 +7,7 @@ export interface SavedWork {
   /** In the form of a link's `a` parameter. They are validated when the lab is opened. */
   readonly actions: readonly unknown[];
   /** The engine whose generated names the actions use. Absent means 12. */
-  readonly engine?: number;
+  readonly engine?: number | undefined;
   /** The revision of a shipped lab on which the actions were taken. Absent up to engine 15. */
   readonly revision?: string | undefined;
   /** The simulated time on screen, in microseconds. */

@@ -4,41 +4,24 @@
  * after the author has fixed a typo, gets the same key, so that the work is not lost.
  */
 
-import * as v from 'valibot';
 import { computeRevision } from '../../scenario/revisions';
 import { randomUint32 } from '../../sim/kernel/random';
-import { listKeys, readValue, writeValue } from './labStorage';
+import { type Stored, storageKey } from '../../store/storage/keys';
+import { listIds, listStored, readStored, updateStored } from '../../store/storage/storage';
 
-const KEY_PREFIX = 'document ';
 const MAX_PROSE_LINES = 100;
 const BLANK_OR_FENCE = /^\s*(```|~~~|$)/;
 
-/** The record that is stored for each document the student has worked in, keyed by its hash. */
-const recordSchema = v.object({
-  workKey: v.string(),
-  /**
-   * A hash of the fields that affect the result, such as the cluster and checks, but not the prose.
-   */
-  revision: v.string(),
-  name: v.string(),
-  title: v.string(),
-  /** Hashes of the first `MAX_PROSE_LINES` distinct lines of the document's English text. */
-  lines: v.array(v.number()),
-});
-type DocumentRecord = v.InferOutput<typeof recordSchema>;
-type Description = Omit<DocumentRecord, 'workKey'>;
+type Description = Omit<Stored<'ownDocument'>, 'workKey'>;
 
 export function findOwnWorkKey(document: unknown): string {
   const hash = hashDocument(document);
-  const known = readRecord(KEY_PREFIX + hash);
+  const known = readStored(storageKey('ownDocument', hash));
   if (known !== undefined) return known.workKey;
-  const keys = listKeys();
   // Work saved by a version without document records has none, and is stored directly under the
   // document's hash.
-  if (keys.some((key) => key.startsWith(`work ${hash} `))) return hash;
-  const records = keys
-    .filter((key) => key.startsWith(KEY_PREFIX))
-    .flatMap((key) => readRecord(key) ?? []);
+  if (listIds('labWork').some((id) => id.startsWith(`${hash} `))) return hash;
+  const records = [...listStored('ownDocument').values()];
   // `describeDocument` has to compute the revision, so skip it if there are no records to compare.
   const description = records.length > 0 ? describeDocument(document) : undefined;
   if (description === undefined) return hash;
@@ -50,15 +33,10 @@ export function findOwnWorkKey(document: unknown): string {
  * Call this when the student has saved work for the document.
  */
 export function rememberOwnDocument(document: unknown, workKey: string): void {
-  const key = KEY_PREFIX + hashDocument(document);
-  if (readRecord(key) !== undefined) return;
+  const key = storageKey('ownDocument', hashDocument(document));
+  if (readStored(key) !== undefined) return;
   const description = describeDocument(document);
-  if (description !== undefined) writeValue(key, { workKey, ...description });
-}
-
-function readRecord(key: string): DocumentRecord | undefined {
-  const result = v.safeParse(recordSchema, readValue(key));
-  return result.success ? result.output : undefined;
+  if (description !== undefined) updateStored(key, () => ({ workKey, ...description }));
 }
 
 const hashText = (text: string): number => randomUint32(0, text, 0);

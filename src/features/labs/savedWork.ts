@@ -1,36 +1,43 @@
 /** The student's saved work, by lab and seed. */
 
 import { useMemo } from 'react';
+import { useStorageVersion } from '../../hooks/useStored';
 import { ENGINE } from '../../protocols/link/link';
-import { listKeys, readValue, useStorageVersion, writeValue } from './labStorage';
-import { createWork, mergeWork, type SavedWork, toSavedWork } from './labWork';
+import { storageKey } from '../../store/storage/keys';
+import { isSame, startsWith } from '../../store/storage/merge';
+import { listStored, readStored, updateStored } from '../../store/storage/storage';
+import { createWork, mergeWork, type SavedWork } from './labWork';
 
-const KEY_PREFIX = 'work ';
-
-function getKey(lab: string, seed: number): string {
-  return `${KEY_PREFIX}${lab} ${seed}`;
+function getKey(lab: string, seed: number) {
+  return storageKey('labWork', `${lab} ${seed}`);
 }
 
 /** Returns empty work if none is saved. */
 export function readWork(lab: string, seed: number): SavedWork {
-  return toSavedWork(readValue(getKey(lab, seed))) ?? createWork(lab, seed);
+  return readStored(getKey(lab, seed)) ?? createWork(lab, seed);
 }
 
-/** Fields that are not in `changes` keep their stored values, which another tab may have set. */
-export function updateWork(lab: string, seed: number, changes: Partial<SavedWork>): void {
-  const mark = changes.actions && { engine: Number(ENGINE) };
-  writeValue(getKey(lab, seed), {
-    ...readWork(lab, seed),
-    ...changes,
-    ...mark,
-    savedAt: Date.now(),
+/**
+ * Fields that are not in `changes` keep their stored values, which another tab may have set.
+ * `seenActions` are the stored actions from which `changes.actions` were made. If another tab has
+ * stored others since, they are kept as a copy.
+ */
+export function updateWork(
+  lab: string,
+  seed: number,
+  changes: Partial<SavedWork>,
+  seenActions: SavedWork['actions'] = [],
+): void {
+  updateStored(getKey(lab, seed), (work = createWork(lab, seed), keepCopy) => {
+    const { actions } = changes;
+    if (actions && !isSame(work.actions, seenActions) && !startsWith(actions, work.actions))
+      keepCopy('conflict');
+    return { ...work, ...changes, ...(actions && { engine: Number(ENGINE) }), savedAt: Date.now() };
   });
 }
 
 export function readAllWork(): SavedWork[] {
-  return listKeys()
-    .filter((key) => key.startsWith(KEY_PREFIX))
-    .flatMap((key) => toSavedWork(readValue(key)) ?? []);
+  return [...listStored('labWork').values()];
 }
 
 export function useAllWork(): readonly SavedWork[] {
@@ -46,7 +53,7 @@ export function importWork(added: readonly SavedWork[]): number {
     const current = readWork(work.lab, work.seed);
     const merged = mergeWork(current, work);
     if (JSON.stringify(merged) === JSON.stringify(current)) continue;
-    writeValue(getKey(work.lab, work.seed), merged);
+    updateStored(getKey(work.lab, work.seed), () => merged);
     changedLabs.add(work.lab);
   }
   return changedLabs.size;

@@ -4,10 +4,10 @@ import type { Guess } from '../../protocols/guess';
 import type { AnyAction } from '../../sim/cluster/dispatch';
 import { turnToLessonStep } from '../../store/actions/navigation';
 import { adoptGuesses, recordGuess, skipPassedQuestions } from '../../store/actions/questions';
-import { storeItem } from '../../store/browserStorage';
-import type { Guesses } from '../../store/guesses';
 import { clearAnswers, parseGuesses } from '../../store/guesses';
 import { parseSelection } from '../../store/selection';
+import { storageKey } from '../../store/storage/keys';
+import { readStored, updateStored } from '../../store/storage/storage';
 import { changeView, type Store, select } from '../../store/store';
 import { goToPreviousPage, isFoundRun } from '../playback/lessonSteps';
 import { switchToExplore } from '../playback/switchMode';
@@ -137,7 +137,7 @@ export function createLessonNavigation(
   };
 }
 
-const GUESSES_KEY = 'orrery.guesses';
+const GUESSES_KEY = storageKey('guesses');
 
 /**
  * Keeps guesses in sessionStorage across reloads. They are private, so links do not contain them.
@@ -146,26 +146,12 @@ export function persistGuesses(store: Store): () => void {
   const { run } = store.getState();
   const runKey = run === null ? '' : `${run.input.scenario.id} ${run.input.seed}`;
   if (Object.keys(store.getState().guesses).length === 0) {
-    const stored = readStoredGuesses(runKey);
-    if (stored !== null) adoptGuesses(store, stored);
+    const stored = readStored(GUESSES_KEY);
+    if (stored?.name === runKey) adoptGuesses(store, parseGuesses(stored.guesses));
   }
   return store.subscribe(({ guesses }, before) => {
     if (guesses === before.guesses || Object.keys(guesses).length === 0) return;
     // Correct answers are not stored; they are queried from the run each time.
-    const withoutAnswers = clearAnswers(guesses);
-    const json = JSON.stringify({ name: runKey, guesses: withoutAnswers });
-    storeItem(() => window.sessionStorage, GUESSES_KEY, json, 'setting');
+    updateStored(GUESSES_KEY, () => ({ name: runKey, guesses: clearAnswers(guesses) }));
   });
-}
-
-function readStoredGuesses(runKey: string): Guesses | null {
-  try {
-    const stored = JSON.parse(window.sessionStorage.getItem(GUESSES_KEY) ?? 'null') as {
-      readonly name: string;
-      readonly guesses: unknown;
-    } | null;
-    return stored?.name === runKey ? parseGuesses(stored.guesses) : null;
-  } catch {
-    return null;
-  }
 }

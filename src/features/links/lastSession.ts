@@ -7,12 +7,13 @@ import { formatLink } from '../../protocols/link/link';
 import { isJsonObject } from '../../sim/kernel/json';
 import { randomUint32 } from '../../sim/kernel/random';
 import type { Branch } from '../../store/branches';
-import { markUnstored, storeItem } from '../../store/browserStorage';
 import { getPresentTime } from '../../store/commandSteps';
+import { storageKey } from '../../store/storage/keys';
+import { readStored, updateStored } from '../../store/storage/storage';
+import { markUnstored } from '../../store/storage/unstored';
 import { getUserActions, type State, type Store } from '../../store/store';
 import { buildLink } from './addressBar';
 
-const KEY_PREFIX = 'orrery.session/';
 /** The scenario ids of the playgrounds. */
 const CLUSTERS = ['playground', 'two-nodes', 'empty-machines', 'bare-machines'];
 /** A longer link is not saved, to leave room in localStorage for the work in labs. */
@@ -29,7 +30,7 @@ export interface SavedSession {
   /** Milliseconds since 1970. */
   readonly savedAt: number;
   /** A hash of the session's actions. A tab uses it to find the saved session that it continues. */
-  readonly actionsHash?: number;
+  readonly actionsHash?: number | undefined;
 }
 
 interface LastSession extends SavedSession {
@@ -54,45 +55,32 @@ export function hasOwnBranch({ branches }: State): boolean {
 
 /** Returns a playground's latest session, or null if it has none. Damaged sessions are skipped. */
 export function readLastSession(cluster: string): LastSession | null {
-  const [last, ...earlier] = readSessions(cluster);
+  const [last, ...earlier] = readStored(storageKey('sessions', cluster)) ?? [];
   return last === undefined ? null : { ...last, earlier };
-}
-
-function readSessions(cluster: string): SavedSession[] {
-  try {
-    // Without a stored item, parsing '' throws.
-    const { earlier, ...last } = JSON.parse(localStorage.getItem(KEY_PREFIX + cluster) ?? '');
-    return [last, ...(Array.isArray(earlier) ? earlier : [])].filter(isSession);
-  } catch {
-    return [];
-  }
-}
-
-function isSession(value: unknown): value is SavedSession {
-  const { link, commands, savedAt } = Object(value);
-  const hasLink = typeof link === 'string' && link.startsWith('#/');
-  return hasLink && [commands, savedAt].every(Number.isSafeInteger);
 }
 
 /**
  * Stores `session` as the latest, and removes the saved session that it continues, whose
- * `actionsHash` is `continuedHash`. Returns false if the link is too long or storage fails.
+ * `actionsHash` is `continuedHash`. Returns false if the link is too long.
  */
 function writeSession(cluster: string, session: SavedSession, continuedHash: number): boolean {
-  const key = KEY_PREFIX + cluster;
+  const key = storageKey('sessions', cluster);
   if (session.link.length > MAX_LINK_CHARS) {
-    markUnstored(key, 'work');
+    markUnstored(key.name, 'work');
     return false;
   }
-  const earlier: SavedSession[] = [];
-  let chars = session.link.length;
-  for (const other of readSessions(cluster)) {
-    if (other.actionsHash === continuedHash || other.actionsHash === session.actionsHash) continue;
-    chars += other.link.length;
-    if (chars <= MAX_CLUSTER_CHARS && earlier.length < MAX_SESSIONS - 1) earlier.push(other);
-  }
-  const last: LastSession = { ...session, earlier };
-  return storeItem(() => localStorage, key, JSON.stringify(last), 'work');
+  updateStored(key, (stored = []) => {
+    const earlier: SavedSession[] = [];
+    let chars = session.link.length;
+    for (const other of stored) {
+      if (other.actionsHash === continuedHash || other.actionsHash === session.actionsHash)
+        continue;
+      chars += other.link.length;
+      if (chars <= MAX_CLUSTER_CHARS && earlier.length < MAX_SESSIONS - 1) earlier.push(other);
+    }
+    return [session, ...earlier];
+  });
+  return true;
 }
 
 function hashActions(branches: readonly Branch[]): number {
@@ -145,7 +133,7 @@ export function saveLastSessions(store: Store): () => void {
         );
         if (isStored) thisBaseline.branches = branches.list;
       })
-      .catch(() => markUnstored(KEY_PREFIX + cluster, 'work'));
+      .catch(() => markUnstored(storageKey('sessions', cluster).name, 'work'));
   });
 }
 

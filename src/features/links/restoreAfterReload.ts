@@ -2,25 +2,15 @@
 
 import { formatLink } from '../../protocols/link/link';
 import { adoptGuesses } from '../../store/actions/questions';
-import { type Guesses, parseGuesses } from '../../store/guesses';
+import { parseGuesses } from '../../store/guesses';
 import type { AddressBar } from '../../store/services/addressBar';
+import { type StorageKey, type Stored, storageKey } from '../../store/storage/keys';
+import { readStored, updateStored } from '../../store/storage/storage';
 import { changeView, type Store } from '../../store/store';
 import { buildLink } from './addressBar';
 
-const RELOAD_STATE_KEY = 'orrery.answers';
+const RELOAD_STATE_KEY = storageKey('reloadState');
 const DIALOGS = ['keysOpen', 'paletteOpen', 'shareOpen'] as const;
-
-export const LAST_POSITION_KEY = 'orrery.left';
-
-/**
- * A page that was left with the URL hash `hash` while showing the fragment `to` (without its `#`).
- */
-export interface LastPosition {
-  readonly hash: string;
-  readonly to: string;
-  /** See `getHistoryEntryKey`. */
-  readonly entryKey?: string | undefined;
-}
 
 /**
  * Identifies the current history entry, in browsers with the Navigation API. The hash alone does
@@ -29,13 +19,6 @@ export interface LastPosition {
 export function getHistoryEntryKey(): string | undefined {
   const { navigation } = window as { navigation?: { currentEntry: { key: string } | null } };
   return navigation?.currentEntry?.key;
-}
-
-/** Private state that links do not contain: the user's guesses and the open dialog. */
-interface ReloadState {
-  readonly hash: string;
-  readonly guesses: Guesses;
-  readonly open: (typeof DIALOGS)[number] | undefined;
 }
 
 export async function reloadAtCurrentMoment(store: Store, address: AddressBar): Promise<void> {
@@ -48,13 +31,8 @@ export async function reloadAtCurrentMoment(store: Store, address: AddressBar): 
         : await address.getMomentLink().catch(() => buildLink(state));
     const hash = await formatLink(link);
     const open = DIALOGS.find((name) => state.view[name]);
-    const saved: ReloadState = { hash, guesses: state.guesses, open };
     window.history.replaceState(null, '', hash);
-    try {
-      window.sessionStorage.setItem(RELOAD_STATE_KEY, JSON.stringify(saved));
-    } catch {
-      // Without storage, the questions are asked again.
-    }
+    updateStored(RELOAD_STATE_KEY, () => ({ hash, guesses: state.guesses, open }));
   }
   window.location.reload();
 }
@@ -65,11 +43,11 @@ export async function reloadAtCurrentMoment(store: Store, address: AddressBar): 
  */
 export function restoreAfterReload(store: Store): void {
   const [saved, lastPosition] = [
-    takeStored<ReloadState>(RELOAD_STATE_KEY),
-    takeStored<LastPosition>(LAST_POSITION_KEY),
+    takeStored(RELOAD_STATE_KEY),
+    takeStored(storageKey('lastPosition')),
   ];
   if (saved === null) {
-    if (typeof lastPosition?.to === 'string' && isBackOrReload())
+    if (lastPosition !== null && isBackOrReload())
       window.history.replaceState(null, '', `#${lastPosition.to}`);
     return;
   }
@@ -92,13 +70,10 @@ function isBackOrReload(): boolean {
 }
 
 /** Reads and removes the stored value, and returns it if it belongs to the current URL or entry. */
-function takeStored<T extends Omit<LastPosition, 'to'>>(key: string): T | null {
-  try {
-    const saved = JSON.parse(window.sessionStorage.getItem(key) ?? '') as T;
-    window.sessionStorage.removeItem(key);
-    const isSameEntry = saved.entryKey !== undefined && saved.entryKey === getHistoryEntryKey();
-    return isSameEntry || saved.hash === window.location.hash ? saved : null;
-  } catch {
-    return null;
-  }
+function takeStored<T extends Omit<Stored<'lastPosition'>, 'to'>>(key: StorageKey<T>): T | null {
+  const saved = readStored(key);
+  if (saved === undefined) return null;
+  updateStored(key, () => undefined);
+  const isSameEntry = saved.entryKey !== undefined && saved.entryKey === getHistoryEntryKey();
+  return isSameEntry || saved.hash === window.location.hash ? saved : null;
 }

@@ -1,9 +1,11 @@
 import { formatLink } from '../../protocols/link/link';
 import { isReplaying } from '../../store/playback';
 import type { AddressBar } from '../../store/services/addressBar';
+import { storageKey } from '../../store/storage/keys';
+import { updateStored } from '../../store/storage/storage';
 import type { State, Store } from '../../store/store';
 import { buildLink } from './addressBar';
-import { getHistoryEntryKey, LAST_POSITION_KEY, type LastPosition } from './restoreAfterReload';
+import { getHistoryEntryKey } from './restoreAfterReload';
 
 /**
  * Saves the position when the page is left before the URL has caught up, so that Back returns to
@@ -51,17 +53,12 @@ export function savePositionOnLeave(store: Store, address: AddressBar): void {
 
   for (const type of ['pagehide', 'pageshow'])
     window.addEventListener(type, () => {
-      const lastPosition: LastPosition = {
+      const lastPosition = {
         hash: window.location.hash,
         to: getFragmentOnScreen(),
         entryKey: getHistoryEntryKey(),
       };
-      try {
-        if (type === 'pageshow' || lastPosition.to === '')
-          sessionStorage.removeItem(LAST_POSITION_KEY);
-        else sessionStorage.setItem(LAST_POSITION_KEY, JSON.stringify(lastPosition));
-      } catch {
-        // Without storage, the URL still has the last paused position.
-      }
+      const hasLeft = type === 'pagehide' && lastPosition.to !== '';
+      updateStored(storageKey('lastPosition'), () => (hasLeft ? lastPosition : undefined));
     });
 }

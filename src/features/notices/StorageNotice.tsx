@@ -4,7 +4,7 @@ import './storageNotice.css';
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { hasUnstoredWork, unstoredKeysStore } from '../../store/browserStorage';
+import { hasUnstoredWork, unstoredKeysStore } from '../../store/storage/unstored';
 
 export default function StorageNotice() {
   const texts = storageTexts[useOrreryState(({ view }) => view.lang)];

@@ -34,7 +34,7 @@ export default function ProgressDialog({ incoming, onClose }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
   const labels = progressTexts[lang];
   // Another tab may have stored progress since this one was opened.
-  const [stored] = useState(() => readProgress(() => window.localStorage));
+  const [stored] = useState(readProgress);
   const progress = mergeProgress(
     useOrreryState(({ lessonProgress }) => lessonProgress),
     stored,

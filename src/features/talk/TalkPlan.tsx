@@ -5,8 +5,8 @@
 
 import './talk.css';
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { NotStoredWarning } from '../../components/NotStoredWarning';
 import { saveFile } from '../../components/saveFile';
-import { NotStoredWarning } from '../../components/storedText';
 import { lazyImport } from '../../hooks/lazyModule';
 import { useAsync } from '../../hooks/useAsync';
 import { useCopy } from '../../hooks/useCopy';
@@ -23,14 +23,7 @@ import { PartList } from './PartList';
 import { PartPicker } from './PartPicker';
 import { READY_TALKS } from './readyTalks';
 import { findShippedTalk } from './story/story';
-import {
-  createLessonPart,
-  DRAFT_KEY,
-  EMPTY_TALK,
-  sumMinutes,
-  useCatalog,
-  useTalkDraft,
-} from './talkDraft';
+import { createLessonPart, EMPTY_TALK, sumMinutes, useCatalog, useTalkDraft } from './talkDraft';
 import { loadTalk } from './talkLinks';
 import { openPart } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';
@@ -128,7 +121,7 @@ export default function TalkPlan({ source }: { readonly source: string }) {
                 </button>
               )}
             </div>
-            <NotStoredWarning prefix={DRAFT_KEY} file="talk.txt" />
+            <NotStoredWarning kind="talkDraft" file="talk.txt" />
           </div>
         )}
         {isDraft && (

@@ -3,6 +3,9 @@
  * this file small: it is in the initial bundle.
  */
 
+import { storageKey } from '../../store/storage/keys';
+import { readStored } from '../../store/storage/storage';
+
 const LINK = '#/talk/first-hour';
 
 /**
@@ -54,9 +57,6 @@ export function getChapterLink(index: number): string {
   return `${LINK}/${index + 1}`;
 }
 
-/** A student's progress in a talk is in localStorage under this prefix plus the talk's name. */
-export const PLAYED_KEY_PREFIX = 'orrery.played/';
-
 /**
  * Returns the student's progress in this talk, or null if they have not started. `chapter` counts
  * from 0.
@@ -65,14 +65,6 @@ export function readHourProgress(): {
   readonly chapter: number;
   readonly isFinished: boolean;
 } | null {
-  try {
-    const { chapter, isFinished } = JSON.parse(
-      localStorage.getItem(`${PLAYED_KEY_PREFIX}first-hour`) ?? '',
-    );
-    const isKnownChapter = Number.isInteger(chapter) && chapter in FIRST_HOUR.chapters;
-    return isKnownChapter ? { chapter, isFinished: isFinished === true } : null;
-  } catch {
-    // Nothing is stored, it is damaged, or storage is blocked.
-    return null;
-  }
+  const played = readStored(storageKey('playedTalk', 'first-hour'));
+  return played !== undefined && played.chapter in FIRST_HOUR.chapters ? played : null;
 }

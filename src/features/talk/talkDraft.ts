@@ -1,18 +1,13 @@
 /** The talk that is being built, and the titles and times of its parts. */
 
-import { useMemo } from 'react';
-import { useStoredText } from '../../components/storedText';
 import { useCatalogEntries } from '../../hooks/useCatalogEntries';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { useStored } from '../../hooks/useStored';
 import { formatLink, type Link } from '../../protocols/link/link';
-import {
-  isTalk,
-  MAX_TALK_PARTS,
-  parseStoredTalk,
-  type Talk,
-  type TalkPart,
-} from '../../protocols/talk';
+import { MAX_TALK_PARTS, type Talk, type TalkPart } from '../../protocols/talk';
 import type { CatalogEntry } from '../../store/services/library';
+import { storageKey } from '../../store/storage/keys';
+import { updateStored } from '../../store/storage/storage';
 import { COURSE_LABS } from '../catalog/labCourse';
 import { COURSE_LEVELS } from '../catalog/levelCourse';
 import { GUIDE_ENTRIES } from '../catalog/shippedLabs';
@@ -20,29 +15,28 @@ import { buildSharedLink } from '../links/sharedLink';
 import { findSlide } from './talkChapters';
 import { useTalkTexts } from './talkTexts';
 
-export const DRAFT_KEY = 'orrery.talk';
+const DRAFT_KEY = storageKey('talkDraft');
 export const EMPTY_TALK: Talk = { version: 1, title: '', parts: [] };
 /** With a vote and a discussion, a lesson takes this many times as long as alone. */
 const CLASS_FACTOR = 2.5;
 const MOMENT_MINUTES = 3;
 
 export function useTalkDraft() {
-  const [text, write, read] = useStoredText('localStorage', DRAFT_KEY, '');
-  const talk = useMemo(() => parseStoredTalk(text, isTalk) ?? EMPTY_TALK, [text]);
-  const save = (next: Talk) => write(JSON.stringify(next));
+  const [talk = EMPTY_TALK, save] = useStored(DRAFT_KEY);
   /** Keeps what has changed since the render, also in another tab. */
   function append(part: TalkPart): void {
-    const latest = parseStoredTalk(read(), isTalk) ?? EMPTY_TALK;
-    if (latest.parts.length >= MAX_TALK_PARTS) throw new Error('The talk is full');
-    save({ ...latest, parts: [...latest.parts, part] });
+    updateStored(DRAFT_KEY, (latest = EMPTY_TALK) => {
+      if (latest.parts.length >= MAX_TALK_PARTS) throw new Error('The talk is full');
+      return { ...latest, parts: [...latest.parts, part] };
+    });
   }
   return [talk, save, append] as const;
 }
 
 /** Set until a moment is saved, so that the builder can tell if its run was left too early. */
 export function usePendingMoment(): readonly [boolean, (isPending: boolean) => void] {
-  const [text, write] = useStoredText('localStorage', `${DRAFT_KEY}.pending`, '');
-  return [text !== '', (isPending) => write(isPending ? 'true' : '')];
+  const [isPending = false, store] = useStored(storageKey('pendingMoment'));
+  return [isPending, (next) => store(next || undefined)];
 }
 
 /** `share` is the fraction of the lesson's steps that are shown. */

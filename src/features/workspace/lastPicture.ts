@@ -9,10 +9,12 @@ import type { ViewObject } from '../../sim/inspection/viewObject';
 import { canonicalJson } from '../../sim/kernel/json';
 import { randomUint32 } from '../../sim/kernel/random';
 import type { Instant } from '../../store/instant';
+import { storageKey } from '../../store/storage/keys';
+import { readStored, updateStored } from '../../store/storage/storage';
 import type { State } from '../../store/store';
 import { ViewObjects } from '../../store/viewObjects';
 
-const STORAGE_KEY = 'orrery.picture';
+const STORAGE_KEY = storageKey('lastPicture');
 /**
  * A larger picture is not cached, which leaves sessionStorage for data that cannot be recomputed.
  */
@@ -38,14 +40,10 @@ export function writeLastPicture(state: State, transcript: readonly TranscriptEn
   if (!run?.input.actions.length || isInFrame) return;
   const { at, eventCount, objects } = instant;
   const entries = transcript.filter(({ since }) => since <= at);
-  try {
-    const stored: StoredPicture = { at, eventCount, objects: [...objects], transcript: entries };
-    const json = JSON.stringify(stored);
-    if (json.length <= MAX_CHARS)
-      sessionStorage.setItem(STORAGE_KEY, `${computeChecksum(state, json)} ${json}`);
-  } catch {
-    // Storage is full or blocked. A reload then shows the simulation's progress instead.
-  }
+  const stored: StoredPicture = { at, eventCount, objects: [...objects], transcript: entries };
+  const json = JSON.stringify(stored);
+  if (json.length <= MAX_CHARS)
+    updateStored(STORAGE_KEY, () => `${computeChecksum(state, json)} ${json}`);
 }
 
 /**
@@ -58,8 +56,7 @@ export function readLastPicture(state: State): LastPicture | null {
   if (typeof target !== 'object') return null;
   try {
     // The stored text is the checksum, a space and the JSON.
-    const [, checksum, json = ''] =
-      /^(\d+) (.*)/s.exec(sessionStorage.getItem(STORAGE_KEY) ?? '') ?? [];
+    const [, checksum, json = ''] = /^(\d+) (.*)/s.exec(readStored(STORAGE_KEY) ?? '') ?? [];
     if (Number(checksum) !== computeChecksum(state, json)) return null;
     const { at, eventCount, objects, transcript }: StoredPicture = JSON.parse(json);
     const isSameMoment =

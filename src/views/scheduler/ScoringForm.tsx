@@ -2,7 +2,6 @@
 
 import { type FormEvent, type ReactNode, useEffect, useId, useState } from 'react';
 import { Dial } from '../../components/Dial';
-import { NotStoredWarning, useStoredText } from '../../components/storedText';
 import { lazyImport } from '../../hooks/lazyModule';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { ExpressionError } from '../../sim/scheduler/framework/cel';
@@ -18,6 +17,9 @@ import {
 import { MAX_EXPRESSION_CHARS, MAX_PLUGIN_WEIGHT } from '../../sim/scheduler/scoringLimits';
 import { getActionObstacle } from '../../store/actionSelectors';
 import './scoringForm.css';
+import { NotStoredWarning } from '../../components/NotStoredWarning';
+import { useStored } from '../../hooks/useStored';
+import { storageKey } from '../../store/storage/keys';
 
 /**
  * Example expressions that work in any cluster, because a missing label is not an error in them.
@@ -35,7 +37,6 @@ export const EXAMPLE_EXPRESSIONS = {
 };
 
 const WEIGHTS = [1, 2, 3, 4, 5, 6, 8, 10, 20, 50, MAX_PLUGIN_WEIGHT];
-const DRAFT_KEY_PREFIX = 'orrery.rule ';
 
 interface FormProps {
   readonly target: string;
@@ -67,8 +68,10 @@ function ProfileForm({ target, profile, preview }: FormProps) {
   const [strategy, setStrategy] = useState(type);
   const scenario = useOrreryState(({ run }) => run?.input.scenario.id);
   // The draft is stored outside the form, so it survives a tab switch or a reload.
-  const key = `${DRAFT_KEY_PREFIX}${scenario} ${getSchedulerName(profile)} ${savedExpression}`;
-  const [expression, setExpression] = useStoredText('sessionStorage', key, savedExpression);
+  const [expression = savedExpression, storeDraft] = useStored(
+    storageKey('scoringRule', `${scenario} ${getSchedulerName(profile)} ${savedExpression}`),
+  );
+  const setExpression = (text: string) => storeDraft(text === savedExpression ? undefined : text);
   const validation = useExpressionValidation(expression);
 
   const weights = new Map(
@@ -110,7 +113,7 @@ function ProfileForm({ target, profile, preview }: FormProps) {
     <>
       <form className="scoring-form" onSubmit={onSubmit} data-form="scoring">
         <ExpressionField source={expression} validation={validation} onChange={setExpression} />
-        <NotStoredWarning prefix={DRAFT_KEY_PREFIX} file="rules.txt" />
+        <NotStoredWarning kind="scoringRule" file="rules.txt" />
         {[...weights].map(([name, weight]) => (
           <Dial
             key={name}

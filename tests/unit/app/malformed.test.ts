@@ -208,18 +208,16 @@ describe('files', () => {
     await feedInputs(8, damagedJson(real), (text) => {
       const storage = { getItem: () => text, setItem: () => {}, removeItem: () => {} };
       const window = {
-        sessionStorage: storage,
         location: { hash, search: '' },
       } as unknown as Window;
-      vi.stubGlobal('window', window).stubGlobal('sessionStorage', storage);
-      const { theme, lang } = readPreferences(() => storage);
-      const store = createOrreryStore(
-        readWindowRole(window),
-        readProgress(() => storage),
-      );
+      vi.stubGlobal('window', window)
+        .stubGlobal('sessionStorage', storage)
+        .stubGlobal('localStorage', storage);
+      const { theme, lang } = readPreferences();
+      const store = createOrreryStore(readWindowRole(window), readProgress());
       expect(store.getState().view.presenting).toBeNull();
       markLessonStep(store, 'quorum-loss', 1);
-      writeProgress(() => storage, store.getState().lessonProgress);
+      writeProgress(store.getState().lessonProgress);
       restoreAfterReload(store);
       store.setState({ place: shown.place, run: shown.run, playback: shown.playback });
       for (const item of Object.values(store.getState().guesses))

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
-
-const storage = () => ({ getItem: () => null, setItem: () => {} });
+import { storageKey } from '../../../src/store/storage/keys';
+import { FakeStorage } from '../../support/fakeStorage';
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -12,9 +12,10 @@ test.each([
   const persist = vi.fn(async () => true);
   vi.stubGlobal('navigator', { userAgent, storage: { persist } });
   vi.resetModules();
-  const { storeItem } = await import('../../../src/store/browserStorage');
-  storeItem(storage, 'a', '1', 'setting');
+  vi.stubGlobal('localStorage', new FakeStorage());
+  const { updateStored } = await import('../../../src/store/storage/storage');
+  updateStored(storageKey('lastDraft'), () => 'a');
   expect(persist).not.toHaveBeenCalled();
-  for (const key of ['b', 'c']) storeItem(storage, key, '1', 'work');
+  for (const key of ['b', 'c']) updateStored(storageKey('speakerNote', key), () => '1');
   expect(persist).toHaveBeenCalledTimes(count);
 });

@@ -10,6 +10,7 @@ import { formatSelection, parseSelection } from '../../../src/store/selection';
 import { getMembers, getRecentEvents } from '../../../src/store/selectors';
 import { createOrreryStore, showFrame } from '../../../src/store/store';
 import { DEFAULT_VIEW } from '../../../src/store/view';
+import { stubLocalStorage } from '../../support/fakeStorage';
 import {
   createEvent,
   FixturePlayer,
@@ -135,21 +136,18 @@ describe('preferences', () => {
     const forbidden = () => {
       throw new Error('SecurityError');
     };
-    expect(readPreferences(forbidden).lang).toBeNull();
-    expect(() => writePreferences(forbidden, { lang: 'ko' })).not.toThrow();
+    Object.assign(stubLocalStorage(), { getItem: forbidden, setItem: forbidden });
+    expect(readPreferences().lang).toBeNull();
+    expect(() => writePreferences({ lang: 'ko' })).not.toThrow();
   });
 
   it('round-trip through storage, and invalid values are ignored', () => {
-    const stored = new Map<string, string>();
-    const storage = () => ({
-      getItem: (key: string) => stored.get(key) ?? null,
-      setItem: (key: string, value: string) => void stored.set(key, value),
-    });
-    writePreferences(storage, { lang: 'ko' });
-    writePreferences(storage, { theme: 'dark' });
-    expect(readPreferences(storage)).toMatchObject({ lang: 'ko', theme: 'dark', hintSeen: false });
+    const stored = stubLocalStorage().items;
+    writePreferences({ lang: 'ko' });
+    writePreferences({ theme: 'dark' });
+    expect(readPreferences()).toMatchObject({ lang: 'ko', theme: 'dark', hintSeen: false });
     stored.set('orrery.preferences', '{"lang":"fr","theme":7}');
-    expect(readPreferences(storage)).toMatchObject({ lang: null, theme: null });
+    expect(readPreferences()).toMatchObject({ lang: null, theme: null });
   });
 
   it('are only what the viewer changed', () => {

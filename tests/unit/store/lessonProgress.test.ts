@@ -7,13 +7,11 @@ import {
   writeProgress,
 } from '../../../src/store/lessonProgress';
 import { createOrreryStore } from '../../../src/store/store';
+import { stubLocalStorage } from '../../support/fakeStorage';
 
-function createStorage(text: string | null) {
-  const stored = new Map(text === null ? [] : [['orrery.lessons', text]]);
-  return {
-    getItem: (key: string) => stored.get(key) ?? null,
-    setItem: (key: string, value: string) => void stored.set(key, value),
-  };
+function readText(text: string) {
+  stubLocalStorage({ 'orrery.lessons': text });
+  return readProgress();
 }
 
 describe('lesson progress', () => {
@@ -35,21 +33,21 @@ describe('lesson progress', () => {
   it('round-trips through storage', () => {
     const store = createOrreryStore();
     markLessonStep(store, 'first-election', 2);
-    const storage = createStorage(null);
-    writeProgress(() => storage, store.getState().lessonProgress);
-    expect(readProgress(() => storage)).toEqual(store.getState().lessonProgress);
+    stubLocalStorage();
+    writeProgress(store.getState().lessonProgress);
+    expect(readProgress()).toEqual(store.getState().lessonProgress);
   });
 
   it('of two tabs is merged, and a lesson finished in one stays finished', () => {
-    const storage = createStorage(null);
+    stubLocalStorage();
     const [one, other] = [createOrreryStore(), createOrreryStore()];
     for (const tab of [one, other])
-      tab.subscribe(({ lessonProgress }) => writeProgress(() => storage, lessonProgress));
+      tab.subscribe(({ lessonProgress }) => writeProgress(lessonProgress));
     markLessonStep(other, 'quorum-loss', 1);
     markLessonStep(one, 'quorum-loss', 4);
     markLessonFinished(one, 'first-election');
     markLessonStep(other, 'first-election', 2);
-    expect(readProgress(() => storage)).toEqual([
+    expect(readProgress()).toEqual([
       { lesson: 'quorum-loss', step: 4, isFinished: false },
       { lesson: 'first-election', step: 2, isFinished: true },
     ]);
@@ -59,13 +57,12 @@ describe('lesson progress', () => {
     const denied = () => {
       throw new Error('denied');
     };
-    expect(readProgress(denied)).toEqual([]);
-    expect(() => writeProgress(denied, [])).not.toThrow();
-    expect(readProgress(() => createStorage('{"a":1}'))).toEqual([]);
-    expect(readProgress(() => createStorage('not json'))).toEqual([]);
+    Object.assign(stubLocalStorage(), { getItem: denied, setItem: denied });
+    expect(readProgress()).toEqual([]);
+    expect(() => writeProgress([])).not.toThrow();
+    expect(readText('{"a":1}')).toEqual([]);
+    expect(readText('not json')).toEqual([]);
     const one = { lesson: 'first-election', step: 1, isFinished: true };
-    expect(readProgress(() => createStorage(JSON.stringify([one, { lesson: 7 }, null])))).toEqual([
-      one,
-    ]);
+    expect(readText(JSON.stringify([one, { lesson: 7 }, null]))).toEqual([one]);
   });
 });

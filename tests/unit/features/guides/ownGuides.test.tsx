@@ -14,7 +14,6 @@ import { handedGuide } from '../../../../src/features/guides/homework';
 import ReportDialog from '../../../../src/features/guides/ReportDialog';
 import SaveAsGuide from '../../../../src/features/guides/SaveAsGuide';
 import type { OpenedLab } from '../../../../src/features/labs/openLab';
-import { DRAFT_KEY } from '../../../../src/features/talk/talkDraft';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
 import { formatLink } from '../../../../src/protocols/link/link';
 import { MAX_TALK_PARTS } from '../../../../src/protocols/talk';
@@ -186,7 +185,7 @@ describe("the author's tools", () => {
     renderMenu(createOpened('shop', partCount));
     await press('Add to talk');
     await press('Added. Open the talk');
-    expect(JSON.parse(localStorage.getItem(DRAFT_KEY) ?? '').parts).toEqual([
+    expect(JSON.parse(localStorage.getItem('orrery.talk') ?? '').parts).toEqual([
       { kind: 'lab', target: 'shop', title: 'Shop', minutes },
     ]);
     expect(location.hash).toBe('#/talk');
@@ -194,7 +193,7 @@ describe("the author's tools", () => {
 
   test('a full talk takes no guide', () => {
     const parts = Array(MAX_TALK_PARTS).fill({ kind: 'lab', target: 'drain', minutes: 1 });
-    localStorage.setItem(DRAFT_KEY, JSON.stringify({ version: 1, title: '', parts }));
+    localStorage.setItem('orrery.talk', JSON.stringify({ version: 1, title: '', parts }));
     renderMenu(createOpened('shop'));
     expect(findControl('Add to talk')).toHaveProperty('disabled', true);
   });

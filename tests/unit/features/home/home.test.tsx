@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { LEVEL_IDS } from '../../../../src/features/catalog/levelIds';
 import CoursePage from '../../../../src/features/course/CoursePage';
 import { Home } from '../../../../src/features/home/Home';
-import { PLAYED_KEY_PREFIX } from '../../../../src/features/talk/firstHour';
+import { updatePlayedTalk } from '../../../../src/features/talk/playedTalks';
 import { OrreryContext } from '../../../../src/hooks/useOrrery';
 import type { CatalogEntry } from '../../../../src/store/services/library';
 import { WAIT_OPTIONS } from '../../../support/mountApp';
@@ -88,7 +88,7 @@ test.each([
   [{ chapter: 2 }, 'Continue', '#/talk/first-hour/3'],
   [{ chapter: 5, isFinished: true }, 'See what you found', undefined],
 ])('with the progress %j, the first hour offers "%s"', async (progress, label, currentPart) => {
-  localStorage.setItem(`${PLAYED_KEY_PREFIX}first-hour`, JSON.stringify(progress));
+  if (progress !== null) updatePlayedTalk('first-hour', progress);
   await show(() => app.library.list(), Home);
   expect(container.querySelector('.home-start')?.textContent).toContain(label);
   const current = container.querySelector('.hour-card [aria-current]');

@@ -15,8 +15,7 @@ async function loadPage() {
   vi.resetModules();
   return {
     ...(await import('../../../../src/features/labs/savedWork')),
-    ...(await import('../../../../src/features/labs/labStorage')),
-    ...(await import('../../../../src/store/browserStorage')),
+    ...(await import('../../../../src/store/storage/unstored')),
   };
 }
 

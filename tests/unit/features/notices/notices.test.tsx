@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { ActionLimitNotice } from '../../../../src/features/notices/ActionLimitNotice';
 import StorageNotice from '../../../../src/features/notices/StorageNotice';
 import { MAX_ACTIONS } from '../../../../src/scenario/actionLimit';
-import { forgetUnstoredKeys, markUnstored } from '../../../../src/store/browserStorage';
+import { forgetUnstored, markUnstored } from '../../../../src/store/storage/unstored';
 import { createOrreryStore, type State } from '../../../../src/store/store';
 import { partial } from '../../../support/partial';
 import { renderAlone } from '../../../support/renderAlone';
@@ -23,7 +23,7 @@ test.each([
 
 test('a hidden storage notice returns for other work, but not for the same', async () => {
   const page = renderAlone(<StorageNotice />);
-  onTestFinished(() => act(forgetUnstoredKeys));
+  onTestFinished(() => act(forgetUnstored));
   act(() => markUnstored('theme', 'setting'));
   expect(page.container.textContent).toContain('Progress and settings');
   await page.click('button');

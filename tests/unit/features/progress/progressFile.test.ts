@@ -6,6 +6,7 @@ import {
   parseProgressFile,
 } from '../../../../src/features/progress/progressFile';
 import { readProgress, writeProgress } from '../../../../src/store/lessonProgress';
+import { stubLocalStorage } from '../../../support/fakeStorage';
 
 const visit = (lesson: string, step: number, isFinished = false) => ({ lesson, step, isFinished });
 const FILE = formatProgressFile([visit('taints', 3), visit('score', 7, true)]);
@@ -20,15 +21,11 @@ test('an import keeps finished lessons and the later step of each unfinished one
 
 test('imported steps replace the stored ones, and what another tab stored stays', () => {
   const before = [visit('a', 1), visit('b', 1), visit('c', 1)];
-  let stored = JSON.stringify([visit('a', 1), visit('b', 1), visit('c', 4)]);
-  const getStorage = () => ({
-    getItem: () => stored,
-    setItem: (_key: string, value: string) => {
-      stored = value;
-    },
+  stubLocalStorage({
+    'orrery.lessons': JSON.stringify([visit('a', 1), visit('b', 1), visit('c', 4)]),
   });
-  writeProgress(getStorage, mergeProgress(before, [visit('a', 5), visit('b', 6)]), before);
-  expect(readProgress(getStorage)).toEqual([visit('c', 4), visit('a', 5), visit('b', 6)]);
+  writeProgress(mergeProgress(before, [visit('a', 5), visit('b', 6)]), before);
+  expect(readProgress()).toEqual([visit('c', 4), visit('a', 5), visit('b', 6)]);
 });
 
 test('missed questions travel in the file', () => {

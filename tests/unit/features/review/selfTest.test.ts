@@ -15,7 +15,7 @@ import {
   type TestQuestion,
   updateMissed,
 } from '../../../../src/features/review/selfTest';
-import { parseHistory } from '../../../../src/features/review/testHistory';
+import { decode, KEY_KINDS } from '../../../../src/store/storage/keys';
 import { sample } from '../../../support/sample';
 
 function createRandom(name: string): () => number {
@@ -114,5 +114,5 @@ test('missed questions return at the end, and in later tests until a first try i
 });
 
 test.each(['', 'null', '{"missed":3}'])('the stored history %j counts as empty', (text) => {
-  expect(parseHistory(text)).toEqual({ missed: [], latest: {} });
+  expect(decode(KEY_KINDS.selfTests, text).value).toBeUndefined();
 });

@@ -17,6 +17,7 @@ import {
   writePreferences,
 } from '../../../../src/store/preferences';
 import { DEFAULT_VIEW } from '../../../../src/store/view';
+import { stubLocalStorage } from '../../../support/fakeStorage';
 import { createTestLibrary, openApp, readScenarioFile } from '../../../support/testApp';
 
 const link: Link = {
@@ -245,17 +246,13 @@ describe('the scenario file', () => {
 
 describe('preferences', () => {
   it('remember that single-key shortcuts are off, and default to on', () => {
-    const stored = new Map<string, string>();
-    const storage = () => ({
-      getItem: (key: string) => stored.get(key) ?? null,
-      setItem: (key: string, value: string) => void stored.set(key, value),
-    });
-    expect(readPreferences(storage).letterKeys).toBe(true);
+    const stored = stubLocalStorage().items;
+    expect(readPreferences().letterKeys).toBe(true);
     const changes = getPreferenceChanges(DEFAULT_VIEW, { ...DEFAULT_VIEW, letterKeys: false });
     expect(changes).toEqual({ letterKeys: false });
-    writePreferences(storage, changes ?? {});
-    expect(readPreferences(storage).letterKeys).toBe(false);
+    writePreferences(changes ?? {});
+    expect(readPreferences().letterKeys).toBe(false);
     stored.set('orrery.preferences', '{"letterKeys":"no"}');
-    expect(readPreferences(storage).letterKeys).toBe(true);
+    expect(readPreferences().letterKeys).toBe(true);
   });
 });

@@ -5,7 +5,6 @@ import { expect, onTestFinished, test } from 'vitest';
 import { FirstHourCard } from '../../../../src/features/home/FirstHourCard';
 import { scrollOnward } from '../../../../src/features/talk/clicks';
 import { findCommandIndex, readDemonstration } from '../../../../src/features/talk/demonstration';
-import { PLAYED_KEY_PREFIX } from '../../../../src/features/talk/firstHour';
 import {
   importPlayedTalks,
   readPlayedTalk,
@@ -21,7 +20,7 @@ import { partial } from '../../../support/partial';
 import { renderAlone, renderHook } from '../../../support/renderAlone';
 
 function forgetAfterTest(name: string): void {
-  onTestFinished(() => localStorage.removeItem(PLAYED_KEY_PREFIX + name));
+  onTestFinished(() => localStorage.removeItem(`orrery.played/${name}`));
 }
 
 test('each cut has its own parts, and a slide opens its chapter', () => {

@@ -14,7 +14,6 @@ import { readPlayedTalk, updatePlayedTalk } from '../../../../src/features/talk/
 import { SlideFrame } from '../../../../src/features/talk/SlideFrame';
 import { ENDING } from '../../../../src/features/talk/story/story';
 import TalkPlan from '../../../../src/features/talk/TalkPlan';
-import { DRAFT_KEY } from '../../../../src/features/talk/talkDraft';
 import { buildTalkHandout } from '../../../../src/features/talk/talkHandout';
 import { leftLabLinks } from '../../../../src/features/talk/talkNavigation';
 import { useTalkLab } from '../../../../src/features/talk/useTalkLab';
@@ -169,8 +168,8 @@ describe("a talk's last page", () => {
 });
 
 describe("a talk's plan", () => {
-  const readDraft = () => JSON.parse(localStorage.getItem(DRAFT_KEY) ?? '');
-  const writeDraft = (talk: Talk) => localStorage.setItem(DRAFT_KEY, JSON.stringify(talk));
+  const readDraft = () => JSON.parse(localStorage.getItem('orrery.talk') ?? '');
+  const writeDraft = (talk: Talk) => localStorage.setItem('orrery.talk', JSON.stringify(talk));
 
   test('an empty draft starts from a ready talk, keeps its own title, and takes more parts', async () => {
     writeDraft({ ...TALK, parts: [] });

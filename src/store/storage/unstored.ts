@@ -1,0 +1,146 @@
+/**
+ * Holds the values that the browser has refused to store, and tells the page about them. They
+ * survive a reload in sessionStorage, which has a quota of its own, or else in the history entry.
+ */
+
+import { createStore } from 'zustand/vanilla';
+import { isOffLimits, readItem, removeItem, writeItem } from './areas';
+import {
+  type Content,
+  decode,
+  findStorageKey,
+  KEY_KINDS,
+  type KindName,
+  type Stored,
+  storageKey,
+} from './keys';
+
+export type UnstoredValue = Stored<'unstored'>[number];
+type ValueId = Pick<UnstoredValue, 'kind' | 'id'>;
+
+/** Safari throws after 100 writes to the history in 30 seconds, and the address bar needs some. */
+const HISTORY_INTERVAL_MS = 1_000;
+const BACKUP_KEY = storageKey('unstored');
+
+/** The keys whose latest write failed. `StorageNotice` is shown while there are any. */
+export const unstoredKeysStore = createStore<Readonly<Record<string, Content>>>(() => ({}));
+
+let values = readBackup();
+let needsHistory = false;
+let historyWrittenAt = Number.NEGATIVE_INFINITY;
+let historyTimer: ReturnType<typeof setTimeout> | undefined;
+
+export function listUnstored(): readonly UnstoredValue[] {
+  return values;
+}
+
+export function findUnstored({ kind, id }: ValueId): UnstoredValue | undefined {
+  return values.find((value) => value.kind === kind && value.id === id);
+}
+
+export function holdUnstored(value: UnstoredValue): void {
+  const held = findUnstored(value);
+  const isChanged = held?.text !== value.text;
+  if (!isChanged && held.base === value.base) return;
+  values = held ? values.with(values.indexOf(held), value) : [...values, value];
+  writeBackup();
+  if (isChanged) warnAbout(value);
+}
+
+export function releaseUnstored(id: ValueId): void {
+  const held = findUnstored(id);
+  if (held === undefined) return;
+  values = values.filter((value) => value !== held);
+  writeBackup();
+}
+
+export function forgetUnstored(): void {
+  values = [];
+  writeBackup();
+  unstoredKeysStore.setState({}, true);
+}
+
+/** Shows the notice for a key. */
+export function markUnstored(name: string, content: Content): void {
+  if (!(name in unstoredKeysStore.getState())) unstoredKeysStore.setState({ [name]: content });
+}
+
+/** Ends the notice for a key. Call it once the value has been stored, downloaded or deleted. */
+export function clearUnstored(name: string): void {
+  const { [name]: content, ...others } = unstoredKeysStore.getState();
+  if (content !== undefined) unstoredKeysStore.setState(others, true);
+}
+
+export function hasUnstoredWork(): boolean {
+  return Object.values(unstoredKeysStore.getState()).includes('work');
+}
+
+function warnAbout({ kind, id }: ValueId): void {
+  const key = findStorageKey(kind, id);
+  if (key !== null && !isOffLimits(key)) markUnstored(key.name, key.holds);
+}
+
+/** The frames of a tab share its sessionStorage, but each has its own history entry. */
+function ownsSessionStorage(): boolean {
+  return globalThis.window?.top === globalThis.window && !isOffLimits({});
+}
+
+function readHistoryEntry(): unknown {
+  return globalThis.history?.state?.unstored;
+}
+
+function readBackup(): readonly UnstoredValue[] {
+  const stored = decode(BACKUP_KEY, ownsSessionStorage() ? readItem(BACKUP_KEY) : null).value;
+  return stored ?? BACKUP_KEY.schema(readHistoryEntry() ?? convertLabsEntry(), () => {}) ?? [];
+}
+
+/** Earlier releases kept only the values of labs, as pairs of a short key and a text. */
+function convertLabsEntry(): unknown {
+  const pairs: unknown = globalThis.history?.state?.labs;
+  if (!Array.isArray(pairs)) return undefined;
+  return pairs.filter(Array.isArray).flatMap(([shortName, text]) => {
+    const name = `orrery.labs ${shortName}`;
+    const key = listKindNames()
+      .map((kind) => findStorageKey(kind, name.slice(KEY_KINDS[kind].prefix.length)))
+      .find((other) => other?.name === name && !decode(other, text).isDamaged);
+    return key ? { kind: key.kind, id: key.id, text, base: readItem(key) } : [];
+  });
+}
+
+function listKindNames(): KindName[] {
+  return Object.keys(KEY_KINDS) as KindName[];
+}
+
+function writeBackup(): void {
+  const isStored =
+    values.length > 0 && ownsSessionStorage() && writeItem(BACKUP_KEY, JSON.stringify(values));
+  if (!isStored && ownsSessionStorage()) removeItem(BACKUP_KEY);
+  needsHistory = values.length > 0 && !isStored && globalThis.history !== undefined;
+  const delay = needsHistory ? historyWrittenAt + HISTORY_INTERVAL_MS - Date.now() : 0;
+  if (delay <= 0) writeHistoryEntry();
+  else historyTimer ??= setTimeout(writeHistoryEntry, delay);
+}
+
+function writeHistoryEntry(): void {
+  if (historyTimer !== undefined) clearTimeout(historyTimer);
+  historyTimer = undefined;
+  if (globalThis.history === undefined) return;
+  const { unstored, labs, ...others } = history.state ?? {};
+  if (!needsHistory && unstored === undefined && labs === undefined) return;
+  try {
+    history.replaceState({ ...others, ...(needsHistory && { unstored: values }) }, '');
+    if (needsHistory) historyWrittenAt = Date.now();
+  } catch {
+    // Browsers limit the size and the rate of these writes. The values are still in memory.
+  }
+}
+
+// What a reload has brought back is still not stored.
+for (const value of values) warnAbout(value);
+if (values.length > 0) writeBackup();
+// A new address starts without the values, and so does one that the page has rewritten.
+for (const type of ['hashchange', 'beforeunload', 'pagehide'])
+  globalThis.window?.addEventListener(type, writeHistoryEntry);
+globalThis.window?.addEventListener('beforeunload', (event) => {
+  if (hasUnstoredWork()) event.preventDefault();
+});
