@@ -6,6 +6,7 @@ import type { RunningTalk } from '../../protocols/talk';
 import { changeView } from '../../store/store';
 import { togglePresenting } from '../../store/view';
 import { useLinkUrl } from '../links/sharedLink';
+import { StopDialog } from './StopDialog';
 import { findChapterIndex, listChapters } from './talkChapters';
 import { useCatalog } from './talkDraft';
 import { moveInTalk, openPart } from './talkNavigation';
@@ -19,6 +20,11 @@ export default function TalkMenu({ talk }: { readonly talk: RunningTalk }) {
   const { getTitle } = useCatalog();
   const [chapters, current] = [listChapters(talk), findChapterIndex(talk)];
   const label = texts.position(current + 1, chapters.length);
+  const payload = `${talk.alone?.payload ?? ''}/${current + 1}`;
+  const partUrl = useLinkUrl(
+    useMemo(() => ({ route: { kind: 'talk', payload }, view: {} }), [payload]),
+  );
+  const [isStopping, setStopping] = useState(false);
   function end(): void {
     const { view } = orrery.store.getState();
     changeView(orrery.store, { talk: null, ...(view.presenting && togglePresenting(view)) });
@@ -26,37 +32,46 @@ export default function TalkMenu({ talk }: { readonly talk: RunningTalk }) {
     if (talk.alone || talk.parts[talk.index]?.kind === 'slide') location.hash = '#/';
   }
   return (
-    <Dropdown className="header-more talk-menu" label={label} title={label}>
-      <div className="menu-list">
-        {chapters.map(({ start, title }, i) => {
-          const first = talk.parts[start];
-          return (
-            <MenuButton
-              key={start}
-              aria-pressed={i === current}
-              onClick={() => openPart(orrery, talk, start)}
-            >
-              {i + 1}. {title?.[lang] ?? (first && getTitle(first))}
-            </MenuButton>
-          );
-        })}
-      </div>
-      <div className="menu-list">
-        {talk.index < talk.parts.length - 1 && (
-          <MenuButton onClick={() => moveInTalk(orrery, 1)}>{texts.skipActivity}</MenuButton>
-        )}
-        {talk.alone && <CopyPartLink payload={`${talk.alone.payload}/${current + 1}`} />}
-        <MenuButton onClick={end}>{talk.alone ? texts.stop : texts.end}</MenuButton>
-      </div>
-    </Dropdown>
+    <>
+      <Dropdown className="header-more talk-menu" label={label} title={label}>
+        <div className="menu-list">
+          {chapters.map(({ start, title }, i) => {
+            const first = talk.parts[start];
+            return (
+              <MenuButton
+                key={start}
+                aria-pressed={i === current}
+                onClick={() => openPart(orrery, talk, start)}
+              >
+                {i + 1}. {title?.[lang] ?? (first && getTitle(first))}
+              </MenuButton>
+            );
+          })}
+        </div>
+        <div className="menu-list">
+          {talk.index < talk.parts.length - 1 && (
+            <MenuButton onClick={() => moveInTalk(orrery, 1)}>{texts.skipActivity}</MenuButton>
+          )}
+          {talk.alone && <CopyPartLink url={partUrl} />}
+          <MenuButton onClick={talk.alone ? () => setStopping(true) : end}>
+            {talk.alone ? texts.stop : texts.end}
+          </MenuButton>
+        </div>
+      </Dropdown>
+      {isStopping && (
+        <StopDialog
+          part={current + 1}
+          url={partUrl}
+          onStop={end}
+          onClose={() => setStopping(false)}
+        />
+      )}
+    </>
   );
 }
 
-function CopyPartLink({ payload }: { readonly payload: string }) {
+function CopyPartLink({ url }: { readonly url: string }) {
   const texts = useTalkTexts();
-  const url = useLinkUrl(
-    useMemo(() => ({ route: { kind: 'talk', payload }, view: {} }), [payload]),
-  );
   const [status, copy] = useCopy();
   const [isShown, setShown] = useState(false);
   if (status === 'failed' && !isShown) setShown(true);

@@ -53,6 +53,11 @@ const en = {
   skipActivity: 'Skip this activity',
   copyPart: 'Copy link to this part',
   stop: 'Stop, and continue later',
+  placeIsSaved:
+    'Your place and answers are saved in this browser. Safari deletes them after seven days without a visit.',
+  keepLink: (part: number) => `Keep this link. It starts at part ${part} in any browser.`,
+  stopNow: 'Stop',
+  keepGoing: 'Keep going',
   showAnswer: 'Show the answer',
   right: 'Correct.',
   wrong: 'Not quite.',
@@ -135,6 +140,12 @@ const ko: typeof en = {
   skipActivity: '이 활동 건너뛰기',
   copyPart: '이 파트의 링크 복사',
   stop: '멈추고 나중에 이어 하기',
+  placeIsSaved:
+    '진도와 답은 이 브라우저에 저장돼요. Safari는 7일 동안 방문하지 않으면 저장된 내용을 지워요.',
+  keepLink: (part) =>
+    `이 링크를 보관해 두세요. 어느 브라우저에서든 파트 ${part}부터 시작할 수 있어요.`,
+  stopNow: '멈추기',
+  keepGoing: '계속하기',
   showAnswer: '답 보기',
   right: '맞았어요.',
   wrong: '아니에요.',
