@@ -1,7 +1,13 @@
 /** The root component: picks the page for the current route and renders the dialogs above it. */
 
 import '../components/dialog.css';
-import { type MouseEvent, type ReactNode, useCallback } from 'react';
+import {
+  type MouseEvent,
+  type ReactNode,
+  useCallback,
+  useState,
+  useSyncExternalStore,
+} from 'react';
 import { useStore } from 'zustand';
 import { Modal } from '../components/Modal';
 import { reloadAtCurrentMoment } from '../features/links/restoreAfterReload';
@@ -17,6 +23,7 @@ import {
 import { lazyComponent, ReloadContext } from '../hooks/lazyModule';
 import { type Orrery, OrreryContext, useOrrery, useOrreryState } from '../hooks/useOrrery';
 import { useTranslate } from '../hooks/useTexts';
+import { hasNewCopies, subscribeToStorage } from '../store/storage/storage';
 import { unstoredKeysStore } from '../store/storage/unstored';
 import { changeView } from '../store/store';
 import { DIALOGS_CLOSED } from '../store/view';
@@ -205,9 +212,13 @@ function Dialogs() {
   );
   const findOpen = useOrreryState(({ view }) => view.findOpen);
   const hasUnstoredKeys = useStore(unstoredKeysStore, (keys) => Object.keys(keys).length > 0);
+  const hasCopies = useSyncExternalStore(subscribeToStorage, hasNewCopies);
+  // The notice's dialog stays open when its last copy is restored or deleted.
+  const [hadCopies, setHadCopies] = useState(false);
+  if (hasCopies && !hadCopies) setHadCopies(true);
   return (
     <>
-      {hasUnstoredKeys && <StorageNotice />}
+      {(hasUnstoredKeys || hadCopies) && <StorageNotice />}
       {keysOpen && <KeysDialog />}
       {paletteOpen && <PaletteDialog />}
       {incoming !== null && <OpenDialog incoming={incoming} />}

@@ -1,12 +1,27 @@
-/** A banner, shown above any page, that warns when a write to the browser's storage has failed. */
+/** Banners above any page: storage has refused a write, or work has been kept as a copy. */
 
+import '../files/openDialog.css';
 import './storageNotice.css';
 import { useState } from 'react';
 import { useStore } from 'zustand';
+import { Modal } from '../../components/Modal';
 import { useOrreryState } from '../../hooks/useOrrery';
+import { useStorageVersion } from '../../hooks/useStored';
+import { listCopies, markCopiesSeen } from '../../store/storage/copies';
 import { hasUnstoredWork, unstoredKeysStore } from '../../store/storage/unstored';
+import { KeptCopies } from './KeptCopies';
+import { storageTexts } from './storageTexts';
 
 export default function StorageNotice() {
+  return (
+    <div className="storage-notices">
+      <RefusalNotice />
+      <CopyNotice />
+    </div>
+  );
+}
+
+function RefusalNotice() {
   const texts = storageTexts[useOrreryState(({ view }) => view.lang)];
   const keys = Object.keys(useStore(unstoredKeysStore));
   // The storage keys that had failed when the user hid the notice. The notice reappears if another
@@ -25,17 +40,43 @@ export default function StorageNotice() {
   );
 }
 
-export const storageTexts = {
-  en: {
-    refused: 'This browser’s storage is full or blocked.',
-    work: 'Your latest work is lost when this tab closes. Copy its link or download it to keep it.',
-    setting: 'Progress and settings last until this page is closed.',
-    hide: 'Hide',
-  },
-  ko: {
-    refused: '브라우저 저장 공간이 가득 찼거나 막혀 있어요.',
-    work: '이 탭을 닫으면 최근 작업이 사라져요. 링크를 복사하거나 파일로 내려받아 보관해 주세요.',
-    setting: '진도와 설정은 이 페이지를 닫을 때까지만 남아요.',
-    hide: '숨기기',
-  },
-} as const;
+function CopyNotice() {
+  const texts = storageTexts[useOrreryState(({ view }) => view.lang)];
+  useStorageVersion();
+  const [isOpen, setOpen] = useState(false);
+  function onClose(): void {
+    setOpen(false);
+    markCopiesSeen();
+  }
+  if (isOpen)
+    return (
+      <Modal className="open-dialog copies-dialog" labelledBy="copies-title" onClose={onClose}>
+        {(close) => (
+          <>
+            <header className="open-dialog-head">
+              <h2 id="copies-title">{texts.copies}</h2>
+              <button type="button" className="quiet" aria-label={texts.close} onClick={close}>
+                <span aria-hidden="true">✕</span>
+              </button>
+            </header>
+            <KeptCopies />
+          </>
+        )}
+      </Modal>
+    );
+  const newest = listCopies().find(({ isSeen }) => !isSeen);
+  if (newest === undefined) return null;
+  return (
+    <div className="storage-notice" role="alert" data-notice="copy">
+      <p>
+        <b>{newest.reason === 'damaged' ? texts.damaged : texts.conflict}</b> {texts.kept}
+      </p>
+      <button type="button" className="btn" onClick={() => setOpen(true)}>
+        {texts.show}
+      </button>
+      <button type="button" className="btn" onClick={markCopiesSeen}>
+        {texts.hide}
+      </button>
+    </div>
+  );
+}

@@ -6,9 +6,12 @@ import { saveFile } from '../../components/saveFile';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { LocalizedText } from '../../i18n/text';
 import { adoptLessonProgress, readProgress } from '../../store/lessonProgress';
+import { listCopies } from '../../store/storage/copies';
 import type { IncomingInput } from '../../store/view';
 import { readIncomingFile } from '../files/incomingFile';
 import { importWork, useAllWork } from '../labs/savedWork';
+import { KeptCopies } from '../notices/KeptCopies';
+import { storageTexts } from '../notices/storageTexts';
 import { useTestHistory } from '../review/testHistory';
 import { importPlayedTalks, readPlayedTalks } from '../talk/playedTalks';
 import { formatProgressFile, mergeProgress, parseProgressFile } from './progressFile';
@@ -40,6 +43,7 @@ export default function ProgressDialog({ incoming, onClose }: Props) {
     stored,
   );
   const finished = progress.filter(({ isFinished }) => isFinished).length;
+  const [hasCopies] = useState(() => listCopies().length > 0);
   const labs = useAllWork();
   const talks = readPlayedTalks();
   const countLabs = (list: typeof labs) => new Set(list.map(({ lab }) => lab)).size;
@@ -124,6 +128,12 @@ export default function ProgressDialog({ incoming, onClose }: Props) {
             <p role="alert">
               <b>{labels.notImported(outcome.name)}</b> {outcome.problem[lang]}
             </p>
+          )}
+          {hasCopies && (
+            <>
+              <h3>{storageTexts[lang].copies}</h3>
+              <KeptCopies />
+            </>
           )}
         </>
       )}

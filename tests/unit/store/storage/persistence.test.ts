@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { storageKey } from '../../../src/store/storage/keys';
-import { FakeStorage } from '../../support/fakeStorage';
+import { storageKey } from '../../../../src/store/storage/keys';
+import { FakeStorage } from '../../../support/fakeStorage';
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -13,7 +13,7 @@ test.each([
   vi.stubGlobal('navigator', { userAgent, storage: { persist } });
   vi.resetModules();
   vi.stubGlobal('localStorage', new FakeStorage());
-  const { updateStored } = await import('../../../src/store/storage/storage');
+  const { updateStored } = await import('../../../../src/store/storage/storage');
   updateStored(storageKey('lastDraft'), () => 'a');
   expect(persist).not.toHaveBeenCalled();
   for (const key of ['b', 'c']) updateStored(storageKey('speakerNote', key), () => '1');
