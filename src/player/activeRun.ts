@@ -3,15 +3,19 @@
  * breakpoints.
  */
 
+import { isPlayground } from '../scenario/runEnd';
 import type { MomentRef, RunInput, UserAction } from '../scenario/types';
+import type { TimelineView } from '../sim/cluster/contract';
 import { toMemberId } from '../sim/etcd/members';
-import type { SimEvent } from '../sim/kernel/types';
+import { memoizeByIdentity } from '../sim/kernel/memoize';
+import { SECOND } from '../sim/kernel/time';
+import type { Micros, SimEvent } from '../sim/kernel/types';
 import { readTraffic } from '../sim/kube-proxy/users';
 import type { BranchCache } from './branchCache';
 import { startsTraffic } from './charts/sampleLog';
 import { hasSteadyTraffic } from './charts/userTotals';
 import { toEventView } from './eventView';
-import type { History } from './history';
+import { type History, ReadInterruptedError } from './history';
 import {
   isFullyResolved,
   LessonResolver,
@@ -30,8 +34,12 @@ export interface RunPosition {
   readonly eventCount: number;
 }
 
-/** How long to compute before yielding to other work. */
-const SLICE_MS = 8;
+/**
+ * A run that is computed on demand stays this far ahead of the cursor, so that stepping and playback
+ * start at once. It is topped up only when half is used, to spare a report for every frame.
+ */
+const LOOKAHEAD_MICROS = 4 * SECOND;
+const START: RunPosition = { at: 0, eventCount: 0 };
 
 /**
  * The viewed run and its other branches while they are computed. The viewed run comes first, so
@@ -40,6 +48,8 @@ const SLICE_MS = 8;
 export class ActiveRun {
   readonly history: History;
   breakpoints: BreakpointScanner;
+  /** See `OpenOptions`. */
+  omitsHiddenEvents = false;
   /** The branches whose computation has started, by name. */
   private readonly startedBranches: Map<string, History>;
   private readonly pendingBranches: {
@@ -49,8 +59,8 @@ export class ActiveRun {
   /** The history being computed; null when all are complete. */
   private computingHistory: History | null;
   private readonly lesson: LessonResolver;
-  /** Events per slice. The wall clock only sets the slice size and never affects the events. */
-  private sliceSize = 25;
+  /** How far the viewed run is needed. The other branches are needed once it is complete. */
+  private neededUntil: Micros;
   private resolveCompleted: () => void = () => {};
   /** Resolves when all branches are computed. */
   readonly completed = new Promise<void>((resolve) => {
@@ -60,8 +70,10 @@ export class ActiveRun {
   constructor(
     private readonly branchCache: BranchCache,
     private readonly input: RunInput,
-    { branch, otherBranches, breaks }: OpenOptions,
+    { branch, otherBranches, breaks, computesOnDemand }: OpenOptions,
   ) {
+    const isOnDemand = computesOnDemand && breaks.length === 0 && waitsForUser(input);
+    this.neededUntil = isOnDemand ? 0 : Number.POSITIVE_INFINITY;
     this.history = branchCache.getOrCreate(input.actions);
     this.breakpoints = new BreakpointScanner(breaks);
     this.startedBranches = new Map([[branch, this.history]]);
@@ -85,15 +97,36 @@ export class ActiveRun {
     return this.computingHistory === null;
   }
 
+  /** Whether the run is unfinished, but computed as far as it is needed. */
+  private get isIdle(): boolean {
+    return !this.history.isComplete && this.history.computedUntil >= this.neededUntil;
+  }
+
+  get needsComputing(): boolean {
+    return !this.isComplete && !this.isIdle;
+  }
+
+  /** Notes that the run is needed up to a time; without one, whole and with its branches. */
+  require(until = Number.POSITIVE_INFINITY): void {
+    this.neededUntil = Math.max(this.neededUntil, until);
+  }
+
+  lookAheadFrom(at: Micros): void {
+    if (this.history.computedUntil < at + LOOKAHEAD_MICROS / 2) this.require(at + LOOKAHEAD_MICROS);
+  }
+
+  /** Resolves the target at which the run is opened. Until that succeeds, more of the run is needed. */
+  approach(to: SeekTarget): RunPosition | null {
+    const target = this.resolveTarget(to, START);
+    if (target === null) this.require(this.history.computedUntil + 1);
+    else this.lookAheadFrom(target.at);
+    return target;
+  }
+
   computeSlice(): void {
     if (this.computingHistory === null) return;
     // Scan for breakpoints first, before any events are discarded.
-    if (this.breakpoints.scan(this.history) && !this.computingHistory.isComplete) {
-      const from = performance.now();
-      this.computingHistory.extend(this.sliceSize);
-      const speedFactor = SLICE_MS / Math.max(0.1, performance.now() - from);
-      this.sliceSize = Math.ceil(this.sliceSize * Math.min(2, Math.max(0.1, speedFactor)));
-    }
+    if (this.breakpoints.scan(this.history)) this.computingHistory.extendBySlice();
     this.advanceToNextBranch();
   }
 
@@ -137,9 +170,17 @@ export class ActiveRun {
     if (this.computingHistory === null) this.resolveCompleted();
   }
 
-  /** Returns the complete run for some actions, or the viewed run if `actions` is undefined. */
+  /**
+   * Returns the complete run for some actions, or the viewed run if `actions` is undefined. While
+   * that run is incomplete, each call computes a slice of it and throws `ReadInterruptedError`.
+   */
   branch(actions: readonly UserAction[] | undefined): History {
-    return actions === undefined ? this.history : this.branchCache.getComplete(actions);
+    if (actions === undefined) return this.history;
+    const history = this.branchCache.getOrCreate(actions);
+    if (history === this.history) this.require();
+    if (!history.isComplete) history.extendBySlice();
+    if (!history.isComplete) throw new ReadInterruptedError();
+    return history;
   }
 
   /**
@@ -167,7 +208,10 @@ export class ActiveRun {
 
   /** What is known of the run so far. */
   get view(): RunView {
-    const timelines = [...this.startedBranches].map(([name, run]) => [name, run.timeline] as const);
+    const timelines = [...this.startedBranches].map(
+      ([name, { timeline }]) =>
+        [name, this.omitsHiddenEvents ? omitHiddenEvents(timeline) : timeline] as const,
+    );
     return this.buildView(Object.fromEntries(timelines));
   }
 
@@ -182,12 +226,13 @@ export class ActiveRun {
     return {
       computedUntil: Math.max(0, history.computedUntil),
       isComplete,
+      ...(this.isIdle && { isIdle: true }),
       end: { at: history.endAt, eventCount: history.length },
       failure: this.failure,
       timelines,
       lesson: {
         steps: this.lesson.resolveLessonSteps(isComplete),
-        openingCursor: this.resolveTarget('poster', { at: 0, eventCount: 0 }),
+        openingCursor: this.resolveTarget('poster', START),
         ...(isComplete &&
           summary !== null && {
             summary: resolveFacts(history, this.getPresetBranch, summary.facts),
@@ -280,6 +325,25 @@ export class ActiveRun {
     }
     return null;
   }
+}
+
+/**
+ * Whether the run has no story of its own, whose course the timeline would show in advance. What
+ * happens in a playground or a Kubernetes lab is up to the user's next command.
+ */
+function waitsForUser({ scenario, now }: RunInput): boolean {
+  if (now !== undefined || scenario.lesson.length > 0 || scenario.cluster.kube === null)
+    return false;
+  return scenario.lab !== undefined || isPlayground(scenario);
+}
+
+/** An unchanged list keeps its identity, so that it is not compared again when it is sent. */
+const getVisibleEvents = memoizeByIdentity((events: TimelineView['events']) =>
+  events.filter(({ visible }) => visible),
+);
+
+function omitHiddenEvents(timeline: TimelineView): TimelineView {
+  return { ...timeline, events: getVisibleEvents(timeline.events) };
 }
 
 /** Returns the letters of the preset branches that the lesson refers to. */

@@ -10,13 +10,13 @@ import { runSideBranch } from './sideRun';
 import type { AttemptResult } from './types';
 
 /** `history` must be complete. `branch` also has the button's moments, `attempt` and `attempt-end`. */
-export function playAttempt(
+export async function playAttempt(
   history: History,
   { at, after = 0, actions, expect = [], facts = {}, moments = {} }: SummaryButton,
-): { readonly branch: History; readonly result: AttemptResult } {
+): Promise<{ readonly branch: History; readonly result: AttemptResult }> {
   const start = at ?? 0;
   const end = start + after;
-  const run = runSideBranch(history, start, actions, end + MAX_FLIGHT_MICROS);
+  const run = await runSideBranch(history, start, actions, end + MAX_FLIGHT_MICROS);
   const [startName, endName] = ATTEMPT_MOMENTS;
   const firedEntries = findMoments(run, moments, start, end, {
     ...run.firedEntries,

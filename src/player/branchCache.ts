@@ -139,10 +139,12 @@ function getScenarioKey(scenario: Scenario, seed: number): string {
 export interface PlayerQueryContext extends QueryContext {
   readonly history: History;
   readonly getPresetBranch: BranchLookup;
-  /** Returns the run for a list of actions. */
+  /** Returns the complete run for a list of actions. It may interrupt the query to compute that. */
   readonly branch: (actions: readonly UserAction[]) => History;
   /** Whether a run with other actions has been opened since the query began. */
   readonly isAbandoned?: () => boolean;
+  /** Call after computing more of `history`, so that the page learns of it. */
+  readonly onExtended?: () => void;
 }
 
 /** Returns the run of a preset branch by letter; null means the active branch. */

@@ -13,12 +13,8 @@ import { isSameJson } from '../sim/kernel/json';
 import type { Micros } from '../sim/kernel/types';
 import { History } from './history';
 import { resolveAnswer, resolveMoment } from './lessonResolver';
-import { nextTask } from './nextTask';
 import { buildScenePoints, loadFigureHandlers } from './scene';
 import type { DialResult } from './types';
-
-/** The worker yields to its message queue after this many events. */
-const SLICE_EVENTS = 2_000;
 
 /**
  * The latest dial run of each lesson. The next run reuses its events up to where the two differ.
@@ -47,11 +43,7 @@ export async function runDial(lesson: RunInput, setting: DialSetting): Promise<D
   // If the runs differ from the very start, nothing can be reused.
   const run =
     previous && forkTime > 1 ? previous.fork(input, forkTime) : new History(input, modules);
-  run.extend(SLICE_EVENTS);
-  while (!run.isComplete) {
-    await nextTask();
-    run.extend(SLICE_EVENTS);
-  }
+  await run.completeInSlices();
   if (run.failure !== null) return { problem: run.failure.message };
   latestRuns.set(lesson, run);
   // A dial's scenario has one lesson step, whose question has the dial's outcomes as its options.

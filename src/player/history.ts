@@ -20,6 +20,7 @@ import type {
 import { loadComponents } from '../sim/cluster/registry';
 import { inheritRunIndexes } from '../sim/inspection/eventIndex';
 import { getNextEventTime, ModelError } from '../sim/kernel/deliver';
+import { reportProgress } from '../sim/kernel/progress';
 import { runUntil, type StopCondition } from '../sim/kernel/run';
 import type { CurrentEvent, Micros, SimEvent } from '../sim/kernel/types';
 import type { WhyAnswer } from '../sim/kubectl/explainer';
@@ -29,6 +30,7 @@ import { SampleLog, showsSamples } from './charts/sampleLog';
 import { DigestCache } from './digestCache';
 import { EVENTS_PER_PAGE, EventPages } from './eventPages';
 import { toEventView } from './eventView';
+import { nextTask } from './nextTask';
 import type { ExceededLimit, LimitReport, RunLimits } from './runLimits';
 import {
   createLimitReport,
@@ -43,6 +45,11 @@ import { TimelineBuilder, truncateIntervals } from './timelineBuilder';
 
 /** How far a live run appears to extend beyond its current time. */
 const LIVE_LOOKAHEAD_MICROS = 5_000_000;
+
+/** How long to compute before yielding to other work. */
+const SLICE_MS = 8;
+/** A reader of many events reports progress after this many. */
+const READS_PER_REPORT = 64;
 
 /** Ends a run that has exceeded its limits. */
 class LimitExceededError extends Error {
@@ -89,11 +96,6 @@ interface GivenAnswer {
  * demand.
  */
 export class History {
-  /**
-   * Called whenever discarded events have been recomputed, which may happen many times for one
-   * query.
-   */
-  static onReplayed: () => void = () => {};
   private readonly pages: EventPages;
   readonly digests: DigestCache;
   /** The highest event count whose world has been requested. */
@@ -119,6 +121,8 @@ export class History {
   isComplete = false;
   /** How far a live run had been computed before it was last extended. */
   private previousLiveTime: Micros = -1;
+  /** Events per slice. The wall clock only sets the slice size and never affects the events. */
+  private sliceSize = 25;
   private readonly until: Micros;
   /** The scenario's cluster, with this branch's releases. */
   private readonly cluster: ClusterSpec;
@@ -146,10 +150,9 @@ export class History {
     this.transitions =
       inherited?.transitions ??
       findInModules(modules, (componentModule) => componentModule.transitions?.());
-    this.pages = new EventPages(world, this.sampleInterval, (from, eventCount, onEvent) => {
-      runUntil(this.system, from, { eventCount }, onEvent);
-      History.onReplayed();
-    });
+    this.pages = new EventPages(world, this.sampleInterval, (from, eventCount, onEvent) =>
+      this.recompute(from, eventCount, onEvent),
+    );
     this.digests =
       inherited?.digests.fork(this.pages, inherited.world.eventCount) ??
       new DigestCache(this.pages, storedStart?.digests.slice());
@@ -183,6 +186,15 @@ export class History {
     const branch = new History(input, this.modules, inherited, this.bounds);
     inheritRunIndexes(this, branch, eventCount);
     return branch;
+  }
+
+  /** Computes discarded events, or the worlds between a stored start's, again. */
+  private recompute(
+    from: ClusterWorld,
+    eventCount: number,
+    onEvent: (event: SimEvent, world: ClusterWorld) => void,
+  ): void {
+    runUntil(this.system, from, { eventCount }, onEvent);
   }
 
   /** Extends a live run with its new actions and its current time. */
@@ -232,6 +244,7 @@ export class History {
   }
 
   event(id: number): SimEvent | undefined {
+    if (id % READS_PER_REPORT === 0) reportProgress();
     return this.pages.event(id);
   }
 
@@ -310,6 +323,21 @@ export class History {
     } finally {
       this.transitions?.stopListening();
     }
+  }
+
+  /** Runs further events for a few milliseconds. */
+  extendBySlice(): void {
+    const from = performance.now();
+    this.extend(this.sliceSize);
+    const speedFactor = SLICE_MS / Math.max(0.1, performance.now() - from);
+    if (!this.isComplete)
+      this.sliceSize = Math.ceil(this.sliceSize * Math.min(2, Math.max(0.1, speedFactor)));
+  }
+
+  /** Like `complete`, but lets other work run in between, and gives up once `isAbandoned`. */
+  async completeInSlices(isAbandoned?: () => boolean): Promise<void> {
+    for (this.extendBySlice(); !this.isComplete && !isAbandoned?.(); this.extendBySlice())
+      await nextTask();
   }
 
   complete(): void {

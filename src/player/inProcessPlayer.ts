@@ -7,6 +7,7 @@ import { observeWorld } from '../sim/inspection/observer';
 import type { ViewObject } from '../sim/inspection/viewObject';
 import { isSameJson } from '../sim/kernel/json';
 import { ActiveRun, BreakpointScanner, type RunPosition } from './activeRun';
+import { BackgroundWork } from './backgroundWork';
 import { BranchCache, type PlayerQueryContext } from './branchCache';
 import type { EventPacer } from './eventPacer';
 import { toEventView } from './eventView';
@@ -28,17 +29,14 @@ import type {
   PlayerListener,
   Queries,
   QueryName,
-  RunView,
-  SeekTarget,
 } from './types';
 
 /** Frequent queries that are handled here. All others are loaded lazily. */
 type CoreQueryName = Exclude<QueryName, LazyQueryName>;
-type CoreQueryHandlers = {
-  [Q in CoreQueryName]: (
-    request: Queries[Q]['request'],
-  ) => Queries[Q]['response'] | Promise<Queries[Q]['response']>;
-};
+type QueryHandler<Q extends QueryName> = (
+  request: Queries[Q]['request'],
+) => Queries[Q]['response'] | Promise<Queries[Q]['response']>;
+type QueryHandlers = { [Q in QueryName]: QueryHandler<Q> };
 
 /** Queries that need the complete run. */
 const WHOLE_RUN_QUERIES: ReadonlySet<QueryName> = new Set<QueryName>([
@@ -54,6 +52,16 @@ const WHOLE_RUN_QUERIES: ReadonlySet<QueryName> = new Set<QueryName>([
   'summaryWhatIf',
 ]);
 
+/** Queries that are answered at once, for a view that shows the run's future as it is computed. */
+const FUTURE_QUERIES: ReadonlySet<QueryName> = new Set<QueryName>([
+  'breaks',
+  'chain',
+  'charts',
+  'divergence',
+  'notes',
+  'objectLife',
+]);
+
 /**
  * A run that completes within this time is opened whole, so that its timeline does not visibly grow
  * for a few frames.
@@ -67,18 +75,6 @@ const MAX_OPEN_WAIT_MS = 250;
  * action's result.
  */
 const MAX_BRANCH_WAIT_MS = 5_000;
-const PROGRESS_INTERVAL_MS = 200;
-/** Other work waits at most this long for a run to reach the target at which it was opened. */
-const MAX_TARGET_PRIORITY_MS = 10_000;
-
-/** The target at which a run was opened, until the run reaches it or the cursor moves. */
-interface PendingTarget {
-  readonly to: SeekTarget;
-  /** When the run was opened, by `performance.now()`. */
-  readonly since: number;
-  /** The timelines that the caller got then. */
-  readonly timelines: RunView['timelines'];
-}
 
 let lazyQueries: typeof import('./lazyQueries') | undefined;
 
@@ -89,26 +85,29 @@ export class InProcessPlayer implements Player {
   private cursor: RunPosition = { at: 0, eventCount: 0 };
   private visibleObjects: ReadonlyMap<string, ViewObject> = new Map();
   private world: ClusterWorld | null = null;
-  private listener: PlayerListener | null = null;
+  /** Null until the run has been opened for a listener. */
+  private background: BackgroundWork | null = null;
+  private hasOpened = false;
+  private omitsHiddenEvents = false;
   /** The active event-by-event playback; null after a seek. */
   private pacer: EventPacer | null = null;
   /** Counts opened runs, so that work for a run stops when the next one opens. */
   private openCount = 0;
   /** Counts the cursor's moves to another page, so that work for the previous one stops. */
   private detailCount = 0;
-  private pendingTarget: PendingTarget | null = null;
   /** While a run has no frame but its start, the caller may show a stored picture instead. */
   private needsFullFrame = false;
 
   constructor(
     private readonly bounds?: RunLimits,
     private readonly loadStoredStart?: StoredStartLoader,
+    /** Called with the loading of a new scenario's code and data, which cannot report progress. */
+    private readonly onLoading?: (loading: Promise<unknown>) => void,
   ) {}
 
   /** Whether the user is waiting for the run to reach its first target, so that other work should wait. */
   get isAwaitingTarget(): boolean {
-    if (this.pendingTarget === null || this.run?.isComplete !== false) return false;
-    return performance.now() - this.pendingTarget.since < MAX_TARGET_PRIORITY_MS;
+    return this.background?.isAwaitingTarget === true;
   }
 
   /**
@@ -161,31 +160,33 @@ export class InProcessPlayer implements Player {
       branch: 'A',
       otherBranches: {},
       breaks: [],
+      computesOnDemand: true,
     });
-    while (run === this.run && !run.isComplete) {
+    for (run.approach('poster'); run === this.run && run.needsComputing; run.approach('poster')) {
       run.computeSlice();
       await nextTask();
     }
   }
 
   async open(input: RunInput, options: OpenOptions, listener: PlayerListener): Promise<OpenResult> {
-    const isBranch = this.listener !== null && this.branchCache?.matchesScenario(input) === true;
+    this.omitsHiddenEvents = options.omitsHiddenEvents === true;
+    const isBranch = this.hasOpened && this.branchCache?.matchesScenario(input) === true;
     const run = await this.startRun(input, options);
-    this.listener = listener;
+    this.hasOpened = true;
     const since = performance.now();
     const wait = isBranch && !options.isReplay ? MAX_BRANCH_WAIT_MS : MAX_OPEN_WAIT_MS;
     const timeout = options.waitForTarget ? Number.POSITIVE_INFINITY : wait;
-    let target = run.resolveTarget(options.at, this.cursor);
+    let target = run.approach(options.at);
     const from = run.history.computedUntil;
     // The user is waiting for an action's result, so give up as soon as the run falls behind.
     const getBudget = () =>
       isBranch
         ? Math.max(MIN_BRANCH_BUDGET_MS, COMPLETE_RUN_BUDGET_MS * getProgress(run.history, from))
         : COMPLETE_RUN_BUDGET_MS;
-    while (!run.isComplete) {
+    while (run.needsComputing) {
       if (performance.now() - since > (target === null ? timeout : getBudget())) break;
       run.computeSlice();
-      target ??= run.resolveTarget(options.at, this.cursor);
+      target ??= run.approach(options.at);
       await nextTask();
       this.assertCurrent(run);
     }
@@ -193,19 +194,20 @@ export class InProcessPlayer implements Player {
     const interim = target ?? (options.isReplay ? run.furthestPosition : null);
     const frame = this.buildFrame(interim ?? run.resolveTarget('start', this.cursor), true);
     const { view } = run;
-    if (target === null) this.pendingTarget = { to: options.at, since, timelines: view.timelines };
+    const pending = target === null ? { to: options.at, since, timelines: view.timelines } : null;
     this.needsFullFrame = target === null;
-    if (!run.isComplete) void this.computeInBackground(run, listener);
+    this.background = new BackgroundWork(run, (grown) => listener.onProgress(grown), pending);
+    this.background.resume();
     return { frame, run: view, isTargetPending: target === null };
   }
 
   async seek(to: CursorMove, within = Number.POSITIVE_INFINITY): Promise<Frame> {
     const run = this.requireRun();
     if (to === 'computed') {
-      const target = run.resolveTarget(this.pendingTarget?.to ?? 'here', this.cursor);
+      const target = run.resolveTarget(this.background?.pendingTarget?.to ?? 'here', this.cursor);
       return this.buildFrame(target ?? run.furthestPosition, false);
     }
-    this.pendingTarget = null;
+    if (this.background !== null) this.background.pendingTarget = null;
     if (typeof to === 'object' && 'screenMillis' in to) return this.advancePaced(run, to);
     this.pacer = null;
     const target = run.resolveTarget(to, this.cursor) ?? run.furthestPosition;
@@ -220,6 +222,10 @@ export class InProcessPlayer implements Player {
     request: Queries[Q]['request'],
   ): Promise<Queries[Q]['response']> {
     const run = this.requireRun();
+    if (WHOLE_RUN_QUERIES.has(name) || FUTURE_QUERIES.has(name)) {
+      run.require();
+      this.background?.resume();
+    }
     if (name === 'divergence')
       await this.waitForDivergence(run, request as Queries['divergence']['request']);
     if (WHOLE_RUN_QUERIES.has(name)) {
@@ -233,43 +239,63 @@ export class InProcessPlayer implements Player {
         this.assertCurrent(run);
       }
     }
-    const coreHandler = this.coreHandlers[name as CoreQueryName] as
-      | ((request: Queries[Q]['request']) => Queries[Q]['response'])
-      | undefined;
-    if (coreHandler !== undefined) return coreHandler(request);
-    const context = this.getQueryContext();
-    lazyQueries ??= await import('./lazyQueries');
-    for (;;) {
-      try {
-        // Every query without a core handler is a lazy one.
-        return (await lazyQueries.runLazyQuery(
-          context,
-          name as LazyQueryName,
-          request,
-        )) as Queries[Q]['response'];
-      } catch (error) {
-        if (!(error instanceof ReadInterruptedError)) throw error;
-      }
-      await nextTask();
-      this.assertCurrent(run);
-    }
+    return this.answer(run, name, request);
   }
 
   async follow(newActions: readonly UserAction[], now: number): Promise<void> {
     const history = this.branchCache?.follow(newActions, now) ?? null;
-    const { run, listener } = this;
-    if (history === null || run === null || listener === null) return;
-    const isIdle = run.isComplete;
-    run.resume(history);
-    if (isIdle) void this.computeInBackground(run, listener);
+    if (history === null) return;
+    this.run?.resume(history);
+    this.background?.resume();
   }
 
   close(): void {
-    this.run?.abandon();
+    this.abandonRun();
     this.run = null;
     this.branchCache = null;
     this.openCount += 1;
     this.visibleObjects = new Map();
+  }
+
+  /** Runs a query's handler, again and again while it interrupts itself to let other work run. */
+  private async answer<Q extends QueryName>(
+    run: ActiveRun,
+    name: Q,
+    request: Queries[Q]['request'],
+  ): Promise<Queries[Q]['response']> {
+    const { background } = this;
+    let hasExtended = false;
+    const handle = this.getHandler(name, () => {
+      hasExtended = true;
+      background?.onSlice();
+    });
+    try {
+      for (;;) {
+        try {
+          return await handle(request);
+        } catch (error) {
+          if (!(error instanceof ReadInterruptedError)) throw error;
+        }
+        await nextTask();
+        this.assertCurrent(run);
+      }
+    } finally {
+      if (hasExtended) background?.finish();
+      else background?.resume();
+    }
+  }
+
+  /** A lazy handler keeps the cursor at which it was asked. */
+  private getHandler<Q extends QueryName>(name: Q, onExtended: () => void): QueryHandler<Q> {
+    // The casts are safe: the name determines the types, and a query that is not core is lazy.
+    const coreHandler = (this.coreHandlers as Partial<QueryHandlers>)[name];
+    if (coreHandler !== undefined) return coreHandler;
+    const context = { ...this.getQueryContext(), onExtended };
+    return async (request) => {
+      lazyQueries ??= await import('./lazyQueries');
+      const response = await lazyQueries.runLazyQuery(context, name as LazyQueryName, request);
+      return response as Queries[Q]['response'];
+    };
   }
 
   /**
@@ -280,17 +306,12 @@ export class InProcessPlayer implements Player {
     run: ActiveRun,
     request: Queries['divergence']['request'],
   ): Promise<void> {
-    lazyQueries ??= await import('./lazyQueries');
     for (let due = 0; !run.isComplete; await nextTask()) {
       this.assertCurrent(run);
       if (run.history.length < due) continue;
       // Each check reads the run from its start, so the interval doubles.
       due = 2 * run.history.length;
-      const divergence = (await lazyQueries.runLazyQuery(
-        this.getQueryContext(),
-        'divergence',
-        request,
-      )) as Queries['divergence']['response'];
+      const divergence = await this.answer(run, 'divergence', request);
       if (divergence?.here?.visible && divergence.there?.visible) break;
     }
     this.assertCurrent(run);
@@ -317,10 +338,12 @@ export class InProcessPlayer implements Player {
     this.openCount += 1;
     const ticket = this.openCount;
     const isNewScenario = this.branchCache?.matchesScenario(input) !== true;
-    const [storedStart, modules] = await Promise.all([
+    const loading = Promise.all([
       isNewScenario ? this.loadStoredStart?.(input) : null,
       loadComponents(input.scenario.cluster, [input, options.otherBranches]),
     ]);
+    if (isNewScenario) this.onLoading?.(loading);
+    const [storedStart, modules] = await loading;
     if (ticket !== this.openCount) throw new SupersededError();
     // Branches of one scenario share their prefix, so they are kept together.
     if (isNewScenario || this.branchCache === null)
@@ -333,36 +356,19 @@ export class InProcessPlayer implements Player {
         storedStart,
       );
     this.branchCache.extendedUntil = input.until;
-    this.run?.abandon();
+    this.abandonRun();
     this.run = new ActiveRun(this.branchCache, input, options);
+    this.run.omitsHiddenEvents = this.omitsHiddenEvents;
     this.cursor = { at: 0, eventCount: 0 };
     this.world = null;
-    this.pendingTarget = null;
     this.pacer = null;
     return this.run;
   }
 
-  /** Computes the rest of the run in slices, so that queries are handled in between. */
-  private async computeInBackground(run: ActiveRun, { onProgress }: PlayerListener): Promise<void> {
-    const since = performance.now();
-    let due = since + PROGRESS_INTERVAL_MS;
-    while (!run.isComplete) {
-      await nextTask();
-      if (run !== this.run) return;
-      run.computeSlice();
-      const from = performance.now();
-      const pending = this.pendingTarget;
-      const hasArrived = pending !== null && run.resolveTarget(pending.to, this.cursor) !== null;
-      if (from < due && !run.isComplete && !hasArrived) continue;
-      // Timelines are most of a report, so they follow the target. A lesson is played from them.
-      const defersTimelines =
-        this.isAwaitingTarget && run.history.input.scenario.lesson.length === 0;
-      onProgress(pending && defersTimelines ? run.buildView(pending.timelines) : run.view);
-      if (hasArrived) this.pendingTarget = null;
-      // Reporting and drawing get slower as the run grows, so report less often to keep them from
-      // dominating.
-      due = from + Math.max(PROGRESS_INTERVAL_MS, (from - since) / 4);
-    }
+  private abandonRun(): void {
+    this.run?.abandon();
+    this.background?.stop();
+    this.background = null;
   }
 
   /**
@@ -376,7 +382,7 @@ export class InProcessPlayer implements Player {
       await nextTask();
       if (run !== this.run || ticket !== this.detailCount) return;
       if (run.history.loadTimelineDetail()) continue;
-      if (pages > 0) this.listener?.onProgress(run.view);
+      if (pages > 0) this.background?.report();
       return;
     }
   }
@@ -400,9 +406,11 @@ export class InProcessPlayer implements Player {
     this.cursor = cursor ?? this.cursor;
     const { at, eventCount } = this.cursor;
     const hasOtherDetail = history.setCursor(eventCount);
+    run.lookAheadFrom(at);
+    this.background?.resume();
     this.world = history.worldAt(eventCount);
     // When a run is opened, the caller gets this view in the result instead.
-    if (hasOtherDetail && !isComplete) this.listener?.onProgress(run.view);
+    if (hasOtherDetail && !isComplete) this.background?.report();
     if (hasOtherDetail) void this.loadTimelineDetail(run);
     const isFullState = isComplete || this.needsFullFrame;
     this.needsFullFrame = false;
@@ -437,7 +445,20 @@ export class InProcessPlayer implements Player {
     };
   }
 
-  private readonly coreHandlers: CoreQueryHandlers = {
+  private readonly coreHandlers: Pick<QueryHandlers, CoreQueryName> = {
+    compute: async ({ until }) => {
+      const { background } = this;
+      this.requireRun().require(until);
+      background?.finish();
+      await background?.done;
+      return null;
+    },
+    hiddenEvents: ({ areListed }) => {
+      this.omitsHiddenEvents = !areListed;
+      this.requireRun().omitsHiddenEvents = !areListed;
+      this.background?.report();
+      return null;
+    },
     timeline: ({ actions }) => this.requireRun().branch(actions).timeline,
     feed: ({ limit, hasRoutine }) => {
       const { history } = this.requireRun();

@@ -156,7 +156,8 @@ const playerQueryHandlers: {
     (await import('./findAction')).explainActivity(history, row),
   problems: async (context, request) =>
     (await import('./why/queries')).queryProblems(context, request),
-  why: async (context, request) => (await import('./why/queries')).queryChain(context, request),
+  why: async (context, request) =>
+    (await import('./why/queries')).queryChainInSlices(context, request),
   whyProof: async (context, request) =>
     (await import('./why/queries')).queryProof(context, request),
   charts: async (context, request) =>

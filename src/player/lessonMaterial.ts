@@ -23,11 +23,11 @@ export async function computeLessonMaterial(
   const { lesson, summary } = history.input.scenario;
   const real: RealBlock[][] = [];
   for (const i of lesson.keys()) real.push(await computeRealBlocks(history, getBranch, i));
-  const attempts = (summary?.actions ?? []).map((button) =>
-    isAttempt(button) && (button.at ?? 0) <= history.computedUntil
-      ? playAttempt(history, button).result
-      : null,
-  );
+  const attempts: (AttemptResult | null)[] = [];
+  for (const button of summary?.actions ?? []) {
+    const isPlayed = isAttempt(button) && (button.at ?? 0) <= history.computedUntil;
+    attempts.push(isPlayed ? (await playAttempt(history, button)).result : null);
+  }
   return { real, attempts };
 }
 

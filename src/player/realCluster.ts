@@ -267,7 +267,7 @@ async function runCommand(
   await loadComponents(cluster, action);
   const at = position.at + 1;
   let elapsed = wait ?? FIRST_POLL_MICROS;
-  const branch = runSideBranch(history, at, [action], at + elapsed);
+  const branch = await runSideBranch(history, at, [action], at + elapsed);
   const findEntry = () =>
     getEntriesUntil(branch, branch.length, tool).findLast(
       ({ since, source }) => since === at && source === '',
@@ -275,7 +275,7 @@ async function runCommand(
   while (wait === undefined && findEntry()?.isRunning && elapsed < MAX_COMMAND_MICROS) {
     elapsed *= 2;
     branch.follow([], at + elapsed);
-    branch.complete();
+    await branch.completeInSlices();
   }
   const entry = findEntry();
   if (entry === undefined)

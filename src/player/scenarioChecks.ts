@@ -66,7 +66,8 @@ async function runTrial(scenario: Scenario): Promise<'holds' | 'fails' | 'unfini
   const components = await loadComponents(scenario.cluster, scenario);
   const limits = createLimitsUpTo(MAX_TRIAL_EVENTS);
   const runs = new BranchCache(scenario, scenario.seed, components, limits);
-  const history = runs.getComplete([]);
+  const history = runs.getOrCreate([]);
+  await history.completeInSlices();
   if (history.failure !== null) return 'unfinished';
   const getBranch = createBranchLookup(runs, scenario);
   const steps = scenario.lesson.map((step) => resolveLessonStep(history, getBranch, step));

@@ -7,12 +7,12 @@ import { History } from './history';
  * Returns a throwaway branch with more actions at `at`, computed up to `until`, which may be after
  * the scenario's end. `history` must be computed up to `at`, and does not change.
  */
-export function runSideBranch(
+export async function runSideBranch(
   history: History,
   at: Micros,
   actions: readonly UserAction['action'][],
   until: Micros,
-): History {
+): Promise<History> {
   const { input, modules } = history;
   const { cluster, timeline } = input.scenario;
   const earlier = [...timeline, ...input.actions].map(({ action }) => action);
@@ -27,6 +27,6 @@ export function runSideBranch(
     getLateJoinersKey(cluster, modules, earlier) ===
       getLateJoinersKey(cluster, modules, [...earlier, ...actions]);
   const branch = canFork ? history.fork(sideInput, at) : new History(sideInput, modules);
-  branch.complete();
+  await branch.completeInSlices();
   return branch;
 }

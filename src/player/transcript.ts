@@ -77,7 +77,7 @@ export function getEntriesUntil(
  * in this run.
  */
 export async function findCommandEnd(
-  { history, eventCount, isAbandoned }: PlayerQueryContext,
+  { history, eventCount, isAbandoned, onExtended }: PlayerQueryContext,
   { tool, within }: QueryRequest<'commandEnd'>,
 ): Promise<number | null> {
   const command = getEntriesUntil(history, eventCount, tool).findLast(
@@ -100,6 +100,7 @@ export async function findCommandEnd(
     scanned = toolEvents.length;
     if (history.isComplete || history.computedUntil > limit || isAbandoned?.()) return null;
     history.extend(50);
+    onExtended?.();
   }
 }
 

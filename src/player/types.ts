@@ -108,6 +108,8 @@ export interface RunView {
   readonly computedUntil: number;
   /** The run and its branches have been computed to their ends. */
   readonly isComplete: boolean;
+  /** The run is incomplete, and nothing more is computed until it is needed. */
+  readonly isIdle?: true;
   readonly end: Frame['end'];
   readonly failure: RunFailure | null;
   /** The timeline of each branch, by name. */
@@ -133,6 +135,13 @@ export interface OpenOptions {
   readonly waitForTarget?: true;
   /** The actions come from a link or saved work, so the run is shown while it catches up. */
   readonly isReplay?: true;
+  /**
+   * Compute a playground or a Kubernetes lab only a little past the cursor, and further when a query
+   * needs it. The caller asks for more with the query `compute`.
+   */
+  readonly computesOnDemand?: boolean;
+  /** Reported timelines list only visible events, until the query `hiddenEvents` changes that. */
+  readonly omitsHiddenEvents?: boolean;
 }
 
 /** A run's first frame, and what is known of the run at that point. */
@@ -149,7 +158,7 @@ export interface PlayerListener {
   onProgress(run: RunView): void;
   /** The worker was replaced. `frame` is the new worker's frame at the same position. */
   onRestarted(frame: Frame): void;
-  /** The run was shown from its precomputed head start, but then no player could open it. */
+  /** The run is on screen, but no worker can compute it any further. */
   onFailed?(error: unknown): void;
 }
 
@@ -373,6 +382,14 @@ export interface Queries extends ComponentQueries, CauseQueries, LabQueries {
     request: { readonly tool: ConsoleTool; readonly before: string; readonly at?: number };
     response: readonly string[];
   };
+  /**
+   * Computes the run up to a time, or else whole and with its branches. The listener has the result
+   * before the response.
+   */
+  compute: { request: { readonly until?: number }; response: null };
+  /** Sets whether reported timelines list hidden events, such as heartbeats, and reports them again. */
+  hiddenEvents: { request: { readonly areListed: boolean }; response: null };
+  /** A complete timeline, with its hidden events. */
   timeline: { request: BranchSelector; response: TimelineView };
   /** The newest rows of the activity feed at the cursor, newest first. */
   feed: {
@@ -545,7 +562,7 @@ export type QueryName = keyof Queries;
 export interface Player {
   /**
    * Opens a run. Resolves once the target is reached, or earlier with a partial result if that
-   * takes long, and computes the rest in the background.
+   * takes long, and computes the rest in the background, as far as it is needed.
    */
   open(input: RunInput, options: OpenOptions, listener: PlayerListener): Promise<OpenResult>;
   /**

@@ -83,15 +83,15 @@ export function computeWhatIf(
  * The active run must be complete. Throws if the lesson's summary has no timed action at this
  * index.
  */
-export function computeSummaryWhatIf(
+export async function computeSummaryWhatIf(
   { history }: PlayerQueryContext,
   { actionIndex }: Queries['summaryWhatIf']['request'],
   components: readonly QueryHandlers[],
-): Queries['summaryWhatIf']['response'] {
+): Promise<Queries['summaryWhatIf']['response']> {
   const button = history.input.scenario.summary?.actions[actionIndex];
   if (button?.at == null) throw new Error(`the summary has no action ${actionIndex} with a time`);
   const { at, after = 0, expect, through } = button;
-  const { branch, result } = playAttempt(history, button);
+  const { branch, result } = await playAttempt(history, button);
   const evenlySpaced = Array.from({ length: ATTEMPT_STOPS }, (_, i) => ({
     at: at + Math.round((after * (i + 1)) / (ATTEMPT_STOPS + 1)),
   }));

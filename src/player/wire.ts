@@ -38,7 +38,9 @@ export type WorkerReply =
   | { readonly id: number; readonly answer: unknown }
   | { readonly id: number; readonly error: string }
   /** More of the run opened by this call has been computed. */
-  | { readonly id: number; readonly progress: WireRun };
+  | { readonly id: number; readonly progress: WireRun }
+  /** A sign of life. While the worker loads code, it may not be able to give another. */
+  | { readonly id: -1; readonly isLoading: boolean };
 
 export type WireOpenResult = Omit<OpenResult, 'run'> & { readonly run: WireRun };
 

@@ -1,8 +1,9 @@
 import { isPlayground } from '../scenario/runEnd';
 import type { Scenario } from '../scenario/types';
 import { COMPONENTS, loadQueryHandlersForCluster } from '../sim/cluster/registry';
+import { setProgressListener } from '../sim/kernel/progress';
 import type { ClusterSpec } from '../sim/settings/spec';
-import { History } from './history';
+import { createHeartbeat } from './heartbeat';
 import { InProcessPlayer } from './inProcessPlayer';
 import { STORED_START_FILES } from './stored-start/builtFiles';
 import { createStoredStartLoader } from './stored-start/loadStoredStart';
@@ -20,11 +21,11 @@ import {
 const player = new InProcessPlayer(
   undefined,
   createStoredStartLoader(STORED_START_FILES, fetchAsset),
+  announceLoading,
 );
 const encoder = new RunViewEncoder();
 
-// Sends a keepalive, because a worker that is silent for seconds is considered dead.
-History.onReplayed = () => reply({ id: -1, answer: null });
+let pendingLoads = 0;
 
 /** The number of runs that are being opened. */
 let pendingOpens = 0;
@@ -100,6 +101,19 @@ async function handleRequest(request: WorkerRequest): Promise<unknown> {
 async function fetchAsset(name: string): Promise<Response> {
   if (!navigator.onLine) throw new Error('the browser is offline');
   return fetch(new URL(name, import.meta.url));
+}
+
+/** Only the page's player watches its worker, so heartbeats start with the first run. */
+function announceLoading(loading: Promise<unknown>): void {
+  const sendHeartbeat = () => reply({ id: -1, isLoading: pendingLoads > 0 });
+  setProgressListener(createHeartbeat(sendHeartbeat));
+  pendingLoads += 1;
+  sendHeartbeat();
+  // The call that waits for the load reports its failure.
+  void Promise.allSettled([loading]).then(() => {
+    pendingLoads -= 1;
+    sendHeartbeat();
+  });
 }
 
 function reply(message: WorkerReply): void {

@@ -10,8 +10,10 @@ import type {
   PlayerListener,
   Queries,
   QueryName,
+  RunView,
   SeekTarget,
 } from './types';
+import { MAX_LOADING_SILENCE_MS, MAX_SILENCE_MS, Watchdog } from './watchdog';
 import {
   RunViewDecoder,
   type WireOpenResult,
@@ -37,11 +39,6 @@ interface OpenSession {
   readonly listener: PlayerListener;
 }
 
-const WATCHDOG_INTERVAL_MS = 500;
-/**
- * After this many checks without a message (about three seconds), the worker is considered dead.
- */
-const MAX_SILENT_CHECKS = 6;
 /** A worker that dies repeatedly at the same point will not recover. */
 const MAX_RESTARTS = 3;
 
@@ -60,9 +57,20 @@ class WorkerPlayer implements Player {
   private isComputing = false;
   /** Id of the pending `open` call. No other call is sent until it is answered. */
   private openCallId: number | null = null;
-  private silentChecks = 0;
+  /** Whether the worker is loading code. A new one is, until it says otherwise. */
+  private isLoading = true;
   private restarts = 0;
-  private watchdog: ReturnType<typeof setInterval> | undefined;
+  private readonly watchdog = new Watchdog({
+    isWaiting: () => this.pendingCalls.size > 0 || this.isComputing,
+    // The limit doubles after each restart, in case the worker was only slow.
+    getLimit: () =>
+      Math.max(MAX_SILENCE_MS * 2 ** this.restarts, this.isLoading ? MAX_LOADING_SILENCE_MS : 0),
+    ping: () => this.post(-1, { call: 'ping' }),
+    onIdle: () => {
+      this.restarts = 0;
+    },
+    onDead: () => this.restart('the simulation does not respond'),
+  });
 
   constructor(private readonly createWorker: () => Worker) {
     this.worker = this.startWorker();
@@ -94,9 +102,10 @@ class WorkerPlayer implements Player {
   }
 
   close(): void {
-    clearInterval(this.watchdog);
+    this.watchdog.stop();
     this.worker.terminate();
     this.session = null;
+    this.isComputing = false;
     this.failAll('the player was closed');
   }
 
@@ -132,37 +141,30 @@ class WorkerPlayer implements Player {
     });
     const opened = { frame, run: this.decoder.unpack(run), isTargetPending };
     if (listener === this.session?.listener) {
-      this.isComputing = !opened.run.isComplete;
+      this.trackComputing(opened.run);
       if (!isTargetPending) this.cursor = { at: frame.at, eventCount: frame.eventCount };
     }
     return opened;
   }
 
-  /** Checks that the worker is alive. Runs only while something is expected from it. */
-  private checkLiveness(): void {
-    if (this.pendingCalls.size === 0 && !this.isComputing) {
-      clearInterval(this.watchdog);
-      this.watchdog = undefined;
-      this.restarts = 0;
-      return;
-    }
-    this.silentChecks += 1;
-    if (this.silentChecks === 2) this.post(-1, { call: 'ping' });
-    // The timeout doubles after each restart, in case the worker was only slow.
-    if (this.silentChecks > MAX_SILENT_CHECKS * 2 ** this.restarts)
-      this.restart('the simulation does not respond');
+  /** A worker that computes in the background is watched although no call waits for it. */
+  private trackComputing({ isComplete, isIdle }: RunView): void {
+    this.isComputing = !isComplete && !isIdle;
+    if (this.isComputing) this.watchdog.start();
   }
 
   private restart(reason: string): void {
     this.worker.terminate();
-    this.silentChecks = 0;
+    this.watchdog.reset();
     if (this.restarts === MAX_RESTARTS) {
       this.isComputing = false;
       this.failAll(reason);
+      this.session?.listener.onFailed?.(new Error(reason));
       return;
     }
     this.restarts += 1;
     this.worker = this.startWorker();
+    this.isLoading = true;
     this.decoder = new RunViewDecoder();
     const { session } = this;
     if (session !== null && !this.pendingCalls.has(session.id)) void this.restoreSession(session);
@@ -188,11 +190,15 @@ class WorkerPlayer implements Player {
 
   private onReply(reply: WorkerReply): void {
     if (!(reply.id >= -1 && reply.id < this.nextCallId)) throw new RangeError();
-    this.silentChecks = 0;
+    this.watchdog.reset();
+    if ('isLoading' in reply) {
+      this.isLoading = reply.isLoading;
+      return;
+    }
     if ('progress' in reply) {
       const run = this.decoder.unpack(reply.progress);
       if (reply.id !== this.session?.id) return;
-      this.isComputing = !run.isComplete;
+      this.trackComputing(run);
       this.session?.listener.onProgress(run);
       return;
     }
@@ -202,6 +208,7 @@ class WorkerPlayer implements Player {
     this.pendingCalls.delete(reply.id);
     if (reply.id !== this.openCallId) return;
     this.openCallId = null;
+    this.isLoading = false;
     this.postPendingCalls();
   }
 
@@ -225,7 +232,7 @@ class WorkerPlayer implements Player {
   private sendCall<T>(call: WorkerCall): Promise<T> {
     const id = this.nextCallId;
     this.nextCallId += 1;
-    this.watchdog ??= setInterval(() => this.checkLiveness(), WATCHDOG_INTERVAL_MS);
+    this.watchdog.start();
     return new Promise<T>((resolve, reject) => {
       // The worker responds to each call with the type that `Player` declares.
       this.pendingCalls.set(id, {

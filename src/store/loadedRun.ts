@@ -18,6 +18,7 @@ export interface LoadedRun {
   readonly computedUntil: number;
   /** Whether the run and its other branches are fully computed. */
   readonly isComplete: boolean;
+  readonly isIdle?: RunView['isIdle'];
   /** The parts of the document that the cluster rejected, if any. */
   readonly refused?: RunView['refusedInputs'];
   readonly hasUsers?: RunView['hasUsers'];
@@ -30,6 +31,16 @@ export const EMPTY_TIMELINE: TimelineView = {
   bands: [],
   cuts: [],
 };
+
+/**
+ * Returns how many events are known to be no later than `at`. It may be too low if the timeline omits
+ * hidden events, except at the stop of a lesson step.
+ */
+export function countEventsUntil({ timeline, lesson }: LoadedRun, at: number): number {
+  const lastListed = timeline.events.findLast((event) => event.at <= at);
+  const step = lesson.steps.findLast((other) => other.at === at);
+  return Math.max((lastListed?.id ?? -1) + 1, step?.eventCount ?? 0);
+}
 
 const visibleTimesCache = new WeakMap<TimelineView, readonly number[]>();
 

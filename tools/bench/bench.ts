@@ -65,6 +65,9 @@ const BENCHMARKS: Readonly<
   class: async (options) => (await import('./class')).benchClass(options),
   open: async (options) => (await import('./open')).benchOpen(options),
   answer: async (options) => (await import('./answer')).benchAnswer(options),
+  oncall: async (options) => (await import('./oncall')).benchOnCall(options),
+  starved: async ({ names: [divisor = 6], dist }) =>
+    (await import('./starved/starved')).benchStarved(Number(divisor), dist),
   levels: async ({ dist }) => (await import('./levels')).benchLevels(dist),
   console: async ({ dist }) => (await import('./response')).benchConsole(dist),
   reload: async ({ dist, runs, names: [pods = '60', seconds = '1800'] }) =>

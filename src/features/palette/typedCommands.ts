@@ -7,6 +7,8 @@ import { createReadActions, createWriteAction } from '../../actions/client';
 import { formatRunTime } from '../../player/narration';
 import { hasConsole } from '../../store/actionSelectors';
 import { showPage } from '../../store/actions/navigation';
+import { countEventsUntil } from '../../store/loadedRun';
+import { findEventById } from '../../store/selectors';
 import type { State } from '../../store/store';
 import { changeView, getQuestionHorizon } from '../../store/store';
 import { buildTrack } from '../playback/trackSegments';
@@ -107,14 +109,18 @@ function parseTimeCommand(
 
 function parseEventCommand([, digits = '']: RegExpExecArray, state: State): PaletteEntry[] {
   const id = Number(digits);
-  const event = state.run?.timeline.events.find((candidate) => candidate.id === id);
-  if (event === undefined || event.at > getSeekLimit(state)) return [];
+  const { run, instant } = state;
+  if (run === null) return [];
+  const horizon = getQuestionHorizon(state);
+  if (id >= (horizon === null ? instant.end.eventCount : countEventsUntil(run, horizon))) return [];
+  // A hidden event is listed only while the lanes are open.
+  const event = findEventById(run.timeline, id);
   return [
     {
       id: `typed/event/${id}`,
       group: 'typed',
       title: { en: `Go to event ${id}`, ko: `이벤트 ${id}번으로 이동` },
-      detail: inBothLanguages(event.label),
+      ...(event && { detail: inBothLanguages(event.label) }),
       run: ({ select, session }) => {
         select({ kind: 'event', id });
         session.pauseAndSeek({ eventCount: id + 1 });

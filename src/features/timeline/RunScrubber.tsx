@@ -35,13 +35,16 @@ export function RunScrubber({ isEven }: { readonly isEven: boolean }) {
   const computedUntil = useOrreryState(({ run }) =>
     run === null || run.isComplete ? stop : Math.min(stop, run.computedUntil),
   );
+  // The rest of an idle run is not being computed, so it is not marked as such.
+  const isIdle = useOrreryState(({ run }) => run?.isIdle === true);
   const [box, size] = useSize<HTMLDivElement>();
   const width = size?.width || 500;
   const count = Math.max(MIN_MILESTONES, Math.floor(width / LABEL_WIDTHS[theme]));
   return (
     <div className="tl-line" ref={box}>
       <Scrubber
-        {...{ at, eventCount, stop, computedUntil, width, lang, bookmarks }}
+        {...{ at, eventCount, stop, width, lang, bookmarks }}
+        computedUntil={isIdle ? stop : computedUntil}
         {...useMilestones(
           computedUntil,
           Math.min(count, MAX_MILESTONES),

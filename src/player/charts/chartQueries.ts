@@ -22,8 +22,7 @@ import { readSample, type Sample } from './sample';
 import type { SampleSlot } from './sampleLog';
 import { buildSeries, buildUsersSeries, chooseCharts } from './series';
 
-/** The worker yields to its message queue after this many events, or this many new samples. */
-const SLICE_EVENTS = 1_000;
+/** The worker yields to its message queue after this many new samples. */
 const SLICE_SAMPLES = 10;
 
 /**
@@ -156,7 +155,7 @@ async function replayWithoutTrigger(
   replays.set(history, replay);
   replay.samples.keepsWorlds = true;
   while (!replay.isComplete && replay.computedUntil < until) {
-    replay.extend(SLICE_EVENTS);
+    replay.extendBySlice();
     await nextTask();
     if (isAbandoned?.()) return null;
   }

@@ -25,7 +25,11 @@ const READ_SLICE_EVENTS = 2_000;
 const latestTraces = new WeakMap<History, readonly [ActivityEntry, CommandTrace]>();
 
 export async function querySteps(
-  { history, eventCount }: Pick<PlayerQueryContext, 'history' | 'eventCount'>,
+  {
+    history,
+    eventCount,
+    onExtended,
+  }: Pick<PlayerQueryContext, 'history' | 'eventCount' | 'onExtended'>,
   { event, hidesCauses = isLab(history) }: CommandStepsRequest,
 ): Promise<CommandSteps | null> {
   const entry = findCommand(history, eventCount, event);
@@ -35,7 +39,10 @@ export async function querySteps(
     latest === entry && cached && !cached.isFinal ? cached : createTrace(history, entry);
   latestTraces.set(history, [entry, trace]);
   for (; ; await nextTask()) {
-    if (trace.next === history.length && !trace.isFinal) history.extend(SIMULATED_SLICE_EVENTS);
+    if (trace.next === history.length && !trace.isFinal && !history.isComplete) {
+      history.extend(SIMULATED_SLICE_EVENTS);
+      onExtended?.();
+    }
     trace.advance(READ_SLICE_EVENTS);
     if (trace.isFinal || (history.isComplete && trace.next >= history.length))
       return summarize(history, entry, trace, hidesCauses);

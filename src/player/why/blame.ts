@@ -16,7 +16,7 @@ import { suspectFiles } from './fileChanges';
 import { type Finding, isNeededFile, listRoots, type Suspect, sortLatestFirst } from './finding';
 import { listObjectChanges, type ObjectChange } from './objectChanges';
 import { listSettingOwners, suspectSettings } from './processChanges';
-import { startReplay } from './replay';
+import { ReplayNeededError, startReplay } from './replay';
 import type { Scope } from './scope';
 import { createScope, iterateFindings, listSymptoms } from './symptoms';
 
@@ -340,7 +340,10 @@ export class Blamer {
     this.isIncomplete ||= cost > this.budget;
     if (cost > this.budget) return null;
     this.budget -= cost;
-    const replay = startReplay(this.scope.history, removed, this.scope.at, until);
+    const { history, at, sharedReplays } = this.scope;
+    const replay = sharedReplays?.get(key) ?? startReplay(history, removed, at, until);
+    sharedReplays?.set(key, replay);
+    if (sharedReplays !== null && !replay.isComplete) throw new ReplayNeededError(replay);
     replay.complete();
     if (replay.failure !== null) return null;
     const diagnosis = diagnose(createScope(replay, until));

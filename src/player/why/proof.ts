@@ -13,12 +13,9 @@ import { startReplay } from './replay';
 import type { Scope } from './scope';
 import { createScope, iterateFindings, listSymptoms } from './symptoms';
 
-/** The replay pauses after this many events, so that the web worker can handle other messages. */
-const SLICE_EVENTS = 500;
-
 /**
  * Replays the run without the actions in `events`, and returns what became of the finding whose ID
- * is `symptom`. Yields after every `SLICE_EVENTS` events. Returns null if there is nothing to
+ * is `symptom`. Yields after every slice of the replay. Returns null if there is nothing to
  * remove or the replay fails.
  */
 export function* proveChain(
@@ -35,7 +32,7 @@ export function* proveChain(
   const until = symptom.startsWith('command:') ? at + COMMAND_MARGIN_MICROS : at;
   const replay = startReplay(history, removed, at, until);
   while (!replay.isComplete) {
-    replay.extend(SLICE_EVENTS);
+    replay.extendBySlice();
     yield;
   }
   if (replay.failure !== null) return null;

@@ -12,7 +12,7 @@ import type { Queries } from '../types';
 import { readLog } from './changeLog';
 import { listProblems } from './problems';
 import { proveChain } from './proof';
-import { listOtherActions } from './replay';
+import { listOtherActions, ReplayNeededError } from './replay';
 import type { Scope } from './scope';
 import { explainSubjects } from './subjects';
 import { createScope } from './symptoms';
@@ -66,6 +66,34 @@ export function queryProblems(cursor: Cursor, request: Request<'problems'>): Res
 export function queryChain(cursor: Cursor, request: Request<'why'>): Response<'why'> {
   const scope = openScope(cursor, request);
   return scope && explainSubjects(scope, [request.subject]);
+}
+
+/** Like `queryChain`, but lets other work run during the replays that find who is to blame. */
+export async function queryChainInSlices(
+  cursor: Cursor,
+  request: Request<'why'>,
+): Promise<Response<'why'>> {
+  const scope = openScope(cursor, request);
+  if (scope === null) return null;
+  const replays = new Map<string, History>();
+  while (!cursor.isAbandoned?.()) {
+    const result = explainOrRequestReplay(scope, request.subject, replays);
+    if (!(result instanceof ReplayNeededError)) return result;
+    await result.replay.completeInSlices(cursor.isAbandoned);
+  }
+  return null;
+}
+
+function explainOrRequestReplay(scope: Scope, subject: string, replays: Map<string, History>) {
+  scope.sharedReplays = replays;
+  try {
+    return explainSubjects(scope, [subject]);
+  } catch (error) {
+    if (error instanceof ReplayNeededError) return error;
+    throw error;
+  } finally {
+    scope.sharedReplays = null;
+  }
 }
 
 export async function queryProof(

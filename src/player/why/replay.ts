@@ -48,6 +48,13 @@ export function listOtherActions(
   return isScripted ? null : removeUserActions(history, removed);
 }
 
+/** Asks the caller to complete a replay, and then to ask its question again. */
+export class ReplayNeededError extends Error {
+  constructor(readonly replay: History) {
+    super('a replay has yet to be computed');
+  }
+}
+
 /**
  * Returns a fork of the run without `removed`, which the caller then computes up to `until`. It
  * shares the events from before the first removed action with the original.

@@ -21,6 +21,11 @@ import { type RecentEvents, readRecentEvents } from './recentEvents';
 export class Scope implements QueryContext {
   readonly world: ClusterWorld;
   readonly kube: KubeSpec | null;
+  /**
+   * The replays that blame has asked for, if the caller computes them so as to yield in between
+   * (see `ReplayNeededError`). Null if blame computes them itself.
+   */
+  sharedReplays: Map<string, History> | null = null;
   private readonly results = new Map<string, Finding | null>();
   private entityIds: readonly string[] | undefined;
   private snapshot: RunSnapshot | undefined;

@@ -1,6 +1,7 @@
 /** Runs the simulation up to a limit. */
 
 import { deliverNextEvent } from './deliver';
+import { reportProgress } from './progress';
 import type { EventId, Micros, SimEvent, System, World } from './types';
 
 /** When to stop: before passing a time, at an event count, or after a matching event. */
@@ -29,6 +30,7 @@ export function runUntil<N>(
     if (next === null) break;
     world = next[0];
     onEvent(next[1], world);
+    reportProgress();
     if (limit.when?.(next[1]) === true) break;
   }
   return world;

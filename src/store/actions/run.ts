@@ -96,17 +96,19 @@ export function closeRun(store: Store): void {
 
 /** Converts the player's view of a run into store state. */
 function toRunState(
-  { timelines, lesson, breakpoints, computedUntil, isComplete, refusedInputs, hasUsers }: RunView,
+  view: RunView,
   input: RunInput,
   { branches, marks }: Pick<State, 'branches' | 'marks'>,
 ): Pick<State, 'run' | 'branchTimelines' | 'marks'> {
+  const { timelines, lesson, breakpoints, computedUntil, isComplete, isIdle, hasUsers } = view;
+  const refused = view.refusedInputs;
   const { [branches.current]: timeline = EMPTY_TIMELINE, ...timelinesByName } = timelines;
   // Ignores the timelines of branches that were removed while the player was computing.
   const otherTimelines = Object.entries(timelinesByName).filter(([name]) =>
     branches.list.some((branch) => branch.name === name),
   );
   return {
-    run: { input, timeline, lesson, computedUntil, isComplete, refused: refusedInputs, hasUsers },
+    run: { input, timeline, lesson, computedUntil, isComplete, isIdle, refused, hasUsers },
     branchTimelines: Object.fromEntries(otherTimelines),
     marks: { ...marks, breakpointHits: breakpoints },
   };

@@ -24,7 +24,7 @@ import {
 import { readWindowRole } from '../../../src/features/classroom/windowRole';
 import { resolveLink } from '../../../src/features/links/resolveLink';
 import { restoreAfterReload } from '../../../src/features/links/restoreAfterReload';
-import { createHistory, History } from '../../../src/player/history';
+import { createHistory } from '../../../src/player/history';
 import type { WorkerReply } from '../../../src/player/wire';
 import { createPlayer } from '../../../src/player/workerPlayer';
 import {
@@ -39,6 +39,7 @@ import type { Scenario } from '../../../src/scenario/types';
 import { parseScenario } from '../../../src/scenario/yaml';
 import { checkHistoryForReport } from '../../../src/sim/consistency/checker/checkHistory';
 import { parseHistoryFile } from '../../../src/sim/consistency/checker/parseHistory';
+import { setProgressListener } from '../../../src/sim/kernel/progress';
 import { isCorrectGuess } from '../../../src/store/guesses';
 import { markLessonStep, readProgress, writeProgress } from '../../../src/store/lessonProgress';
 import { readPreferences } from '../../../src/store/preferences';
@@ -326,10 +327,12 @@ describe('messages', () => {
         'addEventListener',
         (_type: string, listener: typeof onMessage) => (onMessage = listener),
       );
-      vi.stubGlobal('postMessage', (reply: WorkerReply) => 'progress' in reply || onReply(reply));
-      // The worker installs a hook that posts messages, and later test files share the class.
-      const { onReplayed } = History;
-      onTestFinished(() => void Object.assign(History, { onReplayed }));
+      vi.stubGlobal(
+        'postMessage',
+        (reply: WorkerReply) => 'progress' in reply || 'isLoading' in reply || onReply(reply),
+      );
+      // The worker installs a listener that posts messages, and later test files share the kernel.
+      onTestFinished(() => setProgressListener(null));
       // With real timers the worker would prefetch all components.
       vi.useFakeTimers({ toFake: ['setTimeout'] });
       await import('../../../src/player/worker');

@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { EVENTS_PER_PAGE, EventPages } from '../../../src/player/eventPages';
 import { History } from '../../../src/player/history';
 import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
@@ -64,17 +64,18 @@ describe('a run that is too long to keep in memory', () => {
     ],
   );
   const { whole, long, load, seek, ask } = createPlayerPair();
-  let replayed = 0;
+  let countReplays = () => 0;
   beforeAll(async () => {
-    History.onReplayed = () => (replayed += 1);
+    const recompute = vi.spyOn(History.prototype as never as { recompute(): void }, 'recompute');
+    countReplays = () => recompute.mock.calls.length;
     await load(input);
-    return () => (History.onReplayed = () => {});
+    return () => recompute.mockRestore();
   });
 
   it('recomputes what it evicted, with the same result', async () => {
-    expect(replayed).toBe(0);
+    expect(countReplays()).toBe(0);
     await seek({ at: 35 * MINUTE });
-    expect(replayed).toBeGreaterThan(0);
+    expect(countReplays()).toBeGreaterThan(0);
     for (const to of ['next', 'previous', 'previousRaw', { at: 5.5 * MINUTE }] as const) {
       await seek(to);
       await ask('fingerprint', {});
@@ -136,9 +137,9 @@ describe('a run that is too long to keep in memory', () => {
     const { long: player } = createPlayerPair();
     await player.load(input);
     await player.open(input, { at: 'start', branch: 'A', otherBranches: {}, breaks: [] }, listener);
-    const before = replayed;
+    const before = countReplays();
     const { at } = await player.seek({ eventCount: 14_500 });
-    expect(replayed - before).toBe(1);
+    expect(countReplays() - before).toBe(1);
     const getDetailed = () => updates.at(-1)?.timelines.A?.detailed ?? expect.fail('no detail');
     const first = getDetailed();
     expect([first.from < at, at < first.to]).toEqual([true, true]);

@@ -1,0 +1,72 @@
+/**
+ * Tells a player how much of its run the page needs. The player itself keeps just ahead of the
+ * cursor, and computes what a query needs.
+ */
+
+import type { Player } from '../../player/types';
+import type { LoadedRun } from '../../store/loadedRun';
+import type { State, Store } from '../../store/store';
+
+/** Wraps a player, so that it computes and sends only what the store's state shows or waits for. */
+export function computeOnDemand(player: Player, store: Store): Player {
+  let listsHiddenEvents = false;
+  /** The latest request, so that it is not repeated until the player has reported again. */
+  let requested: { readonly run: LoadedRun; readonly until: number } | null = null;
+  // A request fails only if its run was closed, replaced or has crashed, which is shown elsewhere.
+  const ignoreFailure = () => {};
+
+  function sendRequests(state: State): void {
+    const { run } = state;
+    if (run === null) return;
+    if (showsLanes(state) !== listsHiddenEvents) {
+      listsHiddenEvents = showsLanes(state);
+      player.query('hiddenEvents', { areListed: listsHiddenEvents }).catch(ignoreFailure);
+    }
+    const until = getNeededTime(state);
+    if (!run.isIdle || until <= run.computedUntil) return;
+    if (requested?.run === run && requested.until >= until) return;
+    requested = { run, until };
+    player.query('compute', { until }).catch(ignoreFailure);
+  }
+
+  const unsubscribe = store.subscribe(sendRequests);
+  return {
+    open(input, options, listener) {
+      const opensWithLanes = showsLanes(store.getState());
+      listsHiddenEvents = opensWithLanes;
+      return player.open(
+        input,
+        { ...options, computesOnDemand: true, omitsHiddenEvents: !opensWithLanes },
+        {
+          ...listener,
+          onRestarted(frame) {
+            // The new worker has opened the run with the same options.
+            listsHiddenEvents = opensWithLanes;
+            listener.onRestarted(frame);
+          },
+        },
+      );
+    },
+    seek: (to, within) => player.seek(to, within),
+    query: (name, request) => player.query(name, request),
+    follow: (newActions, now) => player.follow(newActions, now),
+    close() {
+      unsubscribe();
+      player.close();
+    },
+  };
+}
+
+/** The lanes draw and search every event of the whole run, and its other branches. */
+function showsLanes({ view }: State): boolean {
+  return view.lanesOpen || view.marksOpen;
+}
+
+/** Playback without a stop needs the whole run, because it hurries through gaps between events. */
+function getNeededTime(state: State): number {
+  const { playback, instant } = state;
+  if (playback.state === 'loading' || playback.state === 'broken') return 0;
+  if (showsLanes(state)) return instant.end.at;
+  if (playback.state === 'playing') return playback.until ?? instant.end.at;
+  return playback.state === 'seeking' ? (playback.ahead ?? 0) : 0;
+}

@@ -1,0 +1,15 @@
+/**
+ * Lets the thread's owner see that a long synchronous computation is still advancing. The listener
+ * gets nothing and returns nothing, so it cannot affect a run.
+ */
+
+let listener: (() => void) | null = null;
+
+export function setProgressListener(onProgress: (() => void) | null): void {
+  listener = onProgress;
+}
+
+/** Call after each small piece of finished work, such as an event. */
+export function reportProgress(): void {
+  listener?.();
+}
