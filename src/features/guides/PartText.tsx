@@ -3,12 +3,13 @@
  * for a prediction of a command's result, or for the piece that completes a command.
  */
 
+import '../lesson/question.css';
 import type { MouseEvent, ReactNode } from 'react';
+import { QuestionOptions } from '../../components/QuestionOptions';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { listCodeBlocks, listQuestions } from '../../scenario/guides/questions';
 import type { CodeBlock, GuideNode, GuideQuestion } from '../../scenario/guides/types';
 import { StatusMark } from '../labs/StatusMark';
-import { Choices } from '../lesson/Choices';
 import { questionTexts } from '../lesson/questionState';
 import { type BlockProps, GuideText, QuestionBlock } from './GuideText';
 import { useGuideTexts } from './guideTexts';
@@ -140,13 +141,15 @@ function Question({ question, chosen, vote, isBusy, onChoose, ...blockProps }: Q
           renderVerdict(latest, labels.yourGuess)}
       </div>
       {isOpen && (
-        <Choices
-          // biome-ignore lint/suspicious/noArrayIndexKey: the options never move
-          labels={options.map(({ label }, i) => <span key={i}>{renderText(label)}</span>)}
-          excluded={isPrediction || answer === null ? [] : chosen}
+        <QuestionOptions
+          className="choices"
+          options={options.map(({ label }, option) => ({
+            label: <span>{renderText(label)}</span>,
+            isExcluded: !isPrediction && answer !== null && chosen.includes(option),
+          }))}
           chosen={vote}
+          state={isBusy ? 'locked' : 'open'}
           hasKeys={!isDone}
-          isDisabled={isBusy}
           onChoose={onChoose}
         />
       )}

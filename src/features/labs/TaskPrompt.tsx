@@ -2,6 +2,7 @@
 
 import './taskPrompt.css';
 import { type KeyboardEvent, useMemo, useState } from 'react';
+import { QuestionOptions } from '../../components/QuestionOptions';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatCommand } from '../../scenario/labs/formatCommand';
 import type { Lab } from '../../scenario/labs/types';
@@ -53,34 +54,32 @@ export default function TaskPrompt({ lab, isSolved, isInTalk, page }: Props) {
     !isTyping && (actionCount === 0 || actionCount === reopenedAt || ballot !== null);
   const [draft, setDraft] = useState(lab.draft?.trimEnd());
   const [file] = Object.keys(lab.files);
+  function pick(option: number): void {
+    const choice = choices[option];
+    setReopenedAt(0);
+    if (choice) void performActions(orrery, lab, [choice.action]);
+  }
   if (isSolved) return null;
   return (
     <div className="labs-prompt" data-commands={hasCommands}>
       {!needsTyping && actionCount === 0 && <p>{consoleTexts[lang].useMenus}</p>}
       {isPicking ? (
-        <fieldset>
-          <legend>{texts.pickOne}</legend>
-          {choices.map(({ action, text }, option) => (
-            <button
-              key={text}
-              type="button"
-              aria-pressed={ballot ? ballot.chosen === option : undefined}
-              onClick={() => {
-                if (ballot !== null) return ballot.vote(option);
-                setReopenedAt(0);
-                void performActions(orrery, lab, [action]);
-              }}
-            >
-              {!/ctl$|^(flags|reconfigure|link)$/.test(action.do) ? (
-                formatCommand(action, lang)
-              ) : (
-                <code lang="en">
-                  <Words line={text} />
-                </code>
-              )}
-            </button>
-          ))}
-        </fieldset>
+        <QuestionOptions
+          className="labs-picks"
+          legend={texts.pickOne}
+          options={choices.map(({ action, text }) => ({
+            label: /ctl$|^(flags|reconfigure|link)$/.test(action.do) ? (
+              <code lang="en">
+                <Words line={text} />
+              </code>
+            ) : (
+              formatCommand(action, lang)
+            ),
+          }))}
+          chosen={ballot?.chosen}
+          marker="none"
+          onChoose={ballot?.vote ?? pick}
+        />
       ) : (
         isTyping && draft !== undefined && <DraftForm lab={lab} text={draft} onChange={setDraft} />
       )}

@@ -4,6 +4,7 @@
  */
 
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { QuestionOptions } from '../../components/QuestionOptions';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getLayoutRect } from '../../hooks/useSize';
 import type { Lang } from '../../i18n/text';
@@ -88,7 +89,6 @@ function PreviousFeedback({ index, aside }: { index: number; aside: LessonAreas[
 
 /** One row of the list: an option, or the entity picked in the figure. */
 interface AnswerOption {
-  readonly key: string;
   readonly text: string;
   readonly guess: Guess;
   /** Why the option is wrong, shown to a user who chose it. */
@@ -123,7 +123,7 @@ function AnchoredOptions({
       isCorrectGuess(item.guess, answer) ||
       isSameGuess(item.guess, guess),
   );
-  const list = useRef<HTMLOListElement>(null);
+  const list = useRef<HTMLFieldSetElement>(null);
   const isPhone = aside.y > 0 && choicesPlacement === 'beside';
   const key = `${lang} ${answer === null} ${options.length} ${size.width} ${size.height}`;
   const isAnswered = answer !== null;
@@ -137,12 +137,45 @@ function AnchoredOptions({
   );
   const labels = lessonTexts[lang];
   const facts = answer === null ? stepFacts : { ...stepFacts, ...answer.facts };
+  const chosen = options.findIndex((option) => guess !== null && isSameGuess(option.guess, guess));
+  const correct = options.findIndex((option) => answer && isCorrectGuess(option.guess, answer));
+
+  function renderLabel({ text, explanation }: AnswerOption, i: number) {
+    const whyWrong = isAnswered && i === chosen ? explanation : null;
+    const reason =
+      i === correct ? findMatchingVariant(question.explain, facts)?.text[lang] : whyWrong;
+    return (
+      <span lang={lang}>
+        <InlineNarration segments={renderNarration(text, facts, lang)} lang={lang} />
+        {i === chosen && (
+          <>
+            <span className="sr-only">, </span>
+            <em>{labels.yourGuess}</em>
+          </>
+        )}
+        {isAnswered && (
+          <span className="sr-only">{i === correct ? `, ${labels.correctAnswer}. ` : '. '}</span>
+        )}
+        {reason != null && (
+          <small>
+            <InlineNarration segments={renderNarration(reason, facts, lang)} lang={lang} />
+          </small>
+        )}
+      </span>
+    );
+  }
+
+  function getClassName(i: number): string {
+    if (!isAnswered) return 'option';
+    return i === correct ? 'option correct' : 'option incorrect';
+  }
+
   return (
     <>
       {choicesPlacement === 'beside' && (
         <ConnectorLines placement={placement} options={options} answer={answer} size={size} />
       )}
-      <ol
+      <QuestionOptions
         ref={list}
         className={`options ${choicesPlacement} ${state}`}
         aria-label={labels.options}
@@ -155,66 +188,24 @@ function AnchoredOptions({
                 width: aside.width,
               }
         }
+        options={options.map((option, i) => ({
+          label: renderLabel(option, i),
+          attributes: {
+            className: getClassName(i),
+            // The lesson's digit keys press these and the figure's candidates, by this number.
+            'data-option': question.kind === 'choice' ? i + 1 : undefined,
+          },
+        }))}
+        chosen={chosen < 0 ? null : chosen}
+        answer={isAnswered ? correct : undefined}
+        state={state === 'open' ? 'open' : 'closed'}
+        marker={question.kind === 'choice' || isAnswered ? 'key' : 'none'}
+        onChoose={(i) => options[i] && lessonNavigation.answer(options[i].guess)}
       >
         {question.kind === 'entity' && state === 'open' && (
-          <li className="pick">{labels.pickHint}</li>
+          <p className="pick">{labels.pickHint}</p>
         )}
-        {options.map((option, i) => {
-          const isChosen = guess !== null && isSameGuess(option.guess, guess);
-          const isCorrect = answer !== null && isCorrectGuess(option.guess, answer);
-          const outcomeClass = answer === null ? '' : isCorrect ? 'correct' : 'incorrect';
-          const explanation = isCorrect
-            ? (findMatchingVariant(question.explain, facts)?.text[lang] ?? null)
-            : null;
-          const reason =
-            answer !== null && isChosen && !isCorrect ? option.explanation : explanation;
-          return (
-            <li key={option.key}>
-              <button
-                type="button"
-                className={`option ${outcomeClass}`}
-                data-option={question.kind === 'choice' ? i + 1 : undefined}
-                disabled={state !== 'open'}
-                aria-pressed={state === 'open' ? isChosen : undefined}
-                onClick={() => lessonNavigation.answer(option.guess)}
-              >
-                {isCorrect || (isChosen && isAnswered) ? (
-                  <b className="verdict" aria-hidden="true">
-                    {isCorrect ? '✓' : '✗'}
-                  </b>
-                ) : (
-                  question.kind === 'choice' && <kbd>{i + 1}</kbd>
-                )}
-                <span lang={lang}>
-                  <InlineNarration
-                    segments={renderNarration(option.text, facts, lang)}
-                    lang={lang}
-                  />
-                  {isChosen && (
-                    <>
-                      <span className="sr-only">, </span>
-                      <em>{labels.yourGuess}</em>
-                    </>
-                  )}
-                  {isAnswered && (
-                    <span className="sr-only">
-                      {isCorrect ? `, ${labels.correctAnswer}. ` : '. '}
-                    </span>
-                  )}
-                  {reason !== null && (
-                    <small>
-                      <InlineNarration
-                        segments={renderNarration(reason, facts, lang)}
-                        lang={lang}
-                      />
-                    </small>
-                  )}
-                </span>
-              </button>
-            </li>
-          );
-        })}
-      </ol>
+      </QuestionOptions>
     </>
   );
 }
@@ -241,7 +232,6 @@ function listOptions(
 ): readonly AnswerOption[] {
   if (question.kind === 'choice')
     return question.options.map(({ text, because }, option) => ({
-      key: text.en,
       text: text[lang],
       guess: { kind: 'choice', option },
       explanation: because?.[lang] ?? null,
@@ -252,7 +242,7 @@ function listOptions(
     const name = entity.slice(entity.lastIndexOf('/') + 1);
     const text = question.among === 'zone' ? `${lessonTexts[lang].zone} ${name}` : name;
     const because = (question.others[name] ?? question.because)?.[lang] ?? null;
-    return { key: entity, text, guess: { kind: 'entity', entity }, explanation: because };
+    return { text, guess: { kind: 'entity', entity }, explanation: because };
   });
 }
 
@@ -277,11 +267,7 @@ function ConnectorLines({ placement, options, answer, size }: ConnectorLinesProp
         const isCorrect =
           answer !== null && option !== undefined && isCorrectGuess(option.guess, answer);
         return answer === null || isCorrect ? (
-          <path
-            key={option?.key ?? line}
-            d={line}
-            className={isCorrect ? 'correct' : 'possible-answer'}
-          />
+          <path key={line} d={line} className={isCorrect ? 'correct' : 'possible-answer'} />
         ) : null;
       })}
     </svg>
@@ -293,7 +279,7 @@ type PlacementBounds = Pick<Parameters<typeof layoutOptions>[0], 'stage' | 'asid
 /** Measures once the figure is drawn. `key` covers everything that affects the sizes. */
 function useOptionsPlacement(
   stage: RefObject<HTMLElement | null>,
-  list: RefObject<HTMLOListElement | null>,
+  list: RefObject<HTMLElement | null>,
   anchor: string,
   bounds: PlacementBounds,
   key: string,

@@ -2,13 +2,13 @@
 
 import './question.css';
 import { useState } from 'react';
+import { QuestionOptions } from '../../components/QuestionOptions';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
 import { type Facts, renderNarration } from '../../player/narration';
 import type { Guess } from '../../protocols/guess';
 import type { ChoiceOption } from '../../scenario/types';
-import { Choices } from './Choices';
 import {
   type ExploreQuestion,
   questionTexts,
@@ -93,8 +93,14 @@ interface Props {
 }
 
 function ChoiceField({ options, facts, lang, onGuess }: Props) {
-  const labels = options.map(({ text }) => (
-    <Sentence key={text.en} segments={renderNarration(text[lang], facts, lang)} lang={lang} />
-  ));
-  return <Choices labels={labels} onChoose={(option) => onGuess({ kind: 'choice', option })} />;
+  return (
+    <QuestionOptions
+      className="choices"
+      options={options.map(({ text }) => ({
+        label: <Sentence segments={renderNarration(text[lang], facts, lang)} lang={lang} />,
+      }))}
+      hasKeys
+      onChoose={(option) => onGuess({ kind: 'choice', option })}
+    />
+  );
 }

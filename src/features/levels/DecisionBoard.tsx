@@ -5,6 +5,7 @@
 
 import { useCallback, useMemo } from 'react';
 import { CodeText } from '../../components/LabText';
+import { QuestionOptions } from '../../components/QuestionOptions';
 import type { LevelPlay } from '../../scenario/levels/types';
 import type { Turn } from '../../sim/kernel/types';
 import { LevelDrawing } from '../../views/levels/LevelDrawing';
@@ -12,8 +13,6 @@ import { type LevelCanvas, toOption } from '../../views/levels/roleView';
 import { useLevel } from './levelContext';
 import { useLevelTexts } from './levelTexts';
 
-/** Only the first nine options have a keyboard shortcut, the digits 1 to 9. */
-const DIGIT_KEY_COUNT = 9;
 /** An arbitrary size for computing `drawnOptions`, which does not depend on the canvas's size. */
 const ANY_CANVAS: LevelCanvas = { width: 640, height: 400, isNarrow: false };
 
@@ -45,29 +44,26 @@ export function DecisionBoard({ play, turn, chosen, onMove }: Props) {
   return (
     <>
       <LevelDrawing caption={texts.board} layout={layout} onMove={onMove} />
-      <fieldset className="level-options" data-large={hasOnlyButtons} aria-label={texts.options}>
-        {turn.options.map((option, i) => (
-          <button
-            // biome-ignore lint/suspicious/noArrayIndexKey: the button in this place keeps the focus for the next decision
-            key={i}
-            type="button"
-            className="btn"
-            data-move={option}
-            data-drawn={drawnOptions.has(option) || undefined}
-            data-chosen={option === chosen || undefined}
-            onClick={() => onMove(option)}
-          >
-            {hasOnlyButtons && i < DIGIT_KEY_COUNT && (
-              <span className="level-key" aria-hidden="true">
-                {i + 1}
-              </span>
-            )}
+      <QuestionOptions
+        className={hasOnlyButtons ? 'level-options large' : 'level-options'}
+        aria-label={texts.options}
+        options={turn.options.map((option) => ({
+          label: (
             <span>
               <CodeText text={view.describeOption(turn, option, context)} />
             </span>
-          </button>
-        ))}
-      </fieldset>
+          ),
+          attributes: {
+            className: 'btn',
+            'data-move': option,
+            'data-drawn': drawnOptions.has(option) || undefined,
+            'data-chosen': option === chosen || undefined,
+          },
+        }))}
+        marker={hasOnlyButtons ? 'number' : 'none'}
+        hasKeys
+        onChoose={(i) => onMove(turn.options[i] ?? '')}
+      />
     </>
   );
 }

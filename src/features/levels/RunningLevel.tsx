@@ -92,8 +92,7 @@ export function RunningLevel(props: RunningLevelProps) {
   useEffect(() => {
     if (isSolved && !work.isSolved) record({ isSolved: true });
   }, [isSolved]);
-  const isBoardShown = stageChoice.stage !== 'comparison';
-  useLevelKeys(moves, isBoardShown, showVotes);
+  useLevelKeys(moves, showVotes);
 
   const stage = useRef<HTMLDivElement>(null);
   // A move or an undo can remove the focused element. The stage then receives the focus.

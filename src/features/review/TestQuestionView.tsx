@@ -1,6 +1,7 @@
 /** One question of a self-test, and after a choice its answer. */
 
 import { useEffect, useRef } from 'react';
+import { QuestionOptions } from '../../components/QuestionOptions';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { useDigests } from '../catalog/useDigests';
 import { getLabel } from './questions/questionBank';
@@ -25,8 +26,6 @@ export function TestQuestionView({ question, choice, onChoose, onContinue }: Pro
   const next = useRef<HTMLButtonElement>(null);
   // The focused button is disabled by a choice, and removed with its question.
   useEffect(() => (choice === null ? heading : next).current?.focus(), [choice]);
-  const getFeedback = (option: string) =>
-    option === answer ? 'right' : option === choice ? 'wrong' : 'other';
   return (
     <>
       <h2 className="test-prompt" ref={heading} tabIndex={-1}>
@@ -37,19 +36,17 @@ export function TestQuestionView({ question, choice, onChoose, onContinue }: Pro
           {listing}
         </pre>
       )}
-      <div className="test-options">
-        {options.map((option) => (
-          <button
-            key={option}
-            type="button"
-            data-verdict={choice === null ? undefined : getFeedback(option)}
-            disabled={choice !== null}
-            onClick={() => onChoose(option)}
-          >
-            {getLabel(question, option)[lang]}
-          </button>
-        ))}
-      </div>
+      <QuestionOptions
+        className="test-options"
+        options={options.map((option) => ({ label: getLabel(question, option)[lang] }))}
+        marker="none"
+        onChoose={(i) => onChoose(options[i] ?? '')}
+        {...(choice !== null && {
+          state: 'closed',
+          chosen: options.indexOf(choice),
+          answer: options.indexOf(answer),
+        })}
+      />
       <p role="status">
         {choice !== null && (
           <>

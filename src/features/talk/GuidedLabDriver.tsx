@@ -2,6 +2,7 @@
 
 import './guidedLab.css';
 import { type RefObject, useImperativeHandle, useMemo } from 'react';
+import { QuestionOptions } from '../../components/QuestionOptions';
 import { findLessonCommand, useKeyboard } from '../../hooks/keymap';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useLabTexts } from '../labs/labTexts';
@@ -35,13 +36,11 @@ export default function GuidedLabDriver({ clicker, ...props }: Props) {
   const hasAudience = props.slide !== undefined;
   if (!hasAudience || props.state.judgment?.passed) return null;
   return (
-    <fieldset className="talk-picks">
-      <legend>{pickOne}</legend>
-      {choices.map(({ action, text }, i) => (
-        <button key={text} type="button" onClick={() => void performActions(orrery, lab, [action])}>
-          <b aria-hidden="true">{i + 1}</b> <code lang="en">{text}</code>
-        </button>
-      ))}
-    </fieldset>
+    <QuestionOptions
+      className="talk-picks"
+      legend={pickOne}
+      options={choices.map(({ text }) => ({ label: <code lang="en">{text}</code> }))}
+      onChoose={(i) => choices[i] && void performActions(orrery, lab, [choices[i].action])}
+    />
   );
 }

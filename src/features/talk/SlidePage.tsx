@@ -5,17 +5,13 @@
 
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { CodeText } from '../../components/LabText';
-import {
-  type CommandFinder,
-  findLessonCommand,
-  getAnswerIndex,
-  useKeyboard,
-} from '../../hooks/keymap';
+import { QuestionOptions } from '../../components/QuestionOptions';
+import { type CommandFinder, findLessonCommand, useKeyboard } from '../../hooks/keymap';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { type ClickHandler, scrollOnward, useLabClicks } from './clicks';
 import { SlideCluster } from './SlideCluster';
 import { SlideFrame } from './SlideFrame';
-import type { Slide, SlideOption } from './story/slides';
+import type { Slide } from './story/slides';
 import { moveInTalk } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';
 import { useClassPoll } from './useClassPoll';
@@ -28,14 +24,10 @@ interface Props {
   readonly isAnswered: boolean;
 }
 
-/** Maps a keystroke to a command. A number chooses the option with that index. */
-const findSlideCommand: CommandFinder<'votes' | 'next' | number> = (
-  keystroke,
-  allowsCharacters,
-) => {
+const findSlideCommand: CommandFinder<'votes' | 'next'> = (keystroke, allowsCharacters) => {
   const command = findLessonCommand(keystroke, allowsCharacters);
-  if (command === 'votes' || (command === 'next' && keystroke.key === 'ArrowRight')) return command;
-  return getAnswerIndex(command);
+  const applies = command === 'votes' || (command === 'next' && keystroke.key === 'ArrowRight');
+  return applies ? command : null;
 };
 
 export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
@@ -72,7 +64,7 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
   function choose(index: number): void {
     const option = options[index];
     const rightOption = options[rightIndex];
-    if (isAnswered || option === undefined || rightOption === undefined) return;
+    if (option === undefined || rightOption === undefined) return;
     // On a phone that follows the class, a choice is a vote, and the presenter shows the answer.
     if (ballot !== null) {
       ballot.vote(index);
@@ -92,7 +84,6 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
     findSlideCommand,
     (command) => {
       if (command === 'votes') showVotes?.();
-      else if (typeof command === 'number') choose(command);
       else if (ballot === null) next();
     },
     letterKeys,
@@ -154,26 +145,16 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
         ))}
       </div>
       <div className="slide-question" data-answered={isAnswered}>
-        <fieldset>
-          <legend>{slide.question[lang]}</legend>
-          {options.map(({ text, isRight }, i) => {
-            const verdict = isAnswered ? judgeOption(isRight, i === chosen) : undefined;
-            return (
-              <button
-                key={text.en}
-                type="button"
-                data-option={i}
-                data-verdict={verdict}
-                aria-pressed={i === chosen}
-                aria-disabled={isAnswered}
-                onClick={() => choose(i)}
-              >
-                <b aria-hidden="true">{VERDICT_SIGNS[verdict ?? 'other'] ?? i + 1}</b>
-                {text[lang]}
-              </button>
-            );
-          })}
-        </fieldset>
+        <QuestionOptions
+          className="slide-choices"
+          legend={slide.question[lang]}
+          options={options.map(({ text }) => ({ label: text[lang] }))}
+          chosen={chosen}
+          answer={isAnswered ? rightIndex : undefined}
+          state={isAnswered ? 'locked' : 'open'}
+          hasKeys
+          onChoose={choose}
+        />
         <div ref={resultRef} className="slide-result" role="status">
           {isAnswered && (
             <>
@@ -206,17 +187,6 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
       </div>
     </SlideFrame>
   );
-}
-
-/** The symbol on each option once the answer is shown. With null, the option keeps its number. */
-const VERDICT_SIGNS = { right: '✓', wrong: '✕', other: null };
-
-function judgeOption(
-  isRight: SlideOption['isRight'],
-  isChosen: boolean,
-): keyof typeof VERDICT_SIGNS {
-  if (isRight) return 'right';
-  return isChosen ? 'wrong' : 'other';
 }
 
 const ROUNDING_PIXELS = 1;

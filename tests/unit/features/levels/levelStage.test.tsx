@@ -157,7 +157,7 @@ describe('the board', () => {
 
   test('numbers the first nine options if all of them are buttons', async () => {
     const { listTexts, click, onMove } = showBoard([...'abcdefghij'], 'c');
-    expect(listTexts('[data-large=true] .level-key')).toEqual([...'123456789']);
+    expect(listTexts('.level-options.large b')).toEqual([...'123456789']);
     expect(listTexts('[data-chosen]')).toEqual(['3c']);
     await click('[data-move=j]');
     expect(onMove).toHaveBeenCalledExactlyOnceWith('j');
@@ -167,7 +167,7 @@ describe('the board', () => {
     const { listTexts } = showBoard(['drawn', 'other']);
     expect(listTexts('text')).toEqual(['now']);
     expect(listTexts('[data-drawn]')).toEqual(['drawn']);
-    expect(listTexts('.level-key')).toEqual([]);
+    expect(listTexts('.level-options b')).toEqual([]);
   });
 });
 

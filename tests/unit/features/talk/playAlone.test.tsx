@@ -86,7 +86,7 @@ test("a slide marks the chosen and the right option, and records only the studen
   );
   await click('[data-option="1"]');
   await click('[data-option="2"]');
-  expect(listTexts('[data-option] b')).toEqual(['1', '✕', '✓']);
+  expect(listTexts('[data-option] b')).toEqual(['1', '✗', '✓']);
   expect(readPlayedTalk(NAME).answers).toMatchObject([
     { part: 'slide build', chosen: 'etcd', isRight: false },
   ]);

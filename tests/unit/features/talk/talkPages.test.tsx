@@ -318,7 +318,7 @@ describe('a guided lab in a talk', () => {
     await pressKey('h');
     expect(lab.page.getState().view.votesOpen).toBe(true);
     await lab.pressClicker(1);
-    await press(`${steps.indexOf(SCALE) + 1} ${SCALE}`);
+    await press(`${steps.indexOf(SCALE) + 1}${SCALE}`);
     expect(lab.listCommands()).toEqual([DELETE, SCALE]);
   });
 

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { useDialResults } from '../../../../src/features/lesson/useDialResults';
+import type { LessonDial } from '../../../../src/scenario/dials';
+import { partial } from '../../../support/partial';
+import { createManualSession, renderHook } from '../../../support/renderAlone';
+
+test("a dial's settings are computed one at a time, nearest first", async () => {
+  const { session, answer, listRequests } = createManualSession();
+  const dial = partial<LessonDial>({ controls: [{ name: 'x', values: [1, 2, 3] }] });
+  const setting = [2];
+  const { read } = renderHook(() => useDialResults(dial, setting), null, { session });
+  expect(listRequests()).toEqual([{ setting: [2] }]);
+  await answer({ problem: 'first' });
+  expect(listRequests()).toEqual([{ setting: [1] }]);
+  expect([read()([2]), read()([1])]).toEqual([{ problem: 'first' }, undefined]);
+});
