@@ -18,6 +18,8 @@ export interface Orrery {
    * The container element, when embedded in another page. Only key presses inside it are handled.
    */
   readonly containerRef?: RefObject<HTMLElement | null>;
+  /** Set inside a lab, where `store` is the lab's own. */
+  readonly pageStore?: Store;
   /** Set on a lab's page. Views then leave out Orrery's own diagnoses, which would solve the lab. */
   readonly labRules?: LabRules;
 }
@@ -48,6 +50,12 @@ export function useOrrery(): Orrery {
   const orrery = useContext(OrreryContext);
   if (orrery === null) throw new Error('OrreryContext is provided by App');
   return orrery;
+}
+
+/** Returns the store that holds the open activity and the class, also inside a lab. */
+export function usePageStore(): Store {
+  const { store, pageStore = store } = useOrrery();
+  return pageStore;
 }
 
 const allowsAnyAction = () => true;

@@ -4,6 +4,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Frame } from '../player/types';
 import type { UserAction } from '../scenario/types';
 import type { CausalChainView, TimelineView } from '../sim/cluster/contract';
+import type { Activity, ActivityExit, VoteCounts } from './activity';
 import type { AppLocation } from './appLocation';
 import { type Branches, getCurrentBranch, INITIAL_BRANCHES } from './branches';
 import { type CommandPlayback, NO_COMMAND_PLAYBACK } from './commandSteps';
@@ -56,11 +57,24 @@ export interface State {
   /** Lesson progress, including earlier visits. */
   readonly lessonProgress: LessonProgress;
   readonly view: View;
+  /** Null on a page without one, and while it loads. */
+  readonly activity: Activity | null;
+  readonly activityExit: ActivityExit | null;
+  readonly votes: VoteCounts;
 }
 export type Store = StoreApi<State>;
 
+type PageField =
+  | 'place'
+  | 'linkCount'
+  | 'view'
+  | 'lessonProgress'
+  | 'activity'
+  | 'activityExit'
+  | 'votes';
+
 /** The state when no run is open. */
-export const EMPTY_RUN_STATE: Omit<State, 'place' | 'linkCount' | 'view' | 'lessonProgress'> = {
+export const EMPTY_RUN_STATE: Omit<State, PageField> = {
   run: null,
   runId: 0,
   instant: EMPTY_INSTANT,
@@ -88,6 +102,9 @@ export function createOrreryStore(
     linkCount: 0,
     lessonProgress: progress,
     view: { ...DEFAULT_VIEW, ...view },
+    activity: null,
+    activityExit: null,
+    votes: {},
   }));
 }
 

@@ -119,23 +119,43 @@ export interface View {
   readonly whatIf: readonly AnyAction[] | null;
   /** The projector shows the class's votes. */
   readonly votesOpen: boolean;
-  /** Set while a level is shown to a class. */
-  readonly levelPoll: LevelPoll | null;
-  /** On a phone that follows a class, the option that the student has voted for. */
+  /**
+   * The poll of any activity but a lesson, whose poll follows from its step. The messages between
+   * windows and `window.orrery` fix this name and the next.
+   */
+  readonly levelPoll: PublishedPoll | null;
+  /** On a phone that follows a class, the option of that poll that the student has voted for. */
   readonly levelVote: { readonly poll: string; readonly option: number } | null;
 }
 
-/** A question for the class, such as a level's next move. The page cannot see a lab's own run. */
-export interface LevelPoll {
-  /** Names the level, the seed and the moves so far; '' if no decision waits. */
+/** An activity's question as the presenter's windows share it. The speaker view has no activity. */
+export interface PublishedPoll {
+  /** The activity's position; '' if no question waits. */
   readonly id: string;
-  /** The fragment of a link to the level with those moves. */
+  /** The fragment of a link to the activity at that position. */
   readonly link: string;
   readonly question: string;
   readonly options: readonly string[];
   /** For the speaker view, the index of the right option, and a reason for each option. */
   readonly answer?: number | undefined;
   readonly reasons?: readonly string[] | undefined;
+}
+
+/** The user's settings. Only the page's store holds them, and a nested store reads them there. */
+export const SETTING_KEYS = [
+  'lang',
+  'bothLanguages',
+  'theme',
+  'reducedMotion',
+  'letterKeys',
+  'pace',
+] as const;
+
+/** A lab also takes part in the page's presentation. */
+export const LAB_PAGE_KEYS = [...SETTING_KEYS, 'talk', 'presenting', 'isBlack'] as const;
+
+export function pickView(view: View, keys: readonly (keyof View)[]): Partial<View> {
+  return Object.fromEntries(keys.map((key) => [key, view[key]]));
 }
 
 export const DIALOGS_CLOSED = {

@@ -8,7 +8,6 @@ import { modules } from './projectFiles';
 const SMALL_STORES = [
   'consoleStore',
   'findStore',
-  'getLessonContextStore(store)',
   'handedGuide',
   'offlineStatusStore',
   'ownCourse',

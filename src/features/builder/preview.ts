@@ -15,7 +15,9 @@ import type { LessonQuestion, Scenario } from '../../scenario/types';
 import { showPage, showPageAfresh } from '../../store/actions/navigation';
 import { rewordRun } from '../../store/actions/run';
 import { logError } from '../../store/logError';
-import { changeView, createOrreryStore, type State } from '../../store/store';
+import { createNestedStore } from '../../store/nestedStore';
+import type { State } from '../../store/store';
+import { SETTING_KEYS } from '../../store/view';
 import { buildLink } from '../links/addressBar';
 import { resolveLink } from '../links/resolveLink';
 import { collectDocumentWarnings, collectRunWarnings } from '../notices/collectWarnings';
@@ -47,7 +49,7 @@ export interface Preview {
 }
 
 function createPreview(page: Orrery): Preview {
-  const store = createOrreryStore();
+  const store = createNestedStore(page.store, SETTING_KEYS);
   const session = createSession({ store, createPlayer, clock: browserClock, onLessonStop() {} });
   let latestRequestId = 0;
   /** May be a step that has been typed but is not in the run yet. */
@@ -210,16 +212,8 @@ export function usePreview(
   useEffect(() => {
     if (preview === null) return;
     const { store, session } = preview.orrery;
-    const copyViewSettings = ({ view }: State) => {
-      const { lang, theme, reducedMotion, bothLanguages, letterKeys } = view;
-      changeView(store, { lang, theme, reducedMotion, bothLanguages, letterKeys });
-    };
-    copyViewSettings(page.store.getState());
     const cleanups = [
-      page.store.subscribe(copyViewSettings),
-      store.subscribe(async ({ place, view }, before) => {
-        if (view.lang !== page.store.getState().view.lang)
-          changeView(page.store, { lang: view.lang });
+      store.subscribe(async ({ place }, before) => {
         if (place.page !== 'stage' || before.place.page === 'stage') return;
         await session.waitUntilSettled();
         const link = await buildLink(store.getState());
@@ -232,7 +226,7 @@ export function usePreview(
     return () => {
       for (const cleanup of cleanups) cleanup();
     };
-  }, [preview, page, draftKey]);
+  }, [preview, draftKey]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: `documentJson` identifies the document, and the verdict depends on `lang`
   useEffect(() => {

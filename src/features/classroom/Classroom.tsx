@@ -11,13 +11,12 @@ import { Modal } from '../../components/Modal';
 import { lazyComponent, ReloadContext } from '../../hooks/lazyModule';
 import { type Orrery, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { changeView, type Store } from '../../store/store';
+import { getOwnVote, getRoundId } from '../activity/poll';
 import { loadSpeakerWindow, SPEAKER_WINDOW_NAME } from '../workspace/speakerWindow';
 import { ClassDialog } from './ClassDialog';
 import { useClassTexts } from './classTexts';
 import { buildPageUrl, createRoom, parseBrokerUrl, type Room } from './room';
-import { getPollId } from './stateSync';
 import { accessTabStorage } from './tabStorage';
-import { createVoteCounter, optionCounters } from './voteCounts';
 import { readTabJson, savedClassSchema } from './windowMessages';
 
 const Speaker = lazyComponent(() => import('./Speaker'), { isPage: true });
@@ -31,23 +30,12 @@ function getOrCreateRoom(orrery: Orrery): Room {
   if (existing !== undefined) return existing;
   const room = createRoom(orrery);
   rooms.set(orrery.store, room);
-  optionCounters.set(orrery.store, () => countOptions(orrery.store, room));
   const { role } = orrery.store.getState().view;
   const savedClass = readTabJson(savedClassSchema, 'led');
   if (role === 'own' ? accessTabStorage('windows') !== null : role !== 'follower')
     room.joinWindows();
   if (role === 'own' && savedClass !== null) room.lead(savedClass);
   return room;
-}
-
-/** The second vote counts, if there was one. */
-function countOptions(store: Store, room: Room): readonly number[] {
-  const { id = '', options = [] } = store.getState().view.levelPoll ?? {};
-  const { hands, tally } = room.state.getState();
-  const count = createVoteCounter(id, hands[id] ?? {}, tally);
-  const countRound = (round: number) =>
-    options.map((_, option) => count(round, { kind: 'choice', option }));
-  return countRound(countRound(2).some((votes) => votes > 0) ? 2 : 1);
 }
 
 /** Renders the classroom UI for this window's role. */
@@ -114,7 +102,7 @@ function Attendance({ room }: { readonly room: Room }) {
   const labels = useClassTexts();
   const { store } = useOrrery();
   const { connection, tally, voteRound, hasUnreadableMessage } = useStore(room.state);
-  const pollId = useOrreryState((state) => getPollId(state, voteRound));
+  const pollId = useOrreryState((state) => getRoundId(state, voteRound));
   const isLesson = useOrreryState(({ place }) => place.page === 'lesson');
   if (hasUnreadableMessage)
     return (
@@ -155,11 +143,7 @@ function Follower({ room }: { readonly room: Room }) {
     accessTabStorage('allowed', String(broker));
     room.follow(broker);
   }, [broker, isAllowed, room]);
-  const hasVoted = useOrreryState(({ place, guesses, view: { levelVote, levelPoll } }) =>
-    place.page === 'lesson'
-      ? guesses[place.step]?.state === 'guessed'
-      : levelVote !== null && levelVote.poll === levelPoll?.id,
-  );
+  const hasVoted = useOrreryState((state) => getOwnVote(state) !== null);
   const leave = () => location.assign(`${buildPageUrl({})}${location.hash}`);
   // A class URL always bypasses the cache, so reloading gets the newest version.
   const reload = useContext(ReloadContext);

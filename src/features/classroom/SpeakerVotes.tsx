@@ -5,25 +5,29 @@
 
 import { type ReactNode, type RefObject, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { CodeText } from '../../components/LabText';
 import { isHandledByElement } from '../../hooks/keymap';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useRunQuery } from '../../hooks/useRunQuery';
-import { findMatchingVariant, renderNarration } from '../../player/narration';
+import { findMatchingVariant } from '../../player/narration';
 import type { QuestionAnswer } from '../../player/types';
 import type { Guess } from '../../protocols/guess';
 import { sumBy } from '../../sim/kernel/lists';
 import { isCorrectGuess } from '../../store/guesses';
+import {
+  countVotes,
+  listPollOptions,
+  type Poll,
+  toggleVotes,
+  usePoll,
+  type VoteRound,
+} from '../activity/poll';
 import { useStepFacts } from '../lesson/lessonContext';
-import { InlineNarration } from '../lesson/Sentence';
-import { toggleVotes } from '../lesson/useLessonKeys';
-import { type FigureQuestion, getFigureQuestion } from '../playback/trackSegments';
 import { useClassTexts } from './classTexts';
+import { PollText } from './PollText';
 import type { Room } from './room';
 import { formatMinutesSeconds, useNow } from './SpeakerNotes';
-import { getPollId } from './stateSync';
 import { accessTabStorage } from './tabStorage';
-import { createVoteCounter, type HandCounts } from './voteCounts';
+import { addHands, type HandCounts } from './voteCounts';
 import { handsSchema, readTabJson } from './windowMessages';
 
 const FIRST_ROUND = 1;
@@ -35,42 +39,10 @@ interface VotesProps {
   readonly frame: RefObject<HTMLIFrameElement | null>;
 }
 
-/**
- * Shows the votes on the current lesson step's question, or on the question that the step answers.
- */
+/** Shows the votes on the open question, or on the one that a lesson's step answers. */
 export function Votes(props: VotesProps) {
-  // A poll's id is `ROUND/QUESTION`. In a lesson, QUESTION starts with the index of the lesson
-  // step.
-  const firstPollId = useOrreryState((state) => getPollId(state, FIRST_ROUND));
-  const [, ...questionPath] = firstPollId.split('/');
-  const question = questionPath.join('/');
-  const index = Number(questionPath[0]);
-  const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);
-  const ask = getFigureQuestion(lesson?.[index]);
-  // `levelPoll` holds every poll outside a lesson: in a level, in a guide or on a slide.
-  const levelPoll = useOrreryState(({ view }) => view.levelPoll);
-  if (ask) return <LessonPoll key={question} {...{ question, index, ask }} {...props} />;
-  if (question === '' || levelPoll === null) return null;
-  // A slide's poll has a correct `answer`. A level's poll has none, because the chosen option is
-  // simulated to show its result.
-  const rows = levelPoll.options.map(
-    (text, option): VoteRow => ({
-      guess: { kind: 'choice', option },
-      content: (
-        <>
-          <CodeText text={text} />
-          {option === levelPoll.answer && <CorrectMark />}
-          {levelPoll.reasons && (
-            <small>
-              <CodeText text={levelPoll.reasons[option] ?? ''} />
-            </small>
-          )}
-        </>
-      ),
-      isCorrect: option === levelPoll.answer,
-    }),
-  );
-  return <Poll key={question} room={props.room} {...{ question, rows }} isOpen />;
+  const poll = usePoll();
+  return poll && <PollVotes key={poll.id} poll={poll} {...props} />;
 }
 
 function CorrectMark() {
@@ -99,48 +71,41 @@ const MIN_VOTES_FOR_ADVICE = 5;
 const DIGIT_KEY_COUNT = 9;
 const CANDIDATES_POLL_MS = 200;
 
-function LessonPoll(props: VotesProps & { question: string; index: number; ask: FigureQuestion }) {
-  const { room, frame, question, index, ask } = props;
+function PollVotes({ room, frame, poll }: VotesProps & { readonly poll: Poll }) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const answer = useAnswer(index);
-  const facts = { ...useStepFacts(index), ...useStepFacts(index + 1), ...answer?.facts };
-  // If the question has no explanation, use the narration of the lesson's next step.
-  const nextNarration = useOrreryState(({ run }) => run?.input.scenario.lesson[index + 1]?.say);
-  const explanations = ask.explain.length > 0 ? ask.explain : (nextNarration ?? []);
-  const candidates = useCandidates(frame, question, ask.kind === 'entity');
-  const isOpen = useOrreryState(({ place }) => place.page === 'lesson' && place.step === index);
-  const answers =
-    ask.kind === 'choice'
-      ? ask.options.map(({ text, because }, option) => ({
-          guess: { kind: 'choice', option } as Guess,
-          text: text[lang],
-          because,
-        }))
-      : candidates.map((entity) => {
-          const text = entity.slice(entity.lastIndexOf('/') + 1);
-          const because = ask.others[text] ?? ask.because;
-          return { guess: { kind: 'entity', entity } as Guess, text, because };
-        });
-  const renderText = (text: string) => (
-    <InlineNarration segments={renderNarration(text, facts, lang)} lang={lang} />
+  const { lesson } = poll;
+  const step = lesson?.step ?? Number.NaN;
+  const answer = useAnswer(lesson?.step ?? null);
+  const facts = { ...useStepFacts(step), ...useStepFacts(step + 1), ...answer?.facts };
+  // If a lesson's question has no explanation, use the narration of the next step.
+  const nextNarration = useOrreryState(({ run }) => run?.input.scenario.lesson[step + 1]?.say);
+  const explanations = lesson?.ask.explain.length ? lesson.ask.explain : (nextNarration ?? []);
+  const candidates = useCandidates(frame, poll.id, lesson?.ask.kind === 'entity');
+  // In a lesson only the wrong options have a reason, so the reasons wait for the answer.
+  const showsReasons = lesson === null || answer !== null;
+  const rows = listPollOptions(poll, candidates, lang).map(
+    ({ guess, text, reason }, i): VoteRow => {
+      const isCorrect = answer === null ? i === poll.answer : isCorrectGuess(guess, answer);
+      const explanation =
+        lesson && isCorrect ? findMatchingVariant(explanations, facts)?.text[lang] : reason;
+      const content = (
+        <>
+          <PollText {...{ poll, text, facts }} />
+          {isCorrect && <CorrectMark />}
+          {showsReasons && explanation !== undefined && (
+            <small>
+              <PollText {...{ poll, facts }} text={explanation} />
+            </small>
+          )}
+        </>
+      );
+      return { guess, content, isCorrect };
+    },
   );
-  const rows = answers.map(({ guess, text, because }): VoteRow => {
-    const isCorrect = answer !== null && isCorrectGuess(guess, answer);
-    const reason = isCorrect ? findMatchingVariant(explanations, facts)?.text : because;
-    const explanation = reason?.[lang];
-    const content = (
-      <>
-        {renderText(text)}
-        {isCorrect && <CorrectMark />}
-        {explanation !== undefined && answer !== null && <small>{renderText(explanation)}</small>}
-      </>
-    );
-    return { guess, content, isCorrect };
-  });
-  return <Poll {...{ room, question, rows, isOpen }} />;
+  return <VoteTable {...{ room, rows }} question={poll.id} isOpen={poll.isOpen} />;
 }
 
-interface PollProps {
+interface VoteTableProps {
   readonly room: Room;
   /** The poll's id without its round. */
   readonly question: string;
@@ -149,7 +114,7 @@ interface PollProps {
   readonly isOpen: boolean;
 }
 
-function Poll({ room, question, rows, isOpen }: PollProps) {
+function VoteTable({ room, question, rows, isOpen }: VoteTableProps) {
   const labels = useClassTexts();
   const { voteRound, projector } = useStore(room.state);
   // Raised hands, which the presenter counts and enters. They are added to the votes from phones.
@@ -159,25 +124,26 @@ function Poll({ room, question, rows, isOpen }: PollProps) {
   const [discussionStartedAt, setDiscussionStartedAt] = useState<number | null>(null);
   const now = useNow();
 
-  const countVotes = createVoteCounter(question, hands, projector?.tally);
+  const votes = addHands(projector?.tally?.polls ?? {}, { [question]: hands });
+  const count = (round: VoteRound, guess: Guess) => countVotes(votes, round, question, guess);
   const { store } = useOrrery();
   const votesOpen = useOrreryState(({ view }) => view.votesOpen);
   // The projector needs the hands for its chart, and to play the move that the class chose.
   // biome-ignore lint/correctness/useExhaustiveDependencies: a projector that has reloaded needs them again
   useEffect(() => void room.shareHands(question, hands), [room, question, hands, votesOpen]);
-  const countAllVotes = (pollRound: number) =>
-    sumBy(rows, ({ guess }) => countVotes(pollRound, guess));
-  const getVoteShare = (pollRound: number, guess: Guess) =>
-    countVotes(pollRound, guess) / Math.max(1, countAllVotes(pollRound));
+  const countAllVotes = (pollRound: VoteRound) =>
+    sumBy(rows, ({ guess }) => count(pollRound, guess));
+  const getVoteShare = (pollRound: VoteRound, guess: Guess) =>
+    count(pollRound, guess) / Math.max(1, countAllVotes(pollRound));
 
-  function addHands(guess: Guess | undefined, delta: number): void {
+  function raiseHands(guess: Guess | undefined, delta: number): void {
     if (guess === undefined) return;
     const name = `${voteRound} ${JSON.stringify(guess)}`;
     const next = { ...hands, [name]: Math.max(0, (hands[name] ?? 0) + delta) };
     accessTabStorage(`hands ${question}`, JSON.stringify(next));
     setHands(next);
   }
-  useDigitKeys((digit, hasShift) => addHands(rows[digit - 1]?.guess, hasShift ? -1 : 1));
+  useDigitKeys((digit, hasShift) => raiseHands(rows[digit - 1]?.guess, hasShift ? -1 : 1));
 
   const isSecondRound = voteRound === SECOND_ROUND;
   const votingPhase = voteRound === FIRST_ROUND ? 'first' : 'second';
@@ -216,12 +182,12 @@ function Poll({ room, question, rows, isOpen }: PollProps) {
           type="button"
           className="vote"
           data-right={isCorrect}
-          onClick={({ shiftKey }) => addHands(guess, shiftKey ? -1 : 1)}
+          onClick={({ shiftKey }) => raiseHands(guess, shiftKey ? -1 : 1)}
         >
           <kbd>{i + 1}</kbd>
           <span className="words">{content}</span>
-          <span className="before">{isSecondRound && countVotes(FIRST_ROUND, guess)}</span>
-          <span className="now">{countVotes(voteRound, guess)}</span>
+          <span className="before">{isSecondRound && count(FIRST_ROUND, guess)}</span>
+          <span className="now">{count(voteRound, guess)}</span>
           <span className="share">
             <i style={{ width: `${100 * getVoteShare(voteRound, guess)}%` }} />
             {isSecondRound && countAllVotes(FIRST_ROUND) > 0 && (
@@ -272,8 +238,9 @@ function useDigitKeys(onDigit: (digit: number, hasShift: boolean) => void): void
  * Returns the correct answer to a lesson step's question, or null while loading. The presenter sees
  * it right away, whereas the projector window waits until the answer is revealed.
  */
-function useAnswer(step: number): QuestionAnswer | null {
-  return useRunQuery('answer', { lessonStep: step }, { position: null }).data ?? null;
+function useAnswer(step: number | null): QuestionAnswer | null {
+  const request = step === null ? null : { lessonStep: step };
+  return useRunQuery('answer', request, { position: null }).data ?? null;
 }
 
 /**

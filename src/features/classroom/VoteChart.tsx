@@ -2,16 +2,14 @@ import './voteChart.css';
 import { useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { renderNarration } from '../../player/narration';
 import type { Guess } from '../../protocols/guess';
 import { changeView } from '../../store/store';
-import { InlineNarration } from '../lesson/Sentence';
+import { countVotes, listPollOptions, usePoll, type VoteRound } from '../activity/poll';
+import { useStepFacts } from '../lesson/lessonContext';
 import { useEscapeKey } from '../lesson/useLessonKeys';
-import { getFigureQuestion } from '../playback/trackSegments';
 import { useClassTexts } from './classTexts';
+import { PollText } from './PollText';
 import type { Room } from './room';
-import { getPollId } from './stateSync';
-import { createVoteCounter } from './voteCounts';
 
 /** Only the figure knows which entities can be picked, and how it numbers them. */
 function readCandidates(): string {
@@ -31,35 +29,24 @@ export default function VoteChart({ room }: { readonly room: Room }) {
   const labels = useClassTexts();
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const question = useOrreryState((state) => getPollId(state, 1).slice(2));
-  const step = Number.parseInt(question, 10);
-  const ask = useOrreryState(({ run }) => getFigureQuestion(run?.input.scenario.lesson[step]));
-  const facts = useOrreryState(({ run }) => run?.lesson.steps[step]?.facts) ?? {};
-  const { tally, projector, hands, voteRound } = useStore(room.state);
+  const poll = usePoll();
+  const facts = useStepFacts(poll?.lesson?.step ?? -1);
+  const votes = useOrreryState((state) => state.votes);
+  const voteRound = useStore(room.state, (state) => state.voteRound);
   const close = useCallback(() => changeView(store, { votesOpen: false }), [store]);
   useEscapeKey(close);
   const candidates = useSyncExternalStore(observePage, readCandidates);
-  const levelPoll = useOrreryState(({ view }) => view.levelPoll);
-  // The rows come from the lesson or the level, so no text from a phone reaches the projector.
-  const title = ask?.question[lang] ?? levelPoll?.question;
-  if (title === undefined) return null;
-  const options =
-    ask?.kind === 'choice' ? ask.options.map(({ text }) => text[lang]) : levelPoll?.options;
-  const rows: { guess: Guess; text: string }[] =
-    options?.map((text, option) => ({ guess: { kind: 'choice', option }, text })) ??
-    candidates.split(',').map((entity) => ({
-      guess: { kind: 'entity', entity },
-      text: entity.replace(/.*\//, ''),
-    }));
-  const count = createVoteCounter(question, hands[question] ?? {}, projector?.tally ?? tally);
-  const getTotal = (round: number) => rows.reduce((sum, { guess }) => sum + count(round, guess), 0);
-  const rounds = voteRound === 2 || getTotal(2) > 0 ? [1, 2] : [1];
-  const renderText = (text: string) => (
-    <InlineNarration segments={renderNarration(text, facts, lang)} lang={lang} />
-  );
+  if (poll === null) return null;
+  // The rows come from the activity, so no text from a phone reaches the projector.
+  const rows = listPollOptions(poll, candidates.split(','), lang);
+  const count = (round: VoteRound, guess: Guess) => countVotes(votes, round, poll.id, guess);
+  const getTotal = (round: VoteRound) =>
+    rows.reduce((sum, { guess }) => sum + count(round, guess), 0);
+  const rounds: readonly VoteRound[] = voteRound === 2 || getTotal(2) > 0 ? [1, 2] : [1];
+  const renderText = (text: string) => <PollText {...{ poll, text, facts }} />;
   return (
     <section className="vote-chart" aria-label={labels.votes}>
-      <h2>{renderText(title)}</h2>
+      <h2>{renderText(poll.text)}</h2>
       <table>
         <thead>
           <tr>

@@ -5,10 +5,11 @@ import { lazyImport } from '../../hooks/lazyModule';
 import { getWindowSize } from '../../hooks/pageLayout';
 import type { Orrery } from '../../hooks/useOrrery';
 import type { FollowState, PresenterState, Tally } from '../../protocols/classroom/classProtocol';
-import type { Guess } from '../../protocols/guess';
+import { showVoteCounts } from '../../store/actions/activity';
 import { clearGuess } from '../../store/actions/questions';
 import type { AppLocation } from '../../store/appLocation';
 import { changeView } from '../../store/store';
+import { getOwnVote, getPollId, type VoteRound } from '../activity/poll';
 import type { BrokerCommand, BrokerEvent } from './brokerWorker';
 import threadUrl from './brokerWorker?worker&url';
 import {
@@ -19,7 +20,7 @@ import {
   type StatePublisher,
 } from './stateSync';
 import { accessTabStorage } from './tabStorage';
-import type { HandCounts } from './voteCounts';
+import { addHands, type HandCounts } from './voteCounts';
 import {
   ballotsSchema,
   type ProjectorState,
@@ -33,8 +34,7 @@ export interface RoomState {
   readonly projector: ProjectorState | null;
   /** The last message on some topic from another presenter window could not be parsed. */
   readonly hasUnreadableMessage: boolean;
-  /** The first vote on a question, or the second vote after discussion. */
-  readonly voteRound: 1 | 2;
+  readonly voteRound: VoteRound;
   /** The connection state of the class that this window leads or follows. */
   readonly connection: FollowState | null;
   readonly joinLink: string;
@@ -120,6 +120,8 @@ export function createRoom(orrery: Orrery) {
   let classPublisher: StatePublisher | null = null;
   let latestMessage: Extract<WindowMessage, { type: 'shown' }> | null = null;
   let receivedState: PresenterState | null = null;
+  /** By poll, the choice that this phone has sent, as JSON. */
+  const sentChoices = new Map<string, string>();
   /** Topics whose last message could not be parsed. */
   const unreadableTopics = new Set<string>();
   const post = (message: WindowMessage) => channel?.postMessage(message);
@@ -279,10 +281,9 @@ export function createRoom(orrery: Orrery) {
     startWorker((workerEvent) => {
       if (workerEvent.type !== 'show' || workerEvent.showing.link === NO_RUN_LINK) return;
       clearFirstRoundGuess(workerEvent.showing);
-      const isNewPoll = receivedState?.poll !== workerEvent.showing.poll;
       receivedState = workerEvent.showing;
-      // A phone can show a level's options before the presenter's window has opened the poll.
-      if (isNewPoll) sendLevelVote(receivedState.poll);
+      // A phone can show the options before the presenter's window has opened the poll.
+      sendVote();
       roomStore.setState({ isShowingRun: true });
       if (!roomStore.getState().isDetached) void mirror.show(receivedState);
     });
@@ -299,17 +300,9 @@ export function createRoom(orrery: Orrery) {
     };
     for (const type of ['keydown', 'pointerdown', 'click', 'hashchange'])
       addEventListener(type, onTouch, true);
-    store.subscribe(({ guesses, place, playback, view }, before) => {
+    store.subscribe(({ place, playback }, before) => {
       if (receivedState === null || roomStore.getState().isDetached) return;
-      if (view.levelVote !== before.view.levelVote) sendLevelVote(receivedState.poll);
-      const step = Number(receivedState.poll.split('/')[1]);
-      const ownGuess = guesses[step];
-      if (
-        ownGuess?.state === 'guessed' &&
-        ownGuess !== before.guesses[step] &&
-        !receivedState.passed.includes(step)
-      )
-        vote(receivedState.poll, ownGuess.guess);
+      sendVote();
       // A student who changes step or seeks is not pulled back.
       const hasMoved =
         getPosition(place) !== getPosition(before.place) ||
@@ -319,15 +312,17 @@ export function createRoom(orrery: Orrery) {
     });
   }
 
-  /** `poll` starts with its round, as in `1/`, which the student's choice does not name. */
-  function sendLevelVote(poll: string): void {
-    const { levelVote } = store.getState().view;
-    if (poll !== '' && levelVote?.poll === poll.slice(2))
-      vote(poll, { kind: 'choice', option: levelVote.option });
-  }
-
-  function vote(poll: string, guess: Guess): void {
-    postToWorker({ type: 'vote', poll, choice: JSON.stringify(guess) });
+  /** Sends the student's choice once, while the presenter is at its question. */
+  function sendVote(): void {
+    const state = store.getState();
+    const [id, guess] = [getPollId(state), getOwnVote(state)];
+    // The presenter's poll starts with its round, as in `1/`.
+    if (guess === null || receivedState?.poll.slice(2) !== id) return;
+    const isRevealed = receivedState.passed.includes(Number.parseInt(id, 10));
+    const choice = JSON.stringify(guess);
+    if (isRevealed || roomStore.getState().isDetached || sentChoices.get(id) === choice) return;
+    sentChoices.set(id, choice);
+    postToWorker({ type: 'vote', poll: receivedState.poll, choice });
   }
 
   /** The second round of voting starts without the first round's guess. */
@@ -335,6 +330,7 @@ export function createRoom(orrery: Orrery) {
     if (!poll.startsWith('2') || receivedState?.poll !== `1${poll.slice(1)}`) return;
     clearGuess(store, Number(poll.split('/')[1]));
     changeView(store, { levelVote: null });
+    sentChoices.delete(poll.slice(2));
   }
 
   function setDetached(isDetached: boolean): void {
@@ -345,6 +341,10 @@ export function createRoom(orrery: Orrery) {
     if (!isDetached && receivedState !== null) void mirror.show(receivedState);
   }
 
+  roomStore.subscribe(({ projector, tally, hands }, before) => {
+    if (projector !== before.projector || tally !== before.tally || hands !== before.hands)
+      showVoteCounts(store, addHands((projector?.tally ?? tally).polls, hands));
+  });
   roomStore.subscribe((current, before) => {
     if (current.voteRound === before.voteRound) return;
     accessTabStorage('round', String(current.voteRound));

@@ -10,11 +10,11 @@ import { adoptGuesses } from '../../store/actions/questions';
 import { clearAnswers, type Guesses } from '../../store/guesses';
 import { isPlaying } from '../../store/playback';
 import type { State } from '../../store/store';
-import type { View } from '../../store/view';
-import { getLessonContextStore } from '../lesson/lessonContext';
+import { pickView, type View } from '../../store/view';
+import { getRoundId, type VoteRound } from '../activity/poll';
+import { getOpenLesson, subscribeToOpenLesson } from '../lesson/lessonContext';
 import { buildLink, getMomentKey } from '../links/addressBar';
 import { getInitialSeekTarget } from '../links/resolveRunLink';
-import { getFigureQuestion } from '../playback/trackSegments';
 
 /** The presenter's windows share more state with each other than with a class. */
 export interface SharedWindowState extends PresenterState {
@@ -38,10 +38,6 @@ export const SYNCED_VIEW_KEYS = [
   'levelPoll',
 ] as const;
 
-function pickSyncedView(view: View): Partial<View> {
-  return Object.fromEntries(SYNCED_VIEW_KEYS.map((name) => [name, view[name]]));
-}
-
 /** The link that is sent while no run is shown. */
 export const NO_RUN_LINK = '#/';
 
@@ -55,9 +51,7 @@ const REPORT_INTERVAL_MS = 1_000;
 function getPlaybackPosition({ store }: Orrery): Pick<PresenterState, 'isPlaying' | 'millis'> {
   const { place, playback, view } = store.getState();
   if (place.page !== 'lesson') return { isPlaying: isPlaying(playback), millis: null };
-  const playbackState = getLessonContextStore(store)
-    .getState()
-    ?.lessonPlayback.playbackStore.getState();
+  const playbackState = getOpenLesson(store.getState())?.lessonPlayback.playbackStore.getState();
   if (playbackState?.step !== place.step) {
     const willPlay = place.isReturn !== true && !view.reducedMotion;
     return { isPlaying: willPlay, millis: willPlay ? 0 : null };
@@ -69,20 +63,6 @@ function getPlaybackPosition({ store }: Orrery): Pick<PresenterState, 'isPlaying
 /** Labs and slides put their question into the view, as `levelPoll`. */
 function hasOwnPoll({ page }: State['place']): boolean {
   return page === 'lab' || page === 'talk';
-}
-
-/**
- * Returns `round/step/seed/lesson` for this step's question or the question that it answers; '' if
- * there is none. A level has its moves in place of the step.
- */
-export function getPollId({ place, run, view }: State, round: number): string {
-  if (hasOwnPoll(place)) return view.levelPoll?.id ? `${round}/${view.levelPoll.id}` : '';
-  if (place.page !== 'lesson' || run === null) return '';
-  const { id, lesson } = run.input.scenario;
-  const step = [place.step, place.step - 1].find(
-    (candidate) => getFigureQuestion(lesson[candidate]) !== null,
-  );
-  return step === undefined ? '' : [round, step, run.input.seed, id.slice(0, 60)].join('/');
 }
 
 /** A key that stays the same while only time passes. Null during a transition. */
@@ -109,13 +89,19 @@ function getStateKey(orrery: Orrery): string | null {
   if (moment === null) return null;
   const pageKey = [place.page, run.input.scenario.id, place.page === 'lesson' && state.selection];
   const position = playbackPosition.isPlaying || playbackPosition.millis;
-  return JSON.stringify([pageKey, moment, position, clearAnswers(guesses), pickSyncedView(view)]);
+  return JSON.stringify([
+    pageKey,
+    moment,
+    position,
+    clearAnswers(guesses),
+    pickView(view, SYNCED_VIEW_KEYS),
+  ]);
 }
 
 async function buildSharedState(
   orrery: Orrery,
   cue: number,
-  round: number,
+  round: VoteRound,
   withFingerprint: boolean,
 ): Promise<SharedWindowState> {
   const state = orrery.store.getState();
@@ -140,9 +126,9 @@ async function buildSharedState(
     ...playbackPosition,
     until: playback.state === 'playing' ? playback.until : null,
     passed: Object.keys(guesses).map(Number),
-    poll: getPollId(state, round),
+    poll: getRoundId(state, round),
     guesses: clearAnswers(guesses),
-    view: pickSyncedView(view),
+    view: pickView(view, SYNCED_VIEW_KEYS),
     ...(place.page === 'stage' &&
       place.fromLessonStep !== undefined && { cameFrom: place.fromLessonStep }),
   };
@@ -164,7 +150,7 @@ export function publishSharedState(
   {
     round,
     addsFingerprint = false,
-  }: { readonly round: () => number; readonly addsFingerprint?: boolean },
+  }: { readonly round: () => VoteRound; readonly addsFingerprint?: boolean },
   publish: (shown: SharedWindowState) => void,
 ): StatePublisher {
   const { store, session } = orrery;
@@ -234,13 +220,13 @@ export function publishSharedState(
 
   function subscribeToPlayback(): void {
     unsubscribeFromPlayback?.();
-    unsubscribeFromPlayback = getLessonContextStore(store)
-      .getState()
-      ?.lessonPlayback.playbackStore.subscribe(scheduleCheck);
+    unsubscribeFromPlayback = getOpenLesson(
+      store.getState(),
+    )?.lessonPlayback.playbackStore.subscribe(scheduleCheck);
   }
   const unsubscribers = [
     store.subscribe(scheduleCheck),
-    getLessonContextStore(store).subscribe(subscribeToPlayback),
+    subscribeToOpenLesson(store, subscribeToPlayback),
   ];
   const interval = setInterval(
     () => lastKey !== null && getPlaybackPosition(orrery).isPlaying && void report(),
@@ -308,11 +294,9 @@ export function createMirror(orrery: Orrery): StateMirror {
       return;
     const step = (link.view.step ?? 1) - 1;
     const syncPlayback = () =>
-      getLessonContextStore(store)
-        .getState()
-        ?.lessonPlayback.syncTo({ ...shown, step });
+      getOpenLesson(store.getState())?.lessonPlayback.syncTo({ ...shown, step });
     unsubscribeFromPlayback?.();
-    unsubscribeFromPlayback = getLessonContextStore(store).subscribe(syncPlayback);
+    unsubscribeFromPlayback = subscribeToOpenLesson(store, syncPlayback);
     syncPlayback();
     // Sync guesses first so that an open question does not block the seek. Opening another run
     // clears them anyway.
@@ -343,7 +327,7 @@ export function createMirror(orrery: Orrery): StateMirror {
       completedRequestId = ++latestRequestId;
       lastReport = null;
       unsubscribeFromPlayback?.();
-      getLessonContextStore(store).getState()?.lessonPlayback.syncTo(null);
+      getOpenLesson(store.getState())?.lessonPlayback.syncTo(null);
     },
     isBusy: () => completedRequestId !== latestRequestId,
   };

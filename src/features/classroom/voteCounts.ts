@@ -1,28 +1,20 @@
-import type { Tally } from '../../protocols/classroom/classProtocol';
-import type { Guess } from '../../protocols/guess';
-import type { Store } from '../../store/store';
+/** Adds the hands that the speaker view counts to the votes of phones. */
 
-/** Raised hands for one question, by round and answer. */
+import type { VoteCounts } from '../../store/activity';
+
+/** Raised hands for one poll, by `round guess`. The guess is JSON. */
 export type HandCounts = Readonly<Record<string, number>>;
 
-/** Returns a function that adds up hands and phones. `question` is a poll's id without its round. */
-export function createVoteCounter(
-  question: string,
-  hands: HandCounts,
-  tally: Tally | null | undefined,
-) {
-  return (round: number, guess: Guess): number =>
-    (hands[`${round} ${JSON.stringify(guess)}`] ?? 0) +
-    (tally?.polls[`${round}/${question}`]?.[JSON.stringify(guess)] ?? 0);
-}
-
-/** By the page's store, a function that counts the votes for each option of its `levelPoll`. */
-export const optionCounters = new WeakMap<Store, () => readonly number[]>();
-
-/** Returns null without a class, without votes, and after a tie. */
-export function findWinningOption(page: Store): number | null {
-  const counts = optionCounters.get(page)?.() ?? [];
-  const most = Math.max(1, ...counts);
-  const winner = counts.indexOf(most);
-  return winner >= 0 && winner === counts.lastIndexOf(most) ? winner : null;
+/** `hands` are keyed by the poll's id. */
+export function addHands(
+  phones: VoteCounts,
+  hands: Readonly<Record<string, HandCounts>>,
+): VoteCounts {
+  const votes = { ...phones };
+  for (const [id, counts] of Object.entries(hands))
+    for (const [name, count] of Object.entries(counts)) {
+      const [roundId, guess] = [`${name.slice(0, 1)}/${id}`, name.slice(2)];
+      votes[roundId] = { ...votes[roundId], [guess]: (votes[roundId]?.[guess] ?? 0) + count };
+    }
+  return votes;
 }

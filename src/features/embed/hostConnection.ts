@@ -10,7 +10,7 @@ import { isCorrectGuess } from '../../store/guesses';
 import { findLessonStepAt, hasScenes } from '../../store/lessonSteps';
 import { isPlaying } from '../../store/playback';
 import { changeView, type Store } from '../../store/store';
-import { getLessonContextStore } from '../lesson/lessonContext';
+import { getOpenLesson, subscribeToOpenLesson } from '../lesson/lessonContext';
 import { buildLink } from '../links/addressBar';
 import { switchToLesson } from '../playback/switchMode';
 import { getPreferredHeight } from './fitToFrame';
@@ -39,9 +39,7 @@ function getPosition(store: Store) {
       playing: isPlaying(playback),
     };
   }
-  const playbackState = getLessonContextStore(store)
-    .getState()
-    ?.lessonPlayback.playbackStore.getState();
+  const playbackState = getOpenLesson(store.getState())?.lessonPlayback.playbackStore.getState();
   if (place.page !== 'lesson' || playbackState?.step !== place.step) return null;
   const { at, eventCount: k } = playbackState.sceneFrame ?? instant;
   return { scenario, steps, step: place.step, at, k, playing: playbackState.state === 'playing' };
@@ -55,13 +53,13 @@ function onAnyChange(store: Store, listener: () => void): () => void {
   let unsubscribeFromPlayback: (() => void) | undefined;
   function subscribeToPlayback(): void {
     unsubscribeFromPlayback?.();
-    unsubscribeFromPlayback = getLessonContextStore(store)
-      .getState()
-      ?.lessonPlayback.playbackStore.subscribe(listener);
+    unsubscribeFromPlayback = getOpenLesson(
+      store.getState(),
+    )?.lessonPlayback.playbackStore.subscribe(listener);
   }
   const unsubscribers = [
     store.subscribe(listener),
-    getLessonContextStore(store).subscribe(subscribeToPlayback),
+    subscribeToOpenLesson(store, subscribeToPlayback),
   ];
   subscribeToPlayback();
   return () => {
@@ -131,7 +129,7 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
     const { place, run } = store.getState();
     if (place.page === 'lesson') {
       showPageAfresh(store, { ...place, step, isReturn: true });
-      if (place.step === step) getLessonContextStore(store).getState()?.lessonPlayback.finish();
+      if (place.step === step) getOpenLesson(store.getState())?.lessonPlayback.finish();
     } else if (run !== null && hasScenes(run.input.scenario))
       await switchToLesson(store, session, step);
     else await seekTime(() => store.getState().run?.lesson.steps[step]?.at ?? 0);
@@ -141,7 +139,7 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
     const position = await waitForPosition(store);
     if (position === null) return NO_RUN_ERROR;
     const lessonContext =
-      store.getState().place.page === 'lesson' ? getLessonContextStore(store).getState() : null;
+      store.getState().place.page === 'lesson' ? getOpenLesson(store.getState()) : null;
     const { steps, scenario, playing } = position;
     switch (command.type) {
       case 'play':

@@ -8,7 +8,7 @@ import { findPanel } from '../../scenario/panels';
 import { toCsv } from '../../sim/text/csv';
 import { NUMBERS_LOADERS } from '../../views/figureLoaders';
 import { captureSvgImage, type SvgImage, toPng } from '../../viz/capture/domToSvg';
-import { getLessonContextStore } from '../lesson/lessonContext';
+import { getOpenLesson } from '../lesson/lessonContext';
 import { buildSharedLink } from '../links/sharedLink';
 import { buildHandout, printHandout, toStandaloneHtml } from './handout';
 import { type LessonScript, LessonSlide } from './lessonSlides';
@@ -78,9 +78,7 @@ export function getLessonTargets(
 ): ExportTarget[] {
   const labels = exportTexts[lang];
   function getMillis(): number {
-    const playbackState = getLessonContextStore(store)
-      .getState()
-      ?.lessonPlayback.playbackStore.getState();
+    const playbackState = getOpenLesson(store.getState())?.lessonPlayback.playbackStore.getState();
     return playbackState?.state === 'paused' ? playbackState.millis : Number.POSITIVE_INFINITY;
   }
   async function renderSlide({ signal }: ExportJob): Promise<HTMLElement> {

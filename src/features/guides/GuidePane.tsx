@@ -4,31 +4,26 @@
  */
 
 import './guide.css';
-import {
-  type ReactNode,
-  type RefObject,
-  useEffect,
-  useImperativeHandle,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { parseGuideText } from '../../scenario/guides/markdown';
-import { listCodeBlocks, listQuestions } from '../../scenario/guides/questions';
+import { listCodeBlocks, listQuestions, toLineOfText } from '../../scenario/guides/questions';
 import type { CodeBlock, GuideQuestion } from '../../scenario/guides/types';
+import { getOpenPart } from '../../scenario/labs/parts';
+import { type ActivityRules, formatPosition, type Question } from '../../store/activity';
 import { storageKey } from '../../store/storage/keys';
 import { readStored, updateStored } from '../../store/storage/storage';
-import type { Store } from '../../store/store';
+import { useBallot, useShowVotes } from '../activity/poll';
+import { useActivity } from '../activity/useActivity';
 import { GoalRow, scrollIntoTask } from '../labs/Goals';
+import { useLabWork } from '../labs/labActivity';
 import { useLabTexts } from '../labs/labTexts';
 import type { OpenedLab } from '../labs/openLab';
 import { StatusMark } from '../labs/StatusMark';
 import { readWork, updateWork } from '../labs/savedWork';
 import type { ChecklistState } from '../labs/useChecklist';
-import type { ClickHandler } from '../talk/clicks';
 import type { Slide } from '../workspace/Dock';
 import { GuidePosition } from './GuidePosition';
 import { GuideResult } from './GuideResult';
@@ -40,33 +35,25 @@ import { PartText } from './PartText';
 import { scrollToward } from './scrollToward';
 import { TurnButtons } from './TurnButtons';
 import { useAnswers } from './useAnswers';
-import { useGuideVote } from './useGuideVote';
 import { usePartFlow } from './usePartFlow';
 
 interface Props {
   readonly opened: OpenedLab;
-  /** Whether the open part, the answers and the result are saved as the student's progress. */
-  readonly isSaved: boolean;
-  /** Whether the last part has a button to the next guide or to the list of labs. */
-  readonly hasLinks: boolean;
+  readonly rules: ActivityRules;
   /** Whether to show the guide's title. False if the page's header already shows it. */
   readonly hasTitle: boolean;
-  /** The store of the enclosing page. The guide's simulation has a separate store. */
-  readonly page: Store;
-  /** Whether a class can vote on the guide's questions. */
-  readonly isForClass: boolean;
   readonly state: ChecklistState;
   /**
    * Set during a presentation, where the text is a slide that covers the cluster between commands.
    */
   readonly slide: Slide | undefined;
-  /** This component sets the ref to the handler for the presenter's Next and Back keys. */
-  readonly clicker: RefObject<ClickHandler | null>;
   readonly children: ReactNode;
 }
 
-export default function GuidePane(props: Props) {
-  const { opened, isSaved, hasLinks, hasTitle, state, slide, clicker, children } = props;
+export default function GuidePane({ opened, rules, hasTitle, state, slide, children }: Props) {
+  const isSaved = rules.savesWork;
+  // A guide that shows its own title is embedded, and leads to no other page.
+  const hasLinks = rules.hasLinks && !hasTitle;
   const { key, seed, lab } = opened;
   const { parts = [], pictures } = lab;
   const orrery = useOrrery();
@@ -112,18 +99,13 @@ export default function GuidePane(props: Props) {
   }, [isSaved, isDone, key, seed]);
 
   const flow = usePartFlow(player, nodes, number);
-  const [answers, recordAnswer] = useAnswers(isSaved ? workId : null);
+  const [answers, recordAnswer, firstAnswers] = useAnswers(isSaved ? workId : null);
   const questions = listQuestions(nodes);
   const isWaiting = flow.progress.shownCount < nodes.length || flow.openQuestion !== undefined;
   // A last part without commands is only a summary, so `result` is rendered above its text.
   const isEnding = isLast && number > 1 && blocks.every(({ guideLines }) => !guideLines[0]);
   const newText = useNewText(root, flow, number);
-  const { ballot, showVotes } = useGuideVote(
-    props.page,
-    opened,
-    flow,
-    props.isForClass ? number : null,
-  );
+  const [ballot, showVotes] = [useBallot(rules), useShowVotes()];
   function onAnswer(question: GuideQuestion, option: number): void {
     if (ballot !== null) {
       ballot.vote(option);
@@ -156,10 +138,25 @@ export default function GuidePane(props: Props) {
     else scrollIntoTask(root.current?.querySelector('.labs-goals') ?? null);
     return true;
   }
-  useImperativeHandle(
-    clicker,
-    () => (direction) => (direction < 0 ? player.backward() : player.forward(nodes, reveal)),
+  // A phone derives the part from the actions in the class's link, so the class follows a page turn
+  // only once it is an action.
+  const isTurnRecorded = useOrreryState(
+    ({ run }) => run !== null && getOpenPart(run.input.actions) === number,
   );
+  const { openQuestion, progress } = flow;
+  const tryCount = (openQuestion && progress.tried.get(openQuestion)?.length) ?? 0;
+  // A question's line number differs between English and Korean, so the questions are counted.
+  const step = `g${number}.${progress.answeredCount}.${tryCount}`;
+  useActivity({
+    ...useLabWork(opened),
+    kind: 'guide',
+    rules,
+    position: isTurnRecorded ? formatPosition(step, seed, opened.scenario.id) : '',
+    question: openQuestion ? toQuestion(openQuestion) : null,
+    answers: firstAnswers,
+    next: () => player.forward(nodes, reveal),
+    back: () => player.backward(),
+  });
   // Scrolls to the unanswered question or the next command, which a short pane may have out of
   // view.
   function scrollToWaiting(): void {
@@ -254,6 +251,15 @@ export default function GuidePane(props: Props) {
       </nav>
     </section>
   );
+}
+
+function toQuestion({ prompt, options, answer }: GuideQuestion): Question {
+  return {
+    text: toLineOfText(prompt),
+    options: options.map(({ label }) => toLineOfText(label)),
+    answer: answer ?? undefined,
+    reasons: options.map(({ reason }) => toLineOfText(reason)),
+  };
 }
 
 function getChecksMark(metCount: number, count: number): 'done' | 'half' | 'untested' {

@@ -1,8 +1,8 @@
 /** The Back and Next buttons below a guide's text, which move between its parts (pages). */
 
 import { useOrreryState } from '../../hooks/useOrrery';
+import { ContinueButton } from '../activity/ContinueButton';
 import type { OpenedLab } from '../labs/openLab';
-import { TalkNext } from '../talk/TalkNext';
 import { useGuideTexts } from './guideTexts';
 import { NextGuide } from './NextGuide';
 
@@ -39,7 +39,7 @@ export function TurnButtons({ opened, number, hasLinks, isWaiting, onTurn }: Pro
     );
   }
   function renderNext() {
-    if (nextPart === undefined && isInTalk) return <TalkNext isDue={!isWaiting} />;
+    if (nextPart === undefined && isInTalk) return <ContinueButton isDue={!isWaiting} />;
     if (nextPart === undefined && hasLinks) return <NextGuide id={opened.scenario.id} />;
     const label = nextPart?.chapter ? texts.nextChapter : texts.next;
     return renderButton(label, number + 1, isInTalk && !isWaiting);

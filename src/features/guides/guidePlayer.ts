@@ -14,6 +14,7 @@ import type { UserAction } from '../../scenario/types';
 import { SECOND } from '../../sim/kernel/time';
 import { getPresentTime } from '../../store/commandSteps';
 import { changeView, type Store } from '../../store/store';
+import { playNextCommandStep, showPreviousCommandStep } from '../activity/clickerSteps';
 import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 import { splitCommands } from '../console/commandLines';
 import {
@@ -24,7 +25,6 @@ import {
   submitLines,
   waitForConsole,
 } from '../console/consoleController';
-import { playNextCommandStep, showPreviousCommandStep } from '../talk/clicks';
 
 /**
  * Simulated time that is given to the cluster to react to a setup script or to the last command.

@@ -5,25 +5,29 @@ import { useOrrery } from '../../hooks/useOrrery';
 import { useStored } from '../../hooks/useStored';
 import { toLineOfText } from '../../scenario/guides/questions';
 import type { GuideQuestion } from '../../scenario/guides/types';
+import type { Answer } from '../../store/activity';
 import { type Stored, storageKey } from '../../store/storage/keys';
 import type { State } from '../../store/store';
-import { useTalkAnswer } from '../talk/useTalkAnswer';
 
 export type GuideAnswer = Stored<'guideAnswers'>[number];
 
 const NO_ANSWERS: readonly GuideAnswer[] = [];
 
 /**
- * Returns the answers and a function that records one. `workId` is the guide's key and the seed.
- * Without it, the answers are kept only in memory. They are cleared when the student restarts the guide.
+ * Returns the answers, a function that records one, and the first answers of this visit as texts.
+ * `workId` is the guide's key and the seed. Without it, the answers are kept only in memory. They
+ * are cleared when the student restarts the guide.
  */
 export function useAnswers(workId: string | null) {
   const { store } = useOrrery();
-  const reportToTalk = useTalkAnswer();
+  const [firstAnswers, setFirstAnswers] = useState<readonly Answer[]>([]);
   const [stored = NO_ANSWERS, storeAnswers] = useStored(storageKey('guideAnswers', workId ?? ''));
   const [unsaved, setUnsaved] = useState(NO_ANSWERS);
   const [answers, setAnswers] = workId === null ? [unsaved, setUnsaved] : [stored, storeAnswers];
-  const clearAnswers = useEffectEvent(() => setAnswers(NO_ANSWERS));
+  const clearAnswers = useEffectEvent(() => {
+    setAnswers(NO_ANSWERS);
+    setFirstAnswers([]);
+  });
   useEffect(
     () =>
       // Only the change counts: later answers, also from another tab, belong to the new start.
@@ -44,15 +48,16 @@ export function useAnswers(workId: string | null) {
     setAnswers(all);
     if (answer === null || earlier !== undefined) return;
     const getLabel = (i: number) => toLineOfText(options[i]?.label ?? []);
-    reportToTalk({
+    const first = {
       id: `${part}.${index}`,
       question: toLineOfText(prompt),
       chosen: getLabel(option),
       correct: getLabel(answer),
       isRight: option === answer,
-    });
+    };
+    setFirstAnswers((before) => [...before, first]);
   }
-  return [answers, record] as const;
+  return [answers, record, firstAnswers] as const;
 }
 
 /** Returns the undo entry of Start over, if the student has not acted since. */

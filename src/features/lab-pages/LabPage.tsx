@@ -1,7 +1,9 @@
 import { useMemo, useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { DEFAULT_RULES } from '../../store/activity';
 import { type AppLocation, LABS_PAGE } from '../../store/appLocation';
+import { useActivity } from '../activity/useActivity';
 import { isUnlinked } from '../catalog/courses';
 import { LAB_CHAPTERS } from '../catalog/labCourse';
 import { ROLE_TITLES } from '../catalog/levelCourse';
@@ -10,7 +12,6 @@ import { LabsBar } from '../labs/LabsBar';
 import { useLabTexts } from '../labs/labTexts';
 import { getTaskLesson, readAttempt } from '../labs/openLab';
 import type { LabWorkspaceProps } from '../labs/workspaceProps';
-import { ignoreClick, useLabClicks } from '../talk/clicks';
 import { useTalkLab } from '../talk/useTalkLab';
 import { LabLoader, useLab } from './LabLoader';
 import { LabWorkspace } from './LabWorkspace';
@@ -47,7 +48,9 @@ export function LabPage({ place }: { readonly place: LabPlace }) {
   const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   const isAlone = useOrreryState(({ view }) => view.talk?.alone !== undefined);
   const isFollower = useOrreryState(({ view }) => view.role === 'follower');
-  useLabClicks(useOrrery().store, load.status === 'loading' ? ignoreClick : null);
+  // A lab that cannot be opened has no steps, so a talk can go on.
+  const hasFailed = load.status !== 'loading' && load.status !== 'opened';
+  useActivity(hasFailed ? { kind: 'lab', id: '', rules: DEFAULT_RULES } : null);
   const guide =
     load.status === 'opened' && load.opened.lab.parts !== undefined ? load.opened : null;
   const level = load.status === 'opened' ? load.opened.lab.takeover : undefined;
@@ -107,5 +110,5 @@ export function LabPage({ place }: { readonly place: LabPlace }) {
 }
 
 function LinkedWorkspace({ opened, ...props }: LabWorkspaceProps) {
-  return <LabWorkspace {...props} opened={useTalkLab(opened, props.mode)} hasTitle={false} />;
+  return <LabWorkspace {...props} opened={useTalkLab(opened)} hasTitle={false} />;
 }

@@ -3,36 +3,31 @@
 import '../../viz/kit/kit.css';
 import '../labs/labs.css';
 import '../labs/task.css';
-import { type KeyboardEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, useCallback, useEffect, useMemo, useState } from 'react';
 import { type Command, type CommandFinder, findCommand, useKeyboard } from '../../hooks/keymap';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { OrreryContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { HidesCausesContext } from '../../hooks/viewProps';
 import { hasCausesToFind } from '../../scenario/labs/parts';
 import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
-import type { Store } from '../../store/store';
+import { playNextCommandStep, showPreviousCommandStep } from '../activity/clickerSteps';
+import { useActivity } from '../activity/useActivity';
 import { PromptContext } from '../console/promptContext';
 import { LabMenus } from '../labs/LabMenus';
 import { LabNotices, ReplayNotice } from '../labs/LabNotices';
+import { getActivityRules, useLabWork } from '../labs/labActivity';
 import type { LabRun } from '../labs/labRun';
 import { StageTools } from '../labs/StageTools';
 import { TaskPane } from '../labs/TaskPane';
 import { useChecklist } from '../labs/useChecklist';
-import { savesWork, useLabRun } from '../labs/useLabRun';
+import { useLabRun } from '../labs/useLabRun';
 import { useSlide } from '../labs/useSlide';
 import type { LabWorkspaceProps } from '../labs/workspaceProps';
-import {
-  type ClickHandler,
-  ignoreClick,
-  playNextCommandStep,
-  showPreviousCommandStep,
-  useLabClicks,
-} from '../talk/clicks';
 import { runCommand } from '../workspace/keyboardCommands';
 import { Workspace } from '../workspace/Workspace';
 
 const ManifestsDialog = lazyComponent(() => import('../manifests/ManifestsDialog'));
-const GuidedLabDriver = lazyComponent(() => import('../talk/GuidedLabDriver'));
+const GuidedLab = lazyComponent(() => import('../labs/GuidedLab'));
 const GuidePane = lazyComponent(() => import('../guides/GuidePane'));
 const LevelWorkspace = lazyComponent(() => import('../levels/LevelWorkspace'));
 const TaskPrompt = lazyComponent(() => import('../labs/TaskPrompt'));
@@ -49,13 +44,12 @@ export function LabWorkspace(props: LabWorkspaceProps) {
 }
 
 function TerminalLab(props: LabWorkspaceProps) {
-  const { opened, replayed = null, mode } = props;
-  const page = useOrrery();
-  const run = useLabRun(opened, replayed ?? (savesWork(mode) ? null : NO_WORK));
+  const { opened, replayed } = props;
+  const run = useLabRun(opened, getActivityRules(props).savesWork ? null : (replayed ?? NO_WORK));
   return (
     run !== null && (
       <OrreryContext value={run.orrery}>
-        <RunningLab {...props} run={run} page={page.store} />
+        <RunningLab {...props} run={run} />
       </OrreryContext>
     )
   );
@@ -84,15 +78,14 @@ const findLabCommand: CommandFinder<Command> = (keystroke, allowsCharacters) => 
 
 interface RunningLabProps extends LabWorkspaceProps {
   readonly run: LabRun;
-  readonly page: Store;
 }
 
-function RunningLab({ run, page, ...props }: RunningLabProps) {
-  const { opened, replayed = null, mode = 'practice', hasTitle = true, renderExtra } = props;
+function RunningLab({ run, ...props }: RunningLabProps) {
+  const { opened, replayed = null, hasTitle = true, renderExtra } = props;
+  const rules = getActivityRules(props);
   const orrery = useOrrery();
   const { store, session } = orrery;
   const isGuide = opened.lab.parts !== undefined;
-  const isSaved = replayed === null && savesWork(mode);
   const checklistState = useChecklist(opened.lab);
   const [isRevealed, setRevealed] = useState(false);
   const manifests = useOrreryState(({ view }) => view.manifests);
@@ -103,19 +96,23 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
     const shown = getStagePanel(store.getState())?.name;
     if (isBare && shown !== 'machines' && shown !== 'charts') showMainPanel(store, 'cluster');
   }, [store, isBare]);
-  const isAlone = useOrreryState(({ view }) => view.talk?.alone !== undefined);
   const slide = useSlide(opened.lab);
-  const isDriven = mode === 'talk' && !isGuide && opened.lab.isGuided === true;
-  const guideClicker = useRef<ClickHandler>(null);
-  const onClick = useCallback<ClickHandler>(
-    async (direction) => {
-      if (isGuide || isDriven) return (guideClicker.current ?? ignoreClick)(direction);
-      await orrery.session.waitForEdits();
-      return direction > 0 ? playNextCommandStep(orrery, false) : showPreviousCommandStep(orrery);
-    },
-    [orrery, isGuide, isDriven],
+  const isDriven = rules.isInTalk && !isGuide && opened.lab.isGuided === true;
+  const work = useLabWork(opened);
+  async function playNextStep(): Promise<boolean> {
+    await session.waitForEdits();
+    return playNextCommandStep(orrery, false);
+  }
+  async function showPreviousStep(): Promise<boolean> {
+    await session.waitForEdits();
+    return showPreviousCommandStep(orrery);
+  }
+  // `GuidePane` and `GuidedLab` have steps of their own, so they are the activity themselves.
+  useActivity(
+    isGuide || isDriven
+      ? null
+      : { ...work, kind: 'lab', rules, next: playNextStep, back: showPreviousStep },
   );
-  useLabClicks(page, onClick);
   const isSolved = checklistState.judgment?.passed === true;
   const listsSteps = isDriven && slide !== undefined;
   const prompt = useMemo(() => {
@@ -125,9 +122,9 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
     // A presented lab lists its steps below the task, so that the terminal has room for the output.
     if (listsSteps) return false;
     return lab.isGuided || lab.draft !== undefined ? (
-      <TaskPrompt {...{ lab, isSolved, page }} isInTalk={mode === 'talk'} />
+      <TaskPrompt {...{ lab, isSolved }} isInTalk={rules.isInTalk} />
     ) : null;
-  }, [opened, isSolved, page, mode, listsSteps]);
+  }, [opened, isSolved, rules.isInTalk, listsSteps]);
   const isBusy = useOrreryState(
     ({ playback }) => playback.state === 'loading' || playback.state === 'seeking',
   );
@@ -160,35 +157,23 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
       data-busy={isBusy}
       onKeyDown={onKeyDown}
     >
-      {replayed !== null && savesWork(mode) && <ReplayNotice opened={opened} />}
+      {replayed !== null && rules.hasLinks && <ReplayNotice opened={opened} />}
       <PromptContext value={prompt}>
         <HidesCausesContext value={isBare}>
           <Workspace
             task={
               isGuide ? (
-                <GuidePane
-                  {...{ opened, isSaved, hasTitle, slide, page }}
-                  isForClass={mode === 'talk' && !isAlone}
-                  hasLinks={mode === 'practice' && !hasTitle}
-                  state={checklistState}
-                  clicker={guideClicker}
-                >
+                <GuidePane {...{ opened, rules, hasTitle, slide }} state={checklistState}>
                   {renderExtra?.(checklistState)}
                 </GuidePane>
               ) : (
                 <TaskPane
-                  {...{ opened, mode, hasTitle, isSaved }}
+                  {...{ opened, rules, hasTitle }}
                   state={checklistState}
                   onReveal={setRevealed}
                   onStartOver={run.startOver}
                 >
-                  {isDriven && (
-                    <GuidedLabDriver
-                      {...{ page, opened, slide }}
-                      state={checklistState}
-                      clicker={guideClicker}
-                    />
-                  )}
+                  {isDriven && <GuidedLab {...{ opened, rules, slide }} state={checklistState} />}
                   {renderExtra?.(checklistState)}
                 </TaskPane>
               )
@@ -199,7 +184,7 @@ function RunningLab({ run, page, ...props }: RunningLabProps) {
             notices={<LabNotices opened={opened} replayed={replayed} />}
             isBare={isBare}
             revealsCauses={isRevealed || (isGuide && opened.lab.assigned === undefined)}
-            isNested={mode === 'preview'}
+            isNested={rules.isNested}
           />
         </HidesCausesContext>
       </PromptContext>

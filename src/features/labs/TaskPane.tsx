@@ -5,8 +5,9 @@ import { LabText } from '../../components/LabText';
 import { useCatalogEntries } from '../../hooks/useCatalogEntries';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { hasHardSetting } from '../../scenario/labs/seedRanges';
+import type { ActivityRules } from '../../store/activity';
+import { ContinueButton } from '../activity/ContinueButton';
 import { FlagReference } from '../console/FlagReference';
-import { TalkNext } from '../talk/TalkNext';
 import { FailedSoFar } from '../users/FailedSoFar';
 import { LabAnchor } from './AttemptLink';
 import { Debrief } from './Debrief';
@@ -17,17 +18,14 @@ import { useLabTexts } from './labTexts';
 import { buildLabLink, findUnusedSeed, type OpenedLab } from './openLab';
 import { type ChecklistState, countMetGoals, withLastTrials } from './useChecklist';
 import { useLabProgress } from './useLabProgress';
-import type { LabMode } from './useLabRun';
 
 /** On a phone, a longer task would push its goals out of view. */
 const MAX_UNFOLDED_CHARS = 120;
 
 interface Props {
   readonly opened: OpenedLab;
-  readonly mode: LabMode;
+  readonly rules: ActivityRules;
   readonly hasTitle: boolean;
-  /** Whether hints and the result count toward the student's progress. */
-  readonly isSaved: boolean;
   readonly state: ChecklistState;
   /** Called when the solution appears or disappears. */
   readonly onReveal: (isRevealed: boolean) => void;
@@ -36,18 +34,19 @@ interface Props {
 }
 
 export function TaskPane(props: Props) {
-  const { opened, mode, hasTitle, isSaved, state, onReveal, onStartOver, children } = props;
+  const { opened, rules, hasTitle, state, onReveal, onStartOver, children } = props;
   const { scenario, lab } = opened;
+  const { savesWork, hasLinks } = rules;
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const { work, isAssigned, record } = useLabProgress(opened, isSaved);
+  const { work, isAssigned, record } = useLabProgress(opened, savesWork);
   const [debrief, setDebrief] = useState<'solved' | 'requested' | null>(null);
   const hasMachines = scenario.cluster.kube?.controlPlane !== undefined;
   // A task on a machine ends with how to get there.
   const [isFolded, setFolded] = useState(
     !lab.isGuided && !hasMachines && lab.task.en.length > MAX_UNFOLDED_CHARS,
   );
-  const hasSolution = !isAssigned && ['practice', 'preview', 'talk'].includes(mode);
+  const hasSolution = !isAssigned && rules.hasSolution;
   const passed = state.judgment?.passed === true;
   // biome-ignore lint/correctness/useExhaustiveDependencies: only passing triggers the effect
   useEffect(() => {
@@ -60,14 +59,14 @@ export function TaskPane(props: Props) {
   if (debrief === 'solved' && isUnsolved) setDebrief(null);
   const isRevealed = hasSolution && debrief !== null;
   useEffect(() => onReveal(isRevealed), [onReveal, isRevealed]);
-  const Heading = hasTitle && mode !== 'preview' ? 'h1' : 'h2';
+  const Heading = hasTitle && !rules.isNested ? 'h1' : 'h2';
   const { judgment, isJudging, judge } = state;
   const checklist = withLastTrials(state);
   // The goals do not wait for the picture, so they say when they are ahead of it.
   const isAhead = useOrreryState(({ steps, instant }) => instant.at < (steps.present ?? 0));
   const canRetry = lab.isGuided && judgment?.passed === false && state.actions.length > 0;
   const isInTalk = useOrreryState(({ view }) => view.talk !== null);
-  const hasHelp = !isRevealed && mode !== 'exam';
+  const hasHelp = !isRevealed && rules.hasHints;
   return (
     <section className="labs-task" data-guided={lab.isGuided} tabIndex={-1} aria-label={texts.task}>
       {lab.outage && <p className="labs-origin">{texts.afterReport}</p>}
@@ -78,7 +77,7 @@ export function TaskPane(props: Props) {
           {checklist !== null && texts.goalCount(countMetGoals(checklist), lab.goals.length)}
         </span>
       </header>
-      {mode === 'practice' && !isAssigned && hasHardSetting(opened.document) && (
+      {hasLinks && !isAssigned && hasHardSetting(opened.document) && (
         <FaultSetting opened={opened} />
       )}
       <div className="labs-prose">
@@ -90,9 +89,9 @@ export function TaskPane(props: Props) {
             {texts.wholeTask}
           </button>
         )}
-        {hasHelp && mode === 'practice' && <LessonLinks ids={lab.lessons} />}
+        {hasHelp && hasLinks && <LessonLinks ids={lab.lessons} />}
         {hasMachines && !lab.isGuided && <FlagReference />}
-        {isAssigned && !lab.assigned && isSaved && mode === 'practice' && (
+        {isAssigned && !lab.assigned && savesWork && hasLinks && (
           <p>
             {texts.isHomework}{' '}
             <LabAnchor
@@ -114,7 +113,7 @@ export function TaskPane(props: Props) {
           type="button"
           className="btn primary"
           // In a talk, picking a step is the way on, and a guided lab checks each by itself.
-          hidden={judgment?.passed || (mode === 'talk' && lab.isGuided)}
+          hidden={judgment?.passed || (rules.isInTalk && lab.isGuided)}
           aria-disabled={isJudging}
           onClick={isJudging ? undefined : judge}
         >
@@ -136,7 +135,7 @@ export function TaskPane(props: Props) {
         )}
         {hasHelp && hasSolution && (
           <GiveUp
-            needsConfirmation={isSaved && !work.isSolved && !work.hasGivenUp}
+            needsConfirmation={savesWork && !work.isSolved && !work.hasGivenUp}
             onConfirm={() => {
               if (!work.isSolved) record({ hasGivenUp: true });
               setDebrief('requested');
@@ -149,13 +148,13 @@ export function TaskPane(props: Props) {
           opened={opened}
           actions={state.actions}
           takesFocus={debrief === 'requested'}
-          hasLinks={mode === 'practice'}
+          hasLinks={hasLinks}
           onHide={() => setDebrief(null)}
         />
       )}
       {(passed || isRevealed) && isInTalk && (
         <div className="labs-buttons">
-          <TalkNext point=".labs-debrief > .labs-prose" />
+          <ContinueButton point=".labs-debrief > .labs-prose" />
         </div>
       )}
     </section>

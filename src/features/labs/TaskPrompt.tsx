@@ -6,9 +6,9 @@ import { QuestionOptions } from '../../components/QuestionOptions';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatCommand } from '../../scenario/labs/formatCommand';
 import type { Lab } from '../../scenario/labs/types';
-import { changeView, type Store } from '../../store/store';
+import { changeView } from '../../store/store';
+import { useBallot } from '../activity/poll';
 import { consoleTexts } from '../console/consoleTexts';
-import { useClassPoll } from '../talk/useClassPoll';
 import { Words } from './CommandList';
 import { useLabTexts } from './labTexts';
 import { performActions } from './performActions';
@@ -18,11 +18,9 @@ interface Props {
   readonly lab: Lab;
   readonly isSolved: boolean;
   readonly isInTalk: boolean;
-  /** The page's store, which knows the class. */
-  readonly page: Store;
 }
 
-export default function TaskPrompt({ lab, isSolved, isInTalk, page }: Props) {
+export default function TaskPrompt({ lab, isSolved, isInTalk }: Props) {
   const orrery = useOrrery();
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
@@ -30,7 +28,7 @@ export default function TaskPrompt({ lab, isSolved, isInTalk, page }: Props) {
     () => listChoices(lab, isInTalk ? TALK_CHOICE_SEED : Math.floor(Math.random() * 2 ** 32)),
     [lab, isInTalk],
   );
-  const { ballot } = useClassPoll(page, null);
+  const ballot = useBallot({ isInTalk });
   const hasShell =
     useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null) ||
     lab.allow.some((entry) => entry.do === 'etcdctl');

@@ -20,15 +20,16 @@ import {
   type UndoEntry,
 } from '../../store/branches';
 import { getPresentTime } from '../../store/commandSteps';
+import { createNestedStore } from '../../store/nestedStore';
 import { subscribeToStorage } from '../../store/storage/storage';
-import { changeView, createOrreryStore, type State } from '../../store/store';
+import { changeView, type State } from '../../store/store';
+import { LAB_PAGE_KEYS } from '../../store/view';
 import { consoleStore, resetConsoleForRun } from '../console/consoleController';
 import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
 import { createDrafts } from './editorDrafts';
 import { restrictSession } from './labSession';
 import { needsReopening, type OpenedLab, readSavedAttempt, rememberWorkKey } from './openLab';
-import { replayWorkHandlers } from './replayWork';
 import { readWork, updateWork } from './savedWork';
 
 export interface LabRun {
@@ -37,7 +38,7 @@ export interface LabRun {
   start(): () => void;
   /** Removes all actions. Undo brings them back. */
   startOver(): Promise<void>;
-  /** Stores these actions in place of the current ones. A replay only passes them on. */
+  /** Stores these actions in place of the current ones. A replay stores nothing. */
   saveActions(actions: readonly UserAction[]): void;
   openActions(actions: readonly UserAction[]): Promise<void>;
 }
@@ -48,7 +49,7 @@ const services = new WeakMap<Orrery['store'], Pick<Orrery, 'store' | 'session'>>
 export function getLabServices(page: Orrery): Pick<Orrery, 'store' | 'session'> {
   const known = services.get(page.store);
   if (known !== undefined) return known;
-  const store = createOrreryStore();
+  const store = createNestedStore(page.store, LAB_PAGE_KEYS);
   const session = createSession({ store, createPlayer, clock: browserClock, onLessonStop() {} });
   services.set(page.store, { store, session });
   return { store, session };
@@ -146,24 +147,15 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       session.pauseAndSeek({ at: lab.start });
   }
 
-  function tellPage({ view: { pace, isBlack } }: State, before: State): void {
-    if (pace !== before.view.pace) changeView(page.store, { pace });
-    if (isBlack && !before.view.isBlack) changeView(page.store, { isBlack });
-  }
-
-  function followPage({ view }: State, before?: State): void {
-    if (view === before?.view) return;
-    const { lang, theme, reducedMotion, letterKeys, pace, manifests } = view;
-    const { talk, presenting, isBlack } = view;
-    changeView(store, { lang, theme, reducedMotion, letterKeys, pace, talk, presenting, isBlack });
-    // Dropped and pasted manifests arrive at the page.
+  /** Dropped and pasted manifests arrive at the page. */
+  function takeManifests({ view: { manifests } }: State): void {
     if (manifests === null) return;
     changeView(page.store, { manifests: null });
     if (scenario.cluster.kube !== null) changeView(store, { manifests });
   }
 
   return {
-    orrery: { ...page, store, session, labRules },
+    orrery: { ...page, store, session, labRules, pageStore: page.store },
     start() {
       const explicit = { lang: false, theme: false, rate: false };
       const route = { kind: 'custom', document: null } as const;
@@ -178,12 +170,8 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       const place = { page: 'stage', route, explicit, ...panels, notice: null } as const;
       showLabStage(store, place, { rate: scenario.rate, dock });
       resetConsoleForRun('');
-      followPage(page.store.getState());
-      const cleanups = [
-        page.store.subscribe(followPage),
-        store.subscribe(leaveSetup),
-        store.subscribe(tellPage),
-      ];
+      takeManifests(page.store.getState());
+      const cleanups = [page.store.subscribe(takeManifests), store.subscribe(leaveSetup)];
       if (replayed === null)
         cleanups.push(store.subscribe(save), subscribeToStorage(followStorage));
       const work = replayed ?? readSavedAttempt(opened);
@@ -203,7 +191,6 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
     },
     saveActions(actions) {
       if (replayed === null) write(actions, lab.start);
-      else replayWorkHandlers.get(page.store)?.({ actions });
     },
     async openActions(actions) {
       await open({ actions });

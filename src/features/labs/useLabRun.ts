@@ -6,13 +6,6 @@ import type { LabWork } from '../../scenario/labs/types';
 import { createLabRun, type LabRun } from './labRun';
 import type { OpenedLab } from './openLab';
 
-/** The context in which a lab is opened. `workspaceProps.ts` lists the features of each mode. */
-export type LabMode = 'practice' | 'exam' | 'assignment' | 'preview' | 'talk';
-
-export function savesWork(mode: LabMode | undefined): boolean {
-  return mode !== 'preview' && mode !== 'talk';
-}
-
 /**
  * Starts a run with `work`, or with the student's saved work if that is null. Returns null until it
  * has started.

@@ -4,9 +4,9 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getNextLessonId } from '../catalog/lessonPath';
 import { isFoundRun } from '../playback/lessonSteps';
 import { buildSegments, findSegmentIndex } from '../playback/trackSegments';
-import { getStepRange, isAtPartEdge } from '../talk/talkNavigation';
 import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
+import { getStepRange, isAtPartEdge } from './stepRange';
 
 const TaskLink = lazyComponent(() => import('./TaskLink'));
 

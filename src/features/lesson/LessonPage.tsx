@@ -26,12 +26,7 @@ import { FigureNumbers } from './FigureNumbers';
 import { LessonBar } from './LessonBar';
 import { LessonFigure } from './LessonFigure';
 import { Locator, useStepComponent } from './Locator';
-import {
-  getLessonContextStore,
-  LessonContext,
-  type LessonContextValue,
-  useLessonPlaybackState,
-} from './lessonContext';
+import { LessonContext, type LessonContextValue, useLessonPlaybackState } from './lessonContext';
 import {
   getFigureVariant,
   getSummaryStageHeight,
@@ -44,6 +39,7 @@ import { createLessonNavigation, persistGuesses } from './lessonNavigation';
 import { createLessonPlayback } from './lessonPlayback';
 import { lessonTexts } from './lessonTexts';
 import { StepNarration } from './StepNarration';
+import { useLessonActivity } from './useLessonActivity';
 import { useLessonKeys } from './useLessonKeys';
 
 // Loaded lazily, because it includes the texts of all explanations.
@@ -99,10 +95,7 @@ export function useLessonPlayback(next: CatalogEntry | null): LessonContextValue
     };
   }, [orrery, store, session, input]);
   useStepFromRoute(lessonContext, input !== undefined);
-  useEffect(() => {
-    getLessonContextStore(store).setState(lessonContext, true);
-    return () => getLessonContextStore(store).setState(null, true);
-  }, [store, lessonContext]);
+  useLessonActivity(lessonContext);
   return lessonContext;
 }
 

@@ -1,9 +1,9 @@
 import { createContext, useContext } from 'react';
 import { useStore } from 'zustand';
-import { createStore, type StoreApi } from 'zustand/vanilla';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Facts } from '../../player/narration';
-import type { Store } from '../../store/store';
+import type { Activity } from '../../store/activity';
+import type { State, Store } from '../../store/store';
 import { type FigureQuestion, getFigureQuestion } from '../playback/trackSegments';
 import type { LessonNavigation } from './lessonNavigation';
 import type { LessonPlayback, LessonPlaybackState } from './lessonPlayback';
@@ -16,14 +16,21 @@ export interface LessonContextValue {
 
 export const LessonContext = createContext<LessonContextValue | null>(null);
 
-const contextStores = new WeakMap<Store, StoreApi<LessonContextValue | null>>();
+/** A lesson's activity also carries its context, for code outside the lesson page. */
+interface LessonActivity extends Activity {
+  readonly lesson?: LessonContextValue;
+}
 
-/** The same context for code outside the lesson page. Its state is null while no lesson is open. */
-export function getLessonContextStore(store: Store): StoreApi<LessonContextValue | null> {
-  const contextStore =
-    contextStores.get(store) ?? createStore<LessonContextValue | null>()(() => null);
-  contextStores.set(store, contextStore);
-  return contextStore;
+export function getOpenLesson({ activity }: State): LessonContextValue | null {
+  const open: LessonActivity | null = activity;
+  return open?.lesson ?? null;
+}
+
+/** Calls `listener` when a lesson opens or closes. Returns an unsubscribe function. */
+export function subscribeToOpenLesson(store: Store, listener: () => void): () => void {
+  return store.subscribe((state, before) => {
+    if (getOpenLesson(state) !== getOpenLesson(before)) listener();
+  });
 }
 
 export function useLessonContext(): LessonContextValue {

@@ -2,8 +2,10 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Orrery } from '../../hooks/useOrrery';
 import type { Guess } from '../../protocols/guess';
 import type { AnyAction } from '../../sim/cluster/dispatch';
+import { requestActivityExit } from '../../store/actions/activity';
 import { turnToLessonStep } from '../../store/actions/navigation';
 import { adoptGuesses, recordGuess, skipPassedQuestions } from '../../store/actions/questions';
+import type { Direction } from '../../store/activity';
 import { clearAnswers, parseGuesses } from '../../store/guesses';
 import { parseSelection } from '../../store/selection';
 import { storageKey } from '../../store/storage/keys';
@@ -12,15 +14,17 @@ import { changeView, type Store, select } from '../../store/store';
 import { goToPreviousPage, isFoundRun } from '../playback/lessonSteps';
 import { switchToExplore } from '../playback/switchMode';
 import { getFigureQuestion } from '../playback/trackSegments';
-import { isAtPartEdge, moveInTalk } from '../talk/talkNavigation';
 import type { LessonPlayback, LessonPlaybackState } from './lessonPlayback';
 import { fetchAnswer } from './questionState';
+import { isAtPartEdge } from './stepRange';
 
 /** Navigation within a lesson. Buttons, keys and clicks on the figure all go through it. */
 export interface LessonNavigation {
   /** Goes to the next step. At an open question this is "Show me". */
   next(): void;
   back(): void;
+  /** Like `next` and `back`, but returns false where they would leave a talk's part. */
+  move(direction: Direction): boolean;
   /** Goes to any step and plays it. */
   goTo(step: number): void;
   answer(guess: Guess): void;
@@ -81,27 +85,38 @@ export function createLessonNavigation(
     return true;
   }
 
+  function goForward(): boolean {
+    const step = getCurrentStep();
+    const { step: shownStep, state } = playbackStore.getState();
+    // Ignore Next until the requested step has appeared, so that extra presses do not skip steps.
+    if (shownStep !== step) return true;
+    const lessonStep = getScenario()?.lesson[step];
+    const isAwaitingFeedback = lessonStep !== undefined && awaitFeedback(step);
+    const isAnswer =
+      lessonStep !== undefined && getFigureQuestion(getScenario()?.lesson[step - 1]) !== null;
+    const hasPendingReveal = isAnswer || getFigureQuestion(lessonStep) !== null;
+    // Next first finishes the animation if it ends in a question, an answer or a verdict.
+    if (isAwaitingFeedback || (hasPendingReveal && state !== 'over')) lessonPlayback.finish();
+    else if (isAtPartEdge(store.getState(), 1)) return false;
+    else showStep(step + 1);
+    return true;
+  }
+
+  function goBack(): boolean {
+    if (isAtPartEdge(store.getState(), -1)) return false;
+    if (getCurrentStep() === 0) goToPreviousPage(store);
+    showStep(getCurrentStep() - 1, true);
+    return true;
+  }
+
   return {
     next() {
-      const step = getCurrentStep();
-      const { step: shownStep, state } = playbackStore.getState();
-      // Ignore Next until the requested step has appeared, so that extra presses do not skip steps.
-      if (shownStep !== step) return;
-      const lessonStep = getScenario()?.lesson[step];
-      const isAwaitingFeedback = lessonStep !== undefined && awaitFeedback(step);
-      const isAnswer =
-        lessonStep !== undefined && getFigureQuestion(getScenario()?.lesson[step - 1]) !== null;
-      const hasPendingReveal = isAnswer || getFigureQuestion(lessonStep) !== null;
-      // Next first finishes the animation if it ends in a question, an answer or a verdict.
-      if (isAwaitingFeedback || (hasPendingReveal && state !== 'over')) lessonPlayback.finish();
-      else if (isAtPartEdge(store.getState(), 1)) moveInTalk(orrery, 1);
-      else showStep(step + 1);
+      if (!goForward()) requestActivityExit(store, 1);
     },
     back() {
-      if (isAtPartEdge(store.getState(), -1)) return moveInTalk(orrery, -1);
-      if (getCurrentStep() === 0) goToPreviousPage(store);
-      showStep(getCurrentStep() - 1, true);
+      if (!goBack()) requestActivityExit(store, -1);
     },
+    move: (direction) => (direction > 0 ? goForward() : goBack()),
     goTo: (step) => showStep(step),
     answer(guess) {
       const step = getCurrentStep();

@@ -5,6 +5,7 @@ import { findLessonCommand, type LessonCommand, useKeyboard } from '../../hooks/
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { changeView, type Store } from '../../store/store';
 import { getOtherLang } from '../../store/view';
+import { toggleVotes } from '../activity/poll';
 import { useLessonContext } from './lessonContext';
 import type { LessonPlaybackState } from './lessonPlayback';
 
@@ -74,14 +75,6 @@ function shouldOpenFind(store: Store): boolean {
   if (!view.presenting || view.talk || place.page !== 'lesson' || run === null) return false;
   const { id, lesson, summary } = run.input.scenario;
   return summary?.find !== undefined && place.step >= lesson.length && view.searchedIn !== id;
-}
-
-/** Votes can be shown at a question, once phones or the speaker view count them. */
-export function toggleVotes(store: Store): void {
-  const { place, run, view } = store.getState();
-  const hasQuestion =
-    place.page === 'lesson' ? run?.input.scenario.lesson[place.step]?.ask : view.levelPoll?.id;
-  if (hasQuestion && view.classroom) changeView(store, { votesOpen: !view.votesOpen });
 }
 
 const OPTION_SELECTOR = '[data-option]:enabled';

@@ -6,6 +6,8 @@
 import { useMemo } from 'react';
 import { OrreryContext } from '../../hooks/useOrrery';
 import type { LabWork } from '../../scenario/labs/types';
+import { DEFAULT_RULES } from '../../store/activity';
+import { useActivity } from '../activity/useActivity';
 import type { OpenedLab } from '../labs/openLab';
 import { useLabRun } from '../labs/useLabRun';
 import { Workspace } from '../workspace/Workspace';
@@ -26,6 +28,11 @@ export default function ExploreCluster({ opened, work, onClose }: Props) {
     return { ...opened, lab: { ...lab, allow: [{ do: 'etcdctl', choices: {} } as const] } };
   }, [opened]);
   const run = useLabRun(withCommandsAllowed, work);
+  useActivity({
+    kind: 'lab',
+    id: opened.scenario.id,
+    rules: { ...DEFAULT_RULES, savesWork: false },
+  });
   if (run === null) return null;
   const task = (
     <section className="labs-task">

@@ -8,15 +8,15 @@ import '../labs/task.css';
 import './levels.css';
 import { useEffect, useMemo, useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
-import { OrreryContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { OrreryContext, useOrreryState } from '../../hooks/useOrrery';
 import type { LabWork } from '../../scenario/labs/types';
 import type { Level } from '../../scenario/levels/level';
 import { toMoveActions } from '../../scenario/levels/moves';
 import { ROLE_LOADERS } from '../../views/levels/roleLoaders';
 import type { RoleView } from '../../views/levels/roleView';
-import { savesWork, useLabRun } from '../labs/useLabRun';
+import { getActivityRules } from '../labs/labActivity';
+import { useLabRun } from '../labs/useLabRun';
 import type { LabWorkspaceProps } from '../labs/workspaceProps';
-import { ignoreClick, useLabClicks } from '../talk/clicks';
 import { LevelContext } from './levelContext';
 import { RunningLevel, type RunningLevelProps } from './RunningLevel';
 
@@ -36,10 +36,10 @@ interface ClusterVisit {
 }
 
 export default function LevelWorkspace(props: Props) {
-  const { opened, level, replayed = null, mode } = props;
+  const { opened, level, replayed = null } = props;
   const lang = useOrreryState(({ view }) => view.lang);
   const view = useRoleView(level);
-  const isSaved = replayed === null && savesWork(mode);
+  const { savesWork } = getActivityRules(props);
   // Exploring the cluster unmounts `LevelRun`. Moves that are not saved to storage are kept in this
   // state, so that they are restored when the student returns.
   const [lastVisit, setLastVisit] = useState<ClusterVisit>();
@@ -58,8 +58,7 @@ export default function LevelWorkspace(props: Props) {
       <LevelRun
         {...props}
         key={`${opened.key} ${opened.seed}`}
-        work={isSaved ? null : (visit?.work ?? replayed ?? NO_WORK)}
-        isSaved={isSaved}
+        work={savesWork ? null : (visit?.work ?? replayed ?? NO_WORK)}
         isReady={openLevel !== null}
         onExplore={(moves) =>
           setLastVisit({
@@ -73,7 +72,7 @@ export default function LevelWorkspace(props: Props) {
   );
 }
 
-interface LevelRunProps extends Omit<RunningLevelProps, 'run' | 'page'> {
+interface LevelRunProps extends Omit<RunningLevelProps, 'run'> {
   /** The moves to start from, or null to continue the student's saved work. */
   readonly work: LabWork | null;
   /** Whether the role's drawings have loaded. The simulation starts without waiting for them. */
@@ -81,14 +80,11 @@ interface LevelRunProps extends Omit<RunningLevelProps, 'run' | 'page'> {
 }
 
 function LevelRun({ work, isReady, ...props }: LevelRunProps) {
-  const page = useOrrery();
   const run = useLabRun(props.opened, work);
-  // A presenter's clicker must not skip a level that is still loading.
-  useLabClicks(page.store, run === null || !isReady ? ignoreClick : null);
   if (run === null || !isReady) return <div className="labs-workspace" data-busy="true" />;
   return (
     <OrreryContext value={run.orrery}>
-      <RunningLevel {...props} run={run} page={page.store} />
+      <RunningLevel {...props} run={run} />
     </OrreryContext>
   );
 }

@@ -5,18 +5,20 @@
  */
 
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { type CommandFinder, findCommand, useKeyboard } from '../../hooks/keymap';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { LevelPlay } from '../../scenario/levels/types';
-import type { Store } from '../../store/store';
 import type { Price } from '../../views/levels/roleView';
+import { ContinueButton } from '../activity/ContinueButton';
+import { type Ballot, useBallot, useShowVotes } from '../activity/poll';
 import { findNextLevel } from '../catalog/levelCourse';
 import { LabAnchor } from '../labs/AttemptLink';
 import { LabNotices, ReplayNotice } from '../labs/LabNotices';
+import { getActivityRules } from '../labs/labActivity';
 import type { LabRun } from '../labs/labRun';
 import { buildLabLink, findUnusedSeed } from '../labs/openLab';
 import { useLabProgress } from '../labs/useLabProgress';
 import type { LabWorkspaceProps } from '../labs/workspaceProps';
-import { TalkNext } from '../talk/TalkNext';
 import { Comparison } from './Comparison';
 import { DecisionBoard } from './DecisionBoard';
 import { Findings } from './Findings';
@@ -27,18 +29,11 @@ import { useLevelTexts } from './levelTexts';
 import { MoveList } from './MoveList';
 import { Reveal } from './Reveal';
 import { StageHeader } from './StageHeader';
-import { useClassVote } from './useClassVote';
-import { useLevelAnswer } from './useLevelAnswer';
-import { useLevelClicks } from './useLevelClicks';
-import { useLevelKeys } from './useLevelKeys';
+import { useLevelActivity } from './useLevelActivity';
 import { type Moves, useMoves } from './useMoves';
 
 export interface RunningLevelProps extends LabWorkspaceProps {
   readonly run: LabRun;
-  /** The store of the surrounding page. The level's own run is in a separate store. */
-  readonly page: Store;
-  /** Whether the student's progress in this level is saved. */
-  readonly isSaved: boolean;
   /** Opens the cluster with these moves in the ordinary workspace. */
   readonly onExplore: (moves: readonly string[]) => void;
 }
@@ -65,19 +60,21 @@ interface StageChoice {
  */
 const RULE_SELECTOR = '[data-finding="rule"]';
 
+const findUndoKey: CommandFinder<'undo'> = (keystroke, allowsCharacters) =>
+  findCommand(keystroke, allowsCharacters) === 'undo' ? 'undo' : null;
+
 export function RunningLevel(props: RunningLevelProps) {
-  const { run, isSaved, mode = 'practice', replayed = null, hasTitle = true } = props;
+  const { run, replayed = null, hasTitle = true } = props;
+  const rules = getActivityRules(props);
+  const { savesWork, hasLinks, hasHints } = rules;
   const { opened, view, context, realName } = useLevel();
   const { lab } = opened;
   const texts = useLevelTexts();
-  const isForClass = mode === 'talk';
-  const { moves, showVotes, isVoting, findClassChoice } = useClassVote(
-    props.page,
-    useMoves(lab, run),
-    isForClass,
-  );
+  const [ballot, showVotes] = [useBallot(rules), useShowVotes()];
+  const ownMoves = useMoves(lab, run);
+  const moves = ballot === null ? ownMoves : withVoting(ownMoves, ballot);
   const { play } = moves;
-  const { work, record, isAssigned } = useLabProgress(opened, isSaved);
+  const { work, record, isAssigned } = useLabProgress(opened, savesWork);
   const [lastChoice, setLastChoice] = useState<StageChoice | null>(null);
   const stageChoice =
     lastChoice?.play === play ? lastChoice : { play, stage: null, experiment: null };
@@ -92,7 +89,11 @@ export function RunningLevel(props: RunningLevelProps) {
   useEffect(() => {
     if (isSolved && !work.isSolved) record({ isSolved: true });
   }, [isSolved]);
-  useLevelKeys(moves, showVotes);
+  useKeyboard(
+    findUndoKey,
+    () => moves.canUndo && moves.undo(),
+    useOrreryState(({ view }) => view.letterKeys),
+  );
 
   const stage = useRef<HTMLDivElement>(null);
   // A move or an undo can remove the focused element. The stage then receives the focus.
@@ -103,16 +104,14 @@ export function RunningLevel(props: RunningLevelProps) {
   }, [play, lastChoice]);
 
   // Giving up shows the real component's moves, which would spoil homework, an exam or a vote.
-  const mayGiveUp = !isAssigned && mode !== 'assignment' && mode !== 'exam' && !isVoting;
+  const mayGiveUp = !isAssigned && rules.hasSolution && ballot === null;
   const isComparing = stageChoice.stage === 'comparison';
-  useLevelClicks(props.page, { lab, moves, isComparing, showStage, findClassChoice });
-  useLevelAnswer(play);
+  useLevelActivity({ rules, moves, isComparing, showStage });
   // A student is going through a talk, such as the first hour, without a presenter.
   const isInSoloTalk = useOrreryState(({ view }) => view.talk?.alone !== undefined);
-  const hasLinks = mode === 'practice';
   const nextLevel = findNextLevel(opened.scenario.id);
   // A preview is inside the editor's page, which has its own `main`.
-  const Main = mode === 'preview' ? 'div' : 'main';
+  const Main = rules.isNested ? 'div' : 'main';
 
   function giveUp(): void {
     if (!work.isSolved) record({ hasGivenUp: true });
@@ -169,7 +168,7 @@ export function RunningLevel(props: RunningLevelProps) {
   const isLost = play?.status === 'lost';
   // In a talk, the comparison is followed by the talk's next part, so Undo is not highlighted and
   // no hint is offered.
-  const isLeavingForTalk = mode === 'talk' && isComparing;
+  const isLeavingForTalk = rules.isInTalk && isComparing;
   const undoButton = (
     <button
       key="undo"
@@ -207,15 +206,15 @@ export function RunningLevel(props: RunningLevelProps) {
             {nextLevel ? texts.nextLevel : texts.allLevels}
           </a>
         )}
-        <TalkNext point={RULE_SELECTOR} />
+        <ContinueButton point={RULE_SELECTOR} />
       </>
     );
   }
 
   function renderUnsolvedButtons() {
     // After a single move, Undo has the same effect as starting over, so only Undo is offered.
-    const canStartOver = isLost && play.turns.length > 1 && mode !== 'talk';
-    const hasHintLeft = mode !== 'exam' && work.hints < lab.hints.length && !isLeavingForTalk;
+    const canStartOver = isLost && play.turns.length > 1 && !rules.isInTalk;
+    const hasHintLeft = hasHints && work.hints < lab.hints.length && !isLeavingForTalk;
     return (
       <>
         {undoButton}
@@ -239,7 +238,7 @@ export function RunningLevel(props: RunningLevelProps) {
             {isComparing ? texts.backToMove : texts.letTry(realName)}
           </button>
         )}
-        {isComparing && <TalkNext point={RULE_SELECTOR} />}
+        {isComparing && <ContinueButton point={RULE_SELECTOR} />}
       </>
     );
   }
@@ -252,7 +251,7 @@ export function RunningLevel(props: RunningLevelProps) {
       data-seed={opened.seed}
       data-busy={moves.isPending}
     >
-      {replayed !== null && mode === 'practice' && <ReplayNotice opened={opened} />}
+      {replayed !== null && hasLinks && <ReplayNotice opened={opened} />}
       <LabNotices opened={opened} replayed={replayed} />
       {moves.unusedCount > 0 && <p role="status">{texts.unusedMoves(moves.unusedCount)}</p>}
       <Main
@@ -268,7 +267,7 @@ export function RunningLevel(props: RunningLevelProps) {
         >
           {renderStage()}
         </div>
-        <LevelPane {...{ play, hasTitle, buttons }} hintCount={mode === 'exam' ? 0 : work.hints}>
+        <LevelPane {...{ play, hasTitle, buttons }} hintCount={hasHints ? work.hints : 0}>
           {play !== null && (isSolved || isComparing) ? (
             <Findings
               {...{ play, hasLinks }}
@@ -280,7 +279,7 @@ export function RunningLevel(props: RunningLevelProps) {
           ) : (
             <>
               <MoveList turns={play?.turns ?? []} />
-              {isSaved && hasLinks && <FoundRules />}
+              {savesWork && hasLinks && <FoundRules />}
             </>
           )}
           {props.renderExtra && <EmbedderExtra moves={moves} render={props.renderExtra} />}
@@ -288,6 +287,17 @@ export function RunningLevel(props: RunningLevelProps) {
       </Main>
     </div>
   );
+}
+
+/** On a phone that follows the class, a move is a vote, and nothing can be undone. */
+function withVoting(moves: Moves, { chosen, vote }: Ballot): Moves {
+  const options = moves.play?.next?.options ?? [];
+  return {
+    ...moves,
+    chosen: options[chosen ?? -1] ?? null,
+    canUndo: false,
+    move: (option) => vote(options.indexOf(option)),
+  };
 }
 
 interface ExtraProps {

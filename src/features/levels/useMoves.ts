@@ -19,6 +19,9 @@ export interface Moves {
    */
   readonly play: LevelPlay | null;
   readonly isPending: boolean;
+  /** All moves, also one that is not in `play` yet. */
+  readonly made: readonly string[];
+  readonly changeCount: number;
   /** The move that the student has just made and that is not in `play` yet, or null. */
   readonly chosen: string | null;
   /** The number of saved moves that match no decision of the level, as in a hand-edited link. */
@@ -44,6 +47,7 @@ export function useMoves(lab: Lab, run: LabRun): Moves {
     () => (movesJson === undefined ? null : { moves: JSON.parse(movesJson) as readonly string[] }),
     [movesJson],
   );
+  const [changeCount, setChangeCount] = useState(0);
   const answer = useLevelQuery(request);
   const play = answer?.play ?? null;
   const isPending = answer === null || answer.request.moves?.join() !== request?.moves.join();
@@ -62,6 +66,7 @@ export function useMoves(lab: Lab, run: LabRun): Moves {
 
   function replaceMoves(moves: readonly string[]): void {
     movesAheadOfStore.current = moves;
+    setChangeCount((count) => count + 1);
     setMovesJson(JSON.stringify(moves));
     run.saveActions(toMoveActions(lab, moves));
   }
@@ -71,6 +76,8 @@ export function useMoves(lab: Lab, run: LabRun): Moves {
   return {
     play,
     isPending,
+    made: latestMoves,
+    changeCount,
     chosen: hasAddedMove ? (requestedMoves.at(-1) ?? null) : null,
     unusedCount: isPending ? 0 : requestedMoves.length - playedMoves.length,
     canUndo: latestMoves.length > 0,

@@ -2,17 +2,14 @@ import { useCallback, useEffect, useRef } from 'react';
 import { type CommandFinder, findCommand, useKeyboard } from '../../hooks/keymap';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { type Orrery, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { Activity, Direction } from '../../store/activity';
 import { changeView, getUserActions, type State } from '../../store/store';
 import { isPresented } from '../../store/view';
+import { playNextCommandStep, showPreviousCommandStep } from '../activity/clickerSteps';
 import { accessTabStorage } from '../classroom/tabStorage';
 import { switchToLesson } from '../playback/switchMode';
-import {
-  type Direction,
-  labClickHandlers,
-  playNextCommandStep,
-  showPreviousCommandStep,
-} from './clicks';
 import { findCommandIndex, showCommand } from './demonstration';
+import { followActivity } from './followActivity';
 import { getDemonstration, isOpeningPart, moveInTalk } from './talkNavigation';
 
 const TalkProgress = lazyComponent(() => import('./TalkProgress'));
@@ -37,14 +34,20 @@ async function handleClick(orrery: Orrery, direction: Direction): Promise<void> 
   await session.waitForEdits();
   const state = store.getState();
   if (state.place.page !== page || isOpeningPart(state)) return;
-  // A slide that has no handler yet is still loading.
-  const isSlide = page === 'talk' && state.view.talk !== null;
-  if (isSlide && !labClickHandlers.has(store)) return;
-  if (await (labClickHandlers.get(store)?.(direction) ?? moveInRun(orrery, direction))) return;
+  const { activity, view } = state;
+  // These pages have an activity once they have loaded, except in the speaker view.
+  const isLoading = activity === null && view.role !== 'speaker' && ['talk', 'lab'].includes(page);
+  if (isLoading) return;
+  const isUsed = activity === null ? moveInRun(orrery, direction) : moveIn(activity, direction);
+  if (await isUsed) return;
   // An earlier press may have opened the next part meanwhile, which this one must not skip.
   if (getPartIndex(store.getState()) !== pressedIn) return;
   if (isOnDetour(state)) await switchToLesson(store, session);
   else moveInTalk(orrery, direction);
+}
+
+function moveIn(activity: Activity, direction: Direction): boolean | Promise<boolean> {
+  return direction > 0 ? activity.next() : activity.back();
 }
 
 /** The speaker view has neither a lab's run nor a command's output, so the projector takes the press. */
@@ -88,13 +91,17 @@ export default function Clicker() {
     accessTabStorage('talk', talk && JSON.stringify(talk));
     return () => void accessTabStorage('talk', null);
   }, [store, talk]);
+  useEffect(() => (talk === null ? undefined : followActivity(orrery, talk)), [orrery, talk]);
   const findDirection = useCallback<CommandFinder<Direction>>(
     ({ key, ctrlKey }) => {
       const state = store.getState();
       // A student who plays alone scrolls with these keys.
       if (state.view.talk !== null && !isPresented(state.view)) return null;
-      const isInTalk = state.view.talk !== null && state.place.page !== 'lesson';
-      const isPresentedLab = state.view.presenting !== null && labClickHandlers.has(store);
+      // A lesson's page has these keys itself.
+      if (state.place.page === 'lesson') return null;
+      const isInTalk = state.view.talk !== null;
+      const hasLab = state.activity !== null || state.place.page === 'lab';
+      const isPresentedLab = state.view.presenting !== null && hasLab;
       if (ctrlKey || state.view.isBlack || !(isInTalk || isPresentedLab || isOnDetour(state)))
         return null;
       return key === 'PageDown' ? 1 : key === 'PageUp' ? -1 : null;

@@ -7,8 +7,10 @@ import { useCallback, useState } from 'react';
 import { CodeText } from '../../components/LabText';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getPartKey } from '../../protocols/talk';
+import { LEVEL_ANSWER_ID, TALK_RULES } from '../../store/activity';
+import { scrollOnward } from '../activity/clickerSteps';
+import { useActivity } from '../activity/useActivity';
 import { GUIDE_ENTRIES, LAB_ENTRIES, LEVEL_ENTRIES } from '../catalog/shippedLabs';
-import { type ClickHandler, scrollOnward, useLabClicks } from './clicks';
 import { chooseNextLessons } from './nextLessons';
 import { readPlayedTalk, type TalkAnswer, updatePlayedTalk } from './playedTalks';
 import { SlideFrame } from './SlideFrame';
@@ -18,20 +20,18 @@ import { useCatalog } from './talkDraft';
 import { HOUR_NAME } from './talkLinks';
 import { moveInTalk, openPart } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';
-import { LEVEL_ANSWER_ID } from './useTalkAnswer';
 
 /** How many mistakes are listed directly. More would not fit on one page, so they are collapsed. */
 const UNFOLDED_MISTAKES = 4;
 
-const scrollEnding: ClickHandler = async (direction) =>
-  direction > 0 && scrollOnward(document.querySelector('main.ending'));
+const scrollEnding = () => scrollOnward(document.querySelector('main.ending'));
 
 export default function Ending() {
   const orrery = useOrrery();
   const texts = useTalkTexts();
   const { lang, talk } = useOrreryState(({ view }) => view);
   const { lessons, getTitle } = useCatalog();
-  useLabClicks(orrery.store, scrollEnding);
+  useActivity({ kind: 'slide', id: ENDING.target, rules: TALK_RULES, next: scrollEnding });
   // `talk` is null on a student's phone that follows a presenter. The introductory talk, "The first
   // hour", is then assumed.
   const parts =

@@ -3,9 +3,9 @@ import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { MAX_PART_MINUTES, type Talk, type TalkPart } from '../../protocols/talk';
 import { listStepIds } from '../../scenario/stepIds';
+import { getStepRange } from '../lesson/stepRange';
 import { buildTrack, findSegmentIndex } from '../playback/trackSegments';
 import { createLessonPart, sumMinutes, useCatalog } from './talkDraft';
-import { getStepRange } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';
 
 interface Props {

@@ -3,19 +3,21 @@
  * about it, and after the answer what comes next.
  */
 
-import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { CodeText } from '../../components/LabText';
 import { QuestionOptions } from '../../components/QuestionOptions';
 import { type CommandFinder, findLessonCommand, useKeyboard } from '../../hooks/keymap';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { type ClickHandler, scrollOnward, useLabClicks } from './clicks';
+import type { Lang } from '../../i18n/text';
+import { type Answer, formatPosition, TALK_RULES } from '../../store/activity';
+import { scrollOnward } from '../activity/clickerSteps';
+import { findClassChoice, useBallot } from '../activity/poll';
+import { useActivity } from '../activity/useActivity';
 import { SlideCluster } from './SlideCluster';
 import { SlideFrame } from './SlideFrame';
 import type { Slide } from './story/slides';
 import { moveInTalk } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';
-import { useClassPoll } from './useClassPoll';
-import { useTalkAnswer } from './useTalkAnswer';
 
 interface Props {
   readonly id: string;
@@ -24,17 +26,15 @@ interface Props {
   readonly isAnswered: boolean;
 }
 
-const findSlideCommand: CommandFinder<'votes' | 'next'> = (keystroke, allowsCharacters) => {
-  const command = findLessonCommand(keystroke, allowsCharacters);
-  const applies = command === 'votes' || (command === 'next' && keystroke.key === 'ArrowRight');
-  return applies ? command : null;
-};
+const findNextKey: CommandFinder<'next'> = (keystroke, allowsCharacters) =>
+  keystroke.key === 'ArrowRight' && findLessonCommand(keystroke, allowsCharacters) === 'next'
+    ? 'next'
+    : null;
 
 export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
   const orrery = useOrrery();
   const texts = useTalkTexts();
   const { lang, talk, letterKeys } = useOrreryState(({ view }) => view);
-  const recordAnswer = useTalkAnswer();
   /** Null until the answer is shown. `chosen` is null if it was shown without a choice. */
   const [answer, setAnswer] = useState<{ readonly chosen: number | null } | null>(
     isLinkAnswered ? { chosen: null } : null,
@@ -46,68 +46,45 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
   const isAnswered = answer !== null;
   const { options } = slide;
   const rightIndex = options.findIndex(({ isRight }) => isRight);
-  // An empty id closes the class's poll.
-  const poll = useMemo(
-    () => ({
-      id: isAnswered ? '' : `slide/0/${id}`,
-      link: `#/talk/slide/${id}${isAnswered ? '/answer' : ''}`,
-      question: slide.question[lang],
-      options: options.map(({ text }) => text[lang]),
-      answer: rightIndex,
-      reasons: options.map(({ because }) => toPlainText(because[lang])),
-    }),
-    [id, slide, options, rightIndex, lang, isAnswered],
-  );
-  const { ballot, showVotes, findClassChoice } = useClassPoll(orrery.store, poll);
+  const ballot = useBallot(TALK_RULES);
   const chosen = answer?.chosen ?? ballot?.chosen ?? null;
-
-  function choose(index: number): void {
-    const option = options[index];
-    const rightOption = options[rightIndex];
-    if (option === undefined || rightOption === undefined) return;
-    // On a phone that follows the class, a choice is a vote, and the presenter shows the answer.
-    if (ballot !== null) {
-      ballot.vote(index);
-      return;
-    }
-    setAnswer({ chosen: index });
-    recordAnswer({
-      id: 'question',
-      question: slide.question[lang],
-      chosen: option.text[lang],
-      correct: `${rightOption.text[lang]} — ${toPlainText(rightOption.because[lang])}`,
-      isRight: option === rightOption,
-    });
-  }
+  // On a phone that follows the class, a choice is a vote, and the presenter shows the answer.
+  const choose = ballot?.vote ?? ((option: number) => setAnswer({ chosen: option }));
   const next = () => (isAnswered ? moveInTalk(orrery, 1) : setAnswer({ chosen: null }));
-  useKeyboard(
-    findSlideCommand,
-    (command) => {
-      if (command === 'votes') showVotes?.();
-      else if (ballot === null) next();
-    },
-    letterKeys,
-  );
+  useKeyboard(findNextKey, () => ballot === null && next(), letterKeys);
 
   const resultRef = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (isAnswered) resultRef.current?.scrollIntoView({ block: 'nearest' });
   }, [isAnswered]);
-  // A presenter's clicker scrolls to the end of the text, shows the answer, and then moves on.
-  const onClick = useCallback<ClickHandler>(
-    async (direction) => {
-      if (direction < 0) {
-        setAnswer(null);
-        return isAnswered;
-      }
+  const question = {
+    text: slide.question[lang],
+    options: options.map(({ text }) => text[lang]),
+    answer: rightIndex,
+    reasons: options.map(({ because }) => toPlainText(because[lang])),
+  };
+  useActivity({
+    kind: 'slide',
+    id,
+    rules: TALK_RULES,
+    position: formatPosition('slide', 0, id),
+    question: isAnswered ? null : question,
+    answers: listAnswers(slide, answer?.chosen ?? null, lang),
+    save: async () => ({
+      route: { kind: 'talk', payload: `slide/${id}${isAnswered ? '/answer' : ''}` },
+      view: {},
+    }),
+    // Next scrolls to the end of the text, and then shows the answer.
+    next() {
       if (scrollTowardEnd(resultRef.current)) return true;
-      if (isAnswered) return false;
-      setAnswer({ chosen: findClassChoice() });
-      return true;
+      if (!isAnswered) setAnswer({ chosen: findClassChoice(orrery.store.getState()) });
+      return !isAnswered;
     },
-    [isAnswered, findClassChoice],
-  );
-  useLabClicks(orrery.store, onClick);
+    back() {
+      setAnswer(null);
+      return isAnswered;
+    },
+  });
 
   const buttons = talk !== null && (
     <>
@@ -187,6 +164,21 @@ export function SlidePage({ id, slide, isAnswered: isLinkAnswered }: Props) {
       </div>
     </SlideFrame>
   );
+}
+
+function listAnswers({ question, options }: Slide, chosen: number | null, lang: Lang): Answer[] {
+  const option = options[chosen ?? -1];
+  const right = options.find(({ isRight }) => isRight);
+  if (option === undefined || right === undefined) return [];
+  return [
+    {
+      id: 'question',
+      question: question[lang],
+      chosen: option.text[lang],
+      correct: `${right.text[lang]} — ${toPlainText(right.because[lang])}`,
+      isRight: option === right,
+    },
+  ];
 }
 
 const ROUNDING_PIXELS = 1;

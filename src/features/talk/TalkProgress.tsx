@@ -1,19 +1,12 @@
-/**
- * While a student goes through a talk (a sequence of slides, lessons and labs) without a presenter,
- * this stores where they are and how they answer. It renders nothing.
- */
+/** Stores where a student is in a talk that they play alone. It renders nothing. */
 
 import { useEffect } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { renderNarration } from '../../player/narration';
-import type { QuestionAnswer } from '../../player/types';
-import type { Guess } from '../../protocols/guess';
 import { getPartKey, type TalkPart } from '../../protocols/talk';
 import { listStepIds } from '../../scenario/stepIds';
 import type { AppLocation } from '../../store/appLocation';
-import { isCorrectGuess } from '../../store/guesses';
 import { changeView, type State } from '../../store/store';
-import { readPlayedTalk, recordAnswer, type TalkAnswer, updatePlayedTalk } from './playedTalks';
+import { readPlayedTalk, updatePlayedTalk } from './playedTalks';
 import { findChapterIndex, isEnding } from './talkChapters';
 import { getPartLink } from './talkNavigation';
 
@@ -33,7 +26,7 @@ export default function TalkProgress() {
       link: stored.part === partKey ? stored.link : undefined,
     });
     const storeProgress = (state: State, previous?: State): void => {
-      const { place, run, guesses, view } = state;
+      const { place, run, view } = state;
       if (view.talk !== talk) return;
       // If the student navigates elsewhere, the talk ends, so that its buttons do not appear there.
       if (!showsPart(place, part)) changeView(store, { talk: null });
@@ -43,9 +36,6 @@ export default function TalkProgress() {
         const from = listStepIds(run.input.scenario)[place.step];
         updatePlayedTalk(name, { link: getPartLink({ ...part, from }) });
       }
-      if (guesses !== previous?.guesses)
-        for (const answer of listLessonAnswers(state))
-          recordAnswer(name, { ...answer, part: partKey });
     };
     storeProgress(store.getState());
     return store.subscribe(storeProgress);
@@ -62,34 +52,4 @@ function showsPart(place: AppLocation, { kind, target }: TalkPart): boolean {
   if (source === null) return false;
   // A part of kind `moment` is a link to an arbitrary run, so it has no id to compare.
   return kind === 'moment' || ('id' in source && source.id === target);
-}
-
-/**
- * Returns the open lesson's questions that the student has answered, and whose correct answer is
- * known.
- */
-function listLessonAnswers({ run, guesses, view: { lang } }: State): Omit<TalkAnswer, 'part'>[] {
-  return (run?.input.scenario.lesson ?? []).flatMap(({ id, ask }, step) => {
-    const entry = guesses[step];
-    if (ask === null || entry?.state !== 'guessed' || entry.answer === null) return [];
-    const { guess, answer } = entry;
-    const facts = { ...run?.lesson.steps[step]?.facts, ...answer.facts };
-    const render = (text: string) =>
-      renderNarration(text, facts, lang)
-        .map((segment) => ('text' in segment ? segment.text : '…'))
-        .join('');
-    const format = (given: Guess | QuestionAnswer): string => {
-      if (given.kind === 'entity') return given.entity.slice(given.entity.lastIndexOf('/') + 1);
-      if (given.kind === 'number') return String(given.value);
-      if (given.kind === 'order') return given.order.map((index) => index + 1).join(', ');
-      return ask.kind === 'choice' ? render(ask.options[given.option]?.text[lang] ?? '') : '';
-    };
-    return {
-      id: id ?? String(step),
-      question: render(ask.question[lang]),
-      chosen: format(guess),
-      correct: format(answer),
-      isRight: isCorrectGuess(guess, answer),
-    };
-  });
 }

@@ -5,11 +5,11 @@
 
 import type { Orrery } from '../../hooks/useOrrery';
 import type { UserAction } from '../../scenario/types';
+import type { Direction } from '../../store/activity';
 import { getCurrentBranch } from '../../store/branches';
 import { getPresentTime } from '../../store/commandSteps';
 import type { State } from '../../store/store';
 import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
-import type { Direction } from './clicks';
 
 /**
  * A command's result is shown this long before the next command starts. That leaves a microsecond

@@ -10,12 +10,13 @@ import { describeUserActions } from '../actions/branchTexts';
 import { buildHandout, buildListHandout, type Handout, toStandaloneHtml } from '../export/handout';
 import { buildLessonScript } from '../export/lessonSlides';
 import type { ExportJob } from '../export/offscreen';
+import { getStepRange } from '../lesson/stepRange';
 import { resolveLink } from '../links/resolveLink';
 import { fitToQrCode } from '../links/sharedLink';
 import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
 import { findSlide } from './talkChapters';
-import { getPartLink, getStepRange } from './talkNavigation';
+import { getPartLink } from './talkNavigation';
 
 /** Returns an HTML file. Every part must have its title, and `url` is the talk's link. */
 export async function buildTalkHandout(

@@ -4,8 +4,7 @@ import { lazyImport } from '../../hooks/lazyModule';
 import type { Orrery } from '../../hooks/useOrrery';
 import { parseLink } from '../../protocols/link/link';
 import type { RunningTalk, Talk, TalkPart } from '../../protocols/talk';
-import { listStepIds, SUMMARY_STEP_ID } from '../../scenario/stepIds';
-import type { Scenario } from '../../scenario/types';
+import { SUMMARY_STEP_ID } from '../../scenario/stepIds';
 import type { State } from '../../store/store';
 import type { Demonstration } from './demonstration';
 
@@ -23,22 +22,6 @@ export function getPartLink({ kind, target, from, to, seed }: TalkPart, isAtEnd 
   if (kind === 'lab') return `#/lab/${target}${seed === undefined ? '' : `?seed=${seed}`}`;
   const step = isAtEnd ? to || SUMMARY_STEP_ID : from;
   return `#/s/${target}${step ? `?s=${step}` : ''}`;
-}
-
-/** The first and last step of a part. A step that the lesson no longer has sets no limit. */
-export function getStepRange(scenario: Scenario, part?: TalkPart): readonly [number, number] {
-  const ids = listStepIds(scenario);
-  const last = ids.indexOf(part?.to ?? '');
-  return [Math.max(0, ids.indexOf(part?.from ?? '')), last < 0 ? ids.length - 1 : last];
-}
-
-/** Whether the lesson's next or previous step is outside the talk's current part. */
-export function isAtPartEdge({ view: { talk }, place, run }: State, direction: 1 | -1): boolean {
-  if (talk === null || run === null || place.page !== 'lesson') return false;
-  const { scenario } = run.input;
-  const part = talk.parts[talk.index];
-  const [first, last] = getStepRange(scenario, part?.target === scenario.id ? part : undefined);
-  return direction > 0 ? place.step >= last : place.step <= first;
 }
 
 interface PartPosition {

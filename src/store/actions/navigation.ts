@@ -3,7 +3,7 @@
 import type { AppLocation, LinkNoticeData } from '../appLocation';
 import { reducePlayback } from '../playback';
 import type { Store } from '../store';
-import { DEFAULT_VIEW, DIALOGS_CLOSED, type View } from '../view';
+import { DEFAULT_VIEW, DIALOGS_CLOSED, LAB_PAGE_KEYS, pickView, type View } from '../view';
 
 type Page<P extends AppLocation['page']> = Extract<AppLocation, { readonly page: P }>;
 
@@ -95,5 +95,6 @@ export function showLabStage(
   place: Page<'stage'>,
   { rate, dock }: Pick<View, 'rate' | 'dock'>,
 ): void {
-  store.setState({ place, view: { ...DEFAULT_VIEW, rate, free: true, dock } });
+  const settings = pickView(store.getState().view, LAB_PAGE_KEYS);
+  store.setState({ place, view: { ...DEFAULT_VIEW, ...settings, rate, free: true, dock } });
 }

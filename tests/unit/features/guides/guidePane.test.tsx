@@ -15,12 +15,13 @@ import type { PartFlow } from '../../../../src/features/guides/usePartFlow';
 import type { OpenedLab } from '../../../../src/features/labs/openLab';
 import { readWork, updateWork } from '../../../../src/features/labs/savedWork';
 import type { ChecklistState } from '../../../../src/features/labs/useChecklist';
-import type { ClickHandler } from '../../../../src/features/talk/clicks';
 import type { RunningTalk } from '../../../../src/protocols/talk';
 import { readGuides } from '../../../../src/scenario/guides/readGuides';
 import type { Course } from '../../../../src/scenario/guides/types';
 import { readDocument } from '../../../../src/scenario/read';
-import { createOrreryStore } from '../../../../src/store/store';
+import { DEFAULT_RULES, TALK_RULES } from '../../../../src/store/activity';
+import { createOrreryStore, type Store } from '../../../../src/store/store';
+import { pressClicker } from '../../../support/activity';
 import { findControl, press, pressKey, waitUntil } from '../../../support/controls';
 import { partial } from '../../../support/partial';
 import { createRecordingPage } from '../../../support/recordingPage';
@@ -153,23 +154,23 @@ afterEach(() => {
 const createChecks = (fields: Parameters<typeof partial<ChecklistState>>[0] = {}) =>
   partial<ChecklistState>({ checklist: null, judgment: null, actions: [], ...fields });
 
-function renderPane(changes: Partial<ComponentProps<typeof GuidePane>> = {}) {
-  const clicker: { current: ClickHandler | null } = { current: null };
+interface PaneOptions extends Partial<ComponentProps<typeof GuidePane>> {
+  readonly page?: Store;
+  readonly isSaved?: boolean;
+}
+
+function renderPane({ page = createOrreryStore(), isSaved = true, ...changes }: PaneOptions = {}) {
   const props = {
     opened: CHECKED_GUIDE,
-    isSaved: true,
-    hasLinks: false,
+    rules: { ...DEFAULT_RULES, savesWork: isSaved },
     hasTitle: true,
-    page: createOrreryStore(),
-    isForClass: false,
     state: createChecks(),
     slide: undefined,
-    clicker,
     children: null,
     ...changes,
   };
   const lab = createRecordingPage(props.opened.scenario);
-  const pane = renderAlone(<GuidePane {...props} />, lab);
+  const pane = renderAlone(<GuidePane {...props} />, { ...lab, pageStore: page });
   const settle = () => act(() => waitForGuide(lab.store));
   return {
     ...pane,
@@ -183,7 +184,7 @@ function renderPane(changes: Partial<ComponentProps<typeof GuidePane>> = {}) {
       await pane.click(`[data-option="${option}"]`);
       await settle();
     },
-    pressClicker: (direction: 1 | -1) => act(async () => clicker.current?.(direction)),
+    pressClicker: (direction: 1 | -1) => pressClicker(page, direction),
   };
 }
 
@@ -312,7 +313,7 @@ describe('a presented guide', () => {
   test('the class is asked the open question until it is answered, and H shows its votes', async () => {
     const page = createOrreryStore({ classroom: 'joined' });
     const getView = () => page.getState().view;
-    const pane = renderPane({ page, isForClass: true });
+    const pane = renderPane({ page, rules: TALK_RULES });
     await pane.pressAndWait('Next');
     await waitUntil(() =>
       expect(getView().levelPoll).toMatchObject({
@@ -337,7 +338,7 @@ describe('a presented guide', () => {
     { isForClass: false, vote: undefined, commands: ['openPart', 'kubectl get nodes'] },
   ])("a phone's choice is a vote only in the class's guide ($isForClass)", async (row) => {
     const page = createOrreryStore({ role: 'follower', isLed: true });
-    const pane = renderPane({ page, isForClass: row.isForClass });
+    const pane = renderPane({ page, rules: row.isForClass ? TALK_RULES : DEFAULT_RULES });
     await pane.pressAndWait('Next');
     await pane.choose(1);
     expect(page.getState().view.levelVote?.option).toBe(row.vote);

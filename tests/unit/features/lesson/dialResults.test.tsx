@@ -1,3 +1,5 @@
+// @vitest-environment happy-dom
+
 import { expect, test } from 'vitest';
 import { useDialResults } from '../../../../src/features/lesson/useDialResults';
 import type { LessonDial } from '../../../../src/scenario/dials';

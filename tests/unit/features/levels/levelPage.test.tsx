@@ -5,18 +5,19 @@
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createLabRun, getLabServices } from '../../../../src/features/labs/labRun';
 import { openLab } from '../../../../src/features/labs/openLab';
-import { replayWorkHandlers } from '../../../../src/features/labs/replayWork';
 import { readWork, updateWork } from '../../../../src/features/labs/savedWork';
 import type { LabWorkspaceProps } from '../../../../src/features/labs/workspaceProps';
 import { LevelList } from '../../../../src/features/levels/LevelList';
 import { LevelsPage } from '../../../../src/features/levels/LevelsPage';
 import LevelWorkspace from '../../../../src/features/levels/LevelWorkspace';
 import { createSession } from '../../../../src/features/playback/session';
-import { labClickHandlers } from '../../../../src/features/talk/clicks';
+import { followActivity } from '../../../../src/features/talk/followActivity';
 import { readPlayedTalk } from '../../../../src/features/talk/playedTalks';
+import { leftLabLinks } from '../../../../src/features/talk/talkNavigation';
 import { InProcessPlayer } from '../../../../src/player/inProcessPlayer';
 import { listMoves, toMoveActions } from '../../../../src/scenario/levels/moves';
 import { packActions } from '../../../../src/scenario/packBranches';
+import { showVoteCounts } from '../../../../src/store/actions/activity';
 import { changeView } from '../../../../src/store/store';
 import type { View } from '../../../../src/store/view';
 import { WAIT_OPTIONS } from '../../../support/mountApp';
@@ -111,6 +112,7 @@ async function showLevel({ view = {}, linkedMoves, ...props }: Options = {}) {
   }
   await find('.level[data-moves]');
   return {
+    page,
     store: page.store,
     container,
     listTexts,
@@ -286,13 +288,36 @@ describe('when work is saved while the run opens', () => {
 });
 
 describe('in a talk', () => {
-  test('a move is passed on before it has been simulated', async () => {
-    const { store, find } = await showLevel({ mode: 'talk' });
-    const onWork = vi.fn();
-    replayWorkHandlers.set(store, onWork);
+  test('a move is kept for Back before it has been simulated', async () => {
+    const part = { kind: 'lab', target: ID, minutes: 1 } as const;
+    const talk = { version: 1, title: '', parts: [part], index: 0 } as const;
+    const { page, find } = await showLevel({ mode: 'talk', view: { talk } });
+    onTestFinished(followActivity(page, talk));
+    vi.stubGlobal('location', { hash: `#/lab/${ID}`, search: '' });
+    vi.spyOn(InProcessPlayer.prototype, 'query').mockReturnValue(new Promise(() => {}));
+    onTestFinished(() => void vi.restoreAllMocks());
     (await find('[data-move=grant]')).click();
-    expect(onWork.mock.calls.map(([work]) => listMoves(work.actions))).toEqual([['grant']]);
+    await poll(() => leftLabLinks.get(part)).toMatch(/^#\/lab\/be-member-vote\?.*a=/);
   });
+
+  test.each([
+    { votes: 3, move: 'reject=true' },
+    { votes: 0, move: 'reject=false' },
+  ])(
+    'with $votes votes to reject, Next plays $move, and Back undoes it',
+    async ({ votes, move }) => {
+      const { store, listTexts, waitForMoves } = await showLevel({ mode: 'talk' });
+      await poll(() => store.getState().view.levelPoll).not.toBeNull();
+      const reject = JSON.stringify({ kind: 'choice', option: 1 });
+      showVoteCounts(store, { [`1/${store.getState().activity?.position}`]: { [reject]: votes } });
+      expect(await store.getState().activity?.back()).toBe(false);
+      await store.getState().activity?.next();
+      await waitForMoves(1);
+      expect(listTexts('.level-moves li').join()).toContain(move);
+      expect(await store.getState().activity?.back()).toBe(true);
+      await waitForMoves(0);
+    },
+  );
 
   test('each decision is a new poll, the clicker plays it, and the end closes it', async () => {
     const { store, find, waitForMoves, listButtons } = await showLevel({
@@ -303,7 +328,7 @@ describe('in a talk', () => {
     await poll(readPoll).toMatchObject({ options: ['Grant the vote', 'Reject'] });
     await poll(listButtons).toContain('Show the votes');
     const firstId = readPoll()?.id;
-    await labClickHandlers.get(store)?.(1);
+    await store.getState().activity?.next();
     await waitForMoves(1);
     await poll(() => readPoll()?.link).toMatch(/[?&]a=/);
     expect([firstId, '']).not.toContain(readPoll()?.id);
@@ -342,7 +367,8 @@ describe('in a talk', () => {
       index: 0,
       alone: { name: 'elections' },
     });
-    const { play, listTexts } = await showLevel({ mode: 'talk', view: { talk } });
+    const { play, listTexts, page } = await showLevel({ mode: 'talk', view: { talk } });
+    onTestFinished(followActivity(page, talk));
     await play(row.moves);
     await poll(() => readPlayedTalk('elections').answers).toMatchObject([
       {

@@ -7,14 +7,12 @@ import { LevelDials } from '../../../../src/features/levels/LevelDials';
 import { LevelContext, type OpenLevel } from '../../../../src/features/levels/levelContext';
 import type { Dials } from '../../../../src/features/levels/useDials';
 import { useFilm } from '../../../../src/features/levels/useFilm';
-import { useLevelClicks } from '../../../../src/features/levels/useLevelClicks';
-import { type Moves, useMoves } from '../../../../src/features/levels/useMoves';
+import { useMoves } from '../../../../src/features/levels/useMoves';
 import {
   compareResults,
   findFailedGoals,
   findFirstDifference,
 } from '../../../../src/features/levels/verdicts';
-import { labClickHandlers } from '../../../../src/features/talk/clicks';
 import type { GoalResult, Lab } from '../../../../src/scenario/labs/types';
 import type { Frame, LevelPlay } from '../../../../src/scenario/levels/types';
 import { createOrreryStore, type State } from '../../../../src/store/store';
@@ -88,33 +86,6 @@ test('a move is saved at once, and no second one is taken before its result', as
   expect(run.openActions).toHaveBeenCalledOnce();
   act(() => read().undo());
   expect(listRequests()).toEqual([{ moves: [] }]);
-});
-
-test.each([
-  [1, 'b'],
-  [null, 'a'],
-])("the clicker plays the class's option %s, or else the component's move", async (vote, move) => {
-  const page = createOrreryStore();
-  const moves = partial<Moves>({
-    play: createPlay(),
-    isPending: false,
-    canUndo: false,
-    move: vi.fn(),
-  });
-  renderHook(
-    () =>
-      useLevelClicks(page, {
-        lab: LAB,
-        moves,
-        isComparing: false,
-        showStage() {},
-        findClassChoice: () => vote,
-      }),
-    null,
-  );
-  const press = labClickHandlers.get(page);
-  expect([await press?.(1), await press?.(-1)]).toEqual([true, false]);
-  expect(moves.move).toHaveBeenCalledExactlyOnceWith(move);
 });
 
 test('a film plays from its first frame to its last, and replays from the start', () => {

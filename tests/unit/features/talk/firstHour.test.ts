@@ -1,7 +1,6 @@
 // @vitest-environment happy-dom
 import { existsSync, readFileSync } from 'node:fs';
 import { afterEach, expect, test } from 'vitest';
-import { findWinningOption, optionCounters } from '../../../../src/features/classroom/voteCounts';
 import {
   formatProgressFile,
   parseProgressFile,
@@ -30,7 +29,6 @@ import {
   type Talk,
   type TalkPart,
 } from '../../../../src/protocols/talk';
-import { createOrreryStore } from '../../../../src/store/store';
 
 const HOUR = findShippedTalk('first-hour', 'en') as Talk;
 const LESSON: TalkPart = { kind: 'lesson', target: 'taints', minutes: 5 };
@@ -167,15 +165,4 @@ test('a progress file whose talk leads outside lessons and labs imports nothing'
   expect(
     parseProgressFile(formatProgressFile([], [], [], { 'first-hour': played })),
   ).toHaveProperty('problem');
-});
-
-test.each([
-  { votes: [1, 3, 2], winner: 1 },
-  { votes: [1, 0], winner: 0 },
-  { votes: [2, 2], winner: null },
-  { votes: [0], winner: null },
-])('the votes $votes choose the option $winner', ({ votes, winner }) => {
-  const store = createOrreryStore();
-  optionCounters.set(store, () => votes);
-  expect(findWinningOption(store)).toBe(winner);
 });

@@ -1,17 +1,18 @@
 // @vitest-environment happy-dom
 
 import { act } from 'react';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import { ContinueButton } from '../../../../src/features/activity/ContinueButton';
+import { followActivity } from '../../../../src/features/talk/followActivity';
 import { playAlone } from '../../../../src/features/talk/playAlone';
 import { readPlayedTalk, updatePlayedTalk } from '../../../../src/features/talk/playedTalks';
 import { SlidePage } from '../../../../src/features/talk/SlidePage';
 import { SLIDES } from '../../../../src/features/talk/story/slides';
-import { TalkNext } from '../../../../src/features/talk/TalkNext';
 import TalkProgress from '../../../../src/features/talk/TalkProgress';
 import { parseTalkAddress } from '../../../../src/features/talk/talkLinks';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
 import type { Talk } from '../../../../src/protocols/talk';
-import { createOrreryStore, type State } from '../../../../src/store/store';
+import { changeView, createOrreryStore, type State } from '../../../../src/store/store';
 import { partial } from '../../../support/partial';
 import { renderAlone } from '../../../support/renderAlone';
 
@@ -31,7 +32,9 @@ const TALK: Talk = {
 function createPageAt(index: number) {
   const talk = { ...TALK, index, alone: { name: NAME, payload: NAME } };
   const open = vi.fn<Orrery['address']['open']>();
-  return { ...partial<Orrery>({ address: { open } }), store: createOrreryStore({ talk }), open };
+  const services = partial<Orrery>({ address: { open }, session: { async waitUntilSettled() {} } });
+  const page = { ...services, store: createOrreryStore({ talk }) };
+  return { ...page, open, follow: () => onTestFinished(followActivity(page, talk)) };
 }
 
 afterEach(() => localStorage.clear());
@@ -73,16 +76,36 @@ test('the open part is stored, and opening another lab leaves the talk', () => {
 
 test('Continue opens the next part, and is absent from the last', async () => {
   const page = createPageAt(1);
-  await renderAlone(<TalkNext />, page).click('button');
+  page.follow();
+  await renderAlone(<ContinueButton />, page).click('button');
   expect(page.open).toHaveBeenCalledExactlyOnceWith('#/talk/slide/build', expect.anything());
-  expect(renderAlone(<TalkNext />, createPageAt(3)).listTexts('button')).toEqual([]);
+  expect(renderAlone(<ContinueButton />, createPageAt(3)).listTexts('button')).toEqual([]);
+});
+
+test("a Continue that is pressed before the talk's code has loaded is not lost, and counts once", async () => {
+  const page = createPageAt(1);
+  await renderAlone(<ContinueButton />, page).click('button');
+  page.follow();
+  changeView(page.store, { lang: 'ko' });
+  expect(page.open).toHaveBeenCalledExactlyOnceWith('#/talk/slide/build', expect.anything());
+});
+
+test('a Continue that was pressed in another part does not skip this one', async () => {
+  const page = createPageAt(1);
+  await renderAlone(<ContinueButton />, page).click('button');
+  const talk = { ...TALK, index: 2 };
+  act(() => changeView(page.store, { talk }));
+  onTestFinished(followActivity(page, talk));
+  expect(page.open).not.toHaveBeenCalled();
 });
 
 test("a slide marks the chosen and the right option, and records only the student's first choice", async () => {
   const slide = SLIDES.build ?? expect.fail();
+  const page = createPageAt(2);
+  page.follow();
   const { listTexts, click } = renderAlone(
     <SlidePage id="build" slide={slide} isAnswered={false} />,
-    createPageAt(2),
+    page,
   );
   await click('[data-option="1"]');
   await click('[data-option="2"]');

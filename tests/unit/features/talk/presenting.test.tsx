@@ -1,9 +1,8 @@
 // @vitest-environment happy-dom
 
-import { act } from 'react';
 import { expect, onTestFinished, test } from 'vitest';
+import { scrollOnward } from '../../../../src/features/activity/clickerSteps';
 import { FirstHourCard } from '../../../../src/features/home/FirstHourCard';
-import { scrollOnward } from '../../../../src/features/talk/clicks';
 import { findCommandIndex, readDemonstration } from '../../../../src/features/talk/demonstration';
 import {
   importPlayedTalks,
@@ -13,11 +12,9 @@ import {
 import { SlideCluster } from '../../../../src/features/talk/SlideCluster';
 import { findShippedTalk } from '../../../../src/features/talk/story/story';
 import { findChapterIndex } from '../../../../src/features/talk/talkChapters';
-import { useClassPoll } from '../../../../src/features/talk/useClassPoll';
-import { changeView, createOrreryStore, type State } from '../../../../src/store/store';
-import type { LevelPoll } from '../../../../src/store/view';
+import type { State } from '../../../../src/store/store';
 import { partial } from '../../../support/partial';
-import { renderAlone, renderHook } from '../../../support/renderAlone';
+import { renderAlone } from '../../../support/renderAlone';
 
 function forgetAfterTest(name: string): void {
   onTestFinished(() => localStorage.removeItem(`orrery.played/${name}`));
@@ -111,18 +108,6 @@ test.each([
     expect(renderAlone(<FirstHourCard />).listTexts('[aria-current] i')).toEqual(marked);
   },
 );
-
-test('only a phone that follows the class has a ballot, and a vote counts for one poll', () => {
-  const page = createOrreryStore();
-  const createPoll = (id: string): LevelPoll => ({ id, link: '', question: '', options: [] });
-  const hook = renderHook((poll: LevelPoll) => useClassPoll(page, poll), createPoll('first'));
-  expect(hook.read().ballot).toBeNull();
-  act(() => changeView(page, { role: 'follower', isLed: true }));
-  act(() => hook.read().ballot?.vote(1));
-  expect(hook.read().ballot?.chosen).toBe(1);
-  hook.update(createPoll('second'));
-  expect(hook.read().ballot?.chosen).toBeNull();
-});
 
 test("a slide's diagram shows a silent node, a missing pod, and no cloud controller without a cloud", () => {
   const page = renderAlone(

@@ -1,15 +1,14 @@
 // @vitest-environment happy-dom
 
 import { act, type ReactNode } from 'react';
-import { afterEach, describe, expect, test, vi } from 'vitest';
-import { optionCounters } from '../../../../src/features/classroom/voteCounts';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { useActivity } from '../../../../src/features/activity/useActivity';
+import GuidedLab from '../../../../src/features/labs/GuidedLab';
+import { useLabWork } from '../../../../src/features/labs/labActivity';
 import type { OpenedLab } from '../../../../src/features/labs/openLab';
-import { replayWorkHandlers } from '../../../../src/features/labs/replayWork';
 import type { ChecklistState } from '../../../../src/features/labs/useChecklist';
-import type { LabMode } from '../../../../src/features/labs/useLabRun';
-import type { ClickHandler } from '../../../../src/features/talk/clicks';
 import Ending from '../../../../src/features/talk/Ending';
-import GuidedLabDriver from '../../../../src/features/talk/GuidedLabDriver';
+import { followActivity } from '../../../../src/features/talk/followActivity';
 import { readPlayedTalk, updatePlayedTalk } from '../../../../src/features/talk/playedTalks';
 import { SlideFrame } from '../../../../src/features/talk/SlideFrame';
 import { ENDING } from '../../../../src/features/talk/story/story';
@@ -22,9 +21,12 @@ import type { Orrery } from '../../../../src/hooks/useOrrery';
 import { encodePayload, formatLink, parseLink } from '../../../../src/protocols/link/link';
 import type { RunningTalk, Talk, TalkPart } from '../../../../src/protocols/talk';
 import type { Scenario, UserAction } from '../../../../src/scenario/types';
+import { showVoteCounts } from '../../../../src/store/actions/activity';
+import { type ActivityRules, DEFAULT_RULES, TALK_RULES } from '../../../../src/store/activity';
 import type { CatalogEntry } from '../../../../src/store/services/library';
 import { createOrreryStore, type State } from '../../../../src/store/store';
 import type { View } from '../../../../src/store/view';
+import { pressClicker } from '../../../support/activity';
 import {
   captureDownloads,
   findControl,
@@ -282,16 +284,15 @@ describe('a guided lab in a talk', () => {
       ...checks,
     });
     const taskSlide = partial<Slide>({ onChange: vi.fn() });
-    const clicker: { current: ClickHandler | null } = { current: null };
     const driver = renderAlone(
       <div className="workspace-task">
-        <GuidedLabDriver {...{ page, opened, state, clicker }} slide={taskSlide} />
+        <GuidedLab {...{ opened, state }} rules={TALK_RULES} slide={taskSlide} />
       </div>,
-      lab,
+      { ...lab, pageStore: page },
     );
     await waitUntil(() => expect(page.getState().view.levelPoll).not.toBeNull());
-    const pressClicker = (direction: 1 | -1) => act(async () => clicker.current?.(direction));
-    return { ...driver, ...lab, page, state, taskSlide, pressClicker };
+    const press = (direction: 1 | -1) => pressClicker(page, direction);
+    return { ...driver, ...lab, page, state, taskSlide, pressClicker: press };
   }
 
   test('without votes, the clicker runs the solution and then checks it; Back undoes a step', async () => {
@@ -314,7 +315,8 @@ describe('a guided lab in a talk', () => {
       id: 'p1/3/drain',
       options: steps.map((step) => `\`${step}\``),
     });
-    optionCounters.set(lab.page, () => steps.map((step) => (step === DELETE ? 9 : 1)));
+    const guess = JSON.stringify({ kind: 'choice', option: steps.indexOf(DELETE) });
+    showVoteCounts(lab.page, { '1/p1/3/drain': { [guess]: 9 } });
     await pressKey('h');
     expect(lab.page.getState().view.votesOpen).toBe(true);
     await lab.pressClicker(1);
@@ -357,10 +359,15 @@ describe('a guided lab in a talk', () => {
       ],
     },
   ])('after $lines, the last page gets $answers', async ({ lines, passed, answers }) => {
-    await drive({ actions: lines.map(command), judgment: { passed } });
-    expect(readPlayedTalk('mine').answers).toMatchObject(answers);
+    const { page } = await drive({ actions: lines.map(command), judgment: { passed } });
+    expect(page.getState().activity?.answers).toMatchObject(answers);
   });
 });
+
+function useLabInTalk({ opened, rules }: { opened: OpenedLab; rules: ActivityRules }) {
+  useActivity({ ...useLabWork(opened), kind: 'lab', rules });
+  return useTalkLab(opened);
+}
 
 describe('a lab as a part of a talk', () => {
   const opened = partial<OpenedLab>({
@@ -370,17 +377,21 @@ describe('a lab as a part of a talk', () => {
     lab: { parts: [{}, {}, {}], goals: [{ part: 1 }, { part: 2 }, { part: 3 }, {}] },
   });
 
-  function openInTalk(part: TalkPart, mode: LabMode, alone?: RunningTalk['alone']) {
+  function openInTalk(part: TalkPart, rules: ActivityRules, alone?: RunningTalk['alone']) {
     const talk = { ...TALK, parts: [part], index: 0, ...(alone && { alone }) };
-    const page = partial<Orrery>({ store: createOrreryStore({ talk }) });
-    const { read } = renderHook(() => useTalkLab(opened, mode), null, page);
+    const page = partial<Orrery>({
+      store: createOrreryStore({ talk }),
+      session: { async waitUntilSettled() {} },
+    });
+    onTestFinished(followActivity(page, talk));
+    const { read } = renderHook(useLabInTalk, { opened, rules }, page);
     const setActions = (actions: readonly UserAction[]) =>
       act(() =>
         page.store.setState(
           partial<State>({ run: { input: { scenario: opened.scenario, actions } } }),
         ),
       );
-    return { lab: read().lab, setActions };
+    return { lab: read().lab, setActions, page };
   }
 
   test.each([
@@ -391,13 +402,13 @@ describe('a lab as a part of a talk', () => {
     [{}, 3, 4],
     [{ to: '2', target: 'other' }, 3, 4],
   ])('with %j, a guide has %i parts and %i goals', (changes, partCount, goalCount) => {
-    const { lab } = openInTalk({ ...LAB, ...changes }, 'talk');
+    const { lab } = openInTalk({ ...LAB, ...changes }, TALK_RULES);
     expect([lab.parts?.length, lab.goals.length]).toEqual([partCount, goalCount]);
   });
 
   test("a student's work is kept in the address and in their progress", async () => {
     location.hash = '#/lab/drain';
-    const { setActions } = openInTalk(LAB, 'talk', ALONE);
+    const { setActions } = openInTalk(LAB, TALK_RULES, ALONE);
     setActions([]);
     setActions([command('kubectl get pods')]);
     await waitUntil(() => expect(readPlayedTalk('mine').link).toBe(location.hash));
@@ -406,25 +417,19 @@ describe('a lab as a part of a talk', () => {
     expect(JSON.stringify(link.view.actions)).toContain('kubectl get pods');
   });
 
-  test("a level's moves are remembered as soon as they are made", async () => {
+  test('the work with which a lab opens is not kept again', async () => {
     location.hash = '#/lab/drain';
-    const part = { ...LAB };
-    const level = partial<OpenedLab>({ ...opened, lab: { takeover: { role: 'member' } } });
-    const talk = { ...TALK, parts: [part], index: 0 };
-    const page = partial<Orrery>({ store: createOrreryStore({ talk }) });
-    const { update } = renderHook((mode: LabMode) => useTalkLab(level, mode), 'talk', page);
-    replayWorkHandlers.get(page.store)?.({ actions: [command('kubectl get pods')] });
-    await waitUntil(() => expect(leftLabLinks.get(part)).toMatch(/^#\/lab\/drain\?.*a=/));
-    update('practice');
-    expect(replayWorkHandlers.has(page.store)).toBe(false);
+    const { setActions, page } = openInTalk(LAB, TALK_RULES, ALONE);
+    setActions([command('kubectl get pods')]);
+    expect(page.store.getState().activity?.changeCount).toBe(0);
   });
 
   test("a presenter's work is only remembered for Back, and practice not at all", async () => {
     location.hash = '#/lab/drain';
     const [practiced, presented] = [{ ...LAB }, { ...LAB }];
     for (const { setActions } of [
-      openInTalk(practiced, 'practice'),
-      openInTalk(presented, 'talk'),
+      openInTalk(practiced, DEFAULT_RULES),
+      openInTalk(presented, TALK_RULES),
     ]) {
       setActions([]);
       setActions([command('kubectl get pods')]);

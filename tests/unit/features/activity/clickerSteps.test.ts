@@ -1,19 +1,15 @@
 // @vitest-environment happy-dom
 
 import { expect, test, vi } from 'vitest';
-import { getCommandStepPlayer } from '../../../../src/features/command-steps/useCommandStepPlayer';
 import {
-  type ClickHandler,
-  labClickHandlers,
   playNextCommandStep,
   showPreviousCommandStep,
-  useLabClicks,
-} from '../../../../src/features/talk/clicks';
+} from '../../../../src/features/activity/clickerSteps';
+import { getCommandStepPlayer } from '../../../../src/features/command-steps/useCommandStepPlayer';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
 import { createOrreryStore, type State } from '../../../../src/store/store';
 import type { View } from '../../../../src/store/view';
 import { partial } from '../../../support/partial';
-import { renderHook } from '../../../support/renderAlone';
 
 /** Shows a step of a command that has two, and whose result is at the time 10. */
 function showStep(index: number, at: number, role: View['role'] = 'own'): Orrery {
@@ -45,18 +41,3 @@ test.each([
     expect(showPreviousCommandStep(orrery)).toBe(shows);
   },
 );
-
-test('a lab that leaves does not take the clicker from the next one', () => {
-  const page = createOrreryStore();
-  const register = (handler: ClickHandler) =>
-    renderHook(
-      (current: ClickHandler | null) => useLabClicks(page, current),
-      handler as ClickHandler | null,
-    );
-  const nextHandler = async () => true;
-  const [leaving, next] = [register(async () => false), register(nextHandler)];
-  leaving.update(null);
-  expect(labClickHandlers.get(page)).toBe(nextHandler);
-  next.update(null);
-  expect(labClickHandlers.has(page)).toBe(false);
-});

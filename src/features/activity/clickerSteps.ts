@@ -1,45 +1,14 @@
-/**
- * Handles a presenter's clicker, which has only Next and Back, during a talk (a sequence of slides,
- * lessons and labs). A press goes first to the lab or slide on screen, and then steps through the
- * effects of the current command. If neither uses the press, the talk moves to another part.
- */
+/** The steps that several activities take on Next and Back: scrolling, and a command's steps. */
 
-import { useEffect } from 'react';
 import type { Orrery } from '../../hooks/useOrrery';
-import type { State, Store } from '../../store/store';
+import type { State } from '../../store/store';
 import { isAtLongWait } from '../command-steps/stepQueries';
 import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
-
-/** 1 is Next, and -1 is Back. */
-export type Direction = 1 | -1;
 
 /** A pane with at most this much left to scroll is treated as at its end: the rest is padding. */
 const MAX_PADDING_PIXELS = 16;
 /** A press scrolls by this fraction of a pane's height. */
 const SCROLL_SHARE = 0.8;
-
-/** Handles a press. Resolves to false if it did not use the press, so that the talk moves on. */
-export type ClickHandler = (direction: Direction) => Promise<boolean>;
-
-/**
- * The handler of the lab or slide on screen, keyed by the page's store. A lab has a separate store
- * that the page cannot access, so the lab registers its handler here.
- */
-export const labClickHandlers = new WeakMap<Store, ClickHandler>();
-
-/** Swallows every press, so that the talk does not skip a lab that is still loading. */
-export const ignoreClick: ClickHandler = async () => true;
-
-export function useLabClicks(page: Store, handler: ClickHandler | null): void {
-  useEffect(() => {
-    if (handler === null) return;
-    labClickHandlers.set(page, handler);
-    return () => {
-      // The next lab may have registered already.
-      if (labClickHandlers.get(page) === handler) labClickHandlers.delete(page);
-    };
-  }, [page, handler]);
-}
 
 /**
  * Scrolls a pane down by most of its height, so that the audience can read all of it. Returns false

@@ -1,7 +1,8 @@
 import { type MouseEvent, useRef } from 'react';
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { moveInTalk } from './talkNavigation';
-import { useTalkTexts } from './talkTexts';
+import { useOrreryState, usePageStore } from '../../hooks/useOrrery';
+import { requestActivityExit } from '../../store/actions/activity';
+
+const LABEL = { en: 'Continue', ko: '계속' };
 
 interface Props {
   /**
@@ -13,13 +14,10 @@ interface Props {
   readonly isDue?: boolean;
 }
 
-/**
- * The Continue button of an exercise that is part of a talk (a sequence of slides, lessons and
- * labs). It renders nothing outside a talk, or in the talk's last part.
- */
-export function TalkNext({ point, isDue = true }: Props) {
-  const orrery = useOrrery();
-  const texts = useTalkTexts();
+/** Leads to the talk's next part. It renders nothing outside a talk, or in its last part. */
+export function ContinueButton({ point, isDue = true }: Props) {
+  const page = usePageStore();
+  const lang = useOrreryState(({ view }) => view.lang);
   const hasScrolled = useRef(false);
   const hasNext = useOrreryState(({ view: { talk } }) => talk?.parts[talk.index + 1] !== undefined);
   function onClick({ currentTarget }: MouseEvent): void {
@@ -29,7 +27,7 @@ export function TalkNext({ point, isDue = true }: Props) {
     hasScrolled.current = true;
     if (conclusion && conclusion.getBoundingClientRect().bottom > buttonTop)
       conclusion.scrollIntoView({ block: 'center' });
-    else moveInTalk(orrery, 1);
+    else requestActivityExit(page, 1);
   }
   if (!hasNext) return null;
   return (
@@ -39,7 +37,7 @@ export function TalkNext({ point, isDue = true }: Props) {
       data-talk-next
       onClick={onClick}
     >
-      {texts.continue}
+      {LABEL[lang]}
     </button>
   );
 }

@@ -1,0 +1,18 @@
+import { CodeText } from '../../components/LabText';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { type Facts, renderNarration } from '../../player/narration';
+import type { Poll } from '../activity/poll';
+import { InlineNarration } from '../lesson/Sentence';
+
+interface Props {
+  readonly poll: Poll;
+  readonly text: string;
+  readonly facts: Facts;
+}
+
+/** A poll's question, option or reason. Only in a lesson are braces placeholders for facts. */
+export function PollText({ poll, text, facts }: Props) {
+  const lang = useOrreryState(({ view }) => view.lang);
+  if (poll.lesson === null) return <CodeText text={text} />;
+  return <InlineNarration segments={renderNarration(text, facts, lang)} lang={lang} />;
+}

@@ -1,0 +1,23 @@
+/** The steps of a lesson that a talk shows. */
+
+import type { TalkPart } from '../../protocols/talk';
+import { listStepIds } from '../../scenario/stepIds';
+import type { Scenario } from '../../scenario/types';
+import type { Direction } from '../../store/activity';
+import type { State } from '../../store/store';
+
+/** The first and last step of a part. A step that the lesson no longer has sets no limit. */
+export function getStepRange(scenario: Scenario, part?: TalkPart): readonly [number, number] {
+  const ids = listStepIds(scenario);
+  const last = ids.indexOf(part?.to ?? '');
+  return [Math.max(0, ids.indexOf(part?.from ?? '')), last < 0 ? ids.length - 1 : last];
+}
+
+/** Whether the lesson's next or previous step is outside the talk's current part. */
+export function isAtPartEdge({ view: { talk }, place, run }: State, direction: Direction): boolean {
+  if (talk === null || run === null || place.page !== 'lesson') return false;
+  const { scenario } = run.input;
+  const part = talk.parts[talk.index];
+  const [first, last] = getStepRange(scenario, part?.target === scenario.id ? part : undefined);
+  return direction > 0 ? place.step >= last : place.step <= first;
+}

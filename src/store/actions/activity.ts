@@ -1,0 +1,38 @@
+/** Store actions for the open activity and its poll. Their store is the page's, never a lab's. */
+
+import type { Activity, Direction, VoteCounts } from '../activity';
+import { changeView, type Store } from '../store';
+import type { PublishedPoll } from '../view';
+
+export function showActivity(page: Store, activity: Activity): void {
+  page.setState({ activity });
+}
+
+/** Does nothing if the next activity has opened already. */
+export function closeActivity(page: Store, activity: Activity): void {
+  if (page.getState().activity === activity) page.setState({ activity: null });
+}
+
+/** Asks the talk for its next or previous part. Does nothing outside a talk. */
+export function requestActivityExit(page: Store, direction: Direction): void {
+  const { talk } = page.getState().view;
+  if (talk !== null) page.setState({ activityExit: { direction, talk } });
+}
+
+/** Clears the request, and returns its direction unless it is void. */
+export function takeActivityExit(page: Store): Direction | null {
+  const { activityExit, view } = page.getState();
+  if (activityExit === null) return null;
+  page.setState({ activityExit: null });
+  return activityExit.talk === view.talk ? activityExit.direction : null;
+}
+
+/** The chart of the votes closes with its poll. */
+export function publishPoll(page: Store, poll: PublishedPoll): void {
+  const votesOpen = poll.id !== '' && page.getState().view.votesOpen;
+  changeView(page, { levelPoll: poll, votesOpen });
+}
+
+export function showVoteCounts(page: Store, votes: VoteCounts): void {
+  page.setState({ votes });
+}
