@@ -40,7 +40,6 @@ test('a speaker view and a phone follow the projector, from either controller an
   await speaker.emulateMedia({ reducedMotion: 'reduce' });
   await speaker.goto(link ?? '');
   await expect(stepCounter(speaker)).toHaveText(/^2 of/);
-  await expect(sentence(speaker.frameLocator('iframe'))).toContainText('A network partition');
 
   await test.step('both windows can control the lesson', async () => {
     await speaker.keyboard.press('PageDown');

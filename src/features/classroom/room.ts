@@ -132,7 +132,8 @@ export function createRoom(orrery: Orrery) {
     mirror.cancel();
     // The initial state came from the other windows and may be stale, so do not send it back.
     let isEcho = latestMessage !== null;
-    windowPublisher = publishSharedState(orrery, { round }, (shown) => {
+    const lastCue = latestMessage?.shown.cue ?? 0;
+    windowPublisher = publishSharedState(orrery, { round, lastCue }, (shown) => {
       if (isEcho && isSameState(shown, latestMessage?.shown)) return;
       isEcho = false;
       const isOtherQuestion =
@@ -161,6 +162,15 @@ export function createRoom(orrery: Orrery) {
       post({ type: 'wall', wall: { ...size, line: connection, tally: connection && tally } });
   }
 
+  /**
+   * Every window repeats the latest state for one that joins. To the window in control that is no
+   * news, and must not take the control from it.
+   */
+  function isOutdated({ cue }: SharedWindowState): boolean {
+    const latestCue = latestMessage?.shown.cue ?? 0;
+    return cue < latestCue || (cue === latestCue && windowPublisher !== null);
+  }
+
   function onMessage({ data }: MessageEvent<unknown>): void {
     const message = parseWindowMessage(data);
     // Track each topic separately, or a good message on the other topic would make the notice
@@ -173,7 +183,7 @@ export function createRoom(orrery: Orrery) {
     switch (message?.type) {
       case 'hello':
         postProjectorState();
-        windowPublisher?.republish();
+        // The answer keeps its cue. A new one would outrank a page that is being turned elsewhere.
         if (latestMessage !== null) post(latestMessage);
         break;
       case 'hands':
@@ -192,7 +202,7 @@ export function createRoom(orrery: Orrery) {
         applyLatestMessage();
         break;
       case 'shown':
-        if (message.shown.cue < (latestMessage?.shown.cue ?? 0)) break;
+        if (isOutdated(message.shown)) break;
         windowPublisher?.stop();
         windowPublisher = null;
         latestMessage = message;

@@ -140,22 +140,23 @@ export interface StatePublisher {
   stop(): void;
 }
 
-/**
- * Publishes the window's state on every change, and once a second during playback. `round` is the
- * voting round. With `addsFingerprint`, a paused state in Explore is published a second time with
- * its fingerprint, which is slow to compute.
- */
+interface PublishOptions {
+  readonly round: () => VoteRound;
+  /** Publishes a paused state in Explore a second time, with its fingerprint, which is slow. */
+  readonly addsFingerprint?: boolean;
+  /** The cue of the state that is replaced. All that are published are higher. */
+  readonly lastCue?: number;
+}
+
+/** Publishes the window's state on every change, and once a second during playback. */
 export function publishSharedState(
   orrery: Orrery,
-  {
-    round,
-    addsFingerprint = false,
-  }: { readonly round: () => VoteRound; readonly addsFingerprint?: boolean },
+  { round, addsFingerprint = false, lastCue = 0 }: PublishOptions,
   publish: (shown: SharedWindowState) => void,
 ): StatePublisher {
   const { store, session } = orrery;
   let lastKey: string | null = null;
-  let cue = 0;
+  let cue = lastCue;
   let millis = 0;
   let latestRequestId = 0;
   let cursorKey = '';
@@ -304,6 +305,7 @@ export function createMirror(orrery: Orrery): StateMirror {
       'route' in place && JSON.stringify(place.route) === JSON.stringify(link.route);
     if (isSameLesson) syncGuesses(shown);
     const hash = await formatLink({ ...link, view: { ...link.view, ...view } });
+    if (requestId !== latestRequestId) return;
     await address.open(hash, {
       fromLessonStep: shown.cameFrom,
       view: 'view' in shown ? shown.view : {},
