@@ -3,10 +3,11 @@ import { type CommandFinder, findCommand, useKeyboard } from '../../hooks/keymap
 import { lazyComponent } from '../../hooks/lazyModule';
 import { type Orrery, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Activity, Direction } from '../../store/activity';
+import { storageKey } from '../../store/storage/keys';
+import { updateStored } from '../../store/storage/storage';
 import { changeView, getUserActions, type State } from '../../store/store';
 import { isPresented } from '../../store/view';
 import { playNextCommandStep, showPreviousCommandStep } from '../activity/clickerSteps';
-import { accessTabStorage } from '../classroom/tabStorage';
 import { switchToLesson } from '../playback/switchMode';
 import { findCommandIndex, showCommand } from './demonstration';
 import { followActivity } from './followActivity';
@@ -88,8 +89,9 @@ export default function Clicker() {
   useEffect(() => {
     // The speaker view's frame shares its storage, and both get the talk from the projector.
     if (store.getState().view.role !== 'own') return;
-    accessTabStorage('talk', talk && JSON.stringify(talk));
-    return () => void accessTabStorage('talk', null);
+    const key = storageKey('classState', 'talk');
+    updateStored(key, () => (talk === null ? undefined : JSON.stringify(talk)));
+    return () => void updateStored(key, () => undefined);
   }, [store, talk]);
   useEffect(() => (talk === null ? undefined : followActivity(orrery, talk)), [orrery, talk]);
   const findDirection = useCallback<CommandFinder<Direction>>(
