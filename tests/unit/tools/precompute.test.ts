@@ -22,6 +22,7 @@ kind: Scenario
 engine: 20
 metadata: { name: small, title: Small }
 until: 5s
+poster: 4s
 cluster: { etcd: { members: 3 } }
 `;
 
