@@ -13,7 +13,7 @@ export default defineConfig({
   testDir: 'tests/e2e',
   // Tests in one file mostly open the same run, which their shared page has already computed.
   fullyParallel: false,
-  workers: 2,
+  workers: '100%',
   // The timeouts only end a test that hangs, so they are long enough for a busy machine.
   timeout: 180_000,
   expect: { timeout: 30_000 },

@@ -1,8 +1,11 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { availableParallelism, totalmem } from 'node:os';
+import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { normalizePath } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { listTestFiles, SLOW_FILES } from './tools/test/testFiles.ts';
 import { V8_FLAGS } from './tools/test/v8Flags.ts';
 
 /**
@@ -23,69 +26,35 @@ const NATIVE_LAYERS = [
   'cli',
 ];
 
-const TEST_FILES = readdirSync('tests', { recursive: true, encoding: 'utf8' })
-  .map((file) => normalizePath(`tests/${file}`))
-  .filter((file) => /\.test\.tsx?$/.test(file));
-
-/** Test files that need a DOM. Vitest restarts a worker whenever the environment changes. */
-const DOM_TEST_FILES = findTestFiles(/@vitest-environment/);
+const FILES = listTestFiles(process.env.ORRERY_FILES ?? 'all');
 
 /**
  * Test files that replace or reload modules get a process of their own. In a shared one, a mock
  * would miss the modules that earlier files have loaded, and a reset would discard their cached runs.
  */
-const ISOLATED_TEST_FILES = findTestFiles(/\bvi\.(?:mock|doMock|resetModules)\(/);
+const ISOLATED_FILES = filterByContent(FILES, /\bvi\.(?:mock|doMock|resetModules)\(/);
+const SHARING_FILES = FILES.filter((file) => !ISOLATED_FILES.includes(file));
+/** Test files that need a DOM. Vitest restarts a worker whenever the environment changes. */
+const DOM_FILES = filterByContent(SHARING_FILES, /@vitest-environment/);
+
+/** A worker holds the whole simulation, and the runs that its files share. */
+const WORKER_BYTES = 2 * 2 ** 30;
 
 /**
- * Small files that take long. Without a cache of durations Vitest starts the largest files first,
- * so these would run last and leave a core idle.
+ * Starts the slowest files first, so that all workers end together. A project's files stay together,
+ * because a worker ends when the next file is from another project.
  */
-const SLOW_TEST_FILES = [
-  'tests/compat/allLabs.test.ts',
-  'tests/compat/rightAnswers.test.ts',
-  'tests/unit/scenario/shipped.test.ts',
-  'tests/conformance/vectors.test.ts',
-  'tests/unit/cli/kubectl.test.ts',
-  'tests/unit/player/long.test.ts',
-  'tests/unit/scenario/labProofs.test.ts',
-  'tests/unit/scenario/lessonTasks.test.ts',
-  'tests/unit/scenario/personalLab.test.ts',
-  'tests/unit/sim/apiserver/badManifests.test.ts',
-  'tests/unit/sim/consistency/assertions/pacelcLetters.test.ts',
-  'tests/unit/sim/consistency/checker/agreement.test.ts',
-  'tests/unit/sim/controller-manager/convergence.test.ts',
-  // These are long only in the full run.
-  'tests/compat/fingerprints.test.ts',
-  'tests/unit/app/parsers.test.ts',
-  'tests/unit/cli/cli.test.ts',
-  'tests/unit/features/palette/labErrors.test.ts',
-  'tests/unit/features/review/questions.test.ts',
-  'tests/unit/scenario/mutants.test.ts',
-];
-
-/** Slow files that `npm test` (ORRERY_QUICK=1) leaves to CI, to stay short. */
-const CI_ONLY_FILES = [
-  'tests/compat/engine15.test.ts',
-  'tests/compat/engine17.test.ts',
-  'tests/unit/cli/cli.test.ts',
-  'tests/unit/cli/kubectl.test.ts',
-  'tests/unit/cli/manualExamples.test.ts',
-  'tests/unit/player/determinism.test.ts',
-  'tests/unit/player/laneChart.test.ts',
-  'tests/unit/player/runLimits.test.ts',
-  'tests/unit/sim/apiserver/badManifests.test.ts',
-  'tests/unit/sim/controller-manager/convergence.test.ts',
-  'tests/unit/viz/statechart/layout.test.ts',
-];
-
-/** These need the build in `dist`, so they run only with ORRERY_PACKAGE=1. */
-const PACKAGE_FILES = process.env.ORRERY_PACKAGE === '1' ? [] : ['tests/package/**'];
-
 class SlowFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification) =>
-      SLOW_TEST_FILES.some((file) => moduleId.endsWith(file)) ? 0 : 1;
-    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
+    const rankProject = ({ project }: TestSpecification) =>
+      ['node', 'dom', 'isolated'].indexOf(project.name);
+    const rankFile = ({ moduleId }: TestSpecification) => {
+      const index = SLOW_FILES.indexOf(normalizePath(relative('.', moduleId)));
+      return index < 0 ? SLOW_FILES.length : index;
+    };
+    return (await super.sort(files)).sort(
+      (a, b) => rankProject(a) - rankProject(b) || rankFile(a) - rankFile(b),
+    );
   }
 }
 
@@ -107,22 +76,15 @@ const sharedOptions = {
 
 export default defineConfig({
   test: {
-    // The default is one less than the number of cores, which would be one worker on two cores.
-    maxWorkers: 2,
+    // The default is one less than the number of cores, which would leave one of two idle.
+    maxWorkers: Math.min(availableParallelism(), Math.ceil(totalmem() / WORKER_BYTES)),
     sequence: { sequencer: SlowFirstSequencer },
     projects: [
       {
         test: {
           ...sharedOptions,
           name: 'node',
-          include: ['tests/**/*.test.{ts,tsx}'],
-          exclude: [
-            ...DOM_TEST_FILES,
-            ...ISOLATED_TEST_FILES,
-            ...PACKAGE_FILES,
-            ...(process.env.ORRERY_QUICK === '1' ? CI_ONLY_FILES : []),
-          ],
-          sequence: { groupOrder: 2 },
+          include: SHARING_FILES.filter((file) => !DOM_FILES.includes(file)),
           setupFiles: ['tests/setup/properties.ts', 'tests/setup/determinismGuard.ts'],
         },
       },
@@ -130,29 +92,17 @@ export default defineConfig({
         test: {
           ...sharedOptions,
           name: 'dom',
-          include: DOM_TEST_FILES,
-          exclude: ISOLATED_TEST_FILES,
-          // A second worker would load everything again for only a few files.
-          maxWorkers: 1,
+          include: DOM_FILES,
           setupFiles: ['tests/setup/properties.ts'],
         },
       },
-      {
-        test: {
-          ...sharedOptions,
-          name: 'isolated',
-          include: ISOLATED_TEST_FILES,
-          isolate: true,
-          sequence: { groupOrder: 1 },
-          maxWorkers: 1,
-        },
-      },
+      { test: { ...sharedOptions, name: 'isolated', include: ISOLATED_FILES, isolate: true } },
     ],
   },
 });
 
-function findTestFiles(content: RegExp): string[] {
-  return TEST_FILES.filter((file) => content.test(readFileSync(file, 'utf8')));
+function filterByContent(files: readonly string[], content: RegExp): string[] {
+  return files.filter((file) => content.test(readFileSync(file, 'utf8')));
 }
 
 /** Matches the absolute paths of a layer's files. */

@@ -5,7 +5,6 @@ import { describe, expect, test } from 'vitest';
 import type { Assignment, HandIn } from '../../src/protocols/assignment/formats';
 import { sumPoints } from '../../src/scenario/grading/grades';
 import { gradeFiles, loadLabs } from '../support/grading';
-import { sample } from '../support/sample';
 import { RECORDED_DIR, readRecorded } from './recorded';
 
 interface Recording {
@@ -22,11 +21,11 @@ interface Recording {
 
 const FILES = readdirSync(`${RECORDED_DIR}/engine-15/all-labs`);
 
-describe.each(sample(FILES, 21))('%s', (file) => {
+describe.each(FILES)('%s', (file) => {
   const { assignment, cases } = readRecorded<Recording>(`engine-15/all-labs/${file}`);
   let labs: ReturnType<typeof loadLabs> | undefined;
 
-  test.each(sample(cases))(
+  test.each(cases)(
     'a $kind hand-in of $variant keeps its grade',
     async ({ handIn, result, met, points }) => {
       labs ??= loadLabs(assignment);

@@ -2,7 +2,6 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { sample } from '../support/sample';
 import { runScript } from './commandLine';
 import { listKeyPaths, RECORDED_DIR, readRecorded } from './recorded';
 
@@ -34,10 +33,8 @@ test('the npm scripts keep their names', () => {
 });
 
 test.each(
-  sample(
-    calls.map(
-      (call) => [call.script, call.args.map((arg) => arg.slice(0, 40)).join(' '), call] as const,
-    ),
+  calls.map(
+    (call) => [call.script, call.args.map((arg) => arg.slice(0, 40)).join(' '), call] as const,
   ),
 )('npm run %s -- %s', async (_script, _args, call) => {
   const { exit, stdout, stderr } = await runScript(

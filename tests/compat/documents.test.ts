@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/scenario/yaml';
-import { sample } from '../support/sample';
 import { runScript } from './commandLine';
 import { RECORDED_DIR, readRecorded, readRecordedText } from './recorded';
 
@@ -28,7 +27,7 @@ function parseToJson(text: string): string {
   return JSON.stringify(parsed.scenario);
 }
 
-test.each(sample(documents))('$file gives the recorded result', async ({ file, exit, result }) => {
+test.each(documents)('$file gives the recorded result', async ({ file, exit, result }) => {
   const actual = await runScript('sim', [`${RECORDED_DIR}/${file}`, '--json']);
   expect(actual.exit, actual.stderr).toBe(exit);
   const { traceHash: _traceHash, ...promised } = result;

@@ -12,7 +12,6 @@ import { parseLink } from '../../src/protocols/link/link';
 import { mayNameDrawnValue, needsMigration } from '../../src/scenario/migration/drawnValues';
 import { migrateRun } from '../../src/scenario/migration/migrateRun';
 import { getOutcome } from '../../src/scenario/outcome';
-import { sample } from '../support/sample';
 import { runScript } from './commandLine';
 import { listKeyPaths, RECORDED_DIR, readRecorded, readRecordedText } from './recorded';
 
@@ -49,7 +48,7 @@ test('the archive is the one that its build command makes', () => {
   );
 });
 
-test.each(sample(runs))('a link keeps its actions and their success: $name', async (recorded) => {
+test.each(runs)('a link keeps its actions and their success: $name', async (recorded) => {
   const { input } = await load(recorded.link);
   expect([input.scenario.id, input.seed]).toEqual([recorded.scenario, recorded.seed]);
   expect(input.actions.map(({ at, action }) => [at, getOldActionName(action.do)])).toEqual(
@@ -67,7 +66,7 @@ test.each(sample(runs))('a link keeps its actions and their success: $name', asy
   expect(worked, JSON.stringify(commands.filter(({ failed }) => failed))).toEqual(recorded.worked);
 });
 
-test.each(sample(readRecorded<RecordedRun[]>('engine-12/links.json')))(
+test.each(readRecorded<RecordedRun[]>('engine-12/links.json'))(
   'a link keeps its result: $name',
   async ({ name, link }) => {
     const { pods, leaders, passed, variant } = expected[`link: ${name}`] ?? {};
@@ -78,12 +77,10 @@ test.each(sample(readRecorded<RecordedRun[]>('engine-12/links.json')))(
   },
 );
 
-test.each(
-  sample([
-    ['files', `${DIR}/assignment/week-3.assignment.json`, 'hand-ins'],
-    ['links in a CSV', readRecordedText('engine-12/assignment/link.txt').trim(), 'responses.csv'],
-  ]),
-)('hand-ins keep their grades: %s', async (name, assignment, source) => {
+test.each([
+  ['files', `${DIR}/assignment/week-3.assignment.json`, 'hand-ins'],
+  ['links in a CSV', readRecordedText('engine-12/assignment/link.txt').trim(), 'responses.csv'],
+])('hand-ins keep their grades: %s', async (name, assignment, source) => {
   const { stdout } = await runScript('grade', [
     assignment,
     `${DIR}/assignment/${source}`,
@@ -101,7 +98,7 @@ test.each(
   expect(listKeys(stdout)).toEqual(expect.arrayContaining(kept));
 });
 
-test.each(sample(readdirSync(`${DIR}/documents`)))('%s keeps its expectations', async (file) => {
+test.each(readdirSync(`${DIR}/documents`))('%s keeps its expectations', async (file) => {
   const { expectations, checklist } = await simulate(
     `${DIR}/documents/${file}`,
     ...(file === 'lab.yaml' ? ['--solution'] : []),
@@ -111,7 +108,7 @@ test.each(sample(readdirSync(`${DIR}/documents`)))('%s keeps its expectations', 
   );
 });
 
-test.each(sample(readRecorded<string[]>('engine-12/cli.json')))('orrery %s', async (line) => {
+test.each(readRecorded<string[]>('engine-12/cli.json'))('orrery %s', async (line) => {
   const [script = '', ...args] = line.split(' ').map((word) => word.replace('{here}', DIR));
   const { exit, stdout } = await runScript(script, args);
   const recorded = expected[`orrery ${line}`];

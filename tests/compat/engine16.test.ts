@@ -1,11 +1,10 @@
 /** Links of engine 16: each shipped guide solved, and work in two starting clusters. */
 
 import { expect, test } from 'vitest';
-import { sample } from '../support/sample';
 import { runScript } from './commandLine';
 import { readRecorded } from './recorded';
 
-test.each(sample(readRecorded<{ name: string; link: string }[]>('engine-16-links.json')))(
+test.each(readRecorded<{ name: string; link: string }[]>('engine-16-links.json'))(
   'a link keeps its commands, pods and met goals: $name',
   async ({ name: _, link, ...recorded }) => {
     const { outcome, checklist } = JSON.parse((await runScript('sim', [link, '--json'])).stdout);

@@ -5,7 +5,6 @@ import { checkProof } from '../../src/player/fingerprint';
 import { createHistory } from '../../src/player/history';
 import type { ProofClaim } from '../../src/player/types';
 import { parseLink } from '../../src/protocols/link/link';
-import { sample } from '../support/sample';
 import { readRecorded } from './recorded';
 
 interface RecordedMoment {
@@ -38,8 +37,8 @@ async function replay(
   return { history, claim };
 }
 
-// The archive never changes, so the quick run tries only some links.
-test.each(sample(moments.filter((_, i) => process.env.ORRERY_FULL === '1' || i % 10 === 0)))(
+// The archive never changes, so only the full run tries every link.
+test.each(moments.filter((_, i) => process.env.ORRERY_FULL === '1' || i % 10 === 0))(
   'the archive verifies a link of engine 8: $name',
   async ({ link, events, stateFingerprint }) => {
     const loaded = await loadInput(

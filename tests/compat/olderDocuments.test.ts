@@ -32,7 +32,7 @@ test('the documents of engine 2 are unchanged', () => {
     expect(createHash('sha256').update(readFileSync(file)).digest('hex'), file).toBe(sha256);
 });
 
-// The quick run checks the documents that need a migration or once got a false warning.
+// Outside the full run, this checks the documents that need a migration or once got a false warning.
 test.each(
   ENGINE_2.documents.filter(
     ({ file }) => IS_FULL || /figure-8|minority-leader|v1-2026|v1-questions/.test(file),

@@ -5,7 +5,6 @@ import { resolveLink } from '../../src/features/links/resolveLink';
 import { encodePayload, parseLink } from '../../src/protocols/link/link';
 import { listNumberedSteps } from '../../src/protocols/link/stepIds';
 import { ARCHIVED_STEP_COUNTS } from '../../src/scenario/archive';
-import { sample } from '../support/sample';
 import { createTestLibrary } from '../support/testApp';
 import { runScript } from './commandLine';
 import { ENGINE_2, readDocumentFile } from './engine2';
@@ -34,33 +33,30 @@ test('the archive has every lesson of engine 2', () => {
   expect(new Map(lessons.map(({ id, stops }) => [id, stops.length]))).toEqual(ARCHIVED_STEP_COUNTS);
 });
 
-test.each(sample(lessons))(
-  'every old step of $id opens, or is one click away',
-  async ({ id, stops }) => {
-    // Each link parses the archived lesson again, so the quick run tries only the last step.
-    for (const step of stops.map((_, i) => i + 1).slice(IS_FULL ? 0 : -1)) {
-      let resolution = await resolve(`#/s/${id}?step=${step}&lang=ko`);
-      if (step <= listNumberedSteps(id).length) {
-        const otherLink = `#/s/${id}?step=${step}&lang=ko&e=2`;
-        expect(resolution.place).toMatchObject({
-          page: 'lesson',
-          notice: { note: { reason: 'ambiguousStep', otherLink } },
-        });
-        resolution = await resolve(otherLink);
-      }
-      expect(resolution).toMatchObject({
-        place: { notice: ARCHIVED },
-        view: { lang: 'ko' },
-        openOptions: {
-          input: { scenario: { id, isOlder: true } },
-          moment: { lessonStep: step - 1 },
-        },
+test.each(lessons)('every old step of $id opens, or is one click away', async ({ id, stops }) => {
+  // Each link parses the archived lesson again, so only the full run tries more than the last step.
+  for (const step of stops.map((_, i) => i + 1).slice(IS_FULL ? 0 : -1)) {
+    let resolution = await resolve(`#/s/${id}?step=${step}&lang=ko`);
+    if (step <= listNumberedSteps(id).length) {
+      const otherLink = `#/s/${id}?step=${step}&lang=ko&e=2`;
+      expect(resolution.place).toMatchObject({
+        page: 'lesson',
+        notice: { note: { reason: 'ambiguousStep', otherLink } },
       });
+      resolution = await resolve(otherLink);
     }
-  },
-);
+    expect(resolution).toMatchObject({
+      place: { notice: ARCHIVED },
+      view: { lang: 'ko' },
+      openOptions: {
+        input: { scenario: { id, isOlder: true } },
+        moment: { lessonStep: step - 1 },
+      },
+    });
+  }
+});
 
-test.each(sample(lessons))('a plain link opens the current lesson $id', async ({ id }) => {
+test.each(lessons)('a plain link opens the current lesson $id', async ({ id }) => {
   expect((await resolve(`#/s/${id}`)).place).toMatchObject({
     page: 'lesson',
     step: 0,

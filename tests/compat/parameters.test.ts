@@ -1,6 +1,5 @@
 import { inflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { sample } from '../support/sample';
 import { followLink } from './page';
 import { readRecorded } from './recorded';
 
@@ -40,7 +39,7 @@ function normalize(link: string): string {
     );
 }
 
-test.each(sample(links))(
+test.each(links)(
   'the page opens $link and shares it as before',
   async ({ link, shared, notice }) => {
     const [actualShared, actualNotice] = await followLink(link);

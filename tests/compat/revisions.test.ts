@@ -15,7 +15,6 @@ import { computeRevision } from '../../src/scenario/revisions';
 import { gradeFiles } from '../support/grading';
 import { createSolvedHandIn, RESTART_LAB } from '../support/handIns';
 import { parseScenarioOnce } from '../support/parsedScenarios';
-import { sample } from '../support/sample';
 
 const FIX = 'run "npm run revisions", and commit what it writes';
 const released = readFileSync('tests/compat/releasedRevisions.txt', 'utf8').trim().split(/\r?\n/);
@@ -28,7 +27,7 @@ function parse(text = '') {
 }
 
 test('every released revision is still stored, unchanged and valid', () => {
-  const lost = sample(released).filter((line) => {
+  const lost = released.filter((line) => {
     const [id = '', revision] = line.split(' ');
     const document = readStoredRevisions(id).find((it) => it.revision === revision)?.document;
     return !(

@@ -12,7 +12,6 @@ import { findRevision, toStoredRevision } from '../../src/scenario/revisions';
 import { unpackActions } from '../../src/scenario/unpackBranches';
 import { parseScenarioOnce } from '../support/parsedScenarios';
 import { readValid } from '../support/personalLabs';
-import { sample } from '../support/sample';
 import { readRecorded } from './recorded';
 
 interface Answer {
@@ -65,7 +64,7 @@ async function open({ lab: id, revision, seed, engine }: (typeof RECORDINGS)[num
   return { scenario, provenToday: proofs.map((actions) => toComparable(packActions(actions))) };
 }
 
-describe.each(sample(RECORDINGS, 40))('$lab with seed $seed, of engine $engine', (recording) => {
+describe.each(RECORDINGS)('$lab with seed $seed, of engine $engine', (recording) => {
   test('its right answers pass', { timeout: 600_000 }, async () => {
     const { scenario, provenToday } = await open(recording);
     const answers = recording.answers.filter(

@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { FLAG_TABLES } from '../../src/sim/control-plane/flags/flagTables';
 import { ControlPlane, getManifestPath, type ManifestChange } from '../support/controlPlane';
-import { sample } from '../support/sample';
 
 interface Answer {
   readonly command: string;
@@ -183,7 +182,7 @@ function checkExit(plane: ControlPlane, fault: Fault, since: number): void {
   );
 }
 
-test.each(sample(FAULTS.filter(({ component }) => component !== 'kubelet')))('$id', (fault) => {
+test.each(FAULTS.filter(({ component }) => component !== 'kubelet'))('$id', (fault) => {
   const plane = new ControlPlane();
   const component = fault.component === 'kubectl' ? SERVER : fault.component;
   const hasExit = fault.exitCode !== null;
@@ -212,7 +211,7 @@ test.each(sample(FAULTS.filter(({ component }) => component !== 'kubelet')))('$i
   checkAnswers(plane, fault.afterApiserverRestart);
 });
 
-test.each(sample(FAULTS.filter(({ component }) => component === 'kubelet')))('$id', (fault) => {
+test.each(FAULTS.filter(({ component }) => component === 'kubelet'))('$id', (fault) => {
   const plane = new ControlPlane();
   const flags = Object.entries(fault.change.set ?? {}).map(([name, value]) => `--${name}=${value}`);
   plane.run(`sed -i 's|ARGS="|&${flags.join(' ')} |' /var/lib/kubelet/kubeadm-flags.env`);

@@ -1,10 +1,6 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { sample } from '../support/sample';
 import { findDriver } from './drivers';
 import { loadVectorCases } from './vectorCases';
-
-/** Each case of these simulates a cluster or many thousand reads. The other vectors take no time. */
-const SLOW_FILES = /[/\\](?:controllers[/\\]|pbs\.json$)/;
 
 /**
  * Declares one test for each case in these files. Cases without a driver are reported as skipped.
@@ -13,7 +9,7 @@ export function declareVectorTests(files: readonly string[], driver = findDriver
   describe.each(files)('%s', (file) => {
     const { cases, close } = loadVectorCases(file, driver);
     afterAll(close);
-    for (const { id, isSkipped, play } of SLOW_FILES.test(file) ? sample(cases) : cases)
+    for (const { id, isSkipped, play } of cases)
       test.skipIf(isSkipped)(id, { timeout: 60_000 }, async () => {
         const result = await play();
         expect(result, JSON.stringify(result)).toMatchObject({ id, status: 'passed' });

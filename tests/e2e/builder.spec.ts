@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, open, test, waitUntilReady } from './support/test';
+import { expect, expectAccessible, open, SMOKE, test, waitUntilReady } from './support/test';
 import { chooseFromMenu } from './support/workspace';
 
 async function downloadFile(page: Page, name: string | RegExp): Promise<Buffer> {
@@ -116,7 +116,7 @@ test('a run can be forked, edited in form and text, and run, and the draft is ke
   await expect(members).toHaveValue('1');
 });
 
-test('manifests and the actions of a run can be added to a draft', async ({ page }) => {
+test('manifests and the actions of a run can be added to a draft', SMOKE, async ({ page }) => {
   await page.goto('#/build?lang=en');
   await page.getByLabel('Length').fill('5s');
   await page.getByLabel('Draft', { exact: true }).fill('shop');

@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type Page, test as plainTest } from '@playwright/test';
 import { listKeyPaths, RECORDED_DIR, readRecorded, readRecordedText } from '../compat/recorded';
-import { expect, open, SMOKE, test } from './support/test';
+import { expect, open, test } from './support/test';
 
 type Fields = Record<string, unknown>;
 
@@ -36,32 +36,28 @@ const CURRENT_SENTENCES: Record<string, string> = {
 };
 
 for (const { name, link, snapshot, sentence } of pages.links)
-  test(
-    `a recorded link shows the same: ${name}`,
-    name === 'two own branches' ? SMOKE : {},
-    async ({ page }) => {
-      await page.emulateMedia({ reducedMotion: 'reduce' });
-      await open(page, link);
-      const { step: _eventNumber, ...promised } = snapshot;
-      // A link to a step has no time. The step stops at an event, wherever that is now.
-      if (snapshot.page === 'lesson') promised.at = expect.closeTo(Number(snapshot.at), -4);
-      await expect.poll(() => readSnapshot(page)).toMatchObject(promised);
-      if (sentence !== undefined)
-        await expect(page.locator('body')).toContainText(CURRENT_SENTENCES[link] ?? sentence);
-      // Engine 2 numbered the steps of this lesson differently.
-      const isAmbiguous = link === '#/s/stale-read?step=3';
-      // Only a Kubernetes run has changed, and may say so.
-      const objects = Object.keys((await readSnapshot(page)).objects as Fields);
-      const isKubernetes = objects.some((id) => id.startsWith('apiserver/'));
-      const notices = page.locator(
-        `[data-notice]${isKubernetes ? ':not([data-notice=mismatch])' : ''}`,
-      );
-      // This lesson has gained users since, so the link opens the earlier version and says so.
-      const isEarlierVersion = link.startsWith('#/s/rollout?');
-      await expect(notices).toHaveCount(isAmbiguous || isEarlierVersion ? 1 : 0);
-      if (isEarlierVersion) await expect(notices).toContainText('earlier version of the lesson');
-    },
-  );
+  test(`a recorded link shows the same: ${name}`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await open(page, link);
+    const { step: _eventNumber, ...promised } = snapshot;
+    // A link to a step has no time. The step stops at an event, wherever that is now.
+    if (snapshot.page === 'lesson') promised.at = expect.closeTo(Number(snapshot.at), -4);
+    await expect.poll(() => readSnapshot(page)).toMatchObject(promised);
+    if (sentence !== undefined)
+      await expect(page.locator('body')).toContainText(CURRENT_SENTENCES[link] ?? sentence);
+    // Engine 2 numbered the steps of this lesson differently.
+    const isAmbiguous = link === '#/s/stale-read?step=3';
+    // Only a Kubernetes run has changed, and may say so.
+    const objects = Object.keys((await readSnapshot(page)).objects as Fields);
+    const isKubernetes = objects.some((id) => id.startsWith('apiserver/'));
+    const notices = page.locator(
+      `[data-notice]${isKubernetes ? ':not([data-notice=mismatch])' : ''}`,
+    );
+    // This lesson has gained users since, so the link opens the earlier version and says so.
+    const isEarlierVersion = link.startsWith('#/s/rollout?');
+    await expect(notices).toHaveCount(isAmbiguous || isEarlierVersion ? 1 : 0);
+    if (isEarlierVersion) await expect(notices).toContainText('earlier version of the lesson');
+  });
 
 test('an ambiguous step number leads to the earlier lesson, and from there to the current one', async ({
   page,

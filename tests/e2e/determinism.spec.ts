@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { build } from 'vite';
 import { parse } from 'yaml';
-import { expect, loadNodeModel, SMOKE, test } from './support/test';
+import { expect, loadNodeModel, test } from './support/test';
 import type { TraceRequest } from './support/traces';
 
 /**
@@ -64,9 +64,7 @@ for (const [name, bySeed] of Object.entries(hashes)) {
   const [id = '', branch = 'A'] = name.split(' ');
   const document = () => parse(readFileSync(`public/scenarios/${id}.yaml`, 'utf8'));
 
-  // This short run has both etcd and the Kubernetes controllers.
-  const details = name === 'replicas-heal' ? SMOKE : {};
-  test(`${name}: Chromium's worker produces the same traces as Node`, details, async () => {
+  test(`${name}: Chromium's worker produces the same traces as Node`, async () => {
     const seeds = await selectSeeds(document(), bySeed);
     expect(seeds).not.toHaveLength(0);
     for (const [seed, hash] of seeds)

@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type Page, test as plainTest } from '@playwright/test';
 import sirv from 'sirv';
-import { expect, open, test } from './support/test';
+import { expect, open, SMOKE, test } from './support/test';
 
 /**
  * A second origin: a static host with the site under `/sub/`, and a page that frames the URLs in
@@ -208,20 +208,24 @@ plainTest('an embedded lab reports its goals and its result', async ({ page, bas
   expect(await getReceived(page)).not.toContainEqual(expect.objectContaining({ type: 'error' }));
 });
 
-test('a run in a 700×400 frame shows the five components and the pods', async ({ cold: page }) => {
-  await page.setViewportSize({ width: 700, height: 400 });
-  await page.goto('/?mode=embed#/s/node-dies?t=30s');
-  const stage = page.locator('#stage');
-  for (const name of [
-    'kube-apiserver',
-    'etcd',
-    'kube-scheduler',
-    'kube-controller-manager',
-    'cloud-controller-manager',
-  ])
-    await expect(stage.getByText(name, { exact: true })).toBeInViewport({ ratio: 0.99 });
-  const pods = stage.locator('[data-entity^="pod/"]');
-  // Four on the nodes, and three of them again as the endpoints of the Service.
-  await expect(pods).toHaveCount(7);
-  for (const pod of await pods.all()) await expect(pod).toBeInViewport({ ratio: 0.99 });
-});
+test(
+  'a run in a 700×400 frame shows the five components and the pods',
+  SMOKE,
+  async ({ cold: page }) => {
+    await page.setViewportSize({ width: 700, height: 400 });
+    await page.goto('/?mode=embed#/s/node-dies?t=30s');
+    const stage = page.locator('#stage');
+    for (const name of [
+      'kube-apiserver',
+      'etcd',
+      'kube-scheduler',
+      'kube-controller-manager',
+      'cloud-controller-manager',
+    ])
+      await expect(stage.getByText(name, { exact: true })).toBeInViewport({ ratio: 0.99 });
+    const pods = stage.locator('[data-entity^="pod/"]');
+    // Four on the nodes, and three of them again as the endpoints of the Service.
+    await expect(pods).toHaveCount(7);
+    for (const pod of await pods.all()) await expect(pod).toBeInViewport({ ratio: 0.99 });
+  },
+);

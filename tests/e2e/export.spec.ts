@@ -149,7 +149,7 @@ test('a handout puts answers on the page after their questions, in print and as 
 });
 
 test('a video has duration × rate frames, and so has a GIF', async ({ page }) => {
-  // The quick run uses a step without motion, so only one picture is drawn.
+  // Outside the full run, this uses a step without motion, so only one picture is drawn.
   await open(page, `#/s/minority-leader?step=${isFull ? 8 : 9}&e=8`);
   await openExportList(page);
   const seconds = await readStatedSeconds(page);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
-import { expect, expectAccessible, open, test } from './support/test';
+import { expect, expectAccessible, open, SMOKE, test } from './support/test';
 import { chooseFromMenu } from './support/workspace';
 
 const fence = (info: string, text: string) => `\`\`\`${info}\n${text}\n\`\`\``;
@@ -231,22 +231,24 @@ test('a command of one word stays on one line, and an & stays with its word', as
   expect(first).toBe(second);
 });
 
-test('a guide wraps code between flags, and its map shows a component that has stopped', async ({
-  cold: page,
-}) => {
-  const flags = Array.from({ length: 12 }, (_, i) => `--embed-certs-${'x'.repeat(i)}`).join(' ');
-  const stop = fence('yaml action', '- { do: crash, target: scheduler }');
-  await choose(page, { 'a.md': `# A\n\n${stop}\n\n${fence('text', flags)}\n` });
-  const words = page.locator('.guide-word');
-  await expect(words).toHaveCount(12);
-  const boxes = await words.evaluateAll((all) =>
-    all.map((word) => word.getBoundingClientRect().toJSON()),
-  );
-  expect(new Set(boxes.map(({ top }) => top)).size).toBeGreaterThan(1);
-  expect(new Set(boxes.map(({ height }) => Math.round(height))).size).toBe(1);
-  await press(page, 'Run');
-  await expect(page.locator('.map-drawing').first()).toContainText(/stopped/i);
-});
+test(
+  'a guide wraps code between flags, and its map shows a component that has stopped',
+  SMOKE,
+  async ({ cold: page }) => {
+    const flags = Array.from({ length: 12 }, (_, i) => `--embed-certs-${'x'.repeat(i)}`).join(' ');
+    const stop = fence('yaml action', '- { do: crash, target: scheduler }');
+    await choose(page, { 'a.md': `# A\n\n${stop}\n\n${fence('text', flags)}\n` });
+    const words = page.locator('.guide-word');
+    await expect(words).toHaveCount(12);
+    const boxes = await words.evaluateAll((all) =>
+      all.map((word) => word.getBoundingClientRect().toJSON()),
+    );
+    expect(new Set(boxes.map(({ top }) => top)).size).toBeGreaterThan(1);
+    expect(new Set(boxes.map(({ height }) => Math.round(height))).size).toBe(1);
+    await press(page, 'Run');
+    await expect(page.locator('.map-drawing').first()).toContainText(/stopped/i);
+  },
+);
 
 test('a guide asks before it tells, runs a wrong command, and remembers the answers', async ({
   reloading: page,

@@ -52,18 +52,20 @@ test(
   },
 );
 
-test('the Enter key starts the first hour, or on the course page its first lesson', async ({
-  page,
-}) => {
-  await open(page, '#/course');
-  await expect(page.locator('.contents-head')).toContainText(/\d h \d+ min in all/);
-  await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/#\/s\/cluster-components/);
-  await open(page, '#/');
-  await expect(startButton(page)).toBeVisible();
-  await page.keyboard.press('Enter');
-  await expect(page.locator('html')).not.toHaveAttribute('data-page', 'gallery');
-});
+test(
+  'the Enter key starts the first hour, or on the course page its first lesson',
+  SMOKE,
+  async ({ page }) => {
+    await open(page, '#/course');
+    await expect(page.locator('.contents-head')).toContainText(/\d h \d+ min in all/);
+    await page.keyboard.press('Enter');
+    await expect(page).toHaveURL(/#\/s\/cluster-components/);
+    await open(page, '#/');
+    await expect(startButton(page)).toBeVisible();
+    await page.keyboard.press('Enter');
+    await expect(page.locator('html')).not.toHaveAttribute('data-page', 'gallery');
+  },
+);
 
 test('a returning visitor continues at their step, and sees their chapter', async ({
   reloading: page,
@@ -81,7 +83,7 @@ test('a returning visitor continues at their step, and sees their chapter', asyn
   await expect(startButton(page)).toHaveAttribute('href', step);
 });
 
-test('the doors lead to the levels and to the ready lecture', async ({ page }) => {
+test('the doors lead to the levels and to the ready lecture', SMOKE, async ({ page }) => {
   await open(page, '#/');
   const count = /of (\d+) levels/.exec(
     (await page.locator('.home-doors').textContent()) ?? '',

@@ -2,7 +2,7 @@
 
 import type { Page } from '@playwright/test';
 import { turnDial } from './support/dial';
-import { expect, expectAccessible, open, test } from './support/test';
+import { expect, expectAccessible, open, SMOKE, test } from './support/test';
 import { chooseFromMenu, openTab } from './support/workspace';
 
 const CREATE = 'kubectl create deployment shop --image=nginx:1.27';
@@ -64,7 +64,7 @@ test('a student solves a lab, undoes a step, reloads and shares the attempt', as
   await expectAccessible(page);
 });
 
-test('an exam has no hints, and its result leads to the solution', async ({ page }) => {
+test('an exam has no hints, and its result leads to the solution', SMOKE, async ({ page }) => {
   await open(page, '#/exam');
   await getButton(page, 'Start the clock').click();
   await expect(page.getByRole('timer')).toHaveText(/^2[34]:\d\d$/);
@@ -125,21 +125,25 @@ test('a member that exits shows its last log message', async ({ page }) => {
   await expect(page.locator('[data-exit]')).toContainText('has already been bootstrapped');
 });
 
-test('goals are met while the steps are paused, in a terminal of 80 columns', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await open(page, '#/lab/first-deployment');
-  await enter(page, `${CREATE} --replicas=3`);
-  await getButton(page, 'Pause').click();
-  await expect(page.locator('[data-verdict="true"]')).toHaveText('Solved');
-  await expect(page.locator('#stage [data-entity^="pod/"][data-state="ready"]')).toHaveCount(0);
-  const columns = await page.locator('[data-command] pre').evaluate((output) => {
-    const probe = output.appendChild(document.createElement('div'));
-    const { width } = probe.getBoundingClientRect();
-    probe.style.width = '1ch';
-    return width / probe.getBoundingClientRect().width;
-  });
-  expect(columns).toBeGreaterThanOrEqual(80);
-});
+test(
+  'goals are met while the steps are paused, in a terminal of 80 columns',
+  SMOKE,
+  async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await open(page, '#/lab/first-deployment');
+    await enter(page, `${CREATE} --replicas=3`);
+    await getButton(page, 'Pause').click();
+    await expect(page.locator('[data-verdict="true"]')).toHaveText('Solved');
+    await expect(page.locator('#stage [data-entity^="pod/"][data-state="ready"]')).toHaveCount(0);
+    const columns = await page.locator('[data-command] pre').evaluate((output) => {
+      const probe = output.appendChild(document.createElement('div'));
+      const { width } = probe.getBoundingClientRect();
+      probe.style.width = '1ch';
+      return width / probe.getBoundingClientRect().width;
+    });
+    expect(columns).toBeGreaterThanOrEqual(80);
+  },
+);
 
 test('neither the steps nor the activity say why a pod is Pending', async ({ page }) => {
   await open(page, '#/lab/pending-pods');

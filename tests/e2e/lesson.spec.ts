@@ -1,13 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { load } from 'js-yaml';
-import { sample } from '../support/sample';
 import { linkToButtonLesson } from './support/links';
 import {
   expect,
   expectAccessible,
   open,
-  pickLessonPerFigure,
   SMOKE,
   snapshot,
   test,
@@ -40,16 +38,7 @@ const VIEWPORTS = [
     : []),
 ];
 
-const SMOKE_LESSONS = sample(pickLessonPerFigure());
-
-/** The smoke tests walk lessons with different figures, alternating desktop English and phone Korean. */
-function isSmokeWalk(id: string, width: number, lang: string, theme: string): boolean {
-  const index = SMOKE_LESSONS.indexOf(id);
-  if (index < 0 || theme !== 'light') return false;
-  return index % 2 === 0 ? width === 1366 && lang === 'en' : width === 390 && lang === 'ko';
-}
-
-// Both workers take lessons. One lesson's walks stay in one worker, whose page has its run.
+// All workers take lessons. One lesson's walks stay in one worker, whose page has its run.
 test.describe(() => {
   test.describe.configure({ mode: 'parallel' });
   for (const id of LESSONS_WITH_SCENES) test.describe(() => declareWalks(id));
@@ -61,7 +50,7 @@ function declareWalks(id: string): void {
     for (const lang of isFull ? ['en', 'ko'] : [width === 390 ? 'ko' : 'en'])
       test(
         `${id} fits at ${width}×${height} in every step, ${lang}, ${theme}`,
-        isSmokeWalk(id, width, lang, theme) ? SMOKE : {},
+        id === 'first-election' && theme === 'light' ? SMOKE : {},
         async ({ page }) => {
           await page.setViewportSize({ width, height });
           // With reduced motion each step appears at once. Otherwise a key press would finish the
@@ -596,7 +585,7 @@ test('a clicker blacks out the screen, and the next press restores it', async ({
   await expect(page.getByRole('dialog').locator('kbd', { hasText: 'Home' })).toHaveCount(0);
 });
 
-test('a lesson is accessible in both themes', SMOKE, async ({ page }) => {
+test('a lesson is accessible in both themes', async ({ page }) => {
   await reduceMotion(page);
   for (const [theme, step] of [
     ['light', 3],

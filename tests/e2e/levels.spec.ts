@@ -9,6 +9,7 @@ import {
   expectAccessible,
   loadNodeModel,
   open,
+  SMOKE,
   test,
 } from './support/test';
 
@@ -125,7 +126,7 @@ test.describe('on a laptop', () => {
     });
   });
 
-  test('a lesson leads to its level', async ({ page }) => {
+  test('a lesson leads to its level', SMOKE, async ({ page }) => {
     await open(page, '#/s/score?s=summary&lang=en');
     await page.getByRole('link', { name: 'Be the scheduler: Beat the default scheduler' }).click();
     await expect(page.locator(`[data-lab="${PACKING}"] .level`)).toBeVisible();

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { toYamlLines } from '../../src/explain/pending/dumpText';
 import { EXAMPLE_FAILED_MESSAGE } from '../../src/explain/pending/exampleDump';
 import { createLargeDump } from '../../tools/bench/largeDump';
-import { expect, expectAccessible, open, test } from './support/test';
+import { expect, expectAccessible, open, SMOKE, test } from './support/test';
 
 const readPaste = (name: string) => readFileSync(`tests/unit/explain/pastes/${name}`, 'utf8');
 const sentence = (page: Page) => page.locator('.wp .home-headline');
@@ -45,30 +45,32 @@ async function submitDump(
   );
 }
 
-test('from home to the example: each fragment names as many nodes as it counts', async ({
-  page,
-}) => {
-  await open(page, '#/');
-  await page.getByRole('link', { name: 'Why is my pod Pending?' }).click();
-  await press(page, 'Open an example');
-  await expect(sentence(page)).toContainText('On a-1 it lacks 300m CPU');
-  const counts = await page
-    .locator('.wp-fragment')
-    .evaluateAll((all) =>
-      all.map((item) => [
-        Number.parseInt(item.textContent, 10),
-        item.querySelectorAll('[data-node]').length,
-      ]),
-    );
-  expect(counts).toEqual([1, 2, 2, 3, 4, 6, 8].map((count) => [count, count]));
-  await page.locator('[data-node="a-2"]').first().press('Enter');
-  await expect(page.locator('[data-node][aria-pressed="true"]')).toHaveText(['a-2', 'a-2']);
-  await expect(page.locator('[data-remedy="a-2"] h3')).toHaveCount(2);
-  await expectAccessible(page);
-  expect(
-    await page.evaluate(() => JSON.stringify([location.hash, localStorage, sessionStorage])),
-  ).toMatch(/^\["#\/why-pending",(?!.*search-2)/);
-});
+test(
+  'from home to the example: each fragment names as many nodes as it counts',
+  SMOKE,
+  async ({ page }) => {
+    await open(page, '#/');
+    await page.getByRole('link', { name: 'Why is my pod Pending?' }).click();
+    await press(page, 'Open an example');
+    await expect(sentence(page)).toContainText('On a-1 it lacks 300m CPU');
+    const counts = await page
+      .locator('.wp-fragment')
+      .evaluateAll((all) =>
+        all.map((item) => [
+          Number.parseInt(item.textContent, 10),
+          item.querySelectorAll('[data-node]').length,
+        ]),
+      );
+    expect(counts).toEqual([1, 2, 2, 3, 4, 6, 8].map((count) => [count, count]));
+    await page.locator('[data-node="a-2"]').first().press('Enter');
+    await expect(page.locator('[data-node][aria-pressed="true"]')).toHaveText(['a-2', 'a-2']);
+    await expect(page.locator('[data-remedy="a-2"] h3')).toHaveCount(2);
+    await expectAccessible(page);
+    expect(
+      await page.evaluate(() => JSON.stringify([location.hash, localStorage, sessionStorage])),
+    ).toMatch(/^\["#\/why-pending",(?!.*search-2)/);
+  },
+);
 
 test('a scheduler message pasted into the search leads to its explanation', async ({ page }) => {
   await open(page, '#/?lang=ko&theme=dark');

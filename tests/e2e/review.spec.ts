@@ -2,7 +2,7 @@
 
 import { LESSON_PATH } from '../../src/features/catalog/lessonPath';
 import { getLabel, QUESTIONS } from '../../src/features/review/questions/questionBank';
-import { expect, expectAccessible, open, test } from './support/test';
+import { expect, expectAccessible, open, SMOKE, test } from './support/test';
 
 test('every summary shows all its lessons and some YAML or commands on one page', async ({
   page,
@@ -62,14 +62,18 @@ test('a skipped question comes back at the end and on a later visit', async ({ p
   expect(await readTest()).toContain(questions[0]);
 });
 
-test('a summary leads to the course test, and a cell of its table to a run', async ({ page }) => {
-  await open(page, '#/review/etcd');
-  await page.getByRole('link', { name: 'Test of the whole course' }).click();
-  await expect(page.locator('.test-track')).toHaveText(`1 of ${2 * LESSON_PATH.length}`);
-  await page.goBack();
-  await page.getByRole('table').getByRole('link', { name: 'Yes' }).first().click();
-  await expect(page).toHaveTitle(/The run behind the answer/);
-});
+test(
+  'a summary leads to the course test, and a cell of its table to a run',
+  SMOKE,
+  async ({ page }) => {
+    await open(page, '#/review/etcd');
+    await page.getByRole('link', { name: 'Test of the whole course' }).click();
+    await expect(page.locator('.test-track')).toHaveText(`1 of ${2 * LESSON_PATH.length}`);
+    await page.goBack();
+    await page.getByRole('table').getByRole('link', { name: 'Yes' }).first().click();
+    await expect(page).toHaveTitle(/The run behind the answer/);
+  },
+);
 
 test('an imported progress file is stored and can be exported again', async ({ page }) => {
   await open(page, '#/course');

@@ -1,5 +1,4 @@
 import fc from 'fast-check';
-import { sampleCount } from '../support/sample';
 
 /**
  * Property tests generate the same examples on every machine. `ORRERY_SEED=…` picks others, and the
@@ -8,5 +7,5 @@ import { sampleCount } from '../support/sample';
 const isFullRun = process.env.ORRERY_FULL === '1';
 fc.configureGlobal({
   seed: Number(process.env.ORRERY_SEED ?? 20_260_101),
-  numRuns: isFullRun ? 1_000 : sampleCount(60),
+  numRuns: isFullRun ? 1_000 : 60,
 });

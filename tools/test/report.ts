@@ -1,5 +1,7 @@
 /** Prints the results of parallel steps in a fixed order, and adds them up. */
 
+import { stripVTControlCharacters } from 'node:util';
+
 export interface TestCounts {
   readonly passed: number;
   readonly failed: number;
@@ -7,6 +9,12 @@ export interface TestCounts {
   readonly skipped?: number;
   /** The name and the start of the message of each failed test. */
   readonly failures?: readonly string[];
+  /** How long each test file took, by its path. */
+  readonly fileSeconds?: Readonly<Record<string, number>>;
+}
+
+export interface SectionResult extends TestCounts {
+  readonly title: string;
 }
 
 /** The output and the result of one step. */
@@ -27,6 +35,7 @@ interface SectionState {
 }
 
 const MAX_LISTED_FAILURES = 10;
+const LISTED_FILES = { brief: 3, long: 20 };
 
 /** The first unfinished section prints immediately. Later sections buffer their output. */
 export class Report {
@@ -49,7 +58,8 @@ export class Report {
     };
     const close = (counts: TestCounts, line: string) => {
       state.counts = counts;
-      show(`${line}\n${counts.failed > 0 ? heldOutput : ''}`);
+      const slowest = formatSlowestFiles(counts, isBrief ? LISTED_FILES.brief : LISTED_FILES.long);
+      show(`${line}\n${slowest}${counts.failed > 0 ? heldOutput : ''}`);
     };
     if (!isBrief) show(`\n— ${title}\n`);
     return {
@@ -63,27 +73,11 @@ export class Report {
     };
   }
 
-  /**
-   * Lists what failed, prints `N passed, N failed` and returns those totals. Failures are repeated
-   * here because CI systems often keep only the end of a log.
-   */
-  printTotals(): TestCounts {
-    let passed = 0;
-    let failed = 0;
-    let skipped = 0;
-    this.write('\n');
-    for (const { title, counts } of this.sections) {
+  listResults(): SectionResult[] {
+    return this.sections.map(({ title, counts }) => {
       if (counts === null) throw new Error(`the section "${title}" has not finished`);
-      passed += counts.passed;
-      failed += counts.failed;
-      skipped += counts.skipped ?? 0;
-      if (counts.failed > 0) this.write(`${title}: ${counts.failed} failed, see above\n`);
-      for (const failure of counts.failures?.slice(0, MAX_LISTED_FAILURES) ?? [])
-        this.write(`  ${failure}\n`);
-    }
-    if (skipped > 0) this.write(`${skipped} skipped\n`);
-    this.write(`${passed} passed, ${failed} failed\n`);
-    return { passed, failed };
+      return { title, ...counts };
+    });
   }
 
   private flush(): void {
@@ -93,6 +87,40 @@ export class Report {
       if (section.counts === null) return;
     }
   }
+}
+
+/**
+ * Lists what failed, and ends with `N passed, N failed`. Failures are repeated here because CI
+ * systems often keep only the end of a log.
+ */
+export function formatTotals(results: readonly SectionResult[]): string {
+  const sum = (key: 'passed' | 'failed' | 'skipped') =>
+    results.reduce((total, result) => total + (result[key] ?? 0), 0);
+  const lines = [
+    ...results.flatMap(({ title, failed, failures = [] }) => [
+      ...(failed > 0 ? [`${title}: ${failed} failed, see above`] : []),
+      ...failures.slice(0, MAX_LISTED_FAILURES).map((failure) => `  ${failure}`),
+    ]),
+    ...(sum('skipped') > 0 ? [`${sum('skipped')} skipped`] : []),
+    `${sum('passed')} passed, ${sum('failed')} failed`,
+  ];
+  return `\n${lines.join('\n')}\n`;
+}
+
+export function hasFailed(results: readonly SectionResult[]): boolean {
+  return results.some(({ failed }) => failed > 0);
+}
+
+export function formatFailure(test: string, message = ''): string {
+  return `${test}: ${stripVTControlCharacters(message).replace(/\s+/g, ' ').slice(0, 400)}`;
+}
+
+function formatSlowestFiles({ fileSeconds = {} }: TestCounts, count: number): string {
+  return Object.entries(fileSeconds)
+    .sort(([, a], [, b]) => b - a)
+    .slice(0, count)
+    .map(([file, seconds]) => `${seconds.toFixed(1).padStart(8)} s  ${file}\n`)
+    .join('');
 }
 
 /** Avoids the words of the totals, so that a reader of logs finds those only once. */

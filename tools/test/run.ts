@@ -1,49 +1,68 @@
 /**
- * The entry point of `npm test`, `npm run test:e2e`, `npm run test:full` and `.ci/run`. The first
- * argument names the suite, and further arguments go to Playwright. See tests/README.md.
+ * The entry point of the test scripts in package.json, and of the totals of `.ci/run`. The first
+ * argument names the suite. See tests/README.md.
  */
 
-import { Report } from './report';
-import { type Environment, runCheck, runPlaywright, runVitest, stopRunningSteps } from './steps';
+import { availableParallelism } from 'node:os';
+import { formatTotals, hasFailed, Report, type SectionResult } from './report';
+import { forgetResults, readResults, saveResults } from './results';
+import { runCheck, runPlaywright, runVitest, stopRunningSteps } from './steps';
 
 const SUITES = new Map<string, () => Promise<void>>([
   ['quick', runQuickSuite],
+  ['rest', runRemainingSuite],
   ['e2e', runBrowserSuite],
-  ['all', runAllSuites],
-  ['full', runFullSuites],
+  ['full', runFullSuite],
 ]);
+const REST_PARTS = ['knip', 'vitest', 'package', 'browser'];
+/** TypeScript's default. */
+const MAX_TYPE_CHECKERS = 4;
+const USAGE = `usage: tools/test/run.ts quick|e2e|full [PLAYWRIGHT ARGUMENTS]
+       tools/test/run.ts rest [${REST_PARTS.join('] [')}]
+       tools/test/run.ts totals
+`;
 
-/** A second browser would load the page again, while Vitest already uses every core. */
-const SMOKE_ARGS = ['--grep', '@smoke', '--workers=1'];
-
-const [suiteName = '', ...playwrightArgs] = process.argv.slice(2);
+const [suiteName = '', ...suiteArgs] = process.argv.slice(2);
 const report = new Report(suiteName === 'quick');
 
-/** Runs the checks, Vitest and the browser's smoke tests, with a sample of each sweep. */
+/** Runs the checks, the fast Vitest files and the browser's smoke tests. */
 async function runQuickSuite(): Promise<void> {
   const checks = runStaticChecks();
-  const build = runBuild();
-  const env = { ORRERY_QUICK: '1' };
-  await Promise.all([runNodeTests(checks, env), runBrowserTests(build, env, SMOKE_ARGS)]);
+  const build = runBuild('--quick');
+  const fastFiles = report.addSection('fast files and conformance');
+  await Promise.all([
+    // Vitest waits for the checks, so that their results appear quickly.
+    checks.then(() => runVitest(fastFiles, 'fast')),
+    // Vitest already uses every core, and each further browser loads the page again.
+    runBrowserTests('browser journeys', build, ['--grep=@smoke', '--workers=50%', ...suiteArgs]),
+  ]);
+}
+
+/** Runs what the quick suite leaves out, or only the parts that the arguments name. */
+async function runRemainingSuite(): Promise<void> {
+  const has = (part: string) => suiteArgs.length === 0 || suiteArgs.includes(part);
+  const build = has('package') || has('browser') ? runMeasuredBuild() : Promise.resolve(false);
+  await Promise.all([
+    has('knip') && findDeadCode(),
+    has('package') && runPackageTests(build),
+    has('vitest') && runVitest(report.addSection('slow files'), 'slow'),
+  ]);
+  if (has('browser')) await runBrowserTests('browser', build, ['--grep-invert=@smoke']);
 }
 
 async function runBrowserSuite(): Promise<void> {
-  await runBrowserTests(runBuild());
+  await runBrowserTests('browser', runMeasuredBuild(), suiteArgs);
 }
 
-/** Runs the checks, all Vitest files, the package's tests and then all browser tests, with one build. */
-async function runAllSuites(): Promise<void> {
-  const checks = runStaticChecks();
-  const build = runBuild();
-  await runNodeTests(checks);
-  await runPackageTests(build);
-  await runBrowserTests(build);
-}
-
-/** The variable is set here, because npm scripts on Windows cannot begin with `NAME=1`. */
-function runFullSuites(): Promise<void> {
+async function runFullSuite(): Promise<void> {
+  // The variable is set here, because npm scripts on Windows cannot begin with `NAME=1`.
   process.env.ORRERY_FULL = '1';
-  return runAllSuites();
+  const checks = Promise.all([runStaticChecks(), findDeadCode()]);
+  const build = runMeasuredBuild();
+  const packageTests = runPackageTests(build);
+  const allFiles = report.addSection('unit, conformance, compatibility and architecture');
+  await Promise.all([packageTests, checks.then(() => runVitest(allFiles, 'all'))]);
+  await runBrowserTests('browser', build, suiteArgs);
 }
 
 async function runStaticChecks(): Promise<void> {
@@ -54,47 +73,63 @@ async function runStaticChecks(): Promise<void> {
     '--tsBuildInfoFile',
     `node_modules/.cache/orrery/${project}.tsbuildinfo`,
   ];
+  // Each checker repeats part of the work, which pays only if it has a core of its own.
+  const checkers = `${Math.min(MAX_TYPE_CHECKERS, Math.ceil(availableParallelism() / 2))}`;
   // `biome ci` colors its output even for a pipe, letter by letter.
   const colors = `--colors=${process.stdout.isTTY ? 'force' : 'off'}`;
   await Promise.all([
     runCheck(report.addSection('lint and format'), 'biome', 'ci', colors, '.'),
-    runCheck(report.addSection('types'), 'tsc', '-p', project, ...typesCache),
-    runCheck(report.addSection('dead code'), 'knip'),
+    runCheck(
+      report.addSection('types'),
+      'tsc',
+      '-p',
+      project,
+      '--checkers',
+      checkers,
+      ...typesCache,
+    ),
   ]);
 }
 
-/** Builds the site and checks its size. Returns whether there is a build to test. */
-async function runBuild(): Promise<boolean> {
-  const build = report.addSection('build');
-  const size = report.addSection('size of the first load');
-  const args = ['build', '--configLoader', 'runner', '--logLevel', 'warn'];
-  const isBuilt = await runCheck(build, 'vite', ...args);
-  if (isBuilt) await runCheck(size, 'node', 'tools/build/size.mjs');
-  else size.skip('the build failed');
-  return isBuilt;
+function findDeadCode(): Promise<boolean> {
+  return runCheck(report.addSection('dead code'), 'knip');
 }
 
-/** Starts Vitest after the static checks, so that their results appear quickly. */
-async function runNodeTests(checks: Promise<void>, env: Environment = {}): Promise<void> {
-  const section = report.addSection('unit, conformance, compatibility and architecture');
-  await checks;
-  await runVitest(section, env);
+/** Returns whether there is a build to test. */
+function runBuild(...args: string[]): Promise<boolean> {
+  const script = ['--import', 'tsx', 'tools/build/build.ts'];
+  return runCheck(report.addSection('build'), 'node', ...script, ...args);
+}
+
+/** Builds the whole site and checks its size. Returns whether there is a build to test. */
+async function runMeasuredBuild(): Promise<boolean> {
+  const build = runBuild();
+  const size = report.addSection('size of the first load');
+  if (await build) await runCheck(size, 'node', 'tools/build/size.mjs');
+  else size.skip('the build failed');
+  return build;
 }
 
 async function runPackageTests(build: Promise<boolean>): Promise<void> {
   const section = report.addSection('installed package');
-  if (await build) await runVitest(section, { ORRERY_PACKAGE: '1' }, 'tests/package');
+  if (await build) await runVitest(section, 'package');
   else section.skip('the build failed');
 }
 
 async function runBrowserTests(
+  title: string,
   build: Promise<boolean>,
-  env: Environment = {},
-  filter: string[] = [],
+  args: readonly string[],
 ): Promise<void> {
-  const section = report.addSection('browser');
-  if (await build) await runPlaywright(section, env, [...filter, ...playwrightArgs]);
+  const section = report.addSection(title);
+  if (await build) await runPlaywright(section, args);
   else section.skip('the build failed');
+}
+
+function printTotals(results: readonly SectionResult[]): void {
+  // `.ci/run` prints the totals of two suites as one line, which must be the only one in its log.
+  if (process.env.ORRERY_TOTALS !== 'later') process.stdout.write(formatTotals(results));
+  process.exitCode = hasFailed(results) ? 1 : 0;
 }
 
 for (const signal of ['SIGINT', 'SIGTERM'] as const)
@@ -104,10 +139,14 @@ for (const signal of ['SIGINT', 'SIGTERM'] as const)
   });
 
 const runSuite = SUITES.get(suiteName);
-if (runSuite === undefined) {
-  process.stderr.write(`usage: tools/test/run.ts ${[...SUITES.keys()].join('|')}\n`);
+const hasUnknownPart = suiteName === 'rest' && suiteArgs.some((it) => !REST_PARTS.includes(it));
+if (suiteName === 'totals') printTotals(['quick', 'rest'].flatMap((suite) => readResults(suite)));
+else if (runSuite === undefined || hasUnknownPart) {
+  process.stderr.write(USAGE);
   process.exitCode = 2;
 } else {
+  forgetResults(suiteName);
   await runSuite();
-  process.exitCode = report.printTotals().failed > 0 ? 1 : 0;
+  saveResults(suiteName, report.listResults());
+  printTotals(report.listResults());
 }

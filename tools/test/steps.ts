@@ -2,22 +2,20 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
+import { join } from 'node:path';
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';
-import type { JsonTestResults } from 'vitest/reporters';
 import { findChromium } from './chromium';
 import { type Program, toNodeArguments } from './programs';
-import type { Section, TestCounts } from './report';
+import { formatFailure, type Section, type TestCounts } from './report';
+import { RESULTS_DIR } from './results';
+import type { FileSet } from './testFiles';
 import { V8_FLAGS } from './v8Flags';
-
-/** Environment variables that are added to those of this process. */
-export type Environment = Readonly<Record<string, string>>;
 
 interface Command {
   readonly program: Program;
   readonly args: readonly string[];
-  readonly env?: Environment;
+  /** Environment variables that are added to those of this process. */
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 interface Ending {
@@ -25,7 +23,6 @@ interface Ending {
   readonly seconds: number;
 }
 
-const RESULTS_DIR = 'node_modules/.cache/orrery';
 const ONE_PASSED: TestCounts = { passed: 1, failed: 0 };
 const ONE_FAILED: TestCounts = { passed: 0, failed: 1 };
 
@@ -42,34 +39,19 @@ export async function runCheck(
   return succeeded;
 }
 
-export function runVitest(section: Section, env: Environment, ...filters: string[]): Promise<void> {
-  const resultsFile = join(RESULTS_DIR, 'vitest.json');
-  const reporter = section.isBrief ? 'minimal' : 'default';
-  const args = [
-    'run',
-    `--reporter=${reporter}`,
-    '--reporter=json',
-    `--outputFile.json=${resultsFile}`,
-  ];
-  return runTests<JsonTestResults>(
-    section,
-    { program: 'vitest', args: [...args, ...filters], env },
-    resultsFile,
-    (results) => ({
-      passed: results.numPassedTests,
-      failed: results.numFailedTests,
-      skipped: results.numPendingTests,
-      failures: listVitestFailures(results),
-    }),
-  );
+export function runVitest(section: Section, files: FileSet): Promise<void> {
+  const resultsFile = join(RESULTS_DIR, `vitest-${files}.json`);
+  const reporters = [section.isBrief ? 'minimal' : 'default', './tools/test/vitestReporter.ts'];
+  const command: Command = {
+    program: 'vitest',
+    args: ['run', ...reporters.map((reporter) => `--reporter=${reporter}`)],
+    env: { ORRERY_FILES: files, ORRERY_RESULTS: resultsFile },
+  };
+  return runTests<TestCounts>(section, command, resultsFile, (counts) => counts);
 }
 
 /** Runs browser tests against the build in `dist`. A missing browser is a failure. */
-export async function runPlaywright(
-  section: Section,
-  env: Environment,
-  args: readonly string[],
-): Promise<void> {
+export async function runPlaywright(section: Section, args: readonly string[]): Promise<void> {
   if (findChromium({ mayInstall: true }) === null) {
     section.print(
       'The browser tests need Chromium or Chrome: install the package "chromium" or set CHROME_PATH.\n',
@@ -81,7 +63,7 @@ export async function runPlaywright(
   const command: Command = {
     program: 'playwright',
     args: ['test', `--reporter=${section.isBrief ? 'dot' : 'list'},json`, ...args],
-    env: { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: resultsFile },
+    env: { PLAYWRIGHT_JSON_OUTPUT_NAME: resultsFile },
   };
   // A test that passes only on retry is a failure.
   await runTests<JSONReport>(section, command, resultsFile, ({ stats, suites }) => ({
@@ -89,17 +71,14 @@ export async function runPlaywright(
     failed: stats.unexpected + stats.flaky,
     skipped: stats.skipped,
     failures: suites.flatMap(listPlaywrightFailures),
+    fileSeconds: Object.fromEntries(suites.map((it) => [`tests/e2e/${it.file}`, sumSeconds(it)])),
   }));
 }
 
-function listVitestFailures({ testResults }: JsonTestResults): string[] {
-  return testResults.flatMap(({ name, message, assertionResults }) => {
-    const file = relative('.', name);
-    const failures = assertionResults
-      .filter(({ status }) => status === 'failed')
-      .map((test) => formatFailure(`${file} › ${test.fullName}`, test.failureMessages?.[0]));
-    return message ? [formatFailure(file, message), ...failures] : failures;
-  });
+function sumSeconds({ specs, suites = [] }: JSONReportSuite): number {
+  const results = specs.flatMap(({ tests }) => tests.flatMap((test) => test.results));
+  const seconds = [...results.map(({ duration }) => duration / 1_000), ...suites.map(sumSeconds)];
+  return seconds.reduce((a, b) => a + b, 0);
 }
 
 function listPlaywrightFailures({ specs, suites = [] }: JSONReportSuite): string[] {
@@ -109,10 +88,6 @@ function listPlaywrightFailures({ specs, suites = [] }: JSONReportSuite): string
       .map(({ results }) => formatFailure(`${file} › ${title}`, results[0]?.error?.message)),
   );
   return [...failures, ...suites.flatMap(listPlaywrightFailures)];
-}
-
-function formatFailure(test: string, message = ''): string {
-  return `${test}: ${stripVTControlCharacters(message).replace(/\s+/g, ' ').slice(0, 400)}`;
 }
 
 export function stopRunningSteps(signal: NodeJS.Signals): void {

@@ -52,7 +52,7 @@ export const test = base.extend<PageFixtures, { warm: WarmPage }>({
 });
 export { expect };
 
-/** Tags a test that `npm test` runs. `npm run test:e2e` runs all tests, with or without the tag. */
+/** Tags the journeys that `npm test` runs, one for each kind of page. */
 export const SMOKE = { tag: '@smoke' };
 
 /** Emulates the Save-Data setting, so that a short-lived page does not prefetch the whole build. */

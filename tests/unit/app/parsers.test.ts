@@ -11,13 +11,12 @@ import { parseCronSchedule } from '../../../src/sim/kube/cron';
 import { type ParserTarget, runWithWatchdog } from '../../../tools/fuzz/parsers/check';
 import { runLineAlone } from '../../../tools/fuzz/parsers/shellLine';
 import { PARSER_TARGETS } from '../../../tools/fuzz/parsers/targets';
-import { sample } from '../../support/sample';
 
 const RUNS = process.env.ORRERY_FULL === '1' ? 5_000 : 60;
 /** Ends a hang, which would otherwise block the whole test run. It does not measure speed. */
 const WATCHDOG_MS = 30_000;
 
-test.each(sample(Object.entries(PARSER_TARGETS)))(
+test.each(Object.entries(PARSER_TARGETS))(
   '%s accepts or rejects any input',
   async (_name, target) => {
     const outcomes = new Set<boolean>();

@@ -11,9 +11,8 @@ import {
   OTHER_OBJECTS,
   oneOfWords,
 } from '../../support/kubectlLines';
-import { sampleCount } from '../../support/sample';
 
-const RUNS = process.env.ORRERY_FULL === '1' ? 5_000 : sampleCount(450);
+const RUNS = process.env.ORRERY_FULL === '1' ? 5_000 : 450;
 
 function listPaths(value: unknown): string[][] {
   if (typeof value !== 'object' || value === null) return [];

@@ -5,7 +5,7 @@ import { isSameOutput } from '../../conformance/drivers/kubectl/compare';
 import { listVectorFiles } from '../../conformance/vectorCases';
 
 /**
- * A real kubectl command takes 0.1 s or more, so the quick run uses only these files, which
+ * A real kubectl command takes 0.1 s or more, so CI uses only these files, which
  * together cover everything.
  */
 const DAILY = [

@@ -14,7 +14,6 @@ import { parseScenario } from '../../../src/scenario/yaml';
 import { loadComponents } from '../../../src/sim/cluster/registry';
 import { runUntil } from '../../../src/sim/kernel/run';
 import { MAX_SCENARIO_BYTES } from '../../../src/sim/settings/inputLimits';
-import { sampleCount } from '../../support/sample';
 
 const SOURCE = {
   apiVersion: 'orrery/v1',
@@ -114,7 +113,7 @@ test('a saved session replays the same run, whatever was in flight at its end', 
         ],
       ],
     ],
-    numRuns: process.env.ORRERY_FULL === '1' ? 100 : sampleCount(4),
+    numRuns: process.env.ORRERY_FULL === '1' ? 100 : 4,
   });
 });
 

@@ -26,7 +26,6 @@ import { computeReplicaFit } from '../../../src/explain/pending/remedies';
 import { validatePodSpec } from '../../../src/sim/apiserver/kinds/podRules';
 import { reviewScheduling } from '../../../src/sim/scheduler/review';
 import { KubeCluster, webDeployment } from '../../support/kubeCluster';
-import { sampleCount } from '../../support/sample';
 import { type SchedulerWorld, schedulerWorlds } from '../../support/schedulerWorlds';
 import { createDump, diagnosePod, getDumpPod, node, parseDumpText, pod } from './dumps';
 
@@ -378,7 +377,7 @@ describe('the full simulation agrees with the diagnosis', () => {
     const property = fc.property(schedulerWorlds, (world) =>
       expectSame(buildSettledDump(world), world.pods[0]?.metadata.name ?? ''),
     );
-    fc.assert(property, { numRuns: isFull ? 100 : sampleCount(4), endOnFailure: true });
+    fc.assert(property, { numRuns: isFull ? 100 : 4, endOnFailure: true });
   });
 
   test('with volumes, devices, long names and a node that is down', () => {

@@ -5,7 +5,6 @@ import type { Scenario, UserAction } from '../../../src/scenario/types';
 import { parseScenario } from '../../../src/scenario/yaml';
 import type { ChartView } from '../../../src/sim/cluster/contract';
 import { FIREABLE_EVENTS } from '../../../src/sim/etcd/types';
-import { sample } from '../../support/sample';
 
 const text = readFileSync(
   new URL('../../../public/scenarios/minority-leader.yaml', import.meta.url),
@@ -37,7 +36,7 @@ const getActiveStates = ({ states }: ChartView) =>
   states.filter(({ active }) => active).map(({ path }) => path);
 
 describe('the chart of a member', () => {
-  test.each(sample(TIMES))('shows the state that its statechart is in, at %i µs', async (time) => {
+  test.each(TIMES)('shows the state that its statechart is in, at %i µs', async (time) => {
     const player = new InProcessPlayer();
     await loadAndSeek(player, time);
     for (const name of MEMBERS) {
@@ -53,7 +52,7 @@ describe('the chart of a member', () => {
     }
   });
 
-  test.each(sample(TIMES))(
+  test.each(TIMES)(
     'takes an enabled transition when its event is fired, at %i µs',
     async (time) => {
       const player = new InProcessPlayer();

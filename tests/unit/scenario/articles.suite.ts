@@ -6,14 +6,14 @@ import { renderLessonPage } from '../../../tools/build/lessonArticle';
 import { getLessonFacts, readRecordedFacts, recordFacts } from '../../../tools/build/lessonFacts';
 import { listLessonChanges } from '../../../tools/codegen/answerChanges';
 import { mayRecord, reportChanges } from '../../support/acceptChanges';
-import { getCachedFacts, PLAYED_LESSONS, SHIPPED } from './shipped';
+import { getCachedFacts, SHIPPED } from './shipped';
 
 const UPDATE_HINT = `The pages for readers without JavaScript would tell of another run. Renew the record and commit it:
   npm run regenerate`;
 
 async function renewRecords(): Promise<void> {
   const allChanges: string[] = [];
-  for (const scenario of PLAYED_LESSONS) {
+  for (const scenario of SHIPPED) {
     const recorded = readRecordedFacts(scenario.id);
     const current = JSON.parse(JSON.stringify(await getCachedFacts(scenario)));
     const changes = recorded === null ? [] : listLessonChanges(scenario, recorded, current);
@@ -25,7 +25,7 @@ async function renewRecords(): Promise<void> {
 
 test('articles: the recorded facts match the runs', async () => {
   if (process.env.UPDATE === '1') await renewRecords();
-  for (const scenario of PLAYED_LESSONS) {
+  for (const scenario of SHIPPED) {
     const facts = await getCachedFacts(scenario);
     expect(readRecordedFacts(scenario.id), UPDATE_HINT).toEqual(JSON.parse(JSON.stringify(facts)));
   }
@@ -40,7 +40,7 @@ test('articles: a lesson that has changed since the recording is run again', asy
 });
 
 test('articles: each has all its text in both languages, collapsed answers, and an absolute image URL', async () => {
-  for (const scenario of PLAYED_LESSONS) {
+  for (const scenario of SHIPPED) {
     const picture = { en: '', ko: '' };
     const site = 'https://example.org/o/';
     const article = { scenario, facts: await getCachedFacts(scenario), picture, sheets: [] };

@@ -8,12 +8,12 @@ import {
   listIdleEntityIds,
 } from '../../../src/sim/cluster/entityNames';
 import { getEntityKind } from '../../../src/sim/cluster/hosts';
-import { getBranchLetters, getCachedRun, PLAYED_LESSONS } from './shipped';
+import { getBranchLetters, getCachedRun, SHIPPED } from './shipped';
 
 describe('the declarations of components', () => {
   /** The runs of all shipped cluster scenarios, including their predefined branches. */
   const getRuns = () =>
-    PLAYED_LESSONS.filter(({ cluster }) => cluster.lab === null).flatMap((scenario) =>
+    SHIPPED.filter(({ cluster }) => cluster.lab === null).flatMap((scenario) =>
       getBranchLetters(scenario).flatMap(
         (letter) => getCachedRun(scenario, scenario.seed).branchOf(letter) ?? [],
       ),

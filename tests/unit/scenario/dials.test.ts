@@ -10,7 +10,6 @@ import {
   turnDial,
 } from '../../../src/scenario/dials';
 import { parseScenario } from '../../../src/scenario/yaml';
-import { sample } from '../../support/sample';
 import { findAvoidedWords, findParticleErrors } from './lessonRules';
 
 const EXAMPLE = readFileSync('tests/unit/scenario/fixtures/v1-dial.yaml', 'utf8');
@@ -96,7 +95,7 @@ describe('the shipped dials', () => {
     expect(byChapter.filter((ids) => ids.length === 0)).toEqual([]);
   });
 
-  test.each(sample(byChapter.flat()))(
+  test.each(byChapter.flat())(
     '%s flips where its rule says',
     async (id) => {
       const { dial, input } = load(readLesson(id));

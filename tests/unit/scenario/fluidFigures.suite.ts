@@ -22,7 +22,6 @@ import { area, areasOverlap, containsArea } from '../../../src/viz/geometry';
 import type { Mark } from '../../../src/viz/marks';
 import { getVisibleMarks } from '../../../src/viz/SheetFigure';
 import { measureText } from '../../../src/viz/text';
-import { sample } from '../../support/sample';
 import { getCachedRun, SHIPPED } from './shipped';
 
 const FIGURES = {
@@ -93,24 +92,21 @@ const LESSONS = Object.entries(FIGURES).flatMap(([figure, sheets]) =>
   SHIPPED.filter((item) => item.figure === figure).map(({ id }) => ({ id, figure, sheets })),
 );
 
-test.each(sample(LESSONS))(
-  '$id has no overlapping text and nothing outside',
-  ({ id, figure, sheets }) => {
-    const problems = getStepEnds(id, figure).flatMap((end, i) =>
-      [false, true].flatMap((isNarrow) =>
-        (['en', 'ko'] as const).flatMap((lang) => {
-          const marks = getVisibleMarks(sheets, { ...end, lang, isNarrow }).filter(
-            ({ waypoints }) => !waypoints,
-          );
-          return findProblems(marks, isNarrow).map(
-            (problem) => `${i + 1} ${isNarrow ? 'narrow' : 'wide'} ${lang}: ${problem}`,
-          );
-        }),
-      ),
-    );
-    expect(problems).toEqual([]);
-  },
-);
+test.each(LESSONS)('$id has no overlapping text and nothing outside', ({ id, figure, sheets }) => {
+  const problems = getStepEnds(id, figure).flatMap((end, i) =>
+    [false, true].flatMap((isNarrow) =>
+      (['en', 'ko'] as const).flatMap((lang) => {
+        const marks = getVisibleMarks(sheets, { ...end, lang, isNarrow }).filter(
+          ({ waypoints }) => !waypoints,
+        );
+        return findProblems(marks, isNarrow).map(
+          (problem) => `${i + 1} ${isNarrow ? 'narrow' : 'wide'} ${lang}: ${problem}`,
+        );
+      }),
+    ),
+  );
+  expect(problems).toEqual([]);
+});
 
 test('field-ownership shows each field with the manager that the narration names', () => {
   const steps = getStepEnds('field-ownership', 'fields').map((end) =>

@@ -3,14 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { History } from '../../../src/player/history';
 import { createTraceSerializer } from '../../../src/sim/kernel/json';
-import {
-  getBranchLetters,
-  getCachedRun,
-  getTestSeeds,
-  PLAYED_LESSONS,
-  SEEDS,
-  SHIPPED,
-} from './shipped';
+import { getBranchLetters, getCachedRun, getTestSeeds, SEEDS, SHIPPED } from './shipped';
 
 const FILE = 'tests/unit/scenario/hashes.json';
 const UPDATE_HINT = `The traces of shipped scenarios have changed. Links that carry a fingerprint will say so to their readers.
@@ -32,7 +25,7 @@ const getRunName = (id: string, letter: string) => (letter === 'A' ? id : `${id}
 
 test('every shipped scenario leaves the trace whose hash is committed', () => {
   const hashes = Object.fromEntries(
-    PLAYED_LESSONS.flatMap((scenario) =>
+    SHIPPED.flatMap((scenario) =>
       getBranchLetters(scenario).map((letter) => [
         getRunName(scenario.id, letter),
         Object.fromEntries(

@@ -6,14 +6,13 @@ import { createLabChecker } from '../../../src/scenario/labs/checker';
 import { proveLab } from '../../../src/scenario/labs/proofs';
 import { listProofSeeds } from '../../../src/scenario/labs/seedRanges';
 import { readLabText, SHIPPED_LABS } from '../../support/labs';
-import { sample } from '../../support/sample';
 import { findWrongPasses } from './rightMutants';
 
 const IS_FULL = process.env.ORRERY_FULL === '1';
 /** A lab with more seeds than this is sampled outside the full run, and gets no mutants. */
 const USUAL_SEED_COUNT = 5;
 
-describe.each(sample(SHIPPED_LABS, 21))('$id', ({ id, text }) => {
+describe.each(SHIPPED_LABS)('$id', ({ id, text }) => {
   const document = parse(text, { merge: true, maxAliasCount: -1 });
   const variantCount = document.lab.variants?.length || 1;
   const allSeeds = listProofSeeds(document);
@@ -23,7 +22,7 @@ describe.each(sample(SHIPPED_LABS, 21))('$id', ({ id, text }) => {
   const isBrief = document.lab.outage !== undefined && !IS_FULL;
   const seeds = IS_FULL ? allSeeds : isBrief ? allSeeds.slice(0, 1) : usualSeeds;
 
-  test.each(sample(seeds))(
+  test.each(seeds)(
     'doing nothing and wrong fixes fail, and solutions pass, with seed %i',
     async (seed) => {
       const scenario = readLabText(text, seed);

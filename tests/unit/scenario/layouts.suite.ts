@@ -15,7 +15,7 @@ import { findFigure } from '../../../src/scenario/figures';
 import type { Scenario } from '../../../src/scenario/types';
 import { FIGURE_LOADERS } from '../../../src/views/figureLoaders';
 import { findSvgLayoutProblems } from '../../support/svgLayout';
-import { PLAYED_LESSONS } from './shipped';
+import { SHIPPED } from './shipped';
 import { getFinalFrame } from './shippedScenes';
 
 /** The size of the figure area in windows of 1366×768 and 390×844. */
@@ -24,7 +24,7 @@ const SCREENS = [
   { name: 'phone', lang: 'ko', size: { width: 390, height: 536 } },
 ] as const;
 
-const LESSONS = PLAYED_LESSONS.filter(({ figure }) => figure !== null);
+const LESSONS = SHIPPED.filter(({ figure }) => figure !== null);
 
 /** What a step's sentence is about, and its picture must therefore show. */
 const SUBJECTS: Readonly<Record<string, RegExp>> = {

@@ -6,7 +6,6 @@ import { createLabChecker } from '../../../src/scenario/labs/checker';
 import { proveLab } from '../../../src/scenario/labs/proofs';
 import { readDocument } from '../../../src/scenario/read';
 import { parseScenario } from '../../../src/scenario/yaml';
-import { sample } from '../../support/sample';
 import { SHIPPED } from './shipped';
 
 const IS_FULL = process.env.ORRERY_FULL === '1';
@@ -17,7 +16,7 @@ function readTask(id: string) {
   return { scenario: read.scenario, lab: read.scenario.lab };
 }
 
-describe.each(sample(SHIPPED).map(({ id }) => id))('the task of %s', { timeout: 60_000 }, (id) => {
+describe.each(SHIPPED.map(({ id }) => id))('the task of %s', { timeout: 60_000 }, (id) => {
   test('fails without work, passes with the solution, and gives a mistake its reason', async () => {
     const { scenario, lab } = readTask(id);
     const wrong = IS_FULL ? lab.wrong : lab.wrong.slice(0, 1);

@@ -19,7 +19,6 @@ import {
   getCachedRun,
   getTestSeeds,
   OLDER_LESSONS,
-  PLAYED_LESSONS,
   SEEDS,
   SHIPPED,
   type ShippedRun,
@@ -28,7 +27,7 @@ import {
 type Facts = Readonly<Record<string, FactValue>>;
 
 const RUNS = [
-  ...PLAYED_LESSONS.flatMap((scenario) =>
+  ...SHIPPED.flatMap((scenario) =>
     getTestSeeds(scenario).map((seed) => [scenario.id, seed, scenario] as const),
   ),
   ...OLDER_LESSONS.map((scenario) => [`older ${scenario.id}`, scenario.seed, scenario] as const),
@@ -164,7 +163,7 @@ describe('questions', () => {
   });
 
   test('vary the position of the correct option', () => {
-    const places = PLAYED_LESSONS.flatMap((scenario) => {
+    const places = SHIPPED.flatMap((scenario) => {
       const { history, branchOf } = getCachedRun(scenario, 42);
       return resolveAllAnswers(history, branchOf, scenario).flatMap(({ answer }) =>
         answer?.kind === 'choice' ? [answer.option] : [],
@@ -178,7 +177,7 @@ describe('questions', () => {
   });
 
   test('about order do not list their items in the correct order', () => {
-    for (const scenario of [...PLAYED_LESSONS, ...OLDER_LESSONS]) {
+    for (const scenario of [...SHIPPED, ...OLDER_LESSONS]) {
       const { history, branchOf } = getCachedRun(scenario, 42);
       for (const { answer } of resolveAllAnswers(history, branchOf, scenario))
         if (answer?.kind === 'order')

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { findMaterialProblems } from '../../../src/player/lessonMaterial';
 import { findCourseProblems } from './lessonRules';
-import { getCachedFacts, PLAYED_LESSONS, SHIPPED } from './shipped';
+import { getCachedFacts, SHIPPED } from './shipped';
 
 test.each(SHIPPED)('$id has official terms, a reference and a task', (scenario) => {
   expect(findCourseProblems(scenario)).toEqual([]);
 });
 
-test.each(PLAYED_LESSONS)('$id has computed real-cluster material', async (scenario) => {
+test.each(SHIPPED)('$id has computed real-cluster material', async (scenario) => {
   const material = await getCachedFacts(scenario);
   expect(findMaterialProblems(material)).toEqual([]);
   expect(material.real.flat().filter(({ lines }) => lines.length === 0)).toEqual([]);

@@ -6,9 +6,8 @@ import { withoutSolution } from '../../../src/scenario/labs/withoutSolution';
 import { RESTART_LAB } from '../../support/handIns';
 import { LAB_TEMPLATE, SHIPPED_LABS } from '../../support/labs';
 import { judgeOwnAndCopied, listVariantSeeds, readValid } from '../../support/personalLabs';
-import { sample } from '../../support/sample';
 
-describe.each(sample(SHIPPED_LABS, 21))('$id', ({ id, text }) => {
+describe.each(SHIPPED_LABS)('$id', ({ id, text }) => {
   const document = parse(text, { merge: true, maxAliasCount: -1 });
 
   test('a student gets neither its solution nor its cause', () => {
@@ -24,7 +23,7 @@ describe.each(sample(SHIPPED_LABS, 21))('$id', ({ id, text }) => {
   test.runIf(process.env.ORRERY_FULL || id === 'pending-pods')(
     "in every variant, the student's own solution passes and a classmate's fails",
     async () => {
-      for (const seed of sample(listVariantSeeds(document)))
+      for (const seed of listVariantSeeds(document))
         expect(await judgeOwnAndCopied(document, seed)).toEqual({
           unmetByOwn: [],
           copyPasses: false,

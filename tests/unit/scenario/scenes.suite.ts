@@ -15,10 +15,10 @@ import { sheets as replicas } from '../../../src/views/controller-manager/Replic
 import { readWorkloadViews } from '../../../src/views/controller-manager/workloadViews';
 import { getVisibleMarks } from '../../../src/viz/SheetFigure';
 import { findLiteralNumbers } from './lessonRules';
-import { getCachedRun, getTestSeeds, PLAYED_LESSONS, SHIPPED } from './shipped';
+import { getCachedRun, getTestSeeds, SHIPPED } from './shipped';
 import { getFinalFrame, getScene } from './shippedScenes';
 
-const LESSONS = PLAYED_LESSONS.filter(({ figure }) => figure !== null);
+const LESSONS = SHIPPED.filter(({ figure }) => figure !== null);
 const STEPS = LESSONS.flatMap((scenario) =>
   getTestSeeds(scenario).flatMap((seed) =>
     scenario.lesson.map((step, index) => [scenario.id, seed, index + 1, scenario, step] as const),

@@ -8,7 +8,6 @@ import type { Scenario } from '../../../src/scenario/types';
 import { computeLessonFacts, type LessonFacts } from '../../../tools/build/lessonFacts';
 import { getComponentModules } from '../../support/components';
 import { parseScenarioOnce } from '../../support/parsedScenarios';
-import { sample } from '../../support/sample';
 
 function readScenarios(folder: string): readonly Scenario[] {
   return readdirSync(folder)
@@ -27,27 +26,21 @@ function readScenarios(folder: string): readonly Scenario[] {
  * listed.
  */
 export const SHIPPED = readScenarios('public/scenarios');
-/** The lessons that sweeps play. Those of etcd alone are short, so a sample has them all. */
-export const PLAYED_LESSONS = [
-  ...SHIPPED.filter(({ cluster }) => cluster.kube === null && cluster.lab === null),
-  ...sample(SHIPPED.filter(({ cluster }) => cluster.kube !== null)),
-  ...sample(SHIPPED.filter(({ cluster }) => cluster.kube === null && cluster.lab !== null)),
-].sort((a, b) => SHIPPED.indexOf(a) - SHIPPED.indexOf(b));
 /** Lessons in the older format without scenes, which must keep working. */
 export const OLDER_LESSONS = readScenarios('tests/unit/scenario/older');
 
 /** The seeds that every scenario must work with, besides its own. */
 export const SEEDS = [1, 7, 42];
-/** Seeds for a test of one Kubernetes lesson. The quick run uses only the lessons' own seed. */
+/** Seeds for a test of one Kubernetes lesson. Only the full run adds to the lessons' own. */
 export const KUBE_SEEDS = process.env.ORRERY_FULL === '1' ? SEEDS : [42];
 /**
- * Lab and Kubernetes runs are long, so the quick run uses only their own seed and `npm run
- * test:full` uses all.
+ * Lab and Kubernetes runs are long, so they get only their own seed, except in `npm run
+ * test:full`.
  */
 export function getTestSeeds({ seed, cluster }: Scenario): number[] {
   const isLong = cluster.lab !== null || cluster.kube !== null;
   if (isLong && process.env.ORRERY_FULL !== '1') return [seed];
-  return [...sample([...new Set([seed, ...SEEDS])])].sort((a, b) => a - b);
+  return [...new Set([seed, ...SEEDS])].sort((a, b) => a - b);
 }
 
 /** A run with its branches. */

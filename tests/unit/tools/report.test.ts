@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { Report } from '../../../tools/test/report';
+import { formatTotals, hasFailed, Report } from '../../../tools/test/report';
+import { readResults } from '../../../tools/test/results';
 
 function runSections(isBrief: boolean): string {
   let output = '';
@@ -12,8 +13,7 @@ function runSections(isBrief: boolean): string {
   unit?.finish({ passed: 8, failed: 1, skipped: 2, failures: ['a.test.ts › adds'] }, 3.4);
   lint?.print('checked 5 files\n');
   lint?.finish({ passed: 1, failed: 0 }, 1);
-  report.printTotals();
-  return output;
+  return output + formatTotals(report.listResults());
 }
 
 test('a brief report has a line for each section in order, failures in full, and the totals last', () => {
@@ -33,4 +33,24 @@ test('the other reports have the output of every step', () => {
   expect(runSections(false)).toMatch(
     /checked 5 files\n.*expected 1 to be 2\n.*\n9 passed, 1 failed\n$/s,
   );
+});
+
+test('a section lists its slowest files, slowest first', () => {
+  let output = '';
+  const report = new Report(true, (text) => {
+    output += text;
+  });
+  const fileSeconds = { 'a.test.ts': 0.5, 'b.test.ts': 12, 'c.test.ts': 0.1, 'd.test.ts': 3 };
+  report.addSection('unit').finish({ passed: 4, failed: 0, fileSeconds });
+  expect(output).toBe(`✓ unit: 4 tests
+    12.0 s  b.test.ts
+     3.0 s  d.test.ts
+     0.5 s  a.test.ts
+`);
+});
+
+test('a suite that left no results fails the totals', () => {
+  const results = [{ title: 'lint', passed: 1, failed: 0 }, ...readResults('crashed')];
+  expect(hasFailed(results)).toBe(true);
+  expect(formatTotals(results)).toMatch(/\n1 passed, 1 failed\n$/);
 });

@@ -11,7 +11,6 @@ import { PANELS } from '../../../src/scenario/panels';
 import { FIGURE_LOADERS } from '../../../src/views/figureLoaders';
 import { PANEL_LOADERS } from '../../../src/views/panelLoaders';
 import { createChartsLink } from '../../support/chartsLesson';
-import { sample } from '../../support/sample';
 import { openApp, startApp, type TestApp } from '../../support/testApp';
 import { SHIPPED } from '../scenario/shipped';
 
@@ -100,7 +99,7 @@ test.each(PANELS.map((panel) => [panel.name, panel as Panel] as const))(
   },
 );
 
-test.each(sample(FIGURES.map((figure) => [figure.name, figure as Figure] as const)))(
+test.each(FIGURES.map((figure) => [figure.name, figure as Figure] as const))(
   "the figure %s draws the first scene of its lesson within a phone's figure area",
   async (name, figure) => {
     const shipped = SHIPPED.find((item) => item.figure === name);

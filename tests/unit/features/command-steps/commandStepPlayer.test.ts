@@ -3,7 +3,6 @@ import { consoleStore } from '../../../../src/features/console/consoleController
 import { getCurrentCommandStep, getPresentTime } from '../../../../src/store/commandSteps';
 import { openCommandStep } from '../../../../src/store/openCommandStep';
 import type { View } from '../../../../src/store/view';
-import { sample } from '../../../support/sample';
 import { startApp } from '../../../support/testApp';
 import { openTerminal } from '../../../support/testTerminal';
 
@@ -96,7 +95,7 @@ test('a stalled command goes on when its cause is removed', async () => {
   expect(getLastOutput()).toContain('3/3');
 });
 
-test.each(sample([60e6, 420e6]))(
+test.each([60e6, 420e6])(
   'a long wait passes only when it is skipped (run of %i µs)',
   async (until) => {
     const { store, session, player, type, watch } = await openTerminal();

@@ -7,7 +7,6 @@ import { VARIANTS } from '../../../../src/features/review/questions/topics';
 import { listSelfTestChanges } from '../../../../tools/codegen/answerChanges';
 import { mayRecord, reportChanges } from '../../../support/acceptChanges';
 import { simulateAnswer } from '../../../support/questionRuns';
-import { sample } from '../../../support/sample';
 
 function renewRecord(simulated: Record<string, string[]>): void {
   const changes = listSelfTestChanges(answers, simulated);
@@ -22,7 +21,7 @@ test('the recorded facts of the questions are what their runs give', async () =>
   const variants = VARIANTS.filter(
     ({ topic }, i) => UPDATE || ORRERY_FULL || topic !== VARIANTS[i - 1]?.topic,
   );
-  for (const variant of sample(variants)) simulated[variant.id] = await simulateAnswer(variant);
+  for (const variant of variants) simulated[variant.id] = await simulateAnswer(variant);
   if (UPDATE) renewRecord(simulated);
   else expect(answers).toMatchObject(simulated);
 }, 600_000);

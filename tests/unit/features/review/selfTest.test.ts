@@ -16,7 +16,6 @@ import {
   updateMissed,
 } from '../../../../src/features/review/selfTest';
 import { decode, KEY_KINDS } from '../../../../src/store/storage/keys';
-import { sample } from '../../../support/sample';
 
 function createRandom(name: string): () => number {
   let state = createHash('sha256').update(name).digest().readUInt32BE();
@@ -42,7 +41,7 @@ const STRATEGIES: ((question: TestQuestion) => string | undefined)[] = [
   ),
 ];
 
-test.each(sample([...LESSON_PATH.map(({ slug }) => slug), 'course']))(
+test.each([...LESSON_PATH.map(({ slug }) => slug), 'course'])(
   '%s: position and length are no clue in 200 tests, and few questions repeat',
   (slug) => {
     const random = createRandom(slug);

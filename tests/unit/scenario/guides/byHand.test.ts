@@ -4,7 +4,6 @@ import { loadInput } from '../../../../src/cli/input';
 import { compileRun } from '../../../../src/scenario/compile';
 import { loadComponents } from '../../../../src/sim/cluster/registry';
 import { runUntil } from '../../../../src/sim/kernel/run';
-import { sample } from '../../../support/sample';
 import { judgePart, listCommands } from './attempts';
 
 const BY_HAND = 'control-plane-by-hand';
@@ -13,40 +12,38 @@ const START_SCHEDULER = 'kube-scheduler --kubeconfig .kube/config &';
 const READY_NODE = `echo '{"apiVersion":"v1","kind":"Node","metadata":{"name":"node02"},"status":{"conditions":[{"type":"Ready","status":"True"}]}}' | kubectl create -f -`;
 const PIN_PODS = `kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"nodeName":"node02"}}}}'`;
 
-test.each(
-  sample([
-    [BY_HAND, 5, 'a Node without a kubelet', READY_NODE],
-    [BY_HAND, 6, 'the scheduler', START_SCHEDULER],
-    [BY_HAND, 6, 'a node name in the template', PIN_PODS],
-    [
-      BY_HAND,
-      6,
-      'a pod of its own',
-      `kubectl run shop --image=nginx -l app=shop --overrides='{"spec":{"nodeName":"node02"}}'`,
-    ],
-    [
-      BY_HAND,
-      7,
-      'a node name in the template',
-      `${PIN_PODS}; kubectl scale deployment shop --replicas=3`,
-    ],
-    [BY_HAND, 8, 'a restart of the scheduler alone', `pkill kube-scheduler; ${START_SCHEDULER}`],
-    [
-      BY_HAND,
-      8,
-      'an etcd that never stopped',
-      `pkill kube-scheduler; pkill kube-controller; sleep 2; ${START_SCHEDULER} kube-controller-manager --kubeconfig .kube/config & sleep 40`,
-    ],
-    [
-      'second-scheduler',
-      3,
-      'cluster-admin',
-      'kubectl create clusterrolebinding a --clusterrole=cluster-admin --serviceaccount=kube-system:packer',
-    ],
-    ['second-scheduler', 4, 'a cordoned node', 'kubectl cordon node02'],
-    ['second-scheduler', 4, 'a configuration that was not read', 'kubectl apply -f packing.yaml'],
-  ]),
-)(
+test.each([
+  [BY_HAND, 5, 'a Node without a kubelet', READY_NODE],
+  [BY_HAND, 6, 'the scheduler', START_SCHEDULER],
+  [BY_HAND, 6, 'a node name in the template', PIN_PODS],
+  [
+    BY_HAND,
+    6,
+    'a pod of its own',
+    `kubectl run shop --image=nginx -l app=shop --overrides='{"spec":{"nodeName":"node02"}}'`,
+  ],
+  [
+    BY_HAND,
+    7,
+    'a node name in the template',
+    `${PIN_PODS}; kubectl scale deployment shop --replicas=3`,
+  ],
+  [BY_HAND, 8, 'a restart of the scheduler alone', `pkill kube-scheduler; ${START_SCHEDULER}`],
+  [
+    BY_HAND,
+    8,
+    'an etcd that never stopped',
+    `pkill kube-scheduler; pkill kube-controller; sleep 2; ${START_SCHEDULER} kube-controller-manager --kubeconfig .kube/config & sleep 40`,
+  ],
+  [
+    'second-scheduler',
+    3,
+    'cluster-admin',
+    'kubectl create clusterrolebinding a --clusterrole=cluster-admin --serviceaccount=kube-system:packer',
+  ],
+  ['second-scheduler', 4, 'a cordoned node', 'kubectl cordon node02'],
+  ['second-scheduler', 4, 'a configuration that was not read', 'kubectl apply -f packing.yaml'],
+])(
   '%s, part %i, is not passed with %s',
   async (id, part, _, shortcut) => {
     const statuses = await judgePart(id, part, shortcut);

@@ -6,7 +6,6 @@ import { parseGuideText } from '../../../../src/scenario/guides/markdown';
 import { listCodeBlocks, listQuestions } from '../../../../src/scenario/guides/questions';
 import { rehearseGuide } from '../../../../src/scenario/guides/rehearse';
 import { createLabChecker } from '../../../../src/scenario/labs/checker';
-import { sample } from '../../../support/sample';
 import { toScenario } from './support';
 
 const IDS = listShippedGuides();
@@ -49,7 +48,7 @@ test.each(IDS)('%s has a prediction, a command to complete, and an ending', (id)
   expect(listCodeBlocks(parseGuideText(parts.at(-1)?.text.en ?? ''))).toEqual([]);
 });
 
-test.each(sample(IDS))(
+test.each(IDS)(
   "%s runs to the end, and each check fails before its part's commands and passes after them",
   async (id) => {
     const scenario = toScenario(readShippedGuide(id));

@@ -13,7 +13,6 @@ import { ROLE_LOADERS } from '../../../../src/views/levels/roleLoaders';
 import { toOption } from '../../../../src/views/levels/roleView';
 import { readLabText, SHIPPED_LEVELS } from '../../../support/labs';
 import { openLevel, playWith } from '../../../support/levels';
-import { sample } from '../../../support/sample';
 import { findAvoidedWords, findParticleErrors } from '../lessonRules';
 
 const IS_FULL = process.env.ORRERY_FULL === '1';
@@ -26,7 +25,7 @@ const CANVASES = [
 
 const countTo = (last: number) => Array.from({ length: last }, (_, i) => i + 1);
 
-describe.each(sample(SHIPPED_LEVELS))('$id', ({ id, text }) => {
+describe.each(SHIPPED_LEVELS)('$id', ({ id, text }) => {
   const { lab, ...scenario } = readLabText(text);
   const variantCount = new Set(countTo(5).map((seed) => readLabText(text, seed).lab.variant)).size;
   const seeds = countTo(IS_FULL ? 20 : Math.max(2, variantCount));

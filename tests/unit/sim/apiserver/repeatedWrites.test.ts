@@ -5,7 +5,6 @@ import { observeReplies } from '../../../../src/sim/apiserver/server/replyListen
 import type { ApiServerState, InFlightRequest } from '../../../../src/sim/apiserver/types';
 import { canonicalJson } from '../../../../src/sim/kernel/json';
 import { KubeCluster, webDeployment } from '../../../support/kubeCluster';
-import { sample } from '../../../support/sample';
 
 const LEASE = '/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler';
 const WEBHOOK = {
@@ -70,7 +69,7 @@ function play(change: Parameters<KubeCluster['request']>, forgetsRoutes: boolean
   };
 }
 
-test.each(sample(Object.entries(CHANGES)))('known routes change nothing when %s', (_, change) => {
+test.each(Object.entries(CHANGES))('known routes change nothing when %s', (_, change) => {
   const [fast, slow] = [play(change, false), play(change, true)];
   expect(fast.classifications).toBeLessThan(slow.classifications);
   expect(fast.record).toEqual(slow.record);

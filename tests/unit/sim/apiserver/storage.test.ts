@@ -19,7 +19,6 @@ import { fromBytes, toBytes } from '../../../../src/sim/text/bytes';
 import { getComponentModules } from '../../../support/components';
 import { runConsoleCommand } from '../../../support/console';
 import { batchJob, KubeCluster, webDeployment } from '../../../support/kubeCluster';
-import { sampleCount } from '../../../support/sample';
 import recorded from './recorded/storage.json' with { type: 'json' };
 
 const SECRET = '/registry/secrets/default/db';
@@ -263,7 +262,7 @@ test('no value under /registry makes the simulation throw', { timeout: 300_000 }
     }),
     {
       seed: 1,
-      numRuns: process.env.ORRERY_FULL === '1' ? 300 : sampleCount(12),
+      numRuns: process.env.ORRERY_FULL === '1' ? 300 : 12,
       endOnFailure: true,
     },
   );

@@ -6,7 +6,6 @@ import { dial } from '../../../../src/sim/dial/dial';
 import { getSymptom } from '../../../../src/sim/dial/errors';
 import type { KubeletState } from '../../../../src/sim/kubelet/types';
 import { isCutBetween } from '../../../../src/sim/network/state';
-import { sample } from '../../../support/sample';
 import {
   cut,
   listRequests,
@@ -119,7 +118,7 @@ function prepare({ actions = [], hosts }: Row): Shell & { setHosts: string } {
   return { ...shell, setHosts };
 }
 
-describe.each(sample(ROWS))('fault: $fault', (row) => {
+describe.each(ROWS)('fault: $fault', (row) => {
   const { host, port = 6443, result, failure = null } = row;
   const tools = listTools(row);
 

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '../../../../src/sim/consistency/checker/checkHistory';
-import { sampleCount } from '../../../support/sample';
 import { createChaosDocument, runChaos, serializeStore } from './chaos';
 
-const SEEDS = process.env.ORRERY_FULL === '1' ? 300 : sampleCount(12);
+const SEEDS = process.env.ORRERY_FULL === '1' ? 300 : 12;
 
 describe('etcd while members crash and partitions come and go', () => {
   it.each(Array.from({ length: SEEDS }, (_, i) => i + 1))(

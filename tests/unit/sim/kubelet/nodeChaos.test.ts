@@ -3,9 +3,8 @@ import { randomInteger } from '../../../../src/sim/kernel/random';
 import type { Pod } from '../../../../src/sim/kube/types';
 import type { KubeletState } from '../../../../src/sim/kubelet/types';
 import { KubeCluster } from '../../../support/kubeCluster';
-import { sampleCount } from '../../../support/sample';
 
-const SEEDS = process.env.ORRERY_FULL === '1' ? 100 : sampleCount(3);
+const SEEDS = process.env.ORRERY_FULL === '1' ? 100 : 3;
 const PODS = '/api/v1/namespaces/default/pods';
 const NODES = ['node-a', 'node-b'];
 const KUBELETS = NODES.map((name) => `kubelet/${name}`);

@@ -5,10 +5,9 @@ import { expect, test } from 'vitest';
 import { listCommandNames } from '../../../../src/sim/terminal/parseLine';
 import { TOOLS } from '../../../../src/sim/terminal/tools';
 import { junk, mostly, oneOfWords } from '../../../support/kubectlLines';
-import { sampleCount } from '../../../support/sample';
 import { bootCluster, ETCD_TLS, openSession } from './session';
 
-const RUNS = process.env.ORRERY_FULL === '1' ? 2_500 : sampleCount(100);
+const RUNS = process.env.ORRERY_FULL === '1' ? 2_500 : 100;
 
 const path =
   oneOfWords(`. .. / - a a/b '' ~ * ~/.kube/config ~/.kube/listeners /dev/null /dev/urandom

@@ -12,7 +12,6 @@ import { buildMapModel } from '../../../../src/views/map/buildMapModel';
 import { buildSteps, findDecision } from '../../../../src/views/map/buildSteps';
 import { layoutMap } from '../../../../src/views/map/layoutMap';
 import { areasOverlap } from '../../../../src/viz/geometry';
-import { sample } from '../../../support/sample';
 import { findClashes, LANGS, readTexts } from './mapChecks';
 
 const COMMANDS = {
@@ -81,31 +80,26 @@ function drawSteps(name: string, size = STAGE, lang: Lang = 'en') {
   });
 }
 
-test.each(sample(NAMES))(
-  '%s: each step has its disc when it is current, and nothing overlaps',
-  (name) => {
-    for (const size of SIZES)
-      for (const lang of LANGS)
-        for (const [i, map] of drawSteps(name, size, lang).entries()) {
-          const where = `${size.width}×${size.height} ${lang}`;
-          expect(
-            map.marks.filter(({ state }) => state === 'current').map(({ key }) => key),
-            where,
-          ).toEqual([`step/${i}`]);
-          expect(findClashes(map), where).toEqual([]);
-        }
-  },
-);
+test.each(NAMES)('%s: each step has its disc when it is current, and nothing overlaps', (name) => {
+  for (const size of SIZES)
+    for (const lang of LANGS)
+      for (const [i, map] of drawSteps(name, size, lang).entries()) {
+        const where = `${size.width}×${size.height} ${lang}`;
+        expect(
+          map.marks.filter(({ state }) => state === 'current').map(({ key }) => key),
+          where,
+        ).toEqual([`step/${i}`]);
+        expect(findClashes(map), where).toEqual([]);
+      }
+});
 
 test('no card or node moves from step to step', () => {
-  const places = sample(NAMES)
-    .flatMap((name) => drawSteps(name))
-    .map(({ marks }) =>
-      marks
-        .filter(({ className }) => /kit-(component|node)/.test(className))
-        .map(({ x, y, width, height }) => [x, y, width, height])
-        .join(),
-    );
+  const places = NAMES.flatMap((name) => drawSteps(name)).map(({ marks }) =>
+    marks
+      .filter(({ className }) => /kit-(component|node)/.test(className))
+      .map(({ x, y, width, height }) => [x, y, width, height])
+      .join(),
+  );
   expect(new Set(places).size).toBe(1);
 });
 

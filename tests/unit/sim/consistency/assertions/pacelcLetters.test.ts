@@ -9,7 +9,6 @@ import type { StorePreset } from '../../../../../src/sim/consistency/presets/typ
 import { runUntil } from '../../../../../src/sim/kernel/run';
 import { consistencyTexts } from '../../../../../src/views/consistency/consistencyTexts';
 import { getLetterRows } from '../../../../../src/views/consistency/laneSummary';
-import { sample } from '../../../../support/sample';
 import type { ConsistencyOptions } from '../cluster';
 import { createConsistencySpec, MS, partitionAction, S, startConsistency } from '../cluster';
 import { SEEDS } from './seeds';
@@ -94,7 +93,7 @@ function checkLetters({ letters, verdict }: LaneView): void {
 }
 
 describe.each(Object.entries(SIDES))('the PACELC letters in %s', (_name, sides) => {
-  it.each(sample(GROUPS.map((group) => [group.map(({ id }) => id).join(', '), group] as const)))(
+  it.each(GROUPS.map((group) => [group.map(({ id }) => id).join(', '), group] as const))(
     'never claim availability below 99 %% or consistency with violations: %s',
     (_ids, group) => {
       // The letters do not depend on randomness, so one seed is enough outside the full run.

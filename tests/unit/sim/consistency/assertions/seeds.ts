@@ -1,11 +1,9 @@
-import { sampleCount } from '../../../../support/sample';
-
 /** Seeds for the protocol property tests: two in a normal run, fifty in the full run. */
 const isFullRun = process.env.ORRERY_FULL === '1';
 
 const upTo = (n: number): number[] => Array.from({ length: n }, (_, i) => i + 1);
 
-export const SEEDS: readonly number[] = upTo(isFullRun ? 50 : sampleCount(2));
+export const SEEDS: readonly number[] = upTo(isFullRun ? 50 : 2);
 
 /** For tests that measure a fraction of seeds, where two would be meaningless. */
 export const MANY_SEEDS: readonly number[] = upTo(isFullRun ? 50 : 10);

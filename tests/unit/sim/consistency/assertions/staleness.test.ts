@@ -7,7 +7,6 @@ import { randomFraction } from '../../../../../src/sim/kernel/random';
 import type { LatencyModel, NetworkSpec } from '../../../../../src/sim/network/types';
 import pbs from '../../../../conformance/vectors/consistency/pbs.json';
 import { getMissProbability } from '../../../../support/quorumFormulas';
-import { sample } from '../../../../support/sample';
 import { MS, S } from '../cluster';
 import { R3W3 } from '../leaderlessCluster';
 import { ManualCluster } from '../manualCluster';
@@ -112,7 +111,7 @@ function createTraceLatency(name: string, shape: Shape, seed: number): () => Lat
 }
 
 describe('partial quorums', () => {
-  it.each(sample(['pbs-exp-5-5-R1W1', 'pbs-lnkd-disk-R1W1', 'pbs-lnkd-disk-R2W1']))(
+  it.each(['pbs-exp-5-5-R1W1', 'pbs-lnkd-disk-R1W1', 'pbs-lnkd-disk-R2W1'])(
     'are as stale in the simulated store as the Monte Carlo model predicts: %s',
     (id) => {
       const row = pbs.rows.find((item) => item.id === id);

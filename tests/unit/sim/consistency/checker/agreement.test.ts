@@ -1,12 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { compareCheckers } from '../../../../../tools/fuzz/checker';
-import { sample } from '../../../../support/sample';
 
 const PARTS = 10;
 const seeds = process.env.ORRERY_FULL === '1' ? 100_000 : 2_000;
 
 describe(`on ${seeds} seeds of random histories`, () => {
-  test.each(sample(Array.from({ length: PARTS }, (_, i) => i + 1)))(
+  test.each(Array.from({ length: PARTS }, (_, i) => i + 1))(
     'enumeration, search, zones and the incremental checkers agree, part %i',
     (part) => {
       const size = seeds / PARTS;
