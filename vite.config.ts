@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { createChunking, PAGE_CHUNK } from './tools/build/viteChunks.ts';
 import { engine12Plugins } from './tools/build/viteEngine12.ts';
+import { jsxRuntimePlugin } from './tools/build/viteJsxRuntime.ts';
 import { licensesPlugins } from './tools/build/viteLicenses.ts';
 import { notFoundPlugin } from './tools/build/viteNotFound.ts';
 import { offlinePlugin } from './tools/build/viteOffline.ts';
@@ -80,6 +81,7 @@ export default defineConfig({
   base: './',
   plugins: [
     react(),
+    jsxRuntimePlugin(),
     scenarios,
     data,
     engine12.link,

@@ -39,6 +39,7 @@ import { prefetchPanels } from '../views/panelCache';
 import { App } from './App';
 import { deferSession } from './deferredSession';
 import { createTestHooks } from './shell/testHooks';
+import { supportTranslators } from './translatedText';
 
 /** Delay before background work starts, so that the user's first actions are not slowed. */
 const STARTUP_GRACE_MS = 1_500;
@@ -69,6 +70,7 @@ const address = createAddressBar({
   prepareSession,
 });
 
+supportTranslators();
 // First, so that it precedes every other key listener.
 window.addEventListener('keydown', stopCompositionKey, true);
 writePageAttributes(document.documentElement, store);

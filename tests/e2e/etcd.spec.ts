@@ -296,3 +296,19 @@ for (const [id, menu, ...names] of [
     for (let i = 0; i < count; i += 1)
       await expect(page.locator(`.host-picture [data-entity="step/${i}"]`).first()).toBeVisible();
   });
+
+test("a second link with as many actions shows its own value, not the first link's", async ({
+  page,
+}) => {
+  const prefix = '#/s/first-election?t=4s&free=1&p=etcd&b=B&e=20&a=1.';
+  const actions = {
+    red: 'HcExCoAwDAXQq5Q_Z1DcepXSQdMMQtJISQcR7y74Xinb8iNIcONQ0APWU3og4_YJgokdMpAhKwjsZntvyLhmJHb1kYY0vLV-',
+    green:
+      'HcExCoAwDAXQq5Q_Z1DcepXSQdMghaaRkg4i3l3wvZS25UcQ58LeQA-4VemOiNsmCCp6yECErCCwqe69IOKaHtiajXAOkY435w8',
+  };
+  for (const [value, payload] of Object.entries(actions)) {
+    await open(page, prefix + payload);
+    await page.getByRole('treeitem', { name: /color/ }).click();
+    await expect(page.locator('.etcd-value pre')).toHaveText(value);
+  }
+});

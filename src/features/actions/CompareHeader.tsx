@@ -169,7 +169,10 @@ function FirstDifferentEvent({
           data-event={event.id}
           onClick={() => onGo(event.id)}
         >
-          <time>{formatRunTime(event.at)}</time> <span lang="en">{event.label}</span>
+          <time>{formatRunTime(event.at)}</time>{' '}
+          <span translate="no" lang="en">
+            {event.label}
+          </span>
         </button>
       )}
     </li>

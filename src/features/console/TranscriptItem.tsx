@@ -75,7 +75,9 @@ export const TranscriptItem = memo(
               </button>
             )}
             {member !== '' && (
-              <span lang="en">{source === '' ? member : `${source} → ${member}`}</span>
+              <span translate="no" lang="en">
+                {source === '' ? member : `${source} → ${member}`}
+              </span>
             )}
             <button
               type="button"
@@ -104,7 +106,7 @@ export const TranscriptItem = memo(
           ))}
           {entry.isInterrupted && '^C'}
           {suggestion !== '' && (
-            <span className="tty-warning" lang={lang}>
+            <span className="tty-warning" lang={lang} translate="yes">
               Orrery: {suggestion}
             </span>
           )}

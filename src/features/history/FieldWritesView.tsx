@@ -155,7 +155,9 @@ function WriteDetails({ line, write, since, onGoTo }: DetailsProps) {
   const actor = write && describeActor(write, context.lang, []);
   return (
     <>
-      <h3 lang="en">{line.path}</h3>
+      <h3 translate="no" lang="en">
+        {line.path}
+      </h3>
       {write === undefined && <p>{texts.since[since]}</p>}
       <dl>
         {write && (

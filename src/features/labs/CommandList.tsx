@@ -48,7 +48,10 @@ export function CommandList({ actions }: { readonly actions: readonly TimedActio
             formatCommand(action, lang)
           )}
           {action.do === 'etcdctl' && !action.command.includes('--endpoints') && (
-            <small lang="en"> → {action.member}</small>
+            <small translate="no" lang="en">
+              {' '}
+              → {action.member}
+            </small>
           )}
           {listInputs(action).map(([name, text]) => (
             <details key={name}>

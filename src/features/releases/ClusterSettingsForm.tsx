@@ -99,7 +99,10 @@ export default function ClusterSettingsForm({ cluster }: { readonly cluster: Clu
       {isNewRun && <p className="hint-text">{texts.startsOver}</p>}
       {error !== '' && (
         <p className="hint-text" role="alert">
-          {texts.rejected} <span lang="en">{error}</span>
+          {texts.rejected}{' '}
+          <span translate="no" lang="en">
+            {error}
+          </span>
         </p>
       )}
       <button type="submit" className="btn primary" disabled={isSameJson(settings, old)}>

@@ -75,7 +75,7 @@ function EventLines({ event, count, lang, onDescribe }: EventProps) {
         {count > 1 && ` · ${labels.more(count - 1)}`}
       </span>
       {message !== null && (
-        <div className="tl-message" lang="en" data-message={event.id}>
+        <div translate="no" className="tl-message" lang="en" data-message={event.id}>
           <p>{message.headline}</p>
           <code>{message.body}</code>
           {message.reasons.length > 0 && (

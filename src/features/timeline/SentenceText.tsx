@@ -10,7 +10,7 @@ export function TextParts({ parts }: { readonly parts: readonly TextPart[] }) {
     const Tag = isCode ? 'code' : tone === undefined ? 'span' : 'b';
     return (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence never move.
-      <Tag key={i} className={tone && `tone-${tone}`}>
+      <Tag key={i} className={tone && `tone-${tone}`} translate={Tag === 'span' ? undefined : 'no'}>
         <WholeWords text={text} />
       </Tag>
     );

@@ -74,7 +74,7 @@ function ChangedLines({ change: { removed, added } }: { readonly change: Change 
       </Tag>
     ));
   return (
-    <div className="cause-change">
+    <div translate="no" className="cause-change">
       {renderLines('del', removed, texts.removed)}
       {renderLines('ins', added, texts.added)}
       {omittedCount > 0 && <small>{texts.more(omittedCount)}</small>}

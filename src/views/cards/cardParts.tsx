@@ -52,7 +52,7 @@ export function CardHead(props: { glyph: ReactNode; name: string; sentence: stri
     <>
       <header className={props.glyph === null ? 'card-head plain' : 'card-head'}>
         {props.glyph}
-        <h2>{props.name}</h2>
+        <h2 translate="no">{props.name}</h2>
         <p>{props.sentence}</p>
       </header>
       {causes}
@@ -94,7 +94,7 @@ export function Fields({ rows, isWide = false }: { rows: readonly FieldRow[]; is
             {name}
             {previousValue !== null && <span className="sr-only"> ({labels.changed})</span>}
           </dt>
-          <dd>
+          <dd translate="no">
             {previousValue !== null && <span className="old">{previousValue} → </span>}
             {targetId === '' ? value : <EntityLink id={targetId}>{value}</EntityLink>}
           </dd>

@@ -57,6 +57,7 @@ export default function WorkloadPanel({ instant, size, side, variant }: PanelPro
   const currentId = chosenId || shortfall.id;
   const chooser = (
     <select
+      translate="no"
       aria-label={labels.workload}
       value={currentId}
       onChange={({ target }) => handleSelect(target.value)}

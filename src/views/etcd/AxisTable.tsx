@@ -35,7 +35,11 @@ export default function AxisTable({ view, onRevision, onSelect, texts }: AxisTab
                 <td>{formatThousands(watch.count)}</td>
                 <td>
                   {watch.state === 'open' ? texts.open : describeWatchProgress(watch, texts)}
-                  {watch.error !== '' && <p className="etcd-error">{watch.error}</p>}
+                  {watch.error !== '' && (
+                    <p translate="no" className="etcd-error">
+                      {watch.error}
+                    </p>
+                  )}
                 </td>
               </tr>
             ))}

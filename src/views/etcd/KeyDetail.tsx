@@ -41,7 +41,7 @@ export const KeyDetail = memo(function KeyDetail(props: KeyDetailProps) {
   const history = useKeyHistory({ name, member, revision, cacheKey, queryKey });
   return (
     <div className="etcd-key" data-key={name}>
-      <h4>{name}</h4>
+      <h4 translate="no">{name}</h4>
       {history?.current == null ? (
         <p className="hint-text">{history == null ? texts.loading : texts.keyMissing}</p>
       ) : (
@@ -185,7 +185,9 @@ function KeyMetadata({ kv }: { kv: KeyView }) {
       {fields.map(([name, value]) => (
         <div key={name}>
           <dt>{name}</dt>
-          <dd data-fact={name}>{value}</dd>
+          <dd translate="no" data-fact={name}>
+            {value}
+          </dd>
         </div>
       ))}
     </dl>

@@ -114,9 +114,11 @@ const Row = memo(
                 : '■'
               : ''}
         </span>
-        <span className="name">{name}</span>
+        <span translate="no" className="name">
+          {name}
+        </span>
         {isChanged && <span className="sr-only">{changeLabel}</span>}
-        <span className="preview">
+        <span translate="no" className="preview">
           {kind === 'folder'
             ? !isOpen && texts.keyCount(formatThousands(count))
             : key && formatValuePreview(key.value)}

@@ -26,7 +26,9 @@ function ReadError({
   const isCompacted = view.revision < store.compacted;
   return (
     <div className="etcd-refusal" data-refusal={isCompacted ? 'past' : 'future'}>
-      <p className="etcd-error">{view.error}</p>
+      <p translate="no" className="etcd-error">
+        {view.error}
+      </p>
       <p className="hint-text">
         {isCompacted
           ? texts.readError.past(formatThousands(store.compacted))

@@ -76,16 +76,26 @@ export const Transactions = memo(function Transactions(props: TransactionsProps)
               {txn.branch === branch && <span> · {texts.taken}</span>}
             </h4>
             <ul>
-              {txn[branch].length === 0 && <li className="none">{texts.nothing}</li>}
+              {txn[branch].length === 0 && (
+                <li translate="no" className="none">
+                  {texts.nothing}
+                </li>
+              )}
               {txn[branch].map((operation, i) => (
                 // biome-ignore lint/suspicious/noArrayIndexKey: operations have no id and are never reordered
-                <li key={i}>{operation}</li>
+                <li translate="no" key={i}>
+                  {operation}
+                </li>
               ))}
             </ul>
           </div>
         ))}
       </div>
-      {txn.error !== '' && <p className="etcd-error">{txn.error}</p>}
+      {txn.error !== '' && (
+        <p translate="no" className="etcd-error">
+          {txn.error}
+        </p>
+      )}
     </section>
   );
 });
@@ -95,9 +105,13 @@ function CompareBox({ txn, texts }: { txn: TxnView; texts: StoreTexts }) {
     <div className={`etcd-box${txn.branch === null ? '' : ' taken'}`} data-branch="compare">
       <h4>{texts.boxes.compare}</h4>
       <ul>
-        {txn.compare.length === 0 && <li className="none">{texts.noCompare}</li>}
+        {txn.compare.length === 0 && (
+          <li translate="no" className="none">
+            {texts.noCompare}
+          </li>
+        )}
         {txn.compare.map(({ text, holds }) => (
-          <li key={text} data-holds={String(holds)}>
+          <li translate="no" key={text} data-holds={String(holds)}>
             {holds !== null && (
               <>
                 <span className={holds ? 'yes' : 'no'} aria-hidden="true">

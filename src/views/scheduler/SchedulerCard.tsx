@@ -65,7 +65,7 @@ export default function SchedulerCard({ id }: { id: string }) {
                     <time>{until === null ? '' : formatRunTime(until)}</time>
                     <span>
                       <EntityLink id={pod}>{getShortName(pod)}</EntityLink> {part}
-                      <span className="answer" lang="en">
+                      <span translate="no" className="answer" lang="en">
                         {message}
                       </span>
                     </span>

@@ -296,7 +296,7 @@ function TransitionSummary({ chart, transition, isPaused, labels }: TransitionSu
   const showsGuard = guard !== null && (isPaused || last?.transition === id);
   return (
     <p>
-      <b>{event}</b> {source === '' ? labels.anyState : <code>{source}</code>} →{' '}
+      <b translate="no">{event}</b> {source === '' ? labels.anyState : <code>{source}</code>} →{' '}
       <code>{target}</code>
       {showsGuard && `, ${labels.guardResult(guard.name, guardHolds(transition, chart))}`}
       {last?.transition === id && (

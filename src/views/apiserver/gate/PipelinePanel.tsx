@@ -127,7 +127,7 @@ const Pipeline = memo(function Pipeline(props: PipelineProps) {
             />
           </div>
           {requests.length === 0 && <p className="hint-text">{texts.none}</p>}
-          <ul lang="en">
+          <ul translate="no" lang="en">
             {requests.map(({ id, code, summary, sender, at }) => (
               <li key={id}>
                 <button

@@ -113,7 +113,7 @@ function isEmpty(packed: { readonly ends: ArrayLike<number> }): boolean {
 function ScoringError({ error }: { readonly error: string | undefined }) {
   return (
     error && (
-      <p className="board-outcome" lang="en">
+      <p translate="no" className="board-outcome" lang="en">
         <b className="board-failed">SchedulerError</b> <span className="mono">{error}</span>
       </p>
     )

@@ -180,7 +180,11 @@ export const Matrix = memo(function Matrix({
     ...filters.map(({ plugin, isSkipped }) => ({
       className: 'ng-plugin',
       'data-skipped': isSkipped,
-      children: <span lang="en">{plugin}</span>,
+      children: (
+        <span translate="no" lang="en">
+          {plugin}
+        </span>
+      ),
     })),
     {
       className: 'ng-result',

@@ -80,7 +80,7 @@ export function ScoreLegend({
   return (
     <div className="ng-legend">
       {[...names].map(([name, plugin]) => (
-        <span key={name} lang="en">
+        <span translate="no" key={name} lang="en">
           <b>{getPluginInitial(plugin)}</b> {name}
         </span>
       ))}
@@ -110,7 +110,9 @@ export function ScoreTable({ score, uniformPlugins, lang }: ScoreProps & { reado
           .map((entry) => (
             <tr key={entry.plugin} data-shared={isUniform(entry)}>
               <th scope="row">
-                <span lang="en">{entry.plugin}</span>{' '}
+                <span translate="no" lang="en">
+                  {entry.plugin}
+                </span>{' '}
                 <small>{formatScoreFormula(entry, lang)}</small>
               </th>
               <td>{entry.raw}</td>

@@ -1,0 +1,42 @@
+/**
+ * React's JSX runtime, which also marks what a browser's translator must leave alone. The build
+ * uses it for every component, so a command or a name is protected by being written as one. An
+ * element's own `translate` takes precedence.
+ */
+
+import type { ElementType, Key, ReactElement } from 'react';
+import { jsx as reactJsx, jsxs as reactJsxs } from 'react/jsx-runtime';
+
+export { Fragment } from 'react/jsx-runtime';
+
+interface Props {
+  readonly className?: string;
+  readonly value?: unknown;
+}
+
+/** A drawing is among them, because it is laid out for the measured width of its own labels. */
+const VERBATIM_TAGS: ReadonlySet<string> = new Set(['code', 'kbd', 'pre', 'samp', 'svg']);
+const MONOSPACE_CLASS = /(^| )mono( |$)/;
+
+function markVerbatim(type: ElementType, props: Props): object {
+  if (typeof type !== 'string') return props;
+  const isVerbatim =
+    VERBATIM_TAGS.has(type) ||
+    // Such an option's text is its value, which a translation would change.
+    (type === 'option' && props.value === undefined) ||
+    (props.className !== undefined && MONOSPACE_CLASS.test(props.className));
+  return isVerbatim ? { translate: 'no', ...props } : props;
+}
+
+export function jsx(type: ElementType, props: Props, key?: Key): ReactElement {
+  return reactJsx(type, markVerbatim(type, props), key);
+}
+
+export function jsxs(type: ElementType, props: Props, key?: Key): ReactElement {
+  return reactJsxs(type, markVerbatim(type, props), key);
+}
+
+/** The development server's entry. */
+export function jsxDEV(type: ElementType, props: Props, key: Key | undefined, isStatic: boolean) {
+  return (isStatic ? jsxs : jsx)(type, props, key);
+}
