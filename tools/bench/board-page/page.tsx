@@ -57,7 +57,7 @@ async function waitUntilIdle(): Promise<void> {
 
 const store = createOrreryStore({ lang: 'en' });
 // A paused run queries immediately; a playing run queries four times a second.
-store.setState({ playback: { state: 'paused' } });
+store.setState({ runId: 1, playback: { state: 'paused' } });
 
 /** Applies `times` changes and returns the number of frames that each one took. */
 async function change(fraction: number, times: number): Promise<number[]> {
