@@ -28,6 +28,7 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
       'src/app/main.tsx',
       'src/features/notices/Notice.tsx',
       'src/components/Menu.tsx',
+      'src/hooks/useAsync.ts',
       'src/styles/actions.css',
       'src/features/talk/firstHour.ts',
       'src/features/labs/savedWork.ts',
