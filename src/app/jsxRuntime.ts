@@ -12,6 +12,7 @@ export { Fragment } from 'react/jsx-runtime';
 interface Props {
   readonly className?: string;
   readonly value?: unknown;
+  readonly children?: unknown;
 }
 
 /** A drawing is among them, because it is laid out for the measured width of its own labels. */
@@ -22,8 +23,8 @@ function markVerbatim(type: ElementType, props: Props): object {
   if (typeof type !== 'string') return props;
   const isVerbatim =
     VERBATIM_TAGS.has(type) ||
-    // Such an option's text is its value, which a translation would change.
-    (type === 'option' && props.value === undefined) ||
+    // This option shows its value. Without the attribute, a translation would even change it.
+    (type === 'option' && (props.value === undefined || props.value === props.children)) ||
     (props.className !== undefined && MONOSPACE_CLASS.test(props.className));
   return isVerbatim ? { translate: 'no', ...props } : props;
 }

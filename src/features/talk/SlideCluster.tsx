@@ -35,7 +35,7 @@ export function SlideCluster({ cluster, stressed }: Props) {
   // The diagram is hidden from screen readers, because the slide's text has the same information.
   return (
     <div className="slide-cluster" aria-hidden="true">
-      <div className="slide-plane">
+      <div translate="no" className="slide-plane">
         {COMPONENTS.map(({ id, name, tone }) => (
           <div
             key={id}
@@ -76,7 +76,7 @@ export function SlideCluster({ cluster, stressed }: Props) {
 /** Draws a box for each pod. An empty name is drawn as a missing pod. */
 function Pods({ names }: { readonly names: readonly string[] }) {
   return [...names.entries()].map(([i, name]) => (
-    <span key={i} data-missing={name === ''}>
+    <span translate="no" key={i} data-missing={name === ''}>
       {name || '✕'}
     </span>
   ));

@@ -66,7 +66,7 @@ export default function WhyCard({ selection, title }: { selection: string; title
             data-reason={reason.code}
           >
             <ReasonSign sign={getReasonSign(reason, answer.reasons)} />
-            <b>{reason.values.member}</b>
+            <b translate="no">{reason.values.member}</b>
             {reason.event === null ? (
               <span>{labels.reason[reason.code](reason.values, reason.refusal)}</span>
             ) : (

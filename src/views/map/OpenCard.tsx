@@ -67,7 +67,7 @@ export function OpenCard({ part, panel, model, node, onSelect, children }: OpenC
     >
       <header>
         <div className="map-card-title">
-          <h2>{name}</h2>
+          <h2 translate="no">{name}</h2>
           <p>{part === 'node' ? texts.nodeJob : texts.jobs[part]}</p>
         </div>
         {tabs.length > 1 && (

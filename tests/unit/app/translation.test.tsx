@@ -101,7 +101,8 @@ test.each([
   ['svg', {}, 'no'],
   ['button', { className: 'link mono' }, 'no'],
   ['option', {}, 'no'],
-  ['option', { value: '' }, undefined],
+  ['option', { value: 'e1', children: 'e1' }, 'no'],
+  ['option', { value: '', children: 'All' }, undefined],
   ['p', { className: 'monotone' }, undefined],
   ['pre', { translate: 'yes' }, 'yes'],
 ])('<%s> with %o has translate=%s', (tag, props, translate) => {

@@ -138,7 +138,7 @@ function ObjectSelect(props: {
       onChange={({ target }) => props.onChange(target.value)}
     >
       {props.ids.map((id) => (
-        <option key={id} value={id}>
+        <option translate="no" key={id} value={id}>
           {id.replace('/default/', '/')}
         </option>
       ))}
