@@ -238,6 +238,7 @@ function useVideoExport(
   const { data: loadedScript = null } = useAsync(
     () => (step === null ? null : getScript()),
     [getScript, step],
+    { showsError: true },
   );
   const choices =
     step === null

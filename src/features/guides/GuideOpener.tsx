@@ -52,6 +52,7 @@ export function GuideOpener({ incoming, takesManifests, onOther, children }: Pro
       return signal.aborted ? null : onRead(result);
     },
     [incoming],
+    { showsError: true },
   );
 
   if (error !== null) return <p role="alert">{texts.unfetched}</p>;

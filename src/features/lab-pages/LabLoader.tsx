@@ -28,6 +28,7 @@ export function useLab(source: LabSource, seed: number | undefined): LabLoad {
   const { data, error } = useAsync(
     () => openLab(source, repeat?.chosenSeed ?? seed),
     [source, seed, repeat],
+    { showsError: true },
   );
   useEffect(() => {
     if (data?.status !== 'opened') return;

@@ -89,7 +89,9 @@ export function fitToQrCode(url: string): string {
  */
 export function useMomentLink(): Link | null | 'failed' {
   const { address } = useOrrery();
-  const { data = null, error } = useAsync(() => address.getMomentLink(), [address]);
+  const { data = null, error } = useAsync(() => address.getMomentLink(), [address], {
+    showsError: true,
+  });
   return error === null ? data : 'failed';
 }
 

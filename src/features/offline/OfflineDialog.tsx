@@ -58,7 +58,7 @@ function OfflineOptions() {
   const labels = useOfflineTexts();
   const state = useStore(offlineStatusStore);
   // Only the sizes need this. A download fetches it again and reports any failure.
-  const { data: contents = null } = useAsync(() => fetchContents(), []);
+  const { data: contents = null } = useAsync(() => fetchContents(), [], { showsError: true });
   const formatSize = (kind: 'stored' | 'packed') =>
     contents === null ? '' : labels.size((contents[kind] / 1e6).toFixed(0));
   return (

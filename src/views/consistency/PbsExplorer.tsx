@@ -267,7 +267,7 @@ function useEstimate(
       return { ...(await estimate(query)), waits: query.waits, latencies: query.latencies };
     },
     [estimate, n, r, w, legs],
-    { keepsPrevious: true },
+    { keepsPrevious: true, showsError: true },
   );
   return { answer: data ?? null, failed: error !== null, isStale };
 }

@@ -147,12 +147,16 @@ function useChartLayout(chart: ChartView, width: number | null, isExpanded: bool
   const latestChart = useRef(chart);
   latestChart.current = chart;
   // biome-ignore lint/correctness/useExhaustiveDependencies: another attempt computes the layout again.
-  const { error } = useAsync(() => {
-    if (key === null || width === null || layoutCache.has(key)) return null;
-    return layoutChart(getLayoutEngine(), latestChart.current, width, isExpanded).then((marks) =>
-      cacheLayout(key, marks),
-    );
-  }, [key, width, isExpanded, attempt]);
+  const { error } = useAsync(
+    () => {
+      if (key === null || width === null || layoutCache.has(key)) return null;
+      return layoutChart(getLayoutEngine(), latestChart.current, width, isExpanded).then((marks) =>
+        cacheLayout(key, marks),
+      );
+    },
+    [key, width, isExpanded, attempt],
+    { showsError: true },
+  );
   const marks = key === null ? undefined : layoutCache.get(key);
   if (key !== null && marks !== undefined) {
     cacheLayout(key, marks);

@@ -179,6 +179,14 @@ describe('useAsync', () => {
     expect([loads.a.signal.aborted, loads.b.signal.aborted]).toEqual([true, false]);
   });
 
+  test('an error that the caller shows is not logged as well', async () => {
+    const log = vi.spyOn(console, 'error').mockImplementation(() => {});
+    const { loads, read } = renderLoads({ showsError: true });
+    await act(async () => loads.a.reject(new Error('broken')));
+    expect(read().error.message).toBe('broken');
+    expect(log).not.toHaveBeenCalled();
+  });
+
   test.each([
     [false, undefined],
     [true, 'A'],
