@@ -10,8 +10,10 @@ import {
 } from 'react';
 import { useStore } from 'zustand';
 import { Modal } from '../components/Modal';
+import { EditButton } from '../features/builder/EditButton';
 import { reloadAtCurrentMoment } from '../features/links/restoreAfterReload';
 import { GLOBAL_HANDLERS, runHandler } from '../features/workspace/globalCommands';
+import { type HeaderParts, HeaderPartsContext } from '../features/workspace/headerParts';
 import {
   type CommandFinder,
   findCommand,
@@ -62,6 +64,10 @@ const SelfTestPage = lazyComponent(() => import('../features/review/SelfTestPage
 
 const LabPages = lazyComponent(() => import('../features/lab-pages/LabPages'), { isPage: true });
 
+const AssignmentPages = lazyComponent(() => import('../features/assignments/AssignmentPages'), {
+  isPage: true,
+});
+
 const TalkPage = lazyComponent(() => import('../features/talk/TalkPage'), { isPage: true });
 const Clicker = lazyComponent(() => import('../features/talk/Clicker'));
 
@@ -85,10 +91,11 @@ const ManifestsDialog = lazyComponent(() => import('../features/manifests/Manife
 const ShareDialog = lazyComponent(() => import('../features/share/ShareDialog'), {
   Frame: DialogErrorFrame,
 });
+const ExportList = lazyComponent(() => import('../features/export/ExportList'));
 const MomentQrCode = lazyComponent(() => import('../features/share/MomentQrCode'), {
   Frame: DialogErrorFrame,
 });
-const OfflineDialog = lazyComponent(() => import('../features/offline/OfflineDialog'), {
+const OfflineDialog = lazyComponent(() => import('../features/share/OfflineDialog'), {
   Frame: DialogErrorFrame,
 });
 const FindDialog = lazyComponent(() => import('../features/find/FindDialog'), {
@@ -96,6 +103,12 @@ const FindDialog = lazyComponent(() => import('../features/find/FindDialog'), {
 });
 const StorageNotice = lazyComponent(() => import('../features/notices/StorageNotice'));
 const PresentationMode = lazyComponent(() => import('./shell/PresentationMode'));
+
+const HEADER_PARTS: HeaderParts = {
+  TalkMenu: lazyComponent(() => import('../features/talk/TalkMenu')),
+  AddToTalk: lazyComponent(() => import('../features/talk/AddToTalk')),
+  EditButton,
+};
 
 const SKELETON = <div className="skeleton" />;
 /** The entry point shows the skeleton if the link opens a run. */
@@ -108,7 +121,9 @@ export function App({ orrery }: { orrery: Orrery }) {
     <OrreryContext value={orrery}>
       <ReloadContext value={reload}>
         <CrashBoundary orrery={orrery}>
-          {store.getState().view.role === 'embed' ? <Embed /> : <Page />}
+          <HeaderPartsContext value={HEADER_PARTS}>
+            {store.getState().view.role === 'embed' ? <Embed /> : <Page />}
+          </HeaderPartsContext>
         </CrashBoundary>
       </ReloadContext>
     </OrreryContext>
@@ -149,7 +164,8 @@ function Page() {
       {page === 'lesson' && <LessonPage />}
       {page === 'review' && <ReviewPage />}
       {page === 'self-test' && <SelfTestPage />}
-      {['labs', 'levels', 'lab', 'exam', 'assignment'].includes(page) && <LabPages />}
+      {['labs', 'levels', 'lab', 'exam'].includes(page) && <LabPages />}
+      {page === 'assignment' && <AssignmentPages />}
       {page === 'opening' && startsWithSkeleton && SKELETON}
       {isExplore && <RunPage fallback={SKELETON} />}
       {isInClassroom && <Classroom />}
@@ -223,7 +239,7 @@ function Dialogs() {
       {paletteOpen && <PaletteDialog />}
       {incoming !== null && <OpenDialog incoming={incoming} />}
       {manifests !== null && hasRun && <ManifestsDialog request={manifests} />}
-      {shareOpen && hasRun && <ShareDialog />}
+      {shareOpen && hasRun && <ShareDialog exportList={<ExportList />} />}
       {qrOpen && hasRun && <MomentQrCode />}
       {offlineOpen && <OfflineDialog />}
       {findOpen && <FindDialog />}

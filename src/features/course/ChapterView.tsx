@@ -5,7 +5,7 @@ import type { HomeChapter, HomeLesson } from '../catalog/homeChapters';
 import { getLessonLink } from '../catalog/lessonPath';
 import { useDigests } from '../catalog/useDigests';
 import { useHomeTranslate } from '../home/texts';
-import { ReviewLinks } from '../review/ReviewLinks';
+import { ReviewLinks } from '../lesson/ReviewLinks';
 import { useCourseTexts } from './courseTexts';
 
 interface Props {

@@ -1,14 +1,10 @@
 /** The header of the home page, the course and the instructors' page. */
 
-import { useLicenses } from '../licenses/useLicenses';
-import '../../styles/actions.css';
-import { useState } from 'react';
-import { Menu } from '../../components/Menu';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { FIND_DIALOG, INSTRUCTORS_PAGE } from '../../store/appLocation';
+import { INSTRUCTORS_PAGE } from '../../store/appLocation';
 import { changeView } from '../../store/store';
-import { getOtherLang, THEMES } from '../../store/view';
+import { HeaderActions } from '../page-menu/HeaderActions';
 import { useHomeTranslate } from './texts';
 
 /**
@@ -16,8 +12,6 @@ import { useHomeTranslate } from './texts';
  * the footer on a phone.
  */
 export const OfflineStatus = lazyComponent(() => import('../offline/OfflineStatus'));
-
-const ProgressDialog = lazyComponent(() => import('../progress/ProgressDialog'));
 
 export function HomeBar() {
   const translate = useHomeTranslate();
@@ -56,82 +50,6 @@ export function HomeBar() {
       </a>
       <HeaderActions />
     </header>
-  );
-}
-
-/** The language switch and the More menu. */
-export function HeaderActions() {
-  const translate = useHomeTranslate();
-  const { store } = useOrrery();
-  const nextLang = getOtherLang(useOrreryState(({ view }) => view.lang));
-  return (
-    <>
-      <button
-        type="button"
-        className="quiet"
-        lang={nextLang}
-        onClick={() => changeView(store, { lang: nextLang })}
-      >
-        {translate('home.otherLang')}
-      </button>
-      <MoreMenu />
-    </>
-  );
-}
-
-/** Rarely needed commands. */
-function MoreMenu() {
-  const translate = useHomeTranslate();
-  const { store } = useOrrery();
-  const theme = useOrreryState(({ view }) => view.theme);
-  const [isOpen, setOpen] = useState(false);
-  const lang = useOrreryState(({ view }) => view.lang);
-  const label = translate('more.label');
-  const licenses = useLicenses();
-  const [isProgressOpen, setProgressOpen] = useState(false);
-  const dialogs: readonly (readonly [title: string, open: () => void])[] = [
-    [translate('more.keys'), () => changeView(store, { keysOpen: true })],
-    [translate('more.open'), () => changeView(store, { incoming: { name: '', text: '' } })],
-    [translate('more.progress'), () => setProgressOpen(true)],
-    [`${FIND_DIALOG.title[lang]}…`, () => changeView(store, { findOpen: true })],
-    [translate('more.classroom'), () => changeView(store, { offlineOpen: true })],
-    [licenses.title, licenses.open],
-  ];
-  return (
-    <>
-      <Menu label={label} title={label} isOpen={isOpen} onOpen={setOpen}>
-        <fieldset className="menu-list">
-          <legend className="label">{translate('more.theme')}</legend>
-          {THEMES.map((option) => (
-            <button
-              key={option}
-              type="button"
-              aria-pressed={option === theme}
-              onClick={() => changeView(store, { theme: option })}
-            >
-              {translate(`more.${option}`)}
-            </button>
-          ))}
-        </fieldset>
-        <div className="menu-list">
-          {dialogs.map(([title, open]) => (
-            <button
-              key={title}
-              type="button"
-              aria-haspopup="dialog"
-              onClick={() => {
-                setOpen(false);
-                open();
-              }}
-            >
-              {title}
-            </button>
-          ))}
-        </div>
-      </Menu>
-      {licenses.dialog}
-      {isProgressOpen && <ProgressDialog onClose={() => setProgressOpen(false)} />}
-    </>
   );
 }
 

@@ -11,7 +11,6 @@ const en = {
     'A working simulation in your browser. Build it, run it yourself, break it, and rewind.',
   'home.map': 'Map of the control plane',
   'home.search': 'Search',
-  'home.otherLang': '한국어',
   'home.start': 'Start',
   'home.continue': 'Continue',
   'home.first': 'First lesson: {{title}}',
@@ -34,15 +33,6 @@ const en = {
   'door.randomFault': 'Break something at random',
   'door.playground': 'Playground',
   'door.playgroundIs': 'A cluster of your own, with kubectl',
-  'more.label': 'More',
-  'more.theme': 'Theme',
-  'more.light': 'Light',
-  'more.dark': 'Dark',
-  'more.projector': 'Projector',
-  'more.keys': 'Keyboard shortcuts',
-  'more.open': 'Open a file…',
-  'more.progress': 'Export or import progress…',
-  'more.classroom': 'Use offline, or download…',
 } as const;
 
 const ko: Readonly<Record<keyof typeof en, string>> = {
@@ -51,7 +41,6 @@ const ko: Readonly<Record<keyof typeof en, string>> = {
     '브라우저에서 동작하는 시뮬레이션이에요. 직접 만들고, 운영하고, 고장 내고, 되감아 보세요.',
   'home.map': '컨트롤 플레인 지도',
   'home.search': '검색',
-  'home.otherLang': 'English',
   'home.start': '시작하기',
   'home.continue': '이어서 하기',
   'home.first': '첫 레슨: {{title}}',
@@ -74,15 +63,6 @@ const ko: Readonly<Record<keyof typeof en, string>> = {
   'door.randomFault': '무작위 장애 해결하기',
   'door.playground': '플레이그라운드',
   'door.playgroundIs': 'kubectl로 다루는 나만의 클러스터',
-  'more.label': '더 보기',
-  'more.theme': '테마',
-  'more.light': '밝게',
-  'more.dark': '어둡게',
-  'more.projector': '프로젝터',
-  'more.keys': '단축키',
-  'more.open': '파일 열기…',
-  'more.progress': '진도 내보내기, 가져오기…',
-  'more.classroom': '오프라인으로 쓰기, 내려받기…',
 };
 
 const translators = { en: createTranslator(en), ko: createTranslator(ko) };

@@ -17,10 +17,10 @@ import { LabLoader, useLab } from './LabLoader';
 import { LabWorkspace } from './LabWorkspace';
 
 const GuideMenu = lazyComponent(async () => ({
-  default: (await import('../guides/GuideTools')).GuideMenu,
+  default: (await import('./GuideTools')).GuideMenu,
 }));
 const OwnGuideNotice = lazyComponent(async () => ({
-  default: (await import('../guides/GuideTools')).OwnGuideNotice,
+  default: (await import('./GuideTools')).OwnGuideNotice,
 }));
 const ReportDialog = lazyComponent(() => import('../guides/ReportDialog'));
 

@@ -8,12 +8,11 @@ import { renderNarration } from '../../player/narration';
 import { isAttempt } from '../../scenario/attempts';
 import type { CatalogEntry } from '../../store/services/library';
 import { findChapterEndingAt } from '../catalog/lessonPath';
-import { ReviewLinks } from '../review/ReviewLinks';
-import { reviewTexts } from '../review/reviewTexts';
 import { LessonFindButton } from './LessonFindButton';
 import { LessonLabs } from './LessonLabs';
 import { useLessonContext } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
+import { ReviewLinks, reviewLinkTexts } from './ReviewLinks';
 import { InlineNarration } from './Sentence';
 import { summaryTexts } from './summaryTexts';
 import TaskLink from './TaskLink';
@@ -55,7 +54,7 @@ export default function LessonSummary({
       )}
       {chapter !== null && (
         <section className="next-lesson">
-          <h2>{reviewTexts[lang].reviewChapter}</h2>
+          <h2>{reviewLinkTexts[lang].reviewChapter}</h2>
           <ReviewLinks slug={chapter.slug} />
         </section>
       )}

@@ -6,8 +6,8 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { COURSE_SLUG } from '../catalog/lessonPath';
+import { ReviewLinks } from '../lesson/ReviewLinks';
 import { ReviewBar, useChapter } from './ReviewBar';
-import { ReviewLinks } from './ReviewLinks';
 import { RunLink } from './RunLink';
 import { reviewTexts } from './reviewTexts';
 import {

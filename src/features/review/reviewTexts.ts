@@ -1,10 +1,10 @@
 /** English and Korean texts for the chapter summaries and self-tests. */
 
+import { reviewLinkTexts } from '../lesson/ReviewLinks';
+
 const en = {
   review: 'Review',
-  reviewChapter: 'Review this chapter',
-  summary: 'One-page summary',
-  selfTest: 'Self-test',
+  ...reviewLinkTexts.en,
   print: 'Print',
   printAll: 'Print the tables and lists too',
   chapter: (number: number) => `Chapter ${number}`,
@@ -34,9 +34,7 @@ const en = {
 
 const ko: typeof en = {
   review: '복습',
-  reviewChapter: '이 챕터 복습',
-  summary: '한 장 요약',
-  selfTest: '셀프 테스트',
+  ...reviewLinkTexts.ko,
   print: '인쇄',
   printAll: '표와 목록도 함께 인쇄',
   chapter: (number) => `챕터 ${number}`,

@@ -1,5 +1,5 @@
 import './share.css';
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { Modal } from '../../components/Modal';
 import { saveFile } from '../../components/saveFile';
 import { lazyComponent } from '../../hooks/lazyModule';
@@ -27,10 +27,14 @@ import { type ShareKind, shareTexts } from './texts';
 const SHARE_KINDS: readonly ShareKind[] = ['moment', 'run', 'file', 'along'];
 
 const OfflineStatus = lazyComponent(() => import('../offline/OfflineStatus'));
-const ExportList = lazyComponent(() => import('../export/ExportList'));
+
+interface Props {
+  /** The list of what can be exported, such as pictures and handouts. */
+  readonly exportList: ReactNode;
+}
 
 /** Shares the current run as a link to this moment, a link to the whole run, or a file. */
-export default function ShareDialog() {
+export default function ShareDialog({ exportList }: Props) {
   const { store } = useOrrery();
   const labels = shareTexts[useOrreryState(({ view }) => view.lang)];
   const link = useMomentLink();
@@ -109,7 +113,7 @@ function ShareTabs({ link }: { readonly link: Link }) {
         </p>
       )}
       {kind === 'along' ? (
-        <ExportList />
+        exportList
       ) : kind === 'file' ? (
         <FileBody />
       ) : (

@@ -13,7 +13,6 @@ import { changeView, getQuestionHorizon } from '../../store/store';
 import { findBreakHitAt } from '../../store/timelineMarks';
 import { getAxisScale, getPlotRange } from '../../views/metrics/plotRange';
 import { formatTime } from '../../viz/axis';
-import { useCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 import { IconButton } from './IconButton';
 import { RunScrubber } from './RunScrubber';
 import { formatRate, timelineTexts } from './texts';
@@ -30,7 +29,6 @@ interface TransportProps {
 }
 
 export default function Transport({ branch, undo, isLow = false }: TransportProps) {
-  useCommandStepPlayer();
   const { labRules } = useOrrery();
   const texts = timelineTexts[useOrreryState(({ view }) => view.lang)];
   const hasLanes = useOrreryState(({ view }) => view.lanesOpen || view.marksOpen);

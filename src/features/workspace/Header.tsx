@@ -1,20 +1,17 @@
 /** The header of runs, lessons and labs. */
 
 import './header.css';
-import type { ReactNode } from 'react';
+import { type ReactNode, useContext } from 'react';
 import { Dropdown, MenuButton, MenuGroup } from '../../components/Dropdown';
-import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
+import { ORRERY_VERSION } from '../../protocols/orreryReleases';
 import type { Theme } from '../../protocols/theme';
 import { changeView } from '../../store/store';
 import { getOtherLang, THEMES, togglePresenting, type View } from '../../store/view';
-import { EditButton } from '../builder/EditButton';
+import { HeaderPartsContext } from './headerParts';
 import { openSpeakerWindow } from './speakerWindow';
 import { useWorkspaceTexts } from './texts';
-
-const TalkMenu = lazyComponent(() => import('../talk/TalkMenu'));
-const AddToTalk = lazyComponent(() => import('../talk/AddToTalk'));
 
 interface HeaderProps {
   readonly title: ReactNode;
@@ -35,6 +32,7 @@ export function Header({ title, back, more, share, children }: HeaderProps) {
   const hasRun = useOrreryState(({ place }) => 'route' in place);
   const presenting = useOrreryState(({ view }) => view.presenting);
   const talk = useOrreryState(({ view }) => view.talk);
+  const { TalkMenu } = useContext(HeaderPartsContext);
   const langButton = (
     <ViewButton className="quiet" lang={lang} changes={{ lang }}>
       {texts.otherLang}
@@ -79,7 +77,7 @@ export function Header({ title, back, more, share, children }: HeaderProps) {
         <span>{texts.search}</span>
         <span aria-hidden="true">/</span>
       </ViewButton>
-      {talk !== null && <TalkMenu talk={talk} />}
+      {talk !== null && TalkMenu && <TalkMenu talk={talk} />}
       <div className="wide-only">{langButton}</div>
       <Dropdown className="header-more" label={texts.more} title={texts.more}>
         <div className="menu-list phone-only">
@@ -90,6 +88,7 @@ export function Header({ title, back, more, share, children }: HeaderProps) {
         <div>
           <DisplayGroup />
           {hasRun && <TeachGroup />}
+          <p className="hint-text">Orrery {ORRERY_VERSION}</p>
         </div>
       </Dropdown>
       <div className="wide-only">{shareButton}</div>
@@ -153,6 +152,7 @@ function TeachGroup() {
   const { store } = useOrrery();
   const texts = useWorkspaceTexts();
   const view = useOrreryState((state) => state.view);
+  const { AddToTalk, EditButton } = useContext(HeaderPartsContext);
   const isMoment = useOrreryState(
     ({ place }) => place.page === 'stage' && place.route.kind !== 'live',
   );
@@ -169,8 +169,8 @@ function TeachGroup() {
       )}
       <ViewButton changes={{ qrOpen: true }}>{texts.qr}</ViewButton>
       <ViewButton changes={{ shareOpen: 'print' }}>{texts.handout}</ViewButton>
-      {isMoment && <AddToTalk />}
-      <EditButton className="quiet" />
+      {isMoment && AddToTalk && <AddToTalk />}
+      {EditButton && <EditButton className="quiet" />}
     </MenuGroup>
   );
 }

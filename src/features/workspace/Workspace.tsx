@@ -3,7 +3,7 @@
 import '../../styles/actions.css';
 import '../notices/notices.css';
 import './workspace.css';
-import { type ReactNode, useLayoutEffect } from 'react';
+import { type ComponentProps, type ReactNode, useLayoutEffect } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { chooseVariant, getWindowSize } from '../../hooks/pageLayout';
 import { RenderSlotContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -20,6 +20,7 @@ import {
 } from '../../store/panelSelectors';
 import { getQuestionHorizon } from '../../store/store';
 import StepSentence from '../command-steps/StepSentence';
+import { useCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 import { ActionLimitNotice } from '../notices/ActionLimitNotice';
 import { BatchNotice } from '../notices/BatchNotice';
 import Transport from '../timeline/Transport';
@@ -156,7 +157,7 @@ export function Workspace(props: WorkspaceProps) {
           {compact !== 'none' && (
             <div className={`stage-transport ${labRules ? 'without-branches' : ''}`}>
               {isReady && (
-                <Transport
+                <StepPlayingTransport
                   isLow={height < MIN_USERS_BAND_HEIGHT}
                   branch={!compact && !labRules && <BranchChip />}
                   undo={!compact && <UndoButton fallback={<i className="quiet" />} />}
@@ -245,4 +246,10 @@ function PanelSwitch() {
       ))}
     </fieldset>
   );
+}
+
+/** A command plays step by step only while the controls that can pause it are shown. */
+function StepPlayingTransport(props: ComponentProps<typeof Transport>) {
+  useCommandStepPlayer();
+  return <Transport {...props} />;
 }

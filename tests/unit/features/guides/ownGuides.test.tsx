@@ -9,10 +9,10 @@ import { HandInButton } from '../../../../src/features/assignments/HandInButton'
 import { ownCourse } from '../../../../src/features/catalog/courses';
 import { consoleStore } from '../../../../src/features/console/consoleController';
 import { GuideOpener } from '../../../../src/features/guides/GuideOpener';
-import { GuideMenu, OwnGuideNotice } from '../../../../src/features/guides/GuideTools';
 import { handedGuide } from '../../../../src/features/guides/homework';
 import ReportDialog from '../../../../src/features/guides/ReportDialog';
 import SaveAsGuide from '../../../../src/features/guides/SaveAsGuide';
+import { GuideMenu, OwnGuideNotice } from '../../../../src/features/lab-pages/GuideTools';
 import type { OpenedLab } from '../../../../src/features/labs/openLab';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
 import { formatLink } from '../../../../src/protocols/link/link';

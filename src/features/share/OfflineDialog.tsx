@@ -1,5 +1,5 @@
-import '../share/share.css';
-import './offline.css';
+import './share.css';
+import '../offline/offline.css';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { Modal } from '../../components/Modal';
@@ -10,9 +10,9 @@ import { formatLink } from '../../protocols/link/link';
 import { changeView, type State } from '../../store/store';
 import { buildLink } from '../links/addressBar';
 import { buildSharedLink } from '../links/sharedLink';
-import { buildClassroomFile } from './classroomFile';
-import { cacheForOffline, fetchContents, offlineStatusStore } from './offlineCache';
-import { offlineTexts } from './offlineTexts';
+import { buildClassroomFile } from '../offline/classroomFile';
+import { cacheForOffline, fetchContents, offlineStatusStore } from '../offline/offlineCache';
+import { offlineTexts } from '../offline/offlineTexts';
 
 /** The two ways to work offline: a downloadable file, and this browser's cache. */
 export default function OfflineDialog() {

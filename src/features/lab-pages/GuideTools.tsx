@@ -12,13 +12,13 @@ import { MAX_TALK_PARTS, type TalkPart } from '../../protocols/talk';
 import { TALK_PAGE } from '../../store/appLocation';
 import { togglePresenting } from '../../store/view';
 import { isUnlinked, ownCourse } from '../catalog/courses';
+import { useGuideTexts } from '../guides/guideTexts';
+import { setAsHomework } from '../guides/homework';
 import type { OpenedLab } from '../labs/openLab';
 import { createMomentPart, useTalkDraft } from '../talk/talkDraft';
 import { useTalkTexts } from '../talk/talkTexts';
 import { ViewButton } from '../workspace/Header';
 import { useWorkspaceTexts } from '../workspace/texts';
-import { useGuideTexts } from './guideTexts';
-import { setAsHomework } from './homework';
 
 /**
  * The estimated minutes per part (page) of a guide, for the schedule of a talk (a presentation).
