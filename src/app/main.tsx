@@ -9,6 +9,7 @@ import { readWindowRole } from '../features/classroom/windowRole';
 import { listenForDropAndPaste } from '../features/files/dropAndPaste';
 import { createAddressBar } from '../features/links/addressBar';
 import { restoreAfterReload } from '../features/links/restoreAfterReload';
+import { takeUpdateParameter } from '../features/offline/lookForUpdate';
 import { recordLessonStop, trackLessonProgress } from '../features/playback/lessonProgress';
 import { stopCompositionKey } from '../hooks/compositionKeys';
 import { lazyImport } from '../hooks/lazyModule';
@@ -100,6 +101,7 @@ const element = document.getElementById('root');
 if (element === null) throw new Error('index.html has an element with id "root"');
 const root = createRoot(element);
 renderApp(0);
+takeUpdateParameter();
 subscribeToCursor(store, session);
 trackLessonProgress(store);
 if (!isEmbed) {

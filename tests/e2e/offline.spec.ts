@@ -161,6 +161,14 @@ test('installed under any path, the app reloads without a network and survives a
       await expect.poll(() => fetchStatus(page, rare)).toBe(404);
     },
   );
+
+  await test.step('an unknown lab is opened in the version that the server has', async () => {
+    site.isUp = true;
+    site.changed.set('', readFileSync('dist/index.html', 'utf8').replaceAll(version, 'later'));
+    await Promise.all([page.waitForEvent('load'), page.goto(`${url}#/lab/added-later`)]);
+    await expect(page.getByRole('alert')).toContainText('added-later');
+    expect([await getVersion(page), page.url()]).toEqual(['later', `${url}#/lab/added-later`]);
+  });
   expect(errors).toEqual([]);
   await context.close();
   close();

@@ -9,6 +9,7 @@ import { describeDamage } from '../../scenario/grading/reasons';
 import { storageKey } from '../../store/storage/keys';
 import { readStored, updateStored } from '../../store/storage/storage';
 import { loadLabDocument } from '../catalog/shippedLabs';
+import { lookForUpdate } from '../offline/lookForUpdate';
 import { assignmentTexts } from './assignmentTexts';
 
 export interface OpenedAssignment {
@@ -32,9 +33,16 @@ async function openAssignment(text: string): Promise<OpenResult> {
   return 'problem' in loaded ? loaded : { assignment: found.value, labs: loaded.labs };
 }
 
+/** A link that does not open may be from a newer release. A reload would lose a dropped file. */
+async function openOrUpdate(text: string): Promise<OpenResult> {
+  const result = await openAssignment(text);
+  if ('problem' in result && text.startsWith('#/')) await lookForUpdate();
+  return result;
+}
+
 /** `text` is a link or a file's content. Returns null while it is opening, and for no text. */
 export function useAssignment(text: string | null): OpenResult | null {
-  return useAsync(() => (text === null ? null : openAssignment(text)), [text]).data ?? null;
+  return useAsync(() => (text === null ? null : openOrUpdate(text)), [text]).data ?? null;
 }
 
 /** Returns the assignments that were made in this browser, newest first. */

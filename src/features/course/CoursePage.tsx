@@ -23,6 +23,7 @@ import { HomeBar } from '../home/HomeBar';
 import { StartButton } from '../home/StartButton';
 import { useHomeTranslate } from '../home/texts';
 import { Notice } from '../notices/Notice';
+import { lookForUpdate } from '../offline/lookForUpdate';
 import { Chapters } from './Chapters';
 import { ChapterView } from './ChapterView';
 import { useCourseTexts } from './courseTexts';
@@ -83,6 +84,10 @@ function Course({ entries }: { readonly entries: readonly CatalogEntry[] }) {
   const chapters = buildHomeChapters(entries);
   const chosenChapters = selectChapters(chapters, topic);
   const isChosen = chosenChapters.length > 0;
+  const isUnknown = topic !== '' && !isChosen && openList === undefined;
+  useEffect(() => {
+    if (isUnknown) void lookForUpdate();
+  }, [isUnknown]);
   const next = findLessonToOpen(isChosen ? chosenChapters : chapters, visits);
   // If the URL selects no chapter, show the chapter that contains the student's next lesson.
   const shownChapters = isChosen

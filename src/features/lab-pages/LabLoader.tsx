@@ -8,6 +8,7 @@ import { GuideProblems } from '../guides/GuideProblems';
 import { useGuideTexts } from '../guides/guideTexts';
 import { useLabTexts } from '../labs/labTexts';
 import { needsReopening, type OpenedLab, type OpenLabResult, openLab } from '../labs/openLab';
+import { lookForUpdate } from '../offline/lookForUpdate';
 
 export type LabLoad =
   | OpenLabResult
@@ -26,7 +27,7 @@ export function useLab(source: LabSource, seed: number | undefined): LabLoad {
   }>();
   const repeat = again?.source === source && again.seed === seed ? again : undefined;
   const { data, error } = useAsync(
-    () => openLab(source, repeat?.chosenSeed ?? seed),
+    () => openOrUpdate(source, repeat?.chosenSeed ?? seed),
     [source, seed, repeat],
     { showsError: true },
   );
@@ -39,6 +40,14 @@ export function useLab(source: LabSource, seed: number | undefined): LabLoad {
   }, [data, source, seed]);
   if (error === null) return data ?? LOADING;
   return { status: 'unfetched', error, retry: () => setAgain({ source, seed, ...repeat }) };
+}
+
+/** A lab or revision that this copy of Orrery cannot open may be from a newer release. */
+async function openOrUpdate(source: LabSource, seed: number | undefined): Promise<OpenLabResult> {
+  const result = await openLab(source, seed);
+  const isKnown = result.status === 'opened' && result.opened.versionNote !== 'unknownRevision';
+  if (!isKnown) await lookForUpdate();
+  return result;
 }
 
 interface Props {

@@ -4,11 +4,17 @@
  */
 
 import { lazyImport } from '../../hooks/lazyModule';
-import type { LinkProblem, LinkViewState, ParsedLink } from '../../protocols/link/link';
+import {
+  ENGINE,
+  type LinkProblem,
+  type LinkViewState,
+  type ParsedLink,
+} from '../../protocols/link/link';
 import { isLabDocument } from '../../scenario/labs/seeds';
 import type { LabSource, LinkNoticeData, LinkNoticeProblem } from '../../store/appLocation';
 import type { Library } from '../../store/services/library';
 import { COURSE_SLUG, findChapter } from '../catalog/lessonPath';
+import { lookForUpdate } from '../offline/lookForUpdate';
 import {
   createBrokenNotice,
   createMissingNotice,
@@ -21,6 +27,28 @@ const loadLabOpener = lazyImport(() => import('../labs/openLab'));
 const loadRunLinks = lazyImport(() => import('./resolveRunLink'));
 
 export async function resolveLink(
+  parsed: ParsedLink,
+  raw: string,
+  library: Library,
+): Promise<LinkResolution> {
+  const isNewer = mayBeFromNewerRelease(parsed);
+  if (isNewer) await lookForUpdate(raw);
+  const resolution = await resolveRoute(parsed, raw, library);
+  if (!isNewer && reportsUnknownPart(resolution.place.notice)) await lookForUpdate(raw);
+  return resolution;
+}
+
+/** A hand-in is read only once its page is open, when a reload could lose the instructor's files. */
+function mayBeFromNewerRelease({ link: { route, view, others } }: ParsedLink): boolean {
+  return Number(view.engine) > Number(ENGINE) || others !== undefined || route.kind === 'hand-in';
+}
+
+function reportsUnknownPart(notice: LinkNoticeData | null): boolean {
+  if (notice?.kind !== 'version') return notice !== null;
+  return notice.note.reason === 'unknownRevision' || reportsUnknownPart(notice.also);
+}
+
+async function resolveRoute(
   parsed: ParsedLink,
   raw: string,
   library: Library,

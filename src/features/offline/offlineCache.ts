@@ -3,6 +3,7 @@
 import { createStore } from 'zustand/vanilla';
 import { changeView, type Store } from '../../store/store';
 import type { BuildContents } from './buildContents';
+import { canCacheOffline, getPageVersion } from './pageVersion';
 import type { ServiceWorkerRequest } from './serviceWorker';
 
 /** `unable` means no HTTPS, no storage in this browser or window, or a development build. */
@@ -11,7 +12,7 @@ export type OfflineStatusName = 'unable' | 'notYet' | 'fetching' | 'ready' | 'fa
 /** Time between update checks in a tab that stays open. */
 const UPDATE_CHECK_INTERVAL_MS = 3_600_000;
 
-const version = document.querySelector<HTMLMetaElement>('meta[name="version"]')?.content ?? '';
+const version = getPageVersion();
 
 export const offlineStatusStore = createStore<OfflineStatusName>()(() => {
   if (!canCacheOffline()) return 'unable';
@@ -20,15 +21,6 @@ export const offlineStatusStore = createStore<OfflineStatusName>()(() => {
 });
 
 let watchedRegistration: ServiceWorkerRegistration | null = null;
-
-function canCacheOffline(): boolean {
-  try {
-    return version !== '' && navigator.serviceWorker !== undefined;
-  } catch {
-    // In a sandboxed iframe, even reading the property throws.
-    return false;
-  }
-}
 
 export async function fetchContents(): Promise<BuildContents> {
   const response = await fetch(`offline-${version}.json`);

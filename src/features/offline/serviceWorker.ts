@@ -6,6 +6,9 @@
  */
 
 import { PrecacheController } from 'workbox-precaching';
+import type { BuildContents } from './buildContents';
+import { isUnknownToOldCopy } from './oldCopies';
+import { addUpdateParameter, FROM_OLD_COPY, UPDATE_PARAMETER } from './updateParameter';
 
 declare const self: ServiceWorkerGlobalScope;
 /** Written by the build. A file whose name has a hash needs no revision. */
@@ -14,10 +17,13 @@ declare const BUILD: {
   readonly files: { readonly url: string; readonly revision: string | null }[];
 };
 
-/** A message from a page. The reply is always this worker's version. */
+/**
+ * A message from a page, to which the reply is this worker's version. Only `isOldCopy` comes from
+ * the next worker, and gets null. Releases up to 1.3.0 answer that with their version too.
+ */
 export interface ServiceWorkerRequest {
-  readonly type: 'ask' | 'takeOver' | 'tidy';
-  /** The page's version. */
+  readonly type: 'ask' | 'takeOver' | 'tidy' | 'isOldCopy';
+  /** The sender's version. */
   readonly version: string;
 }
 
@@ -29,16 +35,24 @@ const { scope } = self.registration;
 const precache = new PrecacheController({ plugins: [{ cacheWillUpdate: compressResponse }] });
 precache.addToCacheList(BUILD.files);
 
-self.addEventListener('install', (event) => void precache.install(event));
+/** The version that this worker replaces, if that is an old copy; see `oldCopies.ts`. */
+let oldCopyVersion: string | null = null;
+
+self.addEventListener('install', (event) => {
+  event.waitUntil(precache.install(event).then(replaceOldCopy));
+});
 // Old files are kept for tabs that still use them; see `deleteOldVersions`.
-self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
+self.addEventListener('activate', (event) => {
+  event.waitUntil(self.clients.claim().then(reopenUnknownAddresses));
+});
 
 self.addEventListener('message', (event) => {
   const { type, version }: ServiceWorkerRequest = event.data;
   if (type === 'takeOver') event.waitUntil(self.skipWaiting());
   const done =
     type === 'tidy' && version === BUILD.version ? deleteOldVersions(event) : Promise.resolve();
-  event.waitUntil(done.then(() => event.ports[0]?.postMessage(BUILD.version)));
+  const reply = type === 'isOldCopy' ? null : BUILD.version;
+  event.waitUntil(done.then(() => event.ports[0]?.postMessage(reply)));
 });
 
 self.addEventListener('fetch', (event) => {
@@ -53,8 +67,9 @@ function handleRequest(request: Request): Promise<Response> | null {
   const path = request.url.slice(scope.length).replace(/[?#].*/s, '');
   if (request.mode === 'navigate') {
     // Classes and live runs involve other clients, so they must use the server's version.
-    const needsServerVersion =
+    const isShared =
       searchParams.has('follow') || searchParams.has('class') || /^#\/live/.test(hash);
+    const needsServerVersion = isShared || searchParams.has(UPDATE_PARAMETER);
     if (path === '' || path === 'index.html')
       return needsServerVersion
         ? fetchWithFallback(request, () => readFromCache(scope, request))
@@ -70,6 +85,45 @@ function handleRequest(request: Request): Promise<Response> | null {
     /^(?:assets\/|offline-\w+\.json$)/.test(path) ||
     (path !== '' && precache.getCacheKeyForURL(scope + path) !== undefined);
   return isBuildFile ? readFromCache(scope + path, request) : null;
+}
+
+/** Takes over from an old copy at once, so that the next reload or link gets this version. */
+async function replaceOldCopy(): Promise<void> {
+  const { active } = self.registration;
+  if (active === null) return;
+  const { port1, port2 } = new MessageChannel();
+  const request: ServiceWorkerRequest = { type: 'isOldCopy', version: BUILD.version };
+  active.postMessage(request, [port2]);
+  oldCopyVersion = await new Promise<string | null>((resolve) => {
+    port1.onmessage = ({ data }) => resolve(data);
+    setTimeout(resolve, NETWORK_TIMEOUT_MS, null);
+  });
+  if (oldCopyVersion !== null) void self.skipWaiting();
+}
+
+/** Reloads the tabs that an old copy opened at an unknown address. Other tabs keep running. */
+async function reopenUnknownAddresses(): Promise<void> {
+  if (oldCopyVersion === null) return;
+  const [oldFiles, newFiles] = await Promise.all([
+    listAssets(oldCopyVersion),
+    listAssets(BUILD.version),
+  ]);
+  if (oldFiles === null || newFiles === null) return;
+  for (const tab of await self.clients.matchAll({ type: 'window' }))
+    if (isUnknownToOldCopy(tab.url, oldFiles, newFiles))
+      // Not awaited, because it waits for the activation. It fails if the tab has been closed.
+      tab.navigate(addUpdateParameter(tab.url, FROM_OLD_COPY)).catch(() => undefined);
+}
+
+/** Returns null if the version's table of contents is gone. */
+async function listAssets(version: string): Promise<string[] | null> {
+  const url = `${scope}offline-${version}.json`;
+  try {
+    const { files }: BuildContents = await (await readFromCache(url, new Request(url))).json();
+    return Object.keys(files);
+  } catch {
+    return null;
+  }
 }
 
 async function fetchWithFallback(

@@ -28,13 +28,13 @@ const SHARE_KINDS: readonly ShareKind[] = ['moment', 'run', 'file', 'along'];
 
 const OfflineStatus = lazyComponent(() => import('../offline/OfflineStatus'));
 
-interface Props {
+interface DialogProps {
   /** The list of what can be exported, such as pictures and handouts. */
   readonly exportList: ReactNode;
 }
 
 /** Shares the current run as a link to this moment, a link to the whole run, or a file. */
-export default function ShareDialog({ exportList }: Props) {
+export default function ShareDialog({ exportList }: DialogProps) {
   const { store } = useOrrery();
   const labels = shareTexts[useOrreryState(({ view }) => view.lang)];
   const link = useMomentLink();
@@ -54,7 +54,7 @@ export default function ShareDialog({ exportList }: Props) {
           </header>
           {link === null && <p aria-busy="true">{labels.linkPending}</p>}
           {link === 'failed' && <p role="alert">{labels.linkFailed}</p>}
-          {link !== null && link !== 'failed' && <ShareTabs link={link} />}
+          {link !== null && link !== 'failed' && <ShareTabs link={link} exportList={exportList} />}
           <p className="share-foot">
             <button
               type="button"
@@ -71,7 +71,7 @@ export default function ShareDialog({ exportList }: Props) {
   );
 }
 
-function ShareTabs({ link }: { readonly link: Link }) {
+function ShareTabs({ link, exportList }: DialogProps & { readonly link: Link }) {
   const labels = shareTexts[useOrreryState(({ view }) => view.lang)];
   const lessonLabels = useOrreryState(({ place }) => place.page === 'lesson')
     ? labels.inLesson

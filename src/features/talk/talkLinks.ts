@@ -6,6 +6,7 @@
 import type { Lang } from '../../i18n/text';
 import { decodePayload } from '../../protocols/link/link';
 import { isTalk, type Talk } from '../../protocols/talk';
+import { lookForUpdate } from '../offline/lookForUpdate';
 import { findShippedTalk } from './story/story';
 
 export const HOUR_NAME = 'first-hour';
@@ -38,5 +39,7 @@ export async function loadTalk(source: string, lang: Lang): Promise<Talk | null>
   const shipped = findShippedTalk(source, lang);
   if (shipped !== null) return shipped;
   const result = await decodePayload(source, 'talk');
-  return 'value' in result && isTalk(result.value) ? result.value : null;
+  if ('value' in result && isTalk(result.value)) return result.value;
+  await lookForUpdate();
+  return null;
 }
