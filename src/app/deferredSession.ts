@@ -12,10 +12,11 @@ import type { Session } from '../store/services/session';
 const WITHOUT_RUN: Partial<Session> = {
   pause() {},
   close() {},
+  cancelCommands() {},
+  isBusy: () => false,
   playNextCommandStep: () => false,
   async waitUntilSettled() {},
   async waitUntilComputed() {},
-  async waitForEdits() {},
 };
 
 interface DeferredSession {

@@ -89,7 +89,6 @@ store.subscribe((after, before) => {
 });
 document.addEventListener('visibilitychange', () => {
   // Keep playing in a classroom, where another window may be following.
-  // Pausing would also cancel a link's replay, which is a likely time to look at another tab.
   const { view, playback } = store.getState();
   if (document.hidden && view.classroom === null && isPlaying(playback)) session.pause();
 });

@@ -370,7 +370,7 @@ export function useKeyboard<C>(
   allowsCharacters: boolean,
   priority: 'first' | 'last' = 'last',
 ): void {
-  const box = useContext(OrreryContext)?.containerRef;
+  const { containerRef: box, session } = useContext(OrreryContext) ?? {};
   // A key can arrive between the first paint and a passive effect.
   useLayoutEffect(() => {
     function onKey(event: KeyboardEvent): void {
@@ -380,9 +380,10 @@ export function useKeyboard<C>(
       const command = find(event, allowsCharacters);
       if (command === null) return;
       event.preventDefault();
-      run(command);
+      // The repeats of a held key must not pile up, and go on after its release.
+      if (!event.repeat || !session?.isBusy()) run(command);
     }
     window.addEventListener('keydown', onKey, priority === 'first');
     return () => window.removeEventListener('keydown', onKey, priority === 'first');
-  }, [find, run, allowsCharacters, priority, box]);
+  }, [find, run, allowsCharacters, priority, box, session]);
 }

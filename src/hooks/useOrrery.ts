@@ -58,6 +58,14 @@ export function usePageStore(): Store {
   return pageStore;
 }
 
+/** Runs `task` as one command of the session, with services whose commands run in its turn. */
+export function runInTurn<Services extends Pick<Orrery, 'session'>, T>(
+  orrery: Services,
+  task: (inTurn: Services, signal: AbortSignal) => T | Promise<T>,
+): Promise<T | undefined> {
+  return orrery.session.enqueue((session, signal) => task({ ...orrery, session }, signal));
+}
+
 const allowsAnyAction = () => true;
 
 /** Returns whether the page may offer an action. Only a lab forbids any. */

@@ -18,9 +18,17 @@ const openings = new WeakMap<Store, Record<'before' | 'after', State['place']>>(
 
 /** Opens a step's component at the step's moment. This only looks back: it starts no branch. */
 export function openCommandStep(
+  deps: CommandStepDeps,
+  index: number,
+  command = deps.store.getState().steps.command,
+): void {
+  void deps.session.enqueue((session) => showCommandStep({ ...deps, session }, index, command));
+}
+
+function showCommandStep(
   { store, session, labRules }: CommandStepDeps,
   index: number,
-  command = store.getState().steps.command,
+  command: State['steps']['command'],
 ): void {
   const opened = command?.steps[index];
   if (opened === undefined) return;

@@ -1,7 +1,6 @@
 /** The page's single store. It holds only what cannot be derived. */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Frame } from '../player/types';
 import type { UserAction } from '../scenario/types';
 import type { CausalChainView, TimelineView } from '../sim/cluster/contract';
 import type { Activity, ActivityExit, VoteCounts } from './activity';
@@ -11,10 +10,11 @@ import { type CommandPlayback, NO_COMMAND_PLAYBACK } from './commandSteps';
 import type { ComparedBranch } from './comparedBranch';
 import type { Diagnosis } from './diagnosis';
 import { findOpenQuestion, type Guesses } from './guesses';
-import { applyFrame, EMPTY_INSTANT, type Instant } from './instant';
+import { EMPTY_INSTANT, type Instant } from './instant';
 import { type LessonProgress, NO_PROGRESS } from './lessonProgress';
 import type { LoadedRun } from './loadedRun';
-import { LOADING_PLAYBACK, type Playback, type PlaybackEvent, reducePlayback } from './playback';
+import { LOADING_PLAYBACK, type Playback } from './playback';
+import { NO_REQUEST, type RunRequest } from './request';
 import type { Selection } from './selection';
 import { NO_MARKS, type TimelineMarks } from './timelineMarks';
 import { DEFAULT_VIEW, type View } from './view';
@@ -31,6 +31,8 @@ export interface State {
   /** How many links have opened another run. An action or a switch of branches does not count. */
   readonly linkCount: number;
   readonly instant: Instant;
+  readonly request: RunRequest;
+  /** Follows from `request`, and changes in the same update. */
   readonly playback: Playback;
   readonly steps: CommandPlayback;
   readonly selection: Selection;
@@ -78,6 +80,7 @@ export const EMPTY_RUN_STATE: Omit<State, PageField> = {
   run: null,
   runId: 0,
   instant: EMPTY_INSTANT,
+  request: NO_REQUEST,
   playback: LOADING_PLAYBACK,
   steps: NO_COMMAND_PLAYBACK,
   selection: null,
@@ -116,20 +119,6 @@ export function resetStore(store: Store, view: Partial<View>, progress: LessonPr
 /** Creates a separate store with this state, for drawing off screen. */
 export function copyStore(state: State): Store {
   return createStore<State>()(() => state);
-}
-
-/** Updates the instant and the playback state in a single `setState`. */
-export function showFrame(store: Store, frame: Frame, event: PlaybackEvent | null): void {
-  store.setState((state) => ({
-    instant: applyFrame(state.instant, frame, state.playback.state === 'playing'),
-    ...(event !== null && { playback: reducePlayback(state.playback, event) }),
-  }));
-}
-
-export function dispatchPlayback(store: Store, event: PlaybackEvent): void {
-  const { playback } = store.getState();
-  const next = reducePlayback(playback, event);
-  if (next !== playback) store.setState({ playback: next });
 }
 
 export function changeView(store: Store, changes: Partial<View>): void {

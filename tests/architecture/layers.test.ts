@@ -31,6 +31,13 @@ const TEST_PACKAGE = /playwright|^vitest|^fast-check/;
 /** Layers that the page does not use. The package's entry point belongs to the higher one. */
 const PACKAGE_LAYERS = ['api', 'cli'];
 
+/** The simulation's statecharts, and the page's loop. */
+const XSTATE_FILES = [
+  'src/sim/kernel/statechart.ts',
+  'src/features/playback/runMachine.ts',
+  'src/features/playback/runLoop.ts',
+];
+
 function getLayer(path: string): string {
   if (path === 'src/index.ts') return 'cli';
   return /^src\/([^/]+)\//.exec(path)?.[1] ?? '';
@@ -47,7 +54,7 @@ function mayImportPackage(file: string, name: string): boolean {
   const layer = getLayer(file);
   if (TEST_PACKAGE.test(name)) return false;
   if (name.startsWith('node:')) return layer === 'cli';
-  if (name === 'xstate') return file === 'src/sim/kernel/statechart.ts';
+  if (name === 'xstate') return XSTATE_FILES.includes(file);
   if (layer === 'store') return name === 'zustand/vanilla';
   return BROWSER_LAYERS.includes(layer) || !UI_PACKAGE.test(name);
 }

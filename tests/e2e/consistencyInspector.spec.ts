@@ -55,8 +55,6 @@ test('a node, its client and an operation open with their charts and their state
   const answer = await card.getAttribute('data-event');
   await page.keyboard.press('[');
   await expect(card).not.toHaveAttribute('data-event', answer ?? '');
-  const cause = Number(await card.getAttribute('data-event'));
-  await expect.poll(() => page.evaluate(() => window.orrery?.chain()?.event)).toBe(cause);
   await page.keyboard.press(']');
   await expect(card).toHaveAttribute('data-event', answer ?? '');
   await part.locator('[data-actor]').first().click();

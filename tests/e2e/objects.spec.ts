@@ -135,8 +135,6 @@ test('the valid objects of dropped files are applied; one is edited from its car
   await expect(dialog.locator('[data-finding="error"]')).toContainText('Bad.yaml:4');
   await dialog.getByRole('button', { name: 'Apply the good one' }).click();
   await expect(page.locator('[data-command]').last()).toContainText('configmap/good created');
-  // The output comes before the steps, and a dialog pauses only steps that have begun.
-  await waitUntilReady(page);
 
   await chooseFromMenu(page, 'More', 'Objects');
   await page.locator('.object-list .row').first().click();
@@ -151,7 +149,6 @@ test('the valid objects of dropped files are applied; one is edited from its car
   await expect(dialog.locator('.cm-deletedChunk')).toHaveText('replicas: 3');
   await page.keyboard.press('Control+Enter');
   await expect(page.locator('[data-command]').last()).toContainText('replicaset.apps/web edited');
-  await waitUntilReady(page);
   await page.locator(inspector).getByRole('button', { name: 'YAML' }).click();
   await dialog
     .getByRole('option', { name: /^replicas: 5/ })

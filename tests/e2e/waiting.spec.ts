@@ -1,28 +1,9 @@
-import type { Page } from '@playwright/test';
 import { expect, open, snapshot, test } from './support/test';
-import { enterLine } from './support/workspace';
+import { enterLine, holdWorker } from './support/workspace';
 
 const PLAYGROUND = '#/s/playground?lang=en';
 const CREATE = 'kubectl create deployment web --image=nginx';
 const SLOW = { timeout: 60_000 };
-
-/** From now on, workers get the page's calls only when the returned function is called. */
-async function holdWorker(page: Page): Promise<() => Promise<unknown>> {
-  await page.evaluate(() => {
-    const { postMessage } = Worker.prototype;
-    const held: (() => void)[] = [];
-    Worker.prototype.postMessage = function (message) {
-      if (message.call === 'ping') postMessage.call(this, message);
-      else held.push(() => postMessage.call(this, message));
-    };
-    const release = () => {
-      Worker.prototype.postMessage = postMessage;
-      for (const send of held) send();
-    };
-    addEventListener('release', release, { once: true });
-  });
-  return () => page.evaluate(() => dispatchEvent(new Event('release')));
-}
 
 test('a line shows while the worker is silent, and Ctrl+C stops it', async ({ page }) => {
   await open(page, PLAYGROUND);

@@ -1,6 +1,7 @@
 /** A page whose session records actions and simulates nothing, for tests of what sends them. */
 
 import { vi } from 'vitest';
+import { CommandQueue } from '../../src/features/playback/commandQueue';
 import type { Orrery } from '../../src/hooks/useOrrery';
 import type { Scenario, UserAction } from '../../src/scenario/types';
 import { createOrreryStore, type State } from '../../src/store/store';
@@ -15,17 +16,25 @@ export function createRecordingPage(scenario: Scenario, view: Partial<View> = {}
   }
   setActions([]);
   const resolve = async () => {};
-  const session = partial<Orrery['session']>({
-    async act(actions) {
-      setActions([...getActions(), ...actions.map((action) => ({ at: 0, action }) as UserAction)]);
-    },
-    undo: async () => setActions(getActions().slice(0, -1)),
-    query: (async (name) => (name === 'transcript' ? [] : null)) as Orrery['session']['query'],
-    look: vi.fn(),
-    waitForEdits: resolve,
-    waitUntilSettled: resolve,
-    waitUntilComputed: resolve,
-  });
+  const look = vi.fn();
+  const bind = (queue: CommandQueue): Orrery['session'] =>
+    partial<Orrery['session']>({
+      async act(actions) {
+        const added = actions.map((action) => ({ at: 0, action }) as UserAction);
+        setActions([...getActions(), ...added]);
+      },
+      undo: async () => setActions(getActions().slice(0, -1)),
+      query: (async (name) => (name === 'transcript' ? [] : null)) as Orrery['session']['query'],
+      look,
+      enqueue: (task) => queue.add((turn) => task(bind(turn), turn.signal)),
+      lendTurn: (end) => queue.lendUntil(end),
+      setCommandStepControls() {},
+      waitUntilSettled: () => queue.waitUntilSettled(),
+      waitUntilComputed: resolve,
+    });
+  const session = bind(
+    new CommandQueue({ isReady: () => true, isStill: () => true, stopWaiting() {} }),
+  );
   /** Shell lines as they were typed, and other actions by their names. */
   const listCommands = () =>
     getActions().map(({ action }) => (action.do === 'kubectl' ? action.command : action.do));

@@ -4,10 +4,9 @@ import { act, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, vi } from 'vitest';
 import { type Orrery, OrreryContext } from '../../src/hooks/useOrrery';
-import { LOADING_PLAYBACK, reducePlayback } from '../../src/store/playback';
 import { createOrreryStore } from '../../src/store/store';
 
-const PAUSED = reducePlayback(LOADING_PLAYBACK, { type: 'LOADED' });
+const PAUSED = { state: 'paused' } as const;
 
 export function renderAlone(element: ReactNode, services: Partial<Orrery> = {}) {
   vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);

@@ -44,7 +44,7 @@ export async function openTerminal(view: Partial<View> = {}) {
   // The terminal uses nothing else of the page.
   const orrery = { store, session } as Orrery;
   const player = getCommandStepPlayer(orrery);
-  player.start();
+  const stopSteps = player.start();
   openCount += 1;
   resetConsoleForRun(String(openCount));
   return {
@@ -52,6 +52,7 @@ export async function openTerminal(view: Partial<View> = {}) {
     store,
     session,
     player,
+    stopSteps,
     type: (text: string) => submitLines(orrery, splitCommands(text, 'kubectl') ?? []),
     /** Lets screen time pass, until playback pauses at the latest. */
     async watch(seconds: number) {

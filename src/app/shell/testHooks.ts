@@ -79,9 +79,6 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
       return waitForFirstPage(store);
     },
     async reset(preferences) {
-      session.pause();
-      // Otherwise pending operations on the old run would affect the new one.
-      await session.waitUntilSettled();
       session.close();
       clearStorage();
       if (preferences !== undefined) writePreferences(preferences);
@@ -132,8 +129,6 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
       return (await session.query('traceHash', {})).hash;
     },
     async seek(target) {
-      // A seek during an action would be lost, because the run is being reopened.
-      await session.waitUntilSettled();
       session.pauseAndSeek(toSeekTarget(target));
       await settled();
     },

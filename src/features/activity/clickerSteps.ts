@@ -1,6 +1,6 @@
 /** The steps that several activities take on Next and Back: scrolling, and a command's steps. */
 
-import type { Orrery } from '../../hooks/useOrrery';
+import { type Orrery, runInTurn } from '../../hooks/useOrrery';
 import type { State } from '../../store/store';
 import { isAtLongWait } from '../command-steps/stepQueries';
 import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
@@ -23,11 +23,22 @@ export function scrollOnward(pane: Element | null): boolean {
 }
 
 /**
+ * Handles a press after the commands before it. Resolves to whether it was used. One that is
+ * dropped with its run counts as used, so that it does not move the talk on.
+ */
+export async function pressInTurn(
+  orrery: Orrery,
+  handle: (inTurn: Orrery) => boolean | Promise<boolean>,
+): Promise<boolean> {
+  return (await runInTurn(orrery, handle)) ?? true;
+}
+
+/**
  * Records the commands whose long wait has been fast-forwarded by a press. Each command is
  * fast-forwarded only once, because some wait forever. The key is the store's `branches`, which is
  * a new object after each action.
  */
-const skippedWaits = new WeakMap<State['branches'], 'computing' | 'done'>();
+const skippedWaits = new WeakSet<State['branches']>();
 
 /**
  * Shows the next step of the command on screen, such as the next component that reacts to it.
@@ -40,16 +51,12 @@ export function playNextCommandStep(orrery: Orrery, hasNextCommand: boolean): bo
   const steps = command?.steps ?? [];
   const isPresenter = state.view.role === 'own';
   const isAtLast = index >= steps.length - 1;
-  if (skippedWaits.get(state.branches) === 'computing') return true;
   if (isAtLast && hasNextCommand) return false;
   const isAtWait = isAtLast && steps.at(-1)?.kind === 'wait';
   const canSkip = isPresenter && isAtWait && !skippedWaits.has(state.branches);
   if (command !== null && canSkip && isAtLongWait(state, command)) {
-    skippedWaits.set(state.branches, 'computing');
-    // `finish` also runs on failure. A crashed simulation is reported elsewhere.
-    const finish = () => void skippedWaits.set(state.branches, 'done');
-    const player = getCommandStepPlayer(orrery);
-    player.skipping = player.skipLongWait(command).then(finish, finish);
+    skippedWaits.add(state.branches);
+    void getCommandStepPlayer(orrery).skipLongWait(command, orrery.session);
     return true;
   }
   const hasStepsLeft = index < steps.length && state.instant.at < (present ?? state.instant.end.at);
@@ -59,5 +66,7 @@ export function playNextCommandStep(orrery: Orrery, hasNextCommand: boolean): bo
 /** Shows the previous step of the command on screen. Returns false at its first step. */
 export function showPreviousCommandStep(orrery: Orrery): boolean {
   const { view, steps } = orrery.store.getState();
-  return view.role === 'own' && steps.index > 0 && getCommandStepPlayer(orrery).stepBack();
+  return (
+    view.role === 'own' && steps.index > 0 && getCommandStepPlayer(orrery).stepBack(orrery.session)
+  );
 }

@@ -12,9 +12,8 @@ import {
   advanceTime,
   consoleStore,
   isBlocking,
-  waitForConsole,
+  listPendingLines,
 } from '../console/consoleController';
-import { waitForGuide } from '../guides/guidePlayer';
 import { getLabServices } from '../labs/labRun';
 import { useAssignmentTexts } from './assignmentTexts';
 
@@ -37,7 +36,7 @@ export function HandInButton({ onReady }: Props) {
   useAsync(
     async (signal) => {
       if (!isWaiting) return;
-      const lastLine = listPendingLines().at(-1) ?? null;
+      const lastLine = listPendingLines().at(-1)?.command ?? null;
       const unfinishedLine = await finishCommands({ ...page, ...getLabServices(page) })
         // A crashed run has nothing more to wait for, and shows its own error.
         .catch(() => lastLine);
@@ -57,12 +56,6 @@ export function HandInButton({ onReady }: Props) {
   );
 }
 
-/** The lines that were entered and have not started, oldest first. */
-function listPendingLines(): string[] {
-  const { enteredLine, queuedLines } = consoleStore.getState();
-  return [...(enteredLine ? [enteredLine] : []), ...queuedLines].map(({ command }) => command);
-}
-
 /**
  * Waits for the pending commands. Returns a command line that did not finish or was rejected, or
  * null if all of them finished.
@@ -71,9 +64,7 @@ async function finishCommands(orrery: Orrery): Promise<string | null> {
   const { store, session } = orrery;
   // Read before waiting, to know whether a line was under way at the click.
   const { isBusy, isComputing, rejectedLine: rejectedBefore } = consoleStore.getState();
-  await waitForGuide(store);
-  await waitForConsole();
-  await session.waitForEdits();
+  await session.waitUntilSettled();
   // Report a queued line that was rejected during the wait. The terminal is about to close, so the
   // student would not see the error there.
   const { rejectedLine } = consoleStore.getState();

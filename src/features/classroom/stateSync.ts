@@ -108,7 +108,7 @@ async function buildSharedState(
   const { place, playback, guesses, view, selection } = state;
   const playbackPosition = getPlaybackPosition(orrery);
   const { route, view: linkView } = await (withFingerprint
-    ? orrery.address.getMomentLink()
+    ? orrery.address.getMomentLink({ keepsPlaying: true })
     : buildLink(state));
   const { lang: _lang, theme: _theme, ...moment } = linkView;
   const focusParams = place.page === 'lesson' &&

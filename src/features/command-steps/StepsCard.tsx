@@ -45,9 +45,7 @@ export function StepsCard({ command, onFold }: Props) {
   function skipWait(): void {
     if (isSkipping) return;
     setSkipping(true);
-    // A crashed run shows its own error.
-    const finish = () => setSkipping(false);
-    player.skipping = player.skipLongWait(command).then(finish, finish);
+    void player.skipLongWait(command).then(() => setSkipping(false));
   }
   const followed = steps.flatMap(({ objects }) => objects).find(canFollow);
   const renderButton = (label: string, onClick: () => void) => (

@@ -23,15 +23,16 @@ import {
   isStalled,
 } from '../../store/commandSteps';
 import { getVisibleTimes } from '../../store/loadedRun';
+import { logError } from '../../store/logError';
 import { closeCommandStep } from '../../store/openCommandStep';
-import { isPlaying } from '../../store/playback';
 import type { CommandStepControls, Session } from '../../store/services/session';
-import { changeView, getUserActions, type State, type Store } from '../../store/store';
+import { getUserActions, type State, type Store } from '../../store/store';
 import {
   cutAtLongWait,
   cutAtTime,
   isRead,
   type Output,
+  queryCommandEnd,
   queryLatestSteps,
   queryOutput,
 } from './stepQueries';
@@ -57,42 +58,57 @@ export class CommandStepPlayer implements CommandStepControls {
     null;
   /** Why playback goes on after the last step, if it does. */
   private playsOn: 'user' | 'command' | null = null;
-  /** The state that Previous or Next left. */
-  private stepped: CommandPlayback | null = null;
-  private isAsking = false;
+  /** The query for the steps of the action at the cursor, until it is answered. */
+  pendingSteps: Promise<void> | null = null;
   /** Identifies the action at the cursor whose steps were asked for last. */
   private actionKey = '';
-  private latestRequestId = 0;
-  /** A skipped wait that is still being computed. The next line comes after it. */
-  skipping: Promise<void> = Promise.resolve();
   /** Set to choose the time of the next action, as for the lines of a script. */
   nextTime: number | null = null;
   /** The first output of the latest action. */
   output: Promise<Output | null> = Promise.resolve(null);
-  /** Gives up computing when the latest command ends, so that the next action need not wait. */
-  stopWaiting: () => void = () => {};
   private outputAction: UserAction | undefined;
+  private interruption = new AbortController();
+  /** One entry for each caller of `start` that has not stopped the player, oldest first. */
+  private users: readonly { readonly session: Session }[] = [];
+  private unsubscribe = () => {};
 
   constructor(
     private readonly store: Store,
-    private readonly session: Session,
+    private readonly firstSession: Session,
   ) {}
 
-  /** Returns a function that stops the player. */
-  start(): () => void {
-    this.session.setCommandStepControls(this);
-    const unsubscribe = this.store.subscribe(() => this.followCursor());
-    this.followCursor();
-    const { whatIf } = this.store.getState().view;
-    if (whatIf?.length) {
-      changeView(this.store, { whatIf: [] });
-      void this.session.act(whatIf);
+  private get session(): Session {
+    return this.users[0]?.session ?? this.firstSession;
+  }
+
+  /** Returns a function that stops the player, once everyone who has started it has called theirs. */
+  start(session = this.session): () => void {
+    const user = { session };
+    this.users = [...this.users, user];
+    if (this.users.length === 1) {
+      session.setCommandStepControls(this);
+      this.unsubscribe = this.store.subscribe(() => this.followCursor());
+      this.followCursor();
     }
     return () => {
-      this.session.setCommandStepControls(null);
-      this.latestRequestId += 1;
-      this.actionKey = '';
-      unsubscribe();
+      if (!this.users.includes(user)) return;
+      this.users = this.users.filter((other) => other !== user);
+      if (this.users.length > 0) return;
+      session.setCommandStepControls(null);
+      this.forgetAction();
+      this.unsubscribe();
+    };
+  }
+
+  /**
+   * Gives up computing when a command ends, so that an interrupt need not wait for it. Returns a
+   * function that lets later commands be waited for again.
+   */
+  stopWaiting(): () => void {
+    const { interruption } = this;
+    interruption.abort();
+    return () => {
+      if (this.interruption === interruption) this.interruption = new AbortController();
     };
   }
 
@@ -125,15 +141,11 @@ export class CommandStepPlayer implements CommandStepControls {
   }
 
   /** Goes back to a change that a read has interrupted. The read's output is on screen already. */
-  private resume({ command, stop }: NonNullable<typeof this.interrupted>): void {
-    const requestId = this.latestRequestId;
-    this.session.look(stop);
+  private resume(session: Session, { command, stop }: NonNullable<typeof this.interrupted>): void {
+    session.look(stop);
     this.show(command);
     this.setStop(stop);
-    if (this.waitsForClicker()) return;
-    void this.session
-      .waitUntilSettled()
-      .then(() => requestId === this.latestRequestId && this.play());
+    if (!this.waitsForClicker()) void session.enqueue((turn) => this.play(turn));
   }
 
   getPauseTime(): number | null {
@@ -144,61 +156,48 @@ export class CommandStepPlayer implements CommandStepControls {
   requestOutput(action: UserAction | undefined): void {
     if (action === this.outputAction) return;
     this.outputAction = action;
-    // A crashed run shows its own error.
-    this.output = queryOutput(this.session, action).catch(() => null);
+    this.output = queryOutput(this.session, action).catch(logError);
   }
 
-  unfold(wasPlaying: boolean, extendRun: (until: number) => Promise<void>): Promise<void> {
-    const { store, session } = this;
-    const requestId = ++this.latestRequestId;
+  async unfold(turn: Session, wasPlaying: boolean, waitForJump: () => Promise<void>) {
+    const { store, interrupted } = this;
     const { at } = store.getState().instant;
-    const { interrupted } = this;
     this.interrupted = null;
-    const isCurrent = () => requestId === this.latestRequestId && isCatchingUp(store.getState());
-    const reach = (time: number) => isCurrent() && this.setPresent(time);
+    // At the very end of a run, the present cannot get ahead of the cursor.
+    const reach = (time: number) => isCatchingUp(store.getState()) && this.setPresent(time);
     this.playsOn = wasPlaying && this.playsOn !== 'command' ? 'user' : null;
-    this.isAsking = true;
     closeCommandStep(store);
     const action = store.getState().run?.input.actions.at(-1);
     this.requestOutput(action);
-    const findResult = async () => {
-      const tool = getConsoleTool(action);
-      let { end } = (await this.output) ?? { end: at };
-      reach(Math.max(at, end ?? at + FIRST_OUTPUT_MICROS));
-      if (end === null && tool !== null) {
-        const found = await new Promise<number | null | 'stopped'>((resolve, reject) => {
-          this.stopWaiting = () => resolve('stopped');
-          const within = Number.MAX_SAFE_INTEGER;
-          session.query('commandEnd', { tool, within }).then(resolve, reject);
-        });
-        if (found === 'stopped') return;
-        end = found;
-        if (end !== null) reach(Math.max(at, end));
-      }
-      const command = await queryLatestSteps(store, session, (until, stepsSoFar) => {
-        if (isCurrent()) this.show(stepsSoFar);
-        return extendRun(until);
-      });
-      const earlier = await Promise.all(
-        this.unfinished
-          .filter((other) => other.at < at && (isStalled(other) || other.settledAt > at))
-          .map(({ event }) => session.query('steps', { event })),
-      );
-      if (!isCurrent()) return;
-      // After an undo, the event of an earlier command may be another one.
-      const kept = earlier.filter((other) => this.unfinished.some((old) => old.at === other?.at));
-      this.unfinished = [...kept, command].flatMap((other) =>
-        other ? cutAtLongWait(other, Math.max(at, end ?? 0)) : [],
-      );
-      if (end === null) this.playsOn ??= 'command';
-      reach(Math.max(getPresentTime(store.getState()), ...this.unfinished.map(getEndTime)));
-      const isBrief = getPresentTime(store.getState()) - at < MAX_READ_MICROS;
-      if (interrupted && command && isRead(command) && isBrief && this.playsOn === null)
-        return this.resume(interrupted);
-      this.show(command && cutAtLongWait(command, Math.max(at, end ?? 0)));
-      if (!isPlaying(store.getState().playback)) this.playOrHold(0);
-    };
-    return this.track(findResult(), requestId);
+    const tool = getConsoleTool(action);
+    let { end } = (await this.output) ?? { end: at };
+    await turn.waitUntilSettled();
+    reach(Math.max(at, end ?? at + FIRST_OUTPUT_MICROS));
+    if (end === null && tool !== null) {
+      const found = await queryCommandEnd(turn, tool, this.interruption.signal, waitForJump);
+      if (found === 'stopped') return;
+      end = found;
+      if (end !== null) reach(Math.max(at, end));
+    }
+    const command = await queryLatestSteps(store, turn, (stepsSoFar) => this.show(stepsSoFar));
+    const earlier = await Promise.all(
+      this.unfinished
+        .filter((other) => other.at < at && (isStalled(other) || other.settledAt > at))
+        .map(({ event }) => turn.query('steps', { event })),
+    );
+    if (!isCatchingUp(store.getState())) return;
+    // After an undo, the event of an earlier command may be another one.
+    const kept = earlier.filter((other) => this.unfinished.some((old) => old.at === other?.at));
+    this.unfinished = [...kept, command].flatMap((other) =>
+      other ? cutAtLongWait(other, Math.max(at, end ?? 0)) : [],
+    );
+    if (end === null) this.playsOn ??= 'command';
+    reach(Math.max(getPresentTime(store.getState()), ...this.unfinished.map(getEndTime)));
+    const isBrief = getPresentTime(store.getState()) - at < MAX_READ_MICROS;
+    if (interrupted && command && isRead(command) && isBrief && this.playsOn === null)
+      return this.resume(turn, interrupted);
+    this.show(command && cutAtLongWait(command, Math.max(at, end ?? 0)));
+    this.playOrHold(turn, 0);
   }
 
   private setPresent(at: number): void {
@@ -207,13 +206,15 @@ export class CommandStepPlayer implements CommandStepControls {
   }
 
   replay(command: CommandSteps): void {
-    closeCommandStep(this.store);
-    const state = this.store.getState();
-    this.playsOn = state.run?.input.now === undefined ? null : 'user';
-    this.setPresent(Math.max(getPresentTime(state), getEndTime(command)));
-    this.session.look({ at: command.at, eventCount: command.event + 1 });
-    this.show(command);
-    void this.session.waitUntilSettled().then(() => this.play());
+    void this.session.enqueue((turn) => {
+      closeCommandStep(this.store);
+      const state = this.store.getState();
+      this.playsOn = state.run?.input.now === undefined ? null : 'user';
+      this.setPresent(Math.max(getPresentTime(state), getEndTime(command)));
+      turn.look({ at: command.at, eventCount: command.event + 1 });
+      this.show(command);
+      void turn.enqueue((next) => this.play(next));
+    });
   }
 
   /** Takes over a longer version of the shown command, as a live run goes on. */
@@ -224,58 +225,63 @@ export class CommandStepPlayer implements CommandStepControls {
   }
 
   /** Shows the result at once. */
-  skip(): void {
-    const { steps, instant, run, playback } = this.store.getState();
-    const end = steps.present ?? (steps.command === null ? 0 : getEndTime(steps.command));
-    const playsOn = playback.state === 'playing' && playback.until === null;
-    const isLive = playsOn && run?.input.now !== undefined && this.playsOn === 'user';
-    this.session.look({ at: Math.max(end, instant.at, isLive ? run.computedUntil : 0) });
-    this.setStop(undefined);
-    if (playsOn) void this.session.waitUntilSettled().then(() => this.session.play());
+  skip(session = this.session): void {
+    void session.enqueue((turn) => {
+      const { steps, instant, run, request } = this.store.getState();
+      const end = steps.present ?? (steps.command === null ? 0 : getEndTime(steps.command));
+      const playsOn = request.playing?.until === null;
+      const isLive = playsOn && run?.input.now !== undefined && this.playsOn === 'user';
+      turn.look({ at: Math.max(end, instant.at, isLive ? run.computedUntil : 0) });
+      this.setStop(undefined);
+      if (playsOn) turn.play();
+    });
   }
 
   /** Moves the present past the long wait at which a command's steps end, and plays the rest. */
-  async skipLongWait({ event, steps }: CommandSteps): Promise<void> {
-    const { store, session } = this;
-    await session.waitForEdits();
-    const { branches } = store.getState();
-    const from = getPresentTime(store.getState());
-    await session.setRunEnd(from + SKIPPED_MICROS);
-    const command = await session.query('steps', { event });
-    if (command === null || store.getState().branches !== branches) return;
-    this.latestRequestId += 1;
-    this.isAsking = false;
-    const end = getEndTime(command);
-    this.setPresent(end > from || command.isFinal ? Math.max(from, end) : from + SKIPPED_MICROS);
-    this.show(command);
-    this.playOrHold(Math.min(steps.length, command.steps.length - 1));
+  skipLongWait({ event, steps }: CommandSteps, session = this.session): Promise<void> {
+    return session.enqueue(async (turn) => {
+      const from = getPresentTime(this.store.getState());
+      await turn.setRunEnd(from + SKIPPED_MICROS);
+      const command = await turn.query('steps', { event });
+      if (command === null) return;
+      this.pendingSteps = null;
+      const end = getEndTime(command);
+      this.setPresent(end > from || command.isFinal ? Math.max(from, end) : from + SKIPPED_MICROS);
+      this.show(command);
+      this.playOrHold(turn, Math.min(steps.length, command.steps.length - 1));
+    });
   }
 
   /** Goes from a command's result to its first or last step. The result stays the present. */
-  async rewind(position: 'first' | 'last'): Promise<void> {
-    const { store, session } = this;
-    const { instant, branches } = store.getState();
-    const whole = await session.query('steps', {});
-    if (whole === null || store.getState().branches !== branches) return;
-    const command = cutAtTime(cutAtLongWait(whole, instant.at), instant.at);
-    const stops = listStops(command);
-    const stop = stops.findLast(({ index }) => index === 0 || position === 'last');
-    this.latestRequestId += 1;
-    this.isAsking = false;
-    this.setPresent(instant.at);
-    if (stop !== undefined) session.look(stop);
-    this.show(command);
-    this.setStop(stop);
+  rewind(position: 'first' | 'last', session = this.session): Promise<void> {
+    return session.enqueue(async (turn) => {
+      const { at } = this.store.getState().instant;
+      const whole = await turn.query('steps', {});
+      if (whole === null) return;
+      const command = cutAtTime(cutAtLongWait(whole, at), at);
+      const stop = listStops(command).findLast(({ index }) => index === 0 || position === 'last');
+      this.pendingSteps = null;
+      this.setPresent(at);
+      if (stop !== undefined) turn.look(stop);
+      this.show(command);
+      this.setStop(stop);
+    });
   }
 
   /** Goes to the previous step without leaving the present. Returns false if there is none. */
-  stepBack(): boolean {
+  stepBack(session = this.session): boolean {
     const { steps } = this.store.getState();
     const stop = this.stops.findLast(({ index }) => index === steps.index - 1);
-    if (stop === undefined || steps.present === null) return this.step(-1);
-    this.session.look(stop);
-    this.setStop(stop);
+    if (stop === undefined || steps.present === null) return this.step(-1, session);
+    this.lookAtStop(session, stop);
     return true;
+  }
+
+  private lookAtStop(session: Session, stop: CommandStepStop): void {
+    void session.enqueue((turn) => {
+      turn.look(stop);
+      this.setStop(stop);
+    });
   }
 
   /** On a projector, the steps of a what-if, a talk or a presented lab wait for the clicker. */
@@ -286,45 +292,42 @@ export class CommandStepPlayer implements CommandStepControls {
     return hasClicker && view.theme === 'projector' && view.pace === 'steps';
   }
 
-  private playOrHold(firstIndex: number): void {
+  private playOrHold(turn: Session, firstIndex: number): void {
     const stop = this.stops.findLast(({ index }) => index === firstIndex);
-    if (this.waitsForClicker() && stop !== undefined && this.playsOn === null) {
-      this.session.look(stop);
-      this.setStop(stop);
-    } else this.play();
+    if (this.waitsForClicker() && stop !== undefined && this.playsOn === null)
+      this.lookAtStop(turn, stop);
+    else this.play(turn);
   }
 
   /** Jumps over the current step, such as a wait, and plays on. */
   skipStep(command: CommandSteps): void {
-    const state = this.store.getState();
-    const { index } = state.steps;
-    const last = this.stops.findLast((stop) => stop.index === index);
-    if (last === undefined) return;
-    this.setPresent(Math.max(getPresentTime(state), getEndTime(command)));
-    this.session.look(last);
-    this.setStop(this.stops[this.stops.indexOf(last) + 1]);
-    void this.session.waitUntilSettled().then(() => this.play());
+    void this.session.enqueue((turn) => {
+      const state = this.store.getState();
+      const last = this.stops.findLast((stop) => stop.index === state.steps.index);
+      if (last === undefined) return;
+      this.setPresent(Math.max(getPresentTime(state), getEndTime(command)));
+      turn.look(last);
+      this.setStop(this.stops[this.stops.indexOf(last) + 1]);
+      void turn.enqueue((next) => this.play(next));
+    });
   }
 
-  step(direction: 1 | -1): boolean {
-    const { steps, instant, run, playback } = this.store.getState();
+  step(direction: 1 | -1, session: Session): boolean {
+    const { steps, instant, run } = this.store.getState();
     const { command, index } = steps;
-    // A seek to somewhere else, such as the end, has not arrived yet.
-    if (playback.state === 'seeking' && steps.present === null && steps !== this.stepped)
-      return false;
     if (!command?.steps[0] || instant.at > (steps.present ?? getEndTime(command))) return false;
     // Going forward again in the latest command takes a rewind back.
     if (direction > 0 && steps.present === null && command.at === run?.input.actions.at(-1)?.at)
       this.setPresent(getEndTime(cutAtLongWait(command, instant.at)));
     const stop = this.stops.findLast((other) => other.index === index + direction);
-    if (stop !== undefined) {
+    if (direction < 0)
       // Going back is a rewind, after which an action starts a branch.
-      if (direction < 0) this.session.pauseAndSeek(stop);
-      else this.session.look(stop);
-      this.setStop(stop);
-      this.stepped = this.store.getState().steps;
-    } else if (direction < 0) this.session.pauseAndSeek({ at: command.at - 1 });
-    else if (instant.at < getEndTime(command)) this.skip();
+      void session.enqueue((turn) => {
+        turn.pauseAndSeek(stop ?? { at: command.at - 1 });
+        if (stop !== undefined) this.setStop(stop);
+      });
+    else if (stop !== undefined) this.lookAtStop(session, stop);
+    else if (instant.at < getEndTime(command)) this.skip(session);
     else return false;
     return true;
   }
@@ -333,7 +336,7 @@ export class CommandStepPlayer implements CommandStepControls {
     const state = this.store.getState();
     const { instant, view, run, steps } = state;
     if (view.pace === 'real' || run === null) return byClock;
-    if (this.isAsking) return null;
+    if (this.pendingSteps !== null) return null;
     const stop = this.getStop();
     if (stop === undefined || isBefore(stop, instant)) {
       if (instant.at < (steps.present ?? 0)) return this.finish();
@@ -368,15 +371,15 @@ export class CommandStepPlayer implements CommandStepControls {
     return null;
   }
 
-  private play(): void {
+  private play(turn: Session): void {
     const { view, instant } = this.store.getState();
     const hasSteps = this.unfinished.some(
       ({ settledAt, steps }) => steps[0] && settledAt > instant.at,
     );
     const isStill = view.reducedMotion && view.pace === 'real';
     const isShown = (hasSteps || this.stops.length > 0) && !isStill && this.getPauseTime() !== null;
-    if (isShown || this.playsOn !== null) this.session.play();
-    else this.skip();
+    if (isShown || this.playsOn !== null) turn.play();
+    else this.skip(turn);
   }
 
   /** Keeps the command and its current step in line with the cursor. */
@@ -387,7 +390,7 @@ export class CommandStepPlayer implements CommandStepControls {
       this.command = steps.command;
       this.stops = steps.command === null ? [] : listStops(steps.command);
     }
-    if (playback.state === 'loading') this.actionKey = '';
+    if (playback.state === 'loading') this.forgetAction();
     if (state.branches.past.length === 0 && playback.state === 'loading' && !steps.command)
       this.unfinished = [];
     if (state.run === null || (playback.state === 'paused' && !steps.present)) this.playsOn = null;
@@ -395,7 +398,7 @@ export class CommandStepPlayer implements CommandStepControls {
       this.way = null;
       return;
     }
-    if (isCatchingUp(state)) this.actionKey = '';
+    if (isCatchingUp(state)) this.forgetAction();
     else this.askAtCursor(state);
     if (steps.opened !== null) {
       if (playback.state === 'playing') this.update({ opened: null });
@@ -413,24 +416,24 @@ export class CommandStepPlayer implements CommandStepControls {
     if (run?.input.now !== undefined && instant.at >= (steps.command?.at ?? 0) && !action) return;
     if (key === this.actionKey) return;
     this.actionKey = key;
-    const requestId = ++this.latestRequestId;
-    this.isAsking =
-      action !== undefined && (action.at !== steps.command?.at || !steps.command.isFinal);
+    this.pendingSteps = null;
     if (action === undefined) this.show(null);
-    if (!this.isAsking) return;
-    const ask = async () => {
-      const command = await this.session.query('steps', {});
-      if (requestId !== this.latestRequestId) return;
-      if (command !== null && this.unfinished.length === 0) this.unfinished = [command];
-      this.show(command);
-    };
-    void this.track(ask(), requestId);
+    if (action === undefined || (action.at === steps.command?.at && steps.command.isFinal)) return;
+    const asked: Promise<void> = this.session
+      .query('steps', {})
+      .catch(logError)
+      .then((command) => {
+        if (this.pendingSteps !== asked) return;
+        this.pendingSteps = null;
+        if (command !== null && this.unfinished.length === 0) this.unfinished = [command];
+        this.show(command);
+      });
+    this.pendingSteps = asked;
   }
 
-  /** Queries fail if the run is closed or crashes; a crashed run shows its own error. */
-  private async track(request: Promise<void>, requestId: number): Promise<void> {
-    await request.catch(() => undefined);
-    if (requestId === this.latestRequestId) this.isAsking = false;
+  private forgetAction(): void {
+    this.actionKey = '';
+    this.pendingSteps = null;
   }
 
   private show(command: CommandSteps | null): void {

@@ -55,6 +55,27 @@ export async function queryOutput(
   return { end, transcript };
 }
 
+/**
+ * Returns when the running command ends, or null if it does not. Ctrl+C stops the computation. So
+ * does a seek elsewhere, but only during a long wait, such as `sleep 3000`.
+ */
+export async function queryCommandEnd(
+  session: Session,
+  tool: NonNullable<ReturnType<typeof getConsoleTool>>,
+  interruption: AbortSignal,
+  waitForJump: () => Promise<void>,
+): Promise<number | null | 'stopped'> {
+  if (interruption.aborted) return 'stopped';
+  const interrupted = new Promise<'stopped'>((resolve) =>
+    interruption.addEventListener('abort', () => resolve('stopped'), { once: true }),
+  );
+  const ask = (within: number) =>
+    Promise.race([session.query('commandEnd', { tool, within }), interrupted]);
+  const soon = await ask(LONG_WAIT_MICROS);
+  if (soon !== null) return soon;
+  return Promise.race([ask(Number.MAX_SAFE_INTEGER), waitForJump().then(() => 'stopped' as const)]);
+}
+
 /** Whether the steps end at a long wait that the user can skip. */
 export function isAtLongWait(state: State, command: CommandSteps): boolean {
   // A consistency cluster compares its stores over a fixed time.
@@ -65,11 +86,12 @@ export function isAtLongWait(state: State, command: CommandSteps): boolean {
 export async function queryLatestSteps(
   store: Store,
   session: Session,
-  extendRun: (until: number, stepsSoFar: CommandSteps) => Promise<void>,
+  showStepsSoFar: (steps: CommandSteps) => void,
 ): Promise<CommandSteps | null> {
   const command = await session.query('steps', {});
   if (command === null || !isAtLongWait(store.getState(), command)) return command;
-  await extendRun(command.at + LONG_WAIT_MICROS, command);
+  showStepsSoFar(command);
+  await session.setRunEnd(command.at + LONG_WAIT_MICROS);
   return session.query('steps', { event: command.event });
 }
 

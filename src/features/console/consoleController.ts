@@ -1,9 +1,9 @@
-/** Turns console lines into actions, one at a time. */
+/** Turns console lines into actions. Each line is one command in the session's queue. */
 
 import { createStore } from 'zustand/vanilla';
 import type { Action } from '../../actions/registry';
 import { lazyImport, lazyTexts } from '../../hooks/lazyModule';
-import type { Orrery } from '../../hooks/useOrrery';
+import { type Orrery, runInTurn } from '../../hooks/useOrrery';
 import type { TranscriptEntry } from '../../player/types';
 import { getExtensionMicros } from '../../scenario/runEnd';
 import { VIEWER_CLIENT } from '../../sim/client/types';
@@ -13,9 +13,11 @@ import { applyTextEdits, findTextEdits } from '../../sim/text/textEdits';
 import { countFreeActions } from '../../store/actionSelectors';
 import { getPresentTime, isCatchingUp } from '../../store/commandSteps';
 import { tryOpenKubectlEdit } from '../../store/kubectlEdit';
-import { isPlaying, isReplaying } from '../../store/playback';
+import { isCanceled, logError } from '../../store/logError';
+import { isReplaying, type Playback } from '../../store/playback';
 import { canExtendRun } from '../../store/runExtension';
-import { changeView } from '../../store/store';
+import { getOpeningKey } from '../../store/selectors';
+import { changeView, type State } from '../../store/store';
 import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 import { actionLimitTexts } from '../notices/ActionLimitNotice';
 import { isAtMoment } from '../playback/isAtMoment';
@@ -45,9 +47,9 @@ interface ConsoleState {
   /** Event ids of the commands hidden by Ctrl+L. */
   readonly clearedEventIds: readonly number[];
   readonly rejectedLine: RejectedLine | null;
-  /** Lines that were entered but have not started. */
+  /** The lines that wait behind `enteredLine`. Removing one drops it. */
   readonly queuedLines: readonly ConsoleLine[];
-  /** The line that has left the queue, until the transcript has it. */
+  /** The line that runs now or next, until the transcript has it. */
   readonly enteredLine: ConsoleLine | null;
   /** After a reload, what the terminal showed before, until the player has answered. */
   readonly storedTranscript: readonly TranscriptEntry[] | undefined;
@@ -63,12 +65,12 @@ const PER_RUN_DEFAULTS = {
   member: null,
   clearedEventIds: [],
   rejectedLine: null,
-  queuedLines: [],
-  enteredLine: null,
 } as const;
 export const consoleStore = createStore<ConsoleState>()(() => ({
   ...PER_RUN_DEFAULTS,
   runKey: '',
+  queuedLines: [],
+  enteredLine: null,
   storedTranscript: undefined,
   isBusy: false,
   isComputing: false,
@@ -86,71 +88,92 @@ export const DEFAULT_WAIT_SECONDS = 10;
 /** The limits of the action schemas, and so of what a link can restore. */
 const MAX_CHARS = { command: 16_384, stdin: 4_000_000 };
 
-export async function submitLines(orrery: Orrery, lines: readonly ConsoleLine[]): Promise<void> {
-  const sourceLines = lines.map((line) => line.source);
-  consoleStore.setState(({ queuedLines, history }) => ({
-    queuedLines: [...queuedLines, ...lines.map((line, i) => ({ ...line, followsCommand: i > 0 }))],
-    history: [...history.filter((entry) => !sourceLines.includes(entry)), ...sourceLines].slice(
-      -500,
-    ),
-  }));
-  if (consoleStore.getState().isBusy) return;
-  consoleStore.setState({ isBusy: true });
-  for (let line = dequeueLine(); line !== undefined; line = dequeueLine())
-    // Queries fail if the run is closed or crashes meanwhile; a crashed run shows its own error.
-    await executeLine(orrery, line).catch(() => consoleStore.setState({ queuedLines: [] }));
-  consoleStore.setState({ isBusy: false, enteredLine: null });
+/** Aborts at Ctrl+C, and is then replaced. */
+let interruption = new AbortController();
+/** The line that has been given to the run or to an editor, so that Ctrl+C cannot drop it. */
+let sentLine: ConsoleLine | null = null;
+
+/** Returns a signal that aborts at the next Ctrl+C. */
+export function getInterruptSignal(): AbortSignal {
+  return interruption.signal;
 }
 
-/** Ends the wait of the entered line. Null if no line waits. */
-let stopLine: (() => void) | null = null;
+/** Resolves when the lines have their first output, or were dropped. */
+export async function submitLines(orrery: Orrery, entered: readonly ConsoleLine[]): Promise<void> {
+  const lines = entered.map((line, i) => ({ ...line, followsCommand: i > 0 }));
+  const sources = lines.map((line) => line.source);
+  const history = consoleStore.getState().history.filter((entry) => !sources.includes(entry));
+  consoleStore.setState({ history: [...history, ...sources].slice(-500) });
+  showPendingLines([...listPendingLines(), ...lines]);
+  await Promise.all(lines.map((line) => enqueueLine(orrery, line)));
+}
 
-/** Rejects at Ctrl+C, which leaves the entered line in the transcript as one that was not run. */
-function waitUnlessStopped<T>(work: Promise<T>): Promise<T> {
-  return new Promise<T>((resolve, reject) => {
-    stopLine = () => {
-      const line = consoleStore.getState().enteredLine?.command.slice(0, 500) ?? '';
-      consoleStore.setState({ rejectedLine: { line, message: '^C', fix: '' }, enteredLine: null });
-      reject(new Error('interrupted'));
-    };
-    work.then(resolve, reject);
-  }).finally(() => {
-    stopLine = null;
+/** The lines that were entered and are not in the transcript yet, oldest first. */
+export function listPendingLines(): readonly ConsoleLine[] {
+  const { enteredLine, queuedLines } = consoleStore.getState();
+  return enteredLine === null ? queuedLines : [enteredLine, ...queuedLines];
+}
+
+function showPendingLines(lines: readonly ConsoleLine[]): void {
+  const [enteredLine = null, ...queuedLines] = lines;
+  consoleStore.setState({
+    enteredLine,
+    queuedLines,
+    isBusy: enteredLine !== null || sentLine !== null,
+    ...(enteredLine !== null && { rejectedLine: null }),
   });
 }
 
-/** Waits for the work before a line. Returns false if a replay was left before its last command. */
-async function waitForTurn(orrery: Orrery): Promise<boolean> {
-  const { store, session } = orrery;
+async function enqueueLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
+  const { store } = orrery;
   const { playback } = store.getState();
-  if (isReplaying(playback)) await session.waitUntilSettled();
-  await getCommandStepPlayer(orrery).skipping;
-  await session.waitForEdits();
-  if (!isPlaying(store.getState().playback)) await session.waitUntilSettled();
-  const { run, instant } = store.getState();
-  if (playback.state !== 'seeking' || playback.replayTo === undefined) return true;
-  const lastAt = Math.min(playback.ahead ?? 0, run?.input.actions.at(-1)?.at ?? 0);
-  return instant.at >= lastAt || isAtMoment({ run, instant }, playback.replayTo);
+  const listOthers = () => listPendingLines().filter((other) => other !== line);
+  function finishLine(): void {
+    if (sentLine !== line && !listPendingLines().includes(line)) return;
+    if (sentLine === line) sentLine = null;
+    showPendingLines(listOthers());
+  }
+  // The line is timed by its steps, so they are played even if the page has yet to appear.
+  const stopSteps = getCommandStepPlayer(orrery).start(orrery.session);
+  async function run(session: Orrery['session']): Promise<void> {
+    if (!listPendingLines().includes(line)) return;
+    resetConsoleForRun(getOpeningKey(store.getState()));
+    // A guide's line can overtake one that was typed after the guide's button was pressed.
+    showPendingLines([line, ...listOthers()]);
+    const isTooEarly = wasReplayStopped(playback, store.getState());
+    try {
+      await executeLine({ ...orrery, session }, line, { entered: line, isTooEarly });
+    } catch (error) {
+      // Later lines may depend on this one. Ctrl+C has dropped them already.
+      if (!isCanceled(error)) consoleStore.setState({ queuedLines: [] });
+      throw error;
+    } finally {
+      finishLine();
+    }
+  }
+  try {
+    await orrery.session.enqueue(run);
+  } finally {
+    // The line may never have had its turn.
+    finishLine();
+    orrery.session.waitUntilSettled().then(stopSteps, stopSteps);
+  }
 }
 
-/** Resolves when no line is queued or being entered. */
-export function waitForConsole(): Promise<void> {
-  return new Promise((resolve) => {
-    const check = () => {
-      if (consoleStore.getState().isBusy) return;
-      unsubscribe();
-      resolve();
-    };
-    const unsubscribe = consoleStore.subscribe(check);
-    check();
+/** Whether the replay during which a line was entered has ended before its last command. */
+function wasReplayStopped(atEntry: Playback, { run, instant }: State): boolean {
+  if (atEntry.state !== 'seeking' || atEntry.replayTo === undefined) return false;
+  const lastAt = Math.min(atEntry.ahead ?? 0, run?.input.actions.at(-1)?.at ?? 0);
+  return instant.at < lastAt && !isAtMoment({ run, instant }, atEntry.replayTo);
+}
+
+/** Rejects at Ctrl+C. */
+function waitUnlessStopped<T>(work: Promise<T>, { signal } = interruption): Promise<T> {
+  return new Promise<T>((resolve, reject) => {
+    const stop = () => reject(signal.reason);
+    signal.addEventListener('abort', stop);
+    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', stop));
   });
-}
-
-function dequeueLine(): ConsoleLine | undefined {
-  const [line, ...waiting] = consoleStore.getState().queuedLines;
-  if (line !== undefined)
-    consoleStore.setState({ queuedLines: waiting, enteredLine: line, rejectedLine: null });
-  return line;
 }
 
 /** Acting in the past drops the later actions, which makes room. */
@@ -161,12 +184,23 @@ function isAtActionLimit({ store }: Orrery, needed = 1): boolean {
   return countFreeActions(state, kept.length) < needed;
 }
 
-async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
+interface LineOrigin {
+  /** The line as it is shown, which may be run in another form. */
+  readonly entered: ConsoleLine;
+  /** Running the line now would change the past of a replay that the user has stopped. */
+  readonly isTooEarly: boolean;
+}
+
+async function executeLine(orrery: Orrery, line: ConsoleLine, origin: LineOrigin): Promise<void> {
   const { store, session } = orrery;
   const { tool, command, stdin } = line;
-  const [isInTurn, lineActions] = await waitUnlessStopped(
-    Promise.all([waitForTurn(orrery), loadLineActions().catch(() => null)]),
-  );
+  const lineActions = await waitUnlessStopped(loadLineActions().catch(logError));
+  // This rejects if the run was left meanwhile.
+  await session.waitUntilSettled();
+  if (consoleStore.getState().enteredLine !== origin.entered) return;
+  const markSent = () => {
+    sentLine = origin.entered;
+  };
   const { run, view, playback } = store.getState();
   if (run === null) return;
   const labels = consoleTexts[view.lang];
@@ -176,11 +210,13 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
       rejectedLine: { line: command.slice(0, 500), message, fix },
       queuedLines: [],
     });
-  if (!isInTurn) return refuse(labels.replayStopped, labels.replayStoppedFix);
+  if (origin.isTooEarly) return refuse(labels.replayStopped, labels.replayStoppedFix);
   if (command === 'clear') return clearTranscript();
   const [, sleepSeconds] = /^sleep +(\d{1,4})$/.exec(command) ?? [];
-  if (tool === 'etcdctl' && sleepSeconds !== undefined)
+  if (tool === 'etcdctl' && sleepSeconds !== undefined) {
+    markSent();
     return advanceTime(orrery, Number(sleepSeconds));
+  }
   if (playback.state === 'broken') return refuse(labels.runFailed, labels.runFailedFix);
   if (isAtActionLimit(orrery))
     return refuse(actionLimitTexts[view.lang].reached, actionLimitTexts[view.lang].fix);
@@ -193,11 +229,12 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
     if (request === null) return refuse(labels.onlyGetAndPut, labels.onlyGetAndPutFix);
     if ('problem' in request) return refuse(request.problem, request.fix);
     if (orrery.labRules?.allowsAction(request) === false) return refuse(labels.notInLab, '');
+    markSent();
     await session.act([request]);
     return session.waitUntilSettled();
   }
   if (tool === 'etcdctl' && (await waitUnlessStopped(needsShell(orrery, line))))
-    return executeLine(orrery, toShellLine(line));
+    return executeLine(orrery, toShellLine(line), origin);
   if (
     (tool === 'etcdctl' || runsEtcdctl(command)) &&
     orrery.labRules?.allowsAction('etcdctl') === false
@@ -227,7 +264,7 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
   // An undo or a link has left a command at its editor.
   if (last?.editor !== undefined) {
     await performAction(orrery, { do: 'input', edits: [] });
-    return executeLine(orrery, line);
+    return executeLine(orrery, line, origin);
   }
   const isInput = last?.prompt !== undefined;
   const { action, finding } = lineActions.buildLineAction(run.input, line, { member, isInput });
@@ -241,22 +278,23 @@ async function executeLine(orrery: Orrery, line: ConsoleLine): Promise<void> {
     sessionNames?.some((name) => name.endsWith('EDITOR')),
   );
   const mayOpenEditor = !isInput && !hasEditorVariable && stdin === undefined;
+  markSent();
   // The edit is saved as two actions: the command, and its input.
   if (mayOpenEditor && !isAtActionLimit(orrery, 2) && tryOpenKubectlEdit(store, command))
     return waitForEditor(orrery);
 
   // Lines that were pasted together follow each other at once, as in a script.
-  const player = getCommandStepPlayer(orrery);
-  player.nextTime =
-    line.followsCommand && isCatchingUp(store.getState())
-      ? ((await player.output)?.end ?? null)
-      : null;
-  if (blockedUntil !== undefined)
-    player.nextTime = Math.max(blockedUntil, getPresentTime(store.getState()));
+  const isInScript = line.followsCommand && isCatchingUp(store.getState());
+  const previousEnd = isInScript ? (await getCommandStepPlayer(orrery).output)?.end : null;
+  const startAt =
+    blockedUntil === undefined
+      ? previousEnd
+      : Math.max(blockedUntil, getPresentTime(store.getState()));
   // A lab saves its commands itself.
   if (orrery.labRules === undefined) staleHash = window.location.hash;
-  const output = await performAction(orrery, action);
-  consoleStore.setState({ enteredLine: null });
+  const output = await performAction(orrery, action, startAt);
+  if (consoleStore.getState().enteredLine === origin.entered)
+    consoleStore.setState({ enteredLine: null });
   await openEditor(orrery, output);
 }
 
@@ -269,25 +307,23 @@ export async function openEditor(
   transcript: ConsoleState['transcript'],
 ): Promise<void> {
   const file = transcript?.findLast(({ editor }) => editor)?.editor;
-  // Saving is an action too, so at the limit the edit would be lost.
-  if (file === undefined || isAtActionLimit(orrery)) return;
-  let text = file.text;
-  function onClose(saved: string | null): void {
-    // Both Vim and nano end the last line.
-    text = saved?.replace(/[^\n]$/, '$&\n') ?? text;
-  }
-  const line = file.node === null ? file.path : `${file.node}:${file.path}`;
-  const { runKey } = consoleStore.getState();
-  changeView(orrery.store, { manifests: { kind: 'file', line, file, onClose } });
-  await waitForEditor(orrery);
-  if (consoleStore.getState().runKey !== runKey) return;
-  const edits = findTextEdits(file.text, text);
-  // kubectl edit opens a rejected object again.
-  await openEditor(orrery, await performAction(orrery, { do: 'input', edits }));
+  if (file === undefined) return;
+  await runInTurn(orrery, async (inTurn) => {
+    // Saving is an action too, so at the limit the edit would be lost.
+    if (isAtActionLimit(inTurn)) return;
+    let text = file.text;
+    function onClose(saved: string | null): void {
+      // Both Vim and nano end the last line.
+      text = saved?.replace(/[^\n]$/, '$&\n') ?? text;
+    }
+    const line = file.node === null ? file.path : `${file.node}:${file.path}`;
+    changeView(inTurn.store, { manifests: { kind: 'file', line, file, onClose } });
+    await waitForEditor(inTurn);
+    const edits = findTextEdits(file.text, text);
+    // kubectl edit opens a rejected object again.
+    await openEditor(inTurn, await performAction(inTurn, { do: 'input', edits }));
+  });
 }
-
-/** Later lines wait until an edit has been saved. */
-let savingEdit: Promise<unknown> = Promise.resolve();
 
 /**
  * Runs `kubectl edit` and saves the text that the page's editor has made of `opened`. Only the changed
@@ -300,23 +336,20 @@ export function saveKubectlEdit(orrery: Orrery, command: string, opened: string,
     opened !== '' &&
     !/^kind: List$/m.test(opened) &&
     edits.every(({ remove }) => !remove.includes('resourceVersion:'));
-  async function save(): Promise<unknown> {
-    if (!isPlain) return orrery.session.act([{ do: 'kubectl', command, stdin: saved }]);
-    const output = await performAction(orrery, { do: 'kubectl', command });
-    await orrery.session.waitUntilSettled();
+  return runInTurn(orrery, async (inTurn): Promise<unknown> => {
+    if (!isPlain) return inTurn.session.act([{ do: 'kubectl', command, stdin: saved }]);
+    const output = await performAction(inTurn, { do: 'kubectl', command });
+    await inTurn.session.waitUntilSettled();
     // A slow server opens the editor after the first output.
-    const transcript = output?.at(-1)?.editor ? output : await queryTranscript(orrery);
+    const transcript = output?.at(-1)?.editor ? output : await queryTranscript(inTurn);
     const file = transcript.findLast(({ editor }) => editor)?.editor;
     if (file === undefined) return;
     const fits = typeof applyTextEdits(file.text, edits) === 'string';
-    return performAction(orrery, {
+    return performAction(inTurn, {
       do: 'input',
       edits: fits ? edits : findTextEdits(file.text, saved),
     });
-  }
-  // A crashed run shows its own error.
-  savingEdit = save().catch(() => undefined);
-  return savingEdit;
+  });
 }
 
 /** One plain command on the workstation is an `etcdctl` action, as in the lessons' tasks. */
@@ -351,41 +384,51 @@ globalThis.window?.addEventListener('beforeunload', (event) => {
   if (window.location.hash === staleHash) event.preventDefault();
 });
 
-/** Later lines wait for the editor, as in a terminal. */
-async function waitForEditor({ store, session }: Orrery): Promise<void> {
-  await new Promise<void>((resolve) => {
+/** Later lines wait for the editor, as in a terminal, and for what it saves. */
+function waitForEditor({ store, session }: Orrery): Promise<void> {
+  const closed = new Promise<void>((resolve) => {
     const unsubscribe = store.subscribe(({ view }) => {
       if (view.manifests !== null) return;
       unsubscribe();
       resolve();
     });
   });
-  await savingEdit;
-  await session.waitUntilSettled();
+  return session.lendTurn(closed);
 }
 
-let latestAction: Promise<unknown> = Promise.resolve();
+/** The number of actions whose consequences are being computed. */
+let computingCount = 0;
 
-/** Resolves with the transcript once it has the output. Nothing here waits for the steps. */
-export async function performAction(
+function countComputing(change: 1 | -1): void {
+  computingCount += change;
+  consoleStore.setState({ isComputing: computingCount > 0 });
+}
+
+/**
+ * Resolves with the transcript once it has the output. Nothing here waits for the steps. Without
+ * `startAt`, the action happens at the present.
+ */
+export function performAction(
   orrery: Orrery,
   action: Action,
+  startAt: number | null = null,
 ): Promise<ConsoleState['transcript']> {
   const player = getCommandStepPlayer(orrery);
-  const { at, end } = orrery.store.getState().instant;
-  if (at >= end.at) player.nextTime ??= at;
-  const earlier = player.output;
-  const performed = orrery.session.act([action], at >= end.at).then(async () => {
+  return orrery.session.enqueue(async (turn, signal) => {
+    const { at, end } = orrery.store.getState().instant;
+    player.nextTime = startAt ?? (at >= end.at ? at : null);
+    const earlier = player.output;
+    const performed = turn.act([action], at >= end.at);
+    countComputing(1);
+    const finish = () => countComputing(-1);
+    turn.waitUntilSettled().then(finish, finish);
+    await performed;
     const output = player.output === earlier ? null : await player.output;
+    signal.throwIfAborted();
     if (output !== null)
       consoleStore.setState({ transcript: output.transcript, storedTranscript: undefined });
     return output?.transcript;
   });
-  latestAction = performed;
-  consoleStore.setState({ isComputing: true });
-  const finish = () => latestAction === performed && consoleStore.setState({ isComputing: false });
-  orrery.session.waitForEdits().then(finish, finish);
-  return performed;
 }
 
 /** Returns the latest of the user's commands that is still running. */
@@ -399,23 +442,37 @@ export function findRunning(transcript: ConsoleState['transcript']): TranscriptE
  */
 export async function interrupt(orrery: Orrery): Promise<void> {
   const { playback } = orrery.store.getState();
-  const hasWaitingLine = stopLine !== null;
-  stopLine?.();
-  consoleStore.setState({ queuedLines: [] });
-  if (isReplaying(playback) && hasWaitingLine) return;
-  if (playback.state === 'seeking' && playback.ahead !== undefined) {
-    orrery.session.cancelSeek();
+  const droppedLine = dropWaitingLines();
+  if (droppedLine !== undefined) {
+    const line = droppedLine.command.slice(0, 500);
+    consoleStore.setState({ rejectedLine: { line, message: '^C', fix: '' } });
     if (isReplaying(playback)) return;
   }
-  // A line that has just been sent is not in the transcript yet.
-  await latestAction.catch(() => undefined);
-  const running = findRunning(consoleStore.getState().transcript);
-  if (running === undefined || running.prompt !== undefined) return;
-  await interruptCommand(orrery, running);
+  orrery.session.cancelSeek();
+  if (isReplaying(playback)) return;
+  const resumeWaiting = getCommandStepPlayer(orrery).stopWaiting();
+  // A line that has just been sent is in the transcript by this command's turn.
+  await runInTurn(orrery, (inTurn) => {
+    resumeWaiting();
+    const running = findRunning(consoleStore.getState().transcript);
+    if (running !== undefined && running.prompt === undefined)
+      return interruptCommand(inTurn, running);
+    return undefined;
+  });
+  resumeWaiting();
+}
+
+/** Returns the line that was next, if it had not been sent yet. */
+function dropWaitingLines(): ConsoleLine | undefined {
+  const { enteredLine } = consoleStore.getState();
+  interruption.abort();
+  interruption = new AbortController();
+  const isSent = enteredLine !== null && enteredLine === sentLine;
+  showPendingLines(isSent ? [enteredLine] : []);
+  return isSent ? undefined : (enteredLine ?? undefined);
 }
 
 export async function interruptCommand(orrery: Orrery, { member }: TranscriptEntry): Promise<void> {
-  getCommandStepPlayer(orrery).stopWaiting();
   await performAction(
     orrery,
     member === '' ? { do: 'interrupt' } : { do: 'quit', client: VIEWER_CLIENT, signal: 'INT' },
@@ -436,12 +493,13 @@ export function clearTranscript(): void {
 }
 
 /** Lets time pass without recording an action. */
-export async function advanceTime({ store, session }: Orrery, seconds: number): Promise<void> {
-  await session.waitUntilSettled();
-  const state = store.getState();
-  const at = getPresentTime(state) + seconds * 1e6;
-  if (state.run !== null && at >= state.instant.end.at && canExtendRun(state))
-    await session.setRunEnd(at + getExtensionMicros(state.run.input.scenario));
-  session.pauseAndSeek({ at });
-  await session.waitUntilSettled();
+export function advanceTime({ store, session }: Orrery, seconds: number): Promise<void> {
+  return session.enqueue(async (turn) => {
+    const state = store.getState();
+    const at = getPresentTime(state) + seconds * 1e6;
+    if (state.run !== null && at >= state.instant.end.at && canExtendRun(state))
+      await turn.setRunEnd(at + getExtensionMicros(state.run.input.scenario));
+    turn.pauseAndSeek({ at });
+    await turn.waitUntilSettled();
+  });
 }

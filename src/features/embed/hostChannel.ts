@@ -7,17 +7,21 @@ import {
   type HostCommandError,
   parseHostCommand,
 } from '../../protocols/embed/hostProtocol';
+import type { Session } from '../../store/services/session';
+
+type ParsedCommand = NonNullable<ReturnType<typeof parseHostCommand>>;
 
 export interface HostChannel {
   post(message: FrameMessage): void;
   isOpen(): boolean;
   /**
-   * Executes commands in order once `ready` has settled, and reports the height for each width.
-   * Returns a function that closes the channel.
+   * Gives the host's commands to the session once `ready` has settled, and reports the height for
+   * each width. Returns a function that closes the channel.
    */
   listen(
+    session: Session,
     ready: Promise<void>,
-    execute: (command: HostCommand) => Promise<HostCommandError | undefined>,
+    execute: (command: HostCommand, turn: Session) => Promise<HostCommandError | undefined>,
     getHeight: (width: number) => number,
   ): () => void;
 }
@@ -30,20 +34,30 @@ export function createHostChannel(origin: string): HostChannel {
   return {
     post,
     isOpen: () => isOpen,
-    listen(ready, execute, getHeight) {
-      let queue = ready.catch((error: unknown) =>
+    listen(session, ready, execute, getHeight) {
+      const started = ready.catch((error: unknown) =>
         post({ type: 'error', ...toCommandError(error) }),
       );
+      async function answer(parsed: ParsedCommand) {
+        await started;
+        // A command that is dropped with its run is given to the next one.
+        let isAnswered: boolean | undefined;
+        while (isOpen && !isAnswered)
+          isAnswered = await session.enqueue(async (turn, signal) => {
+            const error = await run(parsed, turn);
+            if (error !== undefined && !signal.aborted) post({ type: 'error', ...error });
+            return true;
+          });
+      }
+      async function run(parsed: ParsedCommand, turn: Session) {
+        if ('refusal' in parsed) return parsed.refusal;
+        const refusal = await execute(parsed.command, turn).catch(toCommandError);
+        return refusal && { ...refusal, ...pickCommandId(parsed.command) };
+      }
       function onMessage({ source, origin: from, data }: MessageEvent): void {
         // Messages from other sources are ignored without a reply.
         const parsed = source === parent && from === origin ? parseHostCommand(data) : null;
-        if (parsed === null) return;
-        queue = queue.then(async () => {
-          if ('refusal' in parsed) return post({ type: 'error', ...parsed.refusal });
-          const refusal = await execute(parsed.command).catch(toCommandError);
-          if (refusal !== undefined)
-            post({ type: 'error', ...refusal, ...pickCommandId(parsed.command) });
-        });
+        if (parsed !== null) void answer(parsed);
       }
       let height = 0;
       function postHeight(): void {

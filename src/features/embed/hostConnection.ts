@@ -9,6 +9,7 @@ import { skipPassedQuestions } from '../../store/actions/questions';
 import { isCorrectGuess } from '../../store/guesses';
 import { findLessonStepAt, hasScenes } from '../../store/lessonSteps';
 import { isPlaying } from '../../store/playback';
+import type { Session } from '../../store/services/session';
 import { changeView, type Store } from '../../store/store';
 import { getOpenLesson, subscribeToOpenLesson } from '../lesson/lessonContext';
 import { buildLink } from '../links/addressBar';
@@ -115,53 +116,58 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
   }
 
   /** In Explore an open question blocks the run, so seeking past one marks it as skipped. */
-  async function seekTime(getTime: () => number): Promise<void> {
-    await session.waitUntilComputed();
+  async function seekTime(turn: Session, getTime: () => number): Promise<void> {
+    await turn.waitUntilComputed();
     const t = getTime();
     const { run } = store.getState();
     skipPassedQuestions(store, (i) => (run?.lesson.steps[i]?.at ?? t) < t);
     const { route, view } = await buildLink(store.getState());
     const { k: _k, step: _step, stepId: _stepId, ...rest } = view;
-    await address.open(await formatLink({ route, view: { ...rest, t } }), {});
+    await address.open(await formatLink({ route, view: { ...rest, t } }), { turn });
   }
 
-  async function seekStep(step: number): Promise<void> {
+  async function seekStep(turn: Session, step: number): Promise<void> {
     const { place, run } = store.getState();
     if (place.page === 'lesson') {
       showPageAfresh(store, { ...place, step, isReturn: true });
       if (place.step === step) getOpenLesson(store.getState())?.lessonPlayback.finish();
     } else if (run !== null && hasScenes(run.input.scenario))
-      await switchToLesson(store, session, step);
-    else await seekTime(() => store.getState().run?.lesson.steps[step]?.at ?? 0);
+      await switchToLesson(store, turn, step);
+    else await seekTime(turn, () => store.getState().run?.lesson.steps[step]?.at ?? 0);
   }
 
-  async function executeCommand(command: HostCommand): Promise<HostCommandError | undefined> {
+  async function executeCommand(
+    command: HostCommand,
+    turn: Session,
+  ): Promise<HostCommandError | undefined> {
     const position = await waitForPosition(store);
+    // This rejects if the run was left meanwhile.
+    await turn.waitUntilSettled();
     if (position === null) return NO_RUN_ERROR;
     const lessonContext =
       store.getState().place.page === 'lesson' ? getOpenLesson(store.getState()) : null;
     const { steps, scenario, playing } = position;
     switch (command.type) {
       case 'play':
-        if (!playing) (lessonContext?.lessonPlayback.toggle ?? session.play)();
+        if (!playing) (lessonContext?.lessonPlayback.toggle ?? turn.play)();
         return;
       case 'pause':
-        (lessonContext?.lessonPlayback ?? session).pause();
+        (lessonContext?.lessonPlayback ?? turn).pause();
         return;
       case 'step':
-        if (command.by === 1) (lessonContext?.lessonNavigation.next ?? session.nextLessonStep)();
-        else (lessonContext?.lessonNavigation.back ?? session.previousLessonStep)();
+        if (command.by === 1) (lessonContext?.lessonNavigation.next ?? turn.nextLessonStep)();
+        else (lessonContext?.lessonNavigation.back ?? turn.previousLessonStep)();
         return;
       case 'seek': {
         if ('t' in command) {
           const end = scenario.until / SECOND_MICROS;
           if (command.t > end)
             return { path: 't', message: 'the run is over by then', remedy: `write 0 to ${end}` };
-          await seekTime(() => Math.round(command.t * SECOND_MICROS));
+          await seekTime(turn, () => Math.round(command.t * SECOND_MICROS));
         } else if (command.step > steps) {
           const remedy = steps === 0 ? 'seek by t' : `write 1 to ${steps}`;
           return { path: 'step', message: 'there is no such step', remedy };
-        } else await seekStep(command.step - 1);
+        } else await seekStep(turn, command.step - 1);
         return;
       }
       case 'setLang':
@@ -221,7 +227,7 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
     unsubscribers.push(onAnyChange(store, postChanges));
     postChanges();
   });
-  const disconnect = channel.listen(ready, executeCommand, getPreferredHeight);
+  const disconnect = channel.listen(session, ready, executeCommand, getPreferredHeight);
   return () => {
     disconnect();
     for (const unsubscribe of unsubscribers) unsubscribe();

@@ -4,6 +4,7 @@ import type { Orrery } from '../../hooks/useOrrery';
 import type { FrameState, HostCommand, HostCommandError } from '../../protocols/embed/hostProtocol';
 import type { Checklist } from '../../scenario/labs/types';
 import { isPlaying } from '../../store/playback';
+import type { Session } from '../../store/services/session';
 import { changeView, type Store } from '../../store/store';
 import { getWork } from '../labs/AttemptLink';
 import { buildLabLink, type OpenedLab } from '../labs/openLab';
@@ -60,26 +61,28 @@ export function connectLabHost({
     };
   }
 
-  async function execute(command: HostCommand): Promise<HostCommandError | undefined> {
-    if (command.type === 'play') session.play();
-    else if (command.type === 'pause') session.pause();
+  async function execute(
+    command: HostCommand,
+    turn: Session,
+  ): Promise<HostCommandError | undefined> {
+    if (command.type === 'play') turn.play();
+    else if (command.type === 'pause') turn.pause();
     else if (command.type === 'setLang') changeView(pageStore, { lang: command.lang });
     else if (command.type === 'setTheme') changeView(pageStore, { theme: command.theme });
     else if (command.type === 'getState')
       post({ type: 'state', ...(await getFrameState()), ...pickCommandId(command) });
     else if (!('t' in command))
       return { path: 'step', message: 'a lab has no steps', remedy: 'seek by t' };
-    else return seek(command.t);
+    else return seek(turn, command.t);
     return undefined;
   }
 
-  async function seek(seconds: number): Promise<HostCommandError | undefined> {
+  function seek(turn: Session, seconds: number): HostCommandError | undefined {
     const [start, end] = [opened.lab.start, store.getState().instant.end.at];
     const at = Math.round(seconds * SECOND_MICROS);
     const remedy = `write ${start / SECOND_MICROS} to ${end / SECOND_MICROS}`;
     if (at < start || at > end) return { path: 't', message: 'that is outside the lab', remedy };
-    session.pauseAndSeek({ at });
-    await session.waitUntilSettled();
+    turn.pauseAndSeek({ at });
     return undefined;
   }
 
@@ -88,7 +91,7 @@ export function connectLabHost({
     post({ type: 'step', step: state.step, steps });
   });
   return {
-    close: listen(ready, execute, () => PREFERRED_HEIGHT),
+    close: listen(session, ready, execute, () => PREFERRED_HEIGHT),
     reportGoals(latest) {
       const count = countMetGoals(latest);
       if (count !== step) void ready.then(() => post({ type: 'step', step: count, steps }));

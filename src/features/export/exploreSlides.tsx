@@ -8,9 +8,10 @@ import { nextTask } from '../../player/nextTask';
 import { advanceTime } from '../../player/playbackRate';
 import { createPlayer } from '../../player/workerPlayer';
 import { adoptGuesses } from '../../store/actions/questions';
+import { showFrame } from '../../store/actions/request';
 import { getVisibleTimes } from '../../store/loadedRun';
 import type { Session } from '../../store/services/session';
-import { copyStore, type State, type Store, showFrame } from '../../store/store';
+import { copyStore, type State, type Store } from '../../store/store';
 import { captureSvgImage, type SvgImage } from '../../viz/capture/domToSvg';
 import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
@@ -144,7 +145,7 @@ export function createExploreVideo(
       const { playback, run: computedRun } = store.getState();
       if (playback.state === 'broken') throw new Error(playback.message);
       adoptGuesses(store, state.guesses);
-      showFrame(store, await player.seek({ at: from }), null);
+      showFrame(store, await player.seek({ at: from }));
       const { slide, waitUntilDrawn } = await renderOffscreenPanels(orrery, store, session, job);
       const times = getVisibleTimes((computedRun ?? run).timeline);
       let finalImage: SvgImage | null = null;
@@ -164,7 +165,7 @@ export function createExploreVideo(
             ? { screenMillis: 1_000 / rate, until: end }
             : { at: Math.floor(advanceTime({ ...pace, rate: view.rate, visibleTimes: times })) },
         );
-        flushSync(() => showFrame(store, next, null));
+        flushSync(() => showFrame(store, next));
         await waitUntilDrawn();
       }
     },

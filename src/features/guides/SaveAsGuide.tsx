@@ -6,7 +6,6 @@ import { type Orrery, useOrrery } from '../../hooks/useOrrery';
 import { renameOldKeys } from '../../scenario/oldKeys';
 import { getRunCluster } from '../../scenario/runCluster';
 import { SECOND } from '../../sim/kernel/time';
-import { waitForConsole } from '../console/consoleController';
 import { listRunReleases } from '../releases/runReleases';
 import { useWorkspaceTexts } from '../workspace/texts';
 import { writeGuide } from './writeGuide';
@@ -39,7 +38,6 @@ export default function SaveAsGuide() {
 }
 
 async function recordGuide({ store, session }: Orrery): Promise<string> {
-  await waitForConsole();
   await session.waitUntilSettled();
   await session.waitUntilComputed();
   const { run, place, view, instant } = store.getState();

@@ -4,7 +4,7 @@
  */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Orrery } from '../../hooks/useOrrery';
+import { type Orrery, runInTurn } from '../../hooks/useOrrery';
 import { findProgress, listPartActions } from '../../scenario/guides/progress';
 import { listCodeBlocks, listQuestions, listRecoveryBlocks } from '../../scenario/guides/questions';
 import type { CodeBlock, GuideLine, GuideNode, GuideQuestion } from '../../scenario/guides/types';
@@ -13,17 +13,21 @@ import type { Lab } from '../../scenario/labs/types';
 import type { UserAction } from '../../scenario/types';
 import { SECOND } from '../../sim/kernel/time';
 import { getPresentTime } from '../../store/commandSteps';
-import { changeView, type Store } from '../../store/store';
-import { playNextCommandStep, showPreviousCommandStep } from '../activity/clickerSteps';
+import { changeView } from '../../store/store';
+import {
+  playNextCommandStep,
+  pressInTurn,
+  showPreviousCommandStep,
+} from '../activity/clickerSteps';
 import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 import { splitCommands } from '../console/commandLines';
 import {
   advanceTime,
   consoleStore,
+  getInterruptSignal,
   interruptCommand,
   performAction,
   submitLines,
-  waitForConsole,
 } from '../console/consoleController';
 
 /**
@@ -43,20 +47,8 @@ interface Position {
   readonly done: number;
 }
 
-const queues = new WeakMap<Store, Promise<void>>();
-
-/** Resolves when all queued code blocks and page turns of the guide in `store` have run. */
-export async function waitForGuide(store: Store): Promise<void> {
-  await queues.get(store);
-}
-
 export class GuidePlayer {
   readonly position: StoreApi<Position>;
-  /**
-   * Serializes code blocks and page turns, so that they run in the order in which they were
-   * clicked.
-   */
-  private queue: Promise<void> = Promise.resolve();
   /** The position and the number of actions before each press of Next, so that Back can undo it. */
   private readonly presses: (Position & { readonly actionCount: number })[] = [];
   /** Page turns that are on screen, but not yet recorded as actions of the run. */
@@ -99,54 +91,56 @@ export class GuidePlayer {
   }
 
   /** Shows `part` immediately, and queues the action that records the page turn in the run. */
-  async turnTo(part: number): Promise<void> {
+  async turnTo(part: number, orrery = this.orrery): Promise<void> {
     this.position.setState({ part, done: 0 });
     this.pendingTurns += 1;
-    await this.enqueue(() => this.recordTurn(part));
-    this.pendingTurns -= 1;
+    try {
+      await this.enqueue(orrery, (inTurn) => this.recordTurn(inTurn, part));
+    } finally {
+      this.pendingTurns -= 1;
+    }
   }
 
-  private async recordTurn(part: number): Promise<void> {
+  private async recordTurn(orrery: Orrery, part: number): Promise<void> {
     const action = turnToPart(this.lab, this.actions, part);
     if (action?.do !== 'openPart' || getOpenPart(this.actions) === part) return;
-    await this.seekPastLaterActions(() => true);
-    await performAction(this.orrery, action);
-    await this.orrery.session.waitForEdits();
-    getCommandStepPlayer(this.orrery).skip();
-    if (action.setup) await this.waitForSetup();
-  }
-
-  private async waitForSetup(): Promise<void> {
-    for (const seconds of SETUP_WAIT_SECONDS) {
-      await advanceTime(this.orrery, seconds);
-      if (!(await this.orrery.session.query('runsSetup', {}))) break;
-    }
-    await advanceTime(this.orrery, PAUSE_SECONDS);
+    await this.seekPastLaterActions(orrery, () => true);
+    await performAction(orrery, action);
+    getCommandStepPlayer(orrery).skip(orrery.session);
+    if (action.setup) await waitForSetup(orrery);
+    await orrery.session.waitUntilSettled();
   }
 
   /** Queues the commands of `block`. `nodes` is the parsed text of the open part. */
   runBlock(nodes: readonly GuideNode[], block: CodeBlock): Promise<void> {
     this.movePast(nodes, block);
-    return this.enqueue(() => this.runLines(block));
+    const interruption = getInterruptSignal();
+    return this.enqueue(this.orrery, (orrery) => this.runLines(orrery, block, interruption));
   }
 
   /**
    * Queues the code block of a question's option. If a wrong option was run before, its recovery
    * blocks run first, to undo its effects.
    */
-  runOption(nodes: readonly GuideNode[], question: GuideQuestion, option: number): Promise<void> {
+  runOption(
+    nodes: readonly GuideNode[],
+    question: GuideQuestion,
+    option: number,
+    orrery = this.orrery,
+  ): Promise<void> {
     const { options, answer } = question;
     const block = options[option]?.block ?? question.block;
     const { part } = this.position.getState();
     // A wrong option does not advance `position`, so the clicker's next press runs the right
     // option.
     this.movePast(nodes, answer === null ? question.block : block);
-    return this.enqueue(async () => {
+    const interruption = getInterruptSignal();
+    return this.enqueue(orrery, async (inTurn) => {
       const { tried, ran } = findProgress(nodes, listPartActions(this.actions, part));
       const previous = options[tried.get(question)?.at(-1) ?? -1];
       for (const recovery of previous ? listRecoveryBlocks(previous) : [])
-        if (!ran.has(recovery)) await this.runLines(recovery);
-      await this.runLines(block);
+        if (!ran.has(recovery)) await this.runLines(inTurn, recovery, interruption);
+      await this.runLines(inTurn, block, interruption);
     });
   }
 
@@ -167,27 +161,32 @@ export class GuidePlayer {
    * which scrolls toward the next block or the end of the text and returns false once that is in
    * view. Returns false at the end of the guide.
    */
-  async forward(
+  forward(
     nodes: readonly GuideNode[],
     reveal: (block: CodeBlock | undefined) => boolean,
   ): Promise<boolean> {
-    await this.waitUntilIdle();
-    const { part, done } = this.position.getState();
-    const next = listCodeBlocks(nodes).flatMap((block) =>
-      block.guideLines.map((_, lineIndex) => ({ block, lineIndex })),
-    )[done];
-    const hasMore = next !== undefined || part < (this.lab.parts?.length ?? 0);
-    if (playNextCommandStep(this.orrery, hasMore) || reveal(next?.block)) return true;
-    if (!hasMore) return false;
-    this.presses.push({ part, done, actionCount: this.actions.length });
-    const question = listQuestions(nodes).find(({ block }) => block === next?.block);
-    if (next === undefined) await this.turnTo(part + 1);
-    else if (question) await this.runOption(nodes, question, question.answer ?? -1);
-    else {
-      this.position.setState({ done: done + 1 });
-      await this.enqueue(() => this.runLines(next.block, next.lineIndex, next.lineIndex + 1));
-    }
-    return true;
+    const pressedIn = this.position.getState().part;
+    return pressInTurn(this.orrery, async (orrery) => {
+      const { part, done } = this.position.getState();
+      // An earlier press has turned the page, and `nodes` is still the text of the one before.
+      if (part !== pressedIn || this.isStopped) return true;
+      const next = listCodeBlocks(nodes).flatMap((block) =>
+        block.guideLines.map((_, lineIndex) => ({ block, lineIndex })),
+      )[done];
+      const hasMore = next !== undefined || part < (this.lab.parts?.length ?? 0);
+      if (playNextCommandStep(orrery, hasMore) || reveal(next?.block)) return true;
+      if (!hasMore) return false;
+      this.presses.push({ part, done, actionCount: this.actions.length });
+      const question = listQuestions(nodes).find(({ block }) => block === next?.block);
+      if (next === undefined) await this.turnTo(part + 1, orrery);
+      else if (question) await this.runOption(nodes, question, question.answer ?? -1, orrery);
+      else {
+        this.position.setState({ done: done + 1 });
+        const { block, lineIndex } = next;
+        await this.runLines(orrery, block, getInterruptSignal(), lineIndex, lineIndex + 1);
+      }
+      return true;
+    });
   }
 
   /**
@@ -195,65 +194,60 @@ export class GuidePlayer {
    * else undoes the last Next, or else opens the previous part. Returns false at the start of the
    * guide.
    */
-  async backward(): Promise<boolean> {
-    await this.waitUntilIdle();
-    const { part, done } = this.position.getState();
-    if (done > 0 && showPreviousCommandStep(this.orrery)) return true;
-    const press = this.presses.pop();
-    if (press === undefined) {
-      if (part > 1) await this.turnTo(part - 1);
-      return part > 1;
-    }
-    const { session } = this.orrery;
-    for (let left = this.actions.length - press.actionCount; left > 0; left -= 1)
-      await session.undo();
-    await session.waitUntilSettled();
-    this.position.setState({ part: press.part, done: press.done });
-    if (press.done > 0) await getCommandStepPlayer(this.orrery).rewind('last');
-    return true;
+  backward(): Promise<boolean> {
+    return pressInTurn(this.orrery, async (orrery) => {
+      const { part, done } = this.position.getState();
+      if (done > 0 && showPreviousCommandStep(orrery)) return true;
+      const press = this.presses.pop();
+      if (press === undefined) {
+        if (part > 1) await this.turnTo(part - 1, orrery);
+        return part > 1;
+      }
+      const { session } = orrery;
+      for (let left = this.actions.length - press.actionCount; left > 0; left -= 1)
+        await session.undo();
+      this.position.setState({ part: press.part, done: press.done });
+      if (press.done > 0) await getCommandStepPlayer(orrery).rewind('last', session);
+      return true;
+    });
   }
 
-  private async waitUntilIdle(): Promise<void> {
-    await this.queue;
-    await this.orrery.session.waitUntilSettled();
-  }
-
-  private enqueue(work: () => Promise<void>): Promise<void> {
-    const run = async () => {
-      await waitForConsole();
-      await this.orrery.session.waitUntilSettled();
-      if (!this.isStopped) await work();
-    };
-    // Errors are ignored here, because the page already reports a crashed simulation.
-    this.queue = this.queue.then(run).catch(() => undefined);
-    queues.set(this.orrery.store, this.queue);
-    return this.queue;
+  private enqueue(orrery: Orrery, work: (inTurn: Orrery) => Promise<void>): Promise<void> {
+    return runInTurn(orrery, (inTurn) => (this.isStopped ? undefined : work(inTurn)));
   }
 
   /**
    * If the user has rewound the run, a new action would discard the actions after the current time.
    * If `mustKeep` is true for any of those actions, this seeks past the last of them first.
    */
-  private async seekPastLaterActions(mustKeep: (later: UserAction) => boolean): Promise<void> {
-    const { store, session } = this.orrery;
-    const later = this.actions.filter(({ at }) => at > getPresentTime(store.getState()));
+  private async seekPastLaterActions(
+    orrery: Orrery,
+    mustKeep: (later: UserAction) => boolean,
+  ): Promise<void> {
+    const later = this.actions.filter(({ at }) => at > getPresentTime(orrery.store.getState()));
     if (!later.some(mustKeep)) return;
-    session.pauseAndSeek({ at: later.at(-1)?.at ?? 0 });
-    await advanceTime(this.orrery, PAUSE_SECONDS);
+    orrery.session.pauseAndSeek({ at: later.at(-1)?.at ?? 0 });
+    await advanceTime(orrery, PAUSE_SECONDS);
   }
 
   /**
-   * Runs a block's lines from index `from` up to but excluding `to`. Each command waits for the
-   * previous command to settle, as it would if the student typed them.
+   * Runs a block's lines from index `from` up to but excluding `to`, unless Ctrl+C drops them. Each
+   * command waits for the previous command to settle, as it would if the student typed them.
    */
-  private async runLines({ guideLines, interrupts }: CodeBlock, from = 0, to = guideLines.length) {
-    const { orrery } = this;
+  private async runLines(
+    orrery: Orrery,
+    { guideLines, interrupts }: CodeBlock,
+    interruption: AbortSignal,
+    from = 0,
+    to = guideLines.length,
+  ): Promise<void> {
+    if (interruption.aborted) return;
     changeView(orrery.store, { dock: 'terminal', maximized: false });
-    await this.seekPastLaterActions(({ action }) => action.do === 'openPart');
+    await this.seekPastLaterActions(orrery, ({ action }) => action.do === 'openPart');
     const running = consoleStore.getState().transcript?.findLast(({ isRunning }) => isRunning);
     if (interrupts && from === 0 && running) await interruptCommand(orrery, running);
     for (const [i, guideLine] of [...guideLines.entries()].slice(from, to)) {
-      if (this.isStopped) return;
+      if (this.isStopped || interruption.aborted) return;
       if ('hasPlaceholder' in guideLine) {
         // The student must fill in the placeholder, so this command and the block's remaining
         // commands are put at the prompt instead of being run.
@@ -262,22 +256,29 @@ export class GuidePlayer {
           .flatMap((later) => ('command' in later ? later.command : []));
         return changeView(orrery.store, { consoleLine: rest.join('\n') });
       }
-      await this.runLine(guideLine, guideLines[i + 1]);
-      await orrery.session.waitForEdits();
+      await runLine(orrery, guideLine, guideLines[i + 1]);
+      await orrery.session.waitUntilSettled();
       if ('command' in guideLine && consoleStore.getState().rejectedLine !== null) return;
     }
   }
+}
 
-  private async runLine(guideLine: GuideLine, next: GuideLine | undefined): Promise<unknown> {
-    if ('wait' in guideLine) return advanceTime(this.orrery, guideLine.wait / SECOND);
-    if ('action' in guideLine) return performAction(this.orrery, guideLine.action);
-    const { command } = guideLine;
-    // This command opens an editor, and the next line supplies the edits. Record the command
-    // directly, so that the editor is not shown.
-    if (next !== undefined && 'action' in next && 'edits' in next.action)
-      return performAction(this.orrery, { do: 'kubectl', command });
-    const asWritten = { tool: 'kubectl', command, source: command } as const;
-    await submitLines(this.orrery, splitCommands(command, 'kubectl') ?? [asWritten]);
-    await waitForConsole();
+function runLine(orrery: Orrery, line: GuideLine, next: GuideLine | undefined): Promise<unknown> {
+  if ('wait' in line) return advanceTime(orrery, line.wait / SECOND);
+  if ('action' in line) return performAction(orrery, line.action);
+  const { command } = line;
+  // This command opens an editor, and the next line supplies the edits. Record the command
+  // directly, so that the editor is not shown.
+  if (next !== undefined && 'action' in next && 'edits' in next.action)
+    return performAction(orrery, { do: 'kubectl', command });
+  const asWritten = { tool: 'kubectl', command, source: command } as const;
+  return submitLines(orrery, splitCommands(command, 'kubectl') ?? [asWritten]);
+}
+
+async function waitForSetup(orrery: Orrery): Promise<void> {
+  for (const seconds of SETUP_WAIT_SECONDS) {
+    await advanceTime(orrery, seconds);
+    if (!(await orrery.session.query('runsSetup', {}))) break;
   }
+  await advanceTime(orrery, PAUSE_SECONDS);
 }

@@ -10,7 +10,11 @@ import { OrreryContext, useOrrery, useOrreryState } from '../../hooks/useOrrery'
 import { HidesCausesContext } from '../../hooks/viewProps';
 import { hasCausesToFind } from '../../scenario/labs/parts';
 import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
-import { playNextCommandStep, showPreviousCommandStep } from '../activity/clickerSteps';
+import {
+  playNextCommandStep,
+  pressInTurn,
+  showPreviousCommandStep,
+} from '../activity/clickerSteps';
 import { useActivity } from '../activity/useActivity';
 import { PromptContext } from '../console/promptContext';
 import { LabMenus } from '../labs/LabMenus';
@@ -99,14 +103,8 @@ function RunningLab({ run, ...props }: RunningLabProps) {
   const slide = useSlide(opened.lab);
   const isDriven = rules.isInTalk && !isGuide && opened.lab.isGuided === true;
   const work = useLabWork(opened);
-  async function playNextStep(): Promise<boolean> {
-    await session.waitForEdits();
-    return playNextCommandStep(orrery, false);
-  }
-  async function showPreviousStep(): Promise<boolean> {
-    await session.waitForEdits();
-    return showPreviousCommandStep(orrery);
-  }
+  const playNextStep = () => pressInTurn(orrery, (inTurn) => playNextCommandStep(inTurn, false));
+  const showPreviousStep = () => pressInTurn(orrery, showPreviousCommandStep);
   // `GuidePane` and `GuidedLab` have steps of their own, so they are the activity themselves.
   useActivity(
     isGuide || isDriven

@@ -4,13 +4,14 @@ import './guidedLab.css';
 import { useLayoutEffect, useMemo, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { QuestionOptions } from '../../components/QuestionOptions';
-import { useOrrery, useOrreryState, usePageStore } from '../../hooks/useOrrery';
+import { type Orrery, useOrrery, useOrreryState, usePageStore } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
 import { formatCommand } from '../../scenario/labs/formatCommand';
 import type { UserAction } from '../../scenario/types';
 import { type ActivityRules, type Answer, formatPosition } from '../../store/activity';
 import {
   playNextCommandStep,
+  pressInTurn,
   scrollOnward,
   showPreviousCommandStep,
 } from '../activity/clickerSteps';
@@ -36,7 +37,7 @@ interface Props {
 export default function GuidedLab({ opened, rules, state, slide }: Props) {
   const { lab, seed, scenario } = opened;
   const orrery = useOrrery();
-  const { store, session } = orrery;
+  const { store } = orrery;
   const page = usePageStore();
   const { pickOne } = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
@@ -45,29 +46,25 @@ export default function GuidedLab({ opened, rules, state, slide }: Props) {
   const isSolved = state.judgment?.passed === true;
   const listActions = () => store.getState().run?.input.actions ?? [];
 
-  // `next` waits for the session first, and then needs the goals as they are by that time.
+  // `next` waits for its turn first, and then needs the goals as they are by that time.
   const latestState = useRef(state);
   useLayoutEffect(() => {
     latestState.current = state;
   });
 
-  async function back(): Promise<boolean> {
-    await session.waitForEdits();
-    await session.waitUntilSettled();
+  async function back(inTurn: Orrery): Promise<boolean> {
     if (listActions().length === 0) return false;
-    if (!showPreviousCommandStep(orrery)) await session.undo();
+    if (!showPreviousCommandStep(inTurn)) await inTurn.session.undo();
     return true;
   }
 
-  async function next(): Promise<boolean> {
-    await session.waitForEdits();
-    await session.waitUntilSettled();
+  async function next(inTurn: Orrery): Promise<boolean> {
     const checks = latestState.current;
     const pane = document.querySelector<HTMLElement>('.workspace-task');
     const isTaskHidden = pane !== null && getComputedStyle(pane).visibility === 'hidden';
     // After the command's last step, a press picks the next command instead of playing further.
     const hasNextCommand = true;
-    if (playNextCommandStep(orrery, hasNextCommand) || checks.isJudging) return true;
+    if (playNextCommandStep(inTurn, hasNextCommand) || checks.isJudging) return true;
     // After a command's steps, the class sees the goals and the steps to pick from again.
     if (isTaskHidden) {
       // Rendered synchronously, so that a press that is already queued sees the task as visible.
@@ -80,7 +77,7 @@ export default function GuidedLab({ opened, rules, state, slide }: Props) {
       choices[findClassChoice(page.getState()) ?? -1] ??
       lab.solution.find((step) => !done.includes(toCommand(step)));
     if (nextStep !== undefined) {
-      await performActions(orrery, lab, [nextStep.action]);
+      await performActions(inTurn, lab, [nextStep.action]);
       return true;
     }
     // All steps have run. One more press checks the goals, and the next leaves the lab.
@@ -96,8 +93,8 @@ export default function GuidedLab({ opened, rules, state, slide }: Props) {
     position: isLoaded ? formatPosition(`p${state.actions.length}`, seed, scenario.id) : '',
     question: isSolved ? null : { text: pickOne, options: choices.map(({ text }) => quote(text)) },
     answers: listAnswers(opened, state, lang),
-    next,
-    back,
+    next: () => pressInTurn(orrery, next),
+    back: () => pressInTurn(orrery, back),
   });
 
   if (slide === undefined || isSolved) return null;

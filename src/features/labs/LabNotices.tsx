@@ -87,10 +87,9 @@ export function ReplayNotice({ opened }: Pick<Props, 'opened'>) {
   const { key, seed } = opened;
   const ownLink = buildLabLink(opened);
   const hasOwnWork = readWork(key, seed).actions.length > 0;
-  async function replay(): Promise<void> {
+  function replay(): void {
     const { actions, at = 0 } = getWork(store.getState());
     session.pauseAndSeek('start');
-    await session.waitUntilSettled();
     session.playTo(Math.max(at, (actions.at(-1)?.at ?? 0) + opened.lab.settle));
   }
   function keep(): void {

@@ -11,7 +11,6 @@ import type { LabWork } from '../../scenario/labs/types';
 import { packActions } from '../../scenario/packBranches';
 import { getExtensionMicros } from '../../scenario/runEnd';
 import type { UserAction } from '../../scenario/types';
-import { restoreUndoHistory } from '../../store/actions/branches';
 import { showLabStage } from '../../store/actions/navigation';
 import {
   type BranchSet,
@@ -21,6 +20,7 @@ import {
 } from '../../store/branches';
 import { getPresentTime } from '../../store/commandSteps';
 import { createNestedStore } from '../../store/nestedStore';
+import { getRequestedState } from '../../store/requestedState';
 import { subscribeToStorage } from '../../store/storage/storage';
 import { changeView, type State } from '../../store/store';
 import { LAB_PAGE_KEYS } from '../../store/view';
@@ -71,7 +71,6 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
         : labRules.allowsAction(action.do) && isActionAllowed(lab, action as Action),
     drafts,
   };
-  let latestRequestId = 0;
   let isKeyRemembered = false;
   /** The packed actions, as JSON, that this tab has last read or written. */
   let syncedActions = '';
@@ -81,29 +80,34 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
   let isOpen = false;
   const readStoredActions = () => JSON.stringify(readWork(key, seed).actions);
 
-  async function open({ actions, at = 0 }: LabWork, past = listUndoEntries(actions)) {
-    const requestId = ++latestRequestId;
+  /** `onOpen` comes before any command that the student gives while the run opens. */
+  async function open(
+    { actions, at = 0 }: LabWork,
+    { turn = session, undoHistory = listUndoEntries(actions), onOpen = () => {} } = {},
+  ): Promise<void> {
     isOpen = false;
     syncedActions = readStoredActions();
     const cursor = Math.max(lab.start, actions.at(-1)?.at ?? 0, at);
-    await session.open({
+    const options = {
       input: { scenario, seed, actions, until: cursor + getExtensionMicros(scenario) },
       branchSet: toBranchSet(actions),
+      undoHistory,
       bookmarks: [],
       comparedBranchName: null,
       expectedFingerprint: null,
       moment: { at: cursor },
       selection: null,
+    };
+    await turn.open(options, () => {
+      isOpen = true;
+      // Another tab may have saved work while the run was opening.
+      if (replayed === null && syncedActions !== readStoredActions()) followStorage();
+      if (isOpen) onOpen();
     });
-    if (requestId !== latestRequestId) return false;
-    isOpen = true;
-    restoreUndoHistory(store, past);
-    // Another tab may have saved work while the run was opening.
-    if (replayed === null && syncedActions !== readStoredActions()) followStorage();
-    return isOpen;
   }
 
-  function save(state: State, before: State): void {
+  function save(shown: State, shownBefore: State): void {
+    const [state, before] = [getRequestedState(shown), getRequestedState(shownBefore)];
     const { run, playback, steps } = state;
     if (!isOpen || run === null) return;
     const hasActed = run.input.actions !== before.run?.input.actions;
@@ -138,13 +142,18 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
 
   async function openSaved(): Promise<void> {
     const { actions } = readWork(key, seed);
-    if (await open(readSavedAttempt(opened))) shownActions = actions;
+    function onOpen(): void {
+      shownActions = actions;
+    }
+    await open(readSavedAttempt(opened), { onOpen });
   }
 
   /** A seek by event number can land in the setup. */
-  function leaveSetup({ run, instant, playback }: State): void {
-    if (run !== null && playback.state === 'paused' && instant.at < lab.start && !instant.failure)
-      session.pauseAndSeek({ at: lab.start });
+  function leaveSetup(): void {
+    const isInSetup = ({ run, instant, playback } = store.getState()) =>
+      run !== null && playback.state === 'paused' && instant.at < lab.start && !instant.failure;
+    if (isInSetup())
+      void session.enqueue((turn) => isInSetup() && turn.pauseAndSeek({ at: lab.start }));
   }
 
   /** Dropped and pasted manifests arrive at the page. */
@@ -183,7 +192,6 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       if (replayed === null) shownActions = readWork(key, seed).actions;
       void open(work);
       return () => {
-        latestRequestId += 1;
         for (const cleanup of cleanups) cleanup();
         consoleStore.setState({ queuedLines: [] });
         session.close();
@@ -197,16 +205,19 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
     },
     async startOver() {
       consoleStore.setState({ queuedLines: [], rejectedLine: null, clearedEventIds: [] });
-      session.pause();
-      await session.waitUntilSettled();
-      const { branches } = store.getState();
-      const edit = { kind: 'drop', branch: getCurrentBranch(branches) } as const;
-      const branchSet = { list: branches.list, current: branches.current };
-      const past = [
-        ...branches.past,
-        { branchSet, cursor: { at: getPresentTime(store.getState()) }, edit },
-      ];
-      if ((await open({ actions: [] }, past)) && replayed === null) write([], lab.start);
+      await session.enqueue((turn) => {
+        const { branches } = store.getState();
+        const edit = { kind: 'drop', branch: getCurrentBranch(branches) } as const;
+        const branchSet = { list: branches.list, current: branches.current };
+        const undoHistory = [
+          ...branches.past,
+          { branchSet, cursor: { at: getPresentTime(store.getState()) }, edit },
+        ];
+        function onOpen(): void {
+          if (replayed === null) write([], lab.start);
+        }
+        return open({ actions: [] }, { turn, undoHistory, onOpen });
+      });
     },
   };
 }

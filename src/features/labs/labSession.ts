@@ -20,32 +20,28 @@ export function restrictSession(
     target === 'start' || (typeof target === 'object' && 'at' in target && target.at < lab.start)
       ? { at: lab.start }
       : target;
-  const act: Session['act'] = async (actions, continuesBranch) => {
-    await session.waitUntilSettled();
-    const { run } = store.getState();
-    const now = getPresentTime(store.getState());
-    // Controls create valid actions.
-    const typed = actions as readonly Action[];
-    if (now < lab.start || !typed.every((action) => isActionAllowed(lab, action))) return;
-    const earlier = run?.input.actions.filter(({ at }) => at <= now) ?? [];
-    const withFiles = typed.map((action) => attachFiles(action, drafts.get(''), earlier));
-    // The page has the problems only once the lab is solved or given up.
-    const isRevealed = store.getState().diagnosis.problems !== null && lab.parts === undefined;
-    await session.act(isRevealed ? withFiles.map(revealCauses) : withFiles, continuesBranch);
-  };
-  /** Pausing would cancel the seek to the end of saved work, and the next action would replace it. */
-  let opening: object | null = null;
+  const act: Session['act'] = (actions, continuesBranch) =>
+    session.enqueue((turn) => {
+      const { run } = store.getState();
+      const now = getPresentTime(store.getState());
+      // Controls create valid actions.
+      const typed = actions as readonly Action[];
+      if (now < lab.start || !typed.every((action) => isActionAllowed(lab, action))) return;
+      const earlier = run?.input.actions.filter(({ at }) => at <= now) ?? [];
+      const withFiles = typed.map((action) => attachFiles(action, drafts.get(''), earlier));
+      // The page has the problems only once the lab is solved or given up.
+      const isRevealed = store.getState().diagnosis.problems !== null && lab.parts === undefined;
+      return turn.act(isRevealed ? withFiles.map(revealCauses) : withFiles, continuesBranch);
+    });
   return {
     ...session,
-    async open(options) {
-      opening = options;
-      await session.open(options);
+    /** Resolves only at the run's moment, because the way there may lead through the setup. */
+    async open(options, onArrived) {
+      await session.open(options, onArrived);
       await session.waitUntilSettled();
-      if (opening === options) opening = null;
     },
-    pause() {
-      if (opening === null) session.pause();
-    },
+    enqueue: (task) =>
+      session.enqueue((turn, signal) => task(restrictSession(turn, store, lab, drafts), signal)),
     seek: (target) => session.seek(clamp(target)),
     pauseAndSeek: (target) => session.pauseAndSeek(clamp(target)),
     act,

@@ -49,7 +49,6 @@ export async function undoMistake(services: LabServices, mistake: GoalResult): P
   do {
     const countBefore = countActions();
     await session.undo();
-    await session.waitUntilSettled();
     const countAfter = countActions();
     canUndoMore = countAfter > 0 && countAfter < countBefore;
   } while (canUndoMore && (await isStillPresent(services, mistake)));

@@ -51,14 +51,13 @@ export default function Challenge() {
       if ((getUserActions(store.getState())[0]?.at ?? -1) >= at)
         await session.returnToOriginalRun();
       session.pauseAndSeek({ at });
-      await session.waitUntilSettled();
     }
     await session.act(actions);
     // After an event, an action is recorded one microsecond past the cursor, and its explanation is
     // timed from the action.
     const shownAt = (store.getState().run?.input.actions.at(-1)?.at ?? 0) + after;
     if (rests) session.playTo(shownAt);
-    else session.play();
+    else session.playOn();
   }
   return (
     <p className="challenge" role="status" lang={lang} ref={bar} tabIndex={-1}>

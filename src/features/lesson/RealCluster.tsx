@@ -134,7 +134,6 @@ function Block({ block, title }: { readonly block: RealBlock; readonly title: st
     lessonNavigation.explore();
     changeView(store, { dock: 'terminal' });
     session.pauseAndSeek({ at });
-    await session.waitUntilSettled();
     const tool = line.startsWith('etcd') ? 'etcdctl' : 'kubectl';
     await submitLines(orrery, [{ tool, command: line, source: line }]);
   }

@@ -71,7 +71,6 @@ export default function WhatIf({ member }: { readonly member: string }) {
       const { at = 0, eventCount = 0 } = playback.playbackStore.getState().sceneFrame ?? {};
       const labels = whatIfTexts[store.getState().view.lang];
       lessonContext.lessonNavigation.explore();
-      await session.waitUntilSettled();
       if (side === 'stopped') {
         await session.act([{ do: 'crash', target: member, signal: 'KILL' }]);
         const { current } = store.getState().branches;

@@ -11,13 +11,14 @@ import { focusWorkload } from '../../store/actions/focus';
 import { dismissLinkNotice, showLinkedPage, showLinkNotice } from '../../store/actions/navigation';
 import type { BranchSet } from '../../store/branches';
 import { getScenarioBranches } from '../../store/branches';
+import { logError } from '../../store/logError';
 import { getListedPanels } from '../../store/panelSelectors';
-import { isReplaying } from '../../store/playback';
+import { getRequestedState } from '../../store/requestedState';
 import { formatSelection } from '../../store/selection';
 import { findRootWorkload } from '../../store/selectors';
 import type { AddressBar, OpenExtras } from '../../store/services/addressBar';
 import type { Library } from '../../store/services/library';
-import type { Session } from '../../store/services/session';
+import type { ArrivalHandler, Session } from '../../store/services/session';
 import { type State, type Store, select } from '../../store/store';
 import { getStepLabels } from '../playback/trackSegments';
 import { formatPanelNames, type LinkResolution, withVersionNote } from './linkResolution';
@@ -56,7 +57,8 @@ export function createAddressBar({
   library,
   prepareSession,
 }: AddressBarDeps): AddressBar {
-  let latestRequestId = 0;
+  /** Aborts when another link is followed. */
+  let visit = new AbortController();
   /** Whether the URL already names the next page, while the store still holds the previous one. */
   let isResolving = false;
   let lastHash = '';
@@ -73,7 +75,9 @@ export function createAddressBar({
 
   async function openCurrentHash(extras: OpenExtras = {}): Promise<void> {
     const raw = browserWindow.location.hash;
-    const requestId = ++latestRequestId;
+    visit.abort();
+    visit = new AbortController();
+    const { signal } = visit;
     clearTimeout(timer);
     shouldPush = false;
     lastHash = raw;
@@ -84,40 +88,36 @@ export function createAddressBar({
         if (resolved.openOptions !== null) await prepareSession?.();
         return resolved;
       })
-      .catch(() => null);
-    if (requestId !== latestRequestId) return;
+      .catch(logError);
+    if (signal.aborted) return;
     isResolving = false;
-    if (resolution === null) {
-      showLinkNotice(store, { kind: 'unfetched' });
-      return;
-    }
-    const isCurrent = () => requestId === latestRequestId;
-    await applyResolution(resolution, extras, isCurrent);
-    // The check fails if the run is closed or crashes first, which has its own message.
-    const link = isCurrent() ? await migrateOpenDocument(parsed.link).catch(() => null) : null;
-    const migrated = link && (await resolveLink({ ...parsed, link }, raw, library));
-    if (migrated !== null && isCurrent())
-      await applyResolution(
-        withVersionNote(migrated, { reason: 'barePackets' }),
-        extras,
-        isCurrent,
-      );
-    if (isCurrent()) writtenKey = getMomentKey(store.getState());
+    if (resolution === null) return showLinkNotice(store, { kind: 'unfetched' });
+    await applyResolution(resolution, extras, async (turn) => {
+      const link = await migrateOpenDocument(parsed.link, turn);
+      const migrated = link && (await resolveLink({ ...parsed, link }, raw, library));
+      if (migrated === null || signal.aborted) return;
+      const noted = withVersionNote(migrated, { reason: 'barePackets' });
+      await applyResolution(noted, { ...extras, turn });
+    });
   }
 
+  /** `afterCheck` runs, like the check of the link, before any command that the user gives early. */
   async function applyResolution(
-    { place, view, openOptions, ...rest }: LinkResolution,
-    { view: extraView, fromLessonStep }: OpenExtras,
-    isCurrent: () => boolean,
+    { place, view, openOptions, linkedAt, live }: LinkResolution,
+    { view: extraView, fromLessonStep, turn: opener = session }: OpenExtras,
+    afterCheck?: (turn: Session) => Promise<void>,
   ): Promise<void> {
+    const { signal } = visit;
     liveRun?.close();
-    liveRun = rest.live ?? null;
-    const { run, branches, playback } = store.getState();
+    liveRun = live ?? null;
+    const { run, branches, request } = store.getState();
     // While a run loads, the store still holds the one before it.
     const isSameRun =
       openOptions !== null &&
-      playback.state !== 'loading' &&
+      request.run === null &&
+      request.failure === null &&
       getRunKey(openOptions.input, openOptions.branchSet) === getRunKey(run?.input, branches);
+    opener.cancelCommands();
     showLinkedPage(store, {
       place:
         place.page === 'stage' && fromLessonStep !== undefined
@@ -127,29 +127,42 @@ export function createAddressBar({
       extraView,
       loadsRun: openOptions !== null && !isSameRun,
     });
-    if (openOptions === null) session.close();
-    else if (isSameRun) {
-      select(store, openOptions.selection);
-      if (openOptions.workload) focusWorkload(store, openOptions.workload);
-      session.pauseAndSeek(openOptions.moment);
-      if (openOptions.comparedBranchName !== (store.getState().comparedBranch?.name ?? null))
-        await session.compareWith(openOptions.comparedBranchName);
-      await session.waitUntilSettled();
-    } else await session.open(openOptions);
-    if (!isCurrent()) return;
-    if (liveRun !== null) followLiveRun(liveRun);
-    // Only a fingerprint or an event's number can differ from the run.
-    if (
-      !openOptions ||
-      !(openOptions.expectedFingerprint || 'eventCount' in Object(openOptions.moment))
-    )
+    if (openOptions === null) {
+      session.close();
+      writtenKey = null;
       return;
-    // Verification fails if the run is closed first, which needs no message.
-    await loadVerification()
-      .then(({ verifyLink }) =>
-        verifyLink({ store, session, isCurrent }, openOptions, rest.linkedAt),
-      )
-      .catch(() => undefined);
+    }
+    const { selection, moment, comparedBranchName } = openOptions;
+    // What the user changes of these while the run opens has yet to be written.
+    const linked = { place: store.getState().place, view: store.getState().view, selection };
+    // Only a fingerprint or an event's number can differ from the run.
+    const mayDiffer = openOptions.expectedFingerprint !== null || 'eventCount' in Object(moment);
+    let onChecked = () => {};
+    const checked = new Promise<void>((resolve) => {
+      onChecked = resolve;
+    });
+    const checkLink: ArrivalHandler = async (turn, isAtMoment) => {
+      if (isAtMoment && mayDiffer)
+        await loadVerification()
+          .then(({ verifyLink }) => verifyLink({ store, turn, signal }, openOptions, linkedAt))
+          .catch(logError);
+      if (signal.aborted) return;
+      if (isAtMoment) writtenKey = getMomentKey({ ...store.getState(), ...linked });
+      await afterCheck?.(turn);
+      onChecked();
+    };
+    if (isSameRun) {
+      select(store, selection);
+      if (openOptions.workload) focusWorkload(store, openOptions.workload);
+      opener.cancelSeek();
+      opener.pauseAndSeek(moment);
+      if (comparedBranchName !== (store.getState().comparedBranch?.name ?? null))
+        void opener.compareWith(comparedBranchName);
+      await opener.enqueue((turn) => checkLink(turn, true));
+    } else await opener.open(openOptions, checkLink);
+    if (live && !signal.aborted) followLiveRun(live);
+    // The check may also fail or be dropped.
+    if (mayDiffer) await Promise.race([checked, opener.waitUntilSettled()]);
   }
 
   /** Plays a live run as it progresses, until the user pauses. */
@@ -165,26 +178,26 @@ export function createAddressBar({
    * Returns the link with `cluster.network.raw` set if its document needs that, which only running
    * it shows. A link with an engine number already says which network it was made with.
    */
-  async function migrateOpenDocument({ route, view }: Link): Promise<Link | null> {
+  async function migrateOpenDocument({ route, view }: Link, turn: Session): Promise<Link | null> {
     const isOlder = store.getState().run?.input.scenario.isOlder === true;
     if (route.kind !== 'custom' || view.engine !== undefined || !isOlder) return null;
     const { mayNeedBarePackets, withBarePackets } = await loadMigrations();
     if (!mayNeedBarePackets(route.document)) return null;
-    const isNeeded = await session.query('needsBarePackets', {});
+    const isNeeded = await turn.query('needsBarePackets', {});
     return isNeeded
       ? { route: { ...route, document: withBarePackets(route.document) }, view }
       : null;
   }
 
   /** Builds the link to the paused moment, with its fingerprint. */
-  async function buildFingerprintedLink(): Promise<Link> {
+  async function buildFingerprintedLink({ query } = session): Promise<Link> {
     const state = store.getState();
     // A link to a lesson step needs no fingerprint.
     if (state.place.page !== 'stage' || state.run === null) return buildLink(state);
     const [link, { fingerprint }, { checksums }] = await Promise.all([
       buildLink(state),
-      session.query('fingerprint', {}),
-      session.query('traceChecksums', {}),
+      query('fingerprint', {}),
+      query('traceChecksums', {}),
     ]);
     return {
       ...link,
@@ -195,19 +208,18 @@ export function createAddressBar({
   async function writeHash(method: 'pushState' | 'replaceState'): Promise<void> {
     clearTimeout(timer);
     const state = store.getState();
-    const result = withStepsSkipped(state);
+    const result = getStateToWrite(state);
     const momentKey = getMomentKey(state);
     if (isResolving || momentKey === null || momentKey === writtenKey) return;
-    const [requestId, hashAtStart] = [latestRequestId, browserWindow.location.hash];
-    // The fingerprint query fails if the run is closed or crashes meanwhile.
+    const [{ signal }, hashAtStart] = [visit, browserWindow.location.hash];
     const link = await (result === state ? buildFingerprintedLink() : buildLink(result)).catch(
-      () => null,
+      logError,
     );
     if (link === null) return;
     const hash = await formatLink(withStepLabel(link, state));
     if (getMomentKey(store.getState()) !== momentKey) return;
     // Do not overwrite a link that was followed meanwhile.
-    if (requestId !== latestRequestId || hashAtStart !== browserWindow.location.hash) return;
+    if (signal.aborted || hashAtStart !== browserWindow.location.hash) return;
     writtenKey = momentKey;
     lastHash = hash;
     // An iframe shares its history with the host page, so never push there.
@@ -247,7 +259,7 @@ export function createAddressBar({
         unsubscribe();
         clearTimeout(timer);
         // A link that is still loading must not open afterwards.
-        latestRequestId += 1;
+        visit.abort();
       };
     },
     async waitUntilOpened() {
@@ -262,7 +274,7 @@ export function createAddressBar({
     },
     open(hash, extras) {
       browserWindow.history.replaceState(null, '', hash);
-      openPromise = openCurrentHash(extras);
+      openPromise = openCurrentHash(extras).catch((error: unknown) => void logError(error));
       return openPromise;
     },
     async reseed(seed) {
@@ -274,12 +286,15 @@ export function createAddressBar({
       if (isEmbed()) void this.open(hash, {});
       else browserWindow.location.hash = hash;
     },
-    async getMomentLink() {
-      if (!isReplaying(store.getState().playback)) session.pause();
-      // Wait for pending changes to the run.
-      await waitUntilLoaded(store);
-      await session.waitUntilSettled();
-      return buildFingerprintedLink();
+    async getMomentLink({ keepsPlaying = false } = {}) {
+      if (!('route' in store.getState().place)) return buildLink(store.getState());
+      const link = await session.enqueue(async (turn) => {
+        if (!keepsPlaying) turn.pause();
+        await turn.waitUntilSettled();
+        return buildFingerprintedLink(turn);
+      });
+      if (link === undefined) throw new DOMException('the run was left', 'AbortError');
+      return link;
     },
     async toUrl(link) {
       return `${store.getState().view.pageForAll || browserWindow.location.href.replace(/[?#].*/s, '')}${await formatLink(withStepLabel(link, store.getState()), true)}`;
@@ -306,18 +321,6 @@ function withStepLabel(link: Link, { place, run }: State): Link {
   const stepLabel =
     step && run && isCurrentRoute ? getStepLabels(run.input.scenario)[step - 1] : undefined;
   return stepLabel === undefined ? link : { ...link, view: { ...view, number: stepLabel } };
-}
-
-function waitUntilLoaded(store: Store): Promise<void> {
-  return new Promise((resolve) => {
-    const check = () => {
-      if (store.getState().playback.state === 'loading') return;
-      unsubscribe();
-      resolve();
-    };
-    const unsubscribe = store.subscribe(check);
-    check();
-  });
 }
 
 /** Equal inputs come from the same parser, so their keys are in the same order. */
@@ -435,19 +438,22 @@ async function getBranchParams({
   };
 }
 
-/** While a command's steps play, the URL already has its result, so a reload loses nothing. */
-function withStepsSkipped(state: State): State {
+/**
+ * The URL has an edit while the player works on it, and a command's result while its steps play,
+ * so a reload loses nothing.
+ */
+function getStateToWrite(state: State): State {
   const { playback, steps, instant } = state;
   if (playback.state !== 'playing' || !steps.present || playback.until !== steps.present)
-    return state;
+    return getRequestedState(state);
   const result = { ...instant, at: steps.present, eventCount: 0, event: null };
   return { ...state, playback: { state: 'paused' }, instant: result };
 }
 
-/** A key that changes whenever the URL should; null while the run is playing or loading. */
+/** A key that changes whenever the URL should; null while the run is playing or opening. */
 export function getMomentKey(state: State): string | null {
   const { place, run, instant, selection, view, playback, branches, comparedBranch, marks } =
-    withStepsSkipped(state);
+    getStateToWrite(state);
   if (place.page === 'lesson' && run !== null)
     return JSON.stringify([place.step, run.input.seed, view.lang, view.theme]);
   const isPaused = playback.state === 'paused' || playback.state === 'atEnd';

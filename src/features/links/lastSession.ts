@@ -8,6 +8,7 @@ import { isJsonObject } from '../../sim/kernel/json';
 import { randomUint32 } from '../../sim/kernel/random';
 import type { Branch } from '../../store/branches';
 import { getPresentTime } from '../../store/commandSteps';
+import { getRequestedState } from '../../store/requestedState';
 import { storageKey } from '../../store/storage/keys';
 import { readStored, updateStored } from '../../store/storage/storage';
 import { markUnstored } from '../../store/storage/unstored';
@@ -106,7 +107,8 @@ export function saveLastSessions(store: Store): () => void {
    * session that the next save replaces.
    */
   let baseline = { branches: store.getState().branches.list };
-  return store.subscribe((state) => {
+  return store.subscribe((shown) => {
+    const state = getRequestedState(shown);
     const { branches, playback, steps } = state;
     const cluster = getSessionCluster(state);
     const hasEdited = branches.past.length + branches.future.length > 0;

@@ -1,5 +1,7 @@
 import { formatLink } from '../../protocols/link/link';
+import { logError } from '../../store/logError';
 import { isReplaying } from '../../store/playback';
+import { getRequestedState } from '../../store/requestedState';
 import type { AddressBar } from '../../store/services/addressBar';
 import { storageKey } from '../../store/storage/keys';
 import { updateStored } from '../../store/storage/storage';
@@ -14,13 +16,13 @@ import { getHistoryEntryKey } from './restoreAfterReload';
  */
 export function savePositionOnLeave(store: Store, address: AddressBar): void {
   let preparedLink = '';
-  let latestRequestId = 0;
+  let preparedFor: State | undefined;
   async function prepare(state: State): Promise<void> {
-    const requestId = ++latestRequestId;
+    preparedFor = state;
     // A live run has no instant to return to.
     const hasMoment = 'route' in state.place && state.place.route.kind !== 'live' && state.run;
-    const link = hasMoment ? await buildLink(state).then(formatLink, () => '') : '';
-    if (requestId === latestRequestId) preparedLink = link.slice(1);
+    const link = hasMoment ? await buildLink(state).then(formatLink, logError) : null;
+    if (preparedFor === state) preparedLink = link?.slice(1) ?? '';
   }
   const getLinkInputs = ({
     place,
@@ -34,15 +36,16 @@ export function savePositionOnLeave(store: Store, address: AddressBar): void {
     ...[place, run?.input, branches.current, branches.list, comparedBranch?.name],
     ...[selection, marks.bookmarks, view],
   ];
-  void prepare(store.getState());
-  store.subscribe((current, before) => {
-    const old = getLinkInputs(before);
+  void prepare(getRequestedState(store.getState()));
+  store.subscribe((shown, before) => {
+    const current = getRequestedState(shown);
+    const old = getLinkInputs(getRequestedState(before));
     if (getLinkInputs(current).some((part, i) => part !== old[i])) void prepare(current);
   });
 
   /** Returns the fragment that shows what is on screen, without its `#`. */
   function getFragmentOnScreen(): string {
-    const { playback, instant } = store.getState();
+    const { playback, instant } = getRequestedState(store.getState());
     // During a replay, the URL has its target, which is where the user wants to be.
     const isInUrl = isReplaying(playback) || (address.isUpToDate() && playback.state !== 'playing');
     if (isInUrl || preparedLink === '') return window.location.hash.slice(1);

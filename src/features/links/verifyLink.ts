@@ -1,7 +1,6 @@
 /** Checks that the opened run is at the moment that its link describes. */
 
 import { formatRunTime } from '../../player/narration';
-import type { SeekTarget } from '../../player/types';
 import { ENGINE } from '../../protocols/link/link';
 import { showLinkNotice } from '../../store/actions/navigation';
 import type { LinkAdjustment, LinkNoticeData } from '../../store/appLocation';
@@ -11,9 +10,10 @@ import { isAtMoment } from '../playback/isAtMoment';
 
 interface VerifyDeps {
   readonly store: Store;
-  readonly session: Session;
-  /** False once another link has been followed. */
-  readonly isCurrent: () => boolean;
+  /** The turn of the command that has opened the run, which has reached the link's moment. */
+  readonly turn: Session;
+  /** Aborts when another link is followed. */
+  readonly signal: AbortSignal;
 }
 
 /**
@@ -22,7 +22,7 @@ interface VerifyDeps {
  * means nothing in a run that has changed. Rejects if the run is closed meanwhile.
  */
 export async function verifyLink(
-  { store, session, isCurrent }: VerifyDeps,
+  { store, turn, signal }: VerifyDeps,
   options: OpenRunOptions,
   linkedAt: number | undefined,
 ): Promise<void> {
@@ -30,34 +30,27 @@ export async function verifyLink(
   const linkedEventCount =
     typeof moment === 'object' && 'eventCount' in moment ? moment.eventCount : undefined;
   if (expected === null && (linkedEventCount === undefined || linkedAt === undefined)) return;
-
-  /** A distant moment may still be computing, and the user may navigate elsewhere meanwhile. */
-  async function waitForMoment(target: SeekTarget): Promise<boolean> {
-    if (store.getState().playback.state !== 'seeking') return isCurrent();
-    await session.waitUntilSettled();
-    return isCurrent() && isAtMoment(store.getState(), target);
-  }
-
-  if (store.getState().run === null || !(await waitForMoment(moment))) return;
+  if (store.getState().request.failure !== null) return;
   const isStale =
     linkedAt !== undefined &&
     isAtMoment(store.getState(), moment) &&
     store.getState().instant.at !== linkedAt;
-  let comparison = expected && (await session.query('proof', expected));
-  if (comparison?.ok || !isCurrent()) return;
+  let comparison = expected && (await turn.query('proof', expected));
+  if (comparison?.ok || signal.aborted) return;
   if (isStale) {
     // Unlike a seek, opening is not stopped by an unanswered question.
-    await session.open({ ...options, moment: { at: linkedAt } });
-    if (!(await waitForMoment({ at: linkedAt }))) return;
-    comparison = expected && (await session.query('proof', { ...expected, eventCount: undefined }));
+    await turn.open({ ...options, moment: { at: linkedAt } });
+    await turn.waitUntilSettled();
+    if (!isAtMoment(store.getState(), { at: linkedAt })) return;
+    comparison = expected && (await turn.query('proof', { ...expected, eventCount: undefined }));
   }
-  const { run, instant } = store.getState();
+  const { instant } = store.getState();
   const isMismatch = expected !== null && comparison?.ok === false;
   if (!isMismatch && !isStale) return;
   const checksums = expected?.checksums ?? '';
-  const divergence = isMismatch ? await session.query('checksumMismatch', { checksums }) : null;
+  const divergence = isMismatch ? await turn.query('checksumMismatch', { checksums }) : null;
   const { place: location } = store.getState();
-  if (location.page !== 'stage' || store.getState().run?.input !== run?.input) return;
+  if (location.page !== 'stage' || signal.aborted) return;
   // The notice of a damaged or migrated link already explains the difference.
   if (location.notice !== null && location.notice.kind !== 'adjusted') return;
   const adjustments = location.notice?.adjustments ?? [];

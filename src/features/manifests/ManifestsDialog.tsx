@@ -24,13 +24,17 @@ const ChangesView = lazyComponent(() => import('../history/ChangesView'));
 export default function ManifestsDialog({ request }: { readonly request: ManifestsRequest }) {
   const { store, session } = useOrrery();
   const labels = manifestTexts[useOrreryState(({ view }) => view.lang)];
-  const [wasPlaying] = useState(
-    () => isPlaying(store.getState().playback) && !isCatchingUp(store.getState()),
-  );
-  // The worker answers in order, so the editor's first query already sees the present.
+  const wasPlaying = useRef(false);
+  // An earlier command may still be on its way to the present.
+  const [isAtPresent, setAtPresent] = useState(false);
   useLayoutEffect(() => {
-    if (isCatchingUp(store.getState())) session.look({ at: getPresentTime(store.getState()) });
-    else session.pause();
+    void session.enqueue((turn) => {
+      const state = store.getState();
+      wasPlaying.current ||= isPlaying(state.playback) && !isCatchingUp(state);
+      if (isCatchingUp(state)) turn.look({ at: getPresentTime(state) });
+      else turn.pause();
+      void turn.enqueue(() => setAtPresent(true));
+    });
   }, [store, session]);
   const saved = useRef<string | null>(null);
   /** The moment that the user has chosen to go to. */
@@ -39,7 +43,7 @@ export default function ManifestsDialog({ request }: { readonly request: Manifes
     if (request.kind === 'file') request.onClose(saved.current);
     changeView(store, { manifests: null });
     if (destination.current !== null) session.pauseAndSeek({ eventCount: destination.current });
-    else if (wasPlaying) void session.waitForEdits().then(() => session.play());
+    else void session.enqueue((turn) => wasPlaying.current && turn.play());
   }
   return (
     <Modal className="manifests" labelledBy="manifests-title" onClose={onClose}>
@@ -56,7 +60,7 @@ export default function ManifestsDialog({ request }: { readonly request: Manifes
           {request.kind === 'file' && (
             <FileEditor file={request.file} saved={saved} onDone={close} />
           )}
-          {request.kind === 'export' && (
+          {request.kind === 'export' && isAtPresent && (
             <ExportView
               id={request.id}
               onGoTo={(eventCount) => {
@@ -65,8 +69,10 @@ export default function ManifestsDialog({ request }: { readonly request: Manifes
               }}
             />
           )}
-          {request.kind === 'changes' && <ChangesView />}
-          {request.kind === 'edit' && <KubectlEditEditor line={request.line} onDone={close} />}
+          {request.kind === 'changes' && isAtPresent && <ChangesView />}
+          {request.kind === 'edit' && isAtPresent && (
+            <KubectlEditEditor line={request.line} onDone={close} />
+          )}
           {request.kind === 'apply' && <ApplyEditor arrived={request.arrived} onDone={close} />}
         </>
       )}

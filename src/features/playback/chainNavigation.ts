@@ -1,6 +1,7 @@
 /** Moves the selection along an event's causal chain. */
 
 import type { CausalChainView } from '../../sim/cluster/contract';
+import { formatSelection } from '../../store/selection';
 import { findEventById } from '../../store/selectors';
 import type { Session } from '../../store/services/session';
 import { getQuestionHorizon, type State, type Store, select } from '../../store/store';
@@ -10,23 +11,38 @@ let trail: number[] = [];
 
 /** `[` selects the cause of the selected event; `]` selects its effect. */
 export function walkToCause(store: Store, session: Session): void {
-  const chain = selectVisibleChain(store.getState());
-  // The latest upstream event is always a direct cause.
-  const hiddenCause = isConsistencyCluster(store) ? chain?.upstream.at(-1) : undefined;
-  const cause = chain?.path.at(-2)?.id ?? hiddenCause;
-  if (chain === null || cause === undefined) return;
-  trail = [...trail, chain.event];
-  goToEvent(store, session, cause);
+  walk(store, session, (chain) => {
+    // The latest upstream event is always a direct cause.
+    const hiddenCause = isConsistencyCluster(store) ? chain.upstream.at(-1) : undefined;
+    const cause = chain.path.at(-2)?.id ?? hiddenCause;
+    if (cause !== undefined) trail = [...trail, chain.event];
+    return cause;
+  });
 }
 
 export function walkToEffect(store: Store, session: Session): void {
-  const chain = selectVisibleChain(store.getState());
-  if (chain === null) return;
-  const back = trail.at(-1);
-  const isBack = back !== undefined && chain.downstream.includes(back);
-  const next = isBack ? back : findNextEffect(store, chain.effects[0]?.id, chain.downstream);
-  trail = isBack ? trail.slice(0, -1) : [];
-  if (next !== undefined) goToEvent(store, session, next);
+  walk(store, session, (chain) => {
+    const back = trail.at(-1);
+    const isBack = back !== undefined && chain.downstream.includes(back);
+    trail = isBack ? trail.slice(0, -1) : [];
+    return isBack ? back : findNextEffect(store, chain.effects[0]?.id, chain.downstream);
+  });
+}
+
+/** The store may still hold the chain of the previous selection, so each press asks for its own. */
+function walk(
+  store: Store,
+  session: Session,
+  chooseEvent: (chain: CausalChainView) => number | undefined,
+): void {
+  void session.enqueue(async (turn) => {
+    const { selection } = store.getState();
+    const name = selection?.kind === 'entity' ? null : formatSelection(selection);
+    const whole = name === null ? null : await turn.query('chain', { selection: name });
+    const chain = selectVisibleChain({ ...store.getState(), chain: whole });
+    const id = chain === null ? undefined : chooseEvent(chain);
+    if (id !== undefined) goToEvent(store, turn, id);
+  });
 }
 
 /** Falls back to indirect effects if the direct ones are invisible bookkeeping. */

@@ -1,8 +1,9 @@
 /** Finds where Next and Back stop in a Kubernetes run without narration. Loaded on first use. */
 
-import type { Player } from '../../player/types';
 import { getStagePanel } from '../../store/panelSelectors';
-import { getUserActions, type State, type Store } from '../../store/store';
+import { getUserActions, type State } from '../../store/store';
+import type { CommandContext } from './commandContext';
+import { isRunUsable } from './cursorCommands';
 
 /** Builds the query that returns both the stops in a user's branch and their narration. */
 export function getConsequencesQuery(state: State): { after: number; workload: string } | null {
@@ -15,13 +16,12 @@ function showsWorkloadPanel(state: State): boolean {
   return getStagePanel(state)?.name === 'workload';
 }
 
-/** `stops` are the generic stops. Resolves to null if the user navigated elsewhere meanwhile. */
+/** `stops` are the generic stops. */
 export async function findClusterStops(
-  store: Store,
-  query: Player['query'],
+  { store, session: { query }, turn }: CommandContext,
   stops: readonly number[],
   isForward: boolean,
-): Promise<readonly number[] | null> {
+): Promise<readonly number[]> {
   const state = store.getState();
   const request = getConsequencesQuery(state);
   if (request === null && !showsWorkloadPanel(state)) return stops;
@@ -31,9 +31,7 @@ export async function findClusterStops(
       request === null
         ? await query('workloadChangeTimes', { id: state.workload })
         : (await query('consequences', request)).map(({ at }) => at);
-    const { run, instant, branches } = store.getState();
-    if (run?.input.scenario !== state.run?.input.scenario) return null;
-    if (branches.current !== state.branches.current) return null;
+    const { instant } = store.getState();
     const later = changeTimes.filter((at) => at > first && at < instant.end.at);
     const allStops = [first, ...later, instant.end.at];
     if (request === null) return later.length > 0 ? allStops : stops;
@@ -42,18 +40,8 @@ export async function findClusterStops(
     const isKnown =
       queriedState.run?.isComplete !== false || next <= (queriedState.run?.computedUntil ?? 0);
     if (isKnown || !isForward || state.playback.state === 'playing') return allStops;
-    await waitForMoreComputed(store, queriedState);
-    if (store.getState().instant.at !== state.instant.at) return null;
+    const { run } = queriedState;
+    await turn.waitUntil(() => store.getState().run !== run || !isRunUsable(store.getState()));
+    if (!isRunUsable(store.getState())) return allStops;
   }
-}
-
-function waitForMoreComputed(store: Store, { run }: State): Promise<void> {
-  return new Promise((resolve) => {
-    if (store.getState().run !== run) return resolve();
-    const unsubscribe = store.subscribe((state) => {
-      if (state.run === run) return;
-      unsubscribe();
-      resolve();
-    });
-  });
 }

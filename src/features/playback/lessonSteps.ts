@@ -1,6 +1,5 @@
 /** Steps through a lesson in Explore: forward by playing to the next stop, otherwise by jumping. */
 
-import type { Player, SeekTarget } from '../../player/types';
 import {
   findLessonStepAt,
   getLessonStepStop,
@@ -8,8 +7,8 @@ import {
   getPreviousStop,
 } from '../../store/lessonSteps';
 import type { LoadedRun } from '../../store/loadedRun';
+import { logError } from '../../store/logError';
 import { parseSelection } from '../../store/selection';
-import type { LessonSteps } from '../../store/services/session';
 import {
   getQuestionHorizon,
   getUserActions,
@@ -18,15 +17,8 @@ import {
   select,
 } from '../../store/store';
 import { skipQuestion } from './branching';
-
-interface LessonStepsDeps {
-  readonly store: Store;
-  readonly query: Player['query'];
-  readonly pauseAndSeek: (target: SeekTarget) => void;
-  readonly play: (until: number) => void;
-  readonly onLessonStop: () => void;
-  readonly returnToOriginalRun: () => void;
-}
+import { afterStepsKnown, type CommandContext } from './commandContext';
+import { pauseAndSeek, play } from './cursorCommands';
 
 /** A run without narration is divided into about this many stops. */
 const MAX_STOPS_PER_RUN = 12;
@@ -54,97 +46,99 @@ function getStopsWithoutLesson({ run, instant: { end } }: State): readonly numbe
   return [0, ...lastEventTimes.values(), end.at];
 }
 
-export function createLessonSteps({
-  store,
-  query,
-  pauseAndSeek,
-  play,
-  onLessonStop,
-  returnToOriginalRun,
-}: LessonStepsDeps): LessonSteps {
-  function jumpTo(run: LoadedRun | null, stop: number | null): void {
-    if (run === null || stop === null) return;
-    focusOn(run, stop);
-    pauseAndSeek({ at: stop });
-  }
+export function nextLessonStep(context: CommandContext): void | Promise<void> {
+  return navigate(context, 1, goToNextStop);
+}
 
-  /** Selects the entity that the step's narration is about. */
-  function focusOn(run: LoadedRun, stop: number): void {
-    if (getUserActions(store.getState()).length > 0) return;
-    const index = findLessonStepAt(run.lesson.steps, stop);
-    const focus = run.input.scenario.lesson[index]?.focus[0];
-    if (focus !== undefined) select(store, parseSelection(focus));
-  }
+export function previousLessonStep(context: CommandContext): void | Promise<void> {
+  return navigate(context, -1, goToPreviousStop);
+}
 
-  /** Without lesson steps, a Kubernetes run supplies more meaningful stops. */
-  function withStops(
-    isForward: boolean,
-    navigate: (stops: readonly number[] | null) => void,
-  ): () => void {
-    return () => {
-      const state = store.getState();
-      const stops = getGenericStops(state);
-      if (stops === null || state.run?.input.scenario.cluster.kube == null) return navigate(stops);
+export function goToLessonStep(context: CommandContext, index: number): void {
+  const { run } = context.store.getState();
+  jumpTo(context, run && getLessonStepStop(run.lesson.steps, index));
+}
+
+/** A command's steps come first. Without lesson steps, a Kubernetes run supplies its own stops. */
+function navigate(
+  context: CommandContext,
+  direction: 1 | -1,
+  goToStop: (context: CommandContext, stops: readonly number[] | null) => void,
+): void | Promise<void> {
+  const { store, session, turn } = context;
+  return afterStepsKnown(context, () => {
+    if (context.controls?.step(direction, session)) return;
+    const stops = getGenericStops(store.getState());
+    const { run } = store.getState();
+    if (stops === null || run?.input.scenario.cluster.kube == null) return goToStop(context, stops);
+    return (
       import('./clusterStops')
-        .then(({ findClusterStops }) => findClusterStops(store, query, stops, isForward))
-        .then(
-          (refinedStops) => refinedStops && navigate(refinedStops),
-          // Offline, fall back to the generic stops.
-          () => navigate(getGenericStops(store.getState())),
-        );
-    };
-  }
+        .then(({ findClusterStops }) => findClusterStops(context, stops, direction > 0))
+        // Offline, the generic stops will do.
+        .catch(logError)
+        .then((clusterStops) => {
+          if (!turn.signal.aborted) goToStop(context, clusterStops ?? stops);
+        })
+    );
+  });
+}
 
-  return {
-    nextLessonStep: withStops(true, (stops) => {
-      const { run, instant, playback, view } = store.getState();
-      if (run === null) return;
-      // While a step is playing, Next first jumps to its end.
-      const until = playback.state === 'playing' ? playback.until : null;
-      // Next skips an open question, because a clicker has no other key.
-      const isAtQuestion = getQuestionHorizon(store.getState()) === instant.at;
-      skipQuestion(store);
-      let genericStop = stops?.find((at) => at > instant.at);
-      // The uncomputed part of the run only appears to have no events.
-      if (genericStop === instant.end.at && !run.isComplete)
-        genericStop = Math.min(
-          genericStop,
-          instant.at + Math.ceil(genericStop / MAX_STOPS_PER_RUN),
-        );
-      const stop = until ?? genericStop ?? getNextStop(run.lesson.steps, instant.at);
-      if (stop === null) {
-        // The next step's stop is known only once the run has been computed that far.
-        const pending = run.lesson.steps.findIndex(({ isPending }) => isPending === true);
-        if (pending >= 0) {
-          pauseAndSeek({ lessonStep: pending });
-          onLessonStop();
-        } else if (isAtQuestion) play(instant.end.at);
-        else if (view.presenting && isFoundRun(store.getState())) goToPreviousPage(store);
-        return;
-      }
-      if (until === null && !view.reducedMotion) {
-        focusOn(run, stop);
-        play(stop);
-      } else {
-        jumpTo(run, stop);
-        onLessonStop();
-      }
-    }),
-    previousLessonStep: withStops(false, (genericStops) => {
-      const { run, instant } = store.getState();
-      const stop =
-        genericStops === null
-          ? getPreviousStop(run?.lesson.steps ?? [], instant.at)
-          : genericStops.findLast((at) => at < instant.at);
-      if (stop != null) jumpTo(run, stop);
-      else if (getUserActions(store.getState()).length > 0) returnToOriginalRun();
-      else goToPreviousPage(store);
-    }),
-    goToLessonStep(index) {
-      const { run } = store.getState();
-      jumpTo(run, run && getLessonStepStop(run.lesson.steps, index));
-    },
-  };
+function goToNextStop(context: CommandContext, stops: readonly number[] | null): void {
+  const { store, onLessonStop } = context;
+  const { run, instant, request, view } = store.getState();
+  if (run === null) return;
+  // While a step is playing, Next first jumps to its end.
+  const until = request.playing?.until ?? null;
+  // Next skips an open question, because a clicker has no other key.
+  const isAtQuestion = getQuestionHorizon(store.getState()) === instant.at;
+  skipQuestion(store);
+  let genericStop = stops?.find((at) => at > instant.at);
+  // The uncomputed part of the run only appears to have no events.
+  if (genericStop === instant.end.at && !run.isComplete)
+    genericStop = Math.min(genericStop, instant.at + Math.ceil(genericStop / MAX_STOPS_PER_RUN));
+  const stop = until ?? genericStop ?? getNextStop(run.lesson.steps, instant.at);
+  if (stop === null) {
+    // The next step's stop is known only once the run has been computed that far.
+    const pending = run.lesson.steps.findIndex(({ isPending }) => isPending === true);
+    if (pending >= 0) {
+      pauseAndSeek(context, { lessonStep: pending });
+      onLessonStop();
+    } else if (isAtQuestion) play(context, instant.end.at);
+    else if (view.presenting && isFoundRun(store.getState())) goToPreviousPage(store);
+  } else if (until === null && !view.reducedMotion) {
+    focusOn(store, run, stop);
+    play(context, stop);
+  } else {
+    jumpTo(context, stop);
+    onLessonStop();
+  }
+}
+
+function goToPreviousStop(context: CommandContext, stops: readonly number[] | null): void {
+  const { store, session } = context;
+  const { run, instant } = store.getState();
+  const stop =
+    stops === null
+      ? getPreviousStop(run?.lesson.steps ?? [], instant.at)
+      : stops.findLast((at) => at < instant.at);
+  if (stop != null) jumpTo(context, stop);
+  else if (getUserActions(store.getState()).length > 0) void session.returnToOriginalRun();
+  else goToPreviousPage(store);
+}
+
+function jumpTo(context: CommandContext, stop: number | null): void {
+  const { run } = context.store.getState();
+  if (run === null || stop === null) return;
+  focusOn(context.store, run, stop);
+  pauseAndSeek(context, { at: stop });
+}
+
+/** Selects the entity that the step's narration is about. */
+function focusOn(store: Store, run: LoadedRun, stop: number): void {
+  if (getUserActions(store.getState()).length > 0) return;
+  const index = findLessonStepAt(run.lesson.steps, stop);
+  const focus = run.input.scenario.lesson[index]?.focus[0];
+  if (focus !== undefined) select(store, parseSelection(focus));
 }
 
 /**

@@ -45,19 +45,22 @@ export function switchToExplore(
  * Returns to the given step, else the step that the user came from, else the step at the current
  * instant.
  */
-export async function switchToLesson(store: Store, session: Session, to?: number): Promise<void> {
-  const before = store.getState();
-  const { place, run, instant, branches, comparedBranch, view } = before;
-  if (place.page !== 'stage' || run === null || !hasScenes(run.input.scenario)) return;
-  session.pause();
-  // The lesson narrates the original run; actions from Explore stay on their branch.
-  if (comparedBranch !== null) await session.compareWith(null);
-  if (branches.current !== 'A') await session.switchBranch('A');
-  // A run has few branches, and a class may have many questions.
-  if (view.whatIf !== null && getUserActions(before).length > 0)
-    await session.dropBranch(branches.current);
-  if (run.input.until !== undefined) await session.setRunEnd(undefined);
-  const { route, explicit, fromLessonStep } = place;
-  const step = to ?? fromLessonStep ?? Math.max(0, findLessonStepAt(run.lesson.steps, instant.at));
-  showPage(store, { page: 'lesson', route, explicit, notice: null, step, isReturn: true });
+export function switchToLesson(store: Store, session: Session, to?: number): Promise<void> {
+  return session.enqueue(async (turn) => {
+    const before = store.getState();
+    const { place, run, instant, branches, view } = before;
+    if (place.page !== 'stage' || run === null || !hasScenes(run.input.scenario)) return;
+    turn.pause();
+    // The lesson narrates the original run; actions from Explore stay on their branch.
+    await turn.compareWith(null);
+    if (branches.current !== 'A') await turn.switchBranch('A');
+    // A run has few branches, and a class may have many questions.
+    if (view.whatIf !== null && getUserActions(before).length > 0)
+      await turn.dropBranch(branches.current);
+    await turn.setRunEnd(undefined);
+    const { route, explicit, fromLessonStep } = place;
+    const step =
+      to ?? fromLessonStep ?? Math.max(0, findLessonStepAt(run.lesson.steps, instant.at));
+    showPage(store, { page: 'lesson', route, explicit, notice: null, step, isReturn: true });
+  });
 }

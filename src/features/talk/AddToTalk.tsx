@@ -6,7 +6,6 @@ import { MAX_TALK_PARTS } from '../../protocols/talk';
 import { TALK_PAGE } from '../../store/appLocation';
 import { getPresentTime } from '../../store/commandSteps';
 import { getUserActions } from '../../store/store';
-import { waitForConsole } from '../console/consoleController';
 import { createMomentPart, usePendingMoment, useTalkDraft } from './talkDraft';
 import { useTalkTexts } from './talkTexts';
 
@@ -24,10 +23,8 @@ export default function AddToTalk() {
     setPending(true);
     await address.waitUntilOpened();
     const id = store.getState().run?.input.scenario.id;
-    await waitForConsole();
     await session.waitUntilSettled();
     // A command whose steps are still playing is saved with its result.
-    await session.waitForEdits();
     const present = getPresentTime(store.getState());
     if (present > store.getState().instant.at) session.look({ at: present });
     const link = await address.getMomentLink();

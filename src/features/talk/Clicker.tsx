@@ -32,7 +32,7 @@ async function handleClick(orrery: Orrery, direction: Direction): Promise<void> 
   const { page } = store.getState().place;
   const pressedIn = getPartIndex(store.getState());
   if (!isOnDetour(store.getState()) && passToProjector(store.getState(), direction)) return;
-  await session.waitForEdits();
+  await session.waitUntilSettled();
   const state = store.getState();
   if (state.place.page !== page || isOpeningPart(state)) return;
   const { activity, view } = state;

@@ -78,6 +78,5 @@ export async function showCommand(
   const nextStart = times[index + 1];
   const resultAt = nextStart === undefined ? end : nextStart - GAP_MICROS;
   session.pauseAndSeek({ at: Math.max(start, resultAt) });
-  await session.waitUntilSettled();
-  await getCommandStepPlayer(orrery).rewind(position);
+  await getCommandStepPlayer(orrery).rewind(position, session);
 }

@@ -103,7 +103,7 @@ function PlaybackButtons() {
         name={isAtQuestion ? texts.answerFirst : texts[icon]}
         icon={icon}
         isDisabled={isAtQuestion}
-        onPress={session.toggle}
+        onPress={icon === 'pause' ? session.pause : session.play}
       />
       {renderStep('next', isAtEnd || isAtQuestion)}
     </fieldset>

@@ -22,6 +22,11 @@ export function runCommand(command: Command, ctx: CommandContext): void {
   runHandler(COMMAND_HANDLERS[command], ctx);
 }
 
+/** For a handler that reads what earlier commands may have yet to change. */
+function createQueuedCommand(handler: CommandHandler): CommandHandler {
+  return ({ store, session }) => void session.enqueue((turn) => handler({ store, session: turn }));
+}
+
 const COMMAND_HANDLERS: Readonly<Record<Command, CommandHandler>> = {
   ...GLOBAL_HANDLERS,
   playPause: ({ session }) => session.toggle(),
@@ -56,17 +61,16 @@ const COMMAND_HANDLERS: Readonly<Record<Command, CommandHandler>> = {
   },
   undo: ({ session }) => void session.undo(),
   redo: ({ session }) => void session.redo(),
-  bookmark: ({ store }) => {
+  bookmark: createQueuedCommand(({ store }) => {
     const { instant, run } = store.getState();
-    if (run === null) return;
-    toggleBookmarkAt(store, instant.at);
-  },
+    if (run !== null) toggleBookmarkAt(store, instant.at);
+  }),
   marks: createViewCommand(({ marksOpen }) => ({ marksOpen: !marksOpen })),
-  split: ({ store, session }) => {
+  split: createQueuedCommand(({ store, session }) => {
     const { branches, comparedBranch } = store.getState();
     const other = getBranchToCompare(branches);
     if (other !== undefined) void session.compareWith(comparedBranch === null ? other.name : null);
-  },
+  }),
   cutMode: createViewCommand(({ cutting }) =>
     cutting === null ? { cutting: { group: [] } } : { cutting: null },
   ),

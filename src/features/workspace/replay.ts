@@ -25,18 +25,10 @@ export function showReplays({ store, session }: Pick<Orrery, 'store' | 'session'
     session.preview(stored.picture);
   }
 
-  function onOutsideReplay({ playback, instant }: State): void {
-    const wasStored = pictureSource === 'stored';
+  function onOutsideReplay({ playback }: State): void {
     pictureSource = null;
-    if (playback.state === 'loading') {
-      // If a terminal command is pending, the cached transcript stays until that command replaces
-      // it.
-      if (!consoleStore.getState().isBusy) forgetTranscript();
-    } else if (wasStored && instant.eventCount === 0) {
-      // The replay was stopped before it reached the cached picture's moment, so the picture is
-      // replaced with the latest computed state.
-      session.preview();
-    }
+    // If a terminal command is pending, the cached transcript stays until that command replaces it.
+    if (playback.state === 'loading' && !consoleStore.getState().isBusy) forgetTranscript();
   }
 
   function onChange(state: State, before?: State): void {

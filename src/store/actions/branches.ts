@@ -22,10 +22,6 @@ export function labelBranch(store: Store, name: string, label: string, cursor: C
   store.setState(({ branches }) => ({ branches: renameBranch(branches, name, label, cursor) }));
 }
 
-export function restoreUndoHistory(store: Store, past: Branches['past']): void {
-  store.setState(({ branches }) => ({ branches: { ...branches, past } }));
-}
-
 export function showComparison(store: Store, comparedBranch: ComparedBranch): void {
   store.setState({ comparedBranch });
 }

@@ -1,7 +1,7 @@
 /** Store actions that move the user to another page, lesson step or notice. */
 
 import type { AppLocation, LinkNoticeData } from '../appLocation';
-import { reducePlayback } from '../playback';
+import { LOADING_PLAYBACK } from '../playback';
 import type { Store } from '../store';
 import { DEFAULT_VIEW, DIALOGS_CLOSED, LAB_PAGE_KEYS, pickView, type View } from '../view';
 
@@ -43,7 +43,7 @@ export function showLinkedPage(store: Store, { place, view, extraView, loadsRun 
     },
     ...(loadsRun && {
       linkCount: state.linkCount + 1,
-      playback: reducePlayback(state.playback, { type: 'LOAD' }),
+      playback: LOADING_PLAYBACK,
     }),
   }));
 }

@@ -3,33 +3,62 @@
  * The "player" computes the run incrementally and reports its progress.
  */
 
-import type { RunView } from '../../player/types';
+import type { OpenResult, RunView } from '../../player/types';
 import type { RunInput, UserAction } from '../../scenario/types';
-import { ORIGINAL_BRANCH } from '../branches';
-import { applyGrowth, type Instant } from '../instant';
+import { type Branches, ORIGINAL_BRANCH } from '../branches';
+import { NO_COMMAND_PLAYBACK } from '../commandSteps';
+import { clearAnswers } from '../guesses';
+import { applyFrame, applyGrowth, EMPTY_INSTANT, type Instant } from '../instant';
 import { EMPTY_TIMELINE } from '../loadedRun';
-import { reducePlayback } from '../playback';
+import type { RequestedRun } from '../request';
+import { getTimeToCompute } from '../seekTime';
 import { EMPTY_RUN_STATE, type State, type Store } from '../store';
-
-interface OpenedRun {
-  readonly run: RunView;
-  readonly input: RunInput;
-  readonly instant: Instant;
-  /** Other state to set in the same update, such as the run's branches and the selection. */
-  readonly extraState: Partial<State>;
-}
+import { applyRequestChanges } from './request';
 
 /** Shared by all stores, so that state outside a store can tell a lab's run from the page's. */
 let lastRunId = 0;
 
-export function showLoadedRun(store: Store, { run, input, instant, extraState }: OpenedRun): void {
-  store.setState((state) => ({
-    ...extraState,
-    ...toRunState(run, input, { ...state, ...extraState }),
-    runId: ++lastRunId,
-    instant,
-    playback: reducePlayback(state.playback, { type: 'LOADED' }),
-  }));
+/** Shows the requested run, which the player has opened. Its target stays if it is still pending. */
+export function showRequestedRun(store: Store, { run, frame, isTargetPending }: OpenResult): void {
+  store.setState((state) => {
+    const { run: requested, target } = state.request;
+    if (requested === null) return state;
+    const reset = { ...state, ...getResetState(state, requested), branches: requested.branches };
+    const instant = applyFrame(EMPTY_INSTANT, frame);
+    const shown = { ...reset, ...toRunState(run, requested.input, reset), instant };
+    const rest = isTargetPending &&
+      target && { ...target, ahead: getTimeToCompute(shown, target.to) };
+    const changes = applyRequestChanges(shown, { run: null, target: rest || null }, false);
+    return { ...shown, ...changes, runId: ++lastRunId };
+  });
+}
+
+/** Returns the state that does not carry over to the requested run. */
+function getResetState(state: State, { change, branches }: RequestedRun): Partial<State> {
+  switch (change.kind) {
+    case 'run':
+      return {
+        selection: change.selection,
+        workload: change.workload,
+        marks: { ...state.marks, bookmarks: change.bookmarks, search: '' },
+        steps: NO_COMMAND_PLAYBACK,
+        comparedBranch: null,
+        guesses: {},
+        chain: null,
+      };
+    case 'branch':
+      return {
+        steps: { ...NO_COMMAND_PLAYBACK, present: change.present },
+        // A branch cannot be compared with itself.
+        ...(state.comparedBranch?.name === branches.current && { comparedBranch: null }),
+        guesses: clearAnswers(state.guesses),
+        chain: null,
+      };
+    case 'restore':
+      return { steps: NO_COMMAND_PLAYBACK };
+    case 'end':
+      return {};
+  }
 }
 
 /** Stores the player's progress on the run that was opened with `input`. */
@@ -48,19 +77,29 @@ export function showGrownRun(store: Store, run: RunView, input: RunInput): void 
  * open.
  */
 export function extendLiveRun(store: Store, newActions: readonly UserAction[], now: number): void {
-  const { run, branches } = store.getState();
+  const { run, branches, request } = store.getState();
   if (run === null) return;
-  const showsOriginal = branches.current === ORIGINAL_BRANCH.name;
-  const actions = showsOriginal ? [...run.input.actions, ...newActions] : run.input.actions;
-  const list = branches.list.map((branch) =>
-    branch.name === ORIGINAL_BRANCH.name
-      ? { ...branch, actions: [...branch.actions, ...newActions] }
-      : branch,
-  );
+  const extend = (input: RunInput, before: Branches) => {
+    if (newActions.length === 0) return { input: { ...input, now }, branches: before };
+    const isOriginal = before.current === ORIGINAL_BRANCH.name;
+    const actions = isOriginal ? [...input.actions, ...newActions] : input.actions;
+    const list = before.list.map((branch) =>
+      branch.name === ORIGINAL_BRANCH.name
+        ? { ...branch, actions: [...branch.actions, ...newActions] }
+        : branch,
+    );
+    return { input: { ...input, actions, now }, branches: { ...before, list } };
+  };
+  const shown = extend(run.input, branches);
+  const requested = request.run && {
+    ...request.run,
+    ...extend(request.run.input, request.run.branches),
+  };
   store.setState({
-    run: { ...run, input: { ...run.input, actions, now } },
-    ...(newActions.length > 0 && showsOriginal && { runId: ++lastRunId }),
-    ...(newActions.length > 0 && { branches: { ...branches, list } }),
+    run: { ...run, input: shown.input },
+    branches: shown.branches,
+    ...(shown.input.actions !== run.input.actions && { runId: ++lastRunId }),
+    ...(requested && { request: { ...request, run: requested } }),
   });
 }
 

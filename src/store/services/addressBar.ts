@@ -2,6 +2,7 @@
 
 import type { Link } from '../../protocols/link/link';
 import type { View } from '../view';
+import type { Session } from './session';
 
 /** The interface of the service that keeps the URL and the open run in sync. */
 export interface AddressBar {
@@ -13,8 +14,8 @@ export interface AddressBar {
   open(hash: string, extras: OpenExtras): Promise<void>;
   /** Opens the same scenario with another seed, as a new history entry. */
   reseed(seed: number): void;
-  /** Returns a link to the current moment, with its fingerprint. Pauses the run. */
-  getMomentLink(): Promise<Link>;
+  /** Returns a link to the current moment, with its fingerprint. Pauses the run by default. */
+  getMomentLink(options?: { readonly keepsPlaying?: boolean }): Promise<Link>;
   /** Converts a link to an absolute URL. */
   toUrl(link: Link): Promise<string>;
   /** Adds the current moment as a history entry, so that Back returns to it. */
@@ -26,8 +27,10 @@ export interface AddressBar {
   retryOpen(): Promise<boolean>;
 }
 
-/** State to apply that links do not contain. */
+/** What to apply that links do not contain. */
 export interface OpenExtras {
+  /** Set by a command that opens the link as its own work, so that later commands are kept. */
+  readonly turn?: Session;
   readonly view?: Partial<View>;
   /** The lesson step from which Explore was entered. */
   readonly fromLessonStep?: number | undefined;

@@ -11,12 +11,37 @@ import type { Instant } from '../instant';
 import type { Selection } from '../selection';
 import type { Bookmark } from '../timelineMarks';
 
-/** The interface of the service that opens, plays and branches a run. */
+/**
+ * The interface of the service that opens, plays and branches a run. Its commands take effect in
+ * the order of their calls, each as if the caller had waited for the one before it.
+ */
 export interface Session extends LessonSteps, Branching {
-  open(options: OpenRunOptions): Promise<void>;
+  /**
+   * Drops the commands that wait, and resolves at the run's first frame. `onArrived` comes before
+   * any later command.
+   */
+  open(options: OpenRunOptions, onArrived?: ArrivalHandler): Promise<void>;
   /** Reopens a crashed run at the moment last shown. */
   restore(): Promise<void>;
+  /**
+   * Runs `task` as one command, for work that reads the store or a query before it acts. The task
+   * must give its own commands to `turn`: those of any other session wait until it has ended.
+   *
+   * Leaving the run aborts `signal`, and the promises of `turn` reject. The result is then
+   * undefined, as it is after an error, which is logged.
+   */
+  enqueue<T>(task: (turn: Session, signal: AbortSignal) => T | Promise<T>): Promise<T | undefined>;
+  /**
+   * For a task that waits for the user, as for a modal editor. Until `end`, new commands run ahead
+   * of those that already wait.
+   */
+  lendTurn(end: Promise<void>): Promise<void>;
+  /** Drops the commands that wait, as leaving the run does. */
+  cancelCommands(): void;
+  /** Plays, and pauses where the steps of a command end. */
   play(): void;
+  /** Plays, also past the steps of a command. */
+  playOn(): void;
   /** Plays up to a time, or jumps there if motion is reduced. */
   playTo(at: number): void;
   /** Jumps to a time and plays on, extending the run if it ends before that. */
@@ -43,12 +68,17 @@ export interface Session extends LessonSteps, Branching {
   /** Updates a live run with the actions performed since the last call and its current time. */
   follow(newActions: readonly UserAction[], now: number): void;
   readonly query: Player['query'];
-  /** Resolves when no frame is pending. */
+  /** Whether a new command would have to wait. */
+  isBusy(): boolean;
+  /** Resolves when no command or frame is pending. A command needs no such wait before it. */
   waitUntilSettled(): Promise<void>;
   /** Resolves when the run has been computed to its end. */
   waitUntilComputed(): Promise<void>;
   close(): void;
 }
+
+/** `isAtMoment` is false if the user has not waited for the run to get there. */
+export type ArrivalHandler = (turn: Session, isAtMoment: boolean) => void | Promise<void>;
 
 /** Lets a page that shows the steps of commands take part in acting and playing. */
 export interface CommandStepControls {
@@ -56,14 +86,19 @@ export interface CommandStepControls {
   getActionTime(action: AnyAction): number | null;
   /** Asks for a new action's output, which the player computes while the page draws its frame. */
   requestOutput(action: UserAction | undefined): void;
-  /** Plays the action at the cursor. Resolves when its result is known, before it is shown. */
-  unfold(wasPlaying: boolean, extendRun: (until: number) => Promise<void>): Promise<void>;
+  /**
+   * Plays the action at the cursor. Resolves when its result is known, before it is shown.
+   * `waitForJump` resolves when the user's next command is a seek elsewhere.
+   */
+  unfold(turn: Session, wasPlaying: boolean, waitForJump: () => Promise<void>): Promise<void>;
+  /** Resolves when the steps of the command at the cursor are known; null if they are. */
+  readonly pendingSteps: Promise<void> | null;
   /** Returns where playback pauses by itself, or null. */
   getPauseTime(): number | null;
   /** Returns a frame's move, no further than `end`, in place of the clock's; null to hold still. */
   advance(seconds: number, byClock: CursorMove, end: number): CursorMove | null;
   /** Goes to the next or previous step. Returns false if the cursor is in no command. */
-  step(direction: 1 | -1): boolean;
+  step(direction: 1 | -1, session: Session): boolean;
 }
 
 export interface OpenRunOptions {
@@ -71,6 +106,8 @@ export interface OpenRunOptions {
   readonly workload?: string | undefined;
   readonly input: RunInput;
   readonly branchSet: BranchSet;
+  /** The edits that Undo can take back, oldest first. */
+  readonly undoHistory?: Branches['past'];
   readonly bookmarks: readonly Bookmark[];
   /** The letter of the branch to compare with. */
   readonly comparedBranchName: string | null;
@@ -116,6 +153,4 @@ export interface Branching {
   /** Moves the compared branch to the current instant. */
   syncComparedBranch(): Promise<void>;
   toggleBreakpoint(spec: BreakSpec): Promise<void>;
-  /** Resolves when all queued operations have finished. */
-  waitForEdits(): Promise<void>;
 }

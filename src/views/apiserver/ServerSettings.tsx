@@ -172,12 +172,12 @@ function FlagForm<N extends string>({
   useEffect(() => {
     field.current?.form?.scrollIntoView({ block: 'nearest' });
   }, []);
-  async function onDone(): Promise<void> {
-    if (isSingleFlag) {
-      // After a single flag changes, advance time so that the user sees the effect.
-      await session.waitUntilSettled();
-      session.pauseAndSeek({ at: store.getState().instant.at + RESTART_WAIT_MICROS });
-    }
+  function onDone(): void {
+    // After a single flag changes, advance time so that the user sees the effect.
+    if (isSingleFlag)
+      void session.enqueue((turn) =>
+        turn.pauseAndSeek({ at: store.getState().instant.at + RESTART_WAIT_MICROS }),
+      );
     setEdits({});
   }
   return (

@@ -37,3 +37,21 @@ export async function enterLine(page: Page, line: string): Promise<void> {
   await page.locator('[data-console] textarea').fill(line);
   await page.keyboard.press('Enter');
 }
+
+/** From now on, workers get the page's calls only when the returned function is called. */
+export async function holdWorker(page: Page): Promise<() => Promise<unknown>> {
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    const held: (() => void)[] = [];
+    Worker.prototype.postMessage = function (message) {
+      if (message.call === 'ping') postMessage.call(this, message);
+      else held.push(() => postMessage.call(this, message));
+    };
+    const release = () => {
+      Worker.prototype.postMessage = postMessage;
+      for (const send of held) send();
+    };
+    addEventListener('release', release, { once: true });
+  });
+  return () => page.evaluate(() => dispatchEvent(new Event('release')));
+}

@@ -3,9 +3,11 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { useAsync } from '../../../src/hooks/useAsync';
 import { useRunQuery } from '../../../src/hooks/useRunQuery';
 import { showLinkedPage } from '../../../src/store/actions/navigation';
-import { closeRun, showLoadedRun } from '../../../src/store/actions/run';
+import { requestRun } from '../../../src/store/actions/request';
+import { closeRun, showRequestedRun } from '../../../src/store/actions/run';
+import { INITIAL_BRANCHES } from '../../../src/store/branches';
 import { EMPTY_INSTANT } from '../../../src/store/instant';
-import { dispatchPlayback } from '../../../src/store/store';
+import { LOADING_PLAYBACK } from '../../../src/store/playback';
 import { renderHook } from '../../support/renderAlone';
 
 // @vitest-environment happy-dom
@@ -44,14 +46,11 @@ function renderQuery(options = {}) {
       change(() => store.setState({ instant: { ...EMPTY_INSTANT, eventCount } })),
     followLink: () => change(() => showLinkedPage(store, { place, view: {}, loadsRun: true })),
     loadRun: () =>
-      change(() =>
-        showLoadedRun(store, {
-          run: { timelines: {} },
-          input,
-          instant: EMPTY_INSTANT,
-          extraState: {},
-        }),
-      ),
+      change(() => {
+        requestRun(store, { input, branches: INITIAL_BRANCHES, change: { kind: 'end' } }, 'start');
+        const frame = { ...EMPTY_INSTANT, changed: [] };
+        showRequestedRun(store, { run: { timelines: {} }, frame, isTargetPending: false });
+      }),
   };
 }
 
@@ -85,7 +84,7 @@ describe('useRunQuery', () => {
 
   test('nothing is asked while a run loads, or without a run', async () => {
     const page = renderQuery();
-    await page.change(() => dispatchPlayback(page.store, { type: 'LOAD' }));
+    await page.change(() => page.store.setState({ playback: LOADING_PLAYBACK }));
     await page.ask(7);
     await page.change(() => closeRun(page.store));
     expect(page.calls).toHaveLength(0);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { showFrame } from '../../../src/store/actions/request';
 import { applyFrame, EMPTY_INSTANT } from '../../../src/store/instant';
 import { findLessonStepAt, getNextStop, getPreviousStop } from '../../../src/store/lessonSteps';
 import {
@@ -8,7 +9,7 @@ import {
 } from '../../../src/store/preferences';
 import { formatSelection, parseSelection } from '../../../src/store/selection';
 import { getMembers, getRecentEvents } from '../../../src/store/selectors';
-import { createOrreryStore, showFrame } from '../../../src/store/store';
+import { createOrreryStore, type State } from '../../../src/store/store';
 import { DEFAULT_VIEW } from '../../../src/store/view';
 import { stubLocalStorage } from '../../support/fakeStorage';
 import {
@@ -27,6 +28,8 @@ const frame = {
   event: null,
   failure: null,
 } as const;
+
+import { partial } from '../../support/partial';
 
 describe('applying a frame', () => {
   it('keeps the identity of what did not change, and drops what is gone', () => {
@@ -75,11 +78,12 @@ describe('applying a frame', () => {
 
   it('notifies subscribers once', async () => {
     const store = createOrreryStore();
+    store.setState(partial<State>({ run: { input: { actions: [] } } }));
     let calls = 0;
     store.subscribe(() => {
       calls += 1;
     });
-    showFrame(store, await new FixturePlayer().seek('start'), { type: 'LOADED' });
+    showFrame(store, await new FixturePlayer().seek('start'), { target: null });
     expect(calls).toBe(1);
     expect(store.getState().playback.state).toBe('paused');
   });

@@ -1,52 +1,40 @@
-import { describe, expect, it } from 'vitest';
-import {
-  LOADING_PLAYBACK,
-  type Playback,
-  type PlaybackEvent,
-  reducePlayback,
-} from '../../../src/store/playback';
+import { expect, test } from 'vitest';
+import type { LoadedRun } from '../../../src/store/loadedRun';
+import { describePlayback, isPlaying, isReplaying } from '../../../src/store/playback';
+import { NO_REQUEST, type RequestedRun, type RunRequest } from '../../../src/store/request';
+import { partial } from '../../support/partial';
 
-function reduceEvents(...events: PlaybackEvent[]): Playback {
-  return events.reduce(reducePlayback, LOADING_PLAYBACK);
-}
-const play: PlaybackEvent = { type: 'PLAY', until: null };
+const run = partial<LoadedRun>({ input: { actions: [{ at: 1 }] } });
+const describeRequest = (changes: Partial<RunRequest>, isAtEnd = false) =>
+  describePlayback({ ...NO_REQUEST, ...changes }, run, isAtEnd);
+const playing = { until: null };
+const target = { to: { at: 5 }, ahead: null, isOpening: false };
 
-describe('playback', () => {
-  it('opens paused and ignores everything before that', () => {
-    expect(reduceEvents({ type: 'LOADED' }).state).toBe('paused');
-    expect(reduceEvents(play).state).toBe('loading');
-  });
-
-  it('resumes playing after a seek during playback, without its old stop', () => {
-    const seeking = reduceEvents({ type: 'LOADED' }, { type: 'PLAY', until: 5 }, { type: 'SEEK' });
-    expect(reducePlayback(seeking, { type: 'ARRIVED', atEnd: false })).toEqual({
-      state: 'playing',
-      until: null,
-      factor: 1,
-    });
-  });
-
-  it('stays paused after a seek while paused, and is at the end when the seek leads there', () => {
-    const seeking = reduceEvents({ type: 'LOADED' }, { type: 'SEEK' });
-    expect(reducePlayback(seeking, { type: 'ARRIVED', atEnd: false }).state).toBe('paused');
-    expect(reducePlayback(seeking, { type: 'ARRIVED', atEnd: true }).state).toBe('atEnd');
-  });
-
-  it('stays paused when the frame of an earlier seek arrives after a pause', () => {
-    const paused = reduceEvents({ type: 'LOADED' }, play, { type: 'SEEK' }, { type: 'PAUSE' });
-    expect(reducePlayback(paused, { type: 'ARRIVED', atEnd: false }).state).toBe('paused');
-  });
-
-  it('leaves the broken state only by loading again', () => {
-    const broken = reduceEvents({ type: 'LOADED' }, { type: 'BROKE', message: 'm', cause: 'c' });
-    expect(reducePlayback(broken, play).state).toBe('broken');
-    expect(reducePlayback(broken, { type: 'LOAD' }).state).toBe('loading');
-  });
+test('a run is loading until it is on screen, but one with another end plays on', () => {
+  const request = (kind: string) => ({ run: partial<RequestedRun>({ change: { kind } }), target });
+  expect(describePlayback(NO_REQUEST, null, false).state).toBe('loading');
+  expect(describeRequest(request('branch')).state).toBe('loading');
+  expect(describeRequest({ ...request('end'), playing }).state).toBe('playing');
 });
 
-it('play waits for a moment that is still being computed, as on a live page that is opened late', () => {
-  const waiting = reducePlayback({ state: 'paused' }, { type: 'SEEK', ahead: 100 });
-  const playRequested = reducePlayback(waiting, { type: 'PLAY', until: null });
-  expect(playRequested).toMatchObject({ state: 'seeking', ahead: 100 });
-  expect(reducePlayback(playRequested, { type: 'ARRIVED', atEnd: false }).state).toBe('playing');
+test('a seek during playback counts as playing', () => {
+  expect(describeRequest({ target, playing }).state).toBe('seeking');
+  expect(isPlaying(describeRequest({ target, playing }))).toBe(true);
+  expect(isPlaying(describeRequest({ target }))).toBe(false);
+});
+
+test('a cursor at rest is paused, or at the end if its move has led there', () => {
+  expect([describeRequest({}).state, describeRequest({}, true).state]).toEqual(['paused', 'atEnd']);
+});
+
+test('only the way to the moment at which a run was opened is a replay', () => {
+  expect(isReplaying(describeRequest({ target: { ...target, ahead: 5 } }))).toBe(false);
+  expect(isReplaying(describeRequest({ target: { ...target, ahead: 5, isOpening: true } }))).toBe(
+    true,
+  );
+});
+
+test('a failure hides whatever else is requested', () => {
+  const failure = { message: 'm', cause: 'c' };
+  expect(describeRequest({ failure, target, playing })).toEqual({ state: 'broken', ...failure });
 });

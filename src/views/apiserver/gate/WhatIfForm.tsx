@@ -149,13 +149,14 @@ export function WhatIfForm({
     ['wrong', texts.senders.wrong, { token: 'guessed' }],
     ...[...users].map((as) => [`as ${as}`, `--as ${as}`, { as }] as const),
   ];
-  async function send(): Promise<void> {
+  function send(): void {
     onSend();
-    await session.act([
+    void session.act([
       buildRequestAction(values, senders.find(([key]) => key === values.who)?.[2]),
     ]);
-    await session.waitUntilSettled();
-    session.pauseAndSeek({ at: store.getState().instant.at + RESPONSE_WAIT_MICROS });
+    void session.enqueue((turn) =>
+      turn.pauseAndSeek({ at: store.getState().instant.at + RESPONSE_WAIT_MICROS }),
+    );
   }
   const renderSelect = (
     field: keyof typeof values,

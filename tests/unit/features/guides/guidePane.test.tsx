@@ -7,7 +7,6 @@ import { parse } from 'yaml';
 import { ownCourse } from '../../../../src/features/catalog/courses';
 import { GuideList } from '../../../../src/features/guides/GuideList';
 import GuidePane from '../../../../src/features/guides/GuidePane';
-import { waitForGuide } from '../../../../src/features/guides/guidePlayer';
 import { NextGuide } from '../../../../src/features/guides/NextGuide';
 import { scrollToText, useNewText } from '../../../../src/features/guides/newText';
 import { TurnButtons } from '../../../../src/features/guides/TurnButtons';
@@ -171,7 +170,7 @@ function renderPane({ page = createOrreryStore(), isSaved = true, ...changes }: 
   };
   const lab = createRecordingPage(props.opened.scenario);
   const pane = renderAlone(<GuidePane {...props} />, { ...lab, pageStore: page });
-  const settle = () => act(() => waitForGuide(lab.store));
+  const settle = () => act(() => lab.session.waitUntilSettled());
   return {
     ...pane,
     listCommands: lab.listCommands,

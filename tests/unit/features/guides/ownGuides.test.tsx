@@ -53,7 +53,8 @@ afterEach(() => {
 
 /** Returns a page whose session has these methods. */
 function createPage(methods: object): Orrery {
-  const session = { waitUntilSettled: async () => {}, waitForEdits: async () => {}, ...methods };
+  const enqueue = async (task: (turn: object) => unknown) => task(session);
+  const session: object = { waitUntilSettled: async () => {}, enqueue, ...methods };
   return partial<Orrery>({ store: createOrreryStore(), session });
 }
 
@@ -367,9 +368,9 @@ describe('handing in', () => {
   const RUNNING = { line: 'kubectl drain node01', source: '', isRunning: true };
 
   /** It is 10 s into a lab whose grading lets the cluster settle for 30 s. */
-  async function handIn(query: (name: string) => Promise<unknown>) {
+  async function handIn(query: (name: string) => Promise<unknown>, settled = Promise.resolve()) {
     const [pauseAndSeek, onReady] = [vi.fn(), vi.fn()];
-    const page = createPage({ query, pauseAndSeek });
+    const page = createPage({ query, pauseAndSeek, waitUntilSettled: () => settled });
     page.store.setState(
       partial<State>({
         run: { input: { actions: [{}], scenario: { lab: { settle: 30 * SECOND } } } },
@@ -400,9 +401,14 @@ describe('handing in', () => {
 
   test('a waiting line is waited for, and named if the terminal refuses it', async () => {
     consoleStore.setState({ isBusy: true });
-    const getResult = await handIn(async () => []);
+    let endLine = () => {};
+    const lineEnded = new Promise<void>((resolve) => {
+      endLine = resolve;
+    });
+    const getResult = await handIn(async () => [], lineEnded);
     expect(findControl('Waiting…').getAttribute('aria-busy')).toBe('true');
     consoleStore.setState({ isBusy: false, rejectedLine: { line: 'oops', message: '', fix: '' } });
+    endLine();
     expect(await getResult()).toEqual({ unfinished: 'oops', second: 40 });
   });
 

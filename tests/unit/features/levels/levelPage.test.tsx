@@ -251,12 +251,11 @@ describe('when work is saved while the run opens', () => {
     const result = await openLab({ kind: 'lab', id: ID }, 1);
     const opened = result.status === 'opened' ? result.opened : expect.fail(result.status);
     const page = await openPage({});
-    const { store, session } = getLabServices(page);
-    const open = vi.spyOn(session, 'open');
+    const { store } = getLabServices(page);
     const run = createLabRun(page, opened, null);
     onTestFinished(run.start());
     const actions = toMoveActions(opened.lab, ['grant']);
-    return { run, open, actions, revision: opened.revision, store };
+    return { run, actions, revision: opened.revision, store };
   }
 
   test("another tab's work is opened", async () => {
@@ -266,10 +265,10 @@ describe('when work is saved while the run opens', () => {
   });
 
   test("starting over does not erase another tab's newer work", async () => {
-    const { run, open, actions, revision, store } = await startRun();
+    const { run, actions, revision, store } = await startRun();
     await poll(() => store.getState().run?.isComplete).toBe(true);
-    const stopListening = store.subscribe(() => {
-      if (open.mock.calls.length < 2) return;
+    const stopListening = store.subscribe(({ playback }) => {
+      if (playback.state !== 'loading') return;
       stopListening();
       updateWork(ID, 1, { actions: packActions(actions), revision });
     });

@@ -1,15 +1,15 @@
 /** Works out how far a run must be computed before a seek can complete. */
 
-import type { CursorMove } from '../../player/types';
-import type { MomentRef } from '../../scenario/types';
-import type { State } from '../../store/store';
+import type { CursorMove } from '../player/types';
+import type { MomentRef } from '../scenario/types';
+import type { State } from './store';
 
 /**
  * Returns the simulated time up to which the run must be computed to show a target, or null if it
  * can be shown now. `limit` is the time of an open question; nothing after it is waited for.
  */
 export function getTimeToCompute(
-  state: State,
+  state: Pick<State, 'run' | 'instant'>,
   target: CursorMove,
   limit = Number.POSITIVE_INFINITY,
 ): number | null {
@@ -20,7 +20,10 @@ export function getTimeToCompute(
 }
 
 /** Returns a target's time: 0 if it is already computed, Infinity while it is unknown. */
-function getTargetTime(target: CursorMove, { run, instant }: State): number {
+function getTargetTime(
+  target: CursorMove,
+  { run, instant }: Pick<State, 'run' | 'instant'>,
+): number {
   const zeroIfKnown = (isKnown: boolean) => (isKnown ? 0 : Number.POSITIVE_INFINITY);
   if (run === null) return 0;
   const { scenario } = run.input;

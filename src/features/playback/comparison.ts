@@ -1,0 +1,57 @@
+/** Shows another branch beside the current one, at the same instant. */
+
+import type { Player } from '../../player/types';
+import { closeComparison, showComparison } from '../../store/actions/branches';
+import { createComparedBranch } from '../../store/comparedBranch';
+import { logError } from '../../store/logError';
+import type { Store } from '../../store/store';
+import type { CommandContext } from './commandContext';
+import { isRunUsable } from './cursorCommands';
+
+/** Null, the current branch or one that does not exist ends the comparison. */
+export async function compareWith(
+  { store, session }: CommandContext,
+  name: string | null,
+): Promise<void> {
+  const { branches, instant } = store.getState();
+  const other = branches.list.find((branch) => branch.name === name);
+  if (other === undefined || name === branches.current) return closeComparison(store);
+  if (!isRunUsable(store.getState())) return;
+  const { actions } = other;
+  try {
+    const view = await session.query('view', { actions, at: instant.at });
+    const divergence = await session.query('divergence', { actions });
+    showComparison(store, createComparedBranch(other.name, view, divergence));
+  } catch (error) {
+    // The command that has changed the run goes on without the other side.
+    logError(error);
+  }
+}
+
+/**
+ * Returns a function that moves the compared branch to the cursor. It follows playback, so it is
+ * no command, and asks one question at a time.
+ */
+export function createComparisonSync(store: Store, query: Player['query']): () => Promise<void> {
+  let following: Promise<void> | null = null;
+  async function follow(): Promise<void> {
+    for (;;) {
+      const { comparedBranch, branches, instant } = store.getState();
+      const actions = branches.list.find(({ name }) => name === comparedBranch?.name)?.actions;
+      if (comparedBranch === null || !actions || comparedBranch.at === instant.at) return;
+      const view = await query('view', { actions, at: instant.at });
+      const { name, divergence } = comparedBranch;
+      // The comparison may have been closed or changed meanwhile.
+      if (store.getState().comparedBranch === comparedBranch)
+        showComparison(store, createComparedBranch(name, view, divergence));
+    }
+  }
+  return () => {
+    following ??= follow()
+      .catch((error: unknown) => void logError(error))
+      .finally(() => {
+        following = null;
+      });
+    return following;
+  };
+}
