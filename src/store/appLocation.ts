@@ -152,6 +152,7 @@ export interface VersionNote {
     | 'newPlayground'
     | 'olderLink'
     | 'olderLab'
+    | 'olderStart'
     | 'unknownRevision'
     | 'barePackets'
     | 'replacedStep';

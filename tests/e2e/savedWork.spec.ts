@@ -32,6 +32,27 @@ function warnsOnUnload(page: Page): Promise<boolean> {
   });
 }
 
+function fillStorage(page: Page): Promise<void> {
+  return page.evaluate(() => {
+    for (let size = 2 ** 22, text = ''; size >= 1; size /= 2)
+      try {
+        localStorage.setItem('filler', text + 'x'.repeat(size));
+        text += 'x'.repeat(size);
+      } catch {
+        // Too large; retry with half the size.
+      }
+  });
+}
+
+/** The tab gets no storage events, like one that the browser has frozen. */
+async function openFrozenTab(page: Page): Promise<Page> {
+  const tab = await page.context().newPage();
+  await tab.addInitScript(() =>
+    addEventListener('storage', (event) => event.stopImmediatePropagation()),
+  );
+  return tab;
+}
+
 async function openGuide(page: Page, name: string, text: string): Promise<void> {
   await open(page, '#/labs?lang=en');
   await page.getByRole('button', { name: /^Open your own/ }).click();
@@ -69,15 +90,7 @@ test('a second tab replaces no session, and a continued one stays one session', 
 
 test('a playground says that storage is full, until there is room again', async ({ page }) => {
   await open(page, CLUSTER);
-  await page.evaluate(() => {
-    for (let size = 2 ** 22, text = ''; size >= 1; size /= 2)
-      try {
-        localStorage.setItem('filler', text + 'x'.repeat(size));
-        text += 'x'.repeat(size);
-      } catch {
-        // Too large; retry with half the size.
-      }
-  });
+  await fillStorage(page);
   await runLine(page, 'echo one');
   const notice = page.locator('.storage-notice');
   await expect(notice).toContainText(/storage is full.*work is lost when this tab closes/);
@@ -138,4 +151,70 @@ test('Hand in waits for the lines that are still to run', async ({ page }) => {
     [...document.querySelectorAll('button')].find((it) => it.textContent === 'Hand in')?.click();
   });
   await expect(page.locator('.labs-results li > span')).toHaveText(['Passed'], SLOW);
+});
+
+test('a second tab erases no written answer', async ({ reloading: page }) => {
+  const labs = ['first-deployment', 'dedicated-node'];
+  const assignment = createAssignment({ id: '0123456789ab', title: 'W', labs, question: 'Why?' });
+  const tab = await openFrozenTab(page);
+  for (const each of [page, tab]) {
+    await open(each, `#/assignment/${await encodePayload(assignment)}?lang=en`);
+    await each.getByLabel('Your name or student number').fill('s1');
+    await each.keyboard.press('Enter');
+    await each.getByRole('button', { name: 'Hand in' }).click();
+    await expect(each.locator('.labs-results')).toHaveAttribute('data-busy', 'false', SLOW);
+  }
+  const getAnswer = (each: Page, i: number) => each.locator('.is-answer textarea').nth(i);
+  await getAnswer(page, 0).fill('first answer');
+  await tab.waitForFunction(() => JSON.stringify(localStorage).includes('first answer'));
+  await getAnswer(tab, 1).fill('second answer');
+  for (const each of [page, tab]) {
+    await expect(getAnswer(each, 0)).toHaveValue('first answer');
+    await expect(getAnswer(each, 1)).toHaveValue('second answer');
+  }
+  await tab.close();
+});
+
+const LEVEL = '#/lab/be-member-vote?lang=en';
+const getLevel = (page: Page) => page.locator('[data-moves]');
+
+async function makeMoves(page: Page, ...moves: string[]): Promise<void> {
+  for (const [i, move] of moves.entries()) {
+    await page.locator(`[data-move="${move}"]`).click();
+    await expect(getLevel(page)).toHaveAttribute('data-moves', `${i + 1}`);
+  }
+}
+
+test('moves that a second tab replaces are kept as a copy, which restores them', async ({
+  reloading: page,
+}) => {
+  const tab = await openFrozenTab(page);
+  for (const each of [page, tab]) {
+    await open(each, LEVEL);
+    await expect(getLevel(each)).toHaveAttribute('data-moves', '0', SLOW);
+  }
+  await makeMoves(page, 'grant', 'reject');
+  await makeMoves(tab, 'reject');
+  await tab.close();
+  await expect(getLevel(page)).toHaveAttribute('data-moves', '1');
+  await page.locator('[data-notice="copy"]').getByRole('button', { name: 'Show' }).click();
+  await expect(page.getByRole('textbox', { name: 'Commands or moves' })).toHaveValue(
+    'grant\nreject',
+  );
+  await expectAccessible(page);
+  await page.getByRole('button', { name: 'Restore' }).click();
+  await page.keyboard.press('Escape');
+  await expect(getLevel(page)).toHaveAttribute('data-moves', '2');
+  await expect(page.locator('.storage-notice')).toHaveCount(0);
+});
+
+test('with full storage, a level’s moves survive a reload', async ({ reloading: page }) => {
+  await open(page, LEVEL);
+  await fillStorage(page);
+  await makeMoves(page, 'grant', 'reject');
+  page.once('dialog', (dialog) => void dialog.accept());
+  await page.reload();
+  await expect(getLevel(page)).toHaveAttribute('data-moves', '2', SLOW);
+  await expect(page.locator('.storage-notice')).toContainText('storage is full');
+  await page.evaluate(() => window.orrery.reset());
 });

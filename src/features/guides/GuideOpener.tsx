@@ -11,6 +11,7 @@ import { LABS_PAGE } from '../../store/appLocation';
 import { changeView } from '../../store/store';
 import type { IncomingInput } from '../../store/view';
 import { openOwnGuide, ownCourse } from '../catalog/courses';
+import { rememberGuideFiles } from '../labs/guideStarts';
 import { type FoundGuides, findGuides } from './findGuides';
 import { GuideProblems } from './GuideProblems';
 import { useGuideTexts } from './guideTexts';
@@ -32,9 +33,10 @@ export function GuideOpener({ incoming, takesManifests, onOther, children }: Pro
     const [first, second] = listMainGuides(course);
     ownCourse.setState(course, true);
     // A single guide opens at once. Several, or any problems, are shown in the list of labs.
-    if (first !== undefined && second === undefined && course.problems.length === 0)
+    if (first !== undefined && second === undefined && course.problems.length === 0) {
+      rememberGuideFiles(first);
       await openOwnGuide(first);
-    else location.hash = LABS_PAGE.link;
+    } else location.hash = LABS_PAGE.link;
     changeView(store, { incoming: null, manifests: null });
   }
   // The dialog stays open if there is no valid guide, or if the user must choose between opening

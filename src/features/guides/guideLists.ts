@@ -15,6 +15,7 @@ import {
   type SiteCourse,
 } from '../catalog/courses';
 import { GUIDE_ENTRIES } from '../catalog/shippedLabs';
+import { rememberGuideFiles } from '../labs/guideStarts';
 import { getWorkKey } from '../labs/openLab';
 
 export interface ListedGuide {
@@ -70,7 +71,10 @@ function toDroppedGuide(guide: Guide): ListedGuide {
   return {
     ...guide,
     getKey: () => getWorkKey({ kind: 'custom', document: guide.document }),
-    open: () => void openOwnGuide(guide),
+    open() {
+      rememberGuideFiles(guide);
+      void openOwnGuide(guide);
+    },
   };
 }
 

@@ -7,6 +7,7 @@ import { listCodeBlocks } from '../../scenario/guides/questions';
 import { readGuides } from '../../scenario/guides/readGuides';
 import type { Course, Guide } from '../../scenario/guides/types';
 import { readDocument } from '../../scenario/read';
+import { continueGuides } from './continueGuides';
 
 const clusterFiles = Object.entries(
   import.meta.glob<object>('../../../public/examples/*.yaml', {
@@ -22,7 +23,9 @@ const CLUSTERS = Object.fromEntries(
 
 export async function readOwnCourse(sources: readonly CollectedFile[]): Promise<Course> {
   const { files, problems } = await collectGuideFiles(sources);
-  return problems.length > 0 ? { title: '', guides: [], problems } : readGuides(files, CLUSTERS);
+  if (problems.length > 0) return { title: '', guides: [], problems };
+  const course = readGuides(files, CLUSTERS);
+  return { ...course, guides: continueGuides(course.guides, files, CLUSTERS) };
 }
 
 /** Returns whether the guide has any check or runnable block. A plain README has neither. */

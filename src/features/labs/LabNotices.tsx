@@ -5,7 +5,7 @@ import { getPresentTime } from '../../store/commandSteps';
 import { storageKey } from '../../store/storage/keys';
 import { updateStored } from '../../store/storage/storage';
 import { actionLimitTexts } from '../notices/ActionLimitNotice';
-import { versionTexts } from '../notices/VersionNotice';
+import { DISMISS, versionTexts } from '../notices/VersionNotice';
 import { getWork, LabAnchor } from './AttemptLink';
 import { useLabTexts } from './labTexts';
 import { type Attempt, buildLabLink, type OpenedLab, readSavedAttempt } from './openLab';
@@ -37,7 +37,8 @@ export function LabNotices({ opened, replayed }: Props) {
 function RevisionNotice({ opened }: Pick<Props, 'opened'>) {
   const lang = useOrreryState(({ view }) => view.lang);
   const { source, key, seed, versionNote } = opened;
-  if (versionNote === null) return null;
+  const [isHidden, setHidden] = useState(false);
+  if (versionNote === null || isHidden) return null;
   const { text, otherLabel } = versionTexts[lang][versionNote];
   const canLeave = versionNote === 'olderLab' && !('origin' in source);
   function startCurrentRevision(): void {
@@ -51,6 +52,11 @@ function RevisionNotice({ opened }: Pick<Props, 'opened'>) {
       {canLeave && (
         <button type="button" className="link" onClick={startCurrentRevision}>
           {otherLabel}
+        </button>
+      )}
+      {versionNote === 'olderStart' && (
+        <button type="button" className="link" onClick={() => setHidden(true)}>
+          {DISMISS[lang]}
         </button>
       )}
     </p>

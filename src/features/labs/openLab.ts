@@ -16,8 +16,9 @@ import { unpackActions } from '../../scenario/unpackBranches';
 import type { LabSource, VersionNote } from '../../store/appLocation';
 import { MAX_EXTENDED_MICROS } from '../../store/runExtension';
 import { loadCurrentRevision, loadRevision } from '../catalog/shippedLabs';
+import { findGuideRevision, rememberGuideStart } from './guideStarts';
 import { findLatestWork, type SavedWork } from './labWork';
-import { findOwnWorkKey, rememberOwnDocument } from './ownWorkKeys';
+import { findOwnWorkKey, isOnEarlierStart, rememberOwnDocument } from './ownWorkKeys';
 import { readAllWork, readWork } from './savedWork';
 
 export interface OpenedLab {
@@ -99,13 +100,24 @@ interface ChosenRevision {
 }
 
 async function chooseRevision(source: LabSource, work: SavedWork | null): Promise<ChosenRevision> {
-  if (source.kind !== 'lab') return { document: source.document, note: null };
+  if (source.kind !== 'lab')
+    return {
+      document: source.document,
+      note: isOnEarlierStart(source.document) ? 'olderStart' : null,
+    };
   const current = await loadCurrentRevision(source.id);
   if (current === null) return { document: null, note: null };
   const origin =
     work === null ? source.origin : { revision: work.revision, engine: work.engine ?? 12 };
   const found = await loadRevision(source.id, origin ?? {});
-  if (found === null) return { ...current, note: 'unknownRevision' };
+  if (found === null) {
+    const revision = origin?.revision;
+    const loadTwoNodes = async () => (await loadCurrentRevision('two-nodes'))?.document;
+    const document = await findGuideRevision(source.id, current.document, revision, loadTwoNodes);
+    return document && revision
+      ? { document, revision, note: 'olderLab' }
+      : { ...current, note: 'unknownRevision' };
+  }
   // The current document of the same revision may have corrected prose.
   return found.revision === current.revision
     ? { ...current, note: null }
@@ -169,9 +181,12 @@ export function getWorkKey(source: LabSource): string {
   return lab?.assigned ? `~assigned/${metadata?.name}` : findOwnWorkKey(source.document);
 }
 
-/** Lets a corrected copy of a lab from a file find the work on it. */
-export function rememberWorkKey({ source, key, lab }: OpenedLab): void {
-  if (source.kind !== 'lab' && !lab.assigned) rememberOwnDocument(source.document, key);
+/** Lets a corrected copy of a lab from a file, or a later conversion of a guide, find the work. */
+export function rememberWorkKey({ source, key, lab, document, versionNote }: OpenedLab): void {
+  if (lab.assigned) return;
+  if (source.kind !== 'lab') rememberOwnDocument(source.document, key);
+  else if (lab.parts !== undefined && versionNote !== 'unknownRevision')
+    rememberGuideStart(key, document);
 }
 
 export interface Attempt extends LabWork {

@@ -12,7 +12,7 @@ import { listIds, listStored, readStored, updateStored } from '../../store/stora
 const MAX_PROSE_LINES = 100;
 const BLANK_OR_FENCE = /^\s*(```|~~~|$)/;
 
-type Description = Omit<Stored<'ownDocument'>, 'workKey'>;
+type Description = Omit<Stored<'ownDocument'>, 'workKey' | 'hasEarlierStart'>;
 
 export function findOwnWorkKey(document: unknown): string {
   const hash = hashDocument(document);
@@ -33,15 +33,32 @@ export function findOwnWorkKey(document: unknown): string {
  * Call this when the student has saved work for the document.
  */
 export function rememberOwnDocument(document: unknown, workKey: string): void {
-  const key = storageKey('ownDocument', hashDocument(document));
-  if (readStored(key) !== undefined) return;
+  if (readRecord(document) === undefined) linkOwnDocument(document, workKey, false);
+}
+
+/** `hasEarlierStart` says that the document is on a cluster that its files no longer give. */
+export function linkOwnDocument(
+  document: unknown,
+  workKey: string,
+  hasEarlierStart: boolean,
+): void {
   const description = describeDocument(document);
-  if (description !== undefined) updateStored(key, () => ({ workKey, ...description }));
+  if (description === undefined) return;
+  const record = { workKey, ...description, ...(hasEarlierStart && { hasEarlierStart }) };
+  updateStored(storageKey('ownDocument', hashDocument(document)), () => record);
+}
+
+export function isOnEarlierStart(document: unknown): boolean {
+  return readRecord(document)?.hasEarlierStart === true;
+}
+
+function readRecord(document: unknown): Stored<'ownDocument'> | undefined {
+  return readStored(storageKey('ownDocument', hashDocument(document)));
 }
 
 const hashText = (text: string): number => randomUint32(0, text, 0);
 
-function hashDocument(document: unknown): string {
+export function hashDocument(document: unknown): string {
   return `~${hashText(JSON.stringify(document))}`;
 }
 
@@ -52,7 +69,7 @@ function hashDocument(document: unknown): string {
  * parts have the same revision. The name is not reliable either: many guides are called README.md,
  * and a file that is downloaded a second time gets a different name.
  */
-function isCorrection(before: Description, after: Description): boolean {
+export function isCorrection(before: Description, after: Description): boolean {
   if (before.revision !== after.revision) return false;
   const hasSameName = before.name === after.name;
   const hasSameTitle = before.title === after.title;
@@ -67,7 +84,7 @@ function isCorrection(before: Description, after: Description): boolean {
  * Returns the fields that `isCorrection` compares, or undefined if the document is too malformed to
  * compute them. Such a document cannot be opened anyway.
  */
-function describeDocument(document: unknown): Description | undefined {
+export function describeDocument(document: unknown): Description | undefined {
   const { metadata, lab } = Object(document);
   const toEnglish = (text: unknown): string => String(Object(text).en ?? text ?? '');
   try {

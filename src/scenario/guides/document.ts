@@ -51,7 +51,8 @@ const LAB_KEYS = ['chapter', 'order', 'lessons'];
 
 /**
  * Returns a validated scenario document, or throws a `GuideError`. `korean` is the guide's
- * translation, which must have the same number of parts and checks as `draft`.
+ * translation, which must have the same number of parts and checks as `draft`. `givenUrls` replaces
+ * the downloads that are found in the guide.
  */
 export function buildDocument(
   id: string,
@@ -59,13 +60,14 @@ export function buildDocument(
   korean: Draft | undefined,
   folder: Folder,
   clusters: Clusters,
+  givenUrls?: Readonly<Record<string, string>>,
 ): object {
   const { settings, parts } = draft;
   const summary = getSummary(draft);
   const base = chooseCluster(draft, clusters);
   const isListed = Array.isArray(settings.lessons);
   const start = getStartSeconds(draft);
-  const urls = listDownloads(draft, folder);
+  const urls = givenUrls ?? listDownloads(draft, folder);
   const hasFirstSetup = (parts[0]?.setup ?? parts[0]?.foreground) !== undefined;
   const document = {
     apiVersion: API_VERSION,

@@ -34,6 +34,14 @@ export function listDownloads(draft: Draft, folder: Folder): Record<string, stri
   ]);
 }
 
+/** The part of `listDownloads` that leaves out a cloned repository and a site's examples. */
+export function listAuthorDownloads(draft: Draft, folder: Folder): Record<string, string> {
+  return Object.fromEntries([
+    ...listRepositoryUrls(draft, folder),
+    ...listMappedUrls(draft, folder),
+  ]);
+}
+
 /**
  * Returns the downloads that the front matter's `urls` map to a file, a `file=` block or a folder.
  */

@@ -9,7 +9,7 @@ import { type Settings, splitFrontMatter } from './frontMatter';
 import { listDownloadedSamples, listHomeFiles } from './homeFiles';
 import { expandPage } from './hugo/expand';
 import { hasShortcodes } from './hugo/syntax';
-import { type Heading, MAX_HEADINGS, readOutline } from './outline';
+import { type Heading, MAX_HEADINGS, type Outline, readOutline } from './outline';
 import { getBaseName, getFolder } from './paths';
 import { locateLine, readPart } from './readPart';
 import { GuideError, MARKDOWN_PATH } from './types';
@@ -17,17 +17,22 @@ import { GuideError, MARKDOWN_PATH } from './types';
 /** Front matter keys that identify a page of a Hugo site even if it has no shortcodes. */
 const HUGO_KEYS = ['weight', 'content_type', 'linkTitle'];
 
-export function readHandout(path: string, folder: Folder): Draft {
+/** `isFirstRelease` is for `buildFirstDocument`: Hugo's syntax, footnotes and ids stay as written. */
+export function readHandout(path: string, folder: Folder, { isFirstRelease = false } = {}): Draft {
   const { lines: written, settings, locate } = splitFrontMatter(path, folder.read(path));
   const text = written.join('\n');
   if (text.trim() === '')
     throw new GuideError({ file: path, line: 1 }, 'the guide is empty', 'write some Markdown');
-  const rows = hasShortcodes(text) ? expandPage({ path, text, settings, folder }) : undefined;
+  const rows =
+    !isFirstRelease && hasShortcodes(text)
+      ? expandPage({ path, text, settings, folder })
+      : undefined;
   const lines = rows?.map((row) => row.text) ?? [...written];
   const fileLines = rows?.map((row) => row.line);
   const markdown = lines.join('\n');
-  const isHugoPage = markdown !== text || HUGO_KEYS.some((key) => key in settings);
-  const outline = readOutline(markdown);
+  const isHugoPage =
+    markdown !== text || (!isFirstRelease && HUGO_KEYS.some((key) => key in settings));
+  const outline = isFirstRelease ? readFirstOutline(lines) : readOutline(markdown);
   const file = { path, lines, outline, ...(markdown !== text && fileLines && { fileLines }) };
   const excessHeading = outline.headings[MAX_HEADINGS];
   if (excessHeading)
@@ -55,10 +60,19 @@ export function readHandout(path: string, folder: Folder): Draft {
   });
   const parts = dropEmptyIntroduction(introduction, sections, isHugoPage);
   const files = [
-    ...listDownloadedSamples(path, text, folder),
+    ...(isFirstRelease ? [] : listDownloadedSamples(path, text, folder)),
     ...listHomeFiles(getFolder(path), markdown, folder, { isHugoPage }),
   ];
   return { path, title, settings, locate, parts, files, links: outline.links, isHugoPage };
+}
+
+function readFirstOutline(lines: readonly string[]): Outline {
+  const outline = readOutline(lines.join('\n'));
+  const headings = outline.headings.map((heading) => {
+    const id = /\s?\{ ?#[^{}]*\}(?=[\s#]*$)/.exec(lines[heading.from] ?? '')?.[0] ?? '';
+    return heading.text.endsWith(id) ? heading : { ...heading, text: heading.text + id };
+  });
+  return { ...outline, headings, footnotes: new Map() };
 }
 
 function getWrittenTitle({ title }: Settings): string {

@@ -34,6 +34,13 @@ export interface Guide {
   readonly courseId?: string;
   /** Set if the guide was joined from chapters. */
   readonly joinedBy?: JoinReason;
+  /** Set by the page, where `document` may be on the earlier starting cluster of the user's work. */
+  readonly origin?: {
+    /** Identifies the opened files, and this guide among them. */
+    readonly filesId: string;
+    /** The document as this release converts it. */
+    readonly document: object;
+  };
 }
 
 /** Why pages form a course: `course: true` in front matter, their links, or only their names. */

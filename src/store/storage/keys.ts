@@ -80,6 +80,16 @@ const talkAnswer = object({
   isRight: flag,
 });
 
+/** What tells a corrected copy of a document from another document. */
+const description = {
+  /** A hash of what affects the result, such as the cluster and checks, but not the prose. */
+  revision: text,
+  name: text,
+  title: text,
+  /** Hashes of the first distinct lines of the document's English text. */
+  lines: list(count),
+};
+
 const KINDS = {
   preferences: json(
     'orrery.preferences',
@@ -204,15 +214,16 @@ const KINDS = {
   ownDocument: json(
     'orrery.labs document ',
     'setting',
-    object({
-      workKey: text,
-      /** A hash of what affects the result, such as the cluster and checks, but not the prose. */
-      revision: text,
-      name: text,
-      title: text,
-      /** Hashes of the first distinct lines of the document's English text. */
-      lines: list(count),
-    }),
+    object({ workKey: text, ...description }, { hasEarlierStart: flag }),
+  ),
+  /** By the key of the work on a guide. The starting cluster on which that work began. */
+  guideStart: json(
+    'orrery.labs start ',
+    'setting',
+    object(
+      { start: object({ fields: record(anything), time: text }) },
+      { origin: object({ filesId: text, ...description }) },
+    ),
   ),
   exam: json(
     'orrery.labs exam',

@@ -1,0 +1,52 @@
+/**
+ * Rebuilds the document that the first release with guides (engine 17) made of a page. That release
+ * stored a student's work under a hash of this document and kept nothing else about it, so the work
+ * can only be found by building it again, character for character.
+ */
+
+import { buildDocument, type Clusters } from './document';
+import { listAuthorDownloads } from './downloads';
+import type { Draft } from './draft';
+import { type Files, Folder } from './folder';
+import { readHandout } from './handout';
+import { readKillercoda } from './killercoda';
+import { KOREAN_SUFFIX } from './paths';
+import { type Guide, GuideError, MARKDOWN_PATH } from './types';
+
+/** Returns null for a guide that the release could not read. */
+export function buildFirstDocument(
+  { id, path, joinedBy }: Guide,
+  files: Files,
+  clusters: Clusters,
+): object | null {
+  if (joinedBy !== undefined) return null;
+  const folder = new Folder(files);
+  const readPage = (page: string) =>
+    toFirstDraft(
+      MARKDOWN_PATH.test(page)
+        ? readHandout(page, folder, { isFirstRelease: true })
+        : readKillercoda(page, folder),
+    );
+  const countChecks = ({ parts }: Draft) => parts.map(({ checks }) => checks.length).join();
+  try {
+    const draft = readPage(path);
+    const koreanPath = [...files.keys()].find(
+      (other) => other !== path && other.replace(KOREAN_SUFFIX, '') === path,
+    );
+    const korean = koreanPath && MARKDOWN_PATH.test(path) ? readPage(koreanPath) : undefined;
+    const translation = korean && countChecks(korean) === countChecks(draft) ? korean : undefined;
+    const urls = listAuthorDownloads(draft, folder);
+    return buildDocument(id, draft, translation, folder, clusters, urls);
+  } catch (error) {
+    if (error instanceof GuideError) return null;
+    throw error;
+  }
+}
+
+function toFirstDraft({ storage: _storage, settings, parts, ...draft }: Draft): Draft {
+  return {
+    ...draft,
+    settings: { ...settings, cluster: settings.cluster ?? 'two-nodes' },
+    parts: parts.map(({ anchors: _anchors, ...part }) => part),
+  };
+}

@@ -1,0 +1,69 @@
+/**
+ * Separates what Orrery has chosen for a guide's starting cluster from what its author has written.
+ * A later release may choose differently, and saved work then continues on the earlier choice.
+ */
+
+import { isJsonObject } from '../../sim/kernel/json';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+export interface GuideStart {
+  /** The document's top-level fields in their order, without the lab, the files and the URLs. */
+  readonly fields: Fields;
+  /** The time at which the student begins. */
+  readonly time: string;
+}
+
+/** `document` must come from `buildDocument`. */
+export function getGuideStart(document: object): GuideStart {
+  const {
+    apiVersion: _version,
+    kind: _kind,
+    metadata: _metadata,
+    lab,
+    ...fields
+  } = Object(document);
+  const { urls: _urls, ...cluster } = Object(fields.cluster);
+  const [timeline] = splitTimeline(fields.timeline);
+  return { fields: { ...fields, cluster, timeline }, time: String(Object(lab).start) };
+}
+
+/** Returns the guide with its own texts, scripts and files, on another starting cluster. */
+export function withGuideStart(document: object, start: GuideStart): object {
+  if (JSON.stringify(getGuideStart(document)) === JSON.stringify(start)) return document;
+  const { apiVersion, kind, engine, metadata, cluster, timeline, lab } = Object(document);
+  const { urls } = Object(cluster);
+  const { fields, time } = start;
+  // The order of the fields is that of `buildDocument`, because a revision depends on it.
+  return {
+    apiVersion,
+    kind,
+    engine,
+    metadata,
+    ...fields,
+    cluster: { ...Object(fields.cluster), ...(urls && { urls }) },
+    timeline: [...splitTimeline(fields.timeline)[0], ...splitTimeline(timeline)[1]],
+    lab: { ...lab, start: time },
+  };
+}
+
+/** Returns the entries of the starting cluster, and then those for the guide's files and setup. */
+function splitTimeline(timeline: unknown): readonly [Fields[], Fields[]] {
+  const entries = Array.isArray(timeline) ? timeline.filter(isJsonObject) : [];
+  let first = entries.findLastIndex((entry) => entry.at === '2s' && 'files' in entry);
+  if (first < 0) return [entries, []];
+  while (entries[first - 1]?.do === 'editFile' && entries[first - 1]?.at === '1s') first -= 1;
+  return [entries.slice(0, first), entries.slice(first)];
+}
+
+/**
+ * Returns the starts that the first release with guides may have given a guide that has this start
+ * now. That release had no other storage driver for Killercoda, and inferred no cluster.
+ */
+export function listFirstStarts({ fields, time }: GuideStart, twoNodes: object): GuideStart[] {
+  const { cluster, panels } = Object(twoNodes);
+  return [
+    { ...fields, cluster: { ...Object(fields.cluster), storage: cluster.storage } },
+    { ...fields, panels, cluster, timeline: [] },
+  ].map((earlier) => ({ fields: earlier, time }));
+}
