@@ -31,7 +31,7 @@ export async function reloadAtCurrentMoment(store: Store, address: AddressBar): 
         : await address.getMomentLink().catch(() => buildLink(state));
     const hash = await formatLink(link);
     const open = DIALOGS.find((name) => state.view[name]);
-    window.history.replaceState(null, '', hash);
+    window.history.replaceState(window.history.state, '', hash);
     updateStored(RELOAD_STATE_KEY, () => ({ hash, guesses: state.guesses, open }));
   }
   window.location.reload();
@@ -48,7 +48,7 @@ export function restoreAfterReload(store: Store): void {
   ];
   if (saved === null) {
     if (lastPosition !== null && isBackOrReload())
-      window.history.replaceState(null, '', `#${lastPosition.to}`);
+      window.history.replaceState(window.history.state, '', `#${lastPosition.to}`);
     return;
   }
   const unsubscribe = store.subscribe(({ run, playback, place }) => {

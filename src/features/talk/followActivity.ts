@@ -32,7 +32,7 @@ export function followActivity(orrery: Orrery, talk: RunningTalk): () => void {
     if (soloName === undefined) return;
     updatePlayedTalk(soloName, { part: getPartKey(talkPart), link });
     // The link also goes into the address bar, so that the work survives a reload.
-    history.replaceState(null, '', link);
+    history.replaceState(history.state, '', link);
   }
 
   function onChange({ activity, view }: State, before?: State): void {

@@ -1,6 +1,6 @@
 /** The modules that write work, each in two tabs. */
 
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
 import { decode, KEY_KINDS, storageKey } from '../../../../src/store/storage/keys';
 import { startBrowser } from '../../../support/browserTabs';
@@ -135,18 +135,18 @@ test('deleting the copy of damaged work leaves the intact part, and no new copy'
   expect([...local.items]).toEqual([[key.name, '["","second"]']]);
 });
 
-test.each(['', 'engine-12/', 'engine-15/', 'engine-17/'])(
-  'every key of the recorded %sstorage.json is in the table, and undamaged',
-  (folder) => {
-    const recorded = JSON.parse(
-      readFileSync(`tests/compat/recorded/${folder}storage.json`, 'utf8'),
+const RECORDINGS = readdirSync('tests/compat/recorded', {
+  recursive: true,
+  encoding: 'utf8',
+}).filter((file) => file.endsWith('storage.json'));
+
+test.each(RECORDINGS)('every key of the recorded %s is in the table, and undamaged', (file) => {
+  const recorded = JSON.parse(readFileSync(`tests/compat/recorded/${file}`, 'utf8'));
+  const items = Object.entries<string>({ ...recorded.localStorage, ...recorded.sessionStorage });
+  const isKnown = ([name, text]: [string, string]) =>
+    Object.values(KEY_KINDS).some(
+      (kind) => name.startsWith(kind.prefix) && !decode<unknown>(kind as never, text).isDamaged,
     );
-    const items = Object.entries<string>({ ...recorded.localStorage, ...recorded.sessionStorage });
-    const isKnown = ([name, text]: [string, string]) =>
-      Object.values(KEY_KINDS).some(
-        (kind) => name.startsWith(kind.prefix) && !decode<unknown>(kind as never, text).isDamaged,
-      );
-    expect(items.length).toBeGreaterThan(3);
-    expect(items.filter((item) => !isKnown(item))).toEqual([]);
-  },
-);
+  expect(items.length).toBeGreaterThan(3);
+  expect(items.filter((item) => !isKnown(item))).toEqual([]);
+});
