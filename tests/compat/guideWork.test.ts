@@ -14,6 +14,7 @@ import {
 import { createWork } from '../../src/features/labs/labWork';
 import { findOwnWorkKey, isOnEarlierStart } from '../../src/features/labs/ownWorkKeys';
 import { updateWork } from '../../src/features/labs/savedWork';
+import { getGuideStart, withGuideStart } from '../../src/scenario/guides/guideStart';
 import { readGuides } from '../../src/scenario/guides/readGuides';
 import { computeRevision } from '../../src/scenario/revisions';
 import { listIds } from '../../src/store/storage/storage';
@@ -115,4 +116,10 @@ describe.each(['a Killercoda folder', 'a handout on etcd'])('%s in a site’s co
     rememberGuideStart('id', read());
     expect(await find(read(LATER_CLUSTERS), computeRevision(read()))).toEqual(read());
   });
+});
+
+test('an earlier start brings the time at which the student began', () => {
+  const { document = {} } = convert({ 'a.md': '# A\n\nLook.' }).guides[0] ?? {};
+  const start = { ...getGuideStart(document), time: '40s' };
+  expect(withGuideStart(document, start)).toMatchObject({ lab: { start: '40s' } });
 });

@@ -35,13 +35,18 @@ type Change<T> = (current: T | undefined, keepCopy: (reason: CopyReason) => void
 
 const listeners = new Set<() => void>();
 let version = 0;
+let hasUnreportedChange = false;
 
 /** Returns undefined if the key has no readable value. Damaged work is kept as a copy. */
 export function readStored<T>(key: StorageKey<T>): T | undefined {
   const { value, storedText, loss } = readCurrent(key);
   // The copy is made later, because components read while they render.
   if (loss === 'damaged' && storedText !== null && key.holds === 'work')
-    if (!hasCopy(key, storedText)) queueMicrotask(() => saveCopy(key, storedText, loss));
+    if (!hasCopy(key, storedText))
+      queueMicrotask(() => {
+        saveCopy(key, storedText, loss);
+        reportChange();
+      });
   return value;
 }
 
@@ -71,6 +76,7 @@ export function listIds(kind: KindName): string[] {
 export function updateStored<T>(key: StorageKey<T>, change: Change<T>): boolean {
   const isStored = write(key, change);
   if (isStored && key.holds !== 'cache') retryUnstored(key);
+  reportChange();
   return isStored;
 }
 
@@ -153,7 +159,7 @@ function write<T>(key: StorageKey<T>, change: Change<T>): boolean {
     holdUnstored({ kind: key.kind, id: key.id, text, base: storedText });
   const isChanged = held === undefined ? text !== storedText : isStored || text !== held.text;
   // Nothing follows a tab's own settings, and some are written while a component renders.
-  if (isChanged && (key.holds === 'work' || !key.isPerTab)) notify();
+  if (isChanged && (key.holds === 'work' || !key.isPerTab)) hasUnreportedChange = true;
   return isStored;
 }
 
@@ -198,7 +204,13 @@ function storeCopies<T>(key: StorageKey<T>): boolean {
   });
 }
 
+/** Listeners must not run between the write of a copy and the write that it makes way for. */
+function reportChange(): void {
+  if (hasUnreportedChange) notify();
+}
+
 function notify(): void {
+  hasUnreportedChange = false;
   version += 1;
   for (const listener of [...listeners]) listener();
 }

@@ -40,6 +40,16 @@ describe('a level’s moves', () => {
     }
   });
 
+  test('that conflict are reported once, when the new ones are stored', async () => {
+    const { one, other } = await openTabs();
+    other.use().updateWork('level', 1, { actions: toMoves('a') }, []);
+    const page = one.use();
+    const reported: unknown[] = [];
+    page.subscribeToStorage(() => reported.push(page.readWork('level', 1).actions));
+    page.updateWork('level', 1, { actions: toMoves('b') }, []);
+    expect(reported).toEqual([toMoves('b')]);
+  });
+
   test('need no copy when they are undone, continued, or left alone', async () => {
     const { one, other } = await openTabs();
     other.use().updateWork('level', 1, { actions: toMoves('a') }, []);
