@@ -29,6 +29,7 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
       'src/features/notices/Notice.tsx',
       'src/components/Menu.tsx',
       'src/hooks/useAsync.ts',
+      'src/protocols/orreryReleases.ts',
       'src/styles/actions.css',
       'src/features/talk/firstHour.ts',
       'src/features/labs/savedWork.ts',
