@@ -10,10 +10,10 @@ import {
   findGuideRevision,
   rememberGuideFiles,
   rememberGuideStart,
-} from '../../src/features/labs/guideStarts';
-import { createWork } from '../../src/features/labs/labWork';
-import { findOwnWorkKey, isOnEarlierStart } from '../../src/features/labs/ownWorkKeys';
-import { updateWork } from '../../src/features/labs/savedWork';
+} from '../../src/features/saved-work/guideStarts';
+import { createWork } from '../../src/features/saved-work/labWork';
+import { findOwnWorkKey, isOnEarlierStart } from '../../src/features/saved-work/ownWorkKeys';
+import { updateWork } from '../../src/features/saved-work/savedWork';
 import { getGuideStart, withGuideStart } from '../../src/scenario/guides/guideStart';
 import { readGuides } from '../../src/scenario/guides/readGuides';
 import { computeRevision } from '../../src/scenario/revisions';

@@ -3,11 +3,11 @@
 import { expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { openRun } from '#engine-12';
-import { createWork } from '../../src/features/labs/labWork';
-import { needsReopening, openLab, readSavedAttempt } from '../../src/features/labs/openLab';
-import { importWork, readWork } from '../../src/features/labs/savedWork';
 import { findLinkTarget, translateTarget } from '../../src/features/links/olderLinks';
 import { buildSharedLink } from '../../src/features/links/sharedLink';
+import { createWork } from '../../src/features/saved-work/labWork';
+import { needsReopening, openLab, readSavedAttempt } from '../../src/features/saved-work/openLab';
+import { importWork, readWork } from '../../src/features/saved-work/savedWork';
 import { migrateInWorker } from '../../src/player/workerJobs';
 import { ENGINE, formatLink, parseLink } from '../../src/protocols/link/link';
 import { gradeLab } from '../../src/scenario/grading/gradeLab';

@@ -32,7 +32,7 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
       'src/protocols/orreryReleases.ts',
       'src/styles/actions.css',
       'src/features/talk/firstHour.ts',
-      'src/features/labs/savedWork.ts',
+      'src/features/saved-work/savedWork.ts',
     ],
   },
   // What opens and plays a run. The home page does without it.

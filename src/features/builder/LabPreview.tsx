@@ -6,7 +6,7 @@ import { OrreryContext, useOrrery } from '../../hooks/useOrrery';
 import { getScaledStyle, useSize } from '../../hooks/useSize';
 import { useLab } from '../lab-pages/LabLoader';
 import { LabWorkspace } from '../lab-pages/LabWorkspace';
-import type { OpenedLab } from '../labs/openLab';
+import type { OpenedLab } from '../saved-work/openLab';
 import { parseSeed } from '../workspace/parseSeed';
 import { useBuilderTexts } from './builderTexts';
 

@@ -10,8 +10,8 @@ import { type LabPlace, useLinkedLab } from '../lab-pages/LabPage';
 import { LabWorkspace } from '../lab-pages/LabWorkspace';
 import { LabAnchor } from '../labs/AttemptLink';
 import { useLabTexts } from '../labs/labTexts';
-import { buildLabLink, type OpenedLab } from '../labs/openLab';
 import type { ChecklistState } from '../labs/useChecklist';
+import { buildLabLink, type OpenedLab } from '../saved-work/openLab';
 import { createHostChannel } from './hostChannel';
 import { connectLabHost, type LabHost } from './labHost';
 

@@ -7,8 +7,8 @@ import { isPlaying } from '../../store/playback';
 import type { Session } from '../../store/services/session';
 import { changeView, type Store } from '../../store/store';
 import { getWork } from '../labs/AttemptLink';
-import { buildLabLink, type OpenedLab } from '../labs/openLab';
 import { countMetGoals } from '../labs/useChecklist';
+import { buildLabLink, type OpenedLab } from '../saved-work/openLab';
 import { createHostChannel, pickCommandId } from './hostChannel';
 
 const SECOND_MICROS = 1_000_000;

@@ -11,7 +11,7 @@ import { LABS_PAGE } from '../../store/appLocation';
 import { changeView } from '../../store/store';
 import type { IncomingInput } from '../../store/view';
 import { openOwnGuide, ownCourse } from '../catalog/courses';
-import { rememberGuideFiles } from '../labs/guideStarts';
+import { rememberGuideFiles } from '../saved-work/guideStarts';
 import { type FoundGuides, findGuides } from './findGuides';
 import { GuideProblems } from './GuideProblems';
 import { useGuideTexts } from './guideTexts';

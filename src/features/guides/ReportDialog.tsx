@@ -16,8 +16,8 @@ import type {
 } from '../../scenario/guides/types';
 import { ownCourse } from '../catalog/courses';
 import { getLabServices } from '../labs/labRun';
-import type { OpenedLab } from '../labs/openLab';
 import { type MarkKind, StatusMark } from '../labs/StatusMark';
+import type { OpenedLab } from '../saved-work/openLab';
 import { GuideProblems } from './GuideProblems';
 import { useGuideTexts } from './guideTexts';
 

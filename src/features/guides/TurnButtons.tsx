@@ -2,7 +2,7 @@
 
 import { useOrreryState } from '../../hooks/useOrrery';
 import { ContinueButton } from '../activity/ContinueButton';
-import type { OpenedLab } from '../labs/openLab';
+import type { OpenedLab } from '../saved-work/openLab';
 import { useGuideTexts } from './guideTexts';
 import { NextGuide } from './NextGuide';
 

@@ -15,8 +15,8 @@ import {
   hashDocument,
   isCorrection,
   linkOwnDocument,
-} from '../labs/ownWorkKeys';
-import { readAllWork } from '../labs/savedWork';
+} from '../saved-work/ownWorkKeys';
+import { readAllWork } from '../saved-work/savedWork';
 
 interface EarlierWork {
   readonly workKey: string;

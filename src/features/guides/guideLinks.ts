@@ -3,7 +3,7 @@
 import { createContext, type RefObject, useEffect, useMemo, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { createLinkResolver, type LinkTarget } from '../../scenario/guides/linkTargets';
-import type { OpenedLab } from '../labs/openLab';
+import type { OpenedLab } from '../saved-work/openLab';
 import { scrollToText } from './newText';
 
 /**

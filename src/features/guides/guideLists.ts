@@ -15,8 +15,8 @@ import {
   type SiteCourse,
 } from '../catalog/courses';
 import { GUIDE_ENTRIES } from '../catalog/shippedLabs';
-import { rememberGuideFiles } from '../labs/guideStarts';
-import { getWorkKey } from '../labs/openLab';
+import { rememberGuideFiles } from '../saved-work/guideStarts';
+import { getWorkKey } from '../saved-work/openLab';
 
 export interface ListedGuide {
   readonly id: string;

@@ -6,8 +6,8 @@ import { COURSE_PAGE, LABS_PAGE, LEVELS_PAGE, PENDING_PAGE } from '../../store/a
 import { findLessonToOpen, getProgress, type HomeChapter } from '../catalog/homeChapters';
 import { getLessonLink } from '../catalog/lessonPath';
 import { LEVEL_IDS } from '../catalog/levelIds';
-import { getLabStatus } from '../labs/labWork';
-import { useAllWork } from '../labs/savedWork';
+import { getLabStatus } from '../saved-work/labWork';
+import { useAllWork } from '../saved-work/savedWork';
 import { useHomeTranslate } from './texts';
 
 const MINUTES_PER_HOUR = 60;

@@ -14,7 +14,7 @@ import { togglePresenting } from '../../store/view';
 import { isUnlinked, ownCourse } from '../catalog/courses';
 import { useGuideTexts } from '../guides/guideTexts';
 import { setAsHomework } from '../guides/homework';
-import type { OpenedLab } from '../labs/openLab';
+import type { OpenedLab } from '../saved-work/openLab';
 import { createMomentPart, useTalkDraft } from '../talk/talkDraft';
 import { useTalkTexts } from '../talk/talkTexts';
 import { ViewButton } from '../workspace/Header';

@@ -9,10 +9,10 @@ import { GUIDE_ENTRIES } from '../catalog/shippedLabs';
 import { GuideList } from '../guides/GuideList';
 import { LabsBar } from '../labs/LabsBar';
 import { useLabTexts } from '../labs/labTexts';
-import { getLabStatus, type LabStatus } from '../labs/labWork';
 import { STATUS_MARKS, StatusMark } from '../labs/StatusMark';
-import { useAllWork } from '../labs/savedWork';
 import { LevelList } from '../levels/LevelList';
+import { getLabStatus, type LabStatus } from '../saved-work/labWork';
+import { useAllWork } from '../saved-work/savedWork';
 
 const ProgressDialog = lazyComponent(() => import('../progress/ProgressDialog'));
 

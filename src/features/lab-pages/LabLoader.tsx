@@ -7,8 +7,8 @@ import { CourseError, isUnlinked } from '../catalog/courses';
 import { GuideProblems } from '../guides/GuideProblems';
 import { useGuideTexts } from '../guides/guideTexts';
 import { useLabTexts } from '../labs/labTexts';
-import { needsReopening, type OpenedLab, type OpenLabResult, openLab } from '../labs/openLab';
 import { lookForUpdate } from '../offline/lookForUpdate';
+import { needsReopening, type OpenedLab, type OpenLabResult, openLab } from '../saved-work/openLab';
 
 export type LabLoad =
   | OpenLabResult

@@ -9,9 +9,9 @@ import type { LabWork } from '../../scenario/labs/types';
 import { getPresentTime } from '../../store/commandSteps';
 import type { State } from '../../store/store';
 import { getLinkReach } from '../links/sharedLink';
+import { buildLabLink, type OpenedLab } from '../saved-work/openLab';
 import { getLabServices } from './labRun';
 import { useLabTexts } from './labTexts';
-import { buildLabLink, type OpenedLab } from './openLab';
 
 /** Returns the actions of a lab's own store, and its time unless the student has rewound. */
 export function getWork(state: State): LabWork {

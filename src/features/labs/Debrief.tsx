@@ -6,12 +6,12 @@ import { hasHardSetting } from '../../scenario/labs/seedRanges';
 import type { UserAction } from '../../scenario/types';
 import { findNextLab } from '../catalog/labCourse';
 import { getNextLessonId } from '../catalog/lessonPath';
+import { buildLabLink, findUnusedSeed, getTaskLesson, type OpenedLab } from '../saved-work/openLab';
 import { LabAnchor } from './AttemptLink';
 import { CommandList } from './CommandList';
 import { NextFaultLinks } from './FaultSetting';
 import { useLabTexts } from './labTexts';
 import { OutageHarm, OutageReport } from './OutageDebrief';
-import { buildLabLink, findUnusedSeed, getTaskLesson, type OpenedLab } from './openLab';
 
 const StartingCauses = lazyComponent(() => import('../why/StartingCauses'));
 

@@ -7,9 +7,9 @@
 
 import { useMemo } from 'react';
 import { FIRST_HARD_SEED, isHardSeed } from '../../scenario/labs/seedRanges';
+import { buildLabLink, findUnusedSeed, type OpenedLab } from '../saved-work/openLab';
 import { LabAnchor } from './AttemptLink';
 import { useLabTexts } from './labTexts';
-import { buildLabLink, findUnusedSeed, type OpenedLab } from './openLab';
 
 interface Props {
   readonly opened: OpenedLab;

@@ -17,10 +17,10 @@ import {
 } from '../activity/clickerSteps';
 import { findClassChoice } from '../activity/poll';
 import { useActivity } from '../activity/useActivity';
+import type { OpenedLab } from '../saved-work/openLab';
 import type { Slide } from '../workspace/Dock';
 import { useLabWork } from './labActivity';
 import { useLabTexts } from './labTexts';
-import type { OpenedLab } from './openLab';
 import { performActions } from './performActions';
 import { listChoices, TALK_CHOICE_SEED } from './taskInput';
 import type { ChecklistState } from './useChecklist';

@@ -11,9 +11,9 @@ import { changeView } from '../../store/store';
 import { keepAllowed, listChoices } from '../actions/choices';
 import { type ClusterMenuName, menuTexts } from '../actions/menuItems';
 import { SkipButtons } from '../actions/SkipButtons';
+import type { OpenedLab } from '../saved-work/openLab';
 import { buildAction, type FormValues, listFormFields, withAllTargets } from './actionForms';
 import { useLabTexts } from './labTexts';
-import type { OpenedLab } from './openLab';
 import { performActions } from './performActions';
 
 /** Actions whose form is on a component's card in the inspector. */

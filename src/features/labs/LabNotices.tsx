@@ -6,10 +6,15 @@ import { storageKey } from '../../store/storage/keys';
 import { updateStored } from '../../store/storage/storage';
 import { actionLimitTexts } from '../notices/ActionLimitNotice';
 import { DISMISS, versionTexts } from '../notices/VersionNotice';
+import {
+  type Attempt,
+  buildLabLink,
+  type OpenedLab,
+  readSavedAttempt,
+} from '../saved-work/openLab';
+import { readWork, updateWork } from '../saved-work/savedWork';
 import { getWork, LabAnchor } from './AttemptLink';
 import { useLabTexts } from './labTexts';
-import { type Attempt, buildLabLink, type OpenedLab, readSavedAttempt } from './openLab';
-import { readWork, updateWork } from './savedWork';
 
 /** A seek to a command lands this long after it, when its output has usually arrived. */
 const RESPONSE_MICROS = 500_000;

@@ -8,6 +8,7 @@ import { hasHardSetting } from '../../scenario/labs/seedRanges';
 import type { ActivityRules } from '../../store/activity';
 import { ContinueButton } from '../activity/ContinueButton';
 import { FlagReference } from '../console/FlagReference';
+import { buildLabLink, findUnusedSeed, type OpenedLab } from '../saved-work/openLab';
 import { FailedSoFar } from '../users/FailedSoFar';
 import { LabAnchor } from './AttemptLink';
 import { Debrief } from './Debrief';
@@ -15,7 +16,6 @@ import { FaultSetting } from './FaultSetting';
 import { Goals, scrollIntoTask } from './Goals';
 import { Hints } from './Hints';
 import { useLabTexts } from './labTexts';
-import { buildLabLink, findUnusedSeed, type OpenedLab } from './openLab';
 import { type ChecklistState, countMetGoals, withLastTrials } from './useChecklist';
 import { useLabProgress } from './useLabProgress';
 

@@ -3,8 +3,8 @@
 import { useEffect, useState } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
 import { type Activity, type ActivityRules, DEFAULT_RULES, TALK_RULES } from '../../store/activity';
+import { buildLabLink, type OpenedLab } from '../saved-work/openLab';
 import { getWork } from './AttemptLink';
-import { buildLabLink, type OpenedLab } from './openLab';
 import type { LabMode, LabWorkspaceProps } from './workspaceProps';
 
 const MODE_RULES: Readonly<Record<LabMode, ActivityRules>> = {

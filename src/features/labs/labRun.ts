@@ -27,10 +27,15 @@ import { LAB_PAGE_KEYS } from '../../store/view';
 import { consoleStore, resetConsoleForRun } from '../console/consoleController';
 import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
+import {
+  needsReopening,
+  type OpenedLab,
+  readSavedAttempt,
+  rememberWorkKey,
+} from '../saved-work/openLab';
+import { readWork, updateWork } from '../saved-work/savedWork';
 import { createDrafts } from './editorDrafts';
 import { restrictSession } from './labSession';
-import { needsReopening, type OpenedLab, readSavedAttempt, rememberWorkKey } from './openLab';
-import { readWork, updateWork } from './savedWork';
 
 export interface LabRun {
   readonly orrery: Orrery;

@@ -1,10 +1,10 @@
 /** A student's progress in the open lab, as React state that is also written to storage. */
 
 import { useState } from 'react';
+import { createWork, type SavedWork } from '../saved-work/labWork';
+import type { OpenedLab } from '../saved-work/openLab';
+import { readWork, updateWork } from '../saved-work/savedWork';
 import { listAssignedSeeds } from './assignedSeeds';
-import { createWork, type SavedWork } from './labWork';
-import type { OpenedLab } from './openLab';
-import { readWork, updateWork } from './savedWork';
 
 export interface LabProgress {
   /** The hints that are shown, and whether the student has solved the lab or given up. */

@@ -3,8 +3,8 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
 import type { LabWork } from '../../scenario/labs/types';
+import type { OpenedLab } from '../saved-work/openLab';
 import { createLabRun, type LabRun } from './labRun';
-import type { OpenedLab } from './openLab';
 
 /**
  * Starts a run with `work`, or with the student's saved work if that is null. Returns null until it

@@ -1,7 +1,7 @@
 /** The props shared by `LabWorkspace` and `LevelWorkspace`. */
 
 import type { ReactNode } from 'react';
-import type { Attempt, OpenedLab } from './openLab';
+import type { Attempt, OpenedLab } from '../saved-work/openLab';
 import type { ChecklistState } from './useChecklist';
 
 /** Where a lab is opened. `labActivity.ts` has the rules of each place. */

@@ -1,8 +1,8 @@
 import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatLink } from '../../protocols/link/link';
-import { getLabStatus } from '../labs/labWork';
-import { useAllWork } from '../labs/savedWork';
+import { getLabStatus } from '../saved-work/labWork';
+import { useAllWork } from '../saved-work/savedWork';
 import { summaryTexts } from './summaryTexts';
 
 /** Opens a lesson's task. A user's lesson carries the task's document in the link. */

@@ -8,8 +8,8 @@ import { OrreryContext } from '../../hooks/useOrrery';
 import type { LabWork } from '../../scenario/labs/types';
 import { DEFAULT_RULES } from '../../store/activity';
 import { useActivity } from '../activity/useActivity';
-import type { OpenedLab } from '../labs/openLab';
 import { useLabRun } from '../labs/useLabRun';
+import type { OpenedLab } from '../saved-work/openLab';
 import { Workspace } from '../workspace/Workspace';
 import { useLevelTexts } from './levelTexts';
 

@@ -5,9 +5,9 @@
 
 import { CodeText } from '../../components/LabText';
 import { listLevelsOfSameRole } from '../catalog/levelCourse';
-import { getLabStatus } from '../labs/labWork';
 import { StatusMark } from '../labs/StatusMark';
-import { useAllWork } from '../labs/savedWork';
+import { getLabStatus } from '../saved-work/labWork';
+import { useAllWork } from '../saved-work/savedWork';
 import { useLevel } from './levelContext';
 import { useLevelTexts } from './levelTexts';
 

@@ -9,9 +9,9 @@ import { ROLES, type Role } from '../../scenario/levels/level';
 import type { Tone } from '../../viz/marks';
 import { COURSE_LEVELS, ROLE_TITLES } from '../catalog/levelCourse';
 import { useLabTexts } from '../labs/labTexts';
-import { getLabStatus } from '../labs/labWork';
 import { STATUS_MARKS, StatusMark } from '../labs/StatusMark';
-import { useAllWork } from '../labs/savedWork';
+import { getLabStatus } from '../saved-work/labWork';
+import { useAllWork } from '../saved-work/savedWork';
 import { useLevelTexts } from './levelTexts';
 
 const ROLE_TONES: Readonly<Record<Role, Tone>> = {

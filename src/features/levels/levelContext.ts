@@ -6,7 +6,7 @@
 import { createContext, useContext } from 'react';
 import type { Level } from '../../scenario/levels/level';
 import type { RoleContext, RoleView } from '../../views/levels/roleView';
-import type { OpenedLab } from '../labs/openLab';
+import type { OpenedLab } from '../saved-work/openLab';
 
 /**
  * The open level, with the pictures and texts for its role (the component that the student plays).

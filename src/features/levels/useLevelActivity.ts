@@ -15,7 +15,7 @@ import {
 import { scrollOnward } from '../activity/clickerSteps';
 import { findClassChoice } from '../activity/poll';
 import { useActivity } from '../activity/useActivity';
-import { buildLabLink } from '../labs/openLab';
+import { buildLabLink } from '../saved-work/openLab';
 import { type OpenLevel, useLevel } from './levelContext';
 import type { Moves } from './useMoves';
 import { findFailedGoals } from './verdicts';

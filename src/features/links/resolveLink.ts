@@ -23,7 +23,7 @@ import {
   resolveHome,
 } from './linkResolution';
 
-const loadLabOpener = lazyImport(() => import('../labs/openLab'));
+const loadLabOpener = lazyImport(() => import('../saved-work/openLab'));
 const loadRunLinks = lazyImport(() => import('./resolveRunLink'));
 
 export async function resolveLink(

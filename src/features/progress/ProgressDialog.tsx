@@ -9,10 +9,10 @@ import { adoptLessonProgress, readProgress } from '../../store/lessonProgress';
 import { listCopies } from '../../store/storage/copies';
 import type { IncomingInput } from '../../store/view';
 import { readIncomingFile } from '../files/incomingFile';
-import { importWork, useAllWork } from '../labs/savedWork';
 import { KeptCopies } from '../notices/KeptCopies';
 import { storageTexts } from '../notices/storageTexts';
 import { useTestHistory } from '../review/testHistory';
+import { importWork, useAllWork } from '../saved-work/savedWork';
 import { importPlayedTalks, readPlayedTalks } from '../talk/playedTalks';
 import { formatProgressFile, mergeProgress, parseProgressFile } from './progressFile';
 

@@ -3,7 +3,7 @@
 import type { LocalizedText } from '../../i18n/text';
 import { isJsonObject } from '../../sim/kernel/json';
 import { findVisit, type LessonProgress, type LessonVisit } from '../../store/lessonProgress';
-import { findInvalidWorkField, type SavedWork, toSavedWork } from '../labs/labWork';
+import { findInvalidWorkField, type SavedWork, toSavedWork } from '../saved-work/labWork';
 import { type PlayedTalks, parsePlayedTalks } from '../talk/playedTalks';
 
 const FORMAT = 'orrery-progress';

@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
-import type { OpenedLab } from '../labs/openLab';
+import type { OpenedLab } from '../saved-work/openLab';
 
 /** Returns the lab without the parts that the talk leaves out. */
 export function useTalkLab(opened: OpenedLab): OpenedLab {

@@ -13,7 +13,7 @@ import { handedGuide } from '../../../../src/features/guides/homework';
 import ReportDialog from '../../../../src/features/guides/ReportDialog';
 import SaveAsGuide from '../../../../src/features/guides/SaveAsGuide';
 import { GuideMenu, OwnGuideNotice } from '../../../../src/features/lab-pages/GuideTools';
-import type { OpenedLab } from '../../../../src/features/labs/openLab';
+import type { OpenedLab } from '../../../../src/features/saved-work/openLab';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
 import { formatLink } from '../../../../src/protocols/link/link';
 import { MAX_TALK_PARTS } from '../../../../src/protocols/talk';

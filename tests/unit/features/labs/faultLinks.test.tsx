@@ -3,8 +3,8 @@
 import { act } from 'react';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { FaultSetting, NextFaultLinks } from '../../../../src/features/labs/FaultSetting';
-import type { OpenedLab } from '../../../../src/features/labs/openLab';
-import { updateWork } from '../../../../src/features/labs/savedWork';
+import type { OpenedLab } from '../../../../src/features/saved-work/openLab';
+import { updateWork } from '../../../../src/features/saved-work/savedWork';
 import { partial } from '../../../support/partial';
 import { renderAlone } from '../../../support/renderAlone';
 

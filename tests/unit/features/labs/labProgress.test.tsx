@@ -3,10 +3,10 @@
 import { act } from 'react';
 import { expect, onTestFinished, test } from 'vitest';
 import { OutageReport } from '../../../../src/features/labs/OutageDebrief';
-import type { OpenedLab } from '../../../../src/features/labs/openLab';
-import { readWork } from '../../../../src/features/labs/savedWork';
 import { useLabProgress } from '../../../../src/features/labs/useLabProgress';
 import { useSlide } from '../../../../src/features/labs/useSlide';
+import type { OpenedLab } from '../../../../src/features/saved-work/openLab';
+import { readWork } from '../../../../src/features/saved-work/savedWork';
 import type { Lab, Outage } from '../../../../src/scenario/labs/types';
 import { createOrreryStore, type State } from '../../../../src/store/store';
 import { partial } from '../../../support/partial';

@@ -4,13 +4,13 @@
 
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createLabRun, getLabServices } from '../../../../src/features/labs/labRun';
-import { openLab } from '../../../../src/features/labs/openLab';
-import { readWork, updateWork } from '../../../../src/features/labs/savedWork';
 import type { LabWorkspaceProps } from '../../../../src/features/labs/workspaceProps';
 import { LevelList } from '../../../../src/features/levels/LevelList';
 import { LevelsPage } from '../../../../src/features/levels/LevelsPage';
 import LevelWorkspace from '../../../../src/features/levels/LevelWorkspace';
 import { createSession } from '../../../../src/features/playback/session';
+import { openLab } from '../../../../src/features/saved-work/openLab';
+import { readWork, updateWork } from '../../../../src/features/saved-work/savedWork';
 import { followActivity } from '../../../../src/features/talk/followActivity';
 import { readPlayedTalk } from '../../../../src/features/talk/playedTalks';
 import { leftLabLinks } from '../../../../src/features/talk/talkNavigation';

@@ -11,7 +11,7 @@ async function loadPage() {
     ...(await import('../../../../src/store/storage/storage')),
     ...(await import('../../../../src/store/storage/unstored')),
     ...(await import('../../../../src/store/storage/copies')),
-    ...(await import('../../../../src/features/labs/savedWork')),
+    ...(await import('../../../../src/features/saved-work/savedWork')),
     ...(await import('../../../../src/features/labs/editorDrafts')),
     ...(await import('../../../../src/features/talk/playedTalks')),
   };

@@ -1,8 +1,11 @@
 /** @vitest-environment happy-dom */
 
 import { afterEach, expect, test } from 'vitest';
-import { findOwnWorkKey, rememberOwnDocument } from '../../../../src/features/labs/ownWorkKeys';
-import { updateWork } from '../../../../src/features/labs/savedWork';
+import {
+  findOwnWorkKey,
+  rememberOwnDocument,
+} from '../../../../src/features/saved-work/ownWorkKeys';
+import { updateWork } from '../../../../src/features/saved-work/savedWork';
 import { randomUint32 } from '../../../../src/sim/kernel/random';
 import { readOnlyGuide } from '../../scenario/guides/support';
 

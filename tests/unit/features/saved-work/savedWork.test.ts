@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { createExam, recordGoals } from '../../../../src/features/lab-pages/exam';
-import { createWork, getLabStatus } from '../../../../src/features/labs/labWork';
 import {
   formatProgressFile,
   parseProgressFile,
 } from '../../../../src/features/progress/progressFile';
+import { createWork, getLabStatus } from '../../../../src/features/saved-work/labWork';
 
 const command = (line: string) => [15_000_000, 'kubectl', { command: line }];
 let stored: Map<string, string>;
@@ -14,7 +14,7 @@ let isFull: boolean;
 async function loadPage() {
   vi.resetModules();
   return {
-    ...(await import('../../../../src/features/labs/savedWork')),
+    ...(await import('../../../../src/features/saved-work/savedWork')),
     ...(await import('../../../../src/store/storage/unstored')),
   };
 }
