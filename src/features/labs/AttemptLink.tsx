@@ -7,6 +7,7 @@ import { useOrrery } from '../../hooks/useOrrery';
 import { formatLink, type Link } from '../../protocols/link/link';
 import type { LabWork } from '../../scenario/labs/types';
 import { getPresentTime } from '../../store/commandSteps';
+import { getRequestedState } from '../../store/requestedState';
 import type { State } from '../../store/store';
 import { getLinkReach } from '../links/sharedLink';
 import { buildLabLink, type OpenedLab } from '../saved-work/openLab';
@@ -30,7 +31,9 @@ export function CopyAttemptLink({ opened }: { readonly opened: OpenedLab }) {
   }, [copyState]);
   async function createUrl(): Promise<string> {
     const { store } = getLabServices(page);
-    const created = await page.address.toUrl(buildLabLink(opened, getWork(store.getState())));
+    const created = await page.address.toUrl(
+      buildLabLink(opened, getWork(getRequestedState(store.getState()))),
+    );
     setUrl(created);
     return created;
   }

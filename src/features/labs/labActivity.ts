@@ -3,6 +3,7 @@
 import { useEffect, useState } from 'react';
 import { useOrrery } from '../../hooks/useOrrery';
 import { type Activity, type ActivityRules, DEFAULT_RULES, TALK_RULES } from '../../store/activity';
+import { getRequestedState } from '../../store/requestedState';
 import { buildLabLink, type OpenedLab } from '../saved-work/openLab';
 import { getWork } from './AttemptLink';
 import type { LabMode, LabWorkspaceProps } from './workspaceProps';
@@ -29,7 +30,8 @@ export function useLabWork(opened: OpenedLab): Pick<Activity, 'id' | 'changeCoun
   const [changeCount, setChangeCount] = useState(0);
   useEffect(
     () =>
-      store.subscribe(({ run, steps }, before) => {
+      store.subscribe((shown, shownBefore) => {
+        const [{ run, steps }, before] = [getRequestedState(shown), getRequestedState(shownBefore)];
         const hasActed = run?.input.actions !== before.run?.input.actions;
         const hasSettled = steps.present !== null && steps.present !== before.steps.present;
         // The actions with which a run opens are no change.
@@ -39,7 +41,7 @@ export function useLabWork(opened: OpenedLab): Pick<Activity, 'id' | 'changeCoun
     [store],
   );
   async function save() {
-    const state = store.getState();
+    const state = getRequestedState(store.getState());
     return state.run === null ? null : buildLabLink(opened, getWork(state));
   }
   return { id: opened.scenario.id, changeCount, save };

@@ -43,9 +43,8 @@ export interface LabRun {
   start(): () => void;
   /** Removes all actions. Undo brings them back. */
   startOver(): Promise<void>;
-  /** Stores these actions in place of the current ones. A replay stores nothing. */
-  saveActions(actions: readonly UserAction[]): void;
-  openActions(actions: readonly UserAction[]): Promise<void>;
+  /** Replaces the actions, and goes to the lab's start. It is no step of the undo history. */
+  editActions(edit: (actions: readonly UserAction[]) => readonly UserAction[]): void;
 }
 
 /** One store and session per page, so that every lab uses the same worker. */
@@ -202,11 +201,11 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
         session.close();
       };
     },
-    saveActions(actions) {
-      if (replayed === null) write(actions, lab.start);
-    },
-    async openActions(actions) {
-      await open({ actions });
+    editActions(edit) {
+      void session.editBranches(
+        (branches) => ({ ...branches, ...toBranchSet(edit(getCurrentBranch(branches).actions)) }),
+        lab.start,
+      );
     },
     async startOver() {
       consoleStore.setState({ queuedLines: [], rejectedLine: null, clearedEventIds: [] });

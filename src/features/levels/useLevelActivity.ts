@@ -2,7 +2,7 @@
 
 import { usePageStore } from '../../hooks/useOrrery';
 import type { Lab } from '../../scenario/labs/types';
-import { listMoves, toMoveActions } from '../../scenario/levels/moves';
+import { listMoves } from '../../scenario/levels/moves';
 import type { LevelPlay } from '../../scenario/levels/types';
 import { randomUint32 } from '../../sim/kernel/random';
 import {
@@ -15,7 +15,7 @@ import {
 import { scrollOnward } from '../activity/clickerSteps';
 import { findClassChoice } from '../activity/poll';
 import { useActivity } from '../activity/useActivity';
-import { buildLabLink } from '../saved-work/openLab';
+import { useLabWork } from '../labs/labActivity';
 import { type OpenLevel, useLevel } from './levelContext';
 import type { Moves } from './useMoves';
 import { findFailedGoals } from './verdicts';
@@ -38,6 +38,7 @@ export function useLevelActivity({ rules, moves, isComparing, showStage }: Level
   const { opened } = level;
   const { lab, seed, scenario } = opened;
   const { play, isPending, canUndo } = moves;
+  const work = useLabWork(opened);
 
   function next(): boolean {
     if (play === null || isPending) return true;
@@ -59,14 +60,12 @@ export function useLevelActivity({ rules, moves, isComparing, showStage }: Level
 
   useActivity(
     play && {
+      ...work,
       kind: 'level',
-      id: scenario.id,
       rules,
       position: isPending ? '' : formatPosition(`m${hashMoves(play)}`, seed, scenario.id),
       question: describeDecision(level, play),
       answers: listAnswers(level, play),
-      changeCount: moves.changeCount,
-      save: async () => buildLabLink(opened, { actions: toMoveActions(lab, moves.made) }),
       next,
       back,
     },

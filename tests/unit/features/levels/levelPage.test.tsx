@@ -2,6 +2,7 @@
 
 /** Plays the level "Elect a leader" on its page, with the real simulation. */
 
+import { flushSync } from 'react-dom';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createLabRun, getLabServices } from '../../../../src/features/labs/labRun';
 import type { LabWorkspaceProps } from '../../../../src/features/labs/workspaceProps';
@@ -166,6 +167,50 @@ describe('in practice', () => {
     await waitForMoves(0);
   });
 
+  test('a move is saved and drawn at once, and no second one is taken before its result', async () => {
+    const { find, listTexts, waitForMoves } = await showLevel();
+    const [grant, reject] = [await find('[data-move=grant]'), await find('[data-move=reject]')];
+    flushSync(() => grant.click());
+    expect(readWork(ID, 1).actions).toHaveLength(1);
+    expect(listTexts('[data-busy=true] [data-chosen]')).toEqual(['1Grant the vote']);
+    reject.click();
+    await waitForMoves(1);
+    expect(JSON.stringify(readWork(ID, 1).actions)).not.toContain('reject');
+  });
+
+  test('a digit makes a move, but only an existing one, and only while the board is shown', async () => {
+    const { press, find, waitForMoves } = await showLevel();
+    const pressKey = (key: string) =>
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+    pressKey('3');
+    await press(GIVE_UP);
+    await find('[data-finding=rule]');
+    pressKey('1');
+    expect(readWork(ID, 1).actions).toEqual([]);
+    await press('Back to your move');
+    await find('[data-move=reject]');
+    pressKey('2');
+    await waitForMoves(1);
+    expect(JSON.stringify(readWork(ID, 1).actions)).toContain('reject');
+  });
+
+  test('each of two quick presses of Undo takes a move back', async () => {
+    const { play, find, waitForMoves } = await showLevel();
+    await play(SOLUTION.slice(0, 3));
+    const undo = await find('button', 'Undo');
+    undo.click();
+    undo.click();
+    await waitForMoves(1);
+    expect(readWork(ID, 1).actions).toHaveLength(1);
+  });
+
+  test("Undo drops a link's moves that match no decision, with the last that does", async () => {
+    const { find, press, waitForMoves } = await showLevel({ linkedMoves: ['grant', 'x', 'y'] });
+    await find('.labs-workspace > p[role=status]:not([data-replaying])');
+    await press('Undo');
+    await waitForMoves(0);
+  });
+
   test('solving is saved, leads on to the comparison, and offers the next level', async () => {
     const { play, press, find, listTexts, listButtons } = await showLevel();
     await play(SOLUTION);
@@ -278,10 +323,13 @@ describe('when work is saved while the run opens', () => {
   });
 
   test("this tab's work is neither opened twice nor replaced", async () => {
-    const { run, open, actions, store } = await startRun();
-    run.saveActions(actions);
-    await poll(() => store.getState().run?.isComplete).toBe(true);
-    expect(open).toHaveBeenCalledTimes(1);
+    const { run, actions, store } = await startRun();
+    const changes = new Set<{ readonly kind: string } | undefined>();
+    changes.add(store.getState().request.run?.change);
+    store.subscribe(({ request }) => request.run && changes.add(request.run.change));
+    run.editActions(() => actions);
+    await poll(() => store.getState().run?.input.actions.length).toBe(1);
+    expect([...changes].map((change) => change?.kind)).toEqual(['run', 'branch']);
     expect(readWork(ID, 1).actions).toHaveLength(1);
   });
 });

@@ -5,9 +5,7 @@ import { expect, test, vi } from 'vitest';
 import { Findings } from '../../../../src/features/levels/Findings';
 import { LevelGoals } from '../../../../src/features/levels/LevelGoals';
 import { LevelContext, type OpenLevel } from '../../../../src/features/levels/levelContext';
-import { useLevelKeys } from '../../../../src/features/levels/useLevelKeys';
 import { useLevelQuery } from '../../../../src/features/levels/useLevelQuery';
-import type { Moves } from '../../../../src/features/levels/useMoves';
 import type { LevelPlay } from '../../../../src/scenario/levels/types';
 import { createOrreryStore, type State } from '../../../../src/store/store';
 import { partial } from '../../../support/partial';
@@ -63,19 +61,4 @@ test('the answer to a replaced request is ignored, and a new worker is asked aga
   expect(read()).toEqual({ request: second, play: 'second play' });
   act(() => store.setState({ restartedAt: 1 }));
   expect(listRequests()).toEqual([second]);
-});
-
-test.each([
-  { key: '2', isBoardShown: true, calls: [['b']] },
-  { key: '3', isBoardShown: true, calls: [] },
-  { key: '2', isBoardShown: false, calls: [] },
-])('the key $key (board shown: $isBoardShown) makes the moves $calls', (row) => {
-  const move = vi.fn();
-  const moves = partial<Moves>({ play: { next: { options: ['a', 'b'] } }, move });
-  renderHook(() => useLevelKeys(moves, row.isBoardShown, null), null);
-  const { key } = row;
-  document.body.dispatchEvent(
-    new KeyboardEvent('keydown', { key, code: `Digit${key}`, bubbles: true }),
-  );
-  expect(move.mock.calls).toEqual(row.calls);
 });

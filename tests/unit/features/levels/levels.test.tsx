@@ -2,24 +2,20 @@
 
 import { act } from 'react';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { LabRun } from '../../../../src/features/labs/labRun';
 import { LevelDials } from '../../../../src/features/levels/LevelDials';
 import { LevelContext, type OpenLevel } from '../../../../src/features/levels/levelContext';
 import type { Dials } from '../../../../src/features/levels/useDials';
 import { useFilm } from '../../../../src/features/levels/useFilm';
-import { useMoves } from '../../../../src/features/levels/useMoves';
 import {
   compareResults,
   findFailedGoals,
   findFirstDifference,
 } from '../../../../src/features/levels/verdicts';
-import type { GoalResult, Lab } from '../../../../src/scenario/labs/types';
+import type { GoalResult } from '../../../../src/scenario/labs/types';
 import type { Frame, LevelPlay } from '../../../../src/scenario/levels/types';
-import { createOrreryStore, type State } from '../../../../src/store/store';
 import { partial } from '../../../support/partial';
-import { createManualSession, renderAlone, renderHook } from '../../../support/renderAlone';
+import { renderAlone, renderHook } from '../../../support/renderAlone';
 
-const LAB = partial<Lab>({ start: 0, takeover: { role: 'scheduler' } });
 const createPlay = (...choices: string[]) =>
   partial<LevelPlay>({
     turns: choices.map((choice) => ({ choice, componentChoice: 'a' })),
@@ -63,29 +59,6 @@ test('only dead ends fail while moves remain, and only the goals that broke firs
   expect(
     listFailed([{ id: 'a', brokenAt: 9 }, { id: 'b', brokenAt: 3 }, { id: 'c' }], false),
   ).toEqual(['b']);
-});
-
-test('a move is saved at once, and no second one is taken before its result', async () => {
-  const { session, answer, listRequests } = createManualSession();
-  const store = createOrreryStore();
-  store.setState(partial<State>({ run: { input: { actions: [] } } }));
-  const run = partial<LabRun>({ saveActions: vi.fn(), openActions: vi.fn(async () => {}) });
-  const { read } = renderHook(() => useMoves(LAB, run), null, { store, session });
-  await answer(createPlay());
-  act(() => read().move('no such option'));
-  expect(read()).toMatchObject({ isPending: false, canUndo: false });
-  act(() => read().move('b'));
-  act(() => read().move('a'));
-  expect(read()).toMatchObject({ isPending: true, chosen: 'b', canUndo: true });
-  expect(listRequests()).toEqual([{ moves: ['b'] }]);
-  expect([
-    vi.mocked(run.saveActions).mock.calls.length,
-    vi.mocked(run.openActions).mock.calls.length,
-  ]).toEqual([1, 0]);
-  await answer(createPlay('b'));
-  expect(run.openActions).toHaveBeenCalledOnce();
-  act(() => read().undo());
-  expect(listRequests()).toEqual([{ moves: [] }]);
 });
 
 test('a film plays from its first frame to its last, and replays from the start', () => {

@@ -12,6 +12,8 @@ import TalkProgress from '../../../../src/features/talk/TalkProgress';
 import { parseTalkAddress } from '../../../../src/features/talk/talkLinks';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
 import type { Talk } from '../../../../src/protocols/talk';
+import { showActivity } from '../../../../src/store/actions/activity';
+import type { Activity } from '../../../../src/store/activity';
 import { changeView, createOrreryStore, type State } from '../../../../src/store/store';
 import { partial } from '../../../support/partial';
 import { renderAlone } from '../../../support/renderAlone';
@@ -97,6 +99,16 @@ test('a Continue that was pressed in another part does not skip this one', async
   act(() => changeView(page.store, { talk }));
   onTestFinished(followActivity(page, talk));
   expect(page.open).not.toHaveBeenCalled();
+});
+
+test('the answers of a lesson that is still on screen are not recorded for the next part', () => {
+  const page = createPageAt(1);
+  page.follow();
+  for (const id of ['first-election', 'drain']) {
+    const answers = [{ id, question: '', chosen: '', correct: '', isRight: true }];
+    showActivity(page.store, partial<Activity>({ kind: 'lesson', id, answers }));
+  }
+  expect(readPlayedTalk(NAME).answers).toMatchObject([{ part: 'lab drain', id: 'drain' }]);
 });
 
 test("a slide marks the chosen and the right option, and records only the student's first choice", async () => {
