@@ -4,7 +4,7 @@ import { useAsync } from '../../../src/hooks/useAsync';
 import { useRunQuery } from '../../../src/hooks/useRunQuery';
 import { showLinkedPage } from '../../../src/store/actions/navigation';
 import { requestRun } from '../../../src/store/actions/request';
-import { closeRun, showRequestedRun } from '../../../src/store/actions/run';
+import { closeRun, extendLiveRun, showRequestedRun } from '../../../src/store/actions/run';
 import { INITIAL_BRANCHES } from '../../../src/store/branches';
 import { EMPTY_INSTANT } from '../../../src/store/instant';
 import { LOADING_PLAYBACK } from '../../../src/store/playback';
@@ -127,6 +127,28 @@ describe('useRunQuery', () => {
     await page.seek(1);
     await act(async () => page.calls[0].resolve('perhaps of event 1'));
     await page.seek(0);
+    expect(page.read().data).toBeUndefined();
+    expect(page.calls).toHaveLength(2);
+  });
+
+  test('a late answer does not replace the one for the request that the user went back to', async () => {
+    const page = renderQuery({ intervalMs: 0 });
+    await page.ask(7);
+    await page.answer(0, 'seven');
+    await page.ask(8);
+    await page.ask(7);
+    await page.answer(1, 'eight');
+    expect(page.read()).toMatchObject({ data: 'seven', isStale: false });
+  });
+
+  test('a live run is asked again when it gets an action, but not when only its time passes', async () => {
+    const page = renderQuery();
+    await page.loadRun();
+    await page.ask(7);
+    await page.answer(0, 'before');
+    await page.change(() => extendLiveRun(page.store, [], 5));
+    expect(page.read().data).toBe('before');
+    await page.change(() => extendLiveRun(page.store, [{ at: 6 }], 6));
     expect(page.read().data).toBeUndefined();
     expect(page.calls).toHaveLength(2);
   });
