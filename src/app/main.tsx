@@ -133,11 +133,11 @@ void window.orrery.ready.then(async () => {
   await waitForIdle();
   void import('../styles/fonts');
   // Starts the worker, so that the first run that the user opens finds its code loaded.
-  prepareSession().catch(() => undefined);
+  prepareSession().catch(logError);
   if (!isEmbed)
     void import('../features/links/savePositionOnLeave').then(
       ({ savePositionOnLeave }) => savePositionOnLeave(store, address),
-      () => undefined,
+      logError,
     );
   return prepareForOffline();
 });
@@ -150,7 +150,7 @@ async function prepareForOffline(): Promise<void> {
   // A link's run may still be on its way to its moment.
   await session.waitUntilSettled();
   // A precomputed picture is there long before the worker, which has loaded its code once it answers.
-  if (store.getState().run !== null) await session.query('lesson', {}).catch(() => undefined);
+  if (store.getState().run !== null) await session.query('lesson', {}).catch(logError);
   await new Promise((resolve) => setTimeout(resolve, STARTUP_GRACE_MS));
   try {
     const [{ cacheAutomatically }, { prefetchWhenPresenting }] = await Promise.all([
@@ -201,6 +201,7 @@ function renderApp(pageKey: number): void {
  */
 async function prefetchScenarioPanels(appLocation: AppLocation): Promise<void> {
   if (appLocation.page !== 'stage' || appLocation.route.kind !== 'scenario') return;
+  // The address bar has requested the scenario too, and shows a failure.
   const scenario = await library.find(appLocation.route.id).catch(() => null);
   const names = appLocation.panels ?? scenario?.panels ?? [];
   prefetchPanels(names);

@@ -168,7 +168,8 @@ function FailureMessage({ error, retry }: { error: unknown; retry: () => Promise
 
   useEffect(() => {
     if (!isLoadError) return;
-    // Retry automatically when the network returns, but never reload the page.
+    // Retry automatically when the network returns, but never reload the page. If that fails too,
+    // this message stays.
     const onOnline = () => void retry().catch(() => undefined);
     window.addEventListener('online', onOnline);
     return () => window.removeEventListener('online', onOnline);

@@ -8,6 +8,7 @@ import type { PresenterState } from '../../protocols/classroom/classProtocol';
 import { formatLink, type LinkViewState, parseLink } from '../../protocols/link/link';
 import { adoptGuesses } from '../../store/actions/questions';
 import { clearAnswers, type Guesses } from '../../store/guesses';
+import { logError } from '../../store/logError';
 import { isPlaying } from '../../store/playback';
 import type { State } from '../../store/store';
 import { pickView, type View } from '../../store/view';
@@ -164,8 +165,7 @@ export function publishSharedState(
 
   async function report(withFingerprint = false): Promise<void> {
     const requestId = ++latestRequestId;
-    // Building the link fails if the run has been closed in the meantime.
-    const shown = await buildSharedState(orrery, cue, round(), withFingerprint).catch(() => null);
+    const shown = await buildSharedState(orrery, cue, round(), withFingerprint).catch(logError);
     if (shown === null || requestId !== latestRequestId) return;
     publish(shown);
     const { place, playback } = store.getState();

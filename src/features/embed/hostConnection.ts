@@ -8,6 +8,7 @@ import { showPageAfresh } from '../../store/actions/navigation';
 import { skipPassedQuestions } from '../../store/actions/questions';
 import { isCorrectGuess } from '../../store/guesses';
 import { findLessonStepAt, hasScenes } from '../../store/lessonSteps';
+import { logError } from '../../store/logError';
 import { isPlaying } from '../../store/playback';
 import type { Session } from '../../store/services/session';
 import { changeView, type Store } from '../../store/store';
@@ -194,15 +195,19 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
       session.query('event', { id: k - 1 }).then(
         (result) =>
           result &&
-          post({ type: 'event', t: result.event.at / SECOND_MICROS, k, label: result.event.label }),
-        // The query fails if the run has been closed.
-        () => undefined,
+          post({
+            type: 'event',
+            t: result.event.at / SECOND_MICROS,
+            k,
+            label: result.event.label,
+          }),
+        logError,
       );
     lastPosted = { step, k: playing ? lastPosted.k : k };
   }
 
   async function postAnswer(scenario: string, step: number, guess: Guess): Promise<void> {
-    const answer = await session.query('answer', { lessonStep: step }).catch(() => null);
+    const answer = await session.query('answer', { lessonStep: step }).catch(logError);
     const right = answer && isCorrectGuess(guess, answer);
     post({ type: 'answer', scenario, step: step + 1, guess, right });
   }

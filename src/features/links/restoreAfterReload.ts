@@ -3,6 +3,7 @@
 import { formatLink } from '../../protocols/link/link';
 import { adoptGuesses } from '../../store/actions/questions';
 import { parseGuesses } from '../../store/guesses';
+import { logError } from '../../store/logError';
 import type { AddressBar } from '../../store/services/addressBar';
 import { type StorageKey, type Stored, storageKey } from '../../store/storage/keys';
 import { readStored, updateStored } from '../../store/storage/storage';
@@ -28,7 +29,7 @@ export async function reloadAtCurrentMoment(store: Store, address: AddressBar): 
     const link =
       state.playback.state === 'broken'
         ? await buildLink(state)
-        : await address.getMomentLink().catch(() => buildLink(state));
+        : ((await address.getMomentLink().catch(logError)) ?? (await buildLink(state)));
     const hash = await formatLink(link);
     const open = DIALOGS.find((name) => state.view[name]);
     window.history.replaceState(window.history.state, '', hash);

@@ -62,6 +62,7 @@ export async function openLab(source: LabSource, seed?: number): Promise<OpenLab
   const { scenario } = read;
   if (scenario.lab === undefined) return { status: 'missing' };
   const written = { source: source.kind === 'lab' ? source.id : document, scenario, view: {} };
+  // The version note `noArchive` reports a failure.
   const run = await migrateInWorker(written).catch(() => null);
   const actions = readOlderActions(key, scenario.seed);
   const view = { actions, engine: '12' };

@@ -3,6 +3,7 @@ import { type CommandFinder, findCommand, useKeyboard } from '../../hooks/keymap
 import { lazyComponent } from '../../hooks/lazyModule';
 import { type Orrery, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { Activity, Direction } from '../../store/activity';
+import { logError } from '../../store/logError';
 import { storageKey } from '../../store/storage/keys';
 import { updateStored } from '../../store/storage/storage';
 import { changeView, getUserActions, type State } from '../../store/store';
@@ -119,7 +120,7 @@ export default function Clicker() {
       presses.current = presses.current
         // Presses that piled up behind a slow command must not skip the next part.
         .then(() => (isInSamePart() ? handleClick(orrery, direction) : undefined))
-        .catch(() => undefined);
+        .catch((error: unknown) => void logError(error));
     },
     [orrery],
   );

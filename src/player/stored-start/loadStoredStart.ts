@@ -58,6 +58,7 @@ export function createStoredStartLoader(
     const loading =
       activeLoads.get(name) ??
       load(name, cluster)
+        // Without its stored start, the run is simulated from the beginning.
         .catch(() => null)
         .finally(() => activeLoads.delete(name));
     activeLoads.set(name, loading);

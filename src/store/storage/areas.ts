@@ -75,6 +75,6 @@ let hasAskedToPersist = false;
 export function askToPersist(): void {
   if (hasAskedToPersist || !globalThis.navigator?.userAgent.includes('AppleWebKit')) return;
   hasAskedToPersist = true;
-  // Only a secure context has `storage`.
+  // Only a secure context has `storage`. If the request fails, everything is stored as before.
   navigator.storage?.persist?.().catch(() => undefined);
 }
