@@ -3,7 +3,7 @@
  * the record. docs/contributors.md says how to add a row.
  */
 
-export interface OrreryRelease {
+interface OrreryRelease {
   readonly version: string;
   /** Null for the last row, because a commit cannot contain its own hash. */
   readonly commit: string | null;
