@@ -1,7 +1,8 @@
 /**
  * Defines the `engine` field of a saved command: the version of the simulation in which the command
  * was typed. Later versions of the simulated tools are stricter, so this number selects the older
- * behaviors that still apply when the command is run again.
+ * behaviors that still apply when the command is run again. `startEngine` selects the cluster that
+ * the whole run starts with; see `findStartEngine`.
  */
 
 import * as v from 'valibot';
@@ -18,6 +19,7 @@ const MAX_ENGINE = 9_999;
 /** The fields that every action with a command line has. */
 export const engineFields = {
   engine: v.optional(integer(FIRST_COMMAND_ENGINE, MAX_ENGINE)),
+  startEngine: v.optional(integer(FIRST_COMMAND_ENGINE, MAX_ENGINE)),
   legacyShell: v.optional(v.boolean('write true or false')),
 };
 

@@ -521,7 +521,7 @@ const fileTextSchema = v.pipe(v.string('write a string'), v.maxLength(4_000_000)
 const consoleLine = defineAction('kubectl', {
   requires: 'kubernetes',
   description:
-    "Runs a line in the terminal. `files` maps paths to contents, which later commands can also read; `stdin` is the input of `-f -`; `member` is where the workstation's etcdctl connects; `newShell` first leaves any node and forgets aliases and functions; `reveals` lets `orrery why` answer in a lab that is no homework; `engine` is the engine with which the line was saved, whose behavior it keeps; `legacyShell: true` means `engine: 15`.",
+    "Runs a line in the terminal. `files` maps paths to contents, which later commands can also read; `stdin` is the input of `-f -`; `member` is where the workstation's etcdctl connects; `newShell` first leaves any node and forgets aliases and functions; `reveals` lets `orrery why` answer in a lab that is no homework; `engine` is the engine with which the line was saved, whose behavior it keeps; `startEngine` gives the whole run that engine's starting cluster; `legacyShell: true` means `engine: 15`.",
   example: { command: 'kubectl get pods -o wide' },
   fields: {
     command: v.pipe(v.string('write a line such as kubectl get pods'), v.maxLength(16_384)),

@@ -8,7 +8,12 @@ import {
   gradeSubmissions,
 } from '../player/gradingPool';
 import { findAssignment } from '../protocols/assignment/findInText';
-import { chooseRows, getName, listReasonsAndNotes } from '../scenario/grading/chooseRows';
+import {
+  chooseRows,
+  getName,
+  listReasonsAndNotes,
+  listRemarks,
+} from '../scenario/grading/chooseRows';
 import { formatGradeBook, GRADE_BOOKS, reviewGradeBook } from '../scenario/grading/gradeBook';
 import { type GradeRow, loadAssignedLabs } from '../scenario/grading/grades';
 import { formatGradesCsv, formatGradesJson } from '../scenario/grading/gradeTable';
@@ -150,7 +155,7 @@ async function runGrade(
   }
   if (options.json) io.out(formatGradesJson(table));
   else if (out === null) io.out(formatGradesCsv(table));
-  const flagged = rows.filter((row) => listReasonsAndNotes(row, 'en').length > 0);
+  const flagged = rows.filter((row) => listRemarks(row, 'en').length > 0);
   for (const { lab, goal, missed, tried } of listMissedGoals(labs, rows).slice(
     0,
     MAX_PRINTED_GOALS,
@@ -171,7 +176,8 @@ async function runGrade(
     io.err(`${lines.map(toPrintable).join('\n')}\n`);
     if (leftOut.length > 0) return 1;
   }
-  return flagged.length > 0 ? 1 : 0;
+  // A doubt is printed, but leaves the exit code as it was before the upgrade.
+  return rows.some((row) => listReasonsAndNotes(row, 'en').length > 0) ? 1 : 0;
 }
 
 async function loadAssignment(source: string, io: Io) {
@@ -207,7 +213,7 @@ function formatSummary(rows: readonly GradeRow[], flagged: readonly GradeRow[]):
   const lines = flagged
     .slice(0, MAX_PRINTED_ROWS)
     .map((row) =>
-      toPrintable(`${row.source}: ${row.status}: ${listReasonsAndNotes(row, 'en').join('; ')}`),
+      toPrintable(`${row.source}: ${row.status}: ${listRemarks(row, 'en').join('; ')}`),
     );
   if (flagged.length > lines.length) lines.push(`and ${flagged.length - lines.length} more`);
   lines.push(`graded ${graded.length} of ${rows.length}; ${passed.length} passed every lab`);

@@ -11,7 +11,7 @@ import type {
 } from '../sim/cluster/contract';
 import { type ExplainedRun, withExplainer } from '../sim/kubectl/explainer';
 import { compileCondition } from './conditions';
-import { createDispatch, listHiddenActions } from './labs/parts';
+import { createDispatch, listHiddenActions, withLineEngine } from './labs/parts';
 import { listMoves } from './levels/moves';
 import { getRunCluster } from './runCluster';
 import type { RunInput, UserAction } from './types';
@@ -30,8 +30,10 @@ export function compileRun(
 ): ClusterRun {
   const { scenario, seed, actions } = input;
   const cluster = getRunCluster(scenario, actions);
-  const script = buildScript(input, modules);
-  const system = createClusterSystem(script, cluster, modules, createDispatch(scenario.lab));
+  const startEngine = cluster.kube?.release.engine;
+  const script = buildScript(withOlderSetup(input, startEngine), modules);
+  const dispatch = createDispatch(scenario.lab, startEngine);
+  const system = createClusterSystem(script, cluster, modules, dispatch);
   const allActions = listRunActions(input);
   const world = start ?? createInitialWorld(system, cluster, modules, seed, allActions);
   const knownActions = input.now === undefined ? allActions : null;
@@ -39,6 +41,16 @@ export function compileRun(
     (extended, module) => module.extendRun?.(extended, cluster, knownActions) ?? extended,
     { system: withExplainer(system, run), world },
   );
+}
+
+function withOlderSetup(input: RunInput, startEngine: number | undefined): RunInput {
+  const { scenario } = input;
+  if (startEngine === undefined || scenario.lab === undefined) return input;
+  const timeline = scenario.timeline.map((entry) => ({
+    ...entry,
+    action: withLineEngine(entry.action, startEngine),
+  }));
+  return { ...input, scenario: { ...scenario, timeline } };
 }
 
 /** Lists every action that may occur in a run, and that its first world must be ready for. */

@@ -1,6 +1,7 @@
 /** Validates a parsed document and converts it to a scenario. */
 
 import * as v from 'valibot';
+import { withStartEngine } from '../sim/cluster/startEngine';
 import { checkConsistency } from './checkConsistency';
 import { checkScenario } from './checkDocument';
 import { checkKube, explainUnknownComponent } from './checkKube';
@@ -19,8 +20,9 @@ import { readLab } from './labs/readLab';
 import { variationSchema } from './labs/schema';
 import { isLabDocument } from './labs/seeds';
 import { type Choice, chooseBySeed, expandLab, listCoveringChoices } from './labs/variation';
-import { markScenarioCommands } from './migration/commandEngines';
+import { hasUndatedCommands, markScenarioCommands } from './migration/commandEngines';
 import { keepRaftBatching } from './migration/raftBatching';
+import { findDocumentStart } from './migration/startEngines';
 import { normalizeScenario } from './normalize';
 import { withOlderDefaults } from './olderDocuments';
 import { findKeyConflicts, renameOldKeys, toWrittenFinding } from './oldKeys';
@@ -41,10 +43,18 @@ export function readDocument(value: unknown): ReadResult {
   if (conflicts.length > 0) return { findings: conflicts };
   const current = withOlderDefaults(renameOldKeys(value));
   const result = isLabDocument(current) ? validateLabDocument(current) : validateDocument(current);
-  const { engine } = Object(value);
   return 'scenario' in result
-    ? { scenario: keepRaftBatching(markScenarioCommands(result.scenario, engine), engine) }
+    ? { scenario: keepOlderBehavior(result.scenario, value) }
     : { findings: result.findings.map((finding) => toWrittenFinding(finding, value)) };
+}
+
+/** Applies what the document's `engine` asks for. */
+function keepOlderBehavior(scenario: Scenario, document: unknown): Scenario {
+  const { engine } = Object(document);
+  const cluster = withStartEngine(scenario.cluster, findDocumentStart(document));
+  const isUndated = engine === undefined && hasUndatedCommands(scenario);
+  const started = { ...scenario, cluster, ...(isUndated && { isUndated }) };
+  return keepRaftBatching(markScenarioCommands(started, engine), engine);
 }
 
 /** Returns the scenario for the document's seed, if no other seed would find a problem either. */

@@ -1,5 +1,6 @@
-/** Applies a branch's choice of releases to a scenario's cluster. */
+/** Applies a branch's choice of releases, and the engine of older work, to a scenario's cluster. */
 
+import { findStartEngine, withStartEngine } from '../sim/cluster/startEngine';
 import {
   getDefaultSnapshotCount,
   getEtcdRelease,
@@ -13,10 +14,12 @@ import type { Scenario, UserAction } from './types';
 
 /** The cluster that a run starts with. Of several choices for one program, the last counts. */
 export function getRunCluster(scenario: Scenario, actions: readonly UserAction[]): ClusterSpec {
-  return [...scenario.timeline, ...actions].reduce((cluster, { action }) => {
+  const all = [...scenario.timeline, ...actions].map(({ action }) => action);
+  const start = withStartEngine(scenario.cluster, findStartEngine(all));
+  return all.reduce((cluster, action) => {
     if (action.do === 'useKubernetes') return withKubernetes(cluster, action.version);
     return action.do === 'useEtcd' ? withEtcd(cluster, action.version) : cluster;
-  }, scenario.cluster);
+  }, start);
 }
 
 function withKubernetes(cluster: ClusterSpec, text: string): ClusterSpec {

@@ -5,11 +5,13 @@ import { FIRST_COMMAND_ENGINE, getCommandEngine } from '../actions/commandEngine
 import { serializeActionFields } from '../actions/definition';
 import { getActionDefinition } from '../actions/registry';
 import { ENGINE } from '../protocols/link/link';
+import { findStartEngine } from '../sim/cluster/startEngine';
 import { serializeDuration } from '../sim/settings/valueSchemas';
 import type { YamlDocument } from '../sim/text/yamlReader';
 import { formatYaml } from '../sim/text/yamlWriter';
 import { isOlderEngine, isShellAction } from './migration/commandEngines';
 import { getUntranslatedParts, mayNameDrawnValue } from './migration/drawnValues';
+import { findDocumentStart } from './migration/startEngines';
 import { renameOldKeys } from './oldKeys';
 import type { UserAction } from './types';
 import { parseScenarioFile } from './yaml';
@@ -41,6 +43,8 @@ export function serializeWithActions(
     : { scenario: new Document(sortKeys(renameOldKeys(source))), manifests: [], text: '' };
   if (document.get('seed') !== seed) document.set('seed', seed);
   for (const [name, value] of Object.entries(fields)) document.set(name, value);
+  // Commands of the current engine would otherwise take an older document's start away.
+  const startEngine = findDocumentStart(document.toJSON());
   // A draft's own timeline may still have an earlier engine's names.
   if (
     !document.has('engine') &&
@@ -53,7 +57,7 @@ export function serializeWithActions(
     document.delete('expect');
     if (!isSeq(document.get('timeline'))) document.set('timeline', document.createNode([]));
     for (const action of actions)
-      document.addIn(['timeline'], createTimelineNode(document, action));
+      document.addIn(['timeline'], createTimelineNode(document, action, startEngine));
   }
   document.commentBefore = [comment, document.commentBefore]
     .filter((text) => text !== null && text !== undefined && text !== '')
@@ -91,7 +95,7 @@ function sortKeys(source: object): Record<string, unknown> {
   return Object.fromEntries(entries.sort(([a], [b]) => getRank(a) - getRank(b)));
 }
 
-function createTimelineNode(document: Document, { at, action }: UserAction) {
+function createTimelineNode(document: Document, { at, action }: UserAction, startEngine?: number) {
   const isInOlderDocument = isOlderEngine(Number(document.get('engine') ?? 0));
   const entry = {
     at: serializeDuration(at),
@@ -100,6 +104,7 @@ function createTimelineNode(document: Document, { at, action }: UserAction) {
     ...(isInOlderDocument &&
       isShellAction(action.do) && {
         engine: getCommandEngine(action) ?? Number(ENGINE),
+        startEngine: findStartEngine([action]) ?? startEngine,
       }),
   };
   const node = document.createNode(entry, { keepUndefined: false, aliasDuplicateObjects: false });

@@ -471,7 +471,7 @@ export const documentSchema = v.strictObject({
     level: v.optional(v.picklist([1, 2, 3], 'write 1, 2 or 3'), 1),
     minutes: v.optional(integer(1, 60), 5),
   }),
-  /** The engine whose generated names and shell the document uses. Saved files have it. */
+  /** The engine whose generated names, shell and starting cluster the document uses. Saved files have it. */
   engine: v.optional(integer(13, 9_999)),
   seed: v.optional(integer(0, 4_294_967_295), 1),
   until: v.optional(

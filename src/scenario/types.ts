@@ -62,6 +62,8 @@ export interface Scenario {
   readonly lab?: Lab;
   /** Whether the document was written for engine 2; see olderDocuments.ts. */
   readonly isOlder?: true;
+  /** The document has commands but no `engine`, so they run as those of the oldest engine. */
+  readonly isUndated?: true;
   /** The revision of a shipped scenario in the page; see revisions.ts. */
   readonly revision?: string;
 }

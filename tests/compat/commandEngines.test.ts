@@ -76,7 +76,7 @@ test.each([
     const { view } = Object(await parseLink(shared.slice(shared.indexOf('#')))).link;
     expect(view.engine).toBe(ENGINE);
     expect(view.actions.map(([, , fields]: unknown[]) => fields)).toEqual([
-      { command, engine },
+      { command, engine, startEngine: linkEngine === '17' ? 17 : undefined },
       { command: 'true' },
     ]);
   },

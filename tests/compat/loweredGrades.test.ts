@@ -10,6 +10,7 @@ import {
 import { ENGINE } from '../../src/protocols/link/link';
 import { listKnownPoints } from '../../src/scenario/grading/chooseRows';
 import { listReasons } from '../../src/scenario/grading/grades';
+import { formatGradesCsv, formatGradesJson } from '../../src/scenario/grading/gradeTable';
 import { findLoweredGrade, toSeenResult } from '../../src/scenario/grading/olderWork';
 import type { KubectlCommand } from '../../src/sim/kubectl/types';
 import { gradeFiles } from '../support/grading';
@@ -71,6 +72,25 @@ test.each([
 ])('a failing line changes nothing if %s', async (_, lines, work, points) => {
   expect(await grade(lines, work)).toMatchObject({ points, reason: '' });
 });
+
+test.each([
+  ['has no result', {}, true],
+  ['has a result from after the upgrade', { seen: { engine: 20, met: ['a'], failed: [] } }, true],
+  ['missed the goal then too', { seen: { engine: 17, met: ['a'], failed: [] } }, false],
+  ['is of this engine', { engine: Number(ENGINE) }, false],
+])(
+  'work that misses a goal and %s keeps its points, with or without a doubt',
+  async (_, work, isDoubted) => {
+    const table = await gradeFiles(assignment, { a: handIn([CREATE_A], work) });
+    const [row] = JSON.parse(formatGradesJson(table)).rows;
+    expect(row).toMatchObject({ status: 'graded', points: 5, reasons: [], notes: [] });
+    expect(row.doubts).toEqual(isDoubted ? [expect.stringMatching(/^maps: .*engine 17/)] : []);
+    expect(row.labs[0].doubt !== undefined).toBe(isDoubted);
+    const [head, line] = formatGradesCsv(table).trim().split('\r\n');
+    expect(head).toMatch(/,"?doubt"?$/);
+    expect(line?.includes('engine 17')).toBe(isDoubted);
+  },
+);
 
 test('the usual mistakes do not set older work aside', async () => {
   const mistakes = [

@@ -6,7 +6,7 @@ import { loadShippedLab } from '../../src/cli/grade';
 import { readStoredRevisions } from '../../src/cli/olderInput';
 import { createLabChecker, type LabChecker } from '../../src/scenario/labs/checker';
 import { withSeed } from '../../src/scenario/labs/seeds';
-import { markPackedCommands } from '../../src/scenario/migration/commandEngines';
+import { markOlderWork } from '../../src/scenario/migration/startEngines';
 import { packActions } from '../../src/scenario/packBranches';
 import { findRevision, toStoredRevision } from '../../src/scenario/revisions';
 import { unpackActions } from '../../src/scenario/unpackBranches';
@@ -73,7 +73,7 @@ describe.each(RECORDINGS)('$lab with seed $seed, of engine $engine', (recording)
     );
     let checker: LabChecker | undefined;
     for (const { name, actions: packed, at = 0, part } of answers) {
-      const { actions, findings } = unpackActions(markPackedCommands(packed, recording.engine), {
+      const { actions, findings } = unpackActions(markOlderWork(packed, recording.engine), {
         ...scenario,
         until: Number.MAX_SAFE_INTEGER,
       });

@@ -3,12 +3,7 @@
 import { useState } from 'react';
 import { saveFile } from '../../components/saveFile';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import {
-  chooseRows,
-  getName,
-  type LeftOut,
-  listReasonsAndNotes,
-} from '../../scenario/grading/chooseRows';
+import { chooseRows, getName, type LeftOut, listRemarks } from '../../scenario/grading/chooseRows';
 import {
   formatGradeBook,
   GRADE_BOOKS,
@@ -65,7 +60,7 @@ export function GradeTable({ opened, submissions, worksheet }: Props) {
   const shownBook = chosenBook ?? (isMoodle ? 'moodle' : null);
   const report = shownBook && reviewGradeBook(shownBook, { ...opened, rows, worksheet });
   const gradedCount = rows.filter(({ status }) => status === 'graded').length;
-  const flaggedCount = rows.filter((row) => listReasonsAndNotes(row, lang).length > 0).length;
+  const flaggedCount = rows.filter((row) => listRemarks(row, lang).length > 0).length;
   return (
     <>
       <div className="assignment-buttons assignment-summary">

@@ -137,7 +137,7 @@ function LabResult({
 }) {
   const texts = useAssignmentTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const { result, goals, commands, fragment, answer } = grade;
+  const { result, goals, commands, fragment, answer, doubt } = grade;
   const notes = [...grade.notes, ...(lacksOnlyTicket(grade) ? [REASONS.onlyTicket] : [])];
   return (
     <>
@@ -161,6 +161,7 @@ function LabResult({
         </details>
       )}
       <small className="is-flagged">{notes.map((note) => note[lang]).join('; ')}</small>
+      {doubt && <small className="is-flagged">{doubt[lang]}</small>}
     </>
   );
 }

@@ -7,8 +7,8 @@ import type { Finding } from '../../scenario/findings';
 import { splitActions } from '../../scenario/labs/allowedActions';
 import { withSeed } from '../../scenario/labs/seeds';
 import type { Lab, LabWork } from '../../scenario/labs/types';
-import { markPackedCommands } from '../../scenario/migration/commandEngines';
 import { mayPickOtherPod, type SavedRun } from '../../scenario/migration/drawnValues';
+import { markOlderWork } from '../../scenario/migration/startEngines';
 import { packActions } from '../../scenario/packBranches';
 import { readDocument } from '../../scenario/read';
 import type { Scenario, UserAction } from '../../scenario/types';
@@ -158,7 +158,7 @@ export async function readLabLink(
   const load = isAttempt && isArchivedEngine(view.engine) ? await openLab(source, view.seed) : null;
   const actions =
     load?.status === 'opened' ? await migrateAttempt(load.opened, view) : view.actions;
-  return { source, attempt: markPackedCommands(actions, view.engine) };
+  return { source, attempt: markOlderWork(actions, view.engine) };
 }
 
 /** Returns the packed actions with the current engine's generated names. */
@@ -218,7 +218,7 @@ export function readSavedAttempt(opened: OpenedLab): Attempt {
   const { actions, at, engine } = readWork(opened.key, opened.seed);
   const { stored, actions: translated } = opened.olderWork;
   const packed = JSON.stringify(actions) === stored ? translated : actions;
-  return readAttempt(opened, markPackedCommands(packed, engine), at);
+  return readAttempt(opened, markOlderWork(packed, engine), at);
 }
 
 /** Without actions, the link opens the viewer's own work. With them, it replays the attempt. */

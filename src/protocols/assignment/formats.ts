@@ -36,6 +36,8 @@ const assignmentSchema = v.object({
   ),
   /** The revisions of the shipped labs, by id. Absent means those of engine 15. */
   revisions: v.optional(v.record(idSchema, idSchema)),
+  /** The engine on which it was set, and with which its checks run. Absent means 20 or before. */
+  engine: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(17), v.maxValue(9_999))),
   /** Students answer it in writing, once for each lab. */
   question: v.optional(v.pipe(v.string(), v.maxLength(MAX_QUESTION_CHARS))),
   /** Only in a file: the address of the site, for links to attempts. */
@@ -105,7 +107,7 @@ export function getLabId(lab: string | LabDocument): string {
 export function createAssignment(
   fields: Pick<Assignment, 'id' | 'title' | 'labs' | 'revisions' | 'question'>,
 ): Assignment {
-  return { orrery: 'assignment', version: VERSION, ...fields };
+  return { orrery: 'assignment', version: VERSION, engine: Number(ENGINE), ...fields };
 }
 
 export function createHandIn(

@@ -5,7 +5,14 @@
 
 import type { LocalizedText } from '../../i18n/text';
 import { getStudentKey } from '../../protocols/assignment/formats';
-import { type GradeRow, type LabGrade, listPoints, listReasons, sumPoints } from './grades';
+import {
+  type GradeRow,
+  type LabGrade,
+  listDoubts,
+  listPoints,
+  listReasons,
+  sumPoints,
+} from './grades';
 import { groupBy } from './matches';
 import { REASONS } from './reasons';
 import { getSenderId } from './senders';
@@ -125,6 +132,11 @@ export function lacksOnlyTicket({ result, goals }: LabGrade): boolean {
 /** Returns notes on grades that follow the rules, but that the instructor may want to change. */
 export function listNotes({ labs }: GradeRow, lang: keyof LocalizedText): string[] {
   return labs.filter(lacksOnlyTicket).map(({ lab }) => `${lab}: ${REASONS.onlyTicket[lang]}`);
+}
+
+/** Returns all that a row has to say, for a list of the rows to look at. */
+export function listRemarks(row: GradeRow, lang: keyof LocalizedText): string[] {
+  return [...listReasonsAndNotes(row, lang), ...listDoubts(row, lang)];
 }
 
 export function listReasonsAndNotes(row: GradeRow, lang: keyof LocalizedText): string[] {

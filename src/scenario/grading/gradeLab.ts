@@ -3,18 +3,26 @@
 import type { LocalizedText } from '../../i18n/text';
 import { type HandIn, hashLab } from '../../protocols/assignment/formats';
 import { ENGINE, formatLink, isArchivedEngine } from '../../protocols/link/link';
+import { findStartEngine, withStartEngine } from '../../sim/cluster/startEngine';
 import { MAX_ACTIONS } from '../actionLimit';
 import { splitActions } from '../labs/allowedActions';
 import { createLabChecker } from '../labs/checker';
 import { formatCommand } from '../labs/formatCommand';
 import { listCommands } from '../labs/replay';
-import { markPackedCommands } from '../migration/commandEngines';
+import { isOlderEngine } from '../migration/commandEngines';
 import { migrateNames } from '../migration/migrateNames';
+import { markOlderWork, restoreFirstStart } from '../migration/startEngines';
 import { packActions } from '../packBranches';
 import { readDocument } from '../read';
 import { isUnknownAction, unpackActions } from '../unpackBranches';
-import { type AssignedLab, createUngraded, getStudentDocument, type LabGrade } from './grades';
-import { findLoweredGrade, listTypedLines } from './olderWork';
+import {
+  type AssignedLab,
+  countGoalsMet,
+  createUngraded,
+  getStudentDocument,
+  type LabGrade,
+} from './grades';
+import { findDoubt, findLoweredGrade, listTypedLines } from './olderWork';
 import { TICKET_GOAL } from './personalLab';
 import { REASONS } from './reasons';
 
@@ -55,11 +63,23 @@ export async function gradeLab(job: LabJob): Promise<LabGrade> {
 
 /** Work that was done on engine 12 is graded by its archive, so it keeps its grade. */
 async function gradeOnOwnEngine(job: LabJob): Promise<LabGrade> {
-  if (job.lab.isPersonal || !isArchivedEngine(job.work.engine)) return replayWork(job);
+  if (job.lab.isPersonal || !isArchivedEngine(job.work.engine)) return replayOnBetterStart(job);
   const archive = await import('#engine-12').catch(() => null);
   if (archive === null) return createUngraded(job.lab, 'error', [REASONS.noArchive]);
   const isCurrentCopy = isSameLab(job.lab, job.work);
   return (await archive.gradeLab(job, isCurrentCopy)) ?? replayWork(job);
+}
+
+/** Work that spans an upgrade may have been done on either of two starting clusters. */
+async function replayOnBetterStart(job: LabJob): Promise<LabGrade> {
+  const grade = await replayWork(job);
+  const { work } = job;
+  const actions = isOlderEngine(work.engine) ? null : restoreFirstStart(work.actions);
+  if (grade.result !== 'not passed' || actions === null) return grade;
+  const other = await replayWork({ ...job, work: { ...work, actions } });
+  return other.result !== 'error' && countGoalsMet([other]) > countGoalsMet([grade])
+    ? other
+    : grade;
 }
 
 function isSameLab({ document, revision }: AssignedLab, work: LabJob['work']): boolean {
@@ -81,7 +101,7 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
   if (run?.scenario.lab === undefined) return fail(REASONS.noArchive);
   const { scenario } = run;
   const { lab } = run.scenario;
-  const packed = markPackedCommands(work.actions, work.engine);
+  const packed = markOlderWork(work.actions, work.engine);
   const unpacked = unpackActions(packed, { ...scenario, until: Number.MAX_SAFE_INTEGER });
   const { accepted: actions } = splitActions(lab, unpacked.actions);
   const lastAt = actions.at(-1)?.at ?? lab.start;
@@ -96,7 +116,10 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
     const lowered = findLoweredGrade(work, [], []);
     return lowered === null ? createUngraded(assigned, 'not started', notes) : fail(lowered);
   }
-  const checker = await createLabChecker(scenario);
+  // The run without any work, to which the goals are compared, needs the same start.
+  const start = findStartEngine(actions.map(({ action }) => action));
+  const cluster = withStartEngine(scenario.cluster, start);
+  const checker = await createLabChecker({ ...scenario, cluster });
   const at = Math.min(work.at, lastAt + MAX_WAIT_MINUTES * MINUTE_MICROS);
   const { passed, goals, failure, at: judgedAt } = await checker.judge({ actions, at });
   const lines =
@@ -115,9 +138,11 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
   const lowered = passed || failure !== null ? null : findLoweredGrade(work, goals, lines);
   if (lowered !== null) undecided.push(lowered);
   notes.push(...undecided);
+  const isDecided = failure === null && undecided.length === 0;
+  const doubt = isDecided && !passed ? findDoubt(work) : null;
   return {
     lab: assigned.id,
-    result: failure !== null || undecided.length > 0 ? 'error' : passed ? 'passed' : 'not passed',
+    result: !isDecided ? 'error' : passed ? 'passed' : 'not passed',
     goals: goals.map(({ id, kind, status }, i) => ({
       id,
       kind,
@@ -140,6 +165,7 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
       },
     }),
     notes: failure === null ? notes : [REASONS.failure(failure), ...notes],
+    ...(doubt !== null && { doubt }),
     ...(failedCommands.length > 0 && { failedCommands }),
   };
 }

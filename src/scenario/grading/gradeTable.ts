@@ -9,6 +9,7 @@ import {
   countLabsPassed,
   type GradeRow,
   type LabGrade,
+  listDoubts,
   listReasons,
 } from './grades';
 import { listMissedGoals } from './missedGoals';
@@ -39,6 +40,7 @@ export function formatGradesCsv({ assignment, labs, rows, site }: GradeTable): s
     ...['sender id', 'sender name', 'points'],
     ...labs.map(({ id }) => `${id} points`),
     ...labsWithQuestion.map(({ id }) => `${id} answer`),
+    'doubt',
   ];
   const body = rows.map((row) => [
     row.student,
@@ -58,6 +60,7 @@ export function formatGradesCsv({ assignment, labs, rows, site }: GradeTable): s
     String(getTotal(row) ?? ''),
     ...labs.map((_, i) => String(listKnownPoints(row)[i] ?? '')),
     ...labsWithQuestion.map((_, i) => row.labs[i]?.answer ?? ''),
+    listDoubts(row, 'en').join('; '),
   ]);
   return toCsv([head, ...body]);
 }
@@ -89,6 +92,7 @@ export function formatGradesJson({ assignment, labs, rows, site }: GradeTable): 
       goalsMet: row.status === 'graded' ? countGoalsMet(row.labs) : null,
       reasons: listReasons(row, 'en'),
       notes: listNotes(row, 'en'),
+      doubts: listDoubts(row, 'en'),
       source: row.source,
       submittedWith: row.context,
       release: row.release ?? null,
@@ -104,6 +108,7 @@ export function formatGradesJson({ assignment, labs, rows, site }: GradeTable): 
         link: grade.fragment === null ? null : site + grade.fragment,
         points: listKnownPoints(row)[i],
         answer: grade.answer,
+        doubt: grade.doubt?.en,
       })),
     })),
     missedGoals: listMissedGoals(labs, rows).map(({ lab, goal, fragment, ...counts }) => ({

@@ -22,6 +22,8 @@ export interface AssignedLab {
   readonly isPersonal: boolean;
   readonly document: LabDocument;
   readonly revision: string;
+  /** The assignment's engine, if it names one and the lab has a shell check. */
+  readonly checkEngine?: number;
   readonly goals: readonly Pick<Goal, 'id' | 'kind' | 'text'>[];
 }
 
@@ -42,6 +44,8 @@ export interface LabGrade {
   /** The fragment of a link that replays the attempt, or null. */
   readonly fragment: string | null;
   readonly notes: readonly LocalizedText[];
+  /** Says that an upgrade may have cost a goal. It changes neither the points nor the result. */
+  readonly doubt?: LocalizedText;
   readonly answer?: string;
   /** The positions of the commands that failed. Absent if none did. */
   readonly failedCommands?: readonly number[];
@@ -113,6 +117,7 @@ export async function loadAssignedLabs(
       kind,
       text: { en: withoutCode(text.en), ko: withoutCode(text.ko) },
     }));
+    const hasShellCheck = read.scenario.lab.goals.some(({ check }) => check !== undefined);
     // A valid scenario has a name.
     labs.push({
       id,
@@ -121,6 +126,7 @@ export async function loadAssignedLabs(
       isPersonal,
       document: document as LabDocument,
       revision: computeRevision(document),
+      ...(hasShellCheck && assignment.engine !== undefined && { checkEngine: assignment.engine }),
       goals,
     });
   }
@@ -133,12 +139,13 @@ export function getStudentDocument(
     document,
     isShipped,
     isPersonal,
-  }: Pick<AssignedLab, 'isShipped' | 'isPersonal'> & { readonly document: object },
+    checkEngine,
+  }: Pick<AssignedLab, 'isShipped' | 'isPersonal' | 'checkEngine'> & { readonly document: object },
   seed: number,
 ): object {
-  return isPersonal
-    ? withoutSolution(personalizeLab(document, seed, isShipped))
-    : withSeed(document, seed);
+  if (!isPersonal) return withSeed(document, seed);
+  const own = withoutSolution(personalizeLab(document, seed, isShipped));
+  return checkEngine === undefined ? own : { ...own, lab: { ...Object(own).lab, checkEngine } };
 }
 
 /** Whether the lab's objects or nodes have other names for each student. A guide's seldom do. */
@@ -190,6 +197,10 @@ export function parsePoints(text: string): number | null {
 
 export function countLabsPassed(labs: readonly LabGrade[]): number {
   return labs.filter(({ result }) => result === 'passed').length;
+}
+
+export function listDoubts({ labs }: GradeRow, lang: keyof LocalizedText): string[] {
+  return labs.flatMap(({ lab, doubt }) => (doubt === undefined ? [] : `${lab}: ${doubt[lang]}`));
 }
 
 /** Returns everything that the instructor should look at in a row. */

@@ -100,6 +100,15 @@ export function findLoweredGrade(
 }
 
 /**
+ * For work that misses a goal, returns a note unless it is known to have missed it on its own
+ * engine too. A result that was seen only after an upgrade does not show that.
+ */
+export function findDoubt({ engine = 12, seen }: HandIn['labs'][number]): LocalizedText | null {
+  const isProven = !isOlderEngine(engine) || (seen !== undefined && seen.engine <= engine);
+  return isProven ? null : REASONS.unprovenMiss(engine);
+}
+
+/**
  * Whether a command that fails now may have worked for the student. Submissions up to engine 17
  * store no results, so this is inferred from the command line and its error.
  */

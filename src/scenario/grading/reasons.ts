@@ -122,6 +122,10 @@ export const REASONS = {
     en: `the goal ${goal} was met in the student's version of Orrery, and now is not, so it is not graded; grade with that version, or enter points`,
     ko: `학생이 쓴 버전의 Orrery에서는 달성한 목표(${goal})가 지금은 달성되지 않아 채점하지 않았어요. 그 버전으로 채점하거나 점수를 직접 입력하세요`,
   }),
+  unprovenMiss: (engine: number) => ({
+    en: `done in an earlier version of Orrery (engine ${engine}), and the hand-in does not show whether it missed the same goals there; the points count, but open the attempt if the student disagrees`,
+    ko: `이전 버전의 Orrery(엔진 ${engine})에서 푼 실습이고, 그때도 같은 목표를 놓쳤는지는 제출물로 알 수 없어요. 점수는 그대로 반영되니, 학생이 이의를 제기하면 풀이를 열어 보세요`,
+  }),
   dropped: (count: number) => ({
     en: `${count === 1 ? '1 action is' : `${count} actions are`} invalid or not allowed, and had no effect`,
     ko: `잘못됐거나 허용되지 않은 조작 ${count}개는 반영하지 않았어요`,

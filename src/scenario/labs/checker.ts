@@ -2,6 +2,7 @@
 
 import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/cluster/contract';
 import { loadComponents } from '../../sim/cluster/registry';
+import { findStartEngine } from '../../sim/cluster/startEngine';
 import { assert } from '../../sim/kernel/assert';
 import type { Micros } from '../../sim/kernel/types';
 import { type LevelProgress, LevelReplayer } from '../levels/levelReplayer';
@@ -12,7 +13,7 @@ import { splitActions } from './allowedActions';
 import { comparesWithStart } from './changes';
 import { evaluateChecks, listAlternatives } from './goalChecks';
 import { findAttempt, findNote } from './notes';
-import { findSetupProblem, listLeavingTimes } from './parts';
+import { findSetupProblem, listLeavingTimes, withLineEngine } from './parts';
 import { LabReplayer, listCommands, type ReplayState } from './replay';
 import { runShellCheck } from './shellCheck';
 import type { Checklist, Goal, GoalResult, Lab, LabWork, TimedAction } from './types';
@@ -184,7 +185,11 @@ export class LabChecker {
   ): Promise<GoalResult> {
     assert(goal.trial !== null, `${goal.id} is a trial`);
     const from = judged.at + 1;
-    const trialActions = goal.trial.actions.map(({ at, action }) => ({ at: from + at, action }));
+    const startEngine = findStartEngine(accepted.map(({ action }) => action));
+    const trialActions = goal.trial.actions.map(({ at, action }) => ({
+      at: from + at,
+      action: withLineEngine(action, startEngine),
+    }));
     const actions = [...accepted, ...trialActions];
     // This is `judged` again, unless the trial adds a process, which must exist from the start.
     const start = this.levelReplayer ? judged : await this.replayer.replay(actions, judged.at);
@@ -250,7 +255,7 @@ export class LabChecker {
   ): Promise<GoalResult> {
     const result = this.readGoal(goal, state, attempt);
     if (goal.check === undefined || result.status !== 'met') return result;
-    const checked = await runShellCheck(this.replayer, goal.check, actions, state);
+    const checked = await runShellCheck(this.replayer, goal.check, actions, state, this.lab);
     const hasNote = checked.status === 'unmet' && attempt !== undefined && goal.notes;
     const outcome = hasNote && this.getOutcome(state);
     return {

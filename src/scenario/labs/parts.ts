@@ -122,13 +122,27 @@ export function listSetupActions({ setup, foreground }: LabPart) {
   ];
 }
 
-/** Like `dispatchAction`, but an `openPart` action with `setup` runs that part's scripts. */
-export function createDispatch(lab: Lab | undefined): Dispatch {
+/**
+ * Returns one of a lab's own actions as it ran for older work, which started on `engine`. A shipped
+ * lab names the current engine even if its revision is old.
+ */
+export function withLineEngine(action: Action, engine: number | undefined): Action {
+  if (engine === undefined || action.do !== 'kubectl') return action;
+  return { ...action, engine: action.engine ?? engine };
+}
+
+/**
+ * Like `dispatchAction`, but an `openPart` action with `setup` runs that part's scripts. For older
+ * work, they run with the `engine` on which it started.
+ */
+export function createDispatch(lab: Lab | undefined, engine?: number): Dispatch {
   return (action, context) => {
     const isSetup = action.do === 'openPart' && action.setup === true;
     const part = isSetup ? lab?.parts?.[Number(action.part) - 1] : undefined;
     if (part === undefined) return dispatchAction(action, context);
-    return listSetupActions(part).flatMap((line) => dispatchAction(line, context));
+    return listSetupActions(part).flatMap((line) =>
+      dispatchAction(withLineEngine(line, engine), context),
+    );
   };
 }
 

@@ -4,48 +4,52 @@
  * stricter in later engines.
  */
 
-import { getCommandEngine } from '../../actions/commandEngine';
 import { SECOND } from '../../sim/kernel/time';
 import { quoteForShell } from '../../sim/text/commandLine';
+import { listCheckEngines } from './checkEngines';
 import { type LabReplayer, listCommands, type ReplayState } from './replay';
-import type { GoalResult, TimedAction } from './types';
+import type { GoalResult, Lab, TimedAction } from './types';
 
 const TIMEOUT_MICROS = 120 * SECOND;
 const MAX_OUTPUT_LINES = 20;
-/** The engine that introduced shell checks. A check never runs with an older engine. */
-const FIRST_CHECK_ENGINE = 17;
-/**
- * Matches a check that expects the output format of OpenSSL 3.0, such as `CN = jane`. Such a check
- * runs with `OPENSSL_30_ENGINE`, so that it also passes for work from the current engine.
- */
-const EXPECTS_OPENSSL_30 = /\bopenssl\b.*\b(CN|OU?)\)? = /s;
-/** The last engine whose `openssl` prints names as `CN = jane`. */
-const OPENSSL_30_ENGINE = 19;
+
+type CheckResult = Pick<GoalResult, 'status' | 'output' | 'exitCode' | 'unsimulated'>;
 
 /**
- * Returns the engine to run a check with, or undefined for the current engine. Work saved by an
- * older engine is checked with that engine, because the script may rely on the tools' older
- * behavior.
- */
-function findCheckEngine(script: string, actions: readonly TimedAction[]): number | undefined {
-  const last = actions.findLast(({ action }) => action.do === 'kubectl')?.action;
-  const engine = last && getCommandEngine(last);
-  if (engine === undefined) return EXPECTS_OPENSSL_30.test(script) ? OPENSSL_30_ENGINE : undefined;
-  return Math.max(engine, FIRST_CHECK_ENGINE);
-}
-
-/**
- * Runs `script` from `state`, which is the result of `actions`. The script gets a new shell,
- * without the student's aliases and variables.
+ * Runs `script` from `state`, which is the result of `actions`. It passes if it does with any engine
+ * for which it may have been written, and otherwise has the result of the likeliest.
  */
 export async function runShellCheck(
   replayer: LabReplayer,
   script: string,
   actions: readonly TimedAction[],
   state: ReplayState,
-): Promise<Pick<GoalResult, 'status' | 'output' | 'exitCode' | 'unsimulated'>> {
+  homework: Pick<Lab, 'assigned' | 'checkEngine'> = {},
+): Promise<CheckResult> {
+  const [engine, ...otherEngines] = listCheckEngines(homework, script, actions);
+  const result = await runScript(replayer, script, actions, state, engine);
+  if (result.status === 'met') return result;
+  for (const otherEngine of otherEngines) {
+    const other = await runScript(replayer, script, actions, state, otherEngine);
+    // A script such as `! kubectl …` also passes with an engine that rejects its flags.
+    if (other.status === 'met' && !hasNewError(other, result)) return other;
+  }
+  return result;
+}
+
+function hasNewError({ output = [] }: CheckResult, first: CheckResult): boolean {
+  return output.some((line) => line.startsWith('error: ') && !first.output?.includes(line));
+}
+
+/** The script gets a new shell, without the student's aliases and variables. */
+async function runScript(
+  replayer: LabReplayer,
+  script: string,
+  actions: readonly TimedAction[],
+  state: ReplayState,
+  engine: number | undefined,
+): Promise<CheckResult> {
   const command = `bash -c ${quoteForShell(script)}`;
-  const engine = findCheckEngine(script, actions);
   const action = { do: 'kubectl', command, newShell: true, ...(engine && { engine }) } as const;
   // One microsecond later, so that it follows all of the student's actions.
   const checkAction = { at: state.at + 1, action };

@@ -4,7 +4,8 @@
  * The field is per command, so one run can mix commands of several engines.
  */
 
-import { FIRST_COMMAND_ENGINE } from '../../actions/commandEngine';
+import { FIRST_COMMAND_ENGINE, getCommandEngine } from '../../actions/commandEngine';
+import type { Action } from '../../actions/registry';
 import { ENGINE } from '../../protocols/link/link';
 import type { Scenario } from '../types';
 
@@ -23,24 +24,35 @@ export function isOlderEngine(engine: string | number = 0): boolean {
   return Number(engine) < Number(ENGINE);
 }
 
-/**
- * Adds `engine` to the shell commands in a link's `a` parameter. `packed` is a list of
- * `[time, action name, fields]`, or `{b: branches}` with such a list inside each branch. The link
- * may be damaged, so the shape is checked at every depth.
- */
+/** Adds `engine` to the shell commands in a link's `a` parameter. */
 export function markPackedCommands<T>(packed: T, engine: string | number = 0): T {
   if (!isOlderEngine(engine)) return packed;
-  const markEntry = (entry: unknown): unknown => {
-    if (!Array.isArray(entry) || entry.length !== PACKED_ENTRY_LENGTH) return entry;
-    const [time, name, fields] = entry;
-    return isShellAction(name) ? [time, name, markCommand(Object(fields), Number(engine))] : entry;
-  };
-  const markList = (list: unknown): unknown => (Array.isArray(list) ? list.map(markEntry) : list);
-  const markBranch = (branch: unknown): unknown =>
-    Array.isArray(branch) ? branch.map(markList) : branch;
+  const markEntry = (entry: unknown): unknown =>
+    isPackedCommand(entry)
+      ? [entry[0], entry[1], markCommand(Object(entry[2]), Number(engine))]
+      : entry;
+  return mapPackedLists(packed, (list) => list.map(markEntry));
+}
+
+export function isPackedCommand(entry: unknown): entry is readonly [unknown, string, unknown] {
+  return Array.isArray(entry) && entry.length === PACKED_ENTRY_LENGTH && isShellAction(entry[1]);
+}
+
+/**
+ * Replaces each list of actions in a link's `a` parameter. `packed` is one such list, or
+ * `{b: branches}` with a list inside each branch. The link may be damaged, so the shape is checked
+ * at every depth.
+ */
+export function mapPackedLists<T>(
+  packed: T,
+  replace: (list: readonly unknown[]) => readonly unknown[],
+): T {
+  const mapList = (list: unknown): unknown => (Array.isArray(list) ? replace(list) : list);
+  const mapBranch = (branch: unknown): unknown =>
+    Array.isArray(branch) ? branch.map(mapList) : branch;
   const branches: unknown = Object(packed).b;
   // The cast is safe, because the result has the same shape as `packed`.
-  return (Array.isArray(branches) ? { b: branches.map(markBranch) } : markList(packed)) as T;
+  return (Array.isArray(branches) ? { b: branches.map(mapBranch) } : mapList(packed)) as T;
 }
 
 /**
@@ -52,6 +64,27 @@ export function markScenarioCommands(scenario: Scenario, engine = 0): Scenario {
   const { timeline, branches, summary, lab } = scenario;
   const parts = { timeline, branches, summary, ...(lab && { lab }) };
   return { ...scenario, ...markActions(parts, engine) };
+}
+
+/** Whether a document without `engine` has terminal lines that count as old only for that reason. */
+export function hasUndatedCommands({ timeline, branches, lab }: Scenario): boolean {
+  const engines = [
+    ...timeline,
+    ...branches.flatMap(({ actions }) => actions),
+    ...(lab?.solution ?? []),
+  ].flatMap(({ action }) => (action.do === 'kubectl' ? [getCommandEngine(action)] : []));
+  return engines.includes(undefined) && !engines.includes(FIRST_COMMAND_ENGINE);
+}
+
+/** Returns the entries of such a document as they would be if it named the current engine. */
+export function withoutDefaultEngine<T extends { readonly action: Action }>(
+  entries: readonly T[],
+): T[] {
+  return entries.map((entry) =>
+    entry.action.do === 'kubectl' && entry.action.engine === FIRST_COMMAND_ENGINE
+      ? { ...entry, action: { ...entry.action, engine: undefined } }
+      : entry,
+  );
 }
 
 /** Returns a copy of `value` in which every shell action, at any depth, is tagged with `engine`. */

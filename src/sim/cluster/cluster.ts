@@ -29,6 +29,7 @@ import type {
 import type { AnyAction, Dispatch } from './dispatch';
 import { getProcessKinds } from './entityNames';
 import { createActionContext, getEntityHost, getEntityKind, resolveAddress } from './hosts';
+import { findStartEngine } from './startEngine';
 
 /** Event limits for a run. Every lesson stays well below them, so exceeding one indicates a bug. */
 export const RUN_LIMITS = { eventsPerInstant: 10_000, eventsPerRun: 2_000_000 };
@@ -141,20 +142,19 @@ export function createInitialWorld(
 }
 
 /**
- * Returns a key that lists the late joiners: entities that start only when an action adds them,
- * such as a new etcd member. They exist idle from time 0, so runs with different keys have
- * different initial worlds.
+ * Returns a key for what the actions change in the world at time 0, so runs with different keys
+ * share no past. It lists the late joiners, which are entities that exist idle until an action adds
+ * them, such as a new etcd member. For older work, it also names the engine of the start.
  */
 export function getLateJoinersKey(
   cluster: ClusterSpec,
   modules: ComponentModules,
   actions: readonly AnyAction[],
 ): string {
-  return JSON.stringify(
-    [...new Set(Object.values(modules))].map(
-      (componentModule) => componentModule.getLateJoiners?.(cluster, actions) ?? [],
-    ),
+  const lateJoiners = [...new Set(Object.values(modules))].map(
+    (componentModule) => componentModule.getLateJoiners?.(cluster, actions) ?? [],
   );
+  return JSON.stringify(lateJoiners) + (findStartEngine(actions) ?? '');
 }
 
 function createStartEvent(to: string, seq: number): PendingEvent {

@@ -3,6 +3,7 @@
  * the resolver and the kube-proxy rules. Each defaults to the setting of the client's host.
  */
 
+import { hasCorrection } from '../kernel/corrections';
 import type { Entities } from '../kernel/types';
 import type { EventContext } from '../kube/processLifecycle';
 import { findHost, listHosts } from '../kube-proxy/hostLookup';
@@ -65,8 +66,11 @@ export function getResolver(world: DialWorld, origin: Origin): ResolverConfig {
  */
 export function getHostsFile(world: DialWorld, origin: Origin): string {
   const machine = findMachine(world, origin);
-  if (machine?.os) return origin.hostsFile ?? getHostFiles(machine)[HOSTS_PATH]?.text ?? '';
-  return `${origin.hostsFile ?? ''}\n${formatMachineHosts(world.entities)}`;
+  if (!machine?.os) return `${origin.hostsFile ?? ''}\n${formatMachineHosts(world.entities)}`;
+  const written = origin.hostsFile ?? getHostFiles(machine)[HOSTS_PATH]?.text ?? '';
+  return hasCorrection(machine.release, 'machineNames')
+    ? written
+    : formatMachineHosts(world.entities) + written;
 }
 
 /** The lines of /etc/hosts for all machines. */

@@ -1,6 +1,6 @@
 /** The etcd release that a cluster runs. Its differences are rows of kube/releaseChanges.ts. */
 
-import { hasChange, type Version } from '../kube/release';
+import { hasChange, type Version, wasSimulated } from '../kube/release';
 import { type ChangeName, RELEASE_CHANGES } from '../kube/releaseChanges';
 
 /**
@@ -50,7 +50,9 @@ function getVersion(release: EtcdRelease): Version {
   return version;
 }
 
-export function hasEtcdChange(release: EtcdRelease, name: EtcdChange): boolean {
+/** `engine` is the earlier engine on which the run started. */
+export function hasEtcdChange(release: EtcdRelease, name: EtcdChange, engine?: number): boolean {
+  if (!wasSimulated(name, engine)) return false;
   const version = getVersion(release);
   const { backport } = RELEASE_CHANGES[name];
   const first = backport === undefined ? null : parseEtcdVersion(backport);

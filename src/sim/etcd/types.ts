@@ -45,6 +45,8 @@ export interface MemberConfig {
   readonly initialElectionTickAdvance: boolean;
   readonly kv: KvLimits;
   readonly release: EtcdRelease;
+  /** See `EtcdSpec`. */
+  readonly startEngine?: number;
   /**
    * True for a full etcd server, which joins before it serves and tracks connected peers. False for
    * bare Raft with a store.
@@ -490,6 +492,8 @@ export interface EtcdSpec {
   readonly preset: 'etcd-3.6' | 'etcd-3.5' | 'etcd-3.4' | 'paper';
   /** The release that the document selects; absent if it selects none. */
   readonly release?: EtcdRelease;
+  /** The earlier engine on which saved work started. See kernel/corrections.ts. */
+  readonly startEngine?: number;
   /** The document's `etcdVersion`, if it is newer than all known ones. */
   readonly unknownRelease?: EtcdRelease;
   /** Voting members e1 … en, in ring order. */

@@ -5,7 +5,8 @@
  * older engine, because those may rely on the earlier behavior.
  *
  * Add a row to `CORRECTIONS` only if a saved solution needs it, and check for it with
- * `hasCorrection`. See docs/compatibility.md.
+ * `hasCorrection`. A row about the starting cluster is checked with the cluster's release, which
+ * names the engine on which the run started. See docs/compatibility.md.
  */
 
 interface Correction {
@@ -40,19 +41,25 @@ const CORRECTIONS = {
   kubectlRelease: { engine: 20, reason: 'kubectl had the flags and the output of 1.34, whatever version it reported.' },
   createClearsVersion: { engine: 16, reason: 'kubectl create sent the resourceVersion of a saved object.' },
   execReachesEtcd: { engine: 16, reason: "kubectl exec in etcd's pod did not wait for the container's answer." },
+  addonObjects: { engine: 17, reason: "kubeadm's cluster started without its add-ons' ConfigMaps and roles, so copied resourceVersions and lease IDs were others." },
   programFiles: { engine: 18, reason: 'An installed program could not be moved, disabled or reinstalled, and systemd could not run a copy of it.' },
   systemdJobs: { engine: 18, reason: 'Restarting a bad unit stopped it, a missing EnvironmentFile was not retried, only systemctl could enable a unit, and it could not mask one.' },
   otherUnitTypes: { engine: 18, reason: 'A target, socket or timer was a service that was not found, so the line went on.' },
   kubeletSettings: { engine: 18, reason: "The kubelet started with invalid values, and nothing read its address and port, the host name, swap, containerd's disabled plugins or --cloud-provider." },
   kubeletAuthorizes: { engine: 18, reason: 'The kubelet served every caller that it had authenticated, and the API server never checked its certificate.' },
-  addonsNeedMachines: { engine: 18, reason: 'Flannel needed no pod range, and metrics-server trusted every kubelet.' },
+  addonsNeedMachines: { engine: 18, reason: 'Flannel needed no pod range, metrics-server trusted every kubelet, and their manifests gave their pods other names.' },
   certificateReload: { engine: 18, reason: 'A running program never read a certificate again, so a renewal without a restart failed.' },
   kubeadmHealthCheck: { engine: 18, reason: 'kubeadm init checked the API server without credentials.' },
   nodeNetwork: { engine: 18, reason: "On a node, ssh, kubectl, kubeadm and etcdctl passed through cuts, and knew every machine's name whatever /etc/hosts said." },
+  machineNames: { engine: 18, reason: "Components knew every machine's name whatever /etc/hosts said." },
+  machineFiles: { engine: 18, reason: "A machine started without links to its enabled units, the kubelet's cloud flag, and folders that outlast their files." },
+  debianFiles: { engine: 20, reason: "A machine started without sshd's configuration, the CNI plugins and /usr/local/sbin." },
+  pauseImage: { engine: 20, reason: 'kubeadm named pause:3.10.1 in every release.' },
+  emptyTransaction: { engine: 20, reason: 'etcdctl txn without any input succeeded.' },
   laterRemovals: { engine: 20, reason: 'Programs of 1.35 to 1.37 accepted the flags that those releases removed, and kubeadm 1.37 read v1beta3.' },
   preflightNames: { engine: 20, reason: 'kubeadm accepted `all` beside another name in --ignore-preflight-errors.' },
   impossibleDates: { engine: 20, reason: 'date, touch and journalctl let a day that the month lacks run over into the next month.' },
-  openssl35: { engine: 20, reason: 'openssl was 3.0, which printed `CN = jane`, took -days -1, and signed version 1 certificates, with which any key could be a CA.' },
+  openssl35: { engine: 20, reason: 'openssl was 3.0, which printed `CN = jane` and no modulus, took -days -1, trusted any certificate of -CAfile, and signed version 1 certificates, with which any key could be a CA.' },
 } as const satisfies Readonly<Record<string, Correction>>;
 
 /**

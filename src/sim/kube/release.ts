@@ -5,6 +5,8 @@ import { CHANGE_NAMES, type ChangeName, type FeatureGate, RELEASE_CHANGES } from
 export interface Version {
   readonly minor: number;
   readonly patch: number;
+  /** The earlier engine whose model of the release applies, for saved work. Absent otherwise. */
+  readonly engine?: number | undefined;
 }
 
 /** The Kubernetes release that a cluster runs, with its feature gates. */
@@ -44,11 +46,22 @@ const FIRST_VERSIONS = Object.fromEntries(
  * Whether a release has a row of releaseChanges.ts; for a gate, whether it is on by default. An etcd
  * row takes etcd's version.
  */
-export function hasChange({ minor, patch }: Version, name: ChangeName): boolean {
+export function hasChange({ minor, patch, engine }: Version, name: ChangeName): boolean {
+  if (!wasSimulated(name, engine)) return false;
   const first = FIRST_VERSIONS[name];
   if (minor >= first.minor) return minor > first.minor || patch >= first.patch;
   const { withdrawn } = RELEASE_CHANGES[name];
   return minor === withdrawn?.minor && patch < withdrawn.patch;
+}
+
+/** Whether an earlier engine knew a change. Without `engine`, this is true. */
+export function wasSimulated(name: ChangeName, engine: number | undefined): boolean {
+  return engine === undefined || engine >= (RELEASE_CHANGES[name].engine ?? 0);
+}
+
+/** Returns the version as `engine` modeled it, or unchanged without one. */
+export function withEngine<V extends Version>(version: V, engine: number | undefined): V {
+  return engine === undefined ? version : { ...version, engine };
 }
 
 export function isFeatureEnabled(release: Release, gate: FeatureGate): boolean {

@@ -3,6 +3,7 @@
  * (such as Flannel or Calico) or of metrics-server, it gets one of these simplified manifests.
  */
 
+import { type CommandOrigin, hasCorrection } from '../kernel/corrections';
 import { AUTOSCALER_EXAMPLE_MANIFEST, AUTOSCALER_EXAMPLE_URL } from './autoscalerExample';
 
 export const POD_NETWORK_PATH = '/opt/pod-network.yaml';
@@ -122,6 +123,12 @@ export const MINIKUBE_METRICS_MANIFEST = METRICS_SERVER_MANIFEST.replace(
   '$&        - --kubelet-insecure-tls\n',
 );
 
+/** What earlier engines served. The pod's name follows from its template, and saved commands use it. */
+const UNPROBED_METRICS_MANIFEST = METRICS_SERVER_MANIFEST.replace(
+  /^ {8}readinessProbe:\n( {10}.*\n)+/m,
+  '',
+);
+
 /** Matches the installation URLs of Flannel, Calico, Canal and Weave Net. */
 const POD_NETWORK_URL =
   /^https?:\/\/\S*(\/(kube-flannel|calico|canal|weave-daemonset-k8s[\w.-]*)\.ya?ml|weave\.works\/k8s\/net(\?\S*)?)$/;
@@ -138,7 +145,8 @@ export interface StandIn {
 export const describeStandIn = (what: string, url: string): string =>
   `no request leaves this page, so ${what} stands in for ${url}`;
 
-export function findModeledAddon(url: string): StandIn | undefined {
+export function findModeledAddon(url: string, origin: CommandOrigin = {}): StandIn | undefined {
+  const needsMachines = hasCorrection(origin, 'addonsNeedMachines');
   if (AUTOSCALER_EXAMPLE_URL.test(url))
     return {
       text: AUTOSCALER_EXAMPLE_MANIFEST,
@@ -146,12 +154,12 @@ export function findModeledAddon(url: string): StandIn | undefined {
     };
   if (METRICS_SERVER_URL.test(url))
     return {
-      text: METRICS_SERVER_MANIFEST,
+      text: needsMachines ? METRICS_SERVER_MANIFEST : UNPROBED_METRICS_MANIFEST,
       notice: describeStandIn('a modeled metrics-server', url),
     };
   if (!POD_NETWORK_URL.test(url)) return undefined;
   const notice = describeStandIn('a modeled pod network', url);
-  return url.includes('flannel')
+  return url.includes('flannel') && needsMachines
     ? {
         text: FLANNEL_MANIFEST,
         notice: `${notice}. It takes any pod range, and the real Flannel only 10.244.0.0/16`,

@@ -1,5 +1,6 @@
 /** The releases that pkgs.k8s.io offers, and the add-ons that come with them. */
 
+import { hasCorrection } from '../kernel/corrections';
 import { NEWEST_VERSION, OLDEST_MINOR, type Version } from '../kube/release';
 import type { FileTree } from '../shell/types';
 
@@ -44,6 +45,6 @@ export const getCoreDnsImage = (version: Version): string =>
   `registry.k8s.io/coredns/coredns:${getBundledTags(version).coreDns}`;
 
 export const getPauseImage = (version: Version): string =>
-  `registry.k8s.io/pause:${getBundledTags(version).pause}`;
+  `registry.k8s.io/pause:${(hasCorrection(version, 'pauseImage') ? getBundledTags(version) : OLDEST_TAGS).pause}`;
 
 export const getImageTag = (image = '') => image.slice(image.lastIndexOf(':') + 1);

@@ -5,7 +5,7 @@ import { hasCorrection } from '../kernel/corrections';
 import type { Body, Component, Entities } from '../kernel/types';
 import { addNote } from '../kube/processLifecycle';
 import { DNS_ID_PREFIX } from '../kube-proxy/types';
-import type { KubectlState } from '../kubectl/types';
+import { getLatestLine } from '../kubectl/latestLine';
 import { isFirstBoot, type KubeletContext, setHostState } from '../kubelet/kubeletContext';
 import { HOST_STORE } from '../kubelet/runtime/volumeMounts';
 import type { KubeletState } from '../kubelet/types';
@@ -35,8 +35,7 @@ export function hasLatestLineCorrection(
   { entities }: Pick<MachineContext, 'entities'>,
   name: Parameters<typeof hasCorrection>[1],
 ): boolean {
-  const terminal = entities.get('kubectl/kubectl')?.state as KubectlState | undefined;
-  return hasCorrection({ engine: terminal?.commands.at(-1)?.engine }, name);
+  return hasCorrection({ engine: getLatestLine(entities)?.engine }, name);
 }
 
 export function passToKubelet<B extends Body>(ctx: MachineContext, body: B): void {

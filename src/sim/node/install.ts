@@ -1,6 +1,7 @@
 /** A machine at time 0: Debian, and unless it is bare, the packages and what kubeadm leaves. */
 
 import type { ApiServerState } from '../apiserver/types';
+import { hasCorrection } from '../kernel/corrections';
 import { RecentMap } from '../kernel/recentMap';
 import type { Addon } from '../kube/api';
 import { formatReleaseVersion } from '../kube/release';
@@ -33,6 +34,7 @@ import { createBareFiles } from './bareMachine';
 import { AGENT_FILES, CNI_FOLDER, CNI_PLUGIN_FOLDER, CNI_PLUGINS } from './cniFiles';
 import { PREPARED_KERNEL_FILES } from './kernelFiles';
 import { listManifestFiles } from './manifestFiles';
+import { withoutLaterFiles } from './olderFiles';
 import { createProgramFiles } from './programFiles';
 import { CONTAINERD_FILES, createSystemFiles } from './systemFiles';
 import {
@@ -123,6 +125,8 @@ function createSystem(machine: MachineSpec, files: FileTree, kube: KubeSpec): Ru
     mirrorRequests: [],
     containers: [],
     notices: [],
+    ...(kube.release.engine !== undefined && { engine: kube.release.engine }),
+    ...(!hasCorrection(kube.release, 'machineFiles') && { lacksUnitLinks: true }),
   };
 }
 
@@ -206,7 +210,7 @@ function createPreparedFiles(
     ...createPackageFiles(kube.release),
     ...createProgramFiles(),
     ...INSTALLED_LINKS,
-    ...(kube.cloud && CLOUD_IMAGE_FILES),
+    ...(kube.cloud && hasCorrection(kube.release, 'machineFiles') && CLOUD_IMAGE_FILES),
     ...getKubeadmFiles(cluster, machine),
     ...(isForPractice && getPracticeFiles(cluster, machine)),
     ...(isEmpty && {
@@ -225,7 +229,7 @@ export function installMachine(state: KubeletState, cluster: ClusterSpec): Kubel
   const { role } = machine;
   const installed = isBare
     ? createBareFiles(machine, machines)
-    : createPreparedFiles(state, cluster, machine);
+    : withoutLaterFiles(createPreparedFiles(state, cluster, machine), kube.release);
   const isControlPlane = role === 'control-plane' && !isEmpty;
   const modifiedAt = kube.epoch - age;
   const files = Object.fromEntries(

@@ -132,7 +132,11 @@ export function configureKubelet(ctx: MachineContext, daemon: Daemon): string | 
     read.sockets,
   );
   if (isStrict && server instanceof Error) return server.message;
-  const kubelet = isStrict ? { ...read, ...serving, ...server } : toOlderSettings(ctx, read);
+  // A cloud's machine that started on an earlier engine has the flag in none of its files.
+  const isCloudImplied = ctx.state.isInCloud && !hasCorrection(ctx.state.release, 'machineFiles');
+  const kubelet = isStrict
+    ? { ...read, ...serving, ...server, ...(isCloudImplied && { hasCloudProvider: true }) }
+    : toOlderSettings(ctx, read);
   const servingPath = certificatePath || (fields.serverTLSBootstrap ? '' : SELF_SIGNED_PATH);
   const watchedPaths = {
     authority: authorityPath ? toAbsolutePath(authorityPath, cwd) : '',

@@ -155,6 +155,8 @@ export interface InstalledPackage {
 
 /** The part of a machine that outlives its kubelet, apart from files and containers. */
 export interface OperatingSystem extends MachineSpec {
+  /** It started on an engine in which `Unit.isEnabled` alone said that a unit is enabled. */
+  readonly lacksUnitLinks?: true;
   readonly bootedAt: Micros;
   /** By name, without `.service`. */
   readonly units: Readonly<Record<UnitName, Unit>> & Readonly<Record<string, Unit>>;
@@ -221,7 +223,7 @@ export interface KubeletSettings {
 }
 
 export interface RunningSystem extends OperatingSystem {
-  /** The `engine` of the terminal's latest change, by which the machine goes on behaving. */
+  /** The `engine` of the terminal's latest change, or else of the start, by which the machine goes on behaving. */
   readonly engine?: number | undefined;
   readonly kubelet?: KubeletSettings;
   /** Absent until a pod runs etcdctl. Only `terminal/podEtcdTools.ts` knows its fields. */

@@ -95,7 +95,7 @@ function storeUnitFiles(ctx: MachineContext, name: string, loaded: Unit['loaded'
 
 /** Called when files have changed, since a link can be made or removed without systemctl. */
 export function followUnitLinks(ctx: MachineContext): void {
-  if (!hasCorrection(getSystem(ctx), 'systemdJobs')) return;
+  if (getSystem(ctx).lacksUnitLinks || !hasCorrection(getSystem(ctx), 'systemdJobs')) return;
   for (const [name, unit] of Object.entries(getSystem(ctx).units)) {
     const isEnabled = listUnitLinks(getHostFiles(ctx.state), name).length > 0;
     if (isEnabled !== unit.isEnabled) updateUnit(ctx, name, { isEnabled });
@@ -107,7 +107,8 @@ function setEnabled(ctx: MachineContext, name: string, isEnabled: boolean): void
   const changes = isEnabled
     ? { files: createUnitLinks(name, loadUnitFiles(getHostFiles(ctx.state), name)) }
     : { files: Object.fromEntries(links.map((path) => [path, null])) };
-  writeHostFiles(ctx, toFileChanges({}, changes, ctx.state.epoch + ctx.now));
+  if (!getSystem(ctx).lacksUnitLinks)
+    writeHostFiles(ctx, toFileChanges({}, changes, ctx.state.epoch + ctx.now));
   updateUnit(ctx, name, { isEnabled });
   reloadUnits(ctx);
 }

@@ -26,9 +26,9 @@ ${btoa('A key of Orrery. apt checks no signature here.')}
 -----END PGP PUBLIC KEY BLOCK-----
 `;
 
-function findStandIn(url: string, { kube }: ToolIo): StandIn | undefined {
+function findStandIn(url: string, { kube, engine }: ToolIo): StandIn | undefined {
   if (KEY_URL.test(url)) return { text: REPOSITORY_KEY, notice: '' };
-  return findReleaseFile(url, kube) ?? findModeledAddon(url);
+  return findReleaseFile(url, kube) ?? findModeledAddon(url, { engine });
 }
 
 function readStandIn(url: string, io: ToolIo): string | undefined {

@@ -4,6 +4,7 @@ import type { ApiServerState } from '../apiserver/types';
 import type { CallOutput } from '../client/types';
 import { hasWritten } from '../etcd/ctl/commandText';
 import type { ResponseBody } from '../etcd/types';
+import { hasCorrection } from '../kernel/corrections';
 import type { Entities } from '../kernel/types';
 import type { ApiResponse, ApiWatch } from '../kube/api';
 import { type ApiResult, cancelRequest, removePendingRequests } from '../kube/client/apiClient';
@@ -22,6 +23,7 @@ import { startLineProcess } from '../shell/process';
 import { logOut } from '../shell/sessions';
 import type { Node } from '../shell/syntax';
 import { applyTextEdits, type TextEdit } from '../text/textEdits';
+import { replaceCopiedValues } from './copiedValues';
 import { findFreePid } from './daemons';
 import { isWriteRequest, performEffect, toResult } from './effects';
 import { getLocation } from './hosts';
@@ -43,7 +45,25 @@ function noteLoadedTools(ctx: KubectlContext, input: object): void {
   if (mentionsOrrery(text)) ctx.state = { ...ctx.state, hasOrrery: true };
 }
 
-export function startLine(ctx: KubectlContext, typed: TypedLine): void {
+/** Returns the line as it must run. Only a saved one of a run with a very old start can differ. */
+function withCurrentValues({ state }: KubectlContext, typed: TypedLine): TypedLine {
+  const { release, controlPlane } = state.spec as KubeSpec;
+  const isShifted =
+    !hasCorrection(release, 'addonObjects') && !hasCorrection(typed, 'addonObjects');
+  if (!isShifted || !controlPlane) return typed;
+  const { line, stdin, files } = typed;
+  const replace = (text: string) => replaceCopiedValues(text, state.commands);
+  const newFiles = Object.entries(files ?? {}).map(([path, text]) => [path, replace(text)]);
+  return {
+    ...typed,
+    line: replace(line),
+    ...(stdin !== undefined && { stdin: replace(stdin) }),
+    ...(files !== undefined && { files: Object.fromEntries(newFiles) }),
+  };
+}
+
+export function startLine(ctx: KubectlContext, written: TypedLine): void {
+  const typed = withCurrentValues(ctx, written);
   noteLoadedTools(ctx, typed);
   const hosts = getHosts(ctx);
   if (typed.newShell) saveSession(ctx, resetSession(ctx.state));
@@ -51,7 +71,7 @@ export function startLine(ctx: KubectlContext, typed: TypedLine): void {
   const { host, aliases, functions } = session;
   const first = session.outerLogins[0] ?? session;
   if (hosts.isOff(typed.files === undefined ? host : first.host)) {
-    refuse(ctx, typed.line, `Connection to ${host} closed by remote host.`, 255);
+    refuse(ctx, written.line, `Connection to ${host} closed by remote host.`, 255);
     while (hosts.isOff(session.host))
       session = session.outerLogins.length > 0 ? logOut(session) : createSession('');
     saveSession(ctx, session);
@@ -66,10 +86,10 @@ export function startLine(ctx: KubectlContext, typed: TypedLine): void {
   } catch (error) {
     if (!(error instanceof ShellError || error instanceof LimitError)) throw error;
     const prefix = error instanceof LimitError ? 'Orrery does not allow ' : '';
-    refuse(ctx, typed.line, `sh: ${prefix}${error.message}`, 2);
+    refuse(ctx, written.line, `sh: ${prefix}${error.message}`, 2);
     return;
   }
-  const line = addLine(ctx, typed, node);
+  const line = addLine(ctx, { ...typed, line: written.line }, node);
   line.advanceShell();
   line.save();
 }

@@ -6,8 +6,10 @@
 
 import type { Micros } from '../../kernel/types';
 import type { WatchedChange } from '../../kube/api';
+import { withEngine } from '../../kube/release';
 import { formatHumanDuration, toRunMicros } from '../../kube/time';
 import type { KubeList, KubeObject, ObjectMeta } from '../../kube/types';
+import { getLatestLine } from '../../kubectl/latestLine';
 import { type AgeFormatter, type Column, selectColumns } from '../kinds/columns';
 import { getField, type Kind } from '../kinds/kind';
 import { TEMPLATE_GENERATION_ANNOTATION } from '../kinds/setKinds';
@@ -113,7 +115,7 @@ export interface Table {
 
 /** Converts one object or a list. */
 export function toTable(
-  ctx: Pick<ApiServerContext, 'now' | 'state'>,
+  ctx: Pick<ApiServerContext, 'now' | 'state' | 'entities'>,
   kind: Kind,
   info: Pick<RequestInfo, 'query'>,
   body: KubeObject | KubeList,
@@ -123,7 +125,10 @@ export function toTable(
   // Compare kinds, because a custom resource can have its own `items` field.
   const isList = body.kind !== kind.kind;
   const items = isList ? sortRows(kind, (body as KubeList).items) : [body as KubeObject];
-  const columns = selectColumns(kind.columns, ctx.state.release);
+  // A saved line or an older check may pick a column by its position.
+  const line = getLatestLine(ctx.entities);
+  const release = withEngine(ctx.state.release, line?.endedAt === null ? line.engine : undefined);
+  const columns = selectColumns(kind.columns, release);
   return {
     kind: 'Table',
     apiVersion: `meta.k8s.io/${version}`,
@@ -177,7 +182,7 @@ function getRowObject(object: KubeObject, includeObject: string, version: MetaVe
 
 /** Converts watch events to the watcher's version and format. As a table, each event has one row. */
 export function convertWatchEvents(
-  ctx: Pick<ApiServerContext, 'now' | 'state'>,
+  ctx: Pick<ApiServerContext, 'now' | 'state' | 'entities'>,
   watcher: Watcher,
   changes: readonly WatchedChange[],
 ): readonly WatchedChange[] {

@@ -1,4 +1,5 @@
 import type { ActionValidationError } from '../../cluster/dispatch';
+import { type CommandOrigin, hasCorrection } from '../../kernel/corrections';
 import { isSameJson } from '../../kernel/json';
 import { UnsimulatedError } from '../../shell/limits';
 import { findTypographyProblem } from '../../text/commandLine';
@@ -59,8 +60,9 @@ export function parseCtlArgs(
 /** Without input, the real `txn` asks at the terminal, rather than running an empty transaction. */
 export function requireTxnInput(
   call: CtlCall,
-  io: { readonly read: (name: '-') => string | undefined },
+  io: CommandOrigin & { readonly read: (name: '-') => string | undefined },
 ): void {
+  if (!hasCorrection(io, 'emptyTransaction')) return;
   if (call.does === 'request' && call.kv.op === 'txn' && !io.read('-'))
     throw new UnsimulatedError(
       'typing a transaction at its prompts',

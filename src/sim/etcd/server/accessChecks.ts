@@ -9,15 +9,17 @@ import { findLease } from '../kv/leases';
 import type { KvRequest, KvStore, LocalRequest } from '../kv/types';
 import { createRangeRequest } from '../mvcc/keys';
 import type { KeyInterval } from '../mvcc/types';
-import { type EtcdRelease, hasEtcdChange } from '../release';
+import { hasEtcdChange } from '../release';
+import type { MemberConfig } from '../types';
 import { INVALID_AUTH_MANAGEMENT, type RpcError, USER_EMPTY } from './errors';
 
 type Request = KvRequest | LocalRequest;
+type Server = Pick<MemberConfig, 'release' | 'startEngine'>;
 /** `login` means any user with a valid token. */
 type Access = 'anyone' | 'login' | 'root';
 
-function getRequiredAccess({ op }: Request, release: EtcdRelease): Access {
-  const hasMoreAuthChecks = hasEtcdChange(release, 'etcdMoreAuthChecks');
+function getRequiredAccess({ op }: Request, { release, startEngine }: Server): Access {
+  const hasMoreAuthChecks = hasEtcdChange(release, 'etcdMoreAuthChecks', startEngine);
   const maintenanceNeedsRoot = hasMoreAuthChecks || hasEtcdChange(release, 'etcdStatusNeedsRoot');
   switch (op) {
     case 'defrag':
@@ -36,7 +38,7 @@ function getRequiredAccess({ op }: Request, release: EtcdRelease): Access {
       return hasMoreAuthChecks ? 'root' : 'anyone';
     case 'members':
     case 'alarms':
-      if (hasEtcdChange(release, 'etcdListsWithoutRoot')) return 'login';
+      if (hasEtcdChange(release, 'etcdListsWithoutRoot', startEngine)) return 'login';
       return hasMoreAuthChecks ? 'root' : 'anyone';
     case 'leaseGrant':
     case 'leaseRevoke':
@@ -56,11 +58,11 @@ export function checkAccess(
   store: KvStore,
   request: Request,
   token: string | null,
-  release: EtcdRelease,
+  server: Server,
 ): RpcError | null {
-  if (request.op === 'authGrantPerm' && isRejectedRange(request, release))
+  if (request.op === 'authGrantPerm' && isRejectedRange(request, server))
     return checkPermission(store, request, token) ?? INVALID_AUTH_MANAGEMENT;
-  const access = store.auth.enabled ? getRequiredAccess(request, release) : 'anyone';
+  const access = store.auth.enabled ? getRequiredAccess(request, server) : 'anyone';
   if (access === 'anyone') return null;
   if (token === null) return USER_EMPTY;
   // `checkPermission` is reused with dummy requests: `defrag` tests for root, and `leaseGrant`
@@ -79,10 +81,10 @@ export function checkAccess(
  * Whether this release rejects a permission because its key range is empty
  * (auth/range_perm_cache.go, isValidPermissionRange).
  */
-function isRejectedRange({ key, end }: KeyInterval, release: EtcdRelease): boolean {
+function isRejectedRange({ key, end }: KeyInterval, { release, startEngine }: Server): boolean {
   const isOneKeyOrOpenEnded = end === '' || end === '\0';
   const isEmpty = key === '' || (!isOneKeyOrOpenEnded && end <= key);
-  return isEmpty && hasEtcdChange(release, 'etcdRejectsEmptyPermission');
+  return isEmpty && hasEtcdChange(release, 'etcdRejectsEmptyPermission', startEngine);
 }
 
 /**

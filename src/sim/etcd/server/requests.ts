@@ -139,9 +139,7 @@ function serveKvRequest(ctx: MemberContext, requester: RequestBody, operation: K
   const { kv, token = null } = operation;
   const { store, config } = ctx.member;
   // A request forwarded by another member was already authorized there.
-  const denial = isMemberId(requester.client)
-    ? null
-    : checkAccess(store, kv, token, config.release);
+  const denial = isMemberId(requester.client) ? null : checkAccess(store, kv, token, config);
   if (denial !== null) {
     sendResponse(ctx, requester, toErrorResult(denial));
     return;

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { formatIpv4, parseIpv4Cidr } from '../../kube/addresses';
-import { formatReleaseVersion, parseVersion, type Version } from '../../kube/release';
+import { formatReleaseVersion, parseVersion, type Version, withEngine } from '../../kube/release';
 import { API_SERVER_PORT } from '../../node/topology';
 import { formatYaml } from '../../text/yamlWriter';
 import { PKI_DIR } from '../pki/certificateFiles';
@@ -142,8 +142,9 @@ export function decodeWith<S extends v.GenericSchema>(
 /** No release is looked up: a label such as `stable-1` stands for that of `kubeadm` itself. */
 export function resolveVersion(text: string, kubeadm: Version): Version | Error {
   if (['stable', 'stable-1', `stable-1.${kubeadm.minor}`].includes(text)) return kubeadm;
+  const version = /^v?1\.\d+\.\d+$/.test(text) ? parseVersion(text) : null;
   return (
-    (/^v?1\.\d+\.\d+$/.test(text) && parseVersion(text)) ||
+    (version && withEngine(version, kubeadm.engine)) ??
     new Error(
       `version "${text}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)\nOrrery: write a release such as ${formatReleaseVersion(kubeadm)}; the only label is stable`,
     )

@@ -56,12 +56,10 @@ function formatModulusLines(keyId: string): string[] {
 }
 
 function formatSubject(subject: Name, keyId: string, io: ToolIo): string[] {
-  const key = [
-    `Public-Key: (${getKeyBits(keyId)} bit)`,
-    'Modulus:',
-    ...indent(formatModulusLines(keyId)),
-    'Exponent: 65537 (0x10001)',
-  ];
+  const numbers = hasCorrection(io, 'openssl35')
+    ? ['Modulus:', ...indent(formatModulusLines(keyId)), 'Exponent: 65537 (0x10001)']
+    : [];
+  const key = [`Public-Key: (${getKeyBits(keyId)} bit)`, ...numbers];
   return [
     `Subject: ${formatName(subject, io)}`,
     'Subject Public Key Info:',

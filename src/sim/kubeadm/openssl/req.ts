@@ -3,6 +3,7 @@
  * creates a certificate instead.
  */
 
+import { hasCorrection } from '../../kernel/corrections';
 import type { StreamInput } from '../../kube/podStreams';
 import type { Program } from '../../kubectl/cli/program';
 import { CommandError, UnsimulatedError } from '../../shell/limits';
@@ -172,7 +173,8 @@ export const req: OpensslCommand = {
     }
     if (options.has('days'))
       io.err('Warning: Ignoring -days without -x509; not generating a certificate\n');
-    if (options.has('verify')) io.out('Certificate request self-signature verify OK\n');
+    const printResult = hasCorrection(io, 'openssl35') ? io.out : io.err;
+    if (options.has('verify')) printResult('Certificate request self-signature verify OK\n');
     const parts = [
       options.has('pubkey') && formatPublicKey(request.keyId),
       options.has('text') && `${formatRequestText(request, io)}\n`,

@@ -3,6 +3,7 @@
  * certificate to a self-signed root.
  */
 
+import { hasCorrection } from '../../kernel/corrections';
 import type { ToolIo } from '../../terminal/tool';
 import { type Certificate, hasSigned, maySign, parseCertificates } from '../pki/certificates';
 import { getDetails } from '../pki/requests';
@@ -53,10 +54,11 @@ function findProblem(
       certificate,
       isSelfSigned(certificate) ? ERRORS.selfSigned : ERRORS.noIssuer,
     );
-  if (!isSelfSigned(top)) return formatError(top, ERRORS.noIssuerOfIssuer);
+  const checksIssuers = hasCorrection(io, 'openssl35');
+  if (checksIssuers && !isSelfSigned(top)) return formatError(top, ERRORS.noIssuerOfIssuer);
   // Every issuer must be a CA, unless the certificate is self-signed and is itself in `trusted`.
   const nonCa = !isSelfSigned(certificate) && issuers.find((issuer) => !maySign(issuer));
-  if (nonCa) return formatError(nonCa, ERRORS.notACa);
+  if (checksIssuers && nonCa) return formatError(nonCa, ERRORS.notACa);
   const expired = chain.find(({ notAfter }) => notAfter <= getTime(io));
   return expired ? formatError(expired, ERRORS.expired) : null;
 }

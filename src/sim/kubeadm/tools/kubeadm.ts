@@ -1,7 +1,7 @@
 /** The `kubeadm` command: finds a subcommand, and prints help and errors. */
 
 import { hasCorrection } from '../../kernel/corrections';
-import { formatReleaseVersion, parseVersion } from '../../kube/release';
+import { formatReleaseVersion, parseVersion, withEngine } from '../../kube/release';
 import type { Program } from '../../kubectl/cli/program';
 import { formatTable } from '../../kubectl/cli/resources';
 import { type Options, parseOptions } from '../../shell/commands/options';
@@ -106,10 +106,11 @@ function* runCommand(args: readonly string[], io: ToolIo): Program {
   const extra = options.operands[command.operand?.split(' ').length ?? 0];
   if (extra !== undefined && !command.operand?.endsWith('...'))
     fail(`unknown command "${extra}" for "kubeadm ${command.name}"`);
-  const version = parseVersion((yield* readPackages(io)).kubeadm?.version ?? '');
+  const installed = parseVersion((yield* readPackages(io)).kubeadm?.version ?? '');
   const topology = io.controlPlane;
   const machine = topology?.machines.find((candidate) => candidate.name === io.node);
-  if (!version || !topology || !machine) throw new CommandError('command not found', 127);
+  if (!installed || !topology || !machine) throw new CommandError('command not found', 127);
+  const version = withEngine(installed, io.engine);
   const print = (...lines: string[]) => printLines(io, ...lines);
   const program = command.run({ io, options, version, machine, topology, print });
   if (program) yield* program;

@@ -1,5 +1,6 @@
 /** `openssl`, with the output of OpenSSL 3.5. */
 
+import { hasCorrection } from '../../kernel/corrections';
 import { getOwn, UnsimulatedError } from '../../shell/limits';
 import type { Tool } from '../../terminal/tool';
 import { type OpensslCommand, OpensslError, parseCall } from '../openssl/command';
@@ -11,7 +12,8 @@ import { x509 } from '../openssl/x509';
 const version: OpensslCommand = {
   options: '',
   run({ io }) {
-    io.out('OpenSSL 3.5.9 29 Sep 2026 (Library: OpenSSL 3.5.9 29 Sep 2026)\n');
+    const version = hasCorrection(io, 'openssl35') ? '3.5.9 29 Sep 2026' : '3.0.19 27 Jan 2026';
+    io.out(`OpenSSL ${version} (Library: OpenSSL ${version})\n`);
     return 0;
   },
 };

@@ -1,6 +1,12 @@
 /** `kubeadm upgrade apply` and `upgrade node` (cmd/kubeadm/app/cmd/phases/upgrade). */
 
-import { formatReleaseVersion, hasChange, parseVersion, type Version } from '../../kube/release';
+import {
+  formatReleaseVersion,
+  hasChange,
+  parseVersion,
+  type Version,
+  withEngine,
+} from '../../kube/release';
 import type { Program } from '../../kubectl/cli/program';
 import {
   CONTROL_PLANE_ROLE,
@@ -123,10 +129,11 @@ export const applyCommand: Command = {
   flags: `${FLAGS} yes,y force,f`,
   *run(ctx) {
     const { io, print } = ctx;
-    const target = parseTarget(
+    const wanted = parseTarget(
       ctx.options.operands[0] ??
         fail('missing one or more required arguments. Required arguments: [version]'),
     );
+    const target = withEngine(wanted, io.engine);
     validateIgnoredChecks(ctx, getList(ctx, 'ignore-preflight-errors'));
     const release = formatReleaseVersion(target);
     const client = loadClient(ctx);

@@ -39,7 +39,7 @@ export function expandFilePath(shell: Shell, path: string): string[] {
 
 /** Reads a path that `expandFilePath` has returned. */
 export function readManifestText(shell: Shell, path: string): string {
-  const [text, substitute] = [shell.read(path), findModeledAddon(path)];
+  const [text, substitute] = [shell.read(path), findModeledAddon(path, shell)];
   if (text !== undefined || substitute === undefined) return text ?? '';
   shell.err(`Warning: Orrery: ${substitute.notice}\n`);
   return substitute.text;

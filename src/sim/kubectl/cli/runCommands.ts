@@ -1,3 +1,4 @@
+import { hasCorrection } from '../../kernel/corrections';
 import type { Fields } from '../../kernel/json';
 import { getQuantityError } from '../../kube/quantity';
 import type { KubeObject, Pod } from '../../kube/types';
@@ -208,7 +209,8 @@ function* runAutoscale(shell: Shell): Program {
         'failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: empty input',
       );
     if (response.error !== '') fatal(createRequestError(response));
-    print(hpaKind, response.body, getDryRunMode(shell) === 'client' ? 'created' : 'autoscaled');
+    const saysCreated = getDryRunMode(shell) === 'client' && hasCorrection(shell, 'kubectlRelease');
+    print(hpaKind, response.body, saysCreated ? 'created' : 'autoscaled');
   }
 }
 

@@ -12,7 +12,7 @@ import {
   needsDaemonReload,
   readService,
 } from '../../node/unitFiles';
-import { ADMIN_UNIT_FOLDER, createUnitLinks, listUnitLinks } from '../../node/unitLinks';
+import { ADMIN_UNIT_FOLDER, createUnitLinks, listEnablingLinks } from '../../node/unitLinks';
 import { findJobError } from '../../node/unitLoading';
 import { parseCount } from '../../shell/commands/filter';
 import { type Options, parseOptions } from '../../shell/commands/options';
@@ -116,9 +116,9 @@ function answerQuestion(verb: string, target: Target): number {
     if (!options.has('q')) io.out(text);
     return code;
   };
-  if (verb === 'show') return answer(formatProperties(name, unit, machine.files, options), 0);
+  if (verb === 'show') return answer(formatProperties(name, unit, machine, options), 0);
   if (verb === 'is-enabled') {
-    const fileState = getFileState(machine.files, name);
+    const fileState = getFileState(machine, name);
     const codes = { enabled: 0, static: 0, disabled: 1, masked: 1, 'not-found': 4 };
     return answer(`${fileState}\n`, codes[fileState]);
   }
@@ -172,8 +172,8 @@ function* runJob(verb: UnitVerb, target: Target): Program<number> {
 
 function* changeLinks(verb: string, { machine, name, options, io }: Target): Program<number> {
   const { files } = machine;
-  const fileState = getFileState(files, name);
-  const existing = listUnitLinks(files, name);
+  const fileState = getFileState(machine, name);
+  const existing = listEnablingLinks(machine, name);
   const maskPath = `${ADMIN_UNIT_FOLDER}/${name}.service`;
   if (fileState === 'not-found' && (verb === 'enable' || existing.length === 0)) {
     io.err(`Failed to ${verb} unit: Unit ${name}.service does not exist\n`);

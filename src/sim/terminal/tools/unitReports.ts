@@ -6,13 +6,12 @@ import { formatTable } from '../../kubectl/cli/resources';
 import { SIGKILL_EXIT_CODE } from '../../kubelet/containerd';
 import type { MachineState, Unit } from '../../node/types';
 import { formatExitStatus, loadUnitFiles, readDescription } from '../../node/unitFiles';
-import { createUnitLinks, listUnitLinks } from '../../node/unitLinks';
+import { createUnitLinks, listEnablingLinks } from '../../node/unitLinks';
 import { findLoadError } from '../../node/unitLoading';
 import { formatDate } from '../../shell/commands/format';
 import type { Options } from '../../shell/commands/options';
 import { getBaseName, getParent } from '../../shell/files';
 import { UnsimulatedError } from '../../shell/limits';
-import type { FileTree } from '../../shell/types';
 import { getRunTime, type ToolIo } from '../tool';
 import { formatJournalEntry } from './journalctl';
 
@@ -38,11 +37,11 @@ export const getActiveState = ({ state, hasFailed }: Unit): keyof typeof SUBSTAT
  * Returns the unit file's state, such as `enabled`. Unlike the load state, it is computed from the
  * files on disk, so it changes without a `daemon-reload`.
  */
-export function getFileState(files: FileTree, name: string) {
-  const loaded = loadUnitFiles(files, name);
+export function getFileState(machine: MachineState, name: string) {
+  const loaded = loadUnitFiles(machine.files, name);
   const { state } = findLoadError(name, loaded) ?? {};
   if (state === 'not-found' || state === 'masked') return state;
-  if (listUnitLinks(files, name).length > 0) return 'enabled';
+  if (listEnablingLinks(machine, name).length > 0) return 'enabled';
   return Object.keys(createUnitLinks(name, loaded)).length > 0 ? 'disabled' : 'static';
 }
 
@@ -82,7 +81,7 @@ export function formatStatus(
   const docs = readDescription(unit, 'Documentation');
   const time = `${formatDate('%a %F %T UTC', io.kube.epoch + since)}; ${formatAge(getRunTime(io) - since)} ago`;
   const error = findLoadError(name, unit.loaded);
-  const fileState = getFileState(machine.files, name);
+  const fileState = getFileState(machine, name);
   const preset = fileState === 'static' ? '' : '; preset: enabled';
   const result = state === 'activating' || state === 'failed' ? ` (Result: ${cause})` : '';
   const substate = state === 'failed' ? '' : ` (${SUBSTATES[state]})`;
@@ -120,7 +119,7 @@ export function formatStatus(
 export function formatProperties(
   name: string,
   unit: Unit,
-  files: FileTree,
+  machine: MachineState,
   { getAll, has }: Options,
 ): string {
   const state = getActiveState(unit);
@@ -140,7 +139,7 @@ export function formatProperties(
     SubState: SUBSTATES[state],
     FragmentPath: file,
     DropInPaths: dropIns.join(' '),
-    UnitFileState: getFileState(files, name),
+    UnitFileState: getFileState(machine, name),
   };
   const wanted = getAll('p').join().split(',');
   if (!wanted.every((key) => Object.hasOwn(properties, key)))
@@ -157,20 +156,20 @@ export function formatProperties(
 
 export function formatUnits(
   verb: string,
-  { units, files }: MachineState,
+  machine: MachineState,
   { has, get, operands }: Options,
 ): string {
   if ((get('t') ?? 'service') !== 'service' || operands.length > 1)
     throw new UnsimulatedError(`systemctl ${verb} with a pattern or another type than service`);
   const wanted = has('failed') ? 'failed' : get('state');
   const listsFiles = verb === 'list-unit-files';
-  const rows = Object.entries(units)
+  const rows = Object.entries(machine.units)
     .filter(([, unit]) => unit.pid > 0 || Object.keys(unit.loaded).length > 0)
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, unit]) => {
       const state = getActiveState(unit);
       return listsFiles
-        ? [`${name}.service`, getFileState(files, name), 'enabled']
+        ? [`${name}.service`, getFileState(machine, name), 'enabled']
         : [
             `${name}.service`,
             getLoadState(name, unit),

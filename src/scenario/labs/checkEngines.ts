@@ -1,0 +1,50 @@
+/**
+ * Chooses the engine (version of the simulation) whose tools run a lab's shell check, because the
+ * script may rely on what they printed when it was written. See docs/compatibility.md.
+ */
+
+import { getCommandEngine } from '../../actions/commandEngine';
+import { ENGINE } from '../../protocols/link/link';
+import type { Lab, TimedAction } from './types';
+
+const CURRENT_ENGINE = Number(ENGINE);
+/** The engine that introduced shell checks. A check never runs with an older engine. */
+const FIRST_CHECK_ENGINE = 17;
+/** The last engine that set assignments without writing its number into them. */
+const LAST_UNDATED_ENGINE = 20;
+/** Matches a check that expects the output format of OpenSSL 3.0, such as `CN = jane`. */
+const EXPECTS_OPENSSL_30 = /\bopenssl\b.*\b(CN|OU?)\)? = /s;
+/** The last engine whose `openssl` prints names as `CN = jane`. */
+const OPENSSL_30_ENGINE = 19;
+
+/**
+ * Returns the engines for which the script may have been written, likeliest first. Undefined is the
+ * current one.
+ */
+export function listCheckEngines(
+  lab: Pick<Lab, 'assigned' | 'checkEngine'>,
+  script: string,
+  actions: readonly TimedAction[],
+): (number | undefined)[] {
+  const typedWith = actions.flatMap(({ action }) =>
+    action.do === 'kubectl' ? (getCommandEngine(action) ?? CURRENT_ENGINE) : [],
+  );
+  const engines = listCandidates(lab, typedWith[0], typedWith.at(-1)).map((engine) =>
+    engine > OPENSSL_30_ENGINE && EXPECTS_OPENSSL_30.test(script)
+      ? OPENSSL_30_ENGINE
+      : Math.max(engine, FIRST_CHECK_ENGINE),
+  );
+  return [...new Set(engines)].map((engine) => (engine < CURRENT_ENGINE ? engine : undefined));
+}
+
+/** `first` and `last` are the engines of the student's first and last commands. */
+function listCandidates(
+  { assigned, checkEngine }: Pick<Lab, 'assigned' | 'checkEngine'>,
+  first = CURRENT_ENGINE,
+  last = CURRENT_ENGINE,
+): number[] {
+  if (checkEngine !== undefined) return [Math.min(checkEngine, last)];
+  if (assigned === undefined) return [last, first];
+  // Nothing tells whether such an assignment was set on the first engine with checks or the last.
+  return [Math.min(last, LAST_UNDATED_ENGINE), first, FIRST_CHECK_ENGINE];
+}

@@ -1,0 +1,71 @@
+/**
+ * Finds the engine whose starting cluster older work had, and records it in the work's commands.
+ * `src/sim/cluster/startEngine.ts` applies it.
+ */
+
+import { FIRST_COMMAND_ENGINE, getCommandEngine } from '../../actions/commandEngine';
+import { ENGINE, isArchivedEngine } from '../../protocols/link/link';
+import {
+  isOlderEngine,
+  isPackedCommand,
+  isShellAction,
+  mapPackedLists,
+  markActions,
+  markPackedCommands,
+} from './commandEngines';
+
+/**
+ * Returns a link's `a` parameter, or the actions of lab work or a hand-in, as the current engine
+ * must play them: with the behavior and the starting cluster of `engine`, which saved them.
+ */
+export function markOlderWork<T>(packed: T, engine: string | number = 0): T {
+  const marked = markPackedCommands(packed, engine);
+  const start = toStartEngine(engine);
+  return start === undefined ? marked : mapPackedLists(marked, (list) => markStart(list, start));
+}
+
+/**
+ * Returns undefined for the current engine. So it does for the archived one, whose values are
+ * translated to those of the current start.
+ */
+export function toStartEngine(engine: string | number = 0): number | undefined {
+  if (!isOlderEngine(engine) || isArchivedEngine(engine)) return undefined;
+  return Math.max(FIRST_COMMAND_ENGINE, Number(engine));
+}
+
+/** Every command gets the mark, so that it outlasts the removal of any one. */
+function markStart(list: readonly unknown[], startEngine: number): readonly unknown[] {
+  if (hasStartMark(list)) return list;
+  return list.map((entry) =>
+    isPackedCommand(entry) ? [entry[0], entry[1], { ...Object(entry[2]), startEngine }] : entry,
+  );
+}
+
+function hasStartMark(list: readonly unknown[]): boolean {
+  return list.some((entry) => isPackedCommand(entry) && 'startEngine' in Object(entry[2]));
+}
+
+/**
+ * The first release of engine 20 moved older work to its own starting cluster, and saved it again
+ * without a mark. Returns such work with the start of its first command, and null for other work.
+ */
+export function restoreFirstStart(list: readonly unknown[]): unknown[] | null {
+  const first = list.find(isPackedCommand);
+  const start = first && toStartEngine(getCommandEngine(Object(first[2])) ?? ENGINE);
+  return start === undefined || hasStartMark(list) ? null : [...markStart(list, start)];
+}
+
+/**
+ * Returns the engine whose starting cluster the commands in a document's timeline had, or undefined
+ * for the current one. A document without `engine` may be new, and a lab starts as its student's
+ * work does.
+ */
+export function findDocumentStart(document: unknown): number | undefined {
+  const { engine, lab, timeline } = Object(document);
+  if (lab !== undefined || toStartEngine(engine) === undefined || !Array.isArray(timeline))
+    return undefined;
+  const engines = markActions(timeline, engine)
+    .filter((entry) => isShellAction(Object(entry).do))
+    .map((command) => getCommandEngine(command) ?? Number(ENGINE));
+  return toStartEngine(engines.reduce((a, b) => Math.max(a, b), 0));
+}

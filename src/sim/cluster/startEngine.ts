@@ -1,0 +1,28 @@
+/**
+ * Gives saved work the starting cluster of the engine that it was made on. Its commands may hold
+ * values that were copied from that cluster, such as a resourceVersion or a line of a file.
+ */
+
+import { withEngine } from '../kube/release';
+import type { ClusterSpec } from '../settings/spec';
+import type { AnyAction } from './dispatch';
+
+/**
+ * Returns the earlier engine whose starting cluster a run has, or undefined for the current one.
+ * The commands carry it, so that it stays with them in links, storage, hand-ins and files. The last
+ * one counts, because a user's commands follow those of the document.
+ */
+export function findStartEngine(actions: readonly AnyAction[]): number | undefined {
+  const engine = actions.findLast((action) => action.startEngine !== undefined)?.startEngine;
+  return typeof engine === 'number' ? engine : undefined;
+}
+
+export function withStartEngine(cluster: ClusterSpec, engine: number | undefined): ClusterSpec {
+  if (engine === undefined) return cluster;
+  const { etcd, kube } = cluster;
+  return {
+    ...cluster,
+    etcd: { ...etcd, startEngine: engine },
+    kube: kube && { ...kube, release: withEngine(kube.release, engine) },
+  };
+}

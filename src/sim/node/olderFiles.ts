@@ -1,0 +1,29 @@
+/** Gives a machine the files that it had in the engine on which saved work started. */
+
+import { type CommandOrigin, hasCorrection } from '../kernel/corrections';
+import type { FileTree } from '../shell/types';
+
+/**
+ * The entries that each correction added. A saved `mkdir` fails if its folder exists. The programs
+ * in /usr/bin, /etc/resolv.conf and the host name in /proc stay, because today's tools need them.
+ */
+const ADDED_PATHS = [
+  [
+    'machineFiles',
+    /^\/etc\/(containerd|modules-load\.d|sysctl\.d|systemd\/system\/multi-user\.target\.wants.*)$/,
+  ],
+  [
+    'debianFiles',
+    /^\/(etc\/apt\/sources\.list\.d|etc\/ssh\/sshd_config|opt\/cni\/bin\/.*|usr\/local\/sbin|var\/lib)$/,
+  ],
+] as const;
+
+export function withoutLaterFiles(files: FileTree, start: CommandOrigin): FileTree {
+  const patterns = ADDED_PATHS.flatMap(([name, paths]) =>
+    hasCorrection(start, name) ? [] : paths,
+  );
+  if (patterns.length === 0) return files;
+  return Object.fromEntries(
+    Object.entries(files).filter(([path]) => !patterns.some((pattern) => pattern.test(path))),
+  );
+}
