@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import type { Action as ParsedAction } from '../actions/registry';
 import { BranchCache } from '../player/branchCache';
+import { computeFingerprint } from '../player/fingerprint';
 import { History } from '../player/history';
 import type { RunLimits } from '../player/runLimits';
 import { checkExpectations, createBranchLookup } from '../player/scenarioChecks';
@@ -140,14 +141,18 @@ export class PausedRun implements Api.Run {
     // Beside a scenario's own branches, the link must name the branch that holds its actions.
     const { length: presetCount } = scenario.branches;
     const branch = presetCount > 0 && actions.length > 0 && ('BCD'[presetCount] ?? 'D');
+    const t = this.#toPastTime('at', at);
+    const route = this.#route;
     const view = {
       ...(branch && { branch }),
-      t: this.#toPastTime('at', at),
+      t,
+      fingerprint: await computeFingerprint(this.#history, this.#history.getEventCountAt(t)),
+      engine: ENGINE,
       ...(seed !== scenario.seed && { seed }),
-      ...(actions.length > 0 && { actions: packActions(actions), engine: ENGINE }),
+      ...(actions.length > 0 && { actions: packActions(actions) }),
       ...(this.#source.isBundled && { revision: computeRevision(this.#source.document) }),
     };
-    return new URL(await formatLink({ route: this.#route, view }), base).href;
+    return new URL(await formatLink({ route, view }), base).href;
   }
 
   /** A run that has passed its scenario's end needs a document with a later one. */

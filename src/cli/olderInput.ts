@@ -2,7 +2,13 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { needsBarePackets } from '../player/scenarioChecks';
-import { ENGINE_2, getLinkEngine, isEngine2, type Link } from '../protocols/link/link';
+import {
+  ENGINE_2,
+  getLinkEngine,
+  isEngine2,
+  isUnverifiable,
+  type Link,
+} from '../protocols/link/link';
 import { findArchivedLesson, isAmbiguousPlayground } from '../scenario/archive';
 import { mayPickOtherPod, type SavedRun } from '../scenario/migration/drawnValues';
 import { migrateNames } from '../scenario/migration/migrateNames';
@@ -37,6 +43,8 @@ export function listLimitNotes(run: SavedRun): string[] {
   return [
     mayPickOtherPod(run) &&
       'a command picks a pod by its position or a part of its name; before engine 13 it may have picked another',
+    isUnverifiable(run.view) &&
+      `this link was made with an earlier version (engine ${run.view.engine}), and has no fingerprint; the simulation has changed since, so details may differ`,
     isAmbiguousPlayground(run.source, run.view) &&
       'this is the current playground; if the link was made for the earlier one, add &e=12',
   ].filter((note) => note !== false);

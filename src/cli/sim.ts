@@ -1,6 +1,7 @@
 import type { Action } from '../actions/registry';
 import { MAX_SEED } from '../api/arguments';
 import { DEFAULT_RUN_LIMITS } from '../player/runLimits';
+import { findEngineHint } from '../player/undatedCommands';
 import { ENGINE, formatLink, type Route } from '../protocols/link/link';
 import { MAX_ACTIONS } from '../scenario/actionLimit';
 import { checkAction, getKnownNames } from '../scenario/checkTimeline';
@@ -150,6 +151,8 @@ async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<
     io.out(`${await buildLocalUrl(input, route, loaded.document)}\n`);
     return 0;
   }
+  const hint = await findEngineHint(input.scenario);
+  if (hint !== null) io.err(`${formatFinding(hint)}\n`);
   if (prove) {
     noteUnusedOptions(options, Object.keys(RUN_OPTIONS), 'with --prove', io);
     const seeds = listProofSeeds(Object(loaded.document));

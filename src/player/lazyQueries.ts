@@ -62,6 +62,7 @@ type PlayerQueryName =
   | 'lessonWarnings'
   | 'commandEnd'
   | 'runsSetup'
+  | 'engineHint'
   | 'explain'
   | 'fingerprint'
   | 'missedActions'
@@ -218,6 +219,8 @@ const playerQueryHandlers: {
       })),
     ];
   },
+  engineHint: async ({ history }, { lang }) =>
+    (await import('./undatedCommands')).findEngineHint(history.input.scenario, lang),
   needsBarePackets: async ({ history }) =>
     (await import('./scenarioChecks')).needsBarePackets(history.input.scenario),
   commandEnd: async (context, request) =>
@@ -269,8 +272,11 @@ const playerQueryHandlers: {
       ? null
       : { value: actor.value, context: JSON.parse(canonicalJson(actor.context)) };
   },
-  fingerprint: async ({ history, eventCount }) => ({
-    fingerprint: await computeFingerprint(history, eventCount),
+  fingerprint: async ({ history, eventCount }, { at }) => ({
+    fingerprint: await computeFingerprint(
+      history,
+      at === undefined ? eventCount : history.getEventCountAt(at),
+    ),
   }),
   stateFingerprint: async ({ history, eventCount }) => ({
     fingerprint: await computeStateFingerprint(history.worldAt(eventCount)),

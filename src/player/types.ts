@@ -1,6 +1,7 @@
 /** The `Player` interface and its data types, shared by the in-process and worker players. */
 
 import type { FeedRow, Milestones } from '../explain/activity/types';
+import type { Lang } from '../i18n/text';
 import type { Finding } from '../scenario/findings';
 import type { GuideReport } from '../scenario/guides/types';
 import type { LevelRequest } from '../scenario/levels/playLevel';
@@ -453,6 +454,8 @@ export interface Queries extends ComponentQueries, CauseQueries, LabQueries {
   answer: { request: { readonly lessonStep: number }; response: QuestionAnswer | null };
   /** Warnings about the lesson's questions and clauses. Requires a complete run. */
   lessonWarnings: { request: Record<never, never>; response: readonly LessonWarning[] };
+  /** A hint if the document lacks `engine`, and that changes a command's result. */
+  engineHint: { request: { lang: Lang }; response: LessonWarning | null };
   /** Whether the scenario meets its expectations and lesson only with `cluster.network.raw`. */
   needsBarePackets: { request: Record<never, never>; response: boolean };
   /** The scene of a zero-based lesson step; null if it has none or its moments never occurred. */
@@ -518,7 +521,8 @@ export interface Queries extends ComponentQueries, CauseQueries, LabQueries {
       summary?: ResolvedLessonStep['facts'];
     };
   };
-  fingerprint: { request: Record<never, never>; response: { fingerprint: string } };
+  /** The hash of the events up to the cursor, or up to a time that has been computed. */
+  fingerprint: { request: { at?: number }; response: { fingerprint: string } };
   /** The hash of the world's state at the cursor, which links of version 0.4.0 carry. */
   stateFingerprint: { request: Record<never, never>; response: { fingerprint: string } };
   /** Checks a link's claim against the run at the cursor. */

@@ -24,7 +24,7 @@ const Challenge = lazyComponent(() => import('../lesson/Challenge'));
 
 export default function RunPage() {
   const { store, session } = useOrrery();
-  useEffect(() => saveLastSessions(store), [store]);
+  useEffect(() => saveLastSessions(store, session), [store, session]);
   useKeyboard(
     findRunCommand,
     useCallback((command: Command) => runCommand(command, { store, session }), [store, session]),

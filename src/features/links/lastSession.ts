@@ -3,12 +3,14 @@
  * so that closing the tab loses no work. A session is saved as a link that contains its actions.
  */
 
-import { formatLink } from '../../protocols/link/link';
+import { formatLink, type Link } from '../../protocols/link/link';
 import { isJsonObject } from '../../sim/kernel/json';
 import { randomUint32 } from '../../sim/kernel/random';
 import type { Branch } from '../../store/branches';
 import { getPresentTime } from '../../store/commandSteps';
+import { logError } from '../../store/logError';
 import { getRequestedState } from '../../store/requestedState';
+import type { Session } from '../../store/services/session';
 import { storageKey } from '../../store/storage/keys';
 import { readStored, updateStored } from '../../store/storage/storage';
 import { markUnstored } from '../../store/storage/unstored';
@@ -98,8 +100,11 @@ function hashActions(branches: readonly Branch[]): number {
  * Saves the session after each edit, and whenever the time at which the next command would run has
  * advanced. A session that was opened but not edited is not saved. Returns a function that stops
  * saving.
+ *
+ * The link is saved at once, and again with the fingerprint from `player`, by which a later version
+ * can tell whether the session replays alike. The tab may close before the player answers.
  */
-export function saveLastSessions(store: Store): () => void {
+export function saveLastSessions(store: Store, player?: Pick<Session, 'query'>): () => void {
   /** The latest save that has been started. */
   let latestSave: { readonly branches: State['branches']; readonly at: number } | null = null;
   /**
@@ -124,16 +129,21 @@ export function saveLastSessions(store: Store): () => void {
     latestSave = thisSave;
     // Another run may have opened by the time that the link is ready.
     const thisBaseline = baseline;
+    const save = async (link: Link): Promise<void> => {
+      const saved = describeSession(state, await formatLink(link));
+      if (latestSave !== thisSave) return;
+      if (writeSession(cluster, saved, hashActions(thisBaseline.branches)))
+        thisBaseline.branches = branches.list;
+    };
     buildLinkAtPresent(state)
-      .then(formatLink)
-      .then((link) => {
-        if (latestSave !== thisSave) return;
-        const isStored = writeSession(
-          cluster,
-          describeSession(state, link),
-          hashActions(thisBaseline.branches),
-        );
-        if (isStored) thisBaseline.branches = branches.list;
+      .then(async (link) => {
+        await save(link);
+        const { t } = link.view;
+        if (latestSave !== thisSave || t === undefined) return;
+        const answer = await player?.query('fingerprint', { at: t }).catch(logError);
+        const now = store.getState();
+        const isSameRun = now.runId === state.runId && now.playback.state !== 'loading';
+        if (answer && isSameRun) await save({ ...link, view: { ...link.view, ...answer } });
       })
       .catch(() => markUnstored(storageKey('sessions', cluster).name, 'work'));
   });

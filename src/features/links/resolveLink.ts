@@ -6,6 +6,7 @@
 import { lazyImport } from '../../hooks/lazyModule';
 import {
   ENGINE,
+  isUnverifiable,
   type LinkProblem,
   type LinkViewState,
   type ParsedLink,
@@ -21,6 +22,7 @@ import {
   getRequestedView,
   type LinkResolution,
   resolveHome,
+  withVersionNote,
 } from './linkResolution';
 
 const loadLabOpener = lazyImport(() => import('../saved-work/openLab'));
@@ -136,11 +138,12 @@ async function resolveLab(
     (view.actions ?? view.revision) === undefined
       ? { source: route, attempt: undefined }
       : await (await loadLabOpener()).readLabLink(route, view);
-  return {
+  const resolution: LinkResolution = {
     place: { page: 'lab', source, seed: view.seed, attempt, at: view.t, notice },
     view: getRequestedView(view),
     openOptions: null,
   };
+  return withVersionNote(resolution, isUnverifiable(view) ? { reason: 'olderLink' } : null);
 }
 
 function toNoticeProblem({ kind, part, message }: LinkProblem): LinkNoticeProblem {

@@ -6,7 +6,12 @@
 import { lazyImport } from '../../hooks/lazyModule';
 import { LAST_UNREVISED_ENGINE } from '../../protocols/link/engines';
 import type { LinkViewState, ParsedLink } from '../../protocols/link/link';
-import { getLinkEngine, isArchivedEngine, isEngine2 } from '../../protocols/link/link';
+import {
+  getLinkEngine,
+  isArchivedEngine,
+  isEngine2,
+  isUnverifiable,
+} from '../../protocols/link/link';
 import { isBeyondActionLimit } from '../../scenario/actionLimit';
 import type { Finding } from '../../scenario/findings';
 import { PANELS, type PanelName } from '../../scenario/panels';
@@ -166,7 +171,7 @@ async function resolveRun(
       ? await (await loadOlderLinks()).translateTarget(route, scenario, view)
       : { route, scenario, view, note: null };
   const resolution = await resolveCurrentRun(run.route, run.scenario, run.view, problems, raw);
-  return withVersionNote(resolution, run.note);
+  return withVersionNote(resolution, isUnverifiable(view) ? { reason: 'olderLink' } : run.note);
 }
 
 /** Resolves a link that needs no translation from an earlier version of the simulation engine. */

@@ -466,6 +466,15 @@ export function isArchivedEngine(engine: string | number = 12): boolean {
   return Number(engine) <= 12;
 }
 
+/**
+ * Whether a link has actions of an earlier engine, and no fingerprint to show that they replay
+ * alike. Those of the archived engine are compared while they are translated.
+ */
+export function isUnverifiable({ actions, engine, fingerprint }: LinkViewState): boolean {
+  const isOlder = !isArchivedEngine(engine) && Number(engine) < Number(ENGINE);
+  return isOlder && actions !== undefined && fingerprint === undefined;
+}
+
 /** The released engine whose documents and lessons need a migration; see docs/compatibility.md. */
 export const ENGINE_2 = '2';
 

@@ -7,6 +7,7 @@ import { buildLineAction } from '../../../../src/features/console/lineActions';
 import { readLastSession, saveLastSessions } from '../../../../src/features/links/lastSession';
 import { readLastPicture, writeLastPicture } from '../../../../src/features/workspace/lastPicture';
 import type { TranscriptEntry } from '../../../../src/player/types';
+import { parseLink } from '../../../../src/protocols/link/link';
 import type { Scenario } from '../../../../src/scenario/types';
 import { createOrreryStore, type State } from '../../../../src/store/store';
 import { ViewObjects } from '../../../../src/store/viewObjects';
@@ -64,6 +65,26 @@ describe('earlier sessions', () => {
   ])('none is offered %s', (_, changes) => {
     storeSessions(1);
     expect(renderOffer(changes).listTexts('a')).toEqual([]);
+  });
+
+  test('a session has a fingerprint that its replay matches', async () => {
+    storeSessions(1);
+    const { store, session } = await openApp('#/s/two-nodes', 'two-nodes');
+    onTestFinished(saveLastSessions(store, session));
+    onTestFinished(() => session.close());
+    await session.act([{ do: 'kubectl', command: 'kubectl create configmap a' }]);
+    await session.waitUntilSettled();
+    const readLink = () => readLastSession('two-nodes')?.link ?? '';
+    await vi.waitFor(() => expect(readLink()).toMatch(/&h=t/), WAIT_OPTIONS);
+    expect(readLastSession('two-nodes')?.earlier).toHaveLength(1);
+    const { link } = await parseLink(readLink());
+    const claim = { fingerprint: link.view.fingerprint ?? '', checksums: '', at: link.view.t };
+    const again = await openApp(readLink(), 'two-nodes');
+    onTestFinished(() => again.session.close());
+    await again.session.waitUntilSettled();
+    expect(await again.session.query('proof', { ...claim, eventCount: undefined })).toMatchObject({
+      ok: true,
+    });
   });
 
   test('a new session pushes out the oldest of five, and its later commands push out none', async () => {
