@@ -8,6 +8,7 @@ import { parseProgressFile } from '../../src/features/progress/progressFile';
 import { decodePayload } from '../../src/protocols/link/link';
 import { runScript } from './commandLine';
 import { listKeyPaths, RECORDED_DIR, readRecorded, readRecordedText } from './recorded';
+import { createRecordingMatcher } from './recordingMatcher';
 
 type Fields = Record<string, unknown>;
 type Command = { line: string; output: string; failed: boolean };
@@ -16,7 +17,7 @@ type Lab = { lab: string; result: string; commands: string[]; points: number; an
 type RecordedLink = { name: string; link: string; isGuide?: boolean; outputsOf?: string[] };
 
 const DIR = `${RECORDED_DIR}/engine-17`;
-const expected = readRecorded<Record<string, { kept?: string[] }>>('engine-17/expected.json');
+const expectRecorded = createRecordingMatcher('engine-17/expected.json');
 /** What may differ between engines: the suffixes of generated names, and tokens and hashes. */
 const GENERATED =
   /(-[bcdfghj-np-tv-z2-9]{8,10})?-[bcdfghj-np-tv-z2-9]{5}\b|\b\w{6}\.\w{16}\b|\b[0-9a-f]{64}\b/g;
@@ -24,16 +25,6 @@ const GENERATED =
 const mask = (text = '') => text.replace(GENERATED, '-*');
 const getFirstRow = (text: string) => mask(text.split('\n')[0]);
 const listKeys = (json: string) => listKeyPaths(json).map((path) => path.replaceAll('[].', ''));
-
-/**
- * `kept` lists what must not be lost, such as working commands and JSON fields, and may grow.
- * Everything else must be as it was recorded.
- */
-function expectRecorded(name: string, { kept = [], ...found }: Fields): void {
-  const { kept: keptBefore = [], ...recorded } = expected[name] ?? expect.fail(name);
-  expect(kept).toEqual(expect.arrayContaining(keptBefore));
-  expect(found).toEqual(recorded);
-}
 
 async function replayLink({ link, outputsOf = [] }: Omit<RecordedLink, 'name'>): Promise<Fields> {
   const { stdout } = await runScript('sim', [link.replace(/&[hw]=[^&]*/g, ''), '--json']);

@@ -170,6 +170,37 @@ test('the page grades a hand-in of engine 12', async ({ page }) => {
   await expect(page.locator('tbody tr')).toHaveText(/^s1001.*2\/2Passed.*20 points/s);
 });
 
+const copied = readRecorded<{
+  handIns: { points: number; assignment: object; handIn: object }[];
+  links: { link: string }[];
+}>('engine-17/copied-values.json');
+
+test('an older hand-in that misses a goal shows a doubt, and keeps its points', async ({
+  page,
+}) => {
+  const { assignment, handIn } = copied.handIns.find(({ points }) => points === 0) ?? {};
+  const toFile = (name: string, content: unknown) => ({
+    name,
+    mimeType: 'application/json',
+    buffer: Buffer.from(JSON.stringify(content)),
+  });
+  await open(page, '#/grade');
+  await page.getByLabel('Choose the file…').setInputFiles(toFile('a.json', assignment));
+  await expect(page.getByRole('heading', { name: 'Homework' })).toBeVisible();
+  const input = page.locator('input[type="file"][multiple]').first();
+  await input.setInputFiles(toFile('s1.json', handIn));
+  await page.locator('tbody tr').waitFor();
+  await expect(page.locator('tbody tr')).toHaveText(/earlier version.*engine 17.*0 points/s);
+});
+
+test('an older link without a fingerprint says so, and its pasted YAML applies', async ({
+  page,
+}) => {
+  await open(page, copied.links.at(-1)?.link ?? '');
+  await expect(page.locator('[data-notice=version]')).toContainText('earlier version of Orrery');
+  await expect(page.locator('body')).toContainText('configmap/c replaced');
+});
+
 const timedLinks = [15, 17].flatMap((engine) =>
   readRecorded<{ name: string; link: string; shows?: Fields }[]>(`engine-${engine}/links.json`)
     .filter(({ shows }) => shows?.micros !== undefined)
