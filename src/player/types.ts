@@ -1,4 +1,7 @@
-/** The `Player` interface and its data types, shared by the in-process and worker players. */
+/**
+ * The `Player` interface and its data types, shared by the in-process and worker players. The file
+ * is long because `Queries` lists the request and response of every query of the player itself.
+ */
 
 import type { FeedRow, Milestones } from '../explain/activity/types';
 import type { Lang } from '../i18n/text';

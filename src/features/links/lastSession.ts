@@ -36,6 +36,8 @@ export interface SavedSession {
   readonly actionsHash?: number | undefined;
 }
 
+type Player = Pick<Session, 'query' | 'waitUntilSettled'>;
+
 interface LastSession extends SavedSession {
   /** The playground's older sessions, newest first. */
   readonly earlier: readonly SavedSession[];
@@ -104,7 +106,7 @@ function hashActions(branches: readonly Branch[]): number {
  * The link is saved at once, and again with the fingerprint from `player`, by which a later version
  * can tell whether the session replays alike. The tab may close before the player answers.
  */
-export function saveLastSessions(store: Store, player?: Pick<Session, 'query'>): () => void {
+export function saveLastSessions(store: Store, player?: Player): () => void {
   /** The latest save that has been started. */
   let latestSave: { readonly branches: State['branches']; readonly at: number } | null = null;
   /**
@@ -139,14 +141,27 @@ export function saveLastSessions(store: Store, player?: Pick<Session, 'query'>):
       .then(async (link) => {
         await save(link);
         const { t } = link.view;
-        if (latestSave !== thisSave || t === undefined) return;
-        const answer = await player?.query('fingerprint', { at: t }).catch(logError);
-        const now = store.getState();
-        const isSameRun = now.runId === state.runId && now.playback.state !== 'loading';
-        if (answer && isSameRun) await save({ ...link, view: { ...link.view, ...answer } });
+        if (player === undefined || latestSave !== thisSave || t === undefined) return;
+        const fingerprint = await queryFingerprint(store, player, branches, t).catch(logError);
+        if (fingerprint) await save({ ...link, view: { ...link.view, fingerprint } });
       })
       .catch(() => markUnstored(storageKey('sessions', cluster).name, 'work'));
   });
+}
+
+/** Returns null unless the player has the run of these branches up to `at`, before and after. */
+async function queryFingerprint(
+  store: Store,
+  player: Player,
+  branches: State['branches'],
+  at: number,
+): Promise<string | null> {
+  const hasRun = ({ branches: shown, run, playback }: State) =>
+    shown === branches && playback.state !== 'loading' && (run?.computedUntil ?? -1) >= at;
+  await player.waitUntilSettled();
+  if (!hasRun(store.getState())) return null;
+  const { fingerprint } = await player.query('fingerprint', { at });
+  return hasRun(store.getState()) ? fingerprint : null;
 }
 
 /** Builds a link to the time at which the next command would run, even if the user has rewound. */

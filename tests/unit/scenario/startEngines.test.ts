@@ -51,6 +51,14 @@ test('an older document keeps its start when it is saved with a new command', ()
   expect(getRunCluster(scenario, []).kube?.release.engine).toBe(17);
 });
 
+test('a run shares no past with one of another start', async () => {
+  const run = await runScenario(await parseScenario(JSON.stringify({ ...DOCUMENT, engine: 20 })));
+  const listAccounts = async () => (await run.kubectl('kubectl get serviceaccounts')).stdout;
+  expect(await listAccounts()).not.toContain('SECRETS');
+  await run.act({ do: 'kubectl', command: 'ls', startEngine: 17 });
+  expect(await listAccounts()).toContain('SECRETS');
+});
+
 test("the API's link shows whether it replays alike", async () => {
   const run = await runScenario(await parseScenario(JSON.stringify({ ...DOCUMENT, engine: 20 })));
   await run.kubectl('kubectl create configmap a');
