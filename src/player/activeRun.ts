@@ -102,6 +102,10 @@ export class ActiveRun {
     return !this.history.isComplete && this.history.computedUntil >= this.neededUntil;
   }
 
+  get isWhollyNeeded(): boolean {
+    return this.neededUntil === Number.POSITIVE_INFINITY;
+  }
+
   get needsComputing(): boolean {
     return !this.isComplete && !this.isIdle;
   }

@@ -1,10 +1,13 @@
 /** Computes an open run between the page's calls, as far as it is needed, and reports its growth. */
 
+import type { Micros } from '../sim/kernel/types';
 import type { ActiveRun } from './activeRun';
 import { nextTask } from './nextTask';
 import type { RunView, SeekTarget } from './types';
 
 const PROGRESS_INTERVAL_MS = 200;
+/** Each report makes the page query and draw again, so a future that nobody waits for is reported rarely. */
+const FUTURE_INTERVAL_MS = 1_500;
 /** Other work waits at most this long for a run to reach the target at which it was opened. */
 const MAX_TARGET_PRIORITY_MS = 10_000;
 
@@ -19,18 +22,21 @@ export interface PendingTarget {
 
 export class BackgroundWork {
   /** Resolves when the run has nothing left to compute for now, and that has been reported. */
-  done: Promise<void> = Promise.resolve();
+  private done: Promise<void> = Promise.resolve();
   private isRunning = false;
   private isStopped = false;
-  /** When the run began to grow, and when its next report is due, by `performance.now()`. */
-  private growingSince: number | null = null;
-  private due = 0;
+  /** When the run began to grow, and when that was last reported, by `performance.now()`. */
+  private growth: { readonly since: number; reportedAt: number } | null = null;
+  /** The time that the page waits to hear of; null if it does not wait. */
+  private awaitedUntil: Micros | null;
 
   constructor(
     private readonly run: ActiveRun,
     private readonly onProgress: (view: RunView) => void,
     public pendingTarget: PendingTarget | null,
-  ) {}
+  ) {
+    this.awaitedUntil = run.isWhollyNeeded ? Number.POSITIVE_INFINITY : null;
+  }
 
   /** Whether the user is waiting for the run to reach its first target. */
   get isAwaitingTarget(): boolean {
@@ -43,22 +49,27 @@ export class BackgroundWork {
     if (!this.isRunning && this.run.needsComputing) this.done = this.compute();
   }
 
+  /** Computes up to a time that the page waits for. Resolves when nothing more is needed. */
+  computeUntil(until: Micros): Promise<void> {
+    this.awaitedUntil = Math.max(this.awaitedUntil ?? 0, until);
+    this.finish();
+    return this.done;
+  }
+
   stop(): void {
     this.isStopped = true;
   }
 
   /** Call after each slice that a query has computed by itself, and `finish` after the last. */
   onSlice(): void {
-    const now = performance.now();
-    if (this.growingSince === null) this.startGrowing(now);
-    else if (now >= this.due) this.reportGrowth(now);
+    if (this.isReportDue(PROGRESS_INTERVAL_MS)) this.reportGrowth();
   }
 
   /** Reports the run as it is, unless more of it is needed first. */
   finish(): void {
     this.resume();
     if (this.isRunning) return;
-    this.growingSince = null;
+    this.growth = null;
     this.report();
   }
 
@@ -69,27 +80,34 @@ export class BackgroundWork {
   private async compute(): Promise<void> {
     const { run } = this;
     this.isRunning = true;
-    this.startGrowing(performance.now());
     do {
       await nextTask();
       if (this.isStopped) return;
       run.computeSlice();
       const pending = this.pendingTarget;
       const hasArrived = pending !== null && run.approach(pending.to) !== null;
-      const now = performance.now();
-      if (hasArrived || now >= this.due || !run.needsComputing) this.reportGrowth(now);
+      const isAwaited = pending !== null || this.awaitedUntil !== null;
+      const endsWait = this.awaitedUntil !== null && run.history.computedUntil >= this.awaitedUntil;
+      const isDue = this.isReportDue(isAwaited ? PROGRESS_INTERVAL_MS : FUTURE_INTERVAL_MS);
+      if (endsWait) this.awaitedUntil = null;
+      if (hasArrived || endsWait || isDue || !run.needsComputing) this.reportGrowth();
       if (hasArrived) this.pendingTarget = null;
     } while (run.needsComputing);
     this.isRunning = false;
-    this.growingSince = null;
+    this.growth = null;
   }
 
-  private startGrowing(now: number): void {
-    this.growingSince = now;
-    this.due = now + PROGRESS_INTERVAL_MS;
+  private isReportDue(intervalMs: number): boolean {
+    const now = performance.now();
+    this.growth ??= { since: now, reportedAt: now };
+    const { since, reportedAt } = this.growth;
+    // Reporting and drawing get slower as the run grows, so report less often to keep them from
+    // dominating.
+    return now - reportedAt >= Math.max(intervalMs, (reportedAt - since) / 4);
   }
 
-  private reportGrowth(now: number): void {
+  private reportGrowth(): void {
+    if (this.growth !== null) this.growth.reportedAt = performance.now();
     const { run, pendingTarget } = this;
     // Timelines are most of a report, so they follow the target. A lesson is played from them.
     const defersTimelines =
@@ -97,8 +115,5 @@ export class BackgroundWork {
     this.report(
       pendingTarget && defersTimelines ? run.buildView(pendingTarget.timelines) : undefined,
     );
-    // Reporting and drawing get slower as the run grows, so report less often to keep them from
-    // dominating.
-    this.due = now + Math.max(PROGRESS_INTERVAL_MS, (now - (this.growingSince ?? now)) / 4);
   }
 }

@@ -55,7 +55,7 @@ export async function computeStateFingerprint({
     const json = canonicalJson(part);
     for (let i = 0; i < json.length; i += CHARS_PER_TASK) {
       hasher.add(json.slice(i, i + CHARS_PER_TASK));
-      // A large cluster takes seconds, and the page treats a worker that is silent for so long as dead.
+      // A large cluster takes seconds, in which the worker must still handle input.
       await nextTask();
     }
   }

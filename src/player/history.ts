@@ -158,7 +158,7 @@ export class History {
       new DigestCache(this.pages, storedStart?.digests.slice());
     if (storedStart !== null) {
       this.pages.restore(storedStart);
-      for (const event of storedStart.events) this.samples.recordStored(event);
+      this.samples.restore(storedStart);
     }
     if (inherited === null) return;
     this.pages.inherit(inherited.pages, inherited.world);

@@ -446,11 +446,9 @@ export class InProcessPlayer implements Player {
   }
 
   private readonly coreHandlers: Pick<QueryHandlers, CoreQueryName> = {
-    compute: async ({ until }) => {
-      const { background } = this;
+    compute: async ({ until = Number.POSITIVE_INFINITY }) => {
       this.requireRun().require(until);
-      background?.finish();
-      await background?.done;
+      await this.background?.computeUntil(until);
       return null;
     },
     hiddenEvents: ({ areListed }) => {

@@ -2,8 +2,11 @@
 
 import { LabChecker } from '../scenario/labs/checker';
 import type { Checklist } from '../scenario/labs/types';
+import { isReleaseAction } from '../scenario/releaseAction';
 import type { PlayerQueryContext } from './branchCache';
+import type { History } from './history';
 import { nextTask } from './nextTask';
+import { truncateIntervals } from './timelineBuilder';
 import type { Queries } from './types';
 
 /** One checker serves all branches of a scenario and seed, which share their component modules. */
@@ -38,8 +41,26 @@ export async function getLabHarm({
   };
 }
 
-function getChecker({ input, modules }: PlayerQueryContext['history']): LabChecker {
+function getChecker(history: History): LabChecker {
+  const { input, modules } = history;
   const checker = checkers.get(modules) ?? new LabChecker(input, modules, nextTask);
   checkers.set(modules, checker);
+  shareSetup(history, checker);
   return checker;
+}
+
+/** Spares the checker the lab's setup, which the run on screen has already computed. */
+function shareSetup(history: History, { replayer, levelReplayer }: LabChecker): void {
+  const { scenario, actions, now } = history.input;
+  const start = scenario.lab?.start ?? 0;
+  // In these runs, the setup depends on more than the checker's key for it.
+  const mayDiffer =
+    levelReplayer !== null ||
+    now !== undefined ||
+    actions.some(({ action }) => isReleaseAction(action));
+  if (mayDiffer || start === 0 || history.computedUntil < start) return;
+  replayer.adoptStart(actions, () => ({
+    world: history.worldAt(history.getEventCountAt(start - 1)),
+    cuts: truncateIntervals(history.cuts, start),
+  }));
 }

@@ -3,7 +3,7 @@
  * to them before they exist, and never finds one that another engine or scenario has left.
  */
 
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import type { StoredStartFile } from '../../src/player/stored-start/builtFiles';
 import { getStartKey } from '../../src/player/stored-start/storedStart';
 import type { Scenario } from '../../src/scenario/types';
@@ -26,19 +26,23 @@ const STORED_STARTS = [
 ];
 
 export function listStoredStarts(engineHash: string): PlannedStart[] {
-  return STORED_STARTS.map(({ id, until }) => {
-    const file = `public/examples/${id}.yaml`;
-    return planStart(
-      parseScenarioFile(file, readFileSync(file, 'utf8')).scenario,
-      until,
-      engineHash,
-    );
-  });
+  const read = (file: string) => parseScenarioFile(file, readFileSync(file, 'utf8')).scenario;
+  // An on-call lab opens when its outage is under way, up to minutes into its run.
+  const onCallLabs = readdirSync('public/labs')
+    .filter((file) => /^oncall-.*\.yaml$/.test(file))
+    .sort()
+    .map((file) => read(`public/labs/${file}`));
+  return [
+    ...STORED_STARTS.map(({ id, until }) =>
+      planStart(read(`public/examples/${id}.yaml`), until, engineHash),
+    ),
+    ...onCallLabs.map((scenario) => planStart(scenario, scenario.lab?.start ?? 0, engineHash)),
+  ];
 }
 
 export function planStart(scenario: Scenario, until: Micros, engineHash: string): PlannedStart {
   const key = getStartKey({ scenario, seed: scenario.seed, actions: [] }, until);
-  if (key === null) throw new Error(`the script of ${scenario.id} takes part in its start`);
+  if (key === null) throw new Error(`the script of ${scenario.id} watches its start`);
   // Not `.gz`, which some hosts declare as an encoding, so that the browser would unpack it first.
   const name = `${scenario.id}-${hashValue([engineHash, scenario, until]).slice(0, 8)}.bin`;
   return { scenario, key, until, name };

@@ -1,6 +1,8 @@
 /** Computes a scenario's first seconds, and packs them for src/player/stored-start. */
 
 import { gzipSync } from 'node:zlib';
+import { readSample } from '../../src/player/charts/sample';
+import { SampleLog, showsSamples } from '../../src/player/charts/sampleLog';
 import { EVENTS_PER_PAGE } from '../../src/player/eventPages';
 import type { StoredStartJson } from '../../src/player/stored-start/loadStoredStart';
 import { encodeGraph } from '../../src/player/stored-start/objectGraph';
@@ -21,9 +23,13 @@ export async function storeStart({ scenario, key, until, name }: PlannedStart): 
   const events: SimEvent[] = [];
   const worlds = [firstWorld];
   const digests = [EMPTY_DIGEST];
+  const sampleLog = new SampleLog(showsSamples(input));
   let digest = EMPTY_DIGEST;
+  let previousWorld = firstWorld;
   const lastWorld = runUntil(system, firstWorld, { at: until - 1 }, (event, world) => {
     events.push(event);
+    sampleLog.record(previousWorld, event.at);
+    previousWorld = world;
     digest = addToDigest(digest, event);
     if (world.eventCount % EVENTS_PER_PAGE !== 0) return;
     worlds.push(world);
@@ -38,6 +44,7 @@ export async function storeStart({ scenario, key, until, name }: PlannedStart): 
     events,
     worlds,
     digests,
+    samples: sampleLog.slots.flatMap(({ world, at }) => (world ? readSample(world, at) : [])),
   };
   const graph = encodeGraph(start, createVocabulary(firstWorld.network.linkBetween));
   const json: StoredStartJson = { name, graph };

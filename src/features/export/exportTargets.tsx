@@ -207,7 +207,7 @@ export function getRunTargets({ store, session }: Orrery, lang: Lang): ExportTar
       ]);
     return [['seconds', 'lane', 'object', 'what'], ...rows];
   }
-  /** Fetched in chunks, because a worker that is silent for seconds is considered dead. */
+  /** Fetched in chunks, so that the export shows its progress and can be canceled. */
   async function exportTrace({ signal, reportProgress }: ExportJob): Promise<Blob> {
     const input = store.getState().run?.input;
     const chunks: Blob[] = [];

@@ -4,29 +4,27 @@
  */
 
 import type { Player } from '../../player/types';
-import type { LoadedRun } from '../../store/loadedRun';
+import { logError } from '../../store/logError';
 import type { State, Store } from '../../store/store';
 
 /** Wraps a player, so that it computes and sends only what the store's state shows or waits for. */
 export function computeOnDemand(player: Player, store: Store): Player {
   let listsHiddenEvents = false;
-  /** The latest request, so that it is not repeated until the player has reported again. */
-  let requested: { readonly run: LoadedRun; readonly until: number } | null = null;
-  // A request fails only if its run was closed, replaced or has crashed, which is shown elsewhere.
-  const ignoreFailure = () => {};
+  /** The latest request for the run on screen, so that it is not repeated. */
+  let requested: { readonly runId: number; readonly until: number } | null = null;
 
   function sendRequests(state: State): void {
-    const { run } = state;
+    const { run, runId } = state;
     if (run === null) return;
     if (showsLanes(state) !== listsHiddenEvents) {
       listsHiddenEvents = showsLanes(state);
-      player.query('hiddenEvents', { areListed: listsHiddenEvents }).catch(ignoreFailure);
+      player.query('hiddenEvents', { areListed: listsHiddenEvents }).catch(logError);
     }
     const until = getNeededTime(state);
-    if (!run.isIdle || until <= run.computedUntil) return;
-    if (requested?.run === run && requested.until >= until) return;
-    requested = { run, until };
-    player.query('compute', { until }).catch(ignoreFailure);
+    if (run.isComplete || run.input.now !== undefined || until <= run.computedUntil) return;
+    if (requested?.runId === runId && requested.until >= until) return;
+    requested = { runId, until };
+    player.query('compute', { until }).catch(logError);
   }
 
   const unsubscribe = store.subscribe(sendRequests);
@@ -42,6 +40,7 @@ export function computeOnDemand(player: Player, store: Store): Player {
           onRestarted(frame) {
             // The new worker has opened the run with the same options.
             listsHiddenEvents = opensWithLanes;
+            requested = null;
             listener.onRestarted(frame);
           },
         },

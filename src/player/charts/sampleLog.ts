@@ -6,7 +6,8 @@
 import type { RunInput } from '../../scenario/types';
 import type { ClusterWorld } from '../../sim/cluster/contract';
 import { SECOND } from '../../sim/kernel/time';
-import type { Micros, SimEvent } from '../../sim/kernel/types';
+import type { Micros } from '../../sim/kernel/types';
+import type { StoredStart } from '../stored-start/storedStart';
 import type { Sample } from './sample';
 
 /**
@@ -44,12 +45,10 @@ export class SampleLog {
     this.addSlots(world.eventCount, this.keepsWorlds ? world : null, nextEventAt);
   }
 
-  /**
-   * Adds the slots before an event that was loaded from a precomputed file instead of simulated. No
-   * world is available for these slots.
-   */
-  recordStored({ id, at }: SimEvent): void {
-    this.addSlots(id, null, at);
+  /** Adds the slots of a stored start. They have no world, but some starts have their samples. */
+  restore({ events, samples }: Pick<StoredStart, 'events' | 'samples'>): void {
+    for (const { id, at } of events) this.addSlots(id, null, at);
+    for (const slot of this.slots) slot.sample = samples.find(({ at }) => at === slot.at) ?? null;
   }
 
   private addSlots(eventCount: number, world: ClusterWorld | null, nextEventAt: Micros): void {

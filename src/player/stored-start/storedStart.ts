@@ -9,10 +9,12 @@ import { getRunCluster } from '../../scenario/runCluster';
 import type { RunInput } from '../../scenario/types';
 import { getLateJoinersKey } from '../../sim/cluster/cluster';
 import type { ClusterWorld, ComponentModules } from '../../sim/cluster/contract';
+import { sha256Hex } from '../../sim/kernel/sha256';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
+import type { Sample } from '../charts/sample';
 
 export interface StoredStart {
-  /** Identifies the cluster and the seed. See `getStartKey`. */
+  /** Identifies the cluster, the seed and the scripted actions. See `getStartKey`. */
   readonly key: string;
   /**
    * Lists the processes that only a later action starts; see `getLateJoinersKey`. It is not part of
@@ -29,18 +31,23 @@ export interface StoredStart {
    * shared link also covers the stored events.
    */
   readonly digests: readonly number[];
+  /**
+   * The charts' samples, if the scenario shows them from its start. Reading them from the worlds
+   * would compute every event again.
+   */
+  readonly samples: readonly Sample[];
 }
 
 /**
- * Returns a key made of the run's cluster and seed, which determine all events before `until`.
- * Returns null if the run cannot use a stored start: it has an action before `until`, must observe
- * every event, is live, or ends before `until`.
+ * Returns a key made of the run's cluster, seed and early timeline, which determine all events before
+ * `until`. Returns null if the run cannot use a stored start: the user acts before `until`, or the
+ * run must observe every event, is live, or ends before `until`.
  */
 export function getStartKey(
   { scenario, seed, actions, now }: RunInput,
   until: Micros,
 ): string | null {
-  const actsEarly = [...scenario.timeline, ...actions].some(({ at }) => at !== null && at < until);
+  const actsEarly = actions.some(({ at }) => at < until);
   // These test every event from the first one on: `when` conditions, named moments, and a takeover
   // (in which the student makes a component's decisions).
   const watchesEvents =
@@ -49,7 +56,9 @@ export function getStartKey(
     scenario.lab?.takeover !== undefined;
   const isLive = now !== undefined;
   if (actsEarly || watchesEvents || isLive || scenario.until < until) return null;
-  return JSON.stringify([getRunCluster(scenario, actions), seed]);
+  const earlyTimeline = scenario.timeline.filter(({ at }) => at !== null && at < until);
+  // Hashed, because the worker's script lists the keys, and a cluster takes kilobytes.
+  return sha256Hex(JSON.stringify([getRunCluster(scenario, actions), seed, earlyTimeline]));
 }
 
 /**

@@ -15,7 +15,7 @@ import type { Goal, TimedAction } from './types';
 
 /** Bounds the time that one hand-in can take to about a minute. */
 const MAX_EVENTS = 1_000_000;
-const EVENTS_PER_SLICE = 1_000;
+const EVENTS_PER_SLICE = 200;
 const MAX_CHECKPOINTS = 100;
 /** A replay keeps the states before this many of its last actions. */
 const CHECKPOINTED_ACTIONS = 8;
@@ -89,6 +89,24 @@ export class LabReplayer {
       this.checkpoints = [...kept, { ...state, key: getKey(stop) }];
     }
     return state as ReplayState; // the last stop has set it
+  }
+
+  /**
+   * Takes the state just before the work starts from a run with these actions, so that the setup
+   * need not be replayed. Nothing is watched until then. `read` is called only if the state is new.
+   */
+  adoptStart(
+    actions: readonly TimedAction[],
+    read: () => Pick<ReplayState, 'world' | 'cuts'>,
+  ): void {
+    const at = this.watch.from - 1;
+    const key = this.createKeyGetter(actions)(at);
+    if (this.checkpoints.some((checkpoint) => checkpoint.at === at && checkpoint.key === key))
+      return;
+    const { world, cuts } = read();
+    const runContext = { cluster: this.input.scenario.cluster, modules: this.modules, cuts };
+    const start = getOutcome(world, runContext, at);
+    this.checkpoints = [...this.checkpoints, { at, world, cuts, violations: {}, start, key }];
   }
 
   /**

@@ -1,4 +1,4 @@
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
 import { nextTask } from '../../../src/player/nextTask';
 import type { OpenOptions, QueryName, RunView } from '../../../src/player/types';
@@ -50,7 +50,7 @@ async function open(input: RunInput, options: Partial<OpenOptions> = {}) {
     await player.query('compute', { until: 0 });
     return getLatest();
   }
-  return { player, getLatest, rest };
+  return { player, reports, getLatest, rest };
 }
 
 describe('a playground that is computed on demand', () => {
@@ -98,6 +98,24 @@ describe('a playground that is computed on demand', () => {
     expect(await player.query(name, request as never)).not.toBeNull();
     expect(getLatest().computedUntil).toBeGreaterThanOrEqual(20 * SECOND);
     expect(getLatest().isIdle).toBe(true);
+  });
+
+  test('reports a future that nobody waits for rarely, and a time that is asked for at once', async () => {
+    // Every slice seems to take as long as it should, so all have the same size on any machine.
+    let now = 0;
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 8));
+    onTestFinished(() => clock.mockRestore());
+    const { player, reports, rest } = await open(createInput());
+    await rest();
+    reports.length = 0;
+    await Promise.all([
+      player.query('notes', { reason: 'role' }),
+      player.query('compute', { until: 12 * SECOND }),
+    ]);
+    const [awaited, ...later] = reports.filter(({ computedUntil }) => computedUntil >= 12 * SECOND);
+    expect(awaited?.computedUntil).toBeLessThan(15 * SECOND);
+    expect(later.map(({ isComplete }) => isComplete).slice(-1)).toEqual([true]);
+    expect(later.length).toBeLessThan(5);
   });
 
   test('is computed whole for a view that shows its future', async () => {

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readClusters } from '../../../src/cli/course';
 import { BranchCache } from '../../../src/player/branchCache';
 import { History } from '../../../src/player/history';
@@ -8,15 +8,18 @@ import { createStoredStartLoader } from '../../../src/player/stored-start/loadSt
 import { canContinueFrom, type StoredStart } from '../../../src/player/stored-start/storedStart';
 import type { Player, SeekTarget } from '../../../src/player/types';
 import { readGuides } from '../../../src/scenario/guides/readGuides';
+import { createLabChecker } from '../../../src/scenario/labs/checker';
 import { readDocument } from '../../../src/scenario/read';
 import type { RunInput, Scenario, UserAction } from '../../../src/scenario/types';
 import { canonicalJson } from '../../../src/sim/kernel/json';
+import { setProgressListener } from '../../../src/sim/kernel/progress';
 import { SECOND } from '../../../src/sim/kernel/time';
 import { addToDigest, EMPTY_DIGEST } from '../../../src/sim/kernel/traceDigest';
-import { planStart } from '../../../tools/build/precomputedFiles';
+import { listStoredStarts, planStart } from '../../../tools/build/precomputedFiles';
 import { storeStart as storePlannedStart } from '../../../tools/build/storeStart';
 import { createHistory, getComponentModules } from '../../support/components';
 import { parseScenarioOnce } from '../../support/parsedScenarios';
+import { sample } from '../../support/sample';
 
 function readExample(id: string, extraYaml = ''): Scenario {
   const parsed = parseScenarioOnce(readFileSync(`public/examples/${id}.yaml`, 'utf8') + extraYaml);
@@ -145,6 +148,87 @@ describe('a player with a stored start', () => {
       await expectSameAt('end');
     }
   });
+});
+
+describe('an on-call lab', () => {
+  const planned = listStoredStarts('any engine').filter(({ scenario }) => scenario.lab);
+
+  test('has a stored start, up to the time at which the student takes over', () => {
+    expect(planned).toHaveLength(8);
+    for (const { scenario, until } of planned) {
+      expect([until, scenario.lab?.outage]).toEqual([scenario.lab?.start, expect.anything()]);
+      const [first, ...rest] = scenario.timeline;
+      const changed = { ...scenario, timeline: [{ ...first, at: 1 }, ...rest] } as Scenario;
+      expect(planStart(changed, until, 'any engine').key).not.toBe(
+        planStart(scenario, until, 'any engine').key,
+      );
+    }
+  });
+
+  // The build fails for a lab that cannot be stored, so the ordinary run compares two.
+  const compared =
+    process.env.ORRERY_FULL === '1'
+      ? planned
+      : sample(planned.filter(({ name }) => /rush|some-fail/.test(name)));
+
+  test.each(compared)(
+    '$scenario.id continues from it as if it had computed it',
+    { timeout: 120_000 },
+    async (plan) => {
+      const { scenario: whole, until } = plan;
+      const load = createLoader({ ...plan, bytes: await storePlannedStart(plan) });
+      const scenario = { ...whole, until: until + 5 * SECOND };
+      const actions = [
+        { at: until + SECOND, action: whole.lab?.solution[0]?.action },
+      ] as UserAction[];
+      const input = { scenario, seed: scenario.seed, actions: [] };
+      const [plain, resumed] = [new InProcessPlayer(), new InProcessPlayer(undefined, load)];
+      async function expectSame(ask: (player: InProcessPlayer) => Promise<unknown>) {
+        expect(
+          canonicalJson(await ask(resumed)) === canonicalJson(await ask(plain)),
+          `${ask}`,
+        ).toBe(true);
+      }
+      await expectSame((player) => player.load(input));
+      await expectSame((player) => player.seek({ at: until }));
+
+      // What the page asks first must not compute the stored time again.
+      const { events } = await resumed.query('traceHash', {});
+      const recompute = vi.spyOn(History.prototype as never as { recompute(): void }, 'recompute');
+      let reports = 0;
+      setProgressListener(() => (reports += 1));
+      onTestFinished(() => setProgressListener(null));
+      await resumed.query('charts', { until });
+      const checklist = await resumed.query('labChecklist', { judge: false });
+      expect(recompute).not.toHaveBeenCalled();
+      expect(reports).toBeLessThan(events / 4);
+      recompute.mockRestore();
+      expect(checklist).toEqual(await (await createLabChecker(scenario)).preview([], until));
+
+      await expectSame((player) => player.query('timeline', {}));
+      await expectSame((player) => player.query('traceHash', {}));
+      await expectSame((player) =>
+        player.query('charts', { until: scenario.until, reveals: true }),
+      );
+      // A command makes the run go on for as long as the scenario lasts, so only its start is opened.
+      const options = {
+        at: { at: until + 8 * SECOND },
+        branch: 'A',
+        otherBranches: {},
+        breaks: [],
+      };
+      const listener = { onProgress() {}, onRestarted() {} };
+      await expectSame(async (player) => {
+        const onDemand = { ...options, computesOnDemand: true, waitForTarget: true } as const;
+        const { frame } = await player.open({ ...input, actions }, onDemand, listener);
+        return frame.changed;
+      });
+      await expectSame((player) => player.query('fingerprint', {}));
+      await expectSame((player) => player.query('transcript', {}));
+      await expectSame((player) => player.query('problems', { reveals: true }));
+      for (const player of [plain, resumed]) player.close();
+    },
+  );
 });
 
 describe('which runs use a stored start', () => {

@@ -13,6 +13,8 @@ export default defineConfig({
   expect: { timeout: 5 * MINUTE_MS },
   use: {
     ...base.use,
+    // The benchmarks' server always compresses.
+    extraHTTPHeaders: {},
     baseURL: process.env.ORRERY_BENCH_ADDRESS ?? '',
     actionTimeout: 5 * MINUTE_MS,
   },
