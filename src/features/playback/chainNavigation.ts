@@ -1,6 +1,7 @@
 /** Moves the selection along an event's causal chain. */
 
 import type { CausalChainView } from '../../sim/cluster/contract';
+import { countEventsUntil } from '../../store/loadedRun';
 import { formatSelection } from '../../store/selection';
 import { findEventById } from '../../store/selectors';
 import type { Session } from '../../store/services/session';
@@ -80,8 +81,9 @@ export function selectVisibleChain(state: State): CausalChainView | null {
   if (chain === null || run === null) return null;
   const horizon = getQuestionHorizon(state);
   if (cache?.chain === chain && cache.horizon === horizon) return cache.shown;
-  const { events } = run.timeline;
-  const isRevealed = (id: number) => horizon === null || (events[id]?.at ?? 0) <= horizon;
+  const revealedCount =
+    horizon === null ? Number.POSITIVE_INFINITY : countEventsUntil(run, horizon);
+  const isRevealed = (id: number) => id < revealedCount;
   const shown = isRevealed(chain.event)
     ? {
         ...chain,

@@ -1,5 +1,6 @@
 /** Finds where Next and Back stop in a Kubernetes run without narration. Loaded on first use. */
 
+import { logError } from '../../store/logError';
 import { getStagePanel } from '../../store/panelSelectors';
 import { getUserActions, type State } from '../../store/store';
 import type { CommandContext } from './commandContext';
@@ -41,6 +42,7 @@ export async function findClusterStops(
       queriedState.run?.isComplete !== false || next <= (queriedState.run?.computedUntil ?? 0);
     if (isKnown || !isForward || state.playback.state === 'playing') return allStops;
     const { run } = queriedState;
+    query('compute', {}).catch(logError);
     await turn.waitUntil(() => store.getState().run !== run || !isRunUsable(store.getState()));
     if (!isRunUsable(store.getState())) return allStops;
   }

@@ -215,6 +215,7 @@ function getSeekLimit(state: State, { isOpening }: RequestedTarget): number | un
 function isPlayerReusable({ run, instant, request }: State): boolean {
   if (request.failure !== null) return false;
   if (run === null) return true;
-  const isIdle = request.run === null && run.isComplete && run.input.now === undefined;
+  const isIdle =
+    request.run === null && (run.isComplete || run.isIdle === true) && run.input.now === undefined;
   return isIdle && instant.failure === null;
 }

@@ -6,13 +6,14 @@
 import type { Player } from '../../player/types';
 import { showPlayerFailure } from '../../store/actions/request';
 import { extendLiveRun } from '../../store/actions/run';
-import { isCanceled } from '../../store/logError';
+import { isCanceled, logError } from '../../store/logError';
 import type { CommandStepControls, Session } from '../../store/services/session';
 import type { State, Store } from '../../store/store';
 import * as branching from './branching';
 import type { CommandContext } from './commandContext';
 import { type CommandKind, CommandQueue } from './commandQueue';
 import { compareWith, createComparisonSync } from './comparison';
+import { computeOnDemand } from './computeOnDemand';
 import * as cursor from './cursorCommands';
 import type { FrameClock } from './drawingLoop';
 import { createFramePacer } from './framePacer';
@@ -33,7 +34,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
   let isScrubbing = false;
   const loop = createRunLoop({
     store,
-    createPlayer,
+    createPlayer: () => computeOnDemand(createPlayer(), store),
     clock,
     pacer: createFramePacer({
       store,
@@ -159,7 +160,13 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       toggleBreakpoint: (spec) => add((context) => branching.setBreakpoint(context, spec)),
       isBusy: () => !queue.isIdle,
       waitUntilSettled: () => queue.waitUntilSettled(),
-      waitUntilComputed: () => queue.waitUntil(() => isComputed(store.getState())),
+      async waitUntilComputed() {
+        for (;;) {
+          await queue.waitUntil(() => isComputed(store.getState()) || isIdle(store.getState()));
+          if (!isIdle(store.getState())) return;
+          await query('compute', {}).catch(logError);
+        }
+      },
     };
   }
 
@@ -169,4 +176,9 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
 
 function isComputed({ run, request }: State): boolean {
   return request.failure !== null || (request.run === null && run?.isComplete !== false);
+}
+
+/** Whether the rest of the run is computed only if it is asked for. */
+function isIdle({ run, request }: State): boolean {
+  return request.failure === null && request.run === null && run?.isIdle === true;
 }

@@ -25,6 +25,7 @@ import { readWindowRole } from '../../../src/features/classroom/windowRole';
 import { resolveLink } from '../../../src/features/links/resolveLink';
 import { restoreAfterReload } from '../../../src/features/links/restoreAfterReload';
 import { createHistory } from '../../../src/player/history';
+import { MAX_LOADING_SILENCE_MS } from '../../../src/player/watchdog';
 import type { WorkerReply } from '../../../src/player/wire';
 import { createPlayer } from '../../../src/player/workerPlayer';
 import {
@@ -379,7 +380,9 @@ describe('messages', () => {
         const outcome = player.open(input, options, listener).catch((error: Error) => error);
         workers[0]?.onmessage?.({ data } as MessageEvent);
         const isUnderstood = workers.length === 1;
-        await vi.advanceTimersByTimeAsync(60_000);
+        // These workers never start, so each of the four gets the time for loading.
+        vi.advanceTimersByTime(5 * MAX_LOADING_SILENCE_MS);
+        await vi.advanceTimersByTimeAsync(0);
         expect(await Promise.race([outcome, 'waits'])).not.toBe('waits');
         player.close();
         return isUnderstood;

@@ -27,6 +27,10 @@ const type = (command: string, seconds = 5): UserAction => ({
 });
 
 async function open(input: RunInput, options: Partial<OpenOptions> = {}) {
+  // Every slice seems to take as long as it should, so all have the same size on any machine.
+  let now = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 8));
+  onTestFinished(() => clock.mockRestore());
   const player = new InProcessPlayer();
   onTestFinished(() => player.close());
   const reports: RunView[] = [];
@@ -101,10 +105,6 @@ describe('a playground that is computed on demand', () => {
   });
 
   test('reports a future that nobody waits for rarely, and a time that is asked for at once', async () => {
-    // Every slice seems to take as long as it should, so all have the same size on any machine.
-    let now = 0;
-    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 8));
-    onTestFinished(() => clock.mockRestore());
     const { player, reports, rest } = await open(createInput());
     await rest();
     reports.length = 0;

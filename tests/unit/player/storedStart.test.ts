@@ -19,7 +19,6 @@ import { listStoredStarts, planStart } from '../../../tools/build/precomputedFil
 import { storeStart as storePlannedStart } from '../../../tools/build/storeStart';
 import { createHistory, getComponentModules } from '../../support/components';
 import { parseScenarioOnce } from '../../support/parsedScenarios';
-import { sample } from '../../support/sample';
 
 function readExample(id: string, extraYaml = ''): Scenario {
   const parsed = parseScenarioOnce(readFileSync(`public/examples/${id}.yaml`, 'utf8') + extraYaml);
@@ -169,7 +168,7 @@ describe('an on-call lab', () => {
   const compared =
     process.env.ORRERY_FULL === '1'
       ? planned
-      : sample(planned.filter(({ name }) => /rush|some-fail/.test(name)));
+      : planned.filter(({ name }) => /rush|some-fail/.test(name));
 
   test.each(compared)(
     '$scenario.id continues from it as if it had computed it',
