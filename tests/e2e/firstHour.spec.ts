@@ -81,10 +81,7 @@ test('a student shares a part, stops in a level, continues there, and goes on af
   await page.getByText('Part 4 of 6').click();
   await expect(page.locator('[data-link]')).toHaveAttribute('data-link', /#\/talk\/first-hour\/4$/);
   await page.getByRole('button', { name: 'Stop, and continue later' }).click();
-  const stopDialog = page.getByRole('dialog');
-  await expect(stopDialog).toContainText('Safari deletes them after seven days');
-  await expect(stopDialog.getByRole('textbox')).toHaveValue(/#\/talk\/first-hour\/\d$/);
-  await stopDialog.getByRole('button', { name: 'Stop', exact: true }).click();
+  await page.getByRole('button', { name: 'Stop', exact: true }).click();
   await page.reload();
   await page.locator('.home-start').click();
   await expect(level).toHaveAttribute('data-moves', '1');

@@ -218,3 +218,16 @@ test('with full storage, a level’s moves survive a reload', async ({ reloading
   await expect(page.locator('.storage-notice')).toContainText('storage is full');
   await page.evaluate(() => window.orrery.reset());
 });
+
+test('stopping the first hour on a slide offers a link to keep, and leads home', async ({
+  page,
+}) => {
+  await open(page, '#/talk/first-hour/4?lang=en');
+  await page.getByText('Part 4 of 6').click();
+  await page.getByRole('button', { name: 'Stop, and continue later' }).click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText('Safari deletes them after seven days');
+  await expect(dialog.getByRole('textbox')).toHaveValue(/#\/talk\/first-hour\/4$/);
+  await dialog.getByRole('button', { name: 'Stop', exact: true }).click();
+  await expect(page.locator('.home-start')).toContainText('Continue');
+});

@@ -64,7 +64,7 @@ export const versionTexts: Readonly<
       otherLabel: 'Discard my commands and start the current version',
     },
     olderStart: {
-      text: 'This guide continues on the cluster that you began it with. For the current cluster, start over and open its files again.',
+      text: 'Your work is on an earlier cluster. For the current one, start over and reopen the files.',
     },
     unknownRevision: {
       text: 'This was made with a version of the cluster or task that this copy of Orrery does not have. Its own version is shown, so results may differ.',
@@ -103,7 +103,7 @@ export const versionTexts: Readonly<
       otherLabel: '내 명령을 지우고 현재 버전 시작하기',
     },
     olderStart: {
-      text: '이 가이드는 처음 시작했던 클러스터에서 이어져요. 현재 클러스터를 쓰려면 처음부터 다시 시작한 뒤 파일을 다시 열어 주세요.',
+      text: '이전 클러스터에서 이어 하고 있어요. 현재 클러스터를 쓰려면 처음부터 다시 시작하고 파일을 다시 여세요.',
     },
     unknownRevision: {
       text: '이 Orrery에 없는 버전의 클러스터나 문제로 만들었어요. 여기 있는 버전을 보여 주므로 결과가 다를 수 있어요.',

@@ -50,6 +50,8 @@ function SlideOrEnding({ id, isAnswered }: { readonly id: string; readonly isAns
   const isStray = isKnown && isOwn && talk?.parts[talk.index]?.target !== id;
   // A slide's address, copied from the address bar, joins the hour at that slide.
   useEffect(() => {
+    // Stopping ends the talk a moment before the home page replaces the slide.
+    if (location.hash === '#/') return;
     const hour = isStray ? findShippedTalk(HOUR_NAME, orrery.store.getState().view.lang) : null;
     if (hour === null) return;
     const index = hour.parts.findIndex(({ kind, target }) => kind === 'slide' && target === id);
