@@ -4,6 +4,7 @@ import { useAsync } from '../../hooks/useAsync';
 import type { LocalizedText } from '../../i18n/text';
 import { findAssignment } from '../../protocols/assignment/findInText';
 import { type Assignment, toAssignment } from '../../protocols/assignment/formats';
+import { ENGINE } from '../../protocols/link/link';
 import { type AssignedLab, loadAssignedLabs } from '../../scenario/grading/grades';
 import { describeDamage } from '../../scenario/grading/reasons';
 import { storageKey } from '../../store/storage/keys';
@@ -33,10 +34,11 @@ async function openAssignment(text: string): Promise<OpenResult> {
   return 'problem' in loaded ? loaded : { assignment: found.value, labs: loaded.labs };
 }
 
-/** A link that does not open may be from a newer release. A reload would lose a dropped file. */
+/** Only a link is opened in a newer release, because a reload would lose a dropped file. */
 async function openOrUpdate(text: string): Promise<OpenResult> {
   const result = await openAssignment(text);
-  if ('problem' in result && text.startsWith('#/')) await lookForUpdate();
+  const mayBeNewer = 'problem' in result || (result.assignment.engine ?? 0) > Number(ENGINE);
+  if (mayBeNewer && text.startsWith('#/')) await lookForUpdate();
   return result;
 }
 
