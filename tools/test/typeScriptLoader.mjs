@@ -10,10 +10,12 @@ import { fileURLToPath } from 'node:url';
 const ROOT = new URL('../../', import.meta.url);
 /** Compiled files, one for each source file. `npm ci` empties it, so a new compiler starts afresh. */
 const CACHE = new URL('node_modules/.cache/orrery/compiled/', ROOT);
-/** Part of each compiled file's stamp, so that a change of these two files compiles it again. */
-const SETTINGS = [new URL('tsconfig.json', ROOT), new URL(import.meta.url)]
-  .map((url) => hash(readFileSync(url, 'utf8')))
+/** Part of each compiled file's stamp, so that a change of these files compiles it again. */
+const SETTINGS = ['../../tsconfig.json', './typeScriptLoader.mjs', './objectSpread.mjs']
+  .map((path) => hash(readFileSync(new URL(path, import.meta.url), 'utf8')))
   .join();
+/** It is plain JavaScript, but gains from `avoidLeadingSpreads` too. */
+const FROZEN_ENGINE_URL = new URL('tools/engine12/engine12.js', ROOT).href;
 
 /** The second folder supplies the simulation's import `#api-descriptions`. */
 const SOURCE_URLS = ['../../src/', '../build/descriptions/'].map(
@@ -33,7 +35,7 @@ export function resolve(specifier, context, nextResolve) {
 
 /** Every worker loads the whole simulation, so only the first compiles it. */
 export async function load(url, context, nextLoad) {
-  if (!isSourceFile(url)) return nextLoad(url, context);
+  if (!isSourceFile(url) && url !== FROZEN_ENGINE_URL) return nextLoad(url, context);
   const path = fileURLToPath(url);
   const text = readFileSync(path, 'utf8');
   const stamp = `/*${hash(SETTINGS + text)}*/`;
@@ -48,8 +50,11 @@ export async function load(url, context, nextLoad) {
 
 /** The source map keeps the line numbers of stack traces right. */
 async function compile(text, path) {
+  const { avoidLeadingSpreads } = await import('./objectSpread.mjs');
+  const source = avoidLeadingSpreads(text, path);
+  if (path.endsWith('.js')) return source;
   const { transformWithOxc } = await import('vite');
-  const { code, map } = await transformWithOxc(text, path);
+  const { code, map } = await transformWithOxc(source, path);
   const mapJson = JSON.stringify({ ...map, sourcesContent: undefined });
   const mapUrl = `data:application/json;base64,${Buffer.from(mapJson).toString('base64')}`;
   return `${code}\n//# sourceMappingURL=${mapUrl}`;
