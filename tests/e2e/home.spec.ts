@@ -83,7 +83,7 @@ test('a returning visitor continues at their step, and sees their chapter', asyn
   await expect(startButton(page)).toHaveAttribute('href', step);
 });
 
-test('the doors lead to the levels and to the ready lecture', SMOKE, async ({ page }) => {
+test('the doors lead to the levels and to the ready lecture', async ({ page }) => {
   await open(page, '#/');
   const count = /of (\d+) levels/.exec(
     (await page.locator('.home-doors').textContent()) ?? '',

@@ -50,7 +50,7 @@ function declareWalks(id: string): void {
     for (const lang of isFull ? ['en', 'ko'] : [width === 390 ? 'ko' : 'en'])
       test(
         `${id} fits at ${width}×${height} in every step, ${lang}, ${theme}`,
-        id === 'first-election' && theme === 'light' ? SMOKE : {},
+        id === 'first-election' && width === 390 ? SMOKE : {},
         async ({ page }) => {
           await page.setViewportSize({ width, height });
           // With reduced motion each step appears at once. Otherwise a key press would finish the

@@ -1,6 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { expect, expectAccessible, open, SMOKE, test } from './support/test';
 
+test('the first hour begins with a slide, whose answer leads on', SMOKE, async ({ page }) => {
+  await open(page, '#/talk/first-hour?lang=en');
+  await page.locator('[data-slide-id="shop"] [data-option="1"]').click();
+  await expect(page.locator('.slide-result')).not.toBeEmpty();
+  await page.locator('[data-talk-next]').click();
+  await expect(page.locator('[data-slide-id="shop"]')).toHaveCount(0);
+  await expect(page.locator('.talk-menu summary')).toContainText('of 6');
+});
+
 test('a talk is built, printed, and played from its link with a clicker', async ({
   cold: page,
 }) => {
@@ -86,22 +95,20 @@ test('a what-if on a pod or a command unfolds into steps, and the clicker return
   await expect(page.locator('.lesson-summary')).toBeVisible();
 });
 
-test(
-  'a moment that is added while its command runs opens at the first step',
-  SMOKE,
-  async ({ cold: page }) => {
-    const command = 'kubectl create deployment web --image=nginx';
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await open(page, '#/s/playground?lang=en');
-    await page.locator('[data-console] textarea').fill(command);
-    await page.keyboard.press('Enter');
-    await page.locator('.header-more summary').click();
-    await page.getByRole('button', { name: 'Add to talk' }).click();
-    await page.getByRole('button', { name: 'Added. Open the talk' }).click();
-    await page.locator('.talk-part-title', { hasText: command }).click();
-    await page.locator('.step-sentence', { hasText: 'Step 1 of' }).waitFor();
-  },
-);
+test('a moment that is added while its command runs opens at the first step', async ({
+  cold: page,
+}) => {
+  const command = 'kubectl create deployment web --image=nginx';
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, '#/s/playground?lang=en');
+  await page.locator('[data-console] textarea').fill(command);
+  await page.keyboard.press('Enter');
+  await page.locator('.header-more summary').click();
+  await page.getByRole('button', { name: 'Add to talk' }).click();
+  await page.getByRole('button', { name: 'Added. Open the talk' }).click();
+  await page.locator('.talk-part-title', { hasText: command }).click();
+  await page.locator('.step-sentence', { hasText: 'Step 1 of' }).waitFor();
+});
 
 test('the clicker plays each command of a demonstration, which a small projector can read', async ({
   cold: page,

@@ -1,14 +1,6 @@
 import type { Page } from '@playwright/test';
 import { createQuestionLink, encodeSampleActions } from './support/links';
-import {
-  expect,
-  expectAccessible,
-  open,
-  SMOKE,
-  snapshot,
-  test,
-  waitUntilReady,
-} from './support/test';
+import { expect, expectAccessible, open, snapshot, test, waitUntilReady } from './support/test';
 import { openTab } from './support/workspace';
 
 test.use({ lanesOpen: true });
@@ -43,27 +35,23 @@ function flags(page: Page) {
   return page.locator('[data-sign^="bookmark/"]');
 }
 
-test(
-  'a committed entry highlights exactly its transitive causes and effects',
-  SMOKE,
-  async ({ page }) => {
-    await open(page, '#/s/minority-leader?t=4.5s&free=1');
-    await page.locator('#stage [data-entity="etcd/e4/106"]').first().click();
-    await expect.poll(() => getHighlightedEvents(page)).not.toEqual([]);
-    const chain = await page.evaluate(() => window.orrery?.chain() ?? null);
-    if (chain === null) throw new Error('the entry has no chain');
-    expect(chain.upstream.length).toBeGreaterThan(10);
-    const all = [...chain.upstream, chain.event, ...chain.downstream];
-    expect(await getHighlightedEvents(page)).toEqual(all.sort((a, b) => a - b));
-    // Causes are solid, effects are dashed, and everything else is dimmed.
-    await expect(page.locator('[data-layer="chain"] .tl-cause').first()).toBeAttached();
-    await expect(page.locator('[data-layer="chain"] .tl-effect').first()).toBeAttached();
-    const opacity = await page
-      .locator('[data-layer="marks"]')
-      .evaluate((layer) => getComputedStyle(layer).opacity);
-    expect(Number(opacity)).toBeCloseTo(0.3);
-  },
-);
+test('a committed entry highlights exactly its transitive causes and effects', async ({ page }) => {
+  await open(page, '#/s/minority-leader?t=4.5s&free=1');
+  await page.locator('#stage [data-entity="etcd/e4/106"]').first().click();
+  await expect.poll(() => getHighlightedEvents(page)).not.toEqual([]);
+  const chain = await page.evaluate(() => window.orrery?.chain() ?? null);
+  if (chain === null) throw new Error('the entry has no chain');
+  expect(chain.upstream.length).toBeGreaterThan(10);
+  const all = [...chain.upstream, chain.event, ...chain.downstream];
+  expect(await getHighlightedEvents(page)).toEqual(all.sort((a, b) => a - b));
+  // Causes are solid, effects are dashed, and everything else is dimmed.
+  await expect(page.locator('[data-layer="chain"] .tl-cause').first()).toBeAttached();
+  await expect(page.locator('[data-layer="chain"] .tl-effect').first()).toBeAttached();
+  const opacity = await page
+    .locator('[data-layer="marks"]')
+    .evaluate((layer) => getComputedStyle(layer).opacity);
+  expect(Number(opacity)).toBeCloseTo(0.3);
+});
 
 test('playing stops exactly where a condition is met, and says why', async ({ page }) => {
   await open(page, '#/s/minority-leader?t=1s&rate=10&free=1');

@@ -148,26 +148,24 @@ test('the table view shows the same as the drawing', async ({ page }) => {
 test.describe('the frame', () => {
   test.use({ viewport: { width: 1366, height: 768 } });
 
-  test(
-    'gives the picture 560 px beside the terminal, whatever is typed or opened',
-    SMOKE,
-    async ({ page }) => {
-      await open(page, '#/s/playground?lang=en');
-      const picture = page.locator('[data-panel="cluster"]');
-      const box = await picture.boundingBox();
-      expect(box?.height).toBeGreaterThanOrEqual(560);
-      await openTab(page, 'Activity');
-      // Nearly every letter of this line is a shortcut with Alt.
-      await page.keyboard.type('kubectl create deployment web --image=nginx\n');
-      await expect(page.getByRole('log')).toContainText('deployment.apps/web created');
-      await expect(page.locator('[data-undo]')).toBeEnabled();
-      await expect(page.getByRole('dialog')).toHaveCount(0);
-      expect(await picture.boundingBox()).toEqual(box);
-      await picture.locator('[data-entity="kubelet/node-a"]').first().dispatchEvent('click');
-      await expect(page.getByRole('tab', { selected: true })).toHaveText('Inspect');
-      expect(await picture.boundingBox()).toEqual(box);
-    },
-  );
+  test('gives the picture 560 px beside the terminal, whatever is typed or opened', async ({
+    page,
+  }) => {
+    await open(page, '#/s/playground?lang=en');
+    const picture = page.locator('[data-panel="cluster"]');
+    const box = await picture.boundingBox();
+    expect(box?.height).toBeGreaterThanOrEqual(560);
+    await openTab(page, 'Activity');
+    // Nearly every letter of this line is a shortcut with Alt.
+    await page.keyboard.type('kubectl create deployment web --image=nginx\n');
+    await expect(page.getByRole('log')).toContainText('deployment.apps/web created');
+    await expect(page.locator('[data-undo]')).toBeEnabled();
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    expect(await picture.boundingBox()).toEqual(box);
+    await picture.locator('[data-entity="kubelet/node-a"]').first().dispatchEvent('click');
+    await expect(page.getByRole('tab', { selected: true })).toHaveText('Inspect');
+    expect(await picture.boundingBox()).toEqual(box);
+  });
 
   test('has a dock that can be dragged, maximized and hidden', async ({ page }) => {
     await open(page, '#/s/first-election?t=3s&lang=en');

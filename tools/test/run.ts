@@ -7,6 +7,7 @@ import { availableParallelism } from 'node:os';
 import { formatTotals, hasFailed, Report, type SectionResult } from './report';
 import { forgetResults, readResults, saveResults } from './results';
 import { runCheck, runPlaywright, runVitest, stopRunningSteps } from './steps';
+import { listJourneyFiles } from './testFiles';
 
 const SUITES = new Map<string, () => Promise<void>>([
   ['quick', runQuickSuite],
@@ -29,12 +30,13 @@ const report = new Report(suiteName === 'quick');
 async function runQuickSuite(): Promise<void> {
   const checks = runStaticChecks();
   const build = runBuild('--quick');
+  // Vitest already uses every core, and each further browser loads the page again.
+  const journeys = [...listJourneyFiles(), '--grep=@smoke', '--workers=50%', ...suiteArgs];
   const fastFiles = report.addSection('fast files and conformance');
   await Promise.all([
     // Vitest waits for the checks, so that their results appear quickly.
     checks.then(() => runVitest(fastFiles, 'fast')),
-    // Vitest already uses every core, and each further browser loads the page again.
-    runBrowserTests('browser journeys', build, ['--grep=@smoke', '--workers=50%', ...suiteArgs]),
+    runBrowserTests('browser journeys', build, journeys),
   ]);
 }
 

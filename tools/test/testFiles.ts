@@ -1,16 +1,14 @@
-/** Divides the Vitest files among the suites. Each file is in exactly one of the three sets. */
+/** Divides the test files among the suites. Each Vitest file is in exactly one of the three sets. */
 
 import { readdirSync, readFileSync } from 'node:fs';
 
 /** `all` is `fast` and `slow`. The package's tests need the whole build, so they run only by name. */
 export type FileSet = 'fast' | 'slow' | 'package' | 'all';
 
-export const TEST_FILES: readonly string[] = readdirSync('tests', {
-  recursive: true,
-  encoding: 'utf8',
-})
-  .map((file) => `tests/${file.replaceAll('\\', '/')}`)
-  .filter((file) => /\.test\.tsx?$/.test(file));
+const FILES = readdirSync('tests', { recursive: true, encoding: 'utf8' }).map(
+  (file) => `tests/${file.replaceAll('\\', '/')}`,
+);
+const TEST_FILES = FILES.filter((file) => /\.test\.tsx?$/.test(file));
 
 /** The files that `npm test` leaves out, slowest first. */
 export const SLOW_FILES: readonly string[] = readFileSync('tests/slowFiles.txt', 'utf8')
@@ -22,6 +20,13 @@ export function listTestFiles(set: string): string[] {
     throw new Error(`ORRERY_FILES must be fast, slow, package or all, not "${set}"`);
   return TEST_FILES.filter((file) =>
     set === 'all' ? getSet(file) !== 'package' : getSet(file) === set,
+  );
+}
+
+/** The browser files that may tag a test `@smoke`. Playwright compiles every file that it is given. */
+export function listJourneyFiles(): string[] {
+  return FILES.filter(
+    (file) => /\.spec\.tsx?$/.test(file) && /smoke/i.test(readFileSync(file, 'utf8')),
   );
 }
 
