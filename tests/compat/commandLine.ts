@@ -6,7 +6,7 @@ import type { CliCommand } from '../../src/cli/io';
 import { runOrrery } from '../../src/cli/orrery';
 import { runBatch } from '../../src/find/batch';
 import { resolveFindJob } from '../../src/find/request';
-import { gradeLab } from '../../src/scenario/grading/gradeLab';
+import { gradeLab, type LabJob } from '../../src/scenario/grading/gradeLab';
 
 const findInProcess: CliCommand = (args, io) =>
   runFindCommand(args, io, (request) => {
@@ -14,9 +14,19 @@ const findInProcess: CliCommand = (args, io) =>
     return { runBatch: (number, onRun) => runBatch(search, number, onRun), close: async () => {} };
   });
 
+const grades = new Map<string, ReturnType<typeof gradeLab>>();
+
+/** Recordings hold the same hand-ins as files, in a zip and as links, and a replay is deterministic. */
+async function gradeOnce(job: LabJob) {
+  const key = JSON.stringify(job);
+  const grade = grades.get(key) ?? gradeLab(job);
+  grades.set(key, grade);
+  return structuredClone(await grade);
+}
+
 const IN_PROCESS_COMMANDS: Readonly<Record<string, CliCommand>> = {
   find: findInProcess,
-  grade: (args, io) => runGradeCommand(args, io, () => ({ grade: gradeLab, close() {} })),
+  grade: (args, io) => runGradeCommand(args, io, () => ({ grade: gradeOnce, close() {} })),
 };
 
 export async function runScript(script: string, args: readonly string[], stdin = Buffer.alloc(0)) {

@@ -10,6 +10,7 @@ import { markOlderWork } from '../../src/scenario/migration/startEngines';
 import { packActions } from '../../src/scenario/packBranches';
 import { findRevision, toStoredRevision } from '../../src/scenario/revisions';
 import { unpackActions } from '../../src/scenario/unpackBranches';
+import { memoizeByText } from '../../src/sim/kernel/memoize';
 import { parseScenarioOnce } from '../support/parsedScenarios';
 import { readValid } from '../support/personalLabs';
 import { readRecorded } from './recorded';
@@ -43,6 +44,12 @@ function readTask(lesson: string): object {
   return scenario.summary.task.document;
 }
 
+/** Several recordings are of each lab, and reading one takes as long as a short replay. */
+const loadCurrent = memoizeByText(async (id) => {
+  const shipped = await loadShippedLab(id);
+  return { isShipped: shipped !== null, current: toStoredRevision(shipped ?? readTask(id)) };
+});
+
 /** Packed actions as text, without the engine that has saved them. */
 const toComparable = (packed: unknown) =>
   JSON.stringify(packed, (key, value) => (key === 'engine' ? undefined : value));
@@ -52,15 +59,14 @@ const toComparable = (packed: unknown) =>
  * already play on that revision, which only the full run plays again.
  */
 async function open({ lab: id, revision, seed, engine }: (typeof RECORDINGS)[number]) {
-  const shipped = await loadShippedLab(id);
-  const current = toStoredRevision(shipped ?? readTask(id));
+  const { isShipped, current } = await loadCurrent(id);
   const found = await findRevision(current, { revision, engine }, async () =>
     readStoredRevisions(id),
   );
   const scenario = readValid(withSeed(found?.document ?? expect.fail('no such revision'), seed));
   const { solution = [], alternatives = [] } =
     (found?.revision === current.revision && readValid(withSeed(current.document, seed)).lab) || {};
-  const proofs = [solution, ...(shipped ? alternatives.map(({ actions }) => actions) : [])];
+  const proofs = [solution, ...(isShipped ? alternatives.map(({ actions }) => actions) : [])];
   return { scenario, provenToday: proofs.map((actions) => toComparable(packActions(actions))) };
 }
 

@@ -90,9 +90,9 @@ export function getCausalAncestors(
   return found;
 }
 
-/** Recently booted clusters by their options. Worlds are immutable, so they can be reused. */
+/** Recently used boots by their options. Worlds are immutable, so they can be reused. */
 const bootedClusters = new Map<string, KubeCluster>();
-const MAX_BOOTED_CLUSTERS = 24;
+const MAX_BOOTED_CLUSTERS = 40;
 
 /** A full simulated cluster that a test steps through and calls as an API client. */
 export class KubeCluster {
@@ -114,6 +114,9 @@ export class KubeCluster {
     const key = JSON.stringify([document, seed, ready]);
     const before = bootedClusters.get(key);
     if (before !== undefined) {
+      // The boots that many files share must outlast those of a single test.
+      bootedClusters.delete(key);
+      bootedClusters.set(key, before);
       this.run = { ...before.run };
       this.spec = before.spec;
       this.events = [...before.events];

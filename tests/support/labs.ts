@@ -25,9 +25,14 @@ export function toLabText(fields: string): string {
   return `apiVersion: orrery/v1\nkind: Scenario\nmetadata: { name: a, title: A }\n${fields}`;
 }
 
-export function readLabText(text: string, seed = 1): Scenario & { readonly lab: Lab } {
+/** All tests of a worker share the document of a valid lab, and must not change it. */
+export function parseLabText(text: string) {
   const parsed = parseScenarioOnce(text);
-  const read = readDocument(withSeed('document' in parsed ? parsed.document : parse(text), seed));
+  return 'document' in parsed ? parsed.document : parse(text);
+}
+
+export function readLabText(text: string, seed = 1): Scenario & { readonly lab: Lab } {
+  const read = readDocument(withSeed(parseLabText(text), seed));
   if ('findings' in read) throw new Error(JSON.stringify(read.findings));
   const { lab } = read.scenario;
   if (lab === undefined) throw new Error('the scenario is not a lab');

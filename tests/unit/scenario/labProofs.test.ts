@@ -1,11 +1,10 @@
 /** For one lab, `npm run sim -- ID --prove` checks the same and says more. */
 
 import { describe, expect, test } from 'vitest';
-import { parse } from 'yaml';
 import { createLabChecker } from '../../../src/scenario/labs/checker';
 import { proveLab } from '../../../src/scenario/labs/proofs';
 import { listProofSeeds } from '../../../src/scenario/labs/seedRanges';
-import { readLabText, SHIPPED_LABS } from '../../support/labs';
+import { parseLabText, readLabText, SHIPPED_LABS } from '../../support/labs';
 import { findWrongPasses } from './rightMutants';
 
 const IS_FULL = process.env.ORRERY_FULL === '1';
@@ -13,7 +12,7 @@ const IS_FULL = process.env.ORRERY_FULL === '1';
 const USUAL_SEED_COUNT = 5;
 
 describe.each(SHIPPED_LABS)('$id', ({ id, text }) => {
-  const document = parse(text, { merge: true, maxAliasCount: -1 });
+  const document = parseLabText(text);
   const variantCount = document.lab.variants?.length || 1;
   const allSeeds = listProofSeeds(document);
   const isLarge = allSeeds.length > USUAL_SEED_COUNT;

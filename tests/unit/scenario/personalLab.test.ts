@@ -4,11 +4,11 @@ import { listFormFields } from '../../../src/features/labs/actionForms';
 import { getStudentDocument } from '../../../src/scenario/grading/grades';
 import { withoutSolution } from '../../../src/scenario/labs/withoutSolution';
 import { RESTART_LAB } from '../../support/handIns';
-import { LAB_TEMPLATE, SHIPPED_LABS } from '../../support/labs';
+import { LAB_TEMPLATE, parseLabText, SHIPPED_LABS } from '../../support/labs';
 import { judgeOwnAndCopied, listVariantSeeds, readValid } from '../../support/personalLabs';
 
 describe.each(SHIPPED_LABS)('$id', ({ id, text }) => {
-  const document = parse(text, { merge: true, maxAliasCount: -1 });
+  const document = parseLabText(text);
 
   test('a student gets neither its solution nor its cause', () => {
     const own = getStudentDocument({ document, isShipped: true, isPersonal: true }, 7);

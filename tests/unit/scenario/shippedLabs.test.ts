@@ -3,7 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { findChapter } from '../../../src/features/catalog/lessonPath';
-import { findFailedProofs, readLabText, SHIPPED_LABS } from '../../support/labs';
+import { readLabText, SHIPPED_LABS } from '../../support/labs';
 
 const listIds = (folder: string) => readdirSync(folder).map((file) => file.replace('.yaml', ''));
 const LESSON_IDS = listIds('public/scenarios');
@@ -34,9 +34,4 @@ test.each(SHIPPED_LABS)('$id has a place in the course, and both languages', ({ 
       expect(ko).toMatch(/[가-힣]/);
     }
   }
-});
-
-test('the proofs of the first lab hold', async () => {
-  const lab = SHIPPED_LABS.find(({ id }) => id === 'first-deployment');
-  expect(await findFailedProofs(lab?.text ?? '', 1)).toEqual([]);
 });
