@@ -109,9 +109,11 @@ export function WhatChanged({
   // Do not reveal events that an open question hides.
   const isHidden = divergence !== null && horizon !== null && divergedAt > horizon;
 
-  async function goToOtherBranch(id: number): Promise<void> {
-    await session.switchBranch(name);
-    goToEvent(store, session, id);
+  function goToOtherBranch(id: number): void {
+    void session.enqueue(async (turn) => {
+      await turn.switchBranch(name);
+      goToEvent(store, turn, id);
+    });
   }
 
   return (
@@ -137,7 +139,7 @@ export function WhatChanged({
           <FirstDifferentEvent
             branch={name}
             event={divergence.there}
-            onGo={(id) => void goToOtherBranch(id)}
+            onGo={goToOtherBranch}
             emptyText={labels.noMoreEvents}
           />
         </ul>

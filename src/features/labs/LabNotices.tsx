@@ -111,7 +111,7 @@ export function ReplayNotice({ opened }: Pick<Props, 'opened'>) {
     <p data-replaying>
       <b>{texts.replaying}</b>
       {opened.lab.takeover === undefined && (
-        <button type="button" className="link" onClick={() => void replay()}>
+        <button type="button" className="link" onClick={replay}>
           {texts.replay}
         </button>
       )}

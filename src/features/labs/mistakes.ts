@@ -1,6 +1,6 @@
 /** Finds the mistake to tell a student about in a lab, and undoes commands until it is gone. */
 
-import type { Orrery } from '../../hooks/useOrrery';
+import { type Orrery, runInTurn } from '../../hooks/useOrrery';
 import type { GoalResult, Lab } from '../../scenario/labs/types';
 import { getPresentTime } from '../../store/commandSteps';
 import { logError } from '../../store/logError';
@@ -42,7 +42,11 @@ function listExplainedFailures(lab: Lab, state: ChecklistState): GoalResult[] {
  * Undoes actions until `mistake` is gone. Other commands may have followed the faulty command, so
  * the goal is checked again after each undo.
  */
-export async function undoMistake(services: LabServices, mistake: GoalResult): Promise<void> {
+export function undoMistake(services: LabServices, mistake: GoalResult): Promise<void> {
+  return runInTurn(services, (inTurn) => undoUntilGone(inTurn, mistake));
+}
+
+async function undoUntilGone(services: LabServices, mistake: GoalResult): Promise<void> {
   const { store, session } = services;
   const countActions = () => store.getState().run?.input.actions.length ?? 0;
   let canUndoMore: boolean;

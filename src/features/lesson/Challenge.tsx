@@ -40,24 +40,25 @@ export default function Challenge() {
         </p>
       )
     );
-  async function runChallengeButton({
+  function runChallengeButton({
     at,
     actions,
     after = 0,
     rests,
-  }: NonNullable<typeof buttons>[number]): Promise<void> {
-    if (at !== null) {
-      // Discard earlier attempts, or another button's actions at the same instant would apply too.
-      if ((getUserActions(store.getState())[0]?.at ?? -1) >= at)
-        await session.returnToOriginalRun();
-      session.pauseAndSeek({ at });
-    }
-    await session.act(actions);
-    // After an event, an action is recorded one microsecond past the cursor, and its explanation is
-    // timed from the action.
-    const shownAt = (store.getState().run?.input.actions.at(-1)?.at ?? 0) + after;
-    if (rests) session.playTo(shownAt);
-    else session.playOn();
+  }: NonNullable<typeof buttons>[number]): void {
+    void session.enqueue(async (turn) => {
+      if (at !== null) {
+        // Discard earlier attempts, or another button's actions at the same instant would apply too.
+        if ((getUserActions(store.getState())[0]?.at ?? -1) >= at) await turn.returnToOriginalRun();
+        turn.pauseAndSeek({ at });
+      }
+      await turn.act(actions);
+      // After an event, an action is recorded one microsecond past the cursor, and its explanation is
+      // timed from the action.
+      const shownAt = (store.getState().run?.input.actions.at(-1)?.at ?? 0) + after;
+      if (rests) turn.playTo(shownAt);
+      else turn.playOn();
+    });
   }
   return (
     <p className="challenge" role="status" lang={lang} ref={bar} tabIndex={-1}>
@@ -71,7 +72,7 @@ export default function Challenge() {
           // A button without a time that follows a timed one is a follow-up, so it needs an earlier
           // action.
           disabled={button.at === null && (!canAct || (!hasActed && buttons[i - 1]?.at != null))}
-          onClick={() => void runChallengeButton(button)}
+          onClick={() => runChallengeButton(button)}
         >
           {button.label[lang]}
         </button>

@@ -67,17 +67,19 @@ export default function WhatIf({ member }: { readonly member: string }) {
       lessonContext.lessonPlayback.playbackStore.setState({ whatIf: null });
       requestAnimationFrame(() => document.getElementById('stage')?.focus({ preventScroll: true }));
     }
-    async function explore(): Promise<void> {
+    function explore(): void {
       const { at = 0, eventCount = 0 } = playback.playbackStore.getState().sceneFrame ?? {};
       const labels = whatIfTexts[store.getState().view.lang];
       lessonContext.lessonNavigation.explore();
-      if (side === 'stopped') {
-        await session.act([{ do: 'crash', target: member, signal: 'KILL' }]);
-        const { current } = store.getState().branches;
-        if (current !== 'A') session.renameBranch(current, labels.ifStops(member));
-        await session.waitUntilComputed();
-      }
-      if (at > (originState.sceneFrame?.at ?? 0)) session.pauseAndSeek({ at, eventCount });
+      void session.enqueue(async (turn) => {
+        if (side === 'stopped') {
+          await turn.act([{ do: 'crash', target: member, signal: 'KILL' }]);
+          const { current } = store.getState().branches;
+          if (current !== 'A') turn.renameBranch(current, labels.ifStops(member));
+          await turn.waitUntilComputed();
+        }
+        if (at > (originState.sceneFrame?.at ?? 0)) turn.pauseAndSeek({ at, eventCount });
+      });
     }
     const navigation: LessonNavigation = {
       ...lessonContext.lessonNavigation,
@@ -89,7 +91,7 @@ export default function WhatIf({ member }: { readonly member: string }) {
         else back();
       },
       back,
-      explore: () => void explore(),
+      explore,
     };
     return { lessonPlayback: playback, lessonNavigation: navigation };
   }, [store, session, lessonContext, originState, member, futures, side, continuePastQuestion]);

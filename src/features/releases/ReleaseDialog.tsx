@@ -46,17 +46,19 @@ export default function ReleaseDialog({ releases, onClose }: Props) {
    * Opens the release beside the current branch, which the list compared it with. A branch that
    * differs from the current one only in this release is reused.
    */
-  async function runAsBranch(chosen: Action): Promise<void> {
-    const { branches, run } = store.getState();
-    if (run === null) return;
-    const { scenario: shown } = run.input;
-    const wanted = getBranchKey(shown, [
-      ...getCurrentBranch(branches).actions,
-      { at: 0, action: chosen },
-    ]);
-    const existing = branches.list.find(({ actions }) => getBranchKey(shown, actions) === wanted);
-    await (existing ? session.switchBranch(existing.name) : session.actAtStart([chosen]));
-    await session.compareWith(branches.current);
+  function runAsBranch(chosen: Action): void {
+    void session.enqueue(async (turn) => {
+      const { branches, run } = store.getState();
+      if (run === null) return;
+      const { scenario: shown } = run.input;
+      const wanted = getBranchKey(shown, [
+        ...getCurrentBranch(branches).actions,
+        { at: 0, action: chosen },
+      ]);
+      const existing = branches.list.find(({ actions }) => getBranchKey(shown, actions) === wanted);
+      await (existing ? turn.switchBranch(existing.name) : turn.actAtStart([chosen]));
+      await turn.compareWith(branches.current);
+    });
   }
 
   return (
@@ -96,7 +98,7 @@ export default function ReleaseDialog({ releases, onClose }: Props) {
                 type="button"
                 className="btn primary"
                 onClick={() => {
-                  void runAsBranch(action);
+                  runAsBranch(action);
                   close();
                 }}
               >

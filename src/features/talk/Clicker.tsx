@@ -8,7 +8,11 @@ import { storageKey } from '../../store/storage/keys';
 import { updateStored } from '../../store/storage/storage';
 import { changeView, getUserActions, type State } from '../../store/store';
 import { isPresented } from '../../store/view';
-import { playNextCommandStep, showPreviousCommandStep } from '../activity/clickerSteps';
+import {
+  playNextCommandStep,
+  pressInTurn,
+  showPreviousCommandStep,
+} from '../activity/clickerSteps';
 import { switchToLesson } from '../playback/switchMode';
 import { findCommandIndex, showCommand } from './demonstration';
 import { followActivity } from './followActivity';
@@ -40,7 +44,10 @@ async function handleClick(orrery: Orrery, direction: Direction): Promise<void> 
   // These pages have an activity once they have loaded, except in the speaker view.
   const isLoading = activity === null && view.role !== 'speaker' && ['talk', 'lab'].includes(page);
   if (isLoading) return;
-  const isUsed = activity === null ? moveInRun(orrery, direction) : moveIn(activity, direction);
+  const isUsed =
+    activity === null
+      ? pressInTurn(orrery, (inTurn) => moveInRun(inTurn, direction))
+      : moveIn(activity, direction);
   if (await isUsed) return;
   // An earlier press may have opened the next part meanwhile, which this one must not skip.
   if (getPartIndex(store.getState()) !== pressedIn) return;

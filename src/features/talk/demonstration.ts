@@ -66,17 +66,19 @@ export function findCommandIndex(
  * Seeks to a time at which command `index` is the last one in the terminal, and shows the command's
  * first or last step.
  */
-export async function showCommand(
+export function showCommand(
   orrery: Orrery,
   { branch, times, end }: Demonstration,
   index: number,
   position: 'first' | 'last',
 ): Promise<void> {
   const { store, session } = orrery;
-  if (store.getState().branches.current !== branch) await session.switchBranch(branch);
-  const start = times[index] ?? 0;
-  const nextStart = times[index + 1];
-  const resultAt = nextStart === undefined ? end : nextStart - GAP_MICROS;
-  session.pauseAndSeek({ at: Math.max(start, resultAt) });
-  await getCommandStepPlayer(orrery).rewind(position, session);
+  return session.enqueue(async (turn) => {
+    if (store.getState().branches.current !== branch) await turn.switchBranch(branch);
+    const start = times[index] ?? 0;
+    const nextStart = times[index + 1];
+    const resultAt = nextStart === undefined ? end : nextStart - GAP_MICROS;
+    turn.pauseAndSeek({ at: Math.max(start, resultAt) });
+    await getCommandStepPlayer(orrery).rewind(position, turn);
+  });
 }

@@ -29,15 +29,17 @@ export function ActionControls({ action, isLast }: Props) {
   const remainingActions = isLast && labRules === undefined ? proof?.actions : null;
   const canGoToAction = labRules === undefined || action.at >= labRules.start;
 
-  async function replay(actions: readonly UserAction[], at: number): Promise<void> {
-    const parent = store.getState().branches.current;
-    const label = texts.without(blamedActions.map(({ command }) => command[lang]).join(', '));
-    const forkedAt = blamedActions[0]?.at ?? 0;
-    await session.editBranches(
-      (branches, cursor) => addReplayBranch(branches, { actions, label, forkedAt }, cursor),
-      at,
-    );
-    listProblems(store, { parent, branch: store.getState().branches.current });
+  function replay(actions: readonly UserAction[], at: number): void {
+    void session.enqueue(async (turn) => {
+      const parent = store.getState().branches.current;
+      const label = texts.without(blamedActions.map(({ command }) => command[lang]).join(', '));
+      const forkedAt = blamedActions[0]?.at ?? 0;
+      await turn.editBranches(
+        (branches, cursor) => addReplayBranch(branches, { actions, label, forkedAt }, cursor),
+        at,
+      );
+      listProblems(store, { parent, branch: store.getState().branches.current });
+    });
   }
 
   return (
@@ -61,7 +63,7 @@ export function ActionControls({ action, isLast }: Props) {
           <button
             type="button"
             className="btn primary"
-            onClick={() => void replay(remainingActions, question.at)}
+            onClick={() => replay(remainingActions, question.at)}
           >
             {texts.replay(blamedActions.length)}
           </button>

@@ -189,16 +189,18 @@ function ReplayNote() {
     replay?.branch === branches.current ? replay : undefined,
   );
   if (replay === undefined) return null;
-  async function goBack(parent: string): Promise<void> {
-    await session.compareWith(null);
-    await session.switchBranch(parent);
-    listProblems(store);
+  function goBack(parent: string): void {
+    void session.enqueue(async (turn) => {
+      await turn.compareWith(null);
+      await turn.switchBranch(parent);
+      listProblems(store);
+    });
   }
   return (
     <section className="why-replayed">
       <p role="status">{texts.replayed(replay.branch)}</p>
       <div className="cause-buttons">
-        <button type="button" className="btn" onClick={() => void goBack(replay.parent)}>
+        <button type="button" className="btn" onClick={() => goBack(replay.parent)}>
           {texts.backTo(replay.parent)}
         </button>
         <button

@@ -61,14 +61,17 @@ function ConnectedStorePanel({ instant, size, variant, side }: PanelProps) {
   const name = otherBranch?.name;
   const onGoTo = useCallback(
     async (member: string, to: number) => {
-      // To show the event, first switch to the branch that contains it.
-      if (name !== undefined) await session.switchBranch(name);
-      const reached = await session.query('etcdRevisionReached', { member, revision: to });
-      if (reached === null) return false;
-      session.pauseAndSeek({ eventCount: reached.event + 1 });
-      setPosition({ member, revision: null });
-      onSelect(`event/${reached.event}`);
-      return true;
+      const isFound = await session.enqueue(async (turn) => {
+        // To show the event, first switch to the branch that contains it.
+        if (name !== undefined) await turn.switchBranch(name);
+        const reached = await turn.query('etcdRevisionReached', { member, revision: to });
+        if (reached === null) return false;
+        turn.pauseAndSeek({ eventCount: reached.event + 1 });
+        setPosition({ member, revision: null });
+        onSelect(`event/${reached.event}`);
+        return true;
+      });
+      return isFound ?? false;
     },
     [session, onSelect, name],
   );

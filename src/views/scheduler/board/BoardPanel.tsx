@@ -117,11 +117,13 @@ const BoardHead = memo(function BoardHead(props: BoardHeadProps) {
   const attempt = tab === 'queue' || tab === 'topology' ? undefined : attempts[index];
   const sibling = SIBLINGS[tab];
 
-  async function goTo({ event }: AttemptRef): Promise<void> {
-    if (otherBranch !== undefined) await session.switchBranch(otherBranch.name);
-    onChoose(getObjectKey(pod));
-    onPin(undefined);
-    session.pauseAndSeek({ eventCount: event + 1 });
+  function goTo({ event }: AttemptRef): void {
+    void session.enqueue(async (turn) => {
+      if (otherBranch !== undefined) await turn.switchBranch(otherBranch.name);
+      onChoose(getObjectKey(pod));
+      onPin(undefined);
+      turn.pauseAndSeek({ eventCount: event + 1 });
+    });
   }
   const renderStepButton = (to: number, label: string, sign: string) => (
     <button
@@ -144,7 +146,7 @@ const BoardHead = memo(function BoardHead(props: BoardHeadProps) {
           {attempts.length > 1 && renderStepButton(index - 1, labels.earlier, '‹')}
           {labels.attempt(index + 1, attempts.length)}
           {attempts.length > 1 && renderStepButton(index + 1, labels.later, '›')}
-          <button type="button" className="link" onClick={() => void goTo(attempt)}>
+          <button type="button" className="link" onClick={() => goTo(attempt)}>
             {labels.goTo(formatRunTime(attempt.at))}
           </button>
         </span>

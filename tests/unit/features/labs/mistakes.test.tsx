@@ -61,6 +61,7 @@ test.each([
     },
     async waitUntilSettled() {},
     query: async () => ({ goals: [{ id: 'a', note: count >= mistakeNumber ? NOTE : undefined }] }),
+    enqueue: (task: (turn: object) => unknown) => task(session),
   } as unknown as Orrery['session'];
   showCount();
   await undoMistake({ store, session }, partial<GoalResult>({ id: 'a', note: NOTE }));

@@ -296,11 +296,12 @@ describe('when work is saved while the run opens', () => {
     const result = await openLab({ kind: 'lab', id: ID }, 1);
     const opened = result.status === 'opened' ? result.opened : expect.fail(result.status);
     const page = await openPage({});
-    const { store } = getLabServices(page);
+    const { store, session } = getLabServices(page);
+    const open = vi.spyOn(session, 'open');
     const run = createLabRun(page, opened, null);
     onTestFinished(run.start());
     const actions = toMoveActions(opened.lab, ['grant']);
-    return { run, actions, revision: opened.revision, store };
+    return { run, open, actions, revision: opened.revision, store };
   }
 
   test("another tab's work is opened", async () => {

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { FrameClock } from '../../../../src/features/playback/drawingLoop';
 import { createSession } from '../../../../src/features/playback/session';
 import type { RunInput } from '../../../../src/scenario/types';
@@ -45,10 +45,11 @@ async function openSession(moment: 'poster' | { at: number } = 'poster') {
     onLessonStop: () => lessonStops.push(store.getState().instant.at),
   });
   const scenario = {
+    branches: [],
     lesson: [[], ['etcd/e3'], ['etcd/e1']].map((focus) => ({ focus, ask: null })),
   };
   const input = { scenario, seed: 1, actions: [] } as unknown as RunInput;
-  await session.open({
+  const options = {
     input,
     branchSet: { list: [ORIGINAL_BRANCH], current: 'A' },
     bookmarks: [],
@@ -56,7 +57,8 @@ async function openSession(moment: 'poster' | { at: number } = 'poster') {
     expectedFingerprint: null,
     moment,
     selection: null,
-  });
+  };
+  await session.open(options);
   const at = () => store.getState().instant.at;
   async function play(ticks: number): Promise<void> {
     for (let count = 0; count < ticks; count += 1) {
@@ -64,7 +66,7 @@ async function openSession(moment: 'poster' | { at: number } = 'poster') {
       await session.waitUntilSettled();
     }
   }
-  return { store, player, session, hand: manualClock, kept: lessonStops, at, play };
+  return { store, player, session, options, hand: manualClock, kept: lessonStops, at, play };
 }
 
 describe('a session', () => {
@@ -176,4 +178,91 @@ describe('a session', () => {
     expect(store.getState().playback.state).toBe('paused');
     expect(at()).toBe(3 * second);
   });
+});
+
+const HEAL = { do: 'heal' } as const;
+
+describe('an action during playback', () => {
+  it('happens at the moment on screen, also while the next frame is on its way', async () => {
+    const { store, session, at, play, hand } = await openSession({ at: 0 });
+    session.play();
+    await play(2);
+    const shownAt = at();
+    hand.tick(50);
+    await session.act([HEAL]);
+    expect(store.getState().run?.input.actions).toEqual([{ at: shownAt, action: HEAL }]);
+  });
+
+  it('finds the picture where it was, however long its command takes', async () => {
+    const { session, at, play, hand } = await openSession({ at: 0 });
+    session.play();
+    await play(2);
+    const shownAt = at();
+    const foundAt = await session.enqueue(async (turn) => {
+      hand.tick(50);
+      await turn.waitUntilSettled();
+      return at();
+    });
+    expect(foundAt).toBe(shownAt);
+  });
+});
+
+describe('a run that is still being computed', () => {
+  async function openPartly() {
+    const opened = await openSession({ at: 0 });
+    const setComputed = (computedUntil: number) =>
+      opened.store.setState(({ run }) => ({ run: run && { ...run, computedUntil } }));
+    setComputed(2 * second);
+    opened.session.pauseAndSeek({ at: 8 * second });
+    expect(opened.store.getState().playback).toMatchObject({ ahead: 8 * second });
+    return { ...opened, setComputed };
+  }
+
+  it('reaches a far target first, and then pauses, steps and plays from there', async () => {
+    const { store, session, at, setComputed } = await openPartly();
+    session.pause();
+    session.pauseAndSeek('previous');
+    session.play();
+    setComputed(10 * second);
+    await session.waitUntilSettled();
+    expect([at(), store.getState().playback.state]).toEqual([7 * second, 'playing']);
+  });
+
+  it('goes to a nearer target at once', async () => {
+    const { session, at } = await openPartly();
+    session.pauseAndSeek({ at: second });
+    await session.waitUntilSettled();
+    expect(at()).toBe(second);
+  });
+});
+
+describe('a player that fails while it opens', () => {
+  it('a branch is restored without the action', async () => {
+    const { store, session, at, player } = await openSession({ at: 3 * second });
+    vi.spyOn(player, 'open').mockRejectedValueOnce(new Error('the worker is gone'));
+    await session.act([HEAL]);
+    expect(store.getState().playback.state).toBe('broken');
+    await session.restore();
+    expect([store.getState().playback.state, at()]).toEqual(['paused', 3 * second]);
+    expect(store.getState().run?.input.actions).toEqual([]);
+  });
+
+  it('another run is restored to that run, not to the one before it', async () => {
+    const { store, session, at, player, options } = await openSession({ at: 3 * second });
+    vi.spyOn(player, 'open').mockRejectedValueOnce(new Error('the worker is gone'));
+    const input = { ...options.input, seed: 2 };
+    await session.open({ ...options, input, moment: { at: 6 * second } });
+    await session.restore();
+    expect([store.getState().run?.input.seed, at()]).toEqual([2, 6 * second]);
+  });
+});
+
+it("a live run's update is kept while a branch opens", async () => {
+  const { store, session } = await openSession({ at: 3 * second });
+  const acted = session.act([HEAL]);
+  const update = { at: 9 * second, action: HEAL };
+  session.follow([update], 9 * second);
+  await acted;
+  const [original, own] = store.getState().branches.list;
+  expect([original?.actions, own?.actions.length]).toEqual([[update], 1]);
 });
