@@ -48,7 +48,9 @@ export async function verifyLink(
   const isMismatch = expected !== null && comparison?.ok === false;
   if (!isMismatch && !isStale) return;
   const checksums = expected?.checksums ?? '';
-  const divergence = isMismatch ? await turn.query('checksumMismatch', { checksums }) : null;
+  // The query needs the whole run, and the user's commands wait for it.
+  const divergence =
+    isMismatch && checksums !== '' ? await turn.query('checksumMismatch', { checksums }) : null;
   const { place: location } = store.getState();
   if (location.page !== 'stage' || signal.aborted) return;
   // The notice of a damaged or migrated link already explains the difference.
