@@ -17,7 +17,8 @@ const QUESTION = { subject: 'pod/default/web', at: 0 };
 function showTab(diagnosis: object) {
   const store = createOrreryStore();
   store.setState({ diagnosis: { problems: null, ...diagnosis } });
-  const session = { compareWith: vi.fn(), switchBranch: vi.fn() };
+  const turn = { compareWith: vi.fn(), switchBranch: vi.fn() };
+  const session = { ...turn, enqueue: (task: (own: object) => unknown) => task(turn) };
   return { session, ...renderAlone(<WhyTab />, { ...partial<Orrery>({ session }), store }) };
 }
 
