@@ -40,7 +40,7 @@ describe('the tools below the picture', () => {
     // The action stays pending, so that nothing is played afterwards.
     const perform = vi.fn(() => new Promise<void>(() => {}));
     const services = partial<Orrery>({
-      session: { act: perform },
+      session: { enqueue: (task: (turn: object) => unknown) => task({ act: perform }) },
       labRules: { allowsAction: (action) => allowed.includes(Object(action).do ?? action) },
     });
     const lab = partial<Lab>(isGuided ? { isGuided } : {});

@@ -205,3 +205,12 @@ test('an action can be saved before the player has answered', async () => {
   expect([run?.input, branches]).toEqual([store.getState().run?.input, store.getState().branches]);
   expect(instant.at).toBe(store.getState().instant.at);
 });
+
+test('a place that a drag has passed counts as seen, so an action before it forks', async () => {
+  const { store, session, wait } = await start();
+  void session.act([crash('e1')]);
+  for (const at of [2.5e6, 4.5e6, 3e6]) session.seek({ at });
+  void session.act([crash('e2')]);
+  await wait();
+  expect(store.getState().branches.current).toBe('C');
+});
