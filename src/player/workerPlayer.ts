@@ -50,7 +50,8 @@ class WorkerPlayer implements Player {
   /** By call id, in the order they were made. */
   private readonly pendingCalls = new Map<number, PendingCall>();
   private nextCallId = 0;
-  private worker: Worker;
+  /** Null until the first call. */
+  private worker: Worker | null = null;
   private decoder = new RunViewDecoder();
   private session: OpenSession | null = null;
   private cursor: SeekTarget | null = null;
@@ -72,9 +73,7 @@ class WorkerPlayer implements Player {
     onDead: () => this.restart('the simulation does not respond'),
   });
 
-  constructor(private readonly createWorker: () => Worker) {
-    this.worker = this.startWorker();
-  }
+  constructor(private readonly createWorker: () => Worker) {}
 
   async open(input: RunInput, options: OpenOptions, listener: PlayerListener): Promise<OpenResult> {
     this.cursor = null;
@@ -103,7 +102,7 @@ class WorkerPlayer implements Player {
 
   close(): void {
     this.watchdog.stop();
-    this.worker.terminate();
+    this.worker?.terminate();
     this.session = null;
     this.isComputing = false;
     this.failAll('the player was closed');
@@ -154,7 +153,7 @@ class WorkerPlayer implements Player {
   }
 
   private restart(reason: string): void {
-    this.worker.terminate();
+    this.worker?.terminate();
     this.watchdog.reset();
     if (this.restarts === MAX_RESTARTS) {
       this.isComputing = false;
@@ -232,6 +231,7 @@ class WorkerPlayer implements Player {
   private sendCall<T>(call: WorkerCall): Promise<T> {
     const id = this.nextCallId;
     this.nextCallId += 1;
+    this.worker ??= this.startWorker();
     this.watchdog.start();
     return new Promise<T>((resolve, reject) => {
       // The worker responds to each call with the type that `Player` declares.
@@ -246,7 +246,7 @@ class WorkerPlayer implements Player {
   }
 
   private post(id: number, call: WorkerCall): void {
-    this.worker.postMessage({ ...call, id } satisfies WorkerRequest);
+    this.worker?.postMessage({ ...call, id } satisfies WorkerRequest);
   }
 
   private failAll(message: string): void {
@@ -276,8 +276,16 @@ function withLiveUpdate(
  * Creates a worker player. The in-process player is not exported here, because it would pull the
  * whole simulation into the page's bundle. `create` starts a worker; the default is the page's own.
  */
-export function createPlayer(create: () => Worker = takeWorker): Player {
-  return new WorkerPlayer(create);
+export function createPlayer(create?: () => Worker): Player {
+  if (create !== undefined) return new WorkerPlayer(create);
+  // The worker goes to the player that is used first, so a lab leaves the page's player without one.
+  prestartWorker();
+  return new WorkerPlayer(() => {
+    const worker = takeWorker();
+    // The network may be gone by the time that the next player needs its code.
+    if (prefetchesCode) prestartWorker();
+    return worker;
+  });
 }
 
 /** A prestarted worker that has no player yet. */

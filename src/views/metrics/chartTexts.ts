@@ -2,6 +2,7 @@
 
 import type { Lang, LocalizedText } from '../../i18n/text';
 import type { ChartName } from '../../sim/inspection/chartNames';
+import { memoizeByText } from '../../sim/kernel/memoize';
 import type { Tone } from '../../viz/marks';
 
 export type Unit = 'percent' | 'rate' | 'seconds' | 'bytes' | 'milliCpu' | 'count';
@@ -133,8 +134,13 @@ export const CHART_STYLES: Readonly<Record<ChartName, ChartStyle>> = {
 /** Numbers of at least this size are written without decimals. */
 const MIN_WHOLE_NUMBER = 10;
 
+/** `toLocaleString` would build a formatter for each of a band's hundreds of numbers. */
+const getCountFormat = memoizeByText(
+  (digits) => new Intl.NumberFormat('en-US', { maximumFractionDigits: Number(digits) }),
+);
+
 export function formatCount(count: number): string {
-  return count.toLocaleString('en-US', { maximumFractionDigits: count < MIN_WHOLE_NUMBER ? 1 : 0 });
+  return getCountFormat(count < MIN_WHOLE_NUMBER ? '1' : '0').format(count);
 }
 
 function formatBytes(bytes: number): string {
