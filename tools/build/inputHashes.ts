@@ -29,12 +29,18 @@ export function hashDrawing(root = '.'): string {
   return hashSources(root, OUTER_LAYERS);
 }
 
+/** The builder shows these pages of the manual, and takes its template from one. */
+export const BUNDLED_DOCS = ['lesson', 'lab'].flatMap((kind) => [
+  `docs/write-a-${kind}.md`,
+  `docs/write-a-${kind}.ko.md`,
+]);
+
 /** Changes whenever any file of the built site may change. */
 export function hashSite(root = '.'): string {
   const paths = ['src', 'public', 'tools/engine12', 'index.html', 'vite.config.ts', 'LICENSE'];
   // Vite sets NODE_ENV to this default while it builds.
   const { ORRERY_SITE = '', NODE_ENV = 'production' } = process.env;
-  const files = listFiles(root, [...paths, 'tsconfig.json', ...TOOLS]);
+  const files = listFiles(root, [...paths, 'tsconfig.json', ...BUNDLED_DOCS, ...TOOLS]);
   return hashValue([hashFiles(root, files), ORRERY_SITE, NODE_ENV]);
 }
 

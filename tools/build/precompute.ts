@@ -35,14 +35,22 @@ const settings: PrecomputeSettings = {
 };
 const script = await bundleForNode('tools/build/precomputeThread.ts');
 // Otherwise the new code's results would be cached under the old code's hash.
-if (hashSite() !== sourcesHash) throw new Error('The sources have changed; build again.');
+assertSourcesUnchanged();
 
 tuneForWorkerThreads();
 const nextJob = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
 const threadCount = Math.min(MAX_THREADS, availableParallelism());
 const usedKeys = await Promise.all(Array.from({ length: threadCount }, runThread));
+// Otherwise another build may have replaced the bundle, and these files would not be its own.
+assertSourcesUnchanged();
 new ResultCache(CACHE_DIR).keepOnly(new Set(usedKeys.flat()));
 rmSync(join(siteDir, UNFINISHED_MARKER), { force: true });
+
+function assertSourcesUnchanged(): void {
+  if (hashSite() === sourcesHash) return;
+  process.stderr.write('The sources have changed during the build, so it is unfinished.\n');
+  process.exit(1);
+}
 
 /** Resolves to the keys of the results that the thread has used. */
 async function runThread(): Promise<readonly string[]> {

@@ -1,9 +1,23 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { isBuiltFrom, recordBuild } from '../../../tools/build/buildRecord';
-import { hashDrawing, hashEngine, hashSite } from '../../../tools/build/inputHashes';
+import {
+  BUNDLED_DOCS,
+  hashDrawing,
+  hashEngine,
+  hashSite,
+  listFiles,
+} from '../../../tools/build/inputHashes';
 import { ResultCache } from '../../../tools/build/resultCache';
 
 let root = '';
@@ -33,6 +47,7 @@ describe('the hashes of the sources', () => {
     ['src/views/figures.css', [false, true, true]],
     ['src/features/home/Home.tsx', [false, false, true]],
     ['public/guides/by-hand/README.md', [false, false, true]],
+    ['docs/write-a-lab.ko.md', [false, false, true]],
     ['index.html', [false, false, true]],
     ['tests/unit/a.test.ts', [false, false, false]],
   ])('%s counts for the runs, the pictures and the site: %j', (file, expected) => {
@@ -41,6 +56,18 @@ describe('the hashes of the sources', () => {
     const before = getHashes();
     write(file, 'two');
     expect(getHashes().map((hash, i) => hash !== before[i])).toEqual(expected);
+  });
+
+  test('every file that the page imports from outside src and public is hashed', () => {
+    const imported = listFiles('.', ['src'])
+      .filter((file) => /\.(?:tsx?|css)$/.test(file))
+      .flatMap((file) =>
+        [...readFileSync(file, 'utf8').matchAll(/(?:from |import[ (])'(\.\.\/[^'?]+)/g)].map(
+          ([, path]) => posix.join(posix.dirname(file), path),
+        ),
+      )
+      .filter((path) => !/^(?:src|public)\//.test(path));
+    expect(new Set(imported)).toEqual(new Set(BUNDLED_DOCS));
   });
 
   test('a renamed file and another public address change the site', () => {
