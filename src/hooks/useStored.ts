@@ -10,7 +10,7 @@ import {
 } from '../store/storage/storage';
 
 /**
- * Returns the stored value, and a function that stores what the user has made of it. What another
+ * Returns the stored value, and a function that stores the user's edited value. What another
  * tab has stored since this render is merged, or kept as a copy. Undefined removes the key.
  */
 export function useStored<T>(

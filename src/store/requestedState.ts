@@ -7,7 +7,7 @@ import type { State } from './store';
 /**
  * Returns the state with an action, an undo or a switch of branches that the player is still
  * working on, paused at its time. A reload then loses nothing, however slow the player is. Only
- * the player knows the time of an event, so an edit that leads to one has to wait for it.
+ * the player knows the time of an event, so an edit whose target is an event has to wait for it.
  */
 export function getRequestedState(state: State): State {
   const { run, target } = state.request;

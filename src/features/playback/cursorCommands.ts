@@ -60,7 +60,7 @@ export function seek(context: CommandContext, to: SeekTarget, keepsPresent = fal
   if (!isRunUsable(state)) return;
   // The terminal has shown the present, so an action before it must start a branch.
   loop.markSeen(state.steps.present ?? 0);
-  const passedAt = turn.isFollowedByJump ? findPassedTime(state, to) : null;
+  const passedAt = turn.isFollowedByJump ? getSkippableSeekTime(state, to) : null;
   const playing = state.request.playing && { until: null };
   if (passedAt === null) {
     const ahead = getTimeToCompute(state, to, getQuestionHorizon(state) ?? undefined);
@@ -73,7 +73,7 @@ export function seek(context: CommandContext, to: SeekTarget, keepsPresent = fal
  * A drag on the timeline sends more seeks than the player can draw. Returns the time of a target
  * that the next jump can replace, or null if going there would change where that jump ends.
  */
-function findPassedTime(state: State, to: SeekTarget): number | null {
+function getSkippableSeekTime(state: State, to: SeekTarget): number | null {
   if (typeof to !== 'object' || !('at' in to)) return null;
   const { instant, request } = state;
   const horizon = getQuestionHorizon(state);

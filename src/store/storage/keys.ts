@@ -254,7 +254,10 @@ const KINDS = {
 
   /** By assignment. The name that was last entered, and the index of the open lab. */
   student: json('orrery.labs student ', 'setting', object({ student: text }, { current: count })),
-  /** By assignment and seed. The written answer for each lab. */
+  /**
+   * By assignment and seed. The written answer for each lab. `guideAnswers` has the same prefix, so
+   * neither kind can be listed.
+   */
   homeworkAnswers: json(
     'orrery.labs answers ',
     'work',

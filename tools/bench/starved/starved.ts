@@ -18,7 +18,7 @@ export async function benchStarved(divisor: number, dist = 'dist'): Promise<Benc
   const resultFile = join(folder, 'results.json');
   const server = await startThrottledServer(dist, UNTHROTTLED);
   try {
-    // The student who plays the hour needs Playwright's test runner.
+    // The script that plays the hour needs Playwright's test runner.
     const runner = spawn('npx', ['playwright', 'test', '-c', 'tools/bench/starved'], {
       stdio: ['ignore', process.stderr, process.stderr],
       env: {
