@@ -222,7 +222,8 @@ export class InProcessPlayer implements Player {
     request: Queries[Q]['request'],
   ): Promise<Queries[Q]['response']> {
     const run = this.requireRun();
-    if (WHOLE_RUN_QUERIES.has(name) || FUTURE_QUERIES.has(name)) {
+    const hidesFuture = name === 'charts' && (request as Queries['charts']['request']).hidesFuture;
+    if (WHOLE_RUN_QUERIES.has(name) || (FUTURE_QUERIES.has(name) && !hidesFuture)) {
       run.require();
       this.background?.resume();
     }

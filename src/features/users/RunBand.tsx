@@ -9,7 +9,12 @@ import { askWhy, askWhyOnceDiagnosed } from '../../store/actions/diagnosis';
 import { closeCharts, showMainPanel, showsCharts } from '../../store/panelSelectors';
 import { chartTexts } from '../../views/metrics/chartTexts';
 import { useTimeAxis } from '../../views/metrics/timeAxis';
-import { canAskWhy, useChartsView, useDashedView } from '../../views/metrics/useChartsView';
+import {
+  canAskWhy,
+  useChartsView,
+  useDashedView,
+  useShowsFuture,
+} from '../../views/metrics/useChartsView';
 import { UsersBand } from './UsersBand';
 import { useUserTotals } from './useUserTotals';
 
@@ -27,6 +32,7 @@ export default function RunBand() {
   const { from, to, stop } = useTimeAxis();
   const view = useChartsView(stop, NO_CHARTS);
   const other = useDashedView(stop, NO_CHARTS);
+  const showsFuture = useShowsFuture();
   const totals = useUserTotals();
 
   function showFailure(failure: FailedRequest): void {
@@ -42,7 +48,7 @@ export default function RunBand() {
   }
 
   return (
-    <UsersBand {...{ view, other, totals, from, to, cursor }} showsFuture onFailure={showFailure}>
+    <UsersBand {...{ view, other, totals, from, to, cursor, showsFuture }} onFailure={showFailure}>
       <button
         type="button"
         className="users-charts"

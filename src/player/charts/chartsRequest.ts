@@ -23,4 +23,6 @@ export interface ChartsRequest {
   readonly reveals?: boolean;
   /** Samples the run without the action that triggers the lab's outage. Requires `reveals`. */
   readonly withoutTrigger?: boolean;
+  /** The view ends at the cursor, so the rest of the run is not computed for it. */
+  readonly hidesFuture?: boolean;
 }

@@ -15,7 +15,7 @@ import { chartTexts } from './chartTexts';
 import { layoutCharts } from './layoutCharts';
 import { getAxisScale, getPlotRange } from './plotRange';
 import { useTimeAxis } from './timeAxis';
-import { canAskWhy, useChartsView, useDashedView } from './useChartsView';
+import { canAskWhy, useChartsView, useDashedView, useShowsFuture } from './useChartsView';
 
 /** Returns the ID that a click reports for a chart's title or, with `at`, for a restart marker. */
 function formatChartEntity({ name }: ChartSeries, at?: number): string {
@@ -32,6 +32,7 @@ export default function ChartsPanel({ instant, size }: PanelProps) {
   const lang = useOrreryState(({ view }) => view.lang);
   const scale = useOrreryState(({ view }) => getAxisScale(size.width, view.theme));
   const scenarioCharts = useOrreryState(({ run }) => run?.input.scenario.charts);
+  const showsFuture = useShowsFuture();
   const isUnsolvedLab = !useOrreryState(canAskWhy) && labRules !== undefined;
   // Hide the CoreDNS chart until the lab (a troubleshooting exercise) is solved. A lab lists that
   // chart only if CoreDNS is the cause, so showing it would give the answer away.
@@ -56,7 +57,7 @@ export default function ChartsPanel({ instant, size }: PanelProps) {
     lang,
     charts: view.charts,
     cursor: instant.at,
-    showsFuture: true,
+    showsFuture,
     getEntity: formatChartEntity,
   });
   // In a lab, the student cannot go back to the time in which its problem was set up.

@@ -19,6 +19,12 @@ const POLL_MS = 300;
  */
 export const canAskWhy = ({ diagnosis }: State) => diagnosis.problems !== null;
 
+/** An unsolved lab's charts stop at the cursor, as they do for someone who is on call. */
+export function useShowsFuture(): boolean {
+  const isLab = useOrrery().labRules !== undefined;
+  return useOrreryState((state) => !isLab || canAskWhy(state));
+}
+
 /**
  * Returns the chart data up to the time `stop`, or null while it loads. Without `names`, the worker
  * picks the charts, preferring those that vary. `at` is the time at which current values are read.
@@ -26,9 +32,16 @@ export const canAskWhy = ({ diagnosis }: State) => diagnosis.problems !== null;
 export function useChartsView(stop: number, names: readonly ChartName[] | undefined, at?: number) {
   const reveals = useOrreryState(canAskWhy);
   const until = useOrreryState(({ run }) => Math.min(stop, run?.computedUntil ?? 0));
-  const isComplete = useOrreryState(({ run }) => run?.isComplete === true);
-  const request = { until, names, reveals, ...(at !== undefined && { at }) };
-  const isSettled = useIsPaused() && isComplete;
+  const isGrowing = useOrreryState(({ run }) => !run?.isComplete && !run?.isIdle);
+  const hidesFuture = !useShowsFuture();
+  const request = {
+    until,
+    names,
+    reveals,
+    ...(at !== undefined && { at }),
+    ...(hidesFuture && { hidesFuture }),
+  };
+  const isSettled = useIsPaused() && !isGrowing;
   const intervalMs = isSettled ? 0 : POLL_MS;
   return useRunQuery('charts', request, { position: null, intervalMs }).data ?? null;
 }

@@ -118,6 +118,12 @@ describe('a playground that is computed on demand', () => {
     expect(later.length).toBeLessThan(5);
   });
 
+  test('is not computed further for charts that stop at the cursor', async () => {
+    const { player, rest } = await open(createInput());
+    await player.query('charts', { until: 5 * SECOND, hidesFuture: true });
+    expect((await rest()).isComplete).toBe(false);
+  });
+
   test('is computed whole for a view that shows its future', async () => {
     const { player, rest } = await open(createInput());
     await player.query('charts', { until: 5 * SECOND });

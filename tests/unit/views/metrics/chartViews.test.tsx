@@ -115,7 +115,7 @@ describe('the queries', () => {
   test.each([
     [{}, { until: 80e6, reveals: true }],
     [{ run: { computedUntil: 20e6 } }, { until: 20e6, reveals: true }],
-    [UNSOLVED_LAB, { until: 80e6, reveals: false }],
+    [UNSOLVED_LAB, { until: 80e6, reveals: false, hidesFuture: true }],
   ])('with %j, the samples are requested as %j', async (options, request) => {
     const { services, listRequests } = createRun(options);
     renderHook(() => useChartsView(80e6, ['dns'], CURSOR), null, services);
