@@ -34,6 +34,7 @@ function createMachine(name: 'a' | 'b', texts: Record<string, string>, daemons: 
   const files = Object.entries(texts).map(([path, text]) => [path, { kind: 'file', text }]);
   return {
     ...createNode(name),
+    release: {},
     os: { address: HOST_IPS[name], daemons },
     machine: { offSince: null, pods: new Map(), volumeData: { host: Object.fromEntries(files) } },
   };

@@ -52,7 +52,7 @@ test.each([
   ['3.6.9', { op: 'leaseTTL', id: 7, keys: true }, 'a privileged user'],
 ] as const)('etcd %s allows %j to %s', (release, request, caller) => {
   const errors = [null, TOKEN].map((token) =>
-    checkAccess(STORE, request as unknown as KvRequest, token, release),
+    checkAccess(STORE, request as unknown as KvRequest, token, { release }),
   );
   expect(errors).toEqual(ERRORS[caller]);
 });
@@ -67,7 +67,7 @@ test.each([
   'etcd %s checks that a permission from %j to %j covers a key',
   (release, key, end, error) => {
     const request: KvRequest = { op: 'authGrantPerm', role: 'dev', perm: 'READ', key, end };
-    expect(checkAccess(EMPTY_STORE, request, null, release)).toEqual(error);
+    expect(checkAccess(EMPTY_STORE, request, null, { release })).toEqual(error);
   },
 );
 

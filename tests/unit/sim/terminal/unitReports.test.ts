@@ -37,7 +37,7 @@ test.each<[state: string, files: FileTree]>([
   ['disabled', toFiles({ [PATH]: INSTALLABLE })],
   ['enabled', { ...toFiles({ [PATH]: INSTALLABLE }), ...LINK }],
 ])('a unit file is %s', (state, files) => {
-  expect(getFileState(files, 'db')).toBe(state);
+  expect(getFileState({ ...createMachine({}), files }, 'db')).toBe(state);
 });
 
 test.each([
@@ -75,9 +75,14 @@ test.each<[unit: Partial<Unit>, status: RegExp, properties: string]>([
 ])('status and show of the unit %j', (change, status, properties) => {
   const db = createService(change);
   expect(formatStatus(createMachine({ db }), 'db', 0, new ToolBench().io)).toMatch(status);
-  expect(formatProperties('db', db, {}, parse('-p', 'MainPID,Result,SubState', '--value'))).toBe(
-    properties,
-  );
+  expect(
+    formatProperties(
+      'db',
+      db,
+      createMachine({ db }),
+      parse('-p', 'MainPID,Result,SubState', '--value'),
+    ),
+  ).toBe(properties);
 });
 
 test.each([
