@@ -87,7 +87,7 @@ test.each([
     expect(row.doubts).toEqual(isDoubted ? [expect.stringMatching(/^maps: .*engine 17/)] : []);
     expect(row.labs[0].doubt !== undefined).toBe(isDoubted);
     const [head, line] = formatGradesCsv(table).trim().split('\r\n');
-    expect(head).toMatch(/,"?doubt"?$/);
+    expect(head?.endsWith(',doubt')).toBe(isDoubted);
     expect(line?.includes('engine 17')).toBe(isDoubted);
   },
 );

@@ -33,6 +33,7 @@ export interface GradeTable {
 export function formatGradesCsv({ assignment, labs, rows, site }: GradeTable): string {
   const goalCount = labs.flatMap(({ goals }) => goals).length;
   const labsWithQuestion = assignment.question ? labs : [];
+  const hasDoubts = rows.some((row) => listDoubts(row, 'en').length > 0);
   const head = [
     ...['student', 'status', 'labs passed', 'labs', 'goals met', 'goals'],
     ...['reason', 'source', 'submitted with'],
@@ -40,7 +41,7 @@ export function formatGradesCsv({ assignment, labs, rows, site }: GradeTable): s
     ...['sender id', 'sender name', 'points'],
     ...labs.map(({ id }) => `${id} points`),
     ...labsWithQuestion.map(({ id }) => `${id} answer`),
-    'doubt',
+    ...(hasDoubts ? ['doubt'] : []),
   ];
   const body = rows.map((row) => [
     row.student,
@@ -60,7 +61,7 @@ export function formatGradesCsv({ assignment, labs, rows, site }: GradeTable): s
     String(getTotal(row) ?? ''),
     ...labs.map((_, i) => String(listKnownPoints(row)[i] ?? '')),
     ...labsWithQuestion.map((_, i) => row.labs[i]?.answer ?? ''),
-    listDoubts(row, 'en').join('; '),
+    ...(hasDoubts ? [listDoubts(row, 'en').join('; ')] : []),
   ]);
   return toCsv([head, ...body]);
 }
