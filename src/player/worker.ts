@@ -158,6 +158,7 @@ async function prefetchModules(): Promise<void> {
     import('./transcript'),
     import('./completion'),
     import('./lessonWarnings'),
+    import('./undatedCommands'),
     import('./scenarioChecks'),
     import('./findWorker'),
     import('./whatIf'),

@@ -43,8 +43,8 @@ export async function storeStart({ scenario, key, until, name }: PlannedStart): 
     until,
     events,
     worlds,
-    digests,
     samples: sampleLog.slots.flatMap(({ world, at }) => (world ? readSample(world, at) : [])),
+    digests,
   };
   const graph = encodeGraph(start, createVocabulary(firstWorld.network.linkBetween));
   const json: StoredStartJson = { name, graph };
