@@ -276,12 +276,16 @@ test("a run's link shows the frame's shape until its page has loaded", async ({ 
   await expect(page.locator('.skeleton')).toHaveCount(0);
 });
 
-test('an untouched home page makes under 50 requests', async ({ page }) => {
+// Korean needs more font files than English.
+test('an untouched home page makes under 50 requests', async ({ browser }) => {
+  const page = await browser.newPage({ locale: 'ko', serviceWorkers: 'block' });
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));
+  // The last thing that a visit does by itself. Whatever it prefetched would follow at once.
+  const registration = page.waitForEvent('console', (it) => /Service Worker/.test(it.text()));
   await open(page, '');
-  // The last thing that a visit loads by itself. Whatever it prefetched would follow at once.
-  await expect.poll(() => requested.some((url) => /\/prefetch-/.test(url))).toBe(true);
+  await registration;
   await page.waitForTimeout(2_000);
   expect(requested.length, requested.join('\n')).toBeLessThan(50);
+  await page.close();
 });

@@ -50,6 +50,21 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
   },
   // The only figure that is made of many small modules which Explore's panels import too.
   { name: 'RingFigure', paths: ['src/views/etcd/RingFigure.tsx'] },
+  // What the home page shares with the course's pages.
+  {
+    name: 'contents',
+    paths: [
+      'src/features/home/HomeBar.tsx',
+      'src/features/home/Doors.tsx',
+      'src/features/home/LessonProgress.tsx',
+      'src/features/catalog/DigestsFailure.tsx',
+    ],
+  },
+  // Every visit loads these once it is idle.
+  {
+    name: 'offline',
+    paths: ['src/features/offline/OfflineStatus.tsx', 'src/features/offline/prefetch.ts'],
+  },
   // Rarely fetched, and a few files take less of the offline copy than one for each lab and lesson.
   {
     name: 'earlier.revisions',
