@@ -15,16 +15,24 @@ export function prefetchWhenPresenting(store: Store, waitForIdle: () => Promise<
     const isAllFetched = await prefetchLazyModules(waitForIdle);
     if (!isAllFetched) addEventListener('online', () => void prefetch(), { once: true });
   }
-  function check(): void {
-    if (!isPresenterWindow(store.getState().view)) return;
+  function start(): void {
     unsubscribe();
+    removeEventListener('keydown', onKeyDown, true);
     if (offlineStatusStore.getState() !== 'ready') void prefetch();
   }
-  const unsubscribe = store.subscribe(check);
-  check();
+  function checkView(): void {
+    if (isPresenterWindow(store.getState().view)) start();
+  }
+  /** A clicker's button gives a lecture away, also if nobody has chosen Present. */
+  function onKeyDown({ key }: KeyboardEvent): void {
+    if (key === 'PageDown' && store.getState().place.page === 'lesson') start();
+  }
+  const unsubscribe = store.subscribe(checkView);
+  addEventListener('keydown', onKeyDown, true);
+  checkView();
 }
 
 function isPresenterWindow(view: View): boolean {
   if (view.role !== 'own') return view.role === 'speaker' || view.role === 'mirror';
-  return isPresented(view) || view.classroom !== null;
+  return isPresented(view) || view.theme === 'projector' || view.classroom !== null;
 }
