@@ -126,10 +126,13 @@ export function createRunLoop(deps: RunLoopDeps): RunLoop {
   const actor = createActor(
     createRunMachine({
       getRequest,
-      isTargetComputed() {
-        const state = store.getState();
-        const { target } = state.request;
-        return !target || getTimeToCompute(state, target.to, getSeekLimit(state, target)) === null;
+      isTargetComputed: () => getMissingTime(store.getState()) === null,
+      requestComputing() {
+        // A frame that was on its way can take the cursor past the last known event, so that a
+        // step needs more of the run than it did when it was requested.
+        const [{ target }, ahead] = [getRequest(), getMissingTime(store.getState())];
+        if (target !== null && ahead !== null && ahead > (target.ahead ?? 0))
+          changeRequest(store, { target: { ...target, ahead } });
       },
       open,
       seek,
@@ -202,6 +205,12 @@ function getEventType({ request, run }: State, before: State) {
   if (request.failure !== null) return 'FAIL';
   if (request.run === null) return run === null ? 'CLOSE' : 'CHANGE';
   return request.run.change === before.request.run?.change ? 'CHANGE' : 'OPEN';
+}
+
+/** Returns the time up to which the run has yet to be computed for the requested target. */
+function getMissingTime(state: State): number | null {
+  const { target } = state.request;
+  return target && getTimeToCompute(state, target.to, getSeekLimit(state, target));
 }
 
 function getSeekLimit(state: State, { isOpening }: RequestedTarget): number | undefined {

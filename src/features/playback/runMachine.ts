@@ -22,6 +22,8 @@ type RunEvent =
 export interface RunWork {
   getRequest(): RunRequest;
   isTargetComputed(): boolean;
+  /** Records in the request how far the run must be computed, which makes the player do so. */
+  requestComputing(): void;
   open(signal: AbortSignal): Promise<void>;
   seek(signal: AbortSignal): Promise<void>;
   preview(signal: AbortSignal): Promise<void>;
@@ -58,7 +60,10 @@ export function createRunMachine(work: RunWork) {
       advance: createJob<CursorMove>(work.advance),
       clock: fromCallback(() => work.startClock()),
     },
-    actions: { replacePlayer: () => work.replacePlayer() },
+    actions: {
+      replacePlayer: () => work.replacePlayer(),
+      requestComputing: () => work.requestComputing(),
+    },
   }).createMachine({
     id: 'run',
     initial: 'closed',
@@ -76,7 +81,7 @@ export function createRunMachine(work: RunWork) {
         ],
       },
       paused: { on: { CHANGE: 'deciding' } },
-      computing: { on: { CHANGE: 'deciding', PREVIEW: 'previewing' } },
+      computing: { entry: 'requestComputing', on: { CHANGE: 'deciding', PREVIEW: 'previewing' } },
       // A frame holds only the changes since the previous one, so none may be dropped: the states
       // that wait for a frame ignore CHANGE, and look at the request again afterward.
       previewing: { tags: 'moving', invoke: { src: 'preview', onDone: 'deciding' } },
