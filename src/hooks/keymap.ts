@@ -366,7 +366,7 @@ interface FocusedElement {
  */
 export function useKeyboard<C>(
   find: CommandFinder<C>,
-  run: (command: C) => void,
+  run: (command: C, isRepeat: boolean) => void,
   allowsCharacters: boolean,
   priority: 'first' | 'last' = 'last',
 ): void {
@@ -381,7 +381,7 @@ export function useKeyboard<C>(
       if (command === null) return;
       event.preventDefault();
       // The repeats of a held key must not pile up, and go on after its release.
-      if (!event.repeat || !session?.isBusy()) run(command);
+      if (!event.repeat || !session?.isBusy()) run(command, event.repeat);
     }
     window.addEventListener('keydown', onKey, priority === 'first');
     return () => window.removeEventListener('keydown', onKey, priority === 'first');

@@ -57,7 +57,6 @@ function declareWalks(id: string): void {
           // animation and not advance.
           await reduceMotion(page);
           await open(page, `#/s/${id}?lang=${lang}&theme=${theme}`);
-          // Keys do not advance before the first scene has loaded.
           await expect(page.locator('.picture [data-entity]').first()).toBeAttached();
           const keys = getStepKeys(id);
           const faults: string[] = [];
@@ -241,8 +240,6 @@ test('a step plays by itself and reveals its sentence clause by clause', async (
   await open(page, '#/s/first-election?lang=en');
   await expect(next(page)).toHaveClass(/primary/);
   await next(page).click();
-  // Next is ignored until the step has appeared.
-  await expect(sentence(page)).toHaveAttribute('data-step', '2');
   await next(page).click();
   await expect(next(page)).toHaveText('Show me');
   // One clause is gray for less than a second, which an assertion's polling can miss.

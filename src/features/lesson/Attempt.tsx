@@ -1,7 +1,7 @@
 /** Plays an attempt at the lesson's task in its figure, and gives the answer that the run confirms. */
 
 import './whatIf.css';
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useRunQuery } from '../../hooks/useRunQuery';
 import { renderNarration } from '../../player/narration';
@@ -52,6 +52,8 @@ export default function Attempt({ summary, index, hasNextLesson }: Props) {
   const [showsLesson, setShowsLesson] = useState(false);
   const lastStep = useOrreryState((state) => (state.run?.input.scenario.lesson.length ?? 1) - 1);
   const nextIndex = summary.actions.findIndex((button, i) => i > index && isAttempt(button));
+  /** Whether "Show me" was pressed while the attempt was being computed. */
+  const startsAtEnd = useRef(false);
   const context = useMemo((): LessonContextValue => {
     const { playbackStore } = outer.lessonPlayback;
     const scene =
@@ -71,8 +73,9 @@ export default function Attempt({ summary, index, hasNextLesson }: Props) {
       requestAnimationFrame(() => document.getElementById('stage')?.focus({ preventScroll: true }));
     }
     function next(): void {
-      if (run === null) return;
-      if (scene !== null && playback.playbackStore.getState().state !== 'over') playback.finish();
+      if (run === null) startsAtEnd.current = true;
+      else if (scene !== null && playback.playbackStore.getState().state !== 'over')
+        playback.finish();
       else if (nextIndex >= 0) playbackStore.setState({ whatIf: nextIndex });
       else if (containerRef) back();
       else outer.lessonNavigation.next();
@@ -83,7 +86,10 @@ export default function Attempt({ summary, index, hasNextLesson }: Props) {
     };
   }, [store, outer, run, lastStep, nextIndex, containerRef, showsLesson]);
   useEffect(() => {
-    if (run !== null && run !== 'failed') context.lessonPlayback.showStep(lastStep, 'playing');
+    if (run !== null && run !== 'failed') {
+      context.lessonPlayback.showStep(lastStep, startsAtEnd.current ? 'ended' : 'playing');
+      startsAtEnd.current = false;
+    }
     return context.lessonPlayback.close;
   }, [context, run, lastStep]);
   const lang = useOrreryState(({ view }) => view.lang);

@@ -103,7 +103,8 @@ function StepButtons() {
   const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
   const { lessonNavigation, lessonPlayback } = useLessonContext();
   const state = useLessonPlaybackState((playback) => playback.state);
-  const isFirst = useLessonPlaybackState((playback) => playback.step <= 0);
+  const isFirst = useOrreryState(({ place }) => place.page !== 'lesson' || place.step <= 0);
+  const isOpening = useOrreryState(({ playback }) => playback.state === 'loading');
   const isLast =
     useOrreryState(({ run }) => run?.input.scenario.lesson.length) ===
     useLessonPlaybackState((playback) => playback.step);
@@ -170,7 +171,7 @@ function StepButtons() {
       <button
         type="button"
         className={`btn next ${state === 'over' && !isQuestionOpen && !hasNoNext ? 'primary' : ''}`}
-        disabled={state === 'coming' || (hasNoNext && state === 'over')}
+        disabled={(isOpening && state === 'coming') || (hasNoNext && state === 'over')}
         onClick={lessonNavigation.next}
         aria-label={nextLabel}
         aria-busy={isLate}

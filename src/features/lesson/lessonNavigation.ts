@@ -51,12 +51,16 @@ export function createLessonNavigation(
     return place.page === 'lesson' ? place.step : 0;
   }
 
+  function getLastStep(): number {
+    const scenario = getScenario();
+    return scenario === null ? 0 : scenario.lesson.length - (scenario.summary === null ? 1 : 0);
+  }
+
   function showStep(step: number, isReturn = false): void {
     const scenario = getScenario();
     const { place } = store.getState();
     if (place.page !== 'lesson' || scenario === null) return;
-    const lastStep = scenario.lesson.length - (scenario.summary === null ? 1 : 0);
-    if (step > lastStep) {
+    if (step > getLastStep()) {
       // Only a summary tells the user that Next will leave the lesson.
       if (isFoundRun(store.getState())) goToPreviousPage(store);
       else if (scenario.summary === null) lessonPlayback.finish();
@@ -85,11 +89,9 @@ export function createLessonNavigation(
     return true;
   }
 
-  function goForward(): boolean {
+  function goForward(mayLeave: boolean): boolean {
     const step = getCurrentStep();
-    const { step: shownStep, state } = playbackStore.getState();
-    // Ignore Next until the requested step has appeared, so that extra presses do not skip steps.
-    if (shownStep !== step) return true;
+    const { state } = playbackStore.getState();
     const lessonStep = getScenario()?.lesson[step];
     const isAwaitingFeedback = lessonStep !== undefined && awaitFeedback(step);
     const isAnswer =
@@ -98,26 +100,58 @@ export function createLessonNavigation(
     // Next first finishes the animation if it ends in a question, an answer or a verdict.
     if (isAwaitingFeedback || (hasPendingReveal && state !== 'over')) lessonPlayback.finish();
     else if (isAtPartEdge(store.getState(), 1)) return false;
-    else showStep(step + 1);
+    else if (mayLeave || step < getLastStep()) showStep(step + 1);
     return true;
   }
 
-  function goBack(): boolean {
+  function goBack(mayLeave: boolean): boolean {
     if (isAtPartEdge(store.getState(), -1)) return false;
-    if (getCurrentStep() === 0) goToPreviousPage(store);
+    if (mayLeave && getCurrentStep() === 0) goToPreviousPage(store);
     showStep(getCurrentStep() - 1, true);
     return true;
   }
 
+  /** What Next does depends on the step's animation, so presses wait for `awaitedStep` to appear. */
+  let earlyPresses: Direction[] = [];
+  let awaitedStep = 0;
+  const isStepShown = () => playbackStore.getState().step === getCurrentStep();
+
+  function move(direction: Direction): boolean {
+    if (earlyPresses.length === 0 && direction < 0) return goBack(true);
+    if (earlyPresses.length === 0 && isStepShown()) return goForward(true);
+    // While another run opens, the store still holds the lesson before it.
+    if (store.getState().request.run !== null) return true;
+    awaitedStep = getCurrentStep();
+    earlyPresses.push(direction);
+    return true;
+  }
+
+  /** An early press never leaves the lesson or a talk's part, whose end the user has yet to see. */
+  function applyEarlyPresses(): void {
+    const { place, request } = store.getState();
+    if (place.page !== 'lesson' || place.step !== awaitedStep || request.run !== null)
+      earlyPresses = [];
+    while (earlyPresses.length > 0 && isStepShown()) {
+      if (earlyPresses.shift() === 1) goForward(false);
+      else goBack(false);
+      awaitedStep = getCurrentStep();
+    }
+  }
+  // The playback starts a step's animation only after it has stored the step.
+  playbackStore.subscribe(() => earlyPresses.length > 0 && queueMicrotask(applyEarlyPresses));
+
   return {
     next() {
-      if (!goForward()) requestActivityExit(store, 1);
+      if (!move(1)) requestActivityExit(store, 1);
     },
     back() {
-      if (!goBack()) requestActivityExit(store, -1);
+      if (!move(-1)) requestActivityExit(store, -1);
     },
-    move: (direction) => (direction > 0 ? goForward() : goBack()),
-    goTo: (step) => showStep(step),
+    move,
+    goTo(step) {
+      earlyPresses = [];
+      showStep(step);
+    },
     answer(guess) {
       const step = getCurrentStep();
       // The previous step's options stay visible until the next step has loaded; ignore them.

@@ -79,7 +79,8 @@ export function createLessonPlayback({
   const loop = createDrawingLoop(clock, (seconds) =>
     setPosition(playbackStore.getState().millis + Math.min(seconds, MAX_FRAME_SECONDS) * 1_000),
   );
-  let latestRequestId = 0;
+  /** What the user has asked of the step that is loading; null if none is. */
+  let earlyCommands: (() => void)[] | null = null;
   let syncTarget: SyncTarget | null = null;
 
   const getSteps = () => store.getState().run?.input.scenario.lesson ?? [];
@@ -107,13 +108,14 @@ export function createLessonPlayback({
   }
 
   async function showStep(step: number, start: StepStart): Promise<void> {
-    latestRequestId += 1;
-    const requestId = latestRequestId;
+    const commands: (() => void)[] = [];
+    earlyCommands = commands;
     loop.stop();
     const steps = getSteps();
     const sceneStep = Math.min(step, steps.length - 1);
     const scene = await loadScene(sceneStep);
-    if (requestId !== latestRequestId) return;
+    if (earlyCommands !== commands) return;
+    earlyCommands = null;
     // The summary shows the last step's final frame.
     const isEnd = step > sceneStep;
     const film =
@@ -134,6 +136,7 @@ export function createLessonPlayback({
     });
     if (!isOver) loop.start();
     applySyncTarget();
+    for (const command of commands) command();
     // Prefetch the next step.
     if (sceneStep + 1 < steps.length) void loadScene(sceneStep + 1);
   }
@@ -176,24 +179,31 @@ export function createLessonPlayback({
     }
   }
 
+  function toggle(): void {
+    const { state, millis } = playbackStore.getState();
+    if (state === 'playing') pause();
+    else if (state === 'paused' && !store.getState().view.reducedMotion) play(millis);
+    else replay();
+  }
+
+  /** A command that comes while a step loads is meant for that step, not for the one on screen. */
+  function deferWhileLoading(command: () => void): () => void {
+    return () => (earlyCommands === null ? command() : void earlyCommands.push(command));
+  }
+
   return {
     playbackStore,
     showStep: (step, start) => void showStep(step, start),
-    replay,
-    toggle() {
-      const { state, millis } = playbackStore.getState();
-      if (state === 'playing') pause();
-      else if (state === 'paused' && !store.getState().view.reducedMotion) play(millis);
-      else replay();
-    },
-    pause,
-    finish: () => setPosition(Number.POSITIVE_INFINITY),
+    replay: deferWhileLoading(replay),
+    toggle: deferWhileLoading(toggle),
+    pause: deferWhileLoading(pause),
+    finish: deferWhileLoading(() => setPosition(Number.POSITIVE_INFINITY)),
     syncTo(target) {
       syncTarget = target;
       applySyncTarget();
     },
     close() {
-      latestRequestId += 1;
+      earlyCommands = null;
       loop.stop();
     },
   };

@@ -15,7 +15,11 @@ export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
   const { lessonPlayback, lessonNavigation } = useLessonContext();
   const letterKeys = useOrreryState(({ view }) => view.letterKeys);
   const handleCommand = useCallback(
-    (command: LessonCommand) => {
+    (command: LessonCommand, isRepeat: boolean) => {
+      // The repeats of a held key must not pile up behind a step that is loading.
+      const { place } = store.getState();
+      const { step } = lessonPlayback.playbackStore.getState();
+      if (isRepeat && place.page === 'lesson' && place.step !== step) return;
       switch (command) {
         case 'next':
           if (stage && shouldOpenDial(store, lessonPlayback.playbackStore.getState()))

@@ -5,6 +5,7 @@ import { buildSegments, findSegmentIndex } from '../../../../src/features/playba
 import type { Orrery } from '../../../../src/hooks/useOrrery';
 import type { LessonScene } from '../../../../src/player/types';
 import type { LessonStep } from '../../../../src/scenario/types';
+import { turnToLessonStep } from '../../../../src/store/actions/navigation';
 import type { LoadedRun } from '../../../../src/store/loadedRun';
 import { changeView, createOrreryStore } from '../../../../src/store/store';
 import { createScene } from '../../../support/scene';
@@ -92,11 +93,52 @@ function openLesson(
 }
 
 describe('a lesson', () => {
-  test('does not advance before its first step has appeared', async () => {
+  test('takes a Next that comes before its first step has appeared', async () => {
     const { moves, arrive, shown } = openLesson();
     moves.next();
     await arrive();
     expect(shown().step).toBe(0);
+    await arrive();
+    expect(shown().step).toBe(1);
+  });
+
+  test('ends alike whether or not each press waits for its step', async () => {
+    async function play(presses: string, isPatient: boolean) {
+      const page = openLesson();
+      let arrived: unknown;
+      async function follow() {
+        while (arrived !== page.store.getState().place) {
+          arrived = page.store.getState().place;
+          await page.arrive();
+        }
+      }
+      for (const press of presses) {
+        if (isPatient) await follow();
+        page.moves[press === '>' ? 'next' : 'back']();
+      }
+      await follow();
+      return [page.shown().step, page.shown().state, page.store.getState().guesses];
+    }
+    for (const presses of ['>>', '>>>', '>>>>>>', '>><', '>>><>', '><>>'])
+      expect(await play(presses, false), presses).toEqual(await play(presses, true));
+  });
+
+  test('drops early presses when another step is chosen', async () => {
+    const page = openLesson();
+    page.moves.next();
+    turnToLessonStep(page.store, 3, false);
+    await page.arrive();
+    expect(page.store.getState().place).toMatchObject({ step: 3 });
+  });
+
+  test('pauses the step that is loading, not the one before it', async () => {
+    const page = openLesson();
+    await page.arrive();
+    page.moves.next();
+    const arrival = page.arrive();
+    page.screening.toggle();
+    await arrival;
+    expect([page.shown().step, page.shown().state, page.isTicking()]).toEqual([1, 'paused', false]);
   });
 
   test('plays a step on arrival, requests no frames afterwards, and can replay it', async () => {
@@ -130,12 +172,12 @@ describe('a lesson', () => {
     expect(page.hasEnded()).toBe(1);
   });
 
-  test('queues one key press while a step is loading, and drops the others', async () => {
+  test('follows early presses as far as its summary, and no further', async () => {
     const page = openLesson(undefined, {}, [lesson[0], lesson[0], lesson[0], lesson[0]] as never);
     await page.arrive();
     for (let i = 0; i < 9; i += 1) page.moves.next();
-    await page.arrive();
-    expect(page.shown()).toMatchObject({ step: 1, state: 'playing' });
+    for (let i = 0; i < 4; i += 1) await page.arrive();
+    expect([page.shown().step, page.hasEnded()]).toEqual([4, 0]);
   });
 
   test('accepts one guess while the answer is loading, and does not skip to the next lesson', async () => {
@@ -184,8 +226,10 @@ describe('a lesson', () => {
       page.moves.next();
       if (!hasBegun) page.moves.next();
       await page.arrive();
-      expect(page.shown()).toMatchObject({ step: 2, state: 'playing' });
-      page.moves.next();
+      if (hasBegun) {
+        expect(page.shown()).toMatchObject({ step: 2, state: 'playing' });
+        page.moves.next();
+      }
       expect(page.shown()).toMatchObject({ step: 2, state: 'over' });
       page.moves.next();
       await page.arrive();
