@@ -112,7 +112,10 @@ export function UndoButton() {
   const buttons = useOrreryState(selectChallengeButtons);
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
-  const last = useOrreryState(({ branches }) => branches.past.at(-1));
+  // An action can be undone before the player has answered.
+  const last = useOrreryState(({ request, branches }) =>
+    (request.run?.branches ?? branches).past.at(-1),
+  );
   const { undo, undoName } = branchTexts[lang];
   const label = last
     ? undo(describeBranchEdit(last.edit, last.branchSet.list, lang, buttons))

@@ -18,7 +18,10 @@ interface Props {
   onPress(event: MouseEvent): void;
 }
 
-/** A disabled button stays focusable, so keyboard users keep their place. */
+/**
+ * A disabled button stays focusable, so keyboard users keep their place. It reports presses too,
+ * because a command that is under way may be about to enable it.
+ */
 export function IconButton({ name, icon, isDisabled = false, onPress }: Props) {
   return (
     <button
@@ -27,7 +30,7 @@ export function IconButton({ name, icon, isDisabled = false, onPress }: Props) {
       aria-label={name}
       title={name}
       aria-disabled={isDisabled}
-      onClick={isDisabled ? undefined : onPress}
+      onClick={onPress}
     >
       <svg viewBox="-17 -17 34 34" width="34" height="34" aria-hidden="true">
         <path d={ICONS[icon]} />

@@ -27,7 +27,7 @@ const NO_MILESTONES: Milestones = { rows: [], busyTimes: [] };
 
 /** With `isEven`, the line is the time axis of the Users band. */
 export function RunScrubber({ isEven }: { readonly isEven: boolean }) {
-  const { session, labRules } = useOrrery();
+  const { store, session, labRules } = useOrrery();
   const { at, eventCount, end } = useOrreryState(({ instant }) => instant);
   const { lang, theme } = useOrreryState(({ view }) => view);
   const bookmarks = useOrreryState(({ marks }) => marks.bookmarks);
@@ -40,6 +40,13 @@ export function RunScrubber({ isEven }: { readonly isEven: boolean }) {
   const [box, size] = useSize<HTMLDivElement>();
   const width = size?.width || 500;
   const count = Math.max(MIN_MILESTONES, Math.floor(width / LABEL_WIDTHS[theme]));
+  function step(findTime: (from: number) => number, isRepeat: boolean): void {
+    // The repeats of a held key must not pile up.
+    if (isRepeat && session.isBusy()) return;
+    void session.enqueue((turn) =>
+      turn.pauseAndSeek({ at: findTime(store.getState().instant.at) }),
+    );
+  }
   return (
     <div className="tl-line" ref={box}>
       <Scrubber
@@ -54,6 +61,7 @@ export function RunScrubber({ isEven }: { readonly isEven: boolean }) {
         evenFrom={isEven ? from : undefined}
         hidesFuture={stop < end.at}
         onSeek={session.pauseAndSeek}
+        onStep={step}
         onScrub={(phase, to) => scrubRun(session, phase, to)}
       />
     </div>

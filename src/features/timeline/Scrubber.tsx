@@ -37,6 +37,8 @@ export interface ScrubberProps {
   readonly lang: Lang;
   onScrub(phase: ScrubPhase, at: number): void;
   onSeek(target: SeekTarget): void;
+  /** `findTime` takes the cursor's time once earlier commands have ended, and returns where to go. */
+  onStep(findTime: (from: number) => number, isRepeat: boolean): void;
 }
 
 /** A click this near a milestone's dot, or on its label above the line, goes to the milestone. */
@@ -85,11 +87,11 @@ export function Scrubber(props: ScrubberProps) {
     if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
     event.preventDefault();
     event.stopPropagation();
-    const target =
-      event.key === 'ArrowUp'
-        ? (milestones[passed.length]?.at ?? stop)
-        : (passed.findLast((milestone) => milestone.at < at)?.at ?? 0);
-    onSeek({ at: target });
+    const findNext = (from: number) =>
+      milestones.find((milestone) => milestone.at > from)?.at ?? Math.max(from, stop);
+    const findPrevious = (from: number) =>
+      milestones.findLast((milestone) => milestone.at < from)?.at ?? 0;
+    props.onStep(event.key === 'ArrowUp' ? findNext : findPrevious, event.repeat);
   }
 
   const position = texts.position(formatSecondsNumber(at), formatCurrentEvent(eventCount, lang));

@@ -87,13 +87,17 @@ function PlaybackButtons() {
   const isAtQuestion = useOrreryState(
     (state) => state.instant.at >= (getQuestionHorizon(state) ?? Number.POSITIVE_INFINITY),
   );
+  // The position on screen is outdated while a command is under way.
+  const acceptsPress = (isDisabled: boolean) => !isDisabled || session.isBusy();
   // Alt steps through every event, as it does with the arrow keys.
   const renderStep = (target: 'next' | 'previous', isDisabled: boolean) => (
     <IconButton
       name={texts[target]}
       icon={target}
       isDisabled={isDisabled}
-      onPress={({ altKey }) => session.pauseAndSeek(altKey ? `${target}Raw` : target)}
+      onPress={({ altKey }) =>
+        acceptsPress(isDisabled) && session.pauseAndSeek(altKey ? `${target}Raw` : target)
+      }
     />
   );
   return (
@@ -103,7 +107,7 @@ function PlaybackButtons() {
         name={isAtQuestion ? texts.answerFirst : texts[icon]}
         icon={icon}
         isDisabled={isAtQuestion}
-        onPress={icon === 'pause' ? session.pause : session.play}
+        onPress={() => acceptsPress(isAtQuestion) && session[icon]()}
       />
       {renderStep('next', isAtEnd || isAtQuestion)}
     </fieldset>
