@@ -39,10 +39,10 @@ interface RunReport {
 export interface Preview {
   readonly orrery: Orrery;
   /**
-   * Replaces the previewed document, staying at the same step. Resolves to null if a newer document
-   * arrived before the run finished.
+   * Replaces the previewed document, staying at the same step. Resolves to null if `signal`
+   * aborts before the run has finished.
    */
-  show(parsed: ParsedDraft): Promise<RunReport | null>;
+  show(parsed: ParsedDraft, signal: AbortSignal): Promise<RunReport | null>;
   /** Goes to the 0-based step being edited. Null leaves the lesson where it is. */
   goTo(step: number | null): void;
   close(): void;
@@ -51,7 +51,6 @@ export interface Preview {
 function createPreview(page: Orrery): Preview {
   const store = createNestedStore(page.store, SETTING_KEYS);
   const session = createSession({ store, createPlayer, clock: browserClock, onLessonStop() {} });
-  let latestRequestId = 0;
   /** May be a step that has been typed but is not in the run yet. */
   let editedStep: number | null = null;
 
@@ -102,15 +101,14 @@ function createPreview(page: Orrery): Preview {
 
   return {
     orrery: { ...page, store, session, containerRef: createRef() },
-    async show({ scenario, document }) {
-      const requestId = ++latestRequestId;
+    async show({ scenario, document }, signal) {
       const route = { kind: 'custom', document } as const;
       const { openOptions } = await resolveLink(
         { link: { route, view: {} }, problems: [] },
         '',
         page.library,
       );
-      if (requestId !== latestRequestId || openOptions === null) return null;
+      if (signal.aborted || openOptions === null) return null;
       const step = getStep();
       const { playback, instant, run } = store.getState();
       // Replace a player that has crashed or grown too large.
@@ -122,13 +120,13 @@ function createPreview(page: Orrery): Preview {
         rewordRun(store, openOptions.input);
       if (store.getState().run?.input !== openOptions.input)
         await session.open({ ...openOptions, comparedBranchName: null, moment: 'start' });
-      if (requestId !== latestRequestId) return null;
+      if (signal.aborted) return null;
       // After an edit, show the end of the step with its question instead of replaying the
       // animation.
       showStep(scenario, editedStep ?? step ?? 0, step !== null, route);
       await session.waitUntilComputed();
-      const report = requestId === latestRequestId ? await buildRunReport(store.getState()) : null;
-      return requestId === latestRequestId ? report : null;
+      const report = signal.aborted ? null : await buildRunReport(store.getState());
+      return signal.aborted ? null : report;
     },
     goTo(step) {
       const scenario = store.getState().run?.input.scenario;
@@ -137,7 +135,6 @@ function createPreview(page: Orrery): Preview {
       editedStep = step;
     },
     close() {
-      latestRequestId += 1;
       session.close();
       showPage(store, { page: 'opening' });
       editedStep = null;
@@ -231,14 +228,18 @@ export function usePreview(
   // biome-ignore lint/correctness/useExhaustiveDependencies: `documentJson` identifies the document, and the verdict depends on `lang`
   useEffect(() => {
     if (preview === null) return;
+    const controller = new AbortController();
     async function show(): Promise<void> {
       const { read: latestDraft } = latest.current;
-      const report = latestDraft && (await preview?.show(latestDraft));
+      const report = latestDraft && (await preview?.show(latestDraft, controller.signal));
       if (report) setLastResult({ documentJson, conclusion: report });
     }
     const isFirst = preview.orrery.store.getState().run === null;
     const timer = setTimeout(() => void show(), isFirst ? 0 : DEBOUNCE_MS);
-    return () => clearTimeout(timer);
+    return () => {
+      clearTimeout(timer);
+      controller.abort();
+    };
   }, [preview, documentJson, draftKey, lang]);
 
   const isChecking = preview !== null && lastResult.documentJson !== documentJson;
