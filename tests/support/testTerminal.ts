@@ -7,6 +7,7 @@ import { createSession } from '../../src/features/playback/session';
 import type { Orrery } from '../../src/hooks/useOrrery';
 import { InProcessPlayer } from '../../src/player/inProcessPlayer';
 import { nextTask } from '../../src/player/nextTask';
+import type { Player } from '../../src/player/types';
 import { parseLink } from '../../src/protocols/link/link';
 import { isPlaying } from '../../src/store/playback';
 import { createOrreryStore } from '../../src/store/store';
@@ -17,7 +18,10 @@ const FRAME_MS = 100;
 let openCount = 0;
 
 /** Opens a managed cluster's terminal without a browser, on a clock that the test advances. */
-export async function openTerminal(view: Partial<View> = {}) {
+export async function openTerminal(
+  view: Partial<View> = {},
+  createPlayer = (): Player => new InProcessPlayer(),
+) {
   const hash = '#/s/playground?t=5s&e=13';
   const library = createTestLibrary('playground');
   const { place, openOptions } = await resolveLink(await parseLink(hash), hash, library);
@@ -28,7 +32,7 @@ export async function openTerminal(view: Partial<View> = {}) {
   let now = 0;
   const session = createSession({
     store,
-    createPlayer: () => new InProcessPlayer(),
+    createPlayer,
     clock: {
       request(callback) {
         onFrame = callback;

@@ -14,13 +14,13 @@ import { changeView, getUserActions } from '../../store/store';
 import { formatTime } from '../../viz/axis';
 import { applyCompletion, splitCommands } from './commandLines';
 import {
-  advanceTime,
   clearTranscript,
   consoleStore,
   DEFAULT_WAIT_SECONDS,
   endInput,
   interrupt,
   openEditor,
+  submitEmptyLine,
   submitLines,
 } from './consoleController';
 import { consoleTexts } from './consoleTexts';
@@ -114,11 +114,12 @@ export function CommandLine({ tool, running }: Props) {
   }
 
   /** Returns false if the command is incomplete, so that Enter starts a new line. */
-  function submit(): boolean {
+  function submit(isRepeat: boolean): boolean {
     const lines = splitCommands(text, tool);
     if (lines === null) return false;
     if (text !== '') void submitLines(orrery, lines);
-    else if (!isBusy && !isReplay) void advanceTime(orrery, DEFAULT_WAIT_SECONDS);
+    // The repeats of a held key must not pile up.
+    else if (!isRepeat || !session.isBusy()) void submitEmptyLine(orrery);
     historyPosition.current.back = 0;
     setLine('');
     return true;
@@ -130,13 +131,14 @@ export function CommandLine({ tool, running }: Props) {
     code,
     ctrlKey,
     shiftKey,
+    repeat,
     currentTarget: textarea,
   }: KeyboardEvent<HTMLTextAreaElement>): boolean {
     const { selectionStart: from, selectionEnd: to } = textarea;
     // Use the physical key when the keyboard layout produces Hangul.
     const letter = /^[a-z]$/.test(key) ? key : code.slice(3).toLowerCase();
     if (shiftKey) return false;
-    if (key === 'Enter') return submit();
+    if (key === 'Enter') return submit(repeat);
     // On an empty line, Tab moves the focus as usual.
     if (key === 'Tab' && text !== '') {
       if (!isAtPrompt) void complete(textarea);

@@ -108,6 +108,14 @@ export async function submitLines(orrery: Orrery, entered: readonly ConsoleLine[
   await Promise.all(lines.map((line) => enqueueLine(orrery, line)));
 }
 
+/** Lets time pass after the lines before it. Ctrl+C drops an empty line that waits, like any other. */
+export function submitEmptyLine(orrery: Orrery): Promise<void> {
+  const { signal } = interruption;
+  return runInTurn(orrery, (inTurn) =>
+    signal.aborted ? undefined : advanceTime(inTurn, DEFAULT_WAIT_SECONDS),
+  );
+}
+
 /** The lines that were entered and are not in the transcript yet, oldest first. */
 export function listPendingLines(): readonly ConsoleLine[] {
   const { enteredLine, queuedLines } = consoleStore.getState();

@@ -119,6 +119,9 @@ const anyCommand = fc.oneof(
     arbitrary: call('pauseAndSeek', fc.constantFrom('next', 'previous', 'nextRaw', 'start', 'end')),
   },
   call('skipTo', time),
+  { weight: 2, arbitrary: call('nextLessonStep') },
+  call('previousLessonStep'),
+  call('goToLessonStep', fc.nat(4)),
 );
 
 test('random commands under random delays end as they do for a patient user', async () => {
