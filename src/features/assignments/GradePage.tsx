@@ -19,6 +19,7 @@ import { useLabTexts } from '../labs/labTexts';
 import { useAssignmentTexts } from './assignmentTexts';
 import { GradeTable } from './GradeTable';
 import { LinkAndFile } from './LinkAndFile';
+import { OwnAssignments } from './OwnAssignments';
 import { readOwnAssignments, useAssignment } from './openAssignment';
 
 function readTextSubmissions(path: string, text: string): Promise<Collection> {
@@ -95,19 +96,9 @@ export function GradePage({ address: { kind, payload } }: { readonly address: As
                 {result !== null && 'problem' in result && (
                   <p role="alert">{texts.cannotOpen(result.problem[lang])}</p>
                 )}
-                <div className="assignment-buttons">
-                  {readOwnAssignments().map((own) => (
-                    <button
-                      key={own.id}
-                      type="button"
-                      className="btn"
-                      onClick={() => setAssignmentText(JSON.stringify(own))}
-                    >
-                      {own.title} <small>{own.id.slice(0, 4)}</small>
-                    </button>
-                  ))}
+                <OwnAssignments onChosen={(own) => setAssignmentText(JSON.stringify(own))}>
                   <FileButton label={texts.chooseFile} onChosen={chooseAssignment} />
-                </div>
+                </OwnAssignments>
               </>
             ) : (
               <>

@@ -69,6 +69,7 @@ const en = {
 
   gradeAbout:
     'Each hand-in is replayed against your own copy of the labs. Nothing leaves this computer.',
+  earlierAssignments: (count: number) => `Earlier assignments (${count})`,
   chooseAssignment: 'Drop your own copy of its file on this page, or paste its link.',
   chooseFile: 'Choose the file…',
   change: 'Change',
@@ -198,6 +199,7 @@ const ko: typeof en = {
 
   gradeAbout:
     '강사가 가진 실습 원본에서 제출물을 하나씩 재생해요. 데이터는 이 컴퓨터 밖으로 나가지 않아요.',
+  earlierAssignments: (count) => `이전 과제 ${count}개`,
   chooseAssignment: '보관해 둔 과제 파일을 이 페이지에 끌어다 놓거나 과제 링크를 붙여 넣으세요.',
   chooseFile: '파일 고르기…',
   change: '바꾸기',

@@ -21,7 +21,6 @@ export interface OpenedAssignment {
 type OpenResult = OpenedAssignment | { readonly problem: LocalizedText };
 
 const STORAGE_KEY = storageKey('assignments');
-const MAX_REMEMBERED = 20;
 
 async function openAssignment(text: string): Promise<OpenResult> {
   const { en, ko } = assignmentTexts;
@@ -54,6 +53,7 @@ export function readOwnAssignments(): Assignment[] {
     .flatMap((result) => ('value' in result ? result.value : []));
 }
 
+/** None is ever dropped, because this may be the only copy with which its hand-ins can be graded. */
 export function rememberAssignment(assignment: Assignment): void {
-  updateStored(STORAGE_KEY, (stored = []) => [assignment, ...stored].slice(0, MAX_REMEMBERED));
+  updateStored(STORAGE_KEY, (stored = []) => [assignment, ...stored]);
 }

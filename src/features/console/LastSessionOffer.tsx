@@ -8,6 +8,7 @@ import { useOrreryState } from '../../hooks/useOrrery';
 import {
   getSessionCluster,
   hasOwnBranch,
+  MAX_SESSIONS,
   readLastSession,
   type SavedSession,
 } from '../links/lastSession';
@@ -39,12 +40,16 @@ export function LastSessionOffer() {
       </a>
       {saved.earlier.length > 0 && (
         <details className="tty-earlier">
-          <summary>{labels.earlierSessions(saved.earlier.length)}</summary>
+          <summary>
+            {labels.earlierSessions(saved.earlier.length)}
+            {saved.earlier.length + 1 >= MAX_SESSIONS && ` · ${labels.replacesOldest}`}
+          </summary>
           {saved.earlier.map((session) => (
             <a key={session.link} className="tty-continue" href={session.link}>
               {summarize(session)}
             </a>
           ))}
+          <p>{labels.sessionLimit(MAX_SESSIONS)}</p>
         </details>
       )}
     </>

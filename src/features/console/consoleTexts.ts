@@ -23,6 +23,9 @@ const en = {
   sessionSummary: (count: number, date: string) =>
     `${count} ${count === 1 ? 'command' : 'commands'} · ${date}`,
   earlierSessions: (count: number) => `Earlier sessions (${count})`,
+  replacesOldest: 'a new one replaces the oldest',
+  sessionLimit: (count: number) =>
+    `This browser keeps the last ${count} sessions, or fewer if they are very long. To keep one for longer, open it and save its Share link.`,
   noShell: 'These stores have no command line.',
   useMenus: 'Act on the picture, or use its menus. The steps appear here.',
   onlyGetAndPut: 'Only get and put of one key at one endpoint are simulated here.',
@@ -77,6 +80,9 @@ const ko: typeof en = {
   continueSession: '지난 작업 이어서 하기',
   sessionSummary: (count, date) => `명령 ${count}개 · ${date}`,
   earlierSessions: (count) => `이전 작업 ${count}개`,
+  replacesOldest: '새로 시작하면 가장 오래된 작업이 지워져요',
+  sessionLimit: (count) =>
+    `이 브라우저는 최근 작업을 ${count}개까지 보관하고, 아주 긴 작업이 있으면 더 적게 보관해요. 오래 보관하려면 작업을 열고 공유 링크를 저장하세요.`,
   noShell: '이 저장소에는 명령줄이 없어요.',
   onlyGetAndPut: '여기서는 엔드포인트 하나에서 키 하나를 get, put하는 것만 시뮬레이션해요.',
   onlyGetAndPutFix: '예: etcdctl --endpoints=n1:2379 get x --consistency=s',

@@ -21,7 +21,7 @@ import { buildLink } from './addressBar';
 const CLUSTERS = ['playground', 'two-nodes', 'empty-machines', 'bare-machines'];
 /** A longer link is not saved, to leave room in localStorage for the work in labs. */
 const MAX_LINK_CHARS = 500_000;
-const MAX_SESSIONS = 5;
+export const MAX_SESSIONS = 5;
 /** The limit for all links of one playground together. */
 const MAX_CLUSTER_CHARS = 2 * MAX_LINK_CHARS;
 

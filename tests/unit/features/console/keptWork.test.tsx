@@ -56,6 +56,14 @@ describe('earlier sessions', () => {
     ]);
   });
 
+  test('a full list says that the next session replaces the oldest', () => {
+    storeSessions(5);
+    expect(renderOffer().listTexts('summary, details p')).toEqual([
+      'Earlier sessions (4) · a new one replaces the oldest',
+      expect.stringContaining('the last 5 sessions'),
+    ]);
+  });
+
   test.each([
     ['after a command', { branches: { list: [{ actions: [] }, { actions: [{}] }] } }],
     ['in another playground', { run: { input: { scenario: { id: 'playground' } } } }],
