@@ -73,6 +73,15 @@ export interface CommandOrigin {
   readonly role?: string | undefined;
 }
 
+/**
+ * Returns a command's origin for a correction that changes the objects which the command creates.
+ * Later commands copy their names and versions, so the old behavior needs an old start too: release
+ * 1.3.0 gave older commands the current start, and the current objects.
+ */
+export function onOlderStart({ engine }: CommandOrigin, start?: CommandOrigin): CommandOrigin {
+  return start?.engine === undefined ? {} : { engine };
+}
+
 /** Whether the fix `name` applies to a command. If not, the caller keeps the old behavior. */
 export function hasCorrection(
   { engine, role }: CommandOrigin,

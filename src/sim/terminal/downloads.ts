@@ -5,6 +5,7 @@
  * needs.
  */
 
+import { onOlderStart } from '../kernel/corrections';
 import { findModeledAddon, type StandIn } from '../kubeadm/modeledAddons';
 import type { NetworkReply, NetworkRequest } from '../shell/types';
 import { findReleaseFile } from './releaseFiles';
@@ -26,9 +27,9 @@ ${btoa('A key of Orrery. apt checks no signature here.')}
 -----END PGP PUBLIC KEY BLOCK-----
 `;
 
-function findStandIn(url: string, { kube, engine }: ToolIo): StandIn | undefined {
+function findStandIn(url: string, io: ToolIo): StandIn | undefined {
   if (KEY_URL.test(url)) return { text: REPOSITORY_KEY, notice: '' };
-  return findReleaseFile(url, kube) ?? findModeledAddon(url, { engine });
+  return findReleaseFile(url, io.kube) ?? findModeledAddon(url, onOlderStart(io, io.kube.release));
 }
 
 function readStandIn(url: string, io: ToolIo): string | undefined {

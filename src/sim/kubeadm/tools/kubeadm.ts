@@ -1,6 +1,6 @@
 /** The `kubeadm` command: finds a subcommand, and prints help and errors. */
 
-import { hasCorrection } from '../../kernel/corrections';
+import { hasCorrection, onOlderStart } from '../../kernel/corrections';
 import { formatReleaseVersion, parseVersion, withEngine } from '../../kube/release';
 import type { Program } from '../../kubectl/cli/program';
 import { formatTable } from '../../kubectl/cli/resources';
@@ -110,7 +110,7 @@ function* runCommand(args: readonly string[], io: ToolIo): Program {
   const topology = io.controlPlane;
   const machine = topology?.machines.find((candidate) => candidate.name === io.node);
   if (!installed || !topology || !machine) throw new CommandError('command not found', 127);
-  const version = withEngine(installed, io.engine);
+  const version = withEngine(installed, onOlderStart(io, io.kube.release).engine);
   const print = (...lines: string[]) => printLines(io, ...lines);
   const program = command.run({ io, options, version, machine, topology, print });
   if (program) yield* program;

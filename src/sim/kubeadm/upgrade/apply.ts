@@ -1,5 +1,6 @@
 /** `kubeadm upgrade apply` and `upgrade node` (cmd/kubeadm/app/cmd/phases/upgrade). */
 
+import { onOlderStart } from '../../kernel/corrections';
 import {
   formatReleaseVersion,
   hasChange,
@@ -133,7 +134,7 @@ export const applyCommand: Command = {
       ctx.options.operands[0] ??
         fail('missing one or more required arguments. Required arguments: [version]'),
     );
-    const target = withEngine(wanted, io.engine);
+    const target = withEngine(wanted, onOlderStart(io, io.kube.release).engine);
     validateIgnoredChecks(ctx, getList(ctx, 'ignore-preflight-errors'));
     const release = formatReleaseVersion(target);
     const client = loadClient(ctx);

@@ -1,5 +1,6 @@
 /** Finds and parses the console's manifest files. */
 
+import { onOlderStart } from '../../kernel/corrections';
 import { isJsonObject } from '../../kernel/json';
 import { findModeledAddon } from '../../kubeadm/modeledAddons';
 import { cleanDocument, findCurlyQuotes, formatCurlyQuotes } from '../../text/cleanup';
@@ -39,7 +40,8 @@ export function expandFilePath(shell: Shell, path: string): string[] {
 
 /** Reads a path that `expandFilePath` has returned. */
 export function readManifestText(shell: Shell, path: string): string {
-  const [text, substitute] = [shell.read(path), findModeledAddon(path, shell)];
+  const text = shell.read(path);
+  const substitute = findModeledAddon(path, onOlderStart(shell, shell.release));
   if (text !== undefined || substitute === undefined) return text ?? '';
   shell.err(`Warning: Orrery: ${substitute.notice}\n`);
   return substitute.text;
