@@ -7,10 +7,12 @@ import { computeFingerprint } from '../player/fingerprint';
 import { History } from '../player/history';
 import type { RunLimits } from '../player/runLimits';
 import { checkExpectations, createBranchLookup } from '../player/scenarioChecks';
+import { findEngineHint } from '../player/undatedCommands';
 import { ENGINE, formatLink, type Route } from '../protocols/link/link';
 import { MAX_ACTIONS } from '../scenario/actionLimit';
 import { checkAction, getKnownNames } from '../scenario/checkTimeline';
 import { type Finding, toFindings } from '../scenario/findings';
+import { createLabChecker } from '../scenario/labs/checker';
 import { getByPath, getOutcome } from '../scenario/outcome';
 import { packActions } from '../scenario/packBranches';
 import { formatPath } from '../scenario/read';
@@ -41,7 +43,12 @@ export class PausedRun implements Api.Run {
   /** Settles when the latest call that changes the run has ended. */
   #queue: Promise<unknown> = Promise.resolve();
 
-  private constructor(source: ScenarioSource, limits: RunLimits, history: History) {
+  private constructor(
+    source: ScenarioSource,
+    limits: RunLimits,
+    history: History,
+    readonly warnings: readonly Api.Problem[],
+  ) {
     this.#source = source;
     this.#limits = limits;
     this.#history = history;
@@ -50,7 +57,9 @@ export class PausedRun implements Api.Run {
   static async create(source: ScenarioSource, seed: number, limits: RunLimits): Promise<PausedRun> {
     const input = { scenario: source.parsed, seed, actions: [], now: 0 };
     const modules = await loadComponents(source.parsed.cluster, input);
-    return new PausedRun(source, limits, new History(input, modules, null, limits));
+    const hint = await findEngineHint(source.parsed);
+    const warnings = hint === null ? [] : [toProblem({ ...hint, path: formatPath(hint.path) })];
+    return new PausedRun(source, limits, new History(input, modules, null, limits), warnings);
   }
 
   get now(): number {
@@ -146,13 +155,21 @@ export class PausedRun implements Api.Run {
     const view = {
       ...(branch && { branch }),
       t,
-      fingerprint: await computeFingerprint(this.#history, this.#history.getEventCountAt(t)),
+      fingerprint: await this.#computeFingerprint(t),
       engine: ENGINE,
       ...(seed !== scenario.seed && { seed }),
       ...(actions.length > 0 && { actions: packActions(actions) }),
       ...(this.#source.isBundled && { revision: computeRevision(this.#source.document) }),
     };
     return new URL(await formatLink({ route, view }), base).href;
+  }
+
+  async #computeFingerprint(at: Micros): Promise<string> {
+    const { scenario, seed, actions } = this.#history.input;
+    if (scenario.lab?.takeover === undefined || actions.length === 0)
+      return computeFingerprint(this.#history, this.#history.getEventCountAt(at));
+    const checker = await createLabChecker(scenario, seed);
+    return (await checker.computeFingerprint(actions, at)).fingerprint;
   }
 
   /** A run that has passed its scenario's end needs a document with a later one. */

@@ -39,6 +39,8 @@ export interface RunOptions {
 export interface Run {
   /** The simulated time in seconds. */
   readonly now: number;
+  /** Names a command of the document that gives another result because `engine` is missing. */
+  readonly warnings: readonly Problem[];
   /** Simulates a further length of time. */
   advance(duration: Duration): Promise<void>;
   /** Performs an action at the next whole millisecond. Use `advance` to see its effects. */

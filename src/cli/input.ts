@@ -2,13 +2,14 @@
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import type { Route } from '../protocols/link/link';
-import { parseLink } from '../protocols/link/link';
+import { getAttemptFingerprint, parseLink, RELEASE_130 } from '../protocols/link/link';
 import { containsLink } from '../protocols/link/repair';
 import { isBeyondActionLimit } from '../scenario/actionLimit';
 import type { Finding } from '../scenario/findings';
 import { formatGuideProblem, listMainGuides, looksLikeGuide } from '../scenario/guides/types';
 import { withSeed } from '../scenario/labs/seeds';
 import { migrateNames } from '../scenario/migration/migrateNames';
+import { withStartOfEngine20 } from '../scenario/migration/startEngines';
 import { packActions } from '../scenario/packBranches';
 import { formatPath, readDocument } from '../scenario/read';
 import type { Problem, RunInput, Scenario, UserAction } from '../scenario/types';
@@ -180,9 +181,13 @@ async function loadFromLink(source: string, overrides: Overrides): Promise<Loade
   const { link, problems } = await parseLink(source);
   if (problems.length > 0)
     return { errors: problems.map(({ part, message }) => `link, ${part}: ${message}`) };
-  const current = await loadRouteScenario(link.route);
+  const route =
+    link.route.kind === 'custom' && link.view.release === RELEASE_130
+      ? { ...link.route, document: withStartOfEngine20(link.route.document) }
+      : link.route;
+  const current = await loadRouteScenario(route);
   if ('errors' in current) return current;
-  const migration = await migrateLink(link, current);
+  const migration = await migrateLink({ ...link, route }, current);
   if (migration !== null && 'errors' in migration) return migration;
   const { document, scenario } = migration ?? current;
   const seed = link.view.seed ?? scenario.seed;
@@ -206,7 +211,13 @@ async function loadFromLink(source: string, overrides: Overrides): Promise<Loade
   const linkUntil =
     link.view.until === undefined ? null : Math.max(link.view.until, scenario.until);
   if (!findings.every(isBeyondActionLimit)) return { errors: findings.map(formatLinkFinding) };
-  const { k: eventCount, t: at, fingerprint, engine = null, checksums = '' } = link.view;
+  const { k, t, check, engine = null, checksums = '' } = link.view;
+  const { eventCount, at, fingerprint } = check ?? { ...link.view, eventCount: k, at: t };
+  const linkedActions = getBranchActions(run.scenario, branches, link.view.branch);
+  const isAttempt = scenario.lab !== undefined && getAttemptFingerprint(link.view) !== undefined;
+  const attempt = isAttempt && {
+    attempt: { scenario: run.scenario, seed, actions: linkedActions },
+  };
   const oldBranches = unpackBranches(link.view.actions, saved.scenario, Number.MAX_SAFE_INTEGER);
   const actions = packActions(getBranchActions(scenario, oldBranches.branches, link.view.branch));
   const original = { source: saved.source, seed, actions, until: linkUntil ?? 0 };
@@ -217,11 +228,13 @@ async function loadFromLink(source: string, overrides: Overrides): Promise<Loade
   return {
     ...(handedInAt !== undefined && { handedInAt }),
     ...(hasFingerprint &&
-      isSameRun && { proof: { eventCount, at, fingerprint, engine, checksums, original } }),
+      isSameRun && {
+        proof: { eventCount, at, fingerprint, engine, checksums, original, ...attempt },
+      }),
     input: createRunInput(
       run.scenario,
       { seed: overrides.seed ?? link.view.seed ?? null, until: overrides.until ?? linkUntil },
-      getBranchActions(run.scenario, branches, link.view.branch),
+      linkedActions,
     ),
     route:
       migration === null && 'id' in link.route

@@ -13,22 +13,34 @@ import type { RunInput } from '../scenario/types';
 import { formatEtcdctlCommands } from './etcdctlReport';
 import type { Io } from './io';
 import { formatMoves } from './levelReport';
+import { formatFingerprintResult, type LinkFingerprint, verifyAttempt } from './linkProof';
 import { formatExpectation, formatKubernetesLines } from './simulate';
 
-/** Judges the input's actions, and returns the exit code. */
+interface LabOptions {
+  readonly json: boolean;
+  readonly until: number | null;
+  readonly proof: LinkFingerprint | null;
+}
+
+/**
+ * Judges the input's actions, and returns the exit code. That code is the verdict alone: a link that
+ * replays otherwise after an upgrade may still pass.
+ */
 export async function reportLab(
   input: RunInput,
   lab: Lab,
-  options: { readonly json: boolean; readonly until: number | null },
+  options: LabOptions,
   formatFinding: (finding: Finding) => string,
   io: Io,
 ): Promise<number> {
   const { scenario, seed, actions } = input;
-  const checker = await createLabChecker(scenario, seed);
+  const claim = options.proof?.attempt && options.proof;
+  const checker = await createLabChecker(scenario, seed, { hashesEvents: claim !== undefined });
+  const proof = claim && (await verifyAttempt(claim, checker));
   const checklist = await checker.judge({ actions, at: options.until ?? 0 });
   if (options.json) {
     const { variant } = lab;
-    io.out(`${JSON.stringify({ scenario: scenario.id, seed, variant, checklist })}\n`);
+    io.out(`${JSON.stringify({ scenario: scenario.id, seed, variant, checklist, proof })}\n`);
   } else {
     const transcript = lab.takeover
       ? await formatMoves(input, checker)
@@ -44,6 +56,7 @@ export async function reportLab(
       ...transcript,
       '',
       ...formatChecklist(lab, checklist),
+      ...(proof ? [`  ${formatFingerprintResult(proof)}`] : []),
       conclusion,
     ];
     io.out(`${lines.join('\n')}\n`);

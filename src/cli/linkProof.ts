@@ -5,12 +5,16 @@ import { checkProof, isStateFingerprint } from '../player/fingerprint';
 import type { History } from '../player/history';
 import type { ProofClaim } from '../player/types';
 import { ENGINE, isArchivedEngine } from '../protocols/link/link';
+import { createLabChecker, type LabChecker } from '../scenario/labs/checker';
+import type { RunInput } from '../scenario/types';
 
 /** The fingerprint that a link expects at its `k` or `t`, and the engine that computed it. */
 export interface LinkFingerprint extends ProofClaim {
   readonly engine: string | null;
   /** The run as the link has it, before any name is translated. */
   readonly original: ArchivedInput;
+  /** Set for a link to an attempt at a lab, whose fingerprint the lab's checker computes. */
+  readonly attempt?: RunInput;
 }
 
 /** The `proof` of `sim --json`. */
@@ -36,6 +40,10 @@ export async function verifyFingerprint(
   claim: LinkFingerprint,
   history: History,
 ): Promise<ProofReport> {
+  if (claim.attempt) {
+    const { scenario, seed } = claim.attempt;
+    return verifyAttempt(claim, await createLabChecker(scenario, seed, { hashesEvents: true }));
+  }
   const report = await compareWithRun(claim, history);
   if (report.found === claim.fingerprint || !isArchivedEngine(claim.engine ?? undefined))
     return report;
@@ -44,6 +52,17 @@ export async function verifyFingerprint(
   return archived && (archived.ok || isStateFingerprint(claim.fingerprint))
     ? { ...archived, checkedByEngine: '12' }
     : report;
+}
+
+/** `checker` must hash events. */
+export async function verifyAttempt(
+  { attempt, at = 0, fingerprint, engine }: LinkFingerprint,
+  checker: LabChecker,
+): Promise<ProofReport> {
+  // A replay that fails has no fingerprint, and the report names the failure.
+  const result = await checker.computeFingerprint(attempt?.actions ?? [], at).catch(() => null);
+  const { eventCount: step = 0, fingerprint: found = null } = result ?? {};
+  return { step, at, isByTime: true, fingerprint, engine, found, ok: found === fingerprint };
 }
 
 /** Like the page, goes by `k` unless that fails and is at another time than `t`. */

@@ -2,15 +2,12 @@ import type { Action } from '../actions/registry';
 import { MAX_SEED } from '../api/arguments';
 import { DEFAULT_RUN_LIMITS } from '../player/runLimits';
 import { findEngineHint } from '../player/undatedCommands';
-import { ENGINE, formatLink, type Route } from '../protocols/link/link';
 import { MAX_ACTIONS } from '../scenario/actionLimit';
 import { checkAction, getKnownNames } from '../scenario/checkTimeline';
 import { LINE_INTERVAL_MICROS } from '../scenario/labs/readLab';
 import { listProofSeeds } from '../scenario/labs/seedRanges';
 import type { Lab } from '../scenario/labs/types';
 import { toMoveActions } from '../scenario/levels/moves';
-import { packActions } from '../scenario/packBranches';
-import { computeRevision } from '../scenario/revisions';
 import { MAX_RUN_MICROS } from '../scenario/schema';
 import { attachFiles, createEtcdctlAction } from '../scenario/typedActions';
 import type { RunInput } from '../scenario/types';
@@ -23,9 +20,9 @@ import { UsageError } from './errors';
 import { applyLabSeed, isGuidePath, loadInput, selectTask } from './input';
 import type { Io } from './io';
 import { reportLab, reportProofs } from './labReport';
+import { buildLocalUrl } from './localUrl';
 import { checkWritable, checkWritableFolder } from './paths';
 import { simulate } from './simulate';
-import { LOCAL_SITE } from './startOptions';
 
 const NAME = 'orrery sim';
 /** Outside a lab, the first line of `--command` is typed at this time. */
@@ -126,7 +123,10 @@ async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<
     io.err(`${loaded.errors.join('\n')}\n`);
     return 2;
   }
-  const { route, formatFinding, proof = null, notes = [] } = loaded;
+  const { route, formatFinding, notes = [] } = loaded;
+  // Further commands make it another run. An attempt's claim keeps the link's own actions.
+  const isLinkedRun = commands.length === 0 && !solution;
+  const proof = loaded.proof && (isLinkedRun || loaded.proof.attempt) ? loaded.proof : null;
   const { lab } = loaded.input.scenario;
   if (lab === undefined && needsLab)
     throw new UsageError(
@@ -167,7 +167,7 @@ async function runSim(options: ReturnType<typeof readOptions>, io: Io): Promise<
     for (const note of notes) io.err(`note: ${note}\n`);
     noteUnusedOptions(options, ['--events', '--lesson'], "on a lab's check", io);
     const until = options.until ?? loaded.handedInAt ?? null;
-    return reportLab(input, lab, { ...options, until }, formatFinding, io);
+    return reportLab(input, lab, { ...options, until, proof }, formatFinding, io);
   }
   return simulate(input, formatFinding, { ...options, proof, notes }, io);
 }
@@ -222,28 +222,6 @@ function toLineAction({ scenario, actions }: RunInput, command: string): Action 
   const [finding] = checkAction(action, names, []);
   if (finding) throw new UsageError(`--command '${command}': ${finding.message}; ${finding.fix}`);
   return action;
-}
-
-/**
- * Returns the URL at which `orrery` shows this run. For another host, replace the part before
- * the `#`.
- */
-function buildLocalUrl(
-  { scenario, seed, actions }: RunInput,
-  route: Route,
-  document: object,
-): Promise<string> {
-  const lastAt = actions.at(-1)?.at ?? 0;
-  const view = {
-    ...(lastAt > scenario.until && { until: lastAt }),
-    ...(seed !== scenario.seed && { seed }),
-    ...(actions.length > 0 && {
-      actions: packActions(actions),
-      engine: ENGINE,
-      revision: computeRevision(document),
-    }),
-  };
-  return formatLink({ route, view }).then((fragment) => LOCAL_SITE + fragment);
 }
 
 function readOptions(args: readonly string[], io: Io) {

@@ -7,6 +7,7 @@ import {
   getStudentSeed,
   type HandIn,
 } from '../protocols/assignment/formats';
+import { hasWorkOf120 } from '../scenario/grading/assignmentDate';
 import type { LabJob } from '../scenario/grading/gradeLab';
 import {
   type AssignedLab,
@@ -61,6 +62,7 @@ export async function gradeSubmissions(
     if (isDuplicate) return { ...row, status: 'duplicate', seed: null, labs: [] };
     const seed = getStudentSeed(assignment, handIn.student);
     const grades: LabGrade[] = [];
+    const age = handIn.release === undefined && { earlier: { hasWorkOf120: hasWorkOf120(handIn) } };
     for (const [i, lab] of labs.entries()) {
       const work = handIn.labs.find((item) => item.lab === lab.id);
       const answer = assignment.question && work?.answer?.replace(/[^\P{Cc}\n]/gu, ' ').trim();
@@ -69,7 +71,7 @@ export async function gradeSubmissions(
       };
       onGraded(createUngraded(lab, 'not started', []));
       if (work !== undefined && work.actions.length > 0)
-        tasks.push({ job: { lab, seed, work }, onGraded });
+        tasks.push({ job: { lab, seed, work, ...age }, onGraded });
     }
     return { ...row, status: 'graded', seed, labs: grades };
   });

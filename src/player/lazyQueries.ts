@@ -34,6 +34,7 @@ import { checkProof, computeFingerprint, computeStateFingerprint } from './finge
 import type { History } from './history';
 import { resolveAnswer } from './lessonResolver';
 import { nextTask } from './nextTask';
+import { computeRunFingerprint } from './runFingerprint';
 import { buildScene, createFigureViewBuilder, loadFigureHandlers } from './scene';
 import { encodeTraceChecksums, findChecksumMismatch } from './traceChecksums';
 import type { ComparisonTarget, DeliveryExplanation, Queries } from './types';
@@ -70,6 +71,7 @@ type PlayerQueryName =
   | 'notes'
   | 'proof'
   | 'realCluster'
+  | 'runFingerprint'
   | 'stateFingerprint'
   | 'scene'
   | 'figureViews'
@@ -125,6 +127,7 @@ async function loadHandlersForQuery(
 ): Promise<ComponentHandlers> {
   // Requested on every pause, and needs no component.
   if (name === 'fingerprint' || name === 'stateFingerprint' || name === 'proof') return [];
+  if (name === 'runFingerprint') return [];
   if (CROSS_COMPONENT_QUERIES.includes(name)) return loadQueryHandlersForCluster();
   const clusterHandlers = await loadQueryHandlersForCluster(history.input.scenario.cluster);
   return name in playerQueryHandlers || clusterHandlers.some(({ queries }) => name in queries)
@@ -278,6 +281,7 @@ const playerQueryHandlers: {
       at === undefined ? eventCount : history.getEventCountAt(at),
     ),
   }),
+  runFingerprint: computeRunFingerprint,
   stateFingerprint: async ({ history, eventCount }) => ({
     fingerprint: await computeStateFingerprint(history.worldAt(eventCount)),
   }),

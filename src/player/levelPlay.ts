@@ -17,17 +17,21 @@ const MAX_CACHED_RUNS = 30;
 const runs = new RecentMap<string, LevelRun>(MAX_CACHED_RUNS);
 
 export function queryLevel(
-  { input, modules }: History,
-  { scenario = input.scenario, ...request }: Queries['level']['request'],
+  history: History,
+  { scenario, ...request }: Queries['level']['request'],
 ): Promise<LevelPlay> {
+  return playLevel(getLevelRun(history, scenario), request);
+}
+
+export function getLevelRun({ input, modules }: History, scenario = input.scenario): LevelRun {
   const { seed } = input;
   const key = `${seed} ${JSON.stringify(scenario)}`;
-  const run =
+  return (
     runs.get(key) ??
     runs.set(key, {
       scenario,
       modules,
       checker: new LabChecker({ scenario, seed }, modules, nextTask),
-    });
-  return playLevel(run, request);
+    })
+  );
 }

@@ -482,6 +482,15 @@ export interface Queries extends ComponentQueries, CauseQueries, LabQueries {
   };
   /** The hash of the events up to the cursor, or up to a time that has been computed. */
   fingerprint: { request: { at?: number }; response: { fingerprint: string } };
+  /**
+   * The fingerprint of the run with these actions at a time, or after an event of that time. It
+   * names the actions, so it is right whichever branch is open. Null if the run is shorter, or is
+   * left before it has been computed that far.
+   */
+  runFingerprint: {
+    request: { actions: readonly UserAction[]; at: number; eventCount?: number | undefined };
+    response: string | null;
+  };
   /** The hash of the world's state at the cursor, which links of version 0.4.0 carry. */
   stateFingerprint: { request: Record<never, never>; response: { fingerprint: string } };
   /** Checks a link's claim against the run at the cursor. */

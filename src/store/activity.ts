@@ -22,8 +22,11 @@ export interface Activity {
   readonly answers: readonly Answer[];
   /** How often the user's work has changed since the activity opened. */
   readonly changeCount: number;
-  /** Returns a link that opens the activity with the work so far, or null while its run loads. */
-  save(): Promise<Link | null>;
+  /**
+   * Returns a link that opens the activity with the work so far, or null while its run loads. With
+   * `isUrgent`, it does not wait for the simulation, and so has no fingerprint.
+   */
+  save(options?: { readonly isUrgent: boolean }): Promise<Link | null>;
   /** Goes one step on, as a clicker does. Returns false if no step is left. */
   next(): boolean | Promise<boolean>;
   /** Goes one step back. Returns false at the first step. */

@@ -81,6 +81,8 @@ export type AppLocation =
       readonly attempt: unknown;
       /** The attempt's time, in simulated microseconds. */
       readonly at: number | undefined;
+      /** The attempt's fingerprint at that time, if the link has one. */
+      readonly fingerprint?: string;
       readonly notice: LinkNoticeData | null;
     }
   | {

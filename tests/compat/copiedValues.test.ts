@@ -7,6 +7,7 @@ import { listKnownPoints } from '../../src/scenario/grading/chooseRows';
 import { listDoubts, listReasons } from '../../src/scenario/grading/grades';
 import { markPackedCommands } from '../../src/scenario/migration/commandEngines';
 import { markOlderWork } from '../../src/scenario/migration/startEngines';
+import { sha256Hex } from '../../src/sim/kernel/sha256';
 import { gradeFiles } from '../support/grading';
 import { runScript } from './commandLine';
 import { readRecorded } from './recorded';
@@ -48,14 +49,22 @@ function handInToday({ assignment, handIn }: Homework, change: (saved: unknown[]
   return { assignment, handIn: createHandIn(assignment, handIn.student, labs) };
 }
 
+/** Returns the homework as release 1.3.0 wrote it, which names no release. */
+function asOf130({ assignment, handIn }: Pick<Homework, 'assignment' | 'handIn'>, seen?: object) {
+  const { release: _release, checksum: _checksum, ...fields } = handIn;
+  const content = { ...fields, labs: fields.labs.map((work) => ({ ...work, seen })) };
+  const checksum = sha256Hex(JSON.stringify(content)).slice(0, 16);
+  return { assignment, handIn: { ...content, checksum } as HandIn };
+}
+
 async function replay(link: string) {
   const { exit, stdout } = await runScript('sim', [link, '--json']);
-  const { outcome, notes = [], checklist } = JSON.parse(stdout);
+  const { outcome, notes = [], checklist, proof } = JSON.parse(stdout);
   const results = outcome?.kubectl.commands.map(({ output, failed }: Session['results'][0]) => ({
     output: output.trimEnd(),
     failed,
   }));
-  return { exit, results, notes, checklist };
+  return { exit, results, notes, checklist, proof };
 }
 
 describe('a hand-in', () => {
@@ -71,7 +80,23 @@ describe('a hand-in', () => {
   ])('that was continued today, and %s, passes here and in its link', async (_, change) => {
     const { points, fragment } = await grade(handInToday(findHomework('sed replaces'), change));
     expect(points).toBe(10);
-    expect((await replay(fragment ?? '')).checklist.passed).toBe(true);
+    const linked = await replay(fragment ?? '');
+    expect(linked).toMatchObject({ checklist: { passed: true }, proof: { ok: true } });
+  });
+
+  test('gains nothing from an earlier start on which it had not met the goal', async () => {
+    const begun = (saved: unknown[]) => [
+      ...markPackedCommands([[16e6, ...LS.slice(1)]], 17),
+      ...saved,
+    ];
+    const graded = await grade(asOf130(handInToday(findHomework('sed replaces'), begun)));
+    expect(graded).toMatchObject({ points: 0, doubts: [expect.stringContaining('moved')] });
+  });
+
+  test('of 1.3.0 is set aside if a goal that the student saw is lost', async () => {
+    const work = handInToday(findHomework('sed replaces'), (saved) => saved);
+    const seen = { engine: 20, met: ['check-1-1'], failed: [] };
+    expect((await grade(asOf130(work, seen))).points).toBeNull();
   });
 
   test('of today starts from the current cluster', async () => {
@@ -92,6 +117,17 @@ describe('an assignment of engine 17', () => {
     const homework = findHomework('a check reads the events of several');
     const continued = handInToday(homework, (saved) => [...markOlderWork(saved, 17), LS]);
     expect((await grade(continued)).points).toBe(10);
+  });
+
+  test('gives a hand-in of 1.3.0 its grade of then and a doubt, unless it shows the date', async () => {
+    const homework = findHomework('a check reads the events of several');
+    expect(await grade(asOf130(handInToday(homework, (saved) => saved)))).toMatchObject({
+      points: 0,
+      reasons: [],
+      doubts: [expect.stringContaining('1.2.0')],
+    });
+    const continued = handInToday(homework, (saved) => [...markPackedCommands(saved, 17), LS]);
+    expect(await grade(asOf130(continued))).toMatchObject({ points: 10, doubts: [] });
   });
 
   test('differs from one that is set today, whose checks get only the current tools', async () => {

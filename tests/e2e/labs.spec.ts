@@ -38,6 +38,7 @@ test('a student solves a lab, undoes a step, reloads and shares the attempt', as
   await getButton(page, 'Copy link').click();
   await expect(getButton(page, 'Copied')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
+  expect(link).toMatch(/[?&]h=t/);
 
   await page.locator('[data-undo]').click();
   await expect(ready).toHaveAttribute('data-status', 'unmet');

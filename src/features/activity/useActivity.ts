@@ -63,7 +63,7 @@ export function useStoredActivity(init: ActivityInit | null, extras?: object): v
       ...EMPTY_ACTIVITY,
       ...init,
       ...extras,
-      save: () => latest.current.save(),
+      save: (options) => latest.current.save(options),
       next: () => latest.current.next(),
       back: () => latest.current.back(),
     };

@@ -8,10 +8,10 @@ import type { Store } from '../../store/store';
 import { LabLoader } from '../lab-pages/LabLoader';
 import { type LabPlace, useLinkedLab } from '../lab-pages/LabPage';
 import { LabWorkspace } from '../lab-pages/LabWorkspace';
-import { LabAnchor } from '../labs/AttemptLink';
+import { AttemptAnchor } from '../labs/AttemptLink';
 import { useLabTexts } from '../labs/labTexts';
 import type { ChecklistState } from '../labs/useChecklist';
-import { buildLabLink, type OpenedLab } from '../saved-work/openLab';
+import type { OpenedLab } from '../saved-work/openLab';
 import { createHostChannel } from './hostChannel';
 import { connectLabHost, type LabHost } from './labHost';
 
@@ -86,8 +86,8 @@ function FullWindowLink({ opened }: { readonly opened: OpenedLab }) {
   const actions = useOrreryState(({ run }) => run?.input.actions) ?? [];
   const at = (actions.at(-1)?.at ?? 0) + opened.lab.settle;
   return (
-    <LabAnchor className="link" link={buildLabLink(opened, { actions, at })}>
+    <AttemptAnchor className="link" opened={opened} work={{ actions, at }}>
       {texts.openWindow} ↗
-    </LabAnchor>
+    </AttemptAnchor>
   );
 }

@@ -14,6 +14,7 @@ import type { Session } from '../../store/services/session';
 import { changeView, type Store } from '../../store/store';
 import { getOpenLesson, subscribeToOpenLesson } from '../lesson/lessonContext';
 import { buildLink } from '../links/addressBar';
+import { withFingerprint } from '../links/withFingerprint';
 import { switchToLesson } from '../playback/switchMode';
 import { getPreferredHeight } from './fitToFrame';
 import { createHostChannel, pickCommandId } from './hostChannel';
@@ -102,6 +103,8 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
     if (position === null) return null;
     const state = store.getState();
     const { scenario, step, steps, at, playing } = position;
+    const actions = state.run?.input.actions ?? [];
+    const link = await withFingerprint(await buildLink(state), actions, session);
     return {
       scenario: scenario.id,
       view: state.place.page === 'lesson' ? 'lesson' : 'explore',
@@ -112,7 +115,7 @@ export function connectHost({ store, session, address }: Orrery, origin: string)
       playing,
       lang: state.view.lang,
       theme: state.view.theme,
-      url: await address.toUrl(await buildLink(state)),
+      url: await address.toUrl(link),
     };
   }
 

@@ -6,9 +6,9 @@ import type { Checklist } from '../../scenario/labs/types';
 import { isPlaying } from '../../store/playback';
 import type { Session } from '../../store/services/session';
 import { changeView, type Store } from '../../store/store';
-import { getWork } from '../labs/AttemptLink';
+import { buildAttemptLink, getWork } from '../labs/AttemptLink';
 import { countMetGoals } from '../labs/useChecklist';
-import { buildLabLink, type OpenedLab } from '../saved-work/openLab';
+import type { OpenedLab } from '../saved-work/openLab';
 import { createHostChannel, pickCommandId } from './hostChannel';
 
 const SECOND_MICROS = 1_000_000;
@@ -57,7 +57,7 @@ export function connectLabHost({
       playing: isPlaying(playback),
       lang: view.lang,
       theme: view.theme,
-      url: await address.toUrl(buildLabLink(opened, getWork(state))),
+      url: await address.toUrl(await buildAttemptLink(opened, getWork(state), session)),
     };
   }
 

@@ -27,14 +27,14 @@ const ReportDialog = lazyComponent(() => import('../guides/ReportDialog'));
 export type LabPlace = Extract<AppLocation, { readonly page: 'lab' }>;
 
 /** Opens the lab that the URL names, and the attempt in it, if any. */
-export function useLinkedLab({ source, seed, attempt, at }: LabPlace) {
+export function useLinkedLab({ source, seed, attempt, at, fingerprint }: LabPlace) {
   const load = useLab(source, seed);
   const replayed = useMemo(
     () =>
       load.status === 'opened' && attempt !== undefined
-        ? readAttempt(load.opened, attempt, at)
+        ? { ...readAttempt(load.opened, attempt, at), fingerprint }
         : null,
-    [load, attempt, at],
+    [load, attempt, at, fingerprint],
   );
   return { load, replayed };
 }

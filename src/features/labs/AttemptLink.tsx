@@ -8,8 +8,10 @@ import { formatLink, type Link } from '../../protocols/link/link';
 import type { LabWork } from '../../scenario/labs/types';
 import { getPresentTime } from '../../store/commandSteps';
 import { getRequestedState } from '../../store/requestedState';
+import type { Session } from '../../store/services/session';
 import type { State } from '../../store/store';
 import { getLinkReach } from '../links/sharedLink';
+import { withFingerprint } from '../links/withFingerprint';
 import { buildLabLink, type OpenedLab } from '../saved-work/openLab';
 import { getLabServices } from './labRun';
 import { useLabTexts } from './labTexts';
@@ -18,6 +20,15 @@ import { useLabTexts } from './labTexts';
 export function getWork(state: State): LabWork {
   const actions = state.run?.input.actions ?? [];
   return { actions, at: Math.max(getPresentTime(state), actions.at(-1)?.at ?? 0) };
+}
+
+/** `session` is the lab's own. */
+export function buildAttemptLink(
+  opened: OpenedLab,
+  work: LabWork,
+  session: Pick<Session, 'query'>,
+): Promise<Link> {
+  return withFingerprint(buildLabLink(opened, work), work.actions, session);
 }
 
 export function CopyAttemptLink({ opened }: { readonly opened: OpenedLab }) {
@@ -30,10 +41,9 @@ export function CopyAttemptLink({ opened }: { readonly opened: OpenedLab }) {
     if (copyState !== 'idle') setFailed(copyState === 'failed');
   }, [copyState]);
   async function createUrl(): Promise<string> {
-    const { store } = getLabServices(page);
-    const created = await page.address.toUrl(
-      buildLabLink(opened, getWork(getRequestedState(store.getState()))),
-    );
+    const { store, session } = getLabServices(page);
+    const work = getWork(getRequestedState(store.getState()));
+    const created = await page.address.toUrl(await buildAttemptLink(opened, work, session));
     setUrl(created);
     return created;
   }
@@ -74,6 +84,8 @@ interface LabAnchorProps {
   readonly className: string;
   readonly hidden?: boolean;
   readonly onClick?: () => void;
+  readonly onPointerEnter?: () => void;
+  readonly onFocus?: () => void;
   readonly children: ReactNode;
 }
 
@@ -88,4 +100,24 @@ export function LabAnchor({ link, children, ...props }: LabAnchorProps) {
       {children}
     </a>
   );
+}
+
+interface AttemptAnchorProps extends Pick<LabAnchorProps, 'className' | 'children'> {
+  readonly opened: OpenedLab;
+  readonly work: LabWork;
+}
+
+/**
+ * A link to work that the page has not simulated yet. Its fingerprint takes a run of its own, so it
+ * is added once the user points at the link or focuses it.
+ */
+export function AttemptAnchor({ opened, work: { actions, at = 0 }, ...props }: AttemptAnchorProps) {
+  const { session } = useOrrery();
+  const [wanted, setWanted] = useState<LabWork['actions'] | null>(null);
+  const { data: link = buildLabLink(opened, { actions, at }) } = useAsync(
+    () => (wanted === actions ? buildAttemptLink(opened, { actions, at }, session) : null),
+    [opened, actions, at, session, wanted],
+  );
+  const want = () => setWanted(actions);
+  return <LabAnchor {...props} link={link} onPointerEnter={want} onFocus={want} />;
 }

@@ -7,7 +7,7 @@ import type { UserAction } from '../../scenario/types';
 import { findNextLab } from '../catalog/labCourse';
 import { getNextLessonId } from '../catalog/lessonPath';
 import { buildLabLink, findUnusedSeed, getTaskLesson, type OpenedLab } from '../saved-work/openLab';
-import { LabAnchor } from './AttemptLink';
+import { AttemptAnchor, LabAnchor } from './AttemptLink';
 import { CommandList } from './CommandList';
 import { NextFaultLinks } from './FaultSetting';
 import { useLabTexts } from './labTexts';
@@ -77,12 +77,13 @@ export function Debrief({ opened, actions, takesFocus, hasLinks, onHide }: Props
       <header>
         <h2>{texts.reference}</h2>
         {hasLinks && (
-          <LabAnchor
+          <AttemptAnchor
             className="link"
-            link={buildLabLink(opened, { actions: lab.solution, at: solutionEnd })}
+            opened={opened}
+            work={{ actions: lab.solution, at: solutionEnd }}
           >
             {texts.watch}
-          </LabAnchor>
+          </AttemptAnchor>
         )}
       </header>
       <CommandList actions={lab.solution} />

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { packActions } from '../../scenario/packBranches';
 import { getPresentTime } from '../../store/commandSteps';
@@ -24,7 +25,7 @@ interface Props {
   readonly replayed: Attempt | null;
 }
 
-/** Says that work is incomplete, or that the student has rewound. */
+/** Says that work is incomplete or replays otherwise than its link, or that the student has rewound. */
 export function LabNotices({ opened, replayed }: Props) {
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
@@ -32,6 +33,7 @@ export function LabNotices({ opened, replayed }: Props) {
   return (
     <>
       <RevisionNotice opened={opened} />
+      {replayed?.fingerprint !== undefined && <MismatchNotice attempt={replayed} />}
       {droppedCount > 0 && <p role="status">{texts.dropped(droppedCount)}</p>}
       {isCut && <p role="status">{actionLimitTexts[lang].cut}</p>}
       <RewoundNotice start={opened.lab.start} />
@@ -64,6 +66,27 @@ function RevisionNotice({ opened }: Pick<Props, 'opened'>) {
           {DISMISS[lang]}
         </button>
       )}
+    </p>
+  );
+}
+
+function MismatchNotice({ attempt }: { readonly attempt: Attempt }) {
+  const { session } = useOrrery();
+  const texts = useLabTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const [hiddenFor, setHiddenFor] = useState<Attempt | null>(null);
+  // In a turn, because a command that the student gives early would cancel the query.
+  const { data: found } = useAsync(() => {
+    const { actions, at = 0 } = attempt;
+    return session.enqueue((turn) => turn.query('runFingerprint', { actions, at }));
+  }, [session, attempt]);
+  if (!found || found === attempt.fingerprint || hiddenFor === attempt) return null;
+  return (
+    <p role="status" data-notice="mismatch">
+      {texts.replayDiffers}
+      <button type="button" className="link" onClick={() => setHiddenFor(attempt)}>
+        {DISMISS[lang]}
+      </button>
     </p>
   );
 }

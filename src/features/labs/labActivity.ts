@@ -5,7 +5,7 @@ import { useOrrery } from '../../hooks/useOrrery';
 import { type Activity, type ActivityRules, DEFAULT_RULES, TALK_RULES } from '../../store/activity';
 import { getRequestedState } from '../../store/requestedState';
 import { buildLabLink, type OpenedLab } from '../saved-work/openLab';
-import { getWork } from './AttemptLink';
+import { buildAttemptLink, getWork } from './AttemptLink';
 import type { LabMode, LabWorkspaceProps } from './workspaceProps';
 
 const MODE_RULES: Readonly<Record<LabMode, ActivityRules>> = {
@@ -26,7 +26,7 @@ export function getActivityRules({
 
 /** Returns the fields of an activity whose work is the run in the surrounding store. */
 export function useLabWork(opened: OpenedLab): Pick<Activity, 'id' | 'changeCount' | 'save'> {
-  const { store } = useOrrery();
+  const { store, session } = useOrrery();
   const [changeCount, setChangeCount] = useState(0);
   useEffect(
     () =>
@@ -40,9 +40,11 @@ export function useLabWork(opened: OpenedLab): Pick<Activity, 'id' | 'changeCoun
       }),
     [store],
   );
-  async function save() {
+  async function save({ isUrgent = false } = {}) {
     const state = getRequestedState(store.getState());
-    return state.run === null ? null : buildLabLink(opened, getWork(state));
+    if (state.run === null) return null;
+    const work = getWork(state);
+    return isUrgent ? buildLabLink(opened, work) : buildAttemptLink(opened, work, session);
   }
   return { id: opened.scenario.id, changeCount, save };
 }

@@ -118,6 +118,8 @@ const en = {
   replay: 'Play from the start',
   ownWork: 'Go to my own work',
   keep: 'Continue it as my work',
+  replayDiffers:
+    'The replay differs from the link, perhaps because another version of Orrery made it. It opens at the link’s time, with all of its actions.',
   dropped: (count: number) =>
     `${plural(count, 'command')} could not be replayed: damaged, or not allowed in this lab.`,
   openWindow: 'Open in a full window',
@@ -234,6 +236,8 @@ const ko: typeof en = {
   replay: '처음부터 재생',
   ownWork: '내 작업으로 이동',
   keep: '내 작업으로 이어 하기',
+  replayDiffers:
+    '다시 실행한 결과가 링크의 기록과 달라요. Orrery의 다른 버전에서 만든 링크일 수 있어요. 링크의 동작을 모두 적용해 링크와 같은 시각을 열었어요.',
   dropped: (count) => `명령 ${count}개는 손상됐거나 이 실습에서 허용되지 않아서 재생하지 못했어요.`,
   openWindow: '새 창에서 열기',
 };

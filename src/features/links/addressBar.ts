@@ -103,7 +103,7 @@ export function createAddressBar({
 
   /** `afterCheck` runs, like the check of the link, before any command that the user gives early. */
   async function applyResolution(
-    { place, view, openOptions, linkedAt, live }: LinkResolution,
+    { place, view, openOptions, linkedAt, check, live }: LinkResolution,
     { view: extraView, fromLessonStep, turn: opener = session }: OpenExtras,
     afterCheck?: (turn: Session) => Promise<void>,
   ): Promise<void> {
@@ -147,6 +147,13 @@ export function createAddressBar({
           .then(({ verifyLink }) => verifyLink({ store, turn, signal }, openOptions, linkedAt))
           .catch(logError);
       if (signal.aborted) return;
+      // It computes the run ahead, for which the user's commands must not wait.
+      if (check)
+        loadVerification()
+          .then(({ verifyLaterMoment }) =>
+            verifyLaterMoment({ store, turn: session, signal }, openOptions.input.actions, check),
+          )
+          .catch(logError);
       if (isAtMoment) writtenKey = getMomentKey({ ...store.getState(), ...linked });
       await afterCheck?.(turn);
       onChecked();

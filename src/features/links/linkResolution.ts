@@ -3,7 +3,7 @@
  * about a link that is damaged, outdated or names something that does not exist.
  */
 
-import type { LinkViewState } from '../../protocols/link/link';
+import type { LinkCheck, LinkViewState } from '../../protocols/link/link';
 import { findPanel, type PanelName } from '../../scenario/panels';
 import { findClosestMatch } from '../../sim/text/suggest';
 import type {
@@ -24,6 +24,8 @@ export interface LinkResolution {
   readonly openOptions: OpenRunOptions | null;
   /** The simulated time that the link points to, clamped to the end of the run. */
   readonly linkedAt?: number | undefined;
+  /** A later moment to compare the run with, and the engine that made the link. */
+  readonly check?: LinkCheck & { readonly engine: string };
   /** The connection to a live run; absent for a local run. */
   readonly live?: LiveRun;
 }

@@ -6,6 +6,7 @@
 import { lazyImport } from '../../hooks/lazyModule';
 import {
   ENGINE,
+  getAttemptFingerprint,
   isUnverifiable,
   type LinkProblem,
   type LinkViewState,
@@ -138,8 +139,10 @@ async function resolveLab(
     (view.actions ?? view.revision) === undefined
       ? { source: route, attempt: undefined }
       : await (await loadLabOpener()).readLabLink(route, view);
+  const fingerprint = getAttemptFingerprint(view);
+  const work = { attempt, at: view.t, ...(fingerprint && { fingerprint }) };
   const resolution: LinkResolution = {
-    place: { page: 'lab', source, seed: view.seed, attempt, at: view.t, notice },
+    place: { page: 'lab', source, seed: view.seed, ...work, notice },
     view: getRequestedView(view),
     openOptions: null,
   };

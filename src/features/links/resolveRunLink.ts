@@ -11,6 +11,7 @@ import {
   isArchivedEngine,
   isEngine2,
   isUnverifiable,
+  RELEASE_130,
 } from '../../protocols/link/link';
 import { isBeyondActionLimit } from '../../scenario/actionLimit';
 import type { Finding } from '../../scenario/findings';
@@ -42,6 +43,7 @@ const loadScenarioReader = lazyImport(() => import('../../scenario/read'));
 const loadMigrations = lazyImport(() => import('../../scenario/olderDocuments'));
 const loadBranchReader = lazyImport(() => import('../../scenario/unpackBranches'));
 const loadOlderLinks = lazyImport(() => import('./olderLinks'));
+const loadStartEngines = lazyImport(() => import('../../scenario/migration/startEngines'));
 const loadLiveRun = lazyImport(() => import('./liveRun'));
 
 /** Whether a link has parameters whose meaning has changed between versions. */
@@ -92,11 +94,15 @@ export async function resolveBundled(
 
 /** Resolves a link that carries its scenario as a document. */
 export async function resolveCustom(
-  route: Extract<RunRoute, { kind: 'custom' }>,
+  linked: Extract<RunRoute, { kind: 'custom' }>,
   view: LinkViewState,
   problems: readonly LinkNoticeProblem[],
   raw: string,
 ): Promise<LinkResolution> {
+  const route =
+    view.release === RELEASE_130
+      ? { ...linked, document: (await loadStartEngines()).withStartOfEngine20(linked.document) }
+      : linked;
   const { readDocument } = await loadScenarioReader();
   const parsedDocument = readDocument(route.document);
   if ('scenario' in parsedDocument) {
@@ -236,6 +242,7 @@ async function resolveCurrentRun(
       setting: '',
     },
     linkedAt: view.t,
+    ...(view.check && { check: { ...view.check, engine: view.engine ?? '' } }),
     openOptions: {
       input: withRunEnd(input, view.until, isFree),
       branchSet,

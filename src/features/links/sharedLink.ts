@@ -6,7 +6,7 @@
 import { useAsync } from '../../hooks/useAsync';
 import { useOrrery } from '../../hooks/useOrrery';
 import type { Lang } from '../../i18n/text';
-import type { Link } from '../../protocols/link/link';
+import type { Link, LinkCheck } from '../../protocols/link/link';
 import type { Theme } from '../../protocols/theme';
 
 interface ShareOptions {
@@ -36,7 +36,17 @@ export function buildSharedLink(
   if (scope === 'run' && omitted.includes('engine')) omitted.push('revision');
   const kept = { ...view };
   for (const name of omitted) delete kept[name];
-  return { route, view: { ...kept, ...(lang && { lang }), ...(theme && { theme }) } };
+  const check = scope === 'run' && kept.actions !== undefined && toCheck(view);
+  return {
+    route,
+    view: { ...kept, ...(check && { check }), ...(lang && { lang }), ...(theme && { theme }) },
+  };
+}
+
+/** Keeps a moment's fingerprint for a link that opens elsewhere. */
+function toCheck({ t: at, k, fingerprint }: Link['view']): LinkCheck | null {
+  if (at === undefined || !fingerprint?.startsWith('t')) return null;
+  return { at, ...(k !== undefined && { eventCount: k }), fingerprint };
 }
 
 /**

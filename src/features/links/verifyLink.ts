@@ -2,11 +2,13 @@
 
 import { formatRunTime } from '../../player/narration';
 import { ENGINE } from '../../protocols/link/link';
+import type { UserAction } from '../../scenario/types';
 import { showLinkNotice } from '../../store/actions/navigation';
 import type { LinkAdjustment, LinkNoticeData } from '../../store/appLocation';
 import type { OpenRunOptions, Session } from '../../store/services/session';
 import type { Store } from '../../store/store';
 import { isAtMoment } from '../playback/isAtMoment';
+import type { LinkResolution } from './linkResolution';
 
 interface VerifyDeps {
   readonly store: Store;
@@ -76,4 +78,28 @@ export async function verifyLink(
       }
     : { kind: 'adjusted', adjustments: [...adjustments, moved] };
   showLinkNotice(store, notice);
+}
+
+/** Like `verifyLink`, for a link to a whole run. The cursor stays where it is. */
+export async function verifyLaterMoment(
+  { store, turn, signal }: VerifyDeps,
+  actions: readonly UserAction[],
+  { at, eventCount, fingerprint, engine }: NonNullable<LinkResolution['check']>,
+): Promise<void> {
+  const actual = await turn.query('runFingerprint', { actions, at, eventCount });
+  const { place } = store.getState();
+  if (actual === null || actual === fingerprint || signal.aborted) return;
+  if (place.page !== 'stage' || place.notice !== null) return;
+  showLinkNotice(store, {
+    kind: 'mismatch',
+    engine,
+    localEngine: ENGINE,
+    at,
+    isAtLinkedTime: false,
+    expected: fingerprint,
+    actual,
+    hasChecksums: false,
+    divergence: null,
+    adjustments: [],
+  });
 }

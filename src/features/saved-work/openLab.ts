@@ -196,6 +196,8 @@ export interface Attempt extends LabWork {
   readonly droppedCount: number;
   /** Whether actions beyond the limit were left out. */
   readonly isCut?: boolean;
+  /** What the attempt's link says that the replay gives. */
+  readonly fingerprint?: string | undefined;
 }
 
 /** `packed` has the form of a link's `a` parameter. */

@@ -7,9 +7,11 @@ import { saveFile } from '../../components/saveFile';
 import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatLink } from '../../protocols/link/link';
+import type { Session } from '../../store/services/session';
 import { changeView, type State } from '../../store/store';
 import { buildLink } from '../links/addressBar';
 import { buildSharedLink } from '../links/sharedLink';
+import { withFingerprint } from '../links/withFingerprint';
 import { buildClassroomFile } from '../offline/classroomFile';
 import { cacheForOffline, fetchContents, offlineStatusStore } from '../offline/offlineCache';
 import { offlineTexts } from '../offline/offlineTexts';
@@ -91,7 +93,7 @@ function selectScenario({ place, run }: State) {
  * Links to the start of the run, including the user's actions and language, which the classroom
  * computer does not know.
  */
-async function buildStartLink(state: State): Promise<string> {
+async function buildStartLink(state: State, session: Session): Promise<string> {
   if (selectScenario(state) === undefined) return '';
   const linkOptions = {
     scope: 'run',
@@ -99,11 +101,13 @@ async function buildStartLink(state: State): Promise<string> {
     lang: state.view.lang,
     theme: null,
   } as const;
-  return formatLink(buildSharedLink(await buildLink(state), linkOptions));
+  const actions = state.run?.input.actions ?? [];
+  const link = await withFingerprint(await buildLink(state), actions, session);
+  return formatLink(buildSharedLink(link, linkOptions));
 }
 
 function Download({ size }: { readonly size: string }) {
-  const { store } = useOrrery();
+  const { store, session } = useOrrery();
   const labels = useOfflineTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const scenario = useOrreryState(selectScenario);
@@ -121,7 +125,7 @@ function Download({ size }: { readonly size: string }) {
     try {
       const onProgress = (fraction: number) =>
         signal.aborted || setState(Math.floor(fraction * 100));
-      const hash = await buildStartLink(store.getState());
+      const hash = await buildStartLink(store.getState(), session);
       saveFile(name, await buildClassroomFile({ hash, signal, onProgress }), 'text/html');
       setState('saved');
     } catch {

@@ -18,9 +18,12 @@ export function followActivity(orrery: Orrery, talk: RunningTalk): () => void {
   const part = talk.parts[talk.index];
   const soloName = talk.alone?.name;
 
-  /** The work is kept as a link, so that the student's own saved work in this lab stays. */
-  async function keepWork(activity: Activity, talkPart: TalkPart): Promise<void> {
-    const saved = await activity.save();
+  /**
+   * The work is kept as a link, so that the student's own saved work in this lab stays. It is kept
+   * at once, because the tab may close, and again with its fingerprint.
+   */
+  async function keepWork(activity: Activity, talkPart: TalkPart, isUrgent = true): Promise<void> {
+    const saved = await activity.save({ isUrgent });
     if (saved === null) return;
     const link = await formatLink(saved);
     const current = store.getState();
@@ -29,10 +32,12 @@ export function followActivity(orrery: Orrery, talk: RunningTalk): () => void {
     // The address names the next page before the store does.
     if (!isLatest || !location.hash.startsWith('#/lab/')) return;
     leftLabLinks.set(talkPart, link);
-    if (soloName === undefined) return;
-    updatePlayedTalk(soloName, { part: getPartKey(talkPart), link });
-    // The link also goes into the address bar, so that the work survives a reload.
-    history.replaceState(history.state, '', link);
+    if (soloName !== undefined) {
+      updatePlayedTalk(soloName, { part: getPartKey(talkPart), link });
+      // The link also goes into the address bar, so that the work survives a reload.
+      history.replaceState(history.state, '', link);
+    }
+    if (isUrgent) await keepWork(activity, talkPart, false);
   }
 
   function onChange({ activity, view }: State, before?: State): void {

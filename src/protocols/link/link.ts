@@ -98,6 +98,10 @@ export interface LinkViewState {
   /** The trace's fingerprint at the linked moment; `engine` is the version that computed it. */
   readonly fingerprint?: string;
   readonly engine?: string;
+  /** For a link to a whole run, which opens at its start: the fingerprint of a later moment. */
+  readonly check?: LinkCheck;
+  /** The release of Orrery that made the link, where `engine` does not tell; see `hasOlderCommands`. */
+  readonly release?: string;
   /** The revision of the shipped lab or starting cluster. */
   readonly revision?: string;
   /**
@@ -111,6 +115,13 @@ export interface LinkViewState {
   readonly bookmarks?: readonly number[];
   /** Bookmark names in the same order; '' if unnamed. */
   readonly bookmarkNames?: readonly string[];
+}
+
+export interface LinkCheck {
+  readonly at: number;
+  /** Absent if the moment is between two events. */
+  readonly eventCount?: number;
+  readonly fingerprint: string;
 }
 
 export interface ParsedLink {
@@ -157,12 +168,14 @@ export async function formatLink(
   add('m', view.bookmarks?.map((at) => `${at / 1_000_000}s`).join(','));
   add('mn', view.bookmarkNames?.map(encodeURIComponent).join(','));
   add('h', view.fingerprint);
+  add('c', view.check && formatCheck(view.check));
   const isPlayground = 'id' in route && route.id === 'playground';
   const { engine } = (route.kind === 'custom' && route.untranslated) || view;
   add(
     'e',
     engine ?? (isPlayground && (holdsRun(view) || view.t !== undefined) ? ENGINE : undefined),
   );
+  add('v', view.release ?? (hasOlderCommands(route, engine, view.actions) ? '1.4' : undefined));
   add('r', 'id' in route ? view.revision : undefined);
   add('w', view.checksums);
   add(
@@ -187,6 +200,28 @@ function percentEncode(char: string): string {
 
 function isEmpty(actions: unknown): boolean {
   return actions === undefined || (Array.isArray(actions) && actions.length === 0);
+}
+
+function formatCheck({ at, eventCount, fingerprint }: LinkCheck): string {
+  return [fingerprint, `${at / 1_000_000}s`, eventCount ?? []].flat().join(',');
+}
+
+/**
+ * Whether a link of engine 20 has commands of earlier engines, in its actions or in its document's
+ * timeline. Releases 1.3.0 and 1.4.0 share that engine but run them differently, so the later one
+ * adds `v` to such a link.
+ */
+function hasOlderCommands(route: Route, engine: string | undefined, actions: unknown): boolean {
+  if (engine !== '20') return false;
+  // Nothing has been validated yet. `actions` is a list, or `{b: branches}` with a list in each.
+  const isOlder = (written: unknown) => typeof written === 'number' && written < 20;
+  const parts = [Object(actions).b ?? actions].flat(4);
+  if (parts.some((fields) => isOlder(Object(fields).engine))) return true;
+  const document = Object(route.kind === 'custom' && route.document);
+  const { timeline, lab } = document;
+  // A guide's timeline only writes its files.
+  if (!isOlder(document.engine ?? 0) || !Array.isArray(timeline) || lab?.parts) return false;
+  return timeline.some((entry) => Object(entry).command !== undefined);
 }
 
 async function formatRoute(route: Route): Promise<string> {
@@ -251,7 +286,10 @@ export async function parseLink(text: string): Promise<ParsedLink> {
   const problems: LinkProblem[] = [];
   const route = await parseRoute(path, problems);
   const params = parseQuery(queryIndex < 0 ? '' : hash.slice(queryIndex + 1));
-  const view = await parseViewState(params, problems);
+  const written = await parseViewState(params, problems);
+  const view = hasOlderCommands(route, written.engine, written.actions)
+    ? { release: RELEASE_130, ...written }
+    : written;
   const others = Object.fromEntries([...params].filter(([key]) => !KNOWN_PARAMS.has(key)));
   const hasNoUnknownParams = Object.keys(others).length === 0;
   return { link: { route, view, ...(!hasNoUnknownParams && { others }) }, problems };
@@ -400,6 +438,7 @@ const LINK_PARAMS: Readonly<Record<string, LinkParam>> = {
     read: (text) => (/^t?[0-9a-f]{8}$/.test(text) ? text : null),
     help: 'write eight hex digits',
   },
+  c: { name: 'check', read: readCheck, help: 'copy the link again' },
   w: {
     name: 'checksums',
     read: (text) => (/^[0-9a-z]{1,6}~[\w-]{48}$/.test(text) ? text : null),
@@ -414,6 +453,11 @@ const LINK_PARAMS: Readonly<Record<string, LinkParam>> = {
     read: (text) => (/^[0-9a-f]{8}$/.test(text) ? text : null),
     help: 'copy the link again',
   },
+  v: {
+    name: 'release',
+    read: (text) => (/^\d{1,3}\.\d{1,3}$/.test(text) ? text : null),
+    help: 'write a release such as 1.4',
+  },
   e: {
     name: 'engine',
     read: (text) => (/^[\w.-]{1,20}$/.test(text) ? text : null),
@@ -426,6 +470,14 @@ export const KNOWN_PARAMS: ReadonlySet<string> = new Set([...Object.keys(LINK_PA
 function readSeconds(text: string): number | null {
   const match = /^(\d{1,6}(?:\.\d{1,6})?)s?$/.exec(text);
   return match === null ? null : Math.round(Number(match[1]) * 1_000_000);
+}
+
+function readCheck(text: string): LinkCheck | null {
+  const [, fingerprint, time = '', count] =
+    /^(t[0-9a-f]{8}),([^,]+)(?:,(\d{1,8}))?$/.exec(text) ?? [];
+  const at = readSeconds(time);
+  if (fingerprint === undefined || at === null) return null;
+  return { at, ...(count !== undefined && { eventCount: Number(count) }), fingerprint };
 }
 
 function readTimes(text: string): number[] | null {
@@ -461,18 +513,27 @@ function decodeText(text: string): string {
  */
 export const ENGINE = '20';
 
+/** The `release` of a link that has older commands and no `v`. */
+export const RELEASE_130 = '1.3';
+
 /** Whether the archive of engine 12 reproduces this engine's runs. Later ones name themselves. */
 export function isArchivedEngine(engine: string | number = 12): boolean {
   return Number(engine) <= 12;
 }
 
 /**
- * Whether a link has actions of an earlier engine, and no fingerprint to show that they replay
+ * Whether a link has actions that ran differently when it was made, and no fingerprint to show that they replay
  * alike. Those of the archived engine are compared while they are translated.
  */
-export function isUnverifiable({ actions, engine, fingerprint }: LinkViewState): boolean {
+export function isUnverifiable(view: LinkViewState): boolean {
+  const { actions, engine, fingerprint, check, release } = view;
   const isOlder = !isArchivedEngine(engine) && Number(engine) < Number(ENGINE);
-  return isOlder && actions !== undefined && fingerprint === undefined;
+  return (isOlder || release === RELEASE_130) && actions !== undefined && !(fingerprint ?? check);
+}
+
+/** Returns the fingerprint of a link to a lab, if it is that of an attempt at the time `t`. */
+export function getAttemptFingerprint({ actions, t, k, fingerprint }: LinkViewState) {
+  return actions !== undefined && t !== undefined && k === undefined ? fingerprint : undefined;
 }
 
 /** The released engine whose documents and lessons need a migration; see docs/compatibility.md. */

@@ -11,10 +11,11 @@ import { formatCommand } from '../labs/formatCommand';
 import { listCommands } from '../labs/replay';
 import { isOlderEngine } from '../migration/commandEngines';
 import { migrateNames } from '../migration/migrateNames';
-import { markOlderWork, restoreFirstStart } from '../migration/startEngines';
+import { listOlderPrefix, markOlderWork, restoreFirstStart } from '../migration/startEngines';
 import { packActions } from '../packBranches';
 import { readDocument } from '../read';
 import { isUnknownAction, unpackActions } from '../unpackBranches';
+import { ENGINE_OF_130 } from './assignmentDate';
 import {
   type AssignedLab,
   countGoalsMet,
@@ -41,6 +42,8 @@ export interface LabJob {
   readonly lab: AssignedLab;
   readonly seed: number;
   readonly work: HandIn['labs'][number];
+  /** Set if the hand-in names no release, and so is from 1.3.0 or before. */
+  readonly earlier?: { readonly hasWorkOf120: boolean };
 }
 
 /** Work that cannot be replayed as it was made gets the result `error`, and no grade. */
@@ -63,23 +66,50 @@ export async function gradeLab(job: LabJob): Promise<LabGrade> {
 
 /** Work that was done on engine 12 is graded by its archive, so it keeps its grade. */
 async function gradeOnOwnEngine(job: LabJob): Promise<LabGrade> {
-  if (job.lab.isPersonal || !isArchivedEngine(job.work.engine)) return replayOnBetterStart(job);
+  if (job.lab.isPersonal || !isArchivedEngine(job.work.engine)) return replayAsHandedIn(job);
   const archive = await import('#engine-12').catch(() => null);
   if (archive === null) return createUngraded(job.lab, 'error', [REASONS.noArchive]);
   const isCurrentCopy = isSameLab(job.lab, job.work);
   return (await archive.gradeLab(job, isCurrentCopy)) ?? replayWork(job);
 }
 
-/** Work that spans an upgrade may have been done on either of two starting clusters. */
-async function replayOnBetterStart(job: LabJob): Promise<LabGrade> {
+/**
+ * Release 1.3.0 ran checks with its own tools. Its hand-in keeps that result, unless the assignment
+ * is known to be older. If the older tools would give more, it gets a doubt.
+ */
+async function replayAsHandedIn(job: LabJob): Promise<LabGrade> {
+  const { lab, earlier } = job;
+  if (!lab.isUndated || earlier === undefined || earlier.hasWorkOf120)
+    return replayOnEitherStart(job);
+  const grade = await replayOnEitherStart({ ...job, lab: { ...lab, checkEngine: ENGINE_OF_130 } });
+  if (grade.result !== 'not passed') return grade;
+  const isDoubtful = listGainedGoals(await replayOnEitherStart(job), grade).length > 0;
+  return isDoubtful ? { ...grade, doubt: REASONS.undatedCheck } : grade;
+}
+
+/**
+ * Release 1.3.0 moved older work to its own starting cluster, which may have cost it goals. The
+ * earlier start counts only for goals that the work had met before it was moved.
+ */
+async function replayOnEitherStart(job: LabJob): Promise<LabGrade> {
   const grade = await replayWork(job);
-  const { work } = job;
+  const { lab, seed, work } = job;
   const actions = isOlderEngine(work.engine) ? null : restoreFirstStart(work.actions);
   if (grade.result !== 'not passed' || actions === null) return grade;
   const other = await replayWork({ ...job, work: { ...work, actions } });
-  return other.result !== 'error' && countGoalsMet([other]) > countGoalsMet([grade])
-    ? other
-    : grade;
+  if (other.result === 'error' || countGoalsMet([other]) <= countGoalsMet([grade])) return grade;
+  const before = await replayWork({
+    lab,
+    seed,
+    work: { ...work, actions: listOlderPrefix(actions) },
+  });
+  const isEarned = listGainedGoals(other, grade).every((i) => before.goals[i]?.met);
+  return isEarned ? other : { ...grade, doubt: REASONS.movedStart };
+}
+
+/** Returns the positions of the goals that only the first grade meets. */
+function listGainedGoals({ goals }: LabGrade, other: LabGrade): number[] {
+  return goals.flatMap(({ met }, i) => (met && !other.goals[i]?.met ? i : []));
 }
 
 function isSameLab({ document, revision }: AssignedLab, work: LabJob['work']): boolean {
@@ -87,7 +117,7 @@ function isSameLab({ document, revision }: AssignedLab, work: LabJob['work']): b
   return work.copy === hashLab(document) || REWORDED_COPIES.get(work.copy) === revision;
 }
 
-async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGrade> {
+async function replayWork({ lab: assigned, seed, work, earlier }: LabJob): Promise<LabGrade> {
   const fail = (reason: LocalizedText) => createUngraded(assigned, 'error', [reason]);
   if (work.actions.length > MAX_ACTIONS) return fail(REASONS.manyActions(MAX_ACTIONS));
   const own = getStudentDocument(assigned, seed);
@@ -119,7 +149,9 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
   // The run without any work, to which the goals are compared, needs the same start.
   const start = findStartEngine(actions.map(({ action }) => action));
   const cluster = withStartEngine(scenario.cluster, start);
-  const checker = await createLabChecker({ ...scenario, cluster });
+  const checker = await createLabChecker({ ...scenario, cluster }, scenario.seed, {
+    hashesEvents: true,
+  });
   const at = Math.min(work.at, lastAt + MAX_WAIT_MINUTES * MINUTE_MICROS);
   const { passed, goals, failure, at: judgedAt } = await checker.judge({ actions, at });
   const lines =
@@ -130,12 +162,14 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
         )
       : [];
   const failedCommands = lines.flatMap(({ index, command }) => (command.failed ? index : []));
+  const hashed = failure === null ? await checker.computeFingerprint(actions, judgedAt) : null;
   const isPartlyMet = !passed && goals.some(({ status }) => status === 'met');
   const untouched = isPartlyMet ? (await checker.judge({ actions: [] })).goals : [];
   const undecided = goals.flatMap(({ id, unsimulated }) =>
     unsimulated === undefined ? [] : REASONS.unsimulatedCheck(id, unsimulated),
   );
-  const lowered = passed || failure !== null ? null : findLoweredGrade(work, goals, lines);
+  const lowered =
+    passed || failure !== null ? null : findLoweredGrade(work, goals, lines, earlier !== undefined);
   if (lowered !== null) undecided.push(lowered);
   notes.push(...undecided);
   const isDecided = failure === null && undecided.length === 0;
@@ -159,6 +193,7 @@ async function replayWork({ lab: assigned, seed, work }: LabJob): Promise<LabGra
       view: {
         seed,
         t: judgedAt,
+        ...(hashed && { fingerprint: hashed.fingerprint }),
         actions: packActions(actions),
         engine: ENGINE,
         revision: assigned.revision,

@@ -8,6 +8,7 @@ import type { Goal } from '../labs/types';
 import { withoutSolution } from '../labs/withoutSolution';
 import { formatPath, readDocument } from '../read';
 import { computeRevision, type Origin } from '../revisions';
+import { dateAssignment, ENGINE_OF_120 } from './assignmentDate';
 import { getStudentCode, personalizeLab } from './personalLab';
 import type { Sender } from './senders';
 import type { Rejection } from './submissions';
@@ -22,8 +23,10 @@ export interface AssignedLab {
   readonly isPersonal: boolean;
   readonly document: LabDocument;
   readonly revision: string;
-  /** The assignment's engine, if it names one and the lab has a shell check. */
+  /** The assignment's engine, if the lab has a shell check that no other engine has run. */
   readonly checkEngine?: number;
+  /** The lab has a shell check, and nothing in the assignment tells when it was set. */
+  readonly isUndated?: true;
   readonly goals: readonly Pick<Goal, 'id' | 'kind' | 'text'>[];
 }
 
@@ -75,6 +78,9 @@ export async function loadAssignedLabs(
   loadShipped: (id: string, origin: Origin) => Promise<object | null>,
 ): Promise<{ readonly labs: readonly AssignedLab[] } | { readonly problem: LocalizedText }> {
   const labs: AssignedLab[] = [];
+  const setOn = dateAssignment(assignment);
+  // Work on an assignment of 1.2.0 may have been checked by 1.3.0 since, so both engines count.
+  const checkEngine = assignment.engine ?? (setOn === ENGINE_OF_120 ? undefined : setOn);
   for (const entry of assignment.labs) {
     const id = getLabId(entry);
     const isShipped = typeof entry === 'string';
@@ -126,7 +132,8 @@ export async function loadAssignedLabs(
       isPersonal,
       document: document as LabDocument,
       revision: computeRevision(document),
-      ...(hasShellCheck && assignment.engine !== undefined && { checkEngine: assignment.engine }),
+      ...(hasShellCheck && checkEngine !== undefined && { checkEngine }),
+      ...(hasShellCheck && setOn === undefined && { isUndated: true }),
       goals,
     });
   }

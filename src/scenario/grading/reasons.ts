@@ -126,6 +126,14 @@ export const REASONS = {
     en: `done in an earlier version of Orrery (engine ${engine}), and the hand-in does not show whether it missed the same goals there; the points count, but open the attempt if the student disagrees`,
     ko: `이전 버전의 Orrery(엔진 ${engine})에서 푼 실습이고, 그때도 같은 목표를 놓쳤는지는 제출물로 알 수 없어요. 점수는 그대로 반영되니, 학생이 이의를 제기하면 풀이를 열어 보세요`,
   }),
+  undatedCheck: {
+    en: 'graded as in Orrery 1.3.0, where it was done, but it meets more checks with the tools of 1.2.0; if you set the assignment before 1.3.0, open the attempt and enter points',
+    ko: '학생이 쓴 Orrery 1.3.0과 똑같이 채점했지만, 1.2.0의 도구로는 검사를 더 많이 통과해요. 1.3.0 이전에 낸 과제라면 풀이를 열어 보고 점수를 직접 입력하세요',
+  },
+  movedStart: {
+    en: 'graded on the cluster to which Orrery 1.3.0 moved this work, but it meets more goals on the cluster on which it began; open the attempt if the student disagrees',
+    ko: 'Orrery 1.3.0이 이 풀이를 옮겨 놓은 클러스터에서 채점했지만, 처음 시작한 클러스터에서는 목표를 더 많이 달성해요. 학생이 이의를 제기하면 풀이를 열어 보세요',
+  },
   dropped: (count: number) => ({
     en: `${count === 1 ? '1 action is' : `${count} actions are`} invalid or not allowed, and had no effect`,
     ko: `잘못됐거나 허용되지 않은 조작 ${count}개는 반영하지 않았어요`,

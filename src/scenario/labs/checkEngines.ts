@@ -14,6 +14,11 @@ const FIRST_CHECK_ENGINE = 17;
 const LAST_UNDATED_ENGINE = 20;
 /** Matches a check that expects the output format of OpenSSL 3.0, such as `CN = jane`. */
 const EXPECTS_OPENSSL_30 = /\bopenssl\b.*\b(CN|OU?)\)? = /s;
+/**
+ * Matches a `kubectl wait` with several conditions. Engine 17 waited only for the last, so it would
+ * pass work that the script's author meant to fail.
+ */
+const WAITS_FOR_SEVERAL = /\bwait\b(?:(?:[^\n;&|]|\\\n)*?\s--for\b){2}/;
 /** The last engine whose `openssl` prints names as `CN = jane`. */
 const OPENSSL_30_ENGINE = 19;
 
@@ -29,11 +34,14 @@ export function listCheckEngines(
   const typedWith = actions.flatMap(({ action }) =>
     action.do === 'kubectl' ? (getCommandEngine(action) ?? CURRENT_ENGINE) : [],
   );
-  const engines = listCandidates(lab, typedWith[0], typedWith.at(-1)).map((engine) =>
-    engine > OPENSSL_30_ENGINE && EXPECTS_OPENSSL_30.test(script)
-      ? OPENSSL_30_ENGINE
-      : Math.max(engine, FIRST_CHECK_ENGINE),
-  );
+  const candidates = listCandidates(lab, typedWith[0], typedWith.at(-1));
+  const engines = candidates
+    .slice(0, WAITS_FOR_SEVERAL.test(script) ? 1 : undefined)
+    .map((engine) =>
+      engine > OPENSSL_30_ENGINE && EXPECTS_OPENSSL_30.test(script)
+        ? OPENSSL_30_ENGINE
+        : Math.max(engine, FIRST_CHECK_ENGINE),
+    );
   return [...new Set(engines)].map((engine) => (engine < CURRENT_ENGINE ? engine : undefined));
 }
 
@@ -45,6 +53,6 @@ function listCandidates(
 ): number[] {
   if (checkEngine !== undefined) return [Math.min(checkEngine, last)];
   if (assigned === undefined) return [last, first];
-  // Nothing tells whether such an assignment was set on the first engine with checks or the last.
+  // Such an assignment may have been set on the first engine with checks; see `dateAssignment`.
   return [Math.min(last, LAST_UNDATED_ENGINE), first, FIRST_CHECK_ENGINE];
 }

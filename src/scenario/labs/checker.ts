@@ -4,6 +4,7 @@ import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/clust
 import { loadComponents } from '../../sim/cluster/registry';
 import { findStartEngine } from '../../sim/cluster/startEngine';
 import { assert } from '../../sim/kernel/assert';
+import { addToDigest, EMPTY_DIGEST, formatFingerprint } from '../../sim/kernel/traceDigest';
 import type { Micros } from '../../sim/kernel/types';
 import { type LevelProgress, LevelReplayer } from '../levels/levelReplayer';
 import { listMoves } from '../levels/moves';
@@ -47,14 +48,17 @@ export class LabChecker {
     readonly input: Pick<RunInput, 'scenario' | 'seed'>,
     private readonly modules: ComponentModules,
     pause: () => Promise<void> = async () => {},
+    /** `computeFingerprint` needs it, except in a level. It slows every replay a little. */
+    hashesEvents = false,
   ) {
     const { scenario, seed } = input;
     assert(scenario.lab !== undefined, `${scenario.id} is a lab`);
     this.lab = scenario.lab;
     const goals = this.lab.goals.filter(({ kind }) => kind === 'constraint');
     const watch = { goals, from: this.lab.start };
-    this.replayer = new LabReplayer({ scenario, seed }, modules, watch, pause);
     const { takeover } = this.lab;
+    const isHashed = hashesEvents && !takeover;
+    this.replayer = new LabReplayer({ scenario, seed }, modules, watch, pause, isHashed);
     this.levelReplayer = takeover ? new LevelReplayer(this.lab, takeover, this.replayer) : null;
   }
 
@@ -69,6 +73,26 @@ export class LabChecker {
       const state = await this.replayer.replay(accepted, at, { stopsAtViolation: stopsAtUnmet });
       return this.judgeState(accepted, state, stopsAtUnmet);
     });
+  }
+
+  /**
+   * Returns the `h` of a link to this attempt: the hash of its events up to `at`. All moves of a
+   * level have the time of its start, so there the hash covers the events that they lead to.
+   */
+  async computeFingerprint(
+    actions: readonly TimedAction[],
+    at: Micros,
+  ): Promise<{ readonly fingerprint: string; readonly eventCount: number }> {
+    const { accepted } = splitActions(this.lab, actions);
+    if (this.levelReplayer !== null) {
+      const { steps, state } = await this.levelReplayer.play(listMoves(accepted));
+      const digest = steps.reduce((sum, { event }) => addToDigest(sum, event), EMPTY_DIGEST);
+      return { fingerprint: formatFingerprint(digest), eventCount: state.world.eventCount };
+    }
+    await loadComponents(this.input.scenario.cluster, accepted);
+    const { digest, world } = await this.replayer.replay(accepted, at);
+    assert(digest !== undefined, 'the checker hashes events');
+    return { fingerprint: formatFingerprint(digest), eventCount: world.eventCount };
   }
 
   /** How many of the users' requests have failed when the work is judged. */
@@ -326,6 +350,8 @@ function toUnchecked({ id, kind }: Pick<Goal, 'id' | 'kind'>): GoalResult {
 export async function createLabChecker(
   scenario: RunInput['scenario'],
   seed = scenario.seed,
+  { hashesEvents = false } = {},
 ): Promise<LabChecker> {
-  return new LabChecker({ scenario, seed }, await loadComponents(scenario.cluster, scenario));
+  const modules = await loadComponents(scenario.cluster, scenario);
+  return new LabChecker({ scenario, seed }, modules, undefined, hashesEvents);
 }

@@ -4,6 +4,7 @@ import { getLateJoinersKey } from '../../sim/cluster/cluster';
 import type { ClusterWorld, ComponentModules, RunContext } from '../../sim/cluster/contract';
 import { loadComponents } from '../../sim/cluster/registry';
 import { runUntil } from '../../sim/kernel/run';
+import { addToDigest, EMPTY_DIGEST } from '../../sim/kernel/traceDigest';
 import type { Micros, SimEvent } from '../../sim/kernel/types';
 import type { KubectlState } from '../../sim/kubectl/types';
 import { compileRun } from '../compile';
@@ -31,6 +32,8 @@ export interface ReplayState {
   readonly violations: Readonly<Record<string, Violation>>;
   /** The outcome just before the work starts; undefined until then. */
   readonly start: object | undefined;
+  /** The hash of all events so far, if the replayer hashes them. */
+  readonly digest?: number | undefined;
 }
 
 /** An event, and the world after it. */
@@ -61,6 +64,8 @@ export class LabReplayer {
     private readonly watch: Watch,
     /** Awaited between slices of events, so that the caller's thread can do other work. */
     private readonly pause: () => Promise<void>,
+    /** Whether `replay` gives its states a `digest`. `adoptStart` rules that out. */
+    private readonly hashesEvents = false,
   ) {}
 
   /**
@@ -132,6 +137,9 @@ export class LabReplayer {
     );
     // A consistency cluster has too many events to measure after each.
     const interval = Object.values(modules).find((module) => module.sampleInterval)?.sampleInterval;
+    const isHashed = this.hashesEvents && watch === this.watch;
+    let digest = state === undefined ? EMPTY_DIGEST : state.digest;
+    if (!isHashed) digest = undefined;
     let refused: SimEvent | undefined;
     const isRefused = () => refused !== undefined;
     for (let previousAt = world.at; ; await this.pause()) {
@@ -142,6 +150,7 @@ export class LabReplayer {
           return;
         }
         world = after;
+        if (digest !== undefined) digest = addToDigest(digest, event);
         if (mayChangePartition(event))
           runContext.cuts = updatePartitions(runContext.cuts, after, runContext);
         const isSampled =
@@ -155,7 +164,7 @@ export class LabReplayer {
       });
       if (world.eventCount < eventCount) {
         const start = at === this.watch.from - 1 ? getOutcome(world, runContext, at) : state?.start;
-        return { at: refused?.at ?? at, world, cuts: runContext.cuts, violations, start };
+        return { at: refused?.at ?? at, world, cuts: runContext.cuts, violations, start, digest };
       }
       if (world.eventCount > MAX_EVENTS)
         throw new Error('the replay needs more than 1,000,000 events');

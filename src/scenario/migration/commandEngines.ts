@@ -107,7 +107,10 @@ export function markActions<T>(value: T, engine: number): T {
  * gets no field.
  */
 function markCommand(command: Readonly<Record<string, unknown>>, savedWith: number): object {
-  const { legacyShell, engine: ownEngine, ...fields } = command;
+  const { legacyShell, engine: ownEngine, ...written } = command;
+  const { startEngine, ...unmarked } = written;
+  // The current start needs no mark, and a field would change the run's fingerprint.
+  const fields = startEngine === Number(ENGINE) ? unmarked : written;
   // An invalid `legacyShell` is left in place, so that schema validation reports it.
   if (legacyShell !== undefined && typeof legacyShell !== 'boolean') return command;
   // `legacyShell` is the older form of `engine`. True means `FIRST_COMMAND_ENGINE`.

@@ -55,6 +55,14 @@ export function restoreFirstStart(list: readonly unknown[]): unknown[] | null {
   return start === undefined || hasStartMark(list) ? null : [...markStart(list, start)];
 }
 
+/** Returns the actions before the first command of the current engine. */
+export function listOlderPrefix(list: readonly unknown[]): unknown[] {
+  const end = list.findIndex(
+    (entry) => isPackedCommand(entry) && getCommandEngine(Object(entry[2])) === undefined,
+  );
+  return list.slice(0, end < 0 ? undefined : end);
+}
+
 /**
  * Returns the engine whose starting cluster the commands in a document's timeline had, or undefined
  * for the current one. A document without `engine` may be new, and a lab starts as its student's
@@ -64,8 +72,24 @@ export function findDocumentStart(document: unknown): number | undefined {
   const { engine, lab, timeline } = Object(document);
   if (lab !== undefined || toStartEngine(engine) === undefined || !Array.isArray(timeline))
     return undefined;
-  const engines = markActions(timeline, engine)
-    .filter((entry) => isShellAction(Object(entry).do))
-    .map((command) => getCommandEngine(command) ?? Number(ENGINE));
+  if (timeline.some((entry) => Object(entry).startEngine === Number(ENGINE))) return undefined;
+  const commands = timeline.filter((entry) => isShellAction(Object(entry).do));
+  const engines = markActions(commands, engine).map(
+    (command) => getCommandEngine(command) ?? Number(ENGINE),
+  );
   return toStartEngine(engines.reduce((a, b) => Math.max(a, b), 0));
+}
+
+/**
+ * Release 1.3.0 ran every document on the starting cluster of engine 20, and the commands in its
+ * links may have copied values from it. Returns the document of such a link with that start.
+ */
+export function withStartOfEngine20(document: unknown): unknown {
+  const fields = Object(document);
+  // The document has not been validated yet.
+  if (typeof fields.engine !== 'number' || findDocumentStart(document) === undefined)
+    return document;
+  const mark = (entry: object) =>
+    isShellAction(Object(entry).do) && 'command' in entry ? { ...entry, startEngine: 20 } : entry;
+  return { ...fields, timeline: fields.timeline.map(mark) };
 }

@@ -79,14 +79,15 @@ interface Options extends Omit<LabWorkspaceProps, 'opened' | 'replayed'> {
   readonly view?: Partial<View>;
   /** The moves of a link that is replayed. */
   readonly linkedMoves?: readonly string[];
+  readonly fingerprint?: string;
 }
 
-async function showLevel({ view = {}, linkedMoves, ...props }: Options = {}) {
+async function showLevel({ view = {}, linkedMoves, fingerprint, ...props }: Options = {}) {
   const result = await openLab({ kind: 'lab', id: ID }, 1);
   const opened = result.status === 'opened' ? result.opened : expect.fail(result.status);
   const level = opened.lab.takeover ?? expect.fail('not a level');
   const replayed = linkedMoves
-    ? { actions: toMoveActions(opened.lab, linkedMoves), droppedCount: 0 }
+    ? { actions: toMoveActions(opened.lab, linkedMoves), droppedCount: 0, fingerprint }
     : null;
   const page = await openPage(view);
   const { container, listTexts } = renderAlone(
@@ -346,6 +347,27 @@ describe('in a talk', () => {
     onTestFinished(() => void vi.restoreAllMocks());
     (await find('[data-move=grant]')).click();
     await poll(() => leftLabLinks.get(part)).toMatch(/^#\/lab\/be-member-vote\?.*a=/);
+  });
+
+  test('kept work gets a fingerprint, and a replay that differs from it says so', async () => {
+    const part = { kind: 'lab', target: ID, minutes: 1 } as const;
+    const talk = { version: 1, title: '', parts: [part], index: 0 } as const;
+    const { page, store, play } = await showLevel({ mode: 'talk', view: { talk } });
+    onTestFinished(followActivity(page, talk));
+    vi.stubGlobal('location', { hash: `#/lab/${ID}`, search: '' });
+    await play(['grant']);
+    await poll(() => store.getState().view.levelPoll?.link).toMatch(/[?&]h=t/);
+    await poll(() => leftLabLinks.get(part)).toMatch(/[?&]h=t/);
+    const [, fingerprint = ''] = /[?&]h=(\w+)/.exec(leftLabLinks.get(part) ?? '') ?? [];
+    for (const [move, noticeCount] of [
+      ['grant', 0],
+      ['reject', 1],
+    ] as const) {
+      const replay = await showLevel({ mode: 'talk', linkedMoves: [move], fingerprint });
+      await replay.waitForMoves(1);
+      await getLabServices(replay.page).session.waitUntilSettled();
+      await poll(() => replay.listTexts('[data-notice=mismatch]')).toHaveLength(noticeCount);
+    }
   });
 
   test.each([

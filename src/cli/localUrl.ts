@@ -1,0 +1,62 @@
+/** The link that `orrery sim --link` prints. */
+
+import { computeFingerprint } from '../player/fingerprint';
+import { createHistory } from '../player/history';
+import { createHeadlessLimits } from '../player/runLimits';
+import { ENGINE, formatLink, type LinkViewState, type Route } from '../protocols/link/link';
+import { createLabChecker } from '../scenario/labs/checker';
+import { LINE_INTERVAL_MICROS } from '../scenario/labs/readLab';
+import { packActions } from '../scenario/packBranches';
+import { computeRevision } from '../scenario/revisions';
+import { getRunEnd } from '../scenario/runEnd';
+import type { RunInput } from '../scenario/types';
+import { LOCAL_SITE } from './startOptions';
+
+/**
+ * Returns the URL at which `orrery` shows this run. For another host, replace the part before
+ * the `#`.
+ */
+export async function buildLocalUrl(
+  input: RunInput,
+  route: Route,
+  document: object,
+): Promise<string> {
+  const { scenario, seed, actions } = input;
+  const lastAt = actions.at(-1)?.at ?? 0;
+  const { length: presetCount } = scenario.branches;
+  const view = {
+    ...(lastAt > scenario.until && { until: lastAt }),
+    ...(seed !== scenario.seed && { seed }),
+    ...(actions.length > 0 && {
+      ...(await fingerprintResult(input, lastAt)),
+      // Beside a scenario's own branches, the link must name the branch that holds its actions.
+      ...(presetCount > 0 && { branch: 'BCD'[presetCount] ?? 'D' }),
+      actions: packActions(actions),
+      engine: ENGINE,
+      revision: computeRevision(document),
+    }),
+  };
+  return LOCAL_SITE + (await formatLink({ route, view }));
+}
+
+/** Returns a moment after the last action, or nothing if the run fails before it. */
+async function fingerprintResult(
+  input: RunInput,
+  lastAt: number,
+): Promise<Pick<LinkViewState, 't' | 'fingerprint'>> {
+  const { scenario, seed, actions } = input;
+  if (scenario.lab !== undefined) {
+    // A later time would put the judgment off.
+    const t = lastAt + scenario.lab.settle;
+    const checker = await createLabChecker(scenario, seed, { hashesEvents: true });
+    return checker.computeFingerprint(actions, t).then(
+      ({ fingerprint }) => ({ t, fingerprint }),
+      () => ({}),
+    );
+  }
+  const t = Math.min(lastAt + LINE_INTERVAL_MICROS, getRunEnd(scenario, actions));
+  const history = await createHistory(input, createHeadlessLimits(null));
+  while (history.computedUntil < t && !history.isComplete) history.extendBySlice();
+  if (history.computedUntil < t) return {};
+  return { t, fingerprint: await computeFingerprint(history, history.getEventCountAt(t)) };
+}

@@ -1,0 +1,28 @@
+/** Answers the query `runFingerprint`. */
+
+import { isSameJson } from '../sim/kernel/json';
+import type { PlayerQueryContext } from './branchCache';
+import { computeFingerprint } from './fingerprint';
+import { nextTask } from './nextTask';
+import type { Queries } from './types';
+
+export async function computeRunFingerprint(
+  { history: shown, branch, onExtended, isAbandoned }: PlayerQueryContext,
+  { actions, at, eventCount }: Queries['runFingerprint']['request'],
+): Promise<string | null> {
+  if (shown.input.scenario.lab?.takeover) {
+    const { checker } = (await import('./levelPlay')).getLevelRun(shown);
+    return (await checker.computeFingerprint(actions, at)).fingerprint;
+  }
+  const history = isSameJson(actions, shown.input.actions) ? shown : branch(actions);
+  // The hash of a shorter run would not be that of the link's.
+  if (history.failure === null && history.endAt < at) return null;
+  while (history.computedUntil < at && !history.isComplete) {
+    if (isAbandoned?.()) return null;
+    history.extendBySlice();
+    onExtended?.();
+    await nextTask();
+  }
+  const countAtTime = history.getEventCountAt(at);
+  return computeFingerprint(history, Math.min(eventCount ?? countAtTime, countAtTime));
+}
