@@ -43,8 +43,8 @@ const TYPING_MICROS = 2_000_000;
 /** How far a long wait is followed. By default, a pod leaves a failed node after five minutes. */
 const SKIPPED_MICROS = 360e6;
 
-/** A user who waits longer than this, as with `sleep 400`, wants to see the cluster after the wait. */
-const MAX_READ_MICROS = 60_000_000;
+/** A user who waits at least this long, as with `sleep 40`, wants to see the cluster after the wait. */
+const MAX_READ_MICROS = 10_000_000;
 
 export class CommandStepPlayer implements CommandStepControls {
   private command: CommandSteps | null = null;

@@ -156,6 +156,16 @@ test('a read leaves the stage to a write that is still playing, and takes it aft
   expect(kinds).toEqual(['sentRead', 'servedFromCurrentCache']);
 });
 
+test('after a wait, the picture does not go back to a write that was still playing', async () => {
+  const { store, session, type } = await openTerminal();
+  for (const line of ['kubectl run bad --image=nginx:broken', 'sleep 40', 'kubectl get pods'])
+    void type(line);
+  await session.waitUntilSettled();
+  const { instant, run } = store.getState();
+  expect(run?.input.actions).toHaveLength(3);
+  expect(instant.at).toBeGreaterThanOrEqual(run?.input.actions[2]?.at ?? Number.NaN);
+});
+
 test('a read that fails takes the stage', async () => {
   const { store, type, watch } = await openTerminal();
   await type(`${CREATE}\nkubectl get pods --as nobody`);
