@@ -36,13 +36,19 @@ test('↑ and ↓ on the scrubber count from where the presses before them lead'
 
 test('Previous takes back a Next that has not left the start yet', async () => {
   const app = await openApp(START);
+  // The link's moment lies after the events of time zero.
+  app.session.pauseAndSeek({ eventCount: 0 });
+  await app.session.waitUntilSettled();
   const { container } = renderAlone(<Transport />, app);
+  expect(container.querySelector('.is-previous')?.getAttribute('aria-disabled')).toBe('true');
+  const seek = vi.spyOn(app.session, 'pauseAndSeek');
   await act(() => {
     for (const icon of ['next', 'previous'])
       container.querySelector<HTMLElement>(`.is-${icon}`)?.click();
     expect(app.session.isBusy()).toBe(true);
     return app.session.waitUntilSettled();
   });
+  expect(seek.mock.calls).toEqual([['next'], ['previous']]);
   expect(app.store.getState().instant.at).toBe(0);
 });
 
