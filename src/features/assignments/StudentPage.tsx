@@ -267,6 +267,18 @@ interface HandInProps {
 const MAX_CHECK_WAIT_MS = 10_000;
 const MAX_SHOWN_LINE_CHARS = 200;
 
+function readHandInWork(lab: OpenedAssignment['labs'][number], seed: number) {
+  const { actions, at, engine = 12, revision } = readWork(getWorkKey(toSource(lab, seed)), seed);
+  return {
+    lab: lab.id,
+    revision: revision ?? lab.revision,
+    engine,
+    at,
+    // The lab has opened with as many.
+    actions: actions.slice(0, MAX_ACTIONS),
+  };
+}
+
 /** Grades the hand-in as the instructor will, so that the result is no surprise. */
 function HandInSheet({ opened, student, unfinishedLine, onOpen }: HandInProps) {
   const texts = useAssignmentTexts();
@@ -277,27 +289,15 @@ function HandInSheet({ opened, student, unfinishedLine, onOpen }: HandInProps) {
     storageKey('homeworkAnswers', `${opened.assignment.id} ${seed}`),
   );
   const answers = useMemo(() => opened.labs.map((_, i) => stored?.[i] ?? ''), [opened, stored]);
+  // Another tab may go on with a lab. As text, the work is equal for as long as it is unchanged.
+  useStorageVersion();
+  const workJson = JSON.stringify(opened.labs.map((lab) => readHandInWork(lab, seed)));
   // Graded without the answers, so that typing does not start the replay again.
   const unanswered = useMemo(() => {
-    const labs = opened.labs.map((lab) => {
-      const {
-        actions,
-        at,
-        engine = 12,
-        revision,
-      } = readWork(getWorkKey(toSource(lab, seed)), seed);
-      return {
-        lab: lab.id,
-        copy: hashLab(lab.document),
-        revision: revision ?? lab.revision,
-        engine,
-        at,
-        // The lab has opened with as many.
-        actions: actions.slice(0, MAX_ACTIONS),
-      };
-    });
+    const work: ReturnType<typeof readHandInWork>[] = JSON.parse(workJson);
+    const labs = work.map((it, i) => ({ ...it, copy: hashLab(opened.labs[i]?.document ?? {}) }));
     return createHandIn(opened.assignment, student, labs);
-  }, [opened, student, seed]);
+  }, [opened, student, workJson]);
   const submissions = useMemo(
     () => [{ source: '', context: '', handIn: unanswered }],
     [unanswered],
