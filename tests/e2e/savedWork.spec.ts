@@ -1,6 +1,7 @@
 /** The ways in which work could be lost, and what the page does about each. */
 
 import type { Page } from '@playwright/test';
+import { createWork } from '../../src/features/saved-work/labWork';
 import { createAssignment } from '../../src/protocols/assignment/formats';
 import { ENGINE, formatLink } from '../../src/protocols/link/link';
 import { encodePayload } from '../../src/protocols/link/payload';
@@ -173,6 +174,47 @@ test('a second tab erases no written answer', async ({ reloading: page }) => {
     await expect(getAnswer(each, 1)).toHaveValue('second answer');
   }
   await tab.close();
+});
+
+test('an open hand-in follows the work of a second tab', async ({ reloading: page }) => {
+  const labs = ['first-deployment'];
+  const assignment = createAssignment({ id: '0123456789ac', title: 'W', labs });
+  const tab = await page.context().newPage();
+  for (const each of [page, tab]) {
+    await open(each, `#/assignment/${await encodePayload(assignment)}?lang=en`);
+    await each.getByLabel('Your name or student number').fill('s1');
+    await each.keyboard.press('Enter');
+  }
+  await runLine(page, 'echo look');
+  await page.getByRole('button', { name: 'Hand in' }).click();
+  await expect(getCommands(tab)).toHaveCount(1, SLOW);
+  const result = page.locator('.labs-results li > span');
+  await expect(result).toHaveText([/^Not passed/], SLOW);
+  const task = (await tab.locator('.labs-prose').textContent()) ?? '';
+  const [, app, replicas] = /named ([\w-]+) that runs (\d)/.exec(task) ?? [];
+  await runLine(tab, `kubectl create deployment ${app} --image=nginx:1.27 --replicas=${replicas}`);
+  await expect(result).toHaveText(['Passed'], SLOW);
+  await tab.close();
+});
+
+test('a command that cannot be replayed is kept in a copy when the work goes on', async ({
+  page,
+}) => {
+  const work = {
+    lab: 'first-deployment',
+    seed: 1,
+    engine: Number(ENGINE),
+    actions: [[20e6, 'fromANewerRelease', { note: 'precious' }]],
+  };
+  await page.evaluate(
+    (text) => localStorage.setItem('orrery.labs work first-deployment 1', text),
+    JSON.stringify({ ...createWork(work.lab, work.seed), ...work }),
+  );
+  await open(page, '#/lab/first-deployment?seed=1&lang=en');
+  await expect(page.getByText('1 command could not be replayed')).toBeVisible();
+  await runLine(page, 'echo more');
+  await expect(page.locator('[data-notice="copy"]')).toBeVisible();
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).toContain('precious');
 });
 
 const LEVEL = '#/lab/be-member-vote?lang=en';

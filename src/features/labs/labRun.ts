@@ -33,7 +33,7 @@ import {
   readSavedAttempt,
   rememberWorkKey,
 } from '../saved-work/openLab';
-import { readWork, updateWork } from '../saved-work/savedWork';
+import { copyDamagedWork, readWork, updateWork } from '../saved-work/savedWork';
 import { createDrafts } from './editorDrafts';
 import { restrictSession } from './labSession';
 
@@ -80,6 +80,8 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
   let syncedActions = '';
   /** The stored actions from which the run on screen was made. */
   let shownActions: readonly unknown[] = [];
+  /** Whether some of those could not be replayed, so that saving would drop them. */
+  let lacksStoredActions = false;
   /** False while the run opens or awaits reopening. `save` then ignores its changes. */
   let isOpen = false;
   const readStoredActions = () => JSON.stringify(readWork(key, seed).actions);
@@ -124,6 +126,8 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
   }
 
   function write(actions: readonly UserAction[], at: number): void {
+    if (lacksStoredActions) copyDamagedWork(key, seed);
+    lacksStoredActions = false;
     const packed = packActions(actions);
     syncedActions = JSON.stringify(packed);
     updateWork(key, seed, { actions: packed, at, revision: opened.revision }, shownActions);
@@ -146,10 +150,12 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
 
   async function openSaved(): Promise<void> {
     const { actions } = readWork(key, seed);
+    const attempt = readSavedAttempt(opened);
     function onOpen(): void {
       shownActions = actions;
+      lacksStoredActions = attempt.droppedCount > 0;
     }
-    await open(readSavedAttempt(opened), { onOpen });
+    await open(attempt, { onOpen });
   }
 
   /** A seek by event number can land in the setup. */
@@ -194,6 +200,7 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       );
       consoleStore.setState(({ history }) => ({ history: [...new Set([...history, ...lines])] }));
       if (replayed === null) shownActions = readWork(key, seed).actions;
+      lacksStoredActions = replayed === null && readSavedAttempt(opened).droppedCount > 0;
       void open(work);
       return () => {
         for (const cleanup of cleanups) cleanup();

@@ -36,6 +36,14 @@ export function updateWork(
   });
 }
 
+/** Keeps a copy of work that is about to lose the actions that could not be replayed. */
+export function copyDamagedWork(lab: string, seed: number): void {
+  updateStored(getKey(lab, seed), (work, keepCopy) => {
+    keepCopy('damaged');
+    return work;
+  });
+}
+
 export function readAllWork(): SavedWork[] {
   return [...listStored('labWork').values()];
 }
