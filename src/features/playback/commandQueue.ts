@@ -190,7 +190,7 @@ export class CommandQueue {
     running?.turn.rejectCommands(reason);
     running?.command.reject(reason);
     for (const { reject } of waiting) reject(reason);
-    // Whoever waits at the root waits for the next run instead.
+    // A watcher of the root waits for the next run instead.
     if (this.parent !== null) for (const { reject } of this.watchers.splice(0)) reject(reason);
   }
 }
