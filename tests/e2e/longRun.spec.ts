@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Page } from '@playwright/test';
+import type { Page, Worker } from '@playwright/test';
 import { parse } from 'yaml';
 import { formatLink } from '../../src/protocols/link/link';
 import { expect, open, snapshot, test, waitForHooks } from './support/test';
@@ -71,15 +71,31 @@ const WORKER_FAULTS = {
   },
 };
 
+/** The page may also have a spare worker, and one that lays out the charts. */
+async function findAnsweringWorker(page: Page, ask: () => Promise<unknown>): Promise<Worker> {
+  const workers = page.workers().filter((worker) => worker.url().includes('/worker-'));
+  for (const worker of workers)
+    await worker.evaluate(() => {
+      Object.assign(self, { wasAskedToSeek: false });
+      self.addEventListener('message', ({ data }) => {
+        if (data.call === 'seek') Object.assign(self, { wasAskedToSeek: true });
+      });
+    });
+  await ask();
+  for (const worker of workers)
+    if (await worker.evaluate(() => Object(self).wasAskedToSeek)) return worker;
+  throw new Error('no worker was asked to seek');
+}
+
 for (const [how, act] of Object.entries(WORKER_FAULTS)) {
   test(`a worker that ${how} is replaced at the same position`, async ({ page }) => {
     await open(page, '#/s/minority-leader?t=3.2s');
-    await page.evaluate(() => window.orrery?.seek('nextRaw'));
+    const simulation = await findAnsweringWorker(page, () =>
+      page.evaluate(() => window.orrery?.seek('nextRaw')),
+    );
     const before = await page.evaluate(() => window.orrery?.fingerprint());
     const { at, step } = await snapshot(page);
-    // Another worker lays out the charts.
-    const simulation = page.workers().findLast((worker) => worker.url().includes('/worker-'));
-    await simulation?.evaluate(act);
+    await simulation.evaluate(act);
     const from = Date.now();
     await page.keyboard.press('Alt+ArrowRight');
     await expect(page.locator('.run-restarted')).toBeVisible();
