@@ -13,6 +13,7 @@ import {
 import { findNearestMark, getArrowDirection, makeTabStop } from '../hooks/arrowNavigation';
 import { drawMarks } from './drawMarks';
 import type { Mark } from './marks';
+import { type HandleListener, useHandles } from './useHandles';
 
 interface Canvas {
   readonly width: number;
@@ -29,6 +30,8 @@ interface DrawingProps<M> {
   /** Scales everything uniformly, for projectors. */
   readonly scale: number;
   readonly onSelect: (id: string | null) => void;
+  /** Learns of every use of a handle, also of one without an action. */
+  readonly onHandle?: HandleListener | undefined;
   /** How much the arrow keys prefer a mark straight ahead to a nearer one at the side. */
   readonly offAxisWeight?: number;
   readonly children?: ReactNode;
@@ -38,8 +41,9 @@ interface DrawingProps<M> {
 export function Drawing<M extends { readonly width: number; readonly height: number }>(
   props: DrawingProps<M>,
 ) {
-  const { className, caption, marks, draw, scale, onSelect, children } = props;
+  const { className, caption, draw, scale, onSelect, children } = props;
   const svg = useRef<SVGSVGElement>(null);
+  const { canvas: marks, svgProps } = useHandles(svg, props.marks, scale, props.onHandle);
   useLayoutEffect(() => {
     if (svg.current !== null) draw(svg.current, marks);
   }, [draw, marks]);
@@ -55,6 +59,7 @@ export function Drawing<M extends { readonly width: number; readonly height: num
       height={marks.height * scale}
       viewBox={`0 0 ${marks.width} ${marks.height}`}
       {...roving}
+      {...svgProps}
     >
       {children}
     </svg>

@@ -2,7 +2,7 @@
 
 import './kit/kit.css';
 import { select } from 'd3-selection';
-import type { Mark, MarkPart, MarkText, PaintStyle } from './marks';
+import type { Handle, Mark, MarkPart, MarkText, PaintStyle } from './marks';
 import { getOrCreateLayer, setAttr, setText } from './svg';
 
 const DEFAULT_RADIUS = 4;
@@ -69,10 +69,25 @@ function drawMark(group: SVGGElement, mark: Mark, previous: Mark | undefined): v
   if (differs('state')) setAttr(group, 'data-state', mark.state);
   if (differs('layer')) setAttr(group, 'data-layer', mark.layer);
   if (hasNewTarget) setAttr(group, 'aria-label', button?.label);
+  if (mark.handle !== undefined && differs('handle')) describeHandle(group, mark.key, mark.handle);
   for (const name in mark.data) setAttr(group, `data-${name}`, mark.data[name]);
   if (differs('body') || differs('width') || differs('height')) drawBody(group.children[0], mark);
   drawChildren(group, 'path', 1, parts, previous?.parts ?? [], drawPart);
   drawChildren(group, 'text', 1 + parts.length, texts, previous?.texts ?? [], drawText);
+}
+
+function describeHandle(group: SVGGElement, key: string, handle: Handle): void {
+  setAttr(group, 'data-handle', key);
+  setAttr(group, 'role', handle.kind);
+  setAttr(group, 'aria-label', handle.label);
+  if (handle.kind === 'button') {
+    setAttr(group, 'aria-disabled', handle.isDisabled || null);
+    return;
+  }
+  setAttr(group, 'aria-valuemin', 0);
+  setAttr(group, 'aria-valuemax', handle.options.length - 1);
+  setAttr(group, 'aria-valuenow', handle.index);
+  setAttr(group, 'aria-valuetext', handle.options[handle.index]?.text);
 }
 
 /** Keeps one element for each item, from the child at `start` on. */

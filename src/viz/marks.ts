@@ -1,5 +1,6 @@
 /** The mark model that layouts produce and `drawMarks` renders, with its basic constructors. */
 
+import type { AnyAction } from '../sim/cluster/dispatch';
 import type { Area } from './geometry';
 import { measureText } from './text';
 
@@ -25,6 +26,8 @@ export interface Mark extends Area {
     /** Hidden from the keyboard and screen readers, like a message that is about to vanish. */
     readonly isPointerOnly?: boolean;
   };
+  /** Makes the mark a control. A drawing that cannot be touched leaves such a mark out. */
+  readonly handle?: Handle;
   readonly texts?: readonly MarkText[];
   /** Paints the mark's own rectangle, which follows its size during a transition. */
   readonly body?: PaintStyle & { readonly radius?: number };
@@ -45,6 +48,33 @@ export interface Mark extends Area {
   readonly data?: Readonly<Record<string, string>>;
 }
 
+export type Handle = ButtonHandle | SliderHandle;
+
+export interface ButtonHandle {
+  readonly kind: 'button';
+  /** The accessible name, such as "Switch off e1". */
+  readonly label: string;
+  /** What a press does to the run. Without one, only the drawing's `onHandle` learns of it. */
+  readonly action?: AnyAction | undefined;
+  readonly isDisabled?: boolean | undefined;
+}
+
+export interface SliderHandle {
+  readonly kind: 'slider';
+  readonly label: string;
+  readonly options: readonly SliderOption[];
+  /** The index of the chosen option. */
+  readonly index: number;
+  /** The x of the first and the last option, relative to the mark. */
+  readonly track: readonly [number, number];
+}
+
+export interface SliderOption {
+  readonly text: string;
+  /** What letting go here does to the run. */
+  readonly action?: AnyAction | undefined;
+}
+
 /** Whose a mark is: a component, a workload (`w0` to `w5`), the user (`ink`) or a failure. */
 export type Tone =
   | 'apiserver'
@@ -55,6 +85,7 @@ export type Tone =
   | 'kubelet'
   | 'ink'
   | 'muted'
+  | 'ok'
   | 'fail'
   | 'stale'
   | `w${0 | 1 | 2 | 3 | 4 | 5}`;
@@ -67,6 +98,7 @@ export type Paint =
   | 'tone'
   | 'tint'
   | 'wash'
+  | 'halo'
   | 'card'
   | 'panel'
   | 'ink'

@@ -147,6 +147,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       playNextCommandStep: () => controls?.step(1, bindCommands(queue)) ?? false,
       act: (actions, continuesBranch) =>
         add((context) => branching.act(context, actions, continuesBranch)),
+      touch: (action) => add((context) => branching.act(context, [action])),
       actAtStart: (actions) => add((context) => branching.actAtStart(context, actions)),
       editBranches: (edit, at) => add((context) => branching.editBranches(context, edit, at)),
       undo: () => add(branching.undo),

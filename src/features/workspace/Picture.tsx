@@ -3,6 +3,7 @@
 import './workspace.css';
 import { Component, type ReactNode, useCallback } from 'react';
 import { useLazyLoad } from '../../hooks/lazyModule';
+import { TouchContext, useSessionTouch } from '../../hooks/touchContext';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import { MapInsideContext, type PanelProps } from '../../hooks/viewProps';
@@ -24,13 +25,16 @@ export function Picture({ isBare = false, ...rest }: PictureProps) {
   const instant = useOrreryState((state) => state.instant);
   const name = useOrreryState((state) => getStagePanel(state)?.name);
   const isInMap = useOrreryState((state) => !isBare && getOpenMapPanel(state) !== null);
+  const touch = useSessionTouch();
   if (name === undefined) return null;
   const props = { ...SINGLE_BRANCH, instant, ...rest };
   const outerName = isInMap ? 'cluster' : name;
   const inside = isInMap && <PanelFrame key={name} {...props} name={name} />;
   return (
     <MapInsideContext value={isBare ? null : inside}>
-      <PanelFrame key={outerName} {...props} name={outerName} />
+      <TouchContext value={props.side === 'own' ? touch : null}>
+        <PanelFrame key={outerName} {...props} name={outerName} />
+      </TouchContext>
     </MapInsideContext>
   );
 }

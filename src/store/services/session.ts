@@ -133,6 +133,8 @@ export interface Branching {
    * `continuesBranch`, no fork is made to preserve what was already viewed after that instant.
    */
   act(actions: readonly (Action | AnyAction)[], continuesBranch?: boolean): Promise<void>;
+  /** Performs a handle's action at the moment on screen, and plays what follows from it. */
+  touch(action: AnyAction): Promise<void>;
   /** Performs actions at the start of the run, and stays at the current instant. */
   actAtStart(actions: readonly Action[]): Promise<void>;
   /** Extends the run up to a time, or with `undefined` restores its own end. Playback continues. */

@@ -19,6 +19,10 @@ export type IconName =
   | 'eye'
   | 'loop'
   | 'scissors'
+  | 'power'
+  | 'plus'
+  | 'minus'
+  | 'plug'
   | 'expand';
 
 /** `r` is half of the icon's width. */
@@ -86,6 +90,25 @@ export function createIcon(
             pathData`M${x - 0.6 * r} ${y + 0.7 * dy}L${x + 1.3 * r} ${y - 1.2 * dy}`,
         ),
       );
+    case 'power':
+      return [
+        outline(
+          pathData`M${x} ${y - 1.1 * r}v${1.1 * r}M${x + 0.6 * r} ${y - s}a${0.95 * r} ${0.95 * r} 0 1 1 ${-1.2 * r} 0`,
+        ),
+      ];
+    case 'plus':
+      return [outline(pathData`M${x - r} ${y}h${2 * r}M${x} ${y - r}v${2 * r}`)];
+    case 'minus':
+      return [outline(pathData`M${x - r} ${y}h${2 * r}`)];
+    case 'plug':
+      return [
+        solid(
+          pathData`M${x + 0.4 * r} ${y - 0.8 * r}h${-0.3 * r}a${0.8 * r} ${0.8 * r} 0 0 0 0 ${1.6 * r}h${0.3 * r}z`,
+        ),
+        outline(
+          pathData`M${x - 1.3 * r} ${y}h${r}M${x} ${y - 0.4 * r}h${1.15 * r}M${x} ${y + 0.4 * r}h${1.15 * r}`,
+        ),
+      ];
     case 'loop':
       return [
         outline(

@@ -1,0 +1,100 @@
+/** The buttons with which a user changes a run in its picture. */
+
+import type { AnyAction } from '../../sim/cluster/dispatch';
+import { type Area, area, type Point } from '../geometry';
+import { type Mark, markText } from '../marks';
+import { measureText, truncateText } from '../text';
+import { createIcon, type IconName } from './icons';
+import { BASE_FONT_SIZE, createKitMark } from './kitMark';
+
+export interface HandleItem {
+  /** A verb and its subject, such as `power/e1`. It stays the same when the handle toggles. */
+  readonly id: string;
+  readonly label: string;
+  readonly action?: AnyAction | undefined;
+  readonly isDisabled?: boolean | undefined;
+  readonly layer?: string;
+}
+
+/** A handle that repairs something is solid red, because its subject is off or cut. */
+const ROUND_HANDLES = {
+  switchOff: { icon: 'power', isRepair: false },
+  switchOn: { icon: 'power', isRepair: true },
+  cut: { icon: 'scissors', isRepair: false },
+  heal: { icon: 'plug', isRepair: true },
+  delete: { icon: 'cross', isRepair: false },
+  decrease: { icon: 'minus', isRepair: false },
+  increase: { icon: 'plus', isRepair: false },
+} as const;
+
+export type RoundHandleKind = keyof typeof ROUND_HANDLES;
+
+/** Lengths at the base font size. */
+export const HANDLE_RADIUS = 11;
+const DELETE_RADIUS = 8;
+const BUTTON_HEIGHT = 30;
+const BUTTON_PADDING = 10;
+const ICON_SPACE = 19;
+
+export function createRoundHandle(
+  kind: RoundHandleKind,
+  item: HandleItem,
+  center: Point,
+  fontSize = BASE_FONT_SIZE,
+): Mark {
+  const unit = fontSize / BASE_FONT_SIZE;
+  const { icon, isRepair } = ROUND_HANDLES[kind];
+  const radius = (kind === 'delete' ? DELETE_RADIUS : HANDLE_RADIUS) * unit;
+  const box = area(center.x - radius, center.y - radius, 2 * radius, 2 * radius);
+  const mark = createKitMark('handle', toKitItem(item), isRepair ? 'fail' : 'ink', box, {
+    body: { radius, fill: isRepair ? 'tone' : 'card', stroke: 'tone', strokeWidth: unit },
+    parts: createIcon(icon, { x: radius, y: radius }, radius / 2, isRepair ? 'on-solid' : 'tone'),
+  });
+  return addButtonHandle(mark, item);
+}
+
+export interface ButtonItem extends HandleItem {
+  readonly text: string;
+  readonly icon?: IconName;
+  /** The picture's main button, or a choice that is on. */
+  readonly isSolid?: boolean;
+}
+
+export function measureButton(
+  { text, icon }: Pick<ButtonItem, 'text' | 'icon'>,
+  fontSize = BASE_FONT_SIZE,
+): { width: number; height: number } {
+  const unit = fontSize / BASE_FONT_SIZE;
+  const extra = 2 * BUTTON_PADDING + (icon === undefined ? 0 : ICON_SPACE);
+  return {
+    width: Math.ceil(measureText(text, fontSize, 'strong') + extra * unit),
+    height: BUTTON_HEIGHT * unit,
+  };
+}
+
+/** A button with words, for what has no symbol, such as "Write a key". */
+export function createButtonHandle(item: ButtonItem, box: Area, fontSize = BASE_FONT_SIZE): Mark {
+  const unit = fontSize / BASE_FONT_SIZE;
+  const { icon, isSolid } = item;
+  const iconSpace = icon === undefined ? 0 : ICON_SPACE * unit;
+  const text = truncateText(item.text, fontSize, box.width - iconSpace - 4 * unit, 'strong');
+  const left = (box.width - iconSpace - measureText(text, fontSize, 'strong')) / 2;
+  const middle = box.height / 2;
+  const iconCenter = { x: left + 7 * unit, y: middle };
+  const style = isSolid ? 'strong middle inverse' : 'strong middle';
+  const mark = createKitMark('handle', toKitItem(item), 'ink', box, {
+    body: { radius: 6 * unit, fill: isSolid ? 'tone' : 'card', stroke: 'tone', strokeWidth: unit },
+    parts: icon ? createIcon(icon, iconCenter, 5 * unit, isSolid ? 'on-solid' : 'tone') : [],
+    texts: [markText(text, (box.width + iconSpace) / 2, middle, fontSize, style)],
+  });
+  return addButtonHandle(mark, item);
+}
+
+/** Leaves out the label, with which a click would select the handle. */
+function toKitItem({ id, layer = '' }: HandleItem) {
+  return { id, layer };
+}
+
+function addButtonHandle(mark: Mark, { label, action, isDisabled }: HandleItem): Mark {
+  return { ...mark, handle: { kind: 'button', label, action, isDisabled } };
+}

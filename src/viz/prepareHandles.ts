@@ -1,0 +1,85 @@
+/** Turns the handles of a layout into those that a drawing shows. */
+
+import type { AnyAction } from '../sim/cluster/dispatch';
+import { area, type Point } from './geometry';
+import { buildOutline, buildRect } from './kit/paths';
+import { moveSliderThumb } from './kit/slider';
+import type { Handle, Mark, MarkPart, SliderHandle } from './marks';
+
+export interface HandleOptions {
+  /** Null leaves out every handle. */
+  readonly allows: ((action: AnyAction) => boolean) | null;
+  /** The least width and height of a target, in the marks' units. */
+  readonly targetSize: number;
+  readonly invitedKey: string | null;
+  /** A slider that the user has moved, and whose new value the run does not have yet. */
+  readonly moved: { readonly key: string; readonly index: number } | null;
+}
+
+/** Handles come last, so that nothing covers them. */
+export function prepareHandles(marks: readonly Mark[], options: HandleOptions): readonly Mark[] {
+  if (!marks.some(({ handle }) => handle !== undefined)) return marks;
+  const { allows, targetSize, invitedKey, moved } = options;
+  const handles = marks
+    .filter(({ handle }) => handle && allows && listActions(handle).every(allows))
+    .map((mark) => (mark.key === moved?.key ? moveSliderThumb(mark, moved.index) : mark))
+    .map((mark) => ({
+      ...mark,
+      parts: [
+        ...(mark.parts ?? []),
+        ...createTarget(mark, targetSize),
+        ...(mark.key === invitedKey ? [createInvitingHalo(mark)] : []),
+      ],
+    }));
+  return [...marks.filter(({ handle }) => handle === undefined), ...handles];
+}
+
+function listActions(handle: Handle): AnyAction[] {
+  const choices = handle.kind === 'slider' ? handle.options : [handle];
+  return choices.flatMap(({ action }) => action ?? []);
+}
+
+function createTarget(mark: Mark, size: number): MarkPart[] {
+  if (mark.width >= size && mark.height >= size) return [];
+  const width = Math.max(size, mark.width);
+  const height = Math.max(size, mark.height);
+  const box = area((mark.width - width) / 2, (mark.height - height) / 2, width, height);
+  return [{ path: buildRect(box) }];
+}
+
+function createInvitingHalo({ width, height, body }: Mark): MarkPart {
+  const path = buildOutline(width, height, body?.radius ?? 4, 4.5);
+  return { path, tone: 'ok', stroke: 'halo', strokeWidth: 8 };
+}
+
+/** Targets may overlap on a small screen, so the handle whose own shape is nearest gets a touch. */
+export function findNearestHandle(marks: readonly Mark[], point: Point): Mark | undefined {
+  const getDistance = ({ x, y, width, height }: Mark) =>
+    Math.hypot(
+      Math.max(x - point.x, 0, point.x - x - width),
+      Math.max(y - point.y, 0, point.y - y - height),
+    );
+  return marks
+    .filter(({ handle }) => handle !== undefined)
+    .toReversed()
+    .toSorted((a, b) => getDistance(a) - getDistance(b))[0];
+}
+
+/** Returns the index of the option that is nearest to an x, relative to the slider's mark. */
+export function getSliderIndexAt({ track: [from, to], options }: SliderHandle, x: number): number {
+  const share = Math.min(1, Math.max(0, (x - from) / (to - from)));
+  return Math.round(share * (options.length - 1));
+}
+
+/** Returns the index that a key moves a slider to, or null for a key that does not. */
+export function getSliderIndexAfterKey(
+  { index, options }: SliderHandle,
+  key: string,
+): number | null {
+  const last = options.length - 1;
+  if (key === 'Home') return 0;
+  if (key === 'End') return last;
+  if (key === 'ArrowRight' || key === 'ArrowUp') return Math.min(last, index + 1);
+  if (key === 'ArrowLeft' || key === 'ArrowDown') return Math.max(0, index - 1);
+  return null;
+}
