@@ -1,0 +1,5 @@
+import type { PanelName } from '../scenario/panels';
+import type { PanelLoader } from './panelLoaders';
+
+/** What stands beside a panel of the stage, such as the statechart of what the panel draws. */
+export const COMPANION_LOADERS: Partial<Record<PanelName, PanelLoader>> = {};
