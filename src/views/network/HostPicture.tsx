@@ -13,6 +13,7 @@ import type { PartitionDraft } from '../../store/view';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { highlightMarks, type Mark } from '../../viz/marks';
+import type { HandleListener } from '../../viz/useHandles';
 import {
   createCutActions,
   getSeparatedHosts,
@@ -33,6 +34,7 @@ interface HostPictureProps {
   readonly side: BranchSide;
   /** A stroke adds to the partition instead of replacing it. */
   readonly keepsCuts?: boolean;
+  readonly onHandle?: HandleListener | undefined;
   readonly children?: ReactNode;
 }
 
@@ -46,6 +48,7 @@ export function HostPicture({
   size,
   side,
   keepsCuts,
+  onHandle,
   children,
 }: HostPictureProps) {
   const orrery = useOrrery();
@@ -134,6 +137,7 @@ export function HostPicture({
           draw={drawMarks}
           scale={scale}
           onSelect={onPick}
+          onHandle={onHandle}
         />
       </div>
       {children}
