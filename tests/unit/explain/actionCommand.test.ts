@@ -1,0 +1,39 @@
+import * as v from 'valibot';
+import { expect, it } from 'vitest';
+import { type Action, getActionDefinition } from '../../../src/actions/registry';
+import { getActionCommand } from '../../../src/explain/actionCommand';
+import type { Scenario } from '../../../src/scenario/types';
+
+function getCommand(written: { do: string }, preset = 'etcd-linearizable') {
+  const fields = v.parse(v.object(getActionDefinition(written).fields), written);
+  const scenario = { cluster: { lab: { lanes: [{ name: 'first', preset }] } } };
+  return getActionCommand({ ...fields, do: written.do } as Action, scenario as unknown as Scenario);
+}
+
+const AT_E1 = { client: 'c1', member: 'e1', key: 'x' };
+const POD = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'shop-1' } };
+
+it.each([
+  [{ do: 'delete', object: 'pod/a', namespace: 'b' }, 'kubectl delete pod a -n b'],
+  [{ do: 'scale', object: 'deployment/a', replicas: 4 }, 'kubectl scale deployment a --replicas=4'],
+  [{ do: 'taint', node: 'a', changes: ['b:NoSchedule'] }, 'kubectl taint node a b:NoSchedule'],
+  [{ do: 'apply', objects: [POD] }, 'kubectl apply -f shop-1.yaml'],
+  [{ do: 'put', ...AT_E1, value: 'a b' }, "etcdctl put x 'a b'"],
+  [{ do: 'get', ...AT_E1, consistency: 'serializable' }, 'etcdctl get x --consistency=s'],
+  [{ do: 'send', node: 'n1', key: 'price', value: '11' }, 'etcdctl put price 11'],
+  [{ do: 'send', node: 'n3', key: 'price' }, 'etcdctl get price'],
+  [{ do: 'editFile', node: 'cp-1', path: '/a', moveTo: '/b' }, 'ssh cp-1 sudo mv /a /b'],
+  [{ do: 'systemctl', node: 'a', verb: 'stop' }, 'ssh a sudo systemctl stop kubelet'],
+  [{ do: 'crash', target: 'e1' }, null],
+  [{ do: 'heal' }, null],
+  [{ do: 'get', ...AT_E1, consistency: 'leader-local' }, null],
+  [{ do: 'send', node: 'n1', lane: 'second' }, null],
+])('gives %j the command %s', (action, command) => {
+  expect(getCommand(action)).toBe(command);
+});
+
+it('reads as the store of a consistency cluster does', () => {
+  const read = { do: 'send', node: 'n1' };
+  expect(getCommand(read, 'etcd-serializable')).toBe('etcdctl get x --consistency=s');
+  expect(getCommand(read, 'cassandra-one')).toBeNull();
+});
