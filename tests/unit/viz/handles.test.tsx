@@ -32,6 +32,15 @@ function Picture({ marks, touch }: { marks: Mark[]; touch: TouchControls | null 
   );
 }
 
+function Counter({ asked }: { asked: unknown[] }) {
+  const [count, setCount] = useState(3);
+  const perform: TouchControls['perform'] = async ({ replicas }) => {
+    asked.push(await replicas);
+    act(() => setCount(Number(replicas)));
+  };
+  return <Picture marks={[createPlus(count + 1)]} touch={{ allows: () => true, perform }} />;
+}
+
 function mount(mark: Mark) {
   const perform = vi.fn(async (_action: object) => {});
   const { container } = renderAlone(
@@ -92,15 +101,7 @@ describe('a button', () => {
 
   it('builds each of several quick presses on the one before', async () => {
     const asked: unknown[] = [];
-    function Counter() {
-      const [count, setCount] = useState(3);
-      const perform: TouchControls['perform'] = async ({ replicas }) => {
-        asked.push(await replicas);
-        act(() => setCount(Number(replicas)));
-      };
-      return <Picture marks={[createPlus(count + 1)]} touch={{ allows: () => true, perform }} />;
-    }
-    const handle = renderAlone(<Counter />).container.querySelector('[data-handle]');
+    const handle = renderAlone(<Counter asked={asked} />).container.querySelector('[data-handle]');
     for (let i = 0; i < 3; i += 1)
       handle?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
     await expect.poll(() => asked, { timeout: 10_000 }).toEqual([4, 5, 6]);
