@@ -1,7 +1,22 @@
 apiVersion: orrery/v1
 kind: Scenario
 engine: 20
-metadata: { name: try-cluster, title: The whole cluster }
+metadata:
+  name: try-cluster
+  title: { en: The whole cluster, ko: 클러스터 전체 }
+  summary:
+    en: Delete a pod or switch off a part, and see who repairs it and what the users notice.
+    ko: 파드를 삭제하거나 컴포넌트를 끄고, 누가 복구하는지와 사용자에게 어떤 영향이 있는지 살펴봐요.
+  topic: controllers
+  relatedLesson: cluster-components
+tries:
+  - text: { en: "Delete a pod", ko: "파드 삭제하기" }
+    outcome: podReplaced
+    handle: delete
+  - text: { en: "Switch off a node", ko: "노드 끄기" }
+    outcome: nodeLossRepaired
+  - text: { en: "Switch off etcd. Do users notice?", ko: "etcd 끄기. 사용자가 알아챌까요?" }
+    outcome: servedWithoutEtcd
 kubeVersion: 1.37.0
 seed: 42
 until: 30s
@@ -12,6 +27,10 @@ cluster:
   cloud: {}
 timeline:
   # After all nodes have joined, so that each gets a pod.
-  - { at: 10s, do: kubectl, command: kubectl create deployment shop --image=nginx --replicas=3 --port=80 }
+  - {
+      at: 10s,
+      do: kubectl,
+      command: kubectl create deployment shop --image=nginx --replicas=3 --port=80,
+    }
   - { at: 11s, do: kubectl, command: kubectl expose deployment shop --type=LoadBalancer }
   - { at: 18s, do: traffic, service: shop, rate: 3 }

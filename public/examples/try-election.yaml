@@ -1,7 +1,22 @@
 apiVersion: orrery/v1
 kind: Scenario
 engine: 20
-metadata: { name: try-election, title: Leader election }
+metadata:
+  name: try-election
+  title: { en: Leader election, ko: 리더 선출 }
+  summary:
+    en: Switch off members of etcd or cut their wires, and watch the others vote.
+    ko: etcd 멤버를 끄거나 연결을 끊고, 남은 멤버가 투표하는 모습을 살펴봐요.
+  topic: etcd
+  relatedLesson: first-election
+tries:
+  - text: { en: "Switch off the leader", ko: "리더 끄기" }
+    outcome: leaderReplaced
+    handle: power/e3
+  - text: { en: "Cut the leader off, and write", ko: "리더의 연결을 끊고 쓰기" }
+    outcome: minorityWriteFailed
+  - text: { en: "How many can you switch off?", ko: "몇 대까지 꺼도 될까요?" }
+    outcome: quorumLost
 seed: 42
 until: 5s
 poster: 3s

@@ -49,6 +49,7 @@ const NARRATION_KEYS = [
   'expect',
   'branches',
   'poster',
+  'tries',
   'focus',
   'metadata',
 ];

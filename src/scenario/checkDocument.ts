@@ -21,6 +21,7 @@ import type { DocumentPath, Finding } from './findings';
 import { createFinding } from './findings';
 import { findPanel } from './panels';
 import { LANES } from './schema';
+import { checkTries } from './tries';
 import type { FactSpec, LessonQuestion, MomentRef, RunTest, Scenario } from './types';
 
 /**
@@ -32,6 +33,7 @@ export function checkScenario(scenario: Scenario): Finding[] {
     ...checkCluster(scenario),
     ...checkTimeline(scenario),
     ...checkReferences(scenario),
+    ...checkTries(scenario),
     ...checkLesson(scenario),
     ...checkBranches(scenario),
     ...checkChallenge(scenario),

@@ -53,6 +53,8 @@ export function normalizeScenario(raw: RawDocument): Scenario {
         : raw.cluster.nodes === null
           ? ['raft']
           : [raw.metadata.topic === 'scheduler' ? 'scheduler' : 'cluster']),
+    ...(raw.tries && { tries: raw.tries }),
+    ...(metadata.relatedLesson && { relatedLesson: metadata.relatedLesson }),
     ...(raw.charts && { charts: raw.charts }),
     branches: raw.branches.map(normalizeBranch),
     lanes: raw.lanes ?? (clusterLanes.length > 0 ? clusterLanes : getLaneIds()),

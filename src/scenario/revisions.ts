@@ -40,6 +40,7 @@ const VIEW_FIELDS = [
   'engine',
   'moments',
   'poster',
+  'tries',
   'panels',
   'charts',
   'lanes',

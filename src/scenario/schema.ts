@@ -29,6 +29,7 @@ import { FIGURES } from './figures';
 import { labSchema, taskSchema } from './labs/schema';
 import { PANELS } from './panels';
 import { createRealItemSchema } from './realItemSchema';
+import { triesSchema } from './tries';
 
 const moment = v.strictObject({ when: condition, plus: v.optional(signedDuration, '0s') });
 
@@ -470,6 +471,13 @@ export const documentSchema = v.strictObject({
     number: v.optional(integer(0, 999)),
     level: v.optional(v.picklist([1, 2, 3], 'write 1, 2 or 3'), 1),
     minutes: v.optional(integer(1, 60), 5),
+    /** The shipped lesson that the tries link to. */
+    relatedLesson: v.optional(
+      v.pipe(
+        v.string('write the name of a lesson'),
+        v.regex(/^[a-z][a-z0-9-]{0,62}$/, 'write the name of a lesson, such as first-election'),
+      ),
+    ),
   }),
   /** The engine whose generated names, shell and starting cluster the document uses. Saved files have it. */
   engine: v.optional(integer(13, 9_999)),
@@ -501,6 +509,7 @@ export const documentSchema = v.strictObject({
     null,
   ),
   summary: v.optional(v.nullable(lessonSummary), null),
+  tries: v.optional(triesSchema),
   /** A checked task. The consistency cluster is `cluster.lab`. */
   lab: v.optional(labSchema),
   panels: v.optional(panels),

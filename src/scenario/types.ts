@@ -50,6 +50,10 @@ export interface Scenario {
   readonly titles: Readonly<Record<string, LocalizedText>>;
   /** The summary after the last step; null if the lesson has no scenes. */
   readonly summary: LessonSummary | null;
+  /** With tries, the page shows little but the picture. */
+  readonly tries?: readonly Try[];
+  /** The id of the lesson that the tries link to. */
+  readonly relatedLesson?: string;
   /** Panels from left to right. */
   readonly panels: readonly PanelName[];
   /** The charts that the panel `charts` draws. Without them, it chooses by what moves. */
@@ -67,6 +71,16 @@ export interface Scenario {
   /** The revision of a shipped scenario in the page; see revisions.ts. */
   readonly revision?: string;
 }
+
+/** One thing to try on a scenario's picture. */
+export interface Try {
+  readonly text: LocalizedText;
+  /** The try is ticked once a caption reports this. */
+  readonly outcome: string;
+  /** The handle that invites the first touch: its key, or the first part of that. */
+  readonly handle?: string | undefined;
+}
+
 export interface BranchSpec {
   readonly label: LocalizedText;
   readonly actions: readonly UserAction[];

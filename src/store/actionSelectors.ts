@@ -17,6 +17,15 @@ export function hasConsole({ run }: State): boolean {
   return run?.input.scenario.cluster.lab === null;
 }
 
+export function hasTries({ run }: Pick<State, 'run'>): boolean {
+  return run?.input.scenario.tries !== undefined && run.input.scenario.lab === undefined;
+}
+
+/** Beside tries, the dock is closed until one of its tabs is asked for. */
+export function isDockClosed(state: State): boolean {
+  return state.view.maximized || (hasTries(state) && state.view.dock === null);
+}
+
 /** Until a tab is chosen, Inspect shows the selection or a consistency cluster's measurements. */
 export function getDockTab({ view, run, selection }: State): DockTab {
   return view.dock ?? (selection || run?.input.scenario.cluster.lab ? 'inspect' : 'terminal');

@@ -73,6 +73,9 @@ export function getOpenMapPanel(state: PanelState): Panel | null {
   const { place } = state;
   if (!hasMap(state) || (place.page === 'stage' && place.showsPicture === true)) return null;
   const main = getStagePanel(state);
+  // The picture that the tries are about has the stage to itself.
+  const scenario = state.run?.input.scenario;
+  if (scenario?.tries !== undefined && main?.name === scenario.panels[0]) return null;
   return main?.inside === undefined ? null : main;
 }
 

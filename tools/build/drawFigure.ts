@@ -8,7 +8,7 @@ import type { Lang } from '../../src/i18n/text';
 import type { HeadStart } from '../../src/player/headStart';
 import { History } from '../../src/player/history';
 import { type SceneFrame, ScenePlayback } from '../../src/player/sceneTiming';
-import { findFigure } from '../../src/scenario/figures';
+import { type FigureName, findFigure } from '../../src/scenario/figures';
 import type { Scenario } from '../../src/scenario/types';
 import { loadComponents } from '../../src/sim/cluster/registry';
 import { observeWorld } from '../../src/sim/inspection/observer';
@@ -33,23 +33,26 @@ export async function renderCover(scenario: Scenario, headStart: HeadStart): Pro
   const modules = await loadComponents(scenario.cluster, scenario);
   const history = new History({ scenario, seed: scenario.seed, actions: [] }, modules);
   const { poster } = scenario;
-  const at = Math.min(CLUSTER_READY_MICROS, 'at' in poster ? poster.at : CLUSTER_READY_MICROS);
+  const posterAt = 'at' in poster ? poster.at : CLUSTER_READY_MICROS;
+  const at = scenario.tries ? posterAt : Math.min(CLUSTER_READY_MICROS, posterAt);
   while (!history.isComplete && history.computedUntil < at) history.extend(200);
   const world = history.worldAt(history.getEventCountAt(at));
   const observed = observeWorld(world, at, (id) => history.event(id), history.runContext);
   // In-flight messages would overlap the labels.
   const objects = new Map([...observed].filter(([, { kind }]) => kind !== 'flight'));
-  const isKube = scenario.cluster.kube != null;
-  const figure = findFigure(isKube ? 'cluster' : 'ring');
-  if (figure === null) throw new Error('there are figures of a cluster and of a ring');
-  const { default: Figure } = await FIGURE_LOADERS[figure.name]();
-  const show = isKube
-    ? figure.layers.filter((layer) => layer !== 'place')
-    : ['members', 'leader', 'terms'];
+  const { name, show } = chooseCoverFigure(scenario);
+  const { default: Figure } = await FIGURE_LOADERS[name]();
   const props = createStaticProps({ at, objects, arrivedMessages: [] }, show);
   const draw = (lang: Lang) =>
     renderMarkup(Figure, { ...props, allLayers: props.show, lang, titles: {} });
   return withDom(() => ({ en: draw('en'), ko: draw('ko') }));
+}
+
+function chooseCoverFigure({ cluster }: Scenario): { name: FigureName; show: readonly string[] } {
+  if (cluster.lab !== null) return { name: 'stores', show: ['names', 'values'] };
+  if (cluster.kube === null) return { name: 'ring', show: ['members', 'leader', 'terms'] };
+  const layers = findFigure('cluster')?.layers ?? [];
+  return { name: 'cluster', show: layers.filter((layer) => layer !== 'place') };
 }
 
 /** Returns null if the lesson has no figure or its first step never occurs in its run. */

@@ -4,7 +4,7 @@ import { isAnyComponentLoading, lazyImport } from '../../hooks/lazyModule';
 import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
 import type { CausalChainView } from '../../sim/cluster/contract';
-import { getDockTab } from '../../store/actionSelectors';
+import { getDockTab, isDockClosed } from '../../store/actionSelectors';
 import { getStagePanel } from '../../store/panelSelectors';
 import { type Preferences, writePreferences } from '../../store/preferences';
 import { formatSelection } from '../../store/selection';
@@ -193,7 +193,7 @@ function waitForFirstPage(store: Store): Promise<void> {
 /** Scripts read a flag for each part of the page, which the store derives from the dock and stage. */
 function describeView(state: State) {
   const { view, run, branches } = state;
-  const tab = run === null || view.maximized ? null : getDockTab(state);
+  const tab = run === null || isDockClosed(state) ? null : getDockTab(state);
   return {
     ...view,
     inspectorOpen: tab === 'inspect',

@@ -4,8 +4,8 @@ import './dock.css';
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { RenderSlotContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { getDockTab } from '../../store/actionSelectors';
-import { changeView } from '../../store/store';
+import { getDockTab, isDockClosed } from '../../store/actionSelectors';
+import { changeView, select } from '../../store/store';
 import { DOCK_TABS, type DockTab } from '../../store/view';
 import Terminal from '../console/Terminal';
 import { Inspector } from '../inspector/Inspector';
@@ -37,9 +37,11 @@ interface DockProps {
   readonly place: DockPlace;
   readonly isReady: boolean;
   readonly frameWidth: number;
+  /** The dock has a Close button, and leaves nothing behind when it is closed. */
+  readonly isOptional: boolean;
 }
 
-export function Dock({ task, slide, place, isReady, frameWidth }: DockProps) {
+export function Dock({ task, slide, place, isReady, frameWidth, isOptional }: DockProps) {
   const { store, labRules } = useOrrery();
   const texts = useWorkspaceTexts();
   const id = useId();
@@ -52,7 +54,7 @@ export function Dock({ task, slide, place, isReady, frameWidth }: DockProps) {
     ({ run, view }) => !!labRules || (!view.free && !!run?.input.scenario.lesson.length),
   );
   const isFolded = useOrreryState(({ view }) => view.whatIf !== null && view.dock === null);
-  const isHidden = useOrreryState(({ view }) => view.maximized);
+  const isHidden = useOrreryState((state) => isDockClosed(state) || (isOptional && !isReady));
   const hasChain = useOrreryState(({ chain }) => chain !== null);
   const marksOpen = useOrreryState(({ view }) => view.marksOpen);
   const [draggedWidth, setDraggedWidth] = useState<number | null>(null);
@@ -79,6 +81,14 @@ export function Dock({ task, slide, place, isReady, frameWidth }: DockProps) {
     [store],
   );
 
+  function close(): void {
+    select(store, null);
+    changeView(store, { dock: null, marksOpen: false });
+    setFull(false);
+    document.getElementById('stage')?.focus();
+  }
+
+  const hasContent = isReady && !(isOptional && isHidden);
   const hasSlide = slide !== undefined && place === 'strip' && !isFull;
   const kind = labRules === undefined ? 'run' : 'lab';
   const maxWidth = frameWidth - STAGE_WIDTHS.min;
@@ -94,7 +104,7 @@ export function Dock({ task, slide, place, isReady, frameWidth }: DockProps) {
   });
   return (
     <>
-      {isHidden && (
+      {isHidden && !isOptional && (
         <ViewButton
           className="quiet workspace-dock-show"
           aria-label={texts.showDock}
@@ -120,6 +130,19 @@ export function Dock({ task, slide, place, isReady, frameWidth }: DockProps) {
         <div className="workspace-tabs">
           <Tabs id={id} current={tab} />
           <MaximizeButton isFull={isFull} onChange={setFull} />
+          {isOptional && (
+            <button
+              type="button"
+              className="quiet workspace-dock-close"
+              aria-label={texts.closeDock}
+              title={texts.closeDock}
+              onClick={close}
+            >
+              <svg className="line-icon" viewBox="0 0 16 16" aria-hidden="true">
+                <path d="M3 3l10 10M13 3 3 13" />
+              </svg>
+            </button>
+          )}
           {hasSlide && (
             <button
               type="button"
@@ -142,11 +165,11 @@ export function Dock({ task, slide, place, isReady, frameWidth }: DockProps) {
           onKeyDownCapture={keepTerminal}
           {...getPanelProps('terminal')}
         >
-          {isReady && <Terminal />}
+          {hasContent && <Terminal />}
         </div>
         <div {...getPanelProps('activity')}>{isReady && tab === 'activity' && <Activity />}</div>
         <div {...getPanelProps('inspect')}>
-          {isReady && tab === 'inspect' && (
+          {hasContent && tab === 'inspect' && (
             <RenderSlotContext value="inspector">
               {hasChain && <ChainRow />}
               <Inspector />

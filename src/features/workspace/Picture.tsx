@@ -1,16 +1,18 @@
 /** Draws the stage's panel in the whole of its box. */
 
 import './workspace.css';
-import { Component, type ReactNode, useCallback } from 'react';
+import { Component, type PropsWithChildren, type ReactNode, useCallback } from 'react';
 import { useLazyLoad } from '../../hooks/lazyModule';
 import { TouchContext, useSessionTouch } from '../../hooks/touchContext';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import { MapInsideContext, type PanelProps } from '../../hooks/viewProps';
 import { findPanel, type PanelName } from '../../scenario/panels';
+import { hasTries } from '../../store/actionSelectors';
 import { getOpenMapPanel, getStagePanel } from '../../store/panelSelectors';
+import { COMPANION_LOADERS } from '../../views/companionLoaders';
 import { getLoadedPanel, loadPanelComponent } from '../../views/panelCache';
-import { PANEL_LOADERS } from '../../views/panelLoaders';
+import { PANEL_LOADERS, type PanelLoader } from '../../views/panelLoaders';
 import { useWorkspaceTexts } from './texts';
 
 const SINGLE_BRANCH = { side: 'own', isHalf: false, differingIds: new Set<string>() } as const;
@@ -25,27 +27,57 @@ export function Picture({ isBare = false, ...rest }: PictureProps) {
   const instant = useOrreryState((state) => state.instant);
   const name = useOrreryState((state) => getStagePanel(state)?.name);
   const isInMap = useOrreryState((state) => !isBare && getOpenMapPanel(state) !== null);
-  const touch = useSessionTouch();
   if (name === undefined) return null;
   const props = { ...SINGLE_BRANCH, instant, ...rest };
   const outerName = isInMap ? 'cluster' : name;
   const inside = isInMap && <PanelFrame key={name} {...props} name={name} />;
   return (
     <MapInsideContext value={isBare ? null : inside}>
-      <TouchContext value={props.side === 'own' ? touch : null}>
+      <PanelContexts side={props.side}>
         <PanelFrame key={outerName} {...props} name={outerName} />
-      </TouchContext>
+      </PanelContexts>
     </MapInsideContext>
   );
 }
 
+/** Draws what stands beside the stage's panel, if it has such a companion. */
+export function Companion({ variant }: Pick<PanelProps, 'variant'>) {
+  const name = useOrreryState((state) => getStagePanel(state)?.name);
+  const loader = name && COMPANION_LOADERS[name];
+  return loader && <CompanionFrame key={name} loader={loader} variant={variant} />;
+}
+
+function CompanionFrame(props: Pick<LazyPanelProps, 'loader' | 'variant'>) {
+  const instant = useOrreryState((state) => state.instant);
+  const [ref, size] = useSize<HTMLElement>();
+  return (
+    <section ref={ref} className="stage-companion" aria-label={useWorkspaceTexts().companion}>
+      <PanelContexts side="own">
+        <PanelErrorBoundary>
+          {size && <LazyPanel {...SINGLE_BRANCH} {...props} instant={instant} size={size} />}
+        </PanelErrorBoundary>
+      </PanelContexts>
+    </section>
+  );
+}
+
+function PanelContexts({ side, children }: PropsWithChildren<Pick<PanelProps, 'side'>>) {
+  const touch = useSessionTouch();
+  return <TouchContext value={side === 'own' ? touch : null}>{children}</TouchContext>;
+}
+
+type LazyPanelProps = PanelProps & { readonly loader: PanelLoader };
 type NamedPanelProps = PanelProps & { readonly name: PanelName };
 
 /** Measures a panel's box. What does not fit scrolls inside it. */
-function PanelFrame(props: Omit<NamedPanelProps, 'size'>) {
-  const { name, side } = props;
+function PanelFrame({ name, ...props }: Omit<NamedPanelProps, 'size'>) {
+  const { side } = props;
   const [ref, size] = useSize<HTMLDivElement>();
   const panel = findPanel(name);
+  // The picture that the tries are about fits any box.
+  const fitsAnyBox = useOrreryState(
+    (state) => hasTries(state) && state.run?.input.scenario.panels[0] === name,
+  );
   return (
     <div
       ref={panel?.isScrollable ? ref : null}
@@ -55,21 +87,23 @@ function PanelFrame(props: Omit<NamedPanelProps, 'size'>) {
       <div
         ref={panel?.isScrollable ? null : ref}
         className="panel-space"
-        style={panel?.isScrollable ? undefined : { minHeight: panel?.minSize.height }}
+        style={panel?.isScrollable || fitsAnyBox ? undefined : { minHeight: panel?.minSize.height }}
         data-panel={name}
         data-foot={name === 'logs' ? 'raft' : undefined}
         data-side={side}
         data-width={size?.width}
       >
-        <PanelErrorBoundary>{size && <LazyPanel {...props} size={size} />}</PanelErrorBoundary>
+        <PanelErrorBoundary>
+          {size && <LazyPanel {...props} loader={PANEL_LOADERS[name]} size={size} />}
+        </PanelErrorBoundary>
       </div>
     </div>
   );
 }
 
-function LazyPanel({ name, ...props }: NamedPanelProps) {
-  const Panel = getLoadedPanel(PANEL_LOADERS[name]);
-  const load = useCallback(() => loadPanelComponent(PANEL_LOADERS[name]), [name]);
+function LazyPanel({ loader, ...props }: LazyPanelProps) {
+  const Panel = getLoadedPanel(loader);
+  const load = useCallback(() => loadPanelComponent(loader), [loader]);
   const failure = useLazyLoad(Panel !== null, load);
   if (failure !== null) throw failure;
   return Panel && <Panel {...props} />;

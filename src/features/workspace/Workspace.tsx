@@ -3,13 +3,16 @@
 import '../../styles/actions.css';
 import '../notices/notices.css';
 import './workspace.css';
+import './tries.css';
 import { type ComponentProps, type ReactNode, useLayoutEffect } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { chooseVariant, getWindowSize } from '../../hooks/pageLayout';
+import { InvitedHandleContext } from '../../hooks/touchContext';
 import { RenderSlotContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import { useTranslate } from '../../hooks/useTexts';
 import type { LayoutVariant } from '../../scenario/panel';
+import { hasTries, isDockClosed } from '../../store/actionSelectors';
 import {
   closeCharts,
   getStagePanel,
@@ -26,9 +29,12 @@ import { BatchNotice } from '../notices/BatchNotice';
 import Transport from '../timeline/Transport';
 import { ScaleNote } from '../users/ScaleNote';
 import { Dock, type DockPlace, type Slide } from './Dock';
-import { Picture } from './Picture';
+import { Companion, Picture } from './Picture';
 import { showReplays } from './replay';
+import { Tries } from './Tries';
+import { TriesTransport } from './TriesTransport';
 import { useWorkspaceTexts } from './texts';
+import { useInvitedHandle } from './useInvitedHandle';
 
 // Viewing comes before acting, so the action definitions load after the first picture.
 const ActionMenus = lazyComponent(() => import('../actions/ActionMenus'));
@@ -56,7 +62,12 @@ const MIN_PROJECTOR_SIDE_DOCK_WIDTH = 1200;
 /** In a narrower box, the menus and the switch in one row would cut the sentence short. */
 const MIN_ONE_ROW_BAND_WIDTH = 1340;
 
+/** From these widths on, the picture has room for its companion. */
+const MIN_COMPANION_WIDTHS = { withDock: 1620, alone: 800 };
+
 interface WorkspaceProps {
+  /** The id of a scenario with tries. Its frame stands while the run is still opening. */
+  readonly triesId?: string | undefined;
   /** Stays above the dock's tabs. */
   readonly task?: ReactNode;
   /** Set while a lab is presented. */
@@ -88,6 +99,7 @@ export function Workspace(props: WorkspaceProps) {
     isBare = false,
     isNested,
     compact,
+    triesId,
   } = props;
   const translate = useTranslate();
   const { store, session, labRules } = useOrrery();
@@ -95,10 +107,15 @@ export function Workspace(props: WorkspaceProps) {
   const [ref, size] = useSize<HTMLDivElement>();
   const { width, height } = size ?? getWindowSize();
   const variant = useOrreryState(({ view }) => chooseVariant(width, view.theme));
-  const isMaximized = useOrreryState(({ view }) => view.maximized);
+  const isMaximized = useOrreryState(isDockClosed);
+  const showsTries = useOrreryState(hasTries) || triesId !== undefined;
   const isReady = useOrreryState(
-    ({ run, instant }) => run !== null && instant.at >= (labRules?.start ?? 0),
+    ({ run, instant }) =>
+      run !== null &&
+      instant.at >= (labRules?.start ?? 0) &&
+      (triesId === undefined || triesId === run.input.scenario.id),
   );
+  const invitedHandle = useInvitedHandle(ref);
   const isProjectedMap =
     useOrreryState(hasMap) && variant === 'projector' && (!labRules || !!slide);
   const hasMachines = useOrreryState(({ run }) => !!run?.input.scenario.cluster.kube?.controlPlane);
@@ -109,12 +126,24 @@ export function Workspace(props: WorkspaceProps) {
   const hasDiagnosis = useOrreryState(
     (state) => state.run?.input.scenario.cluster.lab === null && getQuestionHorizon(state) === null,
   );
-  const canAskWhy = hasDiagnosis && !compact && (!labRules || props.revealsCauses === true);
+  const hasMenus = !compact && !showsTries;
+  const canAskWhy =
+    hasDiagnosis &&
+    !compact &&
+    !(showsTries && isMaximized) &&
+    (!labRules || props.revealsCauses === true);
   const isTight =
     variant === 'projector' || (variant !== 'article' && width < MIN_ONE_ROW_BAND_WIDTH);
   const hasCharts = useOrreryState(showsCharts);
-  const isBandStacked = hasMapSwitch && !hasCharts && isTight && !labRules && !compact;
+  const isBandStacked = hasMapSwitch && !hasCharts && isTight && !labRules && hasMenus;
   const dockPlace = placeDock(width, height, isProjectedMap);
+  const isSinglePicture = useOrreryState(
+    ({ comparedBranch, view }) => comparedBranch === null && view.followed === '',
+  );
+  const hasRoomBeside = width >= MIN_COMPANION_WIDTHS[isMaximized ? 'alone' : 'withDock'];
+  // Without room beside the picture, tries.css puts the companion below the controls.
+  const hasRoomBelow = showsTries && !compact && width < MIN_COMPANION_WIDTHS.alone;
+  const showsCompanion = isSinglePicture && !labRules && (hasRoomBeside || hasRoomBelow);
   const Main = isNested ? 'div' : 'main';
   return (
     <RenderSlotContext value="page">
@@ -122,6 +151,7 @@ export function Workspace(props: WorkspaceProps) {
         ref={ref}
         className={`page workspace ${variant} ${isMaximized ? 'maximized' : ''}`}
         data-dock={dockPlace}
+        data-tries={showsTries || undefined}
       >
         <div className="stage-column">
           {(compact ?? 'full') === 'full' && (
@@ -130,33 +160,46 @@ export function Workspace(props: WorkspaceProps) {
                 {isReady && <StepSentence />}
                 {isReady && canAskWhy && <ProblemCount />}
               </div>
-              {isReady && !compact && menus}
-              {isReady && !compact && !hasCharts && (!isBare || hasMachines) && <PanelSwitch />}
+              {isReady && hasMenus && menus}
+              {isReady && hasMenus && !hasCharts && (!isBare || hasMachines) && <PanelSwitch />}
               {isReady && !compact && hasCharts && <BackToMap />}
             </div>
           )}
-          <section
-            className="stage-picture"
-            aria-label={translate('stage.label')}
-            {...(!isNested && { id: 'stage', tabIndex: -1 })}
-          >
-            <StageNotices>{notices}</StageNotices>
-            {isReady ? (
-              // The picture redraws every frame, while the rest of the page may take turns.
+          <div className="stage-row">
+            <section
+              className="stage-picture"
+              aria-label={translate('stage.label')}
+              {...(!isNested && { id: 'stage', tabIndex: -1 })}
+            >
+              <StageNotices>{notices}</StageNotices>
+              {isReady ? (
+                // The picture redraws every frame, while the rest of the page may take turns.
+                <RenderSlotContext value={null}>
+                  <InvitedHandleContext value={invitedHandle}>
+                    <StageContent variant={variant} isBare={isBare} />
+                  </InvitedHandleContext>
+                </RenderSlotContext>
+              ) : (
+                <p className="stage-loading" role="status">
+                  {translate('stage.loading')}
+                </p>
+              )}
+            </section>
+            {isReady && showsCompanion && (
               <RenderSlotContext value={null}>
-                <StageContent variant={variant} isBare={isBare} />
+                <Companion variant={variant} />
               </RenderSlotContext>
-            ) : (
-              <p className="stage-loading" role="status">
-                {translate('stage.loading')}
-              </p>
             )}
-          </section>
+          </div>
           <ScaleNote />
           {isReady && props.tools}
+          {showsTries && compact !== 'none' && (
+            <div className="stage-tries">{isReady && <Tries />}</div>
+          )}
           {compact !== 'none' && (
             <div className={`stage-transport ${labRules ? 'without-branches' : ''}`}>
-              {isReady && (
+              {isReady && showsTries && <TriesTransport hasDock={!compact} />}
+              {isReady && !showsTries && (
                 <StepPlayingTransport
                   isLow={height < MIN_USERS_BAND_HEIGHT}
                   branch={!compact && !labRules && <BranchChip />}
@@ -168,7 +211,14 @@ export function Workspace(props: WorkspaceProps) {
           )}
         </div>
         {!compact && (
-          <Dock task={task} slide={slide} place={dockPlace} isReady={isReady} frameWidth={width} />
+          <Dock
+            task={task}
+            slide={slide}
+            place={dockPlace}
+            isReady={isReady}
+            frameWidth={width}
+            isOptional={showsTries}
+          />
         )}
       </Main>
     </RenderSlotContext>

@@ -1,0 +1,46 @@
+/** The scrubber under a picture with tries: from the opening to the furthest moment seen. */
+
+import './transport.css';
+import { useMemo, useState } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useSize } from '../../hooks/useSize';
+import type { State } from '../../store/store';
+import { scrubRun } from './gestures';
+import { Scrubber } from './Scrubber';
+
+const NONE: readonly never[] = [];
+
+export function TouchScrubber() {
+  const { store, session } = useOrrery();
+  const { at, eventCount } = useOrreryState(({ instant }) => instant);
+  const lang = useOrreryState(({ view }) => view.lang);
+  const actions = useOrreryState(({ run }) => run?.input.actions ?? NONE);
+  const start = Math.min(at, useOrreryState(getOpeningTime));
+  const [furthest, setFurthest] = useState({ actions, at });
+  if (furthest.actions !== actions || at > furthest.at) setFurthest({ actions, at });
+  const stop = Math.max(furthest.at, actions.at(-1)?.at ?? 0);
+  const busyTimes = useMemo(() => [...new Set(actions.map((action) => action.at))], [actions]);
+  const bookmarks = useMemo(() => busyTimes.map((time) => ({ at: time })), [busyTimes]);
+  const [box, size] = useSize<HTMLDivElement>();
+  return (
+    <div className="tl-line" ref={box}>
+      <Scrubber
+        {...{ at, eventCount, start, stop, lang, busyTimes, bookmarks }}
+        width={size?.width || 1}
+        computedUntil={stop}
+        hidesFuture={false}
+        milestones={NONE}
+        onSeek={session.pauseAndSeek}
+        onStep={(findTime) =>
+          session.pauseAndSeek({ at: Math.max(start, findTime(store.getState().instant.at)) })
+        }
+        onScrub={(phase, to) => scrubRun(session, phase, to)}
+      />
+    </div>
+  );
+}
+
+function getOpeningTime({ run }: State): number {
+  const poster = run?.input.scenario.poster;
+  return poster && 'at' in poster ? poster.at : (run?.lesson.openingCursor?.at ?? 0);
+}

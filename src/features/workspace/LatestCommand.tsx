@@ -1,0 +1,38 @@
+import { type Action, describeAction } from '../../actions/registry';
+import { getActionCommand } from '../../explain/actionCommand';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { hasConsole } from '../../store/actionSelectors';
+import { changeView } from '../../store/store';
+import { useWorkspaceTexts } from './texts';
+
+/** The user's latest action: its real command, which opens the terminal, or else words. */
+export default function LatestCommand({ hasDock }: { readonly hasDock: boolean }) {
+  const { store } = useOrrery();
+  const texts = useWorkspaceTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const scenario = useOrreryState(({ run }) => run?.input.scenario);
+  const hasTerminal = useOrreryState(hasConsole) && hasDock;
+  const action = useOrreryState(
+    ({ run, instant }) => run?.input.actions.findLast(({ at }) => at <= instant.at)?.action,
+  );
+  if (action === undefined || scenario === undefined) return null;
+  const command = getActionCommand(action, scenario);
+  if (command === null || !hasTerminal) {
+    const text = command ?? describeAction(action as Action, lang);
+    return (
+      <p className="latest-command" title={text}>
+        {command === null ? text : <code>$ {command}</code>}
+      </p>
+    );
+  }
+  return (
+    <button
+      type="button"
+      className="latest-command"
+      title={`${texts.openTerminal}: ${command}`}
+      onClick={() => changeView(store, { dock: 'terminal', maximized: false })}
+    >
+      <code>$ {command}</code>
+    </button>
+  );
+}

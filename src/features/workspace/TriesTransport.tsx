@@ -1,0 +1,93 @@
+/** The few controls under a picture with tries. */
+
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useTranslate } from '../../hooks/useTexts';
+import { isPlaying } from '../../store/playback';
+import { changeView } from '../../store/store';
+import { useCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
+import { IconButton } from '../timeline/IconButton';
+import { TouchScrubber } from '../timeline/TouchScrubber';
+import { timelineTexts } from '../timeline/texts';
+import { useWorkspaceTexts } from './texts';
+
+const LatestCommand = lazyComponent(() => import('./LatestCommand'));
+
+const ICONS = {
+  undo: 'M5 1 1 5l4 4M1 5h9a5 5 0 0 1 0 10H5',
+  again: 'M2 2v12M14 2v12L5 8z',
+  share: 'M8 10V1M5 4l3-3 3 3M2 8v7h12V8',
+};
+
+/** An embedded page has neither the dock nor dialogs. */
+export function TriesTransport({ hasDock }: { readonly hasDock: boolean }) {
+  useCommandStepPlayer();
+  const { store, session } = useOrrery();
+  const texts = useWorkspaceTexts();
+  const translate = useTranslate();
+  const labels = timelineTexts[useOrreryState(({ view }) => view.lang)];
+  const icon = useOrreryState(({ playback }) => (isPlaying(playback) ? 'pause' : 'play'));
+  const isTouched = useOrreryState(({ run }) => (run?.input.actions.length ?? 0) > 0);
+  // An action can be undone before the player has answered.
+  const canUndo = useOrreryState(
+    ({ request, branches }) => (request.run?.branches ?? branches).past.length > 0,
+  );
+  return (
+    <section
+      className="tries-transport"
+      id="timeline"
+      tabIndex={-1}
+      data-panel="timeline"
+      aria-label={labels.timeline}
+    >
+      <IconButton name={labels[icon]} icon={icon} onPress={() => session[icon]()} />
+      <TouchScrubber />
+      <Control
+        icon="undo"
+        text={texts.undo}
+        isDisabled={!canUndo}
+        onPress={() => void session.undo()}
+      />
+      <Control
+        icon="again"
+        text={texts.startAgain}
+        isDisabled={!isTouched}
+        onPress={() => void session.returnToOriginalRun()}
+      />
+      {hasDock && (
+        <Control
+          icon="share"
+          text={translate('bar.share')}
+          onPress={() => changeView(store, { shareOpen: true })}
+        />
+      )}
+      <div className="tries-command">{isTouched && <LatestCommand hasDock={hasDock} />}</div>
+    </section>
+  );
+}
+
+interface ControlProps {
+  readonly icon: keyof typeof ICONS;
+  readonly text: string;
+  readonly isDisabled?: boolean;
+  readonly onPress: () => void;
+}
+
+/** Shows its text, or in a small frame its icon. */
+function Control({ icon, text, isDisabled, onPress }: ControlProps) {
+  return (
+    <button
+      type="button"
+      className="btn"
+      aria-label={text}
+      title={text}
+      disabled={isDisabled}
+      onClick={onPress}
+    >
+      <svg className="line-icon" viewBox="0 0 16 16" aria-hidden="true">
+        <path d={ICONS[icon]} />
+      </svg>
+      <span>{text}</span>
+    </button>
+  );
+}

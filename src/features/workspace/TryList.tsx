@@ -1,0 +1,46 @@
+import { useOrreryState } from '../../hooks/useOrrery';
+import type { Scenario } from '../../scenario/types';
+import { useWorkspaceTexts } from './texts';
+
+interface Props {
+  readonly scenario: Pick<Scenario, 'tries' | 'relatedLesson'>;
+  readonly outcomes: readonly string[];
+}
+
+/** A small frame has room for the words of the next try only. */
+export function TryList({ scenario: { tries = [], relatedLesson }, outcomes }: Props) {
+  const texts = useWorkspaceTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const next = tries.find(({ outcome }) => !outcomes.includes(outcome));
+  return (
+    <>
+      <b aria-hidden="true">{texts.tries}</b>
+      <ul aria-label={texts.tries}>
+        {tries.map((item) => {
+          const isDone = outcomes.includes(item.outcome);
+          return (
+            <li
+              key={item.text.en}
+              data-try={item.outcome}
+              data-done={isDone}
+              aria-current={item === next ? 'step' : undefined}
+            >
+              <svg viewBox="0 0 24 24" aria-hidden="true">
+                <circle cx="12" cy="12" r="11" />
+                {isDone && <path d="m7.5 12.5 3 3 6-7" />}
+              </svg>
+              {isDone && <span className="sr-only">{texts.tried} </span>}
+              <span>{item.text[lang]}</span>
+            </li>
+          );
+        })}
+      </ul>
+      {relatedLesson !== undefined && (
+        <a href={`#/s/${relatedLesson}`} aria-label={texts.relatedLesson}>
+          <span>{texts.relatedLesson} →</span>
+          <span>{texts.relatedLessonShort} →</span>
+        </a>
+      )}
+    </>
+  );
+}
