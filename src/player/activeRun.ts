@@ -4,6 +4,7 @@
  */
 
 import { isPlayground } from '../scenario/runEnd';
+import { isMadeForTouch } from '../scenario/touch';
 import type { MomentRef, RunInput, UserAction } from '../scenario/types';
 import type { TimelineView } from '../sim/cluster/contract';
 import { toMemberId } from '../sim/etcd/members';
@@ -333,9 +334,11 @@ export class ActiveRun {
 
 /**
  * Whether the run has no story of its own, whose course the timeline would show in advance. What
- * happens in a playground or a Kubernetes lab is up to the user's next command.
+ * happens in a playground, in a Kubernetes lab or after a touch is up to the user's next action.
  */
-function waitsForUser({ scenario, now }: RunInput): boolean {
+function waitsForUser(input: RunInput): boolean {
+  const { scenario, now } = input;
+  if (now === undefined && isMadeForTouch(input)) return true;
   if (now !== undefined || scenario.lesson.length > 0 || scenario.cluster.kube === null)
     return false;
   return scenario.lab !== undefined || isPlayground(scenario);

@@ -9,6 +9,7 @@ import type { Changes, FieldWrites, ObjectLife } from '../explain/follow/types';
 import type { Chain, Problem, Proof } from '../explain/why/types';
 import type { UserAction } from '../scenario/types';
 import type { ChartsView } from '../sim/inspection/chartsView';
+import type { CaptionBatch, CaptionRequest } from './captions/types';
 import type { ChartsRequest } from './charts/chartsRequest';
 
 interface WhyMoment {
@@ -56,6 +57,8 @@ export interface CauseQueries {
    * is no such command.
    */
   steps: { request: CommandStepsRequest; response: CommandSteps | null };
+  /** The captions of a panel. A long computation is answered in part, so ask until it is read. */
+  captions: { request: CaptionRequest; response: CaptionBatch };
   /** An object's YAML at the cursor, with the write behind each field; null if it does not exist. */
   fieldWrites: { request: { readonly id: string }; response: FieldWrites | null };
   /**

@@ -1,4 +1,5 @@
 import type { RunInput } from '../scenario/types';
+import type { CaptionBatch } from './captions/types';
 import type { Frame, LessonScene, Player, Queries, RunView } from './types';
 
 /**
@@ -15,6 +16,8 @@ export interface HeadStart {
   readonly steps: RunView['lesson']['steps'];
   /** The scenes of those two steps; empty if the lesson has no figure. */
   readonly scenes: readonly (LessonScene | null)[];
+  /** In a scenario with tries, the captions of its first panel up to the poster. */
+  readonly captions?: CaptionBatch;
 }
 
 /**
@@ -26,6 +29,8 @@ export function withHeadStart(
   findHeadStart: (scenario: RunInput['scenario']) => Promise<HeadStart> | null,
 ): Player {
   let scenes: HeadStart['scenes'] = [];
+  let captions: HeadStart['captions'];
+  let captionPanel: string | undefined;
   let openCount = 0;
   /** The run that is on screen while the player has yet to open it. */
   let catchingUp: { scenario: RunInput['scenario']; done: Promise<unknown> } | null = null;
@@ -33,6 +38,7 @@ export function withHeadStart(
     async open(input, options, listener) {
       const ticket = ++openCount;
       scenes = [];
+      captions = undefined;
       const { scenario, seed, actions, now } = input;
       const { at } = options;
       const isUnmodified = seed === scenario.seed && actions.length === 0 && now === undefined;
@@ -64,7 +70,8 @@ export function withHeadStart(
       );
       const first = await Promise.race([opened, headStart.catch(() => opened)]);
       if ('run' in first || ticket !== openCount) return opened;
-      ({ steps, scenes } = first);
+      ({ steps, scenes, captions } = first);
+      captionPanel = scenario.panels[0];
       const done = opened.then(
         ({ run }) => onProgress(run),
         (error: unknown) => listener.onFailed?.(error),
@@ -81,6 +88,11 @@ export function withHeadStart(
     },
     query(name, request) {
       // The casts are safe: the query name determines the request and response types.
+      if (name === 'captions' && captions !== undefined) {
+        const { panel, after, until } = request as Queries['captions']['request'];
+        if (panel === captionPanel && after < 0 && until <= captions.readUntil)
+          return Promise.resolve(captions as never);
+      }
       const scene =
         name === 'scene' ? scenes[(request as Queries['scene']['request']).lessonStep] : undefined;
       return scene === undefined ? player.query(name, request) : Promise.resolve(scene as never);

@@ -26,6 +26,7 @@ import type { CurrentEvent, Micros, SimEvent } from '../sim/kernel/types';
 import type { WhyAnswer } from '../sim/kubectl/explainer';
 import type { ClusterSpec } from '../sim/settings/spec';
 import { ActivityLog } from './activityLog';
+import type { CaptionLog } from './captions/captionLog';
 import { SampleLog, showsSamples } from './charts/sampleLog';
 import { DigestCache } from './digestCache';
 import { EVENTS_PER_PAGE, EventPages } from './eventPages';
@@ -111,6 +112,8 @@ export class History {
   private readonly timelineBuilder: TimelineBuilder;
   readonly activity: ActivityLog;
   readonly samples: SampleLog;
+  /** A narrator gets its log with the first query for its captions. */
+  readonly captionLogs = new Map<CaptionLog['narrator'], CaptionLog>();
   /** What `orrery why` has answered, so that a replayed event does not read the past again. */
   readonly answers: GivenAnswer[];
   /** It only tests what would have happened without some actions. */
@@ -185,6 +188,8 @@ export class History {
     };
     const branch = new History(input, this.modules, inherited, this.bounds);
     inheritRunIndexes(this, branch, eventCount);
+    for (const [narrator, log] of this.captionLogs)
+      branch.captionLogs.set(narrator, log.copyPrefix(eventCount));
     return branch;
   }
 

@@ -1,5 +1,6 @@
 /** The player that runs the simulation in the caller's thread. */
 
+import { isMadeForTouch } from '../scenario/touch';
 import type { RunInput, UserAction } from '../scenario/types';
 import type { ClusterWorld } from '../sim/cluster/contract';
 import { loadComponents } from '../sim/cluster/registry';
@@ -76,6 +77,7 @@ const MAX_OPEN_WAIT_MS = 250;
  */
 const MAX_BRANCH_WAIT_MS = 5_000;
 
+let captionQueries: typeof import('./captions/queryCaptions') | undefined;
 let lazyQueries: typeof import('./lazyQueries') | undefined;
 
 /** The reference player: everything runs in the caller's thread. */
@@ -147,7 +149,19 @@ export class InProcessPlayer implements Player {
       scenes: hasScenes
         ? await Promise.all(first.map((lessonStep) => this.query('scene', { lessonStep })))
         : [],
+      ...(input.scenario.tries && { captions: await this.readOpeningCaptions(run) }),
     };
+  }
+
+  private async readOpeningCaptions(run: ActiveRun): Promise<Queries['captions']['response']> {
+    const [panel = 'cluster'] = run.history.input.scenario.panels;
+    const { lookaheadMicros } = await this.query('captions', { panel, after: -1, until: 0 });
+    const until = Math.min(this.cursor.at + lookaheadMicros, run.history.endAt);
+    while (!run.isComplete && run.history.computedUntil < until) run.computeSlice();
+    for (;;) {
+      const batch = await this.query('captions', { panel, after: -1, until });
+      if (batch.readUntil >= Math.min(until, run.history.endAt)) return batch;
+    }
   }
 
   /**
@@ -183,7 +197,8 @@ export class InProcessPlayer implements Player {
       isBranch
         ? Math.max(MIN_BRANCH_BUDGET_MS, COMPLETE_RUN_BUDGET_MS * getProgress(run.history, from))
         : COMPLETE_RUN_BUDGET_MS;
-    while (run.needsComputing) {
+    const needsOnlyTarget = isMadeForTouch(input);
+    while (run.needsComputing && !(needsOnlyTarget && target !== null)) {
       if (performance.now() - since > (target === null ? timeout : getBudget())) break;
       run.computeSlice();
       target ??= run.approach(options.at);
@@ -451,6 +466,15 @@ export class InProcessPlayer implements Player {
       this.requireRun().require(until);
       await this.background?.computeUntil(until);
       return null;
+    },
+    captions: async (request) => {
+      const run = this.requireRun();
+      captionQueries ??= await import('./captions/queryCaptions');
+      return captionQueries.queryCaptions(run.history, request, (until) => {
+        this.assertCurrent(run);
+        run.require(until);
+        this.background?.resume();
+      });
     },
     hiddenEvents: ({ areListed }) => {
       this.omitsHiddenEvents = !areListed;

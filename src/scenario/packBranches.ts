@@ -1,20 +1,22 @@
 import { serializeActionFields } from '../actions/definition';
 import { getActionDefinition } from '../actions/registry';
 import { getOldActionName } from '../protocols/aliases';
+import { TOUCH_MARK } from './touch';
 import type { UserAction } from './types';
 
 /**
  * Encodes user actions for a link as a list of [microseconds since the previous action, action
  * name, fields]. The form is compact because fifty actions must fit in a link that every chat app
- * accepts.
+ * accepts. A touch has a fourth item, its mark.
  */
 export function packActions(actions: readonly UserAction[]): unknown[] {
   let previousAt = 0;
-  return actions.map(({ at, action }) => {
+  return actions.map(({ at, action, isTouch }) => {
     const packed = [
       at - previousAt,
       getOldActionName(action.do),
       serializeActionFields(getActionDefinition(action), action),
+      ...(isTouch ? [TOUCH_MARK] : []),
     ];
     previousAt = at;
     return packed;

@@ -434,6 +434,8 @@ export type LiveUpdate =
 export interface UserAction {
   readonly at: Micros;
   readonly action: Action;
+  /** It was made with a handle, so it is played by captions. The simulation ignores this. */
+  readonly isTouch?: true;
 }
 
 /** A problem in a document, link or input, with its location and fix. */

@@ -9,6 +9,7 @@ import { type Finding, toFindings } from './findings';
 import { markOlderWork } from './migration/startEngines';
 import { getRunEnd } from './runEnd';
 import { actionSchema } from './schema';
+import { TOUCH_MARK } from './touch';
 import type { Scenario, UserAction } from './types';
 
 /**
@@ -140,7 +141,7 @@ function readAction(
   });
   if (
     !Array.isArray(packed) ||
-    packed.length !== 3 ||
+    packed.length !== (packed[3] === TOUCH_MARK ? 4 : 3) ||
     typeof packed[0] !== 'number' ||
     !Number.isInteger(packed[0])
   ) {
@@ -165,7 +166,8 @@ function readAction(
   const action = parsed.output as unknown as Action;
   const priorActions = [...scenario.timeline, ...earlier].map((entry) => entry.action);
   const findings = checkAction(action, getKnownNames(scenario.cluster, priorActions), ['a', i]);
-  return findings.length > 0 ? { findings } : { at, action };
+  if (findings.length > 0) return { findings };
+  return packed[3] === TOUCH_MARK ? { at, action, isTouch: true } : { at, action };
 }
 
 /**

@@ -149,6 +149,16 @@ export function addActions(
   return recordEdit(branches, cursor, branchSet, { kind: 'act', actions: newActions, evicted });
 }
 
+/** Adds an action to the current branch, which must be the user's, and keeps its later actions. */
+export function insertAction(branches: Branches, action: UserAction, cursor: Cursor): Branches {
+  const current = getCurrentBranch(branches);
+  const actions = [...current.actions, action].sort((a, b) => a.at - b.at);
+  const changed = { ...current, actions, forkedAt: Math.min(current.forkedAt, action.at) };
+  const list = branches.list.map((item) => (item === current ? changed : item));
+  const branchSet = { list, current: current.name };
+  return recordEdit(branches, cursor, branchSet, { kind: 'act', actions: [action], evicted: null });
+}
+
 /**
  * Adds actions at time zero, replacing any there of the same kind and keeping all later ones. It
  * changes a user's branch in place, and forks the original run. Another release always forks, so that

@@ -1,18 +1,21 @@
 /** Selectors for whether time goes on past the end of the run. */
 
+import { isMadeForTouch } from '../scenario/touch';
 import type { RunInput } from '../scenario/types';
 import type { State } from './store';
 
 /** The largest time that a link can hold. A run usually reaches its limit of events before it. */
 export const MAX_EXTENDED_MICROS = 999_999_000_000;
 
-/** Lessons, embedded pages and live runs have a fixed end, as has a run that reached a limit. */
+/**
+ * Live runs have a fixed end, as has a run that reached a limit. Lessons and embedded pages go on
+ * only for touches.
+ */
 export function canExtendRun({ run, instant, place, view }: State): boolean {
   return (
     run !== null &&
     run.input.now === undefined &&
-    place.page === 'stage' &&
-    view.role !== 'embed' &&
+    ((place.page === 'stage' && view.role !== 'embed') || isMadeForTouch(run.input)) &&
     instant.failure === null &&
     instant.end.at < MAX_EXTENDED_MICROS
   );

@@ -6,6 +6,7 @@ import type { CausalChainView, TimelineView } from '../sim/cluster/contract';
 import type { Activity, ActivityExit, VoteCounts } from './activity';
 import type { AppLocation } from './appLocation';
 import { type Branches, getCurrentBranch, INITIAL_BRANCHES } from './branches';
+import { type CaptionPlayback, NO_CAPTIONS } from './captions';
 import { type CommandPlayback, NO_COMMAND_PLAYBACK } from './commandSteps';
 import type { ComparedBranch } from './comparedBranch';
 import type { Diagnosis } from './diagnosis';
@@ -35,6 +36,7 @@ export interface State {
   /** Follows from `request`, and changes in the same update. */
   readonly playback: Playback;
   readonly steps: CommandPlayback;
+  readonly captions: CaptionPlayback;
   readonly selection: Selection;
   /**
    * The id of the workload that is drawn, on both sides of a comparison. It outlasts the selection
@@ -83,6 +85,7 @@ export const EMPTY_RUN_STATE: Omit<State, PageField> = {
   request: NO_REQUEST,
   playback: LOADING_PLAYBACK,
   steps: NO_COMMAND_PLAYBACK,
+  captions: NO_CAPTIONS,
   selection: null,
   workload: '',
   branches: INITIAL_BRANCHES,

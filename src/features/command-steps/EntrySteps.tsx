@@ -3,6 +3,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { CommandSteps } from '../../explain/command-steps/types';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { showsCaptions } from '../../store/captions';
 import { isStalled } from '../../store/commandSteps';
 import { logError } from '../../store/logError';
 import { StepsCard } from './StepsCard';
@@ -34,8 +35,12 @@ export function EntrySteps({ event, shown, rows, hasChanged, hasError }: Props) 
   const mayChange =
     known === null || !known.isFinal || known.steps.some(({ kind }) => kind === 'stall');
   const runId = useOrreryState((state) => (mayChange || isOpen ? state.runId : 0));
+  // Finding steps can take minutes of the run, which a touch that is playing must not wait for.
+  const isTouchPlaying = useOrreryState(
+    (state) => state.request.playing !== null && showsCaptions(state),
+  );
   useEffect(() => {
-    if (shown !== null || runId === 0) return;
+    if (shown !== null || runId === 0 || isTouchPlaying) return;
     // Only the entries that are scrolled into view are worth a query.
     const observer = new IntersectionObserver((changes) => {
       if (!changes.some(({ isIntersecting }) => isIntersecting)) return;
@@ -47,7 +52,7 @@ export function EntrySteps({ event, shown, rows, hasChanged, hasError }: Props) 
       clearTimeout(timer);
       observer.disconnect();
     };
-  }, [session, event, shown, runId]);
+  }, [session, event, shown, runId, isTouchPlaying]);
   const [isCrowded, setCrowded] = useState(false);
   // A change's steps matter more than a few lines that confirm it, but never more than an error.
   const isOutputFirst = shown !== null && (hasError || rows > (hasChanged ? 6 : 2));

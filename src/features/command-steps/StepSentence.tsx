@@ -1,4 +1,4 @@
-/** The sentence above the picture: the current step, or else the latest activity. */
+/** The sentence above the picture: a touch's caption, a command's step, or else the latest activity. */
 
 import './steps.css';
 import { memo, useMemo } from 'react';
@@ -9,6 +9,7 @@ import type { CommandStep } from '../../explain/command-steps/types';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useWordingContext } from '../../hooks/useWordingContext';
 import { isPlayground } from '../../scenario/runEnd';
+import { getCaptionSentence, showsCaptions } from '../../store/captions';
 import { getStepTone, isCatchingUp } from '../../store/commandSteps';
 import { findTrouble, getDrawnChain, stripBackticks } from '../../store/diagnosis';
 import type { State } from '../../store/store';
@@ -16,11 +17,14 @@ import { isPresented } from '../../store/view';
 import { StepDisc } from '../../viz/StepDisc';
 import { SentenceText, TextParts } from '../timeline/SentenceText';
 import { useFeed } from '../timeline/useFeed';
+import { Countdown } from './Countdown';
 import { stepsTexts } from './stepsTexts';
 
 export default function StepSentence() {
   const step = useOrreryState(getShownStep);
   const problem = useOrreryState(describeProblem);
+  const caption = useOrreryState((state) => getCaptionSentence(state)?.[state.view.lang]);
+  const hasCaptions = useOrreryState(showsCaptions);
   if (problem !== undefined)
     return (
       <div className="step-sentence">
@@ -32,8 +36,12 @@ export default function StepSentence() {
   return (
     <div className="step-sentence">
       {/* Activities change too fast to be read aloud; the page's announcer sums them up. */}
-      <div role="status">{step !== undefined && <CurrentStep step={step} />}</div>
-      {step === undefined && <LatestActivity />}
+      <div role="status">
+        {step !== undefined && <CurrentStep step={step} />}
+        {step === undefined && caption !== undefined && <p className="step-caption">{caption}</p>}
+      </div>
+      {step === undefined && !hasCaptions && <LatestActivity />}
+      <Countdown />
     </div>
   );
 }

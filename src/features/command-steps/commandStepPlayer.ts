@@ -410,7 +410,9 @@ export class CommandStepPlayer implements CommandStepControls {
 
   private askAtCursor(state: State): void {
     const { run, instant, steps } = state;
-    const action = getUserActions(state).findLast(({ at }) => at > 0 && at <= instant.at);
+    const latest = getUserActions(state).findLast(({ at }) => at > 0 && at <= instant.at);
+    // A touch has captions instead, and its steps could take minutes of the run to find.
+    const action = latest?.isTouch ? undefined : latest;
     const key = `${action?.at} ${action?.at === instant.at && instant.eventCount} ${instant.end.at}`;
     // The requests of a live run are chosen by `followLiveRequests`.
     if (run?.input.now !== undefined && instant.at >= (steps.command?.at ?? 0) && !action) return;

@@ -1,6 +1,6 @@
 /**
  * Keeps the URL and the page in sync. Every hash change is opened. The URL is written shortly after
- * the run is paused, and never during playback.
+ * the run is paused, and during playback only for the user's actions.
  */
 
 import { lazyImport } from '../../hooks/lazyModule';
@@ -11,6 +11,7 @@ import { focusWorkload } from '../../store/actions/focus';
 import { dismissLinkNotice, showLinkedPage, showLinkNotice } from '../../store/actions/navigation';
 import type { BranchSet } from '../../store/branches';
 import { getScenarioBranches } from '../../store/branches';
+import { findShownCaption, isCaptionStop, isUntouched, showsCaptions } from '../../store/captions';
 import { logError } from '../../store/logError';
 import { getListedPanels } from '../../store/panelSelectors';
 import { getRequestedState } from '../../store/requestedState';
@@ -446,15 +447,24 @@ async function getBranchParams({
 }
 
 /**
- * The URL has an edit while the player works on it, and a command's result while its steps play,
- * so a reload loses nothing.
+ * The URL has an edit while the player works on it, a command's result while its steps play, and
+ * the latest sentence while a touch plays, so a reload loses nothing.
  */
 function getStateToWrite(state: State): State {
-  const { playback, steps, instant } = state;
-  if (playback.state !== 'playing' || !steps.present || playback.until !== steps.present)
-    return getRequestedState(state);
-  const result = { ...instant, at: steps.present, eventCount: 0, event: null };
-  return { ...state, playback: { state: 'paused' }, instant: result };
+  const at = getTimeWhilePlaying(state);
+  if (at === null) return getRequestedState(state);
+  const instant = { ...state.instant, at, eventCount: 0, event: null };
+  return { ...state, playback: { state: 'paused' }, instant };
+}
+
+function getTimeWhilePlaying(state: State): number | null {
+  const { playback, steps, instant, run } = state;
+  if (playback.state !== 'playing') return null;
+  if (!showsCaptions(state)) return playback.until === steps.present ? steps.present || null : null;
+  const touchedAt = run?.input.actions.findLast(({ at }) => at <= instant.at)?.at;
+  if (touchedAt === undefined) return instant.at;
+  const told = findShownCaption(state, (caption) => isCaptionStop(caption) || !!caption.outcomes);
+  return Math.max(touchedAt, told?.at ?? 0);
 }
 
 /** A key that changes whenever the URL should; null while the run is playing or opening. */
@@ -468,8 +478,8 @@ export function getMomentKey(state: State): string | null {
   const userBranches = branches.list.map(({ name, label, actions }) => [name, label, actions]);
   return JSON.stringify([
     [
-      instant.at,
-      instant.eventCount,
+      // A picture that plays by itself keeps its short address.
+      isUntouched({ ...state, run }) ? null : [instant.at, instant.eventCount],
       formatSelection(selection),
       view.rate,
       view.lang,

@@ -1,4 +1,5 @@
 import { formatLink } from '../../protocols/link/link';
+import { isUntouched } from '../../store/captions';
 import { logError } from '../../store/logError';
 import { isReplaying } from '../../store/playback';
 import { getRequestedState } from '../../store/requestedState';
@@ -47,7 +48,8 @@ export function savePositionOnLeave(store: Store, address: AddressBar): void {
   function getFragmentOnScreen(): string {
     const { playback, instant } = getRequestedState(store.getState());
     // During a replay, the URL has its target, which is where the user wants to be.
-    const isInUrl = isReplaying(playback) || (address.isUpToDate() && playback.state !== 'playing');
+    const hasMoved = playback.state === 'playing' && !isUntouched(store.getState());
+    const isInUrl = isReplaying(playback) || (address.isUpToDate() && !hasMoved);
     if (isInUrl || preparedLink === '') return window.location.hash.slice(1);
     return preparedLink
       .replace(/&k=\d+/, '')

@@ -20,6 +20,7 @@ import {
   switchToBranch,
   undoBranchEdit,
 } from '../../store/branches';
+import { showsCaptions } from '../../store/captions';
 import { isCatchingUp } from '../../store/commandSteps';
 import { findOpenQuestion } from '../../store/guesses';
 import type { Instant } from '../../store/instant';
@@ -45,7 +46,8 @@ async function performActions(
 ): Promise<void> {
   const { store, loop, turn, controls, session } = context;
   // Playback that would pause by itself is an animation, not the user's choice.
-  const wasPlaying = store.getState().request.playing?.until === null;
+  const wasPlaying =
+    store.getState().request.playing?.until === null && !showsCaptions(store.getState());
   pause(context);
   const { branches, instant, run } = store.getState();
   if (run === null || actions[0] === undefined) return;
@@ -62,7 +64,7 @@ async function performActions(
   });
   if (exceedsActionLimit(store, next)) return;
   skipQuestion(store);
-  await showBranch(context, next, { at }, controls && at);
+  await showBranch(context, next, { at }, { present: controls && at });
   if (!isRunUsable(store.getState()) || loop.hasStoppedWaiting()) return;
   // After a fork, pause so that the user can get oriented.
   const playsOn = wasPlaying && next.current === branches.current;
@@ -179,20 +181,20 @@ async function applyChange(
 
 /**
  * Opens the current branch of `branches`. The comparison stays open if its branch still exists and
- * is not the current one.
+ * is not the current one. `until` extends the run.
  */
-async function showBranch(
+export async function showBranch(
   context: CommandContext,
   branches: Branches,
   cursor: Cursor,
-  present: number | null = null,
+  { present = null, until }: { present?: number | null; until?: number | undefined } = {},
 ): Promise<void> {
   const { store, turn } = context;
   const { run, view, request } = store.getState();
   // A run that has failed to open leaves the one before it in the store.
   if (run === null || request.run !== null) return;
   const { actions } = getCurrentBranch(branches);
-  const input = withRunEnd({ ...run.input, actions }, run.input.until, view.free);
+  const input = withRunEnd({ ...run.input, actions }, until ?? run.input.until, view.free);
   requestRun(store, { input, branches, change: { kind: 'branch', present } }, cursor);
   await turn.waitUntilSettled();
   const { comparedBranch } = store.getState();
@@ -200,16 +202,16 @@ async function showBranch(
 }
 
 /** A link would lose the actions beyond the limit. `ActionLimitNotice` is on screen by then. */
-function exceedsActionLimit(store: Store, branches: Branches): boolean {
+export function exceedsActionLimit(store: Store, branches: Branches): boolean {
   return countFreeActions(store.getState(), getCurrentBranch(branches).actions.length) < 0;
 }
 
 /** Among simultaneous events, only the step identifies the cursor's position. */
-function toCursor(instant: Instant): Cursor {
+export function toCursor(instant: Instant): Cursor {
   return isAtEvent(instant) ? { eventCount: instant.eventCount } : { at: instant.at };
 }
 
-function isAtEvent({ event, at }: Instant): boolean {
+export function isAtEvent({ event, at }: Instant): boolean {
   return event?.at === at;
 }
 

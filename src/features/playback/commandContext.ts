@@ -2,6 +2,7 @@
 
 import type { CommandStepControls, Session } from '../../store/services/session';
 import type { Store } from '../../store/store';
+import type { CaptionPacer } from './captionPacer';
 import type { CommandQueue } from './commandQueue';
 import type { RunLoop } from './runLoop';
 
@@ -13,6 +14,7 @@ export interface CommandContext {
   readonly session: Session;
   /** Null if the page does not show the steps of commands. */
   readonly controls: CommandStepControls | null;
+  readonly captions: CaptionPacer;
   /** Called when a lesson step has reached its stop. */
   readonly onLessonStop: () => void;
 }

@@ -4,6 +4,7 @@
  */
 
 import type { Player } from '../../player/types';
+import { isPacedByCaptions } from '../../store/captions';
 import { logError } from '../../store/logError';
 import type { State, Store } from '../../store/store';
 
@@ -66,6 +67,8 @@ function getNeededTime(state: State): number {
   const { playback, instant } = state;
   if (playback.state === 'loading' || playback.state === 'broken') return 0;
   if (showsLanes(state)) return instant.end.at;
+  // The query for captions has the run computed as far as they are played.
+  if (playback.state === 'playing' && isPacedByCaptions(state)) return 0;
   if (playback.state === 'playing') return playback.until ?? instant.end.at;
   return playback.state === 'seeking' ? (playback.ahead ?? 0) : 0;
 }

@@ -2,10 +2,12 @@
  * Chooses each frame of playback at the user's speed, until the end, a question or a breakpoint.
  * An open-ended run is extended before its end is reached.
  */
+
 import { advanceTime, getRateSpeed } from '../../player/playbackRate';
 import type { CursorMove, Frame } from '../../player/types';
 import { getExtensionMicros } from '../../scenario/runEnd';
 import { changeRequest, showAchievedRate, showFrame } from '../../store/actions/request';
+import { isPacedByCaptions } from '../../store/captions';
 import { getVisibleTimes } from '../../store/loadedRun';
 import { isOpenEnded } from '../../store/openEnded';
 import { isCrowded } from '../../store/renderThrottle';
@@ -13,6 +15,7 @@ import type { RunRequest } from '../../store/request';
 import type { CommandStepControls } from '../../store/services/session';
 import { getQuestionHorizon, type State, type Store } from '../../store/store';
 import { getNextBreakTime } from '../../store/timelineMarks';
+import type { CaptionPacer } from './captionPacer';
 
 export interface FramePacer {
   /**
@@ -29,6 +32,7 @@ interface FramePacerDeps {
   /** Whether the picture must hold still, so that a command finds the moment that the user saw. */
   readonly isHeld: () => boolean;
   readonly getCommandStepControls: () => CommandStepControls | null;
+  readonly captions: CaptionPacer;
   readonly extendRun: (until: number) => void;
   /** Called when a lesson step has played to its stop. */
   readonly onLessonStop: () => void;
@@ -47,23 +51,24 @@ export function createFramePacer(deps: FramePacerDeps): FramePacer {
   let measured: RunRequest['playing'] = null;
   /** Wall-clock seconds since the last frame was requested. */
   let pendingSeconds = 0;
+  /** Wall-clock seconds since playback began. */
+  let totalSeconds = 0;
   /** In a crowded view, every other animation frame is left to the browser. */
   let skipsFrame = false;
   const meter = createRateMeter();
 
   function tick(elapsed: number, isAdvancing: boolean): CursorMove | null {
     const state = store.getState();
-    const { request, instant, view } = state;
+    const { request, view } = state;
     if (request.playing === null || request.target !== null || deps.isHeld()) return null;
     if (request.playing !== measured) {
       measured = request.playing;
       meter.reset();
+      totalSeconds = 0;
       pendingSeconds = 0;
     }
-    if (playsPastEnd(state) && instant.end.at - instant.at < getPlaybackExtension(state) / 4) {
-      deps.extendRun(instant.end.at + getPlaybackExtension(state));
-      return null;
-    }
+    if (!isPacedByCaptions(state) && extendNearEnd(state)) return null;
+    totalSeconds += elapsed;
     pendingSeconds += elapsed;
     const minFrameSeconds = view.reducedMotion ? REDUCED_MOTION_FRAME_SECONDS : 0;
     if (isAdvancing || pendingSeconds < minFrameSeconds) return null;
@@ -73,6 +78,14 @@ export function createFramePacer(deps: FramePacerDeps): FramePacer {
     showAchievedRate(store, meter.record(pendingSeconds, playedSeconds));
     pendingSeconds = 0;
     return chooseMove(state, playedSeconds);
+  }
+
+  /** Returns whether the run is being extended. */
+  function extendNearEnd(state: State): boolean {
+    const { at, end } = state.instant;
+    if (!playsPastEnd(state) || end.at - at >= getPlaybackExtension(state) / 4) return false;
+    deps.extendRun(end.at + getPlaybackExtension(state));
+    return true;
   }
 
   function chooseMove(state: State, playedSeconds: number): CursorMove | null {
@@ -85,6 +98,17 @@ export function createFramePacer(deps: FramePacerDeps): FramePacer {
     if (run === null || goal <= instant.at) {
       requestPause(store);
       return null;
+    }
+    if (isPacedByCaptions(state)) {
+      const move = deps.captions.advance(playedSeconds, totalSeconds, goal);
+      if (move === 'pause') {
+        requestPause(store);
+        return null;
+      }
+      if (move !== 'clock') return move;
+      if (extendNearEnd(state)) return null;
+      // The clock hurries through the gaps between events, so it needs the whole run.
+      deps.captions.loader.request(goal);
     }
     // At the end of the computed part, wait for more.
     const end = Math.min(goal, run.computedUntil, run.timeline.detailed?.to ?? goal);

@@ -10,6 +10,8 @@ import { isCanceled, logError } from '../../store/logError';
 import type { CommandStepControls, Session } from '../../store/services/session';
 import type { State, Store } from '../../store/store';
 import * as branching from './branching';
+import { CaptionLoader } from './captionLoader';
+import { CaptionPacer } from './captionPacer';
 import type { CommandContext } from './commandContext';
 import { type CommandKind, CommandQueue } from './commandQueue';
 import { compareWith, createComparisonSync } from './comparison';
@@ -20,6 +22,7 @@ import { createFramePacer } from './framePacer';
 import { goToLessonStep, nextLessonStep, previousLessonStep } from './lessonSteps';
 import { openRun, restoreRun } from './opening';
 import { createRunLoop } from './runLoop';
+import { preferCaption, skipCountdown, stepByCaption, touch } from './touchCommands';
 
 interface SessionDeps {
   readonly store: Store;
@@ -32,6 +35,9 @@ interface SessionDeps {
 export function createSession({ store, createPlayer, clock, onLessonStop }: SessionDeps): Session {
   let controls: CommandStepControls | null = null;
   let isScrubbing = false;
+  const extendRun = (until: number): void => void session.setRunEnd(until);
+  const captionLoader = new CaptionLoader(store, (name, request) => query(name, request));
+  const captions = new CaptionPacer(store, captionLoader, extendRun);
   const loop = createRunLoop({
     store,
     createPlayer: () => computeOnDemand(createPlayer(), store),
@@ -40,7 +46,8 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       store,
       isHeld: () => isScrubbing || !root.isIdle,
       getCommandStepControls: () => controls,
-      extendRun: (until) => void session.setRunEnd(until),
+      captions,
+      extendRun,
       onLessonStop,
     }),
     onOpened({ input, change }) {
@@ -65,6 +72,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
     setCommandStepControls(next) {
       controls = next;
     },
+    setCaptionPanel: (panel) => captionLoader.choosePanel(panel),
     scrubStart() {
       isScrubbing = true;
     },
@@ -91,6 +99,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       store,
       loop,
       turn,
+      captions,
       onLessonStop,
       get controls() {
         return controls;
@@ -134,20 +143,26 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       toggle: () => void add(cursor.toggle),
       seek: (to) => void add((context) => cursor.seek(context, to), cursor.getSeekKind(to)),
       look: (to) => void add((context) => cursor.look(context, to), cursor.getSeekKind(to)),
-      pauseAndSeek: (to) =>
-        void add((context) => cursor.pauseAndSeek(context, to), cursor.getSeekKind(to)),
+      pauseAndSeek(to) {
+        const move = (context: CommandContext) => cursor.pauseAndSeek(context, to);
+        if (to === 'next') void add(preferCaption(1, move), 'step');
+        else if (to === 'previous') void add(preferCaption(-1, move), 'step');
+        else void add(move, cursor.getSeekKind(to));
+      },
       setRunEnd: (until) =>
         add((context) => {
           cursor.setRunEnd(context, until);
           return context.turn.waitUntilSettled();
         }),
-      nextLessonStep: () => void add(nextLessonStep, 'step'),
-      previousLessonStep: () => void add(previousLessonStep, 'step'),
+      nextLessonStep: () => void add(preferCaption(1, nextLessonStep), 'step'),
+      previousLessonStep: () => void add(preferCaption(-1, previousLessonStep), 'step'),
       goToLessonStep: (index) => void add((context) => goToLessonStep(context, index), 'step'),
       playNextCommandStep: () => controls?.step(1, bindCommands(queue)) ?? false,
       act: (actions, continuesBranch) =>
         add((context) => branching.act(context, actions, continuesBranch)),
-      touch: (action) => add((context) => branching.act(context, [action])),
+      touch: (action) => add((context) => touch(context, action)),
+      stepByCaption: (direction) => add((context) => stepByCaption(context, direction), 'step'),
+      skipCountdown: () => void add(skipCountdown),
       actAtStart: (actions) => add((context) => branching.actAtStart(context, actions)),
       editBranches: (edit, at) => add((context) => branching.editBranches(context, edit, at)),
       undo: () => add(branching.undo),
@@ -164,7 +179,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       async waitUntilComputed() {
         for (;;) {
           await queue.waitUntil(() => isComputed(store.getState()) || isIdle(store.getState()));
-          if (!isIdle(store.getState())) return;
+          if (!isIdle(store.getState())) return captionLoader.waitUntilLoaded();
           await query('compute', {}).catch(logError);
         }
       },

@@ -74,6 +74,7 @@ function passToProjector({ view, place }: State, direction: Direction): boolean 
 
 /** Goes to another step or command. Returns false if there is none. */
 async function moveInRun(orrery: Orrery, direction: Direction): Promise<boolean> {
+  if (await orrery.session.stepByCaption(direction)) return true;
   const isDetour = isOnDetour(orrery.store.getState());
   const demonstration = isDetour ? null : await getDemonstration(orrery);
   const index =

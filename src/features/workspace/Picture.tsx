@@ -13,6 +13,7 @@ import { getOpenMapPanel, getStagePanel } from '../../store/panelSelectors';
 import { COMPANION_LOADERS } from '../../views/companionLoaders';
 import { getLoadedPanel, loadPanelComponent } from '../../views/panelCache';
 import { PANEL_LOADERS, type PanelLoader } from '../../views/panelLoaders';
+import { CaptionProvider } from '../playback/CaptionProvider';
 import { useWorkspaceTexts } from './texts';
 
 const SINGLE_BRANCH = { side: 'own', isHalf: false, differingIds: new Set<string>() } as const;
@@ -63,7 +64,11 @@ function CompanionFrame(props: Pick<LazyPanelProps, 'loader' | 'variant'>) {
 
 function PanelContexts({ side, children }: PropsWithChildren<Pick<PanelProps, 'side'>>) {
   const touch = useSessionTouch();
-  return <TouchContext value={side === 'own' ? touch : null}>{children}</TouchContext>;
+  return (
+    <TouchContext value={side === 'own' ? touch : null}>
+      {side === 'own' ? <CaptionProvider>{children}</CaptionProvider> : children}
+    </TouchContext>
+  );
 }
 
 type LazyPanelProps = PanelProps & { readonly loader: PanelLoader };

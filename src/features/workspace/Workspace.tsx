@@ -26,6 +26,7 @@ import StepSentence from '../command-steps/StepSentence';
 import { useCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 import { ActionLimitNotice } from '../notices/ActionLimitNotice';
 import { BatchNotice } from '../notices/BatchNotice';
+import { useTouchPlayback } from '../playback/useTouchPlayback';
 import Transport from '../timeline/Transport';
 import { ScaleNote } from '../users/ScaleNote';
 import { Dock, type DockPlace, type Slide } from './Dock';
@@ -104,6 +105,7 @@ export function Workspace(props: WorkspaceProps) {
   const translate = useTranslate();
   const { store, session, labRules } = useOrrery();
   useLayoutEffect(() => showReplays({ store, session }), [store, session]);
+  useTouchPlayback();
   const [ref, size] = useSize<HTMLDivElement>();
   const { width, height } = size ?? getWindowSize();
   const variant = useOrreryState(({ view }) => chooseVariant(width, view.theme));

@@ -1,6 +1,7 @@
 /** Captions say what a picture shows while a touch plays, and set the pace at which it plays. */
 
 import type { LocalizedText } from '../../i18n/text';
+import type { PanelName } from '../../scenario/panels';
 import type { UserAction } from '../../scenario/types';
 import type { RunHistory } from '../../sim/cluster/contract';
 import type { SimEvent } from '../../sim/kernel/types';
@@ -39,6 +40,8 @@ export interface Narrator<State> {
    * Playback stays this far behind the events that have been read.
    */
   readonly lookaheadMicros: number;
+  /** The speed at `rest` in a scenario with tries. The default is 1 with Kubernetes, or else 0.1. */
+  readonly restSpeed?: number;
   /** Called for every event in order. It returns the same state for an event that is routine. */
   read(state: State, event: SimEvent, context: NarratorContext): State;
 }
@@ -48,7 +51,7 @@ export interface NarratorContext {
   readonly history: RunHistory;
   /** The user's action that the event performs, if it is one. */
   readonly userAction: UserAction | null;
-  /** By default, the caption's cursor is just after the event. */
+  /** By default, the caption's cursor is just after the event, or after all of an action's instant. */
   add(caption: Omit<Caption, 'at' | 'eventCount'> & { readonly at?: number }): void;
 }
 
@@ -57,4 +60,20 @@ export interface ShownCaption {
   readonly caption: Caption;
   /** The share of `holdSeconds` that has passed, from 0 to 1. It is 1 in a still. */
   readonly progress: number;
+}
+
+export interface CaptionRequest {
+  readonly panel: PanelName;
+  /** The caller has the captions up to this time already. */
+  readonly after: number;
+  /** The time up to which the run is to be computed and read. */
+  readonly until: number;
+}
+
+export interface CaptionBatch {
+  readonly captions: readonly Caption[];
+  /** How far the run has been read. Within `lookaheadMicros` before it, captions may be missing. */
+  readonly readUntil: number;
+  readonly lookaheadMicros: number;
+  readonly restSpeed: number;
 }

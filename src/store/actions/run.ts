@@ -6,6 +6,7 @@
 import type { OpenResult, RunView } from '../../player/types';
 import type { RunInput, UserAction } from '../../scenario/types';
 import { type Branches, ORIGINAL_BRANCH } from '../branches';
+import { NO_CAPTIONS } from '../captions';
 import { NO_COMMAND_PLAYBACK } from '../commandSteps';
 import { clearAnswers } from '../guesses';
 import { applyFrame, applyGrowth, EMPTY_INSTANT, type Instant } from '../instant';
@@ -42,6 +43,7 @@ function getResetState(state: State, { change, branches }: RequestedRun): Partia
         workload: change.workload,
         marks: { ...state.marks, bookmarks: change.bookmarks, search: '' },
         steps: NO_COMMAND_PLAYBACK,
+        captions: NO_CAPTIONS,
         comparedBranch: null,
         guesses: {},
         chain: null,

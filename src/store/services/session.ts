@@ -4,6 +4,7 @@
 
 import type { Action } from '../../actions/registry';
 import type { BreakSpec, CursorMove, Player, ProofClaim, SeekTarget } from '../../player/types';
+import type { PanelName } from '../../scenario/panels';
 import type { RunInput, UserAction } from '../../scenario/types';
 import type { AnyAction } from '../../sim/cluster/dispatch';
 import type { Branches, BranchSet, Cursor } from '../branches';
@@ -50,6 +51,12 @@ export interface Session extends LessonSteps, Branching {
   toggle(): void;
   /** Goes to the next step of the latest command. Returns false if it has none left. */
   playNextCommandStep(): boolean;
+  /** Pauses at the next or previous sentence of a touch. Resolves to whether there was one. */
+  stepByCaption(direction: 1 | -1): Promise<boolean | undefined>;
+  /** Lets the countdown on screen run out as fast as it can be computed, and plays on. */
+  skipCountdown(): void;
+  /** Chooses the panel whose captions are played; null for the stage's. */
+  setCaptionPanel(panel: PanelName | null): void;
   seek(target: SeekTarget): void;
   /** A manual seek, which also pauses. */
   pauseAndSeek(target: SeekTarget): void;

@@ -1,0 +1,118 @@
+/** Keeps the store's captions in line with the branch, the panel and the cursor. */
+
+import { getBranchPointTime } from '../../player/branchPoint';
+import type { Player } from '../../player/types';
+import type { PanelName } from '../../scenario/panels';
+import { isMadeForTouch } from '../../scenario/touch';
+import type { RunInput } from '../../scenario/types';
+import { dropCaptionsFrom, setCaptionsAside, showCaptions } from '../../store/actions/captions';
+import { logError } from '../../store/logError';
+import { getStagePanel } from '../../store/panelSelectors';
+import type { State, Store } from '../../store/store';
+
+/** The captions of one branch and panel. */
+interface Source {
+  input: RunInput;
+  readonly panel: PanelName;
+  readUntil: number;
+  /** How far playback needs the captions. Those at the cursor are always needed. */
+  wantedUntil: number;
+  pending: Promise<void> | null;
+  hasFailed: boolean;
+}
+
+export class CaptionLoader {
+  private source: Source | null = null;
+  private chosenPanel: PanelName | null = null;
+  lookaheadMicros = 0;
+  restSpeed = 1;
+
+  constructor(
+    private readonly store: Store,
+    private readonly query: Player['query'],
+  ) {
+    store.subscribe(() => this.followStore());
+  }
+
+  /** No caption up to this time is missing. */
+  get knownUntil(): number {
+    const { instant } = this.store.getState();
+    const readUntil = this.source?.readUntil ?? -1;
+    const isOver = instant.failure !== null && readUntil >= instant.end.at;
+    return isOver ? readUntil : readUntil - this.lookaheadMicros;
+  }
+
+  /** Whether the captions could not be loaded, as without a network. The next touch tries again. */
+  get hasFailed(): boolean {
+    return this.source?.hasFailed === true;
+  }
+
+  /** Null chooses the stage's panel. */
+  choosePanel(panel: PanelName | null): void {
+    this.chosenPanel = panel;
+    this.followStore();
+  }
+
+  /** Has the run computed and read up to a time, or up to its end if that is earlier. */
+  request(until: number): void {
+    if (this.source === null) return;
+    this.source.wantedUntil = Math.max(this.source.wantedUntil, Math.ceil(until));
+    this.followStore();
+  }
+
+  async waitUntilLoaded(): Promise<void> {
+    while (this.source?.pending) await this.source.pending;
+  }
+
+  private followStore(): void {
+    const state = this.store.getState();
+    const { run, request, instant } = state;
+    if (run === null || request.run?.change.kind === 'run') this.source = null;
+    if (run === null || request.run !== null || request.failure !== null) return;
+    if (this.source === null && !isMadeForTouch(run.input)) return;
+    const source = this.updateSource(state, run.input);
+    if (source.pending !== null || source.hasFailed || request.target?.isOpening) return;
+    // The first answer does not wait for the run's future, so that a touch is named at once.
+    const lookahead = source.readUntil < 0 ? 0 : this.lookaheadMicros;
+    const until = Math.min(Math.max(source.wantedUntil, instant.at) + lookahead, instant.end.at);
+    if (until > source.readUntil) source.pending = this.load(source, until);
+  }
+
+  private updateSource(state: State, input: RunInput): Source {
+    const old = this.source;
+    const panel = this.chosenPanel ?? getStagePanel(state)?.name ?? 'cluster';
+    const forkedAt = old && old.input !== input ? getBranchPointTime(old.input, input) : null;
+    if (old?.panel === panel && forkedAt === null) {
+      old.input = input;
+      return old;
+    }
+    const source = { input, panel, readUntil: -1, wantedUntil: 0, pending: null, hasFailed: false };
+    this.source = source;
+    if (forkedAt !== null) dropCaptionsFrom(this.store, forkedAt);
+    if (old !== null && old.panel !== panel) setCaptionsAside(this.store);
+    return source;
+  }
+
+  private async load(source: Source, until: number): Promise<void> {
+    const { store } = this;
+    const { runId } = store.getState();
+    const isCurrent = () =>
+      source === this.source && store.getState().runId === runId && !store.getState().request.run;
+    const after = source.readUntil - this.lookaheadMicros;
+    const batch = await this.query('captions', { panel: source.panel, after, until }).catch(
+      (error: unknown) => (isCurrent() ? logError(error) : null),
+    );
+    if (isCurrent()) {
+      source.hasFailed = batch === null;
+      // A new worker, or a run with another end, may first have to catch up.
+      if (batch !== null && batch.readUntil >= source.readUntil) {
+        source.readUntil = batch.readUntil;
+        this.lookaheadMicros = batch.lookaheadMicros;
+        this.restSpeed = batch.restSpeed;
+        showCaptions(store, after, batch.captions);
+      }
+    }
+    source.pending = null;
+    this.followStore();
+  }
+}

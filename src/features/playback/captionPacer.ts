@@ -1,0 +1,162 @@
+/**
+ * Chooses the frames of playback from the captions: each holds time still, and then lets it run at
+ * its speed up to the next one. The cursor is the present, so a touch can come at any frame.
+ */
+
+import type { Caption } from '../../player/captions/types';
+import type { CursorMove } from '../../player/types';
+import { hasTries } from '../../store/actionSelectors';
+import { holdCaption, holdFirstCaption } from '../../store/actions/captions';
+import {
+  getCaptionHold,
+  getCaptionIndex,
+  getCountdownCaption,
+  getCurrentCaption,
+  isCaptionStop,
+  isSamePosition,
+} from '../../store/captions';
+import { canExtendRun } from '../../store/runExtension';
+import type { State, Store } from '../../store/store';
+import type { CaptionLoader } from './captionLoader';
+
+/** A run that is played by captions ends this long after what playback needs. */
+export const TOUCH_EXTENSION_MICROS = 30e6;
+/** How much of the run is read at a time in search of the next sentence, and how much at most. */
+export const SEARCH = { stepMicros: 5e6, maxMicros: 900e6 };
+/** The captions are known this many screen seconds ahead, and topped up when half is used. */
+const BUFFER_SECONDS = 2;
+/** A picture at rest pauses this long after the last touch. */
+const MAX_IDLE_SECONDS = 45;
+/** With reduced motion, each sentence stays at least this long. */
+const STILL_SECONDS = 3.5;
+
+/** Null holds the picture still, and `clock` leaves the frame to the user's speed. */
+type CaptionMove = CursorMove | 'pause' | 'clock' | null;
+
+export class CaptionPacer {
+  /** The time up to which a skipped countdown runs as fast as it is computed. */
+  private skipsUntil = 0;
+
+  constructor(
+    private readonly store: Store,
+    readonly loader: CaptionLoader,
+    private readonly extendRun: (until: number) => void,
+  ) {
+    store.subscribe((state) => {
+      if (this.skipsUntil > 0 && state.request.playing === null) this.skipsUntil = 0;
+    });
+  }
+
+  skipCountdown(): void {
+    this.skipsUntil = getCountdownCaption(this.store.getState())?.countdown?.until ?? 0;
+  }
+
+  /**
+   * Takes the screen seconds of this frame, and those since playback began. Returns a move that goes
+   * no further than `limit`.
+   */
+  advance(seconds: number, totalSeconds: number, limit: number): CaptionMove {
+    const { store, loader } = this;
+    if (loader.hasFailed) return 'clock';
+    if (!this.prepareFuture(store.getState())) return null;
+    if (loader.knownUntil < store.getState().instant.at) return null;
+    if (getCountdownCaption(store.getState())?.countdown?.until !== this.skipsUntil)
+      this.skipsUntil = 0;
+    const hold = this.advanceHold(seconds);
+    if (hold === 'holding') return null;
+    const state = store.getState();
+    const { instant, view, run } = state;
+    const nextAction = run?.input.actions.find(({ at }) => at > instant.at);
+    const end = Math.min(limit, nextAction?.at ?? limit);
+    if (isAtRest(state) && nextAction === undefined) {
+      const staysAlive = hasTries(state) && !view.reducedMotion;
+      if (!staysAlive) return hold === 'ended' ? 'pause' : 'clock';
+      if (totalSeconds >= MAX_IDLE_SECONDS) return 'pause';
+    }
+    return view.reducedMotion ? this.moveToStill(state, end) : this.moveOn(state, seconds, end);
+  }
+
+  /** In simulated microseconds per screen second. */
+  private getSpeed(state: State): number {
+    const speed = getCurrentCaption(state)?.speed ?? 'rest';
+    return (speed === 'rest' ? this.loader.restSpeed : speed) * 1e6;
+  }
+
+  /** Asks for what the next seconds will show. Returns false if the run is being extended. */
+  private prepareFuture(state: State): boolean {
+    const { at } = state.instant;
+    const buffer = this.getSpeed(state) * BUFFER_SECONDS;
+    const due = getCountdownCaption(state)?.countdown?.until;
+    if (due !== undefined) return this.require(due);
+    return this.loader.knownUntil > at + buffer / 2 || this.require(at + buffer);
+  }
+
+  private require(until: number): boolean {
+    const state = this.store.getState();
+    const needed = until + this.loader.lookaheadMicros;
+    if (needed >= state.instant.end.at && canExtendRun(state)) {
+      this.extendRun(needed + TOUCH_EXTENSION_MICROS);
+      return false;
+    }
+    this.loader.request(until);
+    return true;
+  }
+
+  /** Plays the captions at the cursor. `ended` means that the last one's hold ends in this frame. */
+  private advanceHold(seconds: number): 'holding' | 'ended' | 'over' {
+    const { store } = this;
+    const state = store.getState();
+    const index = getCaptionIndex(state);
+    const { [index]: caption, [index + 1]: next } = state.captions.list;
+    if (caption === undefined || !isSamePosition(caption, state.instant)) return 'over';
+    const hasNext = next !== undefined && isSamePosition(next, caption);
+    const hold = getCaptionHold(state);
+    if (hold === null) {
+      holdFirstCaption(store);
+      return 'holding';
+    }
+    if (hold.progress === 1 && !hasNext) return 'over';
+    const duration = this.skipsUntil > 0 ? 0 : getHoldSeconds(caption, state);
+    const progress = duration === 0 ? 1 : Math.min(1, hold.progress + seconds / duration);
+    if (progress === 1 && hasNext) holdCaption(store, next, 0);
+    else holdCaption(store, caption, progress);
+    return progress < 1 || hasNext ? 'holding' : 'ended';
+  }
+
+  private moveOn(state: State, seconds: number, end: number): CaptionMove {
+    const { instant, captions } = state;
+    const played = instant.at + Math.ceil(seconds * this.getSpeed(state));
+    const at = Math.min(Math.max(played, this.skipsUntil), end, this.loader.knownUntil);
+    const next = captions.list[getCaptionIndex(state) + 1];
+    if (next !== undefined && next.at <= at) return this.moveTo(next);
+    return at > instant.at ? { at } : null;
+  }
+
+  private moveToStill(state: State, end: number): CaptionMove {
+    const { knownUntil } = this.loader;
+    const next = findNextStop(state);
+    if (next !== undefined && next.at <= Math.min(end, knownUntil)) return this.moveTo(next);
+    if (end <= knownUntil) return { at: end };
+    if (knownUntil - state.instant.at > SEARCH.maxMicros) return 'pause';
+    this.require(knownUntil + SEARCH.stepMicros);
+    return null;
+  }
+
+  private moveTo(caption: Caption): CursorMove {
+    holdCaption(this.store, caption, 0);
+    return { at: caption.at, eventCount: caption.eventCount };
+  }
+}
+
+export function isAtRest(state: State): boolean {
+  return (getCurrentCaption(state)?.speed ?? 'rest') === 'rest';
+}
+
+export function findNextStop(state: State): Caption | undefined {
+  return state.captions.list.slice(getCaptionIndex(state) + 1).find(isCaptionStop);
+}
+
+function getHoldSeconds({ holdSeconds, sentence, speed }: Caption, { view }: State): number {
+  if (!view.reducedMotion) return holdSeconds;
+  return sentence === undefined || speed === 'rest' ? 0 : Math.max(holdSeconds, STILL_SECONDS);
+}

@@ -1,0 +1,81 @@
+/** What a page with handles does between touches. */
+
+import { useEffect } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { PanelName } from '../../scenario/panels';
+import { isUntouched, showsCaptions } from '../../store/captions';
+import { logError } from '../../store/logError';
+import { getStagePanel } from '../../store/panelSelectors';
+import type { Session } from '../../store/services/session';
+import type { State, Store } from '../../store/store';
+
+/**
+ * Brings a scenario with tries to life, rests while the page is hidden, and loads the narrator ahead
+ * of the first touch. `panel` chooses the narrator where the picture is not the stage's panel.
+ */
+export function useTouchPlayback(panel: PanelName | null = null): void {
+  const { store, session, labRules } = useOrrery();
+  const isLab = labRules !== undefined;
+  const scenario = useOrreryState(({ run }) => run?.input.scenario);
+  const linkCount = useOrreryState((state) => state.linkCount);
+  useEffect(() => {
+    if (panel === null) return;
+    session.setCaptionPanel(panel);
+    return () => session.setCaptionPanel(null);
+  }, [session, panel]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each opened run arrives anew
+  useEffect(() => {
+    if (!isUntouched(store.getState())) return;
+    void session.enqueue((turn) => {
+      if (startsAlive(store.getState())) turn.playOn();
+    });
+  }, [store, session, scenario, linkCount]);
+  useEffect(() => restWhileHidden(store, session), [store, session]);
+  useEffect(
+    () => (isLab ? undefined : preloadNearHandles(store, session, panel)),
+    [store, session, panel, isLab],
+  );
+}
+
+/** A link to a moment opens paused, and a window that follows another one does not play by itself. */
+function startsAlive(state: State): boolean {
+  const { run, instant, view } = state;
+  // A precomputed first frame is the poster, and comes without an opening cursor.
+  const isAtPoster = instant.at === (run?.lesson.openingCursor?.at ?? instant.at);
+  const isIndependent = view.role === 'own' || view.role === 'embed';
+  return isUntouched(state) && isAtPoster && isIndependent && !view.reducedMotion;
+}
+
+function restWhileHidden(store: Store, session: Session): () => void {
+  let wasPlaying = false;
+  function onChange(): void {
+    const state = store.getState();
+    if (!showsCaptions(state)) return;
+    const isHidden = document.visibilityState === 'hidden';
+    if (isHidden) session.pause();
+    else if (wasPlaying) session.playOn();
+    wasPlaying = isHidden && state.request.playing !== null;
+  }
+  document.addEventListener('visibilitychange', onChange);
+  return () => document.removeEventListener('visibilitychange', onChange);
+}
+
+/** A user who only types or reads never loads a narrator. */
+function preloadNearHandles(store: Store, session: Session, chosen: PanelName | null): () => void {
+  let loaded: PanelName | undefined;
+  function onApproach({ target }: Event): void {
+    if (!(target instanceof Element) || target.closest('[data-handle]') === null) return;
+    const state = store.getState();
+    const panel = chosen ?? getStagePanel(state)?.name;
+    if (panel === undefined || panel === loaded || state.run?.input.now !== undefined) return;
+    loaded = panel;
+    const { at } = state.instant;
+    session.query('captions', { panel, after: at, until: at }).catch(logError);
+  }
+  document.addEventListener('pointerover', onApproach);
+  document.addEventListener('focusin', onApproach);
+  return () => {
+    document.removeEventListener('pointerover', onApproach);
+    document.removeEventListener('focusin', onApproach);
+  };
+}

@@ -1,0 +1,119 @@
+/** The captions of the picture on the stage. Which one is shown follows from the cursor. */
+
+import type { LocalizedText } from '../i18n/text';
+import type { Caption } from '../player/captions/types';
+import { isBefore } from '../player/commandStepTiming';
+import type { AppLocation } from './appLocation';
+import type { Instant } from './instant';
+import type { LoadedRun } from './loadedRun';
+import type { View } from './view';
+
+export interface CaptionPlayback {
+  /** The current branch's captions, as far as they are known. */
+  readonly list: readonly Caption[];
+  /** The captions with outcomes from panels that were on the stage before. */
+  readonly ofOtherPanels: readonly Caption[];
+  /** It applies only at its own cursor. Elsewhere the latest caption is shown, as a still. */
+  readonly hold: CaptionHold | null;
+}
+
+/** How far the captions of one cursor have been played. */
+export interface CaptionHold {
+  readonly at: number;
+  readonly eventCount: number;
+  /** Which of the cursor's captions is shown, from 0. */
+  readonly offset: number;
+  readonly progress: number;
+}
+
+export const NO_CAPTIONS: CaptionPlayback = { list: [], ofOtherPanels: [], hold: null };
+
+type Position = Pick<Instant, 'at' | 'eventCount'>;
+
+interface CaptionState {
+  readonly run: LoadedRun | null;
+  readonly instant: Position;
+  readonly captions: CaptionPlayback;
+}
+
+function offersTries({ run }: Pick<CaptionState, 'run'>): boolean {
+  return run?.input.scenario.tries !== undefined;
+}
+
+/** Whether captions tell the moment at the cursor. After a typed command, its steps do. */
+export function showsCaptions(state: CaptionState): boolean {
+  const action = state.run?.input.actions.findLast(({ at }) => at <= state.instant.at);
+  return action === undefined ? offersTries(state) : action.isTouch === true;
+}
+
+/** Where the transport offers real time and the user has chosen it, captions only follow along. */
+export function isPacedByCaptions(
+  state: CaptionState & { readonly view: View; readonly place: AppLocation },
+): boolean {
+  const offersPace = state.place.page === 'stage' && !offersTries(state);
+  return showsCaptions(state) && !(offersPace && state.view.pace === 'real');
+}
+
+/** Whether a scenario with tries is as it was opened, except that its time has passed. */
+export function isUntouched(state: CaptionState): boolean {
+  return offersTries(state) && state.run?.input.actions.length === 0;
+}
+
+export function isSamePosition(a: Position, b: Position): boolean {
+  return a.at === b.at && a.eventCount === b.eventCount;
+}
+
+export function getCaptionHold({ captions: { hold }, instant }: CaptionState): CaptionHold | null {
+  return hold !== null && isSamePosition(hold, instant) ? hold : null;
+}
+
+/** Returns the index of the first caption at or after a position. */
+export function countCaptionsBefore(list: readonly Caption[], position: Position): number {
+  return list.findLastIndex((caption) => isBefore(caption, position)) + 1;
+}
+
+/** Returns the index of the caption at the cursor, or -1 before the first. */
+export function getCaptionIndex(state: CaptionState): number {
+  const { list } = state.captions;
+  const latest = list.findLastIndex((caption) => !isBefore(state.instant, caption));
+  const hold = getCaptionHold(state);
+  return hold === null ? latest : Math.min(latest, countCaptionsBefore(list, hold) + hold.offset);
+}
+
+/** Returns the latest caption up to the current one that matches; null unless captions are shown. */
+export function findShownCaption(
+  state: CaptionState,
+  matches: (caption: Caption) => boolean,
+): Caption | null {
+  if (!showsCaptions(state)) return null;
+  const current = getCaptionIndex(state);
+  return state.captions.list.findLast((caption, i) => i <= current && matches(caption)) ?? null;
+}
+
+export function getCurrentCaption(state: CaptionState): Caption | null {
+  return findShownCaption(state, () => true);
+}
+
+export function getCaptionSentence(state: CaptionState): LocalizedText | null {
+  return findShownCaption(state, ({ sentence }) => sentence !== undefined)?.sentence ?? null;
+}
+
+/** Whether stepping and stills stop at a caption. The others only change the pace. */
+export function isCaptionStop({ sentence, speed }: Caption): boolean {
+  return sentence !== undefined || speed === 'rest';
+}
+
+/** Returns the caption whose countdown runs. A countdown ends when it is due, or at the next stop. */
+export function getCountdownCaption(state: CaptionState): Caption | null {
+  const caption = findShownCaption(state, (other) => !!other.countdown || isCaptionStop(other));
+  return state.instant.at < (caption?.countdown?.until ?? 0) ? caption : null;
+}
+
+/** Whether the run has shown an outcome by the cursor, also if a typed command led to it. */
+export function hasReachedOutcome(state: CaptionState, outcome: string): boolean {
+  const { list, ofOtherPanels } = state.captions;
+  const hasOutcome = ({ outcomes }: Caption) => outcomes?.includes(outcome) === true;
+  const first = list.findIndex(hasOutcome);
+  if (first >= 0 && first <= getCaptionIndex(state)) return true;
+  return ofOtherPanels.some((caption) => hasOutcome(caption) && !isBefore(state.instant, caption));
+}

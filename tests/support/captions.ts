@@ -1,0 +1,51 @@
+/** Lists the captions of a run, for the tests of narrators. */
+
+import { CaptionLog } from '../../src/player/captions/captionLog';
+import type { Caption, Narrator } from '../../src/player/captions/types';
+import type { History } from '../../src/player/history';
+import type { UserAction } from '../../src/scenario/types';
+import { parseScenario } from '../../src/scenario/yaml';
+import { createHistory } from './components';
+import { parseScenarioOnce } from './parsedScenarios';
+import { readScenarioFile } from './testApp';
+
+/** The second of the run, and an action as a scenario's timeline has it. */
+type Touch = readonly [seconds: number, action: Record<string, unknown>];
+
+/** `source` is the name of a shipped scenario, or YAML. The run lasts at least `seconds`. */
+export function runTouches(
+  source: string,
+  touches: readonly Touch[],
+  seconds: number,
+  seed?: number,
+): History {
+  const read = parseScenarioOnce(source.includes('\n') ? source : readScenarioFile(source));
+  if (!('scenario' in read)) throw new Error(JSON.stringify(read));
+  const { scenario } = read;
+  const document = Object(read.document);
+  const actions = touches.map(([second, action]): UserAction => {
+    const timeline = [...(document.timeline ?? []), { at: `${scenario.until}us`, ...action }];
+    const parsed = parseScenario(JSON.stringify({ ...document, timeline }));
+    const entry = 'scenario' in parsed ? parsed.scenario.timeline.at(-1) : undefined;
+    if (entry === undefined) throw new Error(JSON.stringify(parsed));
+    return { at: Math.round(second * 1e6), action: entry.action, isTouch: true };
+  });
+  const until = seconds * 1e6;
+  const history = createHistory({ scenario, seed: seed ?? scenario.seed, actions, until });
+  history.complete();
+  return history;
+}
+
+export function listCaptions(narrator: Narrator<unknown>, history: History): Caption[] {
+  const log = new CaptionLog(narrator);
+  log.read(history, history.endAt, Number.POSITIVE_INFINITY);
+  return log.list(history, -1);
+}
+
+/** Returns for how many screen seconds each caption is shown. A rest counts only its hold. */
+export function listScreenSeconds(captions: readonly Caption[]): number[] {
+  return captions.map(({ at, holdSeconds, speed }, index) => {
+    const seconds = ((captions[index + 1]?.at ?? at) - at) / 1e6;
+    return holdSeconds + (speed === 'rest' ? 0 : seconds / speed);
+  });
+}
