@@ -31,6 +31,7 @@ import { getBranchPointTime } from './branchPoint';
 import { buildCausalChain } from './causality';
 import { toEventView } from './eventView';
 import { checkProof, computeFingerprint, computeStateFingerprint } from './fingerprint';
+import { queryFoldedChart, queryLastFiring } from './folded-charts/foldedQueries';
 import type { History } from './history';
 import { resolveAnswer } from './lessonResolver';
 import { nextTask } from './nextTask';
@@ -56,6 +57,8 @@ type PlayerQueryName =
   | 'answer'
   | 'chain'
   | 'chart'
+  | 'foldedChart'
+  | 'lastFiring'
   | 'completions'
   | 'checksumMismatch'
   | 'dial'
@@ -127,7 +130,7 @@ async function loadHandlersForQuery(
 ): Promise<ComponentHandlers> {
   // Requested on every pause, and needs no component.
   if (name === 'fingerprint' || name === 'stateFingerprint' || name === 'proof') return [];
-  if (name === 'runFingerprint') return [];
+  if (name === 'runFingerprint' || name === 'foldedChart' || name === 'lastFiring') return [];
   if (CROSS_COMPONENT_QUERIES.includes(name)) return loadQueryHandlersForCluster();
   const clusterHandlers = await loadQueryHandlersForCluster(history.input.scenario.cluster);
   return name in playerQueryHandlers || clusterHandlers.some(({ queries }) => name in queries)
@@ -197,6 +200,8 @@ const playerQueryHandlers: {
     const actor = findFirstResult(components, (handlers) => handlers.actor?.(context, entity));
     return actor === null ? null : toChartView(actor);
   },
+  foldedChart: queryFoldedChart,
+  lastFiring: queryLastFiring,
   async statechart(_context, shape) {
     const { findStatechartOfShape, formatStatechart } = await import(
       '../sim/inspection/statecharts'

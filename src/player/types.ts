@@ -20,6 +20,7 @@ import type {
 } from '../sim/cluster/contract';
 import type { AnyExplanation, QueryMap } from '../sim/cluster/registry';
 import type { Explanation } from '../sim/inspection/explanation';
+import type { Firing, FoldedChartRequest, FoldedChartView } from '../sim/inspection/foldedChart';
 import type { ViewObject } from '../sim/inspection/viewObject';
 import type { ChartShape } from '../sim/kernel/chartShape';
 import type { Note } from '../sim/kernel/types';
@@ -391,6 +392,13 @@ export interface Queries extends ComponentQueries, CauseQueries, LabQueries {
   };
   /** The statechart of an entity at the cursor. */
   chart: { request: { readonly entity: string }; response: ChartView | null };
+  /** The statechart beside a picture. */
+  foldedChart: { request: FoldedChartRequest; response: FoldedChartView };
+  /** When one of its edges was last taken, or null. */
+  lastFiring: {
+    request: FoldedChartRequest & { readonly edgeId: string };
+    response: Firing | null;
+  };
   /** All notes with a given reason in the computed part of the run. */
   notes: {
     request: BranchSelector & { readonly reason: string };

@@ -31,6 +31,7 @@ import type { DisksView } from '../storage/disksView';
 import type { StorageView } from '../storage/types';
 import type { ChartPathsView } from './chartPathView';
 import type { ChartsView } from './chartsView';
+import type { FoldedChartView } from './foldedChart';
 
 /**
  * Any object that panels draw: immutable plain data, one object per frame key, so a changed
@@ -72,6 +73,7 @@ export type ViewObject =
   | JobsView
   | ChartPathsView
   | ChartsView
+  | FoldedChartView
   | LoopsView
   | ManagersView
   | OwnersView

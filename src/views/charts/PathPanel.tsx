@@ -40,15 +40,23 @@ export const CloudReconcilePanel = (props: PanelProps) => (
 );
 export const AttemptsPanel = (props: PanelProps) => <PathPanel {...props} part="scheduler" />;
 
-function PathPanel({ part, size, variant, side }: PanelProps & { readonly part: Part }) {
+interface PathPanelProps extends Pick<PanelProps, 'size' | 'variant' | 'side'> {
+  readonly part: Part;
+  /** Begins with all states of this chart, whatever is selected. */
+  readonly opensWhole?: ChartPathRequest;
+}
+
+export function PathPanel({ part, size, variant, side, opensWhole }: PathPanelProps) {
   const { session } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const texts = pathTexts[lang];
-  const [request, choose] = useRequest(part);
+  const followed = useRequest(part);
+  const [ownRequest, setOwnRequest] = useState(opensWhole);
+  const [request, choose] = ownRequest ? ([ownRequest, setOwnRequest] as const) : followed;
   const view = usePanelQuery(QUERIES[part], request, side);
   const [selection, setSelection] = useState<string | null>(null);
   // Until the user chooses, the chart has as much detail as fits.
-  const [isPathOnly, setPathOnly] = useState<boolean | null>(null);
+  const [isPathOnly, setPathOnly] = useState<boolean | null>(opensWhole ? false : null);
   const [space, box] = useSize<HTMLDivElement>();
   const drawing = useMemo(() => {
     if (view === undefined) return undefined;

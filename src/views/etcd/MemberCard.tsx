@@ -3,8 +3,8 @@
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useChart, useIsPaused } from '../../hooks/queryHooks';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { usePanelSelection } from '../../hooks/usePanelSelection';
 import { useRunQuery } from '../../hooks/useRunQuery';
+import { useSize } from '../../hooks/useSize';
 import type { Translate } from '../../hooks/useTexts';
 import { formatFactDuration, formatRunTime } from '../../player/narration';
 import type { MemberView } from '../../sim/etcd/viewTypes';
@@ -22,15 +22,15 @@ import {
   useFireEvent,
   WhatNext,
 } from '../cards/cardParts';
+import { RunningChart } from '../charts/folded/RunningChart';
 import { MemberIcon } from './MemberIcon';
 import { describeMemberRole, getMemberAppearance } from './memberDescription';
-import { RoleDiagram } from './RoleDiagram';
-import { raftTexts } from './raftTexts';
 
 // Loaded lazily because it pulls in the layout library.
 const StatechartFigure = lazyComponent(() => import('../charts/LiveChart'));
 
 const MAIN_FIELD_COUNT = 4;
+const ROLES_SIZE = { width: 320, height: 256 };
 
 /** Shows a member's full state at the cursor. */
 export default function MemberCard({ id }: { id: string }) {
@@ -53,8 +53,6 @@ function MemberDetails({ member }: { member: MemberView }) {
   const isPaused = useIsPaused();
   const chart = useChart(member.id, `${member.status} ${member.role}`);
   const fire = useFireEvent(member.name);
-  const { onSelect } = usePanelSelection('own');
-  const status = useOrreryState(({ instant }) => instant.objects.get('lamp'));
   const fields = useMemberFields(member);
   const stateLine = <StateLine role={member.role} />;
   return (
@@ -72,12 +70,7 @@ function MemberDetails({ member }: { member: MemberView }) {
           </p>
         </section>
       )}
-      <RoleDiagram
-        chart={chart}
-        hasPreVote={status?.kind === 'lamp' && status.rules.preVote}
-        texts={raftTexts[lang]}
-        onSelect={onSelect}
-      />
+      <MemberRoles name={member.name} />
       <Fields rows={fields.slice(0, MAIN_FIELD_COUNT)} />
       <LazyWhyCard
         selection={hasLeader || member.exit !== '' || member.isEmpty ? member.id : 'leader'}
@@ -107,6 +100,17 @@ function MemberDetails({ member }: { member: MemberView }) {
       <RecentEvents entity={member.id} />
       <RawState entity={member.id} />
     </article>
+  );
+}
+
+function MemberRoles({ name }: { readonly name: string }) {
+  const [ref, box] = useSize<HTMLDivElement>();
+  const instant = useOrreryState((state) => state.instant);
+  const size = { ...ROLES_SIZE, width: box?.width || ROLES_SIZE.width };
+  return (
+    <div ref={ref} className="card-diagram">
+      <RunningChart machine="raft" member={name} instant={instant} size={size} variant="study" />
+    </div>
   );
 }
 

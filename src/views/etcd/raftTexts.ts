@@ -43,15 +43,6 @@ const en = {
     follows: (name: string) => `follows ${name}`,
     stillFollows: (name: string) => `still follows ${name}`,
   },
-  roles: {
-    caption: 'The roles of a Raft member',
-    /** What takes a member out of each role. */
-    follower: 'the election timeout expires',
-    precandidate: 'a quorum grants its pre-vote',
-    candidate: 'a quorum votes for it',
-    leader: 'loses, or sees a higher term',
-    since: (time: string) => `since ${time}`,
-  },
   summary: {
     oneLeader: (name: string, term: number) => `${name} leads term ${term}`,
     twoLeaders: 'Two leaders, in different terms',
@@ -157,14 +148,6 @@ const ko: RaftTexts = {
     waitsFor: (name) => `${name}에 닿지 않음`,
     follows: (name) => `리더는 ${name}`,
     stillFollows: (name) => `리더는 아직 ${name}`,
-  },
-  roles: {
-    caption: 'Raft 멤버의 역할',
-    follower: '선거 타임아웃 만료',
-    precandidate: '쿼럼이 사전 투표에 찬성',
-    candidate: '쿼럼이 투표에 찬성',
-    leader: '낙선 또는 더 높은 임기 발견',
-    since: (time) => `${time}부터`,
   },
   summary: {
     oneLeader: (name, term) => `임기 ${term}의 리더는 ${name}`,

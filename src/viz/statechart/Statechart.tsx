@@ -40,9 +40,9 @@ interface StatechartProps {
   readonly children?: ReactNode;
   /**
    * Sends an event to the statechart. Called only for enabled transitions that may be fired
-   * manually.
+   * manually. Without it, the chart offers none.
    */
-  onFire(event: string): void;
+  onFire?(event: string): void;
 }
 
 /**
@@ -73,7 +73,7 @@ export default function StatechartFigure({
   }, [marks, status, isPaused, labels]);
   function fire(id: string): void {
     const transition = status.transitions.get(id);
-    if (transition?.isFireable) onFire(transition.event);
+    if (transition?.isFireable) onFire?.(transition.event);
   }
   function fireTarget({ target }: SyntheticEvent): void {
     if (target instanceof SVGElement) fire(target.closest('g')?.dataset.entity ?? '');
@@ -121,7 +121,7 @@ export default function StatechartFigure({
         selected={selected}
         lang={lang}
         isPaused={isPaused}
-        onFire={fire}
+        onFire={onFire && fire}
         isExpanded={isExpanded}
         onExpandedChange={setExpanded}
       >
@@ -244,7 +244,7 @@ interface TransitionDetailsProps {
   readonly selected: string | null;
   readonly lang: 'en' | 'ko';
   readonly isPaused: boolean;
-  readonly onFire: (id: string) => void;
+  readonly onFire: ((id: string) => void) | undefined;
   readonly isExpanded: boolean;
   readonly onExpandedChange: (isExpanded: boolean) => void;
   readonly children: ReactNode;
@@ -266,7 +266,7 @@ function TransitionDetails(props: TransitionDetailsProps) {
         <TransitionSummary {...{ chart, transition: shownTransition, isPaused, labels }} />
       )}
       <div className="chart-actions">
-        {selectedTransition !== undefined && isPaused && (
+        {selectedTransition !== undefined && isPaused && onFire && (
           <FireControl transition={selectedTransition} labels={labels}>
             <button type="button" className="btn" onClick={() => onFire(selectedTransition.id)}>
               {labels.fire(selectedTransition.event)}

@@ -183,9 +183,11 @@ export const replicaSetChart = setupReconcile<ReplicaSetSync>().createMachine({
   initial: 'getReplicaSet',
   states: {
     getReplicaSet: {
+      tags: 'compare',
       on: { DONE: [{ guard: 'isNotFound', target: 'done' }, { target: 'claimPods' }] },
     },
     claimPods: {
+      tags: 'compare',
       on: {
         DONE: [
           { guard: 'isBeingDeleted', target: 'updateStatus' },
@@ -196,12 +198,13 @@ export const replicaSetChart = setupReconcile<ReplicaSetSync>().createMachine({
         ],
       },
     },
-    createPods: { on: { DONE: 'updateStatus' } },
-    deletePods: { on: { DONE: 'updateStatus' } },
+    createPods: { tags: 'create', on: { DONE: 'updateStatus' } },
+    deletePods: { tags: 'delete', on: { DONE: 'updateStatus' } },
     updateStatus: {
+      tags: 'status',
       on: { DONE: [{ guard: 'awaitsMinReadySeconds', target: 'requeue' }, { target: 'done' }] },
     },
-    requeue: { on: { DONE: 'done' } },
+    requeue: { tags: 'status', on: { DONE: 'done' } },
   },
   steps: {
     claimPods,

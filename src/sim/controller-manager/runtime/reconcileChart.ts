@@ -24,6 +24,8 @@ interface ReconcileSpec<S, T extends string, G> {
   /** XState state nodes. The final state `done` is added. */
   readonly states: {
     readonly [State in T]: {
+      /** The page folds the states with the same tag into one. */
+      readonly tags?: string;
       readonly on: {
         readonly DONE: Transitions<NoInfer<T> | 'done', NoInfer<keyof G> | 'isNotFound'>;
       };
@@ -76,7 +78,7 @@ function compileChart<S, T extends string, G extends Guards<S>>(
   }).createMachine({
     id,
     initial,
-    states: { ...states, done: { type: 'final' } },
+    states: { ...states, done: { tags: 'wait', type: 'final' } },
   } as never) as unknown as ChartDefinition; // `ReconcileSpec` has checked the names
   const shape = getChartShape(definition);
   const table = new Map(

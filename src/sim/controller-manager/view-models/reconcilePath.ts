@@ -17,9 +17,9 @@ import type { EventId } from '../../kernel/types';
 import { isLeading } from '../../kube/client/leaderElection';
 import { type Controller, PERIODIC_KEY } from '../runtime/controller';
 import type { ReconcileRecord } from '../runtime/reconcileRecord';
-import { recordReconciles } from '../runtime/syncRunner';
 import type { ControllersState } from '../types';
 import { measureCacheLag } from './laneViews';
+import { getReconcileRecords } from './reconcileRecords';
 
 /** The processes of one entity kind, and the controllers that they can run. */
 interface Manager {
@@ -190,10 +190,6 @@ function findCurrentRecord(
   return undefined;
 }
 
-/** A rerun rewinds to a checkpoint, and playback asks for the same events many times. */
-const recordCache = new WeakMap<RunHistory, Map<EventId, readonly ReconcileRecord[]>>();
-const MAX_CACHED_EVENTS = 200;
-
 function findRecord(
   history: RunHistory,
   event: EventId | undefined,
@@ -201,14 +197,8 @@ function findRecord(
   key: string,
 ): ReconcileRecord | undefined {
   if (event === undefined) return undefined;
-  const cache = recordCache.get(history) ?? new Map<EventId, readonly ReconcileRecord[]>();
-  if (cache.size > MAX_CACHED_EVENTS) cache.clear();
-  // Rewinding first keeps the events between the checkpoint and this one out of the recording.
-  if (!cache.has(event)) history.worldAt(event);
-  const records = cache.get(event) ?? recordReconciles(() => history.rerun(event));
-  recordCache.set(history, cache.set(event, records));
-  return records.findLast(
-    (record) => record.event === event && record.controller === controller && record.key === key,
+  return getReconcileRecords(history, event).findLast(
+    (record) => record.controller === controller && record.key === key,
   );
 }
 

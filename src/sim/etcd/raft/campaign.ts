@@ -73,7 +73,7 @@ export function hup(ctx: RaftContext, transfer: boolean, isManual = false): void
 }
 
 /** The reason noted for transitions that the user triggers. */
-const MANUAL_REASON = 'set off by hand';
+export const MANUAL_REASON = 'set off by hand';
 
 /** Requests a vote or pre-vote from every voter, including this node. */
 function requestVotes(ctx: RaftContext, transfer: boolean): void {

@@ -19,7 +19,10 @@ export interface AttemptFacts extends PodFacts {
 
 const hasError = ({ context }: { context: AttemptFacts }) => (context.error ?? '') !== '';
 
-/** The states are the extension points (schedule_one.go, schedulingCycle and bindingCycle). */
+/**
+ * The states are the extension points (schedule_one.go, schedulingCycle and bindingCycle). The page
+ * folds those with the same tag into one. An attempt that binds nothing ends at the queue.
+ */
 export const attemptChart = createPodChart<AttemptFacts, 'DONE'>(
   setup({
     types: { context: {} as AttemptFacts, events: {} as { readonly type: 'DONE' } },
@@ -41,13 +44,16 @@ export const attemptChart = createPodChart<AttemptFacts, 'DONE'>(
     initial: 'idle',
     states: {
       idle: {
+        tags: 'queue',
         on: { DONE: [{ guard: 'skipPodSchedule', target: 'Skip' }, { target: 'PreFilter' }] },
       },
-      Skip: { type: 'final' },
+      Skip: { tags: 'queue', type: 'final' },
       PreFilter: {
+        tags: 'filter',
         on: { DONE: [{ guard: 'podRejected', target: 'PostFilter' }, { target: 'Filter' }] },
       },
       Filter: {
+        tags: 'filter',
         on: {
           DONE: [
             { guard: 'noFeasibleNode', target: 'PostFilter' },
@@ -57,18 +63,21 @@ export const attemptChart = createPodChart<AttemptFacts, 'DONE'>(
         },
       },
       PostFilter: {
+        tags: 'preempt',
         on: { DONE: [{ guard: 'preemptionHelps', target: 'Preempt' }, { target: 'Requeue' }] },
       },
-      Preempt: { type: 'final' },
-      Requeue: { type: 'final' },
-      PreScore: { on: { DONE: 'Score' } },
+      Preempt: { tags: 'queue', type: 'final' },
+      Requeue: { tags: 'queue', type: 'final' },
+      PreScore: { tags: 'score', on: { DONE: 'Score' } },
       Score: {
+        tags: 'score',
         on: { DONE: [{ guard: 'scoreFailed', target: 'Requeue' }, { target: 'NormalizeScore' }] },
       },
-      NormalizeScore: { on: { DONE: 'Reserve' } },
-      Reserve: { on: { DONE: 'Permit' } },
-      Permit: { on: { DONE: 'PreBind' } },
+      NormalizeScore: { tags: 'score', on: { DONE: 'Reserve' } },
+      Reserve: { tags: 'bind', on: { DONE: 'Permit' } },
+      Permit: { tags: 'bind', on: { DONE: 'PreBind' } },
       PreBind: {
+        tags: 'bind',
         on: {
           DONE: [
             { guard: 'preBindFailed', target: 'Unreserve' },
@@ -78,11 +87,12 @@ export const attemptChart = createPodChart<AttemptFacts, 'DONE'>(
         },
       },
       Bind: {
+        tags: 'bind',
         on: { DONE: [{ guard: 'bindFailed', target: 'Unreserve' }, { target: 'PostBind' }] },
       },
-      PostBind: { type: 'final' },
+      PostBind: { tags: 'bind', type: 'final' },
       // The pod is removed from the node's cache entry and returns to the queue.
-      Unreserve: { type: 'final' },
+      Unreserve: { tags: 'queue', type: 'final' },
     },
   }),
 );

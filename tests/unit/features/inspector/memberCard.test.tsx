@@ -41,10 +41,16 @@ test("the raw state is collapsed, and equals the machine's snapshot when opened"
 
 test('the diagram marks the current role, and leads to the event that began it', async () => {
   const app = await openCard();
-  const role = await app.find('.raft-roles [role="button"]');
-  expect(role.getAttribute('aria-label')).toMatch(/^leader, since \d/);
-  role.dispatchEvent(new MouseEvent('click', { bubbles: true }));
-  expect((await app.find('article[data-event] .why')).textContent).toContain('e1 becomes leader');
+  await app.find('[data-token="e1"][data-token-state="leader"]');
+  expect(app.container.querySelectorAll('[data-token]')).toHaveLength(1);
+  const edge = await app.find('[data-entity="transition/candidate>leader"][data-state="lit"]');
+  edge.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  await app.find('.folded-chart b');
+  await app.settle();
+  const getRole = () => findMember(app.store.getState().instant.objects, 'etcd/e1')?.role;
+  expect(getRole()).toBe('leader');
+  await app.seek({ eventCount: app.store.getState().instant.eventCount - 1 });
+  expect(getRole()).toBe('candidate');
 });
 
 test('clearing the selection lists the members', async () => {

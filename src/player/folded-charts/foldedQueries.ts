@@ -1,0 +1,56 @@
+/** Answers the page's questions about the statechart beside a picture. */
+
+import type { QueryContext, QueryHandlers } from '../../sim/cluster/contract';
+import {
+  cutPath,
+  type Firing,
+  type FoldedChartId,
+  type FoldedChartRequest,
+  type FoldedChartView,
+} from '../../sim/inspection/foldedChart';
+import type { FiringScope, FoldedChart } from './foldChart';
+
+/** Each is loaded by itself, so that a run of etcd alone needs no code of Kubernetes. */
+const LOADERS: Readonly<Record<FoldedChartId, () => Promise<FoldedChart>>> = {
+  raft: async () => (await import('./raft')).foldedChart,
+  replicaSet: async () => (await import('./replicaSet')).foldedChart,
+  scheduling: async () => (await import('./scheduling')).foldedChart,
+};
+
+export async function queryFoldedChart(
+  context: QueryContext,
+  request: FoldedChartRequest,
+): Promise<FoldedChartView> {
+  return buildView(await LOADERS[request.machine](), context, request);
+}
+
+export async function queryLastFiring(
+  context: QueryContext,
+  request: FoldedChartRequest & { readonly edgeId: string },
+): Promise<Firing | null> {
+  const chart = await LOADERS[request.machine]();
+  return (await chart.findLastFiring(getScope(context, request), request.edgeId)) ?? null;
+}
+
+/** Adds a statechart to the instants of a lesson's scenes. */
+export async function loadStatechartHandlers(machine: FoldedChartId): Promise<QueryHandlers> {
+  const chart = await LOADERS[machine]();
+  return {
+    kinds: [],
+    queries: {},
+    buildFigureViews: (moment) => [['statechart', buildView(chart, moment, { machine })]],
+  };
+}
+
+function buildView(
+  chart: FoldedChart,
+  context: QueryContext,
+  request: FoldedChartRequest,
+): FoldedChartView {
+  const path = cutPath(chart.getPath(getScope(context, request)), request.upTo);
+  return { kind: 'foldedChart', machine: request.machine, ...chart.shape, path };
+}
+
+function getScope({ history, eventCount }: QueryContext, request: FoldedChartRequest): FiringScope {
+  return { history, eventCount: request.eventCount ?? eventCount, subject: request.subject };
+}

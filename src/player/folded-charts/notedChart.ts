@@ -1,0 +1,43 @@
+/** Reads the firings of a statechart whose transitions leave notes in the trace. */
+
+import { createRunIndex } from '../../sim/inspection/eventIndex';
+import { type Firing, type FoldedShape, getEdgeId } from '../../sim/inspection/foldedChart';
+import type { SimEvent } from '../../sim/kernel/types';
+import type { FiringScope, FoldedChart } from './foldChart';
+
+export type NotedFiring = Omit<Firing, 'at' | 'eventCount'>;
+
+export function createNotedChart(
+  shape: FoldedShape,
+  readFirings: (event: SimEvent, earlier: readonly Firing[]) => readonly NotedFiring[],
+): FoldedChart {
+  const getFirings = createRunIndex(
+    (): Firing[] => [],
+    (firings, event) => {
+      if (event.notes.length === 0) return;
+      for (const firing of readFirings(event, firings))
+        firings.push({ ...firing, at: event.at, eventCount: event.id + 1 });
+    },
+    (firings, eventCount) => firings.filter((firing) => firing.eventCount <= eventCount),
+  );
+  const listFirings = ({ history, eventCount, subject }: FiringScope) =>
+    getFirings(history).filter(
+      (firing) =>
+        firing.eventCount <= eventCount && (subject === undefined || firing.subject === subject),
+    );
+  return {
+    shape,
+    getPath(scope) {
+      const firings = listFirings(scope);
+      const own = firings.filter(({ subject }) => subject === firings.at(-1)?.subject);
+      return own.slice(own.findLastIndex(({ source }) => source === shape.states[0]?.name));
+    },
+    findLastFiring: async (scope, edgeId) =>
+      listFirings(scope).findLast((firing) => getEdgeId(firing) === edgeId),
+  };
+}
+
+/** Returns the two numbers of "3 of 5" or "2/3". A transition's note has them only as text. */
+export function readShare(because: string): string[] {
+  return /(\d+)(?: of |\/)(\d+)/.exec(because)?.slice(1) ?? [];
+}

@@ -1,0 +1,19 @@
+import type { RunHistory } from '../../cluster/contract';
+import type { EventId } from '../../kernel/types';
+import type { ReconcileRecord } from '../runtime/reconcileRecord';
+import { recordReconciles } from '../runtime/syncRunner';
+
+/** A rerun rewinds to a checkpoint, and playback asks for the same events many times. */
+const recordCache = new WeakMap<RunHistory, Map<EventId, readonly ReconcileRecord[]>>();
+const MAX_CACHED_EVENTS = 200;
+
+/** Reruns an event, and returns the reconciles that it began or resumed. */
+export function getReconcileRecords(history: RunHistory, event: EventId): ReconcileRecord[] {
+  const cache = recordCache.get(history) ?? new Map<EventId, readonly ReconcileRecord[]>();
+  if (cache.size > MAX_CACHED_EVENTS) cache.clear();
+  // Rewinding first keeps the events between the checkpoint and this one out of the recording.
+  if (!cache.has(event)) history.worldAt(event);
+  const records = cache.get(event) ?? recordReconciles(() => history.rerun(event));
+  recordCache.set(history, cache.set(event, records));
+  return records.filter((record) => record.event === event);
+}

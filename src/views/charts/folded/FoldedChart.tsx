@@ -1,0 +1,116 @@
+/** A folded statechart whose states explain themselves, and whose edges lead to their last firing. */
+
+import './foldedChart.css';
+import { type ReactElement, useMemo, useState } from 'react';
+import { lazyComponent } from '../../../hooks/lazyModule';
+import { useOrreryState } from '../../../hooks/useOrrery';
+import { formatRunTime } from '../../../player/narration';
+import type { Firing } from '../../../sim/inspection/foldedChart';
+import { isCanceled, logError, toError } from '../../../store/logError';
+import { Drawing } from '../../../viz/Drawing';
+import { drawMarks } from '../../../viz/drawMarks';
+import { foldedTexts } from './foldedTexts';
+import {
+  describeReason,
+  getFontSize,
+  layoutMachine,
+  type MachineInput,
+  WHOLE_MACHINE,
+} from './layoutMachine';
+import { getShortName, readOccupancy } from './occupancy';
+
+const WholeMachine = lazyComponent(() => import('./WholeMachine'));
+
+interface FoldedChartProps extends Omit<MachineInput, 'lang'> {
+  /** Goes to when an edge last fired. Resolves to null if it has not. */
+  readonly onChooseEdge: (edgeId: string) => Promise<Firing | null>;
+  readonly onOpenWhole?: () => void;
+}
+
+interface Choice {
+  readonly entity: string;
+  /** Undefined for a state, and until the worker has answered. */
+  readonly firing?: Firing | null;
+}
+
+export function FoldedChart({
+  onChooseEdge,
+  onOpenWhole,
+  ...input
+}: FoldedChartProps): ReactElement {
+  const { view, size, variant, hidesConditions } = input;
+  const lang = useOrreryState((state) => state.view.lang);
+  const isStill = useOrreryState((state) => state.view.reducedMotion);
+  const texts = foldedTexts[lang];
+  const [choice, setChoice] = useState<Choice | null>(null);
+  const [isWholeOpen, setWholeOpen] = useState(false);
+  const occupancy = JSON.stringify(readOccupancy(view, input.objects, input.subject));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the objects change with every frame, and `occupancy` is all that the layout reads from them.
+  const drawing = useMemo(
+    () => layoutMachine({ ...input, lang }),
+    [occupancy, view.machine, size.width, size.height, variant, hidesConditions, lang],
+  );
+
+  async function choose(entity: string | null): Promise<void> {
+    // Any explanation could answer the lesson's question.
+    if (entity === null || hidesConditions) return;
+    if (entity === WHOLE_MACHINE) {
+      onOpenWhole?.();
+      return setWholeOpen(true);
+    }
+    if (entity === choice?.entity) return setChoice(null);
+    setChoice({ entity });
+    const [kind, edgeId = ''] = entity.split('/');
+    if (kind !== 'transition') return;
+    try {
+      const firing = await onChooseEdge(edgeId);
+      setChoice((current) => (current?.entity === entity ? { entity, firing } : current));
+    } catch (error) {
+      if (!isCanceled(toError(error))) logError(error);
+    }
+  }
+
+  function describeFiring(firing: Firing | null): string {
+    if (firing === null) return texts.notFired;
+    const who = getShortName(firing.subject);
+    return texts.firedAt(formatRunTime(firing.at), who, describeReason(firing, texts));
+  }
+
+  const chosen = drawing.marks.find(({ key }) => key === choice?.entity && !hidesConditions);
+  const isChosenLow = chosen !== undefined && chosen.y > 0.4 * size.height;
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: the note closes when the focus leaves the marks inside
+    <div
+      className={isStill ? 'folded-chart' : 'folded-chart gliding'}
+      data-statechart={view.machine}
+      onBlur={() => setChoice(null)}
+    >
+      <Drawing
+        className="folded-chart-drawing"
+        caption={texts.titles[view.machine][0] ?? ''}
+        marks={drawing}
+        draw={drawMarks}
+        scale={1}
+        // An edge is rarely aligned with the center of its state.
+        offAxisWeight={0.5}
+        onSelect={choose}
+      />
+      <p
+        aria-live="polite"
+        className={isChosenLow ? 'at-top' : 'at-bottom'}
+        style={{ fontSize: getFontSize(input) }}
+      >
+        {chosen?.target?.label}
+        {chosen && choice?.firing !== undefined && <b> {describeFiring(choice.firing)}</b>}
+      </p>
+      {isWholeOpen && (
+        <WholeMachine
+          machine={view.machine}
+          subject={input.subject ?? view.path[0]?.subject ?? ''}
+          variant={variant}
+          onClose={() => setWholeOpen(false)}
+        />
+      )}
+    </div>
+  );
+}

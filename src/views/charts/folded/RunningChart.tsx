@@ -1,0 +1,81 @@
+/** The statechart that follows the cursor, beside a picture or on a member's card. */
+
+import { type ReactElement, useContext, useState } from 'react';
+import { CaptionContext } from '../../../hooks/captionContext';
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { useRunQuery } from '../../../hooks/useRunQuery';
+import type { PanelProps } from '../../../hooks/viewProps';
+import type { Firing, FoldedChartId } from '../../../sim/inspection/foldedChart';
+import { followCaption, followFiring, getChangeKey } from './chartRequest';
+import { FoldedChart } from './FoldedChart';
+
+interface RunningChartProps extends Pick<PanelProps, 'instant' | 'size' | 'variant'> {
+  readonly machine: FoldedChartId;
+  /** The only member to show. */
+  readonly member?: string;
+}
+
+/** A jump to a firing. The next one looks back from the same `origin`, so it can lead forward. */
+interface Jump {
+  readonly runId: number;
+  readonly origin: number;
+  readonly firing: Firing;
+}
+
+const QUERY_INTERVAL_MS = 100;
+
+export function RunningChart(props: RunningChartProps): ReactElement {
+  const { machine, member, instant, size, variant } = props;
+  const { store, session } = useOrrery();
+  const caption = useContext(CaptionContext)?.caption;
+  const [lastJump, setLastJump] = useState<Jump | null>(null);
+  const jump = useOrreryState(({ runId, instant: { eventCount } }) =>
+    runId === lastJump?.runId && eventCount === lastJump.firing.eventCount ? lastJump : null,
+  );
+  const focus = jump === null ? followCaption(machine, caption) : followFiring(jump.firing);
+  const { data: view, request } = useRunQuery(
+    'foldedChart',
+    { machine, ...(member && { subject: member }), ...focus },
+    {
+      intervalMs: focus === null && machine !== 'raft' ? QUERY_INTERVAL_MS : 0,
+      position: focus === null ? (state) => getChangeKey(machine, state.instant) : null,
+    },
+  );
+
+  async function goToLastFiring(edgeId: string): Promise<Firing | null> {
+    const { runId, instant: cursor } = store.getState();
+    const origin = jump?.origin ?? cursor.eventCount;
+    const question = { machine, edgeId, subject: member, eventCount: origin };
+    const firing = await session.query('lastFiring', question);
+    if (firing !== null && store.getState().runId === runId) {
+      setLastJump({ runId, origin, firing });
+      session.pauseAndSeek({ eventCount: firing.eventCount });
+    }
+    return firing;
+  }
+
+  if (view === undefined) return <div data-busy style={size} />;
+  return (
+    <FoldedChart
+      // After a rewind, the last answer is ahead of the picture until the next one arrives.
+      view={{ ...view, path: view.path.filter(({ at }) => at <= instant.at) }}
+      objects={instant.objects}
+      subject={machine === 'raft' ? member : request?.subject}
+      size={size}
+      variant={variant}
+      onChooseEdge={goToLastFiring}
+    />
+  );
+}
+
+export function MemberChart(props: PanelProps): ReactElement {
+  return <RunningChart {...props} machine="raft" />;
+}
+
+export function ControllerChart(props: PanelProps): ReactElement {
+  return <RunningChart {...props} machine="replicaSet" />;
+}
+
+export function SchedulerChart(props: PanelProps): ReactElement {
+  return <RunningChart {...props} machine="scheduling" />;
+}

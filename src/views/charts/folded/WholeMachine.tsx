@@ -1,0 +1,82 @@
+/** The dialog that shows a folded statechart with all its states and guards. */
+
+import { type ReactElement, useState } from 'react';
+import { Modal } from '../../../components/Modal';
+import { lazyComponent } from '../../../hooks/lazyModule';
+import { useChart, useIsPaused } from '../../../hooks/queryHooks';
+import { useOrreryState } from '../../../hooks/useOrrery';
+import { useSize } from '../../../hooks/useSize';
+import type { LayoutVariant } from '../../../scenario/panel';
+import type { FoldedChartId } from '../../../sim/inspection/foldedChart';
+import { getMembers } from '../../../store/selectors';
+import { PathPanel } from '../PathPanel';
+import { REPLICA_SET_CONTROLLER } from './chartRequest';
+import { foldedTexts } from './foldedTexts';
+
+// Loaded lazily because it pulls in the layout library.
+const LiveChart = lazyComponent(() => import('../LiveChart'));
+
+interface WholeMachineProps {
+  readonly machine: FoldedChartId;
+  /** The member or key to begin with, or ''. */
+  readonly subject: string;
+  readonly variant: LayoutVariant;
+  readonly onClose: () => void;
+}
+
+export default function WholeMachine(props: WholeMachineProps): ReactElement {
+  const { machine, subject, variant, onClose } = props;
+  const texts = foldedTexts[useOrreryState(({ view }) => view.lang)];
+  const [title = ''] = texts.titles[machine];
+  const [space, size] = useSize<HTMLDivElement>();
+  const isScheduler = machine === 'scheduling';
+  return (
+    <Modal className="whole-machine" label={title} onClose={onClose}>
+      {(close) => (
+        <>
+          <header>
+            <h2>{title}</h2>
+            <button type="button" className="btn" onClick={close}>
+              {texts.close}
+            </button>
+          </header>
+          <div ref={space} className="whole-machine-space">
+            {machine === 'raft' && <WholeMemberChart first={subject} />}
+            {machine !== 'raft' && size !== null && size.width > 0 && (
+              <PathPanel
+                part={isScheduler ? 'scheduler' : 'controller-manager'}
+                opensWhole={{ chart: isScheduler ? machine : REPLICA_SET_CONTROLLER, key: subject }}
+                size={size}
+                variant={variant}
+                side="own"
+              />
+            )}
+          </div>
+        </>
+      )}
+    </Modal>
+  );
+}
+
+function WholeMemberChart({ first }: { readonly first: string }): ReactElement {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const members = getMembers(useOrreryState(({ instant }) => instant.objects));
+  const [chosen, setChosen] = useState(first);
+  const member = members.find(({ name }) => name === chosen) ?? members[0];
+  const chart = useChart(member?.id ?? '', `${member?.status} ${member?.role}`);
+  const isPaused = useIsPaused();
+  return (
+    <>
+      <select
+        aria-label={foldedTexts[lang].member}
+        value={member?.name}
+        onChange={({ target }) => setChosen(target.value)}
+      >
+        {members.map(({ name }) => (
+          <option key={name}>{name}</option>
+        ))}
+      </select>
+      {chart && <LiveChart chart={chart} lang={lang} isPaused={isPaused} startsExpanded />}
+    </>
+  );
+}

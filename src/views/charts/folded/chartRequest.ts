@@ -1,0 +1,52 @@
+/** Decides which path the statechart beside a picture shows, and when to ask for it again. */
+
+import type { Caption } from '../../../player/captions/types';
+import type {
+  Firing,
+  FoldedChartId,
+  FoldedChartRequest,
+} from '../../../sim/inspection/foldedChart';
+import type { Instant } from '../../../store/instant';
+
+type Focus = Omit<FoldedChartRequest, 'machine'>;
+
+export const REPLICA_SET_CONTROLLER = 'replicaset-controller';
+
+/**
+ * Holds the statechart at the state that a caption speaks of, which the run may have left within
+ * the same event. Null if the caption is about something else.
+ */
+export function followCaption(machine: FoldedChartId, caption: Caption | undefined): Focus | null {
+  if (caption === undefined || caption.speed === 'rest' || machine === 'raft') return null;
+  const { kind, eventCount, details = {} } = caption;
+  if (machine === 'replicaSet' && details.controller !== REPLICA_SET_CONTROLLER) return null;
+  const subject = machine === 'scheduling' ? details.pod : details.key;
+  return typeof subject === 'string' ? { subject, eventCount, upTo: kind } : null;
+}
+
+export function followFiring({ subject, eventCount, target }: Firing): Focus {
+  // A path begins in the first state, so one that returns there is shown whole.
+  const isReturn = ['follower', 'wait', 'queue'].includes(target);
+  return { subject, eventCount, ...(!isReturn && { upTo: target }) };
+}
+
+/** Returns a value that changes when the statechart may have moved, and not with every heartbeat. */
+export function getChangeKey(machine: FoldedChartId, instant: Instant): string | number {
+  if (instant.played === null) return instant.eventCount;
+  const parts: unknown[] = [];
+  for (const object of instant.objects.values()) {
+    if (machine === 'raft' && object.kind === 'member') parts.push(object.role, object.term);
+    if (machine === 'scheduling' && object.kind === 'scheduler') {
+      const attempts = object.queue.reduce((sum, pod) => sum + pod.attempts, 0);
+      parts.push(object.cycle?.pod, object.cycle?.phase, object.bindings.length, attempts);
+    }
+    if (machine !== 'raft' && object.kind === 'controllers') {
+      const controller = object.controllers.find(({ name }) => name === REPLICA_SET_CONTROLLER);
+      if (controller?.workers.some(({ stage }) => stage !== 'idle')) return instant.eventCount;
+      // A whole reconcile or attempt can pass between two frames, but it leaves a change behind.
+      for (const { name, version } of object.caches)
+        if (name === 'pods' || name === 'replicasets') parts.push(version);
+    }
+  }
+  return parts.join();
+}

@@ -1,0 +1,154 @@
+/** Lays out the statechart beside a picture, with its title and its words. */
+
+import type { PanelProps } from '../../../hooks/viewProps';
+import type { Lang } from '../../../i18n/text';
+import type { Size } from '../../../scenario/panel';
+import {
+  type Firing,
+  type FoldedChartId,
+  type FoldedChartView,
+  type FoldedEdge,
+  getEdgeId,
+} from '../../../sim/inspection/foldedChart';
+import { type Area, area, getCenter } from '../../../viz/geometry';
+import { createKitMark } from '../../../viz/kit/kitMark';
+import { createLabelMark } from '../../../viz/kit/label';
+import { pathData } from '../../../viz/kit/paths';
+import { fitMarkText, type Mark, type Tone } from '../../../viz/marks';
+import { type DiagramEdge, layoutFoldedChart } from '../../../viz/statechart/layoutFoldedChart';
+import { layoutTokens } from '../../../viz/statechart/layoutTokens';
+import { type FoldedTexts, foldedTexts } from './foldedTexts';
+import { type Occupancy, readOccupancy } from './occupancy';
+
+export interface MachineInput extends Pick<PanelProps, 'size' | 'variant'> {
+  readonly view: FoldedChartView;
+  readonly objects: PanelProps['instant']['objects'];
+  readonly lang: Lang;
+  /** See `readOccupancy`. */
+  readonly subject?: string | undefined;
+  /** Leaves out when the edges that are still ahead are taken, which a lesson may ask. */
+  readonly hidesConditions?: boolean;
+}
+
+/** The entity of the title, which opens the whole statechart. */
+export const WHOLE_MACHINE = 'statechart/whole';
+
+const TONES: Readonly<Record<FoldedChartId, Tone>> = {
+  raft: 'etcd',
+  replicaSet: 'controller-manager',
+  scheduling: 'scheduler',
+};
+/** In font sizes. A larger box leaves a margin. */
+const MAX_SIZE = { width: 25, height: 34 };
+
+export function layoutMachine(input: MachineInput): Size & { readonly marks: readonly Mark[] } {
+  const { view, size } = input;
+  const texts = foldedTexts[input.lang];
+  const occupancy = readOccupancy(view, input.objects, input.subject);
+  const { tokens, path, unusedState, isOff = false } = occupancy;
+  const fontSize = getFontSize(input);
+  const hasOff = isOff || tokens.some(({ state }) => state === 'off');
+  const { header, body, footer } = divideBox(size, fontSize, hasOff);
+  const states = view.states
+    .filter(({ name }) => name !== unusedState)
+    .map(({ name }) => ({
+      name,
+      titles: texts.states[name]?.slice(1) ?? [name],
+      label: describeState(name, occupancy, texts),
+      isLit: name === path.at(-1)?.target,
+      tokens: tokens.filter(({ state }) => state === name),
+    }));
+  const edges = view.edges.map((edge) => describeEdge(edge, occupancy, input));
+  const tone = isOff ? 'muted' : TONES[view.machine];
+  const marks = [
+    createTitleMark(texts.titles[view.machine], texts.whole, header, fontSize),
+    ...layoutFoldedChart({ tone, states, edges }, body, fontSize),
+    ...(hasOff ? layoutOffRow(occupancy, texts, footer, fontSize) : []),
+  ];
+  // A token glides only if its element stays in place, so the tokens come last in a fixed order.
+  const getOrder = ({ data }: Mark) => (data?.token === undefined ? '' : `token ${data.token}`);
+  return { ...size, marks: marks.sort((a, b) => getOrder(a).localeCompare(getOrder(b))) };
+}
+
+export function describeReason({ reason, values }: Firing, texts: FoldedTexts): string {
+  return texts.reasons[reason](...values);
+}
+
+export function getFontSize({ size, variant }: Pick<MachineInput, 'size' | 'variant'>): number {
+  if (variant === 'projector') return 18;
+  if (size.height < 250 || size.width < 240) return 12;
+  return size.height >= 420 && size.width >= 330 ? 15 : 14;
+}
+
+/** Only a very low box does not keep the footer free while nothing is off. */
+function divideBox(size: Size, fontSize: number, hasOff: boolean) {
+  const width = Math.min(size.width - 24, MAX_SIZE.width * fontSize);
+  const height = Math.min(size.height, MAX_SIZE.height * fontSize);
+  const x = (size.width - width) / 2;
+  const y = (size.height - height) / 2;
+  const isLow = height < 23 * fontSize;
+  const headerHeight = (isLow ? 2.2 : 3.1) * fontSize;
+  const footerHeight = hasOff || height > 18 * fontSize ? (isLow ? 2 : 2.5) * fontSize : 6;
+  return {
+    header: area(x, y + 2, width, headerHeight - 4),
+    body: area(x, y + headerHeight, width, height - headerHeight - footerHeight),
+    footer: area(x, y + height - footerHeight, width, footerHeight),
+  };
+}
+
+function describeState(state: string, { tokens }: Occupancy, texts: FoldedTexts): string {
+  const [meaning = '', title = state] = texts.states[state] ?? [];
+  const names = tokens.filter((token) => token.state === state).map(({ name }) => name);
+  const who = names.length > 7 ? names.length : names.join(', ');
+  return who === '' ? `${title}: ${meaning}` : `${title} (${who}): ${meaning}`;
+}
+
+function describeEdge(edge: FoldedEdge, occupancy: Occupancy, input: MachineInput): DiagramEdge {
+  const { path, unusedState } = occupancy;
+  const texts = foldedTexts[input.lang];
+  const id = getEdgeId(edge);
+  // With PreVote, a follower's timer leads to the pre-candidate.
+  const isHandOver = id === 'follower>candidate' && unusedState === undefined;
+  const rule = isHandOver ? texts.reasons.handedOver() : (texts.edges[id] ?? '');
+  const condition = input.hidesConditions ? '' : rule;
+  const ends = `${texts.states[edge.source]?.[1]} → ${texts.states[edge.target]?.[1]}`;
+  const label = condition === '' ? `${ends}.` : `${ends}: ${condition}.`;
+  const firing = path.findLast((candidate) => getEdgeId(candidate) === id);
+  if (firing === undefined) return { ...edge, label, text: condition, status: 'idle' };
+  const reason = describeReason(firing, texts);
+  // What matters about a finished reconcile is what it decided.
+  const isFinished = path.at(-1)?.reason === 'reconciled';
+  const isLit = isFinished ? firing.source === 'compare' : firing === path.at(-1);
+  if (!isLit) return { ...edge, label, text: reason, status: 'taken' };
+  const text = input.view.machine === 'raft' ? `${firing.subject}: ${reason}` : reason;
+  return { ...edge, label, text, status: 'lit' };
+}
+
+function createTitleMark(titles: readonly string[], label: string, box: Area, size: number): Mark {
+  const icon = 0.8 * size;
+  const barb = 0.4 * icon;
+  const [left, top] = [box.width - icon - 2, (box.height - icon) / 2];
+  const arrows = pathData`M${left} ${top + icon - barb}v${barb}h${barb}m${-barb} 0l${icon} ${-icon}m${-barb} 0h${barb}v${barb}`;
+  const texts = fitMarkText(titles, [size], left - 6, {
+    x: 2,
+    y: box.height / 2,
+    className: 'strong',
+  });
+  const item = { id: WHOLE_MACHINE, label: `${texts[0]?.text ?? titles[0]}. ${label}` };
+  return createKitMark('title', item, 'muted', box, {
+    parts: [{ path: arrows, stroke: 'tone', strokeWidth: 1.6 }],
+    texts,
+  });
+}
+
+function layoutOffRow(occupancy: Occupancy, texts: FoldedTexts, box: Area, size: number): Mark[] {
+  const { y } = getCenter(box);
+  const label = describeState('off', occupancy, texts);
+  const item = { id: 'state/off', text: texts.states.off?.[1] ?? '', label, style: 'no strong' };
+  const title = createLabelMark(item, { x: box.x + 2.3 * size, y }, size);
+  const left = title.x + title.width + size / 2;
+  const height = Math.min(1.8 * size, box.height - 6);
+  const row = area(left, y - height / 2, box.x + box.width - 1.45 * size - left, height);
+  const tokens = occupancy.tokens.filter(({ state }) => state === 'off');
+  return [title, ...layoutTokens(tokens, 'off', row, 'muted', size)];
+}

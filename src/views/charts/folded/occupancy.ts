@@ -1,0 +1,91 @@
+/** Reads who is in which state from the objects that the picture draws. */
+
+import type { PanelProps } from '../../../hooks/viewProps';
+import type { Firing, FoldedChartView } from '../../../sim/inspection/foldedChart';
+import { getMembers } from '../../../store/selectors';
+import type { Token } from '../../../viz/statechart/layoutTokens';
+
+type Objects = PanelProps['instant']['objects'];
+
+export interface Occupancy {
+  /** A stopped member's state is `off`. */
+  readonly tokens: readonly (Token & { readonly state: string })[];
+  /** The part of the view's path that is still worth showing. */
+  readonly path: readonly Firing[];
+  /** A state that this cluster never enters. */
+  readonly unusedState?: string;
+  /** No process runs the statechart. */
+  readonly isOff?: boolean;
+}
+
+/** `subject` is the only member to show, or the pod that the picture speaks of. */
+export function readOccupancy(
+  view: FoldedChartView,
+  objects: Objects,
+  subject?: string,
+): Occupancy {
+  if (view.machine === 'raft') return readMembers(view, objects, subject);
+  if (view.machine === 'scheduling') return readPods(view, objects, subject);
+  return readReplicaSet(view, objects);
+}
+
+export function getShortName(key: string): string {
+  return key.slice(key.lastIndexOf('/') + 1);
+}
+
+function readMembers({ path }: FoldedChartView, objects: Objects, only?: string): Occupancy {
+  const tokens = getMembers(objects)
+    .filter(({ name }) => only === undefined || name === only)
+    .map(({ name, role, status }) => ({
+      id: name,
+      name,
+      state: status === 'stopped' ? 'off' : role,
+      isInactive: status !== 'running',
+    }));
+  const last = path.at(-1);
+  const isCurrent = tokens.some(({ id, state }) => id === last?.subject && state === last.target);
+  const invariants = objects.get('lamp');
+  const hasPreVote =
+    invariants?.kind !== 'lamp' ||
+    invariants.rules.preVote ||
+    tokens.some(({ state }) => state === 'precandidate');
+  return {
+    tokens,
+    path: isCurrent ? path : [],
+    ...(!hasPreVote && { unusedState: 'precandidate' }),
+  };
+}
+
+function readReplicaSet({ path }: FoldedChartView, objects: Objects): Occupancy {
+  const managers = [...objects.values()]
+    .filter((object) => object.kind === 'controllers')
+    .filter(({ status }) => status !== 'stopped');
+  const leader = managers.find(({ isLeading }) => isLeading);
+  if (leader === undefined) return { tokens: [], path: [], isOff: managers.length === 0 };
+  const last = path.at(-1);
+  const key = last?.subject ?? '';
+  // A Deployment's ReplicaSet ends in the hash of its pod template, which no token has room for.
+  const name = getShortName(key).replace(/-[b-df-hj-np-tv-z2-9]{8,10}$/, '');
+  const isInactive = leader.status === 'paused';
+  return { tokens: [{ id: key, name, state: last?.target ?? 'wait', isInactive }], path };
+}
+
+function readPods({ path }: FoldedChartView, objects: Objects, subject?: string): Occupancy {
+  const schedulers = [...objects.values()]
+    .filter((object) => object.kind === 'scheduler')
+    .filter(({ status }) => status !== 'stopped');
+  if (schedulers.length === 0) return { tokens: [], path: [], isOff: true };
+  const last = path.at(-1);
+  const moving = `pod/${subject ?? last?.subject}`;
+  const states = new Map<string, string>();
+  if (objects.get(moving) !== undefined) states.set(moving, last?.target ?? 'queue');
+  const shownPath = states.size === 0 ? [] : path;
+  for (const { queue, bindings } of schedulers.filter(({ isLeading }) => isLeading)) {
+    for (const { pod } of queue) if (pod !== moving) states.set(pod, 'queue');
+    // While the picture follows one pod, it has not yet shown the others being placed.
+    for (const { pod } of subject === undefined ? bindings : [])
+      if (pod !== moving) states.set(pod, 'bind');
+  }
+  const tokens = [...states].map(([id, state]) => ({ id, name: getShortName(id), state }));
+  return { tokens, path: shownPath };
+}
