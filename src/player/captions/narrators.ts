@@ -8,6 +8,7 @@ type NarratorName = 'cluster' | 'election' | 'partition' | 'placement';
 
 const NARRATORS: Partial<Record<NarratorName, () => Promise<Narrator<unknown>>>> = {
   // The map.
+  cluster: async () => (await import('./cluster/narrator')).clusterNarrator,
   // The ring of etcd's members.
   // The stores of a consistency cluster.
   // The nodes that the scheduler fills.

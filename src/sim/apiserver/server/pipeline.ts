@@ -116,8 +116,8 @@ const STAGE_HANDLERS: Readonly<Record<Exclude<RequestStage, 'answered'>, StageHa
  */
 const MAX_WRITE_TIMEOUT_MICROS = 34_000_000;
 
-function getEffectiveTimeout(
-  { state }: ApiServerContext,
+export function getEffectiveTimeout(
+  { state }: Pick<ApiServerContext, 'state'>,
   { request, info, stage, cost }: InFlightRequest,
 ): number {
   const requestTimeout = getRequestTimeout(state.options, info);

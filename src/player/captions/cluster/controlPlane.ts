@@ -1,0 +1,195 @@
+/** Tells how the control plane fails and recovers: storage, Leases and the cloud. */
+
+import type { Activity } from '../../../explain/activity/types';
+import { getEffectiveTimeout } from '../../../sim/apiserver/server/pipeline';
+import type { ApiServerState } from '../../../sim/apiserver/types';
+import { listStates } from '../../../sim/cluster/hosts';
+import { listMembers } from '../../../sim/etcd/members';
+import type { Micros, Note } from '../../../sim/kernel/types';
+import { type CandidateState, isLeading } from '../../../sim/kube/client/leaderElection';
+import type { KubectlState } from '../../../sim/kubectl/types';
+import { LABELS } from './labels';
+import { ELECTED, findTimer, getComponent, getPartState, isWorking, type Part } from './parts';
+import { getParts, isApiServing, isAvailable, isUninitialized, type Status } from './status';
+import {
+  type Awaited,
+  createCountdown,
+  createLostMessage,
+  createMessage,
+  type Line,
+  type Teller,
+} from './story';
+import { NAMES, say } from './texts';
+
+export function readControlPlaneNote(teller: Teller, { reason, data }: Note): void {
+  if (reason !== 'elected' && reason !== 'leaseLost' && reason !== 'role') return;
+  const component = getComponent(teller.event.to);
+  if (component === undefined || component === 'node') return;
+  const name = NAMES[component];
+  if (reason === 'role' && data.to === 'leader' && teller.isNews('etcdLeader'))
+    teller.tell({
+      kind: 'etcdLeader',
+      sentence: say('etcdLeader'),
+      subjects: ['etcd'],
+      details: { note: { on: 'etcd', text: LABELS.newLeader } },
+    });
+  else if (reason === 'elected' && teller.isNews(`elected ${component}`)) {
+    const isOneOfMany = findLeaseWait(teller.status) !== null;
+    const sentence = say(isOneOfMany ? 'leasesAcquired' : 'leaseAcquired', { name });
+    teller.tell({
+      kind: 'leaseAcquired',
+      ...(teller.isNews(reason) && { sentence }),
+      subjects: [component, 'apiserver'],
+      details: { message: createMessage(component, 'apiserver', LABELS.takeLease) },
+    });
+  } else if (reason === 'leaseLost' && teller.isNews(reason)) {
+    const others = listCutOffLeaders(teller.status).map((part) => part.component);
+    teller.tell({
+      kind: reason,
+      sentence: say(others.length > 0 ? 'leasesLost' : 'leaseLost', { name }),
+      subjects: [component, ...others],
+      details: { note: { on: component, text: LABELS.leaseLost } },
+    });
+  }
+}
+
+export function readControlPlaneActivity(teller: Teller, { kind }: Activity): void {
+  const cloud = 'cloud-controller-manager';
+  if (kind === 'commandFailed') {
+    teller.update({ result: 'changeFailed' });
+    if (!teller.isNews(kind)) return;
+    const { outage } = teller.status;
+    teller.tell({
+      kind: 'changeFailed',
+      sentence: outage ? say('failedBecause', { cause: say(outage) }) : say('changeFailed'),
+      subjects: ['you', 'apiserver'],
+      details: { note: { on: 'apiserver', text: LABELS.requestFailed } },
+      outcomes: ['changeFailed'],
+    });
+  } else if (kind === 'nodeInitialized' && teller.isNews(kind))
+    teller.tell({
+      kind,
+      sentence: say('nodeInitialized'),
+      subjects: [cloud, 'apiserver'],
+      details: { message: createMessage(cloud, 'apiserver', LABELS.initialize) },
+    });
+  // A new leader also ensures the load balancers that exist.
+  else if (kind === 'balancerCreated' && !teller.story.stagesBefore.includes('loadBalancerReady'))
+    teller.tell({
+      kind,
+      sentence: say('balancerCreated'),
+      subjects: [cloud, 'apiserver', 'service'],
+      details: { message: createMessage(cloud, 'apiserver', LABELS.address) },
+    });
+}
+
+/** Says what an API server that runs cannot do without etcd. */
+export function describeStorageOutage(status: Status): Line | null {
+  if (status.outage === null || !isAvailable(status, 'apiserver')) return null;
+  return {
+    kind: 'noStorage',
+    sentence: say('noStorage', { cause: say(status.outage) }),
+    subjects: ['apiserver', 'etcd'],
+    details: {
+      message: createLostMessage('apiserver', 'etcd', LABELS.store),
+      note: { on: 'apiserver', text: LABELS.cannotStore },
+    },
+  };
+}
+
+function isLeader({ world }: Status, part: Part): boolean {
+  const state = getPartState<CandidateState>(world, part);
+  return state.status === 'running' && isLeading(state);
+}
+
+/** The holders of a Lease that cannot renew it. */
+function listCutOffLeaders(status: Status): Part[] {
+  return ELECTED.flatMap((component) => getParts(status, component)).filter(
+    (part) => (status.outage !== null || part.isCut) && isLeader(status, part),
+  );
+}
+
+export function findRenewalWait(status: Status): Awaited | null {
+  const leaders = listCutOffLeaders(status);
+  const component = leaders[0]?.component;
+  const until = findTimer(status.world, leaders, /^renewDeadline$/);
+  if (component === undefined || component === 'node' || until === undefined) return null;
+  return {
+    kind: 'awaitLeaseLoss',
+    sentence: say(leaders.length > 1 ? 'cannotRenewAll' : 'cannotRenew', {
+      name: NAMES[component],
+    }),
+    subjects: [...leaders.map((part) => part.component), 'users', 'service'],
+    details: { message: createLostMessage(component, 'apiserver', LABELS.renewLease) },
+    countdown: createCountdown(LABELS.untilRenewDeadline, until),
+  };
+}
+
+/** Finds a command whose request the API server has not answered. */
+export function findRequestWait(status: Status): Awaited | null {
+  const isRunning = listStates<KubectlState>(status.world, 'kubectl').some(({ commands }) =>
+    commands.some(({ endedAt, isStreaming }) => endedAt === null && !isStreaming),
+  );
+  if (!isRunning || status.outage === null) return null;
+  const deadlines: Micros[] = listStates<ApiServerState>(status.world, 'apiserver').flatMap(
+    (state) =>
+      state.inFlight
+        .filter(({ request }) => request.id.startsWith('kubectl/'))
+        .map((request) => request.since + getEffectiveTimeout({ state }, request)),
+  );
+  if (deadlines.length === 0) return null;
+  return {
+    kind: 'awaitResponse',
+    sentence: say('awaitsResponse'),
+    subjects: ['you', 'apiserver', 'etcd'],
+    details: { note: { on: 'apiserver', text: LABELS.waitsFor('etcd') } },
+    countdown: createCountdown(LABELS.untilTimeout, Math.min(...deadlines)),
+  };
+}
+
+/** Finds what keeps etcd or the API server from serving, although both are on. */
+export function findStorageWait(status: Status): Awaited | null {
+  const hasLeader = listMembers(status.world).some(
+    (member) => member.status === 'running' && member.raft.role === 'leader',
+  );
+  if (status.hasQuorum && !hasLeader) return { kind: 'awaitEtcd', subjects: ['etcd'] };
+  if (status.outage !== null) return null;
+  if (!isApiServing(status)) {
+    const retryAt = findTimer(status.world, getParts(status, 'apiserver'), /^(connect|restart)$/);
+    return {
+      kind: 'awaitConnection',
+      sentence: say('awaitsConnection'),
+      subjects: ['apiserver', 'etcd'],
+      countdown: createCountdown(LABELS.untilRetry, retryAt),
+    };
+  }
+  // kubectl polls until it can apply the scenario's objects, which needs initialized nodes.
+  const isPolling = status.world.entities.get('kubectl/kubectl')?.timers.get('ready') !== undefined;
+  const canApply = isPolling && status.nodes.length > 0 && !status.nodes.some(isUninitialized);
+  return canApply ? { kind: 'awaitWork', subjects: ['apiserver'] } : null;
+}
+
+/** Finds the components that run but do not hold their Lease yet. */
+export function findLeaseWait(status: Status): Awaited | null {
+  const waiting = ELECTED.filter((component) => {
+    const candidates = getParts(status, component).filter(isWorking);
+    return candidates.length > 0 && !candidates.some((part) => isLeader(status, part));
+  });
+  const [first] = waiting;
+  if (first === undefined) return null;
+  const details = { note: { on: first, text: LABELS.waitsForLease } };
+  const leases = waiting
+    .flatMap((component) => getParts(status, component))
+    .map((part) => getPartState<CandidateState>(status.world, part).election.name);
+  const expiry = status.waits.find(
+    ({ kind, subject }) => kind === 'lease' && leases.includes(subject),
+  );
+  if (expiry === undefined) return { kind: 'awaitCampaign', subjects: waiting, details };
+  return {
+    kind: 'awaitLease',
+    sentence: say(waiting.length > 1 ? 'awaitsLeases' : 'awaitsLease', { name: NAMES[first] }),
+    subjects: waiting,
+    details,
+    countdown: createCountdown(LABELS.untilLeaseExpires, expiry.until),
+  };
+}

@@ -1,0 +1,57 @@
+/** The short texts that captions put into the map. */
+
+export const LABELS = {
+  // Messages.
+  deletePod: { en: 'Delete this pod', ko: '이 파드 삭제' },
+  replicas: (count: number) => ({ en: `Scale to ${count}`, ko: `${count}개로 조정` }),
+  store: { en: 'Store', ko: '저장' },
+  changed: { en: 'Something changed', ko: '변경 알림' },
+  createPods: (count: number) => ({
+    en: `Create ${formatPods(count)}`,
+    ko: `파드 ${count}개 생성`,
+  }),
+  deletePods: (count: number) => ({
+    en: `Delete ${formatPods(count)}`,
+    ko: `파드 ${count}개 삭제`,
+  }),
+  bind: (node: string) => ({ en: `Run it on ${node}`, ko: `${node}에 배치` }),
+  ready: { en: 'Pod is Ready', ko: '파드 Ready' },
+  request: { en: 'Request', ko: '요청' },
+  heartbeat: { en: 'Heartbeat', ko: '하트비트' },
+  notReady: (node: string) => ({ en: `${node} is NotReady`, ko: `${node} NotReady` }),
+  evict: { en: 'Evict its pods', ko: '파드 축출' },
+  takeLease: { en: 'Take the Lease', ko: '리스 획득' },
+  renewLease: { en: 'Renew the Lease', ko: '리스 갱신' },
+  initialize: { en: 'Initialize nodes', ko: '노드 초기화' },
+  address: { en: 'Load balancer’s address', ko: '로드밸런서 주소' },
+
+  // Remarks in a card.
+  compare: (wants: number, has: number) => ({
+    en: `wants ${wants}, has ${has}`,
+    ko: `필요 ${wants}, 현재 ${has}`,
+  }),
+  noNodeFits: { en: 'no node fits', ko: '맞는 노드 없음' },
+  starting: { en: 'starts the pod', ko: '파드 시작' },
+  endpointRemoved: { en: 'skips NotReady pods', ko: 'NotReady 파드 제외' },
+  noHeartbeat: { en: 'no heartbeat', ko: '하트비트 없음' },
+  noEviction: { en: 'eviction canceled', ko: '축출 취소' },
+  waitsFor: (name: string) => ({ en: `waits for ${name}`, ko: `${name} 기다리는 중` }),
+  replacedElsewhere: { en: 'pods replaced', ko: '파드 대체됨' },
+  newLeader: { en: 'leader elected', ko: '리더 선출됨' },
+  leaseLost: { en: 'Lease lost', ko: '리스 잃음' },
+  waitsForLease: { en: 'waits for its Lease', ko: '리스 기다리는 중' },
+  cannotStore: { en: 'cannot store changes', ko: '변경 저장 불가' },
+  requestFailed: { en: 'your request failed', ko: '요청 실패' },
+
+  // Countdowns.
+  untilNotReady: { en: 'Until NotReady', ko: 'NotReady까지' },
+  untilEviction: { en: 'Until eviction', ko: '축출까지' },
+  untilRetry: { en: 'Until the next attempt', ko: '다음 시도까지' },
+  untilTimeout: { en: 'Until the request times out', ko: '요청 타임아웃까지' },
+  untilRenewDeadline: { en: 'Until the renew deadline', ko: '리스 갱신 기한까지' },
+  untilLeaseExpires: { en: 'Until the Lease expires', ko: '리스 만료까지' },
+};
+
+function formatPods(count: number): string {
+  return count === 1 ? 'a pod' : `${count} pods`;
+}

@@ -1,0 +1,151 @@
+/**
+ * The narrator of the map. From a touch on, it tells the steps that events report. Between them it
+ * reviews the world for what is awaited, and comes to rest when nothing is.
+ */
+
+import { readStoredObject } from '../../../explain/activity/kubernetesReaders';
+import { readEvent } from '../../../explain/activity/readEvent';
+import type { ReaderContext } from '../../../explain/activity/types';
+import type { Scenario, UserAction } from '../../../scenario/types';
+import { SortedMap } from '../../../sim/kernel/sortedMap';
+import { SECOND } from '../../../sim/kernel/time';
+import type { SimEvent } from '../../../sim/kernel/types';
+import type { Narrator, NarratorContext } from '../types';
+import { readControlPlaneActivity, readControlPlaneNote } from './controlPlane';
+import { readFailedRequest, readNodeActivity } from './nodeFailures';
+import { isWorking } from './parts';
+import { review } from './review';
+import { listStages, listStoredValues, readStatus } from './status';
+import { type Story, Teller } from './story';
+import { summarize } from './summary';
+import { say } from './texts';
+import { tellTouch } from './touches';
+import { readWorkloadActivity, readWorkloadNote } from './workloads';
+
+interface ClusterNarration {
+  readonly hasOpened: boolean;
+  /** Null at rest. */
+  readonly story: Story | null;
+  /** The pods that still lacked a successor at the last rest. */
+  readonly lostPods: Story['lostPods'];
+}
+
+/** The opening is said at an event this close before the poster. */
+const OPENING_LEAD_MICROS = SECOND / 4;
+
+export const clusterNarrator: Narrator<ClusterNarration> = {
+  initialState: { hasOpened: false, story: null, lostPods: [] },
+  lookaheadMicros: 0,
+  read(state, event, context) {
+    const { userAction } = context;
+    const story = userAction ? beginStory(state, userAction, event, context) : state.story;
+    if (story === null) return state.hasOpened ? state : open(state, event, context);
+    if (story.touch === null && event.notes.length === 0 && event.at < story.reviewAt) return state;
+    const teller = new Teller(story, event, context);
+    const goesOn = continueStory(teller);
+    if (goesOn && teller.story === state.story) return state;
+    return {
+      hasOpened: true,
+      story: goesOn ? teller.story : null,
+      lostPods: teller.story.lostPods,
+    };
+  },
+};
+
+function open(
+  state: ClusterNarration,
+  event: SimEvent,
+  context: NarratorContext,
+): ClusterNarration {
+  const { poster } = context.history.input.scenario as Scenario;
+  if (!('at' in poster) || poster.at === 0) return { ...state, hasOpened: true };
+  if (event.at < poster.at - OPENING_LEAD_MICROS) return state;
+  const status = readStatus(context.history, event);
+  const stages = listStages(status);
+  const isWell =
+    status.parts.every(isWorking) && stages.includes('podsReady') && stages.includes('usersServed');
+  context.add({
+    ...summarize(status, null),
+    ...(isWell && { sentence: say('opening', { count: status.pods.length }) }),
+
+    kind: 'opening',
+    holdSeconds: 0,
+    speed: 'rest',
+  });
+  return { ...state, hasOpened: true };
+}
+
+function beginStory(
+  { story: earlier, lostPods }: ClusterNarration,
+  { action }: UserAction,
+  event: SimEvent,
+  context: NarratorContext,
+): Story {
+  const status = readStatus(context.history, event);
+  const stages = listStages(status);
+  const story: Story = {
+    touchedAt: event.at,
+    touch: { action, parts: status.parts },
+    stagesBefore: stages.filter((stage) => earlier?.stagesBefore.includes(stage) ?? true),
+    changedAt: event.at,
+    reviewAt: event.at,
+    request: null,
+    wait: null,
+    saidWait: null,
+    topics: SortedMap.of(),
+    tracked: earlier?.tracked ?? SortedMap.of(),
+    lostPods,
+    result: null,
+  };
+  if (earlier !== null) return story;
+  // The feed's readers report changes of endpoints, so they must know the present ones.
+  const teller = new Teller(story, event, context);
+  const silent = { ...createReaderContext(teller), report() {} };
+  for (const [index, { key, value }] of listStoredValues(status.world, 'endpointslices').entries())
+    readStoredObject({ key, value, type: 'PUT', revision: index + 1 }, silent);
+  return teller.story;
+}
+
+/** Returns whether the story goes on. */
+function continueStory(teller: Teller): boolean {
+  const { event } = teller;
+  const { touch } = teller.story;
+  if (touch !== null && !isActionQueued(teller)) {
+    teller.update({ touch: null });
+    tellTouch(teller, touch.action, touch.parts);
+  }
+  for (const note of event.notes) {
+    readWorkloadNote(teller, note);
+    readControlPlaneNote(teller, note);
+    readFailedRequest(teller, note);
+  }
+  if (event.notes.length > 0) readEvent(createReaderContext(teller));
+  const isReviewDue = teller.story.touch === null && event.at >= teller.story.reviewAt;
+  return isReviewDue ? review(teller) : true;
+}
+
+/** An action reaches its targets in further events of the same instant. */
+function isActionQueued({ context, event }: Teller): boolean {
+  const { queue } = context.history.worldAt(event.id + 1);
+  return [...queue.items()].some(({ kind, at }) => kind === 'action' && at === event.at);
+}
+
+function createReaderContext(teller: Teller): ReaderContext {
+  return {
+    event: teller.event,
+    isKubernetes: true,
+    isUserAction: () => teller.context.userAction !== null,
+    get: (topic) => teller.story.tracked.get(topic),
+    set(topic, value) {
+      const { tracked } = teller.story;
+      if (JSON.stringify(tracked.get(topic)) === JSON.stringify(value)) return false;
+      teller.update({ tracked: tracked.with(topic, value) });
+      return true;
+    },
+    report(activity) {
+      readWorkloadActivity(teller, activity);
+      readNodeActivity(teller, activity);
+      readControlPlaneActivity(teller, activity);
+    },
+  };
+}

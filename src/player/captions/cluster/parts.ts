@@ -1,0 +1,91 @@
+/** The parts of a cluster that can be switched off or cut off, and their state in a world. */
+
+import type { ClusterWorld } from '../../../sim/cluster/contract';
+import { getEntityKind } from '../../../sim/cluster/hosts';
+import type { EntityId, Micros } from '../../../sim/kernel/types';
+import type { ProcessState } from '../../../sim/kube/processLifecycle';
+import { isCut } from '../../../sim/network/state';
+import { isUnusedOnSpare } from '../../../sim/node/topology';
+
+const COMPONENTS_BY_KIND = {
+  etcd: 'etcd',
+  apiserver: 'apiserver',
+  controllers: 'controller-manager',
+  scheduler: 'scheduler',
+  cloud: 'cloud-controller-manager',
+  kubelet: 'node',
+} as const;
+
+export type Component = (typeof COMPONENTS_BY_KIND)[keyof typeof COMPONENTS_BY_KIND];
+
+/** The components that work only while they hold a Lease. */
+export const ELECTED = ['controller-manager', 'scheduler', 'cloud-controller-manager'] as const;
+
+/** One instance of a component, or one node. */
+export interface Part {
+  readonly id: EntityId;
+  readonly name: string;
+  readonly component: Component;
+  /** A process that has exited and is about to be restarted counts as on. */
+  readonly isOn: boolean;
+  /** Whether it is cut from every API server. */
+  readonly isCut: boolean;
+}
+
+export function getComponent(id: EntityId): Component | undefined {
+  return COMPONENTS_BY_KIND[getEntityKind(id) as keyof typeof COMPONENTS_BY_KIND];
+}
+
+/** Returns `web` for `default/web`. */
+export function getName(key: string): string {
+  return key.slice(key.lastIndexOf('/') + 1);
+}
+
+/** The part's name in a caption's `subjects`. */
+export function getSubject({ component, name }: Part): string {
+  return component === 'node' ? `node/${name}` : component;
+}
+
+export function isWorking(part: Part): boolean {
+  return part.isOn && !part.isCut;
+}
+
+export function listParts({ entities, network }: ClusterWorld): Part[] {
+  const ids = [...entities.keys()].filter(
+    (id) => getComponent(id) !== undefined && !isUnusedOnSpare(entities.get(id)?.state),
+  );
+  const servers = ids.filter((id) => getComponent(id) === 'apiserver');
+  return ids.flatMap((id) => {
+    const component = getComponent(id);
+    const slot = entities.get(id);
+    if (component === undefined || slot === undefined) return [];
+    const isRunning = (slot.state as ProcessState).status === 'running';
+    const isCutFrom = (server: EntityId) =>
+      isCut(network, id, server) || isCut(network, server, id);
+    return {
+      id,
+      name: getName(id),
+      component,
+      isOn: isRunning || slot.timers.get('restart') !== undefined,
+      isCut: servers.length > 0 && servers.every(isCutFrom),
+    };
+  });
+}
+
+export function getPartState<State>({ entities }: ClusterWorld, { id }: Part): State {
+  return entities.get(id)?.state as State;
+}
+
+/** Returns when the last of the parts' timers with a matching key is due. */
+export function findTimer(
+  { queue, entities }: ClusterWorld,
+  parts: readonly Part[],
+  keys: RegExp,
+): Micros | undefined {
+  const ids = new Set(parts.map(({ id }) => id));
+  const times = [...queue.items()]
+    .filter(({ to, key }) => ids.has(to) && keys.test(key))
+    .filter(({ to, key, seq }) => entities.get(to)?.timers.get(key) === seq)
+    .map(({ at }) => at);
+  return times.length > 0 ? Math.max(...times) : undefined;
+}

@@ -1,0 +1,152 @@
+/** Decides, when nothing has happened for a moment, whether to wait or to come to rest. */
+
+import { SECOND } from '../../../sim/kernel/time';
+import {
+  describeStorageOutage,
+  findLeaseWait,
+  findRenewalWait,
+  findRequestWait,
+  findStorageWait,
+} from './controlPlane';
+import { LABELS } from './labels';
+import { findNodeWait, findReturningNode, listLostNodes } from './nodeFailures';
+import { getPodId, hasUsers, judgeUsers, listStages, USERS_WINDOW_MICROS } from './status';
+import {
+  type Awaited,
+  createMessage,
+  MESSAGE_SECONDS,
+  QUIET_MICROS,
+  SENTENCE_SECONDS,
+  STEP_SPEED,
+  type Teller,
+} from './story';
+import { summarize } from './summary';
+import { say } from './texts';
+import { findWorkloadWait } from './workloads';
+
+/** A wait without a timer is given up after this time. TCP retransmits at least every 120 s. */
+const PATIENCE_MICROS = 130 * SECOND;
+const MAX_STORY_MICROS = 1200 * SECOND;
+/** A shorter wait passes without a countdown. */
+const MIN_COUNTDOWN_MICROS = 3 * SECOND;
+const COUNTDOWN_SCREEN_SECONDS = 2.8;
+const MAX_REVIEW_GAP_MICROS = 20 * SECOND;
+
+/** Returns whether the story goes on. */
+export function review(teller: Teller): boolean {
+  if (tellOutage(teller)) return true;
+  const isOverdue = teller.event.at - teller.story.touchedAt > MAX_STORY_MICROS;
+  const awaited = isOverdue ? null : findAwaited(teller);
+  if (awaited !== null) {
+    showWait(teller, awaited);
+    return true;
+  }
+  const { status, story } = teller;
+  const outcomes = listStages(status).filter((stage) => !story.stagesBefore.includes(stage));
+  teller.context.add({
+    ...summarize(status, story.result),
+    outcomes,
+    holdSeconds: 0,
+    speed: 'rest',
+  });
+  return false;
+}
+
+/** Tells what an outage stops, and then what it does not. Returns whether it has told anything. */
+function tellOutage(teller: Teller): boolean {
+  const { status, story, event } = teller;
+  if (status.outage === null) return false;
+  const line = describeStorageOutage(status);
+  if (line !== null && teller.isNews(line.kind, 1)) {
+    teller.tell(line);
+    return true;
+  }
+  const isServed =
+    event.at - story.touchedAt >= USERS_WINDOW_MICROS && judgeUsers(status) === 'served';
+  const isAboutRequest = story.result === 'changeFailed' || findRequestWait(status) !== null;
+  if (!isServed || isAboutRequest || !teller.isNews('stillServed', 1)) return false;
+  teller.tell({
+    kind: 'stillServed',
+    sentence: say('stillServed'),
+    subjects: watchUsers(teller).subjects,
+    details: { message: createMessage('users', 'service', LABELS.request) },
+    outcomes: [status.outage === 'apiServerOff' ? 'servedWithoutApiServer' : 'servedWithoutEtcd'],
+  });
+  return true;
+}
+
+function watchUsers({ status }: Teller): Awaited {
+  const nodes = status.nodes.map(({ metadata }) => `node/${metadata.name}`);
+  return {
+    kind: 'watchUsers',
+    subjects: ['users', 'service', ...nodes, ...status.pods.map(getPodId)],
+  };
+}
+
+/** Short waits come first, so that no countdown rushes past them. */
+function findAwaited(teller: Teller): Awaited | null {
+  const { status, story, event } = teller;
+  const waited = event.at - story.changedAt;
+  const users = hasUsers(status) ? watchUsers(teller) : null;
+  const isHarmed = status.outage !== null || listLostNodes(status).length > 0;
+  const isHarmUnseen =
+    isHarmed &&
+    event.at - story.touchedAt < USERS_WINDOW_MICROS &&
+    !story.topics.has('requestFailed');
+  const recoveries = () => [
+    findLeaseWait(status),
+    findReturningNode(status),
+    findWorkloadWait(status, waited),
+    findNodeWait(status),
+  ];
+  // A proxy that was cut off or restarted may use old rules for a while.
+  const mayRecover =
+    !isHarmed && judgeUsers(status) !== 'served' && listStages(status).includes('podsReady');
+  const candidates = [
+    findStorageWait(status),
+    findRequestWait(status),
+    isHarmUnseen ? users : null,
+    findRenewalWait(status),
+    ...(status.outage === null ? recoveries() : []),
+    waited < USERS_WINDOW_MICROS || mayRecover ? users : null,
+  ];
+  return candidates.find((wait) => wait && (wait.countdown || waited < PATIENCE_MICROS)) ?? null;
+}
+
+/** A wait of unknown length starts slowly, since most are short. */
+function getOpenWaitSpeed(waitedSeconds: number): number {
+  if (waitedSeconds < 4) return STEP_SPEED;
+  return waitedSeconds < 20 ? 10 : 50;
+}
+
+function showWait(teller: Teller, { countdown, sentence, ...line }: Awaited): void {
+  const { at } = teller.event;
+  const { wait: shown, changedAt } = teller.story;
+  const topic = `${line.kind} ${line.subjects[0]}`;
+  const until = countdown?.until ?? 0;
+  const isShown = shown?.topic === topic && Math.abs(shown.until - until) < SECOND;
+  const hasCountdown = countdown !== undefined && until - at >= MIN_COUNTDOWN_MICROS;
+  const waited = at - changedAt;
+  let speed = getOpenWaitSpeed(waited / SECOND);
+  if (isShown && countdown) speed = shown.speed;
+  else if (hasCountdown) speed = (until - at) / SECOND / COUNTDOWN_SCREEN_SECONDS;
+
+  const isWorthWords = hasCountdown || (!countdown && waited >= MIN_COUNTDOWN_MICROS);
+  const isSaid = sentence !== undefined && isWorthWords && teller.story.saidWait !== topic;
+  if (isSaid) teller.update({ saidWait: topic });
+  if (!isShown || shown.speed !== speed || isSaid) {
+    // A countdown's sentence can be read while it runs.
+    const messageSeconds = line.details?.message ? MESSAGE_SECONDS : 0;
+    const readingSeconds = hasCountdown ? messageSeconds : SENTENCE_SECONDS;
+    teller.context.add({
+      ...line,
+      ...(isSaid && { sentence }),
+      ...(hasCountdown && { countdown }),
+      holdSeconds: isSaid ? readingSeconds : 0,
+      speed,
+    });
+  }
+  const gap = Math.min((speed * SECOND) / 4, MAX_REVIEW_GAP_MICROS);
+  const reviewAt = until > at ? Math.min(at + gap, until + QUIET_MICROS) : at + gap;
+  teller.update({ wait: { topic, until, speed }, reviewAt });
+}

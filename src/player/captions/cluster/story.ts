@@ -1,0 +1,117 @@
+/** The narrator's memory, and the rules by which it paces and folds captions. */
+
+import type { TrackedValue } from '../../../explain/activity/types';
+import type { LocalizedText } from '../../../i18n/text';
+import type { UserAction } from '../../../scenario/types';
+import type { SortedMap } from '../../../sim/kernel/sortedMap';
+import { SECOND } from '../../../sim/kernel/time';
+import type { Micros, SimEvent } from '../../../sim/kernel/types';
+import type { Caption, NarratorContext } from '../types';
+import type { Part } from './parts';
+import { readStatus, type Status } from './status';
+
+/** What is known between a touch and the next rest. */
+export interface Story {
+  readonly touchedAt: Micros;
+  /** The touch whose effect is still to be delivered, with the parts as they were before it. */
+  readonly touch: { readonly action: UserAction['action']; readonly parts: readonly Part[] } | null;
+  /** The user's message to the API server, if it is still to be shown. */
+  readonly request: Line | null;
+  readonly stagesBefore: readonly string[];
+  /** When the latest step was told. */
+  readonly changedAt: Micros;
+  /** When to look at the world again, for what it waits for. */
+  readonly reviewAt: Micros;
+  /** The wait on screen. */
+  readonly wait: { readonly topic: string; readonly until: Micros; readonly speed: number } | null;
+  /** The topic of the wait whose sentence is on screen. */
+  readonly saidWait: string | null;
+  /** How often, and when last, each topic has come up since the touch. */
+  readonly topics: SortedMap<{ readonly count: number; readonly at: Micros }>;
+  /** The memory of the activity feed's readers. */
+  readonly tracked: SortedMap<TrackedValue>;
+  readonly lostPods: readonly LostPod[];
+  /** The latest result that the closing sentence must not omit. */
+  readonly result: LostPod['outcome'] | 'changeFailed' | null;
+}
+
+export interface LostPod {
+  readonly name: string;
+  readonly outcome: 'podReplaced' | 'nodeLossRepaired';
+  readonly successor?: string;
+}
+
+/** A caption without its cursor and pace. */
+export interface Line extends Pick<Caption, 'kind' | 'sentence' | 'details' | 'outcomes'> {
+  readonly subjects: readonly string[];
+}
+
+/** Something that the cluster waits for. It has a countdown if a timer says how long. */
+export interface Awaited extends Line {
+  readonly countdown?: Caption['countdown'] | undefined;
+}
+
+export const SENTENCE_SECONDS = 2;
+/** The simulated seconds per screen second between steps. */
+export const STEP_SPEED = 2.5;
+export const MESSAGE_SECONDS = 1;
+/** Steps that cause each other are closer together than this. */
+export const QUIET_MICROS = 0.4 * SECOND;
+/** A topic that comes up again within this time is part of the same step. */
+const FOLD_MICROS = 5 * SECOND;
+/** Keeps a rollout or a CronJob from being told without end. */
+const MAX_TELLINGS = 3;
+
+/** Reads one event of a story. It replaces `story`, and never changes it. */
+export class Teller {
+  private cachedStatus: Status | undefined;
+
+  constructor(
+    public story: Story,
+    readonly event: SimEvent,
+    readonly context: NarratorContext,
+  ) {}
+
+  get status(): Status {
+    this.cachedStatus ??= readStatus(this.context.history, this.event);
+    return this.cachedStatus;
+  }
+
+  update(change: Partial<Story>): void {
+    this.story = { ...this.story, ...change };
+  }
+
+  /** Records that a topic has come up, and returns whether that deserves a caption. */
+  isNews(topic: string, limit = MAX_TELLINGS): boolean {
+    const { at } = this.event;
+    const before = this.story.topics.get(topic);
+    const told = before?.count ?? 0;
+    if (told >= limit) return false;
+    const isNew = before === undefined || at - before.at > FOLD_MICROS;
+    this.update({ topics: this.story.topics.with(topic, { count: isNew ? told + 1 : told, at }) });
+    return isNew;
+  }
+
+  /** Shows a step. */
+  tell(line: Line, holdSeconds = line.sentence ? SENTENCE_SECONDS : MESSAGE_SECONDS): void {
+    const { at } = this.event;
+
+    this.context.add({ ...line, holdSeconds, speed: STEP_SPEED });
+    this.update({ changedAt: at, reviewAt: at + QUIET_MICROS, wait: null, saidWait: null });
+  }
+}
+
+export function createMessage(from: string, to: string, label: LocalizedText) {
+  return { from, to, label };
+}
+
+export function createLostMessage(from: string, to: string, label: LocalizedText) {
+  return { from, to, label, isLost: true };
+}
+
+export function createCountdown(
+  name: LocalizedText,
+  until: Micros | undefined,
+): Awaited['countdown'] {
+  return until === undefined ? undefined : { name, until };
+}

@@ -1,0 +1,120 @@
+/** The sentence that stays on screen: what the cluster is like, and how its users fare. */
+
+import type { LocalizedText } from '../../../i18n/text';
+import { isReady } from '../../../sim/kube/conditions';
+import { LABELS } from './labels';
+import { listLostNodes } from './nodeFailures';
+import { ELECTED, getSubject, isWorking } from './parts';
+import {
+  countReadyPods,
+  countReplicas,
+  getParts,
+  isAvailable,
+  isUninitialized,
+  judgeUsers,
+  type Status,
+} from './status';
+import type { Line, Story } from './story';
+import { NAMES, say } from './texts';
+
+interface Finding {
+  readonly text: LocalizedText;
+  readonly note?: { readonly on: string; readonly text: LocalizedText };
+}
+
+export function summarize(status: Status, result: Story['result']): Line {
+  if (!status.parts.some(({ isOn }) => isOn))
+    return { kind: 'rest', sentence: say('allOff'), subjects: [] };
+  const { text, note } =
+    describeOutage(status, result) ??
+    describeStall(status) ??
+    describeLostNodes(status, result) ??
+    describeMissingComponent(status) ??
+    describePods(status, result);
+  const users = judgeUsers(status);
+  return {
+    kind: 'rest',
+    sentence: users === null ? text : say(users, { text }),
+    subjects: [],
+    ...(note && { details: { note } }),
+  };
+}
+
+function describeOutage(status: Status, result: Story['result']): Finding | null {
+  if (status.outage === null) return null;
+  const cause = say(status.outage);
+  const text = say(result === 'changeFailed' ? 'failedBecause' : 'frozen', { cause });
+  if (!isAvailable(status, 'apiserver')) return { text };
+  return { text, note: { on: 'apiserver', text: LABELS.cannotStore } };
+}
+
+/** Returns "the scheduler is off", or null if the component works or the cluster has none. */
+function describeAbsence(status: Status, component: (typeof ELECTED)[number]) {
+  const parts = getParts(status, component);
+  if (parts.length === 0 || parts.some(isWorking)) return null;
+  return say(parts.some(({ isOn }) => isOn) ? 'isCut' : 'isOff', { name: NAMES[component] });
+}
+
+/** Describes work that is left undone because its component is missing. */
+function describeStall(status: Status): Finding | null {
+  const { wants, has } = countReplicas(status);
+  const manager = describeAbsence(status, 'controller-manager');
+  if (manager && wants !== has) return { text: say('uncorrected', { cause: manager, wants, has }) };
+  const count = status.pods.filter(({ spec }) => !spec.nodeName).length;
+  const scheduler = describeAbsence(status, 'scheduler');
+  if (scheduler && count > 0) return { text: say('unscheduled', { cause: scheduler, count }) };
+  const cloud = describeAbsence(status, 'cloud-controller-manager');
+  if (cloud && status.nodes.some(isUninitialized))
+    return { text: say('uninitialized', { cause: cloud }) };
+  const [lost] = listLostNodes(status);
+  if (manager && lost) return { text: say('unnoticed', { cause: manager, node: lost.name }) };
+  return null;
+}
+
+function describeLostNodes(status: Status, result: Story['result']): Finding | null {
+  const lost = listLostNodes(status);
+  const [first] = lost;
+  if (getParts(status, 'node').length > 0 && !isAvailable(status, 'node'))
+    return { text: say(lost.some(({ isOn }) => isOn) ? 'allNodesCut' : 'allNodesOff') };
+  if (first === undefined || countReadyPods(status) < status.pods.length) return null;
+  const cause =
+    lost.length > 1
+      ? say('nodesLost', { count: lost.length })
+      : say(first.isOn ? 'isCut' : 'isOff', { name: first.name });
+  const text = say('readyElsewhere', { cause, count: status.pods.length });
+  if (result !== 'nodeLossRepaired' || lost.length > 1) return { text };
+  return { text, note: { on: getSubject(first), text: LABELS.replacedElsewhere } };
+}
+
+const CONSEQUENCES = {
+  'controller-manager': 'noManager',
+  scheduler: 'noScheduler',
+  'cloud-controller-manager': 'noCloud',
+} as const;
+
+function describeMissingComponent(status: Status): Finding | null {
+  for (const component of ELECTED) {
+    const cause = describeAbsence(status, component);
+    if (cause) return { text: say(CONSEQUENCES[component], { cause }) };
+  }
+  return null;
+}
+
+function describePods(status: Status, result: Story['result']): Finding {
+  const { pods } = status;
+  const count = countReadyPods(status);
+  const { wants, has } = countReplicas(status);
+  const pending = pods.filter(({ spec }) => !spec.nodeName).length;
+  if (result === 'changeFailed') return { text: say('changeFailed') };
+  if (pending > 0) return { text: say('pending', { count: pending }) };
+  if (!pods.every(isReady) || has < wants)
+    return { text: say('partlyReady', { count, total: pods.length + Math.max(0, wants - has) }) };
+  const members = getParts(status, 'etcd');
+  const running = members.filter(({ isOn }) => isOn).length;
+  if (result === null && running < members.length)
+    return { text: say('hasQuorum', { count: running, total: members.length }) };
+  if (count === 0) return { text: say('noPods') };
+  const text = say(result === 'podReplaced' ? 'replaced' : 'ready', { count });
+  if (result === null || wants === 0) return { text };
+  return { text, note: { on: 'controller-manager', text: LABELS.compare(wants, has) } };
+}

@@ -1,0 +1,294 @@
+/**
+ * The sentences of the map. `{name}` is a value, `{name:을/를}` adds a Korean particle, and
+ * `[one|many]` depends on the value `count`.
+ */
+
+import { isParticle, withParticle } from '../../../i18n/korean';
+import type { Lang, LocalizedText } from '../../../i18n/text';
+
+export const NAMES = {
+  etcd: { en: 'etcd', ko: 'etcd' },
+  apiserver: { en: 'the API server', ko: 'API 서버' },
+  scheduler: { en: 'the scheduler', ko: '스케줄러' },
+  'controller-manager': { en: 'the controller manager', ko: 'controller-manager' },
+  'cloud-controller-manager': {
+    en: 'the cloud controller manager',
+    ko: 'cloud-controller-manager',
+  },
+};
+
+const SENTENCES = {
+  // What the user did.
+  switchedOff: { en: 'You switched off {name}.', ko: '{name:을/를} 껐어요.' },
+  switchedOn: { en: 'You switched on {name}.', ko: '{name:을/를} 켰어요.' },
+  youCut: {
+    en: 'You cut {name} off from the API server.',
+    ko: '{name:와/과} API 서버 사이의 연결을 끊었어요.',
+  },
+  youHealed: { en: 'You reconnected {name}.', ko: '{name:을/를} 다시 연결했어요.' },
+  youDeleted: {
+    en: 'You asked the API server to delete a pod.',
+    ko: 'API 서버에 파드 삭제를 요청했어요.',
+  },
+  youScaled: {
+    en: 'You asked for {count} {name} [pod|pods].',
+    ko: '{name} 파드 {count}개를 요청했어요.',
+  },
+  youRan: { en: 'You ran {phrase}', ko: '실행한 명령: {phrase}' },
+  youDid: { en: 'You {phrase}.', ko: '실행한 동작: {phrase}' },
+
+  // From a change to a running pod.
+  stored: {
+    en: 'The API server stores the requested change in etcd.',
+    ko: 'API 서버가 요청받은 변경을 etcd에 저장해요.',
+  },
+  tooFew: {
+    en: 'The ReplicaSet controller wants {wants} and has {has}, so it creates [a pod|{count} pods].',
+    ko: '파드가 {wants}개 필요한데 {has}개라서 레플리카셋 컨트롤러가 {count}개를 만들어요.',
+  },
+  tooMany: {
+    en: 'The ReplicaSet controller wants {wants} and has {has}, so it deletes [a pod|{count} pods].',
+    ko: '파드가 {wants}개 필요한데 {has}개라서 레플리카셋 컨트롤러가 {count}개를 지워요.',
+  },
+  bound: {
+    en: 'The scheduler picks {node} for the new pod.',
+    ko: '스케줄러가 새 파드를 {node}에 배치해요.',
+  },
+  boundMany: {
+    en: 'The scheduler picks a node for each new pod.',
+    ko: '스케줄러가 새 파드마다 노드를 골라요.',
+  },
+  boundBlindly: {
+    en: 'The scheduler does not know that {node} is unreachable, and places a pod there.',
+    ko: '스케줄러는 {node:이/가} 응답하지 않는 것을 모르고 그곳에 파드를 배치해요.',
+  },
+  unschedulable: {
+    en: 'The scheduler finds no node for a pod, so the pod stays Pending.',
+    ko: '스케줄러가 맞는 노드를 찾지 못해서 파드가 Pending 상태로 남아요.',
+  },
+  started: {
+    en: 'The kubelet on {node} starts the pod’s container.',
+    ko: '{node}의 kubelet이 파드의 컨테이너를 시작해요.',
+  },
+  watchBackoff: {
+    en: 'A watch on the API server broke. Its client sees changes only after the next retry.',
+    ko: 'API 서버에 대한 watch가 끊겼어요. 다시 시도한 뒤에야 변경을 알 수 있어요.',
+  },
+
+  // A node fails.
+  requestFailed: {
+    en: 'The Service still sends users to the pod on {node}, and their requests fail.',
+    ko: '서비스가 아직 {node}의 파드로 사용자를 보내서 그 요청이 실패해요.',
+  },
+  awaitsNotReady: {
+    en: 'No heartbeat arrives from {node}. The controller manager gives it some time.',
+    ko: '{node}의 하트비트가 오지 않아요. controller-manager는 조금 더 기다려요.',
+  },
+  notReady: {
+    en: 'After {seconds} s without a heartbeat, the controller manager marks {node} NotReady.',
+    ko: '하트비트가 {seconds}초 동안 없어서 controller-manager가 {node:을/를} NotReady로 표시해요.',
+  },
+  endpointRemoved: {
+    en: 'The Service stops sending requests to the pods of a NotReady node.',
+    ko: '서비스가 NotReady 노드의 파드로는 요청을 보내지 않아요.',
+  },
+  noEndpoints: {
+    en: 'The Service has no Ready pod left to send requests to.',
+    ko: '서비스가 요청을 보낼 Ready 파드가 하나도 없어요.',
+  },
+  awaitsEviction: {
+    en: '{node} may recover, so Kubernetes waits before it evicts the pods there.',
+    ko: '{node:이/가} 복구될 수도 있어서 파드를 바로 축출하지 않고 기다려요.',
+  },
+  evicted: {
+    en: 'The controller manager gives up on {node}, and evicts its pods.',
+    ko: 'controller-manager가 더 기다리지 않고 {node}의 파드를 축출해요.',
+  },
+  evictionCanceled: {
+    en: 'The node is back in time, so its pods are not evicted.',
+    ko: '노드가 제때 돌아와서 파드를 축출하지 않아요.',
+  },
+  awaitsNode: {
+    en: 'The API server has yet to receive a Ready status from {node}.',
+    ko: 'API 서버가 아직 {node}의 Ready 상태를 받지 못했어요.',
+  },
+  nodeReady: {
+    en: '{node} has reported to the API server, and is Ready.',
+    ko: '{node:이/가} API 서버에 상태를 보고해서 Ready가 됐어요.',
+  },
+
+  // Causes, which other sentences include.
+  etcdOff: { en: 'etcd is off', ko: 'etcd가 꺼져서' },
+  noQuorum: { en: 'etcd has no majority', ko: 'etcd가 과반수를 잃어서' },
+  etcdCut: { en: 'etcd is cut off', ko: 'etcd 연결이 끊겨서' },
+  apiServerOff: { en: 'the API server is off', ko: 'API 서버가 꺼져서' },
+  isOff: { en: '{name} is off', ko: '{name:이/가} 꺼져서' },
+  isCut: { en: '{name} is cut off', ko: '{name} 연결이 끊겨서' },
+  nodesLost: { en: '{count} nodes are unreachable', ko: '노드 {count}개가 응답하지 않아서' },
+
+  // The control plane fails and recovers.
+  noStorage: {
+    en: '{cause}, so the API server cannot store any change.',
+    ko: '{cause} API 서버가 어떤 변경도 저장할 수 없어요.',
+  },
+  stillServed: {
+    en: 'Users are still served: their requests never pass through the control plane.',
+    ko: '사용자는 여전히 응답을 받아요. 요청이 컨트롤 플레인을 거치지 않기 때문이에요.',
+  },
+  awaitsResponse: {
+    en: 'Your request hangs while the API server waits for etcd.',
+    ko: 'API 서버가 etcd를 기다리는 동안 요청이 멈춰 있어요.',
+  },
+  failedBecause: { en: '{cause}, so your request failed.', ko: '{cause} 변경 요청이 실패했어요.' },
+  changeFailed: {
+    en: 'Your request ended with an error, which the terminal shows.',
+    ko: '요청이 오류로 끝났어요. 오류는 터미널에서 볼 수 있어요.',
+  },
+  cannotRenew: {
+    en: '{name} cannot renew its Lease, the lock that lets it work.',
+    ko: '{name:이/가} 일하는 데 필요한 잠금인 리스(Lease)를 갱신하지 못해요.',
+  },
+  cannotRenewAll: {
+    en: 'The other components cannot renew their Leases, the locks that let them work.',
+    ko: '다른 컴포넌트들이 일하는 데 필요한 잠금인 리스(Lease)를 갱신하지 못해요.',
+  },
+  leaseLost: {
+    en: '{name} loses its Lease and exits. It restarts, and waits.',
+    ko: '{name:이/가} 리스를 잃고 종료해요. 다시 시작한 뒤에는 대기해요.',
+  },
+  leasesLost: {
+    en: 'One by one, the components lose their Leases and exit. They restart, and wait.',
+    ko: '컴포넌트들이 차례로 리스를 잃고 종료해요. 다시 시작한 뒤에는 대기해요.',
+  },
+  etcdLeader: {
+    en: 'etcd has elected a leader, and can store changes.',
+    ko: 'etcd가 리더를 뽑아서 변경을 저장할 수 있어요.',
+  },
+  awaitsConnection: {
+    en: 'The API server has yet to connect to etcd. It pauses between attempts.',
+    ko: 'API 서버가 아직 etcd에 연결하지 못했어요. 간격을 두고 다시 시도해요.',
+  },
+  awaitsLease: {
+    en: '{name} may work only when the previous holder’s Lease has expired.',
+    ko: '{name:은/는} 이전 리스(Lease)가 만료돼야 일할 수 있어요.',
+  },
+  awaitsLeases: {
+    en: 'The restarted components may work only when their old Leases have expired.',
+    ko: '다시 시작한 컴포넌트들은 이전 리스(Lease)가 만료돼야 일할 수 있어요.',
+  },
+  leaseAcquired: {
+    en: '{name} takes its Lease, and starts to work.',
+    ko: '{name:이/가} 리스를 얻고 일을 시작해요.',
+  },
+  leasesAcquired: {
+    en: 'One by one, the components take their Leases, and start to work.',
+    ko: '컴포넌트들이 차례로 리스를 얻고 일을 시작해요.',
+  },
+  nodeInitialized: {
+    en: 'The cloud controller manager initializes the nodes, so that they can take pods.',
+    ko: 'cloud-controller-manager가 파드를 받을 수 있도록 노드를 초기화해요.',
+  },
+  balancerCreated: {
+    en: 'The cloud has created a load balancer, and the Service gets its address.',
+    ko: '클라우드가 로드밸런서를 만들었고, 서비스가 그 주소를 받아요.',
+  },
+
+  // At rest.
+  opening: {
+    en: '{count} [pod serves|pods serve] the users, and the control plane keeps it that way.',
+    ko: '파드 {count}개가 사용자 요청을 처리하고, 컨트롤 플레인이 이 상태를 유지해요.',
+  },
+  allOff: {
+    en: 'Everything is off. Switch on etcd first: it holds the cluster’s state.',
+    ko: '모두 꺼져 있어요. 클러스터의 상태를 보관하는 etcd부터 켜 보세요.',
+  },
+  frozen: {
+    en: '{cause}, so nothing can change until it is back.',
+    ko: '{cause} 복구될 때까지 아무것도 바꿀 수 없어요.',
+  },
+  uncorrected: {
+    en: '{cause}, so the pod count stays at {has} instead of {wants}.',
+    ko: '{cause} 파드가 {wants}개가 되지 못하고 {has}개에 머물러요.',
+  },
+  unscheduled: {
+    en: '{cause}, so {count} [pod stays|pods stay] Pending, without a node.',
+    ko: '{cause} 파드 {count}개가 노드 없이 Pending 상태로 남아요.',
+  },
+  uninitialized: {
+    en: '{cause}, so new nodes take no pods.',
+    ko: '{cause} 새 노드가 파드를 받지 못해요.',
+  },
+  unnoticed: {
+    en: '{cause}, so nothing reacts to the loss of {node}.',
+    ko: '{cause} {node} 장애에 대응하지 못해요.',
+  },
+  allNodesOff: {
+    en: 'All nodes are off, so no pod is evicted or started. Switch one on.',
+    ko: '노드가 모두 꺼져서 파드를 축출하지도 시작하지도 않아요. 하나를 켜 보세요.',
+  },
+  allNodesCut: {
+    en: 'No node is reachable, so no pod is evicted. Reconnect one.',
+    ko: '응답하는 노드가 없으면 파드를 축출하지 않아요. 하나를 다시 연결해 보세요.',
+  },
+  readyElsewhere: {
+    en: '{cause}, and {count} [pod is|pods are] Ready elsewhere.',
+    ko: '{cause} 파드 {count}개가 다른 노드에서 실행 중이에요.',
+  },
+  noManager: {
+    en: '{cause}, so a lost pod would not be replaced.',
+    ko: '{cause} 파드가 사라져도 새로 만들지 못해요.',
+  },
+  noScheduler: {
+    en: '{cause}, so a new pod would get no node.',
+    ko: '{cause} 새 파드가 생겨도 노드를 배정하지 못해요.',
+  },
+  noCloud: {
+    en: '{cause}, so no load balancer can change.',
+    ko: '{cause} 로드밸런서를 만들거나 바꿀 수 없어요.',
+  },
+  hasQuorum: {
+    en: 'etcd works with {count} of its {total} members, a majority.',
+    ko: 'etcd는 멤버 {total}개 중 과반수인 {count}개로 동작해요.',
+  },
+  pending: {
+    en: '{count} [pod has|pods have] no node, and [stays|stay] Pending.',
+    ko: '파드 {count}개가 노드 없이 Pending 상태로 남아요.',
+  },
+  partlyReady: {
+    en: '{count} of {total} pods [is|are] Ready.',
+    ko: '파드 {total}개 중 {count}개가 Ready 상태예요.',
+  },
+  noPods: {
+    en: 'The control plane works, and has no pod to run.',
+    ko: '컨트롤 플레인은 동작하고, 실행할 파드는 없어요.',
+  },
+  replaced: {
+    en: 'A new pod has replaced the deleted one, so {count} [is|are] Ready.',
+    ko: '새 파드가 지운 파드를 대신해서 {count}개가 Ready 상태예요.',
+  },
+  ready: {
+    en: 'The control plane works, and {count} [pod is|pods are] Ready.',
+    ko: '컨트롤 플레인이 동작하고, 파드 {count}개가 Ready 상태예요.',
+  },
+  served: { en: '{text} Users are served.', ko: '{text} 사용자는 응답을 받아요.' },
+  someFail: { en: '{text} Some requests fail.', ko: '{text} 일부 사용자 요청이 실패해요.' },
+  allFail: { en: '{text} No user is served.', ko: '{text} 사용자 요청이 모두 실패해요.' },
+};
+
+type Values = Readonly<Record<string, string | number | LocalizedText>>;
+
+export function say(key: keyof typeof SENTENCES, values: Values = {}): LocalizedText {
+  const { en, ko } = SENTENCES[key];
+  // Only an article is capitalized: names such as etcd and node-a keep their spelling.
+  return { en: fill(en, values, 'en').replace(/^the /, 'The '), ko: fill(ko, values, 'ko') };
+}
+
+function fill(template: string, values: Values, lang: Lang): string {
+  return template
+    .replace(/\[([^|]*)\|([^\]]*)\]/g, values.count === 1 ? '$1' : '$2')
+    .replace(/\{(\w+):?([^}]*)\}/g, (_, name: string, particle: string) => {
+      const value = values[name];
+      const text = typeof value === 'object' ? value[lang] : String(value);
+      return isParticle(particle) ? withParticle(text, particle) : text;
+    });
+}

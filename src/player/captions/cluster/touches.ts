@@ -1,0 +1,92 @@
+/** Says what the user has just done. */
+
+import { type Action, describeAction } from '../../../actions/registry';
+import { toPastTense } from '../../../explain/activity/tenses';
+import type { LocalizedText } from '../../../i18n/text';
+import { LABELS } from './labels';
+import { getName, getSubject, type Part } from './parts';
+import { getParts, getPodId, type Status } from './status';
+import { createLostMessage, createMessage, type Line, type Teller } from './story';
+import { NAMES, say } from './texts';
+
+const MAX_PHRASE_LENGTH = 80;
+
+/** `before` holds the parts as they were. The teller's event has completed the action. */
+export function tellTouch(teller: Teller, action: Action, before: readonly Part[]): void {
+  const { status } = teller;
+  const request = describeRequest(action, status);
+  if (request === null || status.outage !== null) {
+    teller.tell(request ?? describeSwitch(action, before, status) ?? describeOther(action));
+    return;
+  }
+  // Time stands still only once the request is stored, so that a second press counts on from it.
+  const { details: _details, ...words } = request;
+  const { sentence: _sentence, ...message } = request;
+  teller.tell(words, 0);
+  teller.update({ request: { ...message, kind: 'request' } });
+}
+
+function describeOther(action: Action): Line {
+  const isCommand = action.do === 'kubectl';
+  const en = isCommand ? action.command : toPastTense(describeAction(action, 'en'));
+  const ko = isCommand ? action.command : describeAction(action, 'ko');
+  const phrase = { en: shorten(en), ko: shorten(ko) };
+  return {
+    kind: 'touch',
+    sentence: say(isCommand ? 'youRan' : 'youDid', { phrase }),
+    subjects: [],
+  };
+}
+
+function shorten(text: string): string {
+  const [line = ''] = text.split('\n');
+  return line.length > MAX_PHRASE_LENGTH ? `${line.slice(0, MAX_PHRASE_LENGTH)}…` : line;
+}
+
+/** Goes by the effect, because many actions can switch or cut the same part. */
+function describeSwitch(action: Action, before: readonly Part[], status: Status): Line | null {
+  if (action.do === 'pause' || action.do === 'resume') return null;
+  const earlier = new Map(before.map((part) => [part.id, part]));
+  const switched = status.parts.filter(({ id, isOn }) => earlier.get(id)?.isOn === !isOn);
+  const rewired = status.parts.filter(({ id, isCut }) => earlier.get(id)?.isCut === !isCut);
+  const changed = switched.length > 0 ? switched : rewired;
+  const [first] = changed;
+  if (first === undefined || changed.some(({ component }) => component !== first.component))
+    return null;
+  const power = first.isOn ? 'switchedOn' : 'switchedOff';
+  const wire = first.isCut ? 'youCut' : 'youHealed';
+  return {
+    kind: 'touch',
+    sentence: say(switched.length > 0 ? power : wire, { name: nameParts(changed, status) }),
+    subjects: [...new Set(changed.map(getSubject))],
+  };
+}
+
+/** Names parts of one component. All of its instances together have the component's name. */
+function nameParts(parts: readonly Part[], status: Status): LocalizedText | string {
+  const component = parts[0]?.component ?? 'node';
+  if (component !== 'node' && parts.length === getParts(status, component).length)
+    return NAMES[component];
+  return parts.map(({ name }) => name).join(', ');
+}
+
+function describeRequest(action: Action, status: Status): Line | null {
+  if (action.do !== 'delete' && action.do !== 'scale') return null;
+  const name = getName(action.object);
+  const send = status.outage === 'apiServerOff' ? createLostMessage : createMessage;
+  if (action.do === 'scale')
+    return {
+      kind: 'touch',
+      sentence: say('youScaled', { name, count: action.replicas }),
+      subjects: ['you', 'apiserver'],
+      details: { message: send('you', 'apiserver', LABELS.replicas(action.replicas)) },
+    };
+  const pod = status.pods.find(({ metadata }) => metadata.name === name);
+  if (pod === undefined || !action.object.startsWith('po')) return null;
+  return {
+    kind: 'touch',
+    sentence: say('youDeleted'),
+    subjects: ['you', 'apiserver', getPodId(pod)],
+    details: { message: send('you', 'apiserver', LABELS.deletePod) },
+  };
+}

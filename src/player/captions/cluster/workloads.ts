@@ -1,0 +1,228 @@
+/** Tells how a change becomes running pods: stored, compared, created, bound and started. */
+
+import type { Activity } from '../../../explain/activity/types';
+import { SECOND } from '../../../sim/kernel/time';
+import type { Micros, Note } from '../../../sim/kernel/types';
+import { isReady } from '../../../sim/kube/conditions';
+import type { Pod } from '../../../sim/kube/types';
+import { LABELS } from './labels';
+import { type Component, findTimer, getName, isWorking } from './parts';
+import {
+  countReplicas,
+  findNodePart,
+  getParts,
+  getPodId,
+  hasAddress,
+  isAvailable,
+  isOnWorkingNode,
+  isUninitialized,
+  type Status,
+} from './status';
+import { type Awaited, createCountdown, createMessage, type LostPod, type Teller } from './story';
+import { say } from './texts';
+
+const MAX_TRAVELING_PODS = 3;
+const MAX_LOST_PODS = 20;
+/** A pod that takes longer is reported as not Ready. It covers the default grace period, too. */
+const POD_PATIENCE_MICROS = 35 * SECOND;
+
+export function readWorkloadNote(teller: Teller, { reason, data }: Note): void {
+  if (reason === 'replied') readReply(teller, data);
+  else if (reason === 'tooFewReplicas' || reason === 'tooManyReplicas')
+    tellComparison(teller, data);
+  else if (reason === 'bound') tellBinding(teller, `pod/${data.pod}`, String(data.node));
+}
+
+export function rememberLostPod(teller: Teller, pod: LostPod): void {
+  const others = teller.story.lostPods.filter(
+    ({ name, successor }) => name !== pod.name && successor !== pod.name,
+  );
+  teller.update({ lostPods: [...others, pod].slice(-MAX_LOST_PODS) });
+}
+
+/** Reads the API server's acceptance of a write from kubectl. */
+function readReply(teller: Teller, { request, method, path, code }: Note['data']): void {
+  if (method === 'GET' || Number(code) >= 300 || !String(request).startsWith('kubectl/')) return;
+  const [, namespace, name] = /\/([^/]+)\/pods\/([^/?]+)/.exec(String(path)) ?? [];
+  const isPodDeletion = method === 'DELETE' && name !== undefined;
+  if (isPodDeletion) rememberLostPod(teller, { name, outcome: 'podReplaced' });
+  if (!teller.isNews('store')) return;
+  const isTouchOnScreen = teller.story.request !== null && teller.story.wait === null;
+  if (teller.story.request !== null) teller.tell(teller.story.request);
+  teller.update({ request: null });
+  teller.tell({
+    kind: 'store',
+    ...(!isTouchOnScreen && { sentence: say('stored') }),
+    subjects: ['apiserver', 'etcd', ...(isPodDeletion ? [`pod/${namespace}/${name}`] : [])],
+    details: { message: createMessage('apiserver', 'etcd', LABELS.store) },
+  });
+}
+
+function tellComparison(teller: Teller, data: Note['data']): void {
+  const has = Number(data.has);
+  const wants = Number(data.wants);
+  const key = String(data.replicaSet);
+  const isShort = has < wants;
+  if (key.startsWith('kube-system/') || !teller.isNews(isShort ? 'too few' : 'too many')) return;
+  const count = Math.abs(wants - has);
+  const subjects = ['controller-manager', 'apiserver'];
+  const note = { on: 'controller-manager', text: LABELS.compare(wants, has) };
+  const details = { controller: data.controller, key, note };
+  teller.tell({
+    kind: 'compare',
+    sentence: say(isShort ? 'tooFew' : 'tooMany', { wants, has, count }),
+    subjects,
+    details: {
+      ...details,
+      message: createMessage('apiserver', 'controller-manager', LABELS.changed),
+    },
+  });
+  const [namespace] = key.split('/');
+  const surplus = (data.pods ?? []) as readonly string[];
+  const label = isShort ? LABELS.createPods(count) : LABELS.deletePods(count);
+  teller.tell({
+    kind: isShort ? 'create' : 'delete',
+    subjects: [...subjects, ...surplus.map((name) => `pod/${namespace}/${name}`)],
+    details: { ...details, message: createMessage('controller-manager', 'apiserver', label) },
+  });
+}
+
+function tellBinding(teller: Teller, pod: string, node: string): void {
+  if (pod.startsWith('pod/kube-system/')) return;
+  const isFirst = teller.isNews('bind');
+  const traveled = teller.story.topics.range('travel/', 'travel0').length;
+  if (!isFirst && traveled >= MAX_TRAVELING_PODS) return;
+  teller.isNews(`travel/${pod}`);
+  const { status } = teller;
+  const part = findNodePart(status, node);
+  const isBlind = part !== undefined && !isWorking(part);
+  const { wants, has } = countReplicas(status);
+  const isOneOfMany =
+    has < wants || status.pods.filter((other) => other.status.phase === 'Pending').length > 1;
+  const usual = isOneOfMany ? 'boundMany' : 'bound';
+  teller.tell({
+    kind: 'bind',
+    ...((isFirst || isBlind) && { sentence: say(isBlind ? 'boundBlindly' : usual, { node }) }),
+    subjects: ['scheduler', 'apiserver', `node/${node}`, pod],
+    details: { pod, node, message: createMessage('scheduler', 'apiserver', LABELS.bind(node)) },
+  });
+}
+
+export function readWorkloadActivity(teller: Teller, activity: Activity): void {
+  const { kind, names: [name = ''] = [], node = '', values, latest } = activity;
+  if (kind === 'replicasCreated' || kind === 'statefulPodCreated' || kind === 'daemonsCreated')
+    matchSuccessor(teller, String(values?.name), name);
+  else if (kind === 'started') tellStart(teller, name, node);
+  else if (kind === 'podsReady') readReadyPod(teller, name);
+  else if (kind === 'endpoints') tellEndpoints(teller, Number(latest?.ready));
+  else if (kind === 'unschedulable' && teller.isNews(kind, 1))
+    teller.tell({
+      kind,
+      sentence: say('unschedulable'),
+      subjects: ['scheduler', ...findPodIds(teller.status, name)],
+      details: { note: { on: 'scheduler', text: LABELS.noNodeFits } },
+    });
+}
+
+export function findPodIds({ pods, terminatingPods }: Status, name: string): string[] {
+  return [...pods, ...terminatingPods]
+    .filter(({ metadata }) => metadata.name === name)
+    .map(getPodId);
+}
+
+function matchSuccessor(teller: Teller, owner: string, successor: string): void {
+  const { lostPods } = teller.story;
+  const lost = lostPods.find((pod) => !pod.successor && pod.name.startsWith(`${owner}-`));
+  if (lost === undefined) return;
+  teller.update({ lostPods: lostPods.map((pod) => (pod === lost ? { ...pod, successor } : pod)) });
+}
+
+function tellStart(teller: Teller, name: string, node: string): void {
+  if (!teller.isNews('start')) return;
+  teller.tell({
+    kind: 'start',
+    sentence: say('started', { node }),
+    subjects: [`node/${node}`, ...findPodIds(teller.status, getName(name))],
+    details: { note: { on: `node/${node}`, text: LABELS.starting } },
+  });
+}
+
+function readReadyPod(teller: Teller, name: string): void {
+  const lost = teller.story.lostPods.find(({ successor }) => successor === name);
+  if (lost === undefined) return;
+  const lostPods = teller.story.lostPods.filter((pod) => pod !== lost);
+  teller.update({ lostPods, result: lost.outcome });
+  if (!teller.isNews(lost.outcome)) return;
+  const pod = teller.status.pods.find(({ metadata }) => metadata.name === name);
+  const node = `node/${pod?.spec.nodeName}`;
+  teller.tell({
+    kind: 'ready',
+    subjects: [node, 'apiserver', ...findPodIds(teller.status, name)],
+    details: { message: createMessage(node, 'apiserver', LABELS.ready) },
+    outcomes: [lost.outcome],
+  });
+}
+
+/** A Service that loses a deleted pod is no step of its own: the pod's successor is the story. */
+function tellEndpoints(teller: Teller, count: number): void {
+  const { story, event } = teller;
+  const isRecent = (topic: string) => event.at - (story.topics.get(topic)?.at ?? -SECOND) < SECOND;
+  if (!isRecent('notReady') || !teller.isNews('endpoints')) return;
+  teller.tell({
+    kind: 'endpoints',
+    sentence: say(count === 0 ? 'noEndpoints' : 'endpointRemoved'),
+    subjects: ['service', 'users'],
+    details: { note: { on: 'service', text: LABELS.endpointRemoved } },
+  });
+}
+
+/** Finds work on the objects that a running component has yet to do. */
+export function findWorkloadWait(status: Status, waited: Micros): Awaited | null {
+  const { pods, terminatingPods, deployments, nodes, balancers } = status;
+  const { wants, has } = countReplicas(status);
+  const isRolling = deployments.some(
+    ({ status: counts }) => (counts?.updatedReplicas ?? 0) < (counts?.replicas ?? 0),
+  );
+  if (wants !== has && !isRolling && isAvailable(status, 'controller-manager'))
+    return awaitComponent(status, 'controller-manager');
+  if (pods.some(isUnseenByScheduler) && isAvailable(status, 'scheduler'))
+    return awaitComponent(status, 'scheduler');
+  const needsCloud = nodes.some(isUninitialized) || !balancers.every(hasAddress);
+  if (needsCloud && isAvailable(status, 'cloud-controller-manager'))
+    return awaitComponent(status, 'cloud-controller-manager');
+  const busy = [...pods.filter(isStarting), ...terminatingPods].filter((pod) =>
+    isOnWorkingNode(status, pod),
+  );
+  if (busy.length === 0) return null;
+  const hosts = busy.flatMap(({ spec }) => findNodePart(status, spec.nodeName) ?? []);
+  const subjects = [...busy.map(getPodId), ...hosts.map(({ name }) => `node/${name}`)];
+  const retryAt = findTimer(status.world, hosts, /^relist\/pods/);
+  if (retryAt !== undefined) return awaitRetry(subjects, retryAt);
+  // A kubelet that has reported nothing yet may still be waiting for its connection.
+  const isUnseen = busy.some((pod) => !pod.status.startTime);
+  return isUnseen || waited < POD_PATIENCE_MICROS ? { kind: 'awaitPods', subjects } : null;
+}
+
+function awaitComponent(status: Status, component: Component): Awaited {
+  const parts = getParts(status, component);
+  const retryAt = findTimer(status.world, parts, /^relist\/(pods|nodes|replicasets|deployments)/);
+  return retryAt === undefined
+    ? { kind: 'awaitWork', subjects: [component] }
+    : awaitRetry([component], retryAt);
+}
+
+function awaitRetry(subjects: readonly string[], until: Micros): Awaited {
+  const countdown = createCountdown(LABELS.untilRetry, until);
+  return { kind: 'awaitWatch', sentence: say('watchBackoff'), subjects, countdown };
+}
+
+function isUnseenByScheduler({ spec, status }: Pod): boolean {
+  return !spec.nodeName && spec.schedulerName === 'default-scheduler' && !status.conditions?.length;
+}
+
+function isStarting(pod: Pod): boolean {
+  const hasFailed = pod.status.containerStatuses?.some(({ state }) =>
+    /BackOff|Err/.test(state?.waiting?.reason ?? ''),
+  );
+  return !isReady(pod) && !hasFailed;
+}
