@@ -3,7 +3,7 @@ kind: Scenario
 engine: 20
 metadata:
   name: try-partition
-  title: { en: "Partitions: CAP, PACELC", ko: "파티션: CAP, PACELC" }
+  title: { en: "Partitions: CAP, PACELC", ko: "네트워크 분할: CAP, PACELC" }
   summary:
     en: One cut goes through etcd and Cassandra. One stops answering, and the other answers with an old value.
     ko: etcd와 Cassandra의 연결을 한 번에 끊어요. 한쪽은 응답을 멈추고, 다른 쪽은 오래된 값으로 응답해요.

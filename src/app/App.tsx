@@ -25,6 +25,7 @@ import {
 import { lazyComponent, ReloadContext } from '../hooks/lazyModule';
 import { type Orrery, OrreryContext, useOrrery, useOrreryState } from '../hooks/useOrrery';
 import { useTranslate } from '../hooks/useTexts';
+import { getHomePicture } from '../store/homePictures';
 import { hasNewCopies, subscribeToStorage } from '../store/storage/storage';
 import { unstoredKeysStore } from '../store/storage/unstored';
 import { changeView } from '../store/store';
@@ -133,7 +134,8 @@ export function App({ orrery }: { orrery: Orrery }) {
 function Page() {
   const { store, session } = useOrrery();
   const page = useOrreryState(({ place }) => place.page);
-  const isExplore = page === 'stage';
+  const homePicture = useOrreryState(getHomePicture);
+  const isExplore = page === 'stage' && homePicture === undefined;
   const isInClassroom = useOrreryState(({ view }) => view.classroom !== null);
   const isSpeaker = useOrreryState(({ view }) => view.role === 'speaker');
   const handleCommand = useCallback(
@@ -155,7 +157,7 @@ function Page() {
   return (
     <>
       <SkipLinks isExplore={isExplore} />
-      {page === 'gallery' && <Home />}
+      {homePicture && <Home picture={homePicture} />}
       {page === 'course' && <CoursePage />}
       {page === 'instructors' && <InstructorsPage />}
       {page === 'pending' && <PendingPage />}

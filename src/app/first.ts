@@ -5,6 +5,7 @@ import './shell/skeleton.css';
 import { bundledScenarios, fetchHeadStart } from '../features/catalog/bundledScenarios';
 import { prestartWorker } from '../player/workerPlayer';
 import { findFigure } from '../scenario/figures';
+import { HOME_PICTURES } from '../store/homePictures';
 import { FIGURE_LOADERS } from '../views/figureLoaders';
 import { prefetchPanels } from '../views/panelCache';
 
@@ -18,16 +19,19 @@ const [, id] = /^#\/s\/([\w-]+)/.exec(window.location.hash) ?? [];
 const mayOpenFirstStep = id !== undefined && !/[?&](?!lang=|theme=)/.test(window.location.hash);
 /** These open with a prompt, and the first command needs the worker. */
 const opensTerminal = id === 'playground' || id === 'two-nodes';
-const startRunEarly = mayOpenFirstStep && !opensTerminal ? null : prestartWorker();
+const isHome = /^(?:#\/?)?(?:\?|$)/.test(window.location.hash);
+const isHomeTab = HOME_PICTURES.some((picture) => picture === id);
+const startRunEarly =
+  isHome || (mayOpenFirstStep && !opensTerminal && !isHomeTab) ? null : prestartWorker();
 // Prefetch failures are ignored: the code that needs a resource requests it again and shows the
 // error.
 if (id === undefined) {
   void import('./main');
   if (/^#\/(?:x|live)\//.test(window.location.hash)) prefetch(import('./pageSession'));
-  if (window.location.hash === '') {
+  if (isHome) {
     prefetch(import('../features/home/Home'));
     prefetch(bundledScenarios.entries());
-    prefetch(bundledScenarios.homeMap());
+    prefetch(bundledScenarios.firstPicture());
   }
 } else {
   // Evaluating the main bundle blocks this thread, so give the worker its run first.
@@ -55,10 +59,15 @@ async function prefetchScenario(id: string): Promise<void> {
     prefetch(FIGURE_LOADERS[figure.name]());
     return;
   }
+  prefetchPanels(scenario.panels);
+  if (isHomeTab) {
+    prefetch(import('../features/home/Home'));
+    prefetch(import('../features/home/LivePicture'));
+    return;
+  }
   const skeleton = Object.assign(document.createElement('div'), { className: 'skeleton' });
   document.getElementById('root')?.append(skeleton);
   prefetch(import('../features/explore/RunPage'));
-  prefetchPanels(scenario.panels);
 }
 
 function prefetch(promise: Promise<unknown> | null): void {

@@ -28,6 +28,7 @@ import {
   INSTRUCTORS_PAGE,
   PENDING_PAGE,
 } from '../store/appLocation';
+import { getPageName } from '../store/homePictures';
 import { readProgress, writeProgress } from '../store/lessonProgress';
 import { logError } from '../store/logError';
 import { isPlaying } from '../store/playback';
@@ -148,6 +149,7 @@ async function prepareForOffline(): Promise<void> {
   const savesData = connection?.saveData === true;
   if (isEmbed) return;
   // A link's run may still be on its way to its moment.
+  await waitForHomeRun();
   await session.waitUntilSettled();
   // A precomputed picture is there long before the worker, which has loaded its code once it answers.
   if (store.getState().run !== null) await session.query('lesson', {}).catch(logError);
@@ -176,6 +178,19 @@ async function waitForPicture(): Promise<void> {
     document.querySelector('#stage svg, #stage [data-panel] > *') === null;
   while (isPending() && performance.now() < deadline)
     await new Promise((resolve) => setTimeout(resolve, 100));
+}
+
+/** The home page opens its run after its first picture. Storing the site must not slow that. */
+function waitForHomeRun(): Promise<void> {
+  return new Promise((resolve) => {
+    function check({ place }: State): void {
+      if (place.page === 'gallery') return;
+      unsubscribe();
+      resolve();
+    }
+    const unsubscribe = store.subscribe(check);
+    check(store.getState());
+  });
 }
 
 function waitForIdle(): Promise<void> {
@@ -236,8 +251,10 @@ function writePageAttributes(root: HTMLElement, store: Store): () => void {
   function setAttribute(name: string, value: string): void {
     if (root.getAttribute(name) !== value) root.setAttribute(name, value);
   }
-  function write({ view, instant, playback, place, run }: State): void {
-    const scenario = hasRun(place.page) ? run?.input.scenario.title[view.lang] : undefined;
+  function write(state: State): void {
+    const { view, instant, playback, place, run } = state;
+    const page = getPageName(state);
+    const scenario = hasRun(page) ? run?.input.scenario.title[view.lang] : undefined;
     const chapter = 'chapter' in place ? findChapter(place.chapter) : null;
     const pageTitle = (PAGE_TITLES[place.page] ?? chapter?.name)?.[view.lang] ?? scenario;
     const title = pageTitle === undefined ? 'Orrery' : `${pageTitle} · Orrery`;
@@ -245,7 +262,7 @@ function writePageAttributes(root: HTMLElement, store: Store): () => void {
     setAttribute('lang', view.lang);
     setAttribute('data-theme', view.theme);
     setAttribute('data-motion', view.reducedMotion ? 'reduced' : 'full');
-    setAttribute('data-page', place.page);
+    setAttribute('data-page', page);
     const scale = computePageScale(width, height, view.theme, place.page, browserZoomFactor);
     if (root.style.getPropertyValue('--page-scale') !== String(scale)) {
       root.style.setProperty('--page-scale', String(scale));

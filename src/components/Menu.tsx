@@ -2,7 +2,7 @@
 
 import { type FocusEvent, type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
 
-const CONTROLS = '.menu-sheet :is(input, select, textarea, button):enabled';
+const CONTROLS = '.menu-sheet :is(a[href], :is(input, select, textarea, button):enabled)';
 
 interface MenuProps {
   readonly label: ReactNode;

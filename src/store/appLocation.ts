@@ -103,6 +103,8 @@ export type AppLocation =
       readonly explicit: ExplicitViewParams;
       /** The panels that the link names. If absent, the scenario's are used. */
       readonly panels?: readonly PanelName[];
+      /** The home page has opened the run, at its own address. */
+      readonly isHome?: true;
       /** The first panel is a lesson's picture, which is shown alone and not inside the map. */
       readonly showsPicture?: boolean;
       readonly notice: LinkNoticeData | null;

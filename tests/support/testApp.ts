@@ -48,7 +48,7 @@ export function createTestLibrary(...ids: readonly string[]): Library {
   return createLibrary({
     entries: async () => scenarios.map(toCatalogEntry),
     digests: async () => scenarios.filter(({ lesson }) => lesson.length > 0).map(readDigest),
-    homeMap: async () => null,
+    firstPicture: async () => null,
     read: async (id) => scenarios.find((scenario) => scenario.id === id) ?? null,
     text: async (id) => readScenarioFile(id),
     archivedText: async (id) => readFileSync(`public/archive/${id}.yaml`, 'utf8'),

@@ -32,12 +32,20 @@ export function listStoredStarts(engineHash: string): PlannedStart[] {
     .filter((file) => /^oncall-.*\.yaml$/.test(file))
     .sort()
     .map((file) => read(`public/labs/${file}`));
+  // The first touch comes at the poster.
+  const pictures = ['try-cluster', 'try-placement'].map((id) => read(`public/examples/${id}.yaml`));
   return [
+    ...pictures.map((scenario) => planStart(scenario, getPosterTime(scenario), engineHash)),
     ...STORED_STARTS.map(({ id, until }) =>
       planStart(read(`public/examples/${id}.yaml`), until, engineHash),
     ),
     ...onCallLabs.map((scenario) => planStart(scenario, scenario.lab?.start ?? 0, engineHash)),
   ];
+}
+
+function getPosterTime({ id, poster }: Scenario): Micros {
+  if ('at' in poster) return poster.at;
+  throw new Error(`the poster of ${id} must be a time, because its start is stored`);
 }
 
 export function planStart(scenario: Scenario, until: Micros, engineHash: string): PlannedStart {

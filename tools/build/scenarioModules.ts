@@ -10,7 +10,7 @@ import { hasHardSetting } from '../../src/scenario/labs/seedRanges';
 import type { LabEntry } from '../../src/scenario/labs/types';
 import { computeRevision } from '../../src/scenario/revisions';
 import type { Scenario } from '../../src/scenario/types';
-import { type RenderedDrawing, renderHomeMap } from './drawHomeMap';
+import { type RenderedPicture, renderFirstPicture } from './drawFirstPicture';
 import { listEarlierRevisions } from './earlierRevisions';
 import labErrors from './labErrors.json' with { type: 'json' };
 import { getLessonFacts } from './lessonFacts';
@@ -24,7 +24,7 @@ export interface ModuleRequest {
   readonly query: string;
 }
 
-const mapsBySource = new Map<string, Promise<readonly RenderedDrawing[]>>();
+const mapsBySource = new Map<string, Promise<RenderedPicture>>();
 
 /** `engineHash` is null for the development server, which has no head starts. */
 export async function generateModule(
@@ -40,7 +40,7 @@ export async function generateModule(
   const yaml = guideId === undefined ? text : readGuideText(guideId, engineHash !== null);
   const { scenario, document } = parseScenarioFile(file, yaml);
   if (query.startsWith('map')) {
-    const map = mapsBySource.get(text) ?? renderHomeMap(scenario);
+    const map = mapsBySource.get(text) ?? renderFirstPicture(scenario);
     mapsBySource.set(text, map);
     return generateMapModule(await map, basename(file), query);
   }
@@ -100,15 +100,16 @@ function toLabEntry({
 }
 
 /** The module of one drawing for a query such as `map-0-en`, or of the list of drawings for `map`. */
-function generateMapModule(map: readonly RenderedDrawing[], file: string, query: string): string {
+function generateMapModule(map: RenderedPicture, file: string, query: string): string {
   const [, index, lang] = query.split('-');
   if (lang === 'en' || lang === 'ko')
-    return `export default ${JSON.stringify(map[Number(index)]?.markup[lang])};`;
-  const drawings = map.map(({ markup, ...drawing }, i) => {
+    return `export default ${JSON.stringify(map.drawings[Number(index)]?.markup[lang])};`;
+  const drawings = map.drawings.map(({ markup, ...drawing }, i) => {
     const loaders = Object.keys(markup).map(
       (key) => `${key}: async () => (await import('./${file}?map-${i}-${key}')).default`,
     );
     return `{ ...${JSON.stringify(drawing)}, loadMarkup: { ${loaders.join(', ')} } }`;
   });
-  return `export default [${drawings.join(', ')}];`;
+  const texts = JSON.stringify({ ...map, drawings: undefined });
+  return `export default { ...${texts}, drawings: [${drawings.join(', ')}] };`;
 }

@@ -54,7 +54,7 @@ function printSize(label, files) {
 }
 
 // Home fetches the list of its map's drawings, and then one drawing. The largest one counts.
-const homeMap = manifest['src/features/catalog/homeCluster.yaml?map'];
+const homeMap = manifest['public/examples/try-cluster.yaml?map'];
 const drawings = homeMap.dynamicImports.map((key) => manifest[key].file);
 const [largestDrawing] = sortLargestFirst(drawings, (file) => [file]);
 const home = [...collectPageFiles(['Home', 'catalog']), homeMap.file, largestDrawing];

@@ -32,10 +32,11 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
       'src/protocols/orreryReleases.ts',
       'src/styles/actions.css',
       'src/features/talk/firstHour.ts',
-      'src/features/saved-work/savedWork.ts',
+      'src/features/workspace/texts.ts',
+      'src/hooks/useSize.ts',
     ],
   },
-  // What opens and plays a run. The home page does without it.
+  // What opens and plays a run. The home page's first picture does without it.
   { name: 'session', paths: ['src/app/pageSession.ts', 'src/features/links/resolveRunLink.ts'] },
   // The lesson page and the drawing kit that figures share.
   {
@@ -55,8 +56,8 @@ const PAGE_GROUPS: readonly ChunkGroup[] = [
     name: 'contents',
     paths: [
       'src/features/home/HomeBar.tsx',
-      'src/features/home/Doors.tsx',
-      'src/features/home/LessonProgress.tsx',
+      'src/features/catalog/homeChapters.ts',
+      'src/features/catalog/useCatalog.ts',
       'src/features/catalog/DigestsFailure.tsx',
     ],
   },

@@ -8,6 +8,7 @@ import { type Orrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
 import { formatRunTime } from '../../player/runTime';
 import { buildCrashReport } from '../../store/crashReport';
+import { getPageName } from '../../store/homePictures';
 import { changeView } from '../../store/store';
 import { DIALOGS_CLOSED } from '../../store/view';
 
@@ -81,7 +82,7 @@ function CrashPage(props: {
       unsubscribe();
       onRestored();
     });
-    if (state.place.page === 'gallery') reload();
+    if (getPageName(state) === 'gallery') reload();
     else window.location.hash = '/';
   }
   return (

@@ -5,6 +5,7 @@ import { nextTask } from '../../player/nextTask';
 import type { Queries, SeekTarget } from '../../player/types';
 import type { CausalChainView } from '../../sim/cluster/contract';
 import { getDockTab, isDockClosed } from '../../store/actionSelectors';
+import { getPageName } from '../../store/homePictures';
 import { getStagePanel } from '../../store/panelSelectors';
 import { type Preferences, writePreferences } from '../../store/preferences';
 import { formatSelection } from '../../store/selection';
@@ -86,19 +87,11 @@ export function createTestHooks({ store, session, address, startOver }: TestHook
       startOver();
     },
     snapshot() {
-      const {
-        place,
-        run,
-        instant,
-        playback,
-        selection,
-        branches,
-        comparedBranch,
-        branchTimelines,
-      } = store.getState();
+      const { run, instant, playback, selection, branches, comparedBranch, branchTimelines } =
+        store.getState();
       const { objects, eventCount, end, ...rest } = instant;
       return {
-        page: place.page,
+        page: getPageName(store.getState()),
         scenario: run?.input.scenario.id ?? null,
         seed: run?.input.seed ?? null,
         playback: playback.state,

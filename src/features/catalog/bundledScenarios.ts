@@ -6,7 +6,7 @@
 import { lazyImport } from '../../hooks/lazyModule';
 import type { HeadStart } from '../../player/headStart';
 import type { Scenario } from '../../scenario/types';
-import type { HomeMap } from '../../store/services/library';
+import type { FirstPicture } from '../../store/services/library';
 import type { ScenarioSource } from './library';
 import type { CompiledScenarioModule } from './scenarioFiles';
 
@@ -20,15 +20,13 @@ const loadDigests = lazyImport(() => import('./digests'));
 const loadFiles = lazyImport(() => import('./scenarioFiles'));
 const loadExamples = lazyImport(async () => toLazyLoaders((await loadFiles()).exampleLoaders));
 const loadSources = lazyImport(async () => toLazyLoaders((await loadFiles()).sourceLoaders));
-const [importHomeMap] = Object.values(
-  import.meta.glob<HomeMap>('./homeCluster.yaml', { query: '?map', import: 'default' }),
+const [importFirstPicture] = Object.values(
+  import.meta.glob<FirstPicture>('../../../public/examples/try-cluster.yaml', {
+    query: '?map',
+    import: 'default',
+  }),
 );
-const loadHomeMap = lazyImport(async () =>
-  (await importHomeMap?.())?.map(({ loadMarkup: { en, ko }, ...drawing }) => ({
-    ...drawing,
-    loadMarkup: { en: lazyImport(en), ko: lazyImport(ko) },
-  })),
-);
+const loadFirstPicture = lazyImport(async () => importFirstPicture?.());
 const loadArchive = lazyImport(() => import('./archivedLessons'));
 
 export const bundledScenarios: ScenarioSource = {
@@ -40,7 +38,7 @@ export const bundledScenarios: ScenarioSource = {
       headStarts.set(file.default, file.headStart);
     return file?.default ?? null;
   },
-  homeMap: async () => (await loadHomeMap()) ?? null,
+  firstPicture: async () => (await loadFirstPicture()) ?? null,
   text: async (id) => (await (await loadSources()).get(id)?.()) ?? null,
   archivedText: async (id) => (await loadArchive()).findArchivedText(id),
 };

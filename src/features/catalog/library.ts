@@ -1,5 +1,10 @@
 import type { Scenario } from '../../scenario/types';
-import type { CatalogEntry, HomeMap, LessonDigest, Library } from '../../store/services/library';
+import type {
+  CatalogEntry,
+  FirstPicture,
+  LessonDigest,
+  Library,
+} from '../../store/services/library';
 import { getPathIndex } from './lessonPath';
 
 /** Loads the bundled scenarios. A call rejects if its download fails. */
@@ -7,7 +12,7 @@ export interface ScenarioSource {
   entries(): Promise<readonly CatalogEntry[]>;
   digests(): Promise<readonly LessonDigest[]>;
   read(id: string): Promise<Scenario | null>;
-  homeMap(): Promise<HomeMap | null>;
+  firstPicture(): Promise<FirstPicture | null>;
   text(id: string): Promise<string | null>;
   archivedText(id: string): Promise<string | null>;
 }
@@ -28,7 +33,7 @@ export function createLibrary(source: ScenarioSource): Library {
     },
     loadDigests: () => source.digests().then(sortByPath),
     find: (id) => source.read(id),
-    loadHomeMap: () => source.homeMap(),
+    loadFirstPicture: () => source.firstPicture(),
     loadText: (id) => source.text(id),
     loadArchivedText: (id) => source.archivedText(id),
   };

@@ -1,40 +1,108 @@
+/** The home page: four live pictures as tabs, under the links to everything else. */
+
 import '../../styles/home.css';
 import '../../styles/homeBreakpoints.css';
-import './contents.css';
-import { DigestsFailure } from '../catalog/DigestsFailure';
-import { buildHomeChapters } from '../catalog/homeChapters';
+import './homePage.css';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { PENDING_PAGE } from '../../store/appLocation';
+import type { HomePicture } from '../../store/homePictures';
+import type { CatalogEntry } from '../../store/services/library';
+import { changeView } from '../../store/store';
+import { togglePresenting } from '../../store/view';
+import { buildHomeChapters, findLessonToOpen } from '../catalog/homeChapters';
+import { getLessonLink } from '../catalog/lessonPath';
 import { useCatalog } from '../catalog/useCatalog';
 import { Notice } from '../notices/Notice';
-import { ContentsMap } from './ContentsMap';
-import { Doors } from './Doors';
-import { FirstHourCard } from './FirstHourCard';
-import { HomeBar, OfflineStatus } from './HomeBar';
+import { FIRST_HOUR, readHourProgress } from '../talk/firstHour';
+import { useWorkspaceTexts } from '../workspace/texts';
+import { HomeBar } from './HomeBar';
+import { HomeStage } from './HomeStage';
+import { PictureTabs } from './PictureTabs';
 import { useHomeTranslate } from './texts';
 
-/** The home page: the map, one way to start, and four doors. */
-export function Home() {
+const LiveMenu = lazyComponent(async () => ({ default: (await import('./LivePicture')).LiveMenu }));
+
+export function Home({ picture }: { readonly picture: HomePicture }) {
   const translate = useHomeTranslate();
-  const { status, entries, retry } = useCatalog();
-  const chapters = buildHomeChapters(entries);
+  const lang = useOrreryState(({ view }) => view.lang);
+  const hasRun = useOrreryState(({ run }) => run !== null);
+  const isPresenting = useOrreryState(({ view }) => view.presenting !== null);
+  const { status, entries } = useCatalog();
+  const resume = useLessonToResume(entries);
+  const more = (
+    <>
+      <div className="menu-list">
+        {resume && <a href={resume.link}>{resume.text}</a>}
+        <a href={PENDING_PAGE.link}>{PENDING_PAGE.title[lang]}</a>
+      </div>
+      {hasRun && <LiveMenu />}
+    </>
+  );
   return (
-    <div className="page home contents" data-panel="gallery" data-busy={status === 'loading'}>
-      <HomeBar />
+    <div
+      className="home home-page"
+      data-panel="gallery"
+      data-busy={status === 'loading'}
+      data-presenting={isPresenting || undefined}
+    >
+      <HomeBar more={more}>
+        <p className="home-tagline">
+          {resume ? (
+            <a className="home-resume" href={resume.link}>
+              {resume.text} →
+            </a>
+          ) : (
+            translate('home.title')
+          )}
+        </p>
+      </HomeBar>
+      <div className="home-tabs-row">
+        <PictureTabs current={picture} />
+        {isPresenting ? <ExitButton /> : <FirstHourLink />}
+      </div>
       <Notice />
-      <main id="stage" tabIndex={-1}>
-        <div className="contents-head">
-          <h2>{translate('home.title')}</h2>
-          <p>{translate('home.subtitle')}</p>
-          {status === 'failed' && <DigestsFailure retry={retry} />}
-        </div>
-        <div className="contents-body">
-          <FirstHourCard />
-          <ContentsMap chapters={chapters} />
-        </div>
-        <Doors chapters={chapters} />
-      </main>
-      <footer className="home-foot">
-        <OfflineStatus opensDialog />
-      </footer>
+      <HomeStage picture={picture} />
     </div>
+  );
+}
+
+/** Null unless the student is in the middle of the course. */
+function useLessonToResume(
+  entries: readonly CatalogEntry[],
+): { link: string; text: string } | null {
+  const translate = useHomeTranslate();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const visits = useOrreryState((state) => state.lessonProgress);
+  const next = findLessonToOpen(buildHomeChapters(entries), visits);
+  if (next?.reason !== 'next') return null;
+  const { id, title } = next.lesson;
+  return { link: getLessonLink(id, visits), text: translate('home.next', { title: title[lang] }) };
+}
+
+function FirstHourLink() {
+  const translate = useHomeTranslate();
+  const progress = readHourProgress();
+  const laterLabel = progress?.isFinished ? 'hour.ending' : 'hour.continue';
+  return (
+    <a className="home-hour" href={FIRST_HOUR.link}>
+      {translate(progress === null ? 'hour.start' : laterLabel)}
+      <span aria-hidden="true">→</span>
+    </a>
+  );
+}
+
+function ExitButton() {
+  const { store } = useOrrery();
+  const texts = useWorkspaceTexts();
+  return (
+    <button
+      type="button"
+      className="quiet"
+      title={texts.stopPresenting}
+      onClick={() => changeView(store, togglePresenting(store.getState().view))}
+    >
+      {texts.exit}
+    </button>
   );
 }

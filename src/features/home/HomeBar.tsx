@@ -1,33 +1,39 @@
 /** The header of the home page, the course and the instructors' page. */
 
+import './homeBar.css';
+import type { ReactNode } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { INSTRUCTORS_PAGE } from '../../store/appLocation';
+import { COURSE_PAGE, INSTRUCTORS_PAGE, LABS_PAGE, LEVELS_PAGE } from '../../store/appLocation';
 import { changeView } from '../../store/store';
 import { HeaderActions } from '../page-menu/HeaderActions';
 import { useHomeTranslate } from './texts';
 
-/**
- * The offline status. It sits in the header, where it can grow without shifting the layout, or in
- * the footer on a phone.
- */
-export const OfflineStatus = lazyComponent(() => import('../offline/OfflineStatus'));
+const OfflineStatus = lazyComponent(() => import('../offline/OfflineStatus'));
 
-export function HomeBar() {
+interface Props {
+  /** Follows the name. */
+  readonly children?: ReactNode;
+  /** The page's own entries of the More menu. */
+  readonly more?: ReactNode;
+}
+
+export function HomeBar({ children, more }: Props) {
   const translate = useHomeTranslate();
   const { store } = useOrrery();
-  const lang = useOrreryState(({ view }) => view.lang);
-  const page = useOrreryState(({ place }) => place.page);
-  const name = (
-    <>
-      <Logo />
-      Orrery
-    </>
-  );
   return (
-    <header className="home-bar">
-      <h1>{page === 'gallery' ? name : <a href="#/">{name}</a>}</h1>
+    <header className="home-bar with-doors">
+      <h1>
+        <a href="#/">
+          <Logo />
+          <span>Orrery</span>
+        </a>
+      </h1>
+      {children}
       <OfflineStatus opensDialog />
+      <nav className="home-nav" aria-label={translate('door.label')}>
+        <DoorLinks />
+      </nav>
       <button
         type="button"
         className="quiet home-search"
@@ -41,16 +47,39 @@ export function HomeBar() {
         </svg>
         <span>{translate('home.search')}</span>
       </button>
-      <a
-        className="quiet"
-        href={INSTRUCTORS_PAGE.link}
-        aria-current={page === 'instructors' ? 'page' : undefined}
-      >
-        {INSTRUCTORS_PAGE.title[lang]}
-      </a>
-      <HeaderActions />
+      <HeaderActions>
+        <div className="menu-list home-menu-doors">
+          <DoorLinks />
+        </div>
+        {more}
+      </HeaderActions>
     </header>
   );
+}
+
+/** The links to the site's sections. A narrow header has them in its menu. */
+function DoorLinks() {
+  const translate = useHomeTranslate();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const page = useOrreryState(({ place }) => place.page);
+  const doors = [
+    [COURSE_PAGE.link, COURSE_PAGE.title[lang]],
+    [LEVELS_PAGE.link, translate('door.levels')],
+    [LABS_PAGE.link, translate('door.labs')],
+    ['#/s/playground', translate('door.playground')],
+    [INSTRUCTORS_PAGE.link, INSTRUCTORS_PAGE.title[lang]],
+  ];
+  return doors.map(([link, text]) => (
+    <a
+      key={link}
+      className="quiet"
+      href={link}
+      data-closes
+      aria-current={link === `#/${page}` ? 'page' : undefined}
+    >
+      {text}
+    </a>
+  ));
 }
 
 /** The logo: a body, its orbit and a moon. */

@@ -13,10 +13,10 @@ import {
   TALK_PAGE,
 } from '../../store/appLocation';
 import { changeView } from '../../store/store';
-import { Door } from '../home/Doors';
 import { HomeBar } from '../home/HomeBar';
 import { Notice } from '../notices/Notice';
 import { FIRST_HOUR, LECTURE_CUTS } from '../talk/firstHour';
+import { Door } from './Door';
 import { instructorTexts } from './instructorTexts';
 
 /** Renders the ready-made lecture, followed by the cards for teaching and for authoring. */

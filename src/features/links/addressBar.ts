@@ -8,12 +8,19 @@ import { ENGINE, formatLink, type Link, parseLink } from '../../protocols/link/l
 import { getLastLateActionTime } from '../../scenario/runEnd';
 import { listStepIds } from '../../scenario/stepIds';
 import { focusWorkload } from '../../store/actions/focus';
-import { dismissLinkNotice, showLinkedPage, showLinkNotice } from '../../store/actions/navigation';
+import {
+  dismissLinkNotice,
+  showHomeRun,
+  showLinkedPage,
+  showLinkNotice,
+} from '../../store/actions/navigation';
 import type { BranchSet } from '../../store/branches';
 import { getScenarioBranches } from '../../store/branches';
 import { findShownCaption, isCaptionStop, isUntouched, showsCaptions } from '../../store/captions';
+import { HOME_PICTURES, isUntouchedHome } from '../../store/homePictures';
 import { logError } from '../../store/logError';
 import { getListedPanels } from '../../store/panelSelectors';
+import { isReplaying } from '../../store/playback';
 import { getRequestedState } from '../../store/requestedState';
 import { formatSelection } from '../../store/selection';
 import { findRootWorkload } from '../../store/selectors';
@@ -219,6 +226,7 @@ export function createAddressBar({
     const result = getStateToWrite(state);
     const momentKey = getMomentKey(state);
     if (isResolving || momentKey === null || momentKey === writtenKey) return;
+    if (isUntouchedHome(state)) return;
     const [{ signal }, hashAtStart] = [visit, browserWindow.location.hash];
     const link = await (result === state ? buildFingerprintedLink() : buildLink(result)).catch(
       logError,
@@ -285,6 +293,28 @@ export function createAddressBar({
       openPromise = openCurrentHash(extras).catch((error: unknown) => void logError(error));
       return openPromise;
     },
+    async openHomeRun() {
+      const { signal } = visit;
+      const hash = `#/s/${HOME_PICTURES[0]}`;
+      const [{ place, view, openOptions }] = await Promise.all([
+        parseLink(hash).then((parsed) => resolveLink(parsed, hash, library)),
+        prepareSession?.(),
+      ]);
+      const home = store.getState().place;
+      if (signal.aborted || home.page !== 'gallery' || place.page !== 'stage' || !openOptions)
+        return;
+      showHomeRun(store, { ...place, notice: home.notice }, view);
+      await session.open(openOptions);
+    },
+    async leaveFor(hash) {
+      const state = getRequestedState(store.getState());
+      const isAhead = !isResolving && !this.isUpToDate() && !isReplaying(state.playback);
+      if (isAhead && state.playback.state !== 'loading' && state.branches.list.length > 1) {
+        const left = await buildLink(state).then(formatLink).catch(logError);
+        if (left !== null) browserWindow.history.replaceState(null, '', left);
+      }
+      browserWindow.location.hash = hash;
+    },
     async reseed(seed) {
       const { route, view } = await buildLink(store.getState());
       // Drop what is specific to this run: the moment and the bookmarks.
@@ -316,7 +346,8 @@ export function createAddressBar({
       shouldPush = true;
       onChange();
     },
-    isUpToDate: () => writtenKey === (getMomentKey(store.getState()) ?? ''),
+    isUpToDate: () =>
+      isUntouchedHome(store.getState()) || writtenKey === (getMomentKey(store.getState()) ?? ''),
     dismissNotice: () => dismissLinkNotice(store),
   };
 }

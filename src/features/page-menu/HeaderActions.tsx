@@ -1,7 +1,7 @@
 /** The end of the header on the home page and on the other pages that have no run. */
 
 import '../../styles/actions.css';
-import { useState } from 'react';
+import { type PropsWithChildren, useState } from 'react';
 import { Menu } from '../../components/Menu';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -14,8 +14,8 @@ import { usePageMenuTexts } from './texts';
 
 const ProgressDialog = lazyComponent(() => import('../progress/ProgressDialog'));
 
-/** The language switch and the More menu. */
-export function HeaderActions() {
+/** The language switch and the More menu, which begins with `children`. */
+export function HeaderActions({ children }: PropsWithChildren) {
   const texts = usePageMenuTexts();
   const { store } = useOrrery();
   const nextLang = getOtherLang(useOrreryState(({ view }) => view.lang));
@@ -29,13 +29,13 @@ export function HeaderActions() {
       >
         {texts.otherLang}
       </button>
-      <MoreMenu />
+      <MoreMenu>{children}</MoreMenu>
     </>
   );
 }
 
 /** Rarely needed commands. */
-function MoreMenu() {
+function MoreMenu({ children }: PropsWithChildren) {
   const texts = usePageMenuTexts();
   const { store } = useOrrery();
   const theme = useOrreryState(({ view }) => view.theme);
@@ -55,6 +55,17 @@ function MoreMenu() {
   return (
     <>
       <Menu label={label} title={label} isOpen={isOpen} onOpen={setOpen}>
+        {children && (
+          // biome-ignore lint/a11y: it only observes the clicks of its links and buttons
+          <div
+            className="menu-list"
+            onClick={({ target }) =>
+              target instanceof Element && target.closest('[data-closes]') && setOpen(false)
+            }
+          >
+            {children}
+          </div>
+        )}
         <fieldset className="menu-list">
           <legend className="label">{texts.theme}</legend>
           {THEMES.map((option) => (

@@ -10,7 +10,7 @@ const LINK = '#/talk/first-hour';
 
 /**
  * The talk's title, link and chapters. `minutes` are estimates, from the counts in
- * tests/e2e/firstHour.spec.ts. `tone` is the name of a CSS color variable.
+ * tests/e2e/firstHour.spec.ts.
  */
 export const FIRST_HOUR = {
   title: { en: 'The first hour', ko: '첫 1시간' },
@@ -20,29 +20,24 @@ export const FIRST_HOUR = {
     {
       title: { en: 'Meet the five components', ko: '컴포넌트 5개 만나기' },
       minutes: 5,
-      tone: '--c-api',
     },
     {
       title: { en: 'Build a control plane', ko: '컨트롤 플레인 만들기' },
       minutes: 17,
-      tone: '--c-api',
     },
     {
       title: { en: 'Be the controller, then the scheduler', ko: '컨트롤러와 스케줄러 되어 보기' },
       minutes: 8,
-      tone: '--c-sched',
     },
     {
       title: { en: 'Vote in Raft, and split the network', ko: 'Raft 투표와 네트워크 분할' },
       minutes: 11,
-      tone: '--c-etcd',
     },
     {
       title: { en: 'Put your shop in a cloud', ko: '쇼핑몰을 클라우드에 올리기' },
       minutes: 4,
-      tone: '--c-ccm',
     },
-    { title: { en: 'Go on call', ko: '장애 대응 당번 서기' }, minutes: 13, tone: '--fail' },
+    { title: { en: 'Go on call', ko: '장애 대응 당번 서기' }, minutes: 13 },
   ],
 } as const;
 
@@ -51,11 +46,6 @@ export const LECTURE_CUTS = [
   { minutes: 50, link: `${LINK}-50` },
   { minutes: 75, link: `${LINK}-75` },
 ] as const;
-
-/** Returns the link that starts the talk at a chapter. `index` counts from 0. */
-export function getChapterLink(index: number): string {
-  return `${LINK}/${index + 1}`;
-}
 
 /**
  * Returns the student's progress in this talk, or null if they have not started. `chapter` counts

@@ -148,7 +148,7 @@ function DisplayGroup() {
   );
 }
 
-function TeachGroup() {
+export function TeachGroup() {
   const { store } = useOrrery();
   const texts = useWorkspaceTexts();
   const view = useOrreryState((state) => state.view);

@@ -48,6 +48,16 @@ export function showLinkedPage(store: Store, { place, view, extraView, loadsRun 
   }));
 }
 
+/** Turns the home page into the page of its first tab's run, which is about to load. */
+export function showHomeRun(store: Store, place: Page<'stage'>, view: Partial<View>): void {
+  store.setState((state) => ({
+    place: { ...place, isHome: true },
+    view: { ...state.view, ...view },
+    linkCount: state.linkCount + 1,
+    playback: LOADING_PLAYBACK,
+  }));
+}
+
 /**
  * Shows a notice about a link on the current page, or on the home page (`gallery`) if no page has
  * opened yet.

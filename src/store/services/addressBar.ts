@@ -12,6 +12,10 @@ export interface AddressBar {
   waitUntilOpened(): Promise<void>;
   /** Opens a fragment, replacing the current history entry. */
   open(hash: string, extras: OpenExtras): Promise<void>;
+  /** Opens the run of the home page's first tab. The URL, a notice and open dialogs stay. */
+  openHomeRun(): Promise<void>;
+  /** Follows a link during playback, so that Back returns to the moment that was on screen. */
+  leaveFor(hash: string): Promise<void>;
   /** Opens the same scenario with another seed, as a new history entry. */
   reseed(seed: number): void;
   /** Returns a link to the current moment, with its fingerprint. Pauses the run by default. */

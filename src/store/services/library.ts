@@ -12,8 +12,8 @@ export interface Library {
   loadDigests(): Promise<readonly LessonDigest[]>;
   /** Returns null for an unknown id. */
   find(id: string): Promise<Scenario | null>;
-  /** Returns the home page's map, or null if the library has none. */
-  loadHomeMap(): Promise<HomeMap | null>;
+  /** Returns the home page's first picture, or null if the library has none. */
+  loadFirstPicture(): Promise<FirstPicture | null>;
   /** Returns the scenario's source text. */
   loadText(id: string): Promise<string | null>;
   /** Returns the source text of a lesson in public/archive. */
@@ -60,23 +60,13 @@ export interface LessonSnippet extends Pick<RealBlock, 'heading' | 'command' | '
 
 export type ControlPlaneComponent = Exclude<MapPart, 'node'>;
 
-/** A real instant of a run, drawn at build time. Widest drawing first, so that text keeps its size. */
-export type HomeMap = readonly HomeMapDrawing[];
-
-export interface HomeMapDrawing extends Size {
-  /** Loads the content of the SVG element. Each size and language is a file of its own. */
-  readonly loadMarkup: Readonly<Record<Lang, () => Promise<string>>>;
-  /** The page puts a button on each card. */
-  readonly cards: readonly HomeMapCard[];
+/** The opening of the home page's first tab, drawn at build time for boxes of several sizes. */
+export interface FirstPicture extends Pick<Scenario, 'tries' | 'relatedLesson'> {
+  readonly sentence: LocalizedText;
+  readonly drawings: readonly FirstDrawing[];
 }
 
-export interface HomeMapCard extends Size {
-  readonly component: ControlPlaneComponent;
-  /** The official name, such as `kube-scheduler`. */
-  readonly name: string;
-  readonly job: LocalizedText;
-  /** The space for the lesson count is at the bottom of the card, not in its header. */
-  readonly hasFooter: boolean;
-  readonly x: number;
-  readonly y: number;
+export interface FirstDrawing extends Size {
+  /** Loads the SVG element. Each size and language is a file of its own. */
+  readonly loadMarkup: Readonly<Record<Lang, () => Promise<string>>>;
 }

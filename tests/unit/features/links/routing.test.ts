@@ -17,7 +17,7 @@ const shipped = 'scenario' in parsed ? [parsed.scenario] : [];
 const library = createLibrary({
   entries: async () => shipped.map(toCatalogEntry),
   digests: async () => [],
-  homeMap: async () => null,
+  firstPicture: async () => null,
   read: async (id) => shipped.find((scenario) => scenario.id === id) ?? null,
   archivedText: async () => null,
   text: async () => readFileSync(path, 'utf8'),

@@ -1,0 +1,70 @@
+/** The first tab as the build has drawn it, in the boxes of the workspace that replaces it. */
+
+import '../workspace/workspace.css';
+import '../workspace/tries.css';
+import { type RefObject, useEffect, useLayoutEffect } from 'react';
+import { useAsync } from '../../hooks/useAsync';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useSize } from '../../hooks/useSize';
+import type { Size } from '../../scenario/panel';
+import type { FirstDrawing } from '../../store/services/library';
+import { TryList } from '../workspace/TryList';
+import { handOverTouches } from './handOverTouches';
+
+interface Props {
+  /** The element in which the live picture will appear. */
+  readonly live: RefObject<HTMLElement | null>;
+  /** Also called if there is nothing to draw. */
+  readonly onDrawn: () => void;
+  readonly onReplaced: () => void;
+}
+
+export function FirstPicture({ live, onDrawn, onReplaced }: Props) {
+  const { library } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const [box, size] = useSize<HTMLDivElement>();
+  const { data: picture, error } = useAsync(() => library.loadFirstPicture(), [library]);
+  const drawing = picture && size ? findNearestDrawing(picture.drawings, size) : undefined;
+  const markup = useAsync(() => drawing?.loadMarkup[lang]() ?? null, [drawing, lang]);
+  useLayoutEffect(() => {
+    if (box.current !== null && markup.data !== undefined) box.current.innerHTML = markup.data;
+  }, [box, markup.data]);
+  useLayoutEffect(() => {
+    if (box.current === null || live.current === null) return;
+    return handOverTouches(box.current, live.current, onReplaced);
+  }, [box, live, onReplaced]);
+  const isMissing = picture === null || error !== null || markup.error !== null;
+  const isDone = isMissing || markup.data !== undefined;
+  useEffect(() => {
+    if (isDone) onDrawn();
+  }, [isDone, onDrawn]);
+  return (
+    <div className="page workspace first-picture" data-tries>
+      <div className="stage-column">
+        <div className="stage-band">
+          <div className="stage-sentence">
+            <p>{picture?.sentence[lang]}</p>
+          </div>
+        </div>
+        <div className="stage-row">
+          <div ref={box} className="stage-picture" translate="no" />
+          <div className="stage-companion" />
+        </div>
+        <div className="stage-tries">{picture && <TryList scenario={picture} outcomes={[]} />}</div>
+        <div className="stage-transport" />
+      </div>
+    </div>
+  );
+}
+
+/** A drawing may be enlarged more readily than stretched. */
+function findNearestDrawing(
+  drawings: readonly FirstDrawing[],
+  box: Size,
+): FirstDrawing | undefined {
+  function getDistance({ width, height }: Size): number {
+    const [wider, taller] = [Math.log(box.width / width), Math.log(box.height / height)];
+    return Math.abs(wider) + Math.abs(taller) + 2 * Math.abs(wider - taller);
+  }
+  return drawings.toSorted((a, b) => getDistance(a) - getDistance(b))[0];
+}

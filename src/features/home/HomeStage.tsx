@@ -1,0 +1,51 @@
+/** The open tab's workspace. The first picture covers it until it has drawn the same. */
+
+import { useCallback, useRef, useState } from 'react';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useAsync } from '../../hooks/useAsync';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { showLinkNotice } from '../../store/actions/navigation';
+import type { HomePicture } from '../../store/homePictures';
+import { FirstPicture } from './FirstPicture';
+
+const LivePicture = lazyComponent(() => import('./LivePicture'), { isPage: true });
+
+export function HomeStage({ picture }: { readonly picture: HomePicture }) {
+  const { store, address } = useOrrery();
+  const place = useOrreryState((state) => state.place);
+  const isWaiting = place.page === 'gallery';
+  const isFirstTab = isWaiting || (place.page === 'stage' && place.isHome === true);
+  const [phase, setPhase] = useState<'loading' | 'drawn' | 'replaced'>('loading');
+  if (isWaiting && phase === 'replaced') setPhase('loading');
+  const live = useRef<HTMLDivElement>(null);
+  const hasFailed = useRef(false);
+
+  // The run's code must not compete with the first picture for the network.
+  useAsync(
+    async (signal) => {
+      if (place.page !== 'gallery' || phase === 'loading') return;
+      // The notice's button opens the address again, and takes the notice away.
+      if (hasFailed.current && place.notice !== null) return;
+      try {
+        await Promise.all([address.openHomeRun(), import('./LivePicture')]);
+      } catch {
+        hasFailed.current = true;
+        if (!signal.aborted && place.notice === null) showLinkNotice(store, { kind: 'unfetched' });
+      }
+    },
+    [store, address, place, phase],
+  );
+
+  const onDrawn = useCallback(() => setPhase('drawn'), []);
+  const onReplaced = useCallback(() => setPhase('replaced'), []);
+  return (
+    <div className="home-stage">
+      {isFirstTab && phase !== 'replaced' && (
+        <FirstPicture live={live} onDrawn={onDrawn} onReplaced={onReplaced} />
+      )}
+      <div ref={live} className="home-live">
+        {!isWaiting && <LivePicture id={picture} />}
+      </div>
+    </div>
+  );
+}

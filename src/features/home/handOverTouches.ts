@@ -1,0 +1,87 @@
+/** Keeps what the user does to the first picture, and does it to the live one when that appears. */
+
+const MARK = '[data-handle], [data-entity]';
+/** The live picture is drawn, or says why it is not. */
+const LIVE_CONTENT = '.panel-space [data-entity], .panel-space table, [role="alert"]';
+/** A finger's click comes a moment after the finger is lifted, if it comes. */
+const CLICK_DELAY_MS = 350;
+
+/** Calls `onReplaced` when `still` can go. Returns a function that stops listening. */
+export function handOverTouches(
+  still: HTMLElement,
+  live: HTMLElement,
+  onReplaced: () => void,
+): () => void {
+  const pressedMarks: Element[] = [];
+  /** If the picture were replaced under a pressed pointer, its click would be lost. */
+  let isPointerDown = false;
+  const listening = new AbortController();
+  const { signal } = listening;
+  const observer = new MutationObserver(handOver);
+
+  function stop(): void {
+    listening.abort();
+    observer.disconnect();
+  }
+
+  function handOver(): void {
+    if (signal.aborted || isPointerDown || live.querySelector(LIVE_CONTENT) === null) return;
+    stop();
+    const focused = document.activeElement;
+    if (focused?.matches(MARK) && still.contains(focused)) {
+      const twin = findTwin(live, focused);
+      twin?.setAttribute('tabindex', '0');
+      twin?.focus({ preventScroll: true });
+    }
+    onReplaced();
+    for (const mark of pressedMarks)
+      findTwin(live, mark)?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  }
+
+  function press(mark: Element | null): void {
+    // The picture cannot change yet, so a second press is impatience and must not undo the first.
+    if (mark === null || pressedMarks.includes(mark)) return;
+    mark.setAttribute('data-pressed', '');
+    pressedMarks.push(mark);
+  }
+
+  function releasePointer(): void {
+    isPointerDown = false;
+    handOver();
+  }
+
+  function onClick({ target }: MouseEvent): void {
+    press(findMark(target));
+    releasePointer();
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    event.stopPropagation();
+    press(findMark(event.target));
+  }
+
+  function onPointerDown(): void {
+    isPointerDown = true;
+  }
+
+  still.addEventListener('click', onClick, { signal });
+  still.addEventListener('keydown', onKeyDown, { signal });
+  still.addEventListener('pointerdown', onPointerDown, { signal });
+  // As in the live picture, a clicked handle does not take the focus.
+  still.addEventListener('mousedown', (event) => event.preventDefault(), { signal });
+  for (const type of ['pointerup', 'pointercancel', 'contextmenu'])
+    window.addEventListener(type, () => setTimeout(releasePointer, CLICK_DELAY_MS), { signal });
+  observer.observe(live, { childList: true, subtree: true });
+  return stop;
+}
+
+function findMark(target: EventTarget | null): Element | null {
+  return target instanceof Element ? target.closest(MARK) : null;
+}
+
+function findTwin(live: HTMLElement, mark: Element): SVGElement | null {
+  const name = mark.hasAttribute('data-handle') ? 'data-handle' : 'data-entity';
+  return live.querySelector(`[${name}="${mark.getAttribute(name)}"]`);
+}
