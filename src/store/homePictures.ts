@@ -37,3 +37,9 @@ export function isUntouchedHome({ place, request, branches }: State): boolean {
 export function getPageName(state: State): AppLocation['page'] {
   return isUntouchedHome(state) ? 'gallery' : state.place.page;
 }
+
+/** Returns the state as it was before the home page opened its run, unless that has been touched. */
+export function withoutHomeRun(state: State): State {
+  if (!isUntouchedHome(state)) return state;
+  return { ...state, place: { page: 'gallery', notice: null }, run: null };
+}

@@ -92,7 +92,7 @@ for (const fault of isFull ? (['full', 'denied'] as const) : (['denied'] as cons
     await expect(page.locator('.bd-alerts')).toHaveText(/^Not saved: my-cluster/);
     await expect(page.locator('.storage-notice')).toContainText('work is lost');
     await go(page, '#/');
-    await expect(page.locator('.home-doors')).toBeVisible();
+    await expect(page.locator('.home-tabs')).toBeVisible();
     expect(await warnsOnUnload(page)).toBe(true);
     await go(page, '#/build');
     expect(await downloadText(page, 'Download')).toBe('# mine');

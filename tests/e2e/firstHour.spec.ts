@@ -83,7 +83,7 @@ test('a student shares a part, stops in a level, continues there, and goes on af
   await page.getByRole('button', { name: 'Stop, and continue later' }).click();
   await page.getByRole('button', { name: 'Stop', exact: true }).click();
   await page.reload();
-  await page.locator('.home-start').click();
+  await page.locator('.home-hour').click();
   await expect(level).toHaveAttribute('data-moves', '1');
   await page.locator('[data-move="grant"]').click();
   await expect(level).toHaveAttribute('data-status', 'lost');

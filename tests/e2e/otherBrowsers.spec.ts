@@ -141,9 +141,9 @@ for (const engine of process.env.ORRERY_FULL === '1' ? ENGINES.filter(isInstalle
 async function walkThroughPages(tab: Tab): Promise<void> {
   await test.step('home leads to a lesson', async () => {
     await tab.open('#/?lang=en');
-    await tab.find('.contents-map svg');
+    await tab.find('.home-live [data-handle]');
     await tab.saveScreenshot('home');
-    await tab.click('.home-resume');
+    await tab.click('.home-live .stage-tries a');
     await tab.find('.lesson-figure svg');
     await tab.find('.control .place', '1 of');
     await expect(async () => {
@@ -236,8 +236,8 @@ async function checkScaledPages(tab: Tab): Promise<void> {
   await test.step('a button of the map fits its card on an enlarged home page', async () => {
     await tab.resize(2400, 1300);
     await tab.open('#/?lang=en');
-    const frame = await tab.find('.contents-map .kit-component.tone-scheduler .body');
-    const label = await tab.find('.contents-card.tone-scheduler b');
+    const frame = await tab.find('.home-live .kit-component.tone-scheduler .body');
+    const label = await tab.find('.home-live [data-handle="power/scheduler"] .body');
     await tab.saveScreenshot('large-home');
     expect(label.x).toBeGreaterThan(frame.x);
     expect(label.x + label.width).toBeLessThan(frame.x + frame.width);

@@ -149,7 +149,7 @@ test.describe('an Explore page whose code throws', () => {
 
   test('offers a way home', async ({ page }) => {
     await page.getByRole('button', { name: 'Home' }).click();
-    await expect(page.locator('.home .home-start')).toBeVisible();
+    await expect(page.locator('.home .home-hour')).toBeVisible();
   });
 
   test('can be restored', async ({ page }) => {

@@ -271,5 +271,5 @@ test('stopping the first hour on a slide offers a link to keep, and leads home',
   await expect(dialog).toContainText('Safari deletes them after seven days');
   await expect(dialog.getByRole('textbox')).toHaveValue(/#\/talk\/first-hour\/4$/);
   await dialog.getByRole('button', { name: 'Stop', exact: true }).click();
-  await expect(page.locator('.home-start')).toContainText('Continue');
+  await expect(page.locator('.home-hour')).toContainText('Continue');
 });

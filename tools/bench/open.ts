@@ -31,7 +31,7 @@ const isPictureShown = () => {
     return isVisible('#stage [data-entity*="node-a"]')
       && !(isBootAwaited && at('#stage').textContent.includes('Not registered'));
   return location.hash === ''
-    ? isVisible('.contents-map svg text') && isVisible('.home-start')
+    ? isVisible('.home-stage svg text') && isVisible('.home-hour')
     : (at('[data-step]')?.textContent ?? '') !== ''
       // An empty store has no entities yet, so its labels count as the picture.
       && isVisible('#stage [data-entity], #stage [data-layer] text')

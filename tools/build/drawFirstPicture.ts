@@ -16,8 +16,19 @@ import { withDom } from './staticDom';
 
 /** The picture's box in common windows. The page stretches the nearest drawing to its own box. */
 const SIZES: readonly Size[] = [
-  { width: 1025, height: 532 },
-  { width: 374, height: 384 },
+  { width: 1420, height: 681 }, // 1920×945
+  { width: 1096, height: 466 }, // 1536×730
+  { width: 1025, height: 636 }, // 1440×900
+  { width: 1025, height: 536 }, // 1440×800
+  { width: 969, height: 396 }, // 1366×640
+  { width: 905, height: 456 }, // 1280×720
+  { width: 905, height: 341 }, // 1280×585
+  { width: 708, height: 524 }, // 1024×768
+  { width: 592, height: 230 }, // 844×340
+  { width: 504, height: 864 }, // 820×1100
+  { width: 396, height: 505 }, // 412×785
+  { width: 374, height: 384 }, // 390×664
+  { width: 344, height: 360 }, // 360×640
 ];
 /** A finger's target, as in viz/useHandles.ts. */
 const TARGET_PIXELS = 44;
@@ -28,10 +39,16 @@ export interface RenderedPicture extends Omit<FirstPicture, 'drawings'> {
 
 export async function renderFirstPicture(scenario: Scenario): Promise<RenderedPicture> {
   const { seed, tries = [], relatedLesson = '' } = scenario;
-  const { frame } = await new InProcessPlayer().computeHeadStart({ scenario, seed, actions: [] });
+  const { frame, captions } = await new InProcessPlayer().computeHeadStart({
+    scenario,
+    seed,
+    actions: [],
+  });
   const { objects, at } = applyFrame(EMPTY_INSTANT, frame);
   const model = buildMapModel(objects);
-  const sentence = scenario.description;
+  const sentence =
+    captions?.captions.findLast((caption) => caption.sentence && caption.at <= at)?.sentence ??
+    scenario.description;
   const drawings = await withDom(() =>
     SIZES.map((size) => ({
       ...size,

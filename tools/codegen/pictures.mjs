@@ -52,7 +52,7 @@ const settle = (page) => page.evaluate(() => window.orrery.settled());
 
 async function showHome(page, site) {
   await page.goto(site);
-  await page.locator('.contents-card').first().waitFor();
+  await page.locator('.home-live [data-handle]').first().waitFor();
 }
 
 /** Opens the slide that leads into the part on Raft. */

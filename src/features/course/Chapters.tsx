@@ -39,7 +39,7 @@ export function Chapters({ chapters, shownChapters }: Props) {
               ))}
             </span>
             <small id={`chapter-${id}`}>
-              <LessonCount progress={progress} isShort />
+              <LessonCount progress={progress} />
             </small>
           </li>
         );

@@ -14,6 +14,7 @@ import { formatGroupedNumber } from '../../player/narration';
 import { createWorker } from '../../player/workerPlayer';
 import { FIND_LIMITS } from '../../scenario/schema';
 import { parseScenario } from '../../scenario/yaml';
+import { withoutHomeRun } from '../../store/homePictures';
 import { changeView } from '../../store/store';
 import { exportRunAsYaml } from '../share/runAsFile';
 import { FindOptionFields } from './FindOptionFields';
@@ -113,7 +114,8 @@ function FindForm({ findStore }: { readonly findStore: StoreApi<FindState> }) {
   const values = useStore(findStore, (state) => state.values);
   const hasActiveFind = useStore(findStore, ({ activeFind }) => activeFind !== null);
   const usesCurrentScenario =
-    useOrreryState(({ run }) => run !== null) && searchesCurrentScenario(values);
+    useOrreryState((state) => withoutHomeRun(state).run !== null) &&
+    searchesCurrentScenario(values);
   const currentDocument = useCurrentDocument(usesCurrentScenario);
   const document =
     usesCurrentScenario && typeof currentDocument === 'object' ? currentDocument : null;

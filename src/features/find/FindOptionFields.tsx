@@ -8,6 +8,7 @@ import { useOrreryState } from '../../hooks/useOrrery';
 import { RULE_TEXTS } from '../../i18n/ruleTexts';
 import { formatGroupedNumber } from '../../player/narration';
 import { FAULT_KINDS, OPTIONAL_RAFT_RULES } from '../../scenario/schema';
+import { withoutHomeRun } from '../../store/homePictures';
 import type { FindFormValues, ParsedFindForm } from './findForm';
 import { findTexts } from './findTexts';
 import { CODE_INPUT_PROPS } from './GoalSentence';
@@ -24,7 +25,9 @@ interface Props {
  */
 export function FindOptionFields({ values, parsedForm, usesCurrentScenario, onChange }: Props) {
   const lang = useOrreryState(({ view }) => view.lang);
-  const actionCount = useOrreryState(({ run }) => run?.input.actions.length ?? null);
+  const actionCount = useOrreryState(
+    (state) => withoutHomeRun(state).run?.input.actions.length ?? null,
+  );
   const labels = findTexts[lang];
   const { defaults, request } = parsedForm;
   const {

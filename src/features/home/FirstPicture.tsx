@@ -29,7 +29,7 @@ export function FirstPicture({ live, onDrawn, onReplaced }: Props) {
   useLayoutEffect(() => {
     if (box.current !== null && markup.data !== undefined) box.current.innerHTML = markup.data;
   }, [box, markup.data]);
-  useLayoutEffect(() => {
+  useEffect(() => {
     if (box.current === null || live.current === null) return;
     return handOverTouches(box.current, live.current, onReplaced);
   }, [box, live, onReplaced]);

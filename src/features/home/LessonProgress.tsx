@@ -5,12 +5,9 @@ interface Props {
   readonly progress: Progress;
 }
 
-export function LessonCount({
-  progress: { done, count },
-  isShort,
-}: Props & { readonly isShort: boolean }) {
+export function LessonCount({ progress: { done, count } }: Props) {
   const translate = useHomeTranslate();
   if (done === count) return translate('path.done');
-  if (done > 0) return translate(isShort ? 'path.someShort' : 'path.some', { done, count });
+  if (done > 0) return translate('path.some', { done, count });
   return translate(count === 1 ? 'path.one' : 'path.lessons', { count });
 }

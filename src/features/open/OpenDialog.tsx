@@ -11,6 +11,7 @@ import { createSizeProblem } from '../../scenario/sizeProblem';
 import type { Problem } from '../../scenario/types';
 import { parseScenario } from '../../scenario/yaml';
 import { BUILDER_PAGE, PENDING_PAGE } from '../../store/appLocation';
+import { withoutHomeRun } from '../../store/homePictures';
 import { changeView, type Store } from '../../store/store';
 import type { IncomingInput } from '../../store/view';
 import { canPickFolder } from '../files/folderPicker';
@@ -83,7 +84,7 @@ function isOneText({ name, files = [], largeFile }: IncomingInput): boolean {
 }
 
 function isOnKube(store: Store): boolean {
-  const { run, place } = store.getState();
+  const { run, place } = withoutHomeRun(store.getState());
   return (
     (run?.input.scenario.cluster.kube != null && ['stage', 'lesson'].includes(place.page)) ||
     ['lab', 'exam'].includes(place.page) ||

@@ -11,6 +11,7 @@ import { type KeyboardEvent, useLayoutEffect, useMemo, useRef, useState } from '
 import { Modal } from '../../components/Modal';
 import { useCatalogEntries } from '../../hooks/useCatalogEntries';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { withoutHomeRun } from '../../store/homePictures';
 import { changeView, select } from '../../store/store';
 import { getSecondLang } from '../../store/view';
 import { withSummaries } from '../catalog/exampleSummaries';
@@ -80,7 +81,7 @@ function PaletteSearch({ onClose, onPick }: Props) {
   const labels = paletteTexts[lang];
   const [query, setQuery] = useState('');
   // Snapshot the state on open, so that the list does not change while the user chooses.
-  const [state] = useState(() => store.getState());
+  const [state] = useState(() => withoutHomeRun(store.getState()));
   const isExplore = state.place.page === 'stage';
   const catalog = useCatalogEntries();
   const { lessons } = useDigests();

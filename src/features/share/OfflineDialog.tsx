@@ -7,6 +7,7 @@ import { saveFile } from '../../components/saveFile';
 import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatLink } from '../../protocols/link/link';
+import { withoutHomeRun } from '../../store/homePictures';
 import type { Session } from '../../store/services/session';
 import { changeView, type State } from '../../store/store';
 import { buildLink } from '../links/addressBar';
@@ -84,7 +85,8 @@ function OfflineOptions() {
   );
 }
 
-function selectScenario({ place, run }: State) {
+function selectScenario(state: State) {
+  const { place, run } = withoutHomeRun(state);
   // A live run exists only on its server.
   return 'route' in place && place.route.kind !== 'live' ? run?.input.scenario : undefined;
 }

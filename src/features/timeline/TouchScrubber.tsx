@@ -19,8 +19,13 @@ export function TouchScrubber() {
   const [furthest, setFurthest] = useState({ actions, at });
   if (furthest.actions !== actions || at > furthest.at) setFurthest({ actions, at });
   const stop = Math.max(furthest.at, actions.at(-1)?.at ?? 0);
-  const busyTimes = useMemo(() => [...new Set(actions.map((action) => action.at))], [actions]);
-  const bookmarks = useMemo(() => busyTimes.map((time) => ({ at: time })), [busyTimes]);
+  // An election of 50 ms gets as much of the line as it has captions.
+  const captions = useOrreryState((state) => state.captions.list);
+  const busyTimes = useMemo(() => captions.map((caption) => caption.at), [captions]);
+  const bookmarks = useMemo(
+    () => actions.filter((action, i) => action.at !== actions[i - 1]?.at),
+    [actions],
+  );
   const [box, size] = useSize<HTMLDivElement>();
   return (
     <div className="tl-line" ref={box}>

@@ -92,7 +92,9 @@ function PanelFrame({ name, ...props }: Omit<NamedPanelProps, 'size'>) {
       <div
         ref={panel?.isScrollable ? null : ref}
         className="panel-space"
-        style={panel?.isScrollable || fitsAnyBox ? undefined : { minHeight: panel?.minSize.height }}
+        style={
+          panel?.isScrollable ? undefined : { minHeight: fitsAnyBox ? 0 : panel?.minSize.height }
+        }
         data-panel={name}
         data-foot={name === 'logs' ? 'raft' : undefined}
         data-side={side}

@@ -13,6 +13,7 @@ import { useSize } from '../../hooks/useSize';
 import { useTranslate } from '../../hooks/useTexts';
 import type { LayoutVariant } from '../../scenario/panel';
 import { hasTries, isDockClosed } from '../../store/actionSelectors';
+import { showsCaptions } from '../../store/captions';
 import {
   closeCharts,
   getStagePanel,
@@ -43,6 +44,7 @@ const BranchChip = lazyComponent(() => import('../actions/BranchChip'));
 const UndoButton = lazyComponent(async () => ({
   default: (await import('../actions/BranchChip')).UndoButton,
 }));
+const LatestCommand = lazyComponent(() => import('./LatestCommand'));
 const FollowView = lazyComponent(() => import('../follow/FollowView'));
 const CompareView = lazyComponent(() => import('./CompareView'));
 const ProblemCount = lazyComponent(() => import('../why/ProblemCount'));
@@ -204,7 +206,15 @@ export function Workspace(props: WorkspaceProps) {
               {isReady && !showsTries && (
                 <StepPlayingTransport
                   isLow={height < MIN_USERS_BAND_HEIGHT}
-                  branch={!compact && !labRules && <BranchChip />}
+                  branch={
+                    !compact &&
+                    !labRules && (
+                      <>
+                        <TouchCommand />
+                        <BranchChip />
+                      </>
+                    )
+                  }
                   undo={!compact && <UndoButton fallback={<i className="quiet" />} />}
                 />
               )}
@@ -260,6 +270,11 @@ function StageNotices({ children }: { readonly children: ReactNode }) {
       {hasRunNotice && <RunNotices />}
     </div>
   );
+}
+
+/** A typed command is in the terminal already. */
+function TouchCommand() {
+  return useOrreryState(showsCaptions) && <LatestCommand hasDock />;
 }
 
 function BackToMap() {

@@ -1,11 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import { act } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { LEVEL_IDS } from '../../../../src/features/catalog/levelIds';
 import CoursePage from '../../../../src/features/course/CoursePage';
-import { Home } from '../../../../src/features/home/Home';
-import { updatePlayedTalk } from '../../../../src/features/talk/playedTalks';
 import { OrreryContext } from '../../../../src/hooks/useOrrery';
 import type { CatalogEntry } from '../../../../src/store/services/library';
 import { WAIT_OPTIONS } from '../../../support/mountApp';
@@ -31,15 +27,12 @@ afterEach(() => {
   localStorage.clear();
 });
 
-async function show(
-  list: () => Promise<readonly CatalogEntry[]>,
-  Page = CoursePage,
-): Promise<void> {
+async function show(list: () => Promise<readonly CatalogEntry[]>): Promise<void> {
   const library = { ...app.library, list };
   await act(async () =>
     root.render(
       <OrreryContext value={{ ...app, library }}>
-        <Page />
+        <CoursePage />
       </OrreryContext>,
     ),
   );
@@ -81,23 +74,4 @@ test('a list that failed to load can be retried', async () => {
   await press('Try again');
   expect(container.querySelector('[role="alert"]')).toBeNull();
   expect(container.querySelectorAll('.path-stop')).toHaveLength(1);
-});
-
-test.each([
-  [null, 'Start', undefined],
-  [{ chapter: 2 }, 'Continue', '#/talk/first-hour/3'],
-  [{ chapter: 5, isFinished: true }, 'See what you found', undefined],
-])('with the progress %j, the first hour offers "%s"', async (progress, label, currentPart) => {
-  if (progress !== null) updatePlayedTalk('first-hour', progress);
-  await show(() => app.library.list(), Home);
-  expect(container.querySelector('.home-start')?.textContent).toContain(label);
-  const current = container.querySelector('.hour-card [aria-current]');
-  expect(current?.getAttribute('href')).toBe(currentPart);
-});
-
-test('the file names that the home page counts as levels are those of the levels', () => {
-  const levels = readdirSync('public/labs')
-    .filter((file) => /^ +takeover:/m.test(readFileSync(`public/labs/${file}`, 'utf8')))
-    .map((file) => file.replace('.yaml', ''));
-  expect(LEVEL_IDS.toSorted()).toEqual(levels.toSorted());
 });

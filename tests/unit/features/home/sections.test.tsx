@@ -1,16 +1,12 @@
 // @vitest-environment happy-dom
 
 import { afterEach, describe, expect, test } from 'vitest';
-import { buildHomeChapters } from '../../../../src/features/catalog/homeChapters';
 import { LESSON_PATH } from '../../../../src/features/catalog/lessonPath';
-import { LEVEL_IDS } from '../../../../src/features/catalog/levelIds';
 import { loadStoredRevisions } from '../../../../src/features/catalog/storedRevisions';
 import CoursePage from '../../../../src/features/course/CoursePage';
 import { courseTexts } from '../../../../src/features/course/courseTexts';
-import { Doors } from '../../../../src/features/home/Doors';
 import InstructorsPage from '../../../../src/features/instructors/InstructorsPage';
 import { ReferenceSheet } from '../../../../src/features/review/ReferenceSheet';
-import { updateWork } from '../../../../src/features/saved-work/savedWork';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
 import type { CatalogEntry } from '../../../../src/store/services/library';
 import { createOrreryStore, type State } from '../../../../src/store/store';
@@ -80,20 +76,6 @@ describe('the course page', () => {
   });
 });
 
-test("the home page's cards give the course's length, the next lesson and the solved levels", () => {
-  const [solved = '', started = ''] = LEVEL_IDS;
-  updateWork(solved, 1, { isSolved: true });
-  updateWork(started, 1, { hints: 1 });
-  const { listTexts } = renderAlone(<Doors chapters={buildHomeChapters(ENTRIES)} />, {
-    store: createStoreAfter(1),
-  });
-  expect(listTexts('a[href="#/course"] + p')).toEqual(['2 chapters, about 2 hours']);
-  expect(listTexts('a[href="#/s/replicas-heal"]')).toEqual(['Continue: Replicas']);
-  expect(listTexts('a[href="#/levels"] ~ .door-more')).toEqual([
-    `1 of ${LEVEL_IDS.length} levels solved`,
-  ]);
-});
-
 test("the instructors' page leads to each tool, and opens the two dialogs", async () => {
   const { container, store, listTexts } = renderAlone(<InstructorsPage />);
   const links = [...container.querySelectorAll('main a')].map((link) => [
@@ -110,7 +92,6 @@ test("the instructors' page leads to each tool, and opens the two dialogs", asyn
     'Write a lab': '#/write-a-lab',
     'Build a cluster': '#/build',
   });
-  expect(listTexts('.door-more')).toEqual([]);
   await press('Teach offline…');
   expect(store.getState().view).toMatchObject({ offlineOpen: true, incoming: null });
   await press('Open your handout…');
