@@ -5,6 +5,7 @@ import type { Action } from '../actions/registry';
 import { getActionDefinition } from '../actions/registry';
 import { VIEWER_CLIENT } from '../sim/client/types';
 import { listHostNames, listProcessNames } from '../sim/cluster/entityNames';
+import { resolveGroupNames } from '../sim/cluster/groupNames';
 import type { ConsistencySpec } from '../sim/consistency/types';
 import { validateCtlCommand } from '../sim/etcd/ctl/parseCtl';
 import { getAddedMembers } from '../sim/etcd/metadata';
@@ -156,7 +157,8 @@ export function getKnownNames(cluster: ClusterSpec, actions: readonly Action[]):
 /** Checks an action's requirement, its arguments and the names that it refers to. */
 export function checkAction(action: Action, known: KnownNames, path: DocumentPath): Finding[] {
   // The actions for the other replicas differ only in their node.
-  const [resolved] = resolveManagedNames(action, known.kube?.controlPlane);
+  const [single = action] = resolveGroupNames(action, () => known);
+  const [resolved] = resolveManagedNames(single, known.kube?.controlPlane);
   return checkResolvedAction(resolved as Action, known, path);
 }
 

@@ -9,6 +9,7 @@ import {
 import { getShortName } from '../inspection/explanation';
 import { sumBy } from '../kernel/lists';
 import type { SimEvent } from '../kernel/types';
+import { findHeaviestClient } from './load/demands';
 import { countWaitingCopies } from './load/seating';
 import type { ApiServerState, ApiServerView } from './types';
 
@@ -50,7 +51,8 @@ const viewCache = new WeakMap<ApiServerState, ApiServerView>();
 export function buildApiServerView(id: string, state: ApiServerState): ApiServerView {
   const cached = viewCache.get(state);
   if (cached !== undefined) return cached;
-  const { name, status, cache, etcd, inFlight } = state;
+  const { name, status, cache, etcd, inFlight, load } = state;
+  const heaviest = load && findHeaviestClient(load, load.updatedAt);
   const view: ApiServerView = {
     kind: 'apiserver',
     id,
@@ -73,6 +75,7 @@ export function buildApiServerView(id: string, state: ApiServerState): ApiServer
         ),
       };
     }),
+    ...(heaviest && { heaviestClient: { client: heaviest.client, pod: heaviest.pod } }),
     endpoint: getShortName(etcd.endpoints[etcd.at] ?? ''),
     revision: cache.revision,
     requests: inFlight.map(({ request, stage, since }) => ({

@@ -564,6 +564,8 @@ export interface ApiServerView {
     readonly seated: number;
     readonly waiting: number;
   })[];
+  /** Who has lately cost more than half of the CPU time. `pod` is a key, or ''. */
+  readonly heaviestClient?: { readonly client: EntityId; readonly pod: string };
   /** Short name of the etcd member in use. */
   readonly endpoint: string;
   readonly revision: number;

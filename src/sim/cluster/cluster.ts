@@ -28,7 +28,14 @@ import type {
 } from './contract';
 import type { AnyAction, Dispatch } from './dispatch';
 import { getProcessKinds } from './entityNames';
-import { createActionContext, getEntityHost, getEntityKind, resolveAddress } from './hosts';
+import { resolveGroupNames } from './groupNames';
+import {
+  createActionContext,
+  getEntityHost,
+  getEntityKind,
+  getVisibleHosts,
+  resolveAddress,
+} from './hosts';
 import { findStartEngine } from './startEngine';
 
 /** Event limits for a run. Every lesson stays well below them, so exceeding one indicates a bug. */
@@ -72,9 +79,14 @@ export function createClusterSystem(
       // The cast is safe: only the script compiler posts bodies of type `action`.
       const { action } = body as ActionBody;
       const context = createActionContext(world, getProcessKinds(), modules, cluster.kube?.zones);
-      return resolveManagedNames(action, cluster.kube?.controlPlane).flatMap((resolved) =>
-        dispatch(resolved, context),
-      );
+      const getNames = () => {
+        const visible = getVisibleHosts(world, { modules, cluster }).names;
+        const members = visible.filter((name) => context.has(`etcd/${name}`));
+        return { hosts: context.getHosts(), members, kube: cluster.kube };
+      };
+      return resolveGroupNames(action, getNames)
+        .flatMap((single) => resolveManagedNames(single, cluster.kube?.controlPlane))
+        .flatMap((resolved) => dispatch(resolved, context));
     },
     resolveAddress,
     script,

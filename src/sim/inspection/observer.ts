@@ -21,7 +21,8 @@ export function observeWorld(
   const context = { world, at, getEvent, runContext };
   for (const componentModule of new Set(Object.values(runContext.modules))) {
     // The cast is safe: `ViewObject` covers every kind of object that a component shows.
-    for (const [key, object] of componentModule.view(context)) view.set(key, object as ViewObject);
+    for (const [key, object] of componentModule.view(context))
+      view.set(key, markRestart(world, object as ViewObject));
   }
   if (drawsMessages(runContext))
     for (const message of [
@@ -30,6 +31,13 @@ export function observeWorld(
     ])
       view.set(message.id, message);
   return view;
+}
+
+/** A process that has exited by itself waits for a timer. One that a user has stopped does not. */
+function markRestart(world: ClusterWorld, view: ViewObject): ViewObject & { willRestart?: true } {
+  if (!('status' in view && 'id' in view) || view.status !== 'stopped') return view;
+  const hasTimer = world.entities.get(view.id)?.timers.get('restart') !== undefined;
+  return hasTimer ? { ...view, willRestart: true } : view;
 }
 
 /**

@@ -12,7 +12,8 @@ import { createPodShape, POD_STATE_ICONS } from '../../viz/kit/pod';
 import { createTagMark, measureTag, type TagItem } from '../../viz/kit/tag';
 import { assignLayer, fitMarkText, type Mark } from '../../viz/marks';
 import { measureText } from '../../viz/text';
-import { layoutPods, listNodeTags } from '../map/layoutNode';
+import { listNodeTags } from '../map/layoutNode';
+import { layoutPods } from '../map/layoutPods';
 import type { MapContext } from '../map/mapContext';
 import {
   COMPONENT_TONES,

@@ -11,14 +11,16 @@ import { createStepMark } from '../../viz/kit/step';
 import { createTagMark, measureTag } from '../../viz/kit/tag';
 import { assignLayer, fitMarkText, type Mark, markText } from '../../viz/marks';
 import { measureText } from '../../viz/text';
-import { layoutPods } from '../map/layoutNode';
+import { layoutDeleteHandles } from '../map/layoutHandles';
 import { layoutNodes } from '../map/layoutNodes';
+import { layoutPods } from '../map/layoutPods';
 import { pickSteps } from '../map/layoutSteps';
 import type { MapOptions } from '../map/mapContext';
 import type { MapModel } from '../map/mapModel';
 import { mapTexts } from '../map/mapTexts';
 import { layoutCertificates } from './layoutCertificates';
 import { layoutMachine, layoutSlot, type MachinesContext } from './layoutMachine';
+import { layoutMachineHandles } from './layoutMachineHandles';
 import { layoutMachineWires } from './layoutMachineWires';
 import { computeMachinesGeometry, type MachinesGeometry } from './machinesGeometry';
 import { COMPONENT_TONES, type MachinesModel } from './machinesModel';
@@ -52,6 +54,11 @@ export function layoutMachines(
     ...parts,
     ...layoutMachineWires(context, geometry, parts),
     ...layoutSshTag(context, parts),
+    ...layoutMachineHandles(context, parts),
+    ...layoutDeleteHandles(
+      context,
+      parts.filter(({ layer }) => layer !== 'pods'),
+    ),
   ];
   const marks = assignLayer('machines', addSteps(context, wired));
   return { ...size, marks: marks.filter(({ layer }) => layers?.has(layer) ?? true) };

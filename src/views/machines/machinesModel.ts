@@ -56,6 +56,7 @@ export interface ControlPlaneMachine {
   readonly folder: string;
   /** Null if a lab conceals them. */
   readonly files: MachineView['manifests'] | null;
+  readonly parked: MachineView['parked'];
   readonly certificates: MachineView['certificates'];
   readonly slots: readonly ComponentSlot[];
   /** The user's pods, static or not. */
@@ -184,6 +185,7 @@ function buildMachine(
     node,
     slots,
     certificates: view.certificates,
+    parked: view.parked,
     folder: view.staticPodPath && !isUnchecked('files') ? view.staticPodPath : DEFAULT_FOLDER,
     files: isUnchecked('files') ? null : view.manifests.toSorted((a, b) => getRank(a) - getRank(b)),
     otherPods: [...new Map([...node.pods, ...staticPods].map((pod) => [pod.id, pod])).values()],

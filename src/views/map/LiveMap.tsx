@@ -1,6 +1,7 @@
 /** The map of a run that plays: a drawing of what stands still, and an overlay of what moves. */
 
-import { memo, useMemo, useRef } from 'react';
+import { memo, useContext, useMemo, useRef } from 'react';
+import { CaptionContext } from '../../hooks/captionContext';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
 import { MAP_PART_NAMES, type Size } from '../../scenario/panel';
@@ -8,11 +9,13 @@ import { Drawing, Overlay } from '../../viz/Drawing';
 import { drawMarks, isEqual } from '../../viz/drawMarks';
 import { highlightMarks, type Mark } from '../../viz/marks';
 import { layoutMap, type MapLayout } from './layoutMap';
-import { layoutMotion, listTravelingPods } from './layoutMotion';
+import { layoutAllUsers, layoutMotion, listTravelingPods } from './layoutMotion';
 import { isUnfolding } from './layoutSteps';
 import { getMaxMapScale, isTallMap } from './mapGeometry';
 import { MAP_COMPONENTS, type MapModel } from './mapModel';
 import { mapTexts } from './mapTexts';
+import { fitPlainMap } from './plainGeometry';
+import { useCaptionMarks } from './useCaptionMarks';
 import { useChainLayer } from './useChainLayer';
 import { useMapSteps } from './useMapSteps';
 
@@ -30,12 +33,14 @@ const CANVASES = {
 } as const;
 /** During playback, a pod takes this long to reach its node, in real microseconds. */
 const TRAVEL_MICROS = 400_000;
+/** Above this many simulated seconds per second, the eye cannot follow a user's request. */
+const MAX_FOLLOWED_SPEED = 5;
 const API_CLIENTS = ['controller-manager', 'scheduler', 'cloud-controller-manager'];
 
 const StillDrawing = memo(Drawing<MapLayout>);
 
 export function LiveMap(props: LiveMapProps) {
-  const { instant, model, canOpen, selection, differingIds, onSelect } = props;
+  const { instant, model, selection, differingIds, onSelect } = props;
   const { labRules } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const reducedMotion = useOrreryState(({ view }) => view.reducedMotion);
@@ -44,8 +49,21 @@ export function LiveMap(props: LiveMapProps) {
   );
   const steps = useMapSteps(props.side);
   const addChain = useChainLayer(props.side);
-  const clock = { now: instant.at, travelMicros: TRAVEL_MICROS * (rate || 0.1), reducedMotion };
-  const { scale, canvas } = fitMap(props.size, props.variant === 'projector');
+  const caption = useContext(CaptionContext);
+  const isFast = useOrreryState(({ view, playback }) => {
+    const speed = caption?.caption.speed ?? view.rate;
+    return playback.state === 'playing' && typeof speed === 'number' && speed > MAX_FOLLOWED_SPEED;
+  });
+  const travelMicros = TRAVEL_MICROS * (rate || 0.1);
+  const clock = { now: instant.at, travelMicros, reducedMotion, isFast, caption };
+  const isPlain = useOrreryState(({ run }) => run?.input.scenario.tries !== undefined);
+  const canOpen = props.canOpen && !isPlain;
+  const awaitedServices = useAwaitedServices();
+  const selectedWorkload = model.workloads?.find(({ id }) => id === selection)?.id;
+  const { scale, canvas } = (isPlain ? fitPlainMap : fitMap)(
+    props.size,
+    props.variant === 'projector',
+  );
   // If repairing a component could solve a lab, the student has to find out which has stopped.
   const concealed = MAP_COMPONENTS.filter((target) => {
     const restart = { do: 'restart', target };
@@ -59,24 +77,25 @@ export function LiveMap(props: LiveMapProps) {
   });
   const followsClock = rate > 0 && !isUnfolding({ steps });
   const { traveling, ...shown } = useStaggeredUpdates(
-    { ...model, traveling: followsClock ? listTravelingPods(model, clock) : [] },
-    followsClock && rate === 1 && !reducedMotion,
+    { ...model, traveling: followsClock || caption ? listTravelingPods(model, clock) : [] },
+    followsClock && rate === 1 && !reducedMotion && !isPlain && caption === null,
   );
   const input = useEqualValue<Parameters<typeof layoutMap>>([
-    { ...shown, messages: [], latestRequests: [] },
+    { ...shown, messages: [], latestRequests: [], userRequests: {} },
     canvas,
-    { lang, canOpen, steps, concealed, traveling },
+    { lang, canOpen, steps, concealed, traveling, isPlain, awaitedServices, selectedWorkload },
   ]);
   const layout = useMemo(() => layoutMap(...input), [input]);
+  const captioned = useCaptionMarks(layout, caption?.caption);
   const still = useMemo(
     () => ({
       ...layout,
       marks: markDifferences(
-        addChain?.(layout.marks, layout) ?? highlightMarks(layout.marks, selection),
+        addChain?.(layout.marks, layout) ?? highlightMarks(captioned, selection),
         differingIds,
       ),
     }),
-    [layout, selection, differingIds, addChain],
+    [layout, captioned, selection, differingIds, addChain],
   );
   return (
     <div className="map-layers">
@@ -90,11 +109,28 @@ export function LiveMap(props: LiveMapProps) {
       />
       <Overlay
         className="map-overlay"
-        marks={{ ...canvas, marks: addChain ? [] : layoutMotion(layout, model, clock) }}
+        marks={{
+          ...canvas,
+          marks: addChain
+            ? layoutAllUsers(layout, model, clock)
+            : layoutMotion(layout, model, clock),
+        }}
         scale={scale}
         onSelect={onSelect}
       />
     </div>
+  );
+}
+
+/** The Services to which the run sends users at any time, so that their arrival moves nothing. */
+function useAwaitedServices(): string[] {
+  const input = useOrreryState(({ run }) => run?.input);
+  return useMemo(
+    () =>
+      [...(input?.scenario.timeline ?? []), ...(input?.actions ?? [])].flatMap(({ action }) =>
+        action?.do === 'traffic' ? `service/${action.namespace}/${action.service}` : [],
+      ),
+    [input],
   );
 }
 

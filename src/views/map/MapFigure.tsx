@@ -1,16 +1,18 @@
 /** The map as a lesson's figure, which shows only the layers of the current step. */
 
 import './map.css';
-import { useMemo } from 'react';
+import { useContext, useMemo } from 'react';
+import { CaptionContext } from '../../hooks/captionContext';
 import type { FigureProps } from '../../hooks/viewProps';
 import { placeOnStage } from '../../viz/arrange';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
 import { buildMapModel } from './buildMapModel';
 import { layoutMap } from './layoutMap';
-import { layoutMotion } from './layoutMotion';
+import { layoutMotion, listTravelingPods } from './layoutMotion';
 import { getMaxMapScale } from './mapGeometry';
 import { mapTexts } from './mapTexts';
+import { useCaptionMarks } from './useCaptionMarks';
 
 /** The smallest canvas on which every card has its miniature, and the largest font size over 12. */
 const CANVAS = { width: 900, height: 400, maxScale: 1.6 };
@@ -45,9 +47,12 @@ export default function MapFigure(props: FigureProps) {
       ? model.nodes.toSorted((a, b) => b.pods.length - a.pods.length).slice(0, 2)
       : model.nodes;
   const shown = model.nodes.filter((node) => nodes.includes(node));
-  const layout = layoutMap({ ...model, nodes: shown }, canvas, { lang, layers: show });
-  const clock = { now: instant.at, travelMicros: 1, reducedMotion };
-  const marks = [...layout.marks, ...layoutMotion(layout, model, clock)];
+  const caption = useContext(CaptionContext);
+  const clock = { now: instant.at, travelMicros: 1, reducedMotion, caption };
+  const traveling = caption ? listTravelingPods(model, clock) : [];
+  const layout = layoutMap({ ...model, nodes: shown }, canvas, { lang, layers: show, traveling });
+  const still = useCaptionMarks(layout, caption?.caption);
+  const marks = [...still, ...layoutMotion(layout, model, clock)];
   return (
     <div className="map">
       <Drawing

@@ -13,6 +13,8 @@ import type { SchedulerView } from '../../sim/scheduler/types';
 import { findLeader } from '../../store/selectors';
 import { getPodState } from '../../viz/kit/describePods';
 import type { MemberRole } from '../../viz/kit/member';
+import { findAskedReplicas, findPower } from './buildControls';
+import { buildFlood } from './buildFlood';
 import { buildMessages, findWire, type NameLookup, parseWrite } from './buildMessages';
 import { buildNodes, indexPods, type PodIndex } from './buildNodes';
 import { buildServices } from './buildServices';
@@ -21,6 +23,7 @@ import type {
   ApiStage,
   MapApiServer,
   MapCloudManager,
+  MapComponent,
   MapController,
   MapEtcd,
   MapInstance,
@@ -36,6 +39,7 @@ type ListViews = <K extends ViewObject['kind']>(kind: K) => readonly ViewOfKind<
 type Named = { readonly name: string };
 type GetLink = (name: string, peers?: readonly Named[]) => MapLink;
 
+const SCALABLE_KINDS = ['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController'];
 const MAX_QUEUED_PODS = 12;
 const podIndexes = new WeakMap<MapModel, PodIndex>();
 
@@ -100,6 +104,10 @@ export function buildMapModel(
       },
       old,
     );
+  const withPower = <T extends MapProcess>(component: MapComponent, process: T): T => ({
+    ...process,
+    power: findPower(component, process, list('machine')),
+  });
   const model: MapModel = {
     kubectl: {
       id: kubectl?.id ?? 'kubectl/kubectl',
@@ -109,13 +117,19 @@ export function buildMapModel(
       link: getLink('kubectl'),
     },
     'controller-manager': {
-      ...withStart(buildManager(list('controllers'), getLink)),
+      ...withPower('controller-manager', withStart(buildManager(list('controllers'), getLink))),
       workload: topLevel.find(({ wanted, ready }) => wanted !== ready) ?? topLevel[0] ?? null,
     },
-    scheduler: withStart(buildScheduler(list('scheduler'), pods, getLink)),
-    apiserver: withStart(buildApiServer(list, names, (name) => getLink(name, liveMembers))),
+    scheduler: withPower('scheduler', withStart(buildScheduler(list('scheduler'), pods, getLink))),
+    apiserver: {
+      ...withPower(
+        'apiserver',
+        withStart(buildApiServer(list, names, (name) => getLink(name, liveMembers))),
+      ),
+      flood: buildFlood(list('apiserver'), pods),
+    },
     'cloud-controller-manager': {
-      ...buildManager(list('cloud'), getLink),
+      ...withPower('cloud-controller-manager', buildManager(list('cloud'), getLink)),
       ...(planeNames.length > 0 && {
         isBeforeStart:
           list('provider')[0]?.calls.every(({ from }) => !from.startsWith('cloud/')) === true,
@@ -123,7 +137,7 @@ export function buildMapModel(
       provider: buildProvider(list('provider')[0], getLink('cloud', list('cloud'))),
     },
     etcd: {
-      ...withStart(buildEtcd(list, workloads, pods, getLink, neverStarted)),
+      ...withPower('etcd', withStart(buildEtcd(list, workloads, pods, getLink, neverStarted))),
       // In a lab, a key from the setup would point at the fault.
       ...((wasEmpty || hasChanged || !leader?.storedKey?.startsWith('/registry/')) && {
         storedKey: leader?.storedKey,
@@ -210,7 +224,7 @@ function getLinkId(host: string, peers: readonly Named[]): string {
 }
 
 type ProcessView = Pick<MapInstance, 'id' | 'name' | 'status'> &
-  Partial<Pick<MapInstance, 'isLeading' | 'isCutOff'>>;
+  Partial<Pick<MapInstance, 'isLeading' | 'isCutOff' | 'willRestart'>>;
 
 function pickActive<T extends ProcessView>(views: readonly T[]): T | undefined {
   const running = views.filter(({ status }) => status === 'running');
@@ -226,8 +240,9 @@ function pickActive<T extends ProcessView>(views: readonly T[]): T | undefined {
 }
 
 function buildProcess(views: readonly ProcessView[], getLink: GetLink): MapProcess {
-  const instances = views.map(({ id, name, status, isLeading = false }) => ({
+  const instances = views.map(({ id, name, status, isLeading = false, willRestart }) => ({
     id,
+    ...(willRestart && { willRestart }),
     name: getProcessHost(name),
     status,
     isLeading: isLeading && status === 'running',
@@ -282,6 +297,10 @@ function listWorkloads(list: ListViews): (MapWorkload & { readonly owner: string
     owner,
     wanted,
     ready,
+    ...(owner === '' &&
+      SCALABLE_KINDS.includes(type) && {
+        asked: findAskedReplicas(id, list('kubectl')[0]?.commands ?? []) ?? wanted,
+      }),
   }));
 }
 

@@ -7,23 +7,24 @@ import type { MapModel, MapRequest, MapService } from './mapModel';
 
 /** A Service is in use if its last request is at most this much older than the newest of all. */
 const IN_USE_MICROS = 1_500_000;
+const UNREACHED_REASONS = ['hostOff', 'cut', 'noRoute', 'notForwarding'];
 
 /** The Services in use come first, then the others that have had requests. */
 export function buildServices(
   listed: readonly ListedObjectView[],
   traffic: TrafficView | undefined,
   pods: PodIndex,
-): Pick<MapModel, 'services' | 'latestRequests'> {
+): Pick<MapModel, 'services' | 'latestRequests' | 'usedServices' | 'userRequests'> {
   const services = listed
     .filter(({ type, gist }) => type === 'Service' && gist !== 'ExternalName')
     .map(({ id, name, namespace, endpoints = [] }): MapService => {
-      const { requests } = traffic?.services[`${namespace}/${name}`] ?? {};
+      const request = traffic?.services[`${namespace}/${name}`]?.requests.findLast(isSingle);
       return {
         id,
         name,
         endpoints: endpoints.flatMap((pod) => pods.byId.get(pod) ?? []),
         endpointCount: endpoints.length,
-        ...(requests && { requests: requests.map(toMapRequest) }),
+        ...(request && { request: toMapRequest(request) }),
       };
     });
   if (traffic === undefined) return { services };
@@ -31,14 +32,40 @@ export function buildServices(
   const hasUsers = Object.keys(traffic.loads).length > 0;
   const latest = Object.entries(traffic.services)
     .filter(([key]) => !(hasUsers && key === 'default/kubernetes'))
-    .flatMap(([, { requests }]) => requests.slice(-1));
+    .flatMap(([, { requests }]) => requests.findLast(isSingle) ?? []);
   const newest = Math.max(...latest.map(({ sentAt }) => sentAt));
   const getRank = (service: MapService) => {
-    const last = service.requests?.at(-1);
+    const last = service.request;
     return last === undefined ? 2 : Number(newest - last.sentAt > IN_USE_MICROS);
   };
   services.sort((a, b) => getRank(a) - getRank(b));
-  return { services, latestRequests: latest.map(toMapRequest) };
+  return { services, latestRequests: latest.map(toMapRequest), ...buildUsers(services, traffic) };
+}
+
+/** Whether a pod or the terminal sent the request, and not the users of a steady load. */
+function isSingle({ source }: RequestRecord): boolean {
+  return source !== 'load';
+}
+
+function buildUsers(
+  services: readonly MapService[],
+  traffic: TrafficView,
+): Pick<MapModel, 'usedServices' | 'userRequests'> {
+  const formerKeys = Object.keys(traffic.services).filter((key) => traffic.services[key]?.users);
+  const keys = [...new Set([...Object.keys(traffic.loads).sort(), ...formerKeys])].filter(Boolean);
+  const usedServices = keys.map((key): MapService => {
+    const id = `service/${key}`;
+    const missing = { id, name: key.split('/')[1] ?? key, endpoints: [], endpointCount: 0 };
+    return services.find((service) => service.id === id) ?? missing;
+  });
+  const entries = keys.map((key) => {
+    const records = traffic.services[key]?.requests.filter((record) => !isSingle(record)) ?? [];
+    return [
+      `service/${key}`,
+      { rate: traffic.loads[key]?.rate ?? 0, requests: records.map(toMapRequest) },
+    ];
+  });
+  return { usedServices, userRequests: Object.fromEntries(entries) };
 }
 
 function toMapRequest(record: RequestRecord): MapRequest {
@@ -52,6 +79,7 @@ function toMapRequest(record: RequestRecord): MapRequest {
     node: destination ? `kubelet/${destination.node}` : '',
     target: destination?.pod.split('/')[1] || address,
     outcome: result?.outcome ?? 'open',
+    isUnreached: UNREACHED_REASONS.includes(result?.reason ?? ''),
     status: result?.status ?? 0,
     sentAt,
     endedAt: result?.at ?? null,

@@ -6,6 +6,7 @@ import { describeStep } from '../../explain/command-steps/describeStep';
 import type { CommandStep, CommandStepComponent } from '../../explain/command-steps/types';
 import { getEntityComponent } from '../../explain/command-steps/work';
 import type { RequestStage } from '../../sim/apiserver/types';
+import { TRAFFIC_ID } from '../../sim/kube-proxy/types';
 import { parseComponentId } from '../../sim/node/topology';
 import { getPackedItem, type MatrixView } from '../../sim/scheduler/matrixView';
 import { type CommandPlayback, getStepState, getStepTone } from '../../store/commandSteps';
@@ -41,6 +42,7 @@ const SKIPPED_STAGES: Readonly<Record<string, readonly ApiStage[]>> = {
   sentDelete: ['validation'],
 };
 const DIRECT_KINDS = /^(action|filesChanged|poweredOff|unit(Started|Stopped)|messagesDropped)$/;
+const TRAFFIC_KINDS = /^(requestRouted|service(Recovers|Refuses|TimesOut))$/;
 const DAEMON_KINDS = /^daemon(Started|Stopped|Failed)$/;
 const MAX_RANKED_NODES = 6;
 
@@ -66,7 +68,9 @@ export function buildSteps(
     const { kind } = step.rows[0];
     const isOnMachine = step.opens.panel === 'machines';
     const card = isOnMachine ? findProgram(step) : isForEtcdctl ? 'etcd' : undefined;
-    const isDirect = DIRECT_KINDS.test(kind) || (DAEMON_KINDS.test(kind) && card === undefined);
+    const isTraffic = TRAFFIC_KINDS.test(kind) || step.entities.includes(TRAFFIC_ID);
+    const isDirect =
+      isTraffic || DIRECT_KINDS.test(kind) || (DAEMON_KINDS.test(kind) && card === undefined);
     return {
       id: `step/${i}`,
       number: i + 1,
@@ -77,6 +81,7 @@ export function buildSteps(
       isWork: step.kind === 'work',
       ...((isOnMachine || isForEtcdctl || isDirect) && { isOffWire: true }),
       ...(isDirect ? { isDirect } : card && { card }),
+      ...(isTraffic && { isTraffic }),
       actor: actor.name.replace(/^The (.)/, (_, first: string) => first.toUpperCase()),
       predicate: text.predicate,
       caption: text.label,

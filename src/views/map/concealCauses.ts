@@ -27,6 +27,13 @@ export function concealCauses(model: MapModel, transcript: string): MapModel {
   };
 }
 
+/** Who floods the API server is for the student to find, until the lab shows its solution. */
+export function concealFloodSenders(model: MapModel): MapModel {
+  const { apiserver } = model;
+  if (apiserver.flood === undefined) return model;
+  return { ...model, apiserver: { ...apiserver, flood: { ...apiserver.flood, senders: [] } } };
+}
+
 /** A command that stops, moves or edits what it names. */
 const CHANGING_COMMAND = /(^|[\s;&|'"])(mv|rm|cp|sed|tee|vim?|nano|p?kill|stop|disable|mask)\s/;
 

@@ -13,10 +13,18 @@ import { cloudManagerMiniature } from './cards/cloudManager';
 import { controllerManagerMiniature } from './cards/controllerManager';
 import { etcdMiniature } from './cards/etcd';
 import { schedulerMiniature } from './cards/scheduler';
+import { hasPowerButton } from './layoutHandles';
 import { layoutInstances } from './layoutInstances';
 import { layoutOutline } from './layoutOutline';
+import { layoutPlainCard } from './layoutPlainCard';
 import { emphasize, findReachedStep, listSteps } from './layoutSteps';
-import { type CardStatus, getLayer, type MapContext, type Miniature } from './mapContext';
+import {
+  type CardStatus,
+  getLayer,
+  type MapContext,
+  type Miniature,
+  POWER_SPACE,
+} from './mapContext';
 import type { MapComponent, MapProcess } from './mapModel';
 
 const MINIATURES: Readonly<Record<MapComponent, Miniature>> = {
@@ -47,6 +55,9 @@ function describeComponent(context: MapContext, component: MapComponent): CardSt
     };
   if (model.isBeforeStart || model[component].isBeforeStart)
     return { candidates: [texts.notStarted] };
+  if (model[component].power === 'restarting') return fail(...texts.restarting);
+  if (context.isPlain && model[component].power === 'off')
+    return fail(texts.stopped[component], texts.switchedOff, texts.off);
   const { trouble } = instances.find(({ id }) => id === active.id) ?? {};
   if (trouble && !active.isCutOff && !link.isCut) {
     const short = texts.troubles[trouble.id.split(':')[0] ?? ''] ?? [];
@@ -77,7 +88,13 @@ const markCache = new WeakMap<MapProcess, { key: string; marks: readonly Mark[] 
 
 export function layoutCard(context: MapContext, component: MapComponent, bounds: Area) {
   const { model, texts, traveling, layers, ...options } = context;
-  const key = JSON.stringify([bounds, options, layers && [...layers], model.podCount === 0]);
+  const key = JSON.stringify([
+    bounds,
+    options,
+    layers && [...layers],
+    model.podCount === 0,
+    model.scheduler.pending.length === 0,
+  ]);
   const cached = markCache.get(model[component]);
   if (cached?.key === key) return cached.marks;
   const marks = assignLayer(getLayer(component), computeMarks(context, component, bounds));
@@ -95,6 +112,7 @@ function computeMarks(context: MapContext, component: MapComponent, bounds: Area
   const place = component === 'apiserver' ? 'kubectl' : component;
   const step = findReachedStep(context, place);
   const status = describeComponent(context, component);
+  if (context.isPlain) return layoutPlainCard(context, component, bounds, status);
   const { isCompact, padding } = measureCard(bounds);
   const [left, width] = [bounds.x + padding, bounds.width - 2 * padding];
   const height = bounds.height - (bounds.width < freeFooterBelow ? FOOTER_HEIGHT : 0);
@@ -108,9 +126,13 @@ function computeMarks(context: MapContext, component: MapComponent, bounds: Area
   const headerHeight = job ? 44 : 30;
   const canOpen = context.canOpen === true && active !== null;
   const isDown = active?.status === 'stopped' && status.isFailure === true;
-  const hasIcon = canOpen && measureText(name, 12, 'strong') + 20 <= width;
+  const spareWidth = width + padding - 4 - measureText(name, isCompact ? 12 : 13, 'strong');
+  const hasButton =
+    hasPowerButton(context, component) && spareWidth >= POWER_SPACE + (isDown ? 20 : 0);
+  const iconInset = hasButton ? POWER_SPACE : 0;
+  const hasIcon = canOpen && spareWidth >= 20 + Math.max(iconInset, padding - 4);
   const nameWidth = measureText(name, isCompact ? 13 : 15, 'strong') + 14;
-  const headerWidth = width - nameWidth - (hasIcon || isDown ? ICON_WIDTH : 0);
+  const headerWidth = width - nameWidth - iconInset - (hasIcon || isDown ? ICON_WIDTH : 0);
   const header = area(left + nameWidth, bounds.y, headerWidth, 30);
   const instances = layoutInstances(context, component, header, job ? left : null);
   const card = createComponentMark(
@@ -120,6 +142,7 @@ function computeMarks(context: MapContext, component: MapComponent, bounds: Area
       tone: component,
       state: active === null ? 'absent' : isDown ? 'down' : 'running',
       canOpen: hasIcon,
+      iconInset,
       isCompact,
       // A fault that the user causes is also on kubectl's wire, but it is no request.
       isActive: step?.state === 'current' && (place !== 'kubectl' || step.request !== undefined),

@@ -73,10 +73,13 @@ export function layoutChain(
   lang: Lang,
 ): Mark[] {
   const anchors = findAnchors(marks, links);
+  const ownedPods = links.flatMap(({ subject }) => findPods(marks, subject));
   // Each branch of the chain ends in a link with an `origin`, such as the command that started the
   // problem. `findings` are all other links, which describe the state of the cluster.
   const findings = links.filter(({ origin }) => origin === undefined);
-  const subjectMarks = findings.flatMap(({ subject }) => findMark(marks, listKeys(subject)) ?? []);
+  const subjectMarks = findings.flatMap(
+    ({ subject }) => findMark(marks, listKeys(marks, subject)) ?? [],
+  );
   const outlined = new Set([
     ...anchors.filter((mark) => mark !== undefined),
     ...subjectMarks.filter(
@@ -84,11 +87,13 @@ export function layoutChain(
     ),
   ]);
   const findAllMarks = (subject = '') =>
-    listKeys(subject).flatMap((key) => findMark(marks, [key]) ?? []);
+    listKeys(marks, subject).flatMap((key) => findMark(marks, [key]) ?? []);
   const participants = findings
     .flatMap(({ subject, peer }) => [subject, peer])
     .flatMap((id) => findAllMarks(id));
-  const involved = [...outlined, ...participants].filter((mark) => !isControlPlaneFrame(mark));
+  const involved = [...outlined, ...participants, ...ownedPods].filter(
+    (mark) => !isControlPlaneFrame(mark),
+  );
   const mustStayVisible = [
     ...involved,
     ...links.flatMap(({ subject }) => findAllMarks(subject)),
@@ -99,7 +104,7 @@ export function layoutChain(
   const isInvolved = (mark: Mark) => involved.some((other) => isSameOrInside(mark, other));
   const background = removeCovered(marks, sheets).map((mark) => {
     if (outlined.has(mark)) return emphasize(mark);
-    return isInvolved(mark) || isControlPlaneFrame(mark)
+    return isInvolved(mark) || isControlPlaneFrame(mark) || mark.key.startsWith('flood')
       ? mark
       : { ...mark, opacity: FADED_OPACITY };
   });
@@ -125,7 +130,7 @@ function findMark(marks: readonly Mark[], keys: readonly string[]): Mark | undef
 function findAnchors(marks: readonly Mark[], links: readonly Link[]): (Mark | undefined)[] {
   const anchors: (Mark | undefined)[] = [];
   for (const link of links) {
-    const mark = findMark(marks, [...listWireKeys(link), ...listKeys(link.subject)]);
+    const mark = findMark(marks, [...listWireKeys(link), ...listKeys(marks, link.subject)]);
     const parentAnchor = link.parent === null ? undefined : anchors[link.parent];
     const sharesAnchor =
       link.origin !== undefined || mark === undefined || isControlPlaneFrame(mark);
@@ -148,7 +153,7 @@ function layoutChanges(
   const leaders: Mark[] = [];
   for (const [i, { change, parent }] of links.entries()) {
     if (!change) continue;
-    const configured = findMark(marks, listKeys(links[parent ?? i]?.subject ?? ''));
+    const configured = findMark(marks, listKeys(marks, links[parent ?? i]?.subject ?? ''));
     const taken = [...obstacles, ...sheetsByLink.values()];
     const sheet = layoutChange(change, i, configured, marks, taken, size);
     if (sheet === null) continue;
@@ -184,16 +189,29 @@ function layoutLeader(sheet: Mark, target: Area): Mark[] {
 }
 
 /** Returns the keys of the marks that can represent `subject`, in order of preference. */
-function listKeys(subject: string): string[] {
+function listKeys(marks: readonly Mark[], subject: string): string[] {
   const [kind = '', name] = subject.split('/');
   const component = findComponent(subject);
   if (component === 'etcd') return [subject, 'card etcd', 'control plane'];
   if (component) return [`card ${component}`, subject, 'control plane'];
   // The map has no separate mark for a control plane node, so fall back to the control plane frame.
   if (NODE_KINDS.includes(kind)) return [`kubelet/${name}`, 'control plane'];
-  if (name !== undefined && WORKLOAD_KINDS.includes(kind))
-    return [`listed ${subject}`, 'card controller-manager'];
-  return [subject];
+  if (name === undefined || !WORKLOAD_KINDS.includes(kind)) return [subject];
+  // Only a workload without any pod on the map is left to the controller that should create one.
+  const [pod] = findPods(marks, subject);
+  return [`listed ${subject}`, pod?.key ?? 'card controller-manager'];
+}
+
+/** What follows a workload's name in its pods': a template's hash, and random letters or an ordinal. */
+const POD_NAME_ENDING = /^([^aeiou-]{6,10}-)?([^aeiou-]{5}|\d+)$/;
+
+function findPods(marks: readonly Mark[], workload: string): Mark[] {
+  const [kind = '', namespace, name] = workload.split('/');
+  if (!WORKLOAD_KINDS.includes(kind)) return [];
+  const prefix = `pod/${namespace}/${name}-`;
+  return marks.filter(
+    ({ key }) => key.startsWith(prefix) && POD_NAME_ENDING.test(key.slice(prefix.length)),
+  );
 }
 
 /** Returns the key of the wire between a link's subject and its peer, or [] if the map has none. */

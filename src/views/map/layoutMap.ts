@@ -9,15 +9,21 @@ import { measureText } from '../../viz/text';
 import { layoutProvider } from './cards/cloudManager';
 import { listHeldPods } from './cards/scheduler';
 import { layoutCard, layoutCardOutline } from './layoutCards';
+import { layoutFlood } from './layoutFlood';
+import { dropCoveringScissors, layoutComponentHandles, layoutDeleteHandles } from './layoutHandles';
 import { layoutNodes, type NodesLayout } from './layoutNodes';
 import { layoutObjects } from './layoutObjects';
+import { layoutPendingPods } from './layoutPlainCard';
+import { layoutReplicas } from './layoutReplicas';
 import { layoutServices, measureServicesHeight } from './layoutServices';
 import { layoutSteps } from './layoutSteps';
+import { layoutUsers, pickUsedServices, type UsersPlace } from './layoutUsers';
 import { layoutWires } from './layoutWires';
 import { getLayer, type MapContext, type MapOptions } from './mapContext';
 import { computeMapGeometry, type MapGeometry } from './mapGeometry';
 import { MAP_COMPONENTS, type MapModel } from './mapModel';
 import { mapTexts } from './mapTexts';
+import { computePlainGeometry } from './plainGeometry';
 
 export interface MapLayout extends Size, MapGeometry, NodesLayout {
   readonly context: MapContext;
@@ -25,19 +31,31 @@ export interface MapLayout extends Size, MapGeometry, NodesLayout {
   readonly stepMarks: readonly Mark[];
   /** The traveling pods at their destinations. They are not in `marks`. */
   readonly arrivals: readonly Mark[];
+  readonly userPlaces: readonly UsersPlace[];
 }
 
 /** The size is for a font size of 12. */
 export function layoutMap(model: MapModel, size: Size, options: MapOptions): MapLayout {
-  const { layers, notes, traveling = [] } = options;
+  const { layers, notes, isPlain, traveling = [], awaitedServices = [] } = options;
   const texts = mapTexts[options.lang];
   const context: MapContext = { ...options, model, texts };
   const hasCloud = model['cloud-controller-manager'].active !== null;
-  const geometry = computeMapGeometry({ ...size, hasCloud, isLesson: layers !== undefined });
+  const hasUsers = awaitedServices.length > 0 || model.usedServices?.[0] !== undefined;
+  const geometry = isPlain
+    ? computePlainGeometry(size)
+    : computeMapGeometry({ ...size, hasCloud, hasUsers, isLesson: layers !== undefined });
   const { frame, cards, provider, nodes: side } = geometry;
-  const servicesHeight = measureServicesHeight(context, geometry);
+  const usedServices = pickUsedServices(context, geometry);
+  const services = model.services.filter(({ id }) => !usedServices.some((used) => used.id === id));
+  const listContext = { ...context, model: { ...model, services } };
+  const servicesHeight = isPlain ? 0 : measureServicesHeight(listContext, geometry);
   const nodesArea = { ...side, height: side.height - (servicesHeight && servicesHeight + 6) };
-  const servicesArea = area(side.x, size.height - servicesHeight, side.width, servicesHeight);
+  const servicesArea = area(
+    side.x,
+    side.y + side.height - servicesHeight,
+    side.width,
+    servicesHeight,
+  );
   const nodes = layoutNodes(context, { ...geometry, nodes: nodesArea });
   const title = {
     id: 'control plane',
@@ -51,19 +69,29 @@ export function layoutMap(model: MapModel, size: Size, options: MapOptions): Map
       ? assignLayer('outline', layoutCardOutline(context, component, cards[component]))
       : layoutCard(context, component, cards[component]),
   );
-  const elsewhere = [...traveling, ...listHeldPods(context).map(({ id }) => id)];
+  const held = isPlain ? [] : listHeldPods(context);
+  const elsewhere = [...traveling, ...held.map(({ id }) => id)];
+  const users = layoutUsers(context, geometry, usedServices, nodes.marks);
   const parts = [
     ...(frame ? [createFrameMark({ ...title, kind: 'group' }, frame)] : []),
-    ...assignLayer('kubectl', layoutKubectl(context, geometry)),
+    ...(isPlain ? [] : assignLayer('kubectl', layoutKubectl(context, geometry))),
     ...(provider ? assignLayer(getLayer('provider'), layoutProvider(context, provider)) : []),
     ...cardMarks,
-    ...layoutObjects(context, geometry),
+    ...layoutReplicas(context, cards.apiserver, cardMarks),
+    ...(isPlain ? layoutPendingPods(context, cards.apiserver) : layoutObjects(context, geometry)),
+    ...layoutComponentHandles(context, geometry, cardMarks),
     ...nodes.marks.filter(({ key }) => !elsewhere.includes(key)),
-    ...(servicesHeight > 0 ? assignLayer('nodes', layoutServices(context, servicesArea)) : []),
+    ...(servicesHeight > 0 ? assignLayer('nodes', layoutServices(listContext, servicesArea)) : []),
     ...layoutWires(context, geometry),
+    ...users.marks,
+    ...layoutFlood(context, geometry, nodes),
   ];
   const stepMarks = layoutSteps(context, geometry, parts);
-  const marks = [...parts, ...stepMarks];
+  const marks = [
+    ...dropCoveringScissors(parts, stepMarks),
+    ...layoutDeleteHandles(context, parts),
+    ...stepMarks,
+  ];
   return {
     ...size,
     ...geometry,
@@ -71,6 +99,7 @@ export function layoutMap(model: MapModel, size: Size, options: MapOptions): Map
     marks: layers ? marks.filter(({ layer }) => layer === '' || layers.has(layer)) : marks,
     context,
     stepMarks,
+    userPlaces: users.places,
     arrivals: nodes.marks.filter(({ key }) => traveling.includes(key)),
   };
 }

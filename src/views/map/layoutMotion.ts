@@ -12,30 +12,53 @@ import {
 import { interpolateMarks } from '../../viz/interpolateMarks';
 import { createMessageMark, type MessageItem, measureMessage } from '../../viz/kit/message';
 import type { Mark, Tone } from '../../viz/marks';
+import { getTravelShare, layoutCaptionMessage } from './layoutCaptionMessage';
 import type { MapLayout } from './layoutMap';
+import { getPendingRow } from './layoutPlainCard';
 import { layoutRequestPaths } from './layoutRequests';
 import { isUnfolding } from './layoutSteps';
+import { layoutUserRequests } from './layoutUserRequests';
+import { getBoundPod, getDetails } from './mapCaption';
 import { getLayer, type MapClock, type MapContext } from './mapContext';
 import type { MapMessage, MapModel } from './mapModel';
 
 /** `model` may be newer than the one that `layout` shows. */
 export function layoutMotion(layout: MapLayout, model: MapModel, clock: MapClock): Mark[] {
   const context = { ...layout.context, model };
-  const { scheduler } = layout.cards;
+  const { scheduler, apiserver } = layout.cards;
+  const { caption, progress = 1 } = clock.caption ?? {};
   const pods = layout.arrivals.flatMap((pod) => {
-    const x = scheduler.x + scheduler.width - 14 - pod.width;
-    const start = { ...pod, x, y: getCenter(scheduler).y };
-    return interpolateMarks([start], [pod], getTravelProgress(model, pod.key, clock));
+    const queueEnd = {
+      x: scheduler.x + scheduler.width - 14 - pod.width,
+      y: getCenter(scheduler).y,
+    };
+    const { x, y } = context.isPlain ? getPendingRow(apiserver) : queueEnd;
+    const share = caption ? getTravelShare(progress) : getTravelProgress(model, pod.key, clock);
+    return interpolateMarks([{ ...pod, x, y }], [pod], share);
   });
+  const { message } = getDetails(caption);
+  const isCalm = context.isPlain || (caption !== undefined && caption.speed !== 'rest');
   return [
-    ...pods,
+    ...layoutAllUsers(layout, model, clock),
     ...layoutRequestPaths(context, layout.marks, layout.nodes, clock),
-    ...layoutMessages(context, layout, clock),
+    ...(isCalm ? [] : layoutMessages(context, layout, clock)),
+    ...(message ? layoutCaptionMessage(layout, message, progress) : []),
+    ...pods,
   ];
+}
+
+export function layoutAllUsers(layout: MapLayout, model: MapModel, clock: MapClock): Mark[] {
+  const context = { ...layout.context, model };
+  if (context.layers?.has('nodes') === false) return [];
+  return layout.userPlaces.flatMap((place) => layoutUserRequests(context, place, clock));
 }
 
 /** etcd has a pod's node a moment before the scheduler learns that the binding succeeded. */
 export function listTravelingPods(model: MapModel, clock: MapClock): string[] {
+  if (clock.caption) {
+    const pod = getBoundPod(clock.caption.caption);
+    return pod !== undefined && getTravelShare(clock.caption.progress) < 1 ? [pod] : [];
+  }
   const { bindings, boundAt } = model.scheduler;
   const pods = [...bindings.map(({ pod }) => pod.id), ...Object.keys(boundAt)];
   return clock.reducedMotion ? [] : pods.filter((id) => getTravelProgress(model, id, clock) < 1);

@@ -1,40 +1,45 @@
 /** One node with its pods and the tag that says what is wrong with it. */
 
-import { type Area, area } from '../../viz/geometry';
+import { type Area, area, clamp, getLowestEdge } from '../../viz/geometry';
 import { createIcon } from '../../viz/kit/icons';
 import { createHalo, createKitMark } from '../../viz/kit/kitMark';
 import { createLabelMark } from '../../viz/kit/label';
 import { createNodeMark, getNodeContentArea, type NodeItem } from '../../viz/kit/node';
 import { createNoteMark } from '../../viz/kit/note';
 import { buildRect } from '../../viz/kit/paths';
-import { createPodMark, measurePod, type PodItem } from '../../viz/kit/pod';
 import { createTagMark, measureTag, type TagItem } from '../../viz/kit/tag';
 import { assignLayer, type Mark } from '../../viz/marks';
 import { measureText } from '../../viz/text';
-import type { MapContext } from './mapContext';
+import { layoutNodePower } from './layoutHandles';
+import { layoutPods, POD_GAP } from './layoutPods';
+import { type MapContext, POWER_SPACE } from './mapContext';
 import type { MapNode } from './mapModel';
 import type { MapTexts } from './mapTexts';
 
-const POD_GAP = 4;
 /** A lower node has its pods beside its name. */
 const MIN_TWO_ROW_HEIGHT = 38;
 const MIN_ONE_ROW_KUBELET_WIDTH = 260;
-/** Narrower nodes all show cells, even those whose one capsule would fit. */
-const MIN_CAPSULE_ROW_WIDTH = 96;
-const CELL_SIZES = [14, 11, 8, 6];
+const MIN_PLAIN_SIZE = { width: 104, height: 56 };
+const MIN_BUTTON_WIDTH = 140;
 const markCache = new WeakMap<MapNode, { key: string; marks: readonly Mark[] }>();
 
 export function layoutNode(context: MapContext, node: MapNode, bounds: Area): readonly Mark[] {
-  const { lang, canOpen, steps } = context;
+  const { lang, canOpen, steps, isPlain } = context;
   const isActive = steps?.some(
     ({ state, nodes }) => state === 'current' && nodes.includes(node.name),
   );
   const { x, y, width, height } = bounds;
-  const key = `${x} ${y} ${width} ${height} ${lang} ${canOpen} ${isActive} ${context.layers?.has('proxy')} ${context.model.isBeforeStart}`;
+  const key = `${x} ${y} ${width} ${height} ${lang} ${canOpen} ${isPlain} ${isActive} ${context.layers?.has('proxy')} ${context.model.isBeforeStart}`;
   const cached = markCache.get(node);
   if (cached?.key === key) return cached.marks;
   const kubelet = context.model.isBeforeStart ? 'running' : node.kubelet;
-  const marks = assignLayer('nodes', computeMarks(context, { ...node, kubelet }, bounds, isActive));
+  const isRoomy = width >= MIN_PLAIN_SIZE.width && height >= MIN_PLAIN_SIZE.height;
+  const drawn =
+    isPlain && isRoomy
+      ? computePlainMarks(context, { ...node, kubelet }, bounds)
+      : computeMarks(context, { ...node, kubelet }, bounds, isActive);
+  const buttons = drawn[0] ? layoutNodePower(context, node, drawn[0]) : [];
+  const marks = assignLayer('nodes', [...drawn, ...buttons]);
   markCache.set(node, { key, marks });
   return marks;
 }
@@ -56,6 +61,33 @@ export function listNodeTags(node: MapNode, texts: MapTexts): TagItem[] {
   return facts.flatMap((fact) => (fact ? { id: `${node.id} tag`, isSolid: true, ...fact } : []));
 }
 
+/** Only the name, the pods and one tag. The pods of a node that is off are pale: they do not run. */
+function computePlainMarks({ texts }: MapContext, node: MapNode, bounds: Area): Mark[] {
+  const { id, name, pods, condition } = node;
+  const tags = listNodeTags(node, texts);
+  const facts = [...(condition === 'ready' ? ['Ready'] : []), ...tags.map(({ text }) => text)];
+  const isOff = node.kubelet === 'off';
+  const label = `${name}: ${[...facts, texts.podCount(pods.length)].join(', ')}`;
+  const item = { id, name, label, isOutline: isOff, isNotReady: condition === 'notReady' };
+  const inset = bounds.width >= 124 ? 9 : 4;
+  const top = bounds.height >= 84 ? 32 : 27;
+  const content = area(
+    bounds.x + inset,
+    bounds.y + top,
+    bounds.width - 2 * inset,
+    bounds.height - top - 5,
+  );
+  const capsules = layoutPods(pods, content).map((pod) =>
+    isOff ? { ...pod, className: `${pod.className} unpowered` } : pod,
+  );
+  const marks = [createNodeMark(item, bounds), ...capsules];
+  const [tag] = tags;
+  if (tag === undefined) return marks;
+  const bottom = bounds.y + bounds.height;
+  const y = clamp(getLowestEdge(capsules) + 1, bottom - 26, bottom - 14);
+  return [...marks, createTagMark(tag, { x: content.x, y }, 12, content.width)];
+}
+
 function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive = false): Mark[] {
   const { texts, canOpen } = context;
   const { id, name, pods, milliCpu, systemMilliCpu = 0 } = node;
@@ -75,6 +107,7 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
     name,
     label: `${name}: ${[...facts, texts.podCount(pods.length), cpuText].join(', ')}`,
     isNotReady: node.condition === 'notReady',
+    headerInset: bounds.width >= MIN_BUTTON_WIDTH ? POWER_SPACE : 0,
     isClosed: node.isCordoned || node.taint !== '',
     ...((bounds.height >= MIN_TWO_ROW_HEIGHT || bounds.width >= MIN_ONE_ROW_KUBELET_WIDTH) && {
       kubelet: node.kubelet === 'running' ? 'running' : 'down',
@@ -104,7 +137,7 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
   let content = getNodeContentArea(item, bounds);
   if (bounds.height < MIN_TWO_ROW_HEIGHT) {
     const x = content.x + measureText(name, 13, 'strong') + (plain.kubelet ? 72 : 8);
-    content = area(x, bounds.y + 4, bounds.x + bounds.width - 4 - x, bounds.height - 8);
+    content = area(x, bounds.y + 4, bounds.x + bounds.width - POWER_SPACE - x, bounds.height - 8);
   } else if (content.height < 12)
     content = { ...content, y: content.y - 6, height: content.height + 11 };
   const bottom = content.y + content.height;
@@ -112,10 +145,10 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
   if (canOpen && content.height >= 20 && content.width >= 96 && id.startsWith('kubelet/')) {
     const target = { id: `open/node/${name}`, label: texts.open(name) };
     const parts = createIcon('expand', { x: 12, y: 12 }, 5.5);
-    const isInHeader = item === plain || isBelowName;
-    const y = isInHeader ? bounds.y + 3 : bottom - 22;
-    marks.push(createKitMark('label', target, 'muted', area(right - 19, y, 24, 24), { parts }));
-    if (!isInHeader) right -= 20;
+    marks.push(
+      createKitMark('label', target, 'muted', area(right - 19, bottom - 19, 24, 24), { parts }),
+    );
+    right -= 20;
   }
   const proxy: TagItem = { id: `${id} proxy`, text: 'kube-proxy', tone: 'kubelet', isSolid: true };
   const tag = tags[0] ?? (context.layers?.has('proxy') ? proxy : undefined);
@@ -171,53 +204,4 @@ function fillTile(
       ...(tile.parts ?? []),
     ],
   };
-}
-
-/** Null if they do not all fit. */
-function flowCapsules(pods: readonly PodItem[], bounds: Area, size: 'medium' | 'small') {
-  const [right, bottom] = [bounds.x + bounds.width, bounds.y + bounds.height];
-  let [x, y] = [bounds.x, bounds.y];
-  const places = [];
-  for (const pod of pods) {
-    const { width: natural, height } = measurePod(pod, { size });
-    const width = Math.min(natural, Math.max(bounds.width, 110));
-    if (x + width > right && x > bounds.x) [x, y] = [bounds.x, y + height + POD_GAP - 1];
-    if (x + width > right || y + height > bottom + 5) return null;
-    places.push({ pod, x, y, width });
-    x += width + POD_GAP;
-  }
-  return places.map(({ pod, width, ...at }) => createPodMark(pod, at, { size, width }));
-}
-
-/** The first that fits: capsules, small ones, only their endings, cells, or one cell and a count. */
-export function layoutPods(pods: readonly PodItem[], bounds: Area): Mark[] {
-  const toEnding = (pod: PodItem) => (pod.suffix === '' ? pod : { ...pod, workload: '' });
-  const capsules =
-    bounds.width >= MIN_CAPSULE_ROW_WIDTH &&
-    (flowCapsules(pods, bounds, 'medium') ??
-      flowCapsules(pods, bounds, 'small') ??
-      flowCapsules(pods.map(toEnding), bounds, 'small'));
-  if (capsules) return capsules;
-  const countCells = (size: number) =>
-    Math.floor(bounds.width / size) * Math.floor(bounds.height / size);
-  const size = CELL_SIZES.find((candidate) => countCells(candidate) >= pods.length);
-  const [first] = pods;
-  if (size === undefined) {
-    if (first === undefined || bounds.width < 8 * String(pods.length).length + 12) return [];
-    const middle = bounds.y + Math.min(12, bounds.height / 2);
-    const count = { id: `${first.id} count`, text: String(pods.length), style: 'quiet' };
-    return [
-      createPodMark(first, { x: bounds.x, y: middle - 4.5 }, { size: 'cell', width: 9 }),
-      createLabelMark(count, { x: bounds.x + 11, y: middle }),
-    ];
-  }
-  const columns = Math.floor(bounds.width / size);
-  const top = bounds.y + (pods.length <= columns ? (Math.min(24, bounds.height) - size) / 2 : 0);
-  return pods.map((pod, i) =>
-    createPodMark(
-      pod,
-      { x: bounds.x + (i % columns) * size, y: top + Math.floor(i / columns) * size },
-      { size: 'cell', width: size },
-    ),
-  );
 }

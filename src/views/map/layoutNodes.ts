@@ -1,14 +1,16 @@
 /** The worker nodes by zone. As their number grows, pods become cells and then nodes become tiles. */
 
-import { area, type Point } from '../../viz/geometry';
+import { area, getRoutePosition, type Point } from '../../viz/geometry';
 import { createFrameMark } from '../../viz/kit/component';
 import { createLinkMark } from '../../viz/kit/link';
 import type { Mark } from '../../viz/marks';
+import { layoutWireHandle } from './layoutHandles';
 import { layoutNode } from './layoutNode';
 import { emphasize, findReachedStep } from './layoutSteps';
 import type { MapContext } from './mapContext';
 import { FRAME_TITLE_HEIGHT, type MapGeometry, TRUNK_INSET } from './mapGeometry';
 import type { MapNode } from './mapModel';
+import { PLAIN_WIRES_SPACE } from './plainGeometry';
 
 export interface NodesLayout {
   readonly marks: readonly Mark[];
@@ -73,7 +75,17 @@ const layoutCache = new WeakMap<readonly MapNode[], { key: string; layout: Nodes
 
 export function layoutNodes(context: MapContext, geometry: NodesGeometry): NodesLayout {
   const { model, lang, canOpen, notes, layers, steps } = context;
-  const key = JSON.stringify([geometry, lang, canOpen, notes, !layers, model.isBeforeStart, steps]);
+  const key = JSON.stringify([
+    model.apiserver.isOutline,
+    model.apiserver.instances.length,
+    geometry,
+    lang,
+    canOpen,
+    notes,
+    !layers,
+    model.isBeforeStart,
+    steps,
+  ]);
   const cached = layoutCache.get(model.nodes);
   if (cached?.key === key) return cached.layout;
   const layout = computeLayout(context, geometry);
@@ -83,7 +95,7 @@ export function layoutNodes(context: MapContext, geometry: NodesGeometry): Nodes
 
 function computeLayout(context: MapContext, geometry: NodesGeometry): NodesLayout {
   const { nodes: frame, isTall, routes } = geometry;
-  const { model, texts, notes } = context;
+  const { model, texts, notes, isPlain } = context;
   const { nodes } = model;
   const readyCount = nodes.filter(({ condition }) => condition === 'ready').length;
   const note = notes?.nodes ?? texts.readyNodes(readyCount, nodes.length);
@@ -92,10 +104,11 @@ function computeLayout(context: MapContext, geometry: NodesGeometry): NodesLayou
   // The nodes' wires join in a line that runs beside them, or above them in a tall map.
   const route = routes?.nodes ?? [];
   const [start = frame] = route;
+  const wiresSpace = isPlain ? PLAIN_WIRES_SPACE : TRUNK_INSET + (isTall ? 10 : 8);
   const [above, padding] = geometry.frame
     ? [FRAME_TITLE_HEIGHT, 7]
-    : [isTall && routes ? 18 : 0, 0];
-  const left = isTall || !routes ? padding : TRUNK_INSET + 8;
+    : [isTall && routes ? wiresSpace : 0, 0];
+  const left = isTall || !routes ? padding : wiresSpace;
   const inner = area(
     frame.x + left,
     frame.y + above,
@@ -109,7 +122,9 @@ function computeLayout(context: MapContext, geometry: NodesGeometry): NodesLayou
     inner.width - 2 * ZONE.padding,
     Math.max(1, inner.height - zonesHeight),
   );
-  const inOneRow = isTall ? Math.min(nodes.length, Math.floor(inner.width / 116)) : 1;
+  const inOneRow = isTall
+    ? Math.min(nodes.length, Math.floor(inner.width / (isPlain ? 110 : 116)))
+    : 1;
   const plainGrid = chooseGrid([nodes.length], inner.width, inner.height, inOneRow || 1);
   // The zones' frames give way if they would cost the nodes their names.
   const hasZones =
@@ -143,6 +158,11 @@ function computeLayout(context: MapContext, geometry: NodesGeometry): NodesLayou
       createLinkMark({ id, route: stub, state, ...((members.length === 1 || isCut) && { label }) }),
     );
     junctions.push(junction);
+    if (!hasOwnWires || members[0] === undefined || !members[0].id.startsWith('kubelet/')) return;
+    const center = isPlain ? getRoutePosition(stub, 0.52) : junction;
+    wires.push(
+      ...layoutWireHandle(context, { target: name, name, layer: 'nodes' }, members[0].link, center),
+    );
   };
   let y = inner.y;
   for (const group of groups) {
@@ -162,7 +182,9 @@ function computeLayout(context: MapContext, geometry: NodesGeometry): NodesLayou
       );
       const own = layoutNode(context, node, box);
       marks.push(...emphasize(context, ({ nodes: names }) => names.includes(node.name), own));
-      const port = isTall ? { x: x + box.width / 2, y: box.y } : { x, y: box.y + 14 };
+      const port = isTall
+        ? { x: x + box.width / 2, y: box.y }
+        : { x, y: box.y + (isPlain ? box.height / 2 : 14) };
       if (hasOwnWires) addWire([node], port, node.name);
     }
     const nearestY = Math.max(bounds.y + 8, Math.min(start.y, bounds.y + bounds.height - 8));

@@ -8,7 +8,7 @@ import { type Area, area } from '../../viz/geometry';
 import { createComponentMark } from '../../viz/kit/component';
 import { createNoteMark, type Paragraph } from '../../viz/kit/note';
 import type { Mark } from '../../viz/marks';
-import { layoutPods } from './layoutNode';
+import { layoutPods } from './layoutPods';
 import type { MapContext } from './mapContext';
 import type { MapComponent } from './mapModel';
 

@@ -1,54 +1,31 @@
-/** Requests on the map: a Service's row of results, and the path of its latest request. */
+/** The path of the latest request that a pod or the terminal has sent to each Service. */
 
-import { type Area, area, areasOverlap, getRoutePosition, type Point } from '../../viz/geometry';
-import { createBoxMark } from '../../viz/kit/box';
+import { type Area, areasOverlap, getRoutePosition, type Point } from '../../viz/geometry';
 import { createArrowMark } from '../../viz/kit/link';
 import { createMessageMark, measureMessage } from '../../viz/kit/message';
 import { assignLayer, type Mark } from '../../viz/marks';
 import type { MapClock, MapContext } from './mapContext';
-import type { MapRequest, MapService } from './mapModel';
+import type { MapRequest } from './mapModel';
 
-const CELL = { width: 12, height: 16, gap: 2 };
 /** How long the path of a request stays after it ended, in virtual microseconds. */
 const LINGER_MICROS = 2_000_000;
 const MAX_PATHS = 6;
 /** The arrows run inside the left edge of the frames, where they cover no name. */
 const GUTTER_INSET = 4;
 
-function isFailed({ outcome }: MapRequest): boolean {
+export function isFailed({ outcome }: MapRequest): boolean {
   return outcome !== 'served' && outcome !== 'open';
 }
 
-function describeRequest({ texts }: MapContext, { target, outcome, status }: MapRequest): string {
+export function describeRequest(
+  { texts }: MapContext,
+  { target, outcome, status }: MapRequest,
+): string {
   return texts.request(target, status === 0 ? texts.outcomes[outcome] : String(status));
-}
-
-/** One cell for each of the latest requests, in the color of the pod that got it. The band counts them. */
-export function layoutResults(context: MapContext, service: MapService, row: Area): Mark[] {
-  const { requests = [] } = service;
-  const [x, y] = [row.x, row.y + row.height / 2];
-  const capacity = Math.floor((row.width + CELL.gap) / (CELL.width + CELL.gap));
-  return requests.slice(Math.max(0, requests.length - capacity)).map((request, i) =>
-    createBoxMark(
-      {
-        id: request.id,
-        entity: request.entity,
-        label: describeRequest(context, request),
-        ...(isFailed(request)
-          ? { variant: 'solid', tone: 'fail', icon: 'cross' }
-          : { variant: isServed(request) ? 'tinted' : 'empty', tone: getTone(service, request) }),
-      },
-      area(x + i * (CELL.width + CELL.gap), y - CELL.height / 2, CELL.width, CELL.height),
-    ),
-  );
 }
 
 function isServed({ outcome }: MapRequest): boolean {
   return outcome === 'served';
-}
-
-function getTone({ endpoints }: MapService, { pod }: MapRequest) {
-  return endpoints.find(({ id }) => id === pod)?.tone ?? 'muted';
 }
 
 /**

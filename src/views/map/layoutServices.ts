@@ -6,8 +6,8 @@ import { createLabelMark } from '../../viz/kit/label';
 import { createArrowMark } from '../../viz/kit/link';
 import { createTagMark } from '../../viz/kit/tag';
 import type { Mark } from '../../viz/marks';
-import { layoutPods } from './layoutNode';
-import { layoutResults } from './layoutRequests';
+import { layoutPods } from './layoutPods';
+import { describeRequest, isFailed } from './layoutRequests';
 import type { MapContext } from './mapContext';
 import { FRAME_TITLE_HEIGHT, type MapGeometry } from './mapGeometry';
 
@@ -17,15 +17,16 @@ const MIN_RESERVING_HEIGHT = 540;
 
 export function measureServicesHeight(
   { model }: MapContext,
-  { frame, nodes }: MapGeometry,
+  { frame, nodes, users }: MapGeometry,
 ): number {
   const { services } = model;
+  if (users !== null && services.length === 0) return 0;
   if (frame === null) return services.length > 0 ? ROW_HEIGHT : 0;
   if (services.length === 0 && nodes.height < MIN_RESERVING_HEIGHT) return 0;
   return FRAME_TITLE_HEIGHT + Math.floor(nodes.height / 220) * ROW_HEIGHT + 2;
 }
 
-/** A Service that has had requests has a second slot for their results. One row gets no frame. */
+/** A Service that has had requests has a second slot for the latest result. One row gets no frame. */
 export function layoutServices(context: MapContext, frame: Area): Mark[] {
   const { model, texts } = context;
   const [top, inset] = frame.height > ROW_HEIGHT ? [FRAME_TITLE_HEIGHT, 14] : [0, 0];
@@ -34,7 +35,7 @@ export function layoutServices(context: MapContext, frame: Area): Mark[] {
   const rows = model.services
     .flatMap((service) => [
       { service, showsResults: false },
-      ...(service.requests ? [{ service, showsResults: true }] : []),
+      ...(service.request ? [{ service, showsResults: true }] : []),
     ])
     .slice(0, columns * Math.floor((frame.height - top) / ROW_HEIGHT));
   const hiddenCount = model.services.length - rows.filter((row) => !row.showsResults).length;
@@ -49,8 +50,13 @@ export function layoutServices(context: MapContext, frame: Area): Mark[] {
     const { id, name, endpoints, endpointCount } = service;
     const left = frame.x + inset + (i % columns) * (width + 8);
     const y = frame.y + top + Math.floor(i / columns) * ROW_HEIGHT + 12;
-    if (showsResults) {
-      marks.push(...layoutResults(context, service, area(left, y - 12, width, 24)));
+    if (showsResults && service.request) {
+      const { request } = service;
+      const label = describeRequest(context, request);
+      const text = texts.lastRequest(String(request.status || texts.outcomes[request.outcome]));
+      const style = isFailed(request) ? 'no' : 'quiet';
+      const item = { id: `${id} result`, entity: request.entity, label, text, style };
+      marks.push(createLabelMark(item, { x: left, y }, 12, width));
       continue;
     }
     const summary = texts.endpoints(endpointCount);

@@ -57,7 +57,33 @@ export function layoutSteps(
     const isListed = drawn.some(({ key }) => steps.some(({ id }) => id === key));
     return layoutCardWire(context, geometry, place, isListed ? [] : steps);
   });
-  return [...onWires, ...layoutDirectSteps(context, geometry, drawn)];
+  return [
+    ...onWires,
+    ...layoutDirectSteps(context, geometry, drawn),
+    ...layoutTrafficSteps(context, geometry, drawn),
+  ];
+}
+
+/** Requests to a Service pass no wire of the control plane, so their discs are at the Service. */
+function layoutTrafficSteps(
+  { steps = [] }: MapContext,
+  { users, nodes, isTall }: MapGeometry,
+  drawn: readonly Mark[],
+): Mark[] {
+  const own = pickSteps(
+    steps.filter(({ isTraffic }) => isTraffic),
+    2,
+  );
+  if (own.length === 0) return [];
+  const tag = drawn.find(
+    (mark) => mark.target?.entity.startsWith('service/') && users && areasOverlap(mark, users),
+  );
+  let last = { x: nodes.x + nodes.width - 15, y: nodes.y + nodes.height - 15 };
+  if (tag && isTall) last = { x: tag.x - 20, y: tag.y + 8 };
+  else if (tag) last = { x: tag.x + tag.width / 2 + 14, y: tag.y - 18 };
+  return own.map((step, i) =>
+    createStepMark(step, { x: last.x - (own.length - 1 - i) * DISC_PITCH, y: last.y }),
+  );
 }
 
 /** A fault, a program's start or exit and etcdctl use no wire. The disc is on the target's upper edge. */
@@ -67,7 +93,8 @@ function layoutDirectSteps(
   drawn: readonly Mark[],
 ): Mark[] {
   const direct = steps.filter(
-    ({ id, isDirect, card }) => isDirect || (card && !drawn.some(({ key }) => key === id)),
+    ({ id, isDirect, isTraffic, card }) =>
+      (isDirect && !isTraffic) || (card && !drawn.some(({ key }) => key === id)),
   );
   return pickSteps(direct, 1).flatMap((step) => {
     const { place, targets = [] } = step;

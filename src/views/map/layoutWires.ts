@@ -11,7 +11,7 @@ import { MAP_COMPONENTS } from './mapModel';
 export function layoutWires(context: MapContext, { routes, provider }: MapGeometry): Mark[] {
   const { model, texts, concealed, layers } = context;
   const marks = (['kubectl', ...MAP_COMPONENTS] as const).flatMap((wire) => {
-    if (wire === 'apiserver') return [];
+    if (wire === 'apiserver' || (wire === 'kubectl' && context.isPlain)) return [];
     const { link } = model[wire];
     const status = wire === 'kubectl' ? 'running' : model[wire].active?.status;
     const isShownStopped = status === 'stopped' && !concealed?.some((part) => part === wire);

@@ -1,11 +1,20 @@
 import type { Lang } from '../../i18n/text';
+import type { ShownCaption } from '../../player/captions/types';
 import type { Area } from '../../viz/geometry';
 import type { Mark } from '../../viz/marks';
 import type { MapComponent, MapModel, MapStep, MapWire } from './mapModel';
 import type { MapTexts } from './mapTexts';
 
+/** The room that a power button takes at the right end of a header. */
+export const POWER_SPACE = 26;
+
 export interface MapOptions {
   readonly lang: Lang;
+  /** Leaves out the miniatures, kubectl and the cloud, for a calm picture with large letters. */
+  readonly isPlain?: boolean;
+  /** The IDs of the Services that will get users, whose room is kept free until then. */
+  readonly awaitedServices?: readonly string[];
+  readonly selectedWorkload?: string | undefined;
   readonly steps?: readonly MapStep[];
   /** The pods that are on their way to their nodes, which the overlay draws. */
   readonly traveling?: readonly string[];
@@ -34,6 +43,9 @@ export interface MapClock {
   readonly travelMicros: number;
   /** Messages rest in the middle of their wire. */
   readonly reducedMotion?: boolean;
+  /** Time passes too fast to follow a request, so the users' dots rest. */
+  readonly isFast?: boolean;
+  readonly caption?: ShownCaption | null;
 }
 
 /** What a component is doing. The first candidate that fits is drawn. */

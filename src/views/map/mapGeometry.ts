@@ -11,6 +11,7 @@ import type { MapComponent, MapPlace } from './mapModel';
 interface GeometryInput extends Size {
   readonly hasCloud: boolean;
   readonly isLesson: boolean;
+  readonly hasUsers: boolean;
 }
 
 export interface MapGeometry {
@@ -22,6 +23,8 @@ export interface MapGeometry {
   readonly kubectl: Area;
   readonly provider: Area | null;
   readonly nodes: Area;
+  /** Beyond the nodes, as seen from the control plane. */
+  readonly users: Area | null;
   /** The nodes are below the control plane, and not beside it. */
   readonly isTall: boolean;
 }
@@ -30,6 +33,7 @@ export const FRAME_TITLE_HEIGHT = 32;
 /** Distance of the nodes' shared line from the edge of their area. */
 export const TRUNK_INSET = 8;
 const MIN_FRAMED_HEIGHT = 380;
+const USERS = { width: 96, height: 44 };
 const KUBECTL = { width: 85, height: 34 };
 
 /** The heights of the upper cards, a gap, the API server, a gap and the lower cards. */
@@ -52,8 +56,8 @@ const getRight = ({ x, width }: Area) => x + width;
 const getBottom = ({ y, height }: Area) => y + height;
 const clampToPixel = (value: number, min: number, max: number) =>
   Math.round(clamp(value, min, max));
-const across = (y: number, ...xs: number[]) => xs.map((x) => ({ x, y }));
-const down = (x: number, ...ys: number[]) => ys.map((y) => ({ x, y }));
+export const across = (y: number, ...xs: number[]) => xs.map((x) => ({ x, y }));
+export const down = (x: number, ...ys: number[]) => ys.map((y) => ({ x, y }));
 
 export function isTallMap({ width, height }: Size): boolean {
   return width < (width < 640 ? 2.6 : 1.3) * height;
@@ -66,7 +70,14 @@ export function getMaxMapScale(size: Size): number {
 }
 
 export function computeMapGeometry(input: GeometryInput): MapGeometry {
-  return isTallMap(input) ? arrangeTall(input) : arrangeWide(input);
+  const { width, height, hasUsers } = input;
+  if (!hasUsers) return isTallMap(input) ? arrangeTall(input) : arrangeWide(input);
+  if (isTallMap(input)) {
+    const users = area(0, height - USERS.height, width, USERS.height);
+    return { ...arrangeTall({ ...input, height: users.y }), users };
+  }
+  const users = area(width - USERS.width, 0, USERS.width, height);
+  return { ...arrangeWide({ ...input, width: users.x }), users };
 }
 
 /** Two cards above the API server and two below it. The API server starts `indent` further right. */
@@ -150,6 +161,7 @@ function arrangeWide(input: GeometryInput): MapGeometry {
     kubectl: area(0, y - kubectlHeight / 2, sideWidth, kubectlHeight),
     provider: area(0, providerY, sideWidth, height - providerY),
     nodes,
+    users: null,
     isTall: false,
   };
 }
@@ -175,6 +187,7 @@ function arrangeTall(input: GeometryInput): MapGeometry {
     kubectl: { ...KUBECTL, x: 0, y: y - KUBECTL.height / 2 },
     provider: left > 0 ? area(0, nodes.y + 18, 68, nodes.height - 18) : null,
     nodes,
+    users: null,
     isTall: true,
   };
 }

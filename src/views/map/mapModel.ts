@@ -34,7 +34,13 @@ export interface MapModel {
   /** The IDs of those that a problem affects. */
   readonly failing?: readonly string[];
   readonly services: readonly MapService[];
-  /** The latest request to each Service, and to any other address. */
+  /** The Services that have or had users, even if one does not exist. */
+  readonly usedServices?: readonly MapService[];
+  /** By Service ID: the users' requests per second, and their latest ones, oldest first. */
+  readonly userRequests?: Readonly<
+    Record<string, { readonly rate: number; readonly requests: readonly MapRequest[] }>
+  >;
+  /** The latest request of a pod or the terminal to each Service, and to any other address. */
   readonly latestRequests?: readonly MapRequest[];
   readonly messages: readonly MapMessage[];
   readonly podCount: number;
@@ -56,6 +62,8 @@ export interface MapInstance {
   readonly isLeading: boolean;
   /** Its link is cut. For an API server: it cannot reach etcd's leader, even through a follower. */
   readonly isCutOff: boolean;
+  /** It has exited by itself, and is about to start again. */
+  readonly willRestart?: boolean;
   /** It runs but does not work, or it keeps exiting. */
   readonly trouble?: Symptom;
 }
@@ -69,6 +77,8 @@ export interface MapProcess {
   readonly isBeforeStart?: boolean;
   /** Nobody has started it yet, on machines that began without a cluster. */
   readonly isOutline?: boolean;
+  /** Absent if no single action switches it off or on. */
+  readonly power?: 'on' | 'off' | 'restarting' | undefined;
   /** Set if it runs outside of a pod. */
   readonly origin?: { readonly startedBy: 'shell' | 'systemd'; readonly port: number | null };
   readonly link: MapLink;
@@ -99,6 +109,8 @@ export interface MapWorkload {
   readonly kind: string;
   readonly name: string;
   readonly wanted: number;
+  /** `wanted`, or a newer count that is not stored yet. Absent if it cannot be scaled. */
+  readonly asked?: number | undefined;
   readonly ready: number;
   readonly trouble?: Symptom | undefined;
 }
@@ -147,7 +159,15 @@ export const API_STAGES = [
 ] as const;
 export type ApiStage = (typeof API_STAGES)[number];
 
+export interface MapFlood {
+  /** The requests in the queues of API Priority and Fairness. */
+  readonly waiting: number;
+  /** Empty if they are unknown, or for a lab's student to find. */
+  readonly senders: readonly { readonly wire: MapWire; readonly pod?: string }[];
+}
+
 export interface MapApiServer extends MapProcess {
+  readonly flood?: MapFlood | undefined;
   readonly isReady: boolean;
   /** The writes in progress, oldest first, without Leases, Events and node heartbeats. */
   readonly writes: readonly (MapWrite & { readonly sender: MapWire; readonly stage: ApiStage })[];
@@ -226,8 +246,8 @@ export interface MapService {
   readonly endpoints: readonly PodItem[];
   /** All ready endpoints, including those that are not pods. */
   readonly endpointCount: number;
-  /** The latest ones, oldest first. Absent until its first request. */
-  readonly requests?: readonly MapRequest[];
+  /** The latest one from a pod or the terminal. */
+  readonly request?: MapRequest;
 }
 
 export interface MapRequest {
@@ -242,6 +262,8 @@ export interface MapRequest {
   /** The name of the pod that it went to, or else the address. */
   readonly target: string;
   readonly outcome: 'open' | 'served' | 'refused' | 'timeout' | 'error';
+  /** It failed before it got into its node. */
+  readonly isUnreached: boolean;
   /** The HTTP status, or 0. */
   readonly status: number;
   /** Virtual microseconds. */
@@ -286,6 +308,8 @@ export interface MapStep extends StepItem {
   readonly isOffWire?: boolean;
   /** It is done to a machine, a process or the network, so its disc is on the first target drawn. */
   readonly isDirect?: boolean;
+  /** It is about requests to a Service, which pass no part of the control plane. */
+  readonly isTraffic?: boolean;
   /** A program starts or exits, or etcdctl talks to etcd. The disc is on this card, not on its wire. */
   readonly card?: MapComponent;
   /** Who acts, and what it does. */

@@ -3,7 +3,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { HidesCausesContext, type PanelProps } from '../../hooks/viewProps';
 import { addTroubles } from './addTroubles';
 import { buildMapModel } from './buildMapModel';
-import { concealCauses, concealMachines } from './concealCauses';
+import { concealCauses, concealFloodSenders, concealMachines } from './concealCauses';
 import type { MapModel } from './mapModel';
 
 /** Builds each model from the one before, so that unchanged nodes are not laid out again. */
@@ -28,8 +28,10 @@ export function useMapModel(
     const own = all.filter(({ since }) => start !== undefined && since >= start);
     return [own, own.flatMap(({ line, output }) => [line, ...output]).join('\n')] as const;
   }, [kubectl, start]);
+  const isUnsolved = useContext(HidesCausesContext);
   if (start === undefined) return model;
-  return concealCauses(hidesCauses ? concealMachines(model, commands, isGuide) : model, transcript);
+  const shown = isUnsolved ? concealFloodSenders(model) : model;
+  return concealCauses(hidesCauses ? concealMachines(shown, commands, isGuide) : shown, transcript);
 }
 
 /** Whether the student has to find out how the machines are doing. A guided lab has nothing to find. */

@@ -26,6 +26,10 @@ export interface ComponentItem extends KitItem {
   readonly isActive?: boolean;
   /** It has narrow margins and a smaller name. */
   readonly isCompact?: boolean;
+  /** It has no header band and no icon, at any height. */
+  readonly isPlain?: boolean;
+  /** The room that a button takes at the right end of the header. */
+  readonly iconInset?: number;
 }
 
 const RADIUS = 8;
@@ -43,12 +47,15 @@ export function createComponentMark(
   const { name, subtitle = '', status = '', state = 'running', canOpen = false } = component;
   const { width, height } = bounds;
   const unit = fontSize / BASE_FONT_SIZE;
-  const isBar = height < (component.isCompact ? MIN_COMPACT_HEIGHT : MIN_CARD_HEIGHT) * unit;
+  const { isPlain = false, iconInset = 0 } = component;
+  const hasIcon = !isPlain && (canOpen || state === 'down');
+  const isBar =
+    !isPlain && height < (component.isCompact ? MIN_COMPACT_HEIGHT : MIN_CARD_HEIGHT) * unit;
   const isOpen = state === 'open' || (state === 'running' && component.isActive && !isBar);
   const isHollow = state === 'absent' || state === 'outline';
   const [radius, left] = [RADIUS * unit, (component.isCompact ? 8 : PADDING) * unit];
   const headerHeight = isBar ? height : getHeaderHeight(component) * unit;
-  const headerWidth = width - 2 * left - (canOpen || state === 'down' ? 20 * unit : 0);
+  const headerWidth = width - left - Math.max(left, iconInset + 4) - (hasIcon ? 20 * unit : 0);
   const nameSizes = component.isCompact ? [13, 12] : isBar ? [13] : [NAME_SIZE, 14, 13];
   const nameSize =
     unit *
@@ -57,15 +64,16 @@ export function createComponentMark(
   const nameY = isBar ? height / 2 : 15 * unit;
 
   const parts: MarkPart[] = component.isActive ? createHalo(bounds, radius) : [];
-  if (!isBar && !isHollow)
+  if (!isBar && !isHollow && !isPlain)
     parts.push({
       path: buildHeader(width, headerHeight, radius, 0.65 * unit),
       fill: isOpen ? 'tone' : 'wash',
     });
-  const iconCenter = { x: width - 19 * unit, y: nameY };
+  const iconCenter = { x: width - Math.max(19 * unit, iconInset + 14), y: nameY };
   if (state === 'down')
+    parts.push({ path: buildHatch(width, height, radius, 8), stroke: 'rule', strokeWidth: 1 });
+  if (state === 'down' && hasIcon)
     parts.push(
-      { path: buildHatch(width, height, radius, 8), stroke: 'rule', strokeWidth: 1 },
       ...createIcon('dot', iconCenter, 8 * unit, 'fail'),
       ...createIcon('cross', iconCenter, 5 * unit, 'on-solid'),
     );

@@ -14,6 +14,8 @@ export interface NodeItem extends KitItem {
   readonly isOutline?: boolean;
   /** A taint or a cordon keeps new pods out. Add a tag that says which. */
   readonly isClosed?: boolean;
+  /** The room that a button takes at the right end of the header. */
+  readonly headerInset?: number;
   /** Omit it in a picture that is not about the kubelet. */
   readonly kubelet?: 'running' | 'down';
   /** Omit it in a picture that is not about resources. */
@@ -103,13 +105,15 @@ function layoutHeader(node: NodeItem, width: number, unit: number) {
   const left = (PADDING + (node.isClosed ? STRIPE_WIDTH : 0)) * unit;
   const y = 16 * unit;
   const nameSize = NAME_SIZE * unit;
-  let right = width - (PADDING - 2) * unit;
+  const inset = isBarBelowName(node, width, unit) ? 0 : (node.headerInset ?? 0);
+  let right = width - (PADDING - 2) * unit - inset;
   const name = truncateText(node.name, nameSize, right - left, 'strong');
   const parts: MarkPart[] = [];
   const texts: MarkText[] = [markText(name, left, y, nameSize, 'strong')];
   const isBelow = requests?.isBelowName === true;
   let space =
-    getSpaceBesideName(node, width, unit) - (requests && !isBelow ? BAR.minWidth * unit : 0);
+    getSpaceBesideName(node, width, unit) -
+    (requests && !isBelow ? BAR.minWidth * unit + inset : 0);
 
   const textWidth = requests
     ? Math.max(measureText(requests.text, fontSize), 58 * unit) + 8 * unit

@@ -7,6 +7,7 @@ import { createStageMark, type StageItem } from '../../../viz/kit/component';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createArrowMark, createLinkMark } from '../../../viz/kit/link';
 import { measureText } from '../../../viz/text';
+import { layoutFloodQueue } from '../layoutFlood';
 import { findReachedStep, isUnfolding } from '../layoutSteps';
 import { getLayer, type MapContext, type Miniature } from '../mapContext';
 import { API_STAGES } from '../mapModel';
@@ -38,6 +39,8 @@ export const apiServerMiniature: Miniature = {
   },
 
   layout(context, bounds) {
+    const { flood } = context.model.apiserver;
+    if (flood) return layoutFloodQueue(context, flood, bounds);
     const states = listStageStates(context);
     const names = API_STAGES.map((stage) => API_STAGE_NAMES[context.lang][stage]);
     const named = fitRow(names, bounds) ?? fitTwoRows(names, bounds);

@@ -63,12 +63,14 @@ test('requests to a Service are drawn, and each leads to its event', () => {
   cluster.runAction({ do: 'traffic', service: 'web', namespace: 'default', rate: 5, path: '/' });
   cluster.runFor(4.1);
   const loaded = buildModel(cluster);
-  const outcomes = loaded.services[0]?.requests?.map(({ outcome }) => outcome);
+  const outcomes = loaded.userRequests?.['service/default/web']?.requests.map(
+    ({ outcome }) => outcome,
+  );
   expect(outcomes).toEqual(expect.arrayContaining(['served', 'timeout']));
   const layout = draw(loaded);
   const motion = layoutMotion(layout, loaded, { now: cluster.world.at, travelMicros: 1 });
-  expect(motion.some(({ key }) => / leg 0$/.test(key))).toBe(true);
-  const timedOut = layout.marks.find(({ target }) => target?.label.endsWith(': timed out'));
+  expect(readTexts({ marks: motion }, ' users')).toEqual(['Users: | some fail']);
+  const timedOut = motion.find(({ target }) => target?.label.endsWith(': timed out'));
   const event = cluster.events.find(({ id }) => `event/${id}` === timedOut?.target?.entity);
   expect(event?.notes[0]?.data.result).toMatchObject({ reason: 'hostOff' });
 });

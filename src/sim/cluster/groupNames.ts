@@ -1,0 +1,51 @@
+/** Lets one action name a whole component, as in `crash etcd`, and reach each of its instances. */
+
+import { listControlPlaneNodes } from '../node/topology';
+import type { KubeSpec } from '../settings/spec';
+import type { AnyAction } from './dispatch';
+
+interface ClusterNames {
+  readonly hosts: readonly string[];
+  readonly members: readonly string[];
+  readonly kube: KubeSpec | null;
+}
+
+const GROUP_FIELDS: Readonly<Record<string, readonly string[]>> = {
+  crash: ['target'],
+  restart: ['target'],
+  cut: ['from', 'to'],
+  reconnect: ['from', 'to'],
+};
+const REPLICATED = ['apiserver', 'scheduler', 'controller-manager', 'cloud-controller-manager'];
+
+/** Returns one action for each instance, or the action itself if it names no component. */
+export function resolveGroupNames(action: AnyAction, getNames: () => ClusterNames): AnyAction[] {
+  let actions = [action];
+  for (const field of GROUP_FIELDS[action.do] ?? []) {
+    const instances = listInstances(String(action[field]), field !== 'target', getNames());
+    if (instances.length === 0) continue;
+    actions = actions.flatMap((other) => instances.map((name) => ({ ...other, [field]: name })));
+  }
+  return actions;
+}
+
+function listInstances(
+  name: string,
+  isLinkEnd: boolean,
+  { hosts, members, kube }: ClusterNames,
+): readonly string[] {
+  if (kube === null || hosts.includes(name)) return [];
+  const { controlPlane } = kube;
+  const machines = controlPlane ? listControlPlaneNodes(controlPlane) : [];
+  if (name === 'etcd') {
+    // A stacked member's own name would stand for its whole machine.
+    const isStacked = controlPlane?.externalEtcd.length === 0;
+    return isStacked ? machines.map((_, i) => `e${i + 1}`) : members;
+  }
+  // As the end of a link on machines, `apiserver` means only the first of them.
+  const isEveryServer = isLinkEnd && name === 'kube-apiserver';
+  if (controlPlane) return isEveryServer ? machines.map((machine) => machine.name) : [];
+  const component = isEveryServer ? 'apiserver' : name;
+  if (!REPLICATED.includes(component)) return [];
+  return hosts.filter((host) => host.replace(/-\d+$/, '') === component);
+}

@@ -1,0 +1,88 @@
+/** The message of a caption: an arrow along its wires, and its label on the way. */
+
+import { clamp, getRoutePosition, type Point } from '../../viz/geometry';
+import { createArrowMark } from '../../viz/kit/link';
+import { createMessageMark, measureMessage } from '../../viz/kit/message';
+import type { Mark, Tone } from '../../viz/marks';
+import type { MapLayout } from './layoutMap';
+import type { CaptionMessage } from './mapCaption';
+import { MAP_COMPONENTS } from './mapModel';
+
+/** The share of a caption's time in which its message arrives. It then stays to be read. */
+const TRAVEL_SHARE = 0.6;
+/** How far inside its sender a label starts on a short wire. */
+const RUN_UP = 16;
+const TIP_LENGTH = 9;
+
+export function getEndTone(end: string): Tone {
+  if (end.startsWith('node/')) return 'kubelet';
+  return MAP_COMPONENTS.find((component) => component === end) ?? 'ink';
+}
+
+/** Eases a caption's progress into the share of the way that its message or pod has come. */
+export function getTravelShare(progress: number): number {
+  const time = Math.min(1, progress / TRAVEL_SHARE);
+  return time * time * (3 - 2 * time);
+}
+
+function findNodeId({ context }: MapLayout, end: string): string {
+  const node = context.model.nodes.find(
+    ({ name, pods }) => end === `node/${name}` || pods.some(({ id }) => id === end),
+  );
+  return node?.id ?? '';
+}
+
+/** A Service's rules are on every node, so its news take the nodes' shared wire. */
+function getRouteToServer(layout: MapLayout, end: string): readonly Point[] {
+  if (end === 'you') return layout.routes.kubectl;
+  const component = MAP_COMPONENTS.find((name) => name === end);
+  if (component === 'apiserver') return [];
+  return component ? layout.routes[component] : layout.getNodeRoute(findNodeId(layout, end));
+}
+
+function getRoute(layout: MapLayout, { from, to }: CaptionMessage): readonly Point[] {
+  const [users] = layout.userPlaces;
+  if (from === 'users') return users?.entrance ?? [];
+  if (from === 'service') return users?.getLane(findNodeId(layout, to)) ?? [];
+  return [...getRouteToServer(layout, from), ...getRouteToServer(layout, to).toReversed()];
+}
+
+export function layoutCaptionMessage(
+  layout: MapLayout,
+  message: CaptionMessage,
+  progress: number,
+): Mark[] {
+  const { lang, texts, isPlain } = layout.context;
+  const { from, label, isLost } = message;
+  const route = getRoute(layout, message);
+  if (route.length < 2) return [];
+  const share = getTravelShare(progress);
+  const hasFailed = isLost === true && share === 1;
+  const item = {
+    id: 'caption message',
+    // The plain map has no kubectl from which the user's message could come.
+    text: from === 'you' && isPlain ? texts.fromYou(label[lang]) : label[lang],
+    kind: hasFailed ? 'rejected' : 'request',
+    tone: getEndTone(from),
+  } as const;
+  const { width, height } = measureMessage(item);
+  const end = getRoutePosition(route, 1);
+  const { direction } = end;
+  let { x, y } = getRoutePosition(route, share);
+  if (from === 'users' || from === 'service') {
+    // The users' requests are on the lane themselves, so the label stays clear of it.
+    x += layout.isTall ? 0 : width / 2 + TIP_LENGTH;
+    y += layout.isTall && from === 'service' ? height + 4 : -height - 4;
+  } else if (direction.x === 0) {
+    y -= direction.y * (share * (height / 2 + TIP_LENGTH / 2) + (1 - share) * RUN_UP);
+  } else if (from !== 'you') {
+    // Beside the nodes, the label stays on the control plane's side, where it hides no pod.
+    x -= width / 2 + TIP_LENGTH;
+  }
+  const at = { x: clamp(x, width / 2 + 2, layout.width - width / 2 - 2), y, direction };
+  const tone = hasFailed ? 'fail' : item.tone;
+  return [
+    createArrowMark({ id: 'caption wire', route, tone, weight: 'strong', isDashed: hasFailed }),
+    createMessageMark(item, at),
+  ];
+}

@@ -1,0 +1,150 @@
+/** The map's power buttons, scissors and delete buttons, placed on the marks that are drawn. */
+
+import { MAP_PART_NAMES } from '../../scenario/panel';
+import { type Area, areasOverlap, getRoutePosition, type Point } from '../../viz/geometry';
+import { createRoundHandle } from '../../viz/kit/handle';
+import type { Mark } from '../../viz/marks';
+import { measureText } from '../../viz/text';
+import { DELETE_SPACE } from './layoutPods';
+import { getDeleteAction, getPowerAction, getWireAction } from './mapActions';
+import { getLayer, type MapContext, POWER_SPACE } from './mapContext';
+import type { MapGeometry } from './mapGeometry';
+import { MAP_COMPONENTS, type MapComponent, type MapLink, type MapNode } from './mapModel';
+
+/** The font sizes by which the kit scales a handle. */
+const SIZES = { power: 12, smallPower: 10.5, wire: 9, delete: 13, cornerDelete: 9.5 };
+const HEADER_MIDDLE = 15;
+/** A smaller node has no room for a power button. Its card in the inspector has one. */
+const MIN_NODE_SIZE = { width: 84, height: 26 };
+
+/** What an action calls the thing, what the user reads, and its layer in a lesson. */
+interface Subject {
+  readonly target: string;
+  readonly name: string;
+  readonly layer: string;
+}
+
+/** Where the texts in the top `height` of a mark end, from its left edge. */
+function measureTextEnd({ texts = [] }: Mark, height: number): number {
+  const ends = texts
+    .filter(({ y }) => y <= height)
+    .map(({ text, x, size, className }) =>
+      className.includes('right') ? x : x + measureText(text, size, className),
+    );
+  return Math.max(0, ...ends);
+}
+
+/** The button is in the header, or in the lower corner if the header is full. */
+function createPowerHandle(context: MapContext, subject: Subject, isOff: boolean, box: Mark): Mark {
+  const { texts, isPlain } = context;
+  const { target, name, layer } = subject;
+  const isHeaderFree = measureTextEnd(box, 20) + POWER_SPACE <= box.width;
+  const center = isHeaderFree
+    ? { x: box.x + box.width - 15, y: box.y + Math.min(HEADER_MIDDLE, box.height / 2) }
+    : { x: box.x + box.width - 11, y: box.y + box.height - 11 };
+  const kind = isOff ? 'switchOn' : 'switchOff';
+  const action = getPowerAction(target, isOff);
+  const item = { id: `power/${target}`, label: texts.handles[kind](name), action, layer };
+  return createRoundHandle(kind, item, center, isPlain ? SIZES.power : SIZES.smallPower);
+}
+
+export function layoutNodePower(context: MapContext, node: MapNode, box: Mark): Mark[] {
+  const { id, name, kubelet } = node;
+  const isSmall = box.width < MIN_NODE_SIZE.width || box.height < MIN_NODE_SIZE.height;
+  if (isSmall || kubelet === 'notStarted' || !id.startsWith('kubelet/')) return [];
+  if (context.model.isBeforeStart) return [];
+  const subject = { target: name, name, layer: box.layer };
+  return [createPowerHandle(context, subject, kubelet === 'off', box)];
+}
+
+/** Scissors are gray, so that the many wires do not compete with the power buttons. */
+export function layoutWireHandle(
+  { model, texts }: MapContext,
+  { target, name, layer }: Subject,
+  { id, isCut }: MapLink,
+  center: Point,
+): Mark[] {
+  if (!id.startsWith('link/') || model.apiserver.isOutline || !model.apiserver.active) return [];
+  const kind = isCut ? 'heal' : 'cut';
+  const action = getWireAction(model, target, isCut);
+  const item = { id: `cut/${target}`, label: texts.handles[kind](name), action, layer };
+  const mark = createRoundHandle(kind, item, center, SIZES.wire);
+  if (isCut) return [mark];
+  const className = mark.className.replace('tone-ink', 'tone-muted');
+  return [{ ...mark, className, body: { ...mark.body, stroke: 'rule' } }];
+}
+
+/** A lab's concealed component has no button, which would tell whether it runs. */
+export function hasPowerButton({ model, concealed }: MapContext, component: MapComponent): boolean {
+  const isHidden = model.isBeforeStart || concealed?.includes(component);
+  return model[component].power !== undefined && !isHidden;
+}
+
+export function layoutComponentHandles(
+  context: MapContext,
+  { routes }: MapGeometry,
+  cardMarks: readonly Mark[],
+): Mark[] {
+  return MAP_COMPONENTS.flatMap((component) => {
+    const { power, link, active } = context.model[component];
+    const card = cardMarks.find(({ key }) => key === `card ${component}`);
+    if (card === undefined || active === null) return [];
+    const subject = {
+      target: component,
+      name: MAP_PART_NAMES[component],
+      layer: getLayer(component),
+    };
+    const buttons = hasPowerButton(context, component)
+      ? [createPowerHandle(context, subject, power === 'off', card)]
+      : [];
+    if (component === 'apiserver') return buttons;
+    // On the detailed map, the middle of a wire belongs to the steps of a command.
+    const center = getRoutePosition(routes[component], context.isPlain ? 0.45 : 0.05);
+    return [...buttons, ...layoutWireHandle(context, subject, link, center)];
+  });
+}
+
+/** Leaves out the scissors that would cover a step's disc or words. */
+export function dropCoveringScissors(marks: readonly Mark[], steps: readonly Area[]): Mark[] {
+  return marks.filter(
+    (mark) =>
+      mark.handle === undefined ||
+      !isScissors(mark) ||
+      !steps.some((step) => areasOverlap(step, mark)),
+  );
+}
+
+function isScissors({ handle }: Mark): boolean {
+  return handle?.kind === 'button' && handle.action?.do === 'cut';
+}
+
+const deleteHandles = { en: new WeakMap<Mark, Mark>(), ko: new WeakMap<Mark, Mark>() };
+
+/** One button for each pod that is drawn as a capsule, also if it is drawn twice. */
+export function layoutDeleteHandles(context: MapContext, marks: readonly Mark[]): Mark[] {
+  const cache = deleteHandles[context.lang];
+  const handles = new Map<string, Mark>();
+  for (const mark of marks) {
+    const id = mark.target?.entity;
+    if (!id?.startsWith('pod/') || !mark.className.includes('kit-pod') || !mark.body) continue;
+    const isCopy = mark.key !== id && mark.key !== `held ${id}`;
+    if (isCopy || mark.className.includes('leaving')) continue;
+    const handle = cache.get(mark) ?? createDeleteHandle(context, id, mark);
+    cache.set(mark, handle);
+    handles.set(id, handle);
+  }
+  return [...handles.values()];
+}
+
+/** The cross is in the capsule's end, or on its corner if the name fills it. */
+function createDeleteHandle({ texts }: MapContext, id: string, pod: Mark): Mark {
+  const name = id.replace(/^pod\/(default\/)?/, '');
+  const label = texts.handles.delete(name);
+  const item = { id: `delete/${name}`, label, action: getDeleteAction(id), layer: pod.layer };
+  const right = pod.x + pod.width;
+  if (measureTextEnd(pod, pod.height) + DELETE_SPACE + 4 > pod.width)
+    return createRoundHandle('delete', item, { x: right - 2, y: pod.y + 3 }, SIZES.cornerDelete);
+  const radius = pod.height / 2;
+  const center = { x: right - radius, y: pod.y + radius };
+  return { ...createRoundHandle('delete', item, center, SIZES.delete), body: { radius } };
+}

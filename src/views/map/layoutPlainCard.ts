@@ -1,0 +1,136 @@
+/** A component without its miniature: its name, and its job or what keeps it from working. */
+
+import { MAP_PART_NAMES } from '../../scenario/panel';
+import { type Area, area } from '../../viz/geometry';
+import { createComponentMark } from '../../viz/kit/component';
+import { createLabelMark } from '../../viz/kit/label';
+import { createMemberMark } from '../../viz/kit/member';
+import { createNoteMark } from '../../viz/kit/note';
+import type { Mark } from '../../viz/marks';
+import { measureText, wrapText } from '../../viz/text';
+import { layoutPods } from './layoutPods';
+import { type CardStatus, type MapContext, POWER_SPACE } from './mapContext';
+import type { MapComponent } from './mapModel';
+
+const PADDING = 8;
+const HEADER_HEIGHT = 26;
+const LINE_HEIGHT = 15.6;
+const ROW_HEIGHT = 24;
+/** From this height on, the API server has a row of its own for the pods without a node. */
+const MIN_THREE_ROW_HEIGHT = 88;
+const MIN_MEMBER_HEIGHT = 28;
+
+export function layoutPlainCard(
+  context: MapContext,
+  component: MapComponent,
+  bounds: Area,
+  status: CardStatus,
+): Mark[] {
+  const { model, texts } = context;
+  const { active, power } = model[component];
+  const name = MAP_PART_NAMES[component];
+  const isOff = active === null || (power === 'off' && !model.isBeforeStart);
+  const label = `${name}. ${texts.jobs[component]} ${status.candidates[0]}`;
+  const card = createComponentMark(
+    {
+      id: `card ${component}`,
+      name,
+      tone: component,
+      state: isOff ? 'absent' : power === 'restarting' ? 'down' : 'running',
+      isCompact: true,
+      isPlain: true,
+      iconInset: POWER_SPACE,
+      ...(active && { entity: active.id, label }),
+    },
+    bounds,
+  );
+  const isUrgent = isOff || status.isFailure || status.isWaiting;
+  const jobs = [texts.plainJobs[component], texts.shortJobs[component]];
+  const style = status.isFailure ? 'no' : 'quiet';
+  const say = (row: Area) =>
+    layoutSentence(`status ${component}`, isUrgent ? status.candidates : jobs, style, row);
+  const body = getBody(bounds);
+  if (component === 'apiserver') {
+    const isHeaderTaken = bounds.height < MIN_THREE_ROW_HEIGHT && model.scheduler.pending[0];
+    return isHeaderTaken ? [card] : [card, ...say(getSpaceBesideName(component, bounds))];
+  }
+  if (component !== 'etcd') return [card, ...say(body)];
+  const header = getSpaceBesideName(component, bounds);
+  if (body.height >= MIN_MEMBER_HEIGHT + 4)
+    return [card, ...layoutMembers(context, body), ...(isUrgent ? say(header) : [])];
+  if (isUrgent) return [card, ...say(body)];
+  return [
+    card,
+    ...layoutMembers(context, { ...header, y: bounds.y + 2, height: bounds.height - 4 }),
+  ];
+}
+
+function getBody({ x, y, width, height }: Area): Area {
+  return area(x + PADDING, y + HEADER_HEIGHT, width - 2 * PADDING, height - HEADER_HEIGHT - 2);
+}
+
+function getSpaceBesideName(component: MapComponent, { x, y, width }: Area): Area {
+  const left = 2 * PADDING + measureText(MAP_PART_NAMES[component], 13, 'strong');
+  return area(x + left, y + 3, width - left - POWER_SPACE - 4, ROW_HEIGHT);
+}
+
+/** Writes the first candidate that fits whole. */
+function layoutSentence(
+  id: string,
+  candidates: readonly string[],
+  style: string,
+  box: Area,
+): Mark[] {
+  for (const text of candidates) {
+    const lines = wrapText(text, 12, box.width);
+    const spare = box.height - lines.length * LINE_HEIGHT;
+    if (spare < 0 || lines.some((line) => measureText(line, 12) > box.width)) continue;
+    const y = box.y + Math.min(spare / 2, PADDING);
+    return [createNoteMark({ id, paragraphs: [[text, style]] }, { ...box, y })];
+  }
+  return [];
+}
+
+function layoutMembers({ model, texts }: MapContext, box: Area): Mark[] {
+  const { instances } = model.etcd;
+  const pitch = Math.min(48, box.width / instances.length);
+  const height = Math.min(40, box.height - 6, pitch + 2);
+  const width = Math.min(0.95 * height, pitch - 3);
+  const y = box.y + (box.height - height) / 2;
+  return instances.map(({ id, name, role }, i) =>
+    createMemberMark(
+      {
+        id,
+        name: measureText(name, 12, 'strong') + 4 <= width ? name : '',
+        role: model.isBeforeStart ? 'follower' : role,
+        label: `etcd ${name}: ${texts.roles[role]}`,
+      },
+      area(box.x + i * pitch, y, width, height),
+    ),
+  );
+}
+
+/** The row of the API server's card that has the wanted number of pods. */
+export function getReplicasRow(card: Area): Area {
+  const body = getBody(card);
+  return card.height < MIN_THREE_ROW_HEIGHT ? body : { ...body, height: body.height / 2 + 2 };
+}
+
+export function getPendingRow(card: Area): Area {
+  if (card.height < MIN_THREE_ROW_HEIGHT) return getSpaceBesideName('apiserver', card);
+  return { ...getBody(card), y: card.y + card.height - ROW_HEIGHT - 6, height: ROW_HEIGHT };
+}
+
+/** A pod without a node is only an object that the API server has stored. */
+export function layoutPendingPods({ model, texts }: MapContext, card: Area): Mark[] {
+  const { pending } = model.scheduler;
+  const row = getPendingRow(card);
+  const pods = layoutPods(pending, row);
+  const last = pods.at(-1);
+  if (last === undefined) return [];
+  const note = createLabelMark(
+    { id: 'pending note', text: texts.haveNoNode(pending.length), style: 'quiet' },
+    { x: Math.max(...pods.map(({ x, width }) => x + width)) + 6, y: last.y + last.height / 2 },
+  );
+  return note.x + note.width <= row.x + row.width ? [...pods, note] : pods;
+}

@@ -1,0 +1,161 @@
+/**
+ * The users' latest requests as dots, and a label that sums up exactly those dots. The travel is
+ * only a picture: a request is much faster.
+ */
+
+import { getRoutePosition, type Point } from '../../viz/geometry';
+import { createPersonMark, createRequestMark, type RequestState } from '../../viz/kit/flow';
+import { createNoteMark } from '../../viz/kit/note';
+import { assignLayer, type Mark } from '../../viz/marks';
+import { describeRequest, isFailed } from './layoutRequests';
+import type { UsersPlace } from './layoutUsers';
+import type { MapClock, MapContext } from './mapContext';
+import type { MapRequest } from './mapModel';
+
+/** How long a request is on screen, in virtual microseconds. A heavy load shortens it. */
+const SHOWN_MICROS = 3_000_000;
+const MAX_SHOWN_REQUESTS = 30;
+/** A request without an answer looks like any other for this long. */
+const PATIENCE_MICROS = 200_000;
+/** The share of its time that a dot takes from the users to the Service. */
+const ENTRANCE_SHARE = 0.2;
+/** Where dots rest on a lane if they do not move. */
+const RESTING_PLACES = [0.55, 0.8, 0.3];
+const MAX_STOPPED = 3;
+const STOPPED_PITCH = 13;
+
+interface Dot {
+  readonly request: MapRequest;
+  readonly state: RequestState;
+  readonly at: Point;
+}
+
+export function layoutUserRequests(
+  context: MapContext,
+  place: UsersPlace,
+  clock: MapClock,
+): Mark[] {
+  const { id } = place.service;
+  const dots = placeDots(context, place, clock);
+  const marks = dots.map(({ request, state, at }, i) => {
+    // Keyed by place, so that a new request reuses the elements of an old one.
+    const item = { id: `${id} request ${i}`, entity: request.entity };
+    return createRequestMark({ ...item, label: describeRequest(context, request) }, state, at);
+  });
+  return assignLayer('nodes', [...layoutPeople(context, place, dots), ...marks]);
+}
+
+function getState(request: MapRequest, now: number): RequestState {
+  if (isFailed(request)) return 'failed';
+  return request.outcome === 'open' && now - request.sentAt > PATIENCE_MICROS
+    ? 'waiting'
+    : 'served';
+}
+
+function placeDots({ model }: MapContext, place: UsersPlace, clock: MapClock): Dot[] {
+  const { service, entrance, getLane } = place;
+  const { now } = clock;
+  const { requests = [], rate = 0 } = model.userRequests?.[service.id] ?? {};
+  const duration = Math.min(SHOWN_MICROS, (MAX_SHOWN_REQUESTS * 1e6) / rate);
+  const offNodes = model.nodes.filter(({ kubelet }) => kubelet === 'off').map(({ id }) => id);
+  const counts = new Map<readonly Point[] | string, number>();
+  const takeTurn = (key: readonly Point[] | string) => {
+    const count = counts.get(key) ?? 0;
+    counts.set(key, count + 1);
+    return count;
+  };
+  const dots: Dot[] = [];
+  const newestFirst = requests.toReversed();
+  // Failures take their places first, so that no waiting request hides one.
+  for (const request of [
+    ...newestFirst.filter(isFailed),
+    ...newestFirst.filter((it) => !isFailed(it)),
+  ]) {
+    const { node, pod, sentAt, endedAt } = request;
+    const progress = (now - (isFailed(request) ? (endedAt ?? now) : sentAt)) / duration;
+    const isLatest = rate > 0 && request === newestFirst[0];
+    if (progress > 1 && !isLatest) continue;
+    const state = getState(request, now);
+    if (state !== 'served') {
+      const lane = getLane(node, request.isUnreached || offNodes.includes(node) ? undefined : pod);
+      const route = lane.length > 0 ? lane : entrance;
+      const turn = takeTurn(route);
+      const fraction = 1 - ((turn + 0.5) * STOPPED_PITCH) / measureRoute(route);
+      if (turn < MAX_STOPPED && fraction > 0)
+        dots.push({ request, state, at: getRoutePosition(route, fraction) });
+      continue;
+    }
+    // A dot must not arrive at a pod that has stopped serving since it answered.
+    const isGone =
+      service.endpoints.length === service.endpointCount &&
+      !service.endpoints.some(({ id }) => id === pod);
+    if (isGone || offNodes.includes(node)) continue;
+    const lane = getLane(node, pod);
+    const share =
+      clock.reducedMotion || clock.isFast ? RESTING_PLACES[takeTurn(pod)] : Math.min(1, progress);
+    if (share !== undefined)
+      dots.push({ request, state, at: getTravelPosition(entrance, lane, share) });
+  }
+  return dots;
+}
+
+function getTravelPosition(
+  entrance: readonly Point[],
+  lane: readonly Point[],
+  share: number,
+): Point {
+  if (lane.length === 0) return getRoutePosition(entrance, share);
+  if (share < ENTRANCE_SHARE) return getRoutePosition(entrance, share / ENTRANCE_SHARE);
+  return getRoutePosition(lane, (share - ENTRANCE_SHARE) / (1 - ENTRANCE_SHARE));
+}
+
+function measureRoute(route: readonly Point[]): number {
+  return route.reduce((sum, { x, y }, i) => {
+    const previous = route[i - 1] ?? { x, y };
+    return sum + Math.hypot(x - previous.x, y - previous.y);
+  }, 0);
+}
+
+function summarize(dots: readonly Dot[]) {
+  const isAnyServed = dots.some(({ request }) => request.outcome === 'served');
+  if (dots.some(({ state }) => state === 'failed')) return isAnyServed ? 'someFail' : 'noneServed';
+  if (dots.some(({ state }) => state === 'waiting')) return isAnyServed ? 'someWait' : 'waiting';
+  return isAnyServed ? 'allServed' : 'waiting';
+}
+
+const SUMMARY_TONES = {
+  allServed: 'ok',
+  someWait: 'ok',
+  someFail: 'fail',
+  noneServed: 'fail',
+  waiting: 'muted',
+  idle: 'muted',
+} as const;
+
+function layoutPeople(
+  { model, texts }: MapContext,
+  place: UsersPlace,
+  dots: readonly Dot[],
+): Mark[] {
+  const { id } = place.service;
+  const isIdle = dots.length === 0 && !model.userRequests?.[id]?.rate;
+  const summary = isIdle ? 'idle' : summarize(dots);
+  const tone = SUMMARY_TONES[summary];
+  const lines = [texts.users, texts.userStates[summary]];
+  const paragraphs = lines.map((line) => [line, 'strong middle tone'] as const);
+  // The first dot is the latest failure, if there is one.
+  const target = {
+    entity: dots[0]?.request.entity ?? id,
+    label: lines.join(' '),
+    isPointerOnly: true,
+  };
+  const people = place.people.map((at, i) => ({
+    ...createPersonMark(
+      { id: `${id} user ${i}` },
+      summary === 'someFail' && i > 0 ? 'ok' : tone,
+      at,
+    ),
+    target,
+  }));
+  return [...people, createNoteMark({ id: `${id} users`, paragraphs, tone }, place.label)];
+}

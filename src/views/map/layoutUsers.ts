@@ -1,0 +1,184 @@
+/**
+ * The users' side of the map: each Service that has a steady load, with a lane to each of its
+ * endpoints. No load balancer is drawn, because these requests enter at the nodes.
+ */
+
+import { getColumn, getRow } from '../../viz/arrange';
+import { type Area, area, containsArea, getCenter, type Point } from '../../viz/geometry';
+import { createFlowMark } from '../../viz/kit/flow';
+import { createTagMark, measureTag } from '../../viz/kit/tag';
+import { assignLayer, type Mark } from '../../viz/marks';
+import type { MapContext } from './mapContext';
+import type { MapGeometry } from './mapGeometry';
+import type { MapService } from './mapModel';
+
+export interface UsersPlace {
+  readonly service: MapService;
+  readonly tag: Mark;
+  /** The center of each person. */
+  readonly people: readonly Point[];
+  readonly label: Area;
+  /** From the people to the Service. */
+  readonly entrance: readonly Point[];
+  /** From the Service to a pod or, without one, to the edge of its node. Empty if that is not drawn. */
+  readonly getLane: (node: string, pod?: string) => readonly Point[];
+}
+
+interface UsersLayout {
+  readonly marks: readonly Mark[];
+  readonly places: readonly UsersPlace[];
+}
+
+const LANE_WIDTH = 9;
+const MAX_LANES = 24;
+const CURVE_STEPS = 14;
+const MAX_TAG_WIDTH = 64;
+/** The least room for one Service with its users. */
+const MIN_PLACE = { width: 340, height: 200 };
+/** In a narrower column, the people stand below the Service and not beside it. */
+const MIN_SIDE_BY_SIDE_WIDTH = 140;
+const LABEL = { width: 78, height: 32 };
+
+/** The Services that stand on the users' side: those that have or will get users, as far as they fit. */
+export function pickUsedServices(
+  { model, awaitedServices = [], isPlain }: MapContext,
+  { users, isTall }: MapGeometry,
+): MapService[] {
+  if (users === null) return [];
+  const awaited = model.services.filter(({ id }) => awaitedServices.includes(id));
+  const byId = new Map([...(model.usedServices ?? []), ...awaited].map((item) => [item.id, item]));
+  if (byId.size === 0 && isPlain) return model.services.slice(0, 1);
+  const capacity = isTall ? users.width / MIN_PLACE.width : users.height / MIN_PLACE.height;
+  return [...byId.values()].slice(0, Math.max(1, Math.floor(capacity)));
+}
+
+export function layoutUsers(
+  context: MapContext,
+  { users: bounds, isTall }: MapGeometry,
+  services: readonly MapService[],
+  nodeMarks: readonly Mark[],
+): UsersLayout {
+  if (bounds === null) return { marks: [], places: [] };
+  const places = services.map((service, i): UsersPlace => {
+    const box = (isTall ? getColumn : getRow)(bounds, i, services.length, 0);
+    const item = {
+      id: service.id,
+      text: context.isPlain && services.length === 1 ? context.texts.service : service.name,
+      label: `Service ${service.name}: ${context.texts.endpoints(service.endpointCount)}`,
+      tone: service.endpointCount === 0 ? 'fail' : 'ink',
+      isSolid: true,
+    } as const;
+    const width = Math.min(MAX_TAG_WIDTH, measureTag(item).width);
+    const { center, ...place } = isTall ? arrangeRow(box, width) : arrangeColumn(box, width);
+    const tag = createTagMark(item, { x: center.x - width / 2, y: center.y - 10 }, 12, width);
+    return { ...place, service, tag, getLane: createLaneLookup(tag, nodeMarks, isTall) };
+  });
+  const marks = places.flatMap((place) => [...layoutLanes(context, place), place.tag]);
+  return { marks: assignLayer('nodes', marks), places };
+}
+
+function arrangeRow(box: Area, tagWidth: number) {
+  const y = box.y + box.height - 14;
+  const right = box.x + box.width;
+  const x = Math.min(getCenter(box).x, right - LABEL.width - 66 - tagWidth / 2);
+  const personX = x + tagWidth / 2 + 52;
+  return {
+    center: { x, y },
+    people: [{ x: personX, y }],
+    label: area(personX + 14, y - 17, LABEL.width, LABEL.height),
+    entrance: [personX - 13, x + tagWidth / 2].map((end) => ({ x: end, y })),
+  };
+}
+
+function arrangeColumn(box: Area, tagWidth: number) {
+  const { y } = getCenter(box);
+  const right = box.x + box.width;
+  if (box.width < MIN_SIDE_BY_SIDE_WIDTH) {
+    const x = right - MAX_TAG_WIDTH / 2 - 2;
+    return {
+      center: { x, y },
+      people: [-21, 0, 21].map((offset) => ({ x: x + offset, y: y + 54 })),
+      label: area(x - LABEL.width / 2, y + 69, LABEL.width, LABEL.height),
+      entrance: [y + 40, y + 10].map((end) => ({ x, y: end })),
+    };
+  }
+  const peopleX = right - 24;
+  const tagRight = peopleX - 38;
+  return {
+    center: { x: tagRight - tagWidth / 2, y },
+    people: [-29, 0, 29].map((offset) => ({ x: peopleX, y: y + offset })),
+    label: area(peopleX - LABEL.width / 2 - 3, y + 47, LABEL.width, LABEL.height),
+    entrance: [peopleX - 13, tagRight].map((x) => ({ x, y })),
+  };
+}
+
+/** The lane of an endpoint whose node is off is broken, until the Service drops the endpoint. */
+function layoutLanes({ model }: MapContext, { service, entrance, getLane }: UsersPlace): Mark[] {
+  const endpoints = new Set(service.endpoints.slice(0, MAX_LANES).map(({ id }) => id));
+  const open: (readonly Point[])[] = [];
+  const broken: (readonly Point[])[] = [];
+  for (const node of model.nodes)
+    for (const pod of node.pods.filter(({ id }) => endpoints.has(id))) {
+      if (node.kubelet === 'off') broken.push(getLane(node.id));
+      else open.push(getLane(node.id, pod.id));
+    }
+  (service.endpointCount === 0 ? broken : open).push(entrance);
+  return [
+    createFlowMark({
+      id: `${service.id} broken lanes`,
+      routes: broken,
+      tone: 'fail',
+      width: LANE_WIDTH,
+    }),
+    createFlowMark({ id: `${service.id} lanes`, routes: open, tone: 'ok', width: LANE_WIDTH }),
+  ];
+}
+
+const transpose = ({ x, y, width, height }: Area): Area => area(y, x, height, width);
+
+/** Lanes are computed from right to left. A tall map is transposed for that. */
+function createLaneLookup(
+  tag: Mark,
+  marks: readonly Mark[],
+  isTall: boolean,
+): UsersPlace['getLane'] {
+  const orient = (box: Area) => (isTall ? transpose(box) : box);
+  const getRight = ({ x, width }: Area) => x + width;
+  const nodes = marks.filter(({ className }) => className.includes('kit-node'));
+  const edge = Math.max(...nodes.map(orient).map(getRight));
+  const start = { x: orient(tag).x, y: getCenter(orient(tag)).y };
+
+  function computeLane(nodeId: string, podId?: string): Point[] {
+    const node = nodes.find(({ key }) => key === nodeId);
+    if (node === undefined) return [];
+    const inside = marks.filter((mark) => mark !== node && containsArea(node, mark));
+    const pod = inside.find(({ key }) => (podId ? key === podId : key.startsWith('pod/')));
+    const { y } = getCenter(orient(pod ?? node));
+    const lane = sampleCurve(start, { x: edge, y });
+    if (!podId || !pod || getRight(orient(node)) < edge - 1) return lane;
+    // A lane ends at whatever stands before its pod, so that it covers nothing.
+    const inLine = inside.map(orient).filter((box) => box.y <= y && y <= box.y + box.height);
+    return [...lane, { x: Math.max(...inLine.map(getRight)), y }];
+  }
+
+  const lanes = new Map<string, readonly Point[]>();
+  return (node, pod) => {
+    const key = `${node} ${pod}`;
+    const lane =
+      lanes.get(key) ??
+      computeLane(node, pod).map(({ x, y }) => (isTall ? { x: y, y: x } : { x, y }));
+    lanes.set(key, lane);
+    return lane;
+  };
+}
+
+/** A cubic Bézier curve that leaves and arrives horizontally. */
+function sampleCurve(from: Point, to: Point): Point[] {
+  return Array.from({ length: CURVE_STEPS + 1 }, (_, i) => {
+    const t = i / CURVE_STEPS;
+    return {
+      x: from.x + (to.x - from.x) * (1.8 * t - 2.4 * t ** 2 + 1.6 * t ** 3),
+      y: from.y + (to.y - from.y) * (3 * t ** 2 - 2 * t ** 3),
+    };
+  });
+}

@@ -1,0 +1,36 @@
+/** What the map reads of a caption. The cluster's narrator writes these details. */
+
+import type { LocalizedText } from '../../i18n/text';
+import type { Caption } from '../../player/captions/types';
+import type { Mark } from '../../viz/marks';
+import type { MapLayout } from './layoutMap';
+
+export interface CaptionMessage {
+  readonly from: string;
+  readonly to: string;
+  readonly label: LocalizedText;
+  readonly isLost?: true;
+}
+
+interface CaptionDetails {
+  readonly message?: CaptionMessage;
+  readonly note?: { readonly on: string; readonly text: LocalizedText };
+  readonly pod?: string;
+}
+
+export function getDetails(caption: Caption | undefined): CaptionDetails {
+  return caption?.details ?? {};
+}
+
+/** The pod that travels to its node during a caption. */
+export function getBoundPod(caption: Caption | undefined): string | undefined {
+  return caption?.kind === 'bind' ? getDetails(caption).pod : undefined;
+}
+
+/** A subject is a component's name, `node/NAME`, `service` or a pod's ID. */
+export function findSubject({ marks, userPlaces }: MapLayout, subject: string): Mark | undefined {
+  const id =
+    subject === 'service' ? userPlaces[0]?.service.id : subject.replace(/^node\//, 'kubelet/');
+  const keys = [id, `card ${id}`, `held ${id}`];
+  return marks.find(({ key }) => keys.includes(key));
+}

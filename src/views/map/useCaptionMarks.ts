@@ -1,0 +1,26 @@
+import { useMemo, useRef } from 'react';
+import type { Caption } from '../../player/captions/types';
+import type { Mark } from '../../viz/marks';
+import { addCaption } from './layoutCaption';
+import type { MapLayout } from './layoutMap';
+import { findSubject, getBoundPod } from './mapCaption';
+
+/** The still marks during a caption. A pod that it speaks of leaves a trace where it last was. */
+export function useCaptionMarks(layout: MapLayout, caption: Caption | undefined): readonly Mark[] {
+  const lastSeen = useRef(new Map<string, Mark>());
+  return useMemo(() => {
+    const before = lastSeen.current;
+    lastSeen.current = new Map();
+    if (caption === undefined) return layout.marks;
+    const gonePods: Mark[] = [];
+    for (const id of caption.subjects ?? []) {
+      if (!id.startsWith('pod/') || id === getBoundPod(caption)) continue;
+      const key = `${id} ${layout.width} ${layout.height}`;
+      const drawn = findSubject(layout, id);
+      const mark = drawn ?? before.get(key);
+      if (mark) lastSeen.current.set(key, mark);
+      if (mark && !drawn) gonePods.push(mark);
+    }
+    return addCaption(layout, caption, gonePods);
+  }, [layout, caption]);
+}
