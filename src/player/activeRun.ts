@@ -100,7 +100,9 @@ export class ActiveRun {
 
   /** Whether the run is unfinished, but computed as far as it is needed. */
   private get isIdle(): boolean {
-    return !this.history.isComplete && this.history.computedUntil >= this.neededUntil;
+    if (!this.history.isComplete) return this.history.computedUntil >= this.neededUntil;
+    // Touches can extend a run by hours, through which its other branches need not follow.
+    return !this.isComplete && !this.isWhollyNeeded && isMadeForTouch(this.input);
   }
 
   get isWhollyNeeded(): boolean {

@@ -9,7 +9,7 @@ import { type Finding, toFindings } from './findings';
 import { markOlderWork } from './migration/startEngines';
 import { getRunEnd } from './runEnd';
 import { actionSchema } from './schema';
-import { TOUCH_MARK } from './touch';
+import { hasPackedLength, TOUCH_MARK } from './touch';
 import type { Scenario, UserAction } from './types';
 
 /**
@@ -141,7 +141,7 @@ function readAction(
   });
   if (
     !Array.isArray(packed) ||
-    packed.length !== (packed[3] === TOUCH_MARK ? 4 : 3) ||
+    !hasPackedLength(packed) ||
     typeof packed[0] !== 'number' ||
     !Number.isInteger(packed[0])
   ) {

@@ -50,6 +50,8 @@ export function showsCaptions(state: CaptionState): boolean {
 export function isPacedByCaptions(
   state: CaptionState & { readonly view: View; readonly place: AppLocation },
 ): boolean {
+  // A live run follows its server's clock.
+  if (state.run?.input.now !== undefined) return false;
   const offersPace = state.place.page === 'stage' && !offersTries(state);
   return showsCaptions(state) && !(offersPace && state.view.pace === 'real');
 }

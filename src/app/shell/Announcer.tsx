@@ -8,6 +8,7 @@ import { useOrrery } from '../../hooks/useOrrery';
 import { type Translate, useTranslate } from '../../hooks/useTexts';
 import { formatRunTime } from '../../player/narration';
 import type { EventShape, EventView } from '../../sim/cluster/contract';
+import { showsCaptions } from '../../store/captions';
 import { stripBackticks } from '../../store/diagnosis';
 import { findLessonStepAt } from '../../store/lessonSteps';
 import { isPlaying } from '../../store/playback';
@@ -124,6 +125,8 @@ function describeMovement(before: State, after: State, translate: Translate): st
     before.instant.eventCount,
     instant.eventCount,
   );
+  // The sentence above the picture announces a touch's captions itself.
+  if (isPlaying(after.playback) && showsCaptions(after)) return null;
   if (isPlaying(after.playback)) return summarizeEvents(passedEvents, translate);
   const isAtEnd = after.playback.state === 'atEnd';
   if (isPlaying(before.playback)) {

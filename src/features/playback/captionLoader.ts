@@ -42,6 +42,10 @@ export class CaptionLoader {
     return isOver ? readUntil : readUntil - this.lookaheadMicros;
   }
 
+  get isLoading(): boolean {
+    return this.source?.pending != null;
+  }
+
   /** Whether the captions could not be loaded, as without a network. The next touch tries again. */
   get hasFailed(): boolean {
     return this.source?.hasFailed === true;
@@ -74,7 +78,8 @@ export class CaptionLoader {
     if (source.pending !== null || source.hasFailed || request.target?.isOpening) return;
     // The first answer does not wait for the run's future, so that a touch is named at once.
     const lookahead = source.readUntil < 0 ? 0 : this.lookaheadMicros;
-    const until = Math.min(Math.max(source.wantedUntil, instant.at) + lookahead, instant.end.at);
+    const end = run.input.now ?? instant.end.at;
+    const until = Math.min(Math.max(source.wantedUntil, instant.at) + lookahead, end);
     if (until > source.readUntil) source.pending = this.load(source, until);
   }
 

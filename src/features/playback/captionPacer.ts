@@ -27,6 +27,8 @@ export const SEARCH = { stepMicros: 5e6, maxMicros: 900e6 };
 const BUFFER_SECONDS = 2;
 /** A picture at rest pauses this long after the last touch. */
 const MAX_IDLE_SECONDS = 45;
+/** A replay stays at a rest for this long, and then jumps to the next action. */
+const REPLAYED_REST_SECONDS = 3;
 /** With reduced motion, each sentence stays at least this long. */
 const STILL_SECONDS = 3.5;
 
@@ -58,6 +60,7 @@ export class CaptionPacer {
   advance(seconds: number, totalSeconds: number, limit: number): CaptionMove {
     const { store, loader } = this;
     if (loader.hasFailed) return 'clock';
+    if (loader.knownUntil < 0 && loader.isLoading) return null;
     if (!this.prepareFuture(store.getState())) return null;
     if (loader.knownUntil < store.getState().instant.at) return null;
     if (getCountdownCaption(store.getState())?.countdown?.until !== this.skipsUntil)
@@ -73,7 +76,16 @@ export class CaptionPacer {
       if (!staysAlive) return hold === 'ended' ? 'pause' : 'clock';
       if (totalSeconds >= MAX_IDLE_SECONDS) return 'pause';
     }
-    return view.reducedMotion ? this.moveToStill(state, end) : this.moveOn(state, seconds, end);
+    if (view.reducedMotion || (nextAction !== undefined && this.hasRested(state)))
+      return this.moveToStill(state, end);
+    return this.moveOn(state, seconds, end);
+  }
+
+  private hasRested(state: State): boolean {
+    const since = getCurrentCaption(state)?.at ?? 0;
+    return (
+      isAtRest(state) && state.instant.at - since > REPLAYED_REST_SECONDS * this.getSpeed(state)
+    );
   }
 
   /** In simulated microseconds per screen second. */

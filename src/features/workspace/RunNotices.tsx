@@ -9,6 +9,7 @@ import { formatRunTime } from '../../player/narration';
 import type { RunFailure } from '../../player/types';
 import { dismissRestartNotice } from '../../store/actions/run';
 import { isReplaying } from '../../store/playback';
+import type { State } from '../../store/store';
 import { runNoticeTexts } from './runNoticeTexts';
 
 /** A limit ended the run. The part that was computed can still be explored. */
@@ -33,6 +34,26 @@ function TooLargeNotice({ failure }: { failure: RunFailure }) {
       </p>
     </section>
   );
+}
+
+/** After long play, no setting is at fault, and the user only needs the way on. */
+function PlayedOutNotice({ at }: { at: number }) {
+  const { session } = useOrrery();
+  const labels = runNoticeTexts[useOrreryState(({ view }) => view.lang)];
+  return (
+    <p className="notice" role="status" data-excess="">
+      <b>{labels.endsAt(formatRunTime(at))}</b> {labels.playedOut}{' '}
+      <button type="button" className="link" onClick={() => void session.returnToOriginalRun()}>
+        {labels.startAgain}
+      </button>
+    </p>
+  );
+}
+
+function isPlayedOut({ run, instant }: State): boolean {
+  const limit = instant.failure?.excess?.limit.name;
+  const isFull = limit === 'eventsPerRun' || limit === 'bytesPerRun';
+  return isFull && run?.input.actions.at(-1)?.isTouch === true;
 }
 
 /** The player stopped responding and was replaced at the same position. */
@@ -74,13 +95,15 @@ function ComputingNotice({ until }: { until: number }) {
 
 export default function RunNotices() {
   const failure = useOrreryState(({ instant }) => instant.failure);
+  const hasPlayedOut = useOrreryState(isPlayedOut);
   const restartedAt = useOrreryState((state) => state.restartedAt);
   const ahead = useOrreryState(({ playback }) =>
     playback.state === 'seeking' ? (playback.ahead ?? null) : null,
   );
   return (
     <>
-      {failure !== null && <TooLargeNotice failure={failure} />}
+      {failure !== null && hasPlayedOut && <PlayedOutNotice at={failure.at} />}
+      {failure !== null && !hasPlayedOut && <TooLargeNotice failure={failure} />}
       {restartedAt !== null && <RestartedNotice at={restartedAt} />}
       {ahead !== null && <ComputingNotice until={ahead} />}
     </>

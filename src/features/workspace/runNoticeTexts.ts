@@ -18,6 +18,8 @@ interface RunNoticeTexts {
   /** Names the limit, and what a user can do about it in the page. */
   readonly limit: (limit: ExceededLimit) => string;
   readonly endsAt: (at: string) => string;
+  readonly playedOut: string;
+  readonly startAgain: string;
   readonly fix: string;
   readonly restarted: (at: string) => string;
   readonly dismiss: string;
@@ -68,6 +70,8 @@ const en: RunNoticeTexts = {
   endsAt: (at) => `The run ends here, at ${at}.`,
   fix: 'Set a longer interval at',
   restarted: (at) => `The simulation stopped responding and was restarted. It is back at ${at}.`,
+  playedOut: 'It has become as long as the page can keep.',
+  startAgain: 'Start again',
   dismiss: 'Hide this message',
 };
 
@@ -100,6 +104,8 @@ const ko: RunNoticeTexts = {
   endsAt: (at) => `그래서 실행은 ${at}에서 끝나요.`,
   fix: '더 긴 시간은 여기에 적어요:',
   restarted: (at) => `시뮬레이션이 응답하지 않아 다시 시작했어요. 전과 같이 ${at}에 있어요.`,
+  playedOut: '페이지가 담을 수 있는 최대 길이에 도달했어요.',
+  startAgain: '처음부터',
   dismiss: '이 메시지 숨기기',
 };
 

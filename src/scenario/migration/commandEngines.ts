@@ -7,10 +7,8 @@
 import { FIRST_COMMAND_ENGINE, getCommandEngine } from '../../actions/commandEngine';
 import type { Action } from '../../actions/registry';
 import { ENGINE } from '../../protocols/link/link';
+import { hasPackedLength } from '../touch';
 import type { Scenario } from '../types';
-
-/** An action in a link is the tuple `[time, action name, fields]`. */
-const PACKED_ENTRY_LENGTH = 3;
 
 /** Engine 17 wrote `legacyShell: false` on the commands that it added to an older document. */
 const LEGACY_SHELL_FALSE_ENGINE = 17;
@@ -29,13 +27,13 @@ export function markPackedCommands<T>(packed: T, engine: string | number = 0): T
   if (!isOlderEngine(engine)) return packed;
   const markEntry = (entry: unknown): unknown =>
     isPackedCommand(entry)
-      ? [entry[0], entry[1], markCommand(Object(entry[2]), Number(engine))]
+      ? [entry[0], entry[1], markCommand(Object(entry[2]), Number(engine)), ...entry.slice(3)]
       : entry;
   return mapPackedLists(packed, (list) => list.map(markEntry));
 }
 
 export function isPackedCommand(entry: unknown): entry is readonly [unknown, string, unknown] {
-  return Array.isArray(entry) && entry.length === PACKED_ENTRY_LENGTH && isShellAction(entry[1]);
+  return Array.isArray(entry) && hasPackedLength(entry) && isShellAction(entry[1]);
 }
 
 /**

@@ -37,7 +37,9 @@ export function toStartEngine(engine: string | number = 0): number | undefined {
 function markStart(list: readonly unknown[], startEngine: number): readonly unknown[] {
   if (hasStartMark(list)) return list;
   return list.map((entry) =>
-    isPackedCommand(entry) ? [entry[0], entry[1], { ...Object(entry[2]), startEngine }] : entry,
+    isPackedCommand(entry)
+      ? [entry[0], entry[1], { ...Object(entry[2]), startEngine }, ...entry.slice(3)]
+      : entry,
   );
 }
 
