@@ -6,7 +6,7 @@ import type { Narrator } from './types';
 
 type NarratorName = 'cluster' | 'election' | 'partition' | 'placement';
 
-const NARRATORS: Partial<Record<NarratorName, () => Promise<Narrator<unknown>>>> = {
+export const NARRATORS: Partial<Record<NarratorName, () => Promise<Narrator<unknown>>>> = {
   // The map.
   cluster: async () => (await import('./cluster/narrator')).clusterNarrator,
   // The ring of etcd's members.

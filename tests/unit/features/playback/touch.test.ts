@@ -1,5 +1,6 @@
-import { describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { buildLink, getMomentKey } from '../../../../src/features/links/addressBar';
+import { NARRATORS } from '../../../../src/player/captions/narrators';
 import type { Narrator } from '../../../../src/player/captions/types';
 import { DEFAULT_RUN_LIMITS } from '../../../../src/player/runLimits';
 import { formatLink } from '../../../../src/protocols/link/link';
@@ -31,9 +32,11 @@ const narrator: Narrator<null> = {
     return state;
   },
 };
-vi.mock('../../../../src/player/captions/narrators', () => ({
-  loadNarrator: async () => narrator,
-}));
+beforeEach(() => {
+  const { election } = NARRATORS;
+  NARRATORS.election = async () => narrator;
+  return () => Object.assign(NARRATORS, { election });
+});
 
 const STORY = ['touched', 'slow', 'wait', 'result'];
 const TRIES = '#/s/try-election';
