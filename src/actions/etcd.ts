@@ -245,6 +245,29 @@ const set = defineAction('set', {
     }),
 });
 
+const electionTimeout = defineAction('electionTimeout', {
+  requires: 'member',
+  description:
+    'Sets `--election-timeout` on all members, to at least five heartbeat intervals. Real etcd needs a restart for that, which is not simulated.',
+  example: { to: '2s' },
+  fields: {
+    to: v.pipe(
+      positiveDuration,
+      v.minValue(500_000, 'write at least 500ms, which is five default heartbeat intervals'),
+      v.maxValue(50_000_000, 'write at most 50s, which is the limit of etcd'),
+    ),
+  },
+  dispatch: ({ to }, context) =>
+    context
+      .findEntities(/^etcd\//)
+      .map((id) => ({ to: id, body: { type: 'SET_TIMEOUT', timeout: to } satisfies MemberBody })),
+  label: ({ to }) => `election timeout ${serializeDuration(to)}`,
+  phrases: {
+    en: ({ to }) => `set the election timeout to ${serializeDuration(to)} (restart not simulated)`,
+    ko: ({ to }) => `선거 타임아웃 ${serializeDuration(to)} 설정(재시작은 생략)`,
+  },
+});
+
 /**
  * Longer than the followers' election timeout: a leader blocked on its disk sends no heartbeats.
  */
@@ -406,6 +429,7 @@ export const etcdActions = [
   removeMember,
   promote,
   set,
+  electionTimeout,
 ] as const;
 
 function toMemberEvents(member: string, body: MemberBody) {

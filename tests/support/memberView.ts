@@ -29,6 +29,7 @@ export function createMemberView(name: string, changes: Partial<MemberView> = {}
     durable: 106,
     syncingUntil: null,
     slowDisk: null,
+    electionTimeout: 1_000_000,
     timer: null,
     heartbeatDueAt: null,
     quorumCheck: null,

@@ -74,6 +74,7 @@ export function viewMember(
     durable: lastIndex(state.disk.log),
     syncingUntil: state.sync?.doneAt ?? null,
     slowDisk: state.slowDisk,
+    electionTimeout: raft.options.electionTick * config.tick,
     timer: viewElectionTimer(state),
     heartbeatDueAt: isLeader
       ? getTickTimeAfter(state, raft.options.heartbeatTick - raft.heartbeatElapsed)

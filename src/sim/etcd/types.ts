@@ -414,6 +414,7 @@ export type MemberBody =
   | { readonly type: 'COMPACT'; readonly index: number | null }
   /** Switches a Raft rule on or off. */
   | { readonly type: 'SET'; readonly rule: RuleName; readonly to: boolean }
+  | { readonly type: 'SET_TIMEOUT'; readonly timeout: Micros }
   /** Sets `slowDisk`. */
   | { readonly type: 'SLOW'; readonly disk: Micros | null }
   /** Sends an event directly to the role statechart. */

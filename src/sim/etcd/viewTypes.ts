@@ -59,6 +59,8 @@ export interface MemberView {
   readonly syncingUntil: number | null;
   /** Duration of each disk write set by an action, in microseconds; null for normal latency. */
   readonly slowDisk: number | null;
+  /** The value of --election-timeout, in microseconds. */
+  readonly electionTimeout: number;
   /** Election timer, absent for a leader or a member that may not campaign. */
   readonly timer: {
     readonly startedAt: number;

@@ -1,8 +1,9 @@
 /** Panel that shows the Raft cluster as a ring. */
 
 import './raft.css';
-import { useMemo } from 'react';
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useContext, useMemo, useState } from 'react';
+import { CaptionContext } from '../../hooks/captionContext';
+import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
 import type { PanelProps } from '../../hooks/viewProps';
 import type { InvariantStatusView } from '../../sim/etcd/viewTypes';
@@ -14,7 +15,9 @@ import { getRingAriaLabel } from './memberDescription';
 import type { RaftTexts } from './raftTexts';
 import { raftTexts } from './raftTexts';
 import { readRaftWorld } from './raftWorld';
+import { WIRES_HANDLE } from './ring/controls';
 import { layoutStage } from './ring/layoutStage';
+import type { RingInput } from './ring/ringContext';
 
 /** Limit on flashing content (WCAG 2.3.1). */
 const MAX_FLASHES_PER_SECOND = 3;
@@ -24,7 +27,10 @@ export default function RaftPanel({ instant, size, variant, side, differingIds }
   const { lang, reducedMotion } = useOrreryState(({ view }) => view);
   const isSteady = useOrreryState(wouldHeartbeatsFlash);
   const { selection, onSelect } = usePanelSelection(side);
-  const canCut = useCanCut(side);
+  const allowsAction = useAllowsAction();
+  const canCut = useCanCut(side) && allowsAction('cut');
+  const [isChoosingWire, setChoosingWire] = useState(false);
+  const caption = useContext(CaptionContext)?.caption;
   const texts = raftTexts[lang];
   const start = useOrrery().labRules?.start;
   const world = useMemo(() => {
@@ -35,11 +41,13 @@ export default function RaftPanel({ instant, size, variant, side, differingIds }
   }, [instant.objects, start]);
   if (world.members.length === 0) return <p className="hint-text">{texts.empty}</p>;
   const layout = layoutStage({
-    ...{ world, texts, reducedMotion, differingIds, selection, canCut },
+    ...{ world, texts, reducedMotion, differingIds, selection, canCut, isChoosingWire },
+    subjects: caption?.subjects,
+    remarks: caption?.details?.remarks as RingInput['remarks'],
     now: instant.at,
     bounds: { ...size, x: 0, y: 0 },
     isProjector: variant === 'projector',
-    collapsesHeartbeats: isSteady,
+    collapsesHeartbeats: caption ? isTooFastForHeartbeats(caption.speed) : isSteady,
   });
   return (
     <div className="raft" data-figure="ring">
@@ -49,6 +57,7 @@ export default function RaftPanel({ instant, size, variant, side, differingIds }
         layout={layout}
         size={size}
         side={side}
+        onHandle={({ key }) => setChoosingWire(key === WIRES_HANDLE && !isChoosingWire)}
       >
         <InvariantIndicator
           invariantStatus={world.invariantStatus}
@@ -58,6 +67,11 @@ export default function RaftPanel({ instant, size, variant, side, differingIds }
       </HostPicture>
     </div>
   );
+}
+
+/** etcd sends ten heartbeats a second, which would flash during a countdown. */
+function isTooFastForHeartbeats(speed: number | 'rest'): boolean {
+  return speed !== 'rest' && speed > 0.2;
 }
 
 /** Whether individual heartbeats would flash too fast at the current playback rate. */

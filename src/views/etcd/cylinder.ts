@@ -1,8 +1,7 @@
 import type { MemberAppearance } from '../../sim/etcd/viewTypes';
 import type { Area } from '../../viz/geometry';
 import { createIcon } from '../../viz/kit/icons';
-import type { KitItem } from '../../viz/kit/kitMark';
-import { createMemberMark, type MemberRole } from '../../viz/kit/member';
+import { createMemberMark, type MemberItem, type MemberRole } from '../../viz/kit/member';
 import type { Mark } from '../../viz/marks';
 
 const KIT_ROLES: Readonly<Record<MemberAppearance, MemberRole>> = {
@@ -17,7 +16,7 @@ const KIT_ROLES: Readonly<Record<MemberAppearance, MemberRole>> = {
 
 /** The kit's cylinder, with a badge for the two states that only etcd's views distinguish. */
 export function createCylinder(
-  item: KitItem & { readonly name: string; readonly note?: string },
+  item: Omit<MemberItem, 'role' | 'tone'>,
   appearance: MemberAppearance,
   bounds: Area,
   fontSize: number,
@@ -25,7 +24,10 @@ export function createCylinder(
   const tone = appearance === 'paused' ? 'muted' : 'etcd';
   const mark = createMemberMark({ ...item, role: KIT_ROLES[appearance], tone }, bounds, fontSize);
   const radius = Math.min(0.24 * bounds.width, 0.7 * fontSize);
-  const at = { x: bounds.width - radius / 4, y: radius / 2 };
+  const at = {
+    x: bounds.width - radius / 4,
+    y: item.hasHandles ? bounds.height - radius / 2 : radius / 2,
+  };
   const icon = appearance === 'paused' ? 'pause' : appearance === 'precandidate' ? 'quarter' : null;
   const badge = icon
     ? [

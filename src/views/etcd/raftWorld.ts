@@ -61,6 +61,37 @@ export function findPartitionSide(
   return network?.sides.find(({ members }) => members.includes(name)) ?? null;
 }
 
+/** Whether the link between two hosts is cut in either direction. */
+export function isWireCut(network: NetworkView | null, a: string, b: string): boolean {
+  const { cuts = [] } = network ?? {};
+  return cuts.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
+}
+
+/** Whether a host's remaining wires connect it to no majority of the hosts. */
+export function isCutOff(
+  network: NetworkView | null,
+  hosts: readonly { readonly name: string }[],
+  name: string,
+): boolean {
+  return 2 * hosts.filter((other) => isWireCut(network, name, other.name)).length >= hosts.length;
+}
+
+/** Whether a member has wires to a majority of running voters, itself included. */
+export function reachesQuorum({ members, network }: RaftWorld, name: string): boolean {
+  const voters = members.filter(({ membership }) => membership === 'voter');
+  const reached = voters.filter(
+    (voter) => voter.status === 'running' && !isWireCut(network, name, voter.name),
+  );
+  return 2 * reached.length > voters.length;
+}
+
+/** When a leader without a quorum will step down. Earlier answers may carry it over one check. */
+export function findStepDown(world: RaftWorld, member: MemberView): number | null {
+  const { quorumCheck: check, status, name, electionTimeout } = member;
+  if (check === null || status !== 'running' || reachesQuorum(world, name)) return null;
+  return check.dueAt + (check.passing ? electionTimeout : 0);
+}
+
 /**
  * Counts the named members that can vote now. Stopped and paused members do not count toward a
  * majority.

@@ -1,7 +1,9 @@
 /** A picture of hosts that fills the stage: it shows the steps of a command, and can be cut. */
 
 import './hostPicture.css';
-import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
+import { type KeyboardEvent, type ReactNode, useContext, useEffect, useRef } from 'react';
+import type { Action } from '../../actions/registry';
+import { TouchContext } from '../../hooks/touchContext';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
 import type { BranchSide } from '../../hooks/viewProps';
@@ -12,10 +14,12 @@ import { changeView } from '../../store/store';
 import type { PartitionDraft } from '../../store/view';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
+import type { Point } from '../../viz/geometry';
 import { highlightMarks, type Mark } from '../../viz/marks';
 import type { HandleListener } from '../../viz/useHandles';
 import {
   createCutActions,
+  findSingleWireCut,
   getSeparatedHosts,
   type HostLayout,
   layoutDraft,
@@ -52,6 +56,7 @@ export function HostPicture({
   children,
 }: HostPictureProps) {
   const orrery = useOrrery();
+  const touch = useContext(TouchContext);
   const texts = networkTexts[useOrreryState(({ view }) => view.lang)];
   const steps = useOrreryState((state) => (side === 'own' ? state.steps : null));
   const canCut = useCanCut(side);
@@ -60,6 +65,18 @@ export function HostPicture({
   const hosts = layout.rows.flat();
   const names = [...new Set(hosts.map(({ name }) => name))];
   const setDraft = (cutting: PartitionDraft | null) => changeView(orrery.store, { cutting });
+
+  /** A touch is one action, and a one-way cut has one for each link. */
+  function perform(actions: readonly Action[]): void {
+    const [action, another] = actions;
+    if (touch && action && !another) void touch.perform(action);
+    else void orrery.session.act(actions);
+  }
+
+  function findWireCut(points: readonly Point[]): Action | null {
+    const action = draft === null ? findSingleWireCut(points, layout) : null;
+    return action && touch?.allows(action) ? action : null;
+  }
 
   function cut(group: readonly string[], isOneWay = false, isAdded = false): void {
     // Hosts that are not drawn stay with the larger side.
@@ -73,7 +90,7 @@ export function HostPicture({
       draft?.sides ?? (isAdded ? sides.map(({ members }) => members) : []),
     );
     setDraft(actions === null && draft ? { ...draft, group: [], missed: true } : null);
-    if (actions !== null) void orrery.session.act(actions);
+    if (actions !== null) perform(actions);
   }
 
   const scale = draft === null ? 1 : Math.max(0.5, 1 - TOOLS_HEIGHT / size.height);
@@ -81,9 +98,16 @@ export function HostPicture({
     scale,
     // A finger scrolls the page, unless the tool is open.
     ({ pointerType }) => canCut && (draft !== null || pointerType !== 'touch'),
-    (points, { altKey }) => cut(getSeparatedHosts(points, layout.rows), altKey, keepsCuts),
+    (points, { altKey }) => {
+      const wireCut = altKey ? null : findWireCut(points);
+      if (wireCut) perform([wireCut]);
+      else cut(getSeparatedHosts(points, layout.rows), altKey, keepsCuts);
+    },
   );
-  const group = stroke.length > 0 ? getSeparatedHosts(stroke, layout.rows) : (draft?.group ?? []);
+  const group =
+    stroke.length > 0 && !findWireCut(stroke)
+      ? getSeparatedHosts(stroke, layout.rows)
+      : (draft?.group ?? []);
   const isSplit = splitIntoGroups(names, group) !== null;
   const groups = draft?.sides ? splitSides(draft.sides, group) : splitIntoGroups(names, group);
 
@@ -105,7 +129,7 @@ export function HostPicture({
       const toggled = names.filter((name) => group.includes(name) !== (name === picked));
       setDraft({ ...draft, group: toggled, missed: false });
     } else if (id?.startsWith('step/')) openCommandStep(orrery, Number(id.slice('step/'.length)));
-    else if (id === 'heal') void orrery.session.act([{ do: 'heal' }]);
+    else if (id === 'heal') perform([{ do: 'heal' }]);
     else onSelect(id);
   }
 
@@ -119,9 +143,11 @@ export function HostPicture({
   const isShownDisc = ({ key }: Mark) =>
     !orrery.labRules || key.startsWith(`step ${steps?.index} `);
   const marks = isCutting
-    ? layout.marks.map(({ target, ...mark }) =>
-        target && hosts.some(({ id }) => id === mark.key) ? { ...mark, target } : mark,
-      )
+    ? layout.marks
+        .filter(({ handle }) => !handle)
+        .map(({ target, ...mark }) =>
+          target && hosts.some(({ id }) => id === mark.key) ? { ...mark, target } : mark,
+        )
     : [
         ...highlightMarks(layout.marks, selection),
         ...(steps ? layoutStepDiscs(layout, size, steps, texts).filter(isShownDisc) : []),

@@ -6,8 +6,10 @@ import './network.css';
 import { useMemo, useState } from 'react';
 import { TableHead } from '../../components/TableHead';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { usePanelSelection } from '../../hooks/usePanelSelection';
 import type { PanelProps } from '../../hooks/viewProps';
 import type { NetworkView } from '../../sim/network/types';
+import { raftTexts } from '../etcd/raftTexts';
 import { HostPicture } from './HostPicture';
 import { LinkEditor } from './LinkEditor';
 import { buildSummaryRows, formatProbability } from './linkFormat';
@@ -19,7 +21,10 @@ const TABLE_SIZE = { width: 320, height: 170 };
 
 export default function NetworkPanel({ instant, size, variant, side }: PanelProps) {
   const { session } = useOrrery();
-  const texts = networkTexts[useOrreryState(({ view }) => view.lang)];
+  const lang = useOrreryState(({ view }) => view.lang);
+  const texts = networkTexts[lang];
+  const handleTexts = raftTexts[lang].handles;
+  const { selection } = usePanelSelection(side);
   const canEdit = useAllowsAction()('link') && side === 'own';
   const [isEditing, setEditing] = useState(false);
   const isProjector = variant === 'projector';
@@ -28,8 +33,8 @@ export default function NetworkPanel({ instant, size, variant, side }: PanelProp
   const height = size.height - (isWide || size.height < 400 ? 0 : TABLE_SIZE.height);
   const world = useMemo(() => readNetwork(instant.objects), [instant.objects]);
   const layout = useMemo(
-    () => layoutNetwork({ world, width, height, isProjector, texts }),
-    [world, width, height, isProjector, texts],
+    () => layoutNetwork({ world, width, height, isProjector, texts, handleTexts, selection }),
+    [world, width, height, isProjector, texts, handleTexts, selection],
   );
   const { network } = world;
   if (network === null) return <p className="hint-text">{texts.empty}</p>;

@@ -19,6 +19,8 @@ export interface HostLayout {
   readonly rows: readonly (readonly (PlacedMember & { readonly id: string })[])[];
   /** The radius of a host. */
   readonly r: number;
+  /** Each pair of hosts has its own straight wire, which a short stroke can cut alone. */
+  readonly hasSeparateWires?: boolean;
 }
 
 /** A stroke that is this many times longer than the distance between its ends is a lasso. */
@@ -37,6 +39,23 @@ export function getSeparatedHosts(
     row.some((a) => row.some((b) => findSegmentCrossing(a, b, from, to) !== null)),
   );
   return findMembersRightOfLine(crossed ?? [], from, to);
+}
+
+/** The action for a stroke that crosses exactly one of several wires; otherwise null. */
+export function findSingleWireCut(
+  stroke: readonly Point[],
+  { rows, hasSeparateWires }: HostLayout,
+): Action | null {
+  const hosts = rows.flat();
+  if (!hasSeparateWires || hosts.length < 3 || stroke.length < 2) return null;
+  const segments = pairs(stroke);
+  const [cut = null, another] = hosts.flatMap((a, i) =>
+    hosts
+      .slice(i + 1)
+      .filter((b) => segments.some((segment) => findSegmentCrossing(a, b, ...segment) !== null))
+      .map((b): Action => ({ do: 'cut', from: a.name, to: b.name, oneWay: false })),
+  );
+  return another ? null : cut;
 }
 
 /** Returns the members to the right of a directed line. */

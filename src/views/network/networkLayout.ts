@@ -15,6 +15,7 @@ import { placeLabel } from '../../viz/placeLabel';
 import { measureText } from '../../viz/text';
 import { createCylinder } from '../etcd/cylinder';
 import { findPartitionSide, type ObjectSource, readRaftWorld } from '../etcd/raftWorld';
+import { type HostRing, layoutHostHandles, layoutWireHandles } from '../etcd/ring/hostHandles';
 import { layoutLinks } from '../etcd/ring/links';
 import { createPlateMark, findBorders, layoutBorders, placeOnRing } from '../etcd/ring/partition';
 import { centerArea, getDistance } from '../etcd/ringGeometry';
@@ -27,6 +28,8 @@ interface NetworkInput {
   readonly height: number;
   readonly isProjector?: boolean;
   readonly texts: NetworkTexts;
+  readonly handleTexts?: HostRing['texts'];
+  readonly selection?: string | null;
 }
 
 export function layoutNetwork(input: NetworkInput) {
@@ -65,16 +68,37 @@ export function layoutNetwork(input: NetworkInput) {
     const label = { id: `letter ${letter}`, text: letter, style: 'middle strong' };
     return place ? createLabelMark(label, getCenter(place), 1.2 * fontSize) : [];
   });
-  const borders = findBorders(members, network, center, bounds);
+  const borders = findBorders(members, network, bounds);
   const marks = [
     createPlateMark('plate', bounds),
     ...links,
-    ...layoutBorders(borders, bounds, texts.partition, fontSize).slice(0, r > 20 ? 2 : 1),
+    ...layoutBorders(borders, texts.partition, fontSize).slice(0, r > 20 ? 2 : 1),
     ...layoutCaptions(links, kinds, center, fontSize),
     ...hosts,
     ...letters,
+    ...layoutHandles(input, members, hosts),
   ];
-  return { marks, rows: [members], r };
+  return { marks, rows: [members], r, hasSeparateWires: true };
+}
+
+/** The length of the ring that a host and its two handles need, in pixels. */
+const MIN_ARC_FOR_HANDLES = 130;
+
+function layoutHandles(
+  { world, width, height, handleTexts, selection }: NetworkInput,
+  hosts: readonly (LinkEndpoint & Point)[],
+  boxes: readonly Mark[],
+): Mark[] {
+  const arc = (Math.PI * Math.min(width, height)) / hosts.length;
+  if (!handleTexts || arc < MIN_ARC_FOR_HANDLES) return [];
+  const ring = { hosts, network: world.network, texts: handleTexts, fontSize: 12 };
+  const onHosts = hosts.flatMap((host, i) => {
+    const box = boxes[i] ?? area(0, 0, 0, 0);
+    const handles = layoutHostHandles(ring, host, { x: box.width / 2 + 6, y: box.height / 2 + 4 });
+    const hasProcess = host.id !== host.name;
+    return handles.filter(({ key }) => hasProcess || key.startsWith('cut/'));
+  });
+  return [...onHosts, ...layoutWireHandles(ring, (link) => link === selection)];
 }
 
 /** A replica of a store is a cylinder, and any other host a box. A flapping host has a loop. */
@@ -86,7 +110,7 @@ function layoutHost(
 ): Mark {
   const { id, name, status, role } = host;
   const side = findPartitionSide(world, name)?.letter ?? '';
-  const item = { id, name, layer: 'hosts', label: texts.member(name, side) };
+  const item = { id, name, layer: 'hosts', hasHandles: true, label: texts.member(name, side) };
   const appearance = status !== 'running' ? status : role === 'leader' ? 'leader' : 'follower';
   const boxWidth = measureText(name, fontSize, 'strong') + (status === 'running' ? 10 : 24);
   const mark =
@@ -98,7 +122,7 @@ function layoutHost(
           fontSize,
         );
   const loop = world.network?.flapping.includes(name)
-    ? createIcon('loop', { x: -7, y: 4 }, 5, 'fail')
+    ? createIcon('loop', { x: -7, y: mark.height - 4 }, 5, 'fail')
     : [];
   return { ...mark, parts: [...(mark.parts ?? []), ...loop] };
 }

@@ -15,6 +15,8 @@ export interface MemberItem extends KitItem {
   readonly role: MemberRole;
   /** A second line, such as the term. It needs a cylinder of about four font sizes. */
   readonly note?: string;
+  /** Moves the badge to the lower corner, because a handle has the upper one. */
+  readonly hasHandles?: boolean;
   /** Defaults to etcd's. */
   readonly tone?: Tone;
 }
@@ -60,7 +62,10 @@ export function createMemberMark(
         ];
   if (note !== '') texts.push(markText(note, rx, 0.75 * height, fontSize, `middle ${color}`));
   const badgeRadius = Math.min(0.21 * width, 0.7 * fontSize);
-  const badge = { x: width - badgeRadius / 4, y: badgeRadius / 2 };
+  const badge = {
+    x: width - badgeRadius / 4,
+    y: member.hasHandles ? height - badgeRadius / 2 : badgeRadius / 2,
+  };
   if (role === 'down') {
     parts.splice(1, 0, {
       path: buildHatch(width, height, 2 * ry, 6),

@@ -64,6 +64,7 @@ const HOST_EVENT_TYPES = new Set<MemberBody['type']>([
   'KEEP_SNAPSHOT',
   'RELOAD',
   'CLOSED',
+  'SET_TIMEOUT',
 ]);
 
 /** Handles peer messages, client requests, ticks and disk events. */
@@ -165,6 +166,7 @@ const HANDLERS: Handlers = {
   },
   COMPACT: (ctx, { index }) => takeSnapshot(ctx, index ?? ctx.member.raft.applied),
   SET: (ctx, { rule, to }) => setRule(ctx, rule, to),
+  SET_TIMEOUT: (ctx, { timeout }) => setElectionTimeout(ctx, timeout),
   SLOW: (ctx, { disk }) => {
     ctx.member.slowDisk = disk;
   },
@@ -215,6 +217,28 @@ function setRule(ctx: MemberContext, rule: RuleName, to: boolean): void {
     rule === 'preVote' || rule === 'checkQuorum'
       ? { [rule]: to }
       : { rules: { ...config.raft.rules, [rule]: to } };
+  ctx.member.config = { ...config, raft: { ...config.raft, ...options } };
+  stepRaft(ctx, { type: 'setOptions', options });
+}
+
+/** etcd does not start with an election timeout of fewer heartbeats (embed config.go, Validate). */
+const MIN_HEARTBEATS_PER_TIMEOUT = 5;
+
+/** Changes --election-timeout without the restart that etcd needs, as an experiment. */
+function setElectionTimeout(ctx: MemberContext, micros: number): void {
+  const { config } = ctx.member;
+  const { heartbeatTick, timeout } = config.raft;
+  const ticks = Math.max(
+    MIN_HEARTBEATS_PER_TIMEOUT * heartbeatTick,
+    Math.floor(micros / config.tick),
+  );
+  const options: Partial<RaftOptions> = {
+    electionTick: ticks,
+    timeout:
+      timeout.kind === 'drawn'
+        ? { ...timeout, min: ticks, max: 2 * ticks - 1 }
+        : { ...timeout, ticks },
+  };
   ctx.member.config = { ...config, raft: { ...config.raft, ...options } };
   stepRaft(ctx, { type: 'setOptions', options });
 }

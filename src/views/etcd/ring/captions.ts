@@ -1,121 +1,181 @@
 /** The stage's caption of a member: its role and term, the end of its log, and what it is doing. */
 
+import { sum } from 'd3-array';
 import { capitalize } from '../../../i18n/capitalize';
 import { getQuorumSize } from '../../../sim/etcd/raft/commit';
 import type { MemberView } from '../../../sim/etcd/viewTypes';
 import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
-import { createLogEntryMark, measureLogEntry } from '../../../viz/kit/member';
+import { createLogEntryMark } from '../../../viz/kit/member';
 import type { Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 import { getAppearanceLabel, getMemberAppearance } from '../memberDescription';
-import {
-  countActiveVoters,
-  findPartitionSide,
-  findReplication,
-  formatWholeMillis,
-} from '../raftWorld';
-import { findFailingCheck } from './members';
+import { findReplication, findStepDown, formatWholeMillis, reachesQuorum } from '../raftWorld';
 import type { RingContext } from './ringContext';
 
 /** In font sizes. */
-export const CAPTION_LINE_HEIGHT = 1.75;
+export const CAPTION_LINE_HEIGHT = 1.55;
+const MAX_ENTRIES = 4;
+const ENTRY_GAP = 3;
+/** A write such as `x=1` is shown as it is, and any other entry by its index. */
+const SHORT_WRITE = /^.{1,5}$/;
+
+export interface CaptionArea extends Area {
+  /** The share of a line's spare width that is to its left. */
+  readonly alignment: number;
+}
+
+interface Activity {
+  readonly text: string;
+  /** Absent for what is routine. */
+  readonly tone?: 'etcd' | 'fail' | 'ink';
+}
 
 /** Fills `box` with as many of the three lines as it has space for. */
-export function layoutCaption(context: RingContext, member: MemberView, box: Area): Mark[] {
-  const { fontSize, texts } = context;
-  const { id, name, commit } = member;
-  const pitch = CAPTION_LINE_HEIGHT * fontSize;
+export function layoutCaption(context: RingContext, member: MemberView, box: CaptionArea): Mark[] {
+  const pitch = CAPTION_LINE_HEIGHT * context.fontSize;
+  const lines = [layoutRole, layoutLogEnd, layoutActivity].slice(0, Math.round(box.height / pitch));
+  return lines.flatMap((layoutLine, i) => {
+    const marks = layoutLine(context, member, box.y + (i + 0.5) * pitch, box.width);
+    const width = Math.max(0, ...marks.map((mark) => mark.x + mark.width));
+    const left = box.x + box.alignment * (box.width - width);
+    return marks.map((mark) => ({ ...mark, x: left + mark.x }));
+  });
+}
+
+function layoutRole(
+  { fontSize, texts }: RingContext,
+  member: MemberView,
+  y: number,
+  width: number,
+): Mark[] {
   const appearance = getMemberAppearance(member);
-  const word = getAppearanceLabel(appearance, texts);
-  const isActing = appearance === 'leader' || appearance.endsWith('candidate');
   const role = createLabelMark(
     {
-      id: `${id} role`,
-      text: capitalize(word),
-      style: isActing ? 'strong tone' : 'strong',
-      tone: 'etcd',
+      id: `${member.id} role`,
+      text: capitalize(getAppearanceLabel(appearance, texts)),
+      style: appearance === 'follower' ? 'strong' : 'strong tone',
+      tone: member.status === 'running' ? 'etcd' : 'fail',
     },
-    { x: box.x, y: box.y + pitch / 2 },
-    fontSize > 12 ? 1.1 * fontSize : fontSize,
-    box.width,
+    { x: 0, y },
+    fontSize,
+    width,
   );
-  const termX = role.width + 0.45 * fontSize;
-  const term = [texts.figure.term(member.term), `T${member.term}`].find(
-    (text) => termX + measureText(text, fontSize) <= box.width,
+  const x = role.width + 0.45 * fontSize;
+  const text = [texts.figure.term(member.term), `T${member.term}`].find(
+    (term) => x + measureText(term, fontSize) <= width,
   );
-  const createText = (key: string, text: string, x: number, line: number) =>
-    createLabelMark(
-      {
-        id: `${id} ${key}`,
-        text,
-        style: text.startsWith('✓') ? 'strong tone' : 'quiet',
-        tone: 'etcd',
-      },
-      { x: box.x + x, y: box.y + (line + 0.5) * pitch },
-      fontSize,
-      box.width - x,
-    );
-  const cell = measureLogEntry(String(member.last), fontSize);
-  const count = Math.max(1, Math.min(3, Math.floor(box.width / (cell.width + 2))));
-  const width = Math.max(cell.width, Math.min(3.1 * fontSize, box.width / count - 2));
-  const entries = member.log.slice(-count).map(({ index, term, label }, i) => {
+  if (text === undefined) return [role];
+  return [
+    role,
+    createLabelMark({ id: `${member.id} term`, text, style: 'quiet' }, { x, y }, fontSize),
+  ];
+}
+
+function layoutLogEnd(
+  { fontSize, texts }: RingContext,
+  { id, name, log, commit, status }: MemberView,
+  y: number,
+  width: number,
+): Mark[] {
+  const cells = log.slice(-MAX_ENTRIES).map((cell) => {
+    const text = SHORT_WRITE.test(cell.label) ? cell.label : String(cell.index);
+    return { ...cell, text, width: measureText(text, fontSize, 'mono') + 0.8 * fontSize };
+  });
+  const measureFirst = (count: number) =>
+    sum(cells.slice(0, count), (cell) => cell.width + ENTRY_GAP);
+  while (cells.length > 1 && measureFirst(cells.length) > width) cells.shift();
+  const height = 1.4 * fontSize;
+  return cells.map((cell, i) => {
+    const { index, term, label, text } = cell;
     const state = index <= commit ? 'committed' : 'uncommitted';
     const entry = {
       id: `${id}/${index}`,
-      text: String(index),
+      text,
       label: `${texts.entry(name, index, term, index <= commit)}${label && `, ${label}`}`,
-      state: member.status === 'stopped' ? 'inactive' : state,
+      state: status === 'stopped' ? 'inactive' : state,
     } as const;
     return createLogEntryMark(
       entry,
-      area(box.x + i * (width + 2), box.y + pitch, width, cell.height),
+      area(measureFirst(i), y - height / 2, cell.width, height),
       fontSize,
     );
   });
-  const lines = [
-    [role, createText('term', term ?? '', termX, 0)],
-    entries,
-    [createText('activity', describeActivity(context, member), 0, 2)],
-  ];
-  return lines.slice(0, Math.round(box.height / pitch)).flat();
 }
 
-function describeActivity({ world, texts, now }: RingContext, member: MemberView): string {
-  const { activity } = texts;
-  const { role, lead, vote } = member;
-  if (member.membership === 'none') return texts.status.outside;
-  if (member.status !== 'running') return member.exit === '' ? '' : texts.status.exited;
-  const needed = getQuorumSize(
-    world.members.filter(({ membership }) => membership === 'voter').length,
-  );
-  if (role === 'candidate' || role === 'precandidate')
-    return activity.votes(member.ballots.filter(({ granted }) => granted).length, needed);
-  if (member.slowDisk !== null) return texts.slowDisk(formatWholeMillis(member.slowDisk));
-  const replication = findReplication(world);
-  if (replication?.reached.includes(member.name))
-    return activity[replication.confirmed.includes(member.name) ? 'confirmed' : 'unconfirmed'](
-      replication.index,
-    );
-  const peers =
-    findPartitionSide(world, member.name)?.members ?? world.members.map(({ name }) => name);
-  const hasQuorum = countActiveVoters(world.members, peers) >= needed;
-  if (role === 'leader') {
-    const pending = member.log.findLast(({ index }) => index > member.commit);
-    if (pending && !hasQuorum)
-      return activity.cannotCommit(
-        /^.{1,5}$/.test(pending.label) ? pending.label : `${pending.index}`,
-      );
-    const check = findFailingCheck(member, now);
-    if (check !== null && !hasQuorum)
-      return activity.stepsDown(((check.dueAt - now) / 1e6).toFixed(1));
-    return activity.committed(member.commit);
+function layoutActivity(
+  context: RingContext,
+  member: MemberView,
+  y: number,
+  width: number,
+): Mark[] {
+  const { text, tone } = describeActivity(context, member);
+  const fitsBold = measureText(text, context.fontSize, 'strong') <= width;
+  const emphasis = fitsBold ? 'strong tone' : 'tone';
+  const item = {
+    id: `${member.id} activity`,
+    text,
+    style: tone ? emphasis : 'quiet',
+    tone: tone ?? 'etcd',
+  };
+  return [createLabelMark(item, { x: 0, y }, context.fontSize, width)];
+}
+
+function describeActivity(context: RingContext, member: MemberView): Activity {
+  const { world, texts, remarks } = context;
+  const { name, role } = member;
+  if (member.membership === 'none') return { text: texts.status.outside };
+  if (member.status !== 'running') return { text: member.exit === '' ? '' : texts.status.exited };
+  const remark = remarks?.[name];
+  if (remark) return { text: texts.remarks[remark], tone: 'fail' };
+  if (role === 'candidate' || role === 'precandidate') {
+    const voters = world.members.filter(({ membership }) => membership === 'voter');
+    const votes = member.ballots.filter(({ granted }) => granted).length;
+    const text = texts.activity.votes(votes, getQuorumSize(voters.length));
+    return { text, tone: reachesQuorum(world, name) ? 'etcd' : 'fail' };
   }
+  if (member.slowDisk !== null) return { text: texts.slowDisk(formatWholeMillis(member.slowDisk)) };
+  const replication = findReplication(world);
+  if (replication?.reached.includes(name))
+    return replication.confirmed.includes(name)
+      ? { text: texts.activity.confirmed(replication.index), tone: 'etcd' }
+      : { text: texts.activity.unconfirmed(replication.index) };
+  return role === 'leader' ? describeLeader(context, member) : describeFollower(context, member);
+}
+
+function describeLeader(
+  { world, texts: { activity }, now }: RingContext,
+  member: MemberView,
+): Activity {
+  const pending = member.log.findLast(({ index }) => index > member.commit);
+  if (pending && !reachesQuorum(world, member.name)) {
+    const entry = SHORT_WRITE.test(pending.label) ? pending.label : `${pending.index}`;
+    return { text: activity.cannotCommit(entry), tone: 'fail' };
+  }
+  const stepDownAt = findStepDown(world, member);
+  if (stepDownAt === null) return { text: activity.committed(member.commit) };
+  return { text: activity.stepsDown(formatSeconds(stepDownAt - now)), tone: 'fail' };
+}
+
+function describeFollower(
+  { world, texts: { activity }, now }: RingContext,
+  { name, lead, vote, timer }: MemberView,
+): Activity {
   if (lead === null)
-    return vote === null || vote === member.name ? activity.noLeader : activity.voted(vote);
-  const isLeaderUp = world.members.some(
-    ({ name, status }) => name === lead && status === 'running',
-  );
-  if (!isLeaderUp || !peers.includes(lead)) return activity.waitsFor(lead);
-  return hasQuorum ? activity.follows(lead) : activity.stillFollows(lead);
+    return { text: vote === null || vote === name ? activity.noLeader : activity.voted(vote) };
+  const leader = world.members.find((member) => member.name === lead);
+  const isHeard =
+    leader?.status === 'running' &&
+    leader.role === 'leader' &&
+    !world.network?.cuts.some(({ from, to }) => from === lead && to === name);
+  if (isHeard)
+    return {
+      text: reachesQuorum(world, lead) ? activity.follows(lead) : activity.stillFollows(lead),
+    };
+  if (timer === null) return { text: activity.waitsFor(lead) };
+  return { text: activity.timesOut(formatSeconds(timer.dueAt - now)), tone: 'ink' };
+}
+
+function formatSeconds(micros: number): string {
+  return (Math.max(0, micros) / 1e6).toFixed(1);
 }

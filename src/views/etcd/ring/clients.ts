@@ -181,7 +181,12 @@ function measureOverlap(a: Area, b: Area): number {
 }
 
 /** The terminal's lines for the latest operation, and their unabridged form for screen readers. */
-function describeLatest(context: RingContext, client: ClientView, width: number, isBrief: boolean) {
+export function describeLatest(
+  context: RingContext,
+  client: ClientView,
+  width: number,
+  isBrief: boolean,
+) {
   const {
     show,
     texts: { figure },

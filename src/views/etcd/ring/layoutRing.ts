@@ -6,6 +6,7 @@ import { assignLayer, type Mark } from '../../../viz/marks';
 import { centerArea, findCrossing } from '../ringGeometry';
 import { layoutClients } from './clients';
 import { layoutEntries } from './entries';
+import { layoutHostHandles, layoutWireHandles } from './hostHandles';
 import { layoutLease } from './lease';
 import { findPartitionLine, layoutLinks, layoutSides } from './links';
 import { layoutMember } from './members';
@@ -14,6 +15,7 @@ import { layoutMajority, layoutRules, layoutVoters, layoutVotes } from './quorum
 import {
   createRingContext,
   getReservedAreas,
+  type PlacedMember,
   type RingContext,
   type RingInput,
 } from './ringContext';
@@ -49,6 +51,7 @@ export function layoutRing(input: RingInput) {
     ...assignLayer('leases', layoutLease(context, clients.linkAreas)),
     ...assignLayer('majority', [...counts, ...rules]),
     ...assignLayer('members', [...cylinders, ...entries]),
+    ...assignLayer('members', layoutHandles(context, members)),
     ...assignLayer('votes', votes),
     ...assignLayer('clients', clients.terminals),
     ...clients.files,
@@ -56,6 +59,23 @@ export function layoutRing(input: RingInput) {
     ...messages.tags,
   ];
   return { marks, members, r: size / 2 };
+}
+
+function layoutHandles(
+  { world, texts, size, fontSize }: RingContext,
+  hosts: readonly PlacedMember[],
+): Mark[] {
+  const ring = {
+    hosts,
+    network: world.network,
+    texts: texts.handles,
+    fontSize: Math.min(fontSize, 14),
+  };
+  const corner = { x: 0.6 * size, y: 0.38 * size };
+  return [
+    ...hosts.flatMap((host) => layoutHostHandles(ring, host, corner)),
+    ...layoutWireHandles(ring, () => false),
+  ];
 }
 
 /** The latest saved snapshot is in the middle, since it belongs to no member. */

@@ -7,6 +7,7 @@ import { measureText } from '../../../viz/text';
 import { createCylinder } from '../cylinder';
 import { getAppearanceLabel, getMemberAppearance } from '../memberDescription';
 import type { RaftTexts } from '../raftTexts';
+import { findStepDown } from '../raftWorld';
 import { centerArea } from '../ringGeometry';
 import type { PlacedMember, RingContext } from './ringContext';
 
@@ -22,6 +23,7 @@ export function layoutMember(context: RingContext, member: PlacedMember): Mark {
   const item = {
     id: member.id,
     name: member.name,
+    hasHandles: true,
     note: getNote(context, member),
     label: describeMember(member, texts, differs),
   };
@@ -79,17 +81,21 @@ function getNote({ show, texts, size, fontSize }: RingContext, member: MemberVie
  */
 function createTimerParts(context: RingContext, member: MemberView): MarkPart[] {
   const { size, reach, now, show, selection } = context;
-  const strokeWidth = reach / 11;
+  const strokeWidth = reach / 9;
   const buildArc = (share: number, radius = reach - strokeWidth) =>
     buildArcPath({ x: size / 2, y: size / 2 }, radius, 0, 360 * Math.min(1, share));
   const { timer } = member;
-  const parts: MarkPart[] = [
-    { path: buildArc(1), fill: 'card', stroke: 'rule', strokeWidth: timer ? strokeWidth : 1 },
-  ];
-  const check = show.has('details') ? findFailingCheck(member, now) : null;
-  if (check !== null)
+  const parts: MarkPart[] = [{ path: buildArc(1), fill: 'card', stroke: 'rule', strokeWidth }];
+  if (context.subjects?.includes(member.id))
+    parts.unshift({
+      path: buildArc(1, reach + strokeWidth),
+      stroke: 'tint',
+      strokeWidth: 3 * strokeWidth,
+    });
+  const stepDownAt = show.has('details') ? findStepDown(context.world, member) : null;
+  if (stepDownAt !== null)
     parts.push({
-      path: buildArc((check.dueAt - now) / (check.dueAt - check.startedAt)),
+      path: buildArc((stepDownAt - now) / (2 * member.electionTimeout)),
       stroke: 'fail',
       strokeWidth,
     });
@@ -102,10 +108,4 @@ function createTimerParts(context: RingContext, member: MemberView): MarkPart[] 
   if (show.has('details') && selection === member.id)
     parts.push({ path: buildArc(1, reach + strokeWidth), stroke: 'ink', strokeWidth: 2 });
   return parts;
-}
-
-/** Every check starts out failing until the first responses arrive, so its start is ignored. */
-export function findFailingCheck({ quorumCheck: check, status }: MemberView, now: number) {
-  if (check === null || check.passing || status !== 'running') return null;
-  return check.dueAt - now < 0.95 * (check.dueAt - check.startedAt) ? check : null;
 }

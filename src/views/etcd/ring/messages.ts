@@ -29,6 +29,7 @@ const MAX_INDIVIDUAL_MESSAGES = 40;
 /** Above this count, the messages on a link are shown by their number. */
 const MAX_MESSAGES_PER_LINK = 60;
 const MAX_PANEL_LABELS = 6;
+const ROUTINE_OPACITY = 0.4;
 
 export function layoutMessages(
   context: RingContext,
@@ -98,7 +99,10 @@ export function layoutMessages(
       if (name) trails.push(name);
     }
     trails.push(...marks.slice(0, -1));
-    tags.push(...marks.slice(-1));
+    const isFaint = show.has('details') && label === '';
+    tags.push(
+      ...marks.slice(-1).map((mark) => (isFaint ? { ...mark, opacity: ROUTINE_OPACITY } : mark)),
+    );
   }
   return { trails: trails.map(toPointerOnly), tags: tags.map(toPointerOnly) };
 }
@@ -252,25 +256,48 @@ function layoutCrowd(context: RingContext, flights: readonly PlacedFlight[]): Ma
   ];
 }
 
-/** The Raft paper's names. Heartbeats are routine, and a client's terminal shows its request. */
-function getStageLabel({ texts, fontSize, bounds }: RingContext, flight: FlightView): string {
-  const { type, label, term, reject } = flight;
-  const withDetail = (name: string, detail: string) =>
-    detail === '' || bounds.width < 50 * fontSize
-      ? name
-      : `${name}, ${shortenKey(detail, fontSize, 7 * fontSize)}`;
+/** What a message says, in plain words; '' for a routine one. */
+function getStageLabel(context: RingContext, flight: FlightView): string {
+  const {
+    texts: { messages },
+    fontSize,
+  } = context;
+  const { type, label, reject } = flight;
   switch (type) {
-    case 'Vote':
     case 'PreVote':
-      return withDetail(type === 'Vote' ? 'RequestVote' : type, texts.figure.term(term));
-    case 'VoteResp':
+      return messages.preVote;
+    case 'Vote':
+      return messages.vote;
     case 'PreVoteResp':
-      return texts.ballot(type === 'PreVoteResp', !reject);
+      return reject ? messages.no : messages.wouldVote;
+    case 'VoteResp':
+      return reject ? messages.no : messages.yes;
     case 'App':
-      return label.startsWith('commit=') ? label : withDetail('AppendEntries', label);
+      return getAppendLabel(context, flight);
+    case 'AppResp':
+      return !reject && isNewsToLeader(context, flight) ? messages.stored : '';
     default:
-      return /Resp|Request|Heartbeat/.test(type) ? '' : shortenKey(label, fontSize, 11 * fontSize);
+      return /Heartbeat|Dial|.Resp/.test(type) ? '' : shortenKey(label, fontSize, 9 * fontSize);
   }
+}
+
+function getAppendLabel(
+  { members, texts, fontSize }: RingContext,
+  { from, to, label }: FlightView,
+): string {
+  const receiver = members.find(({ id }) => id === to);
+  if (receiver?.status === 'running' && `etcd/${receiver.lead}` !== from)
+    return texts.messages.leads;
+  if (receiver?.status === 'stopped' || label === '') return '';
+  if (label.startsWith('commit=')) return texts.messages.committed;
+  return texts.messages.store(shortenKey(label, fontSize, 7 * fontSize));
+}
+
+/** A follower also acknowledges an append that brought it no entry. */
+function isNewsToLeader({ members }: RingContext, { from, to }: FlightView): boolean {
+  const [sender, leader] = [from, to].map((end) => members.find(({ id }) => id === end));
+  const known = leader?.progress.find(({ name }) => name === sender?.name);
+  return known !== undefined && known.match < (sender?.durable ?? 0);
 }
 
 /** What a lesson's layers say about a message; '' for a routine one. */

@@ -9,12 +9,18 @@ import type { RaftTexts } from '../raftTexts';
 import type { RaftWorld } from '../raftWorld';
 import { centerArea, getPointBetween, getRingPosition } from '../ringGeometry';
 
+type Remark = keyof RaftTexts['remarks'];
+
 export interface RingInput
   extends Pick<FigureProps, 'bounds' | 'show' | 'allLayers' | 'reducedMotion'>,
     Partial<Pick<FigureProps, 'arrivedMessages' | 'titles' | 'selection'>> {
   readonly world: RaftWorld;
   readonly now: number;
   readonly texts: RaftTexts;
+  /** While a touch is played: the entities that its sentence speaks of. */
+  readonly subjects?: readonly string[] | undefined;
+  /** What that sentence says about single members, by name. */
+  readonly remarks?: Readonly<Record<string, Remark>> | undefined;
   readonly isProjector?: boolean;
   readonly leases?: LeasesView | undefined;
   /** The members and clients that differ in the compared branch. */

@@ -32,6 +32,7 @@ const ACTIONS: readonly Action[] = [
   { do: 'get', client: 'you', member: 'e2', key: 'x', consistency: 'serializable', timeout: null },
   { do: 'etcdctl', client: 'you', member: 'e1', command: 'lease grant 5', timeout: null },
   { do: 'transfer', to: 'e3' },
+  { do: 'electionTimeout', to: 2_000_000 },
   { do: 'slow', target: 'e1', disk: 3_000_000 },
   { do: 'addMember', member: 'e6', learner: true },
   { do: 'removeMember', member: 'e6' },

@@ -89,7 +89,7 @@ test('every split of five members has a border between its sides, and a count on
       ),
     );
     const hosts = rows.flat();
-    const borders = findBorders(hosts, network, { x: 440, y: 301 }, bounds);
+    const borders = findBorders(hosts, network, bounds);
     const [a = [], b = []] = sides.map(({ members }) =>
       hosts.filter(({ name }) => members.includes(name)),
     );

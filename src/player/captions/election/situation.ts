@@ -1,0 +1,121 @@
+/** What the election's narrator needs to know about the members at one event. */
+
+import { VIEWER_CLIENT } from '../../../sim/client/types';
+import type { ClusterWorld } from '../../../sim/cluster/contract';
+import { findMostAdvancedMember, isMemberId, listMembers } from '../../../sim/etcd/members';
+import { getQuorumSize } from '../../../sim/etcd/raft/commit';
+import { isMember } from '../../../sim/etcd/raft/configuration';
+import { lacksQuorum } from '../../../sim/etcd/raft/roles';
+import type { RaftState } from '../../../sim/etcd/raft/types';
+import { getTickTime } from '../../../sim/etcd/server/memberContext';
+import type { MemberState } from '../../../sim/etcd/types';
+import type { DroppedBody } from '../../../sim/kernel/effects';
+import type { Micros, PendingEvent } from '../../../sim/kernel/types';
+import { isCutBetween } from '../../../sim/network/state';
+
+export interface Member extends Pick<RaftState, 'role' | 'term' | 'lead' | 'commit'> {
+  readonly name: string;
+  readonly isVoter: boolean;
+  /** The running members that it has a whole wire to, and itself. */
+  readonly peers: readonly string[];
+  /** How many of them are voters. */
+  readonly reach: number;
+  readonly votes: number;
+  /** When its election timer runs out, or when a leader that gets no more answers steps down. */
+  readonly dueAt: Micros | null;
+  /** When its disk finishes the current write. */
+  readonly syncedAt: Micros | null;
+}
+
+export interface Situation {
+  readonly world: ClusterWorld;
+  readonly running: readonly Member[];
+  readonly voterCount: number;
+  readonly quorum: number;
+  readonly electionTimeout: Micros;
+  /** The leader that can commit. */
+  readonly leader: Member | undefined;
+  /** A leader that reaches no majority, and has not noticed yet. */
+  readonly strandedLeader: Member | undefined;
+}
+
+export function readSituation(world: ClusterWorld): Situation {
+  const all = listMembers(world);
+  const reference = findMostAdvancedMember(all);
+  const voters = reference?.raft.config.voters ?? [];
+  const quorum = getQuorumSize(voters.length);
+  const states = all.filter(
+    ({ status, config }) =>
+      status === 'running' && reference && isMember(reference.raft.config, config.name),
+  );
+  const names = states.map(({ config }) => config.name);
+  const running = states.map((state): Member => {
+    const { id: name, role, term, lead, commit, votes } = state.raft;
+    const peers = names.filter(
+      (peer) =>
+        !isCutBetween(world.network, name, peer) && !isCutBetween(world.network, peer, name),
+    );
+    return {
+      ...{ name, role, term, lead, commit, peers },
+      isVoter: voters.includes(name),
+      reach: peers.filter((peer) => voters.includes(peer)).length,
+      votes: Object.values(votes).filter(({ granted }) => granted).length,
+      dueAt: getDueTime(state),
+      syncedAt: state.sync?.doneAt ?? null,
+    };
+  });
+  const leaders = running.filter(({ role }) => role === 'leader').sort((a, b) => b.term - a.term);
+  return {
+    world,
+    running,
+    voterCount: voters.length,
+    quorum,
+    electionTimeout: reference ? reference.raft.options.electionTick * reference.config.tick : 0,
+    leader: leaders.find(({ reach }) => reach >= quorum),
+    strandedLeader: leaders.find(({ reach }) => reach < quorum),
+  };
+}
+
+function getDueTime(state: MemberState): Micros | null {
+  const { raft } = state;
+  const resetTick = state.ticks - raft.electionElapsed;
+  if (raft.role !== 'leader') return getTickTime(state, resetTick + raft.randomizedTimeout);
+  if (!raft.options.checkQuorum) return null;
+  const checks = lacksQuorum(raft) ? 1 : 2;
+  return getTickTime(state, resetTick + checks * raft.options.electionTick);
+}
+
+export function findRunning({ running }: Situation, name: string): Member | undefined {
+  return running.find((member) => member.name === name);
+}
+
+/** The messages that a sentence speaks of. All others are routine. */
+export type Traffic = 'votes' | 'entries';
+
+const MESSAGE_TYPES: Readonly<Record<Traffic, readonly string[]>> = {
+  votes: ['PreVote', 'PreVoteResp', 'Vote', 'VoteResp', 'TimeoutNow'],
+  entries: ['App', 'AppResp', 'Prop', 'Snap'],
+};
+/** A message crosses the picture in this many screen seconds, and a disk writes in that many. */
+const MESSAGE_SECONDS = { votes: 1, entries: 0.75 };
+const DISK_SECONDS = 0.2;
+
+/** The speed at which the traffic can be followed; null once it has ended. */
+export function getTrafficSpeed({ world, running }: Situation, traffic: Traffic): number | null {
+  const latencies = world.queue
+    .toArray()
+    .filter((pending) => isPartOf(traffic, pending))
+    .map(({ at, sentAt }) => at - sentAt)
+    .filter((latency) => latency > 0);
+  if (latencies.length > 0) return Math.min(...latencies) / 1e6 / MESSAGE_SECONDS[traffic];
+  const syncs = running.flatMap(({ syncedAt }) => syncedAt ?? []);
+  if (syncs.length === 0) return null;
+  return Math.max(100, Math.min(...syncs) - world.at) / 1e6 / DISK_SECONDS;
+}
+
+function isPartOf(traffic: Traffic, { kind, from, to, body }: PendingEvent): boolean {
+  if (kind !== 'message' && kind !== 'dropped') return false;
+  if ([from, to].includes(`client/${VIEWER_CLIENT}`)) return true;
+  const { type } = kind === 'dropped' ? (body as DroppedBody).message : body;
+  return isMemberId(from) && MESSAGE_TYPES[traffic].includes(type);
+}

@@ -1,0 +1,127 @@
+/** What the cluster waits for while no message matters, and what is said when nothing is left. */
+
+import { least } from 'd3-array';
+import { countdowns, sentences } from './sentences';
+import { findRunning, type Member, type Situation } from './situation';
+import type { Beat, Scene } from './story';
+
+/** The screen seconds of one election timeout. A leader that is cut off leaves time for a write. */
+const TIMEOUT_SECONDS = { usual: 2.2, cutOff: 6 };
+const SPEEDS = { boot: 5, client: 1.5, rejoin: 1 };
+/** A cluster that is still restless this many timeouts after a touch is described as it is. */
+const MAX_TIMEOUTS = 20;
+const MAX_BOOT_MICROS = 90_000_000;
+
+export function findWait(scene: Scene): Beat | null {
+  const { story, situation, now } = scene;
+  const elapsed = now - (story.touchedAt ?? 0);
+  const [booting] = story.booting;
+  const clusterWait =
+    elapsed < MAX_TIMEOUTS * situation.electionTimeout
+      ? (waitForStepDown(scene) ?? waitForTimer(scene) ?? waitForRejoin(scene))
+      : null;
+  const wait = clusterWait ?? waitForClient(scene);
+  if (wait || booting === undefined || elapsed > MAX_BOOT_MICROS) return wait;
+  return {
+    kind: 'boot',
+    sentence: sentences.boots(booting),
+    members: [booting],
+    speed: SPEEDS.boot,
+  };
+}
+
+function waitForStepDown({ story, situation }: Scene): Beat | null {
+  const { strandedLeader, leader, running, quorum, voterCount, electionTimeout } = situation;
+  if (!strandedLeader || strandedLeader.dueAt === null) return null;
+  const { name, reach, peers, dueAt } = strandedLeader;
+  const write = story.writes.findLast(({ member }) => member === name);
+  const invitesWrite = !write && !leader && peers.length < running.length;
+  let sentence = sentences.stranded(name, reach, voterCount);
+  if (write) sentence = sentences.cannotCommit(name, write.entry, reach, quorum);
+  if (leader && leader.term > strandedLeader.term)
+    sentence = sentences.twoLeaders(name, leader.name);
+  return {
+    kind: 'stranded',
+    sentence,
+    members: [name],
+    speed: electionTimeout / 1e6 / TIMEOUT_SECONDS[invitesWrite ? 'cutOff' : 'usual'],
+    countdown: { name: countdowns.stepDown(name), until: dueAt },
+  };
+}
+
+/** The members whose next campaign is worth seeing. */
+export function listExpectedCampaigners({ story, situation }: Scene): Member[] {
+  const { running, leader, strandedLeader, quorum } = situation;
+  const voters = running.filter(({ isVoter, role }) => isVoter && role !== 'leader');
+  const electable = voters.filter(({ reach }) => reach >= quorum);
+  if (!leader && electable.length > 0) return electable;
+  if (story.hasShownVainCampaign || story.result || story.writes.length > 0 || strandedLeader)
+    return [];
+  return voters.filter(({ name, role }) => role === 'follower' && !leader?.peers.includes(name));
+}
+
+function waitForTimer(scene: Scene): Beat | null {
+  const { leader, electionTimeout } = scene.situation;
+  const first = least(listExpectedCampaigners(scene), ({ dueAt }) => dueAt);
+  if (!first || first.dueAt === null) return null;
+  return {
+    kind: 'silence',
+    sentence: leader ? sentences.unheard(first.name, leader.name) : sentences.silence(),
+    members: leader ? [first.name] : [],
+    speed: electionTimeout / 1e6 / TIMEOUT_SECONDS.usual,
+    countdown: { name: countdowns.timer(first.name), until: first.dueAt },
+  };
+}
+
+function waitForRejoin({ situation }: Scene): Beat | null {
+  const { leader, running } = situation;
+  if (!leader) return null;
+  const late = running.find(
+    ({ name, lead, commit }) =>
+      leader.peers.includes(name) && (lead !== leader.name || commit < leader.commit),
+  );
+  if (!late) return null;
+  const isFollowing = late.lead === leader.name;
+  return {
+    kind: isFollowing ? 'catchUp' : 'rejoin',
+    sentence: sentences[isFollowing ? 'catchesUp' : 'awaitsLeader'](late.name, leader.name),
+    members: [late.name],
+    speed: isFollowing ? SPEEDS.rejoin / 5 : SPEEDS.rejoin,
+  };
+}
+
+function waitForClient({ story }: Scene): Beat | null {
+  const [write] = story.writes;
+  if (!write || write.givesUpAt === null) return null;
+  return {
+    kind: 'clientWait',
+    sentence: sentences.clientWaits(write.entry, write.member),
+    members: [write.member],
+    speed: SPEEDS.client,
+    countdown: { name: countdowns.client, until: write.givesUpAt },
+  };
+}
+
+export function summarize(situation: Situation): Beat {
+  const { running, leader, quorum, voterCount } = situation;
+  const rest = { kind: 'rest', speed: 'rest', members: [] } as const;
+  if (leader) {
+    const { name, reach } = leader;
+    if (reach < voterCount)
+      return { ...rest, sentence: sentences.majorityLeft(name, reach, voterCount) };
+    if (voterCount === 1) return { ...rest, sentence: sentences.alone(name) };
+    return { ...rest, sentence: sentences.healthy(name, voterCount) };
+  }
+  if (running.some(({ reach }) => reach >= quorum))
+    return { ...rest, sentence: sentences.noLeader() };
+  const count = running.filter(({ isVoter }) => isVoter).length;
+  if (count >= quorum) return { ...rest, sentence: sentences.splitApart(quorum) };
+  const sentence =
+    running.length === 0 ? sentences.allOff(quorum) : sentences.noQuorum(count, voterCount, quorum);
+  return { ...rest, sentence, outcomes: ['quorumLost'] };
+}
+
+export function isInMinority(situation: Situation, name: string): boolean {
+  const member = findRunning(situation, name);
+  return member !== undefined && member.reach < situation.quorum;
+}

@@ -1,0 +1,97 @@
+/** The sizes of the stage's ring, and the places of its members and their captions. */
+
+import { type Area, area, areasOverlap, containsArea, type Point } from '../../../viz/geometry';
+import { centerArea } from '../ringGeometry';
+import { CAPTION_LINE_HEIGHT, type CaptionArea } from './captions';
+import { placeOnRing } from './partition';
+import type { RingContext, RingInput } from './ringContext';
+
+/** `details` is the stage's own layer: every role, and a label on each message that matters. */
+const LAYERS: ReadonlySet<string> = new Set(['members', 'timers', 'clients', 'details']);
+/** In a ring of five, how far out the lower members are, relative to the upper ones. */
+const LOWER_PAIR_SHARE = 0.62;
+
+type Sizes = ReturnType<typeof getSizes>;
+
+export function arrangeStage(input: Omit<RingInput, 'show'>) {
+  const { bounds, world } = input;
+  const sizes = getSizes(bounds, world.members.length, input.isProjector === true);
+  const { fontSize, reach, margin } = sizes;
+  const { center, axes, hosts } = placeOnRing(world.members, getRingArea(bounds, sizes));
+  const discs = hosts.map((host) => centerArea(host, 1.7 * reach));
+  const fits = (box: Area, i: number, boxes: readonly Area[]) =>
+    containsArea(bounds, box) &&
+    ![...discs, ...boxes.slice(0, i)].some((other) => areasOverlap(other, box));
+  const captionAreas = [3, 2, 1]
+    .map((lines) => hosts.map((host) => placeCaption(host, center, lines, bounds, sizes)))
+    .find((boxes) => boxes.every(fits));
+  const context: RingContext = {
+    ...input,
+    ...{ fontSize, center, reach, members: hosts, slots: hosts },
+    size: Math.max(23, 1.12 * reach),
+    stackHeight: 0,
+    show: LAYERS,
+    everShows: (layer) => LAYERS.has(layer),
+  };
+  return { context, axes, margin, captionAreas: captionAreas ?? [] };
+}
+
+function getSizes({ width, height }: Area, count: number, isProjector: boolean) {
+  const projected = isProjector ? Math.min(18, width / 30, height / 20) : 0;
+  const smallest = width >= 640 && height >= 300 ? 14 : 12;
+  const fontSize = Math.floor(Math.max(smallest, projected, Math.min(20, width / 63, height / 24)));
+  /** A narrow picture has its captions above and below the members. */
+  const isUpright = width < 56 * fontSize && height > 0.6 * width;
+  const roomyReach = Math.min(3.3 * fontSize, height / (isUpright ? 12 : 8.8), width / 13);
+  const reach = Math.max(17, roomyReach / Math.max(1, count / 5.5));
+  return {
+    fontSize,
+    reach,
+    isUpright,
+    hasLowerCaptionsBeside: !isUpright || (count === 5 && width > 38 * fontSize),
+    margin: Math.min(fontSize, width / 55, height / 30),
+    /** From a member's center to a caption beside it, which clears the handles. */
+    offset: reach + 0.9 * fontSize,
+    captionWidth: Math.min((isUpright ? 9.4 : 11) * fontSize, (isUpright ? 0.3 : 0.23) * width),
+    pitch: CAPTION_LINE_HEIGHT * fontSize,
+  };
+}
+
+/** The area that the members' centers may fill. */
+function getRingArea({ width, height }: Area, sizes: Sizes): Area {
+  const { isUpright, hasLowerCaptionsBeside, margin, reach, offset, fontSize, pitch } = sizes;
+  const stack = (height > 27 * fontSize ? 3 : 2) * pitch + 0.4 * fontSize;
+  const top = margin + reach + (isUpright ? stack : 0.3 * fontSize);
+  const bottom = margin + reach + (hasLowerCaptionsBeside ? 0 : stack);
+  const besideCaption = width / 2 - margin - offset - sizes.captionWidth;
+  let halfWidth = isUpright ? width / 2 - margin - offset : besideCaption;
+  if (isUpright && hasLowerCaptionsBeside)
+    halfWidth = Math.min(halfWidth, besideCaption / LOWER_PAIR_SHARE);
+  return area(width / 2 - halfWidth, top, 2 * halfWidth, height - top - bottom);
+}
+
+/** A caption is on the outside of the ring, where no wire runs. */
+function placeCaption(
+  { x, y }: Point,
+  center: Point,
+  lines: number,
+  bounds: Area,
+  sizes: Sizes,
+): CaptionArea {
+  const { captionWidth: width, reach, offset, margin, fontSize } = sizes;
+  const height = lines * sizes.pitch;
+  const outwardX = Math.sign(Math.round(x - center.x));
+  const outwardY = Math.sign(Math.round(y - center.y));
+  if (outwardY > 0 ? sizes.hasLowerCaptionsBeside : !sizes.isUpright) {
+    const middle = y + (outwardX === 0 ? outwardY * fontSize : 0);
+    const top = Math.max(2, Math.min(bounds.height - height - 2, middle - height / 2));
+    return outwardX < 0
+      ? { ...area(x - offset - width, top, width, height), alignment: 1 }
+      : { ...area(x + offset, top, width, height), alignment: 0 };
+  }
+  const distance = reach + 0.4 * fontSize;
+  const top = outwardY > 0 ? y + distance : y - distance - height;
+  const middle = x + (outwardY > 0 ? 0 : outwardX * reach);
+  const left = Math.max(margin, Math.min(bounds.width - margin - width, middle - width / 2));
+  return { ...area(left, top, width, height), alignment: 0.5 };
+}

@@ -1,0 +1,117 @@
+/** The controls around the stage's ring. Each function lists a control's places, best first. */
+
+import type { Action } from '../../../actions/registry';
+import { VIEWER_CLIENT } from '../../../sim/client/types';
+import type { MemberView } from '../../../sim/etcd/viewTypes';
+import { SECOND } from '../../../sim/kernel/time';
+import { type Area, area } from '../../../viz/geometry';
+import { createClientMark } from '../../../viz/kit/component';
+import { createButtonHandle, measureButton } from '../../../viz/kit/handle';
+import { createSliderHandle } from '../../../viz/kit/slider';
+import type { Mark } from '../../../viz/marks';
+import { measureText } from '../../../viz/text';
+import { getLeaders, isCutOff, type RaftWorld } from '../raftWorld';
+import { describeLatest } from './clients';
+import type { RingContext } from './ringContext';
+
+export const VIEWER_ID = `client/${VIEWER_CLIENT}`;
+/** The key of the button that puts a handle on every wire. */
+export const WIRES_HANDLE = 'wires';
+/** The default of etcdctl's --command-timeout. */
+const COMMAND_TIMEOUT = 5 * SECOND;
+const ELECTION_TIMEOUTS = [0.5, 1, 2, 3, 5].map((seconds) => seconds * SECOND);
+
+function findViewer({ clients }: RaftWorld) {
+  return clients.find(({ id }) => id === VIEWER_ID);
+}
+
+/** A client does not know that its leader is cut off, so it tries that member before another. */
+function findWriteTarget(world: RaftWorld): MemberView | undefined {
+  const { members, network } = world;
+  const running = members.filter(({ status }) => status === 'running');
+  const tried = (findViewer(world)?.operations ?? [])
+    .filter(({ sentAt }) => sentAt >= (network?.cutSince ?? 0))
+    .map(({ member }) => member);
+  const cutOffLeader = running.find(({ name, vote, term, lastTerm }) => {
+    const hasLed = vote === name && lastTerm === term;
+    return hasLed && isCutOff(network, members, name) && !tried.includes(name);
+  });
+  return cutOffLeader ?? getLeaders(world)[0] ?? running[0] ?? members[0];
+}
+
+export function listWriteButtons({ world, texts, fontSize }: RingContext, margin: number): Mark[] {
+  const member = findWriteTarget(world)?.name ?? '';
+  const { counts = {}, operations = [] } = findViewer(world) ?? {};
+  const answered = Object.values<number>(counts).reduce((sum, count) => sum + count, 0);
+  const waiting = operations.filter(({ outcome }) => outcome === 'waiting').length;
+  const action: Action = {
+    do: 'put',
+    client: VIEWER_CLIENT,
+    member,
+    key: 'x',
+    value: String(answered + waiting + 1),
+    timeout: COMMAND_TIMEOUT,
+  };
+  const item = { id: 'write', text: texts.handles.write, label: texts.handles.write, action };
+  const { width, height } = measureButton(item, fontSize);
+  return [createButtonHandle(item, area(margin, margin, width, height), fontSize)];
+}
+
+export function* listTimeoutSliders(context: RingContext, margin: number): Generator<Mark> {
+  const { members, bounds, fontSize, texts } = context;
+  const current = members[0]?.electionTimeout ?? SECOND;
+  const values = [...new Set([...ELECTION_TIMEOUTS, current])].sort((a, b) => a - b);
+  const options = values.map((to) => {
+    const action: Action = { do: 'electionTimeout', to };
+    const isAllowed = ELECTION_TIMEOUTS.includes(to);
+    return { text: texts.seconds(`${to / SECOND}`), action: isAllowed ? action : undefined };
+  });
+  for (const label of [texts.handles.electionTimeout, texts.handles.timeout]) {
+    const width = measureText(label, fontSize) + 4 * fontSize;
+    const item = { id: 'timeout', label, options, index: values.indexOf(current) };
+    const at = { x: bounds.width - 1.5 * margin - width, y: margin };
+    yield createSliderHandle(item, at, width, fontSize);
+  }
+}
+
+export function* listWireButtons(
+  { bounds, fontSize, texts }: RingContext,
+  margin: number,
+  isSolid: boolean,
+): Generator<Mark> {
+  for (const text of [texts.handles.oneWire, texts.handles.wire]) {
+    const label = texts.handles.oneWire;
+    const item = { id: WIRES_HANDLE, text, label, icon: 'scissors', isSolid } as const;
+    const size = measureButton(item, fontSize);
+    const bottom = bounds.height - margin - size.height;
+    const places = [
+      { x: margin, y: bottom },
+      { x: bounds.width - margin - size.width, y: margin + 4 * fontSize },
+      { x: (bounds.width - size.width) / 2, y: bottom },
+    ];
+    for (const at of places) yield createButtonHandle(item, { ...at, ...size }, fontSize);
+  }
+}
+
+/** The user's own terminal is next to the button that writes, whichever member it talks to. */
+export function* listViewerTerminals(context: RingContext, button: Area): Generator<Mark> {
+  const { world, fontSize } = context;
+  const client = findViewer(world);
+  const operation = client?.operations.at(-1);
+  if (!client || !operation) return;
+  const { lines, description } = describeLatest(context, client, 0, true);
+  const label = [client.name, ...description].join(', ');
+  const name = `${context.differingIds?.has(client.id) ? '≠ ' : ''}${operation.label}`;
+  const item = { id: client.id, name, output: lines.slice(1), label };
+  const needed = Math.max(
+    ...[`$ ${name}`, ...item.output].map((line) => measureText(line, fontSize, 'mono')),
+  );
+  const least = 8.8 * fontSize;
+  const height = 3.5 * fontSize;
+  const gap = 0.3 * fontSize;
+  for (const width of [Math.max(least, Math.min(16 * fontSize, needed + 2 * fontSize)), least]) {
+    const below = area(button.x, button.y + button.height + gap, width, height);
+    const beside = area(button.x + button.width + gap, button.y, width, height);
+    for (const box of [below, beside]) yield createClientMark(item, box, fontSize);
+  }
+}

@@ -1,0 +1,76 @@
+/** The handles on a ring of hosts: power, cutting a host off, and cutting one wire. */
+
+import type { Action } from '../../../actions/registry';
+import type { MemberView } from '../../../sim/etcd/viewTypes';
+import type { NetworkView } from '../../../sim/network/types';
+import type { Point } from '../../../viz/geometry';
+import { createRoundHandle } from '../../../viz/kit/handle';
+import type { Mark } from '../../../viz/marks';
+import type { RaftTexts } from '../raftTexts';
+import { findPartitionSide, isCutOff, isWireCut } from '../raftWorld';
+import { getPointBetween } from '../ringGeometry';
+
+type Host = Point & Pick<MemberView, 'name' | 'status'>;
+
+export interface HostRing {
+  readonly hosts: readonly Host[];
+  readonly network: NetworkView | null;
+  readonly texts: RaftTexts['handles'];
+  readonly fontSize: number;
+}
+
+/** Power is `corner` to the right of a host and above it, and the scissors are opposite. */
+export function layoutHostHandles(ring: HostRing, host: Host, corner: Point): Mark[] {
+  const y = host.y - corner.y;
+  const power = createPowerHandle(ring, host, { x: host.x + corner.x, y });
+  if (ring.hosts.length < 2) return [power];
+  return [power, createCutHandle(ring, host, { x: host.x - corner.x, y })];
+}
+
+function createPowerHandle({ texts, fontSize }: HostRing, { name, status }: Host, at: Point): Mark {
+  const actions: Record<Host['status'], Action> = {
+    running: { do: 'crash', target: name, signal: 'KILL' },
+    stopped: { do: 'restart', target: name },
+    paused: { do: 'resume', target: name },
+  };
+  const kind = status === 'running' ? 'switchOff' : 'switchOn';
+  const item = { id: `power/${name}`, label: texts[kind](name), action: actions[status] };
+  return createRoundHandle(kind, item, at, fontSize);
+}
+
+function createCutHandle(ring: HostRing, { name }: Host, at: Point): Mark {
+  const { hosts, network, texts, fontSize } = ring;
+  const id = `cut/${name}`;
+  if (!isCutOff(network, hosts, name)) {
+    const action: Action = { do: 'isolate', target: name };
+    return createRoundHandle('cut', { id, label: texts.cutOff(name), action }, at, fontSize);
+  }
+  // Reconnecting one host of a larger side would only make it a bridge.
+  const isAlone = (findPartitionSide(ring, name)?.members.length ?? 1) === 1;
+  const action: Action = isAlone
+    ? { do: 'reconnect', from: name, to: null, oneWay: false }
+    : { do: 'heal' };
+  const label = isAlone ? texts.reconnect(name) : texts.healAll;
+  return createRoundHandle('heal', { id, label, action }, at, fontSize);
+}
+
+/** A wire has a handle if it is chosen, or if it is cut and no host's handle heals it. */
+export function layoutWireHandles(ring: HostRing, isChosen: (link: string) => boolean): Mark[] {
+  const { hosts, network, texts, fontSize } = ring;
+  const cutOff = hosts.filter(({ name }) => isCutOff(network, hosts, name));
+  return hosts.flatMap((a, i) =>
+    hosts.slice(i + 1).flatMap((b, skipped) => {
+      const [from, to] = [a.name, b.name];
+      const isCut = isWireCut(network, from, to);
+      const needsHealing = isCut && !cutOff.includes(a) && !cutOff.includes(b);
+      if (!needsHealing && !isChosen(`link/${from}-${to}`)) return [];
+      const action: Action = { do: isCut ? 'reconnect' : 'cut', from, to, oneWay: false };
+      const label = isCut ? texts.healWire(from, to) : texts.cutWire(from, to);
+      // The wires between opposite hosts all meet in their middles.
+      const isDiameter = 2 * (skipped + 1) === hosts.length;
+      const at = getPointBetween(a, b, isDiameter ? 0.35 : 0.5);
+      const item = { id: `cut/${from}-${to}`, label, action };
+      return createRoundHandle(isCut ? 'heal' : 'cut', item, at, fontSize);
+    }),
+  );
+}
