@@ -10,6 +10,7 @@ export const NARRATORS: Partial<Record<NarratorName, () => Promise<Narrator<unkn
   // The map.
   cluster: async () => (await import('./cluster/narrator')).clusterNarrator,
   // The ring of etcd's members.
+  election: async () => (await import('./election/narrator')).electionNarrator,
   // The stores of a consistency cluster.
   // The nodes that the scheduler fills.
 };

@@ -27,6 +27,7 @@ export const electionNarrator: Narrator<Readonly<Story>> = {
     result: null,
   },
   lookaheadMicros: 1,
+  restSpeed: 0.1,
   read,
 };
 
@@ -47,7 +48,7 @@ function read(state: Readonly<Story>, event: SimEvent, context: NarratorContext)
   // An action has one event for each entity that it changes.
   const isActionUnderWay =
     (story.touch !== null || event.kind === 'action') &&
-    situation.world.queue.toArray().some(({ kind, at }) => kind === 'action' && at === event.at);
+    [...situation.world.queue.items()].some(({ kind, at }) => kind === 'action' && at === event.at);
   if (isActionUnderWay) return story;
   if (story.touch) acknowledge(scene, story.touch);
   else if (isResting(story)) {

@@ -102,8 +102,7 @@ const DISK_SECONDS = 0.2;
 
 /** The speed at which the traffic can be followed; null once it has ended. */
 export function getTrafficSpeed({ world, running }: Situation, traffic: Traffic): number | null {
-  const latencies = world.queue
-    .toArray()
+  const latencies = [...world.queue.items()]
     .filter((pending) => isPartOf(traffic, pending))
     .map(({ at, sentAt }) => at - sentAt)
     .filter((latency) => latency > 0);

@@ -83,8 +83,8 @@ function describeTouch(
       return { sentence: sentences.healed(), members: [] };
     case 'put': {
       const { key, value, member } = action;
-      const describe = member === after.leader?.name ? sentences.wroteToLeader : sentences.wrote;
-      return { sentence: describe(`${key}=${value}`, member), members: [member] };
+      const say = member === after.leader?.name ? sentences.wroteToLeader : sentences.wrote;
+      return { sentence: say(`${key}=${value}`, member), members: [member] };
     }
     case 'electionTimeout':
       return { sentence: sentences.timeoutSet(after.electionTimeout / 1e6), members: [] };

@@ -50,7 +50,7 @@ function waitForStepDown({ story, situation }: Scene): Beat | null {
 }
 
 /** The members whose next campaign is worth seeing. */
-export function listExpectedCampaigners({ story, situation }: Scene): Member[] {
+function listExpectedCampaigners({ story, situation }: Scene): Member[] {
   const { running, leader, strandedLeader, quorum } = situation;
   const voters = running.filter(({ isVoter, role }) => isVoter && role !== 'leader');
   const electable = voters.filter(({ reach }) => reach >= quorum);
