@@ -10,12 +10,12 @@ metadata:
   topic: etcd
   relatedLesson: cap-side-by-side
 tries:
-  - text: { en: "Cut, write, and read", ko: "연결을 끊고, 쓰고, 읽기" }
+  - text: { en: "Cut, raise the price, and read it", ko: "끊고, 가격을 올리고, 읽기" }
     outcome: staleRead
-    handle: cut
-  - text: { en: "Heal it", ko: "다시 연결하기" }
+    handle: cut/sites
+  - text: { en: "Heal it. Who catches up?", ko: "복구하면 누가 따라잡을까요?" }
     outcome: caughtUp
-  - text: { en: "Drag Frankfurt away", ko: "프랑크푸르트를 멀리 옮기기" }
+  - text: { en: "Drag Frankfurt away, and read", ko: "프랑크푸르트를 멀리 옮기고 읽기" }
     outcome: distancePaid
 seed: 42
 until: 5s
@@ -24,11 +24,23 @@ cluster:
   lab:
     nodes: 3
     regions: [[n1, n2], [n3]]
+    sites: [{ en: Seoul, ko: 서울 }, { en: Frankfurt, ko: 프랑크푸르트 }]
     near: 500us
     far: 10ms
+    # etcd syncs its log before it answers. By default, Cassandra syncs its commit log later.
+    fsync: 0s
     lanes:
-      - { name: etcd, preset: etcd-linearizable }
-      - { name: cassandra, preset: cassandra-one }
-    workload: { stop: 0s }
+      - {
+          name: etcd,
+          preset: etcd-linearizable,
+          set: { fsync: 1ms },
+          title: { en: etcd, ko: etcd },
+        }
+      - {
+          name: cassandra,
+          preset: cassandra-one,
+          title: { en: "Cassandra, ONE", ko: "Cassandra, ONE" },
+        }
+    workload: { keys: [price], stop: 0s }
 timeline:
   - { at: 2s, do: send, node: n1, key: price, value: "10" }

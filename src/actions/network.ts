@@ -217,6 +217,32 @@ const relocate = defineAction('relocate', {
   },
 });
 
+const distance = defineAction('distance', {
+  requires: 'lab',
+  description:
+    'Replaces the links between the `targets` and all other machines of the consistency lab by links with this one-way `delay`.',
+  example: { targets: ['n3'], delay: '120ms' },
+  fields: {
+    targets: v.pipe(v.array(targetSchema), v.minLength(1, 'add at least one machine')),
+    delay: v.pipe(positiveDuration, v.maxValue(10_000_000, 'write a delay of at most 10s')),
+  },
+  hosts: ({ targets }) => targets,
+  acceptsRoleAliases: false,
+  dispatch: ({ targets, delay }, context) => {
+    const others = context.getHosts().filter((host) => !targets.includes(host));
+    const latency = { kind: 'constant', value: delay } as const;
+    return targets.flatMap((from) =>
+      others.map((to) =>
+        toNetworkMessage({ do: 'link', from, to, oneWay: false, latency }, context),
+      ),
+    );
+  },
+  phrases: {
+    en: ({ targets, delay }) => `move ${targets.join(', ')} to a distance of ${delay / 1_000} ms`,
+    ko: ({ targets, delay }) => `${targets.join(', ')}까지의 거리를 ${delay / 1_000} ms로 변경`,
+  },
+});
+
 const network = defineAction('network', {
   requires: 'network',
   description: 'Changes the settings of all links, and discards the settings of individual links.',
@@ -265,6 +291,7 @@ export const networkActions = [
   reconnect,
   link,
   relocate,
+  distance,
   network,
   flap,
 ] as const;

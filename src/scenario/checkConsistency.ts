@@ -42,6 +42,14 @@ export function checkConsistency(raw: RawConsistency): Finding[] {
           'list it once under regions',
         ),
       );
+  if (raw.sites !== undefined && raw.regions?.length !== 2)
+    findings.push(
+      createFinding(
+        [...path, 'sites'],
+        'sites need exactly two regions',
+        'list two groups of machines under regions',
+      ),
+    );
   const { roam, every, readers } = raw.workload;
   const hostLists = [
     { at: ['roam', 'path'], names: roam?.path ?? [] },

@@ -12,6 +12,7 @@ export const NARRATORS: Partial<Record<NarratorName, () => Promise<Narrator<unkn
   // The ring of etcd's members.
   election: async () => (await import('./election/narrator')).electionNarrator,
   // The stores of a consistency cluster.
+  partition: async () => (await import('./partition/narrator')).partitionNarrator,
   // The nodes that the scheduler fills.
 };
 

@@ -47,7 +47,7 @@ const REPLACED_KINDS = /^(action|command|appended|entriesCommitted|committed|ser
 const STORED_KINDS = /^(endpoints|pods(Ready|Succeeded|Failed)|\w+Created)$/;
 /** Decisions about a pod or a node, which the picture shows only once they are stored. */
 const DECIDED_KINDS = /^(nodeSilent|tainted|machineShutDown|evicted|(replicas|pods)Deleted)$/;
-const LANE_SETTING = /^(follow|reads|quorums|clients|network|link|relocate|replicas)$/;
+const LANE_SETTING = /^(follow|reads|quorums|clients|network|link|relocate|distance|replicas)$/;
 const LANE_REQUEST = /^(follow|send)$/;
 
 export class CommandTrace {

@@ -3,7 +3,7 @@ import { assert } from '../kernel/assert';
 import type { LaneView } from './laneView';
 import { viewLanes, viewNode } from './measure/lane';
 import { getLaneOutcome } from './measure/laneOutcome';
-import { findRegions } from './measure/pacelc';
+import { findRegions, findSites } from './measure/pacelc';
 import { viewSentRequests, viewWitnesses } from './measure/witnesses';
 import {
   createConsistencyComponents,
@@ -12,7 +12,7 @@ import {
   getEntityActors,
 } from './runtime/lanes';
 import { TransitionLog } from './runtime/transitionLog';
-import { CHECK_INTERVAL_MICROS, type ConsistencySpec, hasWorkload } from './types';
+import { CHECK_INTERVAL_MICROS, type ConsistencySpec, hasWorkload, isMeasuredKey } from './types';
 
 /** After the user's last request, the picture returns to the workload. */
 const SENT_SHOWN_MICROS = 10_000_000;
@@ -59,6 +59,7 @@ function getLaneViews({
 }: Parameters<ComponentModule['view']>[0]): readonly LaneView[] {
   const consistency = getConsistencySpec(runContext);
   const regions = findRegions(world.network, consistency.nodes);
+  const sites = findSites(consistency, regions);
   return viewLanes(world, consistency, at, runContext.cuts).map((lane) => {
     const sent = viewSentRequests(world, consistency, lane, at, runContext.cuts);
     const last = sent.at(-1);
@@ -75,10 +76,16 @@ function getLaneViews({
       sent,
       showsSent,
       regions,
+      sites,
+      userKey: findUserKey(consistency, last?.key ?? key),
       clocks: consistency.clocks,
       witnesses: viewWitnesses(world, consistency, lane),
     };
   });
+}
+
+function findUserKey(consistency: ConsistencySpec, preferred: string): string {
+  return [preferred, 'y', 'z'].find((key) => !isMeasuredKey(consistency, key)) ?? 'mine';
 }
 
 function getConsistencySpec({ cluster }: Pick<RunContext, 'cluster'>): ConsistencySpec {

@@ -40,12 +40,15 @@ export interface LaneView extends LaneSpec {
   readonly divergence: number;
   readonly letters: LaneLetters;
   readonly point: PacelcPoint;
-  /** Only frames and outcomes have the next six. `key` is the one whose values `nodes` hold. */
+  /** Only frames and outcomes have the next eight. `key` is the one whose values `nodes` hold. */
   readonly key?: string;
   readonly witnesses?: readonly ReaderView[];
   readonly sent?: readonly SentRequest[];
   readonly showsSent?: boolean;
   readonly regions?: readonly (readonly string[])[];
+  readonly sites?: readonly Site[];
+  /** A key that the user may write, because the workload does not. */
+  readonly userKey?: string;
   readonly clocks?: ConsistencySpec['clocks'];
   /** Each client's recent and open operations. The drawing covers `recent.from` to `recent.to`. */
   readonly recent: {
@@ -55,8 +58,18 @@ export interface LaneView extends LaneSpec {
   };
 }
 
+/** A region that the scenario names. */
+export interface Site {
+  readonly name: LaneSpec['title'];
+  readonly nodes: readonly string[];
+}
+
 /** One of the user's own requests. */
 export interface SentRequest extends ReaderView {
+  /** The value of a write, also while it is open; null for a read. */
+  readonly written: string | null;
+  /** The store has answered with an error, before the client's timeout. */
+  readonly hasError: boolean;
   /** Empty if the store's own setting applied. */
   readonly option: string;
   /** The event that ended it, or else the one that sent it. */

@@ -13,6 +13,7 @@ import { getEntityKind } from '../cluster/hosts';
 import { explainEvent } from '../etcd/explainEvent';
 import { type ChartShape, getChartShape } from '../kernel/chartShape';
 import type { PendingEvent } from '../kernel/types';
+import { listEvidence } from './measure/evidence';
 import { formatHistoryFile, getRecordedOperations } from './measure/historyFile';
 import { getAdditionsViews, getLatencyViews, getReaderViews } from './measure/readers';
 import { getLaneClients } from './measure/recordColumns';
@@ -35,6 +36,9 @@ export const queryHandlers = {
     /** The client operation that an event started or ended, in its state at the cursor. */
     operation: (moment: QueryContext, { event }: { readonly event: number }) =>
       queryOperation(moment, event),
+    /** The cases of PACELC that the reads sent at these times have shown by the cursor. */
+    pacelcEvidence: (moment: QueryContext, { sentAt }: { readonly sentAt: readonly number[] }) =>
+      listEvidence(moment, sentAt),
     /** Monte Carlo estimate for a partial quorum, independent of the current run. */
     quorum: (_moment: QueryContext, query: QuorumQuery) => estimateQuorum(query),
     /** A lane's client history up to the cursor, as file text; null if there is no such lane. */

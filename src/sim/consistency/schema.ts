@@ -73,6 +73,8 @@ export const lab = v.strictObject({
   nodes: v.optional(integer(1, 7), 5),
   /** Groups of hosts that are near each other; by default all are. */
   regions: v.optional(v.pipe(v.array(v.pipe(v.array(name), v.minLength(1))), v.minLength(1))),
+  /** Names for exactly two regions. The stores are then drawn above each other, across both. */
+  sites: v.optional(v.pipe(v.array(bilingual), v.length(2, 'write two names'))),
   /** One-way delays within a region and between regions. */
   near: v.optional(latency, '500us'),
   far: v.optional(latency, '40ms'),
@@ -100,6 +102,7 @@ export function toConsistencySpec(raw: RawConsistency): ConsistencySpec {
   return {
     nodes,
     regions: raw.regions ?? [nodes],
+    ...(raw.sites && { sites: raw.sites }),
     lanes: raw.lanes.flatMap(toLaneSpec),
     workload: raw.workload,
     clocks: raw.clocks,

@@ -10,6 +10,8 @@ export interface ConsistencySpec {
   readonly nodes: readonly string[];
   /** Nodes in one region have low latency between them. */
   readonly regions: readonly (readonly string[])[];
+  /** The names of the regions, if there are two and the scenario names them. */
+  readonly sites?: readonly { readonly en: string; readonly ko: string }[];
   readonly lanes: readonly LaneSpec[];
   readonly workload: WorkloadSpec;
   /** Offset by which each host's wall clock is ahead; 0 if absent. */
@@ -251,4 +253,21 @@ export function isMeasuredKey(consistency: ConsistencySpec, key: string): boolea
 
 export function findEtcdLane({ lanes }: ConsistencySpec): LaneSpec | undefined {
   return lanes.find(({ preset }) => preset.startsWith('etcd'));
+}
+
+/** Only a store that elects its leader by majority has a side with a quorum. */
+export function isElectedByMajority(protocol: ProtocolSpec): boolean {
+  if (protocol.kind !== 'primary') return protocol.kind === 'raft';
+  return protocol.failover !== 'none' && protocol.session === null;
+}
+
+/** A store's title up to its first comma, unless another store's starts alike. */
+export function getStoreName(
+  lane: LaneSpec,
+  lanes: readonly LaneSpec[],
+  lang: 'en' | 'ko',
+): string {
+  const shorten = ({ title }: LaneSpec) => title[lang].split(/,| →| \(/)[0] ?? '';
+  const isUnique = lanes.filter((other) => shorten(other) === shorten(lane)).length === 1;
+  return isUnique ? shorten(lane) : lane.title[lang];
 }

@@ -1,6 +1,7 @@
 import type { ClusterWorld, ComponentObserver, EventLookup, RunContext } from '../cluster/contract';
 import { getEntityKind } from '../cluster/hosts';
 import { COMPONENTS } from '../cluster/registry';
+import { hasWorkload } from '../consistency/types';
 import { assert } from '../kernel/assert';
 import type { DroppedBody } from '../kernel/effects';
 import type { Body, SimEvent } from '../kernel/types';
@@ -24,7 +25,9 @@ export function observeWorld(
     for (const [key, object] of componentModule.view(context))
       view.set(key, markRestart(world, object as ViewObject));
   }
-  if (drawsMessages(runContext))
+  const { lab } = runContext.cluster;
+  // Without a workload, replicated stores send few enough messages to draw.
+  if (drawsMessages(runContext) || (lab?.sites !== undefined && !hasWorkload(lab)))
     for (const message of [
       ...listInFlightMessages(world),
       ...listDroppedMessages(world, at, getEvent),
@@ -68,7 +71,7 @@ export function drawsMessages({ modules }: Pick<RunContext, 'modules'>): boolean
 /** How long a dropped message stays visible, in virtual time. */
 const DROPPED_MESSAGE_LINGER_MICROS = 120_000;
 
-function* listInFlightMessages(world: ClusterWorld): Generator<FlightView> {
+export function* listInFlightMessages(world: ClusterWorld): Generator<FlightView> {
   for (const pending of world.queue.items()) {
     if (pending.kind !== 'message' && pending.kind !== 'dropped') continue;
     const { kind, body, from, to, causes } = pending;

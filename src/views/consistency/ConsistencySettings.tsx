@@ -29,7 +29,7 @@ interface Setting {
 const ROUND_TRIPS_MS = [1, 2, 5, 10, 20, 40, 80, 160];
 const REQUEST_INTERVALS_MS = [20, 50, 100, 200, 500, 1_000];
 
-/** The brief form, under the picture, has the round trip and the last store's setting. */
+/** The brief form, under the picture, has only the last store's setting. */
 export default function ConsistencySettings({ isBrief = false }: { readonly isBrief?: boolean }) {
   const lang = useOrreryState(({ view }) => view.lang);
   const { lanes, network } = readConsistencyObjects(
@@ -53,10 +53,14 @@ export default function ConsistencySettings({ isBrief = false }: { readonly isBr
       every,
     })),
   };
-  const others = [pace, ...lanes.flatMap((lane) => findStoreSetting(lane, lang) ?? [])];
+  const settings = [
+    roundTrip,
+    pace,
+    ...lanes.flatMap((lane) => findStoreSetting(lane, lang) ?? []),
+  ];
   return (
     <div className="lab-settings" title={texts.wholeRun}>
-      {[roundTrip, ...others.slice(isBrief ? -1 : 0)].map((setting) => (
+      {settings.slice(isBrief ? -1 : 0).map((setting) => (
         <SettingDial key={setting.name} {...setting} />
       ))}
     </div>

@@ -1,56 +1,98 @@
-/** The messages of one store in the lesson figure, and the latencies between its regions. */
+/** The messages of one store, and the latencies between its regions. */
 
 import { least } from 'd3-array';
+import { isConfirmation, isTellingMessage } from '../../sim/consistency/tellingMessages';
 import { getTypicalLatency } from '../../sim/network/latency';
 import type { FlightView } from '../../sim/network/types';
 import { areasOverlap, getRoutePosition, type Point } from '../../viz/geometry';
 import { createLabelMark } from '../../viz/kit/label';
 import { createArrowMark } from '../../viz/kit/link';
-import { createMessageMark } from '../../viz/kit/message';
+import { createMessageMark, type MessageItem, measureMessage } from '../../viz/kit/message';
 import { createTagMark, measureTag } from '../../viz/kit/tag';
 import type { Mark } from '../../viz/marks';
 import { formatSpan } from './laneSummary';
-import { getLinkRoute } from './storeGeometry';
+import { getLinkRoute, getWireRoute } from './storeGeometry';
 import { getStoreTone, type StoreContext } from './storeMarks';
 
 /** Position of a message on its route when animation is off. */
 const REDUCED_MOTION_PROGRESS = 0.62;
 
-/** `clients` has the wire of each drawn client, from its node. */
+/**
+ * `clients` has the wire of each drawn client, from its node. `hidesNew` leaves out the messages of
+ * this instant, while the request that causes them is still shown on its way.
+ */
 export function layoutMessages(
-  input: StoreContext,
+  store: StoreContext,
   clients: ReadonlyMap<string, readonly Point[]>,
+  hidesNew = false,
 ): Mark[] {
-  const { instant, geometry, reducedMotion, fontSize } = input;
-  const locate = (id: string) => geometry.nodes.find((node) => node.id === id);
+  const { instant, lane, show, network } = store;
   const flights = [...instant.objects.values()].filter((object) => object.kind === 'flight');
-  return flights.flatMap((flight) => {
-    const { id, from, to, dropped, sentAt, dueAt } = flight;
-    const [a, b] = [locate(from), locate(to)];
-    const wire = a && b && getLinkRoute(a, b, geometry.r);
-    const route = wire ?? clients.get(to) ?? clients.get(from)?.toReversed();
-    if (route === undefined) return [];
-    const elapsed = Math.min(1, Math.max(0, (instant.at - sentAt) / Math.max(1, dueAt - sentAt)));
-    const cutAt = wire && a.side !== b.side ? least(findGapFractions(wire, input)) : undefined;
+  // A lesson's step chooses its messages itself.
+  if (!show.has('details'))
+    return flights.flatMap((flight) => layoutMessage(flight, store, clients) ?? []);
+  const hasOpenRequest = lane.sent?.some(({ heard }) => heard === null) ?? false;
+  const shown = flights
+    .filter((flight) => isTellingMessage(flight, hasOpenRequest))
+    .filter(({ dropped }) => dropped?.reason !== 'cut' || network?.cuts.length !== 0)
+    .filter(({ sentAt }) => !hidesNew || sentAt < instant.at)
+    .sort((a, b) => Number(isSideMessage(a)) - Number(isSideMessage(b)) || a.sentAt - b.sentAt);
+  const marks: Mark[] = [];
+  for (const flight of shown) {
+    const mark = layoutMessage(flight, store, clients);
+    if (mark !== null && !marks.some((other) => areasOverlap(other, mark))) marks.push(mark);
+  }
+  return marks;
+}
+
+/** Where two messages would cover each other, one of these gives way. */
+function isSideMessage({ type, label }: FlightView): boolean {
+  return type.startsWith('Heartbeat') || label.startsWith('commit=');
+}
+
+function layoutMessage(
+  flight: FlightView,
+  store: StoreContext,
+  clients: ReadonlyMap<string, readonly Point[]>,
+): Mark | null {
+  const { instant, geometry, reducedMotion, fontSize, show } = store;
+  const { id, from, to, dropped, sentAt, dueAt } = flight;
+  const [a, b] = [from, to].map((end) => geometry.nodes.find((node) => node.id === end));
+  const wire = a && b && getWireRoute(a, b, geometry);
+  const route = wire ?? clients.get(to) ?? clients.get(from)?.toReversed();
+  if (route === undefined) return null;
+  const isReply = /Resp/.test(flight.type) || isConfirmation(flight);
+  const ends = [from, to].map((end) => end.split('/').at(-1)).join(' → ');
+  const message: MessageItem = {
+    id,
+    entity: id.startsWith('flight/d') ? id.replace('flight/d', 'event/') : `event/${flight.cause}`,
+    label: `${flight.type}, ${ends}`,
+    text: getMessageLabel(flight, store),
+    kind: isReply ? 'response' : 'request',
+    tone: clients.has(from) ? 'ink' : getStoreTone(store.lane),
+    ...((flight.reject || dropped !== null) && { kind: 'rejected' }),
+  };
+  const elapsed = Math.min(1, Math.max(0, (instant.at - sentAt) / Math.max(1, dueAt - sentAt)));
+  let progress = dropped?.fraction ?? (reducedMotion ? REDUCED_MOTION_PROGRESS : elapsed);
+  // On the stage, a lost message keeps its label, and stops with its tip at the obstacle.
+  const keepsLabel = show.has('details');
+  const reach = keepsLabel
+    ? measureMessage({ ...message, kind: 'rejected' }, fontSize).width / 2 + fontSize
+    : 0;
+  const [start, end] = [route[0], route.at(-1)];
+  if (wire && start && end) {
+    const margin = reach / Math.max(1, Math.abs(end.x - start.x));
+    const cutAt = a.side === b.side ? undefined : least(findGapFractions([start, end], store));
     // The simulation drops a message halfway along its link; the figure drops it at the cut.
-    const progress =
-      cutAt === undefined
-        ? (dropped?.fraction ?? (reducedMotion ? REDUCED_MOTION_PROGRESS : elapsed))
-        : cutAt * (dropped !== null || reducedMotion ? 1 : Math.min(1, 2 * elapsed));
-    const position = getRoutePosition(route, progress);
-    const text = getMessageLabel(flight, input);
-    const ends = [from, to].map((end) => end.split('/').at(-1)).join(' → ');
-    const item = { id, entity: id.replace('flight/d', 'event/'), label: `${flight.type}, ${ends}` };
-    if (dropped !== null) {
-      const cross = { ...item, text: '', icon: 'cross', tone: 'fail', style: 'middle' } as const;
-      const x = position.x - 1.6 * fontSize * position.direction.x;
-      return createLabelMark(cross, { x, y: position.y }, 1.4 * fontSize);
-    }
-    const isReply = /Resp/.test(flight.type) || isConfirmation(flight);
-    const tone = clients.has(from) ? 'ink' : getStoreTone(input.lane);
-    const kind = flight.reject ? 'rejected' : isReply ? 'response' : 'request';
-    return createMessageMark({ ...item, text, kind, tone }, position, fontSize);
-  });
+    const share = dropped !== null || reducedMotion ? 1 : Math.min(1, 2 * elapsed);
+    if (cutAt !== undefined) progress = Math.max(0, cutAt - margin) * share;
+    else if (dropped !== null) progress = Math.min(progress, Math.max(0.5, 1 - margin));
+  }
+  const position = getRoutePosition(route, progress);
+  if (dropped === null || keepsLabel) return createMessageMark(message, position, fontSize);
+  const cross = { ...message, text: '', icon: 'cross', tone: 'fail', style: 'middle' } as const;
+  const x = position.x - 1.6 * fontSize * position.direction.x;
+  return createLabelMark(cross, { x, y: position.y }, 1.4 * fontSize);
 }
 
 /** The fractions of a wire at which it passes from one plate to the next. */
@@ -72,7 +114,7 @@ export function layoutLatencies(store: StoreContext, obstacles: readonly Mark[])
     lane,
     fontSize,
   } = store;
-  if (nodes[0]?.side !== '') return [];
+  if (nodes[0]?.side !== '' || !show.has('places')) return [];
   const createTime = (id: string, micros: number, wire: [Point, Point], shift: number) => {
     const tone = shift ? getStoreTone(lane) : 'ink';
     const tag = { id, text: formatSpan(micros), tone, isSolid: shift !== 0 };
@@ -112,21 +154,17 @@ export function layoutLatencies(store: StoreContext, obstacles: readonly Mark[])
   return labels;
 }
 
-/** Whether the message acknowledges a write, in any protocol. */
-export function isConfirmation({ type, label, reject }: FlightView): boolean {
-  return (
-    !reject &&
-    (['AppResp', 'Appended', 'ACK', 'HINTED'].includes(type) || (type === 'Vote' && !label))
-  );
-}
-
 /** Returns a message's label in the lesson's terms; '' draws a small pointer. */
 function getMessageLabel(
   flight: FlightView,
-  { register: key, lane, figureTexts }: StoreContext,
+  { register: key, lane, figureTexts, show }: StoreContext,
 ): string {
   const { type, label, reject } = flight;
   if (isConfirmation(flight)) return '✓';
+  if (show.has('details')) {
+    if (label.startsWith('commit=')) return 'commit';
+    if (type in figureTexts.messages) return figureTexts.messages[type] ?? '';
+  }
   switch (type) {
     case 'Request':
       return label === '' ? `${key}?` : label;
@@ -139,8 +177,10 @@ function getMessageLabel(
       return label === 'heartbeat' ? '' : figureTexts.stillLeader;
     case 'HeartbeatResp':
       return label === '' ? '' : figureTexts.yes;
-    case 'HINT':
-      return `${key}=${lane.nodes.find(({ id }) => id === flight.from)?.hinted?.[0] ?? '…'}`;
+    case 'HINT': {
+      const pair = `${key}=${lane.nodes.find(({ id }) => id === flight.from)?.hinted?.[0] ?? '…'}`;
+      return show.has('details') ? `${figureTexts.hint}: ${pair}` : pair;
+    }
     case 'ReadIndexResp':
       return figureTexts.yes;
     default: {

@@ -9,27 +9,39 @@ import { getCapClass } from './figureCaptions';
 import { STORE_FIGURE_TEXTS } from './figureTexts';
 import { describeConfiguration, readConsistencyObjects, summarizeReplicas } from './laneSummary';
 import { CARD_HEIGHT, describeRequest, describeRow, layoutCards } from './resultCards';
+import { layoutSites, type SiteGestures } from './sitesLayout';
 import { placeStores } from './storeGeometry';
+import { layoutHandleRow } from './storeHandles';
 import { HEIGHTS, layoutStore, STORE_WIDTH } from './storesLayout';
 
-interface StageInput extends Pick<FigureProps, 'instant' | 'size' | 'variant' | 'lang'> {
+interface StageInput
+  extends Pick<FigureProps, 'instant' | 'size' | 'variant' | 'lang'>,
+    SiteGestures {
+  /** Adds the handles to write, read and set the distance where the stores have no sites. */
+  readonly hasHandleRow?: boolean;
   /** Earlier requests belong to a consistency cluster's setup. */
   readonly start?: number | undefined;
-  readonly canHeal?: boolean;
 }
 
-export function layoutStage({
-  instant,
-  size,
-  variant,
-  lang,
-  start = 0,
-  canHeal,
-}: StageInput): HostLayout {
-  const { lanes } = readConsistencyObjects(instant.objects);
+/** A smaller stage has no row of handles below its stores. */
+const MIN_SIZE_FOR_HANDLE_ROW = { width: 560, height: 420 };
+
+export function layoutStage(input: StageInput): HostLayout {
+  const { instant, size, variant, lang, start = 0 } = input;
+  const { lanes, network } = readConsistencyObjects(instant.objects);
   const texts = STORE_FIGURE_TEXTS[lang];
   // The stage can be narrower for a moment, while the window is resized.
-  const whole = area(0, 0, Math.max(240, size.width), size.height);
+  const stage = area(0, 0, Math.max(240, size.width), size.height);
+  const sites = layoutSites({ ...input, bounds: stage }, lanes);
+  if (sites !== null) return sites;
+  const hasRoom =
+    size.width >= MIN_SIZE_FOR_HANDLE_ROW.width && size.height >= MIN_SIZE_FOR_HANDLE_ROW.height;
+  const handleFont = variant === 'projector' ? 18 : 14;
+  const handles =
+    input.hasHandleRow && hasRoom && lanes[0]
+      ? layoutHandleRow(lanes[0], network, texts, stage, handleFont)
+      : [];
+  const whole = { ...stage, height: Math.min(size.height, ...handles.map(({ y }) => y - 6)) };
   const { cells } = placeStores(lanes.length, whole, STORE_WIDTH, size.width > 860 ? 24 : 17);
   const stores = lanes.map((lane, i) => {
     const cell = cells[i] ?? whole;
@@ -55,7 +67,6 @@ export function layoutStage({
     const show = new Set(['details', 'names', 'answers', 'owners', 'places', 'writers']);
     // The class covers a whole partition, during which a consistency cluster's settings change.
     if (start === 0) show.add('letters');
-    if (canHeal) show.add('heal');
     const isWide = cell.width > 28 * fontSize;
     const readers = isWide && { readers: HEIGHTS.foot };
     // A small store leaves out the later of these. A consistency cluster's goals name the sides and
@@ -89,7 +100,7 @@ export function layoutStage({
     return { marks, ...geometry };
   });
   return {
-    marks: stores.flatMap(({ marks }) => marks),
+    marks: [...stores.flatMap(({ marks }) => marks), ...handles],
     rows: stores.map(({ nodes }) => nodes.toSorted((a, b) => a.name.localeCompare(b.name))),
     r: stores[0]?.r ?? 0,
   };

@@ -19,6 +19,8 @@ export interface StoreGeometry {
   readonly slotWidth: number;
   /** Half the width of a cylinder. */
   readonly r: number;
+  /** Set if the nodes stand in one row: how far a wire rises to pass over those in between. */
+  readonly arcHeight?: number;
 }
 
 /** Picks the grid that allows the largest type. A store needs `width` by `height` font sizes. */
@@ -36,8 +38,8 @@ export function placeStores(count: number, bounds: Area, width: number, height: 
   return greatest(grids, ({ fontSize }) => fontSize) ?? { cells: [], fontSize: 12 };
 }
 
-export function groupNodes({ nodes, regions }: LaneView, byRegion: boolean): LaneNodeView[][] {
-  const findRegion = (name: string) => byRegion && regions?.find((all) => all.includes(name));
+export function groupNodes({ nodes, regions }: LaneView): LaneNodeView[][] {
+  const findRegion = (name: string) => regions?.find((all) => all.includes(name));
   return groups(nodes, ({ side, name }) => side || findRegion(name)).map(([, group]) => group);
 }
 
@@ -91,6 +93,19 @@ export function placeNodes(
   });
   const gaps = plates.slice(1).map(({ x }) => x - gap / 2);
   return { plates, gaps, nodes: plates.flatMap(({ nodes }) => nodes), slotWidth: 1.3 * unit, r };
+}
+
+const ARC_SEGMENTS = 24;
+
+/** The wire between two nodes, which their messages follow. */
+export function getWireRoute(a: Point, b: Point, { nodes, r, arcHeight }: StoreGeometry): Point[] {
+  const isBetween = ({ x }: Point) => (x - a.x) * (x - b.x) < 0;
+  if (arcHeight === undefined || !nodes.some(isBetween)) return getLinkRoute(a, b, r);
+  return range(ARC_SEGMENTS + 1).map((i) => {
+    const angle = (Math.PI * i) / ARC_SEGMENTS;
+    const share = (1 - Math.cos(angle)) / 2;
+    return { x: a.x + share * (b.x - a.x), y: a.y - r - arcHeight * Math.sin(angle) };
+  });
 }
 
 /** The part of the line between two centers that is outside both cylinders. */

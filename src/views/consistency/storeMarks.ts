@@ -8,8 +8,9 @@ import { createLabelMark, type LabelItem } from '../../viz/kit/label';
 import type { MemberRole } from '../../viz/kit/member';
 import type { Mark, Tone } from '../../viz/marks';
 import { measureText } from '../../viz/text';
-import type { ConsistencyTexts } from './consistencyTexts';
-import type { StoreFigureTexts } from './figureTexts';
+import { type ConsistencyTexts, consistencyTexts } from './consistencyTexts';
+import { STORE_FIGURE_TEXTS, type StoreFigureTexts } from './figureTexts';
+import { readConsistencyObjects } from './laneSummary';
 import type { StoreGeometry } from './storeGeometry';
 
 export type FigureInput = Pick<
@@ -34,6 +35,22 @@ export interface StoreContext extends StoreInput {
   readonly geometry: StoreGeometry;
   /** The top of what is drawn below the plates. */
   readonly footY: number;
+}
+
+export function createStoreContext(
+  input: StoreInput,
+  geometry: StoreGeometry,
+  footY: number,
+): StoreContext {
+  return {
+    ...input,
+    geometry,
+    footY,
+    register: input.lane.key ?? 'x',
+    network: readConsistencyObjects(input.instant.objects).network,
+    texts: consistencyTexts[input.lang],
+    figureTexts: STORE_FIGURE_TEXTS[input.lang],
+  };
 }
 
 const STORE_TONES = ['w0', 'w5', 'w3', 'w2'] as const;

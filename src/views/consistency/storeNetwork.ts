@@ -4,7 +4,9 @@
  * layers.
  */
 
-import { area } from '../../viz/geometry';
+import { isConfirmation } from '../../sim/consistency/tellingMessages';
+import { isElectedByMajority } from '../../sim/consistency/types';
+import { type Area, area } from '../../viz/geometry';
 import { createKitMark } from '../../viz/kit/kitMark';
 import { createLabelMark } from '../../viz/kit/label';
 import { createLinkMark } from '../../viz/kit/link';
@@ -12,9 +14,8 @@ import { createMemberMark } from '../../viz/kit/member';
 import { createTagMark, measureTag, type TagItem } from '../../viz/kit/tag';
 import type { Mark } from '../../viz/marks';
 import { measureText } from '../../viz/text';
-import { isConfirmation } from './figureMessages';
 import { formatSpan } from './laneSummary';
-import { getLinkRoute, type PlacedNode } from './storeGeometry';
+import { getWireRoute, type PlacedNode } from './storeGeometry';
 import {
   findFitting,
   formatSiblings,
@@ -30,6 +31,8 @@ const TITLE_PADDING = 6;
 /** A caption may be this many times as wide as its node's slot. */
 const CAPTION_OVERHANG = 1.1;
 
+const BEHIND_STYLE = { style: 'middle strong tone', tone: 'stale', icon: 'warning' } as const;
+
 // These lengths are multiples of the font size.
 const PLATE = { radius: 0.6, headingX: 0.7, headingY: 1.1 };
 const CAPTION = { firstOffset: 0.8, lineHeight: 1.35 };
@@ -39,12 +42,8 @@ const MIN_RADIUS_FOR_TITLE = 1.8;
 /** Draws a background rectangle (a "plate") behind each region or each side of a partition. */
 export function layoutPlates(store: StoreContext): Mark[] {
   const { lane, geometry, show, figureTexts, fontSize } = store;
-  const { protocol } = lane;
   const total = lane.nodes.length;
-  // Only a store that elects its leader by majority has a side with a quorum.
-  const electsByMajority =
-    protocol.kind === 'raft' ||
-    (protocol.kind === 'primary' && protocol.failover !== 'none' && protocol.session === null);
+  const electsByMajority = isElectedByMajority(lane.protocol);
   return geometry.plates.flatMap(({ nodes, ...bounds }, i) => {
     const side = nodes[0]?.side ?? '';
     const running = nodes.filter(({ status }) => status === 'running').length;
@@ -69,13 +68,8 @@ export function layoutPlates(store: StoreContext): Mark[] {
   });
 }
 
-export function layoutWires({
-  lane,
-  network,
-  geometry: { nodes, r },
-  texts,
-  fontSize,
-}: StoreContext): Mark[] {
+export function layoutWires({ lane, network, geometry, texts, fontSize }: StoreContext): Mark[] {
+  const { nodes, gaps } = geometry;
   const pairs = nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => [a, b] as const));
   return pairs.flatMap(([a, b]) => {
     // Machines without a replica talk only to the server.
@@ -87,13 +81,13 @@ export function layoutWires({
     const isCut = isApart || cuts.some(({ from, to }) => ends.includes(from) && ends.includes(to));
     // A wire across a partition is faded instead of drawn as cut, because `layoutCuts` draws the
     // partition.
-    const isIdle = isApart || a.status === 'stopped' || b.status === 'stopped';
+    const isIdle = (isApart && gaps.length > 0) || a.status === 'stopped' || b.status === 'stopped';
     const stateInUse = isCut ? 'cut' : 'healthy';
     const link = {
       id: `${lane.id} link ${first}-${second}`,
       entity: `link/${first}-${second}`,
       label: texts.strip.link(first, second, isCut),
-      route: getLinkRoute(a, b, r),
+      route: getWireRoute(a, b, geometry),
       state: isIdle ? 'unused' : stateInUse,
     } as const;
     return {
@@ -103,25 +97,19 @@ export function layoutWires({
   });
 }
 
-/**
- * Draws a dashed line and a tag between the sides of a partition. If the layer `heal` is shown, a
- * click on the tag heals the partition.
- */
-export function layoutCuts({ lane, geometry, show, figureTexts, fontSize }: StoreContext): Mark[] {
+export function createCutLine(id: string, line: Area): Mark {
+  return createKitMark('link', { id }, 'fail', line, {
+    parts: [{ path: `M0 0V${line.height}`, stroke: 'tone', strokeWidth: 3, dash: '6 5' }],
+  });
+}
+
+/** Draws a dashed line and a tag between the sides of a partition. */
+export function layoutCuts({ lane, geometry, figureTexts, fontSize }: StoreContext): Mark[] {
   const [plate] = geometry.plates;
   // Nodes have a side only during a partition.
   if (!plate?.nodes[0]?.side) return [];
-  const parts = [
-    { path: `M0 0V${plate.height}`, stroke: 'tone', strokeWidth: 3, dash: '6 5' } as const,
-  ];
   const lines = geometry.gaps.map((x, i) =>
-    createKitMark(
-      'link',
-      { id: `${lane.id} cut ${i}` },
-      'fail',
-      area(x, plate.y, 0, plate.height),
-      { parts },
-    ),
+    createCutLine(`${lane.id} cut ${i}`, area(x, plate.y, 0, plate.height)),
   );
   const tag: TagItem = {
     // The first store's tag has the ID `partition`, to which the numbered markers that explain a
@@ -130,12 +118,6 @@ export function layoutCuts({ lane, geometry, show, figureTexts, fontSize }: Stor
     text: figureTexts.partition,
     tone: 'fail',
     isSolid: true,
-    ...(show.has('heal') && {
-      text: figureTexts.heal,
-      icon: 'cross',
-      entity: 'heal',
-      label: figureTexts.heal,
-    }),
   };
   const size = Math.max(CUT_TAG.minFontSize, CUT_TAG.fontScale * fontSize);
   const { width, height } = measureTag(tag, size);
@@ -171,10 +153,10 @@ export function layoutNode(node: PlacedNode, store: StoreContext): Mark[] {
   };
   const bounds = area(x - radius, y - radius, 2 * radius, 2 * radius);
   const pause = { id: `${id} paused`, text: '', icon: 'pause', tone: 'ink' } as const;
-  const topRight = { x: x + radius, y: y - radius };
+  const topLeft = { x: x - radius - fontSize, y: y - radius };
   return [
     { ...createMemberMark(member, bounds, fontSize), state: role },
-    ...(status === 'paused' ? [createLabelMark(pause, topRight, fontSize)] : []),
+    ...(status === 'paused' ? [createLabelMark(pause, topLeft, fontSize)] : []),
     ...layoutCaptions(node, isOutsider, store),
   ];
 }
@@ -204,6 +186,14 @@ function describeNode(node: PlacedNode, { register, texts: { strip } }: StoreCon
   });
 }
 
+/** With the layer `behind`: whether the node lacks the user's last acknowledged write. */
+function isBehind({ values }: PlacedNode, { lane, register, show }: StoreContext): boolean {
+  if (!show.has('behind')) return false;
+  const writes = lane.sent?.filter(({ writes, key }) => writes && key === register) ?? [];
+  const held = writes.findLastIndex(({ written }) => values.includes(written ?? ''));
+  return held < writes.findLastIndex(({ heard }) => heard?.outcome === 'ok');
+}
+
 function layoutCaptions(node: PlacedNode, isOutsider: boolean, store: StoreContext): Mark[] {
   const { lane, geometry, fontSize } = store;
   const { id, name, x, y, outward } = node;
@@ -213,6 +203,7 @@ function layoutCaptions(node: PlacedNode, isOutsider: boolean, store: StoreConte
       id: `${id} value`,
       layer: 'values',
       style: 'middle strong',
+      ...(isBehind(node, store) && BEHIND_STYLE),
       text: getValue(node, isOutsider, store),
     },
     {
@@ -229,7 +220,7 @@ function layoutCaptions(node: PlacedNode, isOutsider: boolean, store: StoreConte
       caption,
       { x, y: y + outward * distance },
       fontSize,
-      CAPTION_OVERHANG * geometry.slotWidth,
+      CAPTION_OVERHANG * geometry.slotWidth + ('icon' in caption ? 1.5 * fontSize : 0),
     );
   });
 }

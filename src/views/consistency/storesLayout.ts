@@ -10,7 +10,6 @@ import { createLogEntryMark } from '../../viz/kit/member';
 import { createTagMark, measureTag, type TagItem } from '../../viz/kit/tag';
 import { assignLayer, type Mark } from '../../viz/marks';
 import { measureText, wrapText } from '../../viz/text';
-import { consistencyTexts } from './consistencyTexts';
 import {
   getCapLabel,
   getDurabilityCaption,
@@ -18,11 +17,13 @@ import {
   getStalenessCaption,
 } from './figureCaptions';
 import { layoutLatencies, layoutMessages } from './figureMessages';
-import { STORE_FIGURE_TEXTS } from './figureTexts';
 import { readConsistencyObjects } from './laneSummary';
+import { layoutSites } from './sitesLayout';
 import { groupNodes, placeNodes, placeStores } from './storeGeometry';
+import { layoutCutHandle, layoutPowerHandles } from './storeHandles';
 import {
   createLineMarks,
+  createStoreContext,
   type FigureInput,
   getProductName,
   getStoreTone,
@@ -50,6 +51,8 @@ const MIN_FONT_SIZE = 12;
 export function layoutStores(input: FigureInput & Pick<FigureProps, 'variant'>) {
   const { objects } = input.instant;
   const lanes = readConsistencyObjects(objects).lanes.filter((lane) => isShown(lane, input.show));
+  const sites = layoutSites(input, lanes);
+  if (sites !== null) return { marks: sites.marks, scale: 1 };
   const padding = input.bounds.width > 600 ? 12 : 0;
   const whole = {
     ...input.bounds,
@@ -74,7 +77,7 @@ export function layoutStores(input: FigureInput & Pick<FigureProps, 'variant'>) 
     );
     const show = new Set([...input.show, 'headings']);
     if (!show.has('values') || height > 19 * fontSize || show.has('clocks')) show.add('remarks');
-    const nodes = groupNodes(lane, show.has('places')).flat();
+    const nodes = groupNodes(lane).flat();
     const readers = [...new Set([nodes[0], nodes.at(-1)])].flatMap((node) => {
       const reader = objects.get(`${lane.id}/c${node?.name.slice(1)}`);
       // Lessons about distance follow the reader that is far from the leader.
@@ -88,7 +91,7 @@ export function layoutStores(input: FigureInput & Pick<FigureProps, 'variant'>) 
 
 /** One store. The stage draws it too, with the layer `details`. */
 export function layoutStore(input: StoreInput) {
-  const { instant, lane, show, lang, bounds, fontSize } = input;
+  const { lane, show, bounds, fontSize } = input;
   const isStage = show.has('details');
   const top = bounds.y + HEIGHTS.title * fontSize;
   const bottom =
@@ -98,16 +101,11 @@ export function layoutStore(input: StoreInput) {
   const lines =
     Number(hasValues || !isStage) + Number(hasValues && hasTwoLines && show.has('remarks'));
   const margin = ((lines * HEIGHTS.labels) / 2 + 0.3) * fontSize;
-  const groups = groupNodes(lane, show.has('places'));
+  const groups = groupNodes(lane);
   const heading = show.has('headings') && groups.length > 1 ? HEIGHTS.heading * fontSize : 0;
   const plates = area(bounds.x, top, bounds.width, Math.max(0, bottom - top));
   const geometry = placeNodes(groups, plates, { top: margin + heading, bottom: margin }, fontSize);
-  const store: StoreContext = {
-    ...{ ...input, geometry, register: lane.key ?? 'x', footY: bottom + 0.6 * fontSize },
-    network: readConsistencyObjects(instant.objects).network,
-    texts: consistencyTexts[lang],
-    figureTexts: STORE_FIGURE_TEXTS[lang],
-  };
+  const store = createStoreContext(input, geometry, bottom + 0.6 * fontSize);
   const routes = new Map<string, readonly Point[]>();
   const clients = input.readers.flatMap((reader) => layoutClient(reader, store, routes));
   const messages = layoutMessages(store, routes);
@@ -124,6 +122,8 @@ export function layoutStore(input: StoreInput) {
     ...assignLayer('list', layoutAdditions(store)),
     ...layoutSummary(store),
     ...messages,
+    ...layoutPowerHandles(store),
+    ...layoutCutHandle(store),
   ];
   return { marks, geometry };
 }

@@ -3,9 +3,10 @@
 import type { Micros } from '../../kernel/types';
 import { getTypicalLatency } from '../../network/latency';
 import { getRuleBetweenHosts, type NetworkState } from '../../network/state';
-import type { LaneCheckResult, LaneLetters, LaneOperationView } from '../laneView';
+import type { LaneCheckResult, LaneLetters, LaneOperationView, Site } from '../laneView';
 import { getScheduledTime } from '../runtime/workload';
 import type { LaneClientSpec, OperationRecord } from '../runtime/workloadTypes';
+import type { ConsistencySpec } from '../types';
 import {
   EMPTY_LABEL_COUNTS,
   getSortedPercentile,
@@ -200,7 +201,16 @@ export function findRegions(net: NetworkState, nodes: readonly string[]): string
   return regions;
 }
 
-function getTypicalDelay(net: NetworkState, from: string, to: string): Micros {
+/** The scenario's named sites, or none once the machines of one are no longer near each other. */
+export function findSites(consistency: ConsistencySpec, regions: readonly string[][]): Site[] {
+  const names = consistency.sites ?? [];
+  const sites = names.map((name, i) => ({ name, nodes: consistency.regions[i] ?? [] }));
+  const isTogether = ({ nodes }: Site) =>
+    regions.some((region) => nodes.every((node) => region.includes(node)));
+  return sites.every(isTogether) ? sites : [];
+}
+
+export function getTypicalDelay(net: NetworkState, from: string, to: string): Micros {
   return getTypicalLatency(getRuleBetweenHosts(net, from, to).latency);
 }
 

@@ -1,6 +1,7 @@
 /** The clients that a lane's picture shows: the user's own, and two of the workload. */
 
 import type { ClusterWorld, PartitionInterval } from '../../cluster/contract';
+import { DEADLINE_EXCEEDED } from '../../etcd/server/errors';
 import type { Micros } from '../../kernel/types';
 import type { LaneView, ReaderView, SentRequest } from '../laneView';
 import { toLaneEntityId } from '../runtime/protocol';
@@ -51,6 +52,8 @@ export function viewSentRequests(
       ...{ id, node, option, lane: lane.name, key: operation.key, ahead: 0 },
       kind: 'reader',
       writes: request.f === 'write',
+      written: operation.op === 'get' ? null : operation.value,
+      hasError: isDone && request.outcome !== 'ok' && request.error !== DEADLINE_EXCEEDED,
       askedAt: isDone ? null : call,
       heard: isDone ? viewResult(request, clients) : null,
       event: isDone ? request.ended : request.called,

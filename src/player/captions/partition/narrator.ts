@@ -1,0 +1,118 @@
+/** Narrates the replicated stores of a consistency cluster. It speaks at the end of an instant. */
+
+import type { Action } from '../../../actions/registry';
+import { type ConsistencySpec, hasWorkload } from '../../../sim/consistency/types';
+import { isSameJson } from '../../../sim/kernel/json';
+import type { Micros, SimEvent } from '../../../sim/kernel/types';
+import type { Caption, Narrator, NarratorContext } from '../types';
+import { choosePace, type FirstFlights, type Pace } from './pace';
+import { describeOpening } from './sentences';
+import { readStores } from './storeStatus';
+import {
+  type Moment,
+  type Story,
+  tellAnswers,
+  tellCatchUps,
+  tellElections,
+  tellTouch,
+} from './story';
+
+interface PartitionState {
+  /** The key of the user's last request. */
+  readonly key: string | null;
+  readonly hasMovedSite: boolean;
+  /** The touches of this instant, and the sending times of the requests that it has answered. */
+  readonly touches: readonly Action[];
+  readonly answered: readonly Micros[];
+  /** The sending times of the user's requests in this story. */
+  readonly asked: readonly Micros[];
+  readonly story: Story | null;
+  readonly pace: Pace | null;
+  readonly firstFlights: FirstFlights;
+  readonly lookedAt: Micros;
+}
+
+const SENTENCE_SECONDS = 2;
+/** A workload has too many events to look at the stores after each. */
+const WORKLOAD_LOOK_MICROS = 100_000;
+const AT_REST = { touches: [], answered: [], asked: [], story: null, pace: null, firstFlights: {} };
+
+export const partitionNarrator: Narrator<PartitionState> = {
+  initialState: { ...AT_REST, key: null, hasMovedSite: false, lookedAt: 0 },
+  lookaheadMicros: 0,
+  read(previous, event, context) {
+    const { history, userAction } = context;
+    const { lab } = history.runContext.cluster;
+    if (lab === null) return previous;
+    if (event.id === 0 && lab.sites !== undefined) tellOpening(lab, context);
+    const state = userAction
+      ? noteTouch(previous, userAction.action, event.at)
+      : noteEvent(previous, event);
+    const hasNews = state.touches.length > 0 || state.answered.length > 0;
+    if (!hasNews && state.story === null) return state;
+    if (history.event(event.id + 1)?.at === event.at) return state;
+    const isBusy =
+      hasWorkload(lab) && event.at + WORKLOAD_LOOK_MICROS < (lab.workload.stop ?? Infinity);
+    if (!hasNews && isBusy && event.at < state.lookedAt + WORKLOAD_LOOK_MICROS) return state;
+    return tellInstant(state, event, lab, context);
+  },
+};
+
+function tellOpening(lab: ConsistencySpec, { history, add }: NarratorContext): void {
+  const [key = 'x'] = lab.workload.keys;
+  const sentence = describeOpening(readStores(history.worldAt(0), lab, key), lab, key);
+  add({ kind: 'opening', sentence, holdSeconds: 0, speed: 'rest' });
+}
+
+function noteTouch(state: PartitionState, action: Action, at: Micros): PartitionState {
+  const touched = { ...state, touches: [...state.touches, action], firstFlights: {} };
+  if (action.do === 'distance') return { ...touched, hasMovedSite: true };
+  if (action.do !== 'send') return touched;
+  return {
+    ...touched,
+    key: action.key,
+    asked: [...state.asked, at],
+    answered: [...state.answered, at],
+  };
+}
+
+function noteEvent(state: PartitionState, { kind, to, body, notes }: SimEvent): PartitionState {
+  const { story, asked, answered } = state;
+  if (story === null) return state;
+  if (kind === 'message' && body.type === 'HINT')
+    return { ...state, story: { ...story, hinted: [...story.hinted, to.split('/')[1] ?? ''] } };
+  const answer = notes.find(({ reason, about }) => reason === 'answer' && about.startsWith('u'));
+  const sentAt = asked.find((at) => at === answer?.data.sentAt);
+  return sentAt === undefined ? state : { ...state, answered: [...answered, sentAt] };
+}
+
+function tellInstant(
+  state: PartitionState,
+  event: SimEvent,
+  lab: ConsistencySpec,
+  { history, add }: NarratorContext,
+): PartitionState {
+  const world = history.worldAt(event.id + 1);
+  const key = state.key ?? lab.workload.keys[0] ?? 'x';
+  const said: Pick<Caption, 'kind' | 'sentence' | 'outcomes'>[] = [];
+  const say: Moment['say'] = (kind, sentence, outcomes = []) =>
+    said.push({ kind, sentence, outcomes });
+  const moment = { history, world, lab, key, say, stores: readStores(world, lab, key) };
+  let { story } = state;
+  for (const action of state.touches) story = tellTouch(story, action, moment);
+  if (story === null) return state;
+  story = tellCatchUps(tellElections(story, moment), moment);
+  for (const sentAt of new Set(state.answered))
+    story = tellAnswers(story, sentAt, state.hasMovedSite, moment);
+
+  const { pace, firstFlights } = choosePace(story, state.firstFlights, moment);
+  const speed = pace.speed === 'rest' ? 1 : pace.speed;
+  for (const caption of said) add({ ...caption, speed, holdSeconds: SENTENCE_SECONDS });
+  if (said.length > 0 || !isSameJson(pace, state.pace)) {
+    // A message that has just been lost stays in view for a moment.
+    const isPausing = pace.kind === 'hints' || (event.kind === 'dropped' && pace.kind === 'wait');
+    add({ ...pace, holdSeconds: isPausing ? 1 : 0 });
+  }
+  if (pace.speed === 'rest') return { ...state, ...AT_REST };
+  return { ...state, touches: [], answered: [], story, pace, firstFlights, lookedAt: event.at };
+}

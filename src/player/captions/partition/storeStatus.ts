@@ -1,0 +1,68 @@
+/** What the narrator reads from the replicated stores at one moment. */
+
+import type { LocalizedText } from '../../../i18n/text';
+import type { ClusterWorld } from '../../../sim/cluster/contract';
+import type { LaneNodeView } from '../../../sim/consistency/laneView';
+import { viewNode } from '../../../sim/consistency/measure/lane';
+import {
+  type ConsistencySpec,
+  getStoreName,
+  isElectedByMajority,
+  type LaneSpec,
+} from '../../../sim/consistency/types';
+import type { Micros } from '../../../sim/kernel/types';
+import { isCutBetween } from '../../../sim/network/state';
+
+export interface StoreStatus {
+  readonly lane: LaneSpec;
+  readonly name: LocalizedText;
+  readonly nodes: readonly LaneNodeView[];
+  /** The running nodes that can reach a majority. */
+  readonly quorum: readonly string[];
+  /** The leader among them. */
+  readonly leader: string | null;
+  readonly needsElection: boolean;
+  /** Running replicas that can reach each other hold different values. */
+  readonly isDivergent: boolean;
+}
+
+export function readStores(world: ClusterWorld, lab: ConsistencySpec, key: string): StoreStatus[] {
+  const areLinked = (a: LaneNodeView, b: LaneNodeView) =>
+    !isCutBetween(world.network, a.name, b.name) && !isCutBetween(world.network, b.name, a.name);
+  return lab.lanes.map((lane) => {
+    const nodes = lab.nodes.map((name) => viewNode(world, lab, lane, name, '', world.at, key));
+    const running = nodes.filter(({ status }) => status === 'running');
+    const quorum = running.filter(
+      (a) => 2 * running.filter((b) => areLinked(a, b)).length > nodes.length,
+    );
+    const leader = quorum.find(({ leads }) => leads)?.name ?? null;
+    const replicas = running.filter(holdsReplica);
+    return {
+      lane,
+      nodes,
+      leader,
+      name: { en: getStoreName(lane, lab.lanes, 'en'), ko: getStoreName(lane, lab.lanes, 'ko') },
+      quorum: quorum.map(({ name }) => name),
+      needsElection: isElectedByMajority(lane.protocol) && quorum.length > 0 && leader === null,
+      isDivergent: replicas.some((a) =>
+        replicas.some((b) => areLinked(a, b) && a.values.join() !== b.values.join()),
+      ),
+    };
+  });
+}
+
+export function holdsReplica({ owns, role }: LaneNodeView): boolean {
+  return owns !== false && role !== 'gateway';
+}
+
+/** The time of the first running timer whose entity and event type match, or null. */
+export function findTimer(
+  world: ClusterWorld,
+  matches: (entity: string, type: string) => boolean,
+): Micros | null {
+  const times = [...world.queue.items()]
+    .filter(({ to, body }) => matches(to, body.type))
+    .filter(({ to, key, seq }) => world.entities.get(to)?.timers.get(key) === seq)
+    .map(({ at }) => at);
+  return times.length === 0 ? null : Math.min(...times);
+}

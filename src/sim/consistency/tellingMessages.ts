@@ -1,0 +1,22 @@
+/** Tells the messages that explain a request from a store's routine traffic. */
+
+import type { FlightView } from '../network/types';
+
+const REQUEST_STEPS = ['Request', 'Response', 'ReadIndex', 'ReadIndexResp', 'GET', 'VAL'];
+
+/** A value on its way always matters. Questions and confirmations do while a client waits. */
+export function isTellingMessage(flight: FlightView, hasOpenRequest: boolean): boolean {
+  const { type, label } = flight;
+  if (type === 'HINT' || label.startsWith('vote') || /^\S+=/.test(label)) return true;
+  // A heartbeat that confirms a read is labeled with the reader's name.
+  const confirmsRead = type.startsWith('Heartbeat') && label !== '' && label !== 'heartbeat';
+  return hasOpenRequest && (confirmsRead || REQUEST_STEPS.includes(type) || isConfirmation(flight));
+}
+
+/** Whether the message acknowledges a write, in any protocol. */
+export function isConfirmation({ type, label, reject }: FlightView): boolean {
+  return (
+    !reject &&
+    (['AppResp', 'Appended', 'ACK', 'HINTED'].includes(type) || (type === 'Vote' && !label))
+  );
+}

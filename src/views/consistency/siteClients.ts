@@ -1,0 +1,101 @@
+/** The user's two clients of a store across two sites: a button, and below it the last result. */
+
+import type { SentRequest } from '../../sim/consistency/laneView';
+import { area, getRoutePosition } from '../../viz/geometry';
+import { createClientMark } from '../../viz/kit/component';
+import { createButtonHandle } from '../../viz/kit/handle';
+import { createLinkMark } from '../../viz/kit/link';
+import { createMessageMark } from '../../viz/kit/message';
+import { createTagMark, measureTag, type TagItem } from '../../viz/kit/tag';
+import type { Mark } from '../../viz/marks';
+import { formatSpan } from './laneSummary';
+import { CLIENT } from './siteGeometry';
+import { describeRequestHandle } from './storeHandles';
+import type { StoreContext } from './storeMarks';
+
+/** The writer uses the first node and the reader the last. */
+export function layoutSiteClient(
+  operation: 'write' | 'read',
+  store: StoreContext,
+  isWide: boolean,
+  requestProgress: number,
+): Mark[] {
+  const { lane, geometry, bounds, fontSize, figureTexts, register } = store;
+  const writes = operation === 'write';
+  const node = geometry.nodes.at(writes ? 0 : -1);
+  if (node === undefined) return [];
+  const id = `${lane.id}/u${node.name.slice(1)}`;
+  const inset = CLIENT.inset * fontSize;
+  const alignToEdge = (width: number) =>
+    writes ? bounds.x + inset : bounds.x + bounds.width - inset - width;
+  const [width, height] = [CLIENT.width * fontSize, CLIENT.height * fontSize];
+  const lowest = bounds.y + bounds.height - height - (CLIENT.resultHeight + 0.3) * fontSize;
+  const box = area(alignToEdge(width), isWide ? node.y - height / 2 : lowest, width, height);
+  const port = { x: node.x + (writes ? -geometry.r : geometry.r), y: node.y };
+  const cornerX = alignToEdge(fontSize) + fontSize / 2;
+  const route = isWide
+    ? [port, { x: writes ? box.x + width : box.x, y: node.y }]
+    : [port, { x: cornerX, y: node.y }, { x: cornerX, y: box.y }];
+  const marks = [
+    createLinkMark({ id: `${id} link`, route }, Math.min(16, fontSize)),
+    // The button covers this mark, except in a picture that cannot be touched.
+    createClientMark({ id, name: `${writes ? 'put' : 'get'} ${register}` }, box, fontSize),
+    createButtonHandle(
+      describeRequestHandle(operation, node.name, lane, figureTexts),
+      box,
+      fontSize,
+    ),
+  ];
+  const sent = lane.sent?.filter(({ key }) => key === register) ?? [];
+  const request = sent.findLast((candidate) => candidate.writes === writes);
+  if (request === undefined) return marks;
+  if (requestProgress < 1 && request === sent.at(-1) && request.node === node.name) {
+    // The request travels above the wire, where the button does not cover it.
+    const start = { x: box.x + width / 2, y: box.y - 1.1 * fontSize };
+    const end = { x: node.x, y: isWide ? start.y : node.y };
+    const text = writes ? `${register}=${request.written}` : `${register}?`;
+    const message = { id: `${id} request`, text, kind: 'request', tone: 'ink' } as const;
+    return [
+      ...marks,
+      createMessageMark(message, getRoutePosition([start, end], requestProgress), fontSize),
+    ];
+  }
+  const isOutdated = sent.slice(sent.indexOf(request) + 1).some((later) => later.writes);
+  const result = describeResult(request, isOutdated, store);
+  const tag = {
+    ...result,
+    id: `${id} result`,
+    entity: `event/${request.event}`,
+    label: `${figureTexts.request(writes, request.node)}, ${result.text}`,
+    text: request.node === node.name ? result.text : `${request.node}: ${result.text}`,
+  };
+  const tagWidth = Math.min(measureTag(tag, fontSize).width, bounds.width / 2 - inset);
+  const at = { x: alignToEdge(tagWidth), y: box.y + height + 0.35 * fontSize };
+  return [...marks, createTagMark(tag, at, fontSize, tagWidth)];
+}
+
+/** A read that a write has followed is no longer called fresh. */
+function describeResult(
+  { heard, askedAt, writes, hasError }: SentRequest,
+  isOutdated: boolean,
+  { instant, figureTexts: texts }: StoreContext,
+): Omit<TagItem, 'id'> {
+  const micros = heard?.took ?? instant.at - (askedAt ?? instant.at);
+  const time = micros < 1_000 ? '<1\u00a0ms' : formatSpan(micros).replace('.0', '');
+  if (heard === null) return { text: `${texts.waits} · ${time}`, icon: 'quarter' };
+  if (heard.outcome !== 'ok') {
+    const failure = hasError ? texts.error : texts.noResponse;
+    return { text: `${failure} · ${time}`, icon: 'cross', tone: 'fail', isSolid: true };
+  }
+  const value = heard.value ?? '∅';
+  if (heard.missed !== null)
+    return {
+      text: `${texts.staleValue(value)} · ${time}`,
+      icon: 'warning',
+      tone: 'stale',
+      isSolid: true,
+    };
+  if (isOutdated) return { text: texts.lastRead(value) };
+  const success = writes ? texts.saved(value) : texts.fresh(value);
+  return { text: `${success} · ${time}`, icon: 'check', tone: 'ok', isSolid: true };
+}

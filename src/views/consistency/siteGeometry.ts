@@ -1,0 +1,108 @@
+/** Where things go when the stores lie above each other, across two sites. */
+
+import { range } from 'd3-array';
+import type { LaneView, Site } from '../../sim/consistency/laneView';
+import { type Area, area } from '../../viz/geometry';
+import type { StoreGeometry } from './storeGeometry';
+
+export interface SiteFrame {
+  readonly fontSize: number;
+  /** The clients stand beside the nodes. In a narrow picture they stand below. */
+  readonly isWide: boolean;
+  readonly headerY: number;
+  /** One for each store. */
+  readonly rows: readonly Area[];
+  /** The distance between two nodes of one site. */
+  readonly pitch: number;
+  /** The x of the first site's center, and of the border between the sites. */
+  readonly nearX: number;
+  readonly cutX: number;
+  /** The x of the second site's center at the least and the greatest distance. */
+  readonly track: readonly [number, number];
+}
+
+// These lengths are multiples of the font size. `width` is for three nodes.
+const WIDE = { width: 49, rowHeight: 7.9, margin: 13.6 };
+const NARROW = { width: 30, rowHeight: 13.2, margin: 4.2 };
+const HEADER_HEIGHT = 3.2;
+const MAX_ROW_HEIGHT = 16;
+const ROW_GAP = 0.5;
+const MIN_PITCH = 6;
+export const CLIENT = { width: 9.4, height: 2.4, inset: 0.7, resultHeight: 2.1 };
+
+const MIN_FONT_SIZE = 9;
+
+/** Returns null if the stores do not fit above each other. */
+export function placeSites(
+  [near, far]: readonly [Site, Site],
+  storeCount: number,
+  bounds: Area,
+  isProjector: boolean,
+): SiteFrame | null {
+  const innerGaps = near.nodes.length + far.nodes.length - 2;
+  const getWidth = ({ width }: typeof WIDE) => width + MIN_PITCH * (innerGaps - 1);
+  const getFittingSize = (form: typeof WIDE) =>
+    Math.min(
+      bounds.width / getWidth(form),
+      bounds.height / (HEADER_HEIGHT + storeCount * form.rowHeight),
+    );
+  const legibleSize = isProjector ? 18 : 14;
+  // The wide form needs spare room for its messages, so it wins only where it has that or must.
+  const isWide = getFittingSize(WIDE) >= Math.min(1.1 * legibleSize, getFittingSize(NARROW));
+  const form = isWide ? WIDE : NARROW;
+  const roomySize = Math.max(isProjector ? 18 : 15, bounds.width / (getWidth(form) + 11));
+  const fontSize = Math.floor(Math.min(getFittingSize(form), roomySize, 28));
+  if (fontSize < MIN_FONT_SIZE) return null;
+  const header = HEADER_HEIGHT * fontSize;
+  const rowPitch = Math.min(MAX_ROW_HEIGHT * fontSize, (bounds.height - header) / storeCount);
+  const top = bounds.y + (bounds.height - header - storeCount * rowPitch) / 2;
+  const spare = bounds.width - getWidth(form) * fontSize;
+  const margin = form.margin * fontSize + 0.07 * spare;
+  const pitch = MIN_PITCH * fontSize + (0.3 * spare) / Math.max(1, innerGaps);
+  const getReach = ({ nodes }: Site) => (pitch * (nodes.length - 1)) / 2;
+  const nearX = bounds.x + margin + getReach(near);
+  const cutX = nearX + getReach(near) + 3.4 * fontSize + 0.16 * spare;
+  return {
+    fontSize,
+    isWide,
+    pitch,
+    nearX,
+    cutX,
+    headerY: top + header / 2,
+    track: [
+      cutX + 7.4 * fontSize + 0.1 * spare + getReach(far),
+      bounds.x + bounds.width - margin - getReach(far),
+    ],
+    rows: range(storeCount).map((i) =>
+      area(
+        bounds.x + 1,
+        top + header + i * rowPitch,
+        bounds.width - 2,
+        rowPitch - ROW_GAP * fontSize,
+      ),
+    ),
+  };
+}
+
+/** Puts a store's nodes in one row. They keep their seats whatever is cut. */
+export function placeRow(lane: LaneView, row: Area, frame: SiteFrame, farX: number): StoreGeometry {
+  const { fontSize, isWide, pitch, nearX, cutX } = frame;
+  const above = (isWide ? 1 : 2) * fontSize;
+  const below = (1.7 + (isWide ? 0 : CLIENT.height + CLIENT.resultHeight + 0.4)) * fontSize;
+  const free = row.height - above - below;
+  const r = Math.min(2.1 * fontSize, 0.36 * free);
+  const arcHeight = Math.min(2.4 * fontSize, free - 2 * r);
+  const y = row.y + above + (free + arcHeight) / 2;
+  const plates = (lane.sites ?? []).map((site, i) => {
+    const left = (i === 0 ? nearX : farX) - (pitch * (site.nodes.length - 1)) / 2;
+    const nodes = lane.nodes
+      .filter(({ name }) => site.nodes.includes(name))
+      .map((node, k) => ({ ...node, x: left + k * pitch, y, outward: 1 }));
+    return { ...row, nodes };
+  });
+  const [near = [], far = []] = plates.map(({ nodes }) => nodes.map(({ side }) => side));
+  const isCutAtBorder =
+    near[0] !== far[0] && [near, far].every((sides) => new Set(sides).size === 1);
+  const nodes = plates.flatMap((plate) => plate.nodes);
+  return { nodes, plates, gaps: isCutAtBorder ? [cutX] : [], slotWidth: pitch, r, arcHeight };
+}

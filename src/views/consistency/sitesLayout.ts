@@ -1,0 +1,216 @@
+/** Arranges the stores above each other across two named sites, so that one cut goes through all. */
+
+import type { FigureProps } from '../../hooks/viewProps';
+import type { LaneView } from '../../sim/consistency/laneView';
+import { isElectedByMajority } from '../../sim/consistency/types';
+import { area, areasOverlap } from '../../viz/geometry';
+import { createButtonHandle, measureButton } from '../../viz/kit/handle';
+import { BASE_FONT_SIZE, createKitMark } from '../../viz/kit/kitMark';
+import { createLabelMark } from '../../viz/kit/label';
+import { createLinkMark } from '../../viz/kit/link';
+import { buildArrowHead, pathData } from '../../viz/kit/paths';
+import { createTagMark, measureTag } from '../../viz/kit/tag';
+import { type Mark, markText, type SliderHandle } from '../../viz/marks';
+import { truncateText } from '../../viz/text';
+import type { HostLayout } from '../network/cutGeometry';
+import { layoutMessages } from './figureMessages';
+import { readConsistencyObjects } from './laneSummary';
+import { layoutSiteClient } from './siteClients';
+import { CLIENT, placeRow, placeSites, type SiteFrame } from './siteGeometry';
+import { describeCutHandle, layoutPowerHandles, listDistances } from './storeHandles';
+import { createStoreContext, getStoreTone, type StoreContext } from './storeMarks';
+import { createCutLine, layoutNode, layoutWires } from './storeNetwork';
+
+export interface SiteGestures {
+  /** The distance that the second site is being dragged to. */
+  readonly draggedIndex?: number | undefined;
+  /** How far the latest request has come, from 0 to 1. It takes no simulated time to its node. */
+  readonly requestProgress?: number;
+}
+
+type SitesInput = Pick<FigureProps, 'instant' | 'bounds' | 'variant' | 'lang'> & SiteGestures;
+
+const DISTANCES_MS = [10, 30, 60, 120, 250, 400];
+const LAYERS: ReadonlySet<string> = new Set(['details', 'values', 'owners', 'behind']);
+/** The second site's grip, in font sizes. */
+const GRIP = { width: 8.2, height: 2.5, textWidth: 6.2 };
+
+/** Returns null for a cluster without sites or with a workload, and if the rows do not fit. */
+export function layoutSites(input: SitesInput, lanes: readonly LaneView[]): HostLayout | null {
+  const { instant, bounds, lang, variant } = input;
+  const [near, far] = lanes[0]?.sites ?? [];
+  if (near === undefined || far === undefined || lanes[0]?.witnesses?.length) return null;
+  const frame = placeSites([near, far], lanes.length, bounds, variant === 'projector');
+  if (frame === null) return null;
+  const { fontSize, track, headerY, rows } = frame;
+  const { network } = readConsistencyObjects(instant.objects);
+  const distances = listDistances(DISTANCES_MS, far.nodes, network);
+  const index = input.draggedIndex ?? distances.index;
+  const farX = track[0] + ((track[1] - track[0]) * index) / (DISTANCES_MS.length - 1);
+  const shared = {
+    ...input,
+    fontSize,
+    show: LAYERS,
+    readers: [],
+    arrivedMessages: [],
+    reducedMotion: false,
+  };
+  const stores = lanes.map((lane, i) => {
+    const row = rows[i] ?? bounds;
+    return createStoreContext(
+      { ...shared, lane, bounds: row },
+      placeRow(lane, row, frame, farX),
+      row.y + row.height,
+    );
+  });
+  const [first] = stores;
+  if (first === undefined) return null;
+  const farName = far.name[lang];
+  const cut = describeCutHandle([near.nodes, far.nodes], farName, first);
+  const size = measureButton(cut, fontSize);
+  const cutBox = { ...size, x: frame.cutX - size.width / 2, y: headerY - size.height / 2 };
+  const slider = { ...distances, label: first.figureTexts.distanceTo(farName) };
+  const createName = (id: string, text: string, x: number) =>
+    createLabelMark(
+      { id, text, style: 'middle strong' },
+      { x, y: headerY },
+      fontSize,
+      GRIP.textWidth * fontSize,
+    );
+  const marks = [
+    ...stores.map(createRowPlate),
+    createBorder(frame.cutX, cutBox.y + size.height, stores),
+    createName('site 0', near.name[lang], frame.nearX),
+    // The grip covers this name, except in a picture that cannot be touched.
+    createName('site 1', farName, farX),
+    createButtonHandle(cut, cutBox, fontSize),
+    createSiteGrip(farName, slider, frame, farX),
+    ...stores.flatMap((store) =>
+      layoutRow(store, frame, distances.options[index]?.text ?? '', input.requestProgress ?? 1),
+    ),
+  ];
+  return { marks, rows: stores.map(({ geometry }) => geometry.nodes), r: first.geometry.r };
+}
+
+function createRowPlate({ lane, bounds, fontSize }: StoreContext): Mark {
+  return createKitMark('frame', { id: `${lane.id} plate` }, getStoreTone(lane), bounds, {
+    body: { radius: 0.6 * fontSize, fill: 'card', stroke: 'rule', strokeWidth: 1 },
+  });
+}
+
+/** The cut through all stores, or a faint line where it would go. */
+function createBorder(x: number, top: number, stores: readonly StoreContext[]): Mark {
+  const bottom = stores.at(-1)?.footY ?? top;
+  if (stores[0]?.geometry.gaps.length)
+    return createCutLine('partition', area(x, top, 0, bottom - top));
+  const route = [top, bottom].map((y) => ({ x, y }));
+  return { ...createLinkMark({ id: 'border', route, state: 'unused' }), opacity: 0.5 };
+}
+
+/** A slider whose thumb is the second site's name. */
+function createSiteGrip(
+  name: string,
+  slider: Omit<SliderHandle, 'kind' | 'track'>,
+  { track, headerY, fontSize }: SiteFrame,
+  farX: number,
+): Mark {
+  const [width, height] = [GRIP.width * fontSize, GRIP.height * fontSize];
+  const box = area(track[0] - width / 2, headerY - height / 2, track[1] - track[0] + width, height);
+  const [x, radius] = [farX - box.x, height / 2];
+  const unit = fontSize / BASE_FONT_SIZE;
+  const straight = width - height;
+  const thumb = pathData`M${x - straight / 2} 0h${straight}a${radius} ${radius} 0 0 1 0 ${height}h${-straight}a${radius} ${radius} 0 0 1 0 ${-height}z`;
+  const arrows = [-1, 1].map((side) =>
+    buildArrowHead(
+      { x: x + side * (width / 2 - 7 * unit), y: radius },
+      { x: side, y: 0 },
+      4 * unit,
+    ),
+  );
+  const text = truncateText(name, fontSize, GRIP.textWidth * fontSize, 'strong');
+  const mark = createKitMark('handle', { id: 'distance' }, 'ink', box, {
+    parts: [
+      {
+        path: pathData`M${3 * unit} ${radius}H${box.width - 3 * unit}`,
+        stroke: 'tint',
+        strokeWidth: 4 * unit,
+      },
+      { path: thumb, fill: 'card', stroke: 'tone', strokeWidth: unit },
+      { path: arrows.join(''), stroke: 'tone', strokeWidth: 1.4 * unit },
+    ],
+    texts: [markText(text, x, radius, fontSize, 'strong middle')],
+  });
+  return {
+    ...mark,
+    handle: { ...slider, kind: 'slider', track: [width / 2, box.width - width / 2] },
+  };
+}
+
+function layoutRow(
+  store: StoreContext,
+  frame: SiteFrame,
+  distance: string,
+  requestProgress: number,
+): Mark[] {
+  const { lane, lang, bounds, geometry, fontSize } = store;
+  const writer = layoutSiteClient('write', store, frame.isWide, requestProgress);
+  const reader = layoutSiteClient('read', store, frame.isWide, requestProgress);
+  const messages = layoutMessages(store, new Map(), requestProgress < 1);
+  const inset = CLIENT.inset * fontSize;
+  const y = bounds.y + 1.1 * fontSize;
+  const text = lane.title[lang];
+  const title = {
+    id: `${lane.id} title`,
+    entity: lane.id,
+    label: text,
+    text,
+    style: 'strong tone',
+    tone: getStoreTone(lane),
+  };
+  const note = { id: `${lane.id} note`, text: describeObstacle(store), style: 'right quiet' };
+  const right = bounds.x + bounds.width - inset;
+  const isClear = (mark: Mark) => !messages.some((message) => areasOverlap(message, mark));
+  return [
+    createLabelMark(
+      title,
+      { x: bounds.x + inset, y },
+      1.1 * fontSize,
+      frame.cutX - bounds.x - inset,
+    ),
+    createLabelMark(note, { x: right, y }, fontSize, right - frame.cutX),
+    ...layoutWires(store),
+    ...geometry.nodes.flatMap((node) => layoutNode(node, store)),
+    ...writer,
+    ...reader,
+    ...layoutDistance(store, frame.cutX, distance).filter(isClear),
+    ...messages,
+    ...layoutPowerHandles(store),
+  ];
+}
+
+/** The one-way latency, on the wire that leads into the second site. */
+function layoutDistance(
+  { lane, geometry, fontSize, figureTexts }: StoreContext,
+  cutX: number,
+  text: string,
+): Mark[] {
+  const [from, to] = [geometry.plates[0]?.nodes.at(-1), geometry.plates[1]?.nodes[0]];
+  if (from === undefined || to === undefined || from.side !== to.side) return [];
+  const label = `${figureTexts.distanceTo(to.name)}: ${text}`;
+  const tag = { id: `${lane.id} distance`, entity: `link/${from.name}-${to.name}`, label, text };
+  const { width, height } = measureTag(tag, fontSize);
+  const at = { x: (cutX + to.x - geometry.r - width) / 2, y: to.y - height / 2 };
+  return [createTagMark(tag, at, fontSize)];
+}
+
+/** Says who lacks a quorum, or who keeps a write for a replica that has missed it. */
+function describeObstacle({ lane: { nodes, protocol }, figureTexts }: StoreContext): string {
+  const keeper = nodes.find(({ hinted }) => hinted?.length);
+  if (keeper !== undefined) return figureTexts.keepsHint(keeper.name, keeper.hinted?.[0] ?? '');
+  if (!isElectedByMajority(protocol)) return '';
+  const running = nodes.filter(({ status }) => status === 'running');
+  const countPeers = (side: string) => running.filter((node) => node.side === side).length;
+  const outvoted = running.filter(({ side }) => 2 * countPeers(side) <= nodes.length);
+  if (outvoted.length === 0) return '';
+  return figureTexts.noMajority(outvoted.map(({ name }) => name).join(', '));
+}
