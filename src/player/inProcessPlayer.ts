@@ -49,7 +49,6 @@ const WHOLE_RUN_QUERIES: ReadonlySet<QueryName> = new Set<QueryName>([
   'timeline',
   'trace',
   'traceHash',
-  'whatIf',
   'summaryWhatIf',
 ]);
 

@@ -84,7 +84,6 @@ type PlayerQueryName =
   | 'traceHash'
   | 'transcript'
   | 'traceChecksums'
-  | 'whatIf'
   | 'summaryWhatIf';
 export type LazyQueryName = PlayerQueryName | keyof QueryMap;
 
@@ -309,7 +308,6 @@ const playerQueryHandlers: {
   traceChecksums: ({ history, eventCount }) => ({
     checksums: history.isLong ? '' : encodeTraceChecksums(history, eventCount),
   }),
-  whatIf: async (...args) => (await import('./whatIf')).computeWhatIf(...args),
   realCluster: async ({ history, getPresetBranch }, { lessonStep }) =>
     (await import('./realCluster')).computeRealBlocks(history, getPresetBranch, lessonStep),
   dial: async ({ history }, { setting }) =>

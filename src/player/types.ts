@@ -207,36 +207,6 @@ export interface SceneFlight {
   readonly endFraction: number;
 }
 
-/** One way that a lesson's run continues from an instant, and the state at its end. */
-export interface WhatIfOutcome {
-  readonly scene: LessonScene;
-  /** The scenario's timeline actions during this period. */
-  readonly actions: readonly UserAction['action'][];
-  /** Microseconds until the timeline heals the network; null if it does not. */
-  readonly healedAfter: number | null;
-  /**
-   * The members that believe they lead. `after` is the microseconds until the election; null if it
-   * already led.
-   */
-  readonly leaders: readonly {
-    readonly name: string;
-    readonly after: number | null;
-    readonly hasMajority: boolean;
-  }[];
-  /** Whether a majority of the voters runs on one side of the network. */
-  readonly hasMajority: boolean;
-  /**
-   * The latest requests of the clients that the lesson draws, oldest first. `requestCounts` counts
-   * all requests and the successful ones.
-   */
-  readonly requests: readonly {
-    readonly label: string;
-    readonly outcome: 'waiting' | 'ok' | 'failed' | 'unknown';
-  }[];
-  readonly requestCounts: { readonly ok: number; readonly all: number };
-  readonly pods: { readonly ready: number; readonly all: number };
-}
-
 /** How an attempt at a lesson's task came out on its branch. */
 export interface AttemptResult {
   /** The run confirms the written answer: every expectation holds and every fact has a value. */
@@ -427,31 +397,14 @@ export interface Queries extends ComponentQueries, CauseQueries, LabQueries {
   needsBarePackets: { request: Record<never, never>; response: boolean };
   /** The scene of a zero-based lesson step; null if it has none or its moments never occurred. */
   scene: { request: { readonly lessonStep: number }; response: LessonScene | null };
-  /**
-   * Compares killing an etcd member at an instant with how the lesson continues. Neither is shown
-   * past the zero-based step `question` (null for no limit), so as not to reveal its answer.
-   * `isCutShort` means the branch ended early for that reason.
-   */
-  whatIf: {
-    request: {
-      readonly at: number;
-      readonly eventCount: number;
-      readonly member: string;
-      readonly question: number | null;
-    };
-    response: {
-      readonly stopped: WhatIfOutcome;
-      readonly lesson: WhatIfOutcome;
-      readonly isCutShort: boolean;
-    };
-  };
-  /**
-   * Like `whatIf`, for the action at this index of the lesson's summary, from its `at` until
-   * `after`.
-   */
+  /** The scenes with and without the summary's action at this index, from its `at` until `after`. */
   summaryWhatIf: {
     request: { readonly actionIndex: number };
-    response: Queries['whatIf']['response'] & { readonly attempt: AttemptResult };
+    response: {
+      readonly branch: LessonScene;
+      readonly lesson: LessonScene;
+      readonly attempt: AttemptResult;
+    };
   };
   /** Runs the lesson's dial. `setting` has the index of each control's value. */
   dial: { request: { readonly setting: readonly number[] }; response: DialResult };

@@ -173,7 +173,6 @@ export class FixturePlayer implements Player {
       milestones: { rows: [], busyTimes: [] },
       missedActions: [],
       waits: [],
-      whatIf: null as never,
       summaryWhatIf: null as never,
       dial: null as never,
       realCluster: [],

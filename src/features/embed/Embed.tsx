@@ -24,6 +24,7 @@ import { StepNarration } from '../lesson/StepNarration';
 import { useLessonKeys } from '../lesson/useLessonKeys';
 import { buildLink, getMomentKey } from '../links/addressBar';
 import { Notice } from '../notices/Notice';
+import { CaptionProvider } from '../playback/CaptionProvider';
 import { useEmbedTexts } from './embedTexts';
 import { fitFigure, getFitStyle, isShortFrame } from './fitToFrame';
 import { connectHost } from './hostConnection';
@@ -100,7 +101,9 @@ function EmbeddedLesson({ hasControls }: { readonly hasControls: boolean }) {
   }, [store]);
   return (
     <LessonContext value={useLessonPlayback(null)}>
-      <LessonScene />
+      <CaptionProvider>
+        <LessonScene />
+      </CaptionProvider>
       {hasControls && (
         <div className="embed-foot">
           <Controls />

@@ -21,7 +21,6 @@ import { createLessonPlayback } from './lessonPlayback';
 import { lessonTexts } from './lessonTexts';
 import { InlineNarration } from './Sentence';
 import { summaryTexts } from './summaryTexts';
-import { whatIfTexts } from './whatIfTexts';
 
 /** Null while it is being computed. */
 type AttemptRun = Queries['summaryWhatIf']['response'] | 'failed' | null;
@@ -56,8 +55,7 @@ export default function Attempt({ summary, index, hasNextLesson }: Props) {
   const startsAtEnd = useRef(false);
   const context = useMemo((): LessonContextValue => {
     const { playbackStore } = outer.lessonPlayback;
-    const scene =
-      run === null || run === 'failed' ? null : run[showsLesson ? 'lesson' : 'stopped'].scene;
+    const scene = run === null || run === 'failed' ? null : run[showsLesson ? 'lesson' : 'branch'];
     const playback = createLessonPlayback({
       store,
       fetchScene: async () => scene,
@@ -127,12 +125,12 @@ function AttemptNarration(props: ViewProps & { readonly run: AttemptRun }) {
   const button = summary.actions[index];
   const result = run !== null && run !== 'failed' && isOver && !showsLesson ? run.attempt : null;
   const answer = result?.holds ? button?.because?.[lang] : summaryTexts[lang].differentResult;
-  const question = run === 'failed' ? whatIfTexts[lang].failed : summary.challenge?.[lang];
+  const question = run === 'failed' ? summaryTexts[lang].notComputed : summary.challenge?.[lang];
   const facts = { ...summaryFacts, ...result?.facts };
   return (
     <div className="step-text what-if" id="narration" lang={lang} aria-live="polite">
       <p data-answered={result !== null}>
-        <b>{showsLesson ? whatIfTexts[lang].asInLesson : button?.label[lang]}.</b>{' '}
+        <b>{showsLesson ? summaryTexts[lang].asInLesson : button?.label[lang]}.</b>{' '}
         <InlineNarration
           segments={renderNarration((result ? answer : question) ?? '', facts, lang)}
           lang={lang}
@@ -174,7 +172,7 @@ function AttemptControls(
         )}
         {summary.actions[index]?.inPicture && (
           <button type="button" aria-pressed={showsLesson} onClick={onShowLesson}>
-            {whatIfTexts[lang].asInLesson}
+            {summaryTexts[lang].asInLesson}
           </button>
         )}
       </fieldset>

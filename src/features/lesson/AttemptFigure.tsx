@@ -11,8 +11,6 @@ import { layoutAttemptBounds } from './lessonLayout';
 import { lessonTexts } from './lessonTexts';
 import { useEscapeKey, useLessonKeys } from './useLessonKeys';
 
-const NO_LAYERS: readonly string[] = [];
-
 interface Props {
   /** The optional parts of the figure that are drawn. */
   readonly layers: readonly string[] | undefined;
@@ -47,7 +45,7 @@ export function AttemptFigure({ layers, isStale, onEscape }: Props) {
       aria-busy={isStale}
     >
       {size !== null && bounds !== null && (
-        <LessonFigure size={size} bounds={bounds} layers={layers} whatIfLayers={NO_LAYERS} />
+        <LessonFigure size={size} bounds={bounds} layers={layers} isAttempt />
       )}
     </main>
   );

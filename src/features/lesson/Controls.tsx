@@ -6,18 +6,24 @@ import { isFoundRun } from '../playback/lessonSteps';
 import { buildSegments, findSegmentIndex } from '../playback/trackSegments';
 import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
+import { loadTouchedLesson } from './loadTouchedLesson';
 import { getStepRange, isAtPartEdge } from './stepRange';
 
 const TaskLink = lazyComponent(() => import('./TaskLink'));
+const TouchedControls = lazyComponent(async () => ({
+  default: (await loadTouchedLesson()).TouchedControls,
+}));
 
 /** The lesson's progress track and three buttons, which keep their position and size throughout. */
 export function Controls() {
-  return (
+  const isTouched = useLessonPlaybackState((playback) => playback.isTouched);
+  const stepControls = (
     <footer className="control">
       <StepTrack />
       <StepButtons />
     </footer>
   );
+  return isTouched ? <TouchedControls fallback={stepControls} /> : stepControls;
 }
 
 function StepTrack() {

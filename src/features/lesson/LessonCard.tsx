@@ -8,11 +8,13 @@ import type { Queries } from '../../player/types';
 import type { Size } from '../../scenario/panel';
 import type { ExplanationValues } from '../../sim/inspection/explanation';
 import { getActionObstacle } from '../../store/actionSelectors';
+import { logError } from '../../store/logError';
 import { findClient, getLastOperationSelection, getMembers } from '../../store/selectors';
 import { select } from '../../store/store';
 import { isPresented } from '../../store/view';
 import { whyTexts } from '../../views/cards/whyTexts';
 import { findFigureRect } from './AnswerOptions';
+import { useCanTouch } from './LessonHandles';
 import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
 import type { Rect } from './optionsLayout';
@@ -43,7 +45,8 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
   // moment.
   useEffect(() => {
     lessonPlayback.pause();
-    session.pauseAndSeek({ at, eventCount });
+    if (lessonPlayback.playbackStore.getState().isTouched) session.pause();
+    else session.pauseAndSeek({ at, eventCount });
   }, [lessonPlayback, session, at, eventCount]);
   const hasArrived = useOrreryState(
     ({ instant, playback }) =>
@@ -96,10 +99,13 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
     ({ view, place }) =>
       place.page === 'lesson' && (view.theme === 'projector' || isPresented(view)),
   );
-  const stoppableMember = canTry ? (runningMember ?? null) : null;
-  function startWhatIf(member: string): void {
-    select(store, null);
-    lessonPlayback.playbackStore.setState({ whatIf: member });
+  const stoppableMember = useCanTouch() && canTry ? (runningMember ?? null) : null;
+  const hasPowerButton = !!figureRef.current?.querySelector(
+    `[data-handle="power/${runningMember}"]`,
+  );
+  function stopMember(target: string): void {
+    const action = { do: 'crash', target, signal: 'KILL' };
+    lessonNavigation.touch(action).catch(logError);
   }
   if (answer === undefined) return null;
   const labels = lessonTexts[lang];
@@ -175,8 +181,8 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
           <WhatIfChoices id={selection} except={stoppableMember ? 'stop' : ''} />
         )}
         <p className="why-links">
-          {stoppableMember !== null && (
-            <button type="button" className="link" onClick={() => startWhatIf(stoppableMember)}>
+          {stoppableMember !== null && !hasPowerButton && (
+            <button type="button" className="link" onClick={() => stopMember(stoppableMember)}>
               {labels.whatIf}
             </button>
           )}

@@ -25,10 +25,10 @@ export function LessonFigure(props: {
   readonly bounds: LessonAreas['bounds'];
   /** Replaces the step's layers. */
   readonly layers?: readonly string[] | undefined;
-  /** Layers that a what-if adds to the step's. A what-if has no questions and no selection. */
-  readonly whatIfLayers?: readonly string[];
+  /** An attempt has no questions and no selection. */
+  readonly isAttempt?: boolean;
 }) {
-  const { size, bounds, whatIfLayers } = props;
+  const { size, bounds, isAttempt = false } = props;
   const { store } = useOrrery();
   const name = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
   const lang = useOrreryState(({ view }) => view.lang);
@@ -39,16 +39,20 @@ export function LessonFigure(props: {
   const titles = useOrreryState(({ run }) => run?.input.scenario.titles) ?? NO_TITLES;
   const shot = useLessonPlaybackState((playback) => playback.sceneFrame);
   const step = useLessonPlaybackState((playback) => playback.step);
+  const touchedLayers = useLessonPlaybackState((playback) => playback.touchedLayers);
   const layers =
-    props.layers ?? lesson?.[Math.min(step, lesson.length - 1)]?.scene?.show ?? NO_LAYERS;
-  const show = useMemo(() => new Set([...layers, ...(whatIfLayers ?? [])]), [layers, whatIfLayers]);
+    props.layers ??
+    touchedLayers ??
+    lesson?.[Math.min(step, lesson.length - 1)]?.scene?.show ??
+    NO_LAYERS;
+  const show = useMemo(() => new Set(layers), [layers]);
   const allLayers = useMemo(
     () => new Set(lesson?.flatMap(({ scene }) => scene?.show ?? [])),
     [lesson],
   );
   const activeQuestion = useActiveQuestion();
-  const isQuestionOpen = activeQuestion?.state === 'open' && !whatIfLayers;
-  const isSelectionDisabled = isQuestionOpen || whatIfLayers !== undefined;
+  const isQuestionOpen = activeQuestion?.state === 'open' && !isAttempt;
+  const isSelectionDisabled = isQuestionOpen || isAttempt;
   const onSelect = useCallback(
     (id: string | null) => {
       // Any explanation would reveal the answer.
@@ -61,9 +65,7 @@ export function LessonFigure(props: {
   const { transition } = shot;
   // New layers appear with the step's first movement.
   const previousLayers =
-    transition?.isFirst && !whatIfLayers
-      ? new Set(lesson?.[step - 1]?.scene?.show ?? layers)
-      : show;
+    transition?.isFirst && !isAttempt ? new Set(lesson?.[step - 1]?.scene?.show ?? layers) : show;
   return (
     <div className={isSelectionDisabled ? 'picture asking' : 'picture'}>
       <FigureComponent

@@ -11,7 +11,9 @@ import { useCatalogEntries } from '../../hooks/useCatalogEntries';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getScaledStyle, SLIDE_HEIGHT, useSize, useSlideScale } from '../../hooks/useSize';
 import { formatLink } from '../../protocols/link/link';
+import type { RunInput } from '../../scenario/types';
 import { COURSE_PAGE } from '../../store/appLocation';
+import { isLessonTouched } from '../../store/lessonSteps';
 import { formatSelection } from '../../store/selection';
 import type { CatalogEntry } from '../../store/services/library';
 import { changeView } from '../../store/store';
@@ -25,6 +27,7 @@ import { Controls } from './Controls';
 import { FigureNumbers } from './FigureNumbers';
 import { LessonBar } from './LessonBar';
 import { LessonFigure } from './LessonFigure';
+import { LessonHandles } from './LessonHandles';
 import { Locator, useStepComponent } from './Locator';
 import { LessonContext, type LessonContextValue, useLessonPlaybackState } from './lessonContext';
 import {
@@ -57,7 +60,6 @@ const LessonBand = lazyComponent(() => import('./LessonBand'));
 const ScaleNote = lazyComponent(async () => ({
   default: (await import('../users/ScaleNote')).ScaleNote,
 }));
-const WhatIf = lazyComponent(() => import('./WhatIf'));
 
 /**
  * Shows one sentence and one animated figure at a time, with the controls always in the same place.
@@ -83,7 +85,7 @@ export function useLessonPlayback(next: CatalogEntry | null): LessonContextValue
       changeView(store, { ledFrom: { ...store.getState().view.ledFrom, [next.id]: currentLink } });
     window.location.hash = next === null ? COURSE_PAGE.link : `/s/${next.id}`;
   };
-  const input = useOrreryState(({ run }) => run?.input);
+  const input = useNarratedInput();
   // A different run needs new playback state, because its scenes differ.
   // biome-ignore lint/correctness/useExhaustiveDependencies: `input` identifies the run that is queried.
   const lessonContext = useMemo(() => {
@@ -99,6 +101,21 @@ export function useLessonPlayback(next: CatalogEntry | null): LessonContextValue
   return lessonContext;
 }
 
+/** Identifies the run that the steps narrate. A touch and the way back from it do not change it. */
+function useNarratedInput(): RunInput | undefined {
+  const input = useOrreryState(({ run }) => run?.input);
+  const isTouched = useOrreryState(isLessonTouched);
+  const latest = useRef({ input, isTouched, narrated: input });
+  const before = latest.current;
+  if (input !== before.input) {
+    const isSameLesson =
+      input?.scenario === before.input?.scenario && input?.seed === before.input?.seed;
+    const isDetour = isSameLesson && (isTouched || before.isTouched);
+    latest.current = { input, isTouched, narrated: isDetour ? before.narrated : input };
+  }
+  return latest.current.narrated;
+}
+
 /** Shows the step that the URL names, and pauses while the tab is hidden. */
 function useStepFromRoute(
   { lessonPlayback, lessonNavigation }: LessonContextValue,
@@ -109,6 +126,7 @@ function useStepFromRoute(
   const isReturn = useOrreryState(
     ({ place }) => place.page === 'lesson' && place.isReturn === true,
   );
+  const isTouched = useOrreryState(isLessonTouched);
   useEffect(
     () => (hasRun && !containerRef ? persistGuesses(store) : undefined),
     [store, hasRun, containerRef],
@@ -116,8 +134,9 @@ function useStepFromRoute(
   useEffect(() => {
     if (!hasRun) return;
     lessonNavigation.onStepEntered(step);
-    lessonPlayback.showStep(step, isReturn ? 'ended' : 'playing');
-  }, [lessonPlayback, lessonNavigation, hasRun, step, isReturn]);
+    if (isTouched) lessonPlayback.interrupt(step);
+    else lessonPlayback.showStep(step, isReturn ? 'ended' : 'playing');
+  }, [lessonPlayback, lessonNavigation, hasRun, step, isReturn, isTouched]);
   useEffect(() => {
     const onHidden = () =>
       document.hidden && store.getState().view.classroom === null && lessonPlayback.pause();
@@ -172,8 +191,7 @@ function LessonFrame({ next }: FrameProps) {
     >
       {whatIf === null && !dial && <LessonStep next={next} />}
       {dial && <LessonDial dial={dial} hasNextLesson={next !== null} />}
-      {typeof whatIf === 'string' && <WhatIf member={whatIf} />}
-      {typeof whatIf === 'number' && summary && (
+      {whatIf !== null && summary && (
         <Attempt key={whatIf} summary={summary} index={whatIf} hasNextLesson={next !== null} />
       )}
     </div>
@@ -189,6 +207,7 @@ function LessonStep({ next }: FrameProps) {
   const [stage, size] = useSize<HTMLElement>();
   const lesson = scenario?.lesson ?? [];
   const step = useLessonPlaybackState((playback) => playback.step);
+  const isTouched = useLessonPlaybackState((playback) => playback.isTouched);
   const isEnd = lesson.length > 0 && step >= lesson.length;
   const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
   const isPresenting = useOrreryState(({ view }) => view.presenting !== null) || isProjector;
@@ -233,7 +252,7 @@ function LessonStep({ next }: FrameProps) {
         style={{ flexBasis: phoneSummaryHeight }}
       >
         {size !== null && layout !== null && (
-          <>
+          <LessonHandles>
             <LessonFigure size={layout.size} bounds={layout.bounds} />
             <AnswerOptions
               figureRef={stage}
@@ -252,9 +271,11 @@ function LessonStep({ next }: FrameProps) {
               />
             )}
             <FigureNumbers />
-            {hasReal && <RealCluster step={step} isFolded={!layout.hasSidePanel} />}
-            {isEnd && !isPhone && <LessonSummary nextLesson={next} fallback={EMPTY_SUMMARY} />}
-          </>
+            {hasReal && !isTouched && <RealCluster step={step} isFolded={!layout.hasSidePanel} />}
+            {isEnd && !isPhone && !isTouched && (
+              <LessonSummary nextLesson={next} fallback={EMPTY_SUMMARY} />
+            )}
+          </LessonHandles>
         )}
       </main>
       {hasScale && (
@@ -267,7 +288,10 @@ function LessonStep({ next }: FrameProps) {
           <LessonBand />
         </div>
       )}
-      {isEnd && isPhone && <LessonSummary nextLesson={next} fallback={EMPTY_SUMMARY} />}
+      {isEnd && isPhone && isTouched && <div className="lesson-summary lesson-side" />}
+      {isEnd && isPhone && !isTouched && (
+        <LessonSummary nextLesson={next} fallback={EMPTY_SUMMARY} />
+      )}
       {!isLed && <Controls />}
     </>
   );

@@ -16,17 +16,26 @@ import type { Clause, LessonStep } from '../../scenario/types';
 import { getSecondLang } from '../../store/view';
 import { getFigureQuestion } from '../playback/trackSegments';
 import { useActiveQuestion, useLessonPlaybackState, useStepFacts } from './lessonContext';
+import { loadTouchedLesson } from './loadTouchedLesson';
 import { InlineNarration } from './Sentence';
 import { type Caption, fitText, measureText, useCaptionHeight } from './useCaptionHeight';
 
 // It is invisible, so the first picture does not wait for it.
 const LessonAnnouncer = lazyComponent(() => import('./LessonAnnouncer'));
+const TouchedNarration = lazyComponent(async () => ({
+  default: (await loadTouchedLesson()).TouchedNarration,
+}));
+
+export function StepNarration() {
+  const isTouched = useLessonPlaybackState((playback) => playback.isTouched);
+  return isTouched ? <TouchedNarration fallback={<div className="step-text" />} /> : <StepText />;
+}
 
 /**
  * Each clause is gray until the run reaches its moment; the color change causes no layout shift. A
  * question stays until the first clause of its answer is true, because gray text can be read too.
  */
-export function StepNarration() {
+function StepText() {
   const lang = useOrreryState(({ view }) => view.lang);
   const showsBothLanguages = useOrreryState(({ view }) => view.bothLanguages);
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson);

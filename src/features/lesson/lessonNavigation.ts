@@ -7,6 +7,8 @@ import { turnToLessonStep } from '../../store/actions/navigation';
 import { adoptGuesses, recordGuess, skipPassedQuestions } from '../../store/actions/questions';
 import type { Direction } from '../../store/activity';
 import { clearAnswers, parseGuesses } from '../../store/guesses';
+import { isLessonTouched } from '../../store/lessonSteps';
+import { logError } from '../../store/logError';
 import { parseSelection } from '../../store/selection';
 import { storageKey } from '../../store/storage/keys';
 import { readStored, updateStored } from '../../store/storage/storage';
@@ -15,6 +17,7 @@ import { goToPreviousPage, isFoundRun } from '../playback/lessonSteps';
 import { switchToExplore } from '../playback/switchMode';
 import { getFigureQuestion } from '../playback/trackSegments';
 import type { LessonPlayback, LessonPlaybackState } from './lessonPlayback';
+import { loadTouchedLesson } from './loadTouchedLesson';
 import { fetchAnswer } from './questionState';
 import { isAtPartEdge } from './stepRange';
 
@@ -32,6 +35,8 @@ export interface LessonNavigation {
   onStepEntered(step: number): void;
   /** Opens Explore at the current instant, optionally with a new selection. */
   explore(selection?: string): void;
+  /** Acts at the moment on screen, in a branch that plays in the figure. Next and Back leave it. */
+  touch(action: AnyAction): Promise<void>;
   /** Plays a what-if in the workspace. Without actions, the user types a command there. */
   tryOut(actions: readonly AnyAction[]): void;
 }
@@ -116,7 +121,33 @@ export function createLessonNavigation(
   let awaitedStep = 0;
   const isStepShown = () => playbackStore.getState().step === getCurrentStep();
 
+  /** The touches that are not on screen yet. */
+  let pendingTouches = 0;
+
+  /** Returns false if there is no touch to discard. */
+  function leaveBranch(): boolean {
+    if (pendingTouches === 0 && !isLessonTouched(store.getState())) return false;
+    loadTouchedLesson()
+      .then(({ returnToLesson }) => returnToLesson(orrery))
+      .catch(logError);
+    return true;
+  }
+
+  async function touch(action: AnyAction): Promise<void> {
+    const { sceneFrame } = playbackStore.getState();
+    if (sceneFrame === null || !isStepShown()) return;
+    lessonPlayback.pause();
+    pendingTouches += 1;
+    try {
+      const { touchLesson } = await loadTouchedLesson();
+      await touchLesson(orrery, sceneFrame, action);
+    } finally {
+      pendingTouches -= 1;
+    }
+  }
+
   function move(direction: Direction): boolean {
+    if (leaveBranch()) return true;
     if (earlyPresses.length === 0 && direction < 0) return goBack(true);
     if (earlyPresses.length === 0 && isStepShown()) return goForward(true);
     // While another run opens, the store still holds the lesson before it.
@@ -148,7 +179,9 @@ export function createLessonNavigation(
       if (!move(-1)) requestActivityExit(store, -1);
     },
     move,
+    touch,
     goTo(step) {
+      leaveBranch();
       earlyPresses = [];
       showStep(step);
     },

@@ -25,6 +25,8 @@ const en = {
   dialHint: 'Turn a dial. The simulation runs again as you drag.',
   dialFailed: 'These values cannot be run:',
   attempts: 'Attempts',
+  asInLesson: 'As in the lesson',
+  notComputed: 'This run could not be computed.',
   backToSummary: 'Back to the summary',
   nextAttempt: 'Try the next one',
   differentResult:
@@ -52,6 +54,8 @@ const ko: typeof en = {
   dialHint: '다이얼을 돌려 보세요. 끄는 동안 시뮬레이션이 다시 실행돼요.',
   dialFailed: '이 값으로는 실행할 수 없어요:',
   attempts: '시도',
+  asInLesson: '레슨대로라면',
+  notComputed: '이 실행을 계산하지 못했어요.',
   backToSummary: '요약으로 돌아가기',
   nextAttempt: '다음 시도',
   differentResult: '이번 실행은 레슨과 결과가 달라요. 그림에서 결과를 확인해 보세요.',

@@ -11,15 +11,18 @@ import type { LessonPlaybackState } from './lessonPlayback';
 
 /** Without `stage`, the keys that answer or expand something do nothing. */
 export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
-  const { store } = useOrrery();
+  const { store, session } = useOrrery();
   const { lessonPlayback, lessonNavigation } = useLessonContext();
   const letterKeys = useOrreryState(({ view }) => view.letterKeys);
   const handleCommand = useCallback(
     (command: LessonCommand, isRepeat: boolean) => {
       // The repeats of a held key must not pile up behind a step that is loading.
       const { place } = store.getState();
-      const { step } = lessonPlayback.playbackStore.getState();
+      const { step, isTouched } = lessonPlayback.playbackStore.getState();
       if (isRepeat && place.page === 'lesson' && place.step !== step) return;
+      if (isTouched && command === 'next') return lessonNavigation.next();
+      if (isTouched && command === 'toggle') return session.toggle();
+      if (isTouched && command === 'votes') return;
       switch (command) {
         case 'next':
           if (stage && shouldOpenDial(store, lessonPlayback.playbackStore.getState()))
@@ -43,6 +46,7 @@ export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
         case 'language':
           return changeView(store, { lang: getOtherLang(store.getState().view.lang) });
         case 'black':
+          if (isTouched) session.pause();
           lessonPlayback.pause();
           return changeView(store, { isBlack: true });
         case 'table':
@@ -57,7 +61,7 @@ export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
           );
       }
     },
-    [lessonNavigation, lessonPlayback, store, stage],
+    [lessonNavigation, lessonPlayback, store, session, stage],
   );
   useKeyboard(findLessonCommand, handleCommand, letterKeys);
 }

@@ -18,6 +18,7 @@ import type { BranchSet } from '../../store/branches';
 import { getScenarioBranches } from '../../store/branches';
 import { findShownCaption, isCaptionStop, isUntouched, showsCaptions } from '../../store/captions';
 import { HOME_PICTURES, isUntouchedHome } from '../../store/homePictures';
+import { isLessonTouched } from '../../store/lessonSteps';
 import { logError } from '../../store/logError';
 import { getListedPanels } from '../../store/panelSelectors';
 import { isReplaying } from '../../store/playback';
@@ -208,7 +209,8 @@ export function createAddressBar({
   async function buildFingerprintedLink({ query } = session): Promise<Link> {
     const state = store.getState();
     // A link to a lesson step needs no fingerprint.
-    if (state.place.page !== 'stage' || state.run === null) return buildLink(state);
+    const hasMoment = state.place.page === 'stage' || isLessonTouched(state);
+    if (!hasMoment || state.run === null) return buildLink(state);
     const [link, { fingerprint }, { checksums }] = await Promise.all([
       buildLink(state),
       query('fingerprint', {}),
@@ -398,11 +400,11 @@ export async function buildLink(state: State): Promise<Link> {
     ...(place.explicit.lang && { lang: view.lang }),
     ...(place.explicit.theme && { theme: view.theme }),
   };
-  if (place.page === 'lesson') {
-    const stepId = listStepIds(scenario)[place.step];
-    const stepParams = { step: place.step + 1, ...(stepId !== undefined && { stepId }) };
-    return { route: place.route, view: { ...commonParams, ...(place.step > 0 && stepParams) } };
-  }
+  const step = place.page === 'lesson' ? place.step : 0;
+  const stepId = listStepIds(scenario)[step];
+  const stepParams = { step: step + 1, ...(stepId !== undefined && { stepId }) };
+  if (place.page === 'lesson' && !isLessonTouched(state))
+    return { route: place.route, view: { ...commonParams, ...(step > 0 && stepParams) } };
   const focus = formatSelection(selection);
   const workload = getPinnedWorkload(state);
   // At an event, the event count gives the exact position; between events only the time does.
@@ -419,7 +421,9 @@ export async function buildLink(state: State): Promise<Link> {
       ...(isAtEvent && { k: instant.eventCount }),
       ...(until > 0 && { until }),
       ...commonParams,
-      ...(place.panels !== undefined ? { panels: formatPanelNames(getListedPanels(state)) } : {}),
+      ...(place.page === 'lesson' && stepParams),
+      ...('panels' in place &&
+        place.panels && { panels: formatPanelNames(getListedPanels(state)) }),
       ...(view.tab !== '' && { tab: view.tab }),
       ...(view.request !== '' && { request: view.request }),
       ...(view.option !== '' && { option: view.option }),
@@ -502,10 +506,10 @@ function getTimeWhilePlaying(state: State): number | null {
 export function getMomentKey(state: State): string | null {
   const { place, run, instant, selection, view, playback, branches, comparedBranch, marks } =
     getStateToWrite(state);
-  if (place.page === 'lesson' && run !== null)
+  if (place.page === 'lesson' && run !== null && !isLessonTouched({ place, run }))
     return JSON.stringify([place.step, run.input.seed, view.lang, view.theme]);
   const isPaused = playback.state === 'paused' || playback.state === 'atEnd';
-  if (place.page !== 'stage' || run === null || !isPaused) return null;
+  if (!('route' in place) || run === null || !isPaused) return null;
   const userBranches = branches.list.map(({ name, label, actions }) => [name, label, actions]);
   return JSON.stringify([
     [

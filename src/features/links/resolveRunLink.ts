@@ -218,8 +218,10 @@ async function resolveCurrentRun(
     raw,
     adjustments,
   );
-  const isLesson = hasScenes(scenario) && !needsExplore(requestedView);
   const { actions } = getCurrentBranch(branchSet);
+  // A link from Explore names no step.
+  const isTouchedStep = view.step !== undefined && actions[0]?.isTouch === true;
+  const isLesson = hasScenes(scenario) && (isTouchedStep || !needsExplore(requestedView));
   const input = { scenario, seed: view.seed ?? scenario.seed, actions };
   // A lesson has no narration after the scenario's `until`, so a link to a later time opens as a
   // free run by default, unless its branch has actions.

@@ -28,6 +28,8 @@ export function buildSharedLink(
   const omitted: (keyof Link['view'])[] = ['lang', 'theme'];
   if (!includesChanges) omitted.push('actions', 'bookmarks', 'bookmarkNames');
   if (!isSameRun) omitted.push('branch', 'beside');
+  // Without its touches, a lesson opens at the step.
+  if (!isSameRun && view.step !== undefined) omitted.push('t', 'until');
   if (!isSameRun || scope === 'run') omitted.push('request', 'k', 'fingerprint', 'checksums');
   if (scope === 'run') omitted.push('step', 'stepId', 't', 'focus', 'option');
   // Actions and documents may name what only this engine generates.

@@ -73,9 +73,9 @@ export default function ShareDialog({ exportList }: DialogProps) {
 
 function ShareTabs({ link, exportList }: DialogProps & { readonly link: Link }) {
   const labels = shareTexts[useOrreryState(({ view }) => view.lang)];
-  const lessonLabels = useOrreryState(({ place }) => place.page === 'lesson')
-    ? labels.inLesson
-    : null;
+  const isLesson = useOrreryState(({ place }) => place.page === 'lesson');
+  // A touched lesson is shared as a moment of its branch.
+  const lessonLabels = isLesson && link.view.t === undefined ? labels.inLesson : null;
   const isForFiles = useOrreryState(({ view }) => typeof view.shareOpen === 'string');
   const input = useOrreryState(({ run }) => run?.input);
   const isCustom = link.route.kind !== 'scenario';

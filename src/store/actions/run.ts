@@ -53,7 +53,8 @@ function getResetState(state: State, { change, branches }: RequestedRun): Partia
         steps: { ...NO_COMMAND_PLAYBACK, present: change.present },
         // A branch cannot be compared with itself.
         ...(state.comparedBranch?.name === branches.current && { comparedBranch: null }),
-        guesses: clearAnswers(state.guesses),
+        // A lesson's page asks only about the original run, to which it returns after a touch.
+        guesses: state.place.page === 'lesson' ? state.guesses : clearAnswers(state.guesses),
         chain: null,
       };
     case 'restore':

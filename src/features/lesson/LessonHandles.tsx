@@ -1,0 +1,31 @@
+/** Lets the handles of a lesson's figure start a branch. */
+
+import { type ReactElement, type ReactNode, useMemo } from 'react';
+import { TouchContext } from '../../hooks/touchContext';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { CaptionProvider } from '../playback/CaptionProvider';
+import { useActiveQuestion, useLessonContext } from './lessonContext';
+
+/**
+ * While a question is open, a click in the picture is an answer, and a touch would give the answer
+ * away. A window that follows another one has no run of its own to change.
+ */
+export function useCanTouch(): boolean {
+  const isNested = useOrrery().containerRef !== undefined;
+  const isOwn = useOrreryState(({ view }) => view.role === 'own' && !view.votesOpen);
+  const question = useActiveQuestion();
+  return isOwn && !isNested && (question === null || question.state === 'answered');
+}
+
+export function LessonHandles({ children }: { readonly children: ReactNode }): ReactElement {
+  const { lessonNavigation } = useLessonContext();
+  const controls = useMemo(
+    () => ({ allows: () => true, perform: lessonNavigation.touch }),
+    [lessonNavigation],
+  );
+  return (
+    <TouchContext value={useCanTouch() ? controls : null}>
+      <CaptionProvider>{children}</CaptionProvider>
+    </TouchContext>
+  );
+}

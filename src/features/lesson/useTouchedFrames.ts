@@ -1,0 +1,56 @@
+/** Feeds a touched lesson's figure from the cursor, in place of the step's scene. */
+
+import { useLayoutEffect } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useRunQuery } from '../../hooks/useRunQuery';
+import type { SceneFrame } from '../../player/sceneTiming';
+import type { FigureName } from '../../scenario/figures';
+import type { RunInput } from '../../scenario/types';
+import { isLessonTouched } from '../../store/lessonSteps';
+import type { State } from '../../store/store';
+import { useLessonContext, useLessonPlaybackState } from './lessonContext';
+
+/** The layers without which the result of a touch would be invisible. */
+const RESULT_LAYERS: Partial<Record<FigureName, readonly string[]>> = {
+  ring: ['members', 'leader', 'timers', 'votes'],
+  stores: ['values', 'answers'],
+  cluster: ['apiserver', 'etcd', 'controllers', 'scheduler', 'nodes'],
+  machines: ['machines', 'pods'],
+  placement: ['nodes', 'waiting', 'pods', 'taints', 'verdicts'],
+};
+/** These layers hide or suppose something for the sake of a question. */
+const QUESTION_LAYERS = ['supposed', 'unknownHealth', 'unknownKubelets'];
+
+const VIEWS_INTERVAL_MS = 100;
+const STILL = { shownClauses: 0, arrivedMessages: [], isOver: false, transition: null } as const;
+
+function listLayers({ scenario: { lesson, figure } }: RunInput, step: number): string[] {
+  const shown = lesson[Math.min(step, lesson.length - 1)]?.scene?.show ?? [];
+  const added = (figure && RESULT_LAYERS[figure]) ?? [];
+  return [...shown.filter((layer) => !QUESTION_LAYERS.includes(layer)), ...added];
+}
+
+export function useTouchedFrames(): void {
+  const { store } = useOrrery();
+  const { playbackStore } = useLessonContext().lessonPlayback;
+  const input = useOrreryState(({ run }) => run?.input);
+  const step = useLessonPlaybackState((playback) => playback.step);
+  const request = { figure: input?.scenario.figure ?? '' };
+  const views = useRunQuery('figureViews', request, { intervalMs: VIEWS_INTERVAL_MS }).data;
+  useLayoutEffect(() => {
+    // The step's frame stays until the figure has all that it draws.
+    if (views === undefined || input === undefined) return;
+    const touchedLayers = listLayers(input, step);
+    let objects: SceneFrame['objects'];
+    const showFrame = (state: State, before?: State): void => {
+      const { instant } = state;
+      if (!isLessonTouched(state) || instant === before?.instant) return;
+      if (instant.objects !== before?.instant.objects)
+        objects = new Map([...instant.objects, ...views]);
+      const sceneFrame = { ...STILL, at: instant.at, eventCount: instant.eventCount, objects };
+      playbackStore.setState({ sceneFrame, touchedLayers });
+    };
+    showFrame(store.getState());
+    return store.subscribe(showFrame);
+  }, [store, playbackStore, views, input, step]);
+}
