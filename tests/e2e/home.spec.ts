@@ -1,69 +1,35 @@
 /** The home page and the pages behind its doors: the course, the levels and the instructors' page. */
 
+import { readdirSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, open, SMOKE, test } from './support/test';
 
 const startButton = (page: Page) => page.locator('.home-start');
 const resumeLink = (page: Page) => page.locator('.home-resume');
 const link = (page: Page, name: string) => page.getByRole('link', { name, exact: true });
-const picture = (page: Page) => page.locator('.contents-map .kit-component').first();
-const card = (page: Page, name: string) =>
-  page.locator('.contents-card', { hasText: `${name}.` }).last();
+const hourLink = (page: Page) => page.locator('.home-hour');
 
-for (const [width, height] of [
-  [1440, 900],
-  [1366, 768],
-  [1024, 768],
-] as const)
-  test(`at ${width}×${height} the home page fits without scrolling`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    await open(page, '#/');
-    await expect(picture(page)).toBeVisible();
-    const size = await page.evaluate(() => {
-      const { scrollWidth, scrollHeight } = document.documentElement;
-      return [scrollWidth, scrollHeight];
-    });
-    expect(size).toEqual([width, height]);
-  });
-
-test('a component of the map leads to its lessons, and Back returns', async ({ page }) => {
-  await open(page, '#/');
-  await expect(page.locator('.contents-card')).toHaveCount(5);
-  await card(page, 'kube-scheduler').click();
+test("a component's address lists its lessons", async ({ page }) => {
+  await open(page, '#/course/about-scheduler');
   await expect(page.locator('.sheet-title')).toContainText([/filtering/, /scoring/]);
   await expect(startButton(page)).toHaveAttribute('href', '#/s/feasible');
-  await page.goBack();
-  await expect(card(page, 'cloud-controller-manager')).toContainText('2 lessons');
-  await card(page, 'cloud-controller-manager').click();
+  await open(page, '#/course/about-cloud-controller-manager');
   await expect(page.locator('li[data-scenario]')).toHaveCount(2);
   await expect(startButton(page)).toHaveAttribute('href', '#/s/cloud');
 });
 
 test(
-  'a first visit has one primary button, and a door to the first lesson',
+  'a first visit offers the first hour, and the course starts with Enter',
   SMOKE,
   async ({ page }) => {
     await open(page, '#/');
-    await expect(startButton(page)).toHaveAttribute('href', '#/talk/first-hour');
-    await expect(resumeLink(page)).toContainText('First lesson');
-    await resumeLink(page).click();
-    await expect(page).toHaveURL(/#\/s\/cluster-components/);
-    await expect(page.locator('.lesson-figure svg').first()).toBeVisible();
-  },
-);
-
-test(
-  'the Enter key starts the first hour, or on the course page its first lesson',
-  SMOKE,
-  async ({ page }) => {
-    await open(page, '#/course');
+    await expect(hourLink(page)).toHaveAttribute('href', '#/talk/first-hour');
+    await expect(resumeLink(page)).toHaveCount(0);
+    await link(page, 'Course').click();
     await expect(page.locator('.contents-head')).toContainText(/\d h \d+ min in all/);
     await page.keyboard.press('Enter');
     await expect(page).toHaveURL(/#\/s\/cluster-components/);
-    await open(page, '#/');
-    await expect(startButton(page)).toBeVisible();
-    await page.keyboard.press('Enter');
-    await expect(page.locator('html')).not.toHaveAttribute('data-page', 'gallery');
+    await expect(page.locator('.lesson-figure svg').first()).toBeVisible();
   },
 );
 
@@ -85,11 +51,9 @@ test('a returning visitor continues at their step, and sees their chapter', asyn
 
 test('the doors lead to the levels and to the ready lecture', async ({ page }) => {
   await open(page, '#/');
-  const count = /of (\d+) levels/.exec(
-    (await page.locator('.home-doors').textContent()) ?? '',
-  )?.[1];
-  await link(page, 'Be the component').click();
-  await expect(page.locator('[data-level]')).toHaveCount(Number(count));
+  const count = readdirSync('public/labs').filter((file) => file.startsWith('be-')).length;
+  await link(page, 'Levels').click();
+  await expect(page.locator('[data-level]')).toHaveCount(count);
   await expectAccessible(page);
   await page.goBack();
   await link(page, 'For instructors').click();
@@ -124,7 +88,7 @@ test('More has themes, keys and files; the other language is one click away', as
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: '한국어' }).click();
-  await expect(startButton(page)).toContainText('시작하기');
+  await expect(hourLink(page)).toContainText('시작하기');
   await link(page, '코스').click();
   await link(page, 'CAP과 PACELC').click();
   await expect(page.locator('li[data-scenario="bad-tuesday"]')).toBeVisible();
@@ -149,12 +113,15 @@ test('a lesson that cannot be fetched keeps the home page and offers "Try again"
   await page.context().close();
 });
 
-test('on a phone the start button is in view without scrolling', async ({ page }) => {
+test('on a phone the first hour is in view, and More has the doors', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, '#/');
-  await expect(picture(page)).toBeVisible();
-  await expect(startButton(page)).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.home-live [data-handle]').first()).toBeVisible();
+  await expect(hourLink(page)).toBeInViewport({ ratio: 1 });
   await expectAccessible(page);
+  await page.getByText('More', { exact: true }).click();
+  await link(page, 'Labs').click();
+  await expect(page).toHaveURL(/#\/labs$/);
 });
 
 test('search takes a question with a typo, and opens the step that answers', async ({ page }) => {

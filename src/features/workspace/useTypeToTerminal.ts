@@ -2,6 +2,7 @@ import { type RefObject, useEffect } from 'react';
 import { flushSync } from 'react-dom';
 import { isHandledByElement, toLatinKey } from '../../hooks/keymap';
 import { useOrrery } from '../../hooks/useOrrery';
+import { hasConsole, hasTries } from '../../store/actionSelectors';
 import { changeView } from '../../store/store';
 
 /** A presenter's keys: black screen, lesson, present, QR code and speaker view. */
@@ -21,6 +22,9 @@ export function useTypeToTerminal(terminal: RefObject<HTMLElement | null>): void
       if (view.presenting !== null && PRESENTER_LETTERS.test(letter)) return;
       // The shortcuts listen on the window, which comes next.
       event.stopPropagation();
+      // Beside tries, a closed dock has no prompt yet.
+      if (hasTries(store.getState()) && hasConsole(store.getState()))
+        flushSync(() => changeView(store, { dock: 'terminal' }));
       const prompt = terminal.current?.querySelector<HTMLElement>('.tty-prompt textarea');
       if (prompt == null) return;
       flushSync(() => changeView(store, { dock: 'terminal', maximized: false }));

@@ -77,7 +77,7 @@ describe('the course page', () => {
 });
 
 test("the instructors' page leads to each tool, and opens the two dialogs", async () => {
-  const { container, store, listTexts } = renderAlone(<InstructorsPage />);
+  const { container, store } = renderAlone(<InstructorsPage />);
   const links = [...container.querySelectorAll('main a')].map((link) => [
     link.textContent.replace(' →', ''),
     link.getAttribute('href'),
