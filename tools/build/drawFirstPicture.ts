@@ -10,6 +10,7 @@ import { buildMapModel } from '../../src/views/map/buildMapModel';
 import { layoutMap } from '../../src/views/map/layoutMap';
 import { layoutMotion } from '../../src/views/map/layoutMotion';
 import type { MapModel } from '../../src/views/map/mapModel';
+import { fitPlainMap } from '../../src/views/map/plainGeometry';
 import { drawMarks } from '../../src/viz/drawMarks';
 import { prepareHandles } from '../../src/viz/prepareHandles';
 import { withDom } from './staticDom';
@@ -59,8 +60,8 @@ export async function renderFirstPicture(scenario: Scenario): Promise<RenderedPi
 }
 
 function draw(model: MapModel, now: number, size: Size, lang: Lang): string {
-  const { scale, canvas } = { scale: 1, canvas: size };
-  const layout = layoutMap(model, canvas, { lang });
+  const { scale, canvas } = fitPlainMap(size, false);
+  const layout = layoutMap(model, canvas, { lang, isPlain: true });
   const marks = prepareHandles(
     [...layout.marks, ...layoutMotion(layout, model, { now, travelMicros: 1 })],
     { allows: () => true, targetSize: TARGET_PIXELS / scale, invitedKey: null, moved: null },
