@@ -33,7 +33,7 @@ objects:
   - {
       apiVersion: v1,
       kind: Pod,
-      metadata: { name: cache-a },
+      metadata: { name: cache-1 },
       spec:
         {
           nodeName: node-a,
@@ -43,7 +43,7 @@ objects:
   - {
       apiVersion: v1,
       kind: Pod,
-      metadata: { name: cache-b },
+      metadata: { name: cache-2 },
       spec:
         {
           nodeName: node-b,
@@ -53,7 +53,7 @@ objects:
   - {
       apiVersion: v1,
       kind: Pod,
-      metadata: { name: cache-c },
+      metadata: { name: cache-3 },
       spec:
         {
           nodeName: node-c,

@@ -22,8 +22,6 @@ export interface Panel<Name extends string = string> {
   readonly tabTitle?: LocalizedText;
   /** Further tabs of the same panel, each with the values of a link's `tab` that open it. */
   readonly tabs?: readonly { readonly title: LocalizedText; readonly values: readonly string[] }[];
-  /** The panel that opens instead in a run whose lesson does not have `figure`. */
-  readonly outsideLesson?: string;
   /**
    * The figure that this panel is the live version of; the task of a lesson on that figure opens
    * here. Other runs do not offer the panel unless it has a `paletteEntry`.

@@ -294,14 +294,19 @@ const schedulerBoardPanel = definePanel({
   },
 });
 
-/** The placement figure as a panel on the viewer's branch. */
+/** The nodes as bins, with a pod to add. A lesson with the placement figure keeps that figure. */
 const placementPanel = definePanel({
   name: 'placement',
-  outsideLesson: 'scheduler',
-  title: { en: 'Picture', ko: '그림' },
+  title: { en: 'Placement', ko: '배치' },
   minSize: { width: 340, height: 200 },
   figure: 'placement',
+  isOnlyView: true,
   isAvailable: ({ kube }) => kube !== null,
+  paletteEntry: {
+    open: { en: 'Show pod placement', ko: '파드 배치 보기' },
+    close: { en: 'Close pod placement', ko: '파드 배치 닫기' },
+    keywords: 'bins spread pack 분산 집중',
+  },
 });
 
 const disksPanel = definePanel({

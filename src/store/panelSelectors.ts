@@ -45,8 +45,7 @@ export function getStagePanel(state: PanelState): Panel<PanelName> | null {
     listed.find(({ name }) => name !== home && !panels.includes(name)) ??
     listed.find(({ inside, figure }) => home === 'cluster' && (inside ?? figure)) ??
     listed[0];
-  const isInLesson = panel?.figure === state.run.input.scenario.figure;
-  const name = (isInLesson ? undefined : panel?.outsideLesson) ?? panel?.name ?? home;
+  const name = panel?.name ?? home;
   return findPanel(
     state.view.cutting === null || CUTTABLE_PANELS.includes(name) ? name : 'network',
   );

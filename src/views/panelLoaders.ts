@@ -30,7 +30,7 @@ export const PANEL_LOADERS: Readonly<Record<PanelName, PanelLoader>> = {
     default: (await import('./controller-manager/services/NamespaceFigure')).NamespacePanel,
   }),
   scheduler: () => import('./scheduler/board/BoardPanel'),
-  placement: () => import('./scheduler/placement/PlacementPanel'),
+  placement: () => import('./scheduler/PlacementPanel'),
   pipeline: () => import('./apiserver/gate/PipelinePanel'),
   disks: () => import('./storage/DisksPanel'),
   controllers: () => import('./controller-manager/loop/LoopPanel'),

@@ -2,7 +2,7 @@ import type { History } from '../../src/player/history';
 import { createFigureViewBuilder } from '../../src/player/scene';
 import { observeWorld } from '../../src/sim/inspection/observer';
 import { queryHandlers } from '../../src/sim/scheduler/queries';
-import { getLiveLayers } from '../../src/views/scheduler/placement/PlacementPanel';
+import { getLiveLayers } from '../../src/views/scheduler/placement/LessonPlacement';
 import { layoutPlacement } from '../../src/views/scheduler/placement/placementLayout';
 
 /** Lays out the `placement` panel at the end of a run. */

@@ -107,6 +107,8 @@ export interface NodeView {
   readonly isTainted: boolean;
   /** Those taints, such as `gpu:NoSchedule`. */
   readonly taints: readonly string[];
+  /** Its labels without a prefix, which are a user's, such as `disk=ssd`. */
+  readonly ownLabels?: readonly string[];
   /** The value of its zone label, or ''. */
   readonly zone: string;
   /** Quantities, such as `{cpu: '4', memory: '8Gi'}`. */
@@ -418,6 +420,9 @@ function buildNodeView({ metadata: { name, labels }, spec, status }: Node): Node
   const taints = (spec?.taints ?? [])
     .filter(({ effect }) => effect !== 'PreferNoSchedule')
     .map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`);
+  const ownLabels = Object.entries(labels ?? {})
+    .filter(([key]) => !key.includes('/'))
+    .map((pair) => pair.join('='));
   return {
     kind: 'node',
     id: `node/${name}`,
@@ -426,6 +431,7 @@ function buildNodeView({ metadata: { name, labels }, spec, status }: Node): Node
     isCordoned: spec?.unschedulable === true,
     isTainted: taints.length > 0,
     taints,
+    ...(ownLabels.length > 0 && { ownLabels }),
     zone: labels?.['topology.kubernetes.io/zone'] ?? '',
     allocatable: status?.allocatable ?? {},
   };

@@ -32,6 +32,7 @@ import { buildAttemptsFigure, buildPodPath } from './podPath';
 import { getSchedulerStates, reviewAttemptAtEvent } from './review';
 import { DEFAULT_SCHEDULER } from './schedulerConfig';
 import type { NodeScore, PluginRefusal, SchedulingAttempt, SchedulingReview } from './types';
+import { queryLatestVerdicts } from './verdicts';
 
 type SchedulingSentence =
   | 'podPlaced'
@@ -68,6 +69,7 @@ export const queryHandlers = {
       );
       return ends.length === 0 ? null : reviewAttemptAtEvent(history, Math.max(...ends));
     },
+    schedulingVerdicts: queryLatestVerdicts,
     schedulingPath: buildPodPath,
     schedulingBoard: lazyBoardQuery(({ queryBoard }) => queryBoard),
     schedulingMatrix: lazyBoardQuery(({ queryMatrix }) => queryMatrix),

@@ -12,6 +12,7 @@ import { fitMarkText, type Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 import { createPodBlockMark, type PodBlock } from './podBlock';
 import type { SchedulerLevelTexts } from './schedulerTexts';
+import { layoutSmallPods } from './smallPods';
 
 const GAP = 8;
 const NAME_HEIGHT = 30;
@@ -24,7 +25,7 @@ const STRIPE_WIDTH = 8;
 /** In a column narrower than this, the free CPU is shown below the node's name, not beside it. */
 const MIN_WIDTH_FOR_INLINE_STATUS = 112;
 /** The free CPU, on a line of its own under the node's name. */
-const STATUS_LINE = { height: 12, x: 10, y: 31, fontSizes: [11] };
+const STATUS_LINE = { height: 12, x: 10, y: 31, fontSizes: [12] };
 /** The free CPU, beside the node's name. `margins` is the total padding around the two texts. */
 const INLINE_STATUS = { right: 8, y: 16, margins: 22, fontSizes: [12, 11] };
 const NAME_FONT_SIZE = 13;
@@ -32,12 +33,19 @@ const NAME_FONT_SIZE = 13;
 const TAG_OFFSET = { belowStatusLine: 10, belowName: -2 };
 const TAG_FONT_SIZE = { narrow: 10, wide: 12 };
 const POD_GAP = 3;
+/** The space for a power handle, at the right of the header. */
+const POWER_SPACE = 26;
+const MIN_WIDTH_FOR_STATUS_AND_POWER = 166;
+/** A lower block has no space for its name and its handle. */
+const MIN_BLOCK_HEIGHT = 16;
 
 export interface NodeColumn {
   readonly node: PictureNode;
   readonly pods: readonly PodBlock[];
   /** Set if the student can choose this node by clicking it. `entity` identifies that option. */
   readonly move?: { readonly entity: string; readonly label: string };
+  /** Leaves space for handles, which also show the node's taints. */
+  readonly hasHandles?: boolean;
 }
 
 /** The size of a pod that requests one CPU. */
@@ -53,8 +61,8 @@ export function layoutNodeColumns(
 ): ColumnScale & { readonly marks: Mark[] } {
   const { zoneFrames, areas } = placeColumns(columns, bounds, texts);
   const { width = 0, height = 0 } = areas[0] ?? {};
-  const tagCount = Math.max(...columns.map(({ node }) => listTags(node, texts).length));
-  const hasStatusLine = width < MIN_WIDTH_FOR_INLINE_STATUS;
+  const tagCount = Math.max(...columns.map((column) => listTags(column, texts).length));
+  const hasStatusLine = columns.some((column) => needsStatusLine(column, width));
   const headerHeight =
     NAME_HEIGHT + (hasStatusLine ? STATUS_LINE.height : 0) + tagCount * TAG_HEIGHT;
   const maxCpus = Math.max(...columns.map(({ node }) => node.milliCpu)) / MILLI_CPU_PER_CPU;
@@ -99,7 +107,17 @@ function placeColumns(columns: readonly NodeColumn[], bounds: Area, texts: Sched
   return { zoneFrames, areas };
 }
 
-function listTags(node: PictureNode, texts: SchedulerLevelTexts): TagItem[] {
+function needsStatusLine({ hasHandles }: NodeColumn, width: number): boolean {
+  return width < (hasHandles ? MIN_WIDTH_FOR_STATUS_AND_POWER : MIN_WIDTH_FOR_INLINE_STATUS);
+}
+
+function describeStatus(node: PictureNode, freeCpus: number, texts: SchedulerLevelTexts): string {
+  if (!node.isReady) return 'NotReady';
+  return node.isOff ? texts.off : texts.free(Number(freeCpus.toFixed(2)));
+}
+
+function listTags({ node, hasHandles }: NodeColumn, texts: SchedulerLevelTexts): TagItem[] {
+  if (hasHandles) return [];
   const { name, taints, usedPercent } = node;
   const tags = taints.map(
     (text): TagItem => ({ id: `${name}/${text}`, text, label: texts.taintLabel(name, text) }),
@@ -110,12 +128,14 @@ function listTags(node: PictureNode, texts: SchedulerLevelTexts): TagItem[] {
 }
 
 function layoutNode(
-  { node, pods, move }: NodeColumn,
+  column: NodeColumn,
   bounds: Area,
   cpuHeight: number,
   texts: SchedulerLevelTexts,
 ): Mark[] {
+  const { node, pods, move } = column;
   const { name } = node;
+  const right = bounds.width - (column.hasHandles ? POWER_SPACE : 0);
   const { width, height } = bounds;
   const cpus = node.milliCpu / MILLI_CPU_PER_CPU;
   const requestedCpus = sumBy(pods, ({ milliCpu }) => milliCpu) / MILLI_CPU_PER_CPU;
@@ -138,9 +158,9 @@ function layoutNode(
     const y = height - INSET - (i + 1) * cpuHeight;
     return pathData`M${left + INSET} ${y}H${width - INSET}`;
   });
-  const hasStatusLine = width < MIN_WIDTH_FOR_INLINE_STATUS;
-  const status = node.isOff ? texts.off : texts.free(cpus - requestedCpus);
-  const color = node.isOff || requestedCpus > cpus ? 'no' : 'quiet';
+  const hasStatusLine = needsStatusLine(column, width);
+  const status = describeStatus(node, cpus - requestedCpus, texts);
+  const color = node.isOff || !node.isReady || requestedCpus > cpus ? 'no' : 'quiet';
   const statusText = hasStatusLine
     ? fitMarkText([status], STATUS_LINE.fontSizes, width, {
         x: left + STATUS_LINE.x,
@@ -150,9 +170,9 @@ function layoutNode(
     : fitMarkText(
         [status],
         INLINE_STATUS.fontSizes,
-        width - left - INLINE_STATUS.margins - measureText(name, NAME_FONT_SIZE, 'strong'),
+        right - left - INLINE_STATUS.margins - measureText(name, NAME_FONT_SIZE, 'strong'),
         {
-          x: width - INLINE_STATUS.right,
+          x: right - INLINE_STATUS.right,
           y: INLINE_STATUS.y,
           className: `right ${color}`,
         },
@@ -166,7 +186,7 @@ function layoutNode(
       parts: [...(mark.parts ?? []), { path: cpuLines.join(''), stroke: 'rule', dash: '4 3' }],
       texts: [...(mark.texts ?? []), ...statusText],
     },
-    ...listTags(node, texts).map((tag, i) => {
+    ...listTags(column, texts).map((tag, i) => {
       const at = { x: bounds.x + left + INSET, y: tagTop + i * TAG_HEIGHT };
       return createTagMark(
         tag,
@@ -178,11 +198,14 @@ function layoutNode(
   ];
 }
 
-function stackPods({ node, pods }: NodeColumn, bounds: Area, cpuHeight: number): Mark[] {
+function stackPods({ node, pods, hasHandles }: NodeColumn, bounds: Area, cpuHeight: number): Mark[] {
   const left = INSET + (node.taints.length > 0 ? STRIPE_WIDTH : 0);
   let bottom = bounds.y + bounds.height - INSET;
-  return pods.map((pod) => {
-    const height = (pod.milliCpu / MILLI_CPU_PER_CPU) * cpuHeight;
+  const getHeight = (milliCpu: number) => (milliCpu / MILLI_CPU_PER_CPU) * cpuHeight;
+  const isSmall = (pod: PodBlock) => hasHandles && getHeight(pod.milliCpu) < MIN_BLOCK_HEIGHT;
+  const ceiling = bottom - getHeight(node.milliCpu);
+  const blocks = pods.filter((pod) => !isSmall(pod)).map((pod) => {
+    const height = getHeight(pod.milliCpu);
     bottom -= height;
     // Keep the block inside the node. A pod that does not fit then overlaps the other pods, until
     // the kubelet rejects it.
@@ -195,4 +218,8 @@ function stackPods({ node, pods }: NodeColumn, bounds: Area, cpuHeight: number):
     );
     return createPodBlockMark(pod, block);
   });
+  const smallPods = pods.filter(isSmall);
+  const space = area(bounds.x + left, ceiling, bounds.width - left - INSET, bottom - ceiling);
+  const requestedHeight = getHeight(sumBy(smallPods, ({ milliCpu }) => milliCpu));
+  return [...blocks, ...layoutSmallPods(smallPods, space, requestedHeight)];
 }

@@ -21,7 +21,9 @@ const LINE_HEIGHT = 15;
 const TEXT_X = 22;
 const PADDING = 8;
 const FONT_SIZE = 12;
-const NOTE = { fontSize: 11, smallFontSize: 10, rightMargin: 2 };
+const NOTE = { fontSizes: [11, 10], rightMargin: 2 };
+/** The space for a delete handle, at the right of a block. */
+export const DELETE_SPACE = 18;
 const ICON = { x: 12, radius: 5 };
 /** The distance between the diagonal lines on a terminating pod. */
 const HATCH_SPACING = 7;
@@ -34,6 +36,10 @@ export interface PodBlock {
   /** Lines of text below the name, most important first. Lines that do not fit are omitted. */
   readonly notes: readonly string[];
   readonly entity?: string;
+  /** The mark's key, if the name is not unique. */
+  readonly id?: string;
+  /** Set in a picture with handles, where text is left out rather than made smaller. */
+  readonly handleSpace?: number;
 }
 
 export function toPodBlock(pod: PicturePod, texts: SchedulerLevelTexts): PodBlock {
@@ -62,12 +68,13 @@ export function getPodKey(name: string): string {
 }
 
 export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
-  const { name, state, label, entity } = pod;
+  const { name, state, label, entity, id = getPodKey(name), handleSpace = 0 } = pod;
+  const noteSizes = pod.handleSpace === undefined ? NOTE.fontSizes : [FONT_SIZE];
   const { width, height } = bounds;
   const radius = Math.min(MAX_RADIUS, height / 2);
   const isFailing = state === 'failing';
   const cpu = formatCpu(pod.milliCpu);
-  const textWidth = width - TEXT_X - PADDING / 2;
+  const textWidth = width - TEXT_X - PADDING / 2 - handleSpace;
   const isCpuBesideName =
     measureText(`${name}  ${cpu}`, FONT_SIZE, 'strong') <= textWidth - PADDING / 2;
   const maxNotes = Math.max(0, Math.floor(height / LINE_HEIGHT) - 1);
@@ -83,15 +90,15 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
       'strong',
     ),
     ...(isCpuBesideName
-      ? [markText(cpu, width - PADDING, firstLineY, FONT_SIZE, 'right quiet')]
+      ? [markText(cpu, width - PADDING - handleSpace, firstLineY, FONT_SIZE, 'right quiet')]
       : []),
     ...notes.flatMap((note, i) => {
-      const fitsUnderName = measureText(note, NOTE.fontSize) <= textWidth;
+      const fitsUnderName = measureText(note, Math.max(...noteSizes)) <= textWidth + handleSpace;
       const x = fitsUnderName ? TEXT_X : PADDING;
       const placement = { x, y: firstLineY + (i + 1) * LINE_HEIGHT, className: 'quiet' };
       return fitMarkText(
         [note],
-        [NOTE.fontSize, NOTE.smallFontSize],
+        noteSizes,
         width - x - NOTE.rightMargin,
         placement,
       );
@@ -102,7 +109,7 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
     stroke: 'tint',
     strokeWidth: 1.6,
   } as const;
-  const item = { id: getPodKey(name), label, ...(entity !== undefined && { entity }) };
+  const item = { id, label, ...(entity !== undefined && { entity }) };
   return createKitMark('pod', item, getWorkloadTone(splitPodName(name).workload), bounds, {
     body: { ...createPodShape(state, bounds, 1).body, radius },
     parts: [

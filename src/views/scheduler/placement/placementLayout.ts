@@ -22,6 +22,7 @@ import {
   type PlacementInput,
 } from './placementContext';
 import { layoutFooter } from './placementFooter';
+import { layoutHandles } from './placementHandles';
 import { layoutMemory } from './placementMemory';
 import { layoutRows } from './placementRows';
 import { layoutSchedulers } from './placementSchedulers';
@@ -50,7 +51,8 @@ export function layoutPlacement(input: PlacementInput): readonly Mark[] {
     ...footer.marks,
     ...layoutElapsedTime(ctx, inside),
   ].filter(({ layer }) => layer === '' || show.has(layer));
-  return [input.selection, ...footer.countedNodeIds].reduce(highlightMarks, marks);
+  const highlighted = [input.selection, ...footer.countedNodeIds].reduce(highlightMarks, marks);
+  return [...highlighted, ...layoutHandles(ctx, marks)];
 }
 
 /** Some layers need a different arrangement of nodes and pods throughout their lesson. */

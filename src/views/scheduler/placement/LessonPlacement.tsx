@@ -21,7 +21,7 @@ const PHONE_HEIGHT = 416;
 const CAPTION_HEIGHT = 24;
 
 /** Shows a lesson's final placement figure at the cursor of any branch. */
-export default function PlacementPanel({ instant: frame, size, side, variant }: PanelProps) {
+export default function LessonPlacement({ instant: frame, size, side, variant }: PanelProps) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
@@ -38,10 +38,7 @@ export default function PlacementPanel({ instant: frame, size, side, variant }: 
     values: () => staticObjects,
   };
   const instant = { at: frame.at, objects };
-  const steps =
-    scenario?.figure === 'placement'
-      ? scenario.lesson.map(({ scene }) => scene?.show ?? [])
-      : [['nodes', 'pods', 'waiting']];
+  const steps = scenario?.lesson.map(({ scene }) => scene?.show ?? []) ?? [];
   const layers = getLiveLayers(steps, instant);
   const height = variant === 'article' ? PHONE_HEIGHT : size.height - CAPTION_HEIGHT;
   const space = { x: 0, y: 0, width: size.width, height };

@@ -1,0 +1,98 @@
+/** Reduces a scheduling attempt to one verdict for each node, for a picture and its sentences. */
+
+import type { QueryContext, RunHistory } from '../cluster/contract';
+import { createRunIndex } from '../inspection/eventIndex';
+import { getObjectKey } from '../kube/api';
+import { reviewAttemptAtEvent } from './review';
+import type { NodeReview, NodeScore, PluginRefusal } from './types';
+
+export type RefusalCause = 'cpu' | 'taint' | 'notReady' | 'label' | 'antiAffinity' | 'other';
+
+export interface NodeVerdict {
+  readonly node: string;
+  /** The first filter's rejection, at which the scheduler stops. Null if the pod fits. */
+  readonly refusal: (PluginRefusal & { readonly cause: RefusalCause }) | null;
+  /** Null if the node was not scored, as when no other fits. */
+  readonly score: NodeScore | null;
+}
+
+export interface AttemptVerdicts {
+  /** For example `pod/default/web`. */
+  readonly podId: string;
+  readonly podName: string;
+  readonly milliCpu: number;
+  /** The pod requests more CPU than any node has in all. */
+  readonly isOversized: boolean;
+  /** The nodes that were evaluated, by name. */
+  readonly verdicts: readonly NodeVerdict[];
+  /** The chosen node, or ''. */
+  readonly node: string;
+  /** All nodes with the highest total. */
+  readonly tied: readonly string[];
+  readonly preemption: { readonly node: string; readonly victims: readonly string[] } | null;
+}
+
+/** Returns the verdicts of the attempt that ended in `event`. */
+export function getVerdictsAtEvent(history: RunHistory, event: number): AttemptVerdicts | null {
+  const review = reviewAttemptAtEvent(history, event);
+  if (review === null) return null;
+  const { pod, nodes, node, tied, preemption } = review;
+  const milliCpu = review.requests.cpu ?? 0;
+  return {
+    podId: `pod/${getObjectKey(pod)}`,
+    podName: pod.metadata.name,
+    milliCpu,
+    isOversized: nodes.every(({ allocatable }) => (allocatable.cpu ?? 0) < milliCpu),
+    verdicts: nodes
+      .filter(({ wasAsked, refusals }) => wasAsked || refusals.length > 0)
+      .map(toVerdict)
+      .sort((a, b) => (a.node < b.node ? -1 : 1)),
+    node,
+    tied,
+    preemption: preemption && {
+      node: preemption.node,
+      victims: preemption.victims.map(({ metadata }) => metadata.name),
+    },
+  };
+}
+
+function toVerdict({ name, refusals: [refusal], score }: NodeReview): NodeVerdict {
+  return { node: name, refusal: refusal ? { ...refusal, cause: getCause(refusal) } : null, score };
+}
+
+function getCause({ plugin, reasons, operands: [operand] }: PluginRefusal): RefusalCause {
+  if (plugin === 'NodeResourcesFit' && operand?.resource === 'cpu') return 'cpu';
+  if (plugin === 'TaintToleration')
+    return /\/(not-ready|unreachable)/.test(String(operand?.taint)) ? 'notReady' : 'taint';
+  if (plugin === 'NodeAffinity') return 'label';
+  return reasons[0]?.includes('anti-affinity') ? 'antiAffinity' : 'other';
+}
+
+interface AttemptEnd {
+  readonly event: number;
+  readonly podId: string;
+  /** Kept once computed, because computing it rewinds the run. */
+  verdicts?: AttemptVerdicts | null;
+}
+
+const getAttemptEnds = createRunIndex(
+  (): AttemptEnd[] => [],
+  (ends, { id, notes }) => {
+    for (const { reason, data } of notes)
+      if (reason === 'scheduled' || reason === 'unschedulable')
+        ends.push({ event: id, podId: `pod/${data.pod}` });
+  },
+);
+
+/** Returns the latest attempt for the pod with this ID, or with '' for any pod. */
+export function queryLatestVerdicts(
+  { history, eventCount }: QueryContext,
+  { pod }: { readonly pod: string },
+): AttemptVerdicts | null {
+  const end = getAttemptEnds(history).findLast(
+    ({ event, podId }) => event < eventCount && (pod === '' || pod === podId),
+  );
+  if (end === undefined) return null;
+  end.verdicts ??= getVerdictsAtEvent(history, end.event);
+  return end.verdicts;
+}

@@ -1,0 +1,56 @@
+/** Draws the pods whose CPU request is too small for a block of their own. */
+
+import { shortenPodNames, splitPodName } from '../../../explain/podNames';
+import { type Area, area } from '../../../viz/geometry';
+import { getWorkloadTone } from '../../../viz/kit/describePods';
+import { createKitMark } from '../../../viz/kit/kitMark';
+import { createPodMark, measurePod, type PodItem } from '../../../viz/kit/pod';
+import type { Mark } from '../../../viz/marks';
+import { DELETE_SPACE, getPodKey, type PodBlock } from './podBlock';
+
+const ROW_HEIGHT = 22;
+const GAP = 3;
+const CELL_SIZES = [18, 14, 10, 7, 5];
+
+/**
+ * The pods lie at the bottom of `space`, as capsules or else as cells. A gray band behind them is
+ * as tall as their requests together.
+ */
+export function layoutSmallPods(
+  pods: readonly PodBlock[],
+  space: Area,
+  requestedHeight: number,
+): Mark[] {
+  if (pods.length === 0) return [];
+  const items = toPodItems(pods);
+  const bottom = space.y + space.height;
+  const bandArea = area(space.x, bottom - requestedHeight, space.width, requestedHeight);
+  const band = createKitMark('box', { id: `requests/${space.x}` }, 'muted', bandArea, {
+    body: { fill: 'tint', radius: 2 },
+  });
+  const countColumns = (width: number) => Math.max(1, Math.floor(space.width / width));
+  const fits = (width: number, height: number) =>
+    Math.ceil(pods.length / countColumns(width)) * height <= Math.max(space.height, 10);
+  const getPlace = (index: number, width: number, height: number) => ({
+    x: space.x + (index % countColumns(width)) * width,
+    y: bottom - (Math.floor(index / countColumns(width)) + 1) * height,
+  });
+  const widths = items.map((item) => measurePod(item, { size: 'small' }).width);
+  const width = Math.max(...widths) + DELETE_SPACE;
+  const hasCapsules = width <= space.width && fits(width + GAP, ROW_HEIGHT);
+  const cell = CELL_SIZES.find((size) => fits(size, size)) ?? Math.min(...CELL_SIZES);
+  const marks = items.map((item, i) =>
+    hasCapsules
+      ? createPodMark(item, getPlace(i, width + GAP, ROW_HEIGHT), { size: 'small', width })
+      : createPodMark(item, getPlace(i, cell, cell), { size: 'cell', width: cell }),
+  );
+  return [band, ...marks];
+}
+
+function toPodItems(pods: readonly PodBlock[]): PodItem[] {
+  const shortNames = shortenPodNames(pods.map(({ name }) => name));
+  return pods.map(({ name, id = getPodKey(name), label, state }) => {
+    const { workload, suffix } = shortNames.get(name) ?? splitPodName(name);
+    return { id, label, state, workload, suffix, tone: getWorkloadTone(workload) };
+  });
+}

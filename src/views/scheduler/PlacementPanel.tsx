@@ -1,0 +1,17 @@
+import { lazy, Suspense } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
+import type { PanelProps } from '../../hooks/viewProps';
+import { BinsPicture } from './bins/BinsPicture';
+
+const LessonPlacement = lazy(() => import('./placement/LessonPlacement'));
+
+/** Shows which pod goes to which node. In a lesson's run, they keep the places of its figure. */
+export default function PlacementPanel(props: PanelProps) {
+  const hasFigure = useOrreryState(({ run }) => run?.input.scenario.figure === 'placement');
+  if (!hasFigure) return <BinsPicture {...props} />;
+  return (
+    <Suspense fallback={<div data-busy />}>
+      <LessonPlacement {...props} />
+    </Suspense>
+  );
+}

@@ -1,0 +1,110 @@
+import './bins.css';
+import { useContext, useMemo, useRef, useState } from 'react';
+import { CaptionContext } from '../../../hooks/captionContext';
+import { usePanelQuery } from '../../../hooks/queryHooks';
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { HidesCausesContext, type PanelProps } from '../../../hooks/viewProps';
+import type { PlacementDetails } from '../../../player/captions/placement/types';
+import { isSameJson } from '../../../sim/kernel/json';
+import { getUserActions, select } from '../../../store/store';
+import { Drawing } from '../../../viz/Drawing';
+import { drawMarks } from '../../../viz/drawMarks';
+import { highlightMarks } from '../../../viz/marks';
+import type { HandleEvent } from '../../../viz/useHandles';
+import { listClusterCpuChoices } from './binsControls';
+import { getBinsScale, getNodePage, layoutBins } from './binsLayout';
+import { type BinsInput, readCluster } from './binsModel';
+import { blendBins, getCaptionPhases, getMotionShare } from './binsMotion';
+import { binsTexts } from './binsTexts';
+import { getNextPodName, POD_RULES, type PodRule } from './draftPod';
+
+const DEFAULT_CPUS = 2;
+/** With the controls above the nodes, a lower picture has no space for pods. */
+const MIN_PHONE_HEIGHT = 330;
+
+/** The nodes as bins, with a pod to add and the scheduler's verdicts on the latest one. */
+export function BinsPicture({ instant, size, side, variant }: PanelProps) {
+  const { store } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const hidesCauses = useContext(HidesCausesContext);
+  const shown = useContext(CaptionContext);
+  const [cpus, setCpus] = useState(DEFAULT_CPUS);
+  const [rules, setRules] = useState<readonly PodRule[]>([]);
+  const [isChoosingRule, setChoosingRule] = useState(false);
+  const [pagedNode, setPagedNode] = useState<string | null>(null);
+  const [selection, setSelection] = useState<string | null>(null);
+
+  const cluster = readCluster(instant.objects, hidesCauses);
+  const podNames = cluster.pods.map((pod) => pod.name);
+  const name = useOrreryState((state) => getNextPodName(podNames, getUserActions(state)));
+  // A selected pod shows its own verdicts. A caption brings them along, because a query lags.
+  const selectedPod = selection?.startsWith('pod/') ? selection : '';
+  const queried = usePanelQuery('schedulingVerdicts', { pod: selectedPod }, side) ?? null;
+  const caption = side === 'own' && selectedPod === '' ? shown?.caption : undefined;
+  const { attempt = queried }: PlacementDetails = caption?.details ?? {};
+  const [fromPhase, phase] = getCaptionPhases(caption);
+  const scale = getBinsScale(size, variant === 'projector');
+  const height = size.width < 470 ? Math.max(MIN_PHONE_HEIGHT, size.height) : size.height;
+  const input = useStableValue<BinsInput>({
+    cluster,
+    attempt: cluster.pods.some(({ id }) => id === attempt?.podId) ? attempt : null,
+    phase,
+    draft: { name, cpus, rules },
+    isChoosingRule,
+    nodeInView: pagedNode ?? attempt?.preemption?.node ?? attempt?.node ?? '',
+    size: { width: size.width / scale, height: height / scale },
+    lang,
+  });
+  const share = shown && fromPhase !== phase ? getMotionShare(shown.caption, shown.progress) : 1;
+  const to = useMemo(() => highlightMarks(layoutBins(input), selection), [input, selection]);
+  const from = useMemo(
+    () => (fromPhase === input.phase ? [] : layoutBins({ ...input, phase: fromPhase })),
+    [input, fromPhase],
+  );
+  const canvas = useMemo(
+    () => ({ ...input.size, marks: share < 1 ? blendBins(from, to, share) : to }),
+    [input, from, to, share],
+  );
+
+  function onHandle({ key, index }: HandleEvent): void {
+    const rule = POD_RULES.find((item) => key === `rule/${item}`);
+    if (rule) setRules(rules.includes(rule) ? rules.filter((item) => item !== rule) : [...rules, rule]);
+    if (key === 'cpu') setCpus(listClusterCpuChoices(cluster)[index] ?? DEFAULT_CPUS);
+    // The page follows the next pod that is added, and otherwise stays.
+    if (key === 'next-nodes') setPagedNode(getNodePage(input).nextNode);
+    else setPagedNode(key === 'add-pod' ? null : input.nodeInView);
+    setChoosingRule(key === 'rules' && !isChoosingRule);
+    setSelection(null);
+  }
+
+  function onSelect(id: string | null): void {
+    setSelection(id === selection ? null : id);
+    if (id !== null && instant.objects.get(id)) select(store, { kind: 'entity', id });
+  }
+
+  // Pods and nodes have a card in Inspect.
+  const hasCard = instant.objects.get(selection ?? '') !== undefined;
+  return (
+    <div className="bins">
+      <Drawing
+        className="sheets-drawing"
+        caption={binsTexts[lang].caption}
+        marks={canvas}
+        draw={drawMarks}
+        scale={scale}
+        onSelect={onSelect}
+        onHandle={onHandle}
+      />
+      <p className="bins-why" aria-live="polite" style={{ fontSize: 12 * scale }} onPointerUp={() => setSelection(null)}>
+        {!hasCard && to.find(({ target }) => target?.entity === selection)?.target?.label}
+      </p>
+    </div>
+  );
+}
+
+/** Returns the same object for as long as it has the same value, which most frames do not change. */
+function useStableValue<T>(value: T): T {
+  const last = useRef(value);
+  if (!isSameJson(last.current, value)) last.current = value;
+  return last.current;
+}

@@ -1,0 +1,148 @@
+/**
+ * Lays out pod placement: the pod to add, the scheduler's queue, a verdict above each node, and the
+ * nodes as bins. Lengths are in the kit's units, and the drawing is scaled as a whole.
+ */
+
+import type { Size } from '../../../scenario/panel';
+import { type Area, area, clamp, getCenter } from '../../../viz/geometry';
+import { createButtonHandle, measureButton } from '../../../viz/kit/handle';
+import { createLabelMark } from '../../../viz/kit/label';
+import type { Mark } from '../../../viz/marks';
+import { layoutNodeColumns } from '../../levels/scheduler/layoutNodeColumns';
+import { schedulerLevelTexts } from '../../levels/scheduler/schedulerTexts';
+import { createDeleteHandle } from '../clusterHandles';
+import { CONTROLS_HEIGHT, layoutControls } from './binsControls';
+import type { BinNode, BinsInput } from './binsModel';
+import { buildColumn, layoutNodeHandles } from './binsNodes';
+import { layoutQueue } from './binsQueue';
+import { binsTexts } from './binsTexts';
+import { layoutVerdict } from './binsVerdicts';
+
+/** The smallest canvas on which nothing is cramped. */
+const ROOMY_CANVAS = { width: 600, height: 310 };
+/** In a narrower canvas, the controls are above the nodes. */
+const MIN_WIDTH_FOR_SIDE = 470;
+const MIN_NODE_PITCH = 104;
+const QUEUE_HEIGHT = 42;
+const VERDICT_HEIGHT = 20;
+/** A narrower pod is a cell, which has no handle. */
+const MIN_DELETABLE_WIDTH = 40;
+
+/** Type has 12 px on a phone, up to 17 px on a laptop, and at least 18 px on a projector. */
+export function getBinsScale({ width, height }: Size, isProjector: boolean): number {
+  const fitting = Math.min(width / ROOMY_CANVAS.width, height / ROOMY_CANVAS.height);
+  return isProjector ? Math.max(1.5, fitting) : clamp(fitting, 1, 17 / 12);
+}
+
+function arrange({ width, height }: Size) {
+  const hasSide = width >= MIN_WIDTH_FOR_SIDE;
+  const isRoomy = width >= ROOMY_CANVAS.width - 1 && height >= ROOMY_CANVAS.height - 1;
+  const padding = isRoomy ? 10 : 4;
+  const controls = hasSide
+    ? area(padding, padding, clamp(0.21 * width, 136, 160), height - 2 * padding)
+    : area(padding, padding, width - 2 * padding, CONTROLS_HEIGHT);
+  const x = hasSide ? controls.width + 3 * padding : padding;
+  const createRow = (y: number, rowHeight: number) => area(x, y, width - x - padding, rowHeight);
+  const queue = createRow(hasSide ? padding : CONTROLS_HEIGHT + 3 * padding, QUEUE_HEIGHT);
+  const verdicts = createRow(queue.y + QUEUE_HEIGHT + (isRoomy ? 20 : 14), VERDICT_HEIGHT);
+  const toggles = createRow(height - padding - 26, 26);
+  const top = verdicts.y + VERDICT_HEIGHT + 4;
+  return { controls, queue, verdicts, toggles, bins: createRow(top, toggles.y - 5 - top) };
+}
+
+/** Nodes that do not fit side by side are shown a page at a time. */
+export function getNodePage({ cluster: { nodes }, nodeInView, size }: BinsInput) {
+  const capacity = Math.max(1, Math.floor(arrange(size).bins.width / MIN_NODE_PITCH));
+  const index = Math.max(0, nodes.findIndex(({ name }) => name === nodeInView));
+  const start = Math.max(0, Math.min(index - (index % capacity), nodes.length - capacity));
+  const next = nodes[start + capacity] ?? nodes[0];
+  return { start, nodes: nodes.slice(start, start + capacity), nextNode: next?.name ?? '' };
+}
+
+export function layoutBins(input: BinsInput): Mark[] {
+  const areas = arrange(input.size);
+  const { nodes } = getNodePage(input);
+  const columns = layoutColumns(input, nodes, areas.bins);
+  const controls = layoutControls(input, areas.controls, columns.cpuHeight);
+  const pager = layoutPager(input, areas.queue);
+  const pagerSpace = pager[0] ? pager[0].width + 6 : 0;
+  const queue = layoutQueue(input, { ...areas.queue, width: areas.queue.width - pagerSpace });
+  const from = { x: areas.queue.x + 24, y: areas.queue.y + QUEUE_HEIGHT };
+  const aroundNodes = nodes.flatMap((node) => {
+    const box = columns.marks.find(({ key }) => key === `node/${node.name}`) ?? areas.bins;
+    const { x, width } = box;
+    return [
+      ...layoutVerdict(input, node.name, from, { ...areas.verdicts, x, width }),
+      ...layoutNodeHandles(input, node, box, { ...areas.toggles, x, width }),
+    ];
+  });
+  const marks = [
+    ...controls,
+    ...aroundNodes,
+    ...columns.marks,
+    ...layoutDestination(input, nodes, areas.bins),
+    ...queue,
+    ...pager,
+  ];
+  const draft = input.phase === 'draft' && controls.find(({ key }) => key === 'draft');
+  const podId = input.attempt?.podId;
+  // The chosen line and the pod that travels come last, so that nothing covers them.
+  const isOnTop = ({ key }: Mark) => Number(key === podId || key.startsWith('choice/'));
+  const ordered = marks
+    .map((mark) => (draft && mark.key === podId ? { ...mark, ...toArea(draft) } : mark))
+    .sort((a, b) => isOnTop(a) - isOnTop(b));
+  return [...ordered, ...layoutDeleteHandles(input, ordered)];
+}
+
+function toArea({ x, y, width, height }: Mark): Area {
+  return { x, y, width, height };
+}
+
+function layoutColumns(input: BinsInput, nodes: readonly BinNode[], box: Area) {
+  if (nodes.some(({ milliCpu }) => milliCpu > 0)) {
+    const columns = nodes.map((node) => buildColumn(input, node));
+    return layoutNodeColumns(columns, box, schedulerLevelTexts[input.lang]);
+  }
+  const label = { id: 'no nodes', text: binsTexts[input.lang].noNodes, style: 'middle quiet' };
+  return { marks: [createLabelMark(label, getCenter(box))], cpuHeight: 30 };
+}
+
+/** Outlines the space that the pod will take on the chosen node. */
+function layoutDestination(input: BinsInput, nodes: readonly BinNode[], box: Area): Mark[] {
+  const { attempt, cluster } = input;
+  const pod = cluster.pods.find(({ id }) => id === attempt?.podId);
+  if (input.phase !== 'score' || !attempt?.node || pod === undefined) return [];
+  const pods = [...cluster.pods.filter((other) => other !== pod), { ...pod, node: attempt.node }];
+  const bound: BinsInput = { ...input, phase: 'done', cluster: { ...cluster, pods } };
+  return layoutColumns(bound, nodes, box)
+    .marks.filter(({ key }) => key === pod.id)
+    .map((mark) => ({
+      ...toArea(mark),
+      key: 'destination',
+      className: mark.className,
+      layer: '',
+      body: { radius: mark.body?.radius ?? 4, stroke: 'tone', strokeWidth: 1.5, dash: '5 4' },
+    }));
+}
+
+function layoutPager(input: BinsInput, row: Area): Mark[] {
+  const { start, nodes } = getNodePage(input);
+  const count = input.cluster.nodes.length;
+  if (nodes.length === count) return [];
+  const texts = binsTexts[input.lang];
+  const text = texts.nodeRange(start + 1, start + nodes.length, count);
+  const { width } = measureButton({ text: texts.nodeRange(count, count, count) });
+  const item = { id: 'next-nodes', text, label: `${text} ${texts.nextNodes}` };
+  return [createButtonHandle(item, { ...row, x: row.x + row.width - width, width })];
+}
+
+/** A pod's handle is at the end of the line with its name. */
+function layoutDeleteHandles({ cluster, lang }: BinsInput, marks: readonly Mark[]): Mark[] {
+  const marksByKey = new Map(marks.map((mark) => [mark.key, mark]));
+  return cluster.pods.flatMap((pod) => {
+    const mark = marksByKey.get(pod.id);
+    if (mark === undefined || pod.isEnding || mark.width < MIN_DELETABLE_WIDTH) return [];
+    const center = { x: mark.x + mark.width - 12, y: mark.y + (mark.texts?.[0]?.y ?? 0) };
+    return [createDeleteHandle(pod, center, lang)];
+  });
+}

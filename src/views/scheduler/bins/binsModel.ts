@@ -1,0 +1,94 @@
+/** What the bins are drawn from. The cluster comes from the frame, so it never lags behind. */
+
+import { isSystemId } from '../../../explain/podNames';
+import type { Lang } from '../../../i18n/text';
+import type { PictureNode } from '../../../scenario/levels/roles/scheduler';
+import type { ObjectSource, Size } from '../../../scenario/panel';
+import type { PodView } from '../../../sim/apiserver/objectViews';
+import { toMilliValue } from '../../../sim/kube/quantity';
+import { DEFAULT_SCHEDULER } from '../../../sim/scheduler/schedulerConfig';
+import type { SchedulerView } from '../../../sim/scheduler/types';
+import type { AttemptVerdicts } from '../../../sim/scheduler/verdicts';
+import { DELETE_SPACE, type PodBlock, toPodBlock } from '../../levels/scheduler/podBlock';
+import { schedulerLevelTexts } from '../../levels/scheduler/schedulerTexts';
+import type { DraftPod } from './draftPod';
+
+export interface BinNode extends PictureNode {
+  readonly ownLabels: readonly string[];
+  readonly hasPowerHandle: boolean;
+}
+
+export interface BinsCluster {
+  readonly nodes: readonly BinNode[];
+  /** Oldest first. */
+  readonly pods: readonly PodView[];
+  readonly scheduler: Pick<SchedulerView, 'id' | 'name' | 'queue' | 'strategies'> | undefined;
+  readonly isSchedulerDown: boolean;
+}
+
+/** How much of an attempt is shown, in order. */
+export const PHASES = ['draft', 'queue', 'filter', 'score', 'done'] as const;
+export type Phase = (typeof PHASES)[number];
+
+export interface BinsInput {
+  readonly cluster: BinsCluster;
+  readonly attempt: AttemptVerdicts | null;
+  readonly phase: Phase;
+  readonly draft: DraftPod;
+  readonly isChoosingRule: boolean;
+  /** A node to keep in view, if not all fit. */
+  readonly nodeInView: string;
+  /** In the kit's units. */
+  readonly size: Size;
+  readonly lang: Lang;
+}
+
+const compareNames = new Intl.Collator('en', { numeric: true }).compare;
+
+/** With `hidesCauses`, the cluster has only what the API server knows. */
+export function readCluster(objects: ObjectSource, hidesCauses: boolean): BinsCluster {
+  const views = [...objects.values()];
+  const kubelets = hidesCauses ? [] : views.filter((view) => view.kind === 'kubelet');
+  const isOffByName = new Map(kubelets.map(({ name, isOff }) => [name, isOff]));
+  const nodes = views
+    .filter((view) => view.kind === 'node')
+    .map(({ name, zone, taints, isReady, allocatable, ownLabels = [] }) => ({
+      name,
+      zone,
+      taints,
+      isReady,
+      ownLabels,
+      milliCpu: toMilliValue(allocatable.cpu ?? '0'),
+      isOff: isOffByName.get(name) === true,
+      hasPowerHandle: isOffByName.has(name),
+    }));
+  const pods = views
+    .filter((view) => view.kind === 'pod')
+    .filter(({ phase }) => phase !== 'Succeeded' && phase !== 'Failed')
+    .filter(({ id, milliCpu }) => milliCpu > 0 || !isSystemId(id));
+  const schedulers = views
+    .filter((view) => view.kind === 'scheduler')
+    .filter(({ strategies }) => DEFAULT_SCHEDULER in strategies);
+  const leader = schedulers.find(({ isLeading, status }) => isLeading && status === 'running');
+  return {
+    nodes: nodes.sort((a, b) => compareNames(a.name, b.name)),
+    pods: pods.sort((a, b) => compareNames(a.createdAt + a.name, b.createdAt + b.name)),
+    scheduler: leader ?? schedulers[0],
+    isSchedulerDown: !hidesCauses && leader === undefined,
+  };
+}
+
+export function hasReached({ phase }: BinsInput, wanted: Phase): boolean {
+  return PHASES.indexOf(phase) >= PHASES.indexOf(wanted);
+}
+
+/** A pod stays in the queue until its attempt has been shown. */
+export function isWaiting({ attempt, phase }: BinsInput, pod: PodView): boolean {
+  return pod.node === '' || (pod.id === attempt?.podId && phase !== 'done');
+}
+
+export function toBlock(pod: PodView, lang: Lang, message = ''): PodBlock {
+  const plain = { ...pod, priority: 0, tolerates: [], isProtected: false, message };
+  const block = toPodBlock(plain, schedulerLevelTexts[lang]);
+  return { ...block, id: pod.id, handleSpace: DELETE_SPACE };
+}

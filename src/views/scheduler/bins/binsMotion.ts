@@ -1,0 +1,44 @@
+/** An attempt takes a millisecond, so the picture shows its phases while their captions hold. */
+
+import type { PlacementDetails } from '../../../player/captions/placement/types';
+import type { Caption } from '../../../player/captions/types';
+import { interpolateMarks } from '../../../viz/interpolateMarks';
+import type { Mark } from '../../../viz/marks';
+import type { Phase } from './binsModel';
+
+const MOTION_SECONDS = 1.1;
+
+const PHASES_BY_KIND: Readonly<Record<string, readonly [Phase, Phase]>> = {
+  queue: ['queue', 'queue'],
+  filter: ['queue', 'filter'],
+  score: ['filter', 'score'],
+  preempt: ['filter', 'score'],
+  bind: ['score', 'done'],
+};
+
+/** Returns the phases between which a caption moves the picture. */
+export function getCaptionPhases(caption: Caption | undefined): readonly [Phase, Phase] {
+  const { isAdded }: PlacementDetails = caption?.details ?? {};
+  if (caption?.kind === 'queue' && isAdded) return ['draft', 'queue'];
+  return PHASES_BY_KIND[caption?.kind ?? ''] ?? ['done', 'done'];
+}
+
+/** The motion ends before the hold does, which leaves time to read the result. */
+export function getMotionShare({ holdSeconds }: Caption, progress: number): number {
+  return Math.min(1, progress * Math.max(1, holdSeconds / MOTION_SECONDS));
+}
+
+/** Pods travel. A verdict or a line that changes does so at once, and new verdicts come in turn. */
+export function blendBins(from: readonly Mark[], to: readonly Mark[], share: number): Mark[] {
+  const verdicts = to.filter(({ key }) => key.startsWith('verdict/'));
+  const timed = to.map((mark): Mark => {
+    const turn = verdicts.indexOf(mark);
+    if (turn < 0) return mark;
+    return { ...mark, timeSpan: [turn / verdicts.length, (turn + 0.5) / verdicts.length] };
+  });
+  const finalByKey = new Map(to.map((mark) => [mark.key, mark]));
+  const start = from.map((mark) =>
+    /^(verdict|line)\//.test(mark.key) ? (finalByKey.get(mark.key) ?? mark) : mark,
+  );
+  return interpolateMarks(start, timed, share);
+}

@@ -1,0 +1,70 @@
+/** Fills the levels' columns with a run's pods, and gives each node its handles. */
+
+import type { PodView } from '../../../sim/apiserver/objectViews';
+import { type Area, area } from '../../../viz/geometry';
+import { createButtonHandle } from '../../../viz/kit/handle';
+import type { Mark } from '../../../viz/marks';
+import type { NodeColumn } from '../../levels/scheduler/layoutNodeColumns';
+import type { PodBlock } from '../../levels/scheduler/podBlock';
+import { createPowerHandle } from '../clusterHandles';
+import { type BinNode, type BinsInput, isWaiting, toBlock } from './binsModel';
+import { binsTexts } from './binsTexts';
+import { SAMPLE_LABEL, SAMPLE_TAINT } from './draftPod';
+
+/** Controllers manage these taints, and would put them back at once. */
+const MANAGED_TAINT = /^node\.(cloudprovider\.)?kubernetes\.io\//;
+const POWER_INSET = 16;
+const TOGGLE_GAP = 4;
+const MIN_WIDTH_FOR_WHOLE_LABEL = 62;
+
+export function buildColumn(input: BinsInput, node: BinNode): NodeColumn {
+  const pods = input.cluster.pods
+    .filter((pod) => pod.node === node.name && !isWaiting(input, pod))
+    .map((pod) => toPlacedBlock(input, pod, node));
+  return { node, pods, hasHandles: true };
+}
+
+/** The pods of a node without power have stopped, although the API server says so only later. */
+function toPlacedBlock({ lang }: BinsInput, pod: PodView, { isOff }: BinNode): PodBlock {
+  const block = toBlock(pod, lang);
+  if (pod.isEnding) return { ...block, notes: ['Terminating'] };
+  if (!isOff) return block;
+  return pod.phase === 'Pending'
+    ? { ...block, state: 'pending', notes: [binsTexts[lang].cannotStart] }
+    : { ...block, state: 'failing' };
+}
+
+/** The power handle is in the node's `box`, and its two toggles are in `row`. */
+export function layoutNodeHandles({ lang }: BinsInput, node: BinNode, box: Area, row: Area): Mark[] {
+  const texts = binsTexts[lang];
+  const { name, isOff = false } = node;
+  const width = (row.width - TOGGLE_GAP) / 2;
+  const taint = node.taints.find((text) => !MANAGED_TAINT.test(text));
+  const hasLabel = node.ownLabels.includes(SAMPLE_LABEL);
+  const [labelKey, labelValue = ''] = SAMPLE_LABEL.split('=');
+  const shownLabel = width < MIN_WIDTH_FOR_WHOLE_LABEL ? labelValue : SAMPLE_LABEL;
+  const toggles = [
+    {
+      id: `taint/${name}`,
+      isSolid: taint !== undefined,
+      text: taint ? texts.tainted : texts.taint,
+      label: taint ? texts.removeMark(name, taint) : texts.addMark(name, SAMPLE_TAINT),
+      action: { do: 'taint', node: name, changes: [taint ? `${taint}-` : SAMPLE_TAINT] },
+    },
+    {
+      id: `label/${name}`,
+      isSolid: hasLabel,
+      text: hasLabel ? shownLabel : texts.label,
+      label: (hasLabel ? texts.removeMark : texts.addMark)(name, SAMPLE_LABEL),
+      action: { do: 'label', node: name, changes: [hasLabel ? `${labelKey}-` : SAMPLE_LABEL] },
+    },
+  ].map((item, i) =>
+    createButtonHandle(
+      { ...item, label: `${item.text}: ${item.label}` },
+      area(row.x + i * (width + TOGGLE_GAP), row.y, width, row.height),
+    ),
+  );
+  if (!node.hasPowerHandle) return toggles;
+  const corner = { x: box.x + box.width - POWER_INSET, y: box.y + POWER_INSET };
+  return [createPowerHandle(name, isOff, corner, lang), ...toggles];
+}

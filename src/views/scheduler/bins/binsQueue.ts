@@ -1,0 +1,101 @@
+/** Lays out the scheduler as a band above the nodes, with the pods that wait in it. */
+
+import type { PodView } from '../../../sim/apiserver/objectViews';
+import { type Area, area, getCenter } from '../../../viz/geometry';
+import { createKitMark } from '../../../viz/kit/kitMark';
+import { createLabelMark } from '../../../viz/kit/label';
+import { type Mark, markText } from '../../../viz/marks';
+import { measureText, truncateText } from '../../../viz/text';
+import { createPodBlockMark } from '../../levels/scheduler/podBlock';
+import { schedulerLevelTexts } from '../../levels/scheduler/schedulerTexts';
+import { type BinsInput, isWaiting, toBlock } from './binsModel';
+import { type BinsTexts, binsTexts } from './binsTexts';
+
+const PADDING = 4;
+const SLOT_WIDTH = 148;
+const TITLE_WIDTH = 104;
+const MORE_WIDTH = 30;
+/** Parts of a `FailedScheduling` message. */
+const CAUSE_PATTERNS = [
+  ['cpu', /Insufficient cpu/],
+  ['taint', /taint/],
+  ['label', /node affinity/],
+  ['antiAffinity', /anti-affinity/],
+] as const;
+
+/** The first slot belongs to the pod whose verdicts are shown, even after it has left. */
+export function layoutQueue(input: BinsInput, band: Area): Mark[] {
+  const { cluster, attempt, lang } = input;
+  const texts = binsTexts[lang];
+  const pods = [
+    ...cluster.pods.filter(({ id }) => id === attempt?.podId),
+    ...cluster.pods.filter(({ id, node }) => node === '' && id !== attempt?.podId),
+  ];
+  const pitch = SLOT_WIDTH + PADDING;
+  const capacity = Math.max(1, Math.floor((band.width - MORE_WIDTH) / pitch));
+  const marks = pods.slice(0, capacity).map((pod, i) => {
+    const x = band.x + PADDING + i * pitch;
+    const slot = area(x, band.y + PADDING, SLOT_WIDTH, band.height - 2 * PADDING);
+    return isWaiting(input, pod) ? layoutWaitingPod(input, pod, slot) : layoutLeftSlot(pod, slot);
+  });
+  const at = { x: band.x + PADDING + marks.length * pitch, y: getCenter(band).y };
+  const others = pods.slice(capacity).map(({ name }) => name);
+  if (others.length > 0) {
+    const text = texts.morePods(others.length);
+    const label = texts.morePodsLabel(others.join(', '));
+    marks.push(createLabelMark({ id: 'queue/more', text, label, style: 'strong' }, at));
+  }
+  if (pods.length === 0) {
+    const text = schedulerLevelTexts[lang].nothingPending;
+    marks.push(createLabelMark({ id: 'queue/none', text, style: 'quiet' }, { ...at, x: at.x + 6 }));
+  }
+  const usedUntil = Math.max(...marks.map(({ x, width }) => x + width));
+  return [layoutBand(input, band, band.x + band.width - usedUntil >= TITLE_WIDTH), ...marks];
+}
+
+function layoutBand({ cluster, lang }: BinsInput, band: Area, hasTitle: boolean): Mark {
+  const texts = binsTexts[lang];
+  const { isSchedulerDown, scheduler } = cluster;
+  const lines = isSchedulerDown ? ['kube-scheduler', texts.notWorking] : ['kube-scheduler'];
+  const top = (band.height - 14 * (lines.length - 1)) / 2;
+  const item = { id: 'queue', entity: scheduler?.id ?? 'queue', label: texts.schedulerLabel };
+  return createKitMark('box', item, isSchedulerDown ? 'fail' : 'scheduler', band, {
+    body: { radius: 8, fill: 'wash', stroke: 'tone', ...(isSchedulerDown && { dash: '5 3' }) },
+    texts: hasTitle
+      ? lines.map((line, i) => markText(line, band.width - 10, top + 14 * i, 12, 'right strong tone'))
+      : [],
+  });
+}
+
+function layoutWaitingPod(input: BinsInput, pod: PodView, slot: Area): Mark {
+  const { cluster, attempt, phase, lang } = input;
+  const isInAttempt = pod.id === attempt?.podId && phase !== 'done';
+  const queued = cluster.scheduler?.queue.find((item) => item.pod === pod.id);
+  const message = isInAttempt ? '' : (queued?.message ?? '');
+  const note = describeWait(message, binsTexts[lang]);
+  const block = { ...toBlock(pod, lang, message), state: 'pending', notes: [note] } as const;
+  const mark = createPodBlockMark(block, slot);
+  if (message === '') return { ...mark, body: { ...mark.body, fill: 'tint' } };
+  const lines = mark.texts ?? [];
+  return {
+    ...mark,
+    texts: lines.map((line) => (line.text === note ? { ...line, className: 'no' } : line)),
+  };
+}
+
+function describeWait(message: string, texts: BinsTexts): string {
+  const reasons = /available: (.*?)\.(?: |$)/.exec(message)?.[1]?.split(', ');
+  if (reasons === undefined) return 'Pending';
+  const cause = CAUSE_PATTERNS.find(([, pattern]) => reasons.every((text) => pattern.test(text)));
+  const reason = cause ? texts.causes[cause[0]] : texts.fitsNowhere;
+  const text = `Pending: ${reason}`;
+  return measureText(text, 12) <= SLOT_WIDTH - 10 ? text : reason;
+}
+
+function layoutLeftSlot({ id, name, node }: PodView, slot: Area): Mark {
+  const text = truncateText(`${name} → ${node}`, 12, slot.width - 12);
+  return createKitMark('label', { id: `left/${id}` }, 'muted', slot, {
+    body: { radius: 12, stroke: 'tone', strokeWidth: 1, dash: '1 3' },
+    texts: [markText(text, slot.width / 2, slot.height / 2, 12, 'middle quiet')],
+  });
+}

@@ -1,0 +1,29 @@
+/** The handles that every picture of placement has: a node's power and a pod's deletion. */
+
+import type { Lang } from '../../i18n/text';
+import type { Point } from '../../viz/geometry';
+import { createRoundHandle } from '../../viz/kit/handle';
+import type { Mark } from '../../viz/marks';
+
+export function createPowerHandle(node: string, isOff: boolean, center: Point, lang: Lang): Mark {
+  const labels = isOff
+    ? { en: `Switch on ${node}`, ko: `${node} 켜기` }
+    : { en: `Switch off ${node}`, ko: `${node} 끄기` };
+  const action = isOff
+    ? { do: 'restart', target: node }
+    : { do: 'crash', target: node, signal: 'KILL' };
+  const item = { id: `power/${node}`, label: labels[lang], action };
+  return createRoundHandle(isOff ? 'switchOn' : 'switchOff', item, center);
+}
+
+export function createDeleteHandle(
+  { name, namespace = 'default' }: { readonly name: string; readonly namespace?: string },
+  center: Point,
+  lang: Lang,
+): Mark {
+  const labels = { en: `Delete ${name}`, ko: `${name} 삭제` };
+  const object = `pod/${name}`;
+  const action = { do: 'delete', object, namespace, selector: '', first: null, gracePeriod: null };
+  const id = namespace === 'default' ? `delete/${name}` : `delete/${namespace}/${name}`;
+  return createRoundHandle('delete', { id, label: labels[lang], action }, center);
+}
