@@ -14,6 +14,7 @@ export const NARRATORS: Partial<Record<NarratorName, () => Promise<Narrator<unkn
   // The stores of a consistency cluster.
   partition: async () => (await import('./partition/narrator')).partitionNarrator,
   // The nodes that the scheduler fills.
+  placement: async () => (await import('./placement/narrator')).placementNarrator,
 };
 
 /** A panel without a narrator of its own gets that of the whole cluster. */

@@ -23,6 +23,8 @@ export interface AttemptVerdicts {
   readonly milliCpu: number;
   /** The pod requests more CPU than any node has in all. */
   readonly isOversized: boolean;
+  /** An earlier attempt found no node. */
+  readonly isRetry: boolean;
   /** The nodes that were evaluated, by name. */
   readonly verdicts: readonly NodeVerdict[];
   /** The chosen node, or ''. */
@@ -43,6 +45,7 @@ export function getVerdictsAtEvent(history: RunHistory, event: number): AttemptV
     podName: pod.metadata.name,
     milliCpu,
     isOversized: nodes.every(({ allocatable }) => (allocatable.cpu ?? 0) < milliCpu),
+    isRetry: (pod.status?.conditions ?? []).some(({ reason }) => reason === 'Unschedulable'),
     verdicts: nodes
       .filter(({ wasAsked, refusals }) => wasAsked || refusals.length > 0)
       .map(toVerdict)

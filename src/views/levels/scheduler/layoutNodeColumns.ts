@@ -198,26 +198,32 @@ function layoutNode(
   ];
 }
 
-function stackPods({ node, pods, hasHandles }: NodeColumn, bounds: Area, cpuHeight: number): Mark[] {
+function stackPods(
+  { node, pods, hasHandles }: NodeColumn,
+  bounds: Area,
+  cpuHeight: number,
+): Mark[] {
   const left = INSET + (node.taints.length > 0 ? STRIPE_WIDTH : 0);
   let bottom = bounds.y + bounds.height - INSET;
   const getHeight = (milliCpu: number) => (milliCpu / MILLI_CPU_PER_CPU) * cpuHeight;
   const isSmall = (pod: PodBlock) => hasHandles && getHeight(pod.milliCpu) < MIN_BLOCK_HEIGHT;
   const ceiling = bottom - getHeight(node.milliCpu);
-  const blocks = pods.filter((pod) => !isSmall(pod)).map((pod) => {
-    const height = getHeight(pod.milliCpu);
-    bottom -= height;
-    // Keep the block inside the node. A pod that does not fit then overlaps the other pods, until
-    // the kubelet rejects it.
-    const top = Math.max(bottom, bounds.y + NAME_HEIGHT);
-    const block = area(
-      bounds.x + left,
-      top + POD_GAP / 2,
-      bounds.width - left - INSET,
-      height - POD_GAP,
-    );
-    return createPodBlockMark(pod, block);
-  });
+  const blocks = pods
+    .filter((pod) => !isSmall(pod))
+    .map((pod) => {
+      const height = getHeight(pod.milliCpu);
+      bottom -= height;
+      // Keep the block inside the node. A pod that does not fit then overlaps the other pods, until
+      // the kubelet rejects it.
+      const top = Math.max(bottom, bounds.y + NAME_HEIGHT);
+      const block = area(
+        bounds.x + left,
+        top + POD_GAP / 2,
+        bounds.width - left - INSET,
+        height - POD_GAP,
+      );
+      return createPodBlockMark(pod, block);
+    });
   const smallPods = pods.filter(isSmall);
   const space = area(bounds.x + left, ceiling, bounds.width - left - INSET, bottom - ceiling);
   const requestedHeight = getHeight(sumBy(smallPods, ({ milliCpu }) => milliCpu));

@@ -96,12 +96,7 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
       const fitsUnderName = measureText(note, Math.max(...noteSizes)) <= textWidth + handleSpace;
       const x = fitsUnderName ? TEXT_X : PADDING;
       const placement = { x, y: firstLineY + (i + 1) * LINE_HEIGHT, className: 'quiet' };
-      return fitMarkText(
-        [note],
-        noteSizes,
-        width - x - NOTE.rightMargin,
-        placement,
-      );
+      return fitMarkText([note], noteSizes, width - x - NOTE.rightMargin, placement);
     }),
   ];
   const hatch = {

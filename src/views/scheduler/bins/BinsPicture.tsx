@@ -4,7 +4,6 @@ import { CaptionContext } from '../../../hooks/captionContext';
 import { usePanelQuery } from '../../../hooks/queryHooks';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { HidesCausesContext, type PanelProps } from '../../../hooks/viewProps';
-import type { PlacementDetails } from '../../../player/captions/placement/types';
 import { isSameJson } from '../../../sim/kernel/json';
 import { getUserActions, select } from '../../../store/store';
 import { Drawing } from '../../../viz/Drawing';
@@ -14,7 +13,7 @@ import type { HandleEvent } from '../../../viz/useHandles';
 import { listClusterCpuChoices } from './binsControls';
 import { getBinsScale, getNodePage, layoutBins } from './binsLayout';
 import { type BinsInput, readCluster } from './binsModel';
-import { blendBins, getCaptionPhases, getMotionShare } from './binsMotion';
+import { applyCaption, blendBins, getCaptionPhases, getMotionShare } from './binsMotion';
 import { binsTexts } from './binsTexts';
 import { getNextPodName, POD_RULES, type PodRule } from './draftPod';
 
@@ -41,13 +40,13 @@ export function BinsPicture({ instant, size, side, variant }: PanelProps) {
   const selectedPod = selection?.startsWith('pod/') ? selection : '';
   const queried = usePanelQuery('schedulingVerdicts', { pod: selectedPod }, side) ?? null;
   const caption = side === 'own' && selectedPod === '' ? shown?.caption : undefined;
-  const { attempt = queried }: PlacementDetails = caption?.details ?? {};
+  const subject = applyCaption(cluster, queried, caption);
+  const { attempt } = subject;
   const [fromPhase, phase] = getCaptionPhases(caption);
   const scale = getBinsScale(size, variant === 'projector');
   const height = size.width < 470 ? Math.max(MIN_PHONE_HEIGHT, size.height) : size.height;
   const input = useStableValue<BinsInput>({
-    cluster,
-    attempt: cluster.pods.some(({ id }) => id === attempt?.podId) ? attempt : null,
+    ...subject,
     phase,
     draft: { name, cpus, rules },
     isChoosingRule,
@@ -68,7 +67,8 @@ export function BinsPicture({ instant, size, side, variant }: PanelProps) {
 
   function onHandle({ key, index }: HandleEvent): void {
     const rule = POD_RULES.find((item) => key === `rule/${item}`);
-    if (rule) setRules(rules.includes(rule) ? rules.filter((item) => item !== rule) : [...rules, rule]);
+    if (rule)
+      setRules(rules.includes(rule) ? rules.filter((item) => item !== rule) : [...rules, rule]);
     if (key === 'cpu') setCpus(listClusterCpuChoices(cluster)[index] ?? DEFAULT_CPUS);
     // The page follows the next pod that is added, and otherwise stays.
     if (key === 'next-nodes') setPagedNode(getNodePage(input).nextNode);
@@ -95,7 +95,12 @@ export function BinsPicture({ instant, size, side, variant }: PanelProps) {
         onSelect={onSelect}
         onHandle={onHandle}
       />
-      <p className="bins-why" aria-live="polite" style={{ fontSize: 12 * scale }} onPointerUp={() => setSelection(null)}>
+      <p
+        className="bins-why"
+        aria-live="polite"
+        style={{ fontSize: 12 * scale }}
+        onPointerUp={() => setSelection(null)}
+      >
         {!hasCard && to.find(({ target }) => target?.entity === selection)?.target?.label}
       </p>
     </div>

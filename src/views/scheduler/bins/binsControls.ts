@@ -43,7 +43,11 @@ export function layoutControls(input: BinsInput, box: Area, cpuHeight: number): 
   const add = { id: 'add-pod', text: texts.add, label: texts.add, isSolid: true };
   return [
     layoutDraft(input, ruleNames, { ...areas.draft, height }),
-    createSliderHandle({ id: 'cpu', label: texts.requests, options, index }, areas.cpu, areas.cpu.width),
+    createSliderHandle(
+      { id: 'cpu', label: texts.requests, options, index },
+      areas.cpu,
+      areas.cpu.width,
+    ),
     createButtonHandle({ ...add, action: createAddAction(draft) }, areas.add),
     createButtonHandle({ id: 'rules', text: rules, label: rules }, areas.rules),
     ...layoutStrategy(input, areas.strategy),
@@ -116,7 +120,12 @@ function layoutRuleChoices({ draft, lang }: BinsInput, box: Area, columns: numbe
   const width = (box.width + gap) / columns;
   const height = Math.min(MAX_RULE_PITCH, (box.height + gap) / rows);
   const getCell = (i: number) =>
-    area(box.x + (i % columns) * width, box.y + Math.floor(i / columns) * height, width - gap, height - gap);
+    area(
+      box.x + (i % columns) * width,
+      box.y + Math.floor(i / columns) * height,
+      width - gap,
+      height - gap,
+    );
   const choices = POD_RULES.map((rule, i) => {
     const text = texts.rules[rule];
     const isSolid = draft.rules.includes(rule);

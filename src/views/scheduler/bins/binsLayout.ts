@@ -53,7 +53,10 @@ function arrange({ width, height }: Size) {
 /** Nodes that do not fit side by side are shown a page at a time. */
 export function getNodePage({ cluster: { nodes }, nodeInView, size }: BinsInput) {
   const capacity = Math.max(1, Math.floor(arrange(size).bins.width / MIN_NODE_PITCH));
-  const index = Math.max(0, nodes.findIndex(({ name }) => name === nodeInView));
+  const index = Math.max(
+    0,
+    nodes.findIndex(({ name }) => name === nodeInView),
+  );
   const start = Math.max(0, Math.min(index - (index % capacity), nodes.length - capacity));
   const next = nodes[start + capacity] ?? nodes[0];
   return { start, nodes: nodes.slice(start, start + capacity), nextNode: next?.name ?? '' };

@@ -2,9 +2,10 @@
 
 import type { PlacementDetails } from '../../../player/captions/placement/types';
 import type { Caption } from '../../../player/captions/types';
+import type { AttemptVerdicts } from '../../../sim/scheduler/verdicts';
 import { interpolateMarks } from '../../../viz/interpolateMarks';
 import type { Mark } from '../../../viz/marks';
-import type { Phase } from './binsModel';
+import type { BinsCluster, BinsInput, Phase } from './binsModel';
 
 const MOTION_SECONDS = 1.1;
 
@@ -15,6 +16,23 @@ const PHASES_BY_KIND: Readonly<Record<string, readonly [Phase, Phase]>> = {
   preempt: ['filter', 'score'],
   bind: ['score', 'done'],
 };
+
+/**
+ * Chooses the attempt to show. The verdicts on a placed pod stay until the next touch, which may
+ * outdate them. An added pod appears with its `queue` caption, in which it leaves the controls.
+ */
+export function applyCaption(
+  cluster: BinsCluster,
+  latest: AttemptVerdicts | null,
+  caption: Caption | undefined,
+): Pick<BinsInput, 'cluster' | 'attempt'> {
+  const details: PlacementDetails = caption?.details ?? {};
+  const isOutdated = caption !== undefined && caption.kind !== 'opening' && latest?.node !== '';
+  const attempt = details.attempt ?? (isOutdated ? null : latest);
+  const pods = cluster.pods.filter(({ id }) => id !== details.arrivingPod);
+  const hasPod = pods.some(({ id }) => id === attempt?.podId);
+  return { cluster: { ...cluster, pods }, attempt: hasPod ? attempt : null };
+}
 
 /** Returns the phases between which a caption moves the picture. */
 export function getCaptionPhases(caption: Caption | undefined): readonly [Phase, Phase] {

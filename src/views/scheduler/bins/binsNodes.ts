@@ -35,7 +35,12 @@ function toPlacedBlock({ lang }: BinsInput, pod: PodView, { isOff }: BinNode): P
 }
 
 /** The power handle is in the node's `box`, and its two toggles are in `row`. */
-export function layoutNodeHandles({ lang }: BinsInput, node: BinNode, box: Area, row: Area): Mark[] {
+export function layoutNodeHandles(
+  { lang }: BinsInput,
+  node: BinNode,
+  box: Area,
+  row: Area,
+): Mark[] {
   const texts = binsTexts[lang];
   const { name, isOff = false } = node;
   const width = (row.width - TOGGLE_GAP) / 2;

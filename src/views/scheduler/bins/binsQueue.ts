@@ -62,7 +62,9 @@ function layoutBand({ cluster, lang }: BinsInput, band: Area, hasTitle: boolean)
   return createKitMark('box', item, isSchedulerDown ? 'fail' : 'scheduler', band, {
     body: { radius: 8, fill: 'wash', stroke: 'tone', ...(isSchedulerDown && { dash: '5 3' }) },
     texts: hasTitle
-      ? lines.map((line, i) => markText(line, band.width - 10, top + 14 * i, 12, 'right strong tone'))
+      ? lines.map((line, i) =>
+          markText(line, band.width - 10, top + 14 * i, 12, 'right strong tone'),
+        )
       : [],
   });
 }

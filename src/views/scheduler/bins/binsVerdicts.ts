@@ -22,7 +22,13 @@ export function layoutVerdict(input: BinsInput, node: string, from: Point, box: 
   const { x } = getCenter(box);
   const turnY = from.y + 0.5 * (box.y - from.y);
   const end = { x, y: verdict ? box.y - 1 : box.y + box.height };
-  const turns = Math.abs(x - from.x) < 1 ? [] : [{ x: from.x, y: turnY }, { x, y: turnY }];
+  const turns =
+    Math.abs(x - from.x) < 1
+      ? []
+      : [
+          { x: from.x, y: turnY },
+          { x, y: turnY },
+        ];
   const arrow = createArrowMark({
     id: `${isChosen ? 'choice' : 'line'}/${node}`,
     route: [from, ...turns, end],
@@ -41,7 +47,10 @@ export function layoutVerdict(input: BinsInput, node: string, from: Point, box: 
   const icon = isRefused ? 'cross' : 'check';
   const tag = wordings
     .map((text): TagItem => ({ ...style, text, icon }))
-    .find((item) => measureTag(item).width <= box.width) ?? { ...style, text: wordings.at(-1) ?? '' };
+    .find((item) => measureTag(item).width <= box.width) ?? {
+    ...style,
+    text: wordings.at(-1) ?? '',
+  };
   const mark = createTagMark(tag, box, 12, box.width);
   return [arrow, { ...mark, x: x - mark.width / 2 }];
 }

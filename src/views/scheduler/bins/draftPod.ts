@@ -62,8 +62,7 @@ export function createAddAction({ name, cpus, rules }: DraftPod): AnyAction {
     ...(hasPriority && { priorityClassName: PRIORITY_CLASS.metadata.name }),
   };
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: LABELS }, spec };
-  const action = { do: 'apply', objects: hasPriority ? [PRIORITY_CLASS, pod] : [pod] };
-  return action;
+  return { do: 'apply', objects: hasPriority ? [PRIORITY_CLASS, pod] : [pod] };
 }
 
 /** The actions count too, because the pod of the last press may not be stored yet. */

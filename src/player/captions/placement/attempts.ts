@@ -1,0 +1,100 @@
+/** Tells a scheduling attempt phase by phase. It takes a millisecond, so all are told at its end. */
+
+import type { Note } from '../../../sim/kernel/types';
+import { type AttemptVerdicts, getVerdictsAtEvent } from '../../../sim/scheduler/verdicts';
+import { listLostNodes } from '../cluster/nodeFailures';
+import { readStatus } from '../cluster/status';
+import {
+  describeFilter,
+  describePending,
+  describeScore,
+  listRefused,
+  wasScored,
+} from './attemptSentences';
+import { type Moment, tell } from './tell';
+import { localize } from './texts';
+import type { PlacementStory } from './types';
+
+/** Further pods, as those of a large Deployment, take their places without words. */
+const MAX_ATTEMPTS_TOLD = 2;
+/** A phase with verdicts has more to read than its sentence. */
+const VERDICT_SECONDS = 2.8;
+
+/** Reads a `scheduled` or `unschedulable` note. */
+export function readAttemptEnd(story: PlacementStory, moment: Moment, note: Note): PlacementStory {
+  const podId = `pod/${note.data.pod}`;
+  const isAdded = podId === story.addedPod;
+  const isPreemptor = story.awaits === 'retry' && podId === story.attempt?.podId;
+  const isBusy = story.addedPod !== null || story.awaits !== null;
+  const hasTurn = isAdded || isPreemptor || (!isBusy && story.attemptsTold < MAX_ATTEMPTS_TOLD);
+  const attempt = hasTurn ? getVerdictsAtEvent(moment.history, moment.event.id) : null;
+  if (attempt === null) return story;
+  if (attempt.isRetry && attempt.node === '' && attempt.preemption === null) return story;
+
+  const { podName, isRetry } = attempt;
+  const sentence = localize((texts) => (isRetry ? texts.retried : texts.queued)(podName));
+  const begun = {
+    ...story,
+    attempt,
+    addedPod: null,
+    result: null,
+    attemptsTold: story.attemptsTold + 1,
+  };
+  const queued = tell(begun, moment, {
+    kind: 'queue',
+    ...(isAdded && story.isTouchUnread ? { details: { isAdded } } : { sentence }),
+  });
+  const filtered = tell(queued, moment, {
+    kind: 'filter',
+    sentence: localize((texts) => describeFilter(attempt, texts)),
+    holdSeconds: VERDICT_SECONDS,
+  });
+  return tellChoice(filtered, moment, attempt);
+}
+
+function tellChoice(
+  story: PlacementStory,
+  moment: Moment,
+  attempt: AttemptVerdicts,
+): PlacementStory {
+  const { podName, preemption } = attempt;
+  if (preemption !== null)
+    return tell({ ...story, awaits: 'retry' }, moment, {
+      kind: 'preempt',
+      sentence: localize((texts) => texts.preempts(podName, preemption.victims, preemption.node)),
+      holdSeconds: VERDICT_SECONDS,
+      outcomes: ['podPreempted'],
+    });
+  if (attempt.node === '') {
+    const sentence = localize((texts) => describePending(attempt, texts));
+    const line = { kind: 'unschedulable', sentence, outcomes: listOutcomes('podPending', attempt) };
+    return tell({ ...story, awaits: null, result: sentence }, moment, line);
+  }
+  if (!wasScored(attempt)) return { ...story, awaits: 'binding' };
+  return tell({ ...story, awaits: 'binding' }, moment, {
+    kind: 'score',
+    sentence: localize((texts) => describeScore(attempt, texts)),
+    holdSeconds: VERDICT_SECONDS,
+  });
+}
+
+/** Reads a `bound` note, at which etcd already has the pod's node. */
+export function readBinding(story: PlacementStory, moment: Moment, note: Note): PlacementStory {
+  const { attempt } = story;
+  if (story.awaits !== 'binding' || attempt?.podId !== `pod/${note.data.pod}`) return story;
+  const { podName, node } = attempt;
+  const lostNodes = listLostNodes(readStatus(moment.history, moment.event));
+  const isLost = lostNodes.some(({ name }) => name === node);
+  return tell({ ...story, awaits: 'start' }, moment, {
+    kind: 'bind',
+    sentence: localize((texts) => (isLost ? texts.boundBlindly : texts.bound)(podName, node)),
+    ...(isLost && { holdSeconds: VERDICT_SECONDS }),
+    outcomes: listOutcomes('podPlaced', attempt),
+  });
+}
+
+/** A taint has kept a pod off only if the pod is not too large for every node anyway. */
+function listOutcomes(outcome: string, attempt: AttemptVerdicts): string[] {
+  const isKeptOff = listRefused(attempt, 'taint').length > 0 && !attempt.isOversized;
+  return isKeptOff ? [outcome, 'taintAvoided'] : [outcome];
+}

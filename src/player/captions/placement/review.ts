@@ -1,0 +1,125 @@
+/** Decides, when nothing has happened for a moment, whether to wait or to come to rest. */
+
+import type { LocalizedText } from '../../../i18n/text';
+import { SECOND } from '../../../sim/kernel/time';
+import { isLeading } from '../../../sim/kube/client/leaderElection';
+import { isReady } from '../../../sim/kube/conditions';
+import { getSchedulerStates } from '../../../sim/scheduler/review';
+import { findNodeWait, findReturningNode } from '../cluster/nodeFailures';
+import { getName } from '../cluster/parts';
+import {
+  countReadyPods,
+  getParts,
+  getPodId,
+  isAvailable,
+  isOnWorkingNode,
+  readStatus,
+  type Status,
+} from '../cluster/status';
+import type { Awaited } from '../cluster/story';
+import { summarize } from '../cluster/summary';
+import { describeRunning } from './attemptSentences';
+import { type Moment, QUIET_MICROS, tell } from './tell';
+import { localize } from './texts';
+import type { PlacementStory } from './types';
+
+/** A wait without a timer is given up after this time, which outlasts a pod's grace period. */
+const PATIENCE_MICROS = 40 * SECOND;
+const MAX_STORY_MICROS = 900 * SECOND;
+/** A wait that has lasted this long goes on at `FAST_SPEED`. */
+const SHORT_WAIT_MICROS = 3 * SECOND;
+const FAST_SPEED = 8;
+/** The time until NotReady leaves time to add a pod, which the node can then still get. */
+const COUNTDOWN_SCREEN_SECONDS = { notReady: 7, other: 3 };
+
+/** Returns null at rest. */
+export function review(before: PlacementStory, moment: Moment): PlacementStory | null {
+  const { event, history } = moment;
+  const status = readStatus(history, event);
+  const story = before.isTouchUnread ? tell(before, moment, { kind: 'effect' }) : before;
+  const canChange = status.outage === null && event.at - story.touchedAt < MAX_STORY_MICROS;
+  const isPatient = canChange && event.at - story.toldAt < PATIENCE_MICROS;
+  if (isPatient && isSettling(status)) return keepWaiting(story, moment);
+
+  const started = describeStart(story, status);
+  const settled = { ...story, addedPod: null, awaits: null, result: started ?? story.result };
+  const awaited = canChange ? findNodeWait(status) : null;
+  if (awaited?.countdown || (awaited && isPatient)) {
+    if (started) return tell(settled, moment, { kind: 'started', sentence: started });
+    return awaited.countdown ? countDown(settled, moment, awaited) : keepWaiting(settled, moment);
+  }
+  const sentence = describeRest(settled, status);
+  tell(settled, moment, {
+    kind: 'rest',
+    ...(sentence && { sentence }),
+    holdSeconds: 0,
+    speed: 'rest',
+  });
+  return null;
+}
+
+/** Whether a pod starts or stops, a node returns, or the scheduler has work or restarts. */
+function isSettling(status: Status): boolean {
+  const changing = [...status.pods.filter((pod) => !isReady(pod)), ...status.terminatingPods];
+  if (changing.some((pod) => isOnWorkingNode(status, pod))) return true;
+  if (findReturningNode(status) !== null) return true;
+  const leaders = getSchedulerStates(status.world).filter(
+    (state) => state.status === 'running' && isLeading(state) && state.schedulingSince !== null,
+  );
+  if (leaders.length === 0) return isAvailable(status, 'scheduler');
+  return leaders.some(
+    ({ cycle, bindings, queue }) =>
+      cycle !== null ||
+      bindings.size > 0 ||
+      [...queue.pods.values()].some(({ subQueue }) => subQueue !== 'unschedulablePods'),
+  );
+}
+
+function keepWaiting(story: PlacementStory, moment: Moment): PlacementStory {
+  const { at } = moment.event;
+  if (at - story.toldAt < SHORT_WAIT_MICROS) return { ...story, reviewAt: at + QUIET_MICROS };
+  const kind = 'wait';
+  if (story.wait?.kind !== kind) tell(story, moment, { kind, holdSeconds: 0, speed: FAST_SPEED });
+  return { ...story, wait: { kind, until: at }, reviewAt: at + SECOND };
+}
+
+function countDown(story: PlacementStory, moment: Moment, awaited: Awaited): PlacementStory {
+  const { kind, countdown, subjects } = awaited;
+  const { at } = moment.event;
+  const until = Math.max(at, countdown?.until ?? 0);
+  const waiting = { wait: { kind, until }, toldAt: until, reviewAt: until + QUIET_MICROS };
+  if (countdown === undefined || until - at < SHORT_WAIT_MICROS) {
+    tell(story, moment, { kind: 'wait', holdSeconds: 0, speed: FAST_SPEED });
+    return { ...story, ...waiting };
+  }
+  const isUnnoticed = kind === 'awaitNotReady';
+  const sentence = isUnnoticed
+    ? localize((texts) => texts.unnoticed(getName(subjects[0] ?? '')))
+    : awaited.sentence;
+  const seconds = COUNTDOWN_SCREEN_SECONDS[isUnnoticed ? 'notReady' : 'other'];
+  const speed = Math.max(2, (until - at) / SECOND / seconds);
+  const line = { kind, countdown, speed, ...(sentence && { sentence }) };
+  return { ...tell({ ...story, result: null, attemptsTold: 0 }, moment, line), ...waiting };
+}
+
+/** Says what has become of the pod that was bound. */
+function describeStart({ attempt, awaits }: PlacementStory, status: Status): LocalizedText | null {
+  const pod = status.pods.find((item) => getPodId(item) === attempt?.podId);
+  if (awaits !== 'start' || attempt === null || pod === undefined) return null;
+  if (isReady(pod)) return localize((texts) => describeRunning(attempt, texts));
+  if (isOnWorkingNode(status, pod)) return null;
+  return localize((texts) => texts.cannotStart(attempt.podName, attempt.node));
+}
+
+function describeRest({ result }: PlacementStory, status: Status): LocalizedText | undefined {
+  const nodes = getParts(status, 'node');
+  if (status.outage !== null || !isAvailable(status, 'scheduler') || nodes.length === 0)
+    return summarize(status, null).sentence;
+  if (nodes.every(({ isOn }) => !isOn)) return localize((texts) => texts.allOff);
+  if (result !== null) return result;
+  const stuckOn = status.terminatingPods.find((pod) => !isOnWorkingNode(status, pod))?.spec
+    .nodeName;
+  if (stuckOn) return localize((texts) => texts.stuck(stuckOn));
+  const pending = status.pods.filter((pod) => pod.status.phase === 'Pending');
+  return localize((texts) => texts.summary(countReadyPods(status), pending.length));
+}
