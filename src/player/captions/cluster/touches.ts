@@ -26,7 +26,7 @@ export function tellTouch(teller: Teller, action: Action, before: readonly Part[
   teller.update({ request: { ...message, kind: 'request' } });
 }
 
-function describeOther(action: Action): Line {
+export function describeOther(action: Action): Line {
   const isCommand = action.do === 'kubectl';
   const en = isCommand ? action.command : toPastTense(describeAction(action, 'en'));
   const ko = isCommand ? action.command : describeAction(action, 'ko');

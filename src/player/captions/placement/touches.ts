@@ -6,7 +6,7 @@ import { sumBy } from '../../../sim/kernel/lists';
 import { MILLI_CPU_PER_CPU, toMilliValue } from '../../../sim/kube/quantity';
 import { getPodId, readStatus, type Status } from '../cluster/status';
 import { say } from '../cluster/texts';
-import { describeTouch } from '../cluster/touches';
+import { describeOther } from '../cluster/touches';
 import { type Moment, QUIET_MICROS, SENTENCE_SECONDS } from './tell';
 import { localize } from './texts';
 import type { PlacementStory } from './types';
@@ -23,7 +23,11 @@ export function beginStory(
   moment: Moment,
 ): PlacementStory {
   const { event, history, add } = moment;
-  const { sentence, result = null, addedPod = null } = chooseWords(action, readStatus(history, event));
+  const {
+    sentence,
+    result = null,
+    addedPod = null,
+  } = chooseWords(action, readStatus(history, event));
   // Power changes in the touch's own instant. Other changes must reach etcd first.
   const isImmediate = action.do === 'crash' || action.do === 'restart';
   // A pod whose node is chosen stays in the picture's queue until its binding is told.
@@ -59,7 +63,7 @@ function chooseWords(action: Action, status: Status): TouchWords {
     return { sentence: localize((texts) => texts.deleted(action.object.slice('pod/'.length))) };
   const words =
     describeNewPod(action, status) ?? describeNodeMark(action) ?? describeStrategy(action);
-  return words ?? { sentence: describeTouch(action, status.parts, status).sentence };
+  return words ?? { sentence: describeOther(action).sentence };
 }
 
 /** A manifest is not validated yet, so any of its fields may be missing. */
