@@ -119,6 +119,8 @@ export class ActiveRun {
   }
 
   lookAheadFrom(at: Micros): void {
+    // Captions ask for their own future, which the next touch may discard at any moment.
+    if (this.input.actions.at(-1)?.isTouch) return;
     if (this.history.computedUntil < at + LOOKAHEAD_MICROS / 2) this.require(at + LOOKAHEAD_MICROS);
   }
 

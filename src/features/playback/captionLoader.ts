@@ -10,6 +10,9 @@ import { logError } from '../../store/logError';
 import { getStagePanel } from '../../store/panelSelectors';
 import type { State, Store } from '../../store/store';
 
+/** The first answer after a touch covers only its first messages, so that they are shown at once. */
+const FIRST_EFFECT_MICROS = 100_000;
+
 /** The captions of one branch and panel. */
 interface Source {
   input: RunInput;
@@ -76,8 +79,8 @@ export class CaptionLoader {
     if (this.source === null && !isMadeForTouch(run.input)) return;
     const source = this.updateSource(state, run.input);
     if (source.pending !== null || source.hasFailed || request.target?.isOpening) return;
-    // The first answer does not wait for the run's future, so that a touch is named at once.
-    const lookahead = source.readUntil < 0 ? 0 : this.lookaheadMicros;
+    const firstLookahead = run.input.actions.length > 0 ? FIRST_EFFECT_MICROS : 0;
+    const lookahead = source.readUntil < 0 ? firstLookahead : this.lookaheadMicros;
     const end = run.input.now ?? instant.end.at;
     const until = Math.min(Math.max(source.wantedUntil, instant.at) + lookahead, end);
     if (until > source.readUntil) source.pending = this.load(source, until);
