@@ -17,7 +17,7 @@ tries:
     outcome: minorityWriteFailed
   - text: { en: "How many can you switch off?", ko: "몇 대까지 꺼도 될까요?" }
     outcome: quorumLost
-seed: 42
+seed: 39
 until: 5s
 poster: 3s
 cluster:

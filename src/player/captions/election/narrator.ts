@@ -35,7 +35,7 @@ export const electionNarrator: Narrator<Readonly<Story>> = {
 const CHECK_MICROS = 100_000;
 const TURNING_NOTES: ReadonlySet<string> = new Set(['transition', 'lead', 'truncate', 'answer']);
 /** Kubernetes writes all the time, so entries are followed for at most this many screen seconds. */
-const MAX_ENTRIES_SECONDS = { write: 8, other: 3 };
+const MAX_ENTRIES_SECONDS = { write: 8, other: 2.2 };
 /** The sentences of these beats stay during the wait for the next timer, which they explain. */
 const LASTING_KINDS: ReadonlySet<string> = new Set(['campaignFailed', 'stepDown']);
 
@@ -87,7 +87,12 @@ function followTraffic(scene: Scene): boolean {
   const { story, situation } = scene;
   const { traffic, shown } = story;
   if (traffic === null || shown === null) return false;
-  const limit = MAX_ENTRIES_SECONDS[story.writes.length > 0 ? 'write' : 'other'];
+  const limit =
+    MAX_ENTRIES_SECONDS[
+      story.writes.some(({ member }) => situation.leader?.peers.includes(member))
+        ? 'write'
+        : 'other'
+    ];
   const isOverdue = story.campaign === null && getSecondsShown(scene) > limit;
   const speed = isOverdue ? null : getTrafficSpeed(situation, traffic);
   if (speed !== null) {
@@ -119,7 +124,7 @@ function waitOrRest(scene: Scene): void {
 function keepSentence({ shown }: Story, wait: Beat): Beat {
   if (shown === null) return wait;
   const { countdown: _, ...beat } = shown.beat;
-  const isExplained = wait.kind === 'silence' && LASTING_KINDS.has(beat.kind);
+  const isExplained = ['silence', 'stranded'].includes(wait.kind) && LASTING_KINDS.has(beat.kind);
   const isMinor = wait.kind === 'catchUp' && !shown.beat.countdown;
   return isExplained || isMinor ? { ...wait, ...beat, speed: wait.speed } : wait;
 }

@@ -8,7 +8,7 @@ import { type Beat, type Refusal, type Scene, tell } from './story';
 import { isInMinority } from './waits';
 
 /** A candidacy stands still long enough to switch the candidate off. */
-const HOLD_SECONDS = { usual: 0.5, candidacy: 1.5 };
+const HOLD_SECONDS = { usual: 0.3, candidacy: 1 };
 
 export function readNote(scene: Scene, note: Note): void {
   if (note.reason === 'answer') readAnswer(scene, note);
@@ -51,7 +51,7 @@ function readRaftNote(scene: Scene, member: Member, note: RaftNote): void {
       if (note.because.startsWith('voted')) noteRefusal(scene, note.to, name, 'voted');
       return;
     case 'lead':
-      if (note.to !== null && note.to !== name && story.traffic === null) {
+      if (note.to === scene.situation.leader?.name && note.to !== name && story.traffic === null) {
         const sentence = sentences.rejoins(name, note.to, member.term);
         announce(scene, { kind: 'rejoined', sentence, members: [name] }, 'entries');
       }

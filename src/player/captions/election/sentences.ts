@@ -108,8 +108,8 @@ export const sentences = {
     ko: `${name} 머신이 부팅 중이에요. kubelet이 아직 etcd를 시작하지 않았어요.`,
   }),
   silence: () => ({
-    en: 'No leader sends heartbeats, so the timers run down. Each has a random length.',
-    ko: '하트비트를 보내는 리더가 없어 타이머가 줄어요. 타이머 길이는 멤버마다 무작위예요.',
+    en: 'No more heartbeats come, so the timers run down. Each has a random length.',
+    ko: '하트비트가 오지 않아 타이머가 줄어요. 타이머 길이는 멤버마다 무작위예요.',
   }),
   unheard: (name: string, leader: string) => ({
     en: `${name} has lost its wire to the leader, ${leader}. Without heartbeats, a timer runs down.`,

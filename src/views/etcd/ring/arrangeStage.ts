@@ -51,8 +51,8 @@ function getSizes({ width, height }: Area, count: number, isProjector: boolean) 
     hasLowerCaptionsBeside: !isUpright || (count === 5 && width > 38 * fontSize),
     margin: Math.min(fontSize, width / 55, height / 30),
     /** From a member's center to a caption beside it, which clears the handles. */
-    offset: reach + 0.9 * fontSize,
-    captionWidth: Math.min((isUpright ? 9.4 : 11) * fontSize, (isUpright ? 0.3 : 0.23) * width),
+    offset: reach + fontSize,
+    captionWidth: Math.min((isUpright ? 9.4 : 10.2) * fontSize, (isUpright ? 0.3 : 0.23) * width),
     pitch: CAPTION_LINE_HEIGHT * fontSize,
   };
 }
@@ -61,7 +61,9 @@ function getSizes({ width, height }: Area, count: number, isProjector: boolean) 
 function getRingArea({ width, height }: Area, sizes: Sizes): Area {
   const { isUpright, hasLowerCaptionsBeside, margin, reach, offset, fontSize, pitch } = sizes;
   const stack = (height > 27 * fontSize ? 3 : 2) * pitch + 0.4 * fontSize;
-  const top = margin + reach + (isUpright ? stack : 0.3 * fontSize);
+  // In the narrowest layout, the controls in the upper corners push the ring down.
+  const headroom = (hasLowerCaptionsBeside ? 0.3 : 1.2) * fontSize;
+  const top = margin + headroom + reach + (isUpright ? stack : 0);
   const bottom = margin + reach + (hasLowerCaptionsBeside ? 0 : stack);
   const besideCaption = width / 2 - margin - offset - sizes.captionWidth;
   let halfWidth = isUpright ? width / 2 - margin - offset : besideCaption;

@@ -130,7 +130,8 @@ function describeActivity(context: RingContext, member: MemberView): Activity {
   if (remark) return { text: texts.remarks[remark], tone: 'fail' };
   if (role === 'candidate' || role === 'precandidate') {
     const voters = world.members.filter(({ membership }) => membership === 'voter');
-    const votes = member.ballots.filter(({ granted }) => granted).length;
+    // It has voted for itself, though that ballot appears only once it is on disk.
+    const votes = 1 + member.ballots.filter(({ from, granted }) => granted && from !== name).length;
     const text = texts.activity.votes(votes, getQuorumSize(voters.length));
     return { text, tone: reachesQuorum(world, name) ? 'etcd' : 'fail' };
   }

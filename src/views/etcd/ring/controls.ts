@@ -14,7 +14,7 @@ import { getLeaders, isCutOff, type RaftWorld } from '../raftWorld';
 import { describeLatest } from './clients';
 import type { RingContext } from './ringContext';
 
-export const VIEWER_ID = `client/${VIEWER_CLIENT}`;
+const VIEWER_ID = `client/${VIEWER_CLIENT}`;
 /** The key of the button that puts a handle on every wire. */
 export const WIRES_HANDLE = 'wires';
 /** The default of etcdctl's --command-timeout. */
@@ -86,7 +86,7 @@ export function* listWireButtons(
     const bottom = bounds.height - margin - size.height;
     const places = [
       { x: margin, y: bottom },
-      { x: bounds.width - margin - size.width, y: margin + 4 * fontSize },
+      { x: bounds.width - margin - size.width, y: margin + 3.7 * fontSize },
       { x: (bounds.width - size.width) / 2, y: bottom },
     ];
     for (const at of places) yield createButtonHandle(item, { ...at, ...size }, fontSize);
@@ -102,12 +102,15 @@ export function* listViewerTerminals(context: RingContext, button: Area): Genera
   const { lines, description } = describeLatest(context, client, 0, true);
   const label = [client.name, ...description].join(', ');
   const name = `${context.differingIds?.has(client.id) ? '≠ ' : ''}${operation.label}`;
-  const item = { id: client.id, name, output: lines.slice(1), label };
+  const waited = context.texts.seconds(((context.now - operation.sentAt) / SECOND).toFixed(1));
+  const output =
+    operation.outcome === 'waiting' ? [`→ ${operation.member} ${waited}`] : lines.slice(1);
+  const item = { id: client.id, name, output, label };
   const needed = Math.max(
     ...[`$ ${name}`, ...item.output].map((line) => measureText(line, fontSize, 'mono')),
   );
   const least = 8.8 * fontSize;
-  const height = 3.5 * fontSize;
+  const height = 3.6 * fontSize;
   const gap = 0.3 * fontSize;
   for (const width of [Math.max(least, Math.min(16 * fontSize, needed + 2 * fontSize)), least]) {
     const below = area(button.x, button.y + button.height + gap, width, height);

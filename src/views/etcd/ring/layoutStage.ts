@@ -4,7 +4,6 @@ import { cross, least, range } from 'd3-array';
 import { type Area, area, areasOverlap, containsArea, getCenter } from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
-import { createLinkMark } from '../../../viz/kit/link';
 import { createLogEntryMark } from '../../../viz/kit/member';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { buildArcPath } from '../../../viz/svg';
@@ -18,7 +17,6 @@ import {
   listViewerTerminals,
   listWireButtons,
   listWriteButtons,
-  VIEWER_ID,
 } from './controls';
 import { layoutHostHandles, layoutWireHandles } from './hostHandles';
 import { layoutHeartbeatBars, layoutLinks } from './links';
@@ -51,10 +49,10 @@ export function layoutStage(input: StageInput) {
     hosts: members,
     network: world.network,
     texts: texts.handles,
-    fontSize: Math.min(fontSize, reach / 2.2),
+    fontSize: Math.min(fontSize, reach / 2.5),
   };
   const handles = members.flatMap((member) =>
-    layoutHostHandles(ring, member, { x: 0.76 * reach, y: 0.72 * reach }),
+    layoutHostHandles(ring, member, { x: 0.86 * reach, y: 0.74 * reach }),
   );
   const space = createFreeSpace(bounds, [...discs, ...captionAreas, ...handles]);
 
@@ -75,14 +73,15 @@ export function layoutStage(input: StageInput) {
   const borderMarks = layoutBorders(borders, texts.partition, fontSize);
   const borderName = space.placeFirst(borderMarks.slice(1));
   space.taken.push(
-    centerArea(center, 1.1 * axes.x, axes.y),
+    centerArea(center, axes.x, axes.y),
+    centerArea(center, 0.4 * axes.x, 1.5 * axes.y),
     ...members.flatMap((member, i) => sampleLine(member, members.at(i - 1) ?? member)),
   );
   const counts = listSides(context).flatMap((side) => layoutCount(context, side, borders, space));
   const isRoomy = bounds.width > 40 * fontSize && bounds.height > 22 * fontSize;
   const notes = [
-    ...(isRoomy && hasWires ? space.placeFirst([createHint(context)]) : []),
-    ...(isRoomy ? space.placeAll(layoutLegend(context)) : []),
+    ...(isRoomy && hasWires && borders.length === 0 ? space.placeFirst([createHint(context)]) : []),
+    ...(isRoomy ? placeLegend(context, space) : []),
   ];
   const clients = layoutClients(
     {
@@ -104,7 +103,6 @@ export function layoutStage(input: StageInput) {
     ...(input.collapsesHeartbeats ? layoutHeartbeatBars(context) : []),
     ...layoutLinks(members, world.network, fontSize, texts.link),
     ...borderMarks.slice(0, 1),
-    ...viewer.flatMap((terminal) => layoutViewerLink(context, terminal)),
     ...clients.links,
     ...messages.trails,
     ...assignLayer('members', [
@@ -140,19 +138,6 @@ function createFreeSpace(bounds: Area, taken: Area[]) {
     return [];
   }
   return { taken, isFree, placeAll, placeFirst };
-}
-
-/** A partition divides only the members, so the wire of a waiting request runs over its border. */
-function layoutViewerLink({ world, members }: RingContext, terminal: Area): Mark[] {
-  const operation = world.clients.find(({ id }) => id === VIEWER_ID)?.operations.at(-1);
-  const target = members.find(({ name }) => name === operation?.member);
-  if (!target || operation?.outcome !== 'waiting') return [];
-  return [
-    createLinkMark(
-      { id: `${VIEWER_ID} link`, route: [getCenter(terminal), target], tone: 'ink' },
-      8,
-    ),
-  ];
 }
 
 function createHint({ texts, bounds, center, fontSize }: RingContext): Mark {
@@ -219,7 +204,15 @@ function layoutCount(
   return [];
 }
 
-/** In the lower right corner. */
+/** In the lower right corner, or else at the right edge between two members. */
+function placeLegend(context: RingContext, space: FreeSpace): Mark[] {
+  const marks = layoutLegend(context);
+  const { height } = context.bounds;
+  const raise = (by: number) => marks.map((mark) => ({ ...mark, y: mark.y - by }));
+  const places = [marks, raise(0.22 * height)];
+  return space.placeAll(places.find((place) => place.every(space.isFree)) ?? []);
+}
+
 function layoutLegend({ bounds, fontSize, isProjector, texts }: RingContext): Mark[] {
   const size = isProjector ? fontSize : Math.min(14, fontSize);
   const x = bounds.width - 10.2 * size;

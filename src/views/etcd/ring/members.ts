@@ -88,9 +88,9 @@ function createTimerParts(context: RingContext, member: MemberView): MarkPart[] 
   const parts: MarkPart[] = [{ path: buildArc(1), fill: 'card', stroke: 'rule', strokeWidth }];
   if (context.subjects?.includes(member.id))
     parts.unshift({
-      path: buildArc(1, reach + strokeWidth),
+      path: buildArc(1, reach + strokeWidth / 2),
       stroke: 'tint',
-      strokeWidth: 3 * strokeWidth,
+      strokeWidth: 2 * strokeWidth,
     });
   const stepDownAt = show.has('details') ? findStepDown(context.world, member) : null;
   if (stepDownAt !== null)

@@ -197,7 +197,7 @@ export function layoutFlight(
           0.5,
           ((hasTrail && !context.reducedMotion ? 4 : 1.8) * fontSize) / getDistance(...route),
         );
-  const at = getRoutePosition(route, inset + progress * (1 - 2 * inset));
+  const at = getRoutePosition(route, Math.min(cutAt ?? 1, inset + progress * (1 - 2 * inset)));
   const tag = createMessageMark(
     { ...item, text, kind, tone: getTone(flight) },
     at,
@@ -290,6 +290,7 @@ function getAppendLabel(
     return texts.messages.leads;
   if (receiver?.status === 'stopped' || label === '') return '';
   if (label.startsWith('commit=')) return texts.messages.committed;
+  if (label.startsWith('empty ')) return texts.messages.store(label.slice('empty '.length));
   return texts.messages.store(shortenKey(label, fontSize, 7 * fontSize));
 }
 

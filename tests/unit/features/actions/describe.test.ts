@@ -64,6 +64,7 @@ describe('the description of an action', () => {
       'read x at e2, serializable',
       'etcdctl lease grant 5 at e1',
       'make e3 leader',
+      'set the election timeout to 2s (restart not simulated)',
       'let each disk write of e1 take 3s',
       'add learner e6',
       'remove e6',
