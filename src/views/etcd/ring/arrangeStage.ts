@@ -62,7 +62,7 @@ function getRingArea({ width, height }: Area, sizes: Sizes): Area {
   const { isUpright, hasLowerCaptionsBeside, margin, reach, offset, fontSize, pitch } = sizes;
   const stack = (height > 27 * fontSize ? 3 : 2) * pitch + 0.4 * fontSize;
   // In the narrowest layout, the controls in the upper corners push the ring down.
-  const headroom = (hasLowerCaptionsBeside ? 0.3 : 1.2) * fontSize;
+  const headroom = (hasLowerCaptionsBeside ? 0.3 : 1.4) * fontSize;
   const top = margin + headroom + reach + (isUpright ? stack : 0);
   const bottom = margin + reach + (hasLowerCaptionsBeside ? 0 : stack);
   const besideCaption = width / 2 - margin - offset - sizes.captionWidth;

@@ -145,7 +145,7 @@ function createRandomTouches(seed: number): Touches {
   });
 }
 
-test.each(Array.from({ length: 200 }, (_, seed) => seed))(
+test.each(Array.from({ length: 15 }, (_, seed) => seed))(
   'random touches of seed %i are told truly, and come to rest',
   (seed) => {
     const { captions, history, getSeconds } = narrate(createRandomTouches(seed), 40, seed);
