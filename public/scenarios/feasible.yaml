@@ -115,7 +115,7 @@ lesson:
         fields: [spec.nodeSelector, "spec.containers.*.resources", spec.affinity]
   - id: filtering
     stop: { moment: chosen }
-    show: [nodes, waiting, needs, asked]
+    show: [nodes, waiting, needs, asked, statechart]
     lasts: 3s
     clauses:
       - en: The first step is filtering.
@@ -145,7 +145,7 @@ lesson:
   - id: feasible-nodes
     stop: { moment: chosen, plus: 10us }
     answers: true
-    show: [nodes, waiting, needs, verdicts]
+    show: [nodes, waiting, needs, verdicts, statechart]
     lasts: 4500ms
     clauses:
       - en: "One failed filter rules a node out. For example, `kubectl cordon` has closed node-b1 to new pods."
@@ -155,7 +155,7 @@ lesson:
         when: { moment: chosen, plus: 10us }
   - id: scoring
     stop: { moment: bound }
-    show: [nodes, waiting, needs, verdicts, totals]
+    show: [nodes, waiting, needs, verdicts, totals, statechart]
     lasts: 2600ms
     clauses:
       - en: "The second step is scoring: the feasible node with the highest score wins."
@@ -205,7 +205,7 @@ lesson:
   - id: pending
     stop: { moment: told }
     answers: true
-    show: [nodes, waiting, needs, verdicts, message]
+    show: [nodes, waiting, needs, verdicts, message, statechart]
     clauses:
       - en: "The pod stays `Pending`."
         ko: "파드는 `Pending` 상태로 대기해요."

@@ -50,7 +50,7 @@ figure: ring
 lesson:
   - id: five-members
     stop: 0ms
-    show: [members]
+    show: [members, statechart]
     clauses:
       - en: The five members of this etcd cluster must agree on one order of writes. That is consensus.
         ko: etcd 멤버 5개는 쓰기 순서를 하나로 맞춰야 해요. 이것이 합의(consensus)예요.
@@ -58,7 +58,7 @@ lesson:
         ko: etcd가 쓰는 Raft 알고리즘은 리더 선출(leader election)로 시작해요.
   - id: election-timeout
     stop: 700ms
-    show: [members, timers]
+    show: [members, timers, statechart]
     wait: 2400ms
     clauses:
       - en: Every member starts as a follower and waits for a leader. Its timer counts down a random election timeout.
@@ -79,7 +79,7 @@ lesson:
   - id: candidate
     stop: { moment: heard, plus: 5ms }
     answers: true
-    show: [members, votes]
+    show: [members, votes, statechart]
     fly: [{ type: Vote }]
     facts: { id: { memberOf: asked } }
     clauses:
@@ -112,7 +112,7 @@ lesson:
             ko: 후보는 자기가 받은 표만 알아요. 그래서 절반을 넘겨야 해요.
   - id: majority
     stop: { moment: elected }
-    show: [members, votes, leader]
+    show: [members, votes, leader, statechart]
     fly: [{ type: VoteResp }]
     lasts: 2500ms
     facts: { id: { memberOf: elected } }
@@ -140,7 +140,7 @@ lesson:
         columns: [ID, STATUS, NAME, PEER ADDRS]
   - id: term
     stop: { moment: fifth, plus: 20ms }
-    show: [members, votes, terms]
+    show: [members, votes, terms, statechart]
     fly: [{ type: App }]
     clauses:
       - en: Each election starts a new term, with a higher number.
@@ -155,7 +155,7 @@ lesson:
   - id: heartbeats
     stop: { moment: third-beat, plus: 6ms }
     from: { moment: beat, plus: -20ms }
-    show: [members, terms, timers]
+    show: [members, terms, timers, statechart]
     fly: [{ type: Heartbeat }]
     facts: { id: { memberOf: elected } }
     clauses:

@@ -121,7 +121,7 @@ lesson:
   - id: pod-created
     stop: { moment: made }
     answers: true
-    show: [wanted, nodes, pods, controller]
+    show: [wanted, nodes, pods, controller, statechart]
     clauses:
       - en: The ReplicaSet controller found only two pods.
         ko: 레플리카셋 컨트롤러(controller)가 세어 보니 파드가 2개뿐이었어요.
@@ -180,7 +180,7 @@ lesson:
   - id: extra-pod-deleted
     stop: { moment: gone }
     answers: true
-    show: [wanted, nodes, pods, controller, labels, surplus]
+    show: [wanted, nodes, pods, controller, labels, surplus, statechart]
     clauses:
       - en: The ReplicaSet finds its pods with a label selector, so it counted four.
         ko: 레플리카셋은 레이블 셀렉터(label selector)로 파드를 찾으므로 4개로 집계했어요.

@@ -3,12 +3,14 @@
  * significant instants. Screen timing is computed separately.
  */
 
+import { findFigure } from '../scenario/figures';
 import type { FlightPattern, LessonStep, MomentRef, Scenario } from '../scenario/types';
 import type { QueryContext, QueryHandlers } from '../sim/cluster/contract';
 import { observeWorld, toPastMessageView } from '../sim/inspection/observer';
 import type { ViewObject } from '../sim/inspection/viewObject';
 import type { FlightView } from '../sim/network/types';
 import type { PlayerQueryContext } from './branchCache';
+import { loadStatechartHandlers } from './folded-charts/foldedQueries';
 import type { History } from './history';
 import { MAX_FLIGHT_MICROS, resolveFacts, resolveMoment } from './lessonResolver';
 import { diffViews } from './patch';
@@ -234,9 +236,15 @@ export function buildScenePoints(
   });
 }
 
-/** The charts are no component's, and their code is loaded only for a lesson that draws them. */
-export async function loadFigureHandlers({ figure }: Scenario): Promise<readonly QueryHandlers[]> {
-  return figure === 'charts' ? [(await import('./charts/chartQueries')).figureHandlers] : [];
+/** Charts and statecharts are no component's, and are loaded only for a lesson that draws them. */
+export async function loadFigureHandlers({
+  figure,
+  lesson,
+}: Scenario): Promise<readonly QueryHandlers[]> {
+  if (figure === 'charts') return [(await import('./charts/chartQueries')).figureHandlers];
+  const machine = findFigure(figure ?? '')?.statechart;
+  const isShown = lesson.some(({ scene }) => scene?.show.includes('statechart'));
+  return machine !== undefined && isShown ? [await loadStatechartHandlers(machine)] : [];
 }
 
 /** Returns a function that builds a figure's extra view objects. */

@@ -2,6 +2,7 @@
 
 import { FLAG_NAMES } from '../sim/apiserver/flagNames';
 import { CHART_NAMES } from '../sim/inspection/chartNames';
+import type { FoldedChartId } from '../sim/inspection/foldedChart';
 
 /**
  * A drawing used by lessons. It is the panel's drawing with fewer layers: Explore shows them all, a
@@ -23,6 +24,8 @@ export interface Figure<Name extends string = string, Layer extends string = str
   readonly fillsStage?: boolean;
   /** The figure animates between the moments of a scene, and playback allows time for that. */
   readonly isAnimated?: boolean;
+  /** What the layer `statechart` puts beside the figure. */
+  readonly statechart?: FoldedChartId;
 }
 
 const CHART_LAYERS = [
@@ -70,7 +73,9 @@ export const FIGURES = [
       'preVote',
       'ownTermCommit',
       'persistBeforeAnswer',
+      'statechart',
     ],
+    statechart: 'raft',
     defaultLayers: ['members', 'leader', 'clients', 'values'],
     choicesPlacement: 'beside',
     fillsStage: true,
@@ -155,7 +160,8 @@ export const FIGURES = [
   /** Figure of desired pods, actual pods and their nodes. */
   defineFigure({
     name: 'replicas',
-    layers: ['wanted', 'nodes', 'pods', 'controller', 'labels', 'surplus'],
+    layers: ['wanted', 'nodes', 'pods', 'controller', 'labels', 'surplus', 'statechart'],
+    statechart: 'replicaSet',
     defaultLayers: ['wanted', 'nodes', 'pods'],
     choicesPlacement: 'below',
     fillsStage: true,
@@ -296,7 +302,9 @@ export const FIGURES = [
       'memory',
       'schedulers',
       'events',
+      'statechart',
     ],
+    statechart: 'scheduling',
     defaultLayers: ['nodes', 'waiting', 'pods'],
     choicesPlacement: 'below',
     isAnimated: true,

@@ -410,6 +410,8 @@ test('"In a real cluster" waits for the answer, and its command runs in the term
   await expect(panel).not.toContainText('From step 1');
   await expect(panel).not.toContainText('Pending');
   await expect(panel).toContainText('Pending');
+  // The statechart has the column in this step.
+  await panel.getByText('In a real cluster').click();
   await panel.getByRole('button', { name: 'Run in the terminal' }).first().click();
   await expect(page.locator('[data-console]')).toContainText(/--wait=false.*pod "web-\w+" deleted/);
 });

@@ -31,6 +31,7 @@ import { LessonHandles } from './LessonHandles';
 import { Locator, useStepComponent } from './Locator';
 import { LessonContext, type LessonContextValue, useLessonPlaybackState } from './lessonContext';
 import {
+  findStatechartArea,
   getFigureVariant,
   getSummaryStageHeight,
   hasRealBlocks,
@@ -51,6 +52,7 @@ const LessonCard = lazyComponent(() => import('./LessonCard'));
 const QuestionMarker = lazyComponent(() => import('./QuestionMarker'));
 // Loaded on first use.
 const RealCluster = lazyComponent(() => import('./RealCluster'));
+const LessonStatechart = lazyComponent(() => import('./LessonStatechart'));
 const Attempt = lazyComponent(() => import('./Attempt'));
 const LessonDial = lazyComponent(() => import('./LessonDial'));
 const LessonSummary = lazyComponent(() => import('./LessonSummary'));
@@ -224,7 +226,9 @@ function LessonStep({ next }: FrameProps) {
       ? getSummaryStageHeight(stepsLayout.current)
       : undefined;
   const currentStep = lesson[step];
-  const hasReal = currentStep !== undefined && (layout?.hasSidePanel || hasRealBlocks(currentStep));
+  const statechartArea = layout && findStatechartArea(layout, lesson, step);
+  const hasRealColumn = layout?.hasSidePanel && statechartArea === null;
+  const hasReal = currentStep !== undefined && (hasRealColumn || hasRealBlocks(currentStep));
   const labels = lessonTexts[lang];
   const hasScale = useOrreryState(({ run }) => !!run?.input.scenario.cluster.kube?.standsFor);
   // The charts have one of the users themselves.
@@ -254,6 +258,7 @@ function LessonStep({ next }: FrameProps) {
         {size !== null && layout !== null && (
           <LessonHandles>
             <LessonFigure size={layout.size} bounds={layout.bounds} />
+            {statechartArea && <LessonStatechart area={statechartArea} />}
             <AnswerOptions
               figureRef={stage}
               size={layout.size}
@@ -271,7 +276,7 @@ function LessonStep({ next }: FrameProps) {
               />
             )}
             <FigureNumbers />
-            {hasReal && !isTouched && <RealCluster step={step} isFolded={!layout.hasSidePanel} />}
+            {hasReal && !isTouched && <RealCluster step={step} isFolded={!hasRealColumn} />}
             {isEnd && !isPhone && !isTouched && (
               <LessonSummary nextLesson={next} fallback={EMPTY_SUMMARY} />
             )}

@@ -2,6 +2,7 @@ import type { FigureProps } from '../../hooks/viewProps';
 import { type Figure, findFigure } from '../../scenario/figures';
 import type { LayoutVariant, Size } from '../../scenario/panel';
 import type { LessonStep, Scenario } from '../../scenario/types';
+import type { Area } from '../../viz/geometry';
 
 export interface LessonLayout extends LessonAreas {
   /** The part of the stage that the figure and the options share. */
@@ -9,6 +10,13 @@ export interface LessonLayout extends LessonAreas {
   readonly choicesPlacement: Figure['choicesPlacement'];
   /** "In a real cluster" has a column beside the figure. Otherwise it is folded below it. */
   readonly hasSidePanel: boolean;
+  /** Absent if no step has the layer `statechart`. */
+  readonly statechart?: StatechartArea;
+}
+
+export interface StatechartArea extends Area {
+  /** Unless the statechart has a column of its own, it takes turns with what else is there. */
+  readonly placement: 'own-column' | 'side-panel' | 'for-options';
 }
 
 /**
@@ -17,8 +25,18 @@ export interface LessonLayout extends LessonAreas {
  */
 export function layoutLesson(
   stage: Size,
-  { figure, lesson }: Pick<Scenario, 'figure' | 'lesson'>,
+  scenario: Pick<Scenario, 'figure' | 'lesson'>,
   { isProjector = false, isPresenting = false } = {},
+): LessonLayout {
+  const layout = layoutFigure(stage, scenario, isProjector, isPresenting);
+  return scenario.lesson.some(showsStatechart) ? addStatechart(layout, stage, isProjector) : layout;
+}
+
+function layoutFigure(
+  stage: Size,
+  { figure, lesson }: Pick<Scenario, 'figure' | 'lesson'>,
+  isProjector: boolean,
+  isPresenting: boolean,
 ): LessonLayout {
   const { choicesPlacement = 'beside', fillsStage = false } = findFigure(figure ?? '') ?? {};
   const hasQuestions = lesson.some(({ ask }) => ask !== null);
@@ -36,6 +54,52 @@ export function layoutLesson(
     aside,
     choicesPlacement,
     hasSidePanel: false,
+  };
+}
+
+function showsStatechart(step: LessonStep | undefined): boolean {
+  return step?.scene?.show.includes('statechart') ?? false;
+}
+
+/** Returns where a step shows the statechart. On a phone, it gives way to a question's options. */
+export function findStatechartArea(
+  { statechart }: LessonLayout,
+  lesson: readonly LessonStep[],
+  step: number,
+): StatechartArea | null {
+  if (statechart === undefined || !showsStatechart(lesson[step])) return null;
+  const hasOptions = lesson[step]?.ask != null || lesson[step - 1]?.ask != null;
+  return statechart.placement === 'for-options' && hasOptions ? null : statechart;
+}
+
+/** `share` is of the stage's width; see lessonStatechart.css. The others are in pixels. */
+const STATECHART = { share: 0.28, margin: 12, foldedTitle: 32 };
+
+function addStatechart(layout: LessonLayout, stage: Size, isProjector: boolean): LessonLayout {
+  if (stage.width < PHONE.maxWidth)
+    return { ...layout, statechart: { ...layout.aside, placement: 'for-options' } };
+  const { share, margin, foldedTitle } = STATECHART;
+  const x = layout.hasSidePanel ? layout.size.width : Math.round(stage.width * (1 - share));
+  const placeAbove = (bottom: number): StatechartArea => ({
+    x,
+    y: margin,
+    width: stage.width - x - margin,
+    height: bottom - margin,
+    placement: layout.hasSidePanel ? 'side-panel' : 'own-column',
+  });
+  if (layout.hasSidePanel) return { ...layout, statechart: placeAbove(stage.height - foldedTitle) };
+  if (layout.choicesPlacement === 'beside' && stage.width >= DESKTOP.minWidth && !isProjector) {
+    const areas = layoutLessonAreas({ ...layout.size, width: x }, 'beside', true);
+    return { ...layout, ...areas, statechart: placeAbove(stage.height - margin) };
+  }
+  const { bounds, aside } = layoutLessonAreas(layout.size, 'below', true);
+  const gap = margin + (layout.choicesPlacement === 'beside' ? NUMBERS_BUTTON_WIDTH : 0);
+  return {
+    ...layout,
+    bounds: { ...bounds, width: x - bounds.x - gap },
+    aside,
+    choicesPlacement: 'below',
+    statechart: placeAbove(bounds.height),
   };
 }
 

@@ -50,6 +50,37 @@ function listTerms(id: string, digest: LessonDigest | undefined): string[] {
   ];
 }
 
+const STATECHART_PICTURES = [
+  { id: 'try-election', en: 'a Raft member', ko: 'Raft 멤버' },
+  { id: 'try-cluster', en: 'the ReplicaSet controller', ko: '레플리카셋 컨트롤러' },
+  { id: 'try-placement', en: 'the scheduler', ko: '스케줄러' },
+];
+const STATECHART_TERMS = [
+  'statechart',
+  'state machine',
+  'XState',
+  '상태 기계',
+  '상태 머신',
+  '상태도',
+  '스테이트차트',
+];
+
+/** Each opens the picture beside which a statechart runs. */
+export function getStatechartEntries(): PaletteEntry[] {
+  return STATECHART_PICTURES.map(({ id, en, ko }) => ({
+    id: `statechart/${id}`,
+    group: 'scenarios',
+    title: { en: `The state machine of ${en}`, ko: `${ko}의 상태 기계` },
+    detail: {
+      en: 'An XState statechart that runs beside its picture.',
+      ko: '그림 옆에서 실제로 동작하는 XState 상태도예요.',
+    },
+    keywords: STATECHART_TERMS.join(' '),
+    firstFor: STATECHART_TERMS,
+    run: ({ navigate }) => navigate(`/s/${id}`),
+  }));
+}
+
 /** Each term shows its definition and opens its lesson, if it has one. */
 export function getGlossaryEntries(catalog: readonly CatalogEntry[]): PaletteEntry[] {
   return GLOSSARY.map(({ name, definition, lesson, aliases = [] }) => ({

@@ -33,6 +33,7 @@ import {
   getLabEntries,
   getReviewEntries,
   getScenarioEntries,
+  getStatechartEntries,
 } from './courseEntries';
 import { listObjectEntries } from './objectEntries';
 import { inBothLanguages, type PaletteEntry, searchEntries } from './paletteEntry';
@@ -54,6 +55,7 @@ export function buildPaletteEntries(
     ...getAuthoringEntries(state),
     ...getBoardEntries(state, catalog),
     ...getFeaturedEntries(catalog),
+    ...getStatechartEntries(),
     ...getReviewEntries(catalog),
     ...getLabEntries(labs),
   ];

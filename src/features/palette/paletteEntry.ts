@@ -23,6 +23,8 @@ export interface PaletteEntry {
   readonly keywords?: string;
   /** The terms and commands that a lesson teaches. A query that is one of them ranks like a title. */
   readonly terms?: readonly string[];
+  /** The queries for which the entry comes before all others. */
+  readonly firstFor?: readonly string[];
   /** Keyboard shortcuts for the same command. */
   readonly shortcutKeys?: readonly string[];
   readonly run: (ctx: PaletteContext) => void;
@@ -76,6 +78,8 @@ export function searchEntries(
   const wordLists = spellings.map((spelling) => spelling.split(' ').map(normalize));
   return entries
     .map((entry, order) => {
+      if (entry.firstFor?.some((term) => termKeys.has(toTermKey(term))))
+        return { entry, order, score: TITLE_SCORE + 1 };
       const text = getSearchText(entry);
       const score = Math.max(...wordLists.map((words) => scoreText(text, words)));
       const term = entry.terms?.[text.termKeys.findIndex((key) => termKeys.has(key))];

@@ -24,10 +24,13 @@ const WholeMachine = lazyComponent(() => import('./WholeMachine'));
 interface FoldedChartProps extends Omit<MachineInput, 'lang'> {
   /** Goes to when an edge last fired. Resolves to null if it has not. */
   readonly onChooseEdge: (edgeId: string) => Promise<Firing | null>;
+  /** A lesson asks a question, which any explanation could answer. */
+  readonly isAsking?: boolean;
   readonly onOpenWhole?: () => void;
 }
 
 interface Choice {
+  readonly runId: number;
   readonly entity: string;
   /** Undefined for a state, and until the worker has answered. */
   readonly firing?: Firing | null;
@@ -38,11 +41,13 @@ export function FoldedChart({
   onOpenWhole,
   ...input
 }: FoldedChartProps): ReactElement {
-  const { view, size, variant, hidesConditions } = input;
+  const { view, size, variant, hidesConditions, isAsking } = input;
   const lang = useOrreryState((state) => state.view.lang);
   const isStill = useOrreryState((state) => state.view.reducedMotion);
   const texts = foldedTexts[lang];
-  const [choice, setChoice] = useState<Choice | null>(null);
+  const runId = useOrreryState((state) => state.runId);
+  const [lastChoice, setChoice] = useState<Choice | null>(null);
+  const choice = lastChoice?.runId === runId ? lastChoice : null;
   const [isWholeOpen, setWholeOpen] = useState(false);
   const occupancy = JSON.stringify(readOccupancy(view, input.objects, input.subject));
   // biome-ignore lint/correctness/useExhaustiveDependencies: the objects change with every frame, and `occupancy` is all that the layout reads from them.
@@ -52,19 +57,18 @@ export function FoldedChart({
   );
 
   async function choose(entity: string | null): Promise<void> {
-    // Any explanation could answer the lesson's question.
-    if (entity === null || hidesConditions) return;
+    if (entity === null || isAsking) return;
     if (entity === WHOLE_MACHINE) {
       onOpenWhole?.();
       return setWholeOpen(true);
     }
     if (entity === choice?.entity) return setChoice(null);
-    setChoice({ entity });
+    setChoice({ runId, entity });
     const [kind, edgeId = ''] = entity.split('/');
     if (kind !== 'transition') return;
     try {
       const firing = await onChooseEdge(edgeId);
-      setChoice((current) => (current?.entity === entity ? { entity, firing } : current));
+      setChoice((current) => (current?.entity === entity ? { ...current, firing } : current));
     } catch (error) {
       if (!isCanceled(toError(error))) logError(error);
     }
@@ -76,7 +80,7 @@ export function FoldedChart({
     return texts.firedAt(formatRunTime(firing.at), who, describeReason(firing, texts));
   }
 
-  const chosen = drawing.marks.find(({ key }) => key === choice?.entity && !hidesConditions);
+  const chosen = drawing.marks.find(({ key }) => key === choice?.entity && !isAsking);
   const isChosenLow = chosen !== undefined && chosen.y > 0.4 * size.height;
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the note closes when the focus leaves the marks inside

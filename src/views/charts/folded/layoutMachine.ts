@@ -116,12 +116,14 @@ function describeEdge(edge: FoldedEdge, occupancy: Occupancy, input: MachineInpu
   const firing = path.findLast((candidate) => getEdgeId(candidate) === id);
   if (firing === undefined) return { ...edge, label, text: condition, status: 'idle' };
   const reason = describeReason(firing, texts);
-  // What matters about a finished reconcile is what it decided.
-  const isFinished = path.at(-1)?.reason === 'reconciled';
-  const isLit = isFinished ? firing.source === 'compare' : firing === path.at(-1);
-  if (!isLit) return { ...edge, label, text: reason, status: 'taken' };
+  // A finished reconcile is the controller's rest. Only what it decided is still worth reading.
+  if (path.at(-1)?.reason === 'reconciled')
+    return firing.source === 'compare'
+      ? { ...edge, label, text: reason, status: 'taken', isKey: true }
+      : { ...edge, label, text: condition, status: 'idle' };
+  if (firing !== path.at(-1)) return { ...edge, label, text: reason, status: 'taken' };
   const text = input.view.machine === 'raft' ? `${firing.subject}: ${reason}` : reason;
-  return { ...edge, label, text, status: 'lit' };
+  return { ...edge, label, text, status: 'lit', isKey: true };
 }
 
 function createTitleMark(titles: readonly string[], label: string, box: Area, size: number): Mark {

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import {
+  findStatechartArea,
   getSummaryStageHeight,
   layoutLesson,
   layoutSummary,
 } from '../../../../src/features/lesson/lessonLayout';
 import type { LessonStep } from '../../../../src/scenario/types';
+import { areasOverlap } from '../../../../src/viz/geometry';
 
 const DESKTOP = { width: 1_366, height: 528 };
 const PHONE = { width: 390, height: 556 };
@@ -53,4 +55,20 @@ test('the summary leaves the figure in place beside a side panel and on a phone'
   expect(layoutSummary(DESKTOP, desktop).bounds).toEqual(desktop.bounds);
   const stage = { ...PHONE, height: getSummaryStageHeight(phone) };
   expect(layoutSummary(stage, phone).bounds).toEqual(phone.bounds);
+});
+
+test('the statechart covers neither the figure nor the options of a step', () => {
+  for (const figure of ['ring', 'replicas'] as const)
+    for (const steps of ['.?..', 'Y?YY'])
+      for (const stage of [DESKTOP, { width: 844, height: 400 }, PHONE]) {
+        const lesson = createLesson(steps).lesson.map((step) => ({
+          ...step,
+          scene: { show: ['statechart'] } as never,
+        }));
+        const layout = layoutLesson(stage, { figure, lesson });
+        const areas = lesson.map((_, step) => findStatechartArea(layout, lesson, step));
+        expect(areasOverlap(areas[3] ?? expect.fail(), layout.bounds)).toBe(false);
+        for (const area of areas.slice(1, 3))
+          expect(area && areasOverlap(area, layout.aside)).toBe(stage === PHONE ? null : false);
+      }
 });

@@ -54,6 +54,14 @@ async function openPalette(hash: string) {
 
 const ids = (entries: readonly PaletteEntry[]) => entries.map(({ id }) => id);
 
+const STATECHART_IDS = ['election', 'cluster', 'placement'].map((name) => `statechart/try-${name}`);
+
+it('leads first to the running statecharts, by any of their names', async () => {
+  const { find } = await openPalette('#/s/minority-leader?t=2.9s');
+  for (const query of ['statechart', 'state machine', 'xstate', '상태 기계', '상태 머신', '상태도'])
+    expect(ids(find(query)).slice(0, 3), query).toEqual(STATECHART_IDS);
+});
+
 describe('the palette in Explore', () => {
   it('lists entities, actions, steps, commands, rates, themes, languages and the other scenarios', async () => {
     const { entries } = await openPalette('#/s/minority-leader?t=2.9s');
@@ -220,6 +228,7 @@ describe('the palette on the home page', () => {
       'write-lesson',
       'find-run',
       'classroom-file',
+      ...STATECHART_IDS,
       'review/etcd',
       'course',
       'levels',

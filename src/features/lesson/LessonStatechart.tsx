@@ -1,0 +1,66 @@
+/** The statechart beside a lesson's figure. Its path comes with the scene, so the two keep step. */
+
+import './lessonStatechart.css';
+import type { ReactElement } from 'react';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import type { LessonStep } from '../../scenario/types';
+import { cutPath, type Firing, type FoldedChartView } from '../../sim/inspection/foldedChart';
+import { FoldedChart } from '../../views/charts/folded/FoldedChart';
+import { useLessonContext, useLessonPlaybackState } from './lessonContext';
+import type { StatechartArea } from './lessonLayout';
+
+export default function LessonStatechart({
+  area,
+}: {
+  readonly area: StatechartArea;
+}): ReactElement {
+  const { store, session } = useOrrery();
+  const { lessonPlayback, lessonNavigation } = useLessonContext();
+  const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson) ?? [];
+  const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
+  const step = useLessonPlaybackState((playback) => playback.step);
+  const frame = useLessonPlaybackState((playback) => playback.sceneFrame);
+  const view = frame?.objects.get('statechart');
+
+  /** Plays the step that shows the firing, if there is one. */
+  async function goToLastFiring(
+    { machine }: FoldedChartView,
+    edgeId: string,
+  ): Promise<Firing | null> {
+    const eventCount = frame?.eventCount;
+    const firing = await session.query('lastFiring', { machine, edgeId, eventCount });
+    const { run, view: settings } = store.getState();
+    if (firing === null || run === null || settings.isLed) return firing;
+    const target = run.lesson.steps.findIndex(({ at }) => at !== null && at >= firing.at);
+    if (target === step) lessonPlayback.replay();
+    else if (target >= 0 && target < step) lessonNavigation.goTo(target);
+    return firing;
+  }
+
+  const { x, y, width, height, placement } = area;
+  return (
+    <div className={`lesson-statechart ${placement}`} style={{ left: x, top: y, width, height }}>
+      {frame !== null && view?.kind === 'foldedChart' && (
+        <FoldedChart
+          view={{ ...view, path: cutPath(view.path, getLastShownState(lesson[step])) }}
+          objects={frame.objects}
+          size={{ width, height }}
+          variant={isProjector ? 'projector' : 'study'}
+          hidesConditions={lesson.slice(step).some(({ ask }) => ask !== null)}
+          isAsking={lesson[step]?.ask != null}
+          onChooseEdge={(edgeId) => goToLastFiring(view, edgeId)}
+          onOpenWhole={() => {
+            lessonPlayback.pause();
+            session.pauseAndSeek({ at: frame.at, eventCount: frame.eventCount });
+          }}
+        />
+      )}
+    </div>
+  );
+}
+
+/** The placement figure tells one attempt in several steps. It filters until it shows the result. */
+function getLastShownState(step: LessonStep | undefined): string | undefined {
+  const showsResult = step?.scene?.show.some((layer) => layer === 'totals' || layer === 'message');
+  return showsResult ? undefined : 'filter';
+}

@@ -1,0 +1,201 @@
+import { describe, expect, test } from 'vitest';
+import type { Caption } from '../../../src/player/captions/types';
+import { queryFoldedChart, queryLastFiring } from '../../../src/player/folded-charts/foldedQueries';
+import type { History } from '../../../src/player/history';
+import {
+  type FoldedChartId,
+  type FoldedChartRequest,
+  getEdgeId,
+} from '../../../src/sim/inspection/foldedChart';
+import { observeWorld } from '../../../src/sim/inspection/observer';
+import { findStatechart } from '../../../src/sim/inspection/statecharts';
+import { getChartShape } from '../../../src/sim/kernel/chartShape';
+import { getPodPasses } from '../../../src/sim/scheduler/podPasses';
+import { followCaption, followFiring } from '../../../src/views/charts/folded/chartRequest';
+import { foldedTexts } from '../../../src/views/charts/folded/foldedTexts';
+import { describeReason, layoutMachine } from '../../../src/views/charts/folded/layoutMachine';
+import { readOccupancy } from '../../../src/views/charts/folded/occupancy';
+import { areasOverlap, containsArea } from '../../../src/viz/geometry';
+import { measureText } from '../../../src/viz/text';
+import { runTouches } from '../../support/captions';
+
+const RUNS: Readonly<Record<FoldedChartId, History>> = {
+  raft: runTouches(
+    'try-election',
+    [
+      [3, { do: 'isolate', target: 'e3' }],
+      [7, { do: 'crash', target: 'e1' }],
+    ],
+    8,
+  ),
+  replicaSet: runTouches('replicas-heal', [], 20),
+  scheduling: runTouches('feasible', [], 15),
+};
+const MACHINES = ['raft', 'replicaSet', 'scheduling'] as const;
+
+function getMoment(history: History, eventCount = history.length) {
+  const at = history.event(eventCount - 1)?.at ?? 0;
+  return { history, eventCount, at, world: history.worldAt(eventCount) };
+}
+
+async function show(request: FoldedChartRequest, history = RUNS[request.machine]) {
+  const moment = getMoment(history, request.eventCount);
+  const view = await queryFoldedChart(moment, request);
+  const objects = observeWorld(
+    moment.world,
+    moment.at,
+    (id) => history.event(id),
+    history.runContext,
+  );
+  const { tokens, path } = readOccupancy(view, objects);
+  return {
+    view,
+    objects,
+    tokens: tokens.map(({ name, state }) => `${name} ${state}`),
+    reasons: path.map((firing) => describeReason(firing, foldedTexts.en).replaceAll('\u00a0', ' ')),
+  };
+}
+
+function findLast(machine: FoldedChartId, edgeId: string, eventCount?: number) {
+  return queryLastFiring(getMoment(RUNS[machine]), { machine, edgeId, eventCount });
+}
+
+async function showLast(machine: FoldedChartId, edgeId: string) {
+  const firing = (await findLast(machine, edgeId)) ?? expect.fail(`${edgeId} has not fired`);
+  return { firing, ...(await show({ machine, ...followFiring(firing) })) };
+}
+
+describe.each(MACHINES)('the folded %s statechart', (machine) => {
+  test('accounts for every state and transition of its definition, and has words for them', async () => {
+    const { states, edges } = (await show({ machine })).view;
+    const whole = getChartShape((findStatechart(machine) ?? expect.fail()).definition);
+    const paths = whole.states.map(({ path }) => path);
+    expect(states.flatMap(({ members }) => members).sort()).toEqual(paths.toSorted());
+    const fold = (path: string) => states.find(({ members }) => members.includes(path))?.name;
+    const expected = new Set(machine === 'replicaSet' ? ['wait>compare'] : []);
+    for (const { source, target } of whole.transitions)
+      for (const from of source === '' ? paths : [source])
+        if (fold(from) !== fold(target)) expected.add(`${fold(from)}>${fold(target)}`);
+    expect(new Set(edges.map(getEdgeId))).toEqual(expected);
+    for (const texts of Object.values(foldedTexts)) {
+      for (const { name } of states) expect(texts.states).toHaveProperty([name]);
+      for (const id of expected) expect(texts.edges).toHaveProperty([id]);
+    }
+  });
+
+  test.each([
+    [350, 500, 'study', 14],
+    [340, 370, 'study', 14],
+    [280, 460, 'study', 14],
+    [374, 300, 'article', 12],
+    [220, 230, 'study', 12],
+    [270, 540, 'projector', 18],
+  ] as const)('fits %i×%i at each firing', async (width, height, variant, minFontSize) => {
+    const size = { width, height };
+    for (const id of (await show({ machine })).view.edges.map(getEdgeId)) {
+      if ((await findLast(machine, id)) === null) continue;
+      const { view, objects } = await showLast(machine, id);
+      for (const lang of ['en', 'ko'] as const) {
+        const { marks } = layoutMachine({ view, objects, size, variant, lang });
+        const listMarks = (keys: RegExp) => marks.filter(({ key }) => keys.test(key));
+        expect(listMarks(/^transition/)).toHaveLength(view.edges.length);
+        expect(listMarks(/^statechart/)[0]?.texts).toHaveLength(1);
+        if (id !== 'status>wait')
+          expect(listMarks(/^reason/).find(({ state }) => state === 'lit')?.key).toBe(
+            `reason/${id}`,
+          );
+        const boxes = listMarks(/^(state|reason)/);
+        for (const box of boxes)
+          expect(boxes.filter((other) => areasOverlap(box, other))).toEqual([box]);
+        for (const mark of marks) {
+          expect(containsArea({ x: 0, y: 0, ...size }, mark), mark.key).toBe(true);
+          for (const { text, size: fontSize, className } of mark.texts ?? []) {
+            expect(text).not.toMatch(/…|undefined/);
+            expect(fontSize).toBeGreaterThanOrEqual(minFontSize);
+            expect(measureText(text, fontSize, className), text).toBeLessThanOrEqual(mark.width);
+          }
+        }
+      }
+    }
+  });
+});
+
+test('a member moves with the votes of the run, and a stopped one is off', async () => {
+  const { reasons, firing } = await showLast('raft', 'candidate>leader');
+  expect(reasons).toEqual(['its timer ran out', '3 of 5 would vote', '3 of 5 voted for it']);
+  const before = await show({ machine: 'raft', eventCount: firing.eventCount - 1 });
+  expect(before.tokens).toContain(`${firing.subject} candidate`);
+  expect(before.view.path).not.toContainEqual(firing);
+  expect((await showLast('raft', 'leader>follower')).reasons.at(-1)).toBe('reaches only 1 of 5');
+  expect((await show({ machine: 'raft' })).tokens).toContain('e1 off');
+  expect(await findLast('raft', 'follower>candidate')).toBeNull();
+});
+
+test('the way of a leader that was switched off is no longer lit', async () => {
+  const history = runTouches('try-election', [[3, { do: 'crash', target: 'e3' }]], 4);
+  const eventCount = history.getEventCountAt(3_100_000);
+  expect((await show({ machine: 'raft', subject: 'e3', eventCount }, history)).reasons).toEqual([]);
+});
+
+test('the controller gives the cause and the counts, in the event that decided', async () => {
+  const { reasons, tokens, firing } = await showLast('replicaSet', 'compare>create');
+  expect(reasons).toEqual(['a pod was deleted', 'wants 3, has 2']);
+  expect(tokens).toEqual(['web create']);
+  const notes = RUNS.replicaSet.event(firing.eventCount - 1)?.notes ?? [];
+  expect(notes.map(({ reason }) => reason)).toContain('tooFewReplicas');
+  const earlier = await findLast('replicaSet', 'compare>create', firing.eventCount - 1);
+  expect(earlier?.values).toEqual(['3', '0']);
+  expect((await showLast('replicaSet', 'delete>status')).reasons).toEqual([
+    'a pod was added',
+    'wants 3, has 4',
+    '1 of 1 done',
+  ]);
+  expect((await show({ machine: 'replicaSet' })).tokens).toEqual(['web wait']);
+});
+
+test('captions lead a pod along its recorded path', async () => {
+  const { at, eventCount, subject } = (await showLast('scheduling', 'score>bind')).firing;
+  const reasons = ['its turn came', '3 of 9 nodes fit', 'node-c2 wins'];
+  for (const [index, kind] of ['queue', 'filter', 'score', 'bind'].entries()) {
+    const caption: Caption = {
+      at,
+      eventCount,
+      kind,
+      details: { pod: subject },
+      holdSeconds: 1,
+      speed: 1,
+    };
+    const { view, objects } = await show({
+      machine: 'scheduling',
+      ...followCaption('scheduling', caption),
+    });
+    const { tokens, path } = readOccupancy(view, objects, subject);
+    expect(tokens).toMatchObject([{ name: 'checkout', state: kind }]);
+    expect(path).toHaveLength(index);
+    expect(followCaption('replicaSet', caption)).toBeNull();
+  }
+  expect((await show({ machine: 'scheduling', eventCount })).reasons).toEqual(reasons);
+});
+
+test('a pod that fits nowhere returns to the queue', async () => {
+  const { tokens, reasons } = await showLast('scheduling', 'preempt>queue');
+  expect(tokens).toEqual(['train queue']);
+  expect(reasons.slice(1)).toEqual(['0 of 9 nodes fit', 'evicts no pod, waits']);
+});
+
+test('the paths read from the notes are those that the scheduler took', async () => {
+  const history = runTouches('preemption', [], 20);
+  const reasons: string[] = [];
+  for (const [subject, passes] of getPodPasses(history, history.length, 'scheduling'))
+    for (const { choices } of passes) {
+      const eventCount = (choices.at(-1)?.event ?? 0) + 1;
+      const { states, path } = (await show({ machine: 'scheduling', subject, eventCount }, history))
+        .view;
+      const entered = choices.map(
+        ({ taken }) => states.find(({ members }) => members.includes(taken?.target ?? ''))?.name,
+      );
+      expect(path.map(({ target }) => target)).toEqual([...new Set(entered)]);
+      reasons.push(...path.map(({ reason }) => reason));
+    }
+  expect(reasons).toContain('preempted');
+});
