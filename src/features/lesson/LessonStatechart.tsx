@@ -6,6 +6,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { LessonStep } from '../../scenario/types';
 import { cutPath, type Firing, type FoldedChartView } from '../../sim/inspection/foldedChart';
 import { FoldedChart } from '../../views/charts/folded/FoldedChart';
+import { RunningChart } from '../../views/charts/folded/RunningChart';
 import { useLessonContext, useLessonPlaybackState } from './lessonContext';
 import type { StatechartArea } from './lessonLayout';
 
@@ -17,9 +18,12 @@ export default function LessonStatechart({
   const { store, session } = useOrrery();
   const { lessonPlayback, lessonNavigation } = useLessonContext();
   const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson) ?? [];
-  const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
+  const variant = useOrreryState(({ view }) =>
+    view.theme === 'projector' ? 'projector' : 'study',
+  );
   const step = useLessonPlaybackState((playback) => playback.step);
   const frame = useLessonPlaybackState((playback) => playback.sceneFrame);
+  const isTouched = useLessonPlaybackState((playback) => playback.isTouched);
   const view = frame?.objects.get('statechart');
 
   /** Plays the step that shows the firing, if there is one. */
@@ -40,12 +44,20 @@ export default function LessonStatechart({
   const { x, y, width, height, placement } = area;
   return (
     <div className={`lesson-statechart ${placement}`} style={{ left: x, top: y, width, height }}>
-      {frame !== null && view?.kind === 'foldedChart' && (
+      {frame !== null && view?.kind === 'foldedChart' && isTouched && (
+        <RunningChart
+          machine={view.machine}
+          instant={frame}
+          size={{ width, height }}
+          variant={variant}
+        />
+      )}
+      {frame !== null && view?.kind === 'foldedChart' && !isTouched && (
         <FoldedChart
           view={{ ...view, path: cutPath(view.path, getLastShownState(lesson[step])) }}
           objects={frame.objects}
           size={{ width, height }}
-          variant={isProjector ? 'projector' : 'study'}
+          variant={variant}
           hidesConditions={lesson.slice(step).some(({ ask }) => ask !== null)}
           isAsking={lesson[step]?.ask != null}
           onChooseEdge={(edgeId) => goToLastFiring(view, edgeId)}
