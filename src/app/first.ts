@@ -19,26 +19,35 @@ const [, id] = /^#\/s\/([\w-]+)/.exec(window.location.hash) ?? [];
 const mayOpenFirstStep = id !== undefined && !/[?&](?!lang=|theme=)/.test(window.location.hash);
 /** These open with a prompt, and the first command needs the worker. */
 const opensTerminal = id === 'playground' || id === 'two-nodes';
-const isHome = /^(?:#\/?)?(?:\?|$)/.test(window.location.hash);
-const isHomeTab = HOME_PICTURES.some((picture) => picture === id);
+const isHome = () => /^(?:#\/?)?(?:\?|$)/.test(window.location.hash);
+const isHomeTab = (name: string) => HOME_PICTURES.some((picture) => picture === name);
 const startRunEarly =
-  isHome || (mayOpenFirstStep && !opensTerminal && !isHomeTab) ? null : prestartWorker();
+  isHome() || (mayOpenFirstStep && !opensTerminal && !isHomeTab(id)) ? null : prestartWorker();
 // Prefetch failures are ignored: the code that needs a resource requests it again and shows the
 // error.
 if (id === undefined) {
   void import('./main');
   if (/^#\/(?:x|live)\//.test(window.location.hash)) prefetch(import('./pageSession'));
-  if (isHome) {
-    prefetch(import('../features/home/Home'));
-    prefetch(bundledScenarios.entries());
-    prefetch(bundledScenarios.firstPicture());
-  }
+  if (isHome()) prefetch(prefetchHome());
 } else {
   // Evaluating the main bundle blocks this thread, so give the worker its run first.
   void prefetchScenario(id)
     // The page requests the scenario again, and shows a failure.
     .catch(() => undefined)
     .then(() => import('./main'));
+}
+
+/** The worker waits for the first picture's code, so that they do not compete. */
+async function prefetchHome(): Promise<void> {
+  await Promise.all([
+    import('../features/home/Home'),
+    bundledScenarios.entries(),
+    bundledScenarios.firstPicture(),
+  ]);
+  const scenario = await bundledScenarios.read(HOME_PICTURES[0]);
+  if (scenario === null || !isHome()) return;
+  prefetch(fetchHeadStart(scenario));
+  prestartWorker()({ scenario, seed: scenario.seed, actions: [] });
 }
 
 /** Starts computing the run, and prefetches its page and its figure or panels. */
@@ -60,7 +69,7 @@ async function prefetchScenario(id: string): Promise<void> {
     return;
   }
   prefetchPanels(scenario.panels);
-  if (isHomeTab) {
+  if (isHomeTab(id)) {
     prefetch(import('../features/home/Home'));
     prefetch(import('../features/home/LivePicture'));
     return;

@@ -28,7 +28,7 @@ import {
   INSTRUCTORS_PAGE,
   PENDING_PAGE,
 } from '../store/appLocation';
-import { getPageName } from '../store/homePictures';
+import { getHomePicture, getPageName } from '../store/homePictures';
 import { readProgress, writeProgress } from '../store/lessonProgress';
 import { logError } from '../store/logError';
 import { isPlaying } from '../store/playback';
@@ -174,7 +174,7 @@ async function prepareForOffline(): Promise<void> {
 async function waitForPicture(): Promise<void> {
   const deadline = performance.now() + STARTUP_GRACE_MS;
   const isPending = () =>
-    hasRun(store.getState().place.page) &&
+    (hasRun(store.getState().place.page) || getHomePicture(store.getState()) !== undefined) &&
     document.querySelector('#stage svg, #stage [data-panel] > *') === null;
   while (isPending() && performance.now() < deadline)
     await new Promise((resolve) => setTimeout(resolve, 100));

@@ -10,6 +10,7 @@ import { isSameJson } from '../sim/kernel/json';
 import { ActiveRun, BreakpointScanner, type RunPosition } from './activeRun';
 import { BackgroundWork } from './backgroundWork';
 import { BranchCache, type PlayerQueryContext } from './branchCache';
+import { loadNarrator } from './captions/narrators';
 import type { EventPacer } from './eventPacer';
 import { toEventView } from './eventView';
 import type { HeadStart } from './headStart';
@@ -168,6 +169,9 @@ export class InProcessPlayer implements Player {
    * reused.
    */
   async precompute(input: RunInput): Promise<void> {
+    const { tries, panels, cluster } = input.scenario;
+    // The first touch needs the narrator. Its query loads it again, and reports a failure.
+    if (tries && panels[0]) loadNarrator(panels[0], cluster).catch(() => undefined);
     const run = await this.startRun(input, {
       at: 'start',
       branch: 'A',

@@ -6,6 +6,7 @@ import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { showLinkNotice } from '../../store/actions/navigation';
 import type { HomePicture } from '../../store/homePictures';
+import { prefetchPanels } from '../../views/panelCache';
 import { FirstPicture } from './FirstPicture';
 
 const LivePicture = lazyComponent(() => import('./LivePicture'), { isPage: true });
@@ -26,6 +27,7 @@ export function HomeStage({ picture }: { readonly picture: HomePicture }) {
       if (place.page !== 'gallery' || phase === 'loading') return;
       // The notice's button opens the address again, and takes the notice away.
       if (hasFailed.current && place.notice !== null) return;
+      prefetchPanels(['cluster']);
       try {
         await Promise.all([address.openHomeRun(), import('./LivePicture')]);
       } catch {

@@ -3,6 +3,7 @@
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
+import { hasConsole } from '../../store/actionSelectors';
 import { isPlaying } from '../../store/playback';
 import { changeView } from '../../store/store';
 import { useCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
@@ -27,6 +28,7 @@ export function TriesTransport({ hasDock }: { readonly hasDock: boolean }) {
   const translate = useTranslate();
   const labels = timelineTexts[useOrreryState(({ view }) => view.lang)];
   const icon = useOrreryState(({ playback }) => (isPlaying(playback) ? 'pause' : 'play'));
+  const hasTerminal = useOrreryState(hasConsole) && hasDock;
   const isTouched = useOrreryState(({ run }) => (run?.input.actions.length ?? 0) > 0);
   // An action can be undone before the player has answered.
   const canUndo = useOrreryState(
@@ -61,7 +63,18 @@ export function TriesTransport({ hasDock }: { readonly hasDock: boolean }) {
           onPress={() => changeView(store, { shareOpen: true })}
         />
       )}
-      <div className="tries-command">{isTouched && <LatestCommand hasDock={hasDock} />}</div>
+      <div className="tries-command">
+        {isTouched && <LatestCommand hasDock={hasDock} />}
+        {!isTouched && hasTerminal && (
+          <button
+            type="button"
+            className="tries-prompt"
+            onClick={() => changeView(store, { dock: 'terminal', maximized: false })}
+          >
+            <code aria-hidden="true">$</code> {texts.openTerminal}
+          </button>
+        )}
+      </div>
     </section>
   );
 }
