@@ -165,6 +165,8 @@ export class History {
     }
     if (inherited === null) return;
     this.pages.inherit(inherited.pages, inherited.world);
+    // The cursor is about to go just past this world.
+    this.recentWorlds = [inherited.world];
     this.partitions = inherited.cuts;
     this.scannedEvents = inherited.world.eventCount;
   }

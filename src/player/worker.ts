@@ -171,6 +171,10 @@ async function prefetchModules(): Promise<void> {
     import('./changes'),
     import('./charts/chartQueries'),
     import('./command-steps/commandSteps'),
+    import('./captions/queryCaptions'),
+    import('./captions/narrators').then(({ NARRATORS }) =>
+      Promise.all(Object.values(NARRATORS).map((load) => load())),
+    ),
     import('./labChecklist'),
     import('./levelPlay'),
     import('../scenario/levels/roles').then(({ loadAllRoleObservers }) => loadAllRoleObservers()),

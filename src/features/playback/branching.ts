@@ -20,7 +20,7 @@ import {
   switchToBranch,
   undoBranchEdit,
 } from '../../store/branches';
-import { showsCaptions } from '../../store/captions';
+import { isUntouched, showsCaptions } from '../../store/captions';
 import { isCatchingUp } from '../../store/commandSteps';
 import { findOpenQuestion } from '../../store/guesses';
 import type { Instant } from '../../store/instant';
@@ -112,7 +112,7 @@ export async function switchBranch(context: CommandContext, name: string): Promi
   if (comparedBranch?.name === name) await compareWith(context, branches.current);
 }
 
-export function returnToOriginalRun(context: CommandContext): Promise<void> {
+export async function returnToOriginalRun(context: CommandContext): Promise<void> {
   pause(context);
   const state = context.store.getState();
   const at = getUserActions(state)[0]?.at ?? 0;
@@ -120,7 +120,9 @@ export function returnToOriginalRun(context: CommandContext): Promise<void> {
   // from any instant, so the cursor stays.
   const stop = state.run?.lesson.steps.find((step) => step.at === at - 1)?.at ?? at;
   const cursor = { at: at === 0 ? state.instant.at : stop };
-  return applyChange(context, { branches: switchToBranch(state.branches, 'A'), cursor });
+  await applyChange(context, { branches: switchToBranch(state.branches, 'A'), cursor });
+  // A picture with tries is alive again, as it was on arrival.
+  if (isUntouched(context.store.getState()) && !state.view.reducedMotion) play(context, null);
 }
 
 export function removeBranch(context: CommandContext, name: string): Promise<void> {

@@ -6,7 +6,7 @@ import type { Narrator } from './types';
 
 type NarratorName = 'cluster' | 'election' | 'partition' | 'placement';
 
-export const NARRATORS: Partial<Record<NarratorName, () => Promise<Narrator<unknown>>>> = {
+export const NARRATORS: Record<NarratorName, () => Promise<Narrator<unknown>>> = {
   // The map.
   cluster: async () => (await import('./cluster/narrator')).clusterNarrator,
   // The ring of etcd's members.
@@ -16,6 +16,9 @@ export const NARRATORS: Partial<Record<NarratorName, () => Promise<Narrator<unkn
   // The nodes that the scheduler fills.
   placement: async () => (await import('./placement/narrator')).placementNarrator,
 };
+
+/** Even a repeated import takes a task, for which every query would wait. */
+const loadedNarrators = new Map<unknown, Narrator<unknown>>();
 
 /** A panel without a narrator of its own gets that of the whole cluster. */
 function chooseNarrator(panel: PanelName, { kube, lab }: ClusterSpec): NarratorName {
@@ -28,6 +31,8 @@ export async function loadNarrator(
   panel: PanelName,
   cluster: ClusterSpec,
 ): Promise<Narrator<unknown>> {
-  const silent = { initialState: null, lookaheadMicros: 0, read: () => null };
-  return NARRATORS[chooseNarrator(panel, cluster)]?.() ?? silent;
+  const load = NARRATORS[chooseNarrator(panel, cluster)];
+  const narrator = loadedNarrators.get(load) ?? (await load());
+  loadedNarrators.set(load, narrator);
+  return narrator;
 }

@@ -136,6 +136,7 @@ describe('a touch', () => {
     expect(store.getState().instant.failure?.excess?.limit.name).toBe('eventsPerRun');
     await session.returnToOriginalRun();
     expect(store.getState().instant.failure).toBeNull();
+    expect(store.getState().playback.state).toBe('playing');
   });
 });
 

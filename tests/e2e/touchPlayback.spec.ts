@@ -1,0 +1,35 @@
+import { expect, open, snapshot, test } from './support/test';
+
+test('a long wait is a countdown that can be skipped, and survives a reload', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, '#/s/try-cluster?lang=en');
+  await page.locator('.workspace [data-handle="power/node-b"]').click();
+  const sentence = page.locator('.step-caption');
+  await expect(sentence).toContainText('You switched off node-b');
+  const countdown = page.getByRole('timer');
+  await countdown.waitFor();
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  const waiting = await sentence.innerText();
+  await page.reload();
+  await expect(sentence).toHaveText(waiting);
+  await expect(sentence).toBeVisible();
+  await countdown.getByRole('button', { name: 'Skip' }).click();
+  await expect(sentence).not.toHaveText(waiting);
+});
+
+test('a picture with tries is alive, and rests while its page is hidden', async ({ page }) => {
+  const getPlayback = async () => (await snapshot(page)).playback;
+  const setVisibility = (value: DocumentVisibilityState) =>
+    page.evaluate((value) => {
+      Object.defineProperty(document, 'visibilityState', { value, configurable: true });
+      document.dispatchEvent(new Event('visibilitychange'));
+      Reflect.deleteProperty(document, 'visibilityState');
+    }, value);
+  await open(page, '#/s/try-election?lang=en');
+  await expect.poll(getPlayback).toBe('playing');
+  await setVisibility('hidden');
+  await expect.poll(getPlayback).toBe('paused');
+  await setVisibility('visible');
+  await expect.poll(getPlayback).toBe('playing');
+  await expect(page).toHaveURL(/try-election\?lang=en$/);
+});
