@@ -7,9 +7,11 @@ test('a long wait is a countdown that can be skipped, and survives a reload', as
   const sentence = page.locator('.step-caption');
   await expect(sentence).toContainText('You switched off node-b');
   const countdown = page.getByRole('timer');
-  await countdown.waitFor();
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  const waiting = await sentence.innerText();
+  do {
+    await page.keyboard.press('PageDown');
+    await page.evaluate(() => window.orrery?.settled());
+  } while (!(await countdown.isVisible()));
+  const waiting = (await sentence.textContent()) ?? '';
   await page.reload();
   await expect(sentence).toHaveText(waiting);
   await expect(sentence).toBeVisible();
