@@ -1,9 +1,11 @@
 /** The wires from the endpoint to the API servers and the workers, and those between etcd's members. */
 
 import type { Area } from '../../viz/geometry';
+import { createFlowMark } from '../../viz/kit/flow';
 import { createLabelMark } from '../../viz/kit/label';
 import { createLinkMark, type LinkItem } from '../../viz/kit/link';
 import { assignLayer, type Mark } from '../../viz/marks';
+import { across, down } from '../map/mapGeometry';
 import type { MachinesContext } from './layoutMachine';
 import type { MachinesGeometry } from './machinesGeometry';
 import type { ComponentSlot } from './machinesModel';
@@ -11,8 +13,6 @@ import type { ComponentSlot } from './machinesModel';
 type PlacedSlot = Area & { readonly slot: ComponentSlot };
 
 const getBottom = ({ y, height }: Area) => y + height;
-const across = (y: number, ...xs: number[]) => xs.map((x) => ({ x, y }));
-const down = (x: number, ...ys: number[]) => ys.map((y) => ({ x, y }));
 /** Where a wire meets a capsule's upper or lower edge, to the right of the folder. */
 const getPortX = ({ x, width }: Area) => x + width - (width < 162 ? 9 : 16);
 
@@ -80,8 +80,20 @@ export function layoutMachineWires(
   }
   return [
     ...wires.map((wire) => createLinkMark(wire)),
+    ...layoutFloodedWires(context, wires),
     ...assignLayer('pods', layoutRaft(members, geometry.raftY)),
   ];
+}
+
+/** A flood thickens the wires to the API servers, and that of its senders if they are known. */
+function layoutFloodedWires({ model }: MachinesContext, wires: readonly LinkItem[]): Mark[] {
+  const { flood } = model.apiserver;
+  if (flood === undefined) return [];
+  const senders = flood.senders.map(({ wire }) => `wire ${wire.replace(/^kubelet.*/, 'workers')}`);
+  const routes = wires
+    .filter(({ id, portTone }) => portTone === 'apiserver' || senders.includes(id))
+    .map(({ route }) => route);
+  return [createFlowMark({ id: 'flood', routes, tone: 'fail', width: 14 })];
 }
 
 /** Neighbors are joined directly, and the outer members by a line below them. */

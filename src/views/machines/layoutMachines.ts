@@ -11,6 +11,7 @@ import { createStepMark } from '../../viz/kit/step';
 import { createTagMark, measureTag } from '../../viz/kit/tag';
 import { assignLayer, fitMarkText, type Mark, markText } from '../../viz/marks';
 import { measureText } from '../../viz/text';
+import { layoutFloodQueue } from '../map/layoutFlood';
 import { layoutDeleteHandles } from '../map/layoutHandles';
 import { layoutNodes } from '../map/layoutNodes';
 import { layoutPods } from '../map/layoutPods';
@@ -43,7 +44,7 @@ export function layoutMachines(
   );
   const parts = [
     createClientMark({ id: model.kubectl.id, name: 'kubectl', label: 'kubectl' }, geometry.kubectl),
-    layoutEndpoint(context, geometry.endpoint),
+    ...layoutEntrance(context, geometry.endpoint),
     ...(machines.machines.length > 0
       ? layoutPlane(context, geometry)
       : layoutManaged(context, geometry.plane)),
@@ -75,6 +76,17 @@ function hasVersionSkew(
     ),
   ]);
   return new Set(versions.filter(Boolean)).size > 1;
+}
+
+/** During a flood, the requests that wait for any API server take the place of the address. */
+function layoutEntrance(context: MachinesContext, bounds: Area): Mark[] {
+  const endpoint = layoutEndpoint(context, bounds);
+  const { flood } = context.model.apiserver;
+  const [name] = endpoint.texts ?? [];
+  if (flood === undefined || name === undefined) return [endpoint];
+  const left = 2 * name.x + measureText(name.text, name.size, 'strong');
+  const row = area(bounds.x + left, bounds.y + 4, bounds.width - left, bounds.height - 8);
+  return [{ ...endpoint, texts: [name] }, ...layoutFloodQueue(context, flood, row)];
 }
 
 function layoutEndpoint({ lang, machines, address }: MachinesContext, bounds: Area): Mark {

@@ -1,10 +1,12 @@
 /** What stands still during a caption: its bright subjects, its remark, and a pod that has gone. */
 
 import type { Caption } from '../../player/captions/types';
+import type { Size } from '../../scenario/panel';
 import { area, areasOverlap, clamp, containsArea, type Point } from '../../viz/geometry';
 import { createHalo } from '../../viz/kit/kitMark';
 import { createTagMark, measureTag } from '../../viz/kit/tag';
 import type { Mark } from '../../viz/marks';
+import { measureText } from '../../viz/text';
 import { getEndTone } from './layoutCaptionMessage';
 import type { MapLayout } from './layoutMap';
 import { findSubject, getDetails } from './mapCaption';
@@ -14,6 +16,9 @@ const isBox = ({ className }: Mark) => /kit-(component|node)/.test(className);
 /** What a remark or a pod's trace must not cover. */
 const isSolid = ({ className }: Mark) => /kit-(pod|tag|member|handle|label|stage)/.test(className);
 
+/** A card's sentence and a node's tag give way to a remark. */
+const isReplaceable = ({ key }: Mark) => /^(status|job) | tag$/.test(key);
+
 /** `gonePods` are the last marks of the subjects that no longer exist. */
 export function addCaption(layout: MapLayout, caption: Caption, gonePods: readonly Mark[]): Mark[] {
   const { message, note } = getDetails(caption);
@@ -21,8 +26,14 @@ export function addCaption(layout: MapLayout, caption: Caption, gonePods: readon
   const subjects = names.flatMap((name) => (name && findSubject(layout, name)) || []);
   const remark = layoutRemark(layout, caption);
   const isPlaying = caption.speed !== 'rest' && subjects.length > 0;
+  const isHidden = (mark: Mark) => {
+    if (remark && isReplaceable(mark) && areasOverlap(mark, remark)) return true;
+    if (!isPlaying || !mark.key.startsWith('job ')) return false;
+    // Only the component that acts says its job. Messages and pods pass over the API server's.
+    return mark.key === 'job apiserver' || !subjects.some((card) => containsArea(card, mark));
+  };
   const marks = layout.marks
-    .filter((mark) => !(remark && mark.key.startsWith('status ') && areasOverlap(mark, remark)))
+    .filter((mark) => !isHidden(mark))
     .map((mark) => {
       if (subjects.includes(mark)) return brighten(mark);
       if (!isPlaying || !isBox(mark) || subjects.some((it) => containsArea(mark, it))) return mark;
@@ -54,33 +65,50 @@ function toTrace({ target, ...pod }: Mark): Mark {
   };
 }
 
-/** The remark takes the first free place in its subject, or else lies on its lower edge. */
+/** The remark takes the first free place in or beside its subject. */
 function layoutRemark(layout: MapLayout, caption: Caption): Mark | null {
   const { note } = getDetails(caption);
   const box = note && findSubject(layout, note.on);
   if (!note || !box) return null;
   const item = { id: 'remark', text: note.text[layout.context.lang], tone: getEndTone(note.on) };
-  const { width, height } = measureTag(item);
+  const size = measureTag(item);
+  const places = (
+    isBox(box) ? listPlacesInBox(box, size) : listPlacesAround(layout, box, size)
+  ).map(({ x, y }) => ({
+    ...size,
+    x: clamp(x, 2, layout.width - size.width - 2),
+    y: clamp(y, 0, layout.height - size.height),
+  }));
+  const people = layout.userPlaces.flatMap(({ people, label }) => [
+    label,
+    ...people.map(({ x, y }) => area(x - 10, y - 12, 20, 24)),
+  ]);
+  const obstacles = [
+    ...layout.marks.filter((mark) => isSolid(mark) && !isReplaceable(mark)),
+    ...people,
+  ];
+  const free = places.find((place) => !obstacles.some((other) => areasOverlap(other, place)));
+  const tag = createTagMark(item, free ?? places.at(-1) ?? box);
+  return { ...tag, body: { ...tag.body, stroke: 'tone', strokeWidth: 1 } };
+}
+
+function listPlacesInBox(box: Mark, { width, height }: Size): Point[] {
   const left = box.x + 8;
+  const right = box.x + box.width;
   const bottom = box.y + box.height;
-  const besideName = { x: box.x + box.width - POWER_SPACE - 6 - width, y: box.y + 5 };
-  const nameEnd = left + 8 * (box.texts?.[0]?.text.length ?? 0);
-  const places: Point[] = [
+  const besideName = { x: right - POWER_SPACE - 6 - width, y: box.y + 5 };
+  const nameEnd = left + measureText(box.texts?.[0]?.text ?? '', 13, 'strong') + 6;
+  return [
     { x: left, y: Math.min(box.y + 34, bottom - height - 2) },
     ...(besideName.x >= nameEnd ? [besideName] : []),
     { x: left, y: bottom - height - 5 },
+    { x: right - width - 8, y: bottom - height - 5 },
+    { x: left, y: bottom - 3 },
+    { x: left, y: box.y - height + 6 },
   ];
-  const free = places.find(({ x, y }) => {
-    const place = area(x, y, width, height);
-    return isBox(box) && !layout.marks.some((mark) => isSolid(mark) && areasOverlap(mark, place));
-  });
-  const outside = isBox(box)
-    ? { x: left, y: bottom - height / 2 }
-    : { x: box.x + box.width - width, y: box.y - height - 6 };
-  const { x, y } = free ?? outside;
-  const tag = createTagMark(item, {
-    x: clamp(x, 2, layout.width - width - 2),
-    y: clamp(y, 0, layout.height - height),
-  });
-  return { ...tag, body: { ...tag.body, stroke: 'tone', strokeWidth: 1 } };
+}
+
+function listPlacesAround({ isTall }: MapLayout, mark: Mark, { width, height }: Size): Point[] {
+  const above = [6, 22, 38, 54].map((gap) => ({ x: mark.x - 16, y: mark.y - height - gap }));
+  return isTall ? [{ x: mark.x - width - 6, y: mark.y }, ...above] : above;
 }

@@ -11,7 +11,7 @@ import { MAP_COMPONENTS } from './mapModel';
 /** The share of a caption's time in which its message arrives. It then stays to be read. */
 const TRAVEL_SHARE = 0.6;
 /** How far inside its sender a label starts on a short wire. */
-const RUN_UP = 16;
+const RUN_UP = 6;
 const TIP_LENGTH = 9;
 
 export function getEndTone(end: string): Tone {
@@ -19,10 +19,15 @@ export function getEndTone(end: string): Tone {
   return MAP_COMPONENTS.find((component) => component === end) ?? 'ink';
 }
 
-/** Eases a caption's progress into the share of the way that its message or pod has come. */
-export function getTravelShare(progress: number): number {
+/** Eases a caption's progress into the share of the way that its message has come. */
+function getTravelShare(progress: number): number {
   const time = Math.min(1, progress / TRAVEL_SHARE);
   return time * time * (3 - 2 * time);
+}
+
+/** A bound pod sets out when the scheduler's message has nearly arrived. */
+export function getPodTravelShare(progress: number): number {
+  return clamp((progress - 0.35) / 0.55, 0, 1);
 }
 
 function findNodeId({ context }: MapLayout, end: string): string {
@@ -69,7 +74,8 @@ export function layoutCaptionMessage(
   const end = getRoutePosition(route, 1);
   const { direction } = end;
   let { x, y } = getRoutePosition(route, share);
-  if (from === 'users' || from === 'service') {
+  const isOnLane = from === 'users' || from === 'service';
+  if (isOnLane) {
     // The users' requests are on the lane themselves, so the label stays clear of it.
     x += layout.isTall ? 0 : width / 2 + TIP_LENGTH;
     y += layout.isTall && from === 'service' ? height + 4 : -height - 4;
@@ -80,6 +86,7 @@ export function layoutCaptionMessage(
     x -= width / 2 + TIP_LENGTH;
   }
   const at = { x: clamp(x, width / 2 + 2, layout.width - width / 2 - 2), y, direction };
+  if (isOnLane) return [createMessageMark(item, at)];
   const tone = hasFailed ? 'fail' : item.tone;
   return [
     createArrowMark({ id: 'caption wire', route, tone, weight: 'strong', isDashed: hasFailed }),

@@ -13,6 +13,7 @@ import { cloudManagerMiniature } from './cards/cloudManager';
 import { controllerManagerMiniature } from './cards/controllerManager';
 import { etcdMiniature } from './cards/etcd';
 import { schedulerMiniature } from './cards/scheduler';
+import { layoutFloodQueue } from './layoutFlood';
 import { hasPowerButton } from './layoutHandles';
 import { layoutInstances } from './layoutInstances';
 import { layoutOutline } from './layoutOutline';
@@ -103,7 +104,7 @@ export function layoutCard(context: MapContext, component: MapComponent, bounds:
 }
 
 function computeMarks(context: MapContext, component: MapComponent, bounds: Area): readonly Mark[] {
-  const { model, texts, layers, freeFooterBelow = 0 } = context;
+  const { model, texts, layers } = context;
   const { active, isOutline, origin } = model[component];
   if (isOutline) return layoutOutline(context, component, bounds, measureCard(bounds));
   if (active !== null && context.concealed?.includes(component))
@@ -115,7 +116,7 @@ function computeMarks(context: MapContext, component: MapComponent, bounds: Area
   if (context.isPlain) return layoutPlainCard(context, component, bounds, status);
   const { isCompact, padding } = measureCard(bounds);
   const [left, width] = [bounds.x + padding, bounds.width - 2 * padding];
-  const height = bounds.height - (bounds.width < freeFooterBelow ? FOOTER_HEIGHT : 0);
+  const { height } = bounds;
   const minHeight = MIN_SUBTITLED_HEIGHT[component === 'apiserver' ? component : 'other'];
   const subtitles = origin
     ? [texts.startedBy(origin.startedBy, origin.port), texts.startedBy(origin.startedBy, null)]
@@ -174,7 +175,7 @@ function layoutInside(
   content: Area,
   header: Area | null,
 ): Mark[] {
-  const { model, layers, freeFooterBelow } = context;
+  const { model, layers } = context;
   const draw = (height: number) => MINIATURES[component].layout(context, { ...content, height });
   const say = (row: Area) => layoutStatus(status, `status ${component}`, row);
   const isLow = content.height < 46;
@@ -187,7 +188,7 @@ function layoutInside(
     return say(content);
   const isUrgent = status.isFailure || status.isWaiting;
   const isUpper = component === 'scheduler' || component === 'controller-manager';
-  const isIdle = isUpper && !freeFooterBelow && listSteps(context, component).length === 0;
+  const isIdle = isUpper && listSteps(context, component).length === 0;
   if (!isUrgent && !isIdle && !layers && !(isLow && component === 'etcd'))
     return draw(content.height);
   const rest = content.height - FOOTER_HEIGHT;
@@ -200,24 +201,28 @@ function layoutInside(
 
 /** A component's name and job, without its state. With an `entity`, it can be selected. */
 export function layoutCardOutline(
-  { texts }: MapContext,
+  context: MapContext,
   component: MapComponent,
   bounds: Area,
   entity?: string,
 ): Mark[] {
+  const { texts, model } = context;
   const name = MAP_PART_NAMES[component];
   const target = entity && { entity, label: `${name}. ${texts.jobs[component]}` };
   const { isCompact, padding } = measureCard(bounds);
-  return [
-    createComponentMark(
-      { id: `card ${component}`, name, tone: component, isCompact, ...target },
-      bounds,
-    ),
-    createNoteMark(
-      { id: `job ${component}`, paragraphs: [[texts.shortJobs[component], 'quiet']] },
-      area(bounds.x + padding, bounds.y + 35, bounds.width - 2 * padding, bounds.height - 35),
-    ),
-  ];
+  const item = { id: `card ${component}`, name, tone: component, isCompact, ...target };
+  const card = createComponentMark(item, bounds);
+  const body = area(
+    bounds.x + padding,
+    bounds.y + 35,
+    bounds.width - 2 * padding,
+    bounds.height - 35,
+  );
+  // A full queue is a symptom, which a lab does not conceal.
+  const flood = entity && component === 'apiserver' && model.apiserver.flood;
+  if (flood && body.height >= 12) return [card, ...layoutFloodQueue(context, flood, body)];
+  const paragraphs = [[texts.shortJobs[component], 'quiet']] as const;
+  return [card, createNoteMark({ id: `job ${component}`, paragraphs }, body)];
 }
 
 function layoutStatus(status: CardStatus, id: string, { x, y, width, height }: Area): Mark[] {

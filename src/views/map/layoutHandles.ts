@@ -71,7 +71,7 @@ export function layoutWireHandle(
   const mark = createRoundHandle(kind, item, center, SIZES.wire);
   if (isCut) return [mark];
   const className = mark.className.replace('tone-ink', 'tone-muted');
-  return [{ ...mark, className, body: { ...mark.body, stroke: 'rule' } }];
+  return [{ ...mark, className }];
 }
 
 /** A lab's concealed component has no button, which would tell whether it runs. */

@@ -36,7 +36,7 @@ export interface MapLayout extends Size, MapGeometry, NodesLayout {
 
 /** The size is for a font size of 12. */
 export function layoutMap(model: MapModel, size: Size, options: MapOptions): MapLayout {
-  const { layers, notes, isPlain, traveling = [], awaitedServices = [] } = options;
+  const { layers, isPlain, traveling = [], awaitedServices = [] } = options;
   const texts = mapTexts[options.lang];
   const context: MapContext = { ...options, model, texts };
   const hasCloud = model['cloud-controller-manager'].active !== null;
@@ -60,7 +60,7 @@ export function layoutMap(model: MapModel, size: Size, options: MapOptions): Map
   const title = {
     id: 'control plane',
     title: texts.controlPlane,
-    note: notes?.controlPlane ?? describeControlPlane(context),
+    note: describeControlPlane(context),
   };
   const cardMarks = MAP_COMPONENTS.filter(
     (component) => component !== 'cloud-controller-manager' || hasCloud || !layers,

@@ -12,7 +12,7 @@ import {
 import { interpolateMarks } from '../../viz/interpolateMarks';
 import { createMessageMark, type MessageItem, measureMessage } from '../../viz/kit/message';
 import type { Mark, Tone } from '../../viz/marks';
-import { getTravelShare, layoutCaptionMessage } from './layoutCaptionMessage';
+import { getPodTravelShare, layoutCaptionMessage } from './layoutCaptionMessage';
 import type { MapLayout } from './layoutMap';
 import { getPendingRow } from './layoutPlainCard';
 import { layoutRequestPaths } from './layoutRequests';
@@ -33,7 +33,7 @@ export function layoutMotion(layout: MapLayout, model: MapModel, clock: MapClock
       y: getCenter(scheduler).y,
     };
     const { x, y } = context.isPlain ? getPendingRow(apiserver) : queueEnd;
-    const share = caption ? getTravelShare(progress) : getTravelProgress(model, pod.key, clock);
+    const share = caption ? getPodTravelShare(progress) : getTravelProgress(model, pod.key, clock);
     return interpolateMarks([{ ...pod, x, y }], [pod], share);
   });
   const { message } = getDetails(caption);
@@ -57,7 +57,7 @@ export function layoutAllUsers(layout: MapLayout, model: MapModel, clock: MapClo
 export function listTravelingPods(model: MapModel, clock: MapClock): string[] {
   if (clock.caption) {
     const pod = getBoundPod(clock.caption.caption);
-    return pod !== undefined && getTravelShare(clock.caption.progress) < 1 ? [pod] : [];
+    return pod !== undefined && getPodTravelShare(clock.caption.progress) < 1 ? [pod] : [];
   }
   const { bindings, boundAt } = model.scheduler;
   const pods = [...bindings.map(({ pod }) => pod.id), ...Object.keys(boundAt)];

@@ -70,7 +70,8 @@ function computePlainMarks({ texts }: MapContext, node: MapNode, bounds: Area): 
   const label = `${name}: ${[...facts, texts.podCount(pods.length)].join(', ')}`;
   const item = { id, name, label, isOutline: isOff, isNotReady: condition === 'notReady' };
   const inset = bounds.width >= 124 ? 9 : 4;
-  const top = bounds.height >= 84 ? 32 : 27;
+  // The first pod is in the middle, in line with its wire, until the pods need all the room.
+  const top = pods.length <= 2 && bounds.height >= 88 ? bounds.height / 2 - 12 : 27;
   const content = area(
     bounds.x + inset,
     bounds.y + top,

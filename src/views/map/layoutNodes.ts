@@ -74,14 +74,13 @@ function chooseGrid(counts: readonly number[], width: number, height: number, mi
 const layoutCache = new WeakMap<readonly MapNode[], { key: string; layout: NodesLayout }>();
 
 export function layoutNodes(context: MapContext, geometry: NodesGeometry): NodesLayout {
-  const { model, lang, canOpen, notes, layers, steps } = context;
+  const { model, lang, canOpen, layers, steps } = context;
   const key = JSON.stringify([
     model.apiserver.isOutline,
     model.apiserver.instances.length,
     geometry,
     lang,
     canOpen,
-    notes,
     !layers,
     model.isBeforeStart,
     steps,
@@ -95,10 +94,10 @@ export function layoutNodes(context: MapContext, geometry: NodesGeometry): Nodes
 
 function computeLayout(context: MapContext, geometry: NodesGeometry): NodesLayout {
   const { nodes: frame, isTall, routes } = geometry;
-  const { model, texts, notes, isPlain } = context;
+  const { model, texts, isPlain } = context;
   const { nodes } = model;
   const readyCount = nodes.filter(({ condition }) => condition === 'ready').length;
-  const note = notes?.nodes ?? texts.readyNodes(readyCount, nodes.length);
+  const note = texts.readyNodes(readyCount, nodes.length);
   const heading = { id: 'nodes', kind: 'group', title: texts.workerNodes, note } as const;
   const marks = geometry.frame ? [createFrameMark(heading, frame)] : [];
   // The nodes' wires join in a line that runs beside them, or above them in a tall map.

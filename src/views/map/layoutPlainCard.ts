@@ -45,10 +45,12 @@ export function layoutPlainCard(
     bounds,
   );
   const isUrgent = isOff || status.isFailure || status.isWaiting;
-  const jobs = [texts.plainJobs[component], texts.shortJobs[component]];
+  const jobs = component === 'etcd' ? [] : texts.plainJobs[component];
   const style = status.isFailure ? 'no' : 'quiet';
   const say = (row: Area) =>
-    layoutSentence(`status ${component}`, isUrgent ? status.candidates : jobs, style, row);
+    isUrgent
+      ? layoutSentence(`status ${component}`, status.candidates, style, row)
+      : layoutSentence(`job ${component}`, jobs, style, row);
   const body = getBody(bounds);
   if (component === 'apiserver') {
     const isHeaderTaken = bounds.height < MIN_THREE_ROW_HEIGHT && model.scheduler.pending[0];

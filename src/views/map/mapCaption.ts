@@ -24,7 +24,9 @@ export function getDetails(caption: Caption | undefined): CaptionDetails {
 
 /** The pod that travels to its node during a caption. */
 export function getBoundPod(caption: Caption | undefined): string | undefined {
-  return caption?.kind === 'bind' ? getDetails(caption).pod : undefined;
+  const { pod } = getDetails(caption);
+  if (caption?.kind !== 'bind' || pod === undefined) return undefined;
+  return pod.startsWith('pod/') ? pod : `pod/${pod}`;
 }
 
 /** A subject is a component's name, `node/NAME`, `service` or a pod's ID. */

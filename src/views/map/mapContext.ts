@@ -22,12 +22,8 @@ export interface MapOptions {
   readonly layers?: ReadonlySet<string>;
   /** Cards and nodes get the entity `open/PART` and an icon. */
   readonly canOpen?: boolean;
-  /** Cards below this width keep their last line free, and no card has a sentence. */
-  readonly freeFooterBelow?: number;
   /** Components that are drawn without their state. Selecting one shows it. */
   readonly concealed?: readonly MapComponent[];
-  /** Replaces the text after the title of a frame. */
-  readonly notes?: { readonly controlPlane?: string; readonly nodes?: string };
 }
 
 /** What every part of the layout reads. */

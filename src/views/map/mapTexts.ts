@@ -33,11 +33,16 @@ const en = {
     etcd: 'Stores the cluster’s state.',
   },
   plainJobs: {
-    'controller-manager': 'Makes what exists match what you asked for.',
-    scheduler: 'Chooses a node for each new pod.',
-    apiserver: 'Every change goes through it.',
-    'cloud-controller-manager': 'Gets load balancers and routes from the cloud.',
-    etcd: 'Remembers everything.',
+    'controller-manager': [
+      'Makes what exists match what you asked for.',
+      'Keeps what you asked for.',
+    ],
+    scheduler: ['Chooses a node for each new pod.', 'Places new pods.'],
+    apiserver: ['Every change goes through it.'],
+    'cloud-controller-manager': [
+      'Gets load balancers and routes from the cloud.',
+      'Talks to the cloud.',
+    ],
   },
   handles: {
     switchOff: (name: string) => `Switch off ${name}`,
@@ -253,11 +258,13 @@ const ko: MapTexts = {
     etcd: '상태를 저장해요.',
   },
   plainJobs: {
-    'controller-manager': '실제 상태를 요청한 상태에 맞춰요.',
-    scheduler: '새 파드마다 노드를 골라요.',
-    apiserver: '모든 변경이 이곳을 거쳐요.',
-    'cloud-controller-manager': '클라우드에 로드밸런서와 라우트를 요청해요.',
-    etcd: '모든 것을 기억해요.',
+    'controller-manager': ['실제 상태를 요청한 상태에 맞춰요.', '요청한 상태를 유지해요.'],
+    scheduler: ['새 파드마다 노드를 골라요.', '새 파드를 배치해요.'],
+    apiserver: ['모든 변경이 이곳을 거쳐요.'],
+    'cloud-controller-manager': [
+      '클라우드에 로드밸런서와 라우트를 요청해요.',
+      '클라우드와 연동해요.',
+    ],
   },
   handles: {
     switchOff: (name) => `${name} 끄기`,

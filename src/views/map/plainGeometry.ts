@@ -8,7 +8,7 @@ import { type Area, area, clamp, getCenter } from '../../viz/geometry';
 import { across, down, type MapGeometry, TRUNK_INSET } from './mapGeometry';
 
 const MIN_WIDE = { width: 590, height: 224 };
-const MIN_TALL = { width: 350, height: 350 };
+const MIN_TALL = { width: 350, height: 330 };
 /** A larger box enlarges the map instead of spreading it out. */
 const ROOMY = { width: 750, height: 300 };
 /** The scales at which the letters have 14 and 18 pixels. */
@@ -72,7 +72,7 @@ const OMITTED_PARTS = { frame: null, provider: null, kubectl: area(0, 0, 0, 0) }
 
 function arrangeWide({ x, y, width, height }: Area): MapGeometry {
   const planeWidth = Math.max(MIN_PLANE_WIDTH, width * 0.5);
-  const usersWidth = (width - planeWidth) * 0.42;
+  const usersWidth = (width - planeWidth) * (width >= 680 ? 0.46 : 0.42);
   const { cards, routes } = layoutPlane(area(x, y, planeWidth, height));
   const users = area(x + width - usersWidth, y, usersWidth, height);
   const nodesX = x + planeWidth + (width >= 680 ? 12 : 0);
