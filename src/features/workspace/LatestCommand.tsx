@@ -1,6 +1,6 @@
 import { type Action, describeAction } from '../../actions/registry';
-import { getActionCommand } from '../../explain/actionCommand';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { getActionCommand } from '../../scenario/actionCommand';
 import { hasConsole } from '../../store/actionSelectors';
 import { changeView } from '../../store/store';
 import { useWorkspaceTexts } from './texts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
 import { type Action, getActionDefinition } from '../../../src/actions/registry';
-import { getActionCommand } from '../../../src/explain/actionCommand';
+import { getActionCommand } from '../../../src/scenario/actionCommand';
 import type { Scenario } from '../../../src/scenario/types';
 
 function getCommand(written: { do: string }, preset = 'etcd-linearizable') {

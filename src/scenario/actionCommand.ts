@@ -1,10 +1,10 @@
 /** The command with which an operator would do what an action does. */
 
 import { type Action, getActionDefinition } from '../actions/registry';
-import type { Scenario } from '../scenario/types';
 import { findEtcdLane } from '../sim/consistency/types';
 import { formatApplyFlags } from '../sim/kubectl/formatCommand';
 import { quoteForShell } from '../sim/text/commandLine';
+import type { Scenario } from './types';
 
 /** Returns null for an action that no command performs, such as a power cut. */
 export function getActionCommand(
