@@ -89,6 +89,7 @@ test('the round-trip slider moves the measured point of etcd, and undo restores 
 }) => {
   await open(page, `${await createShortLabLink()}?t=9s&free=1`);
   const before = await getLane(page, 'etcd');
+  await page.getByText('2 stores').click();
   const slider = page.getByRole('slider', { name: 'Round trip' });
   await expect(slider).toBeVisible();
   await slider.focus();
@@ -102,6 +103,7 @@ test('the round-trip slider moves the measured point of etcd, and undo restores 
   expect(after.point.latency ?? 0).toBeGreaterThan(4 * (before.point.latency ?? Number.NaN));
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+z');
+  await page.getByText('2 stores').click();
   await expect(page.locator('[data-dial="distance"] b')).toHaveText('1 ms');
   await page.evaluate(() => window.orrery?.settled());
   expect((await getLane(page, 'etcd')).point.latency).toBe(before.point.latency);

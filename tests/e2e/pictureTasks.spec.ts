@@ -103,7 +103,7 @@ test.describe('on a laptop', () => {
       await expect(page.locator('.tty-entry pre').last()).toContainText(output);
     }
     await expect(page.locator('.cap-stores')).toContainText('available, not consistent');
-    await page.locator('[data-entity="heal"]').click();
+    await page.locator('[data-handle="cut/sites"]').click();
     await expect(page.locator('.cap-stores')).not.toContainText('no quorum');
   });
 });

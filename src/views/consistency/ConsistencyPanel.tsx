@@ -27,7 +27,7 @@ export default function ConsistencyPanel({
   // outside a lab.
   const start = useOrrery().labRules?.start;
   const canHeal = useAllowsAction()('heal') && side === 'own';
-  const shown = useContext(CaptionContext);
+  const shownCaption = useContext(CaptionContext);
   const [draggedIndex, setDraggedIndex] = useState<number>();
   const onHandle: HandleListener = ({ key, index, phase }) => {
     if (key === 'distance') setDraggedIndex(phase === 'moving' ? index : undefined);
@@ -45,7 +45,7 @@ export default function ConsistencyPanel({
     lang,
     start,
     draggedIndex,
-    requestProgress: shown?.caption.kind === 'request' ? shown.progress : 1,
+    shownCaption,
     hasHandleRow: !isLab && !isHalf,
   });
   return (

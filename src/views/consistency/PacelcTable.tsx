@@ -1,6 +1,8 @@
 /** PACELC's four cases beside the stores. Each fills when one of the user's own reads shows it. */
 
 import './pacelcTable.css';
+import { useContext } from 'react';
+import { CaptionContext } from '../../hooks/captionContext';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
 import { useRunQuery } from '../../hooks/useRunQuery';
@@ -10,6 +12,7 @@ import type { PacelcCase, PacelcEvidence } from '../../sim/consistency/measure/e
 import { getStoreName } from '../../sim/consistency/types';
 import { formatSpan, readConsistencyObjects } from './laneSummary';
 import { PACELC_TEXTS } from './pacelcTexts';
+import { findTravelingRequest } from './sitesLayout';
 import { getStoreTone } from './storeMarks';
 
 const HALVES = [
@@ -58,6 +61,8 @@ export default function PacelcTable({ instant, size, variant }: PanelProps) {
 function useEvidence(lanes: readonly LaneView[]): readonly PacelcEvidence[] {
   const actions = useOrreryState(({ run }) => run?.input.actions);
   const ownTimes = new Set(actions?.map(({ at }) => at));
+  const traveling = findTravelingRequest(useContext(CaptionContext));
+  if (traveling !== null) ownTimes.delete(traveling.caption.at);
   const reads = lanes
     .flatMap(({ sent = [] }) => sent)
     .filter(({ writes, heard }) => !writes && heard !== null && ownTimes.has(heard.sentAt));

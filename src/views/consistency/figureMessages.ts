@@ -55,7 +55,7 @@ function layoutMessage(
   store: StoreContext,
   clients: ReadonlyMap<string, readonly Point[]>,
 ): Mark | null {
-  const { instant, geometry, reducedMotion, fontSize, show } = store;
+  const { instant, geometry, reducedMotion, fontSize } = store;
   const { id, from, to, dropped, sentAt, dueAt } = flight;
   const [a, b] = [from, to].map((end) => geometry.nodes.find((node) => node.id === end));
   const wire = a && b && getWireRoute(a, b, geometry);
@@ -73,26 +73,51 @@ function layoutMessage(
     ...((flight.reject || dropped !== null) && { kind: 'rejected' }),
   };
   const elapsed = Math.min(1, Math.max(0, (instant.at - sentAt) / Math.max(1, dueAt - sentAt)));
-  let progress = dropped?.fraction ?? (reducedMotion ? REDUCED_MOTION_PROGRESS : elapsed);
-  // On the stage, a lost message keeps its label, and stops with its tip at the obstacle.
-  const keepsLabel = show.has('details');
-  const reach = keepsLabel
-    ? measureMessage({ ...message, kind: 'rejected' }, fontSize).width / 2 + fontSize
-    : 0;
-  const [start, end] = [route[0], route.at(-1)];
-  if (wire && start && end) {
-    const margin = reach / Math.max(1, Math.abs(end.x - start.x));
-    const cutAt = a.side === b.side ? undefined : least(findGapFractions([start, end], store));
-    // The simulation drops a message halfway along its link; the figure drops it at the cut.
-    const share = dropped !== null || reducedMotion ? 1 : Math.min(1, 2 * elapsed);
-    if (cutAt !== undefined) progress = Math.max(0, cutAt - margin) * share;
-    else if (dropped !== null) progress = Math.min(progress, Math.max(0.5, 1 - margin));
+  const progress = dropped?.fraction ?? (reducedMotion ? REDUCED_MOTION_PROGRESS : elapsed);
+  // The simulation drops a message halfway along its link; the figure drops it at the cut.
+  const progressToCut = dropped !== null || reducedMotion ? 1 : Math.min(1, 2 * elapsed);
+  const isApart = wire !== undefined && a?.side !== b?.side;
+  if (geometry.arcHeight !== undefined) {
+    const cutX = isApart ? geometry.gaps[0] : undefined;
+    return layoutRowMessage(
+      message,
+      route,
+      cutX,
+      cutX === undefined ? progress : progressToCut,
+      fontSize,
+    );
   }
-  const position = getRoutePosition(route, progress);
-  if (dropped === null || keepsLabel) return createMessageMark(message, position, fontSize);
+  const cutAt =
+    a && b && isApart ? least(findGapFractions(getLinkRoute(a, b, geometry.r), store)) : undefined;
+  const position = getRoutePosition(route, cutAt === undefined ? progress : cutAt * progressToCut);
+  if (dropped === null) return createMessageMark(message, position, fontSize);
   const cross = { ...message, text: '', icon: 'cross', tone: 'fail', style: 'middle' } as const;
   const x = position.x - 1.6 * fontSize * position.direction.x;
   return createLabelMark(cross, { x, y: position.y }, 1.4 * fontSize);
+}
+
+/**
+ * In a row of nodes, a message stays level and off the nodes. A lost one keeps its label, and stops
+ * with its tip at the cut.
+ */
+function layoutRowMessage(
+  whole: MessageItem,
+  wire: readonly Point[],
+  cutX: number | undefined,
+  progress: number,
+  fontSize: number,
+): Mark {
+  const [startX = 0, endX = 0] = [wire[0]?.x, wire.at(-1)?.x];
+  const length = Math.abs(endX - startX);
+  const isTight = measureMessage(whole, fontSize).width > 0.7 * length;
+  const message = isTight ? { ...whole, text: whole.text.replace(/\S+=/, '') } : whole;
+  const direction = { x: Math.sign(endX - startX), y: 0 };
+  const half = measureMessage(message, fontSize).width / 2;
+  const inset = direction.x * (wire.length > 2 ? fontSize : Math.min(half, 0.4 * length));
+  const to = cutX === undefined ? endX - inset : cutX - direction.x * (half + fontSize);
+  const from = direction.x > 0 ? Math.min(startX + inset, to) : Math.max(startX + inset, to);
+  const y = Math.min(...wire.map((point) => point.y));
+  return createMessageMark(message, { x: from + progress * (to - from), y, direction }, fontSize);
 }
 
 /** The fractions of a wire at which it passes from one plate to the next. */

@@ -13,6 +13,9 @@ import { CLIENT } from './siteGeometry';
 import { describeRequestHandle } from './storeHandles';
 import type { StoreContext } from './storeMarks';
 
+/** Half the width of a node's value, in font sizes. */
+const VALUE_REACH = 3;
+
 /** The writer uses the first node and the reader the last. */
 export function layoutSiteClient(
   operation: 'write' | 'read',
@@ -49,10 +52,10 @@ export function layoutSiteClient(
   const sent = lane.sent?.filter(({ key }) => key === register) ?? [];
   const request = sent.findLast((candidate) => candidate.writes === writes);
   if (request === undefined) return marks;
-  if (requestProgress < 1 && request === sent.at(-1) && request.node === node.name) {
+  if (requestProgress < 1 && request.askedAt === store.instant.at && request.node === node.name) {
     // The request travels above the wire, where the button does not cover it.
     const start = { x: box.x + width / 2, y: box.y - 1.1 * fontSize };
-    const end = { x: node.x, y: isWide ? start.y : node.y };
+    const end = isWide ? { x: port.x + (writes ? -2 : 3) * fontSize, y: start.y } : node;
     const text = writes ? `${register}=${request.written}` : `${register}?`;
     const message = { id: `${id} request`, text, kind: 'request', tone: 'ink' } as const;
     return [
@@ -69,9 +72,17 @@ export function layoutSiteClient(
     label: `${figureTexts.request(writes, request.node)}, ${result.text}`,
     text: request.node === node.name ? result.text : `${request.node}: ${result.text}`,
   };
-  const tagWidth = Math.min(measureTag(tag, fontSize).width, bounds.width / 2 - inset);
+  // Beside the nodes, the result must leave room for the nearest one's value.
+  const room = isWide
+    ? Math.abs(node.x - alignToEdge(0)) - VALUE_REACH * fontSize
+    : bounds.width / 2 - inset;
+  const { icon: _icon, ...withoutIcon } = tag;
+  const withoutTime = { ...withoutIcon, text: tag.text.split(' · ')[0] ?? '' };
+  const fitting =
+    [tag, withoutIcon].find((form) => measureTag(form, fontSize).width <= room) ?? withoutTime;
+  const tagWidth = Math.min(measureTag(fitting, fontSize).width, room);
   const at = { x: alignToEdge(tagWidth), y: box.y + height + 0.35 * fontSize };
-  return [...marks, createTagMark(tag, at, fontSize, tagWidth)];
+  return [...marks, createTagMark(fitting, at, fontSize, tagWidth)];
 }
 
 /** A read that a write has followed is no longer called fresh. */

@@ -23,7 +23,7 @@ export interface SiteFrame {
 
 // These lengths are multiples of the font size. `width` is for three nodes.
 const WIDE = { width: 49, rowHeight: 7.9, margin: 13.6 };
-const NARROW = { width: 30, rowHeight: 13.2, margin: 4.2 };
+const NARROW = { width: 30, rowHeight: 12.9, margin: 4.2 };
 const HEADER_HEIGHT = 3.2;
 const MAX_ROW_HEIGHT = 16;
 const ROW_GAP = 0.5;
@@ -50,13 +50,17 @@ export function placeSites(
   // The wide form needs spare room for its messages, so it wins only where it has that or must.
   const isWide = getFittingSize(WIDE) >= Math.min(1.1 * legibleSize, getFittingSize(NARROW));
   const form = isWide ? WIDE : NARROW;
-  const roomySize = Math.max(isProjector ? 18 : 15, bounds.width / (getWidth(form) + 11));
+  const roomySize = Math.max(
+    isProjector ? 18 : 15,
+    bounds.width / (getWidth(form) + (isWide ? 11 : 15)),
+  );
   const fontSize = Math.floor(Math.min(getFittingSize(form), roomySize, 28));
   if (fontSize < MIN_FONT_SIZE) return null;
   const header = HEADER_HEIGHT * fontSize;
   const rowPitch = Math.min(MAX_ROW_HEIGHT * fontSize, (bounds.height - header) / storeCount);
   const top = bounds.y + (bounds.height - header - storeCount * rowPitch) / 2;
   const spare = bounds.width - getWidth(form) * fontSize;
+  const padding = Math.min(ROW_GAP * fontSize, 1 + 0.1 * spare);
   const margin = form.margin * fontSize + 0.07 * spare;
   const pitch = MIN_PITCH * fontSize + (0.3 * spare) / Math.max(1, innerGaps);
   const getReach = ({ nodes }: Site) => (pitch * (nodes.length - 1)) / 2;
@@ -75,9 +79,9 @@ export function placeSites(
     ],
     rows: range(storeCount).map((i) =>
       area(
-        bounds.x + 1,
+        bounds.x + padding,
         top + header + i * rowPitch,
-        bounds.width - 2,
+        bounds.width - 2 * padding,
         rowPitch - ROW_GAP * fontSize,
       ),
     ),
@@ -87,11 +91,11 @@ export function placeSites(
 /** Puts a store's nodes in one row. They keep their seats whatever is cut. */
 export function placeRow(lane: LaneView, row: Area, frame: SiteFrame, farX: number): StoreGeometry {
   const { fontSize, isWide, pitch, nearX, cutX } = frame;
-  const above = (isWide ? 1 : 2) * fontSize;
+  const above = (isWide ? 1.1 : 2.3) * fontSize;
   const below = (1.7 + (isWide ? 0 : CLIENT.height + CLIENT.resultHeight + 0.4)) * fontSize;
   const free = row.height - above - below;
-  const r = Math.min(2.1 * fontSize, 0.36 * free);
-  const arcHeight = Math.min(2.4 * fontSize, free - 2 * r);
+  const r = Math.min(2.1 * fontSize, Math.max(1.45 * fontSize, 0.32 * free));
+  const arcHeight = Math.min(2.8 * fontSize, free - 2 * r);
   const y = row.y + above + (free + arcHeight) / 2;
   const plates = (lane.sites ?? []).map((site, i) => {
     const left = (i === 0 ? nearX : farX) - (pitch * (site.nodes.length - 1)) / 2;

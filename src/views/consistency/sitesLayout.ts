@@ -1,6 +1,7 @@
 /** Arranges the stores above each other across two named sites, so that one cut goes through all. */
 
 import type { FigureProps } from '../../hooks/viewProps';
+import type { ShownCaption } from '../../player/captions/types';
 import type { LaneView } from '../../sim/consistency/laneView';
 import { isElectedByMajority } from '../../sim/consistency/types';
 import { area, areasOverlap } from '../../viz/geometry';
@@ -24,8 +25,7 @@ import { createCutLine, layoutNode, layoutWires } from './storeNetwork';
 export interface SiteGestures {
   /** The distance that the second site is being dragged to. */
   readonly draggedIndex?: number | undefined;
-  /** How far the latest request has come, from 0 to 1. It takes no simulated time to its node. */
-  readonly requestProgress?: number;
+  readonly shownCaption?: ShownCaption | null;
 }
 
 type SitesInput = Pick<FigureProps, 'instant' | 'bounds' | 'variant' | 'lang'> & SiteGestures;
@@ -55,7 +55,9 @@ export function layoutSites(input: SitesInput, lanes: readonly LaneView[]): Host
     arrivedMessages: [],
     reducedMotion: false,
   };
-  const stores = lanes.map((lane, i) => {
+  const request = findTravelingRequest(input.shownCaption ?? null);
+  const stores = lanes.map((current, i) => {
+    const lane = request === null ? current : hideEffects(current, request);
     const row = rows[i] ?? bounds;
     return createStoreContext(
       { ...shared, lane, bounds: row },
@@ -86,10 +88,29 @@ export function layoutSites(input: SitesInput, lanes: readonly LaneView[]): Host
     createButtonHandle(cut, cutBox, fontSize),
     createSiteGrip(farName, slider, frame, farX),
     ...stores.flatMap((store) =>
-      layoutRow(store, frame, distances.options[index]?.text ?? '', input.requestProgress ?? 1),
+      layoutRow(store, frame, distances.options[index]?.text ?? '', request?.progress ?? 1),
     ),
   ];
   return { marks, rows: stores.map(({ geometry }) => geometry.nodes), r: first.geometry.r };
+}
+
+/** A request reaches its node in no simulated time, so it travels while its caption holds. */
+export function findTravelingRequest(shown: ShownCaption | null): ShownCaption | null {
+  return shown?.caption.kind === 'request' && shown.progress < 1 ? shown : null;
+}
+
+/** The store before the request arrived. The caption's details hold each node's values. */
+function hideEffects(lane: LaneView, { caption }: ShownCaption): LaneView {
+  const nodes = lane.nodes.map((node) => {
+    const values = caption.details?.[node.id];
+    return Array.isArray(values) ? { ...node, values } : node;
+  });
+  const sent = (lane.sent ?? []).map((request) =>
+    request.heard?.sentAt === caption.at
+      ? { ...request, askedAt: caption.at, heard: null }
+      : request,
+  );
+  return { ...lane, nodes, sent };
 }
 
 function createRowPlate({ lane, bounds, fontSize }: StoreContext): Mark {
@@ -169,7 +190,7 @@ function layoutRow(
   };
   const note = { id: `${lane.id} note`, text: describeObstacle(store), style: 'right quiet' };
   const right = bounds.x + bounds.width - inset;
-  const isClear = (mark: Mark) => !messages.some((message) => areasOverlap(message, mark));
+  const isClear = (mark: Mark): boolean => !messages.some((message) => areasOverlap(message, mark));
   return [
     createLabelMark(
       title,
@@ -177,7 +198,7 @@ function layoutRow(
       1.1 * fontSize,
       frame.cutX - bounds.x - inset,
     ),
-    createLabelMark(note, { x: right, y }, fontSize, right - frame.cutX),
+    ...[createLabelMark(note, { x: right, y }, fontSize, right - frame.cutX)].filter(isClear),
     ...layoutWires(store),
     ...geometry.nodes.flatMap((node) => layoutNode(node, store)),
     ...writer,

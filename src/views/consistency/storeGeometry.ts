@@ -95,17 +95,21 @@ export function placeNodes(
   return { plates, gaps, nodes: plates.flatMap(({ nodes }) => nodes), slotWidth: 1.3 * unit, r };
 }
 
-const ARC_SEGMENTS = 24;
+const BEND_SEGMENTS = 8;
 
 /** The wire between two nodes, which their messages follow. */
 export function getWireRoute(a: Point, b: Point, { nodes, r, arcHeight }: StoreGeometry): Point[] {
   const isBetween = ({ x }: Point) => (x - a.x) * (x - b.x) < 0;
   if (arcHeight === undefined || !nodes.some(isBetween)) return getLinkRoute(a, b, r);
-  return range(ARC_SEGMENTS + 1).map((i) => {
-    const angle = (Math.PI * i) / ARC_SEGMENTS;
-    const share = (1 - Math.cos(angle)) / 2;
-    return { x: a.x + share * (b.x - a.x), y: a.y - r - arcHeight * Math.sin(angle) };
+  const bend = Math.sign(b.x - a.x) * 1.5 * arcHeight;
+  const rise = range(BEND_SEGMENTS + 1).map((i) => {
+    const angle = (Math.PI * i) / (2 * BEND_SEGMENTS);
+    return { dx: bend * (1 - Math.cos(angle)), y: a.y - r - arcHeight * Math.sin(angle) };
   });
+  return [
+    ...rise.map(({ dx, y }) => ({ x: a.x + dx, y })),
+    ...rise.map(({ dx, y }) => ({ x: b.x - dx, y })).toReversed(),
+  ];
 }
 
 /** The part of the line between two centers that is outside both cylinders. */

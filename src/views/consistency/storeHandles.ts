@@ -20,7 +20,7 @@ import type { StoreContext } from './storeMarks';
 /** etcdctl's `--command-timeout`. */
 const REQUEST_TIMEOUT_MICROS = 5_000_000;
 const REGION_DISTANCES_MS = [0.5, 5, 10, 20, 40, 80, 160];
-/** The target of a power button would cover the center of a smaller node. */
+/** The target of a power button would cover the neighbor of a smaller node in an oval. */
 const MIN_RADIUS_FOR_POWER = 17;
 
 /** Every store repeats a handle, and the first has its plain key. */
@@ -39,7 +39,7 @@ export function layoutPowerHandles({
   fontSize,
 }: StoreContext): Mark[] {
   const { nodes, r } = geometry;
-  if (r < MIN_RADIUS_FOR_POWER) return [];
+  if (r < MIN_RADIUS_FOR_POWER && geometry.arcHeight === undefined) return [];
   const size = getRoundHandleSize(fontSize);
   return nodes.map(({ name, status, x, y }) => {
     const isOff = status === 'stopped';
@@ -50,7 +50,7 @@ export function layoutPowerHandles({
         ? { do: 'restart', target: name }
         : { do: 'crash', target: name, signal: 'KILL' },
     };
-    const center = { x: x + Math.max(r, 24), y: y - r + size / 2 };
+    const center = { x: x + Math.max(r, 24), y: y - r + 0.8 * size };
     return createRoundHandle(isOff ? 'switchOn' : 'switchOff', item, center, size);
   });
 }

@@ -20,6 +20,8 @@ import {
 interface PartitionState {
   /** The key of the user's last request. */
   readonly key: string | null;
+  /** The event of the user's last touch. */
+  readonly touchEvent: number;
   readonly hasMovedSite: boolean;
   /** The touches of this instant, and the sending times of the requests that it has answered. */
   readonly touches: readonly Action[];
@@ -38,7 +40,7 @@ const WORKLOAD_LOOK_MICROS = 100_000;
 const AT_REST = { touches: [], answered: [], asked: [], story: null, pace: null, firstFlights: {} };
 
 export const partitionNarrator: Narrator<PartitionState> = {
-  initialState: { ...AT_REST, key: null, hasMovedSite: false, lookedAt: 0 },
+  initialState: { ...AT_REST, key: null, touchEvent: 0, hasMovedSite: false, lookedAt: 0 },
   lookaheadMicros: 0,
   read(previous, event, context) {
     const { history, userAction } = context;
@@ -46,7 +48,7 @@ export const partitionNarrator: Narrator<PartitionState> = {
     if (lab === null) return previous;
     if (event.id === 0 && lab.sites !== undefined) tellOpening(lab, context);
     const state = userAction
-      ? noteTouch(previous, userAction.action, event.at)
+      ? noteTouch(previous, userAction.action, event)
       : noteEvent(previous, event);
     const hasNews = state.touches.length > 0 || state.answered.length > 0;
     if (!hasNews && state.story === null) return state;
@@ -64,8 +66,13 @@ function tellOpening(lab: ConsistencySpec, { history, add }: NarratorContext): v
   add({ kind: 'opening', sentence, holdSeconds: 0, speed: 'rest' });
 }
 
-function noteTouch(state: PartitionState, action: Action, at: Micros): PartitionState {
-  const touched = { ...state, touches: [...state.touches, action], firstFlights: {} };
+function noteTouch(state: PartitionState, action: Action, { id, at }: SimEvent): PartitionState {
+  const touched = {
+    ...state,
+    touchEvent: id,
+    touches: [...state.touches, action],
+    firstFlights: {},
+  };
   if (action.do === 'distance') return { ...touched, hasMovedSite: true };
   if (action.do !== 'send') return touched;
   return {
@@ -107,7 +114,12 @@ function tellInstant(
 
   const { pace, firstFlights } = choosePace(story, state.firstFlights, moment);
   const speed = pace.speed === 'rest' ? 1 : pace.speed;
-  for (const caption of said) add({ ...caption, speed, holdSeconds: SENTENCE_SECONDS });
+  for (const caption of said) {
+    const before =
+      caption.kind === 'request' ? readStores(history.worldAt(state.touchEvent), lab, key) : [];
+    const values = before.flatMap(({ nodes }) => nodes.map((node) => [node.id, node.values]));
+    add({ ...caption, speed, holdSeconds: SENTENCE_SECONDS, details: Object.fromEntries(values) });
+  }
   if (said.length > 0 || !isSameJson(pace, state.pace)) {
     // A message that has just been lost stays in view for a moment.
     const isPausing = pace.kind === 'hints' || (event.kind === 'dropped' && pace.kind === 'wait');

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { STORE_FIGURE_TEXTS } from '../../../../src/views/consistency/figureTexts';
 import type { PlacedNode } from '../../../../src/views/consistency/storeGeometry';
+import { layoutCutHandle } from '../../../../src/views/consistency/storeHandles';
 import type { StoreContext } from '../../../../src/views/consistency/storeMarks';
 import {
   layoutCuts,
@@ -125,13 +126,26 @@ test('machines without a replica are wired to the server, but not to each other'
   ]);
 });
 
-test('only a partition has a line, whose tag heals it where that is allowed', () => {
+test('only a partition has a line, and a handle that heals it', () => {
   const sides = [onSide('A', 'a'), onSide('B', 'b')];
   expect(layoutCuts(createStore([onSide('', 'a'), onSide('', 'b')]))).toEqual([]);
-  expect(getMark(layoutCuts(createStore(sides)), 'partition').target).toBeUndefined();
-  expect(getMark(layoutCuts(createStore(sides, ['heal'])), 'partition').target?.entity).toBe(
-    'heal',
-  );
+  expect(readText(layoutCuts(createStore(sides)), 'partition')).toBe('partition');
+  const network = { cuts: [{ from: 'a', to: 'b' }] };
+  expect(layoutCutHandle(createStore(sides, [], { network }))).toMatchObject([
+    { handle: { action: { do: 'heal' } } },
+  ]);
+});
+
+test('the scissors of a single region cut off its largest minority', () => {
+  const [mark] = layoutCutHandle(createStore([onSide('', 'a', 'b', 'c', 'd', 'e')]));
+  expect(mark?.handle).toMatchObject({
+    action: {
+      groups: [
+        ['a', 'b', 'c'],
+        ['d', 'e'],
+      ],
+    },
+  });
 });
 
 test.each([

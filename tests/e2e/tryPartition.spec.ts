@@ -1,0 +1,22 @@
+import { expect, open, test } from './support/test';
+
+test('three quick gestures give a stale read, which PACELC’s table keeps until Undo', async ({
+  page,
+}) => {
+  await open(page, '#/s/try-partition');
+  for (const key of ['cut/sites', 'write', 'read'])
+    await page.locator(`[data-handle="${key}"]`).click();
+  await expect(page.locator('.cap-stores')).toContainText('stale: 10');
+  await expect(page.locator('[data-case="PA"]')).toContainText('Cassandra');
+  await page.keyboard.press('Control+z');
+  await expect(page.locator('[data-case="PA"]')).toHaveAttribute('data-filled', 'false');
+});
+
+test('the keyboard moves Frankfurt away, where etcd then waits', async ({ page }) => {
+  await open(page, '#/s/try-partition');
+  await page.getByRole('slider', { name: 'Distance to Frankfurt' }).press('End');
+  await page.locator('[data-handle="read"]').press('Enter');
+  await expect(page.locator('[data-case="EC"]')).toContainText('etcd waited 801 ms', {
+    timeout: 20_000,
+  });
+});
