@@ -82,7 +82,9 @@ test.describe('on a laptop', () => {
   test('cap-dynamodb is solved by keyboard', ({ page }) =>
     solve(page, 'cap-dynamodb', (target) => target.press('Space')));
 
-  test('a drag cuts the wires, etcdctl meets the cut, and its tag heals it', async ({ page }) => {
+  test('a drag cuts the wires, etcdctl meets the cut, and its handle heals it', async ({
+    page,
+  }) => {
     await open(page, '#/lab/cap-side-by-side?lang=en');
     // The tools load lazily and take their height from the picture, which then moves its members.
     await expect(page.locator('.stage-tools')).toBeVisible();

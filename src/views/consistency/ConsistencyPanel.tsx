@@ -1,15 +1,13 @@
 /** The workspace's main panel for a cluster that compares replicated data stores. */
 
-import { useContext, useState } from 'react';
-import { CaptionContext } from '../../hooks/captionContext';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
-import type { HandleListener } from '../../viz/useHandles';
 import { HostPicture } from '../network/HostPicture';
 import ConsistencySettings from './ConsistencySettings';
 import { STORE_FIGURE_TEXTS } from './figureTexts';
 import { readConsistencyObjects } from './laneSummary';
 import { layoutStage } from './stageLayout';
+import { useSiteGestures } from './useSiteGestures';
 
 const MIN_SIZE_FOR_SETTINGS = { width: 700, height: 520 };
 const SETTINGS_HEIGHT = 80;
@@ -27,11 +25,7 @@ export default function ConsistencyPanel({
   // outside a lab.
   const start = useOrrery().labRules?.start;
   const canHeal = useAllowsAction()('heal') && side === 'own';
-  const shownCaption = useContext(CaptionContext);
-  const [draggedIndex, setDraggedIndex] = useState<number>();
-  const onHandle: HandleListener = ({ key, index, phase }) => {
-    if (key === 'distance') setDraggedIndex(phase === 'moving' ? index : undefined);
-  };
+  const { gestures, onHandle } = useSiteGestures();
   const hasSites = readConsistencyObjects(instant.objects).lanes.some(({ sites }) => sites?.length);
   const isLab = start !== undefined;
   const hasRoom =
@@ -44,8 +38,7 @@ export default function ConsistencyPanel({
     variant,
     lang,
     start,
-    draggedIndex,
-    shownCaption,
+    ...gestures,
     hasHandleRow: !isLab && !isHalf,
   });
   return (

@@ -16,13 +16,17 @@ import {
 } from './laneSummary';
 import { layoutPlane } from './planeLayout';
 import { isShown, layoutStores } from './storesLayout';
+import { useSiteGestures } from './useSiteGestures';
 
 /** Lesson figure of the consistency cluster's stores, or of their points on the PACELC plane. */
 export default function StoresFigure(props: FigureProps) {
   const { size, show, lang, selection, onSelect } = props;
   const { caption, axes } = STORE_FIGURE_TEXTS[lang];
+  const { gestures, onHandle } = useSiteGestures();
   const isPlane = show.has('plane');
-  const { marks, scale } = isPlane ? layoutLessonPlane(props) : layoutStores(props);
+  const { marks, scale } = isPlane
+    ? layoutLessonPlane(props)
+    : layoutStores({ ...props, ...gestures });
   const [width, height] = [size.width / scale, size.height / scale];
   return (
     <Drawing
@@ -32,6 +36,7 @@ export default function StoresFigure(props: FigureProps) {
       draw={drawMarks}
       scale={scale}
       onSelect={onSelect}
+      onHandle={onHandle}
     />
   );
 }

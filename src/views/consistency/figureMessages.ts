@@ -113,7 +113,8 @@ function layoutRowMessage(
   const message = isTight ? { ...whole, text: whole.text.replace(/\S+=/, '') } : whole;
   const direction = { x: Math.sign(endX - startX), y: 0 };
   const half = measureMessage(message, fontSize).width / 2;
-  const inset = direction.x * (wire.length > 2 ? fontSize : Math.min(half, 0.4 * length));
+  const inset =
+    direction.x * (wire.length > 2 ? fontSize : Math.min(half + 0.3 * fontSize, 0.45 * length));
   const to = cutX === undefined ? endX - inset : cutX - direction.x * (half + fontSize);
   const from = direction.x > 0 ? Math.min(startX + inset, to) : Math.max(startX + inset, to);
   const y = Math.min(...wire.map((point) => point.y));

@@ -47,7 +47,7 @@ const en = {
   write: (key: string) => (key === 'price' ? 'Raise the price' : `Write ${key}`),
   read: (key: string) => (key === 'price' ? 'Read the price' : `Read ${key}`),
   distanceTo: (name: string) => `Distance to ${name}`,
-  saved: (value: string) => `saved ${value}`,
+  saved: 'saved',
   fresh: (value: string) => `fresh: ${value}`,
   staleValue: (value: string) => `stale: ${value}`,
   messages: {
@@ -122,7 +122,7 @@ const ko: StoreFigureTexts = {
   write: (key) => (key === 'price' ? '가격 올리기' : `${key} 쓰기`),
   read: (key) => (key === 'price' ? '가격 읽기' : `${key} 읽기`),
   distanceTo: (name) => `${name}까지의 거리`,
-  saved: (value) => `${value} 저장`,
+  saved: '저장됨',
   fresh: (value) => `최신 ${value}`,
   staleValue: (value) => `오래된 ${value}`,
   messages: {

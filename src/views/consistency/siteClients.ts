@@ -32,7 +32,7 @@ export function layoutSiteClient(
   const alignToEdge = (width: number) =>
     writes ? bounds.x + inset : bounds.x + bounds.width - inset - width;
   const [width, height] = [CLIENT.width * fontSize, CLIENT.height * fontSize];
-  const lowest = bounds.y + bounds.height - height - (CLIENT.resultHeight + 0.3) * fontSize;
+  const lowest = bounds.y + bounds.height - height - (CLIENT.resultHeight + 0.2) * fontSize;
   const box = area(alignToEdge(width), isWide ? node.y - height / 2 : lowest, width, height);
   const port = { x: node.x + (writes ? -geometry.r : geometry.r), y: node.y };
   const cornerX = alignToEdge(fontSize) + fontSize / 2;
@@ -65,8 +65,11 @@ export function layoutSiteClient(
   }
   const isOutdated = sent.slice(sent.indexOf(request) + 1).some((later) => later.writes);
   const result = describeResult(request, isOutdated, store);
-  const tag = {
+  // A result from before the last cut or healing says nothing about the present.
+  const isPast = (request.side === '') !== (node.side === '');
+  const tag: TagItem = {
     ...result,
+    ...(isPast && { tone: 'muted', isSolid: false }),
     id: `${id} result`,
     entity: `event/${request.event}`,
     label: `${figureTexts.request(writes, request.node)}, ${result.text}`,
@@ -107,6 +110,6 @@ function describeResult(
       isSolid: true,
     };
   if (isOutdated) return { text: texts.lastRead(value) };
-  const success = writes ? texts.saved(value) : texts.fresh(value);
+  const success = writes ? texts.saved : texts.fresh(value);
   return { text: `${success} · ${time}`, icon: 'check', tone: 'ok', isSolid: true };
 }

@@ -91,10 +91,10 @@ export function placeSites(
 /** Puts a store's nodes in one row. They keep their seats whatever is cut. */
 export function placeRow(lane: LaneView, row: Area, frame: SiteFrame, farX: number): StoreGeometry {
   const { fontSize, isWide, pitch, nearX, cutX } = frame;
-  const above = (isWide ? 1.1 : 2.3) * fontSize;
-  const below = (1.7 + (isWide ? 0 : CLIENT.height + CLIENT.resultHeight + 0.4)) * fontSize;
+  const above = (isWide ? 1.1 : 2.7) * fontSize;
+  const below = (1.7 + (isWide ? 0 : CLIENT.height + CLIENT.resultHeight + 0.1)) * fontSize;
   const free = row.height - above - below;
-  const r = Math.min(2.1 * fontSize, Math.max(1.45 * fontSize, 0.32 * free));
+  const r = Math.min(2.1 * fontSize, Math.max(1.35 * fontSize, 0.33 * free));
   const arcHeight = Math.min(2.8 * fontSize, free - 2 * r);
   const y = row.y + above + (free + arcHeight) / 2;
   const plates = (lane.sites ?? []).map((site, i) => {

@@ -178,7 +178,7 @@ function layoutRow(
   const reader = layoutSiteClient('read', store, frame.isWide, requestProgress);
   const messages = layoutMessages(store, new Map(), requestProgress < 1);
   const inset = CLIENT.inset * fontSize;
-  const y = bounds.y + 1.1 * fontSize;
+  const y = bounds.y + fontSize;
   const text = lane.title[lang];
   const title = {
     id: `${lane.id} title`,
@@ -226,7 +226,8 @@ function layoutDistance(
 
 /** Says who lacks a quorum, or who keeps a write for a replica that has missed it. */
 function describeObstacle({ lane: { nodes, protocol }, figureTexts }: StoreContext): string {
-  const keeper = nodes.find(({ hinted }) => hinted?.length);
+  const isMissing = (value: string) => nodes.some(({ values }) => !values.includes(value));
+  const keeper = nodes.find(({ hinted }) => hinted?.some(isMissing));
   if (keeper !== undefined) return figureTexts.keepsHint(keeper.name, keeper.hinted?.[0] ?? '');
   if (!isElectedByMajority(protocol)) return '';
   const running = nodes.filter(({ status }) => status === 'running');

@@ -50,7 +50,8 @@ export function layoutPowerHandles({
         ? { do: 'restart', target: name }
         : { do: 'crash', target: name, signal: 'KILL' },
     };
-    const center = { x: x + Math.max(r, 24), y: y - r + 0.8 * size };
+    // A finger's target must spare the node's center, which inspects it.
+    const center = { x: x + Math.max(r, 23), y: y - r + 0.4 * size };
     return createRoundHandle(isOff ? 'switchOn' : 'switchOff', item, center, size);
   });
 }
@@ -59,10 +60,10 @@ export function layoutPowerHandles({
 export function describeCutHandle(
   groups: readonly (readonly string[])[],
   farName: string,
-  { network, figureTexts: texts }: StoreContext,
+  { lane, network, figureTexts: texts }: StoreContext,
 ): ButtonItem {
   const id = 'cut/sites';
-  if (network !== null && network.cuts.length > 0)
+  if (lane.nodes.some(({ side }) => side !== '') || network?.cuts.length)
     return { id, text: texts.heal, label: texts.healLabel, icon: 'plug', action: { do: 'heal' } };
   const action = { do: 'partition', groups };
   return { id, text: texts.cut, label: texts.cutLabel(farName), icon: 'scissors', action };

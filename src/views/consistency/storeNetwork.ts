@@ -149,6 +149,7 @@ export function layoutNode(node: PlacedNode, store: StoreContext): Mark[] {
     role,
     label: describeNode(node, store),
     note,
+    hasHandles: true,
     tone: getStoreTone(lane),
   };
   const bounds = area(x - radius, y - radius, 2 * radius, 2 * radius);

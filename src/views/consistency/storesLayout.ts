@@ -18,7 +18,7 @@ import {
 } from './figureCaptions';
 import { layoutLatencies, layoutMessages } from './figureMessages';
 import { readConsistencyObjects } from './laneSummary';
-import { layoutSites } from './sitesLayout';
+import { layoutSites, type SiteGestures } from './sitesLayout';
 import { groupNodes, placeNodes, placeStores } from './storeGeometry';
 import { layoutCutHandle, layoutPowerHandles } from './storeHandles';
 import {
@@ -48,7 +48,7 @@ export const HEIGHTS = { title: 2.1, heading: 1.6, labels: 2.8, nodes: 4.8, foot
 const MIN_FONT_SIZE = 12;
 
 /** The lesson figure. `scale` is below 1 if the stores do not fit with the smallest type. */
-export function layoutStores(input: FigureInput & Pick<FigureProps, 'variant'>) {
+export function layoutStores(input: FigureInput & SiteGestures & Pick<FigureProps, 'variant'>) {
   const { objects } = input.instant;
   const lanes = readConsistencyObjects(objects).lanes.filter((lane) => isShown(lane, input.show));
   const sites = layoutSites(input, lanes);

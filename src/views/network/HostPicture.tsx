@@ -129,7 +129,6 @@ export function HostPicture({
       const toggled = names.filter((name) => group.includes(name) !== (name === picked));
       setDraft({ ...draft, group: toggled, missed: false });
     } else if (id?.startsWith('step/')) openCommandStep(orrery, Number(id.slice('step/'.length)));
-    else if (id === 'heal') perform([{ do: 'heal' }]);
     else onSelect(id);
   }
 

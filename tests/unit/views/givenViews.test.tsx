@@ -4,6 +4,7 @@
 
 import { act, type ComponentType } from 'react';
 import { describe, expect, test, vi } from 'vitest';
+import { TouchContext, useSessionTouch } from '../../../src/hooks/touchContext';
 import type { LabRules, Orrery } from '../../../src/hooks/useOrrery';
 import type { FigureProps, PanelProps } from '../../../src/hooks/viewProps';
 import { createOrreryStore, type State } from '../../../src/store/store';
@@ -101,6 +102,15 @@ test.each<[Partial<PanelProps> & { isLab?: boolean }, boolean]>([
   expect(pictureHeight < props.size.height).toBe(hasSettings);
 });
 
+function TouchablePanel(props: PanelProps) {
+  const touch = useSessionTouch();
+  return (
+    <TouchContext value={props.side === 'own' ? touch : null}>
+      <ConsistencyPanel {...props} />
+    </TouchContext>
+  );
+}
+
 describe('a partition between the stores', () => {
   function showPartition(side: PanelProps['side'], allowedActions?: readonly string[]) {
     const instant = { at: 0, objects: new Map([[ETCD_LANE.id, ETCD_LANE]]) };
@@ -112,13 +122,14 @@ describe('a partition between the stores', () => {
     const perform = vi.fn();
     const labRules = partial<LabRules>({
       start: 0,
-      allowsAction: (action) => allowedActions?.includes(String(action)) === true,
+      allowsAction: (action) =>
+        allowedActions?.includes(typeof action === 'string' ? action : action.do) === true,
     });
-    const { container } = renderAlone(<ConsistencyPanel {...props} instant={instant} />, {
-      session: partial<Orrery['session']>({ act: perform }),
+    const { container } = renderAlone(<TouchablePanel {...props} instant={instant} />, {
+      session: partial<Orrery['session']>({ touch: perform }),
       ...(allowedActions && { labRules }),
     });
-    return { perform, healTag: container.querySelector('[data-entity=heal]') };
+    return { perform, healHandle: container.querySelector('[data-handle="cut/sites"]') };
   }
 
   test.each([
@@ -129,14 +140,14 @@ describe('a partition between the stores', () => {
   ] as const)(
     'on the %s branch, where a lab allows %j, can be healed: %s',
     (side, allowed, can) => {
-      expect(showPartition(side, allowed).healTag !== null).toBe(can);
+      expect(showPartition(side, allowed).healHandle !== null).toBe(can);
     },
   );
 
-  test('is healed by a click on its tag', () => {
-    const { perform, healTag } = showPartition('own');
-    act(() => void healTag?.dispatchEvent(new MouseEvent('click', { bubbles: true })));
-    expect(perform).toHaveBeenCalledExactlyOnceWith([{ do: 'heal' }]);
+  test('is healed by a click on its handle', () => {
+    const { perform, healHandle } = showPartition('own');
+    act(() => void healHandle?.dispatchEvent(new MouseEvent('click', { bubbles: true })));
+    expect(perform).toHaveBeenCalledExactlyOnceWith({ do: 'heal' });
   });
 });
 

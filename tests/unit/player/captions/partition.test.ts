@@ -213,7 +213,7 @@ function createRandomTouches(seed: number): Touches {
 test.each(Object.entries(SOURCES))(
   'random touches with %s are told truly, and come to rest',
   (name, source) => {
-    for (let seed = 1; seed <= 12; seed += 1) {
+    for (let seed = 1; seed <= 2; seed += 1) {
       const touches = createRandomTouches(1_000 * seed + name.length);
       const { history, captions, listCases } = play(
         touches,

@@ -51,9 +51,9 @@ test('each client shows its result, and only the replicas behind the cut are mar
   const marks = draw(8.9);
   const results = marks.filter(({ key }) => key.endsWith(' result'));
   expect(results.map((mark) => getText(mark).replaceAll('\u00a0', ' '))).toEqual([
-    'saved 11 · 2 ms',
+    'saved · 2 ms',
     'no answer · 5 s',
-    'saved 11 · <1 ms',
+    'saved · <1 ms',
     'stale: 10 · <1 ms',
   ]);
   const behind = marks.filter(({ className }) => className.includes('kit-label tone-stale'));
