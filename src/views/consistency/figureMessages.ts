@@ -16,6 +16,8 @@ import { getStoreTone, type StoreContext } from './storeMarks';
 
 /** Position of a message on its route when animation is off. */
 const REDUCED_MOTION_PROGRESS = 0.62;
+/** In font sizes. */
+const MIN_WIRE_FOR_LABEL = 4.5;
 
 /**
  * `clients` has the wire of each drawn client, from its node. `hidesNew` leaves out the messages of
@@ -109,8 +111,7 @@ function layoutRowMessage(
 ): Mark {
   const [startX = 0, endX = 0] = [wire[0]?.x, wire.at(-1)?.x];
   const length = Math.abs(endX - startX);
-  const isTight = measureMessage(whole, fontSize).width > 0.7 * length;
-  const message = isTight ? { ...whole, text: whole.text.replace(/\S+=/, '') } : whole;
+  const message = shortenMessage(whole, length, fontSize);
   const direction = { x: Math.sign(endX - startX), y: 0 };
   const half = measureMessage(message, fontSize).width / 2;
   const inset =
@@ -119,6 +120,13 @@ function layoutRowMessage(
   const from = direction.x > 0 ? Math.min(startX + inset, to) : Math.max(startX + inset, to);
   const y = Math.min(...wire.map((point) => point.y));
   return createMessageMark(message, { x: from + progress * (to - from), y, direction }, fontSize);
+}
+
+/** A short wire has room for a value without its key, or only for a pointer. */
+function shortenMessage(message: MessageItem, wireLength: number, fontSize: number): MessageItem {
+  if (wireLength < MIN_WIRE_FOR_LABEL * fontSize) return { ...message, text: '' };
+  const isTight = measureMessage(message, fontSize).width > 0.7 * wireLength;
+  return isTight ? { ...message, text: message.text.replace(/\S+=/, '') } : message;
 }
 
 /** The fractions of a wire at which it passes from one plate to the next. */

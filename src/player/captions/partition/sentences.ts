@@ -183,7 +183,7 @@ function describeResult({ store, request }: StoreRequest): LocalizedText {
     };
   if (heard === null) {
     return store.lane.protocol.kind === 'raft'
-      ? { en: 'needs to hear from other replicas', ko: '다른 복제본의 확인을 기다려요' }
+      ? { en: 'waits for other replicas', ko: '다른 복제본의 확인을 기다려요' }
       : { en: 'has not answered yet', ko: '아직 응답하지 않았어요' };
   }
   const time = formatTime(heard.took);

@@ -115,6 +115,21 @@ test('a read is stale without a cut while the write still travels', () => {
   expect(outcomes).toEqual([]);
 });
 
+test('a read that overlaps an unacknowledged write is not stale', () => {
+  const source = readScenarioFile('try-partition').replace('fsync: 0s', 'fsync: 1ms');
+  const { sentences, outcomes } = play(
+    [
+      [3, CUT],
+      [3.1, write(11)],
+      [3.1005, READ],
+    ],
+    9,
+    source,
+  );
+  expect(sentences.at(-1)).toContain('Cassandra says 10 immediately');
+  expect(outcomes).toEqual([]);
+});
+
 test.each<[string, Touches, string[]]>([
   [
     'a replica that is off',
