@@ -100,7 +100,7 @@ function layoutReason(edge: DiagramEdge, route: EdgeRoute, tone: Tone, grid: Gri
   const lines = isBeside ? besideLines : [truncateEnd(text, fontSize, bounds.width, style)];
   const width = measure(lines) + (isBeside ? 1 : 2) * padding;
   const height = lines.length * lineHeight + (isBeside ? 0 : 0.3 * fontSize);
-  const preferredX = route.labelWidth > 0 ? route.anchor.x : route.anchor.x - width / 2;
+  const preferredX = route.labelWidth > 0 ? route.anchor.x : route.anchor.x + 2 * padding - width;
   const x = clamp(preferredX, bounds.x - padding, bounds.x + bounds.width + padding - width);
   const box = area(x, route.anchor.y - height / 2, width, height);
   const isSolid = !isBeside && status === 'lit';

@@ -11,7 +11,14 @@ import { observeWorld } from '../../../src/sim/inspection/observer';
 import { findStatechart } from '../../../src/sim/inspection/statecharts';
 import { getChartShape } from '../../../src/sim/kernel/chartShape';
 import { getPodPasses } from '../../../src/sim/scheduler/podPasses';
-import { followCaption, followFiring } from '../../../src/views/charts/folded/chartRequest';
+import { EMPTY_INSTANT } from '../../../src/store/instant';
+import { ViewObjects } from '../../../src/store/viewObjects';
+import {
+  followCaption,
+  followFiring,
+  getChangeKey,
+  holdBack,
+} from '../../../src/views/charts/folded/chartRequest';
 import { foldedTexts } from '../../../src/views/charts/folded/foldedTexts';
 import { describeReason, layoutMachine } from '../../../src/views/charts/folded/layoutMachine';
 import { readOccupancy } from '../../../src/views/charts/folded/occupancy';
@@ -79,7 +86,9 @@ describe.each(MACHINES)('the folded %s statechart', (machine) => {
     expect(new Set(edges.map(getEdgeId))).toEqual(expected);
     for (const texts of Object.values(foldedTexts)) {
       for (const { name } of states) expect(texts.states).toHaveProperty([name]);
-      for (const id of expected) expect(texts.edges).toHaveProperty([id]);
+      for (const edge of edges)
+        if (edges.some((other) => other !== edge && other.source === edge.source))
+          expect(texts.edges).toHaveProperty([getEdgeId(edge)]);
     }
   });
 
@@ -175,6 +184,28 @@ test('captions lead a pod along its recorded path', async () => {
     expect(followCaption('replicaSet', caption)).toBeNull();
   }
   expect((await show({ machine: 'scheduling', eventCount })).reasons).toEqual(reasons);
+});
+
+test('an earlier answer is never shown ahead of the picture', async () => {
+  const { view, firing } = await showLast('scheduling', 'score>bind');
+  expect(holdBack(view.path, firing.at, null)).toHaveLength(3);
+  expect(holdBack(view.path, firing.at - 1, null)).toHaveLength(2);
+  expect(holdBack(view.path, firing.at, { upTo: 'filter' })).toHaveLength(1);
+  expect(holdBack(view.path, firing.at, { subject: 'default/train' })).toEqual([]);
+});
+
+test.each(MACHINES)('playback asks about %s at each firing, and not at rest', async (machine) => {
+  const getKey = async (eventCount: number) => {
+    const objects = ViewObjects.of((await show({ machine, eventCount })).objects);
+    return getChangeKey(machine, { ...EMPTY_INSTANT, played: 1, eventCount, objects });
+  };
+  for (const edge of (await show({ machine })).view.edges) {
+    const firing = await findLast(machine, getEdgeId(edge));
+    if (firing === null) continue;
+    expect(await getKey(firing.eventCount)).not.toBe(await getKey(firing.eventCount - 1));
+  }
+  const { length } = RUNS[machine];
+  expect(await getKey(length)).toBe(await getKey(length - 10));
 });
 
 test('a pod that fits nowhere returns to the queue', async () => {

@@ -6,7 +6,7 @@ import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useRunQuery } from '../../../hooks/useRunQuery';
 import type { PanelProps } from '../../../hooks/viewProps';
 import type { Firing, FoldedChartId } from '../../../sim/inspection/foldedChart';
-import { followCaption, followFiring, getChangeKey } from './chartRequest';
+import { followCaption, followFiring, getChangeKey, holdBack } from './chartRequest';
 import { FoldedChart } from './FoldedChart';
 
 interface RunningChartProps extends Pick<PanelProps, 'instant' | 'size' | 'variant'> {
@@ -33,7 +33,7 @@ export function RunningChart(props: RunningChartProps): ReactElement {
     runId === lastJump?.runId && eventCount === lastJump.firing.eventCount ? lastJump : null,
   );
   const focus = jump === null ? followCaption(machine, caption) : followFiring(jump.firing);
-  const { data: view, request } = useRunQuery(
+  const { data: view } = useRunQuery(
     'foldedChart',
     { machine, ...(member && { subject: member }), ...focus },
     {
@@ -57,10 +57,9 @@ export function RunningChart(props: RunningChartProps): ReactElement {
   if (view === undefined) return <div data-busy style={size} />;
   return (
     <FoldedChart
-      // After a rewind, the last answer is ahead of the picture until the next one arrives.
-      view={{ ...view, path: view.path.filter(({ at }) => at <= instant.at) }}
+      view={{ ...view, path: holdBack(view.path, instant.at, focus) }}
       objects={instant.objects}
-      subject={machine === 'raft' ? member : request?.subject}
+      subject={machine === 'raft' ? member : focus?.subject}
       size={size}
       variant={variant}
       onChooseEdge={goToLastFiring}

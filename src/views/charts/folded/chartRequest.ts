@@ -1,10 +1,11 @@
 /** Decides which path the statechart beside a picture shows, and when to ask for it again. */
 
 import type { Caption } from '../../../player/captions/types';
-import type {
-  Firing,
-  FoldedChartId,
-  FoldedChartRequest,
+import {
+  cutPath,
+  type Firing,
+  type FoldedChartId,
+  type FoldedChartRequest,
 } from '../../../sim/inspection/foldedChart';
 import type { Instant } from '../../../store/instant';
 
@@ -28,6 +29,18 @@ export function followFiring({ subject, eventCount, target }: Firing): Focus {
   // A path begins in the first state, so one that returns there is shown whole.
   const isReturn = ['follower', 'wait', 'queue'].includes(target);
   return { subject, eventCount, ...(!isReturn && { upTo: target }) };
+}
+
+/** Until the next answer arrives, the last one's path may be ahead of the picture. */
+export function holdBack(
+  path: readonly Firing[],
+  now: number,
+  focus: Focus | null,
+): readonly Firing[] {
+  const past = path.filter(
+    ({ at, subject }) => at <= now && subject === (focus?.subject ?? subject),
+  );
+  return cutPath(past, focus?.upTo);
 }
 
 /** Returns a value that changes when the statechart may have moved, and not with every heartbeat. */

@@ -8,7 +8,7 @@ export interface FoldedTexts {
   readonly titles: Readonly<Record<FoldedChartId, readonly string[]>>;
   /** A state's meaning, and then its names from the longest to the shortest. */
   readonly states: Readonly<Record<string, readonly [meaning: string, ...names: string[]]>>;
-  /** When an edge is taken. */
+  /** When an edge is taken. A state's only edge may do without. */
   readonly edges: Readonly<Record<string, string>>;
   readonly reasons: Readonly<Record<FiringReason, (...values: string[]) => string>>;
   readonly firedAt: (time: string, who: string, reason: string) => string;
@@ -55,8 +55,6 @@ const en: FoldedTexts = {
     'compare>create': 'too few',
     'compare>delete': 'too many',
     'compare>status': 'nothing to create or delete now',
-    'create>status': 'answered',
-    'delete>status': 'answered',
     'status>wait': 'the reconcile is over',
     'queue>filter': 'its turn comes',
     'filter>score': 'several fit',
@@ -141,8 +139,6 @@ const ko: FoldedTexts = {
     'compare>create': '부족',
     'compare>delete': '초과',
     'compare>status': '지금은 만들거나 삭제할 파드 없음',
-    'create>status': '응답 받음',
-    'delete>status': '응답 받음',
     'status>wait': '조정 끝',
     'queue>filter': '차례가 됨',
     'filter>score': '여럿 통과',

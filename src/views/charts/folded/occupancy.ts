@@ -43,7 +43,9 @@ function readMembers({ path }: FoldedChartView, objects: Objects, only?: string)
       isInactive: status !== 'running',
     }));
   const last = path.at(-1);
-  const isCurrent = tokens.some(({ id, state }) => id === last?.subject && state === last.target);
+  const role = tokens.find(({ id }) => id === last?.subject)?.state ?? 'off';
+  // Stopping and restarting are no transitions, but they end the member's path.
+  const isCurrent = role === last?.target || (role !== 'off' && role !== 'follower');
   const invariants = objects.get('lamp');
   const hasPreVote =
     invariants?.kind !== 'lamp' ||
