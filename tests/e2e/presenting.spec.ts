@@ -1,5 +1,4 @@
 import { expect, expectAccessible, open, test } from './support/test';
-import { chooseFromMenu } from './support/workspace';
 
 test('on a projector two branches fit side by side, and the screen can be blacked out', async ({
   page,
@@ -37,39 +36,42 @@ test.describe('on a phone held sideways', () => {
   });
 });
 
-test('"What if it stops now?" plays in the figure, and leads back to the step or into Explore', async ({
-  page,
+test('a touch plays in a lesson’s figure, has a link, and leads back to the step or into Explore', async ({
+  reloading: page,
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/s/minority-leader?n=4&theme=projector&lang=en');
   const e4 = page.locator('.picture [data-entity="etcd/e4"]');
-  async function startWhatIf(): Promise<void> {
-    await e4.locator('.body').click({ force: true });
-    await page.getByRole('button', { name: 'What if it stops now?' }).click();
-    await expect(page.locator('.step-text')).toContainText(
-      'e4 stops. No side has a majority, so e1 can commit nothing.',
-    );
+  async function switchOff(): Promise<void> {
+    await page.locator('[data-handle="power/e4"]').click();
+    await expect(e4).toHaveAttribute('aria-label', /stopped/);
   }
-  await startWhatIf();
-  await expect(e4).toHaveAttribute('aria-label', /stopped/);
+  async function expectStep(): Promise<void> {
+    await expect(page.locator('.step-text p')).toHaveAttribute('data-step', '5');
+    await expect(e4).toHaveAttribute('aria-label', /leader/);
+  }
+  await expectStep();
+  const stage = await page.locator('#stage').boundingBox();
+  await switchOff();
+  expect(await page.locator('#stage').boundingBox()).toEqual(stage);
   await expectAccessible(page);
-  await page.getByRole('button', { name: 'As in the lesson' }).click();
-  await expect(e4).toHaveAttribute('aria-label', /leader/);
-  await page.keyboard.press('Escape');
-  await expect(page.locator('.step-text p')).toHaveAttribute('data-step', '5');
+  await page.getByRole('button', { name: 'Back to step 4' }).press('Enter');
+  await expectStep();
   await expect(page.locator('#stage')).toBeFocused();
-  await startWhatIf();
-  await expect(page.getByRole('button', { name: 'Continue anyway' })).toBeVisible();
+  await expect(page).not.toHaveURL(/&a=/);
+  await switchOff();
+  await expect(page).toHaveURL(/&a=/);
+  await page.reload();
+  await expect(e4).toHaveAttribute('aria-label', /stopped/);
+  await expect(page.locator('.step-text p')).not.toBeEmpty();
   await page.keyboard.press('PageDown');
-  await expect(page.locator('.what-if-note')).toContainText('heal the network');
+  await expectStep();
+  await switchOff();
   await page.keyboard.press('e');
   await expect(page.getByText('You changed the run: stop e4.')).toBeVisible();
-  await chooseFromMenu(page, 'Branches');
-  await expect(page.getByText('If e4 stops').first()).toBeVisible();
-  await page.keyboard.press('Escape');
   await page.keyboard.press('Alt+e');
-  await expect(page.locator('.step-text p')).toHaveAttribute('data-step', '5');
+  await expectStep();
 });
 
 test('the folded commands of a step stay below its options', async ({ page }) => {

@@ -21,11 +21,11 @@ export { returnToLesson, touchLesson } from './lessonBranch';
 const TEXTS = {
   en: {
     back: (number: number) => `Back to step ${number}`,
-    ownRun: 'You changed the run. The lesson’s own events still happen in it.',
+    ownRun: 'This is your own run. Any later events of the lesson still happen.',
   },
   ko: {
     back: (number: number) => `${number}단계로 돌아가기`,
-    ownRun: '실행을 바꿨어요. 레슨에 예정된 일은 여기서도 일어나요.',
+    ownRun: '직접 바꾼 실행이에요. 레슨에 예정된 일은 여기서도 일어나요.',
   },
 };
 

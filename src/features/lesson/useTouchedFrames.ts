@@ -12,7 +12,7 @@ import { useLessonContext, useLessonPlaybackState } from './lessonContext';
 
 /** The layers without which the result of a touch would be invisible. */
 const RESULT_LAYERS: Partial<Record<FigureName, readonly string[]>> = {
-  ring: ['members', 'leader', 'timers', 'votes'],
+  ring: ['members', 'leader', 'timers', 'terms'],
   stores: ['values', 'answers'],
   cluster: ['apiserver', 'etcd', 'controllers', 'scheduler', 'nodes'],
   machines: ['machines', 'pods'],

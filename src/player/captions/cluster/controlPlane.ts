@@ -193,3 +193,17 @@ export function findLeaseWait(status: Status): Awaited | null {
     countdown: createCountdown(LABELS.untilLeaseExpires, expiry.until),
   };
 }
+
+/** Finds a static pod of the control plane that has exited, and waits for its kubelet. */
+export function findRestartWait({ waits, parts, hasQuorum }: Status): Awaited | null {
+  const wait = waits.find(({ kind }) => kind === 'crashBackoff');
+  const component = parts.find(({ name }) => name === wait?.subject)?.component;
+  if (!hasQuorum || wait === undefined || component === undefined || component === 'node')
+    return null;
+  return {
+    kind: 'awaitRestart',
+    sentence: say('awaitsRestart', { name: NAMES[component] }),
+    subjects: [component],
+    countdown: createCountdown(LABELS.untilRetry, wait.until),
+  };
+}

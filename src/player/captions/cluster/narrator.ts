@@ -90,6 +90,7 @@ function beginStory(
     changedAt: event.at,
     reviewAt: event.at,
     request: null,
+    restartsBy: earlier?.restartsBy ?? 0,
     wait: null,
     saidWait: null,
     topics: SortedMap.of(),

@@ -89,14 +89,16 @@ function hasUnreachableTaint({ spec }: Node): boolean {
 
 /** Finds a node that works, but that the control plane does not trust yet. */
 export function findReturningNode(status: Status): Awaited | null {
-  const canUntaint = isAvailable(status, 'controller-manager');
+  const hasManager = isAvailable(status, 'controller-manager');
   const nodes = new Map(status.nodes.map((node) => [node.metadata.name, node]));
   for (const part of getParts(status, 'node').filter(isWorking)) {
     const node = nodes.get(part.name);
+    // A new node becomes Ready only when the controller manager has given it a pod network.
+    if (node && !node.spec.podCIDR && !hasManager) continue;
     const subjects = [getSubject(part), 'apiserver'];
     if (node === undefined ? nodes.size === 0 : !isReady(node))
       return { kind: 'awaitNode', sentence: say('awaitsNode', { node: part.name }), subjects };
-    if (node && canUntaint && hasUnreachableTaint(node)) return { kind: 'awaitUntaint', subjects };
+    if (node && hasManager && hasUnreachableTaint(node)) return { kind: 'awaitUntaint', subjects };
   }
   return null;
 }

@@ -6,6 +6,7 @@ import {
   findLeaseWait,
   findRenewalWait,
   findRequestWait,
+  findRestartWait,
   findStorageWait,
 } from './controlPlane';
 import { LABELS } from './labels';
@@ -26,6 +27,10 @@ import { findWorkloadWait } from './workloads';
 
 /** A wait without a timer is given up after this time. TCP retransmits at least every 120 s. */
 const PATIENCE_MICROS = 130 * SECOND;
+/** An effect that no wait foresees, such as that of a moved manifest, has this time to appear. */
+const SETTLE_MICROS = 3 * SECOND;
+/** After a backoff, the kubelet restarts a container only at its next sync of the pod. */
+const RESTART_SLACK_MICROS = 20 * SECOND;
 const MAX_STORY_MICROS = 1200 * SECOND;
 /** A shorter wait passes without a countdown. */
 const MIN_COUNTDOWN_MICROS = 3 * SECOND;
@@ -108,7 +113,9 @@ function findAwaited(teller: Teller): Awaited | null {
     isHarmUnseen ? users : null,
     findRenewalWait(status),
     ...(status.outage === null ? recoveries() : []),
+    waited < PATIENCE_MICROS ? findRestartWait(status) : null,
     waited < USERS_WINDOW_MICROS || mayRecover ? users : null,
+    waited < SETTLE_MICROS || event.at < story.restartsBy ? { kind: 'settle', subjects: [] } : null,
   ];
   return candidates.find((wait) => wait && (wait.countdown || waited < PATIENCE_MICROS)) ?? null;
 }
@@ -146,6 +153,7 @@ function showWait(teller: Teller, { countdown, sentence, ...line }: Awaited): vo
       speed,
     });
   }
+  if (line.kind === 'awaitRestart') teller.update({ restartsBy: until + RESTART_SLACK_MICROS });
   const gap = Math.min((speed * SECOND) / 4, MAX_REVIEW_GAP_MICROS);
   const reviewAt = until > at ? Math.min(at + gap, until + QUIET_MICROS) : at + gap;
   teller.update({ wait: { topic, until, speed }, reviewAt });

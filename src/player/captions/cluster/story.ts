@@ -22,6 +22,8 @@ export interface Story {
   readonly changedAt: Micros;
   /** When to look at the world again, for what it waits for. */
   readonly reviewAt: Micros;
+  /** Until this time, a component of the control plane may yet be restarted. */
+  readonly restartsBy: Micros;
   /** The wait on screen. */
   readonly wait: { readonly topic: string; readonly until: Micros; readonly speed: number } | null;
   /** The topic of the wait whose sentence is on screen. */

@@ -70,6 +70,10 @@ const SENTENCES = {
     en: 'The kubelet on {node} starts the pod’s container.',
     ko: '{node}의 kubelet이 파드의 컨테이너를 시작해요.',
   },
+  startedProgram: {
+    en: 'The kubelet on {node} starts {program}.',
+    ko: '{node}의 kubelet이 {program} 컨테이너를 시작해요.',
+  },
   watchBackoff: {
     en: 'A watch on the API server broke. Its client sees changes only after the next retry.',
     ko: 'API 서버에 대한 watch가 끊겼어요. 다시 시도한 뒤에야 변경을 알 수 있어요.',
@@ -167,6 +171,10 @@ const SENTENCES = {
   awaitsConnection: {
     en: 'The API server has yet to connect to etcd. It pauses between attempts.',
     ko: 'API 서버가 아직 etcd에 연결하지 못했어요. 간격을 두고 다시 시도해요.',
+  },
+  awaitsRestart: {
+    en: '{name} has exited repeatedly, so its kubelet waits before restarting it.',
+    ko: '{name:이/가} 거듭 종료돼서 kubelet이 기다렸다가 다시 시작해요.',
   },
   awaitsLease: {
     en: '{name} may work only when the previous holder’s Lease has expired.',

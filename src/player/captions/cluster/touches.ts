@@ -49,7 +49,10 @@ function describeSwitch(action: Action, before: readonly Part[], status: Status)
   const earlier = new Map(before.map((part) => [part.id, part]));
   const switched = status.parts.filter(({ id, isOn }) => earlier.get(id)?.isOn === !isOn);
   const rewired = status.parts.filter(({ id, isCut }) => earlier.get(id)?.isCut === !isCut);
-  const changed = switched.length > 0 ? switched : rewired;
+  const affected = switched.length > 0 ? switched : rewired;
+  // A machine takes the components that run on it along.
+  const machines = switched.filter(({ component }) => component === 'node');
+  const changed = machines.length > 0 ? machines : affected;
   const [first] = changed;
   if (first === undefined || changed.some(({ component }) => component !== first.component))
     return null;

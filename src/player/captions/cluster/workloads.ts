@@ -6,13 +6,14 @@ import type { Micros, Note } from '../../../sim/kernel/types';
 import { isReady } from '../../../sim/kube/conditions';
 import type { Pod } from '../../../sim/kube/types';
 import { LABELS } from './labels';
-import { type Component, findTimer, getName, isWorking } from './parts';
+import { type Component, findTimer, isWorking } from './parts';
 import {
   countReplicas,
   findNodePart,
   getParts,
   getPodId,
   hasAddress,
+  hasUsers,
   isAvailable,
   isOnWorkingNode,
   isUninitialized,
@@ -138,11 +139,13 @@ function matchSuccessor(teller: Teller, owner: string, successor: string): void 
 }
 
 function tellStart(teller: Teller, name: string, node: string): void {
-  if (!teller.isNews('start')) return;
+  // A static pod is named after its program and its node.
+  const program = name.endsWith(`-${node}`) ? name.slice(0, -node.length - 1) : null;
+  if (!teller.isNews(program ? 'start static' : 'start')) return;
   teller.tell({
     kind: 'start',
-    sentence: say('started', { node }),
-    subjects: [`node/${node}`, ...findPodIds(teller.status, getName(name))],
+    sentence: program ? say('startedProgram', { node, program }) : say('started', { node }),
+    subjects: [`node/${node}`, ...findPodIds(teller.status, name)],
     details: { note: { on: `node/${node}`, text: LABELS.starting } },
   });
 }
@@ -167,7 +170,7 @@ function readReadyPod(teller: Teller, name: string): void {
 function tellEndpoints(teller: Teller, count: number): void {
   const { story, event } = teller;
   const isRecent = (topic: string) => event.at - (story.topics.get(topic)?.at ?? -SECOND) < SECOND;
-  if (!isRecent('notReady') || !teller.isNews('endpoints')) return;
+  if (!isRecent('notReady') || !teller.isNews('endpoints') || !hasUsers(teller.status)) return;
   teller.tell({
     kind: 'endpoints',
     sentence: say(count === 0 ? 'noEndpoints' : 'endpointRemoved'),
