@@ -1,10 +1,11 @@
 /** Lets the handles of a lesson's figure start a branch. */
 
 import { type ReactElement, type ReactNode, useMemo } from 'react';
-import { TouchContext } from '../../hooks/touchContext';
+import { TouchContext, type TouchControls } from '../../hooks/touchContext';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { CaptionProvider } from '../playback/CaptionProvider';
 import { useActiveQuestion, useLessonContext } from './lessonContext';
+import { loadTouchedLesson } from './loadTouchedLesson';
 
 /**
  * While a question is open, a click in the picture is an answer, and a touch would give the answer
@@ -20,7 +21,10 @@ export function useCanTouch(): boolean {
 export function LessonHandles({ children }: { readonly children: ReactNode }): ReactElement {
   const { lessonNavigation } = useLessonContext();
   const controls = useMemo(
-    () => ({ allows: () => true, perform: lessonNavigation.touch }),
+    (): TouchControls => ({
+      allows: () => true,
+      perform: (action) => Promise.all([lessonNavigation.touch(action), loadTouchedLesson()]),
+    }),
     [lessonNavigation],
   );
   return (

@@ -16,9 +16,7 @@ import { summaryTexts } from './summaryTexts';
 import { useEscapeKey } from './useLessonKeys';
 import { useTouchedFrames } from './useTouchedFrames';
 
-export { returnToLesson, touchLesson } from './lessonBranch';
-
-const TEXTS = {
+export const touchedTexts = {
   en: {
     back: (number: number) => `Back to step ${number}`,
     ownRun: 'This is your own run. Any later events of the lesson still happen.',
@@ -62,13 +60,13 @@ export function TouchedControls(): ReactElement {
   const hasCountdown = useOrreryState((state) => getCountdownCaption(state) !== null);
   const backLabel =
     scenario && step < scenario.lesson.length
-      ? TEXTS[lang].back(getStepPosition(scenario, step).number)
+      ? touchedTexts[lang].back(getStepPosition(scenario, step).number)
       : summaryTexts[lang].backToSummary;
   useEffect(() => focusFigureIfLost, []);
   return (
     <footer className="control touched">
       <div className="touched-status">
-        {hasCountdown ? <Countdown /> : <p>{TEXTS[lang].ownRun}</p>}
+        {hasCountdown ? <Countdown /> : <p>{touchedTexts[lang].ownRun}</p>}
       </div>
       <div className="steps">
         <button type="button" className="btn again" onClick={() => session.toggle()}>

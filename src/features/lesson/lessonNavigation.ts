@@ -1,4 +1,5 @@
 import type { StoreApi } from 'zustand/vanilla';
+import { lazyImport } from '../../hooks/lazyModule';
 import type { Orrery } from '../../hooks/useOrrery';
 import type { Guess } from '../../protocols/guess';
 import type { AnyAction } from '../../sim/cluster/dispatch';
@@ -17,9 +18,10 @@ import { goToPreviousPage, isFoundRun } from '../playback/lessonSteps';
 import { switchToExplore } from '../playback/switchMode';
 import { getFigureQuestion } from '../playback/trackSegments';
 import type { LessonPlayback, LessonPlaybackState } from './lessonPlayback';
-import { loadTouchedLesson } from './loadTouchedLesson';
 import { fetchAnswer } from './questionState';
 import { isAtPartEdge } from './stepRange';
+
+const loadBranch = lazyImport(() => import('./lessonBranch'));
 
 /** Navigation within a lesson. Buttons, keys and clicks on the figure all go through it. */
 export interface LessonNavigation {
@@ -127,7 +129,7 @@ export function createLessonNavigation(
   /** Returns false if there is no touch to discard. */
   function leaveBranch(): boolean {
     if (pendingTouches === 0 && !isLessonTouched(store.getState())) return false;
-    loadTouchedLesson()
+    loadBranch()
       .then(({ returnToLesson }) => returnToLesson(orrery))
       .catch(logError);
     return true;
@@ -139,7 +141,7 @@ export function createLessonNavigation(
     lessonPlayback.pause();
     pendingTouches += 1;
     try {
-      const { touchLesson } = await loadTouchedLesson();
+      const { touchLesson } = await loadBranch();
       await touchLesson(orrery, sceneFrame, action);
     } finally {
       pendingTouches -= 1;

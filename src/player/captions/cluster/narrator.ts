@@ -88,6 +88,7 @@ function beginStory(
     touch: { action, parts: status.parts },
     stagesBefore: stages.filter((stage) => earlier?.stagesBefore.includes(stage) ?? true),
     changedAt: event.at,
+    subjects: [],
     reviewAt: event.at,
     request: null,
     restartsBy: earlier?.restartsBy ?? 0,

@@ -113,7 +113,7 @@ export function findNodeWait(status: Status): Awaited | null {
       kind: 'awaitNotReady',
       sentence: say('awaitsNotReady', { node: wait.subject }),
       subjects: [node, 'controller-manager', 'users', 'service'],
-      details: { note: { on: node, text: LABELS.noHeartbeat } },
+      details: { note: { on: 'controller-manager', text: LABELS.noHeartbeat(wait.subject) } },
       countdown: createCountdown(LABELS.untilNotReady, wait.until),
     };
   }

@@ -9,12 +9,10 @@ import {
   findRestartWait,
   findStorageWait,
 } from './controlPlane';
-import { LABELS } from './labels';
 import { findNodeWait, findReturningNode, listLostNodes } from './nodeFailures';
 import { getPodId, hasUsers, judgeUsers, listStages, USERS_WINDOW_MICROS } from './status';
 import {
   type Awaited,
-  createMessage,
   MESSAGE_SECONDS,
   QUIET_MICROS,
   SENTENCE_SECONDS,
@@ -73,26 +71,24 @@ function tellOutage(teller: Teller): boolean {
   teller.tell({
     kind: 'stillServed',
     sentence: say('stillServed'),
-    subjects: watchUsers(teller).subjects,
-    details: { message: createMessage('users', 'service', LABELS.request) },
+    subjects: listUsersPath(teller),
     outcomes: [status.outage === 'apiServerOff' ? 'servedWithoutApiServer' : 'servedWithoutEtcd'],
   });
   return true;
 }
 
-function watchUsers({ status }: Teller): Awaited {
+function listUsersPath({ status }: Teller): string[] {
   const nodes = status.nodes.map(({ metadata }) => `node/${metadata.name}`);
-  return {
-    kind: 'watchUsers',
-    subjects: ['users', 'service', ...nodes, ...status.pods.map(getPodId)],
-  };
+  return ['users', 'service', ...nodes, ...status.pods.map(getPodId)];
 }
 
 /** Short waits come first, so that no countdown rushes past them. */
 function findAwaited(teller: Teller): Awaited | null {
   const { status, story, event } = teller;
   const waited = event.at - story.changedAt;
-  const users = hasUsers(status) ? watchUsers(teller) : null;
+  const users: Awaited | null = hasUsers(status)
+    ? { kind: 'watchUsers', subjects: [...story.subjects, 'users', 'service'] }
+    : null;
   const isHarmed = status.outage !== null || listLostNodes(status).length > 0;
   const isHarmUnseen =
     isHarmed &&
@@ -115,7 +111,9 @@ function findAwaited(teller: Teller): Awaited | null {
     ...(status.outage === null ? recoveries() : []),
     waited < PATIENCE_MICROS ? findRestartWait(status) : null,
     waited < USERS_WINDOW_MICROS || mayRecover ? users : null,
-    waited < SETTLE_MICROS || event.at < story.restartsBy ? { kind: 'settle', subjects: [] } : null,
+    waited < SETTLE_MICROS || event.at < story.restartsBy
+      ? { kind: 'settle', subjects: story.subjects }
+      : null,
   ];
   return candidates.find((wait) => wait && (wait.countdown || waited < PATIENCE_MICROS)) ?? null;
 }

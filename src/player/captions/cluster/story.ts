@@ -20,6 +20,8 @@ export interface Story {
   readonly stagesBefore: readonly string[];
   /** When the latest step was told. */
   readonly changedAt: Micros;
+  /** What that step spoke of. */
+  readonly subjects: readonly string[];
   /** When to look at the world again, for what it waits for. */
   readonly reviewAt: Micros;
   /** Until this time, a component of the control plane may yet be restarted. */
@@ -99,7 +101,13 @@ export class Teller {
     const { at } = this.event;
 
     this.context.add({ ...line, holdSeconds, speed: STEP_SPEED });
-    this.update({ changedAt: at, reviewAt: at + QUIET_MICROS, wait: null, saidWait: null });
+    this.update({
+      changedAt: at,
+      subjects: line.subjects,
+      reviewAt: at + QUIET_MICROS,
+      wait: null,
+      saidWait: null,
+    });
   }
 }
 

@@ -4,7 +4,7 @@ import type { LocalizedText } from '../../../i18n/text';
 import { isReady } from '../../../sim/kube/conditions';
 import { LABELS } from './labels';
 import { listLostNodes } from './nodeFailures';
-import { ELECTED, getSubject, isWorking } from './parts';
+import { ELECTED, isWorking } from './parts';
 import {
   countReadyPods,
   countReplicas,
@@ -82,8 +82,7 @@ function describeLostNodes(status: Status, result: Story['result']): Finding | n
       ? say('nodesLost', { count: lost.length })
       : say(first.isOn ? 'isCut' : 'isOff', { name: first.name });
   const text = say('readyElsewhere', { cause, count: status.pods.length });
-  if (result !== 'nodeLossRepaired' || lost.length > 1) return { text };
-  return { text, note: { on: getSubject(first), text: LABELS.replacedElsewhere } };
+  return withComparison(text, status, result);
 }
 
 const CONSEQUENCES = {
@@ -115,6 +114,12 @@ function describePods(status: Status, result: Story['result']): Finding {
     return { text: say('hasQuorum', { count: running, total: members.length }) };
   if (count === 0) return { text: say('noPods') };
   const text = say(result === 'podReplaced' ? 'replaced' : 'ready', { count });
-  if (result === null || wants === 0) return { text };
+  return withComparison(text, status, result);
+}
+
+/** After a repair, the controller's card shows that it has what it wants. */
+function withComparison(text: LocalizedText, status: Status, result: Story['result']): Finding {
+  const { wants, has } = countReplicas(status);
+  if (result === null || result === 'changeFailed' || wants === 0) return { text };
   return { text, note: { on: 'controller-manager', text: LABELS.compare(wants, has) } };
 }

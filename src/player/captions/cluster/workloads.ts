@@ -142,11 +142,14 @@ function tellStart(teller: Teller, name: string, node: string): void {
   // A static pod is named after its program and its node.
   const program = name.endsWith(`-${node}`) ? name.slice(0, -node.length - 1) : null;
   if (!teller.isNews(program ? 'start static' : 'start')) return;
+  const isNewlyBound = program === null && teller.story.topics.has('bind');
   teller.tell({
     kind: 'start',
     sentence: program ? say('startedProgram', { node, program }) : say('started', { node }),
     subjects: [`node/${node}`, ...findPodIds(teller.status, name)],
-    details: { note: { on: `node/${node}`, text: LABELS.starting } },
+    ...(isNewlyBound && {
+      details: { message: createMessage('apiserver', `node/${node}`, LABELS.runPod) },
+    }),
   });
 }
 
@@ -175,7 +178,7 @@ function tellEndpoints(teller: Teller, count: number): void {
     kind: 'endpoints',
     sentence: say(count === 0 ? 'noEndpoints' : 'endpointRemoved'),
     subjects: ['service', 'users'],
-    details: { note: { on: 'service', text: LABELS.endpointRemoved } },
+    ...(count > 0 && { details: { note: { on: 'service', text: LABELS.endpointRemoved } } }),
   });
 }
 
