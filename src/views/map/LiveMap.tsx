@@ -2,6 +2,7 @@
 
 import { memo, useContext, useMemo, useRef } from 'react';
 import { CaptionContext } from '../../hooks/captionContext';
+import { TouchContext } from '../../hooks/touchContext';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
 import { MAP_PART_NAMES, type Size } from '../../scenario/panel';
@@ -58,6 +59,7 @@ export function LiveMap(props: LiveMapProps) {
   const clock = { now: instant.at, travelMicros, reducedMotion, isFast, caption };
   const isPlain = useOrreryState(({ run }) => run?.input.scenario.tries !== undefined);
   const canOpen = props.canOpen && !isPlain;
+  const cannotScale = !useContext(TouchContext)?.allows({ do: 'scale' });
   const awaitedServices = useAwaitedServices();
   const selectedWorkload = model.workloads?.find(({ id }) => id === selection)?.id;
   const { scale, canvas } = (isPlain ? fitPlainMap : fitMap)(
@@ -83,7 +85,17 @@ export function LiveMap(props: LiveMapProps) {
   const input = useEqualValue<Parameters<typeof layoutMap>>([
     { ...shown, messages: [], latestRequests: [], userRequests: {} },
     canvas,
-    { lang, canOpen, steps, concealed, traveling, isPlain, awaitedServices, selectedWorkload },
+    {
+      lang,
+      canOpen,
+      steps,
+      concealed,
+      traveling,
+      isPlain,
+      awaitedServices,
+      cannotScale,
+      selectedWorkload,
+    },
   ]);
   const layout = useMemo(() => layoutMap(...input), [input]);
   const captioned = useCaptionMarks(layout, caption?.caption);

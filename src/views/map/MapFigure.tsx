@@ -3,6 +3,7 @@
 import './map.css';
 import { useContext, useMemo } from 'react';
 import { CaptionContext } from '../../hooks/captionContext';
+import { TouchContext } from '../../hooks/touchContext';
 import type { FigureProps } from '../../hooks/viewProps';
 import { placeOnStage } from '../../viz/arrange';
 import { Drawing } from '../../viz/Drawing';
@@ -50,7 +51,9 @@ export default function MapFigure(props: FigureProps) {
   const caption = useContext(CaptionContext);
   const clock = { now: instant.at, travelMicros: 1, reducedMotion, caption };
   const traveling = caption ? listTravelingPods(model, clock) : [];
-  const layout = layoutMap({ ...model, nodes: shown }, canvas, { lang, layers: show, traveling });
+  const cannotScale = useContext(TouchContext) === null;
+  const options = { lang, layers: show, traveling, cannotScale };
+  const layout = layoutMap({ ...model, nodes: shown }, canvas, options);
   const still = useCaptionMarks(layout, caption?.caption);
   const marks = [...still, ...layoutMotion(layout, model, clock)];
   return (

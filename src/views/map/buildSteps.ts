@@ -68,7 +68,8 @@ export function buildSteps(
     const { kind } = step.rows[0];
     const isOnMachine = step.opens.panel === 'machines';
     const card = isOnMachine ? findProgram(step) : isForEtcdctl ? 'etcd' : undefined;
-    const isTraffic = TRAFFIC_KINDS.test(kind) || step.entities.includes(TRAFFIC_ID);
+    const isTraffic =
+      isAboutTraffic(step) || (step.kind === 'wait' && isAboutTraffic(steps[i + 1]));
     const isDirect =
       isTraffic || DIRECT_KINDS.test(kind) || (DAEMON_KINDS.test(kind) && card === undefined);
     return {
@@ -97,6 +98,11 @@ export function buildSteps(
       ...(step.component === 'scheduler' && attempt && { placement: buildPlacement(attempt) }),
     };
   });
+}
+
+function isAboutTraffic(step: CommandStep | undefined): boolean {
+  if (step === undefined) return false;
+  return TRAFFIC_KINDS.test(step.rows[0].kind) || step.entities.includes(TRAFFIC_ID);
 }
 
 /** The component whose process a step is about. One that exits as it starts has only a name. */

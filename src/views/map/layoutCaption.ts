@@ -103,6 +103,8 @@ function listPlacesInBox(box: Mark, { width, height }: Size): Point[] {
     ...(besideName.x >= nameEnd ? [besideName] : []),
     { x: left, y: bottom - height - 5 },
     { x: right - width - 8, y: bottom - height - 5 },
+    { x: left, y: bottom - height },
+    { x: left, y: bottom - height + 6 },
     { x: left, y: bottom - 3 },
     { x: left, y: box.y - height + 6 },
   ];

@@ -77,10 +77,20 @@ export function layoutCaptionMessage(
   const isOnLane = from === 'users' || from === 'service';
   if (isOnLane) {
     // The users' requests are on the lane themselves, so the label stays clear of it.
-    x += layout.isTall ? 0 : width / 2 + TIP_LENGTH;
-    y += layout.isTall && from === 'service' ? height + 4 : -height - 4;
+    const tag = layout.userPlaces[0]?.tag ?? end;
+    if (layout.isTall) {
+      x = tag.x - width / 2 - 6;
+      y = tag.y + height / 2;
+    } else if (from === 'users') {
+      x = tag.x + width / 2 + (1 - share) * RUN_UP;
+      y = tag.y - height + 4;
+    } else {
+      x += width / 2 + TIP_LENGTH;
+      y -= height + 4;
+    }
   } else if (direction.x === 0) {
-    y -= direction.y * (share * (height / 2 + TIP_LENGTH / 2) + (1 - share) * RUN_UP);
+    // The label stays between the cards, so that it hides neither's words.
+    y += direction.y * ((1 - share) * (height / 2 - RUN_UP) - share * (height / 2 + 2));
   } else if (from !== 'you') {
     // Beside the nodes, the label stays on the control plane's side, where it hides no pod.
     x -= width / 2 + TIP_LENGTH;

@@ -28,9 +28,10 @@ interface Subject {
 function measureTextEnd({ texts = [] }: Mark, height: number): number {
   const ends = texts
     .filter(({ y }) => y <= height)
-    .map(({ text, x, size, className }) =>
-      className.includes('right') ? x : x + measureText(text, size, className),
-    );
+    .map(({ text, x, size, className }) => {
+      if (className.includes('right')) return x;
+      return x + measureText(text, size, className) / (className.includes('middle') ? 2 : 1);
+    });
   return Math.max(0, ...ends);
 }
 

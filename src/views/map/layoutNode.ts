@@ -121,7 +121,7 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
   const withBar =
     milliCpu > 0 &&
     context.layers === undefined &&
-    (isBelowName || bounds.width < 140 || bounds.width > 176)
+    (isBelowName || bounds.width < 114 || bounds.width > 176)
       ? { ...plain, requests: { segments, text: cpuText, isBelowName } }
       : plain;
   const item =
@@ -143,7 +143,9 @@ function computeMarks(context: MapContext, node: MapNode, bounds: Area, isActive
     content = { ...content, y: content.y - 6, height: content.height + 11 };
   const bottom = content.y + content.height;
   let right = content.x + content.width;
-  if (canOpen && content.height >= 20 && content.width >= 96 && id.startsWith('kubelet/')) {
+  // Beside a single row of pods, the icon must leave room for a capsule.
+  const hasIconRoom = content.height >= 20 && content.width >= (content.height >= 48 ? 96 : 124);
+  if (canOpen && hasIconRoom && id.startsWith('kubelet/')) {
     const target = { id: `open/node/${name}`, label: texts.open(name) };
     const parts = createIcon('expand', { x: 12, y: 12 }, 5.5);
     marks.push(

@@ -22,6 +22,7 @@ export interface NodesLayout {
 type NodesGeometry = Pick<MapGeometry, 'nodes' | 'frame' | 'isTall'> & Partial<MapGeometry>;
 
 const ZONE = { title: 25, padding: 5, gap: 5 };
+const HEAL_SHIFT = 22;
 const MAX_NODE_HEIGHT = 190;
 const MAX_TILE_HEIGHT = 23;
 /** The least size of a node with capsules, with a row of cells (roomy or tight), and with one row. */
@@ -158,7 +159,10 @@ function computeLayout(context: MapContext, geometry: NodesGeometry): NodesLayou
     );
     junctions.push(junction);
     if (!hasOwnWires || members[0] === undefined || !members[0].id.startsWith('kubelet/')) return;
-    const center = isPlain ? getRoutePosition(stub, 0.52) : junction;
+    // The detailed map's stub is too short for both the gap of a cut and the button that heals it.
+    const shift = isCut ? HEAL_SHIFT : 0;
+    const onTrunk = { x: junction.x + (isTall ? shift : 0), y: junction.y + (isTall ? 0 : shift) };
+    const center = isPlain ? getRoutePosition(stub, 0.52) : onTrunk;
     wires.push(
       ...layoutWireHandle(context, { target: name, name, layer: 'nodes' }, members[0].link, center),
     );

@@ -28,6 +28,7 @@ export function layoutReplicas(
   const workload = scalable.find(({ id }) => id === selectedWorkload) ?? scalable[0];
   if (workload === undefined) return [];
   if (isPlain) return layoutStepper(context, workload, getReplicasRow(card));
+  if (context.cannotScale) return [];
   const { left, right } = HEADER_MARGINS;
   const header = area(card.x + left, card.y + 5, card.width - left - right, 20);
   const marks = layoutStepper(context, workload, header);

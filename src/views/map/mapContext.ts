@@ -14,6 +14,8 @@ export interface MapOptions {
   readonly isPlain?: boolean;
   /** The IDs of the Services that will get users, whose room is kept free until then. */
   readonly awaitedServices?: readonly string[];
+  /** Leaves out the count between − and +, which says little without them. */
+  readonly cannotScale?: boolean;
   readonly selectedWorkload?: string | undefined;
   readonly steps?: readonly MapStep[];
   /** The pods that are on their way to their nodes, which the overlay draws. */

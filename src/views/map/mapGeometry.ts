@@ -93,7 +93,11 @@ function layoutGrid(bounds: Area, { isLesson, hasCloud }: GeometryInput, indent:
   const gap = 14;
   // The left cards have the long names, and the right ones the wide contents.
   const half = (width - gap) / 2;
-  const leftWidth = clampToPixel(width - gap - 310, Math.min(half + 4, 224), half);
+  const leftWidth = clampToPixel(
+    width - gap - 310,
+    clamp(half + 4, Math.min(184, half + 18), 224),
+    half,
+  );
   const splitRow = (top: number, height: number) =>
     [
       area(x, top, leftWidth, height),
@@ -169,7 +173,9 @@ function arrangeWide(input: GeometryInput): MapGeometry {
 /** The cards keep their places, and the nodes move below them. */
 function arrangeTall(input: GeometryInput): MapGeometry {
   const { width, height } = input;
-  const plane = area(0, 0, width, height - clampToPixel(height * 0.27, 84, 280));
+  // On a phone, the users take their room from the nodes, because the cards have none to spare.
+  const minNodesHeight = input.hasUsers ? clamp(height - 134, 48, 84) : 84;
+  const plane = area(0, 0, width, height - clampToPixel(height * 0.27, minNodesHeight, 280));
   const { cards, routes, passageX } = layoutGrid(plane, input, KUBECTL.width + 34);
   const { apiserver } = cards;
   const { y } = getCenter(apiserver);
