@@ -24,11 +24,11 @@ export interface SiteFrame {
 // These lengths are multiples of the font size. `width` is for three nodes.
 const WIDE = { width: 49, rowHeight: 7.9, margin: 13.6 };
 const NARROW = { width: 30, rowHeight: 12.9, margin: 4.2 };
-const HEADER_HEIGHT = 3.2;
+const HEADER_HEIGHT = 3;
 const MAX_ROW_HEIGHT = 16;
 const ROW_GAP = 0.5;
 const MIN_PITCH = 6;
-export const CLIENT = { width: 9.4, height: 2.4, inset: 0.7, resultHeight: 2.1 };
+export const CLIENT = { width: 9.4, height: 2.1, inset: 0.7, resultHeight: 2.1 };
 
 const MIN_FONT_SIZE = 9;
 
@@ -94,7 +94,7 @@ export function placeRow(lane: LaneView, row: Area, frame: SiteFrame, farX: numb
   const above = (isWide ? 1.1 : 2.7) * fontSize;
   const below = (1.7 + (isWide ? 0 : CLIENT.height + CLIENT.resultHeight + 0.1)) * fontSize;
   const free = row.height - above - below;
-  const r = Math.min(2.1 * fontSize, Math.max(1.35 * fontSize, 0.33 * free));
+  const r = Math.min(2.1 * fontSize, Math.max(1.25 * fontSize, 0.32 * free));
   const arcHeight = Math.min(2.8 * fontSize, free - 2 * r);
   const y = row.y + above + (free + arcHeight) / 2;
   const plates = (lane.sites ?? []).map((site, i) => {
