@@ -76,6 +76,9 @@ export class ActiveRun {
     const isOnDemand = computesOnDemand && breaks.length === 0 && waitsForUser(input);
     this.neededUntil = isOnDemand ? 0 : Number.POSITIVE_INFINITY;
     this.history = branchCache.getOrCreate(input.actions);
+    // Each fresh start of a picture with tries would otherwise leave a long run in memory.
+    if (input.scenario.tries && input.actions.at(-1)?.isTouch)
+      branchCache.dropLargerRuns(this.history);
     this.breakpoints = new BreakpointScanner(breaks);
     this.startedBranches = new Map([[branch, this.history]]);
     for (const [name, actions] of Object.entries(otherBranches)) {

@@ -89,6 +89,12 @@ export class BranchCache {
     return history;
   }
 
+  /** Frees the runs that are much larger than `kept`. They are computed again if they are needed. */
+  dropLargerRuns(kept: History): void {
+    const maxBytes = kept.bytes + this.bounds.retainedBytes;
+    this.entries = this.entries.filter(({ history }) => history.bytes <= maxBytes);
+  }
+
   /** A branch of a live run continues on its own for a limited time. */
   private get branchScenario(): Scenario {
     const { scenario, liveRun } = this;

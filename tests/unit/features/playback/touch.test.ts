@@ -128,6 +128,17 @@ describe('a touch', () => {
     expect(hasReachedOutcome(linked.store.getState(), 'done')).toBe(true);
   });
 
+  it('frees a long run once the user has started again', async () => {
+    const limits = { ...DEFAULT_RUN_LIMITS, retainedBytes: 1e6 };
+    const { store, session, playUntil } = await openPlayedApp(TRIES, limits);
+    await session.touch(crash('e1'));
+    await playUntil(says('result'));
+    await session.returnToOriginalRun();
+    await session.touch(crash('e2'));
+    expect(listBranches(store.getState())).toEqual(['A', 'B', 'C']);
+    expect(Object.keys(store.getState().branchTimelines)).toEqual(['A']);
+  });
+
   it('stops at a limit of the run, and can start again', async () => {
     const limits = { ...DEFAULT_RUN_LIMITS, eventsPerRun: 3_000 };
     const { store, session, playUntil } = await openPlayedApp(TRIES, limits);
