@@ -5,7 +5,7 @@ import type { Player } from '../../player/types';
 import type { PanelName } from '../../scenario/panels';
 import { isMadeForTouch } from '../../scenario/touch';
 import type { RunInput } from '../../scenario/types';
-import { dropCaptionsFrom, setCaptionsAside, showCaptions } from '../../store/actions/captions';
+import { dropCaptionsFrom, replaceCaptions, setCaptionsAside } from '../../store/actions/captions';
 import { logError } from '../../store/logError';
 import { getStagePanel } from '../../store/panelSelectors';
 import type { State, Store } from '../../store/store';
@@ -117,7 +117,7 @@ export class CaptionLoader {
         source.readUntil = batch.readUntil;
         this.lookaheadMicros = batch.lookaheadMicros;
         this.restSpeed = batch.restSpeed;
-        showCaptions(store, after, batch.captions);
+        replaceCaptions(store, after, batch.captions);
       }
     }
     source.pending = null;

@@ -5,7 +5,7 @@ import { countCaptionsBefore } from '../captions';
 import type { Store } from '../store';
 
 /** Replaces the captions that are later than `after`. */
-export function showCaptions(store: Store, after: number, later: readonly Caption[]): void {
+export function replaceCaptions(store: Store, after: number, later: readonly Caption[]): void {
   const { captions } = store.getState();
   const kept = captions.list.filter(({ at }) => at <= after);
   if (later.length === 0 && kept.length === captions.list.length) return;
