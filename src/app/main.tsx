@@ -175,7 +175,7 @@ async function waitForPicture(): Promise<void> {
   const deadline = performance.now() + STARTUP_GRACE_MS;
   const isPending = () =>
     (hasRun(store.getState().place.page) || getHomePicture(store.getState()) !== undefined) &&
-    document.querySelector('#stage svg, #stage [data-panel] > *') === null;
+    document.querySelector('#stage svg, #stage [data-panel] > *, .first-picture .marks') === null;
   while (isPending() && performance.now() < deadline)
     await new Promise((resolve) => setTimeout(resolve, 100));
 }

@@ -90,6 +90,9 @@ test('a touch on the first picture is kept, and the live picture takes its place
     release = resolve;
   });
   await page.route('**/assets/session-*.js', (route) => released.then(() => route.continue()));
+  // As offline and in the classroom file, the run has to be computed from its beginning.
+  await page.addInitScript(() => Object.defineProperty(navigator, 'onLine', { value: false }));
+  await page.context().route('**/assets/*.bin', (route) => route.fulfill({ body: '' }));
   await page.goto('/');
   const deletePod = page.locator('.first-picture [data-handle^="delete/"]').first();
   await deletePod.click();
@@ -98,7 +101,9 @@ test('a touch on the first picture is kept, and the live picture takes its place
   const before = await power.locator('.body').boundingBox();
   await power.focus();
   release();
-  await expect(page.locator('.latest-command')).toContainText('kubectl delete pod');
+  await expect(page.locator('.latest-command')).toContainText('kubectl delete pod', {
+    timeout: 20_000,
+  });
   await expect(power).toBeFocused();
   const after = await power.locator('.body').boundingBox();
   for (const axis of ['x', 'y'] as const)

@@ -114,8 +114,10 @@ export function Workspace(props: WorkspaceProps) {
   const isMaximized = useOrreryState(isDockClosed);
   const showsTries = useOrreryState(hasTries) || triesId !== undefined;
   const isReady = useOrreryState(
-    ({ run, instant }) =>
+    ({ run, instant, request }) =>
       run !== null &&
+      // Without a head start, the cluster is still empty while its poster is computed.
+      !(showsTries && request.target?.to === 'poster' && instant.at === 0) &&
       instant.at >= (labRules?.start ?? 0) &&
       (triesId === undefined || triesId === run.input.scenario.id),
   );
