@@ -55,11 +55,11 @@ export function getStagePanel(state: PanelState): Panel<PanelName> | null {
 export function listSwitchPanels(state: PanelState): readonly Panel<PanelName>[] {
   const shown = getStagePanel(state);
   if (state.run === null || shown === null || getOpenMapPanel(state) !== null) return [];
-  const { cluster, panels } = state.run.input.scenario;
+  const { cluster, panels, lab, lesson } = state.run.input.scenario;
+  const besideMap: PanelName[] =
+    lab || lesson.length > 0 ? ['machines'] : ['machines', 'placement'];
   // The ring and the stores draw their own links.
-  const listed = hasMap(state)
-    ? (['machines'] as const)
-    : panels.filter((name) => name !== 'network');
+  const listed = hasMap(state) ? besideMap : panels.filter((name) => name !== 'network');
   return findAvailable([...new Set([getHomePanelName(cluster), ...listed, shown.name])], cluster);
 }
 

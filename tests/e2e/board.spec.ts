@@ -89,7 +89,19 @@ test('a typed scoring rule survives switching to the queue tab', async ({ page }
   await expect(page.locator('.board-trial [role="status"]')).toContainText('node-1');
 });
 
-test('links to the placement and packing views open the decision', async ({ page }) => {
+test('a link to the placement view opens the nodes with their pods', async ({ page }) => {
   await open(page, '#/s/replicas-heal?t=5s&free=1&p=placement&tab=packing&lang=en');
-  await expect(page.locator('.map-card [data-entity=phase-Filter]')).toBeVisible();
+  await expect(page.locator('[data-panel=placement] [data-entity^="node/"]')).toHaveCount(3);
+});
+
+test('a pod becomes Pending by keyboard, and its verdicts say why', async ({ page }) => {
+  await open(page, '#/s/try-placement?lang=en');
+  await page.getByRole('slider', { name: 'It requests' }).press('End');
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  const pod = page.locator('.bins [data-entity="pod/default/shop-1"]');
+  await expect(pod).toContainText('Pending: no room', { timeout: 20_000 });
+  await page.locator('[data-entity="verdict/node-a"]').click();
+  await expect(page.locator('.bins-why')).toContainText('NodeResourcesFit');
+  await expectAccessible(page);
 });

@@ -32,7 +32,9 @@ export function RunMenu() {
   const panels = PANELS.filter(
     (panel) =>
       panel.isAvailable(cluster) &&
-      (panel.figure === figure || !(panel.figure || (cluster.kube && panel.inside))),
+      (panel.figure === figure ||
+        panel.name === 'placement' ||
+        !(panel.figure || (cluster.kube && panel.inside))),
   );
   function showObjects(): void {
     select(store, null);

@@ -1,5 +1,6 @@
 /** Tells a scheduling attempt phase by phase. It takes a millisecond, so all are told at its end. */
 
+import { formatPodName, shortenPodNames } from '../../../explain/podNames';
 import type { Note } from '../../../sim/kernel/types';
 import { type AttemptVerdicts, getVerdictsAtEvent } from '../../../sim/scheduler/verdicts';
 import { listLostNodes } from '../cluster/nodeFailures';
@@ -27,11 +28,13 @@ export function readAttemptEnd(story: PlacementStory, moment: Moment, note: Note
   const isPreemptor = story.awaits === 'retry' && podId === story.attempt?.podId;
   const isBusy = story.addedPod !== null || story.awaits !== null;
   const hasTurn = isAdded || isPreemptor || (!isBusy && story.attemptsTold < MAX_ATTEMPTS_TOLD);
-  const attempt = hasTurn ? getVerdictsAtEvent(moment.history, moment.event.id) : null;
-  if (attempt === null) return story;
-  if (attempt.isRetry && attempt.node === '' && attempt.preemption === null) return story;
+  if (!hasTurn) return note.reason === 'scheduled' ? { ...story, hasUntoldPods: true } : story;
+  const verdicts = getVerdictsAtEvent(moment.history, moment.event.id);
+  if (verdicts === null || isRoutineRetry(story, verdicts)) return story;
 
-  const { podName, isRetry } = attempt;
+  const { isRetry } = verdicts;
+  const podName = formatPodName(verdicts.podName, shortenPodNames([verdicts.podName]));
+  const attempt = { ...verdicts, podName };
   const sentence = localize((texts) => (isRetry ? texts.retried : texts.queued)(podName));
   const begun = {
     ...story,
@@ -50,6 +53,12 @@ export function readAttemptEnd(story: PlacementStory, moment: Moment, note: Note
     holdSeconds: VERDICT_SECONDS,
   });
   return tellChoice(filtered, moment, attempt);
+}
+
+/** A retry that fails is told only as the first answer to a touch that could have helped. */
+function isRoutineRetry(story: PlacementStory, attempt: AttemptVerdicts): boolean {
+  const hasFailedAgain = attempt.isRetry && attempt.node === '' && attempt.preemption === null;
+  return hasFailedAgain && (attempt.isOversized || story.attemptsTold > 0 || story.wait !== null);
 }
 
 function tellChoice(

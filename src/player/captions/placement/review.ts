@@ -46,7 +46,8 @@ export function review(before: PlacementStory, moment: Moment): PlacementStory |
   const awaited = canChange ? findNodeWait(status) : null;
   if (awaited?.countdown || (awaited && isPatient)) {
     if (started) return tell(settled, moment, { kind: 'started', sentence: started });
-    return awaited.countdown ? countDown(settled, moment, awaited) : keepWaiting(settled, moment);
+    if (!awaited.countdown) return keepWaiting(settled, moment);
+    return countDown(settled, moment, rewordWait(awaited, status));
   }
   const sentence = describeRest(settled, status);
   tell(settled, moment, {
@@ -83,8 +84,20 @@ function keepWaiting(story: PlacementStory, moment: Moment): PlacementStory {
   return { ...story, wait: { kind, until: at }, reviewAt: at + SECOND };
 }
 
+function areAllOff(status: Status): boolean {
+  return getParts(status, 'node').every(({ isOn }) => !isOn);
+}
+
+/** Says what the wait for a node means for placement. */
+function rewordWait(awaited: Awaited, status: Status): Awaited {
+  if (areAllOff(status)) return { ...awaited, sentence: localize((texts) => texts.allOff) };
+  if (awaited.kind !== 'awaitNotReady') return awaited;
+  const node = getName(awaited.subjects[0] ?? '');
+  return { ...awaited, sentence: localize((texts) => texts.unnoticed(node)) };
+}
+
 function countDown(story: PlacementStory, moment: Moment, awaited: Awaited): PlacementStory {
-  const { kind, countdown, subjects } = awaited;
+  const { kind, countdown, sentence } = awaited;
   const { at } = moment.event;
   const until = Math.max(at, countdown?.until ?? 0);
   const waiting = { wait: { kind, until }, toldAt: until, reviewAt: until + QUIET_MICROS };
@@ -92,11 +105,7 @@ function countDown(story: PlacementStory, moment: Moment, awaited: Awaited): Pla
     tell(story, moment, { kind: 'wait', holdSeconds: 0, speed: FAST_SPEED });
     return { ...story, ...waiting };
   }
-  const isUnnoticed = kind === 'awaitNotReady';
-  const sentence = isUnnoticed
-    ? localize((texts) => texts.unnoticed(getName(subjects[0] ?? '')))
-    : awaited.sentence;
-  const seconds = COUNTDOWN_SCREEN_SECONDS[isUnnoticed ? 'notReady' : 'other'];
+  const seconds = COUNTDOWN_SCREEN_SECONDS[kind === 'awaitNotReady' ? 'notReady' : 'other'];
   const speed = Math.max(2, (until - at) / SECOND / seconds);
   const line = { kind, countdown, speed, ...(sentence && { sentence }) };
   return { ...tell({ ...story, result: null, attemptsTold: 0 }, moment, line), ...waiting };
@@ -111,12 +120,15 @@ function describeStart({ attempt, awaits }: PlacementStory, status: Status): Loc
   return localize((texts) => texts.cannotStart(attempt.podName, attempt.node));
 }
 
-function describeRest({ result }: PlacementStory, status: Status): LocalizedText | undefined {
+function describeRest(
+  { result, hasUntoldPods, attempt }: PlacementStory,
+  status: Status,
+): LocalizedText | undefined {
   const nodes = getParts(status, 'node');
   if (status.outage !== null || !isAvailable(status, 'scheduler') || nodes.length === 0)
     return summarize(status, null).sentence;
-  if (nodes.every(({ isOn }) => !isOn)) return localize((texts) => texts.allOff);
-  if (result !== null) return result;
+  if (areAllOff(status)) return localize((texts) => texts.allOff);
+  if (result !== null && (!hasUntoldPods || attempt?.node === '')) return result;
   const stuckOn = status.terminatingPods.find((pod) => !isOnWorkingNode(status, pod))?.spec
     .nodeName;
   if (stuckOn) return localize((texts) => texts.stuck(stuckOn));

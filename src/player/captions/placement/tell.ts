@@ -19,13 +19,18 @@ type Line = Pick<Caption, 'kind'> & Partial<Omit<Caption, 'at' | 'eventCount'>>;
 /** Adds a caption that carries the story's attempt. By default it holds, and goes on in real time. */
 export function tell(story: PlacementStory, { event, add }: Moment, line: Line): PlacementStory {
   const { attempt } = story;
-  if (story.isTouchUnread && line.sentence)
-    add({ kind: 'effect', holdSeconds: SENTENCE_SECONDS, speed: 1 });
+  if (story.isTouchUnread && line.sentence) {
+    const details = line.kind === 'bind' ? { attempt, isBinding: true } : {};
+    add({ kind: 'effect', details, holdSeconds: SENTENCE_SECONDS, speed: 1 });
+  }
   add({
     holdSeconds: SENTENCE_SECONDS,
     speed: 1,
     ...line,
-    details: { ...(attempt && { pod: attempt.podId.slice('pod/'.length), attempt }), ...line.details },
+    details: {
+      ...(attempt && { pod: attempt.podId.slice('pod/'.length), attempt }),
+      ...line.details,
+    },
   });
   const reviewAt = event.at + QUIET_MICROS;
   return { ...story, isTouchUnread: false, wait: null, toldAt: event.at, reviewAt };

@@ -36,6 +36,7 @@ export function beginStory(
     kind: 'touch',
     ...(sentence && { sentence }),
     ...(addedPod !== null && { details: { arrivingPod: addedPod } }),
+    ...(attempt && { details: { attempt, isBinding: true } }),
     holdSeconds: isImmediate ? SENTENCE_SECONDS : 0,
     speed: 1,
   });
@@ -48,6 +49,7 @@ export function beginStory(
     attempt,
     awaits: attempt && 'binding',
     attemptsTold: 0,
+    hasUntoldPods: false,
     wait: null,
     result,
   };

@@ -9,6 +9,8 @@ export type PlacementDetails = {
   readonly attempt?: AttemptVerdicts;
   /** The user has just added the pod. */
   readonly isAdded?: boolean;
+  /** Another touch has come between the choice of a node and the binding. */
+  readonly isBinding?: boolean;
   /** The ID of an added pod that has not reached the scheduler yet. */
   readonly arrivingPod?: string;
 };
@@ -28,6 +30,8 @@ export interface PlacementStory {
   readonly attempt: AttemptVerdicts | null;
   readonly awaits: 'binding' | 'start' | 'retry' | null;
   readonly attemptsTold: number;
+  /** Pods were placed without words, so the rest counts all pods. */
+  readonly hasUntoldPods: boolean;
   /** The countdown on screen. */
   readonly wait: { readonly kind: string; readonly until: Micros } | null;
   /** The sentence that stays at rest, unless something else happens first. */

@@ -34,10 +34,12 @@ const TAG_OFFSET = { belowStatusLine: 10, belowName: -2 };
 const TAG_FONT_SIZE = { narrow: 10, wide: 12 };
 const POD_GAP = 3;
 /** The space for a power handle, at the right of the header. */
-const POWER_SPACE = 26;
-const MIN_WIDTH_FOR_STATUS_AND_POWER = 166;
+const POWER_SPACE = 22;
+const MIN_WIDTH_FOR_STATUS_AND_POWER = 154;
+/** A lower column cannot spare a line, and leaves out a status that does not fit beside the name. */
+const MIN_HEIGHT_FOR_STATUS_LINE = 120;
 /** A lower block has no space for its name and its handle. */
-const MIN_BLOCK_HEIGHT = 16;
+const MIN_BLOCK_HEIGHT = 15;
 
 export interface NodeColumn {
   readonly node: PictureNode;
@@ -62,7 +64,7 @@ export function layoutNodeColumns(
   const { zoneFrames, areas } = placeColumns(columns, bounds, texts);
   const { width = 0, height = 0 } = areas[0] ?? {};
   const tagCount = Math.max(...columns.map((column) => listTags(column, texts).length));
-  const hasStatusLine = columns.some((column) => needsStatusLine(column, width));
+  const hasStatusLine = columns.some((column) => needsStatusLine(column, width, height));
   const headerHeight =
     NAME_HEIGHT + (hasStatusLine ? STATUS_LINE.height : 0) + tagCount * TAG_HEIGHT;
   const maxCpus = Math.max(...columns.map(({ node }) => node.milliCpu)) / MILLI_CPU_PER_CPU;
@@ -107,8 +109,9 @@ function placeColumns(columns: readonly NodeColumn[], bounds: Area, texts: Sched
   return { zoneFrames, areas };
 }
 
-function needsStatusLine({ hasHandles }: NodeColumn, width: number): boolean {
-  return width < (hasHandles ? MIN_WIDTH_FOR_STATUS_AND_POWER : MIN_WIDTH_FOR_INLINE_STATUS);
+function needsStatusLine({ hasHandles }: NodeColumn, width: number, height: number): boolean {
+  if (!hasHandles) return width < MIN_WIDTH_FOR_INLINE_STATUS;
+  return width < MIN_WIDTH_FOR_STATUS_AND_POWER && height >= MIN_HEIGHT_FOR_STATUS_LINE;
 }
 
 function describeStatus(node: PictureNode, freeCpus: number, texts: SchedulerLevelTexts): string {
@@ -158,7 +161,7 @@ function layoutNode(
     const y = height - INSET - (i + 1) * cpuHeight;
     return pathData`M${left + INSET} ${y}H${width - INSET}`;
   });
-  const hasStatusLine = needsStatusLine(column, width);
+  const hasStatusLine = needsStatusLine(column, width, height);
   const status = describeStatus(node, cpus - requestedCpus, texts);
   const color = node.isOff || !node.isReady || requestedCpus > cpus ? 'no' : 'quiet';
   const statusText = hasStatusLine
@@ -169,7 +172,7 @@ function layoutNode(
       })
     : fitMarkText(
         [status],
-        INLINE_STATUS.fontSizes,
+        column.hasHandles ? STATUS_LINE.fontSizes : INLINE_STATUS.fontSizes,
         right - left - INLINE_STATUS.margins - measureText(name, NAME_FONT_SIZE, 'strong'),
         {
           x: right - INLINE_STATUS.right,

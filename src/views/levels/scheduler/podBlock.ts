@@ -40,6 +40,8 @@ export interface PodBlock {
   readonly id?: string;
   /** Set in a picture with handles, where text is left out rather than made smaller. */
   readonly handleSpace?: number;
+  /** Shown instead of a generated name. */
+  readonly shortName?: string;
 }
 
 export function toPodBlock(pod: PicturePod, texts: SchedulerLevelTexts): PodBlock {
@@ -70,20 +72,21 @@ export function getPodKey(name: string): string {
 export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
   const { name, state, label, entity, id = getPodKey(name), handleSpace = 0 } = pod;
   const noteSizes = pod.handleSpace === undefined ? NOTE.fontSizes : [FONT_SIZE];
+  const title = pod.shortName ?? name;
   const { width, height } = bounds;
   const radius = Math.min(MAX_RADIUS, height / 2);
   const isFailing = state === 'failing';
   const cpu = formatCpu(pod.milliCpu);
   const textWidth = width - TEXT_X - PADDING / 2 - handleSpace;
   const isCpuBesideName =
-    measureText(`${name}  ${cpu}`, FONT_SIZE, 'strong') <= textWidth - PADDING / 2;
+    measureText(`${title}  ${cpu}`, FONT_SIZE, 'strong') <= textWidth - PADDING / 2;
   const maxNotes = Math.max(0, Math.floor(height / LINE_HEIGHT) - 1);
   // The CPU request is the first line to be dropped, because the block's height already shows it.
   const notes = [...pod.notes, ...(isCpuBesideName ? [] : [cpu])].slice(0, maxNotes);
   const firstLineY = (height - notes.length * LINE_HEIGHT) / 2;
   const texts: MarkText[] = [
     markText(
-      truncateEnd(name, FONT_SIZE, textWidth, 'strong'),
+      truncateEnd(title, FONT_SIZE, textWidth, 'strong'),
       TEXT_X,
       firstLineY,
       FONT_SIZE,

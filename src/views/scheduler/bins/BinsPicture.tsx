@@ -11,18 +11,16 @@ import { drawMarks } from '../../../viz/drawMarks';
 import { highlightMarks } from '../../../viz/marks';
 import type { HandleEvent } from '../../../viz/useHandles';
 import { listClusterCpuChoices } from './binsControls';
-import { getBinsScale, getNodePage, layoutBins } from './binsLayout';
+import { fitBins, getNodePage, layoutBins } from './binsLayout';
 import { type BinsInput, readCluster } from './binsModel';
 import { applyCaption, blendBins, getCaptionPhases, getMotionShare } from './binsMotion';
 import { binsTexts } from './binsTexts';
 import { getNextPodName, POD_RULES, type PodRule } from './draftPod';
 
 const DEFAULT_CPUS = 2;
-/** With the controls above the nodes, a lower picture has no space for pods. */
-const MIN_PHONE_HEIGHT = 330;
 
 /** The nodes as bins, with a pod to add and the scheduler's verdicts on the latest one. */
-export function BinsPicture({ instant, size, side, variant }: PanelProps) {
+export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
   const { store } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const hidesCauses = useContext(HidesCausesContext);
@@ -43,15 +41,14 @@ export function BinsPicture({ instant, size, side, variant }: PanelProps) {
   const subject = applyCaption(cluster, queried, caption);
   const { attempt } = subject;
   const [fromPhase, phase] = getCaptionPhases(caption);
-  const scale = getBinsScale(size, variant === 'projector');
-  const height = size.width < 470 ? Math.max(MIN_PHONE_HEIGHT, size.height) : size.height;
+  const { scale, size } = fitBins(box, variant === 'projector');
   const input = useStableValue<BinsInput>({
     ...subject,
     phase,
     draft: { name, cpus, rules },
     isChoosingRule,
     nodeInView: pagedNode ?? attempt?.preemption?.node ?? attempt?.node ?? '',
-    size: { width: size.width / scale, height: height / scale },
+    size,
     lang,
   });
   const share = shown && fromPhase !== phase ? getMotionShare(shown.caption, shown.progress) : 1;

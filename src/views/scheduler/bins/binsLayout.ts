@@ -21,17 +21,28 @@ import { layoutVerdict } from './binsVerdicts';
 /** The smallest canvas on which nothing is cramped. */
 const ROOMY_CANVAS = { width: 600, height: 310 };
 /** In a narrower canvas, the controls are above the nodes. */
-const MIN_WIDTH_FOR_SIDE = 470;
+const MIN_WIDTH_FOR_SIDE = 510;
+/** In a lower box, the picture scrolls. */
+const MIN_HEIGHT = { besideControls: 200, belowControls: 300 };
 const MIN_NODE_PITCH = 104;
-const QUEUE_HEIGHT = 42;
 const VERDICT_HEIGHT = 20;
 /** A narrower pod is a cell, which has no handle. */
 const MIN_DELETABLE_WIDTH = 40;
 
-/** Type has 12 px on a phone, up to 17 px on a laptop, and at least 18 px on a projector. */
-export function getBinsScale({ width, height }: Size, isProjector: boolean): number {
+/** Type has 12 px on a phone, 14 to 17 px on a laptop, and at least 18 px on a projector. */
+function getScale({ width, height }: Size, isProjector: boolean): number {
   const fitting = Math.min(width / ROOMY_CANVAS.width, height / ROOMY_CANVAS.height);
-  return isProjector ? Math.max(1.5, fitting) : clamp(fitting, 1, 17 / 12);
+  if (isProjector) return Math.max(1.5, fitting);
+  const isLaptop = width >= 640 && height >= 320;
+  return clamp(fitting, isLaptop ? 14 / 12 : 1, 17 / 12);
+}
+
+/** Returns the scale of the drawing in a box, and the size of its canvas. */
+export function fitBins(box: Size, isProjector: boolean): { scale: number; size: Size } {
+  const scale = getScale(box, isProjector);
+  const width = box.width / scale;
+  const minHeight = MIN_HEIGHT[width >= MIN_WIDTH_FOR_SIDE ? 'besideControls' : 'belowControls'];
+  return { scale, size: { width, height: Math.max(minHeight, box.height / scale) } };
 }
 
 function arrange({ width, height }: Size) {
@@ -43,8 +54,9 @@ function arrange({ width, height }: Size) {
     : area(padding, padding, width - 2 * padding, CONTROLS_HEIGHT);
   const x = hasSide ? controls.width + 3 * padding : padding;
   const createRow = (y: number, rowHeight: number) => area(x, y, width - x - padding, rowHeight);
-  const queue = createRow(hasSide ? padding : CONTROLS_HEIGHT + 3 * padding, QUEUE_HEIGHT);
-  const verdicts = createRow(queue.y + QUEUE_HEIGHT + (isRoomy ? 20 : 14), VERDICT_HEIGHT);
+  const queueHeight = height >= ROOMY_CANVAS.height - 1 ? 46 : 40;
+  const queue = createRow(hasSide ? padding : CONTROLS_HEIGHT + 3 * padding, queueHeight);
+  const verdicts = createRow(queue.y + queueHeight + (isRoomy ? 22 : 14), VERDICT_HEIGHT);
   const toggles = createRow(height - padding - 26, 26);
   const top = verdicts.y + VERDICT_HEIGHT + 4;
   return { controls, queue, verdicts, toggles, bins: createRow(top, toggles.y - 5 - top) };
@@ -70,7 +82,7 @@ export function layoutBins(input: BinsInput): Mark[] {
   const pager = layoutPager(input, areas.queue);
   const pagerSpace = pager[0] ? pager[0].width + 6 : 0;
   const queue = layoutQueue(input, { ...areas.queue, width: areas.queue.width - pagerSpace });
-  const from = { x: areas.queue.x + 24, y: areas.queue.y + QUEUE_HEIGHT };
+  const from = { x: areas.queue.x + 24, y: areas.queue.y + areas.queue.height };
   const aroundNodes = nodes.flatMap((node) => {
     const box = columns.marks.find(({ key }) => key === `node/${node.name}`) ?? areas.bins;
     const { x, width } = box;

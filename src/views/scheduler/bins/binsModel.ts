@@ -1,6 +1,6 @@
 /** What the bins are drawn from. The cluster comes from the frame, so it never lags behind. */
 
-import { isSystemId } from '../../../explain/podNames';
+import { formatPodName, isSystemId, shortenPodNames } from '../../../explain/podNames';
 import type { Lang } from '../../../i18n/text';
 import type { PictureNode } from '../../../scenario/levels/roles/scheduler';
 import type { ObjectSource, Size } from '../../../scenario/panel';
@@ -27,7 +27,7 @@ export interface BinsCluster {
 }
 
 /** How much of an attempt is shown, in order. */
-export const PHASES = ['draft', 'queue', 'filter', 'score', 'done'] as const;
+const PHASES = ['draft', 'queue', 'filter', 'score', 'done'] as const;
 export type Phase = (typeof PHASES)[number];
 
 export interface BinsInput {
@@ -87,8 +87,12 @@ export function isWaiting({ attempt, phase }: BinsInput, pod: PodView): boolean 
   return pod.node === '' || (pod.id === attempt?.podId && phase !== 'done');
 }
 
+export function getShortName({ name }: PodView): string {
+  return formatPodName(name, shortenPodNames([name]));
+}
+
 export function toBlock(pod: PodView, lang: Lang, message = ''): PodBlock {
   const plain = { ...pod, priority: 0, tolerates: [], isProtected: false, message };
   const block = toPodBlock(plain, schedulerLevelTexts[lang]);
-  return { ...block, id: pod.id, handleSpace: DELETE_SPACE };
+  return { ...block, id: pod.id, shortName: getShortName(pod), handleSpace: DELETE_SPACE };
 }

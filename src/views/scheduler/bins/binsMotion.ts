@@ -36,7 +36,8 @@ export function applyCaption(
 
 /** Returns the phases between which a caption moves the picture. */
 export function getCaptionPhases(caption: Caption | undefined): readonly [Phase, Phase] {
-  const { isAdded }: PlacementDetails = caption?.details ?? {};
+  const { isAdded, isBinding }: PlacementDetails = caption?.details ?? {};
+  if (isBinding) return ['score', 'score'];
   if (caption?.kind === 'queue' && isAdded) return ['draft', 'queue'];
   return PHASES_BY_KIND[caption?.kind ?? ''] ?? ['done', 'done'];
 }
@@ -58,5 +59,14 @@ export function blendBins(from: readonly Mark[], to: readonly Mark[], share: num
   const start = from.map((mark) =>
     /^(verdict|line)\//.test(mark.key) ? (finalByKey.get(mark.key) ?? mark) : mark,
   );
-  return interpolateMarks(start, timed, share);
+  return interpolateMarks(start, timed, share).map((mark) => {
+    const isTraveling = mark.key.startsWith('pod/') && mark.x !== finalByKey.get(mark.key)?.x;
+    return isTraveling ? keepOnlyName(mark) : mark;
+  });
+}
+
+/** A pod changes its size on the way, so its other lines have no place. */
+function keepOnlyName(mark: Mark): Mark {
+  const texts = (mark.texts ?? []).slice(0, 1).map((name) => ({ ...name, y: mark.height / 2 }));
+  return { ...mark, parts: [], texts };
 }

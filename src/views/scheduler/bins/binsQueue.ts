@@ -8,11 +8,11 @@ import { type Mark, markText } from '../../../viz/marks';
 import { measureText, truncateText } from '../../../viz/text';
 import { createPodBlockMark } from '../../levels/scheduler/podBlock';
 import { schedulerLevelTexts } from '../../levels/scheduler/schedulerTexts';
-import { type BinsInput, isWaiting, toBlock } from './binsModel';
+import { type BinsInput, getShortName, isWaiting, toBlock } from './binsModel';
 import { type BinsTexts, binsTexts } from './binsTexts';
 
 const PADDING = 4;
-const SLOT_WIDTH = 148;
+const SLOT_WIDTH = 156;
 const TITLE_WIDTH = 104;
 const MORE_WIDTH = 30;
 /** Parts of a `FailedScheduling` message. */
@@ -94,9 +94,9 @@ function describeWait(message: string, texts: BinsTexts): string {
   return measureText(text, 12) <= SLOT_WIDTH - 10 ? text : reason;
 }
 
-function layoutLeftSlot({ id, name, node }: PodView, slot: Area): Mark {
-  const text = truncateText(`${name} → ${node}`, 12, slot.width - 12);
-  return createKitMark('label', { id: `left/${id}` }, 'muted', slot, {
+function layoutLeftSlot(pod: PodView, slot: Area): Mark {
+  const text = truncateText(`${getShortName(pod)} → ${pod.node}`, 12, slot.width - 12);
+  return createKitMark('label', { id: `left/${pod.id}` }, 'muted', slot, {
     body: { radius: 12, stroke: 'tone', strokeWidth: 1, dash: '1 3' },
     texts: [markText(text, slot.width / 2, slot.height / 2, 12, 'middle quiet')],
   });

@@ -20,7 +20,7 @@ export function layoutVerdict(input: BinsInput, node: string, from: Point, box: 
   const chosen = attempt?.preemption?.node ?? attempt?.node;
   const isChosen = chosen === node && hasReached(input, 'score');
   const { x } = getCenter(box);
-  const turnY = from.y + 0.5 * (box.y - from.y);
+  const turnY = from.y + 0.4 * (box.y - from.y);
   const end = { x, y: verdict ? box.y - 1 : box.y + box.height };
   const turns =
     Math.abs(x - from.x) < 1

@@ -1,41 +1,71 @@
-/** Puts handles on the nodes and pods of the placement figure, in any of its arrangements. */
+/**
+ * Puts handles on the nodes and pods of the placement figure, in any of its arrangements. Each
+ * takes the first place at which it covers no text, and is left out if there is none.
+ */
 
+import { type Area, area, areasOverlap, containsArea } from '../../../viz/geometry';
 import { HANDLE_RADIUS } from '../../../viz/kit/handle';
 import type { Mark } from '../../../viz/marks';
+import { measureText } from '../../../viz/text';
 import { createDeleteHandle, createPowerHandle } from '../clusterHandles';
 import { isHostOff, type PlacementContext } from './placementContext';
 
 /** A handle would hide a narrower pod. */
 const MIN_POD_WIDTH = 40;
-/** In a lower node, the bottom corner belongs to the header. */
-const MIN_HEIGHT_FOR_CORNER = 52;
 
 export function layoutHandles(ctx: PlacementContext, marks: readonly Mark[]): Mark[] {
+  const taken = marks.flatMap(listTextAreas);
+  const isFree = (handle: Mark) =>
+    containsArea(ctx.bounds, handle) && !taken.some((other) => areasOverlap(other, handle));
   return marks.flatMap((mark) => {
-    const handle = createNodeHandle(ctx, mark) ?? createPodHandle(ctx, mark);
-    return handle ? [{ ...handle, layer: mark.layer }] : [];
+    const handle = [...listPowerPlaces(ctx, mark, marks), ...listDeletePlaces(ctx, mark)].find(
+      isFree,
+    );
+    if (handle === undefined) return [];
+    taken.push(handle);
+    return [{ ...handle, layer: mark.layer }];
   });
 }
 
-function createNodeHandle(ctx: PlacementContext, mark: Mark): Mark | undefined {
-  const node = ctx.nodes.find(({ id }) => id === mark.key);
-  if (node === undefined || !ctx.kubelets.some(({ name }) => name === node.name)) return undefined;
-  const { x, y, width, height, texts = [] } = mark;
-  const inset = HANDLE_RADIUS + 3;
-  const isHeaderFull = texts.some(({ className }) => className.includes('right'));
-  const isBelow = isHeaderFull && height >= MIN_HEIGHT_FOR_CORNER;
-  const center = {
-    x: x + width + (isHeaderFull && !isBelow ? inset : -inset),
-    y: isBelow ? y + height - inset : y + Math.min(inset, height / 2),
-  };
-  return createPowerHandle(node.name, isHostOff(ctx, node.name), center, ctx.lang);
+function listTextAreas(mark: Mark): Area[] {
+  return (mark.texts ?? []).map(({ text, x, y, size, className }) => {
+    const width = measureText(text, size, className);
+    const shareBefore = className.includes('middle') ? 0.5 : Number(className.includes('right'));
+    return area(mark.x + x - shareBefore * width, mark.y + y - size / 2, width, size);
+  });
 }
 
-function createPodHandle(ctx: PlacementContext, mark: Mark): Mark | undefined {
-  if (!mark.className.includes('kit-pod') || mark.width < MIN_POD_WIDTH) return undefined;
+function listPowerPlaces(
+  ctx: PlacementContext,
+  { key, x, y, width, height }: Mark,
+  marks: readonly Mark[],
+): Mark[] {
+  const node = ctx.kubelets.find(({ name }) => key === `node/${name}`)?.name;
+  if (node === undefined) return [];
+  const inset = HANDLE_RADIUS + 3;
+  const margin = Math.min(inset, height / 2);
+  const right = x + width;
+  const centers = [
+    { x: right - inset, y: y + margin },
+    { x: right - inset, y: y + height - margin },
+    { x: right - inset, y: y + margin + 2 * HANDLE_RADIUS },
+  ];
+  // The handles of rows stand in one line beside them, where there is a margin.
+  const beside = { x: right + inset, y: y + margin };
+  const isRow = marks.every((other) => !other.className.includes('kit-node') || other.x === x);
+  return (isRow ? [beside, ...centers] : centers).map((center) =>
+    createPowerHandle(node, isHostOff(ctx, node), center, ctx.lang),
+  );
+}
+
+function listDeletePlaces(ctx: PlacementContext, mark: Mark): Mark[] {
+  if (!mark.className.includes('kit-pod') || mark.width < MIN_POD_WIDTH) return [];
   const metadata = ctx.pods.find(
     ({ id, pod }) => id === mark.target?.entity || pod.metadata.uid === mark.key,
   )?.pod.metadata;
-  if (metadata === undefined || metadata.deletionTimestamp !== undefined) return undefined;
-  return createDeleteHandle(metadata, { x: mark.x + mark.width - 4, y: mark.y + 4 }, ctx.lang);
+  if (metadata === undefined || metadata.deletionTimestamp !== undefined) return [];
+  const x = mark.x + mark.width - 1;
+  return [mark.y + mark.height / 2, mark.y + 4].map((y) =>
+    createDeleteHandle(metadata, { x, y }, ctx.lang),
+  );
 }

@@ -36,6 +36,8 @@ import { layoutRules } from './placementRules';
 const GAP = 6;
 const HEADER_HEIGHT = 32;
 const NEW_POD_WIDTH = 132;
+/** For the power handles. Without the stages, the figure has a margin anyway. */
+const POWER_MARGIN = 26;
 const MAX_NODE_HEIGHT = 150;
 /** With less height for each node, nodes form a grid. */
 const MIN_ROW_PITCH = 27;
@@ -67,7 +69,8 @@ export function layoutRows(ctx: PlacementContext, space: Area): Mark[] {
   const [left, top] = isNarrow
     ? [lineWidth, Math.max(52, lobby.height + GAP)]
     : [lobby.marks.some(({ layer }) => show.has(layer)) || hasLines ? sideWidth + lineWidth : 0, 0];
-  const field = area(body.x + left, body.y + top, body.width - left, body.height - top);
+  const margin = canFitStages(ctx) && !isGrid ? POWER_MARGIN : 0;
+  const field = area(body.x + left, body.y + top, body.width - left - margin, body.height - top);
   const { boxes, density } = isGrid ? arrangeAsGrid(ctx, field) : arrangeAsRows(ctx, field);
   const headings = [
     { id: 'new pods', text: labels.newPods, x: space.x },

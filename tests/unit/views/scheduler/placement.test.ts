@@ -12,7 +12,7 @@ import {
 } from '../../../../src/views/scheduler/placement/placementContext';
 import { buildPlacementTable } from '../../../../src/views/scheduler/placement/placementFilterResults';
 import { layoutPlacement } from '../../../../src/views/scheduler/placement/placementLayout';
-import type { Area } from '../../../../src/viz/geometry';
+import { type Area, areasOverlap, containsArea } from '../../../../src/viz/geometry';
 import { interpolateMarks } from '../../../../src/viz/interpolateMarks';
 import type { Mark } from '../../../../src/viz/marks';
 import { measureText } from '../../../../src/viz/text';
@@ -130,6 +130,25 @@ describe.each(LESSONS)('$id', ({ scenario, history, steps }) => {
     expect(faults).toEqual([]);
   });
 
+  test('has handles that stay in bounds and cover no text', () => {
+    const faults = CANVASES.flatMap((bounds) =>
+      steps.flatMap(({ marks }, i) => {
+        const texts = getTextAreas(marks({ bounds }));
+        return marks({ bounds })
+          .filter(({ handle }) => handle)
+          .filter(
+            (mark) => !containsArea(bounds, mark) || texts.some((text) => areasOverlap(text, mark)),
+          )
+          .map(({ key }) => `${Math.round(bounds.width)} wide, step ${i + 1}: ${key}`);
+      }),
+    );
+    expect(faults).toEqual([]);
+    const marks = steps.at(-1)?.marks() ?? [];
+    const count = (pattern: RegExp) => marks.filter(({ key }) => pattern.test(key)).length;
+    expect(count(/^power\//)).toBe(count(/^node\/\S+$/));
+    expect(count(/^delete\//)).toBeGreaterThan(0);
+  });
+
   test('shows something new at every step, and draws the answer of each click question', () => {
     scenario.lesson.forEach(({ ask }, i) => {
       const marks = steps[i]?.marks() ?? [];
@@ -177,7 +196,7 @@ test('a rejection is gray unless every node rejects the pod', () => {
 
 test('nine nodes are rows with a line from the pod on a 1366x768 screen', () => {
   const marks = getStep('feasible', 3).marks({ bounds: getCanvas(1_126, 432) });
-  const nodes = marks.filter(({ layer }) => layer === 'nodes');
+  const nodes = marks.filter(({ layer, handle }) => layer === 'nodes' && !handle);
   expect(new Set(nodes.map(({ x }) => x)).size).toBe(1);
   expect(marks.filter(({ key }) => key.endsWith(' title'))).toHaveLength(9);
 });
