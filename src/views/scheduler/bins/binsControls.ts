@@ -97,12 +97,13 @@ function layoutDraft({ draft, lang }: BinsInput, notes: readonly string[], box: 
   return { ...mark, body: { ...mark.body, fill: 'tint' } };
 }
 
-function layoutStrategy({ cluster: { scheduler }, lang }: BinsInput, box: Area): Mark[] {
-  if (scheduler === undefined) return [];
+function layoutStrategy({ cluster, lang }: BinsInput, box: Area): Mark[] {
+  const { scheduler, reconfigureTarget: target } = cluster;
+  if (scheduler === undefined || target === null) return [];
   const texts = binsTexts[lang];
   const options: SliderOption[] = STRATEGIES.map((strategy) => ({
     text: texts.strategies[strategy],
-    action: { do: 'reconfigure', target: scheduler.name, profile: DEFAULT_SCHEDULER, strategy },
+    action: { do: 'reconfigure', target, profile: DEFAULT_SCHEDULER, strategy },
   }));
   const current = scheduler.strategies[DEFAULT_SCHEDULER] ?? 'LeastAllocated';
   const isCustom = current === 'RequestedToCapacityRatio';

@@ -22,7 +22,8 @@ import { layoutVerdict } from './binsVerdicts';
 const ROOMY_CANVAS = { width: 600, height: 310 };
 /** In a narrower canvas, the controls are above the nodes. */
 const MIN_WIDTH_FOR_SIDE = 510;
-/** In a lower box, the picture scrolls. */
+/** In a smaller box, the picture scrolls. */
+const MIN_WIDTH = 290;
 const MIN_HEIGHT = { besideControls: 200, belowControls: 300 };
 const MIN_NODE_PITCH = 104;
 const VERDICT_HEIGHT = 20;
@@ -40,7 +41,7 @@ function getScale({ width, height }: Size, isProjector: boolean): number {
 /** Returns the scale of the drawing in a box, and the size of its canvas. */
 export function fitBins(box: Size, isProjector: boolean): { scale: number; size: Size } {
   const scale = getScale(box, isProjector);
-  const width = box.width / scale;
+  const width = Math.max(MIN_WIDTH, box.width / scale);
   const minHeight = MIN_HEIGHT[width >= MIN_WIDTH_FOR_SIDE ? 'besideControls' : 'belowControls'];
   return { scale, size: { width, height: Math.max(minHeight, box.height / scale) } };
 }

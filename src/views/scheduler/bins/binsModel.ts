@@ -6,6 +6,7 @@ import type { PictureNode } from '../../../scenario/levels/roles/scheduler';
 import type { ObjectSource, Size } from '../../../scenario/panel';
 import type { PodView } from '../../../sim/apiserver/objectViews';
 import { toMilliValue } from '../../../sim/kube/quantity';
+import { CONTROL_PLANE_NAME } from '../../../sim/node/topology';
 import { DEFAULT_SCHEDULER } from '../../../sim/scheduler/schedulerConfig';
 import type { SchedulerView } from '../../../sim/scheduler/types';
 import type { AttemptVerdicts } from '../../../sim/scheduler/verdicts';
@@ -22,7 +23,8 @@ export interface BinsCluster {
   readonly nodes: readonly BinNode[];
   /** Oldest first. */
   readonly pods: readonly PodView[];
-  readonly scheduler: Pick<SchedulerView, 'id' | 'name' | 'queue' | 'strategies'> | undefined;
+  readonly scheduler: Pick<SchedulerView, 'id' | 'queue' | 'strategies'> | undefined;
+  readonly reconfigureTarget: string | null;
   readonly isSchedulerDown: boolean;
 }
 
@@ -45,6 +47,20 @@ export interface BinsInput {
 
 const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
+const CONTROL_PLANE_SUFFIX = new RegExp(`(^|-)(${CONTROL_PLANE_NAME})$`);
+
+/** Control plane nodes come last, because ordinary pods go to the others. */
+function getRank({ name }: BinNode): number {
+  return Number(CONTROL_PLANE_SUFFIX.test(name));
+}
+
+/** A standby with the old strategy would take over, so one action must reach every replica. */
+function getReconfigureTarget([first, ...others]: readonly SchedulerView[]): string | null {
+  if (first === undefined) return null;
+  if (CONTROL_PLANE_SUFFIX.test(first.name)) return 'scheduler';
+  return others.length === 0 ? first.name : null;
+}
+
 /** With `hidesCauses`, the cluster has only what the API server knows. */
 export function readCluster(objects: ObjectSource, hidesCauses: boolean): BinsCluster {
   const views = [...objects.values()];
@@ -52,9 +68,9 @@ export function readCluster(objects: ObjectSource, hidesCauses: boolean): BinsCl
   const isOffByName = new Map(kubelets.map(({ name, isOff }) => [name, isOff]));
   const nodes = views
     .filter((view) => view.kind === 'node')
-    .map(({ name, zone, taints, isReady, allocatable, ownLabels = [] }) => ({
+    .map(({ name, taints, isReady, allocatable, ownLabels = [] }) => ({
       name,
-      zone,
+      zone: '',
       taints,
       isReady,
       ownLabels,
@@ -71,9 +87,10 @@ export function readCluster(objects: ObjectSource, hidesCauses: boolean): BinsCl
     .filter(({ strategies }) => DEFAULT_SCHEDULER in strategies);
   const leader = schedulers.find(({ isLeading, status }) => isLeading && status === 'running');
   return {
-    nodes: nodes.sort((a, b) => compareNames(a.name, b.name)),
+    nodes: nodes.sort((a, b) => getRank(a) - getRank(b) || compareNames(a.name, b.name)),
     pods: pods.sort((a, b) => compareNames(a.createdAt + a.name, b.createdAt + b.name)),
     scheduler: leader ?? schedulers[0],
+    reconfigureTarget: getReconfigureTarget(schedulers),
     isSchedulerDown: !hidesCauses && leader === undefined,
   };
 }

@@ -60,7 +60,8 @@ export function blendBins(from: readonly Mark[], to: readonly Mark[], share: num
     /^(verdict|line)\//.test(mark.key) ? (finalByKey.get(mark.key) ?? mark) : mark,
   );
   return interpolateMarks(start, timed, share).map((mark) => {
-    const isTraveling = mark.key.startsWith('pod/') && mark.x !== finalByKey.get(mark.key)?.x;
+    const growth = mark.height - (finalByKey.get(mark.key) ?? mark).height;
+    const isTraveling = mark.key.startsWith('pod/') && Math.abs(growth) > 0.01;
     return isTraveling ? keepOnlyName(mark) : mark;
   });
 }

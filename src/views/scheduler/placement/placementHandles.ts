@@ -11,7 +11,7 @@ import { createDeleteHandle, createPowerHandle } from '../clusterHandles';
 import { isHostOff, type PlacementContext } from './placementContext';
 
 /** A handle would hide a narrower pod. */
-const MIN_POD_WIDTH = 40;
+const MIN_POD_WIDTH = 30;
 
 export function layoutHandles(ctx: PlacementContext, marks: readonly Mark[]): Mark[] {
   const taken = marks.flatMap(listTextAreas);
@@ -64,8 +64,8 @@ function listDeletePlaces(ctx: PlacementContext, mark: Mark): Mark[] {
     ({ id, pod }) => id === mark.target?.entity || pod.metadata.uid === mark.key,
   )?.pod.metadata;
   if (metadata === undefined || metadata.deletionTimestamp !== undefined) return [];
-  const x = mark.x + mark.width - 1;
-  return [mark.y + mark.height / 2, mark.y + 4].map((y) =>
+  const x = mark.x + mark.width - (mark.height > 24 ? 6 : 1);
+  return [mark.y + 4, mark.y + 8, mark.y + mark.height / 2].map((y) =>
     createDeleteHandle(metadata, { x, y }, ctx.lang),
   );
 }

@@ -95,6 +95,28 @@ test('each toggle undoes what it did', () => {
   ]);
 });
 
+test('in the playground, workers come first, and packing reaches every scheduler', () => {
+  const before = getInput(runTouches('playground', [], 12));
+  const { handle } = findMark(before, 'strategy');
+  const pack = (handle?.kind === 'slider' && handle.options[1]?.action) || expect.fail();
+  const after = getInput(
+    runTouches(
+      'playground',
+      [
+        [12, pack],
+        [40, add(1, 1)],
+        [42, add(2, 1)],
+      ],
+      45,
+    ),
+  );
+  const added = after.cluster.pods.filter(({ name }) => name.startsWith('shop'));
+  expect(before.cluster.nodes[0]?.name).toBe('node-a');
+  expect(listTexts(after, 'strategy')).toContain('Pack');
+  expect(added.map(({ node }) => node)).toEqual([after.attempt?.node, after.attempt?.node]);
+  expect(added.every(({ isReady }) => isReady)).toBe(true);
+});
+
 test('a lab does not show that a node is off', () => {
   expect(listTexts(BUSY, 'node/node-a')).toContain('power off');
   expect(listTexts(getInput(BUSY_RUN, true), 'node/node-a')).toEqual(['node-a', '1 free']);
