@@ -1,18 +1,16 @@
-/** The handles that every picture of placement has: a node's power and a pod's deletion. */
+/** The handles that every picture of placement has: power, and a pod's deletion. */
 
 import type { Lang } from '../../i18n/text';
 import type { Point } from '../../viz/geometry';
 import { createRoundHandle } from '../../viz/kit/handle';
 import type { Mark } from '../../viz/marks';
 
-export function createPowerHandle(node: string, isOff: boolean, center: Point, lang: Lang): Mark {
+export function createPowerHandle(target: string, isOff: boolean, center: Point, lang: Lang): Mark {
   const labels = isOff
-    ? { en: `Switch on ${node}`, ko: `${node} 켜기` }
-    : { en: `Switch off ${node}`, ko: `${node} 끄기` };
-  const action = isOff
-    ? { do: 'restart', target: node }
-    : { do: 'crash', target: node, signal: 'KILL' };
-  const item = { id: `power/${node}`, label: labels[lang], action };
+    ? { en: `Switch on ${target}`, ko: `${target} 켜기` }
+    : { en: `Switch off ${target}`, ko: `${target} 끄기` };
+  const action = isOff ? { do: 'restart', target } : { do: 'crash', target, signal: 'KILL' };
+  const item = { id: `power/${target}`, label: labels[lang], action };
   return createRoundHandle(isOff ? 'switchOn' : 'switchOff', item, center);
 }
 

@@ -5,6 +5,7 @@ import { SECOND } from '../../../sim/kernel/time';
 import { isLeading } from '../../../sim/kube/client/leaderElection';
 import { isReady } from '../../../sim/kube/conditions';
 import { getSchedulerStates } from '../../../sim/scheduler/review';
+import { findLeaseWait } from '../cluster/controlPlane';
 import { findNodeWait, findReturningNode } from '../cluster/nodeFailures';
 import { getName } from '../cluster/parts';
 import {
@@ -39,6 +40,8 @@ export function review(before: PlacementStory, moment: Moment): PlacementStory |
   const story = before.isTouchUnread ? tell(before, moment, { kind: 'effect' }) : before;
   const canChange = status.outage === null && event.at - story.touchedAt < MAX_STORY_MICROS;
   const isPatient = canChange && event.at - story.toldAt < PATIENCE_MICROS;
+  const lease = canChange ? findLeaseWait(status) : null;
+  if (lease?.countdown) return countDown(story, moment, lease);
   if (isPatient && isSettling(status)) return keepWaiting(story, moment);
 
   const started = describeStart(story, status);
@@ -108,7 +111,10 @@ function countDown(story: PlacementStory, moment: Moment, awaited: Awaited): Pla
   const seconds = COUNTDOWN_SCREEN_SECONDS[kind === 'awaitNotReady' ? 'notReady' : 'other'];
   const speed = Math.max(2, (until - at) / SECOND / seconds);
   const line = { kind, countdown, speed, ...(sentence && { sentence }) };
-  return { ...tell({ ...story, result: null, attemptsTold: 0 }, moment, line), ...waiting };
+  return {
+    ...tell({ ...story, result: null, attemptsTold: 0, hasUntoldPods: false }, moment, line),
+    ...waiting,
+  };
 }
 
 /** Says what has become of the pod that was bound. */

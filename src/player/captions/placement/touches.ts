@@ -5,7 +5,7 @@ import type { LocalizedText } from '../../../i18n/text';
 import { sumBy } from '../../../sim/kernel/lists';
 import { MILLI_CPU_PER_CPU, toMilliValue } from '../../../sim/kube/quantity';
 import { getPodId, readStatus, type Status } from '../cluster/status';
-import { say } from '../cluster/texts';
+import { NAMES, say } from '../cluster/texts';
 import { describeOther } from '../cluster/touches';
 import { type Moment, QUIET_MICROS, SENTENCE_SECONDS } from './tell';
 import { localize } from './texts';
@@ -59,7 +59,8 @@ export function beginStory(
 function chooseWords(action: Action, status: Status): TouchWords {
   if (action.do === 'crash' || action.do === 'restart') {
     const key = action.do === 'crash' ? 'switchedOff' : 'switchedOn';
-    return { sentence: say(key, { name: action.target }) };
+    const name = action.target === 'scheduler' ? NAMES.scheduler : action.target;
+    return { sentence: say(key, { name }) };
   }
   if (action.do === 'delete' && action.object.startsWith('pod/'))
     return { sentence: localize((texts) => texts.deleted(action.object.slice('pod/'.length))) };

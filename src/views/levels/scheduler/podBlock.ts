@@ -21,7 +21,7 @@ const LINE_HEIGHT = 15;
 const TEXT_X = 22;
 const PADDING = 8;
 const FONT_SIZE = 12;
-const NOTE = { fontSizes: [11, 10], rightMargin: 2 };
+const NOTE = { fontSizes: [11, 10], rightMargin: 2, verticalMargins: 6 };
 /** The space for a delete handle, at the right of a block. */
 export const DELETE_SPACE = 18;
 const ICON = { x: 12, radius: 5 };
@@ -80,7 +80,8 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
   const textWidth = width - TEXT_X - PADDING / 2 - handleSpace;
   const isCpuBesideName =
     measureText(`${title}  ${cpu}`, FONT_SIZE, 'strong') <= textWidth - PADDING / 2;
-  const maxNotes = Math.max(0, Math.floor(height / LINE_HEIGHT) - 1);
+  const textHeight = pod.handleSpace === undefined ? height : height - NOTE.verticalMargins;
+  const maxNotes = Math.max(0, Math.floor(textHeight / LINE_HEIGHT) - 1);
   // The CPU request is the first line to be dropped, because the block's height already shows it.
   const notes = [...pod.notes, ...(isCpuBesideName ? [] : [cpu])].slice(0, maxNotes);
   const firstLineY = (height - notes.length * LINE_HEIGHT) / 2;

@@ -22,7 +22,7 @@ import { layoutVerdict } from './binsVerdicts';
 const ROOMY_CANVAS = { width: 600, height: 310 };
 /** In a narrower canvas, the controls are above the nodes. */
 const MIN_WIDTH_FOR_SIDE = 510;
-/** In a smaller box, the picture scrolls. */
+/** The smallest canvases. In a smaller box, the type shrinks after all. */
 const MIN_WIDTH = 290;
 const MIN_HEIGHT = { besideControls: 200, belowControls: 300 };
 const MIN_NODE_PITCH = 104;
@@ -43,7 +43,10 @@ export function fitBins(box: Size, isProjector: boolean): { scale: number; size:
   const scale = getScale(box, isProjector);
   const width = Math.max(MIN_WIDTH, box.width / scale);
   const minHeight = MIN_HEIGHT[width >= MIN_WIDTH_FOR_SIDE ? 'besideControls' : 'belowControls'];
-  return { scale, size: { width, height: Math.max(minHeight, box.height / scale) } };
+  const height = Math.max(minHeight, box.height / scale);
+  const fittedScale = Math.max(0.5, Math.min(box.width / width, box.height / height));
+  const size = { width: Math.max(width, box.width / fittedScale), height };
+  return { scale: fittedScale, size };
 }
 
 function arrange({ width, height }: Size) {
@@ -55,7 +58,7 @@ function arrange({ width, height }: Size) {
     : area(padding, padding, width - 2 * padding, CONTROLS_HEIGHT);
   const x = hasSide ? controls.width + 3 * padding : padding;
   const createRow = (y: number, rowHeight: number) => area(x, y, width - x - padding, rowHeight);
-  const queueHeight = height >= ROOMY_CANVAS.height - 1 ? 46 : 40;
+  const queueHeight = height >= ROOMY_CANVAS.height - 1 ? 48 : 44;
   const queue = createRow(hasSide ? padding : CONTROLS_HEIGHT + 3 * padding, queueHeight);
   const verdicts = createRow(queue.y + queueHeight + (isRoomy ? 22 : 14), VERDICT_HEIGHT);
   const toggles = createRow(height - padding - 26, 26);

@@ -25,7 +25,10 @@ export interface BinsCluster {
   readonly pods: readonly PodView[];
   readonly scheduler: Pick<SchedulerView, 'id' | 'queue' | 'strategies'> | undefined;
   readonly reconfigureTarget: string | null;
+  /** No replica leads, which is also so for a while after a start. */
   readonly isSchedulerDown: boolean;
+  /** Null leaves out the scheduler's power handle. */
+  readonly isSchedulerOff: boolean | null;
 }
 
 /** How much of an attempt is shown, in order. */
@@ -91,6 +94,10 @@ export function readCluster(objects: ObjectSource, hidesCauses: boolean): BinsCl
     pods: pods.sort((a, b) => compareNames(a.createdAt + a.name, b.createdAt + b.name)),
     scheduler: leader ?? schedulers[0],
     reconfigureTarget: getReconfigureTarget(schedulers),
+    isSchedulerOff:
+      hidesCauses || schedulers.length === 0
+        ? null
+        : schedulers.every(({ status }) => status === 'stopped'),
     isSchedulerDown: !hidesCauses && leader === undefined,
   };
 }

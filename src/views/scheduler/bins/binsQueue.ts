@@ -1,18 +1,20 @@
 /** Lays out the scheduler as a band above the nodes, with the pods that wait in it. */
 
 import type { PodView } from '../../../sim/apiserver/objectViews';
-import { type Area, area, getCenter } from '../../../viz/geometry';
+import { type Area, area, clamp, getCenter } from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { type Mark, markText } from '../../../viz/marks';
 import { measureText, truncateText } from '../../../viz/text';
 import { createPodBlockMark } from '../../levels/scheduler/podBlock';
 import { schedulerLevelTexts } from '../../levels/scheduler/schedulerTexts';
+import { createPowerHandle } from '../clusterHandles';
 import { type BinsInput, getShortName, isWaiting, toBlock } from './binsModel';
 import { type BinsTexts, binsTexts } from './binsTexts';
 
 const PADDING = 4;
-const SLOT_WIDTH = 156;
+const SLOT_WIDTH = { min: 148, max: 164 };
+const POWER_SPACE = 28;
 const TITLE_WIDTH = 104;
 const MORE_WIDTH = 30;
 /** Parts of a `FailedScheduling` message. */
@@ -31,11 +33,13 @@ export function layoutQueue(input: BinsInput, band: Area): Mark[] {
     ...cluster.pods.filter(({ id }) => id === attempt?.podId),
     ...cluster.pods.filter(({ id, node }) => node === '' && id !== attempt?.podId),
   ];
-  const pitch = SLOT_WIDTH + PADDING;
-  const capacity = Math.max(1, Math.floor((band.width - MORE_WIDTH) / pitch));
+  const space = band.width - MORE_WIDTH - POWER_SPACE;
+  const slotWidth = clamp(Math.floor(space / 2) - PADDING, SLOT_WIDTH.min, SLOT_WIDTH.max);
+  const pitch = slotWidth + PADDING;
+  const capacity = Math.max(1, Math.floor(space / pitch));
   const marks = pods.slice(0, capacity).map((pod, i) => {
     const x = band.x + PADDING + i * pitch;
-    const slot = area(x, band.y + PADDING, SLOT_WIDTH, band.height - 2 * PADDING);
+    const slot = area(x, band.y + PADDING, slotWidth, band.height - 2 * PADDING);
     return isWaiting(input, pod) ? layoutWaitingPod(input, pod, slot) : layoutLeftSlot(pod, slot);
   });
   const at = { x: band.x + PADDING + marks.length * pitch, y: getCenter(band).y };
@@ -50,7 +54,12 @@ export function layoutQueue(input: BinsInput, band: Area): Mark[] {
     marks.push(createLabelMark({ id: 'queue/none', text, style: 'quiet' }, { ...at, x: at.x + 6 }));
   }
   const usedUntil = Math.max(...marks.map(({ x, width }) => x + width));
-  return [layoutBand(input, band, band.x + band.width - usedUntil >= TITLE_WIDTH), ...marks];
+  const right = band.x + band.width - POWER_SPACE;
+  if (cluster.isSchedulerOff !== null) {
+    const target = cluster.reconfigureTarget ?? 'scheduler';
+    marks.push(createPowerHandle(target, cluster.isSchedulerOff, { ...at, x: right + 12 }, lang));
+  }
+  return [layoutBand(input, band, right - usedUntil >= TITLE_WIDTH), ...marks];
 }
 
 function layoutBand({ cluster, lang }: BinsInput, band: Area, hasTitle: boolean): Mark {
@@ -63,7 +72,7 @@ function layoutBand({ cluster, lang }: BinsInput, band: Area, hasTitle: boolean)
     body: { radius: 8, fill: 'wash', stroke: 'tone', ...(isSchedulerDown && { dash: '5 3' }) },
     texts: hasTitle
       ? lines.map((line, i) =>
-          markText(line, band.width - 10, top + 14 * i, 12, 'right strong tone'),
+          markText(line, band.width - POWER_SPACE - 6, top + 14 * i, 12, 'right strong tone'),
         )
       : [],
   });
@@ -91,7 +100,7 @@ function describeWait(message: string, texts: BinsTexts): string {
   const cause = CAUSE_PATTERNS.find(([, pattern]) => reasons.every((text) => pattern.test(text)));
   const reason = cause ? texts.causes[cause[0]] : texts.fitsNowhere;
   const text = `Pending: ${reason}`;
-  return measureText(text, 12) <= SLOT_WIDTH - 10 ? text : reason;
+  return measureText(text, 12) <= SLOT_WIDTH.min - 10 ? text : reason;
 }
 
 function layoutLeftSlot(pod: PodView, slot: Area): Mark {

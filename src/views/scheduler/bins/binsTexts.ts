@@ -32,7 +32,7 @@ const en = {
   cannotStart: 'cannot start',
 
   schedulerLabel: 'kube-scheduler chooses a node for each pod that waits here.',
-  notWorking: 'not running',
+  notWorking: 'not scheduling',
   morePods: (count: number) => `+${count}`,
   morePodsLabel: (names: string) => `Also Pending: ${names}`,
   /** Each list goes from the longest wording to the shortest. */

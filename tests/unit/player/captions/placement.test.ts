@@ -81,6 +81,14 @@ test('a node that is off still gets the pod, and its waits are countdowns', () =
   ]);
 });
 
+test('a pod waits while the scheduler is off, and is placed when it leads again', () => {
+  const actions = [switchOff('scheduler'), add(1, 2)];
+  expect(play(actions).at(-1)?.sentence?.en).toContain('scheduler is off');
+  const captions = play([...actions, { do: 'restart', target: 'scheduler' }], 50);
+  expect(captions.some(({ countdown }) => countdown)).toBe(true);
+  expect(captions.at(-1)?.sentence?.en).toContain('shop-1 runs on node-c');
+});
+
 const NODES = ['node-a', 'node-b', 'node-c'];
 const SEEDS = Array.from({ length: process.env.ORRERY_FULL === '1' ? 12 : 2 }, (_, i) => i + 1);
 

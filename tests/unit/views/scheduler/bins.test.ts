@@ -146,7 +146,7 @@ test.each([
       const handles = marks.filter(({ handle }) => handle);
       expect(marks.filter((mark) => !containsArea({ x: 0, y: 0, ...size }, mark))).toEqual([]);
       expect(texts.filter(({ text }) => text.includes('…'))).toEqual([]);
-      expect(texts.filter((text) => text.size * scale < minPixels)).toEqual([]);
+      expect(texts.filter((text) => text.size * scale < minPixels - 1e-9)).toEqual([]);
       expect(handles.filter((a) => handles.some((b) => a !== b && areasOverlap(a, b)))).toEqual([]);
       expect(handles.filter(({ key }) => key.startsWith('taint/'))).toHaveLength(3);
     }
