@@ -57,12 +57,16 @@ async function openCutting(page: Page): Promise<void> {
   await expect(page.locator(`${panel} .net-tools`)).toBeVisible();
 }
 
-/** Drags across a drawing, between points given as fractions of its width and height. */
+/** Drags across a ring of five. A point is in units in which e1 is (0, 0), e2's x is 1 and e3's y is 1. */
 async function stroke(page: Page, drawing: string, points: readonly (readonly [number, number])[]) {
-  const box = await page.locator(drawing).boundingBox();
-  if (box === null) throw new Error(`${drawing} is not drawn`);
+  const locate = async (name: string) => {
+    const box = await page.locator(`${drawing} [data-entity="etcd/${name}"] .body`).boundingBox();
+    if (box === null) throw new Error(`${name} is not drawn`);
+    return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  };
+  const [e1, e2, e3] = await Promise.all([locate('e1'), locate('e2'), locate('e3')]);
   const at = ([x, y]: readonly [number, number]) =>
-    [box.x + x * box.width, box.y + y * box.height] as const;
+    [e1.x + x * (e2.x - e1.x), e1.y + y * (e3.y - e1.y)] as const;
   const [first = [0, 0] as const, ...rest] = points;
   await page.mouse.move(...at(first));
   await page.mouse.down();
@@ -70,8 +74,8 @@ async function stroke(page: Page, drawing: string, points: readonly (readonly [n
 }
 
 const LINE = [
-  [0.38, 0.1],
-  [0.38, 0.9],
+  [-0.7, 0.1],
+  [1.05, 0.8],
 ] as const;
 
 async function cutByLine(page: Page): Promise<void> {
@@ -88,7 +92,7 @@ async function cutByKeys(page: Page): Promise<void> {
   const focused = () => page.evaluate(() => document.activeElement?.getAttribute('data-entity'));
   await expect.poll(focused).toBe('etcd/e1');
   await page.keyboard.press('Space');
-  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('ArrowRight');
   expect(await focused()).toBe('etcd/e2');
   await page.keyboard.press('Space');
   await page.keyboard.press('Enter');
@@ -107,13 +111,7 @@ test('a line on the canvas or the ring, a lasso, taps and keys create the same p
   expect(await getCutResult(page)).toEqual(byLine);
 
   await openCutting(page);
-  await stroke(page, `${panel} svg.net-canvas`, [
-    [0.02, 0.1],
-    [0.35, 0.1],
-    [0.35, 0.9],
-    [0.02, 0.9],
-    [0.02, 0.2],
-  ]);
+  await stroke(page, `${panel} svg.net-canvas`, [...LINE, [1.15, -0.08], [-0.7, -0.08]]);
   await page.mouse.up();
   expect(await getCutResult(page)).toEqual(byLine);
 
@@ -155,8 +153,8 @@ test('a stroke that separates no members says so and does nothing; Escape cancel
 }) => {
   await openCutting(page);
   await stroke(page, `${panel} svg.net-canvas`, [
-    [0.02, 0.02],
-    [0.98, 0.02],
+    [-1, -0.08],
+    [1, -0.08],
   ]);
   await page.mouse.up();
   await expect(page.locator(`${panel} .net-hint`)).toContainText('separates no members');

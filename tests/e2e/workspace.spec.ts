@@ -129,7 +129,7 @@ test('the keyboard alone reaches a member and its fields', async ({ page }) => {
   // Their link and a client's terminal lie between e1 and e2.
   for (let presses = 0; (await ring.getAttribute('data-entity')) !== 'etcd/e2'; presses += 1) {
     expect(presses).toBeLessThan(4);
-    await page.keyboard.press('ArrowDown');
+    await page.keyboard.press('ArrowRight');
   }
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'etcd member e2' })).toBeVisible();

@@ -26,15 +26,16 @@ export function createCylinder(
   const radius = Math.min(0.24 * bounds.width, 0.7 * fontSize);
   const at = {
     x: bounds.width - radius / 4,
-    y: item.hasHandles ? bounds.height - radius / 2 : radius / 2,
+    y: item.badge === 'low' ? bounds.height - radius / 2 : radius / 2,
   };
   const icon = appearance === 'paused' ? 'pause' : appearance === 'precandidate' ? 'quarter' : null;
-  const badge = icon
-    ? [
-        ...createIcon('dot', at, radius, 'card'),
-        ...createIcon('ring', at, radius),
-        ...createIcon(icon, at, (icon === 'pause' ? 0.45 : 1) * radius),
-      ]
-    : [];
+  const badge =
+    icon && item.badge !== 'none'
+      ? [
+          ...createIcon('dot', at, radius, 'card'),
+          ...createIcon('ring', at, radius),
+          ...createIcon(icon, at, (icon === 'pause' ? 0.45 : 1) * radius),
+        ]
+      : [];
   return { ...mark, parts: [...(mark.parts ?? []), ...badge], data: { state: appearance } };
 }

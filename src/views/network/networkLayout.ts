@@ -110,7 +110,7 @@ function layoutHost(
 ): Mark {
   const { id, name, status, role } = host;
   const side = findPartitionSide(world, name)?.letter ?? '';
-  const item = { id, name, layer: 'hosts', hasHandles: true, label: texts.member(name, side) };
+  const item = { id, name, layer: 'hosts', badge: 'low' as const, label: texts.member(name, side) };
   const appearance = status !== 'running' ? status : role === 'leader' ? 'leader' : 'follower';
   const boxWidth = measureText(name, fontSize, 'strong') + (status === 'running' ? 10 : 24);
   const mark =

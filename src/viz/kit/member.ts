@@ -15,8 +15,8 @@ export interface MemberItem extends KitItem {
   readonly role: MemberRole;
   /** A second line, such as the term. It needs a cylinder of about four font sizes. */
   readonly note?: string;
-  /** Moves the badge to the lower corner, because a handle has the upper one. */
-  readonly hasHandles?: boolean;
+  /** The role's badge is `low` if a handle has the upper corner, and `none` beside a caption. */
+  readonly badge?: 'low' | 'none';
   /** Defaults to etcd's. */
   readonly tone?: Tone;
 }
@@ -64,7 +64,7 @@ export function createMemberMark(
   const badgeRadius = Math.min(0.21 * width, 0.7 * fontSize);
   const badge = {
     x: width - badgeRadius / 4,
-    y: member.hasHandles ? height - badgeRadius / 2 : badgeRadius / 2,
+    y: member.badge === 'low' ? height - badgeRadius / 2 : badgeRadius / 2,
   };
   if (role === 'down') {
     parts.splice(1, 0, {
@@ -72,11 +72,12 @@ export function createMemberMark(
       stroke: 'rule',
       strokeWidth: 1,
     });
-    parts.push(
-      ...createIcon('dot', badge, badgeRadius, 'fail'),
-      ...createIcon('cross', badge, 0.6 * badgeRadius, 'on-solid'),
-    );
-  } else if (role === 'candidate' && name !== '') {
+    if (member.badge !== 'none')
+      parts.push(
+        ...createIcon('dot', badge, badgeRadius, 'fail'),
+        ...createIcon('cross', badge, 0.6 * badgeRadius, 'on-solid'),
+      );
+  } else if (role === 'candidate' && name !== '' && member.badge !== 'none') {
     parts.push({ path: buildCircle(badge, badgeRadius), fill: 'card', stroke, strokeWidth: 1.2 });
     texts.push(markText('?', badge.x, badge.y, fontSize, 'strong middle tone'));
   }

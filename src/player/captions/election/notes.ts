@@ -8,7 +8,7 @@ import { type Beat, type Refusal, type Scene, tell } from './story';
 import { isInMinority } from './waits';
 
 /** A candidacy stands still long enough to switch the candidate off. */
-const HOLD_SECONDS = { usual: 0.3, candidacy: 1 };
+const HOLD_SECONDS = { usual: 0.3, candidacy: 0.7 };
 
 export function readNote(scene: Scene, note: Note): void {
   if (note.reason === 'answer') readAnswer(scene, note);

@@ -97,7 +97,7 @@ const MESSAGE_TYPES: Readonly<Record<Traffic, readonly string[]>> = {
   entries: ['App', 'AppResp', 'Prop', 'Snap'],
 };
 /** A message crosses the picture in this many screen seconds, and a disk writes in that many. */
-const MESSAGE_SECONDS = { votes: 1, entries: 0.75 };
+const MESSAGE_SECONDS = { votes: 1.1, entries: 0.75 };
 const DISK_SECONDS = 0.2;
 
 /** The speed at which the traffic can be followed; null once it has ended. */

@@ -53,7 +53,8 @@ function layoutRole(
   const role = createLabelMark(
     {
       id: `${member.id} role`,
-      text: capitalize(getAppearanceLabel(appearance, texts)),
+      text:
+        appearance === 'stopped' ? texts.off : capitalize(getAppearanceLabel(appearance, texts)),
       style: appearance === 'follower' ? 'strong' : 'strong tone',
       tone: member.status === 'running' ? 'etcd' : 'fail',
     },
@@ -125,7 +126,11 @@ function describeActivity(context: RingContext, member: MemberView): Activity {
   const { world, texts, remarks } = context;
   const { name, role } = member;
   if (member.membership === 'none') return { text: texts.status.outside };
-  if (member.status !== 'running') return { text: member.exit === '' ? '' : texts.status.exited };
+  if (member.exit !== '') return { text: texts.status.exited };
+  if (member.status !== 'running') {
+    const isMissed = member.status === 'stopped' && world.members.some(({ lead }) => lead === name);
+    return { text: isMissed ? texts.activity.wasLeader : '', tone: 'fail' };
+  }
   const remark = remarks?.[name];
   if (remark) return { text: texts.remarks[remark], tone: 'fail' };
   if (role === 'candidate' || role === 'precandidate') {

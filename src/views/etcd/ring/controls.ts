@@ -32,8 +32,8 @@ function findWriteTarget(world: RaftWorld): MemberView | undefined {
   const tried = (findViewer(world)?.operations ?? [])
     .filter(({ sentAt }) => sentAt >= (network?.cutSince ?? 0))
     .map(({ member }) => member);
-  const cutOffLeader = running.find(({ name, vote, term, lastTerm }) => {
-    const hasLed = vote === name && lastTerm === term;
+  const cutOffLeader = running.find(({ name, vote, lead, term, lastTerm }) => {
+    const hasLed = vote === name && lastTerm === term && (lead === null || lead === name);
     return hasLed && isCutOff(network, members, name) && !tried.includes(name);
   });
   return cutOffLeader ?? getLeaders(world)[0] ?? running[0] ?? members[0];

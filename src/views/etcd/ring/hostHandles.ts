@@ -19,12 +19,16 @@ export interface HostRing {
   readonly fontSize: number;
 }
 
+/** A finger's target of 44 pixels must leave a host's center free, where a tap inspects it. */
+const MIN_CORNER_X = 26;
+
 /** Power is `corner` to the right of a host and above it, and the scissors are opposite. */
 export function layoutHostHandles(ring: HostRing, host: Host, corner: Point): Mark[] {
+  const offset = Math.max(MIN_CORNER_X, corner.x);
   const y = host.y - corner.y;
-  const power = createPowerHandle(ring, host, { x: host.x + corner.x, y });
+  const power = createPowerHandle(ring, host, { x: host.x + offset, y });
   if (ring.hosts.length < 2) return [power];
-  return [power, createCutHandle(ring, host, { x: host.x - corner.x, y })];
+  return [power, createCutHandle(ring, host, { x: host.x - offset, y })];
 }
 
 function createPowerHandle({ texts, fontSize }: HostRing, { name, status }: Host, at: Point): Mark {

@@ -23,10 +23,10 @@ export function layoutMember(context: RingContext, member: PlacedMember): Mark {
   const item = {
     id: member.id,
     name: member.name,
-    hasHandles: true,
+    badge: show.has('details') ? 'none' : 'low',
     note: getNote(context, member),
     label: describeMember(member, texts, differs),
-  };
+  } as const;
   const nameSize = show.has('details') ? Math.max(fontSize, 0.31 * size) : fontSize;
   const mark = createCylinder(
     item,

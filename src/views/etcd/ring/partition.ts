@@ -89,7 +89,7 @@ function getCutLine([entry, first, second, exit]: Border, overhang: number): Poi
 
 /** The red lines as one mark, and then their name. */
 export function layoutBorders(borders: readonly Border[], text: string, fontSize: number): Mark[] {
-  const lines = borders.map((border) => getCutLine(border, 1.5 * fontSize));
+  const lines = borders.map((border) => getCutLine(border, 0.9 * fontSize));
   const lowestEnd = greatest(lines.flat(), ({ x, y }) => y - x / 100);
   if (lowestEnd === undefined) return [];
   const path = lines.map((ends) => buildPolyline(ends)).join('');
