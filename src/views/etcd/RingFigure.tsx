@@ -1,4 +1,6 @@
 import './raft.css';
+import { useContext } from 'react';
+import { CaptionContext } from '../../hooks/captionContext';
 import type { FigureProps, NumbersTableBuilder } from '../../hooks/viewProps';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
@@ -13,11 +15,13 @@ export default function RingFigure(props: FigureProps) {
   const { instant, size, lang, titles, variant, selection, onSelect } = props;
   const texts = raftTexts[lang];
   const world = readRaftWorld(instant.objects, (id) => titles[id]?.[lang]);
+  const subjects = useContext(CaptionContext)?.caption.subjects;
   const leases = instant.objects.get('leases');
   const { marks } = layoutRing({
     ...props,
     world,
     texts,
+    subjects,
     now: instant.at,
     isProjector: variant === 'projector',
     leases: leases?.kind === 'leases' ? leases : undefined,

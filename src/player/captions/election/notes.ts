@@ -23,6 +23,12 @@ function readRaftNote(scene: Scene, member: Member, note: RaftNote): void {
   switch (note.kind) {
     case 'transition':
       if (note.taken.includes('TIMER_FIRED')) readTimeout(scene, member);
+      if (note.taken.startsWith('leader:HIGHER_TERM'))
+        announce(
+          scene,
+          { kind: 'stepDown', sentence: sentences.deposed(name, member.term), members: [name] },
+          'votes',
+        );
       if (note.taken.includes('QUORUM_CHECKED') && member.role !== 'leader')
         announce(
           scene,
@@ -32,7 +38,11 @@ function readRaftNote(scene: Scene, member: Member, note: RaftNote): void {
       return;
     case 'role':
       if (note.to === 'leader') readVictory(scene, member, note.causes.length);
-      else if (note.from === 'precandidate' && member.role === 'candidate') {
+      else if (
+        note.from === 'precandidate' &&
+        member.role === 'candidate' &&
+        scene.situation.voterCount > 1
+      ) {
         story.campaign = { name, refusals: {} };
         announce(
           scene,
@@ -136,7 +146,8 @@ export function explainFailedCampaign(scene: Scene): void {
   let sentence = sentences.tooFewVotes(name, situation.quorum);
   if (reach < situation.quorum && votes > 0)
     sentence = sentences.outOfReach(name, votes, situation.quorum);
-  else if (rivals.length > 1) sentence = sentences.splitVote(rivals.map((rival) => rival.name));
+  else if (rivals.length > 1 && rivals.includes(asker))
+    sentence = sentences.splitVote(rivals.map((rival) => rival.name));
   else if (ahead.length > 0) sentence = sentences.logBehind(name, ahead);
   else if (ignoring.length > 0)
     sentence = sentences.tooEarly(name, ignoring, situation.electionTimeout / 1e6);

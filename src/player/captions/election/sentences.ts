@@ -40,7 +40,7 @@ export const sentences = {
     ko: '아직 과반수를 이끄는 리더가 없어요.',
   }),
   noQuorum: (count: number, total: number, quorum: number) => ({
-    en: `With ${count} of ${total} members on, nobody can get ${quorum} votes, and no write commits. Switch ${quorum - count} back on.`,
+    en: `With ${count} of ${total} members on, none can get ${quorum} votes, and no write commits. Switch ${quorum - count} back on.`,
     ko: `${total}개 중 ${count}개만 켜져 있어 ${quorum}표를 모을 수 없고 쓰기도 멈춰요. ${quorum - count}개를 다시 켜 보세요.`,
   }),
   splitApart: (quorum: number) => ({
@@ -131,6 +131,10 @@ export const sentences = {
     en: `No majority answered ${name} for a whole timeout, so it steps down.`,
     ko: `타임아웃 동안 과반수의 응답을 받지 못해 ${withParticle(name, '이/가')} 리더에서 물러나요.`,
   }),
+  deposed: (name: string, term: number) => ({
+    en: `${name} sees the newer term ${term}, so it stops leading.`,
+    ko: `${withParticle(name, '이/가')} 더 높은 임기(${term})의 메시지를 받고 리더에서 물러나요.`,
+  }),
   asksPreVotes: (name: string) => ({
     en: `The timer of ${name} ran out. It first asks whether the others would vote for it.`,
     ko: `${name}의 타이머가 끝났어요. 먼저 다른 멤버에게 자신을 뽑아 줄지 물어요.`,
@@ -160,7 +164,7 @@ export const sentences = {
     ko: `${name}의 로그가 뒤처져 있어서 ${withParticle(voters.join(', '), '이/가')} 거부했어요.`,
   }),
   splitVote: (names: readonly string[]) => ({
-    en: `${listNames(names)} split the votes, so nobody won. New random timers will break the tie.`,
+    en: `${listNames(names)} split the votes, so none won. New random timers will break the tie.`,
     ko: `${names.join(', ')}에 표가 갈려 아무도 이기지 못했어요. 새 무작위 타이머로 다시 겨뤄요.`,
   }),
   outOfReach: (name: string, votes: number, quorum: number) => ({

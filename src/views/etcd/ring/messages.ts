@@ -71,9 +71,10 @@ export function layoutMessages(
   const tags: Mark[] = [];
   const inOrder = moving.toSorted((a, b) => a.flight.sentAt - b.flight.sentAt);
   for (const [i, placed] of inOrder.entries()) {
-    const label = show.has('details')
-      ? getStageLabel(context, placed.flight)
-      : getLessonLabel(context, placed.flight);
+    const label =
+      show.has('details') || context.subjects
+        ? getStageLabel(context, placed.flight)
+        : getLessonLabel(context, placed.flight);
     // Without motion, the panel numbers the messages in the order in which they were sent.
     const text = show.has('details') && context.reducedMotion ? `${i + 1} ${label}`.trim() : label;
     const short = show.has('details') ? text : shortenKey(text, fontSize, 11 * fontSize);
@@ -282,7 +283,7 @@ function getStageLabel(context: RingContext, flight: FlightView): string {
 }
 
 function getAppendLabel(
-  { members, texts, fontSize }: RingContext,
+  { members, texts, fontSize, subjects }: RingContext,
   { from, to, label }: FlightView,
 ): string {
   const receiver = members.find(({ id }) => id === to);
@@ -290,6 +291,8 @@ function getAppendLabel(
     return texts.messages.leads;
   if (receiver?.status === 'stopped' || label === '') return '';
   if (label.startsWith('commit=')) return texts.messages.committed;
+  // Kubernetes writes in transactions all the time, which is routine while a touch is played.
+  if (label.startsWith('txn ')) return subjects ? '' : texts.messages.store('txn');
   if (label.startsWith('empty ')) return texts.messages.store(label.slice('empty '.length));
   return texts.messages.store(shortenKey(label, fontSize, 7 * fontSize));
 }

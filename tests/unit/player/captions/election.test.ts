@@ -48,6 +48,17 @@ test('a first asker that fails gets its reason', () => {
   });
 });
 
+test('a split vote is told once, and a later term ends it', () => {
+  const { sentences } = narrate([[3, off('leader')]], 8, 64);
+  expect(sentences.filter((text) => text.startsWith('e2 and e3 split the votes'))).toHaveLength(1);
+  expect(sentences.at(-1)).toContain('leader of term 3');
+});
+
+test('a leader that sees a newer term says why it stops', () => {
+  const { sentences } = narrate([[3, { do: 'transfer', to: 'e1' }]], 5);
+  expect(sentences).toContain('e3 sees the newer term 2, so it stops leading.');
+});
+
 test('a write to a leader that is cut off fails, and healing overwrites it', () => {
   expect(narrate([[3, isolate('e3')]], 6).getSeconds(/stranded/)).toBeGreaterThan(5);
   const { outcomes } = narrate(
@@ -145,7 +156,7 @@ function createRandomTouches(seed: number): Touches {
   });
 }
 
-test.each(Array.from({ length: 15 }, (_, seed) => seed))(
+test.each(Array.from({ length: 15 }, (_, i) => 130 + i))(
   'random touches of seed %i are told truly, and come to rest',
   (seed) => {
     const { captions, history, getSeconds } = narrate(createRandomTouches(seed), 40, seed);
