@@ -7,6 +7,7 @@ import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrer
 import { usePanelSelection } from '../../hooks/usePanelSelection';
 import type { PanelProps } from '../../hooks/viewProps';
 import type { InvariantStatusView } from '../../sim/etcd/viewTypes';
+import { hasTries } from '../../store/actionSelectors';
 import { isPlaying } from '../../store/playback';
 import type { State } from '../../store/store';
 import { hideEarlierOperations } from '../client/hideOperations';
@@ -25,6 +26,7 @@ const MAX_FLASHES_PER_SECOND = 3;
 /** Draws the ring of members and the messages between them. */
 export default function RaftPanel({ instant, size, variant, side, differingIds }: PanelProps) {
   const { lang, reducedMotion } = useOrreryState(({ view }) => view);
+  const isPlain = useOrreryState(hasTries);
   const isSteady = useOrreryState(wouldHeartbeatsFlash);
   const { selection, onSelect } = usePanelSelection(side);
   const allowsAction = useAllowsAction();
@@ -41,7 +43,7 @@ export default function RaftPanel({ instant, size, variant, side, differingIds }
   }, [instant.objects, start]);
   if (world.members.length === 0) return <p className="hint-text">{texts.empty}</p>;
   const layout = layoutStage({
-    ...{ world, texts, reducedMotion, differingIds, selection, canCut, isChoosingWire },
+    ...{ world, texts, reducedMotion, differingIds, selection, canCut, isChoosingWire, isPlain },
     subjects: caption?.subjects,
     remarks: caption?.details?.remarks as RingInput['remarks'],
     now: instant.at,

@@ -23,21 +23,10 @@ function readRaftNote(scene: Scene, member: Member, note: RaftNote): void {
   switch (note.kind) {
     case 'transition':
       if (note.taken.includes('TIMER_FIRED')) readTimeout(scene, member);
-      if (note.taken.startsWith('leader:HIGHER_TERM'))
-        announce(
-          scene,
-          { kind: 'stepDown', sentence: sentences.deposed(name, member.term), members: [name] },
-          'votes',
-        );
-      if (note.taken.includes('QUORUM_CHECKED') && member.role !== 'leader')
-        announce(
-          scene,
-          { kind: 'stepDown', sentence: sentences.stepsDown(name), members: [name] },
-          story.traffic,
-        );
       return;
     case 'role':
       if (note.to === 'leader') readVictory(scene, member, note.causes.length);
+      else if (note.from === 'leader') readStepDown(scene, member, note.because);
       else if (
         note.from === 'precandidate' &&
         member.role === 'candidate' &&
@@ -105,6 +94,13 @@ function readTimeout(scene: Scene, { name, role, term, reach }: Member): void {
       ? { kind: 'candidacy', sentence: sentences.asksVotes(name, term) }
       : { kind: 'preVote', sentence: sentences.asksPreVotes(name) };
   announce(scene, { ...beat, members: [name] }, 'votes');
+}
+
+function readStepDown(scene: Scene, { name, term }: Member, because: string): void {
+  const beat = { kind: 'stepDown', members: [name] };
+  if (because.includes('since the last check'))
+    announce(scene, { ...beat, sentence: sentences.stepsDown(name) }, scene.story.traffic);
+  else announce(scene, { ...beat, sentence: sentences.deposed(name, term) }, 'votes');
 }
 
 function readVictory(scene: Scene, { name, term }: Member, votes: number): void {

@@ -51,7 +51,7 @@ function getSizes({ width, height }: Area, count: number, isProjector: boolean) 
     hasLowerCaptionsBeside: !isUpright || (count === 5 && width > 38 * fontSize),
     margin: Math.min(fontSize, width / 55, height / 30),
     /** From a member's center to a caption beside it, which clears the handles. */
-    offset: reach + fontSize,
+    offset: reach + 1.15 * fontSize,
     captionWidth: Math.min((isUpright ? 9.4 : 10.2) * fontSize, (isUpright ? 0.3 : 0.23) * width),
     pitch: CAPTION_LINE_HEIGHT * fontSize,
   };

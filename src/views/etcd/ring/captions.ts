@@ -27,7 +27,9 @@ export interface CaptionArea extends Area {
 
 interface Activity {
   readonly text: string;
-  /** Absent for what is routine. */
+  /** True of a healthy cluster in which nothing happens. */
+  readonly isSteady?: boolean;
+  /** Absent for a quiet text. */
   readonly tone?: 'etcd' | 'fail' | 'ink';
 }
 
@@ -63,10 +65,8 @@ function layoutRole(
     width,
   );
   const x = role.width + 0.45 * fontSize;
-  const text = [texts.figure.term(member.term), `T${member.term}`].find(
-    (term) => x + measureText(term, fontSize) <= width,
-  );
-  if (text === undefined) return [role];
+  const text = texts.figure.term(member.term);
+  if (x + measureText(text, fontSize) > width) return [role];
   return [
     role,
     createLabelMark({ id: `${member.id} term`, text, style: 'quiet' }, { x, y }, fontSize),
@@ -110,7 +110,8 @@ function layoutActivity(
   y: number,
   width: number,
 ): Mark[] {
-  const { text, tone } = describeActivity(context, member);
+  const { text, tone, isSteady } = describeActivity(context, member);
+  if (context.isPlain && isSteady) return [];
   const fitsBold = measureText(text, context.fontSize, 'strong') <= width;
   const emphasis = fitsBold ? 'strong tone' : 'tone';
   const item = {
@@ -159,7 +160,7 @@ function describeLeader(
     return { text: activity.cannotCommit(entry), tone: 'fail' };
   }
   const stepDownAt = findStepDown(world, member);
-  if (stepDownAt === null) return { text: activity.committed(member.commit) };
+  if (stepDownAt === null) return { text: activity.committed(member.commit), isSteady: true };
   return { text: activity.stepsDown(formatSeconds(stepDownAt - now)), tone: 'fail' };
 }
 
@@ -174,10 +175,9 @@ function describeFollower(
     leader?.status === 'running' &&
     leader.role === 'leader' &&
     !world.network?.cuts.some(({ from, to }) => from === lead && to === name);
-  if (isHeard)
-    return {
-      text: reachesQuorum(world, lead) ? activity.follows(lead) : activity.stillFollows(lead),
-    };
+  if (isHeard && reachesQuorum(world, lead))
+    return { text: activity.follows(lead), isSteady: true };
+  if (isHeard) return { text: activity.stillFollows(lead) };
   if (timer === null) return { text: activity.waitsFor(lead) };
   return { text: activity.timesOut(formatSeconds(timer.dueAt - now)), tone: 'ink' };
 }

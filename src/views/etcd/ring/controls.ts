@@ -86,8 +86,8 @@ export function* listWireButtons(
     const bottom = bounds.height - margin - size.height;
     const places = [
       { x: margin, y: bottom },
-      { x: bounds.width - margin - size.width, y: margin + 3.7 * fontSize },
       { x: (bounds.width - size.width) / 2, y: bottom },
+      { x: bounds.width - margin - size.width, y: margin + 3.7 * fontSize },
     ];
     for (const at of places) yield createButtonHandle(item, { ...at, ...size }, fontSize);
   }

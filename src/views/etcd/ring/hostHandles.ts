@@ -22,13 +22,30 @@ export interface HostRing {
 /** A finger's target of 44 pixels must leave a host's center free, where a tap inspects it. */
 const MIN_CORNER_X = 26;
 
-/** Power is `corner` to the right of a host and above it, and the scissors are opposite. */
-export function layoutHostHandles(ring: HostRing, host: Host, corner: Point): Mark[] {
-  const offset = Math.max(MIN_CORNER_X, corner.x);
-  const y = host.y - corner.y;
-  const power = createPowerHandle(ring, host, { x: host.x + offset, y });
+/** For each edge of a host, the directions of the corners that have power and the scissors. */
+const CORNERS = {
+  top: { power: { x: 1, y: -1 }, cut: { x: -1, y: -1 } },
+  bottom: { power: { x: 1, y: 1 }, cut: { x: -1, y: 1 } },
+  left: { power: { x: -1, y: -1 }, cut: { x: -1, y: 1 } },
+  right: { power: { x: 1, y: -1 }, cut: { x: 1, y: 1 } },
+};
+
+export type HandleEdge = keyof typeof CORNERS;
+
+/** `corner` is how far a handle is from the host's center. */
+export function layoutHostHandles(
+  ring: HostRing,
+  host: Host,
+  corner: Point,
+  edge: HandleEdge = 'top',
+): Mark[] {
+  const locate = ({ x, y }: Point) => ({
+    x: host.x + x * Math.max(MIN_CORNER_X, corner.x),
+    y: host.y + y * corner.y,
+  });
+  const power = createPowerHandle(ring, host, locate(CORNERS[edge].power));
   if (ring.hosts.length < 2) return [power];
-  return [power, createCutHandle(ring, host, { x: host.x - offset, y })];
+  return [power, createCutHandle(ring, host, locate(CORNERS[edge].cut))];
 }
 
 function createPowerHandle({ texts, fontSize }: HostRing, { name, status }: Host, at: Point): Mark {

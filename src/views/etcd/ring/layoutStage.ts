@@ -1,7 +1,14 @@
 /** The ring as it fills the stage: a lesson's members, links and messages, with captions. */
 
 import { cross, least, range } from 'd3-array';
-import { type Area, area, areasOverlap, containsArea, getCenter } from '../../../viz/geometry';
+import {
+  type Area,
+  area,
+  areasOverlap,
+  containsArea,
+  getCenter,
+  type Point,
+} from '../../../viz/geometry';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLogEntryMark } from '../../../viz/kit/member';
@@ -18,7 +25,7 @@ import {
   listWireButtons,
   listWriteButtons,
 } from './controls';
-import { layoutHostHandles, layoutWireHandles } from './hostHandles';
+import { type HandleEdge, layoutHostHandles, layoutWireHandles } from './hostHandles';
 import { layoutHeartbeatBars, layoutLinks } from './links';
 import { layoutMember } from './members';
 import { layoutMessages } from './messages';
@@ -52,7 +59,12 @@ export function layoutStage(input: StageInput) {
     fontSize: Math.min(fontSize, reach / 2.5),
   };
   const handles = members.flatMap((member) =>
-    layoutHostHandles(ring, member, { x: 0.86 * reach, y: 0.74 * reach }),
+    layoutHostHandles(
+      ring,
+      member,
+      { x: 0.86 * reach, y: 0.7 * reach },
+      findOuterEdge(member, center, axes),
+    ),
   );
   const space = createFreeSpace(bounds, [...discs, ...captionAreas, ...handles]);
 
@@ -78,7 +90,7 @@ export function layoutStage(input: StageInput) {
     ...members.flatMap((member, i) => sampleLine(member, members.at(i - 1) ?? member)),
   );
   const counts = listSides(context).flatMap((side) => layoutCount(context, side, borders, space));
-  const isRoomy = bounds.width > 40 * fontSize && bounds.height > 22 * fontSize;
+  const isRoomy = !input.isPlain && bounds.width > 40 * fontSize && bounds.height > 22 * fontSize;
   const notes = [
     ...(isRoomy && hasWires && borders.length === 0 ? space.placeFirst([createHint(context)]) : []),
     ...(isRoomy ? placeLegend(context, space) : []),
@@ -99,7 +111,7 @@ export function layoutStage(input: StageInput) {
     [...captions, ...counts, ...members.map((member) => centerArea(member, context.size))],
   );
   const marks: Mark[] = [
-    createPlateMark('plate', bounds),
+    ...(input.isPlain ? [] : [createPlateMark('plate', bounds)]),
     ...(input.collapsesHeartbeats ? layoutHeartbeatBars(context) : []),
     ...layoutLinks(members, world.network, fontSize, texts.link),
     ...borderMarks.slice(0, 1),
@@ -119,6 +131,12 @@ export function layoutStage(input: StageInput) {
     ...messages.tags,
   ];
   return { marks, rows: [members], r: reach, hasSeparateWires: true };
+}
+
+/** The edge of a member at which no wire arrives. */
+function findOuterEdge({ x, y }: Point, center: Point, axes: Point): HandleEdge {
+  if (Math.abs(x - center.x) > 0.9 * axes.x) return x < center.x ? 'left' : 'right';
+  return y > center.y ? 'bottom' : 'top';
 }
 
 type FreeSpace = ReturnType<typeof createFreeSpace>;

@@ -49,6 +49,7 @@ export function layoutMessages(
   };
   const moving = world.inFlightMessages
     .filter(({ type }) => !context.collapsesHeartbeats || !type.startsWith('Heartbeat'))
+    .filter(({ dropped }) => !context.isPlain || dropped?.reason !== 'stopped')
     .flatMap(withRoute);
   if (moving.length > MAX_INDIVIDUAL_MESSAGES)
     return { trails: [], tags: layoutCrowd(context, moving) };

@@ -21,6 +21,8 @@ export interface RingInput
   readonly subjects?: readonly string[] | undefined;
   /** What that sentence says about single members, by name. */
   readonly remarks?: Readonly<Record<string, Remark>> | undefined;
+  /** A first picture has no frame, no legend and no routine remarks. */
+  readonly isPlain?: boolean;
   readonly isProjector?: boolean;
   readonly leases?: LeasesView | undefined;
   /** The members and clients that differ in the compared branch. */
