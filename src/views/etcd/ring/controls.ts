@@ -86,8 +86,9 @@ export function* listWireButtons(
     const bottom = bounds.height - margin - size.height;
     const places = [
       { x: margin, y: bottom },
-      { x: (bounds.width - size.width) / 2, y: bottom },
       { x: bounds.width - margin - size.width, y: margin + 3.7 * fontSize },
+      { x: margin, y: 0.58 * bounds.height },
+      { x: (bounds.width - size.width) / 2, y: bottom },
     ];
     for (const at of places) yield createButtonHandle(item, { ...at, ...size }, fontSize);
   }

@@ -10,7 +10,6 @@ import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
 import { findPartitionSide } from '../raftWorld';
 import {
-  centerArea,
   findSegmentCrossing,
   getDistance,
   getPointBetween,
@@ -101,6 +100,6 @@ export function layoutBorders(borders: readonly Border[], text: string, fontSize
   });
   const item = { id: 'partition', text, tone: 'fail', isSolid: true } as const;
   const { width, height } = measureTag(item, fontSize);
-  const tag = createTagMark(item, centerArea(lowestEnd, width, height), fontSize);
+  const tag = createTagMark(item, { x: lowestEnd.x - width / 2, y: lowestEnd.y + 2 }, fontSize);
   return [line, { ...tag, body: { ...tag.body, radius: height / 2 } }];
 }
