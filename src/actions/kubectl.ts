@@ -219,12 +219,20 @@ function isScalable(
 const scale = defineAction('scale', {
   requires: 'kubernetes',
   description:
-    'Runs `kubectl scale` on a Deployment, ReplicaSet, StatefulSet or ReplicationController.',
-  example: { object: 'deployment/web', replicas: 5 },
-  fields: { ...objectSelectorFields, replicas: integer(0, MAX_SCALE_REPLICAS), by: identitySchema },
+    'Runs `kubectl scale` on a Deployment, ReplicaSet, StatefulSet or ReplicationController. Those with `inTurn` run one after another.',
+  example: { object: 'deployment/web', replicas: 5, inTurn: true },
+  fields: {
+    ...objectSelectorFields,
+    replicas: integer(0, MAX_SCALE_REPLICAS),
+    inTurn: v.optional(v.boolean('write true or false')),
+    by: identitySchema,
+  },
   validate: validateSelector,
-  dispatch: ({ replicas, ...fields }) =>
-    runOperation({ verb: 'scale', object: toObjectSelector(fields), replicas }, fields.by),
+  dispatch: ({ replicas, inTurn, ...fields }) =>
+    runOperation(
+      { verb: 'scale', object: toObjectSelector(fields), replicas, ...(inTurn && { inTurn }) },
+      fields.by,
+    ),
   label: ({ replicas, ...fields }) =>
     formatCommandLine({ verb: 'scale', object: toObjectSelector(fields), replicas }),
   phrases: {

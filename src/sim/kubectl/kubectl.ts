@@ -266,7 +266,16 @@ function startCommand(ctx: KubectlContext, operation: KubectlOperation): void {
   };
   ctx.state = { ...ctx.state, commands: [...ctx.state.commands, command] };
   addNote(ctx, 'typed', { number, command: command.line });
-  advanceCommand(ctx, command);
+  if (!takesTurns(command) || findCommandInTurn(ctx) === command) advanceCommand(ctx, command);
+}
+
+/** Concurrent writes can overtake each other, so that the last count asked for would be lost. */
+function takesTurns({ order }: RunningCommand): boolean {
+  return order.verb === 'scale' && order.inTurn === true;
+}
+
+function findCommandInTurn({ state }: KubectlContext): RunningCommand | undefined {
+  return state.commands.find((command) => command.endedAt === null && takesTurns(command));
 }
 
 /** A task that is under way, with all that it has produced. */
@@ -361,6 +370,8 @@ function finishCommand(ctx: KubectlContext, command: RunningCommand): void {
   const failed = errors.length > 0;
   const output = [...command.output, ...errors];
   saveCommand(ctx, { ...command, output, failed, endedAt: ctx.now });
+  const next = takesTurns(command) && findCommandInTurn(ctx);
+  if (next) advanceCommand(ctx, next);
 }
 
 function recordOutput(

@@ -109,7 +109,12 @@ type OperationSpec =
   | { readonly verb: 'save'; readonly object: ObjectSelector; readonly file: string }
   | { readonly verb: 'edit'; readonly file: string; readonly patch: Manifest }
   | { readonly verb: 'replace'; readonly file: string }
-  | { readonly verb: 'scale'; readonly object: ObjectSelector; readonly replicas: number }
+  | {
+      readonly verb: 'scale';
+      readonly object: ObjectSelector;
+      readonly replicas: number;
+      readonly inTurn?: true;
+    }
   | {
       readonly verb: 'setImage';
       readonly object: ObjectSelector;

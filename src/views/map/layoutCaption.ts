@@ -98,6 +98,8 @@ function listPlacesInBox(box: Mark, { width, height }: Size): Point[] {
   const bottom = box.y + box.height;
   const besideName = { x: right - POWER_SPACE - 6 - width, y: box.y + 5 };
   const nameEnd = left + measureText(box.texts?.[0]?.text ?? '', 13, 'strong') + 6;
+  // A bar has room only for its name.
+  if (box.height < 2 * height) return [{ x: left, y: bottom - 3 }];
   return [
     { x: left, y: Math.min(box.y + 34, bottom - height - 2) },
     ...(besideName.x >= nameEnd ? [besideName] : []),

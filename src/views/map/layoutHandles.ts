@@ -15,7 +15,7 @@ import { MAP_COMPONENTS, type MapComponent, type MapLink, type MapNode } from '.
 const SIZES = { power: 12, smallPower: 10.5, wire: 9, delete: 13, cornerDelete: 9.5 };
 const HEADER_MIDDLE = 15;
 /** A smaller node has no room for a power button. Its card in the inspector has one. */
-const MIN_NODE_SIZE = { width: 84, height: 26 };
+const MIN_NODE_SIZE = { width: 84, height: 24 };
 
 /** What an action calls the thing, what the user reads, and its layer in a lesson. */
 interface Subject {
@@ -58,7 +58,6 @@ export function layoutNodePower(context: MapContext, node: MapNode, box: Mark): 
   return [createPowerHandle(context, subject, kubelet === 'off', box)];
 }
 
-/** Scissors are gray, so that the many wires do not compete with the power buttons. */
 export function layoutWireHandle(
   { model, texts }: MapContext,
   { target, name, layer }: Subject,
@@ -69,10 +68,7 @@ export function layoutWireHandle(
   const kind = isCut ? 'heal' : 'cut';
   const action = getWireAction(model, target, isCut);
   const item = { id: `cut/${target}`, label: texts.handles[kind](name), action, layer };
-  const mark = createRoundHandle(kind, item, center, SIZES.wire);
-  if (isCut) return [mark];
-  const className = mark.className.replace('tone-ink', 'tone-muted');
-  return [{ ...mark, className }];
+  return [createRoundHandle(kind, item, center, SIZES.wire)];
 }
 
 /** A lab's concealed component has no button, which would tell whether it runs. */
@@ -108,10 +104,7 @@ export function layoutComponentHandles(
 /** Leaves out the scissors that would cover a step's disc or words. */
 export function dropCoveringScissors(marks: readonly Mark[], steps: readonly Area[]): Mark[] {
   return marks.filter(
-    (mark) =>
-      mark.handle === undefined ||
-      !isScissors(mark) ||
-      !steps.some((step) => areasOverlap(step, mark)),
+    (mark) => !isScissors(mark) || !steps.some((step) => areasOverlap(step, mark)),
   );
 }
 
@@ -143,9 +136,12 @@ function createDeleteHandle({ texts }: MapContext, id: string, pod: Mark): Mark 
   const label = texts.handles.delete(name);
   const item = { id: `delete/${name}`, label, action: getDeleteAction(id), layer: pod.layer };
   const right = pod.x + pod.width;
-  if (measureTextEnd(pod, pod.height) + DELETE_SPACE + 4 > pod.width)
-    return createRoundHandle('delete', item, { x: right - 2, y: pod.y + 3 }, SIZES.cornerDelete);
+  if (measureTextEnd(pod, pod.height) + DELETE_SPACE + 4 > pod.width) {
+    const corner = { x: right - 2, y: pod.y + 3 };
+    const cross = createRoundHandle('delete', item, corner, SIZES.cornerDelete);
+    return { ...cross, body: { ...cross.body, fill: 'card', stroke: 'edge' } };
+  }
   const radius = pod.height / 2;
   const center = { x: right - radius, y: pod.y + radius };
-  return { ...createRoundHandle('delete', item, center, SIZES.delete), body: { radius } };
+  return createRoundHandle('delete', item, center, SIZES.delete);
 }

@@ -18,6 +18,8 @@ const LINE_HEIGHT = 15.6;
 const ROW_HEIGHT = 24;
 /** From this height on, the API server has a row of its own for the pods without a node. */
 const MIN_THREE_ROW_HEIGHT = 88;
+/** In a row of this width, the pods without a node leave room for the words that say so. */
+const MIN_NOTED_ROW_WIDTH = 260;
 const MIN_MEMBER_HEIGHT = 28;
 
 export function layoutPlainCard(
@@ -127,11 +129,13 @@ export function getPendingRow(card: Area): Area {
 export function layoutPendingPods({ model, texts }: MapContext, card: Area): Mark[] {
   const { pending } = model.scheduler;
   const row = getPendingRow(card);
-  const pods = layoutPods(pending, row);
+  const text = texts.haveNoNode(pending.length);
+  const noteWidth = row.width >= MIN_NOTED_ROW_WIDTH ? measureText(text, 12) + 6 : 0;
+  const pods = layoutPods(pending, { ...row, width: row.width - noteWidth });
   const last = pods.at(-1);
   if (last === undefined) return [];
   const note = createLabelMark(
-    { id: 'pending note', text: texts.haveNoNode(pending.length), style: 'quiet' },
+    { id: 'pending note', text, style: 'quiet' },
     { x: Math.max(...pods.map(({ x, width }) => x + width)) + 6, y: last.y + last.height / 2 },
   );
   return note.x + note.width <= row.x + row.width ? [...pods, note] : pods;

@@ -39,6 +39,7 @@ export function layoutPods(pods: readonly PodItem[], bounds: Area): Mark[] {
     (flowCapsules(pods, bounds, 'medium', DELETE_SPACE) ??
       flowCapsules(pods, bounds, 'small', DELETE_SPACE) ??
       flowCapsules(pods, bounds, 'small') ??
+      flowCapsules(pods.map(toEnding), bounds, 'small', DELETE_SPACE) ??
       flowCapsules(pods.map(toEnding), bounds, 'small'));
   if (capsules) return capsules;
   const countCells = (size: number) =>

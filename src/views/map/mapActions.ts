@@ -25,5 +25,5 @@ export function getDeleteAction(id: string): AnyAction {
 }
 
 export function getScaleAction(id: string, replicas: number): AnyAction {
-  return { do: 'scale', ...selectObject(id), replicas };
+  return { do: 'scale', ...selectObject(id), replicas, inTurn: true };
 }

@@ -174,7 +174,7 @@ function arrangeWide(input: GeometryInput): MapGeometry {
 function arrangeTall(input: GeometryInput): MapGeometry {
   const { width, height } = input;
   // On a phone, the users take their room from the nodes, because the cards have none to spare.
-  const minNodesHeight = input.hasUsers ? clamp(height - 134, 48, 84) : 84;
+  const minNodesHeight = input.hasUsers ? clamp(height - 134, 50, 84) : 84;
   const plane = area(0, 0, width, height - clampToPixel(height * 0.27, minNodesHeight, 280));
   const { cards, routes, passageX } = layoutGrid(plane, input, KUBECTL.width + 34);
   const { apiserver } = cards;

@@ -46,8 +46,11 @@ export function createRoundHandle(
   const { icon, isRepair } = ROUND_HANDLES[kind];
   const radius = (kind === 'delete' ? DELETE_RADIUS : HANDLE_RADIUS) * unit;
   const box = area(center.x - radius, center.y - radius, 2 * radius, 2 * radius);
-  const mark = createKitMark('handle', toKitItem(item), isRepair ? 'fail' : 'ink', box, {
-    body: { radius, fill: isRepair ? 'tone' : 'card', stroke: 'tone', strokeWidth: unit },
+  // Wires and pods are many, so scissors are gray, and a pod's cross has no ring.
+  const tone = kind === 'cut' ? 'muted' : 'ink';
+  const ring = { fill: isRepair ? 'tone' : 'card', stroke: 'tone', strokeWidth: unit } as const;
+  const mark = createKitMark('handle', toKitItem(item), isRepair ? 'fail' : tone, box, {
+    body: kind === 'delete' ? { radius } : { radius, ...ring },
     parts: createIcon(icon, { x: radius, y: radius }, radius / 2, isRepair ? 'on-solid' : 'tone'),
   });
   return addButtonHandle(mark, item);

@@ -103,6 +103,25 @@ describe('handles', () => {
     expect(draw(history, 30).model.podCount).toBe(6);
   });
 
+  test('a press of + is not sent before the previous one is answered', () => {
+    const action = getAction(draw(calm, 22), 'increase/shop');
+    const history = runTouches(
+      'try-cluster',
+      [
+        [22, action],
+        [22, { ...action, replicas: 5 }],
+      ],
+      23,
+    );
+    const countOpenRequests = (millis: number) => {
+      const server = observe(history, 22 + millis / 1000).get('apiserver/apiserver');
+      const requests = server?.kind === 'apiserver' ? server.requests : [];
+      return requests.filter(({ from }) => from.startsWith('kubectl/')).length;
+    };
+    expect(Math.max(...Array.from({ length: 40 }, (_, i) => countOpenRequests(i)))).toBe(1);
+    expect(draw(history, 23).model.podCount).toBe(5);
+  });
+
   test('a pod without a node waits in the API server, where it can be deleted', () => {
     const map = draw(
       press(
