@@ -35,7 +35,7 @@ export function describeFilter(attempt: AttemptVerdicts, texts: PlacementSentenc
     .slice(0, MAX_CAUSES_TOLD)
     .map((cause) => {
       const nodes = listRefused(attempt, cause);
-      const [one, several = one] = texts.refusals[cause];
+      const [one, several] = texts.refusals[cause];
       return `${texts.nodes(nodes)} ${nodes.length === 1 ? one : several}.`;
     });
   if (fitting.length > 0) sentences.push(texts.fitsOn(texts.nodes(fitting)));

@@ -89,7 +89,12 @@ function tellChoice(
 
 /** Reads a `bound` note, at which etcd already has the pod's node. */
 export function readBinding(story: PlacementStory, moment: Moment, note: Note): PlacementStory {
-  const { attempt } = story;
+  const { attempt, addedPod: arrivingPod } = story;
+  // The next pod has cut this one's telling short, but the picture shows it on its node.
+  if (arrivingPod !== null) {
+    const details = { arrivingPod };
+    moment.add({ kind: 'effect', details, outcomes: ['podPlaced'], holdSeconds: 0, speed: 1 });
+  }
   if (story.awaits !== 'binding' || attempt?.podId !== `pod/${note.data.pod}`) return story;
   const { podName, node } = attempt;
   const lostNodes = listLostNodes(readStatus(moment.history, moment.event));

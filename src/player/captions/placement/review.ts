@@ -5,7 +5,7 @@ import { SECOND } from '../../../sim/kernel/time';
 import { isLeading } from '../../../sim/kube/client/leaderElection';
 import { isReady } from '../../../sim/kube/conditions';
 import { getSchedulerStates } from '../../../sim/scheduler/review';
-import { findLeaseWait } from '../cluster/controlPlane';
+import { findLeaseWait, findRestartWait } from '../cluster/controlPlane';
 import { findNodeWait, findReturningNode } from '../cluster/nodeFailures';
 import { getName } from '../cluster/parts';
 import {
@@ -40,9 +40,9 @@ export function review(before: PlacementStory, moment: Moment): PlacementStory |
   const story = before.isTouchUnread ? tell(before, moment, { kind: 'effect' }) : before;
   const canChange = status.outage === null && event.at - story.touchedAt < MAX_STORY_MICROS;
   const isPatient = canChange && event.at - story.toldAt < PATIENCE_MICROS;
-  const lease = canChange ? findLeaseWait(status) : null;
-  if (lease?.countdown) return countDown(story, moment, lease);
-  if (isPatient && isSettling(status)) return keepWaiting(story, moment);
+  const recovery = canChange ? (findLeaseWait(status) ?? findRestartWait(status)) : null;
+  if (recovery?.countdown) return { ...countDown(story, moment, recovery), result: story.result };
+  if (isPatient && isSettling(story, status)) return keepWaiting(story, moment);
 
   const started = describeStart(story, status);
   const settled = { ...story, addedPod: null, awaits: null, result: started ?? story.result };
@@ -63,14 +63,14 @@ export function review(before: PlacementStory, moment: Moment): PlacementStory |
 }
 
 /** Whether a pod starts or stops, a node returns, or the scheduler has work or restarts. */
-function isSettling(status: Status): boolean {
+function isSettling(story: PlacementStory, status: Status): boolean {
   const changing = [...status.pods.filter((pod) => !isReady(pod)), ...status.terminatingPods];
   if (changing.some((pod) => isOnWorkingNode(status, pod))) return true;
   if (findReturningNode(status) !== null) return true;
   const leaders = getSchedulerStates(status.world).filter(
     (state) => state.status === 'running' && isLeading(state) && state.schedulingSince !== null,
   );
-  if (leaders.length === 0) return isAvailable(status, 'scheduler');
+  if (leaders.length === 0) return story.restartsScheduler || isAvailable(status, 'scheduler');
   return leaders.some(
     ({ cycle, bindings, queue }) =>
       cycle !== null ||

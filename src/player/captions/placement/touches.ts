@@ -45,6 +45,8 @@ export function beginStory(
     toldAt: event.at,
     reviewAt: event.at + QUIET_MICROS,
     isTouchUnread: !isImmediate,
+    restartsScheduler:
+      action.do === 'reconfigure' || (earlier?.restartsScheduler === true && !isImmediate),
     addedPod,
     attempt,
     awaits: attempt && 'binding',

@@ -24,6 +24,8 @@ export interface PlacementStory {
   readonly reviewAt: Micros;
   /** The touch's sentence gets its time once its effect is on screen. */
   readonly isTouchUnread: boolean;
+  /** The scheduler will start again, although as a static pod it is off for a while. */
+  readonly restartsScheduler: boolean;
   /** The ID of the added pod, until its first attempt. */
   readonly addedPod: string | null;
   /** The attempt that is being told, and what is still to be said about it. */

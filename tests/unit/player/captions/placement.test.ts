@@ -89,6 +89,26 @@ test('a pod waits while the scheduler is off, and is placed when it leads again'
   expect(captions.at(-1)?.sentence?.en).toContain('shop-1 runs on node-c');
 });
 
+test('a pod counts as placed even if the next press interrupts its attempt', () => {
+  const history = runTouches(
+    'try-placement',
+    [
+      [10, add(1, 2)],
+      [10.025, add(2, 5)],
+    ],
+    15,
+  );
+  expect(listOutcomes(listCaptions(placementNarrator, history))).toEqual([
+    'podPlaced',
+    'podPending',
+  ]);
+});
+
+test('a scheduler that is a static pod is awaited until it packs', () => {
+  const captions = listCaptions(placementNarrator, runTouches('playground', [[10, PACK]], 45));
+  expect(captions.at(-1)?.sentence?.en).toContain('now packs');
+});
+
 const NODES = ['node-a', 'node-b', 'node-c'];
 const SEEDS = Array.from({ length: process.env.ORRERY_FULL === '1' ? 12 : 2 }, (_, i) => i + 1);
 
