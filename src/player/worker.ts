@@ -3,6 +3,7 @@ import type { Scenario } from '../scenario/types';
 import { COMPONENTS, loadQueryHandlersForCluster } from '../sim/cluster/registry';
 import { setProgressListener } from '../sim/kernel/progress';
 import type { ClusterSpec } from '../sim/settings/spec';
+import { NARRATORS } from './captions/narrators';
 import { createHeartbeat } from './heartbeat';
 import { InProcessPlayer } from './inProcessPlayer';
 import { STORED_START_FILES } from './stored-start/builtFiles';
@@ -172,9 +173,7 @@ async function prefetchModules(): Promise<void> {
     import('./charts/chartQueries'),
     import('./command-steps/commandSteps'),
     import('./captions/queryCaptions'),
-    import('./captions/narrators').then(({ NARRATORS }) =>
-      Promise.all(Object.values(NARRATORS).map((load) => load())),
-    ),
+    ...Object.values(NARRATORS).map((load) => load()),
     import('./labChecklist'),
     import('./levelPlay'),
     import('../scenario/levels/roles').then(({ loadAllRoleObservers }) => loadAllRoleObservers()),
