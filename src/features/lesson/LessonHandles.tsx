@@ -4,18 +4,20 @@ import { type ReactElement, type ReactNode, useMemo } from 'react';
 import { TouchContext, type TouchControls } from '../../hooks/touchContext';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { CaptionProvider } from '../playback/CaptionProvider';
-import { useActiveQuestion, useLessonContext } from './lessonContext';
+import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { loadTouchedLesson } from './loadTouchedLesson';
 
 /**
- * While a question is open, a click in the picture is an answer, and a touch would give the answer
+ * In a step that asks, a click in the picture is an answer, and a touch would give the answer
  * away. A window that follows another one has no run of its own to change.
  */
 export function useCanTouch(): boolean {
   const isNested = useOrrery().containerRef !== undefined;
   const isOwn = useOrreryState(({ view }) => view.role === 'own' && !view.votesOpen);
-  const question = useActiveQuestion();
-  return isOwn && !isNested && (question === null || question.state === 'answered');
+  const step = useLessonPlaybackState((playback) => playback.step);
+  const asks = useOrreryState(({ run }) => !!run?.input.scenario.lesson[step]?.ask);
+  const isAnswering = useActiveQuestion()?.state === 'answering';
+  return isOwn && !isNested && !asks && !isAnswering;
 }
 
 export function LessonHandles({ children }: { readonly children: ReactNode }): ReactElement {

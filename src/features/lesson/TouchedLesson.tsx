@@ -9,6 +9,7 @@ import { getSecondLang } from '../../store/view';
 import { Countdown } from '../command-steps/Countdown';
 import { getStepPosition } from '../playback/trackSegments';
 import { useTouchPlayback } from '../playback/useTouchPlayback';
+import { useFeed } from '../timeline/useFeed';
 import { getCaptionPanel } from './lessonBranch';
 import { useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
@@ -20,10 +21,12 @@ export const touchedTexts = {
   en: {
     back: (number: number) => `Back to step ${number}`,
     ownRun: 'This is your own run. Any later events of the lesson still happen.',
+    scripted: (action: string) => `Meanwhile, the lesson did this: ${action}`,
   },
   ko: {
     back: (number: number) => `${number}단계로 돌아가기`,
     ownRun: '직접 바꾼 실행이에요. 레슨에 예정된 일은 여기서도 일어나요.',
+    scripted: (action: string) => `그사이 레슨이 실행한 동작: ${action}`,
   },
 };
 
@@ -65,9 +68,7 @@ export function TouchedControls(): ReactElement {
   useEffect(() => focusFigureIfLost, []);
   return (
     <footer className="control touched">
-      <div className="touched-status">
-        {hasCountdown ? <Countdown /> : <p>{touchedTexts[lang].ownRun}</p>}
-      </div>
+      <div className="touched-status">{hasCountdown ? <Countdown /> : <ScriptNote />}</div>
       <div className="steps">
         <button type="button" className="btn again" onClick={() => session.toggle()}>
           {isPlaying ? lessonTexts[lang].pause : lessonTexts[lang].play}
@@ -78,6 +79,20 @@ export function TouchedControls(): ReactElement {
       </div>
     </footer>
   );
+}
+
+const RECENT_ACTIVITIES = 30;
+
+/** Names the timeline's latest action since the touch, which could be taken for the touch's effect. */
+function ScriptNote(): ReactElement {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const touchedAt = useOrreryState(({ run }) => run?.input.actions.at(-1)?.at ?? 0);
+  const row = useFeed(RECENT_ACTIVITIES, false)?.find(
+    ({ actor, at }) => actor === 'scenario' && at > touchedAt,
+  );
+  const action = row?.values[lang] ?? row?.values.command;
+  const texts = touchedTexts[lang];
+  return <p>{action === undefined ? texts.ownRun : <b>{texts.scripted(String(action))}</b>}</p>;
 }
 
 /** The button that leads back takes the focus with it. */
