@@ -182,7 +182,9 @@ export async function waitUntilReady(page: Page): Promise<void> {
     const isLoading = () =>
       document.querySelector('.skeleton') !== null ||
       (document.documentElement.dataset.page === 'lesson' &&
-        document.querySelector('.lesson-figure svg, [data-part="failed"]') === null);
+        document.querySelector(
+          '.lesson-figure svg:not(.folded-chart-drawing), [data-part="failed"]',
+        ) === null);
     while (isLoading()) await new Promise((resolve) => setTimeout(resolve, 10));
   });
 }
