@@ -29,8 +29,6 @@ export interface DiagramEdge extends FoldedEdge {
   readonly label: string;
   /** The `lit` edge fired last, and the `taken` ones led to it. */
   readonly status: 'lit' | 'taken' | 'idle';
-  /** The text is shown even where it has no room beside the arrow. At most one edge is the key. */
-  readonly isKey?: boolean;
 }
 
 /** In pixels: the width of the unpainted stroke that takes an edge's clicks. */
@@ -55,12 +53,11 @@ export function layoutFoldedChart(diagram: FoldedDiagram, bounds: Area, fontSize
       createKitMark('link', { id: 'lit' }, tone, arrow, { parts: arrow.parts ?? [] }),
     );
   const labels = routed.flatMap(({ edge, route }) => layoutReason(edge, route, tone, grid));
-  const keyEdge = edges.find(({ isKey }) => isKey);
-  const keyLabel = keyEdge && labels.find(({ key }) => key === `reason/${getEdgeId(keyEdge)}`);
+  const litLabel = labels.find(({ state }) => state === 'lit');
   return [
     ...arrows,
     ...litLine,
-    ...labels.filter((label) => label === keyLabel || !keyLabel || !areasOverlap(label, keyLabel)),
+    ...labels.filter((label) => label === litLabel || !litLabel || !areasOverlap(label, litLabel)),
     ...states.flatMap((state) => layoutState(state, tone, grid)),
   ];
 }
@@ -82,7 +79,7 @@ function createEdgeMark(edge: DiagramEdge, route: EdgeRoute, tone: Tone, fontSiz
   return { ...arrow, state: edge.status, parts: [...parts, target] };
 }
 
-/** A reason stands beside its arrow. Without room there, only the key one is shown, on its line. */
+/** A reason stands beside its arrow. Without room there, only the lit one is shown, on its line. */
 function layoutReason(edge: DiagramEdge, route: EdgeRoute, tone: Tone, grid: Grid): Mark[] {
   const { fontSize, gap, bounds } = grid;
   const { text, status } = edge;
@@ -95,7 +92,7 @@ function layoutReason(edge: DiagramEdge, route: EdgeRoute, tone: Tone, grid: Gri
   const room = route.labelWidth - padding;
   const besideLines = wrapText(text, fontSize, room, style);
   const isBeside = besideLines.length <= maxLines && measure(besideLines) <= room;
-  if (text === '' || (!isBeside && !edge.isKey)) return [];
+  if (text === '' || (!isBeside && status !== 'lit')) return [];
 
   const lines = isBeside ? besideLines : [truncateEnd(text, fontSize, bounds.width, style)];
   const width = measure(lines) + (isBeside ? 1 : 2) * padding;
@@ -103,17 +100,16 @@ function layoutReason(edge: DiagramEdge, route: EdgeRoute, tone: Tone, grid: Gri
   const preferredX = route.labelWidth > 0 ? route.anchor.x : route.anchor.x + 2 * padding - width;
   const x = clamp(preferredX, bounds.x - padding, bounds.x + bounds.width + padding - width);
   const box = area(x, route.anchor.y - height / 2, width, height);
-  const isSolid = !isBeside && status === 'lit';
   const firstY = height / 2 - ((lines.length - 1) * lineHeight) / 2;
   const mark = createKitMark('reason', { id: `reason/${getEdgeId(edge)}` }, tone, box, {
-    body: isBeside ? {} : { fill: isSolid ? 'tone' : 'wash', radius: padding / 2 },
+    body: isBeside ? {} : { fill: 'tone', radius: padding / 2 },
     texts: lines.map((line, i) =>
       markText(
         line,
         padding,
         firstY + i * lineHeight,
         fontSize,
-        isSolid ? 'inverse strong' : style,
+        isBeside ? style : 'inverse strong',
       ),
     ),
   });

@@ -109,10 +109,10 @@ describe.each(MACHINES)('the folded %s statechart', (machine) => {
         const listMarks = (keys: RegExp) => marks.filter(({ key }) => keys.test(key));
         expect(listMarks(/^transition/)).toHaveLength(view.edges.length);
         expect(listMarks(/^statechart/)[0]?.texts).toHaveLength(1);
-        if (id !== 'status>wait')
-          expect(listMarks(/^reason/).find(({ state }) => state === 'lit')?.key).toBe(
-            `reason/${id}`,
-          );
+
+        expect(listMarks(/^reason/).find(({ state }) => state === 'lit')?.key).toBe(
+          id === 'status>wait' ? undefined : `reason/${id}`,
+        );
         const boxes = listMarks(/^(state|reason)/);
         for (const box of boxes)
           expect(boxes.filter((other) => areasOverlap(box, other))).toEqual([box]);

@@ -39,7 +39,7 @@ const TONES: Readonly<Record<FoldedChartId, Tone>> = {
   scheduling: 'scheduler',
 };
 /** In font sizes. A larger box leaves a margin. */
-const MAX_SIZE = { width: 25, height: 34 };
+const MAX_SIZE = { width: 25, height: 38 };
 
 export function layoutMachine(input: MachineInput): Size & { readonly marks: readonly Mark[] } {
   const { view, size } = input;
@@ -114,16 +114,13 @@ function describeEdge(edge: FoldedEdge, occupancy: Occupancy, input: MachineInpu
   const ends = `${texts.states[edge.source]?.[1]} → ${texts.states[edge.target]?.[1]}`;
   const label = condition === '' ? `${ends}.` : `${ends}: ${condition}.`;
   const firing = path.findLast((candidate) => getEdgeId(candidate) === id);
-  if (firing === undefined) return { ...edge, label, text: condition, status: 'idle' };
+  // Nothing stays lit while the controller rests.
+  if (firing === undefined || path.at(-1)?.reason === 'reconciled')
+    return { ...edge, label, text: condition, status: 'idle' };
   const reason = describeReason(firing, texts);
-  // A finished reconcile is the controller's rest. Only what it decided is still worth reading.
-  if (path.at(-1)?.reason === 'reconciled')
-    return firing.source === 'compare'
-      ? { ...edge, label, text: reason, status: 'taken', isKey: true }
-      : { ...edge, label, text: condition, status: 'idle' };
   if (firing !== path.at(-1)) return { ...edge, label, text: reason, status: 'taken' };
   const text = input.view.machine === 'raft' ? `${firing.subject}: ${reason}` : reason;
-  return { ...edge, label, text, status: 'lit', isKey: true };
+  return { ...edge, label, text, status: 'lit' };
 }
 
 function createTitleMark(titles: readonly string[], label: string, box: Area, size: number): Mark {
