@@ -29,7 +29,7 @@ const TIMEOUT_MS = 90_000;
  * Enters the question as soon as there is a prompt, and notes when its answer has been painted.
  * Passed as a string, because tsx would inject helpers that the page does not have.
  */
-const FIRST_ANSWER_SCRIPT = `(async () => {
+export const FIRST_ANSWER_SCRIPT = `(async () => {
   const waitFor = async (selector) => {
     while (document.querySelector(selector) === null) await new Promise(requestAnimationFrame);
     return document.querySelector(selector);

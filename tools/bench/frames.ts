@@ -101,6 +101,30 @@ export function benchFrames(dist?: string): Promise<BenchResults> {
   );
 }
 
+/** Five members with 10 to 15 ms of latency, whose leader is cut off every three seconds. */
+const ELECTIONS = {
+  ...DOCUMENT,
+  until: '20s',
+  cluster: { etcd: { members: 5 }, network: { latency: { min: '10ms', max: '15ms' } } },
+  timeline: [3, 6, 9, 12].flatMap((second) => [
+    { at: `${second}s`, do: 'isolate', target: 'leader' },
+    { at: `${second + 2}s`, do: 'heal' },
+  ]),
+};
+
+/** Returns the mean CPU time of a frame in milliseconds. Every build can play these scenes. */
+export async function measureFrameCost(
+  harness: BrowserHarness,
+  scene: 'election' | 'rollout',
+): Promise<number> {
+  const setup =
+    scene === 'election'
+      ? { ...MAP, document: ELECTIONS, view: { t: 2_000_000 } }
+      : { ...MAP, document: createMapDocument(10, 50) };
+  const { frames } = await runOnce(harness, setup);
+  return frames.reduce((sum, { cpu }) => sum + cpu, 0) / frames.length;
+}
+
 interface Measurement {
   readonly frames: readonly FrameWork[];
   /** The mean number of in-flight messages during the measurement. */

@@ -89,11 +89,19 @@ function formatFixedLink(): Promise<string> {
   });
 }
 
-async function measurePlayground(harness: BrowserHarness): Promise<BenchResults> {
+/** Types the commands into the playground, and leaves its page open. */
+export async function measureCommands(
+  harness: BrowserHarness,
+): Promise<{ page: Page; delays: number[] }> {
   const page = await openAndSettle(harness, PLAYGROUND);
   await page.evaluate(OUTPUT_SCRIPT);
   const delays: number[] = [];
   for (const command of COMMANDS) delays.push(await measureCommand(page, command));
+  return { page, delays };
+}
+
+async function measurePlayground(harness: BrowserHarness): Promise<BenchResults> {
+  const { page, delays } = await measureCommands(harness);
   const link = await readSettledAddress(page);
   await page.close();
   return {
