@@ -14,8 +14,8 @@ import { buildHomeChapters, findLessonToOpen } from '../catalog/homeChapters';
 import { getLessonLink } from '../catalog/lessonPath';
 import { useCatalog } from '../catalog/useCatalog';
 import { Notice } from '../notices/Notice';
-import { FIRST_HOUR, readHourProgress } from '../talk/firstHour';
 import { useWorkspaceTexts } from '../workspace/texts';
+import { FirstHourLink } from './FirstHourLink';
 import { HomeBar } from './HomeBar';
 import { HomeStage } from './HomeStage';
 import { PictureTabs } from './PictureTabs';
@@ -78,18 +78,6 @@ function useLessonToResume(
   if (next?.reason !== 'next') return null;
   const { id, title } = next.lesson;
   return { link: getLessonLink(id, visits), text: translate('home.next', { title: title[lang] }) };
-}
-
-function FirstHourLink() {
-  const translate = useHomeTranslate();
-  const progress = readHourProgress();
-  const laterLabel = progress?.isFinished ? 'hour.ending' : 'hour.continue';
-  return (
-    <a className="home-hour" href={FIRST_HOUR.link}>
-      {translate(progress === null ? 'hour.start' : laterLabel)}
-      <span aria-hidden="true">→</span>
-    </a>
-  );
 }
 
 function ExitButton() {

@@ -2,7 +2,7 @@
 
 import { expect, onTestFinished, test } from 'vitest';
 import { scrollOnward } from '../../../../src/features/activity/clickerSteps';
-import { FirstHourCard } from '../../../../src/features/home/FirstHourCard';
+import { FirstHourLink } from '../../../../src/features/home/FirstHourLink';
 import { findCommandIndex, readDemonstration } from '../../../../src/features/talk/demonstration';
 import {
   importPlayedTalks,
@@ -98,16 +98,13 @@ test('an import keeps the progress that is further, and the answers of both', ()
 });
 
 test.each([
-  [false, ['3']],
-  [true, []],
-])(
-  "the home page marks the student's chapter unless the hour is finished (%s)",
-  (isFinished, marked) => {
-    forgetAfterTest('first-hour');
-    updatePlayedTalk('first-hour', { part: 'a', chapter: 2, isFinished });
-    expect(renderAlone(<FirstHourCard />).listTexts('[aria-current] i')).toEqual(marked);
-  },
-);
+  [false, 'Continue the first hour→'],
+  [true, 'See what you found→'],
+])('the home page continues the hour unless it is finished (%s)', (isFinished, label) => {
+  forgetAfterTest('first-hour');
+  updatePlayedTalk('first-hour', { part: 'a', chapter: 2, isFinished });
+  expect(renderAlone(<FirstHourLink />).listTexts('a')).toEqual([label]);
+});
 
 test("a slide's diagram shows a silent node, a missing pod, and no cloud controller without a cloud", () => {
   const page = renderAlone(
