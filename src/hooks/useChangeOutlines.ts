@@ -4,9 +4,9 @@ import './outlines.css';
 import { useEffect } from 'react';
 import { useOrrery } from './useOrrery';
 
-/** A listing and a request's stages mark their own changes. */
+/** A listing and a request's stages mark their own changes, and a handle follows its subject. */
 const MARK_SELECTOR =
-  ':is(.picture, .panel-space) svg [role="button"][aria-label]:not(.kit-row, .kit-listing, [data-outcome])';
+  ':is(.picture, .panel-space) svg [role="button"][aria-label]:not(.kit-row, .kit-listing, [data-outcome], [data-handle])';
 /** If more marks than this are drawn and all changed, outlines would highlight nothing. */
 const MAX_MARKS_IF_ALL_CHANGED = 4;
 /**

@@ -142,14 +142,19 @@ for (const hash of EXPLORED)
       await expect(page.locator('#stage .map-drawing')).toHaveAccessibleName(/^Control plane with/);
     else await expect(page.locator('#stage svg').first()).toHaveAccessibleName(/\w+ \w+/);
     expect((await snapshot(page)).playback).toBe('paused');
-    await expect(page.locator('[aria-live="polite"]')).toHaveCount(1);
+    // A statechart's note is empty until the user chooses one of its marks.
+    await expect(page.locator('[aria-live="polite"]:not([data-statechart] > :empty)')).toHaveCount(
+      1,
+    );
     await expect(page.locator('[aria-live="assertive"], [role="alert"]')).toHaveCount(0);
     const tree = await page.locator('#stage').ariaSnapshot();
     expect(tree).toMatch(/- '?button "(etcd|node) /);
     expect(tree).not.toMatch(/- button(:|$)/m);
     const stops = await page
       .locator('#stage svg')
-      .evaluateAll((all) => all.map((item) => item.querySelectorAll('[tabindex="0"]').length));
+      .evaluateAll((all) =>
+        all.map((item) => item.querySelectorAll('[tabindex="0"]:not([data-handle])').length),
+      );
     expect(Math.max(...stops)).toBe(1);
     await press(page, 'Alt+t');
     await expect(page.locator('#stage').getByRole('table').first()).toBeVisible();
@@ -338,12 +343,15 @@ test('1.1.1, 2.3.3: a still outlines what changed, and T shows a table that name
   await expect(changed).toHaveCount(0);
   await press(page, 'ArrowRight');
   await expect(changed.and(page.locator('rect')).first()).toHaveCSS('outline-width', '2px');
-  const marks = page.locator('.picture svg [role="button"]');
+  const marks = page.locator('.picture svg [role="button"]:not([data-handle])');
   const count = await marks.count();
+  const actionCount = await page
+    .locator('.picture [data-handle]')
+    .evaluateAll((handles) => new Set(handles.map(({ ariaLabel }) => ariaLabel)).size);
   expect(await changed.count()).toBeLessThan(count);
   await press(page, 't');
   const table = page.getByRole('table', { name: /The network is partitioned: e1 e2 \| e3 e4 e5/ });
-  await expect(table.getByRole('rowheader')).toHaveCount(count);
+  await expect(table.getByRole('rowheader')).toHaveCount(count + actionCount);
   await expect(marks.first()).toBeHidden();
   await table.getByRole('button', { name: 'etcd member e1' }).click();
   await expect(page.locator('.why-card')).toContainText('e1');

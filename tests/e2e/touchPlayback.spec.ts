@@ -1,6 +1,8 @@
-import { expect, open, snapshot, test } from './support/test';
+import { expect, getTraceFingerprint, open, snapshot, test } from './support/test';
 
-test('a long wait is a countdown that can be skipped, and survives a reload', async ({ page }) => {
+test('a long wait is a countdown that can be skipped, and survives a reload', async ({
+  reloading: page,
+}) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await open(page, '#/s/try-cluster?lang=en');
   await page.locator('.workspace [data-handle="power/node-b"]').click();
@@ -12,6 +14,7 @@ test('a long wait is a countdown that can be skipped, and survives a reload', as
     await page.evaluate(() => window.orrery?.settled());
   } while (!(await countdown.isVisible()));
   const waiting = (await sentence.textContent()) ?? '';
+  await expect(page).toHaveURL(new RegExp(`h=${await getTraceFingerprint(page)}`));
   await page.reload();
   await expect(sentence).toHaveText(waiting);
   await expect(sentence).toBeVisible();
@@ -21,17 +24,17 @@ test('a long wait is a countdown that can be skipped, and survives a reload', as
 
 test('a picture with tries is alive, and rests while its page is hidden', async ({ page }) => {
   const getPlayback = async () => (await snapshot(page)).playback;
-  const setVisibility = (value: DocumentVisibilityState) =>
+  const setHidden = (value: boolean) =>
     page.evaluate((value) => {
-      Object.defineProperty(document, 'visibilityState', { value, configurable: true });
+      Object.defineProperty(document, 'hidden', { value, configurable: true });
       document.dispatchEvent(new Event('visibilitychange'));
-      Reflect.deleteProperty(document, 'visibilityState');
+      Reflect.deleteProperty(document, 'hidden');
     }, value);
   await open(page, '#/s/try-election?lang=en');
   await expect.poll(getPlayback).toBe('playing');
-  await setVisibility('hidden');
+  await setHidden(true);
   await expect.poll(getPlayback).toBe('paused');
-  await setVisibility('visible');
+  await setHidden(false);
   await expect.poll(getPlayback).toBe('playing');
   await expect(page).toHaveURL(/try-election\?lang=en$/);
 });

@@ -28,7 +28,9 @@ export default function Announcer() {
         store.subscribe(({ instant, run }, old) => {
           const hasMoved =
             instant.at !== old.instant.at || instant.eventCount !== old.instant.eventCount;
-          if (hasMoved && run?.input === old.run?.input) onCursorMove();
+          // A run that arrives at its link's moment has no earlier picture to differ from.
+          const isArriving = old.request.target?.isOpening && old.run?.input.actions.length === 0;
+          if (hasMoved && !isArriving && run?.input === old.run?.input) onCursorMove();
         }),
       [store],
     ),

@@ -172,7 +172,10 @@ const joinSentences = (parts: readonly string[]) =>
 
 /** Returns the drawings' labels first, then their entities' labels. */
 function readFigureLabels(stage: Element): readonly string[] {
-  const labelSelectors = ['.picture svg[aria-label]', '.picture svg [role="button"][aria-label]'];
+  const labelSelectors = [
+    '.picture svg[aria-label]',
+    '.picture svg [role="button"][aria-label]:not([data-handle])',
+  ];
   return [
     ...new Set(
       labelSelectors.flatMap((selectors) => queryAll(stage, selectors).map(getAccessibleName)),

@@ -10,7 +10,7 @@ import type { Session } from '../../store/services/session';
 import type { State, Store } from '../../store/store';
 
 /**
- * Brings a scenario with tries to life, rests while the page is hidden, and loads the narrator ahead
+ * Brings a scenario with tries to life, plays on after the page was hidden, and loads the narrator ahead
  * of the first touch. `panel` chooses the narrator where the picture is not the stage's panel.
  */
 export function useTouchPlayback(panel: PanelName | null = null): void {
@@ -30,7 +30,7 @@ export function useTouchPlayback(panel: PanelName | null = null): void {
       if (startsAlive(store.getState())) turn.playOn();
     });
   }, [store, session, scenario, linkCount]);
-  useEffect(() => restWhileHidden(store, session), [store, session]);
+  useEffect(() => resumeWhenShown(store, session), [store, session]);
   useEffect(
     () => (isLab ? undefined : preloadNearHandles(store, session, panel)),
     [store, session, panel, isLab],
@@ -46,18 +46,19 @@ function startsAlive(state: State): boolean {
   return isUntouched(state) && isAtPoster && isIndependent && !view.reducedMotion;
 }
 
-function restWhileHidden(store: Store, session: Session): () => void {
+/** The app pauses every run while its page is hidden. Captions play on when it is shown again. */
+function resumeWhenShown(store: Store, session: Session): () => void {
   let wasPlaying = false;
   function onChange(): void {
     const state = store.getState();
-    if (!showsCaptions(state)) return;
-    const isHidden = document.visibilityState === 'hidden';
-    if (isHidden) session.pause();
-    else if (wasPlaying) session.playOn();
-    wasPlaying = isHidden && state.request.playing !== null;
+    // A class is not paused.
+    if (!showsCaptions(state) || state.view.classroom !== null) return;
+    if (!document.hidden && wasPlaying) session.playOn();
+    wasPlaying = document.hidden && state.request.playing !== null;
   }
-  document.addEventListener('visibilitychange', onChange);
-  return () => document.removeEventListener('visibilitychange', onChange);
+  // A capturing listener comes before the one that pauses.
+  document.addEventListener('visibilitychange', onChange, true);
+  return () => document.removeEventListener('visibilitychange', onChange, true);
 }
 
 /** A user who only types or reads never loads a narrator. */
