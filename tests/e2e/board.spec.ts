@@ -100,7 +100,7 @@ test('a pod becomes Pending by keyboard, and its verdicts say why', async ({ pag
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   const pod = page.locator('.bins [data-entity="pod/default/shop-1"]');
-  await expect(pod).toContainText('Pending: no room', { timeout: 20_000 });
+  await expect(pod).toContainText('Pending: no room');
   await page.locator('[data-entity="verdict/node-a"]').click();
   await expect(page.locator('.bins-why')).toContainText('NodeResourcesFit');
   await expectAccessible(page);

@@ -43,7 +43,7 @@ async function stepUntilTicked(page: Page, outcome: string): Promise<void> {
     await page.locator('#stage').press('ArrowRight');
     return item.getAttribute('data-done');
   }
-  await expect.poll(step, { intervals: [50], timeout: 20_000 }).toBe('true');
+  await expect.poll(step, { intervals: [50] }).toBe('true');
 }
 
 async function expectWholeFrame(page: Page): Promise<void> {
@@ -101,9 +101,7 @@ test('a touch on the first picture is kept, and the live picture takes its place
   const before = await power.locator('.body').boundingBox();
   await power.focus();
   release();
-  await expect(page.locator('.latest-command')).toContainText('kubectl delete pod', {
-    timeout: 20_000,
-  });
+  await expect(page.locator('.latest-command')).toContainText('kubectl delete pod');
   await expect(power).toBeFocused();
   const after = await power.locator('.body').boundingBox();
   for (const axis of ['x', 'y'] as const)

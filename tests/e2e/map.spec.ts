@@ -51,6 +51,6 @@ test('three quick presses of + add three pods', async ({ page }) => {
   await open(page, '#/s/try-cluster');
   const map = page.locator('.map-layers');
   await map.locator('[data-handle="increase/shop"]').click({ clickCount: 3 });
-  await expect(map.locator('.kit-pod[aria-label$="Running"]')).toHaveCount(6, { timeout: 30_000 });
+  await expect(map.locator('.kit-pod[aria-label$="Running"]')).toHaveCount(6);
   await expect(map).toContainText('all served');
 });

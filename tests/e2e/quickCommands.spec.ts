@@ -6,7 +6,7 @@ const RUN = '#/s/first-election?t=4s&free=1&lang=en';
 
 async function pressAll(page: Page, keys: readonly string[], isPatient: boolean) {
   // The address of the previous round may still be that of the run.
-  await open(page, '#/?lang=en');
+  await open(page, '#/course?lang=en');
   await open(page, RUN);
   await openTab(page, 'Terminal');
   await enterLine(page, 'put color red');

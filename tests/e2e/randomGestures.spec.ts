@@ -1,7 +1,8 @@
 import type { Page } from '@playwright/test';
 import { expect, getTraceFingerprint, open, snapshot, test } from './support/test';
 
-const GESTURES = process.env.ORRERY_FULL === '1' ? 300 : 30;
+const IS_FULL = process.env.ORRERY_FULL === '1';
+const GESTURES = IS_FULL ? 300 : 30;
 const SEED = Number(process.env.ORRERY_SEED ?? 1);
 
 function createRandom(seed: number) {
@@ -37,6 +38,12 @@ async function makeGesture(page: Page, random: () => number): Promise<void> {
   await page.mouse.up();
 }
 
+async function seek(page: Page, target: 'end' | { at: number }): Promise<void> {
+  // A press that still waits for an earlier one would play on after the seek.
+  await page.waitForFunction(() => document.querySelector('[data-pressed]') === null);
+  await page.evaluate((to) => window.orrery?.seek(to), target);
+}
+
 function countActions(page: Page): Promise<number> {
   return page.evaluate(() => {
     const state = window.orrery?.snapshot() as { branches: { actions: number }[] };
@@ -51,14 +58,17 @@ for (const picture of ['cluster', 'election', 'partition', 'placement'])
   }) => {
     const random = createRandom(SEED);
     await open(page, `#/s/try-${picture}`);
+    await page.evaluate(() => window.orrery?.seek('poster'));
     for (let i = 0; i < GESTURES; i += 1) {
+      const { at } = await snapshot(page);
       await makeGesture(page, random);
-      if (random() > 0.15) continue;
       // Waits and rewinds, which would take too long in real time.
-      const at = (await snapshot(page)).at + Math.round((random() - 0.1) * 8e6);
-      await page.evaluate((to) => window.orrery?.seek({ at: Math.max(1e6, to) }), at);
+      const isJump = random() < 0.15;
+      const micros = Math.round(isJump ? (random() - 0.1) * 8e6 : random() * 0.2e6);
+      // The seed decides every moment, except in the full run, whose gestures overlap.
+      if (isJump || !IS_FULL) await seek(page, { at: Math.max(1e6, at + micros) });
     }
-    await page.evaluate(() => window.orrery?.seek('end'));
+    await seek(page, 'end');
     await expect(page.locator('.panel-failed')).toHaveCount(0);
     expect(await countActions(page)).toBeGreaterThan(GESTURES / 5);
     const fingerprint = await getTraceFingerprint(page);

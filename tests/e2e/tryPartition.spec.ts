@@ -16,7 +16,5 @@ test('the keyboard moves Frankfurt away, where etcd then waits', async ({ page }
   await open(page, '#/s/try-partition');
   await page.getByRole('slider', { name: 'Distance to Frankfurt' }).press('End');
   await page.locator('[data-handle="read"]').press('Enter');
-  await expect(page.locator('[data-case="EC"]')).toContainText('etcd waited 801 ms', {
-    timeout: 20_000,
-  });
+  await expect(page.locator('[data-case="EC"]')).toContainText('etcd waited 801 ms');
 });

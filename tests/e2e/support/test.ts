@@ -178,6 +178,9 @@ export async function waitUntilReady(page: Page): Promise<void> {
   await waitForHooks(page);
   await page.evaluate(async () => {
     await window.orrery?.settled();
+    // The home page opens its run after its first picture, and its menu grows then.
+    while (document.querySelector('.home-page:not(:has([data-notice="unfetched"])) .first-picture'))
+      await window.orrery?.settled();
     // A page loads after its run. A lesson's then queries its scene.
     const isLoading = () =>
       document.querySelector('.skeleton') !== null ||
