@@ -10,12 +10,22 @@ function dropArguments(selectors: string): string {
 }
 
 const UNIVERSAL_AFTER_HAS = /:has[^,]*[\s>~+](?:\*|:not)[^\s,]*\s*(?:,|$)/;
+const FIRST_TEXT_AFTER_HAS = /:has[^,]*::first-/;
+
+const SELECTORS = readdirSync('src', { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.css'))
+  .flatMap((file) => readFileSync(`src/${file}`, 'utf8').match(/[^{};/]+(?=\{)/g) ?? []);
+
+function findSelectors(pattern: RegExp): string[] {
+  return SELECTORS.filter((selectors) => pattern.test(dropArguments(selectors)));
+}
 
 test('no selector matches any element after :has(), which restyles the page in every frame', () => {
   expect(dropArguments('.a:not(:has(.b)) > :not(h1, p) ')).toMatch(UNIVERSAL_AFTER_HAS);
-  const slow = readdirSync('src', { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.css'))
-    .flatMap((file) => readFileSync(`src/${file}`, 'utf8').match(/[^{};/]+(?=\{)/g) ?? [])
-    .filter((selectors) => UNIVERSAL_AFTER_HAS.test(dropArguments(selectors)));
-  expect(slow).toEqual([]);
+  expect(findSelectors(UNIVERSAL_AFTER_HAS)).toEqual([]);
+});
+
+test('no selector styles a first letter or line after :has(), which has the same effect', () => {
+  expect(dropArguments('.a:not(:has(code))::first-letter ')).toMatch(FIRST_TEXT_AFTER_HAS);
+  expect(findSelectors(FIRST_TEXT_AFTER_HAS)).toEqual([]);
 });

@@ -20,7 +20,7 @@ export default function LatestCommand({ hasDock }: { readonly hasDock: boolean }
   if (command === null || !hasTerminal) {
     const text = command ?? describeAction(action as Action, lang);
     return (
-      <p className="latest-command" title={text}>
+      <p className={command === null ? 'latest-command in-words' : 'latest-command'} title={text}>
         {command === null ? text : <code>$ {command}</code>}
       </p>
     );
