@@ -1,4 +1,4 @@
-/** Tells the runs that are played by captions from the others. */
+/** How a link marks a touch, and which runs are played by captions. */
 
 import type { RunInput } from './types';
 

@@ -121,7 +121,7 @@ export async function returnToOriginalRun(context: CommandContext): Promise<void
   const stop = state.run?.lesson.steps.find((step) => step.at === at - 1)?.at ?? at;
   const cursor = { at: at === 0 ? state.instant.at : stop };
   await applyChange(context, { branches: switchToBranch(state.branches, 'A'), cursor });
-  // A picture with tries is alive again, as it was on arrival.
+  // A picture with tries plays by itself again, as it did when it opened.
   if (isUntouched(context.store.getState()) && !state.view.reducedMotion) play(context, null);
 }
 

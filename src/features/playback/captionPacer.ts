@@ -72,8 +72,8 @@ export class CaptionPacer {
     const nextAction = run?.input.actions.find(({ at }) => at > instant.at);
     const end = Math.min(limit, nextAction?.at ?? limit);
     if (isAtRest(state) && nextAction === undefined) {
-      const staysAlive = hasTries(state) && !view.reducedMotion;
-      if (!staysAlive) return hold === 'ended' ? 'pause' : 'clock';
+      const playsAtRest = hasTries(state) && !view.reducedMotion;
+      if (!playsAtRest) return hold === 'ended' ? 'pause' : 'clock';
       if (totalSeconds >= MAX_IDLE_SECONDS) return 'pause';
     }
     if (view.reducedMotion || (nextAction !== undefined && this.hasRested(state)))

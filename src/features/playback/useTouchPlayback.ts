@@ -10,7 +10,7 @@ import type { Session } from '../../store/services/session';
 import type { State, Store } from '../../store/store';
 
 /**
- * Brings a scenario with tries to life, plays on after the page was hidden, and loads the narrator ahead
+ * Starts playing a scenario with tries, plays on after the page was hidden, and loads the narrator ahead
  * of the first touch. `panel` chooses the narrator where the picture is not the stage's panel.
  */
 export function useTouchPlayback(panel: PanelName | null = null): void {
@@ -23,11 +23,11 @@ export function useTouchPlayback(panel: PanelName | null = null): void {
     session.setCaptionPanel(panel);
     return () => session.setCaptionPanel(null);
   }, [session, panel]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each opened run arrives anew
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs again for each scenario or link that opens
   useEffect(() => {
     if (!isUntouched(store.getState())) return;
     void session.enqueue((turn) => {
-      if (startsAlive(store.getState())) turn.playOn();
+      if (shouldAutoplay(store.getState())) turn.playOn();
     });
   }, [store, session, scenario, linkCount]);
   useEffect(() => resumeWhenShown(store, session), [store, session]);
@@ -38,7 +38,7 @@ export function useTouchPlayback(panel: PanelName | null = null): void {
 }
 
 /** A link to a moment opens paused, and a window that follows another one does not play by itself. */
-function startsAlive(state: State): boolean {
+function shouldAutoplay(state: State): boolean {
   const { run, instant, view } = state;
   // A precomputed first frame is the poster, and comes without an opening cursor.
   const isAtPoster = instant.at === (run?.lesson.openingCursor?.at ?? instant.at);

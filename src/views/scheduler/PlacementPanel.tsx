@@ -5,7 +5,7 @@ import { BinsPicture } from './bins/BinsPicture';
 
 const LessonPlacement = lazy(() => import('./placement/LessonPlacement'));
 
-/** Shows which pod goes to which node. In a lesson's run, they keep the places of its figure. */
+/** Shows which pod goes to which node: in the lesson's own figure if it has one, or else as bins. */
 export default function PlacementPanel(props: PanelProps) {
   const hasFigure = useOrreryState(({ run }) => run?.input.scenario.figure === 'placement');
   if (!hasFigure) return <BinsPicture {...props} />;

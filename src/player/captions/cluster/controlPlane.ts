@@ -12,12 +12,12 @@ import { LABELS } from './labels';
 import { ELECTED, findTimer, getComponent, getPartState, isWorking, type Part } from './parts';
 import { getParts, isApiServing, isAvailable, isUninitialized, type Status } from './status';
 import {
-  type Awaited,
   createCountdown,
   createLostMessage,
   createMessage,
   type Line,
   type Teller,
+  type WaitLine,
 } from './story';
 import { NAMES, say } from './texts';
 
@@ -109,7 +109,7 @@ function listCutOffLeaders(status: Status): Part[] {
   );
 }
 
-export function findRenewalWait(status: Status): Awaited | null {
+export function findRenewalWait(status: Status): WaitLine | null {
   const leaders = listCutOffLeaders(status);
   const component = leaders[0]?.component;
   const until = findTimer(status.world, leaders, /^renewDeadline$/);
@@ -126,7 +126,7 @@ export function findRenewalWait(status: Status): Awaited | null {
 }
 
 /** Finds a command whose request the API server has not answered. */
-export function findRequestWait(status: Status): Awaited | null {
+export function findRequestWait(status: Status): WaitLine | null {
   const isRunning = listStates<KubectlState>(status.world, 'kubectl').some(({ commands }) =>
     commands.some(({ endedAt, isStreaming }) => endedAt === null && !isStreaming),
   );
@@ -148,7 +148,7 @@ export function findRequestWait(status: Status): Awaited | null {
 }
 
 /** Finds what keeps etcd or the API server from serving, although both are on. */
-export function findStorageWait(status: Status): Awaited | null {
+export function findStorageWait(status: Status): WaitLine | null {
   const hasLeader = listMembers(status.world).some(
     (member) => member.status === 'running' && member.raft.role === 'leader',
   );
@@ -170,7 +170,7 @@ export function findStorageWait(status: Status): Awaited | null {
 }
 
 /** Finds the components that run but do not hold their Lease yet. */
-export function findLeaseWait(status: Status): Awaited | null {
+export function findLeaseWait(status: Status): WaitLine | null {
   const waiting = ELECTED.filter((component) => {
     const candidates = getParts(status, component).filter(isWorking);
     return candidates.length > 0 && !candidates.some((part) => isLeader(status, part));
@@ -195,7 +195,7 @@ export function findLeaseWait(status: Status): Awaited | null {
 }
 
 /** Finds a static pod of the control plane that has exited, and waits for its kubelet. */
-export function findRestartWait({ waits, parts, hasQuorum }: Status): Awaited | null {
+export function findRestartWait({ waits, parts, hasQuorum }: Status): WaitLine | null {
   const wait = waits.find(({ kind }) => kind === 'crashBackoff');
   const component = parts.find(({ name }) => name === wait?.subject)?.component;
   if (!hasQuorum || wait === undefined || component === undefined || component === 'node')

@@ -8,8 +8,8 @@ import { readEvent } from '../../../explain/activity/readEvent';
 import type { ReaderContext } from '../../../explain/activity/types';
 import type { Scenario, UserAction } from '../../../scenario/types';
 import { SortedMap } from '../../../sim/kernel/sortedMap';
-import { SECOND } from '../../../sim/kernel/time';
 import type { SimEvent } from '../../../sim/kernel/types';
+import { getOpeningTime } from '../opening';
 import type { Narrator, NarratorContext } from '../types';
 import { readControlPlaneActivity, readControlPlaneNote } from './controlPlane';
 import { readFailedRequest, readNodeActivity } from './nodeFailures';
@@ -29,9 +29,6 @@ interface ClusterNarration {
   /** The pods that still lacked a successor at the last rest. */
   readonly lostPods: Story['lostPods'];
 }
-
-/** The opening is said at an event this close before the poster. */
-const OPENING_LEAD_MICROS = SECOND / 4;
 
 export const clusterNarrator: Narrator<ClusterNarration> = {
   initialState: { hasOpened: false, story: null, lostPods: [] },
@@ -57,9 +54,9 @@ function open(
   event: SimEvent,
   context: NarratorContext,
 ): ClusterNarration {
-  const { poster } = context.history.input.scenario as Scenario;
-  if (!('at' in poster) || poster.at === 0) return { ...state, hasOpened: true };
-  if (event.at < poster.at - OPENING_LEAD_MICROS) return state;
+  const openingTime = getOpeningTime(context.history.input.scenario as Scenario);
+  if (openingTime === null) return { ...state, hasOpened: true };
+  if (event.at < openingTime) return state;
   const status = readStatus(context.history, event);
   const stages = listStages(status);
   const isWell =
@@ -67,7 +64,6 @@ function open(
   context.add({
     ...summarize(status, null),
     ...(isWell && { sentence: say('opening', { count: status.pods.length }) }),
-
     kind: 'opening',
     holdSeconds: 0,
     speed: 'rest',

@@ -9,11 +9,11 @@ import { LABELS } from './labels';
 import { getSubject, isWorking, type Part } from './parts';
 import { findNodePart, getParts, getPodId, isAvailable, type Status } from './status';
 import {
-  type Awaited,
   createCountdown,
   createLostMessage,
   createMessage,
   type Teller,
+  type WaitLine,
 } from './story';
 import { say } from './texts';
 import { findPodIds, rememberLostPod } from './workloads';
@@ -88,7 +88,7 @@ function hasUnreachableTaint({ spec }: Node): boolean {
 }
 
 /** Finds a node that works, but that the control plane does not trust yet. */
-export function findReturningNode(status: Status): Awaited | null {
+export function findReturningNode(status: Status): WaitLine | null {
   const hasManager = isAvailable(status, 'controller-manager');
   const nodes = new Map(status.nodes.map((node) => [node.metadata.name, node]));
   for (const part of getParts(status, 'node').filter(isWorking)) {
@@ -104,7 +104,7 @@ export function findReturningNode(status: Status): Awaited | null {
 }
 
 /** Finds the controller manager's next deadline for a node that is gone. */
-export function findNodeWait(status: Status): Awaited | null {
+export function findNodeWait(status: Status): WaitLine | null {
   if (!isAvailable(status, 'controller-manager')) return null;
   const wait = status.waits.find(({ kind }) => kind === 'nodeGrace' || kind === 'eviction');
   if (wait?.kind === 'nodeGrace') {

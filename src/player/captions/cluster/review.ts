@@ -12,12 +12,12 @@ import {
 import { findNodeWait, findReturningNode, listLostNodes } from './nodeFailures';
 import { getPodId, hasUsers, judgeUsers, listStages, USERS_WINDOW_MICROS } from './status';
 import {
-  type Awaited,
   MESSAGE_SECONDS,
   QUIET_MICROS,
   SENTENCE_SECONDS,
   STEP_SPEED,
   type Teller,
+  type WaitLine,
 } from './story';
 import { summarize } from './summary';
 import { say } from './texts';
@@ -83,10 +83,10 @@ function listUsersPath({ status }: Teller): string[] {
 }
 
 /** Short waits come first, so that no countdown rushes past them. */
-function findAwaited(teller: Teller): Awaited | null {
+function findAwaited(teller: Teller): WaitLine | null {
   const { status, story, event } = teller;
   const waited = event.at - story.changedAt;
-  const users: Awaited | null = hasUsers(status)
+  const users: WaitLine | null = hasUsers(status)
     ? { kind: 'watchUsers', subjects: [...story.subjects, 'users', 'service'] }
     : null;
   const isHarmed = status.outage !== null || listLostNodes(status).length > 0;
@@ -124,7 +124,7 @@ function getOpenWaitSpeed(waitedSeconds: number): number {
   return waitedSeconds < 20 ? 10 : 50;
 }
 
-function showWait(teller: Teller, { countdown, sentence, ...line }: Awaited): void {
+function showWait(teller: Teller, { countdown, sentence, ...line }: WaitLine): void {
   const { at } = teller.event;
   const { wait: shown, changedAt } = teller.story;
   const topic = `${line.kind} ${line.subjects[0]}`;

@@ -51,7 +51,7 @@ export interface Line extends Pick<Caption, 'kind' | 'sentence' | 'details' | 'o
 }
 
 /** Something that the cluster waits for. It has a countdown if a timer says how long. */
-export interface Awaited extends Line {
+export interface WaitLine extends Line {
   readonly countdown?: Caption['countdown'] | undefined;
 }
 
@@ -122,6 +122,6 @@ export function createLostMessage(from: string, to: string, label: LocalizedText
 export function createCountdown(
   name: LocalizedText,
   until: Micros | undefined,
-): Awaited['countdown'] {
+): WaitLine['countdown'] {
   return until === undefined ? undefined : { name, until };
 }

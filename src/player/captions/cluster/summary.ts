@@ -17,7 +17,7 @@ import {
 import type { Line, Story } from './story';
 import { NAMES, say } from './texts';
 
-interface Finding {
+interface Summary {
   readonly text: LocalizedText;
   readonly note?: { readonly on: string; readonly text: LocalizedText };
 }
@@ -40,7 +40,7 @@ export function summarize(status: Status, result: Story['result']): Line {
   };
 }
 
-function describeOutage(status: Status, result: Story['result']): Finding | null {
+function describeOutage(status: Status, result: Story['result']): Summary | null {
   if (status.outage === null) return null;
   const cause = say(status.outage);
   const text = say(result === 'changeFailed' ? 'failedBecause' : 'frozen', { cause });
@@ -56,7 +56,7 @@ function describeAbsence(status: Status, component: (typeof ELECTED)[number]) {
 }
 
 /** Describes work that is left undone because its component is missing. */
-function describeStall(status: Status): Finding | null {
+function describeStall(status: Status): Summary | null {
   const { wants, has } = countReplicas(status);
   const manager = describeAbsence(status, 'controller-manager');
   if (manager && wants !== has) return { text: say('uncorrected', { cause: manager, wants, has }) };
@@ -71,7 +71,7 @@ function describeStall(status: Status): Finding | null {
   return null;
 }
 
-function describeLostNodes(status: Status, result: Story['result']): Finding | null {
+function describeLostNodes(status: Status, result: Story['result']): Summary | null {
   const lost = listLostNodes(status);
   const [first] = lost;
   if (getParts(status, 'node').length > 0 && !isAvailable(status, 'node'))
@@ -91,7 +91,7 @@ const CONSEQUENCES = {
   'cloud-controller-manager': 'noCloud',
 } as const;
 
-function describeMissingComponent(status: Status): Finding | null {
+function describeMissingComponent(status: Status): Summary | null {
   for (const component of ELECTED) {
     const cause = describeAbsence(status, component);
     if (cause) return { text: say(CONSEQUENCES[component], { cause }) };
@@ -99,7 +99,7 @@ function describeMissingComponent(status: Status): Finding | null {
   return null;
 }
 
-function describePods(status: Status, result: Story['result']): Finding {
+function describePods(status: Status, result: Story['result']): Summary {
   const { pods } = status;
   const count = countReadyPods(status);
   const { wants, has } = countReplicas(status);
@@ -118,7 +118,7 @@ function describePods(status: Status, result: Story['result']): Finding {
 }
 
 /** After a repair, the controller's card shows that it has what it wants. */
-function withComparison(text: LocalizedText, status: Status, result: Story['result']): Finding {
+function withComparison(text: LocalizedText, status: Status, result: Story['result']): Summary {
   const { wants, has } = countReplicas(status);
   if (result === null || result === 'changeFailed' || wants === 0) return { text };
   return { text, note: { on: 'controller-manager', text: LABELS.compare(wants, has) } };

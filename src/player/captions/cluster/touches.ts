@@ -19,7 +19,7 @@ export function tellTouch(teller: Teller, action: Action, before: readonly Part[
     teller.tell(request ?? describeSwitch(action, before, status) ?? describeOther(action));
     return;
   }
-  // Time stands still only once the request is stored, so that a second press counts on from it.
+  // The hold waits until etcd has the change, so that a second press of + starts from the new count.
   const { details: _details, ...words } = request;
   const { sentence: _sentence, ...message } = request;
   teller.tell(words, 0);
@@ -43,7 +43,7 @@ function shorten(text: string): string {
   return line.length > MAX_PHRASE_LENGTH ? `${line.slice(0, MAX_PHRASE_LENGTH)}…` : line;
 }
 
-/** Goes by the effect, because many actions can switch or cut the same part. */
+/** Compares the parts before and after, because many actions can switch or cut the same part. */
 function describeSwitch(action: Action, before: readonly Part[], status: Status): Line | null {
   if (action.do === 'pause' || action.do === 'resume') return null;
   const earlier = new Map(before.map((part) => [part.id, part]));

@@ -19,7 +19,7 @@ import {
   isUninitialized,
   type Status,
 } from './status';
-import { type Awaited, createCountdown, createMessage, type LostPod, type Teller } from './story';
+import { createCountdown, createMessage, type LostPod, type Teller, type WaitLine } from './story';
 import { say } from './texts';
 
 const MAX_TRAVELING_PODS = 3;
@@ -183,7 +183,7 @@ function tellEndpoints(teller: Teller, count: number): void {
 }
 
 /** Finds work on the objects that a running component has yet to do. */
-export function findWorkloadWait(status: Status, waited: Micros): Awaited | null {
+export function findWorkloadWait(status: Status, waited: Micros): WaitLine | null {
   const { pods, terminatingPods, deployments, nodes, balancers } = status;
   const { wants, has } = countReplicas(status);
   const isRolling = deployments.some(
@@ -209,7 +209,7 @@ export function findWorkloadWait(status: Status, waited: Micros): Awaited | null
   return isUnseen || waited < POD_PATIENCE_MICROS ? { kind: 'awaitPods', subjects } : null;
 }
 
-function awaitComponent(status: Status, component: Component): Awaited {
+function awaitComponent(status: Status, component: Component): WaitLine {
   const parts = getParts(status, component);
   const retryAt = findTimer(status.world, parts, /^relist\/(pods|nodes|replicasets|deployments)/);
   return retryAt === undefined
@@ -217,7 +217,7 @@ function awaitComponent(status: Status, component: Component): Awaited {
     : awaitRetry([component], retryAt);
 }
 
-function awaitRetry(subjects: readonly string[], until: Micros): Awaited {
+function awaitRetry(subjects: readonly string[], until: Micros): WaitLine {
   const countdown = createCountdown(LABELS.untilRetry, until);
   return { kind: 'awaitWatch', sentence: say('watchBackoff'), subjects, countdown };
 }

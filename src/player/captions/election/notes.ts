@@ -1,40 +1,40 @@
-/** Turns what members and clients note into beats: campaigns, changes of leader, and writes. */
+/** Turns what members and clients note into lines: campaigns, changes of leader, and writes. */
 
 import type { RaftNote } from '../../../sim/etcd/raft/types';
 import type { Note } from '../../../sim/kernel/types';
 import { sentences } from './sentences';
 import { findRunning, getTrafficSpeed, type Member, type Traffic } from './situation';
-import { type Beat, type Refusal, type Scene, tell } from './story';
+import { type Line, type Moment, type Refusal, tell } from './story';
 import { isInMinority } from './waits';
 
 /** A candidacy stands still long enough to switch the candidate off. */
 const HOLD_SECONDS = { usual: 0.3, candidacy: 0.7 };
 
-export function readNote(scene: Scene, note: Note): void {
-  if (note.reason === 'answer') readAnswer(scene, note);
-  const member = findRunning(scene.situation, note.about);
+export function readNote(moment: Moment, note: Note): void {
+  if (note.reason === 'answer') readAnswer(moment, note);
+  const member = findRunning(moment.situation, note.about);
   // The notes of a member's Raft node are its own data.
-  if (member) readRaftNote(scene, member, note.data as RaftNote);
+  if (member) readRaftNote(moment, member, note.data as RaftNote);
 }
 
-function readRaftNote(scene: Scene, member: Member, note: RaftNote): void {
-  const { story } = scene;
+function readRaftNote(moment: Moment, member: Member, note: RaftNote): void {
+  const { story } = moment;
   const { name } = member;
   switch (note.kind) {
     case 'transition':
-      if (note.taken.includes('TIMER_FIRED')) readTimeout(scene, member);
+      if (note.taken.includes('TIMER_FIRED')) readTimeout(moment, member);
       return;
     case 'role':
-      if (note.to === 'leader') readVictory(scene, member, note.causes.length);
-      else if (note.from === 'leader') readStepDown(scene, member, note.because);
+      if (note.to === 'leader') readVictory(moment, member, note.causes.length);
+      else if (note.from === 'leader') readStepDown(moment, member, note.because);
       else if (
         note.from === 'precandidate' &&
         member.role === 'candidate' &&
-        scene.situation.voterCount > 1
+        moment.situation.voterCount > 1
       ) {
         story.campaign = { name, refusals: {} };
         announce(
-          scene,
+          moment,
           { kind: 'candidacy', sentence: sentences.candidacy(name, member.term), members: [name] },
           'votes',
         );
@@ -42,17 +42,17 @@ function readRaftNote(scene: Scene, member: Member, note: RaftNote): void {
       return;
     case 'ignored':
       if (note.message.endsWith('Vote') && note.because.includes('was heard'))
-        noteRefusal(scene, note.from, name, 'ignored');
+        noteRefusal(moment, note.from, name, 'ignored');
       return;
     case 'vote':
       if (note.granted) return;
-      if (note.because.includes('is behind')) noteRefusal(scene, note.to, name, 'newerLog');
-      if (note.because.startsWith('voted')) noteRefusal(scene, note.to, name, 'voted');
+      if (note.because.includes('is behind')) noteRefusal(moment, note.to, name, 'newerLog');
+      if (note.because.startsWith('voted')) noteRefusal(moment, note.to, name, 'voted');
       return;
     case 'lead':
-      if (note.to === scene.situation.leader?.name && note.to !== name && story.traffic === null) {
+      if (note.to === moment.situation.leader?.name && note.to !== name && story.traffic === null) {
         const sentence = sentences.rejoins(name, note.to, member.term);
-        announce(scene, { kind: 'rejoined', sentence, members: [name] }, 'entries');
+        announce(moment, { kind: 'rejoined', sentence, members: [name] }, 'entries');
       }
       return;
     case 'truncate':
@@ -62,74 +62,74 @@ function readRaftNote(scene: Scene, member: Member, note: RaftNote): void {
         members: [name],
         remarks: { [name]: 'overwritten' },
       };
-      announce(scene, { ...story.result, outcomes: ['entryOverwritten'] }, 'entries');
+      announce(moment, { ...story.result, outcomes: ['entryOverwritten'] }, 'entries');
   }
 }
 
-/** Tells a beat, and follows the messages that belong to it. */
-function announce(scene: Scene, beat: Omit<Beat, 'speed'>, traffic: Traffic | null): void {
-  scene.story.traffic = traffic;
-  const speed = (traffic && getTrafficSpeed(scene.situation, traffic)) ?? 0.01;
-  tell(scene, { ...beat, speed }, HOLD_SECONDS[beat.kind === 'candidacy' ? 'candidacy' : 'usual']);
+/** Tells a line, and follows the messages that belong to it. */
+function announce(moment: Moment, line: Omit<Line, 'speed'>, traffic: Traffic | null): void {
+  moment.story.traffic = traffic;
+  const speed = (traffic && getTrafficSpeed(moment.situation, traffic)) ?? 0.01;
+  tell(moment, { ...line, speed }, HOLD_SECONDS[line.kind === 'candidacy' ? 'candidacy' : 'usual']);
 }
 
-function readTimeout(scene: Scene, { name, role, term, reach }: Member): void {
-  const { story, situation } = scene;
-  const canWin = !situation.leader && reach >= situation.quorum;
-  const isAwaited = story.shown?.beat.countdown?.until === scene.now;
+function readTimeout(moment: Moment, { name, role, term, reachableVoters }: Member): void {
+  const { story, situation } = moment;
+  const canWin = !situation.leader && reachableVoters >= situation.quorum;
+  const isAwaited = story.shown?.line.countdown?.until === moment.now;
   if (role === 'leader' || !(canWin || isAwaited)) return;
-  story.hasShownVainCampaign ||= !canWin;
+  story.hasShownHopelessCampaign ||= !canWin;
   const rival = story.campaign?.name;
   if (rival !== undefined && rival !== name && findRunning(situation, rival)) {
     announce(
-      scene,
+      moment,
       { kind: 'rival', sentence: sentences.rival(name, rival), members: [name, rival] },
       'votes',
     );
     return;
   }
   story.campaign = { name, refusals: {} };
-  const beat =
+  const line =
     role === 'candidate'
       ? { kind: 'candidacy', sentence: sentences.asksVotes(name, term) }
       : { kind: 'preVote', sentence: sentences.asksPreVotes(name) };
-  announce(scene, { ...beat, members: [name] }, 'votes');
+  announce(moment, { ...line, members: [name] }, 'votes');
 }
 
-function readStepDown(scene: Scene, { name, term }: Member, because: string): void {
-  const beat = { kind: 'stepDown', members: [name] };
+function readStepDown(moment: Moment, { name, term }: Member, because: string): void {
+  const line = { kind: 'stepDown', members: [name] };
   if (because.includes('since the last check'))
-    announce(scene, { ...beat, sentence: sentences.stepsDown(name) }, scene.story.traffic);
-  else announce(scene, { ...beat, sentence: sentences.deposed(name, term) }, 'votes');
+    announce(moment, { ...line, sentence: sentences.stepsDown(name) }, moment.story.traffic);
+  else announce(moment, { ...line, sentence: sentences.deposed(name, term) }, 'votes');
 }
 
-function readVictory(scene: Scene, { name, term }: Member, votes: number): void {
-  const { story, situation } = scene;
+function readVictory(moment: Moment, { name, term }: Member, votes: number): void {
+  const { story, situation } = moment;
   const isReplacement = story.lastLeader !== null && story.lastLeader !== name;
   const sentence = sentences.elected(name, votes, situation.voterCount, term);
   story.campaign = null;
   story.lastLeader = name;
   story.result = { kind: 'elected', sentence, members: [name] };
   announce(
-    scene,
+    moment,
     { ...story.result, ...(isReplacement && { outcomes: ['leaderReplaced'] }) },
     'entries',
   );
 }
 
-function noteRefusal({ story }: Scene, asker: string, voter: string, refusal: Refusal): void {
+function noteRefusal({ story }: Moment, asker: string, voter: string, refusal: Refusal): void {
   if (story.campaign?.name !== asker) return;
   story.campaign = { name: asker, refusals: { ...story.campaign.refusals, [voter]: refusal } };
 }
 
 /** Says why a campaign whose messages have all arrived has elected nobody. */
-export function explainFailedCampaign(scene: Scene): void {
-  const { story, situation } = scene;
+export function explainFailedCampaign(moment: Moment): void {
+  const { story, situation } = moment;
   const { campaign } = story;
   story.campaign = null;
   const asker = campaign && findRunning(situation, campaign.name);
   if (!campaign || !asker) return;
-  const { name, term, votes, reach } = asker;
+  const { name, term, votes, reachableVoters } = asker;
   const { refusals } = campaign;
   const rivals = situation.running.filter(
     (member) => member.role === 'candidate' && member.term === term,
@@ -140,7 +140,7 @@ export function explainFailedCampaign(scene: Scene): void {
       .sort();
   const [ignoring, ahead] = [listRefusers('ignored'), listRefusers('newerLog')];
   let sentence = sentences.tooFewVotes(name, situation.quorum);
-  if (reach < situation.quorum && votes > 0)
+  if (reachableVoters < situation.quorum && votes > 0)
     sentence = sentences.outOfReach(name, votes, situation.quorum);
   else if (rivals.length > 1 && rivals.includes(asker))
     sentence = sentences.splitVote(rivals.map((rival) => rival.name));
@@ -148,14 +148,14 @@ export function explainFailedCampaign(scene: Scene): void {
   else if (ignoring.length > 0)
     sentence = sentences.tooEarly(name, ignoring, situation.electionTimeout / 1e6);
   tell(
-    scene,
+    moment,
     { kind: 'campaignFailed', sentence, members: [name], remarks: refusals, speed: 0.01 },
     2.5,
   );
 }
 
-function readAnswer(scene: Scene, { data }: Note): void {
-  const { story, situation, now } = scene;
+function readAnswer(moment: Moment, { data }: Note): void {
+  const { story, situation, now } = moment;
   const write = story.writes.find(({ sentAt }) => sentAt === data.sentAt);
   if (!write) return;
   story.writes = story.writes.filter((other) => other !== write);
@@ -172,5 +172,5 @@ function readAnswer(scene: Scene, { data }: Note): void {
     outcomes = isCutOff ? ['minorityWriteFailed'] : [];
   }
   story.result = { kind: 'answer', sentence, members: [member] };
-  announce(scene, { ...story.result, outcomes }, story.traffic);
+  announce(moment, { ...story.result, outcomes }, story.traffic);
 }

@@ -16,10 +16,9 @@ import { isCutBetween } from '../../../sim/network/state';
 export interface Member extends Pick<RaftState, 'role' | 'term' | 'lead' | 'commit'> {
   readonly name: string;
   readonly isVoter: boolean;
-  /** The running members that it has a whole wire to, and itself. */
+  /** The member itself, and the running members that it reaches in both directions. */
   readonly peers: readonly string[];
-  /** How many of them are voters. */
-  readonly reach: number;
+  readonly reachableVoters: number;
   readonly votes: number;
   /** When its election timer runs out, or when a leader that gets no more answers steps down. */
   readonly dueAt: Micros | null;
@@ -56,9 +55,14 @@ export function readSituation(world: ClusterWorld): Situation {
         !isCutBetween(world.network, name, peer) && !isCutBetween(world.network, peer, name),
     );
     return {
-      ...{ name, role, term, lead, commit, peers },
+      name,
+      role,
+      term,
+      lead,
+      commit,
+      peers,
       isVoter: voters.includes(name),
-      reach: peers.filter((peer) => voters.includes(peer)).length,
+      reachableVoters: peers.filter((peer) => voters.includes(peer)).length,
       votes: Object.values(votes).filter(({ granted }) => granted).length,
       dueAt: getDueTime(state),
       syncedAt: state.sync?.doneAt ?? null,
@@ -71,8 +75,8 @@ export function readSituation(world: ClusterWorld): Situation {
     voterCount: voters.length,
     quorum,
     electionTimeout: reference ? reference.raft.options.electionTick * reference.config.tick : 0,
-    leader: leaders.find(({ reach }) => reach >= quorum),
-    strandedLeader: leaders.find(({ reach }) => reach < quorum),
+    leader: leaders.find(({ reachableVoters }) => reachableVoters >= quorum),
+    strandedLeader: leaders.find(({ reachableVoters }) => reachableVoters < quorum),
   };
 }
 
@@ -96,8 +100,9 @@ const MESSAGE_TYPES: Readonly<Record<Traffic, readonly string[]>> = {
   votes: ['PreVote', 'PreVoteResp', 'Vote', 'VoteResp', 'TimeoutNow'],
   entries: ['App', 'AppResp', 'Prop', 'Snap'],
 };
-/** A message crosses the picture in this many screen seconds, and a disk writes in that many. */
+/** The screen seconds in which a message crosses the picture. */
 const MESSAGE_SECONDS = { votes: 1.1, entries: 0.75 };
+/** The screen seconds of a write to disk. */
 const DISK_SECONDS = 0.2;
 
 /** The speed at which the traffic can be followed; null once it has ended. */

@@ -1,4 +1,4 @@
-/** The state of the election's narrator, and how it turns a beat of the story into captions. */
+/** The state of the election's narrator, and how it turns a line of the story into captions. */
 
 import type { Action } from '../../../actions/registry';
 import type { LocalizedText } from '../../../i18n/text';
@@ -10,7 +10,8 @@ import type { Situation, Traffic } from './situation';
 /** Why a member did not support a campaign. */
 export type Refusal = 'ignored' | 'newerLog' | 'voted';
 
-export interface Beat extends Pick<Caption, 'kind' | 'speed' | 'countdown' | 'outcomes'> {
+/** A sentence with its pace. It takes several captions if the pace changes while it is shown. */
+export interface Line extends Pick<Caption, 'kind' | 'speed' | 'countdown' | 'outcomes'> {
   readonly sentence: LocalizedText;
   readonly members: readonly string[];
   /** What the ring writes beside single members. */
@@ -29,23 +30,23 @@ export interface Story {
   /** A touch whose events have not all happened yet. */
   touch: { readonly action: Action; readonly event: number } | null;
   touchedAt: Micros | null;
-  /** The latest beat, since when it has had its speed, and its screen seconds before that. */
-  shown: { readonly beat: Beat; readonly since: Micros; readonly seconds: number } | null;
+  /** The latest line, since when it has had its speed, and its screen seconds before that. */
+  shown: { readonly line: Line; readonly since: Micros; readonly seconds: number } | null;
   checkedAt: Micros;
   traffic: Traffic | null;
   campaign: { readonly name: string; readonly refusals: Readonly<Record<string, Refusal>> } | null;
   /** A campaign that cannot win repeats forever, and is shown once for each touch. */
-  hasShownVainCampaign: boolean;
+  hasShownHopelessCampaign: boolean;
   lastLeader: string | null;
   /** Members that were switched on, but whose machines still boot. */
   booting: readonly string[];
   writes: readonly Write[];
   /** What the latest touch has led to. It is said when everything has settled. */
-  result: Omit<Beat, 'speed'> | null;
+  result: Omit<Line, 'speed'> | null;
 }
 
 /** One event that is being read. `story` is a copy, which becomes the next state. */
-export interface Scene {
+export interface Moment {
   readonly story: Story;
   readonly situation: Situation;
   readonly now: Micros;
@@ -54,41 +55,41 @@ export interface Scene {
 
 const READING_SECONDS = 2;
 
-export function getSecondsShown({ story: { shown }, now }: Scene): number {
-  if (shown === null || shown.beat.speed === 'rest') return Number.POSITIVE_INFINITY;
-  return shown.seconds + (now - shown.since) / 1e6 / shown.beat.speed;
+export function getSecondsShown({ story: { shown }, now }: Moment): number {
+  if (shown === null || shown.line.speed === 'rest') return Number.POSITIVE_INFINITY;
+  return shown.seconds + (now - shown.since) / 1e6 / shown.line.speed;
 }
 
-/** Shows a beat. One with the sentence that is on screen only changes the pace. */
-export function tell(scene: Scene, beat: Beat, holdSeconds = 0): void {
-  const { story, now, context } = scene;
+/** Shows a line. One with the sentence that is on screen only changes the pace. */
+export function tell(moment: Moment, line: Line, holdSeconds = 0): void {
+  const { story, now, context } = moment;
   const { shown } = story;
-  const seconds = getSecondsShown(scene);
-  const isTouch = beat.kind === 'touch' && holdSeconds > 0;
-  const isNew = isTouch || beat.sentence.en !== shown?.beat.sentence.en;
-  if (shown && !isNew && !beat.outcomes && hasSamePace(shown.beat, beat)) return;
+  const seconds = getSecondsShown(moment);
+  const isTouch = line.kind === 'touch' && holdSeconds > 0;
+  const isNew = isTouch || line.sentence.en !== shown?.line.sentence.en;
+  if (shown && !isNew && !line.outcomes && hasSamePace(shown.line, line)) return;
   if (shown && isNew && !isTouch && seconds < READING_SECONDS) {
     // The previous sentence gets the rest of its time just before it stops being true.
     const at = Math.max(shown.since, now - 1);
-    context.add({ ...toCaption(shown.beat), at, holdSeconds: READING_SECONDS - seconds });
+    context.add({ ...toCaption(shown.line), at, holdSeconds: READING_SECONDS - seconds });
   }
-  const { outcomes, ...lasting } = beat;
+  const { outcomes, ...lasting } = line;
   context.add({
-    ...toCaption(beat),
+    ...toCaption(line),
     holdSeconds,
-    ...((isNew || beat.speed === 'rest') && { sentence: beat.sentence }),
+    ...((isNew || line.speed === 'rest') && { sentence: line.sentence }),
     ...(outcomes && story.touchedAt !== null && { outcomes }),
   });
-  story.shown = { beat: lasting, since: now, seconds: holdSeconds + (isNew ? 0 : seconds) };
+  story.shown = { line: lasting, since: now, seconds: holdSeconds + (isNew ? 0 : seconds) };
 }
 
-function hasSamePace(a: Beat, b: Beat): boolean {
+function hasSamePace(a: Line, b: Line): boolean {
   if (a.speed === 'rest' || b.speed === 'rest') return a.speed === b.speed;
   const ratio = b.speed / a.speed;
   return a.countdown?.until === b.countdown?.until && ratio > 0.93 && ratio < 1.3;
 }
 
-function toCaption({ kind, speed, countdown, members, remarks }: Beat) {
+function toCaption({ kind, speed, countdown, members, remarks }: Line) {
   return {
     kind,
     speed,

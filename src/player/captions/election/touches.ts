@@ -3,17 +3,17 @@
 import { type Action, describeAction } from '../../../actions/registry';
 import { sentences } from './sentences';
 import { findRunning, readSituation, type Situation } from './situation';
-import { type Beat, type Scene, type Story, tell } from './story';
+import { type Line, type Moment, type Story, tell } from './story';
 
 const TOUCH_SECONDS = 0.8;
 
-export function acknowledge(scene: Scene, { action, event }: NonNullable<Story['touch']>): void {
-  const { story, situation, now, context } = scene;
+export function acknowledge(moment: Moment, { action, event }: NonNullable<Story['touch']>): void {
+  const { story, situation, now, context } = moment;
   const before = readSituation(context.history.worldAt(event));
   story.touch = null;
   story.touchedAt = now;
   story.result = null;
-  story.hasShownVainCampaign = false;
+  story.hasShownHopelessCampaign = false;
   if (action.do === 'put') {
     const member =
       action.member === 'leader' ? (before.leader ?? before.strandedLeader)?.name : undefined;
@@ -37,7 +37,7 @@ export function acknowledge(scene: Scene, { action, event }: NonNullable<Story['
       sentence: sentences.timeoutRange(situation.electionTimeout / 1e6),
       members: [],
     };
-  tell(scene, { ...description, kind: 'touch', speed: 0.01 }, TOUCH_SECONDS);
+  tell(moment, { ...description, kind: 'touch', speed: 0.01 }, TOUCH_SECONDS);
 }
 
 function hasOwnMachine({ world }: Situation, name: string): boolean {
@@ -48,7 +48,7 @@ function describeTouch(
   action: Action,
   before: Situation,
   after: Situation,
-): Pick<Beat, 'sentence' | 'members'> {
+): Pick<Line, 'sentence' | 'members'> {
   const getRole = (name: string) => findRunning(before, name)?.role;
   switch (action.do) {
     case 'crash':

@@ -3,7 +3,7 @@
 import { least } from 'd3-array';
 import { countdowns, sentences } from './sentences';
 import { findRunning, type Member, type Situation } from './situation';
-import type { Beat, Scene } from './story';
+import type { Line, Moment } from './story';
 
 /** The screen seconds of one election timeout. A leader that is cut off leaves time for a write. */
 const TIMEOUT_SECONDS = { usual: 2.2, cutOff: 6 };
@@ -12,15 +12,15 @@ const SPEEDS = { boot: 5, client: 1.5, rejoin: 1 };
 const MAX_TIMEOUTS = 20;
 const MAX_BOOT_MICROS = 90_000_000;
 
-export function findWait(scene: Scene): Beat | null {
-  const { story, situation, now } = scene;
+export function findWait(moment: Moment): Line | null {
+  const { story, situation, now } = moment;
   const elapsed = now - (story.touchedAt ?? 0);
   const [booting] = story.booting;
   const clusterWait =
     elapsed < MAX_TIMEOUTS * situation.electionTimeout
-      ? (waitForStepDown(scene) ?? waitForTimer(scene) ?? waitForRejoin(scene))
+      ? (waitForStepDown(moment) ?? waitForTimer(moment) ?? waitForRejoin(moment))
       : null;
-  const wait = clusterWait ?? waitForClient(scene);
+  const wait = clusterWait ?? waitForClient(moment);
   if (wait || booting === undefined || elapsed > MAX_BOOT_MICROS) return wait;
   return {
     kind: 'boot',
@@ -30,14 +30,14 @@ export function findWait(scene: Scene): Beat | null {
   };
 }
 
-function waitForStepDown({ story, situation }: Scene): Beat | null {
+function waitForStepDown({ story, situation }: Moment): Line | null {
   const { strandedLeader, leader, running, quorum, voterCount, electionTimeout } = situation;
   if (!strandedLeader || strandedLeader.dueAt === null) return null;
-  const { name, reach, peers, dueAt } = strandedLeader;
+  const { name, reachableVoters, peers, dueAt } = strandedLeader;
   const write = story.writes.findLast(({ member }) => member === name);
   const invitesWrite = !write && !leader && peers.length < running.length;
-  let sentence = sentences.stranded(name, reach, voterCount);
-  if (write) sentence = sentences.cannotCommit(name, write.entry, reach, quorum);
+  let sentence = sentences.stranded(name, reachableVoters, voterCount);
+  if (write) sentence = sentences.cannotCommit(name, write.entry, reachableVoters, quorum);
   if (leader && leader.term > strandedLeader.term)
     sentence = sentences.twoLeaders(name, leader.name);
   return {
@@ -50,19 +50,19 @@ function waitForStepDown({ story, situation }: Scene): Beat | null {
 }
 
 /** The members whose next campaign is worth seeing. */
-function listExpectedCampaigners({ story, situation }: Scene): Member[] {
+function listExpectedCampaigners({ story, situation }: Moment): Member[] {
   const { running, leader, strandedLeader, quorum } = situation;
   const voters = running.filter(({ isVoter, role }) => isVoter && role !== 'leader');
-  const electable = voters.filter(({ reach }) => reach >= quorum);
+  const electable = voters.filter(({ reachableVoters }) => reachableVoters >= quorum);
   if (!leader && electable.length > 0) return electable;
-  if (story.hasShownVainCampaign || story.result || story.writes.length > 0 || strandedLeader)
+  if (story.hasShownHopelessCampaign || story.result || story.writes.length > 0 || strandedLeader)
     return [];
   return voters.filter(({ name, role }) => role === 'follower' && !leader?.peers.includes(name));
 }
 
-function waitForTimer(scene: Scene): Beat | null {
-  const { leader, electionTimeout } = scene.situation;
-  const first = least(listExpectedCampaigners(scene), ({ dueAt }) => dueAt);
+function waitForTimer(moment: Moment): Line | null {
+  const { leader, electionTimeout } = moment.situation;
+  const first = least(listExpectedCampaigners(moment), ({ dueAt }) => dueAt);
   if (!first || first.dueAt === null) return null;
   return {
     kind: 'silence',
@@ -73,7 +73,7 @@ function waitForTimer(scene: Scene): Beat | null {
   };
 }
 
-function waitForRejoin({ situation }: Scene): Beat | null {
+function waitForRejoin({ situation }: Moment): Line | null {
   const { leader, running } = situation;
   if (!leader) return null;
   const late = running.find(
@@ -90,7 +90,7 @@ function waitForRejoin({ situation }: Scene): Beat | null {
   };
 }
 
-function waitForClient({ story }: Scene): Beat | null {
+function waitForClient({ story }: Moment): Line | null {
   const [write] = story.writes;
   if (!write || write.givesUpAt === null) return null;
   return {
@@ -102,17 +102,17 @@ function waitForClient({ story }: Scene): Beat | null {
   };
 }
 
-export function summarize(situation: Situation): Beat {
+export function summarize(situation: Situation): Line {
   const { running, leader, quorum, voterCount } = situation;
   const rest = { kind: 'rest', speed: 'rest', members: [] } as const;
   if (leader) {
-    const { name, reach } = leader;
-    if (reach < voterCount)
-      return { ...rest, sentence: sentences.majorityLeft(name, reach, voterCount) };
+    const { name, reachableVoters } = leader;
+    if (reachableVoters < voterCount)
+      return { ...rest, sentence: sentences.majorityLeft(name, reachableVoters, voterCount) };
     if (voterCount === 1) return { ...rest, sentence: sentences.alone(name) };
     return { ...rest, sentence: sentences.healthy(name, voterCount) };
   }
-  if (running.some(({ reach }) => reach >= quorum))
+  if (running.some(({ reachableVoters }) => reachableVoters >= quorum))
     return { ...rest, sentence: sentences.noLeader() };
   const count = running.filter(({ isVoter }) => isVoter).length;
   if (count >= quorum) return { ...rest, sentence: sentences.splitApart(quorum) };
@@ -123,5 +123,5 @@ export function summarize(situation: Situation): Beat {
 
 export function isInMinority(situation: Situation, name: string): boolean {
   const member = findRunning(situation, name);
-  return member !== undefined && member.reach < situation.quorum;
+  return member !== undefined && member.reachableVoters < situation.quorum;
 }

@@ -1,11 +1,11 @@
 /** The narrator of pod placement. From a touch on, it follows one pod at a time to its node. */
 
 import type { Scenario } from '../../../scenario/types';
-import { SECOND } from '../../../sim/kernel/time';
 import type { Note } from '../../../sim/kernel/types';
 import type { Node, Pod } from '../../../sim/kube/types';
 import { parseStoredValue } from '../../writeIndex';
 import { say } from '../cluster/texts';
+import { getOpeningTime } from '../opening';
 import type { Narrator } from '../types';
 import { readAttemptEnd, readBinding } from './attempts';
 import { review } from './review';
@@ -20,8 +20,6 @@ interface PlacementNarration {
   readonly story: PlacementStory | null;
 }
 
-/** The opening is said at an event this close before the poster. */
-const OPENING_LEAD_MICROS = SECOND / 4;
 const DRAWN_OBJECT_KEY = /^\/registry\/(pods|minions)\//;
 
 export const placementNarrator: Narrator<PlacementNarration> = {
@@ -48,9 +46,10 @@ function getScenario({ history }: Moment): Scenario {
 
 /** Returns whether the time for the opening has come. A lesson's figure has no pod to add. */
 function open(moment: Moment): boolean {
-  const { poster, figure } = getScenario(moment);
-  if (figure === 'placement' || !('at' in poster) || poster.at === 0) return true;
-  if (moment.event.at < poster.at - OPENING_LEAD_MICROS) return false;
+  const scenario = getScenario(moment);
+  const openingTime = getOpeningTime(scenario);
+  if (scenario.figure === 'placement' || openingTime === null) return true;
+  if (moment.event.at < openingTime) return false;
   const sentence = localize((texts) => texts.opening);
   moment.add({ kind: 'opening', sentence, holdSeconds: 0, speed: 'rest' });
   return true;

@@ -17,7 +17,7 @@ import {
   readStatus,
   type Status,
 } from '../cluster/status';
-import type { Awaited } from '../cluster/story';
+import type { WaitLine } from '../cluster/story';
 import { summarize } from '../cluster/summary';
 import { describeRunning } from './attemptSentences';
 import { type Moment, QUIET_MICROS, tell } from './tell';
@@ -92,14 +92,14 @@ function areAllOff(status: Status): boolean {
 }
 
 /** Says what the wait for a node means for placement. */
-function rewordWait(awaited: Awaited, status: Status): Awaited {
+function rewordWait(awaited: WaitLine, status: Status): WaitLine {
   if (areAllOff(status)) return { ...awaited, sentence: localize((texts) => texts.allOff) };
   if (awaited.kind !== 'awaitNotReady') return awaited;
   const node = getName(awaited.subjects[0] ?? '');
   return { ...awaited, sentence: localize((texts) => texts.unnoticed(node)) };
 }
 
-function countDown(story: PlacementStory, moment: Moment, awaited: Awaited): PlacementStory {
+function countDown(story: PlacementStory, moment: Moment, awaited: WaitLine): PlacementStory {
   const { kind, countdown, sentence } = awaited;
   const { at } = moment.event;
   const until = Math.max(at, countdown?.until ?? 0);
