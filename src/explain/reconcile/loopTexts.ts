@@ -171,7 +171,7 @@ const ko: typeof en = {
   idle: '대기 중',
   switchOff: '끄고 다시 시작',
   switchOn: '켜고 다시 시작',
-  hint: '조정을 누르면 상태 차트가 열려요.',
+  hint: '조정을 누르면 상태도가 열려요.',
 };
 
 export const loopTexts = { en, ko };

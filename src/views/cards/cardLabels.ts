@@ -91,7 +91,7 @@ export const cardLabels = {
     'inspector.nothing': '선택한 대상 없음',
     'inspector.memberTitle': 'etcd 멤버 {{name}}',
     'inspector.details': '로그, 투표, 팔로워',
-    'inspector.chart': '전체 상태 차트',
+    'inspector.chart': '전체 상태도',
     'inspector.empty': '그림에서 무엇이든 누르면 무엇인지, 왜 그런지 보여요.',
     'inspector.exit': '종료 직전의 로그 메시지',
     'inspector.gone': '이 순간에는 실행에 없어요.',

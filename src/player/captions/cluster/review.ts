@@ -103,6 +103,8 @@ function findAwaited(teller: Teller): WaitLine | null {
   // A proxy that was cut off or restarted may use old rules for a while.
   const mayRecover =
     !isHarmed && judgeUsers(status) !== 'served' && listStages(status).includes('podsReady');
+  // The last requests that a deleted pod has served must not count in the closing sentence.
+  const isLosingUsers = status.pods.length === 0 && judgeUsers(status) === 'someFail';
   const candidates = [
     findStorageWait(status),
     findRequestWait(status),
@@ -110,7 +112,7 @@ function findAwaited(teller: Teller): WaitLine | null {
     findRenewalWait(status),
     ...(status.outage === null ? recoveries() : []),
     waited < PATIENCE_MICROS ? findRestartWait(status) : null,
-    waited < USERS_WINDOW_MICROS || mayRecover ? users : null,
+    waited < USERS_WINDOW_MICROS || mayRecover || isLosingUsers ? users : null,
     waited < SETTLE_MICROS || event.at < story.restartsBy
       ? { kind: 'settle', subjects: story.subjects }
       : null,

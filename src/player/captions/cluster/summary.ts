@@ -81,6 +81,7 @@ function describeLostNodes(status: Status, result: Story['result']): Summary | n
     lost.length > 1
       ? say('nodesLost', { count: lost.length })
       : say(first.isOn ? 'isCut' : 'isOff', { name: first.name });
+  if (status.pods.length === 0) return { text: say('noPodsThere', { cause }) };
   const text = say('readyElsewhere', { cause, count: status.pods.length });
   return withComparison(text, status, result);
 }

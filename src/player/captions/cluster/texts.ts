@@ -76,7 +76,7 @@ const SENTENCES = {
   },
   watchBackoff: {
     en: 'A watch on the API server broke. Its client sees changes only after the next retry.',
-    ko: 'API 서버에 대한 watch가 끊겼어요. 다시 시도한 뒤에야 변경을 알 수 있어요.',
+    ko: 'API 서버에 대한 워치가 끊겼어요. 다시 시도한 뒤에야 변경을 알 수 있어요.',
   },
 
   // A node fails.
@@ -238,9 +238,13 @@ const SENTENCES = {
     en: 'No node is reachable, so no pod is evicted. Reconnect one.',
     ko: '응답하는 노드가 없으면 파드를 축출하지 않아요. 하나를 다시 연결해 보세요.',
   },
+  noPodsThere: {
+    en: '{cause}, so no new pod goes there.',
+    ko: '{cause} 그곳에는 새 파드를 배치하지 않아요.',
+  },
   readyElsewhere: {
     en: '{cause}, and {count} [pod is|pods are] Ready elsewhere.',
-    ko: '{cause} 파드 {count}개가 다른 노드에서 실행 중이에요.',
+    ko: '{cause} 남은 노드에서만 파드 {count}개가 실행 중이에요.',
   },
   noManager: {
     en: '{cause}, so a lost pod would not be replaced.',

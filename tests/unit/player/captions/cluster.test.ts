@@ -53,6 +53,25 @@ describe('the captions of the map', () => {
     expect(outcomes).toEqual([]);
   });
 
+  it('end with no user served when no pod is left', () => {
+    const touches: Touch[] = [
+      [23, off('scheduler')],
+      [24, DELETE_POD],
+      [28, scale(0)],
+    ];
+    expect(narrate(touches, 40).rests.at(-1)?.sentence?.en).toMatch(/No user is served\.$/);
+  });
+
+  it('count no pods after a node fails in a cluster without any', () => {
+    const source = `
+      apiVersion: orrery/v1
+      kind: Scenario
+      metadata: { name: empty, title: Empty }
+      cluster: { nodes: 2, etcd: { members: 1 } }`;
+    const { sentences } = narrate([[6, off('node-a')]], 60, source);
+    expect(sentences.at(-1)).toBe('node-a is off, so no new pod goes there.');
+  });
+
   it('count down to NotReady and to the eviction', () => {
     const { getError, outcomes, captions } = narrate([[23, off('node-a')]], 385);
     expect(getError('awaitNotReady', 'notReady')).toBeLessThan(0.1);
