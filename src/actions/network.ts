@@ -228,6 +228,14 @@ const distance = defineAction('distance', {
   },
   hosts: ({ targets }) => targets,
   acceptsRoleAliases: false,
+  validate: ({ targets }, lab) =>
+    lab?.nodes.every((node) => targets.includes(node))
+      ? {
+          field: 'targets',
+          message: 'no machine is left to move away from',
+          fix: 'list only the machines of the distant site',
+        }
+      : null,
   dispatch: ({ targets, delay }, context) => {
     const others = context.getHosts().filter((host) => !targets.includes(host));
     const latency = { kind: 'constant', value: delay } as const;

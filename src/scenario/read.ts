@@ -113,6 +113,10 @@ function validateDocument(value: unknown, findWarnings = findScenarioWarnings): 
       ? result
       : withTask(result.scenario, value as object, parsed.output);
   }
+  if (scenario.tries !== undefined)
+    return {
+      findings: [createFinding(['tries'], 'a lab cannot have tries', 'remove tries or lab')],
+    };
   if (parsed.output.summary?.dial !== undefined)
     return { findings: [createFinding(['summary', 'dial'], 'a lab has no dial', 'remove it')] };
   if (parsed.output.summary?.task !== undefined)

@@ -13,6 +13,18 @@ export function findScenarioWarnings(scenario: Scenario): Finding[] {
     ...checkUnaskedQuestions(scenario),
     ...checkNoOpActions(scenario),
     ...checkEmptyZones(scenario),
+    ...checkRelatedLesson(scenario),
+  ];
+}
+
+function checkRelatedLesson({ relatedLesson, tries }: Scenario): Finding[] {
+  if (relatedLesson === undefined || tries !== undefined) return [];
+  return [
+    createFinding(
+      ['metadata', 'relatedLesson'],
+      'the related lesson is shown only beside tries',
+      'add tries, or remove relatedLesson',
+    ),
   ];
 }
 

@@ -1,5 +1,6 @@
 /** Lets one action name a whole component, as in `crash etcd`, and reach each of its instances. */
 
+import { resolveManagedNames } from '../node/managedNames';
 import { listControlPlaneNodes } from '../node/topology';
 import type { KubeSpec } from '../settings/spec';
 import type { AnyAction } from './dispatch';
@@ -26,7 +27,16 @@ export function resolveGroupNames(action: AnyAction, getNames: () => ClusterName
     if (instances.length === 0) continue;
     actions = actions.flatMap((other) => instances.map((name) => ({ ...other, [field]: name })));
   }
-  return actions;
+  if (actions.length === 1) return actions;
+  // One end of a link may be an instance of the component at its other end.
+  const { kube } = getNames();
+  return actions.filter((single) => !isLinkToItself(single, kube));
+}
+
+function isLinkToItself(action: AnyAction, kube: KubeSpec | null): boolean {
+  return resolveManagedNames(action, kube?.controlPlane).some(
+    ({ from, to }) => from !== undefined && from === to,
+  );
 }
 
 function listInstances(

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { readDocument } from '../../../src/scenario/read';
 import { computeRevision } from '../../../src/scenario/revisions';
+import { findScenarioWarnings } from '../../../src/scenario/warnings';
 import { HOME_PICTURES } from '../../../src/store/homePictures';
 import { readScenarioFile } from '../../support/testApp';
 
@@ -18,6 +19,32 @@ test.each([
   expect(readDocument({ ...DOCUMENT, tries })).toMatchObject({
     findings: [{ path, fix: expect.stringContaining(fix) }],
   });
+});
+
+test('a lab cannot have tries', () => {
+  const goals = [
+    { id: 'a', text: 'a', expect: [{ path: 'objects.configmaps.default/a', exists: true }] },
+  ];
+  const lab = {
+    start: '3s',
+    task: 'a',
+    cause: 'a',
+    goals,
+    solution: ['kubectl create configmap a'],
+  };
+  expect(readDocument({ ...DOCUMENT, cluster: { nodes: 1 }, lab, tries: [TRY] })).toMatchObject({
+    findings: [{ path: ['tries'], fix: 'remove tries or lab' }],
+  });
+});
+
+test('a related lesson without tries gets a warning', () => {
+  const read = readDocument({
+    ...DOCUMENT,
+    metadata: { ...DOCUMENT.metadata, relatedLesson: 'feasible' },
+  });
+  const { scenario } = 'scenario' in read ? read : expect.fail();
+  expect(findScenarioWarnings(scenario)).toMatchObject([{ path: ['metadata', 'relatedLesson'] }]);
+  expect(findScenarioWarnings({ ...scenario, tries: [] })).toEqual([]);
 });
 
 test('tries are no part of a revision, so rewording one breaks no link', () => {
