@@ -1,9 +1,9 @@
 /** The things that a scenario invites the user to try on its picture. */
 
 import * as v from 'valibot';
+import type { ClusterSpec } from '../sim/settings/spec';
 import { bilingual } from '../sim/settings/valueSchemas';
 import { createFinding, type Finding } from './findings';
-import type { Scenario } from './types';
 
 /** The outcomes that the captions of each picture report (see player/captions). */
 const OUTCOMES_BY_PICTURE = {
@@ -30,8 +30,15 @@ export const triesSchema = v.pipe(
   v.maxLength(3, 'use at most three tries'),
 );
 
+/** The type `Scenario` depends on the schema, so this module cannot import it. */
+interface ScenarioWithTries {
+  readonly tries?: readonly { readonly outcome: string }[];
+  readonly cluster: ClusterSpec;
+  readonly lesson: readonly unknown[];
+}
+
 /** Finds the tries that could never be ticked. */
-export function checkTries({ tries, cluster, lesson }: Scenario): Finding[] {
+export function checkTries({ tries, cluster, lesson }: ScenarioWithTries): Finding[] {
   if (tries === undefined) return [];
   if (lesson.length > 0)
     return [createFinding(['tries'], 'a lesson cannot have tries', 'remove tries or lesson')];
@@ -44,7 +51,7 @@ export function checkTries({ tries, cluster, lesson }: Scenario): Finding[] {
   );
 }
 
-function listPossibleOutcomes({ kube, lab }: Scenario['cluster']): readonly string[] {
+function listPossibleOutcomes({ kube, lab }: ClusterSpec): readonly string[] {
   const { cluster, election, partition, placement } = OUTCOMES_BY_PICTURE;
   if (lab !== null) return partition;
   return kube === null ? election : [...cluster, ...election, ...placement];

@@ -17,7 +17,7 @@ const en = {
   else: {
     heading: 'Else, it keeps',
     whileWhole: 'Drag the sites apart, and read.',
-    whileCut: 'Heal the cut, and read again.',
+    whileCut: 'Heal the network, and read again.',
     lesson: 'Consistency costs time.',
   },
   switchOn: 'Switch every replica on first.',

@@ -106,7 +106,7 @@ export function describeTouch(
       const [site, time] = [nameGroup(action.targets, lab), formatTime(action.delay)];
       return {
         en: `You moved ${site.en} ${time} away. Read there, and see who waits.`,
-        ko: `${site.ko}까지 이제 편도 ${time}예요. 그곳에서 읽으면 누가 기다릴까요?`,
+        ko: `${site.ko}까지 이제 편도 ${withParticle(time, '이에요/예요')}. 그곳에서 읽으면 누가 기다릴까요?`,
       };
     }
     case 'crash':
