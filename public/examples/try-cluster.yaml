@@ -27,10 +27,18 @@ cluster:
   cloud: {}
 timeline:
   # After all nodes have joined, so that each gets a pod.
-  - {
-      at: 10s,
-      do: kubectl,
-      command: kubectl create deployment shop --image=nginx --replicas=3 --port=80,
-    }
-  - { at: 11s, do: kubectl, command: kubectl expose deployment shop --type=LoadBalancer }
+  - at: 10s
+    do: apply
+    objects:
+      - apiVersion: apps/v1
+        kind: Deployment
+        metadata: { name: shop, labels: { app: shop } }
+        spec:
+          replicas: 3
+          selector: { matchLabels: { app: shop } }
+          template:
+            metadata: { labels: { app: shop } }
+            spec:
+              containers: [{ name: nginx, image: nginx, ports: [{ containerPort: 80 }] }]
+  - { at: 11s, do: expose, object: deployment/shop, type: LoadBalancer }
   - { at: 18s, do: traffic, service: shop, rate: 3 }

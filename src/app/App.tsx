@@ -172,8 +172,8 @@ function Page() {
       {isExplore && <RunPage fallback={SKELETON} />}
       {isInClassroom && <Classroom />}
       <Dialogs />
-      {/* A lesson announces its own narration. */}
-      {!['lesson', 'review', 'self-test'].includes(page) && <Announcer />}
+      {/* A lesson announces its own narration, and the home page's first picture has no run yet. */}
+      {!['lesson', 'review', 'self-test', 'gallery'].includes(page) && <Announcer />}
     </>
   );
 }

@@ -7,7 +7,7 @@ import { prestartWorker } from '../player/workerPlayer';
 import { findFigure } from '../scenario/figures';
 import { HOME_PICTURES } from '../store/homePictures';
 import { FIGURE_LOADERS } from '../views/figureLoaders';
-import { prefetchPanels } from '../views/panelCache';
+import { prefetchCompanions, prefetchPanels } from '../views/panelCache';
 
 /**
  * The entry point, kept small so that it can prefetch what the URL needs and start the worker
@@ -70,6 +70,7 @@ async function prefetchScenario(id: string): Promise<void> {
   }
   prefetchPanels(scenario.panels);
   if (isHomeTab(id)) {
+    prefetchCompanions(scenario.panels);
     prefetch(import('../features/home/Home'));
     prefetch(import('../features/home/LivePicture'));
     return;

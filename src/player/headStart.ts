@@ -1,4 +1,6 @@
 import type { RunInput } from '../scenario/types';
+import type { FoldedChartView } from '../sim/inspection/foldedChart';
+import { isSameJson } from '../sim/kernel/json';
 import type { CaptionBatch } from './captions/types';
 import type { Frame, LessonScene, Player, Queries, RunView } from './types';
 
@@ -18,6 +20,8 @@ export interface HeadStart {
   readonly scenes: readonly (LessonScene | null)[];
   /** In a scenario with tries, the captions of its first panel up to the poster. */
   readonly captions?: CaptionBatch;
+  /** In a scenario with tries, the statechart beside its first panel at the poster. */
+  readonly statechart?: FoldedChartView;
 }
 
 /**
@@ -30,6 +34,7 @@ export function withHeadStart(
 ): Player {
   let scenes: HeadStart['scenes'] = [];
   let captions: HeadStart['captions'];
+  let statechart: HeadStart['statechart'];
   let captionPanel: string | undefined;
   let openCount = 0;
   /** The run that is on screen while the player has yet to open it. */
@@ -39,6 +44,7 @@ export function withHeadStart(
       const ticket = ++openCount;
       scenes = [];
       captions = undefined;
+      statechart = undefined;
       const { scenario, seed, actions, now } = input;
       const { at } = options;
       const isUnmodified = seed === scenario.seed && actions.length === 0 && now === undefined;
@@ -70,10 +76,14 @@ export function withHeadStart(
       );
       const first = await Promise.race([opened, headStart.catch(() => opened)]);
       if ('run' in first || ticket !== openCount) return opened;
-      ({ steps, scenes, captions } = first);
+      ({ steps, scenes, captions, statechart } = first);
       captionPanel = scenario.panels[0];
       const done = opened.then(
-        ({ run }) => onProgress(run),
+        ({ run }) => {
+          // From now on, the cursor can leave the poster.
+          statechart = undefined;
+          onProgress(run);
+        },
         (error: unknown) => listener.onFailed?.(error),
       );
       catchingUp = { scenario, done };
@@ -93,6 +103,12 @@ export function withHeadStart(
         if (panel === captionPanel && after < 0 && until <= captions.readUntil)
           return Promise.resolve(captions as never);
       }
+      if (
+        name === 'foldedChart' &&
+        statechart &&
+        isSameJson(request, { machine: statechart.machine })
+      )
+        return Promise.resolve(statechart as never);
       const scene =
         name === 'scene' ? scenes[(request as Queries['scene']['request']).lessonStep] : undefined;
       return scene === undefined ? player.query(name, request) : Promise.resolve(scene as never);

@@ -1,5 +1,6 @@
 /** The player that runs the simulation in the caller's thread. */
 
+import { PANEL_MACHINES } from '../scenario/panelMachines';
 import { isMadeForTouch } from '../scenario/touch';
 import type { RunInput, UserAction } from '../scenario/types';
 import type { ClusterWorld } from '../sim/cluster/contract';
@@ -142,6 +143,8 @@ export class InProcessPlayer implements Player {
     const target = input.scenario.lesson.length > 0 ? { lessonStep: 0 } : 'poster';
     while (!run.isComplete && run.resolveTarget(target, this.cursor) === null) run.computeSlice();
     const frame = this.buildFrame(run.resolveTarget(target, this.cursor), true);
+    const [panel = 'cluster'] = input.scenario.panels;
+    const machine = input.scenario.tries && PANEL_MACHINES[panel];
     // How much further the run was computed depends on the machine, so it is omitted.
     return {
       frame: { ...frame, end: { ...frame.end, eventCount: frame.eventCount } },
@@ -150,6 +153,7 @@ export class InProcessPlayer implements Player {
         ? await Promise.all(first.map((lessonStep) => this.query('scene', { lessonStep })))
         : [],
       ...(input.scenario.tries && { captions: await this.readOpeningCaptions(run) }),
+      ...(machine && { statechart: await this.query('foldedChart', { machine }) }),
     };
   }
 

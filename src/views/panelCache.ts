@@ -4,6 +4,7 @@ import { type ComponentType, memo } from 'react';
 import { lazyImport } from '../hooks/lazyModule';
 import type { PanelProps } from '../hooks/viewProps';
 import type { PanelName } from '../scenario/panels';
+import { COMPANION_LOADERS } from './companionLoaders';
 import { PANEL_LOADERS, type PanelLoader } from './panelLoaders';
 
 type PanelComponent = ComponentType<PanelProps>;
@@ -26,6 +27,12 @@ export async function loadPanelComponent(load: PanelLoader): Promise<PanelCompon
 /** Starts to fetch the named panels. A failure is ignored here: the panel reports it when it is shown. */
 export function prefetchPanels(names: readonly PanelName[]): void {
   for (const name of names) loadPanelComponent(PANEL_LOADERS[name]).catch(() => undefined);
+}
+
+/** Likewise for what stands beside the named panels. */
+export function prefetchCompanions(names: readonly PanelName[]): void {
+  for (const load of names.flatMap((name) => COMPANION_LOADERS[name] ?? []))
+    loadPanelComponent(load).catch(() => undefined);
 }
 
 // Register every panel for prefetching, because the network may be gone when the user opens it.

@@ -111,11 +111,11 @@ export function useHandles<C extends { readonly width: number; readonly marks?: 
     await waitForDrawing();
   }
 
-  /** A second press waits for the first, because that changes what the button does. */
+  /** A press waits for the earlier ones, because they may change what the button does. */
   async function press(key: string): Promise<void> {
     const element = queryHandles(svg.current).find(({ dataset }) => dataset.handle === key);
     setAttr(element, 'data-pressed', '');
-    const earlier = presses.get(key);
+    const earlier = presses.size > 0 ? Promise.all(presses.values()) : undefined;
     const pressed = (earlier?.then(() => performButton(key)) ?? performButton(key)).catch(logError);
     presses.set(key, pressed);
     await pressed;

@@ -1,7 +1,8 @@
 import { vi } from 'vitest';
 import { getCommandStepPlayer } from '../../src/features/command-steps/useCommandStepPlayer';
 import { splitCommands } from '../../src/features/console/commandLines';
-import { resetConsoleForRun, submitLines } from '../../src/features/console/consoleController';
+import { submitLines } from '../../src/features/console/consoleController';
+import { resetConsoleForRun } from '../../src/features/console/consoleStore';
 import { resolveLink } from '../../src/features/links/resolveLink';
 import { createSession } from '../../src/features/playback/session';
 import type { Orrery } from '../../src/hooks/useOrrery';

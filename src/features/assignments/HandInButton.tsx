@@ -8,12 +8,8 @@ import { useAsync } from '../../hooks/useAsync';
 import { type Orrery, useOrrery } from '../../hooks/useOrrery';
 import { SECOND } from '../../sim/kernel/time';
 import { getPresentTime } from '../../store/commandSteps';
-import {
-  advanceTime,
-  consoleStore,
-  isBlocking,
-  listPendingLines,
-} from '../console/consoleController';
+import { advanceTime, isBlocking, listPendingLines } from '../console/consoleController';
+import { consoleStore } from '../console/consoleStore';
 import { getLabServices } from '../labs/labRun';
 import { useAssignmentTexts } from './assignmentTexts';
 

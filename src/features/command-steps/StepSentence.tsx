@@ -24,7 +24,7 @@ export default function StepSentence() {
   const step = useOrreryState(getShownStep);
   const problem = useOrreryState(describeProblem);
   const caption = useOrreryState((state) => getCaptionSentence(state)?.[state.view.lang]);
-  const hasCaptions = useOrreryState(showsCaptions);
+  const hasCaptions = useOrreryState((state) => showsCaptions(state) && !isBeforeCaptions(state));
   if (problem !== undefined)
     return (
       <div className="step-sentence">
@@ -44,6 +44,11 @@ export default function StepSentence() {
       <Countdown />
     </div>
   );
+}
+
+/** A statechart can lead back to the cluster's start, which has no captions. */
+function isBeforeCaptions({ captions, instant }: State): boolean {
+  return instant.at < (captions.list[0]?.at ?? 0);
 }
 
 /** The kind of process that each of these stalls says is not running. */

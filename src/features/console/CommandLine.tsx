@@ -15,7 +15,6 @@ import { formatTime } from '../../viz/axis';
 import { applyCompletion, splitCommands } from './commandLines';
 import {
   clearTranscript,
-  consoleStore,
   DEFAULT_WAIT_SECONDS,
   endInput,
   interrupt,
@@ -23,6 +22,7 @@ import {
   submitEmptyLine,
   submitLines,
 } from './consoleController';
+import { consoleStore } from './consoleStore';
 import { consoleTexts } from './consoleTexts';
 import { useShellPrompt } from './useShellPrompt';
 import { WorkProgress } from './WorkProgress';

@@ -11,7 +11,7 @@ import { isSetupLine } from '../../scenario/labs/setupLine';
 import type { UserAction } from '../../scenario/types';
 import { withProgramName } from '../../sim/etcd/ctl/commandText';
 import { isReplaying } from '../../store/playback';
-import { consoleStore } from './consoleController';
+import { consoleStore } from './consoleStore';
 import { CommandText } from './TranscriptItem';
 import { useShellPrompt } from './useShellPrompt';
 

@@ -14,13 +14,8 @@ import { getOpeningKey } from '../../store/selectors';
 import { changeView } from '../../store/store';
 import { CommandLine } from './CommandLine';
 import { splitCommands } from './commandLines';
-import {
-  consoleStore,
-  findRunning,
-  loadLineActions,
-  resetConsoleForRun,
-  submitLines,
-} from './consoleController';
+import { findRunning, loadLineActions, submitLines } from './consoleController';
+import { consoleStore, resetConsoleForRun } from './consoleStore';
 import { consoleTexts } from './consoleTexts';
 import { LastSessionOffer } from './LastSessionOffer';
 import { PendingLines } from './PendingLines';

@@ -5,7 +5,8 @@ import { useStore } from 'zustand';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { SECOND } from '../../sim/kernel/time';
 import { isReplaying } from '../../store/playback';
-import { consoleStore, findRunning } from './consoleController';
+import { findRunning } from './consoleController';
+import { consoleStore } from './consoleStore';
 import { consoleTexts } from './consoleTexts';
 
 const NOTICEABLE_DELAY_MS = 500;

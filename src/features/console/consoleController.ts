@@ -1,6 +1,5 @@
 /** Turns console lines into actions. Each line is one command in the session's queue. */
 
-import { createStore } from 'zustand/vanilla';
 import type { Action } from '../../actions/registry';
 import { lazyImport, lazyTexts } from '../../hooks/lazyModule';
 import { type Orrery, runInTurn } from '../../hooks/useOrrery';
@@ -22,66 +21,11 @@ import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 import { actionLimitTexts } from '../notices/ActionLimitNotice';
 import { isAtMoment } from '../playback/isAtMoment';
 import { type ConsoleLine, hasShellSyntax, toShellLine } from './commandLines';
+import { type ConsoleState, consoleStore, resetConsoleForRun } from './consoleStore';
 import { consoleTexts } from './consoleTexts';
 
 /** Checking a line takes the schemas of all actions, which the first picture must not wait for. */
 export const loadLineActions = lazyImport(() => import('./lineActions'));
-
-/**
- * A line that was rejected and never became an action. It stays in the transcript until the next
- * line is entered.
- */
-interface RejectedLine {
-  readonly line: string;
-  readonly message: string;
-  readonly fix: string;
-}
-
-/** Console state that is not part of the run. */
-interface ConsoleState {
-  /** Identifies the run that the fields of `PER_RUN_DEFAULTS` belong to. */
-  readonly runKey: string;
-  /** Undefined until the player has answered. */
-  readonly transcript: readonly TranscriptEntry[] | undefined;
-  readonly member: string | null;
-  /** Event ids of the commands hidden by Ctrl+L. */
-  readonly clearedEventIds: readonly number[];
-  readonly rejectedLine: RejectedLine | null;
-  /** The lines that wait behind `enteredLine`. Removing one drops it. */
-  readonly queuedLines: readonly ConsoleLine[];
-  /** The line that runs now or next, until the transcript has it. */
-  readonly enteredLine: ConsoleLine | null;
-  /** After a reload, what the terminal showed before, until the player has answered. */
-  readonly storedTranscript: readonly TranscriptEntry[] | undefined;
-  readonly isBusy: boolean;
-  /** The consequences of a line are still being computed, which the next line has to wait for. */
-  readonly isComputing: boolean;
-  /** Oldest first. */
-  readonly history: readonly string[];
-}
-
-const PER_RUN_DEFAULTS = {
-  transcript: undefined,
-  member: null,
-  clearedEventIds: [],
-  rejectedLine: null,
-} as const;
-export const consoleStore = createStore<ConsoleState>()(() => ({
-  ...PER_RUN_DEFAULTS,
-  runKey: '',
-  queuedLines: [],
-  enteredLine: null,
-  storedTranscript: undefined,
-  isBusy: false,
-  isComputing: false,
-  history: [],
-}));
-
-/** Resets the per-run state if the run has changed. */
-export function resetConsoleForRun(runKey: string): void {
-  if (consoleStore.getState().runKey !== runKey)
-    consoleStore.setState({ ...PER_RUN_DEFAULTS, runKey });
-}
 
 /** How far an empty line advances the clock. */
 export const DEFAULT_WAIT_SECONDS = 10;

@@ -2,7 +2,7 @@
 
 import { useStore } from 'zustand';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { consoleStore } from './consoleController';
+import { consoleStore } from './consoleStore';
 
 /** Returns the shell's prompt for the next line, or undefined for the default prompt `$`. */
 export function useShellPrompt(): string | undefined {

@@ -16,6 +16,7 @@ import { switchToLesson } from '../playback/switchMode';
 import { ClusterChip } from '../releases/ClusterChip';
 import { Header } from '../workspace/Header';
 import { runCommand } from '../workspace/keyboardCommands';
+import { LOADED_DOCK_PANELS } from '../workspace/loadedDockPanels';
 import { Workspace } from '../workspace/Workspace';
 import { RunMenu } from './RunMenu';
 
@@ -62,6 +63,7 @@ export default function RunPage() {
         <ReturnButton />
       </Header>
       <Workspace
+        dockPanels={LOADED_DOCK_PANELS}
         task={
           <>
             {isCustom && <ScenarioWarnings />}

@@ -23,12 +23,12 @@ import { getCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 import { splitCommands } from '../console/commandLines';
 import {
   advanceTime,
-  consoleStore,
   getInterruptSignal,
   interruptCommand,
   performAction,
   submitLines,
 } from '../console/consoleController';
+import { consoleStore } from '../console/consoleStore';
 
 /**
  * Simulated time that is given to the cluster to react to a setup script or to the last command.

@@ -2,7 +2,7 @@
 
 import '../workspace/workspace.css';
 import '../workspace/tries.css';
-import { type RefObject, useEffect, useLayoutEffect } from 'react';
+import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
 import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
@@ -23,16 +23,20 @@ export function FirstPicture({ live, onDrawn, onReplaced }: Props) {
   const { library } = useOrrery();
   const lang = useOrreryState(({ view }) => view.lang);
   const [box, size] = useSize<HTMLDivElement>();
+  const row = useRef<HTMLDivElement>(null);
+  const companion = useRef<HTMLDivElement>(null);
   const { data: picture, error } = useAsync(() => library.loadFirstPicture(), [library]);
   const drawing = picture && size ? findNearestDrawing(picture.drawings, size) : undefined;
   const markup = useAsync(() => drawing?.loadMarkup[lang]() ?? null, [drawing, lang]);
   useLayoutEffect(() => {
-    if (box.current !== null && markup.data !== undefined) box.current.innerHTML = markup.data;
+    if (box.current === null || companion.current === null || markup.data === undefined) return;
+    box.current.innerHTML = markup.data.picture;
+    companion.current.innerHTML = markup.data.companion;
   }, [box, markup.data]);
   useEffect(() => {
-    if (box.current === null || live.current === null) return;
-    return handOverTouches(box.current, live.current, onReplaced);
-  }, [box, live, onReplaced]);
+    if (row.current === null || live.current === null) return;
+    return handOverTouches(row.current, live.current, onReplaced);
+  }, [live, onReplaced]);
   const isMissing = picture === null || error !== null || markup.error !== null;
   const isDone = isMissing || markup.data !== undefined;
   useEffect(() => {
@@ -46,9 +50,9 @@ export function FirstPicture({ live, onDrawn, onReplaced }: Props) {
             <p>{picture?.sentence[lang]}</p>
           </div>
         </div>
-        <div className="stage-row">
-          <div ref={box} className="stage-picture" translate="no" />
-          <div className="stage-companion" />
+        <div ref={row} className="stage-row" translate="no">
+          <div ref={box} className="stage-picture" />
+          <div ref={companion} className="stage-companion" />
         </div>
         <div className="stage-tries">{picture && <TryList scenario={picture} outcomes={[]} />}</div>
         <div className="stage-transport" />

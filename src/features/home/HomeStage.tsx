@@ -6,7 +6,7 @@ import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { showLinkNotice } from '../../store/actions/navigation';
 import type { HomePicture } from '../../store/homePictures';
-import { prefetchPanels } from '../../views/panelCache';
+import { prefetchCompanions, prefetchPanels } from '../../views/panelCache';
 import { FirstPicture } from './FirstPicture';
 
 const LivePicture = lazyComponent(() => import('./LivePicture'), { isPage: true });
@@ -28,6 +28,7 @@ export function HomeStage({ picture }: { readonly picture: HomePicture }) {
       // The notice's button opens the address again, and takes the notice away.
       if (hasFailed.current && place.notice !== null) return;
       prefetchPanels(['cluster']);
+      prefetchCompanions(['cluster']);
       try {
         await Promise.all([address.openHomeRun(), import('./LivePicture')]);
       } catch {

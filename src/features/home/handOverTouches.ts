@@ -1,8 +1,8 @@
 /** Keeps what the user does to the first picture, and does it to the live one when that appears. */
 
 const MARK = '[data-handle], [data-entity]';
-/** The live picture is drawn, or says why it is not. */
-const LIVE_CONTENT = '.panel-space [data-entity], .panel-space table, [role="alert"]';
+const LIVE_PICTURE = '.panel-space [data-entity], .panel-space table';
+const LOADING_COMPANION = '.stage-companion:empty, .stage-companion > [data-busy]';
 /** A finger's click comes a moment after the finger is lifted, if it comes. */
 const CLICK_DELAY_MS = 350;
 
@@ -25,7 +25,7 @@ export function handOverTouches(
   }
 
   function handOver(): void {
-    if (signal.aborted || isPointerDown || live.querySelector(LIVE_CONTENT) === null) return;
+    if (signal.aborted || isPointerDown || !isReady(live)) return;
     stop();
     const focused = document.activeElement;
     if (focused?.matches(MARK) && still.contains(focused)) {
@@ -39,8 +39,9 @@ export function handOverTouches(
   }
 
   function press(mark: Element | null): void {
-    // The picture cannot change yet, so a second press is impatience and must not undo the first.
-    if (mark === null || pressedMarks.includes(mark)) return;
+    if (mark === null) return;
+    // Every press of a handle counts, but a second click on a thing would only deselect it.
+    if (pressedMarks.includes(mark) && !mark.hasAttribute('data-handle')) return;
     mark.setAttribute('data-pressed', '');
     pressedMarks.push(mark);
   }
@@ -73,8 +74,14 @@ export function handOverTouches(
   still.addEventListener('mousedown', (event) => event.preventDefault(), { signal });
   for (const type of ['pointerup', 'pointercancel', 'contextmenu'])
     window.addEventListener(type, () => setTimeout(releasePointer, CLICK_DELAY_MS), { signal });
-  observer.observe(live, { childList: true, subtree: true });
+  observer.observe(live, { childList: true, subtree: true, attributeFilter: ['data-busy'] });
   return stop;
+}
+
+/** Whether the live picture and its statechart are drawn, or the page says why they are not. */
+function isReady(live: HTMLElement): boolean {
+  const has = (selector: string) => live.querySelector(selector) !== null;
+  return has('[role="alert"]') || (has(LIVE_PICTURE) && !has(LOADING_COMPANION));
 }
 
 function findMark(target: EventTarget | null): Element | null {

@@ -28,6 +28,7 @@ import { useLabRun } from '../labs/useLabRun';
 import { useSlide } from '../labs/useSlide';
 import type { LabWorkspaceProps } from '../labs/workspaceProps';
 import { runCommand } from '../workspace/keyboardCommands';
+import { LOADED_DOCK_PANELS } from '../workspace/loadedDockPanels';
 import { Workspace } from '../workspace/Workspace';
 
 const ManifestsDialog = lazyComponent(() => import('../manifests/ManifestsDialog'));
@@ -159,6 +160,7 @@ function RunningLab({ run, ...props }: RunningLabProps) {
       <PromptContext value={prompt}>
         <HidesCausesContext value={isBare}>
           <Workspace
+            dockPanels={LOADED_DOCK_PANELS}
             task={
               isGuide ? (
                 <GuidePane {...{ opened, rules, hasTitle, slide }} state={checklistState}>

@@ -24,7 +24,7 @@ import { getRequestedState } from '../../store/requestedState';
 import { subscribeToStorage } from '../../store/storage/storage';
 import { changeView, type State } from '../../store/store';
 import { LAB_PAGE_KEYS } from '../../store/view';
-import { consoleStore, resetConsoleForRun } from '../console/consoleController';
+import { consoleStore, resetConsoleForRun } from '../console/consoleStore';
 import { browserClock } from '../playback/drawingLoop';
 import { createSession } from '../playback/session';
 import {

@@ -10,6 +10,7 @@ import { DEFAULT_RULES } from '../../store/activity';
 import { useActivity } from '../activity/useActivity';
 import { useLabRun } from '../labs/useLabRun';
 import type { OpenedLab } from '../saved-work/openLab';
+import { LOADED_DOCK_PANELS } from '../workspace/loadedDockPanels';
 import { Workspace } from '../workspace/Workspace';
 import { useLevelTexts } from './levelTexts';
 
@@ -47,7 +48,7 @@ export default function ExploreCluster({ opened, work, onClose }: Props) {
   return (
     <OrreryContext value={run.orrery}>
       <div className="labs-workspace" data-lab={opened.scenario.id}>
-        <Workspace task={task} menus={null} />
+        <Workspace dockPanels={LOADED_DOCK_PANELS} task={task} menus={null} />
       </div>
     </OrreryContext>
   );

@@ -18,7 +18,7 @@ import { logError } from '../../store/logError';
 import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
 import type { State } from '../../store/store';
 import { clamp } from '../../viz/geometry';
-import { consoleStore } from '../console/consoleController';
+import { consoleStore } from '../console/consoleStore';
 
 /**
  * The first query loads the diagnostic code. It is delayed so that it does not slow down the first

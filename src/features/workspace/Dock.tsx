@@ -1,14 +1,20 @@
 /** The Terminal, Activity, Inspect and Why tabs: beside the stage, or as a sheet below it. */
 
 import './dock.css';
-import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import {
+  type ComponentType,
+  type KeyboardEvent,
+  type ReactNode,
+  useEffect,
+  useId,
+  useRef,
+  useState,
+} from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { RenderSlotContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getDockTab, isDockClosed } from '../../store/actionSelectors';
 import { changeView, select } from '../../store/store';
 import { DOCK_TABS, type DockTab } from '../../store/view';
-import Terminal from '../console/Terminal';
-import { Inspector } from '../inspector/Inspector';
 import { MaximizeButton, WidthHandle } from './DockHandles';
 import { ViewButton } from './Header';
 import { useWorkspaceTexts } from './texts';
@@ -17,6 +23,15 @@ import { useTypeToTerminal } from './useTypeToTerminal';
 const Activity = lazyComponent(() => import('../timeline/Activity'));
 const WhyTab = lazyComponent(() => import('../why/WhyTab'));
 const ChainRow = lazyComponent(() => import('../inspector/ChainRow'));
+
+export type DockPanels = Readonly<Record<'Terminal' | 'Inspector', ComponentType>>;
+
+const LAZY_PANELS: DockPanels = {
+  Terminal: lazyComponent(() => import('../console/Terminal')),
+  Inspector: lazyComponent(async () => ({
+    default: (await import('../inspector/Inspector')).Inspector,
+  })),
+};
 
 /** In pixels. A lab's terminal has 80 columns, which kubectl's tables need. */
 const WIDTHS = { min: 300, run: 420, lab: 660 };
@@ -32,6 +47,7 @@ export interface Slide {
 }
 
 interface DockProps {
+  readonly panels: DockPanels | undefined;
   readonly task: ReactNode;
   readonly slide: Slide | undefined;
   readonly place: DockPlace;
@@ -41,7 +57,8 @@ interface DockProps {
   readonly isOptional: boolean;
 }
 
-export function Dock({ task, slide, place, isReady, frameWidth, isOptional }: DockProps) {
+export function Dock({ panels, task, slide, place, isReady, frameWidth, isOptional }: DockProps) {
+  const { Terminal, Inspector } = panels ?? LAZY_PANELS;
   const { store, labRules } = useOrrery();
   const texts = useWorkspaceTexts();
   const id = useId();

@@ -30,7 +30,7 @@ import { BatchNotice } from '../notices/BatchNotice';
 import { useTouchPlayback } from '../playback/useTouchPlayback';
 import Transport from '../timeline/Transport';
 import { ScaleNote } from '../users/ScaleNote';
-import { Dock, type DockPlace, type Slide } from './Dock';
+import { Dock, type DockPanels, type DockPlace, type Slide } from './Dock';
 import { Companion, Picture } from './Picture';
 import { showReplays } from './replay';
 import { Tries } from './Tries';
@@ -71,6 +71,8 @@ const MIN_COMPANION_WIDTHS = { withDock: 1620, alone: 800 };
 interface WorkspaceProps {
   /** The id of a scenario with tries. Its frame stands while the run is still opening. */
   readonly triesId?: string | undefined;
+  /** Without these, the dock loads its panels when it is opened. */
+  readonly dockPanels?: DockPanels;
   /** Stays above the dock's tabs. */
   readonly task?: ReactNode;
   /** Set while a lab is presented. */
@@ -226,6 +228,7 @@ export function Workspace(props: WorkspaceProps) {
         </div>
         {!compact && (
           <Dock
+            panels={props.dockPanels}
             task={task}
             slide={slide}
             place={dockPlace}

@@ -7,7 +7,7 @@
 import type { Orrery } from '../../hooks/useOrrery';
 import { isReplaying } from '../../store/playback';
 import type { State } from '../../store/store';
-import { consoleStore } from '../console/consoleController';
+import { consoleStore } from '../console/consoleStore';
 import { readLastPicture, writeLastPicture } from './lastPicture';
 
 /**

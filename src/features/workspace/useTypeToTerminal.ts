@@ -12,20 +12,34 @@ const PRESENTER_LETTERS = /[bepqs]/i;
 export function useTypeToTerminal(terminal: RefObject<HTMLElement | null>): void {
   const { store, containerRef } = useOrrery();
   useEffect(() => {
+    /** The prompt takes the kept line when its code has loaded. */
+    function keepForPrompt(event: KeyboardEvent): void {
+      event.preventDefault();
+      event.stopPropagation();
+      const kept = store.getState().view.consoleLine ?? '';
+      changeView(store, { consoleLine: kept + toLatinKey(event) });
+    }
+
     function onKeyDown(event: KeyboardEvent): void {
       if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
       const target = event.target instanceof Element ? event.target : null;
       if (containerRef && !containerRef.current?.contains(target)) return;
       const { view } = store.getState();
       const letter = toLatinKey(event);
+      const isPromptLoading = hasTries(store.getState()) && view.consoleLine !== null;
+      if (isPromptLoading && letter.length === 1 && !target?.matches('input, textarea')) {
+        keepForPrompt(event);
+        return;
+      }
       if (!view.letterKeys || !/^[a-z]$/i.test(letter) || isHandledByElement(target, event)) return;
       if (view.presenting !== null && PRESENTER_LETTERS.test(letter)) return;
       // The shortcuts listen on the window, which comes next.
       event.stopPropagation();
       // Beside tries, a closed dock has no prompt yet.
-      if (hasTries(store.getState()) && hasConsole(store.getState()))
-        flushSync(() => changeView(store, { dock: 'terminal' }));
+      const opensPrompt = hasTries(store.getState()) && hasConsole(store.getState());
+      if (opensPrompt) flushSync(() => changeView(store, { dock: 'terminal' }));
       const prompt = terminal.current?.querySelector<HTMLElement>('.tty-prompt textarea');
+      if (prompt == null && opensPrompt) keepForPrompt(event);
       if (prompt == null) return;
       flushSync(() => changeView(store, { dock: 'terminal', maximized: false }));
       // The browser types the letter into whatever has the focus after this event.

@@ -66,7 +66,10 @@ export interface FirstPicture extends Pick<Scenario, 'tries' | 'relatedLesson'> 
   readonly drawings: readonly FirstDrawing[];
 }
 
+/** The SVG elements of the map and of the statechart beside it. */
+export type FirstMarkup = Readonly<Record<'picture' | 'companion', string>>;
+
 export interface FirstDrawing extends Size {
-  /** Loads the SVG element. Each size and language is a file of its own. */
-  readonly loadMarkup: Readonly<Record<Lang, () => Promise<string>>>;
+  /** Each size and language is a file of its own. */
+  readonly loadMarkup: Readonly<Record<Lang, () => Promise<FirstMarkup>>>;
 }

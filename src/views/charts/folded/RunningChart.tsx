@@ -33,7 +33,7 @@ export function RunningChart(props: RunningChartProps): ReactElement {
     runId === lastJump?.runId && eventCount === lastJump.firing.eventCount ? lastJump : null,
   );
   const focus = jump === null ? followCaption(machine, caption) : followFiring(jump.firing);
-  const { data: view } = useRunQuery(
+  const { data: view, error } = useRunQuery(
     'foldedChart',
     { machine, ...(member && { subject: member }), ...focus },
     {
@@ -54,7 +54,7 @@ export function RunningChart(props: RunningChartProps): ReactElement {
     return firing;
   }
 
-  if (view === undefined) return <div data-busy style={size} />;
+  if (view === undefined) return <div data-busy={error === null || undefined} style={size} />;
   return (
     <FoldedChart
       view={{ ...view, path: holdBack(view.path, instant.at, focus) }}

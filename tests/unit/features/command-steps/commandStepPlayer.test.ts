@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { consoleStore } from '../../../../src/features/console/consoleController';
+import { consoleStore } from '../../../../src/features/console/consoleStore';
 import { getCurrentCommandStep, getPresentTime } from '../../../../src/store/commandSteps';
 import { openCommandStep } from '../../../../src/store/openCommandStep';
 import type { View } from '../../../../src/store/view';

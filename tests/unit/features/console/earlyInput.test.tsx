@@ -2,7 +2,8 @@
 
 import { act } from 'react';
 import { afterEach, expect, test, vi } from 'vitest';
-import { consoleStore, saveKubectlEdit } from '../../../../src/features/console/consoleController';
+import { saveKubectlEdit } from '../../../../src/features/console/consoleController';
+import { consoleStore } from '../../../../src/features/console/consoleStore';
 import ManifestsDialog from '../../../../src/features/manifests/ManifestsDialog';
 import { getPresentTime } from '../../../../src/store/commandSteps';
 import { changeView } from '../../../../src/store/store';

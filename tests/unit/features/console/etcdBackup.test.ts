@@ -1,7 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { getCommandStepPlayer } from '../../../../src/features/command-steps/useCommandStepPlayer';
 import { splitCommands } from '../../../../src/features/console/commandLines';
-import { consoleStore, submitLines } from '../../../../src/features/console/consoleController';
+import { submitLines } from '../../../../src/features/console/consoleController';
+import { consoleStore } from '../../../../src/features/console/consoleStore';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
 import { openApp } from '../../../support/testApp';
 

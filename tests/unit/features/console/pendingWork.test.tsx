@@ -2,7 +2,7 @@
 
 import { act } from 'react';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { consoleStore } from '../../../../src/features/console/consoleController';
+import { consoleStore } from '../../../../src/features/console/consoleStore';
 import { PendingLines } from '../../../../src/features/console/PendingLines';
 import { useShellPrompt } from '../../../../src/features/console/useShellPrompt';
 import { WorkProgress } from '../../../../src/features/console/WorkProgress';

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { consoleStore } from '../../../../src/features/console/consoleController';
+import { consoleStore } from '../../../../src/features/console/consoleStore';
 import { isPlaying } from '../../../../src/store/playback';
 import { openTerminal } from '../../../support/testTerminal';
 

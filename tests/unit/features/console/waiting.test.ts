@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { consoleStore, interrupt } from '../../../../src/features/console/consoleController';
+import { interrupt } from '../../../../src/features/console/consoleController';
+import { consoleStore } from '../../../../src/features/console/consoleStore';
 import { getPresentTime } from '../../../../src/store/commandSteps';
 import { openTerminal } from '../../../support/testTerminal';
 

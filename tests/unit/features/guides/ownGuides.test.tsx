@@ -7,7 +7,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { HandInButton } from '../../../../src/features/assignments/HandInButton';
 import { ownCourse } from '../../../../src/features/catalog/courses';
-import { consoleStore } from '../../../../src/features/console/consoleController';
+import { consoleStore } from '../../../../src/features/console/consoleStore';
 import { GuideOpener } from '../../../../src/features/guides/GuideOpener';
 import { handedGuide } from '../../../../src/features/guides/homework';
 import ReportDialog from '../../../../src/features/guides/ReportDialog';

@@ -22,14 +22,14 @@ function setUp() {
       still
         .querySelector(`[data-handle="${handle}"]`)
         ?.dispatchEvent(new KeyboardEvent(type, { bubbles: true, key })),
-    async drawLive() {
-      live.innerHTML = PICTURE;
+    async drawLive(companion = '<svg></svg>') {
+      live.innerHTML = `${PICTURE}<div class="stage-companion">${companion}</div>`;
       await new Promise((resolve) => setTimeout(resolve));
     },
   };
 }
 
-test('early presses reach the live picture in order, once for each handle', async () => {
+test('early presses reach the live picture in order, also repeated ones', async () => {
   const { send, drawLive, clicked, onReplaced } = setUp();
   send('a', 'keydown', 'Tab');
   send('b', 'keydown', 'Enter');
@@ -37,7 +37,16 @@ test('early presses reach the live picture in order, once for each handle', asyn
   send('a', 'click');
   expect(onReplaced).not.toHaveBeenCalled();
   await drawLive();
-  expect(clicked).toEqual(['b', 'a']);
+  expect(clicked).toEqual(['b', 'a', 'a']);
+  expect(onReplaced).toHaveBeenCalledOnce();
+});
+
+test('the first picture stays until the live statechart is drawn too', async () => {
+  const { drawLive, onReplaced } = setUp();
+  await drawLive('');
+  await drawLive('<div data-busy></div>');
+  expect(onReplaced).not.toHaveBeenCalled();
+  await drawLive();
   expect(onReplaced).toHaveBeenCalledOnce();
 });
 

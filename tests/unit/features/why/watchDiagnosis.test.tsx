@@ -3,7 +3,7 @@
 import { act } from 'react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ActionOrigin, Problem } from '../../../../src/explain/why/types';
-import { consoleStore } from '../../../../src/features/console/consoleController';
+import { consoleStore } from '../../../../src/features/console/consoleStore';
 import { ActionControls } from '../../../../src/features/why/ActionControls';
 import ProblemCount from '../../../../src/features/why/ProblemCount';
 import { showMoment, watchDiagnosis } from '../../../../src/features/why/watchDiagnosis';

@@ -2,7 +2,8 @@
 
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { splitCommands } from '../../../../src/features/console/commandLines';
-import { consoleStore, submitLines } from '../../../../src/features/console/consoleController';
+import { submitLines } from '../../../../src/features/console/consoleController';
+import { consoleStore } from '../../../../src/features/console/consoleStore';
 import { readLastSession, saveLastSessions } from '../../../../src/features/links/lastSession';
 import { showReplays } from '../../../../src/features/workspace/replay';
 import { InProcessPlayer } from '../../../../src/player/inProcessPlayer';
