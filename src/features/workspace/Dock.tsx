@@ -1,4 +1,4 @@
-/** The Terminal, Activity, Inspect and Why tabs: beside the stage, or as a sheet below it. */
+/** The Terminal, Activity, Inspect, Statechart and Why tabs: beside the stage, or as a sheet below it. */
 
 import './dock.css';
 import {
@@ -48,6 +48,8 @@ export interface Slide {
 
 interface DockProps {
   readonly panels: DockPanels | undefined;
+  /** The picture's statechart, if the stage has no room for it. It then gets a tab. */
+  readonly statechart: ReactNode;
   readonly task: ReactNode;
   readonly slide: Slide | undefined;
   readonly place: DockPlace;
@@ -57,16 +59,18 @@ interface DockProps {
   readonly isOptional: boolean;
 }
 
-export function Dock({ panels, task, slide, place, isReady, frameWidth, isOptional }: DockProps) {
+export function Dock(props: DockProps) {
+  const { panels, statechart, task, slide, place, isReady, frameWidth, isOptional } = props;
   const { Terminal, Inspector } = panels ?? LAZY_PANELS;
   const { store, labRules } = useOrrery();
   const texts = useWorkspaceTexts();
   const id = useId();
   const isSide = place === 'side';
   // A strip's other tabs cover the picture, so they open only on request.
-  const tab = useOrreryState((state) =>
+  const chosenTab = useOrreryState((state) =>
     place === 'strip' ? (state.view.dock ?? 'terminal') : getDockTab(state),
   );
+  const tab = chosenTab === 'statechart' && !statechart ? 'terminal' : chosenTab;
   const hasTask = useOrreryState(
     ({ run, view }) => !!labRules || (!view.free && !!run?.input.scenario.lesson.length),
   );
@@ -145,7 +149,7 @@ export function Dock({ panels, task, slide, place, isReady, frameWidth, isOption
       >
         <div className="workspace-task">{task}</div>
         <div className="workspace-tabs">
-          <Tabs id={id} current={tab} />
+          <Tabs id={id} current={tab} hasStatechart={!!statechart} />
           <MaximizeButton isFull={isFull} onChange={setFull} />
           {isOptional && (
             <button
@@ -193,6 +197,7 @@ export function Dock({ panels, task, slide, place, isReady, frameWidth, isOption
             </RenderSlotContext>
           )}
         </div>
+        {tab === 'statechart' && <div {...getPanelProps('statechart')}>{statechart}</div>}
         {tab === 'why' && <div {...getPanelProps('why')}>{isReady && <WhyTab />}</div>}
         {isSide && !isFull && (
           <WidthHandle width={width} min={WIDTHS.min} max={maxWidth} onChange={setDraggedWidth} />
@@ -202,11 +207,22 @@ export function Dock({ panels, task, slide, place, isReady, frameWidth, isOption
   );
 }
 
-function Tabs({ id, current }: { readonly id: string; readonly current: DockTab }) {
+interface TabsProps {
+  readonly id: string;
+  readonly current: DockTab;
+  readonly hasStatechart: boolean;
+}
+
+function Tabs({ id, current, hasStatechart }: TabsProps) {
   const { store } = useOrrery();
   const texts = useWorkspaceTexts();
   const hasQuestion = useOrreryState(({ diagnosis }) => diagnosis.question !== undefined);
-  const tabs = DOCK_TABS.filter((tab) => tab !== 'why' || tab === current || hasQuestion);
+  /** These tabs come and go, and have a panel only while they are open. */
+  const occasional: Partial<Record<DockTab, boolean>> = {
+    statechart: hasStatechart,
+    why: hasQuestion,
+  };
+  const tabs = DOCK_TABS.filter((tab) => tab === current || (occasional[tab] ?? true));
   function onKeyDown(event: KeyboardEvent): void {
     const index = tabs.indexOf(current);
     const next = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: -1 }[event.key];
@@ -224,7 +240,7 @@ function Tabs({ id, current }: { readonly id: string; readonly current: DockTab 
           type="button"
           role="tab"
           aria-selected={dock === current}
-          aria-controls={dock === 'why' && dock !== current ? undefined : `${id}-${dock}`}
+          aria-controls={dock in occasional && dock !== current ? undefined : `${id}-${dock}`}
           tabIndex={dock === current ? 0 : -1}
           onClick={({ detail, currentTarget }) => {
             // After a pointer's click, Space and the arrows still control the run.

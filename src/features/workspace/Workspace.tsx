@@ -12,6 +12,7 @@ import { RenderSlotContext, useOrrery, useOrreryState } from '../../hooks/useOrr
 import { useSize } from '../../hooks/useSize';
 import { useTranslate } from '../../hooks/useTexts';
 import type { LayoutVariant } from '../../scenario/panel';
+import { PANEL_MACHINES } from '../../scenario/panelMachines';
 import { hasTries, isDockClosed } from '../../store/actionSelectors';
 import { showsCaptions } from '../../store/captions';
 import {
@@ -151,7 +152,16 @@ export function Workspace(props: WorkspaceProps) {
   const hasRoomBeside = width >= MIN_COMPANION_WIDTHS[isMaximized ? 'alone' : 'withDock'];
   // Without room beside the picture, tries.css puts the companion below the controls.
   const hasRoomBelow = showsTries && !compact && width < MIN_COMPANION_WIDTHS.alone;
-  const showsCompanion = isSinglePicture && !labRules && (hasRoomBeside || hasRoomBelow);
+  const hasStatechart = useOrreryState(
+    (state) => (getStagePanel(state)?.name ?? '') in PANEL_MACHINES,
+  );
+  const companion = isReady && isSinglePicture && !labRules && (
+    <RenderSlotContext value={null}>
+      <Companion variant={variant} />
+    </RenderSlotContext>
+  );
+  const isCompanionOnStage = hasRoomBeside || hasRoomBelow;
+  const isCompanionInDock = !isCompanionOnStage && hasStatechart && dockPlace === 'side';
   const Main = isNested ? 'div' : 'main';
   return (
     <RenderSlotContext value="page">
@@ -193,11 +203,7 @@ export function Workspace(props: WorkspaceProps) {
                 </p>
               )}
             </section>
-            {isReady && showsCompanion && (
-              <RenderSlotContext value={null}>
-                <Companion variant={variant} />
-              </RenderSlotContext>
-            )}
+            {isCompanionOnStage && companion}
           </div>
           <ScaleNote />
           {isReady && props.tools}
@@ -229,6 +235,7 @@ export function Workspace(props: WorkspaceProps) {
         {!compact && (
           <Dock
             panels={props.dockPanels}
+            statechart={isCompanionInDock && companion}
             task={task}
             slide={slide}
             place={dockPlace}
