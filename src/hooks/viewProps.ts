@@ -73,6 +73,8 @@ export interface FigureProps {
      */
     readonly between?: readonly number[];
   } | null;
+  /** A question is open, so the figure must not put its answer into words. */
+  readonly isAsking?: boolean;
   /** Messages that arrived during this step. Each leaves a mark until the step ends. */
   readonly arrivedMessages: readonly FlightView[];
   readonly lang: 'en' | 'ko';

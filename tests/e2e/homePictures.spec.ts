@@ -46,6 +46,16 @@ async function stepUntilTicked(page: Page, outcome: string): Promise<void> {
   await expect.poll(step, { intervals: [50] }).toBe('true');
 }
 
+/** Returns the function that lets the files load. */
+async function holdBack(page: Page, files: string): Promise<() => void> {
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route(files, (route) => released.then(() => route.continue()));
+  return release;
+}
+
 async function expectWholeFrame(page: Page): Promise<void> {
   for (const part of ['.stage-sentence', '.panel-space', '[data-try][aria-current]', '.tl-button'])
     await expect(page.locator(`.home-live ${part}`)).toBeInViewport({ ratio: 0.99 });
@@ -85,11 +95,7 @@ test('a touch on the first picture is kept, and the live picture takes its place
 }) => {
   await enableSaveData(page.context());
   await page.setViewportSize({ width: 1366, height: 640 });
-  let release = () => {};
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
-  await page.route('**/assets/session-*.js', (route) => released.then(() => route.continue()));
+  const release = await holdBack(page, '**/assets/session-*.js');
   // As offline and in the classroom file, the run has to be computed from its beginning.
   await page.addInitScript(() => Object.defineProperty(navigator, 'onLine', { value: false }));
   await page.context().route('**/assets/*.bin', (route) => route.fulfill({ body: '' }));
@@ -106,6 +112,32 @@ test('a touch on the first picture is kept, and the live picture takes its place
   const after = await power.locator('.body').boundingBox();
   for (const axis of ['x', 'y'] as const)
     expect(Math.abs(Number(after?.[axis]) - Number(before?.[axis]))).toBeLessThan(1.5);
+});
+
+test('early presses build on each other, and the closed dock loads when it is typed into', async ({
+  cold: page,
+}) => {
+  await enableSaveData(page.context());
+  const releaseSession = await holdBack(page, '**/assets/session-*.js');
+  const releaseTerminal = await holdBack(page, '**/assets/Terminal-*.js');
+  await page.goto('/#/?lang=en');
+  await expect(page.locator('.first-picture .stage-companion')).toContainText('Compare');
+  await page.locator('.first-picture [data-handle="increase/shop"]').dblclick();
+  releaseSession();
+  await expect(page.locator('.latest-command')).toContainText('--replicas=5', { timeout: 20_000 });
+  await page.keyboard.type('kubectl get');
+  await expect(page.locator('.tty-prompt')).toBeHidden();
+  releaseTerminal();
+  await expect(page.locator('.tty-prompt textarea')).toHaveValue('kubectl get');
+});
+
+test('on a phone, a pod in a bin is inspected, and stays in view', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, '#/s/try-placement?lang=en');
+  const pod = page.locator('#stage [data-entity="pod/default/cache-2"]');
+  await pod.click();
+  await expect(page.getByRole('tabpanel', { name: 'Inspect' })).toContainText('cache-2');
+  await expect(pod).toBeInViewport({ ratio: 0.9 });
 });
 
 test('the address changes only after a touch, and Back returns to the touched tab', async ({

@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { COURSE_PAGE, INSTRUCTORS_PAGE, LABS_PAGE, LEVELS_PAGE } from '../../store/appLocation';
+import { getHomePicture } from '../../store/homePictures';
 import { changeView } from '../../store/store';
 import { HeaderActions } from '../page-menu/HeaderActions';
 import { useHomeTranslate } from './texts';
@@ -21,6 +22,7 @@ interface Props {
 export function HomeBar({ children, more }: Props) {
   const translate = useHomeTranslate();
   const { store } = useOrrery();
+  const isHome = useOrreryState(getHomePicture) !== undefined;
   return (
     <header className="home-bar with-doors">
       <h1>
@@ -30,7 +32,7 @@ export function HomeBar({ children, more }: Props) {
         </a>
       </h1>
       {children}
-      <OfflineStatus opensDialog />
+      {!isHome && <OfflineStatus opensDialog />}
       <nav className="home-nav" aria-label={translate('door.label')}>
         <DoorLinks />
       </nav>

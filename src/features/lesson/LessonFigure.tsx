@@ -79,6 +79,7 @@ export function LessonFigure(props: {
           transition === null || still ? null : { ...transition, fromLayers: previousLayers }
         }
         arrivedMessages={shot.arrivedMessages}
+        isAsking={isQuestionOpen}
         lang={lang}
         titles={titles}
         reducedMotion={still}

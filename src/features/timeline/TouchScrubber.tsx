@@ -15,7 +15,9 @@ export function TouchScrubber() {
   const { at, eventCount } = useOrreryState(({ instant }) => instant);
   const lang = useOrreryState(({ view }) => view.lang);
   const actions = useOrreryState(({ run }) => run?.input.actions ?? NONE);
-  const start = Math.min(at, useOrreryState(getOpeningTime));
+  // A touch can come at the opening itself, and rewinding must still lead before it.
+  const beforeFirstTouch = Math.max(0, (actions[0]?.at ?? Number.POSITIVE_INFINITY) - 1);
+  const start = Math.min(at, beforeFirstTouch, useOrreryState(getOpeningTime));
   const [furthest, setFurthest] = useState({ actions, at });
   if (furthest.actions !== actions || at > furthest.at) setFurthest({ actions, at });
   const stop = Math.max(furthest.at, actions.at(-1)?.at ?? 0);

@@ -13,6 +13,7 @@ import {
 import { lazyComponent } from '../../hooks/lazyModule';
 import { RenderSlotContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getDockTab, isDockClosed } from '../../store/actionSelectors';
+import { formatSelection } from '../../store/selection';
 import { changeView, select } from '../../store/store';
 import { DOCK_TABS, type DockTab } from '../../store/view';
 import { MaximizeButton, WidthHandle } from './DockHandles';
@@ -92,6 +93,13 @@ export function Dock(props: DockProps) {
     if (inspected && place === 'below')
       terminal.current?.parentElement?.scrollIntoView({ block: 'nearest' });
   }, [inspected, place]);
+  // An optional sheet opens over the lower part of the picture, where the inspected thing may be.
+  const selected = useOrreryState(({ selection }) => formatSelection(selection));
+  useEffect(() => {
+    if (selected === null || !isOptional || place !== 'sheet') return;
+    const mark = document.querySelector(`#stage [data-entity="${CSS.escape(selected)}"]`);
+    mark?.scrollIntoView({ block: 'nearest' });
+  }, [selected, isOptional, place]);
   // The prompt must be visible before it takes a line and the focus.
   useEffect(
     () =>

@@ -52,7 +52,7 @@ export default function MapFigure(props: FigureProps) {
   const clock = { now: instant.at, travelMicros: 1, reducedMotion, caption };
   const traveling = caption ? listTravelingPods(model, clock) : [];
   const cannotScale = useContext(TouchContext) === null;
-  const options = { lang, layers: show, traveling, cannotScale };
+  const options = { lang, layers: show, traveling, cannotScale, hidesUserState: !!props.isAsking };
   const layout = layoutMap({ ...model, nodes: shown }, canvas, options);
   const still = useCaptionMarks(layout, caption?.caption);
   const marks = [...still, ...layoutMotion(layout, model, clock)];

@@ -133,7 +133,7 @@ const SUMMARY_TONES = {
 } as const;
 
 function layoutPeople(
-  { model, texts }: MapContext,
+  { model, texts, hidesUserState }: MapContext,
   place: UsersPlace,
   dots: readonly Dot[],
 ): Mark[] {
@@ -141,7 +141,7 @@ function layoutPeople(
   const isIdle = dots.length === 0 && !model.userRequests?.[id]?.rate;
   const summary = isIdle ? 'idle' : summarize(dots);
   const tone = SUMMARY_TONES[summary];
-  const lines = [texts.users, texts.userStates[summary]];
+  const lines = [texts.users, hidesUserState ? '?' : texts.userStates[summary]];
   const paragraphs = lines.map((line) => [line, 'strong middle tone'] as const);
   // The first dot is the latest failure, if there is one.
   const target = {

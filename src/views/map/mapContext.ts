@@ -16,6 +16,8 @@ export interface MapOptions {
   readonly awaitedServices?: readonly string[];
   /** Leaves out the count between − and +, which says little without them. */
   readonly cannotScale?: boolean;
+  /** Leaves out the words on how the users fare, which a lesson may ask. */
+  readonly hidesUserState?: boolean;
   readonly selectedWorkload?: string | undefined;
   readonly steps?: readonly MapStep[];
   /** The pods that are on their way to their nodes, which the overlay draws. */

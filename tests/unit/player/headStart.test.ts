@@ -3,6 +3,7 @@ import { type HeadStart, withHeadStart } from '../../../src/player/headStart';
 import { InProcessPlayer } from '../../../src/player/inProcessPlayer';
 import type { OpenOptions, RunView } from '../../../src/player/types';
 import type { Scenario } from '../../../src/scenario/types';
+import { runTouches } from '../../support/captions';
 import { SHIPPED } from '../scenario/shipped';
 
 const scenario = SHIPPED.find(({ id }) => id === 'replicas-heal') as Scenario;
@@ -52,6 +53,21 @@ test('a run without a lesson starts at its poster, and an early action waits for
     eventCount: frame.eventCount,
     changed: frame.changed,
   });
+  player.close();
+});
+
+test('the statechart comes from the head start only until the player has caught up', async () => {
+  const ring = runTouches('try-election', [], 0).input;
+  const poster = await new InProcessPlayer().computeHeadStart(ring);
+  const player = withHeadStart(new InProcessPlayer(), async () => poster);
+  const ask = () => player.query('foldedChart', { machine: 'raft' });
+  const onProgress = vi.fn();
+  await player.open(ring, { ...opening, at: 'poster' }, { ...noopListener, onProgress });
+  expect(await ask()).toBe(poster.statechart);
+  await vi.waitUntil(() => onProgress.mock.calls.length > 0, 60_000);
+  const computed = await ask();
+  expect(computed).not.toBe(poster.statechart);
+  expect(computed).toEqual(poster.statechart);
   player.close();
 });
 

@@ -77,7 +77,8 @@ export function layoutMessages(
         ? getStageLabel(context, placed.flight)
         : getLessonLabel(context, placed.flight);
     // Without motion, the panel numbers the messages in the order in which they were sent.
-    const text = show.has('details') && context.reducedMotion ? `${i + 1} ${label}`.trim() : label;
+    const isNumbered = show.has('details') && context.reducedMotion && !context.isPlain;
+    const text = isNumbered ? `${i + 1} ${label}`.trim() : label;
     const short = show.has('details') ? text : shortenKey(text, fontSize, 11 * fontSize);
     const hasTrail = context.reducedMotion || (show.has('details') && text !== '');
     let marks = layoutFlight(context, placed, short, hasTrail);

@@ -2,10 +2,11 @@ import './bins.css';
 import { useContext, useMemo, useRef, useState } from 'react';
 import { CaptionContext } from '../../../hooks/captionContext';
 import { usePanelQuery } from '../../../hooks/queryHooks';
-import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { useOrreryState } from '../../../hooks/useOrrery';
+import { usePanelSelection } from '../../../hooks/usePanelSelection';
 import { HidesCausesContext, type PanelProps } from '../../../hooks/viewProps';
 import { isSameJson } from '../../../sim/kernel/json';
-import { getUserActions, select } from '../../../store/store';
+import { getUserActions } from '../../../store/store';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
 import { highlightMarks } from '../../../viz/marks';
@@ -21,7 +22,7 @@ const DEFAULT_CPUS = 2;
 
 /** The nodes as bins, with a pod to add and the scheduler's verdicts on the latest one. */
 export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
-  const { store } = useOrrery();
+  const { onSelect: inspect } = usePanelSelection(side);
   const lang = useOrreryState(({ view }) => view.lang);
   const hidesCauses = useContext(HidesCausesContext);
   const shown = useContext(CaptionContext);
@@ -76,7 +77,7 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
 
   function onSelect(id: string | null): void {
     setSelection(id === selection ? null : id);
-    if (id !== null && instant.objects.get(id)) select(store, { kind: 'entity', id });
+    if (id !== null && instant.objects.get(id)) inspect(id);
   }
 
   // Pods and nodes have a card in Inspect.

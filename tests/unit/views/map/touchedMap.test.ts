@@ -75,6 +75,10 @@ describe('handles', () => {
     expect(listStates(23)).toEqual(Array(3).fill('stopped'));
     expect(listStates(46)).toEqual(Array(3).fill('running'));
     expect(readTexts(draw(history, 44), ' users')).toEqual(['Users: | all served']);
+    const { model } = draw(history, 44);
+    const asked = layoutMap(model, SIZE, { lang: 'en', hidesUserState: true });
+    const marks = layoutMotion(asked, model, { now: 44e6, travelMicros: 1 });
+    expect(readTexts({ marks }, ' users')).toEqual(['Users: | ?']);
 
     // The scheduler loses its Lease and exits.
     const frames = Array.from({ length: 20 }, (_, i) => draw(history, 25 + i));
