@@ -1,8 +1,8 @@
 import { type Action, describeAction } from '../../actions/registry';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getActionCommand } from '../../scenario/actionCommand';
-import { hasConsole } from '../../store/actionSelectors';
 import { changeView } from '../../store/store';
+import { hasPrompt } from './hasPrompt';
 import { useWorkspaceTexts } from './texts';
 
 /** The user's latest action: its real command, which opens the terminal, or else words. */
@@ -11,7 +11,7 @@ export default function LatestCommand({ hasDock }: { readonly hasDock: boolean }
   const texts = useWorkspaceTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
-  const hasTerminal = useOrreryState(hasConsole) && hasDock;
+  const hasTerminal = useOrreryState(hasPrompt) && hasDock;
   const action = useOrreryState(
     ({ run, instant }) => run?.input.actions.findLast(({ at }) => at <= instant.at)?.action,
   );

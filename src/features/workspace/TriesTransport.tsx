@@ -3,13 +3,13 @@
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useTranslate } from '../../hooks/useTexts';
-import { hasConsole } from '../../store/actionSelectors';
 import { isPlaying } from '../../store/playback';
 import { changeView } from '../../store/store';
 import { useCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 import { IconButton } from '../timeline/IconButton';
 import { TouchScrubber } from '../timeline/TouchScrubber';
 import { timelineTexts } from '../timeline/texts';
+import { hasPrompt } from './hasPrompt';
 import { useWorkspaceTexts } from './texts';
 
 const LatestCommand = lazyComponent(() => import('./LatestCommand'));
@@ -28,7 +28,7 @@ export function TriesTransport({ hasDock }: { readonly hasDock: boolean }) {
   const translate = useTranslate();
   const labels = timelineTexts[useOrreryState(({ view }) => view.lang)];
   const icon = useOrreryState(({ playback }) => (isPlaying(playback) ? 'pause' : 'play'));
-  const hasTerminal = useOrreryState(hasConsole) && hasDock;
+  const hasTerminal = useOrreryState(hasPrompt) && hasDock;
   const isTouched = useOrreryState(({ run }) => (run?.input.actions.length ?? 0) > 0);
   // An action can be undone before the player has answered.
   const canUndo = useOrreryState(

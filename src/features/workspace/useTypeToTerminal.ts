@@ -2,8 +2,9 @@ import { type RefObject, useEffect } from 'react';
 import { flushSync } from 'react-dom';
 import { isHandledByElement, toLatinKey } from '../../hooks/keymap';
 import { useOrrery } from '../../hooks/useOrrery';
-import { hasConsole, hasTries } from '../../store/actionSelectors';
+import { hasTries } from '../../store/actionSelectors';
 import { changeView } from '../../store/store';
+import { hasPrompt } from './hasPrompt';
 
 /** A presenter's keys: black screen, lesson, present, QR code and speaker view. */
 const PRESENTER_LETTERS = /[bepqs]/i;
@@ -36,7 +37,7 @@ export function useTypeToTerminal(terminal: RefObject<HTMLElement | null>): void
       // The shortcuts listen on the window, which comes next.
       event.stopPropagation();
       // Beside tries, a closed dock has no prompt yet.
-      const opensPrompt = hasTries(store.getState()) && hasConsole(store.getState());
+      const opensPrompt = hasTries(store.getState()) && hasPrompt(store.getState());
       if (opensPrompt) flushSync(() => changeView(store, { dock: 'terminal' }));
       const prompt = terminal.current?.querySelector<HTMLElement>('.tty-prompt textarea');
       if (prompt == null && opensPrompt) keepForPrompt(event);

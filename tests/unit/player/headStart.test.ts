@@ -57,7 +57,8 @@ test('a run without a lesson starts at its poster, and an early action waits for
 });
 
 test('the statechart comes from the head start only until the player has caught up', async () => {
-  const ring = runTouches('try-election', [], 0).input;
+  const { scenario: election } = runTouches('try-election', [], 1).input;
+  const ring = { scenario: election, seed: election.seed, actions: [] };
   const poster = await new InProcessPlayer().computeHeadStart(ring);
   const player = withHeadStart(new InProcessPlayer(), async () => poster);
   const ask = () => player.query('foldedChart', { machine: 'raft' });
