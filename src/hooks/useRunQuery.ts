@@ -102,15 +102,32 @@ export function useRunQuery<Q extends QueryName>(
     receive({ ...sent, ...result });
   });
 
+  const needsAnswer = question !== null && canAsk && !isAnswered;
+  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const askLatest = useEffectEvent(() => {
+    timer.current = undefined;
+    if (needsAnswer) void ask(question);
+  });
+
+  // During playback the question changes in every frame, so only a debounce starts over for that.
+  const debouncedQuestion = intervalMs === undefined ? question : null;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each of these ends the wait
+  useEffect(
+    () => () => {
+      clearTimeout(timer.current);
+      timer.current = undefined;
+    },
+    [debouncedQuestion, needsAnswer, runId, answer, intervalMs],
+  );
+
   useEffect(() => {
-    if (question === null || !canAsk || isAnswered || inFlight.current?.runId === runId) return;
+    if (!needsAnswer || inFlight.current?.runId === runId || timer.current !== undefined) return;
     const debounceMs = answer === undefined ? 0 : DEBOUNCE_MS;
     const waitMs =
       intervalMs === undefined ? debounceMs : sentAt.current + intervalMs - performance.now();
-    if (waitMs <= 0) return void ask(question);
-    const timer = setTimeout(() => ask(question), waitMs);
-    return () => clearTimeout(timer);
-  }, [question, canAsk, isAnswered, runId, answer, intervalMs]);
+    if (waitMs <= 0) void ask(question);
+    else timer.current = setTimeout(() => askLatest(), waitMs);
+  }, [question, needsAnswer, runId, answer, intervalMs]);
 
   const isSameLink = runId !== 0 && (answer?.runId === runId || answer?.linkCount === linkCount);
   const shown = isAnswered || (keepsPrevious && isSameLink) ? answer : undefined;

@@ -5,6 +5,7 @@
 import type { MapPart, Panel } from '../scenario/panel';
 import { findPanel, PANELS, type PanelName } from '../scenario/panels';
 import type { ClusterSpec } from '../sim/settings/spec';
+import type { LoadedRun } from './loadedRun';
 import type { State, Store } from './store';
 
 type PanelState = Pick<State, 'place' | 'run' | 'view'>;
@@ -32,12 +33,29 @@ export function getListedPanels({
   return linked ?? run?.input.scenario.panels ?? [];
 }
 
+/** Many selectors ask for the stage's panel in every frame. */
+const stagePanels = new WeakMap<
+  LoadedRun,
+  Pick<State, 'place' | 'view'> & { readonly panel: Panel<PanelName> | null }
+>();
+
+/** The one panel on the stage. */
+export function getStagePanel({ place, run, view }: PanelState): Panel<PanelName> | null {
+  if (run === null) return null;
+  const cached = stagePanels.get(run);
+  if (cached?.place === place && cached.view === view) return cached.panel;
+  const panel = chooseStagePanel({ place, run, view });
+  stagePanels.set(run, { place, view, panel });
+  return panel;
+}
+
 /**
- * The one panel on the stage. Of several listed panels, it is the first that a link adds to the
- * scenario's, then one inside the map, then the first.
+ * Of several listed panels, it is the first that a link adds to the scenario's, then one inside
+ * the map, then the first.
  */
-export function getStagePanel(state: PanelState): Panel<PanelName> | null {
-  if (state.run === null) return null;
+function chooseStagePanel(
+  state: PanelState & { readonly run: LoadedRun },
+): Panel<PanelName> | null {
   const { cluster, panels } = state.run.input.scenario;
   const home = getHomePanelName(cluster);
   const listed = findAvailable(getListedPanels(state), cluster);

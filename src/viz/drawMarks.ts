@@ -2,6 +2,7 @@
 
 import './kit/kit.css';
 import { select } from 'd3-selection';
+import { isEqual } from './equality';
 import type { Handle, Mark, MarkPart, MarkText, PaintStyle } from './marks';
 import { getOrCreateLayer, setAttr, setText } from './svg';
 
@@ -144,19 +145,4 @@ function paint(element: Element | undefined, className: string, style: PaintStyl
   setAttr(element, 'class', className + fill + stroke);
   setAttr(element, 'stroke-width', style.strokeWidth);
   setAttr(element, 'stroke-dasharray', style.dash);
-}
-
-/** Compares plain data by value. It runs for every mark in every frame, so it allocates nothing. */
-export function isEqual(a: unknown, b: unknown): boolean {
-  if (a === b) return true;
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  if (Array.isArray(a) && Array.isArray(b)) {
-    for (let i = 0; i < a.length; i += 1) if (!isEqual(a[i], b[i])) return false;
-    return a.length === b.length;
-  }
-  const left = a as Record<string, unknown>;
-  const right = b as Record<string, unknown>;
-  for (const key in left) if (!isEqual(left[key], right[key])) return false;
-  for (const key in right) if (!(key in left)) return false;
-  return true;
 }

@@ -164,7 +164,7 @@ export function markText(
 
 /** Sets the layer of the marks that do not have one yet. */
 export function assignLayer(layer: string, marks: readonly Mark[]): Mark[] {
-  return marks.map((item) => ({ ...item, layer: item.layer || layer }));
+  return marks.map((item) => (item.layer ? item : { ...item, layer }));
 }
 
 /** Highlights the marks of the selected entity. */

@@ -21,30 +21,35 @@ export function prepareHandles(marks: readonly Mark[], options: HandleOptions): 
   if (!marks.some(({ handle }) => handle !== undefined)) return marks;
   const { allows, targetSize, invitedKey, moved } = options;
   const handles = marks
-    .filter(({ handle }) => handle && allows && listActions(handle).every(allows))
+    .filter(({ handle }) => handle && allows && isAllowed(handle, allows))
     .map((mark) => (mark.key === moved?.key ? moveSliderThumb(mark, moved.index) : mark))
-    .map((mark) => ({
-      ...mark,
-      parts: [
-        ...(mark.parts ?? []),
-        ...createTarget(mark, targetSize),
-        ...(mark.key === invitedKey ? [createInvitingHalo(mark)] : []),
-      ],
-    }));
+    .map((mark) => enlargeTarget(mark, targetSize))
+    .map((mark) => (mark.key === invitedKey ? addPart(mark, createInvitingHalo(mark)) : mark));
   return [...marks.filter(({ handle }) => handle === undefined), ...handles];
 }
 
-function listActions(handle: Handle): AnyAction[] {
+function isAllowed(handle: Handle, allows: (action: AnyAction) => boolean): boolean {
   const choices = handle.kind === 'slider' ? handle.options : [handle];
-  return choices.flatMap(({ action }) => action ?? []);
+  return choices.every(({ action }) => action === undefined || allows(action));
 }
 
-function createTarget(mark: Mark, size: number): MarkPart[] {
-  if (mark.width >= size && mark.height >= size) return [];
+function addPart(mark: Mark, part: MarkPart): Mark {
+  return { ...mark, parts: [...(mark.parts ?? []), part] };
+}
+
+/** A handle that its layout has kept stays the same object, which `drawMarks` skips. */
+const enlargedHandles = new WeakMap<Mark, { readonly size: number; readonly enlarged: Mark }>();
+
+function enlargeTarget(mark: Mark, size: number): Mark {
+  if (mark.width >= size && mark.height >= size) return mark;
+  const cached = enlargedHandles.get(mark);
+  if (cached?.size === size) return cached.enlarged;
   const width = Math.max(size, mark.width);
   const height = Math.max(size, mark.height);
   const box = area((mark.width - width) / 2, (mark.height - height) / 2, width, height);
-  return [{ path: buildRect(box) }];
+  const enlarged = addPart(mark, { path: buildRect(box) });
+  enlargedHandles.set(mark, { size, enlarged });
+  return enlarged;
 }
 
 function createInvitingHalo({ width, height, body }: Mark): MarkPart {

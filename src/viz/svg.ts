@@ -55,8 +55,8 @@ export function setAttr(element: Element | undefined, name: string, value: AttrV
 /** Reuses the existing text node, because replacing it would trigger a new layout. */
 export function setText(element: Element | undefined, text: string): void {
   if (element === undefined) return;
-  const [firstChild, secondChild] = element.childNodes;
-  if (!(firstChild instanceof Text) || secondChild !== undefined) element.textContent = text;
+  const { firstChild } = element;
+  if (!(firstChild instanceof Text) || firstChild.nextSibling !== null) element.textContent = text;
   else if (firstChild.data !== text) firstChild.data = text;
 }
 

@@ -14,7 +14,7 @@ import { useWordingContext } from '../../hooks/useWordingContext';
 import { REACHABLE_SHARE, useTimeAxis } from '../../views/metrics/timeAxis';
 import { measureText } from '../../viz/text';
 import { scrubRun } from './gestures';
-import { type Milestone, Scrubber } from './Scrubber';
+import { type Milestone, Scrubber, type ScrubberProps } from './Scrubber';
 
 const MAX_MILESTONES = 6;
 /** The least room for a milestone's label, in pixels. */
@@ -28,7 +28,7 @@ const NO_MILESTONES: Milestones = { rows: [], busyTimes: [] };
 /** With `isEven`, the line is the time axis of the Users band. */
 export function RunScrubber({ isEven }: { readonly isEven: boolean }) {
   const { store, session, labRules } = useOrrery();
-  const { at, eventCount, end } = useOrreryState(({ instant }) => instant);
+  const endAt = useOrreryState(({ instant }) => instant.end.at);
   const { lang, theme } = useOrreryState(({ view }) => view);
   const bookmarks = useOrreryState(({ marks }) => marks.bookmarks);
   const { from, stop } = useTimeAxis();
@@ -49,23 +49,29 @@ export function RunScrubber({ isEven }: { readonly isEven: boolean }) {
   }
   return (
     <div className="tl-line" ref={box}>
-      <Scrubber
-        {...{ at, eventCount, stop, width, lang, bookmarks }}
+      <CursorScrubber
+        {...{ stop, width, lang, bookmarks }}
         computedUntil={isIdle ? stop : computedUntil}
         {...useMilestones(
           computedUntil,
           Math.min(count, MAX_MILESTONES),
-          (width * (stop < end.at ? REACHABLE_SHARE : 1)) / (theme === 'projector' ? 16 : 12),
+          (width * (stop < endAt ? REACHABLE_SHARE : 1)) / (theme === 'projector' ? 16 : 12),
         )}
         start={labRules?.start ?? 0}
         evenFrom={isEven ? from : undefined}
-        hidesFuture={stop < end.at}
+        hidesFuture={stop < endAt}
         onSeek={session.pauseAndSeek}
         onStep={step}
         onScrub={(phase, to) => scrubRun(session, phase, to)}
       />
     </div>
   );
+}
+
+/** Only this part renders in every frame. */
+function CursorScrubber(props: Omit<ScrubberProps, 'at' | 'eventCount'>) {
+  const { at, eventCount } = useOrreryState(({ instant }) => instant);
+  return <Scrubber {...props} at={at} eventCount={eventCount} />;
 }
 
 /** `ems` is the length of the line, in units of the labels' font size. */

@@ -15,6 +15,9 @@ export interface RaftWorld {
   readonly election: ElectionView | null;
 }
 
+/** Which hosts can reach each other. Unlike the rest of the network, this rarely changes. */
+export type Connectivity = Pick<NetworkView, 'sides' | 'cuts'>;
+
 export interface ObjectSource {
   values(): Iterable<ViewObject>;
 }
@@ -55,21 +58,21 @@ export function readRaftWorld(
 
 /** Returns a member's side of the network partition, or null if there is none. */
 export function findPartitionSide(
-  { network }: Pick<RaftWorld, 'network'>,
+  { network }: { readonly network: Connectivity | null },
   name: string,
 ): NetworkView['sides'][number] | null {
   return network?.sides.find(({ members }) => members.includes(name)) ?? null;
 }
 
 /** Whether the link between two hosts is cut in either direction. */
-export function isWireCut(network: NetworkView | null, a: string, b: string): boolean {
+export function isWireCut(network: Connectivity | null, a: string, b: string): boolean {
   const { cuts = [] } = network ?? {};
   return cuts.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
 }
 
 /** Whether a host's remaining wires connect it to no majority of the hosts. */
 export function isCutOff(
-  network: NetworkView | null,
+  network: Connectivity | null,
   hosts: readonly { readonly name: string }[],
   name: string,
 ): boolean {

@@ -3,11 +3,12 @@
 import { sum } from 'd3-array';
 import { capitalize } from '../../../i18n/capitalize';
 import { getQuorumSize } from '../../../sim/etcd/raft/commit';
-import type { MemberView } from '../../../sim/etcd/viewTypes';
+import type { MemberAppearance, MemberView } from '../../../sim/etcd/viewTypes';
+import { memoizeByValue } from '../../../viz/equality';
 import { type Area, area } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLogEntryMark } from '../../../viz/kit/member';
-import type { Mark } from '../../../viz/marks';
+import { assignLayer, type Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 import { getAppearanceLabel, getMemberAppearance } from '../memberDescription';
 import { findReplication, findStepDown, formatWholeMillis, reachesQuorum } from '../raftWorld';
@@ -33,25 +34,56 @@ interface Activity {
   readonly tone?: 'etcd' | 'fail' | 'ink';
 }
 
-/** Fills `box` with as many of the three lines as it has space for. */
-export function layoutCaption(context: RingContext, member: MemberView, box: CaptionArea): Mark[] {
-  const pitch = CAPTION_LINE_HEIGHT * context.fontSize;
-  const lines = [layoutRole, layoutLogEnd, layoutActivity].slice(0, Math.round(box.height / pitch));
-  return lines.flatMap((layoutLine, i) => {
-    const marks = layoutLine(context, member, box.y + (i + 0.5) * pitch, box.width);
-    const width = Math.max(0, ...marks.map((mark) => mark.x + mark.width));
-    const left = box.x + box.alignment * (box.width - width);
-    return marks.map((mark) => ({ ...mark, x: left + mark.x }));
-  });
+/** All that a caption says, which stays the same for many frames. */
+interface CaptionFacts extends Pick<MemberView, 'id' | 'name' | 'status' | 'term' | 'commit'> {
+  readonly appearance: MemberAppearance;
+  readonly activity: Activity | null;
+  readonly logEnd: MemberView['log'];
 }
 
+type CaptionStyle = Pick<RingContext, 'fontSize' | 'texts'>;
+
+/** Fills `box` with as many of the three lines as it has space for. */
+export function layoutCaption(context: RingContext, member: MemberView, box: CaptionArea): Mark[] {
+  const { fontSize, texts, isPlain } = context;
+  const { id, name, status, term, commit, log } = member;
+  const activity = describeActivity(context, member);
+  const facts: CaptionFacts = {
+    id,
+    name,
+    status,
+    term,
+    commit,
+    appearance: getMemberAppearance(member),
+    activity: isPlain && activity.isSteady ? null : activity,
+    logEnd: log.slice(-MAX_ENTRIES),
+  };
+  return layoutLines(facts, box, { fontSize, texts });
+}
+
+const layoutLines = memoizeByValue(
+  (facts: CaptionFacts, box: CaptionArea, style: CaptionStyle): Mark[] => {
+    const pitch = CAPTION_LINE_HEIGHT * style.fontSize;
+    const lines = [layoutRole, layoutLogEnd, layoutActivity].slice(
+      0,
+      Math.round(box.height / pitch),
+    );
+    return lines.flatMap((layoutLine, i) => {
+      const marks = layoutLine(style, facts, box.y + (i + 0.5) * pitch, box.width);
+      const width = Math.max(0, ...marks.map((mark) => mark.x + mark.width));
+      const left = box.x + box.alignment * (box.width - width);
+      return assignLayer('members', marks).map((mark) => ({ ...mark, x: left + mark.x }));
+    });
+  },
+);
+
 function layoutRole(
-  { fontSize, texts }: RingContext,
-  member: MemberView,
+  { fontSize, texts }: CaptionStyle,
+  member: CaptionFacts,
   y: number,
   width: number,
 ): Mark[] {
-  const appearance = getMemberAppearance(member);
+  const { appearance } = member;
   const role = createLabelMark(
     {
       id: `${member.id} role`,
@@ -74,12 +106,12 @@ function layoutRole(
 }
 
 function layoutLogEnd(
-  { fontSize, texts }: RingContext,
-  { id, name, log, commit, status }: MemberView,
+  { fontSize, texts }: CaptionStyle,
+  { id, name, logEnd, commit, status }: CaptionFacts,
   y: number,
   width: number,
 ): Mark[] {
-  const cells = log.slice(-MAX_ENTRIES).map((cell) => {
+  const cells = logEnd.map((cell) => {
     const text = SHORT_WRITE.test(cell.label) ? cell.label : String(cell.index);
     return { ...cell, text, width: measureText(text, fontSize, 'mono') + 0.8 * fontSize };
   });
@@ -105,14 +137,14 @@ function layoutLogEnd(
 }
 
 function layoutActivity(
-  context: RingContext,
-  member: MemberView,
+  { fontSize }: CaptionStyle,
+  member: CaptionFacts,
   y: number,
   width: number,
 ): Mark[] {
-  const { text, tone, isSteady } = describeActivity(context, member);
-  if (context.isPlain && isSteady) return [];
-  const fitsBold = measureText(text, context.fontSize, 'strong') <= width;
+  if (member.activity === null) return [];
+  const { text, tone } = member.activity;
+  const fitsBold = measureText(text, fontSize, 'strong') <= width;
   const emphasis = fitsBold ? 'strong tone' : 'tone';
   const item = {
     id: `${member.id} activity`,
@@ -120,7 +152,7 @@ function layoutActivity(
     style: tone ? emphasis : 'quiet',
     tone: tone ?? 'etcd',
   };
-  return [createLabelMark(item, { x: 0, y }, context.fontSize, width)];
+  return [createLabelMark(item, { x: 0, y }, fontSize, width)];
 }
 
 function describeActivity(context: RingContext, member: MemberView): Activity {

@@ -4,6 +4,7 @@ import type { Action } from '../../../actions/registry';
 import { VIEWER_CLIENT } from '../../../sim/client/types';
 import type { MemberView } from '../../../sim/etcd/viewTypes';
 import { SECOND } from '../../../sim/kernel/time';
+import { memoizeByValue } from '../../../viz/equality';
 import { type Area, area } from '../../../viz/geometry';
 import { createClientMark } from '../../../viz/kit/component';
 import { createButtonHandle, measureButton } from '../../../viz/kit/handle';
@@ -20,6 +21,9 @@ export const WIRES_HANDLE = 'wires';
 /** The default of etcdctl's --command-timeout. */
 const COMMAND_TIMEOUT = 5 * SECOND;
 const ELECTION_TIMEOUTS = [0.5, 1, 2, 3, 5].map((seconds) => seconds * SECOND);
+
+const layoutButton = memoizeByValue(createButtonHandle);
+const layoutSlider = memoizeByValue(createSliderHandle);
 
 function findViewer({ clients }: RaftWorld) {
   return clients.find(({ id }) => id === VIEWER_ID);
@@ -54,7 +58,7 @@ export function listWriteButtons({ world, texts, fontSize }: RingContext, margin
   };
   const item = { id: 'write', text: texts.handles.write, label: texts.handles.write, action };
   const { width, height } = measureButton(item, fontSize);
-  return [createButtonHandle(item, area(margin, margin, width, height), fontSize)];
+  return [layoutButton(item, area(margin, margin, width, height), fontSize)];
 }
 
 export function* listTimeoutSliders(context: RingContext, margin: number): Generator<Mark> {
@@ -70,7 +74,7 @@ export function* listTimeoutSliders(context: RingContext, margin: number): Gener
     const width = measureText(label, fontSize) + 4 * fontSize;
     const item = { id: 'timeout', label, options, index: values.indexOf(current) };
     const at = { x: bounds.width - 1.5 * margin - width, y: margin };
-    yield createSliderHandle(item, at, width, fontSize);
+    yield layoutSlider(item, at, width, fontSize);
   }
 }
 
@@ -90,7 +94,7 @@ export function* listWireButtons(
       { x: margin, y: 0.58 * bounds.height },
       { x: (bounds.width - size.width) / 2, y: bottom },
     ];
-    for (const at of places) yield createButtonHandle(item, { ...at, ...size }, fontSize);
+    for (const at of places) yield layoutButton(item, { ...at, ...size }, fontSize);
   }
 }
 

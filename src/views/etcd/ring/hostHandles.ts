@@ -2,19 +2,18 @@
 
 import type { Action } from '../../../actions/registry';
 import type { MemberView } from '../../../sim/etcd/viewTypes';
-import type { NetworkView } from '../../../sim/network/types';
 import type { Point } from '../../../viz/geometry';
 import { createRoundHandle } from '../../../viz/kit/handle';
 import type { Mark } from '../../../viz/marks';
 import type { RaftTexts } from '../raftTexts';
-import { findPartitionSide, isCutOff, isWireCut } from '../raftWorld';
+import { type Connectivity, findPartitionSide, isCutOff, isWireCut } from '../raftWorld';
 import { getPointBetween } from '../ringGeometry';
 
 type Host = Point & Pick<MemberView, 'name' | 'status'>;
 
 export interface HostRing {
   readonly hosts: readonly Host[];
-  readonly network: NetworkView | null;
+  readonly network: Connectivity | null;
   readonly texts: RaftTexts['handles'];
   readonly fontSize: number;
 }

@@ -1,6 +1,8 @@
 /** The ring as it fills the stage: a lesson's members, links and messages, with captions. */
 
-import { cross, least, range } from 'd3-array';
+import { cross, range, sort } from 'd3-array';
+import type { Size } from '../../../scenario/panel';
+import { memoizeByValue } from '../../../viz/equality';
 import {
   type Area,
   area,
@@ -14,6 +16,7 @@ import { createLabelMark } from '../../../viz/kit/label';
 import { createLogEntryMark } from '../../../viz/kit/member';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { buildArcPath } from '../../../viz/svg';
+import type { RaftTexts } from '../raftTexts';
 import { countActiveVoters, findReplication } from '../raftWorld';
 import { centerArea, getDistance } from '../ringGeometry';
 import { arrangeStage } from './arrangeStage';
@@ -25,7 +28,12 @@ import {
   listWireButtons,
   listWriteButtons,
 } from './controls';
-import { type HandleEdge, layoutHostHandles, layoutWireHandles } from './hostHandles';
+import {
+  type HandleEdge,
+  type HostRing,
+  layoutHostHandles,
+  layoutWireHandles,
+} from './hostHandles';
 import { layoutHeartbeatBars, layoutLinks } from './links';
 import { layoutMember } from './members';
 import { layoutMessages } from './messages';
@@ -52,20 +60,15 @@ export function layoutStage(input: StageInput) {
     const box = captionAreas[i];
     return box ? layoutCaption(context, member, box) : [];
   });
+  const hosts = members.map(({ name, status, x, y }) => ({ name, status, x, y }));
+  const network = world.network && { sides: world.network.sides, cuts: world.network.cuts };
   const ring = {
-    hosts: members,
-    network: world.network,
+    hosts,
+    network,
     texts: texts.handles,
     fontSize: Math.min(fontSize, reach / 2.5),
   };
-  const handles = members.flatMap((member) =>
-    layoutHostHandles(
-      ring,
-      member,
-      { x: 0.86 * reach, y: 0.7 * reach },
-      findOuterEdge(member, center, axes),
-    ),
-  );
+  const handles = layoutMemberHandles(ring, reach, center, axes);
   const space = createFreeSpace(bounds, [...discs, ...captionAreas, ...handles]);
 
   // The controls are placed first, so that nothing that happens in the run moves them.
@@ -84,11 +87,7 @@ export function layoutStage(input: StageInput) {
   const borders = findBorders(members, world.network, bounds);
   const borderMarks = layoutBorders(borders, texts.partition, fontSize);
   const borderName = space.placeFirst(borderMarks.slice(1));
-  space.taken.push(
-    centerArea(center, axes.x, axes.y),
-    centerArea(center, 0.4 * axes.x, 1.5 * axes.y),
-    ...members.flatMap((member, i) => sampleLine(member, members.at(i - 1) ?? member)),
-  );
+  space.taken.push(...listWireAreas(hosts, center, axes));
   const counts = listSides(context).flatMap((side) => layoutCount(context, side, borders, space));
   const isRoomy = !input.isPlain && bounds.width > 40 * fontSize && bounds.height > 22 * fontSize;
   const notes = [
@@ -113,7 +112,7 @@ export function layoutStage(input: StageInput) {
   const marks: Mark[] = [
     ...(input.isPlain ? [] : [createPlateMark('plate', bounds)]),
     ...(input.collapsesHeartbeats ? layoutHeartbeatBars(context) : []),
-    ...layoutLinks(members, world.network, fontSize, texts.link),
+    ...layoutStageLinks(hosts, network, fontSize, texts.link),
     ...borderMarks.slice(0, 1),
     ...clients.links,
     ...messages.trails,
@@ -133,6 +132,26 @@ export function layoutStage(input: StageInput) {
   return { marks, rows: [members], r: reach, hasSeparateWires: true };
 }
 
+const listWireAreas = memoizeByValue(
+  (hosts: readonly Point[], center: Point, axes: Point): Area[] => [
+    centerArea(center, axes.x, axes.y),
+    centerArea(center, 0.4 * axes.x, 1.5 * axes.y),
+    ...hosts.flatMap((host, i) => sampleLine(host, hosts.at(i - 1) ?? host)),
+  ],
+);
+
+const layoutStageLinks = memoizeByValue(layoutLinks);
+
+const layoutMemberHandles = memoizeByValue(
+  (ring: HostRing, reach: number, center: Point, axes: Point): Mark[] => {
+    const corner = { x: 0.86 * reach, y: 0.7 * reach };
+    const handles = ring.hosts.flatMap((host) =>
+      layoutHostHandles(ring, host, corner, findOuterEdge(host, center, axes)),
+    );
+    return assignLayer('members', handles);
+  },
+);
+
 /** The edge of a member at which no wire arrives. */
 function findOuterEdge({ x, y }: Point, center: Point, axes: Point): HandleEdge {
   if (Math.abs(x - center.x) > 0.9 * axes.x) return x < center.x ? 'left' : 'right';
@@ -148,7 +167,7 @@ function createFreeSpace(bounds: Area, taken: Area[]) {
   }
   function placeAll(marks: Mark[]): Mark[] {
     if (!marks.every(isFree)) return [];
-    taken.push(...marks);
+    taken.push(...marks.map(({ x, y, width, height }) => area(x, y, width, height)));
     return marks;
   }
   function placeFirst(alternatives: Iterable<Mark>): Mark[] {
@@ -199,21 +218,8 @@ function layoutCount(
   const label = (text: string) => createLabelMark({ ...item, text }, center, fontSize);
   for (const mark of [long, short].map(label)) {
     const padded = { width: mark.width + fontSize, height: mark.height + fontSize / 2 };
-    const toPlace = (across: number, down: number): Area => ({
-      ...padded,
-      x: across * (bounds.width - padded.width),
-      y: down * (bounds.height - padded.height),
-    });
-    const isOnSide = (box: Area) =>
-      side.some((member) => findBorderCrossing(getCenter(box), member, borders) === null);
-    const place =
-      borders.length === 0
-        ? cross([0.7, 0.62, 0.98, 0.2, 0.4], [0.01, 0.99, 0.5], (down, across) =>
-            toPlace(across, down),
-          ).find(space.isFree)
-        : least(cross(GRID, GRID, toPlace).filter(space.isFree).filter(isOnSide), (box) =>
-            Math.max(...side.map((member) => getDistance(getCenter(box), member))),
-          );
+    const centers = side.map(({ x, y }) => ({ x, y }));
+    const place = findCountPlace(padded, centers, borders, bounds, [...space.taken]);
     if (place)
       return space.placeAll([
         { ...mark, ...centerArea(getCenter(place), mark.width, mark.height) },
@@ -222,17 +228,56 @@ function layoutCount(
   return [];
 }
 
+const findCountPlace = memoizeByValue(
+  (
+    size: Size,
+    side: readonly Point[],
+    borders: readonly Border[],
+    bounds: Area,
+    taken: Area[],
+  ): Area | undefined => {
+    const { isFree } = createFreeSpace(bounds, taken);
+    const toPlace = (across: number, down: number): Area =>
+      area(
+        across * (bounds.width - size.width),
+        down * (bounds.height - size.height),
+        size.width,
+        size.height,
+      );
+    if (borders.length === 0)
+      return cross([0.7, 0.62, 0.98, 0.2, 0.4], [0.01, 0.99, 0.5], (down, across) =>
+        toPlace(across, down),
+      ).find(isFree);
+    const isOnSide = (box: Area) =>
+      side.some((member) => findBorderCrossing(getCenter(box), member, borders) === null);
+    const nearestFirst = sort(cross(GRID, GRID, toPlace), (box) =>
+      Math.max(...side.map((member) => getDistance(getCenter(box), member))),
+    );
+    return nearestFirst.find((box) => isFree(box) && isOnSide(box));
+  },
+);
+
 /** In the lower right corner, or else at the right edge between two members. */
-function placeLegend(context: RingContext, space: FreeSpace): Mark[] {
-  const marks = layoutLegend(context);
-  const { height } = context.bounds;
-  const raise = (by: number) => marks.map((mark) => ({ ...mark, y: mark.y - by }));
-  const places = [marks, raise(0.22 * height)];
-  return space.placeAll(places.find((place) => place.every(space.isFree)) ?? []);
+function placeLegend(
+  { bounds, fontSize, isProjector, texts }: RingContext,
+  space: FreeSpace,
+): Mark[] {
+  const size = isProjector ? fontSize : Math.min(14, fontSize);
+  const marks = fitLegend(bounds, size, texts, [...space.taken]);
+  space.taken.push(...marks);
+  return marks;
 }
 
-function layoutLegend({ bounds, fontSize, isProjector, texts }: RingContext): Mark[] {
-  const size = isProjector ? fontSize : Math.min(14, fontSize);
+const fitLegend = memoizeByValue(
+  (bounds: Area, size: number, texts: RaftTexts, taken: Area[]): Mark[] => {
+    const { isFree } = createFreeSpace(bounds, taken);
+    const marks = layoutLegend(bounds, size, texts);
+    const raised = marks.map((mark) => ({ ...mark, y: mark.y - 0.22 * bounds.height }));
+    return [marks, raised].find((place) => place.every(isFree)) ?? [];
+  },
+);
+
+function layoutLegend(bounds: Area, size: number, texts: RaftTexts): Mark[] {
   const x = bounds.width - 10.2 * size;
   return (['timer', 'uncommitted', 'committed'] as const).flatMap((state, row) => {
     const id = `legend ${state}`;

@@ -1,13 +1,12 @@
 /** The links between hosts on a ring, and the sides of a partition. The network panel shares them. */
 
 import type { MemberView } from '../../../sim/etcd/viewTypes';
-import type { NetworkView } from '../../../sim/network/types';
 import { getBounds, getRoutePosition, type Point } from '../../../viz/geometry';
 import { createKitMark, type KitItem } from '../../../viz/kit/kitMark';
 import { createLinkMark } from '../../../viz/kit/link';
 import { buildArrowHead, buildCircle, buildPolyline } from '../../../viz/kit/paths';
 import type { Mark, MarkPart, Tone } from '../../../viz/marks';
-import { findPartitionSide } from '../raftWorld';
+import { type Connectivity, findPartitionSide } from '../raftWorld';
 import { type CutLine, findCrossing, findRingCutLine, getPolygonPath } from '../ringGeometry';
 import type { RingContext } from './ringContext';
 
@@ -17,7 +16,7 @@ export type LinkState = 'open' | 'oneWay' | 'cut';
 /** Null unless the partition divides the ring into two arcs. */
 export function findPartitionLine(
   hosts: readonly Host[],
-  network: NetworkView | null,
+  network: Connectivity | null,
 ): CutLine | null {
   const [first, second, third] = network?.sides ?? [];
   return first && second && !third ? findRingCutLine(hosts, first.members) : null;
@@ -29,7 +28,7 @@ export function findPartitionLine(
  */
 export function layoutLinks(
   hosts: readonly Host[],
-  network: NetworkView | null,
+  network: Connectivity | null,
   fontSize: number,
   getLabel?: (a: string, b: string, state: LinkState) => string,
 ): Mark[] {
@@ -83,7 +82,7 @@ function createOneWayBar(route: readonly Point[], fontSize: number): MarkPart {
 /** Shades each side of a partition, if the sides are arcs of the ring and so cannot overlap. */
 export function layoutSides(
   hosts: readonly Host[],
-  network: NetworkView | null,
+  network: Connectivity | null,
   radius: number,
 ): Mark[] {
   const sides = (network?.sides ?? [])

@@ -1,6 +1,7 @@
 /** A member of the ring: its cylinder and its timers. */
 
 import type { MemberAppearance, MemberView } from '../../../sim/etcd/viewTypes';
+import { memoizeByValue } from '../../../viz/equality';
 import { type Mark, type MarkPart, markText } from '../../../viz/marks';
 import { buildArcPath } from '../../../viz/svg';
 import { measureText } from '../../../viz/text';
@@ -17,6 +18,8 @@ export function describeMember(member: MemberView, texts: RaftTexts, differs = f
   return differs ? `${label}, ${texts.differs}` : label;
 }
 
+const layoutCylinder = memoizeByValue(createCylinder);
+
 export function layoutMember(context: RingContext, member: PlacedMember): Mark {
   const { size, fontSize, texts, show } = context;
   const differs = context.differingIds?.has(member.id) ?? false;
@@ -28,7 +31,7 @@ export function layoutMember(context: RingContext, member: PlacedMember): Mark {
     label: describeMember(member, texts, differs),
   } as const;
   const nameSize = show.has('details') ? Math.max(fontSize, 0.31 * size) : fontSize;
-  const mark = createCylinder(
+  const mark = layoutCylinder(
     item,
     getShownAppearance(member, show),
     centerArea(member, size),
