@@ -5,13 +5,14 @@ import type { Size } from '../../scenario/panel';
 import { area, areasOverlap, clamp, containsArea, type Point } from '../../viz/geometry';
 import { createHalo } from '../../viz/kit/kitMark';
 import { createTagMark, measureTag } from '../../viz/kit/tag';
-import type { Mark } from '../../viz/marks';
+import type { Mark, MarkText } from '../../viz/marks';
 import { measureText } from '../../viz/text';
 import { getEndTone } from './layoutCaptionMessage';
 import type { MapLayout } from './layoutMap';
 import { findSubject, getDetails } from './mapCaption';
 import { POWER_SPACE } from './mapContext';
 
+const isComponent = ({ className }: Mark) => className.includes('kit-component');
 const isBox = ({ className }: Mark) => /kit-(component|node)/.test(className);
 /** What a remark or a pod's trace must not cover. */
 const isSolid = ({ className }: Mark) => /kit-(pod|tag|member|handle|label|stage)/.test(className);
@@ -35,7 +36,7 @@ export function addCaption(layout: MapLayout, caption: Caption, gonePods: readon
   const marks = layout.marks
     .filter((mark) => !isHidden(mark))
     .map((mark) => {
-      if (subjects.includes(mark)) return brighten(mark);
+      if (subjects.includes(mark)) return brighten(remark ? dropCoveredLines(mark, remark) : mark);
       if (!isPlaying || !isBox(mark) || subjects.some((it) => containsArea(mark, it))) return mark;
       return { ...mark, className: `${mark.className} receded` };
     });
@@ -43,6 +44,14 @@ export function addCaption(layout: MapLayout, caption: Caption, gonePods: readon
     .filter((pod) => !marks.some((mark) => isSolid(mark) && areasOverlap(mark, pod)))
     .map(toTrace);
   return [...marks, ...traces, ...(remark ? [remark] : [])];
+}
+
+/** A component's subtitle gives way to a remark. Its name, the first text, always stays. */
+function dropCoveredLines(card: Mark, remark: Mark): Mark {
+  if (!isComponent(card)) return card;
+  const isCovered = ({ y, size }: MarkText) =>
+    areasOverlap(remark, area(card.x, card.y + y - size / 2, card.width, size));
+  return { ...card, texts: (card.texts ?? []).filter((line, i) => i === 0 || !isCovered(line)) };
 }
 
 /** A dashed outline says that something is off or pending, so it only gets the outer glow. */
@@ -100,7 +109,9 @@ function listPlacesInBox(box: Mark, { width, height }: Size): Point[] {
   const nameEnd = left + measureText(box.texts?.[0]?.text ?? '', 13, 'strong') + 6;
   // A bar has room only for its name.
   if (box.height < 2 * height) return [{ x: left, y: bottom - 3 }];
+  const subtitle = isComponent(box) ? box.texts?.[1] : undefined;
   return [
+    ...(subtitle ? [{ x: left, y: box.y + subtitle.y + 2 - height / 2 }] : []),
     { x: left, y: Math.min(box.y + 34, bottom - height - 2) },
     ...(besideName.x >= nameEnd ? [besideName] : []),
     { x: left, y: bottom - height - 5 },

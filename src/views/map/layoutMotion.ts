@@ -34,6 +34,12 @@ export function layoutMotion(layout: MapLayout, model: MapModel, clock: MapClock
     };
     const { x, y } = context.isPlain ? getPendingRow(apiserver) : queueEnd;
     const share = caption ? getPodTravelShare(progress) : getTravelProgress(model, pod.key, clock);
+    if (context.isPlain && !layout.isTall) {
+      // The pod leaves the API server sideways, clear of the scheduler's message above it.
+      const exit = { x: apiserver.x + apiserver.width, y };
+      const at = getRoutePosition([{ x, y }, exit, pod], share);
+      return { ...pod, x: at.x, y: at.y };
+    }
     return interpolateMarks([{ ...pod, x, y }], [pod], share);
   });
   const { message } = getDetails(caption);
@@ -42,8 +48,8 @@ export function layoutMotion(layout: MapLayout, model: MapModel, clock: MapClock
     ...layoutAllUsers(layout, model, clock),
     ...layoutRequestPaths(context, layout.marks, layout.nodes, clock),
     ...(isCalm ? [] : layoutMessages(context, layout, clock)),
-    ...(message ? layoutCaptionMessage(layout, message, progress) : []),
     ...pods,
+    ...(message ? layoutCaptionMessage(layout, message, progress) : []),
   ];
 }
 

@@ -4,13 +4,18 @@
  */
 
 import { getRoutePosition, type Point } from '../../viz/geometry';
-import { createPersonMark, createRequestMark, type RequestState } from '../../viz/kit/flow';
+import {
+  createFlowMark,
+  createPersonMark,
+  createRequestMark,
+  type RequestState,
+} from '../../viz/kit/flow';
 import { createNoteMark } from '../../viz/kit/note';
 import { assignLayer, type Mark } from '../../viz/marks';
 import { describeRequest, isFailed } from './layoutRequests';
-import type { UsersPlace } from './layoutUsers';
+import { LANE_WIDTH, type UsersPlace } from './layoutUsers';
 import type { MapClock, MapContext } from './mapContext';
-import type { MapRequest } from './mapModel';
+import type { MapRequest, MapService } from './mapModel';
 
 /** How long a request is on screen, in virtual microseconds. A heavy load shortens it. */
 const SHOWN_MICROS = 3_000_000;
@@ -23,11 +28,14 @@ const ENTRANCE_SHARE = 0.2;
 const RESTING_PLACES = [0.55, 0.8, 0.3];
 const MAX_STOPPED = 3;
 const STOPPED_PITCH = 13;
+const DROPPED_LANE_OPACITY = 0.4;
 
 interface Dot {
   readonly request: MapRequest;
   readonly state: RequestState;
   readonly at: Point;
+  /** The lane on which the request has stopped. */
+  readonly lane?: readonly Point[];
 }
 
 export function layoutUserRequests(
@@ -42,7 +50,23 @@ export function layoutUserRequests(
     const item = { id: `${id} request ${i}`, entity: request.entity };
     return createRequestMark({ ...item, label: describeRequest(context, request) }, state, at);
   });
-  return assignLayer('nodes', [...layoutPeople(context, place, dots), ...marks]);
+  const lanes = context.layers ? [] : layoutDroppedLanes(place.service, dots);
+  return assignLayer('nodes', [...lanes, ...layoutPeople(context, place, dots), ...marks]);
+}
+
+function hasDropped({ endpoints, endpointCount }: MapService, pod: string): boolean {
+  return endpoints.length === endpointCount && !endpoints.some(({ id }) => id === pod);
+}
+
+/** The lane of a former endpoint stays faintly for as long as requests are stuck on it. */
+function layoutDroppedLanes(service: MapService, dots: readonly Dot[]): Mark[] {
+  const routes = dots.flatMap(({ request, lane = [] }) =>
+    lane.length > 0 && hasDropped(service, request.pod) ? [lane] : [],
+  );
+  if (routes.length === 0) return [];
+  const id = `${service.id} dropped lanes`;
+  const mark = createFlowMark({ id, routes, tone: 'fail', width: LANE_WIDTH });
+  return [{ ...mark, opacity: DROPPED_LANE_OPACITY }];
 }
 
 function getState(request: MapRequest, now: number): RequestState {
@@ -82,14 +106,11 @@ function placeDots({ model }: MapContext, place: UsersPlace, clock: MapClock): D
       const turn = takeTurn(route);
       const fraction = 1 - ((turn + 0.5) * STOPPED_PITCH) / measureRoute(route);
       if (turn < MAX_STOPPED && fraction > 0)
-        dots.push({ request, state, at: getRoutePosition(route, fraction) });
+        dots.push({ request, state, lane, at: getRoutePosition(route, fraction) });
       continue;
     }
     // A dot must not arrive at a pod that has stopped serving since it answered.
-    const isGone =
-      service.endpoints.length === service.endpointCount &&
-      !service.endpoints.some(({ id }) => id === pod);
-    if (isGone || offNodes.includes(node)) continue;
+    if (hasDropped(service, pod) || offNodes.includes(node)) continue;
     const lane = getLane(node, pod);
     const share =
       clock.reducedMotion || clock.isFast ? RESTING_PLACES[takeTurn(pod)] : Math.min(1, progress);

@@ -29,7 +29,7 @@ interface UsersLayout {
   readonly places: readonly UsersPlace[];
 }
 
-const LANE_WIDTH = 9;
+export const LANE_WIDTH = 9;
 const MAX_LANES = 24;
 const CURVE_STEPS = 14;
 const MAX_TAG_WIDTH = 64;

@@ -180,6 +180,26 @@ describe('users', () => {
     expect(readTexts(map, ' users')).toEqual(['Users: | some fail']);
   });
 
+  test('a lane that the Service has dropped stays under its failed requests, and goes with them', () => {
+    const history = press([[22, 'power/node-a']], 95);
+    const maps = Array.from({ length: 18 }, (_, i) => draw(history, 60 + 2 * i));
+    const stories = maps.map((map) =>
+      [
+        map.model.usedServices?.[0]?.endpointCount,
+        list(map, 'kit-request tone-fail').length > 0 ? 'crosses' : 'calm',
+        map.marks.filter(({ key }) => key.endsWith('dropped lanes')).length,
+      ].join(' '),
+    );
+    expect([...new Set(stories)]).toEqual(['3 crosses 0', '2 crosses 1', '2 calm 0']);
+  });
+
+  test('the members of etcd, the Service and the users can be inspected', () => {
+    const map = draw(calm, 25);
+    const marks = [...list(map, 'kit-member'), map.userPlaces[0]?.tag, list(map, 'kit-person')[0]];
+    const kinds = marks.map((mark) => mark?.target?.entity.split('/')[0]);
+    expect([...new Set(kinds)]).toEqual(['etcd', 'service', 'event']);
+  });
+
   test('nobody is served as soon as all nodes are off', () => {
     const touches = ['a', 'b', 'c'].map(
       (id) => [22.1, { do: 'crash', target: `node-${id}` }] as const,
@@ -245,6 +265,17 @@ test('a caption moves its message and its pod, and puts its remark in the card',
   expect(containsArea(end.cards.scheduler, find(still, 'remark'))).toBe(true);
   expect(find(still, 'card etcd').className).toContain('receded');
   expect(find(still, 'card scheduler').className).not.toContain('receded');
+
+  for (const progress of [0.5, 0.6, 0.65, 0.7, 0.75, 0.8]) {
+    const map = draw(calm, 22, { caption: { caption, progress } });
+    expect(areasOverlap(find(map, pod), find(map, 'caption message'))).toBe(false);
+  }
+
+  const detailed = layoutMap(end.model, { width: 914, height: 598 }, { lang: 'en' });
+  const remarked = { marks: addCaption(detailed, caption, []) };
+  expect(find(detailed, 'card scheduler').texts).toHaveLength(2);
+  expect(readTexts(remarked, 'card scheduler')).toEqual(['kube-scheduler']);
+  expect(readTexts(remarked, 'card apiserver')).toEqual(readTexts(detailed, 'card apiserver'));
 });
 
 test('a flood comes from the pods that send it, unless a lab conceals them', () => {
