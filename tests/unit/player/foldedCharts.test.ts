@@ -14,6 +14,7 @@ import { getPodPasses } from '../../../src/sim/scheduler/podPasses';
 import { EMPTY_INSTANT } from '../../../src/store/instant';
 import { ViewObjects } from '../../../src/store/viewObjects';
 import {
+  dropBeforeOpening,
   followCaption,
   followFiring,
   getChangeKey,
@@ -131,13 +132,31 @@ describe.each(MACHINES)('the folded %s statechart', (machine) => {
 
 test('a member moves with the votes of the run, and a stopped one is off', async () => {
   const { reasons, firing } = await showLast('raft', 'candidate>leader');
-  expect(reasons).toEqual(['its timer ran out', '3 of 5 would vote', '3 of 5 voted for it']);
+  expect(reasons).toEqual(['its timer ran out', 'at least 3 would vote', 'won at vote 3 of 5']);
   const before = await show({ machine: 'raft', eventCount: firing.eventCount - 1 });
   expect(before.tokens).toContain(`${firing.subject} candidate`);
   expect(before.view.path).not.toContainEqual(firing);
   expect((await showLast('raft', 'leader>follower')).reasons.at(-1)).toBe('reaches only 1 of 5');
   expect((await show({ machine: 'raft' })).tokens).toContain('e1 off');
   expect(await findLast('raft', 'follower>candidate')).toBeNull();
+});
+
+test('an election before the opening is lit only for a user who goes back to it', async () => {
+  const { view, firing } = await showLast('raft', 'candidate>leader');
+  const later = firing.at + 1;
+  expect(dropBeforeOpening(view.path, later, later)).toEqual([]);
+  expect(dropBeforeOpening(view.path, firing.at, later)).toHaveLength(3);
+  expect(dropBeforeOpening(view.path, later, 3e6)).toHaveLength(3);
+});
+
+test('the token of a member that goes off is a new mark, which does not glide', async () => {
+  const style = { size: { width: 350, height: 500 }, variant: 'study', lang: 'en' } as const;
+  const states = [await showLast('raft', 'candidate>leader'), await show({ machine: 'raft' })];
+  const keys = states.map(
+    (state) =>
+      layoutMachine({ ...state, ...style }).marks.find(({ data }) => data?.token === 'e1')?.key,
+  );
+  expect(keys).toEqual(['token/e1', 'token/e1 off']);
 });
 
 test('the way of a leader that was switched off is no longer lit', async () => {

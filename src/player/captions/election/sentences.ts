@@ -152,8 +152,8 @@ export const sentences = {
     ko: `과반수가 뽑아 주겠다고 했어요. ${withParticle(name, '이/가')} 후보가 되어 임기 ${term}의 투표를 요청해요.`,
   }),
   elected: (name: string, votes: number, total: number, term: number) => ({
-    en: `${name} got ${votes} of ${total} votes, a majority. It is the leader of term ${term}.`,
-    ko: `${withParticle(name, '이/가')} ${total}표 중 과반수인 ${votes}표를 얻어 임기 ${term}의 리더가 됐어요.`,
+    en: `${name} won as soon as it had ${votes} of ${total} votes, its own included: a majority. It leads term ${term}.`,
+    ko: `${withParticle(name, '이/가')} 자기 표를 포함해 ${total}표 중 과반수인 ${votes}표를 모은 순간 임기 ${term}의 리더가 됐어요.`,
   }),
   tooEarly: (name: string, voters: readonly string[], seconds: number) => ({
     en: `${listNames(voters)} ignored ${name}: the last heartbeat there was not yet ${seconds} s old.`,

@@ -6,7 +6,15 @@ import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
 import { useRunQuery } from '../../../hooks/useRunQuery';
 import type { PanelProps } from '../../../hooks/viewProps';
 import type { Firing, FoldedChartId } from '../../../sim/inspection/foldedChart';
-import { followCaption, followFiring, getChangeKey, holdBack } from './chartRequest';
+import { hasTries } from '../../../store/actionSelectors';
+import type { State } from '../../../store/store';
+import {
+  dropBeforeOpening,
+  followCaption,
+  followFiring,
+  getChangeKey,
+  holdBack,
+} from './chartRequest';
 import { FoldedChart } from './FoldedChart';
 
 interface RunningChartProps extends Pick<PanelProps, 'instant' | 'size' | 'variant'> {
@@ -28,6 +36,7 @@ export function RunningChart(props: RunningChartProps): ReactElement {
   const { machine, member, instant, size, variant } = props;
   const { store, session } = useOrrery();
   const caption = useContext(CaptionContext)?.caption;
+  const openingAt = useOrreryState((state) => (machine === 'raft' ? getOpeningTime(state) : 0));
   const [lastJump, setLastJump] = useState<Jump | null>(null);
   const jump = useOrreryState(({ runId, instant: { eventCount } }) =>
     runId === lastJump?.runId && eventCount === lastJump.firing.eventCount ? lastJump : null,
@@ -57,7 +66,10 @@ export function RunningChart(props: RunningChartProps): ReactElement {
   if (view === undefined) return <div data-busy={error === null || undefined} style={size} />;
   return (
     <FoldedChart
-      view={{ ...view, path: holdBack(view.path, instant.at, focus) }}
+      view={{
+        ...view,
+        path: dropBeforeOpening(holdBack(view.path, instant.at, focus), instant.at, openingAt),
+      }}
       objects={instant.objects}
       subject={machine === 'raft' ? member : focus?.subject}
       size={size}
@@ -65,6 +77,12 @@ export function RunningChart(props: RunningChartProps): ReactElement {
       onChooseEdge={goToLastFiring}
     />
   );
+}
+
+/** A scenario with tries opens at its poster. */
+function getOpeningTime(state: State): number {
+  const poster = state.run?.input.scenario.poster;
+  return hasTries(state) && poster && 'at' in poster ? poster.at : 0;
 }
 
 export function MemberChart(props: PanelProps): ReactElement {

@@ -43,6 +43,15 @@ export function holdBack(
   return cutPath(past, focus?.upTo);
 }
 
+/** Leaves out what fired before a picture opened, unless the user has gone back to that time. */
+export function dropBeforeOpening(
+  path: readonly Firing[],
+  now: number,
+  openingAt: number,
+): readonly Firing[] {
+  return now < openingAt ? path : path.filter(({ at }) => at >= openingAt);
+}
+
 /** Returns a value that changes when the statechart may have moved, and not with every heartbeat. */
 export function getChangeKey(machine: FoldedChartId, instant: Instant): string | number {
   if (instant.played === null) return instant.eventCount;

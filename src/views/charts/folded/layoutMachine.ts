@@ -149,5 +149,7 @@ function layoutOffRow(occupancy: Occupancy, texts: FoldedTexts, box: Area, size:
   const height = Math.min(1.8 * size, box.height - 6);
   const row = area(left, y - height / 2, box.x + box.width - 1.45 * size - left, height);
   const tokens = occupancy.tokens.filter(({ state }) => state === 'off');
-  return [title, ...layoutTokens(tokens, 'off', row, 'muted', size)];
+  // Stopping is no transition. With a key of its own, the token does not glide through the states.
+  const marks = layoutTokens(tokens, 'off', row, 'muted', size);
+  return [title, ...marks.map((mark) => ({ ...mark, key: `${mark.key} off` }))];
 }

@@ -33,7 +33,9 @@ function narrate(touches: Touches, until: number, seed?: number, source = 'try-e
 test('switching off the leader plays an election that is slow enough to act in', () => {
   const { sentences, outcomes, getSeconds } = narrate([[3, off('e3')]], 6);
   expect(sentences[1]).toBe('You switched off e3, the leader.');
-  expect(sentences.at(-1)).toBe('e2 got 3 of 5 votes, a majority. It is the leader of term 2.');
+  expect(sentences.at(-1)).toBe(
+    'e2 won as soon as it had 3 of 5 votes, its own included: a majority. It leads term 2.',
+  );
   expect(outcomes).toEqual(['leaderReplaced']);
   expect(getSeconds(/touch/)).toBeCloseTo(2);
   expect(getSeconds(/candidacy/)).toBeGreaterThan(3);
@@ -51,7 +53,7 @@ test('a first asker that fails gets its reason', () => {
 test('a split vote is told once, and a later term ends it', () => {
   const { sentences } = narrate([[3, off('leader')]], 8, 64);
   expect(sentences.filter((text) => text.startsWith('e2 and e3 split the votes'))).toHaveLength(1);
-  expect(sentences.at(-1)).toContain('leader of term 3');
+  expect(sentences.at(-1)).toContain('It leads term 3');
 });
 
 test('a leader that sees a newer term says why it stops', () => {
@@ -113,7 +115,7 @@ cluster: { nodes: 1, controlPlane: { nodes: 3 } }`;
 
 /** A sentence, and the roles that the member whom it names may have. */
 const ROLE_CLAIMS: readonly (readonly [RegExp, RegExp])[] = [
-  [/(e\d) (leads|still acts as leader|cannot commit|got \d of)/, /leader/],
+  [/(e\d) (leads|still acts as leader|cannot commit|won as soon as)/, /leader/],
   [/(e\d), the leader of term/, /leader/],
   [/would vote for (e\d)/, /^candidate/],
   [/(e\d) split the votes/, /^candidate/],
