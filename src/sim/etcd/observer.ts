@@ -75,6 +75,7 @@ export function viewMember(
     syncingUntil: state.sync?.doneAt ?? null,
     slowDisk: state.slowDisk,
     electionTimeout: raft.options.electionTick * config.tick,
+    ...viewCustomTimeouts(state),
     timer: viewElectionTimer(state),
     heartbeatDueAt: isLeader
       ? getTickTimeAfter(state, raft.options.heartbeatTick - raft.heartbeatElapsed)
@@ -140,6 +141,14 @@ function findStoredKey(state: MemberState): string | undefined {
 /** Returns the time of the tick that is `ticks` after the last one. */
 function getTickTimeAfter(state: MemberState, ticks: number): number {
   return getTickTime(state, state.ticks + ticks);
+}
+
+function viewCustomTimeouts({ raft, config }: MemberState): Pick<MemberView, 'customTimeouts'> {
+  const { timeout, electionTick } = raft.options;
+  const { min, max } =
+    timeout.kind === 'drawn' ? timeout : { min: timeout.ticks, max: timeout.ticks };
+  if (min === electionTick && max === 2 * electionTick - 1) return {};
+  return { customTimeouts: { min: min * config.tick, max: max * config.tick } };
 }
 
 function viewElectionTimer(state: MemberState): MemberView['timer'] {

@@ -61,6 +61,8 @@ export interface MemberView {
   readonly slowDisk: number | null;
   /** The value of --election-timeout, in microseconds. */
   readonly electionTimeout: number;
+  /** The range of its timers in microseconds, unless that is etcd's: one to two election timeouts. */
+  readonly customTimeouts?: { readonly min: number; readonly max: number };
   /** Election timer, absent for a leader or a member that may not campaign. */
   readonly timer: {
     readonly startedAt: number;

@@ -12,6 +12,7 @@ const RULE_NAMES: Readonly<Record<string, { en: string; ko: string }>> = {
 const en = {
   ring: 'Raft',
   logs: 'Logs',
+  log: 'log',
   role: {
     follower: 'follower',
     precandidate: 'pre-candidate',
@@ -29,6 +30,7 @@ const en = {
   link: (a: string, b: string, state: 'open' | 'oneWay' | 'cut') =>
     `link ${a} to ${b}, ${{ open: 'connected', oneWay: 'one way cut', cut: 'cut' }[state]}`,
   seconds: (count: string) => `${count} s`,
+  secondsBetween: (min: number, max: number) => `${min}–${max} s`,
   handles: {
     switchOff: (name: string) => `Switch off ${name}`,
     switchOn: (name: string) => `Switch on ${name}`,
@@ -157,6 +159,7 @@ export type RaftTexts = typeof en;
 const ko: RaftTexts = {
   ring: 'Raft',
   logs: '로그',
+  log: '로그',
   role: { follower: '팔로워', precandidate: '사전 후보', candidate: '후보', leader: '리더' },
   status: { stopped: '멈춤', paused: '일시 정지', outside: '멤버 아님', exited: '종료됨' },
   off: '꺼짐',
@@ -169,6 +172,7 @@ const ko: RaftTexts = {
   link: (a, b, state) =>
     `링크 ${a}–${b}, ${{ open: '연결됨', oneWay: '한 방향 끊김', cut: '끊김' }[state]}`,
   seconds: (count) => `${count}초`,
+  secondsBetween: (min, max) => `${min}~${max}초`,
   handles: {
     switchOff: (name) => `${name} 끄기`,
     switchOn: (name) => `${name} 켜기`,

@@ -11,8 +11,9 @@ import { createLogEntryMark } from '../../../viz/kit/member';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { measureText } from '../../../viz/text';
 import { getAppearanceLabel, getMemberAppearance } from '../memberDescription';
-import { findReplication, findStepDown, formatWholeMillis, reachesQuorum } from '../raftWorld';
+import { findStepDown, formatWholeMillis, reachesQuorum } from '../raftWorld';
 import type { RingContext } from './ringContext';
+import { findShownReplication } from './routineEntries';
 
 /** In font sizes. */
 export const CAPTION_LINE_HEIGHT = 1.55;
@@ -115,11 +116,18 @@ function layoutLogEnd(
     const text = SHORT_WRITE.test(cell.label) ? cell.label : String(cell.index);
     return { ...cell, text, width: measureText(text, fontSize, 'mono') + 0.8 * fontSize };
   });
+  if (cells.length === 0) return [];
+  const title = createLabelMark(
+    { id: `${id} log`, text: texts.log, style: 'quiet' },
+    { x: 0, y },
+    fontSize,
+  );
+  const indent = title.width + 0.35 * fontSize;
   const measureFirst = (count: number) =>
-    sum(cells.slice(0, count), (cell) => cell.width + ENTRY_GAP);
+    indent + sum(cells.slice(0, count), (cell) => cell.width + ENTRY_GAP);
   while (cells.length > 1 && measureFirst(cells.length) > width) cells.shift();
   const height = 1.4 * fontSize;
-  return cells.map((cell, i) => {
+  const entries = cells.map((cell, i) => {
     const { index, term, label, text } = cell;
     const state = index <= commit ? 'committed' : 'uncommitted';
     const entry = {
@@ -134,6 +142,7 @@ function layoutLogEnd(
       fontSize,
     );
   });
+  return [title, ...entries];
 }
 
 function layoutActivity(
@@ -174,7 +183,7 @@ function describeActivity(context: RingContext, member: MemberView): Activity {
     return { text, tone: reachesQuorum(world, name) ? 'etcd' : 'fail' };
   }
   if (member.slowDisk !== null) return { text: texts.slowDisk(formatWholeMillis(member.slowDisk)) };
-  const replication = findReplication(world);
+  const replication = findShownReplication(context);
   if (replication?.reached.includes(name))
     return replication.confirmed.includes(name)
       ? { text: texts.activity.confirmed(replication.index), tone: 'etcd' }

@@ -61,6 +61,7 @@ export function listWriteButtons({ world, texts, fontSize }: RingContext, margin
   return [layoutButton(item, area(margin, margin, width, height), fontSize)];
 }
 
+/** Each option says the range from which a member then draws its timers. */
 export function* listTimeoutSliders(context: RingContext, margin: number): Generator<Mark> {
   const { members, bounds, fontSize, texts } = context;
   const current = members[0]?.electionTimeout ?? SECOND;
@@ -68,10 +69,17 @@ export function* listTimeoutSliders(context: RingContext, margin: number): Gener
   const options = values.map((to) => {
     const action: Action = { do: 'electionTimeout', to };
     const isAllowed = ELECTION_TIMEOUTS.includes(to);
-    return { text: texts.seconds(`${to / SECOND}`), action: isAllowed ? action : undefined };
+    const custom = to === current ? members[0]?.customTimeouts : undefined;
+    const { min, max } = custom ?? { min: to, max: 2 * to };
+    const text =
+      min === max
+        ? texts.seconds(`${min / SECOND}`)
+        : texts.secondsBetween(min / SECOND, max / SECOND);
+    return { text, action: isAllowed ? action : undefined };
   });
+  const valueWidth = Math.max(...options.map(({ text }) => measureText(text, fontSize, 'strong')));
   for (const label of [texts.handles.electionTimeout, texts.handles.timeout]) {
-    const width = measureText(label, fontSize) + 4 * fontSize;
+    const width = measureText(label, fontSize) + 0.4 * fontSize + valueWidth;
     const item = { id: 'timeout', label, options, index: values.indexOf(current) };
     const at = { x: bounds.width - 1.5 * margin - width, y: margin };
     yield layoutSlider(item, at, width, fontSize);

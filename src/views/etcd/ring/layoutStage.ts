@@ -17,7 +17,7 @@ import { createLogEntryMark } from '../../../viz/kit/member';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { buildArcPath } from '../../../viz/svg';
 import type { RaftTexts } from '../raftTexts';
-import { countActiveVoters, findReplication } from '../raftWorld';
+import { countActiveVoters } from '../raftWorld';
 import { centerArea, getDistance } from '../ringGeometry';
 import { arrangeStage } from './arrangeStage';
 import { layoutCaption } from './captions';
@@ -45,6 +45,8 @@ import {
   layoutBorders,
 } from './partition';
 import type { PlacedMember, RingContext, RingInput } from './ringContext';
+import { findShownReplication } from './routineEntries';
+import { layoutViewerWire } from './viewerWire';
 
 interface StageInput extends Omit<RingInput, 'show'> {
   readonly canCut?: boolean;
@@ -103,9 +105,14 @@ export function layoutStage(input: StageInput) {
     space.taken,
   );
   const terminals = [...viewer, ...clients.terminals];
+  const viewerWires = viewer.flatMap(
+    (terminal) =>
+      layoutViewerWire(context, terminal, [...captionAreas, ...handles, ...counts]) ?? [],
+  );
+  const ends = [...discs, ...terminals, ...viewerWires.map(({ port }) => port)];
   const messages = layoutMessages(
     context,
-    new Map<string, Area>([...discs, ...terminals].map((end) => [end.key, end])),
+    new Map<string, Area>(ends.map((end) => [end.key, end])),
     (from, to) => findBorderCrossing(from, to, borders),
     [...captions, ...counts, ...members.map((member) => centerArea(member, context.size))],
   );
@@ -115,6 +122,7 @@ export function layoutStage(input: StageInput) {
     ...layoutStageLinks(hosts, network, fontSize, texts.link),
     ...borderMarks.slice(0, 1),
     ...clients.links,
+    ...viewerWires.map(({ arrow }) => arrow),
     ...messages.trails,
     ...assignLayer('members', [
       ...members.map((member) => layoutMember(context, member)),
@@ -193,17 +201,18 @@ function listSides({ world, members }: RingContext): (readonly PlacedMember[])[]
 /** Where a side's count may be, as shares of the picture's width and height. */
 const GRID = range(0.01, 1, 0.098);
 
-/** Says whether a side has a quorum, at the free place on that side that is nearest to it. */
+/** Says whether a side has a quorum, at the usual place if that is on its side, or else near it. */
 function layoutCount(
-  { world, members, texts, bounds, center, fontSize }: RingContext,
+  context: RingContext,
   side: readonly PlacedMember[],
   borders: readonly Border[],
   space: FreeSpace,
 ): Mark[] {
+  const { members, texts, bounds, center, fontSize } = context;
   const names = side.map(({ name }) => name);
   const total = members.filter(({ membership }) => membership === 'voter').length;
   // Without a partition, the count that matters during a write is that of the disks.
-  const write = borders.length === 0 ? findReplication(world) : null;
+  const write = borders.length === 0 ? findShownReplication(context) : null;
   const count = write?.confirmed.length ?? countActiveVoters(members, names);
   const hasQuorum = 2 * count > total;
   const short = texts.countOfTotal(count, total);
@@ -244,12 +253,12 @@ const findCountPlace = memoizeByValue(
         size.width,
         size.height,
       );
-    if (borders.length === 0)
-      return cross([0.7, 0.62, 0.98, 0.2, 0.4], [0.01, 0.99, 0.5], (down, across) =>
-        toPlace(across, down),
-      ).find(isFree);
+    const usual = cross([0.7, 0.62, 0.98, 0.2, 0.4], [0.01, 0.99, 0.5], (down, across) =>
+      toPlace(across, down),
+    ).find(isFree);
     const isOnSide = (box: Area) =>
       side.some((member) => findBorderCrossing(getCenter(box), member, borders) === null);
+    if (borders.length === 0 || (usual && isOnSide(usual))) return usual;
     const nearestFirst = sort(cross(GRID, GRID, toPlace), (box) =>
       Math.max(...side.map((member) => getDistance(getCenter(box), member))),
     );

@@ -21,6 +21,7 @@ import { findPartitionSide } from '../raftWorld';
 import { centerArea, getDistance, getPointBetween } from '../ringGeometry';
 import { shortenKey } from './entries';
 import type { RingContext } from './ringContext';
+import { isRoutineEntry } from './routineEntries';
 
 export type Route = readonly [from: Point, to: Point];
 
@@ -284,14 +285,15 @@ function getStageLabel(context: RingContext, flight: FlightView): string {
   }
 }
 
-function getAppendLabel(
-  { members, texts, fontSize, subjects }: RingContext,
-  { from, to, label }: FlightView,
-): string {
+function getAppendLabel(context: RingContext, { from, to, label }: FlightView): string {
+  const { members, texts, fontSize, subjects } = context;
+  const sender = members.find(({ id }) => id === from);
   const receiver = members.find(({ id }) => id === to);
   if (receiver?.status === 'running' && `etcd/${receiver.lead}` !== from)
     return texts.messages.leads;
   if (receiver?.status === 'stopped' || label === '') return '';
+  const index = /^(?:commit=|empty )(\d+)$/.exec(label)?.[1];
+  if (index !== undefined && isRoutineEntry(context, sender, Number(index))) return '';
   if (label.startsWith('commit=')) return texts.messages.committed;
   // Kubernetes writes in transactions all the time, which is routine while a touch is played.
   if (label.startsWith('txn ')) return subjects ? '' : texts.messages.store('txn');
@@ -300,10 +302,12 @@ function getAppendLabel(
 }
 
 /** A follower also acknowledges an append that brought it no entry. */
-function isNewsToLeader({ members }: RingContext, { from, to }: FlightView): boolean {
+function isNewsToLeader(context: RingContext, { from, to }: FlightView): boolean {
+  const { members } = context;
   const [sender, leader] = [from, to].map((end) => members.find(({ id }) => id === end));
   const known = leader?.progress.find(({ name }) => name === sender?.name);
-  return known !== undefined && known.match < (sender?.durable ?? 0);
+  const stored = sender?.durable ?? 0;
+  return known !== undefined && known.match < stored && !isRoutineEntry(context, sender, stored);
 }
 
 /** What a lesson's layers say about a message; '' for a routine one. */
