@@ -3,8 +3,8 @@
 import type { QueryContext, RunHistory } from '../cluster/contract';
 import { createRunIndex } from '../inspection/eventIndex';
 import { getObjectKey } from '../kube/api';
-import { reviewAttemptAtEvent } from './review';
-import type { NodeReview, NodeScore, PluginRefusal } from './types';
+import { getSchedulerBeforeEvent, reviewAttemptAtEvent } from './review';
+import type { NodeReview, NodeScore, PluginRefusal, SchedulingReview } from './types';
 
 export type RefusalCause = 'cpu' | 'taint' | 'notReady' | 'label' | 'antiAffinity' | 'other';
 
@@ -14,6 +14,12 @@ export interface NodeVerdict {
   readonly refusal: (PluginRefusal & { readonly cause: RefusalCause }) | null;
   /** Null if the node was not scored, as when no other fits. */
   readonly score: NodeScore | null;
+}
+
+/** A node on which the pod would pass every filter if this one cause were gone. */
+interface Remedy {
+  readonly node: string;
+  readonly cause: RefusalCause;
 }
 
 export interface AttemptVerdicts {
@@ -27,6 +33,8 @@ export interface AttemptVerdicts {
   readonly isRetry: boolean;
   /** The nodes that were evaluated, by name. */
   readonly verdicts: readonly NodeVerdict[];
+  /** Empty if a node was chosen. */
+  readonly remedies: readonly Remedy[];
   /** The chosen node, or ''. */
   readonly node: string;
   /** All nodes with the highest total. */
@@ -50,6 +58,7 @@ export function getVerdictsAtEvent(history: RunHistory, event: number): AttemptV
       .filter(({ wasAsked, refusals }) => wasAsked || refusals.length > 0)
       .map(toVerdict)
       .sort((a, b) => (a.node < b.node ? -1 : 1)),
+    remedies: node === '' ? listRemedies(history, event, review) : [],
     node,
     tied,
     preemption: preemption && {
@@ -57,6 +66,20 @@ export function getVerdictsAtEvent(history: RunHistory, event: number): AttemptV
       victims: preemption.victims.map(({ metadata }) => metadata.name),
     },
   };
+}
+
+function listRemedies(history: RunHistory, event: number, review: SchedulingReview): Remedy[] {
+  const snapshot = getSchedulerBeforeEvent(history, event)?.cycle?.snapshot;
+  const requests = Object.entries(review.requests);
+  return review.nodes.flatMap(({ name, allocatable, refusals: [refusal, ...others] }) => {
+    if (refusal === undefined || others.length > 0) return [];
+    if (requests.some(([resource, amount]) => amount > (allocatable[resource] ?? 0))) return [];
+    // TaintToleration reports only the first taint, so a second one may be in the way too.
+    const taints = snapshot?.nodes.get(name)?.node?.spec.taints ?? [];
+    const hasSeveralTaints = new Set(taints.map(({ key }) => key)).size > 1;
+    if (refusal.plugin === 'TaintToleration' && hasSeveralTaints) return [];
+    return [{ node: name, cause: getCause(refusal) }];
+  });
 }
 
 function toVerdict({ name, refusals: [refusal], score }: NodeReview): NodeVerdict {

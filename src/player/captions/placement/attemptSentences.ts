@@ -59,9 +59,17 @@ export function describeScore(attempt: AttemptVerdicts, texts: PlacementSentence
 }
 
 export function describePending(attempt: AttemptVerdicts, texts: PlacementSentences): string {
-  const [cause = 'notReady'] = listCauses(attempt);
-  const isOversized = attempt.isOversized && attempt.verdicts.length > 0;
-  return `${texts.pending(attempt.podName)} ${isOversized ? texts.oversized : texts.remedies[cause]}`;
+  return `${texts.pending(attempt.podName)} ${describeRemedy(attempt, texts)}`;
+}
+
+function describeRemedy(
+  { verdicts, isOversized, remedies }: AttemptVerdicts,
+  texts: PlacementSentences,
+): string {
+  if (verdicts.length === 0) return texts.remedies.notReady();
+  if (isOversized) return texts.oversized;
+  const [easiest] = CAUSES.flatMap((cause) => remedies.filter((remedy) => remedy.cause === cause));
+  return easiest ? texts.remedies[easiest.cause](easiest.node) : texts.remedies.other();
 }
 
 export function wasScored({ verdicts }: AttemptVerdicts): boolean {

@@ -1,5 +1,5 @@
 import './bins.css';
-import { useContext, useMemo, useRef, useState } from 'react';
+import { useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { CaptionContext } from '../../../hooks/captionContext';
 import { usePanelQuery } from '../../../hooks/queryHooks';
 import { useOrreryState } from '../../../hooks/useOrrery';
@@ -13,7 +13,7 @@ import { highlightMarks } from '../../../viz/marks';
 import type { HandleEvent } from '../../../viz/useHandles';
 import { listClusterCpuChoices } from './binsControls';
 import { fitBins, getNodePage, layoutBins } from './binsLayout';
-import { type BinsInput, readCluster } from './binsModel';
+import { type BinsInput, getNextDraftCpus, readCluster } from './binsModel';
 import { applyCaption, blendBins, getCaptionPhases, getMotionShare } from './binsMotion';
 import { binsTexts } from './binsTexts';
 import { getNextPodName, POD_RULES, type PodRule } from './draftPod';
@@ -31,6 +31,16 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
   const [isChoosingRule, setChoosingRule] = useState(false);
   const [pagedNode, setPagedNode] = useState<string | null>(null);
   const [selection, setSelection] = useState<string | null>(null);
+
+  // Starting again also discards the pod that is being drafted.
+  const hasActions = useOrreryState((state) => getUserActions(state).length > 0);
+  useEffect(() => {
+    if (hasActions) return;
+    setCpus(DEFAULT_CPUS);
+    setRules([]);
+    setChoosingRule(false);
+    setSelection(null);
+  }, [hasActions]);
 
   const cluster = readCluster(instant.objects, hidesCauses);
   const podNames = cluster.pods.map((pod) => pod.name);
@@ -68,6 +78,7 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
     if (rule)
       setRules(rules.includes(rule) ? rules.filter((item) => item !== rule) : [...rules, rule]);
     if (key === 'cpu') setCpus(listClusterCpuChoices(cluster)[index] ?? DEFAULT_CPUS);
+    if (key === 'add-pod') setCpus(getNextDraftCpus(cluster, cpus));
     // The page follows the next pod that is added, and otherwise stays.
     if (key === 'next-nodes') setPagedNode(getNodePage(input).nextNode);
     else setPagedNode(key === 'add-pod' ? null : input.nodeInView);

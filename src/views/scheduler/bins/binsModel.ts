@@ -1,11 +1,12 @@
 /** What the bins are drawn from. The cluster comes from the frame, so it never lags behind. */
 
+import { sum } from 'd3-array';
 import { formatPodName, isSystemId, shortenPodNames } from '../../../explain/podNames';
 import type { Lang } from '../../../i18n/text';
 import type { PictureNode } from '../../../scenario/levels/roles/scheduler';
 import type { ObjectSource, Size } from '../../../scenario/panel';
 import type { PodView } from '../../../sim/apiserver/objectViews';
-import { toMilliValue } from '../../../sim/kube/quantity';
+import { MILLI_CPU_PER_CPU, toMilliValue } from '../../../sim/kube/quantity';
 import { CONTROL_PLANE_NAME } from '../../../sim/node/topology';
 import { DEFAULT_SCHEDULER } from '../../../sim/scheduler/schedulerConfig';
 import type { SchedulerView } from '../../../sim/scheduler/types';
@@ -100,6 +101,15 @@ export function readCluster(objects: ObjectSource, hidesCauses: boolean): BinsCl
         : schedulers.every(({ status }) => status === 'stopped'),
     isSchedulerDown: !hidesCauses && leader === undefined,
   };
+}
+
+/** After a pod that no node has room for, the next is small, so that it can show something else. */
+export function getNextDraftCpus({ nodes, pods }: BinsCluster, addedCpus: number): number {
+  const hasRoom = nodes.some(({ name, milliCpu }) => {
+    const used = sum(pods, (pod) => (pod.node === name ? pod.milliCpu : 0));
+    return used + addedCpus * MILLI_CPU_PER_CPU <= milliCpu;
+  });
+  return hasRoom ? addedCpus : Math.min(1, addedCpus);
 }
 
 export function hasReached({ phase }: BinsInput, wanted: Phase): boolean {

@@ -50,6 +50,7 @@ const en = {
   },
   fitsNowhere: 'no node fits',
   passes: (node: string) => `${node} passed every filter.`,
+  scoreScale: 'Each plugin gives 0 to 100 points, times its weight, and the highest sum wins:',
 };
 
 export type BinsTexts = typeof en;
@@ -102,6 +103,7 @@ const ko: BinsTexts = {
   },
   fitsNowhere: '맞는 노드 없음',
   passes: (node) => `${node} 노드는 모든 필터를 통과했어요.`,
+  scoreScale: '플러그인마다 0~100점을 주고 가중치를 곱해요. 합이 가장 큰 노드가 뽑혀요:',
 };
 
 export const binsTexts = { en, ko };

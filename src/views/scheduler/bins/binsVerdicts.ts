@@ -75,6 +75,6 @@ function explainVerdict({ lang }: BinsInput, { node, refusal, score }: NodeVerdi
   if (score === null) return passes;
   const terms = score.plugins
     .filter((term) => term.score > 0)
-    .map((term) => `${term.plugin} ${term.score * term.weight}`);
-  return `${passes} ${terms.join(' + ')} = ${score.total}`;
+    .map((term) => `${term.plugin} ${term.score}×${term.weight}`);
+  return `${passes} ${binsTexts[lang].scoreScale} ${terms.join(' + ')} = ${score.total}`;
 }

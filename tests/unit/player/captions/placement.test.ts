@@ -69,6 +69,30 @@ test.each<[string, Action[], string[]]>([
   expect(listOutcomes(captions)).toEqual(outcomes);
 });
 
+const reserve = (node: string) => ({ do: 'taint', node, changes: ['reserved:NoSchedule'] });
+
+test.each<[string, Action[], Action]>([
+  ['make room on node-a', [taint('node-b'), taint('node-c'), add(1, 4)], remove('cache-1')],
+  [
+    'removing the taint from node-c',
+    [taint('node-a'), taint('node-c'), add(1, 3)],
+    { do: 'taint', node: 'node-c', changes: ['repair:NoSchedule-'] },
+  ],
+  [
+    'make room on node-b',
+    [taint('node-a'), taint('node-c'), reserve('node-c'), add(1, 3)],
+    remove('cache-2'),
+  ],
+  ['labeling node-c', [add(1, 3, 'nodeSelector')], label('node-c')],
+])('the advice "%s" lets the pod fit', (advice, actions, fix) => {
+  expect(play(actions).at(-1)?.sentence?.en).toContain(advice);
+  expect(listOutcomes(play([...actions, fix], 40))).toContain('podPlaced');
+});
+
+test('no fix is advised if each node needs two', () => {
+  expect(play([add(1, 4, 'nodeSelector')]).at(-1)?.sentence?.en).toContain('Click a verdict');
+});
+
 test('a node that is off still gets the pod, and its waits are countdowns', () => {
   const captions = play([switchOff('node-c'), add(1, 2)], 360);
   expect(captions.find(({ kind }) => kind === 'bind')?.sentence?.en).toContain('does not know');

@@ -3,7 +3,11 @@ import type { History } from '../../../../src/player/history';
 import { observeWorld } from '../../../../src/sim/inspection/observer';
 import { queryLatestVerdicts } from '../../../../src/sim/scheduler/verdicts';
 import { fitBins, getNodePage, layoutBins } from '../../../../src/views/scheduler/bins/binsLayout';
-import { type BinsInput, readCluster } from '../../../../src/views/scheduler/bins/binsModel';
+import {
+  type BinsInput,
+  getNextDraftCpus,
+  readCluster,
+} from '../../../../src/views/scheduler/bins/binsModel';
 import { applyCaption } from '../../../../src/views/scheduler/bins/binsMotion';
 import {
   createAddAction,
@@ -172,4 +176,14 @@ test('the pages of a large cluster reach every node', () => {
   }
   expect(seen.size).toBe(12);
   expect(nodeInView).toBe('node-ax');
+});
+
+test('the draft keeps its size, unless no node had room for it', () => {
+  expect([0, 2, 3, 5].map((cpus) => getNextDraftCpus(PLACED.cluster, cpus))).toEqual([0, 2, 1, 1]);
+});
+
+test('a score is explained with its scale and its weights', () => {
+  expect(findMark(PLACED, 'verdict/node-c').target?.label).toMatch(
+    /0 to 100 .*TaintToleration 100×3 .* = 422$/,
+  );
 });
