@@ -3,6 +3,7 @@
 import type { FlightView } from '../network/types';
 
 const REQUEST_STEPS = ['Request', 'Response', 'ReadIndex', 'ReadIndexResp', 'GET', 'VAL'];
+const MAX_NEAR_MICROS = 2_000;
 
 /** A value on its way always matters. Questions and confirmations do while a client waits. */
 export function isTellingMessage(flight: FlightView, hasOpenRequest: boolean): boolean {
@@ -11,6 +12,21 @@ export function isTellingMessage(flight: FlightView, hasOpenRequest: boolean): b
   // A heartbeat that confirms a read is labeled with the reader's name.
   const confirmsRead = type.startsWith('Heartbeat') && label !== '' && label !== 'heartbeat';
   return hasOpenRequest && (confirmsRead || REQUEST_STEPS.includes(type) || isConfirmation(flight));
+}
+
+/** Whether the message stays within one site. */
+export function isNearMessage({ sentAt, dueAt }: FlightView): boolean {
+  return dueAt - sentAt <= MAX_NEAR_MICROS;
+}
+
+export function carriesValue({ type, label }: FlightView): boolean {
+  return type === 'HINT' || (/^\S+=/.test(label) && !label.startsWith('commit='));
+}
+
+/** Across two sites, these would only distract from the user's own request. */
+export function isSecondaryMessage(flight: FlightView, isLost: boolean): boolean {
+  if (flight.label.startsWith('commit=')) return isLost || isNearMessage(flight);
+  return isLost && flight.label.startsWith('vote');
 }
 
 /** Whether the message acknowledges a write, in any protocol. */

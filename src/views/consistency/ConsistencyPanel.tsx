@@ -2,11 +2,13 @@
 
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { PanelProps } from '../../hooks/viewProps';
+import { hasTries } from '../../store/actionSelectors';
 import { HostPicture } from '../network/HostPicture';
 import ConsistencySettings from './ConsistencySettings';
 import { STORE_FIGURE_TEXTS } from './figureTexts';
 import { readConsistencyObjects } from './laneSummary';
 import { layoutStage } from './stageLayout';
+import { useEvidence } from './useEvidence';
 import { useSiteGestures } from './useSiteGestures';
 
 const MIN_SIZE_FOR_SETTINGS = { width: 700, height: 520 };
@@ -26,7 +28,12 @@ export default function ConsistencyPanel({
   const start = useOrrery().labRules?.start;
   const canHeal = useAllowsAction()('heal') && side === 'own';
   const { gestures, onHandle } = useSiteGestures();
-  const hasSites = readConsistencyObjects(instant.objects).lanes.some(({ sites }) => sites?.length);
+  const { lanes } = readConsistencyObjects(instant.objects);
+  const hasSites = lanes.some(({ sites }) => sites?.length);
+  const evidence = useEvidence(hasSites && side === 'own' ? lanes : []);
+  const resultsFrom = useOrreryState((state) =>
+    hasTries(state) ? (state.run?.input.actions[0]?.at ?? Infinity) : 0,
+  );
   const isLab = start !== undefined;
   const hasRoom =
     box.width >= MIN_SIZE_FOR_SETTINGS.width && box.height >= MIN_SIZE_FOR_SETTINGS.height;
@@ -39,6 +46,8 @@ export default function ConsistencyPanel({
     lang,
     start,
     ...gestures,
+    evidence,
+    resultsFrom,
     hasHandleRow: !isLab && !isHalf,
   });
   return (

@@ -1,19 +1,16 @@
 /** PACELC's four cases beside the stores. Each fills when one of the user's own reads shows it. */
 
 import './pacelcTable.css';
-import { useContext } from 'react';
-import { CaptionContext } from '../../hooks/captionContext';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { usePanelSelection } from '../../hooks/usePanelSelection';
-import { useRunQuery } from '../../hooks/useRunQuery';
 import type { PanelProps } from '../../hooks/viewProps';
 import type { LaneView } from '../../sim/consistency/laneView';
 import type { PacelcCase, PacelcEvidence } from '../../sim/consistency/measure/evidence';
 import { getStoreName } from '../../sim/consistency/types';
 import { formatSpan, readConsistencyObjects } from './laneSummary';
 import { PACELC_TEXTS } from './pacelcTexts';
-import { findTravelingRequest } from './sitesLayout';
 import { getStoreTone } from './storeMarks';
+import { useEvidence } from './useEvidence';
 
 const HALVES = [
   { name: 'partition', cases: ['PA', 'PC'] },
@@ -57,23 +54,6 @@ export default function PacelcTable({ instant, size, variant }: PanelProps) {
   );
 }
 
-/** Asks the worker again only when one of the user's reads has ended, or has been rewound. */
-function useEvidence(lanes: readonly LaneView[]): readonly PacelcEvidence[] {
-  const actions = useOrreryState(({ run }) => run?.input.actions);
-  const ownTimes = new Set(actions?.map(({ at }) => at));
-  const traveling = findTravelingRequest(useContext(CaptionContext));
-  if (traveling !== null) ownTimes.delete(traveling.caption.at);
-  const reads = lanes
-    .flatMap(({ sent = [] }) => sent)
-    .filter(({ writes, heard }) => !writes && heard !== null && ownTimes.has(heard.sentAt));
-  const sentAt = reads.flatMap(({ heard }) => heard?.sentAt ?? []);
-  const { data = [] } = useRunQuery('pacelcEvidence', sentAt.length > 0 ? { sentAt } : null, {
-    position: null,
-    keepsPrevious: true,
-  });
-  return data.filter(({ read }) => reads.some(({ event }) => event === read.event));
-}
-
 interface CaseCellProps {
   readonly name: PacelcCase;
   readonly evidence: readonly PacelcEvidence[];
@@ -95,7 +75,7 @@ function CaseCell({ name, evidence, lanes }: CaseCellProps) {
       data-filled={first !== undefined}
     >
       <h4>{texts.choices[name]}</h4>
-      {first === undefined && <span>?</span>}
+      {first === undefined && <span>{texts.questions[name]}</span>}
       {entries.map(({ lane, read: { event, heard, hasError } }) => (
         <button
           key={lane.id}

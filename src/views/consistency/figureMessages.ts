@@ -1,7 +1,11 @@
 /** The messages of one store, and the latencies between its regions. */
 
 import { least } from 'd3-array';
-import { isConfirmation, isTellingMessage } from '../../sim/consistency/tellingMessages';
+import {
+  isConfirmation,
+  isSecondaryMessage,
+  isTellingMessage,
+} from '../../sim/consistency/tellingMessages';
 import { getTypicalLatency } from '../../sim/network/latency';
 import type { FlightView } from '../../sim/network/types';
 import { areasOverlap, getRoutePosition, type Point } from '../../viz/geometry';
@@ -47,6 +51,12 @@ export function layoutMessages(
   return marks;
 }
 
+/** Keeps messages that the partition has stopped in view, for as long as it lasts. */
+export function layoutLostMessages(store: StoreContext, flights: readonly FlightView[]): Mark[] {
+  if (store.geometry.gaps.length === 0) return [];
+  return flights.flatMap((flight) => layoutMessage(flight, store, new Map()) ?? []);
+}
+
 /** Where two messages would cover each other, one of these gives way. */
 function isSideMessage({ type, label }: FlightView): boolean {
   return type.startsWith('Heartbeat') || label.startsWith('commit=');
@@ -80,6 +90,7 @@ function layoutMessage(
   const progressToCut = dropped !== null || reducedMotion ? 1 : Math.min(1, 2 * elapsed);
   const isApart = wire !== undefined && a?.side !== b?.side;
   if (geometry.arcHeight !== undefined) {
+    if (isSecondaryMessage(flight, isApart || dropped !== null)) return null;
     const cutX = isApart ? geometry.gaps[0] : undefined;
     return layoutRowMessage(
       message,

@@ -23,6 +23,13 @@ const en = {
   switchOn: 'Switch every replica on first.',
   wait: 'Read, and wait for the timeout.',
   choices: { PA: 'Availability', PC: 'Consistency', EL: 'low Latency', EC: 'Consistency' },
+  /** What a case means, until a read has shown it. */
+  questions: {
+    PA: 'Who answers, even if stale?',
+    PC: 'Who stops answering?',
+    EL: 'Who does not wait?',
+    EC: 'Who waits to be sure?',
+  },
   results: {
     PA: (): string => 'answered, stale',
     PC: ({ hasError }: ReadResult): string => (hasError ? 'gave an error' : 'did not answer'),
@@ -48,6 +55,12 @@ const ko: typeof en = {
   switchOn: '먼저 복제본을 모두 켜세요.',
   wait: '읽고 타임아웃을 기다려 보세요.',
   choices: { PA: '가용성(A)', PC: '일관성(C)', EL: '낮은 지연(L)', EC: '일관성(C)' },
+  questions: {
+    PA: '오래된 값도 주는 쪽은?',
+    PC: '응답을 멈추는 쪽은?',
+    EL: '기다리지 않는 쪽은?',
+    EC: '확인을 기다리는 쪽은?',
+  },
   results: {
     PA: () => '오래된 값 응답',
     PC: ({ hasError }) => (hasError ? '오류 응답' : '응답 없음'),

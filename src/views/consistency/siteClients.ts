@@ -22,6 +22,7 @@ export function layoutSiteClient(
   store: StoreContext,
   isWide: boolean,
   requestProgress: number,
+  resultsFrom: number,
 ): Mark[] {
   const { lane, geometry, bounds, fontSize, figureTexts, register } = store;
   const writes = operation === 'write';
@@ -52,6 +53,7 @@ export function layoutSiteClient(
   const sent = lane.sent?.filter(({ key }) => key === register) ?? [];
   const request = sent.findLast((candidate) => candidate.writes === writes);
   if (request === undefined) return marks;
+  if ((request.heard?.sentAt ?? request.askedAt ?? 0) < resultsFrom) return marks;
   if (requestProgress < 1 && request.askedAt === store.instant.at && request.node === node.name) {
     // The request travels above the wire, where the button does not cover it.
     const start = { x: box.x + width / 2, y: box.y - 1.1 * fontSize };

@@ -1,9 +1,10 @@
 /** Arranges the stores above each other across two named sites, so that one cut goes through all. */
 
 import type { FigureProps } from '../../hooks/viewProps';
+import type { StoreDetails } from '../../player/captions/partition/details';
 import type { ShownCaption } from '../../player/captions/types';
 import type { LaneView } from '../../sim/consistency/laneView';
-import { isElectedByMajority } from '../../sim/consistency/types';
+import type { PacelcEvidence } from '../../sim/consistency/measure/evidence';
 import { area, areasOverlap } from '../../viz/geometry';
 import { createButtonHandle, measureButton } from '../../viz/kit/handle';
 import { BASE_FONT_SIZE, createKitMark } from '../../viz/kit/kitMark';
@@ -14,10 +15,11 @@ import { createTagMark, measureTag } from '../../viz/kit/tag';
 import { type Mark, markText, type SliderHandle } from '../../viz/marks';
 import { truncateText } from '../../viz/text';
 import type { HostLayout } from '../network/cutGeometry';
-import { layoutMessages } from './figureMessages';
+import { layoutLostMessages, layoutMessages } from './figureMessages';
 import { readConsistencyObjects } from './laneSummary';
 import { layoutSiteClient } from './siteClients';
 import { CLIENT, placeRow, placeSites, type SiteFrame } from './siteGeometry';
+import { describeObstacle, describeVerdict, layoutNodeNotes } from './siteNotes';
 import { describeCutHandle, layoutPowerHandles, listDistances } from './storeHandles';
 import { createStoreContext, getStoreTone, type StoreContext } from './storeMarks';
 import { createCutLine, layoutNode, layoutWires } from './storeNetwork';
@@ -26,6 +28,9 @@ export interface SiteGestures {
   /** The distance that the second site is being dragged to. */
   readonly draggedIndex?: number | undefined;
   readonly shownCaption?: ShownCaption | null;
+  /** Earlier requests have only prepared the picture, so their results are left out. */
+  readonly resultsFrom?: number;
+  readonly evidence?: readonly PacelcEvidence[];
 }
 
 type SitesInput = Pick<FigureProps, 'instant' | 'bounds' | 'variant' | 'lang'> & SiteGestures;
@@ -88,7 +93,7 @@ export function layoutSites(input: SitesInput, lanes: readonly LaneView[]): Host
     createButtonHandle(cut, cutBox, fontSize),
     createSiteGrip(farName, slider, frame, farX),
     ...stores.flatMap((store) =>
-      layoutRow(store, frame, distances.options[index]?.text ?? '', request?.progress ?? 1),
+      layoutRow(store, frame, distances.options[index]?.text ?? '', input),
     ),
   ];
   return { marks, rows: stores.map(({ geometry }) => geometry.nodes), r: first.geometry.r };
@@ -101,9 +106,10 @@ export function findTravelingRequest(shown: ShownCaption | null): ShownCaption |
 
 /** The store before the request arrived. The caption's details hold each node's values. */
 function hideEffects(lane: LaneView, { caption }: ShownCaption): LaneView {
+  const { valuesBefore }: StoreDetails = caption.details ?? {};
   const nodes = lane.nodes.map((node) => {
-    const values = caption.details?.[node.id];
-    return Array.isArray(values) ? { ...node, values } : node;
+    const values = valuesBefore?.[node.id];
+    return values ? { ...node, values } : node;
   });
   const sent = (lane.sent ?? []).map((request) =>
     request.heard?.sentAt === caption.at
@@ -171,11 +177,13 @@ function layoutRow(
   store: StoreContext,
   frame: SiteFrame,
   distance: string,
-  requestProgress: number,
+  { shownCaption = null, resultsFrom = 0, evidence = [] }: SiteGestures,
 ): Mark[] {
+  const requestProgress = findTravelingRequest(shownCaption)?.progress ?? 1;
+  const details: StoreDetails = shownCaption?.caption.details ?? {};
   const { lane, lang, bounds, geometry, fontSize } = store;
-  const writer = layoutSiteClient('write', store, frame.isWide, requestProgress);
-  const reader = layoutSiteClient('read', store, frame.isWide, requestProgress);
+  const writer = layoutSiteClient('write', store, frame.isWide, requestProgress, resultsFrom);
+  const reader = layoutSiteClient('read', store, frame.isWide, requestProgress, resultsFrom);
   const messages = layoutMessages(store, new Map(), requestProgress < 1);
   const inset = CLIENT.inset * fontSize;
   const y = bounds.y + fontSize;
@@ -188,9 +196,24 @@ function layoutRow(
     style: 'strong tone',
     tone: getStoreTone(lane),
   };
-  const note = { id: `${lane.id} note`, text: describeObstacle(store), style: 'right quiet' };
+  // Beside a narrow picture, there may be no room for PACELC's table.
+  const verdict = frame.isWide ? '' : describeVerdict(store, evidence);
+  const remark = {
+    id: `${lane.id} note`,
+    text: verdict || describeObstacle(store),
+    style: verdict ? 'right strong' : 'right quiet',
+  };
   const right = bounds.x + bounds.width - inset;
-  const isClear = (mark: Mark): boolean => !messages.some((message) => areasOverlap(message, mark));
+  const nodes = geometry.nodes.flatMap((node) => layoutNode(node, store));
+  const lostMessages = keepClear(layoutLostMessages(store, details.lostMessages ?? []), [
+    ...messages,
+    ...nodes,
+  ]);
+  const notes = [
+    ...layoutNodeNotes(store, details),
+    createLabelMark(remark, { x: right, y }, fontSize, right - frame.cutX),
+    ...layoutDistance(store, frame.cutX, distance),
+  ];
   return [
     createLabelMark(
       title,
@@ -198,15 +221,23 @@ function layoutRow(
       1.1 * fontSize,
       frame.cutX - bounds.x - inset,
     ),
-    ...[createLabelMark(note, { x: right, y }, fontSize, right - frame.cutX)].filter(isClear),
     ...layoutWires(store),
-    ...geometry.nodes.flatMap((node) => layoutNode(node, store)),
+    ...nodes,
+    ...keepClear(notes, [...messages, ...lostMessages]),
+    ...lostMessages,
     ...writer,
     ...reader,
-    ...layoutDistance(store, frame.cutX, distance).filter(isClear),
     ...messages,
     ...layoutPowerHandles(store),
   ];
+}
+
+/** Leaves out each mark that would overlap an obstacle or an earlier mark. */
+function keepClear(marks: readonly Mark[], obstacles: readonly Mark[]): Mark[] {
+  const kept: Mark[] = [];
+  for (const mark of marks)
+    if (![...obstacles, ...kept].some((other) => areasOverlap(other, mark))) kept.push(mark);
+  return kept;
 }
 
 /** The one-way latency, on the wire that leads into the second site. */
@@ -222,17 +253,4 @@ function layoutDistance(
   const { width, height } = measureTag(tag, fontSize);
   const at = { x: (cutX + to.x - geometry.r - width) / 2, y: to.y - height / 2 };
   return [createTagMark(tag, at, fontSize)];
-}
-
-/** Says who lacks a quorum, or who keeps a write for a replica that has missed it. */
-function describeObstacle({ lane: { nodes, protocol }, figureTexts }: StoreContext): string {
-  const isMissing = (value: string) => nodes.some(({ values }) => !values.includes(value));
-  const keeper = nodes.find(({ hinted }) => hinted?.some(isMissing));
-  if (keeper !== undefined) return figureTexts.keepsHint(keeper.name, keeper.hinted?.[0] ?? '');
-  if (!isElectedByMajority(protocol)) return '';
-  const running = nodes.filter(({ status }) => status === 'running');
-  const countPeers = (side: string) => running.filter((node) => node.side === side).length;
-  const outvoted = running.filter(({ side }) => 2 * countPeers(side) <= nodes.length);
-  if (outvoted.length === 0) return '';
-  return figureTexts.noMajority(outvoted.map(({ name }) => name).join(', '));
 }

@@ -129,6 +129,21 @@ export function layoutCuts({ lane, geometry, figureTexts, fontSize }: StoreConte
   return hasRoomForTag ? [...lines, createTagMark(tag, at, size)] : lines;
 }
 
+/** Returns "leader" or "primary", or '' for any other node. */
+export function getLeaderTitle({ leads }: PlacedNode, { lane, texts }: StoreContext): string {
+  const { kind } = lane.protocol;
+  return leads && (kind === 'raft' || kind === 'primary') ? texts.strip.leads[kind] : '';
+}
+
+export function fitsInCylinder(
+  title: string,
+  { geometry: { r }, fontSize }: StoreContext,
+): boolean {
+  return (
+    r >= MIN_RADIUS_FOR_TITLE * fontSize && measureText(title, fontSize) <= 2 * r - TITLE_PADDING
+  );
+}
+
 /** A node's cylinder, with its captions on the side that faces away from the other nodes. */
 export function layoutNode(node: PlacedNode, store: StoreContext): Mark[] {
   const { lane, show, geometry, fontSize } = store;
@@ -136,20 +151,15 @@ export function layoutNode(node: PlacedNode, store: StoreContext): Mark[] {
   const { id, name, status, x, y } = node;
   const isOutsider = show.has('owners') && (node.owns === false || node.role === 'gateway');
   const role = getDrawnRole(node, isOutsider, store);
-  const { kind } = lane.protocol;
-  const leaderTitle =
-    node.leads && (kind === 'raft' || kind === 'primary') ? store.texts.strip.leads[kind] : '';
-  const hasRoomForTitle = radius >= MIN_RADIUS_FOR_TITLE * fontSize;
-  const note = hasRoomForTitle
-    ? findFitting([leaderTitle], fontSize, 2 * radius - TITLE_PADDING)
-    : '';
+  const title = getLeaderTitle(node, store);
+  const note = fitsInCylinder(title, store) ? title : '';
   const member = {
     id,
     name,
     role,
     label: describeNode(node, store),
     note,
-    hasHandles: true,
+    badge: 'low' as const,
     tone: getStoreTone(lane),
   };
   const bounds = area(x - radius, y - radius, 2 * radius, 2 * radius);
@@ -166,12 +176,14 @@ export function layoutNode(node: PlacedNode, store: StoreContext): Mark[] {
  * Returns the role whose style the node is drawn in. A node without a replica of the key
  * (`isOutsider`) gets a learner's dotted outline. A candidate is drawn as a follower, because
  * elections are not this figure's topic, unless the layer `details` is shown and there is no
- * partition.
+ * partition. Across two sites, one that has yet to find the leader after healing is a follower too.
  */
-function getDrawnRole(node: PlacedNode, isOutsider: boolean, { show }: StoreContext) {
+function getDrawnRole(node: PlacedNode, isOutsider: boolean, { show, lane }: StoreContext) {
   const role = getMemberRole(node);
   if (isOutsider && role !== 'down') return 'learner';
-  const showsCandidates = show.has('details') && node.side === '';
+  const hasLeader = lane.nodes.some((other) => getMemberRole(other) === 'leader');
+  const isRejoining = hasLeader && Boolean(lane.sites?.length);
+  const showsCandidates = show.has('details') && node.side === '' && !isRejoining;
   return role === 'candidate' && !showsCandidates ? 'follower' : role;
 }
 

@@ -1,13 +1,17 @@
 /** Narrates the replicated stores of a consistency cluster. It speaks at the end of an instant. */
 
 import type { Action } from '../../../actions/registry';
+import { carriesValue } from '../../../sim/consistency/tellingMessages';
 import { type ConsistencySpec, hasWorkload } from '../../../sim/consistency/types';
+import { toPastMessageView } from '../../../sim/inspection/observer';
 import { isSameJson } from '../../../sim/kernel/json';
 import type { Micros, SimEvent } from '../../../sim/kernel/types';
+import type { FlightView } from '../../../sim/network/types';
 import type { Caption, Narrator, NarratorContext } from '../types';
+import type { StoreDetails } from './details';
 import { choosePace, type FirstFlights, type Pace } from './pace';
 import { describeOpening } from './sentences';
-import { readStores } from './storeStatus';
+import { getValuesByNode, readStores } from './storeStatus';
 import {
   type Moment,
   type Story,
@@ -28,6 +32,9 @@ interface PartitionState {
   readonly answered: readonly Micros[];
   /** The sending times of the user's requests in this story. */
   readonly asked: readonly Micros[];
+  /** Those of the writes. Their results are told when their messages have arrived or are lost. */
+  readonly written: readonly Micros[];
+  readonly lostMessages: readonly FlightView[];
   readonly story: Story | null;
   readonly pace: Pace | null;
   readonly firstFlights: FirstFlights;
@@ -35,12 +42,29 @@ interface PartitionState {
 }
 
 const SENTENCE_SECONDS = 2;
+/** A write's sentence stays while its messages travel, so it needs no time of its own. */
+const WRITE_ARRIVAL_SECONDS = 0.8;
 /** A workload has too many events to look at the stores after each. */
 const WORKLOAD_LOOK_MICROS = 100_000;
-const AT_REST = { touches: [], answered: [], asked: [], story: null, pace: null, firstFlights: {} };
+const AT_REST = {
+  touches: [],
+  answered: [],
+  asked: [],
+  written: [],
+  story: null,
+  pace: null,
+  firstFlights: {},
+};
 
 export const partitionNarrator: Narrator<PartitionState> = {
-  initialState: { ...AT_REST, key: null, touchEvent: 0, hasMovedSite: false, lookedAt: 0 },
+  initialState: {
+    ...AT_REST,
+    lostMessages: [],
+    key: null,
+    touchEvent: 0,
+    hasMovedSite: false,
+    lookedAt: 0,
+  },
   lookaheadMicros: 0,
   read(previous, event, context) {
     const { history, userAction } = context;
@@ -49,7 +73,7 @@ export const partitionNarrator: Narrator<PartitionState> = {
     if (event.id === 0 && lab.sites !== undefined) tellOpening(lab, context);
     const state = userAction
       ? noteTouch(previous, userAction.action, event)
-      : noteEvent(previous, event);
+      : noteEvent(noteLoss(previous, event, lab), event);
     const hasNews = state.touches.length > 0 || state.answered.length > 0;
     if (!hasNews && state.story === null) return state;
     if (history.event(event.id + 1)?.at === event.at) return state;
@@ -72,15 +96,33 @@ function noteTouch(state: PartitionState, action: Action, { id, at }: SimEvent):
     touchEvent: id,
     touches: [...state.touches, action],
     firstFlights: {},
+    lostMessages: [],
   };
   if (action.do === 'distance') return { ...touched, hasMovedSite: true };
   if (action.do !== 'send') return touched;
+  const isRead = action.value === undefined;
   return {
     ...touched,
     key: action.key,
     asked: [...state.asked, at],
+    written: isRead ? state.written : [...state.written, at],
+    // A lost write explains the read that follows it.
+    lostMessages: isRead ? state.lostMessages.filter(carriesValue) : [],
     answered: [...state.answered, at],
   };
+}
+
+function noteLoss(state: PartitionState, event: SimEvent, lab: ConsistencySpec): PartitionState {
+  if (event.kind !== 'dropped' || state.asked.length === 0 || lab.sites === undefined) return state;
+  const flight = toPastMessageView(event);
+  if (flight?.dropped?.reason !== 'cut') return state;
+  const isOfRequest = carriesValue(flight) || flight.type === 'ReadIndex';
+  const isKnown = state.lostMessages.some(
+    ({ from, to }) => from === flight.from && to === flight.to,
+  );
+  if (!isOfRequest || isKnown) return state;
+  // Without a pace, the instant gets a new caption, which brings the message to the picture.
+  return { ...state, lostMessages: [...state.lostMessages, flight], pace: null };
 }
 
 function noteEvent(state: PartitionState, { kind, to, body, notes }: SimEvent): PartitionState {
@@ -109,22 +151,43 @@ function tellInstant(
   for (const action of state.touches) story = tellTouch(story, action, moment);
   if (story === null) return state;
   story = tellCatchUps(tellElections(story, moment), moment);
-  for (const sentAt of new Set(state.answered))
-    story = tellAnswers(story, sentAt, state.hasMovedSite, moment);
+  const answered = [...new Set(state.answered)];
+  const writes = answered.filter((sentAt) => state.written.includes(sentAt));
+  const isWriteTraveling =
+    writes.length > 0 && choosePace(story, state.firstFlights, moment).pace.kind === 'message';
+  const postponed = isWriteTraveling ? writes : [];
+  for (const sentAt of answered)
+    if (!postponed.includes(sentAt)) story = tellAnswers(story, sentAt, state.hasMovedSite, moment);
 
   const { pace, firstFlights } = choosePace(story, state.firstFlights, moment);
   const speed = pace.speed === 'rest' ? 1 : pace.speed;
+  const details: StoreDetails = {
+    lostMessages: state.lostMessages,
+    caughtUpAfter: story.caughtUpAfter,
+  };
   for (const caption of said) {
-    const before =
-      caption.kind === 'request' ? readStores(history.worldAt(state.touchEvent), lab, key) : [];
-    const values = before.flatMap(({ nodes }) => nodes.map((node) => [node.id, node.values]));
-    add({ ...caption, speed, holdSeconds: SENTENCE_SECONDS, details: Object.fromEntries(values) });
+    const isRequest = caption.kind === 'request';
+    const before = isRequest ? readStores(history.worldAt(state.touchEvent), lab, key) : [];
+    const holdSeconds =
+      isRequest && postponed.includes(event.at) ? WRITE_ARRIVAL_SECONDS : SENTENCE_SECONDS;
+    add({
+      ...caption,
+      speed,
+      holdSeconds,
+      details: { ...details, valuesBefore: getValuesByNode(before) },
+    });
   }
   if (said.length > 0 || !isSameJson(pace, state.pace)) {
-    // A message that has just been lost stays in view for a moment.
-    const isPausing = pace.kind === 'hints' || (event.kind === 'dropped' && pace.kind === 'wait');
-    add({ ...pace, holdSeconds: isPausing ? 1 : 0 });
+    add({ ...pace, details, holdSeconds: pace.kind === 'hints' ? 1 : 0 });
   }
   if (pace.speed === 'rest') return { ...state, ...AT_REST };
-  return { ...state, touches: [], answered: [], story, pace, firstFlights, lookedAt: event.at };
+  return {
+    ...state,
+    touches: [],
+    answered: postponed,
+    story,
+    pace,
+    firstFlights,
+    lookedAt: event.at,
+  };
 }

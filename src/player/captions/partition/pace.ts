@@ -1,6 +1,11 @@
 /** How fast the stores play: slowly while a message travels, and fast through a wait. */
 
-import { isTellingMessage } from '../../../sim/consistency/tellingMessages';
+import {
+  carriesValue,
+  isNearMessage,
+  isSecondaryMessage,
+  isTellingMessage,
+} from '../../../sim/consistency/tellingMessages';
 import { hasWorkload } from '../../../sim/consistency/types';
 import { listInFlightMessages } from '../../../sim/inspection/observer';
 import type { FlightView } from '../../../sim/network/types';
@@ -15,8 +20,7 @@ export type Pace = Pick<Caption, 'kind' | 'speed' | 'countdown' | 'sentence'>;
 export type FirstFlights = Readonly<Record<string, string>>;
 
 const SECOND = 1_000_000;
-const SCREEN_SECONDS = { nearMessage: 0.75, farMessage: 1.4, longestWait: 3 };
-const MAX_NEAR_MICROS = 2_000;
+const SCREEN_SECONDS = { nearMessage: 0.75, farMessage: 1.4, missedWrite: 3, longestWait: 3 };
 /** A shorter wait, as for a disk, gets no countdown. */
 const MIN_WAIT_MICROS = 20_000;
 const WAIT_SPEED = 1.5;
@@ -40,14 +44,17 @@ export function choosePace(
     const name = [from, to, type, label.replace(/^vote.*/, ''), isLost(flight, moment)].join();
     firstFlights[name] ??= id;
     if (firstFlights[name] !== id || dueAt === sentAt) continue;
-    const micros = dueAt - sentAt;
-    speeds.push(
-      micros / SECOND / SCREEN_SECONDS[micros > MAX_NEAR_MICROS ? 'farMessage' : 'nearMessage'],
-    );
+    speeds.push((dueAt - sentAt) / SECOND / getScreenSeconds(flight, story));
   }
   if (speeds.length > 0)
     return { firstFlights, pace: { kind: 'message', speed: Math.min(...speeds) } };
   return { firstFlights, pace: findWait(story, isPatient, moment) ?? comeToRest(story, moment) };
+}
+
+function getScreenSeconds(flight: FlightView, { lagging }: Story): number {
+  if (isNearMessage(flight)) return SCREEN_SECONDS.nearMessage;
+  const isCatchingUp = carriesValue(flight) && lagging.includes(flight.from.split('/')[1] ?? '');
+  return isCatchingUp ? SCREEN_SECONDS.missedWrite : SCREEN_SECONDS.farMessage;
 }
 
 function isLost({ id }: FlightView, { world }: Moment): boolean {
@@ -64,9 +71,11 @@ function findClientTimeout({ world }: Moment, lane = '[^/]+'): number | null {
 function listDrawnFlights(moment: Moment): FlightView[] {
   const { world, lab } = moment;
   if (lab.sites === undefined || hasWorkload(lab)) return [];
-  return [...listInFlightMessages(world)].filter((flight) =>
-    isTellingMessage(flight, findClientTimeout(moment, flight.from.split('/')[1]) !== null),
-  );
+  return [...listInFlightMessages(world)]
+    .filter((flight) =>
+      isTellingMessage(flight, findClientTimeout(moment, flight.from.split('/')[1]) !== null),
+    )
+    .filter((flight) => !isSecondaryMessage(flight, isLost(flight, moment)));
 }
 
 function findWait(story: Story, isPatient: boolean, moment: Moment): Pace | null {

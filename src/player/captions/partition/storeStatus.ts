@@ -51,6 +51,12 @@ export function readStores(world: ClusterWorld, lab: ConsistencySpec, key: strin
   });
 }
 
+export function getValuesByNode(stores: readonly StoreStatus[]): Record<string, readonly string[]> {
+  return Object.fromEntries(
+    stores.flatMap(({ nodes }) => nodes.map(({ id, values }) => [id, values])),
+  );
+}
+
 export function holdsReplica({ owns, role }: LaneNodeView): boolean {
   return owns !== false && role !== 'gateway';
 }

@@ -16,7 +16,7 @@ import {
   describeElection,
   describeTouch,
 } from './sentences';
-import type { StoreStatus } from './storeStatus';
+import { getValuesByNode, type StoreStatus } from './storeStatus';
 
 /** It lasts from a touch until the picture rests. The lists hold names of stores. */
 export interface Story {
@@ -27,6 +27,9 @@ export interface Story {
   readonly electing: readonly string[];
   readonly hinted: readonly string[];
   readonly catchUps: readonly CatchUp[];
+  /** By a node's ID: its values at the last touch, and how long it has taken to catch up. */
+  readonly valuesAtTouch: Readonly<Record<string, readonly string[]>>;
+  readonly caughtUpAfter: Readonly<Record<string, Micros>>;
   /** The sentence to rest on. */
   readonly result: LocalizedText;
   /** The value that every store has saved, if that is the result. */
@@ -56,6 +59,8 @@ export function tellTouch(
   const story: Story = {
     ...(previous ?? NEW_STORY),
     touchedAt: world.at,
+    valuesAtTouch: getValuesByNode(stores),
+    caughtUpAfter: {},
     result,
     savedValue: null,
   };
@@ -120,11 +125,15 @@ export function tellElections(story: Story, { stores, say }: Moment): Story {
 
 export function tellCatchUps(story: Story, { world, stores, say }: Moment): Story {
   let { lagging, catchUps, result } = story;
+  const caughtUpAfter = { ...story.caughtUpAfter };
   for (const store of stores) {
     const { name } = store.lane;
     if (store.isDivergent || !lagging.includes(name)) continue;
     lagging = lagging.filter((other) => other !== name);
-    catchUps = [...catchUps, { store: store.name, after: world.at - (story.repairedAt ?? 0) }];
+    const after = world.at - (story.repairedAt ?? 0);
+    catchUps = [...catchUps, { store: store.name, after }];
+    for (const { id, values } of store.nodes)
+      if (values.join() !== story.valuesAtTouch[id]?.join()) caughtUpAfter[id] = after;
     result = describeCatchUps(catchUps);
     say(
       'caughtUp',
@@ -132,5 +141,5 @@ export function tellCatchUps(story: Story, { world, stores, say }: Moment): Stor
       lagging.length === 0 ? ['caughtUp'] : [],
     );
   }
-  return { ...story, lagging, catchUps, result };
+  return { ...story, lagging, catchUps, caughtUpAfter, result };
 }

@@ -1,7 +1,9 @@
 /** What the narrator and PACELC's table say about touches on replicated stores. */
 
+import { sum } from 'd3-array';
 import { expect, test } from 'vitest';
 import { partitionNarrator } from '../../../../src/player/captions/partition/narrator';
+import type { Caption } from '../../../../src/player/captions/types';
 import { listEvidence } from '../../../../src/sim/consistency/measure/evidence';
 import { STORE_PRESETS } from '../../../../src/sim/consistency/presets';
 import { observeWorld } from '../../../../src/sim/inspection/observer';
@@ -73,6 +75,19 @@ test('after healing, etcd catches up from its leader, and Cassandra from a hint'
     'The replicas have caught up: etcd after 50 ms, and Cassandra after 6.2 s.',
   ]);
   expect(outcomes).toEqual(['caughtUp']);
+});
+
+test('a write is lost within about 3 s on screen, and crosses slowly after healing', () => {
+  const { captions } = play([
+    [3, CUT],
+    [3.2, write(11)],
+    [9, HEAL],
+  ]);
+  const seconds = listScreenSeconds(captions);
+  const sumSeconds = (matches: (caption: Caption) => boolean) =>
+    sum(captions, (caption, i) => (matches(caption) ? seconds[i] : 0));
+  expect(sumSeconds(({ at }) => at >= 3_200_000 && at < 3_205_000)).toBeLessThan(3.2);
+  expect(sumSeconds(({ at, kind }) => at >= 9_000_000 && kind === 'message')).toBeGreaterThan(5.9);
 });
 
 test('a replica that is cut off again has not caught up', () => {

@@ -1,12 +1,14 @@
 /** The stores above each other, across two sites. */
 
 import { expect, test } from 'vitest';
+import { partitionNarrator } from '../../../../src/player/captions/partition/narrator';
+import { listEvidence } from '../../../../src/sim/consistency/measure/evidence';
 import { observeWorld } from '../../../../src/sim/inspection/observer';
 import { layoutStage } from '../../../../src/views/consistency/stageLayout';
 import { area } from '../../../../src/viz/geometry';
-import { runTouches } from '../../../support/captions';
+import { listCaptions, runTouches } from '../../../support/captions';
 import { getMark } from '../../../support/drawnMarks';
-import { CUT, moveAway, READ, write } from '../../../support/storeTouches';
+import { CUT, HEAL, moveAway, READ, write } from '../../../support/storeTouches';
 import { readScenarioFile } from '../../../support/testApp';
 import { findLayoutFaults, getText } from '../etcd/marks';
 
@@ -90,6 +92,68 @@ test.each([
       }
   },
 );
+
+const healed = runTouches(
+  'try-partition',
+  [
+    [3, CUT],
+    [3.2, write(11)],
+    [3.5, READ],
+    [9, HEAL],
+  ],
+  20,
+);
+const captions = listCaptions(partitionNarrator, healed);
+const PHONE = { width: 374, height: 384 };
+
+/** Draws the healed run as the panel does, and lists the texts of the marks whose key matches. */
+function listTexts(seconds: number, key: RegExp, size = PHONE): string[] {
+  const at = seconds * 1e6;
+  const eventCount = healed.getEventCountAt(at);
+  const world = healed.worldAt(eventCount);
+  const objects = observeWorld(world, at, (id) => healed.event(id), healed.runContext);
+  const caption = captions.findLast((candidate) => candidate.at <= at);
+  const { marks } = layoutStage({
+    instant: { at, objects },
+    size,
+    variant: 'study',
+    lang: 'en',
+    shownCaption: caption ? { caption, progress: 1 } : null,
+    evidence: listEvidence({ history: healed, world, at, eventCount }, [3_500_000]),
+    resultsFrom: 3_100_000,
+  });
+  return marks
+    .filter((mark) => key.test(mark.key))
+    .map((mark) => getText(mark).replaceAll('\u00a0', ' '));
+}
+
+test('the write that prepares the picture shows no result', () => {
+  expect(listTexts(3, / result$/)).toEqual([]);
+  expect(listTexts(3.4, / result$/)).toHaveLength(2);
+});
+
+test.each([PHONE, { width: 969, height: 396 }, { width: 592, height: 230 }])(
+  'lost messages, the hint and the catching up stay in view at $width px',
+  (size) => {
+    expect.soft(listTexts(3.2022, /^flight/, size)).toEqual(['price=11', 'price=11']);
+    expect
+      .soft(listTexts(8.9, /^flight| hint$/, size).sort())
+      .toEqual(['hint: 11', 'latest?', 'price=11', 'price=11']);
+    expect
+      .soft(listTexts(10, /^flight| hint$| caught up$/, size))
+      .toEqual(['caught up after 50 ms', 'hint: 11']);
+    expect
+      .soft(listTexts(20, / hint$|n3 caught up$/, size))
+      .toEqual(['caught up after 50 ms', 'caught up after 6.2 s']);
+  },
+);
+
+test('a phone names the leader, and each verdict from when it is shown until healing', () => {
+  expect(listTexts(3, /n\d title$/)).toEqual(['leader']);
+  expect(listTexts(4, / note$/)).toEqual(['n3 cannot reach a majority', 'kept Availability (PA)']);
+  expect(listTexts(8.9, / note$/)).toEqual(['kept Consistency (PC)', 'kept Availability (PA)']);
+  expect(listTexts(10, / note$/).join()).not.toContain('kept');
+});
 
 test('sites need two regions', () => {
   const source = readScenarioFile('try-partition').replace('[n1, n2], [n3]', '[n1, n2, n3]');

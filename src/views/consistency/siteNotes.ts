@@ -1,0 +1,113 @@
+/** The notes in a store's row: those at its nodes, and the remark in its corner. */
+
+import type { StoreDetails } from '../../player/captions/partition/details';
+import type { LaneNodeView, LaneView } from '../../sim/consistency/laneView';
+import type { PacelcEvidence } from '../../sim/consistency/measure/evidence';
+import { isElectedByMajority } from '../../sim/consistency/types';
+import { createLabelMark } from '../../viz/kit/label';
+import { createTagMark, measureTag, type TagItem } from '../../viz/kit/tag';
+import type { Mark } from '../../viz/marks';
+import { formatSpan } from './laneSummary';
+import type { PlacedNode } from './storeGeometry';
+import { getStoreTone, type StoreContext } from './storeMarks';
+import { fitsInCylinder, getLeaderTitle } from './storeNetwork';
+
+// These lengths are multiples of the font size.
+const GAP = 0.3;
+const POWER_HANDLE_OVERHANG = 0.7;
+
+export function layoutNodeNotes(store: StoreContext, { caughtUpAfter }: StoreDetails): Mark[] {
+  return store.geometry.nodes.flatMap((node) => [
+    ...layoutCatchUp(node, caughtUpAfter?.[node.id], store),
+    ...layoutHint(node, store),
+    ...layoutLeaderTitle(node, store),
+  ]);
+}
+
+function layoutCatchUp(node: PlacedNode, after: number | undefined, store: StoreContext): Mark[] {
+  if (after === undefined) return [];
+  const { figureTexts, fontSize, geometry } = store;
+  const text = figureTexts.caughtUp(formatSpan(after));
+  const tag: TagItem = {
+    id: `${node.id} caught up`,
+    entity: node.id,
+    label: `${node.name}: ${text}`,
+    text,
+    tone: 'ok',
+    isSolid: true,
+  };
+  const bottom = node.y - geometry.r - POWER_HANDLE_OVERHANG * fontSize;
+  return [createTagInRow(tag, node.x - geometry.r, bottom, store)];
+}
+
+/** A hint waits at its keeper, until it is drawn as a message. */
+function layoutHint(node: PlacedNode, store: StoreContext): Mark[] {
+  const { lane, instant, figureTexts, fontSize, geometry } = store;
+  const value = findOwedHint(node, lane);
+  if (value === undefined) return [];
+  const flights = [...instant.objects.values()].filter((object) => object.kind === 'flight');
+  if (flights.some(({ type, from, dropped }) => type === 'HINT' && from === node.id && !dropped))
+    return [];
+  const tag: TagItem = {
+    id: `${node.id} hint`,
+    entity: node.id,
+    label: figureTexts.keepsHint(node.name, value),
+    text: `${figureTexts.hint}: ${value}`,
+    tone: getStoreTone(lane),
+    isSolid: true,
+  };
+  const left = node.x + GAP * fontSize - measureTag(tag, fontSize).width;
+  return [createTagInRow(tag, left, node.y - geometry.r - GAP * fontSize, store)];
+}
+
+/** A title that is too wide for its cylinder stands above it. */
+function layoutLeaderTitle(node: PlacedNode, store: StoreContext): Mark[] {
+  const { lane, fontSize, geometry } = store;
+  const text = getLeaderTitle(node, store);
+  if (text === '' || node.status === 'stopped' || fitsInCylinder(text, store)) return [];
+  const label = { id: `${node.id} title`, text, style: 'right tone', tone: getStoreTone(lane) };
+  const at = { x: node.x - GAP * fontSize, y: node.y - geometry.r - (0.5 + GAP) * fontSize };
+  return [createLabelMark(label, at, fontSize)];
+}
+
+function createTagInRow(
+  tag: TagItem,
+  left: number,
+  bottom: number,
+  { bounds, fontSize }: StoreContext,
+): Mark {
+  const { width, height } = measureTag(tag, fontSize);
+  const gap = GAP * fontSize;
+  const x = Math.max(bounds.x + gap, Math.min(left, bounds.x + bounds.width - gap - width));
+  return createTagMark(tag, { x, y: Math.max(bounds.y, bottom - height) }, fontSize);
+}
+
+function findOwedHint({ hinted }: LaneNodeView, { nodes }: LaneView): string | undefined {
+  return hinted?.find((value) => nodes.some(({ values }) => !values.includes(value)));
+}
+
+/** Names the case of PACELC that the store's last request has shown, until the network changes. */
+export function describeVerdict(
+  { lane, figureTexts }: StoreContext,
+  evidence: readonly PacelcEvidence[],
+): string {
+  const lastEvent = lane.sent?.at(-1)?.event;
+  const shown = evidence.find(({ read }) => read.lane === lane.name && read.event === lastEvent);
+  const isCut = lane.nodes.some(({ side }) => side !== '');
+  return shown && isCut === (shown.read.side !== '') ? figureTexts.verdicts[shown.case] : '';
+}
+
+/** Says who lacks a quorum, or who keeps a write for a replica that has missed it. */
+export function describeObstacle({ lane, figureTexts }: StoreContext): string {
+  const { nodes, protocol } = lane;
+  for (const node of nodes) {
+    const hint = findOwedHint(node, lane);
+    if (hint !== undefined) return figureTexts.keepsHint(node.name, hint);
+  }
+  if (!isElectedByMajority(protocol)) return '';
+  const running = nodes.filter(({ status }) => status === 'running');
+  const countPeers = (side: string) => running.filter((node) => node.side === side).length;
+  const outvoted = running.filter(({ side }) => 2 * countPeers(side) <= nodes.length);
+  if (outvoted.length === 0) return '';
+  return figureTexts.noMajority(outvoted.map(({ name }) => name).join(', '));
+}
