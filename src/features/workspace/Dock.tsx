@@ -1,6 +1,8 @@
 /** The Terminal, Activity, Inspect, Statechart and Why tabs: beside the stage, or as a sheet below it. */
 
 import './dock.css';
+// Some of the stage's panels use the cards' styles, also while the inspector is not loaded.
+import '../inspector/inspector.css';
 import {
   type ComponentType,
   type KeyboardEvent,
