@@ -60,7 +60,11 @@ export function placeStates(
   return { bounds, fontSize, gap, cells };
 }
 
-export function routeEdge(grid: Grid, { source, target }: FoldedEdge): EdgeRoute | null {
+export function routeEdge(
+  grid: Grid,
+  { source, target }: FoldedEdge,
+  edges: readonly FoldedEdge[],
+): EdgeRoute | null {
   const { cells, fontSize, gap } = grid;
   const from = cells.get(source);
   const to = cells.get(target);
@@ -76,7 +80,11 @@ export function routeEdge(grid: Grid, { source, target }: FoldedEdge): EdgeRoute
   });
   if (to.row === from.row + 1) {
     const narrower = from.width < to.width ? from : to;
-    return routeDown(narrower.x + inset, narrower.width - inset + 0.4 * fontSize);
+    // An arrow back to the first row takes the rail. Any other limits the label's width.
+    const hasArrowBack =
+      from.row > 0 && edges.some((edge) => edge.source === target && edge.target === source);
+    const overhang = hasArrowBack ? -inset - TIP_GAP : 0.4 * fontSize;
+    return routeDown(narrower.x + inset, narrower.width - inset + overhang);
   }
   if (to.row > from.row) {
     const passesPair = [...cells.values()].some(

@@ -40,7 +40,7 @@ export function layoutFoldedChart(diagram: FoldedDiagram, bounds: Area, fontSize
   const names = states.map(({ name }) => name);
   const grid = placeStates(names, edges, bounds, fontSize);
   const routed = edges.flatMap((edge) => {
-    const route = routeEdge(grid, edge);
+    const route = routeEdge(grid, edge, edges);
     return route === null ? [] : { edge, route };
   });
   // Edges share a rail. With the shorter ones on top, each has a stretch that takes its clicks.

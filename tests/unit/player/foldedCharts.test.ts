@@ -159,6 +159,17 @@ test('the token of a member that goes off is a new mark, which does not glide', 
   expect(keys).toEqual(['token/e1', 'token/e1 off']);
 });
 
+test('on a projector, a reason ends before the arrow that leads back', async () => {
+  const style = { size: { width: 278, height: 524 }, variant: 'projector', lang: 'en' } as const;
+  const { marks } = layoutMachine({
+    ...(await showLast('raft', 'follower>precandidate')),
+    ...style,
+  });
+  const find = (key: string) => marks.find((mark) => mark.key === key) ?? expect.fail(key);
+  const { x, width } = find('reason/precandidate>candidate');
+  expect(x + width).toBeLessThan(find('transition/candidate>precandidate').x);
+});
+
 test('the way of a leader that was switched off is no longer lit', async () => {
   const history = runTouches('try-election', [[3, { do: 'crash', target: 'e3' }]], 4);
   const eventCount = history.getEventCountAt(3_100_000);
