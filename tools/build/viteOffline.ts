@@ -21,6 +21,8 @@ import { listUnusedFonts } from './unusedFonts.ts';
  * pages are not needed at run time.
  */
 const PRECACHED_ROOT_FILES = /^(?:icon.*|manifest\.webmanifest)$/;
+/** The code font's subsets that neither English nor Korean needs. */
+const OTHER_ALPHABETS = /^jetbrains-mono-(?:cyrillic|greek|latin-ext|vietnamese)/;
 
 /**
  * After the bundle is written, versions the build and writes the service worker, the table of
@@ -61,7 +63,8 @@ export function offlinePlugin(): Plugin {
           readAll(assets.filter((name) => name.endsWith('.css'))),
           readAll(scripts),
         );
-        const isPrecached = (name: string) => !isEngineArchive(name) && !unusedFonts.includes(name);
+        const isPrecached = (name: string) =>
+          !isEngineArchive(name) && !unusedFonts.includes(name) && !OTHER_ALPHABETS.test(name);
         const total = (files: typeof sizes) => files.reduce((sum, { kept }) => sum + kept, 0);
         const entries = page.matchAll(/(?:<script|rel="stylesheet")[^>]*"\.\/assets\/([^"]+)"/g);
         const contents: BuildContents = {

@@ -30,6 +30,19 @@ export interface ServiceWorkerRequest {
 /** The network counts as unavailable after this time. */
 const NETWORK_TIMEOUT_MS = 3_000;
 const COMPRESSED_HEADER = 'Orrery-Stored-As';
+/** These describe the download and not the stored file, and would be kept a thousand times. */
+const TRANSFER_HEADERS = [
+  'Cache-Control',
+  'Connection',
+  'Content-Encoding',
+  'Content-Length',
+  'Date',
+  'ETag',
+  'Expires',
+  'Keep-Alive',
+  'Last-Modified',
+  'Vary',
+];
 const { scope } = self.registration;
 
 const precache = new PrecacheController({ plugins: [{ cacheWillUpdate: compressResponse }] });
@@ -154,7 +167,7 @@ async function compressResponse({ request, response }: { request: Request; respo
       response.headers.get('Content-Type')?.startsWith('text/html') !== true;
   if (!response.ok || !isExpected) return null;
   const headers = new Headers(response.headers);
-  for (const name of ['Content-Encoding', 'Content-Length', 'Vary']) headers.delete(name);
+  for (const name of TRANSFER_HEADERS) headers.delete(name);
   if (/\.(?:woff2|png)$/.test(pathname)) return new Response(response.body, { headers });
   headers.set(COMPRESSED_HEADER, 'gzip');
   return new Response(response.body?.pipeThrough(new CompressionStream('gzip')), { headers });
