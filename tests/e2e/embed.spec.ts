@@ -224,8 +224,8 @@ test(
     ])
       await expect(stage.getByText(name, { exact: true })).toBeInViewport({ ratio: 0.99 });
     const pods = stage.locator('[data-entity^="pod/"]');
-    // Four on the nodes, and three of them again as the endpoints of the Service.
-    await expect(pods).toHaveCount(7);
+    await expect(pods).toHaveCount(4);
+    await expect(stage.getByText('all served')).toBeInViewport({ ratio: 0.99 });
     for (const pod of await pods.all()) await expect(pod).toBeInViewport({ ratio: 0.99 });
   },
 );

@@ -338,8 +338,10 @@ test('answered options move with the figure when the window is resized', async (
   await page.keyboard.press('2');
   await expect(page.locator('.option.correct')).toBeVisible();
   await page.setViewportSize({ width: 1366, height: 768 });
-  const left = async () => (await page.locator('.option.correct').boundingBox())?.x;
-  await expect.poll(left).toBeGreaterThan(1366 / 2);
+  const left = async (selector: string) => Number((await page.locator(selector).boundingBox())?.x);
+  // The figure and the options share the room to the left of the statechart.
+  const share = async () => (await left('.option.correct')) / (await left('[data-statechart]'));
+  await expect.poll(share).toBeGreaterThan(1 / 2);
   // The narration gets its new height a frame later, which resizes the figure again.
   await waitUntilReady(page);
   expect(await findLayoutProblems(page)).toEqual([]);

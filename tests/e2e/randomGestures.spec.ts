@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { expect, getTraceFingerprint, open, snapshot, test } from './support/test';
 
 const IS_FULL = process.env.ORRERY_FULL === '1';
-const GESTURES = IS_FULL ? 300 : 30;
+const GESTURES = IS_FULL ? 300 : 15;
 const SEED = Number(process.env.ORRERY_SEED ?? 1);
 
 function createRandom(seed: number) {

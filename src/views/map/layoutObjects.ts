@@ -21,10 +21,10 @@ const MAX_RESERVED_ITEMS = 2;
 
 export function layoutObjects(
   { model, texts, layers }: MapContext,
-  { kubectl, isTall }: MapGeometry,
+  { kubectl, cards }: MapGeometry,
 ): Mark[] {
-  // The list is omitted in lessons (only they set `layers`) and in the tall layout for phones.
-  if (layers !== undefined || isTall) return [];
+  // The list is omitted in lessons (only they set `layers`) and where a card is above kubectl.
+  if (layers !== undefined || cards['controller-manager'].x < kubectl.width) return [];
   const { workloads = [], namespaces = [], failing = [] } = model;
   const groups = [
     {

@@ -33,6 +33,8 @@ export const FRAME_TITLE_HEIGHT = 32;
 /** Distance of the nodes' shared line from the edge of their area. */
 export const TRUNK_INSET = 8;
 const MIN_FRAMED_HEIGHT = 380;
+/** The width that the control plane needs with kubectl and the nodes beside it. */
+const MIN_WIDE_WIDTH = 640;
 const USERS = { width: 96, height: 44 };
 const KUBECTL = { width: 85, height: 34 };
 
@@ -60,12 +62,12 @@ export const across = (y: number, ...xs: number[]) => xs.map((x) => ({ x, y }));
 export const down = (x: number, ...ys: number[]) => ys.map((y) => ({ x, y }));
 
 export function isTallMap({ width, height }: Size): boolean {
-  return width < (width < 640 ? 2.6 : 1.3) * height;
+  return width < (width < MIN_WIDE_WIDTH ? 2.6 : 1.3) * height;
 }
 
 /** The largest scale at which the map still fits. */
 export function getMaxMapScale(size: Size): number {
-  const [width, height] = isTallMap(size) ? [350, 224] : [640, 200];
+  const [width, height] = isTallMap(size) ? [350, 224] : [MIN_WIDE_WIDTH, 200];
   return Math.min(size.width / width, size.height / height);
 }
 
@@ -134,17 +136,22 @@ function arrangeWide(input: GeometryInput): MapGeometry {
   // A roomy side column shows kubectl's command.
   const isRoomy = width >= (isLesson ? 780 : 960);
   const sideWidth = isRoomy ? 120 : KUBECTL.width;
-  const [top, padding] = height >= MIN_FRAMED_HEIGHT ? [FRAME_TITLE_HEIGHT, 12] : [0, 0];
+  // Where the users leave too little room for the names, the cards reach above and below kubectl.
+  const isTight = input.hasUsers && !input.hasCloud && !isLesson && width < MIN_WIDE_WIDTH;
+  const [top, padding] =
+    height >= MIN_FRAMED_HEIGHT && !isTight ? [FRAME_TITLE_HEIGHT, 12] : [0, 0];
   // The wires need room for a step's disc.
   const gap = (isLesson ? 22 : 34) - padding;
   const nodesWidth = clampToPixel(width * (isLesson ? 0.2 : 0.226), 160, 420);
   const nodes = area(width - nodesWidth, 0, nodesWidth, height);
   const frame = area(sideWidth + gap, 0, nodes.x - sideWidth - 2 * gap + 4, height);
-  const { cards, routes } = layoutGrid(
-    area(frame.x + padding, top, frame.width - 2 * padding, height - top - padding),
-    input,
-    0,
-  );
+  const { cards, routes } = isTight
+    ? layoutGrid(area(0, 0, getRight(frame), height), input, frame.x)
+    : layoutGrid(
+        area(frame.x + padding, top, frame.width - 2 * padding, height - top - padding),
+        input,
+        0,
+      );
   const { apiserver, 'cloud-controller-manager': cloud } = cards;
   const [{ y }, { y: cloudY }] = [getCenter(apiserver), getCenter(cloud)];
   // A lesson has no terminal, so the box holds the whole command.
@@ -163,7 +170,7 @@ function arrangeWide(input: GeometryInput): MapGeometry {
     },
     frame: top > 0 ? frame : null,
     kubectl: area(0, y - kubectlHeight / 2, sideWidth, kubectlHeight),
-    provider: area(0, providerY, sideWidth, height - providerY),
+    provider: isTight ? null : area(0, providerY, sideWidth, height - providerY),
     nodes,
     users: null,
     isTall: false,
