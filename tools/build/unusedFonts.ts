@@ -1,8 +1,13 @@
-/** Returns the Pretendard subsets that have none of a text's characters, mostly rare syllables. */
+/**
+ * Returns the Pretendard subsets that have none of a text's recurring characters. A syllable that
+ * occurs once is not worth a subset of 35 KB, and gets the system's font without a network.
+ */
 export function listUnusedFonts(css: string, text: string): string[] {
-  const used = [...new Set(`a${text.match(/\P{ASCII}/gu)?.join('')}`)].map(
-    (character) => character.codePointAt(0) ?? 0,
+  const characters = (text.match(/\P{ASCII}/gu) ?? []).join('');
+  const recurring = [...new Set(characters)].filter(
+    (character) => characters.indexOf(character) !== characters.lastIndexOf(character),
   );
+  const used = ['a', ...recurring].map((character) => character.codePointAt(0) ?? 0);
   const isUsed = (range: string) => {
     const [from = '', to = from] = range.trim().slice('U+'.length).split('-');
     const first = Number.parseInt(from.replaceAll('?', '0'), 16);
