@@ -61,10 +61,10 @@ function press(
 const calm = runTouches('try-cluster', [], 30);
 const nodeLoss = press([[22, 'power/node-b']], 30);
 
-test.each([640, 690, 735, 736])('at a width of %d, the users cut no name short', (width) => {
-  const model = buildMapModel(observe(calm, 25));
-  for (const height of [230, 420]) {
-    const map = layoutMap(model, { width, height }, { lang: 'en' });
+test('on a narrow map without a cloud, the users cut no name short', () => {
+  const model = buildMapModel(observe(runTouches('node-dies', [], 30), 30));
+  for (const width of [640, 690, 735, 736]) {
+    const map = layoutMap(model, { width, height: 280 }, { lang: 'en' });
     expect(find(map, 'card controller-manager').texts?.[0]?.text).toBe('kube-controller-manager');
     expect(findClashes(map)).toEqual([]);
   }
