@@ -174,6 +174,9 @@ async function prefetchModules(): Promise<void> {
     import('./command-steps/commandSteps'),
     import('./captions/queryCaptions'),
     ...Object.values(NARRATORS).map((load) => load()),
+    import('./folded-charts/foldedQueries').then(({ loadAllFoldedCharts }) =>
+      loadAllFoldedCharts(),
+    ),
     import('./labChecklist'),
     import('./levelPlay'),
     import('../scenario/levels/roles').then(({ loadAllRoleObservers }) => loadAllRoleObservers()),

@@ -1,14 +1,17 @@
+import { lazyImport } from '../hooks/lazyModule';
 import type { PanelName } from '../scenario/panels';
 import type { PanelLoader } from './panelLoaders';
 
+const loadCharts = lazyImport(() => import('./charts/folded/RunningChart'));
+
 /** What stands beside a panel of the stage, such as the statechart of what the panel draws. */
 export const COMPANION_LOADERS: Partial<Record<PanelName, PanelLoader>> = {
-  cap: () => import('./consistency/PacelcTable'),
-  raft: async () => ({ default: (await import('./charts/folded/RunningChart')).MemberChart }),
+  cap: lazyImport(() => import('./consistency/PacelcTable')),
+  raft: async () => ({ default: (await loadCharts()).MemberChart }),
   cluster: async () => ({
-    default: (await import('./charts/folded/RunningChart')).ControllerChart,
+    default: (await loadCharts()).ControllerChart,
   }),
   placement: async () => ({
-    default: (await import('./charts/folded/RunningChart')).SchedulerChart,
+    default: (await loadCharts()).SchedulerChart,
   }),
 };

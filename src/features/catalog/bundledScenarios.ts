@@ -26,7 +26,15 @@ const [importFirstPicture] = Object.values(
     import: 'default',
   }),
 );
-const loadFirstPicture = lazyImport(async () => importFirstPicture?.());
+const loadFirstPicture = lazyImport(async () => {
+  const picture = await importFirstPicture?.();
+  if (picture === undefined) return null;
+  const drawings = picture.drawings.map(({ loadMarkup: { en, ko }, ...drawing }) => ({
+    ...drawing,
+    loadMarkup: { en: lazyImport(en), ko: lazyImport(ko) },
+  }));
+  return { ...picture, drawings };
+});
 const loadArchive = lazyImport(() => import('./archivedLessons'));
 
 export const bundledScenarios: ScenarioSource = {
@@ -38,7 +46,7 @@ export const bundledScenarios: ScenarioSource = {
       headStarts.set(file.default, file.headStart);
     return file?.default ?? null;
   },
-  firstPicture: async () => (await loadFirstPicture()) ?? null,
+  firstPicture: loadFirstPicture,
   text: async (id) => (await (await loadSources()).get(id)?.()) ?? null,
   archivedText: async (id) => (await loadArchive()).findArchivedText(id),
 };

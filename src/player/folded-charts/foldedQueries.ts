@@ -17,6 +17,10 @@ const LOADERS: Readonly<Record<FoldedChartId, () => Promise<FoldedChart>>> = {
   scheduling: async () => (await import('./scheduling')).foldedChart,
 };
 
+export function loadAllFoldedCharts(): Promise<FoldedChart[]> {
+  return Promise.all(Object.values(LOADERS).map((load) => load()));
+}
+
 export async function queryFoldedChart(
   context: QueryContext,
   request: FoldedChartRequest,
