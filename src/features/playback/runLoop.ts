@@ -118,6 +118,31 @@ export function createRunLoop(deps: RunLoopDeps): RunLoop {
     showFrame(store, frame, getRequest().target === target ? arrival : undefined);
   }
 
+  async function advance(move: CursorMove, signal: AbortSignal): Promise<void> {
+    actor.send({ type: 'ADVANCE' });
+    try {
+      const limit = getQuestionHorizon(store.getState()) ?? undefined;
+      pacer.showFrame(await fetchFrame(move, limit, signal));
+    } catch (error) {
+      if (!signal.aborted) showPlayerFailure(store, error);
+    }
+    if (!signal.aborted) actor.send({ type: 'ADVANCED' });
+  }
+
+  function startClock(): () => void {
+    const playback = new AbortController();
+    const ticks = createDrawingLoop(clock, (seconds) => {
+      const move = pacer.tick(seconds, isAdvancing());
+      // Choosing a move can itself end playback.
+      if (move !== null && !playback.signal.aborted) void advance(move, playback.signal);
+    });
+    ticks.start();
+    return () => {
+      ticks.stop();
+      playback.abort();
+    };
+  }
+
   function replacePlayer(): void {
     player.close();
     player = createPlayer();
@@ -137,18 +162,7 @@ export function createRunLoop(deps: RunLoopDeps): RunLoop {
       open,
       seek,
       preview: async (signal) => showFrame(store, await fetchFrame('computed', undefined, signal)),
-      async advance(signal, move) {
-        const limit = getQuestionHorizon(store.getState()) ?? undefined;
-        pacer.showFrame(await fetchFrame(move, limit, signal));
-      },
-      startClock() {
-        const ticks = createDrawingLoop(clock, (seconds) => {
-          const move = pacer.tick(seconds, isAdvancing());
-          if (move !== null) actor.send({ type: 'ADVANCE', move });
-        });
-        ticks.start();
-        return ticks.stop;
-      },
+      startClock,
       replacePlayer,
       showFailure: (error) => showPlayerFailure(store, error),
     }),

@@ -4,7 +4,6 @@
  */
 
 import { fromCallback, fromPromise, setup } from 'xstate';
-import type { CursorMove } from '../../player/types';
 import type { RunRequest } from '../../store/request';
 
 type RunEvent =
@@ -15,8 +14,8 @@ type RunEvent =
   | { readonly type: 'CHANGE' }
   /** The page wants to see how far a run has got on its way to the target. */
   | { readonly type: 'PREVIEW' }
-  /** The clock asks for the next frame of playback. */
-  | { readonly type: 'ADVANCE'; readonly move: CursorMove };
+  /** The clock has asked for the next frame of playback, or has shown it. */
+  | { readonly type: 'ADVANCE' | 'ADVANCED' };
 
 /** Each asynchronous job shows its result in the store, unless its signal has aborted. */
 export interface RunWork {
@@ -27,8 +26,10 @@ export interface RunWork {
   open(signal: AbortSignal): Promise<void>;
   seek(signal: AbortSignal): Promise<void>;
   preview(signal: AbortSignal): Promise<void>;
-  advance(signal: AbortSignal, move: CursorMove): Promise<void>;
-  /** Returns a function that stops the clock. */
+  /**
+   * Returns a function that stops the clock. The clock fetches its frames itself, because an actor
+   * for each would slow playback.
+   */
   startClock(): () => void;
   replacePlayer(): void;
   showFailure(error: unknown): void;
@@ -36,9 +37,9 @@ export interface RunWork {
 
 export function createRunMachine(work: RunWork) {
   /** A failure goes into the request, and comes back as FAIL. */
-  const createJob = <Input>(run: (signal: AbortSignal, input: Input) => Promise<void>) =>
-    fromPromise<void, Input>(({ signal, input }) =>
-      run(signal, input).catch((error: unknown) => {
+  const createJob = (run: (signal: AbortSignal) => Promise<void>) =>
+    fromPromise(({ signal }) =>
+      run(signal).catch((error: unknown) => {
         if (!signal.aborted) work.showFailure(error);
       }),
     );
@@ -57,7 +58,6 @@ export function createRunMachine(work: RunWork) {
       open: createJob(work.open),
       seek: createJob(work.seek),
       preview: createJob(work.preview),
-      advance: createJob<CursorMove>(work.advance),
       clock: fromCallback(() => work.startClock()),
     },
     actions: {
@@ -97,10 +97,11 @@ export function createRunMachine(work: RunWork) {
             },
           },
           advancing: {
-            invoke: {
-              src: 'advance',
-              input: ({ event }) => (event.type === 'ADVANCE' ? event.move : 'here'),
-              onDone: [{ guard: 'wantsMoreThanPlay', target: '#deciding' }, { target: 'waiting' }],
+            on: {
+              ADVANCED: [
+                { guard: 'wantsMoreThanPlay', target: '#deciding' },
+                { target: 'waiting' },
+              ],
             },
           },
         },
