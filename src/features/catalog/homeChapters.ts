@@ -35,7 +35,7 @@ export function buildHomeChapters(entries: readonly CatalogEntry[]): readonly Ho
 const COMPONENT_PREFIX = 'about-';
 
 /** The course page's topic that lists a component's lessons. A chapter's topic is its slug. */
-function getComponentTopic(component: ControlPlaneComponent): string {
+export function getComponentTopic(component: ControlPlaneComponent): string {
   return COMPONENT_PREFIX + component;
 }
 

@@ -141,7 +141,7 @@ describe('the screen reader announcement', () => {
     return store.getState();
   }
   const run = {
-    input: { scenario: { lesson: [{}, {}, {}], summary: null } },
+    input: { scenario: { lesson: [{}, {}, {}], summary: null }, actions: [] },
     timeline: tenEvents,
     lesson: lessonAnswer,
   } as never;
