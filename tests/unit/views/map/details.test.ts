@@ -100,13 +100,19 @@ test.each([
   expect(withStart(process)).toEqual({ ...process, ...added });
 });
 
+/** On a tall map, the cards begin above kubectl. */
+function createSideColumn(isTall: boolean) {
+  const cards = { 'controller-manager': { x: isTall ? 0 : 184 } };
+  return partial<MapGeometry>({ kubectl: { y: 150, width: 150 }, cards });
+}
+
 test("neither a lesson's map nor a phone's lists workloads", () => {
   const countMarks = (isTall: boolean, layers?: Set<string>) => {
     const context = partial<MapContext>({
       model: { namespaces: [{ id: 'shop', name: 'shop' }] },
       texts: { namespaces: 'Namespaces' },
     });
-    const geometry = partial<MapGeometry>({ kubectl: { y: 150, width: 150 }, isTall });
+    const geometry = createSideColumn(isTall);
     return layoutObjects({ ...context, ...(layers && { layers }) }, geometry).length;
   };
   expect([countMarks(false), countMarks(true), countMarks(false, new Set())]).toEqual([2, 0, 0]);
@@ -136,7 +142,7 @@ test('a short list of workloads keeps the failing one, and room for the namespac
     model: { workloads, namespaces: [{ id: 'shop', name: 'shop' }], failing: ['c'] },
     texts: { workloads: 'Workloads', namespaces: 'Namespaces', replicas: () => '' },
   });
-  const marks = layoutObjects(context, partial<MapGeometry>({ kubectl: { y: 150, width: 150 } }));
+  const marks = layoutObjects(context, createSideColumn(false));
   expect(marks.map(({ key }) => readText(marks, key))).toEqual([
     'Workloads (3)',
     'c 1/1',
