@@ -56,6 +56,7 @@ for (const picture of ['cluster', 'election', 'partition', 'placement'])
     page,
     cold,
   }) => {
+    test.slow(IS_FULL);
     const random = createRandom(SEED);
     await open(page, `#/s/try-${picture}`);
     await page.evaluate(() => window.orrery?.seek('poster'));
