@@ -122,12 +122,23 @@ test('the 50-minute lecture is three clicks from home, and a clicker plays all o
   await expect(page.locator('html')).toHaveAttribute('data-clicker');
   await expectActivity(page, 'slide shop');
 
+  // A press that has waited can leave the guide's last answer between two looks, so the page watches.
+  const guide = await page.evaluateHandle(() => {
+    const seen = { isFinished: false };
+    new MutationObserver(() => {
+      seen.isFinished ||=
+        document.querySelector('.guide[data-part="7"] [data-state="answered"]') !== null;
+    }).observe(document.body, { subtree: true, childList: true, attributeFilter: ['data-state'] });
+    return seen;
+  });
   const shown = new Set<string>();
   // The labs that were finished, and the two detours with PageUp: `undone` and `returned`.
   const results = new Set<string>();
   for (let activity = ''; activity !== 'slide ending'; activity = await readActivity(page)) {
     if (activity !== '' && !shown.has(activity)) {
       shown.add(activity);
+      if (await guide.evaluate(({ isFinished }) => isFinished))
+        results.add('lab control-plane-by-hand');
       await page.keyboard.press('.');
       await expect(page.locator('.blackout')).toBeVisible();
       await page.keyboard.press('.');
@@ -154,8 +165,7 @@ test('the 50-minute lecture is three clicks from home, and a clicker plays all o
       results.add('returned');
       continue;
     }
-    const done =
-      '.level[data-status="solved"], .labs-debrief, .guide[data-part="7"] [data-state="answered"]';
+    const done = '.level[data-status="solved"], .labs-debrief';
     if (activity !== '' && (await page.locator(done).count()) > 0) results.add(activity);
     if (activity !== '') await page.keyboard.press('PageDown');
     await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 40)));
