@@ -21,7 +21,7 @@ import { type FiringScope, type FoldedChart, foldChart, getFoldedState } from '.
 const { definition } = replicaSetChart;
 const { states, edges } = foldChart(definition, ['wait', 'compare', 'create', 'delete', 'status']);
 const fold = (state: string): string => getFoldedState(definition, state);
-/** Every reconcile runs the statechart anew, which closes the loop. */
+/** Every reconcile runs the statechart again, which closes the loop. */
 const RESTART = { source: fold('done'), target: fold(String(definition.config.initial)) };
 
 /** How many events are rerun without letting other work run. */

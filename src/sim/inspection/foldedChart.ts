@@ -60,7 +60,7 @@ export type FiringReason =
 
 export interface FoldedChartRequest {
   readonly machine: FoldedChartId;
-  /** Whose path to show. The default is whoever moved last. */
+  /** Whose path to show. The default is the token that moved last. */
   readonly subject?: string | undefined;
   /** The default is the cursor. */
   readonly eventCount?: number | undefined;
