@@ -18,7 +18,8 @@ export const ORRERY_RELEASES = [
   { version: '1.2.0', commit: 'a1f52e5cedfd643986c6aacbc75d6d867686f86a', engine: 17 },
   { version: '1.3.0', commit: '49b0351da4096d340bce7f5f810bb0e5410bfab1', engine: 20 },
   { version: '1.4.0', commit: '10d7ccfda882962ab00c4175ece262d4d34f9121', engine: 20 },
-  { version: '1.5.0', commit: null, engine: 20 },
+  { version: '1.5.0', commit: '8985bc9bf984f2cc4d5f9705bc9f865fd3085408', engine: 20 },
+  { version: '1.6.0', commit: null, engine: 20 },
 ] as const satisfies readonly OrreryRelease[];
 
 /** The number of this release. */
