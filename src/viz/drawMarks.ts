@@ -83,6 +83,7 @@ function describeHandle(group: SVGGElement, key: string, handle: Handle): void {
   setAttr(group, 'aria-label', handle.label);
   if (handle.kind === 'button') {
     setAttr(group, 'aria-disabled', handle.isDisabled || null);
+    setAttr(group, 'aria-pressed', handle.isOn);
     return;
   }
   setAttr(group, 'aria-valuemin', 0);

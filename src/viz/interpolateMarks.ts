@@ -21,7 +21,7 @@ export function interpolateMarks(
   const getSpanProgress = ([start, end]: readonly [number, number]) =>
     Math.min(1, Math.max(0, (progress - start) / (end - start)));
   const marks = to.flatMap((mark): Mark | [] => {
-    const previous = previousByKey.get(mark.key);
+    const previous = previousByKey.get(mark.key) ?? placeAtOrigin(mark);
     if (mark.waypoints !== undefined)
       return previous === undefined && progress < 1
         ? { ...mark, ...interpolateAreas([mark, ...mark.waypoints], progress) }
@@ -46,6 +46,11 @@ export function interpolateMarks(
       1 - getSpanProgress((mark.layer === 'asked' && mark.timeSpan) || [0, FADE_SPLIT_FRACTION]),
   }));
   return [...marks, ...fading].filter(({ opacity }) => opacity !== 0);
+}
+
+function placeAtOrigin(mark: Mark): Mark | undefined {
+  const { origin, width, height } = mark;
+  return origin && { ...mark, x: origin.x - width / 2, y: origin.y - height / 2 };
 }
 
 function smoothstep(from: number, to: number, progress: number): number {

@@ -1,7 +1,7 @@
 /** The mark model that layouts produce and `drawMarks` renders, with its basic constructors. */
 
 import type { AnyAction } from '../sim/cluster/dispatch';
-import type { Area } from './geometry';
+import type { Area, Point } from './geometry';
 import { measureText } from './text';
 
 /**
@@ -43,6 +43,8 @@ export interface Mark extends Area {
    * these areas.
    */
   readonly waypoints?: readonly Area[];
+  /** A new mark travels to its place from this center, instead of fading in. */
+  readonly origin?: Point;
   readonly opacity?: number;
   /** `data-` attributes, such as `state`. A mark keeps the same names for as long as it exists. */
   readonly data?: Readonly<Record<string, string>>;
@@ -57,6 +59,8 @@ export interface ButtonHandle {
   /** What a press does to the run. Without one, only the drawing's `onHandle` learns of it. */
   readonly action?: AnyAction | undefined;
   readonly isDisabled?: boolean | undefined;
+  /** The state of a button that stays pressed. */
+  readonly isOn?: boolean;
 }
 
 export interface SliderHandle {

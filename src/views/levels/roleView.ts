@@ -3,10 +3,9 @@
  * the student makes the decisions of one component, called the role. A turn is one such decision,
  * and a move is the option that was chosen. Each role supplies two drawings, made of shapes
  * (marks), and their sentences. The board, shown during a turn, has the information that the
- * component has, and labels anything else as unknown to the component. The picture shows the actual
- * state of the whole cluster. It is used in the reveal, an animation of what the student's moves
- * caused, and in the comparison, which puts the student's result beside the result of the simulated
- * component.
+ * component has, and labels anything else as unknown to the component. The picture shows one frame of
+ * the run, with everything in the same place as on the board. Pictures make up the film that plays
+ * after each move (film.ts), and the two sides of the comparison.
  */
 
 import type { Lang } from '../../i18n/text';
@@ -18,7 +17,7 @@ import type { Turn } from '../../sim/kernel/types';
 import type { Mark, Tone } from '../../viz/marks';
 
 /**
- * The drawing area, in unscaled pixels. It is at least 330 by 320 if narrow, or else 640 by 400.
+ * The drawing area, in unscaled pixels. It is at least 330 by 320 if narrow, or else 600 by 300.
  */
 export interface LevelCanvas extends Size {
   readonly isNarrow: boolean;
@@ -37,8 +36,10 @@ export interface BoardInput<Known, Reason, Picture> extends RoleContext {
   readonly turn: Turn<Known, Reason>;
   /** The student's earlier moves. */
   readonly earlier: readonly PlayedTurn<Known, Reason>[];
-  /** The move that the student has just made, whose consequences are still being computed. */
+  /** The move that the student has just made. That board is the first shot of the move's film. */
   readonly chosen: string | null;
+  /** What the student has picked so far, for a move that is made of several picks. */
+  readonly picks?: readonly string[];
   /**
    * The actual state of the cluster. Anything that the board draws from it must be labeled as
    * unknown to the component.
@@ -47,7 +48,17 @@ export interface BoardInput<Known, Reason, Picture> extends RoleContext {
   readonly canvas: LevelCanvas;
 }
 
-export interface PictureInput<Known, Reason, Picture> extends RoleContext {
+/** Where in a film a picture stands. */
+export interface FilmContext<Known, Reason, Picture> extends RoleContext {
+  /** Set while the level goes on. Then only what the component can know may be shown or said. */
+  readonly isVeiled?: boolean;
+  /** The picture of the frame before. */
+  readonly previous?: Picture | undefined;
+  readonly turns?: readonly PlayedTurn<Known, Reason>[];
+  readonly isStudents?: boolean;
+}
+
+export interface PictureInput<Known, Reason, Picture> extends FilmContext<Known, Reason, Picture> {
   readonly picture: Picture;
   /** The moves that were made up to the moment that `picture` shows. */
   readonly turns: readonly PlayedTurn<Known, Reason>[];
@@ -61,10 +72,7 @@ export interface PictureInput<Known, Reason, Picture> extends RoleContext {
 }
 
 export interface Board {
-  /**
-   * The shapes to draw. Clicking a mark whose entity is `toMoveId(option)` chooses that option. An
-   * option without such a mark gets a button.
-   */
+  /** The shapes to draw, with a handle from moveHandles.ts for every option. */
   readonly marks: readonly Mark[];
   /** The key of a mark that the student can drag onto an option's mark to choose that option. */
   readonly draggedKey?: string;
@@ -103,19 +111,23 @@ export interface RoleView<Known = unknown, Reason = unknown, Picture = unknown> 
 
   /** Lays out the information that the component has for the pending decision. */
   layoutBoard(input: BoardInput<Known, Reason, Picture>): Board;
+  /** Returns picks after which the board has the handle of `option`, if it needs any. */
+  listPicks?(turn: Turn<Known, Reason>, option: string): readonly string[];
+  /** Whether a move that differs from the component's is just as good, as in a tie. */
+  isEquivalent?(turn: PlayedTurn<Known, Reason>): boolean;
   /** Returns the sentence above the board: what has happened, and what the student must decide. */
   describeTurn(turn: Turn<Known, Reason>, context: RoleContext): string;
-  /** Returns the text of an option, for its button and for a classroom vote. */
+  /** Returns the text of an option, for screen readers and for a classroom vote. */
   describeOption(turn: Turn<Known, Reason>, option: string, context: RoleContext): string;
-  /** Describes a past move in a few words. */
+  /** Describes a move in a few words, as the first sentence of its film. */
   describeMove(turn: PlayedTurn<Known, Reason>, context: RoleContext): string;
   /** Describes the student's choice, the component's different choice, and its recorded reason. */
   explainDifference(turn: PlayedTurn<Known, Reason>, context: RoleContext): string;
 
-  /** Lays out the cluster's actual state, for the reveal and for each side of the comparison. */
+  /** Lays out one frame of the run, for the films and for each side of the comparison. */
   layoutPicture(input: PictureInput<Known, Reason, Picture>): readonly Mark[];
-  /** Returns the sentence that is shown above `picture` during the reveal. */
-  describePicture(picture: Picture, context: RoleContext): string;
+  /** Returns the sentence above `picture` in a film. An empty one keeps the sentence before it. */
+  describePicture(picture: Picture, context: FilmContext<Known, Reason, Picture>): string;
   /** Returns the result in a few words, such as `4 of 5 run`. */
   summarize(picture: Picture, context: RoleContext): string;
   /**

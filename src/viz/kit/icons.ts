@@ -23,6 +23,11 @@ export type IconName =
   | 'plus'
   | 'minus'
   | 'plug'
+  | 'clock'
+  | 'send'
+  | 'ask'
+  | 'down'
+  | 'shield'
   | 'expand';
 
 /** `r` is half of the icon's width. */
@@ -113,6 +118,30 @@ export function createIcon(
       return [
         outline(
           pathData`M${x + r} ${y + 0.1 * r}A${r} ${r} 0 1 1 ${x + 0.85 * r} ${y - r / 2}m0 ${-0.65 * r}v${0.65 * r}h${-0.65 * r}`,
+        ),
+      ];
+    case 'clock':
+      return [
+        outline(buildCircle(at, 1.1 * r)),
+        outline(pathData`M${x} ${y - s}V${y}l${0.5 * r} ${0.35 * r}`),
+      ];
+    case 'send':
+      return [
+        solid(pathData`M${x + 1.2 * r} ${y}L${x - 0.9 * r} ${y - r}l${r / 2} ${r}l${-r / 2} ${r}z`),
+      ];
+    case 'ask':
+      return [
+        outline(
+          pathData`M${x - 0.55 * r} ${y - 0.45 * r}a${0.55 * r} ${0.55 * r} 0 1 1 ${0.8 * r} ${r / 2}Q${x} ${y + 0.15 * r} ${x} ${y + r / 2}`,
+        ),
+        solid(buildCircle({ x, y: y + 0.95 * r }, 0.18 * r)),
+      ];
+    case 'down':
+      return [outline(pathData`M${x} ${y - r}V${y + r}m${-s} ${-s}l${s} ${s}l${s} ${-s}`)];
+    case 'shield':
+      return [
+        solid(
+          pathData`M${x} ${y - 1.1 * r}l${r} ${0.4 * r}q0 ${1.4 * r} ${-r} ${1.9 * r}q${-r} ${-r / 2} ${-r} ${-1.9 * r}z`,
         ),
       ];
     case 'expand':

@@ -1,0 +1,110 @@
+/** Cuts the frames of a level's run into the film that plays after a move. */
+
+import type { Frame, LevelPlay } from '../../scenario/levels/types';
+import { clamp } from '../../viz/geometry';
+import type { Mark } from '../../viz/marks';
+import { MIN_CANVASES } from './levelCanvas';
+import type { LevelCanvas, RoleContext, RoleView } from './roleView';
+
+/** The shots without a sentence of their own share `totalMs`. */
+const SILENT_SHOTS = { totalMs: 3_500, minMs: 120, maxMs: 650 };
+const READING = { msPerWord: 190, minMs: 1_000, maxMs: 3_000 };
+const MOVE_SHOT_MS = 600;
+
+export interface Shot {
+  readonly sentence: string;
+  /** The frame of the run that the shot shows. */
+  readonly frame: Frame;
+  readonly durationMs: number;
+  layout(canvas: LevelCanvas): readonly Mark[];
+}
+
+type UntimedShot = Omit<Shot, 'durationMs'>;
+
+export interface FilmSource {
+  readonly view: RoleView;
+  readonly context: RoleContext;
+  readonly play: LevelPlay;
+  /** False if the real component made the moves. */
+  readonly isStudents?: boolean;
+}
+
+/** The last move on its board, and then the run up to the next decision or the level's end. */
+export function buildMoveFilm(source: FilmSource, picks: readonly string[] = []): Shot[] {
+  const { view, context, play } = source;
+  const { turns, frames } = play;
+  const turn = turns.at(-1);
+  const before = frames.findLast(({ moveCount }) => moveCount < turns.length);
+  if (turn === undefined || before === undefined) return buildWholeFilm(source);
+  const board = {
+    ...context,
+    turn,
+    earlier: turns.slice(0, -1),
+    chosen: turn.choice,
+    picks: picks.length > 0 ? picks : (view.listPicks?.(turn, turn.choice) ?? []),
+    picture: before.picture,
+  };
+  const move: Shot = {
+    sentence: view.describeMove(turn, context),
+    frame: before,
+    durationMs: MOVE_SHOT_MS,
+    layout: (canvas) => view.layoutBoard({ ...board, canvas }).marks.filter((mark) => !mark.handle),
+  };
+  const isVeiled = play.status === 'waiting';
+  let first = frames.indexOf(before) + 1;
+  // An ending lifts the veil even if the last move changed nothing.
+  if (!isVeiled) first = view.revealsFromStart ? 0 : Math.min(first, frames.length - 1);
+  return [move, ...buildShots(source, first, isVeiled, move.sentence)];
+}
+
+/** The whole run without the veil. It has at least one shot. */
+export function buildWholeFilm(source: FilmSource): Shot[] {
+  return buildShots(source, 0, false, '');
+}
+
+function buildShots(source: FilmSource, first: number, isVeiled: boolean, opening: string): Shot[] {
+  const { view, context, play, isStudents = true } = source;
+  const shots: UntimedShot[] = [];
+  let lastLook = '';
+  for (const [i, frame] of play.frames.entries()) {
+    if (i < first) continue;
+    const moment = {
+      ...context,
+      isVeiled,
+      isStudents,
+      previous: play.frames[i - 1]?.picture,
+      turns: play.turns.slice(0, frame.moveCount),
+    };
+    const { picture } = frame;
+    const sentence = view.describePicture(picture, moment) || (shots.at(-1)?.sentence ?? opening);
+    const layout = (canvas: LevelCanvas) =>
+      view.layoutPicture({ ...moment, picture, differingMove: null, canvas });
+    const look = sentence + describeLook(layout(MIN_CANVASES.wide));
+    if (look !== lastLook) shots.push({ sentence, frame, layout });
+    lastLook = look;
+  }
+  return addDurations(shots);
+}
+
+/** Two layouts have the same description if the eye cannot tell them apart. */
+export function describeLook(marks: readonly Mark[]): string {
+  return JSON.stringify(marks.map(({ target: _target, origin: _origin, ...look }) => look));
+}
+
+/** Each sentence stays long enough to be read, over all the shots that share it. */
+function addDurations(shots: readonly UntimedShot[]): Shot[] {
+  const { totalMs, minMs, maxMs } = SILENT_SHOTS;
+  const silentMs = clamp(totalMs / shots.length, minMs, maxMs);
+  let shownMs = 0;
+  return shots.map((shot, i) => {
+    if (shots[i + 1]?.sentence === shot.sentence) {
+      shownMs += silentMs;
+      return { ...shot, durationMs: silentMs };
+    }
+    const wordCount = shot.sentence.split(' ').length;
+    const readingMs = clamp(wordCount * READING.msPerWord, READING.minMs, READING.maxMs);
+    const durationMs = Math.max(maxMs, readingMs - shownMs);
+    shownMs = 0;
+    return { ...shot, durationMs };
+  });
+}
