@@ -10,6 +10,7 @@ import {
 } from 'react';
 import { useStore } from 'zustand';
 import { Modal } from '../components/Modal';
+import { ChapterBarContext } from '../features/activity/chapterBarContext';
 import { EditButton } from '../features/builder/EditButton';
 import { reloadAtCurrentMoment } from '../features/links/restoreAfterReload';
 import { GLOBAL_HANDLERS, runHandler } from '../features/workspace/globalCommands';
@@ -105,6 +106,7 @@ const FindDialog = lazyComponent(() => import('../features/find/FindDialog'), {
 const StorageNotice = lazyComponent(() => import('../features/notices/StorageNotice'));
 const PresentationMode = lazyComponent(() => import('./shell/PresentationMode'));
 
+const ChapterBar = lazyComponent(() => import('../features/talk/ChapterBar'));
 const HEADER_PARTS: HeaderParts = {
   TalkMenu: lazyComponent(() => import('../features/talk/TalkMenu')),
   AddToTalk: lazyComponent(() => import('../features/talk/AddToTalk')),
@@ -123,7 +125,9 @@ export function App({ orrery }: { orrery: Orrery }) {
       <ReloadContext value={reload}>
         <CrashBoundary orrery={orrery}>
           <HeaderPartsContext value={HEADER_PARTS}>
-            {store.getState().view.role === 'embed' ? <Embed /> : <Page />}
+            <ChapterBarContext value={ChapterBar}>
+              {store.getState().view.role === 'embed' ? <Embed /> : <Page />}
+            </ChapterBarContext>
           </HeaderPartsContext>
         </CrashBoundary>
       </ReloadContext>

@@ -15,11 +15,13 @@ interface Props {
   readonly heading?: string | undefined;
   readonly share?: ReactNode;
   readonly more?: ReactNode;
+  /** For a page with an `ActivityFrame`. */
+  readonly isCalm?: boolean;
   readonly children?: ReactNode;
 }
 
 /** The header of every lab page, and the notices below it. */
-export function LabsBar({ back, title, heading, share, more, children }: Props) {
+export function LabsBar({ back, title, heading, share, more, isCalm, children }: Props) {
   const { store } = useOrrery();
   useEffect(() => {
     // The app resets the title whenever its store changes.
@@ -37,6 +39,7 @@ export function LabsBar({ back, title, heading, share, more, children }: Props) 
         back={back && { href: back.link, text: back.text }}
         share={share}
         more={more}
+        isCalm={isCalm}
       >
         <div className="labs-bar-middle">{children}</div>
       </Header>

@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { Dropdown, MenuButton } from '../../components/Dropdown';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
@@ -12,8 +12,14 @@ import { useCatalog } from './talkDraft';
 import { moveInTalk, openPart } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';
 
+interface Props {
+  readonly talk: RunningTalk;
+  /** The entries of the More menu, which this one replaces. */
+  readonly children?: ReactNode;
+}
+
 /** The header's menu during a talk: where it is, and a way to every part. */
-export default function TalkMenu({ talk }: { readonly talk: RunningTalk }) {
+export default function TalkMenu({ talk, children }: Props) {
   const orrery = useOrrery();
   const texts = useTalkTexts();
   const lang = useOrreryState(({ view }) => view.lang);
@@ -33,30 +39,33 @@ export default function TalkMenu({ talk }: { readonly talk: RunningTalk }) {
   }
   return (
     <>
-      <Dropdown className="header-more talk-menu" label={label} title={label}>
-        <div className="menu-list">
-          {chapters.map(({ start, title }, i) => {
-            const first = talk.parts[start];
-            return (
-              <MenuButton
-                key={start}
-                aria-pressed={i === current}
-                onClick={() => openPart(orrery, talk, start)}
-              >
-                {i + 1}. {title?.[lang] ?? (first && getTitle(first))}
-              </MenuButton>
-            );
-          })}
+      <Dropdown className="header-more talk-menu" label={<span>{label}</span>} title={label}>
+        <div>
+          <div className="menu-list">
+            {chapters.map(({ start, title }, i) => {
+              const first = talk.parts[start];
+              return (
+                <MenuButton
+                  key={start}
+                  aria-pressed={i === current}
+                  onClick={() => openPart(orrery, talk, start)}
+                >
+                  {i + 1}. {title?.[lang] ?? (first && getTitle(first))}
+                </MenuButton>
+              );
+            })}
+          </div>
+          <div className="menu-list">
+            {talk.index < talk.parts.length - 1 && (
+              <MenuButton onClick={() => moveInTalk(orrery, 1)}>{texts.skipActivity}</MenuButton>
+            )}
+            {talk.alone && <CopyPartLink url={partUrl} />}
+            <MenuButton onClick={talk.alone ? () => setStopping(true) : end}>
+              {talk.alone ? texts.stop : texts.end}
+            </MenuButton>
+          </div>
         </div>
-        <div className="menu-list">
-          {talk.index < talk.parts.length - 1 && (
-            <MenuButton onClick={() => moveInTalk(orrery, 1)}>{texts.skipActivity}</MenuButton>
-          )}
-          {talk.alone && <CopyPartLink url={partUrl} />}
-          <MenuButton onClick={talk.alone ? () => setStopping(true) : end}>
-            {talk.alone ? texts.stop : texts.end}
-          </MenuButton>
-        </div>
+        {children}
       </Dropdown>
       {isStopping && (
         <StopDialog

@@ -21,11 +21,13 @@ interface HeaderProps {
   readonly more?: ReactNode;
   /** Replaces the Share button. */
   readonly share?: ReactNode;
+  /** Leaves only the name, the title and one menu, as above an activity's frame and in a talk. */
+  readonly isCalm?: boolean | undefined;
   /** Follows the title. */
   readonly children?: ReactNode;
 }
 
-export function Header({ title, back, more, share, children }: HeaderProps) {
+export function Header({ title, back, more, share, children, ...props }: HeaderProps) {
   const texts = useWorkspaceTexts();
   const translate = useTranslate();
   const lang = getOtherLang(useOrreryState(({ view }) => view.lang));
@@ -46,8 +48,29 @@ export function Header({ title, back, more, share, children }: HeaderProps) {
     ) : (
       share
     );
+  const isCalm = props.isCalm === true || talk !== null;
+  const menuEntries = (
+    <>
+      <div className={isCalm ? 'menu-list' : 'menu-list phone-only'}>
+        {isCalm && more}
+        {shareButton}
+        {isCalm && (
+          <ViewButton aria-haspopup="dialog" changes={{ paletteOpen: true }}>
+            {texts.search}
+          </ViewButton>
+        )}
+        {langButton}
+      </div>
+      {more && !isCalm && <div className="menu-list">{more}</div>}
+      <div>
+        <DisplayGroup />
+        {hasRun && <TeachGroup />}
+        <p className="hint-text">Orrery {ORRERY_VERSION}</p>
+      </div>
+    </>
+  );
   return (
-    <header className="header">
+    <header className={isCalm ? 'header calm' : 'header'}>
       <a className="header-home" href="#/" aria-label={`Orrery: ${translate('bar.gallery')}`}>
         <svg viewBox="0 0 24 24" aria-hidden="true">
           <circle cx="12" cy="12" r="10" />
@@ -56,42 +79,38 @@ export function Header({ title, back, more, share, children }: HeaderProps) {
         </svg>
         <span>Orrery</span>
       </a>
-      {back && (
+      {back && talk === null && (
         <a className="quiet header-back" href={back.href}>
           {back.text}
         </a>
       )}
       {title && <h1>{title}</h1>}
       {children}
-      <ViewButton
-        className="quiet header-search"
-        aria-haspopup="dialog"
-        aria-label={texts.search}
-        title={translate('bar.find')}
-        changes={{ paletteOpen: true }}
-      >
-        <svg className="line-icon" viewBox="0 0 16 16" aria-hidden="true">
-          <circle cx="7" cy="7" r="5" />
-          <path d="m11 11 4 4" />
-        </svg>
-        <span>{texts.search}</span>
-        <span aria-hidden="true">/</span>
-      </ViewButton>
-      {talk !== null && TalkMenu && <TalkMenu talk={talk} />}
-      <div className="wide-only">{langButton}</div>
-      <Dropdown className="header-more" label={texts.more} title={texts.more}>
-        <div className="menu-list phone-only">
-          {shareButton}
-          {langButton}
-        </div>
-        {more && <div className="menu-list">{more}</div>}
-        <div>
-          <DisplayGroup />
-          {hasRun && <TeachGroup />}
-          <p className="hint-text">Orrery {ORRERY_VERSION}</p>
-        </div>
-      </Dropdown>
-      <div className="wide-only">{shareButton}</div>
+      {!isCalm && (
+        <ViewButton
+          className="quiet header-search"
+          aria-haspopup="dialog"
+          aria-label={texts.search}
+          title={translate('bar.find')}
+          changes={{ paletteOpen: true }}
+        >
+          <svg className="line-icon" viewBox="0 0 16 16" aria-hidden="true">
+            <circle cx="7" cy="7" r="5" />
+            <path d="m11 11 4 4" />
+          </svg>
+          <span>{texts.search}</span>
+          <span aria-hidden="true">/</span>
+        </ViewButton>
+      )}
+      {!isCalm && <div className="wide-only">{langButton}</div>}
+      {talk !== null && TalkMenu ? (
+        <TalkMenu talk={talk}>{menuEntries}</TalkMenu>
+      ) : (
+        <Dropdown className="header-more" label={<span>{texts.more}</span>} title={texts.more}>
+          {menuEntries}
+        </Dropdown>
+      )}
+      {!isCalm && <div className="wide-only">{shareButton}</div>}
       {presenting !== null && (
         <ViewButton
           className="quiet header-exit"

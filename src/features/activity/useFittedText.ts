@@ -1,0 +1,39 @@
+import { type RefObject, useLayoutEffect, useRef } from 'react';
+
+/** Shares of the ordinary font size. A text that is too long even for the last one scrolls. */
+const TEXT_SCALES = [1, 0.92, 0.84, 0.76];
+const ROUNDING_PIXELS = 1;
+
+/** Keeps `--text-scale` on a box of fixed height at the largest value with which its text fits. */
+export function useFittedText(): RefObject<HTMLDivElement | null> {
+  const ref = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const box = ref.current;
+    if (box === null) return;
+    const fit = () => fitText(box);
+    fit();
+    const resizes = new ResizeObserver(fit);
+    resizes.observe(box, { box: 'border-box' });
+    // A caption changes its text without a render of the frame.
+    const changes = new window.MutationObserver(fit);
+    changes.observe(box, { subtree: true, childList: true, characterData: true });
+    document.fonts?.addEventListener('loadingdone', fit);
+    return () => {
+      resizes.disconnect();
+      changes.disconnect();
+      document.fonts?.removeEventListener('loadingdone', fit);
+    };
+  }, []);
+  return ref;
+}
+
+function fitText(box: HTMLElement): void {
+  const overflows = () => box.scrollHeight > box.clientHeight + ROUNDING_PIXELS;
+  for (const scale of TEXT_SCALES) {
+    box.style.setProperty('--text-scale', String(scale));
+    if (!overflows()) break;
+  }
+  // The keyboard must be able to scroll what is left.
+  if (overflows()) box.tabIndex = 0;
+  else box.removeAttribute('tabindex');
+}
