@@ -1,0 +1,69 @@
+/** Chapter 1: the shop, its users, and what repairs it. */
+
+import {
+  API_SERVER,
+  deleteAnyPod,
+  listShopPods,
+  POWER_HANDLES,
+  pick,
+  scaleShop,
+} from '../gestures';
+import { RUNNING_SHOP } from '../scenarios';
+import type { Slide } from '../types';
+
+export const shop: Slide = {
+  opens: 0,
+  title: { en: 'Your shop and its users', ko: '내 쇼핑몰과 사용자' },
+  scenario: RUNNING_SHOP,
+  panel: 'cluster',
+  handles: [...POWER_HANDLES, 'delete', 'scale'],
+  steps: [
+    {
+      id: 'delete',
+      sentence: {
+        en: 'Three copies of your online shop serve its users.',
+        ko: '내 쇼핑몰 서버 3개가 사용자를 맞고 있어요.',
+      },
+      task: { en: 'Delete one with its ×.', ko: '× 버튼으로 하나를 지워 보세요.' },
+      gesture: deleteAnyPod('podReplaced'),
+      captions: {
+        touch: { en: 'One copy is going…', ko: '서버 하나가 사라져요…' },
+        compare: { en: 'Something has noticed.', ko: '누군가 알아챘어요.' },
+        bind: { en: 'A new copy gets a machine.', ko: '새 서버가 머신을 배정받아요.' },
+      },
+      result: {
+        en: 'Kubernetes replaced it by itself. Each copy is a *pod*, and each machine a *node*.',
+        ko: '쿠버네티스가 알아서 새로 띄웠어요. 이 서버 하나하나가 *파드*, 파드가 도는 머신이 *노드*예요.',
+      },
+    },
+    {
+      id: 'grow',
+      sentence: { en: 'A sale is coming.', ko: '곧 할인 행사가 열려요.' },
+      task: { en: 'Ask for a fourth pod with +.', ko: '+ 버튼으로 파드를 4개로 늘려 보세요.' },
+      gesture: scaleShop('increase', 4, 'start'),
+      captions: {
+        touch: { en: 'Follow your request.', ko: '요청이 가는 길을 따라가 보세요.' },
+      },
+      result: {
+        en: 'The colored boxes decided: they are the *control plane*. The node’s own agent, its *kubelet*, started the pod.',
+        ko: '결정은 색깔 상자들, 즉 *컨트롤 플레인*이 했어요. 파드는 노드마다 있는 *kubelet*이 실행했어요.',
+      },
+    },
+    {
+      id: 'service',
+      sentence: { en: 'Pods come and go.', ko: '파드는 수시로 생기고 사라져요.' },
+      task: { en: 'What do users connect to?', ko: '사용자는 어디로 접속할까요?' },
+      options: [
+        {
+          ...API_SERVER,
+          because: { en: 'No user’s dot goes there.', ko: '사용자의 요청은 그쪽으로 가지 않아요.' },
+        },
+        { ...pick('Service', 'service/default/shop'), isRight: true },
+      ],
+      result: (objects) => ({
+        en: `The *Service* is one steady address for all ${listShopPods(objects).length} pods. Next, build this *cluster* yourself.`,
+        ko: `*서비스*는 파드 ${listShopPods(objects).length}개로 이어지는 고정 주소예요. 이제 이 *클러스터*를 직접 만들어 볼게요.`,
+      }),
+    },
+  ],
+};

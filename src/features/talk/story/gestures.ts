@@ -1,0 +1,65 @@
+/** The gestures, options and facts that several slides share. */
+
+import type { LocalizedText } from '../../../i18n/text';
+import type { ObjectSource } from '../../../scenario/panel';
+import type { PodView } from '../../../sim/apiserver/objectViews';
+import type { AnyAction } from '../../../sim/cluster/dispatch';
+import { getDeleteAction, getPowerAction, getScaleAction } from '../../../views/map/mapActions';
+import type { Gesture, SlideOption } from './types';
+
+export const POWER_HANDLES = ['crash', 'restart'];
+
+export function listShopPods(objects: ObjectSource): PodView[] {
+  return [...objects.values()]
+    .filter((view) => view.kind === 'pod')
+    .filter(({ name, isEnding }) => name.startsWith('shop-') && !isEnding);
+}
+
+export function switchOn(target: string, outcome: string): Gesture {
+  const action = getPowerAction(target, true);
+  return { find: () => ({ handle: `power/${target}`, action }), accepts: action, outcome };
+}
+
+export function switchOff(target: string, outcome: string): Gesture {
+  const action = getPowerAction(target, false);
+  return { find: () => ({ handle: `power/${target}`, action }), accepts: action, outcome };
+}
+
+export function deleteAnyPod(outcome: string): Gesture {
+  return {
+    find(objects) {
+      const { id = '', name = '' } = listShopPods(objects)[0] ?? {};
+      return { handle: `delete/${name}`, action: getDeleteAction(id) };
+    },
+    accepts: { do: 'delete' },
+    outcome,
+  };
+}
+
+export function scaleShop(
+  verb: 'increase' | 'decrease',
+  replicas: number,
+  outcome: string,
+): Gesture {
+  const action = getScaleAction('deployment/default/shop', replicas);
+  return { find: () => ({ handle: `${verb}/shop`, action }), accepts: action, outcome };
+}
+
+/** The gesture of a prediction, for an action that has no handle. */
+export function perform(action: AnyAction, outcome: string): Gesture {
+  return { find: () => ({ action }), accepts: { do: action.do }, outcome };
+}
+
+export function untranslated(text: string): LocalizedText {
+  return { en: text, ko: text };
+}
+
+export function pick(name: string, entity: string): SlideOption {
+  return { text: untranslated(name), entity };
+}
+
+/** The components on the map, as options. */
+export const API_SERVER = pick('kube-apiserver', 'apiserver/apiserver');
+export const CONTROLLERS = pick('kube-controller-manager', 'controllers/controller-manager');
+export const SCHEDULER = pick('kube-scheduler', 'scheduler/scheduler');
+export const CLOUD_MANAGER = pick('cloud-controller-manager', 'cloud/cloud-controller-manager');

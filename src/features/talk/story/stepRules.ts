@@ -1,0 +1,90 @@
+/**
+ * Decides how far a step has got. A step has at most one touch, so this follows from the run alone.
+ * Any other touch is a detour, which is played and then taken back.
+ */
+
+import type { LocalizedText } from '../../../i18n/text';
+import type { Caption } from '../../../player/captions/types';
+import type { UserAction } from '../../../scenario/types';
+import type { AnyAction } from '../../../sim/cluster/dispatch';
+import { getCaptionIndex, getCaptionSentence } from '../../../store/captions';
+import type { State } from '../../../store/store';
+import type { Gesture, Slide, SlideStep } from './types';
+
+type RunState = Pick<State, 'run' | 'instant' | 'captions'>;
+
+export interface StepStatus {
+  /** In `behind`, the run lacks the gesture of an earlier step, which must be performed first. */
+  readonly phase: 'behind' | 'waiting' | 'playing' | 'done' | 'detour';
+  /** How many of the run's actions belong to the story. Going on takes back the others. */
+  readonly keptCount: number;
+  /** What the run has to say. It replaces the step's sentence. */
+  readonly sentence: LocalizedText | null;
+}
+
+export function acceptsAction({ accepts }: Gesture, action: AnyAction): boolean {
+  return Object.entries(accepts).every(([field, value]) => Object(action)[field] === value);
+}
+
+/** A step without a gesture is `done` at once. Its page holds the result back until the answer. */
+export function judgeStep(slide: Slide, index: number, state: RunState): StepStatus {
+  const step = slide.steps[index];
+  if (step === undefined) throw new Error(`${slide.title.en} has no step ${index + 1}`);
+  const actions = state.run?.input.actions ?? [];
+  const due = listGestures(slide.steps.slice(0, index + 1));
+  const made = matchGestures(slide, due, actions);
+  const keptCount = made.length;
+  const narrated = getCaptionSentence(state);
+  if (keptCount < actions.length) return { phase: 'detour', keptCount, sentence: narrated };
+
+  const { gesture } = step;
+  const missing = due.find((other) => !made.includes(other));
+  const isOutOfOrder = made.at(-1) !== due[keptCount - 1];
+  if (missing !== undefined && missing !== gesture)
+    return { phase: 'behind', keptCount, sentence: null };
+  if (missing !== undefined) {
+    const isLatestEarly = made.slice(-1).some((latest) => !due.includes(latest));
+    return { phase: 'waiting', keptCount, sentence: isLatestEarly ? narrated : null };
+  }
+
+  const shown = listShownCaptions(state, actions.at(-1)?.at ?? 0);
+  const isAtRest = shown.at(-1)?.speed === 'rest';
+  const hasOutcome = shown.some((caption) => gesture && showsOutcome(caption, gesture));
+  const isDone = isAtRest ? hasOutcome || isOutOfOrder : hasOutcome && gesture?.pauses;
+  if (gesture === undefined || isDone) {
+    const { result } = step;
+    const sentence = typeof result === 'function' ? result(state.instant.objects) : result;
+    return { phase: 'done', keptCount, sentence };
+  }
+  if (isAtRest) return { phase: 'detour', keptCount: keptCount - 1, sentence: narrated };
+  const told = shown.flatMap(({ kind }) => step.captions?.[kind] ?? []).at(-1) ?? null;
+  return { phase: 'playing', keptCount, sentence: isOutOfOrder ? narrated : told };
+}
+
+function listGestures(steps: readonly SlideStep[]): Gesture[] {
+  return steps.flatMap(({ gesture }) => gesture ?? []);
+}
+
+/** Returns the gesture that each action has made, up to the first detour. */
+function matchGestures(
+  { isAnyOrder, steps }: Slide,
+  due: readonly Gesture[],
+  actions: readonly UserAction[],
+): Gesture[] {
+  const made: Gesture[] = [];
+  for (const [index, { action }] of actions.entries()) {
+    const allowed = isAnyOrder ? listGestures(steps) : due.slice(index, index + 1);
+    const gesture = allowed.find((other) => !made.includes(other) && acceptsAction(other, action));
+    if (gesture === undefined) break;
+    made.push(gesture);
+  }
+  return made;
+}
+
+function listShownCaptions(state: RunState, since: number): Caption[] {
+  return state.captions.list.slice(0, getCaptionIndex(state) + 1).filter(({ at }) => at >= since);
+}
+
+function showsOutcome({ kind, outcomes = [] }: Caption, { outcome }: Gesture): boolean {
+  return kind === outcome || outcomes.includes(outcome);
+}
