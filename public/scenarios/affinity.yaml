@@ -277,7 +277,7 @@ summary:
       - id: running
         text:
           en: "`cache` is running, with its image and CPU request."
-          ko: "`cache` 파드가 원래 이미지와 CPU request로 실행 중이에요."
+          ko: "`cache` 파드가 원래 이미지와 CPU 요청량으로 실행 중이에요."
         expect:
           - { path: objects.pods.default/cache.status.phase, equals: Running }
           - { path: objects.pods.default/cache.spec.containers.0.image, equals: "nginx:1.27" }

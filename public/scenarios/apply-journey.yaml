@@ -154,13 +154,13 @@ lesson:
       - { type: ApiWatch, to: scheduler }
     clauses:
       - en: "kube-scheduler keeps a watch open: a request on which kube-apiserver streams changes."
-        ko: kube-scheduler는 워치(watch) 요청을 열어 두고 kube-apiserver에서 변경 사항을 계속 받아요.
+        ko: kube-scheduler는 감시(watch) 요청을 열어 두고 kube-apiserver에서 변경 사항을 계속 받아요.
       - en: "The watch delivers a `Pending` pod that has no node."
         ko: "방금 노드가 없는 `Pending` 파드가 전달됐어요."
         when: { moment: seen }
     real:
       - command: kubectl get pods --watch
-        title: { en: Open a watch yourself, ko: 직접 워치 열어 보기 }
+        title: { en: Open a watch yourself, ko: 직접 감시해 보기 }
         wait: 3s
   - id: pod-bound
     stop: { moment: bound }
@@ -187,7 +187,7 @@ lesson:
       - { type: ApiWatch, to: "{node}", first: 1 }
     clauses:
       - en: "The kubelet on {node} watches for pods that are bound to its node."
-        ko: "{node}의 kubelet은 자기 노드에 바인딩된 파드를 워치해요."
+        ko: "{node}의 kubelet은 자기 노드에 바인딩된 파드를 감시해요."
       - en: "It pulls the image and starts the container through the container runtime, then reports `Running`."
         ko: "컨테이너 런타임으로 이미지를 받아 컨테이너를 시작한 뒤 `Running` 상태를 보고해요."
         when: { moment: started }
@@ -205,7 +205,7 @@ lesson:
         ko: 컨트롤러, 스케줄러, kubelet은 서로를 한 번도 호출하지 않았어요.
         when: { moment: ready, plus: 200ms }
       - en: "This is the declarative model: you store the desired state, and each component watches it and acts."
-        ko: 의도한 상태만 저장하면 각 컴포넌트가 워치하다가 맡은 일을 해요. 이것이 선언형(declarative) 모델이에요.
+        ko: 의도한 상태만 저장하면 각 컴포넌트가 감시하다가 맡은 일을 해요. 이것이 선언형(declarative) 모델이에요.
         when: { moment: ready, plus: 200ms }
     real:
       - command: kubectl get deployments,replicasets,pods -o name
@@ -217,7 +217,7 @@ summary:
   terms:
     - { en: manifest, ko: 매니페스트 }
     - { en: Deployment, ko: 디플로이먼트 }
-    - { en: watch, ko: 워치 }
+    - { en: watch, ko: 감시 }
     - { en: binding, ko: 바인딩 }
     - { en: declarative, ko: 선언형 }
   references:
@@ -231,7 +231,7 @@ summary:
       ko: kube-apiserver가 요청을 다음 컴포넌트로 넘겨준다.
     correction:
       en: It stores the object. The other components learn of it through their watches.
-      ko: kube-apiserver는 오브젝트를 저장하고, 다른 컴포넌트는 워치로 그 변경을 알아채요.
+      ko: kube-apiserver는 오브젝트를 저장하고, 다른 컴포넌트는 감시로 그 변경을 알아채요.
   task:
     text:
       en: kube-scheduler is down. Edit `pod.yaml` so that the pod runs on `node-b` anyway, and apply it.

@@ -83,9 +83,9 @@ lesson:
         at: 69s
     clauses:
       - en: The shop has two pods. Each requests {request} of CPU, and uses half of that.
-        ko: 쇼핑몰에는 파드가 2개 있어요. 파드마다 {request} 만큼의 CPU를 요청(request)하고 그 절반을 써요.
+        ko: 쇼핑몰에는 파드가 2개 있어요. 파드마다 CPU 요청량(request)은 {request}이고, 그 절반을 써요.
       - en: A HorizontalPodAutoscaler (HPA) sets the number of pods so that usage stays at {target}% of the request.
-        ko: HorizontalPodAutoscaler(HPA)는 사용량이 request의 {target}% 수준으로 유지되도록 파드 수를 정해요.
+        ko: HorizontalPodAutoscaler(HPA)는 사용량이 요청량의 {target}% 수준으로 유지되도록 파드 수를 정해요.
     real:
       - action: autoscale
         keep: [autoscaled]
@@ -136,7 +136,7 @@ lesson:
         at: 69s
     clauses:
       - en: The autoscaler now sees two pods at {usage}% of their request. Its target is {target}%.
-        ko: 이제 오토스케일러는 파드 2개가 request의 {usage}%를 쓰는 것을 봐요. 목표는 {target}%예요.
+        ko: 이제 오토스케일러는 파드 2개가 요청량의 {usage}%를 쓰는 것을 봐요. 목표는 {target}%예요.
     ask:
       kind: choice
       question: { en: How many pods does it ask for?, ko: 파드를 몇 개로 늘릴까요? }
@@ -187,7 +187,7 @@ lesson:
         at: { moment: again, plus: 1s }
     clauses:
       - en: "The limit had hidden part of the demand: the four pods still used {usage}% of their request."
-        ko: limit 때문에 수요의 일부가 가려져 있었어요. 파드 4개일 때도 request의 {usage}%를 썼어요.
+        ko: limit 때문에 수요의 일부가 가려져 있었어요. 파드 4개일 때도 요청량의 {usage}%를 썼어요.
       - en: So the next round asks for six pods, which reach the target.
         ko: 그래서 다음 계산에서 6개로 늘리고, 사용량이 목표에 도달해요.
         when: { moment: second }
@@ -234,7 +234,7 @@ lesson:
 summary:
   takeaway:
     en: The autoscaler asks for pods × usage ÷ target, with usage as a share of the CPU request. It reacts after the load has come, and removes pods five minutes late.
-    ko: 오토스케일러는 파드 수 × 사용량 ÷ 목표만큼 파드를 두고, 사용량은 CPU request에 대한 비율이에요. 부하가 온 뒤에 반응하고, 줄일 때는 5분을 기다려요.
+    ko: 오토스케일러는 파드 수 × 사용량 ÷ 목표만큼 파드를 두고, 사용량은 CPU 요청량에 대한 비율이에요. 부하가 온 뒤에 반응하고, 줄일 때는 5분을 기다려요.
   terms:
     - { en: HorizontalPodAutoscaler, ko: HorizontalPodAutoscaler }
     - { en: throttling, ko: 스로틀링 }
@@ -287,17 +287,17 @@ summary:
           ko: 요청이 4배가 되면 90초 뒤에 파드가 4개예요.
         because:
           en: A percentage refers to the pod’s CPU request. Without one, `kubectl get hpa` shows `<unknown>`. Request × target should be 100m.
-          ko: 백분율의 기준은 파드의 CPU request예요. request가 없으면 `kubectl get hpa` 결과에 `<unknown>` 값이 나와요. request × 목표가 100m여야 해요.
+          ko: 백분율의 기준은 파드의 CPU 요청량이에요. 요청량이 없으면 `kubectl get hpa` 결과에 `<unknown>` 값이 나와요. 요청량 × 목표가 100m여야 해요.
         trial: [{ do: traffic, service: shop, rate: 1, weight: 200 }, { wait: 90s }]
         expect: [{ path: select.pods in default with app=shop.ready, equals: 4 }]
     hints:
       - text:
           en: A target such as 50% needs a CPU request. Does the pod have one?
-          ko: 50% 같은 목표에는 CPU request가 필요해요. 파드에 request가 있나요?
+          ko: 50% 같은 목표에는 CPU 요청량이 필요해요. 파드에 요청량이 있나요?
         command: kubectl describe deployment shop
     cause:
       en: The autoscaler compares usage with the CPU request, so it needs both a request and a target. 50% of 200m is 100m.
-      ko: 오토스케일러는 사용량을 CPU request와 비교하므로 request와 목표가 모두 필요해요. 200m의 50%가 100m예요.
+      ko: 오토스케일러는 사용량을 CPU 요청량과 비교하므로 요청량과 목표가 모두 필요해요. 200m의 50%가 100m예요.
     solution:
       - kubectl set resources deployment shop --requests=cpu=200m
       - kubectl autoscale deployment shop --cpu=50% --max=6

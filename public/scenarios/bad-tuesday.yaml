@@ -341,7 +341,7 @@ summary:
           - after: cordon|delete|taint
             text:
               en: A cordon moves no running pod, and a deleted pod’s replacement can return to the same node. You need both effects.
-              ko: cordon은 실행 중인 파드를 옮기지 않고, 삭제한 파드의 대체 파드는 같은 노드로 돌아올 수 있어요. 두 효과가 모두 필요해요.
+              ko: 통제(cordon)는 실행 중인 파드를 옮기지 않고, 삭제한 파드의 대체 파드는 같은 노드로 돌아올 수 있어요. 두 효과가 모두 필요해요.
       - id: closed
         text:
           en: New pods of any app go to the other zones.
@@ -362,10 +362,10 @@ summary:
           - after: delete|taint|patch|edit|uncordon
             text:
               en: The scheduler uses a ready node until it is cordoned or tainted.
-              ko: 스케줄러는 cordon하거나 테인트를 걸기 전까지 Ready 노드를 계속 써요.
+              ko: 스케줄러는 통제(cordon)하거나 테인트를 걸기 전까지 Ready 노드를 계속 써요.
     cause:
       en: A drain cordons the node and evicts its pods in seconds. After an unplanned partition, replacing them takes minutes by default.
-      ko: drain은 노드를 cordon하고 몇 초 만에 파드를 축출해요. 예고 없이 분할되면 기본 설정에서는 교체에 몇 분이 걸려요.
+      ko: drain은 노드를 통제(cordon)하고 몇 초 만에 파드를 축출해요. 예고 없이 분할되면 기본 설정에서는 교체에 몇 분이 걸려요.
     solution: [kubectl drain node-a1 --ignore-daemonsets]
     wrong:
       - name: only a cordon

@@ -106,7 +106,7 @@ lesson:
     stop: { moment: closed, plus: 100ms }
     clauses:
       - en: "A colleague runs `kubectl cordon` on node-d to prepare for maintenance."
-        ko: "동료가 점검을 앞두고 node-d에 `kubectl cordon` 명령을 실행해요."
+        ko: "동료가 점검을 앞두고 `kubectl cordon` 명령으로 node-d를 통제해요."
         when: { moment: closed }
       - en: "A cordoned node is unschedulable: it accepts no new pods."
         ko: 이 노드는 스케줄 불가(unschedulable) 상태가 되어 새 파드를 받지 않아요.
@@ -219,7 +219,7 @@ summary:
     en: A rolling update needs either capacity for an extra pod (`maxSurge`) or permission to run with fewer pods (`maxUnavailable`).
     ko: 롤링 업데이트를 하려면 파드를 더 띄울 여유가 있거나(`maxSurge`), 파드가 잠시 모자라도 되어야 해요(`maxUnavailable`).
   terms:
-    - { en: cordon, ko: cordon }
+    - { en: cordon, ko: 통제 }
     - { en: unschedulable, ko: 스케줄 불가 }
     - { en: maxSurge, ko: maxSurge }
     - { en: maxUnavailable, ko: maxUnavailable }
@@ -236,7 +236,7 @@ summary:
   task:
     text:
       en: The rollout of `web` is stuck, and `node-d` must stay cordoned. Edit the Deployment so that it finishes, with two pods ready at all times.
-      ko: "`web` 롤아웃이 멈췄고 `node-d` 노드는 cordon 상태여야 해요. Ready 파드를 항상 2개 이상 유지하면서 롤아웃이 끝나도록 디플로이먼트를 고치세요."
+      ko: "`web` 롤아웃이 멈췄고 `node-d` 노드는 통제(cordon) 상태여야 해요. Ready 파드를 항상 2개 이상 유지하면서 롤아웃이 끝나도록 디플로이먼트를 고치세요."
     start: 22s
     settle: 25s
     goals:
@@ -275,7 +275,7 @@ summary:
       - id: cordoned
         text:
           en: "`node-d` stays cordoned."
-          ko: "`node-d` 노드는 계속 cordon 상태예요."
+          ko: "`node-d` 노드는 계속 통제 상태예요."
         always: [{ path: objects.nodes.node-d.spec.unschedulable, equals: true }]
     cause:
       en: "The default of 25% rounds down to 0 of three pods. `maxUnavailable: 1` frees one node at a time."

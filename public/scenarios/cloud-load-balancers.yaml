@@ -152,8 +152,8 @@ lesson:
       - { type: CloudCall, label: EnsureLoadBalancer default/shop }
       - { type: CloudReply, label: "EnsureLoadBalancer default/shop: 203.0.113.10" }
     clauses:
-      - en: The load balancer sends traffic to a node port on both nodes, and kube-proxy forwards it to the pod.
-        ko: 로드밸런서는 두 노드의 노드 포트(node port)로 트래픽을 보내고, kube-proxy가 파드로 전달해요.
+      - en: The load balancer sends traffic to a node port on both nodes, and kube-proxy’s rules lead it to the pod.
+        ko: 로드밸런서는 두 노드의 노드 포트(node port)로 트래픽을 보내고, 트래픽은 kube-proxy의 규칙을 따라 파드로 가요.
       - en: The controller writes the external IP to the Service's status.
         ko: 컨트롤러는 외부 IP를 서비스의 status에 기록해요.
         when: { moment: ensured, plus: 100ms }

@@ -195,7 +195,7 @@ lesson:
 summary:
   takeaway:
     en: A controller watches objects, queues their keys and reconciles each key from the current state. It is level-triggered, not edge-triggered, so it can afford to miss an event.
-    ko: 컨트롤러는 오브젝트를 워치하고, 키를 큐에 넣고, 현재 상태를 보고 조정해요. 레벨 트리거 방식이라 에지 트리거와 달리 이벤트를 놓쳐도 괜찮아요.
+    ko: 컨트롤러는 오브젝트를 감시하고, 키를 큐에 넣고, 현재 상태를 보고 조정해요. 레벨 트리거 방식이라 에지 트리거와 달리 이벤트를 놓쳐도 괜찮아요.
   terms:
     - { en: custom controller, ko: 커스텀 컨트롤러 }
     - { en: informer, ko: 인포머 }

@@ -244,7 +244,7 @@ summary:
   task:
     text:
       en: All three nodes are cordoned, and `train` is Pending. Uncordon only the node that then passes every filter.
-      ko: 노드 3개가 모두 cordon 상태이고 `train` 파드는 Pending 상태예요. 모든 필터를 통과할 노드 하나만 uncordon하세요.
+      ko: 노드 3개가 모두 통제(cordon) 상태이고 `train` 파드는 Pending 상태예요. 모든 필터를 통과할 노드 하나만 uncordon하세요.
     start: 10s
     settle: 10s
     keepUntil: 0s
@@ -268,7 +268,7 @@ summary:
       - id: running
         text:
           en: "`train` runs on an uncordoned node."
-          ko: "`train` 파드가 cordon을 푼 노드에서 실행 중이에요."
+          ko: "`train` 파드가 통제(cordon)를 푼 노드에서 실행 중이에요."
         expect:
           - { path: objects.pods.default/train.status.phase, equals: Running }
           - { path: objects.pods.default/train, same: true }
@@ -287,7 +287,7 @@ summary:
       - id: others
         text:
           en: The nodes that cannot help stay cordoned.
-          ko: 도움이 안 되는 노드는 cordon 상태 그대로예요.
+          ko: 도움이 안 되는 노드는 통제(cordon) 상태 그대로예요.
         expect:
           - { path: objects.nodes.node-a.spec.unschedulable, equals: true }
           - { path: objects.nodes.node-c.spec.unschedulable, equals: true }

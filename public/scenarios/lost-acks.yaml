@@ -69,7 +69,7 @@ lesson:
       - en: Redis and MongoDB each have one primary, n1, which accepts all writes and sends them to four replicas.
         ko: Redis와 MongoDB 모두 프라이머리(primary) n1이 모든 쓰기를 받아 복제본 4개에 전달해요.
       - en: Redis calls its primary the master, and Sentinel processes monitor it.
-        ko: Redis에서는 프라이머리를 마스터라고 부르고, Sentinel 프로세스가 감시해요.
+        ko: Redis에서는 프라이머리를 마스터라고 부르고, Sentinel 프로세스가 모니터링해요.
   - id: primary
     stop: { moment: agreed, plus: 1ms }
     show: [first, second, names, writers, times, copies]

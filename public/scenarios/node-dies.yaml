@@ -98,7 +98,7 @@ lesson:
       - en: Each kubelet sends a heartbeat every ten seconds by renewing its node's Lease.
         ko: kubelet은 10초마다 자기 노드의 리스(Lease)를 갱신해요. 이것이 하트비트(heartbeat)예요.
       - en: The node controller in kube-controller-manager monitors these heartbeats.
-        ko: kube-controller-manager의 노드 컨트롤러(node controller)가 하트비트를 감시해요.
+        ko: kube-controller-manager의 노드 컨트롤러(node controller)가 하트비트를 확인해요.
         when: 39s
     real:
       - command: kubectl get leases -n kube-node-lease
@@ -358,7 +358,7 @@ summary:
           - after: cordon
             text:
               en: A cordon moves no pod.
-              ko: cordon은 파드를 옮기지 않아요.
+              ko: 통제(cordon)는 파드를 옮기지 않아요.
     cause:
       en: The pod object was removed without the kubelet. Do this only if the machine is really off, or two instances of `db-0` may run.
       ko: kubelet 없이 파드 오브젝트를 제거했어요. 머신이 정말 꺼졌을 때만 이렇게 하세요. 아니면 `db-0` 인스턴스가 2개 실행될 수 있어요.

@@ -6,7 +6,7 @@ metadata:
   title: { en: Node-pressure eviction and preemption, ko: 노드 압박 축출과 선점 }
   summary:
     en: The kubelet evicts when a node runs out of memory. The scheduler preempts when requests do not fit. They choose different pods.
-    ko: kubelet은 노드의 메모리가 부족할 때 축출하고, 스케줄러는 request가 넘칠 때 선점해요. 둘은 서로 다른 파드를 골라요.
+    ko: kubelet은 노드의 메모리가 부족할 때 축출하고, 스케줄러는 요청량이 넘칠 때 선점해요. 둘은 서로 다른 파드를 골라요.
   question:
     en: A node runs out of memory. Which pod goes?
     ko: 노드의 메모리가 바닥나면 어느 파드가 나갈까요?
@@ -123,8 +123,8 @@ lesson:
           if: { path: events.reasons.Evicted.object, equals: Pod/mail }
           because:
             en: Priority comes second, and `mail` is within its request.
-            ko: 우선순위는 두 번째 기준이고, `mail` 파드는 request를 넘지 않았어요.
-        - text: { en: "cache: above its request", ko: "cache: request를 넘었어요" }
+            ko: 우선순위는 두 번째 기준이고, `mail` 파드는 요청량을 넘지 않았어요.
+        - text: { en: "cache: above its request", ko: "cache: 요청량을 넘었어요" }
           if: { path: events.reasons.Evicted.object, equals: Pod/cache }
           because:
             en: In this run the kubelet chose another pod.
@@ -143,7 +143,7 @@ lesson:
         ko: "kubelet은 우선순위가 높은데도 `cache` 파드를 축출해요. 노드 압박 축출(node-pressure eviction)이에요."
         when: { moment: evicted }
       - en: Pods above their request go first. Among those, the lowest priority goes first.
-        ko: request를 넘은 파드가 먼저이고, 그중에서는 우선순위가 낮은 파드가 먼저예요.
+        ko: 요청량을 넘은 파드가 먼저이고, 그중에서는 우선순위가 낮은 파드가 먼저예요.
     real:
       - object: pod/cache
         fields: [status.phase, status.reason, status.message]
@@ -180,7 +180,7 @@ lesson:
           if: { path: pods.ending, equals: 0 }
           because:
             en: The scheduler never looks at usage, and the requests would not fit.
-            ko: 스케줄러는 사용량을 보지 않아요. request의 합이 한도를 넘어요.
+            ko: 스케줄러는 사용량을 보지 않아요. 요청량의 합이 한도를 넘어요.
         - text: { en: "Yes, db", ko: "db 파드가 나가요" }
           if: { path: objects.pods.default/db.metadata.deletionTimestamp, contains: Z }
           because:
@@ -197,10 +197,10 @@ lesson:
     component: scheduler
     clauses:
       - en: "The requests would not fit, so the scheduler evicts `mail`. That is preemption."
-        ko: "request의 합이 한도를 넘어서 스케줄러가 `mail` 파드를 축출해요. 이것은 선점(preemption)이에요."
+        ko: "요청량의 합이 한도를 넘어서 스케줄러가 `mail` 파드를 축출해요. 이것은 선점(preemption)이에요."
         when: { moment: marked }
       - en: Here priority comes first. Staying within its request does not protect a pod.
-        ko: 선점에서는 우선순위가 먼저예요. request 안에서 쓰는 파드도 예외가 아니에요.
+        ko: 선점에서는 우선순위가 먼저예요. 요청량 안에서 쓰는 파드도 예외가 아니에요.
   - id: what-remains
     stop: { moment: started }
     component: scheduler
@@ -217,7 +217,7 @@ lesson:
 summary:
   takeaway:
     en: The kubelet evicts by usage, starting with pods above their request. The scheduler preempts by requests and priority. An important pod needs both an honest request and a high priority.
-    ko: kubelet은 사용량을 보고 request를 넘은 파드부터 축출해요. 스케줄러는 request와 우선순위를 보고 선점해요. 중요한 파드에는 둘 다 필요해요.
+    ko: kubelet은 사용량을 보고 요청량을 넘은 파드부터 축출해요. 스케줄러는 요청량과 우선순위를 보고 선점해요. 중요한 파드에는 둘 다 필요해요.
   terms:
     - { en: node-pressure eviction, ko: 노드 압박 축출 }
     - { en: eviction threshold, ko: 축출 임계값 }
@@ -234,7 +234,7 @@ summary:
       ko: 우선순위가 높은 파드는 노드의 메모리가 부족해도 안전하다.
     correction:
       en: Pods that use more than they request go first, whatever their priority. Only static and system-critical pods are exempt.
-      ko: request를 넘은 파드는 넘지 않은 어떤 파드보다 먼저 축출돼요. 스태틱 파드와 시스템 핵심 파드만 예외예요.
+      ko: 요청량을 넘은 파드는 넘지 않은 어떤 파드보다 먼저 축출돼요. 스태틱 파드와 시스템 핵심 파드만 예외예요.
   task:
     text:
       en: The pod of the Deployment `shop` uses 600Mi, and is the first to go whenever the node’s memory runs low. Protect it, without pushing out `db` or `mail`.
@@ -268,14 +268,14 @@ summary:
           - when: [{ path: events.reasons.Preempted.count, atLeast: 1 }]
             text:
               en: That request did not fit beside the others, so the scheduler preempted a pod of lower priority.
-              ko: 그 request는 다른 파드와 함께 들어가지 않아서 스케줄러가 우선순위가 낮은 파드를 선점했어요.
+              ko: 그 요청량은 다른 파드와 함께 들어가지 않아서 스케줄러가 우선순위가 낮은 파드를 선점했어요.
       - id: protected
         text:
           en: "`shop` keeps running when memory runs low."
           ko: "메모리가 부족해져도 `shop` 파드가 계속 실행돼요."
         because:
           en: "`shop` uses more memory than it requests, so the kubelet evicts it first, whatever its priority or budget."
-          ko: "`shop` 파드는 request보다 메모리를 많이 써요. 그래서 우선순위나 PDB와 상관없이 가장 먼저 축출돼요."
+          ko: "`shop` 파드는 요청량보다 메모리를 많이 써요. 그래서 우선순위나 PDB와 상관없이 가장 먼저 축출돼요."
         trial: [{ do: fill, target: node-1, what: memory, leaves: 300Mi }, { wait: 15s }]
         always: [{ path: select.pods in default with app=shop.ready, atLeast: 1 }]
     hints:
@@ -285,7 +285,7 @@ summary:
         command: kubectl describe node node-1
     cause:
       en: "`shop` requested no memory, so it was always above its request. Within its request, it outlasts `mail`, whose priority is lower."
-      ko: "`shop` 파드는 메모리를 요청하지 않아서 항상 request를 넘은 상태였어요. request 안에서 쓰면 우선순위가 낮은 `mail` 파드보다 오래 남아요."
+      ko: "`shop` 파드는 메모리를 요청하지 않아서 항상 요청량을 넘은 상태였어요. 요청량 안에서 쓰면 우선순위가 낮은 `mail` 파드보다 오래 남아요."
     solution: [kubectl set resources deployment shop --requests=memory=700Mi]
     wrong:
       - name: a higher priority

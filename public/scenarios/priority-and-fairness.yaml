@@ -154,16 +154,16 @@ lesson:
     show: [levels, queues, cpu, cache]
     clauses:
       - en: etcd notices nothing. The API server answers these lists from its watch cache, a copy of all objects in its memory.
-        ko: etcd에는 부하가 없어요. API 서버가 모든 오브젝트의 사본을 메모리에 둔 워치 캐시(watch cache)에서 응답하거든요.
+        ko: etcd에는 부하가 없어요. API 서버가 모든 오브젝트의 사본을 메모리에 둔 감시 캐시(watch cache)에서 응답하거든요.
       - en: But it still has to encode every pod for every list.
         ko: 그래도 요청마다 모든 파드를 인코딩해야 해요.
   - id: watch
     stop: 84s
     clauses:
       - en: The agent's next version lists only its own node's pods, once, and then watches them.
-        ko: 새 버전의 에이전트는 자기 노드의 파드 목록만 한 번 받고, 그 뒤로는 워치해요.
+        ko: 새 버전의 에이전트는 자기 노드의 파드 목록만 한 번 받고, 그 뒤로는 감시해요.
       - en: An open watch holds no seat, and costs only when a pod changes.
-        ko: 열려 있는 워치는 좌석을 차지하지 않고, 파드가 바뀔 때만 비용이 들어요.
+        ko: 열려 있는 감시는 좌석을 차지하지 않고, 파드가 바뀔 때만 비용이 들어요.
         when: 84s
 summary:
   takeaway:
@@ -174,7 +174,7 @@ summary:
     - { en: FlowSchema, ko: 플로우스키마 }
     - { en: priority level, ko: 우선순위 레벨 }
     - { en: seat, ko: 좌석 }
-    - { en: watch cache, ko: 워치 캐시 }
+    - { en: watch cache, ko: 감시 캐시 }
   references:
     - title:
         en: "Kubernetes documentation: API Priority and Fairness"
@@ -183,7 +183,7 @@ summary:
   misconception:
     claim:
       en: A list from the watch cache is free.
-      ko: 워치 캐시에서 읽는 목록은 공짜다.
+      ko: 감시 캐시에서 읽는 목록은 공짜다.
     correction:
       en: It spares etcd. The API server still encodes every object that it sends, so ask for fewer.
       ko: etcd의 부담만 덜어요. API 서버는 보내는 오브젝트를 모두 인코딩하므로 더 적게 요청해야 해요.

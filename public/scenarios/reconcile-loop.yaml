@@ -81,13 +81,13 @@ lesson:
     show: [replicaset, reflector, cache]
     clauses:
       - en: An informer keeps a cache. Its reflector lists the objects once, then watches them.
-        ko: 인포머(informer)의 리플렉터(reflector)는 목록을 한 번 조회한 뒤 워치(watch)해서 캐시를 채워요.
+        ko: 인포머(informer)의 리플렉터(reflector)는 목록을 한 번 조회한 뒤 감시(watch)해서 캐시를 채워요.
       - en: "You scale `web` to three. Until the watch event arrives, the cache says two."
-        ko: "`web` 레플리카를 3개로 늘려도, 워치 이벤트가 오기 전까지 캐시에는 2개예요."
+        ko: "`web` 레플리카를 3개로 늘려도, 감시 이벤트가 오기 전까지 캐시에는 2개예요."
         when: { moment: stored }
     real:
       - command: kubectl get replicasets --watch --output-watch-events
-        title: { en: kubectl can list and watch too, ko: kubectl로 해 보는 조회와 워치 }
+        title: { en: kubectl can list and watch too, ko: kubectl로 해 보는 조회와 감시 }
         columns: [EVENT, NAME, DESIRED, CURRENT]
         at: 13s
         wait: 1200ms
@@ -172,13 +172,13 @@ lesson:
     show: [replicaset, reflector]
     clauses:
       - en: Later kube-apiserver stops, and the watch breaks. The cache keeps its objects.
-        ko: 얼마 뒤 kube-apiserver가 멈춰 워치가 끊겨요. 캐시의 오브젝트는 그대로 남아요.
+        ko: 얼마 뒤 kube-apiserver가 멈춰 감시가 끊겨요. 캐시의 오브젝트는 그대로 남아요.
       - en: A reflector that cannot resume its watch lists everything again. That is a relist.
-        ko: 워치를 이어 갈 수 없으면 리플렉터가 전체 목록을 다시 받아요. 이것이 재조회(relist)예요.
+        ko: 감시를 이어 갈 수 없으면 리플렉터가 전체 목록을 다시 받아요. 이것이 재조회(relist)예요.
         when: 52500ms
     notes:
       en: "A watch cannot resume if the server no longer has its resourceVersion, and answers `410 Gone`."
-      ko: "서버에 해당 resourceVersion이 더는 없으면 `410 Gone` 응답이 와서 워치를 이어 갈 수 없어요."
+      ko: "서버에 해당 resourceVersion이 더는 없으면 `410 Gone` 응답이 와서 감시를 이어 갈 수 없어요."
   - id: resync
     from: { moment: resync, plus: -100ms }
     stop: { moment: resync, plus: 100ms }
@@ -195,7 +195,7 @@ lesson:
 summary:
   takeaway:
     en: An informer lists, watches and caches objects. Each change queues a key, and a reconcile moves the actual state toward the desired state.
-    ko: 인포머는 오브젝트를 조회하고 워치해서 캐시해요. 변경이 생기면 키가 큐에 들어가고, 조정이 실제 상태를 의도한 상태에 맞춰요.
+    ko: 인포머는 오브젝트를 조회하고 감시해서 캐시해요. 변경이 생기면 키가 큐에 들어가고, 조정이 실제 상태를 의도한 상태에 맞춰요.
   terms:
     - { en: control loop, ko: 컨트롤 루프 }
     - { en: informer, ko: 인포머 }

@@ -3,10 +3,10 @@ kind: Scenario
 engine: 20
 metadata:
   name: requests-limits
-  title: { en: Resource requests and limits, ko: 리소스 request와 limit }
+  title: { en: Resource requests and limits, ko: 리소스 요청량과 limit }
   summary:
     en: The scheduler places pods by their requests. Limits cap what a running container can use.
-    ko: 스케줄러는 request를 보고 파드를 배치해요. limit은 실행 중인 컨테이너의 사용량을 제한해요.
+    ko: 스케줄러는 요청량을 보고 파드를 배치해요. limit은 실행 중인 컨테이너의 사용량을 제한해요.
   question:
     en: Why does a pod not fit on an idle node?
     ko: 한가한 노드에 왜 파드가 못 들어갈까요?
@@ -136,7 +136,7 @@ lesson:
     real:
       - { object: node/node-1, fields: [status.allocatable.cpu, status.allocatable.memory] }
       - command: kubectl describe node node-1
-        title: { en: See how much is requested, ko: 노드의 request 합계 확인 }
+        title: { en: See how much is requested, ko: 노드의 요청량 합계 확인 }
         keep: ["Allocated resources:"]
         mark: [cpu]
   - id: request-reserves
@@ -144,9 +144,9 @@ lesson:
     show: [nodes, waiting, verdicts, use, pods, seats]
     clauses:
       - en: "A request is like a reserved seat: empty or not, it is taken."
-        ko: request는 예약석과 같아서 비어 있어도 찬 자리예요.
+        ko: 요청량은 예약석과 같아서 비어 있어도 찬 자리예요.
       - en: "Each container sets its own requests for CPU and memory. One CPU is `1000m`."
-        ko: "CPU와 메모리 request는 컨테이너마다 적어요. CPU 1개는 `1000m`이에요."
+        ko: "CPU와 메모리 요청량은 컨테이너마다 적어요. CPU 1개는 `1000m`이에요."
     real:
       - object: pod/shop
         fields: ["spec.containers.*.name", "spec.containers.*.resources"]
@@ -162,7 +162,7 @@ lesson:
       all: { path: objects.nodes.node-1.status.allocatable.cpu, at: { moment: created } }
     clauses:
       - en: "The pod `small` requests {request} CPUs. Its limit, the most that it may use, is {limit} CPUs."
-        ko: "`small` 파드의 request는 CPU {request}개이고, 사용량 상한(limit)은 {limit}개예요."
+        ko: "`small` 파드의 요청량은 CPU {request}개이고, 사용량 상한(limit)은 {limit}개예요."
         when: { moment: created }
     ask:
       kind: choice
@@ -171,7 +171,7 @@ lesson:
         en: "Does the pod fit on this node with {all} CPUs?"
         ko: "CPU가 {all}개인 이 노드에 들어갈까요?"
       options:
-        - text: { en: "Yes, its request fits", ko: "네, request만큼은 남아 있어요" }
+        - text: { en: "Yes, its request fits", ko: "네, 요청량만큼은 남아 있어요" }
           if: { before: [bound, delete] }
           because:
             en: In this run the pod stays Pending.
@@ -211,9 +211,9 @@ lesson:
     stop: { moment: runs, plus: 200ms }
     clauses:
       - en: "Requests and limits set a pod’s QoS class. It is `Guaranteed` if they are equal for CPU and memory in every container."
-        ko: "모든 컨테이너의 CPU·메모리 request가 limit과 같으면 파드의 QoS 클래스는 `Guaranteed`예요."
+        ko: "모든 컨테이너의 CPU·메모리 요청량이 limit과 같으면 파드의 QoS 클래스는 `Guaranteed`예요."
       - en: "It is `BestEffort` if none are set, and otherwise `Burstable`."
-        ko: "request와 limit이 전혀 없으면 `BestEffort`, 그 밖에는 `Burstable`이에요."
+        ko: "요청량과 limit이 전혀 없으면 `BestEffort`, 그 밖에는 `Burstable`이에요."
     real:
       - command: kubectl describe pod small
         keep: ["Limits:", "Requests:", "QoS Class:"]
@@ -228,12 +228,12 @@ lesson:
         ko: "`mail` 파드를 삭제하면 예약되어 있던 CPU {freed}개가 풀려요."
         when: { moment: ended }
       - en: "Now the request of `report` fits, and that pod starts."
-        ko: "이제 request만큼 여유가 생겨 `report` 파드가 실행돼요."
+        ko: "이제 요청량만큼 여유가 생겨 `report` 파드가 실행돼요."
         when: { moment: started }
 summary:
   takeaway:
     en: A pod fits if its requests, plus those already on the node, stay within the allocatable resources. Limits only apply to running containers.
-    ko: 노드에 있는 request의 합에 새 파드의 request를 더해도 할당 가능한 양 이하여야 배치돼요. limit은 실행 중인 컨테이너에만 적용돼요.
+    ko: 노드에 있는 요청량의 합에 새 파드의 요청량을 더해도 할당 가능한 양 이하여야 배치돼요. limit은 실행 중인 컨테이너에만 적용돼요.
   terms:
     - { en: request, ko: 요청량 }
     - { en: limit, ko: 상한 }
@@ -257,14 +257,14 @@ summary:
       ko: 스케줄러는 limit과 현재 사용량을 확인한다.
     correction:
       en: It only adds up requests. If you set only a limit, the request defaults to that limit.
-      ko: request만 합산해요. 다만 limit만 적으면 request도 같은 값으로 설정돼요.
+      ko: 요청량만 합산해요. 다만 limit만 적으면 요청량도 같은 값으로 설정돼요.
   dial:
     question:
       en: How much CPU can `report` request and still fit?
       ko: "`report` 파드는 CPU를 얼마까지 요청해도 노드에 들어갈까요?"
     controls:
       - name: cpu
-        label: { en: report requests, ko: report의 request }
+        label: { en: report requests, ko: report의 요청량 }
         values: [50m, 80m, 100m, 120m, 130m, 250m, 500m, 1000m]
         start: 50m
     timeline:
@@ -285,7 +285,7 @@ summary:
       - if: { path: objects.pods.default/report.spec.nodeName, equals: node-1 }
         text:
           en: The request fits in the {free} CPU that no pod has requested, so the pod is scheduled.
-          ko: 아직 요청되지 않은 CPU {free}개 안에 request가 들어가서 파드가 스케줄링돼요.
+          ko: 아직 요청되지 않은 CPU {free}개 안에 요청량이 들어가서 파드가 스케줄링돼요.
         upTo: { en: fits up to here, ko: 여기까지 들어가요 }
       - text:
           en: Only {free} CPU is not yet requested, so the pod stays `Pending` on an almost idle node.
@@ -329,7 +329,7 @@ summary:
             when: [{ path: objects.deployments.default/small.status.readyReplicas, exists: false }]
             text:
               en: The scheduler adds up requests, and ignores limits and usage. The other pods leave 120m unrequested.
-              ko: 스케줄러는 request만 더하고 limit과 사용량은 보지 않아요. 다른 파드가 요청하고 남은 양은 120m예요.
+              ko: 스케줄러는 요청량만 더하고 limit과 사용량은 보지 않아요. 다른 파드가 요청하고 남은 양은 120m예요.
           - when:
               - path: objects.deployments.default/small.spec.template.spec.containers.0.resources.requests.cpu
                 atLeast: 50
@@ -343,7 +343,7 @@ summary:
                 atLeast: 0.121
             text:
               en: The scheduler adds up requests, and ignores limits and usage. The other pods leave 120m unrequested.
-              ko: 스케줄러는 request만 더하고 limit과 사용량은 보지 않아요. 다른 파드가 요청하고 남은 양은 120m예요.
+              ko: 스케줄러는 요청량만 더하고 limit과 사용량은 보지 않아요. 다른 파드가 요청하고 남은 양은 120m예요.
       - id: others
         text:
           en: The other three pods are unchanged.
@@ -360,7 +360,7 @@ summary:
         command: kubectl describe node node-1
     cause:
       en: The smaller request fits into the 120m that no other pod has requested.
-      ko: 줄인 request가 다른 파드가 요청하지 않은 120m 안에 들어가요.
+      ko: 줄인 요청량이 다른 파드가 요청하지 않은 120m 안에 들어가요.
     solution: [kubectl set resources deployment small --requests=cpu=100m]
     wrong:
       - name: a limit

@@ -3,11 +3,11 @@ kind: Scenario
 engine: 20
 metadata:
   name: revisions-watch
-  title: { en: "Revisions, watches and compaction", ko: "리비전, 워치, 컴팩션" }
+  title: { en: "Revisions, watches and compaction", ko: "리비전, 감시, 컴팩션" }
   summary:
     en: etcd gives every change a revision. A watch resumes from its last revision, unless that history has been compacted.
-    ko: etcd는 변경마다 리비전을 붙여요. 컴팩션으로 이력이 지워지지 않았다면 워치는 끊긴 리비전부터 이어 받아요.
-  question: { en: Can a watch miss a change?, ko: 워치가 변경을 놓칠 수 있을까요? }
+    ko: etcd는 변경마다 리비전을 붙여요. 컴팩션으로 이력이 지워지지 않았다면 감시는 끊긴 리비전부터 이어 받아요.
+  question: { en: Can a watch miss a change?, ko: 감시가 변경을 놓칠 수 있을까요? }
   topic: etcd
   level: 2
   minutes: 4
@@ -160,14 +160,14 @@ lesson:
       - { type: Response, label: color=green }
     clauses:
       - en: "Instead of polling, another client starts a watch on `color` at revision {start}."
-        ko: "다른 클라이언트는 반복해서 조회하는 대신, 리비전 {start}부터 `color` 키에 워치(watch)를 걸어요."
+        ko: "다른 클라이언트는 반복해서 조회하는 대신, 리비전 {start}부터 `color` 키를 감시(watch)해요."
         when: { moment: watch }
       - en: etcd sends the stored changes first, and then each new change in order.
         ko: etcd는 지난 변경부터 보내고, 새 변경도 생기는 순서대로 보내요.
         when: { moment: fourth }
     real:
       - command: etcdctl watch color --rev={start}
-        title: { en: Watch a key from a revision, ko: 리비전을 지정해 워치 }
+        title: { en: Watch a key from a revision, ko: 리비전을 지정해 감시 }
         wait: 300ms
   - id: member-dies
     stop: { moment: white }
@@ -175,7 +175,7 @@ lesson:
     fly: [{ type: Request, from: writer }]
     clauses:
       - en: e3, the member that serves the watch, crashes.
-        ko: 워치가 연결된 멤버 e3이 장애로 멈춰요.
+        ko: 감시가 연결된 멤버 e3이 장애로 멈춰요.
         when: { moment: kill }
       - en: "While the client is disconnected, etcd stores revision {missed}."
         ko: "연결이 끊긴 사이에 리비전 {missed:이/가} 저장돼요."
@@ -186,7 +186,7 @@ lesson:
     ask:
       kind: choice
       at: client/client
-      question: { en: What happens to the watch?, ko: 워치는 어떻게 될까요? }
+      question: { en: What happens to the watch?, ko: 감시는 어떻게 될까요? }
       reveal: { moment: caught-up }
       options:
         - text: { en: "It skips revision {missed}", ko: "리비전 {missed:을/를} 건너뛰어요" }
@@ -204,7 +204,7 @@ lesson:
             equals: "3, 4, 5"
           because:
             en: In this run the watch missed a change.
-            ko: 이번 실행에서는 워치가 변경을 놓쳤어요.
+            ko: 이번 실행에서는 감시가 변경을 놓쳤어요.
         - text: { en: It starts over, ko: 처음부터 다시 받아요 }
           because:
             en: The client remembers the last revision that it received.
@@ -232,7 +232,7 @@ lesson:
         ko: 쓸 때마다 이력이 쌓여요.
         when: { moment: black }
       - en: "Compaction (`etcdctl compact`) discards the history before revision {floor}. Then a new client starts a watch at revision {start}."
-        ko: "`etcdctl compact` 명령으로 리비전 {floor} 이전 이력을 지우는 컴팩션(compaction)을 해요. 그 뒤 새 클라이언트가 리비전 {start}부터 워치를 요청해요."
+        ko: "`etcdctl compact` 명령으로 리비전 {floor} 이전 이력을 지우는 컴팩션(compaction)을 해요. 그 뒤 새 클라이언트가 리비전 {start}부터 감시를 요청해요."
         when: { moment: forgotten }
     ask:
       kind: choice
@@ -246,14 +246,14 @@ lesson:
           if: { at: reveal, path: clients.latecomer.watches.1.count, atLeast: 1 }
           because:
             en: A watch never skips changes silently.
-            ko: 워치는 알리지 않고 변경을 건너뛰는 일이 없어요.
+            ko: 감시는 알리지 않고 변경을 건너뛰는 일이 없어요.
         - text: { en: "Revision {start} and later", ko: "리비전 {start}부터의 변경" }
           if: { at: reveal, path: clients.latecomer.watches.1.count, atLeast: 3 }
           because:
             en: Compaction removes the old revisions from every member.
             ko: 컴팩션은 모든 멤버에서 이전 리비전을 지워요.
         - text: { en: An error, ko: 오류 }
-          because: { en: In this run the watch succeeded., ko: 이번 실행에서는 워치가 성공했어요. }
+          because: { en: In this run the watch succeeded., ko: 이번 실행에서는 감시가 성공했어요. }
   - id: compacted-error
     stop: { moment: watching }
     answers: true
@@ -264,10 +264,10 @@ lesson:
       - { type: Request, from: latecomer, label: watch color --rev=7 }
     clauses:
       - en: etcd cancels the watch with an error.
-        ko: etcd는 오류와 함께 워치를 취소해요.
+        ko: etcd는 오류와 함께 감시를 취소해요.
         when: { moment: refused }
       - en: The client recovers by reading the current value and watching from the next revision.
-        ko: 클라이언트는 현재 값을 새로 읽고, 그다음 리비전부터 다시 워치해요.
+        ko: 클라이언트는 현재 값을 새로 읽고, 그다음 리비전부터 다시 감시해요.
         when: { moment: read }
   - id: api-server-watches
     stop: { moment: both }
@@ -275,9 +275,9 @@ lesson:
     fly: [{ type: Request, from: writer }, { type: Response, label: color=gray }]
     clauses:
       - en: "kube-apiserver watches etcd this way, and exposes revisions as `resourceVersion`."
-        ko: "kube-apiserver도 이렇게 etcd를 워치하고, 리비전을 `resourceVersion`으로 보여 줘요."
+        ko: "kube-apiserver도 이렇게 etcd를 감시하고, 리비전을 `resourceVersion`으로 보여 줘요."
       - en: "A controller’s informer lists and watches the API server. After `410 Gone`, it lists again."
-        ko: "컨트롤러의 인포머(informer)는 API 서버를 워치하다가 `410 Gone` 오류를 받으면 목록을 새로 읽어요."
+        ko: "컨트롤러의 인포머(informer)는 API 서버를 감시하다가 `410 Gone` 오류를 받으면 목록을 새로 읽어요."
         when: { moment: seventh }
 summary:
   takeaway:
@@ -286,7 +286,7 @@ summary:
   terms:
     - { en: revision, ko: 리비전 }
     - { en: MVCC, ko: 다중 버전 동시성 제어 }
-    - { en: watch, ko: 워치 }
+    - { en: watch, ko: 감시 }
     - { en: compaction, ko: 컴팩션 }
     - { en: informer, ko: 인포머 }
   references:
@@ -302,7 +302,7 @@ summary:
   task:
     text:
       en: The store is at revision 6. A disconnected watcher has received everything up to revision 4. Run `etcdctl compact` with the highest revision that still lets it resume.
-      ko: 저장소의 리비전은 6이고, 연결이 끊긴 클라이언트는 리비전 4까지 받았어요. watch를 이어 갈 수 있는 가장 높은 리비전으로 `etcdctl compact` 명령을 실행하세요.
+      ko: 저장소의 리비전은 6이고, 연결이 끊긴 클라이언트는 리비전 4까지 받았어요. 감시를 이어 갈 수 있는 가장 높은 리비전으로 `etcdctl compact` 명령을 실행하세요.
     start: 6s
     settle: 2s
     timeline:
@@ -348,7 +348,7 @@ summary:
           - when: [{ path: etcd.members.e1.compacted, atLeast: 1 }]
             text:
               en: A watcher resumes at the revision after its last one. Compaction discards only what is older than the revision you name.
-              ko: watch는 마지막으로 받은 리비전의 다음부터 이어 가요. 컴팩션은 지정한 리비전보다 오래된 이력만 버려요.
+              ko: 감시는 마지막으로 받은 리비전의 다음부터 이어 가요. 컴팩션은 지정한 리비전보다 오래된 이력만 버려요.
     cause:
       en: The watcher resumes at revision 5, which is kept. After a compaction at 6, it would have to read everything again.
       ko: 클라이언트는 남아 있는 리비전 5부터 이어 가요. 리비전 6에서 컴팩션했다면 전체를 다시 읽어야 해요.

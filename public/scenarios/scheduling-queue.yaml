@@ -100,7 +100,7 @@ lesson:
           if: { fact: tries, above: 0 }
           because:
             en: The scheduler does not poll. It watches the cluster for changes.
-            ko: 스케줄러는 폴링하지 않고 클러스터의 변경을 워치해요.
+            ko: 스케줄러는 폴링하지 않고 클러스터의 변경을 감시해요.
         - text: { en: When the cluster changes, ko: 클러스터가 바뀌면 시도해요 }
           if: { fact: tries, equals: 0 }
   - id: unschedulable

@@ -112,8 +112,8 @@ lesson:
     clauses:
       - en: "Clients connect to the Service’s `port`, and the pods listen on the `targetPort`."
         ko: "클라이언트는 서비스의 `port`로 접속하고, 파드는 `targetPort`로 요청을 받아요."
-      - en: On each node, kube-proxy forwards from one to the other.
-        ko: 두 포트는 각 노드의 kube-proxy가 이어 줘요.
+      - en: kube-proxy writes rules on each node. With them, the kernel picks a pod for each connection.
+        ko: kube-proxy가 노드마다 규칙을 써 두면, 커널이 그 규칙으로 연결마다 파드를 골라요.
     real:
       - command: kubectl describe service web
         keep: ["Selector:", "Type:", "IP:", "Port:", "Endpoints:"]

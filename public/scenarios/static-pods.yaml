@@ -301,7 +301,7 @@ summary:
               ko: 컴포넌트마다 파일이 따로 있어요. 다른 파일은 그대로 두세요.
     cause:
       en: A static pod stops when its file leaves the folder that the kubelet watches.
-      ko: kubelet이 감시하는 폴더에서 파일이 없어지면 스태틱 파드가 중지돼요.
+      ko: kubelet이 읽는 폴더에서 파일이 없어지면 스태틱 파드가 중지돼요.
     solution: [ssh cp-1 sudo mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/]
     wrong:
       - name: deleting the mirror pod

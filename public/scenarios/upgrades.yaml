@@ -160,7 +160,7 @@ lesson:
         ko: kubelet을 설치해 재시작한 뒤,
         when: { moment: kubelet }
       - en: and uncordon it. Repeat that for every node.
-        ko: cordon을 해제해요. 모든 노드에서 이 과정을 반복해요.
+        ko: 통제(cordon)를 해제해요. 모든 노드에서 이 과정을 반복해요.
         when: { moment: uncordon }
     real:
       - { action: worker, keep: [successfully] }

@@ -246,7 +246,7 @@ summary:
         command: kubectl describe replicaset --show-events
     cause:
       en: The new template has both requests, so admission accepts the pods of the new ReplicaSet.
-      ko: 새 템플릿에는 두 request가 모두 있어서 새 레플리카셋의 파드가 어드미션을 통과해요.
+      ko: 새 템플릿에는 두 요청량이 모두 있어서 새 레플리카셋의 파드가 어드미션을 통과해요.
     solution: ["kubectl set resources deployment web --requests=cpu=200m,memory=256Mi"]
     wrong:
       - name: only CPU

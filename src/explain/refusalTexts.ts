@@ -167,7 +167,7 @@ export const refusalTexts = {
     },
   },
   ko: {
-    cordoned: 'cordon 상태',
+    cordoned: '통제 상태',
     gated: (v: ExplanationValues) => `게이트 ${v.gates}에 막힘`,
     wrongNodeName: (v: ExplanationValues) => `노드 ${v.wanted} 필요`,
     tainted: (taint: string) => `테인트 ${taint}`,

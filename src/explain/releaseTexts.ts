@@ -57,7 +57,7 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
     ko: 'SawCompletedJob 이벤트가 `status` 대신 `condition`이라고 적어요.' },
   consistentListsFromCache: {
     en: 'With `requestCosts`, a list without a `resourceVersion` costs a read of the watch cache instead of etcd.',
-    ko: '`requestCosts`를 켜면 `resourceVersion`이 없는 목록 조회에 etcd 대신 워치 캐시를 읽는 비용이 들어요.' },
+    ko: '`requestCosts`를 켜면 `resourceVersion`이 없는 목록 조회에 etcd 대신 감시 캐시를 읽는 비용이 들어요.' },
   scalingEventFromTo: {
     en: "A Deployment's scaling event says `from 1 to 2`.",
     ko: '디플로이먼트의 스케일링 이벤트가 `from 1 to 2` 형식이에요.' },
@@ -240,7 +240,7 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
     ko: 'CEL 정책이 어드미션 단계에서 오브젝트를 바꿀 수 있어요.' },
   DRAExtendedResource: {
     en: 'Devices from DRA can satisfy requests for extended resources.',
-    ko: 'DRA 장치로 확장 리소스 request를 채울 수 있어요.' },
+    ko: 'DRA 장치로 확장 리소스 요청량을 채울 수 있어요.' },
   MutablePodResourcesForSuspendedJobs: {
     en: "A suspended Job's resources can be changed.",
     ko: '일시 중지된 잡의 리소스를 바꿀 수 있어요.' },
@@ -429,7 +429,7 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
     ko: 'etcdctl에 `auth status`, `--count-only`, `--bump-revision`이 생기고 일부 출력이 바뀌어요.' },
   etcdWatchAuthReason: {
     en: 'A watch without a valid login is canceled with that reason, not with `permission denied`. Also in 3.4.22.',
-    ko: '유효한 로그인이 없는 워치는 `permission denied` 대신 그 이유와 함께 취소돼요. 3.4.22에도 적용돼요.' },
+    ko: '유효한 로그인이 없는 감시는 `permission denied` 대신 그 이유와 함께 취소돼요. 3.4.22에도 적용돼요.' },
   etcdRangeDeleteNotice: {
     en: '`del` with a range end announces the delay of 3.6 unless it has `--range`.',
     ko: '범위의 끝을 지정한 `del` 명령은 `--range` 플래그가 없으면 3.6부터 생길 대기를 미리 알려요.' },
@@ -438,7 +438,7 @@ export const CHANGE_TEXTS: Readonly<Record<ChangeName, { readonly en: string; re
     ko: '`role grant-permission` 명령이 키가 하나도 들어갈 수 없는 범위를 거부해요.' },
   etcdKeepsCompactedDeletion: {
     en: 'A watch from the compaction revision receives a deletion made at that revision.',
-    ko: '컴팩션 리비전부터 시작한 워치가 그 리비전의 삭제도 받아요.' },
+    ko: '컴팩션 리비전부터 시작한 감시가 그 리비전의 삭제도 받아요.' },
   etcdCtlOnlySaves: {
     en: '`snapshot restore` and `snapshot status` exist only in etcdutl.',
     ko: '`snapshot restore`와 `snapshot status` 명령은 etcdutl에만 있어요.' },

@@ -220,7 +220,7 @@ export const PRESET_GOALS: readonly PresetGoal[] = [
     },
     definition: {
       en: 'The pod has no node for the given time, although its requests fit on one.',
-      ko: 'request가 들어갈 노드가 있는데도 지정한 시간 동안 파드가 배치되지 않아요.',
+      ko: '요청량이 들어갈 노드가 있는데도 지정한 시간 동안 파드가 배치되지 않아요.',
     },
     domain: KUBERNETES_DOMAIN,
     holdDuration: '60s',

@@ -325,7 +325,7 @@ const disksPanel = definePanel({
 const watchCachePanel = definePanel({
   name: 'cache',
   inside: 'apiserver',
-  title: { en: 'Watch cache', ko: '워치 캐시' },
+  title: { en: 'Watch cache', ko: '감시 캐시' },
   minSize: { width: 340, height: 200 },
   isScrollable: true,
   isAvailable: ({ kube }) => kube !== null,

@@ -119,11 +119,11 @@ export const ETCD_TEXTS = {
     ko: '[{command} 요청|요청 {count}건]에 오류를 받았어요: {message}',
     milestone: { en: 'Request fails', ko: '요청 실패' },
   },
-  watched: { en: 'received [a change|changes] on its watch.', ko: '워치로 변경 사항을 받았어요.' },
+  watched: { en: 'received [a change|changes] on its watch.', ko: '감시로 변경 사항을 받았어요.' },
   watchCanceled: {
     en: 'lost its watch: {message}',
-    ko: '워치가 취소됐어요: {message}',
-    milestone: { en: 'Watch canceled', ko: '워치 취소' },
+    ko: '감시가 취소됐어요: {message}',
+    milestone: { en: 'Watch canceled', ko: '감시 취소' },
   },
 
   // The consistency cluster

@@ -17,7 +17,7 @@ export const WORK_TEXTS = {
   },
   sentCordon: {
     en: 'asked kube-apiserver to cordon {objects}. No new pod is scheduled there.',
-    ko: 'kube-apiserver에 {objects} 스케줄링 차단(cordon)을 요청했어요. 새 파드가 배치되지 않아요.',
+    ko: 'kube-apiserver에 {objects} 통제(cordon)를 요청했어요. 새 파드가 배치되지 않아요.',
     label: { en: 'Cordon', ko: '스케줄링 차단' },
   },
   sentUncordon: {
@@ -125,13 +125,13 @@ export const WORK_TEXTS = {
   },
   servedFromCache: {
     en: 'answered from its watch cache. It keeps a copy of the objects in memory.',
-    ko: '워치 캐시에서 응답했어요. 오브젝트의 사본을 메모리에 두고 있어요.',
-    label: { en: 'From the watch cache', ko: '워치 캐시에서 응답' },
+    ko: '감시 캐시에서 응답했어요. 오브젝트의 사본을 메모리에 두고 있어요.',
+    label: { en: 'From the watch cache', ko: '감시 캐시에서 응답' },
   },
   servedFromCurrentCache: {
     en: 'answered from its watch cache, after checking with etcd that the cache is up to date.',
-    ko: '워치 캐시가 최신인지 etcd에 확인한 뒤 캐시에서 응답했어요.',
-    label: { en: 'From the watch cache', ko: '워치 캐시에서 응답' },
+    ko: '감시 캐시가 최신인지 etcd에 확인한 뒤 캐시에서 응답했어요.',
+    label: { en: 'From the watch cache', ko: '감시 캐시에서 응답' },
   },
   servedFromEtcd: {
     en: 'answered with the data from etcd.',
@@ -150,8 +150,8 @@ export const WORK_TEXTS = {
   },
   watchOpened: {
     en: 'opened a watch. It sends each change as it happens.',
-    ko: '워치를 시작했어요. 변경이 생길 때마다 보내 줘요.',
-    label: { en: 'Watch', ko: '워치' },
+    ko: '감시를 시작했어요. 변경이 생길 때마다 보내 줘요.',
+    label: { en: 'Watch', ko: '감시' },
   },
   logsServed: {
     en: 'sent the log through kube-apiserver. Logs are kept on the node, not in etcd.',

@@ -84,7 +84,7 @@ const ko: typeof en = {
   valid: '모든 필드가 유효해요.',
   invalid: (count) => `규칙 ${count}개에 어긋나요.`,
   admitted: '거부한 플러그인이 없어요.',
-  read: '워치 캐시나 etcd에서 읽었어요.',
+  read: '감시 캐시나 etcd에서 읽었어요.',
   skipsAdmission: '읽기는 어드미션과 요청 검증을 건너뛰어요',
   dryRun: 'dry run이라서 저장하지 않아요.',
   deleted: '삭제 요청을 받아들였어요.',

@@ -30,7 +30,7 @@ export const LOAD_TEXTS = {
   largeCache: (mebibytes: number) =>
     text(
       `Its watch cache alone needs ${mebibytes} MiB, and more while it is filled.`,
-      `워치 캐시에만 ${mebibytes}MiB가 필요하고, 캐시를 채우는 동안에는 더 필요해요.`,
+      `감시 캐시에만 ${mebibytes}MiB가 필요하고, 캐시를 채우는 동안에는 더 필요해요.`,
     ),
   lacksAnswer: (pod: string) =>
     text(

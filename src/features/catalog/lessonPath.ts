@@ -97,7 +97,7 @@ export const LESSON_PATH: readonly Chapter[] = [
   {
     slug: 'apiserver',
     name: { en: 'kube-apiserver', ko: 'kube-apiserver' },
-    topics: { en: 'Authorization, admission, watches', ko: '인가, 어드미션, 워치' },
+    topics: { en: 'Authorization, admission, watches', ko: '인가, 어드미션, 감시' },
     component: 'apiserver',
     lessons: [
       'rejected',

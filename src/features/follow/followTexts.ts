@@ -56,7 +56,7 @@ export const followTexts = {
     moreLines: (count: number) => `… ${count}줄 더 있음(행을 고르면 모두 표시)`,
     keyRemoved: '키가 삭제돼요.',
     revision: (revision: number) => `리비전 ${revision}`,
-    describeWatch: (event: string) => `워치 이벤트: ${event}.`,
+    describeWatch: (event: string) => `감시 이벤트: ${event}.`,
     describeRequest: (request: string) => `요청: ${request}.`,
     formatObject: (kind: string, name: string) => `${name} ${KOREAN_KINDS.get(kind) ?? '오브젝트'}`,
     did: {

@@ -37,6 +37,7 @@ export const SPELLINGS: readonly (readonly string[])[] = [
   ['admission', 'alwaysadmit', 'alwaysdeny'],
   ['플래그', '옵션'],
   ['레이블', '라벨'],
+  ['감시', '워치'],
   ['파드', '포드', '팟'],
   ['레플리카', '리플리카'],
   ['셀렉터', '선택자'],

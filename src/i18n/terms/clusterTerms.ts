@@ -72,7 +72,7 @@ export const CLUSTER_TERMS: readonly GlossaryEntry[] = [
     name: { en: 'API server', ko: 'API 서버' },
     definition: {
       en: 'checks every request, stores objects in etcd and notifies the clients that watch them.',
-      ko: '모든 요청을 검사하고, 오브젝트를 etcd에 저장하고, 워치 중인 클라이언트에 변경을 알려요.',
+      ko: '모든 요청을 검사하고, 오브젝트를 etcd에 저장하고, 감시 중인 클라이언트에 변경을 알려요.',
     },
     lesson: 'cluster-components',
     aliases: ['kube-apiserver'],
@@ -249,13 +249,13 @@ export const CLUSTER_TERMS: readonly GlossaryEntry[] = [
     lesson: 'options',
   },
   {
-    name: { en: 'watch', ko: '워치' },
+    name: { en: 'watch', ko: '감시' },
     definition: {
       en: 'is a long-running request that streams every change to the client.',
       ko: '연결을 열어 두고 변경이 생길 때마다 전달받는 요청이에요.',
     },
     lesson: 'apply-journey',
-    aliases: ['watches', 'watching', '지켜보고'],
+    aliases: ['watches', 'watching', '지켜보고', '워치'],
   },
   {
     name: { en: 'resourceVersion', ko: 'resourceVersion' },
@@ -325,10 +325,10 @@ export const CLUSTER_TERMS: readonly GlossaryEntry[] = [
     topic: 'apiserver',
   },
   {
-    name: { en: 'watch cache', ko: '워치 캐시' },
+    name: { en: 'watch cache', ko: '감시 캐시' },
     definition: {
       en: 'is the API server’s copy of the objects in etcd, from which it serves watches and most lists.',
-      ko: 'API 서버가 메모리에 둔 etcd 오브젝트의 사본이에요. 워치와 대부분의 목록 요청에 여기서 응답해요.',
+      ko: 'API 서버가 메모리에 둔 etcd 오브젝트의 사본이에요. 감시와 대부분의 목록 요청에 여기서 응답해요.',
     },
     lesson: 'priority-and-fairness',
   },

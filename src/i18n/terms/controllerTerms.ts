@@ -35,7 +35,7 @@ export const CONTROLLER_TERMS: readonly GlossaryEntry[] = [
     name: { en: 'informer', ko: '인포머' },
     definition: {
       en: 'lists and watches objects, keeps them in a local cache and notifies a controller of changes.',
-      ko: '오브젝트를 조회하고 워치해서 로컬 캐시에 두고, 변경을 컨트롤러에 알려요.',
+      ko: '오브젝트를 조회하고 감시해서 로컬 캐시에 두고, 변경을 컨트롤러에 알려요.',
     },
     lesson: 'reconcile-loop',
   },
@@ -43,7 +43,7 @@ export const CONTROLLER_TERMS: readonly GlossaryEntry[] = [
     name: { en: 'reflector', ko: '리플렉터' },
     definition: {
       en: 'is the part of an informer that lists a resource and then watches it.',
-      ko: '인포머에서 리소스의 목록을 조회하고 이어서 워치하는 부분이에요.',
+      ko: '인포머에서 리소스의 목록을 조회하고 이어서 감시하는 부분이에요.',
     },
     lesson: 'reconcile-loop',
   },
@@ -60,7 +60,7 @@ export const CONTROLLER_TERMS: readonly GlossaryEntry[] = [
     name: { en: 'relist', ko: '재조회' },
     definition: {
       en: 'is a new list from the API server, made when a watch cannot resume.',
-      ko: '워치를 이어 갈 수 없을 때 API 서버에서 목록을 다시 받는 일이에요.',
+      ko: '감시를 이어 갈 수 없을 때 API 서버에서 목록을 다시 받는 일이에요.',
     },
     lesson: 'reconcile-loop',
   },
@@ -278,7 +278,7 @@ export const CONTROLLER_TERMS: readonly GlossaryEntry[] = [
     },
     lesson: 'zero-of-three',
     otherMeanings:
-      /event handler|(?:watch|receives \w+|on each) event|이벤트 핸들러|(?:워치|삭제) 이벤트/i,
+      /event handler|(?:watch|receives \w+|on each) event|이벤트 핸들러|(?:감시|삭제) 이벤트/i,
     topic: 'controllers',
   },
   {

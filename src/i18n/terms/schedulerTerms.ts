@@ -50,20 +50,19 @@ export const SCHEDULER_TERMS: readonly GlossaryEntry[] = [
     topic: 'scheduler',
   },
   {
-    name: { en: 'request', ko: 'request' },
+    name: { en: 'request', ko: '요청량' },
     definition: {
       en: 'is the CPU or memory that the scheduler reserves for a container.',
-      ko: '스케줄러가 컨테이너 몫으로 예약하는 CPU나 메모리의 양(요청량)이에요.',
+      ko: '스케줄러가 컨테이너 몫으로 예약하는 CPU나 메모리의 양이에요.',
     },
     lesson: 'requests-limits',
-    aliases: ['요청량'],
     topic: 'scheduler',
   },
   {
     name: { en: 'limit', ko: 'limit' },
     definition: {
       en: 'caps what a container may use. The scheduler places pods by requests, not limits.',
-      ko: '컨테이너 사용량의 상한이에요. 스케줄러는 limit이 아니라 request를 보고 배치해요.',
+      ko: '컨테이너 사용량의 상한이에요. 스케줄러는 limit이 아니라 요청량을 보고 배치해요.',
     },
     lesson: 'requests-limits',
     otherMeanings: /limits (?:how|the|what)/,
@@ -78,7 +77,7 @@ export const SCHEDULER_TERMS: readonly GlossaryEntry[] = [
     lesson: 'requests-limits',
   },
   {
-    name: { en: 'cordon', ko: 'cordon' },
+    name: { en: 'cordon', ko: '통제' },
     definition: {
       en: 'marks a node as unschedulable. Its running pods stay.',
       ko: '노드에 새 파드가 배치되지 않게 해요. 실행 중인 파드는 그대로 남아요.',
@@ -199,7 +198,7 @@ export const SCHEDULER_TERMS: readonly GlossaryEntry[] = [
     name: { en: 'node-pressure eviction', ko: '노드 압박 축출' },
     definition: {
       en: 'is how the kubelet frees memory or disk space. Pods that use more than they request go first.',
-      ko: 'kubelet이 메모리나 디스크를 확보하는 방법이에요. request보다 많이 쓰는 파드부터 축출해요.',
+      ko: 'kubelet이 메모리나 디스크를 확보하는 방법이에요. 요청량보다 많이 쓰는 파드부터 축출해요.',
     },
     lesson: 'node-pressure',
   },

@@ -138,6 +138,6 @@ export const apiServerTexts = {
     revision: '리비전',
     requests: '처리 중인 요청',
     lastResponses: '최근 응답',
-    watches: '워치',
+    watches: '감시',
   },
 };

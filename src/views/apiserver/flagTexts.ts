@@ -144,7 +144,7 @@ const FLAG_TEXTS: Readonly<Record<FlagName, Omit<FlagDescription, 'defaultValue'
   'request-timeout': {
     description: {
       en: 'After this a request gets 504. Watches ignore it, and a write gives up after 34 s at the latest.',
-      ko: '이 시간이 지나면 504로 답해요. watch에는 적용되지 않고, 쓰기는 늦어도 34초에 포기해요.',
+      ko: '이 시간이 지나면 504로 답해요. 감시에는 적용되지 않고, 쓰기는 늦어도 34초에 포기해요.',
     },
   },
   'default-not-ready-toleration-seconds': {

@@ -256,7 +256,7 @@ const ko: WhyTexts = {
     txnElse: (v) =>
       `${addParticle(v.who, '이/가')} 트랜잭션을 적용해요. 성립하지 않는 비교가 있어 “else”를 실행해요.`,
     compacted: (v) =>
-      `${addParticle(v.who, '이/가')} 리비전 ${v.revision} 이전의 이력을 컴팩션해요. 이제 읽거나 워치할 수 없어요.`,
+      `${addParticle(v.who, '이/가')} 리비전 ${v.revision} 이전의 이력을 컴팩션해요. 이제 읽거나 감시할 수 없어요.`,
     leaseGranted: (v) =>
       `${addParticle(v.who, '이/가')} ${v.ttl}초짜리 리스 ${addParticle(v.lease, '을/를')} 기록해요. 만료 시간은 리더가 관리해요.`,
     leaseEnded: (v) =>
@@ -271,10 +271,10 @@ const ko: WhyTexts = {
     defrag: (v) =>
       `${addParticle(v.who, '이/가')} 데이터베이스 파일을 조각 모음해요. 끝날 때까지 요청에 응답하지 않아요.`,
     watched: (v) =>
-      `${addParticle(v.who, '이/가')} 워치에서 리비전 ${v.revision}까지 변경 ${v.count}개를 받아요.`,
-    watchCanceled: (v) => `${v.who}의 워치가 취소돼요.`,
+      `${addParticle(v.who, '이/가')} 감시에서 리비전 ${v.revision}까지 변경 ${v.count}개를 받아요.`,
+    watchCanceled: (v) => `${v.who}의 감시가 취소돼요.`,
     rewatched: (v) =>
-      `${addParticle(v.who, '이/가')} ${v.member}에서 리비전 ${v.from}부터 다시 워치해요. 이전 변경은 이미 받았어요.`,
+      `${addParticle(v.who, '이/가')} ${v.member}에서 리비전 ${v.from}부터 다시 감시해요. 이전 변경은 이미 받았어요.`,
     role: (v) =>
       `${addParticle(v.who, '이/가')} 임기 ${v.term}에서 ${ROLE_NAMES_KO[String(v.to)] ?? v.to} 역할이 돼요.`,
     voted: (v) => `${addParticle(v.who, '이/가')} 임기 ${v.term}에서 ${v.to}에게 투표해요.`,

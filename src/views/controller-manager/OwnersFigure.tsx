@@ -335,8 +335,8 @@ const ko: typeof en = {
   rejected: 'API 서버가 이 파드를 거부했어요. 컨트롤러는 간격을 두 배씩 늘리며 재시도해요.',
   usage: (used, hard) => `${used} / ${hard}`,
   limits: (name) =>
-    `${name} 쿼터는 네임스페이스의 합계를 제한해요. 쿼터가 집계하는 CPU나 메모리 request가 없는 파드는 여유가 있어도 거부해요.`,
-  noRequests: 'request 없음',
+    `${name} 쿼터는 네임스페이스의 합계를 제한해요. 쿼터가 집계하는 CPU나 메모리 요청량이 없는 파드는 여유가 있어도 거부해요.`,
+  noRequests: '요청량 없음',
 };
 
 export const texts = { en, ko };

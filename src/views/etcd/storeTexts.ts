@@ -117,7 +117,7 @@ const ko: StoreTexts = {
   leader: '리더',
   status: { stopped: '멈춤', paused: '일시 정지' },
   behind: (revisions) => `${revisions}개 뒤처짐`,
-  axis: '리비전과 워치',
+  axis: '리비전과 감시',
   slider: '리비전',
   sliderValue: (revision, newest) => `리비전 ${newest} 중 ${revision}`,
   sliderCompacted: '컴팩션됨',

@@ -4,7 +4,7 @@ import type { Lang } from '../../i18n/text';
 import type { PluginRefusal } from '../../sim/scheduler/types';
 
 const TITLES: Readonly<Record<string, Readonly<Record<Lang, string>>>> = {
-  NodeUnschedulable: { en: 'Cordoned', ko: 'cordon 상태' },
+  NodeUnschedulable: { en: 'Cordoned', ko: '통제 상태' },
   NodeName: { en: 'Other nodeName', ko: 'nodeName 불일치' },
   TaintToleration: { en: 'Untolerated taint', ko: '톨러레이션 없음' },
   NodeAffinity: { en: 'Label mismatch', ko: '레이블 불일치' },

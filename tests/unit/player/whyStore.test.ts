@@ -54,7 +54,7 @@ describe('the explanation in the key-value store', () => {
       'reader resumes its watch at e1 from revision 6. It has received the earlier changes.',
     );
     const canceled = await explainEvent(watch, /^bob watch canceled/);
-    expect(canceled.ko).toBe('bob의 워치가 취소돼요.');
+    expect(canceled.ko).toBe('bob의 감시가 취소돼요.');
     expect(canceled.because).toBe('etcdserver: mvcc: required revision has been compacted');
     expect((await explainEvent(watch, /^e2 commit \d+, compacted/)).en).toContain(
       'before revision 9',

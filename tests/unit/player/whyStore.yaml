@@ -5,7 +5,7 @@ metadata:
   title: { en: Why in the store, ko: 저장소의 이유 }
   summary:
     en: Transactions that race, a watch that loses its member, and one that comes too late.
-    ko: 겨루는 트랜잭션, 멤버를 잃은 워치, 너무 늦은 워치.
+    ko: 겨루는 트랜잭션, 멤버를 잃은 감시, 너무 늦은 감시.
   topic: etcd
   level: 2
   minutes: 8

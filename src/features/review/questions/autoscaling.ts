@@ -23,7 +23,7 @@ const replicaCountTopic = createTopic(
     return {
       prompt: text(
         `A Deployment has one pod that requests ${request}m of CPU. Its users need ${load}m in all. An autoscaler has a target of 50% and at most 8 replicas. How many does it settle on?`,
-        `디플로이먼트에 CPU request가 ${request}m인 파드가 1개 있고, 사용자 요청에는 모두 ${load}m가 필요해요. 오토스케일러의 목표는 50%이고 최대 8개예요. 파드는 결국 몇 개가 될까요?`,
+        `디플로이먼트에 CPU 요청량이 ${request}m인 파드가 1개 있고, 사용자 요청에는 모두 ${load}m가 필요해요. 오토스케일러의 목표는 50%이고 최대 8개예요. 파드는 결국 몇 개가 될까요?`,
       ),
       reason: text(
         `Each pod should use ${request / 2}m. The result is rounded up, and limited by the maximum.`,

@@ -143,7 +143,7 @@ const quotaTopic = createTopic(
     ),
     reason: text(
       'A quota rejects pods beyond its limit, and pods without a request that it counts.',
-      '쿼터는 한도를 넘는 파드와, 집계 대상인 request가 없는 파드를 거부해요.',
+      '쿼터는 한도를 넘는 파드와, 집계 대상인 요청량이 없는 파드를 거부해요.',
     ),
     ...runLines(
       [

@@ -22,7 +22,7 @@ const AGENTS = {
     request: { ...LIST_PODS, resourceVersion: 0 },
     description: text(
       'lists all pods every 10 s, from the watch cache',
-      '10초마다 워치 캐시에서 전체 파드 목록을 읽어요',
+      '10초마다 감시 캐시에서 전체 파드 목록을 읽어요',
     ),
   },
   paged: {
@@ -41,7 +41,7 @@ const AGENTS = {
   },
   watch: {
     request: { verb: 'watch', resource: 'pods', fieldSelector: 'spec.nodeName=node-a' },
-    description: text("watches its own node's pods", '자기 노드의 파드를 워치해요'),
+    description: text("watches its own node's pods", '자기 노드의 파드를 감시해요'),
   },
   single: {
     request: { verb: 'get', resource: 'pods', namespace: 'default', name: 'web', every: '1s' },

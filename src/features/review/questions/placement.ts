@@ -98,7 +98,7 @@ const requestsTopic = createTopic(
     createCountQuestion(
       text(
         `Each requests ${request} CPUs, with a limit of ${limit}.`,
-        `파드마다 CPU request는 ${request}개, limit은 ${limit}개예요.`,
+        `파드마다 CPU 요청량은 ${request}개, limit은 ${limit}개예요.`,
       ),
       withResources({ requests: { cpu: `${request}` }, limits: { cpu: `${limit}` } }),
     ),

@@ -64,7 +64,7 @@ const revisions: Topic = {
   lesson: 'revisions-watch',
   rule: text(
     'Each write adds 1 to the revision of the whole store, so these are revisions 2, 3 and 4. After a compaction, earlier revisions cannot be read or watched.',
-    '쓰기마다 저장소 전체의 리비전이 1씩 늘어서 세 쓰기는 리비전 2, 3, 4예요. 컴팩션한 리비전보다 앞선 리비전은 읽거나 워치할 수 없어요.',
+    '쓰기마다 저장소 전체의 리비전이 1씩 늘어서 세 쓰기는 리비전 2, 3, 4예요. 컴팩션한 리비전보다 앞선 리비전은 읽거나 감시할 수 없어요.',
   ),
   labels: { red: text('red'), blue: text('blue'), compacted: text('An error', '오류') },
   variants: combine([2, 3, 4], [2, 3, 4]).map(([compacted, revision]) => {

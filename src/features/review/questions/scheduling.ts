@@ -101,7 +101,7 @@ const pending: Topic = {
   lesson: 'scheduling-queue',
   rule: text(
     'The message counts the nodes by the first filter that rejected them; “unschedulable” means cordoned. The run tries each change on a copy of the pod.',
-    '메시지는 노드를 처음 탈락시킨 필터별로 집계해요. unschedulable은 cordon된 노드예요. 실행에서는 파드의 사본마다 변경을 하나씩 시도해요.',
+    '메시지는 노드를 처음 탈락시킨 필터별로 집계해요. unschedulable은 통제(cordon)된 노드예요. 실행에서는 파드의 사본마다 변경을 하나씩 시도해요.',
   ),
   labels: FIXES,
   variants: combine(Object.keys(FIXES), [2, 3, 4]).map(([fault, nodes]) => {
@@ -269,7 +269,7 @@ const pressure = createTopic(
     return {
       prompt: text(
         `Two pods use 500Mi each. The pod “high” has priority 1000 and requests ${highRequest}, and “low” has priority 0 and requests ${lowRequest}. The node runs low on memory. Does the kubelet evict “low” first?`,
-        `파드 2개가 500Mi씩 써요. high 파드(request ${highRequest})는 우선순위가 1000이고, low 파드(request ${lowRequest})는 0이에요. 노드의 메모리가 부족해지면 kubelet은 low 파드를 먼저 축출할까요?`,
+        `파드 2개가 500Mi씩 써요. high 파드(요청량 ${highRequest})는 우선순위가 1000이고, low 파드(요청량 ${lowRequest})는 0이에요. 노드의 메모리가 부족해지면 kubelet은 low 파드를 먼저 축출할까요?`,
       ),
       experiment: {
         cluster: { ...createCluster(1), images: { nginx: { uses: { memory: '500Mi' } } } },

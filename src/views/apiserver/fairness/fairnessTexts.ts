@@ -64,9 +64,9 @@ const ko: typeof en = {
   rejected: (count) => `거부 ${formatCount(count)}개`,
   describeRejected: (count) => `요청 ${formatCount(count)}개가 제때 좌석을 얻지 못했어요`,
   cpu: (used, limit) => [`${limit}코어 중 ${used.toFixed(1)}`],
-  cache: '워치 캐시',
+  cache: '감시 캐시',
   lists: (count) => `목록 ${formatCount(count)}개`,
-  watches: (count) => `워치 ${formatCount(count)}개`,
+  watches: (count) => `감시 ${formatCount(count)}개`,
 };
 
 export const fairnessTexts = { en, ko };

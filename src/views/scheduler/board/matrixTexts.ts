@@ -137,7 +137,7 @@ interface PluginTexts {
 /** Optional labels by plugin name. A plugin without an entry is shown by its name, with generic sentences. */
 export const PLUGIN_TEXTS: Readonly<Record<string, PluginTexts>> = {
   NodeUnschedulable: {
-    passes: { en: 'No cordon keeps the pod away.', ko: '파드를 막는 cordon이 없어요.' },
+    passes: { en: 'No cordon keeps the pod away.', ko: '파드를 막는 통제가 없어요.' },
   },
   NodeName: {
     passes: { en: 'The pod names no other node.', ko: '파드가 다른 노드를 지정하지 않았어요.' },

@@ -133,7 +133,7 @@ const ko: typeof en = {
   asks: '필요 조건',
   near: (app, domain) => `${app} 파드와 같은 ${domain.replace(/^zone$/, '영역') || '노드'}`,
   apart: (app, domain) => `다른 ${app} 파드가 없는 ${domain.replace(/^zone$/, '영역') || '노드'}`,
-  asksNothing: 'request와 규칙 없음',
+  asksNothing: '요청량과 규칙 없음',
   checkedBy: (plugin) => `${plugin} 플러그인이 이 조건을 반영해요.`,
   nodes: (count) => `노드 ${count}개`,
   atMost: (points) => `${points}점 이하`,
