@@ -10,18 +10,18 @@ export function useFittedText(): RefObject<HTMLDivElement | null> {
   useLayoutEffect(() => {
     const box = ref.current;
     if (box === null) return;
-    const fit = () => fitText(box);
-    fit();
-    const resizes = new ResizeObserver(fit);
+    const refit = () => fitText(box);
+    refit();
+    const resizes = new ResizeObserver(refit);
     resizes.observe(box, { box: 'border-box' });
     // A caption changes its text without a render of the frame.
-    const changes = new window.MutationObserver(fit);
+    const changes = new window.MutationObserver(refit);
     changes.observe(box, { subtree: true, childList: true, characterData: true });
-    document.fonts?.addEventListener('loadingdone', fit);
+    document.fonts?.addEventListener('loadingdone', refit);
     return () => {
       resizes.disconnect();
       changes.disconnect();
-      document.fonts?.removeEventListener('loadingdone', fit);
+      document.fonts?.removeEventListener('loadingdone', refit);
     };
   }, []);
   return ref;

@@ -5,7 +5,7 @@ import type { View } from '../../store/view';
 export interface HeaderParts {
   readonly TalkMenu?: ComponentType<{
     readonly talk: NonNullable<View['talk']>;
-    readonly children: ReactNode;
+    readonly children?: ReactNode;
   }>;
   readonly AddToTalk?: ComponentType;
   readonly EditButton?: ComponentType<{ readonly className: string }>;
