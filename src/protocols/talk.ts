@@ -35,6 +35,14 @@ export function getPartKey({ kind, target, from = '' }: Omit<TalkPart, 'minutes'
   return [kind, target, from].join(' ').trim();
 }
 
+/** Like `getPartKey`, but a part that the talk repeats has a number from its second time on. */
+export function listPartKeys({ parts }: Talk): readonly string[] {
+  return parts.map(getPartKey).map((key, index, keys) => {
+    const earlierCount = keys.slice(0, index).filter((other) => other === key).length;
+    return earlierCount === 0 ? key : `${key} #${earlierCount + 1}`;
+  });
+}
+
 function isPart(value: unknown): boolean {
   const { kind, target, minutes, title = '', from = '', to = '', seed = 0 } = Object(value);
   return (

@@ -1,9 +1,10 @@
 /** A student's progress in the open lab, as React state that is also written to storage. */
 
 import { useState } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
 import { createWork, type SavedWork } from '../saved-work/labWork';
 import type { OpenedLab } from '../saved-work/openLab';
-import { readWork, updateWork } from '../saved-work/savedWork';
+import { importWork, readWork, updateWork } from '../saved-work/savedWork';
 import { listAssignedSeeds } from './assignedSeeds';
 
 export interface LabProgress {
@@ -16,15 +17,21 @@ export interface LabProgress {
   record(changes: Partial<SavedWork>): void;
 }
 
-/** Returns the progress. If `isSaved` is false, it starts empty and is not written to storage. */
+/**
+ * Returns the progress. If `isSaved` is false, it starts empty and is not written to storage. A
+ * level that a student solves in a talk is still marked as solved, and their own attempt stays.
+ */
 export function useLabProgress({ key, seed, lab }: OpenedLab, isSaved: boolean): LabProgress {
   const [work, setWork] = useState(() => (isSaved ? readWork(key, seed) : createWork(key, seed)));
   const [isAssigned] = useState(
     () => lab.assigned !== undefined || listAssignedSeeds().includes(seed),
   );
+  const isInSoloTalk = useOrreryState(({ view }) => view.talk?.alone !== undefined);
   function record(changes: Partial<SavedWork>): void {
     setWork((before) => ({ ...before, ...changes }));
     if (isSaved) updateWork(key, seed, changes);
+    else if (isInSoloTalk && lab.takeover && changes.isSolved && !work.hasGivenUp)
+      importWork([{ ...createWork(key, seed), isSolved: true }]);
   }
   return { work, isAssigned, record };
 }

@@ -37,7 +37,9 @@ import { resolveLink } from './resolveLink';
 /** The subset of `window` that is used. */
 interface BrowserWindow {
   readonly location: { readonly href: string; hash: string };
-  readonly history: Pick<History, 'pushState' | 'replaceState'>;
+  readonly history: Pick<History, 'pushState' | 'replaceState'> & {
+    readonly state?: { readonly returnTo?: string } | null;
+  };
   addEventListener(type: 'hashchange', listener: () => void): void;
   removeEventListener(type: 'hashchange', listener: () => void): void;
 }
@@ -82,14 +84,24 @@ export function createAddressBar({
 
   const isEmbed = () => store.getState().view.role === 'embed';
 
-  async function openCurrentHash(extras: OpenExtras = {}): Promise<void> {
-    const raw = browserWindow.location.hash;
+  /** During a talk, an entry keeps its `returnTo`. */
+  function writeEntry(method: 'pushState' | 'replaceState', hash: string, returnTo?: string): void {
+    const { history } = browserWindow;
+    const keptState = store.getState().view.talk === null ? null : history.state;
+    // An iframe shares its history with the host page, so never push there.
+    history[isEmbed() ? 'replaceState' : method](returnTo ? { returnTo } : keptState, '', hash);
+  }
+
+  async function openCurrentHash(
+    extras: OpenExtras = {},
+    raw = browserWindow.location.hash,
+  ): Promise<void> {
     visit.abort();
     visit = new AbortController();
     const { signal } = visit;
     clearTimeout(timer);
     shouldPush = false;
-    lastHash = raw;
+    lastHash = browserWindow.location.hash;
     isResolving = true;
     const parsed = await parseLink(raw);
     const resolution = await resolveLink(parsed, raw, library)
@@ -240,8 +252,7 @@ export function createAddressBar({
     if (signal.aborted || hashAtStart !== browserWindow.location.hash) return;
     writtenKey = momentKey;
     lastHash = hash;
-    // An iframe shares its history with the host page, so never push there.
-    browserWindow.history[isEmbed() ? 'replaceState' : method](null, '', hash);
+    writeEntry(method, hash);
   }
 
   function onChange(state = store.getState(), before?: State): void {
@@ -265,13 +276,16 @@ export function createAddressBar({
 
   return {
     start() {
+      const getReturnTo = () => browserWindow.history.state?.returnTo;
       const onHash = () => {
-        if (browserWindow.location.hash !== lastHash) openPromise = openCurrentHash();
+        if (browserWindow.location.hash !== lastHash)
+          openPromise = openCurrentHash({}, getReturnTo());
       };
       browserWindow.addEventListener('hashchange', onHash);
       const unsubscribe = store.subscribe(onChange);
-      lastHash = '\0';
-      onHash();
+      // After a reload, the tab still has its talk, and the URL has the latest work.
+      const hasTalk = store.getState().view.talk !== null;
+      openPromise = openCurrentHash({}, hasTalk ? undefined : getReturnTo());
       return () => {
         browserWindow.removeEventListener('hashchange', onHash);
         unsubscribe();
@@ -291,7 +305,7 @@ export function createAddressBar({
       }
     },
     open(hash, extras) {
-      browserWindow.history.replaceState(null, '', hash);
+      writeEntry(extras.addsHistoryEntry ? 'pushState' : 'replaceState', hash, extras.returnTo);
       openPromise = openCurrentHash(extras).catch((error: unknown) => void logError(error));
       return openPromise;
     },
@@ -313,7 +327,7 @@ export function createAddressBar({
       const isAhead = !isResolving && !this.isUpToDate() && !isReplaying(state.playback);
       if (isAhead && state.playback.state !== 'loading' && state.branches.list.length > 1) {
         const left = await buildLink(state).then(formatLink).catch(logError);
-        if (left !== null) browserWindow.history.replaceState(null, '', left);
+        if (left !== null) writeEntry('replaceState', left);
       }
       browserWindow.location.hash = hash;
     },

@@ -12,7 +12,7 @@ import { scrollOnward } from '../activity/clickerSteps';
 import { useActivity } from '../activity/useActivity';
 import { GUIDE_ENTRIES, LAB_ENTRIES, LEVEL_ENTRIES } from '../catalog/shippedLabs';
 import { chooseNextLessons } from './nextLessons';
-import { readPlayedTalk, type TalkAnswer, updatePlayedTalk } from './playedTalks';
+import { readPlayedTalk, resetPlayedTalk, type TalkAnswer } from './playedTalks';
 import { SlideFrame } from './SlideFrame';
 import { ENDING, findShippedTalk, findStoryPart } from './story/story';
 import { isEnding } from './talkChapters';
@@ -52,7 +52,7 @@ export default function Ending() {
   );
   const playAgain = useCallback(() => {
     if (!talk?.alone) return;
-    updatePlayedTalk(talk.alone.name, { answers: [], isFinished: false });
+    resetPlayedTalk(talk.alone.name);
     openPart(orrery, talk, 0);
   }, [orrery, talk]);
 

@@ -4,10 +4,10 @@ import { useEffect } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { playAlone } from './playAlone';
+import { playAlone, type TalkStart } from './playAlone';
 import { SlidePage } from './SlidePage';
 import { ENDING, findShippedTalk } from './story/story';
-import { findSlide, listChapters } from './talkChapters';
+import { findSlide } from './talkChapters';
 import { HOUR_NAME, loadTalk, parseTalkAddress } from './talkLinks';
 
 const TalkPlan = lazyComponent(() => import('./TalkPlan'), { isPage: true });
@@ -21,17 +21,15 @@ export default function TalkPage() {
   return <SlideOrEnding key={address.id} {...address} />;
 }
 
-function Start({ source, chapter }: { readonly source: string; readonly chapter: number | null }) {
+function Start({ source, chapter = null, index = -1 }: TalkStart & { readonly source: string }) {
   const orrery = useOrrery();
   const { data: talk, error } = useAsync(
     async (signal) => {
       const loaded = await loadTalk(source, orrery.store.getState().view.lang);
-      // A part that the talk does not have continues it.
-      if (loaded !== null && !signal.aborted)
-        playAlone(orrery, loaded, source, listChapters(loaded)[chapter ?? -1]?.start ?? null);
+      if (loaded !== null && !signal.aborted) playAlone(orrery, loaded, source, { chapter, index });
       return loaded;
     },
-    [orrery, source, chapter],
+    [orrery, source, chapter, index],
   );
   // The plan says what is wrong with the link.
   return talk === null || error !== null ? (
@@ -55,7 +53,7 @@ function SlideOrEnding({ id, isAnswered }: { readonly id: string; readonly isAns
     const hour = isStray ? findShippedTalk(HOUR_NAME, orrery.store.getState().view.lang) : null;
     if (hour === null) return;
     const index = hour.parts.findIndex(({ kind, target }) => kind === 'slide' && target === id);
-    playAlone(orrery, hour, HOUR_NAME, index);
+    playAlone(orrery, hour, HOUR_NAME, { index });
   }, [orrery, isStray, id]);
   if (!isKnown) return <TalkPlan source={id || 'slide'} />;
   if (isStray) return <main id="stage" tabIndex={-1} data-busy="true" />;

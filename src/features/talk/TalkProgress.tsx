@@ -2,12 +2,12 @@
 
 import { useEffect } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { getPartKey, type TalkPart } from '../../protocols/talk';
+import { listPartKeys, type TalkPart } from '../../protocols/talk';
 import { listStepIds } from '../../scenario/stepIds';
 import type { AppLocation } from '../../store/appLocation';
 import { changeView, type State } from '../../store/store';
-import { readPlayedTalk, updatePlayedTalk } from './playedTalks';
-import { findChapterIndex, isEnding } from './talkChapters';
+import { recordOpenPart } from './furthestPart';
+import { storePartWork } from './playedTalks';
 import { getPartLink } from './talkNavigation';
 
 export default function TalkProgress() {
@@ -17,14 +17,8 @@ export default function TalkProgress() {
     const part = talk?.parts[talk.index];
     if (!talk?.alone || part === undefined) return;
     const { name } = talk.alone;
-    const partKey = getPartKey(part);
-    const stored = readPlayedTalk(name);
-    updatePlayedTalk(name, {
-      part: partKey,
-      chapter: findChapterIndex(talk),
-      isFinished: isEnding(part),
-      link: stored.part === partKey ? stored.link : undefined,
-    });
+    const workKey = listPartKeys(talk)[talk.index] ?? '';
+    recordOpenPart(talk, name);
     const storeProgress = (state: State, previous?: State): void => {
       const { place, run, view } = state;
       if (view.talk !== talk) return;
@@ -34,7 +28,7 @@ export default function TalkProgress() {
       // Within a lesson, the step is stored too.
       if (place !== previous?.place) {
         const from = listStepIds(run.input.scenario)[place.step];
-        updatePlayedTalk(name, { link: getPartLink({ ...part, from }) });
+        storePartWork(name, workKey, getPartLink({ ...part, from }));
       }
     };
     storeProgress(store.getState());

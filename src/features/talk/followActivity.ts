@@ -2,12 +2,12 @@
 
 import type { Orrery } from '../../hooks/useOrrery';
 import { formatLink } from '../../protocols/link/link';
-import { getPartKey, type RunningTalk, type TalkPart } from '../../protocols/talk';
+import { getPartKey, listPartKeys, type RunningTalk, type TalkPart } from '../../protocols/talk';
 import { takeActivityExit } from '../../store/actions/activity';
 import type { Activity } from '../../store/activity';
 import type { State } from '../../store/store';
-import { recordAnswer, updatePlayedTalk } from './playedTalks';
-import { leftLabLinks, moveInTalk } from './talkNavigation';
+import { readPartWork, recordAnswer, storePartWork } from './playedTalks';
+import { getReturnLink, leftPartLinks, moveInTalk } from './talkNavigation';
 
 /**
  * Starts with the store as it is, so nothing is lost that happened while this code was loading.
@@ -17,6 +17,11 @@ export function followActivity(orrery: Orrery, talk: RunningTalk): () => void {
   const { store } = orrery;
   const part = talk.parts[talk.index];
   const soloName = talk.alone?.name;
+  const workKey = listPartKeys(talk)[talk.index] ?? '';
+  /** The stored work that this tab has last read or written. */
+  let seenLink = soloName && readPartWork(soloName, workKey);
+  /** The activity after its latest change. Links are built asynchronously, so they can overtake. */
+  let latest: Activity | null = null;
 
   /**
    * The work is kept as a link, so that the student's own saved work in this lab stays. It is kept
@@ -26,18 +31,19 @@ export function followActivity(orrery: Orrery, talk: RunningTalk): () => void {
     const saved = await activity.save({ isUrgent });
     if (saved === null) return;
     const link = await formatLink(saved);
-    const current = store.getState();
-    const isLatest =
-      current.view.talk === talk && current.activity?.changeCount === activity.changeCount;
-    // The address names the next page before the store does.
-    if (!isLatest || !location.hash.startsWith('#/lab/')) return;
-    leftLabLinks.set(talkPart, link);
-    if (soloName !== undefined) {
-      updatePlayedTalk(soloName, { part: getPartKey(talkPart), link });
-      // The link also goes into the address bar, so that the work survives a reload.
-      history.replaceState(history.state, '', link);
+    const isOpen = store.getState().view.talk === talk;
+    // Once the part is left, a fingerprint may be that of the next part's run.
+    if (latest !== activity || (!isUrgent && !isOpen)) return;
+    leftPartLinks.set(talkPart, link);
+    if (talk.alone) {
+      storePartWork(talk.alone.name, workKey, link, seenLink);
+      seenLink = link;
+      // The link also goes into the address bar, for a reload. The history entry tells whether
+      // the part is still open, because it changes before the store does.
+      if (history.state?.returnTo === getReturnLink(talk.alone.payload, talk.index))
+        history.replaceState(history.state, '', link);
     }
-    if (isUrgent) await keepWork(activity, talkPart, false);
+    if (isUrgent && isOpen) await keepWork(activity, talkPart, false);
   }
 
   function onChange({ activity, view }: State, before?: State): void {
@@ -48,7 +54,10 @@ export function followActivity(orrery: Orrery, talk: RunningTalk): () => void {
           recordAnswer(soloName, { ...answer, part: getPartKey(part) });
       const { changeCount, rules } = activity;
       const hasNewWork = changeCount > 0 && changeCount !== before?.activity?.changeCount;
-      if (hasNewWork && part.kind === 'lab' && rules.isInTalk) void keepWork(activity, part);
+      if (hasNewWork && rules.isInTalk && (part.kind === 'lab' || part.kind === 'slide')) {
+        latest = activity;
+        void keepWork(activity, part);
+      }
     }
     const direction = takeActivityExit(store);
     if (direction !== null) moveInTalk(orrery, direction);

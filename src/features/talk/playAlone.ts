@@ -1,21 +1,25 @@
-/**
- * Starts or continues a talk for a student who goes through it without a presenter. A talk is a
- * sequence of slides, lessons and labs.
- */
+/** Starts or continues a talk for a student who goes through it without a presenter. */
 
 import type { Orrery } from '../../hooks/useOrrery';
 import { getPartKey, type Talk } from '../../protocols/talk';
 import { randomUint32 } from '../../sim/kernel/random';
-import { readPlayedTalk } from './playedTalks';
+import { findFurthestIndex, migrateFurthestPart } from './furthestPart';
 import { ENDING, findShippedTalk } from './story/story';
-import { isEnding, listChapters } from './talkChapters';
+import { findChapterIndex, isEnding, listChapters } from './talkChapters';
 import { openPart } from './talkNavigation';
 
-/**
- * Opens `talk` at the part with the index `start`, or where the student stopped if `start` is null.
- * `source` is a shipped talk's name or an encoded talk.
- */
-export function playAlone(orrery: Orrery, talk: Talk, source: string, start: number | null): void {
+/** Where to open a talk. The default is the student's furthest part. */
+export interface TalkStart {
+  /** Counts from 0. The chapter in which the student stopped continues there. */
+  readonly chapter?: number | null;
+  /** The index of a part. */
+  readonly index?: number;
+  /** A place within that part, to open instead of the student's work in it. */
+  readonly link?: string | undefined;
+}
+
+/** `source` is a shipped talk's name or an encoded talk. A start that the talk lacks is ignored. */
+export function playAlone(orrery: Orrery, talk: Talk, source: string, start: TalkStart): void {
   const isShipped = findShippedTalk(source, 'en') !== null;
   // Progress in a custom talk is keyed by a hash of its parts, because its encoding in `source`
   // varies by browser.
@@ -24,13 +28,14 @@ export function playAlone(orrery: Orrery, talk: Talk, source: string, start: num
     : randomUint32(0, talk.parts.map(getPartKey).join(), 0).toString(16);
   const parts = talk.parts.some(isEnding) ? talk.parts : [...talk.parts, ENDING];
   const soloTalk = { ...talk, parts, alone: { name, payload: source } };
-  const { part, chapter, link } = readPlayedTalk(name);
-  // A talk may have the same part twice, so the search starts at the stored chapter.
-  const chapterStart = listChapters(soloTalk)[chapter]?.start ?? 0;
-  const resumeIndex = parts.findIndex(
-    (other, i) => i >= chapterStart && getPartKey(other) === part,
-  );
-  const canResume = start === null && resumeIndex >= 0;
-  if (canResume) openPart(orrery, soloTalk, resumeIndex, { link });
-  else openPart(orrery, soloTalk, start ?? chapterStart);
+  migrateFurthestPart(soloTalk, name);
+  const index = chooseIndex(soloTalk, start, findFurthestIndex(soloTalk, name));
+  openPart(orrery, soloTalk, index, { link: start.link, replacesEntry: true });
+}
+
+function chooseIndex(talk: Talk, { chapter, index = -1 }: TalkStart, furthest: number): number {
+  if (index in talk.parts) return index;
+  const isFinished = talk.parts.slice(furthest).every(isEnding);
+  if (!isFinished && chapter === findChapterIndex({ ...talk, index: furthest })) return furthest;
+  return listChapters(talk)[chapter ?? -1]?.start ?? furthest;
 }

@@ -7,6 +7,7 @@ import type { Lang } from '../../i18n/text';
 import { decodePayload } from '../../protocols/link/link';
 import { isTalk, type Talk } from '../../protocols/talk';
 import { lookForUpdate } from '../offline/lookForUpdate';
+import type { TalkStart } from './playAlone';
 import { findShippedTalk } from './story/story';
 
 export const HOUR_NAME = 'first-hour';
@@ -17,8 +18,7 @@ export type TalkAddress =
    * The talk's outline. `source` is a shipped talk's name, an encoded talk, or '' for the draft.
    */
   | { readonly page: 'plan'; readonly source: string }
-  /** Plays the talk from `chapter`, which counts from 0. Null resumes where the student stopped. */
-  | { readonly page: 'play'; readonly source: string; readonly chapter: number | null };
+  | ({ readonly page: 'play'; readonly source: string } & TalkStart);
 
 export function parseTalkAddress(payload: string): TalkAddress {
   const [source = '', ...rest] = payload.split('/');
@@ -26,7 +26,8 @@ export function parseTalkAddress(payload: string): TalkAddress {
     const [id = '', suffix] = rest;
     return { page: 'slide', id, isAnswered: suffix === 'answer' };
   }
-  const [mode = ''] = rest;
+  const [mode = '', partNumber] = rest;
+  if (mode === 'play' && partNumber) return { page: 'play', source, index: Number(partNumber) - 1 };
   const isChapterNumber = /^\d+$/.test(mode);
   if (isChapterNumber) return { page: 'play', source, chapter: Number(mode) - 1 };
   // The introductory talk starts playing even without `/play`. Other talks show their outline.

@@ -3,18 +3,19 @@
 import { lazyImport } from '../../hooks/lazyModule';
 import type { Orrery } from '../../hooks/useOrrery';
 import { parseLink } from '../../protocols/link/link';
-import type { RunningTalk, Talk, TalkPart } from '../../protocols/talk';
+import { listPartKeys, type RunningTalk, type Talk, type TalkPart } from '../../protocols/talk';
 import { SUMMARY_STEP_ID } from '../../scenario/stepIds';
 import type { State } from '../../store/store';
 import type { Demonstration } from './demonstration';
+import { readPartWork } from './playedTalks';
 
 const loadDemonstration = lazyImport(() => import('./demonstration'));
 let latestDemonstration: (Demonstration & { readonly target: string }) | null = null;
 /** Positions in a talk whose moment has not reached its first step yet. */
 const rewinding = new WeakSet<Talk>();
 
-/** Links to labs as they were left, so that one press too many does not lose a whole guide. */
-export const leftLabLinks = new WeakMap<TalkPart, string>();
+/** Links to parts as a presenter left them, so that one press too many loses nothing. */
+export const leftPartLinks = new WeakMap<TalkPart, string>();
 
 export function getPartLink({ kind, target, from, to, seed }: TalkPart, isAtEnd = false): string {
   if (kind === 'moment') return target;
@@ -24,24 +25,38 @@ export function getPartLink({ kind, target, from, to, seed }: TalkPart, isAtEnd 
   return `#/s/${target}${step ? `?s=${step}` : ''}`;
 }
 
+/** The address that opens a part of a talk for one student, with their work in it. */
+export function getReturnLink(payload: string, index: number): string {
+  return `#/talk/${payload}/play/${index + 1}`;
+}
+
 interface PartPosition {
   readonly isAtEnd?: boolean;
-  /** A place within the part, as the student left it. */
+  /** The history entry names this part already, so Back must not return to it. */
+  readonly replacesEntry?: boolean;
+  /** A place within the part. The default is where the student left it. */
   readonly link?: string | undefined;
 }
 
 export function openPart(
   orrery: Orrery,
-  talk: Talk,
+  talk: Omit<RunningTalk, 'index'>,
   index: number,
-  { isAtEnd = false, link }: PartPosition = {},
+  { isAtEnd = false, replacesEntry = false, link }: PartPosition = {},
 ): void {
   const part = talk.parts[index];
   if (part === undefined) return;
   const running = { ...talk, index };
-  const left = isAtEnd ? leftLabLinks.get(part) : undefined;
+  const { alone } = talk;
+  const presented = isAtEnd ? leftPartLinks.get(part) : undefined;
+  const left = alone ? readPartWork(alone.name, listPartKeys(talk)[index] ?? '') : presented;
+  const isOpenAlready = orrery.store.getState().view.talk?.index === index;
   const opened = orrery.address.open(link ?? left ?? getPartLink(part, isAtEnd), {
     view: { talk: running, whatIf: null },
+    ...(alone && {
+      returnTo: getReturnLink(alone.payload, index),
+      addsHistoryEntry: !replacesEntry && !isOpenAlready,
+    }),
   });
   if (part.kind !== 'moment') return;
   rewinding.add(running);

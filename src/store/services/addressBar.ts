@@ -10,7 +10,7 @@ export interface AddressBar {
   start(): () => void;
   /** Resolves when the current URL has been opened. */
   waitUntilOpened(): Promise<void>;
-  /** Opens a fragment, replacing the current history entry. */
+  /** Opens a fragment. By default, it replaces the current history entry. */
   open(hash: string, extras: OpenExtras): Promise<void>;
   /** Opens the run of the home page's first tab. The URL, a notice and open dialogs stay. */
   openHomeRun(): Promise<void>;
@@ -36,6 +36,12 @@ export interface OpenExtras {
   /** Set by a command that opens the link as its own work, so that later commands are kept. */
   readonly turn?: Session;
   readonly view?: Partial<View>;
+  readonly addsHistoryEntry?: boolean;
+  /**
+   * The fragment that Back and Forward open in place of the entry's own. A part of a talk has the
+   * URL of its lesson or lab, which would open outside the talk.
+   */
+  readonly returnTo?: string;
   /** The lesson step from which Explore was entered. */
   readonly fromLessonStep?: number | undefined;
 }

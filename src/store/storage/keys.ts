@@ -80,6 +80,18 @@ const talkAnswer = object({
   isRight: flag,
 });
 
+/** Opens a part of a talk as it was left: a lesson's step, or a slide or lab with its work. */
+const partLink = matching(/^#\/(?:s|lab|talk\/slide)\//);
+
+/** Returns the work in all parts of a played talk, by their keys. */
+export function listPartLinks(played: {
+  readonly part: string;
+  readonly link?: string | undefined;
+  readonly work?: Readonly<Record<string, string>> | undefined;
+}): Record<string, string> {
+  return { ...played.work, ...(played.link && { [played.part]: played.link }) };
+}
+
 /** What tells a corrected copy of a document from another document. */
 const description = {
   /** A hash of what affects the result, such as the cluster and checks, but not the prose. */
@@ -288,19 +300,33 @@ const KINDS = {
     'work',
     object(
       {
-        /** The key of the part to resume at. If the talk no longer has it, `chapter` is used. */
+        /** The key of the furthest part. If the talk no longer has it, `chapter` is used. */
         part: text,
         chapter: count,
         isFinished: flag,
         answers: list(talkAnswer),
       },
-      /** The position in that part: a lesson's step, or a lab with the work done in this talk. */
-      { link: matching(/^#\/(?:s|lab)\//) },
+      {
+        /** The work in the furthest part. */
+        link: partLink,
+        /** The work in the other parts, by their keys. */
+        work: record(partLink),
+      },
     ),
     (base, mine, theirs, onConflict) => {
       const mergeAnswers = byItem<(typeof mine.answers)[number]>(({ part, id }) => `${part} ${id}`);
+      const mergeWork = byField<Record<string, string>>({});
+      const furthest = theirs.chapter > mine.chapter ? theirs : mine;
+      const { [furthest.part]: link, ...work } = mergeWork(
+        base && listPartLinks(base),
+        listPartLinks(mine),
+        listPartLinks(theirs),
+        onConflict,
+      );
       return {
-        ...mine,
+        ...furthest,
+        link,
+        work,
         answers: mergeAnswers(base?.answers, mine.answers, theirs.answers, onConflict),
       };
     },

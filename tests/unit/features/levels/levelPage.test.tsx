@@ -14,7 +14,7 @@ import { openLab } from '../../../../src/features/saved-work/openLab';
 import { readWork, updateWork } from '../../../../src/features/saved-work/savedWork';
 import { followActivity } from '../../../../src/features/talk/followActivity';
 import { readPlayedTalk } from '../../../../src/features/talk/playedTalks';
-import { leftLabLinks } from '../../../../src/features/talk/talkNavigation';
+import { leftPartLinks } from '../../../../src/features/talk/talkNavigation';
 import { InProcessPlayer } from '../../../../src/player/inProcessPlayer';
 import { listMoves, toMoveActions } from '../../../../src/scenario/levels/moves';
 import { packActions } from '../../../../src/scenario/packBranches';
@@ -346,7 +346,7 @@ describe('in a talk', () => {
     vi.spyOn(InProcessPlayer.prototype, 'query').mockReturnValue(new Promise(() => {}));
     onTestFinished(() => void vi.restoreAllMocks());
     (await find('[data-move=grant]')).click();
-    await poll(() => leftLabLinks.get(part)).toMatch(/^#\/lab\/be-member-vote\?.*a=/);
+    await poll(() => leftPartLinks.get(part)).toMatch(/^#\/lab\/be-member-vote\?.*a=/);
   });
 
   test('kept work gets a fingerprint, and a replay that differs from it says so', async () => {
@@ -357,8 +357,8 @@ describe('in a talk', () => {
     vi.stubGlobal('location', { hash: `#/lab/${ID}`, search: '' });
     await play(['grant']);
     await poll(() => store.getState().view.levelPoll?.link).toMatch(/[?&]h=t/);
-    await poll(() => leftLabLinks.get(part)).toMatch(/[?&]h=t/);
-    const [, fingerprint = ''] = /[?&]h=(\w+)/.exec(leftLabLinks.get(part) ?? '') ?? [];
+    await poll(() => leftPartLinks.get(part)).toMatch(/[?&]h=t/);
+    const [, fingerprint = ''] = /[?&]h=(\w+)/.exec(leftPartLinks.get(part) ?? '') ?? [];
     for (const [move, noticeCount] of [
       ['grant', 0],
       ['reject', 1],

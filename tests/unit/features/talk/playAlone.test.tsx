@@ -59,7 +59,7 @@ test.each([
 ])('after $part in the second chapter, a start at $start opens part $index', (row) => {
   updatePlayedTalk(NAME, { part: row.part, chapter: 1, link: '#/lab/drain?seed=2' });
   const page = createPageAt(0);
-  playAlone(page, TALK, NAME, row.start);
+  playAlone(page, TALK, NAME, { chapter: row.start });
   const parts = [...TALK.parts, { target: 'ending' }];
   expect(page.open.mock.calls).toMatchObject([
     [row.link, { view: { talk: { index: row.index, parts } } }],
@@ -68,7 +68,11 @@ test.each([
 
 test('the open part is stored, and opening another lab leaves the talk', () => {
   const { store } = renderAlone(<TalkProgress />, createPageAt(3));
-  expect(readPlayedTalk(NAME)).toMatchObject({ part: 'lab drain', chapter: 1, isFinished: false });
+  expect(readPlayedTalk(NAME)).toMatchObject({
+    part: 'lab drain #2',
+    chapter: 1,
+    isFinished: false,
+  });
   const isInTalkAt = (id: string) => {
     act(() => store.setState(partial<State>({ place: { page: 'lab', source: { id } } })));
     return store.getState().view.talk !== null;

@@ -14,7 +14,7 @@ import { SlideFrame } from '../../../../src/features/talk/SlideFrame';
 import { ENDING } from '../../../../src/features/talk/story/story';
 import TalkPlan from '../../../../src/features/talk/TalkPlan';
 import { buildTalkHandout } from '../../../../src/features/talk/talkHandout';
-import { leftLabLinks } from '../../../../src/features/talk/talkNavigation';
+import { leftPartLinks } from '../../../../src/features/talk/talkNavigation';
 import { useTalkLab } from '../../../../src/features/talk/useTalkLab';
 import type { Slide } from '../../../../src/features/workspace/Dock';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
@@ -409,6 +409,9 @@ describe('a lab as a part of a talk', () => {
   test("a student's work is kept in the address and in their progress", async () => {
     location.hash = '#/lab/drain';
     const { setActions } = openInTalk(LAB, TALK_RULES, ALONE);
+    // Opening the part leaves these behind.
+    history.replaceState({ returnTo: `#/talk/${ALONE.payload}/play/1` }, '');
+    updatePlayedTalk('mine', { part: 'lab drain' });
     setActions([]);
     setActions([command('kubectl get pods')]);
     await waitUntil(() => expect(readPlayedTalk('mine').link).toBe(location.hash));
@@ -434,7 +437,7 @@ describe('a lab as a part of a talk', () => {
       setActions([]);
       setActions([command('kubectl get pods')]);
     }
-    await waitUntil(() => expect(leftLabLinks.get(presented)).toMatch(/^#\/lab\/drain\?/));
-    expect([leftLabLinks.has(practiced), location.hash]).toEqual([false, '#/lab/drain']);
+    await waitUntil(() => expect(leftPartLinks.get(presented)).toMatch(/^#\/lab\/drain\?/));
+    expect([leftPartLinks.has(practiced), location.hash]).toEqual([false, '#/lab/drain']);
   });
 });
