@@ -173,7 +173,7 @@ function createLaneLookup(
 }
 
 /** A cubic Bézier curve that leaves and arrives horizontally. */
-function sampleCurve(from: Point, to: Point): Point[] {
+export function sampleCurve(from: Point, to: Point): Point[] {
   return Array.from({ length: CURVE_STEPS + 1 }, (_, i) => {
     const t = i / CURVE_STEPS;
     return {

@@ -1,0 +1,20 @@
+/** Reads how the users of a level's Service are doing, from their simulated requests. */
+
+import type { ClusterWorld } from '../../../sim/cluster/contract';
+import { readTraffic } from '../../../sim/kube-proxy/users';
+
+export type UsersState = 'allServed' | 'someFail' | 'noneServed' | 'waiting';
+
+/** Long enough that an overloaded Service does not look healthy between two failures. */
+const JUDGED_SECONDS = 4;
+
+/** Returns null if the run has no users. */
+export function readUsersState({ entities }: ClusterWorld): UsersState | null {
+  const traffic = readTraffic(entities);
+  const [service] = Object.keys(traffic?.loads ?? {});
+  if (service === undefined) return null;
+  const recent = traffic?.services[service]?.users?.recent.slice(-JUDGED_SECONDS) ?? [];
+  if (recent.length === 0) return 'waiting';
+  if (recent.every(({ failed }) => failed === 0)) return 'allServed';
+  return recent.some(({ served }) => served > 0) ? 'someFail' : 'noneServed';
+}

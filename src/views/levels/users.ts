@@ -1,0 +1,62 @@
+/** Draws the shop's users in a level, with the figure and the words of the cluster map. */
+
+import type { Lang } from '../../i18n/text';
+import type { UsersState } from '../../scenario/levels/roles/users';
+import { area, type Point } from '../../viz/geometry';
+import { createFlowMark, createPersonMark } from '../../viz/kit/flow';
+import { createNoteMark } from '../../viz/kit/note';
+import { createTagMark, measureTag } from '../../viz/kit/tag';
+import type { Mark } from '../../viz/marks';
+import { LANE_WIDTH, sampleCurve } from '../map/layoutUsers';
+import { mapTexts } from '../map/mapTexts';
+
+export const USERS_SIZE = { width: 78, height: 60 };
+
+const TONES = { allServed: 'ok', someFail: 'fail', noneServed: 'fail', waiting: 'muted' } as const;
+const PERSON = { pitch: 22, height: 26 };
+const ENTRANCE_LENGTH = 32;
+const EXPLANATION = {
+  en: 'The users send simulated requests. The real component does not see how they fare.',
+  ko: '사용자는 시뮬레이션된 요청을 보내요. 실제 컴포넌트는 그 결과를 보지 못해요.',
+};
+
+/** Three people above their state. `top` is the middle of the figure's upper edge. */
+export function layoutLevelUsers(state: UsersState, top: Point, lang: Lang): Mark[] {
+  const texts = mapTexts[lang];
+  const tone = TONES[state];
+  const people = [-1, 0, 1].map((place) => {
+    const center = { x: top.x + place * PERSON.pitch, y: top.y + PERSON.height / 2 };
+    const isServed = state === 'someFail' && place >= 0;
+    return createPersonMark({ id: `users/${place}` }, isServed ? 'ok' : tone, center);
+  });
+  const lines = [texts.users, texts.userStates[state]];
+  const paragraphs = lines.map((line) => [line, 'strong middle tone'] as const);
+  const label = `${lines.join(' ')}. ${EXPLANATION[lang]}`;
+  const { width, height } = USERS_SIZE;
+  const bounds = area(top.x - width / 2, top.y + PERSON.height, width, height - PERSON.height);
+  return [...people, createNoteMark({ id: 'users', label, paragraphs, tone }, bounds)];
+}
+
+/** The Service at `center`, with its users below it and a lane to each of `ends` on its left. */
+export function layoutServedUsers(
+  state: UsersState,
+  center: Point,
+  ends: readonly Point[],
+  lang: Lang,
+): Mark[] {
+  const tag = { id: 'service', text: mapTexts[lang].service, isSolid: true };
+  const { width, height } = measureTag(tag);
+  const start = { x: center.x - width / 2, y: center.y };
+  const top = { x: center.x, y: center.y + ENTRANCE_LENGTH };
+  const lanes = ends.map((end) => sampleCurve(start, end));
+  const flows = [[center, top], ...lanes].map((route) => {
+    // A lane is named after its end, because a path cannot glide into another shape.
+    const id = `lane/${route.at(-1)?.y}/${route.at(-1)?.x}`;
+    return createFlowMark({ id, routes: [route], tone: TONES[state], width: LANE_WIDTH });
+  });
+  return [
+    ...flows,
+    createTagMark(tag, { x: start.x, y: center.y - height / 2 }),
+    ...layoutLevelUsers(state, top, lang),
+  ];
+}
