@@ -1,6 +1,7 @@
 /** The app without a browser, with a frame clock that the test turns. */
 
 import { getCommandStepPlayer } from '../../src/features/command-steps/useCommandStepPlayer';
+import type { LinkResolution } from '../../src/features/links/linkResolution';
 import { resolveLink } from '../../src/features/links/resolveLink';
 import { createSession } from '../../src/features/playback/session';
 import { InProcessPlayer } from '../../src/player/inProcessPlayer';
@@ -17,8 +18,14 @@ const MAX_FRAMES = 5_000;
 /** `hash` is a link to a shipped scenario. */
 export async function openPlayedApp(hash: string, limits?: RunLimits) {
   const library = createTestLibrary(/^#\/s\/([\w-]+)/.exec(hash)?.[1] ?? '');
-  const { place, openOptions, view } = await resolveLink(await parseLink(hash), hash, library);
-  if (openOptions === null) throw new Error(`${hash} opens no run`);
+  return openResolvedApp(await resolveLink(await parseLink(hash), hash, library), limits);
+}
+
+export async function openResolvedApp(
+  { place, openOptions, view }: LinkResolution,
+  limits?: RunLimits,
+) {
+  if (openOptions === null) throw new Error(`no run opens: ${JSON.stringify(place.notice)}`);
   const store = createOrreryStore(view);
   const player = new InProcessPlayer(limits);
   const queries: string[] = [];

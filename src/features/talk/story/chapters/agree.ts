@@ -1,0 +1,274 @@
+/** Chapter 4: three members of etcd elect, commit and are cut apart, and two stores choose differently. */
+
+import { withParticle } from '../../../../i18n/korean';
+import type { LocalizedText } from '../../../../i18n/text';
+import type { ObjectSource } from '../../../../scenario/panel';
+import { VIEWER_CLIENT } from '../../../../sim/client/types';
+import type { MemberView } from '../../../../sim/etcd/viewTypes';
+import { SECOND } from '../../../../sim/kernel/time';
+import { getPowerAction } from '../../../../views/map/mapActions';
+import { POWER_HANDLES, perform, pick } from '../gestures';
+import { REPLICATED_SHOP, SHOP_PRICES } from '../scenarios';
+import type { Gesture, Slide, Touch } from '../types';
+
+/** The default of etcdctl's --command-timeout. */
+const TIMEOUT = 5 * SECOND;
+
+function listMembers(objects: ObjectSource): MemberView[] {
+  return [...objects.values()].filter((view) => view.kind === 'member');
+}
+
+function getLeaderName(objects: ObjectSource): string {
+  const members = listMembers(objects);
+  return members.find(({ role, status }) => role === 'leader' && status === 'running')?.name ?? '';
+}
+
+function switchOffLeader(objects: ObjectSource): Touch {
+  const name = getLeaderName(objects);
+  return { handle: `power/${name}`, action: getPowerAction(name, false) };
+}
+
+function switchOnMember(objects: ObjectSource): Touch {
+  const name = listMembers(objects).find(({ status }) => status === 'stopped')?.name ?? '';
+  return { handle: `power/${name}`, action: getPowerAction(name, true) };
+}
+
+function cutOffLeader(objects: ObjectSource): Touch {
+  const target = getLeaderName(objects);
+  return { handle: `cut/${target}`, action: { do: 'isolate', target } };
+}
+
+function writeToLeader(objects: ObjectSource): Touch {
+  const write = { do: 'put', client: VIEWER_CLIENT, key: 'x', value: '1', timeout: TIMEOUT };
+  return { handle: 'write', action: { ...write, member: getLeaderName(objects) } };
+}
+
+function describeElection(objects: ObjectSource): LocalizedText {
+  const name = getLeaderName(objects);
+  const members = listMembers(objects);
+  const votes = members.filter(({ vote, status }) => vote === name && status === 'running').length;
+  return {
+    en: `${name} got ${votes} of ${members.length} votes, and is the new *leader*. Each election starts a new, numbered *term*.`,
+    ko: `${withParticle(name, '이/가')} ${members.length}표 중 ${votes}표를 얻어 새 *리더*가 됐어요. 선거마다 번호가 붙은 새 *임기(term)*가 시작돼요.`,
+  };
+}
+
+export const raft: Slide = {
+  opens: 3,
+  title: { en: 'etcd elects a leader', ko: 'etcd가 리더를 뽑아요' },
+  scenario: REPLICATED_SHOP,
+  panel: 'raft',
+  handles: POWER_HANDLES,
+  steps: [
+    {
+      id: 'election',
+      sentence: {
+        en: 'Three etcd members now remember your shop. One of them leads.',
+        ko: '이제 etcd 멤버 3개가 쇼핑몰을 기억하고, 그중 하나가 이끌어요.',
+      },
+      task: { en: 'Switch it off.', ko: '그 멤버를 꺼 보세요.' },
+      gesture: { find: switchOffLeader, accepts: { do: 'crash' }, outcome: 'leaderReplaced' },
+      captions: {
+        silence: {
+          en: 'The others hear nothing. Their random timers run down.',
+          ko: '소식이 끊기자, 길이가 제각각인 타이머가 줄어들어요.',
+        },
+        preVote: {
+          en: 'One runs out, and asks for votes.',
+          ko: '타이머가 끝난 멤버가 표를 달라고 해요.',
+        },
+      },
+      result: describeElection,
+    },
+    {
+      id: 'quorum',
+      sentence: { en: 'Can one member carry on alone?', ko: '멤버 하나만으로도 버틸 수 있을까요?' },
+      task: { en: 'Switch off another.', ko: '하나 더 꺼 보세요.' },
+      gesture: { find: switchOffLeader, accepts: { do: 'crash' }, outcome: 'quorumLost' },
+      result: {
+        en: 'Without a majority, a *quorum*, etcd stores nothing. Three or four members survive one failure; five survive two.',
+        ko: '과반수, 즉 *쿼럼*이 없으면 아무것도 저장하지 못해요. 멤버가 3개나 4개면 고장 1개를, 5개면 2개를 견뎌요.',
+      },
+    },
+    {
+      id: 'statechart',
+      sentence: {
+        en: 'The chart shows each member’s role.',
+        ko: '도표에 멤버마다 지금 맡은 역할이 보여요.',
+      },
+      task: { en: 'Switch one back on, and follow them.', ko: '하나를 다시 켜고 지켜보세요.' },
+      gesture: { find: switchOnMember, accepts: { do: 'restart' }, outcome: 'elected' },
+      hasCompanion: true,
+      result: {
+        en: 'Follower, candidate, leader: every member runs this *statechart*. These rules for agreeing are called *Raft*.',
+        ko: '팔로워, 후보, 리더. 모든 멤버가 이 *상태 차트*대로 움직여요. 이 합의 규칙이 *Raft*예요.',
+      },
+    },
+  ],
+};
+
+export const commit: Slide = {
+  title: { en: 'A write is committed', ko: '쓰기가 커밋돼요' },
+  scenario: REPLICATED_SHOP,
+  panel: 'raft',
+  handles: [...POWER_HANDLES, 'put'],
+  steps: [
+    {
+      id: 'write',
+      sentence: {
+        en: 'Every change to your shop is a write to etcd.',
+        ko: '쇼핑몰 설정을 바꿀 때마다 etcd에 쓰기가 일어나요.',
+      },
+      task: { en: 'Write a key.', ko: '키를 하나 써 보세요.' },
+      gesture: { find: writeToLeader, accepts: { do: 'put' }, outcome: 'writeCommitted' },
+      captions: {
+        touch: {
+          en: 'The leader passes it on before it answers.',
+          ko: '리더는 응답하기 전에 다른 멤버에게 전달해요.',
+        },
+      },
+      result: {
+        en: 'Each member adds it to its *log*. Once a quorum has it, it is final: *committed*.',
+        ko: '멤버마다 자기 *로그*에 적어요. 쿼럼이 저장하면 쓰기가 확정, 즉 *커밋*돼요.',
+      },
+    },
+  ],
+};
+
+export const partition: Slide = {
+  title: { en: 'Cut etcd’s network', ko: 'etcd의 네트워크 끊기' },
+  scenario: REPLICATED_SHOP,
+  panel: 'raft',
+  handles: ['isolate', 'reconnect', 'heal', 'put'],
+  steps: [
+    {
+      id: 'cut',
+      sentence: { en: 'Cables fail too.', ko: '케이블도 고장 나요.' },
+      task: {
+        en: 'Cut the leader off with its scissors.',
+        ko: '가위로 리더의 연결을 끊어 보세요.',
+      },
+      gesture: {
+        find: cutOffLeader,
+        accepts: { do: 'isolate' },
+        outcome: 'stranded',
+        pauses: true,
+      },
+      result: {
+        en: 'All three run, but the two sides cannot talk: a *network partition*.',
+        ko: '셋 다 켜져 있지만 양쪽이 서로 통신하지 못해요. 이것이 *네트워크 분할*이에요.',
+      },
+    },
+    {
+      id: 'write',
+      sentence: { en: 'The leader has not noticed yet.', ko: '리더는 아직 끊긴 줄 몰라요.' },
+      task: { en: 'Write a key to it.', ko: '리더에게 키를 써 보세요.' },
+      gesture: { find: writeToLeader, accepts: { do: 'put' }, outcome: 'minorityWriteFailed' },
+      captions: {
+        touch: {
+          en: 'It stores x=1, but cannot pass it on.',
+          ko: 'x=1을 저장하지만 전달하지는 못해요.',
+        },
+        candidacy: { en: 'The other two hold an election.', ko: '나머지 둘은 선거를 치러요.' },
+        clientWait: { en: 'You are still waiting.', ko: '응답은 아직 오지 않아요.' },
+      },
+      result: (objects) => ({
+        en: `Your write timed out: one member is no quorum. The other side works on, under ${getLeaderName(objects)}.`,
+        ko: `멤버 하나는 쿼럼이 아니라서 쓰기가 타임아웃됐어요. 반대쪽은 새 리더 ${withParticle(getLeaderName(objects), '와/과')} 계속 일해요.`,
+      }),
+    },
+    {
+      id: 'heal',
+      sentence: { en: 'The cable is about to be repaired.', ko: '곧 케이블이 복구돼요.' },
+      task: { en: 'What becomes of x=1?', ko: 'x=1은 어떻게 될까요?' },
+      options: [
+        {
+          text: { en: 'Everyone gets it', ko: '모두에게 전달돼요' },
+          because: { en: 'It was never committed.', ko: '커밋된 적이 없어요.' },
+        },
+        { text: { en: 'It is erased', ko: '지워져요' }, isRight: true },
+      ],
+      gesture: perform({ do: 'heal' }, 'entryOverwritten'),
+      result: {
+        en: 'The new leader’s log overwrote it. etcd would rather not answer than disagree: it keeps *consistency*.',
+        ko: '새 리더의 로그가 덮어썼어요. etcd는 서로 다른 답을 하느니 응답을 포기해서 *일관성*을 지켜요.',
+      },
+    },
+  ],
+};
+
+function readInFrankfurt(outcome: string): Gesture {
+  const action = { do: 'send', node: 'n3', key: 'price', option: '', timeout: TIMEOUT };
+  return { find: () => ({ handle: 'read', action }), accepts: action, outcome };
+}
+
+export const pacelc: Slide = {
+  title: { en: 'CAP and PACELC', ko: 'CAP과 PACELC' },
+  scenario: SHOP_PRICES,
+  panel: 'cap',
+  handles: ['send', 'partition', 'heal', 'distance'],
+  steps: [
+    {
+      id: 'stale',
+      sentence: {
+        en: 'Two databases hold your prices. A user in cut-off Frankfurt reads one.',
+        ko: '두 데이터베이스에 가격이 있어요. 연결이 끊긴 프랑크푸르트에서 사용자가 읽어요.',
+      },
+      task: { en: 'Which answers?', ko: '어느 쪽이 응답할까요?' },
+      options: [
+        {
+          ...pick('etcd', 'lab/etcd'),
+          because: { en: 'etcd has no quorum there.', ko: '그쪽 etcd에는 쿼럼이 없어요.' },
+        },
+        { ...pick('Cassandra', 'lab/cassandra'), isRight: true },
+      ],
+      gesture: readInFrankfurt('staleRead'),
+      result: {
+        en: 'Cassandra, asking one copy, gave an old price. In a partition, choose *availability* or consistency: *CAP*.',
+        ko: '복제본 하나만 읽는 Cassandra가 옛 가격을 답했어요. 분할 중에는 *가용성*과 일관성 중 하나를 골라요(*CAP*).',
+      },
+    },
+    {
+      id: 'heal',
+      sentence: {
+        en: 'Frankfurt still has the old price.',
+        ko: '프랑크푸르트에는 아직 옛 가격이 있어요.',
+      },
+      task: { en: 'Heal the cut.', ko: '연결을 복구해 보세요.' },
+      gesture: {
+        find: () => ({ handle: 'cut/sites', action: { do: 'heal' } }),
+        accepts: { do: 'heal' },
+        outcome: 'caughtUp',
+      },
+      result: { en: 'Both have caught up.', ko: '둘 다 새 가격을 따라잡았어요.' },
+    },
+    {
+      id: 'drag',
+      sentence: { en: 'Is consistency free now?', ko: '분할이 없으면 일관성은 공짜일까요?' },
+      task: { en: 'Drag Frankfurt away.', ko: '프랑크푸르트를 멀리 끌어 보세요.' },
+      gesture: {
+        find: () => ({
+          handle: 'distance',
+          action: { do: 'distance', targets: ['n3'], delay: 0.12 * SECOND },
+        }),
+        accepts: { do: 'distance' },
+        outcome: 'rest',
+      },
+      result: {
+        en: 'Messages now take longer: more *latency*.',
+        ko: '메시지가 오가는 시간, 즉 *지연 시간*이 늘었어요.',
+      },
+    },
+    {
+      id: 'read',
+      sentence: { en: 'Who makes your user wait?', ko: '어느 쪽이 사용자를 기다리게 할까요?' },
+      task: { en: 'Read the price.', ko: '가격을 읽어 보세요.' },
+      gesture: readInFrankfurt('distancePaid'),
+      hasCompanion: true,
+      result: {
+        en: 'etcd asked Seoul first. In a Partition, Availability or Consistency; Else, Latency or Consistency: *PACELC*.',
+        ko: 'etcd는 서울에 먼저 물었어요. 분할(P) 때는 가용성(A)과 일관성(C), 평소(E)에는 지연(L)과 일관성(C)을 맞바꿔요: *PACELC*.',
+      },
+    },
+  ],
+};

@@ -1,0 +1,131 @@
+/** Chapter 5: what cloud-controller-manager does for new nodes, a Service, and a silent node. */
+
+import {
+  API_SERVER,
+  CLOUD_MANAGER,
+  CONTROLLERS,
+  POWER_HANDLES,
+  perform,
+  switchOff,
+  switchOn,
+} from '../gestures';
+import { CLOUD_SHOP, MOVING_SHOP } from '../scenarios';
+import type { Slide } from '../types';
+
+export const cloud: Slide = {
+  opens: 4,
+  title: { en: 'The shop moves to a cloud', ko: '쇼핑몰을 클라우드로 옮겨요' },
+  scenario: MOVING_SHOP,
+  panel: 'cluster',
+  handles: POWER_HANDLES,
+  steps: [
+    {
+      id: 'start',
+      sentence: {
+        en: 'Your shop moves to a cloud, but the rented nodes take no pods.',
+        ko: '쇼핑몰을 클라우드로 옮겼는데, 빌린 노드가 파드를 받지 않아요.',
+      },
+      task: { en: 'Switch on what is missing.', ko: '빠진 컴포넌트를 켜 보세요.' },
+      gesture: switchOn('cloud-controller-manager', 'loadBalancerReady'),
+      captions: {
+        touch: {
+          en: 'It asks the provider about each machine.',
+          ko: '클라우드 공급자에게 각 머신의 정보를 물어요.',
+        },
+        balancerCreated: {
+          en: 'The Service gets a public address.',
+          ko: '서비스에 공인 주소가 생겨요.',
+        },
+      },
+      result: {
+        en: 'The *cloud controller manager* set up the nodes, their network routes, and a public entrance: a *load balancer*.',
+        ko: '*클라우드 컨트롤러 매니저*가 노드와 라우트를 준비하고, 외부에서 들어오는 입구인 *로드밸런서*를 만들었어요.',
+      },
+      commands: [
+        'cloud-controller-manager --cloud-provider=PROVIDER --kubeconfig ~/.kube/config &',
+      ],
+    },
+    {
+      id: 'provider',
+      sentence: {
+        en: 'Suppose you change to another cloud provider.',
+        ko: '다른 클라우드 공급자로 옮긴다고 해 볼게요.',
+      },
+      task: { en: 'Which part must you swap?', ko: '어느 컴포넌트를 바꿔야 할까요?' },
+      options: [
+        {
+          ...CONTROLLERS,
+          because: { en: 'That one knows no cloud.', ko: '그쪽은 클라우드를 몰라요.' },
+        },
+        {
+          ...API_SERVER,
+          because: { en: 'That one is the same everywhere.', ko: '그쪽은 어디서나 같아요.' },
+        },
+        { ...CLOUD_MANAGER, isRight: true },
+      ],
+      result: {
+        en: 'The cloud’s node, route and service controllers call one provider’s API. Without a cloud, you need none.',
+        ko: '클라우드용 노드·라우트·서비스 컨트롤러는 그 공급자의 API를 호출해요. 클라우드가 없으면 필요 없어요.',
+      },
+    },
+  ],
+};
+
+export const silentNode: Slide = {
+  title: { en: 'A node goes silent', ko: '노드 하나가 응답하지 않아요' },
+  scenario: CLOUD_SHOP,
+  panel: 'cluster',
+  handles: POWER_HANDLES,
+  steps: [
+    {
+      id: 'off',
+      sentence: { en: 'Rented machines fail too.', ko: '빌린 머신도 고장 나요.' },
+      task: { en: 'Switch off node-c.', ko: 'node-c를 꺼 보세요.' },
+      gesture: { ...switchOff('node-c', 'awaitEviction'), pauses: true },
+      captions: {
+        requestFailed: {
+          en: 'Some users are still sent there.',
+          ko: '일부 사용자가 아직 그 노드로 가요.',
+        },
+        endpoints: { en: 'Now the Service avoids it.', ko: '이제 서비스가 그 노드를 피해요.' },
+      },
+      result: {
+        en: 'Its regular *heartbeats* stopped, so the controller manager marked it *NotReady*. Its pod gets five more minutes.',
+        ko: '주기적인 *하트비트*가 끊겨서 컨트롤러 매니저가 *NotReady*로 표시했어요. 파드는 5분 더 기다렸다가 교체해요.',
+      },
+    },
+    {
+      id: 'gone',
+      sentence: {
+        en: 'Now the provider scraps that machine.',
+        ko: '이번에는 공급자가 그 머신을 폐기해요.',
+      },
+      task: {
+        en: 'Who can find out that waiting is pointless?',
+        ko: '기다려도 소용없다는 것을 누가 알아낼까요?',
+      },
+      options: [
+        {
+          ...CONTROLLERS,
+          because: { en: 'It only sees silence.', ko: '그쪽은 응답이 없다는 것만 알아요.' },
+        },
+        {
+          ...API_SERVER,
+          because: { en: 'It knows what it is told.', ko: '그쪽은 전달받은 것만 알아요.' },
+        },
+        { ...CLOUD_MANAGER, isRight: true },
+      ],
+      gesture: perform({ do: 'machine', target: 'node-c', to: 'delete' }, 'machineMissing'),
+      captions: {
+        machineMissing: {
+          en: 'The provider says: no such machine.',
+          ko: '공급자가 그런 머신은 없다고 답해요.',
+        },
+      },
+      result: {
+        en: 'The cloud controller manager asked, and removed the node. Its pod was replaced early.',
+        ko: '클라우드 컨트롤러 매니저가 공급자에게 확인하고 노드를 지웠어요. 덕분에 파드가 일찍 교체됐어요.',
+      },
+    },
+  ],
+};

@@ -1,0 +1,120 @@
+/** Chapter 3: a controller and the scheduler at work, each before the student takes its place. */
+
+import { createAddAction } from '../../../../views/scheduler/bins/draftPod';
+import { deleteAnyPod, POWER_HANDLES, pick, scaleShop, switchOff } from '../gestures';
+import { CROWDED_SHOP, RUNNING_SHOP } from '../scenarios';
+import type { Gesture, Slide } from '../types';
+
+export const controller: Slide = {
+  opens: 2,
+  title: { en: 'A controller compares', ko: '컨트롤러는 비교해요' },
+  scenario: RUNNING_SHOP,
+  panel: 'cluster',
+  handles: [...POWER_HANDLES, 'delete', 'scale'],
+  steps: [
+    {
+      id: 'compare',
+      sentence: {
+        en: 'How does the controller manager know what to do?',
+        ko: '컨트롤러 매니저는 할 일을 어떻게 알까요?',
+      },
+      task: { en: 'Press +, and keep an eye on it.', ko: '+ 버튼을 누르고 지켜보세요.' },
+      gesture: scaleShop('increase', 4, 'create'),
+      captions: {
+        compare: {
+          en: 'It hears of the change, and counts: one too few.',
+          ko: '변경 알림을 받고 세어 보니 하나가 모자라요.',
+        },
+      },
+      result: {
+        en: 'It *watches* the API server, compares your *desired state* with the actual one, and closes the gap.',
+        ko: 'API 서버를 *감시(watch)*하다가, *의도한 상태*와 실제 상태를 비교해서 차이를 메워요.',
+      },
+    },
+    {
+      id: 'off',
+      sentence: { en: 'What depends on it?', ko: '컨트롤러 매니저가 없으면 어떻게 될까요?' },
+      task: { en: 'Switch the controller manager off.', ko: '직접 꺼 보세요.' },
+      gesture: switchOff('controller-manager', 'rest'),
+      result: {
+        en: 'Users notice nothing. But dozens of such loops, *controllers*, have stopped: for Deployments, nodes, jobs and more.',
+        ko: '사용자는 아무것도 몰라요. 하지만 디플로이먼트, 노드, 잡 등을 맡은 *컨트롤러* 수십 개가 멈췄어요.',
+      },
+    },
+    {
+      id: 'unrepaired',
+      sentence: { en: 'Will anyone else step in?', ko: '다른 누군가가 대신해 줄까요?' },
+      task: { en: 'Delete a pod.', ko: '파드를 하나 지워 보세요.' },
+      gesture: deleteAnyPod('rest'),
+      result: {
+        en: 'Nobody replaces it. Closing the gap, *reconciling*, was the *ReplicaSet* controller’s job. Now it is yours.',
+        ko: '아무도 새로 만들지 않아요. 개수를 맞추는 *조정(reconcile)*은 *레플리카셋* 컨트롤러의 일이에요. 이제 직접 맡아 보세요.',
+      },
+    },
+  ],
+};
+
+function addPod(name: string, cpus: number, outcome: string): Gesture {
+  const action = createAddAction({ name, cpus, rules: [] });
+  return { find: () => ({ handle: 'add-pod', action }), accepts: { do: 'apply' }, outcome };
+}
+
+export const scheduler: Slide = {
+  title: { en: 'The scheduler filters and scores', ko: '스케줄러는 거르고 점수를 매겨요' },
+  scenario: CROWDED_SHOP,
+  panel: 'placement',
+  handles: ['apply', 'delete'],
+  steps: [
+    {
+      id: 'best',
+      sentence: {
+        en: 'Each node has 4 CPUs. A new pod asks for 2.',
+        ko: '노드마다 CPU가 4개 있고, 새 파드는 2개가 필요해요.',
+      },
+      task: { en: 'Which node gets it?', ko: '어느 노드로 갈까요?' },
+      options: [
+        {
+          ...pick('node-a', 'node/node-a'),
+          because: { en: 'node-a lacks room.', ko: 'node-a는 자리가 모자라요.' },
+        },
+        {
+          ...pick('node-b', 'node/node-b'),
+          because: { en: 'node-b came second.', ko: 'node-b는 2등이에요.' },
+        },
+        { ...pick('node-c', 'node/node-c'), isRight: true },
+      ],
+      gesture: addPod('shop-1', 2, 'score'),
+      captions: {
+        filter: { en: 'Where does it fit?', ko: '들어갈 수 있는 곳은 어디일까요?' },
+        score: { en: 'Which of those is best?', ko: '그중 어디가 가장 좋을까요?' },
+      },
+      result: {
+        en: 'The scheduler *filters* out unfit nodes, then *scores* the rest. By default, emptier scores higher.',
+        ko: '스케줄러는 안 맞는 노드를 *필터링*하고, 나머지에 *점수*를 매겨요. 기본 설정에서는 빈 노드가 유리해요.',
+      },
+    },
+    {
+      id: 'last',
+      sentence: { en: 'The nodes are filling up.', ko: '노드가 점점 차고 있어요.' },
+      task: { en: 'Add another pod.', ko: '파드를 하나 더 추가해 보세요.' },
+      gesture: addPod('shop-2', 2, 'podPlaced'),
+      result: {
+        en: 'One node had room for the CPUs it asks for, its *request*. Recording the choice is *binding*.',
+        ko: '파드가 달라는 CPU, 즉 *요청량*이 들어갈 노드는 하나뿐이었어요. 고른 노드를 기록하는 일이 *바인딩*이에요.',
+      },
+    },
+    {
+      id: 'full',
+      sentence: {
+        en: 'Two CPUs are left, on different nodes.',
+        ko: 'CPU가 2개 남았지만 서로 다른 노드에 있어요.',
+      },
+      task: { en: 'Add one more pod.', ko: '하나 더 추가해 보세요.' },
+      gesture: addPod('shop-3', 2, 'podPending'),
+      result: {
+        en: 'A pod cannot be split. It stays Pending until a node has room. Now you schedule.',
+        ko: '파드는 쪼갤 수 없어서, 자리가 날 때까지 Pending으로 남아요. 이제 직접 배치해 보세요.',
+      },
+    },
+  ],
+};

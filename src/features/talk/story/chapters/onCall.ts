@@ -1,0 +1,189 @@
+/** Chapter 6: a night without etcd, a node's upgrade, and one last pod that passes every component. */
+
+import {
+  API_SERVER,
+  CONTROLLERS,
+  listShopPods,
+  POWER_HANDLES,
+  perform,
+  pick,
+  SCHEDULER,
+  scaleShop,
+  switchOff,
+  switchOn,
+} from '../gestures';
+import { CLOUD_SHOP } from '../scenarios';
+import type { Slide } from '../types';
+
+export const onCall: Slide = {
+  opens: 5,
+  title: { en: 'A night without etcd', ko: 'etcd가 멈춘 밤' },
+  scenario: CLOUD_SHOP,
+  panel: 'cluster',
+  handles: POWER_HANDLES,
+  steps: [
+    {
+      id: 'etcd-off',
+      sentence: {
+        en: 'node-c is back, and you are on call. All of etcd is about to fail.',
+        ko: 'node-c를 새로 마련했고, 오늘 밤은 내가 당번이에요. 곧 etcd가 모두 멈춰요.',
+      },
+      task: { en: 'Are users still served?', ko: '쇼핑몰은 어떻게 될까요?' },
+      options: [
+        { text: { en: 'Yes', ko: '계속 응답해요' }, isRight: true },
+        {
+          text: { en: 'No', ko: '같이 멈춰요' },
+          because: { en: 'They are.', ko: '멈추지 않았어요.' },
+        },
+      ],
+      gesture: { ...switchOff('etcd', 'servedWithoutEtcd'), pauses: true },
+      result: {
+        en: 'Running pods keep running, and users’ requests do not pass through the control plane.',
+        ko: '실행 중인 파드는 계속 돌고, 사용자의 요청은 컨트롤 플레인을 거치지 않아요.',
+      },
+    },
+    {
+      id: 'node-off',
+      sentence: { en: 'So can you go back to sleep?', ko: '그럼 다시 자도 될까요?' },
+      task: { en: 'Switch off node-a.', ko: 'node-a를 꺼 보세요.' },
+      gesture: switchOff('node-a', 'requestFailed'),
+      captions: {
+        awaitLeaseLoss: {
+          en: 'Controllers and scheduler cannot renew their permits to work.',
+          ko: '컨트롤러와 스케줄러가 작업 허가를 갱신하지 못해요.',
+        },
+      },
+      result: {
+        en: 'Requests fail, and nobody repairs it. That needs writes to etcd, as does each permit, a *Lease*.',
+        ko: '요청이 실패하는데 아무도 고치지 않아요. 복구에도, 작업 허가인 *리스(Lease)*에도 etcd 쓰기가 필요해요.',
+      },
+    },
+    {
+      id: 'etcd-on',
+      sentence: {
+        en: 'node-a is beyond help tonight.',
+        ko: 'node-a는 오늘 밤 안에 고칠 수 없어요.',
+      },
+      task: { en: 'Let the cluster help itself.', ko: '클러스터가 스스로 복구하게 해 주세요.' },
+      gesture: { ...switchOn('etcd', 'awaitEviction'), pauses: true },
+      invitesLate: true,
+      captions: {
+        touch: {
+          en: 'The components need their Leases back.',
+          ko: '컴포넌트들이 리스부터 다시 얻어야 해요.',
+        },
+        awaitNotReady: {
+          en: 'Only now is the silence noticed.',
+          ko: '이제야 노드의 응답이 없다는 것을 알아채요.',
+        },
+      },
+      result: {
+        en: 'Over a minute after etcd’s return, the Service avoids the dead pod.',
+        ko: 'etcd가 돌아오고 1분이 넘어서야 서비스가 죽은 파드를 피해요.',
+      },
+    },
+  ],
+};
+
+const DRAIN = 'kubectl drain node-a --ignore-daemonsets';
+
+export const outage: Slide = {
+  title: { en: 'Nodes are closed for an upgrade', ko: '업그레이드하려고 노드를 닫아요' },
+  scenario: CLOUD_SHOP,
+  panel: 'cluster',
+  handles: POWER_HANDLES,
+  steps: [
+    {
+      id: 'cordon',
+      sentence: {
+        en: 'Another night, a colleague closes node-a and node-b for an upgrade.',
+        ko: '며칠 뒤 밤, 동료가 업그레이드하려고 node-a와 node-b를 닫아요.',
+      },
+      task: { en: 'What do their pods do?', ko: '그곳의 파드는 어떻게 될까요?' },
+      options: [
+        {
+          text: { en: 'Stop', ko: '멈춰요' },
+          because: { en: 'They still serve.', ko: '여전히 응답해요.' },
+        },
+        { text: { en: 'Keep running', ko: '계속 돌아요' }, isRight: true },
+      ],
+      gesture: perform({ do: 'kubectl', command: 'kubectl cordon node-a node-b' }, 'rest'),
+      result: {
+        en: 'A closed, or *cordoned*, node keeps its pods. The scheduler just avoids it.',
+        ko: '닫힌 노드, 즉 *통제(cordon)*된 노드의 파드는 그대로예요. 스케줄러가 그 노드를 피할 뿐이에요.',
+      },
+    },
+    {
+      id: 'evict',
+      sentence: { en: 'Now the pod on node-a has to leave.', ko: '이제 node-a의 파드를 내보내요.' },
+      task: { en: 'Where does its replacement start?', ko: '새 파드는 어디에서 뜰까요?' },
+      options: [
+        {
+          ...pick('node-a', 'kubelet/node-a'),
+          because: { en: 'node-a is closed.', ko: 'node-a는 닫혀 있어요.' },
+        },
+        {
+          ...pick('node-b', 'kubelet/node-b'),
+          because: { en: 'node-b is closed.', ko: 'node-b는 닫혀 있어요.' },
+        },
+        { ...pick('node-c', 'kubelet/node-c'), isRight: true },
+      ],
+      gesture: perform({ do: 'kubectl', command: DRAIN }, 'start'),
+      result: {
+        en: 'It was *evicted*, and replaced on the open node. You go to bed. Then your phone rings.',
+        ko: '파드가 *축출*되고, 열린 노드에 새 파드가 떴어요. 안심하고 누웠는데 전화가 울려요.',
+      },
+    },
+  ],
+};
+
+export const morning: Slide = {
+  title: { en: 'Morning: more users than ever', ko: '아침이 되자 사용자가 몰려와요' },
+  scenario: CLOUD_SHOP,
+  panel: 'cluster',
+  handles: [...POWER_HANDLES, 'delete', 'scale'],
+  steps: [
+    {
+      id: 'missing',
+      sentence: {
+        en: 'Morning. A friend’s new pods exist, but get no node.',
+        ko: '아침이에요. 친구네 클러스터에서는 파드가 생기기만 하고 노드를 받지 못한대요.',
+      },
+      task: { en: 'Where should they look?', ko: '어디를 살펴볼까요?' },
+      options: [
+        {
+          ...CONTROLLERS,
+          because: { en: 'It has created them.', ko: '파드는 이미 만들어졌어요.' },
+        },
+        { ...SCHEDULER, isRight: true },
+        { ...API_SERVER, because: { en: 'It has stored them.', ko: '파드는 이미 저장됐어요.' } },
+      ],
+      result: {
+        en: 'The scheduler is down, or no node fits. Ask whose step is missing.',
+        ko: '스케줄러가 멈췄거나 맞는 노드가 없는 거예요. 누구의 단계가 빠졌는지 따져 보세요.',
+      },
+    },
+    {
+      id: 'recap',
+      sentence: { en: 'Your own shop is thriving.', ko: '내 쇼핑몰은 잘되고 있어요.' },
+      task: {
+        en: 'Press +, and name each part before it acts.',
+        ko: '+ 버튼을 누르고, 다음이 누구 차례인지 맞혀 보세요.',
+      },
+      gesture: scaleShop('increase', 4, 'start'),
+      captions: {
+        request: {
+          en: 'The API server checks, and etcd commits.',
+          ko: 'API 서버가 검사하고, etcd가 커밋해요.',
+        },
+        compare: { en: 'A controller creates the pod.', ko: '컨트롤러가 파드를 만들어요.' },
+        bind: { en: 'The scheduler binds it.', ko: '스케줄러가 노드에 바인딩해요.' },
+        start: { en: 'A kubelet starts it.', ko: 'kubelet이 실행해요.' },
+      },
+      result: (objects) => ({
+        en: `Checked, stored, created, placed, started: ${listShopPods(objects).length} pods serve your users, and you know why.`,
+        ko: `검사, 저장, 생성, 배치, 실행. 파드 ${listShopPods(objects).length}개가 어떻게 사용자를 맞게 됐는지 이제 알아요.`,
+      }),
+    },
+  ],
+};
