@@ -234,8 +234,8 @@ lesson:
         mark: [search]
 summary:
   takeaway:
-    en: Required node affinity is a filter, and preferred node affinity raises a node’s score. Both are ignored once the pod is running.
-    ko: 필수 노드 어피니티는 필터이고, 선호 노드 어피니티는 노드의 점수를 높여요. 파드가 실행된 뒤에는 둘 다 확인하지 않아요.
+    en: Required node affinity is a filter, and preferred node affinity raises a node’s score. Removing a label evicts no pod, until a restarted kubelet checks the required rule.
+    ko: 필수 노드 어피니티는 필터이고, 선호 노드 어피니티는 노드의 점수를 높여요. 레이블을 지워도 파드는 남지만, kubelet이 재시작하면 필수 규칙을 다시 확인해요.
   terms:
     - { en: node affinity, ko: 노드 어피니티 }
     - { en: required rule, ko: 필수 규칙 }

@@ -152,8 +152,8 @@ lesson:
         when: { moment: placed }
 summary:
   takeaway:
-    en: Required podAntiAffinity filters out every node that already runs a matching pod. With the hostname as topologyKey, each replica needs its own node.
-    ko: 필수 podAntiAffinity는 조건에 맞는 파드가 이미 있는 노드를 제외해요. topologyKey가 호스트네임이면 레플리카 수만큼 노드가 필요해요.
+    en: Required podAntiAffinity filters out every node that runs a matching pod, by default of the same namespace. With the hostname as topologyKey, each replica needs its own node.
+    ko: 필수 podAntiAffinity는 조건에 맞는 파드(기본값은 같은 네임스페이스)가 있는 노드를 제외해요. topologyKey가 호스트네임이면 레플리카 수만큼 노드가 필요해요.
   terms:
     - { en: pod anti-affinity, ko: 파드 안티어피니티 }
     - { en: labelSelector, ko: labelSelector }

@@ -83,7 +83,7 @@ lesson:
         at: 69s
     clauses:
       - en: The shop has two pods. Each requests {request} of CPU, and uses half of that.
-        ko: 쇼핑몰에는 파드가 2개 있어요. 파드마다 CPU 요청량(request)은 {request}이고, 그 절반을 써요.
+        ko: 쇼핑몰에는 파드가 2개 있어요. 파드마다 CPU 요청량(request) {request} 중 절반을 써요.
       - en: A HorizontalPodAutoscaler (HPA) sets the number of pods so that usage stays at {target}% of the request.
         ko: HorizontalPodAutoscaler(HPA)는 사용량이 요청량의 {target}% 수준으로 유지되도록 파드 수를 정해요.
     real:
@@ -171,8 +171,8 @@ lesson:
     answers: true
     facts: { wait: { between: [rush, helped] } }
     clauses:
-      - en: Pods × usage ÷ target makes four. The autoscaler writes that to the Deployment’s `replicas`.
-        ko: 파드 수 × 사용량 ÷ 목표를 계산하면 파드 4개예요. 오토스케일러는 이 값을 디플로이먼트의 `replicas` 필드에 써요.
+      - en: Pods × usage ÷ target, rounded up, makes four. The autoscaler writes that to the Deployment’s `replicas`.
+        ko: 파드 수 × 사용량 ÷ 목표를 올림하면 파드 4개예요. 오토스케일러는 이 값을 디플로이먼트의 `replicas` 필드에 써요.
       - en: The new pods also need time to start, so requests have been failing for {wait}.
         ko: 새 파드가 시작하는 데도 시간이 걸려요. 그래서 {wait} 동안 일부 요청이 실패했어요.
         when: { moment: helped }
@@ -188,8 +188,8 @@ lesson:
     clauses:
       - en: "The limit had hidden part of the demand: the four pods still used {usage}% of their request."
         ko: limit 때문에 수요의 일부가 가려져 있었어요. 파드 4개일 때도 요청량의 {usage}%를 썼어요.
-      - en: So the next round asks for six pods, which reach the target.
-        ko: 그래서 다음 계산에서 6개로 늘리고, 사용량이 목표에 도달해요.
+      - en: So the next round asks for six pods, which reach the target. Within `10%` of it, the autoscaler changes nothing.
+        ko: 그래서 다음 계산에서 6개로 늘리고, 사용량이 목표에 도달해요. 차이가 `10%` 이내면 파드 수를 바꾸지 않아요.
         when: { moment: second }
     real:
       - command: kubectl get hpa
@@ -233,8 +233,8 @@ lesson:
         columns: [NAME, READY]
 summary:
   takeaway:
-    en: The autoscaler asks for pods × usage ÷ target, with usage as a share of the CPU request. It reacts after the load has come, and removes pods five minutes late.
-    ko: 오토스케일러는 파드 수 × 사용량 ÷ 목표만큼 파드를 두고, 사용량은 CPU 요청량에 대한 비율이에요. 부하가 온 뒤에 반응하고, 줄일 때는 5분을 기다려요.
+    en: The autoscaler asks for pods × usage ÷ target, rounded up, unless usage is within `10%` of the target. It reacts after the load has come, and removes pods five minutes late.
+    ko: 오토스케일러는 파드 수 × 사용량 ÷ 목표를 올림한 만큼 파드를 두되, 목표와의 차이가 `10%` 이내면 그대로 둬요. 부하가 온 뒤에 반응하고, 줄일 때는 5분을 기다려요.
   terms:
     - { en: HorizontalPodAutoscaler, ko: HorizontalPodAutoscaler }
     - { en: throttling, ko: 스로틀링 }

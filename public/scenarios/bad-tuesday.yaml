@@ -207,8 +207,8 @@ lesson:
       - en: The nodes of zone a become `NotReady`.
         ko: 영역 a의 노드가 `NotReady` 상태가 돼요.
         when: { moment: noticed, plus: 1s }
-      - en: "Their pods tolerate that for {patience} s here. After the eviction, `web` gets replacements."
-        ko: "그곳의 파드는 톨러레이션에 적힌 {patience}초 뒤 축출(eviction)되고, `web` 파드가 새로 생겨요."
+      - en: "Their pods tolerate that for {patience} s here, five minutes by default. After the eviction, `web` gets replacements."
+        ko: "그곳의 파드는 톨러레이션에 적힌 {patience}초(기본값 5분) 뒤 축출(eviction)되고, `web` 파드가 새로 생겨요."
         when: 144s
     notes:
       en: These pods set a short `tolerationSeconds`. The default is five minutes.
@@ -280,8 +280,8 @@ lesson:
         when: { moment: reborn }
 summary:
   takeaway:
-    en: A control plane in three zones keeps its etcd quorum when one zone is cut off. That zone’s pods keep running, and the other zones replace them.
-    ko: 컨트롤 플레인이 영역 3곳에 있으면 한 곳이 고립돼도 etcd 쿼럼이 유지돼요. 고립된 영역의 파드는 계속 실행되고, 나머지 영역에는 대체 파드가 생겨요.
+    en: A control plane in three zones keeps its etcd quorum when one zone is cut off. That zone’s pods keep running. Deployments replace them elsewhere, but StatefulSets wait.
+    ko: 컨트롤 플레인이 영역 3곳에 있으면 한 곳이 고립돼도 etcd 쿼럼이 유지돼요. 고립된 영역의 파드는 계속 실행돼요. 디플로이먼트는 대체 파드를 만들지만 스테이트풀셋은 기다려요.
   terms:
     - { en: high availability, ko: 고가용성 }
     - { en: availability zone, ko: 가용성 영역 }

@@ -159,8 +159,8 @@ lesson:
     real: [{ action: copy, columns: [NAME, STATUS] }]
 summary:
   takeaway:
-    en: kubeadm’s certificates last one year. On each control plane node, renew them and restart the static pods. Then copy `admin.conf` again.
-    ko: kubeadm의 인증서는 1년 동안 유효해요. 컨트롤 플레인 노드마다 갱신하고 스태틱 파드를 재시작한 뒤 `admin.conf` 파일을 다시 복사해요.
+    en: kubeadm’s certificates last one year, and its CAs ten. On each control plane node, renew the certificates and restart the static pods. Then copy `admin.conf` again.
+    ko: kubeadm의 인증서는 1년, CA는 10년 동안 유효해요. 컨트롤 플레인 노드마다 인증서를 갱신하고 스태틱 파드를 재시작한 뒤 `admin.conf` 파일을 다시 복사해요.
   terms:
     - { en: serving certificate, ko: 서버 인증서 }
     - { en: client certificate, ko: 클라이언트 인증서 }

@@ -205,8 +205,8 @@ lesson:
         ko: 여기서는 `web` 서비스가 파드 2개로 연결돼요.
 summary:
   takeaway:
-    en: The control plane stores the desired state and makes the decisions. Each worker node runs pods with a kubelet, a container runtime and kube-proxy.
-    ko: 컨트롤 플레인은 의도한 상태를 저장하고 결정을 내려요. 워커 노드는 kubelet, 컨테이너 런타임, kube-proxy로 파드를 실행해요.
+    en: The control plane stores the desired state and makes the decisions. Each worker node runs pods with a kubelet and a container runtime. kube-proxy writes the rules for Services.
+    ko: 컨트롤 플레인은 의도한 상태를 저장하고 결정을 내려요. 워커 노드는 kubelet과 컨테이너 런타임으로 파드를 실행하고, kube-proxy는 서비스의 규칙을 써요.
   terms:
     - { en: control plane, ko: 컨트롤 플레인 }
     - { en: kube-apiserver, ko: kube-apiserver }

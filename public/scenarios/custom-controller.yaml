@@ -14,14 +14,12 @@ metadata:
   level: 2
   minutes: 4
 seed: 42
-until: 30s
+until: 50s
 rate: 1
 cluster:
   etcd: { members: 1 }
   nodes: 2
   controllers:
-    # Without leader election, a restarted manager does not wait for its old Lease to expire.
-    flags: { leader-elect: false }
     custom:
       - name: expose-controller
         watch: Deployment
@@ -50,7 +48,7 @@ timeline:
   - { at: 16s, name: stop, do: crash, target: controller-manager }
   - { at: 17s, name: delete-service, do: delete, object: service/web }
   - { at: 19s, name: start, do: restart, target: controller-manager }
-  - { at: 25s, name: delete-deployment, do: delete, object: deployment/web }
+  - { at: 45s, name: delete-deployment, do: delete, object: deployment/web }
 moments:
   notified: { when: { event: { type: ApiWatch, to: controller-manager }, after: label } }
   created:
@@ -64,7 +62,7 @@ poster: { moment: created, plus: 1s }
 expect:
   - { at: 15s, path: objects.services.default/web.spec.selector.app, equals: web }
   - {
-      at: 24s,
+      at: 44s,
       path: objects.services.default/web.metadata.ownerReferences.web.kind,
       equals: Deployment,
     }
@@ -156,8 +154,8 @@ lesson:
           label: POST /api/v1/namespaces/default/services,
         }
     clauses:
-      - en: The controller lists all Deployments, reconciles each one, and creates the Service again.
-        ko: 컨트롤러는 모든 디플로이먼트를 새로 읽어 조정하고, 서비스를 다시 만들어요.
+      - en: Once its old Lease has expired, the controller lists all Deployments, reconciles each one, and creates the Service again.
+        ko: 이전 리스가 만료되면 컨트롤러는 모든 디플로이먼트를 새로 읽어 조정하고, 서비스를 다시 만들어요.
         when: { moment: recreated }
       - en: Acting on the current state instead of on events is called level-triggered.
         ko: 이벤트가 아니라 현재 상태를 보고 움직이는 방식을 레벨 트리거(level-triggered)라고 해요.
@@ -178,7 +176,7 @@ lesson:
         when: { moment: collected }
     real:
       - object: service/web
-        at: 24s
+        at: 44s
         fields: [metadata.name, metadata.ownerReferences]
         mark: ["kind: Deployment"]
   - id: operators

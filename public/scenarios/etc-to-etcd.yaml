@@ -243,8 +243,8 @@ lesson:
         keep: [Snapshot saved]
 summary:
   takeaway:
-    en: etcd is the key-value store that holds all Kubernetes objects. Every member has every key, and a write needs a quorum.
-    ko: etcd는 모든 쿠버네티스 오브젝트를 담는 키-값 저장소예요. 멤버마다 모든 키를 가지고 있고, 쓰기에는 쿼럼이 필요해요.
+    en: etcd is the key-value store that holds all Kubernetes objects. Every member copies every key, but a write waits only for a quorum.
+    ko: etcd는 모든 쿠버네티스 오브젝트를 담는 키-값 저장소예요. 멤버마다 모든 키를 복제하지만, 쓰기는 쿼럼만 기다려요.
   terms:
     - { en: key-value store, ko: 키-값 저장소 }
     - { en: member, ko: 멤버 }
@@ -262,8 +262,8 @@ summary:
       en: More members let etcd store more data.
       ko: 멤버를 늘리면 etcd에 데이터를 더 많이 저장할 수 있다.
     correction:
-      en: etcd does not shard its data. More members only let it tolerate more failures.
-      ko: etcd는 데이터를 나눠 저장하지 않아요. 멤버를 늘리면 견딜 수 있는 장애 수가 늘어날 뿐이에요.
+      en: etcd does not shard its data. Two more members let it tolerate one more failure.
+      ko: etcd는 데이터를 나눠 저장하지 않아요. 멤버를 2개 늘리면 장애를 1개 더 견딜 뿐이에요.
   task:
     text:
       en: An app keeps its settings under `/app/`. Delete them with `etcdctl del`, and keep every other key.

@@ -185,8 +185,8 @@ lesson:
         ko: 쿠버네티스 오브젝트의 변경은 모두 이런 쓰기이므로 etcd 멤버는 서로 가까이 둬요.
 summary:
   takeaway:
-    en: An etcd write takes one round trip to the fastest quorum, plus a disk sync. Slower members do not delay it.
-    ko: etcd의 쓰기에는 가장 빠른 쿼럼까지의 왕복 시간과 디스크 기록 시간이 걸려요. 더 느린 멤버는 영향을 주지 않아요.
+    en: A write sent to etcd’s leader takes one round trip to the fastest quorum, plus a disk sync. Slower members do not delay it.
+    ko: etcd 리더에 보낸 쓰기에는 가장 빠른 쿼럼까지의 왕복 시간과 디스크 기록 시간이 걸려요. 더 느린 멤버는 영향을 주지 않아요.
   terms:
     - { en: quorum, ko: 쿼럼 }
     - { en: latency, ko: 지연 시간 }

@@ -220,8 +220,8 @@ lesson:
         mark: ["Status:"]
 summary:
   takeaway:
-    en: kube-scheduler filters the nodes, scores the feasible ones and binds the pod to the best one. Without a feasible node, the pod stays Pending.
-    ko: kube-scheduler는 필터링, 스코어링, 바인딩 순서로 파드를 배치해요. 피지블 노드가 없으면 파드는 Pending 상태로 남아요.
+    en: kube-scheduler filters the nodes, scores the feasible ones and binds the pod to the best one. Without a feasible node, the pod stays Pending, unless it can preempt others.
+    ko: kube-scheduler는 필터링, 스코어링, 바인딩 순서로 파드를 배치해요. 피지블 노드가 없고 선점도 할 수 없으면 파드는 Pending 상태로 남아요.
   terms:
     - { en: kube-scheduler, ko: kube-scheduler }
     - { en: filtering, ko: 필터링 }

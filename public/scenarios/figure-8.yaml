@@ -103,8 +103,8 @@ lesson:
     from: 550ms
     show: [members, ownTermCommit, entries, latest, clients, titled]
     clauses:
-      - en: This lesson turns off one of Raft’s rules, which a real etcd does not allow.
-        ko: 이 레슨에서는 Raft의 규칙 하나를 꺼요. 실제 etcd에서는 끌 수 없어요.
+      - en: This lesson turns off one of Raft’s rules, which a real etcd does not allow. PreVote, CheckQuorum and batching are off too.
+        ko: 이 레슨에서는 Raft의 규칙 하나를 꺼요. 실제 etcd에서는 끌 수 없어요. 사전 투표, CheckQuorum, 묶음 전송도 껐어요.
       - en: Here a leader commits any entry that a majority stores, even one from an earlier term.
         ko: 이제 리더는 이전 임기(term)의 엔트리라도 과반수에 저장되면 커밋해요.
   - id: two-copies

@@ -83,8 +83,8 @@ lesson:
     fly: [{ type: Vote }]
     facts: { id: { memberOf: asked } }
     clauses:
-      - en: "{id} times out first and becomes a candidate."
-        ko: "타임아웃이 먼저 끝난 {id:이/가} 후보(candidate)가 돼요."
+      - en: "{id} times out first and becomes a candidate. etcd’s trial vote, PreVote, is off here."
+        ko: "타임아웃이 먼저 끝난 {id:이/가} 후보(candidate)가 돼요. etcd의 사전 투표는 꺼 두었어요."
         when: { moment: asked }
       - en: It votes for itself and sends RequestVote to the other members.
         ko: 자신에게 투표하고 다른 멤버에게 RequestVote를 보내요.
@@ -167,8 +167,8 @@ lesson:
         when: { moment: third-beat }
 summary:
   takeaway:
-    en: A follower that receives no heartbeat becomes a candidate. With votes from a quorum, it is the only leader of its term.
-    ko: 하트비트를 받지 못한 팔로워는 후보가 돼요. 쿼럼의 표를 얻으면 그 임기의 유일한 리더가 돼요.
+    en: A follower that receives no heartbeat tries to become the leader. With votes from a quorum, it is the only leader of its term.
+    ko: 하트비트를 받지 못한 팔로워는 리더가 되려고 나서요. 쿼럼의 표를 얻으면 그 임기의 유일한 리더가 돼요.
   terms:
     - { en: consensus, ko: 합의 }
     - { en: leader election, ko: 리더 선출 }

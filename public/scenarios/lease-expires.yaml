@@ -165,8 +165,8 @@ lesson:
         ko: 쿠버네티스는 etcd 리스로 이벤트를 1시간 뒤에 삭제해요.
 summary:
   takeaway:
-    en: A lease expires if no keep-alive arrives within its TTL. etcd then deletes every key that is attached to it.
-    ko: TTL 안에 갱신 요청이 오지 않으면 리스가 만료되고, etcd는 그 리스에 연결된 키를 모두 삭제해요.
+    en: A lease expires if no keep-alive arrives within its TTL. etcd then deletes every key that is attached to it. A new leader restarts the countdown.
+    ko: TTL 안에 갱신 요청이 오지 않으면 리스가 만료되고, etcd는 그 리스에 연결된 키를 모두 삭제해요. 리더가 바뀌면 TTL을 처음부터 다시 재요.
   terms:
     - { en: lease, ko: 리스 }
     - { en: TTL, ko: TTL }

@@ -167,8 +167,8 @@ lesson:
         columns: [ENDPOINT, IS LEADER, RAFT INDEX]
 summary:
   takeaway:
-    en: The leader commits an entry once a quorum has stored it. Only then does the client receive “ok”.
-    ko: 리더는 쿼럼이 저장한 엔트리를 커밋해요. 클라이언트는 그 뒤에야 “ok”를 받아요.
+    en: The leader commits a new entry once a quorum has stored it. Only then does the client receive “ok”.
+    ko: 리더는 쿼럼이 저장한 새 엔트리를 커밋해요. 클라이언트는 그 뒤에야 “ok”를 받아요.
   terms:
     - { en: log replication, ko: 로그 복제 }
     - { en: entry, ko: 엔트리 }
@@ -189,8 +189,8 @@ summary:
   misconception:
     claim: { en: More members make etcd faster., ko: 멤버를 늘리면 etcd가 빨라진다. }
     correction:
-      en: Every write goes through one leader to a quorum. More members tolerate more failures, but writes get slower.
-      ko: 모든 쓰기는 리더를 거쳐 쿼럼에 복제돼요. 멤버가 늘면 장애는 더 견디지만 쓰기는 느려져요.
+      en: Every write goes through one leader to a quorum. Two more members tolerate one more failure, but writes get slower.
+      ko: 모든 쓰기는 리더를 거쳐 쿼럼에 복제돼요. 멤버가 2개 늘면 장애는 1개 더 견디지만 쓰기는 느려져요.
   task:
     text:
       en: e2 is the leader, e3 is cut off, and your terminal talks to e1. Use `etcdctl put` to commit the value `2` for the key `x`.

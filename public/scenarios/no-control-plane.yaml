@@ -14,14 +14,11 @@ metadata:
   level: 1
   minutes: 4
 seed: 42
-until: 200s
+until: 250s
 rate: 8
 cluster:
   etcd: { members: 1 }
   nodes: [{ name: node-a }, { name: node-b }]
-  # Single instances need no election, and its renewals would be most of the run.
-  controllers: { flags: { leader-elect: "false" } }
-  scheduler: { leaderElection: { leaderElect: false } }
 objects:
   - apiVersion: v1
     kind: Service
@@ -61,6 +58,10 @@ moments:
   calm: { when: { action: hang }, plus: 29s }
   late: { when: { action: dark }, plus: 59s }
   stuck: { when: { action: dark }, plus: 69s }
+  elected:
+    when:
+      path: objects.leases.kube-system/kube-controller-manager.spec.leaseTransitions
+      atLeast: 1
   removed: { when: { path: endpoints.default/shop.ready, equals: 1, after: back } }
 poster: { moment: stuck }
 expect:
@@ -68,6 +69,7 @@ expect:
   - { at: { moment: calm }, path: services.default/shop.users.servedFor, atLeast: 10 }
   - { at: { moment: stuck }, path: services.default/shop.users.successPercent, atMost: 90 }
   - { path: services.default/shop.users.servedFor, atLeast: 10 }
+  - { at: { moment: back, plus: 65s }, path: endpoints.default/shop.ready, equals: 2 }
   - { path: pods.restarts, equals: 1 }
 figure: cluster
 lesson:
@@ -154,8 +156,8 @@ lesson:
     clauses:
       - en: The kubelet already knows its pods, so it restarts the container by itself.
         ko: kubelet은 자기 파드를 이미 알고 있어서 혼자서 컨테이너를 재시작해요.
-      - en: "After {failed} failed requests, users are served again."
-        ko: "요청 {failed}개가 실패한 뒤 다시 모두 성공해요."
+      - en: "After {failed} failed requests, users are served again. With default probe and shutdown times, that takes up to a minute."
+        ko: "요청 {failed}개가 실패한 뒤 다시 모두 성공해요. 프로브와 종료 시간이 기본값이면 1분까지 걸려요."
         when: { moment: calm }
   - id: node-fails
     from: { moment: dark }
@@ -196,15 +198,28 @@ lesson:
         when: { moment: stuck }
   - id: etcd-returns
     from: { moment: back }
+    stop: { moment: elected, plus: 1s }
+    component: controller-manager
+    facts: { wait: { between: [back, elected] } }
+    clauses:
+      - en: etcd returns, but requests still fail. The controller manager could not renew its Lease, its right to work, and has restarted.
+        ko: etcd가 돌아와도 요청은 계속 실패해요. controller-manager가 일할 권리인 리스(Lease)를 갱신하지 못해 재시작됐거든요.
+      - en: It waits {wait} for the old Lease to expire.
+        ko: 이전 리스가 만료될 때까지 {wait} 동안 기다려요.
+        when: { moment: elected }
+  - id: dead-pod-leaves
     through: [{ moment: removed }]
     stop: { moment: removed, plus: 15s }
     component: controller-manager
+    facts:
+      grace: { between: [elected, removed] }
+      total: { between: [back, removed] }
     clauses:
-      - en: etcd returns. The node controller marks the dead pod as not ready, so that pod leaves the Service’s endpoints.
-        ko: etcd가 돌아와요. 노드 컨트롤러가 파드를 준비되지 않은 상태로 표시하자 서비스의 엔드포인트에서 빠져요.
+      - en: The restarted node controller gives node-b another {grace} to report. Then it marks the dead pod as not ready.
+        ko: 재시작한 노드 컨트롤러는 node-b를 다시 {grace} 동안 기다린 뒤, 죽은 파드를 준비되지 않은 상태로 표시해요.
         when: { moment: removed }
-      - en: Every request is served again.
-        ko: 다시 모든 요청이 성공해요.
+      - en: That pod leaves the Service {total} after etcd’s return, and every request is served again.
+        ko: etcd가 돌아온 지 {total} 만에 그 파드가 서비스에서 빠지고, 다시 모든 요청이 성공해요.
         when: { moment: removed, plus: 15s }
     real:
       - command: kubectl get nodes
@@ -213,8 +228,8 @@ lesson:
         columns: [NAME, RESTARTS, NODE]
 summary:
   takeaway:
-    en: Without a control plane, running pods keep serving, and kubelets restart containers. Nothing else is repaired, so the next change hurts users.
-    ko: 컨트롤 플레인이 없어도 실행 중인 파드는 요청을 처리하고 kubelet은 컨테이너를 재시작해요. 그 밖에는 아무것도 복구되지 않아서 다음 변화가 장애로 이어져요.
+    en: Without a control plane, running pods keep serving, and kubelets restart containers. But no lost pod is replaced, or taken out of its Service.
+    ko: 컨트롤 플레인이 없어도 실행 중인 파드는 요청을 처리하고 kubelet은 컨테이너를 재시작해요. 하지만 죽은 파드는 대체되지도, 서비스에서 빠지지도 않아요.
   terms:
     - { en: control plane, ko: 컨트롤 플레인 }
     - { en: data plane, ko: 데이터 플레인 }
@@ -238,8 +253,8 @@ summary:
     controls:
       - name: back
         label: { en: etcd returns at, ko: etcd가 돌아오는 시각 }
-        values: [30s, 50s, 70s, 105s, 120s]
-        start: 30s
+        values: [20s, 30s, 50s, 70s, 105s]
+        start: 20s
     timeline:
       - { at: 6s, do: apply, objects: *shop }
       - { at: 13s, do: traffic, service: shop, rate: 2, from: node-a }
@@ -254,15 +269,15 @@ summary:
           ko: 네. 컨트롤 플레인이 죽은 파드를 서비스에서 뺐어요.
         upTo: { en: repaired in time, ko: 제때 복구 }
       - text:
-          en: No. Requests go to the dead pod for as long as the control plane is down.
-          ko: 아니요. 컨트롤 플레인이 멈춰 있는 동안에는 요청이 계속 죽은 파드로 가요.
+          en: No. Requests go to the dead pod until more than a minute after etcd’s return.
+          ko: 아니요. etcd가 돌아온 뒤에도 1분 넘게 요청이 죽은 파드로 가요.
   task:
     text:
       en: Half of the shop’s requests fail, and kubectl gets no answer. `node-b` has lost power and cannot be repaired today. Get every request served again.
       ko: 쇼핑몰 요청의 절반이 실패하고 kubectl도 응답을 받지 못해요. `node-b` 노드는 전원이 나가 오늘은 고칠 수 없어요. 모든 요청이 다시 성공하게 하세요.
     keepUntil: 14s
     start: 70s
-    settle: 60s
+    settle: 100s
     timeline:
       - { at: 16s, do: crash, target: apiserver }
       - { at: 18s, do: crash, target: node-b }
@@ -275,8 +290,8 @@ summary:
           en: kubectl and every controller work through the API server, which is still down.
           ko: kubectl과 모든 컨트롤러는 API 서버를 통해 일하는데, API 서버가 아직 멈춰 있어요.
     cause:
-      en: Once the API server was back, the controllers could record that the node is silent, and took its pod out of the Service.
-      ko: API 서버가 돌아오자 컨트롤러가 노드의 무응답을 기록하고 그 노드의 파드를 서비스에서 뺐어요.
+      en: Once the API server was back, the controllers waited for their Lease, and then for the silent node. After more than a minute, they took its pod out of the Service.
+      ko: API 서버가 돌아오자 컨트롤러는 리스를 다시 얻고 노드의 응답을 기다렸어요. 1분 넘게 지나서야 그 노드의 파드를 서비스에서 뺐어요.
     solution: [{ do: restart, target: apiserver }]
     wrong:
       - name: deleting the dead node

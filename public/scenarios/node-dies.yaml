@@ -260,8 +260,8 @@ lesson:
         columns: [NAME, STATUS, NODE]
 summary:
   takeaway:
-    en: "A node without heartbeats is `NotReady` after {grace} seconds, and its pods are evicted {tolerated} seconds later. A StatefulSet waits until its old pod is gone."
-    ko: "하트비트가 끊긴 노드는 {grace}초 뒤에 `NotReady`가 되고, 다시 {tolerated}초 뒤에 파드가 축출돼요. 스테이트풀셋은 이전 파드가 사라질 때까지 기다려요."
+    en: "A single silent node is `NotReady` after {grace} seconds, and its pods, except a DaemonSet’s, are evicted {tolerated} seconds later. A StatefulSet waits until its old pod is gone."
+    ko: "노드 하나의 하트비트가 끊기면 {grace}초 뒤에 `NotReady`가 되고, 다시 {tolerated}초 뒤에 데몬셋 외의 파드가 축출돼요. 스테이트풀셋은 이전 파드가 사라질 때까지 기다려요."
   facts: { grace: *grace, tolerated: *tolerated }
   terms:
     - { en: heartbeat, ko: 하트비트 }

@@ -108,8 +108,8 @@ lesson:
     clauses:
       - en: "`cache` keeps growing, and the node’s memory runs low."
         ko: "`cache` 파드가 계속 커져서 노드의 메모리가 부족해져요."
-      - en: Past the eviction threshold, the kubelet must end a pod.
-        ko: 축출 임계값(eviction threshold)을 넘으면 kubelet은 파드 하나를 종료해야 해요.
+      - en: Past the eviction threshold (`500Mi` free here, `100Mi` by default), the kubelet must end a pod.
+        ko: 축출 임계값(eviction threshold)을 넘으면 kubelet은 파드 하나를 종료해야 해요. 여기서는 여유 `500Mi`, 기본값은 `100Mi`예요.
         when: 39s
     notes:
       en: Let each answer find a defender. All three sound fair, and the kubelet uses them in a fixed order.
@@ -155,8 +155,8 @@ lesson:
     clauses:
       - en: The kubelet decides alone. It ignores PodDisruptionBudgets, and at a hard threshold the grace period too.
         ko: kubelet은 혼자 결정해요. PodDisruptionBudget을 무시하고, 하드 임계값에서는 유예 기간도 주지 않아요.
-      - en: "For a while, the node’s `MemoryPressure` condition keeps new pods away."
-        ko: "노드는 한동안 `MemoryPressure` 상태가 되어 새 파드를 받지 않아요."
+      - en: "The node’s `MemoryPressure` condition keeps new pods away, briefly here and five minutes by default."
+        ko: "노드는 잠시(기본값은 5분) `MemoryPressure` 상태가 되어 새 파드를 받지 않아요."
     real:
       - object: node/node-1
         fields: [spec.taints]

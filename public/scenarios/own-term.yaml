@@ -110,16 +110,16 @@ lesson:
   - id: rule-on
     stop: { moment: leads-c, plus: 1us }
     clauses:
-      - en: Raft’s commit rule is on, as it always is in etcd.
-        ko: 이번에는 실제 etcd처럼 Raft의 커밋 규칙이 켜져 있어요.
+      - en: Raft’s commit rule is on, as it always is in etcd. PreVote and CheckQuorum are off, as in the paper.
+        ko: 이번에는 실제 etcd처럼 Raft의 커밋 규칙이 켜져 있어요. 사전 투표와 CheckQuorum은 논문처럼 껐어요.
       - en: A leader commits by counting replicas only for entries of its current term.
         ko: 리더는 현재 임기(current term)의 엔트리만 복제본 수를 보고 커밋해요.
   - id: three-copies
     stop: { moment: copied }
     fly: [{ type: App, from: e1, to: e3, label: x=1, first: 1 }]
     clauses:
-      - en: e1 replicates x=1 to e3. Three of the five members now store it.
-        ko: e1이 x=1을 e3에 복제해요. 이제 멤버 5개 중 3개에 x=1이 있어요.
+      - en: e1 replicates only x=1 to e3, because batching is off here. Three of the five members now store it.
+        ko: 묶음 전송을 꺼 두어서 e1이 x=1만 e3에 복제해요. 이제 멤버 5개 중 3개에 x=1이 있어요.
         when: { moment: copied }
     notes:
       en: "If students are stuck, ask: which term is x=1 from, and what is the current term of e1?"

@@ -201,8 +201,8 @@ summary:
       en: etcd is highly available, so it favors the A of CAP.
       ko: etcd는 고가용성이므로 CAP의 A를 중시한다.
     correction:
-      en: The A of CAP requires every running member to answer. etcd answers only on the side with a quorum.
-      ko: CAP의 A는 살아 있는 모든 멤버가 응답해야 성립해요. etcd는 쿼럼이 있는 쪽에서만 응답해요.
+      en: The A of CAP requires every running member to answer. Without a quorum, etcd serves no write and no linearizable read.
+      ko: CAP의 A는 살아 있는 모든 멤버가 응답해야 성립해요. etcd는 쿼럼이 없으면 쓰기와 선형화 가능한 읽기를 처리하지 못해요.
   task:
     text:
       en: Each of the five members has one client. Find a partition in which etcd with linearizable reads still serves 70% of the requests.

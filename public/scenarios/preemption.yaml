@@ -182,8 +182,8 @@ lesson:
         when: { moment: bound, plus: 3s }
 summary:
   takeaway:
-    en: If no node is feasible, the scheduler may preempt pods of lower priority. The victims get their grace period before the new pod is bound.
-    ko: 피지블 노드가 없으면 스케줄러는 우선순위가 더 낮은 파드를 선점할 수 있어요. 새 파드는 희생 파드가 종료된 뒤에 바인딩돼요.
+    en: If no node is feasible, the scheduler may preempt pods of lower priority. The victims get their grace period before the new pod takes their place.
+    ko: 피지블 노드가 없으면 스케줄러는 우선순위가 더 낮은 파드를 선점할 수 있어요. 새 파드는 희생 파드가 종료된 뒤에 그 자리를 받아요.
   terms:
     - { en: priority, ko: 우선순위 }
     - { en: PriorityClass, ko: 프라이어리티클래스 }

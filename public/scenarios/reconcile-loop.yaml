@@ -13,15 +13,14 @@ metadata:
   level: 2
   minutes: 5
 seed: 42
-until: 110s
+until: 130s
 rate: 1
 cluster:
   etcd: { members: 1 }
   nodes: [{ name: node-a, images: ["nginx:1.27"] }]
   controllers:
-    # Without an election, the restarted process does not wait for its old Lease to expire.
     # The resync period is short, so that the run has a resync.
-    flags: { leader-elect: "false", min-resync-period: 40s }
+    flags: { min-resync-period: 40s }
     syncTime: { replicaset-controller: 500ms }
 objects:
   - apiVersion: apps/v1
@@ -186,8 +185,8 @@ lesson:
     clauses:
       - en: A resync asks kube-apiserver for nothing. A timer passes each cached object to the event handler again.
         ko: 재동기화(resync)는 kube-apiserver에 요청하지 않아요. 타이머가 캐시의 오브젝트를 이벤트 핸들러에 다시 전달해요.
-      - en: "So `web` is reconciled without any change."
-        ko: "그래서 변경이 없어도 `web` 레플리카셋을 조정해요."
+      - en: "So `web` is reconciled without any change. By default, that takes twelve hours or more."
+        ko: "그래서 변경이 없어도 `web` 레플리카셋을 조정해요. 기본 주기는 12시간 이상이에요."
         when: { moment: resync, plus: 100ms }
     notes:
       en: "By default, a resync comes every 12 to 24 hours. This cluster sets `--min-resync-period=40s`."

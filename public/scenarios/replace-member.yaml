@@ -249,8 +249,8 @@ summary:
       en: It is safer to add the new member before removing the failed one.
       ko: 새 멤버를 먼저 추가하고 고장 난 멤버를 제거해야 안전하다.
     correction:
-      en: Adding a voting member first raises the quorum from two to three while only two members run.
-      ko: 투표 멤버를 먼저 추가하면 실행 중인 멤버는 2개인데 쿼럼만 3개로 늘어요.
+      en: Adding a voting member first would raise the quorum to three while only two members run, so etcd rejects it.
+      ko: 투표 멤버를 먼저 추가하면 실행 중인 멤버는 2개인데 쿼럼만 3개로 늘게 돼요. 그래서 etcd가 거부해요.
   note: ""
   task:
     text:

@@ -200,8 +200,8 @@ lesson:
         keep: [SuccessfulDelete]
 summary:
   takeaway:
-    en: A ReplicaSet declares how many pods should run. Its controller creates or deletes pods until that many do.
-    ko: 레플리카셋에는 필요한 파드 수를 선언해요. 컨트롤러는 그 수가 될 때까지 파드를 만들거나 삭제해요.
+    en: A ReplicaSet declares how many pods should exist. Its controller creates or deletes pods until that many do, ready or not.
+    ko: 레플리카셋에는 필요한 파드 수를 선언해요. 컨트롤러는 준비 여부와 상관없이 그 수가 될 때까지 파드를 만들거나 삭제해요.
   terms:
     - { en: ReplicaSet, ko: 레플리카셋 }
     - { en: replica, ko: 레플리카 }

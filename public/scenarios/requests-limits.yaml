@@ -232,8 +232,8 @@ lesson:
         when: { moment: started }
 summary:
   takeaway:
-    en: A pod fits if its requests, plus those already on the node, stay within the allocatable resources. Limits only apply to running containers.
-    ko: 노드에 있는 요청량의 합에 새 파드의 요청량을 더해도 할당 가능한 양 이하여야 배치돼요. limit은 실행 중인 컨테이너에만 적용돼요.
+    en: A pod fits if its requests, plus those already on the node, stay within the allocatable resources. Limits cap what a running container uses.
+    ko: 노드에 있는 요청량의 합에 새 파드의 요청량을 더해도 할당 가능한 양 이하여야 배치돼요. limit은 실행 중인 컨테이너의 사용량을 제한해요.
   terms:
     - { en: request, ko: 요청량 }
     - { en: limit, ko: 상한 }

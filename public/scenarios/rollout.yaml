@@ -282,8 +282,8 @@ lesson:
         title: { en: Roll back to the previous revision, ko: 이전 리비전으로 롤백 }
 summary:
   takeaway:
-    en: A rolling update replaces pods a few at a time. If the new pods never become ready, the rollout stalls and the old pods keep serving.
-    ko: 롤링 업데이트는 파드를 조금씩 교체해요. 새 파드가 준비되지 않으면 롤아웃은 멈추고 이전 파드가 계속 요청을 처리해요.
+    en: A rolling update replaces pods a few at a time. If the new pods never become ready, the rollout stalls and the remaining old pods keep serving.
+    ko: 롤링 업데이트는 파드를 조금씩 교체해요. 새 파드가 준비되지 않으면 롤아웃은 멈추고 남은 이전 파드가 계속 요청을 처리해요.
   terms:
     - { en: rolling update, ko: 롤링 업데이트 }
     - { en: maxSurge, ko: maxSurge }

@@ -187,8 +187,8 @@ lesson:
         when: { moment: bound }
 summary:
   takeaway:
-    en: The scheduler takes pods from activeQ. A rejected pod waits in unschedulablePods for an event that may help, and passes through backoffQ if it failed recently.
-    ko: 스케줄러는 activeQ에서 파드를 꺼내요. 거부된 파드는 unschedulablePods에서 도움이 될 이벤트를 기다리고, 실패한 지 얼마 안 됐다면 backoffQ를 거쳐요.
+    en: The scheduler takes pods from activeQ. A rejected pod waits in unschedulablePods for an event that may help, or about five minutes, and passes through backoffQ if it failed recently.
+    ko: 스케줄러는 activeQ에서 파드를 꺼내요. 거부된 파드는 unschedulablePods에서 도움이 될 이벤트를 5분쯤까지 기다리고, 실패한 지 얼마 안 됐다면 backoffQ를 거쳐요.
   terms:
     - { en: scheduling queue, ko: 스케줄링 큐 }
     - { en: activeQ, ko: activeQ }

@@ -123,8 +123,8 @@ lesson:
     stop: { moment: hang }
     component: controller-manager
     clauses:
-      - en: The kubelet checks each pod with a readiness probe. Now the app in one pod hangs, but no probe has noticed yet.
-        ko: kubelet은 준비성 프로브(readiness probe)로 파드를 검사해요. 이제 파드 1개의 앱이 멈추지만 프로브는 아직 몰라요.
+      - en: The kubelet checks each pod with a readiness probe, every second here and every ten by default. Now the app in one pod hangs, but no probe has noticed yet.
+        ko: kubelet은 준비성 프로브(readiness probe)로 파드를 1초마다(기본값 10초) 검사해요. 이제 파드 1개의 앱이 멈추지만 프로브는 아직 몰라요.
     notes:
       en: "If students are stuck, ask: does “not ready” mean broken, or only unable to take requests now?"
       ko: 학생들이 막히면 이렇게 물어보세요. ‘준비되지 않음’은 고장이라는 뜻일까요, 지금은 요청을 받을 수 없다는 뜻일까요?

@@ -249,8 +249,8 @@ lesson:
         when: { moment: fourth-told }
 summary:
   takeaway:
-    en: Every write waits for a WAL fsync. An fsync that outlasts the election timeout costs the leader its role, so run etcd on SSDs.
-    ko: 모든 쓰기는 WAL fsync를 기다려요. fsync가 선거 타임아웃보다 길면 리더가 바뀌므로 etcd에는 SSD를 써요.
+    en: Every write waits for a quorum’s WAL fsync. A leader whose fsync outlasts the election timeout loses its role, so run etcd on SSDs.
+    ko: 모든 쓰기는 쿼럼의 WAL fsync를 기다려요. 리더의 fsync가 선거 타임아웃보다 길면 리더가 바뀌므로 etcd에는 SSD를 써요.
   terms:
     - { en: write-ahead log, ko: 미리 쓰기 로그 }
     - { en: fsync, ko: fsync }

@@ -68,8 +68,8 @@ lesson:
     show: [members, votes, rivals, timers, ownTerms]
     fly: [{ type: Vote, from: e1, to: e4 }, { type: Vote, from: e2, to: e3 }]
     clauses:
-      - en: We make e1 and e2 time out at the same moment.
-        ko: e1과 e2의 선거 타임아웃을 동시에 끝내 볼게요.
+      - en: We turn off etcd’s trial vote, PreVote, and make e1 and e2 time out at the same moment.
+        ko: etcd의 사전 투표(PreVote)를 끄고, e1과 e2의 선거 타임아웃을 동시에 끝내 볼게요.
         when: { moment: second }
       - en: Both become candidates in the same term and send RequestVote.
         ko: 두 멤버 모두 같은 임기(term)의 후보(candidate)가 되어 RequestVote를 보내요.

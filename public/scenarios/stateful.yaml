@@ -239,8 +239,8 @@ lesson:
         mark: [whenScaled]
 summary:
   takeaway:
-    en: A StatefulSet creates pods in order and removes them in reverse order. A replacement pod keeps the name and the PersistentVolumeClaim.
-    ko: 스테이트풀셋은 파드를 순서대로 만들고 역순으로 삭제해요. 대체 파드는 이름과 퍼시스턴트볼륨클레임을 이어받아요.
+    en: By default, a StatefulSet scales up in order and down in reverse order. A replacement pod keeps the name and the PersistentVolumeClaim.
+    ko: 스테이트풀셋은 기본적으로 파드를 순서대로 늘리고 역순으로 줄여요. 대체 파드는 이름과 퍼시스턴트볼륨클레임을 이어받아요.
   terms:
     - { en: StatefulSet, ko: 스테이트풀셋 }
     - { en: ordinal, ko: 순서 색인 }

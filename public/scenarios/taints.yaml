@@ -239,8 +239,8 @@ lesson:
         mark: [operator, "value:"]
 summary:
   takeaway:
-    en: NoSchedule blocks new pods, PreferNoSchedule lowers the node’s score, and NoExecute also evicts. A toleration allows a pod onto the node, but does not attract it.
-    ko: NoSchedule은 새 파드를 막고, PreferNoSchedule은 점수를 낮추고, NoExecute는 축출까지 해요. 톨러레이션은 배치를 허용할 뿐, 파드를 그 노드로 끌어오지는 않아요.
+    en: NoSchedule blocks scheduling, PreferNoSchedule lowers the node’s score, and NoExecute also evicts. A toleration allows a pod onto the node, but does not attract it.
+    ko: NoSchedule은 스케줄링을 막고, PreferNoSchedule은 점수를 낮추고, NoExecute는 축출까지 해요. 톨러레이션은 배치를 허용할 뿐, 파드를 그 노드로 끌어오지는 않아요.
   terms:
     - { en: taint, ko: 테인트 }
     - { en: toleration, ko: 톨러레이션 }

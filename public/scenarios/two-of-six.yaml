@@ -202,8 +202,8 @@ lesson:
         ko: 이벤트에는 노드마다 처음 실패한 필터만 나와요.
 summary:
   takeaway:
-    en: To troubleshoot a Pending pod, run kubectl describe pod and account for every node in the FailedScheduling event. Two rules can block a pod together.
-    ko: 파드가 Pending 상태라면 kubectl describe pod로 FailedScheduling 이벤트를 읽고 노드마다 이유를 확인해요. 두 규칙이 겹쳐서 파드를 막기도 해요.
+    en: If a Pending pod has no node, run kubectl describe pod and account for every node in the FailedScheduling event. Two rules can block a pod together.
+    ko: Pending 파드에 노드가 없다면 kubectl describe pod로 FailedScheduling 이벤트를 읽고 노드마다 이유를 확인해요. 두 규칙이 겹쳐서 파드를 막기도 해요.
   terms:
     - { en: FailedScheduling, ko: FailedScheduling }
     - { en: topology spread constraint, ko: 토폴로지 분배 제약 조건 }

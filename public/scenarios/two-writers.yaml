@@ -192,8 +192,8 @@ summary:
       en: Kubernetes locks an object while you edit it.
       ko: 오브젝트를 수정하는 동안에는 쿠버네티스가 그 오브젝트를 잠근다.
     correction:
-      en: Nothing is locked. The first update wins, and the second client has to retry.
-      ko: 잠금은 없어요. 먼저 도착한 수정이 저장되고, 늦은 클라이언트는 재시도해야 해요.
+      en: Nothing is locked. A late update fails if it names the old `resourceVersion`, and can overwrite the first if it names none.
+      ko: 잠금은 없어요. 늦은 수정은 이전 `resourceVersion` 값을 적으면 거부되고, 적지 않으면 앞선 수정을 덮어쓸 수 있어요.
   note: ""
   task:
     text:

@@ -188,8 +188,8 @@ lesson:
         mark: [requests.]
 summary:
   takeaway:
-    en: If a Deployment has no pods, describe its ReplicaSet. A pod that is rejected is never stored, so its owner gets the event.
-    ko: 디플로이먼트에 파드가 없으면 레플리카셋의 이벤트를 확인해요. 거부된 파드는 저장되지 않아서 이벤트가 소유자에 남아요.
+    en: If a Deployment has no pods, describe it and its ReplicaSet. A pod that is rejected is never stored, so its owner gets the event.
+    ko: 디플로이먼트에 파드가 없으면 디플로이먼트와 레플리카셋의 이벤트를 확인해요. 거부된 파드는 저장되지 않아서 이벤트가 소유자에 남아요.
   terms:
     - { en: event, ko: 이벤트 }
     - { en: owner, ko: 소유자 }

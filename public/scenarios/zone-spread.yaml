@@ -186,8 +186,8 @@ lesson:
         ko: 필수 안티어피니티와 달리 분배 제약 조건은 한 영역에 여러 파드를 허용해요.
 summary:
   takeaway:
-    en: topologySpreadConstraints spread pods across the nodes or zones that topologyKey names. maxSkew is the largest allowed difference in pod count.
-    ko: topologySpreadConstraints는 topologyKey로 정한 노드나 영역에 파드를 고르게 나눠요. maxSkew는 허용하는 파드 수의 최대 차이예요.
+    en: topologySpreadConstraints spread pods across the nodes or zones that topologyKey names. With DoNotSchedule, maxSkew limits the difference in pod count that a new pod may cause.
+    ko: topologySpreadConstraints는 topologyKey로 정한 노드나 영역에 파드를 고르게 나눠요. DoNotSchedule이면 새 파드는 파드 수의 차이가 maxSkew 이내인 곳에만 배치돼요.
   terms:
     - { en: topology spread constraint, ko: 토폴로지 분배 제약 조건 }
     - { en: skew, ko: 스큐 }

@@ -87,7 +87,7 @@ describe('the shipped dials', () => {
     rejected: ['pods 3'],
     'first-election': ['latency 200ms'],
     certificates: ['age 364d'],
-    'no-control-plane': ['back 105s'],
+    'no-control-plane': ['back 30s'],
     'sloppy-quorum': ['n 1', 'r 3', 'w 3'],
   };
 
