@@ -1,5 +1,5 @@
 /**
- * The outline of "The first hour", the introductory talk made of slides, lessons and labs. Keep
+ * The outline of "The first hour", the introductory talk made of slides, levels and a lab. Keep
  * this file small: it is in the initial bundle.
  */
 
@@ -18,26 +18,26 @@ export const FIRST_HOUR = {
   link: LINK,
   chapters: [
     {
-      title: { en: 'Meet the five components', ko: '컴포넌트 5개 만나기' },
-      minutes: 5,
+      title: { en: 'Meet your shop', ko: '내 쇼핑몰 만나기' },
+      minutes: 2,
     },
     {
       title: { en: 'Build a control plane', ko: '컨트롤 플레인 만들기' },
-      minutes: 17,
+      minutes: 6,
     },
     {
       title: { en: 'Be the controller, then the scheduler', ko: '컨트롤러와 스케줄러 되어 보기' },
-      minutes: 8,
+      minutes: 10,
     },
     {
       title: { en: 'Vote in Raft, and split the network', ko: 'Raft 투표와 네트워크 분할' },
-      minutes: 11,
+      minutes: 15,
     },
     {
       title: { en: 'Put your shop in a cloud', ko: '쇼핑몰을 클라우드에 올리기' },
       minutes: 4,
     },
-    { title: { en: 'Go on call', ko: '장애 대응 당번 서기' }, minutes: 13 },
+    { title: { en: 'Go on call', ko: '장애 대응 당번 서기' }, minutes: 11 },
   ],
 } as const;
 

@@ -1,8 +1,9 @@
 /** The user's two clients of a store across two sites: a button, and below it the last result. */
 
 import type { SentRequest } from '../../sim/consistency/laneView';
-import { area, getRoutePosition } from '../../viz/geometry';
+import { type Area, area, getRoutePosition } from '../../viz/geometry';
 import { createClientMark } from '../../viz/kit/component';
+import { createPersonMark } from '../../viz/kit/flow';
 import { createButtonHandle } from '../../viz/kit/handle';
 import { createLinkMark } from '../../viz/kit/link';
 import { createMessageMark } from '../../viz/kit/message';
@@ -15,6 +16,7 @@ import type { StoreContext } from './storeMarks';
 
 /** Half the width of a node's value, in font sizes. */
 const VALUE_REACH = 3;
+const PERSON_OFFSET = 14;
 
 /** The writer uses the first node and the reader the last. */
 export function layoutSiteClient(
@@ -50,6 +52,7 @@ export function layoutSiteClient(
       fontSize,
     ),
   ];
+  if (!writes) marks.push(createReader(`${id} user`, box, isWide));
   const sent = lane.sent?.filter(({ key }) => key === register) ?? [];
   const request = sent.findLast((candidate) => candidate.writes === writes);
   if (request === undefined) return marks;
@@ -88,6 +91,14 @@ export function layoutSiteClient(
   const tagWidth = Math.min(measureTag(fitting, fontSize).width, room);
   const at = { x: alignToEdge(tagWidth), y: box.y + height + 0.35 * fontSize };
   return [...marks, createTagMark(fitting, at, fontSize, tagWidth)];
+}
+
+/** The user who reads stands on the button's outer end, or beside it in a narrow picture. */
+function createReader(id: string, button: Area, isWide: boolean): Mark {
+  const center = isWide
+    ? { x: button.x + button.width - PERSON_OFFSET, y: button.y - PERSON_OFFSET }
+    : { x: button.x - PERSON_OFFSET, y: button.y + button.height / 2 };
+  return createPersonMark({ id }, 'ok', center);
 }
 
 /** A read that a write has followed is no longer called fresh. */

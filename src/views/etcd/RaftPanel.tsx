@@ -12,6 +12,7 @@ import { isPlaying } from '../../store/playback';
 import type { State } from '../../store/store';
 import { hideEarlierOperations } from '../client/hideOperations';
 import { HostPicture, useCanCut } from '../network/HostPicture';
+import { readUsersVerdict } from '../usersLine';
 import { getRingAriaLabel } from './memberDescription';
 import type { RaftTexts } from './raftTexts';
 import { raftTexts } from './raftTexts';
@@ -42,7 +43,9 @@ export default function RaftPanel({ instant, size, variant, side, differingIds }
     return { ...whole, clients: clients.filter(({ operations }) => operations.length > 0) };
   }, [instant.objects, start]);
   if (world.members.length === 0) return <p className="hint-text">{texts.empty}</p>;
+  const verdict = isPlain ? readUsersVerdict(instant.objects) : undefined;
   const layout = layoutStage({
+    users: verdict && { verdict, lang },
     ...{ world, texts, reducedMotion, differingIds, selection, canCut, isChoosingWire, isPlain },
     subjects: caption?.subjects,
     remarks: caption?.details?.remarks as RingInput['remarks'],

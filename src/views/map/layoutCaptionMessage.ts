@@ -39,7 +39,7 @@ function findNodeId({ context }: MapLayout, end: string): string {
 
 /** A Service's rules are on every node, so its news take the nodes' shared wire. */
 function getRouteToServer(layout: MapLayout, end: string): readonly Point[] {
-  if (end === 'you') return layout.routes.kubectl;
+  if (end === 'you' || end === 'client') return layout.routes.kubectl;
   const component = MAP_COMPONENTS.find((name) => name === end);
   if (component === 'apiserver') return [];
   return component ? layout.routes[component] : layout.getNodeRoute(findNodeId(layout, end));
@@ -91,7 +91,7 @@ export function layoutCaptionMessage(
   } else if (direction.x === 0) {
     // The label stays between the cards, so that it hides neither's words.
     y += direction.y * ((1 - share) * (height / 2 - RUN_UP) - share * (height / 2 + 2));
-  } else if (from !== 'you') {
+  } else if (from !== 'you' && from !== 'client') {
     // Beside the nodes, the label stays on the control plane's side, where it hides no pod.
     x -= width / 2 + TIP_LENGTH;
   }

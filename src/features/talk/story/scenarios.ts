@@ -11,20 +11,23 @@ const CONTAINER = {
   ports: [{ containerPort: 80 }],
   resources: { requests: { cpu: '1' } },
 };
-const DEPLOYMENT = {
-  apiVersion: 'apps/v1',
-  kind: 'Deployment',
-  metadata: { name: 'shop', labels: LABELS },
-  spec: {
-    replicas: 3,
-    selector: { matchLabels: LABELS },
-    template: { metadata: { labels: LABELS }, spec: { containers: [CONTAINER] } },
-  },
+/** Without this, the first node that is ready would get all pods. */
+const SPREAD = {
+  maxSkew: 1,
+  topologyKey: 'kubernetes.io/hostname',
+  whenUnsatisfiable: 'DoNotSchedule',
+  labelSelector: { matchLabels: LABELS },
 };
 
-function listShopObjects(type: 'NodePort' | 'LoadBalancer'): Document[] {
-  const spec = { type, selector: LABELS, ports: [{ port: 80 }] };
-  return [DEPLOYMENT, { apiVersion: 'v1', kind: 'Service', metadata: { name: 'shop' }, spec }];
+function listShopObjects(type: 'NodePort' | 'LoadBalancer', podRules: Document = {}): Document[] {
+  const metadata = { name: 'shop', labels: LABELS };
+  const template = { metadata: { labels: LABELS }, spec: { containers: [CONTAINER], ...podRules } };
+  const deployment = { replicas: 3, selector: { matchLabels: LABELS }, template };
+  const service = { type, selector: LABELS, ports: [{ port: 80 }] };
+  return [
+    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: deployment },
+    { apiVersion: 'v1', kind: 'Service', metadata, spec: service },
+  ];
 }
 
 function createDocument(name: string, posterSeconds: number, fields: Document): Document {
@@ -174,7 +177,11 @@ export const MOVING_SHOP = createShop('move', 9, {
   cluster: IN_CLOUD,
   timeline: [
     keepOff('cloud-controller-manager'),
-    { at: '5s', do: 'apply', objects: listShopObjects('LoadBalancer') },
+    {
+      at: '5s',
+      do: 'apply',
+      objects: listShopObjects('LoadBalancer', { topologySpreadConstraints: [SPREAD] }),
+    },
     startUsers('6s'),
   ],
 });

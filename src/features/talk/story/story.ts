@@ -1,5 +1,5 @@
 /**
- * The script of the introductory talk, "The first hour": its slides, lessons and labs in order, the
+ * The script of the introductory talk, "The first hour": its slides, levels and lab in order, the
  * speaker's notes, and what each part teaches.
  */
 
@@ -29,22 +29,11 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'shop',
-    minutes: [1, 1, 2],
+    minutes: [2, 3, 4],
     lesson: 'replicas-heal',
     notes: {
-      en: 'Ask who has restarted a server by hand. Every slide ends in a vote; the next press shows the answer.',
-      ko: '서버를 직접 재시작해 본 사람이 있는지 물어보세요. 슬라이드마다 투표가 있고, 한 번 더 누르면 답이 나와요.',
-    },
-  },
-  {
-    kind: 'lesson',
-    target: 'cluster-components',
-    to: 'kube-proxy',
-    minutes: [4, 5, 6],
-    lesson: 'apply-journey',
-    notes: {
-      en: 'Name each component once, and move on. The class meets all five again.',
-      ko: '컴포넌트는 이름만 한 번씩 짚고 넘어가세요. 5개 모두 뒤에서 다시 나와요.',
+      en: 'Ask who has restarted a server by hand. A press performs the step’s gesture. You can touch anything else, and the next press returns to the story.',
+      ko: '서버를 직접 재시작해 본 사람이 있는지 물어보세요. 누르면 그 단계의 동작이 실행돼요. 다른 것을 만져 봐도 다음에 누르면 이야기로 돌아와요.',
     },
     finding: {
       en: 'The control plane decides, and kubelets run the pods.',
@@ -54,22 +43,11 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'build',
-    minutes: [1, 1, 1],
+    minutes: [4, 4, 6],
     lesson: 'apply-journey',
     notes: {
-      en: 'Have the class call out the whole order in which they would start the programs.',
-      ko: '프로그램을 어떤 순서로 시작할지 학생들이 끝까지 말해 보게 하세요.',
-    },
-  },
-  {
-    kind: 'lab',
-    target: 'control-plane-by-hand',
-    to: '7',
-    minutes: [15, 13, 17],
-    lesson: 'apply-journey',
-    notes: {
-      en: 'In each part something fails, and one more program fixes it. Do not explain the flags. Spend the time on the Deployment without pods, and on the pod without a node.',
-      ko: '파트마다 무언가 실패하고, 프로그램 하나를 더 시작하면 해결돼요. 플래그는 설명하지 마세요. 파드가 없는 디플로이먼트와 노드가 없는 파드에 시간을 쓰세요.',
+      en: 'Have the class call out the order, and follow a wrong call: nothing happens until etcd and the API server run. The Lease is the lock that lets one copy of a component work.',
+      ko: '켜는 순서를 학생들이 말하게 하고, 틀린 순서도 그대로 해 보세요. etcd와 API 서버가 켜지기 전에는 아무 일도 없어요. 리스는 컴포넌트의 복제본 중 하나만 일하게 하는 잠금이에요.',
     },
     finding: {
       en: 'etcd stores every object, and only kube-apiserver talks to it.',
@@ -79,21 +57,21 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'gate',
-    minutes: [1, 1, 1],
+    minutes: [2, 3, 4],
     lesson: 'rejected',
     notes: {
-      en: 'The server that you have just built allows everything to anyone with a token. A failed authentication is 401, and a failed authorization 403.',
-      ko: '방금 만든 서버는 토큰만 있으면 무엇이든 허용해요. 인증 실패는 401, 인가 실패는 403이에요.',
+      en: 'Each request gets one check further. The intern has the role view, and the rule is a ValidatingAdmissionPolicy. Reads skip admission.',
+      ko: '요청마다 검사를 하나씩 더 통과해요. 인턴의 역할은 view이고, 규칙은 ValidatingAdmissionPolicy예요. 읽기는 어드미션을 거치지 않아요.',
     },
   },
   {
     kind: 'slide',
     target: 'controller',
-    minutes: [1, 1, 1],
+    minutes: [2, 2, 3],
     lesson: 'replicas-heal',
     notes: {
-      en: 'Many choose the kubelet. Separate a container that crashes from a pod that is deleted.',
-      ko: 'kubelet을 고르는 학생이 많을 수 있어요. 컨테이너가 죽는 것과 파드가 삭제되는 것을 구분해 주세요.',
+      en: 'Many expect the kubelet to step in. It restarts a crashed container, but does not replace a deleted pod. A Deployment keeps its pods through a ReplicaSet.',
+      ko: 'kubelet이 대신할 거라고 생각하기 쉬워요. kubelet은 죽은 컨테이너는 재시작하지만 삭제된 파드는 만들지 않아요. 디플로이먼트는 레플리카셋을 통해 파드를 유지해요.',
     },
   },
   {
@@ -115,7 +93,7 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'scheduler',
-    minutes: [1, 1, 1],
+    minutes: [2, 2, 3],
     lesson: 'score',
     notes: {
       en: 'Filtering says which nodes are possible, and scoring which is best. Do not say yet that usage does not count.',
@@ -134,24 +112,24 @@ const STORY: readonly StoryPart[] = [
     },
     finding: {
       en: 'The scheduler filters nodes by requests, not by usage, and scores the rest.',
-      ko: '스케줄러는 사용량이 아니라 request로 노드를 거르고, 남은 노드에 점수를 매겨요.',
+      ko: '스케줄러는 사용량이 아니라 요청량으로 노드를 거르고, 남은 노드에 점수를 매겨요.',
     },
   },
   {
     kind: 'slide',
     target: 'raft',
-    minutes: [1, 1, 2],
+    minutes: [3, 3, 5],
     lesson: 'quorum-loss',
     notes: {
-      en: 'A good question for a second vote. Write 3, 4 and 5 on the board, with their majorities 2, 3 and 3.',
-      ko: '토론 후 다시 투표하기 좋은 질문이에요. 칠판에 3, 4, 5와 각각의 과반수 2, 3, 3을 적어 보세요.',
+      en: 'Write 3, 4 and 5 on the board, with their majorities 2, 3 and 3. A pre-candidate first asks whether it could win, so a lone member does not raise its term.',
+      ko: '칠판에 3, 4, 5와 각각의 과반수 2, 3, 3을 적어 보세요. 사전 후보는 이길 수 있는지 먼저 묻기 때문에, 혼자 남은 멤버는 임기를 올리지 않아요.',
     },
   },
   {
     kind: 'lab',
     target: 'be-member-vote',
     seed: 1,
-    minutes: [5, 3, 4],
+    minutes: [3, 3, 4],
     lesson: 'first-election',
     notes: {
       en: 'At the second request, ask what harm a second vote could do. Grant it once with the key 1 to show two leaders, and take it back.',
@@ -165,11 +143,11 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'commit',
-    minutes: [0, 0, 1],
+    minutes: [1, 1, 1],
     lesson: 'log-replication',
     notes: {
-      en: 'Collect guesses for how many of the five must have the entry, but do not give the number.',
-      ko: '5개 중 몇 개에 엔트리가 있어야 할지 예상만 받고, 답은 말하지 마세요.',
+      en: 'An outlined entry is stored, and a filled one committed. Ask why the leader does not wait for everyone.',
+      ko: '테두리만 있는 엔트리는 저장된 것이고, 채워진 엔트리는 커밋된 거예요. 리더가 왜 모두를 기다리지 않는지 물어보세요.',
     },
   },
   {
@@ -186,7 +164,7 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'partition',
-    minutes: [1, 1, 2],
+    minutes: [2, 3, 4],
     lesson: 'minority-leader',
     notes: {
       en: 'Being the leader is worth nothing without a quorum. A commit is what makes a write final.',
@@ -201,7 +179,7 @@ const STORY: readonly StoryPart[] = [
     kind: 'lab',
     target: 'be-replica-cap',
     seed: 1,
-    minutes: [4, 2, 4],
+    minutes: [3, 2, 4],
     lesson: 'cap-side-by-side',
     notes: {
       en: 'Ask which is worse for each client: a stale value, or none. Without a vote, a press plays the right move. The real replica reads one copy and always answers, so it loses in the comparison.',
@@ -214,24 +192,22 @@ const STORY: readonly StoryPart[] = [
   },
   {
     kind: 'slide',
-    target: 'cloud',
-    minutes: [1, 1, 1],
-    lesson: 'cloud',
+    target: 'pacelc',
+    minutes: [3, 3, 4],
+    lesson: 'pacelc-else',
     notes: {
-      en: 'Recall the Deployment that had no pods: an object does nothing until a controller acts on it.',
-      ko: '파드가 생기지 않던 디플로이먼트를 떠올리게 하세요. 컨트롤러가 없으면 오브젝트만으로는 아무 일도 일어나지 않아요.',
+      en: 'These are the defaults: a linearizable read in etcd, and ONE in Cassandra. Both can be set otherwise, and writes can pay the latency in place of reads.',
+      ko: 'etcd는 선형화 가능한 읽기, Cassandra는 ONE으로 둘 다 기본값이에요. 설정은 바꿀 수 있고, 읽기 대신 쓰기가 지연을 감수할 수도 있어요.',
     },
   },
   {
-    kind: 'lesson',
-    target: 'cloud-load-balancers',
-    from: 'service-created',
-    to: 'service-controller',
-    minutes: [2, 2, 2],
-    lesson: 'service-endpoints',
+    kind: 'slide',
+    target: 'cloud',
+    minutes: [2, 2, 3],
+    lesson: 'cloud',
     notes: {
-      en: 'The load balancer knows nodes, and kube-proxy knows pods.',
-      ko: '로드밸런서는 노드를 알고, kube-proxy는 파드를 알아요.',
+      en: 'New nodes carry the taint uninitialized until this component removes it. The simulated users enter at the nodes, so they wait for the pods and not for the load balancer.',
+      ko: '새 노드에는 이 컴포넌트가 지울 때까지 uninitialized 테인트가 있어요. 시뮬레이션의 사용자는 노드로 바로 들어오므로 로드밸런서가 아니라 파드를 기다려요.',
     },
     finding: {
       en: 'cloud-controller-manager handles a cloud’s load balancers, routes and machines.',
@@ -241,7 +217,7 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'silent-node',
-    minutes: [1, 1, 1],
+    minutes: [2, 2, 3],
     lesson: 'node-dies',
     notes: {
       en: 'This is the partition again: from inside the cluster, a silent machine and a deleted one look the same.',
@@ -251,22 +227,11 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'on-call',
-    minutes: [1, 1, 1],
-    lesson: 'zero-of-three',
+    minutes: [3, 3, 4],
+    lesson: 'no-control-plane',
     notes: {
-      en: 'Go through the other cases too: no pod at all points to the controllers, and a pod with a node to its kubelet.',
-      ko: '다른 경우도 짚어 주세요. 파드가 아예 없으면 컨트롤러를, 노드가 정해진 파드라면 kubelet을 살펴봐요.',
-    },
-  },
-  {
-    kind: 'lesson',
-    target: 'no-control-plane',
-    to: 'etcd-returns',
-    minutes: [4, 3, 6],
-    lesson: 'service-endpoints',
-    notes: {
-      en: 'Three votes. Each time ask: does this need a write to etcd?',
-      ko: '투표가 세 번 있어요. 매번 이 일에 etcd 쓰기가 필요한지 물어보세요.',
+      en: 'Each time ask: does this need a write to etcd? Recovery is slow because the controller manager waits for its Lease, and then gives each node a fresh 50 seconds.',
+      ko: '매번 이 일에 etcd 쓰기가 필요한지 물어보세요. 컨트롤러 매니저가 리스를 기다린 뒤 노드마다 50초를 새로 주기 때문에 복구가 느려요.',
     },
     finding: {
       en: 'Without a control plane, pods keep serving, but lost ones are not replaced.',
@@ -276,18 +241,18 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'outage',
-    minutes: [1, 1, 1],
+    minutes: [1, 2, 2],
     lesson: 'zero-of-three',
     notes: {
       en: 'Make sure that cordon and evict are understood. The lab needs both words.',
-      ko: 'cordon과 축출의 뜻을 이해했는지 확인하세요. 실습에 두 용어가 모두 나와요.',
+      ko: '통제(cordon)와 축출의 뜻을 이해했는지 확인하세요. 실습에 두 용어가 모두 나와요.',
     },
   },
   {
     kind: 'lab',
     target: 'oncall-upgrade',
     seed: 1,
-    minutes: [5, 4, 7],
+    minutes: [5, 4, 6],
     lesson: 'zero-of-three',
     notes: {
       en: 'A press runs the command that the class has voted for, or else the next one of the solution. After uncordon the shop is back; ask what happens when the upgrade is tried again.',
@@ -301,7 +266,7 @@ const STORY: readonly StoryPart[] = [
   {
     kind: 'slide',
     target: 'morning',
-    minutes: [1, 0, 1],
+    minutes: [1, 1, 2],
     lesson: 'apply-journey',
     notes: {
       en: 'The class has done each of these steps by hand. Ask how each component learns that it is its turn.',

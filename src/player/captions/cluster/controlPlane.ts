@@ -53,11 +53,11 @@ export function readControlPlaneNote(teller: Teller, { reason, data }: Note): vo
   }
 }
 
-export function readControlPlaneActivity(teller: Teller, { kind }: Activity): void {
+export function readControlPlaneActivity(teller: Teller, { kind, node = '' }: Activity): void {
   const cloud = 'cloud-controller-manager';
   if (kind === 'commandFailed') {
     teller.update({ result: 'changeFailed' });
-    if (!teller.isNews(kind)) return;
+    if (teller.story.refusal !== null || !teller.isNews(kind)) return;
     const { outage } = teller.status;
     teller.tell({
       kind: 'changeFailed',
@@ -72,6 +72,13 @@ export function readControlPlaneActivity(teller: Teller, { kind }: Activity): vo
       sentence: say('nodeInitialized'),
       subjects: [cloud, 'apiserver'],
       details: { message: createMessage(cloud, 'apiserver', LABELS.initialize) },
+    });
+  else if (kind === 'machineMissing' && teller.isNews(kind))
+    teller.tell({
+      kind,
+      sentence: say('machineMissing', { node }),
+      subjects: [cloud, 'apiserver', `node/${node}`],
+      details: { message: createMessage(cloud, 'apiserver', LABELS.deleteNode(node)) },
     });
   // A new leader also ensures the load balancers that exist.
   else if (kind === 'balancerCreated' && !teller.story.stagesBefore.includes('loadBalancerReady'))

@@ -1,5 +1,7 @@
 /** The short texts that captions put into the map. */
 
+import type { LocalizedText } from '../../../i18n/text';
+
 export const LABELS = {
   // Messages.
   deletePod: { en: 'Delete this pod', ko: '이 파드 삭제' },
@@ -24,6 +26,7 @@ export const LABELS = {
   takeLease: { en: 'Take the Lease', ko: '리스 획득' },
   renewLease: { en: 'Renew the Lease', ko: '리스 갱신' },
   initialize: { en: 'Initialize nodes', ko: '노드 초기화' },
+  deleteNode: (node: string) => ({ en: `Delete ${node}`, ko: `${node} 삭제` }),
   address: { en: 'Load balancer’s address', ko: '로드밸런서 주소' },
 
   // Remarks in a card.
@@ -41,6 +44,16 @@ export const LABELS = {
   waitsForLease: { en: 'waits for its Lease', ko: '리스 기다리는 중' },
   cannotStore: { en: 'cannot store changes', ko: '변경 저장 불가' },
   requestFailed: { en: 'your request failed', ko: '요청 실패' },
+
+  // The API server's checks.
+  authentication: { en: 'Known user?', ko: '아는 사용자?' },
+  authorization: { en: 'Permitted?', ko: '권한 있음?' },
+  admission: { en: 'Within the rules?', ko: '규칙에 맞음?' },
+  passed: ({ en, ko }: LocalizedText) => ({ en: `${en} Yes`, ko: `${ko} 예` }),
+  refused: ({ en, ko }: LocalizedText, code: number) => ({
+    en: `${en} No: ${code}`,
+    ko: `${ko} 아니요: ${code}`,
+  }),
 
   // Countdowns.
   untilNotReady: { en: 'Until NotReady', ko: 'NotReady까지' },

@@ -12,8 +12,9 @@ import type { SimEvent } from '../../../sim/kernel/types';
 import { getOpeningTime } from '../opening';
 import type { Narrator, NarratorContext } from '../types';
 import { readControlPlaneActivity, readControlPlaneNote } from './controlPlane';
-import { readFailedRequest, readNodeActivity } from './nodeFailures';
+import { listLostNodes, readFailedRequest, readNodeActivity } from './nodeFailures';
 import { isWorking } from './parts';
+import { readRefusal } from './refusals';
 import { review } from './review';
 import { listStages, listStoredValues, readStatus } from './status';
 import { type Story, Teller } from './story';
@@ -87,10 +88,14 @@ function beginStory(
     subjects: [],
     reviewAt: event.at,
     request: null,
+    refusal: null,
     restartsBy: earlier?.restartsBy ?? 0,
     wait: null,
     saidWait: null,
-    topics: SortedMap.of(),
+    // Requests that fail on a node which was lost earlier do not follow from this touch.
+    topics: SortedMap.of(
+      listLostNodes(status).map(({ name }) => [`failed on ${name}`, { count: 1, at: event.at }]),
+    ),
     tracked: earlier?.tracked ?? SortedMap.of(),
     lostPods,
     result: null,
@@ -113,6 +118,7 @@ function continueStory(teller: Teller): boolean {
     tellTouch(teller, touch.action, touch.parts);
   }
   for (const note of event.notes) {
+    readRefusal(teller, note);
     readWorkloadNote(teller, note);
     readControlPlaneNote(teller, note);
     readFailedRequest(teller, note);

@@ -29,6 +29,7 @@ const PATIENCE_MICROS = 130 * SECOND;
 const SETTLE_MICROS = 3 * SECOND;
 /** After a backoff, the kubelet restarts a container only at its next sync of the pod. */
 const RESTART_SLACK_MICROS = 20 * SECOND;
+const REROUTING_MICROS = 5 * SECOND;
 const MAX_STORY_MICROS = 1200 * SECOND;
 /** A shorter wait passes without a countdown. */
 const MIN_COUNTDOWN_MICROS = 3 * SECOND;
@@ -48,6 +49,7 @@ export function review(teller: Teller): boolean {
   const outcomes = listStages(status).filter((stage) => !story.stagesBefore.includes(stage));
   teller.context.add({
     ...summarize(status, story.result),
+    ...story.refusal,
     outcomes,
     holdSeconds: 0,
     speed: 'rest',
@@ -65,7 +67,9 @@ function tellOutage(teller: Teller): boolean {
     return true;
   }
   const isServed =
-    event.at - story.touchedAt >= USERS_WINDOW_MICROS && judgeUsers(status) === 'served';
+    event.at - story.touchedAt >= USERS_WINDOW_MICROS &&
+    judgeUsers(status) === 'served' &&
+    !story.topics.has('requestFailed');
   const isAboutRequest = story.result === 'changeFailed' || findRequestWait(status) !== null;
   if (!isServed || isAboutRequest || !teller.isNews('stillServed', 1)) return false;
   teller.tell({
@@ -94,10 +98,14 @@ function findAwaited(teller: Teller): WaitLine | null {
     isHarmed &&
     event.at - story.touchedAt < USERS_WINDOW_MICROS &&
     !story.topics.has('requestFailed');
+  // The requests that were sent to a dropped endpoint end before the long wait for its eviction.
+  const isRerouting =
+    event.at - (story.topics.get('endpoints')?.at ?? -Infinity) < REROUTING_MICROS;
   const recoveries = () => [
     findLeaseWait(status),
     findReturningNode(status),
     findWorkloadWait(status, waited),
+    isRerouting ? users : null,
     findNodeWait(status),
   ];
   // A proxy that was cut off or restarted may use old rules for a while.
@@ -105,6 +113,7 @@ function findAwaited(teller: Teller): WaitLine | null {
     !isHarmed && judgeUsers(status) !== 'served' && listStages(status).includes('podsReady');
   // The last requests that a deleted pod has served must not count in the closing sentence.
   const isLosingUsers = status.pods.length === 0 && judgeUsers(status) === 'someFail';
+  const isSettling = story.refusal === null;
   const candidates = [
     findStorageWait(status),
     findRequestWait(status),
@@ -112,8 +121,8 @@ function findAwaited(teller: Teller): WaitLine | null {
     findRenewalWait(status),
     ...(status.outage === null ? recoveries() : []),
     waited < PATIENCE_MICROS ? findRestartWait(status) : null,
-    waited < USERS_WINDOW_MICROS || mayRecover || isLosingUsers ? users : null,
-    waited < SETTLE_MICROS || event.at < story.restartsBy
+    (isSettling && waited < USERS_WINDOW_MICROS) || mayRecover || isLosingUsers ? users : null,
+    (isSettling && waited < SETTLE_MICROS) || event.at < story.restartsBy
       ? { kind: 'settle', subjects: story.subjects }
       : null,
   ];

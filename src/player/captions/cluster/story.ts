@@ -17,6 +17,8 @@ export interface Story {
   readonly touch: { readonly action: UserAction['action']; readonly parts: readonly Part[] } | null;
   /** The user's message to the API server, if it is still to be shown. */
   readonly request: Line | null;
+  /** Why the API server has refused that message. It stays on screen. */
+  readonly refusal: Line | null;
   readonly stagesBefore: readonly string[];
   /** When the latest step was told. */
   readonly changedAt: Micros;

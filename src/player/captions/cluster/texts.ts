@@ -76,7 +76,7 @@ const SENTENCES = {
   },
   watchBackoff: {
     en: 'A watch on the API server broke. Its client sees changes only after the next retry.',
-    ko: 'API 서버에 대한 워치가 끊겼어요. 다시 시도한 뒤에야 변경을 알 수 있어요.',
+    ko: 'API 서버에 대한 감시가 끊겼어요. 다시 시도한 뒤에야 변경을 알 수 있어요.',
   },
 
   // A node fails.
@@ -148,6 +148,18 @@ const SENTENCES = {
     en: 'Your request ended with an error, which the terminal shows.',
     ko: '요청이 오류로 끝났어요. 오류는 터미널에서 볼 수 있어요.',
   },
+  authenticationFailed: {
+    en: 'The API server does not know who is asking, and refuses the request.',
+    ko: '누가 보냈는지 확인할 수 없어서 API 서버가 요청을 거부해요.',
+  },
+  authorizationFailed: {
+    en: 'The API server knows the user, who has no permission for this request.',
+    ko: '사용자는 확인됐지만 권한이 없어서 API 서버가 요청을 거부해요.',
+  },
+  admissionFailed: {
+    en: 'The user has permission, but an admission rule refuses this change.',
+    ko: '권한은 있지만 어드미션 규칙이 이 변경을 거부해요.',
+  },
   cannotRenew: {
     en: '{name} cannot renew its Lease, the lock that lets it work.',
     ko: '{name:이/가} 일하는 데 필요한 잠금인 리스(Lease)를 갱신하지 못해요.',
@@ -195,6 +207,10 @@ const SENTENCES = {
   nodeInitialized: {
     en: 'The cloud controller manager initializes the nodes, so that they can take pods.',
     ko: 'cloud-controller-manager가 파드를 받을 수 있도록 노드를 초기화해요.',
+  },
+  machineMissing: {
+    en: 'The cloud has no machine for {node}, so the cloud controller manager deletes it.',
+    ko: '클라우드에 머신이 없어서 cloud-controller-manager가 {node:을/를} 삭제해요.',
   },
   balancerCreated: {
     en: 'The cloud has created a load balancer, and the Service gets its address.',

@@ -11,11 +11,16 @@ const LAYERS: ReadonlySet<string> = new Set(['members', 'timers', 'clients', 'de
 /** In a ring of five, how far out the lower members are, relative to the upper ones. */
 const LOWER_PAIR_SHARE = 0.62;
 
+/** The room of the users' line below the ring. */
+export const USERS_HEIGHT = 28;
+
 type Sizes = ReturnType<typeof getSizes>;
 
 export function arrangeStage(input: Omit<RingInput, 'show'>) {
-  const { bounds, world } = input;
-  const sizes = getSizes(bounds, world.members.length, input.isProjector === true);
+  const { world, users } = input;
+  const bounds = { ...input.bounds, height: input.bounds.height - (users ? USERS_HEIGHT : 0) };
+  const isSparse = users !== undefined && world.members.length <= 3;
+  const sizes = getSizes(bounds, world.members.length, input.isProjector === true, isSparse);
   const { fontSize, reach, margin } = sizes;
   const { center, axes, hosts } = placeOnRing(world.members, getRingArea(bounds, sizes));
   const discs = hosts.map((host) => centerArea(host, 1.7 * reach));
@@ -36,14 +41,18 @@ export function arrangeStage(input: Omit<RingInput, 'show'>) {
   return { context, axes, margin, captionAreas: captionAreas ?? [] };
 }
 
-function getSizes({ width, height }: Area, count: number, isProjector: boolean) {
+/** A sparse ring has few members and no settings, so its members can be larger. */
+function getSizes({ width, height }: Area, count: number, isProjector: boolean, isSparse: boolean) {
   const projected = isProjector ? Math.min(18, width / 30, height / 20) : 0;
-  const smallest = width >= 640 && height >= 300 ? 14 : 12;
+  const smallest = (width >= 640 || isSparse) && height >= 300 ? 14 : 12;
   const fontSize = Math.floor(Math.max(smallest, projected, Math.min(20, width / 63, height / 24)));
   /** A narrow picture has its captions above and below the members. */
-  const isUpright = width < 56 * fontSize && height > 0.6 * width;
-  const roomyReach = Math.min(3.3 * fontSize, height / (isUpright ? 12 : 8.8), width / 13);
+  const isUpright = width < (isSparse ? 40 : 56) * fontSize && height > 0.6 * width;
+  const roomyReach = isSparse
+    ? Math.min(4 * fontSize, height / (isUpright ? 10 : 6.5), width / (isUpright ? 9 : 14))
+    : Math.min(3.3 * fontSize, height / (isUpright ? 12 : 8.8), width / 13);
   const reach = Math.max(17, roomyReach / Math.max(1, count / 5.5));
+  const uprightShare = isSparse ? 0.34 : 0.3;
   return {
     fontSize,
     reach,
@@ -52,7 +61,10 @@ function getSizes({ width, height }: Area, count: number, isProjector: boolean) 
     margin: Math.min(fontSize, width / 55, height / 30),
     /** From a member's center to a caption beside it, which clears the handles. */
     offset: reach + 1.15 * fontSize,
-    captionWidth: Math.min((isUpright ? 9.4 : 10.2) * fontSize, (isUpright ? 0.3 : 0.23) * width),
+    captionWidth: Math.min(
+      (isUpright ? 9.4 : 10.2) * fontSize,
+      (isUpright ? uprightShare : 0.23) * width,
+    ),
     pitch: CAPTION_LINE_HEIGHT * fontSize,
   };
 }

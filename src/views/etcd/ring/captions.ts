@@ -13,14 +13,12 @@ import { measureText } from '../../../viz/text';
 import { getAppearanceLabel, getMemberAppearance } from '../memberDescription';
 import { findStepDown, formatWholeMillis, reachesQuorum } from '../raftWorld';
 import type { RingContext } from './ringContext';
-import { findShownReplication } from './routineEntries';
+import { findShownReplication, listShownEntries, SHORT_WRITE } from './routineEntries';
 
 /** In font sizes. */
 export const CAPTION_LINE_HEIGHT = 1.55;
 const MAX_ENTRIES = 4;
 const ENTRY_GAP = 3;
-/** A write such as `x=1` is shown as it is, and any other entry by its index. */
-const SHORT_WRITE = /^.{1,5}$/;
 
 export interface CaptionArea extends Area {
   /** The share of a line's spare width that is to its left. */
@@ -47,7 +45,7 @@ type CaptionStyle = Pick<RingContext, 'fontSize' | 'texts'>;
 /** Fills `box` with as many of the three lines as it has space for. */
 export function layoutCaption(context: RingContext, member: MemberView, box: CaptionArea): Mark[] {
   const { fontSize, texts, isPlain } = context;
-  const { id, name, status, term, commit, log } = member;
+  const { id, name, status, term, commit } = member;
   const activity = describeActivity(context, member);
   const facts: CaptionFacts = {
     id,
@@ -57,7 +55,7 @@ export function layoutCaption(context: RingContext, member: MemberView, box: Cap
     commit,
     appearance: getMemberAppearance(member),
     activity: isPlain && activity.isSteady ? null : activity,
-    logEnd: log.slice(-MAX_ENTRIES),
+    logEnd: listShownEntries(context, member).slice(-MAX_ENTRIES),
   };
   return layoutLines(facts, box, { fontSize, texts });
 }
@@ -65,7 +63,8 @@ export function layoutCaption(context: RingContext, member: MemberView, box: Cap
 const layoutLines = memoizeByValue(
   (facts: CaptionFacts, box: CaptionArea, style: CaptionStyle): Mark[] => {
     const pitch = CAPTION_LINE_HEIGHT * style.fontSize;
-    const lines = [layoutRole, layoutLogEnd, layoutActivity].slice(
+    const logLines = facts.logEnd.length > 0 ? [layoutLogEnd] : [];
+    const lines = [layoutRole, ...logLines, layoutActivity].slice(
       0,
       Math.round(box.height / pitch),
     );
@@ -184,18 +183,17 @@ function describeActivity(context: RingContext, member: MemberView): Activity {
   }
   if (member.slowDisk !== null) return { text: texts.slowDisk(formatWholeMillis(member.slowDisk)) };
   const replication = findShownReplication(context);
-  if (replication?.reached.includes(name))
+  if (!context.users && replication?.reached.includes(name))
     return replication.confirmed.includes(name)
       ? { text: texts.activity.confirmed(replication.index), tone: 'etcd' }
       : { text: texts.activity.unconfirmed(replication.index) };
   return role === 'leader' ? describeLeader(context, member) : describeFollower(context, member);
 }
 
-function describeLeader(
-  { world, texts: { activity }, now }: RingContext,
-  member: MemberView,
-): Activity {
-  const pending = member.log.findLast(({ index }) => index > member.commit);
+function describeLeader(context: RingContext, member: MemberView): Activity {
+  const { world, now } = context;
+  const { activity } = context.texts;
+  const pending = listShownEntries(context, member).findLast(({ index }) => index > member.commit);
   if (pending && !reachesQuorum(world, member.name)) {
     const entry = SHORT_WRITE.test(pending.label) ? pending.label : `${pending.index}`;
     return { text: activity.cannotCommit(entry), tone: 'fail' };

@@ -16,10 +16,11 @@ import { createLabelMark } from '../../../viz/kit/label';
 import { createLogEntryMark } from '../../../viz/kit/member';
 import { assignLayer, type Mark } from '../../../viz/marks';
 import { buildArcPath } from '../../../viz/svg';
+import { layoutUsersLine } from '../../usersLine';
 import type { RaftTexts } from '../raftTexts';
 import { countActiveVoters } from '../raftWorld';
 import { centerArea, getDistance } from '../ringGeometry';
-import { arrangeStage } from './arrangeStage';
+import { arrangeStage, USERS_HEIGHT } from './arrangeStage';
 import { layoutCaption } from './captions';
 import { layoutClients, sampleLine } from './clients';
 import {
@@ -71,14 +72,15 @@ export function layoutStage(input: StageInput) {
     fontSize: Math.min(fontSize, reach / 2.5),
   };
   const handles = layoutMemberHandles(ring, reach, center, axes);
-  const space = createFreeSpace(bounds, [...discs, ...captionAreas, ...handles]);
+  const users = layoutUsers(context, margin);
+  const space = createFreeSpace(bounds, [...discs, ...captionAreas, ...handles, ...users]);
 
   // The controls are placed first, so that nothing that happens in the run moves them.
-  const hasWires = input.canCut === true && members.length > 1;
+  const hasWires = input.canCut === true && members.length > 1 && !input.users;
   const writeButtons = space.placeFirst(listWriteButtons(context, margin));
   const controls = [
     ...writeButtons,
-    ...space.placeFirst(listTimeoutSliders(context, margin)),
+    ...(input.users ? [] : space.placeFirst(listTimeoutSliders(context, margin))),
     ...(hasWires
       ? space.placeFirst(listWireButtons(context, margin, input.isChoosingWire === true))
       : []),
@@ -134,10 +136,17 @@ export function layoutStage(input: StageInput) {
     ...assignLayer('majority', counts),
     ...borderName,
     ...notes,
+    ...users,
     ...controls,
     ...messages.tags,
   ];
   return { marks, rows: [members], r: reach, hasSeparateWires: true };
+}
+
+function layoutUsers({ users, bounds, fontSize }: RingContext, margin: number): Mark[] {
+  if (users === undefined) return [];
+  const start = { x: margin, y: bounds.height - margin - USERS_HEIGHT / 2 };
+  return layoutUsersLine(users.verdict, start, users.lang, fontSize);
 }
 
 const listWireAreas = memoizeByValue(
@@ -212,7 +221,7 @@ function layoutCount(
   const names = side.map(({ name }) => name);
   const total = members.filter(({ membership }) => membership === 'voter').length;
   // Without a partition, the count that matters during a write is that of the disks.
-  const write = borders.length === 0 ? findShownReplication(context) : null;
+  const write = borders.length === 0 && !context.users ? findShownReplication(context) : null;
   const count = write?.confirmed.length ?? countActiveVoters(members, names);
   const hasQuorum = 2 * count > total;
   const short = texts.countOfTotal(count, total);

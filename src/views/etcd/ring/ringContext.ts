@@ -1,10 +1,12 @@
 /** The ring's input, and the sizes and positions that all its layers share. */
 
 import type { FigureProps } from '../../../hooks/viewProps';
+import type { Lang } from '../../../i18n/text';
 import type { LeasesView } from '../../../sim/etcd/storeViews';
 import type { MemberView } from '../../../sim/etcd/viewTypes';
 import type { LinkView } from '../../../sim/network/types';
 import { type Area, area, type Point } from '../../../viz/geometry';
+import type { UsersVerdict } from '../../usersLine';
 import type { RaftTexts } from '../raftTexts';
 import type { RaftWorld } from '../raftWorld';
 import { centerArea, getPointBetween, getRingPosition } from '../ringGeometry';
@@ -23,6 +25,8 @@ export interface RingInput
   readonly remarks?: Readonly<Record<string, Remark>> | undefined;
   /** A first picture has no frame, no legend and no routine remarks. */
   readonly isPlain?: boolean;
+  /** A plain ring over a cluster with users. It shows them, and hides Kubernetes' own writes. */
+  readonly users?: { readonly verdict: UsersVerdict; readonly lang: Lang } | undefined;
   readonly isProjector?: boolean;
   readonly leases?: LeasesView | undefined;
   /** The members and clients that differ in the compared branch. */

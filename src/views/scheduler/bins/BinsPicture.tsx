@@ -6,11 +6,13 @@ import { useOrreryState } from '../../../hooks/useOrrery';
 import { usePanelSelection } from '../../../hooks/usePanelSelection';
 import { HidesCausesContext, type PanelProps } from '../../../hooks/viewProps';
 import { isSameJson } from '../../../sim/kernel/json';
+import { hasTries } from '../../../store/actionSelectors';
 import { getUserActions } from '../../../store/store';
 import { Drawing } from '../../../viz/Drawing';
 import { drawMarks } from '../../../viz/drawMarks';
 import { highlightMarks } from '../../../viz/marks';
 import type { HandleEvent } from '../../../viz/useHandles';
+import { readUsersVerdict } from '../../usersLine';
 import { listClusterCpuChoices } from './binsControls';
 import { fitBins, getNodePage, layoutBins } from './binsLayout';
 import { type BinsInput, getNextDraftCpus, readCluster } from './binsModel';
@@ -43,6 +45,7 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
   }, [hasActions]);
 
   const cluster = readCluster(instant.objects, hidesCauses);
+  const users = useOrreryState(hasTries) ? readUsersVerdict(instant.objects) : undefined;
   const podNames = cluster.pods.map((pod) => pod.name);
   const name = useOrreryState((state) => getNextPodName(podNames, getUserActions(state)));
   // A selected pod shows its own verdicts. A caption brings them along, because a query lags.
@@ -58,6 +61,7 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
     phase,
     draft: { name, cpus, rules },
     isChoosingRule,
+    users,
     nodeInView: pagedNode ?? attempt?.preemption?.node ?? attempt?.node ?? '',
     size,
     lang,
@@ -78,7 +82,7 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
     if (rule)
       setRules(rules.includes(rule) ? rules.filter((item) => item !== rule) : [...rules, rule]);
     if (key === 'cpu') setCpus(listClusterCpuChoices(cluster)[index] ?? DEFAULT_CPUS);
-    if (key === 'add-pod') setCpus(getNextDraftCpus(cluster, cpus));
+    if (key === 'add-pod' && !users) setCpus(getNextDraftCpus(cluster, cpus));
     // The page follows the next pod that is added, and otherwise stays.
     if (key === 'next-nodes') setPagedNode(getNodePage(input).nextNode);
     else setPagedNode(key === 'add-pod' ? null : input.nodeInView);

@@ -41,8 +41,13 @@ export function layoutControls(input: BinsInput, box: Area, cpuHeight: number): 
   const limit = (areas.draft.height * (1 + index / (choices.length - 1))) / 2;
   const height = Math.max(MIN_DRAFT_HEIGHT, Math.min(draft.cpus * cpuHeight, limit));
   const add = { id: 'add-pod', text: texts.add, label: texts.add, isSolid: true };
+  const pod = layoutDraft(input, ruleNames, { ...areas.draft, height });
+  if (input.users) {
+    const place = { ...areas.add, y: isRow ? box.y : box.y + height + 2 * GAP };
+    return [pod, createButtonHandle({ ...add, action: createAddAction(draft) }, place)];
+  }
   return [
-    layoutDraft(input, ruleNames, { ...areas.draft, height }),
+    pod,
     createSliderHandle(
       { id: 'cpu', label: texts.requests, options, index },
       areas.cpu,

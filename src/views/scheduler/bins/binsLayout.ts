@@ -10,6 +10,7 @@ import { createLabelMark } from '../../../viz/kit/label';
 import type { Mark } from '../../../viz/marks';
 import { layoutNodeColumns } from '../../levels/scheduler/layoutNodeColumns';
 import { schedulerLevelTexts } from '../../levels/scheduler/schedulerTexts';
+import { layoutUsersLine } from '../../usersLine';
 import { createDeleteHandle } from '../clusterHandles';
 import { CONTROLS_HEIGHT, layoutControls } from './binsControls';
 import type { BinNode, BinsInput } from './binsModel';
@@ -95,6 +96,7 @@ export function layoutBins(input: BinsInput): Mark[] {
       ...layoutNodeHandles(input, node, box, { ...areas.toggles, x, width }),
     ];
   });
+  const usersStart = { x: areas.toggles.x, y: getCenter(areas.toggles).y };
   const marks = [
     ...controls,
     ...aroundNodes,
@@ -102,6 +104,7 @@ export function layoutBins(input: BinsInput): Mark[] {
     ...layoutDestination(input, nodes, areas.bins),
     ...queue,
     ...pager,
+    ...(input.users ? layoutUsersLine(input.users, usersStart, input.lang) : []),
   ];
   const draft = input.phase === 'draft' && controls.find(({ key }) => key === 'draft');
   const podId = input.attempt?.podId;

@@ -13,6 +13,7 @@ import type { SchedulerView } from '../../../sim/scheduler/types';
 import type { AttemptVerdicts } from '../../../sim/scheduler/verdicts';
 import { DELETE_SPACE, type PodBlock, toPodBlock } from '../../levels/scheduler/podBlock';
 import { schedulerLevelTexts } from '../../levels/scheduler/schedulerTexts';
+import type { UsersVerdict } from '../../usersLine';
 import type { DraftPod } from './draftPod';
 
 export interface BinNode extends PictureNode {
@@ -41,6 +42,8 @@ export interface BinsInput {
   readonly attempt: AttemptVerdicts | null;
   readonly phase: Phase;
   readonly draft: DraftPod;
+  /** A plain picture of a cluster with users. It shows them in place of its settings. */
+  readonly users?: UsersVerdict | undefined;
   readonly isChoosingRule: boolean;
   /** A node to keep in view, if not all fit. */
   readonly nodeInView: string;

@@ -36,7 +36,7 @@ function toPlacedBlock({ lang }: BinsInput, pod: PodView, { isOff }: BinNode): P
 
 /** The power handle is in the node's `box`, and its two toggles are in `row`. */
 export function layoutNodeHandles(
-  { lang }: BinsInput,
+  { lang, users }: BinsInput,
   node: BinNode,
   box: Area,
   row: Area,
@@ -69,7 +69,8 @@ export function layoutNodeHandles(
       area(row.x + i * (width + TOGGLE_GAP), row.y, width, row.height),
     ),
   );
-  if (!node.hasPowerHandle) return toggles;
+  const shownToggles = users ? [] : toggles;
+  if (!node.hasPowerHandle) return shownToggles;
   const corner = { x: box.x + box.width - POWER_INSET, y: box.y + POWER_INSET };
-  return [createPowerHandle(name, isOff, corner, lang), ...toggles];
+  return [createPowerHandle(name, isOff, corner, lang), ...shownToggles];
 }

@@ -218,8 +218,8 @@ const ko: PlacementTexts = {
   uses: (pod, used, request) => `${pod}: ${request}만큼 요청했고 ${used}만큼 써요.`,
   usageHints: {
     use: '컨테이너가 실제로 쓰는 CPU예요. 스케줄러는 이 값을 보지 않아요.',
-    pods: '파드의 request를 더한 값이에요. 스케줄러는 이 값만 비교해요.',
-    limit: 'request는 CPU를 예약해요. limit은 실행 중인 파드의 사용량만 제한해요.',
+    pods: '파드의 요청량을 더한 값이에요. 스케줄러는 이 값만 비교해요.',
+    limit: '요청량은 CPU를 예약해요. limit은 실행 중인 파드의 사용량만 제한해요.',
   },
 
   memoryTotals: {
@@ -231,7 +231,7 @@ const ko: PlacementTexts = {
     requested: {
       title: (sum) => `스케줄러: 요청량 ${sum}`,
       line: '할당 가능',
-      hint: (limit) => `스케줄러는 request의 합을 ${limit} 이하로 유지해요.`,
+      hint: (limit) => `스케줄러는 요청량의 합을 ${limit} 이하로 유지해요.`,
     },
   },
   memoryUse: (used, request) => `${used && `사용 ${used}, `}요청 ${request}`,

@@ -83,7 +83,7 @@ describe("a slide's frame", () => {
   );
 
   test.each([
-    [1, ['now', 'later'], 'Meet the five components'],
+    [1, ['now', 'later'], 'Meet your shop'],
     [2, ['done', 'now'], 'Build a control plane'],
     [3, ['done', 'done'], ''],
   ])('at part %i, the chapters are %j', async (index, states, title) => {

@@ -1,0 +1,45 @@
+/** A Service's users as one line, for the pictures that do not draw their requests. */
+
+import type { Lang } from '../i18n/text';
+import type { ObjectSource } from '../scenario/panel';
+import type { Point } from '../viz/geometry';
+import { createPersonMark } from '../viz/kit/flow';
+import { createLabelMark } from '../viz/kit/label';
+import type { Mark } from '../viz/marks';
+import { mapTexts } from './map/mapTexts';
+
+const TONES = { allServed: 'ok', someFail: 'fail', noneServed: 'fail', waiting: 'muted' } as const;
+const JUDGED_REQUESTS = 9;
+const PERSON_WIDTH = 20;
+
+export type UsersVerdict = keyof typeof TONES;
+
+/** Judges the latest requests that have ended. Returns undefined if the run has no users. */
+export function readUsersVerdict(objects: ObjectSource): UsersVerdict | undefined {
+  const traffic = [...objects.values()].find((view) => view.kind === 'traffic');
+  const [service] = Object.keys(traffic?.loads ?? {});
+  if (service === undefined) return undefined;
+  const outcomes = (traffic?.services[service]?.requests ?? [])
+    .filter(({ source }) => source === 'load')
+    .flatMap(({ result }) => result?.outcome ?? [])
+    .slice(-JUDGED_REQUESTS);
+  if (outcomes.length === 0) return 'waiting';
+  if (outcomes.every((outcome) => outcome === 'served')) return 'allServed';
+  return outcomes.includes('served') ? 'someFail' : 'noneServed';
+}
+
+/** `start` is the middle of the line's left end. */
+export function layoutUsersLine(
+  verdict: UsersVerdict,
+  start: Point,
+  lang: Lang,
+  fontSize?: number,
+): Mark[] {
+  const tone = TONES[verdict];
+  const text = `${mapTexts[lang].users} ${mapTexts[lang].userStates[verdict]}`;
+  const label = { id: 'users', text, style: 'strong tone', tone };
+  return [
+    createPersonMark({ id: 'user' }, tone, { x: start.x + PERSON_WIDTH / 2, y: start.y }),
+    createLabelMark(label, { x: start.x + PERSON_WIDTH + 8, y: start.y + 2 }, fontSize),
+  ];
+}
