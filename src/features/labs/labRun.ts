@@ -233,7 +233,7 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
   };
 }
 
-function toBranchSet(actions: readonly UserAction[]): BranchSet {
+export function toBranchSet(actions: readonly UserAction[]): BranchSet {
   const [first] = actions;
   if (first === undefined) return { list: [ORIGINAL_BRANCH], current: ORIGINAL_BRANCH.name };
   const own = { name: 'B', label: '', actions, parent: ORIGINAL_BRANCH.name, forkedAt: first.at };

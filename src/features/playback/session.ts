@@ -176,6 +176,11 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       toggleBreakpoint: (spec) => add((context) => branching.setBreakpoint(context, spec)),
       isBusy: () => !queue.isIdle,
       waitUntilSettled: () => queue.waitUntilSettled(),
+      async waitForCaptions() {
+        await queue.waitUntilSettled();
+        await captionLoader.waitUntilLoaded();
+        if (queue !== root) signal.throwIfAborted();
+      },
       async waitUntilComputed() {
         for (;;) {
           await queue.waitUntil(() => isComputed(store.getState()) || isIdle(store.getState()));

@@ -3,18 +3,20 @@
  * student's own mistakes, and the lessons to take next.
  */
 
+import './ending.css';
 import { useCallback, useState } from 'react';
 import { CodeText } from '../../components/LabText';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getPartKey } from '../../protocols/talk';
 import { LEVEL_ANSWER_ID, TALK_RULES } from '../../store/activity';
+import { ActivityFrame } from '../activity/ActivityFrame';
 import { scrollOnward } from '../activity/clickerSteps';
 import { useActivity } from '../activity/useActivity';
 import { GUIDE_ENTRIES, LAB_ENTRIES, LEVEL_ENTRIES } from '../catalog/shippedLabs';
 import { chooseNextLessons } from './nextLessons';
 import { readPlayedTalk, resetPlayedTalk, type TalkAnswer } from './playedTalks';
-import { SlideFrame } from './SlideFrame';
 import { ENDING, findShippedTalk, findStoryPart } from './story/story';
+import { TalkScreen } from './TalkScreen';
 import { isEnding } from './talkChapters';
 import { useCatalog } from './talkDraft';
 import { HOUR_NAME } from './talkLinks';
@@ -22,9 +24,11 @@ import { moveInTalk, openPart } from './talkNavigation';
 import { useTalkTexts } from './talkTexts';
 
 /** How many mistakes are listed directly. More would not fit on one page, so they are collapsed. */
-const UNFOLDED_MISTAKES = 4;
+const UNFOLDED_MISTAKES = 3;
+/** The guide in which a student types what the first hour's switches do. */
+const TYPED_GUIDE = 'control-plane-by-hand';
 
-const scrollEnding = () => scrollOnward(document.querySelector('main.ending'));
+const scrollEnding = () => scrollOnward(document.querySelector('.ending'));
 
 export default function Ending() {
   const orrery = useOrrery();
@@ -58,69 +62,81 @@ export default function Ending() {
 
   const title = isStory ? texts.shopIsOnline : texts.talkIsOver;
   const [firstLesson] = nextLessons;
-  const buttons = soloPlay ? (
-    <>
-      <button type="button" className="btn" onClick={playAgain}>
-        {texts.playAgain}
-      </button>
-      <a className="btn primary" href={firstLesson ? `#/s/${firstLesson.id}` : '#/'}>
-        {firstLesson ? texts.nextLesson : texts.home}
-      </a>
-    </>
-  ) : (
-    <button type="button" className="btn" onClick={() => moveInTalk(orrery, -1)}>
-      {texts.back}
-    </button>
-  );
+  const guide = isStory ? GUIDE_ENTRIES.find(({ id }) => id === TYPED_GUIDE) : undefined;
+  const forward = {
+    label: firstLesson ? texts.nextLesson : texts.home,
+    isPrimary: true,
+    onPress() {
+      location.hash = firstLesson ? `#/s/${firstLesson.id}` : '#/';
+    },
+  };
   return (
-    <SlideFrame
-      id={ENDING.target}
-      title={title}
-      className={soloPlay ? 'ending own' : 'ending'}
-      buttons={buttons}
-    >
-      <h2>{title}</h2>
-      <section className="ending-findings">
-        <h3>{isStory ? texts.findings : texts.played}</h3>
-        <ol>
-          {findings.map((finding, i) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: a talk can have the same title twice
-            <li key={i}>{finding}</li>
-          ))}
-        </ol>
-      </section>
-      {soloPlay && nextLessons.length > 0 && (
-        <section className="ending-lessons">
-          <h3>{texts.nextLessons}</h3>
-          {nextLessons.map(({ id, title, minutes, mistakeCount }) => (
-            <a key={id} href={`#/s/${id}`}>
-              <b>{title[lang]}</b>
-              <small>
-                {mistakeCount > 0 && `${texts.forMistakes(mistakeCount)} · `}
-                {texts.minutes(minutes ?? 0)}
-              </small>
-            </a>
-          ))}
-        </section>
-      )}
-      {soloPlay && (
-        <section className="ending-mistakes">
-          <h3>{texts.mistakes}</h3>
-          <p>
-            {answers.length === 0
-              ? texts.noAnswers
-              : texts.score(answers.length - mistakes.length, answers.length)}
-          </p>
-          <Mistakes mistakes={mistakes.slice(0, UNFOLDED_MISTAKES)} />
-          {mistakes.length > UNFOLDED_MISTAKES && (
-            <details className="ending-more">
-              <summary>{texts.moreMistakes(mistakes.length - UNFOLDED_MISTAKES)}</summary>
-              <Mistakes mistakes={mistakes.slice(UNFOLDED_MISTAKES)} />
-            </details>
+    <TalkScreen title={title}>
+      <ActivityFrame
+        className="ending-frame"
+        attributes={{ 'data-slide-id': ENDING.target }}
+        sentence={<h2>{title}</h2>}
+        aside={
+          soloPlay && (
+            <button type="button" onClick={playAgain}>
+              {texts.playAgain}
+            </button>
+          )
+        }
+        back={{ label: texts.back, onPress: () => moveInTalk(orrery, -1) }}
+        forward={soloPlay && forward}
+      >
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
+        <div className="ending" tabIndex={0}>
+          <section className="ending-findings">
+            <h3>{isStory ? texts.findings : texts.played}</h3>
+            <ol>
+              {findings.map((finding, i) => (
+                // biome-ignore lint/suspicious/noArrayIndexKey: a talk can have the same title twice
+                <li key={i}>{finding}</li>
+              ))}
+            </ol>
+          </section>
+          {soloPlay && (
+            <section className="ending-mistakes">
+              <h3>{texts.mistakes}</h3>
+              <p>
+                {answers.length === 0
+                  ? texts.noAnswers
+                  : texts.score(answers.length - mistakes.length, answers.length)}
+              </p>
+              <Mistakes mistakes={mistakes.slice(0, UNFOLDED_MISTAKES)} />
+              {mistakes.length > UNFOLDED_MISTAKES && (
+                <details className="ending-more">
+                  <summary>{texts.moreMistakes(mistakes.length - UNFOLDED_MISTAKES)}</summary>
+                  <Mistakes mistakes={mistakes.slice(UNFOLDED_MISTAKES)} />
+                </details>
+              )}
+            </section>
           )}
-        </section>
-      )}
-    </SlideFrame>
+          {soloPlay && nextLessons.length > 0 && (
+            <section className="ending-lessons">
+              <h3>{texts.nextLessons}</h3>
+              {guide && (
+                <a href={`#/lab/${guide.id}`}>
+                  <b>{guide.title[lang]}</b>
+                  <small>{texts.typedGuide}</small>
+                </a>
+              )}
+              {nextLessons.map(({ id, title, minutes, mistakeCount }) => (
+                <a key={id} href={`#/s/${id}`}>
+                  <b>{title[lang]}</b>
+                  <small>
+                    {mistakeCount > 0 && `${texts.forMistakes(mistakeCount)} · `}
+                    {texts.minutes(minutes ?? 0)}
+                  </small>
+                </a>
+              ))}
+            </section>
+          )}
+        </div>
+      </ActivityFrame>
+    </TalkScreen>
   );
 }
 

@@ -5,12 +5,12 @@ import { lazyComponent } from '../../hooks/lazyModule';
 import { useAsync } from '../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { playAlone, type TalkStart } from './playAlone';
-import { SlidePage } from './SlidePage';
 import { ENDING, findShippedTalk } from './story/story';
 import { findSlide } from './talkChapters';
 import { HOUR_NAME, loadTalk, parseTalkAddress } from './talkLinks';
 
 const TalkPlan = lazyComponent(() => import('./TalkPlan'), { isPage: true });
+const SlidePage = lazyComponent(() => import('./slide/SlidePage'), { isPage: true });
 const Ending = lazyComponent(() => import('./Ending'), { isPage: true });
 
 export default function TalkPage() {
@@ -39,7 +39,7 @@ function Start({ source, chapter = null, index = -1 }: TalkStart & { readonly so
   );
 }
 
-function SlideOrEnding({ id, isAnswered }: { readonly id: string; readonly isAnswered: boolean }) {
+function SlideOrEnding({ id, path }: { readonly id: string; readonly path: string }) {
   const orrery = useOrrery();
   const talk = useOrreryState(({ view }) => view.talk);
   const isOwn = useOrreryState(({ view }) => view.role === 'own');
@@ -57,5 +57,5 @@ function SlideOrEnding({ id, isAnswered }: { readonly id: string; readonly isAns
   }, [orrery, isStray, id]);
   if (!isKnown) return <TalkPlan source={id || 'slide'} />;
   if (isStray) return <main id="stage" tabIndex={-1} data-busy="true" />;
-  return slide ? <SlidePage {...{ id, slide, isAnswered }} /> : <Ending />;
+  return slide ? <SlidePage {...{ id, slide, path }} /> : <Ending />;
 }

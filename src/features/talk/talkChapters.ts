@@ -6,8 +6,9 @@
 import type { LocalizedText } from '../../i18n/text';
 import type { RunningTalk, Talk, TalkPart } from '../../protocols/talk';
 import { FIRST_HOUR } from './firstHour';
-import { SLIDES, type Slide } from './story/slides';
+import { SLIDES } from './story/liveSlides';
 import { ENDING } from './story/story';
+import type { Slide } from './story/types';
 
 export interface Chapter {
   /** The index of the chapter's first part in `Talk.parts`. */

@@ -35,8 +35,10 @@ export async function buildTalkHandout(
     const partUrl = fitToQrCode(url.replace(/#.*/, '') + hash);
     const slide = findSlide(part);
     if (slide !== undefined) {
-      const options = slide.options.map(({ text }, i) => `${i + 1}. ${text[lang]}`);
-      const lines = [...slide.text[lang].split('\n\n'), slide.question[lang], ...options];
+      const lines = slide.steps.flatMap(({ sentence, task, options = [] }) => [
+        `${sentence[lang]} ${task[lang]}`,
+        ...options.map(({ text }, i) => `${i + 1}. ${text[lang]}`),
+      ]);
       const plain = lines.map((line) => line.replace(/[`*]/g, ''));
       return buildListHandout(slide.title[lang], plain, partUrl, lang);
     }

@@ -13,7 +13,8 @@ import { findShippedTalk } from './story/story';
 export const HOUR_NAME = 'first-hour';
 
 export type TalkAddress =
-  | { readonly page: 'slide'; readonly id: string; readonly isAnswered: boolean }
+  /** `path` names a step of the slide, and the work on it. */
+  | { readonly page: 'slide'; readonly id: string; readonly path: string }
   /**
    * The talk's outline. `source` is a shipped talk's name, an encoded talk, or '' for the draft.
    */
@@ -23,8 +24,8 @@ export type TalkAddress =
 export function parseTalkAddress(payload: string): TalkAddress {
   const [source = '', ...rest] = payload.split('/');
   if (source === 'slide') {
-    const [id = '', suffix] = rest;
-    return { page: 'slide', id, isAnswered: suffix === 'answer' };
+    const [id = '', ...path] = rest;
+    return { page: 'slide', id, path: path.join('/') };
   }
   const [mode = '', partNumber] = rest;
   if (mode === 'play' && partNumber) return { page: 'play', source, index: Number(partNumber) - 1 };

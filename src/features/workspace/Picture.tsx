@@ -3,7 +3,7 @@
 import './workspace.css';
 import { Component, type PropsWithChildren, type ReactNode, useCallback } from 'react';
 import { useLazyLoad } from '../../hooks/lazyModule';
-import { TouchContext, useSessionTouch } from '../../hooks/touchContext';
+import { TouchContext, type TouchControls, useSessionTouch } from '../../hooks/touchContext';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import { MapInsideContext, type PanelProps } from '../../hooks/viewProps';
@@ -22,9 +22,11 @@ interface PictureProps extends Partial<Omit<PanelProps, 'size'>> {
   readonly variant: PanelProps['variant'];
   /** Shows a component's panel without the map around it. */
   readonly isBare?: boolean;
+  /** Takes the touches in place of the session. */
+  readonly touch?: TouchControls;
 }
 
-export function Picture({ isBare = false, ...rest }: PictureProps) {
+export function Picture({ isBare = false, touch, ...rest }: PictureProps) {
   const instant = useOrreryState((state) => state.instant);
   const name = useOrreryState((state) => getStagePanel(state)?.name);
   const isInMap = useOrreryState((state) => !isBare && getOpenMapPanel(state) !== null);
@@ -34,7 +36,7 @@ export function Picture({ isBare = false, ...rest }: PictureProps) {
   const inside = isInMap && <PanelFrame key={name} {...props} name={name} />;
   return (
     <MapInsideContext value={isBare ? null : inside}>
-      <PanelContexts side={props.side}>
+      <PanelContexts side={props.side} touch={touch}>
         <PanelFrame key={outerName} {...props} name={outerName} />
       </PanelContexts>
     </MapInsideContext>
@@ -62,10 +64,14 @@ function CompanionFrame(props: Pick<LazyPanelProps, 'loader' | 'variant'>) {
   );
 }
 
-function PanelContexts({ side, children }: PropsWithChildren<Pick<PanelProps, 'side'>>) {
-  const touch = useSessionTouch();
+interface PanelContextsProps extends PropsWithChildren<Pick<PanelProps, 'side'>> {
+  readonly touch?: TouchControls | undefined;
+}
+
+function PanelContexts({ side, touch, children }: PanelContextsProps) {
+  const sessionTouch = useSessionTouch();
   return (
-    <TouchContext value={side === 'own' ? touch : null}>
+    <TouchContext value={side === 'own' ? (touch ?? sessionTouch) : null}>
       {side === 'own' ? <CaptionProvider>{children}</CaptionProvider> : children}
     </TouchContext>
   );

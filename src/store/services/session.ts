@@ -79,6 +79,8 @@ export interface Session extends LessonSteps, Branching {
   isBusy(): boolean;
   /** Resolves when no command or frame is pending. A command needs no such wait before it. */
   waitUntilSettled(): Promise<void>;
+  /** Like `waitUntilSettled`, and the captions up to the cursor are known too. */
+  waitForCaptions(): Promise<void>;
   /** Resolves when the run has been computed to its end. */
   waitUntilComputed(): Promise<void>;
   close(): void;

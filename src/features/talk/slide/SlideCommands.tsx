@@ -1,0 +1,31 @@
+/** What an operator would type in place of a step's touch. */
+
+import type { ReactElement } from 'react';
+import type { Action } from '../../../actions/registry';
+import { getActionCommand } from '../../../scenario/actionCommand';
+import { getStep, type SlidePlayer, type SlideScreen } from './slidePlayer';
+
+export function listCommands(player: SlidePlayer, { phase, work }: SlideScreen): readonly string[] {
+  if (phase === 'loading') return [];
+  const { commands, gesture } = getStep(player.slide, work.index);
+  if (phase !== 'detour' && (commands || !gesture)) return commands ?? [];
+  const isDue = phase === 'waiting' || phase === 'asking';
+  const { objects } = player.services.store.getState().instant;
+  const touch = isDue ? gesture?.find(objects) : work.actions.at(-1);
+  // A gesture's action is always a valid one.
+  const command = touch && getActionCommand(touch.action as Action, player.scenario);
+  return command ? [command] : [];
+}
+
+export function SlideCommands({
+  commands,
+}: {
+  readonly commands: readonly string[];
+}): ReactElement {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
+    <pre className="slide-commands" role="status" tabIndex={0}>
+      {commands.map((command) => (command.startsWith('#') ? command : `$ ${command}`)).join('\n')}
+    </pre>
+  );
+}

@@ -1,0 +1,152 @@
+/** A slide of the first hour: a few steps on one live picture, each to do or predict, see, and name. */
+
+import './slide.css';
+import { type MouseEvent, type ReactElement, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { CodeText } from '../../../components/LabText';
+import { QuestionOptions } from '../../../components/QuestionOptions';
+import { type CommandFinder, findLessonCommand, useKeyboard } from '../../../hooks/keymap';
+import { type Orrery, OrreryContext, useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { requestActivityExit } from '../../../store/actions/activity';
+import { type Direction, TALK_RULES } from '../../../store/activity';
+import { ActivityFrame } from '../../activity/ActivityFrame';
+import { useBallot } from '../../activity/poll';
+import type { Slide, SlideStep } from '../story/types';
+import { TalkScreen } from '../TalkScreen';
+import { useTalkTexts } from '../talkTexts';
+import { listCommands, SlideCommands } from './SlideCommands';
+import { SlidePicks } from './SlidePicks';
+import { SlidePicture } from './SlidePicture';
+import { SlideSentence } from './SlideSentence';
+import { getStep, isAtStart } from './slidePlayer';
+import { useSlideActivity } from './useSlideActivity';
+import { useSlidePlayer } from './useSlidePlayer';
+
+interface Props {
+  readonly id: string;
+  readonly slide: Slide;
+  /** What follows the slide's id in the page's link. */
+  readonly path: string;
+}
+
+const findArrowKey: CommandFinder<Direction> = (keystroke, allowsCharacters) => {
+  if (findLessonCommand(keystroke, allowsCharacters) === null) return null;
+  if (keystroke.key === 'ArrowRight') return 1;
+  return keystroke.key === 'ArrowLeft' ? -1 : null;
+};
+
+export default function SlidePage({ id, slide, path }: Props): ReactElement {
+  const page = useOrrery();
+  const texts = useTalkTexts();
+  const { lang, talk, letterKeys, isLed } = useOrreryState(({ view }) => view);
+  const player = useSlidePlayer(slide, path);
+  const screen = useStore(player.screen);
+  useSlideActivity(id, player, screen);
+  const inRun = useMemo(
+    (): Orrery => ({ ...page, ...player.services, pageStore: page.store }),
+    [page, player],
+  );
+  const { phase, work, forward } = screen;
+  const step = getStep(slide, work.index);
+
+  async function move(direction: Direction): Promise<void> {
+    const isUsed = await (direction > 0 ? player.forward({ seen: screen }) : player.back());
+    // An earlier press may have opened another part, which this one must not skip.
+    if (!isUsed && page.store.getState().view.talk === talk)
+      requestActivityExit(page.store, direction);
+  }
+  useKeyboard(findArrowKey, (direction) => isLed || void move(direction), letterKeys);
+  /** The second half of a double click would give the next step away. */
+  function onForwardClick({ detail }: MouseEvent): void {
+    if (detail !== 2) void move(1);
+  }
+
+  // On a phone that follows the class, a choice is a vote, and the presenter shows the answer.
+  const ballot = useBallot(TALK_RULES);
+  const options = phase === 'detour' || phase === 'loading' ? undefined : step.options;
+  const question = {
+    'aria-label': step.task[lang],
+    chosen: work.choices[step.id] ?? ballot?.chosen ?? null,
+    answer: phase === 'done' ? options?.findIndex(({ isRight }) => isRight) : undefined,
+    state: phase === 'asking' ? 'open' : 'locked',
+    hasKeys: true,
+    onChoose: ballot?.vote ?? ((option: number) => void player.choose(option)),
+  } as const;
+  const choices = options && listsOptions(step) && (
+    <QuestionOptions
+      {...question}
+      className="frame-choices"
+      options={options.map(({ text }) => ({
+        label: (
+          <span>
+            <CodeText text={text[lang]} />
+          </span>
+        ),
+      }))}
+    />
+  );
+
+  // The commands cover a part of the picture, so they close as soon as something happens there.
+  const [commandsOpenedAt, setCommandsOpenedAt] = useState<number | null>(null);
+  const showsCommands = commandsOpenedAt === screen.changeCount;
+  const commands = listCommands(player, screen);
+  const commandsButton = commands.length > 0 && (
+    <button
+      type="button"
+      aria-expanded={showsCommands}
+      onClick={() => setCommandsOpenedAt(showsCommands ? null : screen.changeCount)}
+    >
+      {showsCommands ? texts.hideCommands : texts.seeCommands}
+    </button>
+  );
+
+  const isLeaving = forward === 'next' && work.index === slide.steps.length - 1;
+  return (
+    <TalkScreen title={slide.title[lang]}>
+      <ActivityFrame
+        className="slide-frame"
+        attributes={{
+          'data-slide-id': id,
+          'data-slide-step': step.id,
+          'data-phase': phase,
+          'data-busy': screen.isBusy,
+        }}
+        sentence={
+          <OrreryContext value={inRun}>
+            <SlideSentence step={step} screen={screen} />
+          </OrreryContext>
+        }
+        choices={slide.steps.some(listsOptions) ? choices || null : undefined}
+        aside={commandsButton}
+        back={{
+          label: phase === 'detour' ? texts.undo : texts.back,
+          isDisabled: isAtStart(screen) && (talk?.index ?? 0) === 0,
+          onPress: () => void move(-1),
+        }}
+        forward={{
+          label: texts.forward[forward],
+          isPrimary: forward === 'next',
+          isDisabled: phase === 'loading' || (isLeaving && !talk?.parts[talk.index + 1]),
+          onPress: () => void move(1),
+          attributes: { 'data-talk-next': isLeaving || undefined, onClick: onForwardClick },
+        }}
+      >
+        {({ variant }) => (
+          <OrreryContext value={inRun}>
+            <SlidePicture player={player} screen={screen} variant={variant}>
+              {options && !listsOptions(step) && (
+                <SlidePicks key={step.id} {...question} options={options} />
+              )}
+            </SlidePicture>
+            {showsCommands && <SlideCommands commands={commands} />}
+          </OrreryContext>
+        )}
+      </ActivityFrame>
+    </TalkScreen>
+  );
+}
+
+/** Whether a step's options stand under the picture, because they are no things in it. */
+function listsOptions({ options = [] }: SlideStep): boolean {
+  return options.some(({ entity }) => entity === undefined);
+}

@@ -1,0 +1,92 @@
+/** The options of a prediction that are things in the picture. Each gets an outline and a number. */
+
+import {
+  type ComponentProps,
+  type ReactElement,
+  type RefObject,
+  useEffect,
+  useRef,
+  useState,
+} from 'react';
+import { QuestionOptions } from '../../../components/QuestionOptions';
+import { useOrreryState } from '../../../hooks/useOrrery';
+import { getLayoutRect, getPointerPosition } from '../../../hooks/useSize';
+import { isSameJson } from '../../../sim/kernel/json';
+import { type Area, area } from '../../../viz/geometry';
+import type { SlideOption } from '../story/types';
+
+interface Props extends Omit<ComponentProps<typeof QuestionOptions>, 'options' | 'className'> {
+  readonly options: readonly SlideOption[];
+}
+
+/** Lies over the picture, which must be in the same parent. */
+export function SlidePicks({ options, ...question }: Props): ReactElement {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const ref = useRef<HTMLFieldSetElement>(null);
+  const boxes = useMarkBoxes(ref, options);
+  const { state, onChoose } = question;
+  // The outlines let the pointer through, so that the handles inside them stay live.
+  useEffect(() => {
+    const picture = ref.current?.parentElement;
+    if (!picture || state !== 'open') return;
+    const onClick = (event: MouseEvent): void => {
+      if ((event.target as Element).closest('[data-handle], button')) return;
+      const { x, y } = getPointerPosition(picture, event);
+      const option = boxes.findIndex(
+        (box) =>
+          box && x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height,
+      );
+      if (option < 0) return;
+      event.stopPropagation();
+      onChoose(option);
+    };
+    picture.addEventListener('click', onClick, true);
+    return () => picture.removeEventListener('click', onClick, true);
+  }, [boxes, state, onChoose]);
+  return (
+    <QuestionOptions
+      {...question}
+      ref={ref}
+      className="slide-picks"
+      options={options.map(({ text }, option) => {
+        const box = boxes[option];
+        const style = box ? { left: box.x, top: box.y, width: box.width, height: box.height } : {};
+        return { label: null, attributes: { 'aria-label': text[lang], style, hidden: !box } };
+      })}
+    />
+  );
+}
+
+/** Follows the marks of the options, which may load, move or be resized. Null if one is not drawn. */
+function useMarkBoxes(
+  ref: RefObject<HTMLElement | null>,
+  options: readonly SlideOption[],
+): readonly (Area | null)[] {
+  const [boxes, setBoxes] = useState<readonly (Area | null)[]>([]);
+  useEffect(() => {
+    const picture = ref.current?.parentElement;
+    if (!picture) return;
+    const measure = (): void => {
+      const measured = options.map(({ entity }) => measureMark(picture, entity));
+      setBoxes((known) => (isSameJson(known, measured) ? known : measured));
+    };
+    measure();
+    const observer = new MutationObserver(measure);
+    observer.observe(picture, {
+      subtree: true,
+      childList: true,
+      attributeFilter: ['width', 'height'],
+    });
+    return () => observer.disconnect();
+  }, [ref, options]);
+  return boxes;
+}
+
+/** Of several marks of one entity, such as a card and its wire, the largest stands for it. */
+function measureMark(picture: Element, entity = ''): Area | null {
+  const origin = getLayoutRect(picture);
+  const [box] = [...picture.querySelectorAll(`[data-entity="${entity}"]`)]
+    .map((mark) => getLayoutRect(mark.querySelector('.body') ?? mark))
+    .sort((a, b) => b.width * b.height - a.width * a.height);
+  return box ? area(box.x - origin.x, box.y - origin.y, box.width, box.height) : null;
+}

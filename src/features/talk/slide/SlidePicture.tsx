@@ -1,0 +1,97 @@
+/** A slide's live picture, with the step's companion and the card of a mark that was clicked. */
+
+import { type ReactElement, type ReactNode, useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { lazyComponent } from '../../../hooks/lazyModule';
+import { InvitedHandleContext, type TouchControls } from '../../../hooks/touchContext';
+import { useOrrery, useOrreryState, usePageStore } from '../../../hooks/useOrrery';
+import { useTranslate } from '../../../hooks/useTexts';
+import type { LayoutVariant } from '../../../scenario/panel';
+import { showMainPanel } from '../../../store/panelSelectors';
+import { isPresented } from '../../../store/view';
+import { useTouchPlayback } from '../../playback/useTouchPlayback';
+import { Companion, Picture } from '../../workspace/Picture';
+import type { SlideStep } from '../story/types';
+import { getStep, type SlidePlayer, type SlideScreen } from './slidePlayer';
+
+const RunFailure = lazyComponent(() => import('../../workspace/RunFailure'));
+const Inspector = lazyComponent(async () => ({
+  default: (await import('../../inspector/Inspector')).Inspector,
+}));
+
+/** How long a student looks for a handle before it gets its halo. */
+const LATE_INVITATION_MS = 12_000;
+
+interface Props {
+  readonly player: SlidePlayer;
+  readonly screen: SlideScreen;
+  readonly variant: LayoutVariant;
+  /** Lies over the picture. */
+  readonly children: ReactNode;
+}
+
+export function SlidePicture({ player, screen, variant, children }: Props): ReactElement {
+  const translate = useTranslate();
+  const { store } = useOrrery();
+  const { panel } = player.slide;
+  const step = getStep(player.slide, screen.work.index);
+  const touch = useSlideTouch(player);
+  const invitedHandle = useInvitation(step, screen.phase === 'waiting' && !screen.isBusy);
+  const hasSelection = useOrreryState(({ selection }) => selection !== null);
+  const hasFailed = useOrreryState(({ playback }) => playback.state === 'broken');
+  useTouchPlayback(panel);
+  // A card can open another panel, which closes with it.
+  useEffect(() => {
+    if (!hasSelection) showMainPanel(store, panel);
+  }, [store, panel, hasSelection]);
+  const isReady = screen.phase !== 'loading';
+  return (
+    <div className={`slide-stage ${variant}`} data-shows={panel}>
+      <div className="slide-picture">
+        {isReady ? (
+          <InvitedHandleContext value={invitedHandle}>
+            <Picture variant={variant} touch={touch} isBare />
+          </InvitedHandleContext>
+        ) : (
+          <p className="stage-loading" role="status">
+            {translate('stage.loading')}
+          </p>
+        )}
+        {children}
+      </div>
+      {isReady && step.hasCompanion && <Companion variant={variant} />}
+      {(hasFailed || hasSelection) && (
+        <div className="slide-card">{hasFailed ? <RunFailure /> : <Inspector />}</div>
+      )}
+    </div>
+  );
+}
+
+/** A lecturer has every handle. A phone that follows the class has none, as it has no way back. */
+function useSlideTouch(player: SlidePlayer): TouchControls {
+  const page = usePageStore();
+  const isLecture = useStore(page, ({ view }) => isPresented(view));
+  const isLed = useStore(page, ({ view }) => view.isLed || view.role === 'mirror');
+  return useMemo(
+    () => ({
+      allows: (action) => isLecture || (!isLed && player.slide.handles.includes(action.do)),
+      perform: async (action) => isLed || player.touch(action),
+    }),
+    [player, isLecture, isLed],
+  );
+}
+
+function useInvitation(step: SlideStep, isWaiting: boolean): string | null {
+  const [overdueStep, setOverdueStep] = useState<SlideStep | null>(null);
+  // A class needs longer than any timer, and has a lecturer to help it.
+  const isLecture = useOrreryState(({ view }) => isPresented(view));
+  useEffect(() => {
+    if (isLecture) return;
+    const timer = setTimeout(() => setOverdueStep(step), LATE_INVITATION_MS);
+    return () => clearTimeout(timer);
+  }, [step, isLecture]);
+  const invites = isWaiting && (!step.invitesLate || overdueStep === step);
+  return useOrreryState(({ instant, run }) =>
+    invites && run !== null ? (step.gesture?.find(instant.objects).handle ?? null) : null,
+  );
+}

@@ -1,0 +1,58 @@
+/** What a step says: its task, then what is happening, and at last the name of what was seen. */
+
+import type { ReactElement, ReactNode } from 'react';
+import { CodeText } from '../../../components/LabText';
+import { useOrreryState } from '../../../hooks/useOrrery';
+import type { LocalizedText } from '../../../i18n/text';
+import { Countdown } from '../../command-steps/Countdown';
+import type { SlideStep } from '../story/types';
+import { useTalkTexts } from '../talkTexts';
+import { isOpenStep, type SlideScreen } from './slidePlayer';
+
+interface Props {
+  readonly step: SlideStep;
+  readonly screen: SlideScreen;
+}
+
+export function SlideSentence({ step, screen }: Props): ReactElement {
+  const texts = useTalkTexts();
+  const { phase, sentence, notice, work } = screen;
+  const isOpen = isOpenStep(screen);
+  const chosen = phase === 'done' ? step.options?.[work.choices[step.id] ?? -1] : undefined;
+  // The step's sentence describes the picture before the touch, so only its task may stay.
+  const shown = sentence ?? (isOpen ? step.sentence : step.task);
+  return (
+    <div className="slide-sentence">
+      <div>
+        {notice !== null && phase !== 'done' && (
+          <p className="slide-note">{texts.notices[notice]} </p>
+        )}
+        {chosen && (
+          <p data-verdict={chosen.isRight ? 'right' : 'wrong'}>
+            <b>{chosen.isRight ? texts.right : texts.wrong}</b>{' '}
+            {chosen.because && <SlideText text={chosen.because} />}{' '}
+          </p>
+        )}
+        <p>
+          <SlideText text={shown} />{' '}
+        </p>
+        {isOpen && (
+          <p className="slide-task">
+            <SlideText text={step.task} />
+          </p>
+        )}
+        {phase === 'detour' && <p className="slide-note">{texts.detour}</p>}
+      </div>
+      {phase !== 'done' && (phase === 'playing' || sentence !== null) && <Countdown />}
+    </div>
+  );
+}
+
+/** Terms between asterisks, the odd pieces of the split, become `<dfn>`. */
+function SlideText({ text }: { readonly text: LocalizedText }): ReactNode {
+  const lang = useOrreryState(({ view }) => view.lang);
+  return text[lang].split('*').map((piece, i) =>
+    // biome-ignore lint/suspicious/noArrayIndexKey: the pieces are never reordered
+    i % 2 === 1 ? <dfn key={i}>{piece}</dfn> : <CodeText key={i} text={piece} />,
+  );
+}

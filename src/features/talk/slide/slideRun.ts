@@ -1,0 +1,100 @@
+/** Moves a slide's run to the start or the result of a step, within one command of its session. */
+
+import type { Scenario, UserAction } from '../../../scenario/types';
+import { createBranches } from '../../../store/branches';
+import type { Session } from '../../../store/services/session';
+import { getUserActions, type Store } from '../../../store/store';
+import { toBranchSet } from '../../labs/labRun';
+import { TOUCH_EXTENSION_MICROS } from '../../playback/captionPacer';
+import { acceptsAction, judgeStep } from '../story/stepRules';
+import type { Gesture, Slide } from '../story/types';
+import type { SlideWork } from './slideWork';
+
+export interface SlideRun {
+  readonly slide: Slide;
+  readonly store: Store;
+  readonly turn: Session;
+}
+
+type Moment = Pick<SlideWork, 'actions' | 'at'>;
+
+export function openRun(session: Session, scenario: Scenario, { actions, at }: Moment): void {
+  void session.open({
+    input: { scenario, seed: scenario.seed, actions, until: at + TOUCH_EXTENSION_MICROS },
+    branchSet: toBranchSet(actions),
+    bookmarks: [],
+    comparedBranchName: null,
+    expectedFingerprint: null,
+    moment: { at },
+    selection: null,
+  });
+}
+
+/** Shows other touches or another time, and reuses what the runs share. */
+export async function showMoment(
+  { store, turn }: SlideRun,
+  { actions, at }: Moment,
+): Promise<void> {
+  if (at >= store.getState().instant.end.at) await turn.setRunEnd(at + TOUCH_EXTENSION_MICROS);
+  const { list, current } = toBranchSet(actions);
+  await turn.editBranches(() => createBranches(list, current), at);
+  await turn.waitForCaptions();
+}
+
+/** Takes back all touches but the first `count`, and returns to the moment of the next. */
+export async function keepTouches(run: SlideRun, count: number): Promise<void> {
+  const actions = getUserActions(run.store.getState());
+  const dropped = actions[count];
+  if (dropped !== undefined)
+    await showMoment(run, { actions: actions.slice(0, count), at: dropped.at });
+}
+
+export async function performGesture(
+  { slide, store, turn }: SlideRun,
+  index: number,
+): Promise<void> {
+  const gesture = slide.steps[index]?.gesture;
+  if (gesture !== undefined && judgeStep(slide, index, store.getState()).phase === 'waiting')
+    await turn.touch(gesture.find(store.getState().instant.objects).action);
+}
+
+/** Resolves to false if the run has nothing more to tell, although the step is not over. */
+export async function skipToResult(
+  { slide, store, turn }: SlideRun,
+  index: number,
+): Promise<boolean> {
+  await turn.waitForCaptions();
+  while (judgeStep(slide, index, store.getState()).phase === 'playing') {
+    if (!(await turn.stepByCaption(1))) return false;
+    await turn.waitUntilSettled();
+  }
+  return true;
+}
+
+/** Performs the gestures of the earlier steps that the run lacks. */
+export async function catchUp(run: SlideRun, index: number): Promise<void> {
+  for (let earlier = 0; earlier < index; earlier += 1) {
+    if (judgeStep(run.slide, earlier, run.store.getState()).phase !== 'waiting') continue;
+    await performGesture(run, earlier);
+    await skipToResult(run, earlier);
+  }
+}
+
+/** Leaves the run with exactly the gestures that come before a step, in the story's order. */
+export async function rewindToStep(run: SlideRun, index: number): Promise<void> {
+  const gestures = listGestures(run.slide, index);
+  const firstOther = getUserActions(run.store.getState()).findIndex(
+    (touch, position) => !makesGesture(touch, gestures[position]),
+  );
+  if (firstOther >= 0) await keepTouches(run, firstOther);
+  await catchUp(run, index);
+}
+
+/** Returns the gestures of the first `stepCount` steps. */
+export function listGestures({ steps }: Slide, stepCount: number): Gesture[] {
+  return steps.slice(0, stepCount).flatMap(({ gesture }) => gesture ?? []);
+}
+
+function makesGesture({ action }: UserAction, gesture: Gesture | undefined): boolean {
+  return gesture !== undefined && acceptsAction(gesture, action);
+}

@@ -1,0 +1,75 @@
+/** What a student has done on a slide, and how a link holds it. */
+
+import { decodePayload, encodePayload, type Link } from '../../../protocols/link/link';
+import { packActions } from '../../../scenario/packBranches';
+import type { Scenario, UserAction } from '../../../scenario/types';
+import { unpackActions } from '../../../scenario/unpackBranches';
+import type { Slide } from '../story/types';
+
+/** The option that was chosen in each step, by its id. Null if the answer was only shown. */
+export type Choices = Readonly<Record<string, number | null>>;
+
+export interface SlideWork {
+  /** The open step, from 0. */
+  readonly index: number;
+  readonly choices: Choices;
+  readonly actions: readonly UserAction[];
+  /** The simulated time on screen, in microseconds. */
+  readonly at: number;
+}
+
+export interface LinkedWork extends SlideWork {
+  /** The step opens at its result. */
+  readonly isAnswered?: boolean;
+  /** A part of the link could not be read, so less is shown than it names. */
+  readonly isDamaged?: boolean;
+}
+
+/** Replaying more than an hour would keep the student waiting for minutes. */
+const MAX_LINKED_MICROS = 3_600e6;
+
+export function getFreshWork({ poster }: Scenario): SlideWork {
+  return { index: 0, choices: {}, actions: [], at: 'at' in poster ? poster.at : 0 };
+}
+
+export async function buildSlideLink(id: string, slide: Slide, work: SlideWork): Promise<Link> {
+  const { index, choices, actions, at } = work;
+  const path = ['slide', id, slide.steps[index]?.id];
+  if (actions.length > 0 || Object.keys(choices).length > 0)
+    path.push(await encodePayload({ actions: packActions(actions), at, choices }));
+  return { route: { kind: 'talk', payload: path.join('/') }, view: {} };
+}
+
+/** `path` is what follows the slide's id in its link. docs/links.md lists the forms. */
+export async function readSlideWork(
+  path: string,
+  { steps }: Slide,
+  scenario: Scenario,
+): Promise<LinkedWork> {
+  const fresh = getFreshWork(scenario);
+  if (path === '') return fresh;
+  if (path === 'answer') return { ...fresh, isAnswered: true };
+  if (path === 'end') return { ...fresh, index: steps.length - 1, isAnswered: true };
+  const [stepId, encoded = ''] = path.split('/');
+  const index = steps.findIndex(({ id }) => id === stepId);
+  if (index < 0) return { ...fresh, isDamaged: true };
+  if (encoded === '' || encoded === 'answer')
+    return { ...fresh, index, isAnswered: encoded === 'answer' };
+
+  const decoded = await decodePayload(encoded, 'talk');
+  const { actions: packed, at, choices } = Object('value' in decoded ? decoded.value : null);
+  const { actions, findings } = unpackActions(packed, scenario);
+  const earliest = Math.max(fresh.at, actions.at(-1)?.at ?? 0);
+  const hasTime = Number.isInteger(at) && at >= earliest && at <= MAX_LINKED_MICROS;
+  if (!hasTime || findings.length > 0) return { ...fresh, index, isDamaged: true };
+  return { index, actions, at, choices: readChoices(Object(choices), steps) };
+}
+
+function readChoices(linked: Record<string, unknown>, steps: Slide['steps']): Choices {
+  const choices: Record<string, number | null> = {};
+  for (const { id, options = [] } of steps) {
+    const chosen = linked[id];
+    if (chosen === null || (typeof chosen === 'number' && chosen in options)) choices[id] = chosen;
+  }
+  return choices;
+}

@@ -1,0 +1,60 @@
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import type { Lang } from '../../../i18n/text';
+import { type Answer, formatPosition, type Question, TALK_RULES } from '../../../store/activity';
+import { findClassChoice } from '../../activity/poll';
+import { useActivity } from '../../activity/useActivity';
+import type { SlideStep } from '../story/types';
+import { getStep, type SlidePlayer, type SlideScreen } from './slidePlayer';
+import { buildSlideLink } from './slideWork';
+
+/** Gives the talk, the clicker and the class what they need of a slide. */
+export function useSlideActivity(id: string, player: SlidePlayer, screen: SlideScreen): void {
+  const { store } = useOrrery();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const { slide } = player;
+  const { phase, work, changeCount } = screen;
+  const isAsking = phase === 'asking';
+  // The class gets a new link with each position, but a question's must be alike on all devices.
+  const position = formatPosition(work.index, isAsking ? 0 : changeCount + 1, id);
+  useActivity(
+    phase === 'loading'
+      ? null
+      : {
+          kind: 'slide',
+          id,
+          rules: TALK_RULES,
+          position,
+          question: isAsking ? toQuestion(getStep(slide, work.index), lang) : null,
+          answers: slide.steps.flatMap((step) => toAnswer(step, work.choices[step.id], lang) ?? []),
+          changeCount,
+          save: () => buildSlideLink(id, slide, work),
+          next: () => player.forward({ vote: findClassChoice(store.getState()) }),
+          back: () => player.back(),
+        },
+  );
+}
+
+function toQuestion({ sentence, task, options = [] }: SlideStep, lang: Lang): Question {
+  return {
+    text: toPlainText(`${sentence[lang]} ${task[lang]}`),
+    options: options.map(({ text }) => text[lang]),
+    answer: options.findIndex(({ isRight }) => isRight),
+    reasons: options.map(({ because }) => toPlainText(because?.[lang] ?? '')),
+  };
+}
+
+function toAnswer(step: SlideStep, chosen: number | null | undefined, lang: Lang): Answer | null {
+  if (typeof chosen !== 'number') return null;
+  const { text, options, answer = 0, reasons = [] } = toQuestion(step, lang);
+  return {
+    id: step.id,
+    question: text,
+    chosen: [options[chosen], reasons[chosen]].filter(Boolean).join(' — '),
+    correct: options[answer] ?? '',
+    isRight: chosen === answer,
+  };
+}
+
+function toPlainText(text: string): string {
+  return text.replaceAll('*', '');
+}

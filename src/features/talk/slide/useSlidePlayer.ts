@@ -1,0 +1,36 @@
+import { useEffect, useMemo } from 'react';
+import { useAsync } from '../../../hooks/useAsync';
+import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
+import { readDocument } from '../../../scenario/read';
+import type { Scenario } from '../../../scenario/types';
+import { getLabServices } from '../../labs/labRun';
+import type { Slide } from '../story/types';
+import { SlidePlayer } from './slidePlayer';
+import { readSlideWork } from './slideWork';
+
+/** Plays a slide in the labs' worker, from the work that `path` holds, and follows later links. */
+export function useSlidePlayer(slide: Slide, path: string): SlidePlayer {
+  const page = useOrrery();
+  const player = useMemo(
+    () => new SlidePlayer(getLabServices(page), slide, readSlideScenario(slide)),
+    [page, slide],
+  );
+  // The same link takes a student back to its step. A presenter repeats it with every message.
+  const visit = useOrreryState(({ place, view }) => (view.role === 'own' ? place : view.isLed));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs again for each visit
+  useAsync(
+    async (signal) => {
+      const work = await readSlideWork(path, player.slide, player.scenario);
+      if (!signal.aborted) await player.show(work);
+    },
+    [player, path, visit],
+  );
+  useEffect(() => () => player.close(), [player]);
+  return player;
+}
+
+export function readSlideScenario({ scenario, title }: Slide): Scenario {
+  const result = readDocument(scenario);
+  if ('scenario' in result) return result.scenario;
+  throw new Error(`${title.en}: ${result.findings[0]?.message}`);
+}
