@@ -14,7 +14,7 @@ import { scrollOnward } from '../activity/clickerSteps';
 import { useActivity } from '../activity/useActivity';
 import { GUIDE_ENTRIES, LAB_ENTRIES, LEVEL_ENTRIES } from '../catalog/shippedLabs';
 import { chooseNextLessons } from './nextLessons';
-import { readPlayedTalk, resetPlayedTalk, type TalkAnswer } from './playedTalks';
+import { readPartWork, readPlayedTalk, resetPlayedTalk, type TalkAnswer } from './playedTalks';
 import { ENDING, findShippedTalk, findStoryPart } from './story/story';
 import { TalkScreen } from './TalkScreen';
 import { isEnding } from './talkChapters';
@@ -118,7 +118,7 @@ export default function Ending() {
             <section className="ending-lessons">
               <h3>{texts.nextLessons}</h3>
               {guide && (
-                <a href={`#/lab/${guide.id}`}>
+                <a href={readPartWork(soloPlay.name, `lab ${guide.id}`) ?? `#/lab/${guide.id}`}>
                   <b>{guide.title[lang]}</b>
                   <small>{texts.typedGuide}</small>
                 </a>

@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useAsync } from '../../hooks/useAsync';
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { type Orrery, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { playAlone, type TalkStart } from './playAlone';
 import { ENDING, findShippedTalk } from './story/story';
 import { findSlide } from './talkChapters';
@@ -50,12 +50,21 @@ function SlideOrEnding({ id, path }: { readonly id: string; readonly path: strin
   useEffect(() => {
     // Stopping ends the talk a moment before the home page replaces the slide.
     if (location.hash === '#/') return;
-    const hour = isStray ? findShippedTalk(HOUR_NAME, orrery.store.getState().view.lang) : null;
-    if (hour === null) return;
-    const index = hour.parts.findIndex(({ kind, target }) => kind === 'slide' && target === id);
-    playAlone(orrery, hour, HOUR_NAME, { index });
-  }, [orrery, isStray, id]);
+    if (isStray) joinHourAt(orrery, id, path);
+  }, [orrery, isStray, id, path]);
   if (!isKnown) return <TalkPlan source={id || 'slide'} />;
   if (isStray) return <main id="stage" tabIndex={-1} data-busy="true" />;
   return slide ? <SlidePage {...{ id, slide, path }} /> : <Ending />;
+}
+
+function joinHourAt(orrery: Orrery, id: string, path: string): void {
+  const link = path === '' ? undefined : `#/talk/slide/${id}/${path}`;
+  // The longest lecture has every slide.
+  for (const name of [HOUR_NAME, `${HOUR_NAME}-75`]) {
+    const talk = findShippedTalk(name, orrery.store.getState().view.lang);
+    const index = talk?.parts.findIndex(({ kind, target }) => kind === 'slide' && target === id);
+    if (talk === null || index === undefined || index < 0) continue;
+    playAlone(orrery, talk, name, { index, link });
+    return;
+  }
 }

@@ -149,7 +149,7 @@ const ko: typeof en = {
     `이 링크를 보관해 두세요. 어느 브라우저에서든 파트 ${part}부터 시작할 수 있어요.`,
   stopNow: '멈추기',
   keepGoing: '계속하기',
-  forward: { showMe: '보여 주세요', skip: '건너뛰기', next: '다음', return: '이야기로 돌아가기' },
+  forward: { showMe: '바로 보기', skip: '건너뛰기', next: '다음', return: '이야기로 돌아가기' },
   seeCommands: '명령 보기',
   hideCommands: '명령 숨기기',
   detour: '‘실행 취소’로 돌아갈 수 있어요.',

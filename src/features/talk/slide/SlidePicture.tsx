@@ -36,7 +36,11 @@ export function SlidePicture({ player, screen, variant, children }: Props): Reac
   const { panel } = player.slide;
   const step = getStep(player.slide, screen.work.index);
   const touch = useSlideTouch(player);
-  const invitedHandle = useInvitation(step, screen.phase === 'waiting' && !screen.isBusy);
+  const isWaiting = screen.phase === 'waiting' && !screen.isBusy;
+  const handle = useOrreryState(({ instant, run }) =>
+    isWaiting && run !== null ? step.gesture?.find(instant.objects).handle : undefined,
+  );
+  const invitedHandle = useInvites(step) ? (handle ?? null) : null;
   const hasSelection = useOrreryState(({ selection }) => selection !== null);
   const hasFailed = useOrreryState(({ playback }) => playback.state === 'broken');
   useTouchPlayback(panel);
@@ -46,7 +50,7 @@ export function SlidePicture({ player, screen, variant, children }: Props): Reac
   }, [store, panel, hasSelection]);
   const isReady = screen.phase !== 'loading';
   return (
-    <div className={`slide-stage ${variant}`} data-shows={panel}>
+    <div className={`slide-stage ${variant}`} data-shows={panel} data-gesture={handle}>
       <div className="slide-picture">
         {isReady ? (
           <InvitedHandleContext value={invitedHandle}>
@@ -81,7 +85,8 @@ function useSlideTouch(player: SlidePlayer): TouchControls {
   );
 }
 
-function useInvitation(step: SlideStep, isWaiting: boolean): string | null {
+/** Whether the step's handle has its halo by now. */
+function useInvites(step: SlideStep): boolean {
   const [overdueStep, setOverdueStep] = useState<SlideStep | null>(null);
   // A class needs longer than any timer, and has a lecturer to help it.
   const isLecture = useOrreryState(({ view }) => isPresented(view));
@@ -90,8 +95,5 @@ function useInvitation(step: SlideStep, isWaiting: boolean): string | null {
     const timer = setTimeout(() => setOverdueStep(step), LATE_INVITATION_MS);
     return () => clearTimeout(timer);
   }, [step, isLecture]);
-  const invites = isWaiting && (!step.invitesLate || overdueStep === step);
-  return useOrreryState(({ instant, run }) =>
-    invites && run !== null ? (step.gesture?.find(instant.objects).handle ?? null) : null,
-  );
+  return !step.invitesLate || overdueStep === step;
 }
