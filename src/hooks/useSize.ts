@@ -1,14 +1,6 @@
 /** Measures elements and pointer positions, accounting for the scale of the page and its parts. */
 
-import {
-  type CSSProperties,
-  type RefObject,
-  useLayoutEffect,
-  useRef,
-  useState,
-  useSyncExternalStore,
-} from 'react';
-import { detectBrowserZoom, getWindowSize, subscribeToResize } from './pageLayout';
+import { type CSSProperties, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 
 interface Size {
   readonly width: number;
@@ -37,32 +29,6 @@ export function useSize<E extends HTMLElement>(): readonly [RefObject<E | null>,
     return () => observer.disconnect();
   }, []);
   return [ref, size];
-}
-
-/** The minimum height that fits a lesson's sentence, figure and buttons. */
-export const SLIDE_HEIGHT = 640;
-/** On a desktop, slides are never scaled below 0.85. */
-const MIN_DESKTOP_SLIDE_HEIGHT = 544;
-/** The minimum height at which a narrow page fits its options below its figure. */
-const MIN_PORTRAIT_HEIGHT = 844;
-
-/**
- * Returns the factor by which a lesson is scaled down in a short window, like a slide; 1 means that
- * it fits. 0 means that it scrolls instead, because the user has zoomed in or the options would
- * cover the figure. An iframe never scrolls.
- */
-export function useSlideScale(): number {
-  return useSyncExternalStore(subscribeToResize, () => {
-    const { width, height } = getWindowSize();
-    const minHeight =
-      width < 640
-        ? MIN_PORTRAIT_HEIGHT
-        : matchMedia('(pointer: coarse)').matches
-          ? 0
-          : MIN_DESKTOP_SLIDE_HEIGHT;
-    const shouldScroll = top === window && (height < minHeight || detectBrowserZoom() > 1);
-    return shouldScroll ? 0 : Math.min(1, height / SLIDE_HEIGHT);
-  });
 }
 
 /**

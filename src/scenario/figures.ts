@@ -15,13 +15,8 @@ export interface Figure<Name extends string = string, Layer extends string = str
   readonly layers: readonly Layer[];
   /** The layers drawn until a step sets `show`. The default is the first layer. */
   readonly defaultLayers?: readonly NoInfer<Layer>[];
-  /**
-   * Where a question's choices go: right of the drawing or in a row under it. On a phone they are
-   * always under it.
-   */
+  /** Where a question's choices go on an exported slide: right of the drawing, or under it. */
   readonly choicesPlacement: 'beside' | 'below';
-  /** In a step without options, the figure also takes their space. */
-  readonly fillsStage?: boolean;
   /** The figure animates between the moments of a scene, and playback allows time for that. */
   readonly isAnimated?: boolean;
   /** What the layer `statechart` puts beside the figure. */
@@ -78,14 +73,12 @@ export const FIGURES = [
     statechart: 'raft',
     defaultLayers: ['members', 'leader', 'clients', 'values'],
     choicesPlacement: 'beside',
-    fillsStage: true,
   }),
   /** The store's revision axis as a lesson figure, with the members and the watching clients. */
   defineFigure({
     name: 'revisions',
     layers: ['revisions', 'members', 'watches', 'apiserver'],
     choicesPlacement: 'below',
-    fillsStage: true,
   }),
   /** The control plane nodes with their files and static pods, and the workers. */
   defineFigure({
@@ -104,7 +97,6 @@ export const FIGURES = [
     ],
     defaultLayers: ['machines', 'pods', 'files', 'workers'],
     choicesPlacement: 'below',
-    fillsStage: true,
   }),
   /** The stores as a lesson figure: one row of hosts each, with readers and writers at its ends. */
   defineFigure({
@@ -136,7 +128,6 @@ export const FIGURES = [
     ],
     defaultLayers: ['names', 'readers', 'answers'],
     choicesPlacement: 'below',
-    fillsStage: true,
   }),
   /** The control plane map as a lesson figure. */
   defineFigure({
@@ -155,7 +146,6 @@ export const FIGURES = [
     ],
     defaultLayers: ['kubectl', 'apiserver', 'etcd', 'controllers', 'scheduler', 'nodes', 'cloud'],
     choicesPlacement: 'below',
-    fillsStage: true,
   }),
   /** Figure of desired pods, actual pods and their nodes. */
   defineFigure({
@@ -164,7 +154,6 @@ export const FIGURES = [
     statechart: 'replicaSet',
     defaultLayers: ['wanted', 'nodes', 'pods'],
     choicesPlacement: 'below',
-    fillsStage: true,
   }),
   /**
    * Figure of a Deployment's rolling update: old and new pods between the maximum and minimum
@@ -175,7 +164,6 @@ export const FIGURES = [
     layers: ['pods', 'most', 'least', 'sets', 'spare', 'deadline', 'nodes'],
     defaultLayers: ['pods', 'most', 'least', 'sets', 'spare', 'deadline'],
     choicesPlacement: 'beside',
-    fillsStage: true,
   }),
   /**
    * The ReplicaSet controller's loop. Its work queue is hidden unless the `keys` layer is on.
@@ -185,7 +173,6 @@ export const FIGURES = [
     layers: ['changes', 'queue', 'keys', 'worker', 'counts', 'server', 'ladder'],
     defaultLayers: ['changes', 'queue', 'keys', 'worker'],
     choicesPlacement: 'below',
-    fillsStage: true,
     isAnimated: true,
   }),
   /** Figure of two controller manager replicas and their lease. */
@@ -193,7 +180,6 @@ export const FIGURES = [
     name: 'managers',
     layers: ['process', 'second', 'lease', 'countdown', 'pods', 'turns', 'options'],
     choicesPlacement: 'below',
-    fillsStage: true,
     isAnimated: true,
   }),
   /**
@@ -216,7 +202,6 @@ export const FIGURES = [
       'zones',
     ],
     choicesPlacement: 'below',
-    fillsStage: true,
     isAnimated: true,
   }),
   /**
@@ -228,7 +213,6 @@ export const FIGURES = [
     name: 'cloud',
     layers: ['machines', 'routes', 'loadBalancers', 'volumes', 'call', 'calls', 'event'],
     choicesPlacement: 'below',
-    fillsStage: true,
     isAnimated: true,
   }),
   /**
@@ -249,7 +233,6 @@ export const FIGURES = [
       'retry',
     ],
     choicesPlacement: 'below',
-    fillsStage: true,
     isAnimated: true,
   }),
   /** Figure of a Service, the pods that it selects, its EndpointSlice and its load balancer. */
@@ -258,7 +241,6 @@ export const FIGURES = [
     layers: ['service', 'endpoints', 'controller', 'balancer', 'ports'],
     defaultLayers: ['service', 'endpoints', 'balancer'],
     choicesPlacement: 'below',
-    fillsStage: true,
     isAnimated: true,
   }),
   /** Figure of unscheduled pods, the nodes' rejections, and the scores of feasible nodes. */
@@ -331,7 +313,6 @@ export const FIGURES = [
       'classes',
     ],
     choicesPlacement: 'below',
-    fillsStage: true,
     isAnimated: true,
   }),
   /**
@@ -353,7 +334,6 @@ export const FIGURES = [
       'selector',
     ],
     choicesPlacement: 'below',
-    fillsStage: true,
     isAnimated: true,
   }),
   /** Figure of a Job's attempts on a time axis, or of a CronJob's schedule by minute. */
@@ -361,7 +341,6 @@ export const FIGURES = [
     name: 'jobs',
     layers: ['deployment', 'tries', 'limit', 'schedule', 'minutes', 'warning'],
     choicesPlacement: 'below',
-    fillsStage: true,
     isAnimated: true,
   }),
   /** Shows a stored object between two users' copies of it. */
@@ -370,7 +349,6 @@ export const FIGURES = [
     layers: ['stored', 'copies', 'answers'],
     defaultLayers: ['stored', 'copies', 'answers'],
     choicesPlacement: 'below',
-    fillsStage: true,
     isAnimated: true,
   }),
   /** Shows the latest write to an object, and the manager of each of its main fields. */
@@ -379,7 +357,6 @@ export const FIGURES = [
     layers: ['request', 'stored', 'managers', 'answer'],
     defaultLayers: ['request', 'stored', 'managers', 'answer'],
     choicesPlacement: 'below',
-    fillsStage: true,
     isAnimated: true,
   }),
   /**
@@ -402,7 +379,6 @@ export const FIGURES = [
       ...FLAG_NAMES,
     ],
     choicesPlacement: 'below',
-    fillsStage: true,
     isAnimated: true,
   }),
   /** An API server's priority levels with their seats and queues, and the CPU and cache that they share. */
@@ -434,7 +410,6 @@ export const FIGURES = [
     ],
     defaultLayers: ['parts', 'pods'],
     choicesPlacement: 'below',
-    fillsStage: true,
     isAnimated: true,
   }),
   /** A controller's loop, or with `chart` its statechart and the path of its latest reconcile. */
@@ -454,7 +429,6 @@ export const FIGURES = [
     ],
     defaultLayers: ['chart', 'path', 'values'],
     choicesPlacement: 'below',
-    fillsStage: true,
   }),
   /** The scheduler's statechart of a pod's latest attempt, or of its stay in the queue. */
   defineFigure({
@@ -462,7 +436,6 @@ export const FIGURES = [
     layers: [...CHART_LAYERS, 'attempt', 'stay', 'nodes'],
     defaultLayers: ['chart', 'path', 'values'],
     choicesPlacement: 'below',
-    fillsStage: true,
   }),
   /** Metrics over time. Each layer is a chart. */
   defineFigure({

@@ -80,8 +80,9 @@ test.describe('with touch', () => {
       ]),
     ).toEqual([844, 340]);
 
-    const style = await lesson.getAttribute('style');
-    const styleDuringPinch = await lesson.evaluate(async (element) => {
+    const figure = page.locator('.lesson-figure');
+    const style = await figure.getAttribute('style');
+    const styleDuringPinch = await figure.evaluate(async (element) => {
       const { innerWidth, innerHeight, visualViewport } = Object.getOwnPropertyDescriptors(window);
       Object.assign(window, { innerWidth: 422, innerHeight: 170, visualViewport: { scale: 2 } });
       window.dispatchEvent(new Event('resize'));

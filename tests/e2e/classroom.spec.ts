@@ -13,7 +13,7 @@ import {
 } from './support/test';
 import { chooseFromMenu } from './support/workspace';
 
-const stepCounter = (page: Pick<Page, 'locator'>) => page.locator('.control .place');
+const stepCounter = (page: Pick<Page, 'locator'>) => page.locator('.frame-footer .place');
 const sentence = (page: Pick<Page, 'locator'>) => page.locator('.step-text p');
 
 test('a speaker view and a phone follow the projector, from either controller and after joining late', async ({

@@ -189,6 +189,7 @@ plainTest(
 
 test("Share gives the lesson's own page for an unmodified lesson", async ({ page, baseURL }) => {
   await open(page, '#/s/minority-leader?step=2');
+  await page.getByTitle('More').click();
   await page.getByRole('button', { name: 'Share' }).click();
   await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(
     `${baseURL}/s/minority-leader/?n=2&s=partition`,

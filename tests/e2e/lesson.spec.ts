@@ -189,20 +189,23 @@ function findLayoutProblems(page: Page): Promise<readonly string[]> {
       if (isNamed && !isInside(body.getBoundingClientRect(), figureBounds))
         faults.push(`${name} is out of view`);
     }
-    const texts = all('svg text, .option, .pick, .numbers > button', stage)
+    const texts = all('.lesson-figure svg text, .option, .pick, .earlier-guess')
       .filter((item) => (item.textContent ?? '').trim() !== '')
       .filter((item) => getComputedStyle(item).visibility === 'visible')
       .map((item) => ({
         words: (item.textContent ?? '').trim(),
+        isDrawn: stage.contains(item),
         box: item.getBoundingClientRect(),
       }))
       .filter(({ box }) => box.width > 0 && box.height > 0);
     // The side panel scrolls, so only its edge counts.
-    const panelLeft = stage.querySelector('.lesson-side')?.getBoundingClientRect().left;
+    const panelLeft = document
+      .querySelector('.lesson-step:not([data-phone]) :is(.lesson-side, .lesson-summary)')
+      ?.getBoundingClientRect().left;
     for (const [i, item] of texts.entries()) {
-      if (item.box.right > (panelLeft ?? Number.POSITIVE_INFINITY) + 1)
+      if (item.isDrawn && item.box.right > (panelLeft ?? Number.POSITIVE_INFINITY) + 1)
         faults.push(`"${item.words}" is under the side panel`);
-      if (!isInside(item.box, figureBounds))
+      if (!isInside(item.box, item.isDrawn ? figureBounds : viewport))
         faults.push(`"${item.words}" is outside the figure area`);
       for (const other of texts.slice(i + 1)) {
         const across =
@@ -240,6 +243,7 @@ test('a step plays by itself and reveals its sentence clause by clause', async (
   await open(page, '#/s/first-election?lang=en');
   await expect(next(page)).toHaveClass(/primary/);
   await next(page).click();
+  await expect(next(page)).toHaveText('Skip');
   await next(page).click();
   await expect(next(page)).toHaveText('Show me');
   // One clause is gray for less than a second, which an assertion's polling can miss.
@@ -331,17 +335,14 @@ test('a guess survives a reload, and a wrong option shows its explanation', asyn
   await expect(page.locator('.option[aria-pressed="true"]')).toContainText('Five');
 });
 
-test('answered options move with the figure when the window is resized', async ({ page }) => {
+test('answered options stay under the figure when the window is resized', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openStepEnd(page, 3);
   await expect(page.locator('.option')).toHaveCount(3);
   await page.keyboard.press('2');
   await expect(page.locator('.option.correct')).toBeVisible();
   await page.setViewportSize({ width: 1366, height: 768 });
-  const left = async (selector: string) => Number((await page.locator(selector).boundingBox())?.x);
-  // The figure and the options share the room to the left of the statechart.
-  const share = async () => (await left('.option.correct')) / (await left('[data-statechart]'));
-  await expect.poll(share).toBeGreaterThan(1 / 2);
+  await expect(page.locator('#stage [data-statechart]')).toBeVisible();
   // The narration gets its new height a frame later, which resizes the figure again.
   await waitUntilReady(page);
   expect(await findLayoutProblems(page)).toEqual([]);
@@ -372,7 +373,10 @@ test('the summary has terms and a misconception, and its task can fail and be so
   await openStepEnd(page, 7, 'replicas-heal');
   const summary = page.locator('.lesson-summary');
   await expect(summary.getByRole('listitem').first()).toHaveText('ReplicaSet');
-  await expect(summary.getByRole('link').first()).toHaveAttribute('href', /^https:..kubernetes.io/);
+  await expect(summary.locator('.summary-reference').first()).toHaveAttribute(
+    'href',
+    /^https:..kubernetes.io/,
+  );
   await expect(summary).toContainText(/A common misconception.*spare nodes.*In fact/);
   await expectAccessible(page);
   await page.getByRole('link', { name: 'Start the task' }).click();
@@ -388,13 +392,14 @@ test('the summary has terms and a misconception, and its task can fail and be so
   await expect(page).not.toHaveURL(/replicas-heal/);
 });
 
-test('on a phone, the last step has the task in view and its track in one row', async ({
+test('on a phone, the last step has the task in view and its progress in the header', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, '#/s/cluster-components?s=summary');
   await expect(page.getByRole('link', { name: 'Start the task' })).toBeInViewport();
-  expect((await page.locator('.track').boundingBox())?.height).toBe(44);
+  expect((await page.locator('.progress-bar').boundingBox())?.y).toBeLessThan(48);
+  await expect(page.locator('[data-labs] a')).toBeInViewport();
   await expect(page.locator('[data-labs] a')).toHaveText(['Your first Deployment']);
 });
 
@@ -469,7 +474,7 @@ test('a pod in the figure can be the answer, and a wrong pod gets its own explan
 test('a challenge offers Play after an action while paused', async ({ page }) => {
   await open(page, `${await linkToButtonLesson('first-election')}?step=8&lang=en`);
   await expect(page.locator('.summary-task')).toBeVisible();
-  await page.locator('.header').getByRole('button', { name: 'Explore' }).click();
+  await chooseFromMenu(page, 'More', 'Explore');
   await page.locator('[data-panel="raft"] [data-entity="etcd/e2"] .body').first().click();
   const play = page.locator('.challenge').getByRole('button', { name: 'Play' });
   await expect(play).toBeHidden();
@@ -484,7 +489,7 @@ test('figure and board show that a kubelet has rejected the pod of a challenge',
 }) => {
   await open(page, `${await linkToButtonLesson('custom-scheduler')}?step=6&lang=en`);
   await expect(page.locator('.summary-task')).toBeVisible();
-  await page.locator('.header').getByRole('button', { name: 'Explore' }).click();
+  await chooseFromMenu(page, 'More', 'Explore');
   await page.getByRole('button', { name: 'Give each scheduler a pod' }).click();
   await expect(page.locator('[data-panel="placement"]')).toContainText('OutOfcpu');
   await expect(page.locator('[data-own-run]')).toContainText('The kubelet rejects the second pod');
@@ -500,7 +505,13 @@ test('V shows the numbers behind the figure, Esc closes them, and a question hid
 }) => {
   await openStepEnd(page, 4);
   const numbers = page.locator('.numbers table');
-  await expect(page.getByRole('button', { name: 'Numbers' })).toBeVisible();
+  async function expectNoNumbers(): Promise<void> {
+    await chooseFromMenu(page, 'More');
+    await expect(page.getByRole('button', { name: 'Source' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Numbers' })).toHaveCount(0);
+    await page.keyboard.press('Escape');
+  }
+  await expect(page.locator('.numbers')).toBeAttached();
   await page.keyboard.press('v');
   await expect(numbers.getByRole('row', { name: /^e2/ })).toHaveText('e2leader110');
   await page.keyboard.press('v');
@@ -511,13 +522,13 @@ test('V shows the numbers behind the figure, Esc closes them, and a question hid
   await expect(numbers).toHaveCount(0);
   await openStepEnd(page, 3);
   await expect(page.locator('.option')).toHaveCount(3);
-  await expect(page.getByRole('button', { name: 'Numbers' })).toHaveCount(0);
+  await expectNoNumbers();
   await open(page, '#/s/cap-side-by-side?lang=en&step=4&e=8');
-  await page.getByRole('button', { name: 'Numbers' }).click();
+  await chooseFromMenu(page, 'More', 'Numbers');
   await expect(numbers.getByRole('row', { name: /^etcd n4 n5/ })).toContainText('0 of ');
   // The revision axis already shows all its numbers.
   await open(page, '#/s/revisions-watch?lang=en');
-  await expect(page.getByRole('button', { name: 'Numbers' })).toHaveCount(0);
+  await expectNoNumbers();
 });
 
 test("More shows the lesson's source document", async ({ page }) => {

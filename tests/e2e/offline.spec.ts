@@ -258,6 +258,7 @@ test('the classroom file runs from disk without any request and matches the site
   await stepInFullRun(
     'shared links point to the site, and a notice says that phones cannot follow',
     async () => {
+      await file.getByTitle('More', { exact: true }).click();
       await file.getByRole('button', { name: 'Share' }).click();
       await expect(file.locator('.share-url textarea')).toHaveValue(
         new RegExp(`^${baseURL}/s/node-selector/`),
@@ -271,12 +272,12 @@ test('the classroom file runs from disk without any request and matches the site
 
   await stepInFullRun('the speaker view mirrors and controls the lesson', async () => {
     await file.goto(`${address}#/s/node-selector?step=2`);
-    await expect(file.locator('.control .place')).toHaveText(/^2 of/);
+    await expect(file.locator('.frame-footer .place')).toHaveText(/^2 of/);
     const [speaker] = await Promise.all([context.waitForEvent('page'), file.keyboard.press('s')]);
     const mirror = speaker.frameLocator('iframe').locator('.step-text p');
     await expect(mirror).toHaveAttribute('data-step', '2', { timeout: 90_000 });
     await speaker.keyboard.press('PageUp');
-    await expect(file.locator('.control .place')).toHaveText(/^1 of/);
+    await expect(file.locator('.frame-footer .place')).toHaveText(/^1 of/);
     await speaker.close();
   });
 

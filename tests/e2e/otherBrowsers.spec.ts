@@ -145,12 +145,12 @@ async function walkThroughPages(tab: Tab): Promise<void> {
     await tab.saveScreenshot('home');
     await tab.click('.home-live .stage-tries a');
     await tab.find('.lesson-figure svg');
-    await tab.find('.control .place', '1 of');
+    await tab.find('.frame-footer .place', '1 of');
     await expect(async () => {
       await tab.click('.steps .next');
-      expect(await tab.evaluate("document.querySelector('.control .place').textContent")).toMatch(
-        /^2 of/,
-      );
+      expect(
+        await tab.evaluate("document.querySelector('.frame-footer .place').textContent"),
+      ).toMatch(/^2 of/);
     }).toPass({ timeout: 30_000 });
     await tab.saveScreenshot('lesson');
   });

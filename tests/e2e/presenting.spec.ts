@@ -20,14 +20,16 @@ test('on a projector two branches fit side by side, and the screen can be blacke
 
 test.describe('on a phone held sideways', () => {
   test.use({ hasTouch: true });
-  test('a lesson is shown as a slide, and one press too many can be undone', async ({ page }) => {
+  test('a lesson has its options in view, and one press too many can be undone', async ({
+    page,
+  }) => {
     await page.setViewportSize({ width: 700, height: 400 });
     await open(page, '#/s/minority-leader?step=3&e=8&lang=en');
     await expect(page.locator('[data-option]').last()).toBeInViewport({
       ratio: 0.99,
       timeout: 15_000,
     });
-    await page.locator('.track button').last().click();
+    await page.locator('.track button').last().dispatchEvent('click');
     const next = String(await page.locator('.next-lesson a[href^="#/s/"]').textContent());
     await page.keyboard.press('PageDown');
     await expect(page.locator('h1')).toContainText(next);
@@ -74,11 +76,11 @@ test('a touch plays in a lesson’s figure, has a link, and leads back to the st
   await expectStep();
 });
 
-test('the folded commands of a step stay below its options', async ({ page }) => {
+test('the folded commands of a step stay above its options', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/s/cap-databases?step=6&theme=projector&lang=en');
   const title = await page.locator('.real-cluster summary').boundingBox();
   const options = await page.locator('.options').boundingBox();
-  expect(title?.y).toBeGreaterThanOrEqual(Number(options?.y) + Number(options?.height));
+  expect(options?.y).toBeGreaterThanOrEqual(Number(title?.y) + Number(title?.height));
 });

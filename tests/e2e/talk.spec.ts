@@ -46,7 +46,7 @@ test('a talk is built, printed, and played from its link with a clicker', async 
   await expect(page.getByRole('heading', { name: '<b>Week 3</b>' })).toBeVisible();
   await page.getByRole('button', { name: 'Present', exact: true }).click();
   await expect(page.locator('.steps .next.primary')).toHaveText('Next part');
-  await expect(page.locator('.control .place')).toHaveText('1 of 1');
+  await expect(page.locator('.frame-footer .place')).toHaveText('1 of 1');
   await expect(page.locator('html')).toHaveAttribute('data-clicker');
   await page.keyboard.press('PageDown');
   await expect(page.locator('html')).toHaveAttribute('data-time', '3000000');

@@ -2,7 +2,7 @@
 
 import './activityFrame.css';
 import './frameChoices.css';
-import { type CSSProperties, type ReactElement, type ReactNode, useEffect } from 'react';
+import { type CSSProperties, type ReactElement, type ReactNode, useEffect, useRef } from 'react';
 import { chooseVariant } from '../../hooks/pageLayout';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
@@ -51,12 +51,15 @@ export function ActivityFrame(props: Props): ReactElement {
   const sentenceRef = useFittedText();
   const [pictureRef, size] = useSize<HTMLDivElement>();
   const hasChoices = Boolean(choices);
-  // The button that opened the activity is gone, and so is a choice after it was made.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `hasChoices` tells when the focus is lost
+  const isInTalk = useOrreryState(({ view }) => view.talk !== null);
+  const hadChoices = useRef(false);
+  // The button that led here from a talk's last part is gone, and so is a choice after it was made.
   useEffect(() => {
-    if (takesFocus && document.activeElement === document.body)
-      pictureRef.current?.focus({ preventScroll: true });
-  }, [takesFocus, pictureRef, hasChoices]);
+    const isFocusLost =
+      (isInTalk || hadChoices.current) && document.activeElement === document.body;
+    if (takesFocus && isFocusLost) pictureRef.current?.focus({ preventScroll: true });
+    hadChoices.current = hasChoices;
+  }, [takesFocus, isInTalk, pictureRef, hasChoices]);
 
   function renderPicture(): ReactNode {
     if (typeof children !== 'function') return children;

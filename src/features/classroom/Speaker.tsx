@@ -12,8 +12,8 @@ import { useStore } from 'zustand';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import { chooseVariant, renderNarration } from '../../player/narration';
-import { findFigure } from '../../scenario/figures';
 import { changeView } from '../../store/store';
+import { FrameFooter } from '../activity/FrameFooter';
 import { Controls } from '../lesson/Controls';
 import { LessonFigure } from '../lesson/LessonFigure';
 import { useLessonPlayback, useNextLesson } from '../lesson/LessonPage';
@@ -23,7 +23,7 @@ import {
   useLessonContext,
   useLessonPlaybackState,
 } from '../lesson/lessonContext';
-import { layoutLessonAreas } from '../lesson/lessonLayout';
+import { getFigureBounds } from '../lesson/lessonLayout';
 import { createLessonPlayback } from '../lesson/lessonPlayback';
 import { lessonTexts } from '../lesson/lessonTexts';
 import { Sentence } from '../lesson/Sentence';
@@ -246,10 +246,7 @@ function NextStepPreview({ nextLesson }: { readonly nextLesson: string | null })
   const texts = (
     nextStep ? [chooseVariant(nextStep, facts)?.text, nextStep.ask?.question] : [summary?.takeaway]
   ).filter((text) => text !== undefined);
-  const { bounds } = layoutLessonAreas(
-    FIGURE_SIZE,
-    findFigure(figure ?? '')?.choicesPlacement ?? 'beside',
-  );
+  const bounds = getFigureBounds(FIGURE_SIZE, figure);
   return (
     <section className="speaker-next">
       <h2>
@@ -293,28 +290,22 @@ function ExploreControls() {
   const hasLesson = useOrreryState(({ run }) => run?.input.scenario.figure != null);
   const isPlaying = useOrreryState(({ playback }) => playback.state === 'playing');
   return (
-    <footer className="control">
-      <p>{labels.mirrorHint}</p>
-      <div className="steps">
-        {hasLesson && (
-          <button
-            type="button"
-            className="btn wide"
-            onClick={() => void switchToLesson(store, session)}
-          >
-            {labels.toLesson}
+    <FrameFooter
+      progress={<p>{labels.mirrorHint}</p>}
+      aside={
+        <>
+          {hasLesson && (
+            <button type="button" onClick={() => void switchToLesson(store, session)}>
+              {labels.toLesson}
+            </button>
+          )}
+          <button type="button" className="again" onClick={session.toggle}>
+            {isPlaying ? lessonLabels.pause : lessonLabels.play}
           </button>
-        )}
-        <button type="button" className="btn back" onClick={session.previousLessonStep}>
-          {lessonLabels.back}
-        </button>
-        <button type="button" className="btn again" onClick={session.toggle}>
-          {isPlaying ? lessonLabels.pause : lessonLabels.play}
-        </button>
-        <button type="button" className="btn next" onClick={session.nextLessonStep}>
-          {lessonLabels.next}
-        </button>
-      </div>
-    </footer>
+        </>
+      }
+      back={{ label: lessonLabels.back, onPress: session.previousLessonStep }}
+      forward={{ label: lessonLabels.next, onPress: session.nextLessonStep }}
+    />
   );
 }

@@ -134,12 +134,7 @@ function LessonScene() {
       <div className="embed-text">
         <StepNarration />
         <div className="embed-options">
-          <AnswerOptions
-            figureRef={stage}
-            size={size}
-            aside={figureBounds}
-            choicesPlacement="below"
-          />
+          <AnswerOptions />
         </div>
       </div>
       <div ref={pictureRef} className="embed-picture">

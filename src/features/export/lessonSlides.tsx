@@ -18,7 +18,7 @@ import type { Size } from '../../scenario/panel';
 import type { Scenario } from '../../scenario/types';
 import { FIGURE_LOADERS } from '../../views/figureLoaders';
 import { captureSvgImage, type SvgImage } from '../../viz/capture/domToSvg';
-import { layoutLessonAreas } from '../lesson/lessonLayout';
+import { area } from '../../viz/geometry';
 import { getLeadInMillis } from '../lesson/lessonPlayback';
 import { type BlockLabel, getBlockLabel } from '../lesson/summaryTexts';
 import { type FigureQuestion, getFigureQuestion, getStepPosition } from '../playback/trackSegments';
@@ -156,6 +156,11 @@ export function SlideFigure({ script, index, sceneFrame, ...rest }: SlideFigureP
 }
 
 const FIGURE_SIZE: Size = { width: SLIDE_SIZE.width, height: 536 };
+/** Where the figure and a question's options go within `FIGURE_SIZE`. */
+const SLIDE_AREAS = {
+  beside: { bounds: area(120, 0, 704, 536), aside: area(880, 0, 280, 536) },
+  below: { bounds: area(120, 0, 1_040, 440), aside: area(120, 456, 1_040, 64) },
+};
 /** Longer narration uses a smaller font. Korean characters count double. */
 const LONG_TEXT_CHARS = 190;
 
@@ -189,7 +194,7 @@ export function LessonSlide({ script, index, millis, isSingleStep }: LessonSlide
     (shot.isOver || shot.at >= scriptQuestion.revealAt);
   const correctOption =
     isAnswerShown && scriptQuestion.answer?.kind === 'choice' ? scriptQuestion.answer.option : null;
-  const { bounds, aside } = layoutLessonAreas(FIGURE_SIZE, figure.choicesPlacement);
+  const { bounds, aside } = SLIDE_AREAS[figure.choicesPlacement];
   const isCentered = isSingleStep && (isEnd || !step.scriptQuestion?.options.length);
   const { number, total } = getStepPosition(scenario, index);
   const length = `${clauses.join(' ')}${question ?? ''}`.replace(/[가-힣]/g, '..').length;

@@ -8,6 +8,8 @@ import { renderNarration } from '../../player/narration';
 import type { Queries } from '../../player/types';
 import { isAttempt } from '../../scenario/attempts';
 import type { LessonSummary } from '../../scenario/types';
+import { ActivityFrame } from '../activity/ActivityFrame';
+import { FrameFooter } from '../activity/FrameFooter';
 import { browserClock } from '../playback/drawingLoop';
 import { AttemptFigure } from './AttemptFigure';
 import { LessonBar } from './LessonBar';
@@ -51,7 +53,7 @@ export default function Attempt({ summary, index, hasNextLesson }: Props) {
   const [showsLesson, setShowsLesson] = useState(false);
   const lastStep = useOrreryState((state) => (state.run?.input.scenario.lesson.length ?? 1) - 1);
   const nextIndex = summary.actions.findIndex((button, i) => i > index && isAttempt(button));
-  /** Whether "Show me" was pressed while the attempt was being computed. */
+  /** Whether Skip was pressed while the attempt was being computed. */
   const startsAtEnd = useRef(false);
   const context = useMemo((): LessonContextValue => {
     const { playbackStore } = outer.lessonPlayback;
@@ -96,22 +98,32 @@ export default function Attempt({ summary, index, hasNextLesson }: Props) {
   return (
     <LessonContext value={context}>
       {!containerRef && <LessonBar />}
-      <AttemptNarration summary={summary} index={index} run={run} showsLesson={showsLesson} />
-      <AttemptFigure
-        layers={summary.actions[index]?.show}
-        onEscape={context.lessonNavigation.back}
-      />
-      <AttemptControls
-        summary={summary}
-        index={index}
-        nextLabel={nextIndex >= 0 ? summaryTexts[lang].nextAttempt : lastLabel}
-        showsLesson={showsLesson}
-        onShowLesson={() => setShowsLesson(true)}
-        onChoose={(whatIf) => {
-          setShowsLesson(false);
-          outer.lessonPlayback.playbackStore.setState({ whatIf });
-        }}
-      />
+      <ActivityFrame
+        isNested={containerRef !== undefined}
+        sentence={
+          <AttemptNarration summary={summary} index={index} run={run} showsLesson={showsLesson} />
+        }
+        choices={
+          <AttemptChoices
+            summary={summary}
+            index={index}
+            showsLesson={showsLesson}
+            onShowLesson={() => setShowsLesson(true)}
+            onChoose={(whatIf) => {
+              setShowsLesson(false);
+              outer.lessonPlayback.playbackStore.setState({ whatIf });
+            }}
+          />
+        }
+        footer={
+          <AttemptFooter nextLabel={nextIndex >= 0 ? summaryTexts[lang].nextAttempt : lastLabel} />
+        }
+      >
+        <AttemptFigure
+          layers={summary.actions[index]?.show}
+          onEscape={context.lessonNavigation.back}
+        />
+      </ActivityFrame>
     </LessonContext>
   );
 }
@@ -140,54 +152,52 @@ function AttemptNarration(props: ViewProps & { readonly run: AttemptRun }) {
   );
 }
 
-function AttemptControls(
+function AttemptChoices(
   props: ViewProps & {
     readonly onShowLesson: () => void;
-    readonly nextLabel: string;
     readonly onChoose: (index: number) => void;
   },
 ) {
-  const { summary, index, nextLabel, showsLesson, onChoose, onShowLesson } = props;
-  const { lessonNavigation, lessonPlayback } = useLessonContext();
+  const { summary, index, showsLesson, onChoose, onShowLesson } = props;
+  const { lessonPlayback } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
-  const isOver = useLessonPlaybackState(({ state }) => state === 'over');
   const labels = summaryTexts[lang];
   return (
-    <footer className="control what-if attempts">
-      <fieldset aria-label={labels.attempts}>
-        {summary.actions.map(
-          (button, i) =>
-            isAttempt(button) && (
-              <button
-                key={button.label.en}
-                type="button"
-                aria-pressed={i === index && !showsLesson}
-                onClick={() =>
-                  i === index && !showsLesson ? lessonPlayback.replay() : onChoose(i)
-                }
-              >
-                {button.label[lang]}
-              </button>
-            ),
-        )}
-        {summary.actions[index]?.inPicture && (
-          <button type="button" aria-pressed={showsLesson} onClick={onShowLesson}>
-            {summaryTexts[lang].asInLesson}
-          </button>
-        )}
-      </fieldset>
-      <div className="steps">
-        <button type="button" className="btn" onClick={lessonNavigation.back}>
-          {labels.backToSummary}
+    <fieldset className="question-options frame-choices" aria-label={labels.attempts}>
+      {summary.actions.map(
+        (button, i) =>
+          isAttempt(button) && (
+            <button
+              key={button.label.en}
+              type="button"
+              aria-pressed={i === index && !showsLesson}
+              onClick={() => (i === index && !showsLesson ? lessonPlayback.replay() : onChoose(i))}
+            >
+              {button.label[lang]}
+            </button>
+          ),
+      )}
+      {summary.actions[index]?.inPicture && (
+        <button type="button" aria-pressed={showsLesson} onClick={onShowLesson}>
+          {summaryTexts[lang].asInLesson}
         </button>
-        <button
-          type="button"
-          className={isOver ? 'btn next primary' : 'btn next'}
-          onClick={lessonNavigation.next}
-        >
-          {isOver ? nextLabel : lessonTexts[lang].showMe}
-        </button>
-      </div>
-    </footer>
+      )}
+    </fieldset>
+  );
+}
+
+function AttemptFooter({ nextLabel }: { readonly nextLabel: string }) {
+  const { back, next } = useLessonContext().lessonNavigation;
+  const lang = useOrreryState(({ view }) => view.lang);
+  const isOver = useLessonPlaybackState(({ state }) => state === 'over');
+  return (
+    <FrameFooter
+      back={{ label: summaryTexts[lang].backToSummary, onPress: back }}
+      forward={{
+        label: isOver ? nextLabel : lessonTexts[lang].skip,
+        onPress: next,
+        isPrimary: isOver,
+      }}
+    />
   );
 }

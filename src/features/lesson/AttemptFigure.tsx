@@ -4,11 +4,11 @@
  */
 
 import { useEffect, useMemo } from 'react';
-import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
 import { LessonFigure } from './LessonFigure';
-import { layoutAttemptBounds } from './lessonLayout';
-import { lessonTexts } from './lessonTexts';
+import { LessonStage } from './LessonStage';
+import { fitStage, getFigureBounds } from './lessonLayout';
 import { useEscapeKey, useLessonKeys } from './useLessonKeys';
 
 interface Props {
@@ -20,33 +20,18 @@ interface Props {
 }
 
 export function AttemptFigure({ layers, isStale, onEscape }: Props) {
-  // Only a lesson that is embedded in another page has a `containerRef`. It must not claim that
-  // page's `main` landmark or the id `stage`.
-  const isEmbedded = useOrrery().containerRef !== undefined;
-  const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
-  const isProjector = useOrreryState(({ view }) => view.theme === 'projector');
-  const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? '');
-  const [stage, size] = useSize<HTMLElement>();
-  const bounds = useMemo(
-    () => size && layoutAttemptBounds(size, figure, isProjector),
-    [size, figure, isProjector],
-  );
+  const figure = useOrreryState(({ run }) => run?.input.scenario.figure ?? null);
+  const [roomRef, room] = useSize<HTMLDivElement>();
+  const fitted = useMemo(() => room && fitStage(room), [room]);
+  const bounds = useMemo(() => fitted && getFigureBounds(fitted.stage, figure), [fitted, figure]);
   useLessonKeys();
   useEscapeKey(onEscape);
-  useEffect(() => stage.current?.focus({ preventScroll: true }), [stage]);
+  useEffect(() => roomRef.current?.parentElement?.focus({ preventScroll: true }), [roomRef]);
   return (
-    <main
-      ref={stage}
-      className="lesson-figure"
-      id={isEmbedded ? undefined : 'stage'}
-      role={isEmbedded ? 'group' : undefined}
-      tabIndex={-1}
-      aria-label={labels.picture}
-      aria-busy={isStale}
-    >
-      {size !== null && bounds !== null && (
-        <LessonFigure size={size} bounds={bounds} layers={layers} isAttempt />
+    <LessonStage roomRef={roomRef} scale={fitted?.scale} isStale={isStale}>
+      {fitted !== null && bounds !== null && (
+        <LessonFigure size={fitted.stage} bounds={bounds} layers={layers} isAttempt />
       )}
-    </main>
+    </LessonStage>
   );
 }

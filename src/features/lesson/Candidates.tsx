@@ -4,10 +4,10 @@ import { type RefObject, useLayoutEffect, useMemo, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { Size } from '../../scenario/panel';
 import { getMembers } from '../../store/selectors';
-import { findFigureRect } from './AnswerOptions';
+import type { Area } from '../../viz/geometry';
+import { findFigureRect } from './figureRects';
 import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
-import type { Rect } from './optionsLayout';
 
 interface Props {
   readonly figureRef: RefObject<HTMLElement | null>;
@@ -82,8 +82,8 @@ function useEntityRects(
   stage: RefObject<HTMLElement | null>,
   idsOrKind: readonly string[] | string,
   size: Size,
-): ReadonlyMap<string, Rect> {
-  const [rects, setRects] = useState<ReadonlyMap<string, Rect>>(new Map());
+): ReadonlyMap<string, Area> {
+  const [rects, setRects] = useState<ReadonlyMap<string, Area>>(new Map());
   const key = `${idsOrKind} ${size.width} ${size.height}`;
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` changes whenever a measured element does.
   useLayoutEffect(() => {

@@ -1,6 +1,9 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
+import './track.css';
+import { useEffect, useMemo, useState } from 'react';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { FrameFooter } from '../activity/FrameFooter';
+import { ProgressBar } from '../activity/ProgressBar';
 import { getNextLessonId } from '../catalog/lessonPath';
 import { isFoundRun } from '../playback/lessonSteps';
 import { buildSegments, findSegmentIndex } from '../playback/trackSegments';
@@ -14,18 +17,14 @@ const TouchedControls = lazyComponent(async () => ({
   default: (await loadTouchedLesson()).TouchedControls,
 }));
 
-/** The lesson's progress track and three buttons, which keep their position and size throughout. */
+/** The lesson's footer: its steps, Pause, Back and the way forward. */
 export function Controls() {
   const isTouched = useLessonPlaybackState((playback) => playback.isTouched);
-  const stepControls = (
-    <footer className="control">
-      <StepTrack />
-      <StepButtons />
-    </footer>
-  );
+  const stepControls = <StepFooter />;
   return isTouched ? <TouchedControls fallback={stepControls} /> : stepControls;
 }
 
+/** In a talk, whose chapters take the place of the track, only the step's number is shown. */
 function StepTrack() {
   const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
   const scenario = useOrreryState(({ run }) => run?.input.scenario);
@@ -39,19 +38,15 @@ function StepTrack() {
     return all.slice(findSegmentIndex(all, first), findSegmentIndex(all, last) + 1);
   }, [scenario, part]);
   const currentSegment = findSegmentIndex(segments, step);
-  const track = useRef<HTMLElement>(null);
-  // On a phone, many steps of a finger's width do not fit, so the track moves along with them.
-  useEffect(() => {
-    const { current: nav } = track;
-    const share = currentSegment / Math.max(1, segments.length - 1);
-    if (nav !== null) nav.scrollLeft = share * (nav.scrollWidth - nav.clientWidth);
-  }, [currentSegment, segments]);
+  const place = (
+    <span className="place">
+      {step >= 0 && labels.position(currentSegment + 1, segments.length)}
+    </span>
+  );
+  if (part !== undefined) return place;
   return (
     <>
-      <span className="place">
-        {step >= 0 && labels.position(currentSegment + 1, segments.length)}
-      </span>
-      <nav ref={track} className="track" aria-label={labels.track}>
+      <nav className="track" aria-label={labels.track}>
         {segments.map((segment, i) => (
           <button
             key={segment.step}
@@ -66,6 +61,8 @@ function StepTrack() {
           </button>
         ))}
       </nav>
+      {place}
+      <ProgressBar count={segments.length} current={currentSegment} />
     </>
   );
 }
@@ -104,7 +101,7 @@ function useIsLate(): boolean {
   return isLate;
 }
 
-function StepButtons() {
+function StepFooter() {
   const isLate = useIsLate();
   const labels = lessonTexts[useOrreryState(({ view }) => view.lang)];
   const { lessonNavigation, lessonPlayback } = useLessonContext();
@@ -152,39 +149,35 @@ function StepButtons() {
         : leadsBack
           ? labels.done
           : labels.next;
+  const isUnderway = state === 'playing' || state === 'paused';
+  const forwardLabel = isUnderway ? labels.skip : nextLabel;
+  const playLabel = state === 'playing' ? labels.pause : labels.play;
   return (
-    <div className="steps">
-      <button
-        type="button"
-        className="btn back"
-        disabled={isFirst && !talk?.index}
-        onClick={lessonNavigation.back}
-      >
-        {labels.back}
-      </button>
-      <button type="button" className="btn again" onClick={lessonPlayback.toggle}>
-        {state === 'playing' ? (
-          labels.pause
-        ) : state === 'paused' ? (
-          labels.play
-        ) : (
-          <>
-            <span className="long">{labels.replay}</span>
-            <span className="short">{labels.replayShort}</span>
-          </>
-        )}
-      </button>
-      <button
-        type="button"
-        className={`btn next ${state === 'over' && !isQuestionOpen && !hasNoNext ? 'primary' : ''}`}
-        disabled={(isOpening && state === 'coming') || (hasNoNext && state === 'over')}
-        onClick={lessonNavigation.next}
-        aria-label={nextLabel}
-        aria-busy={isLate}
-      >
-        {isLate ? labels.computing : nextLabel}
-      </button>
-      {isLast && task && !talk && !isEmbedded && <TaskLink document={task.document} />}
-    </div>
+    <FrameFooter
+      progress={<StepTrack />}
+      aside={
+        <>
+          {talk && <StepTrack />}
+          {!isLast && (
+            <button type="button" className="again" onClick={lessonPlayback.toggle}>
+              {isUnderway ? playLabel : labels.replay}
+            </button>
+          )}
+          {isLast && task && !talk && !isEmbedded && <TaskLink document={task.document} />}
+        </>
+      }
+      back={{
+        label: labels.back,
+        onPress: lessonNavigation.back,
+        isDisabled: isFirst && !talk?.index,
+      }}
+      forward={{
+        label: isLate ? labels.computing : forwardLabel,
+        onPress: isUnderway ? lessonPlayback.finish : lessonNavigation.next,
+        isPrimary: state === 'over' && !isQuestionOpen && !hasNoNext,
+        isDisabled: (isOpening && state === 'coming') || (hasNoNext && state === 'over'),
+        attributes: { 'aria-label': forwardLabel, 'aria-busy': isLate },
+      }}
+    />
   );
 }

@@ -2,12 +2,10 @@
 
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { MarkTables } from '../../components/MarkTables';
-import { getWindowSize } from '../../hooks/pageLayout';
 import { useChangeOutlines } from '../../hooks/useChangeOutlines';
 import { useOrreryState } from '../../hooks/useOrrery';
-import { SLIDE_HEIGHT } from '../../hooks/useSize';
 import type { Lang } from '../../i18n/text';
-import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
+import { useLessonContext, useLessonPlaybackState } from './lessonContext';
 
 /**
  * How long the DOM must be unchanged before announcing: the options, verdict and figure appear one
@@ -41,25 +39,14 @@ export default function LessonAnnouncer() {
       [playbackStore],
     ),
   );
-  // biome-ignore lint/correctness/useExhaustiveDependencies: where a lesson scrolls, each step begins at its sentence.
-  useEffect(() => {
-    document.querySelector('.lesson-page.scrollable')?.scrollIntoView();
-  }, [step]);
-  const questionState = useActiveQuestion()?.state;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a phone's browser takes height, and a question's last option or its verdict would be hidden by the buttons.
-  useEffect(() => {
-    const list = document.querySelector('.scrollable .options');
-    if (list === null || getWindowSize().height < SLIDE_HEIGHT) return;
-    const resizeObserver = new ResizeObserver(() => list.scrollIntoView({ block: 'nearest' }));
-    resizeObserver.observe(list);
-    return () => resizeObserver.disconnect();
-  }, [questionState, step, isOver]);
   const [announcement, setAnnouncement] = useState({ step, lang, lines: [] as readonly string[] });
   /** The figure's labels at the last announcement. */
   const announcedNames = useRef<readonly string[]>([]);
   useEffect(() => {
     const stage = document.getElementById('stage');
     if (!isOver || stage === null) return;
+    const choices = stage.parentElement?.querySelector('[data-frame="choices"]');
+    const frame = stage.closest('.activity-frame') ?? stage;
     const before = new Set(announcedNames.current);
     let picture = '';
     function announce(container: Element): void {
@@ -79,12 +66,13 @@ export default function LessonAnnouncer() {
         lines: mergeNewParts(old.step === step && old.lang === lang ? old.lines : [], parts),
       }));
     }
-    let timer = setTimeout(announce, SETTLE_DELAY_MS, stage);
+    let timer = setTimeout(announce, SETTLE_DELAY_MS, frame);
     const observer = new MutationObserver(() => {
       clearTimeout(timer);
-      timer = setTimeout(announce, SETTLE_DELAY_MS, stage);
+      timer = setTimeout(announce, SETTLE_DELAY_MS, frame);
     });
-    observer.observe(stage, { childList: true, subtree: true });
+    for (const part of [stage, choices])
+      if (part) observer.observe(part, { childList: true, subtree: true });
     return () => {
       observer.disconnect();
       clearTimeout(timer);

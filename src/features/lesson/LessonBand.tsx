@@ -4,11 +4,16 @@
  */
 
 import { sum } from 'd3-array';
+import type { CSSProperties } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import type { ChartsView } from '../../sim/inspection/chartsView';
+import { SECOND } from '../../sim/kernel/time';
 import { select } from '../../store/store';
+import { getTimeAxis } from '../../views/kubelet/heartbeatsAxis';
 import { useChartsView } from '../../views/metrics/useChartsView';
 import { getRoundStep } from '../../viz/axis';
+import { fitFluidCanvas } from '../../viz/fluidCanvas';
+import type { Area } from '../../viz/geometry';
 import { UsersBand } from '../users/UsersBand';
 import { useActiveQuestion, useLessonPlaybackState } from './lessonContext';
 
@@ -19,7 +24,31 @@ import { useActiveQuestion, useLessonPlaybackState } from './lessonContext';
 const NO_CHARTS = [] as const;
 const MIN_AXIS_MICROS = 50_000_000;
 
-export default function LessonBand() {
+interface Props {
+  /** The figure's bounds, and the scale at which the picture shows them. */
+  readonly bounds: Area;
+  readonly scale: number;
+}
+
+/** The time axis of the figure above the band, if it has one, and its place in the picture. */
+function useFigureAxis({ bounds, scale }: Props) {
+  const { sceneFrame, step, touchedLayers } = useLessonPlaybackState((playback) => playback);
+  const lesson = useOrreryState(({ run }) => run?.input.scenario.lesson) ?? [];
+  const view = (sceneFrame?.transition ?? sceneFrame)?.objects.get('heartbeats');
+  if (sceneFrame === null || view?.kind !== 'heartbeats') return null;
+  const show = new Set(touchedLayers ?? (lesson[step] ?? lesson.at(-1))?.scene?.show);
+  const { paper, scale: zoom } = fitFluidCanvas(bounds);
+  const { span, left } = getTimeAxis(view, sceneFrame.at / SECOND, show, paper.width);
+  const paperX = bounds.x + (bounds.width - paper.width * zoom) / 2;
+  const style = {
+    '--plot-left': `${(paperX + left * zoom) * scale}px`,
+    '--plot-width': `${(paper.width - left) * zoom * scale}px`,
+  } as CSSProperties;
+  return { from: view.since * SECOND, to: (view.since + span) * SECOND, style };
+}
+
+export default function LessonBand(props: Props) {
+  const axis = useFigureAxis(props);
   const { store } = useOrrery();
   const cursor = useLessonPlaybackState(({ sceneFrame }) => sceneFrame?.at ?? 0);
   const isAsking = useActiveQuestion()?.state === 'open';
@@ -31,18 +60,20 @@ export default function LessonBand() {
   // squeeze the first steps together if the run ends with a long wait.
   const axisEnd = Math.max(MIN_AXIS_MICROS, getRoundStep(Math.max(1, stepEnd, cursor)));
   return (
-    <UsersBand
-      view={view}
-      totals={sumUntil(view, cursor)}
-      from={0}
-      to={Math.min(end, axisEnd)}
-      cursor={cursor}
-      showsFuture={false}
-      // Selecting a failure explains it, which would give away the answer to an open question.
-      onFailure={({ event }) => {
-        if (!isAsking) select(store, { kind: 'event', id: event });
-      }}
-    />
+    <div className={axis ? 'on-figure-axis' : undefined} style={axis?.style}>
+      <UsersBand
+        view={view}
+        totals={sumUntil(view, cursor)}
+        from={axis?.from ?? 0}
+        to={axis?.to ?? Math.min(end, axisEnd)}
+        cursor={cursor}
+        showsFuture={false}
+        // Selecting a failure explains it, which would give away the answer to an open question.
+        onFailure={({ event }) => {
+          if (!isAsking) select(store, { kind: 'event', id: event });
+        }}
+      />
+    </div>
   );
 }
 

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { MenuButton } from '../../components/Dropdown';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { useOrreryState } from '../../hooks/useOrrery';
@@ -11,7 +11,7 @@ const SourceDialog = lazyComponent(() => import('./SourceDialog'));
 const ScenarioWarnings = lazyComponent(() => import('../notices/ScenarioWarnings'));
 
 /** The shared header, with a lesson's ways into its run and its source. */
-export function LessonBar() {
+export function LessonBar({ more }: { readonly more?: ReactNode }) {
   const [isSourceOpen, setSourceOpen] = useState(false);
   const { lessonNavigation } = useLessonContext();
   const lang = useOrreryState(({ view }) => view.lang);
@@ -25,12 +25,17 @@ export function LessonBar() {
     <>
       <Header
         title={title?.[lang]}
-        more={<MenuButton onClick={() => setSourceOpen(true)}>{labels.source}</MenuButton>}
-      >
-        <button type="button" className="btn" onClick={() => lessonNavigation.explore()}>
-          {labels.explore} <kbd className="long">E</kbd>
-        </button>
-      </Header>
+        isCalm
+        more={
+          <>
+            <MenuButton onClick={() => lessonNavigation.explore()}>
+              {labels.explore} <kbd>E</kbd>
+            </MenuButton>
+            {more}
+            <MenuButton onClick={() => setSourceOpen(true)}>{labels.source}</MenuButton>
+          </>
+        }
+      />
       {isSourceOpen && <SourceDialog onClose={() => setSourceOpen(false)} />}
       {isAuthor && <ScenarioWarnings />}
       <BatchNotice />

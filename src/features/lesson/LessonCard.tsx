@@ -13,11 +13,11 @@ import { findClient, getLastOperationSelection, getMembers } from '../../store/s
 import { select } from '../../store/store';
 import { isPresented } from '../../store/view';
 import { whyTexts } from '../../views/cards/whyTexts';
-import { findFigureRect } from './AnswerOptions';
+import type { Area } from '../../viz/geometry';
+import { findFigureRect } from './figureRects';
 import { useCanTouch } from './LessonHandles';
 import { useActiveQuestion, useLessonContext, useLessonPlaybackState } from './lessonContext';
 import { lessonTexts } from './lessonTexts';
-import type { Rect } from './optionsLayout';
 
 const WhatIfChoices = lazyComponent(() => import('./WhatIfChoices'));
 
@@ -64,7 +64,7 @@ export default function LessonCard({ selection, figureRef, size }: Props) {
         ) ?? selection);
   });
   const answer = useRunQuery('explain', hasArrived ? { selection: subject } : null).data;
-  const [placement, setPlacement] = useState<{ card: Pick<Rect, 'x' | 'y'>; line: string } | null>(
+  const [placement, setPlacement] = useState<{ card: Pick<Area, 'x' | 'y'>; line: string } | null>(
     null,
   );
   useLayoutEffect(() => {
@@ -234,7 +234,7 @@ const CARD = { width: 320, height: 144, gap: 44, edge: 32 };
  * positions it.
  */
 function placeCardBeside(
-  target: Rect,
+  target: Area,
   { width, height }: Size,
 ): { card: { x: number; y: number }; line: string } | null {
   if (width < 640) return null;

@@ -17,6 +17,7 @@ import {
   listDialSweeps,
   turnDial,
 } from '../../scenario/dials';
+import { ActivityFrame } from '../activity/ActivityFrame';
 import { browserClock } from '../playback/drawingLoop';
 import { AttemptFigure } from './AttemptFigure';
 import { LessonBar } from './LessonBar';
@@ -94,54 +95,52 @@ export default function LessonDial({ dial, hasNextLesson }: Props) {
   return (
     <LessonContext value={context}>
       {!isEmbedded && <LessonBar />}
-      <div ref={text} className="step-text dial-text" id="narration" lang={lang}>
-        <p>
-          <b>
-            <InlineNarration
-              segments={renderNarration(dial.question[lang], {}, lang)}
-              lang={lang}
-            />
-          </b>
-          <span role="status" aria-busy={result === undefined}>
-            <DialAnswer dial={dial} result={result} />
-          </span>
-        </p>
-      </div>
-      <AttemptFigure layers={dial.show} isStale={!hasScene} onEscape={close} />
-      <footer className="control dial-controls" lang={lang}>
-        <fieldset ref={panel} aria-label={labels.dialHint}>
-          {dial.controls.map(({ name, label, values }, control) => {
-            const outcomes = (sweeps[control] ?? [])
-              .map(getResult)
-              .map((other) => (other && 'outcome' in other ? other.outcome : undefined));
-            return (
-              <Dial
-                key={name}
-                name={name}
-                label={label[lang]}
-                stops={values.map((value, index) => ({ value: index, text: String(value) }))}
-                value={setting[control] ?? 0}
-                marks={findDialMarks(dial.outcomes, outcomes).map(({ index, text }) => ({
-                  value: index,
-                  text: text[lang],
-                }))}
-                isPending={result === undefined}
-                onChange={(index) => setSetting(turnDial(dial, setting, control, index))}
-              />
-            );
-          })}
-        </fieldset>
-        <div className="steps">
-          <button type="button" className="btn" onClick={close}>
-            {labels.backToSummary}
-          </button>
-          {!isEmbedded && (
-            <button type="button" className="btn next primary" onClick={leave}>
-              {nextLabel}
-            </button>
-          )}
-        </div>
-      </footer>
+      <ActivityFrame
+        isNested={isEmbedded}
+        sentence={
+          <div ref={text} className="step-text dial-text" id="narration" lang={lang}>
+            <p>
+              <b>
+                <InlineNarration
+                  segments={renderNarration(dial.question[lang], {}, lang)}
+                  lang={lang}
+                />
+              </b>
+              <span role="status" aria-busy={result === undefined}>
+                <DialAnswer dial={dial} result={result} />
+              </span>
+            </p>
+          </div>
+        }
+        choices={
+          <fieldset className="dial-controls" lang={lang} ref={panel} aria-label={labels.dialHint}>
+            {dial.controls.map(({ name, label, values }, control) => {
+              const outcomes = (sweeps[control] ?? [])
+                .map(getResult)
+                .map((other) => (other && 'outcome' in other ? other.outcome : undefined));
+              return (
+                <Dial
+                  key={name}
+                  name={name}
+                  label={label[lang]}
+                  stops={values.map((value, index) => ({ value: index, text: String(value) }))}
+                  value={setting[control] ?? 0}
+                  marks={findDialMarks(dial.outcomes, outcomes).map(({ index, text }) => ({
+                    value: index,
+                    text: text[lang],
+                  }))}
+                  isPending={result === undefined}
+                  onChange={(index) => setSetting(turnDial(dial, setting, control, index))}
+                />
+              );
+            })}
+          </fieldset>
+        }
+        back={{ label: labels.backToSummary, onPress: close }}
+        forward={isEmbedded ? null : { label: nextLabel, onPress: leave, isPrimary: true }}
+      >
+        <AttemptFigure layers={dial.show} isStale={!hasScene} onEscape={close} />
+      </ActivityFrame>
     </LessonContext>
   );
 }

@@ -10,7 +10,7 @@ import { formatSelection, parseSelection } from '../../store/selection';
 import { select } from '../../store/store';
 import { FIGURE_LOADERS } from '../../views/figureLoaders';
 import { useActiveQuestion, useLessonPlaybackState } from './lessonContext';
-import { getFigureVariant, type LessonAreas } from './lessonLayout';
+import { getFigureVariant } from './lessonLayout';
 
 const FIGURE_COMPONENTS = Object.fromEntries(
   FIGURES.map(({ name }) => [name, lazyComponent(FIGURE_LOADERS[name])]),
@@ -22,7 +22,7 @@ const NO_TITLES: FigureProps['titles'] = {};
 /** Rerendered for every animation frame. Clicking an entity opens its explanation. */
 export function LessonFigure(props: {
   readonly size: Size;
-  readonly bounds: LessonAreas['bounds'];
+  readonly bounds: FigureProps['bounds'];
   /** Replaces the step's layers. */
   readonly layers?: readonly string[] | undefined;
   /** An attempt has no questions and no selection. */

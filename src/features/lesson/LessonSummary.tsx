@@ -40,7 +40,8 @@ export default function LessonSummary({
   );
   const hasAnswers = task !== undefined || actions.some(({ expect }) => expect !== undefined);
   return (
-    <div className="lesson-summary lesson-side" lang={lang}>
+    <div className="lesson-summary" lang={lang}>
+      <LessonLabs />
       {summary.dial !== undefined && (
         <section>
           <button
@@ -127,7 +128,6 @@ export default function LessonSummary({
         )}
         <LessonFindButton className="btn" />
       </section>
-      <LessonLabs />
       {nextLesson !== null && (
         <section className="next-lesson">
           <h2>{labels.nextLesson}</h2>

@@ -29,8 +29,8 @@ export function Locator() {
     current === component || current === 'cluster' ? 'here' : undefined;
   const name = current === 'node' || current === 'cluster' ? labels.places[current] : current;
   return (
-    <p className="locator">
-      <svg viewBox="0 0 122 64" width="122" height="64" aria-hidden="true">
+    <p className="locator" aria-live="off">
+      <svg viewBox="0 0 122 64" width="103" height="54" aria-hidden="true">
         <rect className="frame" x="0.5" y="0.5" width="91" height="63" rx="5" />
         <rect className="frame" x="96.5" y="0.5" width="25" height="63" rx="5" />
         <path d="M25 20v5M67 20v5M25 39v5M67 39v5M86 32h16" />

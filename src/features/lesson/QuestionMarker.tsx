@@ -1,34 +1,28 @@
-/** Marks the subject of a question in the figure on phones. */
+/** Marks the subject of a question in the figure. */
 
 import { type RefObject, useLayoutEffect, useState } from 'react';
 import { getLayoutRect } from '../../hooks/useSize';
 import type { Size } from '../../scenario/panel';
+import type { Area } from '../../viz/geometry';
 import { areasOverlap } from '../../viz/geometry';
-import { findFigureRect } from './AnswerOptions';
+import { findFigureRect } from './figureRects';
 import { useActiveQuestion } from './lessonContext';
-import type { LessonAreas } from './lessonLayout';
-import type { Rect } from './optionsLayout';
 
 interface Props {
   readonly figureRef: RefObject<HTMLElement | null>;
   readonly size: Size;
-  readonly aside: LessonAreas['aside'];
 }
 
-/**
- * On a phone the options are below the figure, too far for connector lines, so a "?" box marks the
- * entity that will answer.
- */
+/** A "?" box marks the entity that will answer. */
 export default function QuestionMarker(props: Props) {
   const activeQuestion = useActiveQuestion();
   if (activeQuestion?.state !== 'open' || !activeQuestion.question.at.includes('/')) return null;
   return <MarkerBox key={activeQuestion.index} at={activeQuestion.question.at} {...props} />;
 }
 
-function MarkerBox({ at, figureRef, size, aside }: Props & { at: string }) {
+function MarkerBox({ at, figureRef, size }: Props & { at: string }) {
   const [placement, setPlacement] = useState<MarkerPlacement | null>(null);
-  const { width } = size;
-  const height = aside.y;
+  const { width, height } = size;
   useLayoutEffect(() => {
     let frame = 0;
     function measure(): void {
@@ -60,7 +54,7 @@ function MarkerBox({ at, figureRef, size, aside }: Props & { at: string }) {
  * Measures what the marker must not cover: text, entities, and the bar that shows a client's
  * response.
  */
-function measureOccupiedRects(stage: HTMLElement | null): readonly Rect[] {
+function measureOccupiedRects(stage: HTMLElement | null): readonly Area[] {
   const stageRect = stage === null ? undefined : getLayoutRect(stage);
   // The bounds of a diagonal link or an outlined region are mostly empty.
   const marks =
@@ -75,7 +69,7 @@ function measureOccupiedRects(stage: HTMLElement | null): readonly Rect[] {
   });
 }
 
-interface MarkerPlacement extends Rect {
+interface MarkerPlacement extends Area {
   /** The SVG path from the target to the box. */
   readonly connectorPath: string;
 }
@@ -94,9 +88,9 @@ const CANDIDATE_OFFSETS = [14, 32].flatMap((distance) => [
  * something.
  */
 export function placeMarker(
-  target: Rect,
+  target: Area,
   bounds: Size,
-  occupied: readonly Rect[],
+  occupied: readonly Area[],
 ): MarkerPlacement | null {
   const [x, y] = [target.x + target.width / 2, target.y + target.height / 2];
   for (const { dx, dy, distance } of CANDIDATE_OFFSETS) {

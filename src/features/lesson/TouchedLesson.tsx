@@ -6,6 +6,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getCaptionSentence, getCountdownCaption } from '../../store/captions';
 import { select } from '../../store/store';
 import { getSecondLang } from '../../store/view';
+import { FrameFooter } from '../activity/FrameFooter';
 import { Countdown } from '../command-steps/Countdown';
 import { getStepPosition } from '../playback/trackSegments';
 import { useTouchPlayback } from '../playback/useTouchPlayback';
@@ -67,17 +68,17 @@ export function TouchedControls(): ReactElement {
       : summaryTexts[lang].backToSummary;
   useEffect(() => focusFigureIfLost, []);
   return (
-    <footer className="control touched">
-      <div className="touched-status">{hasCountdown ? <Countdown /> : <ScriptNote />}</div>
-      <div className="steps">
-        <button type="button" className="btn again" onClick={() => session.toggle()}>
-          {isPlaying ? lessonTexts[lang].pause : lessonTexts[lang].play}
-        </button>
-        <button type="button" className="btn primary return" onClick={lessonNavigation.back}>
-          {backLabel}
-        </button>
-      </div>
-    </footer>
+    <FrameFooter
+      aside={
+        <>
+          <div className="touched-status">{hasCountdown ? <Countdown /> : <ScriptNote />}</div>
+          <button type="button" className="again" onClick={() => session.toggle()}>
+            {isPlaying ? lessonTexts[lang].pause : lessonTexts[lang].play}
+          </button>
+        </>
+      }
+      forward={{ label: backLabel, onPress: lessonNavigation.back, isPrimary: true }}
+    />
   );
 }
 

@@ -25,6 +25,7 @@ export interface LessonPlaybackState {
   readonly touchedLayers?: readonly string[] | undefined;
   /** Whether the summary's dial is shown in its place. Undefined until it is first opened. */
   readonly isDialOpen?: boolean | undefined;
+  readonly areNumbersOpen?: boolean;
 }
 
 export interface LessonPlayback {

@@ -7,7 +7,7 @@ import { changeView, type Store } from '../../store/store';
 import { getOtherLang } from '../../store/view';
 import { toggleVotes } from '../activity/poll';
 import { useLessonContext } from './lessonContext';
-import type { LessonPlaybackState } from './lessonPlayback';
+import type { LessonPlayback, LessonPlaybackState } from './lessonPlayback';
 
 /** Without `stage`, the keys that answer or expand something do nothing. */
 export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
@@ -52,7 +52,8 @@ export function useLessonKeys(stage?: RefObject<HTMLElement | null>): void {
         case 'table':
           return changeView(store, { tableView: !store.getState().view.tableView });
         case 'unfold':
-          return clickNth(stage?.current ?? null, '[data-unfold]', 1);
+          if (stage?.current?.querySelector('.numbers')) toggleNumbers(lessonPlayback);
+          return;
         default:
           return clickNth(
             stage?.current ?? null,
@@ -83,6 +84,10 @@ function shouldOpenFind(store: Store): boolean {
   if (!view.presenting || view.talk || place.page !== 'lesson' || run === null) return false;
   const { id, lesson, summary } = run.input.scenario;
   return summary?.find !== undefined && place.step >= lesson.length && view.searchedIn !== id;
+}
+
+export function toggleNumbers({ playbackStore }: LessonPlayback): void {
+  playbackStore.setState(({ areNumbersOpen }) => ({ areNumbersOpen: !areNumbersOpen }));
 }
 
 const OPTION_SELECTOR = '[data-option]:enabled';

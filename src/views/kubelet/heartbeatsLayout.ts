@@ -7,7 +7,6 @@ import { scaleLinear } from 'd3-scale';
 import type {
   HeartbeatsView,
   NodeStrip,
-  StateInterval,
   ZoneStrip,
 } from '../../sim/controller-manager/view-models/heartbeatsView';
 import { getMultiples } from '../../viz/axis';
@@ -21,6 +20,7 @@ import { createNoteMark } from '../../viz/kit/note';
 import { pathData } from '../../viz/kit/paths';
 import { assignLayer, type Mark } from '../../viz/marks';
 import { measureText } from '../../viz/text';
+import { getTimeAxis } from './heartbeatsAxis';
 import {
   buildPodRows,
   getBarStyle,
@@ -40,15 +40,6 @@ interface StripCanvas {
   readonly canScroll: boolean;
 }
 
-/** Axis length and tick step in seconds. There are few, so that the scale rarely changes. */
-const TIME_SCALES = [
-  [45, 10],
-  [120, 30],
-  [240, 60],
-  [600, 60],
-  [1_500, 300],
-] as const;
-const WIDEST_SCALE = [4_800, 600] as const;
 const AXIS_HEIGHT = 24;
 
 export function layoutHeartbeats(
@@ -62,14 +53,7 @@ export function layoutHeartbeats(
   const now = at / 1e6;
   const nodes = zones.flatMap((zone) => zone.nodes);
   const pods = nodes.flatMap((node) => node.pods);
-  const deadlines = [...nodes, ...pods]
-    .flatMap(({ intervals }): readonly StateInterval[] => intervals)
-    .filter(({ state }) => show.has(state))
-    .map(({ from, allowed = 0 }) => from + allowed);
-  const neededSeconds = Math.max(now, ...deadlines, show.has('clock') ? 60 : 0) - since;
-  const [span, step] =
-    TIME_SCALES.find(([seconds]) => neededSeconds <= seconds * 0.95) ?? WIDEST_SCALE;
-  const left = Math.min(140, Math.max(86, 0.16 * width));
+  const { span, step, left } = getTimeAxis(view, now, show, width);
   const timeToX = scaleLinear([since, since + span], [left, width - 1]).clamp(true);
   const podNames = shortenPodNames(
     pods.flatMap((pod) => [pod, pod.replacement ?? pod].map(getPodName)),

@@ -18,10 +18,10 @@ import { findSvgLayoutProblems } from '../../support/svgLayout';
 import { SHIPPED } from './shipped';
 import { getFinalFrame } from './shippedScenes';
 
-/** The size of the figure area in windows of 1366×768 and 390×844. */
+/** The size of the figure area in windows of 1366×768 and 390×664. */
 const SCREENS = [
-  { name: 'desktop', lang: 'en', size: { width: 1_366, height: 528 } },
-  { name: 'phone', lang: 'ko', size: { width: 390, height: 536 } },
+  { name: 'desktop', lang: 'en', size: { width: 1_180, height: 480 } },
+  { name: 'phone', lang: 'ko', size: { width: 370, height: 342 } },
 ] as const;
 
 const LESSONS = SHIPPED.filter(({ figure }) => figure !== null);

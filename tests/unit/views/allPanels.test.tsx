@@ -1,7 +1,7 @@
 import { act, type ReactNode, Suspense } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { layoutLessonAreas } from '../../../src/features/lesson/lessonLayout';
+import { getFigureBounds } from '../../../src/features/lesson/lessonLayout';
 import { OrreryContext } from '../../../src/hooks/useOrrery';
 import { LEAD_IN_MS, ScenePlayback } from '../../../src/player/sceneTiming';
 import type { Figure } from '../../../src/scenario/figures';
@@ -122,7 +122,7 @@ test.each(FIGURES.map((figure) => [figure.name, figure as Figure] as const))(
       <Drawn
         instant={shot}
         size={size}
-        bounds={layoutLessonAreas(size, figure.choicesPlacement).bounds}
+        bounds={getFigureBounds(size, figure.name)}
         variant="article"
         show={show}
         arrivedMessages={shot.arrivedMessages}

@@ -1,15 +1,14 @@
 import { expect, test } from 'vitest';
 import {
-  findStatechartArea,
-  getSummaryStageHeight,
+  fitStage,
   layoutLesson,
   layoutSummary,
 } from '../../../../src/features/lesson/lessonLayout';
 import type { LessonStep } from '../../../../src/scenario/types';
 import { areasOverlap } from '../../../../src/viz/geometry';
 
-const DESKTOP = { width: 1_366, height: 528 };
-const PHONE = { width: 390, height: 556 };
+const DESKTOP = { width: 1_180, height: 480 };
+const PHONE = { width: 370, height: 342 };
 /** A plain step, a question, a step with a command's output, and one with an object's YAML. */
 const STEPS = {
   '.': { ask: null },
@@ -32,43 +31,33 @@ test.each([
   ['Y..?.....', false],
 ])('the steps %s have a side panel: %s', (steps, expected) => {
   expect(layoutLesson(DESKTOP, createLesson(steps)).hasSidePanel).toBe(expected);
-  expect(layoutLesson(DESKTOP, createLesson(steps), { isPresenting: true }).hasSidePanel).toBe(
-    false,
-  );
+  expect(layoutLesson(DESKTOP, createLesson(steps), true).hasSidePanel).toBe(false);
 });
 
-test.each([DESKTOP, PHONE])(
-  'one question keeps its room free in the whole lesson at %j',
-  (stage) => {
-    for (const steps of ['....?', '$$$$?']) {
-      const { bounds, aside } = layoutLesson(stage, createLesson(steps));
-      expect(bounds.y + bounds.height).toBeLessThanOrEqual(aside.y);
-    }
-    const { bounds, aside } = layoutLesson(stage, createLesson('.....'));
-    expect(bounds.height).toBeGreaterThan(aside.y);
-  },
-);
-
-test('the summary leaves the figure in place beside a side panel and on a phone', () => {
+test.each([DESKTOP, PHONE])('the summary leaves the figure in place at %j', (stage) => {
   const lesson = createLesson('$$?$');
-  const [desktop, phone] = [layoutLesson(DESKTOP, lesson), layoutLesson(PHONE, lesson)];
-  expect(layoutSummary(DESKTOP, desktop).bounds).toEqual(desktop.bounds);
-  const stage = { ...PHONE, height: getSummaryStageHeight(phone) };
-  expect(layoutSummary(stage, phone).bounds).toEqual(phone.bounds);
+  expect(layoutSummary(stage, lesson).bounds).toEqual(layoutLesson(stage, lesson).bounds);
 });
 
-test('the statechart covers neither the figure nor the options of a step', () => {
+test('the statechart does not cover the figure', () => {
   for (const figure of ['ring', 'replicas'] as const)
-    for (const steps of ['.?..', 'Y?YY'])
-      for (const stage of [DESKTOP, { width: 844, height: 400 }, PHONE]) {
-        const lesson = createLesson(steps).lesson.map((step) => ({
-          ...step,
-          scene: { show: ['statechart'] } as never,
-        }));
-        const layout = layoutLesson(stage, { figure, lesson });
-        const areas = lesson.map((_, step) => findStatechartArea(layout, lesson, step));
-        expect(areasOverlap(areas[3] ?? expect.fail(), layout.bounds)).toBe(false);
-        for (const area of areas.slice(1, 3))
-          expect(area && areasOverlap(area, layout.aside)).toBe(stage === PHONE ? null : false);
+    for (const steps of ['.?..', 'Y?YY']) {
+      const lesson = createLesson(steps).lesson.map((step) => ({
+        ...step,
+        scene: { show: ['statechart'] } as never,
+      }));
+      for (const stage of [DESKTOP, { width: 844, height: 400 }]) {
+        const { statechart, bounds } = layoutLesson(stage, { figure, lesson });
+        expect(areasOverlap(statechart ?? expect.fail(), bounds)).toBe(false);
       }
+      expect(layoutLesson(PHONE, { figure, lesson }).statechart).toBeUndefined();
+    }
+});
+
+test('a small picture is scaled down, and keeps the layout for phones', () => {
+  expect(fitStage(PHONE)).toEqual({ stage: PHONE, scale: 1 });
+  expect(fitStage({ width: 600, height: 166 })).toEqual({
+    stage: { width: 639, height: 332 },
+    scale: 0.5,
+  });
 });

@@ -1,10 +1,7 @@
 /** Tests the ring as lessons draw it, on their own runs. */
 
 import { describe, expect, test } from 'vitest';
-import {
-  layoutBesidePanel,
-  layoutLessonAreas,
-} from '../../../../../src/features/lesson/lessonLayout';
+import { getFigureBounds, layoutSummary } from '../../../../../src/features/lesson/lessonLayout';
 import { buildScene } from '../../../../../src/player/scene';
 import { LEAD_IN_MS, ScenePlayback } from '../../../../../src/player/sceneTiming';
 import { parseScenario } from '../../../../../src/scenario/yaml';
@@ -19,11 +16,13 @@ import { findLayoutFaults, getText } from '../marks';
 
 const components = await loadQueryHandlersForCluster();
 const createStage = (width: number, height: number, isProjector = false) => ({
-  bounds: layoutLessonAreas({ width, height }, 'beside', isProjector).bounds,
+  bounds: getFigureBounds({ width, height }, 'ring'),
   isProjector,
 });
-const DESKTOP = createStage(1_440, 660);
-const PHONE = createStage(390, 556);
+const DESKTOP = createStage(1_350, 610);
+const PHONE = createStage(370, 342);
+const layoutBesidePanel = (width: number) =>
+  layoutSummary({ width, height: 480 }, { figure: 'ring', lesson: [] });
 
 /** A custom lesson with an even number of members. */
 const CUSTOM_LESSON = parseScenario(`
@@ -99,7 +98,7 @@ const CHECKED = LESSONS.filter(
 );
 
 test.each(CHECKED)('every step of $id fits its stage without overlap', ({ id, lesson }) => {
-  const stages = [DESKTOP, PHONE, createStage(1_366, 528), createStage(1_024, 520, true)];
+  const stages = [DESKTOP, PHONE, createStage(1_180, 350), createStage(992, 440, true)];
   const faults = lesson.flatMap((_, i) => {
     const layout = openCommandStep(id, i + 1);
     return stages.flatMap((stage) =>
@@ -132,8 +131,8 @@ describe('the row of votes', () => {
     ['first-election', 4],
     ['split-vote', 4],
   ])('fits beside "In a real cluster", above the options: %s, step %i', (id, step) => {
-    for (const width of [1_024, 1_366]) {
-      const { bounds } = layoutBesidePanel({ width, height: 528 }, true, true);
+    for (const width of [992, 1_180]) {
+      const { bounds } = layoutBesidePanel(width);
       const marks = openCommandStep(id, step)({ bounds, isProjector: false });
       expect(findLayoutFaults(marks, bounds)).toEqual([]);
       expect(pick(marks, /^vote /)[0]?.width).toBeGreaterThan(30);
@@ -268,7 +267,7 @@ test.each([
 
 test("no client's link crosses the name in the ring's center", () => {
   const layout = openCommandStep('etc-to-etcd', 4);
-  const { bounds } = layoutBesidePanel({ width: 1_366, height: 528 }, true, true);
+  const { bounds } = layoutBesidePanel(1_180);
   for (const stage of [DESKTOP, PHONE, { bounds, isProjector: false }]) {
     const marks = layout(stage);
     const name = pick(marks, /^etcd$/)[0] ?? expect.fail('the name is missing');

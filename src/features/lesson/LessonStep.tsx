@@ -1,0 +1,175 @@
+/** A lesson's step or summary, in the frame of all activities. */
+
+import {
+  type ReactElement,
+  type ReactNode,
+  type RefObject,
+  useEffect,
+  useMemo,
+  useRef,
+} from 'react';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { useSize } from '../../hooks/useSize';
+import { formatSelection } from '../../store/selection';
+import type { CatalogEntry } from '../../store/services/library';
+import { ActivityFrame } from '../activity/ActivityFrame';
+import { Notice } from '../notices/Notice';
+import { AnswerOptions } from './AnswerOptions';
+import { Candidates } from './Candidates';
+import { Controls } from './Controls';
+import { FigureNumbers, NumbersButton } from './FigureNumbers';
+import { LessonBar } from './LessonBar';
+import { LessonFigure } from './LessonFigure';
+import { LessonHandles } from './LessonHandles';
+import { LessonStage } from './LessonStage';
+import { Locator } from './Locator';
+import { useActiveQuestion, useLessonPlaybackState } from './lessonContext';
+import {
+  fitStage,
+  hasRealBlocks,
+  isNarrow,
+  layoutLesson,
+  layoutSummary,
+  showsStatechart,
+} from './lessonLayout';
+import { StepNarration } from './StepNarration';
+import { useLessonKeys } from './useLessonKeys';
+
+// Loaded lazily, because it includes the texts of all explanations.
+const LessonCard = lazyComponent(() => import('./LessonCard'));
+const QuestionMarker = lazyComponent(() => import('./QuestionMarker'));
+// Loaded on first use.
+const RealCluster = lazyComponent(() => import('./RealCluster'));
+const LessonStatechart = lazyComponent(() => import('./LessonStatechart'));
+const LessonSummary = lazyComponent(() => import('./LessonSummary'));
+/** Holds the summary's place while it loads, so that the figure does not jump. */
+const EMPTY_SUMMARY = <div className="lesson-summary" aria-busy="true" />;
+const LessonBand = lazyComponent(() => import('./LessonBand'));
+const ScaleNote = lazyComponent(async () => ({
+  default: (await import('../users/ScaleNote')).ScaleNote,
+}));
+
+interface Props {
+  readonly next: CatalogEntry | null;
+  readonly pageRef: RefObject<HTMLElement | null>;
+}
+
+export function LessonStep({ next, pageRef }: Props): ReactElement {
+  const isNested = useOrrery().containerRef !== undefined;
+  const scenario = useOrreryState(({ run }) => run?.input.scenario);
+  const selection = useOrreryState((state) => formatSelection(state.selection));
+  const isPresented = useOrreryState(
+    ({ view }) => view.presenting !== null || view.theme === 'projector',
+  );
+  const step = useLessonPlaybackState((playback) => playback.step);
+  const isTouched = useLessonPlaybackState((playback) => playback.isTouched);
+  const isAsking = useActiveQuestion() !== null;
+  const lesson = scenario?.lesson ?? [];
+  const currentStep = lesson[step];
+  const isEnd = lesson.length > 0 && step >= lesson.length;
+
+  const figureRef = useRef<HTMLElement>(null);
+  const [roomRef, room] = useSize<HTMLDivElement>();
+  const fitted = useMemo(() => room && fitStage(room), [room]);
+  const layout = useMemo(() => {
+    if (fitted === null || scenario === undefined) return null;
+    return isEnd
+      ? layoutSummary(fitted.stage, scenario)
+      : layoutLesson(fitted.stage, scenario, isPresented);
+  }, [fitted, scenario, isPresented, isEnd]);
+  const isPhone = room !== null && isNarrow(room);
+  const statechartArea = showsStatechart(currentStep) ? layout?.statechart : undefined;
+  const hasRealColumn = layout?.hasSidePanel && statechartArea === undefined;
+  const hasReal = currentStep !== undefined && (hasRealColumn || hasRealBlocks(currentStep));
+  // The charts have one of the users themselves.
+  const hasBand =
+    scenario?.figure !== 'charts' &&
+    scenario?.timeline.some(({ action }) => action.do === 'traffic');
+  const hasStatechartBelow = isPhone && lesson.some(showsStatechart);
+  const hasQuestions = lesson.some(({ ask }) => ask !== null);
+
+  useLessonKeys(pageRef);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: where a lesson scrolls, each step begins at its sentence
+  useEffect(() => {
+    roomRef.current?.closest('.activity-frame')?.scrollTo(0, 0);
+  }, [roomRef, step]);
+
+  /** The options, the summary and a phone's statechart take turns in one place. */
+  function renderChoices(): ReactNode {
+    if (isEnd && isTouched) return <div className="lesson-summary" />;
+    if (isEnd) return <LessonSummary nextLesson={next} fallback={EMPTY_SUMMARY} />;
+    if (isAsking) return <AnswerOptions />;
+    if (hasStatechartBelow && showsStatechart(currentStep)) return <StatechartBelow />;
+    return hasQuestions || hasStatechartBelow ? null : undefined;
+  }
+
+  return (
+    <>
+      {!isNested && <LessonBar more={<NumbersButton />} />}
+      <Notice />
+      <LessonHandles>
+        <ActivityFrame
+          className="lesson-step"
+          attributes={{
+            'data-phone': isPhone || undefined,
+            'data-summary': isEnd || undefined,
+            'data-has-questions': hasQuestions || undefined,
+            'data-has-chart': hasStatechartBelow || undefined,
+          }}
+          isNested={isNested}
+          sentence={
+            <>
+              <StepNarration />
+              {!isNested && !isPresented && <Locator />}
+            </>
+          }
+          choices={renderChoices()}
+          footer={<Controls />}
+        >
+          <LessonStage roomRef={roomRef} figureRef={figureRef} scale={fitted?.scale}>
+            {layout !== null && (
+              <>
+                <LessonFigure size={layout.size} bounds={layout.bounds} />
+                {statechartArea && <LessonStatechart area={statechartArea} />}
+                <Candidates figureRef={figureRef} size={layout.size} />
+                {(isPhone || scenario?.figure === 'ring') && (
+                  <QuestionMarker figureRef={figureRef} size={layout.size} />
+                )}
+                {selection !== null && (
+                  <LessonCard
+                    key={selection}
+                    selection={selection}
+                    figureRef={figureRef}
+                    size={layout.size}
+                  />
+                )}
+                <FigureNumbers />
+                {hasReal && !isTouched && <RealCluster step={step} isFolded={!hasRealColumn} />}
+              </>
+            )}
+          </LessonStage>
+          {!!scenario?.cluster.kube?.standsFor && (
+            <div className="lesson-scale">
+              <ScaleNote />
+            </div>
+          )}
+          {hasBand && (
+            <div className="lesson-users">
+              {layout && fitted && <LessonBand bounds={layout.bounds} scale={fitted.scale} />}
+            </div>
+          )}
+        </ActivityFrame>
+      </LessonHandles>
+    </>
+  );
+}
+
+function StatechartBelow(): ReactElement {
+  const [ref, size] = useSize<HTMLDivElement>();
+  return (
+    <div ref={ref} className="lesson-chart-room">
+      {size && <LessonStatechart area={{ x: 0, y: 0, ...size, placement: 'for-options' }} />}
+    </div>
+  );
+}

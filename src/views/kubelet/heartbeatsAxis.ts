@@ -1,0 +1,36 @@
+/** The time axis of the heartbeats figure, which a lesson's band of users shares. */
+
+import type {
+  HeartbeatsView,
+  StateInterval,
+} from '../../sim/controller-manager/view-models/heartbeatsView';
+
+/** Axis length and tick step in seconds. There are few, so that the scale rarely changes. */
+const TIME_SCALES = [
+  [45, 10],
+  [120, 30],
+  [240, 60],
+  [600, 60],
+  [1_500, 300],
+] as const;
+const WIDEST_SCALE = [4_800, 600] as const;
+
+/** Times are in seconds. The axis starts at `view.since`, and runs from `left` to the canvas's edge. */
+export function getTimeAxis(
+  { since, zones }: HeartbeatsView,
+  now: number,
+  show: ReadonlySet<string>,
+  width: number,
+): { readonly span: number; readonly step: number; readonly left: number } {
+  const nodes = zones.flatMap((zone) => zone.nodes);
+  const pods = nodes.flatMap((node) => node.pods);
+  const deadlines = [...nodes, ...pods]
+    .flatMap(({ intervals }): readonly StateInterval[] => intervals)
+    .filter(({ state }) => show.has(state))
+    .map(({ from, allowed = 0 }) => from + allowed);
+  const neededSeconds = Math.max(now, ...deadlines, show.has('clock') ? 60 : 0) - since;
+  const [span, step] =
+    TIME_SCALES.find(([seconds]) => neededSeconds <= seconds * 0.95) ?? WIDEST_SCALE;
+  const left = Math.min(140, Math.max(86, 0.16 * width));
+  return { span, step, left };
+}
