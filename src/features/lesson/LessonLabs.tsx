@@ -15,7 +15,7 @@ export function LessonLabs() {
   const levels = findLevelsOfLesson(lesson).slice(0, MAX_LINKS);
   if (labs.length + levels.length === 0) return null;
   return (
-    <section className="next-lesson" data-labs>
+    <section data-labs>
       <h2>{HEADING[lang]}</h2>
       {[...levels, ...labs].map(({ id, title, role }) => (
         <p key={id}>

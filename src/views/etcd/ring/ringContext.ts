@@ -93,7 +93,7 @@ export function createRingContext(input: RingInput): RingContext {
   const sideMargin = Math.max(0.85 * size, everShows('entries') ? 3.6 * fontSize : 0);
   const radiusX = Math.min(
     (bounds.width / 2 - sideMargin) / maxX,
-    Math.max(1.5 * radiusY, 2.4 * size),
+    Math.max(1.5 * radiusY, (everShows('entries') ? 3.4 : 2.4) * size),
   );
   const center = { x: bounds.x + bounds.width / 2, y: top + (count === 1 ? height / 2 : radiusY) };
   const slots = unitRing.map(({ x, y }) => ({
