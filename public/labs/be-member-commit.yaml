@@ -66,8 +66,8 @@ lab:
         values: [100, 300, 500, 800, 1000]
         unit: ms
   task:
-    en: You lead five members. Followers store each write one by one, and some never do. The client gives up after 800 ms. Right after each write, your machine will lose power.
-    ko: 멤버 5개의 리더가 됐어요. 팔로워는 쓰기를 하나씩 차례로 저장하고, 끝내 저장하지 못하기도 해요. 클라이언트는 800ms 뒤에 포기해요. 쓰기가 끝날 때마다 내 머신의 전원이 꺼져요.
+    en: You lead five members. Followers store a write at different times, and some never do. The client gives up after 800 ms. Right after each write, your machine will lose power.
+    ko: 멤버 5개의 리더가 됐어요. 팔로워마다 저장하는 시점이 다르고, 끝내 저장하지 못하기도 해요. 클라이언트는 800ms 뒤에 포기해요. 쓰기가 끝날 때마다 내 머신의 전원이 꺼져요.
   goals:
     - id: confirmed
       text:
@@ -87,14 +87,14 @@ lab:
         ko: 그 엔트리가 없는 멤버가 3개였어요. 3개면 과반수라서 그 엔트리 없이 리더를 뽑았어요.
     - id: patient
       text:
-        en: No client gives up waiting.
-        ko: 기다리다 포기하는 클라이언트가 없어요.
+        en: No user gives up.
+        ko: 포기하는 사용자가 없어요.
       always:
         - { path: clients.writer.unknown, equals: 0 }
         - { path: clients.writer.failed, equals: 0 }
       because:
-        en: No further follower responded, and the client gave up. The entry was already safe.
-        ko: 더 응답하는 팔로워가 없어서 클라이언트가 포기했어요. 엔트리는 이미 안전했어요.
+        en: No further follower responded, and the users gave up. A majority had the entry, so it was already safe.
+        ko: 더 응답하는 팔로워가 없어서 사용자가 포기했어요. 과반수가 저장했으니 엔트리는 이미 안전했어요.
   hints:
     - text:
         en: Count the members that do not have the entry. Could they elect a leader by themselves?
@@ -103,8 +103,8 @@ lab:
         en: An election needs three votes. A member with the entry rejects a candidate without it.
         ko: 선거에는 3표가 필요해요. 엔트리가 있는 멤버는 그 엔트리가 없는 후보를 거부해요.
   cause:
-    en: Commit an entry of your term once a majority, the quorum, has stored it. Every later election then needs the vote of a member that has it. Waiting for more only costs availability.
-    ko: 내 임기의 엔트리는 과반수, 즉 쿼럼(quorum)이 저장하면 커밋해요. 그 뒤의 모든 선거에는 이 엔트리가 있는 멤버의 표가 필요해요. 더 기다리면 가용성만 잃어요.
+    en: Commit an entry of your term once a majority, the quorum, has stored it. Any later majority includes a member that stored it. Waiting for more is slower, and may never end.
+    ko: 내 임기의 엔트리는 과반수, 즉 쿼럼(quorum)이 저장하면 커밋해요. 그 뒤의 어떤 과반수에도 이 엔트리를 저장한 멤버가 있어요. 더 기다리면 느려지고, 끝나지 않을 수도 있어요.
   solution: [wait, commit, wait, commit]
   wrong:
     - { name: one follower is enough, fails: kept, steps: [commit] }

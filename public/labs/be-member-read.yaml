@@ -63,16 +63,16 @@ lab:
   goals:
     - id: served
       text:
-        en: At least one client gets the latest value.
-        ko: 적어도 한 클라이언트는 최신 값을 받아요.
+        en: One read gets the latest value.
+        ko: 읽기 하나는 최신 값을 받아요.
       expect: [{ path: clients.second.ok, equals: 1 }]
       because:
         en: One of the three reads could have been answered.
         ko: 읽기 3개 중 하나에는 응답할 수 있었어요.
     - id: fresh
       text:
-        en: No client reads a stale value.
-        ko: 오래된 값을 읽는 클라이언트가 없어요.
+        en: No user reads a stale value.
+        ko: 오래된 값을 읽는 사용자가 없어요.
       always:
         - { path: clients.first.last.text, notEquals: "1" }
         - { path: clients.third.last.text, notEquals: "2" }
@@ -81,8 +81,8 @@ lab:
         ko: 나와 끊긴 멤버들이 다른 리더를 뽑고 새 값을 저장했어요. 그 사실을 알리는 메시지는 내게 올 수 없었어요.
     - id: answered
       text:
-        en: No client waits once an answer is safe.
-        ko: 응답해도 안전한데 기다리게 하지 않아요.
+        en: Answer as soon as it is safe.
+        ko: 안전해지면 바로 응답해요.
       always:
         - { path: clients.second.failed, equals: 0 }
         - { path: clients.second.unknown, equals: 0 }
@@ -97,8 +97,8 @@ lab:
         en: Count the members that have not confirmed you. Are they enough for an election?
         ko: 나를 확인해 주지 않은 멤버를 세어 보세요. 리더를 뽑을 수 있는 수인가요?
   cause:
-    en: A leader may have been replaced without knowing it. Before a linearizable read, let a majority confirm that you still lead. That is ReadIndex.
-    ko: 리더는 자기도 모르게 교체됐을 수 있어요. 선형화 가능한(linearizable) 읽기 전에는 아직 리더인지 과반수에게 확인받아요. 이것이 ReadIndex예요.
+    en: A leader may be replaced without knowing it. Before a linearizable read, note your commit index, let a majority confirm that you still lead, and wait until that index is applied. That is ReadIndex.
+    ko: 리더는 자기도 모르게 교체될 수 있어요. 선형화 가능한(linearizable) 읽기 전에는 커밋 인덱스를 적어 두고, 아직 리더인지 과반수에게 확인받고, 그 인덱스까지 적용되기를 기다려요. 이것이 ReadIndex예요.
   solution: [wait, wait, wait, answer, wait, wait]
   wrong:
     - { name: the leader knows best, fails: fresh, steps: [answer] }

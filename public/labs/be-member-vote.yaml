@@ -68,8 +68,8 @@ lab:
         ko: 끝내 커밋되지 않은 쓰기가 있어요.
     - id: patient
       text:
-        en: No client gives up waiting.
-        ko: 기다리다 포기하는 클라이언트가 없어요.
+        en: No user gives up.
+        ko: 포기하는 사용자가 없어요.
       always:
         - { path: clients.writer.unknown, equals: 0 }
         - { path: clients.writer.failed, equals: 0 }
@@ -92,8 +92,8 @@ lab:
         en: Compare the term of the request with the term in which you last voted.
         ko: 요청의 임기와 내가 마지막으로 투표한 임기를 비교해 보세요.
   cause:
-    en: Vote once in each term. Any two majorities share a member, so only one candidate can win. A new term brings a new vote.
-    ko: 임기(term)마다 한 번만 투표해요. 어떤 두 과반수에도 겹치는 멤버가 있으므로 후보 하나만 이길 수 있어요. 임기가 바뀌면 다시 투표할 수 있어요.
+    en: Vote at most once per term, and remember it. Any two majorities share a member, so a term has at most one leader. That is Raft’s election.
+    ko: 임기(term)마다 많아야 한 번 찬성하고, 그 표를 기억해요. 어떤 두 과반수에도 겹치는 멤버가 있으므로 한 임기의 리더는 많아야 하나예요. 이것이 Raft의 선거예요.
   solution: [grant, reject, grant, grant, reject]
   wrong:
     - { name: a vote for both, fails: single, steps: [grant, grant] }

@@ -6,7 +6,7 @@ metadata:
   title: { en: "Can you have both?", ko: 일관성과 가용성 }
   summary:
     en: Answer reads behind a partition, in two runs that you cannot tell apart.
-    ko: 구별할 수 없는 두 실행에서 네트워크 분할 중의 읽기에 답해요.
+    ko: 구별할 수 없는 두 경우에서 네트워크 분할 중의 읽기에 답해요.
   topic: etcd
   level: 2
   minutes: 3
@@ -19,11 +19,11 @@ cluster:
       - name: quiet
         preset: cassandra-quorum
         set: { r: <<r>> }
-        title: { en: "Run 1: no write", ko: "실행 1: 쓰기 없음" }
+        title: { en: "Run 1: no write", ko: "경우 1: 쓰기 없음" }
       - name: written
         preset: cassandra-quorum
         set: { r: <<r>> }
-        title: { en: "Run 2: a client wrote", ko: "실행 2: 쓰기 있음" }
+        title: { en: "Run 2: a client wrote", ko: "경우 2: 쓰기 있음" }
 timeline:
   - { at: 500ms, do: send, node: n1, key: balance, value: "90" }
   - { at: 500ms, do: send, node: n1, key: likes, value: "7" }
@@ -59,12 +59,12 @@ lab:
         values: [1, 2]
   task:
     en: You are one of three replicas, and a network partition cuts you off. The other two may have accepted writes, or not. Give each client what it needs, in both runs.
-    ko: 복제본 3개 중 하나가 됐는데 네트워크 분할로 고립됐어요. 나머지 둘은 그동안 쓰기를 받았을 수도, 아닐 수도 있어요. 두 실행 모두에서 클라이언트에게 필요한 것을 주세요.
+    ko: 복제본 3개 중 하나가 됐는데 네트워크 분할로 고립됐어요. 나머지 둘은 그동안 쓰기를 받았을 수도, 아닐 수도 있어요. 두 경우 모두에서 클라이언트에게 필요한 것을 주세요.
   goals:
     - id: balance
       text:
-        en: "A cash machine never pays out on an old `balance`."
-        ko: "현금 인출기가 오래된 `balance` 값으로 돈을 내주지 않아요."
+        en: Checkout never uses a stale `balance`.
+        ko: 결제에 오래된 `balance` 값을 쓰면 안 돼요.
       expect:
         - { path: lab.quiet.sent.balance.n3.read.stale, equals: 0 }
         - { path: lab.written.sent.balance.n3.read.stale, equals: 0 }
@@ -73,11 +73,11 @@ lab:
           deadEnd: true
           text:
             en: Your copy was right in one run and stale in the other, and you could not tell which run you were in.
-            ko: 내 값은 한 실행에서는 맞고 다른 실행에서는 오래된 값이었어요. 나는 어느 실행에 있는지 알 수 없었어요.
+            ko: 내 값은 한 경우에는 맞고 다른 경우에는 오래된 값이었어요. 나는 어느 경우인지 알 수 없었어요.
     - id: likes
       text:
-        en: "A page always shows some number of `likes`."
-        ko: "페이지가 어떤 값이든 `likes` 수를 꼭 보여 줘요."
+        en: The shop always shows some `likes`.
+        ko: 쇼핑몰은 어떤 값이든 `likes` 수를 보여 줘야 해요.
       expect:
         - { path: lab.quiet.sent.likes.n3.read.ok, equals: 1 }
         - { path: lab.written.sent.likes.n3.read.ok, equals: 1 }
@@ -86,11 +86,11 @@ lab:
           deadEnd: true
           text:
             en: No response can cross the partition, so waiting means no answer, in both runs.
-            ko: 응답은 네트워크 분할을 넘어올 수 없어요. 그래서 기다리면 두 실행 모두 응답하지 못해요.
+            ko: 응답은 네트워크 분할을 넘어올 수 없어요. 그래서 기다리면 두 경우 모두 응답하지 못해요.
     - id: owner
       text:
-        en: "A lock never names a former `owner`."
-        ko: "잠금이 예전 `owner` 값을 알려 주지 않아요."
+        en: Coupons never name a former `owner`.
+        ko: 쿠폰에 예전 `owner` 값이 나오면 안 돼요.
       expect:
         - { path: lab.quiet.sent.owner.n3.read.stale, equals: 0 }
         - { path: lab.written.sent.owner.n3.read.stale, equals: 0 }
@@ -99,11 +99,11 @@ lab:
           deadEnd: true
           text:
             en: Your copy was right in one run and stale in the other, and you could not tell which run you were in.
-            ko: 내 값은 한 실행에서는 맞고 다른 실행에서는 오래된 값이었어요. 나는 어느 실행에 있는지 알 수 없었어요.
+            ko: 내 값은 한 경우에는 맞고 다른 경우에는 오래된 값이었어요. 나는 어느 경우인지 알 수 없었어요.
     - id: stock
       text:
-        en: "A shop gets an answer, and it is the latest `stock`."
-        ko: "상점이 응답을 받고, 그 응답은 최신 `stock` 값이에요."
+        en: Buyers get the latest `stock`.
+        ko: 구매자는 최신 `stock` 값을 받아야 해요.
       expect:
         - { path: lab.quiet.sent.stock.n3.read.ok, equals: 1 }
         - { path: lab.written.sent.stock.n3.read.ok, equals: 1 }
@@ -118,13 +118,13 @@ lab:
   hints:
     - text:
         en: Is there a move that gives a right answer in both runs?
-        ko: 두 실행 모두에서 맞는 응답을 주는 선택이 있나요?
+        ko: 두 경우 모두에서 맞는 응답을 주는 선택이 있나요?
     - text:
         en: For each client, ask which is worse, a stale value or no answer.
         ko: 클라이언트마다 오래된 값과 무응답 중 무엇이 더 나쁜지 따져 보세요.
   cause:
-    en: During a partition, a replica cannot know whether it has missed a write. It can always answer (availability) or never be stale (consistency), but not both. That is the CAP theorem.
-    ko: 네트워크 분할 중에는 놓친 쓰기가 있는지 복제본이 알 수 없어요. 항상 응답하거나(가용성) 오래된 값을 주지 않을(일관성) 수는 있지만 둘 다는 안 돼요. 이것이 CAP 정리예요.
+    en: While the other side of a partition accepts writes, a cut-off replica can always answer (availability) or never be stale (consistency), but not both. That is the CAP theorem.
+    ko: 네트워크 분할의 반대편이 쓰기를 받는 동안, 고립된 복제본은 항상 응답하거나(가용성) 오래된 값을 주지 않을(일관성) 수는 있지만 둘 다는 안 돼요. 이것이 CAP 정리예요.
   solution: [wait, <<secondMove>>, <<thirdMove>>, wait]
   wrong:
     - { name: always available, fails: balance, steps: [answer] }

@@ -60,8 +60,8 @@ lab:
   goals:
     - id: price
       text:
-        en: "A checkout charges the latest `price`."
-        ko: "결제에는 최신 `price` 값을 써요."
+        en: Checkout needs the latest `price`.
+        ko: 결제에는 최신 `price` 값이 필요해요.
       expect:
         - { path: lab.store.sent.price.n3.read.ok, equals: 1 }
         - { path: lab.store.sent.price.n3.read.stale, equals: 0 }
@@ -73,8 +73,8 @@ lab:
             ko: 그 쓰기는 이미 성공 응답을 받았지만 아직 내게 오는 중이었어요. 고장 난 것은 없고 거리가 멀었을 뿐이에요.
     - id: views
       text:
-        en: "A page gets its `views` within 20 ms."
-        ko: "페이지가 20ms 안에 `views` 값을 받아요."
+        en: Pages need any `views` within 20 ms.
+        ko: 페이지에는 20ms 안에 아무 `views` 값이나 필요해요.
       expect:
         - { path: lab.store.sent.views.n3.read.fastest, atMost: 20 }
       notes:
@@ -85,8 +85,8 @@ lab:
             ko: 응답은 맞았지만 너무 늦었어요. 고장이 없어도 다른 복제본에 물으면 왕복 시간이 들어요.
     - id: seat
       text:
-        en: "A booking gets the latest `seat` within 150 ms."
-        ko: "예약이 150ms 안에 최신 `seat` 값을 받아요."
+        en: Bookings need the latest `seat` within 150 ms.
+        ko: 예약에는 150ms 안에 최신 `seat` 값이 필요해요.
       expect:
         - { path: lab.store.sent.seat.n3.read.stale, equals: 0 }
         - { path: lab.store.sent.seat.n3.read.fastest, atMost: 150 }
@@ -103,8 +103,8 @@ lab:
             ko: 응답은 맞았지만 너무 늦었어요. 고장이 없어도 다른 복제본에 물으면 왕복 시간이 들어요.
     - id: score
       text:
-        en: "A game gets a `score` within 60 ms."
-        ko: "게임이 60ms 안에 `score` 값을 받아요."
+        en: Games need any `score` within 60 ms.
+        ko: 게임에는 60ms 안에 아무 `score` 값이나 필요해요.
       expect:
         - { path: lab.store.sent.score.n3.read.fastest, atMost: 60 }
       notes:
@@ -121,8 +121,8 @@ lab:
         en: Compare each client’s time limit with the round trip.
         ko: 클라이언트의 제한 시간을 왕복 시간과 비교해 보세요.
   cause:
-    en: Even without a partition, a read is either fast or sure to be the latest. That trade between latency and consistency is the second half of PACELC.
-    ko: 네트워크 분할이 없어도 읽기는 빠르거나 최신임이 확실하거나 둘 중 하나예요. 이것이 PACELC의 뒷부분, 평상시(else)의 지연 시간(latency)과 일관성(consistency) 사이의 선택이에요.
+    en: "Even without a partition, being sure of the latest value far away costs time: either the read waits, or the write does. That trade between latency and consistency is the second half of PACELC."
+    ko: 네트워크 분할이 없어도 먼 곳에서 최신 값을 보장하려면 읽기나 쓰기 중 하나가 기다려야 해요. 이것이 PACELC의 뒷부분, 평상시(else)의 지연 시간(latency)과 일관성(consistency) 사이의 선택이에요.
   solution: [wait, <<secondMove>>, <<thirdMove>>, answer]
   wrong:
     - { name: a healthy copy is a fresh copy, fails: price, steps: [answer] }

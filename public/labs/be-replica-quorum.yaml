@@ -76,8 +76,8 @@ lab:
   goals:
     - id: x
       text:
-        en: "The client gets the latest `x`."
-        ko: "클라이언트가 최신 `x` 값을 받아요."
+        en: "Users get the latest `x`."
+        ko: "사용자가 최신 `x` 값을 받아요."
       expect:
         - { path: lab.store.sent.x.n1.read.ok, equals: 1 }
         - { path: lab.store.sent.x.n1.read.stale, equals: 0 }
@@ -94,8 +94,8 @@ lab:
             ko: 실행 중인 복제본보다 많은 수를 기다렸어요. 더 적게 읽어도 그 쓰기를 찾을 수 있었어요.
     - id: y
       text:
-        en: "The client gets the latest `y`."
-        ko: "클라이언트가 최신 `y` 값을 받아요."
+        en: "Users get the latest `y`."
+        ko: "사용자가 최신 `y` 값을 받아요."
       expect:
         - { path: lab.store.sent.y.n1.read.ok, equals: 1 }
         - { path: lab.store.sent.y.n1.read.stale, equals: 0 }
@@ -112,8 +112,8 @@ lab:
             ko: 실행 중인 복제본보다 많은 수를 기다렸어요. 더 적게 읽어도 그 쓰기를 찾을 수 있었어요.
     - id: z
       text:
-        en: "The client gets the latest `z`."
-        ko: "클라이언트가 최신 `z` 값을 받아요."
+        en: "Users get the latest `z`."
+        ko: "사용자가 최신 `z` 값을 받아요."
       expect:
         - { path: lab.store.sent.z.n1.read.ok, equals: 1 }
         - { path: lab.store.sent.z.n1.read.stale, equals: 0 }
@@ -136,8 +136,8 @@ lab:
         en: Read one more than that, and no more.
         ko: 그보다 딱 하나만 더 읽으세요.
   cause:
-    en: If R + W > N, the replicas that you read overlap those that have the write. A larger R is no fresher, and tolerates fewer failures.
-    ko: R + W > N이면 읽는 복제본과 쓰기를 저장한 복제본이 반드시 겹쳐요. R을 더 키워도 값은 더 새로워지지 않고 견딜 수 있는 장애만 줄어요.
+    en: If R + W > N, and both use the same N replicas, a read meets the last confirmed write. A larger R is not needed for that, and tolerates fewer failures.
+    ko: R + W > N이고 읽기와 쓰기가 같은 복제본 N개를 쓰면, 읽기는 마지막으로 성공한 쓰기를 반드시 만나요. R을 더 키울 필요는 없고, 키우면 견딜 수 있는 장애가 줄어요.
   variants:
     - name: two-first
       variables: { two: [x], twoAt: [8], four: [y], fourAt: [9], three: [z], threeAt: [10] }

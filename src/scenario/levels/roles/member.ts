@@ -7,14 +7,14 @@ import type { ClientOperation, ClientState } from '../../../sim/client/types';
 import type { ClusterWorld } from '../../../sim/cluster/contract';
 import { listMembers, parseMemberName } from '../../../sim/etcd/members';
 import { lastIndex, lastTerm } from '../../../sim/etcd/raft/log';
-import type { MemberKnowledge } from '../../../sim/etcd/raft/takenOver';
+import type { MemberKnowledge, PendingQuorum } from '../../../sim/etcd/raft/takenOver';
 import type { Entry, Message } from '../../../sim/etcd/raft/types';
-import { toLogCommand } from '../../../sim/etcd/server/database';
 import type { MemberState, ResponseBody } from '../../../sim/etcd/types';
 import type { SimEvent, Turn } from '../../../sim/kernel/types';
 import { isCutBetween } from '../../../sim/network/state';
 import type { Scenario } from '../../types';
 import type { ObserverContext, RoleObserver } from '../types';
+import { formatWrite, listOwnVotes, listRecentMessages, type PictureMessage } from './memberMessages';
 import { listSentMessages } from './sentMessages';
 
 /** The true state of the cluster, which the page shows after the student's moves. */
@@ -24,10 +24,11 @@ export interface RaftPicture {
   readonly members: readonly PictureMember[];
   /** The pairs of members whose link is cut in at least one direction. */
   readonly cuts: readonly (readonly [string, string])[];
-  /**
-   * The messages that have just arrived, plus the student's votes in the current term and the
-   * acknowledgments for the latest pending read.
-   */
+  /** The member that the student's takes for the leader. */
+  readonly leader: string | null;
+  /** Who has acknowledged the latest write or the pending read, while the student's member leads. */
+  readonly round: Pick<PendingQuorum, 'kind' | 'acks'> | null;
+  /** The latest messages, oldest first, and then the student's votes in the current term. */
   readonly messages: readonly PictureMessage[];
   /** The requests of the clients that are listed in the scenario's `titles`, oldest first. */
   readonly requests: readonly PictureRequest[];
@@ -52,13 +53,6 @@ export interface PictureEntry {
   readonly write: string;
 }
 
-export interface PictureMessage {
-  readonly from: string;
-  readonly to: string;
-  readonly kind: 'requestVote' | 'grant' | 'reject' | 'append' | 'confirm';
-  readonly term: number;
-}
-
 export interface PictureRequest {
   readonly op: 'put' | 'get';
   /** Such as `put x=1` or `get x`. */
@@ -81,15 +75,12 @@ export interface MemberBoard extends MemberKnowledge<readonly PictureEntry[]> {
   readonly pair: string;
 }
 
-/** A message stays in the picture for this long after it has arrived. */
-const MESSAGE_SHOWN_MICROS = 8_000;
 /** Only messages sent within this time after a move are shown as the move's effect. */
 const MOVE_EFFECT_MICROS = 5_000;
-/** How many of the latest events are searched for messages that have just arrived. */
-const RECENT_EVENTS = 30;
 
 export const memberRoleObserver: RoleObserver<RaftPicture> = {
   observe,
+  showsHarm,
   toPageData: (turn, scenario) => ({
     known: toBoard(turn as Turn<MemberKnowledge>, scenario),
     reason: turn.reason,
@@ -109,28 +100,15 @@ function observe(world: ClusterWorld, { scenario, events }: ObserverContext): Ra
   const isCut = (a: string, b: string) =>
     isCutBetween(world.network, a, b) || isCutBetween(world.network, b, a);
   const term = ownState?.raft.term ?? 0;
-  const votes = kinds.includes('vote') ? toMessages(events).filter(isVoteOf(you, term)) : [];
-  const confirmations = (ownState?.raft.reads.at(-1)?.acks ?? [])
-    .filter(({ id }) => id !== you)
-    .map(({ id }): PictureMessage => ({ from: id, to: you, kind: 'confirm', term }));
-  const currentVotesAndAcks = [...votes, ...confirmations];
-  const arrived = toMessages(
-    events.slice(-RECENT_EVENTS).filter(({ at }) => at > world.at - MESSAGE_SHOWN_MICROS),
-  );
-  // The picture shows one message per pair of members. Later entries replace earlier entries.
-  const byLink = new Map(
-    [...arrived, ...currentVotesAndAcks].map((message) => [
-      [message.from, message.to].sort().join(),
-      message,
-    ]),
-  );
   return {
     you,
     members,
     cuts: members.flatMap(({ name: a }, i) =>
       members.slice(i + 1).flatMap(({ name: b }) => (isCut(a, b) ? [[a, b] as const] : [])),
     ),
-    messages: [...byLink.values()],
+    leader: ownState?.status === 'stopped' ? null : (ownState?.raft.lead ?? null),
+    round: ownState ? findRound(ownState, kinds) : null,
+    messages: [...listRecentMessages(world, events, you), ...listOwnVotes(world, term)],
     requests: listClientRequests(world, scenario, newestLog),
     rivals: leaders
       .filter((leader) => leaders.some((other) => other !== leader && other.term === leader.term))
@@ -148,9 +126,23 @@ function compareNewestFirst({ raft: a }: MemberState, { raft: b }: MemberState):
   );
 }
 
-function isVoteOf(member: string, currentTerm: number) {
-  return ({ from, kind, term }: PictureMessage) =>
-    from === member && term === currentTerm && (kind === 'grant' || kind === 'reject');
+function findRound({ raft, status }: MemberState, kinds: readonly string[]): RaftPicture['round'] {
+  if (status === 'stopped' || raft.role !== 'leader') return null;
+  const read = raft.reads.at(-1);
+  if (read && kinds.includes('read')) return { kind: 'read', acks: read.acks.map(({ id }) => id) };
+  const last = raft.log.entries.slice().at(-1);
+  if (!kinds.includes('commit') || last === undefined || formatWrite(last) === '') return null;
+  const hasStored = (id: string) => id === raft.id || (raft.progress[id]?.match ?? 0) >= last.index;
+  return { kind: 'commit', acks: raft.config.voters.filter(hasStored) };
+}
+
+/** A lost write has done its harm once the student's member is down, or has lost it too. */
+function showsHarm({ rivals, requests, members, you }: RaftPicture): boolean {
+  const own = members.find(({ name }) => name === you);
+  const lost = requests.find(({ result }) => result === 'lost');
+  if (lost) return own?.role === 'down' || !own?.log.some(({ write }) => write === lost.pair);
+  const result = requests.at(-1)?.result;
+  return rivals.length > 0 || result === 'stale' || result === 'unanswered';
 }
 
 function toPictureMember({ config, status, raft }: MemberState): PictureMember {
@@ -164,24 +156,8 @@ function toPictureMember({ config, status, raft }: MemberState): PictureMember {
   };
 }
 
-function toPictureEntry({ index, term, data }: Entry): PictureEntry {
-  const command = toLogCommand(data);
-  const isWrite = command?.op === 'put' && command.origin !== '';
-  return { index, term, write: isWrite ? `${command.key}=${command.value}` : '' };
-}
-
-/** Leaves out heartbeats, and appends that changed nothing. */
-function toMessages(events: readonly SimEvent[]): PictureMessage[] {
-  return events.flatMap((event): PictureMessage | [] => {
-    if (event.kind !== 'message' || event.notes.some(({ reason }) => reason === 'dropped'))
-      return [];
-    // The type is checked before any other field is used.
-    const { type, from, to, term = 0, reject } = event.body as Message;
-    if (type === 'Vote') return { from, to, term, kind: 'requestVote' };
-    if (type === 'VoteResp') return { from, to, term, kind: reject ? 'reject' : 'grant' };
-    const hasAppended = type === 'App' && event.notes.some(({ reason }) => reason === 'append');
-    return hasAppended ? { from, to, term, kind: 'append' } : [];
-  });
+function toPictureEntry(entry: Entry): PictureEntry {
+  return { index: entry.index, term: entry.term, write: formatWrite(entry) };
 }
 
 function listClientRequests(

@@ -24,9 +24,9 @@ import { assert } from '../../../sim/kernel/assert';
 import type { Micros, SimEvent, Turn } from '../../../sim/kernel/types';
 import { getTypicalLatency } from '../../../sim/network/latency';
 import { getLinkRule } from '../../../sim/network/state';
-import { listAlternatives } from '../../labs/goalChecks';
 import type { Scenario } from '../../types';
 import type { ObserverContext, RoleObserver } from '../types';
+import { findReadNeeds, isHarmful, type ReadNeeds, type ReadResult } from './readNeeds';
 import { listSentMessages } from './sentMessages';
 
 /** What really happened, which the page shows after the student's moves. */
@@ -37,7 +37,7 @@ export interface ReplicaPicture {
   readonly reads: readonly PictureRead[];
 }
 
-export interface PictureRead {
+export interface PictureRead extends ReadNeeds {
   readonly key: string;
   /** The number of responses that the read waits for; null until the node has decided. */
   readonly required: number | null;
@@ -55,13 +55,15 @@ export interface PictureRun {
   readonly peers: readonly PicturePeer[];
   /** The value of the last acknowledged write. */
   readonly latest: string;
-  readonly result: 'waiting' | 'fresh' | 'stale' | 'late' | 'unanswered';
-  /** What the client got, and how long that took. */
+  /** A write that was on its way to the student's replica when the read began. 1 is its arrival. */
+  readonly write: { readonly value: string; readonly progress: number } | null;
+  readonly result: ReadResult;
+  /** What the client got, and how long it has waited. */
   readonly value: string;
   readonly millis: number;
 }
 
-export interface PictureReplica {
+interface PictureReplica {
   readonly name: string;
   readonly value: string;
 }
@@ -80,6 +82,12 @@ const ROUTINE_TYPES = ['PING', 'PING_DUE', 'WAKE'];
 
 export const replicaRoleObserver: RoleObserver<ReplicaPicture> = {
   observe,
+  showsHarm: ({ reads }) =>
+    reads.some(
+      ({ need, runs }) =>
+        runs.every(({ result }) => result !== 'waiting') &&
+        runs.some(({ result }) => isHarmful(need, result)),
+    ),
   mayChangePicture: ({ body }) => !ROUTINE_TYPES.includes(body.type),
   listRequests,
 };
@@ -105,7 +113,8 @@ function observe(world: ClusterWorld, context: ObserverContext): ReplicaPicture 
       const required = turn === undefined ? null : countRequiredResponses(turn);
       const read = { world, context, lab, studentNode, key, at, turn };
       const runs = lanes.map(({ lane, sent }) => toRun(read, lane, sent));
-      return { key, required, written: findWriteQuorum(scenario, key, at), runs };
+      const written = findWriteQuorum(scenario, key, at);
+      return { key, required, written, runs, ...findReadNeeds(scenario, key) };
     }),
   };
 }
@@ -147,7 +156,8 @@ function toRun(read: ReadContext, lane: LaneSpec, sent: SentRequests): PictureRu
     if (!response) return 'waiting';
     if (response.outcome !== 'ok') return 'unanswered';
     if (response.missed !== null) return 'stale';
-    const limitMicros = findLimitMillis(read.context.scenario, key) * MICROS_PER_MILLI;
+    const { limitMillis } = findReadNeeds(read.context.scenario, key);
+ const limitMicros = (limitMillis ?? Number.POSITIVE_INFINITY) * MICROS_PER_MILLI;
     return (response.took ?? 0) > limitMicros ? 'late' : 'fresh';
   };
   return {
@@ -155,16 +165,24 @@ function toRun(read: ReadContext, lane: LaneSpec, sent: SentRequests): PictureRu
     own: { name: studentNode, value: turn?.known.value ?? readCopy(read, lane, studentNode) },
     peers: listPeers(read, lane, at + (response?.took ?? Number.POSITIVE_INFINITY)),
     latest: write?.heard?.value ?? '',
+    write: findRacingWrite(read, lane),
     result: getResult(),
     value: response?.value ?? '',
-    millis: Math.round((response?.took ?? 0) / MICROS_PER_MILLI),
+    millis: Math.round((response ? (response.took ?? 0) : read.world.at - at) / MICROS_PER_MILLI),
   };
 }
 
-/** The latency limit for reading a key. A level states it in the goal whose ID is that key. */
-function findLimitMillis({ lab }: Scenario, key: string): number {
-  const checks = lab?.goals.find(({ id }) => id === key)?.expect.flatMap(listAlternatives) ?? [];
-  return checks.find(({ path }) => path.endsWith('.fastest'))?.atMost ?? Number.POSITIVE_INFINITY;
+function findRacingWrite(read: ReadContext, lane: LaneSpec): PictureRun['write'] {
+  const { world, context, studentNode, key } = read;
+  const replica = toLaneEntityId(lane.name, studentNode);
+  for (const { to, sentAt, at, body } of [...context.events, ...world.queue.items()]) {
+    const message = body as LeaderlessBody;
+    const wasUnderway = to === replica && sentAt <= read.at && read.at < at;
+    if (!wasUnderway || message.type !== 'PUT' || message.key !== key) continue;
+    const progress = Math.min(1, (world.at - sentAt) / (at - sentAt));
+    return { value: getVersionValues(message.versions).join('|'), progress };
+  }
+  return null;
 }
 
 /** The value that the replica `name` holds now. Concurrent versions are joined with `|`. */
@@ -199,7 +217,10 @@ function listPeers(read: ReadContext, lane: LaneSpec, end: Micros): PicturePeer[
       const response = counted.find(({ from }) => from === id)?.body as LeaderlessBody | undefined;
       if (response?.type === 'VAL')
         return { ...peer, state: 'counted', value: getVersionValues(response.versions).join('|') };
-      const isDown = messages.some(
+      const lastSwitch = context.events.findLast(
+        (event) => event.to === id && event.at <= at && ['STOP', 'START'].includes(event.body.type),
+      );
+      const isDown = lastSwitch?.body.type === 'STOP' || messages.some(
         ({ to, body, sentAt, notes }) =>
           to === id && body.type === 'GET' && sentAt === at && notes[0]?.reason === 'dropped',
       );

@@ -7,7 +7,7 @@ import type { EntityId, SimEvent } from '../../../sim/kernel/types';
 
 export function listSentMessages(
   sender: EntityId,
-  events: readonly SimEvent[],
+  events: readonly Pick<SimEvent, 'kind' | 'from' | 'to' | 'sentAt' | 'body'>[],
 ): Pick<SimEvent, 'to' | 'sentAt' | 'body'>[] {
   return events.flatMap(({ kind, from, to, sentAt, body }) => {
     if (from !== sender) return [];

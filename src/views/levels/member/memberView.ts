@@ -10,7 +10,10 @@ import type { MemberReason, PendingVote } from '../../../sim/etcd/raft/takenOver
 import type { RoleContext, RoleView } from '../roleView';
 import { layoutMemberBoard } from './memberBoard';
 import { type MemberLevelTexts, memberLevelTexts } from './memberTexts';
-import { layoutRaftPicture } from './raftPicture';
+import { describeRaftPicture } from './memberNarration';
+import { layoutRaftStage } from './raftLayout';
+import { chooseDataView, veilPicture } from './raftScene';
+import { createRaftStage } from './raftStage';
 
 type MemberTurn = PlayedTurn<MemberBoard, MemberReason>;
 
@@ -21,10 +24,21 @@ export const memberView: RoleView<MemberBoard, MemberReason, RaftPicture> = {
     scenario.cluster.etcd?.preset === 'paper' ? memberLevelTexts[lang].paperRaft : null,
   revealsFromStart: false,
   layoutBoard: layoutMemberBoard,
-  layoutPicture: layoutRaftPicture,
-  describeTurn({ known: { pending, command } }, { lang }) {
+  layoutPicture(input) {
+    const { picture, scenario, turns, isVeiled = false } = input;
+    const known = turns.at(-1)?.known;
+    const scene = isVeiled ? veilPicture(picture, known?.pending) : { ...picture, isVeiled };
+    const stage = createRaftStage(scene, chooseDataView(scenario, known), input);
+    return layoutRaftStage(stage, input.isStudents);
+  },
+  describeTurn({ known }, { lang, scenario }) {
     const texts = memberLevelTexts[lang];
-    if (pending.kind === 'vote') return texts.asksForVote(pending.candidate, pending.term);
+    const { pending, command, vote } = known;
+    if (pending.kind === 'vote') {
+      if (vote !== null) return texts.asksToo(pending.candidate, pending.term);
+      if (chooseDataView(scenario, known) === 'logs') return texts.asksWithLog(pending.candidate);
+      return texts.asksForVote(pending.candidate, pending.term);
+    }
     // `acks` includes the leader itself, so subtract it to count the followers.
     const followers = pending.acks.length - 1;
     if (pending.kind === 'commit') return texts.followersStored(followers, command);
@@ -37,21 +51,17 @@ export const memberView: RoleView<MemberBoard, MemberReason, RaftPicture> = {
     const hasAsked = pending.kind === 'commit' || pending.acks.length > 1;
     return hasAsked ? texts.waitForMore : texts.askFollowers;
   },
-  describeMove({ known: { pending, command, voters }, choice }, { lang }) {
+  describeMove({ known: { pending, pair }, choice }, { lang }) {
     const texts = memberLevelTexts[lang];
     if (pending.kind === 'vote') {
       const describeVote = choice === 'grant' ? texts.granted : texts.rejected;
-      return describeVote(pending.candidate, pending.term);
+      return describeVote(pending.candidate);
     }
-    return texts.movedAt(
-      command,
-      texts.verbs[choice] ?? choice,
-      pending.acks.length,
-      voters.length,
-    );
+    if (choice !== 'wait') return choice === 'commit' ? texts.committed : texts.handedOut(pair);
+    return pending.kind === 'read' && pending.acks.length === 1 ? texts.asked : texts.waited;
   },
   explainDifference,
-  describePicture,
+  describePicture: describeRaftPicture,
   summarize({ rivals, requests }, { lang }) {
     const texts = memberLevelTexts[lang];
     if (rivals.length > 0) return texts.twoLeaders;
@@ -99,29 +109,4 @@ function explainRejection(
       : texts.alreadyVoted(known.vote, known.term);
   const { index = 0, term = 0 } = known.log.at(-1) ?? {};
   return lastTerm < term ? texts.olderTerm(lastTerm, term) : texts.shorterLog(lastIndex, index);
-}
-
-/**
- * Describes the worst safety violation: two leaders, a lost write or a stale read, in that order.
- * If there is none, names the leader and the result of the last client request.
- */
-function describePicture(picture: RaftPicture, { lang }: RoleContext): string {
-  const texts = memberLevelTexts[lang];
-  // `rivals` are the members that lead the same term. `newest` has the most up-to-date log.
-  const { members, requests, rivals, newest } = picture;
-  const [first, second] = members.filter(({ name }) => rivals.includes(name));
-  if (first && second) return texts.bothLead(first.name, second.name, first.term);
-  const lost = requests.find(({ result }) => result === 'lost');
-  if (lost) return texts.writeLost(lost.pair, newest);
-  const staleIndex = requests.findIndex(({ result }) => result === 'stale');
-  if (staleIndex >= 0) {
-    const written = requests.slice(0, staleIndex).findLast(({ op }) => op === 'put');
-    return texts.readStale(requests[staleIndex]?.pair ?? '', written?.pair ?? '');
-  }
-  const [leader] = members.filter(({ role }) => role === 'leader').sort((a, b) => b.term - a.term);
-  const leaderSentence = leader ? texts.leads(leader.name, leader.term) : texts.noLeader;
-  const lastRequest = requests.at(-1);
-  if (lastRequest === undefined || lastRequest.result === 'lost' || lastRequest.result === 'stale')
-    return leaderSentence;
-  return `${leaderSentence} ${texts.requestResults[lastRequest.result](lastRequest.command)}`;
 }

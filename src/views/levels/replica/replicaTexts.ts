@@ -2,16 +2,16 @@
 
 /** A text whose key ends in `Label` or `Labels` is shown when a drawn shape is clicked. */
 const en = {
-  you: (name: string) => `You: ${name}, a replica`,
-  youLabel: 'A client has sent you this read. The sentence says what the client needs.',
-  youShort: 'you',
-  hidden: 'You cannot see the other copies',
-  oneMove: 'Both runs look the same to you. Your move goes to both.',
-  lastWrite: (count: number, total: number) =>
-    `${count} of the ${total} replicas acknowledged its last write.`,
+  you: 'You',
+  youLabel: 'You are one replica of a store without a leader, such as Cassandra.',
+  users: 'Users:',
+  usersLabel: (key: string) => `The shop’s users have asked you for ${key}.`,
+  needs: { notStale: 'nothing stale!', anyValue: 'any value!', latest: 'the latest!' },
+  quorums: (total: number, written: number, read: number) =>
+    `The write is on W = ${written} of N = ${total}. You read R = ${read}.`,
+  farSite: 'Writes start here',
   copyLabel: (name: string, pair: string, isLatest: boolean) =>
     `${name} has ${pair}, which is ${isLatest ? 'the latest value' : 'out of date'}.`,
-  ownCopyLabel: (pair: string) => `Your copy is ${pair}.`,
   unknownCopy: (name: string) => `To learn what ${name} has, you must wait for its response.`,
   peerLabels: {
     reachable: (name: string) => `The read does not use a response from ${name}.`,
@@ -20,28 +20,38 @@ const en = {
     down: (name: string) => `${name} is down.`,
   },
   roundTrip: (name: string, millis: number) => `A round trip to ${name} takes ${millis} ms.`,
-  distance: (millis: number) => `round trip ${millis} ms`,
-  results: {
-    waiting: () => 'waiting',
-    fresh: (millis: number) => `latest, ${millis} ms`,
-    stale: (millis: number) => `stale, ${millis} ms`,
-    late: (millis: number) => `too late, ${millis} ms`,
-    unanswered: () => 'no answer',
-  },
-  ownCopy: 'own copy',
-  waited: 'wait',
-  differsHere: 'This is the first move that differs.',
+  cutLabel: 'A network partition: no message gets through.',
+  questionLabel: 'You have asked for this copy, and wait for the reply.',
+  silence: 'no reply',
+  silenceLabel: 'No reply came before the users gave up.',
+  maybeWrite: 'a write?',
+  maybeWriteLabel: 'You cannot know whether a write is on its way.',
+  writeLabel: (pair: string) => `The far replicas have stored ${pair}, and sent it on to you.`,
+  millis: (millis: number) => `${millis} ms →`,
+  oneWay: (millis: number) => `${millis} ms each way`,
+  waited: (millis: number) => `Users have waited ${millis} ms`,
+  limit: (millis: number) => `limit ${millis} ms`,
+  results: { answered: 'served', fresh: 'up to date', stale: 'stale value', late: 'too late', unanswered: 'no answer' },
 
-  askedInSilence: (key: string, pair: string) =>
-    `A client asks for \`${key}\`. You hold \`${pair}\`, and the others have gone silent.`,
-  asked: (key: string, pair: string) =>
-    `A client asks for \`${key}\`. You hold \`${pair}\`, and you can reach the others.`,
-  askedToCount: (key: string) => `A client asks for \`${key}\`. How many copies do you compare?`,
+  cutOff: 'You are cut off.',
+  cutOffInBoth: 'Cut off, you cannot tell which run is real.',
+  connected: 'You can reach the others.',
+  farAway: 'The other replicas are an ocean away.',
+  asked: (key: string) => `Users ask for \`${key}\`.`,
+  askedToCount: (key: string) =>
+    `Pick enough replicas to find the latest \`${key}\`. They reply from the top down, unless they are off.`,
   answer: (pair: string) => `Answer \`${pair}\` now`,
   wait: 'Wait for another replica',
+  handles: {
+    answer: 'Answer\nnow',
+    ask: 'Ask\nfirst',
+    read: (count: number) => `Read ${count}\n${count === 1 ? 'copy' : 'copies'}`,
+  },
+  pickLabel: (name: string) => `Wait for ${name} and all nearer replicas`,
   moves: {
-    answer: (key: string) => `\`${key}\`: answer from your copy`,
-    wait: (key: string) => `\`${key}\`: wait for a quorum`,
+    answer: 'You hand out your copy.',
+    wait: 'You ask the others.',
+    count: (count: string) => `You wait for ${count} copies, including yours.`,
   },
   youAnswered: (key: string) => `You answered \`${key}\` from your own copy.`,
   youWaited: (key: string, count: number) => `You waited for ${count} copies of \`${key}\`.`,
@@ -49,22 +59,22 @@ const en = {
   theyWaited: (count: number) =>
     `Cassandra waited for ${count} copies, because it is set to \`R=${count}\` for every read.`,
 
-  noReadYet: 'No client has asked you yet.',
-  outcomes: {
-    waiting: (key: string) => `The read of \`${key}\` is waiting for other replicas.`,
-    fresh: (key: string, millis: number) =>
-      `The client got the latest \`${key}\` after ${millis} ms.`,
-    late: (key: string, millis: number) =>
-      `The client had to wait ${millis} ms for \`${key}\`, which is over its limit.`,
-    unanswered: (key: string) =>
-      `Too few replicas responded, so the read of \`${key}\` got no answer.`,
-  },
+  noReadYet: 'No user has asked you yet.',
+  fresh: (key: string, millis: number) => `Users get the latest \`${key}\` after ${millis} ms.`,
+  late: (millis: number, limit: number) =>
+    `There and back took ${millis} ms. The users’ limit was ${limit} ms.`,
+  unanswered: (key: string) => `Too few replicas reply, so the users get no \`${key}\` at all.`,
+  silentButSafe: 'Nobody replies. No answer, but nothing stale.',
+  answeredAtOnce: (pair: string) => `Users get \`${pair}\` at once.`,
+  writeLands: (pair: string) => `\`${pair}\` lands while your question is still crossing.`,
+  writeLandsLate: (pair: string) => `Only now does \`${pair}\` land. Your answer was fast, but stale.`,
+  writeUnderway: (read: string, latest: string) =>
+    `Users get \`${read}\`, while \`${latest}\` is still crossing the ocean.`,
   stale: (read: string, latest: string) =>
-    `The client got \`${read}\`. None of the copies that you read had \`${latest}\` yet.`,
+    `Users get \`${read}\`. None of the copies that you read had \`${latest}\` yet.`,
   staleInOneRun: (read: string, latest: string) =>
     `\`${read}\` was right in one run. In the other, \`${latest}\` had already been written.`,
-  unansweredInBoth: (key: string) =>
-    `The read of \`${key}\` got no answer, even in the run in which your copy was right.`,
+  staleButFine: 'Stale in one run, but good enough.',
   counts: {
     stale: (count: number) => `${count} stale`,
     late: (count: number) => `${count} too late`,
@@ -82,15 +92,16 @@ const en = {
 };
 
 const ko: typeof en = {
-  you: (name) => `나: ${name}, 복제본`,
-  youLabel: '클라이언트가 내게 보낸 읽기예요. 클라이언트에게 필요한 것이 함께 적혀 있어요.',
-  youShort: '나',
-  hidden: '다른 복제본의 값은 볼 수 없어요',
-  oneMove: '내게는 두 실행이 똑같아 보여서 선택도 함께 적용돼요.',
-  lastWrite: (count, total) => `마지막 쓰기는 복제본 ${total}개 중 ${count}개가 저장했어요.`,
+  you: '나',
+  youLabel: '나는 Cassandra처럼 리더가 없는 저장소의 복제본이에요.',
+  users: '사용자:',
+  usersLabel: (key) => `쇼핑몰 사용자가 내게 ${key} 값을 물었어요.`,
+  needs: { notStale: '오래된 값 금지!', anyValue: '아무 값이나!', latest: '최신 값!' },
+  quorums: (total, written, read) =>
+    `쓰기는 N = ${total}개 중 W = ${written}개에 있고, R = ${read}개를 읽어요.`,
+  farSite: '쓰기가 시작되는 곳',
   copyLabel: (name, pair, isLatest) =>
     `${name}에 있는 ${pair} 값은 ${isLatest ? '최신' : '오래된'} 값이에요.`,
-  ownCopyLabel: (pair) => `내가 가진 값: ${pair}`,
   unknownCopy: (name) => `${name}의 값을 알려면 응답을 기다려야 해요.`,
   peerLabels: {
     reachable: (name) => `이 읽기는 ${name}의 응답을 쓰지 않아요.`,
@@ -99,28 +110,34 @@ const ko: typeof en = {
     down: (name) => `${name} 노드는 멈춰 있어요.`,
   },
   roundTrip: (name, millis) => `${name}까지 왕복하는 데 ${millis}ms가 걸려요.`,
-  distance: (millis) => `왕복 ${millis}ms`,
-  results: {
-    waiting: () => '대기 중',
-    fresh: (millis) => `최신, ${millis}ms`,
-    stale: (millis) => `오래됨, ${millis}ms`,
-    late: (millis) => `늦음, ${millis}ms`,
-    unanswered: () => '응답 없음',
-  },
-  ownCopy: '내 값',
-  waited: '대기',
-  differsHere: '처음으로 달라진 선택이에요.',
+  cutLabel: '네트워크 분할로 메시지가 오가지 못해요.',
+  questionLabel: '값을 물어보고 응답을 기다려요.',
+  silence: '응답 없음',
+  silenceLabel: '사용자가 포기할 때까지 응답이 오지 않았어요.',
+  maybeWrite: '쓰기?',
+  maybeWriteLabel: '오고 있는 쓰기가 있는지 나는 알 수 없어요.',
+  writeLabel: (pair) => `먼 곳의 복제본이 ${pair} 값을 저장하고 내게도 보냈어요.`,
+  millis: (millis) => `편도 ${millis}ms`,
+  oneWay: (millis) => `편도 ${millis}ms`,
+  waited: (millis) => `사용자가 기다린 시간 ${millis}ms`,
+  limit: (millis) => `제한 ${millis}ms`,
+  results: { answered: '응답 받음', fresh: '최신 값', stale: '오래된 값', late: '너무 늦음', unanswered: '응답 없음' },
 
-  askedInSilence: (key, pair) =>
-    `클라이언트가 \`${key}\` 값을 물어요. 내게는 \`${pair}\` 값이 있고, 다른 복제본은 소식이 끊겼어요.`,
-  asked: (key, pair) =>
-    `클라이언트가 \`${key}\` 값을 물어요. 내게는 \`${pair}\` 값이 있고, 다른 복제본과 연결돼 있어요.`,
-  askedToCount: (key) => `클라이언트가 \`${key}\` 값을 물어요. 복제본 몇 개의 값을 비교할까요?`,
+  cutOff: '나는 고립됐어요.',
+  cutOffInBoth: '고립된 나는 두 경우 중 어느 쪽인지 몰라요.',
+  connected: '다른 복제본과 연결돼 있어요.',
+  farAway: '다른 복제본은 바다 건너에 있어요.',
+  asked: (key) => `사용자가 \`${key}\` 값을 물어요.`,
+  askedToCount: (key) =>
+    `최신 \`${key}\` 값을 찾을 만큼 복제본을 고르세요. 위에서부터 차례로 응답하지만, 꺼진 것도 있을 수 있어요.`,
   answer: (pair) => `바로 \`${pair}\` 응답`,
   wait: '다른 복제본 기다리기',
+  handles: { answer: '바로\n응답', ask: '먼저\n묻기', read: (count) => `${count}개\n읽기` },
+  pickLabel: (name) => `${name}까지 기다리기`,
   moves: {
-    answer: (key) => `\`${key}\`: 내 값으로 응답`,
-    wait: (key) => `\`${key}\`: 쿼럼 대기`,
+    answer: '내 값을 건네요.',
+    wait: '다른 복제본에 물어요.',
+    count: (count) => `내 것을 포함해 값 ${count}개를 기다려요.`,
   },
   youAnswered: (key) => `나는 \`${key}\` 읽기에 내 값으로 응답했어요.`,
   youWaited: (key, count) => `나는 \`${key}\` 읽기에서 복제본 ${count}개를 기다렸어요.`,
@@ -129,18 +146,20 @@ const ko: typeof en = {
     `Cassandra는 모든 읽기에 \`R=${count}\` 설정을 쓰므로 복제본 ${count}개를 기다렸어요.`,
 
   noReadYet: '아직 내게 온 읽기가 없어요.',
-  outcomes: {
-    waiting: (key) => `\`${key}\` 읽기가 다른 복제본을 기다려요.`,
-    fresh: (key, millis) => `클라이언트가 ${millis}ms 만에 최신 \`${key}\` 값을 받았어요.`,
-    late: (key, millis) =>
-      `\`${key}\` 읽기에 ${millis}ms가 걸려서 클라이언트의 제한 시간을 넘겼어요.`,
-    unanswered: (key) => `응답한 복제본이 모자라서 \`${key}\` 읽기는 응답을 받지 못했어요.`,
-  },
+  fresh: (key, millis) => `사용자가 ${millis}ms 만에 최신 \`${key}\` 값을 받아요.`,
+  late: (millis, limit) => `왕복에 ${millis}ms가 걸렸어요. 사용자의 제한 시간은 ${limit}ms였어요.`,
+  unanswered: (key) => `응답한 복제본이 모자라서 사용자는 \`${key}\` 값을 받지 못해요.`,
+  silentButSafe: '아무도 응답하지 않아요. 답은 못 했지만 오래된 값도 주지 않았어요.',
+  answeredAtOnce: (pair) => `사용자가 바로 \`${pair}\` 값을 받아요.`,
+  writeLands: (pair) => `내 질문이 바다를 건너는 사이에 \`${pair}\` 쓰기가 도착해요.`,
+  writeLandsLate: (pair) => `이제야 \`${pair}\` 쓰기가 도착해요. 내 응답은 빨랐지만 오래된 값이었어요.`,
+  writeUnderway: (read, latest) =>
+    `사용자는 \`${read}\` 값을 받아요. \`${latest}\` 쓰기는 아직 바다를 건너는 중이에요.`,
   stale: (read, latest) =>
-    `클라이언트는 \`${read}\` 값을 받았어요. 내가 읽은 복제본에는 아직 \`${latest}\` 값이 없었어요.`,
+    `사용자는 \`${read}\` 값을 받아요. 내가 읽은 복제본에는 아직 \`${latest}\` 값이 없었어요.`,
   staleInOneRun: (read, latest) =>
-    `\`${read}\` 응답은 한 실행에서만 맞았어요. 다른 실행에서는 이미 \`${latest}\` 쓰기가 끝났어요.`,
-  unansweredInBoth: (key) => `내 값이 맞았던 실행에서도 \`${key}\` 읽기는 응답을 받지 못했어요.`,
+    `\`${read}\` 응답은 한 경우에만 맞았어요. 다른 경우에는 이미 \`${latest}\` 쓰기가 끝났어요.`,
+  staleButFine: '한 경우에는 오래된 값이지만 그래도 괜찮아요.',
   counts: {
     stale: (count) => `오래된 값 ${count}개`,
     late: (count) => `시간 초과 ${count}개`,

@@ -13,8 +13,9 @@ import {
   type ReplicaKnowledge,
   type ReplicaReason,
 } from '../../../sim/consistency/protocols/leaderless/takenOver';
-import type { Price, RoleContext, RoleView } from '../roleView';
-import { layoutReplicaBoard, layoutReplicaPicture, listDecided } from './replicaLayout';
+import type { FilmContext, Price, RoleContext, RoleView } from '../roleView';
+import { getShownResult } from './runStage';
+import { isReadVeiled, layoutReplicaBoard, layoutReplicaPicture, listDecided } from './replicaLayout';
 import { replicaLevelTexts } from './replicaTexts';
 
 /** A read that takes longer than this counts as slow: it has waited for another replica. */
@@ -29,21 +30,25 @@ export const replicaView: RoleView<ReplicaKnowledge, ReplicaReason, ReplicaPictu
   layoutPicture: layoutReplicaPicture,
   // In a turn of kind `count`, the student picks R, the number of responses to wait for. In other
   // turns, the student chooses between answering from the local copy and waiting.
-  describeTurn({ kind, known: { key, value, peers } }, { lang }) {
+  describeTurn({ kind, known: { key, peers } }, { lang, scenario }) {
     const texts = replicaLevelTexts[lang];
     if (kind === 'count') return texts.askedToCount(key);
-    const isAlone = peers.every(({ isSilent }) => isSilent);
-    const pair = `${key}=${value}`;
-    return isAlone ? texts.askedInSilence(key, pair) : texts.asked(key, pair);
+    const need = scenario.lab?.goals.find(({ id }) => id === key)?.text[lang] ?? texts.asked(key);
+    const { lanes = [], regions = [] } = scenario.cluster.lab ?? {};
+    if (peers.every(({ isSilent }) => isSilent))
+      return `${lanes.length > 1 ? texts.cutOffInBoth : texts.cutOff} ${need}`;
+    return `${regions.length > 1 ? texts.farAway : texts.connected} ${need}`;
   },
+  listPicks: ({ kind }, option) => (kind === 'count' && option !== '1' ? [option] : []),
   describeOption({ kind, known: { key, value } }, option, { lang }) {
     const texts = replicaLevelTexts[lang];
     if (kind === 'count') return `R = ${option}`;
     return option === 'answer' ? texts.answer(`${key}=${value}`) : texts.wait;
   },
-  describeMove({ kind, known: { key }, choice }, { lang }) {
-    if (kind === 'count') return `\`${key}\`: R = ${choice}`;
-    return replicaLevelTexts[lang].moves[choice === 'answer' ? 'answer' : 'wait'](key);
+  describeMove({ choice }, { lang }) {
+    const { moves } = replicaLevelTexts[lang];
+    if (choice === 'answer' || choice === '1') return moves.answer;
+    return choice === 'wait' ? moves.wait : moves.count(choice);
   },
   explainDifference({ known: { key, peers }, reason: { required }, choice }, { lang }) {
     const texts = replicaLevelTexts[lang];
@@ -64,20 +69,34 @@ export const replicaView: RoleView<ReplicaKnowledge, ReplicaReason, ReplicaPictu
 };
 
 /** Describes the latest decided read. If it returned a stale value in any run, that is reported. */
-function describePicture(picture: ReplicaPicture, { lang }: RoleContext): string {
+function describePicture(
+  picture: ReplicaPicture,
+  { lang, isVeiled }: FilmContext<ReplicaKnowledge, ReplicaReason, ReplicaPicture>,
+): string {
   const texts = replicaLevelTexts[lang];
-  const { key = '', runs = [] } = listDecided(picture).at(-1) ?? {};
-  const stale = runs.find(({ result }) => result === 'stale');
-  if (stale !== undefined) {
-    const isRightElsewhere = runs.some(({ result }) => result === 'fresh');
-    const toSentence = isRightElsewhere ? texts.staleInOneRun : texts.stale;
-    return toSentence(`${key}=${stale.value}`, `${key}=${stale.latest}`);
+  const read = listDecided(picture).at(-1);
+  const run = read?.runs.find(({ result }) => result === 'stale') ?? read?.runs.at(-1);
+  if (read === undefined || run === undefined) return texts.noReadYet;
+  const { key, runs, need } = read;
+  const [got, latest] = [`${key}=${run.value}`, `${key}=${run.latest}`];
+  const hasWriteLanded = run.write?.progress === 1;
+  if (runs.some(({ result }) => result === 'waiting'))
+    return hasWriteLanded ? texts.writeLands(latest) : '';
+  switch (getShownResult({ run, read, isVeiled: isReadVeiled(read, isVeiled) })) {
+    case 'stale':
+      if (runs.some(({ result }) => result === 'fresh'))
+        return need === 'anyValue' ? texts.staleButFine : texts.staleInOneRun(got, latest);
+      if (run.write === null) return texts.stale(got, latest);
+      return hasWriteLanded ? texts.writeLandsLate(latest) : texts.writeUnderway(got, latest);
+    case 'unanswered':
+      return need === 'notStale' ? texts.silentButSafe : texts.unanswered(key);
+    case 'late':
+      return texts.late(run.millis, read.limitMillis ?? 0);
+    case 'fresh':
+      return texts.fresh(key, run.millis);
+    default:
+      return texts.answeredAtOnce(got);
   }
-  const run = runs.at(-1);
-  if (run === undefined || run.result === 'stale') return texts.noReadYet;
-  const wasOwnCopyCurrent = runs.length > 1 && runs.some(({ own, latest }) => own.value === latest);
-  if (run.result === 'unanswered' && wasOwnCopyCurrent) return texts.unansweredInBoth(key);
-  return texts.outcomes[run.result](key, run.millis);
 }
 
 /** Returns the reads whose result is `wanted` in at least one of the simulated runs. */

@@ -1,0 +1,26 @@
+/** What the users of a replica's level need from a read. The goal whose ID is the key states it. */
+
+import { listAlternatives } from '../../labs/goalChecks';
+import type { Scenario } from '../../types';
+
+export type ReadResult = 'waiting' | 'fresh' | 'stale' | 'late' | 'unanswered';
+
+export interface ReadNeeds {
+  /** `notStale` accepts getting no answer, `anyValue` a stale one, and `latest` neither. */
+  readonly need: 'notStale' | 'anyValue' | 'latest';
+  readonly limitMillis: number | null;
+}
+
+export function findReadNeeds({ lab }: Scenario, key: string): ReadNeeds {
+  const checks = lab?.goals.find(({ id }) => id === key)?.expect.flatMap(listAlternatives) ?? [];
+  const findCheck = (measure: string) => checks.find(({ path }) => path.endsWith(`.${measure}`));
+  const limitMillis = findCheck('fastest')?.atMost ?? null;
+  if (!findCheck('stale')) return { need: 'anyValue', limitMillis };
+  return { need: findCheck('ok') || limitMillis !== null ? 'latest' : 'notStale', limitMillis };
+}
+
+export function isHarmful(need: ReadNeeds['need'], result: ReadResult): boolean {
+  if (result === 'stale') return need !== 'anyValue';
+  if (result === 'unanswered') return need !== 'notStale';
+  return result === 'late';
+}

@@ -1,0 +1,77 @@
+/** Draws a replica's question to its peers, and their replies or their silence. */
+
+import type { PicturePeer } from '../../../scenario/levels/roles/replica';
+import { createMessageMark, type MessageItem, measureMessage } from '../../../viz/kit/message';
+import type { Mark } from '../../../viz/marks';
+import { type RunStage, STORE_TONE } from './runStage';
+
+/** Room for a message's point, and for the slashes of a cut as a share of the wire. */
+const TIP = 10;
+const CUT_SHARE = 0.28;
+
+/** A horizontal stretch on which messages travel. */
+interface Track {
+  readonly fromX: number;
+  readonly toX: number;
+  readonly y: number;
+}
+
+/** Puts a message at `progress` (0 to 1) of a track. It sets out from the track's start. */
+export function createTravelingMessage(
+  item: MessageItem,
+  { fromX, toX, y }: Track,
+  progress: number,
+  fontSize: number,
+): Mark {
+  const sign = Math.sign(toX - fromX);
+  const { width } = measureMessage(item, fontSize);
+  const room = Math.max(0, Math.abs(toX - fromX) - width - TIP);
+  const x = fromX + sign * (width / 2 + 1 + progress * room);
+  const mark = createMessageMark(item, { x, y, direction: { x: sign, y: 0 } }, fontSize);
+  return { ...mark, origin: { x: fromX, y } };
+}
+
+export function layoutPeerMessages(stage: RunStage): Mark[] {
+  const { run, read, own, junction, size, awaited } = stage;
+  if (read.required === null || read.required === 1) return [];
+  if (stage.isCounting)
+    return run.peers
+      .filter(({ name, state }) => state === 'counted' || awaited.includes(name))
+      .map((peer) => {
+        const { x, y } = stage.getPlace(peer.name);
+        const track = { fromX: stage.bendX + 2 * TIP, toX: x + stage.peerSize / 2, y };
+        return createExchange(stage, peer, track);
+      });
+  const peer = run.peers.find(({ state }) => state === 'counted') ?? run.peers[0];
+  const toX = junction.x + (stage.isCut ? CUT_SHARE * (own.x - junction.x) : 0);
+  return peer ? [createExchange(stage, peer, { fromX: own.x - size / 2, toX, y: own.y })] : [];
+}
+
+/** The question on its way out along `track`, or the reply that has come back. */
+function createExchange(stage: RunStage, peer: PicturePeer, track: Track): Mark {
+  const { run, read, texts, fontSize, isWide } = stage;
+  const id = `${run.lane}/${read.key}/${peer.name}`;
+  if (peer.state === 'counted') {
+    const reply: MessageItem = {
+      id: `${id}/reply`,
+      label: texts.peerLabels.counted(peer.name),
+      text: isWide ? `${read.key}=${peer.value}` : peer.value,
+      kind: 'response',
+      tone: STORE_TONE,
+    };
+    const back = { ...track, fromX: track.toX, toX: track.fromX };
+    return createTravelingMessage(reply, back, 1, fontSize);
+  }
+  const isSilent = run.result === 'unanswered';
+  const words = isSilent ? texts.silence : `${read.key}?`;
+  const question: MessageItem = {
+    id: `${id}/question`,
+    label: isSilent ? texts.silenceLabel : texts.questionLabel,
+    text: isWide ? words : '?',
+    kind: isSilent ? 'rejected' : 'request',
+    tone: STORE_TONE,
+  };
+  const oneWayMillis = Math.max(1, peer.roundTripMillis / 2);
+  const progress = stage.hasOcean ? Math.min(1, run.millis / oneWayMillis) : 1;
+  return { ...createTravelingMessage(question, track, progress, fontSize), origin: stage.own };
+}
