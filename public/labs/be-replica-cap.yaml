@@ -63,7 +63,7 @@ lab:
   goals:
     - id: balance
       text:
-        en: Checkout never uses a stale `balance`.
+        en: Checkout must never use a stale `balance`.
         ko: 결제에 오래된 `balance` 값을 쓰면 안 돼요.
       expect:
         - { path: lab.quiet.sent.balance.n3.read.stale, equals: 0 }
@@ -76,7 +76,7 @@ lab:
             ko: 내 값은 한 경우에는 맞고 다른 경우에는 오래된 값이었어요. 나는 어느 경우인지 알 수 없었어요.
     - id: likes
       text:
-        en: The shop always shows some `likes`.
+        en: The shop must show some `likes`.
         ko: 쇼핑몰은 어떤 값이든 `likes` 수를 보여 줘야 해요.
       expect:
         - { path: lab.quiet.sent.likes.n3.read.ok, equals: 1 }
@@ -89,7 +89,7 @@ lab:
             ko: 응답은 네트워크 분할을 넘어올 수 없어요. 그래서 기다리면 두 경우 모두 응답하지 못해요.
     - id: owner
       text:
-        en: Coupons never name a former `owner`.
+        en: Coupons must never name a former `owner`.
         ko: 쿠폰에 예전 `owner` 값이 나오면 안 돼요.
       expect:
         - { path: lab.quiet.sent.owner.n3.read.stale, equals: 0 }
@@ -102,7 +102,7 @@ lab:
             ko: 내 값은 한 경우에는 맞고 다른 경우에는 오래된 값이었어요. 나는 어느 경우인지 알 수 없었어요.
     - id: stock
       text:
-        en: Buyers get the latest `stock`.
+        en: Buyers must get the latest `stock`.
         ko: 구매자는 최신 `stock` 값을 받아야 해요.
       expect:
         - { path: lab.quiet.sent.stock.n3.read.ok, equals: 1 }

@@ -136,7 +136,7 @@ lab:
         en: Read one more than that, and no more.
         ko: 그보다 딱 하나만 더 읽으세요.
   cause:
-    en: If R + W > N, and both use the same N replicas, a read meets the last confirmed write. A larger R is not needed for that, and tolerates fewer failures.
+    en: If reads and writes use the same N replicas, and R + W > N, a read meets the last confirmed write. A larger R is not needed for that, and tolerates fewer failures.
     ko: R + W > N이고 읽기와 쓰기가 같은 복제본 N개를 쓰면, 읽기는 마지막으로 성공한 쓰기를 반드시 만나요. R을 더 키울 필요는 없고, 키우면 견딜 수 있는 장애가 줄어요.
   variants:
     - name: two-first

@@ -67,13 +67,23 @@ export async function playLevel(run: LevelRun, request: LevelRequest): Promise<L
       events.filter(({ id }) => id < turn.event),
     ),
   });
+  const frames = buildFrames(run, progress, observer, laterSteps, trialId).filter(
+    ({ at }) => at <= end,
+  );
   return {
     status,
     turns: describeTurns(progress, observer).map(toPageTurn),
     next: status === 'waiting' && progress.next !== null ? toPageTurn(progress.next) : null,
-    frames: buildFrames(run, progress, observer, laterSteps, trialId).filter(({ at }) => at <= end),
+    frames: status === 'lost' ? cutAtHarm(frames, observer, progress.turns.length) : frames,
     checklist,
   };
+}
+
+function cutAtHarm(frames: Frame[], observer: RoleObserver, moveCount: number): Frame[] {
+  const harmIndex = frames.findIndex(
+    (frame) => frame.moveCount >= moveCount && observer.showsHarm?.(frame.picture),
+  );
+  return harmIndex < 0 ? frames : frames.slice(0, harmIndex + 1);
 }
 
 function getStatus({ next }: LevelProgress, checklist: Checklist): LevelPlay['status'] {

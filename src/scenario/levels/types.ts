@@ -23,6 +23,8 @@ export interface RoleObserver<Picture = unknown> {
    * Whether `event` can change the picture. If undefined, `observe` is called after every event.
    */
   mayChangePicture?(event: SimEvent): boolean;
+  /** A lost run ends at the first such picture after the last move, before the cluster moves on. */
+  showsHarm?(picture: Picture): boolean;
   /**
    * Reduces a turn's `known` and `reason` to what the page draws. If undefined, they are unchanged.
    */

@@ -25,7 +25,7 @@ export function layoutStoreUsers(users: StoreUsers, at: Point, fontSize: number)
       y: at.y,
     }),
   );
-  const width = (4.6 + 0.5 * count) * fontSize;
+  const width = (4.4 + 0.7 * count) * fontSize;
   const caption = createNoteMark(
     { id, label, tone, paragraphs: lines.map((line) => [line, 'strong middle tone']) },
     area(at.x - width / 2, at.y + CAPTION_DROP, width, 4 * fontSize),

@@ -14,7 +14,12 @@ import type { SimEvent, Turn } from '../../../sim/kernel/types';
 import { isCutBetween } from '../../../sim/network/state';
 import type { Scenario } from '../../types';
 import type { ObserverContext, RoleObserver } from '../types';
-import { formatWrite, listOwnVotes, listRecentMessages, type PictureMessage } from './memberMessages';
+import {
+  formatWrite,
+  listOwnVotes,
+  listRecentMessages,
+  type PictureMessage,
+} from './memberMessages';
 import { listSentMessages } from './sentMessages';
 
 /** The true state of the cluster, which the page shows after the student's moves. */

@@ -82,12 +82,7 @@ const ROUTINE_TYPES = ['PING', 'PING_DUE', 'WAKE'];
 
 export const replicaRoleObserver: RoleObserver<ReplicaPicture> = {
   observe,
-  showsHarm: ({ reads }) =>
-    reads.some(
-      ({ need, runs }) =>
-        runs.every(({ result }) => result !== 'waiting') &&
-        runs.some(({ result }) => isHarmful(need, result)),
-    ),
+  showsHarm,
   mayChangePicture: ({ body }) => !ROUTINE_TYPES.includes(body.type),
   listRequests,
 };
@@ -117,6 +112,12 @@ function observe(world: ClusterWorld, context: ObserverContext): ReplicaPicture 
       return { key, required, written, runs, ...findReadNeeds(scenario, key) };
     }),
   };
+}
+
+function showsHarm({ reads }: ReplicaPicture): boolean {
+  const read = reads.at(-1);
+  if (read === undefined || read.runs.some(({ result }) => result === 'waiting')) return false;
+  return read.runs.some(({ result }) => isHarmful(read.need, result));
 }
 
 type SentRequests = ReturnType<typeof viewSentRequests>;
@@ -157,7 +158,7 @@ function toRun(read: ReadContext, lane: LaneSpec, sent: SentRequests): PictureRu
     if (response.outcome !== 'ok') return 'unanswered';
     if (response.missed !== null) return 'stale';
     const { limitMillis } = findReadNeeds(read.context.scenario, key);
- const limitMicros = (limitMillis ?? Number.POSITIVE_INFINITY) * MICROS_PER_MILLI;
+    const limitMicros = (limitMillis ?? Number.POSITIVE_INFINITY) * MICROS_PER_MILLI;
     return (response.took ?? 0) > limitMicros ? 'late' : 'fresh';
   };
   return {
@@ -220,10 +221,12 @@ function listPeers(read: ReadContext, lane: LaneSpec, end: Micros): PicturePeer[
       const lastSwitch = context.events.findLast(
         (event) => event.to === id && event.at <= at && ['STOP', 'START'].includes(event.body.type),
       );
-      const isDown = lastSwitch?.body.type === 'STOP' || messages.some(
-        ({ to, body, sentAt, notes }) =>
-          to === id && body.type === 'GET' && sentAt === at && notes[0]?.reason === 'dropped',
-      );
+      const isDown =
+        lastSwitch?.body.type === 'STOP' ||
+        messages.some(
+          ({ to, body, sentAt, notes }) =>
+            to === id && body.type === 'GET' && sentAt === at && notes[0]?.reason === 'dropped',
+        );
       const value = readCopy(read, lane, name);
       if (side !== undefined && !side.members.includes(name))
         return { ...peer, state: 'cut', value };

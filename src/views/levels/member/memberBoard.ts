@@ -8,8 +8,8 @@ import { createMessageMark, measureMessage } from '../../../viz/kit/message';
 import type { Mark } from '../../../viz/marks';
 import { asMoveTarget, createMoveHandle } from '../moveHandles';
 import type { Board, BoardInput } from '../roleView';
-import { layoutRaftStage } from './raftLayout';
-import { chooseDataView, toBoardScene } from './raftScene';
+import { layoutRaftStage, layoutWaiting } from './raftLayout';
+import { chooseShownData, toBoardScene } from './raftScene';
 import { createRaftStage, type RaftStage } from './raftStage';
 import { toMessageKey } from './raftWires';
 
@@ -23,8 +23,9 @@ export function layoutMemberBoard(
   const { turn, picture, chosen, scenario } = input;
   const { known } = turn;
   const scene = toBoardScene(picture, known, chosen);
-  const stage = createRaftStage(scene, chooseDataView(scenario, known), input);
+  const stage = createRaftStage(scene, chooseShownData(scenario, known), input);
   const marks = layoutRaftStage(stage, true);
+  if (chosen === 'wait') return { marks: [...marks, ...layoutWaiting(stage)] };
   if (chosen !== null) return { marks };
   return known.pending.kind === 'vote'
     ? addVoteMoves(stage, marks, turn, known.pending)

@@ -54,7 +54,11 @@ function describeOwnRole(before: RaftScene, now: RaftScene, texts: MemberLevelTe
   if (own.role === 'down') return texts.powerCut;
   if (was?.role === 'down') return texts.restarted;
   if (own.role === 'leader') return texts.elected(own.term);
-  if (own.role === 'follower') return was?.role === 'leader' ? texts.deposed(own.term) : '';
+  if (own.role === 'follower') {
+    // A leader that a candidate's request deposes was already a follower on the board.
+    const wasAsked = now.messages.some(({ kind, to }) => kind === 'requestVote' && to === now.you);
+    return was?.role === 'leader' && !wasAsked ? texts.deposed(own.term) : '';
+  }
   const handOver = now.messages.find(({ kind }) => kind === 'handOver');
   return handOver ? texts.handedOver(handOver.from) : texts.campaigns;
 }

@@ -4,7 +4,13 @@ import { withParticle } from '../../../i18n/korean';
 
 /** A text whose key ends in `Label` is the explanation shown when a drawn shape is clicked. */
 const en = {
-  roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', down: 'off', unknown: '?' },
+  roles: {
+    leader: 'leader',
+    follower: 'follower',
+    candidate: 'candidate',
+    down: 'off',
+    unknown: '?',
+  },
   you: 'You',
   youLabel: 'You know your term, your vote, your log, and what the others send you.',
   peerLabel: (name: string) => `You cannot see the state of ${name}.`,
@@ -43,7 +49,12 @@ const en = {
   answer: (pair: string) => `Answer \`${pair}\``,
   askFollowers: 'Ask the followers first',
   waitForMore: 'Wait for one more',
-  handles: { commit: 'Commit', answer: 'Answer', ask: 'Ask them\nfirst', wait: 'Wait for\none more' },
+  handles: {
+    commit: 'Commit',
+    answer: 'Answer',
+    ask: 'Ask them\nfirst',
+    wait: 'Wait for\none more',
+  },
   granted: (name: string) => `You vote for \`${name}\`.`,
   rejected: (name: string) => `You refuse \`${name}\`.`,
   committed: 'You commit.',
@@ -72,7 +83,14 @@ const en = {
   earlierTerm: 'You committed an entry of an earlier term. etcd waited for one of its own term.',
 
   messages: {
-requestVote: 'Vote for me', grant: '✓ Yes', reject: 'No', leads: 'I lead now', handOver: 'Take over', stored: '✓ Stored', ask: 'Do I lead?', confirm: '✓ You do',
+    requestVote: 'Vote for me',
+    grant: '✓ Yes',
+    reject: 'No',
+    leads: 'I lead now',
+    handOver: 'Take over',
+    stored: '✓ Stored',
+    ask: 'Do I lead?',
+    confirm: '✓ You do',
   },
   messageLabel: (from: string, to: string, text: string) => `From ${from} to ${to}: ${text}`,
   memberLabel: (name: string, role: string, term: number) => `${name}: ${role}, term ${term}.`,
@@ -80,7 +98,7 @@ requestVote: 'Vote for me', grant: '✓ Yes', reject: 'No', leads: 'I lead now',
   entryLabel: (index: number, term: number, isCommitted: boolean) =>
     `Entry ${index}, from the leader of term ${term}. It is ${isCommitted ? 'known' : 'not known'} to be committed.`,
   logs: 'Logs, newest last. T2: written in term 2',
- key: { committed: 'committed', uncommitted: 'maybe committed', inactive: 'hidden' },
+  key: { committed: 'committed', uncommitted: 'maybe committed', inactive: 'hidden' },
   twoLeaders: 'two leaders',
   results: {
     waiting: 'waiting',
@@ -89,7 +107,8 @@ requestVote: 'Vote for me', grant: '✓ Yes', reject: 'No', leads: 'I lead now',
     lost: 'write lost',
     stale: 'stale value',
   },
-  sentTo: (command: string, member: string) => `The users, who stand for etcd’s clients, sent ${command} to ${member}.`,
+  sentTo: (command: string, member: string) =>
+    `The users, who stand for etcd’s clients, sent ${command} to ${member}.`,
 
   bothLead: (a: string, b: string, term: number) =>
     `\`${a}\` and \`${b}\` both lead term ${term}. Each has counted your vote.`,
@@ -105,8 +124,10 @@ requestVote: 'Vote for me', grant: '✓ Yes', reject: 'No', leads: 'I lead now',
   handedOver: (name: string) => `\`${name}\` hands leadership back.`,
   campaigns: 'Nobody leads, so you ask for votes yourself.',
   elected: (term: number) => `You are elected for term ${term}.`,
-  survived: (pair: string, leader: string) => `\`${pair}\` survived: the new leader \`${leader}\` has it.`,
-  missed: (pair: string, leader: string) => `\`${leader}\` had saved \`${pair}\`. Your value was stale.`,
+  survived: (pair: string, leader: string) =>
+    `\`${pair}\` survived: the new leader \`${leader}\` has it.`,
+  missed: (pair: string, leader: string) =>
+    `\`${leader}\` had saved \`${pair}\`. Your value was stale.`,
   nobody: 'Nobody replies.',
   nobodyElse: 'Nobody else replies.',
   succeeded: {
@@ -140,7 +161,8 @@ const ko: typeof en = {
   silence: '응답 없음',
   silenceLabel: (name) => `${name} 멤버는 응답이 없어요. 느리거나, 끊겼거나, 멈췄을 수 있어요.`,
   users: '사용자',
-  usersLabel: '쇼핑몰 사용자는 etcd의 클라이언트를 나타내요. 클러스터에서는 kube-apiserver가 클라이언트예요.',
+  usersLabel:
+    '쇼핑몰 사용자는 etcd의 클라이언트를 나타내요. 클러스터에서는 kube-apiserver가 클라이언트예요.',
 
   asksForVote: (name, term) =>
     `쓰기에는 리더가 필요해요. \`${name}\` 후보가 ${term}번째 선거(임기 ${term})에서 내 표를 원해요.`,
@@ -187,7 +209,14 @@ const ko: typeof en = {
   earlierTerm: '나는 이전 임기의 엔트리를 커밋했어요. etcd는 현재 임기의 엔트리를 기다렸어요.',
 
   messages: {
-requestVote: '투표해 주세요', grant: '✓ 찬성', reject: '거부', leads: '내가 리더예요', handOver: '맡아 주세요', stored: '✓ 저장함', ask: '내가 리더?', confirm: '✓ 맞아요',
+    requestVote: '투표해 주세요',
+    grant: '✓ 찬성',
+    reject: '거부',
+    leads: '내가 리더예요',
+    handOver: '맡아 주세요',
+    stored: '✓ 저장함',
+    ask: '내가 리더?',
+    confirm: '✓ 맞아요',
   },
   messageLabel: (from, to, text) => `${from}에서 ${withParticle(to, '으로/로')}: ${text}`,
   memberLabel: (name, role, term) => `${name}: ${role}, 임기 ${term}`,
@@ -195,7 +224,7 @@ requestVote: '투표해 주세요', grant: '✓ 찬성', reject: '거부', leads
   entryLabel: (index, term, isCommitted) =>
     `임기 ${term}의 리더가 만든 ${index}번 엔트리예요. ${isCommitted ? '커밋된 것을 알아요' : '커밋됐는지 몰라요'}.`,
   logs: '로그(오른쪽이 최신). T2: 임기 2에 기록',
- key: { committed: '커밋됨', uncommitted: '커밋 여부 모름', inactive: '볼 수 없음' },
+  key: { committed: '커밋됨', uncommitted: '커밋 여부 모름', inactive: '볼 수 없음' },
   twoLeaders: '리더 2개',
   results: {
     waiting: '대기 중',
@@ -204,7 +233,8 @@ requestVote: '투표해 주세요', grant: '✓ 찬성', reject: '거부', leads
     lost: '쓰기 유실',
     stale: '오래된 값',
   },
-  sentTo: (command, member) => `사용자(etcd의 클라이언트)가 ${member}에 ${command} 요청을 보냈어요.`,
+  sentTo: (command, member) =>
+    `사용자(etcd의 클라이언트)가 ${member}에 ${command} 요청을 보냈어요.`,
 
   bothLead: (a, b, term) =>
     `\`${a}\`, \`${b}\` 멤버가 모두 임기 ${term}의 리더예요. 둘 다 내 표를 받았어요.`,
@@ -221,7 +251,8 @@ requestVote: '투표해 주세요', grant: '✓ 찬성', reject: '거부', leads
   campaigns: '리더가 없어서 내가 표를 요청해요.',
   elected: (term) => `내가 임기 ${term}의 리더로 뽑혔어요.`,
   survived: (pair, leader) => `\`${pair}\` 쓰기는 살아남았어요. 새 리더 \`${leader}\`에 있어요.`,
-  missed: (pair, leader) => `\`${leader}\` 멤버가 이미 \`${pair}\` 값을 저장했어요. 내 값은 오래된 값이었어요.`,
+  missed: (pair, leader) =>
+    `\`${leader}\` 멤버가 이미 \`${pair}\` 값을 저장했어요. 내 값은 오래된 값이었어요.`,
   nobody: '아무도 응답하지 않아요.',
   nobodyElse: '더는 응답이 없어요.',
   succeeded: {

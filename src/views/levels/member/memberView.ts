@@ -9,10 +9,10 @@ import type { PlayedTurn } from '../../../scenario/levels/types';
 import type { MemberReason, PendingVote } from '../../../sim/etcd/raft/takenOver';
 import type { RoleContext, RoleView } from '../roleView';
 import { layoutMemberBoard } from './memberBoard';
-import { type MemberLevelTexts, memberLevelTexts } from './memberTexts';
 import { describeRaftPicture } from './memberNarration';
-import { layoutRaftStage } from './raftLayout';
-import { chooseDataView, veilPicture } from './raftScene';
+import { type MemberLevelTexts, memberLevelTexts } from './memberTexts';
+import { layoutRaftStage, layoutWaiting } from './raftLayout';
+import { chooseShownData, veilPicture } from './raftScene';
 import { createRaftStage } from './raftStage';
 
 type MemberTurn = PlayedTurn<MemberBoard, MemberReason>;
@@ -28,15 +28,16 @@ export const memberView: RoleView<MemberBoard, MemberReason, RaftPicture> = {
     const { picture, scenario, turns, isVeiled = false } = input;
     const known = turns.at(-1)?.known;
     const scene = isVeiled ? veilPicture(picture, known?.pending) : { ...picture, isVeiled };
-    const stage = createRaftStage(scene, chooseDataView(scenario, known), input);
-    return layoutRaftStage(stage, input.isStudents);
+    const stage = createRaftStage(scene, chooseShownData(scenario, known), input);
+    const clock = turns.at(-1)?.choice === 'wait' ? layoutWaiting(stage) : [];
+    return [...layoutRaftStage(stage, input.isStudents), ...clock];
   },
   describeTurn({ known }, { lang, scenario }) {
     const texts = memberLevelTexts[lang];
     const { pending, command, vote } = known;
     if (pending.kind === 'vote') {
       if (vote !== null) return texts.asksToo(pending.candidate, pending.term);
-      if (chooseDataView(scenario, known) === 'logs') return texts.asksWithLog(pending.candidate);
+      if (chooseShownData(scenario, known) === 'logs') return texts.asksWithLog(pending.candidate);
       return texts.asksForVote(pending.candidate, pending.term);
     }
     // `acks` includes the leader itself, so subtract it to count the followers.

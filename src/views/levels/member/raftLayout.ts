@@ -27,7 +27,7 @@ const RESULT_TONES: Record<PictureRequest['result'], Tone> = {
 };
 
 export function layoutRaftStage(stage: RaftStage, isStudents: boolean): Mark[] {
-  const { scene, dataView } = stage;
+  const { scene, shownData } = stage;
   const things = [
     ...scene.members.flatMap((member) => [
       createCylinder(stage, member),
@@ -37,7 +37,7 @@ export function layoutRaftStage(stage: RaftStage, isStudents: boolean): Mark[] {
     ]),
     ...layoutTally(stage),
     ...layoutUsers(stage),
-    ...(dataView === 'logs' ? layoutLogs(stage) : []),
+    ...(shownData === 'logs' ? layoutLogs(stage) : []),
   ];
   return [...layoutWires(stage), ...things, ...layoutWireMessages(stage, things)];
 }
@@ -51,7 +51,7 @@ function createCylinder(stage: RaftStage, { name, role, term }: SceneMember): Ma
       : ({
           role,
           tone: scene.rivals.includes(name) ? 'fail' : 'etcd',
-          note: texts.term(term),
+          note: role === 'down' ? '' : texts.term(term),
           label: texts.memberLabel(name, texts.roles[role], term),
         } as const);
   return createMemberMark(
@@ -63,7 +63,7 @@ function createCylinder(stage: RaftStage, { name, role, term }: SceneMember): Ma
 
 /** The cell with a member's latest write, not yet placed. */
 function createValueCell(stage: RaftStage, member: SceneMember): Mark | null {
-  if (stage.dataView !== 'values') return null;
+  if (stage.shownData !== 'values') return null;
   const { scene, fontSize } = stage;
   const entry = findLastWrite(member.log);
   if (entry === undefined && scene.isVeiled) return null;
@@ -98,10 +98,19 @@ function layoutPeerCaption(stage: RaftStage, member: SceneMember): Mark[] {
   const y = place.y - size / 2 - 1.1 * fontSize;
   const tone = scene.rivals.includes(name) || role === 'down' ? 'fail' : 'etcd';
   const item = { id: `role/${name}`, text, style: 'strong tone', tone } as const;
+  // The background keeps a wire from striking out the role.
+  const label: Mark = { ...createLabelMark(item, { x, y }, fontSize), body: { fill: 'panel' } };
   return [
-    ...(isNamed ? [createLabelMark(item, { x, y }, fontSize)] : []),
+    ...(isNamed ? [label] : []),
     ...(cell ? [{ ...cell, x: x + textWidth, y: y - cell.height / 2 }] : []),
   ];
+}
+
+/** While the leader waits for its followers, a clock stands where its handle was. */
+export function layoutWaiting({ scene, texts, top, fontSize }: RaftStage): Mark[] {
+  if (!scene.isVeiled || !scene.round || scene.requests.at(-1)?.result !== 'waiting') return [];
+  const item = { id: 'waiting', text: texts.results.waiting, style: 'middle quiet' };
+  return [createLabelMark({ ...item, icon: 'clock' }, top, fontSize)];
 }
 
 /** How many members have stored the write, or have confirmed the leader. */

@@ -21,10 +21,10 @@ export interface RaftScene extends Omit<RaftPicture, 'members' | 'newest'> {
 }
 
 /** How much of the members' data a level draws: whole logs, the latest write, or nothing. */
-export type DataView = 'logs' | 'values' | 'none';
+export type ShownData = 'logs' | 'values' | 'none';
 
 /** A level about votes needs the logs if it starts after writes, or if two logs differ. */
-export function chooseDataView({ lab, timeline }: Scenario, known?: MemberBoard): DataView {
+export function chooseShownData({ lab, timeline }: Scenario, known?: MemberBoard): ShownData {
   if (known ? known.pending.kind !== 'vote' : !lab?.takeover?.kinds.includes('vote'))
     return 'values';
   const startsAfterWrites = timeline.some(

@@ -4,7 +4,7 @@ import type { Lang } from '../../../i18n/text';
 import { type Area, area, type Point } from '../../../viz/geometry';
 import type { LevelCanvas } from '../roleView';
 import { type MemberLevelTexts, memberLevelTexts } from './memberTexts';
-import type { DataView, RaftScene } from './raftScene';
+import type { RaftScene, ShownData } from './raftScene';
 
 const RING = { maxWidth: 640, minRoomyWidth: 440, shareBesideLogs: 0.535, margin: 48 };
 /** The side of a cylinder, and the size of all texts. */
@@ -15,7 +15,7 @@ const OUTER_DROP = 0.4;
 
 export interface RaftStage {
   readonly scene: RaftScene;
-  readonly dataView: DataView;
+  readonly shownData: ShownData;
   readonly texts: MemberLevelTexts;
   readonly size: number;
   readonly fontSize: number;
@@ -29,10 +29,10 @@ export interface RaftStage {
 
 export function createRaftStage(
   scene: RaftScene,
-  dataView: DataView,
+  shownData: ShownData,
   { canvas, lang }: { readonly canvas: LevelCanvas; readonly lang: Lang },
 ): RaftStage {
-  const { ring, logs } = divideCanvas(canvas, dataView);
+  const { ring, logs } = divideCanvas(canvas, shownData);
   const { size, fontSize } = ring.width >= RING.minRoomyWidth ? SIZES.roomy : SIZES.tight;
   const captionRoom = size / 2 + 2 * fontSize;
   const own = { x: ring.x + ring.width / 2, y: ring.height - captionRoom };
@@ -52,11 +52,11 @@ export function createRaftStage(
 
   const users = { x: own.x + Math.min(ring.width / 2 - 3 * fontSize, 3.6 * size), y: own.y };
   const texts = memberLevelTexts[lang];
-  return { scene, dataView, texts, size, fontSize, logs, own, users, top, getPlace };
+  return { scene, shownData, texts, size, fontSize, logs, own, users, top, getPlace };
 }
 
-function divideCanvas({ width, height, isNarrow }: LevelCanvas, dataView: DataView) {
-  if (dataView !== 'logs') {
+function divideCanvas({ width, height, isNarrow }: LevelCanvas, shownData: ShownData) {
+  if (shownData !== 'logs') {
     const ringWidth = Math.min(width, RING.maxWidth);
     return { ring: area((width - ringWidth) / 2, 0, ringWidth, height), logs: area(0, 0, 0, 0) };
   }

@@ -38,11 +38,11 @@ export function layoutWires({ scene, texts, getPlace }: RaftStage): Mark[] {
       const isUnused = a.role === 'down' || b.role === 'down';
       if (!isOwn && (isVeiled || (members.length > 3 && (isBroken || isUnused)))) return [];
       const link = { id: `link/${a.name}/${b.name}`, route: [getPlace(a.name), getPlace(b.name)] };
-      if (isUnused) return createLinkMark({ ...link, state: 'unused' });
       if (isBroken) {
         const label = texts.cutLabel(a.name, b.name);
         return createLinkMark({ ...link, state: 'cut', label, cutAt: isOwn ? WIRE.cut : 0.5 });
       }
+      if (isUnused) return createLinkMark({ ...link, state: 'unused' });
       const hasAcked = isOwn && round?.acks.includes(b.name);
       return createLinkMark({ ...link, tone: hasAcked ? 'etcd' : undefined });
     }),

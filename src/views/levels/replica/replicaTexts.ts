@@ -5,10 +5,12 @@ const en = {
   you: 'You',
   youLabel: 'You are one replica of a store without a leader, such as Cassandra.',
   users: 'Users:',
+  usersNeed: 'Users need',
+  userNeeds: 'Needs',
   usersLabel: (key: string) => `The shop’s users have asked you for ${key}.`,
-  needs: { notStale: 'nothing stale!', anyValue: 'any value!', latest: 'the latest!' },
+  needs: { notStale: 'nothing stale', anyValue: 'any value', latest: 'the latest' },
   quorums: (total: number, written: number, read: number) =>
-    `The write is on W = ${written} of N = ${total}. You read R = ${read}.`,
+    `${written} of ${total} have the last write (W). You read ${read} (R).`,
   farSite: 'Writes start here',
   copyLabel: (name: string, pair: string, isLatest: boolean) =>
     `${name} has ${pair}, which is ${isLatest ? 'the latest value' : 'out of date'}.`,
@@ -31,10 +33,16 @@ const en = {
   oneWay: (millis: number) => `${millis} ms each way`,
   waited: (millis: number) => `Users have waited ${millis} ms`,
   limit: (millis: number) => `limit ${millis} ms`,
-  results: { answered: 'served', fresh: 'up to date', stale: 'stale value', late: 'too late', unanswered: 'no answer' },
+  results: {
+    answered: 'served',
+    fresh: 'up to date',
+    stale: 'stale value',
+    late: 'too late',
+    unanswered: 'no answer',
+  },
 
   cutOff: 'You are cut off.',
-  cutOffInBoth: 'Cut off, you cannot tell which run is real.',
+  cutOffInBoth: 'Your copy is cut off. Either run may be real.',
   connected: 'You can reach the others.',
   farAway: 'The other replicas are an ocean away.',
   asked: (key: string) => `Users ask for \`${key}\`.`,
@@ -67,7 +75,8 @@ const en = {
   silentButSafe: 'Nobody replies. No answer, but nothing stale.',
   answeredAtOnce: (pair: string) => `Users get \`${pair}\` at once.`,
   writeLands: (pair: string) => `\`${pair}\` lands while your question is still crossing.`,
-  writeLandsLate: (pair: string) => `Only now does \`${pair}\` land. Your answer was fast, but stale.`,
+  writeLandsLate: (pair: string) =>
+    `Only now does \`${pair}\` land. Your answer was fast, but stale.`,
   writeUnderway: (read: string, latest: string) =>
     `Users get \`${read}\`, while \`${latest}\` is still crossing the ocean.`,
   stale: (read: string, latest: string) =>
@@ -95,10 +104,12 @@ const ko: typeof en = {
   you: '나',
   youLabel: '나는 Cassandra처럼 리더가 없는 저장소의 복제본이에요.',
   users: '사용자:',
+  usersNeed: '사용자 요구:',
+  userNeeds: '요구:',
   usersLabel: (key) => `쇼핑몰 사용자가 내게 ${key} 값을 물었어요.`,
-  needs: { notStale: '오래된 값 금지!', anyValue: '아무 값이나!', latest: '최신 값!' },
+  needs: { notStale: '오래된 값 금지', anyValue: '아무 값이나', latest: '최신 값' },
   quorums: (total, written, read) =>
-    `쓰기는 N = ${total}개 중 W = ${written}개에 있고, R = ${read}개를 읽어요.`,
+    `마지막 쓰기는 ${total}개 중 ${written}개(W)에 있고, ${read}개(R)를 읽어요.`,
   farSite: '쓰기가 시작되는 곳',
   copyLabel: (name, pair, isLatest) =>
     `${name}에 있는 ${pair} 값은 ${isLatest ? '최신' : '오래된'} 값이에요.`,
@@ -121,7 +132,13 @@ const ko: typeof en = {
   oneWay: (millis) => `편도 ${millis}ms`,
   waited: (millis) => `사용자가 기다린 시간 ${millis}ms`,
   limit: (millis) => `제한 ${millis}ms`,
-  results: { answered: '응답 받음', fresh: '최신 값', stale: '오래된 값', late: '너무 늦음', unanswered: '응답 없음' },
+  results: {
+    answered: '응답 받음',
+    fresh: '최신 값',
+    stale: '오래된 값',
+    late: '너무 늦음',
+    unanswered: '응답 없음',
+  },
 
   cutOff: '나는 고립됐어요.',
   cutOffInBoth: '고립된 나는 두 경우 중 어느 쪽인지 몰라요.',
@@ -152,7 +169,8 @@ const ko: typeof en = {
   silentButSafe: '아무도 응답하지 않아요. 답은 못 했지만 오래된 값도 주지 않았어요.',
   answeredAtOnce: (pair) => `사용자가 바로 \`${pair}\` 값을 받아요.`,
   writeLands: (pair) => `내 질문이 바다를 건너는 사이에 \`${pair}\` 쓰기가 도착해요.`,
-  writeLandsLate: (pair) => `이제야 \`${pair}\` 쓰기가 도착해요. 내 응답은 빨랐지만 오래된 값이었어요.`,
+  writeLandsLate: (pair) =>
+    `이제야 \`${pair}\` 쓰기가 도착해요. 내 응답은 빨랐지만 오래된 값이었어요.`,
   writeUnderway: (read, latest) =>
     `사용자는 \`${read}\` 값을 받아요. \`${latest}\` 쓰기는 아직 바다를 건너는 중이에요.`,
   stale: (read, latest) =>

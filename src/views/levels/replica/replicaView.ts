@@ -14,9 +14,14 @@ import {
   type ReplicaReason,
 } from '../../../sim/consistency/protocols/leaderless/takenOver';
 import type { FilmContext, Price, RoleContext, RoleView } from '../roleView';
-import { getShownResult } from './runStage';
-import { isReadVeiled, layoutReplicaBoard, layoutReplicaPicture, listDecided } from './replicaLayout';
+import {
+  isReadVeiled,
+  layoutReplicaBoard,
+  layoutReplicaPicture,
+  listDecided,
+} from './replicaLayout';
 import { replicaLevelTexts } from './replicaTexts';
+import { getShownResult } from './runStage';
 
 /** A read that takes longer than this counts as slow: it has waited for another replica. */
 const NOTICEABLE_MILLIS = 10;

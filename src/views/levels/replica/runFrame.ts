@@ -133,10 +133,11 @@ function layoutUsers(stage: RunStage): Mark[] {
   const { run, read, texts, own, users, bounds, fontSize, isWide } = stage;
   const result = getShownResult(stage);
   const tone = getResultTone(read, result);
-  const state = result === 'waiting' ? texts.needs[read.need] : texts.results[result];
+  const need = [isWide ? texts.usersNeed : texts.userNeeds, texts.needs[read.need]];
+  const lines = result === 'waiting' ? need : [texts.users, texts.results[result]];
   const label = texts.usersLabel(read.key);
   const people = layoutStoreUsers(
-    { id: `${run.lane}/users`, label, lines: [texts.users, state], tone, count: isWide ? 3 : 1 },
+    { id: `${run.lane}/users`, label, lines, tone, count: isWide ? 3 : 1 },
     users,
     fontSize,
   );

@@ -13,8 +13,8 @@ const TITLE_HEIGHT = 24;
 const MAX_PEER_PITCH = 96;
 /** `peerX` is measured from the left edge, and `ownX` and `usersX` from the right edge. */
 const LAYOUTS = {
-  wide: { fontSize: 14, size: 52, peerX: 132, bend: 30, fork: 56, ownX: 196, usersX: 58 },
-  narrow: { fontSize: 12, size: 38, peerX: 63, bend: 20, fork: 32, ownX: 130, usersX: 32 },
+  wide: { fontSize: 14, size: 52, peerX: 132, bend: 30, fork: 56, ownX: 206, usersX: 52 },
+  narrow: { fontSize: 12, size: 38, peerX: 63, bend: 20, fork: 32, ownX: 136, usersX: 34 },
 };
 
 interface ShownRun {
@@ -54,11 +54,11 @@ export function createRunStage(input: RunInput): RunStage {
   const { fontSize, size, ...offsets } = LAYOUTS[isWide ? 'wide' : 'narrow'];
   const height = bounds.height - TITLE_HEIGHT - (hasOcean ? STOPWATCH_HEIGHT : 0);
   const middle = bounds.y + TITLE_HEIGHT + height / 2;
-  // The users' caption has up to three lines.
-  const y = Math.min(middle, bounds.y + bounds.height - 5.2 * fontSize);
+  // The users' caption has two lines, or three in a narrow row.
+  const y = Math.min(middle, bounds.y + bounds.height - (isWide ? 4 : 5.2) * fontSize);
   const pitch = Math.min(MAX_PEER_PITCH, height / run.peers.length);
   const right = bounds.x + bounds.width;
-  const own = { x: right - offsets.ownX - (isCounting && !isWide ? 4 : 0), y };
+  const own = { x: right - offsets.ownX, y };
   const peerX = bounds.x + offsets.peerX;
   return {
     ...input,
