@@ -30,6 +30,7 @@ const SETTLE_MICROS = 3 * SECOND;
 /** After a backoff, the kubelet restarts a container only at its next sync of the pod. */
 const RESTART_SLACK_MICROS = 20 * SECOND;
 const REROUTING_MICROS = 5 * SECOND;
+const REROUTING_SPEED = 8;
 const MAX_STORY_MICROS = 1200 * SECOND;
 /** A shorter wait passes without a countdown. */
 const MIN_COUNTDOWN_MICROS = 3 * SECOND;
@@ -105,7 +106,7 @@ function findAwaited(teller: Teller): WaitLine | null {
     findLeaseWait(status),
     findReturningNode(status),
     findWorkloadWait(status, waited),
-    isRerouting ? users : null,
+    isRerouting && users ? { ...users, kind: 'awaitRerouting' } : null,
     findNodeWait(status),
   ];
   // A proxy that was cut off or restarted may use old rules for a while.
@@ -143,7 +144,7 @@ function showWait(teller: Teller, { countdown, sentence, ...line }: WaitLine): v
   const isShown = shown?.topic === topic && Math.abs(shown.until - until) < SECOND;
   const hasCountdown = countdown !== undefined && until - at >= MIN_COUNTDOWN_MICROS;
   const waited = at - changedAt;
-  let speed = getOpenWaitSpeed(waited / SECOND);
+  let speed = line.kind === 'awaitRerouting' ? REROUTING_SPEED : getOpenWaitSpeed(waited / SECOND);
   if (isShown && countdown) speed = shown.speed;
   else if (hasCountdown) speed = (until - at) / SECOND / COUNTDOWN_SCREEN_SECONDS;
 

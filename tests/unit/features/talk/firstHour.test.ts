@@ -104,7 +104,7 @@ test('a full talk with its ending survives a reload', () => {
 });
 
 test('the lesson behind the most mistakes comes first', () => {
-  const mistakes = ['lab be-member-vote', 'slide on-call', 'slide outage'].map((part) =>
+  const mistakes = ['lab be-member-vote', 'lab oncall-upgrade', 'slide outage'].map((part) =>
     createAnswer(part),
   );
   expect(chooseNextLessons(HOUR.parts, mistakes, [])).toEqual([
