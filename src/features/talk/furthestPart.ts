@@ -2,6 +2,7 @@
 
 import { getPartKey, listPartKeys, type RunningTalk, type Talk } from '../../protocols/talk';
 import { readPlayedTalk, updatePlayedTalk } from './playedTalks';
+import { findCurrentPartKey } from './story/olderParts';
 import { findChapterIndex, isEnding, listChapters } from './talkChapters';
 
 /** Returns 0 if the student has not started. */
@@ -11,7 +12,8 @@ export function findFurthestIndex(talk: Talk, name: string): number {
 
 /**
  * Renames a furthest part that an earlier release has stored. Before 1.6.0, only the chapter told
- * repeated parts apart. A part that the talk no longer has leads to the start of its chapter.
+ * repeated parts apart. A part that the talk no longer has leads to the part that has replaced it,
+ * or else to the start of its chapter. Its work stays under its old key.
  */
 export function migrateFurthestPart(talk: Talk, name: string): void {
   const { part, chapter, link } = readPlayedTalk(name);
@@ -19,8 +21,9 @@ export function migrateFurthestPart(talk: Talk, name: string): void {
   const chapterStart = listChapters(talk)[chapter]?.start ?? 0;
   if (part === '' || keys.includes(part, chapterStart)) return;
   const repeatedKey = keys[talk.parts.map(getPartKey).indexOf(part, chapterStart)];
+  const successorKey = keys.find((key) => key === findCurrentPartKey(part));
   if (repeatedKey !== undefined) updatePlayedTalk(name, { part: repeatedKey, link });
-  else updatePlayedTalk(name, { part: keys[chapterStart] ?? '' });
+  else updatePlayedTalk(name, { part: successorKey ?? keys[chapterStart] ?? '' });
 }
 
 /** Stores the open part, unless the student has been further. */

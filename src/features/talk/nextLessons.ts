@@ -6,6 +6,7 @@
 import { getPartKey, type TalkPart } from '../../protocols/talk';
 import type { LabEntry } from '../../scenario/labs/types';
 import type { TalkAnswer } from './playedTalks';
+import { findCurrentPartKey } from './story/olderParts';
 import { findStoryPart } from './story/story';
 
 const MAX_NEXT_LESSONS = 3;
@@ -26,8 +27,11 @@ export function chooseNextLessons(
 ): readonly NextLesson[] {
   const mistakesByLesson = new Map<string, number>();
   const distinctParts = new Map(parts.map((part) => [getPartKey(part), part]));
+  const mistakeKeys = mistakes.map(({ part }) =>
+    distinctParts.has(part) ? part : findCurrentPartKey(part),
+  );
   for (const [key, { kind, target }] of distinctParts) {
-    const mistakeCount = mistakes.filter(({ part }) => part === key).length;
+    const mistakeCount = mistakeKeys.filter((other) => other === key).length;
     // A part that is a lesson recommends itself only if the student made a mistake in it. If the
     // introductory talk's script names a lesson for the part, that one takes precedence.
     const failedLesson = kind === 'lesson' && mistakeCount > 0 ? target : undefined;

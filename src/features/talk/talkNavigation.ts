@@ -19,7 +19,7 @@ export const leftPartLinks = new WeakMap<TalkPart, string>();
 
 export function getPartLink({ kind, target, from, to, seed }: TalkPart, isAtEnd = false): string {
   if (kind === 'moment') return target;
-  if (kind === 'slide') return `#/talk/slide/${target}`;
+  if (kind === 'slide') return `#/talk/slide/${target}${isAtEnd ? '/end' : ''}`;
   if (kind === 'lab') return `#/lab/${target}${seed === undefined ? '' : `?seed=${seed}`}`;
   const step = isAtEnd ? to || SUMMARY_STEP_ID : from;
   return `#/s/${target}${step ? `?s=${step}` : ''}`;

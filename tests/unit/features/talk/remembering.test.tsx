@@ -14,6 +14,7 @@ import {
   resetPlayedTalk,
   storePartWork,
 } from '../../../../src/features/talk/playedTalks';
+import { findShippedTalk } from '../../../../src/features/talk/story/story';
 import { parseTalkAddress } from '../../../../src/features/talk/talkLinks';
 import { moveInTalk } from '../../../../src/features/talk/talkNavigation';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
@@ -116,18 +117,35 @@ describe('a talk that is played alone', () => {
   });
 });
 
-describe('a level in a talk', () => {
-  function Level() {
-    const opened = partial<OpenedLab>({ key: 'level', seed: 1, lab: { takeover: {} } });
-    const { record } = useLabProgress(opened, false);
-    return (
-      <>
-        <button type="button" id="solve" onClick={() => record({ isSolved: true })} />
-        <button type="button" id="give-up" onClick={() => record({ hasGivenUp: true })} />
-      </>
-    );
-  }
+test.each([
+  ['lesson cluster-components', 0, '#/s/cluster-components?s=etcd', '#/talk/slide/shop'],
+  ['lab control-plane-by-hand', 1, '#/lab/control-plane-by-hand?a=1', '#/talk/slide/build'],
+  ['slide gate', 1, undefined, '#/talk/slide/gate'],
+  ['lab be-member-vote', 3, '#/lab/be-member-vote?a=1', '#/lab/be-member-vote?a=1'],
+  ['lesson cloud-load-balancers service-created', 4, undefined, '#/talk/slide/cloud'],
+  ['lesson no-control-plane', 5, undefined, '#/talk/slide/on-call'],
+])(
+  'progress of 1.3.0 at %s opens the matching part, and keeps its work',
+  (part, chapter, link, opened) => {
+    const stored = { part, chapter, link, isFinished: false, answers: [] };
+    localStorage.setItem('orrery.played/first-hour', JSON.stringify(stored));
+    expect(openTab('', findShippedTalk(NAME, 'en') ?? expect.fail()).getLink()).toBe(opened);
+    expect(readPartWork(NAME, part)).toBe(link);
+  },
+);
 
+function Level() {
+  const opened = partial<OpenedLab>({ key: 'level', seed: 1, lab: { takeover: {} } });
+  const { record } = useLabProgress(opened, false);
+  return (
+    <>
+      <button type="button" id="solve" onClick={() => record({ isSolved: true })} />
+      <button type="button" id="give-up" onClick={() => record({ hasGivenUp: true })} />
+    </>
+  );
+}
+
+describe('a level in a talk', () => {
   test.each([1, 7])(
     'counts as solved, and the attempt with seed %i stays as it is',
     async (seed) => {
