@@ -6,7 +6,7 @@
 import type { LocalizedText } from '../../i18n/text';
 import type { RunningTalk, Talk, TalkPart } from '../../protocols/talk';
 import { FIRST_HOUR } from './firstHour';
-import { SLIDES } from './story/liveSlides';
+import { SLIDES } from './story/slides';
 import { ENDING } from './story/story';
 import type { Slide } from './story/types';
 

@@ -5,7 +5,7 @@
 
 import { appendFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { SLIDES } from '../../../src/features/talk/story/liveSlides';
+import { SLIDES } from '../../../src/features/talk/story/slides';
 import type { SlideStep } from '../../../src/features/talk/story/types';
 import { aimAt, listHiddenParts, readProse, readScreen, type Screen } from './hourScreen';
 import { expect } from './test';

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { resolveCustom } from '../../../../src/features/links/resolveRunLink';
 import { listShopPods } from '../../../../src/features/talk/story/gestures';
-import { SLIDES } from '../../../../src/features/talk/story/liveSlides';
 import { findCurrentPartKey } from '../../../../src/features/talk/story/olderParts';
+import { SLIDES } from '../../../../src/features/talk/story/slides';
 import { judgeStep } from '../../../../src/features/talk/story/stepRules';
 import { findStoryPart } from '../../../../src/features/talk/story/story';
 import type { AnyAction } from '../../../../src/sim/cluster/dispatch';

@@ -85,6 +85,12 @@ export const raft: Slide = {
       sentence: { en: 'Can one member carry on alone?', ko: '멤버 하나만으로도 버틸 수 있을까요?' },
       task: { en: 'Switch off another.', ko: '하나 더 꺼 보세요.' },
       gesture: { find: switchOffLeader, accepts: { do: 'crash' }, outcome: 'quorumLost' },
+      captions: {
+        touch: {
+          en: 'It needs two of three votes, and has only its own.',
+          ko: '3표 중 2표가 필요한데 자기 표밖에 없어요.',
+        },
+      },
       result: {
         en: 'Without a majority, a *quorum*, etcd stores nothing. Three or four members survive one failure; five survive two.',
         ko: '과반수, 즉 *쿼럼*이 없으면 아무것도 저장하지 못해요. 멤버가 3개나 4개면 고장 1개를, 5개면 2개를 견뎌요.',
@@ -99,6 +105,13 @@ export const raft: Slide = {
       task: { en: 'Switch one back on, and follow them.', ko: '하나를 다시 켜고 지켜보세요.' },
       gesture: { find: switchOnMember, accepts: { do: 'restart' }, outcome: 'elected' },
       hasCompanion: true,
+      captions: {
+        preVote: {
+          en: 'First a trial round: would you vote for me?',
+          ko: '먼저 자신을 뽑아 줄지 미리 물어봐요.',
+        },
+        candidacy: { en: 'Then the real vote.', ko: '그다음이 진짜 투표예요.' },
+      },
       result: {
         en: 'Follower, candidate, leader: every member runs this *statechart*. These rules for agreeing are called *Raft*.',
         ko: '팔로워, 후보, 리더. 모든 멤버가 이 *상태 차트*대로 움직여요. 이 합의 규칙이 *Raft*예요.',
@@ -189,6 +202,9 @@ export const partition: Slide = {
         { text: { en: 'It is erased', ko: '지워져요' }, isRight: true },
       ],
       gesture: perform({ do: 'heal' }, 'entryOverwritten'),
+      captions: {
+        touch: { en: 'Keep an eye on the old leader’s log.', ko: '옛 리더의 로그를 잘 보세요.' },
+      },
       result: {
         en: 'The new leader’s log overwrote it. etcd would rather not answer than disagree: it keeps *consistency*.',
         ko: '새 리더의 로그가 덮어썼어요. etcd는 서로 다른 답을 하느니 응답을 포기해서 *일관성*을 지켜요.',
@@ -223,6 +239,12 @@ export const pacelc: Slide = {
         { ...pick('Cassandra', 'lab/cassandra'), isRight: true },
       ],
       gesture: readInFrankfurt('staleRead'),
+      captions: {
+        answer: {
+          en: 'One answers at once. The other tries to reach Seoul.',
+          ko: '한쪽은 바로 응답하고, 다른 쪽은 서울에 연락하려고 해요.',
+        },
+      },
       result: {
         en: 'Cassandra, asking one copy, gave an old price. In a partition, choose *availability* or consistency: *CAP*.',
         ko: '복제본 하나만 읽는 Cassandra가 옛 가격을 답했어요. 분할 중에는 *가용성*과 일관성 중 하나를 골라요(*CAP*).',
@@ -239,6 +261,12 @@ export const pacelc: Slide = {
         find: () => ({ handle: 'cut/sites', action: { do: 'heal' } }),
         accepts: { do: 'heal' },
         outcome: 'caughtUp',
+      },
+      captions: {
+        touch: {
+          en: 'Each database resends what Frankfurt missed, at its own pace.',
+          ko: '두 데이터베이스가 저마다의 속도로 빠진 내용을 다시 보내요.',
+        },
       },
       result: { en: 'Both have caught up.', ko: '둘 다 새 가격을 따라잡았어요.' },
     },
@@ -265,6 +293,12 @@ export const pacelc: Slide = {
       task: { en: 'Read the price.', ko: '가격을 읽어 보세요.' },
       gesture: readInFrankfurt('distancePaid'),
       hasCompanion: true,
+      captions: {
+        answer: {
+          en: 'Cassandra answers from the nearest copy.',
+          ko: 'Cassandra는 가장 가까운 복제본에서 바로 응답해요.',
+        },
+      },
       result: {
         en: 'etcd asked Seoul first. In a Partition, Availability or Consistency; Else, Latency or Consistency: *PACELC*.',
         ko: 'etcd는 서울에 먼저 물었어요. 분할(P) 때는 가용성(A)과 일관성(C), 평소(E)에는 지연(L)과 일관성(C)을 맞바꿔요: *PACELC*.',

@@ -39,6 +39,9 @@ export const build: Slide = {
       },
       task: { en: 'Switch on etcd.', ko: 'etcd를 켜 보세요.' },
       gesture: switchOn('etcd', 'rest'),
+      captions: {
+        touch: { en: 'It starts, still empty.', ko: '아직 비어 있는 채로 시작해요.' },
+      },
       result: {
         en: '*etcd* is a key-value database. It keeps the cluster’s whole state, so it is the part to back up.',
         ko: '*etcd*는 키-값 데이터베이스예요. 클러스터의 모든 상태가 여기에 있어서 꼭 백업해야 해요.',
@@ -81,7 +84,10 @@ export const build: Slide = {
       },
       gesture: switchOn('controller-manager', 'podsCreated'),
       invitesLate: true,
-      captions: { touch: { en: 'It reads what is stored.', ko: '저장된 내용을 읽어요.' } },
+      captions: {
+        touch: { en: 'It reads what is stored.', ko: '저장된 내용을 읽어요.' },
+        compare: { en: 'Three wanted, none there.', ko: '3개가 필요한데 하나도 없어요.' },
+      },
       result: {
         en: 'The *controller manager* created three pods. Until a pod runs, it is only a record: *Pending*.',
         ko: '*컨트롤러 매니저*가 파드 3개를 만들었어요. 실행되기 전의 파드는 기록일 뿐이고, 이 상태가 *Pending*이에요.',
@@ -162,6 +168,12 @@ export const gate: Slide = {
         },
       ],
       gesture: deleteShopWith('guessed', 'authenticationFailed'),
+      captions: {
+        touch: {
+          en: 'The request carries a made-up token.',
+          ko: '요청에는 지어낸 토큰이 붙어 있어요.',
+        },
+      },
       result: {
         en: 'Refused with 401. The API server first asks who you are: *authentication*.',
         ko: '401로 거부됐어요. API 서버는 먼저 누구인지 확인해요. 이것이 *인증*이에요.',
@@ -182,6 +194,9 @@ export const gate: Slide = {
         { text: { en: 'No', ko: '통과해요' }, isRight: true },
       ],
       gesture: deleteShopWith(INTERN_TOKEN, 'authorizationFailed'),
+      captions: {
+        touch: { en: 'This token is real.', ko: '이번 토큰은 진짜예요.' },
+      },
       result: {
         en: 'A second check refused with 403. *Authorization* asks what your roles allow (*RBAC*).',
         ko: '두 번째 검사가 403으로 거부했어요. *인가*는 역할에 허용된 일인지 확인해요(*RBAC*).',
@@ -195,6 +210,9 @@ export const gate: Slide = {
       },
       task: { en: 'Try two, with −.', ko: '− 버튼으로 줄여 보세요.' },
       gesture: scaleShop('decrease', 2, 'admissionFailed'),
+      captions: {
+        touch: { en: 'Count the checks.', ko: '검사가 몇 번인지 세어 보세요.' },
+      },
       result: {
         en: 'The third check, *admission*, may adjust or refuse the change itself. What passes all three goes to etcd.',
         ko: '세 번째 검사인 *어드미션*은 변경 내용을 보고 고치거나 거부해요. 셋을 모두 통과해야 etcd에 저장돼요.',

@@ -36,6 +36,10 @@ export const cloud: Slide = {
           en: 'The Service gets a public address.',
           ko: '서비스에 공인 주소가 생겨요.',
         },
+        bind: {
+          en: 'Once a node is set up, it takes pods.',
+          ko: '준비를 마친 노드부터 파드를 받아요.',
+        },
       },
       result: {
         en: 'The *cloud controller manager* set up the nodes, their network routes, and a public entrance: a *load balancer*.',
@@ -88,6 +92,10 @@ export const silentNode: Slide = {
           ko: '일부 사용자가 아직 그 노드로 가요.',
         },
         endpoints: { en: 'Now the Service avoids it.', ko: '이제 서비스가 그 노드를 피해요.' },
+        awaitNotReady: {
+          en: 'Dead, or just slow? The cluster waits.',
+          ko: '죽은 걸까요, 느린 걸까요? 클러스터는 일단 기다려요.',
+        },
       },
       result: {
         en: 'Its regular *heartbeats* stopped, so the controller manager marked it *NotReady*. Its pod gets five more minutes.',
@@ -120,6 +128,10 @@ export const silentNode: Slide = {
         machineMissing: {
           en: 'The provider says: no such machine.',
           ko: '공급자가 그런 머신은 없다고 답해요.',
+        },
+        compare: {
+          en: 'Its pod is written off, so one is missing.',
+          ko: '그 노드의 파드도 지워져서 하나가 모자라요.',
         },
       },
       result: {

@@ -25,6 +25,10 @@ export const controller: Slide = {
           en: 'It hears of the change, and counts: one too few.',
           ko: '변경 알림을 받고 세어 보니 하나가 모자라요.',
         },
+        bind: {
+          en: 'Its work is done. Others take over.',
+          ko: '제 할 일은 끝났어요. 나머지는 다른 컴포넌트의 몫이에요.',
+        },
       },
       result: {
         en: 'It *watches* the API server, compares your *desired state* with the actual one, and closes the gap.',
@@ -98,6 +102,12 @@ export const scheduler: Slide = {
       sentence: { en: 'The nodes are filling up.', ko: '노드가 점점 차고 있어요.' },
       task: { en: 'Add another pod.', ko: '파드를 하나 더 추가해 보세요.' },
       gesture: addPod('shop-2', 2, 'podPlaced'),
+      captions: {
+        queue: {
+          en: 'Filters also check memory, and rules about which nodes a pod may use.',
+          ko: '필터링은 메모리와, 파드가 쓸 수 있는 노드에 관한 규칙도 확인해요.',
+        },
+      },
       result: {
         en: 'One node had room for the CPUs it asks for, its *request*. Recording the choice is *binding*.',
         ko: '파드가 달라는 CPU, 즉 *요청량*이 들어갈 노드는 하나뿐이었어요. 고른 노드를 기록하는 일이 *바인딩*이에요.',
@@ -111,6 +121,9 @@ export const scheduler: Slide = {
       },
       task: { en: 'Add one more pod.', ko: '하나 더 추가해 보세요.' },
       gesture: addPod('shop-3', 2, 'podPending'),
+      captions: {
+        filter: { en: 'Every node is filtered out.', ko: '모든 노드가 걸러져요.' },
+      },
       result: {
         en: 'A pod cannot be split. It stays Pending until a node has room. Now you schedule.',
         ko: '파드는 쪼갤 수 없어서, 자리가 날 때까지 Pending으로 남아요. 이제 직접 배치해 보세요.',

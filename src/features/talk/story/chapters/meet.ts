@@ -43,6 +43,11 @@ export const shop: Slide = {
       gesture: scaleShop('increase', 4, 'start'),
       captions: {
         touch: { en: 'Follow your request.', ko: '요청이 가는 길을 따라가 보세요.' },
+        bind: { en: 'The new pod gets a node…', ko: '새 파드가 노드를 배정받고…' },
+        start: {
+          en: '…which starts its container: your program, packed to run anywhere.',
+          ko: '노드가 컨테이너를 실행해요. 어디서나 돌도록 포장한 내 프로그램이에요.',
+        },
       },
       result: {
         en: 'The colored boxes decided: they are the *control plane*. The node’s own agent, its *kubelet*, started the pod.',

@@ -37,6 +37,12 @@ export const onCall: Slide = {
         },
       ],
       gesture: { ...switchOff('etcd', 'servedWithoutEtcd'), pauses: true },
+      captions: {
+        noStorage: {
+          en: 'Nothing can be stored. Now look at the users.',
+          ko: '아무것도 저장할 수 없어요. 사용자 쪽을 보세요.',
+        },
+      },
       result: {
         en: 'Running pods keep running, and users’ requests do not pass through the control plane.',
         ko: '실행 중인 파드는 계속 돌고, 사용자의 요청은 컨트롤 플레인을 거치지 않아요.',
@@ -51,6 +57,10 @@ export const onCall: Slide = {
         awaitLeaseLoss: {
           en: 'Controllers and scheduler cannot renew their permits to work.',
           ko: '컨트롤러와 스케줄러가 작업 허가를 갱신하지 못해요.',
+        },
+        requestFailed: {
+          en: 'The Service still sends users there.',
+          ko: '서비스가 여전히 그 노드로 사용자를 보내요.',
         },
       },
       result: {
@@ -129,6 +139,12 @@ export const outage: Slide = {
         { ...pick('node-c', 'kubelet/node-c'), isRight: true },
       ],
       gesture: perform({ do: 'kubectl', command: DRAIN }, 'start'),
+      captions: {
+        store: {
+          en: 'Pods do not move. One is deleted, and another created.',
+          ko: '파드는 옮겨지지 않아요. 지우고 새로 만들어요.',
+        },
+      },
       result: {
         en: 'It was *evicted*, and replaced on the open node. You go to bed. Then your phone rings.',
         ko: '파드가 *축출*되고, 열린 노드에 새 파드가 떴어요. 안심하고 누웠는데 전화가 울려요.',
