@@ -305,9 +305,7 @@ describe('an etcd member', () => {
     ]);
     expect(last.members.filter(({ role }) => role === 'leader')).toHaveLength(2);
     expect(last).toMatchObject({ rivals: [], newest: 'e5' });
-    expect(last.messages).toEqual([
-      { from: 'e1', to: 'e3', kind: 'confirm', term: byName(last.members).e3?.term },
-    ]);
+    expect(last.round).toEqual({ kind: 'read', acks: ['e3', 'e1'] });
     expect(pictures.flatMap(({ messages }) => messages.map(({ kind }) => kind))).toContain(
       'append',
     );
@@ -353,12 +351,10 @@ describe('a play', () => {
     expect([...new Set(frames.map(({ moveCount }) => moveCount))]).toEqual([0, 1, 2, 3, 4, 5]);
   });
 
-  test('that is lost is shown for at most 1.5 s after the harm', async () => {
+  test('that is lost ends at the picture of the harm', async () => {
     const { frames, checklist } = await play(ID, ['grant', 'grant']);
     const brokenAt = Math.min(...checklist.goals.flatMap((goal) => goal.brokenAt ?? []));
-    const shownAfter = (frames.at(-1)?.at ?? 0) - brokenAt;
-    expect(shownAfter).toBeGreaterThan(0);
-    expect(shownAfter).toBeLessThanOrEqual(1.5 * SECOND);
+    expect(frames.at(-1)?.at).toBe(brokenAt);
   });
 
   test('is computed once, and uses no move after an impossible one', async () => {

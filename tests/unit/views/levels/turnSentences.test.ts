@@ -6,7 +6,6 @@ import { LEAVE_PENDING } from '../../../../src/sim/scheduler/moves';
 import { apiServerView } from '../../../../src/views/levels/apiserver/apiServerView';
 import { controllerView } from '../../../../src/views/levels/controller/controllerView';
 import { memberView } from '../../../../src/views/levels/member/memberView';
-import { replicaView } from '../../../../src/views/levels/replica/replicaView';
 import type { RoleContext, RoleView } from '../../../../src/views/levels/roleView';
 import { schedulerView } from '../../../../src/views/levels/scheduler/schedulerView';
 import { partial } from '../../../support/partial';
@@ -115,30 +114,6 @@ describe('an etcd member', () => {
         requests: [...writes, { op: 'get', result: 'waiting' }],
       }),
     ).toBe('0 of 1 reads answered');
-  });
-});
-
-describe('a replica', () => {
-  test.each([
-    [[true, true], 'the others have gone silent'],
-    [[true, false], 'you can reach the others'],
-  ])('is alone only if all peers are silent: %j', (silences, sentence) => {
-    const peers = silences.map((isSilent) => ({ isSilent }));
-    expect(ask(replicaView, { known: { key: 'x', value: '1', peers } })).toContain(sentence);
-  });
-
-  test.each([
-    ['2', 'even in the run in which your copy was right'],
-    ['0', 'Too few replicas responded'],
-  ])('with the copy %s in one of two runs explains a missing answer', (value, sentence) => {
-    const runs = [value, '1'].map((ownValue) => ({
-      result: 'unanswered',
-      latest: '2',
-      own: { value: ownValue },
-    }));
-    expect(describePicture(replicaView, { reads: [{ key: 'x', required: 2, runs }] })).toContain(
-      sentence,
-    );
   });
 });
 
