@@ -58,7 +58,7 @@ lab:
       allows an eviction but keeps two pods ready.
     ko: >-
       `node-a`의 커널을 업데이트해야 하는데, 동료가 실행한 `kubectl drain` 명령이 타임아웃으로
-      끝났어요. `<<app>>` 파드 3개를 다른 노드로 옮기고, `node-a`는 cordon 상태로 두세요.
+      끝났어요. `<<app>>` 파드 3개를 다른 노드로 옮기고, `node-a`는 통제(cordon) 상태로 두세요.
 
 
       사용자 띠에서 앱의 요청을 볼 수 있어요. 파드 2개는 항상 Ready 상태여야 해요. 다음 드레인(drain)에 대비해, 축출은 허용하되 파드 2개는
@@ -67,7 +67,7 @@ lab:
     - id: drained
       text:
         en: "`node-a` is cordoned, and three pods of `<<app>>` are ready elsewhere."
-        ko: "`node-a`는 cordon 상태이고, `<<app>>` 파드 3개는 다른 노드에서 Ready 상태예요."
+        ko: "`node-a`는 통제(cordon) 상태이고, `<<app>>` 파드 3개는 다른 노드에서 Ready 상태예요."
       expect:
         - { path: objects.nodes.node-a.spec.unschedulable, equals: true }
         - { path: select.pods in default on node-a.active, equals: 0 }
@@ -193,7 +193,7 @@ lab:
           `node-b` was still cordoned from its own maintenance. The first pod was evicted, but its
           replacement stayed Pending, so the budget rightly blocked the next eviction.
         ko: >-
-          `node-b`가 지난 유지 보수 뒤로 계속 cordon 상태였어요. 첫 파드는 축출됐지만 대체 파드가
+          `node-b`가 지난 유지 보수 뒤로 계속 통제(cordon) 상태였어요. 첫 파드는 축출됐지만 대체 파드가
           Pending 상태에 머물렀어요. 그래서 PDB가 의도대로 다음 축출을 막았어요.
       solution: [kubectl uncordon node-b, kubectl drain node-a]
       wrong:

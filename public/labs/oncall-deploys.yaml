@@ -86,12 +86,19 @@ lab:
         In the report, the slow API server degraded deploys, builds and autoscaling. The downtime
         came from databases on the same storage service, which are left out. The failing requests,
         the disk's speed and the replacement member are this lab's additions. This API server stays
-        with one member, where a real one may spread its calls over all.
+        with one member, where a real one takes all its endpoints in turn (round robin). Leader
+        election is off. With it, requests fail at other moments, and the same repair works.
+
+
+        The report says that every etcd member must write each proposal. In fact a majority is enough.
       ko: >-
         보고서에서는 느려진 API 서버 때문에 배포, 빌드, 오토스케일링의 성능이 떨어졌어요. 서비스
         중단은 같은 스토리지를 쓰는 데이터베이스에서 생겼는데 이 부분은 뺐어요. 실패하는 요청, 디스크
-        속도, 대체 멤버는 이 실습에서 더했어요. 실제 API 서버는 여러 멤버에 호출을 나눌 수 있지만
-        여기서는 멤버 하나만 써요.
+        속도, 대체 멤버는 이 실습에서 더했어요. 실제 API 서버는 모든 엔드포인트를 차례로 호출하지만(라운드 로빈)
+        여기서는 멤버 하나만 써요. 리더 선출은 껐어요. 켜면 요청이 실패하는 시점은 달라지지만 해결 방법은 같아요.
+
+
+        보고서에는 모든 etcd 멤버가 제안을 기록해야 한다고 나오지만, 실제로는 과반수면 충분해요.
     trigger: [30s]
     restart: [{ do: crash, target: apiserver }, { do: restart, target: apiserver }]
   allow:
@@ -127,8 +134,8 @@ lab:
       check: &write kubectl create configmap orrery-probe -n default --request-timeout=1s
     - id: tolerant
       text:
-        en: Changes stay that fast when the same happens to another host.
-        ko: 다른 호스트에 같은 일이 생겨도 변경이 1초 안에 저장돼요.
+        en: Changes stay that fast when the same fault strikes again.
+        ko: 같은 장애가 또 생겨도 변경이 1초 안에 저장돼요.
       because:
         en: The disk of `e3` slowed down, and the healthy members were no majority without it.
         ko: "`e3` 멤버의 디스크가 느려졌는데, 나머지 정상 멤버만으로는 과반수가 되지 않았어요."
@@ -153,14 +160,14 @@ lab:
       command: etcdctl --endpoints=e2:2379 member list -w table
   cause:
     en: >-
-      The disk of one etcd member had become slow. The API server used that member, so every write
+      Here, the disk of one etcd member had become slow. The API server used that member, so every write
       took seconds. Old pods then stopped before their removal from the Service had been stored.
 
 
       In the report, a cloud provider's storage volumes degraded, including one under etcd. The team
       removed the unhealthy member. A replacement restores the spare vote that the next fault needs.
     ko: >-
-      etcd 멤버 하나의 디스크가 느려졌어요. API 서버가 그 멤버를 쓰고 있어서 쓰기마다 몇 초가
+      여기서는 etcd 멤버 하나의 디스크가 느려졌어요. API 서버가 그 멤버를 쓰고 있어서 쓰기마다 몇 초가
       걸렸어요. 그래서 이전 파드를 서비스에서 빼는 변경이 저장되기도 전에 파드가 종료됐어요.
 
 

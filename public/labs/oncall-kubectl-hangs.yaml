@@ -12,7 +12,7 @@ metadata:
   minutes: 20
 kubeVersion: "1.30"
 panels: [charts]
-charts: [users, latency, rejected, memory]
+charts: [users, queued, memory]
 cluster:
   controlPlane: { nodes: 1, memory: 16Gi }
   nodes: 2
@@ -197,8 +197,8 @@ lab:
             ko: 서버가 돌아오자마자 에이전트들이 목록을 다시 요청해요.
     - id: again
       text:
-        en: The agent can run again without harming users.
-        ko: 에이전트를 다시 실행해도 사용자에게 피해가 없어요.
+        en: The same rollout can be repeated without harming users.
+        ko: 같은 배포를 다시 해도 사용자에게 피해가 없어요.
       because:
         en: The agent was rolled out again. It needs its rights, and must not share its seats with the shop.
         ko: 에이전트가 다시 배포됐어요. 에이전트의 권한은 그대로 두되, 쇼핑몰과 좌석을 함께 쓰면 안 돼요.

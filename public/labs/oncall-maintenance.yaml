@@ -96,12 +96,12 @@ lab:
       url: https://status.render.com/incidents/djvkwj2jrb3m
     simplified:
       en: >-
-        In the report, hosts were replaced, and the web serving depended on DNS components of the
-        control plane. It does not say which resource was short. Here a memory limit stands for the
-        new host's size, and the shop asks the API for its backends.
+        In the report, the control plane moved to larger hosts, and the web serving depended on DNS components of the
+        control plane. It does not say which resource was short. Here a memory limit stands for
+        that shortage, and the shop asks the API for its backends.
       ko: >-
-        보고서에서는 호스트를 교체했고, 웹 서비스가 컨트롤 플레인의 DNS 컴포넌트에 의존했어요. 어떤
-        리소스가 모자랐는지는 나와 있지 않아요. 여기서는 메모리 limit이 새 호스트의 크기를 대신하고,
+        보고서에서는 더 큰 호스트로 옮겼고, 웹 서비스가 컨트롤 플레인의 DNS 컴포넌트에 의존했어요. 어떤
+        리소스가 모자랐는지는 나와 있지 않아요. 여기서는 메모리 limit이 그 부족을 대신하고,
         쇼핑몰이 API에 백엔드를 물어봐요.
     trigger: [20s]
     overload: true
@@ -161,7 +161,7 @@ lab:
       command: ssh cp-1 'crictl inspect $(crictl ps -a -q --state exited --name kube-apiserver | head -1) | grep reason'
     - text:
         en: A starting API server loads every object into its watch cache. Does its manifest allow for that?
-        ko: API 서버는 시작할 때 모든 오브젝트를 워치 캐시에 올려요. 매니페스트가 그만한 메모리를 허용하나요?
+        ko: API 서버는 시작할 때 모든 오브젝트를 감시 캐시에 올려요. 매니페스트가 그만한 메모리를 허용하나요?
       command: ssh cp-1 grep -A3 resources /etc/kubernetes/manifests/kube-apiserver.yaml
     - text:
         en: The shop's log and its release notes say what it needs the API server for.
@@ -169,9 +169,10 @@ lab:
       command: cat releases.txt
   cause:
     en: >-
-      In the report, the control plane's hosts were replaced during routine maintenance. The
-      components on the new hosts lacked the resources to start, and the old hosts were shut down.
-      Web requests failed because of a hidden dependency on the control plane's DNS. Larger hosts
+      In the report, the control plane moved to larger hosts during routine maintenance. The
+      components on the new hosts lacked the resources to start, and the old hosts were removed
+      before anyone noticed the errors.
+      Web requests failed because of a hidden dependency on the control plane's DNS. Still larger hosts
       ended the outage, and the operator announced health checks and the removal of that dependency.
 
 
@@ -179,12 +180,13 @@ lab:
       more memory than keeping them. `shop:1` stops when its last answer expires. `shop:2` keeps what
       it last saw, as kube-proxy does.
     ko: >-
-      보고서에 따르면 정기 점검 중에 컨트롤 플레인 호스트를 교체했어요. 새 호스트의 컴포넌트는 리소스가
-      모자라 시작하지 못했고, 이전 호스트는 종료됐어요. 컨트롤 플레인의 DNS에 대한 숨은 의존성 때문에 웹
+      보고서에 따르면 정기 점검 중에 컨트롤 플레인을 더 큰 호스트로 옮겼어요. 새 호스트의 컴포넌트는 리소스가
+      모자라 시작하지 못했는데, 이 오류를 모른 채 이전 호스트를 없앴어요.
+      컨트롤 플레인의 DNS에 대한 숨은 의존성 때문에 웹
       요청도 실패했어요. 호스트를 더 키워서 장애를 끝냈고, 상태 검사를 더하고 그 의존성을 없애기로 했어요.
 
 
-      여기서는 API 서버가 파드 100,000개를 워치 캐시에 올리다가 강제 종료돼요. 캐시를 채울 때는 유지할
+      여기서는 API 서버가 파드 100,000개를 감시 캐시에 올리다가 강제 종료돼요. 캐시를 채울 때는 유지할
       때보다 메모리가 더 들어요. `shop:1` 이미지는 마지막 응답이 만료되면 멈춰요. `shop:2` 이미지는
       kube-proxy처럼 마지막으로 본 상태를 계속 써요.
   solution:

@@ -193,11 +193,11 @@ lab:
       expect: [{ path: objects.nodes.node-c.status.conditions.Ready.status, equals: "True" }]
     - id: policy
       text:
-        en: An application's pod still may not use the host's network.
-        ko: 애플리케이션 파드는 여전히 호스트 네트워크를 쓸 수 없어요.
+        en: The security policy still applies to applications.
+        ko: 애플리케이션에는 보안 정책이 계속 적용돼요.
       because:
-        en: The pod was admitted. Exempt only the system's namespace from the policy.
-        ko: 파드가 허용됐어요. 시스템 네임스페이스만 정책에서 제외하세요.
+        en: A pod that uses the host's network was admitted. Exempt only the system's namespace from the policy.
+        ko: 호스트 네트워크를 쓰는 파드가 허용됐어요. 시스템 네임스페이스만 정책에서 제외하세요.
       trial:
         - do: apply
           objects:
@@ -222,7 +222,7 @@ lab:
       command: kubectl get validatingwebhookconfiguration opa -o yaml
   cause:
     en: >-
-      A label exempted `kube-system` from the policy's webhook, and that label was lost. Nothing
+      Here, a label exempted `kube-system` from the policy's webhook, and that label was lost. Nothing
       happened at first, because admission checks only new pods. Then the webhook rejected the new
       node's network pod, so the node never became ready.
 
@@ -230,7 +230,7 @@ lab:
       Putting the label back repairs it. An exemption by `kubernetes.io/metadata.name` lasts, because
       the API server keeps that label on every namespace.
     ko: >-
-      `kube-system` 네임스페이스는 레이블 덕분에 정책 웹훅에서 제외됐는데, 그 레이블이 사라졌어요.
+      여기서 `kube-system` 네임스페이스는 레이블 덕분에 정책 웹훅에서 제외됐는데, 그 레이블이 사라졌어요.
       어드미션은 새 파드만 검사하므로 처음에는 아무 일도 없었어요. 그러다 웹훅이 새 노드의 네트워크
       파드를 거부해서 노드가 Ready 상태가 되지 못했어요.
 

@@ -151,11 +151,11 @@ lab:
           unchanged: true
     - id: protected
       text:
-        en: Both keep their pods when the next team deploys with priority 1500.
-        ko: 다음 팀이 우선순위 1500으로 배포해도 두 앱의 파드가 그대로 남아요.
+        en: Both keep their pods when the next team deploys.
+        ko: 다음 팀이 배포해도 두 앱의 파드가 그대로 남아요.
       because:
-        en: A pod that names no class has the default of the day on which it was created. The next pods outranked that.
-        ko: 클래스를 지정하지 않은 파드는 만들어질 때의 기본 우선순위를 받아요. 다음 팀의 파드는 그보다 높았어요.
+        en: A pod that names no class has the default of the day on which it was created. The next team's priority of 1500 outranked that.
+        ko: 클래스를 지정하지 않은 파드는 만들어질 때의 기본 우선순위를 받아요. 다음 팀의 우선순위 1500은 그보다 높았어요.
       trial:
         - do: apply
           objects:
@@ -188,20 +188,22 @@ lab:
       command: kubectl explain deployment.spec.template.spec.priorityClassName
   cause:
     en: >-
-      `medium` became the default PriorityClass while the running pods still had priority 0. The
+      Here, `medium` became the default PriorityClass while the running pods still had priority 0. The
       pods of `<<newcomer>>` got the new default, and preempted those of `orders`. Their
       replacements got it too, and preempted the shop. For the shop's replacements, no lower pod was
       left.
 
 
-      Give production an explicit priority before you set a default.
+      Give production an explicit priority before you set a default. The cluster is full, so
+      `<<newcomer>>` has to wait for another node.
     ko: >-
-      실행 중인 파드의 우선순위가 아직 0일 때 `medium`이 기본 프라이어리티클래스(PriorityClass)가
+      여기서는 실행 중인 파드의 우선순위가 아직 0일 때 `medium`이 기본 프라이어리티클래스(PriorityClass)가
       됐어요. `<<newcomer>>` 파드는 새 기본값을 받아 `orders` 파드를 선점했어요. 그 대체 파드도 새
       기본값을 받아 쇼핑몰을 선점했어요. 쇼핑몰의 대체 파드가 선점할 파드는 남아 있지 않았어요.
 
 
-      기본값을 정하기 전에 운영 워크로드에 우선순위를 먼저 지정하세요.
+      기본값을 정하기 전에 운영 워크로드에 우선순위를 먼저 지정하세요. 클러스터에 빈자리가 없으므로
+      `<<newcomer>>` 앱은 노드가 추가될 때까지 기다려야 해요.
   solution:
     - kubectl patch deployment shop orders -p '{"spec":{"template":{"spec":{"priorityClassName":"high"}}}}'
   wrong:

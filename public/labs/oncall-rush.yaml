@@ -137,21 +137,22 @@ lab:
       command: kubectl exec deployment/shop -- cat /etc/resolv.conf
   cause:
     en: >-
-      Calls to a minor service timed out, and the clients' retries multiplied the requests. The
-      application cached no DNS answers, and `ndots:5` turned each lookup of an external name into
+      In the report, calls to a minor service timed out, and the clients' retries multiplied the
+      requests. The application cached no DNS answers, and `ndots:5` turned each lookup of an external name into
       ten queries. All CoreDNS pods exceeded their limit of 100Mi together, and again after each
-      restart.
+      restart. Raising their memory to 2000Mi ended the outage.
 
 
-      Raising their memory to 2000Mi ended the outage. That only moves the limit, since queries
+      Here, each lookup takes eight queries. More memory only moves the limit, since queries
       take CPU too. With `ndots:2`, a name such as `prices.example.com` is tried as it is first.
     ko: >-
-      중요하지 않은 서비스 하나의 호출이 타임아웃되자 클라이언트가 재시도하면서 요청이 급증했어요.
+      보고서에 따르면 중요하지 않은 서비스 하나의 호출이 타임아웃되자 클라이언트가 재시도하면서 요청이 급증했어요.
       애플리케이션은 DNS 응답을 캐시하지 않았고, `ndots:5` 설정 때문에 외부 이름을 1번 조회할 때마다 쿼리
       10개를 보냈어요. 모든 CoreDNS 파드가 동시에 100Mi limit을 넘었고, 재시작해도 마찬가지였어요.
+      메모리를 2000Mi로 올리자 장애가 끝났어요.
 
 
-      메모리를 2000Mi로 올리자 장애가 끝났어요. 하지만 쿼리는 CPU도 쓰므로 한계가 옮겨졌을 뿐이에요.
+      여기서는 조회 1번에 쿼리 8개를 보내요. 쿼리는 CPU도 쓰므로 메모리만 늘리면 한계가 옮겨질 뿐이에요.
       `ndots:2` 설정에서는 `prices.example.com` 같은 이름을 먼저 그대로 조회해요.
   solution:
     - &memory kubectl -n kube-system set resources deployment coredns --requests=memory=2000Mi --limits=memory=2000Mi

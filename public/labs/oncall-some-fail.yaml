@@ -105,8 +105,8 @@ lab:
           every: true
     - id: replaced
       text:
-        en: No pod of the shop is left on a node that does not respond.
-        ko: 응답하지 않는 노드에 남은 쇼핑몰 파드가 없어요.
+        en: The shop's missing pod has made way for a new one.
+        ko: 빠진 쇼핑몰 파드가 정리돼서 새 파드로 대체될 수 있어요.
       expect: [{ path: select.pods in default on node-a with app=shop.total, equals: 0 }]
       notes:
         - when: [{ path: select.pods in default on node-a with app=shop.ending, atLeast: 1 }]
@@ -115,11 +115,11 @@ lab:
             ko: kubelet이 종료를 확인해 줄 수 없어서 파드가 Terminating 상태로 남아요. 그동안 스테이트풀셋은 같은 이름의 파드를 만들지 않아요.
     - id: headroom
       text:
-        en: The shop recovers within 75 seconds if zone-b fails too.
-        ko: zone-b까지 장애가 나도 쇼핑몰이 75초 안에 회복해요.
+        en: The shop recovers within 75 seconds from a second such failure.
+        ko: 같은 장애가 하나 더 나도 쇼핑몰이 75초 안에 회복해요.
       because:
-        en: The pods in zone-c could not carry all 740 requests a second. One pod serves 250 at its CPU limit.
-        ko: zone-c의 파드만으로는 초당 740개의 요청을 감당하지 못했어요. 파드 1개는 CPU limit에서 초당 250개를 처리해요.
+        en: When zone-b failed too, the pods in zone-c could not carry all 740 requests a second. One pod serves 250 at its CPU limit.
+        ko: zone-b까지 장애가 나자 zone-c의 파드만으로는 초당 740개의 요청을 감당하지 못했어요. 파드 1개는 CPU limit에서 초당 250개를 처리해요.
       trial: [{ do: isolate, target: node-b }, { wait: 75s }]
       expect: [{ path: services.default/shop.users.servedFor, atLeast: 12 }]
   hints:
@@ -136,20 +136,22 @@ lab:
         ko: 파드의 종료는 kubelet만 확인해 줄 수 있어요. `kubectl delete --force` 명령은 이 확인을 기다리지 않아요.
   cause:
     en: >-
-      One availability zone had an outage. Two nodes became unreachable, and their pods did not
-      terminate. The team added nodes in the healthy zones, deleted the unresponsive pods by hand,
+      In the report, one availability zone had an outage. Two nodes became unreachable, and their
+      pods did not terminate. The team added nodes in the healthy zones, deleted the unresponsive pods by hand,
       and terminated the affected nodes.
 
 
-      Here, requests first went to the lost pod, until its node was marked NotReady. Then they
+      Here, one node is cut off, and only its provider can bring it back.
+      Requests first went to the lost pod, until its node was marked NotReady. Then they
       overloaded the other two. Force a deletion only if two pods of one name can do no harm, or
       the machine is off. To survive a zone, the other zones need capacity for the whole load.
     ko: >-
-      가용성 영역 하나에 장애가 났어요. 노드 2개에 연결할 수 없었고 그 노드의 파드는 종료되지 않았어요.
+      보고서에 따르면 가용성 영역 하나에 장애가 났어요. 노드 2개에 연결할 수 없었고 그 노드의 파드는 종료되지 않았어요.
       보고서의 팀은 정상 영역에 노드를 추가하고, 응답 없는 파드를 직접 삭제하고, 문제의 노드를 종료했어요.
 
 
-      이 실습에서는 노드가 NotReady 상태가 될 때까지 요청이 잃어버린 파드로 갔고, 그 뒤에는 남은 파드 2개가
+      이 실습에서는 노드 1개의 연결이 끊겼고, 이 연결은 클라우드 제공자만 복구할 수 있어요.
+      노드가 NotReady 상태가 될 때까지 요청이 잃어버린 파드로 갔고, 그 뒤에는 남은 파드 2개가
       과부하에 걸렸어요. 강제 삭제는 이름이 같은 파드가 2개 있어도 괜찮거나 머신이 꺼졌을 때만 하세요. 영역
       하나의 장애를 견디려면 나머지 영역이 전체 부하를 감당할 수 있어야 해요.
   solution:

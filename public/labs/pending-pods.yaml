@@ -210,7 +210,7 @@ lab:
       hints:
         - text:
             en: Compare the pod's CPU request with the node's `Allocatable`. Check the unit.
-            ko: 파드의 CPU request와 노드의 `Allocatable`을 비교하세요. 단위를 확인하세요.
+            ko: 파드의 CPU 요청량과 노드의 `Allocatable`을 비교하세요. 단위를 확인하세요.
           command: kubectl describe node node-a
       cause:
         en: >-
@@ -218,7 +218,7 @@ lab:
           NodeResourcesFit plugin rejects every node whose unrequested CPU is less than the request.
         ko: >-
           컨테이너가 `500m`(CPU 0.5개) 대신 `500`(CPU 500개)을 요청했어요. NodeResourcesFit
-          플러그인은 아직 요청되지 않은 CPU가 파드의 request보다 적은 노드를 모두 제외해요.
+          플러그인은 아직 요청되지 않은 CPU가 파드의 요청량보다 적은 노드를 모두 제외해요.
       solution:
         - kubectl describe pods -l app=<<app>> --show-events
         - kubectl set resources deployment <<app>> --requests=cpu=500m
@@ -246,8 +246,8 @@ lab:
           Both SSD nodes were cordoned, as before maintenance, and were never uncordoned. The
           NodeUnschedulable plugin rejects a cordoned node.
         ko: >-
-          유지 보수할 때처럼 SSD 노드 2개를 cordon한 뒤 uncordon하지 않았어요. NodeUnschedulable
-          플러그인은 cordon 상태인 노드를 제외해요.
+          유지 보수할 때처럼 SSD 노드 2개를 통제(cordon)한 뒤 uncordon하지 않았어요. NodeUnschedulable
+          플러그인은 통제(cordon) 상태인 노드를 제외해요.
       solution:
         - kubectl get nodes
         - kubectl uncordon node-a node-b

@@ -115,7 +115,7 @@ lab:
           itself was accepted.
         ko: >-
           리소스쿼터(ResourceQuota)가 `requests.cpu`를 제한하기 때문에 ResourceQuota 어드미션
-          컨트롤러는 CPU request가 없는 파드를 모두 거부해요. 어드미션이 검사하는 대상은 파드라서
+          컨트롤러는 CPU 요청량이 없는 파드를 모두 거부해요. 어드미션이 검사하는 대상은 파드라서
           디플로이먼트 자체는 문제없이 생성됐어요.
       solution:
         - kubectl describe replicasets -n <<ns>> --show-events

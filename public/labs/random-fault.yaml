@@ -599,7 +599,7 @@ lab:
           }
       cause:
         en: The scheduler's manifest requested 100 CPUs instead of `100m`. The kubelet rejected the pod, so nothing gave new pods a node.
-        ko: 스케줄러 매니페스트의 CPU request가 `100m` 대신 100개였어요. kubelet이 이 파드를 거부해서 새 파드에 노드를 배정할 스케줄러가 없었어요.
+        ko: 스케줄러 매니페스트의 CPU 요청량이 `100m` 대신 100개였어요. kubelet이 이 파드를 거부해서 새 파드에 노드를 배정할 스케줄러가 없었어요.
       solution: ["ssh cp-1 sed -i /cpu:/s/100/100m/ /etc/kubernetes/manifests/kube-scheduler.yaml"]
     - name: scheduler-kubeconfig-path
       group: scheduler
@@ -826,7 +826,7 @@ lab:
       timeline: [{ at: 15s, do: kubectl, command: kubectl cordon node-a }]
       cause:
         en: "`node-a` was still cordoned after maintenance. Its pods kept running, but the scheduler found no node for new ones."
-        ko: 점검이 끝난 뒤에도 `node-a` 노드가 cordon 상태였어요. 기존 파드는 계속 실행됐지만, 스케줄러는 새 파드를 배치할 노드를 찾지 못했어요.
+        ko: 점검이 끝난 뒤에도 `node-a` 노드가 통제(cordon) 상태였어요. 기존 파드는 계속 실행됐지만, 스케줄러는 새 파드를 배치할 노드를 찾지 못했어요.
       solution: [kubectl uncordon node-a]
       wrong:
         - name: letting the pods onto the control plane instead

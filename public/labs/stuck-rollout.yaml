@@ -274,7 +274,7 @@ lab:
           a memory request. The old pods were created before the quota. A rejected pod never exists,
           so the error is a `FailedCreate` event of the ReplicaSet.
         ko: >-
-          리소스쿼터가 `requests.memory`를 제한하기 때문에 API 서버는 메모리 request가 없는 새
+          리소스쿼터가 `requests.memory`를 제한하기 때문에 API 서버는 메모리 요청량이 없는 새
           파드를 모두 거부해요. 이전 파드는 쿼터보다 먼저 만들어졌어요. 거부된 파드는 만들어지지
           않으니, 오류는 레플리카셋의 `FailedCreate` 이벤트에 남아요.
       solution: [kubectl set resources deployment <<app>> --requests=memory=64Mi]

@@ -59,7 +59,7 @@ lab:
     - id: nodes
       text:
         en: All three nodes are Ready with `v1.37.1`, and none is cordoned.
-        ko: 세 노드가 모두 `v1.37.1` 버전으로 Ready 상태이고, cordon된 노드가 없어요.
+        ko: 세 노드가 모두 `v1.37.1` 버전으로 Ready 상태이고, 통제(cordon)된 노드가 없어요.
       expect:
         - { path: select.nodes.total, equals: 3 }
         - {
@@ -96,7 +96,7 @@ lab:
     - id: drained
       text:
         en: Each worker is cordoned and drained when its new kubelet starts.
-        ko: 새 kubelet이 시작될 때 그 워커는 cordon되고 드레인된 상태예요.
+        ko: 새 kubelet이 시작될 때 그 워커는 통제(cordon)되고 드레인된 상태예요.
       always:
         - anyOf:
             - { path: select.pods in default on node-a with app=<<app>>.active, equals: 0 }
@@ -219,6 +219,6 @@ lab:
           `node-b` was still cordoned from earlier work, so both pods ran on `node-a` and had no other
           node. A drain needs room elsewhere, and a PodDisruptionBudget that moves one pod at a time.
         ko: >-
-          `node-b`가 이전 작업 뒤로 cordon 상태여서 파드 2개가 모두 `node-a`에 있었고 옮겨 갈 노드도
+          `node-b`가 이전 작업 뒤로 통제(cordon) 상태여서 파드 2개가 모두 `node-a`에 있었고 옮겨 갈 노드도
           없었어요. 드레인하려면 다른 노드에 여유가 있어야 하고, 파드를 하나씩 옮기게 하는
           PodDisruptionBudget이 필요해요.

@@ -90,3 +90,6 @@ export type BranchSide = 'own' | 'other';
 interface ViewObjects extends ObjectSource {
   get(key: string): ViewObject | undefined;
 }
+
+/** True in a lab that says "Solved". A problem that is left then was no part of its task. */
+export const IsSolvedContext = createContext(false);

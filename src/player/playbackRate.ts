@@ -213,3 +213,20 @@ function countUpTo(times: readonly number[], at: number): number {
   }
   return low;
 }
+
+const TIME_LAPSE_SECONDS = 4;
+
+/**
+ * Returns the cursor's time after `wallSeconds` of a time-lapse. It starts slowly, where the effects
+ * of a command are, and speeds up. It never takes longer than the time that it shows.
+ */
+export function advanceTimeLapse(
+  { from, until }: { readonly from: number; readonly until: number },
+  at: number,
+  wallSeconds: number,
+): number {
+  const span = Math.max(1, until - from);
+  const duration = Math.min(TIME_LAPSE_SECONDS, span / MICROS_PER_SECOND);
+  const progress = Math.sqrt(Math.max(0, at - from) / span) + wallSeconds / duration;
+  return Math.min(until, Math.ceil(from + span * progress ** 2));
+}

@@ -20,6 +20,13 @@ export interface CommandPlayback {
   readonly present: number | null;
   /** The step that the user clicked, or null. */
   readonly opened: CommandStep | null;
+  /** On call, the time for which a slow command runs. Its output waits for the cursor. */
+  readonly answerWait?: AnswerWait | undefined;
+}
+
+interface AnswerWait {
+  readonly from: number;
+  readonly until: number;
 }
 
 export const NO_COMMAND_PLAYBACK: CommandPlayback = {
@@ -61,6 +68,15 @@ interface PlaybackAtCursor {
 /** Whether the cursor is on its way to the present, or has just reached it. */
 export function isCatchingUp({ steps, instant }: PlaybackAtCursor): boolean {
   return steps.present !== null && instant.at <= steps.present;
+}
+
+/** Returns the wait for a slow command's answer, while the cursor is in it. */
+export function getAnswerWait({
+  steps: { answerWait, present },
+  instant,
+}: PlaybackAtCursor): AnswerWait | null {
+  if (answerWait === undefined || present === null) return null;
+  return instant.at >= answerWait.from && instant.at < answerWait.until ? answerWait : null;
 }
 
 /** Returns the time from which the next action goes on. It does not depend on the pace. */

@@ -14,8 +14,11 @@ export interface RunRequest {
   readonly run: RequestedRun | null;
   /** Where the cursor has to go; null once it is there. */
   readonly target: RequestedTarget | null;
-  /** `until` is the simulated time at which playback pauses by itself, or null. */
-  readonly playing: { readonly until: number | null } | null;
+  /**
+   * `until` is the simulated time at which playback pauses by itself, or null. With `lapseFrom`,
+   * the way from that time to `until` is a time-lapse, whatever the user's speed.
+   */
+  readonly playing: { readonly until: number | null; readonly lapseFrom?: number } | null;
   /** Why the player cannot fulfil the request. Requesting a run clears it. */
   readonly failure: { readonly message: string; readonly cause: string } | null;
 }

@@ -54,6 +54,8 @@ test('a newcomer solves an outage by picking, and reads what it cost', async ({ 
   await expect(page.locator('.labs-reason')).toContainText('descheduler');
   await page.getByRole('button', { name: 'Pick from a list' }).click();
   await choices.filter({ hasText: 'create pdb' }).click();
+  await expect(page.getByText('Watch what your change does.')).toBeVisible();
+  await expect(page.locator('[data-verdict="true"]')).toHaveCount(0);
   await expect(page.locator('[data-verdict="true"]')).toHaveText('Solved');
   await expect(page.locator('.labs-harm dd')).toHaveText([/^[\d,]+$/, /^[\d,]+$/]);
   await expect(page.getByRole('link', { name: 'Incident on 2025-03-18' })).toBeVisible();

@@ -10,7 +10,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useWordingContext } from '../../hooks/useWordingContext';
 import { isPlayground } from '../../scenario/runEnd';
 import { getCaptionSentence, showsCaptions } from '../../store/captions';
-import { getStepTone, isCatchingUp } from '../../store/commandSteps';
+import { getAnswerWait, getStepTone, isCatchingUp } from '../../store/commandSteps';
 import { findTrouble, getDrawnChain, stripBackticks } from '../../store/diagnosis';
 import type { State } from '../../store/store';
 import { isPresented } from '../../store/view';
@@ -18,6 +18,7 @@ import { StepDisc } from '../../viz/StepDisc';
 import { SentenceText, TextParts } from '../timeline/SentenceText';
 import { useFeed } from '../timeline/useFeed';
 import { Countdown } from './Countdown';
+import { describeHarm } from './describeHarm';
 import { stepsTexts } from './stepsTexts';
 
 export default function StepSentence() {
@@ -25,6 +26,8 @@ export default function StepSentence() {
   const problem = useOrreryState(describeProblem);
   const caption = useOrreryState((state) => getCaptionSentence(state)?.[state.view.lang]);
   const hasCaptions = useOrreryState((state) => showsCaptions(state) && !isBeforeCaptions(state));
+  const wait = useOrreryState(getAnswerWait);
+  if (wait !== null) return <AnswerClock {...wait} />;
   if (problem !== undefined)
     return (
       <div className="step-sentence">
@@ -77,6 +80,8 @@ function describeProblem(state: State): string | undefined {
 
 /** The last step stays until time moves on. */
 function getShownStep(state: State): CommandStep | undefined {
+  // In a time-lapse, the steps pass too fast to be read.
+  if (state.request.playing?.lapseFrom !== undefined) return undefined;
   const { command, index } = state.steps;
   const isRecent = isCatchingUp(state) || state.instant.at <= (command?.settledAt ?? 0);
   return command?.steps[index] ?? (isRecent ? command?.steps.at(-1) : undefined);
@@ -110,6 +115,26 @@ function CurrentStep({ step }: { readonly step: CommandStep }) {
   );
 }
 
+function AnswerClock({ from, until }: { readonly from: number; readonly until: number }) {
+  const { session } = useOrrery();
+  const texts = stepsTexts[useOrreryState(({ view }) => view.lang)];
+  const seconds = useOrreryState(({ instant }) => Math.floor((instant.at - from) / 1e6));
+  return (
+    <div className="step-sentence" data-answer-wait={seconds}>
+      <p>
+        {texts.stillWaiting(seconds)}{' '}
+        <button type="button" className="link" onClick={() => session.look({ at: until })}>
+          {texts.skipWait}
+        </button>
+      </p>
+    </div>
+  );
+}
+
+function HarmSentence() {
+  return <p>{useOrreryState(({ instant, view }) => describeHarm(instant, view.lang))}</p>;
+}
+
 function LatestActivity() {
   const [row] = useFeed(1, false) ?? [];
   return <ActivitySentence row={row} />;
@@ -121,8 +146,7 @@ const ActivitySentence = memo(function ActivitySentence({ row }: { row: FeedRow 
   const context = useWordingContext(useMemo(() => (row ? [row] : []), [row]));
   const isInLecture = useOrreryState(({ view }) => view.talk !== null && isPresented(view));
   if (input === undefined) return null;
-  if (labRules !== undefined && input.scenario.lab?.outage !== undefined)
-    return <p>{stepsTexts[context.lang].watchUsers}</p>;
+  if (labRules !== undefined && input.scenario.lab?.outage !== undefined) return <HarmSentence />;
   // In a lab, the latest activity could name the cause.
   if (labRules !== undefined || (isPlayground(input.scenario) && input.actions.length === 0))
     return <p>{!isInLecture && stepsTexts[context.lang].invitation}</p>;

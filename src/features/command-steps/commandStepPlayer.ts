@@ -11,6 +11,7 @@ import {
   isBefore,
   listStops,
 } from '../../player/commandStepTiming';
+import { advanceTimeLapse } from '../../player/playbackRate';
 import type { CursorMove } from '../../player/types';
 import { FIRST_OUTPUT_MICROS, getConsoleTool } from '../../scenario/runEnd';
 import type { UserAction } from '../../scenario/types';
@@ -18,6 +19,7 @@ import type { AnyAction } from '../../sim/cluster/dispatch';
 import { showCommandProgress } from '../../store/actions/commandSteps';
 import {
   type CommandPlayback,
+  getAnswerWait,
   getPresentTime,
   isCatchingUp,
   isStalled,
@@ -45,6 +47,8 @@ const SKIPPED_MICROS = 360e6;
 
 /** A user who waits at least this long, as with `sleep 40`, wants to see the cluster after the wait. */
 const MAX_READ_MICROS = 10_000_000;
+
+const STOPPING_ACTIONS: readonly string[] = ['interrupt', 'quit'];
 
 export class CommandStepPlayer implements CommandStepControls {
   private command: CommandSteps | null = null;
@@ -122,6 +126,8 @@ export class CommandStepPlayer implements CommandStepControls {
     const latest = instant.end.at - 2;
     const isTyped = action.do === 'kubectl';
     if (nextTime !== null) return Math.min(nextTime, latest);
+    // Ctrl+C stops a command that is seen to wait, although its end has been computed.
+    if (STOPPING_ACTIONS.includes(action.do) && getAnswerWait(state)) return instant.at;
     if (!isCatchingUp(state)) return isTyped && instant.at === 0 ? TYPING_MICROS : null;
     const present = steps.present ?? 0;
     const previous = run?.input.actions.findLast(({ at }) => at <= present)?.at ?? 0;
@@ -177,6 +183,8 @@ export class CommandStepPlayer implements CommandStepControls {
       const found = await queryCommandEnd(turn, tool, this.interruption.signal, waitForJump);
       if (found === 'stopped') return;
       end = found;
+      const isOnCall = store.getState().run?.input.scenario.lab?.outage !== undefined;
+      if (end !== null && isOnCall) this.update({ answerWait: { from: at, until: end } });
       if (end !== null) reach(Math.max(at, end));
     }
     const command = await queryLatestSteps(store, turn, (stepsSoFar) => this.show(stepsSoFar));
@@ -193,7 +201,8 @@ export class CommandStepPlayer implements CommandStepControls {
     );
     if (end === null) this.playsOn ??= 'command';
     reach(Math.max(getPresentTime(store.getState()), ...this.unfinished.map(getEndTime)));
-    const isBrief = getPresentTime(store.getState()) - at < MAX_READ_MICROS;
+    const isBrief =
+      getPresentTime(store.getState()) - at < MAX_READ_MICROS && !getAnswerWait(store.getState());
     if (interrupted && command && isRead(command) && isBrief && this.playsOn === null)
       return this.resume(turn, interrupted);
     this.show(command && cutAtLongWait(command, Math.max(at, end ?? 0)));
@@ -294,7 +303,8 @@ export class CommandStepPlayer implements CommandStepControls {
 
   private playOrHold(turn: Session, firstIndex: number): void {
     const stop = this.stops.findLast(({ index }) => index === firstIndex);
-    if (this.waitsForClicker() && stop !== undefined && this.playsOn === null)
+    if (getAnswerWait(this.store.getState())) turn.play();
+    else if (this.waitsForClicker() && stop !== undefined && this.playsOn === null)
       this.lookAtStop(turn, stop);
     else this.play(turn);
   }
@@ -335,6 +345,8 @@ export class CommandStepPlayer implements CommandStepControls {
   advance(seconds: number, byClock: CursorMove, end: number): CursorMove | null {
     const state = this.store.getState();
     const { instant, view, run, steps } = state;
+    const wait = getAnswerWait(state);
+    if (wait !== null) return { at: Math.min(end, advanceTimeLapse(wait, instant.at, seconds)) };
     if (view.pace === 'real' || run === null) return byClock;
     if (this.pendingSteps !== null) return null;
     const stop = this.getStop();
@@ -398,6 +410,9 @@ export class CommandStepPlayer implements CommandStepControls {
       this.way = null;
       return;
     }
+    // An answer that has been printed stays when its steps are played again.
+    if (steps.answerWait && instant.at >= steps.answerWait.until)
+      this.update({ answerWait: undefined });
     if (isCatchingUp(state)) this.forgetAction();
     else this.askAtCursor(state);
     if (steps.opened !== null) {

@@ -18,7 +18,7 @@ const en = {
   speedUp: (factor: number) => `${factor}× speed`,
   fold: 'Hide',
   invitation: 'Make a change, and watch what each component does.',
-  watchUsers: 'The band below shows whether users are served.',
+  stillWaiting: (seconds: number) => `Your command has waited for ${seconds} s.`,
 };
 
 const ko: typeof en = {
@@ -38,7 +38,7 @@ const ko: typeof en = {
   speedUp: (factor) => `${factor}배속`,
   fold: '접기',
   invitation: '클러스터를 바꾸고 각 컴포넌트가 하는 일을 살펴보세요.',
-  watchUsers: '아래의 띠는 사용자 요청이 성공하는지 보여 줘요.',
+  stillWaiting: (seconds) => `명령이 ${seconds}초째 기다리고 있어요.`,
 };
 
 export const stepsTexts = { en, ko };

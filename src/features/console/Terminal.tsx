@@ -7,11 +7,12 @@ import { useStore } from 'zustand';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useRunQuery } from '../../hooks/useRunQuery';
 import type { ConsoleTool } from '../../player/types';
+import { FIRST_OUTPUT_MICROS } from '../../scenario/runEnd';
 import { findEtcdLane } from '../../sim/consistency/types';
-import { isCatchingUp } from '../../store/commandSteps';
+import { getAnswerWait, isCatchingUp } from '../../store/commandSteps';
 import { isReplaying } from '../../store/playback';
 import { getOpeningKey } from '../../store/selectors';
-import { changeView } from '../../store/store';
+import { changeView, type State } from '../../store/store';
 import { CommandLine } from './CommandLine';
 import { splitCommands } from './commandLines';
 import { findRunning, loadLineActions, submitLines } from './consoleController';
@@ -50,9 +51,16 @@ export default function Terminal() {
   );
 }
 
+/** Returns null for the cursor. A command that is seen to wait prints in whole seconds. */
+function getTranscriptTime(state: State): number | null {
+  const wait = getAnswerWait(state);
+  if (wait === null) return isCatchingUp(state) ? state.steps.present : null;
+  return Math.max(wait.from + FIRST_OUTPUT_MICROS, Math.floor(state.instant.at / 1e6) * 1e6);
+}
+
 /** Keeps the transcript at the present, which is ahead of the cursor while steps are shown. */
 function TranscriptUpdater({ isBusy }: { isBusy: boolean }) {
-  const at = useOrreryState((state) => (isCatchingUp(state) ? state.steps.present : null));
+  const at = useOrreryState(getTranscriptTime);
   const isPolled = useOrreryState(({ playback }) => at === null && playback.state === 'playing');
   const request = at === null ? {} : { at };
   // A line that is being run fetches its own output.
@@ -75,6 +83,8 @@ function Screen({ tool }: { tool: ConsoleTool | null }) {
   const transcript = state.storedTranscript ?? state.transcript;
   const isReplay = useOrreryState(({ playback }) => isReplaying(playback));
   const command = useOrreryState(({ steps }) => steps.command);
+  // The steps of a command that is seen to wait would tell how it ends.
+  const waitingSince = useOrreryState((state) => getAnswerWait(state)?.from);
   const actionCount = useOrreryState(({ run }) => run?.input.actions.length);
   const entries = transcript?.filter(({ event }) => !clearedEventIds.includes(event)) ?? [];
   const shownEntry = transcript?.findLast(({ since }) => since <= (command?.at ?? -1));
@@ -137,7 +147,11 @@ function Screen({ tool }: { tool: ConsoleTool | null }) {
               entry={entry}
               shown={entry === shownEntry ? command : null}
               // Actions that were performed together share their steps.
-              hasSteps={entry.isOwn === true && entry.since !== entries[i + 1]?.since}
+              hasSteps={
+                entry.isOwn === true &&
+                entry.since !== entries[i + 1]?.since &&
+                entry.since !== waitingSince
+              }
             />
           ))}
           {rejectedLine !== null && (

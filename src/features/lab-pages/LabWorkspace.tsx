@@ -7,9 +7,10 @@ import { type KeyboardEvent, useCallback, useEffect, useMemo, useState } from 'r
 import { type Command, type CommandFinder, findCommand, useKeyboard } from '../../hooks/keymap';
 import { lazyComponent } from '../../hooks/lazyModule';
 import { OrreryContext, useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { HidesCausesContext } from '../../hooks/viewProps';
+import { HidesCausesContext, IsSolvedContext } from '../../hooks/viewProps';
 import { hasCausesToFind } from '../../scenario/labs/parts';
 import { getStagePanel, hasMap, showMainPanel } from '../../store/panelSelectors';
+import type { State } from '../../store/store';
 import {
   playNextCommandStep,
   pressInTurn,
@@ -25,6 +26,7 @@ import { StageTools } from '../labs/StageTools';
 import { TaskPane } from '../labs/TaskPane';
 import { useChecklist } from '../labs/useChecklist';
 import { useLabRun } from '../labs/useLabRun';
+import { useRecovery } from '../labs/useRecovery';
 import { useSlide } from '../labs/useSlide';
 import type { LabWorkspaceProps } from '../labs/workspaceProps';
 import { runCommand } from '../workspace/keyboardCommands';
@@ -50,13 +52,40 @@ export function LabWorkspace(props: LabWorkspaceProps) {
 
 function TerminalLab(props: LabWorkspaceProps) {
   const { opened, replayed } = props;
+  const isFramed = props.mode === 'talk' && opened.lab.isGuided && opened.lab.parts === undefined;
   const run = useLabRun(opened, getActivityRules(props).savesWork ? null : (replayed ?? NO_WORK));
   return (
     run !== null && (
       <OrreryContext value={run.orrery}>
-        <RunningLab {...props} run={run} />
+        {isFramed ? <FramedLab {...props} /> : <RunningLab {...props} run={run} />}
       </OrreryContext>
     )
+  );
+}
+
+const isRunBusy = ({ playback }: State) =>
+  playback.state === 'loading' || playback.state === 'seeking';
+
+/** In a talk, a guided lab has choices instead of a terminal, and no shortcut but the black screen. */
+function FramedLab(props: LabWorkspaceProps) {
+  const { opened } = props;
+  const orrery = useOrrery();
+  const state = useChecklist(opened.lab);
+  const isBusy = useOrreryState(isRunBusy);
+  useKeyboard(
+    (...input) => (findCommand(...input) === 'black' ? 'black' : null),
+    () => runCommand('black', orrery),
+    useOrreryState(({ view }) => view.letterKeys && view.presenting !== null),
+  );
+  return (
+    <div
+      className="labs-workspace"
+      data-lab={opened.scenario.id}
+      data-seed={opened.seed}
+      data-busy={isBusy}
+    >
+      <GuidedLab opened={opened} rules={getActivityRules(props)} state={state} />
+    </div>
   );
 }
 
@@ -91,7 +120,8 @@ function RunningLab({ run, ...props }: RunningLabProps) {
   const orrery = useOrrery();
   const { store, session } = orrery;
   const isGuide = opened.lab.parts !== undefined;
-  const checklistState = useChecklist(opened.lab);
+  const judged = useChecklist(opened.lab);
+  const checklistState = useRecovery(opened.lab, judged);
   const [isRevealed, setRevealed] = useState(false);
   const manifests = useOrreryState(({ view }) => view.manifests);
   const teaches = opened.lab.isGuided || !hasCausesToFind(opened.lab);
@@ -102,31 +132,21 @@ function RunningLab({ run, ...props }: RunningLabProps) {
     if (isBare && shown !== 'machines' && shown !== 'charts') showMainPanel(store, 'cluster');
   }, [store, isBare]);
   const slide = useSlide(opened.lab);
-  const isDriven = rules.isInTalk && !isGuide && opened.lab.isGuided === true;
   const work = useLabWork(opened);
   const playNextStep = () => pressInTurn(orrery, (inTurn) => playNextCommandStep(inTurn, false));
   const showPreviousStep = () => pressInTurn(orrery, showPreviousCommandStep);
-  // `GuidePane` and `GuidedLab` have steps of their own, so they are the activity themselves.
+  // `GuidePane` has steps of its own, so it is the activity itself.
   useActivity(
-    isGuide || isDriven
-      ? null
-      : { ...work, kind: 'lab', rules, next: playNextStep, back: showPreviousStep },
+    isGuide ? null : { ...work, kind: 'lab', rules, next: playNextStep, back: showPreviousStep },
   );
   const isSolved = checklistState.judgment?.passed === true;
-  const listsSteps = isDriven && slide !== undefined;
   const prompt = useMemo(() => {
     const { lab } = opened;
     // A guide's own commands take the place of the terminal's examples.
     if (lab.parts !== undefined) return false;
-    // A presented lab lists its steps below the task, so that the terminal has room for the output.
-    if (listsSteps) return false;
-    return lab.isGuided || lab.draft !== undefined ? (
-      <TaskPrompt {...{ lab, isSolved }} isInTalk={rules.isInTalk} />
-    ) : null;
-  }, [opened, isSolved, rules.isInTalk, listsSteps]);
-  const isBusy = useOrreryState(
-    ({ playback }) => playback.state === 'loading' || playback.state === 'seeking',
-  );
+    return lab.isGuided || lab.draft !== undefined ? <TaskPrompt {...{ lab, isSolved }} /> : null;
+  }, [opened, isSolved]);
+  const isBusy = useOrreryState(isRunBusy);
   const handleCommand = useCallback(
     (command: Command) => {
       // A student's stray full stop must not black out the screen.
@@ -159,33 +179,34 @@ function RunningLab({ run, ...props }: RunningLabProps) {
       {replayed !== null && rules.hasLinks && <ReplayNotice opened={opened} />}
       <PromptContext value={prompt}>
         <HidesCausesContext value={isBare}>
-          <Workspace
-            dockPanels={LOADED_DOCK_PANELS}
-            task={
-              isGuide ? (
-                <GuidePane {...{ opened, rules, hasTitle, slide }} state={checklistState}>
-                  {renderExtra?.(checklistState)}
-                </GuidePane>
-              ) : (
-                <TaskPane
-                  {...{ opened, rules, hasTitle }}
-                  state={checklistState}
-                  onReveal={setRevealed}
-                  onStartOver={run.startOver}
-                >
-                  {isDriven && <GuidedLab {...{ opened, rules, slide }} state={checklistState} />}
-                  {renderExtra?.(checklistState)}
-                </TaskPane>
-              )
-            }
-            slide={slide}
-            menus={<LabMenus opened={opened} onStartOver={run.startOver} />}
-            tools={<StageTools lab={opened.lab} />}
-            notices={<LabNotices opened={opened} replayed={replayed} />}
-            isBare={isBare}
-            revealsCauses={isRevealed || (isGuide && opened.lab.assigned === undefined)}
-            isNested={rules.isNested}
-          />
+          <IsSolvedContext value={isSolved && !isGuide}>
+            <Workspace
+              dockPanels={LOADED_DOCK_PANELS}
+              task={
+                isGuide ? (
+                  <GuidePane {...{ opened, rules, hasTitle, slide }} state={checklistState}>
+                    {renderExtra?.(judged)}
+                  </GuidePane>
+                ) : (
+                  <TaskPane
+                    {...{ opened, rules, hasTitle }}
+                    state={checklistState}
+                    onReveal={setRevealed}
+                    onStartOver={run.startOver}
+                  >
+                    {renderExtra?.(judged)}
+                  </TaskPane>
+                )
+              }
+              slide={slide}
+              menus={<LabMenus opened={opened} onStartOver={run.startOver} />}
+              tools={<StageTools lab={opened.lab} />}
+              notices={<LabNotices opened={opened} replayed={replayed} />}
+              isBare={isBare}
+              revealsCauses={isRevealed || (isGuide && opened.lab.assigned === undefined)}
+              isNested={rules.isNested}
+            />
+          </IsSolvedContext>
         </HidesCausesContext>
       </PromptContext>
       {manifests !== null && <ManifestsDialog request={manifests} />}

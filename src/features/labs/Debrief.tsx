@@ -10,6 +10,7 @@ import { buildLabLink, findUnusedSeed, getTaskLesson, type OpenedLab } from '../
 import { AttemptAnchor, LabAnchor } from './AttemptLink';
 import { CommandList } from './CommandList';
 import { NextFaultLinks } from './FaultSetting';
+import { measureTopMargin } from './Goals';
 import { useLabTexts } from './labTexts';
 import { OutageHarm, OutageReport } from './OutageDebrief';
 
@@ -37,7 +38,10 @@ export function Debrief({ opened, actions, takesFocus, hasLinks, onHide }: Props
     if (takesFocus) root.current?.focus({ preventScroll: true });
     const conclusion = root.current?.parentElement?.querySelector<HTMLElement>('.labs-goals');
     const top = (takesFocus ? root.current : conclusion)?.offsetTop ?? 0;
-    root.current?.closest('.workspace-task')?.scrollTo({ top: top - 8 });
+    const pane = root.current?.closest('.workspace-task');
+    // A debrief that has replaced the task's text is at the top already.
+    const isAtTop = root.current?.closest('[data-debrief=solved]');
+    pane?.scrollTo({ top: isAtTop ? 0 : top - measureTopMargin(pane) });
   }, [takesFocus]);
   const next = source.kind === 'lab' ? findNextLab(source.id) : undefined;
   const isRandom = hasHardSetting(opened.document);

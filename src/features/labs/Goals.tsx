@@ -38,6 +38,7 @@ export function Goals({ lab, state, children }: Props) {
           goal={goal}
           result={checklist?.goals[lab.goals.indexOf(goal)]}
           mistake={goal.id === mistake?.id ? mistake : undefined}
+          hidesFound={lab.outage !== undefined && checklist?.attemptedAt === undefined}
           isOld={lastFailure !== null && goal.kind === 'trial'}
         />
       ))}
@@ -81,9 +82,15 @@ export function scrollIntoTask(element: HTMLElement | null): void {
   const pane = element?.closest('.workspace-task');
   if (!element || !pane) return;
   const buttonsHeight = pane.querySelector('.labs-buttons')?.clientHeight ?? 0;
-  const top = element.offsetTop - 8;
+  const top = element.offsetTop - measureTopMargin(pane);
   const bottom = element.offsetTop + element.offsetHeight + buttonsHeight + 8;
   pane.scrollTop = Math.min(top, Math.max(pane.scrollTop, bottom - pane.clientHeight));
+}
+
+/** The room above what is scrolled to, which includes a heading that stays in view. */
+export function measureTopMargin(pane: Element): number {
+  const header = pane.querySelector('header');
+  return 8 + (header && getComputedStyle(header).position === 'sticky' ? header.offsetHeight : 0);
 }
 
 export function GoalRow({
@@ -91,12 +98,15 @@ export function GoalRow({
   result,
   mistake,
   isOld = false,
+  hidesFound = false,
   showsScript = false,
 }: {
   readonly goal: Goal;
   readonly result: GoalResult | undefined;
   readonly mistake?: GoalResult | undefined;
   readonly isOld?: boolean;
+  /** What a check has found could name the cause of an outage that the student has yet to look at. */
+  readonly hidesFound?: boolean;
   /** A lab's shell check could give the cause away. */
   readonly showsScript?: boolean;
 }) {
@@ -114,7 +124,7 @@ export function GoalRow({
     trial: { met: '', unmet: texts.trialFailed, unchecked: texts.trialWaits }[status],
   };
   const failed = checks.find(({ isDeadEnd }) => isDeadEnd) ?? checks.find(({ ok }) => !ok);
-  const found = failed && describeFound(failed);
+  const found = failed && !hidesFound ? describeFound(failed) : undefined;
   return (
     <li data-goal={goal.id} data-status={status}>
       <StatusMark kind={marks[status]} />

@@ -1,138 +1,157 @@
-/** A guided lab in a talk: the class votes on the next step, and the presenter's Next runs it. */
+/** A guided lab in a talk, in the frame of every activity. A class votes on its choices. */
 
 import './guidedLab.css';
-import { useLayoutEffect, useMemo, useRef } from 'react';
-import { flushSync } from 'react-dom';
+import type { ReactElement } from 'react';
+import { CodeText, LabText } from '../../components/LabText';
 import { QuestionOptions } from '../../components/QuestionOptions';
-import { type Orrery, useOrrery, useOrreryState, usePageStore } from '../../hooks/useOrrery';
-import type { Lang } from '../../i18n/text';
-import { formatCommand } from '../../scenario/labs/formatCommand';
-import type { UserAction } from '../../scenario/types';
-import { type ActivityRules, type Answer, formatPosition } from '../../store/activity';
-import {
-  playNextCommandStep,
-  pressInTurn,
-  scrollOnward,
-  showPreviousCommandStep,
-} from '../activity/clickerSteps';
-import { findClassChoice } from '../activity/poll';
+import { lazyComponent } from '../../hooks/lazyModule';
+import { useOrreryState, usePageStore } from '../../hooks/useOrrery';
+import type { Lab, Outage } from '../../scenario/labs/types';
+import { requestActivityExit } from '../../store/actions/activity';
+import { type ActivityRules, formatPosition } from '../../store/activity';
+import { OutageMap } from '../../views/map/OutageMap';
+import { ActivityFrame } from '../activity/ActivityFrame';
+import { useBallot } from '../activity/poll';
 import { useActivity } from '../activity/useActivity';
+import { describeHarm } from '../command-steps/describeHarm';
+import StepSentence from '../command-steps/StepSentence';
+import { useCommandStepPlayer } from '../command-steps/useCommandStepPlayer';
 import type { OpenedLab } from '../saved-work/openLab';
-import type { Slide } from '../workspace/Dock';
+import { Picture } from '../workspace/Picture';
+import { listAnswers } from './guidedChoices';
+import { LatestOutput } from './LatestOutput';
 import { useLabWork } from './labActivity';
 import { useLabTexts } from './labTexts';
-import { performActions } from './performActions';
-import { listChoices, TALK_CHOICE_SEED } from './taskInput';
+import { findMistake } from './mistakes';
+import { OutageHarm, ReportLink } from './OutageDebrief';
 import type { ChecklistState } from './useChecklist';
+import { type GuidedProgress, splitParagraphs, useGuidedLab } from './useGuidedLab';
+
+const RunFailure = lazyComponent(() => import('../workspace/RunFailure'));
 
 interface Props {
   readonly opened: OpenedLab;
   readonly rules: ActivityRules;
   readonly state: ChecklistState;
-  /** Opens and closes the task's text over the cluster's picture. Set only when presenting. */
-  readonly slide: Slide | undefined;
 }
 
-/** Before an audience, it lists the steps to pick from. Otherwise the terminal does. */
-export default function GuidedLab({ opened, rules, state, slide }: Props) {
+export default function GuidedLab({ opened, rules, state }: Props): ReactElement {
   const { lab, seed, scenario } = opened;
-  const orrery = useOrrery();
-  const { store } = orrery;
   const page = usePageStore();
-  const { pickOne } = useLabTexts();
+  const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const isLoaded = useOrreryState(({ run }) => run !== null);
-  const choices = useMemo(() => listChoices(lab, TALK_CHOICE_SEED), [lab]);
-  const isSolved = state.judgment?.passed === true;
-  const listActions = () => store.getState().run?.input.actions ?? [];
-
-  // `next` waits for its turn first, and then needs the goals as they are by that time.
-  const latestState = useRef(state);
-  useLayoutEffect(() => {
-    latestState.current = state;
-  });
-
-  async function back(inTurn: Orrery): Promise<boolean> {
-    if (listActions().length === 0) return false;
-    if (!showPreviousCommandStep(inTurn)) await inTurn.session.undo();
-    return true;
-  }
-
-  async function next(inTurn: Orrery): Promise<boolean> {
-    const checks = latestState.current;
-    const pane = document.querySelector<HTMLElement>('.workspace-task');
-    const isTaskHidden = pane !== null && getComputedStyle(pane).visibility === 'hidden';
-    // After the command's last step, a press picks the next command instead of playing further.
-    const hasNextCommand = true;
-    if (playNextCommandStep(inTurn, hasNextCommand) || checks.isJudging) return true;
-    // After a command's steps, the class sees the goals and the steps to pick from again.
-    if (isTaskHidden) {
-      // Rendered synchronously, so that a press that is already queued sees the task as visible.
-      flushSync(() => slide?.onChange(true));
-      return true;
-    }
-    if (checks.judgment?.passed) return scrollOnward(pane);
-    const done = listActions().map(toCommand);
-    const nextStep =
-      choices[findClassChoice(page.getState()) ?? -1] ??
-      lab.solution.find((step) => !done.includes(toCommand(step)));
-    if (nextStep !== undefined) {
-      await performActions(inTurn, lab, [nextStep.action]);
-      return true;
-    }
-    // All steps have run. One more press checks the goals, and the next leaves the lab.
-    if (checks.judgment !== null) return false;
-    checks.judge();
-    return true;
-  }
-
+  const isLoaded = useOrreryState(({ run, instant }) => run !== null && instant.at >= lab.start);
+  const isBroken = useOrreryState(({ playback }) => playback.state === 'broken');
+  const ballot = useBallot(rules);
+  useCommandStepPlayer();
+  const progress = useGuidedLab(lab, state);
+  const { phase, offers, paragraph, next, back } = progress;
+  const options = offers.map(({ text }) => text);
   useActivity({
     ...useLabWork(opened),
     kind: 'lab',
     rules,
     position: isLoaded ? formatPosition(`p${state.actions.length}`, seed, scenario.id) : '',
-    question: isSolved ? null : { text: pickOne, options: choices.map(({ text }) => quote(text)) },
+    question: phase === 'choosing' ? { text: texts.whatToDo, options } : null,
     answers: listAnswers(opened, state, lang),
-    next: () => pressInTurn(orrery, next),
-    back: () => pressInTurn(orrery, back),
+    next,
+    back,
   });
 
-  if (slide === undefined || isSolved) return null;
+  async function press(direction: 1 | -1): Promise<void> {
+    const isUsed = await (direction > 0 ? next() : back());
+    if (!isUsed) requestActivityExit(page, direction);
+  }
+
+  const isLast = phase === 'solved' && paragraph >= splitParagraphs(lab.cause[lang]).length - 1;
+  const outage = isLast ? lab.outage : undefined;
+  const playingLabel = lab.outage ? texts.skip : texts.next;
+  const labels = {
+    choosing: texts.showMe,
+    playing: playingLabel,
+    checking: texts.checking,
+    solved: texts.next,
+  };
   return (
-    <QuestionOptions
-      className="talk-picks"
-      legend={pickOne}
-      options={choices.map(({ text }) => ({ label: <code lang="en">{text}</code> }))}
-      onChoose={(i) => choices[i] && void performActions(orrery, lab, [choices[i].action])}
-    />
+    <ActivityFrame
+      className="guided-lab"
+      attributes={{ 'data-phase': phase, 'data-commands': lab.outage?.choices === undefined }}
+      sentence={isLoaded && <Sentence {...{ lab, state, progress }} />}
+      output={
+        outage ? (
+          <Report outage={outage} />
+        ) : (
+          <LatestOutput showsSetup={lab.outage?.choices !== undefined} />
+        )
+      }
+      choices={
+        phase === 'choosing' ? (
+          <QuestionOptions
+            className="frame-choices"
+            aria-label={texts.whatToDo}
+            options={options.map((text) => ({ label: <CodeText text={text} /> }))}
+            chosen={ballot?.chosen}
+            hasKeys
+            onChoose={ballot?.vote ?? progress.choose}
+          />
+        ) : phase === 'solved' && lab.outage ? (
+          <OutageHarm />
+        ) : null
+      }
+      back={{ label: texts.back, onPress: () => void press(-1) }}
+      forward={{
+        label: labels[phase],
+        isPrimary: phase === 'solved',
+        attributes: {
+          'data-talk-next': isLast || undefined,
+          'aria-disabled': phase === 'checking',
+        },
+        onPress: () => void press(1),
+      }}
+    >
+      {({ size, variant }) => {
+        if (isBroken) return <RunFailure />;
+        if (!isLoaded) return null;
+        return lab.outage ? <OutageMap {...{ size, variant }} /> : <Picture variant={variant} />;
+      }}
+    </ActivityFrame>
   );
 }
 
-const toCommand = ({ action }: UserAction) => formatCommand(action, 'en');
-const quote = (command: string) => `\`${command}\``;
+interface SentenceProps {
+  readonly lab: Lab;
+  readonly state: ChecklistState;
+  readonly progress: GuidedProgress;
+}
 
-/**
- * Returns the lab's result, once it is solved or has a mistake: a command that occurs in one of the
- * lab's known wrong attempts, and not in its solution.
- */
-function listAnswers(
-  { scenario, lab }: OpenedLab,
-  { actions, judgment }: ChecklistState,
-  lang: Lang,
-): readonly Answer[] {
-  const solutionCommands = lab.solution.map(toCommand);
-  const wrongCommands = lab.wrong.flatMap((attempt) => attempt.actions.map(toCommand));
-  const mistake = actions
-    .map(toCommand)
-    .find((command) => wrongCommands.includes(command) && !solutionCommands.includes(command));
-  if (mistake === undefined && !judgment?.passed) return [];
-  return [
-    {
-      id: 'lab',
-      question: scenario.title[lang],
-      chosen: mistake === undefined ? '' : quote(mistake),
-      correct: solutionCommands.map(quote).join(', '),
-      isRight: mistake === undefined,
-    },
-  ];
+function Sentence({ lab, state, progress: { phase, paragraph } }: SentenceProps): ReactElement {
+  const texts = useLabTexts();
+  const lang = useOrreryState(({ view }) => view.lang);
+  const harm = useOrreryState(({ instant }) => (lab.outage ? describeHarm(instant, lang) : ''));
+  if (phase === 'solved')
+    return (
+      <p>
+        {paragraph === 0 && <b data-verdict="true">{texts.solved}.</b>}{' '}
+        <CodeText text={splitParagraphs(lab.cause[lang])[paragraph] ?? ''} />
+      </p>
+    );
+  if (phase !== 'choosing') return lab.outage ? <p>{harm}</p> : <StepSentence />;
+  const note = findMistake(lab, state)?.note?.[lang];
+  // The rest of the task is about commands, which choices in plain words replace.
+  const task = lab.outage?.choices ? splitParagraphs(lab.task[lang])[0] : lab.task[lang];
+  return (
+    <p>
+      <CodeText text={note === undefined ? `${task} ${harm}` : `${harm} ${note}`} />{' '}
+      <strong>{texts.whatToDo}</strong>
+    </p>
+  );
+}
+
+function Report({ outage: { report, simplified } }: { readonly outage: Outage }): ReactElement {
+  return (
+    <div className="guided-report">
+      {report && <ReportLink report={report} />}
+      {simplified && <LabText text={simplified} />}
+    </div>
+  );
 }

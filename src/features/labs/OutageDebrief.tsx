@@ -3,6 +3,7 @@
  * report of that outage.
  */
 
+import type { ReactElement } from 'react';
 import { LabText } from '../../components/LabText';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { useRunQuery } from '../../hooks/useRunQuery';
@@ -35,17 +36,23 @@ export function OutageReport({ outage: { report, simplified } }: { readonly outa
     <>
       <h2>{texts.realOutage}</h2>
       <div className="labs-prose">
-        <p>
-          <a className="link" href={report.url} target="_blank" rel="noreferrer">
-            {report.title}
-          </a>{' '}
-          ({[report.by, report.year].filter(Boolean).join(', ')})
-        </p>
+        <ReportLink report={report} />
       </div>
       <h2>{texts.simplified}</h2>
       <div className="labs-prose">
         <LabText text={simplified} />
       </div>
     </>
+  );
+}
+
+export function ReportLink({ report }: Required<Pick<Outage, 'report'>>): ReactElement {
+  return (
+    <p>
+      <a className="link" href={report.url} target="_blank" rel="noreferrer">
+        {report.title}
+      </a>{' '}
+      ({[report.by, report.year].filter(Boolean).join(', ')})
+    </p>
   );
 }

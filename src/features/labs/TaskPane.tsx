@@ -1,9 +1,10 @@
 /** Above the dock's tabs: the task, the goals, the hints and, at the end, the solution. */
 
+import './debrief.css';
 import { type ReactNode, useEffect, useState } from 'react';
 import { LabText } from '../../components/LabText';
 import { useCatalogEntries } from '../../hooks/useCatalogEntries';
-import { useOrreryState } from '../../hooks/useOrrery';
+import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { hasHardSetting } from '../../scenario/labs/seedRanges';
 import type { ActivityRules } from '../../store/activity';
 import { ContinueButton } from '../activity/ContinueButton';
@@ -16,8 +17,9 @@ import { FaultSetting } from './FaultSetting';
 import { Goals, scrollIntoTask } from './Goals';
 import { Hints } from './Hints';
 import { useLabTexts } from './labTexts';
-import { type ChecklistState, countMetGoals, withLastTrials } from './useChecklist';
+import { countMetGoals, withLastTrials } from './useChecklist';
 import { useLabProgress } from './useLabProgress';
+import type { RecoveryState } from './useRecovery';
 
 /** On a phone, a longer task would push its goals out of view. */
 const MAX_UNFOLDED_CHARS = 120;
@@ -26,7 +28,7 @@ interface Props {
   readonly opened: OpenedLab;
   readonly rules: ActivityRules;
   readonly hasTitle: boolean;
-  readonly state: ChecklistState;
+  readonly state: RecoveryState;
   /** Called when the solution appears or disappears. */
   readonly onReveal: (isRevealed: boolean) => void;
   readonly onStartOver: () => void;
@@ -37,6 +39,7 @@ export function TaskPane(props: Props) {
   const { opened, rules, hasTitle, state, onReveal, onStartOver, children } = props;
   const { scenario, lab } = opened;
   const { savesWork, hasLinks } = rules;
+  const { session } = useOrrery();
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const { work, isAssigned, record } = useLabProgress(opened, savesWork);
@@ -48,12 +51,14 @@ export function TaskPane(props: Props) {
   );
   const hasSolution = !isAssigned && rules.hasSolution;
   const passed = state.judgment?.passed === true;
+  const { recoveryEnd } = state;
+  // A student who leaves during the recovery has solved the lab too.
+  const isRepaired = passed || recoveryEnd !== undefined;
   // biome-ignore lint/correctness/useExhaustiveDependencies: only passing triggers the effect
   useEffect(() => {
-    if (!passed) return;
-    if (!work.isSolved) record({ isSolved: true });
-    setDebrief('solved');
-  }, [passed]);
+    if (isRepaired && !work.isSolved) record({ isSolved: true });
+    if (passed) setDebrief('solved');
+  }, [isRepaired, passed]);
   // Further commands keep the solution on screen, unless they undo the fix.
   const isUnsolved = state.checklist?.goals.some(({ status }) => status === 'unmet') === true;
   if (debrief === 'solved' && isUnsolved) setDebrief(null);
@@ -66,9 +71,16 @@ export function TaskPane(props: Props) {
   const isAhead = useOrreryState(({ steps, instant }) => instant.at < (steps.present ?? 0));
   const canRetry = lab.isGuided && judgment?.passed === false && state.actions.length > 0;
   const isInTalk = useOrreryState(({ view }) => view.talk !== null);
-  const hasHelp = !isRevealed && rules.hasHints;
+  const hasLongDebrief = lab.outage !== undefined || hasHardSetting(opened.document);
+  const hasHelp = !isRevealed && recoveryEnd === undefined && rules.hasHints;
   return (
-    <section className="labs-task" data-guided={lab.isGuided} tabIndex={-1} aria-label={texts.task}>
+    <section
+      className="labs-task"
+      data-guided={lab.isGuided}
+      data-debrief={isRevealed && hasLongDebrief ? debrief : undefined}
+      tabIndex={-1}
+      aria-label={texts.task}
+    >
       {lab.outage && <p className="labs-origin">{texts.afterReport}</p>}
       <header>
         <Heading>{hasTitle ? scenario.title[lang] : texts.task}</Heading>
@@ -112,13 +124,25 @@ export function TaskPane(props: Props) {
         <button
           type="button"
           className="btn primary"
-          // In a talk, picking a step is the way on, and a guided lab checks each by itself.
-          hidden={judgment?.passed || (rules.isInTalk && lab.isGuided)}
+          hidden={isRepaired}
           aria-disabled={isJudging}
           onClick={isJudging ? undefined : judge}
         >
           {isJudging ? texts.checking : texts.check}
         </button>
+        {recoveryEnd !== undefined && (
+          <>
+            <button
+              type="button"
+              className="btn"
+              data-skip-recovery
+              onClick={() => session.look({ at: recoveryEnd })}
+            >
+              {texts.skip}
+            </button>
+            <span role="status">{texts.recovering}</span>
+          </>
+        )}
         {canRetry && (
           <button type="button" className="btn" title={texts.startOverIs} onClick={onStartOver}>
             {texts.startOver}

@@ -7,28 +7,22 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { formatCommand } from '../../scenario/labs/formatCommand';
 import type { Lab } from '../../scenario/labs/types';
 import { changeView } from '../../store/store';
-import { useBallot } from '../activity/poll';
 import { consoleTexts } from '../console/consoleTexts';
 import { Words } from './CommandList';
 import { useLabTexts } from './labTexts';
 import { performActions } from './performActions';
-import { listChoices, readDraft, TALK_CHOICE_SEED } from './taskInput';
+import { listChoices, readDraft } from './taskInput';
 
 interface Props {
   readonly lab: Lab;
   readonly isSolved: boolean;
-  readonly isInTalk: boolean;
 }
 
-export default function TaskPrompt({ lab, isSolved, isInTalk }: Props) {
+export default function TaskPrompt({ lab, isSolved }: Props) {
   const orrery = useOrrery();
   const texts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
-  const choices = useMemo(
-    () => listChoices(lab, isInTalk ? TALK_CHOICE_SEED : Math.floor(Math.random() * 2 ** 32)),
-    [lab, isInTalk],
-  );
-  const ballot = useBallot({ isInTalk });
+  const choices = useMemo(() => listChoices(lab, Math.floor(Math.random() * 2 ** 32)), [lab]);
   const hasShell =
     useOrreryState(({ run }) => run?.input.scenario.cluster.kube != null) ||
     lab.allow.some((entry) => entry.do === 'etcdctl');
@@ -40,16 +34,13 @@ export default function TaskPrompt({ lab, isSolved, isInTalk }: Props) {
     () =>
       !!lab.isGuided &&
       needsTyping &&
-      (isInTalk ||
-        lab.outage !== undefined ||
-        matchMedia('(pointer: coarse), (max-width: 599px)').matches),
+      (lab.outage !== undefined || matchMedia('(pointer: coarse), (max-width: 599px)').matches),
   );
   const [isTyping, setTyping] = useState(!canPick);
   // After a pick, the list makes room for the command's output and steps.
   const actionCount = useOrreryState(({ run }) => run?.input.actions.length ?? 0);
   const [reopenedAt, setReopenedAt] = useState(0);
-  const isPicking =
-    !isTyping && (actionCount === 0 || actionCount === reopenedAt || ballot !== null);
+  const isPicking = !isTyping && (actionCount === 0 || actionCount === reopenedAt);
   const [draft, setDraft] = useState(lab.draft?.trimEnd());
   const [file] = Object.keys(lab.files);
   function pick(option: number): void {
@@ -74,9 +65,8 @@ export default function TaskPrompt({ lab, isSolved, isInTalk }: Props) {
               formatCommand(action, lang)
             ),
           }))}
-          chosen={ballot?.chosen}
           marker="none"
-          onChoose={ballot?.vote ?? pick}
+          onChoose={pick}
         />
       ) : (
         isTyping && draft !== undefined && <DraftForm lab={lab} text={draft} onChange={setDraft} />
@@ -89,7 +79,7 @@ export default function TaskPrompt({ lab, isSolved, isInTalk }: Props) {
           {texts.editFile(file)}
         </button>
       )}
-      {canPick && !(isInTalk && isPicking) && (
+      {canPick && (
         <button
           type="button"
           data-reopens={!isPicking && !isTyping}

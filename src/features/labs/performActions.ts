@@ -1,6 +1,9 @@
 import type { Orrery } from '../../hooks/useOrrery';
 import type { Lab } from '../../scenario/labs/types';
+import { getExtensionMicros } from '../../scenario/runEnd';
 import { movePresent } from '../../store/actions/commandSteps';
+import { getPresentTime } from '../../store/commandSteps';
+import { isRead } from '../command-steps/stepQueries';
 
 /** Performs actions that were not typed at the prompt. */
 export function performActions(
@@ -20,4 +23,29 @@ export function performActions(
     movePresent(store, present);
     turn.playTo(present);
   });
+}
+
+/** Plays the cluster from the latest command up to where it is judged. A read only gets its answer. */
+export function playAftermath(
+  { store, session }: Pick<Orrery, 'store' | 'session'>,
+  lab: Lab,
+): Promise<void> {
+  return session.enqueue(async (turn) => {
+    const { run, steps } = store.getState();
+    const present = getPresentTime(store.getState());
+    if (steps.command !== null && isRead(steps.command)) return turn.look({ at: present });
+    const judgedAt = Math.max(present, (run?.input.actions.at(-1)?.at ?? 0) + lab.settle);
+    await extendRunPast({ store, session: turn }, judgedAt);
+    movePresent(store, judgedAt);
+    turn.playTimeLapse(judgedAt);
+  });
+}
+
+export async function extendRunPast(
+  { store, session }: Pick<Orrery, 'store' | 'session'>,
+  at: number,
+): Promise<void> {
+  const { run, instant } = store.getState();
+  if (run !== null && at >= instant.end.at)
+    await session.setRunEnd(at + getExtensionMicros(run.input.scenario));
 }

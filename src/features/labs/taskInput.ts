@@ -19,9 +19,6 @@ export interface Choice {
   readonly text: string;
 }
 
-/** In a talk, every screen lists the steps in the same order, so that the class can vote. */
-export const TALK_CHOICE_SEED = 1;
-
 /** The distinct steps of the solution and of two wrong attempts, in an order that `seed` decides. */
 export function listChoices(lab: Lab, seed: number): Choice[] {
   const steps = [...lab.solution, ...lab.wrong.slice(0, 2).flatMap(({ actions }) => actions)];

@@ -17,6 +17,8 @@ const POLL_MS = 400;
 export interface ChecklistState {
   /** The judgment if there is one, else the goals at the present. Null until the first answer. */
   readonly checklist: Checklist | null;
+  /** The goals at the present, without settling and without trials. */
+  readonly preview?: Checklist | null;
   /** The result of handing in the actions up to the present; null if they have not been judged. */
   readonly judgment: Checklist | null;
   /** A failed judgment that later commands have outdated. The student may still be reading it. */
@@ -89,7 +91,15 @@ export function useChecklist(lab: Lab): ChecklistState {
   const isContinued = !isJudged && last?.actions.every(({ at }, i) => actions[i]?.at === at);
   const lastFailure = isContinued && last?.checklist?.passed === false ? last.checklist : null;
   return useMemo(
-    () => ({ checklist: judgment ?? preview, judgment, lastFailure, actions, isJudging, judge }),
+    () => ({
+      checklist: judgment ?? preview,
+      preview,
+      judgment,
+      lastFailure,
+      actions,
+      isJudging,
+      judge,
+    }),
     [judgment, lastFailure, preview, actions, isJudging, judge],
   );
 }

@@ -13,7 +13,6 @@ import type { Slide } from '../workspace/Dock';
 export function useSlide(lab: Lab): Slide | undefined {
   const { store } = useOrrery();
   const hasAudience = useOrreryState(({ view }) => isPresented(view));
-  const isInTalk = useOrreryState(({ view }) => view.talk !== null);
   const [isOpen, setOpen] = useState(true);
   useEffect(
     () =>
@@ -26,7 +25,6 @@ export function useSlide(lab: Lab): Slide | undefined {
     [store],
   );
   // A guided lab lists commands for the user to pick from, which must stay visible, so it has no
-  // slide. The exception is a talk (a prepared presentation), where the presenter's Next key picks
-  // them.
-  return hasAudience && (!lab.isGuided || isInTalk) ? { isOpen, onChange: setOpen } : undefined;
+  // slide.
+  return hasAudience && !lab.isGuided ? { isOpen, onChange: setOpen } : undefined;
 }

@@ -105,6 +105,13 @@ export function playTo(context: CommandContext, at: number): void {
   else play(context, at);
 }
 
+export function playTimeLapse(context: CommandContext, until: number): void {
+  const state = context.store.getState();
+  if (!isRunUsable(state)) return;
+  if (state.view.reducedMotion) look(context, { at: until });
+  else changeRequest(context.store, { playing: { until, lapseFrom: state.instant.at } });
+}
+
 export function skipTo(context: CommandContext, at: number): Promise<void> {
   const { store, session } = context;
   const state = store.getState();

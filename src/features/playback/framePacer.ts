@@ -3,7 +3,7 @@
  * An open-ended run is extended before its end is reached.
  */
 
-import { advanceTime, getRateSpeed } from '../../player/playbackRate';
+import { advanceTime, advanceTimeLapse, getRateSpeed } from '../../player/playbackRate';
 import type { CursorMove, Frame } from '../../player/types';
 import { getExtensionMicros } from '../../scenario/runEnd';
 import { changeRequest, showAchievedRate, showFrame } from '../../store/actions/request';
@@ -113,6 +113,11 @@ export function createFramePacer(deps: FramePacerDeps): FramePacer {
     // At the end of the computed part, wait for more.
     const end = Math.min(goal, run.computedUntil, run.timeline.detailed?.to ?? goal);
     if (end <= instant.at) return null;
+    const from = request.playing?.lapseFrom;
+    if (from !== undefined)
+      return {
+        at: Math.min(end, advanceTimeLapse({ from, until: goal }, instant.at, playedSeconds)),
+      };
     const visibleTimes = getVisibleTimes(run.timeline);
     // Idle time after the last event has no end, so compressing it would race through hours.
     const isEndlessGap = playsPastEnd(state) && instant.at >= (visibleTimes.at(-1) ?? 0);

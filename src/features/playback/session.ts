@@ -137,6 +137,7 @@ export function createSession({ store, createPlayer, clock, onLessonStop }: Sess
       restore: () => replaceRun(restoreRun),
       play: () => void add(cursor.resume),
       playOn: () => void add((context) => cursor.play(context, null)),
+      playTimeLapse: (at) => void add((context) => cursor.playTimeLapse(context, at)),
       playTo: (at) => void add((context) => cursor.playTo(context, at)),
       skipTo: (at) => add((context) => cursor.skipTo(context, at)),
       pause: () => void add(cursor.pause),

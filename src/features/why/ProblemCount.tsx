@@ -4,8 +4,9 @@
  */
 
 import './why.css';
-import { useEffect } from 'react';
+import { useContext, useEffect } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
+import { IsSolvedContext } from '../../hooks/viewProps';
 import { askWhy, listProblems } from '../../store/actions/diagnosis';
 import { getOpeningKey } from '../../store/selectors';
 import { useCauseTexts } from './causeTexts';
@@ -19,10 +20,15 @@ export default function ProblemCount() {
   useEffect(() => watchDiagnosis(orrery), [orrery, runKey]);
   const problems = useOrreryState(({ diagnosis }) => diagnosis.problems) ?? [];
   const [first] = problems;
-  const countText = texts.problems(problems.length);
+  const isSolved = useContext(IsSolvedContext);
+  // "Solved" is about the present. A picture that is on its way there has an outdated count.
+  const isOutdated = useOrreryState(
+    ({ steps, instant }) => isSolved && instant.at < (steps.present ?? 0),
+  );
+  const countText = (isSolved ? texts.outsideTask : texts.problems)(problems.length);
   return (
-    <div className="problem-count">
-      {first && (
+    <div className="problem-count" data-calm={isSolved || undefined}>
+      {first && !isOutdated && (
         <button
           type="button"
           aria-label={countText}

@@ -7,6 +7,7 @@ import { useOrreryState } from '../../hooks/useOrrery';
 
 const en = {
   why: 'Why?',
+  outsideTask: (count: number) => `Outside the task: ${count}`,
   problems: (count: number) => (count === 1 ? '1 problem' : `${count} problems`),
   noProblems: 'Nothing is wrong',
   byRootCause: 'One for each root cause. Choose one to follow it back.',
@@ -45,6 +46,7 @@ const en = {
 
 const ko: typeof en = {
   why: '왜?',
+  outsideTask: (count) => `과제 밖의 문제 ${count}개`,
   problems: (count) => `문제 ${count}개`,
   noProblems: '문제 없음',
   byRootCause: '근본 원인마다 하나씩이에요. 하나를 고르면 원인을 따라가요.',

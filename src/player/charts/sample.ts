@@ -3,11 +3,16 @@
  * world).
  */
 
+import type { ApiServerState } from '../../sim/apiserver/types';
 import type { ClusterWorld } from '../../sim/cluster/contract';
+import { listStates } from '../../sim/cluster/hosts';
 import { sumBy } from '../../sim/kernel/lists';
 import type { Entities, Micros } from '../../sim/kernel/types';
 import { getObjectKey } from '../../sim/kube/api';
+import { SAMPLE_TTL_MICROS } from '../../sim/kube/autoscalers';
 import { selectorMatches } from '../../sim/kube/labelSelectors';
+import { toMilliValue } from '../../sim/kube/quantity';
+import { toRunMicros } from '../../sim/kube/time';
 import type { Deployment, Labels, Pod } from '../../sim/kube/types';
 import { isPoweredOn, listHosts } from '../../sim/kube-proxy/hostLookup';
 import { listStoredObjects, readStoredServices } from '../../sim/kube-proxy/serviceCache';
@@ -35,8 +40,10 @@ export interface WorkloadSample {
   /** The keys of the Services that select the workload's pods and receive traffic. */
   readonly services: readonly string[];
   readonly ready: number;
-  /** The mean CPU usage of the running pods, or null if none is running. */
+  /** The mean CPU usage of the measured pods, or null if there are none. */
   readonly milliCpu: number | null;
+  /** `milliCpu` comes from metrics-server, and not straight from the kubelets. */
+  readonly isScraped: boolean;
   /** The memory of the running pod that uses most, or null if none runs. */
   readonly bytes: number | null;
   readonly restarts: number;
@@ -79,6 +86,7 @@ function readWorkloads(
   if (owners.length === 0) return [];
   const pods = listStoredObjects<Pod>(entities, 'pods');
   const usageByUid = readPodUsage(entities, at);
+  const scrapedCpu = readScrapedCpu(entities, at);
   return owners.map(({ owner: { metadata, spec, status }, id, services: serviceKeys }) => {
     const ownedPods = pods.filter(
       (pod) =>
@@ -86,13 +94,17 @@ function readWorkloads(
         selects(spec.selector.matchLabels ?? spec.template.metadata?.labels, pod.metadata.labels),
     );
     const usages = ownedPods.flatMap((pod) => usageByUid.get(pod.metadata.uid) ?? []);
+    const cpus = scrapedCpu
+      ? ownedPods.flatMap((pod) => scrapedCpu.get(getObjectKey(pod)) ?? [])
+      : usages.map(({ milliCpu }) => milliCpu);
     const isRunning = usages.length > 0;
     const containers = ownedPods.flatMap((pod) => pod.status?.containerStatuses ?? []);
     return {
       id,
       services: serviceKeys,
       ready: status?.readyReplicas ?? 0,
-      milliCpu: isRunning ? sumBy(usages, ({ milliCpu }) => milliCpu) / usages.length : null,
+      milliCpu: cpus.length > 0 ? sumBy(cpus, (cpu) => cpu) / cpus.length : null,
+      isScraped: scrapedCpu !== null,
       bytes: isRunning ? Math.max(...usages.map(({ bytes }) => bytes)) : null,
       restarts: sumBy(containers, ({ restartCount }) => restartCount),
     };
@@ -114,4 +126,23 @@ function readPodUsage(entities: Entities, at: Micros) {
     }
   }
   return usageByUid;
+}
+
+/** Returns the CPU that `kubectl top pods` prints, by the pod's key; null without metrics-server. */
+function readScrapedCpu(entities: Entities, at: Micros): Map<string, number> | null {
+  const servers = listStates<ApiServerState>({ entities }, 'apiserver').filter(
+    ({ metrics }) => metrics,
+  );
+  if (servers.length === 0) return null;
+  const pods = servers.flatMap(({ metrics = {}, epoch }) =>
+    Object.values(metrics)
+      .filter(({ node }) => at - toRunMicros(epoch, node.timestamp) <= SAMPLE_TTL_MICROS)
+      .flatMap((scrape) => scrape.pods),
+  );
+  return new Map(
+    pods.map(({ metadata, containers }) => [
+      `${metadata.namespace}/${metadata.name}`,
+      sumBy(containers, ({ usage }) => toMilliValue(usage.cpu)),
+    ]),
+  );
 }

@@ -261,6 +261,8 @@ export function buildSeries(
       name,
       subject,
       about: titleIds.map((id) => id.slice(id.lastIndexOf('/') + 1)).join(', '),
+      ...(name === 'cpu' &&
+        findWorkload(current, workload)?.isScraped && { command: 'kubectl top pods' }),
       values: windows.map(read),
       current: read(latest),
       restarts: listRestartTimes(samples, restartCounts),

@@ -71,7 +71,19 @@ export function readOutage(
     'add a goal whose trial repeats the trigger',
     ['lab', 'goals'],
   );
+  const goalIds = goals.map(({ id }) => id);
+  const choices = outage?.choices?.flatMap(({ goal, text, command }, i) => {
+    const path = [...PATH, 'choices', i];
+    check(
+      goalIds.includes(goal),
+      `there is no goal ${goal}`,
+      `write one of ${goalIds.join(', ')}`,
+      [...path, 'goal'],
+    );
+    return readWork([command], [...path, 'command']).map(({ action }) => ({ goal, text, action }));
+  });
   return {
+    ...(choices && { choices }),
     ...(report && { report }),
     ...(simplified && { simplified }),
     trigger,

@@ -198,6 +198,12 @@ const outage = v.strictObject({
   trigger: v.optional(v.array(duration, 'write a list of times, such as [30s]'), []),
   overload: flag,
   restart: v.optional(steps),
+  choices: v.optional(
+    v.array(
+      v.strictObject({ goal: name, text: bilingual, command: scriptText }),
+      'write a list of choices',
+    ),
+  ),
 });
 
 /** The fields that are read before the seed's choices are made. */

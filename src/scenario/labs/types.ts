@@ -63,6 +63,15 @@ export interface Outage {
   readonly isOverload: boolean;
   /** An attempt that only restarts things, or no actions. */
   readonly restart: readonly TimedAction[];
+  /** What a guided lab offers in a talk, in plain words. */
+  readonly choices?: readonly OutageChoice[];
+}
+
+interface OutageChoice {
+  /** The choice is offered while this is the first goal that is not met. */
+  readonly goal: string;
+  readonly text: LocalizedText;
+  readonly action: Action;
 }
 
 /** A place in the files that a guide was read from. */

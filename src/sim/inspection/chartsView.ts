@@ -42,6 +42,8 @@ export interface ChartSeries {
   readonly subject: string;
   /** The names of the Services or the workload; '' for a component. */
   readonly about: string;
+  /** A command that prints the numbers behind the current value. */
+  readonly command?: string;
   /** Null where there is nothing to measure, as while a process is down. */
   readonly values: readonly (number | null)[];
   readonly current: number | null;

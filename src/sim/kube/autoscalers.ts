@@ -80,6 +80,8 @@ export interface PodMetrics {
 
 /** The scrape interval (--metric-resolution in the manifest of metrics-server). */
 export const METRIC_RESOLUTION_SECONDS = 15;
+/** A node's samples expire if it does not answer the next scrape within --kubelet-request-timeout. */
+export const SAMPLE_TTL_MICROS = (METRIC_RESOLUTION_SECONDS + 10) * 1_000_000;
 
 /** A kubelet's response to a `Scrape`, which models GET /metrics/resource. */
 export interface ScrapeResponse {

@@ -45,6 +45,8 @@ export interface Session extends LessonSteps, Branching {
   playOn(): void;
   /** Plays up to a time, or jumps there if motion is reduced. */
   playTo(at: number): void;
+  /** Like `playTo`, but within a few seconds, and without stopping at the steps of a command. */
+  playTimeLapse(at: number): void;
   /** Jumps to a time and plays on, extending the run if it ends before that. */
   skipTo(at: number): Promise<void>;
   pause(): void;

@@ -76,7 +76,7 @@ const ko: typeof en = {
   cache: '인포머 캐시',
   cached: (size, behind) => (behind > 0 ? `${size}개(${behind}개 지연)` : `${size}개`),
   cacheLabel: (name, size, behind) =>
-    `캐시에 있는 ${name}: ${size}개. ${behind > 0 ? `etcd 쪽이 더 새로운 오브젝트가 ${behind}개 있어요.` : 'etcd에 더 새로운 오브젝트는 없어요.'} 워치로 갱신하는 이 사본을 보고 판단해요.`,
+    `캐시에 있는 ${name}: ${size}개. ${behind > 0 ? `etcd 쪽이 더 새로운 오브젝트가 ${behind}개 있어요.` : 'etcd에 더 새로운 오브젝트는 없어요.'} 감시로 갱신하는 이 사본을 보고 판단해요.`,
   moreKinds: (count) => `그 밖의 ${count}종`,
   workQueue: '작업 큐',
   schedulingQueue: '스케줄링 큐',

@@ -24,6 +24,8 @@ import { useMapSteps } from './useMapSteps';
 interface LiveMapProps extends PanelProps {
   readonly model: MapModel;
   readonly canOpen: boolean;
+  /** Asks for the plain map, which a scenario with tries always has. */
+  readonly isPlain?: boolean;
   readonly selection: string | null;
   readonly onSelect: (id: string | null) => void;
 }
@@ -49,7 +51,8 @@ export function LiveMap(props: LiveMapProps) {
   const rate = useOrreryState(({ view, playback }) =>
     playback.state === 'playing' && typeof view.rate === 'number' ? Math.min(1, view.rate) : 0,
   );
-  const steps = useMapSteps(props.side);
+  const commandSteps = useMapSteps(props.side);
+  const steps = props.isPlain ? [] : commandSteps;
   const addChain = useChainLayer(props.side);
   const caption = useContext(CaptionContext);
   const isFast = useOrreryState(({ view, playback }) => {
@@ -58,7 +61,8 @@ export function LiveMap(props: LiveMapProps) {
   });
   const travelMicros = TRAVEL_MICROS * (rate || 0.1);
   const clock = { now: instant.at, travelMicros, reducedMotion, isFast, caption };
-  const isPlain = useOrreryState(({ run }) => run?.input.scenario.tries !== undefined);
+  const hasTries = useOrreryState(({ run }) => run?.input.scenario.tries !== undefined);
+  const isPlain = props.isPlain ?? hasTries;
   const canOpen = props.canOpen && !isPlain;
   const cannotScale = !useContext(TouchContext)?.allows({ do: 'scale' });
   const awaitedServices = useAwaitedServices();

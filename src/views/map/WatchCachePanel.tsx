@@ -21,7 +21,7 @@ export const watchCacheTexts = {
       'API 서버는 etcd를 지켜보며 메모리에 사본을 두고, 변경이 생기면 지켜보는 클라이언트에게 보내요.',
     current: ({ name, revision, endpoint }: ApiServerView) =>
       `${name}의 캐시 리비전: ${revision}. etcd 멤버 ${endpoint}에서 변경을 받아요.`,
-    unavailable: (name: string) => `${name}: 요청을 받지 않는 상태라 워치가 없어요.`,
+    unavailable: (name: string) => `${name}: 요청을 받지 않는 상태라 감시가 없어요.`,
     columns: ['리소스', '지켜보는 클라이언트'],
   },
 };

@@ -17,13 +17,15 @@ export function buildServices(
 ): Pick<MapModel, 'services' | 'latestRequests' | 'usedServices' | 'userRequests'> {
   const services = listed
     .filter(({ type, gist }) => type === 'Service' && gist !== 'ExternalName')
-    .map(({ id, name, namespace, endpoints = [] }): MapService => {
+    .map(({ id, name, namespace, gist, endpoints = [] }): MapService => {
       const request = traffic?.services[`${namespace}/${name}`]?.requests.findLast(isSingle);
       return {
         id,
         name,
         endpoints: endpoints.flatMap((pod) => pods.byId.get(pod) ?? []),
         endpointCount: endpoints.length,
+        ...(gist === 'LoadBalancer' && { hasPublicAddress: true }),
+        ...(gist === '<pending>' && { hasPublicAddress: false }),
         ...(request && { request: toMapRequest(request) }),
       };
     });

@@ -18,7 +18,7 @@ const isBox = ({ className }: Mark) => /kit-(component|node)/.test(className);
 const isSolid = ({ className }: Mark) => /kit-(pod|tag|member|handle|label|stage)/.test(className);
 
 /** A card's sentence and a node's tag give way to a remark. */
-const isReplaceable = ({ key }: Mark) => /^(status|job) | tag$/.test(key);
+const isReplaceable = ({ key }: Mark) => /^(status|job) | (tag|address)$/.test(key);
 
 /** `gonePods` are the last marks of the subjects that no longer exist. */
 export function addCaption(layout: MapLayout, caption: Caption, gonePods: readonly Mark[]): Mark[] {

@@ -13,7 +13,7 @@ import { layoutFlood } from './layoutFlood';
 import { dropCoveringScissors, layoutComponentHandles, layoutDeleteHandles } from './layoutHandles';
 import { layoutNodes, type NodesLayout } from './layoutNodes';
 import { layoutObjects } from './layoutObjects';
-import { layoutPendingPods } from './layoutPlainCard';
+import { getPendingRow, layoutPendingPods } from './layoutPlainCard';
 import { layoutReplicas } from './layoutReplicas';
 import { layoutServices, measureServicesHeight } from './layoutServices';
 import { layoutSteps } from './layoutSteps';
@@ -78,7 +78,9 @@ export function layoutMap(model: MapModel, size: Size, options: MapOptions): Map
     ...(provider ? assignLayer(getLayer('provider'), layoutProvider(context, provider)) : []),
     ...cardMarks,
     ...layoutReplicas(context, cards.apiserver, cardMarks),
-    ...(isPlain ? layoutPendingPods(context, cards.apiserver) : layoutObjects(context, geometry)),
+    ...(isPlain
+      ? layoutPendingPods(context, getPendingRow(cards.apiserver))
+      : layoutObjects(context, geometry)),
     ...layoutComponentHandles(context, geometry, cardMarks),
     ...nodes.marks.filter(({ key }) => !elsewhere.includes(key)),
     ...(servicesHeight > 0 ? assignLayer('nodes', layoutServices(listContext, servicesArea)) : []),

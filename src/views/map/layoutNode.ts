@@ -20,6 +20,7 @@ import type { MapTexts } from './mapTexts';
 const MIN_TWO_ROW_HEIGHT = 38;
 const MIN_ONE_ROW_KUBELET_WIDTH = 260;
 const MIN_PLAIN_SIZE = { width: 104, height: 56 };
+const CLOSED_STRIPE_SPACE = 7;
 const MIN_BUTTON_WIDTH = 140;
 const markCache = new WeakMap<MapNode, { key: string; marks: readonly Mark[] }>();
 
@@ -64,7 +65,12 @@ export function listNodeTags(node: MapNode, texts: MapTexts): TagItem[] {
 /** Only the name, the pods and one tag. The pods of a node that is off are pale: they do not run. */
 function computePlainMarks({ texts }: MapContext, node: MapNode, bounds: Area): Mark[] {
   const { id, name, pods, condition } = node;
-  const tags = listNodeTags(node, texts);
+  const tags = listNodeTags(node, { ...texts, cordoned: texts.closed }).map(
+    (tag): TagItem =>
+      tag.text.includes('uninitialized')
+        ? { id: tag.id, text: texts.waitsForCloud, isSolid: true }
+        : tag,
+  );
   const facts = [...(condition === 'ready' ? ['Ready'] : []), ...tags.map(({ text }) => text)];
   const isOff = node.kubelet === 'off';
   const label = `${name}: ${[...facts, texts.podCount(pods.length)].join(', ')}`;
@@ -72,16 +78,17 @@ function computePlainMarks({ texts }: MapContext, node: MapNode, bounds: Area): 
   const inset = bounds.width >= 124 ? 9 : 4;
   // The first pod is in the middle, in line with its wire, until the pods need all the room.
   const top = pods.length <= 2 && bounds.height >= 88 ? bounds.height / 2 - 12 : 27;
+  const left = node.isCordoned ? inset + CLOSED_STRIPE_SPACE : inset;
   const content = area(
-    bounds.x + inset,
+    bounds.x + left,
     bounds.y + top,
-    bounds.width - 2 * inset,
+    bounds.width - left - inset,
     bounds.height - top - 5,
   );
   const capsules = layoutPods(pods, content).map((pod) =>
     isOff ? { ...pod, className: `${pod.className} unpowered` } : pod,
   );
-  const marks = [createNodeMark(item, bounds), ...capsules];
+  const marks = [createNodeMark({ ...item, isClosed: node.isCordoned }, bounds), ...capsules];
   const [tag] = tags;
   if (tag === undefined) return marks;
   const bottom = bounds.y + bounds.height;

@@ -20,7 +20,7 @@ const ROW_HEIGHT = 24;
 const MIN_THREE_ROW_HEIGHT = 88;
 /** In a row of this width, the pods without a node leave room for the words that say so. */
 const MIN_NOTED_ROW_WIDTH = 260;
-const MIN_MEMBER_HEIGHT = 28;
+const MIN_MEMBER_HEIGHT = 24;
 
 export function layoutPlainCard(
   context: MapContext,
@@ -58,14 +58,15 @@ export function layoutPlainCard(
     const isHeaderTaken = bounds.height < MIN_THREE_ROW_HEIGHT && model.scheduler.pending[0];
     return isHeaderTaken ? [card] : [card, ...say(getSpaceBesideName(component, bounds))];
   }
-  if (component !== 'etcd') return [card, ...say(body)];
   const header = getSpaceBesideName(component, bounds);
+  const sentenceRow = body.height < LINE_HEIGHT && isUrgent ? header : body;
+  if (component !== 'etcd') return [card, ...say(sentenceRow)];
   if (body.height >= MIN_MEMBER_HEIGHT + 4)
     return [card, ...layoutMembers(context, body), ...(isUrgent ? say(header) : [])];
-  if (isUrgent) return [card, ...say(body)];
+  if (isUrgent) return [card, ...say(sentenceRow)];
   return [
     card,
-    ...layoutMembers(context, { ...header, y: bounds.y + 2, height: bounds.height - 4 }),
+    ...layoutMembers(context, { ...header, y: bounds.y - 1, height: bounds.height + 2 }),
   ];
 }
 
@@ -121,14 +122,14 @@ export function getReplicasRow(card: Area): Area {
 }
 
 export function getPendingRow(card: Area): Area {
-  if (card.height < MIN_THREE_ROW_HEIGHT) return getSpaceBesideName('apiserver', card);
+  if (card.height < MIN_THREE_ROW_HEIGHT)
+    return { ...getSpaceBesideName('apiserver', card), y: card.y + (card.height > 60 ? 6 : 4) };
   return { ...getBody(card), y: card.y + card.height - ROW_HEIGHT - 6, height: ROW_HEIGHT };
 }
 
 /** A pod without a node is only an object that the API server has stored. */
-export function layoutPendingPods({ model, texts }: MapContext, card: Area): Mark[] {
+export function layoutPendingPods({ model, texts }: MapContext, row: Area): Mark[] {
   const { pending } = model.scheduler;
-  const row = getPendingRow(card);
   const text = texts.haveNoNode(pending.length);
   const noteWidth = row.width >= MIN_NOTED_ROW_WIDTH ? measureText(text, 12) + 6 : 0;
   const pods = layoutPods(pending, { ...row, width: row.width - noteWidth });

@@ -6,6 +6,7 @@
 import { getColumn, getRow } from '../../viz/arrange';
 import { type Area, area, containsArea, getCenter, type Point } from '../../viz/geometry';
 import { createFlowMark } from '../../viz/kit/flow';
+import { createLabelMark } from '../../viz/kit/label';
 import { createTagMark, measureTag } from '../../viz/kit/tag';
 import { assignLayer, type Mark } from '../../viz/marks';
 import type { MapContext } from './mapContext';
@@ -23,6 +24,8 @@ export interface UsersPlace {
   /** From the Service to a pod or, without one, to the edge of its node. Empty if that is not drawn. */
   readonly getLane: (node: string, pod?: string) => readonly Point[];
 }
+
+type UsersGeometry = Pick<MapGeometry, 'users' | 'isTall'>;
 
 interface UsersLayout {
   readonly marks: readonly Mark[];
@@ -42,7 +45,7 @@ const LABEL = { width: 78, height: 32 };
 /** The Services that stand on the users' side: those that have or will get users, as far as they fit. */
 export function pickUsedServices(
   { model, awaitedServices = [], isPlain }: MapContext,
-  { users, isTall }: MapGeometry,
+  { users, isTall }: UsersGeometry,
 ): MapService[] {
   if (users === null) return [];
   const awaited = model.services.filter(({ id }) => awaitedServices.includes(id));
@@ -54,7 +57,7 @@ export function pickUsedServices(
 
 export function layoutUsers(
   context: MapContext,
-  { users: bounds, isTall }: MapGeometry,
+  { users: bounds, isTall }: UsersGeometry,
   services: readonly MapService[],
   nodeMarks: readonly Mark[],
 ): UsersLayout {
@@ -73,8 +76,27 @@ export function layoutUsers(
     const tag = createTagMark(item, { x: center.x - width / 2, y: center.y - 10 }, 12, width);
     return { ...place, service, tag, getLane: createLaneLookup(tag, nodeMarks, isTall) };
   });
-  const marks = places.flatMap((place) => [...layoutLanes(context, place), place.tag]);
+  const marks = places.flatMap((place) => [
+    ...layoutLanes(context, place),
+    place.tag,
+    ...layoutAddress(context, place, isTall),
+  ]);
   return { marks: assignLayer('nodes', marks), places };
+}
+
+/** The plain map has no cloud, so a load balancer shows as its Service's address. */
+function layoutAddress(
+  { texts, isPlain }: MapContext,
+  { service, tag }: UsersPlace,
+  isTall: boolean,
+): Mark[] {
+  const { id, hasPublicAddress } = service;
+  if (!isPlain || hasPublicAddress === undefined) return [];
+  const text = hasPublicAddress ? texts.publicAddress : texts.noAddress;
+  const style = `${isTall ? 'right' : 'middle'} ${hasPublicAddress ? 'quiet' : 'no'}`;
+  const center = getCenter(tag);
+  const at = isTall ? { x: tag.x - 8, y: center.y + 3 } : { x: center.x + 3, y: tag.y - 11 };
+  return [createLabelMark({ id: `${id} address`, text, style }, at)];
 }
 
 function arrangeRow(box: Area, tagWidth: number) {
@@ -107,7 +129,7 @@ function arrangeColumn(box: Area, tagWidth: number) {
   return {
     center: { x: tagRight - tagWidth / 2, y },
     people: [-29, 0, 29].map((offset) => ({ x: peopleX, y: y + offset })),
-    label: area(peopleX - LABEL.width / 2 - 3, y + 47, LABEL.width, LABEL.height),
+    label: area(peopleX - LABEL.width / 2 - 11, y + 47, LABEL.width, LABEL.height),
     entrance: [peopleX - 13, tagRight].map((x) => ({ x, y })),
   };
 }

@@ -246,6 +246,8 @@ export interface MapService {
   readonly endpoints: readonly PodItem[];
   /** All ready endpoints, including those that are not pods. */
   readonly endpointCount: number;
+  /** Set for the type LoadBalancer: whether the cloud has given it an address. */
+  readonly hasPublicAddress?: boolean;
   /** The latest one from a pod or the terminal. */
   readonly request?: MapRequest;
 }

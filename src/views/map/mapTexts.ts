@@ -208,6 +208,10 @@ const en = {
   onlySystemPods: 'system pods only',
   podCount: (n: number) => count(n, 'pod'),
   cordoned: 'Cordoned',
+  closed: 'closed',
+  waitsForCloud: 'awaits cloud',
+  noAddress: 'no public IP',
+  publicAddress: 'public IP',
   unregistered: 'Not registered',
   kubeletIs: {
     stopped: 'kubelet stopped',
@@ -353,7 +357,7 @@ const ko: MapTexts = {
   pending: (n) => `Pending ${n}개`,
 
   checksPassed: '모든 검사 통과',
-  starting: ['시작 중이에요. 워치 캐시를 채우고 있어요.', '시작 중'],
+  starting: ['시작 중이에요. 감시 캐시를 채우고 있어요.', '시작 중'],
   notStarted: '아직 시작 전이에요.',
   outline: '시작 전',
   runningComponents: (running, total) => `컴포넌트 ${total}개 중 ${running}개 실행 중`,
@@ -364,8 +368,8 @@ const ko: MapTexts = {
   waitsForEtcd: (write) => `“${write}” 요청이 모든 검사를 통과해 etcd로 전달됐어요.`,
   waitsAt: (write, stage) => `“${write}” 요청이 ${stage} 단계에서 기다려요.`,
   writes: (n) => `쓰기 ${n}개 처리 중`,
-  serving: (watches, revision) => `워치 ${watches}개에 변경을 알려요. 캐시 리비전: ${revision}.`,
-  watches: (n) => `열린 워치 ${n}개`,
+  serving: (watches, revision) => `감시 ${watches}개에 변경을 알려요. 캐시 리비전: ${revision}.`,
+  watches: (n) => `열린 감시 ${n}개`,
 
   provider: '클라우드 공급자',
   outside: '클러스터 바깥',
@@ -405,7 +409,11 @@ const ko: MapTexts = {
   noPods: '파드 없음',
   onlySystemPods: '시스템 파드만 있음',
   podCount: (n) => `파드 ${n}개`,
-  cordoned: 'cordon 상태',
+  cordoned: '통제(cordon)됨',
+  closed: '통제됨',
+  waitsForCloud: '클라우드 대기',
+  noAddress: '공인 IP 없음',
+  publicAddress: '공인 IP 있음',
   unregistered: '등록 안 됨',
   kubeletIs: {
     stopped: 'kubelet 중지됨',

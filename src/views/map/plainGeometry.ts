@@ -9,6 +9,8 @@ import { across, down, type MapGeometry, TRUNK_INSET } from './mapGeometry';
 
 const MIN_WIDE = { width: 590, height: 224 };
 const MIN_TALL = { width: 350, height: 330 };
+/** For a box that is too small for both, such as a phone on its side. Its cards are only bars. */
+const MIN_LOW = { width: 356, height: 264 };
 /** A larger box enlarges the map instead of spreading it out. */
 const ROOMY = { width: 750, height: 300 };
 /** The scales at which the letters have 14 and 18 pixels. */
@@ -17,6 +19,10 @@ const CARD_GAP = 10;
 /** These fit `cloud-controller-manager` and `kube-scheduler`, each with its power button. */
 const MIN_LEFT_CARD_WIDTH = 186;
 const MIN_PLANE_WIDTH = 324;
+/** In a lower control plane, the wires are only as long as their scissors need. */
+const MIN_ROOMY_PLANE_HEIGHT = 175;
+/** In a tall map: the wires and a row of nodes with a pod each, and the row of the users. */
+const MIN_ROW_HEIGHTS = { nodes: 88.5, users: 31 };
 /** The room between the edge of the nodes' area and the nodes, for their wires and scissors. */
 export const PLAIN_WIRES_SPACE = 32;
 
@@ -25,20 +31,32 @@ export function fitPlainMap(size: Size, isProjector: boolean): { scale: number; 
   const height = Math.max(1, size.height);
   const scaleTo = (canvas: Size) => Math.min(width / canvas.width, height / canvas.height);
   const wanted = Math.max(scaleTo(ROOMY), LEGIBLE_SCALE[isProjector ? 'projector' : 'normal']);
-  const scale = Math.min(wanted, Math.max(scaleTo(MIN_WIDE), scaleTo(MIN_TALL)));
+  const largest = Math.max(scaleTo(MIN_WIDE), scaleTo(MIN_TALL), Math.min(1, scaleTo(MIN_LOW)));
+  const scale = Math.min(wanted, largest);
   return { scale, canvas: { width: width / scale, height: height / scale } };
+}
+
+/** Whether a box holds the whole map with legible letters, and a sentence in each card. */
+export function hasRoomForPlainMap(size: Size, isProjector: boolean): boolean {
+  const scale = isProjector ? LEGIBLE_SCALE.projector : 1;
+  return [MIN_WIDE, MIN_TALL].some(
+    ({ width, height }) => size.width >= scale * width && size.height >= scale * height,
+  );
 }
 
 export function computePlainGeometry({ width, height }: Size): MapGeometry {
   const padding = width >= 700 && height >= 280 ? 12 : 6;
-  const bounds = area(padding, padding, width - 2 * padding, height - 2 * padding);
-  return Math.round(width) < MIN_WIDE.width ? arrangeTall(bounds) : arrangeWide(bounds);
+  const isTall = Math.round(width) < MIN_WIDE.width;
+  const top = isTall && Math.round(height) < MIN_TALL.height ? 2 : padding;
+  const bounds = area(padding, top, width - 2 * padding, height - 2 * top);
+  return isTall ? arrangeTall(bounds) : arrangeWide(bounds);
 }
 
 /** Two cards above the API server and two below it. The user's commands come from above. */
 function layoutPlane({ x, y, width, height }: Area) {
-  const gap = clamp(height * 0.11, 22, 44);
-  const apiHeight = clamp(height * 0.26, 56, 110);
+  const isLow = height < MIN_ROOMY_PLANE_HEIGHT;
+  const gap = isLow ? 16 : clamp(height * 0.11, 22, 44);
+  const apiHeight = isLow ? 52 : clamp(height * 0.26, 56, 110);
   const rowHeight = (height - apiHeight) / 2 - gap;
   const leftWidth = Math.max(MIN_LEFT_CARD_WIDTH, (width - CARD_GAP) * 0.53);
   const manager = area(x, y, leftWidth, rowHeight);
@@ -88,8 +106,8 @@ function arrangeWide({ x, y, width, height }: Area): MapGeometry {
 }
 
 function arrangeTall({ x, y, width, height }: Area): MapGeometry {
-  const planeHeight = height * 0.555;
-  const usersHeight = height * 0.14;
+  const usersHeight = height < MIN_TALL.height - 20 ? MIN_ROW_HEIGHTS.users : height * 0.14;
+  const planeHeight = height - usersHeight - Math.max(MIN_ROW_HEIGHTS.nodes, height * 0.305);
   const { cards, routes, passageX } = layoutPlane(area(x, y, width, planeHeight));
   const nodes = area(x, y + planeHeight, width, height - planeHeight - usersHeight);
   const apiBottom = cards.apiserver.y + cards.apiserver.height;

@@ -61,6 +61,8 @@ export const CHART_STYLES: Readonly<Record<ChartName, ChartStyle>> = {
     unit: 'count',
     tone: 'apiserver',
     minTop: 10,
+    // A shorter queue is an ordinary burst.
+    isBad: (requests) => requests >= 5,
   },
   memory: {
     title: { en: 'API server: memory', ko: 'API 서버: 메모리' },
@@ -103,7 +105,7 @@ export const CHART_STYLES: Readonly<Record<ChartName, ChartStyle>> = {
   },
   cpu: {
     title: { en: 'CPU of the average pod', ko: '파드의 평균 CPU' },
-    source: 'kubectl top pods',
+    source: 'container_cpu_usage_seconds_total',
     unit: 'milliCpu',
     tone: 'kubelet',
     minTop: 100,
@@ -118,14 +120,14 @@ export const CHART_STYLES: Readonly<Record<ChartName, ChartStyle>> = {
   },
   podMemory: {
     title: { en: 'Memory of the largest pod', ko: '가장 큰 파드의 메모리' },
-    source: 'kubectl top pods',
+    source: 'container_memory_working_set_bytes',
     unit: 'bytes',
     tone: 'kubelet',
     minTop: 32 * MIB,
   },
   dns: {
     title: { en: 'CoreDNS: memory of the largest pod', ko: 'CoreDNS: 가장 큰 파드의 메모리' },
-    source: 'kubectl top pods -n kube-system',
+    source: 'container_memory_working_set_bytes',
     unit: 'bytes',
     tone: 'kubelet',
     minTop: 32 * MIB,

@@ -349,7 +349,7 @@ function describeChart(
   // `series.about` goes in the caption for the users' chart, where it names Services, and in the
   // heading for the other charts, where it names a workload.
   const isUsers = series.name === 'users';
-  const caption = isUsers ? `${source} ${series.about}` : source;
+  const caption = isUsers ? `${source} ${series.about}` : (series.command ?? source);
   const heading = isUsers || series.about === '' ? title[lang] : `${title[lang]} · ${series.about}`;
   const pastValues = pastPoints.flatMap(({ value }) => value ?? []);
   const range =
@@ -424,7 +424,7 @@ function layoutTitleBeside(
       heading,
       inset,
       HEADING_BESIDE.fontSizes,
-      width - TITLE_PADDING - tickWidth,
+      width - TITLE_PADDING - tickWidth - GAP,
       'strong',
     ),
     fitTitleLine(reading, readingY, readingSizes, width - 2 * TITLE_PADDING, readingStyle),

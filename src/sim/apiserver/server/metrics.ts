@@ -8,6 +8,7 @@ import {
   METRIC_RESOLUTION_SECONDS,
   METRICS_API_VERSION,
   type PodMetrics,
+  SAMPLE_TTL_MICROS,
   type ScrapeResponse,
 } from '../../kube/autoscalers';
 import { matchesRequirements, parseSelectorOrError } from '../../kube/labelSelectors';
@@ -42,11 +43,6 @@ export function onScrapeResponse(ctx: ApiServerContext): void {
   const metrics = { ...ctx.state.metrics, [from.slice('kubelet/'.length)]: body as ScrapeResponse };
   updateState(ctx, { metrics });
 }
-
-/**
- * A node's samples expire if it does not answer the next scrape within --kubelet-request-timeout.
- */
-const SAMPLE_TTL_MICROS = SCRAPE_INTERVAL_MICROS + 10_000_000;
 
 const METRICS_RESOURCES = [
   {

@@ -16,7 +16,6 @@ import TalkPlan from '../../../../src/features/talk/TalkPlan';
 import { buildTalkHandout } from '../../../../src/features/talk/talkHandout';
 import { leftPartLinks } from '../../../../src/features/talk/talkNavigation';
 import { useTalkLab } from '../../../../src/features/talk/useTalkLab';
-import type { Slide } from '../../../../src/features/workspace/Dock';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
 import { encodePayload, formatLink, parseLink } from '../../../../src/protocols/link/link';
 import type { RunningTalk, Talk, TalkPart } from '../../../../src/protocols/talk';
@@ -268,6 +267,10 @@ describe('a guided lab in a talk', () => {
     seed: 3,
     scenario,
     lab: {
+      start: 0,
+      goals: [],
+      task: { en: 'Fix it.' },
+      cause: { en: 'A drain.' },
       files: {},
       solution: [UNCORDON, SCALE].map(command),
       wrong: [{ actions: [UNCORDON, DELETE].map(command) }],
@@ -279,20 +282,18 @@ describe('a guided lab in a talk', () => {
     const page = createOrreryStore({ classroom: 'joined' });
     const state = partial<ChecklistState>({
       actions: [],
+      checklist: { at: Number.POSITIVE_INFINITY, goals: [] },
       judgment: null,
       judge: vi.fn(),
       ...checks,
     });
-    const taskSlide = partial<Slide>({ onChange: vi.fn() });
-    const driver = renderAlone(
-      <div className="workspace-task">
-        <GuidedLab {...{ opened, state }} rules={TALK_RULES} slide={taskSlide} />
-      </div>,
-      { ...lab, pageStore: page },
-    );
+    const driver = renderAlone(<GuidedLab {...{ opened, state }} rules={TALK_RULES} />, {
+      ...lab,
+      pageStore: page,
+    });
     await waitUntil(() => expect(page.getState().view.levelPoll).not.toBeNull());
     const press = (direction: 1 | -1) => pressClicker(page, direction);
-    return { ...driver, ...lab, page, state, taskSlide, pressClicker: press };
+    return { ...driver, ...lab, page, state, pressClicker: press };
   }
 
   test('without votes, the clicker runs the solution and then checks it; Back undoes a step', async () => {
@@ -329,16 +330,9 @@ describe('a guided lab in a talk', () => {
     expect([await pressClicker(1), listCommands()]).toEqual([true, []]);
   });
 
-  test('a press uncovers the task before it runs another step', async () => {
-    const { pressClicker, listCommands, container, taskSlide } = await drive();
-    container.firstElementChild?.setAttribute('style', 'visibility: hidden');
-    expect([await pressClicker(1), listCommands()]).toEqual([true, []]);
-    expect(taskSlide.onChange).toHaveBeenCalledWith(true);
-  });
-
   test('a solved lab closes its poll and its list, and the next press leaves it', async () => {
     const { pressClicker, listTexts, page } = await drive({ judgment: { passed: true } });
-    expect([page.getState().view.levelPoll?.id, listTexts('button')]).toEqual(['', []]);
+    expect([page.getState().view.levelPoll?.id, listTexts('[data-option]')]).toEqual(['', []]);
     expect(await pressClicker(1)).toBe(false);
   });
 

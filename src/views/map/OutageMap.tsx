@@ -1,0 +1,74 @@
+/** The plain map of a guided outage. It conceals nothing, and a small box shows only its workers. */
+
+import './map.css';
+import { type ReactElement, useMemo } from 'react';
+import { useOrreryState } from '../../hooks/useOrrery';
+import { usePanelSelection } from '../../hooks/usePanelSelection';
+import type { PanelProps } from '../../hooks/viewProps';
+import { Drawing } from '../../viz/Drawing';
+import { drawMarks } from '../../viz/drawMarks';
+import type { PodItem } from '../../viz/kit/pod';
+import { buildMapModel } from './buildMapModel';
+import { LiveMap } from './LiveMap';
+import { layoutWorkers, MIN_WORKERS_SIZE } from './layoutWorkers';
+import type { MapModel } from './mapModel';
+import { mapTexts } from './mapTexts';
+import { hasRoomForPlainMap } from './plainGeometry';
+
+const SINGLE_BRANCH = { side: 'own', isHalf: false, differingIds: new Set<string>() } as const;
+
+export function OutageMap({ size, variant }: Pick<PanelProps, 'size' | 'variant'>): ReactElement {
+  const instant = useOrreryState((state) => state.instant);
+  const model = useMemo(() => simplify(buildMapModel(instant.objects)), [instant.objects]);
+  const { selection, onSelect } = usePanelSelection('own');
+  const shared = { instant, model, size, onSelect };
+  return (
+    <div className={`map ${variant}`} style={{ height: size.height }} data-figure="cluster">
+      {hasRoomForPlainMap(size, variant === 'projector') ? (
+        <LiveMap
+          {...SINGLE_BRANCH}
+          {...shared}
+          {...{ variant, selection }}
+          canOpen={false}
+          isPlain
+        />
+      ) : (
+        <Workers {...shared} />
+      )}
+    </div>
+  );
+}
+
+/** Leaves out the scheduler's long message, and the endings that would cost the pods their names. */
+function simplify(model: MapModel): MapModel {
+  const dropEnding = <P extends PodItem>(pod: P): P => ({ ...pod, suffix: '' });
+  const { scheduler, nodes } = model;
+  return {
+    ...model,
+    scheduler: { ...scheduler, unschedulable: null, pending: scheduler.pending.map(dropEnding) },
+    nodes: nodes.map((node) => ({ ...node, pods: node.pods.map(dropEnding) })),
+  };
+}
+
+interface WorkersProps extends Pick<PanelProps, 'instant' | 'size'> {
+  readonly model: MapModel;
+  readonly onSelect: (id: string | null) => void;
+}
+
+function Workers({ instant, model, size, onSelect }: WorkersProps): ReactElement {
+  const lang = useOrreryState(({ view }) => view.lang);
+  const fit = Math.min(size.width / MIN_WORKERS_SIZE.width, size.height / MIN_WORKERS_SIZE.height);
+  const scale = Math.max(0.1, fit);
+  const canvas = { width: size.width / scale, height: size.height / scale };
+  const clock = { now: instant.at, travelMicros: 1, isFast: true };
+  return (
+    <Drawing
+      className="map-drawing"
+      caption={mapTexts[lang].caption(model.podCount, model.nodes.length)}
+      marks={{ ...canvas, marks: layoutWorkers(model, canvas, lang, clock) }}
+      scale={scale}
+      draw={drawMarks}
+      onSelect={onSelect}
+    />
+  );
+}
