@@ -42,4 +42,5 @@ test('one item of the Change menu starts traffic in an empty cluster', async ({ 
   await expect(band(page)).toHaveCount(0);
   await chooseFromMenu(page, 'Change', 'Send requests to a new app');
   await expect(band(page).locator('[data-state="served"]').first()).toBeVisible();
+  await expect(band(page).locator('[data-state="failed"]')).toHaveCount(0);
 });

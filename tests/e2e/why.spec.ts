@@ -44,7 +44,7 @@ test('a failed command leads back to the edit, and a branch without that edit is
   await expect(button(page, '1 problem')).toBeHidden();
   await expect(discs).toHaveCount(0);
   await button(page, 'Replay without it').click();
-  await expect(page.getByRole('button', { name: 'Back to branch B' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Back to your run' })).toBeVisible();
   await expect.poll(async () => (await snapshot(page)).at).toBe(askedAt);
   await expect(page.getByRole('heading', { name: 'Nothing is wrong' })).toBeVisible();
   await openTab(page, 'Terminal');

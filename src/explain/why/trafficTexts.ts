@@ -44,8 +44,8 @@ export const TRAFFIC_TEXTS = {
     ),
   onDeadNode: (pod: string, node: string) =>
     text(
-      `Pod \`${pod}\` on ${node} cannot answer, but is still a ready endpoint.`,
-      `${node} 노드의 \`${pod}\` 파드는 응답할 수 없는데도 아직 준비된 엔드포인트예요.`,
+      `Pod \`${pod}\` on ${node} cannot answer, but was a ready endpoint when the request was sent.`,
+      `${node} 노드의 \`${pod}\` 파드는 응답할 수 없는데도, 요청을 보낼 때는 준비된 엔드포인트였어요.`,
     ),
   ended: (pod: string) =>
     text(

@@ -7,7 +7,7 @@ import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { getActionObstacle } from '../../store/actionSelectors';
 import { changeView } from '../../store/store';
 import { ContextMenu } from './ContextMenu';
-import type { Choice } from './choice';
+import { type Choice, performChoice } from './choice';
 import { listMenuChoices } from './choices';
 import { ETCD_FORMS } from './EtcdForms';
 import {
@@ -97,7 +97,7 @@ function MenuSheet({ menu, onDone }: SheetProps) {
   }
   function choose(choice: Choice): void {
     onDone();
-    void session.act(choice.actions);
+    performChoice(session, choice);
   }
   function onKeyDown(event: KeyboardEvent): void {
     const { key, target } = event;

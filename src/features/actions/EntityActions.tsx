@@ -5,6 +5,7 @@ import { getActionObstacle } from '../../store/actionSelectors';
 import { openMapPart } from '../../store/panelSelectors';
 import { FollowButton } from '../follow/FollowButton';
 import { canFollow } from '../follow/followObject';
+import { performChoice } from './choice';
 import { keepAllowed, listEntityChoices } from './choices';
 import { menuTexts } from './menuItems';
 import { usePresentObjects } from './usePresentObjects';
@@ -60,7 +61,7 @@ export default function EntityActions({ id }: { id: string }) {
               // pointer click, Space must pause instead of pressing the button again.
               if (detail === 0) focusList(currentTarget);
               else currentTarget.blur();
-              void session.act(choice.actions);
+              performChoice(session, choice);
             }}
           >
             {choice.label[lang]}

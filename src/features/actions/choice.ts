@@ -1,5 +1,6 @@
 import type { LocalizedText } from '../../i18n/text';
 import type { AnyAction } from '../../sim/cluster/dispatch';
+import type { Session } from '../../store/services/session';
 import type { MenuItemName } from './menuItems';
 
 /** One thing that the user can do to one target. */
@@ -19,4 +20,11 @@ export interface Choice {
   readonly fullLabel: LocalizedText;
   readonly tooltip: LocalizedText;
   readonly actions: readonly AnyAction[];
+  /** The last action waits until the cluster has carried out the others. */
+  readonly defersLast?: true;
+}
+
+export function performChoice(session: Session, { actions, defersLast }: Choice): void {
+  const groups = defersLast ? [actions.slice(0, -1), actions.slice(-1)] : [actions];
+  for (const group of groups) void session.act(group);
 }

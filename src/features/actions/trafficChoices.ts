@@ -8,7 +8,7 @@ import { MENU_ITEMS } from './menuItems';
 /**
  * Returns a copy of each menu item that exposes a Deployment, extended to also start clients. If
  * there is no such item, it extends the item that deploys an app with a Service and clients. The
- * first requests fail, because the Service has no endpoints yet.
+ * clients start once the Service has its endpoints.
  */
 export function listFirstTrafficChoices(choices: readonly Choice[]): Choice[] {
   const hasService = choices.some(({ item }) => item === 'traffic' || item === 'stopTraffic');
@@ -51,5 +51,6 @@ function withTraffic(
     label,
     fullLabel: label,
     actions: [...actions, traffic],
+    defersLast: true,
   };
 }

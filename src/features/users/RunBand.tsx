@@ -33,6 +33,7 @@ export default function RunBand() {
   const view = useChartsView(stop, NO_CHARTS);
   const other = useDashedView(stop, NO_CHARTS);
   const showsFuture = useShowsFuture();
+  const hidesCauses = !useOrreryState(canAskWhy) && labRules !== undefined;
   const totals = useUserTotals();
 
   function showFailure(failure: FailedRequest): void {
@@ -48,7 +49,10 @@ export default function RunBand() {
   }
 
   return (
-    <UsersBand {...{ view, other, totals, from, to, cursor, showsFuture }} onFailure={showFailure}>
+    <UsersBand
+      {...{ view, other, totals, from, to, cursor, showsFuture, hidesCauses }}
+      onFailure={showFailure}
+    >
       <button
         type="button"
         className="users-charts"

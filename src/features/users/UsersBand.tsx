@@ -27,6 +27,8 @@ interface UsersBandProps {
   readonly showsFuture: boolean;
   /** Called when a bar with failures, or the count of them, is clicked. */
   onFailure(failure: FailedRequest): void;
+  /** An unsolved lab cannot say why requests fail, so their count is no button. */
+  readonly hidesCauses?: boolean;
   /** Rendered after the title. */
   readonly children?: ReactNode;
 }
@@ -62,7 +64,10 @@ export function UsersBand(props: UsersBandProps) {
         <span data-count="served">
           {served + failed === 0 ? texts.noRequests : texts.served(formatCount(served))}
         </span>
-        {served + failed > 0 && (
+        {props.hidesCauses && failed > 0 && (
+          <b data-count="failed">{texts.failed(formatCount(failed))}</b>
+        )}
+        {!props.hidesCauses && served + failed > 0 && (
           <button
             type="button"
             data-count="failed"

@@ -54,7 +54,7 @@ export function ActionControls({ action, isLast }: Props) {
           <button
             type="button"
             className="btn"
-            onClick={() => session.pauseAndSeek({ eventCount: action.event })}
+            onClick={() => session.pauseAndSeek({ eventCount: action.event + 1 })}
           >
             {texts.goTo}
           </button>

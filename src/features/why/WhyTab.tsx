@@ -198,10 +198,10 @@ function ReplayNote() {
   }
   return (
     <section className="why-replayed">
-      <p role="status">{texts.replayed(replay.branch)}</p>
+      <p role="status">{texts.replayed}</p>
       <div className="cause-buttons">
         <button type="button" className="btn" onClick={() => goBack(replay.parent)}>
-          {texts.backTo(replay.parent)}
+          {texts.backToOwn}
         </button>
         <button
           type="button"

@@ -46,6 +46,7 @@ function getResetState(state: State, { change, branches }: RequestedRun): Partia
         captions: NO_CAPTIONS,
         comparedBranch: null,
         guesses: {},
+        restartedAt: null,
         chain: null,
       };
     case 'branch':

@@ -27,7 +27,7 @@ const en = {
   starters: { shell: 'from the shell', systemd: 'systemd' },
   roles: {
     serving: 'serving',
-    working: 'working',
+    working: 'running',
     leader: 'leader',
     standby: 'standby',
     follower: 'follower',
@@ -111,7 +111,7 @@ const ko: typeof en = {
   starters: { shell: '셸에서 시작', systemd: 'systemd' },
   roles: {
     serving: '요청 처리',
-    working: '동작 중',
+    working: '실행 중',
     leader: '리더',
     standby: '대기',
     follower: '팔로워',

@@ -12,6 +12,7 @@ import type { Size } from '../../scenario/panel';
 import { stripBackticks } from '../../store/diagnosis';
 import {
   type Area,
+  area,
   areasOverlap,
   clamp,
   containsArea,
@@ -22,6 +23,7 @@ import { createLinkMark } from '../../viz/kit/link';
 import { buildOutline } from '../../viz/kit/paths';
 import { createStepMark, STEP_RADIUS } from '../../viz/kit/step';
 import type { Mark, MarkPart } from '../../viz/marks';
+import { measureText } from '../../viz/text';
 import { layoutChange } from './layoutChange';
 import type { MapComponent } from './mapModel';
 
@@ -53,6 +55,8 @@ const COMPONENTS_BY_KIND: Readonly<Record<string, MapComponent>> = {
 const DEFAULT_CORNER_RADIUS = 4;
 /** The distance from a large mark's right edge to the center of its last disc. */
 const DISC_INSET = 20;
+/** The row of a card's or node's name, whose right end has the buttons that open and power it. */
+const HEADER = { top: 6, height: 18, buttonsWidth: 58 };
 
 /** Returns the map's component for an entity ID, such as `scheduler/kube-scheduler-cp-1`. */
 function findComponent(entity: string): MapComponent | undefined {
@@ -109,7 +113,12 @@ export function layoutChain(
       : { ...mark, opacity: FADED_OPACITY };
   });
   const discPlaces = anchors.map((anchor, i) => sheetsByLink.get(i) ?? anchor);
-  return [...background, ...leaders, ...sheets, ...layoutDiscs(links, discPlaces, size, lang)];
+  return [
+    ...background,
+    ...leaders,
+    ...sheets,
+    ...layoutDiscs(links, discPlaces, background, size, lang),
+  ];
 }
 
 /** Tries `keys` in order, and returns the first mark whose key or entity ID matches. */
@@ -248,6 +257,30 @@ function getPreferredCenter(place: Mark, laterCount: number): Point {
   return { x: right - DISC_INSET - laterCount * DISC_PITCH, y: place.y - 1 };
 }
 
+/** The places of discs that touch a mark, and then of those one disc further out. */
+function listCentersAround({ x, y, width, height }: Area): Point[] {
+  const isLarge = height >= MIN_LARGE_HEIGHT;
+  const count = Math.max(1, Math.floor(width / DISC_PITCH));
+  const xs = Array.from({ length: count }, (_, i) => x + width - STEP_RADIUS - i * DISC_PITCH);
+  const touching = isLarge ? 1 : STEP_RADIUS + 1;
+  return [touching, touching + DISC_PITCH].flatMap((gap) => [
+    ...[y - gap, y + height + gap].flatMap((row) => xs.map((column) => ({ x: column, y: row }))),
+    ...[x + width + gap, x - gap].map((column) => ({ x: column, y: y + height / 2 })),
+  ]);
+}
+
+/** What no disc should cover of a mark: all of a small one, and a box's name and buttons. */
+function listReadAreas(mark: Mark): Area[] {
+  const { className, x, y, width, texts: [name] = [] } = mark;
+  if (/kit-(pod|tag|handle|label|member)/.test(className)) return [mark];
+  if (!/kit-(component|node)/.test(className) || name === undefined) return [];
+  const nameWidth = name.x + measureText(name.text, name.size, name.className);
+  return [
+    area(x, y + HEADER.top, nameWidth, HEADER.height),
+    area(x + width - HEADER.buttonsWidth, y + HEADER.top, HEADER.buttonsWidth, HEADER.height),
+  ];
+}
+
 /**
  * Draws a numbered disc for each link, at the first free position near the link's mark in `places`.
  * The disc is omitted if the link has no mark, or if every position is taken.
@@ -255,10 +288,12 @@ function getPreferredCenter(place: Mark, laterCount: number): Point {
 function layoutDiscs(
   links: readonly Link[],
   places: readonly (Mark | undefined)[],
+  marks: readonly Mark[],
   size: Size,
   lang: Lang,
 ): Mark[] {
   const discs: Mark[] = [];
+  const obstacles = marks.flatMap(listReadAreas);
 
   for (const [i, { text, origin }] of links.entries()) {
     const place = places[i];
@@ -281,7 +316,13 @@ function layoutDiscs(
         y: clamp(start.y + dy * DISC_PITCH, STEP_RADIUS, size.height - STEP_RADIUS),
       });
     });
-    const free = candidates.find((disc) => !discs.some((other) => areasOverlap(disc, other)));
+    const around = listCentersAround(place)
+      .map((center) => createStepMark(item, center))
+      .filter((disc) => containsArea({ x: 0, y: 0, ...size }, disc));
+    const avoids = (areas: readonly Area[]) => (disc: Mark) =>
+      !areas.some((other) => areasOverlap(disc, other));
+    const near = isWire(place) ? candidates : [...candidates.slice(0, 1), ...around];
+    const free = near.find(avoids([...discs, ...obstacles])) ?? candidates.find(avoids(discs));
     if (free) discs.push(free);
   }
   return discs;

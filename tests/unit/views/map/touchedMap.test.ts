@@ -237,6 +237,11 @@ test.each([
   [708, 524, 14],
   [374, 384, 12],
   [592, 230, 12],
+  [1180, 385, 14],
+  [370, 394, 12],
+  [528, 284, 12],
+  [397, 264, 12],
+  [992, 495, 18],
   [708, 524, 18],
 ])('the plain map fits %i×%i with letters of %i px', (width, height, pixels) => {
   const { scale, canvas } = fitPlainMap({ width, height }, pixels === 18);
@@ -247,9 +252,29 @@ test.each([
     const marks = [...layout.marks, ...layoutMotion(layout, model, { now: 28e6, travelMicros: 1 })];
     expect(findClashes({ ...canvas, marks })).toEqual([]);
     expect(readTexts({ marks }, '').join()).not.toContain('…');
+    const sizes = marks.flatMap(({ texts = [] }) => texts.map(({ size }) => size));
+    expect(Math.min(...sizes)).toBeGreaterThanOrEqual(12);
+    expect(readTexts({ marks }, 'kit-member')).toEqual(['e1', 'e2', 'e3']);
     // Power for 5 components and 3 nodes, 7 wires, 3 pods, − and +.
     expect(list({ marks }, 'kit-handle')).toHaveLength(20);
   }
+});
+
+test('the numbers of causes cover no pod and no button', () => {
+  const action = { ...getAction(draw(calm, 22), 'increase/shop'), replicas: 6 };
+  const { model } = draw(runTouches('try-cluster', [[22, action]], 26), 26);
+  const size = { width: 680, height: 520 };
+  const map = layoutMap(model, size, { lang: 'en', canOpen: true });
+  const subjects = [find(map, 'pod/').key, 'node/node-a', 'node/node-a', 'scheduler/scheduler'];
+  const links = subjects.map((subject) => ({ subject, parent: null, text: { en: '', ko: '' } }));
+  const discs = layoutChain(map.marks, links as never, size, 'en').filter(({ key }) =>
+    key.startsWith('cause/'),
+  );
+  expect(discs).toHaveLength(4);
+  const covered = [...list(map, 'kit-pod'), ...list(map, 'kit-handle')].filter((mark) =>
+    discs.some((disc) => areasOverlap(disc, mark)),
+  );
+  expect(covered.map(({ key }) => key)).toEqual([]);
 });
 
 test('a caption moves its message and its pod, and puts its remark in the card', () => {
