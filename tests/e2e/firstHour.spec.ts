@@ -3,56 +3,142 @@ import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { addBroker, BROKER_PATH } from '../../src/cli/start';
 import { FIRST_HOUR, LECTURE_CUTS } from '../../src/features/talk/firstHour';
-import { POLL, readActivity, Student, toSeconds } from './support/hour';
+import {
+  FORWARD,
+  Student,
+  saveScreen,
+  skip,
+  toMinutes,
+  WORDS_PER_MINUTE,
+  waitForScreen,
+} from './support/hour';
+import { listHiddenParts, listSmallLabels } from './support/hourScreen';
 import { enableSaveData, expect, expectAccessible, open, test } from './support/test';
 
-const STUDENTS = [
-  { lang: 'en', width: 1366, height: 768 },
-  { lang: 'ko', width: 390, height: 844 },
+/** ORRERY_HOUR_CHAPTER=4 plays only that chapter, in place of the whole hour or lecture. */
+const ONLY_CHAPTER = Number(process.env.ORRERY_HOUR_CHAPTER) || undefined;
+const MAX_WORDS = 3_000;
+const MIN_WALL_LABEL_PIXELS = 18;
+const LAPTOP = { width: 1366, height: 640 };
+const PLAYS = [
+  { lang: 'en', viewport: LAPTOP, hasTouch: false, watches: false },
+  { lang: 'ko', viewport: { width: 390, height: 664 }, hasTouch: true, watches: false },
+  { lang: 'en', viewport: LAPTOP, hasTouch: false, watches: true },
 ] as const;
 
-const expectActivity = (page: Page, activity: string) =>
-  expect.poll(() => readActivity(page), POLL).toBe(activity);
+const getSentence = (page: Page) => page.locator('[data-frame="sentence"]');
+
+async function expectStep(page: Page, step: string, phase: string): Promise<void> {
+  const frame = page.locator(`[data-slide-step="${step}"][data-busy="false"]`);
+  await expect(frame).toHaveAttribute('data-phase', phase);
+}
 
 test.beforeEach(({ context }) => enableSaveData(context));
 
-for (const { lang, ...size } of STUDENTS)
-  test(`the whole hour in ${lang} at ${size.width}x${size.height} fits an hour, and never goes two minutes without a decision`, async ({
-    cold: page,
+for (const { viewport, ...habits } of PLAYS)
+  test.describe(() => {
+    const { lang, hasTouch, watches } = habits;
+    test.use({ viewport, hasTouch });
+    // With motion, the hour takes a quarter of an hour.
+    const isSample = watches && process.env.ORRERY_FULL !== '1';
+    const chapter = ONLY_CHAPTER ?? (isSample ? 1 : undefined);
+    test(`the hour ${watches ? 'with motion' : 'in stills'}, in ${lang} at ${viewport.width}x${viewport.height}`, async ({
+      cold: page,
+    }) => {
+      test.setTimeout(watches ? 1_800_000 : 540_000);
+      page.setDefaultTimeout(30_000);
+      if (!watches) await page.emulateMedia({ reducedMotion: 'reduce' });
+      await open(page, `${FIRST_HOUR.link}/${chapter ?? 1}?lang=${lang}`);
+      const student = new Student(page, habits);
+      while (await student.playActivity(chapter));
+
+      const { longestStretch } = student;
+      const counts = Object.values(student.counts).map((count) => ({
+        ...count,
+        minutes: Number(toMinutes(count).toFixed(1)),
+      }));
+      const sum = (key: keyof (typeof counts)[number]) =>
+        counts.reduce((total, count) => total + count[key], 0);
+      // The count is the test's report.
+      console.table(counts);
+      console.log(
+        `${sum('words')} words; ${sum('inPicture')} of ${sum('decisions')} decisions in the picture`,
+      );
+      expect(student.problems).toEqual([]);
+      expect(longestStretch.words, longestStretch.where).toBeLessThan(2 * WORDS_PER_MINUTE);
+      if (chapter !== undefined) return;
+
+      expect(sum('inPicture')).toBeGreaterThanOrEqual(sum('decisions') / 2);
+      expect(sum('words')).toBeLessThanOrEqual(MAX_WORDS);
+      expect(sum('minutes')).toBeLessThanOrEqual(60);
+      // The student has lost two levels once, and begun the outage with a restart.
+      await expect(page.locator('.ending-mistakes')).toContainText(/restart|재시작/i);
+      await expect(page.locator('.ending-mistakes')).toContainText('OutOfcpu');
+      await expect(page.locator('.ending-lessons a[href^="#/s/"]')).toHaveCount(3);
+      await expect(page.locator('.ending a[href="#/lab/control-plane-by-hand"]')).toBeVisible();
+      if (lang === 'en')
+        for (const [i, { minutes: listed }] of FIRST_HOUR.chapters.entries())
+          expect(Math.abs((counts[i]?.minutes ?? 0) - listed), `part ${i + 1}`).toBeLessThan(1);
+    });
+  });
+
+// A phone on its side, and the laptop at 200 % zoom. Each plays a slide and the activity after it.
+for (const { slide, ...size } of [
+  { width: 844, height: 340, slide: 'raft' },
+  { width: 683, height: 320, slide: 'outage' },
+])
+  test(`a low window of ${size.width}x${size.height} has every target in view`, async ({
+    page,
   }) => {
-    test.slow();
-    page.setDefaultTimeout(30_000);
     await page.setViewportSize(size);
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await open(page, `${FIRST_HOUR.link}?lang=${lang}`);
+    await open(page, `#/talk/slide/${slide}?lang=en`);
     const student = new Student(page);
-    while (await student.playActivity());
-
-    const { counts, longestStretch } = student;
-    const minutes = counts.map((count) => toSeconds(count) / 60);
-    // The count is the test's report.
-    console.table(
-      counts.map((count, i) => ({
-        ...count,
-        animationSeconds: Math.round(count.animationSeconds),
-        minutes: Number(minutes[i]?.toFixed(1)),
-      })),
-    );
-    console.log(
-      `Longest stretch without a decision: ${longestStretch.seconds} s, in ${longestStretch.where}`,
-    );
-    // The student has lost two levels once, and begun the outage with a restart.
-    await expect(page.locator('.ending-mistakes')).toContainText('rollout restart');
-    await expect(page.locator('.ending-mistakes')).toContainText('OutOfcpu');
-    await expect(page.locator('.ending-lessons a')).toHaveCount(3);
-    const keys = await page.evaluate(() => Object.keys(localStorage));
-    expect(keys.filter((key) => key.startsWith('orrery.labs'))).toEqual([]);
-    expect(minutes.reduce((sum, part) => sum + part)).toBeLessThanOrEqual(60);
-    expect(longestStretch.seconds).toBeLessThan(120);
-    if (lang === 'en')
-      for (const [i, { minutes: listed }] of FIRST_HOUR.chapters.entries())
-        expect(Math.abs((minutes[i] ?? 0) - listed), `part ${i + 1}`).toBeLessThan(1);
+    await student.playActivity();
+    await student.playActivity();
+    expect(student.problems).toEqual([]);
   });
+
+test('a wrong touch has its result, and the student goes on, also after a reload', async ({
+  reloading: page,
+}) => {
+  await page.setViewportSize(LAPTOP);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, '#/talk/slide/shop/grow?lang=en');
+  await expectStep(page, 'grow', 'waiting');
+  await page.getByRole('button', { name: 'See the commands' }).click();
+  await expect(page.locator('.slide-commands')).toContainText('--replicas=4');
+  await saveScreen(page, 'commands');
+  await page.locator('[data-handle="power/scheduler"]').click();
+  await expectStep(page, 'grow', 'detour');
+  await expect(getSentence(page)).toContainText('scheduler');
+  await page
+    .locator('[data-entity^="pod/"]')
+    .first()
+    .click({ position: { x: 24, y: 12 } });
+  await expect(page.locator('.slide-card h2')).toContainText('shop-');
+  await saveScreen(page, 'detour');
+  await page.locator(FORWARD).click();
+  await expect(getSentence(page)).toContainText('Your detour is undone.');
+  await skip(page, 'playing');
+  await expectStep(page, 'grow', 'done');
+  await page.locator(FORWARD).dblclick({ delay: 50 });
+  await expect(page).toHaveURL(/slide\/shop\/service\//);
+
+  await page.reload();
+  await expectStep(page, 'service', 'asking');
+  await expect(page.locator('[data-handle^="delete/"]')).toHaveCount(4);
+  await expectAccessible(page);
+  // The whole card is the option, and not only its number.
+  const card = await page.locator('[data-option="0"]').boundingBox();
+  await page.mouse.click((card?.x ?? 0) + 20, (card?.y ?? 0) + 20);
+  await expect(page.locator('[data-option] b')).toHaveText(['✗', '✓']);
+  await page.locator('[data-frame="back"]').click();
+  await page.locator('[data-phase="asking"] [data-option="1"] b').click();
+  await expect(getSentence(page)).toContainText('Correct.');
+  await open(page, '#/talk/slide/ending');
+  await expect(page.locator('.ending-mistakes > p')).toHaveText('Right at the first try: 0 of 1.');
+});
 
 test('a student shares a part, stops in a level, continues there, and goes on after losing it', async ({
   cold: page,
@@ -67,18 +153,15 @@ test('a student shares a part, stops in a level, continues there, and goes on af
   await page.locator('[data-move="reject"]').click();
   await expect(level).toHaveAttribute('data-moves', '1');
   await open(page, `${FIRST_HOUR.link}/4`);
-  await expectActivity(page, 'slide raft');
+  await expectStep(page, 'election', 'waiting');
   const ownWork = await readOwnWork();
   expect(ownWork).not.toEqual([]);
-  await page.keyboard.press('2');
-  await expect(page.locator('.slide-result')).toContainText('half is not a majority');
-  await expectAccessible(page);
-  await page.getByRole('button', { name: 'Continue' }).click();
+  await new Student(page).playActivity();
   await expect(level).toHaveAttribute('data-moves', '0');
   await page.locator('[data-move="grant"]').click();
   await expect(page).toHaveURL(/&a=/);
 
-  await page.getByText('Part 4 of 6').click();
+  await page.locator('.talk-menu summary').click();
   await expect(page.locator('[data-link]')).toHaveAttribute('data-link', /#\/talk\/first-hour\/4$/);
   await page.getByRole('button', { name: 'Stop, and continue later' }).click();
   await page.getByRole('button', { name: 'Stop', exact: true }).click();
@@ -87,23 +170,20 @@ test('a student shares a part, stops in a level, continues there, and goes on af
   await expect(level).toHaveAttribute('data-moves', '1');
   await page.locator('[data-move="grant"]').click();
   await expect(level).toHaveAttribute('data-status', 'lost');
-  await page.getByRole('button', { name: /^Let .* try/ }).click();
-  await page.getByRole('button', { name: 'Continue' }).click();
-  await expect.poll(() => readActivity(page), POLL).toMatch(/^slide/);
+  await page.locator('.talk-menu summary').click();
+  await page.getByRole('button', { name: 'Skip this activity' }).click();
+  await expectStep(page, 'write', 'waiting');
   expect(await readOwnWork()).toEqual(ownWork);
 
   await open(page, '#/talk/slide/ending');
-  await expect(page.locator('.ending-mistakes summary')).toHaveText([
-    /would four/,
-    'Elect a leader',
-  ]);
+  await expect(page.locator('.ending-mistakes summary')).toHaveText(['Elect a leader']);
   await expectAccessible(page);
   await expect(page.locator('.ending-lessons a').nth(1)).toHaveAttribute(
     'href',
     '#/s/first-election',
   );
-  await page.getByRole('link', { name: 'Take the next lesson' }).click();
-  await expectActivity(page, 'lesson quorum-loss');
+  await page.getByRole('button', { name: 'Next lesson' }).click();
+  await expect(page.locator('html')).toHaveAttribute('data-page', 'lesson');
   await expect(page.locator('.talk-menu')).toHaveCount(0);
 });
 
@@ -120,67 +200,39 @@ test('the 50-minute lecture is three clicks from home, and a clicker plays all o
   const partCount = await page.locator('.talk-parts li').count();
   await page.getByRole('button', { name: 'Present', exact: true }).click();
   await expect(page.locator('html')).toHaveAttribute('data-clicker');
-  await expectActivity(page, 'slide shop');
+  const menu = page.locator('.talk-menu summary');
+  let screen = await waitForScreen(page);
+  if (ONLY_CHAPTER !== undefined && ONLY_CHAPTER > 1) {
+    await menu.click();
+    await page.getByRole('button', { name: new RegExp(`^${ONLY_CHAPTER}\\. `) }).click();
+    screen = await waitForScreen(page, screen);
+  }
 
-  // A press that has waited can leave the guide's last answer between two looks, so the page watches.
-  const guide = await page.evaluateHandle(() => {
-    const seen = { isFinished: false };
-    new MutationObserver(() => {
-      seen.isFinished ||=
-        document.querySelector('.guide[data-part="7"] [data-state="answered"]') !== null;
-    }).observe(document.body, { subtree: true, childList: true, attributeFilter: ['data-state'] });
-    return seen;
-  });
   const shown = new Set<string>();
-  // The labs that were finished, and the two detours with PageUp: `undone` and `returned`.
-  const results = new Set<string>();
-  for (let activity = ''; activity !== 'slide ending'; activity = await readActivity(page)) {
-    if (activity !== '' && !shown.has(activity)) {
+  const solved = new Set<string>();
+  const problems = new Set<string>();
+  while (screen.activity !== 'slide ending') {
+    const { activity, step, phase } = screen;
+    if (!shown.has(activity)) {
+      if (ONLY_CHAPTER && !(await menu.textContent())?.includes(`Part ${ONLY_CHAPTER}`)) break;
       shown.add(activity);
-      if (await guide.evaluate(({ isFinished }) => isFinished))
-        results.add('lab control-plane-by-hand');
       await page.keyboard.press('.');
       await expect(page.locator('.blackout')).toBeVisible();
       await page.keyboard.press('.');
       await expect(page.locator('.blackout')).toHaveCount(0);
     }
-    if (activity === 'lab be-member-vote' && !results.has('undone')) {
-      for (const [key, moves] of [
-        ['PageDown', '1'],
-        ['PageUp', '0'],
-      ] as const) {
-        await page.locator('[data-busy="false"] .level').waitFor();
-        await page.keyboard.press(key);
-        await expect(page.locator('.level')).toHaveAttribute('data-moves', moves);
-      }
-      results.add('undone');
-    }
-    if (activity === 'slide scheduler' && !results.has('returned')) {
-      await expect(async () => {
-        await page.keyboard.press('PageUp');
-        // `page.url()` can lag, and one press too many would undo the level's last move.
-        expect(await page.evaluate(() => location.hash)).toContain('#/lab/be-controller-count');
-      }).toPass({ intervals: [500] });
-      await expect(page.locator('.level')).toHaveAttribute('data-status', 'solved');
-      results.add('returned');
-      continue;
-    }
-    const done = '.level[data-status="solved"], .labs-debrief';
-    if (activity !== '' && (await page.locator(done).count()) > 0) results.add(activity);
-    if (activity !== '') await page.keyboard.press('PageDown');
-    await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 40)));
+    expect(['detour', 'lost'], `${activity} ${step}`).not.toContain(phase);
+    if (phase === 'rule' || phase === 'solved') solved.add(activity);
+    const smallLabels = await page.evaluate(listSmallLabels, MIN_WALL_LABEL_PIXELS);
+    for (const problem of [...smallLabels, ...(await page.evaluate(listHiddenParts))])
+      problems.add(`${activity}: ${problem}`);
+    if (phase !== 'playing') await saveScreen(page, `${activity} ${step} ${phase}`);
+    if (phase !== 'checking') await page.keyboard.press('PageDown');
+    screen = await waitForScreen(page, screen);
   }
-  expect(shown.size + 1).toBe(partCount);
-  expect([...results]).toEqual([
-    'lab control-plane-by-hand',
-    'lab be-controller-count',
-    'returned',
-    'lab be-scheduler-requests',
-    'undone',
-    'lab be-member-vote',
-    'lab be-replica-cap',
-    'lab oncall-upgrade',
-  ]);
+  expect([...problems]).toEqual([]);
+  expect([...solved]).toEqual([...shown].filter((activity) => activity.startsWith('lab')));
+  if (ONLY_CHAPTER === undefined) expect(shown.size + 1).toBe(partCount);
 });
 
 test('phones vote on a slide and on a move, the speaker has notes, and the clicker plays the vote', async ({
@@ -193,40 +245,60 @@ test('phones vote on a slide and on a move, the speaker has notes, and the click
   const { port } = server.address() as AddressInfo;
   await wall.setViewportSize({ width: 1024, height: 768 });
   await open(wall, `${LECTURE_CUTS[1].link}?lang=en`);
-  await wall.getByRole('button', { name: /^All of this is on one disk/ }).click();
-  await expectActivity(wall, 'slide raft');
+  await wall.emulateMedia({ reducedMotion: 'reduce' });
+  await wall.getByRole('button', { name: /^The scheduler filters/ }).click();
+  await expectStep(wall, 'best', 'asking');
   await wall.keyboard.press('Shift+S');
   await wall.getByLabel('Address of an MQTT broker').fill(`ws://127.0.0.1:${port}${BROKER_PATH}`);
   await wall.keyboard.press('Enter');
   const join = await wall.locator('[data-join]').textContent();
   await wall.keyboard.press('Escape');
   const phone = await context.newPage();
-  await phone.setViewportSize({ width: 390, height: 844 });
+  await phone.setViewportSize({ width: 390, height: 664 });
   await phone.goto(join ?? '');
   await phone.getByRole('button', { name: 'Follow', exact: true }).click();
-  await phone.locator('[data-option="1"]').click();
+  await phone.locator('[data-option="1"] b').click();
   await expect(wall.locator('.class-count')).toHaveText('1 of 1 have answered');
-  await expect(phone.locator('.slide-result')).toBeEmpty();
+  await expectStep(phone, 'best', 'asking');
+  await saveScreen(phone, 'vote');
+
+  // The lecturer touches something else, and the next press returns to the question.
+  await wall.locator('[data-handle^="delete/"]').first().click();
+  await expectStep(phone, 'best', 'detour');
+  await wall.keyboard.press('PageDown');
+  await expectStep(phone, 'best', 'asking');
 
   const opening = context.waitForEvent('page');
   await wall.keyboard.press('s');
   const speaker = await opening;
-  await expect(speaker.locator('.speaker-notes')).toContainText('their majorities');
-  await expect(speaker.locator('.vote[data-right="true"]')).toContainText('Still one');
-  await expect(speaker.frameLocator('iframe').locator('.slide-story')).toContainText('Raft');
+  await expect(speaker.locator('.speaker-notes p')).not.toBeEmpty();
+  await expect(speaker.locator('.vote[data-right="true"]')).toContainText('node-c');
+  await expect(speaker.frameLocator('iframe').locator('[data-option="2"]')).toBeVisible();
   await expect(speaker.locator('html')).toHaveAttribute('data-clicker');
+  await saveScreen(speaker, 'speaker');
   await speaker.keyboard.press('PageDown');
-  await expect(wall.locator('.slide-result')).toContainText('half is not a majority');
-  await expect(phone.locator('.slide-result')).toContainText('three or five');
+  await expectStep(wall, 'best', 'playing');
   await speaker.close();
+  await skip(wall, 'playing');
+  await expect(getSentence(wall)).toContainText('node-b came second');
+  await expect(getSentence(phone)).toContainText('scores');
 
-  await wall.keyboard.press('PageDown');
-  // The real member would grant this vote.
-  await expect(wall.locator('.level')).toHaveAttribute('data-moves', '0');
-  await phone.locator('[data-move="reject"]').click();
+  const level = wall.locator('[data-busy="false"] .level');
+  await wall.locator('.talk-menu summary').click();
+  await wall.getByRole('button', { name: 'Skip this activity' }).click();
+  await expect(level).toHaveAttribute('data-moves', '0');
+  // The real scheduler would not choose this node.
+  await phone.locator('[data-handle][data-move="node-a"]').click();
   await expect(wall.locator('.class-count')).toHaveText('1 of 1 have answered');
   await wall.keyboard.press('PageDown');
-  await expect(wall.locator('.level-moves')).toContainText('reject e1');
+  await expect(level).toHaveAttribute('data-status', 'lost');
+  // PageUp takes the move back, and then returns to the slide as it was left.
+  await wall.keyboard.press('PageUp');
+  await expect(level).toHaveAttribute('data-moves', '0');
+  await wall.keyboard.press('PageUp');
+  await expectStep(wall, 'best', 'done');
+  await wall.keyboard.press('PageUp');
+  await expectStep(phone, 'best', 'asking');
   await phone.close();
   await endBroker();
   server.close();

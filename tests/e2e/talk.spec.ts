@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, expectAccessible, open, SMOKE, test } from './support/test';
 
-test('the first hour begins with a slide, whose answer leads on', SMOKE, async ({ page }) => {
+test('the first hour begins with a slide, whose touch leads on', SMOKE, async ({ page }) => {
   await open(page, '#/talk/first-hour?lang=en');
-  await page.locator('[data-slide-id="shop"] [data-option="1"]').click();
-  await expect(page.locator('.slide-result')).not.toBeEmpty();
-  await page.locator('[data-talk-next]').click();
-  await expect(page.locator('[data-slide-id="shop"]')).toHaveCount(0);
+  await page.locator('[data-slide-id="shop"] [data-handle^="delete/"]').last().click();
+  await page.getByRole('button', { name: /^Skip/ }).click();
+  await expect(page.locator('[data-frame="sentence"] dfn').first()).toHaveText('pod');
+  await page.getByRole('button', { name: /^Next/ }).click();
+  await expect(page).toHaveURL(/slide\/shop\/grow\//);
   await expect(page.locator('.talk-menu summary')).toContainText('of 6');
 });
 

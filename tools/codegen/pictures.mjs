@@ -58,7 +58,7 @@ async function showHome(page, site) {
 /** Opens the slide that leads into the part on Raft. */
 async function showFirstHour(page, site) {
   await page.goto(`${site}#/talk/first-hour/4`);
-  await page.locator('.slide [data-option]').last().waitFor();
+  await page.locator('[data-gesture] [data-handle]').last().waitFor();
 }
 
 /** An on-call lab opens on its charts, after the outage has begun. */

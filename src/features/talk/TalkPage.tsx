@@ -59,12 +59,8 @@ function SlideOrEnding({ id, path }: { readonly id: string; readonly path: strin
 
 function joinHourAt(orrery: Orrery, id: string, path: string): void {
   const link = path === '' ? undefined : `#/talk/slide/${id}/${path}`;
-  // The longest lecture has every slide.
-  for (const name of [HOUR_NAME, `${HOUR_NAME}-75`]) {
-    const talk = findShippedTalk(name, orrery.store.getState().view.lang);
-    const index = talk?.parts.findIndex(({ kind, target }) => kind === 'slide' && target === id);
-    if (talk === null || index === undefined || index < 0) continue;
-    playAlone(orrery, talk, name, { index, link });
-    return;
-  }
+  const hour = findShippedTalk(HOUR_NAME, orrery.store.getState().view.lang);
+  if (hour === null) return;
+  const index = hour.parts.findIndex(({ kind, target }) => kind === 'slide' && target === id);
+  playAlone(orrery, hour, HOUR_NAME, { index, link });
 }

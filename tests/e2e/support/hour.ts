@@ -12,13 +12,16 @@ import { expect } from './test';
 
 export const POLL = { intervals: [50] };
 export const FORWARD = '[data-frame="forward"]';
+export const WORDS_PER_MINUTE = 150;
+/** Twenty seconds to decide, and ten to watch the result. */
+const DECISION_MINUTES = 0.5;
 const PLAYING_PHASES = ['playing', 'film', 'checking'];
 
 /** The moves in each level. Two of the four levels are lost once. */
 const MOVES: Readonly<Record<string, string>> = {
   'be-controller-count': 'create-1 create-3 nothing create-2 delete-1',
   'be-scheduler-requests': 'node-a node-c node-b leave-pending',
-  'be-member-vote': 'grant grant reject grant grant reject',
+  'be-member-vote': 'grant grant grant reject grant grant reject',
   'be-replica-cap': 'wait answer wait wait',
 };
 /** The outage starts with a useless restart. */
@@ -29,6 +32,10 @@ interface Count {
   words: number;
   decisions: number;
   inPicture: number;
+}
+
+export function toMinutes({ words, decisions }: Count): number {
+  return words / WORDS_PER_MINUTE + decisions * DECISION_MINUTES;
 }
 
 interface Habits {

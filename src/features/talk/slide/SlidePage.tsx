@@ -19,6 +19,7 @@ import { SlidePicks } from './SlidePicks';
 import { SlidePicture } from './SlidePicture';
 import { SlideSentence } from './SlideSentence';
 import { getStep, isAtStart } from './slidePlayer';
+import type { Choices } from './slideWork';
 import { useSlideActivity } from './useSlideActivity';
 import { useSlidePlayer } from './useSlidePlayer';
 
@@ -63,14 +64,23 @@ export default function SlidePage({ id, slide, path }: Props): ReactElement {
 
   // On a phone that follows the class, a choice is a vote, and the presenter shows the answer.
   const ballot = useBallot(TALK_RULES);
+  const [votes, setVotes] = useState<Choices>({});
+  const chosen = (ballot === null ? work.choices : votes)[step.id] ?? null;
+  function choose(option: number): void {
+    if (ballot === null) void player.choose(option);
+    else {
+      ballot.vote(option);
+      setVotes({ ...votes, [step.id]: option });
+    }
+  }
   const options = phase === 'detour' || phase === 'loading' ? undefined : step.options;
   const question = {
     'aria-label': step.task[lang],
-    chosen: work.choices[step.id] ?? ballot?.chosen ?? null,
+    chosen: ballot !== null && phase === 'asking' ? ballot.chosen : chosen,
     answer: phase === 'done' ? options?.findIndex(({ isRight }) => isRight) : undefined,
     state: phase === 'asking' ? 'open' : 'locked',
     hasKeys: true,
-    onChoose: ballot?.vote ?? ((option: number) => void player.choose(option)),
+    onChoose: choose,
   } as const;
   const choices = options && listsOptions(step) && (
     <QuestionOptions
@@ -113,7 +123,7 @@ export default function SlidePage({ id, slide, path }: Props): ReactElement {
         }}
         sentence={
           <OrreryContext value={inRun}>
-            <SlideSentence step={step} screen={screen} />
+            <SlideSentence step={step} screen={screen} option={chosen} />
           </OrreryContext>
         }
         choices={slide.steps.some(listsOptions) ? choices || null : undefined}

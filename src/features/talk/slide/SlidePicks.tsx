@@ -19,6 +19,9 @@ interface Props extends Omit<ComponentProps<typeof QuestionOptions>, 'options' |
   readonly options: readonly SlideOption[];
 }
 
+/** The number of a smaller mark stands outside it. */
+const MIN_NUMBERED = { width: 200, height: 50 };
+
 /** Lies over the picture, which must be in the same parent. */
 export function SlidePicks({ options, ...question }: Props): ReactElement {
   const lang = useOrreryState(({ view }) => view.lang);
@@ -51,7 +54,10 @@ export function SlidePicks({ options, ...question }: Props): ReactElement {
       options={options.map(({ text }, option) => {
         const box = boxes[option];
         const style = box ? { left: box.x, top: box.y, width: box.width, height: box.height } : {};
-        return { label: null, attributes: { 'aria-label': text[lang], style, hidden: !box } };
+        const isSmall =
+          (box?.width ?? 0) < MIN_NUMBERED.width && (box?.height ?? 0) < MIN_NUMBERED.height;
+        const attributes = { 'aria-label': text[lang], 'data-small': isSmall, style, hidden: !box };
+        return { label: null, attributes };
       })}
     />
   );

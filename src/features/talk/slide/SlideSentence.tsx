@@ -12,13 +12,15 @@ import { isOpenStep, type SlideScreen } from './slidePlayer';
 interface Props {
   readonly step: SlideStep;
   readonly screen: SlideScreen;
+  /** The user's prediction, or null. */
+  readonly option: number | null;
 }
 
-export function SlideSentence({ step, screen }: Props): ReactElement {
+export function SlideSentence({ step, screen, option }: Props): ReactElement {
   const texts = useTalkTexts();
-  const { phase, sentence, notice, work } = screen;
+  const { phase, sentence, notice } = screen;
   const isOpen = isOpenStep(screen);
-  const chosen = phase === 'done' ? step.options?.[work.choices[step.id] ?? -1] : undefined;
+  const chosen = phase === 'done' ? step.options?.[option ?? -1] : undefined;
   // The step's sentence describes the picture before the touch, so only its task may stay.
   const shown = sentence ?? (isOpen ? step.sentence : step.task);
   return (
@@ -38,7 +40,10 @@ export function SlideSentence({ step, screen }: Props): ReactElement {
         </p>
         {isOpen && (
           <p className="slide-task">
-            <SlideText text={step.task} />
+            <SlideText text={step.task} />{' '}
+            {step.options?.[0]?.entity && (
+              <small className="slide-note">{texts.pickInPicture}</small>
+            )}
           </p>
         )}
         {phase === 'detour' && <p className="slide-note">{texts.detour}</p>}

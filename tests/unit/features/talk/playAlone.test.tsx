@@ -6,8 +6,6 @@ import { ContinueButton } from '../../../../src/features/activity/ContinueButton
 import { followActivity } from '../../../../src/features/talk/followActivity';
 import { playAlone } from '../../../../src/features/talk/playAlone';
 import { readPlayedTalk, updatePlayedTalk } from '../../../../src/features/talk/playedTalks';
-import { SlidePage } from '../../../../src/features/talk/SlidePage';
-import { SLIDES } from '../../../../src/features/talk/story/slides';
 import TalkProgress from '../../../../src/features/talk/TalkProgress';
 import { parseTalkAddress } from '../../../../src/features/talk/talkLinks';
 import type { Orrery } from '../../../../src/hooks/useOrrery';
@@ -42,8 +40,8 @@ function createPageAt(index: number) {
 afterEach(() => localStorage.clear());
 
 test.each([
-  ['slide/shop', { page: 'slide', id: 'shop', isAnswered: false }],
-  ['slide/shop/answer', { page: 'slide', id: 'shop', isAnswered: true }],
+  ['slide/shop', { page: 'slide', id: 'shop', path: '' }],
+  ['slide/shop/answer', { page: 'slide', id: 'shop', path: 'answer' }],
   ['first-hour', { page: 'play', source: 'first-hour', chapter: null }],
   ['first-hour/3', { page: 'play', source: 'first-hour', chapter: 2 }],
   ['first-hour-50', { page: 'plan', source: 'first-hour-50' }],
@@ -113,20 +111,4 @@ test('the answers of a lesson that is still on screen are not recorded for the n
     showActivity(page.store, partial<Activity>({ kind: 'lesson', id, answers }));
   }
   expect(readPlayedTalk(NAME).answers).toMatchObject([{ part: 'lab drain', id: 'drain' }]);
-});
-
-test("a slide marks the chosen and the right option, and records only the student's first choice", async () => {
-  const slide = SLIDES.build ?? expect.fail();
-  const page = createPageAt(2);
-  page.follow();
-  const { listTexts, click } = renderAlone(
-    <SlidePage id="build" slide={slide} isAnswered={false} />,
-    page,
-  );
-  await click('[data-option="1"]');
-  await click('[data-option="2"]');
-  expect(listTexts('[data-option] b')).toEqual(['1', '✗', '✓']);
-  expect(readPlayedTalk(NAME).answers).toMatchObject([
-    { part: 'slide build', chosen: 'etcd', isRight: false },
-  ]);
 });

@@ -9,7 +9,6 @@ import {
   readPlayedTalk,
   updatePlayedTalk,
 } from '../../../../src/features/talk/playedTalks';
-import { SlideCluster } from '../../../../src/features/talk/SlideCluster';
 import { findShippedTalk } from '../../../../src/features/talk/story/story';
 import { findChapterIndex } from '../../../../src/features/talk/talkChapters';
 import type { State } from '../../../../src/store/store';
@@ -104,21 +103,4 @@ test.each([
   forgetAfterTest('first-hour');
   updatePlayedTalk('first-hour', { part: 'a', chapter: 2, isFinished });
   expect(renderAlone(<FirstHourLink />).listTexts('a')).toEqual([label]);
-});
-
-test("a slide's diagram shows a silent node, a missing pod, and no cloud controller without a cloud", () => {
-  const page = renderAlone(
-    <SlideCluster
-      cluster={{ controlPlane: 'running', nodes: [['shop', ''], null] }}
-      stressed="etcd"
-    />,
-  );
-  expect(
-    [
-      '[data-state="stopped"]',
-      '[data-stressed="true"]',
-      '[data-silent="true"]',
-      '[data-missing="true"]',
-    ].flatMap(page.listTexts),
-  ).toEqual(['cloud-controller-manager', 'etcd', 'NotReady', '✕']);
 });

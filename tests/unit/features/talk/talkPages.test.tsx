@@ -2,17 +2,20 @@
 
 import { act, type ReactNode } from 'react';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { ActivityFrame } from '../../../../src/features/activity/ActivityFrame';
+import { ChapterBarContext } from '../../../../src/features/activity/chapterBarContext';
 import { useActivity } from '../../../../src/features/activity/useActivity';
 import GuidedLab from '../../../../src/features/labs/GuidedLab';
 import { useLabWork } from '../../../../src/features/labs/labActivity';
 import type { ChecklistState } from '../../../../src/features/labs/useChecklist';
 import type { OpenedLab } from '../../../../src/features/saved-work/openLab';
+import ChapterBar from '../../../../src/features/talk/ChapterBar';
 import Ending from '../../../../src/features/talk/Ending';
 import { followActivity } from '../../../../src/features/talk/followActivity';
 import { readPlayedTalk, updatePlayedTalk } from '../../../../src/features/talk/playedTalks';
-import { SlideFrame } from '../../../../src/features/talk/SlideFrame';
 import { ENDING } from '../../../../src/features/talk/story/story';
 import TalkPlan from '../../../../src/features/talk/TalkPlan';
+import { TalkScreen } from '../../../../src/features/talk/TalkScreen';
 import { buildTalkHandout } from '../../../../src/features/talk/talkHandout';
 import { leftPartLinks } from '../../../../src/features/talk/talkNavigation';
 import { useTalkLab } from '../../../../src/features/talk/useTalkLab';
@@ -76,9 +79,11 @@ async function renderPage(element: ReactNode, view: Partial<View> = {}) {
 
 describe("a slide's frame", () => {
   const frame = (
-    <SlideFrame id="shop" title="Shop" className="slide" buttons="buttons">
-      text
-    </SlideFrame>
+    <ChapterBarContext value={ChapterBar}>
+      <TalkScreen title="Shop">
+        <ActivityFrame sentence="">picture</ActivityFrame>
+      </TalkScreen>
+    </ChapterBarContext>
   );
 
   test.each([
@@ -88,9 +93,9 @@ describe("a slide's frame", () => {
   ])('at part %i, the chapters are %j', async (index, states, title) => {
     const talk = { ...TALK, parts: [slide('shop'), LAB, slide('build'), ENDING], index };
     const { container, listTexts } = await renderPage(frame, { talk });
-    const segments = [...container.querySelectorAll<HTMLElement>('.slide-track li')];
+    const segments = [...container.querySelectorAll<HTMLElement>('.progress-bar li')];
     expect(segments.map(({ dataset }) => dataset.state)).toEqual(states);
-    expect(listTexts('h1, .slide-track span')).toEqual(['Week 1', title]);
+    expect(listTexts('h1, .progress-bar span')).toEqual(['Week 1', title]);
     expect(document.activeElement?.id).toBe('stage');
   });
 
@@ -136,14 +141,15 @@ describe("a talk's last page", () => {
     ]);
   });
 
-  test('a student sees their score, four mistakes with the rest folded, and a lesson for them', async () => {
+  test('a student sees their score, three mistakes with the rest folded, and a lesson for them', async () => {
     const mistakes = ['level', 'b', 'c', 'd', 'e'].map((id) => answer(id, false));
     updatePlayedTalk('mine', { answers: [answer('a', true), ...mistakes], isFinished: true });
     const page = await renderPage(<Ending />, { talk: { ...atEnding(TALK.parts), alone: ALONE } });
     expect(page.listTexts('.ending-mistakes > p')).toEqual(['Right at the first try: 1 of 6.']);
     expect(page.listTexts('.ending-mistakes summary')).toEqual([
-      ...['question level', 'question b', 'question c', 'question d'],
-      '1 more',
+      ...['question level', 'question b', 'question c'],
+      '2 more',
+      'question d',
       'question e',
     ]);
     expect(page.listTexts('[data-verdict]').slice(0, 4)).toEqual([
@@ -153,7 +159,8 @@ describe("a talk's last page", () => {
       'Answer: theirs',
     ]);
     expect(page.listTexts('.ending-lessons small')).toEqual(['for 5 of your mistakes · 6 min']);
-    expect(findControl('Take the next lesson').getAttribute('href')).toBe('#/s/node-dies');
+    await press('Next lesson');
+    expect(location.hash).toBe('#/s/node-dies');
     await press('Play again');
     expect(readPlayedTalk('mine')).toMatchObject({ answers: [], isFinished: false });
     expect(page.listOpenedLinks()).toEqual(['#/s/first-election']);
@@ -164,7 +171,8 @@ describe("a talk's last page", () => {
     expect(page.listTexts('.ending-lessons, .ending-mistakes :is(p, details)')).toEqual([
       'You have not answered a question yet.',
     ]);
-    expect(page.listTexts('footer a[href="#/"]')).toEqual(['Home']);
+    await press('Home');
+    expect(location.hash).toBe('#/');
   });
 });
 
