@@ -38,10 +38,14 @@ export function layoutReplicas(
   return isTaken ? [] : marks;
 }
 
+/** The room for the number where its buttons are not drawn. */
+const COUNT_WIDTH = 24;
+
 function layoutStepper(context: MapContext, workload: MapWorkload, row: Area): Mark[] {
   const { texts, isPlain } = context;
   const { id, name, asked = 0 } = workload;
-  const measure = (words: readonly string[]) => measureText(words.join(''), 12) + STEPPER_WIDTH;
+  const stepperWidth = context.cannotScale ? COUNT_WIDTH : STEPPER_WIDTH;
+  const measure = (words: readonly string[]) => measureText(words.join(''), 12) + stepperWidth;
   const [lead, pods] = texts.askedFor(name, asked);
   const wordings = [...(isPlain ? [[lead, pods]] : []), ['', pods], ['', name]];
   const words = wordings.find((candidate) => measure(candidate) <= row.width);
@@ -49,7 +53,7 @@ function layoutStepper(context: MapContext, workload: MapWorkload, row: Area): M
   const [before = '', after = ''] = words;
   const { y } = getCenter(row);
   const left = isPlain ? row.x : row.x + row.width - measure(words);
-  const x = left + measureText(before, 12) + STEPPER_WIDTH / 2;
+  const x = left + measureText(before, 12) + stepperWidth / 2;
   const step = findReachedStep(context, 'kubectl');
   const isOnSolid = !isPlain && step?.state === 'current' && step.request !== undefined;
   const style = isOnSolid ? 'inverse' : '';
@@ -63,7 +67,7 @@ function layoutStepper(context: MapContext, workload: MapWorkload, row: Area): M
   return assignLayer('apiserver', [
     createLabelMark({ id: 'replicas lead', text: before, style }, { x: left, y }),
     createLabelMark(count, { x, y }, isPlain && asked < 100 ? 16 : 13),
-    createLabelMark({ id: 'replicas name', text: after, style }, { x: x + STEPPER_WIDTH / 2, y }),
+    createLabelMark({ id: 'replicas name', text: after, style }, { x: x + stepperWidth / 2, y }),
     createButton('decrease', -1),
     createButton('increase', 1),
   ]);
