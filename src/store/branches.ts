@@ -76,6 +76,14 @@ export function getCurrentBranch({ list, current }: BranchSet): Branch {
   return list.find(({ name }) => name === current) ?? ORIGINAL_BRANCH;
 }
 
+/** Returns the original run and, if there are actions, a current branch with them. */
+export function toBranchSet(actions: readonly UserAction[]): BranchSet {
+  const [first] = actions;
+  if (first === undefined) return { list: [ORIGINAL_BRANCH], current: ORIGINAL_BRANCH.name };
+  const own = { name: 'B', label: '', actions, parent: ORIGINAL_BRANCH.name, forkedAt: first.at };
+  return { list: [ORIGINAL_BRANCH, own], current: own.name };
+}
+
 export function createBranches(list: readonly Branch[], current: string): Branches {
   const exists = list.some(({ name }) => name === current);
   return { list, current: exists ? current : (list[0]?.name ?? 'A'), past: [], future: [] };

@@ -12,12 +12,7 @@ import { packActions } from '../../scenario/packBranches';
 import { getExtensionMicros } from '../../scenario/runEnd';
 import type { UserAction } from '../../scenario/types';
 import { showLabStage } from '../../store/actions/navigation';
-import {
-  type BranchSet,
-  getCurrentBranch,
-  ORIGINAL_BRANCH,
-  type UndoEntry,
-} from '../../store/branches';
+import { getCurrentBranch, toBranchSet, type UndoEntry } from '../../store/branches';
 import { getPresentTime } from '../../store/commandSteps';
 import { createNestedStore } from '../../store/nestedStore';
 import { getRequestedState } from '../../store/requestedState';
@@ -231,13 +226,6 @@ export function createLabRun(page: Orrery, opened: OpenedLab, replayed: LabWork 
       });
     },
   };
-}
-
-export function toBranchSet(actions: readonly UserAction[]): BranchSet {
-  const [first] = actions;
-  if (first === undefined) return { list: [ORIGINAL_BRANCH], current: ORIGINAL_BRANCH.name };
-  const own = { name: 'B', label: '', actions, parent: ORIGINAL_BRANCH.name, forkedAt: first.at };
-  return { list: [ORIGINAL_BRANCH, own], current: own.name };
 }
 
 /** Rebuilds the undo history of work that was saved or linked: one entry for each action. */

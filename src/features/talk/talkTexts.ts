@@ -58,7 +58,7 @@ const en = {
   stopNow: 'Stop',
   keepGoing: 'Keep going',
   forward: { showMe: 'Show me', skip: 'Skip', next: 'Next', return: 'Back to the story' },
-  pickInPicture: 'Pick it below.',
+  pickInPicture: 'Pick it in the picture.',
   seeCommands: 'See the commands',
   hideCommands: 'Hide the commands',
   detour: 'Undo ends this detour.',

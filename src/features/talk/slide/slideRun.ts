@@ -1,10 +1,10 @@
 /** Moves a slide's run to the start or the result of a step, within one command of its session. */
 
+import { readDocument } from '../../../scenario/read';
 import type { Scenario, UserAction } from '../../../scenario/types';
-import { createBranches } from '../../../store/branches';
+import { createBranches, toBranchSet } from '../../../store/branches';
 import type { Session } from '../../../store/services/session';
 import { getUserActions, type Store } from '../../../store/store';
-import { toBranchSet } from '../../labs/labRun';
 import { TOUCH_EXTENSION_MICROS } from '../../playback/captionPacer';
 import { acceptsAction, judgeStep } from '../story/stepRules';
 import type { Gesture, Slide } from '../story/types';
@@ -17,6 +17,12 @@ export interface SlideRun {
 }
 
 type Moment = Pick<SlideWork, 'actions' | 'at'>;
+
+export function readSlideScenario({ scenario, title }: Slide): Scenario {
+  const result = readDocument(scenario);
+  if ('scenario' in result) return result.scenario;
+  throw new Error(`${title.en}: ${result.findings[0]?.message}`);
+}
 
 export function openRun(session: Session, scenario: Scenario, { actions, at }: Moment): void {
   void session.open({

@@ -1,11 +1,10 @@
 import { useEffect, useMemo } from 'react';
 import { useAsync } from '../../../hooks/useAsync';
 import { useOrrery, useOrreryState } from '../../../hooks/useOrrery';
-import { readDocument } from '../../../scenario/read';
-import type { Scenario } from '../../../scenario/types';
 import { getLabServices } from '../../labs/labRun';
 import type { Slide } from '../story/types';
 import { SlidePlayer } from './slidePlayer';
+import { readSlideScenario } from './slideRun';
 import { readSlideWork } from './slideWork';
 
 /** Plays a slide in the labs' worker, from the work that `path` holds, and follows later links. */
@@ -27,10 +26,4 @@ export function useSlidePlayer(slide: Slide, path: string): SlidePlayer {
   );
   useEffect(() => () => player.close(), [player]);
   return player;
-}
-
-export function readSlideScenario({ scenario, title }: Slide): Scenario {
-  const result = readDocument(scenario);
-  if ('scenario' in result) return result.scenario;
-  throw new Error(`${title.en}: ${result.findings[0]?.message}`);
 }

@@ -25,17 +25,17 @@ test('each cut has its own parts, and a slide opens its chapter', () => {
     getTalk(name).parts.some(({ target }) => target === id);
   expect(
     ['first-hour', 'first-hour-50', 'first-hour-75'].map((name) => [
-      hasPart(name, 'commit'),
+      hasPart(name, 'be-member-commit'),
       hasPart(name, 'morning'),
     ]),
   ).toEqual([
     [false, true],
-    [false, false],
+    [false, true],
     [true, true],
   ]);
   expect(
     [0, 1, 2, 3].map((index) => findChapterIndex({ ...getTalk('first-hour'), index })),
-  ).toEqual([0, 0, 1, 1]);
+  ).toEqual([0, 1, 1, 2]);
 });
 
 test("a demonstration's commands leave out settings, input and what follows its end", () => {

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { resolveCustom } from '../../../../src/features/links/resolveRunLink';
 import { SlidePlayer } from '../../../../src/features/talk/slide/slidePlayer';
+import { readSlideScenario } from '../../../../src/features/talk/slide/slideRun';
 import { buildSlideLink, readSlideWork } from '../../../../src/features/talk/slide/slideWork';
-import { readSlideScenario } from '../../../../src/features/talk/slide/useSlidePlayer';
-import { SLIDES } from '../../../../src/features/talk/story/liveSlides';
+import { SLIDES } from '../../../../src/features/talk/story/slides';
 import { encodePayload } from '../../../../src/protocols/link/link';
 import { changeView } from '../../../../src/store/store';
 import { getPowerAction } from '../../../../src/views/map/mapActions';

@@ -137,6 +137,7 @@ describe("a talk's last page", () => {
     const talk = atEnding([slide('shop'), slide('partition'), LAB]);
     expect((await renderPage(<Ending />, { talk })).listTexts('main :is(h3, li)')).toEqual([
       'What you found',
+      'The control plane decides, and kubelets run the pods.',
       'A write is committed once a quorum has stored it.',
     ]);
   });
