@@ -33,10 +33,8 @@ export function LevelDials({ dials }: { readonly dials: Dials }) {
     });
   }
 
-  if (level.dials.length === 0) return null;
   return (
     <section className="level-dials" aria-label={texts.turnDial(realName)}>
-      <b>{texts.turnDial(realName)}</b>
       {level.dials.map((dial) => (
         <Dial
           key={dial.variable}

@@ -1,48 +1,43 @@
-/**
- * The checklist of goals in a level, an exercise in which the student makes a component's
- * decisions.
- */
+/** The goals above a level's board. */
 
-import { LabText } from '../../components/LabText';
+import type { ReactElement } from 'react';
+import { CodeText } from '../../components/LabText';
+import type { GoalResult } from '../../scenario/labs/types';
 import type { LevelPlay } from '../../scenario/levels/types';
 import { useLabTexts } from '../labs/labTexts';
 import { StatusMark } from '../labs/StatusMark';
 import { useLevel } from './levelContext';
 import { findFailedGoals } from './verdicts';
 
-/** Maps each kind of `StatusMark` icon to a goal status. */
-const GOAL_STATUSES = { done: 'met', failed: 'unmet', untested: 'unchecked' } as const;
+const STATUS_MARKS = { met: 'done', unmet: 'failed', unchecked: 'untested' } as const;
 
-/**
- * Lists a level's goals with their status. The reason is shown under one failed goal: the first
- * that can no longer be met, or else the first.
- */
-export function LevelGoals({ play }: { readonly play: LevelPlay | null }) {
-  const { lab } = useLevel().opened;
+/** A lost level lists only the goal that it was lost by, which leaves room for the reason. */
+export function LevelGoals({ play }: { readonly play: LevelPlay | null }): ReactElement {
+  const { opened, context } = useLevel();
   const texts = useLabTexts();
-  const results = play?.checklist.goals ?? [];
-  const { failed, mistake } = findFailedGoals(play);
+  const { mistake } = findFailedGoals(play);
+
+  function getStatus(result: GoalResult | undefined): GoalResult['status'] {
+    if (mistake) return 'unmet';
+    // An unfinished level earns no full marks, so the checker calls its true goals unchecked.
+    const isWithheld =
+      play?.status === 'waiting' && result?.kind === 'state' && result.status === 'unchecked';
+    return isWithheld || result?.status === 'met' ? 'met' : 'unchecked';
+  }
+
   return (
     <ul className="level-goals" aria-label={texts.goals}>
-      {lab.goals.map((goal, i) => {
-        const result = results[i];
-        const isFailed = result !== undefined && failed.includes(result);
-        const unmetKind = isFailed ? 'failed' : 'untested';
-        const kind = result?.status === 'met' ? 'done' : unmetKind;
-        const status = GOAL_STATUSES[kind];
-        const reason = result === mistake && (result?.note ?? goal.because);
+      {opened.lab.goals.map((goal, i) => {
+        const result = play?.checklist.goals[i];
+        if (mistake && result !== mistake) return null;
+        const status = getStatus(result);
         return (
           <li key={goal.id} data-goal={goal.id} data-status={status}>
-            <StatusMark kind={kind} />
-            <div>
+            <StatusMark kind={STATUS_MARKS[status]} />
+            <span>
               <span className="sr-only">{texts.goalStatus[status]}: </span>
-              <LabText text={goal.text} />
-              {mistake && reason && (
-                <div className="labs-reason" role="alert">
-                  <LabText text={reason} />
-                </div>
-              )}
-            </div>
+              <CodeText text={goal.text[context.lang]} />
+            </span>
           </li>
         );
       })}

@@ -1,36 +1,31 @@
 /**
- * The screen of a level, in which the student decides in place of a component. Its main area (the
- * stage) shows each decision, then an animation of the result, then the comparison with the real
- * component. The side pane has the goals and the buttons.
+ * The screen of a level, in which the student decides in place of a component. One picture shows
+ * each decision, the film of each move, and the ending.
  */
 
-import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { type CommandFinder, findCommand, useKeyboard } from '../../hooks/keymap';
+import { type ReactElement, useEffect, useMemo, useRef, useState } from 'react';
+import { CodeText } from '../../components/LabText';
+import { useCatalogEntries } from '../../hooks/useCatalogEntries';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { LevelPlay } from '../../scenario/levels/types';
-import type { Price } from '../../views/levels/roleView';
-import { ContinueButton } from '../activity/ContinueButton';
-import { type Ballot, useBallot, useShowVotes } from '../activity/poll';
-import { findNextLevel } from '../catalog/levelCourse';
-import { LabAnchor } from '../labs/AttemptLink';
+import { BASE_FONT_SIZE } from '../../viz/kit/kitMark';
+import { ActivityFrame } from '../activity/ActivityFrame';
+import { ProgressBar } from '../activity/ProgressBar';
+import { useShowVotes } from '../activity/poll';
+import { listLevelsOfSameRole } from '../catalog/levelCourse';
 import { LabNotices, ReplayNotice } from '../labs/LabNotices';
 import { getActivityRules } from '../labs/labActivity';
 import type { LabRun } from '../labs/labRun';
-import { useLabProgress } from '../labs/useLabProgress';
 import type { LabWorkspaceProps } from '../labs/workspaceProps';
-import { buildLabLink, findUnusedSeed } from '../saved-work/openLab';
-import { Comparison } from './Comparison';
-import { DecisionBoard } from './DecisionBoard';
-import { Findings } from './Findings';
-import { FoundRules } from './FoundRules';
-import { LevelPane } from './LevelPane';
+import { LevelDetails } from './LevelDetails';
+import { LevelDials } from './LevelDials';
+import { LevelSentence } from './LevelSentence';
+import { LevelStage, type Side } from './LevelStage';
 import { useLevel } from './levelContext';
 import { useLevelTexts } from './levelTexts';
-import { MoveList } from './MoveList';
-import { Reveal } from './Reveal';
-import { StageHeader } from './StageHeader';
 import { useLevelActivity } from './useLevelActivity';
-import { type Moves, useMoves } from './useMoves';
+import { useBackButton, useForwardButton, useLevelKeys } from './useLevelControls';
+import { type LevelFlow, useLevelFlow } from './useLevelFlow';
 
 export interface RunningLevelProps extends LabWorkspaceProps {
   readonly run: LabRun;
@@ -38,270 +33,148 @@ export interface RunningLevelProps extends LabWorkspaceProps {
   readonly onExplore: (moves: readonly string[]) => void;
 }
 
-/**
- * Which view the student has selected for the stage. The next move or undo resets the selection.
- */
-interface StageChoice {
-  /** The simulated result that was on screen when the student selected the view. */
-  readonly play: LevelPlay | null;
-  /**
-   * `own` shows only the student's moves, and `comparison` shows them beside the real component's.
-   * Null until the student selects one, in which case a solved level switches to the comparison
-   * automatically.
-   */
-  readonly stage: 'own' | 'comparison' | null;
-  /** A what-if that the comparison applies to both sides, to show what a choice costs. */
-  readonly experiment: Price['experiment'] | null;
-}
-
-/**
- * CSS selector of the rule that the level teaches. In a talk (a sequence of slides, lessons and
- * labs), the Continue button scrolls to the rule before it opens the next part.
- */
-const RULE_SELECTOR = '[data-finding="rule"]';
-
-const findUndoKey: CommandFinder<'undo'> = (keystroke, allowsCharacters) =>
-  findCommand(keystroke, allowsCharacters) === 'undo' ? 'undo' : null;
-
-export function RunningLevel(props: RunningLevelProps) {
-  const { run, replayed = null, hasTitle = true } = props;
+export function RunningLevel(props: RunningLevelProps): ReactElement {
+  const { run, replayed = null, hasTitle = true, onExplore } = props;
   const rules = getActivityRules(props);
-  const { savesWork, hasLinks, hasHints } = rules;
-  const { opened, view, context, realName } = useLevel();
-  const { lab } = opened;
+  const { opened, view, context } = useLevel();
+  const { lab, scenario } = opened;
   const texts = useLevelTexts();
-  const [ballot, showVotes] = [useBallot(rules), useShowVotes()];
-  const ownMoves = useMoves(lab, run);
-  const moves = ballot === null ? ownMoves : withVoting(ownMoves, ballot);
+  const flow = useLevelFlow(run, rules);
+  const { phase, moves, board, film, screen, ending } = flow;
   const { play } = moves;
-  const { work, record, isAssigned } = useLabProgress(opened, savesWork);
-  const [lastChoice, setLastChoice] = useState<StageChoice | null>(null);
-  const stageChoice =
-    lastChoice?.play === play ? lastChoice : { play, stage: null, experiment: null };
-  const showStage = (stage: StageChoice['stage']) =>
-    setLastChoice({ play, stage, experiment: null });
-  const showComparison = useCallback(
-    () => setLastChoice({ play, stage: 'comparison', experiment: null }),
-    [play],
-  );
-  const isSolved = play?.status === 'solved';
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only solving triggers the effect
-  useEffect(() => {
-    if (isSolved && !work.isSolved) record({ isSolved: true });
-  }, [isSolved]);
-  useKeyboard(
-    findUndoKey,
-    () => moves.canUndo && moves.undo(),
-    useOrreryState(({ view }) => view.letterKeys),
-  );
+  const back = useBackButton(flow);
+  const forward = useForwardButton(flow);
+  const showVotes = useShowVotes();
+  const { hint, showNextHint } = useHints(flow);
+  const [hasDetails, setDetails] = useState(false);
+  useLevelActivity(flow);
+  useLevelKeys(flow);
 
   const stage = useRef<HTMLDivElement>(null);
-  // A move or an undo can remove the focused element. The stage then receives the focus.
+  // A move removes the focused handle. The picture then receives the focus.
   useEffect(() => {
-    const hasMoved = play !== null && (play.turns.length > 0 || lastChoice !== null);
-    if (hasMoved && document.activeElement === document.body)
-      stage.current?.focus({ preventScroll: true });
-  }, [play, lastChoice]);
+    if (phase !== 'turn' && document.activeElement === document.body)
+      stage.current?.parentElement?.focus({ preventScroll: true });
+  }, [phase]);
 
-  // Giving up shows the real component's moves, which would spoil homework, an exam or a vote.
-  const mayGiveUp = !isAssigned && rules.hasSolution && ballot === null;
-  const isComparing = stageChoice.stage === 'comparison';
-  useLevelActivity({ rules, moves, isComparing, showStage });
-  // A student is going through a talk, such as the first hour, without a presenter.
-  const isInSoloTalk = useOrreryState(({ view }) => view.talk?.alone !== undefined);
-  const nextLevel = findNextLevel(opened.scenario.id);
-  // A preview is inside the editor's page, which has its own `main`.
-  const Main = rules.isNested ? 'div' : 'main';
+  const series = listLevelsOfSameRole(scenario.id);
+  const position = series.findIndex(({ id }) => id === scenario.id);
+  const name = play?.status === 'waiting' ? texts.board : texts.reveal;
+  const own: Side[] = play
+    ? [{ id: 'student', name, play, shot: film.shot, board: board.layout }]
+    : [];
 
-  function giveUp(): void {
-    if (!work.isSolved) record({ hasGivenUp: true });
-    showComparison();
+  function getNote(): string | null | undefined {
+    if (screen?.sides.some(({ id }) => id === 'component'))
+      return view.describeSimplification?.(context);
+    // The boards' sentences set the scene of the shipped levels only.
+    const needsTask = position < 0 && screen === undefined;
+    return hint ?? (needsTask ? lab.task[context.lang] : null);
   }
 
-  const isFinished = play !== null && play.status !== 'waiting';
-  const canSwitchStage = isFinished && (isSolved || isComparing);
-  const canExplore = isFinished && (isSolved || mayGiveUp) && !isInSoloTalk;
-  const controls = play !== null && (
+  const note = getNote();
+  const aside = (
     <>
-      {canSwitchStage && (
-        <fieldset className="level-switch" aria-label={texts.views}>
-          <button type="button" aria-pressed={!isComparing} onClick={() => showStage('own')}>
-            {texts.reveal}
-          </button>
-          <button type="button" aria-pressed={isComparing} onClick={showComparison}>
-            {texts.sideBySide}
-          </button>
-        </fieldset>
-      )}
-      {canExplore && (
-        <button
-          type="button"
-          className="btn"
-          onClick={() => props.onExplore(play.turns.map(({ choice }) => choice))}
-        >
-          {texts.explore}
+      {showVotes !== null && phase === 'turn' && (
+        <button type="button" onClick={showVotes}>
+          {texts.showVotes}
         </button>
       )}
+      {showNextHint !== null && (
+        <button type="button" onClick={showNextHint}>
+          {texts.hint}
+        </button>
+      )}
+      {screen !== undefined && rules.hasLinks && <LessonLink id={lab.lessons[0]} />}
+      <button type="button" onClick={() => setDetails(true)}>
+        {texts.details}
+      </button>
     </>
   );
-
-  function renderStage() {
-    if (play === null) return <StageHeader sentence={texts.computing} />;
-    if (isComparing)
-      return <Comparison {...{ play, controls }} experiment={stageChoice.experiment} />;
-    if (play.next === null)
-      return (
-        <Reveal
-          {...{ play, controls }}
-          onEnd={isSolved && stageChoice.stage === null ? showComparison : null}
-          onReplay={() => showStage('own')}
-        />
-      );
-    return (
-      <>
-        <StageHeader sentence={view.describeTurn(play.next, context)} />
-        <DecisionBoard play={play} turn={play.next} chosen={moves.chosen} onMove={moves.move} />
-      </>
-    );
-  }
-
-  const isLost = play?.status === 'lost';
-  // In a talk, the comparison is followed by the talk's next part, so Undo is not highlighted and
-  // no hint is offered.
-  const isLeavingForTalk = rules.isInTalk && isComparing;
-  const undoButton = (
-    <button
-      key="undo"
-      type="button"
-      className={isLost && !isLeavingForTalk ? 'btn primary' : 'btn'}
-      aria-disabled={!moves.canUndo}
-      onClick={moves.canUndo ? moves.undo : undefined}
-    >
-      {texts.undo}
-    </button>
-  );
-  const startOverButton = (
-    <button type="button" className="btn" onClick={moves.startOver}>
-      {texts.tryAgain}
-    </button>
-  );
-
-  function renderSolvedButtons() {
-    const offersNewSeed = hasLinks && replayed === null;
-    return (
-      <>
-        {undoButton}
-        {offersNewSeed ? (
-          <LabAnchor
-            className="btn"
-            link={buildLabLink({ source: opened.source, seed: findUnusedSeed(opened) })}
-          >
-            {texts.tryAgain}
-          </LabAnchor>
-        ) : (
-          startOverButton
-        )}
-        {hasLinks && (
-          <a className="btn primary" href={nextLevel ? `#/lab/${nextLevel.id}` : '#/labs'}>
-            {nextLevel ? texts.nextLevel : texts.allLevels}
-          </a>
-        )}
-        <ContinueButton point={RULE_SELECTOR} />
-      </>
-    );
-  }
-
-  function renderUnsolvedButtons() {
-    // After a single move, Undo has the same effect as starting over, so only Undo is offered.
-    const canStartOver = isLost && play.turns.length > 1 && !rules.isInTalk;
-    const hasHintLeft = hasHints && work.hints < lab.hints.length && !isLeavingForTalk;
-    return (
-      <>
-        {undoButton}
-        {canStartOver && startOverButton}
-        {hasHintLeft && (
-          <button type="button" className="btn" onClick={() => record({ hints: work.hints + 1 })}>
-            {texts.hint}
-          </button>
-        )}
-        {showVotes !== null && (
-          <button type="button" className="btn" onClick={showVotes}>
-            {texts.showVotes}
-          </button>
-        )}
-        {mayGiveUp && (
-          <button
-            type="button"
-            className="btn"
-            onClick={isComparing ? () => showStage('own') : giveUp}
-          >
-            {isComparing ? texts.backToMove : texts.letTry(realName)}
-          </button>
-        )}
-        {isComparing && <ContinueButton point={RULE_SELECTOR} />}
-      </>
-    );
-  }
-  const buttons = isSolved ? renderSolvedButtons() : renderUnsolvedButtons();
-
+  const positionLabel = texts.position(position + 1, series.length);
+  const hasProgress = position >= 0 && rules.hasLinks;
   return (
     <div
       className="labs-workspace"
-      data-lab={opened.scenario.id}
+      data-lab={scenario.id}
       data-seed={opened.seed}
-      data-busy={moves.isPending}
+      data-busy={moves.isPending || ending.isPending}
     >
-      {replayed !== null && hasLinks && <ReplayNotice opened={opened} />}
+      {replayed !== null && rules.hasLinks && <ReplayNotice opened={opened} />}
       <LabNotices opened={opened} replayed={replayed} />
       {moves.unusedCount > 0 && <p role="status">{texts.unusedMoves(moves.unusedCount)}</p>}
-      <Main
-        className={`level tone-${view.getTone(opened.scenario)}`}
-        data-status={play?.status}
-        data-moves={play?.turns.length}
+      <ActivityFrame
+        className={`level tone-${view.getTone(scenario)}`}
+        attributes={{
+          'data-status': play?.status,
+          'data-moves': play?.turns.length,
+          'data-phase': play ? phase : undefined,
+        }}
+        isNested={rules.isNested}
+        sentence={
+          <>
+            {hasTitle && <h1 className="sr-only">{scenario.title[context.lang]}</h1>}
+            <LevelSentence flow={flow} />
+          </>
+        }
+        choices={phase === 'dial' ? <LevelDials dials={ending.dials} /> : undefined}
+        progress={
+          hasProgress && (
+            <ProgressBar count={series.length} current={position} label={positionLabel} />
+          )
+        }
+        {...{ aside, back, forward }}
       >
-        <div
-          ref={stage}
-          className="level-stage"
-          tabIndex={-1}
-          {...(Main === 'main' && { id: 'stage' })}
-        >
-          {renderStage()}
-        </div>
-        <LevelPane {...{ play, hasTitle, buttons }} hintCount={hasHints ? work.hints : 0}>
-          {play !== null && (isSolved || isComparing) ? (
-            <Findings
-              {...{ play, hasLinks }}
-              experiment={stageChoice.experiment}
-              onExperiment={(experiment) =>
-                setLastChoice({ play, stage: 'comparison', experiment })
-              }
+        {({ size, variant, minLabelSize }) => (
+          <div ref={stage} className="level-stage">
+            <LevelStage
+              sides={screen?.sides ?? own}
+              size={size}
+              minLabelSize={variant === 'projector' ? minLabelSize : BASE_FONT_SIZE}
+              onMove={flow.choose}
+              onPick={board.togglePick}
             />
-          ) : (
-            <>
-              <MoveList turns={play?.turns ?? []} />
-              {savesWork && hasLinks && <FoundRules />}
-            </>
-          )}
-          {props.renderExtra && <EmbedderExtra moves={moves} render={props.renderExtra} />}
-        </LevelPane>
-      </Main>
+            <p className="level-note" aria-live="polite" data-hint={hint !== null || undefined}>
+              {note && <CodeText text={note} />}
+            </p>
+          </div>
+        )}
+      </ActivityFrame>
+      {props.renderExtra && <EmbedderExtra flow={flow} render={props.renderExtra} />}
+      {hasDetails && <LevelDetails {...{ flow, onExplore }} onClose={() => setDetails(false)} />}
     </div>
   );
 }
 
-/** On a phone that follows the class, a move is a vote, and nothing can be undone. */
-function withVoting(moves: Moves, { chosen, vote }: Ballot): Moves {
-  const options = moves.play?.next?.options ?? [];
-  return {
-    ...moves,
-    chosen: options[chosen ?? -1] ?? null,
-    canUndo: false,
-    move: (option) => vote(options.indexOf(option)),
-  };
+/** A hint stays until the next move. After the last hint comes the first again. */
+function useHints({ rules, moves: { play }, progress, screen }: LevelFlow) {
+  const { opened, context } = useLevel();
+  const { hints } = opened.lab;
+  const [shown, setShown] = useState<{ play: LevelPlay | null; index: number } | null>(null);
+  function showNextHint(): void {
+    const index = shown === null ? 0 : (shown.index + 1) % hints.length;
+    setShown({ play, index });
+    if (index >= progress.work.hints) progress.record({ hints: index + 1 });
+  }
+  if (!rules.hasHints || hints.length === 0 || screen) return { hint: null, showNextHint: null };
+  const hint = shown?.play === play ? hints[shown.index] : undefined;
+  return { hint: hint?.text[context.lang] ?? null, showNextHint };
+}
+
+function LessonLink({ id }: { readonly id: string | undefined }) {
+  const { lang } = useLevel().context;
+  const texts = useLevelTexts();
+  const lesson = useCatalogEntries().find((entry) => entry.id === id);
+  if (lesson === undefined) return null;
+  return (
+    <a href={`#/s/${lesson.id}`} title={lesson.title[lang]}>
+      {texts.lesson}
+    </a>
+  );
 }
 
 interface ExtraProps {
-  readonly moves: Moves;
+  readonly flow: LevelFlow;
   readonly render: NonNullable<LabWorkspaceProps['renderExtra']>;
 }
 
@@ -309,7 +182,8 @@ interface ExtraProps {
  * Calls the embedding page's `renderExtra` with the level's result, converted to the checklist
  * state that ordinary labs pass to it.
  */
-function EmbedderExtra({ moves: { play, isPending }, render }: ExtraProps) {
+function EmbedderExtra({ flow, render }: ExtraProps) {
+  const { play, isPending } = flow.moves;
   const actions = useOrreryState(({ run }) => run?.input.actions);
   const state = useMemo(() => {
     const checklist = play?.checklist ?? null;
@@ -324,5 +198,5 @@ function EmbedderExtra({ moves: { play, isPending }, render }: ExtraProps) {
       judge() {},
     };
   }, [play, isPending, actions]);
-  return render(state);
+  return <div className="level-extra">{render(state)}</div>;
 }

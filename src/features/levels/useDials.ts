@@ -9,6 +9,7 @@ import { useOrrery } from '../../hooks/useOrrery';
 import { type DialValues, withDialValues } from '../../scenario/levels/dialValues';
 import type { LevelDial } from '../../scenario/levels/level';
 import type { LevelPlay } from '../../scenario/levels/types';
+import type { Scenario } from '../../scenario/types';
 import { logError } from '../../store/logError';
 import { useLevel } from './levelContext';
 
@@ -18,6 +19,8 @@ export interface Dials {
   readonly isTurned: boolean;
   /** The real component's result with `values`; undefined while it is being computed. */
   readonly play: LevelPlay | undefined;
+  /** The level's scenario with `values`. */
+  readonly scenario: Scenario;
   turn(variable: string, value: string | number): void;
   /**
    * Returns, for each value of `dial`, whether the real component solves the level while the other
@@ -27,7 +30,8 @@ export interface Dials {
   listResults(dial: LevelDial): readonly (boolean | undefined)[];
 }
 
-export function useDials(): Dials {
+/** Simulates nothing unless `isOpen`. */
+export function useDials(isOpen: boolean): Dials {
   const { session } = useOrrery();
   const { opened, level } = useLevel();
   const initial = useMemo(
@@ -47,7 +51,7 @@ export function useDials(): Dials {
     .map((setting) => JSON.stringify(setting))
     .find((key) => !plays.has(key));
   useEffect(() => {
-    if (missingKey === undefined) return;
+    if (!isOpen || missingKey === undefined) return;
     const storePlay = (play: LevelPlay | null) =>
       setPlays((known) => new Map(known).set(missingKey, play));
     const isInitial = missingKey === JSON.stringify(initial);
@@ -56,12 +60,18 @@ export function useDials(): Dials {
       : withDialValues(opened.document, opened.seed, JSON.parse(missingKey));
     if (scenario === null) storePlay(null);
     else session.query('level', { moves: null, scenario }).then(storePlay, logError);
-  }, [session, opened, initial, missingKey]);
+  }, [session, opened, initial, missingKey, isOpen]);
 
+  const isTurned = JSON.stringify(values) !== JSON.stringify(initial);
+  const turned = useMemo(
+    () => (isTurned ? withDialValues(opened.document, opened.seed, values) : null),
+    [opened, isTurned, values],
+  );
   const getPlay = (setting: DialValues) => plays.get(JSON.stringify(setting)) ?? undefined;
   return {
     values,
-    isTurned: JSON.stringify(values) !== JSON.stringify(initial),
+    isTurned,
+    scenario: turned ?? opened.scenario,
     play: getPlay(values),
     turn: (variable, value) => setValues({ ...values, [variable]: value }),
     listResults: (dial) => listSettings(dial).map((setting) => getPlay(setting)?.checklist.passed),

@@ -9,6 +9,7 @@ import type { Lab } from '../../scenario/labs/types';
 import { listMoves, toMoveActions } from '../../scenario/levels/moves';
 import type { LevelPlay } from '../../scenario/levels/types';
 import { getRequestedState } from '../../store/requestedState';
+import { isMoveOf } from '../../views/levels/roleView';
 import type { LabRun } from '../labs/labRun';
 import { useLevelQuery } from './useLevelQuery';
 
@@ -26,7 +27,7 @@ export interface Moves {
   readonly canUndo: boolean;
   move(option: string): void;
   undo(): void;
-  startOver(): void;
+  replace(moves: readonly string[]): void;
 }
 
 export function useMoves(lab: Lab, run: Pick<LabRun, 'editActions'>): Moves {
@@ -46,12 +47,12 @@ export function useMoves(lab: Lab, run: Pick<LabRun, 'editActions'>): Moves {
     unusedCount,
     canUndo: requestedMoves.length > unusedCount,
     move(option) {
-      if (!isPending && play?.next?.options.includes(option))
+      if (!isPending && play?.next?.options.some((listed) => isMoveOf(option, listed)))
         run.editActions(() => toMoveActions(lab, [...playedMoves, option]));
     },
     // The edit gets the moves as they are at its turn, so each of several quick presses counts.
     undo: () =>
       run.editActions((made) => toMoveActions(lab, listMoves(made).slice(0, -1 - unusedCount))),
-    startOver: () => run.editActions(() => []),
+    replace: (moves) => run.editActions(() => toMoveActions(lab, moves)),
   };
 }

@@ -4,8 +4,11 @@
  * makes the decisions of a component, such as the scheduler.
  */
 
-import type { GoalResult } from '../../scenario/labs/types';
-import type { LevelPlay } from '../../scenario/levels/types';
+import type { Lang } from '../../i18n/text';
+import type { GoalResult, Lab } from '../../scenario/labs/types';
+import type { LevelPlay, PlayedTurn } from '../../scenario/levels/types';
+import { isMoveOf, type RoleView } from '../../views/levels/roleView';
+import type { OpenLevel } from './levelContext';
 
 interface FailedGoals {
   /** The results of the goals that are shown as failed. */
@@ -30,23 +33,27 @@ export function findFailedGoals(play: LevelPlay | null): FailedGoals {
   return { failed, mistake: failed.find(({ isDeadEnd }) => isDeadEnd) ?? failed[0] };
 }
 
-/** The index of the first move that the real component would not have made, or null. */
-export function findFirstDifference({ turns }: LevelPlay): number | null {
-  const index = turns.findIndex(({ choice, componentChoice }) => choice !== componentChoice);
-  return index < 0 ? null : index;
+/** The goal by which a play was lost, and the reason that the level gives for it. */
+export function describeMistake(
+  lab: Lab,
+  play: LevelPlay,
+  lang: Lang,
+): { readonly goal: string; readonly reason: string | undefined } {
+  const { mistake } = findFailedGoals(play);
+  const goal = mistake && lab.goals[play.checklist.goals.indexOf(mistake)];
+  return { goal: goal?.text[lang] ?? '', reason: (mistake?.note ?? goal?.because)?.[lang] };
 }
 
-/**
- * Returns how the student did compared with the real component. `better` and `worse` mean that only
- * the student, or only the component, solved the level. `alone` means that the component lost and
- * the student has not finished.
- */
-export function compareResults(
-  studentPlay: LevelPlay,
-  componentPlay: LevelPlay,
-): 'both' | 'better' | 'worse' | 'neither' | 'alone' {
-  const hasComponentSolved = componentPlay.status === 'solved';
-  if (studentPlay.status === 'solved') return hasComponentSolved ? 'both' : 'better';
-  if (hasComponentSolved) return 'worse';
-  return studentPlay.status === 'lost' ? 'neither' : 'alone';
+/** The first move that the real component would not have made. A tie is no difference. */
+export function findFirstDifference(
+  { turns }: LevelPlay,
+  view: Pick<RoleView, 'isEquivalent'>,
+): PlayedTurn | undefined {
+  return turns.find(
+    (turn) => !isMoveOf(turn.choice, turn.componentChoice) && !view.isEquivalent?.(turn),
+  );
+}
+
+export function summarizePlay({ view, context }: OpenLevel, { frames }: LevelPlay): string {
+  return view.summarize(frames.at(-1)?.picture, context);
 }

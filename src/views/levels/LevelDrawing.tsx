@@ -5,24 +5,23 @@
  */
 
 import './levelDrawing.css';
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
+import { TouchContext, type TouchControls } from '../../hooks/touchContext';
 import { useSize } from '../../hooks/useSize';
 import type { Size } from '../../scenario/panel';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
-import { highlightMarks } from '../../viz/marks';
+import type { Mark } from '../../viz/marks';
+import type { HandleEvent } from '../../viz/useHandles';
+import { fitLevelCanvas } from './levelCanvas';
+import { findMove } from './moveHandles';
 import { type Board, type LevelCanvas, toOption } from './roleView';
 import { useDraggedMark } from './useDraggedMark';
 import { useMarkMotion } from './useMarkMotion';
 
-const MIN_WIDE_PIXELS = 600;
-const MIN_CANVAS = { narrow: { width: 330, height: 320 }, wide: { width: 640, height: 400 } };
-/** The canvas grows to at most this multiple of its minimum height. Any space below stays empty. */
-const MAX_HEIGHT_FACTOR = 1.35;
-const MIN_SCALE = 0.1;
-const MAX_SCALE = 2.2;
-/** A margin around the canvas, so that the outlines of shapes at its edge are not clipped. */
-const MARGIN_PIXELS = 3;
+const MAX_TRAVEL_MS = 550;
+/** A level's handles make moves, and never act on the run. */
+const ONLY_MOVES: TouchControls = { allows: () => false, perform: async () => {} };
 
 interface Props {
   readonly caption: string;
@@ -30,11 +29,20 @@ interface Props {
    * Lays out the marks. Memoize this function: it is called again whenever its identity changes.
    */
   readonly layout: (canvas: LevelCanvas) => Board;
-  readonly onMove?: (option: string) => void;
+  /** How long this layout stays, if it is a shot of a film. */
+  readonly stayMs?: number | undefined;
+  readonly onMove?: (move: string) => void;
+  readonly onPick?: (pick: string) => void;
 }
 
 export function LevelDrawing(props: Props) {
   const [ref, size] = useSize<HTMLDivElement>();
+  // Browsers ignore `touch-action` inside an SVG, and React's touch listeners cannot cancel.
+  useEffect(() => {
+    const box = ref.current;
+    box?.addEventListener('touchmove', keepLooseMarkFromScrolling, { passive: false });
+    return () => box?.removeEventListener('touchmove', keepLooseMarkFromScrolling);
+  }, [ref]);
   return (
     <div ref={ref} className="level-drawing">
       {size !== null && size.width > 0 && size.height > 0 && (
@@ -44,58 +52,58 @@ export function LevelDrawing(props: Props) {
   );
 }
 
-function SizedDrawing({ caption, layout, onMove, size }: Props & { readonly size: Size }) {
-  const { canvas, scale } = useMemo(() => fitCanvas(size), [size]);
+function keepLooseMarkFromScrolling(event: TouchEvent): void {
+  if (event.target instanceof Element && event.target.closest('.level-loose'))
+    event.preventDefault();
+}
+
+function SizedDrawing(props: Props & { readonly size: Size }) {
+  const { caption, layout, stayMs = MAX_TRAVEL_MS, onMove, onPick, size } = props;
+  const { canvas, scale } = useMemo(() => fitLevelCanvas(size), [size]);
   const board = useMemo(() => layout(canvas), [layout, canvas]);
   const drag = useDraggedMark(board, scale, onMove);
-  const animatedMarks = useMarkMotion(drag.marks, canvas, drag.isDragging);
-  const [selected, setSelected] = useState<string | null>(null);
+  // Handles neither glide nor fade, so each one on screen belongs to the question on screen.
+  const handles = drag.marks.filter(({ handle }) => handle);
+  const things = useMemo(() => drag.marks.filter(({ handle }) => !handle), [drag.marks]);
+  const moving = useMarkMotion(things, canvas, drag.isDragging, Math.min(stayMs, MAX_TRAVEL_MS));
+  const [selection, setSelection] = useState<{ entity: string | null; board: Board } | null>(null);
+  const selected = selection?.board === board ? selection.entity : null;
   const explanation = board.marks.find(({ target }) => target?.entity === selected)?.target?.label;
 
-  /**
-   * Handles a click on a mark. If the mark represents one of the student's options, that option is
-   * chosen. For any other mark, its explanation is shown or hidden.
-   */
+  /** A click on a move's target makes that move. On any other mark, it toggles the explanation. */
   function onSelect(entity: string | null): void {
-    const option = toOption(entity);
-    setSelected(option === null && entity !== selected ? entity : null);
-    if (option !== null) onMove?.(option);
+    const move = toOption(entity);
+    setSelection(move === null && entity !== selected ? { entity, board } : null);
+    if (move !== null) onMove?.(move);
+  }
+
+  function onHandle({ key }: HandleEvent): void {
+    const handle = handles.find((mark) => mark.key === key);
+    const move = findMove(handle);
+    if (move !== null) onMove?.(move);
+    else if (handle?.data?.pick !== undefined) onPick?.(handle.data.pick);
+  }
+
+  function highlight(mark: Mark): Mark {
+    const isLit = drag.dropMove
+      ? findMove(mark) === drag.dropMove
+      : mark.target?.entity === selected;
+    return isLit ? { ...mark, className: `${mark.className} lit` } : mark;
   }
 
   return (
     <div data-dragging={drag.isDragging || undefined} {...drag.handlers}>
-      <Drawing
-        className="sheets-drawing"
-        caption={caption}
-        marks={{ ...canvas, marks: highlightMarks(animatedMarks, drag.targetEntity ?? selected) }}
-        draw={drawMarks}
-        scale={scale}
-        onSelect={onSelect}
-      />
+      <TouchContext value={ONLY_MOVES}>
+        <Drawing
+          className="sheets-drawing"
+          marks={{ ...canvas, marks: [...moving, ...handles].map(highlight) }}
+          draw={drawMarks}
+          {...{ caption, scale, onSelect, onHandle }}
+        />
+      </TouchContext>
       <p className="level-explanation" aria-live="polite">
         {explanation}
       </p>
     </div>
   );
-}
-
-/** Returns the canvas size, in unscaled pixels, and the scale that fits it into `size`. */
-function fitCanvas(size: Size): { readonly canvas: LevelCanvas; readonly scale: number } {
-  const isNarrow = size.width < MIN_WIDE_PIXELS;
-  const minCanvas = MIN_CANVAS[isNarrow ? 'narrow' : 'wide'];
-  const width = size.width - 2 * MARGIN_PIXELS;
-  const height = size.height - 2 * MARGIN_PIXELS;
-  const scale = Math.max(
-    MIN_SCALE,
-    Math.min(MAX_SCALE, width / minCanvas.width, height / minCanvas.height),
-  );
-  const canvas = {
-    isNarrow,
-    width: Math.max(minCanvas.width, Math.floor(width / scale)),
-    height: Math.max(
-      minCanvas.height,
-      Math.floor(Math.min(height / scale, MAX_HEIGHT_FACTOR * minCanvas.height)),
-    ),
-  };
-  return { canvas, scale };
 }

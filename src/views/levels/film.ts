@@ -1,6 +1,6 @@
 /** Cuts the frames of a level's run into the film that plays after a move. */
 
-import type { Frame, LevelPlay } from '../../scenario/levels/types';
+import type { LevelPlay } from '../../scenario/levels/types';
 import { clamp } from '../../viz/geometry';
 import type { Mark } from '../../viz/marks';
 import { MIN_CANVASES } from './levelCanvas';
@@ -10,11 +10,10 @@ import type { LevelCanvas, RoleContext, RoleView } from './roleView';
 const SILENT_SHOTS = { totalMs: 3_500, minMs: 120, maxMs: 650 };
 const READING = { msPerWord: 190, minMs: 1_000, maxMs: 3_000 };
 const MOVE_SHOT_MS = 600;
+const MAX_STILL_SENTENCES = 3;
 
 export interface Shot {
   readonly sentence: string;
-  /** The frame of the run that the shot shows. */
-  readonly frame: Frame;
   readonly durationMs: number;
   layout(canvas: LevelCanvas): readonly Mark[];
 }
@@ -46,7 +45,6 @@ export function buildMoveFilm(source: FilmSource, picks: readonly string[] = [])
   };
   const move: Shot = {
     sentence: view.describeMove(turn, context),
-    frame: before,
     durationMs: MOVE_SHOT_MS,
     layout: (canvas) => view.layoutBoard({ ...board, canvas }).marks.filter((mark) => !mark.handle),
   };
@@ -62,25 +60,38 @@ export function buildWholeFilm(source: FilmSource): Shot[] {
   return buildShots(source, 0, false, '');
 }
 
-function buildShots(source: FilmSource, first: number, isVeiled: boolean, opening: string): Shot[] {
+export function layoutLastFrame(source: FilmSource, canvas: LevelCanvas): readonly Mark[] {
+  return showFrame(source, source.play.frames.length - 1, false).layout(canvas);
+}
+
+/** A move's film for reduced motion: its last shot, which tells what led there and then waits. */
+export function toStill(film: readonly Shot[]): Shot[] {
+  const [move = '', ...results] = new Set(film.map(({ sentence }) => sentence));
+  const sentence = results.slice(-MAX_STILL_SENTENCES).join(' ') || move;
+  const durationMs = Number.POSITIVE_INFINITY;
+  return film.slice(-1).map((shot) => ({ ...shot, sentence, durationMs }));
+}
+
+function showFrame(source: FilmSource, index: number, isVeiled: boolean): UntimedShot {
   const { view, context, play, isStudents = true } = source;
+  const { picture, moveCount } = play.frames[index] ?? {};
+  const previous = play.frames[index - 1]?.picture;
+  const turns = play.turns.slice(0, moveCount);
+  const moment = { ...context, isVeiled, isStudents, previous, turns };
+  return {
+    sentence: view.describePicture(picture, moment),
+    layout: (canvas) => view.layoutPicture({ ...moment, picture, differingMove: null, canvas }),
+  };
+}
+
+function buildShots(source: FilmSource, first: number, isVeiled: boolean, opening: string): Shot[] {
   const shots: UntimedShot[] = [];
   let lastLook = '';
-  for (const [i, frame] of play.frames.entries()) {
-    if (i < first) continue;
-    const moment = {
-      ...context,
-      isVeiled,
-      isStudents,
-      previous: play.frames[i - 1]?.picture,
-      turns: play.turns.slice(0, frame.moveCount),
-    };
-    const { picture } = frame;
-    const sentence = view.describePicture(picture, moment) || (shots.at(-1)?.sentence ?? opening);
-    const layout = (canvas: LevelCanvas) =>
-      view.layoutPicture({ ...moment, picture, differingMove: null, canvas });
+  for (let index = first; index < source.play.frames.length; index += 1) {
+    const { sentence: own, layout } = showFrame(source, index, isVeiled);
+    const sentence = own || (shots.at(-1)?.sentence ?? opening);
     const look = sentence + describeLook(layout(MIN_CANVASES.wide));
-    if (look !== lastLook) shots.push({ sentence, frame, layout });
+    if (look !== lastLook) shots.push({ sentence, layout });
     lastLook = look;
   }
   return addDurations(shots);

@@ -7,7 +7,7 @@ import { BASE_FONT_SIZE, createKitMark } from '../../viz/kit/kitMark';
 import { buildCircle } from '../../viz/kit/paths';
 import { type Mark, markText } from '../../viz/marks';
 import { measureText } from '../../viz/text';
-import { toMoveId } from './roleView';
+import { toMoveId, toOption } from './roleView';
 
 const RADIUS = 15;
 const TEXT = { fontSize: 13, lineHeight: 16, gap: 6 };
@@ -63,6 +63,26 @@ export function createPickHandle(item: PickItem, center: Point): Mark {
 /** Lets a tap on the whole mark, or a drop of the board's loose thing on it, make a move too. */
 export function asMoveTarget(mark: Mark, option: string): Mark {
   return { ...mark, target: { entity: toMoveId(option), label: mark.target?.label ?? option } };
+}
+
+/** Gives each move's handle its accessible name, and shows which one has this phone's `vote`. */
+export function nameMoveHandles(
+  marks: readonly Mark[],
+  getName: (option: string) => string,
+  vote: string | undefined,
+): Mark[] {
+  return marks.map((mark) => {
+    const { move, refined } = mark.data ?? {};
+    if (move === undefined || mark.handle?.kind !== 'button') return mark;
+    const name = getName(move).replaceAll('`', '');
+    const label = refined ? `${name}: ${refined.slice(move.length + 1)}` : name;
+    return { ...mark, handle: { ...mark.handle, label, ...(vote && { isOn: move === vote }) } };
+  });
+}
+
+/** The move that a handle or a target makes, or null for any other mark. */
+export function findMove(mark: Mark | undefined): string | null {
+  return mark?.data?.refined ?? mark?.data?.move ?? toOption(mark?.target?.entity);
 }
 
 function createDisc(id: string, look: HandleLook, center: Point, isSolid: boolean): Mark {

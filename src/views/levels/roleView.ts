@@ -151,3 +151,8 @@ export function toMoveId(option: string): string {
 export function toOption(entity: string | null | undefined): string | null {
   return entity?.startsWith(MOVE_PREFIX) ? entity.slice(MOVE_PREFIX.length) : null;
 }
+
+/** Whether `move` takes `option`, perhaps with a detail: `delete-1:shop-abc` takes `delete-1`. */
+export function isMoveOf(move: string, option: string): boolean {
+  return move === option || move.startsWith(`${option}:`);
+}

@@ -7,7 +7,8 @@ import { type PointerEvent, useMemo, useState } from 'react';
 import { getPointerPosition } from '../../hooks/useSize';
 import { area, containsArea, type Point } from '../../viz/geometry';
 import type { Mark } from '../../viz/marks';
-import { type Board, toOption } from './roleView';
+import { findMove } from './moveHandles';
+import type { Board } from './roleView';
 
 /** A pointer movement shorter than this, in unscaled pixels, is treated as a click. */
 const MIN_DRAG_DISTANCE = 4;
@@ -20,10 +21,8 @@ interface Drag {
 interface DraggedMark {
   readonly marks: readonly Mark[];
   readonly isDragging: boolean;
-  /**
-   * The entity ID of the option's mark under the pointer during a drag, or null if there is none.
-   */
-  readonly targetEntity: string | null;
+  /** The move that letting go would make. */
+  readonly dropMove: string | null;
   readonly handlers: Readonly<
     Record<
       `onPointer${'Down' | 'Move' | 'Up' | 'Cancel'}`,
@@ -54,9 +53,8 @@ export function useDraggedMark(
     return [...marks.filter((mark) => mark !== draggable), moved];
   }, [marks, draggable, drag, isDragging]);
   const dropMark = isDragging
-    ? marks.find((mark) => toOption(mark.target?.entity) !== null && isOver(mark, drag.to))
+    ? marks.findLast((mark) => mark !== draggable && findMove(mark) && isOver(mark, drag.to))
     : undefined;
-  const targetEntity = dropMark?.target?.entity ?? null;
 
   function toCanvasPoint(event: PointerEvent<HTMLElement>): Point {
     const svg = event.currentTarget.querySelector('svg') ?? event.currentTarget;
@@ -67,7 +65,7 @@ export function useDraggedMark(
   return {
     marks: shownMarks,
     isDragging,
-    targetEntity,
+    dropMove: findMove(dropMark),
     handlers: {
       onPointerDown(event) {
         const at = toCanvasPoint(event);
@@ -82,7 +80,7 @@ export function useDraggedMark(
         setDrag({ ...drag, to: toCanvasPoint(event) });
       },
       onPointerUp() {
-        const option = toOption(targetEntity);
+        const option = findMove(dropMark);
         setDrag(null);
         if (option !== null) onMove?.(option);
       },

@@ -22,6 +22,7 @@ export function useMarkMotion(
   target: readonly Mark[],
   canvas: object,
   isImmediate: boolean,
+  durationMs = TRANSITION_MS,
 ): readonly Mark[] {
   const reducedMotion = useOrreryState(({ view }) => view.reducedMotion);
   const [shown, setShown] = useState(target);
@@ -35,7 +36,7 @@ export function useMarkMotion(
     function showFrame(): void {
       const progress = skipsAnimation
         ? 1
-        : FIRST_PROGRESS + (performance.now() - startedAt) / TRANSITION_MS;
+        : FIRST_PROGRESS + (performance.now() - startedAt) / durationMs;
       const marks =
         progress >= 1 ? target : interpolateMarks(from, target.map(withTimeSpan), progress);
       onScreen.current = { marks, canvas };
@@ -44,7 +45,7 @@ export function useMarkMotion(
     }
     showFrame();
     return () => cancelAnimationFrame(frameRequest);
-  }, [target, canvas, isImmediate, reducedMotion]);
+  }, [target, canvas, isImmediate, reducedMotion, durationMs]);
   return shown;
 }
 

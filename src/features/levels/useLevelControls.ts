@@ -1,0 +1,97 @@
+/** A level's Back and forward buttons, and its keys. */
+
+import type { MouseEvent } from 'react';
+import { findCommand, findLessonCommand, getAnswerIndex, useKeyboard } from '../../hooks/keymap';
+import { useOrreryState, usePageStore } from '../../hooks/useOrrery';
+import { requestActivityExit } from '../../store/actions/activity';
+import { LEVELS_PAGE } from '../../store/appLocation';
+import type { FrameButton } from '../activity/FrameFooter';
+import { findNextLevel } from '../catalog/levelCourse';
+import { useLevel } from './levelContext';
+import { useLevelTexts } from './levelTexts';
+import type { LevelFlow } from './useLevelFlow';
+
+export function useBackButton({ back, rules }: LevelFlow): FrameButton {
+  const page = usePageStore();
+  const texts = useLevelTexts();
+  const hasEarlierPart = useOrreryState(({ view }) => (view.talk?.index ?? 0) > 0);
+  if (back !== null) return { label: back.isUndo ? texts.undo : texts.back, onPress: back.go };
+  if (rules.isInTalk && hasEarlierPart)
+    return ignoreStrayPress({ label: texts.back, onPress: () => requestActivityExit(page, -1) });
+  return { label: texts.undo, onPress() {}, isDisabled: true };
+}
+
+export function useForwardButton(flow: LevelFlow): FrameButton {
+  const { phase, rules, moves, nextStep } = flow;
+  const page = usePageStore();
+  const texts = useLevelTexts();
+  const nextLevel = findNextLevel(useLevel().opened.scenario.id);
+  const hasNextPart = useOrreryState(
+    ({ view: { talk } }) => talk?.parts[talk.index + 1] !== undefined,
+  );
+  const film = phase === 'dial' ? flow.ending.dialFilm : flow.film;
+
+  function findWayOn(): FrameButton {
+    if (phase === 'lost') return { label: texts.tryAgain, onPress: () => moves.replace([]) };
+    if (nextStep) return { label: texts.next, onPress: () => flow.openStep(nextStep) };
+    if (hasNextPart) {
+      const onPress = () => requestActivityExit(page, 1);
+      return { label: texts.next, onPress, attributes: { 'data-talk-next': true } };
+    }
+    if (rules.hasLinks) {
+      const link = nextLevel ? `#/lab/${nextLevel.id}` : LEVELS_PAGE.link;
+      const label = nextLevel ? texts.nextLevel : texts.allLevels;
+      return { label, onPress: () => location.assign(link) };
+    }
+    // Starting over would erase the solution that is to be handed in.
+    return {
+      label: texts.replay,
+      onPress: flow.film.replay,
+      isPrimary: false,
+      isDisabled: moves.play?.status === 'waiting',
+    };
+  }
+
+  if (film.shot) {
+    const isStill = !Number.isFinite(film.shot.durationMs);
+    return { label: isStill ? texts.next : texts.skip, onPress: film.skip, isPrimary: isStill };
+  }
+  if (phase !== 'turn')
+    return ignoreStrayPress({ isPrimary: true, ...findWayOn() }, film.hasJustEnded);
+  if (!flow.mayShow) return { label: texts.status.waiting, onPress() {}, isDisabled: true };
+  const showMe = { label: texts.showMe, onPress: () => flow.showMove() };
+  return ignoreStrayPress(showMe, film.hasJustEnded);
+}
+
+/** A double click's second half, or a late press, was meant for what the button said before. */
+function ignoreStrayPress(button: FrameButton, isLate = false): FrameButton {
+  function onClick({ detail: clickCount }: MouseEvent): void {
+    if (clickCount <= 1 && !isLate) button.onPress();
+  }
+  const attributes = { ...button.attributes, onClick, 'aria-disabled': isLate || undefined };
+  return { ...button, attributes };
+}
+
+/** A digit takes that option, or skips the film. Ctrl+Z goes back. */
+export function useLevelKeys({ phase, moves, board, film, back, choose }: LevelFlow): void {
+  const hasLetterKeys = useOrreryState(({ view }) => view.letterKeys && !view.isBlack);
+  useKeyboard(
+    (keystroke, allowsCharacters) =>
+      findCommand(keystroke, allowsCharacters) === 'undo' ? 'undo' : null,
+    () => back?.go(),
+    hasLetterKeys,
+  );
+  useKeyboard(
+    (keystroke, allowsCharacters) => getAnswerIndex(findLessonCommand(keystroke, allowsCharacters)),
+    (index, isRepeat) => {
+      if (isRepeat) return;
+      if (phase === 'film') return film.skip();
+      const option = moves.play?.next?.options[index];
+      if (option === undefined) return;
+      board.clearPicks();
+      choose(option);
+    },
+    hasLetterKeys,
+    'first',
+  );
+}
