@@ -83,7 +83,7 @@ lab:
     decisions: [schedule]
     dials:
       - variable: request
-        label: { en: <<large>> requests, ko: <<large>> request }
+        label: { en: <<large>> requests, ko: <<large>> 요청량 }
         values: [1, 2, 3, 3.5, 4]
         unit: CPU
       - variable: strategy
@@ -128,12 +128,12 @@ lab:
             ko: 노드 하나가 통째로 비어 있었는데 그 노드에 바인딩하지 않았어요.
     - id: accepted
       text:
-        en: No kubelet rejects a pod.
-        ko: 어떤 kubelet도 파드를 거부하지 않아요.
+        en: No pod is rejected.
+        ko: 거부되는 파드가 없어요.
       always: [{ path: pods.failed, equals: 0 }]
       because:
         en: The API server accepted your binding, but the node had no room for the request. Its kubelet failed the pod with `OutOfcpu`.
-        ko: API 서버는 바인딩을 받아들였지만 노드에는 그 request만큼의 자리가 없었어요. kubelet이 파드를 `OutOfcpu`로 실패 처리했어요.
+        ko: API 서버는 바인딩을 받아들였지만 노드에는 그 요청량만큼의 자리가 없었어요. kubelet이 파드를 `OutOfcpu`로 실패 처리했어요.
   hints:
     - text:
         en: Look at the last pod in the queue before you place the first.
@@ -142,8 +142,8 @@ lab:
         en: One node has to stay empty until the end.
         ko: 노드 하나는 끝까지 비워 둬야 해요.
   cause:
-    en: The scheduler places one pod at a time, and does not look ahead. Its scores trade spreading against packing, and by default they spread.
-    ko: 스케줄러는 파드를 하나씩 배치할 뿐 앞을 내다보지 않아요. 점수는 분산과 집중 사이의 절충이고, 기본 설정은 분산이에요.
+    en: "The scheduler places one pod at a time, and does not look ahead. By default, its score for resources favors the emptier node, which spreads the pods."
+    ko: "스케줄러는 파드를 하나씩 배치할 뿐 앞을 내다보지 않아요. 기본 설정의 리소스 점수는 여유가 더 많은 노드를 선호해서 파드가 분산돼요."
   solution: [node-a, node-a, node-a, node-b, node-c]
   wrong:
     - name: one pod on each node

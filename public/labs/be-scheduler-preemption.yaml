@@ -128,16 +128,16 @@ lab:
         ko: 끝까지 노드를 배정받지 못했어요.
     - id: budget
       text:
-        en: No budget is broken.
-        ko: PodDisruptionBudget을 어기지 않아요.
+        en: "`web` keeps its budget of 2."
+        ko: "`web` 파드 2개(버짓)를 지켜요."
       always: [{ path: select.pods with app=web.active, equals: 2 }]
       because:
         en: The PodDisruptionBudget of `web` asks for two pods. Preemption deletes a pod directly, so the API server did not stop you.
         ko: "`web`의 PodDisruptionBudget은 파드 2개를 요구해요. 선점은 파드를 직접 삭제하기 때문에 API 서버가 막지 않았어요."
     - id: useful
       text:
-        en: No pod is evicted for nothing.
-        ko: 쓸데없이 축출되는 파드가 없어요.
+        en: No needless eviction.
+        ko: 쓸데없는 축출이 없어요.
       always:
         - { path: objects.pods.default/chat.metadata.deletionTimestamp, exists: false }
       because:
@@ -145,8 +145,8 @@ lab:
         ko: "`chat` 파드를 축출해도 그 노드에는 CPU가 1개만 남아요. `checkout` 파드에는 한 노드의 CPU 2개가 필요해요."
     - id: important
       text:
-        en: The victims matter as little as possible.
-        ko: 가장 덜 중요한 파드만 축출돼요.
+        en: Low priority goes first.
+        ko: 낮은 우선순위부터 축출해요.
       always:
         - { path: objects.pods.default/cache.metadata.deletionTimestamp, exists: false }
         - { path: objects.pods.default/db.metadata.deletionTimestamp, exists: false }
@@ -155,12 +155,12 @@ lab:
         ko: 우선순위가 더 낮은 파드로도 자리를 충분히 만들 수 있었어요.
     - id: accepted
       text:
-        en: No kubelet rejects a pod.
-        ko: 어떤 kubelet도 파드를 거부하지 않아요.
+        en: No pod is rejected.
+        ko: 거부되는 파드가 없어요.
       always: [{ path: pods.failed, equals: 0 }]
       because:
         en: The API server accepted your binding, but the node had no room for the request. Its kubelet failed the pod with `OutOfcpu`.
-        ko: API 서버는 바인딩을 받아들였지만 노드에는 그 request만큼의 자리가 없었어요. kubelet이 파드를 `OutOfcpu`로 실패 처리했어요.
+        ko: API 서버는 바인딩을 받아들였지만 노드에는 그 요청량만큼의 자리가 없었어요. kubelet이 파드를 `OutOfcpu`로 실패 처리했어요.
   hints:
     - text:
         en: The 2 CPUs have to be free on one node.
@@ -169,8 +169,8 @@ lab:
         en: Two victims of low priority do less harm than one of higher priority.
         ko: 우선순위가 낮은 파드 2개를 축출하는 편이 높은 파드 1개를 축출하는 것보다 피해가 작아요.
   cause:
-    en: Preemption makes room on one node, with pods of lower priority. It avoids broken budgets first, then important victims, and only then many victims.
-    ko: 선점은 한 노드에서 우선순위가 더 낮은 파드를 축출해 자리를 만들어요. 먼저 PodDisruptionBudget 위반을 피하고, 다음으로 중요한 파드를 피하고, 마지막으로 축출 수를 줄여요.
+    en: "Preemption makes room on one node by evicting pods of lower priority. It keeps budgets if it can, then spares the more important pods, then takes few victims."
+    ko: "선점은 한 노드에서 우선순위가 더 낮은 파드를 축출해 자리를 만들어요. 가능하면 버짓을 지키고, 다음으로 더 중요한 파드를 남기고, 그다음에 축출 수를 줄여요."
   solution: [video-1, video-2, <<right>>]
   wrong:
     - { name: a pod with a budget, fails: budget, steps: [web-1] }

@@ -91,8 +91,8 @@ lab:
         ko: 마지막에 오는 파드가 실행돼요.
       expect: [{ path: objects.pods.default/train.status.phase, equals: Running }]
       because:
-        en: "`train` needs the whole node that the taint reserved for it. No other component keeps pods off that node."
-        ko: "`train` 파드에는 테인트로 비워 둔 노드 전체가 필요해요. 그 노드에 다른 파드가 못 들어가게 막는 컴포넌트는 스케줄러뿐이에요."
+        en: "`train` needs the whole node that the taint reserved for it. The kubelet did not turn your other pod away."
+        ko: "`train` 파드에는 테인트로 비워 둔 노드 전체가 필요해요. kubelet은 그 노드로 보낸 다른 파드를 막지 않았어요."
       notes:
         - when: [{ path: select.pods on <<gpu>>.active, equals: 0 }]
           text:
@@ -100,12 +100,12 @@ lab:
             ko: "`train` 파드는 그 테인트를 허용하므로 빈 노드를 쓸 수 있어요."
     - id: accepted
       text:
-        en: No kubelet rejects a pod.
-        ko: 어떤 kubelet도 파드를 거부하지 않아요.
+        en: No pod is rejected.
+        ko: 거부되는 파드가 없어요.
       always: [{ path: pods.failed, equals: 0 }]
       because:
         en: The API server accepted your binding, but the node had no room for the request. Its kubelet failed the pod with `OutOfcpu`.
-        ko: API 서버는 바인딩을 받아들였지만 노드에는 그 request만큼의 자리가 없었어요. kubelet이 파드를 `OutOfcpu`로 실패 처리했어요.
+        ko: API 서버는 바인딩을 받아들였지만 노드에는 그 요청량만큼의 자리가 없었어요. kubelet이 파드를 `OutOfcpu`로 실패 처리했어요.
   hints:
     - text:
         en: Select the tag on the empty node. Why would an administrator put it there?
@@ -114,8 +114,8 @@ lab:
         en: Keep the tainted node for a pod that tolerates the taint.
         ko: 테인트가 있는 노드는 그 테인트를 허용하는 파드를 위해 남겨 두세요.
   cause:
-    en: Only the scheduler enforces a `NoSchedule` taint. Once a pod is bound to the node, neither the API server nor the kubelet checks that taint.
-    ko: "`NoSchedule` 테인트는 스케줄러만 지켜요. 파드가 그 노드에 바인딩되고 나면 API 서버도 kubelet도 이 테인트를 확인하지 않아요."
+    en: "The scheduler keeps pods off a node whose `NoSchedule` taint they do not tolerate. Once a pod is bound, neither the API server nor the kubelet checks that taint."
+    ko: "스케줄러는 `NoSchedule` 테인트를 허용하지 않는 파드를 그 노드에 두지 않아요. 파드가 바인딩되고 나면 API 서버도 kubelet도 이 테인트를 확인하지 않아요."
   solution: [<<large>>, <<small>>, <<gpu>>]
   wrong:
     - { name: the empty node, fails: train, steps: [<<gpu>>, <<small>>, leave-pending] }

@@ -92,15 +92,15 @@ lab:
     - id: running
       text:
         en: All four `web` pods run.
-        ko: "`web` 파드 4개가 모두 실행돼요."
+        ko: "`web` 파드 4개가 실행돼요."
       expect: [{ path: select.pods with app=web.ready, equals: 4 }]
       because:
         en: A pod that stays Pending serves no customer.
         ko: Pending으로 남은 파드는 요청을 처리하지 못해요.
     - id: zone-a
       text:
-        en: Two `web` pods survive if zone `a` fails.
-        ko: "`a` 영역에 장애가 나도 `web` 파드 2개가 남아요."
+        en: Two survive if zone `a` fails.
+        ko: "`a` 영역이 멈춰도 2개가 남아요."
       trial: [{ do: power, zone: a, to: "off" }, { wait: 60s }]
       expect: [{ path: select.pods with app=web.ready, atLeast: 2 }]
       because:
@@ -108,8 +108,8 @@ lab:
         ko: 한 영역의 노드는 함께 멈춰요. `a` 영역에서 파드를 2개보다 많이 잃었어요.
     - id: zone-b
       text:
-        en: Two `web` pods survive if zone `b` fails.
-        ko: "`b` 영역에 장애가 나도 `web` 파드 2개가 남아요."
+        en: Two survive if zone `b` fails.
+        ko: "`b` 영역이 멈춰도 2개가 남아요."
       trial: [{ do: power, zone: b, to: "off" }, { wait: 60s }]
       expect: [{ path: select.pods with app=web.ready, atLeast: 2 }]
       because:
@@ -117,12 +117,12 @@ lab:
         ko: 한 영역의 노드는 함께 멈춰요. `b` 영역에서 파드를 2개보다 많이 잃었어요.
     - id: accepted
       text:
-        en: No kubelet rejects a pod.
-        ko: 어떤 kubelet도 파드를 거부하지 않아요.
+        en: No pod is rejected.
+        ko: 거부되는 파드가 없어요.
       always: [{ path: pods.failed, equals: 0 }]
       because:
         en: The API server accepted your binding, but the node had no room for the request. Its kubelet failed the pod with `OutOfcpu`.
-        ko: API 서버는 바인딩을 받아들였지만 노드에는 그 request만큼의 자리가 없었어요. kubelet이 파드를 `OutOfcpu`로 실패 처리했어요.
+        ko: API 서버는 바인딩을 받아들였지만 노드에는 그 요청량만큼의 자리가 없었어요. kubelet이 파드를 `OutOfcpu`로 실패 처리했어요.
   hints:
     - text:
         en: Two pods on different nodes can still fail together. What do those nodes share?

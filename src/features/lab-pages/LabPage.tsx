@@ -74,6 +74,7 @@ export function LabPage({ place }: { readonly place: LabPlace }) {
               : { link: `#/s/${lesson}`, text: texts.lesson }
         }
         title={title}
+        isCalm={level !== undefined}
         heading={load.status === 'opened' ? title : undefined}
         share={
           load.status === 'opened' &&

@@ -63,7 +63,7 @@ const ko: typeof en = {
   back: '이전',
   next: '다음',
   skip: '건너뛰기',
-  showMe: '보여 주세요',
+  showMe: '바로 보기',
   hint: '힌트',
   details: '자세히',
   close: '닫기',

@@ -48,7 +48,7 @@ export function useLevelFlow(run: LabRun, rules: ActivityRules): LevelFlow {
   const board = useBoard(moves, options[ballot?.chosen ?? -1]);
   const film = useMoveFilm(play, board.picks);
   const progress = useLabProgress(opened, rules.savesWork);
-  const { wasShown, noteShown } = useSolvedRecord(moves, progress);
+  const { wasShown, noteShown } = useSolvedRecord(moves, progress, rules);
   const isSolved = play?.status === 'solved';
 
   // The next move or Undo closes the step.
@@ -94,13 +94,16 @@ export function useLevelFlow(run: LabRun, rules: ActivityRules): LevelFlow {
 }
 
 /** Records a win as solved, unless a part of its try was shown. Starting over begins a new try. */
-function useSolvedRecord({ play }: Moves, { work, record }: LabProgress) {
+function useSolvedRecord({ play }: Moves, { work, record }: LabProgress, rules: ActivityRules) {
   const [wasShown, setShown] = useState(work.hasGivenUp && !work.isSolved);
   const isAtStart = play?.turns.length === 0;
   useEffect(() => {
     if (isAtStart) setShown(false);
   }, [isAtStart]);
-  const isEarned = play?.status === 'solved' && !wasShown;
+  // The moves of a link that opens solved may be anybody's.
+  const [isOwn, setOwn] = useState(rules.savesWork);
+  if (!isOwn && play?.status === 'waiting') setOwn(true);
+  const isEarned = play?.status === 'solved' && isOwn && !wasShown;
   // biome-ignore lint/correctness/useExhaustiveDependencies: only solving triggers the effect
   useEffect(() => {
     if (isEarned && !work.isSolved) record({ isSolved: true });

@@ -76,6 +76,8 @@ export interface Board {
   readonly marks: readonly Mark[];
   /** The key of a mark that the student can drag onto an option's mark to choose that option. */
   readonly draggedKey?: string;
+  /** Its height during a drag, if it lies on the board at a smaller scale than its targets. */
+  readonly draggedHeight?: number;
 }
 
 /**
@@ -84,13 +86,8 @@ export interface Board {
  */
 export interface Price {
   readonly text: string;
-  /**
-   * Further actions, such as stopping a node, that demonstrate the drawback in both runs of the
-   * comparison. `label` is the button's text, and `result` is the sentence shown above the runs.
-   */
-  readonly experiment?: { readonly label: string; readonly result: string } & NonNullable<
-    LevelRequest['aftermath']
-  >;
+  /** Further actions, such as stopping a node, that demonstrate the drawback in both runs. */
+  readonly experiment?: LevelRequest['aftermath'];
 }
 
 /**

@@ -36,7 +36,7 @@ interface DraggedMark {
  * represents one of the student's options calls `onMove` with that option.
  */
 export function useDraggedMark(
-  { marks, draggedKey }: Board,
+  { marks, draggedKey, draggedHeight = 0 }: Board,
   scale: number,
   onMove: ((option: string) => void) | undefined,
 ): DraggedMark {
@@ -48,10 +48,11 @@ export function useDraggedMark(
     const dx = isDragging ? drag.to.x - drag.from.x : 0;
     const dy = isDragging ? drag.to.y - drag.from.y : 0;
     const className = `${draggable.className} level-loose`;
-    const moved = { ...draggable, className, x: draggable.x + dx, y: draggable.y + dy };
+    const height = Math.max(draggable.height, isDragging ? draggedHeight : 0);
+    const moved = { ...draggable, className, height, x: draggable.x + dx, y: draggable.y + dy };
     // The draggable mark is drawn last, so that it stays on top of the other marks.
     return [...marks.filter((mark) => mark !== draggable), moved];
-  }, [marks, draggable, drag, isDragging]);
+  }, [marks, draggable, draggedHeight, drag, isDragging]);
   const dropMark = isDragging
     ? marks.findLast((mark) => mark !== draggable && findMove(mark) && isOver(mark, drag.to))
     : undefined;

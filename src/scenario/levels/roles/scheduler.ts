@@ -10,6 +10,7 @@ import type { Turn } from '../../../sim/kernel/types';
 import { isConditionTrue } from '../../../sim/kube/conditions';
 import { matchesRequirements, toRequirements } from '../../../sim/kube/labelSelectors';
 import type { Node, Pod, PodDisruptionBudget } from '../../../sim/kube/types';
+import { TRAFFIC_ID } from '../../../sim/kube-proxy/types';
 import type { KubeletView } from '../../../sim/kubelet/types';
 import { getNodeAllocatable, getPodRequests } from '../../../sim/scheduler/framework/podRequests';
 import { rankNodes } from '../../../sim/scheduler/framework/ranking';
@@ -20,6 +21,7 @@ import { getOutcome } from '../../outcome';
 import type { Scenario } from '../../types';
 import type { ObserverContext, RoleObserver } from '../types';
 import { findApiRequest } from './apiRequests';
+import { readUsersState, type UsersState } from './users';
 
 /** The nodes and the pods on them, as the page draws them. */
 export interface PlacementPicture {
@@ -27,6 +29,16 @@ export interface PlacementPicture {
   readonly nodes: readonly PictureNode[];
   /** Oldest first. */
   readonly pods: readonly PicturePod[];
+  readonly budgets?: readonly PictureBudget[];
+  /** Absent if the level has no users. */
+  readonly users?: UsersState;
+}
+
+/** A PodDisruptionBudget, which asks that `needed` of `pods` keep running. */
+interface PictureBudget {
+  readonly name: string;
+  readonly needed: number;
+  readonly pods: readonly string[];
 }
 
 export interface PictureNode {
@@ -50,8 +62,6 @@ export interface PicturePod
   readonly priority: number;
   /** The keys of the taints that the pod tolerates, apart from the built-in ones. */
   readonly tolerates: readonly string[];
-  /** Evicting the pod would break a PodDisruptionBudget. */
-  readonly isProtected: boolean;
   /** The scheduler's message, while the pod is unschedulable. */
   readonly message: string;
 }
@@ -60,6 +70,8 @@ export interface PicturePod
 export interface SchedulerBoard extends PlacementPicture {
   readonly pod: PicturePod;
   readonly victims: readonly string[];
+  /** Whether an earlier move has bound a pod. */
+  readonly hasPlacedAny?: boolean;
   /** Pods that the level will create later, shown as a hint. The real scheduler cannot see them. */
   readonly upcoming: readonly Pick<PicturePod, 'name' | 'milliCpu'>[];
 }
@@ -89,11 +101,16 @@ const PERCENT_STEP = 5;
 
 export const schedulerRoleObserver: RoleObserver<PlacementPicture> = {
   observe,
-  // Objects change only in etcd, and a node's power only by an action of the scenario.
-  mayChangePicture: ({ to, kind }) => to.startsWith('etcd/') || kind === 'action',
-  toPageData(turn, scenario) {
+  // These change the objects, the users' results and a node's power.
+  mayChangePicture: ({ to, kind }) =>
+    /^(etcd|apiserver)\//.test(to) || to === TRAFFIC_ID || kind === 'action',
+  toPageData(turn, scenario, earlier) {
     const { known, reason } = turn as Turn<SchedulerKnowledge, SchedulingAttempt>;
-    return { known: toBoard(known, listUpcomingPods(scenario, turn)), reason: toReason(reason) };
+    const hasPlacedAny = earlier.some(
+      (event) => event.kind === 'message' && `${Object(event.body).path}`.endsWith('/binding'),
+    );
+    const board = toBoard(known, listUpcomingPods(scenario, turn));
+    return { known: { ...board, hasPlacedAny }, reason: toReason(reason) };
   },
   listRequests(turn, later) {
     const choice = turn.move ?? turn.componentChoice;
@@ -119,6 +136,7 @@ function observe(world: ClusterWorld, { runContext, scenario }: ObserverContext)
   const showsUsage = scenario.cluster.kube?.kubelets.some(
     ({ images }) => Object.keys(images).length > 0,
   );
+  const users = readUsersState(world);
   return {
     nodes: nodes.map((node): PictureNode => {
       const shown = toPictureNode(node);
@@ -127,7 +145,9 @@ function observe(world: ClusterWorld, { runContext, scenario }: ObserverContext)
       const usedPercent = Math.round((100 * share) / PERCENT_STEP) * PERCENT_STEP;
       return { ...shown, isOff: kubelet?.isOff === true, ...(showsUsage && { usedPercent }) };
     }),
-    pods: toPicturePods(pods, budgets),
+    pods: toPicturePods(pods),
+    budgets: toPictureBudgets(budgets, pods),
+    ...(users && { users }),
   };
 }
 
@@ -144,8 +164,9 @@ function toBoard(
   );
   return {
     nodes: nodes.map(({ node }) => toPictureNode(node)),
-    pods: toPicturePods(placed, budgets),
-    pod: toPicturePod(pod, budgets),
+    pods: toPicturePods(placed),
+    budgets: toPictureBudgets(budgets, placed),
+    pod: toPicturePod(pod),
     victims,
     upcoming,
   };
@@ -172,19 +193,16 @@ function toPictureNode(node: Node): PictureNode {
   };
 }
 
-function toPicturePods(
-  pods: readonly Pod[],
-  budgets: readonly PodDisruptionBudget[],
-): PicturePod[] {
+function toPicturePods(pods: readonly Pod[]): PicturePod[] {
   const getSortKey = ({ metadata }: Pod) => `${metadata.creationTimestamp} ${metadata.name}`;
   return pods
     .filter(({ metadata }) => metadata.namespace === 'default')
     .sort((a, b) => (getSortKey(a) < getSortKey(b) ? -1 : 1))
-    .map((pod) => toPicturePod(pod, budgets));
+    .map(toPicturePod);
 }
 
-function toPicturePod(pod: Pod, budgets: readonly PodDisruptionBudget[]): PicturePod {
-  const { name, node, phase, printedStatus, isReady, isEnding, labels } = buildPodView(pod);
+function toPicturePod(pod: Pod): PicturePod {
+  const { name, node, phase, printedStatus, isReady, isEnding } = buildPodView(pod);
   const scheduled = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
   return {
     name,
@@ -198,13 +216,25 @@ function toPicturePod(pod: Pod, budgets: readonly PodDisruptionBudget[]): Pictur
     tolerates: (pod.spec.tolerations ?? []).flatMap(({ key = '' }) =>
       isBuiltInTaint(key) ? [] : key,
     ),
-    isProtected: budgets.some(
-      ({ spec, status }) =>
-        !status?.disruptionsAllowed &&
-        matchesRequirements(toRequirements(spec.selector ?? {}), labels),
-    ),
     message: scheduled?.status === 'False' ? (scheduled.message ?? '') : '',
   };
+}
+
+function toPictureBudgets(
+  budgets: readonly PodDisruptionBudget[],
+  pods: readonly Pod[],
+): PictureBudget[] {
+  return budgets.map(({ metadata, spec, status }) => {
+    const requirements = toRequirements(spec.selector ?? {});
+    const covered = pods.filter((pod) =>
+      matchesRequirements(requirements, pod.metadata.labels ?? {}),
+    );
+    return {
+      name: metadata.name,
+      needed: status?.desiredHealthy ?? 0,
+      pods: covered.map((pod) => pod.metadata.name),
+    };
+  });
 }
 
 function getMilliCpu(pod: Pod): number {

@@ -23,15 +23,15 @@ const INSET = 4;
 /** The width of the stripe that `createNodeMark` draws on a tainted node. */
 const STRIPE_WIDTH = 8;
 /** In a column narrower than this, the free CPU is shown below the node's name, not beside it. */
-const MIN_WIDTH_FOR_INLINE_STATUS = 112;
+const MIN_WIDTH_FOR_INLINE_STATUS = 124;
 /** The free CPU, on a line of its own under the node's name. */
 const STATUS_LINE = { height: 12, x: 10, y: 31, fontSizes: [12] };
 /** The free CPU, beside the node's name. `margins` is the total padding around the two texts. */
-const INLINE_STATUS = { right: 8, y: 16, margins: 22, fontSizes: [12, 11] };
+const INLINE_STATUS = { right: 8, y: 16, margins: 22 };
 const NAME_FONT_SIZE = 13;
 /** The vertical offset from the bottom of the node's name to its first tag (a taint or usage). */
 const TAG_OFFSET = { belowStatusLine: 10, belowName: -2 };
-const TAG_FONT_SIZE = { narrow: 10, wide: 12 };
+const TAG_FONT_SIZE = 12;
 const POD_GAP = 3;
 /** The space for a power handle, at the right of the header. */
 const POWER_SPACE = 22;
@@ -44,8 +44,6 @@ const MIN_BLOCK_HEIGHT = 15;
 export interface NodeColumn {
   readonly node: PictureNode;
   readonly pods: readonly PodBlock[];
-  /** Set if the student can choose this node by clicking it. `entity` identifies that option. */
-  readonly move?: { readonly entity: string; readonly label: string };
   /** Leaves space for handles, which also show the node's taints. */
   readonly hasHandles?: boolean;
 }
@@ -123,7 +121,11 @@ function listTags({ node, hasHandles }: NodeColumn, texts: SchedulerLevelTexts):
   if (hasHandles) return [];
   const { name, taints, usedPercent } = node;
   const tags = taints.map(
-    (text): TagItem => ({ id: `${name}/${text}`, text, label: texts.taintLabel(name, text) }),
+    (text): TagItem => ({
+      id: `${name}/${text}`,
+      text: texts.taint(text.replace(/:.*/, '')),
+      label: texts.taintLabel(name, text),
+    }),
   );
   if (usedPercent === undefined) return tags;
   const label = texts.busyLabel(name, usedPercent);
@@ -136,7 +138,7 @@ function layoutNode(
   cpuHeight: number,
   texts: SchedulerLevelTexts,
 ): Mark[] {
-  const { node, pods, move } = column;
+  const { node, pods } = column;
   const { name } = node;
   const right = bounds.width - (column.hasHandles ? POWER_SPACE : 0);
   const { width, height } = bounds;
@@ -151,8 +153,7 @@ function layoutNode(
       name,
       isClosed,
       isNotReady: node.isOff === true || !node.isReady,
-      label: move ? `${move.label} ${description}` : description,
-      ...(move && { entity: move.entity }),
+      label: description,
     },
     bounds,
   );
@@ -172,7 +173,7 @@ function layoutNode(
       })
     : fitMarkText(
         [status],
-        column.hasHandles ? STATUS_LINE.fontSizes : INLINE_STATUS.fontSizes,
+        STATUS_LINE.fontSizes,
         right - left - INLINE_STATUS.margins - measureText(name, NAME_FONT_SIZE, 'strong'),
         {
           x: right - INLINE_STATUS.right,
@@ -191,12 +192,7 @@ function layoutNode(
     },
     ...listTags(column, texts).map((tag, i) => {
       const at = { x: bounds.x + left + INSET, y: tagTop + i * TAG_HEIGHT };
-      return createTagMark(
-        tag,
-        at,
-        hasStatusLine ? TAG_FONT_SIZE.narrow : TAG_FONT_SIZE.wide,
-        tagWidth,
-      );
+      return createTagMark(tag, at, TAG_FONT_SIZE, tagWidth);
     }),
   ];
 }

@@ -16,12 +16,13 @@ import { measureText, truncateEnd } from '../../../viz/text';
 import { formatCpu } from '../../scheduler/placement/placementTexts';
 import type { SchedulerLevelTexts } from './schedulerTexts';
 
+const GENERATED_SUFFIX_CHARS = 5;
 const MAX_RADIUS = 12;
 const LINE_HEIGHT = 15;
 const TEXT_X = 22;
 const PADDING = 8;
 const FONT_SIZE = 12;
-const NOTE = { fontSizes: [11, 10], rightMargin: 2, verticalMargins: 6 };
+const NOTE = { rightMargin: 2, verticalMargins: 6, overhang: 3 };
 /** The space for a delete handle, at the right of a block. */
 export const DELETE_SPACE = 18;
 const ICON = { x: 12, radius: 5 };
@@ -38,14 +39,16 @@ export interface PodBlock {
   readonly entity?: string;
   /** The mark's key, if the name is not unique. */
   readonly id?: string;
-  /** Set in a picture with handles, where text is left out rather than made smaller. */
+  /** A level is decided by the notes, so they may fill the block to its edges. */
+  readonly needsNotes?: boolean;
+  /** The room that a handle takes at the right of the name. */
   readonly handleSpace?: number;
   /** Shown instead of a generated name. */
   readonly shortName?: string;
 }
 
 export function toPodBlock(pod: PicturePod, texts: SchedulerLevelTexts): PodBlock {
-  const { name, milliCpu, priority, tolerates, isProtected, printedStatus, message } = pod;
+  const { name, milliCpu, priority, tolerates, printedStatus, message } = pod;
   const notes = [
     ...(priority === 0 ? [] : [texts.priority(priority)]),
     ...tolerates.map(texts.tolerates),
@@ -53,7 +56,6 @@ export function toPodBlock(pod: PicturePod, texts: SchedulerLevelTexts): PodBloc
   const label = [
     texts.podLabel(name, formatCpu(milliCpu), printedStatus),
     ...notes.map((note) => `(${note})`),
-    isProtected ? texts.budgetLabel : '',
     message,
   ];
   return {
@@ -61,8 +63,18 @@ export function toPodBlock(pod: PicturePod, texts: SchedulerLevelTexts): PodBloc
     milliCpu,
     state: getPodState(pod),
     label: label.filter(Boolean).join(' '),
-    notes: isProtected ? [...notes, texts.budget] : notes,
+    notes,
   };
+}
+
+export function toLevelBlock(pod: PicturePod, texts: SchedulerLevelTexts): PodBlock {
+  return { ...toPodBlock(pod, texts), shortName: getPlainName(pod), needsNotes: true };
+}
+
+/** Leaves out a generated ending: `shop-5d4f8b7c9-kbmx7` is `shop`, and `web-1` stays whole. */
+export function getPlainName({ name }: Pick<PicturePod, 'name'>): string {
+  const { workload, suffix } = splitPodName(name);
+  return suffix.length === GENERATED_SUFFIX_CHARS ? workload : name;
 }
 
 export function getPodKey(name: string): string {
@@ -71,7 +83,6 @@ export function getPodKey(name: string): string {
 
 export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
   const { name, state, label, entity, id = getPodKey(name), handleSpace = 0 } = pod;
-  const noteSizes = pod.handleSpace === undefined ? NOTE.fontSizes : [FONT_SIZE];
   const title = pod.shortName ?? name;
   const { width, height } = bounds;
   const radius = Math.min(MAX_RADIUS, height / 2);
@@ -80,7 +91,8 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
   const textWidth = width - TEXT_X - PADDING / 2 - handleSpace;
   const isCpuBesideName =
     measureText(`${title}  ${cpu}`, FONT_SIZE, 'strong') <= textWidth - PADDING / 2;
-  const textHeight = pod.handleSpace === undefined ? height : height - NOTE.verticalMargins;
+  const textHeight = pod.needsNotes ? height + NOTE.overhang : height - NOTE.verticalMargins;
+  const noteWidth = pod.needsNotes ? textWidth : textWidth + handleSpace;
   const maxNotes = Math.max(0, Math.floor(textHeight / LINE_HEIGHT) - 1);
   // The CPU request is the first line to be dropped, because the block's height already shows it.
   const notes = [...pod.notes, ...(isCpuBesideName ? [] : [cpu])].slice(0, maxNotes);
@@ -97,10 +109,10 @@ export function createPodBlockMark(pod: PodBlock, bounds: Area): Mark {
       ? [markText(cpu, width - PADDING - handleSpace, firstLineY, FONT_SIZE, 'right quiet')]
       : []),
     ...notes.flatMap((note, i) => {
-      const fitsUnderName = measureText(note, Math.max(...noteSizes)) <= textWidth + handleSpace;
+      const fitsUnderName = measureText(note, FONT_SIZE) <= noteWidth;
       const x = fitsUnderName ? TEXT_X : PADDING;
       const placement = { x, y: firstLineY + (i + 1) * LINE_HEIGHT, className: 'quiet' };
-      return fitMarkText([note], noteSizes, width - x - NOTE.rightMargin, placement);
+      return fitMarkText([note], [FONT_SIZE], width - x - NOTE.rightMargin, placement);
     }),
   ];
   const hatch = {

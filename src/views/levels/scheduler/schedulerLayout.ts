@@ -1,232 +1,201 @@
-/**
- * Lays out the levels (games) in which the student plays kube-scheduler. The board, shown during a
- * decision, has the scheduler's view of the cluster. The picture, shown afterwards, has the
- * cluster's actual state. Both show the waiting pods above the nodes.
- */
+/** Draws the scheduler's levels: its queue, the nodes, and the handles of a decision. */
 
-import type {
-  PicturePod,
-  PlacementPicture,
-  SchedulerBoard,
-  SchedulerReason,
-} from '../../../scenario/levels/roles/scheduler';
+import type { Lang } from '../../../i18n/text';
+import type { PicturePod, PlacementPicture } from '../../../scenario/levels/roles/scheduler';
 import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
 import { LEAVE_PENDING } from '../../../sim/scheduler/moves';
-import { stripBackticks } from '../../../store/diagnosis';
-import { type Area, area } from '../../../viz/geometry';
-import { createLabelMark } from '../../../viz/kit/label';
-import { createNoteMark } from '../../../viz/kit/note';
-import { createStepMark } from '../../../viz/kit/step';
+import { type Area, area, clamp, getCenter } from '../../../viz/geometry';
+import { createKitMark } from '../../../viz/kit/kitMark';
+import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
-import { type Board, type BoardInput, type PictureInput, toMoveId } from '../roleView';
-import { layoutYouCard, YOU_CARD_HEADER } from '../youCard';
+import { asMoveTarget, createMoveHandle } from '../moveHandles';
+import type { Board, LevelCanvas } from '../roleView';
+import { layoutLevelUsers, USERS_SIZE } from '../users';
 import { layoutNodeColumns, type NodeColumn } from './layoutNodeColumns';
-import { createPodBlockMark, getPodKey, type PodBlock, toPodBlock } from './podBlock';
+import { createPodBlockMark, getPodKey, type PodBlock, toLevelBlock } from './podBlock';
+import { layoutQueueCard } from './queueCard';
+import {
+  isMisfit,
+  type SchedulerBoardInput,
+  type SchedulerPictureInput,
+  type SchedulerScene,
+  toBoardScene,
+  toPictureScene,
+} from './schedulerScene';
 import { type SchedulerLevelTexts, schedulerLevelTexts } from './schedulerTexts';
 
-const GAP = 12;
-const CAPTION_HEIGHT = 20;
-/** The fraction of the board's height that the scheduling queue takes. */
-const QUEUE_SHARE = 0.38;
-const MAX_QUEUED_WIDTH = 150;
-const MIN_QUEUED_HEIGHT = 26;
-const WAITING_ROW_HEIGHT = 44;
-const DISC_RADIUS = 9;
-const NOTE_HEIGHT = 15;
-/** In a pod's block narrower than this, the CPU request needs a separate line. */
-const MIN_WIDTH_FOR_INLINE_CPU = 110;
-/**
- * Captures `3 Insufficient cpu` of the scheduler's `0/3 nodes are available: 3 Insufficient cpu.`
- */
-const UNAVAILABILITY_REASONS = /available: (.*?)\.(?: |$)/;
-/** In a queue narrower than `minWideWidth`, the pods are only `narrowGap` pixels apart. */
-const QUEUE = { padding: 10, minWideWidth: 500, narrowGap: 5, gapBelowCaption: 4 };
-/** The lines of text below a queued pod's name may extend this far into the block's padding. */
-const NOTE_OVERLAP = 6;
-const TEXT_INDENT = 2;
-const WAITING_POD = { maxWidth: 120, gap: 6, noteGap: 4, noteExtraHeight: 4 };
-const DISC = { inset: 6, fontSize: 10 };
+const GAP = 10;
+const CARD = { width: 172, minHeight: 110, heightShare: 0.32 };
+/** The band above the nodes, for their handles and for the pods that they have no room for. */
+const DOORSTEP = { height: 42, padding: 3 };
+/** The distances of a pod's handle from its right edge and, at most, above its middle. */
+const EVICT_HANDLE = { inset: 12, lift: 22, space: 22, size: 40 };
+const CLOCK_INSET = { x: 30, y: 17 };
 
-export function layoutSchedulerBoard(
-  input: BoardInput<SchedulerBoard, SchedulerReason, PlacementPicture>,
-): Board {
+export function layoutSchedulerPicture(input: SchedulerPictureInput): Mark[] {
+  return layoutScene(toPictureScene(input), input.canvas, input.lang).marks;
+}
+
+export function layoutSchedulerBoard(input: SchedulerBoardInput): Board {
   const { turn, chosen, canvas, lang } = input;
-  const texts = schedulerLevelTexts[lang];
-  const queue = area(0, 0, canvas.width, Math.round(QUEUE_SHARE * canvas.height));
-  const nodesArea = area(0, queue.height + GAP, canvas.width, canvas.height - queue.height - GAP);
-  const card = layoutYouCard(
-    { title: texts.you, label: texts.youLabel, tone: 'scheduler', lang },
-    queue,
-  );
-  const { marks: nodes } = layoutNodeColumns(buildBoardColumns(input, texts), nodesArea, texts);
-  const isPlacing = turn.kind === 'schedule';
-  const hasPodLeftQueue = isPlacing && chosen !== null && chosen !== LEAVE_PENDING;
-  const queued = layoutQueue(turn.known, queue, hasPodLeftQueue, texts);
-  const draggedKey = getPodKey(turn.known.pod.name);
+  const isEvicting = turn.kind === 'preempt';
+  const handleSpace = isEvicting && chosen === null ? EVICT_HANDLE.space : 0;
+  const layout = layoutScene(toBoardScene(input), canvas, lang, handleSpace);
+  if (chosen !== null) return { marks: layout.marks };
+
+  const getKey = isEvicting ? getPodKey : getNodeKey;
+  const marks = layout.marks.flatMap((mark) => {
+    const option = turn.options.find((name) => getKey(name) === mark.key);
+    if (option === undefined) return mark;
+    const { x, y } = getCenter(mark);
+    const lift = clamp((mark.height - EVICT_HANDLE.size) / 2, 0, EVICT_HANDLE.lift);
+    const center = isEvicting
+      ? { x: mark.x + mark.width - EVICT_HANDLE.inset, y: y - lift }
+      : { x, y: layout.doorstepY + DOORSTEP.height / 2 };
+    const icon = isEvicting ? 'cross' : 'down';
+    // The side is where a text would stand, so the number key goes to the left, inside the pod.
+    const handle = createMoveHandle(turn, { option, icon, text: '', side: 'right' }, center);
+    return [asMoveTarget(mark, option), handle];
+  });
+  if (isEvicting) return { marks };
+  const { name, milliCpu } = turn.known.pod;
   return {
-    marks: [...card, ...queued.captions, ...nodes, ...queued.pods],
-    ...(isPlacing && chosen === null && { draggedKey }),
+    marks: [...marks, createPendingHandle(input, layout.pendingPlace)],
+    draggedKey: getPodKey(name),
+    draggedHeight: (milliCpu / MILLI_CPU_PER_CPU) * layout.cpuHeight,
   };
 }
 
-/**
- * Builds the board's node columns and makes the student's options clickable: the nodes when a pod
- * is being scheduled, and the pods on the nodes during preemption.
- */
-function buildBoardColumns(
-  { turn, chosen, picture }: BoardInput<SchedulerBoard, SchedulerReason, PlacementPicture>,
-  texts: SchedulerLevelTexts,
-): NodeColumn[] {
-  const { nodes, pods, pod: nextPod, victims } = turn.known;
-  const isPlacing = turn.kind === 'schedule';
-  const toBlock = (pod: PicturePod): PodBlock => {
-    const block = toPodBlock(pod, texts);
-    if (isPlacing) return block;
-    if (victims.includes(pod.name) || pod.name === chosen)
-      return { ...block, state: 'terminating', notes: [texts.victim] };
-    const action = stripBackticks(texts.evict(pod.name));
-    return { ...block, entity: toMoveId(pod.name), label: `${action}. ${block.label}` };
-  };
-  return nodes.map((knownNode): NodeColumn => {
-    const { name } = knownNode;
-    const usedPercent = picture.nodes.find((node) => node.name === name)?.usedPercent;
-    const arriving = isPlacing && chosen === name ? [nextPod] : [];
-    return {
-      node: usedPercent === undefined ? knownNode : { ...knownNode, usedPercent },
-      pods: [...pods.filter((pod) => pod.node === name), ...arriving].map(toBlock),
-      ...(isPlacing && {
-        move: { entity: toMoveId(name), label: texts.bindTo(nextPod.name, name) },
-      }),
-    };
-  });
+function createPendingHandle({ turn, canvas, lang }: SchedulerBoardInput, place: Area): Mark {
+  const item = {
+    option: LEAVE_PENDING,
+    icon: 'clock',
+    text: schedulerLevelTexts[lang].wait,
+  } as const;
+  const { x, y } = getCenter(place);
+  return canvas.isNarrow
+    ? createMoveHandle(turn, item, { x, y: y - CLOCK_INSET.y / 2 })
+    : createMoveHandle(turn, { ...item, side: 'right' }, { x: place.x + CLOCK_INSET.x, y });
 }
 
-/**
- * Draws the scheduling queue: the pod to schedule now, and the pods that will arrive later. The
- * queue is shorter than a node's column, so its pods are drawn at a smaller scale.
- */
-function layoutQueue(
-  { pod, upcoming, nodes }: SchedulerBoard,
-  card: Area,
-  hasPodLeftQueue: boolean,
-  texts: SchedulerLevelTexts,
-): { readonly pods: Mark[]; readonly captions: Mark[] } {
-  const announced = upcoming.map(
-    ({ name, milliCpu }): PodBlock => ({
-      name,
-      milliCpu,
-      state: 'pending',
-      label: texts.announced(name),
-      notes: [],
-    }),
-  );
-  const blocks = [toPodBlock(pod, texts), ...announced];
-  const gap = card.width < QUEUE.minWideWidth ? QUEUE.narrowGap : GAP;
-  const top = card.y + YOU_CARD_HEADER + CAPTION_HEIGHT + QUEUE.gapBelowCaption;
-  const maxHeight = card.y + card.height - QUEUE.padding - top;
-  const cpuHeight =
-    maxHeight / (Math.max(...nodes.map(({ milliCpu }) => milliCpu)) / MILLI_CPU_PER_CPU);
-  const width = Math.min(
-    MAX_QUEUED_WIDTH,
-    (card.width - 2 * QUEUE.padding + gap) / blocks.length - gap,
-  );
-  const getX = (i: number) => card.x + QUEUE.padding + i * (width + gap);
-  const pods = blocks.map((block, i) => {
-    const noteCount = block.notes.length + (width < MIN_WIDTH_FOR_INLINE_CPU ? 1 : 0);
-    const textHeight = MIN_QUEUED_HEIGHT + NOTE_HEIGHT * noteCount - NOTE_OVERLAP;
-    const height = Math.max(
-      MIN_QUEUED_HEIGHT,
-      textHeight,
-      (block.milliCpu / MILLI_CPU_PER_CPU) * cpuHeight,
-    );
-    const bounds = area(getX(i), top, width, Math.min(maxHeight, height));
-    const mark = createPodBlockMark(block, bounds);
-    // Only the first pod gets a tinted fill, because it is the pod that the student drags.
-    if (i === 0) return { ...mark, body: { ...mark.body, fill: 'tint' } as const };
-    return { ...mark, className: `${mark.className} receded` };
-  });
-  const captions = [texts.next, texts.later].slice(0, blocks.length).map((text, i) => {
-    const at = { x: getX(i) + TEXT_INDENT, y: top - CAPTION_HEIGHT / 2 };
-    return createLabelMark({ id: `queue/${i}`, text, style: 'quiet' }, at);
-  });
-  return { pods: hasPodLeftQueue ? pods.slice(1) : pods, captions };
+function getNodeKey(name: string): string {
+  return `node/${name}`;
 }
 
-export function layoutSchedulerPicture({
-  picture,
-  turns,
-  differingMove,
-  canvas,
-  lang,
-}: PictureInput<SchedulerBoard, SchedulerReason, PlacementPicture>): Mark[] {
+function layoutScene(scene: SchedulerScene, canvas: LevelCanvas, lang: Lang, handleSpace = 0) {
   const texts = schedulerLevelTexts[lang];
-  const hasNoNode = (pod: PicturePod) => pod.node === '' || pod.phase === 'Failed';
-  const columns = picture.nodes.map((node): NodeColumn => {
-    const pods = picture.pods.filter((pod) => pod.node === node.name && !hasNoNode(pod));
-    const blocks = pods.map((pod) => toPodBlock(pod, texts));
-    // Draw the pods of a powered-off node as failing right away, although their status in the API
-    // changes only later.
-    const stopped = blocks.map((block): PodBlock => ({ ...block, state: 'failing' }));
-    return { node, pods: node.isOff ? stopped : blocks };
+  const { card, nodes, usersTop } = divideCanvas(canvas, scene.users !== undefined);
+  const { marks, cpuHeight } = layoutNodeColumns(
+    toColumns(scene, texts, handleSpace),
+    nodes,
+    texts,
+  );
+  const queue = layoutQueueCard(scene, {
+    bounds: card,
+    cpuHeight,
+    isNarrow: canvas.isNarrow,
+    lang,
   });
-  const top = WAITING_ROW_HEIGHT + GAP;
-  const nodes = layoutNodeColumns(columns, area(0, top, canvas.width, canvas.height - top), texts);
-  const waitingRow = area(0, 0, canvas.width, WAITING_ROW_HEIGHT);
-  const marks = [
-    ...nodes.marks,
-    ...layoutWaiting(picture.pods.filter(hasNoNode), waitingRow, texts),
-  ];
-
-  if (differingMove === null) return marks;
-  // Put a numbered disc on the pod that the student and kube-scheduler first decided differently.
-  const turn = turns[differingMove];
-  const pod = turn && marks.find(({ key }) => key === getPodKey(turn.known.pod.name));
-  if (pod === undefined) return marks;
-  const disc = { id: 'differs', label: texts.differsHere, number: differingMove + 1 };
-  const corner = { x: pod.x + pod.width - DISC.inset, y: Math.max(DISC_RADIUS, pod.y) };
-  return [
-    ...marks,
-    createStepMark({ ...disc, tone: 'scheduler', state: 'done' }, corner, DISC.fontSize),
-  ];
+  const doorstepY = nodes.y - DOORSTEP.height;
+  const outside = scene.nodes.flatMap(({ name }) => {
+    const { x, width } = marks.find(({ key }) => key === getNodeKey(name)) ?? nodes;
+    return layoutDoorstep(scene, name, area(x, doorstepY, width, DOORSTEP.height), texts);
+  });
+  return {
+    marks: [
+      ...queue.card,
+      ...(scene.users ? layoutLevelUsers(scene.users, usersTop, lang) : []),
+      ...marks,
+      ...layoutBudgets(scene, nodes, texts),
+      ...outside,
+      ...queue.pods,
+    ],
+    cpuHeight,
+    doorstepY,
+    pendingPlace: queue.pendingPlace,
+  };
 }
 
-/**
- * Returns the reason why `pod` is not running on a node. `isBad`, which shows the text in red, is
- * false for a pod that the scheduler has not tried yet.
- */
-function explainWaiting(pod: PicturePod, texts: SchedulerLevelTexts) {
-  if (pod.phase === 'Failed')
-    return { text: texts.rejectedBy(pod.node, pod.printedStatus), isBad: true };
-  const reasons = UNAVAILABILITY_REASONS.exec(pod.message)?.[1];
-  if (reasons === undefined) return { text: 'Pending', isBad: false };
-  return { text: `Pending: ${reasons}`, isBad: true };
+function divideCanvas({ width, height, isNarrow }: LevelCanvas, hasUsers: boolean) {
+  const right = hasUsers ? width - USERS_SIZE.width - GAP : width;
+  const card = isNarrow
+    ? area(0, 0, right, Math.max(CARD.minHeight, CARD.heightShare * height))
+    : area(0, 0, CARD.width, height);
+  const left = isNarrow ? 0 : card.width + GAP;
+  const top = (isNarrow ? card.height : 0) + DOORSTEP.height;
+  return {
+    card,
+    nodes: area(left, top, (isNarrow ? width : right) - left, height - top),
+    usersTop: { x: width - USERS_SIZE.width / 2, y: (card.height - USERS_SIZE.height) / 2 },
+  };
 }
 
-/** Draws the row of unscheduled and kubelet-rejected pods, with the reason for one of them. */
-function layoutWaiting(pods: readonly PicturePod[], row: Area, texts: SchedulerLevelTexts): Mark[] {
-  const [first] = pods;
-  if (first === undefined) {
-    const at = { x: row.x + TEXT_INDENT, y: row.y + row.height / 2 };
-    return [createLabelMark({ id: 'none', text: texts.nothingPending, style: 'quiet' }, at)];
-  }
-  const width = Math.min(WAITING_POD.maxWidth, row.width / (pods.length + 1) - WAITING_POD.gap);
-  const marks = pods.map((pod, i) =>
-    createPodBlockMark(
-      toPodBlock(pod, texts),
-      area(
-        row.x + i * (width + WAITING_POD.gap),
-        WAITING_POD.gap / 2,
-        width,
-        row.height - WAITING_POD.gap,
-      ),
-    ),
-  );
-  const explainedPod = pods.find(({ phase }) => phase === 'Failed') ?? first;
-  const { text, isBad } = explainWaiting(explainedPod, texts);
-  const left = row.x + pods.length * (width + WAITING_POD.gap) + WAITING_POD.noteGap;
-  const note = createNoteMark(
-    { id: `why/${text}`, paragraphs: [[text, isBad ? 'no' : 'quiet']] },
-    area(left, row.y, row.width - left, row.height + WAITING_POD.noteExtraHeight),
-  );
-  return [...marks, { ...note, y: row.y + (row.height - note.height) / 2 }];
+function toColumns(
+  picture: PlacementPicture,
+  texts: SchedulerLevelTexts,
+  handleSpace = 0,
+): NodeColumn[] {
+  return picture.nodes.map((node) => {
+    const pods = picture.pods.filter((pod) => pod.node === node.name && !isMisfit(pod, picture));
+    const toBlock = (pod: PicturePod): PodBlock => ({
+      ...toLevelBlock(pod, texts),
+      handleSpace,
+      // The pods of a node without power have stopped, although the API says so only later.
+      ...(node.isOff && { state: 'failing' }),
+    });
+    return { node, pods: pods.map(toBlock) };
+  });
+}
+
+/** Above a node lies the pod that does not fit into it, or else the pods that were evicted. */
+function layoutDoorstep(
+  scene: SchedulerScene,
+  node: string,
+  bounds: Area,
+  texts: SchedulerLevelTexts,
+): Mark[] {
+  const misfit = scene.pods.findLast((pod) => pod.node === node && isMisfit(pod, scene));
+  const evicted = scene.evicted.filter((pod) => pod.node === node).slice(-2);
+  const pods = misfit ? [misfit] : evicted.map((pod) => ({ ...pod, isEnding: true }));
+  const pitch = (bounds.height - DOORSTEP.padding) / pods.length;
+  return pods.map((pod, i) => {
+    const block = toLevelBlock(pod, texts);
+    const notes = pod.phase === 'Failed' ? [pod.printedStatus] : block.notes;
+    const y = bounds.y + DOORSTEP.padding + i * pitch;
+    const place = area(bounds.x, y, bounds.width, pitch - DOORSTEP.padding);
+    return createPodBlockMark({ ...block, notes }, place);
+  });
+}
+
+/** A fence around the pods of each PodDisruptionBudget. It turns red when too few are left. */
+function layoutBudgets(scene: SchedulerScene, bounds: Area, texts: SchedulerLevelTexts): Mark[] {
+  const { budgets = [], pods: startPods } = scene.start;
+  if (budgets.length === 0) return [];
+  const startColumns = toColumns({ nodes: scene.nodes, pods: startPods }, texts);
+  const { marks } = layoutNodeColumns(startColumns, bounds, texts);
+  return budgets.flatMap(({ name, needed, pods }) => {
+    const left = scene.pods.filter((pod) => pods.includes(pod.name) && !pod.isEnding).length;
+    const isBroken = left < needed;
+    const tone = isBroken ? 'fail' : 'ink';
+    const blocks = marks.filter(({ key }) => pods.map(getPodKey).includes(key));
+    const fences = blocks.map((block) =>
+      createKitMark('box', { id: `budget/${name}/${block.key}` }, tone, block, {
+        body: {
+          radius: block.body?.radius ?? 0,
+          stroke: 'tone',
+          strokeWidth: 3,
+          ...(isBroken && { dash: '6 4' }),
+        },
+      }),
+    );
+    const [lowest] = blocks;
+    if (lowest === undefined) return [];
+    const text = isBroken ? texts.budgetLeft(left, needed) : texts.budgetKeeps(needed);
+    const label = texts.budgetLabel(name, needed);
+    const tag = { id: `budget/${name}`, text, label, tone, icon: 'shield', isSolid: true } as const;
+    return [
+      ...fences,
+      createTagMark(tag, { x: lowest.x - 2, y: lowest.y - 1 - measureTag(tag).height / 2 }),
+    ];
+  });
 }

@@ -9,13 +9,21 @@ const en = {
   you: 'You: kube-scheduler',
   youLabel:
     'The scheduling queue. You place its first pod, and see the nodes as the scheduler does.',
-  place: (pod: string) => `Drag \`${pod}\` to a node, or select the node.`,
-  makeRoom: (pod: string) => `\`${pod}\` fits nowhere. Select a pod to evict.`,
-  makeMoreRoom: (pod: string) => `\`${pod}\` still fits nowhere. Select another pod to evict.`,
+  place: (pod: string, cpu: string) =>
+    `The new pod \`${pod}\` asks for ${cpu}. Drag it to a node, or let it wait.`,
+  placeAgain: (pod: string, cpu: string) => `\`${pod}\` still waits for ${cpu}. Drag it to a node.`,
+  placeNext: (pod: string, cpu: string) => `Next comes \`${pod}\`, with ${cpu}. Where does it go?`,
+  makeRoom: (pod: string, cpu: string) =>
+    `The urgent pod \`${pod}\` needs ${cpu} on one node, and none has room. Evict a pod.`,
+  makeMoreRoom: (pod: string) => `\`${pod}\` still fits nowhere. Evict another pod.`,
+  wait: 'Let it wait',
+  taint: (key: string) => `taint: ${key}`,
+  budgetKeeps: (needed: number) => `keep ${needed}`,
+  budgetLeft: (left: number, needed: number) => `${left} of ${needed} left`,
+  budgetLabel: (name: string, needed: number) =>
+    `The PodDisruptionBudget ${name} asks that ${needed} of its pods keep running.`,
   leavePending: 'Leave it Pending',
   evict: (pod: string) => `Evict \`${pod}\``,
-  leftPending: (pod: string) => `\`${pod}\` stays Pending`,
-  next: 'next',
   later: 'arrives later',
   announced: (pod: string) => `${pod} arrives later. The real scheduler cannot know that.`,
   free: (cpus: number) => (cpus < 0 ? `${-cpus} over` : `${cpus} free`),
@@ -27,34 +35,27 @@ const en = {
   off: 'power off',
   priority: (value: number) => `priority ${value}`,
   tolerates: (key: string) => `tolerates ${key}`,
-  budget: 'has a budget',
-  budgetLabel: 'Its PodDisruptionBudget allows no eviction now.',
-  victim: 'evicted',
   taintLabel: (node: string, taint: string) => `${node} has the taint ${taint}.`,
   nodeLabel: (node: string, cpus: number, requested: number) =>
     `${node} has ${cpus} CPU, of which its pods request ${requested}.`,
-  bindTo: (pod: string, node: string) => `Bind ${pod} to ${node}.`,
   podLabel: (pod: string, cpu: string, status: string) =>
     `${pod} requests ${cpu}. Status: ${status}.`,
   nothingPending: 'No pod is waiting.',
-  rejectedBy: (node: string, status: string) => `${status} on ${node}`,
-  differsHere: 'This is the first move that differs.',
 
   running: (count: number, total: number) => `${count} of ${total} run`,
   rejected: (pod: string, node: string, status: string) =>
     `The kubelet of \`${node}\` rejected \`${pod}\`: \`${status}\`.`,
   lostPower: (nodes: string, survivors: string) =>
     `The power is off on ${nodes}. Still running: ${survivors || 'no pod'}.`,
-  terminating: (pod: string) => `\`${pod}\` is evicted.`,
-  pending: (pod: string) => `\`${pod}\` is Pending.`,
-  starting: (pod: string, node: string) => `The kubelet of \`${node}\` starts \`${pod}\`.`,
-  allRun: (count: number) => `${count} pods run, and none is waiting.`,
+  runs: (pod: string, node: string) => `\`${pod}\` runs on \`${node}\`.`,
+  gone: (node: string) => `That makes room on \`${node}\`.`,
+  pending: (pod: string) => `\`${pod}\` waits: it is Pending.`,
 
-  youBound: (pod: string, node: string) => `You bound \`${pod}\` to \`${node}\`.`,
+  youBound: (pod: string, node: string) => `You sent \`${pod}\` to \`${node}\`.`,
   youLeft: (pod: string) => `You left \`${pod}\` Pending.`,
   youEvicted: (pod: string) => `You evicted \`${pod}\`.`,
-  chose: (node: string) => `kube-scheduler chose \`${node}\`.`,
-  choseNone: 'kube-scheduler left it Pending, because its filters rejected every node.',
+  chose: (node: string) => `kube-scheduler would choose \`${node}\`.`,
+  choseNone: 'kube-scheduler would leave it Pending, because its filters rejected every node.',
   filteredOut: (node: string, reason: string) => `A filter rejected \`${node}\`: \`${reason}\`.`,
   outscored: (best: number, other: number, plugin: string) =>
     `That node scored ${best} against ${other}, mostly because of \`${plugin}\`.`,
@@ -62,7 +63,6 @@ const en = {
     NodeResourcesFit: 'By default, it favors the emptier node.',
     PodTopologySpread: 'It favors the place with fewer pods of the same kind.',
   } as Readonly<Record<string, string>>,
-  tied: (score: number) => `Both nodes scored ${score}, and it broke the tie at random.`,
   passedFilters: 'That node passed every filter.',
   choseVictims: (victims: string, node: string) =>
     `kube-scheduler evicted ${victims} on \`${node}\`.`,
@@ -77,19 +77,26 @@ const en = {
   } satisfies TieBreakerTexts,
   price: (node: string, workload: string, yours: number, theirs: number) =>
     `If \`${node}\` fails, you lose ${yours} \`${workload}\` pods. kube-scheduler loses ${theirs}.`,
-  stopNode: (node: string) => `Stop ${node} on both sides`,
 };
 
 const ko: typeof en = {
   you: '나: kube-scheduler',
   youLabel: '스케줄링 큐예요. 맨 앞의 파드를 직접 배치해요. 노드는 스케줄러가 아는 만큼만 보여요.',
-  place: (pod) => `\`${pod}\` 파드를 노드로 끌어 놓거나 노드를 선택하세요.`,
-  makeRoom: (pod) => `\`${pod}\` 파드가 들어갈 노드가 없어요. 축출할 파드를 선택하세요.`,
-  makeMoreRoom: (pod) => `아직 \`${pod}\` 파드의 자리가 없어요. 축출할 파드를 하나 더 선택하세요.`,
+  place: (pod, cpu) =>
+    `새 \`${pod}\` 파드가 ${cpu}를 요청해요. 노드로 끌어 놓거나 기다리게 하세요.`,
+  placeAgain: (pod, cpu) => `\`${pod}\` 파드가 아직 ${cpu}를 기다려요. 노드로 끌어 놓으세요.`,
+  placeNext: (pod, cpu) => `다음은 ${cpu}를 요청하는 \`${pod}\` 파드예요. 어디에 둘까요?`,
+  makeRoom: (pod, cpu) =>
+    `급한 \`${pod}\` 파드에 한 노드의 ${cpu}가 필요한데 자리가 없어요. 파드를 축출하세요.`,
+  makeMoreRoom: (pod) => `아직 \`${pod}\` 파드의 자리가 없어요. 하나 더 축출하세요.`,
+  wait: '기다리게 하기',
+  taint: (key) => `테인트: ${key}`,
+  budgetKeeps: (needed) => `${needed}개 유지`,
+  budgetLeft: (left, needed) => `${needed}개 중 ${left}개`,
+  budgetLabel: (name, needed) =>
+    `${name} PodDisruptionBudget은 파드 ${needed}개가 계속 실행되기를 요구해요.`,
   leavePending: 'Pending으로 두기',
   evict: (pod) => `\`${pod}\` 축출`,
-  leftPending: (pod) => `\`${pod}\` Pending 유지`,
-  next: '다음 차례',
   later: '도착 예정',
   announced: (pod) => `${pod} 파드는 나중에 도착해요. 실제 스케줄러는 이를 미리 알 수 없어요.`,
   free: (cpus) => (cpus < 0 ? `${-cpus} 초과` : `여유 ${cpus}`),
@@ -100,34 +107,27 @@ const ko: typeof en = {
   zoneLabel: (name) => `${name} 영역의 노드는 전원을 함께 써서 장애도 함께 겪어요.`,
   off: '전원 꺼짐',
   priority: (value) => `우선순위 ${value}`,
-  tolerates: (key) => `${key} 톨러레이션`,
-  budget: 'PDB 보호',
-  budgetLabel: '이 파드의 PodDisruptionBudget은 지금 축출을 허용하지 않아요.',
-  victim: '축출 대상',
+  tolerates: (key) => `${key} 허용`,
   taintLabel: (node, taint) => `${node} 노드에는 ${taint} 테인트가 있어요.`,
   nodeLabel: (node, cpus, requested) =>
     `${node} 노드의 CPU ${cpus}개 중 ${requested}개를 파드가 요청했어요.`,
-  bindTo: (pod, node) => `${pod} 파드를 ${node} 노드에 바인딩해요.`,
-  podLabel: (pod, cpu, status) => `${pod} 파드의 request는 ${cpu}, 상태는 ${status} 상태예요.`,
+  podLabel: (pod, cpu, status) => `${pod} 파드의 요청량은 ${cpu}예요. 상태: ${status}.`,
   nothingPending: '대기 중인 파드가 없어요.',
-  rejectedBy: (node, status) => `${node}에서 ${status}`,
-  differsHere: '처음으로 달라진 선택이에요.',
 
   running: (count, total) => `${total}개 중 ${count}개 실행`,
   rejected: (pod, node, status) =>
     `\`${node}\` 노드의 kubelet이 \`${pod}\` 파드를 거부했어요: \`${status}\`.`,
   lostPower: (nodes, survivors) =>
     `${nodes} 노드의 전원이 꺼졌어요. 남은 파드: ${survivors || '없음'}`,
-  terminating: (pod) => `\`${pod}\` 파드가 축출돼요.`,
+  runs: (pod, node) => `\`${pod}\` 파드가 \`${node}\` 노드에서 실행돼요.`,
+  gone: (node) => `\`${node}\` 노드에 자리가 생겨요.`,
   pending: (pod) => `\`${pod}\` 파드는 Pending 상태예요.`,
-  starting: (pod, node) => `\`${node}\` 노드의 kubelet이 \`${pod}\` 파드를 시작해요.`,
-  allRun: (count) => `파드 ${count}개가 실행 중이고 대기 중인 파드는 없어요.`,
 
-  youBound: (pod, node) => `나는 \`${pod}\` 파드를 \`${node}\` 노드에 바인딩했어요.`,
+  youBound: (pod, node) => `나는 \`${pod}\` 파드를 \`${node}\` 노드로 보냈어요.`,
   youLeft: (pod) => `나는 \`${pod}\` 파드를 Pending으로 뒀어요.`,
   youEvicted: (pod) => `나는 \`${pod}\` 파드를 축출했어요.`,
-  chose: (node) => `kube-scheduler는 \`${node}\` 노드를 골랐어요.`,
-  choseNone: 'kube-scheduler는 필터를 통과한 노드가 없어서 파드를 Pending으로 뒀어요.',
+  chose: (node) => `kube-scheduler는 \`${node}\` 노드를 골랐을 거예요.`,
+  choseNone: 'kube-scheduler는 필터를 통과한 노드가 없어서 파드를 Pending으로 뒀을 거예요.',
   filteredOut: (node, reason) => `\`${node}\` 노드는 필터에서 탈락했어요: \`${reason}\`.`,
   outscored: (best, other, plugin) =>
     `점수가 ${best} 대 ${other}점이었고, \`${plugin}\` 플러그인의 차이가 가장 컸어요.`,
@@ -135,7 +135,6 @@ const ko: typeof en = {
     NodeResourcesFit: '이 플러그인은 기본 설정에서 여유가 더 많은 노드를 선호해요.',
     PodTopologySpread: '이 플러그인은 같은 종류의 파드가 더 적은 곳을 선호해요.',
   },
-  tied: (score) => `두 노드 모두 ${score}점이어서 무작위로 정했어요.`,
   passedFilters: '그 노드는 모든 필터를 통과했어요.',
   choseVictims: (victims, node) =>
     `kube-scheduler는 \`${node}\` 노드에서 ${victims} 파드를 축출했어요.`,
@@ -150,7 +149,6 @@ const ko: typeof en = {
   },
   price: (node, workload, yours, theirs) =>
     `\`${node}\` 노드에 장애가 나면 나는 \`${workload}\` 파드를 ${yours}개 잃고, kube-scheduler는 ${theirs}개 잃어요.`,
-  stopNode: (node) => `양쪽에서 ${node} 중지`,
 };
 
 export const schedulerLevelTexts = { en, ko };

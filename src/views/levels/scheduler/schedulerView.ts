@@ -12,7 +12,9 @@ import type {
 } from '../../../scenario/levels/roles/scheduler';
 import type { PlayedTurn } from '../../../scenario/levels/types';
 import { LEAVE_PENDING } from '../../../sim/scheduler/moves';
-import type { Price, RoleContext, RoleView } from '../roleView';
+import { formatCpu } from '../../scheduler/placement/placementTexts';
+import type { FilmContext, Price, RoleContext, RoleView } from '../roleView';
+import { getPlainName } from './podBlock';
 import { layoutSchedulerBoard, layoutSchedulerPicture } from './schedulerLayout';
 import { type SchedulerLevelTexts, schedulerLevelTexts } from './schedulerTexts';
 
@@ -32,20 +34,22 @@ export const schedulerView: RoleView<SchedulerBoard, SchedulerReason, PlacementP
   layoutPicture: layoutSchedulerPicture,
   describeTurn({ kind, known }, { lang }) {
     const texts = schedulerLevelTexts[lang];
-    if (kind === 'schedule') return texts.place(known.pod.name);
-    const { name } = known.pod;
-    return known.victims.length === 0 ? texts.makeRoom(name) : texts.makeMoreRoom(name);
+    const [name, cpu] = [getPlainName(known.pod), formatCpu(known.pod.milliCpu)];
+    if (kind === 'preempt')
+      return known.victims.length === 0 ? texts.makeRoom(name, cpu) : texts.makeMoreRoom(name);
+    if (known.pod.message) return texts.placeAgain(name, cpu);
+    return known.hasPlacedAny ? texts.placeNext(name, cpu) : texts.place(name, cpu);
   },
   describeOption({ kind }, option, { lang }) {
     const texts = schedulerLevelTexts[lang];
     if (kind === 'preempt') return texts.evict(option);
     return option === LEAVE_PENDING ? texts.leavePending : `\`${option}\``;
   },
-  describeMove({ kind, known, choice }, { lang }) {
-    const texts = schedulerLevelTexts[lang];
-    const { name } = known.pod;
-    if (kind === 'preempt') return texts.evict(choice);
-    return choice === LEAVE_PENDING ? texts.leftPending(name) : `\`${name}\` → \`${choice}\``;
+  describeMove: (turn, { lang }) => describeMove(turn, schedulerLevelTexts[lang]),
+  isEquivalent({ kind, choice, componentChoice, reason }) {
+    if (kind === 'preempt') return reason.preemption?.victims.includes(choice) === true;
+    const getScore = (name: string) => reason.scores.find(({ node }) => node === name)?.total;
+    return getScore(choice) !== undefined && getScore(choice) === getScore(componentChoice);
   },
   explainDifference(turn, { lang }) {
     const texts = schedulerLevelTexts[lang];
@@ -58,21 +62,25 @@ export const schedulerView: RoleView<SchedulerBoard, SchedulerReason, PlacementP
   findPrice,
 };
 
+function describeMove({ kind, known, choice }: SchedulerTurn, texts: SchedulerLevelTexts): string {
+  if (kind === 'preempt') return texts.youEvicted(choice);
+  const name = getPlainName(known.pod);
+  return choice === LEAVE_PENDING ? texts.youLeft(name) : texts.youBound(name, choice);
+}
+
 /**
  * Returns sentences that name the student's choice, kube-scheduler's choice, and the filter or
  * score plugin that ruled out the student's node.
  */
 function explainPlacement(turn: SchedulerTurn, texts: SchedulerLevelTexts): string[] {
-  const { known, choice, componentChoice, reason } = turn;
-  const { name } = known.pod;
-  const yours = choice === LEAVE_PENDING ? texts.youLeft(name) : texts.youBound(name, choice);
+  const { choice, componentChoice, reason } = turn;
+  const yours = describeMove(turn, texts);
   const theirs = componentChoice === LEAVE_PENDING ? texts.choseNone : texts.chose(componentChoice);
   const refusal = reason.refusals.find(({ node }) => node === choice);
   if (refusal !== undefined) return [yours, theirs, texts.filteredOut(choice, refusal.reason)];
   const best = reason.scores.find(({ node }) => node === componentChoice);
   const chosen = reason.scores.find(({ node }) => node === choice);
   if (best === undefined || chosen === undefined) return [yours, theirs, texts.passedFilters];
-  if (best.total === chosen.total) return [yours, theirs, texts.tied(best.total)];
   const getLead = (plugin: string) => (best.plugins[plugin] ?? 0) - (chosen.plugins[plugin] ?? 0);
   const [decisivePlugin = ''] = Object.keys(best.plugins).sort((a, b) => getLead(b) - getLead(a));
   const aim = texts.pluginAims[decisivePlugin];
@@ -89,11 +97,11 @@ function explainVictim({ choice, reason }: SchedulerTurn, texts: SchedulerLevelT
   ];
 }
 
-/**
- * Describes the first of these that applies: a powered-off node, a rejected pod, a terminating pod,
- * a starting pod, a pending pod, or that all pods are running.
- */
-function describePicture(picture: PlacementPicture, { lang }: RoleContext): string {
+/** Says what is new in the picture, unless a power cut or a rejected pod matters more. */
+function describePicture(
+  picture: PlacementPicture,
+  { lang, previous }: FilmContext<SchedulerBoard, SchedulerReason, PlacementPicture>,
+): string {
   const texts = schedulerLevelTexts[lang];
   const { nodes, pods } = picture;
   const running = listRunning(picture);
@@ -102,13 +110,17 @@ function describePicture(picture: PlacementPicture, { lang }: RoleContext): stri
   if (poweredOff.length > 0)
     return texts.lostPower(formatNames(poweredOff), formatNames(survivors));
   const rejected = pods.find(({ phase }) => phase === 'Failed');
-  if (rejected) return texts.rejected(rejected.name, rejected.node, rejected.printedStatus);
-  const ending = pods.find(({ isEnding }) => isEnding);
-  if (ending) return texts.terminating(ending.name);
-  const starting = pods.find(({ node, isReady }) => node !== '' && !isReady);
-  if (starting) return texts.starting(starting.name, starting.node);
-  const pending = pods.find(({ node }) => node === '');
-  return pending ? texts.pending(pending.name) : texts.allRun(running.length);
+  if (rejected)
+    return texts.rejected(getPlainName(rejected), rejected.node, rejected.printedStatus);
+  if (previous === undefined) return texts.running(running.length, pods.length);
+  const findIn = (list: readonly PicturePod[], { name }: PicturePod) =>
+    list.find((pod) => pod.name === name);
+  const started = running.find((pod) => !findIn(previous.pods, pod)?.isReady);
+  if (started) return texts.runs(getPlainName(started), started.node);
+  const gone = previous.pods.find((pod) => pod.node !== '' && !findIn(pods, pod));
+  if (gone) return texts.gone(gone.node);
+  const refused = pods.find((pod) => pod.message !== '' && !findIn(previous.pods, pod)?.message);
+  return refused ? texts.pending(getPlainName(refused)) : '';
 }
 
 function listRunning({ nodes, pods }: PlacementPicture): PicturePod[] {
@@ -148,8 +160,6 @@ function findPrice(
   return {
     text,
     experiment: {
-      result: text,
-      label: texts.stopNode(mostCrowded.node),
       actions: [{ at: 0, action: { do: 'crash', target: mostCrowded.node, signal: 'KILL' } }],
       duration: EXPERIMENT_MICROS,
     },

@@ -1,0 +1,96 @@
+/** What the scheduler's levels draw. A board and a frame of a film become the same kind of scene. */
+
+import type {
+  PicturePod,
+  PlacementPicture,
+  SchedulerBoard,
+  SchedulerReason,
+} from '../../../scenario/levels/roles/scheduler';
+import { sumBy } from '../../../sim/kernel/lists';
+import { LEAVE_PENDING } from '../../../sim/scheduler/moves';
+import type { BoardInput, PictureInput } from '../roleView';
+
+export type SchedulerBoardInput = BoardInput<SchedulerBoard, SchedulerReason, PlacementPicture>;
+export type SchedulerPictureInput = PictureInput<SchedulerBoard, SchedulerReason, PlacementPicture>;
+
+export interface SchedulerScene extends PlacementPicture {
+  readonly upcoming: SchedulerBoard['upcoming'];
+  /** The cluster at the first decision. A budget keeps the place that its pods had then. */
+  readonly start: PlacementPicture;
+  /** Victims that are gone, which the ending shows above their nodes. */
+  readonly evicted: readonly PicturePod[];
+  /** The pod that the latest move has left Pending. */
+  readonly leftPod: string | null;
+}
+
+export function toBoardScene(input: SchedulerBoardInput): SchedulerScene {
+  const { turn, earlier, chosen, picture } = input;
+  const { nodes, pods, pod, victims, upcoming } = turn.known;
+  const waiting = picture.pods.filter(
+    ({ name, node }) => node === '' && ![pod, ...pods].some((known) => known.name === name),
+  );
+  const isPlaced = turn.kind === 'schedule' && chosen !== null && chosen !== LEAVE_PENDING;
+  const leaving = turn.kind === 'preempt' && chosen !== null ? [...victims, chosen] : victims;
+  return {
+    ...picture,
+    // The picture adds each node's usage.
+    nodes: nodes.map((node) => ({
+      ...picture.nodes.find(({ name }) => name === node.name),
+      ...node,
+    })),
+    pods: [
+      ...markVictims(pods, leaving),
+      ...waiting,
+      { ...pod, node: isPlaced ? chosen : '', message: '' },
+    ],
+    upcoming,
+    start: (earlier[0] ?? turn).known,
+    evicted: [],
+    leftPod: chosen === LEAVE_PENDING ? pod.name : null,
+  };
+}
+
+/** A move is drawn as made while its request is on the way, so that no pod jumps back. */
+export function toPictureScene({
+  picture,
+  turns,
+  isVeiled,
+}: SchedulerPictureInput): SchedulerScene {
+  const last = turns.at(-1);
+  const isPresent = ({ name }: { readonly name: string }) =>
+    picture.pods.some((pod) => pod.name === name);
+  const victims = turns
+    .filter(({ kind }) => kind === 'preempt')
+    .flatMap(({ known, choice }) => known.pods.filter(({ name }) => name === choice));
+  const isPlaced = last?.kind === 'schedule' && last.choice !== LEAVE_PENDING;
+  const pods = picture.pods.map((pod) =>
+    isPlaced && pod.name === last.known.pod.name ? { ...pod, node: last.choice } : pod,
+  );
+  return {
+    ...picture,
+    pods: markVictims(
+      pods,
+      victims.map(({ name }) => name),
+    ),
+    upcoming: last?.known.upcoming.filter((pod) => !isPresent(pod)) ?? [],
+    start: turns[0]?.known ?? picture,
+    evicted: isVeiled ? [] : victims.filter((pod) => !isPresent(pod)),
+    leftPod: last?.choice === LEAVE_PENDING ? last.known.pod.name : null,
+  };
+}
+
+function markVictims(pods: readonly PicturePod[], names: readonly string[]): PicturePod[] {
+  return pods.map((pod) => (names.includes(pod.name) ? { ...pod, isEnding: true } : pod));
+}
+
+/** Whether the pod's kubelet has rejected it, or has been sent more than its node has room for. */
+export function isMisfit(pod: PicturePod, { nodes, pods }: PlacementPicture): boolean {
+  const node = nodes.find(({ name }) => name === pod.node);
+  if (node === undefined || pod.phase !== 'Pending') return pod.phase === 'Failed';
+  const admitted = pods.filter(
+    (other, i) =>
+      other.node === node.name &&
+      (other.phase === 'Running' || (other.phase === 'Pending' && i < pods.indexOf(pod))),
+  );
+  return sumBy([...admitted, pod], ({ milliCpu }) => milliCpu) > node.milliCpu;
+}
