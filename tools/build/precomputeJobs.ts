@@ -2,12 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { getLevelPicturesPath, type LevelPicture } from '../../src/features/levels/levelPictures';
 import type { HeadStart } from '../../src/player/headStart';
 import { InProcessPlayer } from '../../src/player/inProcessPlayer';
 import type { Scenario } from '../../src/scenario/types';
 import { hashValue, listFiles } from './inputHashes';
 import { CARD } from './lessonArticle';
 import { ARTICLE_CSS, drawPreview, type Preview, renderStaticPage } from './lessonPages';
+import { drawLevelPicture } from './levelPictures';
 import { parseScenarioFile } from './parseScenarioFile';
 import { getHeadStartName, listStoredStarts, type PlannedStart } from './precomputedFiles';
 import { ResultCache, writeAtomically } from './resultCache';
@@ -33,6 +35,7 @@ export function listJobs(settings: PrecomputeSettings): Job[] {
   const starts = listStoredStarts(settings.engineHash);
   return [
     ...starts.map((start) => () => writeStoredStart(start, settings)),
+    () => writeLevelPictures(settings),
     ...files
       .filter((file) => file.endsWith('.yaml'))
       .map((file) => () => writeScenarioFiles(file, settings)),
@@ -51,6 +54,33 @@ async function writeStoredStart(
   const bytes = await new ResultCache(cacheDir).getOrCompute(key, () => storeStart(start));
   writeAtomically(join(siteDir, 'assets', start.name), bytes);
   return [key];
+}
+
+async function writeLevelPictures({
+  siteDir,
+  cacheDir,
+  drawingHash,
+}: PrecomputeSettings): Promise<string[]> {
+  const cache = new ResultCache(cacheDir);
+  const keys: string[] = [];
+  const en: Record<string, LevelPicture> = {};
+  const ko: Record<string, LevelPicture> = {};
+  for (const file of listFiles('.', ['public/labs']).filter((name) =>
+    /\bbe-.*\.yaml$/.test(name),
+  )) {
+    const { scenario } = parseScenarioFile(file, readFileSync(file, 'utf8'));
+    const key = hashValue(['level picture', drawingHash, scenario]);
+    const json = await cache.getOrCompute(key, async () =>
+      Buffer.from(JSON.stringify(await drawLevelPicture(scenario))),
+    );
+    const picture = JSON.parse(String(json));
+    en[scenario.id] = picture.en;
+    ko[scenario.id] = picture.ko;
+    keys.push(key);
+  }
+  writeAtomically(join(siteDir, getLevelPicturesPath('en')), JSON.stringify(en));
+  writeAtomically(join(siteDir, getLevelPicturesPath('ko')), JSON.stringify(ko));
+  return keys;
 }
 
 /** Writes a scenario's head start, its static page and the picture of its link preview. */

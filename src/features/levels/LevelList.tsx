@@ -4,6 +4,7 @@
  */
 
 import './levelList.css';
+import type { ReactNode } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { ROLES, type Role } from '../../scenario/levels/level';
 import type { Tone } from '../../viz/marks';
@@ -22,13 +23,21 @@ const ROLE_TONES: Readonly<Record<Role, Tone>> = {
   apiserver: 'apiserver',
 };
 
-export function LevelList() {
+interface Props {
+  readonly renderPicture?: ((id: string) => ReactNode) | undefined;
+}
+
+export function LevelList({ renderPicture }: Props) {
   const texts = useLevelTexts();
   const labTexts = useLabTexts();
   const lang = useOrreryState(({ view }) => view.lang);
   const allWork = useAllWork();
   return (
-    <section className="level-list" aria-labelledby="level-list-title">
+    <section
+      className="level-list"
+      data-pictures={renderPicture && true}
+      aria-labelledby="level-list-title"
+    >
       <header>
         <h2 id="level-list-title">{texts.listTitle}</h2>
         <span>{texts.listAbout}</span>
@@ -44,6 +53,7 @@ export function LevelList() {
                   return (
                     <li key={id} data-level={id} data-status={status}>
                       <a href={`#/lab/${id}`} title={summary[lang]}>
+                        {renderPicture?.(id)}
                         <StatusMark kind={STATUS_MARKS[status]} />
                         {title[lang]}
                         {status !== 'new' && (

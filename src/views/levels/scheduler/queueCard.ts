@@ -70,10 +70,13 @@ function divideCard(card: Area, wantedPodHeight: number, isNarrow: boolean) {
   const width = card.width - 2 * PADDING;
   const height = card.height - YOU_CARD_HEADER - 2 * PADDING;
   if (isNarrow) {
-    const laterX = x + NARROW_POD_WIDTH + PADDING;
     const pendingX = x + width - PENDING_PLACE.narrowWidth;
+    // A pod that is too tall for the card keeps its area by lying down.
+    const stretch = Math.max(1, Math.round(wantedPodHeight / height));
+    const podWidth = Math.min(stretch * NARROW_POD_WIDTH, pendingX - x);
+    const laterX = x + podWidth + PADDING;
     return {
-      pod: area(x, y, NARROW_POD_WIDTH, clamp(wantedPodHeight, MIN_POD_HEIGHT, height)),
+      pod: area(x, y, podWidth, clamp(wantedPodHeight, MIN_POD_HEIGHT, height)),
       later: area(laterX, y, pendingX - laterX, height),
       pendingPlace: area(pendingX, y, PENDING_PLACE.narrowWidth, height),
     };

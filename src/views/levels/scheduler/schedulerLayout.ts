@@ -4,7 +4,8 @@ import type { Lang } from '../../../i18n/text';
 import type { PicturePod, PlacementPicture } from '../../../scenario/levels/roles/scheduler';
 import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
 import { LEAVE_PENDING } from '../../../sim/scheduler/moves';
-import { type Area, area, clamp, getCenter } from '../../../viz/geometry';
+import { type Area, area, getCenter } from '../../../viz/geometry';
+import { createRoundHandle } from '../../../viz/kit/handle';
 import { createKitMark } from '../../../viz/kit/kitMark';
 import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
@@ -28,8 +29,8 @@ const GAP = 10;
 const CARD = { width: 172, minHeight: 110, heightShare: 0.32 };
 /** The band above the nodes, for their handles and for the pods that they have no room for. */
 const DOORSTEP = { height: 42, padding: 3 };
-/** The distances of a pod's handle from its right edge and, at most, above its middle. */
-const EVICT_HANDLE = { inset: 12, lift: 22, space: 22, size: 40 };
+/** The cross that deletes a pod in the live pictures, in a ring at the pod's upper right. */
+const EVICT_HANDLE = { inset: 13, space: 20, fontSize: 15 };
 const CLOCK_INSET = { x: 30, y: 17 };
 
 export function layoutSchedulerPicture(input: SchedulerPictureInput): Mark[] {
@@ -39,7 +40,7 @@ export function layoutSchedulerPicture(input: SchedulerPictureInput): Mark[] {
 export function layoutSchedulerBoard(input: SchedulerBoardInput): Board {
   const { turn, chosen, canvas, lang } = input;
   const isEvicting = turn.kind === 'preempt';
-  const handleSpace = isEvicting && chosen === null ? EVICT_HANDLE.space : 0;
+  const handleSpace = isEvicting ? EVICT_HANDLE.space : 0;
   const layout = layoutScene(toBoardScene(input), canvas, lang, handleSpace);
   if (chosen !== null) return { marks: layout.marks };
 
@@ -47,14 +48,10 @@ export function layoutSchedulerBoard(input: SchedulerBoardInput): Board {
   const marks = layout.marks.flatMap((mark) => {
     const option = turn.options.find((name) => getKey(name) === mark.key);
     if (option === undefined) return mark;
-    const { x, y } = getCenter(mark);
-    const lift = clamp((mark.height - EVICT_HANDLE.size) / 2, 0, EVICT_HANDLE.lift);
-    const center = isEvicting
-      ? { x: mark.x + mark.width - EVICT_HANDLE.inset, y: y - lift }
-      : { x, y: layout.doorstepY + DOORSTEP.height / 2 };
-    const icon = isEvicting ? 'cross' : 'down';
-    // The side is where a text would stand, so the number key goes to the left, inside the pod.
-    const handle = createMoveHandle(turn, { option, icon, text: '', side: 'right' }, center);
+    const above = { x: getCenter(mark).x, y: layout.doorstepY + DOORSTEP.height / 2 };
+    const handle = isEvicting
+      ? createEvictHandle(option, mark)
+      : createMoveHandle(turn, { option, icon: 'down', text: '' }, above);
     return [asMoveTarget(mark, option), handle];
   });
   if (isEvicting) return { marks };
@@ -63,6 +60,22 @@ export function layoutSchedulerBoard(input: SchedulerBoardInput): Board {
     marks: [...marks, createPendingHandle(input, layout.pendingPlace)],
     draggedKey: getPodKey(name),
     draggedHeight: (milliCpu / MILLI_CPU_PER_CPU) * layout.cpuHeight,
+  };
+}
+
+function createEvictHandle(option: string, pod: Area): Mark {
+  const { inset, fontSize } = EVICT_HANDLE;
+  const center = { x: pod.x + pod.width - inset, y: pod.y + Math.min(inset, pod.height / 2) };
+  const mark = createRoundHandle(
+    'delete',
+    { id: `move/${option}`, label: option },
+    center,
+    fontSize,
+  );
+  return {
+    ...mark,
+    body: { ...mark.body, fill: 'card', stroke: 'tone', strokeWidth: 1.3 },
+    data: { move: option },
   };
 }
 

@@ -100,7 +100,7 @@ function explainVictim({ choice, reason }: SchedulerTurn, texts: SchedulerLevelT
 /** Says what is new in the picture, unless a power cut or a rejected pod matters more. */
 function describePicture(
   picture: PlacementPicture,
-  { lang, previous }: FilmContext<SchedulerBoard, SchedulerReason, PlacementPicture>,
+  { lang, previous, turns }: FilmContext<SchedulerBoard, SchedulerReason, PlacementPicture>,
 ): string {
   const texts = schedulerLevelTexts[lang];
   const { nodes, pods } = picture;
@@ -119,6 +119,7 @@ function describePicture(
   if (started) return texts.runs(getPlainName(started), started.node);
   const gone = previous.pods.find((pod) => pod.node !== '' && !findIn(pods, pod));
   if (gone) return texts.gone(gone.node);
+  if (turns?.at(-1)?.kind === 'preempt') return '';
   const refused = pods.find((pod) => pod.message !== '' && !findIn(previous.pods, pod)?.message);
   return refused ? texts.pending(getPlainName(refused)) : '';
 }

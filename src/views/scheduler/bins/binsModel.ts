@@ -129,7 +129,7 @@ export function getShortName({ name }: PodView): string {
 }
 
 export function toBlock(pod: PodView, lang: Lang, message = ''): PodBlock {
-  const plain = { ...pod, priority: 0, tolerates: [], isProtected: false, message };
+  const plain = { ...pod, priority: 0, tolerates: [], message };
   const block = toPodBlock(plain, schedulerLevelTexts[lang]);
   return { ...block, id: pod.id, shortName: getShortName(pod), handleSpace: DELETE_SPACE };
 }
