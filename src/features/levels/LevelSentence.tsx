@@ -33,6 +33,7 @@ export function LevelSentence({ flow }: { readonly flow: LevelFlow }): ReactElem
       <div className="level-heading">
         {phase === 'lost' && <b data-status="lost">{texts.status.lost}</b>}
         {isWon && <b data-status="solved">{wasShown ? texts.shown : texts.status.solved}</b>}
+        {!screen && <b aria-hidden="true">{texts.goal}</b>}
         {screen ? <span>{screen.heading}</span> : <LevelGoals play={film.judgedPlay} />}
       </div>
       <p className="level-sentence" data-finding={screen?.step}>

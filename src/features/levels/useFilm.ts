@@ -10,10 +10,14 @@ export interface Film {
   /** Undefined once the film is over. */
   readonly shot: Shot | undefined;
   readonly hasJustEnded: boolean;
+  /** The shot waits for `goOn`. */
+  readonly isStill: boolean;
   skip(): void;
+  /** Shows the next still, or skips a film that plays by itself. */
+  goOn(): void;
 }
 
-/** Starts again whenever `take` changes. A shot of infinite duration stays until it is skipped. */
+/** Starts again whenever `take` changes. */
 export function useFilm(shots: readonly Shot[], take: unknown): Film {
   const [position, setPosition] = useState({ take, index: 0 });
   if (position.take !== take) setPosition({ take, index: 0 });
@@ -27,5 +31,11 @@ export function useFilm(shots: readonly Shot[], take: unknown): Film {
     const timer = setTimeout(() => setPosition({ take, index: next }), waitMs);
     return () => clearTimeout(timer);
   }, [take, index, waitMs, hasJustEnded]);
-  return { shot, hasJustEnded, skip: () => setPosition({ take, index: Number.POSITIVE_INFINITY }) };
+  const isStill = shot?.durationMs === Number.POSITIVE_INFINITY;
+  const skip = () => setPosition({ take, index: Number.POSITIVE_INFINITY });
+  function goOn(): void {
+    if (isStill && index + 1 < shots.length) setPosition({ take, index: index + 1 });
+    else skip();
+  }
+  return { shot, isStill, hasJustEnded, skip, goOn };
 }

@@ -39,7 +39,7 @@ export function useLevelActivity(flow: LevelFlow): void {
 
   function next(): boolean {
     if (play === null || isPending) return true;
-    if (phase === 'film') flow.film.skip();
+    if (phase === 'film') flow.film.goOn();
     else if (nextStep !== undefined) flow.openStep(nextStep);
     else if (flow.screen !== undefined || !rules.hasSolution) return false;
     else if (phase === 'lost') flow.openStep('rule');

@@ -53,8 +53,8 @@ export function useForwardButton(flow: LevelFlow): FrameButton {
   }
 
   if (film.shot) {
-    const isStill = !Number.isFinite(film.shot.durationMs);
-    return { label: isStill ? texts.next : texts.skip, onPress: film.skip, isPrimary: isStill };
+    const { isStill } = film;
+    return { label: isStill ? texts.next : texts.skip, onPress: film.goOn, isPrimary: isStill };
   }
   if (phase !== 'turn')
     return ignoreStrayPress({ isPrimary: true, ...findWayOn() }, film.hasJustEnded);

@@ -3,12 +3,12 @@
 import { useMemo, useState } from 'react';
 import { useOrreryState } from '../../hooks/useOrrery';
 import type { LevelPlay } from '../../scenario/levels/types';
-import { buildMoveFilm, buildWholeFilm, toStill } from '../../views/levels/film';
+import { buildMoveFilm, buildWholeFilm, toStills } from '../../views/levels/film';
 import { useLevel } from './levelContext';
 import { type Film, useFilm } from './useFilm';
 
 export interface MoveFilm extends Film {
-  /** The play whose goals are shown. During a film, it is the one before the move. */
+  /** The play whose goals are shown. Until a film has shown its result, it is the one before the move. */
   readonly judgedPlay: LevelPlay | null;
   /** Plays the whole run of a level that is over. */
   replay(): void;
@@ -37,13 +37,14 @@ export function useMoveFilm(play: LevelPlay | null, picks: readonly string[]): M
     if (take.kind === 'replay') return buildWholeFilm(source);
     const film = buildMoveFilm(source, take.picks);
     if (!reducedMotion) return film;
-    // An ending shows the last shot anyway, and a window that is led has no button to go on with.
-    return take.play.status === 'waiting' && !isLed ? toStill(film) : [];
+    // A window that is led has no button to go on with.
+    return isLed ? [] : toStills(film);
   }, [view, context, take, reducedMotion, isLed]);
   const film = useFilm(shots, take);
+  const showsResult = play?.status === 'waiting' && film.shot === shots.at(-1);
   return {
     ...film,
-    judgedPlay: film.shot && !reducedMotion ? take.before : play,
+    judgedPlay: film.shot && !showsResult ? take.before : play,
     replay: () => setTake({ ...take, before: null, kind: 'replay' }),
   };
 }

@@ -10,7 +10,6 @@ import type { LevelCanvas, RoleContext, RoleView } from './roleView';
 const SILENT_SHOTS = { totalMs: 3_500, minMs: 120, maxMs: 650 };
 const READING = { msPerWord: 190, minMs: 1_000, maxMs: 3_000 };
 const MOVE_SHOT_MS = 600;
-const MAX_STILL_SENTENCES = 3;
 
 export interface Shot {
   readonly sentence: string;
@@ -64,12 +63,15 @@ export function layoutLastFrame(source: FilmSource, canvas: LevelCanvas): readon
   return showFrame(source, source.play.frames.length - 1, false).layout(canvas);
 }
 
-/** A move's film for reduced motion: its last shot, which tells what led there and then waits. */
-export function toStill(film: readonly Shot[]): Shot[] {
-  const [move = '', ...results] = new Set(film.map(({ sentence }) => sentence));
-  const sentence = results.slice(-MAX_STILL_SENTENCES).join(' ') || move;
-  const durationMs = Number.POSITIVE_INFINITY;
-  return film.slice(-1).map((shot) => ({ ...shot, sentence, durationMs }));
+/**
+ * A move's film for reduced motion: the last shot of each sentence, which waits for a press. The
+ * student knows the move itself, so its sentence is left out if another follows.
+ */
+export function toStills(film: readonly Shot[]): Shot[] {
+  const stills = film
+    .filter(({ sentence }, i) => sentence !== film[i + 1]?.sentence)
+    .map((shot) => ({ ...shot, durationMs: Number.POSITIVE_INFINITY }));
+  return stills.length > 1 ? stills.slice(1) : stills;
 }
 
 function showFrame(source: FilmSource, index: number, isVeiled: boolean): UntimedShot {

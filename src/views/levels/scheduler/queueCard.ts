@@ -3,7 +3,7 @@
 import type { Lang } from '../../../i18n/text';
 import type { PicturePod } from '../../../scenario/levels/roles/scheduler';
 import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
-import { type Area, area, clamp } from '../../../viz/geometry';
+import { type Area, area, clamp, getCenter } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createNoteMark } from '../../../viz/kit/note';
 import type { Mark } from '../../../viz/marks';
@@ -41,9 +41,16 @@ export function layoutQueueCard(scene: SchedulerScene, options: QueueOptions): Q
   const [first, ...others] = scene.pods.filter(({ node }) => node === '').reverse();
   const podHeight = ((first?.milliCpu ?? MILLI_CPU_PER_CPU) / MILLI_CPU_PER_CPU) * cpuHeight;
   const { pod, later, pendingPlace } = divideCard(bounds, podHeight, isNarrow);
-  const you = { title: texts.you, label: texts.youLabel, tone: 'scheduler', lang } as const;
+  const title = scene.isStudents ? texts.you : 'kube-scheduler';
+  const you = { title, label: texts.youLabel, tone: 'scheduler', lang } as const;
   const card = layoutYouCard(you, bounds).slice(0, 1);
   const pods = layoutLaterPods(others, scene.upcoming, later, texts);
+  if (first === undefined && pods.length === 0) {
+    const at = { x: getCenter(bounds).x, y: getCenter(bounds).y + YOU_CARD_HEADER / 2 };
+    card.push(
+      createLabelMark({ id: 'empty', text: texts.nothingPending, style: 'quiet middle' }, at),
+    );
+  }
   if (first === undefined) return { card, pods, pendingPlace };
 
   const block = createPodBlockMark(toLevelBlock(first, texts), pod);

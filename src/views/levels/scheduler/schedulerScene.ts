@@ -14,6 +14,7 @@ export type SchedulerBoardInput = BoardInput<SchedulerBoard, SchedulerReason, Pl
 export type SchedulerPictureInput = PictureInput<SchedulerBoard, SchedulerReason, PlacementPicture>;
 
 export interface SchedulerScene extends PlacementPicture {
+  readonly isStudents: boolean;
   readonly upcoming: SchedulerBoard['upcoming'];
   /** The cluster at the first decision. A budget keeps the place that its pods had then. */
   readonly start: PlacementPicture;
@@ -46,6 +47,7 @@ export function toBoardScene(input: SchedulerBoardInput): SchedulerScene {
     upcoming,
     start: (earlier[0] ?? turn).known,
     evicted: [],
+    isStudents: true,
     leftPod: chosen === LEAVE_PENDING ? pod.name : null,
   };
 }
@@ -55,6 +57,7 @@ export function toPictureScene({
   picture,
   turns,
   isVeiled,
+  isStudents,
 }: SchedulerPictureInput): SchedulerScene {
   const last = turns.at(-1);
   const isPresent = ({ name }: { readonly name: string }) =>
@@ -73,6 +76,7 @@ export function toPictureScene({
       victims.map(({ name }) => name),
     ),
     upcoming: last?.known.upcoming.filter((pod) => !isPresent(pod)) ?? [],
+    isStudents,
     start: turns[0]?.known ?? picture,
     evicted: isVeiled ? [] : victims.filter((pod) => !isPresent(pod)),
     leftPod: last?.choice === LEAVE_PENDING ? last.known.pod.name : null,
