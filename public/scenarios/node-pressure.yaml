@@ -108,8 +108,8 @@ lesson:
     clauses:
       - en: "`cache` keeps growing, and the node’s memory runs low."
         ko: "`cache` 파드가 계속 커져서 노드의 메모리가 부족해져요."
-      - en: Past the eviction threshold (`500Mi` free here, `100Mi` by default), the kubelet must end a pod.
-        ko: 축출 임계값(eviction threshold)을 넘으면 kubelet은 파드 하나를 종료해야 해요. 여기서는 여유 `500Mi`, 기본값은 `100Mi`예요.
+      - en: Past the eviction threshold, set early here, the kubelet must end a pod.
+        ko: 기본값보다 앞당긴 축출 임계값(eviction threshold)을 넘으면 kubelet은 파드 하나를 종료해야 해요.
         when: 39s
     notes:
       en: Let each answer find a defender. All three sound fair, and the kubelet uses them in a fixed order.

@@ -182,8 +182,8 @@ lesson:
     lasts: 4s
     fly: [{ type: HINT, from: clock/n4, first: 2 }, { type: HINTED, to: clock/n4, first: 2 }]
     clauses:
-      - en: The fallback node delivers x to the intended replicas, sooner here than by default, and deletes its own copy.
-        ko: 대체 노드는 원래 받을 복제본에 x를 전달하고 자기 사본을 지워요. 여기서는 기본값보다 빨리 전달해요.
+      - en: The fallback node delivers x to the intended replicas and deletes its own copy.
+        ko: 대체 노드는 원래 받을 복제본에 x를 전달하고 자기 사본을 지워요.
       - en: That is hinted handoff, one way to reach eventual consistency.
         ko: 이것이 최종 일관성(eventual consistency)을 이루는 방법 중 하나인 힌티드 핸드오프(hinted handoff)예요.
         when: { moment: handed }

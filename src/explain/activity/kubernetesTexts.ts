@@ -103,18 +103,18 @@ export const KUBERNETES_TEXTS = {
     ko: '{name} 서비스의 엔드포인트슬라이스를 갱신했어요. 준비된 엔드포인트는 {ready}개예요.',
   },
   serviceRefuses: {
-    en: 'routed a request to Service {name}, and the connection was rejected.',
+    en: 'keeps the rules for Service {name}. A connection was rejected.',
     ko: '{name} 서비스로 보낸 요청이 거부됐어요.',
     milestone: { en: 'Requests fail', ko: '요청 실패' },
   },
   serviceTimesOut: {
-    en: 'routed a request to Service {name}, and it timed out.',
+    en: 'keeps the rules for Service {name}. A request timed out.',
     ko: '{name} 서비스로 보낸 요청이 시간 초과됐어요.',
     milestone: { en: 'Requests fail', ko: '요청 실패' },
   },
   serviceRecovers: {
-    en: 'routed a request to Service {name}. None has failed for 10 s.',
-    ko: '{name} 서비스로 요청을 보냈어요. 10초 동안 실패한 요청이 없어요.',
+    en: 'keeps the rules for Service {name}. No request has failed for 10 s.',
+    ko: '{name} 서비스에서 10초 동안 실패한 요청이 없어요.',
     milestone: { en: 'Requests succeed', ko: '요청 성공' },
   },
   warning: {

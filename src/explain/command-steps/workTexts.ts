@@ -266,8 +266,8 @@ export const WORK_TEXTS = {
     label: { en: '{podCount} not Ready', ko: '{podCount} 준비 안 됨' },
   },
   requestRouted: {
-    en: 'routed a request for Service {name} to one of its pods.',
-    ko: '{name} 서비스로 온 요청을 파드 하나에 전달했어요.',
+    en: 'wrote the rules that led a request for Service {name} to a pod.',
+    ko: '미리 써 둔 규칙에 따라 {name} 서비스로 온 요청이 파드 하나에 전달됐어요.',
     label: { en: 'Request routed', ko: '요청 전달' },
   },
   claimsBound: {

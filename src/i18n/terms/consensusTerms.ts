@@ -166,8 +166,8 @@ export const CONSENSUS_TERMS: readonly GlossaryEntry[] = [
   {
     name: { en: 'commit', ko: '커밋' },
     definition: {
-      en: 'makes a log entry permanent: every later leader will have it. The leader does so once a majority has stored the entry.',
-      ko: '로그 엔트리를 확정하는 일이에요. 이후의 모든 리더가 그 엔트리를 가져요. 과반수가 저장하면 리더가 커밋해요.',
+      en: 'makes a log entry permanent: every later leader will have it. The leader does so once a majority has stored an entry of its own term.',
+      ko: '로그 엔트리를 확정하는 일이에요. 이후의 모든 리더가 그 엔트리를 가져요. 현재 임기의 엔트리를 과반수가 저장하면 리더가 커밋해요.',
     },
     lesson: 'log-replication',
     topic: 'etcd',
