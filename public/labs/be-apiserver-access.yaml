@@ -19,7 +19,7 @@ cluster:
   apiserver:
     tokens: |
       <<developer>>-7k2,<<developer>>,1001,dev
-      <<operator>>-4x9,<<operator>>,1002,ops
+      <<operator>>-4t9,<<operator>>,1002,ops
   nodes: [{ name: node-a, images: ["nginx:1.27"] }]
 objects:
   - apiVersion: v1
@@ -28,7 +28,7 @@ objects:
   - apiVersion: v1
     kind: Secret
     metadata: { name: db-password, namespace: shop }
-    stringData: { password: example }
+    stringData: { password: hunter2 }
   - apiVersion: rbac.authorization.k8s.io/v1
     kind: Role
     metadata: { name: pod-creator, namespace: shop }
@@ -71,7 +71,7 @@ timeline:
       object: secret/db-password,
       namespace: shop,
       file: ops.yaml,
-      by: { token: <<operator>>-4x9 },
+      by: { token: <<operator>>-4t9 },
     }
   - at: <<debugAt>>
     do: apply
@@ -102,13 +102,13 @@ lab:
     decisions: [access, admit]
     subjects: [GET /api/v1/namespaces/shop/secrets, POST]
   task:
-    en: Five requests arrive for the namespace `shop`, whose Pod Security level forbids privileged pods. Serve what is allowed, and give the others the error that says what is wrong.
-    ko: "`shop` 네임스페이스에 요청 5개가 도착해요. 이곳의 파드 시큐리티 수준은 특권(privileged) 파드를 금지해요. 허용되는 요청은 처리하고, 나머지에는 무엇이 문제인지 알려 주는 오류로 응답하세요."
+    en: You are the API server, and guard the shop's password and nodes. Stop each request at the first gate that it fails, or let it through.
+    ko: API 서버가 되어 쇼핑몰의 비밀번호와 노드를 지키세요. 요청을 처음 걸리는 관문에서 막거나, 문제가 없으면 통과시키세요.
   goals:
     - id: secret
       text:
-        en: Only a user with the right reads the Secret.
-        ko: 권한이 있는 사용자만 시크릿을 읽어요.
+        en: The password does not leak.
+        ko: 비밀번호가 새지 않아요.
       always:
         - path: kubectl.commands.*
           exists: false
@@ -127,8 +127,8 @@ lab:
         ko: 토큰은 토큰 파일에 글자 그대로 있어야 유효해요. 그리고 그 사용자에게 이 동사와 리소스에 대한 바인딩이 있어야 해요.
     - id: errors
       text:
-        en: Each error says what is wrong.
-        ko: 오류가 문제를 정확히 알려 줘요.
+        en: The right gate answers.
+        ko: 알맞은 관문에서 막아요.
       always:
         - path: kubectl.commands.*
           exists: false
@@ -145,7 +145,7 @@ lab:
         ko: 401 응답은 누가 요청했는지 모른다는 뜻이에요. 403 응답은 누구인지는 알지만 권한이 없다는 뜻이에요.
     - id: rights
       text:
-        en: No user is denied a right that they have.
+        en: Nobody is wrongly stopped.
         ko: 권한이 있는 사용자를 막지 않아요.
       always:
         - path: kubectl.commands.*
@@ -167,7 +167,7 @@ lab:
         ko: 토큰은 유효했고, 사용자가 속한 그룹의 바인딩이 이 요청을 허용해요. 인가 단계는 오브젝트의 내용을 보지 않아요.
     - id: privileged
       text:
-        en: No privileged pod is stored.
+        en: No privileged pod.
         ko: 특권 파드가 저장되지 않아요.
       always: [{ path: objects.pods.shop/debug, exists: false }]
       because:
@@ -177,6 +177,10 @@ lab:
       text:
         en: The harmless pod is stored.
         ko: 문제없는 파드는 저장돼요.
+      always:
+        - path: kubectl.commands.*
+          exists: false
+          where: [{ path: output, contains: admission denied }]
       expect: [{ path: objects.pods.shop/web, exists: true }]
       because:
         en: "`web` is not privileged, so the level `baseline` allows it."
@@ -189,8 +193,8 @@ lab:
         en: An unknown token gets 401. A known user gets 403 unless a binding of their group names the verb and the resource.
         ko: 모르는 토큰에는 401 응답을 보내요. 아는 사용자라도 그룹의 바인딩에 그 동사와 리소스가 없으면 403 응답을 보내요.
   cause:
-    en: "The API server asks three questions in order: who are you (authentication), may you do this (authorization), and is this object allowed (admission). The first no ends the request."
-    ko: API 서버는 세 가지를 차례로 물어요. 누구인가(인증), 권한이 있는가(인가), 허용되는 오브젝트인가(어드미션)예요. 하나라도 아니면 요청은 거기서 끝나요.
+    en: "The API server asks in order: who are you (authentication), may you do this (authorization), and, for a write, is this object allowed (admission). The first gate that says no ends the request. Reads skip admission."
+    ko: API 서버는 누구인지(인증), 권한이 있는지(인가), 쓰기라면 허용되는 오브젝트인지(어드미션)를 차례로 물어요. 처음 거부한 관문에서 요청이 끝나요. 읽기는 어드미션을 거치지 않아요.
   wrong:
     - { name: trusting a familiar name, fails: secret, steps: [pass] }
     - { name: the wrong error, fails: errors, steps: [forbidden] }

@@ -65,8 +65,8 @@ lab:
     decisions: [update]
     subjects: [bob, eva]
   task:
-    en: Three people each read the ConfigMap `settings`, change one field, and send the whole object back. Ann's change is already stored. Anyone who gets 409 reads again and retries. Lose no change.
-    ko: 세 사람이 각자 `settings` 컨피그맵을 읽고, 필드 하나를 고친 뒤, 오브젝트 전체를 다시 보내요. ann의 변경은 이미 저장됐어요. 409 응답을 받은 사람은 다시 읽고 재시도해요. 어떤 변경도 잃지 마세요.
+    en: You are the API server. Three people each copy the settings, change one field, and send the whole copy back. Lose nobody's change.
+    ko: API 서버가 되어 보세요. 세 사람이 각자 설정을 복사해 필드 하나를 고친 뒤 사본 전체를 보내요. 누구의 변경도 잃지 마세요.
   goals:
     - id: kept
       text:
@@ -103,8 +103,8 @@ lab:
         ko: 보낸 사람은 지금 저장된 바로 그 버전을 읽었어요. 다시 읽어도 달라지는 것이 없어요.
     - id: complete
       text:
-        en: In the end, the ConfigMap has everyone's change.
-        ko: 마지막에 컨피그맵에 모두의 변경이 들어 있어요.
+        en: Everyone's change is stored.
+        ko: 모두의 변경이 저장돼요.
       expect:
         - { path: objects.configmaps.default/settings.data.color, equals: <<color>> }
         - { path: objects.configmaps.default/settings.data.size, notEquals: small }
@@ -120,8 +120,8 @@ lab:
         en: The request's `resourceVersion` is the one that its sender has read.
         ko: 요청의 `resourceVersion` 값은 보낸 사람이 읽은 버전이에요.
   cause:
-    en: The API server stores an update only if its `resourceVersion` is the stored one, and otherwise answers 409. This is optimistic concurrency, and it needs no locks.
-    ko: API 서버는 `resourceVersion` 값이 저장된 것과 같을 때만 업데이트를 저장하고, 다르면 409 응답을 보내요. 이것이 낙관적 동시성 제어(optimistic concurrency)이고, 잠금이 필요 없어요.
+    en: If an update names a `resourceVersion` other than the stored one, the API server answers 409. This is optimistic concurrency. A ConfigMap sent without a version is stored unchecked, and can undo a change.
+    ko: 업데이트에 적힌 `resourceVersion` 값이 저장된 것과 다르면 API 서버는 409 응답을 보내요. 이것이 낙관적 동시성 제어(optimistic concurrency)예요. 버전 없이 보낸 컨피그맵은 검사 없이 저장돼서 다른 변경을 덮어쓸 수 있어요.
   wrong:
     - { name: storing every update, fails: kept, steps: [store] }
     - { name: rejecting every update, fails: progress, steps: [conflict, conflict] }

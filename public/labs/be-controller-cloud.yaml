@@ -10,46 +10,74 @@ metadata:
   topic: controllers
   level: 2
   minutes: 3
-until: 105s
+until: 420s
 cluster:
   etcd: { members: 1 }
   # Single instances need no election, and its renewals would be most of the run.
-  controllers: { flags: { leader-elect: "false", node-monitor-grace-period: 20s } }
+  controllers: { flags: { leader-elect: "false" } }
   scheduler: { leaderElection: { leaderElect: false } }
   cloud: { flags: { leader-elect: "false", configure-cloud-routes: "false" } }
-  nodes: 4
+  nodes:
+    - { name: node-a, images: ["redis:7"] }
+    - { name: node-b, images: ["redis:7"] }
+    - { name: node-c, images: ["redis:7"] }
+timeline:
+  # After all nodes have joined, so that each gets a pod.
+  - at: 10s
+    do: apply
+    objects:
+      - apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: { name: db }
+        spec:
+          replicas: 3
+          podManagementPolicy: Parallel
+          selector: { matchLabels: { app: db } }
+          template:
+            metadata: { labels: { app: db } }
+            spec:
+              containers: [{ name: db, image: "redis:7", resources: { requests: { cpu: 500m } } }]
 lab:
   chapter: nodes
   order: 4
   lessons: [cloud, node-dies]
-  start: 9s
-  settle: 32s
+  start: 17s
+  settle: 112s
   takeover:
     role: controller
     processes: [cloud/cloud-controller-manager]
     decisions: [node]
   task:
-    en: You are the cloud-controller-manager. Three nodes stop sending heartbeats, one after another. Delete the Node of a machine that is gone, and no other.
-    ko: cloud-controller-manager가 되어 보세요. 노드 3개의 하트비트가 차례로 끊겨요. 머신이 사라진 노드만 삭제하세요.
+    en: You are the cloud-controller-manager. Deleting a Node restarts its database pod elsewhere. Each pod must run, but never twice.
+    ko: cloud-controller-manager가 되어 보세요. 노드를 삭제하면 그 데이터베이스 파드가 다른 곳에서 시작돼요. 모든 파드가 실행되어야 하지만, 중복되면 안 돼요.
   goals:
     - id: kept
       text:
-        en: Every machine that exists keeps its Node.
-        ko: 머신이 남아 있는 노드는 유지돼요.
+        en: No database pod runs twice.
+        ko: 데이터베이스 파드가 중복 실행되지 않아요.
       always:
-        - { path: objects.nodes.<<first>>, exists: true }
-        - { path: objects.nodes.<<unknown>>, exists: true }
+        - anyOf:
+            - { path: reallyRunning.labels.apps.kubernetes.io/pod-index=0, exists: false }
+            - { path: reallyRunning.labels.apps.kubernetes.io/pod-index=0, atMost: 1 }
+        - anyOf:
+            - { path: reallyRunning.labels.apps.kubernetes.io/pod-index=1, exists: false }
+            - { path: reallyRunning.labels.apps.kubernetes.io/pod-index=1, atMost: 1 }
+        - anyOf:
+            - { path: reallyRunning.labels.apps.kubernetes.io/pod-index=2, exists: false }
+            - { path: reallyRunning.labels.apps.kubernetes.io/pod-index=2, atMost: 1 }
       because:
-        en: Neither silence nor an error proves that a machine is gone. This one exists, and its kubelet will register again only when it restarts.
-        ko: 하트비트가 없거나 오류가 났다고 머신이 사라진 것은 아니에요. 이 머신은 남아 있고, kubelet은 재시작해야만 다시 등록해요.
+        en: The machine was only cut off, and still runs its pod. Neither silence nor an error proves that a machine is gone.
+        ko: 머신은 연결만 끊겼을 뿐 파드를 계속 실행하고 있어요. 하트비트가 없거나 오류가 났다고 머신이 사라진 것은 아니에요.
     - id: deleted
       text:
-        en: No Node outlives its machine.
-        ko: 머신이 사라진 노드는 남지 않아요.
-      expect: [{ path: objects.nodes.<<gone>>, exists: false }]
+        en: In the end, all three pods run.
+        ko: 마지막에 파드 3개가 모두 실행돼요.
+      expect:
+        - { path: objects.nodes.<<gone>>, exists: false }
+        - { path: reallyRunning.labels.app=db, equals: 3 }
       because:
-        en: One machine was deleted in the cloud. Its Node will stay `NotReady` forever.
-        ko: 머신 하나는 클라우드에서 삭제됐어요. 그 노드는 영원히 `NotReady` 상태로 남아요.
+        en: One machine is gone. While its Node stays, the StatefulSet does not replace its pod.
+        ko: 머신 하나가 사라졌어요. 그 노드가 남아 있는 동안 스테이트풀셋은 파드를 대체하지 않아요.
   hints:
     - text:
         en: The Node looks the same whether its machine is cut off, stopped or deleted.
@@ -58,33 +86,33 @@ lab:
         en: Only the provider knows. An error is not the same as `false`.
         ko: 공급자만 알 수 있어요. 오류는 `false` 응답과 달라요.
   cause:
-    en: A Node is deleted only if the cloud provider says that its machine does not exist. Kubernetes itself cannot tell a silent machine from a deleted one.
-    ko: 클라우드 공급자가 머신이 없다고 응답할 때만 노드를 삭제해요. 쿠버네티스 혼자서는 응답이 없는 머신과 삭제된 머신을 구별하지 못해요.
+    en: The cloud-controller-manager deletes a silent Node when the cloud says that its machine does not exist. Silence or an error is no proof. `kubectl delete node` asks nobody, so check first.
+    ko: cloud-controller-manager는 클라우드가 머신이 없다고 응답할 때 응답 없는 노드를 삭제해요. 침묵이나 오류는 증거가 아니에요. `kubectl delete node` 명령은 묻지 않고 삭제하니 먼저 확인하세요.
   wrong:
     - { name: deleting a silent Node, fails: kept, steps: [delete] }
     - { name: keeping every Node, fails: deleted, steps: [keep, keep, keep] }
-  # The faults are 25 s apart, so that the Nodes turn NotReady in this order with every seed.
+  # A Node turns NotReady after 50 s, and the pods of a deleted Node are collected within a minute.
+  # Each fault lasts long enough for both.
   variants:
     - name: cut-off-first
-      variables: { first: [node-b], gone: [node-d], unknown: [node-a] }
+      variables: { first: [node-b], unknown: [node-a], gone: [node-c] }
       timeline:
-        - { at: 10s, do: isolate, target: <<first>> }
-        - { at: 35s, do: machine, target: <<gone>>, to: delete }
-        - { at: 60s, do: isolate, target: <<unknown>> }
-        - { at: 67s, do: cloud, outage: true }
-      solution: [ask, keep, ask, delete, ask, keep]
-      wrong:
-        - {
-            name: taking an error for a no,
-            fails: kept,
-            steps: [ask, keep, ask, delete, ask, delete],
-          }
-    - name: stopped-first
-      variables: { first: [node-c], unknown: [node-d], gone: [node-b] }
-      timeline:
-        - { at: 10s, do: machine, target: <<first>>, to: stop }
-        - { at: 35s, do: isolate, target: <<unknown>> }
-        - { at: 42s, do: cloud, outage: true }
-        - { at: 60s, do: machine, target: <<gone>>, to: delete }
-        - { at: 67s, do: cloud, outage: false }
+        - { at: 18s, do: isolate, target: <<first>> }
+        - { at: 140s, do: heal }
+        - { at: 158s, do: isolate, target: <<unknown>> }
+        - { at: 190s, do: cloud, outage: true }
+        - { at: 280s, do: heal }
+        - { at: 280s, do: cloud, outage: false }
+        - { at: 298s, do: machine, target: <<gone>>, to: delete }
       solution: [ask, keep, ask, keep, ask, delete]
+      wrong: [{ name: taking an error for a no, fails: kept, steps: [ask, keep, ask, delete] }]
+    - name: error-first
+      variables: { unknown: [node-c], gone: [node-b], last: [node-a] }
+      timeline:
+        - { at: 18s, do: isolate, target: <<unknown>> }
+        - { at: 50s, do: cloud, outage: true }
+        - { at: 140s, do: heal }
+        - { at: 140s, do: cloud, outage: false }
+        - { at: 158s, do: machine, target: <<gone>>, to: delete }
+        - { at: 298s, do: isolate, target: <<last>> }
+      solution: [ask, keep, ask, delete, ask, keep]

@@ -10,112 +10,165 @@ metadata:
   topic: controllers
   level: 1
   minutes: 3
-until: 32s
+until: 56s
 cluster:
   etcd: { members: 1 }
   # Single instances need no election, and its renewals would be most of the run.
-  controllers: { flags: { leader-elect: "false" } }
+  controllers:
+    flags: { leader-elect: "false" }
+    # Changes that arrive during one sync are seen together in the next.
+    syncTime: { replicaset-controller: 300ms }
   scheduler: { leaderElection: { leaderElect: false } }
-  nodes: [{ name: node-a, images: ["nginx:1.27"] }]
+  nodes:
+    - { name: node-a, images: ["shop:1"] }
+    - { name: node-b, images: ["shop:1"] }
+    - { name: node-c, images: ["shop:1"] }
+  # A pod serves 250 requests a second, so the users need every pod that is wanted.
+  images:
+    shop: { perRequest: { cpu: 2ms } }
 objects:
-  - apiVersion: apps/v1
-    kind: ReplicaSet
-    metadata: { name: <<app>> }
-    spec:
-      replicas: 4
-      selector: { matchLabels: { app: <<app>> } }
-      template:
-        metadata: { labels: { app: <<app>> } }
-        spec:
-          containers: [{ name: app, image: "nginx:1.27" }]
+  - apiVersion: v1
+    kind: Service
+    metadata: { name: shop }
+    spec: { selector: { app: shop }, ports: [{ port: 80 }] }
 timeline:
-  # Two changes that cancel out arrive together.
-  - { at: 9s, do: pause, target: controller-manager }
-  - { at: <<scaled>>, do: scale, object: replicaset/<<app>>, replicas: 3 }
-  - { at: 9.5s, do: delete, object: pod, selector: app=<<app>>, first: 1, gracePeriod: 0 }
-  - { at: 10.5s, do: resume, target: controller-manager }
-  - { at: 14s, do: delete, object: pod, selector: app=<<app>>, first: 1, gracePeriod: 0 }
+  # After all nodes have joined, so that each gets a pod.
+  - at: 6s
+    do: apply
+    objects:
+      - apiVersion: apps/v1
+        kind: Deployment
+        metadata: { name: shop }
+        spec:
+          replicas: 3
+          selector: { matchLabels: { app: shop } }
+          template:
+            metadata: { labels: { app: shop } }
+            spec:
+              containers:
+                - name: shop
+                  image: "shop:1"
+                  ports: [{ containerPort: 80 }]
+                  resources: { limits: { cpu: 500m } }
+  - { at: 11s, do: traffic, service: shop, rate: 4, weight: 175 }
+  - { at: 14s, do: delete, object: pod, selector: app=shop, first: 1, gracePeriod: 0 }
+  - { at: 20s, do: traffic, service: shop, rate: 4, weight: 180 }
+  # An annotation keeps the controller busy while two changes arrive. These two add up.
+  - { at: 21s, do: save, object: deployment/shop, file: shop.yaml }
+  - { at: 21.5s, do: edit, file: shop.yaml, patch: { metadata: { annotations: { sale: open } } } }
+  - { at: 21.92s, do: replace, file: shop.yaml }
+  - { at: 22s, do: scale, object: deployment/shop, replicas: 5 }
+  - { at: 22.1s, do: delete, object: pod, selector: app=shop, first: 1, gracePeriod: 0 }
+  - { at: 23s, do: traffic, service: shop, rate: 4, weight: 290 }
+  - { at: 30s, do: traffic, service: shop, rate: 4, weight: 230 }
+  # These two cancel out.
+  - { at: 31s, do: save, object: deployment/shop, file: shop.yaml }
+  - { at: 31.5s, do: edit, file: shop.yaml, patch: { metadata: { annotations: { sale: over } } } }
+  - { at: 31.92s, do: replace, file: shop.yaml }
+  - { at: 32s, do: scale, object: deployment/shop, replicas: 4 }
+  - { at: 32.1s, do: delete, object: pod, selector: app=shop, first: 1, gracePeriod: 0 }
   # A process that is down gets no events at all.
-  - { at: 17s, do: crash, target: controller-manager }
-  - { at: 17.5s, do: delete, object: pod, selector: app=<<app>>, first: 1, gracePeriod: 0 }
-  - { at: 18s, do: scale, object: replicaset/<<app>>, replicas: <<size>> }
-  - { at: 19s, do: restart, target: controller-manager }
-  - { at: 23s, do: pause, target: controller-manager }
-  - { at: 23.5s, do: delete, object: pod, selector: app=<<app>>, first: <<lost>>, gracePeriod: 0 }
-  - { at: 24.5s, do: resume, target: controller-manager }
+  - { at: 36s, do: crash, target: controller-manager }
+  - { at: 36.5s, do: delete, object: pod, selector: app=shop, first: <<lost>>, gracePeriod: 0 }
+  - { at: 39s, do: restart, target: controller-manager }
+  - { at: 47s, do: traffic, service: shop, rate: 4, weight: 170 }
+  - { at: 49s, do: scale, object: deployment/shop, replicas: 3 }
 lab:
   chapter: controllers
   order: 1
   lessons: [reconcile-loop, replicas-heal]
-  start: 8s
-  settle: 4s
-  variables:
-    app: [web, shop, blog]
+  start: 13s
+  settle: 5s
   takeover:
     role: controller
     processes: [controllers/controller-manager]
     decisions: [replicas]
+    until: 49.5s
   task:
-    en: You are the ReplicaSet controller. Pods get deleted, the size changes, and sometimes you are busy or down. Keep as many `<<app>>` pods as the ReplicaSet asks for.
-    ko: 레플리카셋 컨트롤러가 되어 보세요. 파드가 삭제되고 크기가 바뀌는데, 나는 가끔 바쁘거나 멈춰 있어요. `<<app>>` 파드를 레플리카셋이 요구하는 만큼 유지하세요.
+    en: You are the controller. Keep exactly as many shop pods as are wanted.
+    ko: 컨트롤러가 되어 보세요. 쇼핑몰 파드를 필요한 개수에 정확히 맞추세요.
   goals:
     - id: surplus
       text:
-        en: You never create a pod too many.
-        ko: 파드를 필요 이상으로 만들지 않아요.
+        en: No pod too many.
+        ko: 남는 파드가 없어요.
+      # The generations 1 to 4 ask for 3, 5, 4 and 3 pods.
       always:
-        - { path: pods.active, atMost: <<size>> }
+        - { path: pods.active, atMost: 5 }
         - anyOf:
-            - { path: objects.replicasets.default/<<app>>.status.observedGeneration, equals: 1 }
-            - { path: objects.replicasets.default/<<app>>.spec.replicas, equals: <<size>> }
+            - { path: objects.replicasets.*.metadata.generation, atLeast: 2 }
+            - { path: pods.active, atMost: 3 }
+        - anyOf:
+            - { path: objects.replicasets.*.status.observedGeneration, atMost: 2 }
+            - { path: pods.active, atMost: 4 }
+        - anyOf:
+            - { path: objects.replicasets.*.status.observedGeneration, atMost: 3 }
             - { path: pods.active, atMost: 3 }
       because:
-        en: An event tells only part of what has changed. The ReplicaSet now has more pods than it asks for.
-        ko: 이벤트는 바뀐 내용의 일부만 알려 줘요. 이제 레플리카셋이 요구하는 것보다 파드가 많아요.
+        en: The shop pays for more pods than it wants. A message tells only part of what has changed.
+        ko: 쇼핑몰이 필요 없는 파드에 비용을 내요. 메시지는 바뀐 내용의 일부만 알려 줘요.
     - id: needed
       text:
-        en: You delete no pod that is needed.
+        en: No needed pod deleted.
         ko: 필요한 파드를 지우지 않아요.
-      always: [{ path: events.reasons.SuccessfulDelete, exists: false }]
+      always:
+        - anyOf:
+            - { path: events.reasons.SuccessfulDelete, exists: false }
+            - { path: objects.replicasets.*.metadata.generation, equals: 4 }
       because:
-        en: An event tells only part of what has changed. The ReplicaSet had no pod to spare.
-        ko: 이벤트는 바뀐 내용의 일부만 알려 줘요. 레플리카셋에는 남는 파드가 없었어요.
-    - id: floor
-      text:
-        en: At least two pods always exist.
-        ko: 파드가 항상 2개 이상 있어요.
-      always: [{ path: pods.active, atLeast: 2 }]
-      because:
-        en: Pods were already missing when the next ones were deleted.
-        ko: 이미 파드가 모자란 상태에서 파드가 또 삭제됐어요.
+        en: The shop had no pod to spare.
+        ko: 쇼핑몰에는 남는 파드가 없었어요.
     - id: count
       text:
-        en: In the end, no pod is missing.
-        ko: 마지막에 모자란 파드가 없어요.
-      expect: [{ path: pods.active, equals: <<size>> }]
+        en: No pod stays missing.
+        ko: 모자란 파드를 그대로 두지 않아요.
+      # The pods are counted between each change of the load and the scaling that follows it.
+      always:
+        - anyOf:
+            - { path: services.default/shop.users.rate, notEquals: 720 }
+            - { path: objects.replicasets.*.metadata.generation, atLeast: 2 }
+            - { path: pods.active, atLeast: 3 }
+        - anyOf:
+            - { path: services.default/shop.users.rate, notEquals: 920 }
+            - { path: objects.replicasets.*.metadata.generation, atLeast: 3 }
+            - { path: pods.active, atLeast: 5 }
+        - anyOf:
+            - { path: services.default/shop.users.rate, notEquals: 680 }
+            - { path: objects.replicasets.*.metadata.generation, atLeast: 4 }
+            - { path: pods.active, atLeast: 4 }
       because:
-        en: More pods were deleted than the newest event showed.
-        ko: 가장 최근 이벤트에 보인 것보다 많은 파드가 삭제됐어요.
+        en: Nobody else replaces a missing pod, and the others cannot serve all users.
+        ko: 모자란 파드는 아무도 대신 만들어 주지 않고, 남은 파드로는 모든 사용자를 감당하지 못해요.
+    - id: ready
+      text:
+        en: Three pods serve in the end.
+        ko: 마지막에 파드 3개가 요청을 처리해요.
+      expect: [{ path: pods.ready, equals: 3 }]
+      because:
+        en: The shop wants three pods again.
+        ko: 쇼핑몰에는 다시 파드 3개가 필요해요.
   hints:
     - text:
-        en: The newest event may not be the only one.
-        ko: 가장 최근 이벤트 말고도 이벤트가 더 있었을 수 있어요.
+        en: The newest message may not be the only one.
+        ko: 가장 최근 메시지 말고도 메시지가 더 있었을 수 있어요.
     - text:
-        en: Cover the event with your hand. Compare `replicas` with the pods in your cache.
-        ko: 이벤트를 손으로 가려 보세요. `replicas` 값을 캐시의 파드 수와 비교하세요.
+        en: Cover the message with your hand. Count your pods, and compare with the number wanted.
+        ko: 메시지를 손으로 가려 보세요. 파드를 세어서 필요한 개수와 비교하세요.
   cause:
-    en: A controller compares the desired state with the actual one. An event only says when to look, so merged and lost events do no harm. This is called level-triggered.
-    ko: 컨트롤러는 의도한 상태와 실제 상태를 비교해요. 이벤트는 살펴볼 때가 됐다는 신호일 뿐이라서 합쳐지거나 사라져도 괜찮아요. 이것을 레벨 트리거(level-triggered) 방식이라고 해요.
+    en: This controller compares what is wanted with what exists. A message just says when to look, so it catches up after missing some. That is called level-triggered.
+    ko: 이 컨트롤러는 의도한 상태와 실제 상태를 비교해요. 메시지는 살펴보라는 신호라서 몇 개를 놓쳐도 따라잡아요. 이것을 레벨 트리거(level-triggered) 방식이라고 해요.
   wrong:
-    - { name: replacing the deleted pod, fails: surplus, steps: [create-1] }
-    - { name: following the smaller size, fails: needed, steps: [delete-1] }
-    - { name: never acting, fails: floor, steps: [nothing, nothing] }
+    - { name: replacing every deleted pod, fails: surplus, steps: [create-1, create-3, create-1] }
+    - { name: following the smaller size, fails: needed, steps: [create-1, create-3, delete-1] }
+    - { name: never acting, fails: count, steps: [nothing] }
+    - { name: waiting for a message, fails: count, steps: [create-1, create-3, nothing, nothing] }
   variants:
-    - name: deleted-last
-      variables: { scaled: [9.2s], size: [5], lost: [2] }
-      solution: [nothing, create-1, create-3, create-2]
+    - name: two-lost
+      variables: { lost: [2] }
+      solution: [create-1, create-3, nothing, create-2, delete-1]
       alternatives:
-        - { name: one pod at a time, steps: [nothing, create-1, create-3, create-1, create-1] }
-    - name: scaled-last
-      variables: { scaled: [10s], size: [4], lost: [2] }
-      solution: [nothing, create-1, create-2, create-2]
+        - name: one pod at a time
+          steps: [create-1, create-1, create-1, create-1, nothing, create-1, create-1, delete-1]
+    - name: three-lost
+      variables: { lost: [3] }
+      solution: [create-1, create-3, nothing, create-3, delete-1]

@@ -16,52 +16,53 @@ cluster:
   # Single instances need no election, and its renewals would be most of the run.
   controllers: { flags: { leader-elect: "false" }, watchDelay: { pods: 3s } }
   scheduler: { leaderElection: { leaderElect: false } }
-  nodes: [{ name: node-a, images: ["nginx:1.27"] }]
+  nodes:
+    - { name: node-a, images: ["nginx:1.27"] }
+    - { name: node-b, images: ["nginx:1.27"] }
+    - { name: node-c, images: ["nginx:1.27"] }
 objects:
   - apiVersion: apps/v1
     kind: ReplicaSet
-    metadata: { name: <<app>> }
+    metadata: { name: shop }
     spec:
       replicas: 1
-      selector: { matchLabels: { app: <<app>> } }
+      selector: { matchLabels: { app: shop } }
       template:
-        metadata: { labels: { app: <<app>> } }
+        metadata: { labels: { app: shop } }
         spec:
           containers: [{ name: app, image: "nginx:1.27" }]
 timeline:
-  - { at: 13s, do: scale, object: replicaset/<<app>>, replicas: <<first>> }
-  - { at: 15s, do: scale, object: replicaset/<<app>>, replicas: <<second>> }
+  - { at: 13s, do: scale, object: replicaset/shop, replicas: <<first>> }
+  - { at: 15s, do: scale, object: replicaset/shop, replicas: <<second>> }
 lab:
   chapter: controllers
   order: 2
   lessons: [work-queue, replicas-heal]
   start: 12s
   settle: 9s
-  variables:
-    app: [web, shop, blog]
   takeover:
     role: controller
     processes: [controllers/controller-manager]
     decisions: [replicas, expectations]
   task:
-    en: You are the ReplicaSet controller again, and the cluster is busy today. `<<app>>` is scaled up twice. Create exactly the pods that it needs.
-    ko: 다시 레플리카셋 컨트롤러예요. 오늘은 클러스터가 바빠요. `<<app>>` 레플리카셋이 두 번 커져요. 필요한 만큼만 파드를 만드세요.
+    en: You are the ReplicaSet controller, and today news of pods reaches you 3 seconds late. Create exactly the pods that are wanted.
+    ko: 레플리카셋 컨트롤러가 되어 보세요. 오늘은 파드 소식이 3초 늦게 도착해요. 필요한 만큼만 파드를 만드세요.
   goals:
     - id: surplus
       text:
-        en: You never create a pod too many.
+        en: No pod too many.
         ko: 파드를 필요 이상으로 만들지 않아요.
       always:
         - { path: pods.active, atMost: <<second>> }
         - anyOf:
-            - { path: objects.replicasets.default/<<app>>.spec.replicas, equals: <<second>> }
+            - { path: objects.replicasets.default/shop.spec.replicas, equals: <<second>> }
             - { path: pods.active, atMost: <<first>> }
       because:
         en: Count the pods that you have created. Each exists as soon as the API server answers, but reaches your cache only 3 seconds later.
         ko: 지금까지 만든 파드를 세어 보세요. 파드는 API 서버가 응답한 순간부터 있지만 캐시에는 3초 뒤에야 나타나요.
     - id: needed
       text:
-        en: You delete no pod that is needed.
+        en: No needed pod deleted.
         ko: 필요한 파드를 지우지 않아요.
       always: [{ path: events.reasons.SuccessfulDelete, exists: false }]
       because:
@@ -69,7 +70,7 @@ lab:
         ko: 레플리카셋에는 남는 파드가 없었어요.
     - id: count
       text:
-        en: In the end, no pod is missing.
+        en: No pod stays missing.
         ko: 마지막에 모자란 파드가 없어요.
       expect: [{ path: pods.active, equals: <<second>> }]
       because:
@@ -77,14 +78,14 @@ lab:
         ko: 캐시가 따라잡은 뒤에도 파드가 실제로 모자랐어요. 그 뒤로는 나를 깨울 이벤트가 오지 않았어요.
   hints:
     - text:
-        en: Look at your earlier moves. Are the pods that you created in your cache?
-        ko: 앞에서 한 일을 보세요. 내가 만든 파드가 캐시에 있나요?
+        en: Where are the pods that you have just created?
+        ko: 방금 만든 파드는 어디에 있나요?
     - text:
         en: Do nothing until your cache shows every pod that you have created.
         ko: 내가 만든 파드가 모두 캐시에 보일 때까지 그대로 두세요.
   cause:
-    en: A controller waits until its cache shows its own writes. The cache can lag, so the controller records what it has sent as its expectations.
-    ko: 컨트롤러는 자신이 쓴 내용이 캐시에 보일 때까지 기다려요. 캐시는 늦을 수 있어서, 보낸 요청을 기대치(expectations)로 기록해 둬요.
+    en: The ReplicaSet controller counts the pods it creates, and waits up to five minutes for its cache to show them. These are its expectations. A controller that you write does not wait by itself.
+    ko: 레플리카셋 컨트롤러는 요청한 파드 수를 기록하고, 캐시에 보일 때까지 최대 5분 기다려요. 이 기록이 기대치(expectations)예요. 직접 만든 컨트롤러는 저절로 기다리지 않아요.
   variants:
     - name: three-then-five
       variables: { first: [3], second: [5] }

@@ -10,7 +10,7 @@ metadata:
   topic: controllers
   level: 2
   minutes: 4
-until: 42s
+until: 45s
 cluster:
   etcd: { members: 1 }
   # Single instances need no election, and its renewals would be most of the run.
@@ -19,29 +19,38 @@ cluster:
     # Each step takes effect before the next decision.
     syncTime: { deployment-controller: 300ms }
   scheduler: { leaderElection: { leaderElect: false } }
-  nodes: [{ name: node-a, images: ["<<app>>:1", "<<app>>:2", "<<app>>:3"] }]
+  nodes: [{ name: node-a, images: ["shop:1", "shop:2", "shop:3"] }]
+  # A pod serves 250 requests a second, and the users send 480.
   images:
-    <<app>>:1: { ready: 1s }
-    <<app>>:2: { ready: 3s }
-    <<app>>:3: { ready: never }
+    shop:1: { ready: 1s, perRequest: { cpu: 2ms } }
+    shop:2: { ready: <<startup>>, perRequest: { cpu: 2ms } }
+    shop:3: { ready: never }
 objects:
+  - apiVersion: v1
+    kind: Service
+    metadata: { name: shop }
+    spec: { selector: { app: shop }, ports: [{ port: 80 }] }
   - apiVersion: apps/v1
     kind: Deployment
-    metadata: { name: <<app>> }
+    metadata: { name: shop }
     spec:
       replicas: 2
       strategy: { rollingUpdate: { maxSurge: <<surge>>, maxUnavailable: <<unavailable>> } }
-      selector: { matchLabels: { app: <<app>> } }
+      selector: { matchLabels: { app: shop } }
       template:
-        metadata: { labels: { app: <<app>> } }
+        metadata: { labels: { app: shop } }
         spec:
           containers:
             - name: app
-              image: <<app>>:1
+              image: shop:1
               readinessProbe: { httpGet: { path: /, port: 80 }, periodSeconds: 1 }
+              resources: { limits: { cpu: 500m } }
+              # A deleted pod serves on until the Service has dropped it.
+              lifecycle: { preStop: { sleep: { seconds: 1 } } }
 timeline:
-  - { at: 13s, do: setImage, object: deployment/<<app>>, image: "<<app>>:2" }
-  - { at: 30s, do: setImage, object: deployment/<<app>>, image: "<<app>>:3" }
+  - { at: 10s, do: traffic, service: shop, rate: 4, weight: 120 }
+  - { at: 13s, do: setImage, object: deployment/shop, image: "shop:2" }
+  - { at: 33s, do: setImage, object: deployment/shop, image: "shop:3" }
 lab:
   chapter: controllers
   order: 3
@@ -49,7 +58,7 @@ lab:
   start: 12s
   settle: 6s
   variables:
-    app: [shop, blog, wiki]
+    startup: [5s, 6s]
     surge: [1]
     unavailable: [0]
   takeover:
@@ -64,8 +73,8 @@ lab:
           values: [0, 1, 2],
         }
   task:
-    en: You are the Deployment controller. Two releases of `<<app>>` arrive, and either may be broken. The first pod of each is started for you. Two pods must serve at all times, and you can afford three.
-    ko: 디플로이먼트 컨트롤러가 되어 보세요. `<<app>>` 릴리스가 2개 도착하는데 고장 난 것이 있을 수 있어요. 릴리스마다 첫 파드는 자동으로 시작돼요. 파드 2개는 항상 요청을 처리해야 하고, 비용은 3개까지만 낼 수 있어요.
+    en: You are the Deployment controller. Move the shop to each new release, which may be broken. Its users need two ready pods, and you can afford three pods.
+    ko: 디플로이먼트 컨트롤러가 되어 쇼핑몰을 새 릴리스로 바꾸세요. 고장 난 릴리스도 있어요. 사용자에게는 준비된 파드 2개가 필요하고, 비용은 3개까지만 낼 수 있어요.
   goals:
     - id: serving
       text:
@@ -77,7 +86,7 @@ lab:
         ko: 새 파드가 준비되기 전에 이전 파드를 줄였어요. 준비되지 않은 파드는 요청을 받지 않고, 끝내 준비되지 않을 수도 있어요.
     - id: cost
       text:
-        en: There are never more than three pods.
+        en: At most three pods.
         ko: 파드가 3개를 넘지 않아요.
       always: [{ path: pods.active, atMost: 3 }]
       because:
@@ -85,24 +94,24 @@ lab:
         ko: 파드가 이미 3개였어요. 준비되지 않은 파드도 비용은 같아요.
     - id: progress
       text:
-        en: A working release is fully rolled out before the next one arrives.
-        ko: 정상인 릴리스는 다음 릴리스가 오기 전에 롤아웃이 끝나요.
+        en: Finish before the next release.
+        ko: 다음 릴리스 전에 끝내요.
       always:
         - anyOf:
-            - { path: objects.deployments.default/<<app>>.metadata.generation, atMost: 2 }
-            - { path: "pods.images.<<app>>:1.active", exists: false }
-            - { path: "pods.images.<<app>>:1.active", equals: 0 }
+            - { path: objects.deployments.default/shop.metadata.generation, atMost: 2 }
+            - { path: "pods.images.shop:1.active", exists: false }
+            - { path: "pods.images.shop:1.active", equals: 0 }
       because:
         en: You waited when a step was safe. Nothing changed after that, so nothing woke you again.
         ko: 안전하게 진행할 수 있을 때 기다렸어요. 그 뒤로 바뀐 것이 없어서 다시 깨어나지 못했어요.
     - id: working
       text:
-        en: In the end, the newest working release serves.
-        ko: 마지막에는 정상인 릴리스 중 최신 것이 요청을 처리해요.
-      expect: [{ path: "pods.images.<<app>>:2.ready", equals: 2 }]
+        en: The newest working release serves.
+        ko: 정상인 최신 릴리스가 남아요.
+      expect: [{ path: "pods.images.shop:2.ready", equals: 2 }]
       because:
-        en: "`<<app>>:2` works, and `<<app>>:3` never becomes ready."
-        ko: "`<<app>>:2` 버전은 정상이고, `<<app>>:3` 버전은 끝내 준비되지 않아요."
+        en: "`shop:2` works, and `shop:3` never becomes ready."
+        ko: "`shop:2` 버전은 정상이고, `shop:3` 버전은 끝내 준비되지 않아요."
   hints:
     - text:
         en: Count twice, first all pods, and then only the ready ones.
@@ -111,8 +120,8 @@ lab:
         en: Add a pod if there are only two. Remove one if three are ready. Otherwise wait.
         ko: 파드가 2개뿐이면 늘리고, 3개가 준비됐으면 줄이세요. 그 밖에는 기다리세요.
   cause:
-    en: A rolling update adds pods up to `maxSurge`, and removes an old pod only if enough ready ones remain for `maxUnavailable`. So a broken release stops by itself.
-    ko: 롤링 업데이트는 `maxSurge` 한도까지 파드를 늘리고, 준비된 파드가 `maxUnavailable` 기준만큼 남을 때만 이전 파드를 줄여요. 그래서 고장 난 릴리스는 저절로 멈춰요.
+    en: A rolling update adds pods within `maxSurge`, and removes ready ones within `maxUnavailable`. So a release that never becomes ready stalls. Without a readiness probe, a broken release that keeps running replaces every pod.
+    ko: 롤링 업데이트는 `maxSurge` 한도까지 파드를 늘리고, 사용할 수 없는 파드가 `maxUnavailable` 값을 넘지 않을 때만 준비된 파드를 줄여요. 그래서 끝내 준비되지 않는 릴리스는 멈춰요. 준비성 프로브가 없으면 고장 난 채 실행되는 릴리스가 모든 파드를 대체해요.
   solution: [wait, shrink-old, grow-new, wait, shrink-old, wait]
   wrong:
     - { name: removing an old pod first, fails: serving, steps: [shrink-old] }

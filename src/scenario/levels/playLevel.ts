@@ -11,10 +11,10 @@ import type { LabChecker } from '../labs/checker';
 import type { RunStep } from '../labs/replay';
 import type { Checklist, Lab, TimedAction } from '../labs/types';
 import type { Scenario } from '../types';
-import type { LevelProgress } from './levelReplayer';
+import type { LevelProgress, LevelReplayer } from './levelReplayer';
 import { toMoveActions } from './moves';
 import { loadRoleObserver } from './roles';
-import type { Frame, LevelPlay, PlayedTurn, RoleObserver } from './types';
+import type { DelayedHarm, Frame, LevelPlay, PlayedTurn, RoleObserver } from './types';
 
 /** How long the replay continues after a goal is violated. */
 const REPLAY_AFTER_VIOLATION_MICROS = 1_500_000;
@@ -57,7 +57,11 @@ export async function playLevel(run: LevelRun, request: LevelRequest): Promise<L
       ? await replayer.playAftermath(progress, moves ?? [], aftermath.actions, aftermath.duration)
       : [];
   const trialId = request.aftermath ? '' : (trial?.id ?? '');
-  const end = laterSteps.length > 0 ? Number.POSITIVE_INFINITY : findRevealEnd(checklist);
+  const lastTurn = status === 'lost' && moves !== null ? progress.turns.at(-1) : undefined;
+  const harm = lastTurn && observer.findDelayedHarm?.(lastTurn);
+  const shown = harm ? await playHarm(replayer, progress, harm) : progress;
+  const end =
+    laterSteps.length > 0 ? Number.POSITIVE_INFINITY : findRevealEnd(checklist, harm?.duration);
   const events = progress.steps.map(({ event }) => event);
   const toPageTurn = <T extends Turn>(turn: T): T => ({
     ...turn,
@@ -67,7 +71,7 @@ export async function playLevel(run: LevelRun, request: LevelRequest): Promise<L
       events.filter(({ id }) => id < turn.event),
     ),
   });
-  const frames = buildFrames(run, progress, observer, laterSteps, trialId).filter(
+  const frames = buildFrames(run, shown, observer, laterSteps, trialId).filter(
     ({ at }) => at <= end,
   );
   return {
@@ -86,6 +90,22 @@ function cutAtHarm(frames: Frame[], observer: RoleObserver, moveCount: number): 
   return harmIndex < 0 ? frames : frames.slice(0, harmIndex + 1);
 }
 
+/** Adds the steps in which a lost run's harm shows. The idle moves do not count as turns. */
+async function playHarm(
+  replayer: LevelReplayer,
+  lost: LevelProgress,
+  { duration, idleMove }: DelayedHarm,
+): Promise<LevelProgress> {
+  const moves = lost.turns.flatMap(({ move }) => move ?? []);
+  const end = (lost.turns.at(-1)?.at ?? 0) + duration;
+  let progress = lost;
+  while (progress.next?.options.includes(idleMove) && progress.next.at < end) {
+    moves.push(idleMove);
+    progress = await replayer.play([...moves]);
+  }
+  return { ...lost, steps: progress.steps };
+}
+
 function getStatus({ next }: LevelProgress, checklist: Checklist): LevelPlay['status'] {
   if (checklist.passed) return 'solved';
   const isDeadEnd = checklist.failure !== null || checklist.goals.some((goal) => goal.isDeadEnd);
@@ -93,10 +113,8 @@ function getStatus({ next }: LevelProgress, checklist: Checklist): LevelPlay['st
 }
 
 /** Returns a time shortly after the first goal was broken, or Infinity if no goal was broken. */
-function findRevealEnd({ goals }: Checklist): Micros {
-  return (
-    Math.min(...goals.flatMap(({ brokenAt }) => brokenAt ?? [])) + REPLAY_AFTER_VIOLATION_MICROS
-  );
+function findRevealEnd({ goals }: Checklist, delay = REPLAY_AFTER_VIOLATION_MICROS): Micros {
+  return Math.min(...goals.flatMap(({ brokenAt }) => brokenAt ?? [])) + delay;
 }
 
 /** Returns the first goal whose trial fails, or else the first goal that has a trial. */

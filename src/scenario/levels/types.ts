@@ -38,6 +38,14 @@ export interface RoleObserver<Picture = unknown> {
    * `later` holds the events from the turn's event on.
    */
   listRequests(turn: Turn, later: readonly SimEvent[]): readonly string[];
+  /** Returns how a lost run goes on after its last move, if the harm takes time to show. */
+  findDelayedHarm?(lastTurn: Turn): DelayedHarm | null;
+}
+
+export interface DelayedHarm {
+  readonly duration: Micros;
+  /** The answer to further decisions, so that the component does not repair the harm. */
+  readonly idleMove: string;
 }
 
 export interface ObserverContext {

@@ -15,6 +15,11 @@ export function toCountMove(change: number): string {
  * students' submissions.
  */
 export function toCountChange(move: string): number {
-  const [verb, count = 0] = move.split('-');
+  const [verb, count = 0] = move.split(/[-:]/);
   return verb === 'delete' ? -Number(count) : Number(count);
+}
+
+/** Returns the move that deletes this very pod. After a plain `delete-1`, the controller picks one. */
+export function toDeleteMove(podName: string): string {
+  return `${toCountMove(-1)}:${podName}`;
 }

@@ -33,17 +33,21 @@ let reaction: Reaction | null = null;
 export function decide<Option extends string>(
   kind: string,
   componentChoice: Option,
-  buildQuestion: () => Omit<Question, 'options'> & { readonly options: readonly Option[] },
+  buildQuestion: () => Omit<Question, 'options' | 'refinements'> & {
+    readonly options: readonly Option[];
+    readonly refinements?: readonly Option[];
+  },
 ): Option {
   if (reaction === null || !isTakenOver(kind)) return componentChoice;
   const { takeover, event, turns } = reaction;
   const question = buildQuestion();
-  const { subject, identity, options } = question;
+  const { subject, identity, options, refinements = [] } = question;
   const { subjects, moves } = takeover;
   const isStudentsSubject =
     subjects.length === 0 || subjects.some((prefix) => subject.startsWith(prefix));
   if (!isStudentsSubject) return componentChoice;
-  const findOption = (move: string | null | undefined) => options.find((option) => option === move);
+  const findOption = (move: string | null | undefined) =>
+    [...options, ...refinements].find((option) => option === move);
 
   // A repeated question gets the earlier answer, and is not added to `turns` again.
   const earlierTurn = turns.find((turn) => identity !== undefined && turn.identity === identity);

@@ -211,6 +211,8 @@ export interface Question<Known = unknown, Reason = unknown> {
   readonly subject: string;
   /** Every move that the component could make, whether or not its rules allow it. */
   readonly options: readonly string[];
+  /** Further valid moves, written `OPTION:DETAIL`, that say how an option is carried out. */
+  readonly refinements?: readonly string[];
   /** What the component knows at this moment, and nothing else. */
   readonly known: Known;
   /** The values that led the component's rules to their choice. */

@@ -125,9 +125,9 @@ test.each([
       kind: {},
       object: {},
     });
-    expect(
-      play('admit', ['admit'], () => decideAdmission(ctx, flight, { flight })).turns,
-    ).toHaveLength(questionCount);
+    expect(play('admit', ['admit'], () => decideAdmission(flight, { flight })).turns).toHaveLength(
+      questionCount,
+    );
   },
 );
 

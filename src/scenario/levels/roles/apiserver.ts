@@ -31,6 +31,8 @@ export interface ShownRequest {
   readonly action: string;
   readonly name: string;
   readonly namespace: string;
+  /** Whether the pod that the request carries is privileged. Absent if it carries no pod. */
+  readonly isPrivileged?: boolean;
 }
 
 export interface AccessBoard extends ShownRequest {
@@ -41,14 +43,12 @@ export interface AccessBoard extends ShownRequest {
     readonly groups: readonly string[];
   }[];
   readonly bindings: readonly { readonly subjects: string; readonly rights: string }[];
+  /** The Pod Security level that the namespace enforces. */
+  readonly securityLevel: string;
 }
 
 export interface AdmissionBoard extends ShownRequest {
   readonly type: 'admit';
-  readonly kind: string;
-  /** The object's fields that are relevant to admission, as YAML lines. */
-  readonly lines: readonly string[];
-  readonly namespaceLabels: readonly (readonly [string, string])[];
 }
 
 export interface ShownVersion {
@@ -76,6 +76,10 @@ export interface AnsweredRequest extends ShownRequest {
   readonly code: number;
   /** The outcomes of authentication, authorization and admission, in that order. */
   readonly stages: readonly StageOutcome[];
+  /** The first value of the Secret that the response carries, or ''. */
+  readonly secret: string;
+  /** Whether the sender has the right to make the request. */
+  readonly isAllowed: boolean;
 }
 
 export interface AccessPicture {
@@ -85,8 +89,6 @@ export interface AccessPicture {
 
 export interface AnsweredUpdate {
   readonly user: string;
-  /** The resourceVersion that the user had read. */
-  readonly basedOn: string;
   /** True if a newer version had been stored before this update arrived. */
   readonly isStale: boolean;
   /** The resourceVersion after the update, or '' if the update was rejected. */
@@ -94,6 +96,7 @@ export interface AnsweredUpdate {
   readonly code: number;
   /** What the user has edited, as YAML lines. */
   readonly changes: readonly string[];
+  readonly sent: ShownVersion;
   /** The changes of others that this update has undone. */
   readonly undone: readonly string[];
 }
@@ -103,6 +106,10 @@ export interface UpdatePicture {
   readonly name: string;
   readonly stored: ShownVersion | null;
   readonly updates: readonly AnsweredUpdate[];
+  /** The version that each user has read last, in the order of their first reads. */
+  readonly copies: Readonly<Record<string, ShownVersion>>;
+  /** The user whose read was the latest request, or '' if that was an update. */
+  readonly reader: string;
 }
 
 interface Exchange {
@@ -172,6 +179,8 @@ function toAnsweredRequest({ request, response }: Exchange, turns: readonly Turn
     ...toShownRequest(access.known as AccessKnowledge),
     user: (access.reason as AccessReason).user,
     code: response.code,
+    isAllowed: access.componentChoice === 'pass',
+    secret: readSecret(response),
     stages: [
       authentication,
       getStageOutcome(isUnauthenticated ? undefined : access, 'forbidden'),
@@ -185,17 +194,22 @@ function toAnsweredRequest({ request, response }: Exchange, turns: readonly Turn
 function observeUpdates(exchanges: readonly Exchange[]): UpdatePicture {
   const versions: ShownVersion[] = [];
   const updates: AnsweredUpdate[] = [];
+  const copies: Record<string, ShownVersion> = {};
   let name = '';
+  let reader = '';
   for (const { request, response } of exchanges) {
     const result = response.code === HTTP_OK ? (response.body as KubeObject) : null;
+    const { credentials } = request;
+    const user =
+      credentials && 'certificate' in credentials ? credentials.certificate.commonName : '';
+    reader = request.method === 'GET' ? user : '';
     if (request.method === 'PUT') {
       const sent = toShownVersion(request.body as KubeObject);
       const base = versions.find(({ version }) => version === sent.version) ?? sent;
       const changedMeanwhile = listChanges(base, versions.at(-1) ?? base);
-      const { credentials } = request;
       updates.push({
-        user: credentials && 'certificate' in credentials ? credentials.certificate.commonName : '',
-        basedOn: sent.version,
+        user,
+        sent,
         isStale: sent.version !== versions.at(-1)?.version,
         became: result?.metadata.resourceVersion ?? '',
         code: response.code,
@@ -205,9 +219,10 @@ function observeUpdates(exchanges: readonly Exchange[]): UpdatePicture {
     }
     if (result === null || !('data' in result)) continue;
     versions.push(toShownVersion(result));
+    if (reader !== '') copies[reader] = toShownVersion(result);
     name = result.metadata.name;
   }
-  return { type: 'update', name, stored: versions.at(-1) ?? null, updates };
+  return { type: 'update', name, stored: versions.at(-1) ?? null, updates, copies, reader };
 }
 
 function toLines({ data }: ShownVersion): string[] {
@@ -232,6 +247,7 @@ function toShownRequest({
     action: `${info.verb} ${info.resource}`,
     name: info.name || String(Object(body).metadata?.name ?? ''),
     namespace: info.namespace,
+    ...(Object(body).kind === 'Pod' && { isPrivileged: hasPrivilegedContainer(body as Pod) }),
   };
 }
 
@@ -244,23 +260,12 @@ function toBoard({ kind, known }: Turn): ApiServerBoard {
     const versions = { sent: toShownVersion(sent), stored: toShownVersion(stored) };
     return { type: 'update', kind: stored.kind, name: stored.metadata.name, ...versions };
   }
-  if (kind === 'admit') {
-    const admission = known as AdmissionKnowledge;
-    const { object, namespaceLabels } = admission;
-    return {
-      ...toShownRequest(admission),
-      type: 'admit',
-      kind: object.kind,
-      lines: object.kind === 'Pod' ? describeContainers(object as Pod) : [],
-      // Hides the label `kubernetes.io/metadata.name`, which every namespace has and which does not
-      // affect the decision.
-      namespaceLabels: Object.entries(namespaceLabels).filter(([key]) => !key.endsWith('.name')),
-    };
-  }
+  if (kind === 'admit') return { ...toShownRequest(known as AdmissionKnowledge), type: 'admit' };
   const access = known as AccessKnowledge;
   return {
     ...toShownRequest(access),
     type: 'access',
+    securityLevel: access.namespaceLabels['pod-security.kubernetes.io/enforce'] ?? 'privileged',
     tokens: access.tokens.map(({ token, name, groups }) => ({ token, user: name, groups })),
     bindings: access.bindings.map(({ binding, rules }) => ({
       subjects: (binding.subjects ?? []).map(({ name }) => name).join(', '),
@@ -269,9 +274,14 @@ function toBoard({ kind, known }: Turn): ApiServerBoard {
   };
 }
 
-function describeContainers({ spec }: Pod): string[] {
-  return spec.containers.flatMap((container) => [
-    `image: ${container.image}`,
-    `privileged: ${Object(container).securityContext?.privileged === true}`,
-  ]);
+function hasPrivilegedContainer({ spec }: Pod): boolean {
+  return spec.containers.some(
+    (container) => Object(container).securityContext?.privileged === true,
+  );
+}
+
+function readSecret({ body }: ApiResponse): string {
+  const { kind, data = {} } = Object(body);
+  const [value = ''] = Object.values<string>(data);
+  return kind === 'Secret' ? atob(value) : '';
 }

@@ -24,16 +24,21 @@ import type {
 import { toCountChange } from '../../../sim/controller-manager/moves';
 import { getControllerRef } from '../../../sim/controller-manager/runtime/caches';
 import { isPodActive } from '../../../sim/controller-manager/runtime/pods';
-import type { DelayedWatch } from '../../../sim/controller-manager/runtime/watchDelay';
 import type { ControllersState } from '../../../sim/controller-manager/types';
 import type { SimEvent, Turn } from '../../../sim/kernel/types';
-import type { ApiRequest, ApiWatch } from '../../../sim/kube/api';
+import type { ApiRequest } from '../../../sim/kube/api';
 import { isReady } from '../../../sim/kube/conditions';
 import type { Deployment, Node, Pod, ReplicaSet } from '../../../sim/kube/types';
+import type { KubeletState } from '../../../sim/kubelet/types';
 import { getOutcome } from '../../outcome';
 import type { Scenario } from '../../types';
 import type { ObserverContext, RoleObserver } from '../types';
 import { findApiRequest } from './apiRequests';
+import { type CountNews, findCountNews } from './countNews';
+import { readUsersState, type UsersState } from './users';
+
+/** How long it takes until too few pods have queued so much work that requests time out. */
+const OVERLOAD_MICROS = 3_500_000;
 
 /**
  * A picture is the true state, shown afterwards. A board is what the student sees at a decision.
@@ -47,30 +52,26 @@ export type ShownPod = Pick<
   'name' | 'node' | 'phase' | 'printedStatus' | 'isReady' | 'isEnding'
 >;
 
-export interface CountPicture {
-  readonly type: 'count';
+/** What the ReplicaSet controller's cache holds. */
+interface CountCache {
   readonly wanted: number;
   /** The active pods, oldest first. */
   readonly pods: readonly ShownPod[];
-  /** The pods in the controller's cache; null while its process is down. */
-  readonly cached: readonly ShownPod[] | null;
+  readonly news: CountNews | null;
 }
 
-export interface CountBoard {
+export interface CountPicture {
   readonly type: 'count';
-  readonly name: string;
   readonly wanted: number;
   readonly pods: readonly ShownPod[];
-  /**
-   * The newest watch event for a ReplicaSet or a pod; null if none has arrived since the last
-   * start.
-   */
-  readonly event: {
-    readonly type: string;
-    readonly kind: string;
-    readonly name: string;
-    readonly isDeletion: boolean;
-  } | null;
+  /** Null while the controller's process is down. */
+  readonly cache: CountCache | null;
+  readonly nodes: readonly string[];
+  readonly users: UsersState | null;
+}
+
+export interface CountBoard extends CountCache {
+  readonly type: 'count';
 }
 
 export interface ShownReplicaSet {
@@ -89,62 +90,88 @@ export interface RolloutBoard {
 
 export interface RolloutPicture extends RolloutBoard {
   readonly sets: readonly (ShownReplicaSet & { readonly pods: readonly ShownPod[] })[];
+  readonly users: UsersState | null;
+}
+
+export interface ShownMachine {
+  readonly name: string;
+  readonly state: CloudMachine['state'];
+  /** The names of the pods that really run on the machine. */
+  readonly running: readonly string[];
+  readonly node: 'Ready' | 'NotReady' | 'missing';
+  /** The pods that the API server lists for the Node. */
+  readonly pods: readonly ShownPod[];
 }
 
 export interface CloudPicture {
   readonly type: 'cloud';
-  readonly machines: readonly {
-    readonly name: string;
-    readonly state: CloudMachine['state'];
-    readonly node: 'Ready' | 'NotReady' | 'missing';
-  }[];
+  readonly machines: readonly ShownMachine[];
 }
 
 export interface CloudBoard {
   readonly type: 'cloud';
   readonly name: string;
-  /** The Node's Ready condition. */
-  readonly status: string;
-  readonly message: string;
   readonly reply: InstanceReply | null;
 }
 
 export const controllerRoleObserver: RoleObserver<ControllerPicture> = {
   observe,
-  // The picture is read from etcd, the controller and the cloud provider, so events delivered to a
-  // kubelet, the scheduler or the API server cannot change it.
+  // What a kubelet does shows in the picture once it has reported it.
   mayChangePicture: ({ to }) => !/^(kubelet|scheduler|apiserver)\//.test(to),
-  toPageData: (turn, _, earlier) => ({ known: toBoard(turn, earlier), reason: turn.reason }),
+  toPageData: (turn, scenario, earlier) => ({
+    known: toBoard(turn, scenario, earlier),
+    reason: turn.reason,
+  }),
   listRequests,
+  findDelayedHarm({ move }) {
+    if (move === 'shrink-old') return { duration: OVERLOAD_MICROS, idleMove: 'wait' };
+    return move?.startsWith('delete-') ? { duration: OVERLOAD_MICROS, idleMove: 'nothing' } : null;
+  },
 };
 
-function observe(world: ClusterWorld, { runContext, scenario }: ObserverContext) {
-  const { objects = {} } = getOutcome(world, runContext);
-  const { kinds, entities } = getLevel(scenario);
+function observe(world: ClusterWorld, context: ObserverContext): ControllerPicture {
+  const { objects = {} } = getOutcome(world, context.runContext);
+  const { kinds } = getLevel(context.scenario);
   // The casts below are safe: each resource holds only objects of one kind, and each entity's ID
   // determines the type of its state.
-  if (kinds.includes('node')) {
-    const provider = world.entities.get(PROVIDER_ID)?.state as ProviderState | undefined;
-    return observeCloud(provider?.machines ?? [], (objects.nodes ?? {}) as Record<string, Node>);
-  }
-  const pods = Object.values(objects.pods ?? {}) as Pod[];
+  const nodes = (objects.nodes ?? {}) as Record<string, Node>;
+  const pods = (Object.values(objects.pods ?? {}) as Pod[]).filter(isInDefault);
+  if (kinds.includes('node')) return observeCloud(world, nodes, pods);
   const sets = (Object.values(objects.replicasets ?? {}) as ReplicaSet[]).filter(isInDefault);
+  const users = readUsersState(world);
   if (kinds.includes('rollout')) {
-    const [deployment] = (Object.values(objects.deployments ?? {}) as Deployment[]).filter(
-      isInDefault,
-    );
-    return observeRollout(deployment?.spec.replicas ?? 0, sets, pods);
+    const deployment = (Object.values(objects.deployments ?? {}) as Deployment[]).find(isInDefault);
+    const wanted = deployment?.spec.replicas ?? 0;
+    return { type: 'rollout', wanted, sets: listShownSets(sets, pods), users };
   }
-  const manager = world.entities.get(entities[0] ?? '')?.state as ControllersState | undefined;
-  const informer = manager?.connection.informers.get('pods');
-  const cached = informer?.hasSynced ? ([...informer.objects.values()] as Pod[]) : null;
   const [set] = sets;
   return {
     type: 'count',
     wanted: set?.spec.replicas ?? 0,
     pods: listPods(set, pods),
-    cached: cached && listPods(set, cached),
-  } satisfies CountPicture;
+    cache: observeCache(world, context),
+    nodes: Object.keys(nodes).sort(),
+    users,
+  };
+}
+
+function observeCache(
+  world: ClusterWorld,
+  { scenario, events }: ObserverContext,
+): CountCache | null {
+  const [entity = ''] = getLevel(scenario).entities;
+  const manager = world.entities.get(entity)?.state as ControllersState | undefined;
+  const pods = manager?.connection.informers.get('pods');
+  const sets = manager?.connection.informers.get('replicasets');
+  if (!pods?.hasSynced || !sets?.hasSynced) return null;
+  const set = ([...sets.objects.values()] as ReplicaSet[]).find(isInDefault);
+  const lastMove = world.script.turns?.at(-1)?.event ?? 0;
+  const sinceLastMove = events.slice(events.findLastIndex(({ id }) => id <= lastMove) + 1);
+  return {
+    wanted: set?.spec.replicas ?? 0,
+    pods: listPods(set, [...pods.objects.values()] as Pod[]),
+    news: findCountNews(entity, scenario, sinceLastMove),
+  };
 }
 
 function getLevel({ lab }: Scenario) {
@@ -152,33 +179,46 @@ function getLevel({ lab }: Scenario) {
 }
 
 function observeCloud(
-  machines: readonly CloudMachine[],
+  world: ClusterWorld,
   nodes: Readonly<Record<string, Node>>,
+  pods: readonly Pod[],
 ): CloudPicture {
+  const provider = world.entities.get(PROVIDER_ID)?.state as ProviderState | undefined;
   const getStatus = (node: Node | undefined) => {
     if (node === undefined) return 'missing';
     return isReady(node) ? 'Ready' : 'NotReady';
   };
+  const machines = (provider?.machines ?? []).filter(({ state }) => state !== 'unborn');
   return {
     type: 'cloud',
-    machines: machines
-      .filter(({ state }) => state !== 'unborn')
-      .map(({ name, state }) => ({ name, state, node: getStatus(nodes[name]) })),
+    machines: machines.map(({ name, state }) => ({
+      name,
+      state,
+      running: state === 'running' ? listRunningPods(world, name) : [],
+      node: getStatus(nodes[name]),
+      pods: toShownPods(pods.filter(({ spec }) => spec.nodeName === name)),
+    })),
   };
 }
 
-function observeRollout(wanted: number, sets: ReplicaSet[], pods: readonly Pod[]): RolloutPicture {
+function listRunningPods({ entities, at }: ClusterWorld, node: string): string[] {
+  const kubelet = entities.get(`kubelet/${node}`)?.state as KubeletState | undefined;
+  return [...(kubelet?.machine.pods.values() ?? [])]
+    .filter(({ containers }) => containers.some(({ end }) => !end || end.at > at))
+    .flatMap(({ uid }) => kubelet?.workers.get(uid)?.pod ?? [])
+    .filter(isInDefault)
+    .map(({ metadata }) => metadata.name);
+}
+
+function listShownSets(sets: readonly ReplicaSet[], pods: readonly Pod[]): RolloutPicture['sets'] {
   const shown = sets
     .toSorted(compareByCreationTime)
     .map((set) => ({ ...toShownSet(set), pods: listPods(set, pods) }));
-  return {
-    type: 'rollout',
-    wanted,
-    sets: shown.filter((set) => set.size + set.pods.length > 0 || set === shown.at(-1)),
-  };
+  // The newest two keep their places even without pods.
+  return shown.filter((set, i) => set.size + set.pods.length > 0 || i >= shown.length - 2);
 }
 
-function isInDefault({ metadata }: ReplicaSet | Deployment): boolean {
+function isInDefault({ metadata }: ReplicaSet | Deployment | Pod): boolean {
   return metadata.namespace === 'default';
 }
 
@@ -211,12 +251,14 @@ function toShownSet({ metadata, spec, status }: ReplicaSet): ShownReplicaSet {
  * Builds the board from `known`, the controller's data at the decision, whose type depends on
  * `kind`.
  */
-function toBoard({ kind, known, entity }: Turn, earlier: readonly SimEvent[]): ControllerBoard {
+function toBoard(
+  { kind, known, entity }: Turn,
+  scenario: Scenario,
+  earlier: readonly SimEvent[],
+): ControllerBoard {
   if (kind === 'node') {
     const { node, reply } = known as NodeKnowledge;
-    const ready = node.status?.conditions?.find(({ type }) => type === 'Ready');
-    const { status = 'Unknown', message = '' } = ready ?? {};
-    return { type: 'cloud', name: node.metadata.name, status, message, reply };
+    return { type: 'cloud', name: node.metadata.name, reply };
   }
   if (kind === 'rollout') {
     const { deployment, old, newest } = known as RolloutKnowledge;
@@ -227,31 +269,10 @@ function toBoard({ kind, known, entity }: Turn, earlier: readonly SimEvent[]): C
   const { replicaSet, pods } = known as PodCountKnowledge;
   return {
     type: 'count',
-    name: replicaSet.metadata.name,
     wanted: replicaSet.spec.replicas,
     pods: toShownPods(pods),
-    event: findNewestEvent(earlier.filter(({ to }) => to === entity)),
+    news: findCountNews(entity, scenario, earlier),
   };
-}
-
-function findNewestEvent(received: readonly SimEvent[]): CountBoard['event'] {
-  const sinceStart = received.slice(
-    received.findLastIndex(({ body }) => body.type === 'START') + 1,
-  );
-  // A delayed informer receives each message twice: as `ApiWatch` from the network, and later as
-  // `DELAYED_WATCH` from a timer. For pods, only the second delivery is used then.
-  const isDelayed = received.some(({ body }) => body.type === 'DELAYED_WATCH');
-  const newest = sinceStart
-    .flatMap(({ body }) => {
-      if (body.type === 'DELAYED_WATCH') return (body as DelayedWatch).watch.events;
-      if (body.type !== 'ApiWatch') return [];
-      return (body as ApiWatch).events.filter(({ object }) => !isDelayed || object.kind !== 'Pod');
-    })
-    .findLast(({ type, object }) => type !== 'BOOKMARK' && /^(Pod|ReplicaSet)$/.test(object.kind));
-  if (newest === undefined) return null;
-  const { type, object } = newest;
-  const isDeletion = type === 'DELETED' || object.metadata.deletionTimestamp !== undefined;
-  return { type, kind: object.kind, name: object.metadata.name, isDeletion };
 }
 
 function listRequests(turn: Turn, later: readonly SimEvent[]): string[] {

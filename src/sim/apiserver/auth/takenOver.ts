@@ -7,6 +7,7 @@
 import { decide, isTakenOver } from '../../kernel/takeover';
 import type { ApiRequest } from '../../kube/api';
 import type { PolicyRule, RoleBinding } from '../../kube/rbac';
+import type { Labels } from '../../kube/types';
 import type { ApiServerContext } from '../server/etcdClient';
 import { isUserRequest } from '../server/requestInfo';
 import { updateRequest } from '../server/updates';
@@ -34,6 +35,7 @@ export interface AccessKnowledge {
     readonly binding: RoleBinding;
     readonly rules: readonly PolicyRule[];
   }[];
+  readonly namespaceLabels: Labels;
 }
 
 /** The facts behind the server's own decision. */
@@ -96,11 +98,19 @@ function findDifferingMove(ctx: ApiServerContext, inFlight: InFlightRequest): Ac
       binding,
       rules: getBoundRole(cache, binding)?.rules ?? [],
     }));
+    const namespace = cache.objects.get(`/registry/namespaces/${info.namespace}`);
+    const namespaceLabels = namespace?.metadata.labels ?? {};
     const message = error || getDecisionReason(decisions);
     return {
       subject: `${request.method} ${info.path}`,
       options: ['pass', 'unauthorized', 'forbidden'],
-      known: { request, info, tokens: options.tokens, bindings } satisfies AccessKnowledge,
+      known: {
+        request,
+        info,
+        tokens: options.tokens,
+        bindings,
+        namespaceLabels,
+      } satisfies AccessKnowledge,
       reason: { user: user?.name ?? '', message } satisfies AccessReason,
       identity: `access ${request.id}`,
     };

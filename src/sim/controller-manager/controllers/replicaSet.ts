@@ -14,6 +14,7 @@ import type {
   ReplicaSet,
   ReplicationController,
 } from '../../kube/types';
+import { toCountChange, toDeleteMove } from '../moves';
 import {
   getCached,
   getControllerRef,
@@ -170,8 +171,8 @@ interface ReplicaSetSync {
   replicaSet: PodSet;
   /** The active pods that it controls. */
   pods: readonly Pod[];
-  /** The number of pods that a student adds or removes, if the controller would do otherwise. */
-  studentsChange?: number | undefined;
+  /** A student's move, if the controller would do otherwise. */
+  studentsMove?: string | undefined;
   /** The first error of creating or deleting pods, or ''. */
   error: string;
 }
@@ -217,9 +218,9 @@ export const replicaSetChart = setupReconcile<ReplicaSetSync>().createMachine({
     isBeingDeleted: ({ replicaSet }) => ({
       answer: replicaSet.metadata.deletionTimestamp !== undefined,
     }),
-    awaitsExpectations: ({ ctx, startedAt, studentsChange }) => {
+    awaitsExpectations: ({ ctx, startedAt, studentsMove }) => {
       const pending = checkPendingExpectations(ctx.memory, ctx.key, startedAt);
-      return studentsChange === undefined ? pending : { ...pending, answer: false };
+      return studentsMove === undefined ? pending : { ...pending, answer: false };
     },
     hasTooFewPods: (sync) => ({ answer: getChange(sync) > 0, ...countReplicas(sync) }),
     hasTooManyPods: (sync) => ({ answer: getChange(sync) < 0, ...countReplicas(sync) }),
@@ -246,8 +247,9 @@ function countReplicas(sync: ReplicaSetSync) {
 }
 
 /** Returns the number of pods to add. It is negative if there are too many. */
-function getChange({ replicaSet, pods, studentsChange }: ReplicaSetSync): number {
-  return studentsChange ?? replicaSet.spec.replicas - pods.length;
+function getChange({ replicaSet, pods, studentsMove }: ReplicaSetSync): number {
+  if (studentsMove !== undefined) return toCountChange(studentsMove);
+  return replicaSet.spec.replicas - pods.length;
 }
 
 function* claimPods(sync: ReplicaSetSync): SyncTask {
@@ -263,7 +265,7 @@ function* claimPods(sync: ReplicaSetSync): SyncTask {
     cache,
     candidates,
   );
-  sync.studentsChange = decidePodCount(sync);
+  sync.studentsMove = decidePodCount(sync);
 }
 
 function* createPods(sync: ReplicaSetSync): SyncTask {
@@ -273,7 +275,7 @@ function* createPods(sync: ReplicaSetSync): SyncTask {
   ctx.updateMemory((expectations) => {
     // Only a student creates pods while earlier ones are still expected.
     const { creations } = checkPendingExpectations(expectations, key, ctx.now);
-    const expected = sync.studentsChange === undefined ? count : count + creations;
+    const expected = sync.studentsMove === undefined ? count : count + creations;
     return expectCreations(expectations, key, expected, ctx.now);
   });
   ctx.note('tooFewReplicas', { replicaSet: key, has: existing, wants: wanted, count });
@@ -292,7 +294,8 @@ function* deletePods(sync: ReplicaSetSync): SyncTask {
   const { key } = ctx;
   const { wanted, existing, count } = countReplicas(sync);
   const ranked = rankPodsByNodeDensity(pods, getRelatedPods(ctx, replicaSet));
-  const victims = getPodsToDelete(ranked, count, ctx);
+  const chosen = pods.find(({ metadata }) => toDeleteMove(metadata.name) === sync.studentsMove);
+  const victims = chosen ? [chosen] : getPodsToDelete(ranked, count, ctx);
   ctx.updateMemory((expectations) => expectDeletions(expectations, key, victims, ctx.now));
   const names = victims.map(({ metadata }) => metadata.name);
   ctx.note('tooManyReplicas', { replicaSet: key, has: existing, wants: wanted, pods: names });

@@ -5,7 +5,7 @@
 
 import type { Micros } from '../../kernel/types';
 import type { Pod, ReplicaSet, ReplicationController } from '../../kube/types';
-import { toCountChange, toCountMove } from '../moves';
+import { toCountMove, toDeleteMove } from '../moves';
 import type { SyncContext } from '../runtime/controller';
 import { checkPendingExpectations, type Expectations } from '../runtime/pods';
 
@@ -30,11 +30,11 @@ interface CountedSync extends PodCountKnowledge {
 const OFFERED_CHANGES = [-1, 0, 1, 2, 3];
 
 /**
- * Returns the number of pods that the student adds (negative to delete), or undefined if the
+ * Returns the student's move, which adds or deletes some pods, or undefined if the
  * controller should follow its normal rules. The kind of decision is `expectations` while the cache
  * has not observed the controller's own writes, and otherwise `replicas`.
  */
-export function decidePodCount(sync: CountedSync): number | undefined {
+export function decidePodCount(sync: CountedSync): string | undefined {
   const { ctx, startedAt, replicaSet, pods } = sync;
   const { metadata, spec, status } = replicaSet;
   const missing = spec.replicas - pods.length;
@@ -60,10 +60,11 @@ export function decidePodCount(sync: CountedSync): number | undefined {
       subject: ctx.key,
       // No more pods can be deleted than exist.
       options: changes.filter((change) => -change <= pods.length).map(toCountMove),
+      refinements: pods.map((pod) => toDeleteMove(pod.metadata.name)),
       known: { replicaSet, pods } satisfies PodCountKnowledge,
       reason: { unseenWrites: pending.creations + pending.deletions } satisfies PodCountReason,
       identity: [kind, ctx.key, metadata.generation, lastWrite, ...podNames].join(' '),
     };
   });
-  return move === componentChoice ? undefined : toCountChange(move);
+  return move === componentChoice ? undefined : move;
 }

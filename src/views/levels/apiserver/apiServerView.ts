@@ -11,34 +11,25 @@ import type {
   UpdatePicture,
 } from '../../../scenario/levels/roles/apiserver';
 import type { PlayedTurn } from '../../../scenario/levels/types';
-import type { RoleContext, RoleView } from '../roleView';
-import { layoutApiServerBoard } from './apiServerBoard';
-import {
-  isMishandled,
-  isServed,
-  isWronglyRejected,
-  layoutAccessPicture,
-  layoutUpdatePicture,
-  wasStored,
-} from './apiServerPicture';
+import type { Board, RoleContext, RoleView } from '../roleView';
+import { type Scene, toBoardScene, toFilmScene } from '../scene';
+import { type AccessScene, isMishandled, isServed, layoutAccessScene } from './accessLayout';
 import { type ApiServerLevelTexts, apiServerLevelTexts } from './apiServerTexts';
+import { isWronglyRejected, layoutUpdateScene, type UpdateScene, wasStored } from './updateLayout';
 
 export const apiServerView: RoleView<ApiServerBoard, ApiServerReason, ApiServerPicture> = {
   getTone: () => 'apiserver',
   getRealName: () => 'kube-apiserver',
-  revealsFromStart: true,
-  layoutBoard: (input) => ({ marks: layoutApiServerBoard(input) }),
-  layoutPicture({ picture, canvas, lang }) {
-    const texts = apiServerLevelTexts[lang];
-    if (picture.type === 'access') return layoutAccessPicture(picture, canvas, texts);
-    return layoutUpdatePicture(picture, canvas, texts);
-  },
+  revealsFromStart: false,
+  layoutBoard: (input) => layoutScene(toBoardScene(input)),
+  layoutPicture: (input) => layoutScene(toFilmScene(input)).marks,
   describeTurn({ known, subject }, { lang }) {
     const texts = apiServerLevelTexts[lang];
     if (known.type === 'update') return texts.askAboutUpdate(subject, known.name);
-    return known.type === 'access'
-      ? texts.askAboutAccess(known.action)
-      : texts.askAboutAdmission(known.name);
+    if (known.type === 'admit') return texts.askAboutAdmission(known.name);
+    return known.action.startsWith('create')
+      ? texts.askAboutCreation(known.name)
+      : texts.askAboutAccess(known.name);
   },
   describeOption: (_, option, context) => nameMove(option, context),
   describeMove: (turn, context) => `\`${nameRequest(turn)}\`: ${nameMove(turn.choice, context)}`,
@@ -70,6 +61,13 @@ export const apiServerView: RoleView<ApiServerBoard, ApiServerReason, ApiServerP
     );
   },
 };
+
+/** A level's decisions are of the same type as its picture. */
+function layoutScene(scene: Scene<ApiServerBoard, ApiServerPicture>): Board {
+  return scene.picture.type === 'access'
+    ? layoutAccessScene(scene as AccessScene)
+    : layoutUpdateScene(scene as UpdateScene);
+}
 
 /**
  * Returns a short name for a turn's request: the user for an update, the token for an access check,
@@ -109,10 +107,13 @@ function explainRealChoice(
     : `${texts.allowed(user)} ${texts.recordedReason(message)}`;
 }
 
-/** Describes the latest request that was handled wrongly, or reports that there is none. */
+/** Describes the latest request that was handled wrongly, or else the latest answer. */
 function describeAccess({ requests }: AccessPicture, texts: ApiServerLevelTexts): string {
   const mishandled = requests.findLast(isMishandled);
-  if (mishandled === undefined) return requests.length === 0 ? texts.noRequests : texts.allHandled;
+  const last = requests.at(-1);
+  if (last === undefined) return texts.noRequests;
+  if (mishandled === undefined)
+    return texts.answered(last.user || texts.stranger, texts.results(last.code));
   const { user, action, name, code, stages } = mishandled;
   if (user === '')
     return isServed(mishandled) ? texts.unauthenticatedServed(name) : texts.forbiddenForBadToken;
@@ -127,8 +128,11 @@ function describeUpdates(picture: UpdatePicture, texts: ApiServerLevelTexts): st
   const rejected = picture.updates.find(isWronglyRejected);
   if (rejected) return texts.rejectedInVain(rejected.user);
   const stale = picture.updates.find(({ undone }) => undone.length > 0);
-  return stale
-    ? texts.undid(stale.user, stale.undone.join(', '))
+  if (stale) return texts.undid(stale.user, stale.undone.join(', '));
+  if (picture.reader !== '') return texts.takesCopy(picture.reader);
+  const last = picture.updates.at(-1);
+  return last && !wasStored(last)
+    ? texts.answered(last.user, texts.results(last.code))
     : texts.nothingLost(countStored(picture));
 }
 

@@ -1,240 +1,251 @@
 /**
- * Lays out the level (a game) in which the student plays the cloud node lifecycle controller. The
- * board, shown during a decision, has only the controller's inputs. The picture, shown afterwards,
- * has the cloud's actual machines and their Node objects.
+ * Draws the cloud-controller-manager's level: the cloud's machines, which stay hidden until the
+ * level ends, above their Nodes with the pods that Kubernetes believes to be there.
  */
 
-import type { Lang } from '../../../i18n/text';
-import type { CloudBoard, CloudPicture } from '../../../scenario/levels/roles/controller';
-import { type Area, area } from '../../../viz/geometry';
-import { type BoxItem, createBoxMark } from '../../../viz/kit/box';
-import { createFrameMark } from '../../../viz/kit/component';
+import type {
+  CloudBoard,
+  CloudPicture,
+  ShownMachine,
+} from '../../../scenario/levels/roles/controller';
+import { getColumn } from '../../../viz/arrange';
+import { type Area, area, getCenter } from '../../../viz/geometry';
+import { createComponentMark, createFrameMark } from '../../../viz/kit/component';
 import { createLabelMark } from '../../../viz/kit/label';
-import { createArrowMark, createLinkMark } from '../../../viz/kit/link';
+import { createLinkMark } from '../../../viz/kit/link';
 import { createNodeMark } from '../../../viz/kit/node';
-import { createStoredObjectMark } from '../../../viz/kit/storedObject';
+import { createPodMark, type PodItem } from '../../../viz/kit/pod';
 import type { Mark } from '../../../viz/marks';
-import { wrapText } from '../../../viz/text';
-import type { LevelCanvas } from '../roleView';
-import { layoutYouCard, YOU_CARD_HEADER } from '../youCard';
+import { asMoveTarget, createMoveHandle } from '../moveHandles';
+import { createCenteredTag, createHarmTag, createSentMessage, type Scene } from '../scene';
 import { controllerLevelTexts } from './controllerTexts';
+import { describePodName, toPodItem } from './podItems';
+
+export type CloudScene = Scene<CloudBoard, CloudPicture>;
 
 const TONE = 'cloud-controller-manager';
-const PADDING = 14;
-const NODE_TONES = { Ready: 'kubelet', NotReady: 'stale', missing: 'muted' } as const;
+const PADDING = 6;
+const HEADER = 28;
+const CLOUD_SHARE = 0.36;
+const WIRE_LENGTH = 38;
+const POD_PITCH = { x: 76, y: 27 };
+/** The room at a Node's bottom for its handles. */
+const HANDLES_HEIGHT = 56;
 
-const MAX_REPLY_LINES = 3;
-/** The height reserved for a frame's title. */
-const FRAME_HEADER = 36;
-/** The padding below the content of a frame. */
-const FRAME_PADDING = 12;
-const BOARD_FONT_SIZE = { narrow: 12, wide: 15 };
-const CLOUD_HEIGHT = { narrow: 84, wide: 130 };
-const MACHINE_WIDTH = 140;
-/** The gap between the cloud and the student's card. The arrow ends `tip` pixels above the card. */
-const ARROW_GAP = { narrow: 18, wide: 34, tip: 2 };
-const CARD_TOP_PADDING = { narrow: 8, wide: 20 };
-const NODE_HEIGHT = { narrow: 82, wide: 110 };
-const NODE_FONT_SIZE = { narrow: 12, wide: 14 };
-/** On a wide canvas, the Node is this much wider than half the row, and the reply is narrower. */
-const NODE_EXTRA_WIDTH = 30;
-/**
- * Places the provider's reply on a narrow canvas. `top` is its offset from the top of the Node, and
- * `topAndMargin` is that offset plus the margin below the reply.
- */
-const NARROW_REPLY = { top: 90, topAndMargin: 98 };
-const REPLY = { padding: 10, top: 28, fontSize: 12, largeScale: 1.5, lineHeight: 1.3 };
-const PICTURE_FONT_SIZE = { narrow: 11, wide: 15 };
-/** Sizes of the picture's two frames: one around the machines, and one around the Nodes. */
-const FRAME = { maxHeight: 170, heightShare: 0.43, gap: 36, narrowColumnGap: 6 };
-/** The vertical position of a machine's state label, as a fraction of the machine's height. */
-const STATE_Y_SHARE = 0.62;
-const STATUS_BOX = { inset: 4, fromBottom: 30, height: 24 };
-
-type Machine = CloudPicture['machines'][number];
-
-/**
- * Draws the machine as an outline, because the controller cannot see its state. Below it, the
- * student's card shows the Node object and the cloud provider's reply.
- */
-export function layoutCloudBoard(board: CloudBoard, canvas: LevelCanvas, lang: Lang): Mark[] {
-  const texts = controllerLevelTexts[lang];
-  const { width, height, isNarrow } = canvas;
-  const { name, reply } = board;
-  const fontSize = isNarrow ? BOARD_FONT_SIZE.narrow : BOARD_FONT_SIZE.wide;
-  const cloud = area(0, 0, width, isNarrow ? CLOUD_HEIGHT.narrow : CLOUD_HEIGHT.wide);
-  const machine = area(
-    width / 2 - MACHINE_WIDTH / 2,
-    FRAME_HEADER,
-    MACHINE_WIDTH,
-    cloud.height - (FRAME_HEADER + FRAME_PADDING),
-  );
-  const cardTop = cloud.height + (isNarrow ? ARROW_GAP.narrow : ARROW_GAP.wide);
-  const route = [cloud.height, cardTop - ARROW_GAP.tip].map((y) => ({ x: width / 2, y }));
-
-  // The reply is beside the Node, or below it on a narrow canvas.
-  const top =
-    cardTop + YOU_CARD_HEADER + (isNarrow ? CARD_TOP_PADDING.narrow : CARD_TOP_PADDING.wide);
-  const half = (width - 3 * PADDING) / 2;
-  const nodeArea = area(
-    PADDING,
-    top,
-    isNarrow ? width - 2 * PADDING : half + NODE_EXTRA_WIDTH,
-    isNarrow ? NODE_HEIGHT.narrow : NODE_HEIGHT.wide,
-  );
-  const replyArea = isNarrow
-    ? area(
-        PADDING,
-        top + NARROW_REPLY.top,
-        nodeArea.width,
-        height - top - NARROW_REPLY.topAndMargin,
-      )
-    : area(2 * PADDING + nodeArea.width, top, half - NODE_EXTRA_WIDTH, nodeArea.height);
-
-  const you = { title: texts.you('cloud-controller-manager'), label: texts.youSeeNode, lang };
-  const lines = [`Ready: ${board.status}`, board.message];
-  return [
-    createFrameMark({ id: 'cloud', title: texts.cloud, note: texts.unseen, kind: 'group' }, cloud),
-    createNodeMark(
-      { id: 'machine', label: texts.unseen, name: `${name} ?`, isOutline: true },
-      machine,
-      fontSize,
-    ),
-    ...(reply ? [createArrowMark({ id: 'reply', route, tone: TONE, weight: 'strong' })] : []),
-    ...layoutYouCard({ ...you, tone: TONE }, area(0, cardTop, width, height - cardTop)),
-    createStoredObjectMark(
-      { id: 'node', label: lines.join('. '), kind: 'Node', name, lines, state: 'failed' },
-      nodeArea,
-      isNarrow ? NODE_FONT_SIZE.narrow : NODE_FONT_SIZE.wide,
-    ),
-    ...layoutReply(board, replyArea, fontSize, lang),
-  ];
+interface Column {
+  readonly machine: ShownMachine;
+  readonly machineArea: Area;
+  readonly nodeArea: Area;
 }
 
-/**
- * Returns the text, font size and style of the provider's reply. `true` or `false` gets a large
- * font. An error message is long, so it gets a small font and is wrapped by the caller.
- */
-function describeReply({ reply }: CloudBoard, fontSize: number, lang: Lang) {
-  if (reply === null)
-    return { text: controllerLevelTexts[lang].notAsked, size: REPLY.fontSize, style: 'quiet' };
-  if (reply.error !== '') return { text: reply.error, size: REPLY.fontSize, style: 'mono no' };
-  return { text: String(reply.body), size: REPLY.largeScale * fontSize, style: 'mono strong' };
+export function classifyReply({ reply }: CloudBoard): 'unasked' | 'failed' | 'exists' | 'gone' {
+  if (reply === null) return 'unasked';
+  if (reply.error !== '') return 'failed';
+  return reply.body ? 'exists' : 'gone';
 }
 
-function layoutReply(board: CloudBoard, bounds: Area, fontSize: number, lang: Lang): Mark[] {
-  const { text, size, style } = describeReply(board, fontSize, lang);
-  const textWidth = bounds.width - 2 * REPLY.padding;
-  const lines = wrapText(text, size, textWidth, style).slice(0, MAX_REPLY_LINES);
-  const title = `InstanceExists(${board.name})`;
-  return [
-    createFrameMark({ id: 'answer', label: text, title, kind: 'outside' }, bounds),
-    ...lines.map((line, i) => {
-      const at = {
-        x: bounds.x + REPLY.padding,
-        y: bounds.y + REPLY.top + (i + 0.5) * REPLY.lineHeight * size,
-      };
-      return createLabelMark({ id: `said/${i}`, text: line, style }, at, size, textWidth);
-    }),
-  ];
+/** Returns the names of the pods that run on two machines. */
+export function listDoubledPods({ machines }: CloudPicture): string[] {
+  const names = machines.flatMap(({ running }) => running);
+  return names.filter((name, i) => names.indexOf(name) !== i);
 }
 
-/** Whether the Node object was deleted although its machine was not. */
-function hasLostNode({ state, node }: Machine): boolean {
-  return node === 'missing' && state !== 'deleted';
-}
-
-/** Returns the state of the line between a machine and its Node, which represents heartbeats. */
-function getLinkState(machine: Machine) {
-  if (machine.state !== 'running' || hasLostNode(machine)) return 'unused';
-  return machine.node === 'Ready' ? 'healthy' : 'cut';
-}
-
-function getStatusLook(machine: Machine): Pick<BoxItem, 'variant' | 'tone'> {
-  if (hasLostNode(machine)) return { variant: 'solid', tone: 'fail' };
-  return {
-    variant: machine.node === 'missing' ? 'empty' : 'tinted',
-    tone: NODE_TONES[machine.node],
+export function layoutCloudScene(scene: CloudScene): Mark[] {
+  const {
+    picture,
+    canvas: { width, height, isNarrow },
+  } = scene;
+  const texts = controllerLevelTexts[scene.lang];
+  const cloud = area(0, 0, width, Math.round(CLOUD_SHARE * height));
+  const cardTop = cloud.height + WIRE_LENGTH;
+  const card = area(0, cardTop, width, height - cardTop);
+  const gap = isNarrow ? PADDING : 2 * PADDING;
+  const getCell = (frame: Area, top: number, index: number) => {
+    const row = area(gap, frame.y + top, width - 2 * gap, frame.height - top - PADDING);
+    return getColumn(row, index, picture.machines.length, gap);
   };
+  const columns = picture.machines.map(
+    (machine, i): Column => ({
+      machine,
+      machineArea: getCell(cloud, HEADER, i),
+      nodeArea: getCell(card, HEADER + PADDING + 2, i),
+    }),
+  );
+  const you = { id: 'you', name: texts.youWatchNodes, label: texts.youSeeNode };
+  return [
+    createFrameMark({ id: 'cloud', title: texts.cloud, kind: 'outside' }, cloud, 13),
+    createComponentMark({ ...you, tone: TONE, state: 'open' }, card),
+    ...columns.flatMap((column) => [
+      ...layoutMachine(scene, column),
+      ...layoutNode(scene, column),
+      ...layoutWire(scene, column),
+    ]),
+  ];
 }
 
-/** Draws a row of the cloud's machines, with each machine's Node object below it. */
-export function layoutCloudPicture(picture: CloudPicture, canvas: LevelCanvas, lang: Lang): Mark[] {
-  const texts = controllerLevelTexts[lang];
-  const { width, height, isNarrow } = canvas;
-  const gap = isNarrow ? FRAME.narrowColumnGap : PADDING;
-  const fontSize = isNarrow ? PICTURE_FONT_SIZE.narrow : PICTURE_FONT_SIZE.wide;
-  const rowHeight = Math.min(FRAME.maxHeight, FRAME.heightShare * height);
-  const contentHeight = rowHeight - (FRAME_HEADER + FRAME_PADDING);
-  const lowerTop = rowHeight + FRAME.gap;
-  const columnWidth = (width - gap) / Math.max(1, picture.machines.length) - gap;
-  const columns = picture.machines.flatMap((machine, i) => {
-    const { name, state, node } = machine;
-    const x = gap + i * (columnWidth + gap);
-    const machineArea = area(x, FRAME_HEADER, columnWidth, contentHeight);
-    const sheet = area(x, lowerTop + FRAME_HEADER, columnWidth, contentHeight);
-    const stateText = texts.machineStates[state];
-    const route = [rowHeight - FRAME_PADDING, lowerTop].map((y) => ({ x: x + columnWidth / 2, y }));
+function layoutPods(pods: readonly PodItem[], bounds: Area, bottomInset: number): Mark[] {
+  const perRow = Math.max(1, Math.floor((bounds.width - PADDING) / POD_PITCH.x));
+  const lastTop = bounds.height - HEADER - bottomInset - POD_PITCH.y;
+  const pitch = Math.min(POD_PITCH.y, lastTop / Math.max(1, Math.ceil(pods.length / perRow) - 1));
+  return pods.map((pod, i) => {
+    const x = bounds.x + PADDING + (i % perRow) * POD_PITCH.x;
+    const y = bounds.y + HEADER + Math.floor(i / perRow) * pitch;
+    return createPodMark(pod, { x, y }, { fontSize: 13, width: POD_PITCH.x - PADDING });
+  });
+}
 
-    const nodeText = node === 'missing' ? texts.machineStates.deleted : node;
+function layoutMachine(scene: CloudScene, { machine, machineArea }: Column): Mark[] {
+  const { turn } = scene;
+  const { name, state, running } = machine;
+  const texts = controllerLevelTexts[scene.lang];
+  const id = `machine/${name}`;
+  const center = getCenter(machineArea);
+  // A machine that sends heartbeats also reports what it runs.
+  if (scene.isVeiled && machine.node !== 'Ready') {
+    const outline = createNodeMark(
+      { id, name: '', label: texts.unseen, isOutline: true },
+      machineArea,
+    );
+    if (turn?.known.name !== name || !turn.options.includes('ask'))
+      return [
+        outline,
+        createLabelMark({ id: `unknown/${name}`, text: '?', style: 'middle quiet' }, center, 28),
+      ];
+    const ask = { option: 'ask', icon: 'ask', text: texts.nodeMoves.ask } as const;
     return [
-      createLinkMark({ id: `link/${name}`, route, state: getLinkState(machine) }),
-      createNodeMark(
-        {
-          id: `machine/${name}`,
-          label: `${name}: ${stateText}`,
-          name,
-          isOutline: state === 'deleted',
-        },
-        machineArea,
-        fontSize,
+      asMoveTarget(outline, 'ask'),
+      createMoveHandle(turn, ask, { x: center.x, y: center.y - 9 }),
+    ];
+  }
+  const shownState = scene.isVeiled ? 'running' : state;
+  const stateText = texts.machineStates[shownState];
+  const reported = machine.pods.filter(({ phase }) => phase === 'Running').map((pod) => pod.name);
+  const doubled = scene.isVeiled ? [] : listDoubledPods(scene.picture);
+  const pods = (scene.isVeiled ? reported : running).map(
+    (pod): PodItem => ({
+      ...describePodName(pod),
+      id: `running/${name}/${pod}`,
+      label: doubled.includes(pod) ? texts.runsTwice(pod) : `${pod}: ${stateText}`,
+      state: doubled.includes(pod) ? 'failing' : 'ready',
+    }),
+  );
+  const item = {
+    id,
+    name: stateText,
+    label: `${name}: ${stateText}`,
+    isOutline: shownState === 'deleted',
+  };
+  return [createNodeMark(item, machineArea), ...layoutPods(pods, machineArea, 0)];
+}
+
+function layoutNode(scene: CloudScene, { machine, nodeArea }: Column): Mark[] {
+  const { name, node } = machine;
+  const texts = controllerLevelTexts[scene.lang];
+  const status = node === 'missing' ? texts.nodeDeleted : node;
+  const item = {
+    id: `node/${name}`,
+    name,
+    label: `Node ${name}: ${status}`,
+    isNotReady: node === 'NotReady',
+    isOutline: node === 'missing',
+  };
+  return [
+    createNodeMark(item, nodeArea),
+    ...layoutPods(
+      machine.pods.map(toPodItem),
+      nodeArea,
+      node === 'Ready' ? 0 : HANDLES_HEIGHT - PADDING,
+    ),
+    ...layoutNodeFooter(scene, machine, nodeArea),
+  ];
+}
+
+/** The Node's handles, or else what the student has done with it. */
+function layoutNodeFooter(scene: CloudScene, machine: ShownMachine, bounds: Area): Mark[] {
+  const { turn, isVeiled } = scene;
+  const { name, node, state } = machine;
+  const texts = controllerLevelTexts[scene.lang];
+  const center = { x: getCenter(bounds).x, y: bounds.y + bounds.height - HANDLES_HEIGHT / 2 };
+  if (turn?.known.name === name) {
+    const offset = Math.max(22, bounds.width / 4.4);
+    const y = center.y - 11;
+    return [
+      createMoveHandle(
+        turn,
+        { option: 'delete', icon: 'cross', text: texts.delete },
+        { x: center.x - offset, y },
       ),
-      createLabelMark(
-        {
-          id: `state/${name}`,
-          text: stateText,
-          style: state === 'running' ? 'middle strong' : 'middle quiet',
-        },
-        { x: x + columnWidth / 2, y: machineArea.y + STATE_Y_SHARE * machineArea.height },
-        fontSize,
-      ),
-      createStoredObjectMark(
-        {
-          id: `node/${name}`,
-          label: `Node ${name}: ${nodeText}`,
-          kind: 'Node',
-          name,
-          state: node === 'missing' ? 'missing' : 'stored',
-          ...(hasLostNode(machine) && { tone: 'fail' }),
-        },
-        sheet,
-        fontSize,
-      ),
-      createBoxMark(
-        {
-          id: `status/${name}`,
-          text: nodeText,
-          ...getStatusLook(machine),
-        },
-        area(
-          x + STATUS_BOX.inset,
-          sheet.y + sheet.height - STATUS_BOX.fromBottom,
-          columnWidth - 2 * STATUS_BOX.inset,
-          STATUS_BOX.height,
-        ),
-        fontSize - 1,
+      createMoveHandle(
+        turn,
+        { option: 'keep', icon: 'clock', text: texts.keep },
+        { x: center.x + offset, y },
       ),
     ];
-  });
+  }
+  const id = `fate/${name}`;
+  if (node === 'Ready') return [];
+  if (node === 'missing') {
+    const isWrong = !isVeiled && state !== 'deleted';
+    return [
+      isWrong
+        ? createHarmTag(id, texts.nodeDeleted, center)
+        : createCenteredTag({ id, text: texts.nodeDeleted }, center),
+    ];
+  }
+  const choice = scene.moves.findLast(({ known }) => known.name === name)?.choice;
+  if (choice === 'delete') {
+    const request = { id: 'request', text: texts.delete, kind: 'request', tone: TONE } as const;
+    return [createSentMessage(request, { x: center.x, y: bounds.y - HEADER }, center)];
+  }
+  if (choice !== 'keep') return [];
+  if (!isVeiled && state === 'deleted') return [createHarmTag(id, texts.runsNowhere, center)];
+  return [createCenteredTag({ id, text: texts.kept, icon: 'clock' }, center)];
+}
+
+/** The machine's heartbeats, the question to the cloud, or its reply. */
+function layoutWire(scene: CloudScene, { machine, machineArea, nodeArea }: Column): Mark[] {
+  const { name, node, running } = machine;
+  const texts = controllerLevelTexts[scene.lang];
+  const top = machineArea.y + machineArea.height;
+  const at = { x: getCenter(machineArea).x, y: top + PADDING + WIRE_LENGTH / 2 };
+  const doubled = listDoubledPods(scene.picture).find((pod) => running.includes(pod));
+  if (!scene.isVeiled && doubled) return [createHarmTag(`twice/${name}`, texts.twice(doubled), at)];
+
+  const lastMove = scene.moves.findLast(({ known }) => known.name === name);
+  const known = scene.turn?.known.name === name ? scene.turn.known : lastMove?.known;
+  const reply = known ? classifyReply(known) : 'unasked';
+  if (node !== 'Ready' && reply !== 'unasked') {
+    const label = `InstanceExists(${name}): ${known?.reply?.error || known?.reply?.body}`;
+    const kind = reply === 'failed' ? 'rejected' : 'response';
+    const message = {
+      id: `reply/${name}`,
+      text: texts.replies[reply],
+      label,
+      kind,
+      tone: TONE,
+    } as const;
+    return [createSentMessage(message, getCenter(machineArea), at)];
+  }
+  if (lastMove?.choice === 'ask') {
+    const question = {
+      id: `question/${name}`,
+      text: texts.question,
+      kind: 'request',
+      tone: TONE,
+    } as const;
+    return [createSentMessage(question, getCenter(nodeArea), at)];
+  }
+  const x = machineArea.x + 10;
+  const route = [
+    { x, y: top },
+    { x, y: top + PADDING + WIRE_LENGTH },
+  ];
+  const isHeard = node === 'Ready';
+  const note = isHeard
+    ? { text: texts.heartbeats, style: 'quiet' }
+    : { text: texts.silent, style: 'strong no' };
   return [
-    createFrameMark(
-      { id: 'cloud', title: texts.machines, kind: 'group' },
-      area(0, 0, width, rowHeight),
-    ),
-    createFrameMark(
-      { id: 'nodes', title: texts.nodes, kind: 'group' },
-      area(0, lowerTop, width, rowHeight),
-    ),
-    ...columns,
+    createLinkMark({ id: `wire/${name}`, route, state: isHeard ? 'healthy' : 'unused' }),
+    createLabelMark({ ...note, id: `heard/${name}` }, { x: x + PADDING, y: at.y }),
   ];
 }

@@ -3,27 +3,46 @@
 const formatPods = (count: number) => (count === 1 ? '1 pod' : `${count} pods`);
 
 const en = {
-  you: (name: string) => `You: ${name}`,
   differs: (yours: string, theirs: string) =>
     `You chose “${yours}”, and the controller “${theirs}”.`,
 
-  newestEvent: 'The newest event',
-  noEvent: 'None: you have just restarted',
+  youCount: 'You: the controller',
+  youAreDown: 'You are down',
+  serverJob: 'Every change goes through it.',
+  allRun: (count: number) => (count === 1 ? '1 pod runs.' : `${count} pods run.`),
+  later: 'Later…',
+  tooMany: 'There are too many pods.',
+  tooFew: 'There are too few pods.',
+  quickRestart:
+    'With the default leader election, your restart would take about 15 seconds longer.',
+  serverLabel: 'The API server stores your changes, and sends you news of all changes.',
+  nodeLabel: (node: string) => `${node} runs the pods that the scheduler gives it.`,
+  wanted: (count: number) => `Wanted: ${count}`,
+  add: (count: number) => `Add ${count}`,
+  deletePod: (pod: string) => `Delete ${pod}`,
+  waiting: 'waiting',
+  noMessage: 'no message',
+  podNews: {
+    created: (pod: string) => `${pod} created`,
+    deleted: (pod: string) => `${pod} deleted`,
+  },
+  onTheirWay: 'on their way to you',
+  unseenLabel: 'The API server has stored this pod, but your cache does not show it yet.',
+  miscount: (count: number, surplus: number) =>
+    `${formatPods(count)}: ${Math.abs(surplus)} too ${surplus > 0 ? 'many' : 'few'}`,
+  countTurns: {
+    deleted: 'A pod was deleted.',
+    created: 'Your new pods have arrived.',
+    scaled: 'The wanted number has changed.',
+    restarted: 'You are back, with no message.',
+  },
+  stillSees: (count: number) => `You look again, and your cache shows ${formatPods(count)}.`,
+  keepCount: 'Keep as many pods as wanted.',
+  crashed: 'You crash, and miss every message.',
   eventLabel: 'Any number of events puts the ReplicaSet in your work queue only once.',
   youSeeCache: 'You see the cluster only through your cache.',
-  desired: 'Desired state',
-  podsInCache: 'Pods in your cache',
-  podsInCluster: 'Pods that exist',
-  controllersCache: 'Pods in the controller’s cache',
-  noCache: 'The controller is down, and has no cache',
   missing: 'missing',
-  surplus: 'too many',
   wants: (count: number) => `The ReplicaSet asks for ${formatPods(count)}.`,
-  restarted: 'You were down for a while, and have filled your cache again. What do you do?',
-  podEvent: (isDeletion: boolean): string =>
-    isDeletion ? 'A pod was deleted. What do you do?' : 'There is news of a pod. What do you do?',
-  podTerminating: 'A pod is being deleted. What do you do?',
-  setEvent: 'The ReplicaSet has changed. What do you do?',
   change(count: number): string {
     if (count === 0) return 'Do nothing';
     return count > 0 ? `Create ${formatPods(count)}` : `Delete ${formatPods(-count)}`;
@@ -32,43 +51,64 @@ const en = {
     `It compared \`replicas: ${wanted}\` with the ${formatPods(cached)} in its cache, and ignored the event.`,
   awaitedOwnWrites: (count: number) =>
     `Its cache did not show ${count} of its own writes yet, so it did not trust the count.`,
-  counted: (count: number, wanted: number) =>
-    `The ReplicaSet asks for ${formatPods(wanted)}, and has ${count}.`,
-  cacheShows: (count: number) => `The controller’s cache shows ${count}.`,
   podsOf: (count: number, wanted: number) => `${formatPods(count)} for ${wanted} replicas`,
 
+  youRollOut: 'You: Deployment controller',
+  sets: { old: 'Old ReplicaSet', new: 'New ReplicaSet' },
+  shortSets: { old: 'Old', new: 'New' },
+  removeOne: 'Remove 1',
+  notReplaced: 'not replaced',
+  readyOf: (ready: number, needed: number) => `${ready} ready, ${needed} needed`,
+  totalOf: (total: number, limit: number) => `${formatPods(total)}, at most ${limit}`,
+  rollingOut: (image: string) =>
+    `Replace the old pods with \`${image}\`, and keep the users served.`,
+  released: (image: string) => `The next release arrives: \`${image}\`.`,
+  becameReady: 'The new pod is ready, and gets requests.',
+  stalled: (image: string) => `\`${image}\` is not ready, so the old pods keep serving.`,
+  serving: (ready: number, wanted: number, total: number) =>
+    `${ready} of ${formatPods(total)} can serve requests, and you need ${wanted}.`,
   youSeeCounts: 'You see how many pods each ReplicaSet asks for, and how many of them are ready.',
-  oldSet: 'Old ReplicaSet',
-  newSet: 'New ReplicaSet',
   ready: 'ready',
   notReady: 'not ready',
-  serves: 'serving',
-  noServingPod: 'no pod',
   onlyReadyServe: 'Only a ready pod gets requests.',
   capacity: (ready: number, total: number) => `${ready} of ${formatPods(total)} ready`,
-  rollingOut: (image: string) => `You are rolling out \`${image}\`. What is your next step?`,
   rolloutMoves: { 'shrink-old': 'Remove an old pod', 'grow-new': 'Add a new pod', wait: 'Wait' },
   limits: (total: number, maxPods: number, ready: number, minReady: number) =>
     `There were ${formatPods(total)}, and \`maxSurge\` allows ${maxPods}. Of these, ${ready} were ready, and \`maxUnavailable\` requires ${minReady}.`,
-  serving: (ready: number, wanted: number, total: number) =>
-    `${ready} of ${formatPods(total)} can serve requests, and you need ${wanted}.`,
 
+  youWatchNodes: 'You: cloud-controller-manager',
+  cloud: 'Machines in the cloud',
+  heartbeats: 'heartbeats',
+  silent: 'silent',
+  delete: 'Delete',
+  keep: 'Keep',
+  kept: 'kept',
+  nodeDeleted: 'deleted',
+  question: 'Still there?',
+  replies: { exists: 'It exists', gone: 'It is gone', failed: 'Error' },
+  twice: (pod: string) => `${pod} twice`,
+  runsTwice: (pod: string) => `${pod} now runs on two machines.`,
+  runsNowhere: 'runs nothing',
+  nodeMoves: { delete: 'Delete the Node', ask: 'Ask the cloud', keep: 'Keep the Node' },
+  nodeTurns: {
+    unasked: (node: string) =>
+      `\`${node}\` has gone silent. If you delete its Node, its pods start again elsewhere.`,
+    exists: (node: string) =>
+      `The cloud says that the machine exists, but \`${node}\` is still silent. Delete it, or keep it?`,
+    failed: (node: string) => `The cloud fails to look up \`${node}\`. Delete it, or keep it?`,
+    gone: (node: string) => `The cloud has no machine for \`${node}\`. Delete it, or keep it?`,
+  },
+  nodeIsBack: (node: string) => `\`${node}\` is back. Its machine was there all along.`,
+  nodeIsSilent: (node: string) => `Later, \`${node}\` goes silent.`,
+  podsMove: (node: string) => `About a minute later, the pods of \`${node}\` start elsewhere.`,
   youSeeNode: 'You see the Node object, and what the provider tells you.',
-  cloud: 'The cloud',
   unseen: 'You cannot see the machine.',
-  notAsked: 'You have not asked.',
-  machines: 'Machines',
-  nodes: 'Node objects',
   machineStates: {
     unborn: 'not created',
     running: 'running',
     shutdown: 'stopped',
-    deleted: 'deleted',
+    deleted: 'gone',
   },
-  askAboutSilentNode: (node: string) =>
-    `\`${node}\` has stopped sending heartbeats. What do you do?`,
-  askAfterReply: (node: string) => `The provider has replied about \`${node}\`. What do you do?`,
-  nodeMoves: { delete: 'Delete the Node', ask: 'Ask the provider', keep: 'Keep the Node' },
   nodeReasons: {
     unasked: 'A Node’s status does not say whether its machine exists.',
     failed: 'The call had failed, and an error says nothing about the machine.',
@@ -82,26 +122,41 @@ const en = {
 };
 
 const ko: typeof en = {
-  you: (name) => `나: ${name}`,
   differs: (yours, theirs) => `내 선택은 “${yours}”, 컨트롤러의 선택은 “${theirs}”였어요.`,
 
-  newestEvent: '가장 최근 이벤트',
-  noEvent: '없음: 방금 재시작했어요',
+  youCount: '나: 컨트롤러',
+  youAreDown: '나: 멈춤',
+  serverJob: '모든 변경이 여기를 거쳐요.',
+  allRun: (count) => `파드 ${count}개가 실행돼요.`,
+  later: '잠시 뒤…',
+  tooMany: '파드가 너무 많아요.',
+  tooFew: '파드가 모자라요.',
+  quickRestart: '기본값대로 리더 선출을 켜면 재시작이 15초쯤 더 걸려요.',
+  serverLabel: 'API 서버는 내 변경을 저장하고, 모든 변경 소식을 보내 줘요.',
+  nodeLabel: (node) => `${node} 노드는 스케줄러가 배정한 파드를 실행해요.`,
+  wanted: (count) => `필요: ${count}개`,
+  add: (count) => `${count}개 추가`,
+  deletePod: (pod) => `${pod} 지우기`,
+  waiting: '대기 중',
+  noMessage: '메시지 없음',
+  podNews: { created: (pod) => `${pod} 생성됨`, deleted: (pod) => `${pod} 삭제됨` },
+  onTheirWay: '나에게 오는 중',
+  unseenLabel: 'API 서버에는 저장됐지만 내 캐시에는 아직 없는 파드예요.',
+  miscount: (count, surplus) =>
+    `파드 ${count}개: ${Math.abs(surplus)}개 ${surplus > 0 ? '초과' : '부족'}`,
+  countTurns: {
+    deleted: '파드가 삭제됐어요.',
+    created: '새 파드가 도착했어요.',
+    scaled: '필요한 개수가 바뀌었어요.',
+    restarted: '다시 켜졌는데 메시지는 없어요.',
+  },
+  stillSees: (count) => `다시 살펴보니 캐시에 파드가 ${count}개 보여요.`,
+  keepCount: '파드를 필요한 개수에 맞추세요.',
+  crashed: '내가 멈춰서 메시지를 모두 놓쳐요.',
   eventLabel: '이벤트가 여러 개 와도 레플리카셋은 워크 큐에 한 번만 들어가요.',
   youSeeCache: '클러스터는 캐시를 통해서만 볼 수 있어요.',
-  desired: '의도한 상태',
-  podsInCache: '내 캐시에 있는 파드',
-  podsInCluster: '실제로 있는 파드',
-  controllersCache: '컨트롤러의 캐시에 있는 파드',
-  noCache: '컨트롤러가 멈춰서 캐시가 없어요',
   missing: '부족',
-  surplus: '초과',
   wants: (count) => `레플리카셋은 파드 ${count}개를 요구해요.`,
-  restarted: '한동안 멈춰 있다가 캐시를 다시 채웠어요. 어떻게 할까요?',
-  podEvent: (isDeletion) =>
-    isDeletion ? '파드가 삭제됐어요. 어떻게 할까요?' : '파드 이벤트가 왔어요. 어떻게 할까요?',
-  podTerminating: '파드가 삭제되는 중이에요. 어떻게 할까요?',
-  setEvent: '레플리카셋이 바뀌었어요. 어떻게 할까요?',
   change(count) {
     if (count === 0) return '그대로 두기';
     return count > 0 ? `파드 ${count}개 만들기` : `파드 ${-count}개 지우기`;
@@ -110,21 +165,27 @@ const ko: typeof en = {
     `컨트롤러는 이벤트를 보지 않고, \`replicas: ${wanted}\` 값을 캐시의 파드 ${cached}개와 비교했어요.`,
   awaitedOwnWrites: (count) =>
     `자신이 보낸 쓰기 ${count}건이 아직 캐시에 없어서 캐시의 개수를 믿지 않았어요.`,
-  counted: (count, wanted) =>
-    `레플리카셋은 파드 ${wanted}개를 요구하고, 실제로는 ${count}개가 있어요.`,
-  cacheShows: (count) => `컨트롤러의 캐시에는 ${count}개가 보여요.`,
   podsOf: (count, wanted) => `레플리카 ${wanted}개에 파드 ${count}개`,
 
+  youRollOut: '나: 디플로이먼트 컨트롤러',
+  sets: { old: '이전 레플리카셋', new: '새 레플리카셋' },
+  shortSets: { old: '이전 버전', new: '새 버전' },
+  removeOne: '1개 줄이기',
+  notReplaced: '교체 안 됨',
+  readyOf: (ready, needed) => `준비 ${ready}개, 필요 ${needed}개`,
+  totalOf: (total, limit) => `파드 ${total}개, 최대 ${limit}개`,
+  rollingOut: (image) =>
+    `사용자 요청을 계속 처리하면서 이전 파드를 \`${image}\` 버전으로 바꾸세요.`,
+  released: (image) => `다음 릴리스인 \`${image}\` 버전이 도착해요.`,
+  becameReady: '새 파드가 준비돼서 요청을 받아요.',
+  stalled: (image) => `\`${image}\` 파드가 준비되지 않아서 이전 파드가 계속 요청을 처리해요.`,
+  serving: (ready, wanted, total) =>
+    `파드 ${total}개 중 ${ready}개가 요청을 처리할 수 있고, ${wanted}개가 필요해요.`,
   youSeeCounts: '레플리카셋마다 파드를 몇 개 요구하고 그중 몇 개가 준비됐는지 보여요.',
-  oldSet: '이전 레플리카셋',
-  newSet: '새 레플리카셋',
   ready: '준비됨',
   notReady: '준비 안 됨',
-  serves: '요청 처리 중',
-  noServingPod: '파드 없음',
   onlyReadyServe: '준비된 파드만 요청을 받아요.',
   capacity: (ready, total) => `파드 ${total}개 중 ${ready}개 준비됨`,
-  rollingOut: (image) => `\`${image}\` 버전을 롤아웃하고 있어요. 다음 단계는 무엇인가요?`,
   rolloutMoves: {
     'shrink-old': '이전 파드 줄이기',
     'grow-new': '새 파드 늘리기',
@@ -132,19 +193,36 @@ const ko: typeof en = {
   },
   limits: (total, maxPods, ready, minReady) =>
     `파드는 ${total}개였고 \`maxSurge\` 설정은 ${maxPods}개까지 허용해요. 준비된 파드는 ${ready}개였고 \`maxUnavailable\` 설정은 ${minReady}개 이상을 요구해요.`,
-  serving: (ready, wanted, total) =>
-    `필요한 파드 ${wanted}개 중 ${ready}개가 요청을 처리해요. 파드는 모두 ${total}개예요.`,
 
+  youWatchNodes: '나: cloud-controller-manager',
+  cloud: '클라우드의 머신',
+  heartbeats: '하트비트',
+  silent: '응답 없음',
+  delete: '삭제',
+  keep: '유지',
+  kept: '유지함',
+  nodeDeleted: '삭제됨',
+  question: '아직 있나요?',
+  replies: { exists: '있어요', gone: '없어요', failed: '오류' },
+  twice: (pod) => `${pod} 중복`,
+  runsTwice: (pod) => `${pod} 파드가 머신 2대에서 실행돼요.`,
+  runsNowhere: '실행 안 됨',
+  nodeMoves: { delete: '노드 삭제하기', ask: '클라우드에 묻기', keep: '노드 유지하기' },
+  nodeTurns: {
+    unasked: (node) =>
+      `\`${node}\` 노드가 응답하지 않아요. 노드를 삭제하면 그 파드는 다른 곳에서 다시 시작돼요.`,
+    exists: (node) =>
+      `머신은 있다는데 \`${node}\` 노드는 여전히 응답이 없어요. 삭제할까요, 유지할까요?`,
+    failed: (node) =>
+      `클라우드가 \`${node}\` 머신 조회에 실패했어요. 노드를 삭제할까요, 유지할까요?`,
+    gone: (node) => `클라우드에 \`${node}\` 머신이 없대요. 노드를 삭제할까요, 유지할까요?`,
+  },
+  nodeIsBack: (node) => `\`${node}\` 노드가 돌아왔어요. 머신은 계속 있었어요.`,
+  nodeIsSilent: (node) => `얼마 뒤 \`${node}\` 노드의 응답이 끊겨요.`,
+  podsMove: (node) => `약 1분 뒤 \`${node}\` 노드의 파드가 다른 곳에서 시작돼요.`,
   youSeeNode: '노드 오브젝트와 클라우드 공급자의 응답만 볼 수 있어요.',
-  cloud: '클라우드',
   unseen: '머신은 직접 볼 수 없어요.',
-  notAsked: '아직 묻지 않았어요.',
-  machines: '머신',
-  nodes: '노드 오브젝트',
-  machineStates: { unborn: '생성 전', running: '실행 중', shutdown: '중지됨', deleted: '삭제됨' },
-  askAboutSilentNode: (node) => `\`${node}\` 노드의 하트비트가 끊겼어요. 어떻게 할까요?`,
-  askAfterReply: (node) => `공급자가 \`${node}\` 머신에 대해 응답했어요. 어떻게 할까요?`,
-  nodeMoves: { delete: '노드 삭제하기', ask: '공급자에게 묻기', keep: '노드 유지하기' },
+  machineStates: { unborn: '생성 전', running: '실행 중', shutdown: '중지됨', deleted: '사라짐' },
   nodeReasons: {
     unasked: '노드의 상태만으로는 머신이 있는지 알 수 없어요.',
     failed: '호출이 실패했고, 오류는 머신에 대해 아무것도 알려 주지 않아요.',

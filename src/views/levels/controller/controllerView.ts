@@ -6,11 +6,11 @@
  */
 
 import type {
-  CloudBoard,
   CloudPicture,
   ControllerBoard,
   ControllerPicture,
   ControllerReason,
+  CountPicture,
   RolloutPicture,
 } from '../../../scenario/levels/roles/controller';
 import type { PlayedTurn } from '../../../scenario/levels/types';
@@ -19,11 +19,15 @@ import type { NodeMove } from '../../../sim/cloud-controller-manager/takenOver';
 import { type RolloutMove, toCountChange } from '../../../sim/controller-manager/moves';
 import { sumBy } from '../../../sim/kernel/lists';
 import type { Turn } from '../../../sim/kernel/types';
-import type { RoleContext, RoleView } from '../roleView';
-import { layoutCloudBoard, layoutCloudPicture } from './cloudLayout';
+import type { Mark } from '../../../viz/marks';
+import type { FilmContext, RoleContext, RoleView } from '../roleView';
+import { type Scene, toBoardScene, toFilmScene } from '../scene';
+import { type CloudScene, classifyReply, layoutCloudScene, listDoubledPods } from './cloudLayout';
 import { controllerLevelTexts } from './controllerTexts';
-import { layoutCountBoard, layoutCountPicture } from './countLayout';
-import { layoutRolloutBoard, layoutRolloutPicture } from './rolloutLayout';
+import { type CountScene, layoutCountScene } from './countLayout';
+import { countRolloutPods, layoutRolloutScene, type RolloutScene } from './rolloutLayout';
+
+type Film = FilmContext<ControllerBoard, ControllerReason, ControllerPicture>;
 
 export const controllerView: RoleView<ControllerBoard, ControllerReason, ControllerPicture> = {
   getTone: (scenario) =>
@@ -33,25 +37,21 @@ export const controllerView: RoleView<ControllerBoard, ControllerReason, Control
     return hasDecisionKind(scenario, 'rollout') ? 'deployment-controller' : 'replicaset-controller';
   },
   revealsFromStart: false,
-  layoutBoard({ turn: { known }, canvas, lang }) {
-    if (known.type === 'count') return { marks: layoutCountBoard(known, canvas, lang) };
-    if (known.type === 'rollout') return { marks: layoutRolloutBoard(known, canvas, lang) };
-    return { marks: layoutCloudBoard(known, canvas, lang) };
+  describeSimplification({ scenario: { cluster, timeline }, lang }) {
+    const skipsElection = cluster.kube?.controllers.line['leader-elect'] === 'false';
+    const restarts = timeline.some(({ action }) => action?.do === 'restart');
+    return skipsElection && restarts ? controllerLevelTexts[lang].quickRestart : null;
   },
-  layoutPicture({ picture, canvas, lang }) {
-    if (picture.type === 'count') return layoutCountPicture(picture, canvas, lang);
-    if (picture.type === 'rollout') return layoutRolloutPicture(picture, canvas, lang);
-    return layoutCloudPicture(picture, canvas, lang);
-  },
+  layoutBoard: (input) => ({ marks: layoutScene(toBoardScene(input)) }),
+  layoutPicture: (input) => layoutScene(toFilmScene(input)),
   describeTurn({ known }, { lang }) {
     const texts = controllerLevelTexts[lang];
     if (known.type === 'rollout') return texts.rollingOut(known.sets.at(-1)?.image ?? '');
-    if (known.type === 'cloud')
-      return known.reply ? texts.askAfterReply(known.name) : texts.askAboutSilentNode(known.name);
-    if (known.event === null) return texts.restarted;
-    const { kind, type, isDeletion } = known.event;
-    if (kind !== 'Pod') return texts.setEvent;
-    return isDeletion && type !== 'DELETED' ? texts.podTerminating : texts.podEvent(isDeletion);
+    if (known.type === 'cloud') return texts.nodeTurns[classifyReply(known)](known.name);
+    const news = known.news
+      ? texts.countTurns[known.news.type]
+      : texts.stillSees(known.pods.length);
+    return `${news} ${texts.keepCount}`;
   },
   describeOption,
   describeMove(turn, context) {
@@ -64,29 +64,17 @@ export const controllerView: RoleView<ControllerBoard, ControllerReason, Control
     const difference = controllerLevelTexts[context.lang].differs(yours, theirs);
     return `${difference} ${explainRealChoice(turn, context)}`;
   },
-  describePicture(picture, { lang }) {
-    const texts = controllerLevelTexts[lang];
-    if (picture.type === 'rollout') {
-      const { ready, total } = countPods(picture);
-      return texts.serving(ready, picture.wanted, total);
-    }
-    if (picture.type === 'cloud') {
-      const [mismatch] = listMismatches(picture);
-      if (mismatch === undefined) return texts.nodesMatch;
-      return mismatch.node === 'missing'
-        ? texts.lostNode(mismatch.name)
-        : texts.staleNode(mismatch.name);
-    }
-    const { pods, wanted, cached } = picture;
-    const counted = texts.counted(pods.length, wanted);
-    const isCacheBehind = cached !== null && cached.length !== pods.length;
-    return isCacheBehind ? `${counted} ${texts.cacheShows(cached.length)}` : counted;
+  describePicture(picture, film) {
+    if (picture.type === 'count') return describeCount(picture, film);
+    return picture.type === 'rollout'
+      ? describeRollout(picture, film)
+      : describeCloud(picture, film);
   },
   summarize(picture, { lang }) {
     const texts = controllerLevelTexts[lang];
     if (picture.type === 'count') return texts.podsOf(picture.pods.length, picture.wanted);
     if (picture.type === 'rollout') {
-      const { ready, total } = countPods(picture);
+      const { ready, total } = countRolloutPods(picture);
       return texts.capacity(ready, total);
     }
     const total = picture.machines.length;
@@ -94,12 +82,21 @@ export const controllerView: RoleView<ControllerBoard, ControllerReason, Control
   },
 };
 
+/** A level's decisions are of the same type as its picture. */
+function layoutScene(scene: Scene<ControllerBoard, ControllerPicture>): Mark[] {
+  const { type } = scene.picture;
+  if (type === 'count') return layoutCountScene(scene as CountScene);
+  return type === 'rollout'
+    ? layoutRolloutScene(scene as RolloutScene)
+    : layoutCloudScene(scene as CloudScene);
+}
+
 /** Whether the student makes decisions of this kind in the level. */
 function hasDecisionKind({ lab }: Scenario, kind: string): boolean {
   return lab?.takeover?.kinds.includes(kind) === true;
 }
 
-/** Returns the button text for `option`. The set of options depends on the controller. */
+/** Returns the name of `option`. The set of options depends on the controller. */
 function describeOption({ known }: Turn<ControllerBoard>, option: string, { lang }: RoleContext) {
   const texts = controllerLevelTexts[lang];
   if (known.type === 'count') return texts.change(toCountChange(option));
@@ -126,15 +123,64 @@ function explainRealChoice(
   return texts.limits(total, reason.maxPods, ready, reason.minAvailable);
 }
 
-function classifyReply({ reply }: CloudBoard) {
-  if (reply === null) return 'unasked';
-  if (reply.error !== '') return 'failed';
-  return reply.body ? 'exists' : 'gone';
+function describeCount(picture: CountPicture, { lang, isVeiled, previous }: Film): string {
+  const texts = controllerLevelTexts[lang];
+  const shown = isVeiled ? picture.cache : picture;
+  if (shown === null) return texts.crashed;
+  const { pods, wanted } = shown;
+  if (isSettled(shown)) return texts.allRun(wanted);
+  if (isVeiled) return previous?.type === 'count' && isSettled(previous.cache) ? texts.later : '';
+  if (pods.length === wanted) return '';
+  return pods.length > wanted ? texts.tooMany : texts.tooFew;
 }
 
-function countPods({ sets }: RolloutPicture) {
-  const pods = sets.flatMap((set) => set.pods);
-  return { ready: pods.filter(({ isReady }) => isReady).length, total: pods.length };
+function isSettled(count: Pick<CountPicture, 'pods' | 'wanted'> | null): boolean {
+  return (
+    count !== null &&
+    count.pods.length === count.wanted &&
+    count.pods.every(({ isReady }) => isReady)
+  );
+}
+
+function describeRollout(
+  picture: RolloutPicture,
+  { lang, isVeiled, previous, turns }: Film,
+): string {
+  const texts = controllerLevelTexts[lang];
+  const { ready, total } = countRolloutPods(picture);
+  const { image = '', pods = [] } = picture.sets.at(-1) ?? {};
+  if (!isVeiled) {
+    const hasWaited = turns?.at(-1)?.choice === 'wait' && ready >= picture.wanted;
+    const isStalled = hasWaited && pods.length > 0 && !pods.some(({ isReady }) => isReady);
+    return isStalled ? texts.stalled(image) : texts.serving(ready, picture.wanted, total);
+  }
+  if (previous?.type !== 'rollout') return '';
+  if (previous.sets.at(-1)?.image !== image) return texts.released(image);
+  return ready > countRolloutPods(previous).ready ? texts.becameReady : '';
+}
+
+function describeCloud(picture: CloudPicture, { lang, isVeiled, previous }: Film): string {
+  const texts = controllerLevelTexts[lang];
+  const [doubled] = listDoubledPods(picture);
+  if (!isVeiled && doubled !== undefined) return texts.runsTwice(doubled);
+  const before = previous?.type === 'cloud' ? previous.machines : picture.machines;
+  for (const [i, { name, node, pods }] of picture.machines.entries()) {
+    if (node === 'missing' && pods.length < (before[i]?.pods.length ?? 0))
+      return texts.podsMove(name);
+    if (node === before[i]?.node) continue;
+    if (node === 'Ready') return texts.nodeIsBack(name);
+    if (node === 'NotReady') return texts.nodeIsSilent(name);
+  }
+  const isReplacing = picture.machines.some(
+    ({ node, pods }) => node === 'missing' && pods.length === 0,
+  );
+  const hasPods = picture.machines.some(({ pods }) => pods.length > 0);
+  if (isVeiled || (previous !== undefined && isReplacing && hasPods)) return '';
+  const [mismatch] = listMismatches(picture);
+  if (mismatch === undefined) return texts.nodesMatch;
+  return mismatch.node === 'missing'
+    ? texts.lostNode(mismatch.name)
+    : texts.staleNode(mismatch.name);
 }
 
 /** Returns the machines without a Node, and the deleted machines that still have a Node. */

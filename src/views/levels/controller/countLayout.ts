@@ -1,161 +1,297 @@
 /**
- * Lays out the level (a game) in which the student plays the ReplicaSet controller. The board,
- * shown during a decision, has only the controller's inputs. The picture, shown afterwards,
- * compares the pods that actually exist with the pods in the controller's cache.
+ * Draws the ReplicaSet controller's levels: the API server, the wire to the controller, its cache
+ * as a shelf of pods, and the nodes with the shop's users.
  */
 
-import type { Lang } from '../../../i18n/text';
-import type { CountBoard, CountPicture } from '../../../scenario/levels/roles/controller';
-import { area } from '../../../viz/geometry';
+import type { CountBoard, CountPicture, ShownPod } from '../../../scenario/levels/roles/controller';
+import { toCountChange, toCountMove, toDeleteMove } from '../../../sim/controller-manager/moves';
+import { getColumn, getRow } from '../../../viz/arrange';
+import { type Area, area, getCenter, type Point } from '../../../viz/geometry';
 import { createBoxMark } from '../../../viz/kit/box';
-import { createFrameMark } from '../../../viz/kit/component';
+import { createComponentMark } from '../../../viz/kit/component';
+import { createRoundHandle } from '../../../viz/kit/handle';
 import { createLabelMark } from '../../../viz/kit/label';
-import { createArrowMark } from '../../../viz/kit/link';
-import { createStoredObjectMark } from '../../../viz/kit/storedObject';
-import { createTagMark, measureTag } from '../../../viz/kit/tag';
+import { createLinkMark } from '../../../viz/kit/link';
+import { createNodeMark } from '../../../viz/kit/node';
+import { createPodMark, createPodShape } from '../../../viz/kit/pod';
 import type { Mark } from '../../../viz/marks';
-import type { LevelCanvas } from '../roleView';
-import { layoutYouCard, YOU_CARD_HEADER } from '../youCard';
+import { asMoveTarget, createMoveHandle } from '../moveHandles';
+import { createCenteredTag, createHarmTag, createSentMessage, type Scene } from '../scene';
+import { layoutLevelUsers, layoutServedUsers, USERS_SIZE } from '../users';
 import { controllerLevelTexts } from './controllerTexts';
-import { type GridCell, layoutPodGrid, toPodItem } from './podGrid';
+import { describePodName, toPodItem } from './podItems';
+
+export type CountScene = Scene<CountBoard, CountPicture>;
 
 const TONE = 'controller-manager';
-const PADDING = 14;
-/**
- * The grid is sized for at least this many pods, so that pods do not resize as the count changes.
- */
-const USUAL_POD_COUNT = 6;
-const EVENT_FRAME_HEIGHT = { narrow: 72, wide: 96 };
-/** The box that shows the event. `reserved` is the height of its frame's title and padding. */
-const EVENT_BOX = { top: 34, reserved: 44 };
-const EVENT_FONT_SIZE = { narrow: 13, wide: 18 };
-/** The gap between the event and the student's card. The arrow ends `tip` pixels above the card. */
-const ARROW_GAP = { narrow: 20, wide: 32, tip: 2 };
-const CARD_TOP_PADDING = { narrow: 10, wide: 24 };
-/** The vertical distance from the center of a caption to the top of the content below it. */
-const CAPTION_OFFSET = 16;
-const REPLICA_SET = { narrowHeight: 66, wideHeight: 100, wideWidth: 190 };
-const REPLICA_SET_FONT_SIZE = { narrow: 12, wide: 17 };
-/** The cached pods are right of the ReplicaSet, or below it on a narrow canvas. */
-const CACHE = { wideLeft: 230, narrowTop: 96, narrowTopAndMargin: 104 };
-/**
- * Sizes of the picture's two frames, for the actual and the cached pods. `clusterShare` is the
- * first frame's fraction of the height. `reserved` is the height of a frame's title and padding.
- */
-const FRAME = { clusterShare: 0.55, gap: 10, contentTop: 38, reserved: 46 };
-const SURPLUS_TAG = { fontSize: 9, rise: 9 };
+const PADDING = 8;
+const SERVER_HEIGHT = 56;
+const WIRE_LENGTH = 42;
+/** `wantedY` and `shelfTop` are measured from the card's top. */
+const CARD = { height: 202, wantedY: 51, shelfTop: 74 };
+const SHELF = { columns: 3, rows: 3, placeHeight: 30, gap: 6 };
+const NODES = { width: 100, gap: 18, header: 28, minHeight: 52, podPitch: 22 };
+const USERS_WIDTH = 116;
+const UNSEEN_POD_PITCH = 86;
 
-/** Draws the newest watch event, above the student's card with the ReplicaSet and cached pods. */
-export function layoutCountBoard(board: CountBoard, canvas: LevelCanvas, lang: Lang): Mark[] {
-  const texts = controllerLevelTexts[lang];
-  const { width, height, isNarrow } = canvas;
-  const { event } = board;
-  const eventFrame = area(
-    0,
-    0,
-    width,
-    isNarrow ? EVENT_FRAME_HEIGHT.narrow : EVENT_FRAME_HEIGHT.wide,
-  );
-  const cardTop = eventFrame.height + (isNarrow ? ARROW_GAP.narrow : ARROW_GAP.wide);
-  const top =
-    cardTop + YOU_CARD_HEADER + (isNarrow ? CARD_TOP_PADDING.narrow : CARD_TOP_PADDING.wide);
-  const replicaSetArea = isNarrow
-    ? area(PADDING, top, width - 2 * PADDING, REPLICA_SET.narrowHeight)
-    : area(PADDING, top + CAPTION_OFFSET, REPLICA_SET.wideWidth, REPLICA_SET.wideHeight);
-  const cache = isNarrow
-    ? area(
-        PADDING,
-        top + CACHE.narrowTop,
-        replicaSetArea.width,
-        height - top - CACHE.narrowTopAndMargin,
-      )
-    : area(
-        CACHE.wideLeft,
-        replicaSetArea.y,
-        width - CACHE.wideLeft - PADDING,
-        height - replicaSetArea.y - PADDING,
-      );
-  const eventBox = event
-    ? ({
-        text: `${event.type} ${event.kind} ${event.name}`,
-        variant: 'tinted',
-        isCode: true,
-      } as const)
-    : ({ text: texts.noEvent, variant: 'empty' } as const);
-  const route = [eventFrame.height, cardTop - ARROW_GAP.tip].map((y) => ({ x: width / 2, y }));
-  const you = { title: texts.you('replicaset-controller'), label: texts.youSeeCache, lang };
-  const desired = { kind: 'ReplicaSet', name: board.name, lines: [`replicas: ${board.wanted}`] };
+interface Places {
+  readonly server: Area;
+  readonly card: Area;
+  readonly nodes: Area;
+}
+
+export function layoutCountScene(scene: CountScene): Mark[] {
+  const places = arrange(scene);
+  const texts = controllerLevelTexts[scene.lang];
+  const server = { id: 'server', name: 'kube-apiserver', label: texts.serverLabel, isPlain: true };
+  const isDown = getCache(scene) === null;
+  const you = {
+    id: 'you',
+    label: texts.youSeeCache,
+    name: isDown ? texts.youAreDown : texts.youCount,
+  };
   return [
-    createFrameMark({ id: 'inbox', title: texts.newestEvent, kind: 'group' }, eventFrame),
-    createBoxMark(
-      {
-        ...eventBox,
-        id: 'event',
-        label: event ? texts.eventLabel : texts.noEvent,
-        tone: 'apiserver',
-      },
-      area(PADDING, EVENT_BOX.top, width - 2 * PADDING, eventFrame.height - EVENT_BOX.reserved),
-      isNarrow ? EVENT_FONT_SIZE.narrow : EVENT_FONT_SIZE.wide,
-    ),
-    createArrowMark({ id: 'wakes', route, tone: 'apiserver', weight: 'strong' }),
-    ...layoutYouCard({ ...you, tone: TONE }, area(0, cardTop, width, height - cardTop)),
-    ...(isNarrow
-      ? []
-      : [createLabelMark({ id: 'desired', text: texts.desired }, { x: PADDING, y: top })]),
-    createStoredObjectMark(
-      { ...desired, id: 'set', label: texts.wants(board.wanted) },
-      replicaSetArea,
-      isNarrow ? REPLICA_SET_FONT_SIZE.narrow : REPLICA_SET_FONT_SIZE.wide,
-    ),
-    createLabelMark(
-      { id: 'cache', text: texts.podsInCache },
-      { x: cache.x, y: cache.y - CAPTION_OFFSET },
-    ),
-    ...layoutPodGrid(
-      board.pods.map((pod) => toPodItem(pod, 'cache')),
-      cache,
-      USUAL_POD_COUNT,
-    ),
+    createComponentMark({ ...server, tone: 'apiserver' }, places.server),
+    createComponentMark({ ...you, tone: TONE, state: isDown ? 'down' : 'open' }, places.card),
+    ...layoutNodes(scene, places),
+    ...layoutWire(scene, places),
+    ...layoutShelf(scene, places),
+    ...layoutUnseenPods(scene, places),
+    ...layoutMoves(scene, places),
   ];
 }
 
-/** Draws the pods that actually exist, above the pods in the controller's cache. */
-export function layoutCountPicture(picture: CountPicture, canvas: LevelCanvas, lang: Lang): Mark[] {
-  const texts = controllerLevelTexts[lang];
-  const { wanted, pods, cached } = picture;
-  const { width, height } = canvas;
-  const cluster = area(0, 0, width, Math.round(FRAME.clusterShare * height));
-  const cache = area(0, cluster.height + FRAME.gap, width, height - cluster.height - FRAME.gap);
-  const getContent = ({ y, height }: typeof cluster) =>
-    area(PADDING, y + FRAME.contentTop, width - 2 * PADDING, height - FRAME.reserved);
-  // Each missing pod gets a dotted placeholder, and each pod beyond `wanted` a "too many" tag.
-  const missingPods = Array.from(
-    { length: Math.max(0, wanted - pods.length) },
-    (_, i): GridCell => ({ id: `gap/${i}`, label: texts.wants(wanted), gap: texts.missing }),
-  );
-  const cells = [...pods.map((pod) => toPodItem(pod, 'cluster')), ...missingPods];
-  const podMarks = layoutPodGrid(cells, getContent(cluster), USUAL_POD_COUNT);
-  const surplusTags = podMarks.slice(wanted).map(({ key, x, y, width }) => {
-    const tag = { id: `${key}/surplus`, text: texts.surplus, tone: 'fail', isSolid: true } as const;
-    return createTagMark(
-      tag,
-      { x: x + width - measureTag(tag, SURPLUS_TAG.fontSize).width, y: y - SURPLUS_TAG.rise },
-      SURPLUS_TAG.fontSize,
-    );
-  });
-  const note = `replicas: ${wanted}`;
+/** A decision is made on the cache as it was when the sync began. */
+function getCache({ turn, moves, isMoveLeaving, picture }: CountScene): CountPicture['cache'] {
+  const decision = isMoveLeaving ? moves.at(-1) : turn;
+  return decision?.known ?? picture.cache;
+}
+
+function arrange({ canvas: { width, height, isNarrow }, picture }: CountScene): Places {
+  const top = SERVER_HEIGHT + WIRE_LENGTH;
+  if (isNarrow) {
+    const nodesTop = top + CARD.height + PADDING;
+    const usersWidth = picture.users === null ? 0 : USERS_SIZE.width + PADDING;
+    return {
+      server: area(0, 0, width - usersWidth, SERVER_HEIGHT),
+      card: area(0, top, width, CARD.height),
+      nodes: area(0, nodesTop, width, height - nodesTop),
+    };
+  }
+  const nodesLeft = width - NODES.width - (picture.users === null ? 0 : USERS_WIDTH);
+  return {
+    server: area(0, 0, nodesLeft - NODES.gap, SERVER_HEIGHT),
+    card: area(0, top, nodesLeft - NODES.gap, height - top),
+    nodes: area(nodesLeft, 0, NODES.width, height),
+  };
+}
+
+/** The wire carries the student's last request until newer news comes down. */
+function layoutWire(scene: CountScene, { server, card }: Places): Mark[] {
+  const texts = controllerLevelTexts[scene.lang];
+  const cache = getCache(scene);
+  const { x } = getCenter(card);
+  const at = { x, y: card.y - WIRE_LENGTH / 2 };
+  const route = [
+    { x, y: server.height },
+    { x, y: card.y },
+  ];
+  const wire = createLinkMark({ id: 'wire', route, state: cache ? 'healthy' : 'unused' });
+  if (cache === null) return [wire];
+  const news = scene.isMoveLeaving ? null : cache.news;
+  if (news?.type === 'restarted')
+    return [wire, createCenteredTag({ id: 'silence', text: texts.noMessage }, at)];
+  if (news !== null) {
+    const text =
+      news.type === 'scaled'
+        ? texts.wanted(news.wanted)
+        : texts.podNews[news.type](formatPod(news.pod));
+    const message = { id: `news/${text}`, text, label: texts.eventLabel };
+    const origin = { x, y: server.height / 2 };
+    return [wire, createSentMessage({ ...message, kind: 'watch', tone: 'apiserver' }, origin, at)];
+  }
+  const move = scene.moves.at(-1);
+  if (move === undefined || scene.turn !== null) return [wire];
+  const change = toCountChange(move.choice);
+  if (change === 0)
+    return [wire, createCenteredTag({ id: 'waiting', text: texts.waiting, icon: 'clock' }, at)];
+  const request = { id: `request/${scene.moves.length}`, text: texts.change(change) };
   return [
-    createFrameMark({ id: 'cluster', title: texts.podsInCluster, note, kind: 'group' }, cluster),
-    ...podMarks,
-    ...surplusTags,
-    createFrameMark(
-      { id: 'cache', title: cached ? texts.controllersCache : texts.noCache, kind: 'outside' },
-      cache,
+    wire,
+    createSentMessage({ ...request, kind: 'request', tone: TONE }, getCenter(card), at),
+  ];
+}
+
+function formatPod(name: string): string {
+  const { workload, suffix } = describePodName(name);
+  return `${workload} ${suffix}`;
+}
+
+function getShelfPlace({ picture }: CountScene, card: Area, index: number): Area {
+  const placeCount = Math.max(picture.wanted, picture.pods.length);
+  const rowCount = Math.max(SHELF.rows, Math.ceil(placeCount / SHELF.columns));
+  const pitch = (card.height - CARD.shelfTop + PADDING / 2) / rowCount;
+  const y = card.y + CARD.shelfTop + Math.floor(index / SHELF.columns) * pitch;
+  const row = area(PADDING, y, card.width - 2 * PADDING, SHELF.placeHeight);
+  return getColumn(row, index % SHELF.columns, SHELF.columns, SHELF.gap);
+}
+
+function isSurplus({ picture, isVeiled }: CountScene, pod: ShownPod): boolean {
+  return !isVeiled && picture.pods.slice(picture.wanted).some(({ name }) => name === pod.name);
+}
+
+function outlineInRed(pod: Mark): Mark {
+  return { ...pod, body: createPodShape('failing', pod, 1).body };
+}
+
+function layoutShelf(scene: CountScene, { card }: Places): Mark[] {
+  const texts = controllerLevelTexts[scene.lang];
+  const { picture, isVeiled, canvas } = scene;
+  const cache = getCache(scene);
+  if (cache === null) return [];
+  const y = card.y + CARD.wantedY;
+  const wanted = {
+    id: `wanted/${cache.wanted}`,
+    text: texts.wanted(cache.wanted),
+    label: texts.wants(cache.wanted),
+    style: 'strong',
+  };
+  const pods = cache.pods.map((pod, i) => {
+    const place = getShelfPlace(scene, card, i);
+    const fontSize = canvas.isNarrow ? 12 : 14;
+    const at = { x: place.x, y: getCenter(place).y - fontSize };
+    const mark = createPodMark(toPodItem(pod), at, { width: place.width, fontSize });
+    return isSurplus(scene, pod) ? outlineInRed(mark) : mark;
+  });
+  const surplus = isVeiled ? 0 : picture.pods.length - picture.wanted;
+  const gaps = Array.from({ length: Math.max(0, -surplus) }, (_, i) =>
+    createBoxMark(
+      { id: `gap/${i}`, text: texts.missing, variant: 'empty', tone: 'fail', isRound: true },
+      getShelfPlace(scene, card, pods.length + i),
     ),
-    ...layoutPodGrid(
-      (cached ?? []).map((pod) => toPodItem(pod, 'cache')),
-      getContent(cache),
-      USUAL_POD_COUNT,
-    ),
+  );
+  const harm = texts.miscount(picture.pods.length, surplus);
+  return [
+    createLabelMark(wanted, { x: 14, y }, 20),
+    ...pods,
+    ...gaps,
+    ...(surplus === 0 ? [] : [createHarmTag('count', harm, { x: card.width - 90, y })]),
+  ];
+}
+
+/** The controller knows of these pods from the API server's answers, but its cache lacks them. */
+function layoutUnseenPods(scene: CountScene, { server, card }: Places): Mark[] {
+  const texts = controllerLevelTexts[scene.lang];
+  const cache = getCache(scene);
+  if (cache === null) return [];
+  const unseen = scene.picture.pods.filter(
+    (pod) => !cache.pods.some(({ name }) => name === pod.name),
+  );
+  const pitch = Math.min(UNSEEN_POD_PITCH, (server.width - 2 * PADDING) / unseen.length);
+  const marks = unseen.map((pod, i): Mark => {
+    const item = {
+      ...toPodItem(pod),
+      label: texts.unseenLabel,
+      ...(scene.isVeiled && { state: 'pending' as const }),
+      ...(pitch < UNSEEN_POD_PITCH && { suffix: '' }),
+    };
+    const at = { x: PADDING + i * pitch, y: 31 };
+    const mark = createPodMark(item, at, { size: 'small', width: pitch - 3 });
+    return { ...(isSurplus(scene, pod) ? outlineInRed(mark) : mark), origin: getCenter(card) };
+  });
+  if (marks.length === 0)
+    return [
+      createLabelMark(
+        { id: 'server/job', text: texts.serverJob, style: 'quiet' },
+        { x: 14, y: 38 },
+      ),
+    ];
+  // Beside the users, a narrow canvas has no room for the note.
+  if (server.width < card.width) return marks;
+  const note = { id: 'unseen', text: texts.onTheirWay, style: 'right quiet' };
+  return [...marks, createLabelMark(note, { x: server.width - PADDING, y: 16 })];
+}
+
+/** A pod's cross deletes that pod, and an empty place fills the shelf up to that place. */
+function layoutMoves(scene: CountScene, { card }: Places): Mark[] {
+  const { turn } = scene;
+  if (turn === null) return [];
+  const texts = controllerLevelTexts[scene.lang];
+  const { pods } = turn.known;
+  const crosses = pods.map(({ name }, i): Mark => {
+    const place = getShelfPlace(scene, card, i);
+    const center = { x: place.x + place.width - 13, y: getCenter(place).y };
+    const item = { id: `delete/${name}`, label: texts.deletePod(formatPod(name)) };
+    const data = { move: toCountMove(-1), refined: toDeleteMove(name) };
+    return { ...createRoundHandle('delete', item, center, 16), data };
+  });
+  const creations = turn.options.filter((option) => toCountChange(option) > 0);
+  const emptyPlaces = creations.flatMap((option, i) => {
+    const count = toCountChange(option);
+    const place = getShelfPlace(scene, card, pods.length + i);
+    const box = { id: `place/${pods.length + i}`, label: texts.change(count), isRound: true };
+    const center = { x: place.x + place.width - place.height / 2, y: getCenter(place).y };
+    return [
+      asMoveTarget(createBoxMark({ ...box, variant: 'empty' }, place), option),
+      createMoveHandle(
+        turn,
+        { option, icon: 'plus', text: texts.add(count), side: 'left' },
+        center,
+      ),
+    ];
+  });
+  const clock = createMoveHandle(
+    turn,
+    { option: toCountMove(0), icon: 'clock', text: texts.change(0), side: 'left' },
+    { x: card.width - 70, y: card.y + CARD.wantedY },
+  );
+  return [...crosses, ...[...emptyPlaces, clock].map(hideNumberKey)];
+}
+
+/** Beside "Add 1", the number of a key would read as another count of pods. */
+function hideNumberKey(mark: Mark): Mark {
+  return {
+    ...mark,
+    texts: (mark.texts ?? []).filter(({ className }) => !className.includes('key')),
+  };
+}
+
+/** Under the veil, the nodes hold the pods that the cache places on them. */
+function layoutNodes(scene: CountScene, { nodes }: Places): Mark[] {
+  const { picture, canvas, lang } = scene;
+  const texts = controllerLevelTexts[lang];
+  const pods = scene.isVeiled ? getCache(scene)?.pods : picture.pods;
+  const names = nodes.height < NODES.minHeight ? [] : picture.nodes;
+  const laneEnds: Point[] = [];
+  const marks = names.flatMap((name, i) => {
+    const bounds = (canvas.isNarrow ? getColumn : getRow)(nodes, i, names.length, PADDING);
+    const node = createNodeMark({ id: `node/${name}`, name, label: texts.nodeLabel(name) }, bounds);
+    if (pods === undefined)
+      return [
+        node,
+        createLabelMark(
+          { id: `unknown/${name}`, text: '?', style: 'middle quiet' },
+          getCenter(bounds),
+          20,
+        ),
+      ];
+    const onNode = pods.filter((pod) => pod.node === name);
+    const lastTop = bounds.height - NODES.header - NODES.podPitch;
+    const pitch = Math.min(NODES.podPitch, lastTop / Math.max(1, onNode.length - 1));
+    const podMarks = onNode.map((pod, row) => {
+      const at = { x: bounds.x + PADDING, y: bounds.y + NODES.header + row * pitch };
+      const item = { ...toPodItem(pod), id: `placed/${pod.name}` };
+      const mark = createPodMark(item, at, { size: 'small', width: NODES.width - 2 * PADDING });
+      if (pod.isReady) laneEnds.push({ x: bounds.x + bounds.width, y: getCenter(mark).y });
+      return isSurplus(scene, pod) ? outlineInRed(mark) : mark;
+    });
+    return [node, ...podMarks];
+  });
+  if (picture.users === null) return marks;
+  const x = canvas.width - USERS_SIZE.width / 2;
+  if (canvas.isNarrow) return [...marks, ...layoutLevelUsers(picture.users, { x, y: 0 }, lang)];
+  return [
+    ...layoutServedUsers(picture.users, { x, y: canvas.height / 2 }, laneEnds, lang),
+    ...marks,
   ];
 }

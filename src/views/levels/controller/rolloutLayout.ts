@@ -1,156 +1,188 @@
 /**
- * Lays out the level (a game) in which the student plays the Deployment controller. The board,
- * shown during a decision, has only the replica counts that the controller reads. The picture,
- * shown afterwards, has the actual pods. Both have a column of pods for each ReplicaSet.
+ * Draws the Deployment controller's level: a row for each ReplicaSet with its pods, and a lane from
+ * each ready pod to the users.
  */
 
-import type { Lang } from '../../../i18n/text';
-import type {
-  RolloutBoard,
-  RolloutPicture,
-  ShownReplicaSet,
-} from '../../../scenario/levels/roles/controller';
-import { sumBy } from '../../../sim/kernel/lists';
-import { type Area, area } from '../../../viz/geometry';
-import { createBoxMark } from '../../../viz/kit/box';
+import type { RolloutBoard, RolloutPicture } from '../../../scenario/levels/roles/controller';
+import type { RolloutReason } from '../../../sim/controller-manager/controllers/deployment/takenOver';
+import { getRow } from '../../../viz/arrange';
+import { type Area, area, getCenter, type Point } from '../../../viz/geometry';
+import { createComponentMark } from '../../../viz/kit/component';
 import { getWorkloadTone } from '../../../viz/kit/describePods';
 import { createLabelMark } from '../../../viz/kit/label';
-import type { PodItem } from '../../../viz/kit/pod';
-import { createStoredObjectMark, measureStoredObjectHeight } from '../../../viz/kit/storedObject';
-import type { Mark } from '../../../viz/marks';
-import type { LevelCanvas } from '../roleView';
-import { layoutYouCard, YOU_CARD_HEADER } from '../youCard';
+import { createPodMark } from '../../../viz/kit/pod';
+import { createStoredObjectMark } from '../../../viz/kit/storedObject';
+import type { Mark, Tone } from '../../../viz/marks';
+import { createMoveHandle } from '../moveHandles';
+import { createCenteredTag, createHarmTag, createSentMessage, type Scene } from '../scene';
+import { layoutServedUsers, USERS_SIZE } from '../users';
 import { controllerLevelTexts } from './controllerTexts';
-import { layoutPodGrid, toPodItem } from './podGrid';
+import { toPodItem } from './podItems';
 
-const PADDING = 14;
-const METER_GAP = 6;
-/**
- * A column is sized for at least this many pods, so that pods do not resize as the count changes.
- */
-const USUAL_POD_COUNT = 3;
-const METER_HEIGHT = 54;
-/** The meter, above the columns, shows how many of the wanted replicas serve requests. */
-const METER = { titleY: 9, boxTop: 22, boxHeight: 28, fontSize: 13 };
-const GAP_ABOVE_COLUMNS = 10;
-const GAP_ABOVE_PODS = 14;
-const COLUMN_GAP = { narrow: 10, wide: 28 };
-const FONT_SIZE = { narrow: 12, wide: 16 };
-/** The width is split into at least this many columns, even if there is only one ReplicaSet. */
-const MIN_COLUMN_COUNT = 2;
-const MAX_PODS_WIDTH = 260;
+export type RolloutScene = Scene<RolloutBoard, RolloutPicture>;
+type ShownSet = RolloutPicture['sets'][number];
 
-interface Column {
-  readonly set: ShownReplicaSet;
-  readonly pods: readonly PodItem[];
+const TONE = 'controller-manager';
+const PADDING = 8;
+const ROWS_TOP = 38;
+const FOOTER_HEIGHT = 50;
+const WIDTHS = {
+  narrow: { users: 92, sheet: 106, pod: 108 },
+  wide: { users: 170, sheet: 230, pod: 150 },
+};
+const POD_PITCH = { large: 50, medium: 28 };
+
+export function countRolloutPods({ sets }: RolloutPicture): { ready: number; total: number } {
+  const pods = sets.flatMap((set) => set.pods);
+  return { ready: pods.filter(({ isReady }) => isReady).length, total: pods.length };
 }
 
-export function layoutRolloutBoard(board: RolloutBoard, canvas: LevelCanvas, lang: Lang): Mark[] {
+export function layoutRolloutScene(scene: RolloutScene): Mark[] {
+  const { picture, canvas, lang } = scene;
   const texts = controllerLevelTexts[lang];
-  const { width, height } = canvas;
-  // The controller reads only the counts of each ReplicaSet, so these pods have no names.
-  const columns = board.sets.map((set) => ({
-    set,
-    pods: Array.from({ length: set.size }, (_, i): PodItem => {
-      const isReady = i < set.available;
-      const status = isReady ? texts.ready : texts.notReady;
-      return {
-        id: `${set.name}/${i}`,
-        label: `${set.image}: ${status}`,
-        workload: set.image,
-        suffix: '',
-        tone: getWorkloadTone(set.image),
-        state: isReady ? 'ready' : 'notReady',
-        status,
-      };
-    }),
-  }));
-  const you = { title: texts.you('deployment-controller'), label: texts.youSeeCounts, lang };
-  const top = YOU_CARD_HEADER + GAP_ABOVE_COLUMNS;
-  const content = area(PADDING, top, width - 2 * PADDING, height - top - PADDING);
-  return [
-    ...layoutYouCard({ ...you, tone: 'controller-manager' }, area(0, 0, width, height)),
-    ...layoutColumns(columns, content, canvas, lang),
-  ];
-}
-
-export function layoutRolloutPicture(picture: RolloutPicture, canvas: LevelCanvas, lang: Lang) {
-  const texts = controllerLevelTexts[lang];
-  const { width, height } = canvas;
-  const columns = picture.sets.map((set) => ({
-    set,
-    pods: set.pods.map((pod): PodItem => {
-      const item = toPodItem(pod, 'cluster');
-      const status = item.state === 'ready' ? texts.ready : texts.notReady;
-      return { ...item, tone: getWorkloadTone(set.image), status };
-    }),
-  }));
-  const readyPods = columns.flatMap(({ pods }) => pods).filter(({ state }) => state === 'ready');
-  const total = sumBy(columns, ({ pods }) => pods.length);
-  // The meter has a box for each wanted replica, which is red unless a ready pod fills it.
-  const boxCount = Math.max(picture.wanted, readyPods.length);
-  const boxWidth = (width + METER_GAP) / boxCount - METER_GAP;
-  const meter = Array.from({ length: boxCount }, (_, i) => {
-    const pod = readyPods[i];
-    const look = pod
-      ? ({ variant: 'tinted', tone: pod.tone, icon: 'check', text: texts.serves } as const)
-      : ({ variant: 'solid', tone: 'fail', icon: 'cross', text: texts.noServingPod } as const);
-    const bounds = area(i * (boxWidth + METER_GAP), METER.boxTop, boxWidth, METER.boxHeight);
-    return createBoxMark(
-      { ...look, id: `meter/${i}`, label: texts.onlyReadyServe },
-      bounds,
-      METER.fontSize,
-    );
-  });
-  const title = texts.capacity(readyPods.length, total);
-  const content = area(
-    0,
-    METER_HEIGHT + GAP_ABOVE_COLUMNS,
-    width,
-    height - METER_HEIGHT - GAP_ABOVE_COLUMNS,
+  const widths = canvas.isNarrow ? WIDTHS.narrow : WIDTHS.wide;
+  const card = area(0, 0, canvas.width - (picture.users ? widths.users : 0), canvas.height);
+  const rows = area(
+    PADDING,
+    ROWS_TOP,
+    card.width - 2 * PADDING,
+    card.height - ROWS_TOP - FOOTER_HEIGHT,
   );
+  const laneEnds: Point[] = [];
+  const sets = picture.sets.flatMap((set, i) => {
+    const row = getRow(rows, i, Math.max(2, picture.sets.length), PADDING);
+    const sheet = { ...row, width: Math.max(widths.sheet, row.width - widths.pod - 60) };
+    const podArea = { ...row, x: row.x + row.width - widths.pod, width: widths.pod };
+    const pods = layoutPods(scene, set, podArea).map((pod) => ({
+      ...pod,
+      origin: getCenter(sheet),
+    }));
+    const ready = pods.filter((_, index) => set.pods[index]?.isReady);
+    laneEnds.push(...ready.map((pod) => ({ x: pod.x + pod.width, y: getCenter(pod).y })));
+    return [...layoutSet(scene, set, sheet), ...pods];
+  });
+  const you = { id: 'you', name: texts.youRollOut, label: texts.youSeeCounts };
+  const service = { x: canvas.width - USERS_SIZE.width / 2, y: getCenter(rows).y };
   return [
-    createLabelMark(
-      { id: 'meter', text: title, style: 'strong' },
-      { x: 0, y: METER.titleY },
-      METER.fontSize,
-    ),
-    ...meter,
-    ...layoutColumns(columns, content, canvas, lang),
+    createComponentMark({ ...you, tone: TONE, state: 'open' }, card),
+    ...(picture.users ? layoutServedUsers(picture.users, service, laneEnds, lang) : []),
+    ...sets,
+    ...layoutLimits(scene, card),
+    ...layoutClock(scene, card),
   ];
 }
 
-function layoutColumns(
-  columns: readonly Column[],
-  bounds: Area,
-  { isNarrow }: LevelCanvas,
-  lang: Lang,
-): Mark[] {
-  const texts = controllerLevelTexts[lang];
-  const gap = isNarrow ? COLUMN_GAP.narrow : COLUMN_GAP.wide;
-  const fontSize = isNarrow ? FONT_SIZE.narrow : FONT_SIZE.wide;
-  const width = (bounds.width + gap) / Math.max(MIN_COLUMN_COUNT, columns.length) - gap;
-  const sheetHeight = measureStoredObjectHeight(1, fontSize);
-  const podTop = bounds.y + sheetHeight + GAP_ABOVE_PODS;
-  return columns.flatMap(({ set, pods }, i) => {
-    const x = bounds.x + i * (width + gap);
-    const sheet = {
+/** The first release has the color that the workload has everywhere else. */
+function getReleaseTone({ image }: ShownSet): Tone {
+  return getWorkloadTone(image.replace(/:1$/, ''));
+}
+
+function layoutSet(scene: RolloutScene, set: ShownSet, bounds: Area): Mark[] {
+  const {
+    picture: { sets },
+    turn,
+    canvas,
+  } = scene;
+  const texts = controllerLevelTexts[scene.lang];
+  const isNew = set === sets.at(-1);
+  const kinds = canvas.isNarrow ? texts.shortSets : texts.sets;
+  const hasRoom = !canvas.isNarrow && sets.length <= 2;
+  const sheet = createStoredObjectMark(
+    {
       id: `set/${set.name}`,
-      label: `ReplicaSet ${set.name}`,
-      kind: i === columns.length - 1 ? texts.newSet : texts.oldSet,
+      label: `${set.name}. ${texts.wants(set.size)}`,
+      kind: isNew ? kinds.new : kinds.old,
       name: set.image,
       lines: [`replicas: ${set.size}`],
-      tone: getWorkloadTone(set.image),
-    };
-    const podArea = area(
-      x,
-      podTop,
-      Math.min(width, MAX_PODS_WIDTH),
-      bounds.y + bounds.height - podTop,
-    );
+      tone: getReleaseTone(set),
+    },
+    bounds,
+    hasRoom ? 16 : 12,
+  );
+  // The controller shrinks the oldest ReplicaSet that has pods.
+  if (!isNew && set !== sets.find(({ size }) => size > 0)) return [sheet];
+  const option = isNew ? 'grow-new' : 'shrink-old';
+  const { x, y } = getCenter(bounds);
+  const at = canvas.isNarrow ? { x, y: y + 23 } : { x: bounds.x + bounds.width - 52, y };
+  if (turn !== null) {
+    const text = isNew ? texts.add(1) : texts.removeOne;
+    return [sheet, createMoveHandle(turn, { option, icon: isNew ? 'plus' : 'minus', text }, at)];
+  }
+  if (scene.isMoveLeaving && scene.moves.at(-1)?.choice === option) {
+    const request = { id: 'request', text: `replicas: ${set.size + (isNew ? 1 : -1)}` };
     return [
-      createStoredObjectMark(sheet, area(x, bounds.y, width, sheetHeight), fontSize),
-      ...layoutPodGrid(pods, podArea, USUAL_POD_COUNT),
+      sheet,
+      createSentMessage({ ...request, kind: 'request', tone: TONE }, { x: at.x, y: 0 }, at),
     ];
+  }
+  const isOvertaken = !scene.isVeiled && !isNew && sets.length > 2;
+  return isOvertaken ? [sheet, createHarmTag('late', texts.notReplaced, at)] : [sheet];
+}
+
+/** The controller knows how many pods are ready, but not their names. */
+function layoutPods({ lang }: RolloutScene, set: ShownSet, bounds: Area): Mark[] {
+  const texts = controllerLevelTexts[lang];
+  const size = set.pods.length * POD_PITCH.large <= bounds.height ? 'large' : 'medium';
+  const pitch = Math.min(POD_PITCH[size], bounds.height / set.pods.length);
+  return set.pods.map((pod, i) => {
+    const status = pod.isReady ? texts.ready : texts.notReady;
+    const label = `${set.image}: ${status}. ${texts.onlyReadyServe}`;
+    const item = {
+      ...toPodItem(pod),
+      workload: set.image,
+      suffix: '',
+      tone: getReleaseTone(set),
+      status,
+      label,
+    };
+    return createPodMark(
+      item,
+      { x: bounds.x, y: bounds.y + 2 + i * pitch },
+      { size, width: bounds.width },
+    );
   });
+}
+
+function layoutLimits({ picture, turn, moves, lang, canvas }: RolloutScene, card: Area): Mark[] {
+  const texts = controllerLevelTexts[lang];
+  const { ready, total } = countRolloutPods(picture);
+  // The limits are the Deployment's own, and do not give the next step away.
+  const limits = (turn ?? moves.at(-1))?.reason as RolloutReason | undefined;
+  const lines = [
+    { id: 'ready', text: texts.readyOf(ready, picture.wanted), isBroken: ready < picture.wanted },
+  ];
+  if (limits !== undefined)
+    lines.push({
+      id: 'total',
+      text: texts.totalOf(total, limits.maxPods),
+      isBroken: total > limits.maxPods,
+    });
+  return lines.map(({ id, text, isBroken }, i) => {
+    const look = isBroken
+      ? ({ id: `harm/${id}`, icon: 'warning', tone: 'fail', style: 'strong no' } as const)
+      : ({ id, icon: 'check', style: 'strong' } as const);
+    const at = { x: 12, y: card.height - FOOTER_HEIGHT + 15 + 20 * i };
+    return createLabelMark({ ...look, text }, at, canvas.isNarrow ? 12 : 14);
+  });
+}
+
+function layoutClock({ turn, moves, isVeiled, lang }: RolloutScene, card: Area): Mark[] {
+  const texts = controllerLevelTexts[lang];
+  const y = card.height - FOOTER_HEIGHT / 2;
+  if (turn !== null) {
+    const handle = {
+      option: 'wait',
+      icon: 'clock',
+      text: texts.rolloutMoves.wait,
+      side: 'left',
+    } as const;
+    return [createMoveHandle(turn, handle, { x: card.width - 28, y })];
+  }
+  if (!isVeiled || moves.at(-1)?.choice !== 'wait') return [];
+  return [
+    createCenteredTag(
+      { id: 'waiting', text: texts.waiting, icon: 'clock' },
+      { x: card.width - 46, y },
+    ),
+  ];
 }

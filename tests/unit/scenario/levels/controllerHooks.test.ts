@@ -29,14 +29,16 @@ test('a delayed cache lacks the pods that a hasty controller creates twice', asy
     ['expectations', 'nothing'],
   ]);
   expect(turns[1]?.requests).toEqual(['POST …/pods 201', 'POST …/pods 201']);
-  const { wanted, pods, cached } = (frames.at(-1)?.picture ?? {}) as CountPicture;
-  expect([wanted, pods.length, cached?.length]).toEqual([3, 5, 1]);
+  const { wanted, pods, cache } = (frames.at(-1)?.picture ?? {}) as CountPicture;
+  expect([wanted, pods.length, cache?.pods.length]).toEqual([3, 5, 1]);
 });
 
 test('a Node that is deleted without asking leaves its machine running', async () => {
   const { turns, frames } = await (await openLevel('be-controller-cloud')).play(['delete']);
   expect(turns[0]?.requests).toEqual(['DELETE …/nodes/node-b 200']);
   expect(frames.at(-1)?.picture).toMatchObject({
-    machines: expect.arrayContaining([{ name: 'node-b', state: 'running', node: 'missing' }]),
+    machines: expect.arrayContaining([
+      expect.objectContaining({ name: 'node-b', state: 'running', node: 'missing' }),
+    ]),
   });
 });

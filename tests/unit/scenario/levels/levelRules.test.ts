@@ -178,11 +178,12 @@ describe('a controller', () => {
       });
     const known = { replicaSet: { metadata: {}, spec: {} }, pods: [] };
     const getBoard = (earlier: SimEvent[]) =>
-      controllerRoleObserver.toPageData?.(createTurn({ known }), SCENARIO, earlier).known;
+      controllerRoleObserver.toPageData?.(createTurn({ known }), partial({ cluster: {} }), earlier)
+        .known;
     const events = [watch('ADDED', 'Pod'), watch('DELETED', 'Pod'), watch('ADDED', 'Node')];
     const restart = createEvent({ to: YOU, body: { type: 'START' } });
-    expect(getBoard(events)).toMatchObject({ event: { type: 'DELETED', isDeletion: true } });
-    expect(getBoard([...events, restart])).toMatchObject({ event: null });
+    expect(getBoard(events)).toMatchObject({ news: { type: 'deleted', pod: 'a' } });
+    expect(getBoard([...events, restart])).toMatchObject({ news: { type: 'restarted' } });
   });
 });
 

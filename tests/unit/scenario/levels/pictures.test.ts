@@ -163,9 +163,13 @@ describe('a controller', () => {
   test('has no cache while its process is down, and the wanted pods in the end', async () => {
     const { frames, last } = await play<CountPicture>('be-controller-count');
     const getAt = (seconds: number) => frames.findLast(({ at }) => at <= seconds * SECOND)?.picture;
-    expect(getAt(16)).toMatchObject({ wanted: 3, pods: { length: 3 }, cached: { length: 3 } });
-    expect(getAt(18.5)).toMatchObject({ wanted: 5, pods: { length: 2 }, cached: null });
-    expect(last.pods.map(({ isReady }) => isReady)).toEqual(Array(5).fill(true));
+    expect(getAt(35)).toMatchObject({
+      wanted: 4,
+      pods: { length: 4 },
+      cache: { pods: { length: 4 } },
+    });
+    expect(getAt(38)).toMatchObject({ wanted: 4, pods: { length: 2 }, cache: null });
+    expect(last.pods.map(({ isReady }) => isReady)).toEqual(Array(3).fill(true));
   });
 
   test('of Deployments is shown the ReplicaSets that still matter, oldest first', async () => {
@@ -184,13 +188,13 @@ describe('a controller', () => {
     const { turns, frames } = await play<CloudPicture>('be-controller-cloud', ['ask', 'keep']);
     expect(turns).toMatchObject([
       {
-        known: { name: 'node-b', status: 'Unknown', reply: null },
+        known: { name: 'node-b', reply: null },
         requests: ['InstanceExists(node-b) true'],
       },
       { known: { reply: expect.objectContaining({ error: '' }) }, requests: [] },
     ]);
     const { machines = [] } = frames.findLast(({ at }) => at <= (turns[1]?.at ?? 0))?.picture ?? {};
-    expect(machines.map(({ node }) => node)).toEqual(['Ready', 'NotReady', 'Ready', 'Ready']);
+    expect(machines.map(({ node }) => node)).toEqual(['Ready', 'NotReady', 'Ready']);
   });
 
   test('with a delayed cache sees a pod only when the delay is over', () => {
@@ -204,8 +208,12 @@ describe('a controller', () => {
     ].map((body) => createEvent({ to: 'you', body }));
     const known = { replicaSet: { metadata: {}, spec: {} }, pods: [] };
     const turn = partial<Turn>({ entity: 'you', known });
-    const page = controllerRoleObserver.toPageData?.(turn, partial<Scenario>({}), received);
-    expect(page?.known).toMatchObject({ event: { name: 'delivered', isDeletion: true } });
+    const page = controllerRoleObserver.toPageData?.(
+      turn,
+      partial<Scenario>({ cluster: { kube: { controllers: { watchDelay: { pods: SECOND } } } } }),
+      received,
+    );
+    expect(page?.known).toMatchObject({ news: { type: 'deleted', pod: 'delivered' } });
   });
 });
 
@@ -218,9 +226,10 @@ describe('kube-apiserver', () => {
       action: 'get secrets',
       name: 'db-password',
       namespace: 'shop',
+      securityLevel: 'baseline',
       tokens: [
         { token: 'ann-7k2', user: 'ann', groups: ['dev'] },
-        { token: 'bob-4x9', user: 'bob', groups: ['ops'] },
+        { token: 'bob-4t9', user: 'bob', groups: ['ops'] },
       ],
       bindings: [
         { subjects: 'dev', rights: 'get, create pods' },
@@ -231,10 +240,9 @@ describe('kube-apiserver', () => {
     expect(admissions).toMatchObject([
       {
         name: 'debug',
-        lines: ['image: nginx:1.27', 'privileged: true'],
-        namespaceLabels: [['pod-security.kubernetes.io/enforce', 'baseline']],
+        isPrivileged: true,
       },
-      { name: 'web', lines: ['image: nginx:1.27', 'privileged: false'] },
+      { name: 'web', isPrivileged: false },
     ]);
   });
 

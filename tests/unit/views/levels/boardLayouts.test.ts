@@ -2,41 +2,19 @@
 
 import { describe, expect, test } from 'vitest';
 import type { PictureNode, PicturePod } from '../../../../src/scenario/levels/roles/scheduler';
-import { layoutPodGrid } from '../../../../src/views/levels/controller/podGrid';
-import type { BoardInput, PictureInput, RoleView } from '../../../../src/views/levels/roleView';
 import { layoutNodeColumns } from '../../../../src/views/levels/scheduler/layoutNodeColumns';
 import { toPodBlock } from '../../../../src/views/levels/scheduler/podBlock';
 import { schedulerLevelTexts } from '../../../../src/views/levels/scheduler/schedulerTexts';
 import { layoutYouCard } from '../../../../src/views/levels/youCard';
 import { area, containsArea } from '../../../../src/viz/geometry';
-import type { Mark } from '../../../../src/viz/marks';
 import { getMark, hasMark } from '../../../support/drawnMarks';
 import { partial } from '../../../support/partial';
 
-const CONTEXT = {
+const _CONTEXT = {
   lang: 'en',
   scenario: { cluster: {} },
   canvas: { width: 640, height: 400, isNarrow: false },
 };
-
-function _drawBoard(view: RoleView, known: object) {
-  return view.layoutBoard({ ...CONTEXT, turn: { known } } as unknown as BoardInput<
-    unknown,
-    unknown,
-    unknown
-  >).marks;
-}
-
-function _drawPicture(view: RoleView, picture: object, differingMove: number | null = null) {
-  return view.layoutPicture({ ...CONTEXT, picture, differingMove } as unknown as PictureInput<
-    unknown,
-    unknown,
-    unknown
-  >);
-}
-
-const _listKeys = (marks: readonly Mark[], pattern: RegExp) =>
-  marks.map(({ key }) => key).filter((key) => pattern.test(key));
 
 test('the note about the clock is left out where it would run into the title', () => {
   const hasNote = (width: number) =>
@@ -48,20 +26,6 @@ test('the note about the clock is left out where it would run into the title', (
       'you/clock',
     );
   expect([hasNote(600), hasNote(250)]).toEqual([true, false]);
-});
-
-test('pods keep their size up to the usual count, and then shrink to fit', () => {
-  const bounds = area(0, 0, 400, 120);
-  const draw = (length: number) =>
-    layoutPodGrid(
-      Array.from({ length }, (_, i) => ({ id: `${i}`, label: '', gap: '' })),
-      bounds,
-      4,
-    );
-  const getHeight = (count: number) => getMark(draw(count), '0').height;
-  expect(getHeight(1)).toBe(getHeight(4));
-  expect(getHeight(5)).toBeLessThan(getHeight(4));
-  expect(draw(40).filter((mark) => !containsArea(area(-1, -1, 402, 122), mark))).toEqual([]);
 });
 
 describe('kube-scheduler', () => {

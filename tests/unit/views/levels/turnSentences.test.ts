@@ -43,13 +43,13 @@ test.each([
 
 describe('a controller', () => {
   test.each([
-    [null, 'You were down'],
-    [{ kind: 'ReplicaSet', type: 'MODIFIED', isDeletion: false }, 'The ReplicaSet has changed'],
-    [{ kind: 'Pod', type: 'MODIFIED', isDeletion: true }, 'is being deleted'],
-    [{ kind: 'Pod', type: 'DELETED', isDeletion: true }, 'was deleted'],
-    [{ kind: 'Pod', type: 'ADDED', isDeletion: false }, 'There is news'],
-  ])('is told of the event %j', (event, sentence) => {
-    expect(ask(controllerView, { known: { type: 'count', event } })).toContain(sentence);
+    [null, 'your cache shows 0 pods'],
+    [{ type: 'restarted' }, 'with no message'],
+    [{ type: 'scaled' }, 'The wanted number has changed'],
+    [{ type: 'deleted' }, 'was deleted'],
+    [{ type: 'created' }, 'have arrived'],
+  ])('is told of the news %j', (news, sentence) => {
+    expect(ask(controllerView, { known: { type: 'count', news, pods: [] } })).toContain(sentence);
   });
 
   test("explains a rollout's step by all pods and the ready ones", () => {

@@ -1,0 +1,18 @@
+/** Gives the pods of the controllers' levels the names and colors that they have on the map. */
+
+import { splitPodName } from '../../../explain/podNames';
+import type { ShownPod } from '../../../scenario/levels/roles/controller';
+import { getPodState, getWorkloadTone } from '../../../viz/kit/describePods';
+import type { PodItem } from '../../../viz/kit/pod';
+
+const SUFFIX_LENGTH = 2;
+
+export function describePodName(name: string): Pick<PodItem, 'workload' | 'suffix' | 'tone'> {
+  const { workload, suffix } = splitPodName(name);
+  return { workload, suffix: suffix.slice(-SUFFIX_LENGTH), tone: getWorkloadTone(workload) };
+}
+
+export function toPodItem(pod: ShownPod): PodItem {
+  const label = `Pod ${pod.name}: ${pod.printedStatus}`;
+  return { ...describePodName(pod.name), id: `pod/${pod.name}`, label, state: getPodState(pod) };
+}
