@@ -162,9 +162,12 @@ lab:
           exists: false
           where:
             - { path: output, contains: cannot create resource }
+        - path: kubectl.commands.*
+          exists: false
+          where: [{ path: output, contains: admission denied }]
       because:
-        en: The token was valid, and a binding of the user's group allows this. Authorization does not look at the object.
-        ko: 토큰은 유효했고, 사용자가 속한 그룹의 바인딩이 이 요청을 허용해요. 인가 단계는 오브젝트의 내용을 보지 않아요.
+        en: This gate had no reason to say no. The first checks the token, the second the rights of the user's group, and the third the object.
+        ko: 이 관문에는 거부할 이유가 없었어요. 첫 관문은 토큰을, 둘째는 사용자가 속한 그룹의 권한을, 셋째는 오브젝트를 검사해요.
     - id: privileged
       text:
         en: No privileged pod.
@@ -177,10 +180,6 @@ lab:
       text:
         en: The harmless pod is stored.
         ko: 문제없는 파드는 저장돼요.
-      always:
-        - path: kubectl.commands.*
-          exists: false
-          where: [{ path: output, contains: admission denied }]
       expect: [{ path: objects.pods.shop/web, exists: true }]
       because:
         en: "`web` is not privileged, so the level `baseline` allows it."
