@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from 'vitest';
 import { decideAdmission } from '../../../src/sim/apiserver/admission/takenOver';
-import type { ApiServerContext } from '../../../src/sim/apiserver/server/etcdClient';
 import { decideConflict } from '../../../src/sim/apiserver/server/takenOver';
 import type { InFlightRequest } from '../../../src/sim/apiserver/types';
 import { checkInstanceExists } from '../../../src/sim/cloud-controller-manager/takenOver';
@@ -118,7 +117,6 @@ test.each([
 ] as const)(
   'admission of a request by %s to %s asks %i questions',
   (client, verb, questionCount) => {
-    const ctx = { state: { cache: { objects: new Map() } } } as unknown as ApiServerContext;
     const flight = partial<InFlightRequest>({
       request: { client },
       info: { verb },

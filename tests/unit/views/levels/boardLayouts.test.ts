@@ -10,12 +10,6 @@ import { area, containsArea } from '../../../../src/viz/geometry';
 import { getMark, hasMark } from '../../../support/drawnMarks';
 import { partial } from '../../../support/partial';
 
-const _CONTEXT = {
-  lang: 'en',
-  scenario: { cluster: {} },
-  canvas: { width: 640, height: 400, isNarrow: false },
-};
-
 test('the note about the clock is left out where it would run into the title', () => {
   const hasNote = (width: number) =>
     hasMark(
