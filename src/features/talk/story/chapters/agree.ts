@@ -87,13 +87,13 @@ export const raft: Slide = {
       gesture: { find: switchOffLeader, accepts: { do: 'crash' }, outcome: 'quorumLost' },
       captions: {
         touch: {
-          en: 'It needs two of three votes, and has only its own.',
+          en: 'The last member needs two of three votes, and has only its own.',
           ko: '3표 중 2표가 필요한데 자기 표밖에 없어요.',
         },
       },
       result: {
-        en: 'Without a majority, a *quorum*, etcd stores nothing. Three or four members survive one failure; five survive two.',
-        ko: '과반수, 즉 *쿼럼*이 없으면 아무것도 저장하지 못해요. 멤버가 3개나 4개면 고장 1개를, 5개면 2개를 견뎌요.',
+        en: 'Without a majority, a *quorum*, etcd stores nothing. Three or four members survive one failure, and five two: use odd numbers.',
+        ko: '과반수, 즉 *쿼럼*이 없으면 아무것도 저장하지 못해요. 멤버가 3개나 4개면 고장 1개를, 5개면 2개를 견뎌서 홀수로 둬요.',
       },
     },
     {
@@ -113,8 +113,8 @@ export const raft: Slide = {
         candidacy: { en: 'Then the real vote.', ko: '그다음이 진짜 투표예요.' },
       },
       result: {
-        en: 'Follower, candidate, leader: every member runs this *statechart*. These rules for agreeing are called *Raft*.',
-        ko: '팔로워, 후보, 리더. 모든 멤버가 이 *상태 차트*대로 움직여요. 이 합의 규칙이 *Raft*예요.',
+        en: 'Follower, candidate, leader: every member runs this state machine, or *statechart*. These rules for agreeing are called *Raft*.',
+        ko: '팔로워, 후보, 리더. 모든 멤버가 이 상태 머신(*상태 차트*)대로 움직여요. 이 합의 규칙이 *Raft*예요.',
       },
     },
   ],
@@ -195,11 +195,11 @@ export const partition: Slide = {
       sentence: { en: 'The cable is about to be repaired.', ko: '곧 케이블이 복구돼요.' },
       task: { en: 'What becomes of x=1?', ko: 'x=1은 어떻게 될까요?' },
       options: [
+        { text: { en: 'It is erased', ko: '지워져요' }, isRight: true },
         {
           text: { en: 'Everyone gets it', ko: '모두에게 전달돼요' },
           because: { en: 'It was never committed.', ko: '커밋된 적이 없어요.' },
         },
-        { text: { en: 'It is erased', ko: '지워져요' }, isRight: true },
       ],
       gesture: perform({ do: 'heal' }, 'entryOverwritten'),
       captions: {

@@ -34,13 +34,13 @@ export const build: Slide = {
     {
       id: 'etcd',
       sentence: {
-        en: 'Start from nothing. First, a cluster needs a memory.',
-        ko: '처음부터 시작해요. 클러스터에는 먼저 기억할 곳이 필요해요.',
+        en: 'Now build that cluster yourself. First, it needs a place for its records.',
+        ko: '이제 클러스터를 직접 만들어요. 먼저 기록을 보관할 곳이 필요해요.',
       },
       task: { en: 'Switch on etcd.', ko: 'etcd를 켜 보세요.' },
       gesture: switchOn('etcd', 'rest'),
       captions: {
-        touch: { en: 'It starts, still empty.', ko: '아직 비어 있는 채로 시작해요.' },
+        touch: { en: 'etcd starts, still empty.', ko: '아직 비어 있는 채로 시작해요.' },
       },
       result: {
         en: '*etcd* is a key-value database. It keeps the cluster’s whole state, so it is the part to back up.',
@@ -51,8 +51,8 @@ export const build: Slide = {
     {
       id: 'apiserver',
       sentence: {
-        en: 'Your request for three pods cannot get in.',
-        ko: '파드 3개를 달라는 요청을 받아 줄 곳이 없어요.',
+        en: 'You ask for three pods with the kubectl command, but nothing answers.',
+        ko: 'kubectl 명령으로 파드 3개를 요청했지만 받아 줄 곳이 없어요.',
       },
       task: {
         en: 'Switch on the part that all wires lead to.',
@@ -67,7 +67,7 @@ export const build: Slide = {
         },
       },
       result: {
-        en: 'The *API server* stored your wish, a *Deployment*. No other component talks to etcd.',
+        en: 'The *API server* stored your request as a *Deployment*. No other component talks to etcd.',
         ko: '*API 서버*가 내 요청을 *디플로이먼트*로 저장했어요. etcd와 통신하는 컴포넌트는 API 서버뿐이에요.',
       },
       commands: [API_SERVER_COMMAND, 'kubectl apply -f shop.yaml'],
@@ -85,7 +85,7 @@ export const build: Slide = {
       gesture: switchOn('controller-manager', 'podsCreated'),
       invitesLate: true,
       captions: {
-        touch: { en: 'It reads what is stored.', ko: '저장된 내용을 읽어요.' },
+        touch: { en: 'The controller manager reads what is stored.', ko: '컨트롤러 매니저가 저장된 내용을 읽어요.' },
         compare: { en: 'Three wanted, none there.', ko: '3개가 필요한데 하나도 없어요.' },
       },
       result: {
@@ -104,7 +104,7 @@ export const build: Slide = {
       gesture: switchOn('scheduler', 'usersServed'),
       invitesLate: true,
       captions: {
-        touch: { en: 'Watch where its messages go.', ko: '메시지가 어디로 가는지 잘 보세요.' },
+        touch: { en: 'Watch where the scheduler’s messages go.', ko: '메시지가 어디로 가는지 잘 보세요.' },
       },
       result: {
         en: 'The *scheduler* chose the nodes, and their kubelets started the pods. Your shop is open!',
@@ -122,17 +122,17 @@ export const build: Slide = {
       options: [
         {
           ...CONTROLLERS,
-          because: { en: 'It has no wire to a node.', ko: '노드로 가는 선이 없어요.' },
+          because: { en: 'Controllers do not call nodes.', ko: '컨트롤러는 노드를 호출하지 않아요.' },
         },
         {
           ...SCHEDULER,
-          because: { en: 'It only records its choice.', ko: '스케줄러는 결정을 기록만 해요.' },
+          because: { en: 'The scheduler only records its choice.', ko: '스케줄러는 결정을 기록만 해요.' },
         },
         { ...API_SERVER, isRight: true },
       ],
       result: {
-        en: 'Controllers, scheduler and kubelets cooperate through the API server. Without it, nothing can be changed.',
-        ko: '컨트롤러, 스케줄러, kubelet은 API 서버를 거쳐 협력해요. API 서버가 없으면 아무것도 바꿀 수 없어요.',
+        en: 'Like kubectl, controllers, scheduler and kubelets use the API server’s REST API. Without it, nothing can be changed.',
+        ko: '컨트롤러, 스케줄러, kubelet 모두 API 서버의 REST API를 써요. 이것이 멈추면 아무것도 바꿀 수 없어요.',
       },
     },
   ],
@@ -164,7 +164,7 @@ export const gate: Slide = {
         },
         {
           ...CONTROLLERS,
-          because: { en: 'It never heard of it.', ko: '그쪽에는 전달되지 않았어요.' },
+          because: { en: 'No controller saw the request.', ko: '컨트롤러에는 전달되지 않았어요.' },
         },
       ],
       gesture: deleteShopWith('guessed', 'authenticationFailed'),

@@ -57,19 +57,19 @@ export const cloud: Slide = {
       },
       task: { en: 'Which part must you swap?', ko: '어느 컴포넌트를 바꿔야 할까요?' },
       options: [
+        { ...CLOUD_MANAGER, isRight: true },
         {
           ...CONTROLLERS,
-          because: { en: 'That one knows no cloud.', ko: '그쪽은 클라우드를 몰라요.' },
+          because: { en: 'kube-controller-manager has no cloud code.', ko: '컨트롤러 매니저는 클라우드를 몰라요.' },
         },
         {
           ...API_SERVER,
-          because: { en: 'That one is the same everywhere.', ko: '그쪽은 어디서나 같아요.' },
+          because: { en: 'The API server is the same everywhere.', ko: 'API 서버는 어디서나 같아요.' },
         },
-        { ...CLOUD_MANAGER, isRight: true },
       ],
       result: {
-        en: 'The cloud’s node, route and service controllers call one provider’s API. Without a cloud, you need none.',
-        ko: '클라우드용 노드·라우트·서비스 컨트롤러는 그 공급자의 API를 호출해요. 클라우드가 없으면 필요 없어요.',
+        en: 'The cloud controller manager: its node, route and service controllers call the provider. Without a cloud, omit it.',
+        ko: '클라우드 컨트롤러 매니저의 노드·라우트·서비스 컨트롤러가 공급자를 호출해요. 클라우드가 없으면 필요 없어요.',
       },
     },
   ],
@@ -98,7 +98,7 @@ export const silentNode: Slide = {
         },
       },
       result: {
-        en: 'Its regular *heartbeats* stopped, so the controller manager marked it *NotReady*. Its pod gets five more minutes.',
+        en: 'The node’s regular *heartbeats* stopped, so the controller manager marked it *NotReady*. Its pod will be replaced in five minutes.',
         ko: '주기적인 *하트비트*가 끊겨서 컨트롤러 매니저가 *NotReady*로 표시했어요. 파드는 5분 더 기다렸다가 교체해요.',
       },
     },
@@ -115,11 +115,11 @@ export const silentNode: Slide = {
       options: [
         {
           ...CONTROLLERS,
-          because: { en: 'It only sees silence.', ko: '그쪽은 응답이 없다는 것만 알아요.' },
+          because: { en: 'The controller manager only misses heartbeats.', ko: '컨트롤러 매니저는 응답이 없다는 것만 알아요.' },
         },
         {
           ...API_SERVER,
-          because: { en: 'It knows what it is told.', ko: '그쪽은 전달받은 것만 알아요.' },
+          because: { en: 'The API server does not call the cloud.', ko: 'API 서버는 클라우드에 묻지 않아요.' },
         },
         { ...CLOUD_MANAGER, isRight: true },
       ],

@@ -37,8 +37,8 @@ export const controller: Slide = {
     },
     {
       id: 'off',
-      sentence: { en: 'What depends on it?', ko: '컨트롤러 매니저가 없으면 어떻게 될까요?' },
-      task: { en: 'Switch the controller manager off.', ko: '직접 꺼 보세요.' },
+      sentence: { en: 'What happens without the controller manager?', ko: '컨트롤러 매니저가 없으면 어떻게 될까요?' },
+      task: { en: 'Switch it off.', ko: '직접 꺼 보세요.' },
       gesture: switchOff('controller-manager', 'rest'),
       result: {
         en: 'Users notice nothing. But dozens of such loops, *controllers*, have stopped: for Deployments, nodes, jobs and more.',
@@ -104,12 +104,12 @@ export const scheduler: Slide = {
       gesture: addPod('shop-2', 2, 'podPlaced'),
       captions: {
         queue: {
-          en: 'Filters also check memory, and rules about which nodes a pod may use.',
-          ko: '필터링은 메모리와, 파드가 쓸 수 있는 노드에 관한 규칙도 확인해요.',
+          en: 'Filters also check memory, a node’s keep-out marks (taints), and a pod’s demands (affinity).',
+          ko: '필터링은 메모리, 노드의 출입 제한(테인트), 파드의 배치 조건(어피니티)도 확인해요.',
         },
       },
       result: {
-        en: 'One node had room for the CPUs it asks for, its *request*. Recording the choice is *binding*.',
+        en: 'One node had room for the CPUs that the pod asks for, its *request*. Recording the choice is *binding*.',
         ko: '파드가 달라는 CPU, 즉 *요청량*이 들어갈 노드는 하나뿐이었어요. 고른 노드를 기록하는 일이 *바인딩*이에요.',
       },
     },

@@ -28,7 +28,7 @@ export const shop: Slide = {
       gesture: deleteAnyPod('podReplaced'),
       captions: {
         touch: { en: 'One copy is going…', ko: '서버 하나가 사라져요…' },
-        compare: { en: 'Something has noticed.', ko: '누군가 알아챘어요.' },
+        compare: { en: 'Kubernetes counts: one copy is missing.', ko: '쿠버네티스가 세어 보니 하나가 모자라요.' },
         bind: { en: 'A new copy gets a machine.', ko: '새 서버가 머신을 배정받아요.' },
       },
       result: {
@@ -50,8 +50,8 @@ export const shop: Slide = {
         },
       },
       result: {
-        en: 'The colored boxes decided: they are the *control plane*. The node’s own agent, its *kubelet*, started the pod.',
-        ko: '결정은 색깔 상자들, 즉 *컨트롤 플레인*이 했어요. 파드는 노드마다 있는 *kubelet*이 실행했어요.',
+        en: 'The boxes around kube-apiserver decided: with it, they are the *control plane*. The node’s own agent, its *kubelet*, started the pod.',
+        ko: '결정은 kube-apiserver와 그 둘레의 상자들, 즉 *컨트롤 플레인*이 했어요. 파드는 노드마다 있는 *kubelet*이 실행했어요.',
       },
     },
     {
@@ -59,15 +59,15 @@ export const shop: Slide = {
       sentence: { en: 'Pods come and go.', ko: '파드는 수시로 생기고 사라져요.' },
       task: { en: 'What do users connect to?', ko: '사용자는 어디로 접속할까요?' },
       options: [
+        { ...pick('Service', 'service/default/shop'), isRight: true },
         {
           ...API_SERVER,
-          because: { en: 'No user’s dot goes there.', ko: '사용자의 요청은 그쪽으로 가지 않아요.' },
+          because: { en: 'Shoppers do not talk to the control plane.', ko: '사용자는 컨트롤 플레인에 접속하지 않아요.' },
         },
-        { ...pick('Service', 'service/default/shop'), isRight: true },
       ],
       result: (objects) => ({
-        en: `The *Service* is one steady address for all ${listShopPods(objects).length} pods. Next, build this *cluster* yourself.`,
-        ko: `*서비스*는 파드 ${listShopPods(objects).length}개로 이어지는 고정 주소예요. 이제 이 *클러스터*를 직접 만들어 볼게요.`,
+        en: `The *Service* is one steady address for all ${listShopPods(objects).length} pods. All this together is a *cluster*.`,
+        ko: `*서비스*는 파드 ${listShopPods(objects).length}개로 이어지는 고정 주소예요. 이 전체를 *클러스터*라고 해요.`,
       }),
     },
   ],

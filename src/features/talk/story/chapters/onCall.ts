@@ -33,7 +33,7 @@ export const onCall: Slide = {
         { text: { en: 'Yes', ko: '계속 응답해요' }, isRight: true },
         {
           text: { en: 'No', ko: '같이 멈춰요' },
-          because: { en: 'They are.', ko: '멈추지 않았어요.' },
+          because: { en: 'Users are still served.', ko: '멈추지 않았어요.' },
         },
       ],
       gesture: { ...switchOff('etcd', 'servedWithoutEtcd'), pauses: true },
@@ -44,8 +44,8 @@ export const onCall: Slide = {
         },
       },
       result: {
-        en: 'Running pods keep running, and users’ requests do not pass through the control plane.',
-        ko: '실행 중인 파드는 계속 돌고, 사용자의 요청은 컨트롤 플레인을 거치지 않아요.',
+        en: 'Pods keep running. Users reach them by network rules that *kube-proxy* has already written on each node.',
+        ko: '파드는 계속 돌아요. 사용자는 *kube-proxy*가 노드마다 미리 써 둔 네트워크 규칙을 따라 파드에 닿아요.',
       },
     },
     {
@@ -55,8 +55,8 @@ export const onCall: Slide = {
       gesture: switchOff('node-a', 'requestFailed'),
       captions: {
         awaitLeaseLoss: {
-          en: 'Controllers and scheduler cannot renew their permits to work.',
-          ko: '컨트롤러와 스케줄러가 작업 허가를 갱신하지 못해요.',
+          en: 'Controllers and scheduler work only while they renew a lock in etcd. Now they cannot.',
+          ko: '컨트롤러와 스케줄러는 etcd에 저장된 잠금을 갱신해야 일할 수 있는데, 지금은 못 해요.',
         },
         requestFailed: {
           en: 'The Service still sends users there.',
@@ -64,8 +64,8 @@ export const onCall: Slide = {
         },
       },
       result: {
-        en: 'Requests fail, and nobody repairs it. That needs writes to etcd, as does each permit, a *Lease*.',
-        ko: '요청이 실패하는데 아무도 고치지 않아요. 복구에도, 작업 허가인 *리스(Lease)*에도 etcd 쓰기가 필요해요.',
+        en: 'Requests fail, and without etcd nothing is repaired. The controller manager has even lost its lock, its *Lease*.',
+        ko: '요청이 실패해도 etcd 없이는 복구되지 않아요. 컨트롤러 매니저는 일하는 데 필요한 잠금인 *리스(Lease)*도 잃었어요.',
       },
     },
     {
@@ -74,7 +74,7 @@ export const onCall: Slide = {
         en: 'node-a is beyond help tonight.',
         ko: 'node-a는 오늘 밤 안에 고칠 수 없어요.',
       },
-      task: { en: 'Let the cluster help itself.', ko: '클러스터가 스스로 복구하게 해 주세요.' },
+      task: { en: 'Switch on the part that every repair needs.', ko: '복구에 꼭 필요한 컴포넌트를 켜 보세요.' },
       gesture: { ...switchOn('etcd', 'awaitEviction'), pauses: true },
       invitesLate: true,
       captions: {
@@ -111,11 +111,11 @@ export const outage: Slide = {
       },
       task: { en: 'What do their pods do?', ko: '그곳의 파드는 어떻게 될까요?' },
       options: [
+        { text: { en: 'Keep running', ko: '계속 돌아요' }, isRight: true },
         {
           text: { en: 'Stop', ko: '멈춰요' },
           because: { en: 'They still serve.', ko: '여전히 응답해요.' },
         },
-        { text: { en: 'Keep running', ko: '계속 돌아요' }, isRight: true },
       ],
       gesture: perform({ do: 'kubectl', command: 'kubectl cordon node-a node-b' }, 'rest'),
       result: {
@@ -146,7 +146,7 @@ export const outage: Slide = {
         },
       },
       result: {
-        en: 'It was *evicted*, and replaced on the open node. You go to bed. Then your phone rings.',
+        en: 'The pod was *evicted*, and replaced on the open node. You go to bed. Then your phone rings.',
         ko: '파드가 *축출*되고, 열린 노드에 새 파드가 떴어요. 안심하고 누웠는데 전화가 울려요.',
       },
     },
@@ -169,10 +169,10 @@ export const morning: Slide = {
       options: [
         {
           ...CONTROLLERS,
-          because: { en: 'It has created them.', ko: '파드는 이미 만들어졌어요.' },
+          because: { en: 'The controller has created the pods.', ko: '파드는 이미 만들어졌어요.' },
         },
         { ...SCHEDULER, isRight: true },
-        { ...API_SERVER, because: { en: 'It has stored them.', ko: '파드는 이미 저장됐어요.' } },
+        { ...API_SERVER, because: { en: 'The API server has stored the pods.', ko: '파드는 이미 저장됐어요.' } },
       ],
       result: {
         en: 'The scheduler is down, or no node fits. Ask whose step is missing.',
