@@ -79,7 +79,8 @@ function layoutRemark(layout: MapLayout, caption: Caption): Mark | null {
   const { note } = getDetails(caption);
   const box = note && findSubject(layout, note.on);
   if (!note || !box) return null;
-  const item = { id: 'remark', text: note.text[layout.context.lang], tone: getEndTone(note.on) };
+  const tone = note.isFailure ? 'fail' : getEndTone(note.on);
+  const item = { id: 'remark', text: note.text[layout.context.lang], tone };
   const size = measureTag(item);
   const places = (
     isBox(box) ? listPlacesInBox(box, size) : listPlacesAround(layout, box, size)

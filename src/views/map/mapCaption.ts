@@ -14,7 +14,7 @@ export interface CaptionMessage {
 
 interface CaptionDetails {
   readonly message?: CaptionMessage;
-  readonly note?: { readonly on: string; readonly text: LocalizedText };
+  readonly note?: { readonly on: string; readonly text: LocalizedText; readonly isFailure?: true };
   readonly pod?: string;
 }
 

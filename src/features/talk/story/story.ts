@@ -146,8 +146,8 @@ const STORY: readonly StoryPart[] = [
     minutes: [1, 1, 1],
     lesson: 'log-replication',
     notes: {
-      en: 'An outlined entry is stored, and a filled one committed. Ask why the leader does not wait for everyone.',
-      ko: '테두리만 있는 엔트리는 저장된 것이고, 채워진 엔트리는 커밋된 거예요. 리더가 왜 모두를 기다리지 않는지 물어보세요.',
+      en: 'A dashed entry is only stored, and a solid one committed. Ask why the leader does not wait for everyone.',
+      ko: '점선 엔트리는 저장만 된 것이고, 실선 엔트리는 커밋된 거예요. 리더가 왜 모두를 기다리지 않는지 물어보세요.',
     },
   },
   {

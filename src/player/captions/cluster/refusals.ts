@@ -24,7 +24,9 @@ export function readRefusal(teller: Teller, { reason, data }: Note): void {
     kind: `${failed}Failed`,
     sentence: say(`${failed}Failed`),
     subjects,
-    details: { note: { on: 'apiserver', text: LABELS.refused(LABELS[failed], code) } },
+    details: {
+      note: { on: 'apiserver', text: LABELS.refused(LABELS[failed], code), isFailure: true },
+    },
   };
   teller.tell({ ...refusal, outcomes: ['changeFailed'] });
   teller.update({ request: null, refusal });

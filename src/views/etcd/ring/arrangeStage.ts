@@ -49,7 +49,7 @@ function getSizes({ width, height }: Area, count: number, isProjector: boolean, 
   /** A narrow picture has its captions above and below the members. */
   const isUpright = width < (isSparse ? 40 : 56) * fontSize && height > 0.6 * width;
   const roomyReach = isSparse
-    ? Math.min(4 * fontSize, height / (isUpright ? 10 : 6.5), width / (isUpright ? 9 : 14))
+    ? Math.min(4 * fontSize, height / (isUpright ? 8.5 : 6.5), width / (isUpright ? 9 : 14))
     : Math.min(3.3 * fontSize, height / (isUpright ? 12 : 8.8), width / 13);
   const reach = Math.max(17, roomyReach / Math.max(1, count / 5.5));
   const uprightShare = isSparse ? 0.34 : 0.3;
@@ -57,6 +57,7 @@ function getSizes({ width, height }: Area, count: number, isProjector: boolean, 
     fontSize,
     reach,
     isUpright,
+    hasUpperCaptionsBeside: !isUpright || isSparse,
     hasLowerCaptionsBeside: !isUpright || (count === 5 && width > 38 * fontSize),
     margin: Math.min(fontSize, width / 55, height / 30),
     /** From a member's center to a caption beside it, which clears the handles. */
@@ -75,7 +76,7 @@ function getRingArea({ width, height }: Area, sizes: Sizes): Area {
   const stack = (height > 27 * fontSize ? 3 : 2) * pitch + 0.4 * fontSize;
   // In the narrowest layout, the controls in the upper corners push the ring down.
   const headroom = (hasLowerCaptionsBeside ? 0.3 : 1.4) * fontSize;
-  const top = margin + headroom + reach + (isUpright ? stack : 0);
+  const top = margin + headroom + reach + (sizes.hasUpperCaptionsBeside ? 0 : stack);
   const bottom = margin + reach + (hasLowerCaptionsBeside ? 0 : stack);
   const besideCaption = width / 2 - margin - offset - sizes.captionWidth;
   let halfWidth = isUpright ? width / 2 - margin - offset : besideCaption;
@@ -96,12 +97,15 @@ function placeCaption(
   const height = lines * sizes.pitch;
   const outwardX = Math.sign(Math.round(x - center.x));
   const outwardY = Math.sign(Math.round(y - center.y));
-  if (outwardY > 0 ? sizes.hasLowerCaptionsBeside : !sizes.isUpright) {
+  if (outwardY > 0 ? sizes.hasLowerCaptionsBeside : sizes.hasUpperCaptionsBeside) {
     const middle = y + (outwardX === 0 ? outwardY * fontSize : 0);
     const top = Math.max(2, Math.min(bounds.height - height - 2, middle - height / 2));
     return outwardX < 0
       ? { ...area(x - offset - width, top, width, height), alignment: 1 }
-      : { ...area(x + offset, top, width, height), alignment: 0 };
+      : {
+          ...area(x + offset, top, Math.min(width, bounds.width - x - offset - 1), height),
+          alignment: 0,
+        };
   }
   const distance = reach + 0.4 * fontSize;
   const top = outwardY > 0 ? y + distance : y - distance - height;

@@ -92,6 +92,8 @@ export function layoutStage(input: StageInput) {
   const borderMarks = layoutBorders(borders, texts.partition, fontSize);
   const borderName = space.placeFirst(borderMarks.slice(1));
   space.taken.push(...listWireAreas(hosts, center, axes));
+  // A count right after the users' line would read as a part of it.
+  space.taken.push(...users.map((mark) => ({ ...mark, width: mark.width + 3 * fontSize })));
   const counts = listSides(context).flatMap((side) => layoutCount(context, side, borders, space));
   const isRoomy = !input.isPlain && bounds.width > 40 * fontSize && bounds.height > 22 * fontSize;
   const notes = [

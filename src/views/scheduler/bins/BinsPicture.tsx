@@ -52,7 +52,9 @@ export function BinsPicture({ instant, size: box, side, variant }: PanelProps) {
   const selectedPod = selection?.startsWith('pod/') ? selection : '';
   const queried = usePanelQuery('schedulingVerdicts', { pod: selectedPod }, side) ?? null;
   const caption = side === 'own' && selectedPod === '' ? shown?.caption : undefined;
-  const subject = applyCaption(cluster, queried, caption);
+  // The verdicts on a pod of the setup would read as those on the pod to add.
+  const isOfSetup = users !== undefined && !hasActions && selectedPod === '';
+  const subject = applyCaption(cluster, isOfSetup ? null : queried, caption);
   const { attempt } = subject;
   const [fromPhase, phase] = getCaptionPhases(caption);
   const { scale, size } = fitBins(box, variant === 'projector');

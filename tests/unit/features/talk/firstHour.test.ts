@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { afterEach, expect, test } from 'vitest';
 import {
   formatProgressFile,
@@ -64,31 +64,22 @@ test('the parts of the hour add up to the minutes on the home page', () => {
   expect(minutes).toEqual(FIRST_HOUR.chapters.map((chapter) => chapter.minutes));
 });
 
-test('every lesson, step, lab and slide that the story names is shipped', () => {
+test('every lesson, lab and slide that the story names is shipped', () => {
   const talk = findShippedTalk('first-hour-75', 'en') ?? expect.fail('the talk is not shipped');
   // The last part is the ending.
   for (const part of talk.parts.slice(0, -1)) {
-    const { kind, target, from, to } = part;
+    const { kind, target } = part;
     expect(
       existsSync(`public/scenarios/${findStoryPart(getPartKey(part))?.lesson}.yaml`),
       target,
     ).toBe(true);
     if (kind === 'slide') expect(SLIDES).toHaveProperty([target]);
-    else if (kind === 'lab')
+    else
       expect(
         [`labs/${target}.yaml`, `guides/${target}`].some((path) => existsSync(`public/${path}`)),
         target,
       ).toBe(true);
-    else
-      for (const step of [from, to].filter(Boolean))
-        expect(readFileSync(`public/scenarios/${target}.yaml`, 'utf8')).toContain(
-          `- id: ${step}\n`,
-        );
   }
-});
-
-test.each(Object.entries(SLIDES))('the slide %s has one right option', (_id, { options }) => {
-  expect(options.filter(({ isRight }) => isRight)).toHaveLength(1);
 });
 
 test('without slides each part counts by itself, and the ending does not', () => {

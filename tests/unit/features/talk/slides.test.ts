@@ -5,9 +5,13 @@ import { findCurrentPartKey } from '../../../../src/features/talk/story/olderPar
 import { SLIDES } from '../../../../src/features/talk/story/slides';
 import { judgeStep } from '../../../../src/features/talk/story/stepRules';
 import { findStoryPart } from '../../../../src/features/talk/story/story';
+import { VIEWER_CLIENT } from '../../../../src/sim/client/types';
 import type { AnyAction } from '../../../../src/sim/cluster/dispatch';
 import { getCurrentCaption } from '../../../../src/store/captions';
 import type { State } from '../../../../src/store/store';
+import { raftTexts } from '../../../../src/views/etcd/raftTexts';
+import { readRaftWorld } from '../../../../src/views/etcd/raftWorld';
+import { layoutStage } from '../../../../src/views/etcd/ring/layoutStage';
 import { getPowerAction } from '../../../../src/views/map/mapActions';
 import { readUsersVerdict } from '../../../../src/views/usersLine';
 import { openResolvedApp } from '../../../support/playedApp';
@@ -107,7 +111,7 @@ test.each(Object.keys(SLIDES))(
     ] of slide.steps.entries()) {
       const { objects, at } = store.getState().instant;
       for (const { entity } of options)
-        if (entity) expect(objects.get(entity), entity).toBeDefined();
+        if (entity) expect(JSON.stringify(objects)).toContain(`"id":"${entity}"`);
       const before = judge(index);
       await play(index, id === 'raft' ? { do: 'isolate', target: 'e1' } : wrongTouch);
       expect(judge(index), step).toMatchObject({ phase: 'detour', keptCount: before.keptCount });
@@ -145,6 +149,39 @@ test('switching off a follower is no election, and later steps wait for one', as
   await play(0, getPowerAction('e1', false));
   expect(judge(0)).toMatchObject({ phase: 'detour', keptCount: 0 });
 });
+
+test.each([
+  [1180, 385],
+  [370, 394],
+  [528, 228],
+  [992, 495],
+])(
+  'at %ix%i, the ring shows the users, the roles and only the viewer’s write',
+  async (width, height) => {
+    const { slide, store, play } = await openSlide('commit');
+    await play(
+      0,
+      slide.steps[0]?.gesture?.find(store.getState().instant.objects).action ?? expect.fail(),
+    );
+    const { objects, at } = store.getState().instant;
+    for (const lang of ['en', 'ko'] as const) {
+      const { marks } = layoutStage({
+        world: readRaftWorld(objects),
+        now: at,
+        texts: raftTexts[lang],
+        bounds: { x: 0, y: 0, width, height },
+        reducedMotion: true,
+        isPlain: true,
+        users: { verdict: 'allServed', lang },
+      });
+      expect(marks.map(({ key }) => key)).toEqual(
+        expect.arrayContaining(['users', 'write', 'etcd/e1 role', `client/${VIEWER_CLIENT}`]),
+      );
+      const entries = marks.filter(({ key }) => /^etcd\/e\d\/\d+$/.test(key));
+      expect(entries.map(({ texts }) => texts?.[0]?.text)).toEqual(['x=1', 'x=1', 'x=1']);
+    }
+  },
+);
 
 test('the shop also opens if its components start in reverse', async () => {
   const { store, judge, play, playUntil, session } = await openSlide('build');

@@ -92,7 +92,7 @@ export const raft: Slide = {
         },
       },
       result: {
-        en: 'Without a majority, a *quorum*, etcd stores nothing. Three or four members survive one failure, and five two: use odd numbers.',
+        en: 'Without a majority, a *quorum*, etcd takes no writes. Four members survive one failure, like three; five survive two. So use odd numbers.',
         ko: '과반수, 즉 *쿼럼*이 없으면 아무것도 저장하지 못해요. 멤버가 3개나 4개면 고장 1개를, 5개면 2개를 견뎌서 홀수로 둬요.',
       },
     },
@@ -114,7 +114,7 @@ export const raft: Slide = {
       },
       result: {
         en: 'Follower, candidate, leader: every member runs this state machine, or *statechart*. These rules for agreeing are called *Raft*.',
-        ko: '팔로워, 후보, 리더. 모든 멤버가 이 상태 머신(*상태 차트*)대로 움직여요. 이 합의 규칙이 *Raft*예요.',
+        ko: '팔로워, 후보, 리더. 모든 멤버가 이 상태 기계(*상태 차트*)대로 움직여요. 이 합의 규칙이 *Raft*예요.',
       },
     },
   ],
@@ -230,13 +230,13 @@ export const pacelc: Slide = {
         en: 'Two databases hold your prices. A user in cut-off Frankfurt reads one.',
         ko: '두 데이터베이스에 가격이 있어요. 연결이 끊긴 프랑크푸르트에서 사용자가 읽어요.',
       },
-      task: { en: 'Which answers?', ko: '어느 쪽이 응답할까요?' },
+      task: { en: 'Which copy there answers?', ko: '어느 복제본이 응답할까요?' },
       options: [
         {
-          ...pick('etcd', 'lab/etcd'),
+          ...pick('etcd', 'lab/etcd/n3'),
           because: { en: 'etcd has no quorum there.', ko: '그쪽 etcd에는 쿼럼이 없어요.' },
         },
-        { ...pick('Cassandra', 'lab/cassandra'), isRight: true },
+        { ...pick('Cassandra', 'lab/cassandra/n3'), isRight: true },
       ],
       gesture: readInFrankfurt('staleRead'),
       captions: {
