@@ -24,6 +24,8 @@ test.each([
 
 test.each([
   ['Nobody hears it.', 2],
+  ['cordon된 노드에서 상점의 request를 워치해요.', 4],
+  ['통제(cordon)된 노드를 uncordon하고 요청량(request)을 감시(watch)해요.', 0],
   ['존마다 라벨이 있어요.', 2],
   ['The error is `connection refused`, and CP stands for consistency.', 0],
   ['기존 파드가 존재하는지 확인해 보세요.', 0],
