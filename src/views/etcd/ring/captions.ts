@@ -37,6 +37,7 @@ interface Activity {
 interface CaptionFacts extends Pick<MemberView, 'id' | 'name' | 'status' | 'term' | 'commit'> {
   readonly appearance: MemberAppearance;
   readonly activity: Activity | null;
+  readonly hasLogLine: boolean;
   readonly logEnd: MemberView['log'];
 }
 
@@ -47,6 +48,7 @@ export function layoutCaption(context: RingContext, member: MemberView, box: Cap
   const { fontSize, texts, isPlain } = context;
   const { id, name, status, term, commit } = member;
   const activity = describeActivity(context, member);
+  const logEnd = listShownEntries(context, member).slice(-MAX_ENTRIES);
   const facts: CaptionFacts = {
     id,
     name,
@@ -55,7 +57,8 @@ export function layoutCaption(context: RingContext, member: MemberView, box: Cap
     commit,
     appearance: getMemberAppearance(member),
     activity: isPlain && activity.isSteady ? null : activity,
-    logEnd: listShownEntries(context, member).slice(-MAX_ENTRIES),
+    logEnd,
+    hasLogLine: logEnd.length > 0 || !context.users,
   };
   return layoutLines(facts, box, { fontSize, texts });
 }
@@ -63,7 +66,7 @@ export function layoutCaption(context: RingContext, member: MemberView, box: Cap
 const layoutLines = memoizeByValue(
   (facts: CaptionFacts, box: CaptionArea, style: CaptionStyle): Mark[] => {
     const pitch = CAPTION_LINE_HEIGHT * style.fontSize;
-    const logLines = facts.logEnd.length > 0 ? [layoutLogEnd] : [];
+    const logLines = facts.hasLogLine ? [layoutLogEnd] : [];
     const lines = [layoutRole, ...logLines, layoutActivity].slice(
       0,
       Math.round(box.height / pitch),
