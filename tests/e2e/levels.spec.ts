@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { addBroker, BROKER_PATH } from '../../src/cli/start';
+import { getLevel as level, playMoves } from './support/level';
 import {
   enableSaveData,
   expect,
@@ -22,10 +23,7 @@ const LEVELS = readdirSync('public/labs')
 const FIRST_OF_EACH_ROLE = LEVELS.filter(({ text }) => /^ {2}order: 1$/m.test(text));
 const PACKING = 'be-scheduler-packing';
 
-const level = (page: Page) => page.locator('.labs-workspace[data-busy="false"] .level');
-/** An option that the board draws also has a hidden button, which exists before the drawing does. */
-const option = (page: Page, move: string) =>
-  page.locator(`[data-entity="move:${move}"], [data-move="${move}"]:not([data-drawn])`).first();
+const forward = (page: Page) => page.locator('[data-frame="forward"]');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 
 async function readSolution(text: string): Promise<string[]> {
@@ -40,74 +38,78 @@ async function openLevel(page: Page, id: string): Promise<void> {
   await expect(page.locator(`[data-lab="${id}"] .level`)).toHaveAttribute('data-status', 'waiting');
 }
 
-async function play(page: Page, moves: readonly string[], choose = clickOption): Promise<void> {
-  for (const move of moves) {
-    await expect(level(page)).toHaveAttribute('data-status', 'waiting');
-    const before = await level(page).getAttribute('data-moves');
-    await choose(page, move);
-    await expect(level(page)).toHaveAttribute('data-moves', String(Number(before) + 1));
-  }
-}
-
-/** The middle of a node may be covered by its pods. */
-const NEAR_CORNER = { position: { x: 16, y: 10 } };
-
-function clickOption(page: Page, move: string): Promise<void> {
-  return option(page, move).click(NEAR_CORNER);
-}
-
-async function pressOption(page: Page, move: string): Promise<void> {
-  const target = page.locator(`button[data-move="${move}"]`);
+async function pressByKeyboard(target: Locator): Promise<void> {
+  const { keyboard } = target.page();
   const isFocused = () => target.evaluate((it) => it === document.activeElement);
   for (let presses = 0; presses < 40 && !(await isFocused()); presses += 1)
-    await page.keyboard.press('Tab');
-  await expect(target).toBeInViewport();
-  await page.keyboard.press('Enter');
+    await keyboard.press('Tab');
+  await keyboard.press('Enter');
+}
+
+async function tapLargeTarget(target: Locator): Promise<void> {
+  const { width = 0, height = 0 } = (await target.boundingBox()) ?? {};
+  expect(Math.round(Math.min(width, height))).toBeGreaterThanOrEqual(44);
+  await expect(target.page().locator('.level-goals')).toBeInViewport({ ratio: 1 });
+  await expect(target.page().locator('.level-sentence')).toBeInViewport({ ratio: 0.95 });
+  await target.tap();
+}
+
+async function expectRuleAndStartOver(page: Page): Promise<void> {
+  await expect(level(page)).toHaveAttribute('data-status', 'solved');
+  await expect(page.locator('[data-finding="rule"]')).toBeInViewport({ ratio: 0.95 });
+  await button(page, 'Details').click();
+  await button(page, 'Start over').click();
+  await expect(level(page)).toHaveAttribute('data-moves', '0');
 }
 
 test.describe('on a laptop', () => {
-  test.use({ viewport: { width: 1366, height: 768 } });
+  test.use({ viewport: { width: 1366, height: 640 } });
 
-  for (const { id, text } of LEVELS)
-    test(`${id} is solved with the mouse, and compared with the real component`, async ({
-      page,
-    }) => {
-      await openLevel(page, id);
-      await play(page, await readSolution(text));
-      await expect(level(page)).toHaveAttribute('data-status', 'solved');
-      await button(page, 'Side by side').click();
-      await expect(page.locator('.level-side svg .kit:visible').first()).toBeVisible();
-      await expect(page.locator('[data-side="component"] [data-status]')).toBeVisible();
-      await expect(page.locator('[data-finding="rule"] a')).toHaveAttribute('href', /^#\/s\//);
-    });
+  test('a double click makes one move, and the harm is played before the verdict', async ({
+    page,
+  }) => {
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await open(page, '#/lab/be-scheduler-requests?seed=1&lang=en');
+    await page.locator('[data-move="node-c"]').dblclick({ delay: 100 });
+    await page.locator('[data-move="node-a"]').click();
+    await page.locator('[data-phase="film"] .level-drawing', { hasText: 'OutOfcpu' }).waitFor();
+    await expect(page.locator('.level-heading')).toContainText('Lost');
+    await expect(level(page)).toHaveAttribute('data-moves', '2');
+  });
 
   test('a lost level says why, Undo takes the move back, and a reload keeps the moves', async ({
     reloading: page,
   }) => {
     await openLevel(page, PACKING);
     await expectAccessible(page);
-    await play(page, ['node-a', 'node-a', 'node-a', 'node-a']);
-    await expect(level(page)).toHaveAttribute('data-status', 'lost');
-    await expect(page.locator('[data-goal="accepted"] [role="alert"]')).toContainText('OutOfcpu');
-    await expect(page.locator('.level-sentence')).toContainText('The kubelet of node-a rejected');
-    await expect(page.locator('.level-moves samp').first()).toHaveText(
-      'POST …/pods/web-1/binding 201',
-    );
-    await button(page, 'Undo').click();
+    const undoPlace = await button(page, 'Undo').boundingBox();
+    await playMoves(page, ['node-a', 'node-a', 'node-a', 'node-a']);
+    await expect(page.locator('[data-goal="accepted"]')).toHaveAttribute('data-status', 'unmet');
+    await expect(page.locator('.level-sentence')).toContainText('OutOfcpu');
+    expect(await button(page, 'Undo').boundingBox()).toEqual(undoPlace);
+    await page.keyboard.press('Control+z');
     await expect(level(page)).toHaveAttribute('data-moves', '3');
     await page.reload();
     await expect(level(page)).toHaveAttribute('data-moves', '3');
 
-    await page.locator('.level-loose').dragTo(option(page, 'node-b'), { steps: 3 });
-    await expect(level(page)).toHaveAttribute('data-moves', '4');
-    await play(page, ['node-c'], () => page.keyboard.press('3'));
-    await expect(level(page)).toHaveAttribute('data-status', 'solved');
+    const node = page.locator('[data-entity="move:node-b"]');
+    await playMoves(page, ['node-b'], () =>
+      page.locator('.level-loose').dragTo(node, { steps: 3 }),
+    );
+    await playMoves(page, ['node-c'], () => page.keyboard.press('3'));
 
-    await test.step('the comparison follows by itself, with the price and a dial', async () => {
-      const components = page.locator('[data-side="component"] header');
+    await test.step('the rule is followed by the difference, the price and the dials', async () => {
+      const components = page.locator('[data-side="component"]');
       await expect(components).toContainText('4 of 5 run');
-      await expect(page.locator('[data-finding="difference"]')).toContainText('NodeResourcesFit');
-      await expect(page.locator('[data-finding="price"]')).toContainText('you lose 3 web pods');
+      await expect(page.getByRole('link', { name: 'Lesson' })).toHaveAttribute('href', '#/s/score');
+      for (const words of [
+        'NodeResourcesFit',
+        'you lose 3 web pods',
+        'misses the goal “db runs.”',
+      ]) {
+        await forward(page).click();
+        await expect(page.locator('.level-sentence')).toContainText(words);
+      }
       await expect(page.getByText('solved up to here')).toBeVisible();
       await expectAccessible(page);
       await page.getByRole('slider').first().fill('2');
@@ -115,14 +117,19 @@ test.describe('on a laptop', () => {
     });
 
     await test.step('the cluster opens with the moves, and the list knows the result', async () => {
+      await button(page, 'Details').click();
+      await expect(page.locator('.level-moves samp').first()).toHaveText(
+        'POST …/pods/web-1/binding 201',
+      );
       await button(page, 'Open the cluster').click();
       await button(page, 'Back to the level').click();
       await expect(level(page)).toHaveAttribute('data-status', 'solved');
-      await page.getByRole('link', { name: 'Labs', exact: true }).click();
+      await open(page, '#/levels');
       await expect(page.locator(`[data-level="${PACKING}"]`)).toHaveAttribute(
         'data-status',
         'solved',
       );
+      await expect(page.locator('.level-picture:has(.kit)')).toHaveCount(LEVELS.length);
     });
   });
 
@@ -133,22 +140,24 @@ test.describe('on a laptop', () => {
   });
 });
 
-test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+test.describe('on a touch screen', () => {
+  const PHONE = { width: 390, height: 664 };
+  test.use({ viewport: PHONE, hasTouch: true });
 
-  for (const { id, text } of FIRST_OF_EACH_ROLE)
-    test(`${id} is solved by touch, and again by keyboard alone`, async ({ page }) => {
-      const solution = await readSolution(text);
-      await openLevel(page, id);
-      await expectAccessible(page);
-      await play(page, solution, (_, move) => option(page, move).tap(NEAR_CORNER));
-      await expect(level(page)).toHaveAttribute('data-status', 'solved');
-      expect(await level(page).evaluate((it) => it.scrollWidth)).toBeLessThanOrEqual(390);
-      for (let count = solution.length - 1; count >= 0; count -= 1) {
-        await page.keyboard.press('Control+z');
-        await expect(level(page)).toHaveAttribute('data-moves', String(count));
+  for (const entry of LEVELS)
+    test(`${entry.id} is solved on its drawing, by touch and with the mouse`, async ({ page }) => {
+      const solution = await readSolution(entry.text);
+      await page.setViewportSize(PHONE);
+      await openLevel(page, entry.id);
+      await playMoves(page, solution, tapLargeTarget);
+      await expectRuleAndStartOver(page);
+      if (FIRST_OF_EACH_ROLE.includes(entry)) {
+        await expectAccessible(page);
+        await playMoves(page, solution, pressByKeyboard);
+        await expectRuleAndStartOver(page);
       }
-      await play(page, solution, pressOption);
+      await page.setViewportSize({ width: 1366, height: 640 });
+      await playMoves(page, solution);
       await expect(level(page)).toHaveAttribute('data-status', 'solved');
     });
 });
@@ -162,6 +171,7 @@ test('in a talk, a phone votes on the next move, and follows the move that is ma
   await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
   const { port } = server.address() as AddressInfo;
   await enableSaveData(context);
+  await wall.emulateMedia({ reducedMotion: 'no-preference' });
   await wall.setViewportSize({ width: 1024, height: 768 });
   await open(wall, '#/talk?lang=en');
   await wall.getByRole('searchbox').fill(PACKING);
@@ -178,13 +188,14 @@ test('in a talk, a phone votes on the next move, and follows the move that is ma
   await phone.goto(join ?? '');
   await button(phone, /^Follow$/).click();
 
-  await clickOption(phone, 'node-b');
+  await phone.locator('[data-move="node-b"]').click();
+  await expect(phone.locator('[data-move="node-b"]')).toHaveAttribute('aria-pressed', 'true');
   await expect(wall.locator('.class-count')).toHaveText('1 of 1 have answered');
   await expect(level(phone)).toHaveAttribute('data-moves', '0');
   await wall.keyboard.press('h');
   await expect(wall.locator('.vote-chart tbody tr').nth(1)).toContainText('100%');
   await button(wall, /^Hide/).click();
-  await play(wall, ['node-b']);
+  await wall.locator('[data-move="node-b"]').click();
   await expect(level(phone)).toHaveAttribute('data-moves', '1');
   await expect(wall.locator('.class-count')).toHaveText('0 of 1 have answered');
   await phone.close();

@@ -5,6 +5,7 @@ import { createWork } from '../../src/features/saved-work/labWork';
 import { createAssignment } from '../../src/protocols/assignment/formats';
 import { ENGINE, formatLink } from '../../src/protocols/link/link';
 import { encodePayload } from '../../src/protocols/link/payload';
+import { playMoves } from './support/level';
 import { expect, expectAccessible, open, test } from './support/test';
 import { enterLine } from './support/workspace';
 
@@ -220,23 +221,17 @@ test('a command that cannot be replayed is kept in a copy when the work goes on'
 const LEVEL = '#/lab/be-member-vote?lang=en';
 const getLevel = (page: Page) => page.locator('[data-moves]');
 
-async function makeMoves(page: Page, ...moves: string[]): Promise<void> {
-  for (const [i, move] of moves.entries()) {
-    await page.locator(`[data-move="${move}"]`).click();
-    await expect(getLevel(page)).toHaveAttribute('data-moves', `${i + 1}`);
-  }
-}
-
 test('moves that a second tab replaces are kept as a copy, which restores them', async ({
   reloading: page,
 }) => {
   const tab = await openFrozenTab(page);
   for (const each of [page, tab]) {
+    await each.emulateMedia({ reducedMotion: 'reduce' });
     await open(each, LEVEL);
     await expect(getLevel(each)).toHaveAttribute('data-moves', '0', SLOW);
   }
-  await makeMoves(page, 'grant', 'reject');
-  await makeMoves(tab, 'reject');
+  await playMoves(page, ['grant', 'reject']);
+  await playMoves(tab, ['reject']);
   await tab.close();
   await expect(getLevel(page)).toHaveAttribute('data-moves', '1');
   await page.locator('[data-notice="copy"]').getByRole('button', { name: 'Show' }).click();
@@ -251,9 +246,10 @@ test('moves that a second tab replaces are kept as a copy, which restores them',
 });
 
 test('with full storage, a level’s moves survive a reload', async ({ reloading: page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, LEVEL);
   await fillStorage(page);
-  await makeMoves(page, 'grant', 'reject');
+  await playMoves(page, ['grant', 'reject']);
   page.once('dialog', (dialog) => void dialog.accept());
   await page.reload();
   await expect(getLevel(page)).toHaveAttribute('data-moves', '2', SLOW);

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { translatePage } from '../support/translator';
+import { playMoves } from './support/level';
 import { expect, open, test, waitUntilReady } from './support/test';
 import { enterLine } from './support/workspace';
 
@@ -44,9 +45,10 @@ test('a translated level asks each question as the untranslated one does', async
     const texts = [];
     for (const [count, move] of ['grant', 'reject', 'grant', 'grant'].entries()) {
       await expect(level).toHaveAttribute('data-moves', String(count));
+      await level.locator('[data-move]').first().waitFor();
       await beforeMove();
       texts.push(await level.textContent());
-      await page.locator(`button[data-move="${move}"]`).dispatchEvent('click');
+      await playMoves(page, [move]);
     }
     return texts;
   }

@@ -17,22 +17,26 @@ const TIMING_SCRIPT = `
 const nextFrame = () => new Promise(requestAnimationFrame);
 window.timeMove = async (move) => {
   const stage = document.querySelector('.level-stage');
-  const target = [...stage.querySelectorAll('[data-entity], [data-move]')].find(
-    ({ dataset }) => dataset.move === move || dataset.entity === 'move:' + move);
-  await nextFrame();
+  const find = (name) => stage.querySelector('[data-' + name + '="' + move + '"]');
+  const click = (element) => element.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  while (!find('move') && !find('pick')) await nextFrame();
+  if (!find('move')) click(find('pick'));
+  do await nextFrame(); while (!find('move') || stage.querySelector('[data-pressed]'));
   const [before, startedAt] = [stage.innerHTML, performance.now()];
-  target.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  click(find('move'));
   let frames = 0;
   do { await nextFrame(); frames += 1; } while (stage.innerHTML === before);
-  while (!document.querySelector('${IDLE}')) await nextFrame();
-  return { frames, ms: performance.now() - startedAt };
+  while (!document.querySelector('${IDLE}[data-phase=film]')) await nextFrame();
+  const ms = performance.now() - startedAt;
+  document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '1', bubbles: true }));
+  return { frames, ms };
 };
 window.timeDial = async (index) => {
   const input = document.querySelector('.level-dials input');
   const startedAt = performance.now();
   Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value').set.call(input, index);
   input.dispatchEvent(new Event('input', { bubbles: true }));
-  do await nextFrame(); while (document.querySelector('.level-side[aria-busy=true]'));
+  do await nextFrame(); while (document.querySelector('.labs-workspace[data-busy=true]'));
   return performance.now() - startedAt;
 };`;
 
@@ -49,7 +53,7 @@ export function benchLevels(dist?: string): Promise<BenchResults> {
         if (!('scenario' in parsed)) throw new Error(`${file} is invalid`);
         const { id, lab } = parsed.scenario;
         await page.goto(`${address}#/lab/${id}`);
-        await page.waitForSelector(`[data-lab=${id}]${IDLE}`);
+        await page.waitForSelector(`[data-lab=${id}]${IDLE} .level-stage`);
         for (const move of listMoves(lab?.solution ?? []))
           moves.push(await page.evaluate(`timeMove(${JSON.stringify(move)})`));
         dialMs.push(...(await timeDial(page, lab?.takeover?.dials[0]?.values.length ?? 0)));
@@ -68,10 +72,11 @@ export function benchLevels(dist?: string): Promise<BenchResults> {
   );
 }
 
-/** Starts as soon as the comparison is drawn, while the other values are still being computed. */
+/** Starts as soon as the dials are shown, while the other values are still being computed. */
 async function timeDial(page: Page, valueCount: number): Promise<number[]> {
   if (valueCount === 0) return [];
-  await page.waitForSelector('[data-side=component][aria-busy=false] svg');
+  while ((await page.getAttribute(IDLE, 'data-phase')) !== 'dial')
+    await page.click('[data-frame=forward]');
   const times: number[] = [];
   for (let index = 0; index < valueCount; index += 1)
     times.push(await page.evaluate(`timeDial(${index})`));

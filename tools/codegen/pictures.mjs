@@ -148,8 +148,11 @@ async function showComparison(page, site) {
   for (const [count, key] of [...'11123'].entries()) {
     await page.waitForSelector(`[data-busy=false] [data-moves="${count}"]`);
     await page.keyboard.press(key);
+    // During a film, a digit skips it.
+    await page.waitForSelector('[data-phase=film]');
+    await page.keyboard.press(key);
   }
-  await page.getByText('solved up to here').waitFor();
+  await page.waitForSelector('.level-drawing + .level-drawing svg');
 }
 
 const executablePath = findChromium();

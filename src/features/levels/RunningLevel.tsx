@@ -7,6 +7,7 @@ import { type ReactElement, useEffect, useMemo, useRef, useState } from 'react';
 import { CodeText } from '../../components/LabText';
 import { useCatalogEntries } from '../../hooks/useCatalogEntries';
 import { useOrreryState } from '../../hooks/useOrrery';
+import type { Checklist } from '../../scenario/labs/types';
 import type { LevelPlay } from '../../scenario/levels/types';
 import { BASE_FONT_SIZE } from '../../viz/kit/kitMark';
 import { ActivityFrame } from '../activity/ActivityFrame';
@@ -183,11 +184,12 @@ interface ExtraProps {
  * state that ordinary labs pass to it.
  */
 function EmbedderExtra({ flow, render }: ExtraProps) {
+  const { wasShown } = flow;
   const { play, isPending } = flow.moves;
   const actions = useOrreryState(({ run }) => run?.input.actions);
   const state = useMemo(() => {
-    const checklist = play?.checklist ?? null;
-    const judgment = play?.status === 'waiting' ? null : checklist;
+    const checklist = play && (wasShown ? withoutCredit(play.checklist) : play.checklist);
+    const judgment = play?.status === 'waiting' || wasShown ? null : checklist;
     return {
       checklist,
       judgment,
@@ -197,6 +199,12 @@ function EmbedderExtra({ flow, render }: ExtraProps) {
       lastFailure: null,
       judge() {},
     };
-  }, [play, isPending, actions]);
+  }, [play, isPending, actions, wasShown]);
   return <div className="level-extra">{render(state)}</div>;
+}
+
+/** A page that keeps scores must not credit the student with moves that were shown. */
+function withoutCredit(checklist: Checklist): Checklist {
+  const goals = checklist.goals.map((goal) => ({ ...goal, status: 'unchecked' as const }));
+  return { ...checklist, goals, passed: false };
 }

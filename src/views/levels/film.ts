@@ -9,6 +9,7 @@ import type { LevelCanvas, RoleContext, RoleView } from './roleView';
 /** The shots without a sentence of their own share `totalMs`. */
 const SILENT_SHOTS = { totalMs: 3_500, minMs: 120, maxMs: 650 };
 const READING = { msPerWord: 190, minMs: 1_000, maxMs: 3_000 };
+const FROM_THE_START = { en: 'The run plays from its start.', ko: '처음부터 재생해요.' };
 const MOVE_SHOT_MS = 600;
 
 export interface Shot {
@@ -56,7 +57,7 @@ export function buildMoveFilm(source: FilmSource, picks: readonly string[] = [])
 
 /** The whole run without the veil. It has at least one shot. */
 export function buildWholeFilm(source: FilmSource): Shot[] {
-  return buildShots(source, 0, false, '');
+  return buildShots(source, 0, false, FROM_THE_START[source.context.lang]);
 }
 
 export function layoutLastFrame(source: FilmSource, canvas: LevelCanvas): readonly Mark[] {

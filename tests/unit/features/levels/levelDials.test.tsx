@@ -20,7 +20,7 @@ const LEVEL_DOCUMENT = parse(
 const SCENARIO = withDialValues(LEVEL_DOCUMENT, 1, {}) ?? expect.fail('the level is not valid');
 
 function DialsWithStatus() {
-  const dials = useDials();
+  const dials = useDials(true);
   return (
     <>
       <LevelDials dials={dials} />

@@ -21,6 +21,7 @@ import { packActions } from '../../../../src/scenario/packBranches';
 import { showVoteCounts } from '../../../../src/store/actions/activity';
 import { changeView } from '../../../../src/store/store';
 import type { View } from '../../../../src/store/view';
+import { stubElementSize } from '../../../support/elementSize';
 import { WAIT_OPTIONS } from '../../../support/mountApp';
 import { partial } from '../../../support/partial';
 import { renderAlone } from '../../../support/renderAlone';
@@ -56,6 +57,11 @@ const SOLUTION = ['grant', 'reject', 'grant', 'grant', 'reject'];
 const VOTE_FOR_BOTH = ['grant', 'grant'];
 const GIVE_UP = 'Let etcd try';
 
+const click = (element: Element, detail = 0) =>
+  element.dispatchEvent(new MouseEvent('click', { bubbles: true, detail }));
+const pressKey = (key: string) =>
+  document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+
 afterEach(() => localStorage.clear());
 
 class IdleWorker extends EventTarget {
@@ -90,6 +96,7 @@ async function showLevel({ view = {}, linkedMoves, fingerprint, ...props }: Opti
     ? { actions: toMoveActions(opened.lab, linkedMoves), droppedCount: 0, fingerprint }
     : null;
   const page = await openPage(view);
+  stubElementSize(1180, 440);
   const { container, listTexts } = renderAlone(
     <LevelWorkspace {...{ opened, level, replayed, ...props }} />,
     page,
@@ -106,10 +113,20 @@ async function showLevel({ view = {}, linkedMoves, fingerprint, ...props }: Opti
       WAIT_OPTIONS,
     );
   const waitForMoves = (count: number) => find(`[data-busy=false] .level[data-moves="${count}"]`);
+  async function skipFilm(): Promise<void> {
+    await find('[data-phase=film]');
+    pressKey('1');
+    await find('[data-busy=false] .level:not([data-phase=film])');
+  }
+  async function openDetails(): Promise<unknown[]> {
+    (await find('button', 'Details')).click();
+    await find('dialog[open]');
+    return listTexts('dialog .btn');
+  }
   async function play(moves: readonly string[]): Promise<void> {
-    for (const [i, move] of moves.entries()) {
-      (await find(`[data-move=${move}]`)).click();
-      await waitForMoves(i + 1);
+    for (const move of moves) {
+      click(await find(`[data-move=${move}]`));
+      await skipFilm();
     }
   }
   await find('.level[data-moves]');
@@ -120,75 +137,82 @@ async function showLevel({ view = {}, linkedMoves, fingerprint, ...props }: Opti
     listTexts,
     find,
     play,
+    skipFilm,
+    openDetails,
     waitForMoves,
     press: async (label: string) => (await find('button', label)).click(),
-    listButtons: () => listTexts('.level-buttons .btn'),
+    listButtons: () => listTexts('.frame-footer button'),
   };
 }
 
 const poll = <T,>(read: () => T) => expect.poll(read, WAIT_OPTIONS);
 
 describe('in practice', () => {
-  test('a level starts at its first decision, with its place in the course', async () => {
-    const { listTexts, listButtons, find } = await showLevel();
-    expect(listTexts('.level-position span, h1')).toEqual(['Level 1 of 4', 'Elect a leader']);
-    expect(listTexts('.level-position b')).toEqual(['']);
-    expect(listTexts('main .level-sentence')[0]).toMatch(/asks for your vote in term 2/);
-    expect(listTexts('.level-task')[0]).toMatch(/^You are one of three etcd members/);
-    expect(listTexts('.level-section, .level-pane [role=alert]')).toEqual([]);
-    expect(listButtons()).toEqual(['Undo', 'Hint', GIVE_UP]);
-    expect((await find('button', 'Undo')).getAttribute('aria-disabled')).toBe('true');
+  test('a level starts at its first decision, with its goals and its place in the course', async () => {
+    const { listTexts, listButtons, find, openDetails } = await showLevel();
+    expect(listTexts('h1, .progress-bar span')).toEqual(['Elect a leader', 'Level 1 of 4']);
+    expect(listTexts('main .level-sentence')[0]).toMatch(/term 2/);
+    expect(listTexts('[data-frame=sentence] [data-goal]')).toHaveLength(3);
+    expect(listButtons()).toEqual(['Hint', 'Details', 'Undo', 'Show me']);
+    await find('button:disabled', 'Undo');
+    await openDetails();
+    expect(listTexts('dialog p')[0]).toMatch(/^You are one of three etcd members/);
   });
 
-  test('hints are uncovered and saved one by one, until none is left', async () => {
-    const { press, listTexts, listButtons } = await showLevel();
-    for (const count of [1, 2]) {
-      await press('Hint');
-      await poll(() => listTexts('.labs-hints li')).toHaveLength(count);
+  test('hints are shown and saved one by one, and then come round again', async () => {
+    const { find, listTexts } = await showLevel();
+    const button = await find('button', 'Hint');
+    const hints = [1, 2, 2].flatMap((count) => {
+      flushSync(() => button.click());
+      expect(readWork(ID, 1).hints).toBe(count);
+      return listTexts('[data-hint]');
+    });
+    expect(hints.map((hint) => hints.indexOf(hint))).toEqual([0, 1, 0]);
+  });
+
+  test('voting for both candidates loses after its film, and Undo and Try again lead back', async () => {
+    const { play, press, find, listTexts, waitForMoves, skipFilm } = await showLevel();
+    await play(['grant']);
+    click(await find('[data-move=grant]'));
+    await waitForMoves(2);
+    const forward = await find('[data-phase=film] [data-frame=forward]');
+    while (forward.textContent === 'Next') {
+      expect(listTexts('b[data-status], [data-status=unmet], [data-move]')).toEqual([]);
+      flushSync(() => forward.click());
     }
-    expect(listButtons()).toEqual(['Undo', GIVE_UP]);
-    expect(readWork(ID, 1).hints).toBe(2);
-  });
-
-  test('voting for both candidates loses, and Undo and Try again lead back', async () => {
-    const { play, press, listTexts, waitForMoves } = await showLevel();
-    await play(VOTE_FOR_BOTH);
-    expect(listTexts('.level-position b')).toEqual(['Lost']);
-    expect(listTexts('.level-buttons .primary')).toEqual(['Undo']);
-    expect(listTexts('.level-controls button')).toEqual(['Open the cluster', 'Replay']);
-    expect(listTexts('.level-moves li')).toHaveLength(2);
+    expect(listTexts('b[data-status]')).toEqual(['Lost']);
+    expect(listTexts('.level-sentence')[0]).toMatch(/^Each candidate counted its own vote/);
     expect(readWork(ID, 1)).toMatchObject({ isSolved: false, actions: { length: 2 } });
     await press('Undo');
-    await waitForMoves(1);
-    await press('2Reject');
-    await waitForMoves(2);
-    await press('2Reject');
-    await waitForMoves(3);
+    await find('[data-moves="1"][data-phase=turn]');
+    pressKey('1');
+    await skipFilm();
     await press('Try again');
     await waitForMoves(0);
   });
 
-  test('a move is saved and drawn at once, and no second one is taken before its result', async () => {
-    const { find, listTexts, waitForMoves } = await showLevel();
-    const [grant, reject] = [await find('[data-move=grant]'), await find('[data-move=reject]')];
-    flushSync(() => grant.click());
+  test('a move is saved at once, and no second one is taken before its film is over', async () => {
+    const { find, listTexts, skipFilm } = await showLevel();
+    const grant = await find('[data-move=grant]');
+    flushSync(() => click(grant));
     expect(readWork(ID, 1).actions).toHaveLength(1);
-    expect(listTexts('[data-busy=true] [data-chosen]')).toEqual(['1Grant the vote']);
-    reject.click();
-    await waitForMoves(1);
+    expect(listTexts('[data-move]')).toEqual([]);
+    pressKey('2');
+    await skipFilm();
+    click(await find('button', 'Show me'), 2);
+    expect(readWork(ID, 1).actions).toHaveLength(1);
     expect(JSON.stringify(readWork(ID, 1).actions)).not.toContain('reject');
   });
 
-  test('a digit makes a move, but only an existing one, and only while the board is shown', async () => {
-    const { press, find, waitForMoves } = await showLevel();
-    const pressKey = (key: string) =>
-      document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+  test('giving up is saved and shows the real component; a digit moves only on the board', async () => {
+    const { press, find, waitForMoves, openDetails } = await showLevel();
     pressKey('3');
+    await openDetails();
     await press(GIVE_UP);
-    await find('[data-finding=rule]');
+    await find('[data-phase=rule] [data-side=component] [data-status=solved]');
     pressKey('1');
-    expect(readWork(ID, 1).actions).toEqual([]);
-    await press('Back to your move');
+    expect(readWork(ID, 1)).toMatchObject({ actions: [], hasGivenUp: true });
+    await press('Back');
     await find('[data-move=reject]');
     pressKey('2');
     await waitForMoves(1);
@@ -212,62 +236,72 @@ describe('in practice', () => {
     await waitForMoves(0);
   });
 
-  test('solving is saved, leads on to the comparison, and offers the next level', async () => {
-    const { play, press, find, listTexts, listButtons } = await showLevel();
+  test("solving is saved, and a win that equals the component's is shown once", async () => {
+    const { play, find, listTexts, openDetails } = await showLevel();
     await play(SOLUTION);
     await poll(() => readWork(ID, 1).isSolved).toBe(true);
-    expect(listTexts('.level-task, .labs-hints')).toEqual([]);
-    expect(listButtons()).toEqual(['Undo', 'Try again', 'Next level']);
-    expect((await find('a', 'Next level')).getAttribute('href')).toBe('#/lab/be-member-log');
-    await find('a[href*="seed=2"]', 'Try again');
-    await find('.level-sentence', 'You and etcd both met every goal.');
-    expect(listTexts('.level-switch [aria-pressed=true]')).toEqual(['Side by side']);
-    await press('What happened');
-    await find('[data-film]');
+    expect(listTexts('[data-finding=rule]')[0]).toMatch(/^Vote at most once/);
+    expect(listTexts('.level-drawing')).toHaveLength(1);
+    await find('button', 'Next level');
+    await openDetails();
+    await find('a[href*="seed=2"]', 'Try a variation');
   });
 
-  test('giving up is saved and shows the real component, and the student can go on', async () => {
-    const { press, find } = await showLevel();
-    await press(GIVE_UP);
-    await find('.level-sentence', 'With the same start, etcd met every goal.');
-    await find('[data-finding=rule]');
-    expect(readWork(ID, 1).hasGivenUp).toBe(true);
-    await press('Back to your move');
-    await find('[data-move=grant]');
+  test("such a win is compared with the student's own lost try", async () => {
+    const { play, press, listTexts } = await showLevel();
+    await play(VOTE_FOR_BOTH);
+    await press('Undo');
+    await play(SOLUTION.slice(1));
+    expect(listTexts('[data-side] b')).toEqual(['Your run', 'Your lost try']);
+  });
+
+  test('a try with a shown move counts neither here nor for an embedding page, but the next does', async () => {
+    const { play, press, find, skipFilm, openDetails } = await showLevel({
+      renderExtra: ({ checklist }) => <output>{String(checklist?.passed)}</output>,
+    });
+    await press('Show me');
+    await skipFilm();
+    await play(SOLUTION.slice(1));
+    await find('b', 'Solved with help');
+    await find('output', 'false');
+    await openDetails();
+    expect(readWork(ID, 1)).toMatchObject({ isSolved: false, hasGivenUp: true });
+    await press('Start over');
+    await play(SOLUTION);
+    await find('output', 'true');
+    await poll(() => readWork(ID, 1).isSolved).toBe(true);
   });
 
   test("the first sentence of each rule found in the role's other levels is shown", async () => {
     for (const id of [ID, 'be-member-log', 'be-scheduler-taint'])
       updateWork(id, 7, { isSolved: true });
     updateWork('be-member-read', 7, { hints: 1 });
-    const { listTexts } = await showLevel();
+    const { listTexts, openDetails } = await showLevel();
+    await openDetails();
     expect(listTexts('.level-rules p')).toEqual([
       'Vote only for a log that is at least as up-to-date as yours.',
     ]);
   });
 
   test("a link's moves are replayed without being saved", async () => {
-    const { find, listButtons } = await showLevel({ linkedMoves: SOLUTION });
+    const { find } = await showLevel({ linkedMoves: SOLUTION });
     await find('[data-replaying]');
     await find('.level[data-status=solved]');
-    expect(listButtons()).toEqual(['Undo', 'Try again', 'Next level']);
-    await find('button', 'Try again');
+    await find('button', 'Next level');
     expect(readWork(ID, 1)).toMatchObject({ isSolved: false, actions: [] });
   });
 });
 
 test.each([
-  ['exam', ['Undo', 'Try again'], 0, []],
-  ['assignment', ['Undo', 'Try again', 'Hint'], 1, []],
-  ['preview', ['Undo', 'Try again', 'Hint', GIVE_UP], 0, ['Open the cluster']],
-  ['talk', ['Undo', 'Hint', GIVE_UP], 0, ['Open the cluster']],
-] as const)('a lost level in the mode %s offers %j', async (mode, buttons, hintCount, controls) => {
-  updateWork(ID, 1, { hints: 1 });
-  const { play, listButtons, listTexts } = await showLevel({ mode });
-  await play(VOTE_FOR_BOTH);
+  ['exam', ['Details', 'Undo', 'Your move'], []],
+  ['assignment', ['Hint', 'Details', 'Undo', 'Your move'], []],
+  ['preview', ['Hint', 'Details', 'Undo', 'Show me'], [GIVE_UP, 'Open the cluster']],
+  ['talk', ['Hint', 'Details', 'Undo', 'Show me'], [GIVE_UP, 'Open the cluster']],
+] as const)('the mode %s offers %j, and after a loss %j', async (mode, buttons, extras) => {
+  const { play, listButtons, listTexts, openDetails } = await showLevel({ mode });
   expect(listButtons()).toEqual(buttons);
-  expect(listTexts('.labs-hints li')).toHaveLength(hintCount);
-  expect(listTexts('.level-controls button')).toEqual([...controls, 'Replay']);
+  await play(VOTE_FOR_BOTH);
+  expect(await openDetails()).toEqual(['Replay', 'Start over', ...extras, 'Close']);
   expect(listTexts('main')).toHaveLength(mode === 'preview' ? 0 : 1);
   const isSaved = mode === 'exam' || mode === 'assignment';
   expect(readWork(ID, 1).actions).toHaveLength(isSaved ? 2 : 0);
@@ -276,6 +310,7 @@ test.each([
 test('the cluster opens with the moves so far, which are still there afterwards', async () => {
   const { play, press, find, waitForMoves } = await showLevel({ mode: 'preview' });
   await play(VOTE_FOR_BOTH);
+  await press('Details');
   await press('Open the cluster');
   await find(`[data-lab=${ID}] .labs-task`);
   await press('Back to the level');
@@ -345,7 +380,7 @@ describe('in a talk', () => {
     vi.stubGlobal('location', { hash: `#/lab/${ID}`, search: '' });
     vi.spyOn(InProcessPlayer.prototype, 'query').mockReturnValue(new Promise(() => {}));
     onTestFinished(() => void vi.restoreAllMocks());
-    (await find('[data-move=grant]')).click();
+    click(await find('[data-move=grant]'));
     await poll(() => leftPartLinks.get(part)).toMatch(/^#\/lab\/be-member-vote\?.*a=/);
   });
 
@@ -376,13 +411,14 @@ describe('in a talk', () => {
   ])(
     'with $votes votes to reject, Next plays $move, and Back undoes it',
     async ({ votes, move }) => {
-      const { store, listTexts, waitForMoves } = await showLevel({ mode: 'talk' });
+      const { store, listTexts, waitForMoves, openDetails } = await showLevel({ mode: 'talk' });
       await poll(() => store.getState().view.levelPoll).not.toBeNull();
       const reject = JSON.stringify({ kind: 'choice', option: 1 });
       showVoteCounts(store, { [`1/${store.getState().activity?.position}`]: { [reject]: votes } });
       expect(await store.getState().activity?.back()).toBe(false);
       await store.getState().activity?.next();
       await waitForMoves(1);
+      await openDetails();
       expect(listTexts('.level-moves li').join()).toContain(move);
       expect(await store.getState().activity?.back()).toBe(true);
       await waitForMoves(0);
@@ -390,7 +426,7 @@ describe('in a talk', () => {
   );
 
   test('each decision is a new poll, the clicker plays it, and the end closes it', async () => {
-    const { store, find, waitForMoves, listButtons } = await showLevel({
+    const { store, play, skipFilm, listButtons } = await showLevel({
       mode: 'talk',
       view: { classroom: 'class' },
     });
@@ -399,10 +435,10 @@ describe('in a talk', () => {
     await poll(listButtons).toContain('Show the votes');
     const firstId = readPoll()?.id;
     await store.getState().activity?.next();
-    await waitForMoves(1);
+    await skipFilm();
     await poll(() => readPoll()?.link).toMatch(/[?&]a=/);
     expect([firstId, '']).not.toContain(readPoll()?.id);
-    (await find('[data-move=grant]')).click();
+    await play(['grant']);
     await poll(readPoll).toMatchObject({ id: '', options: [] });
   });
 
@@ -420,12 +456,12 @@ describe('in a talk', () => {
     });
     await poll(() => store.getState().view.levelPoll).not.toBeNull();
     await new Promise((resolve) => setTimeout(resolve, 0));
-    (await find('[data-move=reject]')).click();
-    await find('[data-move=reject][data-chosen]');
+    click(await find('[data-move=reject]'));
+    await find('[data-move=reject][aria-pressed=true]');
     await waitForMoves(1);
     expect(store.getState().view.levelVote?.option).toBe(1);
-    expect(listButtons()).toEqual(['Undo', 'Hint']);
-    await find('[aria-disabled=true]', 'Undo');
+    expect(listButtons()).toEqual([]);
+    expect(await store.getState().activity?.back()).toBe(false);
   });
 
   test.each([
@@ -437,7 +473,7 @@ describe('in a talk', () => {
       index: 0,
       alone: { name: 'elections' },
     });
-    const { play, listTexts, page } = await showLevel({ mode: 'talk', view: { talk } });
+    const { play, openDetails, page } = await showLevel({ mode: 'talk', view: { talk } });
     onTestFinished(followActivity(page, talk));
     await play(row.moves);
     await poll(() => readPlayedTalk('elections').answers).toMatchObject([
@@ -445,11 +481,10 @@ describe('in a talk', () => {
         question: 'Elect a leader',
         isRight: row.isRight,
         chosen: expect.stringMatching(row.chosen),
-        correct: expect.stringMatching(/^Vote once in each term/),
+        correct: expect.stringMatching(/^Vote at most once/),
       },
     ]);
-    expect(listTexts('.level-position span')).toEqual([]);
-    expect(listTexts('button')).not.toContain('Open the cluster');
+    expect(await openDetails()).not.toContain('Open the cluster');
   });
 });
 
@@ -473,6 +508,7 @@ test.each([
 ] as const)('in %s, the page of all levels is titled "%s"', async (lang, title) => {
   const page = await startApp('#/levels');
   changeView(page.store, { lang });
+  vi.stubGlobal('fetch', () => new Promise(() => {}));
   const { listTexts } = renderAlone(<LevelsPage />, page);
   expect(listTexts('h1')).toEqual([title]);
   expect(document.title).toBe(`${title} · Orrery`);

@@ -1,8 +1,7 @@
 // @vitest-environment happy-dom
 
 import { act, type ReactNode } from 'react';
-import { expect, test, vi } from 'vitest';
-import { Findings } from '../../../../src/features/levels/Findings';
+import { expect, test } from 'vitest';
 import { LevelGoals } from '../../../../src/features/levels/LevelGoals';
 import { LevelContext, type OpenLevel } from '../../../../src/features/levels/levelContext';
 import { useLevelQuery } from '../../../../src/features/levels/useLevelQuery';
@@ -16,7 +15,6 @@ const GOALS = ['a', 'b', 'c'].map((id) => ({ id, text: toText(id), because: toTe
 const LEVEL = partial<OpenLevel>({
   opened: { lab: { goals: GOALS, cause: toText('') } },
   context: { lang: 'en' },
-  view: { findPrice: vi.fn(() => ({ text: 'It costs a node.' })) },
 });
 const inLevel = (element: ReactNode) => <LevelContext value={LEVEL}>{element}</LevelContext>;
 
@@ -26,28 +24,17 @@ function createOpenRun() {
   return { store, ...createManualSession() };
 }
 
-test('a lost level shows the status of each goal, and explains only the first that failed', () => {
-  const play = partial<LevelPlay>({
-    checklist: { goals: [{ status: 'met' }, { status: 'unmet' }, { status: 'unmet' }] },
-  });
-  const { container, listTexts } = renderAlone(inLevel(<LevelGoals play={play} />));
-  const statuses = [...container.querySelectorAll('li')].map(({ dataset }) => dataset.status);
-  expect(statuses).toEqual(['met', 'unmet', 'unmet']);
-  expect(listTexts('[role=alert]')).toEqual(['why b']);
-});
-
 test.each([
-  ['lost', ['It costs a node.']],
-  ['solved', []],
-] as const)('if the real component has %s the level, winning costs %j', async (status, texts) => {
-  const { store, session, answer } = createOpenRun();
-  const play = partial<LevelPlay>({ status: 'solved', turns: [], frames: [] });
-  const { listTexts } = renderAlone(
-    inLevel(<Findings play={play} hasLinks={false} experiment={null} onExperiment={() => {}} />),
-    { store, session },
-  );
-  await answer({ status, frames: [] });
-  expect(listTexts('[data-finding=price] p')).toEqual(texts);
+  ['lost', ['met', 'unmet', 'unmet'], ['b unmet']],
+  ['waiting', ['unchecked', 'unmet', 'unchecked'], ['a met', 'b unchecked', 'c unchecked']],
+] as const)('a level that is %s with the results %j shows %j', (status, results, shown) => {
+  const kinds = ['state', 'state', 'constraint'] as const;
+  const goals = results.map((result, i) => ({ status: result, kind: kinds[i] ?? 'state' }));
+  const checklist = { goals, ...(status === 'waiting' && { waitsFor: {} }) };
+  const play = partial<LevelPlay>({ status, checklist });
+  const { container } = renderAlone(inLevel(<LevelGoals play={play} />));
+  const items = [...container.querySelectorAll('li')];
+  expect(items.map(({ dataset }) => `${dataset.goal} ${dataset.status}`)).toEqual(shown);
 });
 
 test('the answer to a replaced request is ignored, and a new worker is asked again', async () => {

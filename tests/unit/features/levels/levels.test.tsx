@@ -4,15 +4,14 @@ import { act } from 'react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { LevelDials } from '../../../../src/features/levels/LevelDials';
 import { LevelContext, type OpenLevel } from '../../../../src/features/levels/levelContext';
+import { listShownMoves } from '../../../../src/features/levels/shownMoves';
 import type { Dials } from '../../../../src/features/levels/useDials';
 import { useFilm } from '../../../../src/features/levels/useFilm';
-import {
-  compareResults,
-  findFailedGoals,
-  findFirstDifference,
-} from '../../../../src/features/levels/verdicts';
-import type { GoalResult } from '../../../../src/scenario/labs/types';
-import type { Frame, LevelPlay } from '../../../../src/scenario/levels/types';
+import { findFailedGoals, findFirstDifference } from '../../../../src/features/levels/verdicts';
+import type { GoalResult, Lab } from '../../../../src/scenario/labs/types';
+import { toMoveActions } from '../../../../src/scenario/levels/moves';
+import type { LevelPlay } from '../../../../src/scenario/levels/types';
+import type { Shot } from '../../../../src/views/levels/film';
 import { partial } from '../../../support/partial';
 import { renderAlone, renderHook } from '../../../support/renderAlone';
 
@@ -22,28 +21,23 @@ const createPlay = (...choices: string[]) =>
     next: { options: ['a', 'b'], componentChoice: 'a' },
   });
 
-test.each([
-  ['solved', 'solved', 'both'],
-  ['solved', 'lost', 'better'],
-  ['lost', 'solved', 'worse'],
-  ['lost', 'lost', 'neither'],
-  ['waiting', 'lost', 'alone'],
-] as const)(
-  'a level that is %s, and %s by the component, has the verdict %s',
-  (students, components, verdict) => {
-    expect(
-      compareResults(
-        partial<LevelPlay>({ status: students }),
-        partial<LevelPlay>({ status: components }),
-      ),
-    ).toBe(verdict);
-  },
-);
-
 test("the first difference is the first move that is not the component's", () => {
-  expect(
-    [createPlay('b'), createPlay('a', 'b', 'b'), createPlay('a')].map(findFirstDifference),
-  ).toEqual([0, 1, null]);
+  const plays = [createPlay('b'), createPlay('a', 'c', 'b'), createPlay('a', 'a:detail')];
+  expect(plays.map((play) => findFirstDifference(play, {})?.choice)).toEqual(['b', 'c', undefined]);
+});
+
+test.each([
+  ['', 'a'],
+  ['a', 'ab'],
+  ['x', 'xy'],
+  ['aq', 'ab'],
+])('after the moves "%s", Show me leads to "%s"', (made, shown) => {
+  const toActions = (moves: string) => toMoveActions({ start: 0 }, [...moves]);
+  const lab = {
+    ...partial<Lab>({ alternatives: [{ actions: toActions('xyz') }] }),
+    solution: toActions('abc'),
+  };
+  expect(listShownMoves(lab, createPlay(...made))).toEqual([...shown]);
 });
 
 test('only dead ends fail while moves remain, and only the goals that broke first afterwards', () => {
@@ -61,16 +55,28 @@ test('only dead ends fail while moves remain, and only the goals that broke firs
   ).toEqual(['b']);
 });
 
-test('a film plays from its first frame to its last, and replays from the start', () => {
+test('a film shows each shot for its time, waits at a still, and starts again with a new take', () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const frames = [0, 1, 2].map((at) => partial<Frame>({ at }));
-  const { read } = renderHook(() => useFilm(frames, 1), null);
-  expect(read()).toMatchObject({ frame: { at: 1 }, isOver: false });
-  act(() => void vi.advanceTimersByTime(900));
-  expect(read()).toMatchObject({ frame: { at: 2 }, isOver: true });
-  act(() => read().replay());
-  expect(read().frame.at).toBe(0);
+  const shots = [500, Number.POSITIVE_INFINITY, 700].map((durationMs) =>
+    partial<Shot>({ durationMs }),
+  );
+  const { read, update } = renderHook((take: number) => useFilm(shots, take), 1);
+  const wait = (ms: number) => act(() => void vi.advanceTimersByTime(ms));
+  wait(500);
+  wait(60_000);
+  expect(read().shot).toBe(shots[1]);
+  act(() => read().goOn());
+  wait(699);
+  expect(read().shot).toBe(shots[2]);
+  wait(1);
+  expect(read()).toMatchObject({ shot: undefined, hasJustEnded: true });
+  wait(400);
+  expect(read().hasJustEnded).toBe(false);
+  update(2);
+  expect(read().shot).toBe(shots[0]);
+  act(() => read().goOn());
+  expect(read()).toMatchObject({ shot: undefined, hasJustEnded: false });
 });
 
 test('a dial is marked at the first and the last value with which the component wins', () => {

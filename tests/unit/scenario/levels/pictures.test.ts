@@ -43,9 +43,9 @@ const byName = <T extends { readonly name: string }>(items: readonly T[]) =>
 
 describe('kube-scheduler', () => {
   test('sees the announced pods that are still to come, but not the surprise', async () => {
-    const { turns } = await play('be-scheduler-requests');
+    const { turns } = await play('be-scheduler-taint');
     expect(turns.map(({ known }) => (known as SchedulerBoard).upcoming)).toEqual([
-      [{ name: 'chat', milliCpu: 1_000 }],
+      [{ name: 'web', milliCpu: 1_000 }],
       [],
       [],
     ]);
@@ -56,9 +56,9 @@ describe('kube-scheduler', () => {
     // The images use 200m, 1200m and 2800m of four CPUs.
     expect(pictures[0]?.nodes.map(({ usedPercent }) => usedPercent)).toEqual([5, 30, 70]);
     expect(last.pods.slice(3)).toMatchObject([
-      { name: 'web', node: 'node-c', milliCpu: 2_000, isReady: true, message: '' },
-      { name: 'chat', node: 'node-b' },
-      { name: 'checkout', phase: 'Pending', message: expect.stringMatching(/^0\/3 nodes/) },
+      { node: 'node-c', milliCpu: 2_000, isReady: true, message: '' },
+      { node: 'node-b' },
+      { phase: 'Pending', message: expect.stringMatching(/^0\/3 nodes/) },
     ]);
   });
 
@@ -67,9 +67,10 @@ describe('kube-scheduler', () => {
       metadata: { name, namespace, labels: { app: name } },
       spec: { containers: [], ...spec },
     });
-    const createBudget = (app: string, disruptionsAllowed: number) => ({
+    const createBudget = (app: string, desiredHealthy: number) => ({
+      metadata: { name: app },
       spec: { selector: { matchLabels: { app } } },
-      status: { disruptionsAllowed },
+      status: { desiredHealthy },
     });
     const keys = ['gpu', 'node.kubernetes.io/not-ready'];
     const node = {
@@ -96,14 +97,18 @@ describe('kube-scheduler', () => {
         [],
       );
 
-    test("sees no built-in taint and no system pod, and which pod's budget is used up", () => {
+    test("sees no built-in taint and no system pod, and each budget's pods", () => {
       expect(readPage()?.known).toMatchObject({
         nodes: [{ zone: 'z', milliCpu: 2_000, taints: ['gpu:NoSchedule'], isReady: false }],
         pods: [
-          { name: 'a', node: 'n', priority: 0, isProtected: true },
-          { name: 'b', node: 'n', isProtected: false },
+          { name: 'a', node: 'n', priority: 0 },
+          { name: 'b', node: 'n' },
         ],
-        pod: { priority: 9, tolerates: ['gpu'], isProtected: false },
+        pod: { priority: 9, tolerates: ['gpu'] },
+        budgets: [
+          { name: 'a', needed: 0, pods: ['a'] },
+          { name: 'b', needed: 1, pods: ['b'] },
+        ],
         victims: ['b'],
       });
     });

@@ -9,8 +9,9 @@ import { listMoves, toMoveActions } from '../../../../src/scenario/levels/moves'
 import { randomUint32 } from '../../../../src/sim/kernel/random';
 import { runUntil } from '../../../../src/sim/kernel/run';
 import { addToDigest, EMPTY_DIGEST } from '../../../../src/sim/kernel/traceDigest';
+import { buildMoveFilm, buildWholeFilm, describeLook } from '../../../../src/views/levels/film';
+import { MIN_CANVASES } from '../../../../src/views/levels/levelCanvas';
 import { ROLE_LOADERS } from '../../../../src/views/levels/roleLoaders';
-import { toOption } from '../../../../src/views/levels/roleView';
 import { readLabText, SHIPPED_LEVELS } from '../../../support/labs';
 import { openLevel, playWith } from '../../../support/levels';
 import { findAvoidedWords, findParticleErrors } from '../lessonRules';
@@ -18,10 +19,7 @@ import { findAvoidedWords, findParticleErrors } from '../lessonRules';
 const IS_FULL = process.env.ORRERY_FULL === '1';
 const RANDOM_TRIES = IS_FULL ? 100 : 30;
 const LESSON_IDS = readdirSync('public/scenarios').map((file) => file.replace('.yaml', ''));
-const CANVASES = [
-  { width: 330, height: 320, isNarrow: true },
-  { width: 640, height: 400, isNarrow: false },
-];
+const CANVASES = Object.values(MIN_CANVASES);
 
 const countTo = (last: number) => Array.from({ length: last }, (_, i) => i + 1);
 
@@ -114,52 +112,102 @@ describe.each(SHIPPED_LEVELS)('$id', ({ id, text }) => {
     expect(passed / RANDOM_TRIES).toBeLessThanOrEqual(isFirstOfRole ? 0.5 : 0.2);
   });
 
-  test.each(['en', 'ko'] as const)('every board and frame fits its canvas in %s', async (lang) => {
+  test('each move of the solution changes the picture before the next question', async () => {
     const level = await openLevel(id);
     const view = await ROLE_LOADERS[level.lab.takeover?.role ?? 'scheduler']();
-    const context = { lang, scenario: level.scenario };
-    const plays = [level.lab.solution, ...level.lab.wrong.map(({ actions }) => actions)];
-    const sentences: string[] = [];
-    for (const moves of [...plays.map(listMoves), null]) {
-      const { turns, frames } = structuredClone(await level.play(moves));
+    const context = { lang: 'en', scenario: level.scenario } as const;
+    const moves = listMoves(level.lab.solution);
+    for (const count of countTo(moves.length)) {
+      const { next, turns: earlier, frames } = await level.play(moves.slice(0, count - 1));
+      const turn = next ?? expect.fail('the level ends before its solution');
+      const input = { ...context, turn, earlier, chosen: null, picture: frames.at(-1)?.picture };
+      const film = buildMoveFilm({ view, context, play: await level.play(moves.slice(0, count)) });
       for (const canvas of CANVASES) {
-        const boards = turns.map((turn, i) => {
-          const picture = frames.findLast(({ moveCount }) => moveCount <= i)?.picture;
-          const earlier = turns.slice(0, i);
-          const input = { ...context, turn, earlier, chosen: null, picture, canvas };
-          const { marks } = view.layoutBoard(input);
-          const drawn = marks.flatMap(({ target }) => toOption(target?.entity) ?? []);
-          expect(turn.options).toEqual(expect.arrayContaining(drawn));
-          return marks;
-        });
-        const pictures = frames.map(({ picture, moveCount }) => {
-          const sides = { turns: turns.slice(0, moveCount), differingMove: 0, isStudents: true };
-          return view.layoutPicture({ ...context, ...sides, picture, canvas });
-        });
-        for (const marks of [...boards, ...pictures]) {
-          expect(new Set(marks.map(({ key }) => key)).size, 'unique keys').toBe(marks.length);
-          const outside = marks.filter(
-            ({ x, y, width, height }) =>
-              !(
-                x >= -3 &&
-                y >= -3 &&
-                x + width <= canvas.width + 3 &&
-                y + height <= canvas.height + 3
-              ),
-          );
-          expect(outside.map(({ key }) => key)).toEqual([]);
-        }
+        // It is not enough that the handles vanish.
+        const board = view.layoutBoard({ ...input, canvas }).marks.filter(({ handle }) => !handle);
+        const known = new Set(board.map((mark) => describeLook([mark])));
+        const shown = film.flatMap((shot) => shot.layout(canvas));
+        expect(
+          shown.some((mark) => !known.has(describeLook([mark]))),
+          `move ${count}`,
+        ).toBe(true);
       }
-      for (const turn of turns)
-        sentences.push(
-          view.describeTurn(turn, context),
-          view.describeMove(turn, context),
-          ...turn.options.map((option) => view.describeOption(turn, option, context)),
-          ...(turn.choice === turn.componentChoice ? [] : [view.explainDifference(turn, context)]),
-        );
-      for (const { picture } of frames)
-        sentences.push(view.describePicture(picture, context), view.summarize(picture, context));
     }
-    expect(sentences.filter((it) => it === '' || /undefined|NaN|``|\[object/.test(it))).toEqual([]);
   });
+
+  test.each(['en', 'ko'] as const)(
+    'every option is on its board, and all is legible in %s',
+    async (lang) => {
+      const level = await openLevel(id);
+      const view = await ROLE_LOADERS[level.lab.takeover?.role ?? 'scheduler']();
+      const context = { lang, scenario: level.scenario };
+      const plays = [level.lab.solution, ...level.lab.wrong.map(({ actions }) => actions)];
+      const sentences: string[] = [];
+      for (const moves of [...plays.map(listMoves), null]) {
+        const play = structuredClone(await level.play(moves));
+        const { turns, frames } = play;
+        const shots = buildWholeFilm({ view, context, play, isStudents: moves !== null });
+        for (const count of countTo(moves?.length ?? 0))
+          shots.push(
+            ...buildMoveFilm({
+              view,
+              context,
+              play: await level.play(moves?.slice(0, count) ?? []),
+            }),
+          );
+        for (const canvas of CANVASES) {
+          const boards = turns.flatMap((turn, i) => {
+            const picture = frames.findLast(({ moveCount }) => moveCount <= i)?.picture;
+            const input = {
+              ...context,
+              turn,
+              earlier: turns.slice(0, i),
+              chosen: null,
+              picture,
+              canvas,
+            };
+            return turn.options.map((option) => {
+              const { marks } = view.layoutBoard({
+                ...input,
+                picks: view.listPicks?.(turn, option) ?? [],
+              });
+              const drawn = marks.flatMap(({ handle, data }) => (handle && data?.move) ?? []);
+              expect(drawn).toContain(option);
+              expect(turn.options).toEqual(expect.arrayContaining(drawn));
+              return marks;
+            });
+          });
+          for (const marks of [...boards, ...shots.map((shot) => shot.layout(canvas))]) {
+            expect(new Set(marks.map(({ key }) => key)).size, 'unique keys').toBe(marks.length);
+            const outside = marks.filter(
+              ({ x, y, width, height }) =>
+                !(
+                  x >= -3 &&
+                  y >= -3 &&
+                  x + width <= canvas.width + 3 &&
+                  y + height <= canvas.height + 3
+                ),
+            );
+            expect(outside.map(({ key }) => key)).toEqual([]);
+            const labels = marks.flatMap(({ texts = [] }) => texts);
+            expect(labels.filter(({ size, text }) => size < 12 || /.…$/.test(text))).toEqual([]);
+          }
+        }
+        for (const turn of turns)
+          sentences.push(
+            view.describeTurn(turn, context),
+            view.describeMove(turn, context),
+            ...turn.options.map((option) => view.describeOption(turn, option, context)),
+            ...(turn.choice === turn.componentChoice
+              ? []
+              : [view.explainDifference(turn, context)]),
+          );
+        sentences.push(...shots.map(({ sentence }) => sentence));
+        sentences.push(...frames.map(({ picture }) => view.summarize(picture, context)));
+      }
+      expect(sentences.filter((it) => it === '' || /undefined|NaN|``|\[object/.test(it))).toEqual(
+        [],
+      );
+    },
+  );
 });

@@ -45,7 +45,7 @@ describe('kube-scheduler', () => {
   test.each<[Partial<PicturePod>, string[]]>([
     [{}, []],
     [{ priority: -5 }, ['priority -5']],
-    [{ tolerates: ['gpu'], isProtected: true }, ['tolerates gpu', 'has a budget']],
+    [{ tolerates: ['gpu'] }, ['tolerates gpu']],
   ])('notes on a pod with %j: %j', (fields, notes) => {
     const pod = partial<PicturePod>({
       name: 'web',

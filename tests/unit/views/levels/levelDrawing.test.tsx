@@ -7,6 +7,7 @@ import { LevelDrawing } from '../../../../src/views/levels/LevelDrawing';
 import { type LevelCanvas, toMoveId } from '../../../../src/views/levels/roleView';
 import { useMarkMotion } from '../../../../src/views/levels/useMarkMotion';
 import { area } from '../../../../src/viz/geometry';
+import { interpolateMarks } from '../../../../src/viz/interpolateMarks';
 import { createBoxMark } from '../../../../src/viz/kit/box';
 import { stubElementSize } from '../../../support/elementSize';
 import { renderAlone, renderHook } from '../../../support/renderAlone';
@@ -22,13 +23,13 @@ function draw(width: number, height: number) {
   return { layout, onMove, ...renderAlone(<LevelDrawing caption="" {...{ layout, onMove }} />) };
 }
 
-// The boxes include a margin of 3 pixels on each side.
+// The boxes include a margin of 6 pixels on each side.
 test.each([
-  ['twice the wide canvas', 1286, 806, { width: 640, height: 400, isNarrow: false }, 2],
-  ['wide and low', 1286, 406, { width: 1280, height: 400, isNarrow: false }, 1],
-  ['very tall', 646, 2006, { width: 640, height: 540, isNarrow: false }, 1],
-  ['a phone', 336, 326, { width: 330, height: 320, isNarrow: true }, 1],
-  ['huge', 2207, 2207, { width: 1000, height: 540, isNarrow: false }, 2.2],
+  ['twice the wide canvas', 1212, 612, { width: 600, height: 300, isNarrow: false }, 2],
+  ['wide and low', 1286, 312, { width: 860, height: 300, isNarrow: false }, 1],
+  ['very tall', 612, 2006, { width: 600, height: 400, isNarrow: false }, 1],
+  ['a phone', 342, 332, { width: 330, height: 320, isNarrow: true }, 1],
+  ['huge', 2207, 2207, { width: 860, height: 400, isNarrow: false }, 2.2],
 ])('a box that is %s (%i by %i) has the canvas %j', (_, width, height, canvas, scale) => {
   const { layout, container } = draw(width, height);
   expect(layout).toHaveBeenLastCalledWith(canvas);
@@ -51,6 +52,11 @@ test("a click on an option makes its move, and on another mark toggles that mark
   expect(onMove).not.toHaveBeenCalled();
   expect(explainAfterClick(toMoveId('node-a'))).toBe('');
   expect(onMove).toHaveBeenCalledExactlyOnceWith('node-a');
+});
+
+test('a new mark travels from its origin', () => {
+  const message = { ...createMark('message', 100), origin: { x: 10, y: 10 } };
+  expect(interpolateMarks([], [message], 0.5)).toMatchObject([{ x: 50, y: 0 }]);
 });
 
 describe('a mark that gets a new place', () => {

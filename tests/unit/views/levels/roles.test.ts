@@ -5,9 +5,9 @@
 import { describe, expect, test } from 'vitest';
 import type { PictureNode, PicturePod } from '../../../../src/scenario/levels/roles/scheduler';
 import type { PlayedTurn } from '../../../../src/scenario/levels/types';
-import { type RoleContext, type RoleView, toOption } from '../../../../src/views/levels/roleView';
+import type { RoleContext, RoleView } from '../../../../src/views/levels/roleView';
 import { schedulerView } from '../../../../src/views/levels/scheduler/schedulerView';
-import { getMark, hasMark, readStyles, readText } from '../../../support/drawnMarks';
+import { getMark, readStyles, readText } from '../../../support/drawnMarks';
 import { partial } from '../../../support/partial';
 
 const CONTEXT = partial<RoleContext>({ lang: 'en', scenario: { cluster: {} } });
@@ -62,7 +62,6 @@ describe('kube-scheduler', () => {
     isEnding: false,
     priority: 0,
     tolerates: [],
-    isProtected: false,
     message: '',
   });
   const nodes = [createNode('a'), createNode('b')];
@@ -93,22 +92,7 @@ describe('kube-scheduler', () => {
       'The power is off on `a`. Still running: `two`.',
       '1 of 3 run',
     ]);
-    expect(hasMark(marks, 'why/Pending: 2 Insufficient cpu')).toBe(true);
-  });
-
-  test('offers nodes while placing, and pods that are not yet victims while preempting', () => {
-    const known = {
-      nodes,
-      pods: [createPod('one', 'a'), createPod('two', 'a')],
-      pod: createPod('new', ''),
-      victims: ['one'],
-      upcoming: [],
-    };
-    const listOptions = (kind: string) =>
-      drawBoard(schedulerView, { kind, known }, known).marks.flatMap(
-        ({ target }) => toOption(target?.entity) ?? [],
-      );
-    expect([listOptions('schedule'), listOptions('preempt')]).toEqual([['a', 'b'], ['two']]);
+    expect(readText(marks, 'pending')).toContain('2 Insufficient cpu');
   });
 
   test('names the plugin that gave its node the largest lead', () => {

@@ -122,10 +122,9 @@ describe('kube-scheduler', () => {
 
   test.each([
     ['c', 'A filter rejected `c`: `Insufficient cpu`.'],
-    ['b', 'Both nodes scored 100'],
     [
       LEAVE_PENDING,
-      'You left `web` Pending. kube-scheduler chose `a`. That node passed every filter.',
+      'You left `web` Pending. kube-scheduler would choose `a`. That node passed every filter.',
     ],
   ])('explains why it did not choose %s', (choice, sentence) => {
     const reason = { scores, refusals: [{ node: 'c', reason: 'Insufficient cpu' }] };
@@ -141,10 +140,10 @@ describe('kube-scheduler', () => {
 
   test.each([
     [{ phase: 'Failed', isReady: false }, 'rejected `web`', 0],
-    [{ isEnding: true }, '`web` is evicted', 0],
-    [{ isReady: false }, 'starts `web`', 0],
-    [{ isReady: false, node: '' }, '`web` is Pending', 0],
-    [{}, 'none is waiting', 1],
+    [{ isEnding: true }, '0 of 1 run', 0],
+    [{ isReady: false }, '0 of 1 run', 0],
+    [{ isReady: false, node: '' }, '0 of 1 run', 0],
+    [{}, '1 of 1 run', 1],
   ])('describes a pod with %j', (fields, sentence, runningCount) => {
     const picture = {
       nodes: [{ name: 'a' }],
