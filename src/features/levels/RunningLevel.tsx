@@ -4,9 +4,10 @@
  */
 
 import { type ReactElement, useEffect, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import { CodeText } from '../../components/LabText';
 import { useCatalogEntries } from '../../hooks/useCatalogEntries';
-import { useOrreryState } from '../../hooks/useOrrery';
+import { useOrreryState, usePageStore } from '../../hooks/useOrrery';
 import type { Checklist } from '../../scenario/labs/types';
 import type { LevelPlay } from '../../scenario/levels/types';
 import { BASE_FONT_SIZE } from '../../viz/kit/kitMark';
@@ -45,6 +46,7 @@ export function RunningLevel(props: RunningLevelProps): ReactElement {
   const { play } = moves;
   const back = useBackButton(flow);
   const forward = useForwardButton(flow);
+  const isLed = useStore(usePageStore(), (state) => state.view.isLed);
   const showVotes = useShowVotes();
   const { hint, showNextHint } = useHints(flow);
   const [hasDetails, setDetails] = useState(false);
@@ -111,6 +113,7 @@ export function RunningLevel(props: RunningLevelProps): ReactElement {
           'data-moves': play?.turns.length,
           'data-phase': play ? phase : undefined,
         }}
+        footer={isLed ? false : undefined}
         isNested={rules.isNested}
         sentence={
           <>

@@ -1,7 +1,8 @@
 /** Plays a film after each new move. Saved moves and Undo lead straight to their board. */
 
 import { useMemo, useState } from 'react';
-import { useOrreryState } from '../../hooks/useOrrery';
+import { useStore } from 'zustand';
+import { useOrreryState, usePageStore } from '../../hooks/useOrrery';
 import type { LevelPlay } from '../../scenario/levels/types';
 import { buildMoveFilm, buildWholeFilm, toStills } from '../../views/levels/film';
 import { useLevel } from './levelContext';
@@ -25,7 +26,7 @@ interface Take {
 export function useMoveFilm(play: LevelPlay | null, picks: readonly string[]): MoveFilm {
   const { view, context } = useLevel();
   const reducedMotion = useOrreryState((state) => state.view.reducedMotion);
-  const isLed = useOrreryState((state) => state.view.isLed);
+  const isLed = useStore(usePageStore(), (state) => state.view.isLed);
   const [take, setTake] = useState<Take>({ play, before: null, kind: 'none', picks });
   if (take.play !== play) {
     const kind = hasNewMove(take.play, play) ? 'move' : 'none';

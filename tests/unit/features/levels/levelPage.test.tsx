@@ -151,7 +151,7 @@ describe('in practice', () => {
   test('a level starts at its first decision, with its goals and its place in the course', async () => {
     const { listTexts, listButtons, find, openDetails } = await showLevel();
     expect(listTexts('h1, .progress-bar span')).toEqual(['Elect a leader', 'Level 1 of 4']);
-    expect(listTexts('main .level-sentence')[0]).toMatch(/term 2/);
+    expect(listTexts('main .level-sentence')[0]).toMatch(/wants your vote .* 2/);
     expect(listTexts('[data-frame=sentence] [data-goal]')).toHaveLength(3);
     expect(listButtons()).toEqual(['Hint', 'Details', 'Undo', 'Show me']);
     await find('button:disabled', 'Undo');
@@ -431,7 +431,7 @@ describe('in a talk', () => {
       view: { classroom: 'class' },
     });
     const readPoll = () => store.getState().view.levelPoll;
-    await poll(readPoll).toMatchObject({ options: ['Grant the vote', 'Reject'] });
+    await poll(readPoll).toMatchObject({ options: ['Give vote', 'Refuse'] });
     await poll(listButtons).toContain('Show the votes');
     const firstId = readPoll()?.id;
     await store.getState().activity?.next();

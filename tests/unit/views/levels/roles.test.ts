@@ -29,17 +29,6 @@ function show<Picture>(view: RoleView<unknown, unknown, Picture>, picture: NoInf
   };
 }
 
-function drawBoard(view: RoleView, turn: Partial<PlayedTurn>, picture: unknown = {}) {
-  return view.layoutBoard({
-    ...CONTEXT,
-    turn: partial<PlayedTurn>(turn),
-    earlier: [],
-    chosen: null,
-    picture,
-    canvas: CANVAS,
-  });
-}
-
 const explain = (view: RoleView, turn: Partial<PlayedTurn>) =>
   view.explainDifference(partial<PlayedTurn>(turn), CONTEXT);
 
