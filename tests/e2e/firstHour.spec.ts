@@ -5,6 +5,7 @@ import { addBroker, BROKER_PATH } from '../../src/cli/start';
 import { FIRST_HOUR, LECTURE_CUTS } from '../../src/features/talk/firstHour';
 import {
   FORWARD,
+  isRunningCommand,
   Student,
   saveScreen,
   skip,
@@ -227,7 +228,7 @@ test('the 50-minute lecture is three clicks from home, and a clicker plays all o
     for (const problem of [...smallLabels, ...(await page.evaluate(listHiddenParts))])
       problems.add(`${activity}: ${problem}`);
     if (phase !== 'playing') await saveScreen(page, `${activity} ${step} ${phase}`);
-    if (phase !== 'checking') await page.keyboard.press('PageDown');
+    if (!isRunningCommand(screen)) await page.keyboard.press('PageDown');
     screen = await waitForScreen(page, screen);
   }
   expect([...problems]).toEqual([]);

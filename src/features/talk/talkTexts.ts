@@ -140,7 +140,7 @@ const ko: typeof en = {
   playAlone: '혼자 하기',
   aboutLecture:
     'PageDown과 PageUp만으로 강의 전체를 진행하고, “.” 키로 화면을 가릴 수 있어요. S 키를 누르면 메모와 투표가 있는 발표자 화면이 열려요.',
-  back: '뒤로',
+  back: '이전',
   skipActivity: '이 활동 건너뛰기',
   copyPart: '이 파트의 링크 복사',
   stop: '멈추고 나중에 이어 하기',

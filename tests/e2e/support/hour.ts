@@ -89,7 +89,7 @@ export class Student {
         await this.decide(`svg [data-handle][data-move="${moves.shift()}"]`);
       else if (phase === 'choosing') await this.decide(`[data-option] >> text=${choices.shift()}`);
       else if (!PLAYING_PHASES.includes(phase)) await this.press(FORWARD);
-      else if (!this.habits.watches) await skip(this.page, phase);
+      else if (!this.habits.watches && !isRunningCommand(this.screen)) await skip(this.page, phase);
       this.screen = await waitForScreen(this.page, this.screen);
     }
     return true;
@@ -192,6 +192,11 @@ export async function waitForScreen(page: Page, before?: Screen): Promise<Screen
     .poll(isNew, { ...POLL, message: `a screen after ${JSON.stringify(before)}` })
     .toBe(true);
   return screen;
+}
+
+/** The lab asks for nothing while a command runs or is checked. */
+export function isRunningCommand({ activity, phase }: Screen): boolean {
+  return activity.startsWith('lab') && (phase === 'playing' || phase === 'checking');
 }
 
 /** A result can end by itself at any moment, so the page checks the phase and presses in one go. */

@@ -20,7 +20,7 @@ interface Props extends Omit<ComponentProps<typeof QuestionOptions>, 'options' |
 }
 
 /** The number of a smaller mark stands outside it. */
-const MIN_NUMBERED = { width: 200, height: 50 };
+const MIN_NUMBERED = { width: 110, height: 90 };
 
 /** Lies over the picture, which must be in the same parent. */
 export function SlidePicks({ options, ...question }: Props): ReactElement {

@@ -58,7 +58,7 @@ export async function readSlideWork(
 
   const decoded = await decodePayload(encoded, 'talk');
   const { actions: packed, at, choices } = Object('value' in decoded ? decoded.value : null);
-  const { actions, findings } = unpackActions(packed, scenario);
+  const { actions, findings } = unpackActions(packed, { ...scenario, until: MAX_LINKED_MICROS });
   const earliest = Math.max(fresh.at, actions.at(-1)?.at ?? 0);
   const hasTime = Number.isInteger(at) && at >= earliest && at <= MAX_LINKED_MICROS;
   if (!hasTime || findings.length > 0) return { ...fresh, index, isDamaged: true };

@@ -39,7 +39,7 @@ const switchOff = (target: string) => getPowerAction(target, false);
 test.each(Object.entries(SLIDES))(
   'in %s, a wrong touch before or after any step stops nobody, and Back leads to the start',
   async (id, { steps, panel }) => {
-    const { player, read, locate } = await openSlide(id);
+    const { player, read, locate, follow, save } = await openSlide(id);
     const wrong = panel === 'cap' ? switchOff('n2') : { do: 'isolate', target: 'node-b' };
     for (const [index, step] of steps.entries()) {
       await player.touch(id === 'partition' ? switchOff('e1') : wrong);
@@ -49,6 +49,8 @@ test.each(Object.entries(SLIDES))(
       if (step.options) await player.choose(0);
       if (read().phase === 'playing') await player.forward();
       expect(locate()).toMatch(`${step.id} done`);
+      await follow(await save());
+      expect(read(), step.id).toMatchObject({ phase: 'done', notice: null });
       await player.touch(wrong);
       expect(await player.forward()).toBe(index < steps.length - 1);
     }
