@@ -212,23 +212,31 @@ summary:
         { members: 5, preVote: false, initialElectionTickAdvance: false, election: "${timeout}" }
       network: { latency: "${latency}" }
     until: 15s
-    show: [members, leader, terms, timers]
+    # The picture follows the first candidate, and stops just before an answer that comes too late.
+    moments:
+      asked: { when: { event: { type: role, where: { to: candidate } } } }
+      late: { when: { event: { type: ignored, where: { message: VoteResp } }, orAt: 14s } }
+    stop: { moment: late, plus: -200ms }
+    show: [members, leader, ownTerms, timers]
+    fly: [{ type: Vote, from: "{first}", first: 4 }, { type: VoteResp, to: "{first}", first: 4 }]
     facts:
+      first: { memberOf: asked }
+      leaders: { path: etcd.leaderCount, at: 15s }
       term: { path: etcd.term, at: 15s }
     outcomes:
-      - if: { all: [{ path: etcd.leaderCount, equals: 1 }, { fact: term, equals: 1 }] }
+      - if: { all: [{ fact: leaders, equals: 1 }, { fact: term, equals: 1 }] }
         text:
           en: The first election succeeds, and its winner still leads after 15 seconds.
           ko: 첫 선거가 성공하고, 그 리더가 15초 뒤에도 그대로예요.
         upTo: { en: stable up to here, ko: 여기까지 안정 }
         from: { en: stable from here, ko: 여기부터 안정 }
-      - if: { path: etcd.leaderCount, atLeast: 1 }
+      - if: { fact: leaders, above: 0 }
         text:
-          en: There is a leader after 15 seconds, but repeated elections have raised the term to {term}.
-          ko: 15초 뒤에 리더는 있지만, 선거를 되풀이해서 임기가 {term}까지 올랐어요.
+          en: Slow votes make members start over. After 15 seconds there is a leader, but the term has risen to {term}.
+          ko: 표가 늦어서 선거를 되풀이해요. 15초 뒤에 리더는 있지만 임기가 {term}까지 올랐어요.
       - text:
-          en: Timeouts expire before the answers arrive. After 15 seconds, term {term} has no leader.
-          ko: 응답이 오기 전에 타임아웃이 끝나요. 15초 뒤 임기 {term}에도 리더가 없어요.
+          en: Candidates start a new term while the answers are still on their way. After 15 seconds, term {term} has no leader.
+          ko: 응답이 아직 오는 중인데 후보가 새 임기를 시작해요. 15초 뒤 임기 {term}에도 리더가 없어요.
   task:
     text:
       en: e1 leads five members. Partition the network so that another member is elected.

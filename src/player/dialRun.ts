@@ -13,7 +13,7 @@ import { isSameJson } from '../sim/kernel/json';
 import type { Micros } from '../sim/kernel/types';
 import { History } from './history';
 import { resolveAnswer, resolveMoment } from './lessonResolver';
-import { buildScenePoints, loadFigureHandlers } from './scene';
+import { buildScene, buildScenePoints, loadFigureHandlers } from './scene';
 import type { DialResult } from './types';
 
 /**
@@ -54,11 +54,15 @@ export async function runDial(lesson: RunInput, setting: DialSetting): Promise<D
     at: run.endAt,
     eventCount: run.length,
   };
+  const handlers = [...components, ...figures];
+  const film = scenario.lesson[0]?.scene?.fly.length
+    ? buildScene({ history: run, getPresetBranch: () => null }, 0, handlers)
+    : null;
   return {
     outcome: answer.option,
     facts: answer.facts,
-    scene: {
-      points: buildScenePoints(run, [shownMoment], [...components, ...figures]),
+    scene: film ?? {
+      points: buildScenePoints(run, [shownMoment], handlers),
       messages: [],
       clausePoints: [],
       clauseTimes: [],

@@ -26,7 +26,7 @@ export interface Instant {
 
 /** Returns null if the step has no scene, or its moments did not occur in this run. */
 export function buildScene(
-  { history, getPresetBranch }: PlayerQueryContext,
+  { history, getPresetBranch }: Pick<PlayerQueryContext, 'history' | 'getPresetBranch'>,
   index: number,
   components: readonly QueryHandlers[],
 ): LessonScene | null {

@@ -63,7 +63,7 @@ const INHERITED_FIELDS = [
  */
 export function buildDialDocument(written: Fields, lastLayers: readonly string[]): Fields {
   const dial = (written.summary as { readonly dial: Fields }).dial;
-  const { until, stop = until, show = lastLayers, facts = {}, outcomes } = dial;
+  const { until, stop = until, show = lastLayers, fly = [], facts = {}, outcomes } = dial;
   const options = (outcomes as Fields[]).map(({ text, if: test = null }) => ({ text, if: test }));
   const objects = dial.objects ?? written.objects;
   return {
@@ -77,7 +77,7 @@ export function buildDialDocument(written: Fields, lastLayers: readonly string[]
     timeline: dial.timeline ?? [],
     moments: dial.moments ?? {},
     // The schema requires a step's text and question, which a dial never shows.
-    lesson: [{ from: '0s', stop, show, facts, say: '-', ask: { question: '-', options } }],
+    lesson: [{ from: '0s', stop, show, fly, facts, say: '-', ask: { question: '-', options } }],
   };
 }
 

@@ -373,6 +373,7 @@ const dial = v.strictObject({
   until: positiveDuration,
   stop: v.optional(momentRef),
   show: v.optional(v.array(v.string())),
+  fly: v.optional(v.array(flight)),
   facts: v.optional(v.record(name, fact)),
   outcomes: optionList(
     v.strictObject({

@@ -4,7 +4,7 @@
  */
 
 import './lessonDial.css';
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { Dial } from '../../components/Dial';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { type Facts, renderNarration } from '../../player/narration';
@@ -171,7 +171,7 @@ function DialAnswer({ dial, result }: Pick<Props, 'dial'> & { result: DialResult
 }
 
 /**
- * Returns a lesson playback that is stopped at the last frame of the latest result. It is replaced
+ * Returns a lesson playback that shows the latest result, and plays its messages. It is replaced
  * in the same render as `result`, so that the figure never lags behind the answer's text.
  */
 function useResultPlayback(result: DialResult | undefined) {
@@ -179,17 +179,24 @@ function useResultPlayback(result: DialResult | undefined) {
   const current = result && 'scene' in result ? result.scene : null;
   const [scene, setScene] = useState(current);
   if (current !== null && current !== scene) setScene(current);
-  return useMemo(() => {
+  const resultPlayback = useMemo(() => {
     const playback = createLessonPlayback({
       store,
       fetchScene: async () => scene,
       clock: browserClock,
     });
+    const scenePlayback = scene && new ScenePlayback(scene, 0);
     playback.playbackStore.setState({
       step: store.getState().run?.input.scenario.lesson.length ?? 0,
-      sceneFrame: scene && new ScenePlayback(scene, 0).getFrame(Number.POSITIVE_INFINITY),
+      scenePlayback: scene?.messages.length ? scenePlayback : null,
+      sceneFrame: scenePlayback?.getFrame(Number.POSITIVE_INFINITY) ?? null,
       state: 'over',
     });
     return playback;
   }, [store, scene]);
+  useLayoutEffect(() => {
+    if (!store.getState().view.reducedMotion) resultPlayback.replay();
+    return resultPlayback.close;
+  }, [store, resultPlayback]);
+  return resultPlayback;
 }

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { getChapterLessons, LESSON_PATH } from '../../../src/features/catalog/lessonPath';
 import { runDial } from '../../../src/player/dialRun';
 import { renderNarration } from '../../../src/player/narration';
+import { ScenePlayback } from '../../../src/player/sceneTiming';
 import {
   findDialMarks,
   getStartSetting,
@@ -30,6 +31,16 @@ describe('a dial', () => {
     expect(turnDial(dial, [0, 0], 1, 2)).toEqual([0, 1]);
     expect(turnDial(dial, [1, 2], 0, 0)).toEqual([0, 1]);
     expect(listDialSweeps(dial, [0, 0])[1]).toHaveLength(2);
+  });
+
+  test('with `fly` ends on the votes that come too late for their term', async () => {
+    const result = await runDial(load(readLesson('first-election')).input, [4, 0]);
+    if ('problem' in result) throw new Error(result.problem);
+    const { objects } = new ScenePlayback(result.scene, 0).getFrame(Number.POSITIVE_INFINITY);
+    expect(objects.get('etcd/e2')).toMatchObject({ role: 'candidate', term: 2 });
+    expect([...objects.values()]).toContainEqual(
+      expect.objectContaining({ type: 'VoteResp', to: 'etcd/e2', term: 1, reject: false }),
+    );
   });
 
   test('marks a flip only between two known outcomes', () => {
