@@ -123,7 +123,7 @@ lab:
         en: For each client, ask which is worse, a stale value or no answer.
         ko: 클라이언트마다 오래된 값과 무응답 중 무엇이 더 나쁜지 따져 보세요.
   cause:
-    en: While the other side of a partition accepts writes, a cut-off replica can always answer (availability) or never be stale (consistency), but not both. That is the CAP theorem.
+    en: While the other side of a partition accepts writes, an isolated replica can always answer (availability) or never be stale (consistency), but not both. That is the CAP theorem.
     ko: 네트워크 분할의 반대편이 쓰기를 받는 동안, 고립된 복제본은 항상 응답하거나(가용성) 오래된 값을 주지 않을(일관성) 수는 있지만 둘 다는 안 돼요. 이것이 CAP 정리예요.
   solution: [wait, <<secondMove>>, <<thirdMove>>, wait]
   wrong:

@@ -85,7 +85,7 @@ function describeRequest(before: RaftScene, now: RaftScene, texts: MemberLevelTe
   if (request === undefined) return '';
   const { op, pair, result } = request;
   if (result === 'ok') return texts.succeeded[op](pair);
-  if (result === 'waiting') return '';
+  if (result === 'waiting') return findOwn(now)?.role === 'leader' ? texts.arrives[op] : '';
   if (now.round === null) return texts.failed[op];
   return `${now.round.acks.length > 1 ? texts.nobodyElse : texts.nobody} ${texts.failed[op]}`;
 }

@@ -39,8 +39,8 @@ const en = {
     count === 1
       ? `One follower has stored \`${command}\`. Your power may fail. Commit it, and tell the users “saved”?`
       : `${count} followers have it now. Is that enough?`,
-  readArrives: (command: string) =>
-    `Users send \`${command}\`. You have a value, and as far as you know, you still lead.`,
+  readArrives: (command: string, pair: string, term: number) =>
+    `Users send \`${command}\`. You hold \`${pair}\`, and as far as you know, you lead term ${term}.`,
   followersConfirmed: (count: number) =>
     `${count === 1 ? 'One follower has' : `${count} followers have`} confirmed that you lead. Is that enough?`,
   grant: 'Give vote',
@@ -97,7 +97,7 @@ const en = {
   cutLabel: (a: string, b: string) => `Messages between ${a} and ${b} are lost.`,
   entryLabel: (index: number, term: number, isCommitted: boolean) =>
     `Entry ${index}, from the leader of term ${term}. It is ${isCommitted ? 'known' : 'not known'} to be committed.`,
-  logs: 'Logs, newest last. T2: written in term 2',
+  logs: 'Logs, with the term of each entry',
   key: { committed: 'committed', uncommitted: 'maybe committed', inactive: 'hidden' },
   twoLeaders: 'two leaders',
   results: {
@@ -128,6 +128,7 @@ const en = {
     `\`${pair}\` survived: the new leader \`${leader}\` has it.`,
   missed: (pair: string, leader: string) =>
     `\`${leader}\` had saved \`${pair}\`. Your value was stale.`,
+  arrives: { put: 'A new write arrives.', get: 'A new read arrives.' },
   nobody: 'Nobody replies.',
   nobodyElse: 'Nobody else replies.',
   succeeded: {
@@ -173,8 +174,8 @@ const ko: typeof en = {
     count === 1
       ? `팔로워 1개가 \`${command}\` 쓰기를 저장했어요. 내 전원은 언제든 꺼질 수 있어요. 커밋하고 “저장됐다”고 알릴까요?`
       : `이제 팔로워 ${count}개가 저장했어요. 충분할까요?`,
-  readArrives: (command) =>
-    `사용자가 \`${command}\` 요청을 보냈어요. 값은 내게 있고, 내가 알기로는 아직 내가 리더예요.`,
+  readArrives: (command, pair, term) =>
+    `사용자가 \`${command}\` 요청을 보냈어요. 내게 \`${pair}\` 값이 있고, 내가 알기로는 내가 임기 ${term}의 리더예요.`,
   followersConfirmed: (count) => `팔로워 ${count}개가 나를 리더로 확인했어요. 충분할까요?`,
   grant: '찬성',
   reject: '거부',
@@ -223,7 +224,7 @@ const ko: typeof en = {
   cutLabel: (a, b) => `${withParticle(a, '과/와')} ${b} 사이의 메시지는 사라져요.`,
   entryLabel: (index, term, isCommitted) =>
     `임기 ${term}의 리더가 만든 ${index}번 엔트리예요. ${isCommitted ? '커밋된 것을 알아요' : '커밋됐는지 몰라요'}.`,
-  logs: '로그(오른쪽이 최신). T2: 임기 2에 기록',
+  logs: '로그와 각 엔트리가 기록된 임기',
   key: { committed: '커밋됨', uncommitted: '커밋 여부 모름', inactive: '볼 수 없음' },
   twoLeaders: '리더 2개',
   results: {
@@ -253,6 +254,7 @@ const ko: typeof en = {
   survived: (pair, leader) => `\`${pair}\` 쓰기는 살아남았어요. 새 리더 \`${leader}\`에 있어요.`,
   missed: (pair, leader) =>
     `\`${leader}\` 멤버가 이미 \`${pair}\` 값을 저장했어요. 내 값은 오래된 값이었어요.`,
+  arrives: { put: '새 쓰기가 도착해요.', get: '새 읽기가 도착해요.' },
   nobody: '아무도 응답하지 않아요.',
   nobodyElse: '더는 응답이 없어요.',
   succeeded: {

@@ -43,7 +43,9 @@ export const memberView: RoleView<MemberBoard, MemberReason, RaftPicture> = {
     // `acks` includes the leader itself, so subtract it to count the followers.
     const followers = pending.acks.length - 1;
     if (pending.kind === 'commit') return texts.followersStored(followers, command);
-    return followers === 0 ? texts.readArrives(command) : texts.followersConfirmed(followers);
+    return followers === 0
+      ? texts.readArrives(command, known.pair, known.term)
+      : texts.followersConfirmed(followers);
   },
   describeOption({ known: { pending, pair } }, option, { lang }) {
     const texts = memberLevelTexts[lang];

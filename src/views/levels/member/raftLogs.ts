@@ -6,12 +6,13 @@ import { type Area, area, getCenter } from '../../../viz/geometry';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLogEntryMark } from '../../../viz/kit/member';
 import { pathData } from '../../../viz/kit/paths';
-import type { Mark } from '../../../viz/marks';
+import { type Mark, markText, type Tone } from '../../../viz/marks';
 import type { SceneMember } from './raftScene';
 import type { RaftStage } from './raftStage';
 
 const NAME_WIDTH = 24;
-const CELL = { minPitch: 49, gap: 2, heightShare: 0.84, termFontSize: 14 };
+const CELL = { minPitch: 49, gap: 2, heightShare: 0.84, fontSize: 12, lineHeight: 15 };
+const TERM_TONES: readonly Tone[] = ['w4', 'w0', 'w1', 'w2'];
 /** The height of the title above the rows, and of the key below them. */
 const LINE_HEIGHT = 19;
 const SWATCH = { size: 12, gap: 4, between: 9 };
@@ -23,12 +24,13 @@ interface EntryCell {
   /** Undefined for an entry that is hidden or missing. */
   readonly entry: PictureEntry | undefined;
   readonly text: string;
+  readonly tone?: Tone | undefined;
 }
 
 /** A lost write is struck through, and a value that was read too late is marked as stale. */
 export function createEntryCell(
   { scene, texts }: RaftStage,
-  { id, member, entry, text }: EntryCell,
+  { id, member, entry, text, tone = 'etcd' }: EntryCell,
   bounds: Area,
   fontSize?: number,
 ): Mark {
@@ -44,13 +46,13 @@ export function createEntryCell(
     text,
     label: `${member.name}: ${texts.entryLabel(entry.index, entry.term, isCommitted)}`,
     state: isCommitted ? 'committed' : 'uncommitted',
-    tone: hasResult('stale') ? 'stale' : 'etcd',
+    tone: hasResult('stale') ? 'stale' : tone,
   } as const;
   if (!hasResult('lost')) return createLogEntryMark(item, bounds, fontSize);
-  const path = pathData`M${STRIKE_INSET} ${bounds.height / 2}H${bounds.width - STRIKE_INSET}`;
+  const path = pathData`M${STRIKE_INSET} ${bounds.height - STRIKE_INSET}L${bounds.width - STRIKE_INSET} ${STRIKE_INSET}`;
   return {
     ...createLogEntryMark({ ...item, tone: 'fail' }, bounds, fontSize),
-    parts: [{ path, stroke: 'fail', strokeWidth: 1.5 }],
+    parts: [{ path, stroke: 'fail', strokeWidth: 1.2 }],
   };
 }
 
@@ -73,11 +75,7 @@ export function layoutLogs(stage: RaftStage): Mark[] {
   function layoutRow(member: SceneMember, row: number): Mark[] {
     const { name, log } = member;
     const cells = range(firstIndex, getLastIndex(member) + 1).map((index) => {
-      const entry = log.find((other) => other.index === index);
-      const text = entry ? `${entry.write} T${entry.term}`.trim() : '?';
-      const cell = { id: `entry/${name}/${index}/${entry?.term ?? 0}`, member, entry, text };
-      const fontSize = entry?.write ? undefined : CELL.termFontSize;
-      const mark = createEntryCell(stage, cell, getCell(row, index), fontSize);
+      const mark = createLogCell(stage, member, index, getCell(row, index));
       const isCopied = name === you && leaderRow >= 0;
       return isCopied ? { ...mark, origin: getCenter(getCell(leaderRow, index)) } : mark;
     });
@@ -94,6 +92,29 @@ export function layoutLogs(stage: RaftStage): Mark[] {
   ];
 }
 
+/** A cell has its term's color. A low one has room for one line: its term, or a lost write. */
+function createLogCell(stage: RaftStage, member: SceneMember, index: number, bounds: Area): Mark {
+  const entry = member.log.find((other) => other.index === index);
+  const { term = 0, write = '' } = entry ?? {};
+  const id = `entry/${member.name}/${index}/${term}`;
+  const tone = TERM_TONES[term % TERM_TONES.length];
+  const mark = createEntryCell(stage, { id, member, entry, text: '?', tone }, bounds);
+  if (entry === undefined) return mark;
+  const isLost = stage.scene.requests.some(
+    ({ result, pair }) => result === 'lost' && pair === write,
+  );
+  const hasTwoLines = write !== '' && bounds.height >= 2 * CELL.lineHeight;
+  const name = stage.texts.term(term);
+  const onlyLine = isLost ? write : name;
+  const lines = hasTwoLines ? [name, write] : [onlyLine];
+  const texts = lines.map((line, i) => {
+    const y = bounds.height / 2 + (i - (lines.length - 1) / 2) * CELL.lineHeight;
+    const style = line === name ? 'middle strong' : 'middle mono';
+    return markText(line, bounds.width / 2, y, CELL.fontSize, style);
+  });
+  return { ...mark, texts, body: { ...mark.body, fill: 'tint', strokeWidth: 1.6 } };
+}
+
 function getLastIndex({ log }: SceneMember): number {
   return log.at(-1)?.index ?? 0;
 }
@@ -103,11 +124,17 @@ function layoutKey({ scene, texts, logs }: RaftStage): Mark[] {
   let x = logs.x;
   return (['committed', 'uncommitted', 'inactive'] as const)
     .filter((state) => scene.isVeiled || state !== 'inactive')
-    .flatMap((state) => {
+    .flatMap((state): Mark[] => {
       const swatch = area(x, y - SWATCH.size / 2, SWATCH.size, SWATCH.size);
       const item = { id: `key/${state}`, text: texts.key[state], style: 'quiet' };
       const name = createLabelMark(item, { x: x + SWATCH.size + SWATCH.gap, y });
       x = name.x + name.width + SWATCH.between;
-      return [createLogEntryMark({ id: `swatch/${state}`, text: '', state }, swatch), name];
+      const cell = createLogEntryMark(
+        { id: `swatch/${state}`, text: '', state, tone: 'ink' },
+        swatch,
+      );
+      // Only the outline of a known entry says whether it is committed.
+      const fill = state === 'inactive' ? 'tint' : 'card';
+      return [{ ...cell, body: { ...cell.body, fill } }, name];
     });
 }

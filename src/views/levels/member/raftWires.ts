@@ -6,11 +6,12 @@ import { createLinkMark } from '../../../viz/kit/link';
 import { createMessageMark, type MessageItem } from '../../../viz/kit/message';
 import { createTagMark, measureTag } from '../../../viz/kit/tag';
 import type { Mark } from '../../../viz/marks';
+import { layoutBorders } from '../../etcd/ring/partition';
 import type { RaftScene } from './raftScene';
 import type { RaftStage } from './raftStage';
 
 /** Places on a wire of the played member, as fractions of the way to the peer. */
-const WIRE = { lostMessage: 0.36, message: 0.56, cut: 0.62 };
+const WIRE = { lostMessage: 0.24, message: 0.56, cut: 0.62 };
 const MESSAGE_KINDS: Record<PictureMessage['kind'], MessageItem['kind']> = {
   requestVote: 'request',
   leads: 'request',
@@ -24,14 +25,19 @@ const MESSAGE_KINDS: Record<PictureMessage['kind'], MessageItem['kind']> = {
 };
 
 function isCut({ cuts }: RaftScene, a: string, b: string): boolean {
-  return cuts.some((ends) => ends.includes(a) && ends.includes(b));
+  return a !== b && cuts.some((ends) => ends.includes(a) && ends.includes(b));
 }
 
 /** Among many peers, a cut wire is left out, so that the sides of a partition stand apart. */
-export function layoutWires({ scene, texts, getPlace }: RaftStage): Mark[] {
+export function layoutWires(stage: RaftStage): Mark[] {
+  const { scene, texts, getPlace } = stage;
   const { you, isVeiled, round } = scene;
   const members = scene.members.toSorted((a, b) => Number(b.name === you) - Number(a.name === you));
-  return members.flatMap((a, i) =>
+  const partition = layoutPartition(
+    stage,
+    members.map(({ name }) => name),
+  );
+  const wires = members.flatMap((a, i) =>
     members.slice(i + 1).flatMap((b): Mark | [] => {
       const isOwn = a.name === you;
       const isBroken = isCut(scene, a.name, b.name);
@@ -40,6 +46,7 @@ export function layoutWires({ scene, texts, getPlace }: RaftStage): Mark[] {
       const link = { id: `link/${a.name}/${b.name}`, route: [getPlace(a.name), getPlace(b.name)] };
       if (isBroken) {
         const label = texts.cutLabel(a.name, b.name);
+        if (partition.length > 0) return createLinkMark({ ...link, label });
         return createLinkMark({ ...link, state: 'cut', label, cutAt: isOwn ? WIRE.cut : 0.5 });
       }
       if (isUnused) return createLinkMark({ ...link, state: 'unused' });
@@ -47,6 +54,21 @@ export function layoutWires({ scene, texts, getPlace }: RaftStage): Mark[] {
       return createLinkMark({ ...link, tone: hasAcked ? 'etcd' : undefined });
     }),
   );
+  return [...wires, ...partition];
+}
+
+/** The ring's red line, if one line through the ring of `names` crosses exactly the cut wires. */
+function layoutPartition({ scene, fontSize, getPlace }: RaftStage, names: string[]): Mark[] {
+  const areApart = (a: string, b: string) =>
+    isCut(scene, scene.you, a) !== isCut(scene, scene.you, b);
+  if (names.some((a) => names.some((b) => isCut(scene, a, b) !== areApart(a, b)))) return [];
+  const [first, second, third] = names.flatMap((name, i) => {
+    const neighbor = names.at(i - 1) ?? name;
+    const wire = [getPlace(name), getPlace(neighbor)];
+    return areApart(name, neighbor) ? getRoutePosition(wire, 0.5) : [];
+  });
+  if (!first || !second || third) return [];
+  return layoutBorders([[first, first, second, second]], '', fontSize).slice(0, 1);
 }
 
 /** A message whose words would cover something shrinks to a pointer. */

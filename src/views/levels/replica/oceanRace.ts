@@ -21,7 +21,8 @@ const TRACK = { millis: 170, height: 10, margin: 12, labelGap: 13 };
 
 export function layoutOcean(stage: RunStage): Mark[] {
   const { run, texts, bounds, junction, own, size, fontSize, isWide } = stage;
-  const width = own.x - size / 2 - SHORE_GAP - junction.x;
+  // The shore leaves room for the student's copy.
+  const width = own.x - (isWide ? size : size / 2 + SHORE_GAP) - junction.x;
   const height = bounds.height - OCEAN_TOP - STOPWATCH_HEIGHT;
   const ocean = area(junction.x, bounds.y + OCEAN_TOP, width, height);
   const half = WAVE.length / 2;

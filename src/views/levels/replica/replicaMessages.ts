@@ -5,7 +5,7 @@ import { createMessageMark, type MessageItem, measureMessage } from '../../../vi
 import type { Mark } from '../../../viz/marks';
 import { type RunStage, STORE_TONE } from './runStage';
 
-/** Room for a message's point, and for the slashes of a cut as a share of the wire. */
+/** Room for a message's point, and for a partition's line as a share of the wire. */
 const TIP = 10;
 const CUT_SHARE = 0.28;
 

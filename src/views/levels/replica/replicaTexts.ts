@@ -95,7 +95,7 @@ const en = {
     `You gave no answer for ${keys}, even where your copy was right.`,
   priceOfWaiting: (keys: string, millis: number) => `Reading ${keys} took ${millis} ms.`,
   simplification:
-    'Here “Cassandra” is a simplified model, with one R for all reads. The real one takes a level such as `ONE`, `QUORUM` or `ALL`, and not any number.',
+    'Simplified: real Cassandra lets each read choose a level, such as `ONE` or `QUORUM`.',
   priceOfKnowing:
     'You had to know more about each read than Cassandra does. It leaves that to the application, which can set a consistency level for each request.',
 };
@@ -188,7 +188,7 @@ const ko: typeof en = {
   priceOfSilence: (keys) => `${keys} 읽기에는 내 값이 맞았을 때도 응답하지 못했어요.`,
   priceOfWaiting: (keys, millis) => `${keys} 읽기에는 ${millis}ms가 걸렸어요.`,
   simplification:
-    '여기서 “Cassandra”는 모든 읽기에 같은 R 값을 쓰는 단순화한 모델이에요. 실제로는 임의의 수가 아니라 `ONE`, `QUORUM`, `ALL` 같은 수준을 지정해요.',
+    '단순화한 모델이에요. 실제 Cassandra는 읽기마다 `ONE`, `QUORUM` 같은 수준을 골라요.',
   priceOfKnowing:
     '읽기마다 Cassandra는 모르는 사정을 알아야 했어요. Cassandra는 이 판단을 애플리케이션에 맡기고, 요청마다 일관성 수준(consistency level)을 정하게 해요.',
 };

@@ -8,6 +8,7 @@ import { createLinkMark } from '../../../viz/kit/link';
 import { createLogEntryMark, createMemberMark, measureLogEntry } from '../../../viz/kit/member';
 import { createMessageMark } from '../../../viz/kit/message';
 import type { Mark } from '../../../viz/marks';
+import { createCutLine } from '../../consistency/storeNetwork';
 import { layoutStoreUsers } from '../storeUsers';
 import { layoutOcean, layoutStopwatch, layoutWrite } from './oceanRace';
 import { layoutPeerMessages } from './replicaMessages';
@@ -15,6 +16,8 @@ import { getResultTone, getShownResult, type RunStage, STORE_TONE } from './runS
 
 const PADDING = 8;
 const COPY_GAP = 4;
+/** Where a partition crosses the wire from the peers. */
+const CUT_SHARE = 0.2;
 
 export function layoutRun(stage: RunStage, title: string, player: string): Mark[] {
   const { run, texts, bounds, own, size, fontSize, hasOcean } = stage;
@@ -72,6 +75,8 @@ function layoutWires(stage: RunStage): Mark[] {
       tone: state === 'counted' || awaited.includes(name) ? STORE_TONE : undefined,
     });
   });
+  const cutX = junction.x + CUT_SHARE * (own.x - junction.x);
+  const cut = area(cutX, own.y - 0.9 * stage.size, 0, 1.9 * stage.size);
   const hasCounted = run.peers.some(({ state }) => state === 'counted');
   return [
     ...branches,
@@ -79,8 +84,9 @@ function layoutWires(stage: RunStage): Mark[] {
       id: `${run.lane}/link/trunk`,
       route: [junction, own],
       tone: hasCounted ? STORE_TONE : undefined,
-      ...(isCut && { state: 'cut', cutAt: 0.16, label: texts.cutLabel }),
+      ...(isCut && { label: texts.cutLabel }),
     }),
+    ...(isCut ? [createCutLine(`${run.lane}/partition`, cut)] : []),
     createLinkMark({
       id: `${run.lane}/link/users`,
       route: [own, { x: users.x - (stage.isWide ? 36 : 14), y: users.y }],

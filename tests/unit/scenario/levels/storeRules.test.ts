@@ -85,7 +85,8 @@ describe('a replica', () => {
 
   test('on the larger side of a partition answers, and is not stale', async () => {
     const edits: Edit[] = [['[[n1, n2], [n3]]', '[[n1, n3], [n2]]']];
-    const { last } = await playEdited<ReplicaPicture>('be-replica-cap', edits, ['wait']);
+    // Its copy now differs between the runs, so it is asked once for each.
+    const { last } = await playEdited<ReplicaPicture>('be-replica-cap', edits, ['wait', 'wait']);
     expect(listResults(last)).toEqual(['fresh', 'fresh']);
   });
 

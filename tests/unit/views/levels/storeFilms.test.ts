@@ -60,14 +60,14 @@ describe('an etcd member', () => {
 
   test("sees only the last entry of a candidate's log, and a key to the cells", async () => {
     const board = (await watch('be-member-log', [])).drawBoard();
-    expect(read(board, 'entry/e1')).toEqual([...Array(4).fill('? (muted)'), 'T2 (etcd)']);
+    expect(read(board, 'entry/e1')).toEqual([...Array(4).fill('? (muted)'), 'term 2 (w1)']);
     expect(read(board, 'entry/e2')).toEqual([]);
     expect(read(board, 'key/')).toHaveLength(3);
   });
 
   test.each([
-    [['grant'], 'x=1 T3 (fail)', 'is of term 2, and its own of term 3'],
-    [['reject', 'grant', 'grant'], 'x=3 T7 (fail)', 'Both logs end in the same term'],
+    [['grant'], 'term 3 x=1 (fail)', 'is of term 2, and its own of term 3'],
+    [['reject', 'grant', 'grant'], 'term 7 x=3 (fail)', 'Both logs end in the same term'],
   ])('is shown the write that the votes %j lost', async (moves, cell, reason) => {
     const { end, explainLastMove } = await watch('be-member-log', moves);
     expect(read(end, 'entry/').filter((text) => text.includes('fail'))).toEqual([cell]);
@@ -102,6 +102,7 @@ describe('an etcd member', () => {
 
   test('that answers at once is shown the newer leader and its value', async () => {
     const { end } = await watch('be-member-read', ['answer']);
+    expect(end.map(({ key }) => key)).toContain('border');
     const shown = ['role/e4', 'value/e4', 'value/e3', 'result/'].flatMap((key) => read(end, key));
     expect(shown).toEqual(['Leader (etcd)', 'x=2 (etcd)', 'x=1 (stale)', 'x=1 (fail)']);
   });
