@@ -44,7 +44,7 @@ const en = {
   followersConfirmed: (count: number) =>
     `${count === 1 ? 'One follower has' : `${count} followers have`} confirmed that you lead. Is that enough?`,
   grant: 'Give vote',
-  reject: 'Refuse',
+  reject: 'Reject',
   commit: 'Commit, and answer OK',
   answer: (pair: string) => `Answer \`${pair}\``,
   askFollowers: 'Ask the followers first',
@@ -56,7 +56,7 @@ const en = {
     wait: 'Wait for\none more',
   },
   granted: (name: string) => `You vote for \`${name}\`.`,
-  rejected: (name: string) => `You refuse \`${name}\`.`,
+  rejected: (name: string) => `You reject \`${name}\`.`,
   committed: 'You commit.',
   handedOut: (pair: string) => `You answer \`${pair}\`.`,
   asked: 'You ask the followers whether you still lead.',
@@ -79,7 +79,7 @@ const en = {
   youWaited: (count: number, total: number, quorum: number) =>
     `You waited with ${count} of ${total} members. etcd answered the client, because ${quorum} are a quorum.`,
   paperRaft:
-    'This is the paper’s Raft, with scripted elections. Real etcd ignores candidates soon after hearing a leader, and a cut-off leader steps down.',
+    'This is the paper’s Raft, with scripted elections. Real etcd ignores candidates soon after a heartbeat, and an isolated leader steps down.',
   earlierTerm: 'You committed an entry of an earlier term. etcd waited for one of its own term.',
 
   messages: {
@@ -120,19 +120,19 @@ const en = {
   noLeader: 'No member leads.',
   powerCut: 'Your power fails.',
   restarted: 'You restart.',
-  deposed: (term: number) => `You hear of term ${term}. You were replaced, and step down.`,
+  deposed: (term: number) => `You learn of term ${term}. You were replaced, and step down.`,
   handedOver: (name: string) => `\`${name}\` hands leadership back.`,
-  campaigns: 'Nobody leads, so you ask for votes yourself.',
+  campaigns: 'No member leads, so you ask for votes yourself.',
   elected: (term: number) => `You are elected for term ${term}.`,
   survived: (pair: string, leader: string) =>
     `\`${pair}\` survived: the new leader \`${leader}\` has it.`,
   missed: (pair: string, leader: string) =>
     `\`${leader}\` had saved \`${pair}\`. Your value was stale.`,
   arrives: { put: 'A new write arrives.', get: 'A new read arrives.' },
-  nobody: 'Nobody replies.',
-  nobodyElse: 'Nobody else replies.',
+  nobody: 'No reply comes.',
+  nobodyElse: 'No further reply comes.',
   succeeded: {
-    put: (pair: string) => `Users hear: \`${pair}\` is saved.`,
+    put: (pair: string) => `Users are told \`${pair}\` is saved.`,
     get: (pair: string) => `The users get \`${pair}\`.`,
   },
   failed: { put: 'The users give up on their write.', get: 'The read fails.' },
@@ -158,7 +158,7 @@ const ko: typeof en = {
     commit: (count, total) => `${total}개 중 ${count}개 저장`,
     read: (count, total) => `${total}개 중 ${count}개 확인`,
   },
-  tallyLabel: '나 자신과 응답한 멤버를 세요.',
+  tallyLabel: '나 자신과 응답한 멤버를 집계해요.',
   silence: '응답 없음',
   silenceLabel: (name) => `${name} 멤버는 응답이 없어요. 느리거나, 끊겼거나, 멈췄을 수 있어요.`,
   users: '사용자',

@@ -72,8 +72,8 @@ const en = {
   late: (millis: number, limit: number) =>
     `There and back took ${millis} ms. The users’ limit was ${limit} ms.`,
   unanswered: (key: string) => `Too few replicas reply, so the users get no \`${key}\` at all.`,
-  silentButSafe: 'Nobody replies. No answer, but nothing stale.',
-  answeredAtOnce: (pair: string) => `Users get \`${pair}\` at once.`,
+  silentButSafe: 'No reply comes. No answer, but nothing stale.',
+  answeredAtOnce: (pair: string) => `Users get \`${pair}\` immediately.`,
   writeLands: (pair: string) => `\`${pair}\` lands while your question is still crossing.`,
   writeLandsLate: (pair: string) =>
     `Only now does \`${pair}\` land. Your answer was fast, but stale.`,

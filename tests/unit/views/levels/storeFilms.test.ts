@@ -93,9 +93,10 @@ describe('an etcd member', () => {
   test('that asks first meets silence, is deposed, and is elected again', async () => {
     const { sentences, shots } = await watch('be-member-read', ['wait']);
     expect(sentences.join(' ')).toMatch(
-      /Nobody replies. The read fails.*step down.*stale.*elected/,
+      /No reply comes. The read fails.*step down.*stale.*elected/,
     );
-    const silence = shots.find(({ sentence }) => sentence.startsWith('Nobody'))?.layout(wide) ?? [];
+    const silence =
+      shots.find(({ sentence }) => sentence.startsWith('No reply'))?.layout(wide) ?? [];
     expect(read(silence, 'silence/')).toHaveLength(4);
     expect(read(silence, 'member/e4')).toEqual(['e4 ? (muted)']);
   });
