@@ -4,6 +4,7 @@ import { getFirstNode } from '../../sim/node/topology';
 import './terminal.css';
 import { type MouseEvent, useContext, useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
+import { suggestKeyboard } from '../../explain/suggestSpelling';
 import { useAllowsAction, useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useRunQuery } from '../../hooks/useRunQuery';
 import type { ConsoleTool } from '../../player/types';
@@ -77,7 +78,8 @@ function TranscriptUpdater({ isBusy }: { isBusy: boolean }) {
 
 /** `tool` runs the lines that name no program. A consistency cluster without etcd has none. */
 function Screen({ tool }: { tool: ConsoleTool | null }) {
-  const labels = consoleTexts[useOrreryState(({ view }) => view.lang)];
+  const lang = useOrreryState(({ view }) => view.lang);
+  const labels = consoleTexts[lang];
   const state = useStore(consoleStore);
   const { clearedEventIds, rejectedLine, history, isBusy } = state;
   const transcript = state.storedTranscript ?? state.transcript;
@@ -162,7 +164,7 @@ function Screen({ tool }: { tool: ConsoleTool | null }) {
               </div>
               <pre>
                 <span className="tty-error">{`${rejectedLine.message}\n`}</span>
-                {rejectedLine.fix}
+                {suggestKeyboard(rejectedLine.line, lang) || rejectedLine.fix}
               </pre>
             </div>
           )}
@@ -180,10 +182,10 @@ function Screen({ tool }: { tool: ConsoleTool | null }) {
   );
 }
 
-/** A class needs the command and a table's header more than the last rows. */
+/** On a wall or a phone, the command and a table's header matter more than the last rows. */
 function findRestingTop(screen: HTMLElement): number {
   const latest = screen.querySelector<HTMLElement>(
-    '.projector .tty-entry:last-child:not([data-running])',
+    ':is(.projector, [data-turn]) .tty-entry:last-child:not([data-running])',
   );
   const isTyping = screen.querySelector('textarea')?.value !== '';
   if (latest === null || isTyping || screen.querySelector('.labs-prompt'))

@@ -1,6 +1,6 @@
 import { type CSSProperties, Fragment, memo, type ReactNode, useEffect, useState } from 'react';
 import type { CommandSteps } from '../../explain/command-steps/types';
-import { suggestSpelling } from '../../explain/suggestSpelling';
+import { suggestKeyboard, suggestSpelling } from '../../explain/suggestSpelling';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { useSize } from '../../hooks/useSize';
@@ -40,7 +40,7 @@ export const TranscriptItem = memo(
     const [copyState, copy] = useCopy();
     const { event, since, source, member, line, stdin, chunks, hasChanged } = entry;
     const output = chunks.map(({ text }) => text).join('');
-    const suggestion = suggestSpelling(output, lang);
+    const suggestion = suggestKeyboard(line, lang) || suggestSpelling(output, lang);
     const rows = output.split('\n').length;
     const time = formatRunTime(since);
     const names =

@@ -4,8 +4,9 @@
  */
 
 import './guide.css';
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
-import { flushSync } from 'react-dom';
+import './guideColumn.css';
+import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { createPortal, flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { parseGuideText } from '../../scenario/guides/markdown';
@@ -25,6 +26,7 @@ import type { ChecklistState } from '../labs/useChecklist';
 import type { OpenedLab } from '../saved-work/openLab';
 import { readWork, updateWork } from '../saved-work/savedWork';
 import type { Slide } from '../workspace/Dock';
+import { BlockOutputsContext, useBlockOutputs } from './BlockOutput';
 import { GuidePosition } from './GuidePosition';
 import { GuideResult } from './GuideResult';
 import { GuideLinks, useGuideLinks } from './guideLinks';
@@ -104,7 +106,8 @@ export default function GuidePane({ opened, rules, hasTitle, state, slide, child
   const isWaiting = flow.progress.shownCount < nodes.length || flow.openQuestion !== undefined;
   // A last part without commands is only a summary, so `result` is rendered above its text.
   const isEnding = isLast && number > 1 && blocks.every(({ guideLines }) => !guideLines[0]);
-  const newText = useNewText(root, flow, number);
+  const outputs = useBlockOutputs(flow);
+  const newText = useNewText(root, flow, number, outputs?.latestEvent);
   const [ballot, showVotes] = [useBallot(rules), useShowVotes()];
   function onAnswer(question: GuideQuestion, option: number): void {
     if (ballot !== null) {
@@ -162,12 +165,16 @@ export default function GuidePane({ opened, rules, hasTitle, state, slide, child
   function scrollToWaiting(): void {
     const target = root.current?.querySelector<HTMLElement>(
       flow.openQuestion
-        ? '.question:not([data-state=answered]) .choices'
+        ? '.question:not([data-state=answered]) .frame-choices'
         : '.guide-block:has([data-run=new])',
     );
     scrollToward(target);
   }
   const turnTo = (other: number) => void player.turnTo(other);
+  // In a talk, the buttons are the frame's footer, below the whole workspace.
+  const [workspace, setWorkspace] = useState<Element | null>();
+  useLayoutEffect(() => setWorkspace(root.current?.closest('.labs-workspace')), []);
+  const turnButtons = <TurnButtons {...{ opened, number, hasLinks, isWaiting }} onTurn={turnTo} />;
   const findLinkAction = useGuideLinks(root, opened, number, turnTo);
   const showsMinutes = number === 1 && hasLinks && lab.chapter !== '';
   // A talk (a presentation of several lessons and labs) has its own summary, so the guide's is
@@ -181,7 +188,6 @@ export default function GuidePane({ opened, rules, hasTitle, state, slide, child
       className="labs-task guide"
       data-part={number}
       data-busy={flow.isBusy}
-      data-fresh={(flow.isFresh && (number === 1 || lab.goals.length > 0)) || undefined}
       data-ending={isEnding || undefined}
       aria-label={texts.guide}
     >
@@ -198,12 +204,14 @@ export default function GuidePane({ opened, rules, hasTitle, state, slide, child
       </header>
       {isEnding && result}
       <GuideLinks value={findLinkAction}>
-        <PartText
-          key={number}
-          {...{ nodes, blocks, flow, onAnswer }}
-          vote={ballot?.chosen ?? undefined}
-          answers={answers.filter((answer) => answer.part === number)}
-        />
+        <BlockOutputsContext value={outputs}>
+          <PartText
+            key={number}
+            {...{ nodes, blocks, flow, onAnswer }}
+            vote={ballot?.chosen ?? undefined}
+            answers={answers.filter((answer) => answer.part === number)}
+          />
+        </BlockOutputsContext>
       </GuideLinks>
       {/* Checks stay hidden while the part waits, because their labels would give away results. */}
       {goals.length > 0 && !isWaiting && (
@@ -227,7 +235,7 @@ export default function GuidePane({ opened, rules, hasTitle, state, slide, child
       <nav className="labs-buttons" aria-label={texts.goToPart}>
         <span role="status">
           {isWaiting && (
-            <button type="button" className="quiet" onClick={scrollToWaiting}>
+            <button type="button" className="quiet guide-onward" onClick={scrollToWaiting}>
               {flow.openQuestion ? texts.toQuestion : texts.toCommand}
             </button>
           )}
@@ -247,7 +255,7 @@ export default function GuidePane({ opened, rules, hasTitle, state, slide, child
             {texts.showVotes}
           </button>
         )}
-        <TurnButtons {...{ opened, number, hasLinks, isWaiting }} onTurn={turnTo} />
+        {isInTalk && workspace ? createPortal(turnButtons, workspace) : turnButtons}
       </nav>
     </section>
   );

@@ -7,6 +7,7 @@ import { useOrreryState } from '../../hooks/useOrrery';
 import { BLANK } from '../../scenario/guides/questions';
 import type { CodeBlock, GuideNode } from '../../scenario/guides/types';
 import { SECOND } from '../../sim/kernel/time';
+import { BlockOutput } from './BlockOutput';
 import { GuideWidget } from './GuideWidget';
 import { GuideLinks } from './guideLinks';
 import { useGuideTexts } from './guideTexts';
@@ -156,16 +157,19 @@ function InlineCode({ block, index, onRun }: CodeProps) {
   const texts = useGuideTexts();
   if (block.guideLines.length === 0) return <code>{keepWordsWhole(block.text)}</code>;
   return (
-    <button
-      type="button"
-      className="guide-inline"
-      data-block={index}
-      title={texts.run}
-      onClick={(event) => onRun(block, event)}
-    >
-      <span className="sr-only">{texts.run}: </span>
-      <code>{keepWordsWhole(block.text)}</code>
-    </button>
+    <>
+      <button
+        type="button"
+        className="guide-inline"
+        data-block={index}
+        title={texts.run}
+        onClick={(event) => onRun(block, event)}
+      >
+        <span className="sr-only">{texts.run}: </span>
+        <code>{keepWordsWhole(block.text)}</code>
+      </button>
+      <BlockOutput block={block} />
+    </>
   );
 }
 
@@ -252,6 +256,7 @@ function Block({ block, index, hasRun, onRun }: CodeProps) {
           {texts.copy[copyState]}
         </button>
       )}
+      <BlockOutput block={block} />
     </div>
   );
   if (!block.isSolution) return box;

@@ -3,6 +3,7 @@
  * for a prediction of a command's result, or for the piece that completes a command.
  */
 
+import '../activity/frameChoices.css';
 import '../lesson/question.css';
 import type { MouseEvent, ReactNode } from 'react';
 import { QuestionOptions } from '../../components/QuestionOptions';
@@ -11,6 +12,7 @@ import { listCodeBlocks, listQuestions } from '../../scenario/guides/questions';
 import type { CodeBlock, GuideNode, GuideQuestion } from '../../scenario/guides/types';
 import { StatusMark } from '../labs/StatusMark';
 import { questionTexts } from '../lesson/questionState';
+import { BlockOutput } from './BlockOutput';
 import { type BlockProps, GuideText, QuestionBlock } from './GuideText';
 import { useGuideTexts } from './guideTexts';
 import type { GuideAnswer } from './useAnswers';
@@ -124,6 +126,7 @@ function Question({ question, chosen, vote, isBusy, onChoose, ...blockProps }: Q
       <h3>{title}</h3>
       {renderText(prompt)}
       {!isBlockLast && code}
+      <BlockOutput block={isPrediction ? block : (options[latest ?? -1]?.block ?? block)} />
       <div role="status">
         {isWrong &&
           (isPrediction || !isDone) &&
@@ -142,7 +145,7 @@ function Question({ question, chosen, vote, isBusy, onChoose, ...blockProps }: Q
       </div>
       {isOpen && (
         <QuestionOptions
-          className="choices"
+          className="frame-choices"
           options={options.map(({ label }, option) => ({
             label: <span>{renderText(label)}</span>,
             isExcluded: !isPrediction && answer !== null && chosen.includes(option),

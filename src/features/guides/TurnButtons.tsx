@@ -1,7 +1,8 @@
 /** The Back and Next buttons below a guide's text, which move between its parts (pages). */
 
-import { useOrreryState } from '../../hooks/useOrrery';
-import { ContinueButton } from '../activity/ContinueButton';
+import { useOrreryState, usePageStore } from '../../hooks/useOrrery';
+import { requestActivityExit } from '../../store/actions/activity';
+import { FrameFooter } from '../activity/FrameFooter';
 import type { OpenedLab } from '../saved-work/openLab';
 import { useGuideTexts } from './guideTexts';
 import { NextGuide } from './NextGuide';
@@ -19,10 +20,29 @@ interface Props {
 
 export function TurnButtons({ opened, number, hasLinks, isWaiting, onTurn }: Props) {
   const texts = useGuideTexts();
-  const isInTalk = useOrreryState(({ view }) => view.talk !== null);
+  const page = usePageStore();
+  const talk = useOrreryState(({ view }) => view.talk);
   const { parts = [] } = opened.lab;
   const nextPart = parts[number];
-  function renderButton(label: string, target: number, isPrimary = false) {
+  const nextLabel = nextPart?.chapter ? texts.nextChapter : texts.next;
+  if (talk !== null)
+    return (
+      <FrameFooter
+        back={{
+          label: texts.back,
+          isDisabled: number === 1 && talk.index === 0,
+          onPress: () => (number > 1 ? onTurn(number - 1) : requestActivityExit(page, -1)),
+        }}
+        forward={{
+          label: nextLabel,
+          isPrimary: !isWaiting,
+          isDisabled: !nextPart && talk.index === talk.parts.length - 1,
+          onPress: () => (nextPart ? onTurn(number + 1) : requestActivityExit(page, 1)),
+          attributes: { 'data-talk-next': !nextPart || undefined },
+        }}
+      />
+    );
+  function renderButton(label: string, target: number) {
     if (parts.length <= 1) return null;
     const exists = parts[target - 1] !== undefined;
     // Use `aria-disabled`, because a `disabled` button would lose the focus on the first or last
@@ -30,7 +50,7 @@ export function TurnButtons({ opened, number, hasLinks, isWaiting, onTurn }: Pro
     return (
       <button
         type="button"
-        className={isPrimary ? 'btn primary' : 'btn'}
+        className="btn"
         aria-disabled={!exists}
         onClick={() => exists && onTurn(target)}
       >
@@ -39,10 +59,8 @@ export function TurnButtons({ opened, number, hasLinks, isWaiting, onTurn }: Pro
     );
   }
   function renderNext() {
-    if (nextPart === undefined && isInTalk) return <ContinueButton isDue={!isWaiting} />;
     if (nextPart === undefined && hasLinks) return <NextGuide id={opened.scenario.id} />;
-    const label = nextPart?.chapter ? texts.nextChapter : texts.next;
-    return renderButton(label, number + 1, isInTalk && !isWaiting);
+    return renderButton(nextLabel, number + 1);
   }
   return (
     <>

@@ -27,6 +27,7 @@ const en = {
   blank: 'blank',
   answer: 'Answer',
   toQuestion: 'Choose to continue',
+  noOutput: 'No output',
   toCommand: 'Run to continue',
   showVotes: 'Show the votes (H)',
   showRest: 'Show the rest without running it',
@@ -46,7 +47,7 @@ const en = {
   copyLink: {
     idle: 'Copy link to the guide',
     copied: 'Copied',
-    failed: 'Not copied. Use the address bar',
+    failed: 'Not copied. Copy it from the field',
   },
   opened: 'Your guide is open. Its files have not left this computer.',
   tooLarge: 'It is too large for a link. To share it, publish it with orrery export.',
@@ -117,6 +118,7 @@ const ko: typeof en = {
   blank: '빈칸',
   answer: '정답',
   toQuestion: '답을 고르세요',
+  noOutput: '출력 없음',
   toCommand: '명령을 실행하세요',
   showVotes: '투표 결과 보이기(H)',
   showRest: '실행하지 않고 나머지 보기',
@@ -136,7 +138,7 @@ const ko: typeof en = {
   copyLink: {
     idle: '가이드 링크 복사',
     copied: '복사됨',
-    failed: '복사 실패. 주소창에서 복사하세요',
+    failed: '복사 실패. 입력란에서 복사하세요',
   },
   opened: '가이드를 열었어요. 파일은 이 컴퓨터 밖으로 나가지 않아요.',
   tooLarge: '링크에 담기에는 너무 커요. 공유하려면 orrery export 명령으로 게시하세요.',

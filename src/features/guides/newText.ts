@@ -12,7 +12,12 @@ const MARGIN = 10;
  * Scrolls to new text as it appears. In a presentation, the text is hidden while a command is
  * animated, so the returned functions let the presenter's Next key scroll to the new text later.
  */
-export function useNewText(root: RefObject<HTMLElement | null>, flow: PartFlow, part: number) {
+export function useNewText(
+  root: RefObject<HTMLElement | null>,
+  flow: PartFlow,
+  part: number,
+  latestOutput?: number,
+) {
   const { shownCount, tried } = flow.progress;
   const { openQuestion } = flow;
   const tryCount = [...tried.values()].flat().length;
@@ -33,6 +38,12 @@ export function useNewText(root: RefObject<HTMLElement | null>, flow: PartFlow, 
     unread.current = (before.wasAsking && verdict) || elements[before.elementCount] || null;
     if (unread.current) scrollToText(unread.current);
   }, [root, part, shownCount, tryCount, openQuestion?.line]);
+  // Where outputs stand in the text, the reader goes on from the latest.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: these values stand for what is shown
+  useLayoutEffect(() => {
+    const output = root.current?.querySelector('.guide-output[data-latest]');
+    if (output) scrollToText(output);
+  }, [root, latestOutput, flow.isBusy, tryCount]);
   return {
     hasUnread: () => unread.current !== null,
     showUnread(): void {

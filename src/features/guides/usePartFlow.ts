@@ -61,8 +61,6 @@ export function usePartFlow(player: GuidePlayer, nodes: readonly GuideNode[], pa
     shown,
     openQuestion: listQuestions(shown).find(({ block }) => !progress.ran.has(block)),
     isBusy: pendingCount > 0,
-    /** Nothing has run in this part yet. */
-    isFresh: listPartActions(actions ?? [], part).length === 0,
     pass,
     runBlock(block: CodeBlock, isByPointer: boolean): void {
       void track(player.runBlock(nodes, block), block);

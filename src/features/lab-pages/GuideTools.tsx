@@ -3,9 +3,10 @@
  * commands, present it, add it to a talk, and assign it as homework.
  */
 
-import { useState } from 'react';
+import { useCallback, useState } from 'react';
 import { useStore } from 'zustand';
 import { MenuButton, MenuGroup } from '../../components/Dropdown';
+import { useAsync } from '../../hooks/useAsync';
 import { useCopy } from '../../hooks/useCopy';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
 import { MAX_TALK_PARTS, type TalkPart } from '../../protocols/talk';
@@ -61,15 +62,33 @@ function CopyGuideLink({
   const { address } = useOrrery();
   const texts = useGuideTexts();
   const [status, copy] = useCopy();
+  // Plain HTTP has no clipboard. The link then stays on screen.
+  const [hasFailed, setFailed] = useState(false);
+  if (status === 'failed' && !hasFailed) setFailed(true);
+  const createUrl = useCallback(
+    () => address.toUrl({ route: source, view: {} }),
+    [address, source],
+  );
+  const { data: url } = useAsync(() => (hasFailed ? createUrl() : null), [hasFailed, createUrl]);
   return (
-    <button
-      type="button"
-      className={className}
-      aria-live="polite"
-      onClick={() => copy(address.toUrl({ route: source, view: {} }))}
-    >
-      {texts.copyLink[status]}
-    </button>
+    <>
+      <button
+        type="button"
+        className={className}
+        aria-live="polite"
+        onClick={() => copy(createUrl())}
+      >
+        {texts.copyLink[status]}
+      </button>
+      {url && (
+        <input
+          readOnly
+          aria-label={texts.copyLink.idle}
+          value={url}
+          onFocus={({ target }) => target.select()}
+        />
+      )}
+    </>
   );
 }
 

@@ -3,6 +3,7 @@
 import '../../viz/kit/kit.css';
 import '../labs/labs.css';
 import '../labs/task.css';
+import '../labs/column.css';
 import { type KeyboardEvent, useCallback, useEffect, useMemo, useState } from 'react';
 import { type Command, type CommandFinder, findCommand, useKeyboard } from '../../hooks/keymap';
 import { lazyComponent } from '../../hooks/lazyModule';

@@ -18,8 +18,9 @@ import { getDockTab, isDockClosed } from '../../store/actionSelectors';
 import { formatSelection } from '../../store/selection';
 import { changeView, select } from '../../store/store';
 import { DOCK_TABS, type DockTab } from '../../store/view';
-import { MaximizeButton, WidthHandle } from './DockHandles';
+import { MaximizeButton, TurnButton, WidthHandle } from './DockHandles';
 import { ViewButton } from './Header';
+import { IsColumnContext, useColumnTurn } from './labColumn';
 import { useWorkspaceTexts } from './texts';
 import { useTypeToTerminal } from './useTypeToTerminal';
 
@@ -41,7 +42,7 @@ const WIDTHS = { min: 300, run: 420, lab: 660 };
 /** What each of those leaves to the stage, at least. */
 const STAGE_WIDTHS = { min: 480, run: 684, lab: 640 };
 
-export type DockPlace = 'side' | 'strip' | 'sheet' | 'below';
+export type DockPlace = 'side' | 'strip' | 'sheet' | 'below' | 'column';
 
 /** Whether a presented task covers the picture. It does so only above a strip. */
 export interface Slide {
@@ -69,11 +70,13 @@ export function Dock(props: DockProps) {
   const texts = useWorkspaceTexts();
   const id = useId();
   const isSide = place === 'side';
+  const isColumn = place === 'column';
   // A strip's other tabs cover the picture, so they open only on request.
   const chosenTab = useOrreryState((state) =>
     place === 'strip' ? (state.view.dock ?? 'terminal') : getDockTab(state),
   );
   const tab = chosenTab === 'statechart' && !statechart ? 'terminal' : chosenTab;
+  const column = useColumnTurn(tab);
   const hasTask = useOrreryState(
     ({ run, view }) => !!labRules || (!view.free && !!run?.input.scenario.lesson.length),
   );
@@ -154,11 +157,20 @@ export function Dock(props: DockProps) {
         data-tab={tab}
         data-slide={hasSlide ? (slide.isOpen ? 'open' : 'closed') : undefined}
         data-folded={(isFolded && place === 'strip' && !isFull) || undefined}
-        data-sheet={isSide || place === 'strip' ? undefined : isFull ? 'full' : 'low'}
+        data-turn={isColumn ? column.turn : undefined}
+        data-sheet={isSide || isColumn || place === 'strip' ? undefined : isFull ? 'full' : 'low'}
         style={!isSide || isFull ? undefined : { width }}
       >
-        <div className="workspace-task">{task}</div>
+        <div className="workspace-task" onClickCapture={isColumn ? column.showText : undefined}>
+          <IsColumnContext value={isColumn}>{task}</IsColumnContext>
+        </div>
         <div className="workspace-tabs">
+          {isColumn && (
+            <TurnButton
+              turn={column.turn}
+              onPress={column.turn === 'text' ? column.showTab : column.showText}
+            />
+          )}
           <Tabs id={id} current={tab} hasStatechart={!!statechart} />
           <MaximizeButton isFull={isFull} onChange={setFull} />
           {isOptional && (
@@ -194,6 +206,8 @@ export function Dock(props: DockProps) {
           ref={terminal}
           onPointerDownCapture={keepTerminal}
           onKeyDownCapture={keepTerminal}
+          onClickCapture={column.showTab}
+          onChange={column.showTab}
           {...getPanelProps('terminal')}
         >
           {hasContent && <Terminal />}

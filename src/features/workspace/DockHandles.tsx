@@ -80,3 +80,24 @@ export function MaximizeButton({ isFull, onChange }: MaximizeButtonProps) {
     </button>
   );
 }
+
+/** Gives a small window's column to the terminal, or back to the text. */
+export function TurnButton(props: { readonly turn: 'text' | 'tab'; readonly onPress: () => void }) {
+  const texts = useWorkspaceTexts();
+  const isText = props.turn === 'text';
+  const label = isText ? texts.showTerminal : texts.showTask;
+  return (
+    <button
+      type="button"
+      className="quiet workspace-turn"
+      aria-label={label}
+      title={label}
+      onClick={props.onPress}
+    >
+      <svg className="line-icon" viewBox="0 0 16 16" aria-hidden="true">
+        <path d={isText ? 'm2 4 4 4-4 4m6 0h6' : 'm10 3-5 5 5 5'} />
+      </svg>
+      {!isText && texts.text}
+    </button>
+  );
+}

@@ -32,6 +32,7 @@ import { useTouchPlayback } from '../playback/useTouchPlayback';
 import Transport from '../timeline/Transport';
 import { ScaleNote } from '../users/ScaleNote';
 import { Dock, type DockPanels, type DockPlace, type Slide } from './Dock';
+import { ViewButton } from './Header';
 import { Companion, Picture } from './Picture';
 import { showReplays } from './replay';
 import { Tries } from './Tries';
@@ -56,6 +57,9 @@ const RunNotices = lazyComponent(() => import('./RunNotices'));
 const MIN_SIDE_DOCK_WIDTH = 900;
 /** In a lower box, the stage takes all of the height and the sheet is scrolled to. */
 const MIN_SHEET_HEIGHT = 520;
+
+/** In a lower box, a lab's task and its terminal do not fit above each other. */
+const MIN_SIDE_TASK_HEIGHT = 400;
 
 /** In a lower box, such as a small frame, the Users band would push the pods out of view. */
 const MIN_USERS_BAND_HEIGHT = 440;
@@ -145,7 +149,10 @@ export function Workspace(props: WorkspaceProps) {
     variant === 'projector' || (variant !== 'article' && width < MIN_ONE_ROW_BAND_WIDTH);
   const hasCharts = useOrreryState(showsCharts);
   const isBandStacked = hasMapSwitch && !hasCharts && isTight && !labRules && hasMenus;
-  const dockPlace = placeDock(width, height, isProjectedMap);
+  const isSmall =
+    variant === 'article' ||
+    height < (width < MIN_SIDE_DOCK_WIDTH ? MIN_SHEET_HEIGHT : MIN_SIDE_TASK_HEIGHT);
+  const dockPlace = labRules && isSmall ? 'column' : placeDock(width, height, isProjectedMap);
   const isSinglePicture = useOrreryState(
     ({ comparedBranch, view }) => comparedBranch === null && view.followed === '',
   );
@@ -181,6 +188,7 @@ export function Workspace(props: WorkspaceProps) {
               {isReady && hasMenus && menus}
               {isReady && hasMenus && !hasCharts && (!isBare || hasMachines) && <PanelSwitch />}
               {isReady && !compact && hasCharts && <BackToMap />}
+              {dockPlace === 'column' && !isMaximized && <EnlargeButton />}
             </div>
           )}
           <div className="stage-row">
@@ -215,7 +223,7 @@ export function Workspace(props: WorkspaceProps) {
               {isReady && showsTries && <TriesTransport hasDock={!compact} />}
               {isReady && !showsTries && (
                 <StepPlayingTransport
-                  isLow={height < MIN_USERS_BAND_HEIGHT}
+                  isLow={height < MIN_USERS_BAND_HEIGHT && dockPlace !== 'column'}
                   branch={
                     !compact &&
                     !labRules && (
@@ -295,6 +303,17 @@ function BackToMap() {
     <button type="button" className="btn stage-back" onClick={() => closeCharts(store)}>
       {useWorkspaceTexts().backToMap}
     </button>
+  );
+}
+
+function EnlargeButton() {
+  const label = useWorkspaceTexts().enlargePicture;
+  return (
+    <ViewButton className="quiet" aria-label={label} title={label} changes={{ maximized: true }}>
+      <svg className="line-icon" viewBox="0 0 16 16" aria-hidden="true">
+        <path d="M9 2h5v5m0-5-4 4M7 14H2V9m0 5 4-4" />
+      </svg>
+    </ViewButton>
   );
 }
 

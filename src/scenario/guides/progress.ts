@@ -92,6 +92,28 @@ function findChoices(question: GuideQuestion, keys: readonly string[], from: num
   };
 }
 
+/**
+ * Finds each block's commands in a terminal's `entries`. `blocks` are in the order in which they
+ * ran. If a command ran more often than they list it, its last block gets the latest run.
+ */
+export function findBlockEntries<Entry extends { readonly line: string; readonly stdin: string }>(
+  blocks: readonly CodeBlock[],
+  entries: readonly Entry[],
+): Map<CodeBlock, Entry[]> {
+  const uses = blocks.flatMap((block) =>
+    block.guideLines.flatMap(getLineKey).map((key) => ({ block, key })),
+  );
+  const found = new Map<CodeBlock, Entry[]>(blocks.map((block) => [block, []]));
+  for (const use of uses) {
+    const sameUses = uses.filter(({ key }) => key === use.key);
+    const runs = entries.filter(({ line, stdin }) => normalize(`${line} ${stdin}`) === use.key);
+    const remaining = runs.slice(sameUses.indexOf(use));
+    const entry = use === sameUses.at(-1) ? remaining.at(-1) : remaining[0];
+    if (entry !== undefined) found.get(use.block)?.push(entry);
+  }
+  return found;
+}
+
 /** The actions that were taken while a part was open. */
 export function listPartActions(actions: readonly TimedAction[], part: number): Action[] {
   let openPart = 1;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { suggestSpelling } from '../../../src/explain/suggestSpelling';
+import { suggestKeyboard, suggestSpelling } from '../../../src/explain/suggestSpelling';
 
 test.each([
   ['sh: kubctl: command not found; there is kubectl', 'Did you mean kubectl?'],
@@ -7,3 +7,9 @@ test.each([
   ['sh: docker: command not found', ''],
   ['sh: etcdctl: command not found', ''],
 ])('%s', (output, suggestion) => expect(suggestSpelling(output, 'en')).toBe(suggestion));
+
+test('a command in Hangul gets a hint about the keyboard, but an argument does not', () => {
+  expect(suggestKeyboard('ㅏㅕㅠㄷㅊ시 get pods', 'ko')).toContain('한/영');
+  expect(suggestKeyboard('니', 'en')).toContain('Hangul mode');
+  expect(suggestKeyboard('echo 안녕', 'en')).toBe('');
+});

@@ -356,7 +356,7 @@ describe('the buttons below a part', () => {
     { number: 2, hasLinks: true, isInTalk: true, labels: ['Back', 'Next chapter'], turns: [1, 3] },
     { number: 3, hasLinks: false, isInTalk: false, labels: ['Back', 'Next'], turns: [2] },
     { number: 3, hasLinks: true, isInTalk: false, labels: ['Back', 'Finish'], turns: [2] },
-    { number: 3, hasLinks: true, isInTalk: true, labels: ['Back', 'Continue'], turns: [2] },
+    { number: 3, hasLinks: true, isInTalk: true, labels: ['Back', 'Next'], turns: [2] },
   ])('part $number of 3 has $labels, which turn to $turns', async (row) => {
     const talk = row.isInTalk ? partial<RunningTalk>({ index: 0, parts: [{}, {}] }) : null;
     const onTurn = vi.fn();

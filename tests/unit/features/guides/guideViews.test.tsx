@@ -130,7 +130,7 @@ test.each([
   expect(listTexts('.guide-verdict')).toEqual(
     row.reasons.map((reason) => expect.stringContaining(reason)),
   );
-  expect(listTexts('.choices button')).toHaveLength(row.hasRun ? 0 : 2);
+  expect(listTexts('.frame-choices button')).toHaveLength(row.hasRun ? 0 : 2);
 });
 
 test.each([
