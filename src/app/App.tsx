@@ -109,6 +109,7 @@ const PresentationMode = lazyComponent(() => import('./shell/PresentationMode'))
 const ChapterBar = lazyComponent(() => import('../features/talk/ChapterBar'));
 const HEADER_PARTS: HeaderParts = {
   TalkMenu: lazyComponent(() => import('../features/talk/TalkMenu')),
+  TalkTitle: lazyComponent(() => import('../features/talk/TalkTitle')),
   AddToTalk: lazyComponent(() => import('../features/talk/AddToTalk')),
   EditButton,
 };

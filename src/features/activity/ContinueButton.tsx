@@ -10,12 +10,10 @@ interface Props {
    * first press scrolls to it instead of continuing.
    */
   readonly point?: string;
-  /** False while the activity is unfinished, which makes the button less prominent. */
-  readonly isDue?: boolean;
 }
 
 /** Leads to the talk's next part. It renders nothing outside a talk, or in its last part. */
-export function ContinueButton({ point, isDue = true }: Props) {
+export function ContinueButton({ point }: Props) {
   const page = usePageStore();
   const lang = useOrreryState(({ view }) => view.lang);
   const hasScrolled = useRef(false);
@@ -31,12 +29,7 @@ export function ContinueButton({ point, isDue = true }: Props) {
   }
   if (!hasNext) return null;
   return (
-    <button
-      type="button"
-      className={isDue ? 'btn primary' : 'btn'}
-      data-talk-next
-      onClick={onClick}
-    >
+    <button type="button" className="btn primary" data-talk-next onClick={onClick}>
       {LABEL[lang]}
     </button>
   );

@@ -187,8 +187,10 @@ function findRestingTop(screen: HTMLElement): number {
   const latest = screen.querySelector<HTMLElement>(
     ':is(.projector, [data-turn]) .tty-entry:last-child:not([data-running])',
   );
+  const picks = screen.querySelector<HTMLElement>('[data-turn] .labs-picks');
   const isTyping = screen.querySelector('textarea')?.value !== '';
-  if (latest === null || isTyping || screen.querySelector('.labs-prompt'))
+  if (picks !== null) return picks.offsetTop - TOP_MARGIN;
+  if (latest === null || isTyping || screen.querySelector('.projector .labs-prompt'))
     return screen.scrollHeight;
   return latest.offsetTop - TOP_MARGIN;
 }

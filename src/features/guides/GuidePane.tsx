@@ -168,7 +168,7 @@ export default function GuidePane({ opened, rules, hasTitle, state, slide, child
         ? '.question:not([data-state=answered]) .frame-choices'
         : '.guide-block:has([data-run=new])',
     );
-    scrollToward(target);
+    if (!scrollToward(target)) target?.querySelector('button')?.focus();
   }
   const turnTo = (other: number) => void player.turnTo(other);
   // In a talk, the buttons are the frame's footer, below the whole workspace.

@@ -34,7 +34,7 @@ export function Header({ title, back, more, share, children, ...props }: HeaderP
   const hasRun = useOrreryState(({ place }) => 'route' in place);
   const presenting = useOrreryState(({ view }) => view.presenting);
   const talk = useOrreryState(({ view }) => view.talk);
-  const { TalkMenu } = useContext(HeaderPartsContext);
+  const { TalkMenu, TalkTitle } = useContext(HeaderPartsContext);
   const langButton = (
     <ViewButton className="quiet" lang={lang} changes={{ lang }}>
       {texts.otherLang}
@@ -84,7 +84,7 @@ export function Header({ title, back, more, share, children, ...props }: HeaderP
           {back.text}
         </a>
       )}
-      {title && <h1>{title}</h1>}
+      {title && <h1>{talk && TalkTitle ? <TalkTitle>{title}</TalkTitle> : title}</h1>}
       {children}
       {!isCalm && (
         <ViewButton

@@ -7,6 +7,7 @@ export interface HeaderParts {
     readonly talk: NonNullable<View['talk']>;
     readonly children?: ReactNode;
   }>;
+  readonly TalkTitle?: ComponentType<{ readonly children?: ReactNode }>;
   readonly AddToTalk?: ComponentType;
   readonly EditButton?: ComponentType<{ readonly className: string }>;
 }

@@ -10,7 +10,7 @@ import { createPodMark } from '../../../viz/kit/pod';
 import { createQueueMark } from '../../../viz/kit/queue';
 import { createStepMark } from '../../../viz/kit/step';
 import type { Mark } from '../../../viz/marks';
-import { measureText, truncateEnd } from '../../../viz/text';
+import { measureText, truncateEnd, wrapText } from '../../../viz/text';
 import { listSteps, pickSteps } from '../layoutSteps';
 import type { MapContext, Miniature } from '../mapContext';
 import type { MapController, MapPlace } from '../mapModel';
@@ -40,6 +40,7 @@ const COUNT_WIDTH = 60;
 const MIN_COUNTED_WIDTH = 194;
 const COLUMN_GAP = 22;
 const ROW_HEIGHT = { min: 23, max: 34 };
+const NOTE_LINE_HEIGHT = 15.6;
 const STEP_HEIGHT = { min: 30, max: 52 };
 
 /**
@@ -160,17 +161,22 @@ export function layoutStepRows(context: MapContext, place: MapPlace, bounds: Are
   const marks = steps.flatMap((step, i) => {
     const y = bounds.y + (i + 0.5) * pitch;
     const actor = truncateEnd(step.actor, 12, width - 24, 'strong');
+    const noteHeight = Math.max(32, Math.min(pitch, bounds.y + height - y + 16));
+    // A sentence that would be cut off gives way to the step's short caption.
+    const lineCount = 1 + wrapText(step.predicate, 12, width - 24).length;
+    const isCut = lineCount * NOTE_LINE_HEIGHT > noteHeight;
+    const predicate = (isCut && step.caption) || step.predicate;
     const note = createNoteMark(
       {
         id: `${step.id} text`,
         paragraphs: [
           [actor, step.state === 'ahead' ? 'strong quiet' : 'strong'],
-          [step.predicate, 'quiet'],
+          [predicate, 'quiet'],
         ],
       },
-      area(x + 29, y - 15.5, width - 24, Math.max(32, Math.min(pitch, bounds.y + height - y + 16))),
+      area(x + 29, y - 15.5, width - 24, noteHeight),
     );
-    const podsX = note.x + measureText(step.predicate, 12) + 5;
+    const podsX = note.x + measureText(predicate, 12) + 5;
     const showsPods = step.state !== 'ahead' && podsX + 14 * step.newPods.length <= x + width;
     const pods = (showsPods ? step.newPods : []).map((pod, j) =>
       createPodMark(pod, { x: podsX + 14 * j, y: y + 1 }, { size: 'cell', width: 13 }),
