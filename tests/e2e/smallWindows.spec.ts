@@ -49,16 +49,8 @@ for (const { width, height, lang, hasTouch } of isFull ? WINDOWS : WINDOWS.slice
         while (await onward.isVisible()) {
           const isAsking = (await options.count()) > 0;
           const targets = isAsking ? options : guide.locator('[data-run="new"]').first();
-          let pages = 0;
-          for (; pages < MAX_PAGES && !(await isInView(targets)); pages += 1) await press(onward);
-          console.log(
-            'DBG',
-            width,
-            part,
-            isAsking,
-            await guide.locator('[data-state="retry"]').count(),
-            pages,
-          );
+          for (let pages = 0; pages < MAX_PAGES && !(await isInView(targets)); pages += 1)
+            await press(onward);
           const isFirstTry = isAsking && (await guide.locator('[data-excluded]').count()) === 0;
           if (isFirstTry)
             expect.soft(await isInView(question), `part ${part}'s question`).toBe(true);

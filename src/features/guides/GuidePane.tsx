@@ -33,6 +33,7 @@ import { GuideLinks, useGuideLinks } from './guideLinks';
 import { GuidePlayer } from './guidePlayer';
 import { useGuideTexts } from './guideTexts';
 import { useNewText } from './newText';
+import { OnwardButton } from './OnwardButton';
 import { PartText } from './PartText';
 import { scrollToward } from './scrollToward';
 import { TurnButtons } from './TurnButtons';
@@ -160,16 +161,6 @@ export default function GuidePane({ opened, rules, hasTitle, state, slide, child
     next: () => player.forward(nodes, reveal),
     back: () => player.backward(),
   });
-  // Scrolls to the unanswered question or the next command, which a short pane may have out of
-  // view.
-  function scrollToWaiting(): void {
-    const target = root.current?.querySelector<HTMLElement>(
-      flow.openQuestion
-        ? '.question:not([data-state=answered]) .frame-choices'
-        : '.guide-block:has([data-run=new])',
-    );
-    if (!scrollToward(target)) target?.querySelector('button')?.focus();
-  }
   const turnTo = (other: number) => void player.turnTo(other);
   // In a talk, the buttons are the frame's footer, below the whole workspace.
   const [workspace, setWorkspace] = useState<Element | null>();
@@ -234,11 +225,7 @@ export default function GuidePane({ opened, rules, hasTitle, state, slide, child
       </div>
       <nav className="labs-buttons" aria-label={texts.goToPart}>
         <span role="status">
-          {isWaiting && (
-            <button type="button" className="quiet guide-onward" onClick={scrollToWaiting}>
-              {flow.openQuestion ? texts.toQuestion : texts.toCommand}
-            </button>
-          )}
+          {isWaiting && <OnwardButton flow={flow} />}
           {goals.length > 0 && !isWaiting && (
             <button
               type="button"

@@ -5,13 +5,14 @@
 
 import '../activity/frameChoices.css';
 import '../lesson/question.css';
-import type { MouseEvent, ReactNode } from 'react';
+import { type MouseEvent, type ReactNode, use } from 'react';
 import { QuestionOptions } from '../../components/QuestionOptions';
 import { useOrreryState } from '../../hooks/useOrrery';
 import { listCodeBlocks, listQuestions } from '../../scenario/guides/questions';
 import type { CodeBlock, GuideNode, GuideQuestion } from '../../scenario/guides/types';
 import { StatusMark } from '../labs/StatusMark';
 import { questionTexts } from '../lesson/questionState';
+import { IsColumnContext } from '../workspace/labColumn';
 import { BlockOutput } from './BlockOutput';
 import { type BlockProps, GuideText, QuestionBlock } from './GuideText';
 import { useGuideTexts } from './guideTexts';
@@ -19,7 +20,7 @@ import type { GuideAnswer } from './useAnswers';
 import type { PartFlow } from './usePartFlow';
 
 /** A question's block that is longer than this is shown below its options. */
-const MAX_LEADING_BLOCK_CHARS = 150;
+const MAX_LEADING_BLOCK_CHARS = { beside: 150, column: 60 };
 
 interface Props {
   readonly nodes: readonly GuideNode[];
@@ -85,6 +86,7 @@ function Question({ question, chosen, vote, isBusy, onChoose, ...blockProps }: Q
   const texts = useGuideTexts();
   const labels = questionTexts[useOrreryState(({ view }) => view.lang)];
   const { type, prompt, written, options, answer, block } = question;
+  const isColumn = use(IsColumnContext);
   const isPrediction = type === 'predict';
   const isDone = blockProps.ran.has(block);
   // A prediction is judged only after its block has run.
@@ -113,7 +115,8 @@ function Question({ question, chosen, vote, isBusy, onChoose, ...blockProps }: Q
   );
   const code = <QuestionBlock block={written} value={chosenCode && renderText([chosenCode])} />;
   // A long block would push the options out of view.
-  const isBlockLast = isOpen && written.text.length > MAX_LEADING_BLOCK_CHARS;
+  const isBlockLast =
+    isOpen && written.text.length > MAX_LEADING_BLOCK_CHARS[isColumn ? 'column' : 'beside'];
   const openState = isWrong ? 'retry' : 'open';
   return (
     <section
