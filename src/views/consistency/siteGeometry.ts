@@ -92,7 +92,7 @@ export function placeSites(
 export function placeRow(lane: LaneView, row: Area, frame: SiteFrame, farX: number): StoreGeometry {
   const { fontSize, isWide, pitch, nearX, cutX } = frame;
   const above = (isWide ? 1.1 : 2.7) * fontSize;
-  const below = (1.7 + (isWide ? 0 : CLIENT.height + CLIENT.resultHeight + 0.1)) * fontSize;
+  const below = (1.7 + (isWide ? 0 : CLIENT.height + CLIENT.resultHeight + 0.45)) * fontSize;
   const free = row.height - above - below;
   const r = Math.min(2.1 * fontSize, Math.max(1.25 * fontSize, 0.32 * free));
   const arcHeight = Math.min(2.8 * fontSize, free - 2 * r);

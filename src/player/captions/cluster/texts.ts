@@ -149,7 +149,7 @@ const SENTENCES = {
     ko: '요청이 오류로 끝났어요. 오류는 터미널에서 볼 수 있어요.',
   },
   authenticationFailed: {
-    en: 'The API server does not know who is asking, and refuses the request.',
+    en: 'The API server does not know who is asking, and rejects the request.',
     ko: '누가 보냈는지 확인할 수 없어서 API 서버가 요청을 거부해요.',
   },
   authorizationFailed: {
@@ -157,7 +157,7 @@ const SENTENCES = {
     ko: '사용자는 확인됐지만 권한이 없어서 API 서버가 요청을 거부해요.',
   },
   admissionFailed: {
-    en: 'The user has permission, but an admission rule refuses this change.',
+    en: 'The user has permission, but an admission rule rejects this change.',
     ko: '권한은 있지만 어드미션 규칙이 이 변경을 거부해요.',
   },
   cannotRenew: {

@@ -70,7 +70,7 @@ export const raft: Slide = {
       gesture: { find: switchOffLeader, accepts: { do: 'crash' }, outcome: 'leaderReplaced' },
       captions: {
         silence: {
-          en: 'The others hear nothing. Their random timers run down.',
+          en: 'The others receive nothing. Their random timers run down.',
           ko: '소식이 끊기자, 길이가 제각각인 타이머가 줄어들어요.',
         },
         preVote: {
@@ -141,7 +141,7 @@ export const commit: Slide = {
         },
       },
       result: {
-        en: 'Each member adds it to its *log*. Once a quorum has it, it is final: *committed*.',
+        en: 'Each member adds the write to its *log*. Once a quorum has it, it is final: *committed*.',
         ko: '멤버마다 자기 *로그*에 적어요. 쿼럼이 저장하면 쓰기가 확정, 즉 *커밋*돼요.',
       },
     },
@@ -241,7 +241,7 @@ export const pacelc: Slide = {
       gesture: readInFrankfurt('staleRead'),
       captions: {
         answer: {
-          en: 'One answers at once. The other tries to reach Seoul.',
+          en: 'One answers immediately. The other tries to reach Seoul.',
           ko: '한쪽은 바로 응답하고, 다른 쪽은 서울에 연락하려고 해요.',
         },
       },
@@ -256,7 +256,7 @@ export const pacelc: Slide = {
         en: 'Frankfurt still has the old price.',
         ko: '프랑크푸르트에는 아직 옛 가격이 있어요.',
       },
-      task: { en: 'Heal the cut.', ko: '연결을 복구해 보세요.' },
+      task: { en: 'Heal the partition.', ko: '연결을 복구해 보세요.' },
       gesture: {
         find: () => ({ handle: 'cut/sites', action: { do: 'heal' } }),
         accepts: { do: 'heal' },

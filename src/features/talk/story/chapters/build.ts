@@ -85,7 +85,10 @@ export const build: Slide = {
       gesture: switchOn('controller-manager', 'podsCreated'),
       invitesLate: true,
       captions: {
-        touch: { en: 'The controller manager reads what is stored.', ko: '컨트롤러 매니저가 저장된 내용을 읽어요.' },
+        touch: {
+          en: 'The controller manager reads what is stored.',
+          ko: '컨트롤러 매니저가 저장된 내용을 읽어요.',
+        },
         compare: { en: 'Three wanted, none there.', ko: '3개가 필요한데 하나도 없어요.' },
       },
       result: {
@@ -97,14 +100,20 @@ export const build: Slide = {
     {
       id: 'scheduler',
       sentence: {
-        en: 'Nobody has chosen nodes for the pods.',
+        en: 'Three pods exist, but they have no nodes.',
         ko: '파드가 들어갈 노드를 아무도 고르지 않았어요.',
       },
-      task: { en: 'Switch on the part that does.', ko: '노드를 고르는 컴포넌트를 켜 보세요.' },
+      task: {
+        en: 'Switch on the part that chooses nodes.',
+        ko: '노드를 고르는 컴포넌트를 켜 보세요.',
+      },
       gesture: switchOn('scheduler', 'usersServed'),
       invitesLate: true,
       captions: {
-        touch: { en: 'Watch where the scheduler’s messages go.', ko: '메시지가 어디로 가는지 잘 보세요.' },
+        touch: {
+          en: 'Watch where the scheduler’s messages go.',
+          ko: '메시지가 어디로 가는지 잘 보세요.',
+        },
       },
       result: {
         en: 'The *scheduler* chose the nodes, and their kubelets started the pods. Your shop is open!',
@@ -122,11 +131,17 @@ export const build: Slide = {
       options: [
         {
           ...CONTROLLERS,
-          because: { en: 'Controllers do not call nodes.', ko: '컨트롤러는 노드를 호출하지 않아요.' },
+          because: {
+            en: 'Controllers do not call nodes.',
+            ko: '컨트롤러는 노드를 호출하지 않아요.',
+          },
         },
         {
           ...SCHEDULER,
-          because: { en: 'The scheduler only records its choice.', ko: '스케줄러는 결정을 기록만 해요.' },
+          because: {
+            en: 'The scheduler only records its choice.',
+            ko: '스케줄러는 결정을 기록만 해요.',
+          },
         },
         { ...API_SERVER, isRight: true },
       ],
@@ -175,15 +190,15 @@ export const gate: Slide = {
         },
       },
       result: {
-        en: 'Refused with 401. The API server first asks who you are: *authentication*.',
+        en: 'Rejected with 401. The API server first asks who you are: *authentication*.',
         ko: '401로 거부됐어요. API 서버는 먼저 누구인지 확인해요. 이것이 *인증*이에요.',
       },
     },
     {
       id: 'intern',
       sentence: {
-        en: 'Your intern, who may only read, tries the same.',
-        ko: '읽기 권한만 있는 인턴도 같은 요청을 보내요.',
+        en: 'That 401 was the stranger’s. Now your intern, who may only read, tries the same.',
+        ko: '낯선 사람은 401을 받았어요. 이번에는 읽기 권한만 있는 인턴이 같은 요청을 보내요.',
       },
       task: { en: 'Does authentication stop them?', ko: '인증에서 막힐까요?' },
       options: [
@@ -198,7 +213,7 @@ export const gate: Slide = {
         touch: { en: 'This token is real.', ko: '이번 토큰은 진짜예요.' },
       },
       result: {
-        en: 'A second check refused with 403. *Authorization* asks what your roles allow (*RBAC*).',
+        en: 'A second check rejected it with 403. *Authorization* asks what your roles allow (*RBAC*).',
         ko: '두 번째 검사가 403으로 거부했어요. *인가*는 역할에 허용된 일인지 확인해요(*RBAC*).',
       },
     },
@@ -214,7 +229,7 @@ export const gate: Slide = {
         touch: { en: 'Count the checks.', ko: '검사가 몇 번인지 세어 보세요.' },
       },
       result: {
-        en: 'The third check, *admission*, may adjust or refuse the change itself. What passes all three goes to etcd.',
+        en: 'The third check, *admission*, may adjust or reject the change itself. What passes all three goes to etcd.',
         ko: '세 번째 검사인 *어드미션*은 변경 내용을 보고 고치거나 거부해요. 셋을 모두 통과해야 etcd에 저장돼요.',
       },
     },

@@ -60,11 +60,17 @@ export const cloud: Slide = {
         { ...CLOUD_MANAGER, isRight: true },
         {
           ...CONTROLLERS,
-          because: { en: 'kube-controller-manager has no cloud code.', ko: '컨트롤러 매니저는 클라우드를 몰라요.' },
+          because: {
+            en: 'kube-controller-manager has no cloud code.',
+            ko: '컨트롤러 매니저는 클라우드를 몰라요.',
+          },
         },
         {
           ...API_SERVER,
-          because: { en: 'The API server is the same everywhere.', ko: 'API 서버는 어디서나 같아요.' },
+          because: {
+            en: 'The API server is the same everywhere.',
+            ko: 'API 서버는 어디서나 같아요.',
+          },
         },
       ],
       result: {
@@ -115,11 +121,17 @@ export const silentNode: Slide = {
       options: [
         {
           ...CONTROLLERS,
-          because: { en: 'The controller manager only misses heartbeats.', ko: '컨트롤러 매니저는 응답이 없다는 것만 알아요.' },
+          because: {
+            en: 'The controller manager only misses heartbeats.',
+            ko: '컨트롤러 매니저는 응답이 없다는 것만 알아요.',
+          },
         },
         {
           ...API_SERVER,
-          because: { en: 'The API server does not call the cloud.', ko: 'API 서버는 클라우드에 묻지 않아요.' },
+          because: {
+            en: 'The API server does not call the cloud.',
+            ko: 'API 서버는 클라우드에 묻지 않아요.',
+          },
         },
         { ...CLOUD_MANAGER, isRight: true },
       ],
@@ -135,8 +147,8 @@ export const silentNode: Slide = {
         },
       },
       result: {
-        en: 'The cloud controller manager asked, and removed the node. Its pod was replaced early.',
-        ko: '클라우드 컨트롤러 매니저가 공급자에게 확인하고 노드를 지웠어요. 덕분에 파드가 일찍 교체됐어요.',
+        en: 'The cloud controller manager asked, and removed the node from the cluster’s records. Its pod was replaced early.',
+        ko: '클라우드 컨트롤러 매니저가 공급자에게 확인하고 노드의 기록을 지웠어요. 덕분에 파드가 일찍 교체됐어요.',
       },
     },
   ],

@@ -22,7 +22,7 @@ export const controller: Slide = {
       gesture: scaleShop('increase', 4, 'create'),
       captions: {
         compare: {
-          en: 'It hears of the change, and counts: one too few.',
+          en: 'It is notified of the change, and counts: one too few.',
           ko: '변경 알림을 받고 세어 보니 하나가 모자라요.',
         },
         bind: {
@@ -37,7 +37,10 @@ export const controller: Slide = {
     },
     {
       id: 'off',
-      sentence: { en: 'What happens without the controller manager?', ko: '컨트롤러 매니저가 없으면 어떻게 될까요?' },
+      sentence: {
+        en: 'What happens without the controller manager?',
+        ko: '컨트롤러 매니저가 없으면 어떻게 될까요?',
+      },
       task: { en: 'Switch it off.', ko: '직접 꺼 보세요.' },
       gesture: switchOff('controller-manager', 'rest'),
       result: {
@@ -51,7 +54,7 @@ export const controller: Slide = {
       task: { en: 'Delete a pod.', ko: '파드를 하나 지워 보세요.' },
       gesture: deleteAnyPod('rest'),
       result: {
-        en: 'Nobody replaces it. Closing the gap, *reconciling*, was the *ReplicaSet* controller’s job. Now it is yours.',
+        en: 'The pod is not replaced. Closing the gap, *reconciling*, was the *ReplicaSet* controller’s job. Now it is yours.',
         ko: '아무도 새로 만들지 않아요. 개수를 맞추는 *조정(reconcile)*은 *레플리카셋* 컨트롤러의 일이에요. 이제 직접 맡아 보세요.',
       },
     },
