@@ -169,8 +169,8 @@ lab:
         en: Two victims of low priority do less harm than one of higher priority.
         ko: 우선순위가 낮은 파드 2개를 축출하는 편이 높은 파드 1개를 축출하는 것보다 피해가 작아요.
   cause:
-    en: "Preemption makes room on one node by evicting pods of lower priority. It keeps budgets if it can, then spares the more important pods, then takes few victims."
-    ko: "선점은 한 노드에서 우선순위가 더 낮은 파드를 축출해 자리를 만들어요. 가능하면 버짓을 지키고, 다음으로 더 중요한 파드를 남기고, 그다음에 축출 수를 줄여요."
+    en: "Preemption makes room on one node by evicting pods of lower priority. It keeps budgets if it can, and spares the more important pods even if that takes more victims."
+    ko: "선점은 한 노드에서 우선순위가 더 낮은 파드를 축출해 자리를 만들어요. 가능하면 버짓을 지키고, 축출 수가 늘더라도 더 중요한 파드를 남겨요."
   solution: [video-1, video-2, <<right>>]
   wrong:
     - { name: a pod with a budget, fails: budget, steps: [web-1] }

@@ -89,7 +89,7 @@ lab:
         ko: "`shop` 파드 2개가 실행돼요."
       expect: [{ path: select.pods with app=shop.ready, atLeast: 2 }]
       because:
-        en: Two nodes had room, but a pod that waits serves nobody.
+        en: Two nodes had room, but a pod that waits serves no user.
         ko: 노드 2개에 자리가 있었어요. 기다리는 파드는 사용자에게 응답하지 못해요.
     - id: accepted
       text:

@@ -51,7 +51,7 @@ export function buildMoveFilm(source: FilmSource, picks: readonly string[] = [])
   const isVeiled = play.status === 'waiting';
   let first = frames.indexOf(before) + 1;
   // An ending lifts the veil even if the last move changed nothing.
-  if (!isVeiled) first = view.revealsFromStart ? 0 : Math.min(first, frames.length - 1);
+  if (!isVeiled) first = Math.min(first, frames.length - 1);
   return [move, ...buildShots(source, first, isVeiled, move.sentence)];
 }
 
@@ -83,7 +83,7 @@ function showFrame(source: FilmSource, index: number, isVeiled: boolean): Untime
   const moment = { ...context, isVeiled, isStudents, previous, turns };
   return {
     sentence: view.describePicture(picture, moment),
-    layout: (canvas) => view.layoutPicture({ ...moment, picture, differingMove: null, canvas }),
+    layout: (canvas) => view.layoutPicture({ ...moment, picture, canvas }),
   };
 }
 

@@ -62,10 +62,6 @@ export interface PictureInput<Known, Reason, Picture> extends FilmContext<Known,
   readonly picture: Picture;
   /** The moves that were made up to the moment that `picture` shows. */
   readonly turns: readonly PlayedTurn<Known, Reason>[];
-  /**
-   * In a comparison, the index of the first turn that the two sides decided differently, or null.
-   */
-  readonly differingMove: number | null;
   /** True for the student's run, false for the run in which the component decided. */
   readonly isStudents: boolean;
   readonly canvas: LevelCanvas;
@@ -100,11 +96,6 @@ export interface RoleView<Known = unknown, Reason = unknown, Picture = unknown> 
   getRealName(context: RoleContext): string;
   /** Describes how the simulated component differs from the real one, or returns null. */
   describeSimplification?(context: RoleContext): string | null;
-  /**
-   * Whether the reveal plays from the start of the level, instead of from the last move. Set it if
-   * the boards show the student little of what happened.
-   */
-  readonly revealsFromStart: boolean;
 
   /** Lays out the information that the component has for the pending decision. */
   layoutBoard(input: BoardInput<Known, Reason, Picture>): Board;

@@ -20,7 +20,6 @@ import { isWronglyRejected, layoutUpdateScene, type UpdateScene, wasStored } fro
 export const apiServerView: RoleView<ApiServerBoard, ApiServerReason, ApiServerPicture> = {
   getTone: () => 'apiserver',
   getRealName: () => 'kube-apiserver',
-  revealsFromStart: false,
   layoutBoard: (input) => layoutScene(toBoardScene(input)),
   layoutPicture: (input) => layoutScene(toFilmScene(input)).marks,
   describeTurn({ known, subject }, { lang }) {

@@ -36,7 +36,6 @@ export const controllerView: RoleView<ControllerBoard, ControllerReason, Control
     if (hasDecisionKind(scenario, 'node')) return 'cloud-controller-manager';
     return hasDecisionKind(scenario, 'rollout') ? 'deployment-controller' : 'replicaset-controller';
   },
-  revealsFromStart: false,
   describeSimplification({ scenario: { cluster, timeline }, lang }) {
     const skipsElection = cluster.kube?.controllers.line['leader-elect'] === 'false';
     const restarts = timeline.some(({ action }) => action?.do === 'restart');

@@ -22,7 +22,6 @@ export const memberView: RoleView<MemberBoard, MemberReason, RaftPicture> = {
   getRealName: () => 'etcd',
   describeSimplification: ({ lang, scenario }) =>
     scenario.cluster.etcd?.preset === 'paper' ? memberLevelTexts[lang].paperRaft : null,
-  revealsFromStart: false,
   layoutBoard: layoutMemberBoard,
   layoutPicture(input) {
     const { picture, scenario, turns, isVeiled = false } = input;

@@ -30,7 +30,6 @@ export const replicaView: RoleView<ReplicaKnowledge, ReplicaReason, ReplicaPictu
   getTone: () => 'etcd',
   getRealName: () => 'Cassandra',
   describeSimplification: ({ lang }) => replicaLevelTexts[lang].simplification,
-  revealsFromStart: false,
   layoutBoard: layoutReplicaBoard,
   layoutPicture: layoutReplicaPicture,
   // In a turn of kind `count`, the student picks R, the number of responses to wait for. In other

@@ -4,14 +4,15 @@ import type { Lang } from '../../../i18n/text';
 import type { PicturePod } from '../../../scenario/levels/roles/scheduler';
 import { MILLI_CPU_PER_CPU } from '../../../sim/kube/quantity';
 import { type Area, area, clamp, getCenter } from '../../../viz/geometry';
+import { createComponentMark } from '../../../viz/kit/component';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createNoteMark } from '../../../viz/kit/note';
 import type { Mark } from '../../../viz/marks';
-import { layoutYouCard, YOU_CARD_HEADER } from '../youCard';
 import { createPodBlockMark, type PodBlock, toLevelBlock } from './podBlock';
 import type { SchedulerScene } from './schedulerScene';
 import { type SchedulerLevelTexts, schedulerLevelTexts } from './schedulerTexts';
 
+const HEADER_HEIGHT = 30;
 const PADDING = 6;
 const MIN_POD_HEIGHT = 30;
 const ROW = { minHeight: 17, maxHeight: 26, gap: 2 };
@@ -42,11 +43,11 @@ export function layoutQueueCard(scene: SchedulerScene, options: QueueOptions): Q
   const podHeight = ((first?.milliCpu ?? MILLI_CPU_PER_CPU) / MILLI_CPU_PER_CPU) * cpuHeight;
   const { pod, later, pendingPlace } = divideCard(bounds, podHeight, isNarrow);
   const title = scene.isStudents ? texts.you : 'kube-scheduler';
-  const you = { title, label: texts.youLabel, tone: 'scheduler', lang } as const;
-  const card = layoutYouCard(you, bounds).slice(0, 1);
+  const you = { id: 'you', name: title, label: texts.youLabel, tone: 'scheduler' } as const;
+  const card = [createComponentMark({ ...you, state: 'open' }, bounds)];
   const pods = layoutLaterPods(others, scene.upcoming, later, texts);
   if (first === undefined && pods.length === 0) {
-    const at = { x: getCenter(bounds).x, y: getCenter(bounds).y + YOU_CARD_HEADER / 2 };
+    const at = { x: getCenter(bounds).x, y: getCenter(bounds).y + HEADER_HEIGHT / 2 };
     card.push(
       createLabelMark({ id: 'empty', text: texts.nothingPending, style: 'quiet middle' }, at),
     );
@@ -73,9 +74,9 @@ export function layoutQueueCard(scene: SchedulerScene, options: QueueOptions): Q
 /** The parts stand in a row on a narrow canvas, and in a column on a wide one. */
 function divideCard(card: Area, wantedPodHeight: number, isNarrow: boolean) {
   const x = card.x + PADDING;
-  const y = card.y + YOU_CARD_HEADER + PADDING;
+  const y = card.y + HEADER_HEIGHT + PADDING;
   const width = card.width - 2 * PADDING;
-  const height = card.height - YOU_CARD_HEADER - 2 * PADDING;
+  const height = card.height - HEADER_HEIGHT - 2 * PADDING;
   if (isNarrow) {
     const pendingX = x + width - PENDING_PLACE.narrowWidth;
     // A pod that is too tall for the card keeps its area by lying down.

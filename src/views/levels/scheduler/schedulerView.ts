@@ -29,7 +29,6 @@ const EXPERIMENT_MICROS = 1_000_000;
 export const schedulerView: RoleView<SchedulerBoard, SchedulerReason, PlacementPicture> = {
   getTone: () => 'scheduler',
   getRealName: () => 'kube-scheduler',
-  revealsFromStart: false,
   layoutBoard: layoutSchedulerBoard,
   layoutPicture: layoutSchedulerPicture,
   describeTurn({ kind, known }, { lang }) {

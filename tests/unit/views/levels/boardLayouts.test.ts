@@ -5,22 +5,9 @@ import type { PictureNode, PicturePod } from '../../../../src/scenario/levels/ro
 import { layoutNodeColumns } from '../../../../src/views/levels/scheduler/layoutNodeColumns';
 import { toPodBlock } from '../../../../src/views/levels/scheduler/podBlock';
 import { schedulerLevelTexts } from '../../../../src/views/levels/scheduler/schedulerTexts';
-import { layoutYouCard } from '../../../../src/views/levels/youCard';
 import { area, containsArea } from '../../../../src/viz/geometry';
-import { getMark, hasMark } from '../../../support/drawnMarks';
+import { getMark } from '../../../support/drawnMarks';
 import { partial } from '../../../support/partial';
-
-test('the note about the clock is left out where it would run into the title', () => {
-  const hasNote = (width: number) =>
-    hasMark(
-      layoutYouCard(
-        { title: 'You: kube-scheduler', label: '', tone: 'ink', lang: 'en' },
-        area(0, 0, width, 100),
-      ),
-      'you/clock',
-    );
-  expect([hasNote(600), hasNote(250)]).toEqual([true, false]);
-});
 
 describe('kube-scheduler', () => {
   const texts = schedulerLevelTexts.en;

@@ -18,7 +18,6 @@ function show<Picture>(view: RoleView<unknown, unknown, Picture>, picture: NoInf
     ...CONTEXT,
     picture,
     turns: [],
-    differingMove: null,
     isStudents: true,
     canvas: CANVAS,
   };
