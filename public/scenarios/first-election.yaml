@@ -216,7 +216,7 @@ summary:
     moments:
       asked: { when: { event: { type: role, where: { to: candidate } } } }
       late: { when: { event: { type: ignored, where: { message: VoteResp } }, orAt: 14s } }
-    stop: { moment: late, plus: -200ms }
+    stop: { moment: late, plus: -100ms }
     show: [members, leader, ownTerms, timers]
     fly: [{ type: Vote, from: "{first}", first: 4 }, { type: VoteResp, to: "{first}", first: 4 }]
     facts:

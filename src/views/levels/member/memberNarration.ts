@@ -4,11 +4,22 @@ import type { MemberBoard, RaftPicture } from '../../../scenario/levels/roles/me
 import type { MemberReason } from '../../../sim/etcd/raft/takenOver';
 import type { FilmContext } from '../roleView';
 import { type MemberLevelTexts, memberLevelTexts } from './memberTexts';
-import { findLastWrite, type RaftScene, type SceneMember, veilPicture } from './raftScene';
+import {
+  chooseShownData,
+  findLastWrite,
+  type RaftScene,
+  type SceneMember,
+  veilPicture,
+} from './raftScene';
 
 export function describeRaftPicture(
   picture: RaftPicture,
-  { lang, previous, isVeiled = false }: FilmContext<MemberBoard, MemberReason, RaftPicture>,
+  {
+    lang,
+    scenario,
+    previous,
+    isVeiled = false,
+  }: FilmContext<MemberBoard, MemberReason, RaftPicture>,
 ): string {
   const texts = memberLevelTexts[lang];
   const harm = isVeiled ? '' : describeHarm(picture, texts);
@@ -22,7 +33,7 @@ export function describeRaftPicture(
   const before = toScene(previous);
   return (
     describeOwnRole(before, now, texts) ||
-    describeLeader(before, now, texts) ||
+    describeLeader(before, now, texts, chooseShownData(scenario) !== 'none') ||
     describeRequest(before, now, texts)
   );
 }
@@ -64,13 +75,18 @@ function describeOwnRole(before: RaftScene, now: RaftScene, texts: MemberLevelTe
 }
 
 /** A new leader, or what the played member learns from that leader about the latest write. */
-function describeLeader(before: RaftScene, now: RaftScene, texts: MemberLevelTexts): string {
+function describeLeader(
+  before: RaftScene,
+  now: RaftScene,
+  texts: MemberLevelTexts,
+  showsWrites: boolean,
+): string {
   const [former, leader] = [findLeader(before), findLeader(now)];
   if (leader === undefined || leader.name === now.you) return '';
   const isNew = leader.term > (former?.term ?? 0);
   const entry = findLastWrite(leader.log);
   const request = now.requests.at(-1);
-  if (entry !== undefined && (isNew || former?.log.length === 0)) {
+  if (showsWrites && entry !== undefined && (isNew || former?.log.length === 0)) {
     const wasConfirmed = request?.op === 'put' && request.result === 'ok';
     if (wasConfirmed && request.pair === entry.write && entry.term < leader.term)
       return texts.survived(entry.write, leader.name);

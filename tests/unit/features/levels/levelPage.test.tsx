@@ -431,7 +431,7 @@ describe('in a talk', () => {
       view: { classroom: 'class' },
     });
     const readPoll = () => store.getState().view.levelPoll;
-    await poll(readPoll).toMatchObject({ options: ['Give vote', 'Refuse'] });
+    await poll(readPoll).toMatchObject({ options: ['Give vote', 'Reject'] });
     await poll(listButtons).toContain('Show the votes');
     const firstId = readPoll()?.id;
     await store.getState().activity?.next();
