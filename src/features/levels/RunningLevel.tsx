@@ -68,7 +68,8 @@ export function RunningLevel(props: RunningLevelProps): ReactElement {
     : [];
 
   function getNote(): string | null | undefined {
-    if (screen?.sides.some(({ id }) => id === 'component'))
+    const showsComponent = screen?.sides.some(({ id }) => id === 'component');
+    if (showsComponent || (screen && !rules.isInTalk))
       return view.describeSimplification?.(context);
     // The boards' sentences set the scene of the shipped levels only.
     const needsTask = position < 0 && screen === undefined;

@@ -83,11 +83,12 @@ const ko: typeof en = {
   you: '나: kube-scheduler',
   youLabel: '스케줄링 큐예요. 맨 앞의 파드를 직접 배치해요. 노드는 스케줄러가 아는 만큼만 보여요.',
   place: (pod, cpu) =>
-    `새 \`${pod}\` 파드가 ${cpu}를 요청해요. 노드로 끌어 놓거나 기다리게 하세요.`,
-  placeAgain: (pod, cpu) => `\`${pod}\` 파드가 아직 ${cpu}를 기다려요. 노드로 끌어 놓으세요.`,
-  placeNext: (pod, cpu) => `다음은 ${cpu}를 요청하는 \`${pod}\` 파드예요. 어디에 둘까요?`,
+    `새 \`${pod}\` 파드가 ${cpu}만큼 요청해요. 노드로 끌어 놓거나 기다리게 하세요.`,
+  placeAgain: (pod, cpu) =>
+    `\`${pod}\` 파드가 아직 ${cpu}만큼의 자리를 기다려요. 노드로 끌어 놓으세요.`,
+  placeNext: (pod, cpu) => `다음은 ${cpu}만큼 요청하는 \`${pod}\` 파드예요. 어디에 둘까요?`,
   makeRoom: (pod, cpu) =>
-    `급한 \`${pod}\` 파드에 한 노드의 ${cpu}가 필요한데 자리가 없어요. 파드를 축출하세요.`,
+    `급한 \`${pod}\` 파드에 한 노드의 ${cpu}만큼이 필요한데 자리가 없어요. 파드를 축출하세요.`,
   makeMoreRoom: (pod) => `아직 \`${pod}\` 파드의 자리가 없어요. 하나 더 축출하세요.`,
   wait: '기다리게 하기',
   taint: (key) => `테인트: ${key}`,
@@ -111,7 +112,7 @@ const ko: typeof en = {
   taintLabel: (node, taint) => `${node} 노드에는 ${taint} 테인트가 있어요.`,
   nodeLabel: (node, cpus, requested) =>
     `${node} 노드의 CPU ${cpus}개 중 ${requested}개를 파드가 요청했어요.`,
-  podLabel: (pod, cpu, status) => `${pod} 파드의 요청량은 ${cpu}예요. 상태: ${status}.`,
+  podLabel: (pod, cpu, status) => `${pod} 파드의 요청량: ${cpu}. 상태: ${status}.`,
   nothingPending: '대기 중인 파드가 없어요.',
 
   running: (count, total) => `${total}개 중 ${count}개 실행`,
