@@ -24,9 +24,11 @@ interface PictureProps extends Partial<Omit<PanelProps, 'size'>> {
   readonly isBare?: boolean;
   /** Takes the touches in place of the session. */
   readonly touch?: TouchControls;
+  /** Leaves out what the current caption stresses. */
+  readonly isMuted?: boolean;
 }
 
-export function Picture({ isBare = false, touch, ...rest }: PictureProps) {
+export function Picture({ isBare = false, touch, isMuted, ...rest }: PictureProps) {
   const instant = useOrreryState((state) => state.instant);
   const name = useOrreryState((state) => getStagePanel(state)?.name);
   const isInMap = useOrreryState((state) => !isBare && getOpenMapPanel(state) !== null);
@@ -36,7 +38,7 @@ export function Picture({ isBare = false, touch, ...rest }: PictureProps) {
   const inside = isInMap && <PanelFrame key={name} {...props} name={name} />;
   return (
     <MapInsideContext value={isBare ? null : inside}>
-      <PanelContexts side={props.side} touch={touch}>
+      <PanelContexts side={props.side} touch={touch} isMuted={isMuted}>
         <PanelFrame key={outerName} {...props} name={outerName} />
       </PanelContexts>
     </MapInsideContext>
@@ -66,13 +68,14 @@ function CompanionFrame(props: Pick<LazyPanelProps, 'loader' | 'variant'>) {
 
 interface PanelContextsProps extends PropsWithChildren<Pick<PanelProps, 'side'>> {
   readonly touch?: TouchControls | undefined;
+  readonly isMuted?: boolean | undefined;
 }
 
-function PanelContexts({ side, touch, children }: PanelContextsProps) {
+function PanelContexts({ side, touch, isMuted, children }: PanelContextsProps) {
   const sessionTouch = useSessionTouch();
   return (
     <TouchContext value={side === 'own' ? (touch ?? sessionTouch) : null}>
-      {side === 'own' ? <CaptionProvider>{children}</CaptionProvider> : children}
+      {side === 'own' ? <CaptionProvider isMuted={isMuted}>{children}</CaptionProvider> : children}
     </TouchContext>
   );
 }

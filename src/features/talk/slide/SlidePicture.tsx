@@ -12,7 +12,7 @@ import { isPresented } from '../../../store/view';
 import { useTouchPlayback } from '../../playback/useTouchPlayback';
 import { Companion, Picture } from '../../workspace/Picture';
 import type { SlideStep } from '../story/types';
-import { getStep, type SlidePlayer, type SlideScreen } from './slidePlayer';
+import { getStep, isOpenStep, type SlidePlayer, type SlideScreen } from './slidePlayer';
 
 const RunFailure = lazyComponent(() => import('../../workspace/RunFailure'));
 const Inspector = lazyComponent(async () => ({
@@ -48,13 +48,15 @@ export function SlidePicture({ player, screen, variant, children }: Props): Reac
   useEffect(() => {
     if (!hasSelection) showMainPanel(store, panel);
   }, [store, panel, hasSelection]);
+  // The map would still dim and label its parts for the step before.
+  const isMuted = panel === 'cluster' && isOpenStep(screen) && screen.sentence === null;
   const isReady = screen.phase !== 'loading';
   return (
     <div className={`slide-stage ${variant}`} data-shows={panel} data-gesture={handle}>
       <div className="slide-picture">
         {isReady ? (
           <InvitedHandleContext value={invitedHandle}>
-            <Picture variant={variant} touch={touch} isBare />
+            <Picture variant={variant} touch={touch} isMuted={isMuted} isBare />
           </InvitedHandleContext>
         ) : (
           <p className="stage-loading" role="status">

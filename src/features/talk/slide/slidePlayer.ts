@@ -120,7 +120,10 @@ export class SlidePlayer {
       if (isOver && this.index === this.slide.steps.length - 1) return false;
       if (phase === 'detour') await this.endDetour(run);
       if (forward === 'showMe') await this.reveal(run, vote);
-      if (isOver) this.index += 1;
+      if (isOver) {
+        this.index += 1;
+        await catchUp(run, this.index);
+      }
       return true;
     });
     return isUsed ?? true;
