@@ -91,9 +91,11 @@ export function createRingContext(input: RingInput): RingContext {
   const height = Math.max(size, bounds.y + bounds.height - margin - top);
   const radiusY = count === 1 ? 0 : height / (1 + maxY);
   const sideMargin = Math.max(0.85 * size, everShows('entries') ? 3.6 * fontSize : 0);
+  // In a low picture, two rows of entries must pass beside the member below them.
+  const minRadiusX = (everShows('empty') ? 4.4 : 2.4) * size;
   const radiusX = Math.min(
     (bounds.width / 2 - sideMargin) / maxX,
-    Math.max(1.5 * radiusY, (everShows('entries') ? 3.4 : 2.4) * size),
+    Math.max(1.5 * radiusY, minRadiusX),
   );
   const center = { x: bounds.x + bounds.width / 2, y: top + (count === 1 ? height / 2 : radiusY) };
   const slots = unitRing.map(({ x, y }) => ({

@@ -59,7 +59,7 @@ test('the picture is dimmed until its result is there, and a mark shows where th
   const { listTexts, answer, container } = renderDial();
   const read = () => [
     ...listTexts('#narration [role=status]'),
-    container.querySelector('main')?.getAttribute('aria-busy'),
+    container.querySelector('.lesson-figure')?.getAttribute('aria-busy'),
   ];
   expect(read()).toEqual(['Working…', 'true']);
   await answer(toResult(1));
@@ -77,7 +77,7 @@ test('values that cannot be run say why, and leave the picture dimmed', async ()
   expect(listTexts('#narration [role=status]')).toEqual([
     'These values cannot be run: too few members',
   ]);
-  expect(listTexts('main[aria-busy=true]')).toHaveLength(1);
+  expect(listTexts('.lesson-figure[aria-busy=true]')).toHaveLength(1);
 });
 
 test.each([
@@ -106,7 +106,7 @@ test.each([
 test('an embedded dial has no header or landmark, and never leaves its lesson', async () => {
   const { listTexts, getPlace } = renderDial({}, { containerRef: { current: document.body } });
   expect(listTexts('header, #stage, .steps button')).toEqual(['Back to the summary']);
-  expect(listTexts('main[role=group]')).toHaveLength(1);
+  expect(listTexts('main')).toEqual([]);
   await pressKey('PageDown');
   expect(getPlace()).toBe('summary');
 });
