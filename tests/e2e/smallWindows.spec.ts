@@ -38,6 +38,7 @@ for (const { width, height, lang, hasTouch } of isFull ? WINDOWS : WINDOWS.slice
     test(`at ${width}×${height}, a guide shows each question and each output with the map`, async ({
       page,
     }) => {
+      test.slow(isFull, 'It plays the whole guide.');
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await open(page, `#/lab/control-plane-by-hand?lang=${lang}`);
       const guide = page.locator('.guide');
