@@ -60,3 +60,18 @@ test('a newcomer solves an outage by picking, and reads what it cost', async ({ 
   await expect(page.locator('.labs-harm dd')).toHaveText([/^[\d,]+$/, /^[\d,]+$/]);
   await expect(page.getByRole('link', { name: 'Incident on 2025-03-18' })).toBeVisible();
 });
+
+test('on call, a slow command waits for the clock, and Ctrl+C stops it there', async ({ page }) => {
+  await open(page, '#/lab/oncall-new-team?seed=1&lang=en');
+  const prompt = page.locator('[data-console] textarea');
+  const output = page.locator('.tty-entry [data-output]').last();
+  await prompt.fill('sleep 20; echo late');
+  await prompt.press('Enter');
+  await page.locator('[data-answer-wait]:not([data-answer-wait="0"])').waitFor();
+  await prompt.press('Control+c');
+  await expect(output).toHaveText('^C');
+  await prompt.fill('sleep 20; echo late');
+  await prompt.press('Enter');
+  await page.locator('[data-answer-wait] button').click();
+  await expect(output).toHaveText('late');
+});

@@ -1,6 +1,6 @@
 import { useContext, useMemo, useRef } from 'react';
 import { useOrrery, useOrreryState } from '../../hooks/useOrrery';
-import { HidesCausesContext, type PanelProps } from '../../hooks/viewProps';
+import { HidesCausesContext, IsSolvedContext, type PanelProps } from '../../hooks/viewProps';
 import { addTroubles } from './addTroubles';
 import { buildMapModel } from './buildMapModel';
 import { concealCauses, concealFloodSenders, concealMachines } from './concealCauses';
@@ -29,7 +29,11 @@ export function useMapModel(
     return [own, own.flatMap(({ line, output }) => [line, ...output]).join('\n')] as const;
   }, [kubectl, start]);
   const isUnsolved = useContext(HidesCausesContext);
+  // A large cluster's heartbeats queue up for a moment, which must not look like the flood that is over.
+  const isRepaired = useContext(IsSolvedContext) && problems?.length === 0;
   if (start === undefined) return model;
+  if (isRepaired && model.apiserver.flood)
+    return { ...model, apiserver: { ...model.apiserver, flood: undefined } };
   const shown = isUnsolved ? concealFloodSenders(model) : model;
   return concealCauses(hidesCauses ? concealMachines(shown, commands, isGuide) : shown, transcript);
 }

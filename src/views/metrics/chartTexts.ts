@@ -61,8 +61,8 @@ export const CHART_STYLES: Readonly<Record<ChartName, ChartStyle>> = {
     unit: 'count',
     tone: 'apiserver',
     minTop: 10,
-    // A shorter queue is an ordinary burst.
-    isBad: (requests) => requests >= 5,
+    // More requests wait than an API server has seats by default. Fewer can be an ordinary burst.
+    isBad: (requests) => requests > 600,
   },
   memory: {
     title: { en: 'API server: memory', ko: 'API 서버: 메모리' },

@@ -67,7 +67,12 @@ const CAPTION_ABOVE = { y: 31, margins: 32, fontSizes: [11, 10] };
 const HEADING_BESIDE = { maxInset: 20, fontSizes: [15, 14, 13, 12] };
 const READING_BESIDE = { maxY: 54, shareWithoutCaption: 0.7, minHeightForLarge: 80 };
 const READING_FONT_SIZES = { small: [16], large: [22, 18] };
-const CAPTION_BESIDE = { minHeight: 64, fontSizes: [12, 11, 10] };
+const CAPTION_BESIDE = {
+  minHeight: 64,
+  minYForTwoLines: 92,
+  lineHeight: 15,
+  fontSizes: [12, 11, 10],
+};
 
 export interface ChartsInput {
   readonly view: ChartsView;
@@ -428,18 +433,19 @@ function layoutTitleBeside(
       'strong',
     ),
     fitTitleLine(reading, readingY, readingSizes, width - 2 * TITLE_PADDING, readingStyle),
-    ...(hasCaption
-      ? [
-          fitTitleLine(
-            caption,
-            height - inset,
-            CAPTION_BESIDE.fontSizes,
-            width - 2 * TITLE_PADDING,
-            'mono quiet',
-          ),
-        ]
-      : []),
+    ...(hasCaption ? layoutCaptionBeside(caption, height - inset, width - 2 * TITLE_PADDING) : []),
   ];
+}
+
+/** A metric's name that is too long takes two lines, if the card is high enough. */
+function layoutCaptionBeside(caption: string, y: number, width: number): MarkText[] {
+  const { fontSizes, minYForTwoLines, lineHeight } = CAPTION_BESIDE;
+  const fit = (text: string, lineY: number) =>
+    fitTitleLine(text, lineY, fontSizes, width, 'mono quiet');
+  const whole = fit(caption, y);
+  const split = caption.lastIndexOf('_', caption.length / 2) + 1;
+  if (whole.text === caption || split === 0 || y < minYForTwoLines) return [whole];
+  return [fit(caption.slice(0, split), y - lineHeight), fit(caption.slice(split), y)];
 }
 
 /** Draws `text` at the first of `fontSizes` that fits, or truncated at the smallest size. */

@@ -19,10 +19,12 @@ const POLL_MS = 300;
  */
 export const canAskWhy = ({ diagnosis }: State) => diagnosis.problems !== null;
 
-/** An unsolved lab's charts stop at the cursor, as they do for someone who is on call. */
+/** The charts of an outage, and of any unsolved lab, stop at the cursor, as real ones do. */
 export function useShowsFuture(): boolean {
   const isLab = useOrrery().labRules !== undefined;
-  return useOrreryState((state) => !isLab || canAskWhy(state));
+  return useOrreryState(
+    (state) => !isLab || (canAskWhy(state) && !state.run?.input.scenario.lab?.outage),
+  );
 }
 
 /**

@@ -299,6 +299,7 @@ describe('a guided lab in a talk', () => {
     const driver = renderAlone(<GuidedLab {...{ opened, state }} rules={TALK_RULES} />, {
       ...lab,
       pageStore: page,
+      labRules: partial<NonNullable<Orrery['labRules']>>({ start: 0 }),
     });
     await waitUntil(() => expect(page.getState().view.levelPoll).not.toBeNull());
     const press = (direction: 1 | -1) => pressClicker(page, direction);
