@@ -10,6 +10,7 @@ metadata:
   topic: controllers
   level: 1
   minutes: 6
+kubeVersion: 1.37.0
 cluster:
   etcd: { members: 3 }
   nodes: 3

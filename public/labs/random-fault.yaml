@@ -52,10 +52,10 @@ lab:
   task:
     en: >-
       Find the cause and repair the cluster. Keep the Deployment and the Service `<<app>>`. You can
-      log in with `ssh cp-1` and `ssh node-a`.
+      log in with `ssh cp-1` and `ssh node-a`. Leader election is off, which can speed up recovery.
     ko: >-
       원인을 찾아 클러스터를 고치세요. `<<app>>` 디플로이먼트와 서비스는 삭제하면 안 돼요. 노드에는
-      `ssh cp-1`, `ssh node-a` 명령으로 접속해요.
+      `ssh cp-1`, `ssh node-a` 명령으로 접속해요. 리더 선출을 꺼 둬서 복구가 실제보다 빠를 수 있어요.
   goals:
     - id: served
       text:

@@ -42,3 +42,18 @@ const ko: typeof en = {
 };
 
 export const stepsTexts = { en, ko };
+
+export const harmTexts = {
+  en: {
+    none: 'No user is served',
+    some: 'Some users’ requests fail',
+    all: 'All users are served',
+    pods: (count: number) => (count === 1 ? ', and 1 pod waits' : `, and ${count} pods wait`),
+  },
+  ko: {
+    none: '사용자 요청이 모두 실패해요',
+    some: '사용자 요청 일부가 실패해요',
+    all: '사용자 요청이 모두 성공해요',
+    pods: (count: number) => `. 파드 ${count}개가 기다려요`,
+  },
+};

@@ -50,6 +50,7 @@ export function useGuidedLab(lab: Lab, state: ChecklistState): GuidedProgress {
   const [isSending, setSending] = useState(false);
   const [paragraph, setParagraph] = useState(0);
   const offers = listOffers(lab, state, lang);
+  const phase = getPhase();
   const listActions = () => orrery.store.getState().run?.input.actions ?? [];
 
   // A press waits for its turn first, and then needs these as they are by that time.
@@ -85,7 +86,8 @@ export function useGuidedLab(lab: Lab, state: ChecklistState): GuidedProgress {
       return true;
     }
     const checks = { ...latest.current.state, actions: listActions() };
-    if (isChecking(checks)) return true;
+    // A press on Skip only skips, also if the film is over by its turn.
+    if (phase === 'playing' || phase === 'checking' || isChecking(checks)) return true;
     if (checks.judgment?.passed) return turnParagraph(1);
     const step =
       latest.current.offers[findClassChoice(page.getState()) ?? -1] ?? findNextStep(lab, checks);
@@ -121,7 +123,7 @@ export function useGuidedLab(lab: Lab, state: ChecklistState): GuidedProgress {
   }
 
   return {
-    phase: getPhase(),
+    phase,
     offers,
     paragraph,
     choose,

@@ -7,7 +7,6 @@ import { usePanelSelection } from '../../hooks/usePanelSelection';
 import type { PanelProps } from '../../hooks/viewProps';
 import { Drawing } from '../../viz/Drawing';
 import { drawMarks } from '../../viz/drawMarks';
-import type { PodItem } from '../../viz/kit/pod';
 import { buildMapModel } from './buildMapModel';
 import { LiveMap } from './LiveMap';
 import { layoutWorkers, MIN_WORKERS_SIZE } from './layoutWorkers';
@@ -19,7 +18,7 @@ const SINGLE_BRANCH = { side: 'own', isHalf: false, differingIds: new Set<string
 
 export function OutageMap({ size, variant }: Pick<PanelProps, 'size' | 'variant'>): ReactElement {
   const instant = useOrreryState((state) => state.instant);
-  const model = useMemo(() => simplify(buildMapModel(instant.objects)), [instant.objects]);
+  const model = useMemo(() => buildMapModel(instant.objects), [instant.objects]);
   const { selection, onSelect } = usePanelSelection('own');
   const shared = { instant, model, size, onSelect };
   return (
@@ -37,17 +36,6 @@ export function OutageMap({ size, variant }: Pick<PanelProps, 'size' | 'variant'
       )}
     </div>
   );
-}
-
-/** Leaves out the scheduler's long message, and the endings that would cost the pods their names. */
-function simplify(model: MapModel): MapModel {
-  const dropEnding = <P extends PodItem>(pod: P): P => ({ ...pod, suffix: '' });
-  const { scheduler, nodes } = model;
-  return {
-    ...model,
-    scheduler: { ...scheduler, unschedulable: null, pending: scheduler.pending.map(dropEnding) },
-    nodes: nodes.map((node) => ({ ...node, pods: node.pods.map(dropEnding) })),
-  };
 }
 
 interface WorkersProps extends Pick<PanelProps, 'instant' | 'size'> {

@@ -77,6 +77,8 @@ function describeComponent(context: MapContext, component: MapComponent): CardSt
     if (link.isCut) return fail(texts.cutFromApiServer, texts.cutOff);
     if (!active.isLeading) return { candidates: texts.waitsForLease, isWaiting: true };
   }
+  if (context.isPlain && component === 'scheduler' && model.scheduler.unschedulable)
+    return fail(...texts.findsNoNode);
   return MINIATURES[component].describe(context);
 }
 

@@ -62,15 +62,20 @@ export function listNodeTags(node: MapNode, texts: MapTexts): TagItem[] {
   return facts.flatMap((fact) => (fact ? { id: `${node.id} tag`, isSolid: true, ...fact } : []));
 }
 
+/** The plain map has everyday words for a cordon, the cloud's taint and a deleted Node. */
+function listPlainTags(node: MapNode, texts: MapTexts): TagItem[] {
+  const id = `${node.id} tag`;
+  if (node.kubelet === 'off' && node.condition === 'unregistered')
+    return [{ id, text: texts.outsideCluster, tone: 'muted' }];
+  return listNodeTags(node, { ...texts, cordoned: texts.closed }).map((tag) =>
+    tag.text.includes('uninitialized') ? { id, text: texts.waitsForCloud, isSolid: true } : tag,
+  );
+}
+
 /** Only the name, the pods and one tag. The pods of a node that is off are pale: they do not run. */
 function computePlainMarks({ texts }: MapContext, node: MapNode, bounds: Area): Mark[] {
   const { id, name, pods, condition } = node;
-  const tags = listNodeTags(node, { ...texts, cordoned: texts.closed }).map(
-    (tag): TagItem =>
-      tag.text.includes('uninitialized')
-        ? { id: tag.id, text: texts.waitsForCloud, isSolid: true }
-        : tag,
-  );
+  const tags = listPlainTags(node, texts);
   const facts = [...(condition === 'ready' ? ['Ready'] : []), ...tags.map(({ text }) => text)];
   const isOff = node.kubelet === 'off';
   const label = `${name}: ${[...facts, texts.podCount(pods.length)].join(', ')}`;
@@ -85,7 +90,7 @@ function computePlainMarks({ texts }: MapContext, node: MapNode, bounds: Area): 
     bounds.width - left - inset,
     bounds.height - top - 5,
   );
-  const capsules = layoutPods(pods, content).map((pod) =>
+  const capsules = layoutPods(pods, content, { prefersNames: true }).map((pod) =>
     isOff ? { ...pod, className: `${pod.className} unpowered` } : pod,
   );
   const marks = [createNodeMark({ ...item, isClosed: node.isCordoned }, bounds), ...capsules];

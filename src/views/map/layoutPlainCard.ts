@@ -132,7 +132,11 @@ export function layoutPendingPods({ model, texts }: MapContext, row: Area): Mark
   const { pending } = model.scheduler;
   const text = texts.haveNoNode(pending.length);
   const noteWidth = row.width >= MIN_NOTED_ROW_WIDTH ? measureText(text, 12) + 6 : 0;
-  const pods = layoutPods(pending, { ...row, width: row.width - noteWidth });
+  const pods = layoutPods(
+    pending,
+    { ...row, width: row.width - noteWidth },
+    { prefersNames: true },
+  );
   const last = pods.at(-1);
   if (last === undefined) return [];
   const note = createLabelMark(

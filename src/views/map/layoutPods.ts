@@ -31,14 +31,24 @@ function flowCapsules(pods: readonly PodItem[], bounds: Area, size: 'medium' | '
   });
 }
 
-/** The first that fits: capsules, small ones, only their endings, cells, or one cell and a count. */
-export function layoutPods(pods: readonly PodItem[], bounds: Area): Mark[] {
+/**
+ * The first that fits: capsules, small ones, only their endings, cells, or one cell and a count.
+ * With `prefersNames`, the workloads' names alone are tried before the endings.
+ */
+export function layoutPods(
+  pods: readonly PodItem[],
+  bounds: Area,
+  { prefersNames = false } = {},
+): Mark[] {
+  const named = prefersNames ? pods.map((pod) => ({ ...pod, suffix: '' })) : null;
   const toEnding = (pod: PodItem) => (pod.suffix === '' ? pod : { ...pod, workload: '' });
   const capsules =
-    bounds.width >= MIN_CAPSULE_ROW_WIDTH &&
+    (prefersNames || bounds.width >= MIN_CAPSULE_ROW_WIDTH) &&
     (flowCapsules(pods, bounds, 'medium', DELETE_SPACE) ??
       flowCapsules(pods, bounds, 'small', DELETE_SPACE) ??
       flowCapsules(pods, bounds, 'small') ??
+      (named && flowCapsules(named, bounds, 'small', DELETE_SPACE)) ??
+      (named && flowCapsules(named, bounds, 'small')) ??
       flowCapsules(pods.map(toEnding), bounds, 'small', DELETE_SPACE) ??
       flowCapsules(pods.map(toEnding), bounds, 'small'));
   if (capsules) return capsules;

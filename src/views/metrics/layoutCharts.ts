@@ -440,12 +440,12 @@ function layoutTitleBeside(
 /** A metric's name that is too long takes two lines, if the card is high enough. */
 function layoutCaptionBeside(caption: string, y: number, width: number): MarkText[] {
   const { fontSizes, minYForTwoLines, lineHeight } = CAPTION_BESIDE;
-  const fit = (text: string, lineY: number) =>
+  const createLine = (text: string, lineY: number) =>
     fitTitleLine(text, lineY, fontSizes, width, 'mono quiet');
-  const whole = fit(caption, y);
+  const whole = createLine(caption, y);
   const split = caption.lastIndexOf('_', caption.length / 2) + 1;
   if (whole.text === caption || split === 0 || y < minYForTwoLines) return [whole];
-  return [fit(caption.slice(0, split), y - lineHeight), fit(caption.slice(split), y)];
+  return [createLine(caption.slice(0, split), y - lineHeight), createLine(caption.slice(split), y)];
 }
 
 /** Draws `text` at the first of `fontSizes` that fits, or truncated at the smallest size. */

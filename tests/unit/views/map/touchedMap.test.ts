@@ -11,6 +11,7 @@ import { addCaption } from '../../../../src/views/map/layoutCaption';
 import { layoutChain } from '../../../../src/views/map/layoutChain';
 import { layoutMap } from '../../../../src/views/map/layoutMap';
 import { layoutMotion, listTravelingPods } from '../../../../src/views/map/layoutMotion';
+import { layoutWorkers, MIN_WORKERS_SIZE } from '../../../../src/views/map/layoutWorkers';
 import type { MapClock } from '../../../../src/views/map/mapContext';
 import { fitPlainMap } from '../../../../src/views/map/plainGeometry';
 import { areasOverlap, containsArea } from '../../../../src/viz/geometry';
@@ -257,6 +258,24 @@ test.each([
     expect(readTexts({ marks }, 'kit-member')).toEqual(['e1', 'e2', 'e3']);
     // Power for 5 components and 3 nodes, 7 wires, 3 pods, − and +.
     expect(list({ marks }, 'kit-handle')).toHaveLength(20);
+  }
+});
+
+test('on a phone, a closed node says so and its pod keeps its name, also among the workers alone', () => {
+  const { model } = draw(
+    runTouches('try-cluster', [[22, { do: 'cordon', node: 'node-a' }]], 23),
+    23,
+  );
+  const { canvas } = fitPlainMap({ width: 370, height: 394 }, false);
+  const marks = layoutWorkers(model, MIN_WORKERS_SIZE, 'en', { now: 23e6, travelMicros: 1 });
+  for (const map of [
+    layoutMap(model, canvas, { lang: 'en', isPlain: true }),
+    { ...MIN_WORKERS_SIZE, marks },
+  ]) {
+    expect(readTexts(map, 'node-a tag')).toEqual(['closed']);
+    expect(readTexts(map, 'kit-pod')).toEqual(Array(3).fill(expect.stringMatching(/^shop/)));
+    expect(readTexts(map, ' address')).toEqual([expect.stringContaining('public IP')]);
+    expect(findClashes(map)).toEqual([]);
   }
 });
 
