@@ -129,7 +129,7 @@ lab:
     - id: budget
       text:
         en: "`web` keeps its budget of 2."
-        ko: "`web` 파드 2개(버짓)를 지켜요."
+        ko: "`web` 버짓을 지켜요."
       always: [{ path: select.pods with app=web.active, equals: 2 }]
       because:
         en: The PodDisruptionBudget of `web` asks for two pods. Preemption deletes a pod directly, so the API server did not stop you.

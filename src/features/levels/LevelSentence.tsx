@@ -9,7 +9,13 @@ import { useLevelTexts } from './levelTexts';
 import type { LevelFlow } from './useLevelFlow';
 import { describeMistake } from './verdicts';
 
-export function LevelSentence({ flow }: { readonly flow: LevelFlow }): ReactElement {
+interface Props {
+  readonly flow: LevelFlow;
+  /** It takes the place of the goals, so that the picture keeps its size. */
+  readonly hint: string | null;
+}
+
+export function LevelSentence({ flow, hint }: Props): ReactElement {
   const { phase, film, screen, wasShown } = flow;
   const { play } = flow.moves;
   const { opened, view, context } = useLevel();
@@ -30,10 +36,15 @@ export function LevelSentence({ flow }: { readonly flow: LevelFlow }): ReactElem
   const isWon = phase === 'rule' && play?.status === 'solved';
   return (
     <>
-      <div className="level-heading">
+      {hint !== null && (
+        <p className="level-hint" data-hint>
+          <b>{texts.hint}:</b> <CodeText text={hint} />
+        </p>
+      )}
+      <div className="level-heading" hidden={hint !== null}>
         {phase === 'lost' && <b data-status="lost">{texts.status.lost}</b>}
         {isWon && <b data-status="solved">{wasShown ? texts.shown : texts.status.solved}</b>}
-        {!screen && <b aria-hidden="true">{texts.goal}</b>}
+        {!screen && <b aria-hidden="true">{phase === 'lost' ? texts.missedGoal : texts.goal}</b>}
         {screen ? <span>{screen.heading}</span> : <LevelGoals play={film.judgedPlay} />}
       </div>
       <p className="level-sentence" data-finding={screen?.step}>

@@ -73,7 +73,7 @@ export function RunningLevel(props: RunningLevelProps): ReactElement {
       return view.describeSimplification?.(context);
     // The boards' sentences set the scene of the shipped levels only.
     const needsTask = position < 0 && screen === undefined;
-    return hint ?? (needsTask ? lab.task[context.lang] : null);
+    return needsTask ? lab.task[context.lang] : null;
   }
 
   const note = getNote();
@@ -119,7 +119,7 @@ export function RunningLevel(props: RunningLevelProps): ReactElement {
         sentence={
           <>
             {hasTitle && <h1 className="sr-only">{scenario.title[context.lang]}</h1>}
-            <LevelSentence flow={flow} />
+            <LevelSentence flow={flow} hint={hint} />
           </>
         }
         choices={phase === 'dial' ? <LevelDials dials={ending.dials} /> : undefined}
@@ -139,9 +139,7 @@ export function RunningLevel(props: RunningLevelProps): ReactElement {
               onMove={flow.choose}
               onPick={board.togglePick}
             />
-            <p className="level-note" aria-live="polite" data-hint={hint !== null || undefined}>
-              {note && <CodeText text={note} />}
-            </p>
+            <p className="level-note">{note && <CodeText text={note} />}</p>
           </div>
         )}
       </ActivityFrame>
@@ -151,12 +149,16 @@ export function RunningLevel(props: RunningLevelProps): ReactElement {
   );
 }
 
-/** A hint stays until the next move. After the last hint comes the first again. */
+/** A hint stays until the next move. A press at the last hint puts it away. */
 function useHints({ rules, moves: { play }, progress, screen }: LevelFlow) {
   const { opened, context } = useLevel();
   const { hints } = opened.lab;
   const [shown, setShown] = useState<{ play: LevelPlay | null; index: number } | null>(null);
   function showNextHint(): void {
+    if (shown?.play === play && shown.index === hints.length - 1) {
+      setShown(null);
+      return;
+    }
     const index = shown === null ? 0 : (shown.index + 1) % hints.length;
     setShown({ play, index });
     if (index >= progress.work.hints) progress.record({ hints: index + 1 });

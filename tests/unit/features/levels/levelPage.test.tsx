@@ -159,10 +159,10 @@ describe('in practice', () => {
     expect(listTexts('dialog p')[0]).toMatch(/^You are one of three etcd members/);
   });
 
-  test('hints are shown and saved one by one, and then come round again', async () => {
+  test('hints are shown and saved one by one, put away, and come round again', async () => {
     const { find, listTexts } = await showLevel();
     const button = await find('button', 'Hint');
-    const hints = [1, 2, 2].flatMap((count) => {
+    const hints = [1, 2, 2, 2].flatMap((count) => {
       flushSync(() => button.click());
       expect(readWork(ID, 1).hints).toBe(count);
       return listTexts('[data-hint]');
