@@ -68,9 +68,9 @@ timeline:
   - { at: 32s, do: scale, object: deployment/shop, replicas: 4 }
   - { at: 32.1s, do: delete, object: pod, selector: app=shop, first: 1, gracePeriod: 0 }
   # A process that is down gets no events at all.
-  - { at: 36s, do: crash, target: controller-manager }
-  - { at: 36.5s, do: delete, object: pod, selector: app=shop, first: <<lost>>, gracePeriod: 0 }
-  - { at: 39s, do: restart, target: controller-manager }
+  - { at: 36.5s, do: crash, target: controller-manager }
+  - { at: 37s, do: delete, object: pod, selector: app=shop, first: <<lost>>, gracePeriod: 0 }
+  - { at: 40s, do: restart, target: controller-manager }
   - { at: 47s, do: traffic, service: shop, rate: 4, weight: 170 }
   - { at: 49s, do: scale, object: deployment/shop, replicas: 3 }
 lab:
@@ -78,12 +78,12 @@ lab:
   order: 1
   lessons: [reconcile-loop, replicas-heal]
   start: 13s
-  settle: 5s
+  # The level ends after the sync that follows the last scaling.
+  settle: 600ms
   takeover:
     role: controller
     processes: [controllers/controller-manager]
     decisions: [replicas]
-    until: 49.5s
   task:
     en: You are the controller. Keep exactly as many shop pods as are wanted.
     ko: 컨트롤러가 되어 보세요. 쇼핑몰 파드를 필요한 개수에 정확히 맞추세요.

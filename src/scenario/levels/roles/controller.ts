@@ -106,6 +106,8 @@ export interface ShownMachine {
 export interface CloudPicture {
   readonly type: 'cloud';
   readonly machines: readonly ShownMachine[];
+  /** Gives each move a frame, although keeping a Node changes nothing. */
+  readonly moveCount: number;
 }
 
 export interface CloudBoard {
@@ -191,6 +193,7 @@ function observeCloud(
   const machines = (provider?.machines ?? []).filter(({ state }) => state !== 'unborn');
   return {
     type: 'cloud',
+    moveCount: world.script.turns?.length ?? 0,
     machines: machines.map(({ name, state }) => ({
       name,
       state,

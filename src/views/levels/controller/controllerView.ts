@@ -124,13 +124,16 @@ function explainRealChoice(
 
 function describeCount(picture: CountPicture, { lang, isVeiled, previous }: Film): string {
   const texts = controllerLevelTexts[lang];
-  const shown = isVeiled ? picture.cache : picture;
-  if (shown === null) return texts.crashed;
-  const { pods, wanted } = shown;
-  if (isSettled(shown)) return texts.allRun(wanted);
-  if (isVeiled) return previous?.type === 'count' && isSettled(previous.cache) ? texts.later : '';
-  if (pods.length === wanted) return '';
-  return pods.length > wanted ? texts.tooMany : texts.tooFew;
+  const { pods, wanted, cache } = picture;
+  if (!isVeiled) {
+    if (pods.length === wanted) return isSettled(picture) ? texts.allRun(wanted) : '';
+    return pods.length > wanted ? texts.tooMany : texts.tooFew;
+  }
+  if (cache === null) return texts.crashed;
+  const before = previous?.type === 'count' ? previous.cache : null;
+  if (!isSettled(cache)) return isSettled(before) ? texts.later : '';
+  // A count that is right by chance is not announced, because the student must notice it.
+  return before?.pods.some(({ isReady }) => !isReady) ? texts.allRun(cache.wanted) : '';
 }
 
 function isSettled(count: Pick<CountPicture, 'pods' | 'wanted'> | null): boolean {

@@ -13,7 +13,7 @@ import { createRoundHandle } from '../../../viz/kit/handle';
 import { createLabelMark } from '../../../viz/kit/label';
 import { createLinkMark } from '../../../viz/kit/link';
 import { createNodeMark } from '../../../viz/kit/node';
-import { createPodMark, createPodShape } from '../../../viz/kit/pod';
+import { createPodMark, createPodShape, type PodItem } from '../../../viz/kit/pod';
 import type { Mark } from '../../../viz/marks';
 import { asMoveTarget, createMoveHandle } from '../moveHandles';
 import { createCenteredTag, createHarmTag, createSentMessage, type Scene } from '../scene';
@@ -30,8 +30,10 @@ const WIRE_LENGTH = 42;
 /** `wantedY` and `shelfTop` are measured from the card's top. */
 const CARD = { height: 202, wantedY: 51, shelfTop: 74 };
 const SHELF = { columns: 3, rows: 3, placeHeight: 30, gap: 6 };
-const NODES = { width: 100, gap: 18, header: 28, minHeight: 52, podPitch: 22 };
+const NODES = { width: 100, gap: 18, header: 28, minHeight: 52, podPitch: 21 };
 const USERS_WIDTH = 116;
+const DOT = { size: 'cell', width: 18 } as const;
+const MIN_NAMED_POD_PITCH = 56;
 const UNSEEN_POD_PITCH = 86;
 
 interface Places {
@@ -196,7 +198,11 @@ function layoutUnseenPods(scene: CountScene, { server, card }: Places): Mark[] {
       ...(pitch < UNSEEN_POD_PITCH && { suffix: '' }),
     };
     const at = { x: PADDING + i * pitch, y: 31 };
-    const mark = createPodMark(item, at, { size: 'small', width: pitch - 3 });
+    const mark = createPodMark(
+      item,
+      at,
+      pitch < MIN_NAMED_POD_PITCH ? DOT : { size: 'small', width: pitch - 3 },
+    );
     return { ...(isSurplus(scene, pod) ? outlineInRed(mark) : mark), origin: getCenter(card) };
   });
   if (marks.length === 0)
@@ -256,6 +262,20 @@ function hideNumberKey(mark: Mark): Mark {
   };
 }
 
+/** Pods that do not fit below each other become a row of dots. */
+function placeOnNode(pod: PodItem, node: Area, index: number, count: number): Mark {
+  const x = node.x + PADDING;
+  const y = node.y + NODES.header;
+  const offset = index * NODES.podPitch;
+  if (NODES.header + count * NODES.podPitch > node.height)
+    return createPodMark(pod, { x: x + offset, y }, DOT);
+  return createPodMark(
+    pod,
+    { x, y: y + offset },
+    { size: 'small', width: NODES.width - 2 * PADDING },
+  );
+}
+
 /** Under the veil, the nodes hold the pods that the cache places on them. */
 function layoutNodes(scene: CountScene, { nodes }: Places): Mark[] {
   const { picture, canvas, lang } = scene;
@@ -271,17 +291,14 @@ function layoutNodes(scene: CountScene, { nodes }: Places): Mark[] {
         node,
         createLabelMark(
           { id: `unknown/${name}`, text: '?', style: 'middle quiet' },
-          getCenter(bounds),
+          { x: getCenter(bounds).x, y: getCenter(bounds).y + NODES.header / 2 },
           20,
         ),
       ];
     const onNode = pods.filter((pod) => pod.node === name);
-    const lastTop = bounds.height - NODES.header - NODES.podPitch;
-    const pitch = Math.min(NODES.podPitch, lastTop / Math.max(1, onNode.length - 1));
-    const podMarks = onNode.map((pod, row) => {
-      const at = { x: bounds.x + PADDING, y: bounds.y + NODES.header + row * pitch };
+    const podMarks = onNode.map((pod, index) => {
       const item = { ...toPodItem(pod), id: `placed/${pod.name}` };
-      const mark = createPodMark(item, at, { size: 'small', width: NODES.width - 2 * PADDING });
+      const mark = placeOnNode(item, bounds, index, onNode.length);
       if (pod.isReady) laneEnds.push({ x: bounds.x + bounds.width, y: getCenter(mark).y });
       return isSurplus(scene, pod) ? outlineInRed(mark) : mark;
     });

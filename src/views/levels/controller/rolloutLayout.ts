@@ -116,7 +116,8 @@ function layoutSet(scene: RolloutScene, set: ShownSet, bounds: Area): Mark[] {
     ];
   }
   const isOvertaken = !scene.isVeiled && !isNew && sets.length > 2;
-  return isOvertaken ? [sheet, createHarmTag('late', texts.notReplaced, at)] : [sheet];
+  const tagAt = canvas.isNarrow ? { x, y: bounds.y + bounds.height - 2 } : at;
+  return isOvertaken ? [sheet, createHarmTag('late', texts.notReplaced, tagAt)] : [sheet];
 }
 
 /** The controller knows how many pods are ready, but not their names. */

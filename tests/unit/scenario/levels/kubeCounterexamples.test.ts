@@ -25,11 +25,10 @@ test('missed events cost users, and a default restart waits for the old Lease', 
   const { turns, read } = await runEdited(
     'be-controller-count',
     ['leader-elect: "false"', 'leader-elect: "true"'],
-    ['    until: 49.5s\n', ''],
-    ['settle: 5s', 'settle: 18s'],
+    ['settle: 600ms', 'settle: 18s'],
     ['until: 56s', 'until: 70s'],
   );
-  const secondsAfterRestart = (turns[3]?.at ?? 0) / SECOND - 39;
+  const secondsAfterRestart = (turns[3]?.at ?? 0) / SECOND - 40;
   expect(secondsAfterRestart).toBeGreaterThan(15);
   expect(secondsAfterRestart).toBeLessThan(20);
   expect(read('users.failed')).toBeGreaterThan(0);

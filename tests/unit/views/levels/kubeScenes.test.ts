@@ -68,6 +68,8 @@ describe('keeping the count', () => {
       '`replicas: 3` with the 2 pods',
     ],
     ['delete-1', ['1 pod: 2 too few', 'Users: some fail'], 'Create 1 pod'],
+    ['create-1 create-3 delete-1', ['3 pods: 1 too few'], 'Do nothing'],
+    ['create-1 create-3 nothing create-2 nothing', ['4 pods: 1 too many'], 'Delete 1 pod'],
     ['create-1 create-3 create-1', ['Wanted: 4', '5 pods: 1 too many'], 'Do nothing'],
   ]);
 
